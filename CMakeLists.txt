@@ -38,18 +38,22 @@ target_compile_definitions(lockstep_house INTERFACE LOCKSTEP_VERSION="${PROJECT_
 # ---- Dependencies --------------------------------------------------------------------------------
 
 find_package(PkgConfig REQUIRED)
-find_package(Threads REQUIRED)
-find_package(nlohmann_json REQUIRED)
-find_package(fmt REQUIRED)
-find_path(VALIJSON_INCLUDE valijson/validator.hpp REQUIRED)
-find_path(CLI11_INCLUDE CLI/CLI.hpp REQUIRED)
-find_path(UTFCPP_INCLUDE utf8cpp/utf8.h REQUIRED)
-find_library(FONTCONFIG_LIBRARY fontconfig REQUIRED)
-find_package(Freetype REQUIRED)
-find_package(glfw3 REQUIRED)
-find_library(MD4C_LIBRARY md4c REQUIRED)
-include(cmake/glad.cmake)
-include(cmake/imgui.cmake)
+if(EMSCRIPTEN)
+  include(cmake/web_libraries.cmake)
+else()
+  find_package(Threads REQUIRED)
+  find_package(nlohmann_json REQUIRED)
+  find_package(fmt REQUIRED)
+  find_path(VALIJSON_INCLUDE valijson/validator.hpp REQUIRED)
+  find_path(CLI11_INCLUDE CLI/CLI.hpp REQUIRED)
+  find_path(UTFCPP_INCLUDE utf8cpp/utf8.h REQUIRED)
+  find_library(FONTCONFIG_LIBRARY fontconfig REQUIRED)
+  find_package(Freetype REQUIRED)
+  find_package(glfw3 REQUIRED)
+  find_library(MD4C_LIBRARY md4c REQUIRED)
+  include(cmake/glad.cmake)
+  include(cmake/imgui.cmake)
+endif()
 
 # lockstep_optional(PART VARIABLE...): sets LOCKSTEP_WITH_<PART> to 1 if its option and all variables are true, else to 0.
 function(lockstep_optional part)
@@ -140,6 +144,11 @@ lockstep_uses(watch lockstep_zookeeper)
 lockstep_uses(classroom lockstep_httplib ${QRENCODE_LIBRARY})
 
 # ---- The program ---------------------------------------------------------------------------------
+
+if(EMSCRIPTEN)
+  add_subdirectory(packaging/web)
+  return()
+endif()
 
 add_library(lockstep_main OBJECT app/main.cpp)
 # The linker keeps the first copy of each template, so the optimized copies go first.

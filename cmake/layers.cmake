@@ -18,6 +18,8 @@ function(lockstep_precompile target)
   target_precompile_headers(${target} PRIVATE ${lockstep_precompiled_headers} ${ARGN})
 endfunction()
 
+include(${CMAKE_CURRENT_LIST_DIR}/platform_sources.cmake)
+
 # lockstep_add_layer(NAME DEPENDENCY...). A layer that is switched off by LOCKSTEP_WITH_<NAME> has no sources.
 function(lockstep_add_layer name)
   set(folder ${CMAKE_SOURCE_DIR}/app/${name})
@@ -28,6 +30,7 @@ function(lockstep_add_layer name)
   set(sources)
   if(NOT DEFINED ${enabled} OR ${enabled})
     file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${folder}/*.cpp)
+    lockstep_select_platform(sources)
   endif()
   list(TRANSFORM ARGN PREPEND lockstep_ OUTPUT_VARIABLE dependencies)
   if(NOT sources)
