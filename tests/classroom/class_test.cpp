@@ -307,7 +307,7 @@ TEST_CASE("what a class's link does not allow is said plainly", "[live]") {
   };
   CHECK_THAT(why(link, "Anna"), Contains("is taken"));
   CHECK_THAT(why(link, "\x1b"), Contains("this name cannot be displayed"));
-  CHECK_THAT(why(link + "x", "Ben"), Contains("is no longer a valid class link"));
+  CHECK_THAT(why(link + "x", "Ben"), Contains("class link is no longer valid"));
   CHECK_THAT(why("http://127.0.0.1:1/abc", "Ben"), Contains("cannot connect"));
-  CHECK_THAT(why("http://nowhere", "Ben"), Contains("expected one such as"));
+  CHECK_THAT(why("http://nowhere", "Ben"), Contains("expected a link such as"));
 }

@@ -48,15 +48,18 @@ TEST_CASE("a misspelt key is answered with the one that was meant, and with noth
 
 TEST_CASE("values of the wrong type or size are named with what was expected") {
   CHECK(about(with(R"("seed": "7")")) ==
-        "#/seed: is \"7\"; expected a non-negative integer; the same seed gives the same run");
-  CHECK_THAT(about(with(R"("seed": 1e300)")), StartsWith("#/seed: is 1e+300; expected a non-negative integer"));
-  CHECK_THAT(about(with(R"("seed": 18446744073709551616)")), StartsWith("#/seed: is 1.8446744073709552e+19; expected"));
+        "#/seed: this is \"7\"; expected a non-negative integer; the same seed gives the same run");
+  CHECK_THAT(about(with(R"("seed": 1e300)")), StartsWith("#/seed: this is 1e+300; expected a non-negative integer"));
+  CHECK_THAT(about(with(R"("seed": 18446744073709551616)")),
+             StartsWith("#/seed: this is 1.8446744073709552e+19; expected"));
   CHECK_THAT(about(with(R"("seed": 9223372036854775808)")), Contains("is too large"));
-  CHECK_THAT(about(with(R"("tick_ms": -1)")), StartsWith("#/tick_ms: is -1; expected the servers' tick, 1 to 60000"));
-  CHECK_THAT(about(with(R"("time_max_ms": 1e18)")), StartsWith("#/time_max_ms: is 1e+18; expected milliseconds"));
-  CHECK_THAT(about(with(R"("resource": [])")), StartsWith("#/resource: is empty; expected"));
+  CHECK_THAT(about(with(R"("tick_ms": -1)")),
+             StartsWith("#/tick_ms: this is -1; expected the servers' tickTime, from 1 to 60000"));
+  CHECK_THAT(about(with(R"("time_max_ms": 1e18)")),
+             StartsWith("#/time_max_ms: this is 1e+18; expected a duration in milliseconds"));
+  CHECK_THAT(about(with(R"("resource": [])")), StartsWith("#/resource: this is empty; expected"));
   CHECK_THAT(about(R"({"clients": {"id": "A"}})"),
-             StartsWith("#/clients: is an object; expected a non-empty list of clients"));
+             StartsWith("#/clients: this is an object; expected a non-empty list of clients"));
   CHECK_THAT(about(with(R"("steps": [{"do": ["pause B"]}])")),
              StartsWith("#/steps/0/do/0: there is no client or server \"B\"; expected \"A\""));
   CHECK_THAT(about(with(R"("steps": [{"do": ["pauze A"]}])")),
@@ -83,32 +86,32 @@ TEST_CASE("recipes that lack what they need, or cannot meet, are refused") {
   CHECK_THAT(about(R"({"clients": [)" + semaphore + R"(, {"id": "A"}], "lock_data": "2"})"),
              StartsWith("#/clients/1: ") && Contains("others use a semaphore on the same path"));
   CHECK_THAT(about(R"({"clients": [{"id": "W", "recipe": "billing_run"}]})"),
-             StartsWith("#/resource/tasks: there are no tasks"));
+             StartsWith("#/resource/tasks: the billing_run recipe needs tasks"));
   CHECK_THAT(about(R"({"clients": [{"id": "X", "recipe": "console", "options": {"commands": ["ls /", "mk /a"]}}]})"),
              StartsWith("#/clients/0/options/commands/1: \"mk /a\" is not a valid zkCli.sh command: \"mk\" is not one "
                         "of the supported commands"));
   CHECK_THAT(about(R"({"clients": [{"id": "A", "job": {"writes": [1], "changes": [1]}}]})"),
              StartsWith("#/clients/0/job: expected either \"writes\""));
   CHECK_THAT(about(R"({"clients": [{"id": "A", "job": {"added_by": "resource"}}]})"),
-             StartsWith("#/clients/0/job/added_by: requires \"changes\""));
+             StartsWith("#/clients/0/job/added_by: this field requires \"changes\""));
   CHECK_THAT(about(with(R"("resource": {"tasks": ["a", "b", "a"]})")),
              StartsWith("#/resource/tasks/2: duplicate task \"a\""));
 }
 
 TEST_CASE("times in which nothing can happen are refused") {
   for (const char* none : {"0", "-5", "0.5"}) {
-    const std::string is = std::string(": is ") + none;
+    const std::string is = std::string(": this is ") + none;
     CHECK_THAT(about(std::string(R"({"clients": [{"id": "A", "session_timeout_ms": )") + none + "}]}"),
-               StartsWith("#/clients/0/session_timeout_ms" + is) && Contains("milliseconds, 1 to"));
+               StartsWith("#/clients/0/session_timeout_ms" + is) && Contains("milliseconds, from 1 to"));
     CHECK_THAT(about(with(std::string(R"("time_max_ms": )") + none)), StartsWith("#/time_max_ms" + is));
     CHECK_THAT(about(with(std::string(R"("tick_ms": )") + none)), StartsWith("#/tick_ms" + is));
   }
 }
 
 TEST_CASE("a run with nobody in it is refused") {
-  CHECK(about(R"({"clients": []})") == "#/clients: is empty; expected a non-empty list of clients");
+  CHECK(about(R"({"clients": []})") == "#/clients: this is empty; expected a non-empty list of clients");
   CHECK_THAT(about(R"({"clients": [{"ids": {"prefix": "C", "count": 0}}]})"),
-             StartsWith("#/clients/0/ids/count: is 0; expected"));
+             StartsWith("#/clients/0/ids/count: this is 0; expected"));
 }
 
 TEST_CASE("more clients than can be played are refused, however they come in") {
@@ -128,7 +131,8 @@ TEST_CASE("of very many faults the first are told, and how many more there are")
   const Outcome refused = run({"play", scratch.file("s.json", text + "]}")});
   CHECK(refused.code == 2);
   CHECK(std::count(refused.err.begin(), refused.err.end(), '\n') == 11);
-  CHECK_THAT(refused.err, Contains("#/clients/1/id: is 5; expected an id") && Contains("lockstep: and 490 more\n"));
+  CHECK_THAT(refused.err,
+             Contains("#/clients/1/id: this is 5; expected an id") && Contains("lockstep: and 490 more\n"));
 }
 
 // ---- Lessons -----------------------------------------------------------------------------------
@@ -175,9 +179,9 @@ TEST_CASE("a variant that breaks nothing is named, and the exit code is 1") {
 TEST_CASE("a missing translation is bad input, with its place") {
   const Outcome missing = check(
       changed("L18-gc-pause", R"({"zh": "长时间 GC 停顿", "en": "A long GC pause"})", R"({"zh": "长时间 GC 停顿"})"));
-  CHECK_THAT(complaint(missing, 2), Contains("#/title: is missing \"en\": non-empty English text"));
+  CHECK_THAT(complaint(missing, 2), Contains("#/title: this object is missing \"en\": non-empty English text"));
   const Outcome empty = check(changed("L18-gc-pause", R"("en": "A long GC pause")", R"("en": "")"));
-  CHECK_THAT(complaint(empty, 2), Contains("#/title/en: is \"\"; expected non-empty English text"));
+  CHECK_THAT(complaint(empty, 2), Contains("#/title/en: this is \"\"; expected non-empty English text"));
 }
 
 TEST_CASE("an unreadable lesson does not keep the others from being checked") {
@@ -239,5 +243,5 @@ TEST_CASE("in a folder every JSON file is checked, whatever its name, and nothin
   const Outcome refused = run({"check", "--lang", "en", scratch.folder()});
   CHECK(refused.code == 2);
   CHECK_THAT(refused.out, Contains("1 lesson"));
-  CHECK_THAT(refused.err, Contains(stranger + ": is a scenario; expected a lesson"));
+  CHECK_THAT(refused.err, Contains(stranger + ": this is a scenario; expected a lesson"));
 }

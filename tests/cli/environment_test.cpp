@@ -62,10 +62,10 @@ TEST_CASE("what only the simulator can do is refused with the place where it is 
     return said.substr(file.size() + 1);
   };
   CHECK_THAT(refusal(R"({"clients": [{"id": "A"}], "servers": ["a", "b", "c", "d", "e", "f"]})", {}),
-             StartsWith("/servers: 6 servers"));
+             StartsWith("/servers: the scenario has 6 servers"));
   CHECK_THAT(refusal(R"({"clients": [{"id": "A"}], "sequence_start": 1001})", {}), StartsWith("/sequence_start: "));
   CHECK_THAT(refusal(R"({"clients": [{"id": "A", "server": "b"}], "servers": ["a", "b"]})", {"--servers", "1"}),
-             StartsWith("/clients/0/server: refers to b"));
+             StartsWith("/clients/0/server: the scenario refers to b"));
 }
 
 TEST_CASE("addresses that are none are bad input") {

@@ -74,7 +74,7 @@ TEST_CASE("files that cannot be read are named") {
 }
 
 TEST_CASE("files that hold no JSON are refused where they go wrong") {
-  CHECK(about_bytes("") == ": is empty; expected JSON");
+  CHECK(about_bytes("") == ": the input is empty; expected JSON");
   CHECK_THAT(about_bytes(std::string("\x7f"
                                      "ELF\x02\x01\0\0\0",
                                      9)),
@@ -86,7 +86,7 @@ TEST_CASE("files that hold no JSON are refused where they go wrong") {
                StartsWith(": line 1, column 4: this byte is not UTF-8"));
   }
   CHECK_THAT(about_bytes("{\"clients\": [{\"id\": \"A\"},]}"),
-             Contains("line 1, column 26: not JSON: trailing comma before ]"));
+             Contains("line 1, column 26: invalid JSON: trailing comma before ]"));
   CHECK_THAT(about_bytes("{\"clients\": [{\"id\": \"A\"}]} trailing"),
              Contains("unexpected content after the JSON value"));
   CHECK_THAT(about_bytes(R"({"clients": [{"id": "A"}], "seed": 1, "seed": 2})"),
@@ -120,9 +120,9 @@ TEST_CASE("a file of another kind is refused by name") {
   const std::string trace = scratch.file("run.jsonl", trace_of(kLesson));
   const std::string scenario = scratch.file("s.json", R"({"clients": [{"id": "A"}]})");
   const std::string script = scratch.file("d.json", R"({"steps": [{"open": "x.json"}, {"key": "space"}]})");
-  CHECK(complaint(run({"check", trace}), 2) == trace + ": is a trace; expected a lesson");
+  CHECK(complaint(run({"check", trace}), 2) == trace + ": this is a trace; expected a lesson");
   CHECK(complaint(run({"check", scenario}), 2) ==
-        scenario + ": is a scenario; expected a lesson, or a scenario with \"claims\"");
+        scenario + ": this is a scenario; expected a lesson, or a scenario with \"claims\"");
   CHECK_THAT(complaint(run({"play", script}), 2), Contains("is a script for `lockstep drive`; expected a lesson"));
   CHECK_THAT(complaint(run({"drive", kLesson}), 2), Contains(kLesson));
   for (const char* other : {"[]", "7", "\"text\"", "null", "{}", R"({"openapi": "3.0", "paths": {}, "info": {}})"}) {
@@ -173,7 +173,7 @@ TEST_CASE("a line of a trace has a longest length") {
   Start start;
   start.arguments = {"play", path};
   start.seconds = 20;
-  CHECK_THAT(complaint(run(start), 2), StartsWith(path + ":2: exceeds the size limit of 32 MiB"));
+  CHECK_THAT(complaint(run(start), 2), StartsWith(path + ":2: the input exceeds the size limit of 32 MiB"));
 }
 
 TEST_CASE("a trace and a lesson can come through a pipe") {
@@ -192,6 +192,6 @@ TEST_CASE("a trace and a lesson can come through a pipe") {
 
 TEST_CASE("a trace that was saved as one pretty object is recognized") {
   CHECK_THAT(about_bytes("{\n  \"lockstep_trace\": 1,\n  \"events\": []\n}\n"),
-             Contains("is a trace that has been reformatted"));
+             Contains("this trace has been reformatted"));
   CHECK_THAT(about_bytes("{\"lockstep_trace\": 7}\n"), Contains(":1#/lockstep_trace: unsupported trace format 7"));
 }

@@ -73,10 +73,10 @@ TEST_CASE("join: what it cannot do is said in one line") {
   };
   CHECK_THAT(refused({"127.0.0.1:x", "/class", "--name", "Anna"}, 2), StartsWith("CONNECT: "));
   CHECK_THAT(refused({"127.0.0.1:1", "class", "--name", "Anna"}, 2),
-             StartsWith("class: is not a valid ZooKeeper path"));
+             StartsWith("class: this is not a valid ZooKeeper path"));
   CHECK_THAT(refused({"127.0.0.1:1", "/class", "--name", "a\x1b[2J"}, 2), StartsWith("--name: expected 1 to 24"));
-  CHECK_THAT(
-      complaint(run({"servers", "--bind", "203.0.113.9"}), 2),
-      StartsWith("--bind 203.0.113.9: is not an address of this machine; expected one of ") && Contains("127.0.0.1"));
+  CHECK_THAT(complaint(run({"servers", "--bind", "203.0.113.9"}), 2),
+             StartsWith("--bind 203.0.113.9: this address does not belong to this machine; expected one of ") &&
+                 Contains("127.0.0.1"));
 }
 #endif

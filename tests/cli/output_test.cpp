@@ -96,7 +96,8 @@ TEST_CASE("places that cannot be written to are named, and nothing is left there
     CHECK_THAT(complaint(run(command(scratch.path("no/p.png"))), 2),
                Contains("no/p.png: ") && Contains("there is no directory"));
     CHECK_THAT(complaint(run(command(old + "/p.png")), 2), Contains("is not a directory"));
-    CHECK_THAT(complaint(run(command("/proc/lockstep.png")), 2), Contains("/proc/lockstep.png: cannot be written"));
+    CHECK_THAT(complaint(run(command("/proc/lockstep.png")), 2),
+               Contains("/proc/lockstep.png: the file cannot be written"));
     CHECK_THAT(complaint(run(command("")), 2), Contains("--out \"\": expected"));
   }
   CHECK_THAT(complaint(run(playing_to(scratch.folder())), 2), Contains("is a directory"));
@@ -109,7 +110,7 @@ TEST_CASE("places that cannot be written to are named, and nothing is left there
 
 TEST_CASE("a full disk is the environment's fault, and devices stay what they are") {
   CHECK_THAT(complaint(run(playing_to("/dev/full")), 3),
-             Contains("/dev/full: cannot be written: No space left on device"));
+             Contains("/dev/full: the file cannot be written: No space left on device"));
   CHECK(run(playing_to("/dev/null")).code == 0);
   CHECK(std::filesystem::is_character_file("/dev/full"));
   CHECK(std::filesystem::is_character_file("/dev/null"));
@@ -120,7 +121,7 @@ TEST_CASE("a full disk is the environment's fault, and devices stay what they ar
     Start start;
     start.arguments = arguments;
     start.out = Stdout::kFull;
-    CHECK_THAT(complaint(run(start), 3), StartsWith("standard output: cannot be written to: No space left on device"));
+    CHECK_THAT(complaint(run(start), 3), StartsWith("standard output: write failed: No space left on device"));
   }
 }
 
@@ -128,7 +129,7 @@ TEST_CASE("a closed stdout is told, and no file takes its place") {
   Start start;
   start.arguments = {"play", kLesson};
   start.out = Stdout::kClosed;
-  CHECK_THAT(complaint(run(start), 3), StartsWith("standard output: cannot be written to: Bad file descriptor"));
+  CHECK_THAT(complaint(run(start), 3), StartsWith("standard output: write failed: Bad file descriptor"));
 }
 
 TEST_CASE("a reader that has seen enough ends it quietly") {

@@ -89,7 +89,8 @@ TEST_CASE("what cannot be recorded is refused by name") {
     return complaint(run(arguments), 2);
   };
   CHECK_THAT(refused("film.avi", {}), Contains("must end in .gif or .mp4"));
-  CHECK_THAT(refused("film.gif", {"--from", "9s", "--to", "8s"}), Contains("--to 8s: is earlier than --from 9s"));
+  CHECK_THAT(refused("film.gif", {"--from", "9s", "--to", "8s"}),
+             Contains("--to 8s: this time is earlier than --from 9s"));
   CHECK_THAT(refused("film.gif", {"--from", "1h"}), Contains("--from 1h: expected a step"));
   CHECK_THAT(refused("film.gif", {"--speed", "0"}), Contains("--speed 0: expected a number from 0.1 to 16"));
   CHECK_THAT(refused("film.gif", {"--fps", "51"}), Contains("--fps 51: expected"));
@@ -106,5 +107,5 @@ TEST_CASE("a run is told as Mermaid and ShiViz read it, only a diagram can be of
   CHECK_THAT(told({"mermaid", "--from", "8.57s"}).out, !Contains("write 70") && Contains("write 60"));
   CHECK_THAT(told({"shiviz"}).out, StartsWith("(?<event>.*)\\n(?<host>") && Contains("\nA {\"A\":1}\n"));
   CHECK_THAT(complaint(told({"json", "--to", "1s"}), 2),
-             Contains("--to: only applies to diagrams; add --format mermaid"));
+             Contains("--to: this option only applies to diagrams; add --format mermaid"));
 }

@@ -65,7 +65,7 @@ TEST_CASE("progress is summed up, taken along, added to another's and begun anew
   CHECK(added.code == 0);
   CHECK_THAT(added.out, Contains("1 of " + lessons() + " finished") && Contains("1 of 2 correct") &&
                             Contains("Challenges   1 of ") && Contains("1 of 73 practiced"));
-  CHECK_THAT(run({"progress", "--lang", "zh"}).out, Contains("1 / " + lessons() + " 学完"));
+  CHECK_THAT(run({"progress", "--lang", "zh"}).out, Contains("已学完 1 / " + lessons()));
 
   const std::string taken = scratch.path("taken.json");
   CHECK(run({"progress", "--export", taken}).code == 0);
@@ -89,7 +89,7 @@ TEST_CASE("what is no progress is refused, and changes nothing") {
   CHECK(scratch.names().empty());
   const Setting nowhere("XDG_DATA_HOME", nullptr);
   const Setting homeless("HOME", nullptr);
-  CHECK_THAT(complaint(run({"progress"}), 3), StartsWith("HOME: is not set"));
+  CHECK_THAT(complaint(run({"progress"}), 3), StartsWith("HOME: this variable is not set"));
 }
 
 TEST_CASE("interview cards are written as Markdown and for Anki") {

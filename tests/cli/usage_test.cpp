@@ -118,7 +118,7 @@ TEST_CASE("pictures of no size, of no moment, of nobody, of no kind are refused"
   CHECK_THAT(of_draw("--font", "nan"), Contains("--font nan"));
   CHECK_THAT(of_draw("--theme", "pink"), Contains("\"dark\", \"light\" or \"print\""));
   CHECK_THAT(of_draw("--at", "1000000"), Contains("--at 1000000: expected a step from 0 (the start) to "));
-  CHECK_THAT(of_draw("--at", "3600s"), Contains("--at 3600s: is after the last event"));
+  CHECK_THAT(of_draw("--at", "3600s"), Contains("--at 3600s: this time is after the last event"));
   CHECK_THAT(of_draw("--at", "-1"), Contains("--at -1: expected a step from 0"));
   CHECK_THAT(of_draw("--at", "soon"), Contains("--at soon"));
   CHECK_THAT(of_draw("--at", "-8s"), Contains("--at -8s"));
@@ -139,7 +139,8 @@ TEST_CASE("options that mean nothing here are not passed over in silence") {
   REQUIRE(run({"play", kLesson, "--format", "json", "--out", trace}).code == 0);
   CHECK_THAT(usage_complaint({"play", trace, "--seed", "2"}), Contains("is a trace") && Contains("--seed"));
   CHECK_THAT(usage_complaint({"play", trace, "--tick", "100"}), Contains("is a trace") && Contains("--tick"));
-  CHECK_THAT(usage_complaint({"--live", trace}), StartsWith(trace + ": is a trace, so --live does not apply"));
+  CHECK_THAT(usage_complaint({"--live", trace}),
+             StartsWith(trace + ": this file is a trace, so --live does not apply"));
   const std::string scenario = scratch.file("s.json", R"({"clients": [{"id": "A"}]})");
   CHECK_THAT(usage_complaint({"play", scenario, "--variant", "x"}),
              Contains("is not a lesson") && Contains("--variant"));

@@ -167,13 +167,13 @@ TEST_CASE("watch: what it cannot look at is named, and a secret is not") {
     return complaint(run(arguments), code);
   };
   CHECK_THAT(refused({"zk1:x", "/locks"}, 2), StartsWith("CONNECT: server address 1 is not valid"));
-  CHECK_THAT(refused({"127.0.0.1:1", "locks"}, 2), StartsWith("locks: is not a valid ZooKeeper path"));
+  CHECK_THAT(refused({"127.0.0.1:1", "locks"}, 2), StartsWith("locks: this is not a valid ZooKeeper path"));
   CHECK_THAT(refused({"127.0.0.1:1"}, 3), StartsWith("127.0.0.1:1: "));
-  CHECK_THAT(refused({"127.0.0.1:1", "--out", scratch.path("seen")}, 2), Contains("specify its PATH"));
+  CHECK_THAT(refused({"127.0.0.1:1", "--out", scratch.path("seen")}, 2), Contains("specify the lock's PATH"));
   CHECK_THAT(refused({"127.0.0.1:1", "/locks", "--once"}, 3),
              StartsWith("127.0.0.1:1: cannot reach a server at this address (Connection refused)"));
   CHECK_THAT(refused({"127.0.0.1:1", "/locks", "--auth-file", scratch.path("none")}, 2), Contains("cannot be read"));
   const std::string secret = refused({"127.0.0.1:1", "/locks", "--auth-file", scratch.file("a", "hunter2\n")}, 2);
-  CHECK_THAT(secret, Contains("is not user:password") && !Contains("hunter2"));
+  CHECK_THAT(secret, Contains("is not in the form user:password") && !Contains("hunter2"));
 }
 #endif

@@ -117,7 +117,7 @@ TEST_CASE("a challenge that nobody could win or lose is refused") {
   };
   CHECK_THAT(refused("billed_once", R"({"id": "A"})"), Catch::Contains("#/goal: \"billed_once\" does not apply"));
   CHECK_THAT(refused("one_holder", R"({"id": "A", "recipe": "redlock"})"),
-             Catch::Contains("#/scenario: cannot be explored"));
+             Catch::Contains("#/scenario: the scenario cannot be explored"));
 }
 
 TEST_CASE("the consequences of a win replay in the simulator until nothing more can happen") {

@@ -83,8 +83,9 @@ TEST_CASE("an answer that never differs is reported, unless the lesson says why"
     patch(l, "/beats/0/predict/answer/at", R"("/facts/writes_refused")");
     patch(l, "/beats/0/predict/events", R"(["acquired"])");
   };
-  CHECK(problems_after(same_answer) == Lines{"/beats/0/predict/answer: is the same in every variant; add a variant "
-                                             "that changes it, or explain why in \"same_because\""});
+  CHECK(problems_after(same_answer) ==
+        Lines{"/beats/0/predict/answer: the answer is the same in every variant; add a variant "
+              "that changes it, or explain why in \"same_because\""});
   CHECK(problems_after([&](json& l) {
           same_answer(l);
           patch(l, "/beats/0/predict/same_because", R"({"zh": "没有检查", "en": "There is no check"})");
@@ -105,17 +106,19 @@ TEST_CASE("a question that is put too late, or whose moment never comes, is repo
     return problems_after([&](json& l) { patch(l, "/beats/0/predict/answer/until", conditions); });
   };
   CHECK(until(R"([{"at": "/facts/holders", "is": 0}])").front() ==
-        "/beats/0/predict/answer: is already known when the question is asked; ask earlier, or use a later condition");
-  CHECK(until(R"([{"at": "/facts/holders", "is": 5}])").front() ==
-        "/beats/0/predict/answer: is never determined: its condition is not met after the question");
+        "/beats/0/predict/answer: the answer is already known when the question is asked; ask earlier, or use a later "
+        "condition");
+  CHECK(
+      until(R"([{"at": "/facts/holders", "is": 5}])").front() ==
+      "/beats/0/predict/answer: the answer is never determined: its condition is not met after the question is asked");
 }
 
 TEST_CASE("a beat that is never reached is reported, for variants too") {
   const std::string why = "its condition is not met after the previous step";
   CHECK(problems_after([](json& l) { patch(l, "/beats/1/until/0/is", R"("failed")"); }) ==
-        Lines{"/beats/1: is never reached: " + why});
+        Lines{"/beats/1: this step is never reached: " + why});
   CHECK(problems_after([](json& l) { patch(l, "/beats/3/only_in", R"(["crash"])"); }) ==
-        Lines{"/beats/3/only_in: is never reached in variant \"crash\": " + why});
+        Lines{"/beats/3/only_in: this step is never reached in variant \"crash\": " + why});
 }
 
 TEST_CASE("a deciding event that did not happen is reported") {
@@ -155,7 +158,7 @@ TEST_CASE("the table has a column for each variant, aligned in both languages") 
         "1 lesson, 0 failed\n");
   std::ostringstream zh;
   write_report(report, trace::Language::kZh, zh);
-  CHECK(zh.str().find("断言 value  成立  不成立    成立    不成立  通过\n") != std::string::npos);
+  CHECK(zh.str().find("断言 value  成立      不成立    成立    不成立  通过\n") != std::string::npos);
   CHECK(columns_of("断言 a−b") == 8);
 
   json broken = tiny();

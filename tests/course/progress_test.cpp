@@ -95,15 +95,16 @@ TEST_CASE("what is no record of progress is refused, with its place") {
   const json good = progress_to_json({});
   REQUIRE(progress_problem(good).empty());
   CHECK(progress_problem(json::array()) ==
-        "p.json: is not a progress file; expected an object with \"lockstep_progress\": 1");
+        "p.json: this is not a progress file; expected an object with \"lockstep_progress\": 1");
   json bad = good;
   bad["lockstep_progress"] = 2;
   CHECK(progress_problem(bad) ==
-        "p.json#/lockstep_progress: is 2: the file was written by a newer Lockstep; this version supports up to 1");
+        "p.json#/lockstep_progress: the file was written by a newer Lockstep and uses format 2; this version supports "
+        "formats up to 1");
   bad = good;
   bad["cards"]["Q01"]["2026-02-30"] = "all";
   CHECK(progress_problem(bad) ==
-        "p.json#/cards/Q01/2026-02-30: \"2026-02-30\" is not a valid date; expected one such as \"2026-01-10\"");
+        "p.json#/cards/Q01/2026-02-30: \"2026-02-30\" is not a valid date; expected a date such as \"2026-01-10\"");
   bad = good;
   bad["cards"]["Q01"]["2026-02-03"] = "most";
   CHECK(progress_problem(bad).find("#/cards/Q01/2026-02-03") != std::string::npos);

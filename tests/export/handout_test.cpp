@@ -142,5 +142,5 @@ TEST_CASE("a handout is a PDF with as many pages as lessons, and a lesson that i
   for (int i = 0; i < 7; ++i) endless.summary.zh += endless.summary.zh;
   const auto refused = picture::handout_of({std::make_shared<const course::Lesson>(endless)}, {});
   REQUIRE_FALSE(refused.ok());
-  CHECK(describe(refused.problems().front()).find("endless.json: does not fit on one page") == 0);
+  CHECK(describe(refused.problems().front()).find("endless.json: the handout does not fit on one page") == 0);
 }

@@ -154,7 +154,7 @@ TEST_CASE("a drive that fails says where and why") {
   SECTION("a picture that cannot be written") {
     const Finished nowhere = drive_steps(screen, R"([{"picture": "/nowhere/p.png"}])");
     CHECK(nowhere.exit_code == 2);
-    CHECK(holds(nowhere.errors, "#/steps/0: /nowhere/p.png: cannot be written"));
+    CHECK(holds(nowhere.errors, "#/steps/0: /nowhere/p.png: the file cannot be written"));
     CHECK(drive_steps(screen, R"([{"picture": "/dev/full"}])").exit_code == 3);
   }
   SECTION("a step that does not exist") {

@@ -77,8 +77,8 @@ class Editing(SandboxCase):
     def test_form_writes_the_scenario(self):
         self.drive(
             keys("ctrl+n"), click("add-client", "add-client", "select/B", "remove-client", "all"),
-            click("client/session_timeout_ms"), enter("x"), see("Not changed"),
-            keys("ctrl+s"), not_see("dialog/save"), keys("ctrl+a"), enter("8000"), not_see("Not changed"),
+            click("client/session_timeout_ms"), enter("x"), see("not applied"),
+            keys("ctrl+s"), not_see("dialog/save"), keys("ctrl+a"), enter("8000"), not_see("not applied"),
             click("servers", "add-server", "add-server", "add-server"), keys("ctrl+z"),
             click("database"), choose("resource/rule", "greater"), see("top/fencing*on"),
             click("resource/initial"), [{"type": "50"}], keys("ctrl+s"), enter("我的锁"), not_see("unsaved changes"),
@@ -112,7 +112,7 @@ class Editing(SandboxCase):
             click("violation/one_holder"), expect("/facts/believers", 2),
             click("options/believe_wake_up"), until(stuck), not_see(two_holders),
             choose("options/vanished_predecessor", "look_again"), until(stuck),
-            click("options/forget_early_events"), until("No violation"), see("Some bugs are still on"))
+            click("options/forget_early_events"), until("No violation"), see("Some bugs are still enabled"))
 
 
 class Files(SandboxCase):
@@ -120,14 +120,14 @@ class Files(SandboxCase):
         mine, other = self.write("a.json"), self.write("b.json")
         (self.folder / "c.json").write_text("{", encoding="utf-8")
         self.drive(
-            keys("ctrl+o"), enter("a"), click("remove-client"), see("Undo restores"), keys("ctrl+z"),
+            keys("ctrl+o"), enter("a"), click("remove-client"), see("Undo to restore"), keys("ctrl+z"),
             click("servers", "add-server"),
             keys("ctrl+n"), see("Save the changes"), keys("escape"),
             keys("ctrl+o"), enter("c"), see("dialog/open"), keys("ctrl+a"), enter("b"), see("Save the changes"),
             keys("escape", "escape", "ctrl+shift+s"), enter("b"), see("already exists"),
             keys("escape"), enter("no/such"), see("dialog/save"), keys("escape"),
             [{"drop": "lessons/L18-gc-pause.json"}], keys("ctrl+e"), see("Save the changes"), keys("escape"),
-            click("top/sandbox"), see("Servers: 2"), keys("ctrl+n", "enter"), see("No file yet"))
+            click("top/sandbox"), see("Servers: 2"), keys("ctrl+n", "enter"), see("Not saved yet"))
         self.assertEqual(read_json(mine), {**SCENARIO, "servers": ["zk1", "zk2"]})
         self.assertEqual(read_json(other), SCENARIO)
 
@@ -180,7 +180,7 @@ class Everything(SandboxCase):
         schema = read_json(self.program.data / "assets/scenario.schema.json")
         recipes = schema["definitions"]["client"]["properties"]["recipe"]["enum"]
         self.drive([{"font_px": 13}], keys("ctrl+e"), click("clients"), *(
-            choose("client/recipe", recipe) + not_see("Not changed") + not_see("form.") for recipe in recipes))
+            choose("client/recipe", recipe) + not_see("not applied") + not_see("form.") for recipe in recipes))
 
     def test_every_lesson_opens(self):
         self.drive(*([{"open": str(lesson)}] + keys("ctrl+e") + see("sandbox/run")

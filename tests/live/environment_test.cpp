@@ -50,7 +50,7 @@ TEST_CASE("a server that never answers is named", "[live]") {
   const live::Descriptor silent = live::listen_on_free_port(port);
   const auto problem = problem_with(connected_to("127.0.0.1:" + std::to_string(port)));
   CHECK(problem.kind == scenario::ProblemKind::kEnvironment);
-  CHECK_THAT(problem.message, Contains("does not answer") && Contains("1000 ms"));
+  CHECK_THAT(problem.message, Contains("did not answer") && Contains("1000 ms"));
 }
 
 TEST_CASE("a server that is no ZooKeeper is named with what it said", "[live]") {

@@ -30,22 +30,22 @@ TEST_CASE("plain JSON is read as it stands") {
 }
 
 TEST_CASE("broken JSON is refused with line and column") {
-  CHECK(complaint(" \n") == "f.json: is empty; expected JSON");
+  CHECK(complaint(" \n") == "f.json: the input is empty; expected JSON");
   CHECK(begins(complaint("{\n  \"a\": tru }"), "f.json: line 2, column 11: not JSON"));
   CHECK(begins(complaint("{\"a\": 1"), "f.json: line 1, column 7: not JSON"));
 }
 
 TEST_CASE("the usual slips are told apart") {
   const std::vector<std::pair<std::string, std::string>> slips = {
-      {"{\"a\": 1,}", "line 1, column 9: not JSON: trailing comma before }; remove the comma"},
-      {"[1, 2, ]", "line 1, column 8: not JSON: trailing comma before ]"},
-      {"[1 2]", "line 1, column 5: not JSON: expected a comma or ] before this"},
+      {"{\"a\": 1,}", "line 1, column 9: invalid JSON: trailing comma before }; remove the comma"},
+      {"[1, 2, ]", "line 1, column 8: invalid JSON: trailing comma before ]"},
+      {"[1 2]", "line 1, column 5: invalid JSON: expected a comma or ] before this"},
       {"{\"a\": 1 \"b\": 2}", "expected a comma or } before this"},
       {"{\"a\" 1}", "a colon is missing"},
-      {"{a: 1}", "line 1, column 2: not JSON: expected a key in double quotes"},
+      {"{a: 1}", "line 1, column 2: invalid JSON: expected a key in double quotes"},
       {"{'a': 1}", "double quotes, not single quotes"},
       {"{\"a\": 1} // note", "unexpected content after the JSON value"},
-      {"{\n// note\n\"a\": 1}", "line 2, column 1: not JSON: JSON does not allow comments"},
+      {"{\n// note\n\"a\": 1}", "line 2, column 1: invalid JSON: JSON does not allow comments"},
       {"{\"a\": 1e999}", "line 1, column 12: this number is too large"},
       {"{\"a\": \"x", "may be truncated"},
       {"{\"a\": [1, 2", "may be truncated"},
@@ -55,13 +55,13 @@ TEST_CASE("the usual slips are told apart") {
       {"{\"a\": \"x\ny\"}", "write line breaks as \\n"},
       {"{\"a\": \"C:\\new\\dir\"}", "invalid escape sequence"},
       {"{\"a\": \"\\ud800\"}", "this \\u escape is not a valid character"},
-      {"# Lessons", "line 1, column 1: not JSON: expected { at the start"},
+      {"# Lessons", "line 1, column 1: invalid JSON: expected { at the start"},
       {"{\"a\": NaN}", "expected a string in double quotes, a number, true, false, null, { or ["},
       {std::string("\x7f"
                    "ELF\0\0",
                    6),
-       "line 1, column 1: not JSON: this is not a text file"},
-      {std::string("\xff\xfe{\0}\0", 6), "is UTF-16; save the file as UTF-8"},
+       "line 1, column 1: invalid JSON: this is not a text file"},
+      {std::string("\xff\xfe{\0}\0", 6), "the file is encoded as UTF-16; save it as UTF-8"},
   };
   for (const auto& [text, said] : slips) {
     INFO(text);
@@ -78,7 +78,7 @@ TEST_CASE("control characters in texts and keys are refused, escaped or not") {
 
 TEST_CASE("JSON of more than 32 MiB is refused before it is read") {
   CHECK(complaint(std::string((32u << 20) + 1, ' ')) ==
-        "f.json: exceeds the size limit of 32 MiB for a single JSON value");
+        "f.json: the input exceeds the size limit of 32 MiB for a single JSON value");
 }
 
 TEST_CASE("a problem is told on one line, whatever it quotes") {
@@ -130,5 +130,5 @@ TEST_CASE("files that cannot be read are named with the reason") {
   CHECK(within.problems().front().message == "there is no directory " + data_folder() + "/README.md; check the path");
   const auto folder = read_file(data_folder());
   REQUIRE_FALSE(folder.ok());
-  CHECK(folder.problems().front().message == "is a directory; expected a file");
+  CHECK(folder.problems().front().message == "this is a directory; expected a file");
 }

@@ -166,12 +166,13 @@ TEST_CASE("a misspelt key is reported where it stands, with the one that was mea
 TEST_CASE("wrong types and bounds say what stands there and what was expected") {
   CHECK(complaints(R"({"clients": [{"id": 7}]})") ==
         std::vector<std::string>{
-            "/scenario/clients/0/id: is 7; expected an id: 1 to 32 letters, digits, \"_\" or \"-\""});
+            "/scenario/clients/0/id: this is 7; expected an id: 1 to 32 letters, digits, \"_\" or \"-\""});
   CHECK(complaints(R"({"clients": [{"id": "A", "options": {"believe_wake_up": 1}}]})") ==
-        std::vector<std::string>{"/scenario/clients/0/options/believe_wake_up: is 1; expected true or false"});
+        std::vector<std::string>{"/scenario/clients/0/options/believe_wake_up: this is 1; expected true or false"});
   CHECK(complaints(R"({"clients": [{"id": "A", "options": {"watch": "all"}}]})") ==
-        std::vector<std::string>{"/scenario/clients/0/options/watch: is \"all\"; expected what a waiter watches: "
-                                 "\"predecessor\", \"smallest\" or \"children\""});
+        std::vector<std::string>{
+            "/scenario/clients/0/options/watch: this is \"all\"; expected what a waiting client watches: "
+            "\"predecessor\", \"smallest\" or \"children\""});
   CHECK(place_of(R"("tick_ms": 0)") == "/scenario/tick_ms");
   CHECK(place_of(R"("sequence_overflow": "wraps")") == "/scenario/sequence_overflow");
   CHECK(place_of(R"("sequence_start": -1)") == "/scenario/sequence_start");
@@ -186,7 +187,7 @@ TEST_CASE("wrong types and bounds say what stands there and what was expected") 
 
 TEST_CASE("there is at least one client, and at most ten thousand") {
   CHECK(complaints(R"({"clients": []})") ==
-        std::vector<std::string>{"/scenario/clients: is empty; expected a non-empty list of clients"});
+        std::vector<std::string>{"/scenario/clients: this is empty; expected a non-empty list of clients"});
   CHECK(complaints("{}").size() == 1);
   CHECK(read(R"({"clients": [{"ids": {"prefix": "C", "count": 10000}}]})").clients.size() == 10000);
   CHECK(place_of_client(R"({"ids": {"prefix": "C", "count": 10000}}, {"id": "A"})") == "/scenario/clients");
@@ -209,16 +210,16 @@ TEST_CASE("ids are unique over clients, servers and the resource") {
 TEST_CASE("one to seven servers make an ensemble, and one at least has a vote") {
   CHECK(complaints(R"({"clients": [{"id": "A"}], "servers": ["z1", "z2", {"id": "z3", "observer": true}]})").empty());
   CHECK(complaints(R"({"clients": [{"id": "A"}], "servers": [{"id": "z1", "observer": true}]})") ==
-        std::vector<std::string>{
-            "/scenario/servers: has only observers, which cannot vote; expected at least one voting server"});
+        std::vector<std::string>{"/scenario/servers: the ensemble has only observers, which cannot vote; expected at "
+                                 "least one voting server"});
   CHECK(complaints(R"({"clients": [{"ids": {"prefix": "C", "count": 3}, "server": "zk9"}], "servers": ["zk1"]})") ==
         std::vector<std::string>{"/scenario/clients/0/server: there is no server \"zk9\"; expected \"zk1\""});
   CHECK(complaints(R"({"clients": [{"id": "A"}], "servers": [{"id": "zk1", "observer": "yes"}]})") ==
-        std::vector<std::string>{"/scenario/servers/0/observer: is \"yes\"; expected true or false"});
+        std::vector<std::string>{"/scenario/servers/0/observer: this is \"yes\"; expected true or false"});
   CHECK(complaints(R"({"clients": [{"id": "A"}], "servers": [{"id": "zk1", "observr": true}]})") ==
         std::vector<std::string>{"/scenario/servers/0/observr: unknown key; did you mean \"observer\"?"});
   CHECK(complaints(R"({"clients": [{"id": "A"}], "servers": ["1","2","3","4","5","6","7","8"]})") ==
-        std::vector<std::string>{"/scenario/servers: has 8 servers; at most 7 are supported"});
+        std::vector<std::string>{"/scenario/servers: the scenario has 8 servers; at most 7 are supported"});
 }
 
 TEST_CASE("a link that does not exist is told with some that do, and each complaint once") {
@@ -226,9 +227,10 @@ TEST_CASE("a link that does not exist is told with some that do, and each compla
     return complaints(R"({"clients": [{"id": "A"}], "servers": ["zk1", "zk2"], "steps": [{"do": [")" + action +
                       R"("]}]})");
   };
-  CHECK(complaints_about("cut zk1>db") ==
-        std::vector<std::string>{"/scenario/steps/0/do/0: there is no link \"zk1>db\"; expected one such as \"A>db\", "
-                                 "\"zk1>zk2\" (one way) or \"A-zk1\" (both ways)"});
+  CHECK(
+      complaints_about("cut zk1>db") ==
+      std::vector<std::string>{"/scenario/steps/0/do/0: there is no link \"zk1>db\"; expected a link such as \"A>db\", "
+                               "\"zk1>zk2\" (one way) or \"A-zk1\" (both ways)"});
   CHECK(complaints_about("partition ,").size() == 1);
 }
 
@@ -248,7 +250,7 @@ TEST_CASE("what a step names must exist") {
   CHECK(complaints(R"({"clients": [{"id": "A"}],
                        "steps": [{"at_line": {"client": "A", "line": "check"}, "do": ["pause A"]}]})") ==
         std::vector<std::string>{
-            "/scenario/steps/0/at_line/line: client \"A\" has no line \"check\" in its listing; "
+            "/scenario/steps/0/at_line/line: client \"A\" has no line \"check\" in its code; "
             "expected \"create\", "
             "\"find\", \"list\", \"look\", \"watch\", \"wait\", \"work\", \"write\" or \"release\""});
 }

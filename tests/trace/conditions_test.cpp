@@ -97,7 +97,7 @@ TEST_CASE("a pointer that nothing could ever be at is told, with what was expect
           "there is no field \"zxd\" in /servers/zk1: expected one of process, role, serving, zxid, logged, epoch, "
           "leader, vote");
   REQUIRE_FALSE(known_pointer("/clients/A/belief/x", why));
-  REQUIRE(why == "/clients/A/belief is a single value: expected the pointer to end there");
+  REQUIRE(why == "/clients/A/belief is a single value and has no fields; remove the rest of the pointer");
   REQUIRE_FALSE(known_pointer("/clients/A/danger/x", why));
   REQUIRE_FALSE(known_pointer("/time_us/x", why));
   REQUIRE_FALSE(known_pointer("facts/holders", why));

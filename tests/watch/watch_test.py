@@ -213,7 +213,7 @@ class Watch(unittest.TestCase):
             for _ in range(2):
                 self.client.create(f"/{name}/{name}", ephemeral=True, sequence=True, makepath=True)
             output = watch(self.address, "/" + name, "--out", trace, stderr=subprocess.STDOUT)
-            self.assertEqual("cannot show the holders" in output, warns)
+            self.assertEqual("cannot show who holds" in output, warns)
 
 
 if __name__ == "__main__":
