@@ -4,6 +4,7 @@
 
 #include "compare/matcher.h"
 #include "sim/projection.h"
+#include "trace/time_math.h"
 
 namespace lockstep::play {
 namespace {
@@ -40,7 +41,7 @@ Matcher::Matcher(const trace::Trace& recorded)
   now_.world = start_;
   for (int64_t i = 0; i < recorded.size(); ++i) {
     if (const std::string lane = closed_by(recorded.event(i)); !lane.empty()) {
-      closings_.push_back({recorded.event(i).time_us, lane});
+      closings_.push_back({std::min(recorded.event(i).time_us, trace::kTimeHorizon), lane});
     }
     auto seen = observation_of(recorded.event(i), observed_);
     if (!seen) continue;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "recipes/traits.h"
+#include "trace/time_math.h"
 
 namespace lockstep::play {
 namespace {
@@ -82,7 +83,8 @@ std::optional<Observation> observation_of(const trace::Event& event, const Obser
   const bool of_server = std::find(servers.begin(), servers.end(), event.lane) != servers.end();
   if (of_server && event.kind == EventKind::kStarted) return std::nullopt;
   if (!of_server && event.kind == EventKind::kFailedRequest) return std::nullopt;  // Its library said so.
-  Observation seen{.event = event.index, .time_us = event.time_us, .lane = event.lane, .kind = event.kind};
+  const TimeUs time_us = std::min(event.time_us, trace::kTimeHorizon);
+  Observation seen{.event = event.index, .time_us = time_us, .lane = event.lane, .kind = event.kind};
   if (of_server) seen.lane = kServersLane;
   if (event.kind == EventKind::kIntervened) seen.lane = "<";  // It is told in different lanes.
   switch (event.kind) {

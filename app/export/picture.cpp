@@ -8,6 +8,7 @@
 #include "scene/stage/stage.h"
 #include "scene/timeline/timeline.h"
 #include "trace/formats/text.h"
+#include "trace/time_math.h"
 
 namespace lockstep::picture {
 namespace {
@@ -91,17 +92,17 @@ Pictures::Pictures(const trace::Trace& trace, const scene::TextMeasure& measure,
 }
 
 Scene Pictures::timeline_at(int64_t index, TimeUs now_us, float height_max) const {
-  constexpr TimeUs kLatest = INT64_MAX / 4;  // a file may say anything; the axis needs room behind it
+  const TimeUs from = std::min(options_.from_us, trace::kTimeHorizon - 1);
   const TimeUs last = options_.to_us >= 0 ? options_.to_us : std::max(timeline_.end_us(), now_us);
-  const TimeUs end = std::clamp(last, options_.from_us + 1, kLatest);
+  const TimeUs end = std::clamp(last, from + 1, trace::kTimeHorizon);
   scene::TimelineInput input{.trace = trace_,
                              .index = timeline_,
                              .measure = measure_,
                              .size = {options_.size.w, 0},
                              .font_px = options_.font_px,
                              .language = options_.language,
-                             .from_us = options_.from_us,
-                             .to_us = end + (end - options_.from_us) / 50 + 1,
+                             .from_us = from,
+                             .to_us = end + (end - from) / 50 + 1,
                              .at_us = now_us,
                              .position = index,
                              .chosen = options_.chosen,

@@ -120,7 +120,7 @@ std::string seconds_text(TimeUs time_us) {
   const int digits = time_us < 10 * kSecond ? 2 : time_us < 100 * kSecond ? 1 : 0;
   TimeUs unit = kSecond;
   for (int i = 0; i < digits; ++i) unit /= 10;
-  const TimeUs rounded = (time_us + unit / 2) / unit;
+  const TimeUs rounded = time_us / unit + (time_us % unit >= unit / 2 ? 1 : 0);
   if (digits == 0) return std::to_string(rounded);
   const TimeUs whole = kSecond / unit;
   std::string part = std::to_string(rounded % whole);

@@ -2,7 +2,8 @@
 
 # The parsers of the live and classroom layers, so that the rest of those layers need not be compiled.
 set(parsers classroom/doorkeeper live/system/address live/system/sockets live/zookeeper/election_greeting
-            live/zookeeper/packet_decoder live/zookeeper/truth live/zookeeper/txnlog live/zookeeper/zookeeper_request)
+            live/zookeeper/packet_decoder live/zookeeper/truth live/zookeeper/txnlog live/zookeeper/zookeeper_request
+            live/zookeeper/greeting live/zookeeper/zookeeper_guard)
 list(TRANSFORM parsers REPLACE ".+" "${CMAKE_SOURCE_DIR}/app/\\0.cpp")
 add_library(live_parsers STATIC ${parsers})
 add_library(fuzzer_support STATIC bounded_run.cpp json_mutator.cpp)
@@ -20,3 +21,6 @@ foreach(source IN LISTS sources)
   target_link_options(fuzz_${name} PRIVATE -fsanitize=fuzzer)
   target_precompile_headers(fuzz_${name} REUSE_FROM lockstep_headers)
 endforeach()
+target_sources(fuzz_frames PRIVATE fake_peer.cpp)
+target_link_options(fuzz_frames PRIVATE LINKER:--wrap=connect,--wrap=send)
+target_link_libraries(fuzz_trace PRIVATE lockstep_scene)

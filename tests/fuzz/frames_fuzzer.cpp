@@ -1,13 +1,17 @@
-// Feeds one connection to the parsers of ZooKeeper's wire protocol, in memory.
+// Feeds one connection to the parsers of ZooKeeper's wire protocol, without a network.
 // The input is the client's bytes, "<<<<", and the server's bytes.
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "classroom/doorkeeper.h"
+#include "fake_peer.h"
+#include "live/zookeeper/greeting.h"
 #include "live/zookeeper/jute.h"
 #include "live/zookeeper/packet_decoder.h"
 #include "live/zookeeper/ping_counter.h"
 #include "live/zookeeper/server_links.h"
+#include "live/zookeeper/zookeeper_guard.h"
 #include "live/zookeeper/zookeeper_request.h"
 #include "recipes/bug.h"
 
@@ -52,6 +56,20 @@ void check_requests(const std::string& sent, const std::string& received) {
   }
 }
 
+void check_greetings(const std::string& received) {
+  constexpr TimeUs kTimeout = 60 * kSecond;
+  require(!check_is_zookeeper(fuzz::server_with(received), kTimeout).empty() || received.starts_with('\0'),
+          "a text reply was accepted as a handshake");
+  std::ignore = check_zookeeper_version(fuzz::server_with(received));
+  close_session(fuzz::server_with(received), {}, kTimeout);
+}
+
+void check_guard(const std::string& sent, const std::string& received) {
+  ZookeeperGuard guard({});
+  guard.serve(fuzz::socket_with(sent), fuzz::server_with(received));
+  require(!guard.footprint().sessions.contains(0), "the guard recorded session 0, the owner of all persistent znodes");
+}
+
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
@@ -65,6 +83,8 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
     feed_in_halves(decoder, Direction::kBack, received);
   }
   check_requests(sent, received);
+  check_greetings(received);
+  check_guard(sent, received);
   PingCounter().feed(sent);
   forget_address(sent);
   return 0;

@@ -111,6 +111,11 @@ def frames_seeds():
                                  (14, multi(13, PATH + ints(0)), multi(-1, ints(-101)))]:
         sent = connect + buffer(ints(1, code) + request)
         yield sent + b"<<<<" + connected + buffer(ints(1, 0, 9, 0) + reply) + watch_event
+        # The guard relays one waiting packet before each request, and sends sync and exists before changing a znode.
+        header = ints(1, 0, 9, 0)
+        lookup = buffer(header) + buffer(header + bytes(44) + ints(0, 7) + bytes(16)) if code in (2, 5, 7) else b""
+        yield sent + b"<<<<" + watch_event + connected + watch_event + lookup + buffer(header + reply)
+    yield b"srvr<<<<Zookeeper version: 3.4.14-4c25d48, built on 03/06/2019\n"
     yield ints(-1, -65536, 0, 1) + buffer(b"zk1:3888")  # the greeting on an election connection
     yield b"*2\r\n$3\r\nGET\r\n$1\r\nk\r\n<<<<+OK\r\n$-1\r\n:1\r\n-READONLY no\r\n"
 

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "trace/time_math.h"
+
 namespace lockstep::gui {
 namespace {
 
@@ -11,12 +13,12 @@ constexpr TimeUs kShortest = 2 * kMillisecond;
 
 TimeRange shown_range(const TimeRange& range, const Document& document, TimeUs now_us) {
   if (!range.all) return range;
-  const TimeUs end = std::max(document.index().end_us(), now_us);
+  const TimeUs end = std::min(std::max(document.index().end_us(), now_us), trace::kTimeHorizon);
   if (document.tape().ended()) return {true, 0, std::max(end + end / 40, 100 * kMillisecond)};
   // Grows in steps, so that the picture does not crawl while a run is played.
   TimeUs to = 200 * kMillisecond;
   while (to < end + end / 8) to += to / 2;
-  return {true, 0, to};
+  return {true, 0, std::min(to, trace::kTimeHorizon)};
 }
 
 bool hides_future(const Document& document) {
@@ -28,13 +30,13 @@ TimeRange zoomed(const TimeRange& range, TimeUs around_us, double factor) {
   const double length = static_cast<double>(range.to_us - range.from_us);
   const double next = std::max(length * factor, static_cast<double>(kShortest));
   const double share = static_cast<double>(around_us - range.from_us) / std::max(length, 1.0);
-  const auto from = static_cast<TimeUs>(static_cast<double>(around_us) - share * next);
-  return panned({false, from, from + static_cast<TimeUs>(next)}, 0);
+  const TimeUs from = trace::within_horizon(static_cast<double>(around_us) - share * next);
+  return panned({false, from, from + trace::within_horizon(next)}, 0);
 }
 
 TimeRange panned(const TimeRange& range, TimeUs by_us) {
-  const TimeUs length = range.to_us - range.from_us;
-  const TimeUs from = std::max<TimeUs>(0, range.from_us + by_us);
+  const TimeUs length = std::min(range.to_us - range.from_us, trace::kTimeHorizon);
+  const TimeUs from = range.from_us + std::clamp(by_us, -range.from_us, trace::kTimeHorizon - length - range.from_us);
   return {false, from, from + length};
 }
 

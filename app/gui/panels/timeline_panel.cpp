@@ -12,6 +12,7 @@
 #include "gui/widgets/pane.h"
 #include "gui/widgets/scene_view.h"
 #include "scene/timeline/timeline.h"
+#include "trace/time_math.h"
 
 namespace lockstep::gui {
 namespace {
@@ -139,7 +140,7 @@ class TimelinePanel final : public Panel {
     const float dx = ImGui::GetIO().MouseDelta.x;
     if (drag_ == Drag::kPan && dx != 0 && axis.right > axis.left) {
       const double us = static_cast<double>(axis.to_us - axis.from_us) / static_cast<double>(axis.right - axis.left);
-      frame.view.range = panned({false, axis.from_us, axis.to_us}, static_cast<TimeUs>(-dx * us));
+      frame.view.range = panned({false, axis.from_us, axis.to_us}, trace::within_horizon(-dx * us));
     }
     if (touch.clicked) click(frame, touch, axis);
     if (!touch.hovered || touch.held || touch.region == nullptr) return;
@@ -172,7 +173,7 @@ class TimelinePanel final : public Panel {
     const float sideways = io.MouseWheelH + (io.KeyShift ? io.MouseWheel : 0);
     if (sideways != 0) {
       frame.view.range =
-          panned(shown, static_cast<TimeUs>(-0.1 * sideways * static_cast<double>(shown.to_us - shown.from_us)));
+          panned(shown, trace::within_horizon(-0.1 * sideways * static_cast<double>(shown.to_us - shown.from_us)));
     }
   }
 

@@ -8,6 +8,7 @@
 #include "gui/widgets/flow.h"
 #include "i18n/messages.h"
 #include "trace/facts.h"
+#include "trace/time_math.h"
 
 namespace lockstep::gui {
 namespace {
@@ -59,8 +60,8 @@ void draw_stat(const Ui& ui, const trace::ZnodeRow& node, float indent) {
   field(ui, "czxid", trace::token_text(stat.czxid) + " (" + zxid_text(stat.czxid) + ")", indent);
   field(ui, "mzxid", zxid_text(stat.mzxid), indent);
   field(ui, "pzxid", zxid_text(stat.pzxid), indent);
-  field(ui, "ctime", trace::time_text(stat.ctime * kMillisecond), indent);
-  field(ui, "mtime", trace::time_text(stat.mtime * kMillisecond), indent);
+  field(ui, "ctime", trace::time_text(trace::from_milliseconds(stat.ctime)), indent);
+  field(ui, "mtime", trace::time_text(trace::from_milliseconds(stat.mtime)), indent);
   field(ui, "version", std::to_string(stat.version), indent);
   field(ui, "cversion", std::to_string(stat.cversion), indent);
   field(ui, "aversion", std::to_string(stat.aversion), indent);

@@ -33,8 +33,11 @@ constexpr int32_t kGuardXid = 1;
 /// A write that expects this version fails: with NoNode if the znode is absent, otherwise with BadVersion.
 constexpr int32_t kImpossibleVersion = -2;
 
-bool receive_exactly(const Descriptor& socket, std::string& bytes) {
-  for (size_t done = 0; done < bytes.size();) {
+bool receive_exactly(const Descriptor& socket, size_t size, std::string& bytes) {
+  constexpr size_t kChunkBytes = 64 << 10;
+  bytes.clear();
+  for (size_t done = 0; done < size;) {
+    bytes.resize(std::min(size, done + kChunkBytes));  // A length prefix alone must not allocate much.
     if (!wait_for(socket.get(), POLLIN, monotonic_us() + kGuardTimeout)) return false;
     const ssize_t count = recv(socket.get(), &bytes[done], bytes.size() - done, 0);
     if (count == 0 || (count < 0 && errno != EAGAIN && errno != EINTR)) return false;
@@ -44,12 +47,10 @@ bool receive_exactly(const Descriptor& socket, std::string& bytes) {
 }
 
 bool receive_packet(const Descriptor& socket, std::string& packet) {
-  packet.resize(sizeof(int32_t));
-  if (!receive_exactly(socket, packet)) return false;
+  if (!receive_exactly(socket, sizeof(int32_t), packet)) return false;
   const int32_t length = JuteReader(packet).i32();
   if (length < 0 || length > kPacketBytesMax) return false;
-  packet.resize(static_cast<size_t>(length));
-  return receive_exactly(socket, packet);
+  return receive_exactly(socket, static_cast<size_t>(length), packet);
 }
 
 bool send_packet(const Descriptor& socket, const std::string& packet) {
@@ -110,11 +111,14 @@ class ZookeeperGuard::Link {
     in.i32();  // protocol version
     const bool expired = in.i32() <= 0;
     session_ = in.i64();
+    const std::string password = in.text();
+    // Recording session 0 would make every persistent znode look like the run's own.
+    if (!in.ok() || (!expired && session_ == 0)) return false;
     if (!expired) {
       const std::lock_guard lock(guard_->mutex_);
-      guard_->footprint_.sessions[session_] = in.text();
+      guard_->footprint_.sessions[session_] = password;
     }
-    return send_packet(client_, packet) && !expired && session_ != 0;
+    return send_packet(client_, packet) && !expired;
   }
 
   bool forward(std::string& packet) {
@@ -168,6 +172,7 @@ class ZookeeperGuard::Link {
     // Newer servers need read permission for exists. The Stat is then all zeros, and the record alone decides.
     if (error != zk::Error::kOk && error != zk::Error::kNoAuth) return true;
     const zk::Stat found = decode_stat(in);
+    if (error == zk::Error::kOk && !in.ok()) return false;
     const std::lock_guard lock(guard_->mutex_);
     const RunFootprint& run = guard_->footprint_;
     const auto created = run.znodes.find(path);
@@ -260,12 +265,12 @@ ZookeeperGuard::ZookeeperGuard(std::vector<Address> servers)
     listeners_.push_back(listen_on_free_port(address.port));
     if (!listeners_.back().ok()) report(address.host, i18n::diagnostic("error.live.local_port"));
   }
-  acceptor_ = std::thread([this] { accept_connections(); });
+  if (!servers_.empty()) acceptor_ = std::thread([this] { accept_connections(); });
 }
 
 ZookeeperGuard::~ZookeeperGuard() {
   stopping_ = true;
-  acceptor_.join();
+  if (acceptor_.joinable()) acceptor_.join();
   drain();
 }
 
@@ -282,14 +287,15 @@ void ZookeeperGuard::accept_connections() {
       if (waiting[i].revents == 0) continue;
       const int client = accept4(waiting[i].fd, nullptr, nullptr, SOCK_CLOEXEC | SOCK_NONBLOCK);
       if (client >= 0) {
-        links_.push_back(
-            std::async(std::launch::async, [this, client, i] { Link(*this, Descriptor(client)).run(servers_[i]); }));
+        links_.push_back(std::async(std::launch::async, [this, client, i] { serve(Descriptor(client), servers_[i]); }));
       } else if (errno == EMFILE) {
         report(to_text(servers_[i]), i18n::diagnostic("error.live.too_many_connections"));
       }
     }
   }
 }
+
+void ZookeeperGuard::serve(Descriptor client, const Address& server) { Link(*this, std::move(client)).run(server); }
 
 void ZookeeperGuard::drain() {
   const std::lock_guard lock(links_mutex_);

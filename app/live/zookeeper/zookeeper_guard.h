@@ -47,6 +47,8 @@ class ZookeeperGuard {
   /// Closes the current connections once their writes are answered. New connections are still accepted.
   void drain();
   RunFootprint footprint() const;
+  /// Guards one connection on the calling thread, until it closes.
+  void serve(Descriptor client, const Address& server);
 
  private:
   class Link;

@@ -373,7 +373,7 @@ SessionView session_view(const StageInput& input, const std::string& id) {
   const TimeUs whole = std::max<TimeUs>(between(session->heard_us, session->expires_us), 1);
   view.left = std::clamp(static_cast<float>(left) / static_cast<float>(whole), 0.0f, 1.0f);
   view.role = view.left < 1.0f / 3 ? Role::kWarn : Role::kTextDim;
-  const TimeUs tick = std::max<TimeUs>(whole - session->timeout_us, 0);
+  const TimeUs tick = std::max<TimeUs>(between(session->timeout_us, whole), 0);
   view.tick = static_cast<float>(tick) / static_cast<float>(whole);
   // Counted in two phases, so that the number never exceeds the timeout that the client asked for.
   view.countdown = span_text(left > tick ? left - tick : left, language);

@@ -4,6 +4,7 @@
 
 #include "i18n/messages.h"
 #include "scene/stage/fold.h"
+#include "trace/time_math.h"
 
 namespace lockstep::scene {
 namespace {
@@ -118,7 +119,8 @@ const TimelineRow* row_of_lane(const TimelineRows& rows, uint32_t lane) {
 }
 
 TimeUs tick_step(TimeUs range_us, float width, float least) {
-  const float wanted = static_cast<float>(range_us) * least / std::max(width, 1.0f);
+  const float wanted =
+      std::min(static_cast<float>(range_us) * least / std::max(width, 1.0f), static_cast<float>(trace::kTimeHorizon));
   for (TimeUs power = 1;; power *= 10) {
     for (const TimeUs factor : {1, 2, 5}) {
       if (static_cast<float>(power * factor) >= wanted) return power * factor;

@@ -4,6 +4,8 @@
 #include <array>
 #include <string_view>
 
+#include "trace/time_math.h"
+
 namespace lockstep::trace {
 namespace {
 
@@ -91,7 +93,7 @@ std::map<std::string, ClientMetrics> client_metrics(const Trace& trace, int64_t 
     if (client->process == Process::kPaused) {
       paused.emplace(event.lane, client->process_since_us);
     } else if (const auto since = paused.find(event.lane); since != paused.end()) {
-      metrics.longest_pause_us = std::max(metrics.longest_pause_us, event.time_us - since->second);
+      metrics.longest_pause_us = std::max(metrics.longest_pause_us, between(since->second, event.time_us));
       paused.erase(since);
     }
   }

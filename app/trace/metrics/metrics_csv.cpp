@@ -94,7 +94,10 @@ void write_metrics_csv(const Trace& trace, TimeUs every_us, std::ostream& out) {
     return;
   }
   const TimeUs end_us = trace.empty() ? 0 : trace.time_at(trace.size() - 1);
-  for (TimeUs time_us = 0; time_us <= end_us; time_us += every_us) write_row(time_us, trace.index_at(time_us));
+  for (TimeUs time_us = 0;; time_us += every_us) {
+    write_row(time_us, trace.index_at(time_us));
+    if (end_us - time_us < every_us) return;
+  }
 }
 
 }  // namespace lockstep::trace
