@@ -149,7 +149,7 @@ TEST_CASE("a recording that was tampered with is told from a real run, where it 
   const Outcome outcome = compare(scratch.file("tampered.jsonl", bytes), {});
   CHECK(outcome.code == 1);
   CHECK_THAT(outcome.out, StartsWith("The runs diverge after "));
-  CHECK_THAT(outcome.out, Contains("acquires the lock, token 9"));
+  CHECK_THAT(outcome.out, Contains("acquires the lock with token 9"));
   CHECK_THAT(outcome.out, Contains("The simulator could continue with one of\n"
                                    "  "));
 }

@@ -41,8 +41,8 @@ TEST_CASE("of many clients that are alike three take part, and who locks for eve
   CHECK(scope.fewer_rounds);
   CHECK(std::get<recipes::FairLockOptions>(scope.scenario.clients[0].options).rounds == 2);
   CHECK(explore::words_of(scope, trace::Language::kEn) ==
-        "Identical clients are limited to 3; skipped 4 that would only repeat the same behavior. Each client acquires "
-        "the lock at most twice.");
+        "Identical clients are limited to 3. The search skips 4 that would only repeat the same behavior. "
+        "Each client acquires the lock at most twice.");
 }
 
 TEST_CASE("a fourth client breaks nothing that three do not, and nothing sooner") {

@@ -101,7 +101,7 @@ class Verdicts(GradeTest):
             sample(), *(only(case) + sample(options) for options, case, *_ in self.BUGS),
             only("hand-off", "vanished-predecessor") + sample("single poll own-path")])
         self.assertEqual(verdicts(correct), ALL_PASS, correct)
-        self.assertIn("no proof of correctness", correct["notes"][-1])
+        self.assertIn("does not prove that the lock is correct", correct["notes"][-1])
         self.assertEqual(verdicts(polling), {"hand-off": "pass", "vanished-predecessor": "skipped"})
         self.assertNotIn('"danger":"dangerous"', Path(polling["cases"][0]["trace"]).read_text())
         self.assertEqual({bug[1] for bug in self.BUGS}, set(CASES))

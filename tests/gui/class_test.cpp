@@ -21,7 +21,7 @@ TEST_CASE("a teacher begins a round, freezes the holder, asks everybody, and com
   const std::string script = folder.value().path() + "/script.json";
   std::ofstream(script, std::ios::binary) << R"({"steps": [{"language": "en"}, {"size": [1440, 900]},
     {"class": [")" + scenario + R"(", "Anna", "Ben", "李雷"]},
-    {"expect_on_screen": "3 people"}, {"expect_on_screen": "Scan the code or open the link to join"},
+    {"expect_on_screen": "3 participants"}, {"expect_on_screen": "Scan the code or open the link to join"},
     {"wait_until": {"at": "/servers/zk1/serving", "is": true}},
     {"click": "class/fencing"}, {"wait_until": {"at": "/resources/db/rule", "is": "greater_or_equal"}},
     {"click": "class/Anna"}, {"click": "class/queue-one"}, {"wait_until": {"on_screen": "holds the lock"}},
