@@ -150,7 +150,7 @@ TEST_CASE("a recording that was tampered with is told from a real run, where it 
   CHECK(outcome.code == 1);
   CHECK_THAT(outcome.out, StartsWith("The runs diverge after "));
   CHECK_THAT(outcome.out, Contains("acquires the lock with token 9"));
-  CHECK_THAT(outcome.out, Contains("The simulator could continue with one of\n"
+  CHECK_THAT(outcome.out, Contains("At this point, the simulator can produce these events:\n"
                                    "  "));
 }
 
