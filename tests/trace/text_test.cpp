@@ -37,7 +37,9 @@ TEST_CASE("sentences say what happened, in both languages") {
   REQUIRE(en(event) == "db rejects A's write of 60; the write is stale: A no longer holds the lock");
 
   event = {.lane = "A", .kind = EventKind::kIntervened, .data = {.what = "let go A>db"}};
-  REQUIRE(en(event) == "Recovery: messages on A>db are no longer delayed");
+  REQUIRE(en(event) == "Recovery: messages from A to db are no longer delayed");
+  event.data.what = "cut A-zk1";
+  REQUIRE(en(event) == "Fault: the link between A and zk1 is cut");
   event.data.what = "add D";
   REQUIRE(en(event) == "Action: D joins");
   event.data.what = "pause A";

@@ -24,6 +24,14 @@ std::string rest_of(const Event& event, const SentenceForm& form) {
   return event.data.what.size() > matched ? event.data.what.substr(matched) : event.lane;
 }
 
+/// "from A to db" for "A>db", "between A and db" for "A-db".
+std::string link_ends_text(const std::string& link, Language language) {
+  const size_t at = link.find_first_of(">-");
+  if (at == std::string::npos) return i18n::tr(language, "trace.link_of", link);
+  return i18n::tr(language, link[at] == '>' ? "trace.link_one_way" : "trace.link_both_ways", link.substr(0, at),
+                  link.substr(at + 1));
+}
+
 /// A queue's node is known by its name without the GUID, any other by its path.
 std::string node_text(const std::string& path) {
   const std::string name = short_name(path);
@@ -33,12 +41,14 @@ std::string node_text(const std::string& path) {
 }
 
 /// The text of one member; nothing if it has nothing to say.
-std::optional<std::string> member(std::string_view name, const Event& event, const SentenceForm& form) {
+std::optional<std::string> member(std::string_view name, const Event& event, const SentenceForm& form,
+                                  Language language) {
   const EventData& data = event.data;
   if (name == "lane") return event.lane;
   if (name == "what" && event.kind == EventKind::kLine && data.what == std::to_string(data.line)) return std::nullopt;
   if (name == "what") return unless_empty(data.what);
   if (name == "rest") return rest_of(event, form);
+  if (name == "link") return link_ends_text(rest_of(event, form), language);
   if (name == "path") return unless_empty(node_text(data.path));
   if (name == "peer") return unless_empty(data.peer);
   if (name == "session") return unless_empty(data.session);
@@ -54,14 +64,15 @@ std::optional<std::string> member(std::string_view name, const Event& event, con
 }
 
 /// Fills one group, or what lies between groups; nothing if a member has nothing to say.
-std::optional<std::string> fill(std::string_view group, const Event& event, const SentenceForm& form) {
+std::optional<std::string> fill(std::string_view group, const Event& event, const SentenceForm& form,
+                                Language language) {
   std::string text;
   while (!group.empty()) {
     const size_t open = group.find('{');
     text += group.substr(0, open);
     if (open == std::string_view::npos) break;
     const size_t close = group.find('}', open);
-    const auto value = member(group.substr(open + 1, close - open - 1), event, form);
+    const auto value = member(group.substr(open + 1, close - open - 1), event, form, language);
     if (!value) return std::nullopt;
     text += *value;
     group.remove_prefix(close + 1);
@@ -91,7 +102,7 @@ std::string sentence(const Event& event, Language language) {
     const size_t end = pattern.find(optional ? ']' : '[');
     const std::string_view group = pattern.substr(optional ? 1 : 0, optional ? end - 1 : end);
     // Outside of brackets every member is told, if only as a dash.
-    if (const auto filled = fill(group, event, form)) {
+    if (const auto filled = fill(group, event, form, language)) {
       text += *filled;
     } else if (!optional) {
       text += event.lane + " \u2013";
