@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "course/catalog/pseudocode.h"
 #include "course/lesson/evidence.h"
 #include "course/lesson/prose.h"
 #include "course/lesson/quiz.h"
@@ -173,7 +174,8 @@ class Writer {
   void add_program() {
     const scenario::ClientSpec& client = lesson_.scenario.clients.front();
     Part part{i18n::tr(options_.language, "handout.program", client.id), {}};
-    for (const recipes::ListingLine& line : recipes::listing(scenario::recipe_of(lesson_.scenario, client)))
+    const recipes::Listing listing = recipes::listing(scenario::recipe_of(lesson_.scenario, client));
+    for (const recipes::ListingLine& line : course::with_unused_lines(listing))
       part.paragraphs.push_back(
           {.markup = escaped(line.pseudo), .mark = Mark::kNumber, .number = line.number, .code = true, .above = 0});
     content_.parts.push_back(std::move(part));

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "course/catalog/example.h"
+#include "course/catalog/pseudocode.h"
 #include "gui/model/commands/display.h"
 #include "gui/model/grading.h"
 #include "gui/panels/panel.h"
@@ -65,7 +66,7 @@ Program& program_of(std::vector<Program>& programs, const scenario::Scenario& sc
     return std::find(program.options.begin(), program.options.end(), spec.options) != program.options.end();
   });
   if (known != programs.end()) return *known;
-  const recipes::Listing listing = recipes::listing(scenario::recipe_of(scenario, spec));
+  const recipes::Listing listing = course::with_unused_lines(recipes::listing(scenario::recipe_of(scenario, spec)));
   // What does not show in the listing does not make it another program.
   const auto same = std::find_if(programs.begin(), programs.end(),
                                  [&](const Program& program) { return reads_as(program, listing); });
@@ -173,7 +174,8 @@ void draw_line(const Frame& frame, const Line& line) {
           scene::Align::kRight);
   float y = box.y + ui.em(0.2f);
   for (const std::string& text : lines) {
-    ui.text(text, {box.x + gutter + number, y, wide - gutter - number, ui.em(1.4f)}, kCodeText);
+    ui.text(text, {box.x + gutter + number, y, wide - gutter - number, ui.em(1.4f)},
+            line.text.id.empty() ? dim : kCodeText);
     y += ui.em(1.4f);
   }
   ImGui::SetCursorScreenPos(at);
@@ -218,6 +220,7 @@ void draw_inactive(const Frame& frame, const Program& program) {
 /// Each line of pseudocode above the Java that implements it. With `follow`, scrolls to the selected client's line.
 void draw_java_steps(const Frame& frame, const Program& program, const course::Example& example, bool follow) {
   const auto region_at = [&](size_t i) {
+    while (i < program.lines.size() && program.lines[i].text.id.empty()) ++i;
     return i < program.lines.size() ? course::region_for_line(example, program.lines[i].text.id) : std::string_view();
   };
   for (size_t i = 0; i < program.lines.size(); ++i) {
@@ -232,7 +235,7 @@ void draw_java_steps(const Frame& frame, const Program& program, const course::E
 /// Whether options have changed the listing, so that the Java program does something else than the clients.
 bool differs_from_java(const Program& program) {
   const auto defaults = recipes::recipe_named(recipes::name_of(program.options.front()));
-  return !reads_as(program, recipes::listing(recipes::make_recipe(*defaults, {})));
+  return !reads_as(program, course::with_unused_lines(recipes::listing(recipes::make_recipe(*defaults, {}))));
 }
 
 class CodeTab final : public TabContent {
