@@ -47,7 +47,7 @@ void FieldView::draw(const Frame& frame, const FormField& field) {
   const float width = ImGui::GetContentRegionAvail().x;
   const float control = std::min(width, std::max(button_size(ui, spec).w, ui.em(is_switch(field) ? 3.5F : 8)));
   const bool stacked = width - control < ui.em(8);
-  const std::string label = (field.owner.empty() ? "" : field.owner + " · ") + frame.words(field.label_key());
+  const std::string label = field_label(field, ui.language);
   paragraph(ui, field.bug_enabled ? frame.say("sandbox.bug_label", {label}) : label,
             {.level = Level::kSmall, .ink = {.role = field.bug_enabled ? scene::Role::kDanger : scene::Role::kText}},
             {.width = stacked ? width : width - control - ui.em(0.5F)});

@@ -202,9 +202,10 @@ class SandboxController final : public Controller {
     json source = sandbox_.source;
     command.edit(source, sandbox_.scenario);
     const size_t removed = may_remove ? remove_dangling(source) : 0;
-    if (const auto problem = accept(source))
-      return set_message(i18n::tr(view_.language, "sandbox.not_applied", problem->pointer, problem->message),
-                         command.field_id);
+    if (const auto problem = accept(source)) {
+      const std::string label = label_at(sandbox_.fields, problem->pointer, view_.language);
+      return set_message(i18n::tr(view_.language, "sandbox.not_applied", label, problem->message), command.field_id);
+    }
     if (removed > 0) set_message(i18n::tr(view_.language, "sandbox.removed_references", removed));
     after_edit();
   }

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <utility>
 
+#include "i18n/messages.h"
 #include "scenario/reading.h"
 
 namespace lockstep::gui {
@@ -141,6 +142,29 @@ std::vector<FormField> form_fields(const json& source, const scenario::Scenario&
              own.at("options"));
   }
   return form.finish();
+}
+
+std::string field_label(const FormField& field, trace::Language language) {
+  return (field.owner.empty() ? "" : field.owner + " · ") + i18n::tr(language, field.label_key());
+}
+
+std::string label_at(const std::vector<FormField>& fields, const std::string& pointer, trace::Language language) {
+  const auto is_inside = [&](const std::string& parent) { return (pointer + "/").starts_with(parent + "/"); };
+  for (const FormField& field : fields) {
+    if (std::any_of(field.pointers.begin(), field.pointers.end(), is_inside)) return field_label(field, language);
+  }
+  constexpr std::string_view kSteps = "/steps/";
+  if (pointer.starts_with(kSteps))
+    return i18n::tr(language, "sandbox.script_step", std::stoi(pointer.substr(kSteps.size())) + 1);
+  constexpr auto kSections = std::to_array<std::pair<const char*, i18n::Key>>({{"/clients", "sandbox.clients"},
+                                                                               {"/servers", "sandbox.servers"},
+                                                                               {"/resource", "sandbox.database"},
+                                                                               {"/faults", "sandbox.allowed_faults"},
+                                                                               {"/claims", "sandbox.claims"}});
+  for (const auto& [parent, label] : kSections) {
+    if (is_inside(parent)) return i18n::tr(language, label);
+  }
+  return i18n::tr(language, "sandbox.scenario");
 }
 
 std::string field_text(const FormField& field) {

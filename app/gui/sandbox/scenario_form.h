@@ -11,6 +11,7 @@
 #include <nlohmann/json.hpp>
 
 #include "scenario/scenario.h"
+#include "trace/formats/text.h"
 
 namespace lockstep::gui {
 
@@ -34,6 +35,10 @@ struct FormField {                         // NOLINT(bugprone-exception-escape):
 /// `scenario` was read from `source`. `client` is an index into the source's list; nullopt selects all clients.
 std::vector<FormField> form_fields(const nlohmann::json& source, const scenario::Scenario& scenario,
                                    std::optional<size_t> client);
+
+std::string field_label(const FormField& field, trace::Language language);
+/// What the form calls the part of the scenario at `pointer`: a field, a script step or a section.
+std::string label_at(const std::vector<FormField>& fields, const std::string& pointer, trace::Language language);
 
 std::string field_text(const FormField& field);
 /// Empty text gives null, the default. Text that should be a number but is not stays text, for the schema to reject.
