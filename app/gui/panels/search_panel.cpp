@@ -1,5 +1,5 @@
 // The search over everything: one field, and below it what the whole course has, by kind, best first, and what can be done.
-// As the command palette it lists only the latter, and all of it as long as nothing is typed.
+// As the command palette it lists the commands first (all, if nothing is typed), then what matches by id or title.
 #include <GLFW/glfw3.h>
 
 #include <algorithm>
@@ -60,6 +60,12 @@ std::string source_name(const Frame& frame, Source source) {
   return {};
 }
 
+bool matches_by_name(const Hit& hit, const std::vector<std::string>& words) {
+  const std::string name = hit.id + " " + hit.title.en + " " + hit.title.zh;
+  return std::all_of(words.begin(), words.end(),
+                     [&](const std::string& word) { return !course::places_of({word}, name).empty(); });
+}
+
 /// One line of text with the words that were typed set apart.
 void draw_found(const Ui& ui, const std::vector<std::string>& words, const std::string& text, Rect box, Style style) {
   Style found = style;
@@ -116,7 +122,9 @@ class SearchPanel final : public Panel {
     if (wanted == found_for_) return;
     found_for_ = wanted;
     words_ = course::typed_words(typed_.text);
-    hits_ = commanding ? std::vector<Hit>() : frame.index.find(typed_.text, frame.ui.chinese());
+    hits_ = frame.index.find(typed_.text, frame.ui.chinese());
+    if (commanding) std::erase_if(hits_, [&](const Hit& hit) { return !matches_by_name(hit, words_); });
+    actions_first_ = commanding;
     actions_ = named_actions(frame.keys);
     std::erase_if(actions_, [&](const NamedAction& action) { return !is_meant(action, words_); });
     if (words_.empty() && !commanding) actions_.clear();
@@ -141,8 +149,10 @@ class SearchPanel final : public Panel {
     }
     if (!files_.empty()) rows_.push_back({.kind = FoundRow::Kind::kFiles});
     for (size_t i = 0; i < files_.size(); ++i) rows_.push_back({.kind = FoundRow::Kind::kFile, .number = i});
+    const auto before_actions = std::ssize(rows_);
     if (!actions_.empty()) rows_.push_back({.kind = FoundRow::Kind::kActions});
     for (size_t i = 0; i < actions_.size(); ++i) rows_.push_back({.kind = FoundRow::Kind::kAction, .number = i});
+    if (actions_first_) std::rotate(rows_.begin(), rows_.begin() + before_actions, rows_.end());
   }
 
   float list_height(const Ui& ui) const {
@@ -320,6 +330,7 @@ class SearchPanel final : public Panel {
   std::string found_for_;  ///< the language, and what was typed, for which the rest was found
   std::vector<std::string> words_;
   std::vector<Hit> hits_;
+  bool actions_first_ = false;
   std::vector<NamedAction> actions_;
   std::vector<std::string> files_;  ///< that were opened lately, as long as nothing is typed
   std::vector<FoundRow> rows_;
