@@ -27,6 +27,7 @@ gui::GuiOptions with_saved_settings(const cli::Command& command, gui::GuiOptions
   const std::optional<gui::Remembered> last = gui::read_remembered(window.remembers);
   if (!last) return window;
   window.recent = last->recent;
+  window.panels = last->panels;
   if (!command.given("--lang")) window.language = last->language;
   if (!command.given("--theme")) window.theme = last->theme;
   if (!command.given("--font")) window.font_px = last->font_px;

@@ -33,6 +33,7 @@ App::App(const GuiOptions& options) : fonts_(find_font_files()) {
   view().language = options.language;
   view().theme = options.theme;
   view().recent = options.recent;
+  view().panels = options.panels;
   view().font_px = std::clamp(options.font_px > 0 ? options.font_px : font_for(options.size), kFontPxMin, kFontPxMax);
   workspace_.size = options.size;
   const auto problems = workspace_.catalog.load();

@@ -58,6 +58,7 @@ Commands Compositor::draw(const Input& input, const std::vector<BindingGroup>& k
   frame.mouse = input.mouse();
   for (const auto& panel : panels_) {
     if (paired && panel->place() != Place::kOver) continue;
+    if (panel->place() == Place::kTimeline && layout.timeline.h <= 0) continue;
     if (is_shown(*panel, view)) panel->draw(frame, layout.at(panel->place()));
   }
   const std::string term = terms_.take_clicked();
@@ -103,7 +104,8 @@ Layout Compositor::arrange(const Ui& ui) const {
                        .caption_wanted = view.presenter.wanted * ui.px / view.font_px,
                        .live = document.world() == World::kLive && !view.shows_class()};
   input.presents_timeline = view.presenter.timeline;
-  input.side_share = view.side_share;
+  input.side_share = view.panels.side_share;
+  input.timeline_open = shows_timeline(document, view);
   input.action_rows = needs_fault_bar(document, view) ? 1 : 0;
   Layout layout = layout_of(input);
   const auto actions = shown_actions(ui, document, view, possible);

@@ -9,6 +9,7 @@
 
 #include "course/study/day.h"
 #include "gui/model/limits.h"
+#include "gui/model/panel_sizes.h"
 #include "scene/palette.h"
 #include "scene/scene.h"
 #include "trace/formats/text.h"
@@ -42,6 +43,7 @@ struct GuiOptions {
   std::shared_ptr<live::ClassRun> class_run = {};  ///< of a class, which is shown instead of a file
   std::function<bool()> ends = {};                 ///< asked now and then: true closes the window
   std::shared_ptr<live::Joined> joined = {};  ///< who takes part in a queue: the window shows nothing else
+  PanelSizes panels = {};
 };
 
 /// The font size that suits a window of this size.

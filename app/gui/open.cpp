@@ -101,7 +101,8 @@ Remembered state_of(const App& app, const Window& window, float scale) {
                       .font_px = view.font_px / scale,
                       .size = {std::round(window.size().w / scale), std::round(window.size().h / scale)},
                       .place = window.place(),
-                      .recent = view.recent};
+                      .recent = view.recent,
+                      .panels = view.panels};
   if (document.lesson() == nullptr || document.session() == nullptr) return state;
   state.file = std::filesystem::absolute(document.file()).string();
   state.part = static_cast<int32_t>(document.session()->beat());

@@ -5,6 +5,7 @@
 
 #include "gui/controllers/controller.h"
 #include "gui/model/commands/display.h"
+#include "gui/model/lesson_controls.h"
 #include "gui/model/limits.h"
 #include "gui/model/time_range.h"
 
@@ -24,6 +25,10 @@ class DisplayController final : public Controller {
     on<cmd::FontSmaller>([this] { resize_font(-2); });
     on<cmd::ToggleJava>([this] { view_.java = !view_.java; });
     on<cmd::ToggleShowEverything>([this] { view_.show_everything = !view_.show_everything; });
+    on<cmd::ToggleTimeline>([this] {
+      view_.timeline_open = !shows_timeline(document(), view_);
+      if (view_.tools.open) toggle_event_search();
+    });
     on<cmd::ToggleCompressIdle>([this] { view_.tools.compress_idle = !view_.tools.compress_idle; });
     on<cmd::ToggleUnfold>([this] { view_.unfolded = !view_.unfolded; });
     on<cmd::ZoomStage>([this](const auto& command) { zoom_stage(command.steps); });

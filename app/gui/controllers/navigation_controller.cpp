@@ -18,11 +18,15 @@ class NavigationController final : public Controller {
     view_.course_open = sidebar_fitted_ = course_fits(workspace.size, view_.font_px);
     on<cmd::ShowTab>([this](const auto& command) { view_.tab = command.tab; });
     on<cmd::ShowPage>([this](const auto& command) { show_page(command.page, command.item); });
-    on<cmd::ToggleSidebar>([this] { view_.course_open = !view_.course_open; });
+    on<cmd::ToggleSidebar>([this] {
+      if (view_.page == kHomePage) return;
+      view_.course_open = !view_.course_open;
+      sidebar_chosen_ = true;
+    });
     on<cmd::FocusContents>([this] {
       if (view_.page == kHomePage) view_.page = Page::kNone;  // It has no sidebar.
       view_.contents.focused = !view_.contents.focused;
-      view_.course_open = true;
+      view_.course_open = sidebar_chosen_ = true;
     });
     on<cmd::ToggleSearch>([this](const auto& command) {
       view_.commanding = command.commands_only;
@@ -44,6 +48,11 @@ class NavigationController final : public Controller {
     const bool fits = course_fits(workspace_.size, view_.font_px);
     if (sidebar_fitted_ && !fits) view_.course_open = false;
     sidebar_fitted_ = fits;
+  }
+
+  /// Until the user opens or closes it, the sidebar accompanies pages and leaves the room to the stage otherwise.
+  void before_draw() override {
+    if (view_.interactive && !sidebar_chosen_) view_.course_open = sidebar_fitted_ && view_.page != Page::kNone;
   }
 
   std::optional<double> wake_after() const override {
@@ -73,6 +82,7 @@ class NavigationController final : public Controller {
   }
 
   bool sidebar_fitted_ = true;
+  bool sidebar_chosen_ = false;
 };
 
 }  // namespace

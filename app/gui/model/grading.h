@@ -9,7 +9,7 @@
 
 namespace lockstep::gui {
 
-constexpr Page kGradePage{9};
+constexpr Page kGradePage{9};  ///< Page::kGrade, also in builds that lack the page
 
 struct Grading {
   std::string file;  ///< empty before the first run

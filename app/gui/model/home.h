@@ -5,6 +5,6 @@
 
 namespace lockstep::gui {
 
-constexpr Page kHomePage{8};
+constexpr Page kHomePage = Page::kHome;
 
 }  // namespace lockstep::gui

@@ -73,6 +73,7 @@ std::vector<Binding> for_looking() {
           on("z", cmd::ZoomStage{1}, "gui.stage_closer"),
           on("shift+z", cmd::ZoomStage{-1}, "gui.stage_away"),
           on("ctrl+0", cmd::ZoomStage{0}, "gui.stage_all"),
+          on("shift+t", cmd::ToggleTimeline{}, "timeline.toggle"),
           on("up", cmd::ZoomIn{}, "gui.zoom_in"),
           on("down", cmd::ZoomOut{}, "gui.zoom_out"),
           on("0", cmd::ZoomAll{}, "gui.zoom_all"),

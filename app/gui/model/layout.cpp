@@ -52,7 +52,8 @@ Layout layout_with_panels(const LayoutInput& input) {
   const float rest = std::max(1.0f, below - actions - strip);
   const float tools = std::min(input.timeline_tools, 0.3f * rest);
   const float share = input.live ? 0.25f : 0.33f;  // A live run needs more room for its bar and taller cards.
-  const float timeline = tools + std::round(std::min({std::max(em(8), input.timeline_wanted), share * rest, em(24)}));
+  const float lanes = std::round(std::min({std::max(em(8), input.timeline_wanted), share * rest, em(24)}));
+  const float timeline = input.timeline_open ? tools + lanes : 0;
   layout.stage = {x, layout.top.h, middle, rest - timeline};
   layout.actions = {x, layout.stage.bottom(), middle, actions};
   layout.transport = {x, layout.actions.bottom(), middle, strip};

@@ -33,7 +33,8 @@ struct LayoutInput {
   float caption_wanted = 0;
   bool live = false;  ///< the bar of a live run lies above the stage
   bool presents_timeline = false;
-  float side_share = 0;  ///< as View::side_share
+  float side_share = 0;  ///< as in PanelSizes
+  bool timeline_open = true;
 };
 
 struct Layout {

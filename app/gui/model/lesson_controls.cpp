@@ -3,15 +3,13 @@
 #include <algorithm>
 #include <string>
 
+#include "scene/stage/stage.h"
+
 namespace lockstep::gui {
 namespace {
 
 bool shows_all_controls(const Document& document, const View& view) {
   return view.show_everything || !is_guided(document, view);
-}
-
-bool shows_all_faults(const Document& document, const View& view) {
-  return shows_all_controls(document, view) || (document.session() != nullptr && document.tape().own_after());
 }
 
 /// Empty if the fault bar has no button for it.
@@ -40,6 +38,15 @@ std::string scripted_fault_keys(const Document& document) {
   return keys;
 }
 
+bool lesson_needs_timeline(const course::Lesson& lesson) {
+  const scene::HiddenParts at_start = scene::hidden_parts(lesson.beats.front().stage_hide);
+  const bool introduces_stage = at_start.servers;
+  return std::any_of(lesson.beats.begin(), lesson.beats.end(), [&](const course::Beat& step) {
+    const bool about_timing = step.focus.starts_with("/sessions/") || step.focus.starts_with("/links/");
+    return (about_timing && !introduces_stage) || step.text.en.find("timeline") != std::string::npos;
+  });
+}
+
 }  // namespace
 
 bool is_guided(const Document& document, const View& view) {
@@ -56,6 +63,17 @@ bool needs_tab(const Document& document, const View& view, Tab tab, i18n::Key na
   return std::any_of(steps.begin(), steps.end(), [&](const course::Beat& step) {
     return step.text.en.find(plain) != std::string::npos || step.text.en.find(emphasized) != std::string::npos;
   });
+}
+
+bool shows_timeline(const Document& document, const View& view) {
+  if (view.tools.open) return true;
+  if (view.timeline_open) return *view.timeline_open;
+  // A challenge is about the order of events.
+  return shows_all_controls(document, view) || document.lesson() == nullptr || lesson_needs_timeline(*document.lesson());
+}
+
+bool shows_all_faults(const Document& document, const View& view) {
+  return shows_all_controls(document, view) || (document.session() != nullptr && document.tape().own_after());
 }
 
 bool needs_fault_button(const Document& document, const View& view, std::string_view key) {

@@ -1,4 +1,4 @@
-// Which tabs and fault buttons a lesson or challenge needs. View::show_everything brings back the rest.
+// Which panels, tabs and fault buttons a lesson or challenge needs. View::show_everything brings back the rest.
 #pragma once
 
 #include <string_view>
@@ -15,6 +15,12 @@ bool is_guided(const Document& document, const View& view);
 /// Lesson, Code, the selected tab, and any that the lesson's English text refers to, as in "the Inspect tab".
 bool needs_tab(const Document& document, const View& view, Tab tab, i18n::Key name);
 
+/// Unless the user has chosen, a lesson has a timeline if it mentions one or is about timing: a step focuses on a
+/// session or a link. The answer is the same for all of its steps.
+bool shows_timeline(const Document& document, const View& view);
+
+/// False while the user follows a lesson without having injected a fault.
+bool shows_all_faults(const Document& document, const View& view);
 /// The faults that the scenario injects, or all once the user has injected one. `key`: as Offer::key.
 bool needs_fault_button(const Document& document, const View& view, std::string_view key);
 bool needs_fault_bar(const Document& document, const View& view);

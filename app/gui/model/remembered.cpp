@@ -57,6 +57,8 @@ std::optional<Remembered> read_remembered(const std::string& file) {
   read.file = value_or<std::string>(object, "file", "");
   read.variant = value_or<std::string>(object, "variant", "");
   read.part = std::max(0, value_or(object, "part", 0));
+  read.panels = {within(value_or(object, "side_share", 0.0f), 0, 1),
+                 within(value_or(object, "narration_share", 0.0f), kNarrationShareMin, kNarrationShareMax)};
   const json recent = object.value("recent", json::array());
   for (const json& opened : recent) {
     if (opened.is_string() && read.recent.size() < kRecentFiles) read.recent.push_back(opened.get<std::string>());
@@ -71,6 +73,8 @@ std::optional<scenario::Problem> write_remembered(const std::string& file, const
                  {"width", remembered.size.w},
                  {"height", remembered.size.h},
                  {"recent", remembered.recent}};
+  if (remembered.panels.side_share > 0) object["side_share"] = remembered.panels.side_share;
+  if (remembered.panels.narration_share > 0) object["narration_share"] = remembered.panels.narration_share;
   if (remembered.place) object.update({{"x", remembered.place->x}, {"y", remembered.place->y}});
   if (!remembered.file.empty())
     object.update({{"file", remembered.file}, {"variant", remembered.variant}, {"part", remembered.part}});

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "base/problem.h"
+#include "gui/model/panel_sizes.h"
 #include "scene/palette.h"
 #include "scene/scene.h"
 #include "trace/formats/text.h"
@@ -22,6 +23,7 @@ struct Remembered {
   std::string variant = {};                ///< of a lesson; empty: as it is
   int32_t part = 0;                        ///< of its story
   std::vector<std::string> recent = {};    ///< View::recent
+  PanelSizes panels = {};
 
   bool operator==(const Remembered&) const = default;
 };

@@ -4,11 +4,13 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "gui/model/connect_screen.h"
 #include "gui/model/event_search.h"
+#include "gui/model/panel_sizes.h"
 #include "gui/model/playback.h"
 #include "gui/model/presenter.h"
 #include "gui/model/reading_state.h"
@@ -24,10 +26,21 @@ class Joined;
 
 namespace lockstep::gui {
 
-enum class Tab : uint8_t { kLesson, kCode, kInspect, kWhy, kTranscript, kHistory, kExplore, kMetrics, kTabs_ };
+enum class Tab : uint8_t {
+#define LOCKSTEP_TAB(enumerator, number, ...) enumerator = (number),
+#include "gui/tabs/tab_list.inc"
+#undef LOCKSTEP_TAB
+  kTabs_ = 8,  ///< kept for 0.1.0 code; use all_tabs()
+};
 
 /// What lies over stage, timeline and tabs while it is read.
-enum class Page : uint8_t { kNone, kInterview, kDrills, kNotes, kGlossary, kChapter, kExample, kPages_ };
+enum class Page : uint8_t {
+  kNone = 0,
+#define LOCKSTEP_PAGE(enumerator, number, ...) enumerator = (number),
+#include "gui/pages/page_list.inc"
+#undef LOCKSTEP_PAGE
+  kPages_ = 7,  ///< kept for 0.1.0 code; use all_pages()
+};
 
 /// A moment of a run that was opened because a page names it.
 struct Shown {
@@ -110,7 +123,8 @@ struct View {
   double notice_s = 0;                          ///< for how long still
   bool show_everything = false;                 ///< also what the lesson step hides
   bool stage_scrolls = false;                   ///< the text is enlarged: the stage scrolls instead of shrinking it
-  float side_share = 0;                         ///< the side panel's share of the window's width; 0: the default
+  PanelSizes panels = {};
+  std::optional<bool> timeline_open = {};  ///< the user's choice; nullopt: the lesson decides
 
   bool chinese() const { return language == trace::Language::kZh; }
   bool shows_class() const { return class_run != nullptr && !class_waits; }

@@ -1,5 +1,4 @@
-#include "gui/pages/grade_page.h"
-
+// The page that tests a user's own lock. It exists only in builds with real servers.
 #if LOCKSTEP_WITH_LIVE
 #include <GLFW/glfw3.h>
 
@@ -12,6 +11,8 @@
 #include "grade/cases.h"
 #include "gui/model/commands/grade.h"
 #include "gui/model/commands/lesson.h"
+#include "gui/model/grading.h"
+#include "gui/panels/panel.h"
 #include "gui/widgets/button_row.h"
 #include "gui/widgets/file_list.h"
 #include "gui/widgets/flow.h"

@@ -1,5 +1,4 @@
-#include "gui/pages/home_page.h"
-
+// The page that the window starts on.
 #include <algorithm>
 #include <cmath>
 #include <string>
@@ -7,7 +6,9 @@
 
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/navigation.h"
+#include "gui/model/home.h"
 #include "gui/panels/contents.h"
+#include "gui/panels/panel.h"
 #include "gui/sandbox/sandbox_commands.h"
 #include "gui/widgets/button_row.h"
 #include "gui/widgets/controls.h"

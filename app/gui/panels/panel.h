@@ -82,25 +82,15 @@ class TabContent {
   virtual void draw(const Frame& frame) = 0;
 };
 
-// Registered in tabs/tabs.cpp.
-std::unique_ptr<TabContent> lesson_tab();
+#define LOCKSTEP_TAB(enumerator, number, factory, ...) std::unique_ptr<TabContent> factory();
+#include "gui/tabs/tab_list.inc"
+#undef LOCKSTEP_TAB
 std::unique_ptr<TabContent> challenge_tab();  // in the place of the lesson's, while a challenge is open
 std::unique_ptr<TabContent> class_tab();      // likewise, while a class takes part
-std::unique_ptr<TabContent> code_tab();
-std::unique_ptr<TabContent> inspect_tab();
-std::unique_ptr<TabContent> why_tab();
-std::unique_ptr<TabContent> transcript_tab();
-std::unique_ptr<TabContent> history_tab();
-std::unique_ptr<TabContent> explore_tab();
-std::unique_ptr<TabContent> metrics_tab();
 
-// Registered in pages/pages.cpp.
-std::unique_ptr<TabContent> interview_page();
-std::unique_ptr<TabContent> drills_page();
-std::unique_ptr<TabContent> notes_page();
-std::unique_ptr<TabContent> glossary_page();
-std::unique_ptr<TabContent> chapter_page();
-std::unique_ptr<TabContent> example_page();
+#define LOCKSTEP_PAGE(enumerator, number, factory, ...) std::unique_ptr<TabContent> factory();
+#include "gui/pages/page_list.inc"
+#undef LOCKSTEP_PAGE
 
 /// A page's name: for its heading, and the way to it.
 i18n::Key name_of(Page page);

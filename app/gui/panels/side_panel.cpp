@@ -26,8 +26,6 @@ using scene::Rect;
 
 using Tabs = std::span<const TabSpec>;
 
-constexpr float kNarrationShareMax = 0.75f;
-
 class SidePanel final : public Panel {
  public:
   SidePanel() {
@@ -66,7 +64,7 @@ class SidePanel final : public Panel {
   static Rect draw_width_splitter(const Frame& frame, Rect rect) {
     const float grip = frame.ui.em(kSplitterEm);
     if (const auto x = splitter(frame.ui, "side/width", {rect.x, rect.y, grip, rect.h}))
-      frame.view.side_share = std::max(1.0f, rect.right() - *x) / rect.right();
+      frame.view.panels.side_share = std::clamp(rect.right() - *x, 1.0f, rect.right()) / rect.right();
     return {rect.x + grip, rect.y, rect.w - grip, rect.h};
   }
 
@@ -103,10 +101,11 @@ class SidePanel final : public Panel {
       return beside ? Rect{body.x + from, body.y, to - from, body.h} : Rect{body.x, body.y + from, body.w, to - from};
     };
     const float length = beside ? body.w : body.h;
-    const float split = std::round(narration_share_.value_or(default_share(frame, body, beside)) * length);
+    float& share = frame.view.panels.narration_share;
+    const float split = std::round((share > 0 ? share : default_share(frame, body, beside)) * length);
     const float rest = split + frame.ui.em(kSplitterEm);
     if (const auto to = splitter(frame.ui, "side/split", slice(split, rest)))
-      narration_share_ = std::clamp((*to - (beside ? body.x : body.y)) / length, 0.2f, kNarrationShareMax);
+      share = std::clamp((*to - (beside ? body.x : body.y)) / length, kNarrationShareMin, kNarrationShareMax);
     draw_content(frame, Tab::kLesson, slice(0, split));
     return slice(rest, length);
   }
@@ -186,7 +185,6 @@ class SidePanel final : public Panel {
   std::unique_ptr<TabContent> challenge_ = challenge_tab();
   std::unique_ptr<TabContent> class_ = class_tab();
   std::unique_ptr<TabContent> sandbox_ = sandbox_tab();
-  std::optional<float> narration_share_;
   std::pair<std::string, size_t> step_;  // the document and step whose narration was drawn last
 };
 

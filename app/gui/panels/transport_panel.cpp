@@ -1,8 +1,10 @@
 // The strip between stage and timeline: playing, stepping, speed; what has just happened, in words.
 #include <algorithm>
 
+#include "gui/model/commands/display.h"
 #include "gui/model/commands/faults.h"
 #include "gui/model/commands/playback.h"
+#include "gui/model/lesson_controls.h"
 #include "gui/panels/panel.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/pane.h"
@@ -46,6 +48,7 @@ class TransportPanel final : public Panel {
     draw_edge(frame.ui, rect, Edge::kTop);
     float x = draw_steps(frame, rect, rect.x + frame.ui.em(0.8f));
     x = draw_speed(frame, rect, x + frame.ui.em(0.5f));
+    if (frame.view.interactive) rect.w -= draw_timeline_switch(frame, rect, x);
     const float right = draw_whole(frame, rect, x + frame.ui.em(0.4f));
     draw_event(frame, {x + frame.ui.em(0.6f), rect.y, right - x - frame.ui.em(1.2f), rect.h});
   }
@@ -96,6 +99,20 @@ class TransportPanel final : public Panel {
                cmd::Faster{});
   }
 
+  /// At the right end, if it fits after `left`. Returns the width that it takes.
+  static float draw_timeline_switch(const Frame& frame, const Rect& bar, float left) {
+    const ButtonSpec spec = {.id = "transport/timeline",
+                             .text = frame.words("presenter.timeline"),
+                             .tooltip = frame.words("timeline.toggle") + "  " + frame.key_of(cmd::ToggleTimeline{}),
+                             .on = shows_timeline(frame.document, frame.view),
+                             .tight = true};
+    const float width = button_size(frame.ui, spec).w + frame.ui.em(0.3f);
+    const float x = bar.right() - frame.ui.em(0.5f) - width;
+    if (x < left) return 0;
+    put(frame, bar, x, spec, cmd::ToggleTimeline{});
+    return width;
+  }
+
   /// What is done to the whole, at the right, as far as there is room behind `left`; returns where the room
   /// before it ends.
   static float draw_whole(const Frame& frame, const Rect& bar, float left) {
@@ -117,6 +134,7 @@ class TransportPanel final : public Panel {
     const bool tight = bar.right() - left < ui.em(22);
     float x = bar.right() - ui.em(0.5f);
     for (size_t i = 0; i < 2; ++i) {
+      if (!shows_all_faults(frame.document, frame.view) && (i == 1 || !buttons[i].enabled)) continue;
       if (tight) buttons[i].key.clear();
       const float wide = button_size(ui, buttons[i]).w + ui.em(0.3f);
       if (x - wide < left) return x;

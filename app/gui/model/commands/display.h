@@ -28,6 +28,7 @@ struct FontSmaller {
 struct ToggleJava {};
 struct ToggleUnfold {};
 struct ToggleShowEverything {};
+struct ToggleTimeline {};
 struct ToggleCompressIdle {};
 struct ZoomStage {
   int32_t steps = 0;  ///< positive zooms in, negative zooms out, 0 resets

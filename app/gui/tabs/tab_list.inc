@@ -1,0 +1,10 @@
+// The tabs, in display order. Each line declares Tab::ENUMERATOR and the factory, and registers the tab.
+// LOCKSTEP_TAB(enumerator, unused number, factory, title, id for drive scripts)
+LOCKSTEP_TAB(kLesson, 0, lesson_tab, "gui.lesson", "tab/lesson")
+LOCKSTEP_TAB(kCode, 1, code_tab, "gui.code", "tab/code")
+LOCKSTEP_TAB(kInspect, 2, inspect_tab, "gui.inspect", "tab/inspect")
+LOCKSTEP_TAB(kWhy, 3, why_tab, "gui.why", "tab/why")
+LOCKSTEP_TAB(kMetrics, 7, metrics_tab, "gui.metrics", "tab/metrics")
+LOCKSTEP_TAB(kTranscript, 4, transcript_tab, "gui.transcript", "tab/text")
+LOCKSTEP_TAB(kHistory, 5, history_tab, "gui.history", "tab/history")
+LOCKSTEP_TAB(kExplore, 6, explore_tab, "gui.explore", "tab/explore")
