@@ -28,10 +28,10 @@ TEST_CASE("sentences say what happened, in both languages") {
   REQUIRE(en(event) == "A's session A#1 expires on zk1");
 
   event = {.lane = "db", .kind = EventKind::kWriteAccepted, .data = {.peer = "A", .token = 0x101, .value = 60}};
-  REQUIRE(zh(event) == "db 接受 A 的写入，值为 60，Token 257");
+  REQUIRE(zh(event) == "db 接受 A 的写入，值为 60，Token 为 257");
   event.data.stale = true;
-  REQUIRE(zh(event) == "db 接受 A 的写入，值为 60，Token 257。但这是过期写入：A 已无权写入");
-  REQUIRE(en(event) == "db accepts A's write of 60, token 257; the write is stale: A no longer holds the lock");
+  REQUIRE(zh(event) == "db 接受 A 的写入，值为 60，Token 为 257。但这是过期写入：A 已不再持有锁");
+  REQUIRE(en(event) == "db accepts A's write of 60 with token 257; the write is stale: A no longer holds the lock");
   event.kind = EventKind::kWriteRefused;
   event.data.token = -1;
   REQUIRE(en(event) == "db rejects A's write of 60; the write is stale: A no longer holds the lock");
@@ -59,7 +59,7 @@ TEST_CASE("sentences say what happened, in both languages") {
   REQUIRE(en(event) == "A closes its TCP connection to zk1 (FIN); this alone does not end the session");
   event = {
       .lane = "zk1", .kind = EventKind::kSessionOpened, .data = {.peer = "A", .session = "A#1", .value = 6 * kSecond}};
-  REQUIRE(en(event) == "zk1 opens a session for A: A#1, timeout 6.000 s");
+  REQUIRE(en(event) == "zk1 opens session A#1 for A with a timeout of 6.000 s");
 }
 
 TEST_CASE("every kind of event has a sentence of its own in each language, with or without data") {
