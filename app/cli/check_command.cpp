@@ -12,9 +12,7 @@
 #include "course/authoring/report_table.h"
 #include "course/catalog/shelf.h"
 #include "course/lesson/reading.h"
-#include "course/lesson/scenario_claims.h"
 #include "i18n/messages.h"
-#include "play/run.h"
 #include "scenario/reading.h"
 #include "trace/conditions.h"
 
@@ -64,32 +62,28 @@ scenario::Value first_value_at(const trace::Trace& played, const std::string& po
 }
 
 void warn_of_mixed_types(const scenario::Condition& condition, const trace::Trace& played, const scenario::Place& place,
-                         trace::Language language) {
+                         trace::Language language, std::vector<std::string>& warnings) {
   const scenario::Value found = first_value_at(played, condition.at);
   const scenario::Value operand = condition.test == scenario::Test::kSameAs
                                       ? first_value_at(played, std::get<std::string>(condition.operand))
                                       : condition.operand;
   if (found == scenario::Value{} || operand == scenario::Value{} || found.index() == operand.index()) return;
-  print_notice(describe(place.problem(
+  warnings.push_back(describe(place.problem(
       i18n::tr(language, "cli.check.mixed_types", condition.at, trace::to_text(found), trace::to_text(operand)))));
 }
 
 /// A plain scenario has no variants to show that its claims can fail, so they may hold by accident.
-void warn_of_vacuous_claims(const std::string& file, trace::Language language) {
-  std::error_code error;
-  if (!std::filesystem::is_regular_file(file, error)) return;  // A pipe cannot be read again.
-  const Result<course::Lesson> lesson = course::load_claims(file);
-  if (!lesson) return;
-  trace::Ending ending;
-  const trace::Trace played = play::play_to_end(lesson.value().scenario, &ending);
+void warn_of_vacuous_claims(const course::Lesson& lesson, const trace::Trace& played, const trace::Ending& ending,
+                            trace::Language language, std::vector<std::string>& warnings) {
+  const std::string& file = lesson.file;
   if (ending.step > 0) {
     const scenario::Place step = scenario::Place{file, "/steps"}.at(static_cast<size_t>(ending.step - 1));
-    print_notice(
+    warnings.push_back(
         describe(step.problem(i18n::tr(language, "cli.check.step_never_ran", trace::words_of(ending, language)))));
   }
-  const std::vector<course::Claim>& claims = lesson.value().claims;
+  const std::vector<course::Claim>& claims = lesson.claims;
   for (size_t i = 0; i < claims.size(); ++i)
-    warn_of_mixed_types(claims[i].condition, played, scenario::Place{file, "/claims"}.at(i), language);
+    warn_of_mixed_types(claims[i].condition, played, scenario::Place{file, "/claims"}.at(i), language, warnings);
 }
 
 }  // namespace
@@ -103,7 +97,11 @@ int check_command(const CheckCommand& command) {
   if (command.jobs || !command.out.empty()) {
     return complain({bad_argument(command.jobs ? "--jobs" : "--out", i18n::diagnostic("cli.error.needs_live"))});
   }
-  const course::CourseReport report = course::check_all(files.value());
+  std::vector<std::string> warnings;
+  const course::CourseReport report =
+      course::check_all(files.value(), [&](const auto& lesson, const auto& played, const auto& ending) {
+        warn_of_vacuous_claims(lesson, played, ending, command.language, warnings);
+      });
   const auto problems = put_out({}, [&](std::ostream& out) {
     for (const course::LessonReport& one : report.scenarios) write_scenario_report(one, command.language, out);
     if (!report.lessons.empty() || report.showings > 0 || !report.drills.empty() || !report.not_shown.empty()) {
@@ -111,7 +109,7 @@ int check_command(const CheckCommand& command) {
     }
   });
   if (!problems.empty()) return complain(problems);
-  for (const course::LessonReport& one : report.scenarios) warn_of_vacuous_claims(one.file, command.language);
+  for (const std::string& warning : warnings) print_notice(warning);
   if (!report.unreadable.empty()) return complain(report.unreadable);
   return report.passed() ? kExitDone : kExitFailed;
 }

@@ -2,6 +2,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <chrono>
 #include <iostream>
 #include <iterator>
 #include <set>
@@ -12,6 +13,7 @@
 #include "cli/commands.h"
 #include "cli/shared_options.h"
 #include "course/catalog/opening.h"
+#include "explore/applicability.h"
 #include "explore/coverage.h"
 #include "explore/fault_targets.h"
 #include "explore/search.h"
@@ -28,7 +30,7 @@ namespace {
 
 using explore::Finding;
 
-constexpr uint64_t kSlice = 50'000;  // worlds between two looks at the terminal
+constexpr uint64_t kSlice = 16'384;  // states between two progress updates
 /// All are equally wide.
 std::string word_for(explore::Outcome outcome, trace::Language language) {
   switch (outcome) {
@@ -87,7 +89,13 @@ void write_verdict(const explore::Search& search, const scenario::Scenario& expl
   if (!untried.empty()) {
     out << i18n::tr(language, "cli.explore.untried", untried) << "\n";
   }
+  std::string inapplicable;
   for (const Finding& finding : findings) {
+    if (!finding.found && !is_applicable(finding.property, explored)) {
+      inapplicable += "  " + i18n::tr(language, "explore.not_applicable") + "  ";
+      inapplicable.append(sentence(finding.property, language)).append("\n");
+      continue;
+    }
     out << "  " << word_for(outcome_of(finding, search.is_complete()), language) << "  "
         << sentence(finding.property, language);
     if (finding.found)
@@ -101,7 +109,7 @@ void write_verdict(const explore::Search& search, const scenario::Scenario& expl
     if (finding.found && !finding.holds() && !play::replay(explored, finding.story).faithful)
       out << "          " << i18n::tr(language, "explore.not_replayed") << "\n";
   }
-  out << "\n" << i18n::tr(language, "explore.abstractions") << "\n";
+  out << inapplicable << "\n" << i18n::tr(language, "explore.abstractions") << "\n";
   for (const explore::Abstraction& abstraction : explore::abstractions_of(explored, links))
     out << "  - " << abstraction.text.in(language) << "\n";
 }
@@ -127,6 +135,7 @@ nlohmann::json verdict_json(const explore::Search& search, const scenario::Scena
     nlohmann::json one = {{"name", std::string(explore::name_of(finding.property))},
                           {"kind", kKinds[static_cast<size_t>(kind_of(finding.property))]},
                           {"holds", finding.holds()},
+                          {"applicable", finding.found || is_applicable(finding.property, explored)},
                           {"decided", finding.found || search.is_complete()}};
     if (finding.found) {
       for (const explore::Move& move : finding.story) one["story"].push_back(search.model().name_of(move));
@@ -156,17 +165,22 @@ void write_story(const trace::Trace& story, trace::Language language, std::ostre
   }
 }
 
+/// Reports progress in place on a terminal, and otherwise as a line every few seconds.
 void run(explore::Search& search) {
   const bool shows = isatty(STDERR_FILENO) != 0;
+  constexpr auto kLineInterval = std::chrono::seconds(2);
+  auto reported = std::chrono::steady_clock::now();
   while (search.advance(kSlice)) {
-    if (!shows) continue;
+    const auto now = std::chrono::steady_clock::now();
+    if (!shows && now - reported < kLineInterval) continue;
+    reported = now;
     const explore::Progress progress = search.progress();
-    std::cerr << "\r"
+    std::cerr << (shows ? "\r" : "")
               << i18n::diagnostic("cli.explore.progress", progress.explored, progress.worlds, progress.depth,
                                   progress.bytes >> 20);
     if (const auto expected = search.worlds_expected())
       std::cerr << i18n::diagnostic("cli.explore.estimate", *expected);
-    std::cerr << "\033[K" << std::flush;
+    std::cerr << (shows ? "\033[K" : "\n") << std::flush;
   }
   if (shows) std::cerr << "\r\033[K";
 }

@@ -151,6 +151,19 @@ class VerdictTest(CommandTest):
                 for one in listed:
                     self.assertIn(one["text"], text)
 
+    def test_explore_marks_properties_that_do_not_apply(self):
+        writes = {"no_double_write", "write_without_lock", "write_under_work"}
+        locks = {"one_holder", "nobody_stuck", "nobody_fails"}
+        for recipe, job, expected in (("fair_lock", {"writes": [1]}, set()), ("fair_lock", {}, writes),
+                                      ("no_lock", {"writes": [1]}, writes | locks)):
+            with self.subTest(recipe=recipe, job=job):
+                clients = [{"id": name, "recipe": recipe, "job": job} for name in "AB"]
+                command = "explore " + self.save({"clients": clients, "faults": {}})
+                properties = json.loads(self.program.output(f"{command} --format json"))["properties"]
+                self.assertEqual(expected, {one["name"] for one in properties if not one["applicable"]})
+                self.assertTrue(all(one["holds"] for one in properties))
+                self.assertEqual(len(expected), self.program.output(command).count("  not applicable  "))
+
     def warnings(self, test, recipe="fair_lock", steps=()):
         claim = {"id": "w", "when": "always", "at": "/facts/workers", **test}
         name = self.save({"clients": [{"id": "A", "recipe": recipe}], "steps": steps, "claims": [claim]})

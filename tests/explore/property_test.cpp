@@ -4,6 +4,7 @@
 #include <map>
 #include <sstream>
 
+#include "explore/applicability.h"
 #include "explore/coverage.h"
 #include "explore/fault_targets.h"
 #include "explore/monitored_run.h"
@@ -105,6 +106,7 @@ bool check_against_simulator(const nlohmann::json& text, uint64_t states_max, ui
   std::vector<explore::Property> holding;
   for (const explore::Finding& finding : search.findings()) {
     const explore::Outcome outcome = outcome_of(finding, search.is_complete());
+    CHECK((!finding.found || is_applicable(finding.property, scenario)));
     if (outcome == explore::Outcome::kBroken) check_replay(scenario, search, finding);
     if (outcome == explore::Outcome::kHolds) holding.push_back(finding.property);
   }

@@ -26,9 +26,9 @@ class Checker {
     report_.to_write = count_to_write(lesson);
   }
 
-  LessonReport check() {
+  LessonReport check(const ScenarioObserver& on_scenario = {}) {
     check_prerequisites();
-    base_.read(play::play_to_end(lesson_->scenario), true);
+    play_base(on_scenario);
     for (size_t i = 0; i < lesson_->variants.size(); ++i) {
       report_.variants.push_back(lesson_->variants[i].id);
       variants_.emplace_back(lesson_, i);
@@ -54,6 +54,13 @@ class Checker {
   static std::string found(const Finding& finding) {
     return i18n::diagnostic("error.check.found", trace::to_text(finding.value),
                             finding.at ? i18n::diagnostic("error.check.after_event", *finding.at + 1) : "");
+  }
+
+  void play_base(const ScenarioObserver& on_scenario) {
+    trace::Ending ending;
+    const trace::Trace played = play::play_to_end(lesson_->scenario, &ending);
+    base_.read(played, true);
+    if (on_scenario && is_plain_scenario(*lesson_)) on_scenario(*lesson_, played, ending);
   }
 
   void check_prerequisites() {
@@ -193,7 +200,9 @@ bool CourseReport::passed() const {
          std::all_of(scenarios.begin(), scenarios.end(), passes) && std::all_of(drills.begin(), drills.end(), passes);
 }
 
-CourseReport check_all(const std::vector<std::string>& files) {
+CourseReport check_all(const std::vector<std::string>& files) { return check_all(files, {}); }
+
+CourseReport check_all(const std::vector<std::string>& files, const ScenarioObserver& on_scenario) {
   CourseReport report;
   Shelf shelf;
   std::string lessons;
@@ -206,7 +215,8 @@ CourseReport check_all(const std::vector<std::string>& files) {
     }
     const scenario::Result<Lesson> lesson = load_claims(file);
     if (lesson) {
-      (is_plain_scenario(lesson.value()) ? report.scenarios : report.lessons).push_back(check_lesson(lesson.value()));
+      (is_plain_scenario(lesson.value()) ? report.scenarios : report.lessons)
+          .push_back(Checker(lesson.value()).check(on_scenario));
     } else {
       report.unreadable.insert(report.unreadable.end(), lesson.problems().begin(), lesson.problems().end());
     }

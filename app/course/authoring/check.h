@@ -11,6 +11,7 @@
 //   7. what it builds on is there, and comes earlier in the course.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -20,6 +21,7 @@
 #include "course/lesson/evidence.h"
 #include "course/lesson/lesson.h"
 #include "course/lesson/sweep.h"
+#include "trace/formats/ending.h"
 
 namespace lockstep::course {
 
@@ -71,5 +73,9 @@ struct CourseReport {
 
 /// Checks the files one after the other. Cards, notes and drills are held against the lessons in the folder above theirs.
 CourseReport check_all(const std::vector<std::string>& files);
+
+/// Receives the run of each plain scenario.
+using ScenarioObserver = std::function<void(const Lesson&, const trace::Trace&, const trace::Ending&)>;
+CourseReport check_all(const std::vector<std::string>& files, const ScenarioObserver& on_scenario);
 
 }  // namespace lockstep::course
