@@ -80,8 +80,12 @@ json screen_to_json(const JoinScreen& screen) {
   for (const JoinButton& button : page.buttons)
     buttons.push_back({{"action", std::string(1, key_of(button.action))}, {"label", button.label}});
   json queue = json::array();
-  for (const Neighbour& one : screen.queue)
-    queue.push_back({{"name", one.name}, {"own", one.own}, {"holds", one.holds}});
+  for (const Neighbour& one : screen.queue) {  // Initializer lists would allocate several times as often.
+    json& entry = queue.emplace_back();
+    entry["name"] = one.name;
+    entry["own"] = one.own;
+    entry["holds"] = one.holds;
+  }
   return {{"name", screen.name},
           {"mood", kMoods[static_cast<size_t>(page.mood)]},
           {"headline", page.headline},
@@ -89,7 +93,7 @@ json screen_to_json(const JoinScreen& screen) {
           {"truth", page.truth},
           {"notes", page.notes},
           {"buttons", buttons},
-          {"queue", queue},
+          {"queue", std::move(queue)},
           {"ballot", ballot_to_json(screen.ballot)}};
 }
 

@@ -213,6 +213,11 @@ void SeatHooks::on_report(ClientProcess& client, ClientReport& report) {
   if (report.kind == ReportKind::kEnded) client.ask_to_quit();
 }
 
+void SeatHooks::on_recorded(const trace::Trace& recorded) {
+  if (!shown_) shown_.emplace(recorded);
+  seats_.show(recorded, *shown_);
+}
+
 /// A killed process gets an event, or screens would keep showing it alive until something else happens.
 void SeatHooks::on_client_ended(const ClientProcess& client) {
   forget_process(client);

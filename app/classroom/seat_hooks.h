@@ -4,6 +4,7 @@
 
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -26,7 +27,7 @@ class SeatHooks final : public RunHooks {
   void on_round() override;
   void on_report(ClientProcess& client, ClientReport& report) override;
   void on_client_ended(const ClientProcess& client) override;
-  void on_recorded(const std::vector<Recorded>& recorded) override { seats_.show(recorded); }
+  void on_recorded(const trace::Trace& recorded) override;
 
  private:
   bool must_wait(const SeatWish& wish);
@@ -42,6 +43,7 @@ class SeatHooks final : public RunHooks {
   std::map<std::string, std::unique_ptr<Workplace>> guests_;  // by client, until there is one
   std::map<std::string, std::string> guest_keys_;             // of the connected guests, by client
   SessionMasks masks_;
+  std::optional<trace::Cursor> shown_;
   std::vector<SeatWish> pending_;          // in the order pressed
   std::map<std::string, TimeUs> loading_;  // local processes that have not reported yet, with their start times
 };

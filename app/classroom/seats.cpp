@@ -16,6 +16,8 @@ using trace::EventKind;
 
 /// How long a name is kept for a guest that has taken it but never connects.
 constexpr TimeUs kGuestConnectTimeout = 30 * kSecond;
+/// Between the turns of two phones. A full class is refreshed in half a second.
+constexpr TimeUs kRefreshTurn = 5 * kMillisecond;
 
 /// 95 bits, for nobody to guess.
 std::string new_key() {
@@ -96,10 +98,9 @@ std::variant<std::string, NoSeat> Seats::take(const std::string& name, bool brin
 /// The client goes, and its name can be taken again.
 void Seats::vacate(const std::string& client) {
   wishes_.push_back({client, JoinAction::kLeave});
+  notify_all();
   std::erase_if(seats_, [&](const auto& seat) { return seat.second.client == client; });
   std::erase(clients_, client);
-  ++changes_;
-  changed_.notify_all();
 }
 
 const Seats::Seat* Seats::seat_of(const std::string& key) const {
@@ -146,8 +147,7 @@ bool Seats::press(const std::string& key, JoinAction action) {
   wishes_.push_back({seat.client, action});
   if (action == JoinAction::kQueue && !seat.now.begins) {
     seat.now.begins = true;
-    ++changes_;
-    changed_.notify_all();
+    notify(seat);
   }
   return true;
 }
@@ -161,8 +161,7 @@ bool Seats::vote(const std::string& key, size_t option) {
   const std::lock_guard lock(mutex_);
   const Seat* seat = seat_of(key);
   if (seat == nullptr || !ballot_.vote(seat->client, option)) return false;
-  ++changes_;
-  changed_.notify_all();
+  notify(seats_.at(key));
   return true;
 }
 
@@ -170,6 +169,36 @@ uint64_t Seats::wait_for_news(uint64_t seen, TimeUs patience_us) {
   std::unique_lock lock(mutex_);
   changed_.wait_for(lock, std::chrono::microseconds(patience_us), [&] { return changes_ > seen; });
   return changes_;
+}
+
+bool Seats::wait_for_refresh(const std::string& key, uint64_t seen, TimeUs timeout_us) {
+  std::unique_lock lock(mutex_);
+  const auto urgent = [&] {
+    const Seat* seat = seat_of(key);
+    return seat == nullptr || seat->own_change > seen;
+  };
+  if (urgent()) return true;
+  const auto changed = seat_of(key)->changed;  // The seat may be vacated during the wait.
+  if (!changed->wait_for(lock, std::chrono::microseconds(timeout_us),
+                         [&] { return urgent() || shared_change_ > seen; }))
+    return false;
+  if (urgent()) return true;
+  const TimeUs now = monotonic_us();
+  last_turn_us_ = std::clamp(last_turn_us_ + kRefreshTurn, now, now + kRefreshTurn * std::ssize(seats_));
+  changed->wait_for(lock, std::chrono::microseconds(last_turn_us_ - now), urgent);
+  return true;
+}
+
+void Seats::notify(Seat& seat) {
+  seat.own_change = ++changes_;
+  seat.changed->notify_all();
+  changed_.notify_all();
+}
+
+void Seats::notify_all() {
+  shared_change_ = ++changes_;
+  for (const auto& [key, seat] : seats_) seat.changed->notify_all();
+  changed_.notify_all();
 }
 
 // ---- For who teaches -----------------------------------------------------------------------------------
@@ -197,16 +226,14 @@ void Seats::remove(const std::string& client) {
 void Seats::close() {
   const std::lock_guard lock(mutex_);
   over_ = true;
+  notify_all();
   seats_.clear();
-  ++changes_;
-  changed_.notify_all();
 }
 
 void Seats::ask(Ballot ballot) {
   const std::lock_guard lock(mutex_);
   ballot_ = std::move(ballot);
-  ++changes_;
-  changed_.notify_all();
+  notify_all();
 }
 
 Ballot Seats::ballot() const {
@@ -248,34 +275,52 @@ void Seats::lead(const std::string& client, uint16_t port) {
 
 void Seats::show(const std::vector<Recorded>& recorded) {
   if (recorded.empty()) return;
-  const trace::Snapshot& last = recorded.back().after;
-  std::vector<Neighbour> queue = participation_in(last, trace::truth_of(last, lock_path_), "").queue;
   const std::lock_guard lock(mutex_);
-  bool changed = queue != queue_;
-  const bool was_open = ballot_.is_open();
-  for (const Recorded& one : recorded) {
-    changed |= follow(one.event);
-    ballot_.see(one.event, one.after);
+  for (const Recorded& one : recorded) show_event(one.event, one.after);
+  show_state(recorded.back().after);
+}
+
+void Seats::show(const trace::Trace& recorded, trace::Cursor& shown) {
+  const std::lock_guard lock(mutex_);
+  while (shown.index() + 1 < recorded.size()) {
+    shown.seek(shown.index() + 1);
+    show_event(recorded.event(shown.index()), shown.snapshot());
   }
-  queue_ = std::move(queue);
+  show_state(shown.snapshot());
+}
+
+void Seats::show_event(const trace::Event& event, const trace::Snapshot& after) {
+  const bool was_open = ballot_.is_open();
+  ballot_.see(event, after);
+  if (was_open != ballot_.is_open()) notify_all();
+  const bool is_write = event.kind == EventKind::kWriteAccepted || event.kind == EventKind::kWriteRefused;
+  const std::string& whose = is_write ? event.data.peer : event.lane;
+  for (auto& [key, seat] : seats_) {
+    if (seat.client == whose && follow(event, seat.now)) notify(seat);
+  }
+}
+
+/// Most events, such as heartbeats, change no screen.
+void Seats::show_state(const trace::Snapshot& last) {
+  std::vector<Neighbour> queue = participation_in(last, trace::truth_of(last, lock_path_), "").queue;
   now_.clients = last.clients;
   for (auto& [key, seat] : seats_) {
     const Participation before = std::exchange(seat.now, participation_in(now_, {}, seat.client, seat.now));
-    changed |= seat.now != before;
+    if (seat.now != before) notify(seat);
   }
-  if (!changed && was_open == ballot_.is_open()) return;  // Most events, such as heartbeats, change no screen.
-  ++changes_;
-  changed_.notify_all();
+  if (queue == queue_) return;
+  queue_ = std::move(queue);
+  std::map<std::string, std::optional<bool>> holds;
+  for (const Neighbour& one : queue_) holds[one.name] = one.holds;
+  for (auto& [key, seat] : seats_) {
+    if (seat.holds != holds[seat.client]) notify(seat);
+    seat.holds = holds[seat.client];
+  }
+  notify_all();
 }
 
 /// How somebody's stay in the queue has ended, and what he should hear of. True if a screen may have changed.
-bool Seats::follow(const trace::Event& event) {
-  const bool is_write = event.kind == EventKind::kWriteAccepted || event.kind == EventKind::kWriteRefused;
-  const std::string& whose = is_write ? event.data.peer : event.lane;
-  const auto seat =
-      std::find_if(seats_.begin(), seats_.end(), [&](const auto& one) { return one.second.client == whose; });
-  if (seat == seats_.end()) return false;
-  Participation& now = seat->second.now;
+bool Seats::follow(const trace::Event& event, Participation& now) {
   switch (event.kind) {
     case EventKind::kStarted: now = {}; return true;
     case EventKind::kExpired: now.parting = Parting::kExpired; return true;

@@ -7,6 +7,7 @@
 #include <condition_variable>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <mutex>
 #include <optional>
 #include <set>
@@ -67,6 +68,9 @@ class Seats : public RunHooksFactory {
   uint16_t way_of(const std::string& key, uint16_t port) const;
   /// Waits until there is more than the `seen`-th change, or this has lasted for long enough. Returns the newest.
   uint64_t wait_for_news(uint64_t seen, TimeUs patience_us);
+  /// Waits until this participant's screen should be refreshed after change `seen`; false on timeout. Changes to the
+  /// participant's own state come at once. For the rest, phones take turns, so that they do not delay presses.
+  bool wait_for_refresh(const std::string& key, uint64_t seen, TimeUs timeout_us);
 
   // ---- For who teaches ----------------------------------------------------------------------------------
   std::vector<std::string> clients() const;  ///< in the order in which they came; the host is first
@@ -91,6 +95,8 @@ class Seats : public RunHooksFactory {
   /// A port that leads to a server, or to the resource, on behalf of this client.
   void lead(const std::string& client, uint16_t port);
   void show(const std::vector<Recorded>& recorded);
+  /// Shows the events after `shown`, and moves it to the end of the trace.
+  void show(const trace::Trace& recorded, trace::Cursor& shown);
 
  private:
   struct Seat {
@@ -99,11 +105,18 @@ class Seats : public RunHooksFactory {
     bool brings_process = false;
     std::optional<TimeUs> vacant_from_us = {};  // set while a guest is not connected; CLOCK_MONOTONIC
     Participation now = {};                     // without the queue
+    std::optional<bool> holds = {};             // set while it is in the queue
+    uint64_t own_change = 0;                    // the last change to this seat
+    std::shared_ptr<std::condition_variable> changed = std::make_shared<std::condition_variable>();
   };
 
   const Seat* seat_of(const std::string& key) const;
   void vacate(const std::string& client);
-  bool follow(const trace::Event& event);
+  void notify(Seat& seat);
+  void notify_all();
+  void show_event(const trace::Event& event, const trace::Snapshot& after);
+  void show_state(const trace::Snapshot& last);
+  static bool follow(const trace::Event& event, Participation& now);
 
   uint16_t guests_port_ = 0;
   Descriptor guests_door_;
@@ -120,6 +133,8 @@ class Seats : public RunHooksFactory {
   trace::Snapshot now_;           // only the clients
   std::vector<Neighbour> queue_;  // shared by all screens
   uint64_t changes_ = 1;
+  uint64_t shared_change_ = 0;  // the last change to all screens
+  TimeUs last_turn_us_ = 0;     // CLOCK_MONOTONIC
 };
 
 }  // namespace lockstep::live

@@ -89,6 +89,13 @@ std::string text_at(const json& body, const char* member) {
   return found != body.end() && found->is_string() ? found->get<std::string>() : "";
 }
 
+/// Identifies a screen's content without building the JSON of its queue.
+std::string screen_fingerprint(JoinScreen screen) {
+  std::string queue;
+  for (const Neighbour& one : std::exchange(screen.queue, {})) queue.append(one.name).append(one.holds ? "+\n" : "-\n");
+  return std::to_string(std::hash<std::string>()(queue + screen_to_json(screen).dump()));
+}
+
 }  // namespace
 
 class PageServer : public httplib::Server {
@@ -183,13 +190,13 @@ void WebDoor::State::view(const Request& request, Response& response) {
     const uint64_t changes = seats->wait_for_news(0, 0);
     const auto view = seats->view(key, language);
     if (!view) return refuse(response, 404, seats->is_over() ? "over" : "gone");
-    json all = screen_to_json(*view);
-    const std::string name = std::to_string(std::hash<std::string>()(all.dump()));
+    const std::string name = screen_fingerprint(*view);
     if (name != seen || closing || monotonic_us() > until) {
+      json all = screen_to_json(*view);
       all["seen"] = name;
       return response.set_content(all.dump(), kJson);
     }
-    while (seats->wait_for_news(changes, kSecond) == changes && !closing && monotonic_us() < until) continue;
+    while (!seats->wait_for_refresh(key, changes, kSecond) && !closing && monotonic_us() < until) continue;
     std::this_thread::sleep_for(kPace);
   }
 }

@@ -98,7 +98,12 @@ void ClientGroup::start(ClientProcess& client) {
               addresses.end());
   for (const std::string& address : addresses) begin.connect += (begin.connect.empty() ? "" : ",") + address;
   if (scenario::uses_redis(run_.scenario)) begin.connect = masters_for(client);
-  std::vector<scenario::Problem> problems = client.start(run_.scenario, begin);
+  scenario::Scenario sent = run_.scenario;
+  if (run_.hooks && sent.steps.empty()) {  // Otherwise each process of a class would validate all the other clients.
+    sent.clients = {client.spec()};
+    sent.faults.clear();
+  }
+  std::vector<scenario::Problem> problems = client.start(sent, begin);
   if (!problems.empty() && !run_.hooks) run_.fail(std::move(problems));
 }
 

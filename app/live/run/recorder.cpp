@@ -187,7 +187,7 @@ int64_t Recorder::emit(trace::EventKind kind, const std::string& lane, trace::Ev
   trace::Event event = {.time_us = now_us_, .lane = lane, .kind = kind, .cause = cause, .data = std::move(data)};
   const int64_t index = writer_.commit(event);
   event.index = index;
-  recorded_.push_back({std::move(event), trace_.last()});
+  if (options_.keeps_snapshots) recorded_.push_back({std::move(event), trace_.last()});
   return index;
 }
 

@@ -68,6 +68,8 @@ struct RecorderOptions {
   TimeUs zero_us = 0;                     ///< CLOCK_MONOTONIC at the run's zero
   /// The clients use another ZooKeeper library, and do not report their requests or the replies that they process.
   bool external_clients = false;
+  /// If false, take() returns nothing, and the caller reads recorded_trace() instead.
+  bool keeps_snapshots = true;
 };
 
 /// The trace before anything is known of the servers.

@@ -42,14 +42,14 @@ void LiveRun::start() {
 }
 
 int64_t LiveRun::poll() {
-  std::vector<Recorded> recorded;
+  std::vector<EventPatch> recorded;
   {
     const std::lock_guard lock(state_->outbox.mutex);
     recorded.swap(state_->outbox.recorded);
   }
-  for (Recorded& one : recorded) {
-    if (state_->options.seats) trace::add_joined_client(one.event, state_->trace);
-    state_->trace.append(std::move(one.event), one.after);
+  for (const EventPatch& one : recorded) {
+    if (state_->options.seats) trace::add_joined_client(one.event(), state_->trace);
+    one.append_to(state_->trace);
     if (state_->options.on_event) state_->options.on_event(state_->trace, state_->trace.size() - 1);
   }
   return static_cast<int64_t>(recorded.size());

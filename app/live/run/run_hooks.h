@@ -46,7 +46,8 @@ class RunHooks {
   virtual void on_report(ClientProcess& client, ClientReport& report) = 0;
   /// Called when a client's recipe ends, and when its process does.
   virtual void on_client_ended(const ClientProcess& client) = 0;
-  virtual void on_recorded(const std::vector<Recorded>& recorded) = 0;
+  /// Called when the trace has grown.
+  virtual void on_recorded(const trace::Trace& recorded) = 0;
 };
 
 class RunHooksFactory {

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "live/run/event_patch.h"
 #include "live/run/live_options.h"
 #include "live/run/recorder.h"
 #include "live/run/run_hooks.h"
@@ -22,7 +23,7 @@ struct Outbox {
   std::atomic<bool> stop{false};
 
   std::mutex mutex;  // of all below
-  std::vector<Recorded> recorded;
+  std::vector<EventPatch> recorded;
   std::vector<scenario::Intervention> interventions;
   std::vector<scenario::Problem> problems;
   LiveServers servers;

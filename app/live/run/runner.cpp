@@ -130,8 +130,10 @@ void Runner::begin_recording(Truth truth) {
                                                  .scenario = run_.scenario,
                                                  .servers = servers_.ids(),
                                                  .zero_us = run_.zero_us,
-                                                 .external_clients = run_.options.curator},
+                                                 .external_clients = run_.options.curator,
+                                                 .keeps_snapshots = false},
                                  std::move(truth));
+  published_.emplace(run_.recorder->recorded_trace());
   script_ = std::make_unique<Script>(run_.scenario);
   run_.outbox.zero_us = run_.zero_us;
 }
@@ -269,12 +271,17 @@ bool Runner::network_is_quiet() const {
 }
 
 void Runner::publish() {
-  std::vector<Recorded> recorded = run_.recorder->take();
-  if (recorded.empty()) return;
-  if (run_.options.on_trace) run_.options.on_trace(run_.recorder->recorded_trace());
+  const trace::Trace& recorded = run_.recorder->recorded_trace();
+  std::vector<EventPatch> patches;
+  while (published_->index() + 1 < recorded.size()) {
+    published_->seek(published_->index() + 1);
+    patches.emplace_back(recorded, *published_);
+  }
+  if (patches.empty()) return;
+  if (run_.options.on_trace) run_.options.on_trace(recorded);
   if (run_.hooks) run_.hooks->on_recorded(recorded);
   const std::lock_guard lock(run_.outbox.mutex);
-  for (Recorded& one : recorded) run_.outbox.recorded.push_back(std::move(one));
+  for (EventPatch& one : patches) run_.outbox.recorded.push_back(std::move(one));
 }
 
 /// What has happened but has not reached us yet still belongs to the trace.

@@ -7,6 +7,7 @@
 
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <utility>
 
@@ -59,6 +60,7 @@ class Runner : private RunControl {
   ResourceProcess resource_;
   ClientGroup clients_{run_, servers_, resource_};
   FaultInjector faults_{run_, servers_, clients_, resource_};
+  std::optional<trace::Cursor> published_;  // in the recorder's trace
   std::unique_ptr<Script> script_;
 
   TimeUs idle_since_us_ = 0;

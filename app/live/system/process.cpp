@@ -62,6 +62,10 @@ std::vector<char*> environment_with(const std::vector<std::string>& overrides) {
   dup2(launch.output, STDOUT_FILENO);
   if (launch.errors >= 0) dup2(launch.errors, STDERR_FILENO);
   if (launch.supervised) fork_supervised();
+  for (int number = 1; number < NSIG; ++number) {  // After vfork(), a handler would run in the parent's memory.
+    struct sigaction action = {};
+    if (sigaction(number, nullptr, &action) == 0 && action.sa_handler != SIG_IGN) signal(number, SIG_DFL);
+  }
   sigset_t none;
   sigemptyset(&none);
   pthread_sigmask(SIG_SETMASK, &none, nullptr);
@@ -71,6 +75,18 @@ std::vector<char*> environment_with(const std::vector<std::string>& overrides) {
   const int error = errno;
   [[maybe_unused]] const ssize_t written = write(launch.report, &error, sizeof error);
   _exit(127);
+}
+
+/// Uses vfork() where it can: fork() stalls all threads of a large process while it copies the page tables.
+pid_t spawn_child(const Launch& launch) {
+  sigset_t all;
+  sigset_t before;
+  sigfillset(&all);
+  pthread_sigmask(SIG_SETMASK, launch.supervised ? nullptr : &all, &before);
+  const pid_t pid = launch.supervised ? fork() : vfork();
+  if (pid == 0) run_child(launch);
+  pthread_sigmask(SIG_SETMASK, &before, nullptr);
+  return pid;
 }
 
 scenario::Problem cannot_start(const std::string& program, int error) {
@@ -115,8 +131,7 @@ scenario::Result<Process> Process::start(const ProcessOptions& options) {
   launch.errors = file >= 0 ? file : options.errors;
   launch.report = report[1];
 
-  const pid_t pid = fork();
-  if (pid == 0) run_child(launch);
+  const pid_t pid = spawn_child(launch);
   int error = errno;
   close_all({channel[1], report[1], file});
   Process process;

@@ -1,8 +1,10 @@
 #include "live/worker/wire.h"
 
 #include <poll.h>
+#include <sys/socket.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cstdlib>
 #include <nlohmann/json.hpp>
 #include <type_traits>
@@ -116,8 +118,16 @@ scenario::Result<scenario::Scenario> scenario_in(const std::string& line) {
 
 std::string first_line() {
   std::string line;
-  char byte = 0;
-  while (read(STDIN_FILENO, &byte, 1) == 1 && byte != '\n') line += byte;
+  char buffer[4096];
+  while (!line.ends_with('\n')) {
+    // A socket can be searched for the end of the line first. Anything else is read byte by byte.
+    const ssize_t waiting = recv(STDIN_FILENO, buffer, sizeof buffer, MSG_PEEK);
+    const char* last = waiting > 0 ? std::find(buffer, buffer + waiting - 1, '\n') : buffer;
+    const ssize_t count = read(STDIN_FILENO, buffer, static_cast<size_t>(last - buffer) + 1);
+    if (count <= 0) return line;
+    line.append(buffer, static_cast<size_t>(count));
+  }
+  line.pop_back();
   return line;
 }
 

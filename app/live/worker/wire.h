@@ -371,7 +371,7 @@ std::string to_line(const ClientOrder& order, const scenario::Scenario& scenario
 /// The scenario that a kBegin line carries.
 scenario::Result<scenario::Scenario> scenario_in(const std::string& line);
 
-/// The first line on standard input, read byte by byte: what follows it is left there.
+/// The first line on standard input: what follows it is left there.
 std::string first_line();
 
 /// Bytes that are no text, as text.
