@@ -33,6 +33,15 @@ bool is_told(const ClientPart& part) {
   });
 }
 
+/// Clears what no later request and no property depends on.
+void forget_task_history(sim::TaskTable& table) {
+  for (sim::Task& task : table.tasks) {
+    task.effects = std::min(task.effects, 2);
+    if (task.state == tasks::State::kSucceeded) task.claim = task.until_us = 0;
+    if (task.until_us == 0) task.worker = 0;
+  }
+}
+
 ClientTraits traits_of(const ClientPart& part) {
   using recipes::Belief;
   const sim::Process& process = part.process;
@@ -76,6 +85,7 @@ uint32_t PartStore::keep(uint32_t slot, sim::World& world, uint32_t before) {
     case kDatabaseSlot: {
       DatabasePart part{world.resource.item(), world.tasks.item()};
       if (!numbering_.keeps_writer) part.resource.last_writer = -1;
+      if (!numbering_.keeps_shown) forget_task_history(part.tasks);
       const uint32_t number = number_in(databases_, part, before);
       world.resource.item() = part.resource;
       world.tasks.item() = part.tasks;

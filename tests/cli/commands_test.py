@@ -164,6 +164,12 @@ class VerdictTest(CommandTest):
                 self.assertTrue(all(one["holds"] for one in properties))
                 self.assertEqual(len(expected), self.program.output(command).count("  not applicable  "))
 
+    def test_explore_forgets_the_history_of_finished_tasks(self):
+        name = self.save(read_json(TESTS / "mistakes/billed-twice.json"))
+        verdict = json.loads(self.program.output(f"explore {name} --states-max 50000 --format json", 1))
+        self.assertTrue(verdict["complete"])
+        self.assertEqual(["billed_once"], [one["name"] for one in verdict["properties"] if not one["holds"]])
+
     def warnings(self, test, recipe="fair_lock", steps=()):
         claim = {"id": "w", "when": "always", "at": "/facts/workers", **test}
         name = self.save({"clients": [{"id": "A", "recipe": recipe}], "steps": steps, "claims": [claim]})
