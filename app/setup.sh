@@ -20,7 +20,7 @@ listed() {
 
 # installed: all listed packages that are installed, sorted.
 installed() {
-  dpkg-query -W -f '${db:Status-Status} ${Package}\n' $(listed build live tests lint fuzz) 2>/dev/null |
+  dpkg-query -W -f '${db:Status-Status} ${Package}\n' $(listed build live tests lint fuzz web webtests) 2>/dev/null |
     sed -n 's/^installed //p' | sort -u || true
 }
 
@@ -63,6 +63,7 @@ install() {
   fi
   lacking=$(missing "${@/live/}")
   [[ -z $lacking ]] || fail "required packages are missing; run as root: apt-get install" $lacking
+  [[ " $* " == *" live "* ]] || return 0
   lacking=$(missing live)
   [[ -z $lacking ]] || say "live runs may not work until these packages are installed:" $lacking
 }

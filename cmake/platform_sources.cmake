@@ -1,7 +1,8 @@
 # lockstep_select_platform(LIST): removes the other platform's sources. Only the browser build compiles folders named
 # "web", and there FOLDER/web/NAME.cpp replaces FOLDER/NAME.cpp.
 function(lockstep_select_platform list)
-  set(desktop_only "^app/(cli/|gui/(automation/|open[.])|platform/(terminal|interruption))|_fontconfig[.]cpp$")
+  string(JOIN "|" desktop_only app/cli/ gui/automation/ gui/open.cpp backend/window.cpp backend/keyboard.cpp
+         _fontconfig.cpp model/taking.cpp platform/terminal.cpp platform/interruption.cpp)
   set(selected)
   foreach(source IN LISTS ${list})
     file(RELATIVE_PATH path ${CMAKE_SOURCE_DIR} ${source})

@@ -6,6 +6,7 @@
 
 #include "gui/model/commands/classroom.h"
 #include "gui/model/commands/lesson.h"
+#include "gui/sandbox/file_dialog.h"
 #include "gui/side_by_side/side_by_side.h"
 #include "gui/widgets/text_field.h"
 #include "i18n/messages.h"
@@ -66,7 +67,7 @@ void App::frame(const Input& input, scene::Size size, double seconds) {
   Commands by_key = commands_of(bindings(), presses);
   std::erase_if(by_key, [&](const AnyCommand& command) { return !key_is_active(command, view()); });
   for (const AnyCommand& command : by_key) perform(command);
-  if (!input.dropped().empty() && !sandbox().dialog_open) perform(cmd::Open{input.dropped()});
+  if (!input.dropped().empty()) perform(cmd::DropFile{input.dropped()});
   document().refresh();
   for (const auto& controller : controllers_) controller->before_draw();
   for (const AnyCommand& command : compositor_.draw(input, bindings(), seconds)) perform(command);

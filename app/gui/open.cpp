@@ -3,7 +3,6 @@
 #include <chrono>
 #include <cmath>
 #include <cstdio>
-#include <filesystem>
 
 #include "gui/application.h"
 #include "gui/backend/file_watch.h"
@@ -11,6 +10,7 @@
 #include "gui/gui.h"
 #include "gui/model/commands/live.h"
 #include "gui/model/commands/presenter.h"
+#include "gui/model/current_settings.h"
 #include "gui/model/remembered.h"
 #include "i18n/messages.h"
 
@@ -94,19 +94,9 @@ void rest(const App& app, Window& window, Ending& ending) {
 
 /// What the next window is to begin with. `scale`: of the screen, which may be another one then.
 Remembered state_of(const App& app, const Window& window, float scale) {
-  const View& view = app.view();
-  const Document& document = app.document();
-  Remembered state = {.language = view.language,
-                      .theme = view.theme,
-                      .font_px = view.font_px / scale,
-                      .size = {std::round(window.size().w / scale), std::round(window.size().h / scale)},
-                      .place = window.place(),
-                      .recent = view.recent,
-                      .panels = view.panels};
-  if (document.lesson() == nullptr || document.session() == nullptr) return state;
-  state.file = std::filesystem::absolute(document.file()).string();
-  state.part = static_cast<int32_t>(document.session()->beat());
-  if (const auto variant = document.session()->variant()) state.variant = document.lesson()->variants[*variant].id;
+  Remembered state = current_settings(app.view(), app.document(), scale);
+  state.size = {std::round(window.size().w / scale), std::round(window.size().h / scale)};
+  state.place = window.place();
   return state;
 }
 

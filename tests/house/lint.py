@@ -41,6 +41,8 @@ def cpp_commands(root: Path, build: Path, files: list[Path]) -> list[list[str]]:
     covered = {header for path in files if path.suffix != ".h" for header in included_headers(root, path)}
     units = defaultdict(list)
     for path in sorted(set(files) - covered, key=lambda path: (path.suffix != ".h", path)):
+        if "web" in path.parts:  # Only Emscripten can parse these.
+            continue
         alone = path.suffix == ".c" or ENTRY_POINT.search((root / path).read_text(encoding="utf-8"))
         units[path if alone else path.parent].append(path)
     file_filter = "|".join(f"/{re.escape(str(path))}$" for path in files)

@@ -179,7 +179,7 @@ class Checker:
         for path in self.root.glob("app/**/*"):
             if path.suffix in (".cpp", ".h", ".inc"):
                 self.check_source(path.relative_to(self.root))
-        for path in self.root.glob("assets/*.html"):
+        for path in [*self.root.glob("assets/*.html"), *self.root.glob("app/**/*.js")]:
             for key in re.findall(r'MESSAGE\("([^"]*)"\)', read(path)):
                 self.use(key, path.name)
         self.check_schemas()

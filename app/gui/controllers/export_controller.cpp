@@ -5,12 +5,14 @@
 #include <string>
 #include <utility>
 
+#include "gui/backend/host_exporter.h"
 #include "gui/controllers/controller.h"
 #include "gui/model/commands/export.h"
 #include "gui/model/exporter.h"
 #include "gui/model/time_range.h"
 #include "gui/panels/stage_input.h"
 #include "i18n/messages.h"
+#include "platform/host.h"
 #include "platform/output.h"
 #include "platform/places.h"
 #include "trace/json.h"
@@ -47,13 +49,13 @@ class ExportController final : public Controller {
 
  private:
   void start(Take format) {
+    if (!exporter_->supports(format)) return notify(platform::host().export_unavailable);
     if (format == Take::kCommand) return copy_command();
     if (format == Take::kText) {
       return copy(trace::transcript(document().snapshot(), document().trace().lock_path(), view_.language),
                   i18n::message(view_.language, "gui.taken_text"));
     }
     if (task_.is_under_way()) return;
-    if (!exporter_->supports(format)) return notify("gui.export_unavailable");
     if (const auto problem = exporter_->missing_tool(format)) return workspace_.notice(problem->message);
     const ExportJob job = job_for(format);
     task_.start(file_for(format, job.span), [this, job](const std::string& path, const Taking::GoOn& go_on) {
@@ -139,7 +141,7 @@ class ExportController final : public Controller {
     return quoted + "'";
   }
 
-  std::unique_ptr<Exporter> exporter_ = make_exporter();
+  std::unique_ptr<Exporter> exporter_ = make_host_exporter();
   Taking task_;  ///< declared last: its thread uses the exporter
 };
 

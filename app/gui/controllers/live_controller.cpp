@@ -4,6 +4,7 @@
 #include "gui/controllers/controller.h"
 #include "gui/controllers/signals.h"
 #include "gui/model/commands/live.h"
+#include "platform/host.h"
 
 namespace lockstep::gui {
 namespace {
@@ -12,7 +13,10 @@ class LiveController final : public Controller {
  public:
   explicit LiveController(Workspace& workspace) : Controller(workspace) {
     on<cmd::ToggleLive>([this] { toggle(); });
-    on<cmd::ShowConnect>([this] { view_.connect.open = true; });
+    on<cmd::ShowConnect>([this] {
+      if (const i18n::Key reason = platform::host().needs_desktop; !reason.empty()) return notify(reason);
+      view_.connect.open = true;
+    });
     on<cmd::StartLive>([this] { start(); });
     on<cmd::DocumentReplaced>([this] {
       view_.connect = {.target = view_.connect.target};

@@ -8,6 +8,7 @@
 #include "gui/model/commands/presenter.h"
 #include "gui/model/home.h"
 #include "gui/model/layout.h"
+#include "platform/host.h"
 
 namespace lockstep::gui {
 namespace {
@@ -37,6 +38,7 @@ class NavigationController final : public Controller {
       view_.help = !view_.help;
       view_.searching = view_.taking = false;
     });
+    on<cmd::ShowLicenses>([] { platform::host().show_licenses(); });
     on<cmd::Close>([this] { close(); });
   }
 

@@ -14,6 +14,7 @@
 #include "gui/model/learner.h"
 #include "gui/pages/chapter_navigation.h"
 #include "platform/output.h"
+#include "platform/places.h"
 
 namespace lockstep::gui {
 namespace {
@@ -29,6 +30,8 @@ class StudyController final : public Controller {
     on<cmd::RecordRecall>([this](const auto& command) { learner_.answered(command.card, command.recall); });
     on<cmd::SetInterviewDay>([this](const auto& command) { learner_.set_interview(command.day); });
     on<cmd::ExportCards>([this](const auto& command) { export_cards(command.format); });
+    on<cmd::ExportProgress>([this] { export_progress(); });
+    on<cmd::ImportProgress>([this](const auto& command) { learner_.learn(command.progress); });
     on<cmd::Navigated>([this](const auto& command) { studying_ = command.studying; });
     on<cmd::DocumentReplaced>([this] { studying_ = false; });
   }
@@ -90,6 +93,14 @@ class StudyController final : public Controller {
     });
     if (problem) return report(*problem);
     notify("gui.cards_taken", path);
+  }
+
+  void export_progress() {
+    learner_.keep();  // Include what other windows have saved.
+    const std::string folder = picture::folder_of(picture::Place::kDocuments);
+    const std::filesystem::path path = scenario::free_name(folder + "/lockstep-progress.json");
+    if (const auto problem = course::save_progress(learner_.progress(), path.string())) return report(*problem);
+    notify("gui.taken", path.filename().string(), folder);
   }
 
   Learner learner_;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 
+#include "platform/host.h"
 #include "play/counterexample/story.h"
 
 namespace lockstep::gui {
@@ -35,7 +36,7 @@ void Exploration::start() {
   findings_.clear();
   scope_ = explore::scope_of(scenario_);
   abstractions_ = explore::abstractions_of(scenario_);
-  search_ = std::make_unique<explore::Search>(scenario_);
+  search_ = std::make_unique<explore::Search>(scenario_, explore::Limits{.bytes_max = platform::host().explorer_bytes});
   worked_ = {};
   running_ = true;
   was_stopped_ = false;

@@ -17,6 +17,10 @@
 namespace lockstep::gui {
 namespace {
 
+picture::PictureOptions options_for(const ExportJob& job, scene::Size size) {
+  return {.size = size, .language = job.language, .title = job.title, .chosen = job.selected_client};
+}
+
 class TextExporter : public Exporter {
  public:
   bool supports(Take format) const override { return !is_picture(format) && !is_animation(format); }
@@ -51,19 +55,10 @@ class GraphicsExporter final : public TextExporter {
   }
 
  private:
-  static constexpr scene::Size kPictureSize = {1920, 1200};
   static constexpr scene::Size kAnimationSize = {1280, 800};
 
-  static picture::PictureOptions options_for(const ExportJob& job, scene::Size size) {
-    return {.size = size, .language = job.language, .title = job.title, .chosen = job.selected_client};
-  }
-
   static std::optional<scenario::Problem> write_picture(const ExportJob& job, const std::string& path) {
-    picture::PictureOptions options = options_for(job, kPictureSize);
-    options.from_us = job.timeline.from_us;
-    options.to_us = job.timeline.to_us;
-    options.hidden = job.hidden;
-    options.compress_idle = job.compress_idle;
+    const picture::PictureOptions options = still_picture_options(job);
     const picture::PangoMeasure measure;
     const scene::Scene scene = picture::Pictures(*job.run, measure, options).at(job.position, job.now_us);
     return picture::draw(scene, scene::palette_of(job.theme), path);
@@ -88,6 +83,16 @@ std::unique_ptr<Exporter> make_exporter() {
 #else
   return std::make_unique<TextExporter>();
 #endif
+}
+
+picture::PictureOptions still_picture_options(const ExportJob& job) {
+  constexpr scene::Size kPictureSize = {1920, 1200};
+  picture::PictureOptions options = options_for(job, kPictureSize);
+  options.from_us = job.timeline.from_us;
+  options.to_us = job.timeline.to_us;
+  options.hidden = job.hidden;
+  options.compress_idle = job.compress_idle;
+  return options;
 }
 
 std::string file_suffix(Take format) {

@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 
+#include "export/picture.h"
 #include "gui/model/taking.h"
 #include "gui/model/view.h"
 #include "scene/hidden_parts.h"
@@ -45,6 +46,7 @@ std::unique_ptr<Exporter> make_exporter();
 
 constexpr bool is_picture(Take format) { return format == Take::kPng || format == Take::kSvg || format == Take::kPdf; }
 constexpr bool is_animation(Take format) { return format == Take::kGif || format == Take::kMp4; }
+picture::PictureOptions still_picture_options(const ExportJob& job);
 std::string file_suffix(Take format);
 
 class Document;

@@ -34,6 +34,8 @@ class Learner {
   void follow(const Document& document, bool went_on);
   void answered(const std::string& card, course::Recall recall);
   void set_interview(std::optional<course::Day> day);
+  /// Merges it into the progress and saves that.
+  void learn(const course::Progress& news);
 
   /// Reads what others have written, or writes what is still to be written.
   std::optional<scenario::Problem> keep();
@@ -45,7 +47,6 @@ class Learner {
   const std::string& key_of(const std::string& id, const std::string& file) const;
 
  private:
-  void learn(const course::Progress& news);
   void take_notice(const std::optional<scenario::Problem>& problem);
   void follow_lesson(const course::Session& session, bool went_on);
   void follow_attempt(const course::Attempt& attempt);

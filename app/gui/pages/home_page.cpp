@@ -6,6 +6,7 @@
 
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/navigation.h"
+#include "gui/model/commands/study.h"
 #include "gui/model/home.h"
 #include "gui/panels/contents.h"
 #include "gui/panels/panel.h"
@@ -16,6 +17,7 @@
 #include "gui/widgets/keycap.h"
 #include "gui/widgets/page_keys.h"
 #include "gui/widgets/walk.h"
+#include "platform/host.h"
 
 namespace lockstep::gui {
 namespace {
@@ -37,6 +39,11 @@ class HomePage final : public TabContent {
     draw_tiles(frame, shortcut_tiles(frame, rows), 3);
     heading(ui, frame.word("gui.chapters"));
     draw_tiles(frame, chapter_tiles(frame, rows), 2);
+    gap(ui, 0.6F);
+    const std::vector<Tile> footer = footer_tiles(frame);
+    draw_tiles(frame, footer, footer.size());
+    if (const i18n::Key note = platform::host().needs_desktop; !note.empty())
+      paragraph(ui, frame.word(note), kSmallDim);
     if (!activated_ && was_pressed(frame.presses, "enter")) activate(frame, next);
   }
 
@@ -92,6 +99,18 @@ class HomePage final : public TabContent {
       tiles.push_back({"home/" + chapter.section, chapter.label + "  " + chapter.title,
                        i18n::tr(frame.ui.language, "home.chapter_progress", done, total), chapter.commands});
     }
+    return tiles;
+  }
+
+  static std::vector<Tile> footer_tiles(const Frame& frame) {
+    std::vector<Tile> tiles;
+    const auto add = [&](const char* id, i18n::Key title, i18n::Key text, const AnyCommand& command) {
+      tiles.push_back({id, frame.words(title), frame.words(text), {command}});
+    };
+    add("home/export", "home.export_progress", "home.export_progress_note", cmd::ExportProgress{});
+    add("home/import", "home.import_progress", "home.import_progress_note", cmd::ChooseProgressFile{});
+    if (platform::host().show_licenses != nullptr)
+      add("home/licenses", "web.licenses", "web.licenses_note", cmd::ShowLicenses{});
     return tiles;
   }
 

@@ -167,10 +167,10 @@ class InterviewPage final : public TabContent {
     count("gui.plan_fresh", day.fresh, 8.5f);
     count("gui.plan_repeated", day.repeated, 13);
     std::vector<FlowRun> lessons;
-    for (const std::string& id : day.lessons)
-      lessons.insert(
-          lessons.end(),
-          {{.text = id, .style = {.ink = {.role = scene::Role::kAccent}}, .link = "plan/" + id}, {.text = "  "}});
+    for (const std::string& id : day.lessons) {
+      lessons.push_back({.text = id, .style = {.ink = {.role = scene::Role::kAccent}}, .link = "plan/" + id});
+      lessons.push_back({.text = "  "});
+    }
     const std::string clicked = flow(ui, lessons, {.indent = ui.em(18)});
     ImGui::SetCursorScreenPos({at.x, std::max(at.y + high, ImGui::GetCursorScreenPos().y)});
     for (const CourseEntry& entry : frame.course) {

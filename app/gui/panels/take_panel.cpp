@@ -10,6 +10,7 @@
 #include "gui/widgets/flow.h"
 #include "gui/widgets/pane.h"
 #include "i18n/messages.h"
+#include "platform/host.h"
 
 namespace lockstep::gui {
 namespace {
@@ -76,9 +77,9 @@ class TakePanel final : public Panel {
                 : frame.say("gui.take_span", {time_at(span.first), time_at(span.last)}),
          frame.words("gui.take_span_note"), kOfSpan);
     part(frame, frame.words("gui.take_run"), {}, kOfRun);
-    if (!frame.model<Exporter>().supports(Take::kPng)) {
+    if (!frame.model<Exporter>().supports(Take::kSvg)) {
       gap(frame.ui, 0.7f);
-      paragraph(frame.ui, frame.words("gui.export_unavailable"), kSmallDim);
+      paragraph(frame.ui, frame.words(platform::host().export_unavailable), kSmallDim);
     }
     draw_foot(frame);
   }
@@ -101,7 +102,7 @@ class TakePanel final : public Panel {
       const ButtonSpec spec = {.id = one.id,
                                .text = *one.text != '\0' ? one.text : frame.words(one.word),
                                .tooltip = frame.words(one.tip),
-                               .enabled = copies || (supported && !frame.taking.is_under_way())};
+                               .enabled = supported && (copies || !frame.taking.is_under_way())};
       if (row.add(spec, one.key)) frame.ask(cmd::Export{one.what});
     }
   }
@@ -120,7 +121,8 @@ class TakePanel final : public Panel {
     const Rect line = {at.x, at.y, ImGui::GetContentRegionAvail().x, ui.row_height()};
     ImGui::Dummy({line.w, line.h});
     const std::string& news = frame.view.notice;
-    ui.text(news.empty() ? frame.words("gui.take_where") : news, line, news.empty() ? kSmallDim : kBodyText);
+    ui.text(news.empty() ? frame.words(platform::host().export_destination) : news, line,
+            news.empty() ? kSmallDim : kBodyText);
     if (ImGui::IsItemHovered()) tooltip(ui, news);
   }
 

@@ -5,12 +5,17 @@
 #include <utility>
 
 #include "course/lesson/file_kind.h"
+#include "course/study/progress_file.h"
 #include "gui/controllers/controller.h"
+#include "gui/model/commands/lesson.h"
+#include "gui/model/commands/study.h"
 #include "gui/model/remembered.h"
 #include "gui/sandbox/file_dialog.h"
 #include "gui/sandbox/sandbox.h"
 #include "gui/sandbox/scenario_edits.h"
+#include "platform/host.h"
 #include "platform/output.h"
+#include "platform/places.h"
 
 namespace lockstep::gui {
 namespace {
@@ -27,6 +32,8 @@ class FileController final : public Controller {
       status_.shown ? workspace_.run(cmd::OpenSandbox{}) : load({scenario_file_of(document()), true});
     });
     on<cmd::ChooseFile>([this] { choose_file(); });
+    on<cmd::ChooseProgressFile>([this] { choose_progress_file(); });
+    on<cmd::DropFile>([this](const auto& command) { open_dropped(command.path); });
     on<cmd::SaveScenario>([this] { save(false, [] {}); });
     on<cmd::SaveScenarioAs>([this] { save(true, [] {}); });
     on<cmd::RequestQuit>([this] {
@@ -105,10 +112,37 @@ class FileController final : public Controller {
           .input = start_folder(),
           .buttons = {{"open", "sandbox.open", "enter", [this](const auto& path) { open(completed(path)); }},
                       {"rename", "sandbox.rename", "f2", [this](const auto& path) { ask_name(completed(path)); }},
-                      {"delete", "sandbox.delete", "f8", [this](const auto& path) { ask_delete(completed(path)); }}}});
+                      {"delete", "sandbox.delete", "f8", [this](const auto& path) { ask_delete(completed(path)); }}},
+          .opens = true});
+  }
+
+  void choose_progress_file() {
+    push(
+        {.kind = Kind::kPath,
+         .title = i18n::tr(view_.language, "home.import_progress"),
+         .input = picture::folder_of(picture::Place::kDocuments) + "/",
+         .buttons = {{"open", "sandbox.open", "enter", [this](const auto& path) { import_progress(completed(path)); }}},
+         .opens = true});
+    if (const auto upload = platform::host().upload_file) upload();
+  }
+
+  static bool is_progress_file(const std::string& path) { return json_in_file(path).contains("lockstep_progress"); }
+
+  void import_progress(const std::string& path) {
+    const auto progress = course::load_progress(path);
+    if (!progress) return status_.dialog_open ? fail(progress.problems().front()) : report(progress.problems().front());
+    close_dialogs();
+    workspace_.run(cmd::ImportProgress{progress.value()});
+    notify("home.progress_imported", file_name_of(path));
+  }
+
+  void open_dropped(const std::string& path) {
+    if (!status_.dialog_open) return is_progress_file(path) ? import_progress(path) : workspace_.run(cmd::Open{path});
+    if (dialogs_.stack.back().opens) workspace_.run(cmd::AnswerDialog{0, path});
   }
 
   void open(const std::string& path) {
+    if (is_progress_file(path)) return import_progress(path);
     const auto opened = Document::open(path);
     if (!opened) return fail(opened.problems().front());
     if (course::kind_of(json_in_file(path)) == course::FileKind::kScenario) {

@@ -26,6 +26,7 @@ struct FileDialog {
   std::string input = {};            ///< the initial name or path
   std::vector<Button> buttons = {};  ///< Cancel is added
   std::string error = {};
+  bool opens = false;  ///< the first button reads a file, so a dropped file answers the dialog
 };
 
 /// Only the last dialog is shown; cancelling it returns to the one before.
@@ -40,6 +41,9 @@ struct AnswerDialog {
   std::string input;
 };
 struct CancelDialog {};
+struct DropFile {
+  std::string path;
+};
 }  // namespace cmd
 
 }  // namespace lockstep::gui

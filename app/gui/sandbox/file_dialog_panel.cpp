@@ -13,6 +13,7 @@
 #include "gui/widgets/flow.h"
 #include "gui/widgets/pane.h"
 #include "gui/widgets/text_field.h"
+#include "platform/host.h"
 
 namespace lockstep::gui {
 namespace {
@@ -72,7 +73,7 @@ class FileDialogPanel final : public Panel {
       std::error_code error;
       add("dialog/scenarios", "sandbox.my_scenarios", own_scenarios_folder());
       add("dialog/lessons", "sandbox.my_lessons", course::own_lessons_folder());
-      add("dialog/working", "sandbox.working_folder", std::filesystem::current_path(error).string());
+      add("dialog/working", platform::host().working_folder, std::filesystem::current_path(error).string());
     }
     gap(ui, 0.4F);
     paragraph(ui, folder_, kSmallDim);
@@ -110,6 +111,9 @@ class FileDialogPanel final : public Panel {
       if (!path.has_filename() || std::filesystem::is_directory(path, error)) return select((path / "").string());
       return frame.ask(cmd::AnswerDialog{i, path.string()});
     }
+    const auto upload = dialog.opens ? platform::host().upload_file : nullptr;
+    if (upload != nullptr && buttons.add({.id = "dialog/upload", .text = frame.words("web.upload")}, "ctrl+o"))
+      upload();
     if (buttons.add({.id = "dialog/cancel", .text = frame.words("gui.connect_cancel")}, "escape"))
       frame.ask(cmd::CancelDialog{});
   }

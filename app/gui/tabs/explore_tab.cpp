@@ -3,6 +3,7 @@
 #include <array>
 #include <cmath>
 
+#include "explore/applicability.h"
 #include "gui/model/commands/explore.h"
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/playback.h"
@@ -11,6 +12,7 @@
 #include "gui/widgets/controls.h"
 #include "gui/widgets/flow.h"
 #include "i18n/messages.h"
+#include "platform/host.h"
 #include "trace/formats/sentences.h"
 
 namespace lockstep::gui {
@@ -206,6 +208,8 @@ class ExploreTab final : public TabContent {
                             : frame.exploration.was_stopped() ? "gui.explore_stopped"
                                                               : "gui.explore_partial";
     paragraph(ui, frame.say(whole, {worlds}), kStrongText);
+    if (whole == "gui.explore_partial" && !search.ran_out_of_ranks())
+      paragraph(ui, i18n::tr(ui.language, "explore.window_memory_limit", platform::host().explorer_bytes >> 20));
     if (search.ran_out_of_ranks()) paragraph(ui, frame.word("explore.out_of_ranks"));
     const scenario::Scenario& explored = frame.exploration.scope().scenario;
     std::string clients;
@@ -241,7 +245,8 @@ class ExploreTab final : public TabContent {
 
   static void draw_finding(const Frame& frame, const Finding& finding, bool complete) {
     const Ui& ui = frame.ui;
-    const Look look = look_of(finding, complete);
+    const bool applies = finding.found || is_applicable(finding.property, frame.exploration.scope().scenario);
+    const Look look = applies ? look_of(finding, complete) : Look{"explore.not_applicable", Role::kTextDim};
     gap(ui, 0.6f);
     flow(ui, {{.text = frame.words(look.word), .style = {.font = scene::Font::kBold, .ink = {.role = look.role}}},
               {.text = "  " + std::string(explore::sentence(finding.property, ui.language))}});

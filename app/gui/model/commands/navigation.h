@@ -37,5 +37,7 @@ struct ToggleHelp {
 struct Close {
   static constexpr KeyScope kScope = KeyScope::kPages;
 };
+/// Requires platform::Host::show_licenses.
+struct ShowLicenses {};
 
 }  // namespace lockstep::gui::cmd

@@ -22,6 +22,11 @@ struct RecordRecall {
 struct SetInterviewDay {
   std::optional<course::Day> day;
 };
+struct ExportProgress {};
+struct ChooseProgressFile {};
+struct ImportProgress {
+  course::Progress progress;
+};
 struct ExportCards {
   course::CardsFormat format = {};
 };

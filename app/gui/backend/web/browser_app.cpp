@@ -1,0 +1,162 @@
+// The application as page.js sees it. This is the browser's counterpart of gui/open.cpp.
+#include <emscripten/bind.h>
+#include <imgui_internal.h>
+
+#include <algorithm>
+#include <chrono>
+#include <filesystem>
+
+#include "gui/application.h"
+#include "gui/backend/web/browser_input.h"
+#include "gui/backend/web/canvas.h"
+#include "gui/backend/web/link.h"
+#include "gui/model/commands/presenter.h"
+#include "gui/model/current_settings.h"
+#include "platform/user.h"
+
+namespace lockstep::gui {
+namespace {
+
+using emscripten::val;
+
+ImVec2 caret_position() {
+#if IMGUI_VERSION_NUM < 18700
+  return GImGui->PlatformImePos;
+#else
+  return GImGui->PlatformImeData.InputPos;
+#endif
+}
+
+Remembered initial_settings() {
+  return read_remembered(window_file())
+      .value_or(Remembered{.language = locale_language().value_or(trace::Language::kZh)});
+}
+
+class BrowserApp {
+ public:
+  /// The size is in CSS pixels.
+  BrowserApp(float width, float height)
+      : app_({.language = saved_.language,
+              .theme = saved_.theme,
+              .font_px = saved_.font_px,
+              .size = {width, height},
+              .recent = saved_.recent,
+              .progress = progress_file(),
+              .today = today,
+              .panels = saved_.panels}) {
+    i18n::set_diagnostic_language(saved_.language);
+    if (app_.open(saved_.file).empty()) {
+      app_.turn_to(saved_.variant, std::max(0, saved_.part));
+    } else {
+      static_cast<void>(app_.open(""));  // An uploaded file does not survive a reload.
+    }
+    app_.learner().keep();
+    app_.view().chance = std::chrono::system_clock::now().time_since_epoch().count();
+    app_.view().interactive = app_.view().welcome = true;
+  }
+
+  /// `scale`: canvas pixels per CSS pixel.
+  void resize(float width, float height, float scale) {
+    size_ = {width, height};
+    if (app_.view().presenter.on()) return;  // It fits the font to the size.
+    app_.view().font_px = std::clamp(app_.view().font_px * scale / scale_, kFontPxMin, kFontPxMax);
+    scale_ = scale;
+  }
+
+  /// Returns the seconds until the next frame is due; negative: not before the next input.
+  double frame(BrowserInput& input, double seconds) {
+    constexpr int kSettleFrames = 3;  // Dear ImGui needs them to finish a click and its layout.
+    ImGuiIO& io = ImGui::GetIO();
+    const bool fonts_changed = app_.prepare(*io.Fonts);
+    if (input.events().pending() || fonts_changed || settling_ == 0) settling_ = kSettleFrames;
+    if (fonts_changed) io.FontDefault = app_.fonts().at({scene::Font::kSans, 0}).font;
+    input.events().next_frame(io);
+    begin_canvas_frame(size_, seconds, fonts_changed);
+    app_.frame(input.events(), size_, seconds);
+    ImGui::Render();
+    paint_canvas(app_.palette());
+    if (--settling_ > 0 || app_.moving()) return 0;
+    save_settings();
+    return app_.rest_seconds();
+  }
+
+  void save_settings() {
+    if (app_.view().presenter.on()) return;
+    const Remembered settings = current_settings(app_.view(), app_.document(), scale_);
+    if (std::exchange(saved_, settings) == settings) return;
+    static_cast<void>(write_remembered(window_file(), settings));  // files.js reports a failure.
+  }
+
+  /// What the page mirrors outside the canvas.
+  val status() const {
+    val status = val::object();
+    status.set("title", app_.title());
+    status.set("link", link_to(app_));
+    status.set("chinese", app_.view().chinese());
+    status.set("presenting", app_.view().presenter.on());
+    status.set("notes", app_.view().presenter.notes);
+    status.set("unsaved", app_.sandbox().unsaved || !learner_.is_kept());
+    status.set("typing", GImGui->WantTextInputNextFrame == 1);
+    status.set("caretX", caret_position().x / scale_);
+    status.set("caretY", caret_position().y / scale_);
+    return status;
+  }
+
+  std::string follow(const std::string& fragment) { return follow_link(app_, fragment); }
+
+  val draw_notes(float width, float height) {
+    return notes_.draw({width, height}, app_.palette(), [&] { app_.draw_notes({width, height}); });
+  }
+  void close_notes() { app_.view().presenter.notes = false; }
+  void stop_presenting() {
+    if (app_.view().presenter.on()) app_.perform(cmd::TogglePresenter{});
+  }
+
+  /// For automation: the controls of the last frame by id. They are recorded from the first call on.
+  val items() {
+    app_.items().listen();
+    val items = val::object();
+    for (const auto& [id, item] : app_.items().all()) {
+      if (item.rect.w <= 0 || item.rect.h <= 0) continue;
+      val entry = val::object();
+      entry.set("x", item.rect.center().x / size_.w);
+      entry.set("y", item.rect.center().y / size_.h);
+      entry.set("text", item.text);
+      entry.set("enabled", item.enabled);
+      items.set(id, entry);
+    }
+    return items;
+  }
+  bool shows(const std::string& text) { return app_.items().on_screen(text); }
+  std::string illegible() { return app_.items().illegible(); }
+
+ private:
+  Remembered saved_ = initial_settings();
+  App app_;
+  const Learner& learner_ = app_.learner();
+  Offscreen notes_{*ImGui::GetIO().Fonts};
+  scene::Size size_;
+  float scale_ = 1;
+  int settling_ = 0;
+};
+
+}  // namespace
+
+EMSCRIPTEN_BINDINGS(app) {
+  emscripten::function("openCanvas", &open_canvas);
+  emscripten::class_<BrowserApp>("App")
+      .constructor<float, float>()
+      .function("resize", &BrowserApp::resize)
+      .function("frame", &BrowserApp::frame)
+      .function("saveSettings", &BrowserApp::save_settings)
+      .function("status", &BrowserApp::status)
+      .function("follow", &BrowserApp::follow)
+      .function("drawNotes", &BrowserApp::draw_notes)
+      .function("closeNotes", &BrowserApp::close_notes)
+      .function("stopPresenting", &BrowserApp::stop_presenting)
+      .function("items", &BrowserApp::items)
+      .function("shows", &BrowserApp::shows)
+      .function("illegible", &BrowserApp::illegible);
+}
+
+}  // namespace lockstep::gui

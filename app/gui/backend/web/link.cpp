@@ -1,0 +1,86 @@
+#include "gui/backend/web/link.h"
+
+#include <emscripten/val.h>
+
+#include <charconv>
+#include <map>
+
+#include "course/catalog/ids.h"
+#include "course/lesson/reading.h"
+#include "platform/data_folder.h"
+
+namespace lockstep::gui {
+namespace {
+
+using LinkFields = std::map<std::string, std::string>;
+
+LinkFields fields_of(const std::string& fragment) {
+  using emscripten::val;
+  const val pairs = val::global("Array").call<val>("from", val::global("URLSearchParams").new_(fragment));
+  LinkFields fields;
+  for (const val& pair : emscripten::vecFromJSArray<val>(pairs))
+    fields[pair[0].as<std::string>()] = pair[1].as<std::string>();
+  return fields;
+}
+
+/// Counts from 1. Returns 0 if the text is not a number.
+size_t step_number(const std::string& text) {
+  if (text.empty()) return 1;
+  size_t step = 0;
+  const char* const end = text.data() + text.size();
+  return std::from_chars(text.data(), end, step).ptr == end ? step : 0;
+}
+
+std::string open_linked_lesson(App& app, LinkFields fields) {
+  const trace::Language language = app.view().language;
+  const std::string& id = fields["lesson"];
+  const std::string file = course::built_in_file(id);
+  if (file.empty()) return i18n::tr(language, "web.link.lesson", id);
+  const auto loaded = course::load_lesson(file);
+  const course::Lesson lesson = loaded ? loaded.value() : course::Lesson();  // A challenge has no steps or variants.
+
+  const std::string& variant = fields["variant"];
+  if (!variant.empty() && course::index_of(lesson.variants, variant) >= lesson.variants.size()) {
+    std::string known;
+    for (const auto& one : lesson.variants) known += (known.empty() ? "" : ", ") + one.id;
+    return i18n::tr(language, "web.link.variant", id, variant, known.empty() ? "-" : known);
+  }
+  const size_t step = step_number(fields["step"]);
+  const size_t steps = std::max<size_t>(1, lesson.beats.size());
+  if (step < 1 || step > steps) return i18n::tr(language, "web.link.step", id, fields["step"], steps);
+  if (const auto problems = app.open(file); !problems.empty()) return scenario::describe(problems.front());
+  app.turn_to(variant, step - 1);
+  return {};
+}
+
+}  // namespace
+
+std::string follow_link(App& app, const std::string& fragment) {
+  LinkFields fields = fields_of(fragment);
+  trace::Language& language = app.view().language;
+  if (const auto field = fields.extract("lang")) {
+    if (field.mapped() != "en" && field.mapped() != "zh")
+      return i18n::tr(language, "web.link.language", field.mapped());
+    language = field.mapped() == "en" ? trace::Language::kEn : trace::Language::kZh;
+  }
+  for (const auto& [name, value] : fields) {
+    const bool known = name == "lesson" || name == "variant" || name == "step";
+    if (!known || !fields.contains("lesson")) return i18n::tr(language, "web.link.format", fragment);
+  }
+  return fields.empty() ? "" : open_linked_lesson(app, fields);
+}
+
+std::string link_to(const App& app) {
+  const Document& document = app.document();
+  const course::Session* session = document.session();
+  if (app.view().page != Page::kNone || !document.file().starts_with(platform::data_folder() + "/")) return {};
+  if (session == nullptr && document.attempt() == nullptr) return {};
+  std::string link = "lesson=" + document.id();
+  if (session != nullptr) {
+    if (const auto variant = session->variant()) link += "&variant=" + session->lesson().variants[*variant].id;
+    link += "&step=" + std::to_string(session->beat() + 1);
+  }
+  return link + "&lang=" + (app.view().chinese() ? "zh" : "en");
+}
+
+}  // namespace lockstep::gui

@@ -1,0 +1,20 @@
+#include "gui/model/current_settings.h"
+
+#include <filesystem>
+
+namespace lockstep::gui {
+
+Remembered current_settings(const View& view, const Document& document, float scale) {
+  Remembered settings = {.language = view.language,
+                         .theme = view.theme,
+                         .font_px = view.font_px / scale,
+                         .recent = view.recent,
+                         .panels = view.panels};
+  if (document.lesson() == nullptr || document.session() == nullptr) return settings;
+  settings.file = std::filesystem::absolute(document.file()).string();
+  settings.part = static_cast<int32_t>(document.session()->beat());
+  if (const auto variant = document.session()->variant()) settings.variant = document.lesson()->variants[*variant].id;
+  return settings;
+}
+
+}  // namespace lockstep::gui

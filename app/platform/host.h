@@ -1,0 +1,25 @@
+// What the interface needs to know about where it runs: on the desktop or in a browser.
+#pragma once
+
+#include <cstdint>
+
+#include "i18n/messages.h"
+
+namespace lockstep::platform {
+
+struct Host {
+  uint64_t explorer_bytes = 0;  ///< the memory limit of a search
+  /// Opens the host's file chooser. The file arrives as if it had been dropped. nullptr: all files have a path.
+  void (*upload_file)() = nullptr;
+  /// nullptr: the libraries and fonts are the system's own packages.
+  void (*show_licenses)() = nullptr;
+
+  i18n::Key needs_desktop;  ///< lists the features that this host lacks; empty on the desktop
+  i18n::Key export_unavailable;
+  i18n::Key export_destination;
+  i18n::Key working_folder;
+};
+
+const Host& host();
+
+}  // namespace lockstep::platform

@@ -1,0 +1,97 @@
+// Connects the in-memory file system to the browser. The program saves a file by renaming it into place: in the home
+// folder that writes it to localStorage, and anywhere else it downloads it.
+
+const HOME = "/browser";
+const DOWNLOADS = "/Downloads";
+const STORAGE_PREFIX = "lockstep:";
+const UPLOAD_MIB_MAX = 256;
+const ERRNO = { EACCES: 2, ENOSPC: 51 }; // as WASI numbers them
+
+const storedFiles = new Map(); // path -> the text that this tab last read from or wrote to localStorage
+let reportedStorageError = null;
+
+function reportStorageError(error) {
+  const full = error.name === "QuotaExceededError";
+  if (reportedStorageError !== error.name) showMessage(full ? MESSAGE("web.storage_full") : MESSAGE("web.storage_blocked"));
+  reportedStorageError = error.name;
+  return full ? ERRNO.ENOSPC : ERRNO.EACCES;
+}
+
+function loadStoredFiles() {
+  let entries;
+  try {
+    entries = Object.entries(localStorage).filter(([key]) => key.startsWith(`${STORAGE_PREFIX}${HOME}/`));
+  } catch (error) {
+    reportStorageError(error);
+    return;
+  }
+  const current = new Map(entries.map(([key, text]) => [key.slice(STORAGE_PREFIX.length), text]));
+  for (const path of storedFiles.keys()) {
+    if (!current.has(path)) program.FS.unlink(path);
+  }
+  for (const [path, text] of current) {
+    if (storedFiles.get(path) !== text) createFile(path, text);
+    storedFiles.set(path, text);
+  }
+}
+
+function storeFile(path, text) {
+  try {
+    localStorage.setItem(STORAGE_PREFIX + path, text);
+  } catch (error) {
+    throw new program.FS.ErrnoError(reportStorageError(error));
+  }
+  storedFiles.set(path, text);
+}
+
+function removeStoredFile(path) {
+  if (storedFiles.delete(path)) localStorage.removeItem(STORAGE_PREFIX + path);
+}
+
+function downloadFile(path) {
+  const link = document.createElement("a");
+  link.download = path.split("/").pop();
+  link.href = URL.createObjectURL(new Blob([program.FS.readFile(path)], { type: "application/octet-stream" }));
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
+}
+
+function chooseFile() {
+  document.getElementById("chooser").click();
+}
+
+/** Copies a chosen or dropped file into the file system. Returns its path, or null after reporting why not. */
+async function uploadFile(file) {
+  if (file.size > UPLOAD_MIB_MAX * 2 ** 20) {
+    showMessage(MESSAGE("web.file_too_large"), file.name, UPLOAD_MIB_MAX);
+    return null;
+  }
+  const path = `${DOWNLOADS}/${file.name}`;
+  try {
+    createFile(path, new Uint8Array(await file.arrayBuffer()));
+  } catch {
+    showMessage(MESSAGE("web.file_unreadable"), file.name);
+    return null;
+  }
+  return path;
+}
+
+function mountFiles() {
+  const { FS } = program;
+  const { rename, unlink } = FS;
+  FS.rename = (from, to) => {
+    const persistent = to.startsWith(`${HOME}/`);
+    if (persistent) storeFile(to, FS.readFile(from, { encoding: "utf8" }));
+    rename(from, to);
+    if (from !== to) removeStoredFile(from);
+    if (!persistent) downloadFile(to);
+  };
+  FS.unlink = (path) => {
+    unlink(path);
+    removeStoredFile(path);
+  };
+  FS.mkdir(DOWNLOADS);
+  FS.chdir(DOWNLOADS);
+  loadStoredFiles();
+  addEventListener("storage", loadStoredFiles);
+}

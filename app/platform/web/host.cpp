@@ -1,0 +1,19 @@
+#include "platform/host.h"
+
+#include <emscripten/val.h>
+
+namespace lockstep::platform {
+
+const Host& host() {
+  // The heap ends at 2 GiB, and a growing table briefly needs three times its size.
+  static constexpr Host kBrowser = {.explorer_bytes = uint64_t{512} << 20,
+                                    .upload_file = [] { emscripten::val::global("chooseFile")(); },
+                                    .show_licenses = [] { emscripten::val::global("showLicenses")(); },
+                                    .needs_desktop = "web.needs_desktop",
+                                    .export_unavailable = "web.export_unavailable",
+                                    .export_destination = "web.export_destination",
+                                    .working_folder = "web.downloads"};
+  return kBrowser;
+}
+
+}  // namespace lockstep::platform

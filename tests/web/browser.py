@@ -1,0 +1,143 @@
+"""Drives a page in headless Chromium with real mouse and keyboard events."""
+
+import json
+import os
+import shutil
+import time
+from pathlib import Path
+
+from selenium import webdriver
+from selenium.webdriver.chrome.service import Service
+
+ROOT = Path(__file__).resolve().parents[2]
+PAGE = ROOT / "build-web/lockstep.html"
+FLAGS = ["--headless", "--disable-gpu", "--enable-unsafe-swiftshader", "--disable-quic", "--no-first-run",
+         "--disable-background-networking", "--disable-component-update", "--disable-sync", "--disable-dev-shm-usage",
+         "--host-resolver-rules=MAP * ~NOTFOUND"]
+PATIENCE_S = 240
+MODIFIERS = {"alt": 1, "ctrl": 2, "meta": 4, "shift": 8}
+
+
+def wait_for(condition, what):
+    deadline = time.monotonic() + PATIENCE_S
+    while not (result := condition()):
+        if time.monotonic() > deadline:
+            raise TimeoutError(f"waited in vain for {what}")
+        time.sleep(0.05)
+    return result
+
+
+class Browser:
+    def __init__(self, folder, flags=(), preferences=None):
+        self.downloads = folder / "downloads"
+        self.downloads.mkdir(parents=True)
+        options = webdriver.ChromeOptions()
+        options.binary_location = shutil.which("chromium")
+        for flag in [*FLAGS, *flags, f"--user-data-dir={folder}/profile"]:
+            options.add_argument(flag)
+        if os.geteuid() == 0:
+            options.add_argument("--no-sandbox")
+        options.add_experimental_option("prefs", preferences or {})
+        options.set_capability("goog:loggingPrefs", {"browser": "SEVERE", "performance": "ALL"})
+        self.driver = webdriver.Chrome(service=Service(shutil.which("chromedriver")), options=options)
+        self.driver.set_script_timeout(PATIENCE_S)
+        self.send("Browser.setDownloadBehavior", behavior="allow", downloadPath=str(self.downloads))
+        self.resize(1366, 768)
+
+    def close(self):
+        self.driver.quit()
+
+    def send(self, method, **parameters):
+        return self.driver.execute_cdp_cmd(method, parameters)
+
+    def evaluate(self, expression, *arguments):
+        return self.driver.execute_script(f"return {expression}", *arguments)
+
+    def wait(self, expression, *arguments):
+        return wait_for(lambda: self.evaluate(expression, *arguments), f"{expression} {arguments}")
+
+    def resize(self, width, height, ratio=1):
+        self.send("Emulation.setDeviceMetricsOverride", width=width, height=height, deviceScaleFactor=ratio,
+                  mobile=False)
+
+    def errors(self):
+        return [entry["message"] for entry in self.driver.get_log("browser")]
+
+    def requests(self):
+        events = [json.loads(entry["message"])["message"] for entry in self.driver.get_log("performance")]
+        return [event["params"]["request"]["url"] for event in events
+                if event["method"] == "Network.requestWillBeSent" and event["params"]["documentURL"].startswith("file:")]
+
+    def take_download(self, pattern):
+        path = wait_for(lambda: [path for path in self.downloads.glob(pattern) if path.stat().st_size], pattern)[0]
+        content = path.read_bytes()
+        path.unlink()
+        return content
+
+
+class LockstepPage(Browser):
+    def load(self, fragment=""):
+        self.driver.get("about:blank")
+        self.driver.get(f"{PAGE.as_uri()}#{fragment}")
+        self.wait("app !== null || loop.stopped")
+        assert not self.evaluate("loop.stopped"), self.errors()
+        self.evaluate("app.items(), requestFrame()")
+        self.settle()
+
+    def settle(self):
+        self.wait("!loop.requested")
+
+    def follow(self, fragment):
+        self.evaluate("new Promise((done) => { onhashchange = () => done(); location.hash = arguments[0]; })", fragment)
+        self.settle()
+
+    def fragment(self):
+        return self.evaluate("location.hash.slice(1)")
+
+    def banner(self):
+        return self.evaluate("document.getElementById('message').textContent")
+
+    def items(self):
+        return self.evaluate("app.items()")
+
+    def shows(self, text):
+        return self.evaluate("app.shows(arguments[0])", text)
+
+    def position(self, item):
+        items = self.items()
+        assert item in items, f"{item} is not among {list(items)}"
+        width, height = self.evaluate("[innerWidth, innerHeight]")
+        return {"x": items[item]["x"] * width, "y": items[item]["y"] * height}
+
+    def click(self, item, settle=True):
+        at = self.position(item)
+        self.send("Input.dispatchMouseEvent", type="mouseMoved", **at)
+        for kind, buttons in (("mousePressed", 1), ("mouseReleased", 0)):
+            self.send("Input.dispatchMouseEvent", type=kind, button="left", buttons=buttons, clickCount=1, **at)
+        if settle:
+            self.settle()
+
+    def scroll(self, item, pixels):
+        frames = self.evaluate("loop.frames")
+        self.send("Input.dispatchMouseEvent", type="mouseWheel", deltaX=0, deltaY=pixels, **self.position(item))
+        self.wait("loop.frames > arguments[0] && !loop.requested", frames)
+
+    def press(self, *chords):
+        for chord in chords:
+            *modifiers, key = chord.split("+")
+            for kind in ("rawKeyDown", "keyUp"):
+                self.send("Input.dispatchKeyEvent", type=kind, key=key, modifiers=sum(map(MODIFIERS.get, modifiers)),
+                          windowsVirtualKeyCode=ord(key.upper()) if len(key) == 1 else 0)
+        self.settle()
+
+    def drop(self, path):
+        for kind in ("dragEnter", "dragOver", "drop"):
+            self.send("Input.dispatchDragEvent", type=kind, x=400, y=300,
+                      data={"items": [], "files": [str(path)], "dragOperationsMask": 1})
+
+    def choose(self, item, path):
+        """Clicks an item that opens the browser's file chooser, and answers that."""
+        self.evaluate("window.asked = false, chooser.onclick = () => !(window.asked = true), null")
+        self.click(item)
+        assert self.evaluate("window.asked"), f"{item} did not open the file chooser"
+        self.driver.find_element("id", "chooser").send_keys(str(path))
