@@ -41,9 +41,8 @@ Listing LeaderElection::listing() const {
   listing.resize(static_cast<size_t>(LeaderElectionLine::kWait));  // As for any lock: create, ..., wait.
   listing.push_back(lead_line(options_));
   listing.push_back(
-      line_of(LeaderElectionLine::kWork, "  job: work until cancelled", "  // job: while (!Thread.interrupted()) {"));
-  listing.push_back(line_of(LeaderElectionLine::kWrite, "  job: write(value, token)",
-                            "  //   work(); resource.write(value, token); }"));
+      line_of(LeaderElectionLine::kWork, "  job: work until cancelled", "work();"));
+  listing.push_back(line_of(LeaderElectionLine::kWrite, "  job: write(value, token)", "resource.write(value, token);"));
   listing.push_back(release_line(options_));
   return listing;
 }

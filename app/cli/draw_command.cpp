@@ -28,9 +28,15 @@ int draw_command(const DrawCommand& command) {
   const Result<trace::Trace> trace =
       trace_of(opened.value(), {.file = command.file, .variant = command.variant, .language = command.language});
   if (!trace) return complain(trace.problems());
-  const Result<int64_t> index = command.at.starts_with("beat:")
-                                    ? event_at_lesson_step(opened.value(), command.variant, command.at)
-                                    : event_at(trace.value(), "--at", command.at);
+  const auto select_step = [&]() -> Result<int64_t> {
+    const Result<course::Figure> step = lesson_step_at(opened.value(), command.variant, command.at);
+    if (!step) return step.problems();
+    options.hidden = scene::hidden_parts(step.value().stage_hide);
+    options.focus = step.value().focus;
+    return step.value().position;
+  };
+  const Result<int64_t> index =
+      command.at.starts_with("beat:") ? select_step() : event_at(trace.value(), "--at", command.at);
   if (!index) return complain(index.problems());
   if (const auto stranger = unknown_client(trace.value(), command.chosen)) return complain({*stranger});
   options.size = command.size;

@@ -7,7 +7,6 @@
 #include <vector>
 
 #include "cli/commands.h"
-#include "course/catalog/figure.h"
 #include "course/lesson/reading.h"
 #include "i18n/messages.h"
 #include "play/run.h"
@@ -72,14 +71,12 @@ Result<int64_t> event_at(const trace::Trace& trace, const std::string& option, c
   return step - 1;
 }
 
-Result<int64_t> event_at_lesson_step(const course::Opened& opened, const std::string& variant, const std::string& at) {
+Result<course::Figure> lesson_step_at(const course::Opened& opened, const std::string& variant, const std::string& at) {
   size_t step = 0;
   const char* end = at.data() + at.size();
   if (std::from_chars(at.data() + at.find(':') + 1, end, step).ptr != end || step == 0)
     return bad_argument("--at " + at, i18n::diagnostic("cli.error.beat"));
-  const Result<course::Figure> figure = course::run_to_step(opened, variant, step);
-  if (!figure) return figure.problems();
-  return figure.value().position;
+  return course::run_to_step(opened, variant, step);
 }
 
 std::optional<Problem> unknown_client(const trace::Trace& trace, const std::string& id) {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "base/problem.h"
+#include "course/catalog/figure.h"
 #include "course/catalog/opening.h"
 #include "course/catalog/shelf.h"
 #include "trace/formats/text.h"
@@ -27,9 +28,9 @@ void tell_missing(const course::Opened& opened);
 /// start), a time ("8.5s"), or "end", which "" means too.
 scenario::Result<int64_t> event_at(const trace::Trace& trace, const std::string& option, const std::string& at);
 
-/// The event for `--at beat:N`: step N of the lesson's file, counted from 1.
-scenario::Result<int64_t> event_at_lesson_step(const course::Opened& opened, const std::string& variant,
-                                               const std::string& at);
+/// The figure for `--at beat:N`: step N of the lesson's file, counted from 1.
+scenario::Result<course::Figure> lesson_step_at(const course::Opened& opened, const std::string& variant,
+                                                const std::string& at);
 
 /// A problem if `id` (of --client) is nobody's: clients are known by the scenario, or by what was added in the run.
 std::optional<scenario::Problem> unknown_client(const trace::Trace& trace, const std::string& id);

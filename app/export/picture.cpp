@@ -73,6 +73,7 @@ Scene stage_of(const Heading& heading, const scene::TextMeasure& measure, const 
                           .now_us = heading.time_us,
                           .chosen = heading.options.chosen,
                           .hidden = heading.options.hidden,
+                          .focus = heading.options.focus,
                           .history = &heading.trace};
   if (heading.index >= 0) {
     event = heading.trace.event(heading.index);

@@ -24,6 +24,7 @@ struct PictureOptions {
   TimeUs to_us = -1;   ///< where it ends; -1: with the run
   scene::HiddenParts hidden = {};
   bool compress_idle = false;
+  std::string focus = {};  ///< see StageInput::focus
 };
 
 /// The font size that suits a picture of this size.

@@ -45,13 +45,14 @@ TEST_CASE("unbalanced or duplicate regions and missing examples are errors") {
   CHECK_FALSE(course::read_example("Missing.java").ok());
 }
 
-TEST_CASE("every listing line of a recipe with a Java example has a region") {
+TEST_CASE("every listing line of a recipe with a Java example has a region, or its own Java for a write") {
   for (const char* name : {"fair_lock", "zk_lock", "single_node_lock", "reentrant_mutex", "leader_election"}) {
     const auto example = course::read_example(course::java_example_for(name));
     REQUIRE(example.ok());
     for (const auto& line : recipes::listing(recipes::make_recipe(recipes::recipe_named(name).value(), {}))) {
       CAPTURE(name, line.id);
-      CHECK_FALSE(course::region_for_line(example.value(), line.id).empty());
+      CHECK(course::region_for_line(example.value(), line.id).empty() == (line.id == "write"));
+      if (line.id == "write") CHECK(line.java.find("write(") != std::string::npos);
     }
   }
 }

@@ -185,10 +185,22 @@ TEST_CASE("Redlock shows the requested TTL and does not count a crashed master")
   CHECK(region_says(scene, "session/A/lease", "of 4.0 s"));
 }
 
-TEST_CASE("proposals and ACKs name their receivers") {
+TEST_CASE("proposals, ACKs and commits name their receivers") {
   const PlayedLesson zab = play_lesson("L43-zab");
   CHECK(region_says(zab.stage(1), "ensemble/0", "zk1 ← PROPOSAL"));
   CHECK(region_says(zab.stage(2), "ensemble/0", "ACK → zk3"));
+  CHECK(region_says(zab.stage(3), "ensemble/0", "zk1 ← COMMIT"));
+}
+
+TEST_CASE("a console shows the result of its last command") {
+  CHECK(region_says(play_lesson("L25-compare-and-set").stage(5), "client/A/reply", "NoNode"));
+  CHECK(region_says(play_lesson("L43-zab").stage(4), "client/C/reply", "[]"));
+}
+
+TEST_CASE("a reentrant mutex shows its hold count") {
+  const PlayedLesson played = play_lesson("L26-curator-mutex");
+  CHECK(region_says(played.stage(2), "client/A", "count is 2"));
+  CHECK(region_says(played.stage(4), "client/A", "count is 1"));
 }
 
 TEST_CASE("the ledger keeps its headers, a stale write and its rival in view after later writes") {

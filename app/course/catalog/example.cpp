@@ -75,7 +75,6 @@ std::string_view region_for_line(const Example& example, std::string_view line_i
   // Curator performs all of these inside one call.
   constexpr auto kAcquireSteps = std::to_array<std::string_view>({"create", "find", "list", "look", "watch", "wait"});
   if (!example.regions.contains(line_id)) {
-    if (line_id == "check" || line_id == "write") line_id = "work";
     if (std::find(kAcquireSteps.begin(), kAcquireSteps.end(), line_id) != kAcquireSteps.end()) line_id = "acquire";
   }
   const auto found = example.regions.find(line_id);

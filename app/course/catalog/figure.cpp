@@ -27,7 +27,8 @@ scenario::Result<Figure> run_to_step(const Opened& opened, const std::string& va
                                                     : i18n::diagnostic("error.chapter.variant", variant),
                                     step));
   }
-  return Figure{played.value(), run.snapshot(), run.position()};
+  const Beat& shown = session.shown();
+  return Figure{played.value(), run.snapshot(), run.position(), run.trace(), shown.stage_hide, shown.focus};
 }
 
 }  // namespace lockstep::course

@@ -3,10 +3,11 @@
 
 #include <cstdint>
 #include <string>
+#include <vector>
 
 #include "base/problem.h"
 #include "scenario/scenario.h"
-#include "trace/snapshot.h"
+#include "trace/trace.h"
 
 namespace lockstep::course {
 
@@ -16,6 +17,9 @@ struct Figure {
   scenario::Scenario scenario;
   trace::Snapshot snapshot;
   int64_t position = 0;  ///< index of the last event
+  trace::Trace history;
+  std::vector<std::string> stage_hide;
+  std::string focus;
 };
 
 /// Simulates the lesson up to `step`, counted from 1 in the file's beats. An empty `variant` is the base run.

@@ -226,8 +226,11 @@ void draw_java_steps(const Frame& frame, const Program& program, const course::E
   for (size_t i = 0; i < program.lines.size(); ++i) {
     draw_line(frame, program.lines[i]);
     if (follow && chosen_stands(frame, program.lines[i])) ImGui::SetScrollHereY(0.1f);
-    if (region_at(i).empty() || region_at(i) == region_at(i + 1)) continue;
-    code_block(frame.ui, {.code = example.regions.find(region_at(i))->second, .language = "java"});
+    const std::string_view region = region_at(i);
+    if (!region.empty() && region == region_at(i + 1)) continue;
+    // The runnable examples have no database, so the listing supplies the Java for reads and writes.
+    const std::string& code = region.empty() ? program.lines[i].text.java : example.regions.find(region)->second;
+    code_block(frame.ui, {.code = code, .language = "java"});
     gap(frame.ui, 0.6f);
   }
 }

@@ -35,13 +35,18 @@ void FigureView::draw_stage(const Ui& ui, scene::Rect rect, bool hovered) {
       ui.width(i18n::message(ui.language, "gui.open_moment"), kBodyText) + ui.width("“”", kBodyText);
   const scene::Size size = {rect.w, rect.h};
   if (std::exchange(text_width_, text_width) != text_width || !(scene_.size == size)) {
+    const trace::Event event = figure_->position < 0 ? trace::Event{} : figure_->history.event(figure_->position);
     scene_ = scene::compose_stage({.snapshot = figure_->snapshot,
                                    .scenario = figure_->scenario,
                                    .measure = ui.fonts,
                                    .size = size,
                                    .font_px = ui.px,
                                    .language = ui.language,
-                                   .chosen = {}});
+                                   .chosen = {},
+                                   .event = figure_->position < 0 ? nullptr : &event,
+                                   .hidden = scene::hidden_parts(figure_->stage_hide),
+                                   .focus = figure_->focus,
+                                   .history = &figure_->history});
   }
   paint(ui, scene_, {rect.x, rect.y});
   if (!hovered) return;

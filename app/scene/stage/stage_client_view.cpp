@@ -6,6 +6,7 @@
 #include "i18n/messages.h"
 #include "recipes/traits.h"
 #include "scene/span_text.h"
+#include "scene/stage/stage_history.h"
 #include "scene/timeline/spans.h"
 #include "trace/formats/text.h"
 
@@ -185,6 +186,7 @@ std::string_view chip_text(const Member& member, trace::Danger danger, trace::La
   const Process process = member.row->process;
   if (process == Process::kNotStarted || process == Process::kCrashed) return {};
   if (member.row->belief == Belief::kUntold) return {};  // There is nothing to compare.
+  if (recipe_traits(member).is_console) return {};
   switch (danger) {
     case trace::Danger::kNone: return i18n::message(language, "scene.agrees");
     case trace::Danger::kBehind: return i18n::message(language, "scene.behind");
@@ -443,6 +445,12 @@ ClientView client_view(const StageInput& input, const Census& census, const Memb
     view.brief_quote =
         i18n::tr(input.language, "scene.quote", i18n::tr(input.language, says, trace::token_text(row.token)));
   }
+  if (const std::optional<int> count = hold_count(input, member)) {
+    const std::string says = i18n::tr(input.language, "scene.says_hold_count", *count);
+    view.brief_quote = i18n::tr(input.language, "scene.quote", says);
+    view.quote = i18n::tr(input.language, "scene.quote", belief_text(input, census, member) + " · " + says);
+  }
+  if (!census.truth.by_redis) view.reply = last_reply(input, member);
   view.state = i18n::message(input.language, state_word(member));
   if (row.process == Process::kPaused) view.process = i18n::message(input.language, "scene.server_paused");
   if (row.process == Process::kHung) view.process = i18n::message(input.language, "scene.state_hung");
@@ -468,6 +476,7 @@ ClientView client_view(const StageInput& input, const Census& census, const Memb
   }
   view.tooltip = view.id + "  " + view.title + "\n" + view.detail + "\n" + view.quote;
   if (!view.line.empty()) view.tooltip += "\n" + view.line;
+  if (!view.reply.text.empty()) view.tooltip += "\n" + view.reply.text;
   view.identity = identity_texts(input, row);
   if (!view.identity.empty()) view.tooltip += "\n" + view.identity.front();
   return view;

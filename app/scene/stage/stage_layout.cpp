@@ -129,7 +129,8 @@ float lay_out(const StageInput& input, const Spacing& d, StageLayout& layout) {
   y += s.body_h + d.corridor * s.u;
   layout.corridor_y = y - 0.45f * d.corridor * s.u;
   layout.card_y = y;
-  layout.card_h = card_height(s, d) + layout.card_identity_h;
+  layout.card_h = layout.narrow ? 2 * s.small_h + (1.9f + 2 * d.card_pad) * s.u
+                                : card_height(s, d) + layout.card_identity_h;
   y += layout.card_h + 0.3f * s.u;
   layout.belief.h = y - layout.belief.y;
   layout.wires = {0, y, width, d.wires * s.u};
@@ -139,13 +140,13 @@ float lay_out(const StageInput& input, const Spacing& d, StageLayout& layout) {
   y += layout.truth_head.h;
   y += lay_out_servers(input, d, y, layout);
   layout.lanes_y = y;
-  layout.lanes_h = (d.lanes + (layout.narrow ? 1.2f : 0)) * s.u;
+  layout.lanes_h = (d.lanes + (layout.narrow && layout.servers.h == 0 ? 1.2f : 0)) * s.u;
   y += layout.lanes_h;
   layout.node_y = y;
   layout.node_h = s.small_h * 2 + 2 * d.node_pad * s.u;
   y += layout.node_h + d.session_gap * s.u;
   layout.session_y = y;
-  layout.session_h = session_height(s, d);
+  layout.session_h = layout.narrow && input.hidden.sessions ? 0 : session_height(s, d);
   y += layout.session_h + d.truth_pad * s.u;
   if (layout.truth_collapsed) y = layout.lanes_y;
   layout.truth.h = y - layout.truth.y;

@@ -43,6 +43,13 @@ struct SessionView {
   std::string tooltip;
 };
 
+/// A reply that stays on its client's wire after it has arrived.
+struct ReplyView {
+  std::string text = {};        ///< "set -v 0 /site 2 → BadVersion"; empty: none
+  std::string brief_text = {};  ///< "set → BadVersion"
+  std::string status = {};      ///< "Ok", or the name of the error
+};
+
 struct ClientView {
   std::string id;
   int32_t number = 0;  ///< its place in the scenario, which is its hue
@@ -70,6 +77,7 @@ struct ClientView {
   std::string state = {};        ///< its belief in one word, for a compact card
   std::string process = {};      ///< "paused", "hung" or "crashed"; otherwise empty
   std::string fired_watch = {};  ///< the notification that a release has just sent it; empty: none
+  ReplyView reply = {};
 };
 
 struct FoldView {

@@ -88,6 +88,27 @@ void draw_fired_watch(Canvas& canvas, const Band& band, size_t column, const Tra
   canvas.close();
 }
 
+void draw_reply(Canvas& canvas, const Band& band, size_t column) {
+  const ClientView& client = band.model.columns[column].client;
+  const ReplyView& reply = client.reply;
+  const ColumnPlace& cell = band.layout.columns[column];
+  const Sizes& s = band.layout.sizes;
+  const bool failed = reply.status != "Ok";
+  const FontSize font = failed ? s.small_bold : s.small;
+  const float padding = (band.layout.narrow ? 0.2f : 0.8f) * s.u;
+  const std::string_view label =
+      canvas.first_fitting({reply.text, reply.brief_text, reply.status}, font, cell.card_w - padding);
+  const float width = canvas.width(label, font) + padding;
+  if (width > cell.card_w) return;  // The card's tooltip has it.
+  const float x = cell.card_x + std::min(0.75f * cell.card_w - width / 2, cell.card_w - width);
+  const Rect rect = {x, band.layout.wires.y, width, s.small_h};
+  canvas.open_floating("client/" + client.id + "/reply", rect, reply.text);
+  canvas.box(rect, 0.3f * s.u, ink(failed ? Role::kWarnWash : Role::kCard),
+             {ink(failed ? Role::kWarn : Role::kLine), 0.08f * s.u});
+  canvas.text(rect, label, {.size = font, .ink = ink(failed ? Role::kWarn : Role::kText), .align = Align::kCenter});
+  canvas.close();
+}
+
 void draw_wire(Canvas& canvas, const Band& band, size_t column, bool to_client) {
   const Sizes& s = band.layout.sizes;
   const ClientView& client = band.model.columns[column].client;
@@ -103,7 +124,8 @@ void draw_wire(Canvas& canvas, const Band& band, size_t column, bool to_client) 
   const Rect region = {track.x - half / 2, wires.y, half, wires.h};
   canvas.open("link/" + id, region, id);
   const BlockView* block = block_on(band.model, column, to_client);
-  const bool fired = !client.fired_watch.empty() && !block && !block_on(band.model, column, !to_client);
+  const bool open = !block && !block_on(band.model, column, !to_client);
+  const bool fired = !client.fired_watch.empty() && open;
   const Stroke stroke = fired && to_client ? Stroke{hue(client.number), 0.16f * s.u} : wire_of(client, s);
   canvas.line({track.x, track.from}, {track.x, track.to}, stroke, client.tie == Tie::kNone ? 0 : 0.6f * s.u);
   if (client.tie == Tie::kOver && !block) {
@@ -115,6 +137,11 @@ void draw_wire(Canvas& canvas, const Band& band, size_t column, bool to_client) 
   if (fired) {  // Its tag takes the lower end of both wires.
     if (to_client) draw_fired_watch(canvas, band, column, track);
     (to_client ? track.from : track.to) -= s.small_h;
+  }
+  // A reply takes the upper end of both wires, unless a cut or a fired watch needs the room.
+  if (!client.reply.text.empty() && !fired && open) {
+    if (to_client) draw_reply(canvas, band, column);
+    (to_client ? track.to : track.from) += s.small_h;
   }
   if (block) track.to = track.from + (track.to - track.from) * 0.52f;
   for (const Placed& placed : place(messages, track)) draw_capsule(canvas, band, placed, track);

@@ -50,12 +50,26 @@ void add_row(TimelineRow row, TimelineRows& rows) {
   rows.rows.push_back(std::move(row));
 }
 
+/// The largest font size at which this many client lanes fit.
+float font_for_lanes(const TimelineInput& input, int64_t clients) {
+  const auto lanes = static_cast<float>(clients + others_of(input.index));
+  return input.size.h / (lanes * kRowLeast + kAxis + flags_of(input) + 0.6f);
+}
+
+/// Clients that all have a card on the stage all get a lane, as long as the labels stay readable.
+bool shows_all_lanes(const TimelineInput& input) {
+  const int64_t clients = input.index.clients();
+  return clients <= static_cast<int64_t>(kUnfoldedClientsMax) &&
+         font_for_lanes(input, clients) >= std::max(11.0f, 0.7f * input.font_px);
+}
+
 void add_rows(const TimelineInput& input, float height, TimelineRows& rows) {
   const TimelineIndex& index = input.index;
   const float least = kRowLeast * rows.sizes.u;
   const float for_clients = height - static_cast<float>(others_of(index)) * least;
   // At least the first and two counts: fold() needs that much.
-  const FoldRoom room{.all = std::max(for_clients, 3 * least), .shown = least, .folded = least};
+  FoldRoom room{.all = std::max(for_clients, 3 * least), .shown = least, .folded = least};
+  if (shows_all_lanes(input)) room.all = static_cast<float>(index.clients() + 3) * least;
   rows.row_of_lane.assign(index.lanes().size(), -1);
   for (const FoldItem& item : fold(index.clients(), wanted_of(input), room)) {
     const int64_t first = item.first + index.first_client();
@@ -93,8 +107,8 @@ void place_rows(float height, TimelineRows& rows) {
 TimelineRows rows_of(const TimelineInput& input) {
   TimelineRows rows;
   // Lowered until the least number of rows fits.
-  const auto fewest = static_cast<float>(std::min<int64_t>(input.index.clients(), 3) + others_of(input.index));
-  const float font_max = input.size.h / (fewest * kRowLeast + kAxis + flags_of(input) + 0.6f);
+  const int64_t clients = input.index.clients();
+  const float font_max = font_for_lanes(input, shows_all_lanes(input) ? clients : std::min<int64_t>(clients, 3));
   rows.sizes = sizes_of(input.measure, std::max(4.0f, std::min({input.font_px, font_max, input.size.w / 20})));
   const float u = rows.sizes.u;
   const float height = input.size.h - (kAxis + flags_of(input) + 0.6f) * u;
