@@ -106,6 +106,8 @@ Layout Compositor::arrange(const Ui& ui) const {
   input.presents_timeline = view.presenter.timeline;
   input.side_share = view.panels.side_share;
   input.timeline_open = shows_timeline(document, view);
+  input.side_is_split = keeps_narration(document, view);
+  input.clients = document.snapshot().clients.size();
   input.action_rows = needs_fault_bar(document, view) ? 1 : 0;
   Layout layout = layout_of(input);
   const auto actions = shown_actions(ui, document, view, possible);

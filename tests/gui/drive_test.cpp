@@ -60,8 +60,10 @@ TEST_CASE("every interleaving explored, and the shortest story shown on the stag
 TEST_CASE("the Explore tab shows added clients, abstractions and refusals") { drive(Screen(), "explore-scope.json"); }
 TEST_CASE("what the notes say: each claim opens the moment that shows what happens") { drive(Screen(), "pages.json"); }
 TEST_CASE("the home page, and lessons that show only the controls they need") { drive(Screen(), "home.json"); }
+TEST_CASE("the sidebar and timeline follow the lesson until the user chooses") { drive(Screen(), "lesson_panels.json"); }
 TEST_CASE("code and narration share a resizable panel") { drive(Screen(), "code_and_narration.json"); }
 TEST_CASE("a solved challenge plays on and leads to the next") { drive(Screen(), "challenge_win.json"); }
+TEST_CASE("a solved fencing challenge shows the overwritten value") { drive(Screen(), "challenge_damage.json"); }
 TEST_CASE("hidden details, idle compression and enlarged stage text") { drive(Screen(), "stage_details.json"); }
 TEST_CASE("the stage is zoomed and dragged, and follows whoever is chosen") { drive(Screen(), "stage_zoom.json"); }
 TEST_CASE("a file that is dropped onto the window is opened, and found again later") { drive(Screen(), "recent.json"); }

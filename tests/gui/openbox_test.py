@@ -87,6 +87,18 @@ class WindowManagerTest(unittest.TestCase):
         self.keys(f"shift+{US_0}")  # "="
         self.wait_for_setting("font_px", 14)
 
+    def test_panel_sizes_survive_a_restart(self):
+        settings = self.program.home / ".config/lockstep/window.json"
+        settings.parent.mkdir(parents=True, exist_ok=True)
+        settings.write_text(json.dumps({"side_share": 0.5, "narration_share": 0.25}), encoding="utf-8")
+        self.program.start("open L18 --lang en --size 1200x600 --font 14")
+        window = self.focused("L18")
+        self.wait_for_setting("width", 1200)
+        self.tool("xdotool", "mousemove", "--window", window, "603", "300", "mousedown", "1")
+        self.tool("xdotool", "mousemove", "--window", window, "900", "300")
+        wait_for("the dragged width", lambda: read_json(settings)["side_share"] < 0.3)
+        self.assertEqual(read_json(settings)["narration_share"], 0.25)
+
     def test_german_letters_and_clipboard(self):
         self.use_layout("de")
         (self.program.home / "copied").write_text("会话\n过期\n", encoding="utf-8")

@@ -7,6 +7,11 @@ namespace lockstep::gui {
 
 bool course_fits(scene::Size size, float px) { return size.w / px >= 62; }
 
+float stage_width_em(size_t clients) {
+  constexpr size_t kFullCardsMax = 5;  // More clients get compact cards.
+  return 12.8f * static_cast<float>(clients > kFullCardsMax ? 4 : std::max<size_t>(clients, 3)) + 10;
+}
+
 float stage_px(float stage_width, float px, size_t clients) {
   // What scene's columns and the gutter take, in ems.
   const float wanted = 12.8f * static_cast<float>(std::min<size_t>(clients, 8)) + 10;
@@ -21,9 +26,10 @@ Layout layout_for_hall(const LayoutInput& input) {
   Layout layout;
   layout.over = layout.page = {0, 0, size.w, size.h};
   const float high = std::round(std::clamp(input.caption_wanted, 0.16f * size.h, 0.46f * size.h));
-  const float timeline = input.presents_timeline ? std::round(0.36f * (size.h - high)) + input.timeline_tools : 0;
-  layout.stage = {0, 0, size.w, std::max(1.0f, size.h - high - timeline)};
-  layout.timeline = {0, layout.stage.bottom(), size.w, timeline};
+  // Beside the stage, whose text size is limited by its height long before its width.
+  const float timeline = input.presents_timeline ? std::round(0.34f * size.w) : 0;
+  layout.stage = {0, 0, size.w - timeline, std::max(1.0f, size.h - high)};
+  layout.timeline = {layout.stage.right(), 0, timeline, layout.stage.h};
   layout.caption = {0, size.h - high, size.w, high};
   return layout;
 }
@@ -38,7 +44,10 @@ Layout layout_with_panels(const LayoutInput& input) {
   const float below = h - layout.top.h;
   const float course = input.course_open ? std::min(em(13), std::round(0.3f * w)) : 0;
   const float side_min = std::min(em(17), 0.4f * w);
-  const float side_default = std::clamp(0.28f * w, side_min, em(27));
+  const float stage_min = stage_width_em(input.clients) * stage_px(0, input.px, input.clients);
+  const float two_columns = std::min(em(49), w - course - stage_min);
+  const bool widens = input.side_is_split && two_columns >= em(kTwoColumnsEm + 1);
+  const float side_default = widens ? two_columns : std::clamp(0.28f * w, side_min, em(27));
   const float side_max = std::max(side_default, w - course - em(40));
   const float side =
       std::round(input.side_share > 0 ? std::clamp(input.side_share * w, side_min, side_max) : side_default);

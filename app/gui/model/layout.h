@@ -35,7 +35,12 @@ struct LayoutInput {
   bool presents_timeline = false;
   float side_share = 0;  ///< as in PanelSizes
   bool timeline_open = true;
+  bool side_is_split = false;  ///< the side panel holds the narration and another tab
+  size_t clients = 0;          ///< on the stage
 };
+
+/// From this width on, the side panel has the narration beside the other tab instead of above it.
+constexpr float kTwoColumnsEm = 40;
 
 struct Layout {
   scene::Rect top;
@@ -58,6 +63,9 @@ Layout layout_of(const LayoutInput& input);
 /// The size of the stage's text: smaller than the rest where that lets more of the clients be seen side by side,
 /// but never below 12 pixels, nor much smaller.
 float stage_px(float stage_width, float px, size_t clients);
+
+/// The width at which the stage shows all of its clients, in multiples of its text size.
+float stage_width_em(size_t clients);
 
 /// True if the window has room for the course beside the stage at this font size.
 bool course_fits(scene::Size size, float px);

@@ -39,8 +39,7 @@ std::string scripted_fault_keys(const Document& document) {
 }
 
 bool lesson_needs_timeline(const course::Lesson& lesson) {
-  const scene::HiddenParts at_start = scene::hidden_parts(lesson.beats.front().stage_hide);
-  const bool introduces_stage = at_start.servers;
+  const bool introduces_stage = scene::hidden_parts(lesson.beats.front().stage_hide).servers;
   return std::any_of(lesson.beats.begin(), lesson.beats.end(), [&](const course::Beat& step) {
     const bool about_timing = step.focus.starts_with("/sessions/") || step.focus.starts_with("/links/");
     return (about_timing && !introduces_stage) || step.text.en.find("timeline") != std::string::npos;
@@ -65,11 +64,23 @@ bool needs_tab(const Document& document, const View& view, Tab tab, i18n::Key na
   });
 }
 
+bool keeps_narration(const Document& document, const View& view) {
+  return is_guided(document, view) && (view.tab == Tab::kCode || view.tab == Tab::kInspect);
+}
+
+bool needs_variants(const Document& document, const View& view) {
+  const course::Session* session = document.session();
+  if (session == nullptr) return false;
+  return shows_all_faults(document, view) || !session->has_open_question() || session->at_last() ||
+         session->variant().has_value() || session->shown().text.en.find("variant") != std::string::npos;
+}
+
 bool shows_timeline(const Document& document, const View& view) {
   if (view.tools.open) return true;
   if (view.timeline_open) return *view.timeline_open;
   // A challenge is about the order of events.
-  return shows_all_controls(document, view) || document.lesson() == nullptr || lesson_needs_timeline(*document.lesson());
+  return shows_all_controls(document, view) || document.lesson() == nullptr ||
+         lesson_needs_timeline(*document.lesson());
 }
 
 bool shows_all_faults(const Document& document, const View& view) {

@@ -15,6 +15,12 @@ bool is_guided(const Document& document, const View& view);
 /// Lesson, Code, the selected tab, and any that the lesson's English text refers to, as in "the Inspect tab".
 bool needs_tab(const Document& document, const View& view, Tab tab, i18n::Key name);
 
+/// True if the selected tab shares the side panel with the narration.
+bool keeps_narration(const Document& document, const View& view);
+
+/// Claims and variants wait until the predictions are over, unless the step or the user has turned to a variant.
+bool needs_variants(const Document& document, const View& view);
+
 /// Unless the user has chosen, a lesson has a timeline if it mentions one or is about timing: a step focuses on a
 /// session or a link. The answer is the same for all of its steps.
 bool shows_timeline(const Document& document, const View& view);

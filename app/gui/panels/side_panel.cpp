@@ -55,7 +55,7 @@ class SidePanel final : public Panel {
                  {rect.x + 1, rect.y + row * static_cast<float>(i), strip_width, row});
     draw_edge(frame.ui, {rect.x + 1, rect.y, rect.w - 1, high}, Edge::kBottom);
     Rect body = {rect.x + 1, rect.y + high, rect.w - 1, rect.h - high};
-    if (keeps_narration(frame)) body = draw_narration(frame, body);
+    if (keeps_narration(frame.document, frame.view)) body = draw_narration(frame, body);
     draw_content(frame, frame.view.tab, body);
   }
 
@@ -82,10 +82,6 @@ class SidePanel final : public Panel {
     return width + ui.em(0.7f);
   }
 
-  static bool keeps_narration(const Frame& frame) {
-    return is_guided(frame.document, frame.view) && (frame.view.tab == Tab::kCode || frame.view.tab == Tab::kInspect);
-  }
-
   /// The narration's share of `body` until the user drags the splitter. A prediction needs room for its answers.
   static float default_share(const Frame& frame, Rect body, bool beside) {
     constexpr float kShare = 0.45f;
@@ -96,7 +92,7 @@ class SidePanel final : public Panel {
 
   /// Above the selected tab, or beside it in a wide panel. Returns the rest of `body`.
   Rect draw_narration(const Frame& frame, Rect body) {
-    const bool beside = body.w >= frame.ui.em(48);
+    const bool beside = body.w >= frame.ui.em(kTwoColumnsEm);
     const auto slice = [&](float from, float to) {
       return beside ? Rect{body.x + from, body.y, to - from, body.h} : Rect{body.x, body.y + from, body.w, to - from};
     };
@@ -136,6 +132,7 @@ class SidePanel final : public Panel {
 
   static std::string name_of(const Frame& frame, const TabSpec& tab) {
     if (tab.tab == Tab::kLesson && frame.model<SandboxStatus>().shown) return frame.words("sandbox.title");
+    if (tab.tab == Tab::kLesson && frame.document.attempt() != nullptr) return frame.words("side.challenge");
     return frame.words(tab.tab == Tab::kLesson && frame.view.shows_class() ? "gui.class" : tab.name);
   }
 
@@ -168,7 +165,7 @@ class SidePanel final : public Panel {
 
   static void draw_tab(const Frame& frame, const TabSpec& tab, Rect rect, Level level, bool narrow) {
     const Ui& ui = frame.ui;
-    const bool on = frame.view.tab == tab.tab || (tab.tab == Tab::kLesson && keeps_narration(frame));
+    const bool on = frame.view.tab == tab.tab || (tab.tab == Tab::kLesson && keeps_narration(frame.document, frame.view));
     const std::string name = name_of(frame, tab);
     const Touched touched = touch(ui, {.id = tab.id, .rect = rect, .text = name, .explained = narrow});
     if (touched.hovered && narrow) tooltip(ui, name);

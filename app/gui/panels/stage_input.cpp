@@ -65,7 +65,9 @@ float scaled_stage_px(const Document& document, const View& view, const scene::T
                       scene::Size natural_stage, float natural_px) {
   const size_t clients = document.snapshot().clients.size();
   const bool compact = clients > 5 && clients <= scene::kUnfoldedClientsMax;
-  const float wanted = compact ? natural_px : stage_px(natural_stage.w, natural_px, clients);
+  float wanted = compact ? natural_px : stage_px(natural_stage.w, natural_px, clients);
+  if (view.presenter.on() && view.presenter.timeline)
+    wanted = std::min(wanted, std::max(12.0F, natural_stage.w / stage_width_em(clients)));
   const ScaledMeasure scaled(measure, view.font_px);
   const float fitting = scene::fitting_font(stage_input(document, view, scaled, natural_stage, wanted));
   // Grows more slowly than the interface font, because every pixel beyond the fit has to be scrolled.

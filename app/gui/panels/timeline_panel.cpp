@@ -72,7 +72,7 @@ class TimelinePanel final : public Panel {
     if (tools.open) draw_tools(frame, {whole.x, whole.y, whole.w, above}, typed_);
     draw_opener(frame, rect);
     const SceneTouch touch = show_scene(frame.ui, "timeline scene", scene_, {rect.x, rect.y});
-    draw_edge(frame.ui, whole, Edge::kTop);
+    draw_edge(frame.ui, whole, frame.view.presenter.on() ? Edge::kLeft : Edge::kTop);
     const scene::TimeAxis axis = scene::time_axis(input);
     scrub(frame, touch, axis);
     zoom(frame, touch, axis);

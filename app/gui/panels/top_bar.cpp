@@ -38,6 +38,11 @@ i18n::Key world_word(World world) {
   return "gui.simulated";
 }
 
+/// The run's controls would act on something that the user cannot see.
+bool run_is_covered(const View& view) {
+  return view.page == kHomePage || (view.interactive && view.page != Page::kNone);
+}
+
 /// A button and what it asks for.
 struct BarButton {
   ButtonSpec spec;
@@ -112,9 +117,10 @@ class TopBar final : public Panel {
   }
 
   static bool is_needed(const Frame& frame, const AnyCommand& command) {
-    const bool home = frame.view.page == kHomePage;
-    if (command.is<cmd::ToggleFencing>()) return !home && !hidden_parts(frame.document, frame.view).tokens;
-    return !home || !command.is<cmd::ToggleExportPanel>();
+    const bool covered = run_is_covered(frame.view);
+    if (command.is<cmd::ToggleFencing>()) return !covered && !hidden_parts(frame.document, frame.view).tokens;
+    if (command.is<cmd::ToggleExportPanel>()) return !covered || frame.taking.is_under_way();
+    return !covered || !command.is<cmd::ToggleLive>();
   }
 
   /// Returns its width.
@@ -165,12 +171,13 @@ class TopBar final : public Panel {
     if (!frame.document.id().empty()) write(frame.document.id(), kDimText, 0.6f);
     write(frame.document.title(ui.chinese()), {}, 1.1f);
     for (const BarButton& one : left_buttons(frame)) {
+      if (!is_needed(frame, one.command)) continue;
       const scene::Size size = button_size(ui, one.spec);
       if (x + size.w > bar.right()) return;
       if (button(ui, one.spec, placed(frame, bar, x, size))) frame.ask(one.command);
       x += size.w + ui.em(0.8f);
     }
-    write(step_text(frame), kDimText, 0);
+    if (!run_is_covered(frame.view)) write(step_text(frame), kDimText, 0);
   }
 };
 

@@ -41,7 +41,7 @@ void FieldView::draw(const Frame& frame, const FormField& field) {
   const ButtonSpec spec = {.id = id,
                            .text = value_label(frame, field),
                            .tooltip = field.member,
-                           .icon = has_choices ? Icon::kFold : Icon::kNone,
+                           .icon = has_choices ? Icon::kDropDown : Icon::kNone,
                            .on = field.bug_enabled || (!field.mixed && field.value == true)};
   const ImVec2 at = ImGui::GetCursorScreenPos();
   const float width = ImGui::GetContentRegionAvail().x;

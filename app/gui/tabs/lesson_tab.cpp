@@ -10,6 +10,7 @@
 #include "gui/model/commands/navigation.h"
 #include "gui/model/commands/playback.h"
 #include "gui/model/commands/study.h"
+#include "gui/model/lesson_controls.h"
 #include "gui/panels/panel.h"
 #include "gui/sandbox/sandbox_ui.h"
 #include "gui/side_by_side/pair_commands.h"
@@ -354,9 +355,11 @@ class LessonTab final : public TabContent {
     draw_own_note(frame);
     draw_story(frame, *session);
     draw_steps(frame, *session);
-    draw_claims(frame, *session);
-    if (session->at_last()) draw_sweeps(frame, session->lesson());
-    draw_variants(frame, *session);
+    if (needs_variants(frame.document, frame.view)) {
+      draw_claims(frame, *session);
+      if (session->at_last()) draw_sweeps(frame, session->lesson());
+      draw_variants(frame, *session);
+    }
     draw_edit_in_sandbox(frame);
   }
 

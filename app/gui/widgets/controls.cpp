@@ -220,6 +220,8 @@ void draw_icon(ImDrawList& list, Icon icon, Rect box, ImU32 color) {
       triangle(list, {c.x - r, c.y}, {-r, r}, color);
       return bar(list, {c.x - 1.1f * r, c.y}, {thin, r}, color);
     case Icon::kFold: return triangle(list, {c.x - 0.6f * r, c.y}, {-1.2f * r, r}, color);
+    case Icon::kDropDown:
+      return list.AddTriangleFilled({c.x - r, c.y - 0.5f * r}, {c.x + r, c.y - 0.5f * r}, {c.x, c.y + 0.7f * r}, color);
     case Icon::kCompress:
       triangle(list, {c.x - 0.15f * r, c.y}, {1.1f * r, 0.8f * r}, color);
       return triangle(list, {c.x + 0.15f * r, c.y}, {-1.1f * r, 0.8f * r}, color);

@@ -46,7 +46,8 @@ enum class Icon : uint8_t {
   kMenu,
   kSearch,
   kTake,
-  kCompress
+  kCompress,
+  kDropDown
 };
 
 struct ButtonSpec {

@@ -1,0 +1,42 @@
+// Which panels a lesson shows, how large they are, and how the sandbox names a place.
+#include <string>
+
+#include "gui/model/layout.h"
+#include "gui/model/lesson_controls.h"
+#include "gui/sandbox/scenario_form.h"
+#include "scenario/reading.h"
+#include "support/catch.h"
+
+namespace lockstep::gui {
+
+TEST_CASE("a lesson has a timeline if it mentions one or is about timing") {
+  const auto has_timeline = [](const std::string& name) {
+    const auto opened = Document::open(scenario::data_folder() + "/lessons/" + name + ".json");
+    REQUIRE(opened.ok());
+    View view;
+    view.interactive = true;
+    return shows_timeline(*opened.value(), view);
+  };
+  CHECK_FALSE(has_timeline("L01-six-properties"));
+  CHECK_FALSE(has_timeline("L03-five-steps"));
+  CHECK(has_timeline("L18-gc-pause"));
+  CHECK(has_timeline("L35-hold-time"));
+}
+
+TEST_CASE("the presenter's timeline takes no height from the stage") {
+  LayoutInput input = {.size = {1366, 768}, .px = 23, .presents = true};
+  const float height = layout_of(input).stage.h;
+  input.presents_timeline = true;
+  const Layout layout = layout_of(input);
+  CHECK(layout.stage.h == height);
+  CHECK(layout.timeline.x == layout.stage.right());
+  CHECK(layout.timeline.w > 0);
+}
+
+TEST_CASE("the sandbox names places that have no field") {
+  CHECK(label_at({}, "/steps/10/do/0", trace::Language::kEn) == "Script step 11");
+  CHECK(label_at({}, "/clients/1/id", trace::Language::kEn) == "Clients");
+  CHECK(label_at({}, "", trace::Language::kEn) == "Scenario");
+}
+
+}  // namespace lockstep::gui
