@@ -94,7 +94,11 @@ class WindowManagerTest(unittest.TestCase):
         self.program.start("open L18 --lang en --size 1200x600 --font 14")
         window = self.focused("L18")
         self.wait_for_setting("width", 1200)
-        self.tool("xdotool", "mousemove", "--window", window, "603", "300", "mousedown", "1")
+        # Each key changes a setting, which shows that the window has handled the mouse event before it.
+        self.tool("xdotool", "mousemove", "--window", window, "603", "300", "key", "t")
+        self.wait_for_setting("theme", "light")
+        self.tool("xdotool", "mousedown", "1", "key", "t")
+        self.wait_for_setting("theme", "dark")
         self.tool("xdotool", "mousemove", "--window", window, "900", "300")
         wait_for("the dragged width", lambda: read_json(settings)["side_share"] < 0.3)
         self.assertEqual(read_json(settings)["narration_share"], 0.25)
