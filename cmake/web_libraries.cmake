@@ -5,6 +5,7 @@ set(CMAKE_CXX_FLAGS_RELEASE "-Os -DNDEBUG")
 # Native WebAssembly exceptions cost nothing until one is thrown. The emulated ones call through JavaScript.
 add_compile_options(-fwasm-exceptions -sSUPPORT_LONGJMP=wasm -ffile-prefix-map=${CMAKE_SOURCE_DIR}/=)
 add_link_options(-fwasm-exceptions -sSUPPORT_LONGJMP=wasm)
+add_compile_options(-finline-functions)  # Emscripten 3.1.6 turns inlining off for -Os.
 # size_t has 32 bits here, and the code indexes with 64-bit counters that memory limits keep small.
 target_compile_options(lockstep_house INTERFACE -Wno-sign-conversion -Wno-shorten-64-to-32)
 

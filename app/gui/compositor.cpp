@@ -23,6 +23,7 @@ constexpr double kTooltipSeconds = 0.45;
 
 bool is_shown(const Panel& panel, const View& view) {
   if (view.joined != nullptr && std::string_view(panel.id()) != "join") return false;
+  if (std::string_view(panel.id()) == "notice") return true;
   const Place place = panel.place();
   if (view.page == kHomePage) return place == Place::kTop || place == Place::kPage || place == Place::kOver;
   if (!view.presenter.on()) return place != Place::kCaption;

@@ -5,10 +5,11 @@ set(backend ${root}/app/gui/backend/web)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR})
 # Debian's Emscripten needs Debian's Node.js modules, which another vendor's Node.js does not find.
 set(CMAKE_CXX_LINKER_LAUNCHER ${CMAKE_COMMAND} -E env NODE_PATH=/usr/share/nodejs)
-# Higher levels run Binaryen's optimizer, which takes minutes.
-add_link_options(-O1 --bind --no-entry -sMODULARIZE -sEXPORT_NAME=createProgram -sENVIRONMENT=web -sWASM_BIGINT
+# Higher levels add a slow Binaryen pass. Function names would be most of the module.
+add_link_options(-O1 -Wl,--strip-all)
+add_link_options(--bind --no-entry -sMODULARIZE -sEXPORT_NAME=createProgram -sENVIRONMENT=web -sWASM_BIGINT
                  -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2 -sALLOW_MEMORY_GROWTH -sINITIAL_MEMORY=128MB
-                 -sTOTAL_STACK=8MB -sDYNAMIC_EXECUTION=0 -sFORCE_FILESYSTEM -sEXPORTED_RUNTIME_METHODS=FS,ENV)
+                 -sTOTAL_STACK=8MB -sDYNAMIC_EXECUTION=0 -sFORCE_FILESYSTEM -sEXPORTED_RUNTIME_METHODS=FS)
 
 file(GLOB_RECURSE course CONFIGURE_DEPENDS ${root}/lessons/*.json ${root}/lessons/*.en.md ${root}/lessons/*.zh.md)
 file(GLOB data CONFIGURE_DEPENDS LIST_DIRECTORIES false ${root}/assets/*.json ${root}/recipes/examples/*)
@@ -43,6 +44,7 @@ add_executable(lockstep ${root}/app/export/picture.cpp)
 # first copy of each template, so the optimized copies go first.
 target_link_libraries(lockstep PRIVATE $<TARGET_OBJECTS:lockstep_trace> $<TARGET_OBJECTS:lockstep_sim>
                                        $<TARGET_OBJECTS:lockstep_explore> $<TARGET_OBJECTS:lockstep_gui> lockstep_gui)
+target_link_options(lockstep PRIVATE -sEXPORTED_RUNTIME_METHODS=FS,ENV)
 lockstep_page(lockstep FONTS ${fonts} DATA ${course} ${data}
               SCRIPTS ${backend}/messages.js ${root}/app/platform/web/files.js ${backend}/input.js
                       ${backend}/presenter.js ${backend}/page.js)

@@ -9,6 +9,9 @@ target_include_directories(bench_shared PUBLIC ${CMAKE_SOURCE_DIR}/tests)  # "be
 add_executable(bench_sim bench_sim.cpp)
 target_link_libraries(bench_sim PRIVATE bench_shared)
 
+add_executable(bench_web bench_web.cpp)
+target_link_libraries(bench_web PRIVATE bench_shared)
+
 add_executable(bench_seek bench_seek.cpp)
 target_link_libraries(bench_seek PRIVATE bench_shared)
 

@@ -22,6 +22,7 @@ RULES = [
     Rule(r"lockstep grade -- ", not_run="needs the reader's program; see tests/grade"),
     Rule(r"export CLASSPATH|(java|/usr/bin/python3) recipes/examples/",
          not_run="connects to the reader's server; see tests/examples"),
+    Rule(r"app/run --web", not_run="compiles the project; see tests/web"),
     Rule(r"sudo ", not_run="needs root and changes the system"),
     Rule(r"cmake |cd build && cpack", not_run="compiles the project or overwrites the build's install manifest"),
     Rule(r"tests/(\w+/)?run|ctest |.*build/tests/|python3 tests/", not_run="runs other tests or benchmarks"),

@@ -18,7 +18,7 @@ OPTION = re.compile(r"--[a-z][a-z-]*")
 
 
 def normalized(commands):
-    return [re.sub(r"^(app/run|build/lockstep)\b", "lockstep", command) for command in commands]
+    return [re.sub(r"^(app/run(?! --web)|build/lockstep)\b", "lockstep", command) for command in commands]
 
 
 def run(command, home):

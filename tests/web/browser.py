@@ -66,7 +66,8 @@ class Browser:
     def requests(self):
         events = [json.loads(entry["message"])["message"] for entry in self.driver.get_log("performance")]
         return [event["params"]["request"]["url"] for event in events
-                if event["method"] == "Network.requestWillBeSent" and event["params"]["documentURL"].startswith("file:")]
+                if event["method"] == "Network.requestWillBeSent"
+                and event["params"]["documentURL"].startswith("file:")]
 
     def take_download(self, pattern):
         path = wait_for(lambda: [path for path in self.downloads.glob(pattern) if path.stat().st_size], pattern)[0]

@@ -2,6 +2,7 @@
 
 #include <emscripten/val.h>
 
+#include <algorithm>
 #include <charconv>
 #include <map>
 
@@ -31,6 +32,15 @@ size_t step_number(const std::string& text) {
   return std::from_chars(text.data(), end, step).ptr == end ? step : 0;
 }
 
+/// The indices of the steps that belong to a variant. Links number these, as the lesson tab does.
+std::vector<size_t> steps_in(const course::Lesson& lesson, std::optional<size_t> variant) {
+  std::vector<size_t> steps = {0};
+  for (size_t i = 1; i < lesson.beats.size(); ++i) {
+    if (course::is_told(lesson, lesson.beats[i], variant)) steps.push_back(i);
+  }
+  return steps;
+}
+
 std::string open_linked_lesson(App& app, LinkFields fields) {
   const trace::Language language = app.view().language;
   const std::string& id = fields["lesson"];
@@ -40,16 +50,17 @@ std::string open_linked_lesson(App& app, LinkFields fields) {
   const course::Lesson lesson = loaded ? loaded.value() : course::Lesson();  // A challenge has no steps or variants.
 
   const std::string& variant = fields["variant"];
-  if (!variant.empty() && course::index_of(lesson.variants, variant) >= lesson.variants.size()) {
+  const auto number = variant.empty() ? std::nullopt : std::optional(course::index_of(lesson.variants, variant));
+  if (number && *number >= lesson.variants.size()) {
     std::string known;
     for (const auto& one : lesson.variants) known += (known.empty() ? "" : ", ") + one.id;
     return i18n::tr(language, "web.link.variant", id, variant, known.empty() ? "-" : known);
   }
   const size_t step = step_number(fields["step"]);
-  const size_t steps = std::max<size_t>(1, lesson.beats.size());
-  if (step < 1 || step > steps) return i18n::tr(language, "web.link.step", id, fields["step"], steps);
+  const std::vector<size_t> steps = steps_in(lesson, number);
+  if (step < 1 || step > steps.size()) return i18n::tr(language, "web.link.step", id, fields["step"], steps.size());
   if (const auto problems = app.open(file); !problems.empty()) return scenario::describe(problems.front());
-  app.turn_to(variant, step - 1);
+  app.turn_to(variant, steps[step - 1]);
   return {};
 }
 
@@ -78,7 +89,8 @@ std::string link_to(const App& app) {
   std::string link = "lesson=" + document.id();
   if (session != nullptr) {
     if (const auto variant = session->variant()) link += "&variant=" + session->lesson().variants[*variant].id;
-    link += "&step=" + std::to_string(session->beat() + 1);
+    const std::vector<size_t> steps = steps_in(session->lesson(), session->variant());
+    link += "&step=" + std::to_string(std::upper_bound(steps.begin(), steps.end(), session->beat()) - steps.begin());
   }
   return link + "&lang=" + (app.view().chinese() ? "zh" : "en");
 }

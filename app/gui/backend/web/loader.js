@@ -22,8 +22,7 @@ function createFile(path, content) {
   program.FS.writeFile(path, content, { canOwn: typeof content !== "string" });
 }
 
-async function loadProgram(environment = {}) {
-  const options = { preRun: [(module) => Object.assign(module.ENV, environment)] };
+async function loadProgram(options = {}) {
   const started = unpack("wasm").then((wasmBinary) => createProgram({ ...options, wasmBinary }));
   let data;
   [program, data] = await Promise.all([started, unpack("data")]);

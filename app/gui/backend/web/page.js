@@ -89,7 +89,7 @@ function watchPixelRatio() {
 async function start() {
   updateTexts();
   if (!globalThis.WebAssembly?.Tag || !globalThis.DecompressionStream) return showMessage(MESSAGE("web.unsupported"));
-  await loadProgram({ HOME, LANG: navigator.language });
+  await loadProgram({ preRun: [({ ENV }) => Object.assign(ENV, { HOME, LANG: navigator.language })] });
   if (!program.openCanvas()) return showMessage(MESSAGE("web.unsupported"));
   mountFiles();
   input = new program.Input();

@@ -1,0 +1,240 @@
+"""Uses build-web/lockstep.html in Chromium and compares its results with the desktop program's."""
+
+import json
+import os
+import struct
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+from browser import PAGE, ROOT, LockstepPage, wait_for
+
+PROGRESS = "lockstep:/browser/.local/share/lockstep/progress.json"
+
+
+def read_json(path):
+    return json.loads(path.read_text(encoding="utf-8"))
+
+
+class PageCase(unittest.TestCase):
+    preferences: dict[str, int] = {}
+
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.page = LockstepPage(self.folder, preferences=self.preferences)
+        self.addCleanup(self.page.close)
+
+    def tearDown(self):
+        self.assertEqual(self.page.errors(), [])
+        self.assertEqual(set(self.page.requests()), {PAGE.as_uri()})
+
+    def desktop(self, *arguments):
+        return subprocess.check_output([os.environ["LOCKSTEP_BINARY"], *arguments], env={"HOME": str(self.folder)})
+
+    def write(self, name, content):
+        (self.folder / name).write_text(json.dumps(content), encoding="utf-8")
+        return self.folder / name
+
+    def see(self, text):
+        self.page.wait("app.shows(arguments[0])", text)
+
+    def show_home_footer(self):
+        if "home/continue" not in self.page.items():
+            self.page.press("ctrl+h")
+        self.page.scroll("home/continue", 2000)
+
+    def export_progress(self):
+        self.show_home_footer()
+        self.page.click("home/export")
+        return json.loads(self.page.take_download("lockstep-progress*.json"))
+
+
+class Course(PageCase):
+    def click_through_l18(self, language):
+        page = self.page
+        lesson = read_json(ROOT / "lessons/L18-gc-pause.json")
+        page.load(f"lesson=L18&lang={language}")
+        self.assertIn(lesson["title"][language], page.driver.title)
+        page.press(*"]]]]")
+        steps = [step for step in lesson["beats"] if "only_in" not in step]
+        for number, step in enumerate(steps[:-1], 1):
+            self.assertEqual(page.fragment(), f"lesson=L18&step={number}&lang={language}")
+            self.assertEqual(page.evaluate("app.illegible()"), "")
+            if "predict" in step:
+                page.click("lesson/option/1")
+            if f"step={number}&" in page.fragment():
+                page.click("lesson/next")
+        page.load()
+        self.assertIn("finished", self.export_progress()["lessons"]["L18"])
+
+    def test_l18_in_english(self):
+        self.click_through_l18("en")
+
+    def test_l18_in_chinese(self):
+        self.click_through_l18("zh")
+
+    def test_chapters_drills_cards_and_challenges(self):
+        page = self.page
+        for language in ("en", "zh"):
+            page.load(f"lang={language}")
+            page.click("home/quick-path")
+            self.see("link/../L03-five-steps.json")
+            page.press("o")
+            page.click("drill/D01")
+            self.see("drill/read/threads")
+            page.press("i")
+            page.click("interview/mock")
+            page.press("Enter")
+            self.assertEqual(page.evaluate("app.illegible()"), "")
+            page.follow("lesson=C01")
+            page.press(*"]]]3")
+            page.click("move/0")
+            page.click("move/0")
+            self.see("challenge/next")
+
+    def test_presenter_and_notes(self):
+        page = self.page
+        page.load("lesson=L18&lang=en")
+        page.press("F5")
+        page.wait("document.fullscreenElement !== null")
+        page.press("n")
+        page.wait("new Set(notesWindow?.document.querySelector('canvas').getContext('2d')"
+                  ".getImageData(0, 0, 400, 400).data).size > 20")
+        page.press("n", "F5")
+        self.see("top/home")
+
+    def test_links(self):
+        page = self.page
+        link = "lesson=L18&variant=no-check&step=3&lang=en"
+        page.load(link)
+        for bad in ("lesson=L99", "lesson=L18&step=0", "lesson=L18&step=13", "lesson=L18&step=2x",
+                    "lesson=L18&variant=nope", "lang=fr", "step=2", "%zz"):
+            page.follow(bad)
+            self.assertIn(bad.split("=")[-1], page.banner())
+            self.assertEqual(page.fragment(), link)
+        page.follow("lesson=L03")
+        self.assertEqual((page.banner(), page.fragment()), ("", "lesson=L03&step=1&lang=en"))
+        page.click("top/world")
+        self.see("need the desktop app")
+
+
+class Traces(PageCase):
+    def test_every_lesson_matches_the_desktop(self):
+        self.page.resize(800, 600)
+        self.page.load("lesson=L01&lang=en")
+        self.page.press("e")
+        for path in sorted(ROOT.glob("lessons/L*.json")):
+            with self.subTest(path.name):
+                self.page.follow(f"lesson={read_json(path)['id']}")
+                self.page.press("j")
+                self.assertEqual(self.page.take_download("*.jsonl"), self.desktop("play", path, "--format", "json"))
+
+
+class Files(PageCase):
+    def test_downloads_and_drops(self):
+        page = self.page
+        page.load("lesson=L18&step=5&lang=en")
+        page.press("e", "p")
+        self.assertEqual(struct.unpack(">x3s12xII", page.take_download("*.png")[:24]), (b"PNG", 1920, 1200))
+        page.press("m")
+        self.assertEqual(page.take_download("*.mmd"), self.desktop(*"play L18 --format mermaid --lang en".split()))
+        self.see("need the desktop app")
+        page.press("Escape")
+        page.drop(self.write("broken.json", {"clients": 7}))
+        self.see("broken.json")
+        page.drop(self.write("场景.json", {"clients": [{"id": "Q"}]}))
+        self.see("client/Q")
+        page.press("ctrl+o")
+        page.choose("dialog/upload", self.write("chosen.json", {"clients": [{"id": "R"}]}))
+        self.see("client/R")
+
+    def test_sandbox_files_survive_a_reload(self):
+        page = self.page
+        page.load("lang=en")
+        page.click("home/sandbox")
+        page.click("sandbox/add-client")
+        page.press("ctrl+s")
+        page.press(*"mine", "Enter")
+        page.load()
+        page.press("ctrl+o")
+        page.press(*"mine", "Enter")
+        self.see("client/C")
+
+    def test_progress_moves_both_ways_and_survives_full_storage(self):
+        page = self.page
+        page.load("lesson=L18&lang=en")
+        page.evaluate("(() => { for (let size = 2 ** 23; size >= 1; size /= 2) "
+                      "try { localStorage[size] = 'x'.repeat(size); } catch {} })()")
+        page.press(*"]]]]", "Enter")
+        self.assertIn("storage is full", page.banner())
+        page.press("Escape")
+        progress = self.export_progress()
+        self.desktop("progress", "--import", self.write("web.json", {**progress, "challenges": {"C01": 3}}))
+        self.desktop("progress", "--export", self.folder / "desktop.json")
+        page.evaluate("localStorage.clear()")
+        page.choose("home/import", self.folder / "desktop.json")
+        wait_for(lambda: "C01" in page.evaluate("localStorage[arguments[0]] ?? ''", PROGRESS), "the import")
+        page.load()
+        restored = self.export_progress()
+        self.assertEqual((list(restored["lessons"]), restored["challenges"]), (["L18"], {"C01": 3}))
+
+
+class BlockedStorage(PageCase):
+    preferences = {"profile.default_content_setting_values.cookies": 2}
+
+    def test_is_reported_and_progress_can_be_exported(self):
+        self.page.load("lesson=L18&lang=en")
+        self.assertIn("storage is blocked", self.page.banner())
+        self.page.press("Escape", *"]]]]", "Enter")
+        self.assertIn("L18", self.export_progress()["lessons"])
+
+
+class Input(PageCase):
+    def test_input_method_and_clipboard(self):
+        page = self.page
+        page.load("lesson=L18&lang=zh")
+        page.press("/")
+        page.send("Input.imeSetComposition", text="xiongmao", selectionStart=8, selectionEnd=8)
+        page.send("Input.insertText", text="熊猫")
+        page.settle()
+        self.assertEqual(page.items()["search/field"]["text"], "熊猫")
+        self.assertEqual(page.evaluate("app.illegible()"), "")
+        page.press("meta+a", "ctrl+c", "End")
+        page.press("ctrl+v")
+        self.see("search/field*熊猫熊猫")
+
+    def test_scale_licenses_and_idling(self):
+        page = self.page
+        page.load("lang=en")
+        page.resize(1000, 600, 2)
+        page.wait("canvas.width === 2000 && canvas.height === 1200 && !loop.requested")
+        self.show_home_footer()
+        page.click("home/licenses")
+        self.assertIn("SIL OPEN FONT LICENSE", page.evaluate("licenses.open && licenses.textContent.toUpperCase()"))
+        page.wait("!loop.requested && loop.timer === null")
+        self.assertLess(PAGE.stat().st_size, 12_000_000)
+
+
+class Explorer(PageCase):
+    def test_counterexample_and_memory_limit(self):
+        page = self.page
+        page.resize(1000, 700)
+        page.load("lesson=L18&variant=no-check&lang=en")
+        page.press("F9")
+        page.click("explore/start")
+        self.see("explore/story/0")
+        clients = [{"id": name, "session_timeout_ms": 4000 + 100 * number} for number, name in enumerate("QRSTUVWX")]
+        page.drop(self.write("large.json", {"clients": clients, "faults": {"pause": 2, "crash": 2, "cut": 2}}))
+        self.see("client/Q")
+        page.click("explore/start", settle=False)
+        page.click("top/language", settle=False)
+        page.wait("chinese")
+        page.resize(200, 150)  # Software rendering would take most of each frame.
+        page.settle()
+        page.resize(1000, 700)
+        self.see("最多使用 512 MiB")
+
+
+if __name__ == "__main__":
+    unittest.main()
