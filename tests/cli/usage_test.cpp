@@ -133,7 +133,7 @@ TEST_CASE("options that mean nothing here are not passed over in silence") {
   CHECK_THAT(usage_complaint({"play", kLesson, "--backend", "live", "--servers", "1", "--connect", "localhost:2181"}),
              Contains("use only one of them"));
   CHECK_THAT(usage_complaint({"play", kLesson, "--backend", "live", "--tick", "100", "--connect", "localhost:2181"}),
-             Contains("--tick: cannot change the tick of the existing servers"));
+             Contains("--tick: cannot be used with --connect"));
   const Scratch scratch;
   const std::string trace = scratch.path("run.jsonl");
   REQUIRE(run({"play", kLesson, "--format", "json", "--out", trace}).code == 0);
