@@ -202,7 +202,7 @@ class Window(DriveTest):
     def test_pick_run_open_the_failure_run_again_and_cancel(self):
         (self.folder / "no_lock.py").write_text(CONNECT + "print('lockstep: acquired'); sys.stdin.read()")
         self.drive(
-            {"click": "page/9"}, {"expect_disabled": "grade/run"},
+            {"key": "s"}, {"click": "page/9"}, {"expect_disabled": "grade/run"},
             {"click": "grade/file/no_lock.py"}, {"key": "enter"},
             {"expect_on_screen": "Running case 1 of 11"}, shown("grade/trace/hand-off"),
             {"click": "grade/cancel"}, shown("grade/run*Run again"), {"expect_legible": True},

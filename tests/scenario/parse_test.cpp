@@ -31,8 +31,8 @@ TEST_CASE("plain JSON is read as it stands") {
 
 TEST_CASE("broken JSON is refused with line and column") {
   CHECK(complaint(" \n") == "f.json: the input is empty; expected JSON");
-  CHECK(begins(complaint("{\n  \"a\": tru }"), "f.json: line 2, column 11: not JSON"));
-  CHECK(begins(complaint("{\"a\": 1"), "f.json: line 1, column 7: not JSON"));
+  CHECK(begins(complaint("{\n  \"a\": tru }"), "f.json: line 2, column 11: invalid JSON"));
+  CHECK(begins(complaint("{\"a\": 1"), "f.json: line 1, column 7: invalid JSON"));
 }
 
 TEST_CASE("the usual slips are told apart") {
@@ -93,7 +93,7 @@ TEST_CASE("columns count characters, not bytes") {
 }
 
 TEST_CASE("text after the value is refused") {
-  CHECK(begins(complaint("{}\n]"), "f.json: line 2, column 1: not JSON"));
+  CHECK(begins(complaint("{}\n]"), "f.json: line 2, column 1: invalid JSON"));
 }
 
 TEST_CASE("a key twice in one object is refused where it stands again") {
