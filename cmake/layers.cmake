@@ -1,14 +1,15 @@
 # Builds one library, lockstep_NAME, for each layer in app/layers.txt.
 
-# Most compile time goes into headers and the templates in them. Third-party headers are therefore precompiled, and
-# each folder is one translation unit, so file-local names must be unique within a folder.
+# Most compile time goes into headers and the templates in them. Each layer is therefore one translation unit, so
+# file-local names must be unique within a layer. nlohmann/json.hpp is not precompiled: GCC would instantiate its
+# parser again in every unit that uses the precompiled header.
 # -DCMAKE_UNITY_BUILD=OFF compiles each file separately.
 if(NOT DEFINED CMAKE_UNITY_BUILD)
   set(CMAKE_UNITY_BUILD ON)
 endif()
 set(lockstep_precompiled_headers
   <algorithm> <array> <charconv> <chrono> <cmath> <deque> <filesystem> <fstream> <functional> <map> <memory>
-  <optional> <set> <span> <sstream> <string> <unordered_map> <variant> <vector> <fmt/core.h> <nlohmann/json.hpp>)
+  <optional> <set> <span> <sstream> <string> <unordered_map> <variant> <vector> <fmt/core.h>)
 
 # lockstep_precompile(TARGET HEADER...): a target whose precompiled header other targets can reuse.
 function(lockstep_precompile target)
@@ -41,12 +42,7 @@ function(lockstep_add_layer name)
   add_library(lockstep_${name} STATIC ${sources})
   target_link_libraries(lockstep_${name} PUBLIC lockstep_house ${dependencies})
   target_precompile_headers(lockstep_${name} REUSE_FROM lockstep_headers)
-  set_target_properties(lockstep_${name} PROPERTIES UNITY_BUILD_MODE GROUP)
-  foreach(source IN LISTS sources)
-    cmake_path(GET source PARENT_PATH group)
-    cmake_path(GET group FILENAME group)
-    set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${group})
-  endforeach()
+  set_target_properties(lockstep_${name} PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
 endfunction()
 
 # lockstep_uses(NAME LIBRARY...): third-party libraries that are private to a layer.

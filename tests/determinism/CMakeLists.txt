@@ -51,6 +51,7 @@ endif()
 set(clang ${PORTABLE_CLANG} -std=c++20 -stdlib=libc++ -I${CMAKE_SOURCE_DIR} -I${CMAKE_SOURCE_DIR}/app
           -DLOCKSTEP_VERSION="${PROJECT_VERSION}")
 set(header ${CMAKE_CURRENT_BINARY_DIR}/clang/headers.h)
+list(APPEND lockstep_precompiled_headers <nlohmann/json.hpp>)
 list(TRANSFORM lockstep_precompiled_headers REPLACE "(.+)" "#include \\1\n" OUTPUT_VARIABLE includes)
 string(CONCAT includes "#define FMT_HEADER_ONLY\n" ${includes})  # The packaged libfmt needs libstdc++.
 file(CONFIGURE OUTPUT ${header} CONTENT "${includes}" @ONLY)

@@ -17,7 +17,7 @@ namespace {
 /// at all.
 constexpr size_t kBefore = 40;
 constexpr size_t kSentence = 90;
-constexpr size_t kLineMax = 300;
+constexpr size_t kExcerptMax = 300;
 
 /// What stands between words: spaces, and the marks of sentences.
 bool separates(std::string_view character) {
@@ -67,7 +67,7 @@ std::string around(const std::string& text, size_t place) {
            (is_word_letter(text[at]) && is_word_letter(text[at - 1]));
   };
   while (!whole && from < place && cuts(from)) ++from;
-  const size_t to = ceil_character_boundary(text, from + kLineMax);
+  const size_t to = ceil_character_boundary(text, from + kExcerptMax);
   return (whole ? "" : "…") + text.substr(from, to - from) + (to < text.size() ? "…" : "");
 }
 

@@ -335,7 +335,7 @@ class Driver {
   const std::function<bool()>& ends_;
 };
 
-int complain(const std::vector<scenario::Problem>& problems) {
+int report_script_problems(const std::vector<scenario::Problem>& problems) {
   int code = 2;
   for (const scenario::Problem& problem : problems) {
     std::fprintf(stderr, "lockstep drive: %s\n", scenario::describe(problem).c_str());
@@ -348,14 +348,14 @@ int complain(const std::vector<scenario::Problem>& problems) {
 
 int drive_main(const DriveOptions& options) {
   const auto script = read_script(options.script);
-  if (!script) return complain(script.problems());
+  if (!script) return report_script_problems(script.problems());
   App app(GuiOptions{.size = kSize, .progress = options.progress});
   app.learner().turn_to(kDay);
   app.items().listen();
   const auto problems = app.open({});
-  if (!problems.empty()) return complain(problems);
+  if (!problems.empty()) return report_script_problems(problems);
   auto window = Window::open({.size = kSize, .scripted = true});
-  if (!window) return complain(window.problems());
+  if (!window) return report_script_problems(window.problems());
   app.learner().keep();
   Driver driver(app, *window.value(), options.ends);
   driver.settle();

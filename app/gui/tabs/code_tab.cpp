@@ -28,7 +28,7 @@ struct Stander {
   bool about_to = false;
 };
 
-struct Line {
+struct CodeLine {
   recipes::ListingLine text;
   std::vector<Stander> standers;
 };
@@ -36,14 +36,14 @@ struct Line {
 /// One program, and who runs it.
 struct Program {
   std::vector<recipes::RecipeOptions> options;  ///< all that read the same
-  std::vector<Line> lines;
+  std::vector<CodeLine> lines;
   std::vector<Stander> not_begun;
   std::vector<Stander> crashed;
   std::vector<Stander> ended;
 };
 
 void place(Program& program, const Stander& stander, const trace::ClientRow* row) {
-  for (Line& line : program.lines) {
+  for (CodeLine& line : program.lines) {
     if (row != nullptr && line.text.number == row->line && row->line != 0) {
       line.standers.push_back(stander);
       return;
@@ -56,7 +56,7 @@ void place(Program& program, const Stander& stander, const trace::ClientRow* row
 
 bool reads_as(const Program& program, const recipes::Listing& listing) {
   return std::equal(program.lines.begin(), program.lines.end(), listing.begin(), listing.end(),
-                    [](const Line& line, const recipes::ListingLine& other) { return line.text == other; });
+                    [](const CodeLine& line, const recipes::ListingLine& other) { return line.text == other; });
 }
 
 /// The program that the client runs, which others may have brought already.
@@ -142,12 +142,12 @@ std::vector<std::string> wrapped(const Ui& ui, const std::string& code, float wi
   return lines;
 }
 
-bool chosen_stands(const Frame& frame, const Line& line) {
+bool chosen_stands(const Frame& frame, const CodeLine& line) {
   return std::any_of(line.standers.begin(), line.standers.end(),
                      [&](const Stander& s) { return s.client == frame.view.chosen; });
 }
 
-void draw_line(const Frame& frame, const Line& line) {
+void draw_line(const Frame& frame, const CodeLine& line) {
   const Ui& ui = frame.ui;
   const ImVec2 at = ImGui::GetCursorScreenPos();
   const float wide = ImGui::GetContentRegionAvail().x;
@@ -276,7 +276,7 @@ class CodeTab final : public TabContent {
     for (size_t i = 0; i < programs_.size(); ++i) {
       const Program& program = programs_[i];
       if (!frame.view.java || !draw_java(frame, program, std::to_string(i))) {
-        for (const Line& line : program.lines) {
+        for (const CodeLine& line : program.lines) {
           draw_line(frame, line);
           if (follow_ && frame.view.interactive && chosen_stands(frame, line)) ImGui::SetScrollHereY(0.5f);
         }

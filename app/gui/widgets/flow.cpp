@@ -85,7 +85,7 @@ int32_t break_lines(const Ui& ui, const std::vector<FlowRun>& runs, std::vector<
 }
 
 /// Pieces of one run on one line are drawn at once.
-struct Stretch {
+struct Span {
   std::string text;
   size_t run = 0;
   float x = 0;
@@ -93,8 +93,8 @@ struct Stretch {
   int32_t line = 0;
 };
 
-std::vector<Stretch> stretches_of(const std::vector<Piece>& pieces) {
-  std::vector<Stretch> stretches;
+std::vector<Span> stretches_of(const std::vector<Piece>& pieces) {
+  std::vector<Span> stretches;
   for (const Piece& piece : pieces) {
     if (stretches.empty() || stretches.back().run != piece.run || stretches.back().line != piece.line) {
       stretches.push_back({.run = piece.run, .x = piece.x, .line = piece.line});
@@ -159,7 +159,7 @@ std::string flow(const Ui& ui, const std::vector<FlowRun>& runs, const FlowOptio
   if (!options.marker.empty()) {
     ui.text(options.marker, {at.x + options.indent - ui.em(1.1f), at.y, ui.em(1.1f), high}, options.marker_style);
   }
-  for (const Stretch& stretch : stretches_of(pieces)) {
+  for (const Span& stretch : stretches_of(pieces)) {
     const FlowRun& run = runs[stretch.run];
     const scene::Rect rect = {at.x + options.indent + stretch.x, at.y + static_cast<float>(stretch.line) * high,
                               stretch.width, high};

@@ -22,8 +22,6 @@ namespace {
 
 constexpr TimeUs kResumedWritePatience = kSecond;
 constexpr TimeUs kConnectPatience = 5 * kSecond;
-/// A read that is outstanding for this long is nudged; see ZookeeperSession::nudge.
-constexpr TimeUs kStuckRead = 300 * kMillisecond;
 
 const scenario::ClientSpec* spec_named(const scenario::Scenario& scenario, const std::string& id) {
   for (const scenario::ClientSpec& client : scenario.clients) {

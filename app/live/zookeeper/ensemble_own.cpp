@@ -18,8 +18,6 @@ constexpr TimeUs kLastOfMillisecond = kMillisecond - 1;
 /// With a quorum, a transaction is committed, and found in the logs, within this time.
 constexpr TimeUs kCommitTakes = 150 * kMillisecond;
 
-/// What is not answered for this long may be a read that the server has forgotten; see ZookeeperSession::nudge.
-constexpr TimeUs kStuckRead = 300 * kMillisecond;
 
 trace::ServerRole role_of(const std::string& mode) {
   if (mode == "leader") return trace::ServerRole::kLeading;

@@ -16,6 +16,9 @@
 
 namespace lockstep::live {
 
+/// A read that is outstanding for this long is nudged; see ZookeeperSession::nudge.
+constexpr TimeUs kStuckRead = 300 * kMillisecond;
+
 struct SessionOptions {
   std::string connect = {};         ///< "127.0.0.1:2181,127.0.0.1:2182"
   TimeUs timeout_us = 6 * kSecond;  ///< asked for
