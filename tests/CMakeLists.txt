@@ -172,6 +172,9 @@ if(LOCKSTEP_WITH_LIVE)  # for them, and on real servers too
   target_sources(tests_reports PRIVATE chaos/holdings.cpp)
 endif()
 lockstep_test_folder(cli lockstep_cli)  # whole runs of the program: its command line and its output
+if(LOCKSTEP_WITH_CLASSROOM AND LOCKSTEP_WITH_EXPORT)
+  lockstep_test_folder(compat "lockstep_cli;lockstep_imgui;lockstep_glad")
+endif()
 
 # Debian 12's clang is 14, the oldest that the core supports.
 find_program(PORTABLE_CLANG NAMES clang++-14 clang++)

@@ -48,6 +48,14 @@ struct Command {
   int64_t number = 0;
 
   operator AnyCommand() const {
+    AnyCommand command = typed();
+    command.text = text;
+    command.number = number;
+    return command;
+  }
+
+ private:
+  AnyCommand typed() const {
     switch (id.value) {
       case CommandId::kPlayPause: return cmd::PlayPause{};
       case CommandId::kStepForward: return cmd::StepForward{};
@@ -134,7 +142,6 @@ struct Command {
     return cmd::ShowNotice{};
   }
 
- private:
   template <class T>
   std::optional<T> unless_negative() const {
     return number < 0 ? std::nullopt : std::optional(static_cast<T>(number));
@@ -146,6 +153,8 @@ struct Command {
     return cmd::AllowFault{*fault, static_cast<int32_t>(number)};
   }
 };
+
+inline AnyCommand::operator Command() const { return {id, text, number}; }
 
 inline CommandId::CommandId(std::type_index type) : value(kPlayPause) {
   for (; value != kOther; value = static_cast<Value>(value + 1)) {

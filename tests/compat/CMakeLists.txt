@@ -20,14 +20,10 @@ foreach(part IN LISTS parts)
 endforeach()
 
 # Nothing else includes the forwarding headers and adapters in compat/, so compile them here.
-if(LOCKSTEP_WITH_CLASSROOM AND LOCKSTEP_WITH_EXPORT)
+if(TARGET tests_compat)
   file(STRINGS ${CMAKE_SOURCE_DIR}/compat/moved_headers.txt includes)
   list(TRANSFORM includes REPLACE "^([^ ]+) .*" "#include \"\\1\"\n")
   string(CONCAT includes ${includes})
-  file(CONFIGURE OUTPUT released_headers.cpp @ONLY CONTENT "${includes}
-lockstep::gui::BindingGroup released_group() { return {.title = lockstep::gui::Word::kKeysTime}; }
-")
-  add_library(released_headers OBJECT ${CMAKE_CURRENT_BINARY_DIR}/released_headers.cpp)
-  target_link_libraries(released_headers PRIVATE lockstep_cli lockstep_imgui lockstep_glad)
-  target_precompile_headers(released_headers REUSE_FROM tests_headers)
+  file(CONFIGURE OUTPUT released_headers.cpp @ONLY CONTENT "${includes}")
+  target_sources(tests_compat PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/released_headers.cpp)
 endif()

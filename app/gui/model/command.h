@@ -4,6 +4,7 @@
 #include <any>
 #include <concepts>
 #include <cstdint>
+#include <string>
 #include <type_traits>
 #include <typeindex>
 #include <utility>
@@ -28,6 +29,11 @@ template <class C>
 concept TypedCommand = requires(const C& command) {
   is_command(command);
 };
+
+// The untyped commands of version 0.1.0. They and the overloads that take them are defined in compat/gui/.
+// NOLINTNEXTLINE(bugprone-forward-declaration-namespace)
+struct Command;
+struct CommandId;
 
 /// Holds one command of any type.
 class AnyCommand {
@@ -55,6 +61,10 @@ class AnyCommand {
   }
 
   std::type_index id = typeid(void);
+  /// The arguments of a key's command as version 0.1.0 offered them. Controllers read the typed command instead.
+  std::string text;
+  int64_t number = 0;
+  operator Command() const;
 
  private:
   template <class C>
@@ -69,10 +79,5 @@ class AnyCommand {
 };
 
 using Commands = std::vector<AnyCommand>;
-
-// The untyped commands of version 0.1.0. They and the overloads that take them are defined in compat/gui/.
-// NOLINTNEXTLINE(bugprone-forward-declaration-namespace)
-struct Command;
-struct CommandId;
 
 }  // namespace lockstep::gui
