@@ -124,6 +124,7 @@ target_sources(lockstep_i18n PRIVATE ${message_catalogs})
 function(lockstep_source_folder file folder)
   file(CONFIGURE OUTPUT ${file} @ONLY CONTENT
        "namespace lockstep::platform { extern const char kSourceFolder[] = R\"path(@folder@)path\"; }\n")
+  set_source_files_properties(${file} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 endfunction()
 set(source_folder ${CMAKE_BINARY_DIR}/source_folder.cpp)
 lockstep_source_folder(${source_folder} ${CMAKE_SOURCE_DIR})
