@@ -284,7 +284,7 @@ class Retelling {
  public:
   explicit Retelling(const Trace& story) : story_(story), plot_(plot_of(story)) {}
 
-  std::optional<Scenario> find() {
+  std::optional<Scenario> find(Delays delays) {
     Scenario scenario = story_.header().scenario;
     // Whoever interferes late prolongs the run.
     scenario.time_max_us = std::max(scenario.time_max_us, (story_.last().time_us / kSecond + 1) * kSecond);
@@ -297,7 +297,7 @@ class Retelling {
       start_in_turn(scenario);
       let_go(scenario);
     }
-    wait_less(scenario);
+    if (delays == Delays::kRounded) wait_less(scenario);
     for (const uint64_t seed : schedules_) {
       scenario.seed = seed;
       if (works(scenario)) return scenario;
@@ -414,13 +414,15 @@ class Retelling {
 
 bool tells(const Trace& run, const Trace& story) { return tells(run, plot_of(story), is_shortened(story)); }
 
-scenario::Result<Scenario> retold(const Trace& story) {
+scenario::Result<Scenario> retold(const Trace& story) { return retold(story, Delays::kRounded); }
+
+scenario::Result<Scenario> retold(const Trace& story, Delays delays) {
   scenario::Problem problem;
   if (story.size() > kStoryMax) {
     problem.message = i18n::diagnostic("error.play.too_long_for_script", story.size(), kStoryMax);
     return problem;
   }
-  if (const auto scenario = Retelling(story).find()) return *scenario;
+  if (const auto scenario = Retelling(story).find(delays)) return *scenario;
   problem.message = i18n::diagnostic("error.play.not_reproducible");
   return problem;
 }

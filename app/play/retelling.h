@@ -19,4 +19,8 @@ bool tells(const trace::Trace& run, const trace::Trace& story);
 /// A scenario whose run tells the story. A problem, if none is found, says what to do.
 scenario::Result<scenario::Scenario> retold(const trace::Trace& story);
 
+/// Whether a script's delays are rounded or dropped where that does not change the outcome.
+enum class Delays : uint8_t { kRounded, kExact };
+scenario::Result<scenario::Scenario> retold(const trace::Trace& story, Delays delays);
+
 }  // namespace lockstep::play

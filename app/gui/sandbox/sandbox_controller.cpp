@@ -168,7 +168,7 @@ class SandboxController final : public Controller {
   /// Turns the run's injected faults into script steps. False if there are none or no script reproduces them.
   bool record_faults(Document& played) {
     if (!has_injected_faults(played)) return false;
-    const auto scripted = play::retold(played.tape().run()->whole());
+    const auto scripted = play::retold(played.tape().run()->whole(), play::Delays::kExact);
     json source = sandbox_.source;
     if (scripted) {
       const json values = scenario::scenario_to_json(scripted.value());
