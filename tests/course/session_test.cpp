@@ -189,3 +189,31 @@ TEST_CASE("stepping through a lesson skips no step and reveals every prediction"
     CHECK_FALSE(session.has_open_question());
   }
 }
+
+TEST_CASE("each prediction's result is shown on exactly one later step") {
+  const auto files = lesson_files(scenario::data_folder() + "/lessons");
+  for (const std::string& file : files.value()) {
+    Session session(std::make_shared<const Lesson>(load_lesson(file).value()), std::nullopt);
+    play::Run run(session.scenario());
+    std::map<size_t, int> shown;  // by the step that asks
+    do {
+      for (auto& [step, times] : shown) times += session.just_revealed(step) ? 1 : 0;
+      if (session.shown().predict) shown[session.beat()] = 0;
+    } while (session.next(run));
+    for (const auto& [step, times] : shown) {
+      CAPTURE(file, step);
+      CHECK(times == 1);
+    }
+  }
+}
+
+TEST_CASE("playing to the end stops at the first of two closing steps") {
+  const std::string file = scenario::data_folder() + "/lessons/L36-redlock.json";
+  Session session(std::make_shared<const Lesson>(load_lesson(file).value()), std::nullopt);
+  play::Run run(session.scenario());
+  for (Session ahead = session; ahead.next(run);) continue;
+  session.follow(run);
+  session.catch_up();
+  CHECK(session.shown().moment.at_end);
+  CHECK_FALSE(session.at_last());
+}

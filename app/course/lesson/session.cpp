@@ -93,7 +93,7 @@ void Session::catch_up() {
   beat_ = 0;
   for (size_t beat = 0; beat < lesson_->beats.size(); ++beat) {
     const std::optional<int64_t> at = evidence_.beat_at(beat);
-    const bool arrived = evidence_.beat_at(beat_) == position_ && !at_end;
+    const bool arrived = evidence_.beat_at(beat_) == position_ && (!at_end || shown().moment.at_end);
     if (at && *at <= position_ && !arrived) beat_ = beat;
   }
 }
@@ -123,6 +123,13 @@ bool Session::has_open_question() const {
     if (beat.predict && is_told(*lesson_, beat, variant_) && !revealed_[i] && !never_answered) return true;
   }
   return false;
+}
+
+bool Session::just_revealed(size_t beat) const {
+  if (beat >= beat_ || !revealed_[beat] || revealed_[beat]->at > position_) return false;
+  size_t previous = beat_ - 1;
+  while (previous > beat && !evidence_.beat_at(previous)) --previous;
+  return previous == beat || revealed_[beat]->at > *evidence_.beat_at(previous);
 }
 
 bool Session::choose(size_t beat, size_t option) {

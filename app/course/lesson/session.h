@@ -68,6 +68,8 @@ class Session {
   bool choose(size_t beat, size_t option);
   /// Requires a beat with a prediction.
   Quiz quiz(size_t beat) const;
+  /// True if this earlier step's answer is known, and the current step is the first that can show it.
+  bool just_revealed(size_t beat) const;
 
   /// The claim as it stands at the run's position.
   Finding claim(size_t claim) const;

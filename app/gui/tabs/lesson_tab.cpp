@@ -34,7 +34,7 @@ ChoiceLook look_of(const course::Quiz& quiz, size_t option) {
   return quiz.chosen && *quiz.chosen == option ? ChoiceLook::kChosen : ChoiceLook::kPlain;
 }
 
-void draw_answer(const Frame& frame, const course::Prediction& predict, const course::Quiz& quiz) {
+void draw_answer(const Frame& frame, const course::Prediction& predict, const course::Quiz& quiz, bool explain) {
   const Ui& ui = frame.ui;
   if (!quiz.answer) {
     paragraph(ui, frame.word(quiz.chosen ? "gui.not_yet_known" : "gui.ask_first"), kDimText);
@@ -56,6 +56,7 @@ void draw_answer(const Frame& frame, const course::Prediction& predict, const co
                                         .link = "lesson/decided"}});
     if (!link.empty()) frame.ask(cmd::Seek{event});
   }
+  if (!explain) return;
   gap(ui, 0.4f);
   draw_aside(frame.ui, course::feedback(predict, quiz.right, ui.chinese()), role);
 }
@@ -78,21 +79,31 @@ void draw_prediction(const Frame& frame, const course::Session& session) {
                           .enabled = !quiz.answer}))
       frame.ask(cmd::Answer{place});
   }
-  draw_answer(frame, *beat.predict, quiz);
+  draw_answer(frame, *beat.predict, quiz, true);
 }
 
-/// The last question before this beat that the learner answered: what follows a beat is often its answer.
-void draw_last_prediction(const Frame& frame, const course::Session& session) {
-  const auto& beats = session.lesson().beats;
-  for (size_t beat = session.beat(); beat-- > 0;) {
-    if (!beats[beat].predict) continue;
-    const course::Quiz quiz = session.quiz(beat);
-    if (!quiz.chosen) continue;
-    heading(frame.ui, frame.word("gui.your_prediction"));
-    paragraph(frame.ui, beats[beat].predict->ask.in(frame.ui.chinese()), kDimText);
-    paragraph(frame.ui, "“" + beats[beat].predict->options[*quiz.chosen].text.in(frame.ui.chinese()) + "”");
-    return draw_answer(frame, *beats[beat].predict, quiz);
+void draw_earlier_prediction(const Frame& frame, const course::Session& session, size_t beat) {
+  const course::Prediction& predict = *session.lesson().beats[beat].predict;
+  const course::Quiz quiz = session.quiz(beat);
+  heading(frame.ui, frame.word("gui.your_prediction"));
+  paragraph(frame.ui, predict.ask.in(frame.ui.chinese()), kDimText);
+  if (quiz.chosen != quiz.right)
+    paragraph(frame.ui, "“" + predict.options[*quiz.chosen].text.in(frame.ui.chinese()) + "”");
+  draw_answer(frame, predict, quiz, session.just_revealed(beat));
+}
+
+/// Each result is explained on the step that reveals it. After that, the latest stays only where there is room.
+void draw_earlier_predictions(const Frame& frame, const course::Session& session) {
+  std::optional<size_t> latest;
+  bool room = !session.shown().predict && !(frame.view.interactive && session.at_last());
+  for (size_t beat = 0; beat < session.beat(); ++beat) {
+    if (!session.lesson().beats[beat].predict || !session.quiz(beat).chosen) continue;
+    latest = beat;
+    if (!session.just_revealed(beat)) continue;
+    draw_earlier_prediction(frame, session, beat);
+    room = false;
   }
+  if (latest && room) draw_earlier_prediction(frame, session, *latest);
 }
 
 void draw_steps(const Frame& frame, const course::Session& session) {
@@ -287,8 +298,8 @@ void draw_story(const Frame& frame, const course::Session& session) {
     }
   }
   if (session.at_first()) draw_preparation(frame, lesson);
+  draw_earlier_predictions(frame, session);
   draw_prediction(frame, session);
-  if (!session.shown().predict) draw_last_prediction(frame, session);
   if (session.at_last()) {
     heading(ui, frame.word("gui.summary"));
     draw_prose(ui, lesson.summary.in(ui.chinese()));
