@@ -165,6 +165,15 @@ void write_story(const trace::Trace& story, trace::Language language, std::ostre
   }
 }
 
+/// A client that knows it has lost the lock still counts as a holder while its job runs.
+void write_workers(const trace::Snapshot& end, trace::Language language, std::ostream& out) {
+  std::string workers;
+  for (const auto& [id, client] : end.clients) {
+    if (client.works && client.process != trace::Process::kCrashed) workers += (workers.empty() ? "" : ", ") + id;
+  }
+  if (!workers.empty()) out << i18n::tr(language, "cli.explore.still_working", workers) << "\n";
+}
+
 /// Reports progress in place on a terminal, and otherwise as a line every few seconds.
 void run(explore::Search& search) {
   const bool shows = isatty(STDERR_FILENO) != 0;
@@ -231,6 +240,7 @@ int explore_command(const ExploreCommand& command) {
       const std::string what(sentence(breach->property, command.language));
       out << i18n::tr(language, "cli.explore.counterexample", what) << "\n";
       write_story(story, command.language, out);
+      if (breach->property == explore::Property::kOneHolder) write_workers(story.last(), command.language, out);
     });
   }
   if (!problems.empty()) return complain(problems);

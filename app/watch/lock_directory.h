@@ -38,6 +38,7 @@ struct LockDirectory {
   std::map<std::string, Presence> related = {};  ///< the other directories of a semaphore
   uint32_t child_changes = UINT32_MAX;           ///< cversion, an upper bound for sequence numbers
   bool own_lock = false;                         ///< see LockWatchOptions
+  bool has_data = false;
 };
 
 /// A semaphore keeps its leases in one directory. Waiters queue for a mutex, the gate, in another.
@@ -73,9 +74,12 @@ struct LockQueue {
   size_t unknown = 0;
   const LockLayout* layout = nullptr;  ///< null if not recognized
   bool partial = false;                ///< a related directory has not been read
+  bool data_node = false;              ///< the path has data and has never had children
 
   size_t contenders() const { return holders + waiting + unknown; }
-  bool holder_known() const { return unknown == 0 && !partial && (layout != nullptr || places.empty()); }
+  bool holder_known() const {
+    return unknown == 0 && !partial && (layout != nullptr || (places.empty() && !data_node));
+  }
 };
 LockQueue queue_of(const LockDirectory& directory);
 

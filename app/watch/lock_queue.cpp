@@ -282,6 +282,10 @@ std::optional<SemaphorePaths> semaphore_paths(const LockDirectory& directory) {
   return SemaphorePaths{LockRule::kGrantedLeases, path, path + std::string(kKazooGateSuffix)};
 }
 
-LockQueue queue_of(const LockDirectory& directory) { return QueueBuilder(directory).build(); }
+LockQueue queue_of(const LockDirectory& directory) {
+  LockQueue queue = QueueBuilder(directory).build();
+  queue.data_node = directory.has_data && directory.child_changes == 0 && !directory.own_lock;
+  return queue;
+}
 
 }  // namespace lockstep::live

@@ -85,8 +85,9 @@ std::string state_text(const live::LockDirectory& directory, const live::LockQue
     return i18n::tr(language, "watch.holder_unknown_semaphore_other_directory");
   }
   if (queue.contenders() == 0) {
-    return queue.holder_known() ? i18n::tr(language, "watch.free")
-                                : i18n::tr(language, "watch.holder_unknown_only_persistent_nodes");
+    if (queue.holder_known()) return i18n::tr(language, "watch.free");
+    return i18n::tr(language,
+                    queue.data_node ? "watch.holder_unknown_data_node" : "watch.holder_unknown_only_persistent_nodes");
   }
   if (!queue.layout) return i18n::tr(language, "watch.holder_unknown_unrecognized_layout");
   const std::string waiting = std::to_string(queue.waiting);

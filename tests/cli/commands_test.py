@@ -58,6 +58,20 @@ class SummaryTest(CommandTest):
         scenario["clients"][1].setdefault("options", {})["access"] = "read"
         self.assertIn("view):\n    A, B", self.summary(self.save(scenario)))
 
+    def test_circular_wait_is_a_deadlock(self):
+        self.assertEqual(2, self.summary("L15 --variant create-again").count("DEADLOCK"))
+        self.assertNotIn("DEADLOCK", self.summary("D01 --variant stuck"))
+
+    def test_long_list_of_holders_names_the_longest_hold(self):
+        self.assertIn("Longest hold: A: ", self.summary("D01 --variant stuck"))
+
+    def test_znode_updates_are_reported_as_not_checked(self):
+        self.assertIn("znode data: not checked", self.summary("L25 --variant version"))
+        self.assertNotIn("not checked", self.summary("L18"))
+
+    def test_counterexample_names_a_leader_that_is_still_working(self):
+        self.assertIn("In the critical section at the end: A, B", self.program.run("explore L30").stdout)
+
     def test_stuck_waiters_are_named(self):
         self.assertRegex(self.summary("mistakes/vanished-ignored.json"), "B: since .* STUCK")
         self.assertIn("abandoned", self.summary("mistakes/create-again.json"))

@@ -30,11 +30,11 @@ TEST_CASE("sentences say what happened, in both languages") {
   event = {.lane = "db", .kind = EventKind::kWriteAccepted, .data = {.peer = "A", .token = 0x101, .value = 60}};
   REQUIRE(zh(event) == "db 接受 A 的写入，值为 60，Token 为 257");
   event.data.stale = true;
-  REQUIRE(zh(event) == "db 接受 A 的写入，值为 60，Token 为 257。但这是过期写入：A 已不再持有锁");
-  REQUIRE(en(event) == "db accepts A's write of 60 with token 257; the write is stale: A no longer holds the lock");
+  REQUIRE(zh(event) == "db 接受 A 的写入，值为 60，Token 为 257。但这是过期写入");
+  REQUIRE(en(event) == "db accepts A's write of 60 with token 257; the write is stale");
   event.kind = EventKind::kWriteRefused;
   event.data.token = -1;
-  REQUIRE(en(event) == "db rejects A's write of 60; the write is stale: A no longer holds the lock");
+  REQUIRE(en(event) == "db rejects A's write of 60; the write is stale");
 
   event = {.lane = "A", .kind = EventKind::kIntervened, .data = {.what = "let go A>db"}};
   REQUIRE(en(event) == "Recovery: messages from A to db are no longer delayed");

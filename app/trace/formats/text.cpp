@@ -32,6 +32,15 @@ std::string link_ends_text(const std::string& link, Language language) {
                   link.substr(at + 1));
 }
 
+/// "token ≥ highest" for "db greater_or_equal".
+std::string rule_name(const std::string& target, Language language) {
+  if (target.ends_with(" none")) return i18n::tr(language, "scene.rule_none");
+  if (target.ends_with(" greater")) return i18n::tr(language, "scene.rule_greater");
+  if (target.ends_with(" greater_or_equal")) return i18n::tr(language, "scene.rule_greater_or_equal");
+  if (target.ends_with(" claimed")) return i18n::tr(language, "scene.rule_claimed");
+  return target;
+}
+
 /// A queue's node is known by its name without the GUID, any other by its path.
 std::string node_text(const std::string& path) {
   const std::string name = short_name(path);
@@ -49,6 +58,7 @@ std::optional<std::string> member(std::string_view name, const Event& event, con
   if (name == "what") return unless_empty(data.what);
   if (name == "rest") return rest_of(event, form);
   if (name == "link") return link_ends_text(rest_of(event, form), language);
+  if (name == "rule") return rule_name(rest_of(event, form), language);
   if (name == "path") return unless_empty(node_text(data.path));
   if (name == "peer") return unless_empty(data.peer);
   if (name == "session") return unless_empty(data.session);

@@ -2,6 +2,7 @@
 #include <ostream>
 
 #include "i18n/messages.h"
+#include "recipes/traits.h"
 #include "trace/facts.h"
 #include "trace/formats/text.h"
 #include "trace/summary/summary.h"
@@ -18,6 +19,26 @@ bool has_only_znodes(const Trace& trace) {
   return trace.header().source == Source::kSampled &&
          std::all_of(clients.begin(), clients.end(),
                      [](const auto& entry) { return entry.second.belief == Belief::kUntold; });
+}
+
+/// The znode that a waiting client is queued behind, or null.
+const ZnodeRow* node_ahead(const Snapshot& now, const ClientRow& client) {
+  if (client.belief != Belief::kWaiting || client.waits_for.empty()) return nullptr;
+  return find(now.znodes, client.node.substr(0, client.node.rfind('/') + 1) + client.waits_for);
+}
+
+/// Whether the chain of clients that it waits for leads back to the client itself.
+bool waits_in_cycle(const Snapshot& now, const ClientRow& start) {
+  const ClientRow* client = &start;
+  for (size_t hops = 0; hops < now.clients.size(); ++hops) {
+    const ZnodeRow* ahead = node_ahead(now, *client);
+    const SessionRow* session = ahead == nullptr ? nullptr : find(now.sessions, ahead->owner);
+    client = session == nullptr ? nullptr : find(now.clients, session->client);
+    // The node of a crashed process or an earlier session disappears when that session expires.
+    if (client == nullptr || client->process == Process::kCrashed || client->session != ahead->owner) return false;
+    if (client == &start) return true;
+  }
+  return false;
 }
 
 class SummaryWriter {
@@ -71,6 +92,14 @@ class SummaryWriter {
   void write_holdings(const std::string& path, const LockSummary& lock, bool only_znodes) {
     section(say(only_znodes ? "summary.sampled_holders" : "summary.holders", path), lock.holdings,
             [&](const Holding& holding) { return during(holding.client, holding.period); });
+    if (lock.holdings.size() <= kListedMax) return;
+    const auto length = [&](const Holding& holding) {
+      return static_cast<double>(holding.period.to_us.value_or(trace_.last().time_us)) -
+             static_cast<double>(holding.period.from_us);
+    };
+    const Holding& longest = *std::max_element(lock.holdings.begin(), lock.holdings.end(),
+                                               [&](const auto& a, const auto& b) { return length(a) < length(b); });
+    line(say("summary.longest", during(longest.client, longest.period)));
   }
 
   void write_overlaps(const std::string& title, const std::vector<Overlap>& overlaps) {
@@ -94,6 +123,9 @@ class SummaryWriter {
       return say(event.kind == EventKind::kWriteAccepted ? "summary.accepted" : "summary.rejected", event.data.peer,
                  time_text(event.time_us));
     });
+    const auto follows = [](const auto& client) { return recipes::traits_of(client.options).follows; };
+    const auto& clients = trace_.header().scenario.clients;
+    if (std::any_of(clients.begin(), clients.end(), follows)) line(say("summary.znode_writes"));
     const Facts facts = facts_of(trace_.last(), trace_.lock_path());
     if (facts.counters.writes_repeated > 0) line(say("summary.repeated", facts.counters.writes_repeated));
     if (trace_.last().tasks.empty()) return;
@@ -118,8 +150,7 @@ class SummaryWriter {
                             .links = end.links,
                             .messages = end.messages};
     if (facts_of(alone, trace_.lock_path()).stuck_waiters > 0) return say("summary.stuck");
-    if (client.belief != Belief::kWaiting || client.waits_for.empty()) return {};
-    const ZnodeRow* ahead = find(end.znodes, client.node.substr(0, client.node.rfind('/') + 1) + client.waits_for);
+    const ZnodeRow* ahead = node_ahead(end, client);
     const SessionRow* session = ahead == nullptr ? nullptr : find(end.sessions, ahead->owner);
     if (session == nullptr) return {};
     const ClientRow* owner = find(end.clients, session->client);
@@ -127,7 +158,8 @@ class SummaryWriter {
         owner != nullptr && owner->session == ahead->owner &&
         (session->client == id || owner->belief == Belief::kTimedOut || owner->belief == Belief::kCancelled);
     return say(abandoned ? "summary.behind_abandoned" : "summary.behind", short_name(client.waits_for),
-               session->client);
+               session->client) +
+           (waits_in_cycle(end, client) ? say("summary.deadlock") : "");
   }
 
   const Trace& trace_;
