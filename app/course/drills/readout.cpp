@@ -137,7 +137,7 @@ class MetricTables {
   TimeUs now_us_;
   Columns lock_{{"lock", "grants", "wait (s)", "p50", "p95", "p99", "hold (s)", "p50", "p95", "p99", "timed out"}};
   Columns session_{{"session", "disconnected", "expired", "longest pause (s)", "unanswered requests"}};
-  Columns requests_{{"requests", "creates", "deletes", "lists", "watch events", "latency (ms)  p50", "p95"}};
+  Columns requests_{{"requests", "creates", "deletes", "lists", "watch events", "latency p50 (ms)", "p95"}};
   Columns work_{{"work", "jobs running", "last token", "writes accepted", "rejected"}};
 };
 

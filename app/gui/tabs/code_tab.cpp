@@ -227,6 +227,7 @@ void draw_java_steps(const Frame& frame, const Program& program, const course::E
     draw_line(frame, program.lines[i]);
     if (follow && chosen_stands(frame, program.lines[i])) ImGui::SetScrollHereY(0.1f);
     const std::string_view region = region_at(i);
+    if (region.empty() && program.lines[i].text.java.empty()) continue;
     if (!region.empty() && region == region_at(i + 1)) continue;
     // The runnable examples have no database, so the listing supplies the Java for reads and writes.
     const std::string& code = region.empty() ? program.lines[i].text.java : example.regions.find(region)->second;

@@ -173,7 +173,8 @@ std::string belief_text(const StageInput& input, const Census& census, const Mem
   if (row.belief == Belief::kReleasing && row.token < 0 && !census.truth.by_redis &&
       !trace::holds_in(census.truth, member.id))
     return i18n::tr(language, "scene.says_leaving");
-  const std::string before = row.belief == Belief::kWaiting ? before_of(input, census, row) : std::string();
+  const bool has_predecessor = row.belief == Belief::kWaiting && !recipe_traits(member).single_node;
+  const std::string before = has_predecessor ? before_of(input, census, row) : std::string();
   if (!before.empty()) return i18n::tr(language, "scene.says_waiting", before);
   if (row.belief == Belief::kHolding && row.token >= 0 && !input.hidden.tokens)
     return i18n::tr(language, holding_word(member), trace::token_text(row.token));

@@ -96,7 +96,8 @@ MessageView message_view(const StageInput& input, const std::string& id, const t
   if (view.with_resource && message.token >= 0 && !input.hidden.tokens) {
     view.second = i18n::tr(input.language, "scene.token", trace::token_text(message.token));
   }
-  if (view.blocked) add_part(view.second, i18n::message(input.language, link.cut ? "scene.cut" : "scene.held"));
+  if (view.blocked && view.second.empty())  // With a token there is no room, and the link is labeled anyway.
+    view.second = i18n::message(input.language, link.cut ? "scene.cut" : "scene.held");
   view.tooltip = message.link + "  " + view.label;
   if (!message.path.empty()) view.tooltip += "\n" + message.path;
   if (!view.second.empty()) view.tooltip += "\n" + view.second;
