@@ -20,14 +20,14 @@ std::string words_of(const scenario::Intervention& intervention, trace::Language
 
 std::string words_of(const std::vector<scenario::AllowedFault>& faults, trace::Language language) {
   using scenario::Action;
-  constexpr std::pair<Action, i18n::Key> kNames[] = {
+  constexpr std::pair<Action, i18n::Key> kActionLabels[] = {
       {Action::kPause, "gui.pause"},   {Action::kHang, "gui.hang"},       {Action::kCrash, "gui.crash"},
       {Action::kCut, "gui.cut"},       {Action::kHold, "gui.hold"},       {Action::kExpire, "gui.expire"},
       {Action::kCancel, "gui.cancel"}, {Action::kRelease, "gui.release"}, {Action::kPromote, "gui.promote"}};
   std::string words;
   for (const scenario::AllowedFault& fault : faults) {
     std::string name = scenario::name_of({fault.action, fault.target, {}});
-    for (const auto& [action, known] : kNames) {
+    for (const auto& [action, known] : kActionLabels) {
       if (action == fault.action)
         name = std::string(i18n::message(language, known)) + (fault.target.empty() ? "" : " " + fault.target);
     }

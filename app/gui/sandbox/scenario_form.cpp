@@ -156,12 +156,13 @@ std::string label_at(const std::vector<FormField>& fields, const std::string& po
   constexpr std::string_view kSteps = "/steps/";
   if (pointer.starts_with(kSteps))
     return i18n::tr(language, "sandbox.script_step", std::stoi(pointer.substr(kSteps.size())) + 1);
-  constexpr auto kSections = std::to_array<std::pair<const char*, i18n::Key>>({{"/clients", "sandbox.clients"},
-                                                                               {"/servers", "sandbox.servers"},
-                                                                               {"/resource", "sandbox.database"},
-                                                                               {"/faults", "sandbox.allowed_faults"},
-                                                                               {"/claims", "sandbox.claims"}});
-  for (const auto& [parent, label] : kSections) {
+  constexpr auto kSectionLabels =
+      std::to_array<std::pair<const char*, i18n::Key>>({{"/clients", "sandbox.clients"},
+                                                        {"/servers", "sandbox.servers"},
+                                                        {"/resource", "sandbox.database"},
+                                                        {"/faults", "sandbox.allowed_faults"},
+                                                        {"/claims", "sandbox.claims"}});
+  for (const auto& [parent, label] : kSectionLabels) {
     if (is_inside(parent)) return i18n::tr(language, label);
   }
   return i18n::tr(language, "sandbox.scenario");
