@@ -289,6 +289,7 @@ class Retelling {
     // Whoever interferes late prolongs the run.
     scenario.time_max_us = std::max(scenario.time_max_us, (story_.last().time_us / kSecond + 1) * kSecond);
     scenario.steps = is_shortened(story_) ? TurnTaking(story_, false).steps() : played_steps(story_);
+    if (delays == Delays::kExact) keep_order(scenario);
     if (!choose_schedules(scenario)) return {};
     if (is_shortened(story_)) {
       Scenario plainer = scenario;
@@ -307,6 +308,29 @@ class Retelling {
 
  private:
   bool works(const Scenario& scenario) const { return tells(play_to_end(scenario), plot_, is_shortened(story_)); }
+
+  /// How many of the story's first events the scenario repeats in the same order.
+  int64_t repeated_events(const Scenario& scenario) const {
+    const Trace run = play_to_end(scenario);
+    int64_t i = 0;
+    while (i < std::min(run.size(), story_.size()) && run.kind_at(i) == story_.kind_at(i) &&
+           run.lane_at(i) == story_.lane_at(i))
+      ++i;
+    return i;
+  }
+
+  /// A step runs before other events of the same microsecond, so a fault that followed them is scheduled one later.
+  void keep_order(Scenario& scenario) const {
+    int64_t best = repeated_events(scenario);
+    for (size_t step = 0; step < scenario.steps.size() && best < story_.size(); ++step) {
+      Scenario later = scenario;
+      ++later.steps[step].after_us;
+      const int64_t repeated = repeated_events(later);
+      if (repeated <= best) continue;
+      best = repeated;
+      scenario = std::move(later);
+    }
+  }
 
   /// By how many of the schedules the story is told.
   size_t score(Scenario scenario) const {

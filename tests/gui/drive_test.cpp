@@ -76,6 +76,9 @@ TEST_CASE("the glossary's words explained where they stand, its page, and the se
 }
 TEST_CASE("text fields: selection, clipboard, undo and focus") { drive(Screen(), "text_field.json"); }
 TEST_CASE("presenter mode: hidden answers, faults, fencing and timeline") { drive(Screen(), "present_controls.json"); }
+TEST_CASE("a result is shown beside the next question, and presenting repeats no old one") {
+  drive(Screen(), "prediction_results.json");
+}
 TEST_CASE("text is legible in the frame where its panel starts to scroll") { drive(Screen(), "first_overflow.json"); }
 TEST_CASE("number keys answer a drill") { drive(Screen(), "drill_keys.json"); }
 TEST_CASE("a question that was searched for is asked") { drive(Screen(), "find_card.json"); }

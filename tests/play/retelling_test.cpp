@@ -149,28 +149,26 @@ TEST_CASE("another ledger is another story") {
   CHECK_FALSE(play::tells(play::play_to_end(other), story));
 }
 
-TEST_CASE("a script with exact delays injects each fault at its original time") {
-  const auto faults_in = [](const trace::Trace& run) {
-    std::vector<std::pair<TimeUs, std::string>> faults;
-    for (int64_t i = 0; i < run.size(); ++i) {
-      if (run.kind_at(i) == trace::EventKind::kIntervened)
-        faults.emplace_back(run.time_at(i), run.event(i).data.what + run.event(i).data.error);
-    }
-    return faults;
-  };
-  const int64_t paused_at = GENERATE(13, 20, 30);
+TEST_CASE("a script with exact delays repeats every event at its original time") {
+  const int64_t paused_at = GENERATE(range(0, 30));
+  CAPTURE(paused_at);
   const TimeUs length = GENERATE(317 * kMillisecond, 17'700 * kMillisecond);
   const json source = json::parse(R"({"clients": [{"id": "A"}, {"id": "B", "start_ms": 300}]})");
   play::Run run(scenario::scenario_from_json(source, "two.json", "").value());
   run.simulate_to_end();
   run.seek(paused_at);
   const TimeUs resumed_us = run.snapshot().time_us + length;
-  REQUIRE_FALSE(run.intervene("pause A", run.snapshot().time_us));
+  REQUIRE_FALSE(run.intervene("pause A"));
   run.simulate_to_end();
   run.seek_time(resumed_us);
   REQUIRE_FALSE(run.intervene("resume A", resumed_us));
   run.simulate_to_end();
   const auto script = play::retold(run.trace(), play::Delays::kExact);
   REQUIRE(script);
-  CHECK(faults_in(play::play_to_end(script.value())) == faults_in(run.trace()));
+  const trace::Trace replay = play::play_to_end(script.value());
+  REQUIRE(replay.size() == run.trace().size());
+  for (int64_t i = 0; i < replay.size(); ++i) {
+    REQUIRE(replay.kind_at(i) == run.trace().kind_at(i));
+    REQUIRE(std::abs(replay.time_at(i) - run.trace().time_at(i)) <= 2);  // one microsecond per step
+  }
 }

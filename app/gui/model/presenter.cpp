@@ -9,15 +9,6 @@
 namespace lockstep::gui {
 namespace {
 
-/// The last question before this beat.
-std::optional<size_t> question_before(const course::Session& session, size_t beat) {
-  const auto& beats = session.lesson().beats;
-  while (beat-- > 0) {
-    if (beats[beat].predict && is_told(session.lesson(), beats[beat], session.variant())) return beat;
-  }
-  return std::nullopt;
-}
-
 std::string text_on(const course::Session& session, Slide slide, size_t asked, bool chinese) {
   const course::Lesson& lesson = session.lesson();
   switch (slide) {
@@ -62,15 +53,19 @@ void Presenter::follow(const course::Session* session) {
     return;
   }
   if (beat_ == session->beat()) return;
+  const bool starting = !beat_;
   beat_ = session->beat();
   at_ = 0;
   slides_.clear();
-  const std::optional<size_t> question = question_before(*session, *beat_);
-  if (question && session->quiz(*question).answer) {
-    std::optional<size_t>& answered = answered_at_[*question];
-    if (!answered) answered = beat_;
-    if (answered == beat_) slides_ = {Slide::kQuestion, Slide::kAnswer};
-    asked_ = *question;
+  // The latest answer that has not been presented yet. Those from before the presentation are skipped.
+  for (size_t question = *beat_; question-- > 0;) {
+    if (!lesson->beats[question].predict || !session->quiz(question).answer) continue;
+    std::optional<size_t>& answered = answered_at_[question];
+    if (starting && !session->just_revealed(question)) answered = question;
+    if (!slides_.empty() || answered.value_or(*beat_) != *beat_) continue;
+    answered = beat_;
+    asked_ = question;
+    slides_ = {Slide::kQuestion, Slide::kAnswer};
   }
   slides_.push_back(Slide::kText);
   if (session->at_last()) slides_.push_back(Slide::kSummary);
