@@ -31,6 +31,8 @@ target_compile_options(lockstep_house INTERFACE
   $<$<AND:$<CXX_COMPILER_ID:GNU>,$<VERSION_LESS:$<CXX_COMPILER_VERSION>,13>>:-Wno-restrict>
   # GCC 12 to 14 wrongly report uninitialized strings inside std::variant.
   $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>
+  # GCC compiles faster if it first collects garbage at 1 GB.
+  $<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=524288>
   # With sanitizers GCC warns of paths that cannot be taken; the plain build is the one that holds.
   $<$<AND:$<BOOL:${LOCKSTEP_WERROR}>,$<NOT:$<BOOL:${LOCKSTEP_SANITIZED}>>>:-Werror>)
 target_compile_definitions(lockstep_house INTERFACE LOCKSTEP_VERSION="${PROJECT_VERSION}")

@@ -55,12 +55,10 @@ endfunction()
 
 # lockstep_optimize(FLAG NAME...): the optimization level of these layers in a release build.
 function(lockstep_optimize flag)
-  lockstep_precompile(lockstep_headers${flag})  # GCC 12 crashes on a header precompiled at another level.
-  foreach(name headers${flag} ${ARGN})
-    target_compile_options(lockstep_${name} PRIVATE $<$<CONFIG:Release>:${flag}>)
-  endforeach()
   foreach(name IN LISTS ARGN)
-    target_precompile_headers(lockstep_${name} REUSE_FROM lockstep_headers${flag})
+    target_compile_options(lockstep_${name} PRIVATE $<$<CONFIG:Release>:${flag}>)
+    # GCC 12 crashes on a header precompiled at another level, and a second one costs more than it saves.
+    set_target_properties(lockstep_${name} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
   endforeach()
 endfunction()
 
