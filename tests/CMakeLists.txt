@@ -1,6 +1,7 @@
 # tests/FOLDER/*.cpp become the test binary tests_FOLDER, linked to that layer's library, with one
 # CTest entry for each Catch2 test case, named "FOLDER/its name". A new file needs no edit here.
 
+include(${CMAKE_SOURCE_DIR}/cmake/isolate.cmake)
 include(${CMAKE_SOURCE_DIR}/cmake/test_suites.cmake)
 
 find_package(Catch2 QUIET)
@@ -17,12 +18,8 @@ if(Catch2_VERSION VERSION_GREATER_EQUAL 3)
   set(no_match UnmatchedTestSpec)
 endif()
 
-# Test code is optimized only in the suites that compute a lot.
-string(REPLACE -Og -O0 CMAKE_CXX_FLAGS_RELEASE "${CMAKE_CXX_FLAGS_RELEASE}")
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 0)
 lockstep_precompile(tests_headers ${CMAKE_CURRENT_SOURCE_DIR}/support/catch.h)
-lockstep_precompile(tests_headers-O1 ${CMAKE_CURRENT_SOURCE_DIR}/support/catch.h)
-target_compile_options(tests_headers-O1 PRIVATE $<$<CONFIG:Release>:-O1>)
 
 add_library(tests_main OBJECT support/main.cpp)
 target_link_libraries(tests_main PUBLIC Catch2::Catch2)
@@ -48,12 +45,7 @@ function(lockstep_test_folder folder library)
   set(binary tests_${folder})
   add_executable(${binary} ${sources} $<TARGET_OBJECTS:tests_main>)
   target_link_libraries(${binary} PRIVATE ${library} Catch2::Catch2)
-  set(level)
-  if(folder MATCHES "^(trace|sim|explore|play|course|export|chaos|conformance)$")
-    set(level -O1)
-    target_compile_options(${binary} PRIVATE $<$<CONFIG:Release>:-O1>)
-  endif()
-  target_precompile_headers(${binary} REUSE_FROM tests_headers${level})
+  target_precompile_headers(${binary} REUSE_FROM tests_headers)
   target_include_directories(${binary} PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})  # "support/catch.h"
   if(folder MATCHES "^(live|watch|classroom|grade|gui|cli|peers|chaos|safety|reports)$")  # these run the program itself
     add_dependencies(${binary} lockstep)
@@ -76,10 +68,6 @@ include([==[${CMAKE_CURRENT_SOURCE_DIR}/slow.cmake]==])
   set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${labels})
 endfunction()
 
-# These files reuse the names of other files in their folder.
-file(GLOB separate CONFIGURE_DEPENDS recipes/*.cpp sim/handle_test.cpp sim/redis_test.cpp sim/tree_test.cpp)
-set_source_files_properties(${separate} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-
 set(layers i18n base platform recipes scenario trace sim explore play course scene gui)
 foreach(layer export classroom)
   string(TOUPPER ${layer} part)
@@ -98,6 +86,8 @@ endif()
 foreach(layer IN LISTS layers)
   lockstep_test_folder(${layer} lockstep_${layer})
 endforeach()
+lockstep_isolate(recipes *.cpp)
+lockstep_isolate(sim handle_test.cpp redis_test.cpp tree_test.cpp)
 target_link_libraries(tests_explore PRIVATE lockstep_play)  # counterexamples are replayed
 if(TARGET tests_gui)  # the window's parts are tested with Dear ImGui itself
   target_link_libraries(tests_gui PRIVATE lockstep_imgui lockstep_glad glfw)

@@ -1,0 +1,26 @@
+# lockstep_isolate(FOLDER PATTERN...): in a unity build of tests_FOLDER, wraps each matching file in its own namespace.
+# For test files that declare the same names at global scope.
+function(lockstep_isolate folder)
+  if(NOT CMAKE_UNITY_BUILD)
+    return()
+  endif()
+  list(TRANSFORM ARGN PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/ OUTPUT_VARIABLE patterns)
+  file(GLOB sources CONFIGURE_DEPENDS ${patterns})
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${sources})
+  set_source_files_properties(${sources} PROPERTIES HEADER_FILE_ONLY ON)
+
+  # Headers come first, so that their include guards keep them out of the namespaces.
+  set(headers)
+  set(bodies)
+  foreach(source IN LISTS sources)
+    file(STRINGS ${source} includes REGEX "^#include ")
+    list(APPEND headers ${includes})
+    cmake_path(GET source STEM name)
+    string(APPEND bodies "namespace ${name} {\n#include \"${source}\"\n}\n")
+  endforeach()
+  list(REMOVE_DUPLICATES headers)
+  list(JOIN headers "\n" headers)
+  file(CONFIGURE OUTPUT isolated_${folder}.cpp CONTENT "${headers}\n${bodies}" @ONLY)
+  target_sources(tests_${folder} PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/isolated_${folder}.cpp)
+  target_include_directories(tests_${folder} PRIVATE ${CMAKE_CURRENT_SOURCE_DIR}/${folder})
+endfunction()
