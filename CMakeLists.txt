@@ -132,9 +132,10 @@ set(source_folder ${CMAKE_BINARY_DIR}/source_folder.cpp)
 lockstep_source_folder(${source_folder} ${CMAKE_SOURCE_DIR})
 target_sources(lockstep_platform PRIVATE ${source_folder})
 
-# Full optimization doubles the compile time, so only the layers with a speed budget get it.
-lockstep_optimize(-O2 recipes trace sim explore scene)
-lockstep_optimize(-O1 scenario play)
+# Full optimization can double the compile time, so only the layers with a speed budget get it.
+lockstep_optimize(-O3 sim play)
+lockstep_optimize(-O2 recipes trace explore scene)
+lockstep_optimize(-O1 scenario)
 
 lockstep_uses(explore Threads::Threads)
 lockstep_uses(course ${MD4C_LIBRARY})
@@ -155,7 +156,7 @@ endif()
 
 add_library(lockstep_main OBJECT app/main.cpp)
 # The linker keeps the first copy of each template, so the optimized copies go first.
-target_link_libraries(lockstep_main INTERFACE $<TARGET_OBJECTS:lockstep_trace> $<TARGET_OBJECTS:lockstep_sim>
+target_link_libraries(lockstep_main INTERFACE $<TARGET_OBJECTS:lockstep_sim> $<TARGET_OBJECTS:lockstep_trace>
                                               $<TARGET_OBJECTS:lockstep_explore> $<TARGET_OBJECTS:lockstep_scene>
                                               $<TARGET_OBJECTS:lockstep_scenario>)
 target_link_libraries(lockstep_main PUBLIC lockstep_cli)

@@ -68,7 +68,10 @@ Scheduler::Known& Scheduler::known(sim::Mover mover, uint32_t index) {
 }
 
 void Scheduler::look(const sim::World& world, sim::Mover mover, uint32_t index) {
-  Known& known = this->known(mover, index);
+  look(world, mover, index, known(mover, index));
+}
+
+void Scheduler::look(const sim::World& world, sim::Mover mover, uint32_t index, Known& known) {
   known.due_us = sim::due_of(world, mover, index);
   if (known.due_us < known.entry_us) enter(known, mover, index);
 }
@@ -79,7 +82,9 @@ void Scheduler::enter(Known& known, sim::Mover mover, uint32_t index) {
 }
 
 void Scheduler::look_at_client(const sim::World& world, uint32_t client) {
-  for (const sim::Mover mover : kClientMovers) look(world, mover, client);
+  if (client >= clients_.size()) clients_.resize(client + 1);
+  auto& known = clients_[client];
+  for (size_t i = 0; i < kClientMovers.size(); ++i) look(world, kClientMovers[i], client, known[i]);
 }
 
 std::optional<sim::Enabled> Scheduler::next(const sim::World& world) {

@@ -73,8 +73,10 @@ class Packer {
   };
 
   void make_room(size_t bytes) {
-    if (room_.size() - size_ < bytes) room_.resize(2 * room_.size() + bytes);
+    if (room_.size() - size_ < bytes) grow(bytes);
   }
+  /// Kept out of line, so that put_number() is small enough to be inlined.
+  [[gnu::noinline]] void grow(size_t bytes) { room_.resize(2 * room_.size() + bytes); }
 
   Bytes room_;       // what is written, and room for more
   size_t size_ = 0;  // of what is written
@@ -116,7 +118,7 @@ constexpr size_t kFieldsMax = 32;
 
 /// The addresses of a described value's fields, in order: to walk two values in step.
 template <class T>
-std::array<const void*, kFieldsMax> field_addresses(const T& value) {
+[[gnu::flatten]] inline std::array<const void*, kFieldsMax> field_addresses(const T& value) {
   std::array<const void*, kFieldsMax> addresses;
   size_t next = 0;
   T::each_field(value, [&](const char*, const auto& field) { addresses[next++] = &field; });
