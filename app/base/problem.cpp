@@ -1,5 +1,7 @@
 #include "base/problem.h"
 
+#include <fmt/core.h>
+
 #include "base/place.h"
 #include "base/utf8.h"
 
@@ -11,7 +13,6 @@ constexpr size_t kShownMax = 1200;
 
 /// `text` without what a terminal would obey (it may quote a stranger's file), and not endless.
 std::string on_one_line(const std::string& text) {
-  constexpr char kDigits[] = "0123456789abcdef";
   std::string line;
   for (size_t at = 0; at < text.size();) {
     if (line.size() >= kShownMax) return line + "...";
@@ -19,7 +20,7 @@ std::string on_one_line(const std::string& text) {
     const uint32_t code = character.valid ? character.code : static_cast<unsigned char>(text[at]);
     at += character.bytes.size();
     if (code < 0x20 || (code >= 0x7f && code < 0xa0)) {
-      line += std::string("\\u00") + kDigits[code >> 4] + kDigits[code & 0xf];
+      line += fmt::format("\\u{:04x}", code);
     } else {
       line += character.bytes;
     }

@@ -17,12 +17,6 @@ namespace {
 constexpr size_t kNamesShown = 100;
 constexpr TimeUs kClosingPatience = 2 * kSecond;
 
-std::string to_text(const ConnectString& connect) {
-  std::string text;
-  for (const Address& server : connect.servers) text += (text.empty() ? "" : ",") + to_text(server);
-  return text + connect.chroot;
-}
-
 std::string name_at(const LockDirectory& directory, const std::string& node) {
   const auto found = directory.nodes.find(node);
   if (found != directory.nodes.end() && found->second.data && !found->second.data->empty()) {
@@ -78,7 +72,7 @@ std::vector<scenario::Problem> Participant::start_process() {
   if (!process) return process.problems();
   process_ = std::move(process.value());
   process_.write_line(to_line(JoinerOrder{.verb = JoinerVerb::kBegin,
-                                          .connect = to_text(options_.connect),
+                                          .connect = options_.connect.text(),
                                           .path = options_.path,
                                           .name = options_.name,
                                           .credentials = options_.credentials}));

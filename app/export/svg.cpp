@@ -4,6 +4,8 @@
 #include <cmath>
 #include <cstdint>
 
+#include <fmt/core.h>
+
 #include "recipes/fields.h"
 
 namespace lockstep::picture {
@@ -13,15 +15,7 @@ using scene::Point;
 
 /// With at most two decimals, whatever the locale.
 std::string number(float value) {
-  const auto hundredths = static_cast<int64_t>(std::lround(value * 100));
-  const int64_t size = hundredths < 0 ? -hundredths : hundredths;
-  std::string text = hundredths < 0 ? "-" : "";
-  text += std::to_string(size / 100);
-  const int64_t fraction = size % 100;
-  if (fraction == 0) return text;
-  text += fraction < 10 ? ".0" : ".";
-  text += std::to_string(fraction % 10 == 0 && fraction >= 10 ? fraction / 10 : fraction);
-  return text;
+  return fmt::format("{}", static_cast<double>(std::lround(value * 100)) / 100);
 }
 
 std::string xml_escaped(std::string_view text) {
@@ -55,12 +49,7 @@ class SvgWriter {
 
   std::string color(scene::Ink ink) const {
     const scene::Rgb rgb = palette_.color(ink);
-    std::string text = "#";
-    for (const uint8_t part : {rgb.r, rgb.g, rgb.b}) {
-      text += "0123456789abcdef"[part >> 4u];
-      text += "0123456789abcdef"[part & 15u];
-    }
-    return text;
+    return fmt::format("#{:02x}{:02x}{:02x}", rgb.r, rgb.g, rgb.b);
   }
 
  private:

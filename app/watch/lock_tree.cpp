@@ -17,12 +17,6 @@ namespace {
 
 constexpr TimeUs kPatience = 5 * kSecond;
 
-std::string connect_text(const ConnectString& connect) {
-  std::string text;
-  for (const Address& server : connect.servers) text += (text.empty() ? "" : ",") + to_text(server);
-  return text + connect.chroot;
-}
-
 /// False: no server answers.
 bool ask(ZookeeperSession& session, const zk::Request& request, zk::Reply& reply) {
   usleep(static_cast<useconds_t>(kSecond / kRequestsPerSecond));
@@ -96,13 +90,13 @@ void add_found_lock(const LockDirectory& directory, LockQueue queue, LockTree& t
 }  // namespace
 
 scenario::Result<LockTree> find_locks(const LockWatchOptions& options) {
-  ZookeeperSession session({.connect = connect_text(options.connect), .timeout_us = options.timeout_us});
+  ZookeeperSession session({.connect = options.connect.text(), .timeout_us = options.timeout_us});
   const auto problems = session.open();
   if (!problems.empty()) return problems;
   zk::Reply reply;
   const zk::Request credentials = {.op = zk::Op::kAddAuth, .acl = {{.id = {"digest", options.credentials}}}};
   if (!options.credentials.empty() && !call(session, credentials, kPatience, reply))
-    return environment(connect_text(options.connect), i18n::diagnostic("error.watch.no_server"));
+    return environment(options.connect.text(), i18n::diagnostic("error.watch.no_server"));
   LockTree tree;
   std::set<std::string> gates;
   std::deque<std::string> due = {"/"};
@@ -114,15 +108,15 @@ scenario::Result<LockTree> find_locks(const LockWatchOptions& options) {
     const std::string path = std::move(due.front());
     due.pop_front();
     if (!ask(session, {.op = zk::Op::kGetChildren, .path = path}, reply))
-      return environment(connect_text(options.connect), i18n::diagnostic("error.watch.no_server"));
+      return environment(options.connect.text(), i18n::diagnostic("error.watch.no_server"));
     if (path == "/" && reply.error == zk::Error::kNoNode) {
-      return scenario::Problem{connect_text(options.connect), "",
+      return scenario::Problem{options.connect.text(), "",
                                i18n::diagnostic("error.watch.chroot_missing", options.connect.chroot)};
     }
     if (reply.error == zk::Error::kNoAuth) tree.denied.insert(path);
     if (reply.error == zk::Error::kNoAuth || reply.error == zk::Error::kNoNode) continue;
     if (reply.error != zk::Error::kOk)
-      return environment(connect_text(options.connect), i18n::diagnostic("error.watch.session_ended"));
+      return environment(options.connect.text(), i18n::diagnostic("error.watch.session_ended"));
     if (reply.stat.ephemeral_owner != 0)
       tree.unrecognized.emplace(path == "/" ? std::string_view(path) : zk::parent_of(path));
     LockDirectory directory = {
@@ -131,7 +125,7 @@ scenario::Result<LockTree> find_locks(const LockWatchOptions& options) {
     const bool answered = read_related(session, directory);
     LockQueue queue = queue_of(directory);
     if (!answered || !confirm_layout(session, directory, queue))
-      return environment(connect_text(options.connect), i18n::diagnostic("error.watch.no_server"));
+      return environment(options.connect.text(), i18n::diagnostic("error.watch.no_server"));
     add_subtrees(path, queue, due);
     if (!gates.contains(path)) add_found_lock(directory, std::move(queue), tree, gates);
   }

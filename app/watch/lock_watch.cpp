@@ -24,12 +24,6 @@ constexpr int32_t kPermitsBytesMax = 9;
 
 int64_t wall_ms() { return clock_us(CLOCK_REALTIME) / kMillisecond; }
 
-std::string hosts_of(const ConnectString& connect) {
-  std::string all;
-  for (const Address& server : connect.servers) all += (all.empty() ? "" : ",") + to_text(server);
-  return all + connect.chroot;
-}
-
 }  // namespace
 
 scenario::Result<ConnectString> connect_string_of(const std::string& text, const std::string& origin) {
@@ -40,7 +34,7 @@ scenario::Result<ConnectString> connect_string_of(const std::string& text, const
 
 LockWatch::LockWatch(LockWatchOptions options)
     : options_(std::move(options)),
-      session_({.connect = hosts_of(options_.connect), .timeout_us = options_.timeout_us}) {
+      session_({.connect = options_.connect.text(), .timeout_us = options_.timeout_us}) {
   for (const std::string& path : options_.paths)
     watched_.push_back({.directory = {.path = path, .own_lock = options_.own_lock}});
 }

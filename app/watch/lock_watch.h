@@ -17,6 +17,7 @@
 #include <vector>
 
 #include "base/problem.h"
+#include "live/system/address.h"
 #include "live/zookeeper/server_words.h"
 #include "live/zookeeper/zookeeper_session.h"
 #include "watch/lock_directory.h"
@@ -36,6 +37,8 @@ constexpr int32_t kDataBytesMax = 4096;
 struct ConnectString {
   std::vector<Address> servers = {};
   std::string chroot = {};  ///< empty, or a path
+
+  std::string text() const { return address_list(servers) + chroot; }
 };
 scenario::Result<ConnectString> connect_string_of(const std::string& text, const std::string& origin);
 

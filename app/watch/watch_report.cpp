@@ -2,8 +2,9 @@
 #include "watch/watch_report.h"
 
 #include <algorithm>
-#include <cstdio>
 #include <nlohmann/json.hpp>
+
+#include <fmt/core.h>
 
 #include "base/text_width.h"
 #include "i18n/messages.h"
@@ -26,11 +27,7 @@ constexpr size_t kDataCharacters = 30;
 constexpr size_t kDataBytesTold = 256;
 constexpr size_t kWatchersShown = 3;
 
-std::string session_text(zk::SessionId session) {
-  char text[24];
-  std::snprintf(text, sizeof text, "0x%llx", static_cast<unsigned long long>(session));
-  return text;
-}
+std::string session_text(zk::SessionId session) { return fmt::format("{:#x}", static_cast<uint64_t>(session)); }
 
 /// One directory, with what is known of its nodes and their owners.
 class DirectoryReport {

@@ -134,6 +134,26 @@ TEST_CASE("a trace as text is one line an event, in columns") {
           "2  12.345 s  zk1  The run has ended: all done\n");
 }
 
+TEST_CASE("a Chinese client name takes two columns per character") {
+  Trace trace;
+  trace.append({.lane = "甲乙", .kind = EventKind::kStarted}, {});
+  trace.append({.lane = "A", .kind = EventKind::kStarted}, {});
+  std::ostringstream out;
+  write_text(trace, Language::kEn, out);
+  REQUIRE(out.str() ==
+          "1  0.000 s  甲乙  甲乙 starts\n"
+          "2  0.000 s  A     A starts\n");
+}
+
+TEST_CASE("a change of the fencing rule names the new rule") {
+  const auto text_for = [](const std::string& what) {
+    return sentence({.lane = "db", .kind = EventKind::kIntervened, .data = {.what = what}}, Language::kEn);
+  };
+  CHECK(text_for("rule db greater_or_equal") == "Action: the database's rule changes to \"token ≥ highest\"");
+  CHECK(text_for("rule db greater") == "Action: the database's rule changes to \"token > highest\"");
+  CHECK(text_for("rule db unknown") == "Action: the database's rule changes to \"db unknown\"");
+}
+
 TEST_CASE("a transcript says everything that the stage shows, danger first of all") {
   Snapshot snapshot;
   snapshot.time_us = 8'004'000;

@@ -5,6 +5,8 @@
 #include <ostream>
 #include <system_error>
 
+#include <fmt/core.h>
+
 #include <nlohmann/json.hpp>
 
 #include "course/authoring/written.h"
@@ -29,7 +31,7 @@ std::string next_id() {
     const std::string name = fs::path(file).filename().string();
     if (name.size() > 3 && name[0] == 'M') number = std::max(number, std::atoi(name.substr(1, 2).c_str()));
   }
-  return "M" + std::string(number + 1 < 10 ? "0" : "") + std::to_string(number + 1);
+  return fmt::format("M{:02}", number + 1);
 }
 
 /// What a file may be called everywhere: small letters, digits and dashes.

@@ -3,14 +3,13 @@
 #include <chrono>
 #include <cstdio>
 
+#include <fmt/core.h>
+
 namespace lockstep::course {
 
 std::string date_of(Day day) {
   const std::chrono::year_month_day date{std::chrono::sys_days{std::chrono::days{day}}};
-  char text[32];
-  std::snprintf(text, sizeof text, "%04d-%02u-%02u", static_cast<int>(date.year()), static_cast<unsigned>(date.month()),
-                static_cast<unsigned>(date.day()));
-  return text;
+  return fmt::format("{:04}-{:02}-{:02}", int{date.year()}, unsigned{date.month()}, unsigned{date.day()});
 }
 
 std::optional<Day> day_named(const std::string& date) {

@@ -7,6 +7,8 @@
 #include <filesystem>
 #include <ostream>
 
+#include <fmt/core.h>
+
 #include "gui/application.h"
 #include "gui/automation/drive_script.h"
 #include "gui/automation/hands.h"
@@ -177,8 +179,7 @@ class Driver {
   }
   Failure keep_part(const StudyStep& step, size_t part) {
     if (step.pictures.empty()) return {};
-    const std::string number = (part < 10 ? "0" : "") + std::to_string(part);
-    const std::string name = std::filesystem::path(step.file).stem().string() + "-" + number + ".png";
+    const std::string name = fmt::format("{}-{:02}.png", std::filesystem::path(step.file).stem().string(), part);
     return act(PictureStep{(std::filesystem::path(step.pictures) / name).string()});
   }
   Failure study_part(size_t part) {

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include <fmt/core.h>
+
 #include "gui/model/commands/study.h"
 #include "gui/pages/card_view.h"
 #include "gui/widgets/button_row.h"
@@ -19,11 +21,7 @@ constexpr int32_t kMinutes[] = {10, 20, 30, 45};
 constexpr TimeUs kAnswerMost = 120 * kSecond;
 
 /// "2:05"
-std::string clock_text(TimeUs time) {
-  const int64_t seconds = time / kSecond;
-  const std::string rest = std::to_string(seconds % 60);
-  return std::to_string(seconds / 60) + (rest.size() < 2 ? ":0" : ":") + rest;
-}
+std::string clock_text(TimeUs time) { return fmt::format("{}:{:02}", time / kSecond / 60, time / kSecond % 60); }
 
 /// A question with what was left out of its answer.
 void draw_result(const Frame& frame, const course::Asked& asked) {

@@ -2,6 +2,8 @@
 
 #include <cmath>
 
+#include <fmt/core.h>
+
 #include "course/lesson/quiz.h"
 #include "gui/panels/presenter_bar.h"
 #include "gui/widgets/controls.h"
@@ -11,12 +13,6 @@
 
 namespace lockstep::gui {
 namespace {
-
-std::string minutes_text(double seconds) {
-  const auto whole = static_cast<int64_t>(seconds);
-  const std::string rest = std::to_string(whole % 60);
-  return std::to_string(whole / 60) + ":" + (rest.size() < 2 ? "0" : "") + rest;
-}
 
 /// What was asked, with the answer if the run has shown it, and with its reason in any case.
 void draw_question(const Frame& frame, const course::Session& session, size_t beat) {
@@ -66,7 +62,9 @@ void draw_speaker_notes(const Frame& frame, scene::Rect rect) {
   const Scroll scroll("speaker notes text", rect, ui.em(1.4f));
   const Presenter& presenter = frame.view.presenter;
   const course::Session* session = frame.document.session();
-  paragraph(ui, minutes_text(presenter.seconds) + "   " + frame.document.title(ui.chinese()), kTitleText);
+  const auto seconds = static_cast<int64_t>(presenter.seconds);
+  const std::string clock = fmt::format("{}:{:02}", seconds / 60, seconds % 60);
+  paragraph(ui, clock + "   " + frame.document.title(ui.chinese()), kTitleText);
   paragraph(ui, presented_step(frame), kDimText);
   gap(ui, 0.6f);
   if (session == nullptr) return;

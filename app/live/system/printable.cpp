@@ -3,6 +3,8 @@
 #include <cstdint>
 #include <vector>
 
+#include <fmt/core.h>
+
 #include "base/utf8.h"
 
 namespace lockstep::live {
@@ -26,22 +28,15 @@ bool is_plain(uint32_t number) {
   return false;
 }
 
-std::string hexadecimal(uint32_t number, size_t digits_min) {
-  std::string digits;
-  for (; number != 0 || digits.size() < digits_min; number >>= 4)
-    digits.insert(digits.begin(), "0123456789abcdef"[number & 15]);
-  return digits;
-}
-
 /// What stands for the first character of `rest`, which is taken away.
 std::string take_character(std::string_view& rest) {
   const Utf8Character next = character_at(rest, 0);
   const std::string_view bytes = next.bytes;
   rest.remove_prefix(bytes.size());
   if (!next.valid || (next.code < 0x80 && !is_plain(next.code))) {
-    return "\\x" + hexadecimal(static_cast<unsigned char>(bytes[0]), 2);
+    return fmt::format("\\x{:02x}", static_cast<unsigned char>(bytes[0]));
   }
-  if (!is_plain(next.code)) return "\\u{" + hexadecimal(next.code, 4) + "}";
+  if (!is_plain(next.code)) return fmt::format("\\u{{{:04x}}}", next.code);
   return next.code == '\\' ? "\\\\" : std::string(bytes);
 }
 

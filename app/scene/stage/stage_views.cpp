@@ -41,16 +41,6 @@ std::string verdict_text(const trace::LedgerRow& row, trace::Language language) 
   return i18n::tr(language, "scene.refused", token, trace::token_text(row.token_max_before));
 }
 
-i18n::Key rule_word(trace::RegisterRule rule) {
-  switch (rule) {
-    case trace::RegisterRule::kNone: return "scene.rule_none";
-    case trace::RegisterRule::kGreater: return "scene.rule_greater";
-    case trace::RegisterRule::kGreaterOrEqual: return "scene.rule_greater_or_equal";
-    case trace::RegisterRule::kClaimed: return "scene.rule_claimed";
-  }
-  return "scene.rule_none";
-}
-
 }  // namespace
 
 i18n::Key role_word(trace::ServerRole role) {
@@ -164,7 +154,7 @@ LedgerView ledger_view(const StageInput& input, const Census& census) {
     view.resource = id;
     view.value = value_text(input, row.value);
     view.token_max = i18n::tr(language, "scene.token_max", token_or_none(row.token_max, language));
-    view.rule = i18n::tr(language, "scene.rule", i18n::message(language, rule_word(row.rule)));
+    view.rule = i18n::tr(language, "scene.rule", trace::rule_label(row.rule, language));
   }
   if (input.hidden.tokens) view.token_max = view.rule = "";
   if (!input.snapshot.tasks.empty()) {

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <fmt/core.h>
+
 #include "i18n/messages.h"
 #include "scene/stage/fold.h"
 #include "trace/time_math.h"
@@ -145,11 +147,8 @@ TimeUs tick_step(TimeUs range_us, float width, float least) {
 std::string tick_text(TimeUs time_us, TimeUs step_us) {
   size_t digits = 0;
   for (TimeUs unit = kSecond; digits < 6 && step_us % unit != 0; unit /= 10) ++digits;
-  std::string fraction = std::to_string(time_us % kSecond);
-  fraction.insert(0, 6 - fraction.size(), '0');
-  std::string text = std::to_string(time_us / kSecond);
-  if (digits > 0) text += "." + fraction.substr(0, digits);
-  return text + " s";
+  if (digits == 0) return fmt::format("{} s", time_us / kSecond);
+  return fmt::format("{}.{:.{}} s", time_us / kSecond, fmt::format("{:06}", time_us % kSecond), digits);
 }
 
 float timeline_height(const TimelineInput& input) {

@@ -12,7 +12,7 @@ namespace lockstep::trace {
 ///
 /// `{lane}`, `{path}` ... stand for the event's members; a group in [brackets] is left out if a member in
 /// it has nothing to say. `{path}` is a queue's node by its short name, any other by its path, `{rest}` is what follows the first word of `what`,
-/// `{link}` the same as the two ends of a link, `{seconds}` the value as a
+/// `{link}` the same as the two ends of a link, `{rule}` the same as a fencing rule, `{seconds}` the value as a
 /// time, `{stale}` says nothing itself but is only there in a stale write.
 struct SentenceForm {
   EventKind kind = EventKind::kStarted;

@@ -4,6 +4,9 @@
 #include <optional>
 #include <ostream>
 
+#include <fmt/core.h>
+
+#include "base/text_width.h"
 #include "i18n/messages.h"
 #include "trace/formats/ending.h"
 #include "trace/formats/sentences.h"
@@ -34,11 +37,9 @@ std::string link_ends_text(const std::string& link, Language language) {
 
 /// "token ≥ highest" for "db greater_or_equal".
 std::string rule_name(const std::string& target, Language language) {
-  if (target.ends_with(" none")) return i18n::tr(language, "scene.rule_none");
-  if (target.ends_with(" greater")) return i18n::tr(language, "scene.rule_greater");
-  if (target.ends_with(" greater_or_equal")) return i18n::tr(language, "scene.rule_greater_or_equal");
-  if (target.ends_with(" claimed")) return i18n::tr(language, "scene.rule_claimed");
-  return target;
+  RegisterRule rule = RegisterRule::kNone;
+  if (!from_name(std::string_view(target).substr(target.rfind(' ') + 1), rule)) return target;
+  return std::string(rule_label(rule, language));
 }
 
 /// A queue's node is known by its name without the GUID, any other by its path.
@@ -126,9 +127,7 @@ std::string time_text(TimeUs time_us) {
   // Unsigned, since the smallest number has no positive twin.
   const auto bits = static_cast<uint64_t>(time_us);
   const uint64_t milliseconds = (time_us < 0 ? ~bits + 1 : bits) / uint64_t{kMillisecond};
-  std::string fraction = std::to_string(milliseconds % 1000);
-  fraction.insert(0, 3 - fraction.size(), '0');
-  return (time_us < 0 ? "-" : "") + std::to_string(milliseconds / 1000) + "." + fraction + " s";
+  return fmt::format("{}{}.{:03} s", time_us < 0 ? "-" : "", milliseconds / 1000, milliseconds % 1000);
 }
 
 std::string short_name(std::string_view path_or_name) {
@@ -146,27 +145,20 @@ std::string short_name(std::string_view path_or_name) {
   return std::string(name);
 }
 
+std::string_view rule_label(RegisterRule rule, Language language) {
+  switch (rule) {
+    case RegisterRule::kGreater: return i18n::message(language, "scene.rule_greater");
+    case RegisterRule::kGreaterOrEqual: return i18n::message(language, "scene.rule_greater_or_equal");
+    case RegisterRule::kClaimed: return i18n::message(language, "scene.rule_claimed");
+    default: return i18n::message(language, "scene.rule_none");
+  }
+}
+
 std::string token_text(int64_t token) { return token == -1 ? "\u2013" : std::to_string(token); }
 
 std::string hex_text(int64_t number) {
-  if (number == -1) return "\u2013";
-  std::string digits;
-  for (auto rest = static_cast<uint64_t>(number); rest != 0 || digits.empty(); rest >>= 4) {
-    digits.insert(digits.begin(), "0123456789abcdef"[rest & 15]);
-  }
-  return "0x" + digits;
+  return number == -1 ? "\u2013" : fmt::format("{:#x}", static_cast<uint64_t>(number));
 }
-
-namespace {
-
-std::string right(std::string text, size_t width) {
-  return text.size() < width ? std::string(width - text.size(), ' ') + text : text;
-}
-std::string left(std::string text, size_t width) {
-  return text.size() < width ? text + std::string(width - text.size(), ' ') : text;
-}
-
-}  // namespace
 
 void write_text(const Trace& trace, Language language, std::ostream& out) {
   if (trace.empty()) return;
@@ -174,12 +166,12 @@ void write_text(const Trace& trace, Language language, std::ostream& out) {
   const size_t time_width = time_text(trace.time_at(trace.size() - 1)).size();
   size_t lane_width = 0;
   for (int64_t index = 0; index < trace.size(); ++index) {
-    lane_width = std::max(lane_width, trace.lane_at(index).size());
+    lane_width = std::max(lane_width, columns_of(std::string(trace.lane_at(index))));
   }
   for (int64_t index = 0; index < trace.size(); ++index) {
     const Event event = trace.event(index);
-    out << right(std::to_string(index + 1), number_width) << "  " << right(time_text(event.time_us), time_width) << "  "
-        << left(event.lane, lane_width) << "  " << sentence(event, language) << '\n';
+    out << fmt::format("{:>{}}  {:>{}}  {:{}}  {}\n", index + 1, number_width, time_text(event.time_us), time_width,
+                       event.lane, lane_width, sentence(event, language));
   }
 }
 

@@ -20,6 +20,9 @@ std::string time_text(TimeUs time_us);
 /// A node's name as a person reads it: without its GUID ("lock-0000000041").
 std::string short_name(std::string_view path_or_name);
 
+/// "token ≥ highest": the condition under which the database accepts a write.
+std::string_view rule_label(RegisterRule rule, Language language);
+
 /// "257": a fencing token, or the czxid it comes from, in decimal. A dash for -1.
 std::string token_text(int64_t token);
 

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <ostream>
 
+#include <fmt/core.h>
+
 #include "trace/metrics/metrics.h"
 
 namespace lockstep::trace {
@@ -17,10 +19,7 @@ std::string field(const std::string& text) {
 }
 
 /// "8.004120"
-std::string seconds(TimeUs time_us) {
-  const std::string micros = std::to_string(time_us % kSecond);
-  return std::to_string(time_us / kSecond) + "." + std::string(6 - micros.size(), '0') + micros;
-}
+std::string seconds(TimeUs time_us) { return fmt::format("{}.{:06}", time_us / kSecond, time_us % kSecond); }
 
 std::string cell(const Metrics& metrics, const Series& series, int64_t index) {
   const int64_t value = series.value_at(index);
