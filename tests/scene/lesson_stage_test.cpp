@@ -185,6 +185,31 @@ TEST_CASE("Redlock shows the requested TTL and does not count a crashed master")
   CHECK(region_says(scene, "session/A/lease", "of 4.0 s"));
 }
 
+TEST_CASE("a Redlock holder is not shown as connecting while one master is down") {
+  const Scene scene = play_lesson("L36-redlock").stage(3, {1500, 950});
+  CHECK_FALSE(region_says(scene, "client/A", "Connecting"));
+  CHECK(region_says(scene, "client/A", "No connection to r1"));
+}
+
+TEST_CASE("the database's reply is labeled in the language of the window") {
+  const PlayedLesson played = play_lesson("L19-first-token");
+  const trace::Trace& run = played.run();
+  const auto is_rejection = [](const trace::Event& event) {
+    return event.kind == trace::EventKind::kSent && event.data.what == "refused";
+  };
+  int64_t sent = 0;
+  while (sent < run.size() && !is_rejection(run.event(sent))) ++sent;
+  REQUIRE(sent < run.size());
+  const auto [language, label] = GENERATE(
+      table<trace::Language, std::string>({{trace::Language::kEn, "rejected"}, {trace::Language::kZh, "拒绝"}}));
+  const Scene scene = compose_stage({.snapshot = run.snapshot(sent),
+                                     .scenario = run.header().scenario,
+                                     .measure = toys::PlainMeasure(),
+                                     .size = kLaptopStage,
+                                     .language = language});
+  CHECK(region_says(scene, "message/" + std::to_string(run.event(sent).data.message), label));
+}
+
 TEST_CASE("proposals, ACKs and commits name their receivers") {
   const PlayedLesson zab = play_lesson("L43-zab");
   CHECK(region_says(zab.stage(1), "ensemble/0", "zk1 ← PROPOSAL"));

@@ -118,4 +118,10 @@ std::string earlier_session(const trace::Snapshot& snapshot, const Member& membe
   }
 }
 
+bool has_independent_servers(const scenario::Scenario& scenario) {
+  return std::all_of(scenario.servers.begin(), scenario.servers.end(),
+                     [](const auto& server) { return server.replica_of.empty(); }) &&
+         scenario::uses_redis(scenario);
+}
+
 }  // namespace lockstep::scene

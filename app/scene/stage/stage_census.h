@@ -50,4 +50,7 @@ std::string latest_session(const trace::Snapshot& snapshot, const Member& member
 /// started again; empty: there is none.
 std::string earlier_session(const trace::Snapshot& snapshot, const Member& member, const std::string& latest);
 
+/// Redlock's masters never talk to each other.
+bool has_independent_servers(const scenario::Scenario& scenario);
+
 }  // namespace lockstep::scene

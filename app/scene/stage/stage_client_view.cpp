@@ -65,7 +65,7 @@ Tie tie_of(Connection connection) {
 
 /// Of an ensemble: which server, and whether that is behind.
 std::string server_text(const StageInput& input, const trace::ClientRow& row) {
-  if (input.snapshot.servers.size() < 2 || row.server.empty()) return {};
+  if (input.snapshot.servers.size() < 2 || row.server.empty() || has_independent_servers(input.scenario)) return {};
   std::string text = row.server;
   const std::string lag = row.connection == Connection::kConnected ? lag_of(input, row.server) : std::string();
   if (!lag.empty()) text += " (" + lag + ")";
@@ -77,8 +77,12 @@ std::string detail_of(const StageInput& input, const trace::ClientRow& row) {
   std::string detail;
   if (row.unread > 0) add_part(detail, i18n::tr(input.language, "scene.unread", std::to_string(row.unread)));
   if (row.process == Process::kNotStarted) return detail;
-  add_part(detail, connection_text(row, input.language));
-  add_part(detail, server_text(input, row));
+  if (input.scenario.servers.size() < 2 || !has_independent_servers(input.scenario)) {
+    add_part(detail, connection_text(row, input.language));
+    add_part(detail, server_text(input, row));
+  } else if (row.connection == Connection::kConnecting) {  // The trace records only the first master's connection.
+    add_part(detail, i18n::tr(input.language, "scene.not_connected_to", row.server));
+  }
   if (row.inputs > 0) add_part(detail, i18n::tr(input.language, "scene.inputs", std::to_string(row.inputs)));
   return detail;
 }

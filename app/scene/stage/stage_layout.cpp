@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "recipes/traits.h"
+#include "scene/stage/stage_census.h"
 
 namespace lockstep::scene {
 namespace {
@@ -82,13 +83,6 @@ bool uses_servers(const scenario::Scenario& scenario) {
            const recipes::Traits traits = recipes::traits_of(client.options);
            return traits.contends || traits.follows || traits.is_console;
          });
-}
-
-/// Redlock's masters never talk to each other.
-bool has_independent_servers(const scenario::Scenario& scenario) {
-  return std::all_of(scenario.servers.begin(), scenario.servers.end(),
-                     [](const auto& server) { return server.replica_of.empty(); }) &&
-         scenario::uses_redis(scenario);
 }
 
 float card_height(const Sizes& s, const Spacing& d) {

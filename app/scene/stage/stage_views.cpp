@@ -81,7 +81,10 @@ MessageView message_view(const StageInput& input, const std::string& id, const t
   const TimeUs gone = between(message.sent_us, now_of(input));
   view.progress = std::clamp(static_cast<float>(gone) / static_cast<float>(whole), 0.0f, 1.0f);
   view.label = message.what;
-  if (message.what == "write") view.label += " " + value_text(input, message.value);
+  if (message.what == "write")
+    view.label = i18n::tr(input.language, "scene.write") + " " + value_text(input, message.value);
+  if (message.what == "accepted") view.label = i18n::message(input.language, "scene.accepted");
+  if (message.what == "refused") view.label = i18n::message(input.language, "scene.rejected");
   if (message.what == "add") view.label = change_text(input, message.value);
   if (view.with_resource && message.token >= 0 && !input.hidden.tokens) {
     view.second = i18n::tr(input.language, "scene.token", trace::token_text(message.token));
