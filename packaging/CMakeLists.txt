@@ -12,11 +12,15 @@ add_custom_command(TARGET lockstep_installed POST_BUILD
   COMMAND ./lockstep generate bash > lockstep.bash
   VERBATIM)
 
-# Fixed destinations: the program looks for its data in ../share/lockstep.
+# The program looks for this folder relative to itself. With the prefix ~/.local, share/lockstep is the user's own data.
+# The layout follows the checkout, so that the manual's links work.
+set(course share/lockstep-course)
 install(TARGETS lockstep_installed DESTINATION bin)
-install(DIRECTORY ../assets ../lessons DESTINATION share/lockstep PATTERN i18n EXCLUDE PATTERN __pycache__ EXCLUDE)
-install(DIRECTORY ../recipes/examples DESTINATION share/lockstep/recipes PATTERN __pycache__ EXCLUDE)
-install(DIRECTORY ../docs/ DESTINATION share/doc/lockstep)
+install(DIRECTORY ../assets ../docs ../lessons DESTINATION ${course} PATTERN i18n EXCLUDE PATTERN __pycache__ EXCLUDE)
+install(DIRECTORY ../recipes/examples DESTINATION ${course}/recipes PATTERN __pycache__ EXCLUDE)
+install(FILES ../README.md ../README.zh-CN.md ../LICENSE DESTINATION ${course})
+file(CREATE_LINK ../../lockstep-course ${CMAKE_CURRENT_BINARY_DIR}/manual SYMBOLIC)
+install(FILES ${CMAKE_CURRENT_BINARY_DIR}/manual DESTINATION share/doc/lockstep)
 install(FILES ../LICENSE DESTINATION share/doc/lockstep RENAME copyright)
 install(FILES lockstep.desktop DESTINATION share/applications)
 install(FILES lockstep.svg DESTINATION share/icons/hicolor/scalable/apps)

@@ -10,7 +10,7 @@ std::string data_folder() {
   std::error_code error;
   const fs::path bin = fs::read_symlink("/proc/self/exe", error).parent_path();
   if (error) return kSourceFolder;
-  const fs::path installed = bin.parent_path() / "share/lockstep";
+  const fs::path installed = bin.parent_path() / "share/lockstep-course";
   for (const fs::path& folder : {bin, installed, bin.parent_path()}) {
     if (fs::is_directory(folder / "assets", error)) return folder.string();
   }

@@ -24,16 +24,30 @@ class InstallTest(unittest.TestCase):
     def test_desktop_files_and_examples_are_installed(self):
         for name in ("applications/lockstep.desktop", "icons/hicolor/scalable/apps/lockstep.svg",
                      "man/man1/lockstep.1.gz", "bash-completion/completions/lockstep",
-                     "lockstep/recipes/examples/FairLock.java"):
+                     "lockstep-course/recipes/examples/FairLock.java", "doc/lockstep/manual/README.md"):
             self.assertGreater((self.prefix / "share" / name).stat().st_size, 100, name)
 
     def test_program_uses_only_the_installed_data(self):
         result = self.run_installed("check", "L18")
         self.assertEqual(result.returncode, 0, result.stderr)
-        (self.prefix / "share/lockstep").rename(self.home / "removed")
+        (self.prefix / "share/lockstep-course").rename(self.home / "removed")
         result = self.run_installed("check")
         self.assertIn(result.returncode, (2, 3))
-        self.assertIn(str(self.prefix / "share/lockstep"), result.stderr)
+        self.assertIn(str(self.prefix / "share/lockstep-course"), result.stderr)
+
+    def test_install_in_the_home_folder_stays_apart_from_user_data(self):
+        self.prefix = self.prefix.rename(self.home / ".local")
+        self.assertFalse((self.prefix / "share/lockstep").exists())
+        ids = self.run_installed("list", "--ids").stdout.split()
+        self.assertEqual(ids.count("L18"), 1)
+
+    def test_documented_uninstall_removes_every_file(self):
+        page = (SOURCE / "docs/installing.md").read_text(encoding="utf-8")
+        command = page.split("## Uninstall")[1].split("```")[1].removeprefix("sh\n")
+        command = command.replace("cd /usr/local && sudo ", "")
+        self.assertTrue(command.startswith("rm -r bin/"), command)
+        subprocess.run(["bash", "-ec", command], cwd=self.prefix, check=True)
+        self.assertEqual([path for path in self.prefix.rglob("*") if not path.is_dir()], [])
 
     def test_no_source_path_is_compiled_in(self):
         binary = (self.prefix / "bin/lockstep").read_bytes()

@@ -124,6 +124,7 @@ void write_man_page(const Commands& commands, std::ostream& out) {
     out << ".SS " << command.name << "\n";
     write_man_section(command, out);
   }
+  out << ".SH " << i18n::diagnostic("cli.man.see_also") << "\n" << i18n::diagnostic("cli.man.manual") << "\n";
 }
 
 void write_bash_completion(const Commands& commands, std::ostream& out) {
