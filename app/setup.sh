@@ -81,8 +81,8 @@ lock() {
 }
 unlock() { exec 9>&-; }
 
-# logged LOG COMMAND...: runs it and shows its progress, in place on a terminal and otherwise as one
-# line every ten seconds. Its output is shown only when it fails, from the first failure on.
+# logged LOG COMMAND...: runs it and shows its progress, in place on a terminal and otherwise as at most
+# one line every ten seconds. Its output is shown only when it fails, from the first failure on.
 logged() {
   local log=$1 line terminal= reported=$SECONDS
   shift

@@ -1,5 +1,5 @@
 // The tabs, in display order. Each line declares Tab::ENUMERATOR and the factory, and registers the tab.
-// LOCKSTEP_TAB(enumerator, unused number, factory, title, id for drive scripts)
+// LOCKSTEP_TAB(enumerator, unique number, factory, title, id for drive scripts)
 LOCKSTEP_TAB(kLesson, 0, lesson_tab, "gui.lesson", "tab/lesson")
 LOCKSTEP_TAB(kCode, 1, code_tab, "gui.code", "tab/code")
 LOCKSTEP_TAB(kInspect, 2, inspect_tab, "gui.inspect", "tab/inspect")
