@@ -75,7 +75,7 @@ class Packer {
   void make_room(size_t bytes) {
     if (room_.size() - size_ < bytes) grow(bytes);
   }
-  /// Kept out of line, so that put_number() is small enough to be inlined.
+  /// Rarely called, and kept out of line so that put_number() stays small.
   [[gnu::noinline]] void grow(size_t bytes) { room_.resize(2 * room_.size() + bytes); }
 
   Bytes room_;       // what is written, and room for more
