@@ -8,15 +8,18 @@ Each part observes one interface and yields one line per fact. Additions pass; r
 import argparse
 import json
 import re
+import shutil
 import signal
 import socket
 import sys
 from http.client import HTTPConnection
 from urllib.parse import urlsplit
+from xml.etree import ElementTree
 
 from program import HERE, TIMEOUT_SECONDS, Program, json_lines, read_json, wait_for
 
-COMMANDS = "play check explore draft compare draw record progress cards watch join servers open present drive"
+COMMANDS = """list play check explore grade draft compare draw record progress cards watch join servers open present
+drive"""
 INVOCATIONS = """\
 --version
 --no-such-option
@@ -56,7 +59,27 @@ lesson.json --safe
 open lesson.json --theme light --font 20 --size 1280x800
 present lesson.json trace.jsonl --notes --loop
 drive drive.json
-drive lesson.json"""
+drive lesson.json
+list
+list --ids --lang zh
+play L18 --variant no-check --brief
+play L99
+play lesson.json --auth-file missing.txt
+check L18 --backend sim
+check L18 --jobs 17
+check scenario.json
+explore L18 --variant no-check --states-max 1
+draw L18 --out b.svg
+L18
+open C01
+open D09"""
+GRADE_INVOCATIONS = """\
+grade
+grade --init java
+grade --init python --out starter
+grade --init ruby
+grade missing.py
+grade --case missing -- true"""
 
 
 def members(label, value):
@@ -116,6 +139,12 @@ def formats(program):
     verdict = json.loads(program.output("explore draft.json --format json", code=1))
     yield from members("explore ", verdict)
     yield from (f"explore property {item['name']}: {item['kind']}" for item in verdict["properties"])
+    yield from members("progress ", json.loads(program.output("progress --export -")))
+    header, *events = json_lines(program.output("play lesson.json --format json"))
+    yield from members("trace header ", header)
+    for event in events:
+        yield from (f"trace event /{key}" for key in event)
+        yield from members(f"trace event {event['kind']} ", event.get("data", {}))
     columns = program.output("play trace.jsonl --format csv").splitlines()[0].split(",")
     yield from (f"csv column {index:02}: {name}" for index, name in enumerate(columns))
     for path in program.data.glob("assets/*.schema.json"):
@@ -126,9 +155,37 @@ def course_ids(program):
     for path in (program.data / "lessons").rglob("*.json"):
         name, content = path.relative_to(program.data / "lessons"), read_json(path)
         yield f"{name} {content.get('id', '')}".strip()
-        for kind in ("variants", "claims"):
+        for kind in ("variants", "claims", "faults", "remedies"):
             yield from (f"{name} {kind} {item['id']}" for item in content.get(kind, []) if "id" in item)
         yield from (f"card {card['id']}" for card in content.get("cards", []))
+        if "beats" in content:
+            yield from links(content)
+    yield from (f"list {name}" for name in program.output("list --ids").split())
+    yield from (f"chapter {path.name}" for path in program.data.glob("lessons/chapters/*.??.md"))
+
+
+def links(lesson):
+    """Yields the browser link to the last step of each variant. Links count steps, so the count must not change."""
+    for variant in ["", *(item["id"] for item in lesson.get("variants", []))]:
+        steps = sum(variant in beat.get("only_in", [variant]) for beat in lesson["beats"])
+        yield f"link #lesson={lesson['id']}{variant and '&variant=' + variant}&step={steps}"
+
+
+def grade(program):
+    for arguments in GRADE_INVOCATIONS.splitlines():
+        yield f"{arguments}: {program.run(arguments).returncode}"
+    shutil.copy(HERE.parent / "grade/sample_lock.py", program.home)
+    cases, lock = "--case hand-off --case middle-waiter-dies", f"{sys.executable} sample_lock.py no-recheck"
+    report = json.loads(program.output(f"grade {cases} --format json -- {lock}", code=1))
+    yield from members("report ", report)
+    yield from (f"{case['id']}: {case['result']} {case['trace']}" for case in report["cases"])
+    # A program that exits at once fails the first case, and the others are listed as skipped.
+    for case in json.loads(program.output("grade --format json --out traces -- false", code=1))["cases"]:
+        yield from members("report /cases/*", case)
+        yield f"case {case['id']}: lesson {case['lesson']}, {case['result']}"
+    for element in ElementTree.fromstring(program.output("grade --case herd --format junit -- false", code=1)).iter():
+        yield f"junit {element.tag}"
+        yield from (f"junit {element.tag} {name}" for name in element.attrib)
 
 
 def watch(program):
@@ -213,7 +270,7 @@ def classroom(program):
 
 
 def main():
-    parts = {part.__name__: part for part in (options, exit_codes, formats, course_ids, watch, classroom)}
+    parts = {part.__name__: part for part in (options, exit_codes, formats, course_ids, grade, watch, classroom)}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("part", choices=parts)
     parser.add_argument("--record", action="store_true", help="add the new facts to the list")

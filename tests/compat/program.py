@@ -1,4 +1,4 @@
-"""Runs $LOCKSTEP_BINARY in a temporary home folder that contains a copy of the saved files."""
+"""Runs $LOCKSTEP_BINARY in a temporary home folder that contains a copy of one release's saved files."""
 
 import json
 import os
@@ -10,7 +10,8 @@ from contextlib import ExitStack
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
-SAVED = HERE / "saved"
+SAVED = HERE / "saved"  # by 80f963f
+SAVED_6832928 = HERE / "saved-6832928"
 TIMEOUT_SECONDS = 120
 
 
@@ -32,14 +33,15 @@ def wait_for(description, condition):
 
 
 class Program(ExitStack):
-    def __init__(self):
+    def __init__(self, saved=SAVED):
         super().__init__()
+        self.saved = saved
         self.binary = Path(os.environ["LOCKSTEP_BINARY"]).resolve()
         beside = self.binary.parent
         self.data = next(folder for folder in (beside, beside.parent, HERE.parents[1]) if (folder / "assets").is_dir())
         self.home = Path(self.enter_context(tempfile.TemporaryDirectory()))
         self.environment = {"HOME": str(self.home), "PATH": os.environ["PATH"], "LANG": "en_US.UTF-8"}
-        shutil.copytree(SAVED, self.home, dirs_exist_ok=True)
+        shutil.copytree(saved, self.home, dirs_exist_ok=True)
         (self.home / "lessons").symlink_to(self.data / "lessons")
 
     def run(self, arguments, stdin=""):
@@ -67,4 +69,4 @@ class Program(ExitStack):
     def install(self, name, folder):
         """Copies a saved file into a folder below the home folder."""
         (self.home / folder).mkdir(parents=True, exist_ok=True)
-        return Path(shutil.copy(SAVED / name, self.home / folder))
+        return Path(shutil.copy(self.saved / name, self.home / folder))

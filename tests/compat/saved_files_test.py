@@ -1,14 +1,22 @@
-"""Files saved by version 0.1.0 open without loss. Later versions may add members to them."""
+"""Files saved by each release open without loss. Later versions may add members to them."""
 
 import json
+import shutil
 import unittest
+from pathlib import Path
 
-from program import SAVED, Program, json_lines, read_json, wait_for
+from program import SAVED, SAVED_6832928, Program, json_lines, read_json, wait_for
 
 
-class SavedFilesTest(unittest.TestCase):
+class SavedFiles(unittest.TestCase):
+    """The tests that apply to every release. A subclass names the files."""
+
+    saved: Path
+    traces: tuple[str, ...]
+    lessons: tuple[str, ...]
+
     def setUp(self):
-        self.program = self.enterContext(Program())
+        self.program = self.enterContext(Program(self.saved))
 
     def assert_kept(self, saved, loaded, pointer=""):
         if isinstance(saved, dict):
@@ -22,41 +30,34 @@ class SavedFilesTest(unittest.TestCase):
         else:
             self.assertEqual(saved, loaded, pointer)
 
+    def saved_trace(self, name):
+        return json_lines((self.saved / name).read_text(encoding="utf-8"))
+
     def play(self, arguments):
         return json_lines(self.program.output(f"play {arguments} --format json"))
 
     def test_traces_keep_every_event_and_member(self):
-        for name in ("trace", "live", "sampled", "redis", "tasks"):
+        for name in self.traces:
             with self.subTest(name):
-                saved = json_lines((SAVED / f"{name}.jsonl").read_text(encoding="utf-8"))
+                saved = self.saved_trace(f"{name}.jsonl")
                 del saved[0]["version"]
                 self.assert_kept(saved, self.play(f"{name}.jsonl"))
 
-    def test_live_trace_agrees_with_the_simulator(self):
-        self.assertEqual(0, self.program.run("compare live.jsonl").returncode)
-
-    def test_scenario_keeps_every_setting(self):
-        self.assert_kept(read_json(SAVED / "scenario.json"), self.play("scenario.json")[0]["scenario"])
-
-    def test_lesson_reproduces_its_saved_trace(self):
-        saved = json_lines((SAVED / "trace.jsonl").read_text(encoding="utf-8"))
-        self.assert_kept(saved[1:], self.play("lesson.json")[1:])
-
-    def test_lesson_and_draft_keep_their_scenario_claims_and_variants(self):
-        for name in ("lesson.json", "draft.json"):
+    def test_lessons_keep_their_scenario_claims_and_variants(self):
+        for name in self.lessons:
             with self.subTest(name):
-                saved = read_json(SAVED / name)
+                saved = read_json(self.saved / name)
                 self.assert_kept(saved["scenario"], self.play(name)[0]["scenario"])
                 report = self.program.output(f"check {name}")
                 for item in saved["claims"] + saved["variants"]:
                     self.assertIn(item["id"], report)
 
-    def test_lesson_and_draft_keep_every_step(self):
+    def test_lessons_keep_every_step(self):
         self.program.start_display()
-        for name in ("lesson", "draft"):
+        for name in self.lessons:
             with self.subTest(name):
-                beats = [beat for beat in read_json(SAVED / f"{name}.json")["beats"] if "only_in" not in beat]
-                steps = [{"language": "en"}, {"open": f"{name}.json"}]
+                beats = [beat for beat in read_json(self.saved / name)["beats"] if "only_in" not in beat]
+                steps = [{"language": "en"}, {"open": name}]
                 for beat in beats:
                     opening = beat["text"]["en"].lstrip("*").split("*")[0][:18].strip()
                     steps += [{"expect_on_screen": opening}]
@@ -70,17 +71,33 @@ class SavedFilesTest(unittest.TestCase):
 
     def test_progress_is_imported(self):
         self.program.output("progress --import progress.json")
-        self.assert_kept(read_json(SAVED / "progress.json"), json.loads(self.program.output("progress --export -")))
+        saved = read_json(self.saved / "progress.json")
+        self.assert_kept(saved, json.loads(self.program.output("progress --export -")))
 
     def test_window_restores_its_settings(self):
         settings = self.program.install("window.json", ".config/lockstep")
         saved = read_json(settings)
-        self.program.environment["LANG"] = "zh_CN.UTF-8"
+        self.program.environment["LANG"] = "zh_CN.UTF-8" if saved["language"] == "en" else "en_US.UTF-8"
         self.program.start_display()
         self.program.start("")
         # The window saves its actual state once it is idle, with the file name made absolute.
         wait_for("the window to save its settings", lambda: read_json(settings) != saved)
         self.assert_kept({**saved, "file": str(self.program.home / saved["file"])}, read_json(settings))
+
+
+class Release80f963f(SavedFiles):
+    saved = SAVED
+    traces = ("trace", "live", "sampled", "redis", "tasks")
+    lessons = ("lesson.json", "draft.json")
+
+    def test_live_trace_agrees_with_the_simulator(self):
+        self.assertEqual(0, self.program.run("compare live.jsonl").returncode)
+
+    def test_scenario_keeps_every_setting(self):
+        self.assert_kept(read_json(self.saved / "scenario.json"), self.play("scenario.json")[0]["scenario"])
+
+    def test_lesson_reproduces_its_saved_trace(self):
+        self.assert_kept(self.saved_trace("trace.jsonl")[1:], self.play("lesson.json")[1:])
 
     def test_drive_script_runs(self):
         self.program.start_display()
@@ -89,5 +106,50 @@ class SavedFilesTest(unittest.TestCase):
         self.assertIn("lockstep_progress", read_json(self.program.home / "learnt.json"))
 
 
+class Release6832928(SavedFiles):
+    saved = SAVED_6832928
+    traces = ("ensemble-trace", "redis-trace", "class", "lockstep-grade/hand-off", "lockstep-grade/middle-waiter-dies")
+    lessons = ("lesson.json",)
+
+    def test_sandbox_file_keeps_its_settings_and_faults(self):
+        saved = read_json(self.saved / "sandbox.json")
+        self.assert_kept(saved, self.play("sandbox.json")[0]["scenario"])
+        # `check` accepts a scenario only if it has claims.
+        claim = {"id": "three-grants", "when": "end", "at": "/facts/grants", "is": 3}
+        (self.program.home / "claimed.json").write_text(json.dumps({**saved, "claims": [claim]}))
+        self.assertIn("three-grants", self.program.output("check claimed.json"))
+
+    def test_drill_keeps_its_faults_and_remedies(self):
+        saved = read_json(self.program.install("drill.json", "course/drills"))
+        # `check` looks for the lessons that a drill refers to in the folder above it.
+        for lesson in (self.program.data / "lessons").glob("L*.json"):
+            shutil.copy(lesson, self.program.home / "course")
+        report = self.program.output("check course/drills/drill.json")
+        for item in saved["faults"] + saved["remedies"]:
+            self.assertIn(item["id"], report)
+
+    def test_grade_report_leads_to_its_lesson_and_deciding_event(self):
+        failure, = (case for case in read_json(self.saved / "grade.json")["cases"] if case["result"] == "fail")
+        self.assertIn(failure["lesson"], self.program.output("list --ids").split())
+        event = self.play(failure["trace"])[1:][failure["event"]]
+        self.assertEqual("acquired", event["kind"])
+
+    def test_class_recording_opens_in_the_window(self):
+        steps = [{"open": "class.jsonl"}, {"key": "end"}, {"expect_on_screen": "client/小明"},
+                 {"expect": {"at": "/sessions/Anna#1/life", "is": "expired"}},
+                 {"expect": {"at": "/ledger/2/stale", "is": True}}]
+        (self.program.home / "steps.json").write_text(json.dumps({"steps": steps}))
+        self.program.start_display()
+        self.program.output("drive steps.json")
+
+    def test_interactive_drive_script_runs_and_finishes_its_lessons(self):
+        self.program.start_display()
+        self.program.output("drive drive.json --progress learnt.json")
+        lessons = read_json(self.program.home / "learnt.json")["lessons"]
+        for lesson, questions in (("L18", {"4", "7"}), ("L08", {"1", "4"})):
+            self.assertIn("finished", lessons[lesson])
+            self.assertEqual(questions, set(lessons[lesson]["predictions"]))
+
+
 if __name__ == "__main__":
-    unittest.main()
+    unittest.main(defaultTest=[release.__name__ for release in SavedFiles.__subclasses__()])
