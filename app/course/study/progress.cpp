@@ -23,12 +23,20 @@ void merge_into(LessonProgress& one, const LessonProgress& other) {
   one.turn = std::max(one.turn, other.turn);
   if (other.finished) one.finished = std::min(one.finished.value_or(*other.finished), *other.finished);
   for (const auto& [part, right] : other.predictions) one.predictions[part] |= right;
+  one.route_steps = std::max(one.route_steps, other.route_steps);
+  one.place = std::max(one.place, other.place);
 }
 
 json lesson_to_json(const LessonProgress& lesson) {
   json value = {{"parts", lesson.parts}, {"turn", lesson.turn}};
   if (lesson.finished) value["finished"] = date_of(*lesson.finished);
   for (const auto& [part, right] : lesson.predictions) value["predictions"][std::to_string(part)] = right;
+  if (lesson.route_steps > 0) value["route_steps"] = lesson.route_steps;
+  const LessonPlace& left = lesson.place;
+  if (left.version > 0) {
+    value["place"] = {
+        {"version", left.version}, {"on_route", left.on_route}, {"variant", left.variant}, {"step", left.step}};
+  }
   return value;
 }
 
@@ -47,6 +55,9 @@ class ProgressReader {
       for (const auto& [date, recall] : tries.items())
         progress.cards[id][day_of(date, place.at(date))] = recall_of(recall);
     }
+    const json chapters = root.value("chapters", json::object());
+    for (const auto& [id, left] : chapters.items())
+      progress.chapters[id] = {left.at("version").get<int64_t>(), left.at("block").get<int32_t>()};
     const json& interview = root.at("interview");
     progress.interview.version = interview.at("version").get<int64_t>();
     if (interview.contains("day"))
@@ -77,6 +88,12 @@ class ProgressReader {
       else
         lesson.predictions[std::stoi(part)] = right.get<bool>();
     }
+    lesson.route_steps = value.value("route_steps", 0);
+    if (value.contains("place")) {
+      const json& left = value.at("place");
+      lesson.place = {left.at("version").get<int64_t>(), left.at("on_route").get<bool>(),
+                      left.at("variant").get<std::string>(), left.at("step").get<int32_t>()};
+    }
     return lesson;
   }
 
@@ -98,6 +115,7 @@ Progress merged(Progress one, const Progress& other) {
       worst = std::min(worst, recall);
     }
   }
+  for (const auto& [id, left] : other.chapters) one.chapters[id] = std::max(one.chapters[id], left);
   const auto rank = [](const InterviewDate& date) { return std::pair(date.version, date.day); };
   if (rank(other.interview) > rank(one.interview)) one.interview = other.interview;
   return one;
@@ -117,11 +135,14 @@ json progress_to_json(const Progress& progress) {
   }
   json interview = {{"version", progress.interview.version}};
   if (progress.interview.day) interview["day"] = date_of(*progress.interview.day);
-  return {{kVersionKey, kProgressVersion},
-          {"lessons", lessons},
-          {"challenges", progress.challenges},
-          {"cards", cards},
-          {"interview", interview}};
+  json root = {{kVersionKey, kProgressVersion},
+               {"lessons", lessons},
+               {"challenges", progress.challenges},
+               {"cards", cards},
+               {"interview", interview}};
+  for (const auto& [id, left] : progress.chapters)
+    root["chapters"][id] = {{"version", left.version}, {"block", left.block}};
+  return root;
 }
 
 scenario::Result<Progress> progress_from_json(const json& value, const std::string& file) {

@@ -5,6 +5,7 @@
 // and nothing of either is lost (merged()). Every member says what becomes of it then.
 #pragma once
 
+#include <compare>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -17,11 +18,31 @@
 
 namespace lockstep::course {
 
+/// Where the learner left a lesson. Of two, the greater counts.
+struct LessonPlace {
+  int64_t version = 0;       ///< how often it has changed; 0: there is none
+  bool on_route = false;     ///< `step` counts the steps of the lesson's route
+  std::string variant = {};  ///< id, off the route; empty: the lesson's own scenario
+  int32_t step = 0;          ///< from 0
+
+  auto operator<=>(const LessonPlace&) const = default;
+};
+
+/// Where the learner left a chapter. Of two, the greater counts.
+struct ChapterPlace {
+  int64_t version = 0;  ///< how often it has changed
+  int32_t block = 0;    ///< index of the first visible paragraph, heading or figure
+
+  auto operator<=>(const ChapterPlace&) const = default;
+};
+
 struct LessonProgress {
   int32_t parts = 0;                    ///< studied, from its beginning; the greater number counts
   int64_t turn = 0;                     ///< greater than of all lessons that were studied before it; the greater counts
   std::optional<Day> finished;          ///< when its last part was first reached; the earlier day counts
   std::map<int32_t, bool> predictions;  ///< by the part that asks: answered rightly, once at least
+  int32_t route_steps = 0;              ///< studied, from the route's beginning; the greater number counts
+  LessonPlace place = {};
 
   bool operator==(const LessonProgress&) const = default;
 };
@@ -50,6 +71,7 @@ struct Progress {
   std::map<std::string, int32_t> challenges;      ///< won, by id: the fewest moves; 0: by seeing that it cannot be done
   std::map<std::string, Tries> cards;             ///< by id ("Q29")
   InterviewDate interview;
+  std::map<std::string, ChapterPlace> chapters = {};  ///< by id
 
   bool operator==(const Progress&) const = default;
 };
