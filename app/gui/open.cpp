@@ -171,7 +171,7 @@ int window_main(const GuiOptions& options) {
   const float font_px = options.font_px > 0 ? options.font_px : font_for({size.w / scale, size.h / scale});
   app.view().font_px = std::clamp(font_px * scale, kFontPxMin, kFontPxMax);
   app.view().chance = static_cast<uint64_t>(std::chrono::system_clock::now().time_since_epoch().count());
-  app.view().interactive = true;
+  app.view().interactive = app.view().follows_routes = true;
   i18n::set_diagnostic_language(options.language);  // From here on, errors appear in the window.
   if (options.live) app.perform(cmd::StartLive{});
   if (options.joined != nullptr) app.join(options.joined);

@@ -29,6 +29,7 @@ namespace lockstep::gui {
 namespace {
 
 constexpr scene::Size kSize = {1280, 800};
+constexpr scene::Size kLaptopSize = {1366, 768};
 /// 2026-03-02, a Monday, unless the script says another.
 constexpr course::Day kDay = 20514;
 
@@ -350,12 +351,15 @@ int report_script_problems(const std::vector<scenario::Problem>& problems) {
 int drive_main(const DriveOptions& options) {
   const auto script = read_script(options.script);
   if (!script) return report_script_problems(script.problems());
-  App app(GuiOptions{.size = kSize, .progress = options.progress});
+  const bool as_user = script.value().version >= 2;
+  const scene::Size size = as_user ? kLaptopSize : kSize;
+  App app(GuiOptions{.size = size, .progress = options.progress});
+  app.view().interactive = app.view().follows_routes = as_user;
   app.learner().turn_to(kDay);
   app.items().listen();
   const auto problems = app.open({});
   if (!problems.empty()) return report_script_problems(problems);
-  auto window = Window::open({.size = kSize, .scripted = true});
+  auto window = Window::open({.size = size, .scripted = true});
   if (!window) return report_script_problems(window.problems());
   app.learner().keep();
   Driver driver(app, *window.value(), options.ends);

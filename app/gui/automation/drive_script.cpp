@@ -311,10 +311,13 @@ Result<Script> read_script(const std::string& file) {
   if (!parsed) return parsed.problems();
   const json& root = parsed.value();
   const Member top = {file, ""};
-  if (!root.is_object() || root.size() != 1 || !root.contains("steps") || !root["steps"].is_array()) {
-    return top.expected("{\"steps\": [...]}");
+  if (!root.is_object() || root.size() != 1 + root.count("version") || !root.contains("steps") ||
+      !root["steps"].is_array()) {
+    return top.expected("{\"steps\": [...]}, with an optional \"version\"");
   }
-  Script script = {.file = file};
+  const json version = root.value("version", json(1));
+  if (version != 1 && version != 2) return top.at("version").expected("1 or 2");
+  Script script = {.file = file, .version = version.get<int32_t>()};
   std::vector<Problem> problems;
   const Member steps = top.at("steps");
   for (size_t i = 0; i < root["steps"].size(); ++i) {

@@ -120,6 +120,7 @@ using Step = std::variant<OpenStep, DropStep, KeyStep, TypeStep, MouseStep, Drag
 struct Script {
   std::string file;
   std::vector<Step> steps;
+  int32_t version = 1;  ///< 2: the window behaves as it does for a person from the first step on
 };
 
 scenario::Result<Script> read_script(const std::string& file);

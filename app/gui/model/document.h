@@ -57,6 +57,8 @@ class Document {
   course::Session* session() { return session_ ? &*session_ : nullptr; }
   const course::Session* session() const { return session_ ? &*session_ : nullptr; }
   const course::Lesson* lesson() const { return lesson_.get(); }
+  /// True if a lesson is open and has nothing left to show.
+  bool at_lesson_end() const { return session_ && session_->at_last(); }
 
   /// nullptr if no challenge is open.
   course::Attempt* attempt() { return attempt_ ? &*attempt_ : nullptr; }

@@ -125,6 +125,9 @@ struct View {
   bool stage_scrolls = false;                   ///< the text is enlarged: the stage scrolls instead of shrinking it
   PanelSizes panels = {};
   std::optional<bool> timeline_open = {};  ///< the user's choice; nullopt: the lesson decides
+  /// Lessons follow their routes, stop for each verdict and open where they were left. Off only in version 1 drive
+  /// scripts, which count on the steps of release 0.1.0.
+  bool follows_routes = false;
 
   bool chinese() const { return language == trace::Language::kZh; }
   bool shows_class() const { return class_run != nullptr && !class_waits; }

@@ -52,7 +52,7 @@ class BrowserApp {
     }
     app_.learner().keep();
     app_.view().chance = std::chrono::system_clock::now().time_since_epoch().count();
-    app_.view().interactive = app_.view().welcome = true;
+    app_.view().interactive = app_.view().follows_routes = app_.view().welcome = true;
   }
 
   /// `scale`: canvas pixels per CSS pixel.
