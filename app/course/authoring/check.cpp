@@ -4,6 +4,7 @@
 
 #include "base/place.h"
 #include "course/authoring/draft.h"
+#include "course/authoring/route_check.h"
 #include "course/catalog/shelf.h"
 #include "course/lesson/reading.h"
 #include "course/lesson/scenario_claims.h"
@@ -32,7 +33,7 @@ class Checker {
     for (size_t i = 0; i < lesson_->variants.size(); ++i) {
       report_.variants.push_back(lesson_->variants[i].id);
       variants_.emplace_back(lesson_, i);
-      variants_.back().read(play::play_to_end(lesson_->variants[i].scenario), true);
+      read_run(variants_.back(), i, play::play_to_end(lesson_->variants[i].scenario));
     }
     for (size_t i = 0; i < lesson_->claims.size(); ++i) check_claim(i);
     check_beats();
@@ -40,6 +41,7 @@ class Checker {
       if (lesson_->beats[i].predict) check_answer(i);
     }
     for (size_t i = 0; i < lesson_->sweeps.size(); ++i) check_sweep(i);
+    for (scenario::Problem& problem : check_route(*lesson_)) report_.problems.push_back(std::move(problem));
     return std::move(report_);
   }
 
@@ -56,10 +58,17 @@ class Checker {
                             finding.at ? i18n::diagnostic("error.check.after_event", *finding.at + 1) : "");
   }
 
+  /// Lessons from before routes existed must keep passing, so their late verdicts are only warnings.
+  void read_run(Evidence& evidence, std::optional<size_t> variant, const trace::Trace& run) {
+    evidence.read(run, true);
+    auto& list = lesson_->route.segments.empty() ? report_.warnings : report_.problems;
+    for (scenario::Problem& problem : check_verdicts(*lesson_, variant, evidence, run)) list.push_back(std::move(problem));
+  }
+
   void play_base(const ScenarioObserver& on_scenario) {
     trace::Ending ending;
     const trace::Trace played = play::play_to_end(lesson_->scenario, &ending);
-    base_.read(played, true);
+    read_run(base_, std::nullopt, played);
     if (on_scenario && is_plain_scenario(*lesson_)) on_scenario(*lesson_, played, ending);
   }
 

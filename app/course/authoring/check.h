@@ -8,7 +8,8 @@
 //   4. every beat is reached, and every question is asked before its answer is there;
 //   5. every answer is among the options, and differs in some variant, or the lesson says why it cannot;
 //   6. every case of a sweep gives the number that it says;
-//   7. what it builds on is there, and comes earlier in the course.
+//   7. what it builds on is there, and comes earlier in the course;
+//   8. its route follows the rules in route_check.h.
 #pragma once
 
 #include <functional>
@@ -53,6 +54,7 @@ struct LessonReport {
   std::vector<SweepRow> sweeps;
   int32_t to_write = 0;                     ///< texts that a draft has left to its author
   std::vector<scenario::Problem> problems;  ///< empty: it passes
+  std::vector<scenario::Problem> warnings = {};
 
   bool passed() const { return problems.empty(); }
 };

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "base/place.h"
+#include "course/authoring/route_check.h"
 #include "course/lesson/evidence.h"
 #include "i18n/messages.h"
 #include "play/run.h"
@@ -74,6 +75,9 @@ LiveReport check_live_run(const Lesson& lesson, std::optional<size_t> variant, c
       report.problems.push_back(place.problem(i18n::diagnostic("error.check.step_unreachable")));
     }
   }
+  // A sampled trace can lack the server state that a route's steps wait for.
+  if (servers != LiveServers::kLocal) return report;
+  for (scenario::Problem& problem : check_route_run(lesson, variant, trace)) report.problems.push_back(std::move(problem));
   return report;
 }
 

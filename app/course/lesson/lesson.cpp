@@ -27,9 +27,9 @@ std::string all_text(const Lesson& lesson) {
     for (size_t i = 0; i < lesson.variants.size(); ++i) add(why_not_live(lesson, i, servers).value_or(Text{}));
     for (const Claim& claim : lesson.claims) add(why_not_live(claim, servers).value_or(Text{}));
   }
-  for (const Beat& beat : lesson.beats) {
+  const auto add_step = [&](const Beat& beat) {
     add(beat.text);
-    if (!beat.predict) continue;
+    if (!beat.predict) return;
     add(beat.predict->ask);
     add(beat.predict->why);
     if (beat.predict->same_because) add(*beat.predict->same_because);
@@ -37,7 +37,14 @@ std::string all_text(const Lesson& lesson) {
       add(option.text);
       if (option.why) add(*option.why);
     }
+  };
+  std::for_each(lesson.beats.begin(), lesson.beats.end(), add_step);
+  for (const Segment& segment : lesson.route.segments) {
+    add(segment.title);
+    add(segment.action);
+    std::for_each(segment.steps.begin(), segment.steps.end(), add_step);
   }
+  for (const ComparedRun& side : lesson.route.compare) add(side.text);
   return all;
 }
 

@@ -110,6 +110,36 @@ struct Sweep {
   bool operator==(const Sweep&) const = default;
 };
 
+/// The part of a route that shows one run.
+struct Segment {
+  std::optional<size_t> variant;  ///< nullopt: the lesson's own scenario
+  Text title;
+  Text action;  ///< of the button that leads here; empty in the first segment
+  std::vector<Beat> steps;
+  /// By step: the entry of Lesson::beats whose condition it uses, if any.
+  std::vector<std::optional<size_t>> sources;
+
+  bool operator==(const Segment&) const = default;
+};
+
+/// One side of the comparison that ends a route.
+struct ComparedRun {
+  size_t segment = 0;
+  Text text;                     ///< with {/pointer} placeholders
+  std::optional<Moment> moment;  ///< nullopt: that of the segment's last step
+  std::string focus;
+
+  bool operator==(const ComparedRun&) const = default;
+};
+
+/// The order in which the window tells a lesson. See docs/routes.md.
+struct Route {
+  std::vector<Segment> segments;     ///< empty: the lesson has no route
+  std::vector<ComparedRun> compare;  ///< left and right, or empty
+
+  bool operator==(const Route&) const = default;
+};
+
 struct Lesson {
   std::string file;   ///< where it was read from
   std::string id;     ///< "L18"; of somebody's own lessons "M01"
@@ -125,6 +155,7 @@ struct Lesson {
   std::vector<Sweep> sweeps;
   Text summary;
   std::optional<Text> simulated_only = {};  ///< why neither it nor its variants can run live
+  Route route = {};
 
   bool operator==(const Lesson&) const = default;
 };

@@ -7,6 +7,7 @@
 #include "course/lesson/patch.h"
 #include "course/lesson/prose.h"
 #include "course/lesson/reading.h"
+#include "course/lesson/route_from_json.h"
 #include "course/lesson/scenario_claims.h"
 #include "i18n/messages.h"
 #include "scenario/checks.h"
@@ -37,6 +38,7 @@ class Reader {
     each("variants", [&](const json& variant, const Place& at) { read_variant(variant, at); });
     check_only_in();
     each("sweeps", [&](const json& sweep, const Place& at) { read_sweep(sweep, at); });
+    if (problems_.empty() && root_.contains("route")) read_route();
     fold_interventions(lesson_.scenario);
     for (Variant& variant : lesson_.variants) fold_interventions(variant.scenario);
     if (!problems_.empty()) return problems_;
@@ -110,7 +112,7 @@ class Reader {
 
   std::string pointer(const json& value, const Place& place) {
     const auto text = value.get<std::string>();
-    complain(check_pointer(lesson_.scenario, text, place));
+    complain(check_pointer(*subject_, text, place));
     return text;
   }
 
@@ -120,7 +122,7 @@ class Reader {
       complain(read.problems());
       return {};
     }
-    complain(check_condition(lesson_.scenario, read.value(), place));
+    complain(check_condition(*subject_, read.value(), place));
     return read.value();
   }
 
@@ -141,7 +143,7 @@ class Reader {
       scenario::Step line;
       line.client = beat.at("at_line").at("client").get<std::string>();
       line.at_line = beat.at("at_line").at("line").get<std::string>();
-      complain(scenario::check_line(lesson_.scenario, line, place.at("at_line")));
+      complain(scenario::check_line(*subject_, line, place.at("at_line")));
       moment.client = line.client;
       moment.line = line.at_line;
       moment.visit = beat.at("at_line").value("visit", 1);
@@ -154,13 +156,29 @@ class Reader {
     return moment;
   }
 
-  void read_beat(const json& value, const Place& place) {
+  Beat step_of(const json& value, const Place& place) {
     Beat beat;
     beat.text = prose(value.at("text"), place.at("text"));
     if (value.contains("focus")) beat.focus = pointer(value.at("focus"), place.at("focus"));
     beat.stage_hide = value.value("stage_hide", root_.value("stage_hide", std::vector<std::string>{}));
     beat.moment = moment_of(value, place);
     if (value.contains("predict")) beat.predict = prediction_of(value.at("predict"), place.at("predict"));
+    return beat;
+  }
+
+  void read_route() {
+    const auto read_step = [&](const json& value, const Place& place, const Scenario& played) {
+      subject_ = &played;
+      return step_of(value, place);
+    };
+    Result<Route> route = route_from_json(root_, lesson_, read_step);
+    subject_ = &lesson_.scenario;
+    if (!route) return complain(route.problems());
+    lesson_.route = std::move(route.value());
+  }
+
+  void read_beat(const json& value, const Place& place) {
+    Beat beat = step_of(value, place);
     beat.only_in = value.value("only_in", std::vector<std::string>{});
     actions_.push_back(actions_of(value, place));
     if (!beat.only_in.empty() && !actions_.back().empty())
@@ -335,6 +353,7 @@ class Reader {
   const json& root_;
   Place place_;
   Lesson lesson_;
+  const Scenario* subject_ = &lesson_.scenario;               // whose clients and servers pointers may name
   std::vector<std::vector<scenario::Intervention>> actions_;  // of each beat
   std::vector<Problem> problems_;
 };

@@ -28,6 +28,11 @@ Session::Session(std::shared_ptr<const Lesson> lesson, std::optional<size_t> var
       chosen_(lesson_->beats.size()),
       revealed_(lesson_->beats.size()) {}
 
+Session::Session(std::shared_ptr<const Lesson> lesson, std::optional<size_t> variant, bool stops_for_verdicts)
+    : Session(std::move(lesson), variant) {
+  stops_for_verdicts_ = stops_for_verdicts;
+}
+
 const scenario::Scenario& Session::scenario() const {
   return variant_ ? lesson_->variants[*variant_].scenario : lesson_->scenario;
 }
@@ -43,6 +48,59 @@ void Session::read(const trace::Trace& trace, bool ended, int64_t position) {
     const std::optional<Answer>& answer = evidence_.answer(i);
     if (answer && answer->at <= position_) revealed_[i] = answer;
   }
+  if (stops_for_verdicts_) stops_ = stops_of(*lesson_, evidence_, trace);
+}
+
+std::vector<LessonStop>::const_iterator Session::current_stop() const {
+  return std::find_if(stops_.begin(), stops_.end(), [&](const LessonStop& stop) {
+    return narrates_ ? stop.narrates && stop.beat == beat_ : stop.verdict == verdict_;
+  });
+}
+
+void Session::select(const LessonStop& stop) {
+  beat_ = stop.beat;
+  verdict_ = stop.verdict;
+  narrates_ = stop.narrates;
+}
+
+bool Session::show(LessonStop stop, Playhead& run) {
+  run.seek(stop.at);
+  select(stop);
+  follow(run);
+  return true;
+}
+
+bool Session::next_stop(Playhead& run) {
+  const auto following = [&] {
+    const auto here = current_stop();
+    if (here != stops_.end()) return here + 1;
+    return std::find_if(stops_.cbegin(), stops_.cend(), [&](const LessonStop& stop) { return stop.at > position_; });
+  };
+  // A verdict may yet turn out to share its stop with a step at the same time.
+  const auto is_settled = [&](const LessonStop& stop) {
+    const trace::Trace& events = run.trace();
+    return stop.narrates || stop.at == trace::kNoEvent || events.time_at(events.size() - 1) > events.time_at(stop.at);
+  };
+  if (at_last()) return false;
+  while ((following() == stops_.end() || !is_settled(*following())) && run.grow()) follow(run);
+  follow(run);
+  if (following() != stops_.end()) return show(*following(), run);
+  if (run.ended()) run.seek(run.trace().size() - 1);
+  follow(run);
+  return false;
+}
+
+const std::string& Session::focus() const {
+  if (narrates_) return shown().focus;
+  const std::string& answer = lesson_->beats[*verdict_].predict->at;
+  return answer.starts_with("/facts/") ? shown().focus : answer;
+}
+
+bool Session::pauses_playback() const {
+  return std::any_of(stops_.begin(), stops_.end(), [&](const LessonStop& stop) {
+    const bool asks_here = lesson_->beats[stop.beat].predict && !revealed_[stop.beat];
+    return stop.at == position_ && (stop.verdict || asks_here || !told_after(stop.beat));
+  });
 }
 
 bool Session::next(play::Run& run) {
@@ -52,6 +110,7 @@ bool Session::next(play::Run& run) {
 
 bool Session::next(Playhead& run) {
   follow(run);
+  if (stops_for_verdicts_) return next_stop(run);
   const std::optional<size_t> wanted = told_after(beat_);
   if (!wanted) return false;
   // Not further than needed: what lies behind the beat is the learner's to interfere with.
@@ -72,6 +131,7 @@ bool Session::back(play::Run& run) {
 
 bool Session::back(Playhead& run) {
   follow(run);
+  if (stops_for_verdicts_) return current_stop() != stops_.begin() && show(*(current_stop() - 1), run);
   for (size_t beat = beat_; beat-- > 0;) {
     if (show(beat, run)) return true;
   }
@@ -87,6 +147,15 @@ void Session::go_to(size_t beat, play::Run& run) {
 }
 
 void Session::catch_up() {
+  if (stops_for_verdicts_) {
+    if (const auto here = current_stop(); here != stops_.end() && here->at == position_) return select(*here);
+    select({});
+    for (const LessonStop& stop : stops_) {
+      if (stop.at <= position_) select(stop);
+      if (stop.at >= position_) break;  // Of several stops at one event, the first is shown.
+    }
+    return;
+  }
   // Several steps can fall on one event, as when a live run is slow. None of them may be skipped.
   const bool at_end = lesson_->beats.back().moment.at_end && evidence_.beat_at(lesson_->beats.size() - 1) == position_;
   if (evidence_.beat_at(beat_) == position_ && (!at_end || shown().moment.at_end)) return;
@@ -101,10 +170,9 @@ void Session::catch_up() {
 bool Session::show(size_t beat, Playhead& run) {
   const std::optional<int64_t> at = evidence_.beat_at(beat);
   if (!at) return false;
-  run.seek(*at);
-  beat_ = beat;
-  follow(run);
-  return true;
+  const auto stop = std::find_if(stops_.begin(), stops_.end(),
+                                 [&](const LessonStop& one) { return one.narrates && one.beat == beat; });
+  return show(stop != stops_.end() ? *stop : LessonStop{*at, beat, std::nullopt, true}, run);
 }
 
 std::optional<size_t> Session::told_after(size_t beat) const {
@@ -114,7 +182,7 @@ std::optional<size_t> Session::told_after(size_t beat) const {
   return {};
 }
 
-bool Session::asks() const { return shown().predict.has_value() && !chosen_[beat_] && !revealed_[beat_]; }
+bool Session::asks() const { return narrates_ && shown().predict && !chosen_[beat_] && !revealed_[beat_]; }
 
 bool Session::has_open_question() const {
   for (size_t i = 0; i < revealed_.size(); ++i) {

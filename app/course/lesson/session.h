@@ -13,6 +13,7 @@
 #include "course/lesson/evidence.h"
 #include "course/lesson/lesson.h"
 #include "course/lesson/playhead.h"
+#include "course/lesson/stops.h"
 #include "play/run.h"
 
 namespace lockstep::course {
@@ -30,6 +31,8 @@ class Session {
  public:
   /// `variant`: an index into the lesson's variants; nullopt: as it is.
   Session(std::shared_ptr<const Lesson> lesson, std::optional<size_t> variant);
+  /// With `stops_for_verdicts`, next() and back() also stop wherever a question is answered (stops.h).
+  Session(std::shared_ptr<const Lesson> lesson, std::optional<size_t> variant, bool stops_for_verdicts);
 
   const Lesson& lesson() const { return *lesson_; }
   std::optional<size_t> variant() const { return variant_; }
@@ -43,8 +46,18 @@ class Session {
   // ---- The story -------------------------------------------------------------------------------
   size_t beat() const { return beat_; }
   const Beat& shown() const { return lesson_->beats[beat_]; }
-  bool at_first() const { return beat_ == 0; }
-  bool at_last() const { return !told_after(beat_); }
+  bool at_first() const { return beat_ == 0 && narrates(); }
+  bool at_last() const { return !told_after(beat_) && !(stops_for_verdicts_ && has_open_question()); }
+  /// The step whose question is judged at this stop.
+  std::optional<size_t> verdict() const { return verdict_; }
+  /// False if this stop shows a verdict instead of the text of shown().
+  bool narrates() const { return narrates_; }
+  /// The pointer of what this stop is about.
+  const std::string& focus() const;
+  /// Where the step stands in the run so far.
+  std::optional<int64_t> beat_at(size_t beat) const { return evidence_.beat_at(beat); }
+  /// True if playback should pause at the run's position: for a question, a verdict or the last step.
+  bool pauses_playback() const;
   /// Lets the run go on to the next beat that it reaches, and shows that. False, with the run at its end,
   /// if there is none.
   bool next(play::Run& run);
@@ -79,6 +92,11 @@ class Session {
   bool show(size_t beat, Playhead& run);
   void read(const trace::Trace& trace, bool ended, int64_t position);
   std::optional<size_t> told_after(size_t beat) const;
+  /// The stop that is shown; the end of `stops_` if the run no longer has it.
+  std::vector<LessonStop>::const_iterator current_stop() const;
+  bool next_stop(Playhead& run);
+  void select(const LessonStop& stop);
+  bool show(LessonStop stop, Playhead& run);
 
   std::shared_ptr<const Lesson> lesson_;
   std::optional<size_t> variant_;
@@ -87,6 +105,10 @@ class Session {
   int64_t position_ = trace::kNoEvent;
   std::vector<std::optional<size_t>> chosen_;  // by beat
   std::vector<std::optional<Answer>> revealed_;
+  bool stops_for_verdicts_ = false;
+  std::vector<LessonStop> stops_;
+  std::optional<size_t> verdict_;
+  bool narrates_ = true;
 };
 
 /// Which beat of `now`, another reading of the lesson, beat number `beat` has become: the one with its text, or else with

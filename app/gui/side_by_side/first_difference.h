@@ -1,24 +1,17 @@
-// Finds where two runs first behave differently, ignoring network jitter, token values and node name prefixes.
+// Finds the first difference that the side-by-side view marks.
 #pragma once
 
-#include <array>
 #include <optional>
 
+#include "course/lesson/key_difference.h"
 #include "trace/trace.h"
 
 namespace lockstep::gui {
 
-struct FirstDifference {
-  TimeUs time_us = 0;
-  /// The event and its counterpart, by side. The counterpart may come later or be missing.
-  std::array<std::optional<trace::Event>, 2> events = {};
-};
+using course::FirstDifference;
+using course::is_key_event;
 
-/// A change of lock ownership, a write, a task change, a watch notification or a session expiry.
-bool is_key_event(trace::EventKind kind);
-
-/// The earliest key event that the other run lacks, or has with another result, order or clearly different time.
-/// If there is none, the earliest minor difference. Both traces must be complete.
+/// The first key difference or, if there is none, the earliest minor one. Both traces must be complete.
 std::optional<FirstDifference> first_difference(const trace::Trace& left, const trace::Trace& right);
 
 }  // namespace lockstep::gui

@@ -1,0 +1,25 @@
+// Verifies a lesson's route, and that each verdict comes with the moment that shows it. See docs/routes.md.
+#pragma once
+
+#include <cstddef>
+#include <optional>
+#include <vector>
+
+#include "base/problem.h"
+#include "course/lesson/evidence.h"
+#include "course/lesson/lesson.h"
+
+namespace lockstep::course {
+
+/// Simulates the route's runs and applies every rule.
+std::vector<scenario::Problem> check_route(const Lesson& lesson);
+
+/// Checks that a complete run of a variant reaches and answers everything that the route shows of it.
+std::vector<scenario::Problem> check_route_run(const Lesson& lesson, std::optional<size_t> variant,
+                                               const trace::Trace& run);
+
+/// Reports each question in `beats` whose answer an earlier step of this run already shows.
+std::vector<scenario::Problem> check_verdicts(const Lesson& lesson, std::optional<size_t> variant,
+                                              const Evidence& evidence, const trace::Trace& run);
+
+}  // namespace lockstep::course

@@ -1,0 +1,26 @@
+// Where a lesson stops in a run: at each step, and wherever a question is answered.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "course/lesson/evidence.h"
+
+namespace lockstep::course {
+
+struct LessonStop {
+  int64_t at = trace::kNoEvent;
+  size_t beat = 0;                ///< the step that is shown, or else the one before
+  std::optional<size_t> verdict;  ///< the step whose question is judged here
+  bool narrates = true;           ///< false: only the verdict is shown
+
+  bool operator==(const LessonStop&) const = default;
+};
+
+/// The stops that `evidence` has found in `run` so far, in order. A verdict shares the stop of a step that stands at
+/// the same time and asks nothing.
+std::vector<LessonStop> stops_of(const Lesson& lesson, const Evidence& evidence, const trace::Trace& run);
+
+}  // namespace lockstep::course
