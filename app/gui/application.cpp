@@ -6,6 +6,8 @@
 
 #include "gui/model/commands/classroom.h"
 #include "gui/model/commands/lesson.h"
+#include "gui/route/route_commands.h"
+#include "gui/route/route_comparison.h"
 #include "gui/sandbox/file_dialog.h"
 #include "gui/side_by_side/side_by_side.h"
 #include "gui/widgets/text_field.h"
@@ -62,6 +64,7 @@ void App::frame(const Input& input, scene::Size size, double seconds) {
   if (view().typing) std::erase_if(presses, is_typing);
   if (sandbox().dialog_open) presses.clear();
   const auto bindings = [&]() -> const auto& {
+    if (comparison_is_open(workspace_.models)) return comparison_keys(view().presenter.on());
     return pair_is_open(workspace_.models) ? pair_keys(view().presenter.on()) : keys();
   };
   Commands by_key = commands_of(bindings(), presses);
@@ -103,6 +106,11 @@ std::string App::title() const {
 void App::perform(const AnyCommand& command) {
   view().notice.clear();
   workspace_.run(command);
+}
+
+void App::start_for_user() {
+  view().interactive = view().follows_routes = true;
+  workspace_.run(cmd::ResumeLesson{});
 }
 
 void App::turn_to(const std::string& variant, size_t part) { workspace_.run(cmd::GoToStep{variant, part}); }

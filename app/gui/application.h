@@ -42,6 +42,7 @@ class App {
   View& view() { return workspace_.view; }
   const View& view() const { return workspace_.view; }
   Learner& learner() { return workspace_.models.get<Learner>(); }
+  const Models& models() const { return workspace_.models; }
   const SandboxStatus& sandbox() const { return workspace_.models.get<SandboxStatus>(); }
   bool has_document() const { return workspace_.document != nullptr; }
   /// Requires has_document().
@@ -52,6 +53,8 @@ class App {
   /// Clears the notice and runs the command.
   void perform(const AnyCommand& command);
   void perform(const Command& command);  ///< defined in compat/gui/app.h
+  /// Makes the window behave as it does for a person, and shows the open lesson where it was left.
+  void start_for_user();
   /// Goes to a step of the open lesson.
   void turn_to(const std::string& variant, size_t part);
   /// Shows only this participant's queue.

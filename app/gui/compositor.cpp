@@ -12,6 +12,7 @@
 #include "gui/panels/speaker_notes.h"
 #include "gui/panels/stage_input.h"
 #include "gui/panels/timeline_tools.h"
+#include "gui/route/route_comparison.h"
 #include "gui/side_by_side/side_by_side.h"
 #include "gui/widgets/controls.h"
 #include "scene/timeline/timeline.h"
@@ -52,13 +53,15 @@ Commands Compositor::draw(const Input& input, const std::vector<BindingGroup>& k
   view.clock_s = -1;
   const bool paired = pair_is_open(workspace_.models);
   if (paired) stage_px_ = pair_stage_px(workspace_.models, view, ui, workspace_.size);
+  const bool compares = comparison_is_open(workspace_.models);
+  if (compares) stage_px_ = comparison_stage_px(workspace_.models, *workspace_.document, view, ui, workspace_.size);
 
   Commands commands;
   Frame frame = frame_for(ui, keys, commands);
   frame.presses = input.presses();
   frame.mouse = input.mouse();
   for (const auto& panel : panels_) {
-    if (paired && panel->place() != Place::kOver) continue;
+    if ((paired || compares) && panel->place() != Place::kOver) continue;
     if (panel->place() == Place::kTimeline && layout.timeline.h <= 0) continue;
     if (is_shown(*panel, view)) panel->draw(frame, layout.at(panel->place()));
   }

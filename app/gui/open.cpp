@@ -160,8 +160,6 @@ int window_main(const GuiOptions& options) {
   if (options.live && app.document().world() != World::kSimulated) {
     return complain({{.file = options.file, .message = i18n::diagnostic("error.live.trace")}});
   }
-  if (options.part > 0 || !options.variant.empty())
-    app.turn_to(options.variant, static_cast<size_t>(std::max(0, options.part)));
   auto window = Window::open(
       {.title = app.title(), .size = options.size, .place = options.place, .fits_screen = true, .scales = true});
   if (!window) return complain(window.problems());
@@ -171,7 +169,9 @@ int window_main(const GuiOptions& options) {
   const float font_px = options.font_px > 0 ? options.font_px : font_for({size.w / scale, size.h / scale});
   app.view().font_px = std::clamp(font_px * scale, kFontPxMin, kFontPxMax);
   app.view().chance = static_cast<uint64_t>(std::chrono::system_clock::now().time_since_epoch().count());
-  app.view().interactive = app.view().follows_routes = true;
+  app.start_for_user();
+  if (options.part > 0 || !options.variant.empty())
+    app.turn_to(options.variant, static_cast<size_t>(std::max(0, options.part)));
   i18n::set_diagnostic_language(options.language);  // From here on, errors appear in the window.
   if (options.live) app.perform(cmd::StartLive{});
   if (options.joined != nullptr) app.join(options.joined);

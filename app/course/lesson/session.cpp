@@ -139,11 +139,23 @@ bool Session::back(Playhead& run) {
 }
 
 void Session::go_to(size_t beat, play::Run& run) {
-  follow(run);
-  while (!evidence_.beat_at(beat) && run.simulate_step()) follow(run);
-  follow(run);
   RunPlayhead playhead(run);
-  while (beat > 0 && !show(beat, playhead)) --beat;
+  go_to(beat, playhead);
+}
+
+bool Session::go_to(size_t beat, Playhead& run) {
+  follow(run);
+  while (!evidence_.beat_at(beat) && run.grow()) follow(run);
+  follow(run);
+  if (!evidence_.beat_at(beat) && !run.ended()) return false;
+  while (!show(beat, run) && beat > 0) --beat;
+  return true;
+}
+
+bool Session::at_last() const {
+  if (!stops_for_verdicts_) return !told_after(beat_);
+  if (!evidence_.whole()) return !told_after(beat_) && !has_open_question();
+  return current_stop() == stops_.end() || current_stop() + 1 == stops_.end();
 }
 
 void Session::catch_up() {

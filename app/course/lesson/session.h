@@ -47,7 +47,7 @@ class Session {
   size_t beat() const { return beat_; }
   const Beat& shown() const { return lesson_->beats[beat_]; }
   bool at_first() const { return beat_ == 0 && narrates(); }
-  bool at_last() const { return !told_after(beat_) && !(stops_for_verdicts_ && has_open_question()); }
+  bool at_last() const;
   /// The step whose question is judged at this stop.
   std::optional<size_t> verdict() const { return verdict_; }
   /// False if this stop shows a verdict instead of the text of shown().
@@ -68,6 +68,8 @@ class Session {
   bool back(Playhead& run);
   /// Goes to this beat, or to the last before it that the run reaches.
   void go_to(size_t beat, play::Run& run);
+  /// False, and nothing is shown, if a live run has not got that far yet.
+  bool go_to(size_t beat, Playhead& run);
   /// Shows the last beat that stands at or before the run's position: for whoever has played or scrubbed
   /// past it by themselves. Never moves the run.
   void catch_up();

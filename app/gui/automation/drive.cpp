@@ -13,6 +13,7 @@
 #include "gui/automation/drive_script.h"
 #include "gui/automation/hands.h"
 #include "gui/automation/roam.h"
+#include "gui/automation/student.h"
 #include "gui/backend/window.h"
 #include "gui/gui.h"
 #include "gui/model/commands/live.h"
@@ -165,37 +166,28 @@ class Driver {
     return wrong;
   }
 
-  /// As a learner does, to the summary. Whoever is right in one lesson's question is wrong in the next.
   Failure act(const StudyStep& step) {
     if (const Failure failure = act(OpenStep{step.file})) return failure;
-    if (app_.document().session() == nullptr) return step.file + " is not a lesson";
-    for (size_t part = 1;; ++part) {
-      const Failure failure = study_part(part);
-      if (failure) return Failed(step.file + ", step " + std::to_string(part) + ": " + failure->why);
-      if (const Failure unkept = keep_part(step, part)) return unkept;
-      if (app_.document().session()->at_last()) return {};
-      if (!press("enter")) return step.file + ", step " + std::to_string(part) + ": \"next\" has no effect";
-      if (app_.view().playback.until) press("enter");  // There at once.
+    return study(step.file, step.pictures, std::nullopt);
+  }
+
+  Failure act(const FollowStep& step) { return study(app_.document().file(), {}, step.until); }
+
+  /// To the summary, or to the first stop at which `until` holds.
+  Failure study(const std::string& file, const std::string& pictures, const std::optional<scenario::Condition>& until) {
+    if (app_.document().session() == nullptr) return file + " is not a lesson";
+    Student student(app_, hands_);
+    const auto failed = [&](const std::string& why) { return fmt::format("{}, step {}: {}", file, student.stop(), why); };
+    while (!(until && holds(*until)) && !ends_()) {
+      if (const std::string why = student.read(); !why.empty()) return failed(why);
+      if (!pictures.empty()) {
+        const std::string name = fmt::format("{}-{:02}.png", std::filesystem::path(file).stem().string(), student.stop());
+        if (const Failure unkept = act(PictureStep{(std::filesystem::path(pictures) / name).string()})) return unkept;
+      }
+      if (student.is_done()) return until ? act(ExpectStep{*until}) : Failure();
+      if (const std::string why = student.go_on(); !why.empty()) return failed(why);
     }
-  }
-  Failure keep_part(const StudyStep& step, size_t part) {
-    if (step.pictures.empty()) return {};
-    const std::string name = fmt::format("{}-{:02}.png", std::filesystem::path(step.file).stem().string(), part);
-    return act(PictureStep{(std::filesystem::path(step.pictures) / name).string()});
-  }
-  Failure study_part(size_t part) {
-    const course::Beat& beat = app_.document().session()->shown();
-    if (beat.predict && !press(std::to_string(1 + part % beat.predict->options.size())))
-      return Failed("selecting an answer has no effect");
-    return act(LegibleStep{});
-  }
-  /// True if one sees something else then.
-  bool press(const std::string& key) {
-    const uint64_t before = Hands::looks();
-    KeyPress press;
-    static_cast<void>(key_named(key, press));
-    hands_.press(press);
-    return Hands::looks() != before;
+    return {};
   }
 
   Failure act(const JoinStep& step) {
@@ -354,7 +346,6 @@ int drive_main(const DriveOptions& options) {
   const bool as_user = script.value().version >= 2;
   const scene::Size size = as_user ? kLaptopSize : kSize;
   App app(GuiOptions{.size = size, .progress = options.progress});
-  app.view().interactive = app.view().follows_routes = as_user;
   app.learner().turn_to(kDay);
   app.items().listen();
   const auto problems = app.open({});
@@ -362,6 +353,7 @@ int drive_main(const DriveOptions& options) {
   auto window = Window::open({.size = size, .scripted = true});
   if (!window) return report_script_problems(window.problems());
   app.learner().keep();
+  if (as_user) app.start_for_user();
   Driver driver(app, *window.value(), options.ends);
   driver.settle();
   for (size_t i = 0; i < script.value().steps.size() && !options.ends(); ++i) {

@@ -61,6 +61,13 @@ Result<Step> read_scroll(const json& value, const Member& place) {
   return Step(ScrollStep{value[0].get<std::string>(), value[1].get<float>()});
 }
 
+Result<Step> read_follow(const json& value, const Member& place) {
+  if (value == true) return Step(FollowStep{});
+  const auto condition = scenario::condition_from_json(value, place.file, place.pointer);
+  if (!condition) return condition.problems();
+  return Step(FollowStep{condition.value()});
+}
+
 Result<Step> read_study(const json& value, const Member& place) {
   if (value.is_string()) return Step(StudyStep{value.get<std::string>()});
   const bool both = value.is_array() && value.size() == 2 && value[0].is_string() && value[1].is_string();
@@ -265,6 +272,8 @@ const std::vector<StepKind>& step_kinds() {
        "Play a lesson and answer its questions, checking that each step changes the screen and is legible; [FILE, "
        "FOLDER] also saves screenshots",
        read_study},
+      {"follow", "CONDITION", "Like \"study\" for the open lesson, until the condition holds at a step; true: to its end",
+       read_follow},
       {"interactive", "SEED", "Behave as for a person: shuffle options, hide spoilers, pace live lessons",
        read_interactive},
       {"class", "[SCENARIO, NAME, ...]", "Start a class with these participants, like `lockstep servers --stage`",

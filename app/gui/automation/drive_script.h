@@ -5,6 +5,7 @@
 // The same script gives the same frames every time.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <variant>
 #include <vector>
@@ -66,6 +67,9 @@ struct StudyStep {
   std::string file;
   std::string pictures = {};  ///< a folder for one of each part; empty: none are taken
 };
+struct FollowStep {
+  std::optional<scenario::Condition> until;  ///< nullopt: the end of the lesson
+};
 struct JoinStep {
   std::string connect;
   std::string path;
@@ -115,7 +119,7 @@ struct LookStep {
 
 using Step = std::variant<OpenStep, DropStep, KeyStep, TypeStep, MouseStep, DragStep, ScrollStep, FramesStep, WaitStep,
                           ExpectStep, ScreenStep, EnabledStep, LegibleStep, StudyStep, JoinStep, ClassStep, RoamStep, PixelStep,
-                          DesktopStep, WhereStep, PictureStep, SizeStep, DayStep, LookStep, InteractiveStep>;
+                          DesktopStep, WhereStep, PictureStep, SizeStep, DayStep, LookStep, InteractiveStep, FollowStep>;
 
 struct Script {
   std::string file;

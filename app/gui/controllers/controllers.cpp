@@ -22,6 +22,7 @@ ControllerFactory pair_controller;
 ControllerFactory playback_controller;
 ControllerFactory presenter_controller;
 ControllerFactory recovery_controller;
+ControllerFactory route_controller;
 ControllerFactory sandbox_controller;
 ControllerFactory study_controller;
 
@@ -36,6 +37,7 @@ std::vector<std::unique_ptr<Controller>> all_controllers(Workspace& workspace, c
   add(export_controller);
   add(classroom_controller);
   add(display_controller);
+  add(route_controller);  // prepares the route before a live run starts
   add(live_controller);  // before the controllers that read new events
   add(analysis_controller);
   add(challenge_controller);

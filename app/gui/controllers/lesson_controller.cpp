@@ -10,9 +10,20 @@
 #include "gui/model/commands/live.h"
 #include "gui/model/commands/playback.h"
 #include "gui/model/commands/presenter.h"
+#include "gui/route/route_commands.h"
+#include "gui/route/variant_switch.h"
 
 namespace lockstep::gui {
 namespace {
+
+/// When the message that causes `event` was sent; nullopt if a timer or a fault causes it.
+std::optional<TimeUs> deciding_message_time(const trace::Trace& run, int64_t event) {
+  constexpr TimeUs kLongestFlightUs = 50 * kMillisecond;
+  const TimeUs arrival_us = run.time_at(event);
+  while (event != trace::kNoEvent && run.time_at(event) == arrival_us) event = run.event(event).cause;
+  if (event == trace::kNoEvent || arrival_us - run.time_at(event) > kLongestFlightUs) return std::nullopt;
+  return run.time_at(event);
+}
 
 class LessonController final : public Controller {
  public:
@@ -27,9 +38,12 @@ class LessonController final : public Controller {
     on<cmd::Answer>([this](const auto& command) { answer(command.option); });
     on<cmd::PlayVariant>([this](const auto& command) { play_variant(command.variant); });
     on<cmd::SelectClient>([this] { follow_focus_ = false; });
+    on<cmd::Navigated>([this] { view_.playback.skip_to.reset(); });
+    on<cmd::SkipToStep>([this](const auto& command) { skip_when_reached(command.step); });
   }
 
   void update(double /*seconds*/) override {
+    if (const auto step = view_.playback.skip_to) return skip_when_reached(*step);
     if (view_.playback.waiting) next_step();
   }
 
@@ -37,7 +51,7 @@ class LessonController final : public Controller {
     const course::Session* session = document().session();
     if (!follow_focus_ || session == nullptr || view_.playback.until || view_.playback.waiting) return;
     follow_focus_ = false;
-    workspace_.select_focus(session->shown().focus);
+    workspace_.select_focus(session->focus());
   }
 
  private:
@@ -46,25 +60,39 @@ class LessonController final : public Controller {
     const course::Lesson* lesson = document().lesson();
     if (lesson == nullptr || step >= lesson->beats.size()) return;
     const std::vector<std::string>& only_in = lesson->beats[step].only_in;
-    if (!only_in.empty()) document().play_variant(course::index_of(lesson->variants, only_in.front()));
-    skip_to(step);
+    show_step_of(only_in.empty() ? "" : only_in.front(), step);
   }
 
   void show_step_of(const std::string& variant, size_t step) {
     const course::Lesson* lesson = document().lesson();
     if (lesson == nullptr) return;
     const size_t number = course::index_of(lesson->variants, variant);
-    if (number < lesson->variants.size()) document().play_variant(number);
+    if (number < lesson->variants.size()) {
+      document().play_variant(number);
+    } else if (view_.follows_routes) {
+      document().play_variant(std::nullopt);  // The lesson may have opened on its route or at a later step.
+    }
     skip_to(step);
   }
 
   void skip_to(size_t step) {
     course::Session* session = document().session();
     while (session != nullptr && session->beat() < step && session->next(tape())) continue;
+    workspace_.ensure_selection();
     workspace_.after_seek();
   }
 
+  void skip_when_reached(size_t step) {
+    course::Session* session = document().session();
+    const bool waits = session != nullptr && !session->go_to(step, tape()) && tape().runs_by_itself();
+    workspace_.after_seek();
+    view_.playback.skip_to = waits ? std::optional(step) : std::nullopt;
+    view_.playback.waiting = waits;
+    follow_focus_ = true;
+  }
+
   void next_step() {
+    if (view_.playback.skip_to) return;
     if (view_.presenter.on() && !view_.playback.until) return workspace_.run(cmd::NextSlide{});
     play_to_next_step();
   }
@@ -83,12 +111,14 @@ class LessonController final : public Controller {
       tape().seek(target);
       return workspace_.after_seek();
     }
+    if (view_.follows_routes && session->at_last()) return workspace_.run(cmd::AdvanceRoute{});
     const int64_t here = run->position();
     course::Session ahead = *session;
     const bool reached = ahead.next(*run);
     playback.waiting = !reached && !session->at_last() && run->runs_by_itself();
     if (!reached) {
       run->seek(here);
+      if (view_.follows_routes) session->follow(*run);
       return;
     }
     const int64_t target = run->position();
@@ -100,6 +130,8 @@ class LessonController final : public Controller {
     }
     playback.playing = true;
     playback.until = target;
+    playback.focus = ahead.focus();
+    playback.slow_from_us = view_.follows_routes ? deciding_message_time(run->trace(), target) : std::nullopt;
   }
 
   void previous_step() {
@@ -107,25 +139,30 @@ class LessonController final : public Controller {
     if (session == nullptr) return;
     view_.playback.playing = view_.playback.waiting = false;
     if (view_.presenter.on() && view_.presenter.back()) return;
-    if (session->back(tape())) workspace_.after_seek();
+    view_.playback.skip_to.reset();
+    if (session->back(tape())) return workspace_.after_seek();
+    workspace_.run(cmd::RewindRoute{});
   }
 
   void answer(size_t option) {
     course::Session* session = document().session();
     if (session == nullptr) return;
     const auto& prediction = session->shown().predict;
-    if (!prediction || option >= prediction->options.size()) return;
+    if (!prediction || !session->narrates() || option >= prediction->options.size()) return;
     const std::vector<size_t> order = course::option_order(*prediction, view_.quiz_seed());
     static_cast<void>(session->choose(session->beat(), order[option]));
   }
 
   void play_variant(std::optional<size_t> variant) {
     const bool was_live = document().world() == World::kLive;
+    const bool continues = view_.follows_routes && document().session() != nullptr;
+    const size_t step = continues ? step_before_difference(document(), variant) : 0;
     view_.shown = {};
     document().play_variant(variant);
     workspace_.ensure_selection();
-    if (was_live) return workspace_.run(cmd::StartLive{});
+    if (was_live) workspace_.run(cmd::StartLive{});
     workspace_.after_new_run();
+    if (continues) skip_when_reached(step);
   }
 
   bool follow_focus_ = false;  ///< select the client that the next step is about, once the run gets there

@@ -54,8 +54,8 @@ class MomentController final : public Controller {
     const CourseEntry* entry = workspace_.catalog.find(moment.lesson);
     if (entry == nullptr) return notify("gui.no_such_lesson", moment.lesson);
     if (!workspace_.try_open(entry->file)) return;
-    if (!moment.variant.empty())
-      document().play_variant(course::index_of(document().lesson()->variants, moment.variant));
+    const size_t variant = course::index_of(document().lesson()->variants, moment.variant);
+    document().play_variant(moment.variant.empty() ? std::nullopt : std::optional(variant));
     while (!tape().ended() && tape().grow()) continue;
     tape().seek(course::find(moment, tape().trace()).value_or(trace::kNoEvent));
     view_.shown = {id, page, moment.text};

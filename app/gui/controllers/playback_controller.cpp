@@ -44,7 +44,12 @@ class PlaybackController final : public Controller {
   void update(double seconds) override {
     constexpr double kFrameSecondsMax = 0.1;  // A slow frame must not make the run jump.
     if (!view_.playback.playing) return;
-    view_.playback.advance(tape(), std::min(seconds, kFrameSecondsMax));
+    view_.playback.advance(tape(), std::min(seconds, kFrameSecondsMax), [this] {
+      course::Session* session = document().session();
+      if (session == nullptr || !document().stops_for_verdicts()) return false;
+      session->follow(tape());
+      return session->pauses_playback();
+    });
     view_.range = showing(view_.range, view_.playback.now_us);
   }
 

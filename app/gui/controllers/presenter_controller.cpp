@@ -12,6 +12,9 @@
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/presenter.h"
 #include "gui/model/limits.h"
+#include "gui/route/lesson_position.h"
+#include "gui/route/route_commands.h"
+#include "gui/route/route_comparison.h"
 
 namespace lockstep::gui {
 namespace {
@@ -35,7 +38,7 @@ class PresenterController final : public Controller {
     if (view_.presenter.loops && !view_.playback.playing) advance_when_read(seconds);
   }
 
-  void before_draw() override { view_.presenter.follow(document().session()); }
+  void before_draw() override { follow_lesson(); }
 
   std::optional<double> wake_after() const override {
     constexpr double kClockTick = 1;  // The speaker notes show a clock.
@@ -44,6 +47,12 @@ class PresenterController final : public Controller {
   }
 
  private:
+  void follow_lesson() {
+    const course::Session* session = document().session();
+    if (session == nullptr || !document().stops_for_verdicts()) return view_.presenter.follow(session);
+    view_.presenter.follow_stop(*session, session->at_last() && !route_goes_on(document()));
+  }
+
   void toggle() {
     if (view_.presenter.on()) {
       view_.font_px = view_.presenter.end();
@@ -70,7 +79,8 @@ class PresenterController final : public Controller {
   void hide_answers() {
     const course::Session* session = document().session();
     if (session == nullptr) return;
-    if (session->at_last()) {
+    if (document().segment() && document().at_lesson_end()) return workspace_.run(cmd::ShowRouteStep{0});
+    if (document().at_lesson_end()) {
       view_.playback.playing = false;
       tape().seek(trace::kNoEvent);
       workspace_.after_seek();
@@ -86,9 +96,12 @@ class PresenterController final : public Controller {
 
   void next_slide() {
     const course::Session* session = document().session();
-    view_.presenter.follow(session);
+    follow_lesson();
     read_s_ = 0;
-    if (std::exchange(view_.presenter.blank, false) || view_.presenter.next()) return;
+    if (std::exchange(view_.presenter.blank, false)) return;
+    const bool compares = comparison_is_open(workspace_.models);
+    if (!compares && view_.presenter.next()) return;
+    if (!compares && route_goes_on(document())) return workspace_.run(cmd::AdvanceRoute{});
     // After an injected fault the run may never reach the remaining steps.
     if (session != nullptr && !session->at_last() && tape().own_after()) return play_on();
     if (files_.empty() || (session != nullptr && !session->at_last())) return workspace_.run(cmd::PlayToNextStep{});
@@ -106,6 +119,8 @@ class PresenterController final : public Controller {
 
   void advance_when_read(double seconds) {
     const course::Session* session = document().session();
+    constexpr double kComparisonSeconds = 30;
+    if (read_s_ <= 0 && comparison_is_open(workspace_.models)) read_s_ = kComparisonSeconds;
     if (read_s_ <= 0) read_s_ = session == nullptr ? 5 : view_.presenter.reading_seconds(*session, view_.chinese());
     read_s_ -= seconds;
     if (read_s_ <= 0) workspace_.run(cmd::NextStep{});

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 #include "course/catalog/opening.h"
+#include "course/lesson/route.h"
 #include "gui/model/branches.h"
 #include "gui/model/paced_tape.h"
 #include "i18n/messages.h"
@@ -146,18 +148,58 @@ void Document::reset_predictions() {
   if (!session_) return;
   const size_t step = session_->beat();
   const int64_t position = tape_->position();
-  session_.emplace(lesson_, variant());
-  while (session_->beat() < step && session_->next(*tape_)) continue;
+  begin_session(variant());
+  session_->go_to(step, *tape_);
   tape_->seek(position);
   session_->follow(*tape_);
+  if (stops_for_verdicts_) session_->catch_up();
   ++revision_;
 }
 
 void Document::play_variant(std::optional<size_t> variant) {
   if (!lesson_) return;
-  session_.emplace(lesson_, variant);
+  segment_.reset();
+  begin_session(variant);
   scenario_ = session_->scenario();
   play_simulated();
+}
+
+LessonRun Document::play_segment(size_t segment, LessonRun run) {
+  LessonRun before = {std::move(tape_), std::exchange(session_, std::move(run.session))};
+  segment_ = segment;
+  expected_steps_.clear();
+  if (!session_) {
+    begin_session(lesson_->route.segments[segment].variant);
+    if (run.tape != nullptr) run.tape->seek(trace::kNoEvent);
+  }
+  scenario_ = session_->scenario();
+  take_up(run.tape != nullptr ? std::move(run.tape) : tape_of(play::Run(scenario_)));
+  live_ = tape_->live_status().has_value();
+  refresh();
+  return before;
+}
+
+void Document::begin_session(std::optional<size_t> variant) {
+  session_.emplace(segment_ ? course::segment_lesson(*lesson_, *segment_) : lesson_, variant, stops_for_verdicts_);
+  expected_steps_.clear();
+  if (segment_ || !variant || !stops_for_verdicts_) return;
+  course::Evidence evidence(lesson_, variant);
+  evidence.read(play::play_to_end(session_->scenario()), true);
+  for (size_t step = 0; step < lesson_->beats.size(); ++step) expected_steps_.push_back(evidence.beat_at(step).has_value());
+}
+
+void Document::stop_for_verdicts() {
+  stops_for_verdicts_ = true;
+  play_variant(variant());
+}
+
+bool Document::at_lesson_end() const {
+  return session_ && session_->at_last() && (!segment_ || *segment_ + 1 == lesson_->route.segments.size());
+}
+
+bool Document::expects_step(size_t step) const {
+  if (!expected_steps_.empty()) return expected_steps_[step];
+  return course::is_told(session_->lesson(), session_->lesson().beats[step], session_->variant());
 }
 
 std::optional<scenario::Problem> Document::play_live(const LiveTarget& target, bool paced) {
@@ -165,7 +207,7 @@ std::optional<scenario::Problem> Document::play_live(const LiveTarget& target, b
   Result<std::unique_ptr<Tape>> tape = live_tape(scenario_, target, is_course_file());
   if (!tape) return tape.problems().front();
   leave_session();
-  if (lesson_) session_.emplace(lesson_, left_variant_);
+  if (lesson_) begin_session(left_variant_);
   take_up(paced && lesson_ ? paced_tape(std::move(tape.value())) : std::move(tape.value()));
   live_servers_ = target.servers();
   live_ = true;
@@ -175,7 +217,7 @@ std::optional<scenario::Problem> Document::play_live(const LiveTarget& target, b
 
 void Document::play_simulated() {
   if (live_) leave_session();  // Its answers came from the live trace.
-  if (lesson_ && !session_) session_.emplace(lesson_, left_variant_);
+  if (lesson_ && !session_) begin_session(left_variant_);
   if (session_) scenario_ = session_->scenario();
   take_up(tape_of(play::Run(scenario_)));
   live_ = false;
@@ -216,11 +258,14 @@ void Document::show_attempt_followed_by(const std::vector<explore::Move>& more) 
 void Document::go_where(const Document& before) {
   const course::Session* shown = before.session();
   if (shown == nullptr || !session_) return;
-  if (shown->variant()) {
+  if (before.stops_for_verdicts_) stop_for_verdicts();
+  if (before.segment_ && *before.segment_ < lesson_->route.segments.size()) {
+    play_segment(*before.segment_);
+  } else if (shown->variant()) {
     const size_t variant = course::index_of(lesson_->variants, before.lesson()->variants[*shown->variant()].id);
     if (variant < lesson_->variants.size()) play_variant(variant);
   }
-  session_->go_to(course::same_beat(*before.lesson(), shown->beat(), *lesson_), *tape_->run());
+  session_->go_to(course::same_beat(shown->lesson(), shown->beat(), session_->lesson()), *tape_->run());
   refresh();
 }
 

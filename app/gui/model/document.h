@@ -20,6 +20,12 @@ namespace lockstep::gui {
 
 enum class World : uint8_t { kSimulated, kExplored, kLive, kRecorded };
 
+/// A run and the learner's place in it.
+struct LessonRun {
+  std::unique_ptr<Tape> tape = {};
+  std::optional<course::Session> session = {};
+};
+
 class Document {
  public:
   /// Any FILE that the command line names.
@@ -57,8 +63,15 @@ class Document {
   course::Session* session() { return session_ ? &*session_ : nullptr; }
   const course::Session* session() const { return session_ ? &*session_ : nullptr; }
   const course::Lesson* lesson() const { return lesson_.get(); }
-  /// True if a lesson is open and has nothing left to show.
-  bool at_lesson_end() const { return session_ && session_->at_last(); }
+  /// The segment of the lesson's route that is shown; nullopt off the route. The session's steps are then its steps.
+  std::optional<size_t> segment() const { return session_ ? segment_ : std::nullopt; }
+  /// True at the last step of the lesson, or of its route.
+  bool at_lesson_end() const;
+  /// Whether the run is expected to reach this step of the session's lesson.
+  bool expects_step(size_t step) const;
+  /// Restarts the lesson, which from now on also stops for each verdict.
+  void stop_for_verdicts();
+  bool stops_for_verdicts() const { return stops_for_verdicts_; }
 
   /// nullptr if no challenge is open.
   course::Attempt* attempt() { return attempt_ ? &*attempt_ : nullptr; }
@@ -92,6 +105,9 @@ class Document {
   /// Plays the lesson's variant (nullopt: as it is), from the start.
   void play_variant(std::optional<size_t> variant);
   std::optional<size_t> variant() const;
+  /// Shows a segment of the route and returns what was shown. Without a tape it is simulated, and without a session it
+  /// starts from the beginning.
+  LessonRun play_segment(size_t segment, LessonRun run = {});
   /// Asks the predictions from the current position on again. The run and its branches are kept.
   void reset_predictions();
   /// Plays the same scenario on real servers, or again in the simulator.
@@ -117,6 +133,7 @@ class Document {
  private:
   Document(std::string file, std::unique_ptr<Tape> tape);
 
+  void begin_session(std::optional<size_t> variant);
   void leave_session();
   void take_up(std::unique_ptr<Tape> tape);
 
@@ -135,6 +152,9 @@ class Document {
   scenario::Scenario scenario_;
   std::shared_ptr<const course::Lesson> lesson_;
   std::optional<course::Session> session_;
+  std::optional<size_t> segment_;
+  bool stops_for_verdicts_ = false;
+  std::vector<bool> expected_steps_;  ///< of a variant off the route; empty otherwise
   std::optional<course::Attempt> attempt_;
   std::optional<size_t> left_variant_;
   std::vector<explore::Move> told_;

@@ -4,6 +4,8 @@
 #include <utility>
 
 #include "course/catalog/ids.h"
+#include "course/lesson/route.h"
+#include "gui/route/lesson_position.h"
 
 namespace lockstep::gui {
 namespace {
@@ -18,14 +20,34 @@ int64_t next_turn(const Progress& progress) {
 }
 
 /// Answers that have come out, where the learner has chosen one.
-std::map<int32_t, bool> predictions_of(const course::Session& session) {
+std::map<int32_t, bool> predictions_of(const Document& document) {
+  const course::Session& session = *document.session();
+  const size_t first = saved_step(document) - session.beat();
   std::map<int32_t, bool> predictions;
   for (size_t beat = 0; beat < session.lesson().beats.size(); ++beat) {
     if (!session.lesson().beats[beat].predict) continue;
     const course::Quiz quiz = session.quiz(beat);
-    if (quiz.chosen && quiz.answer) predictions[static_cast<int32_t>(beat)] = quiz.chosen == quiz.right;
+    if (quiz.chosen && quiz.answer) predictions[question_key(document, first + beat)] = quiz.chosen == quiz.right;
   }
   return predictions;
+}
+
+/// Every step has been studied. With verdicts as stops of their own, no question has been skipped either.
+bool is_complete(const Document& document, const LessonProgress& lesson) {
+  const size_t step = saved_step(document);
+  const bool studied = document.segment()
+                           ? static_cast<size_t>(lesson.route_steps) >= course::step_count(document.lesson()->route)
+                           : static_cast<size_t>(lesson.parts) > step && step > 0 && document.session()->at_last();
+  return studied && (!document.stops_for_verdicts() || skipped_questions(document, lesson).empty());
+}
+
+course::LessonPlace place_in(const Document& document, const course::LessonPlace& before) {
+  const bool on_route = document.segment().has_value();
+  const std::optional<size_t> variant = on_route ? std::nullopt : document.variant();
+  course::LessonPlace place = {before.version, on_route, variant ? document.lesson()->variants[*variant].id : "",
+                               static_cast<int32_t>(saved_step(document))};
+  if (place != before) ++place.version;
+  return place;
 }
 
 }  // namespace
@@ -76,10 +98,10 @@ void Learner::follow(const Document& document, bool went_on) {
   if (document.attempt() != nullptr) follow_attempt(*document.attempt());
   const course::Session* session = document.session();
   if (session == nullptr) return;
-  const bool still = key_of(session->lesson().id, session->lesson().file) == lesson_ && session->beat() == beat_ &&
+  const bool still = key_of(session->lesson().id, session->lesson().file) == lesson_ && saved_step(document) == beat_ &&
                      document.revision() == revision_;
   revision_ = document.revision();
-  if (!still) follow_lesson(*session, went_on);
+  if (!still) follow_lesson(document, went_on);
 }
 
 void Learner::follow_attempt(const course::Attempt& attempt) {
@@ -94,24 +116,33 @@ void Learner::follow_attempt(const course::Attempt& attempt) {
   learn(news);
 }
 
-void Learner::follow_lesson(const course::Session& session, bool went_on) {
-  const std::string& id = key_of(session.lesson().id, session.lesson().file);
-  const bool same = std::exchange(lesson_, id) == id;
-  const size_t before = std::exchange(beat_, session.beat());
-  Progress known;  // Of this lesson alone: it is compared often.
-  const auto found = progress().lessons.find(id);
-  if (found != progress().lessons.end()) known.lessons.insert(*found);
-  Progress news = known;
-  LessonProgress& lesson = news.lessons[id];
-  lesson.predictions = predictions_of(session);
+LessonProgress Learner::progress_of(const course::Lesson& lesson) const {
+  const auto found = progress().lessons.find(key_of(lesson.id, lesson.file));
+  return found == progress().lessons.end() ? LessonProgress{} : found->second;
+}
+
+void Learner::follow_lesson(const Document& document, bool went_on) {
+  const std::string& id = key_of(document.lesson()->id, document.lesson()->file);
+  const bool on_route = document.segment().has_value();
+  const bool same_lesson = std::exchange(lesson_, id) == id;
+  const bool same = std::exchange(on_route_, on_route) == on_route && same_lesson;
+  const auto before = static_cast<int32_t>(std::exchange(beat_, saved_step(document)));
+  const auto step = static_cast<int32_t>(beat_);
+  const LessonProgress known = progress_of(*document.lesson());
+  LessonProgress lesson = known;
+  for (const auto& [key, right] : predictions_of(document)) lesson.predictions[key] |= right;
   // What was jumped over is not studied.
-  if (same && went_on && beat_ > before && static_cast<int32_t>(before) <= lesson.parts)
-    lesson.parts = std::max(lesson.parts, static_cast<int32_t>(beat_) + 1);
-  const bool through = lesson.parts > static_cast<int32_t>(beat_) && session.at_last();
-  if (through && beat_ > 0 && !lesson.finished) lesson.finished = today_;
-  if (lesson.parts == 0 && lesson.predictions.empty()) return;
-  if (course::merged(known, news) == known) return;
+  int32_t& studied = on_route ? lesson.route_steps : lesson.parts;
+  const bool stepped = same && went_on && step > before;
+  if (stepped && before <= studied) studied = std::max(studied, step + 1);
+  if (!lesson.finished && is_complete(document, lesson)) lesson.finished = today_;
+  // A jump ahead, or a link to some moment, does not move the learner's place.
+  const bool keeps_place = on_route ? step < studied : stepped || (same && step < before && !known.place.on_route);
+  if (document.stops_for_verdicts() && keeps_place) lesson.place = place_in(document, known.place);
+  if (lesson == known) return;
   lesson.turn = next_turn(progress());
+  Progress news;
+  news.lessons[id] = lesson;
   learn(news);
 }
 

@@ -19,6 +19,8 @@ class Learner {
   Learner(std::string file, const std::vector<course::Topic>& topics) : file_(std::move(file)), topics_(topics) {}
 
   const course::Progress& progress() const { return file_.progress(); }
+  /// Empty if the lesson has not been started.
+  course::LessonProgress progress_of(const course::Lesson& lesson) const;
   course::Day today() const { return today_; }
   const course::Next& next() const { return next_; }
   /// Until the interview; empty: there is none ahead.
@@ -48,7 +50,7 @@ class Learner {
 
  private:
   void take_notice(const std::optional<scenario::Problem>& problem);
-  void follow_lesson(const course::Session& session, bool went_on);
+  void follow_lesson(const Document& document, bool went_on);
   void follow_attempt(const course::Attempt& attempt);
 
   course::ProgressFile file_;
@@ -62,6 +64,7 @@ class Learner {
   std::string lesson_;     // that is open
   size_t beat_ = 0;        // where it was,
   uint64_t revision_ = 0;  // and the document
+  bool on_route_ = false;
   mutable std::map<std::pair<std::string, std::string>, std::string> keys_;
 };
 

@@ -38,9 +38,19 @@ std::string scripted_fault_keys(const Document& document) {
   return keys;
 }
 
-bool lesson_needs_timeline(const course::Lesson& lesson) {
+/// On a route, this looks at all of its segments, so that the layout stays the same throughout.
+template <class Predicate>
+bool any_step(const Document& document, const Predicate& matches) {
+  const auto any_in = [&](const auto& steps) { return std::any_of(steps.begin(), steps.end(), matches); };
+  if (!document.segment()) return any_in(document.lesson()->beats);
+  const std::vector<course::Segment>& segments = document.lesson()->route.segments;
+  return std::any_of(segments.begin(), segments.end(), [&](const course::Segment& one) { return any_in(one.steps); });
+}
+
+bool lesson_needs_timeline(const Document& document) {
+  const course::Lesson& lesson = *document.lesson();
   const bool introduces_stage = scene::hidden_parts(lesson.beats.front().stage_hide).servers;
-  return std::any_of(lesson.beats.begin(), lesson.beats.end(), [&](const course::Beat& step) {
+  return any_step(document, [&](const course::Beat& step) {
     const bool about_timing = step.focus.starts_with("/sessions/") || step.focus.starts_with("/links/");
     return (about_timing && !introduces_stage) || step.text.en.find("timeline") != std::string::npos;
   });
@@ -58,8 +68,7 @@ bool needs_tab(const Document& document, const View& view, Tab tab, i18n::Key na
   const std::string title = i18n::tr(trace::Language::kEn, name);
   const std::string plain = title + " tab";
   const std::string emphasized = title + "* tab";
-  const auto& steps = document.lesson()->beats;
-  return std::any_of(steps.begin(), steps.end(), [&](const course::Beat& step) {
+  return any_step(document, [&](const course::Beat& step) {
     return step.text.en.find(plain) != std::string::npos || step.text.en.find(emphasized) != std::string::npos;
   });
 }
@@ -71,6 +80,7 @@ bool keeps_narration(const Document& document, const View& view) {
 bool needs_variants(const Document& document, const View& view) {
   const course::Session* session = document.session();
   if (session == nullptr) return false;
+  if (document.segment()) return shows_all_faults(document, view) || document.at_lesson_end();
   return shows_all_faults(document, view) || !session->has_open_question() || session->at_last() ||
          session->variant().has_value() || session->shown().text.en.find("variant") != std::string::npos;
 }
@@ -80,7 +90,7 @@ bool shows_timeline(const Document& document, const View& view) {
   if (view.timeline_open) return *view.timeline_open;
   // A challenge is about the order of events.
   return shows_all_controls(document, view) || document.lesson() == nullptr ||
-         lesson_needs_timeline(*document.lesson());
+         lesson_needs_timeline(document);
 }
 
 bool shows_all_faults(const Document& document, const View& view) {

@@ -3,7 +3,9 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
+#include <string>
 
 #include "gui/model/tape.h"
 
@@ -19,11 +21,16 @@ struct Playback {
   TimeUs now_us = 0;                  ///< the playhead: from the position's event on, before the next one's
   std::optional<int64_t> until = {};  ///< playing stops once this event has been reached
   bool waiting = false;               ///< for a live run to reach the lesson's next step
+  std::optional<size_t> skip_to = {};  ///< a lesson step to show as soon as the live run has reached it
+  std::string focus = {};              ///< with `until`: what the step that is being played to is about
+  std::optional<TimeUs> slow_from_us = {};  ///< with `until`: when the message that brings that step about is sent
 
   /// To where the tape stands.
   void settle(const Tape& tape);
   /// Moves on by this much wall time. Stops at the end.
-  void advance(Tape& tape, double seconds);
+  void advance(Tape& tape, double seconds) { advance(tape, seconds, {}); }
+  /// Without `until`, also stops after an event for which `pauses` returns true.
+  void advance(Tape& tape, double seconds, const std::function<bool()>& pauses);
 };
 
 }  // namespace lockstep::gui

@@ -71,6 +71,21 @@ void Presenter::follow(const course::Session* session) {
   if (session->at_last()) slides_.push_back(Slide::kSummary);
 }
 
+void Presenter::follow_stop(const course::Session& session, bool summarizes) {
+  const bool same = lesson_ == &session.lesson() && variant_ == session.variant() && beat_ == session.beat() &&
+                    verdict_ == session.verdict();
+  lesson_ = &session.lesson();
+  variant_ = session.variant();
+  beat_ = session.beat();
+  verdict_ = session.verdict();
+  asked_ = verdict_.value_or(0);
+  slides_.clear();
+  if (verdict_) slides_ = {Slide::kQuestion, Slide::kAnswer};
+  if (session.narrates()) slides_.push_back(Slide::kText);
+  if (summarizes) slides_.push_back(Slide::kSummary);
+  at_ = same ? std::min(at_, slides_.size() - 1) : 0;
+}
+
 bool Presenter::next() {
   if (at_ + 1 >= slides_.size()) return false;
   ++at_;

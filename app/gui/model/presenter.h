@@ -31,6 +31,8 @@ class Presenter {
 
   /// Takes notice of where the story is: once a frame.
   void follow(const course::Session* session);
+  /// The same for a session that stops for verdicts. `summarizes`: the summary follows this stop.
+  void follow_stop(const course::Session& session, bool summarizes);
   Slide slide() const { return slides_.empty() ? Slide::kText : slides_[at_]; }
   /// The beat whose question a kQuestion or kAnswer is about.
   size_t asked() const { return asked_; }
@@ -56,6 +58,7 @@ class Presenter {
   std::optional<size_t> variant_;
   std::optional<size_t> beat_;
   size_t asked_ = 0;
+  std::optional<size_t> verdict_;
   std::vector<std::optional<size_t>> answered_at_;  // by question: the beat with which its answer came
   std::vector<Slide> slides_;
   size_t at_ = 0;

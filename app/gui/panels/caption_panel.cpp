@@ -30,6 +30,8 @@ class SlideView {
     const course::Session& session = *frame_.document.session();
     const course::Lesson& lesson = session.lesson();
     const course::Beat& beat = lesson.beats[step];
+    const size_t segment = frame_.document.segment().value_or(0);
+    const scenario::Text& title = segment == 0 ? lesson.title : frame_.document.lesson()->route.segments[segment].title;
     const bool chinese = ui_.chinese();
     if (slide == Slide::kSummary)
       return column("caption text", room_, [&] { draw_prose(ui_, lesson.summary.in(chinese)); });
@@ -40,7 +42,7 @@ class SlideView {
     };
     column("caption text", beat.predict ? left : room_, [&] {
       if (slide == Slide::kText) {
-        if (step == 0) paragraph(ui_, lesson.title.in(chinese), kTitleText);
+        if (step == 0) paragraph(ui_, title.in(chinese), kTitleText);
         return draw_prose(ui_, beat.text.in(chinese));
       }
       draw_question();

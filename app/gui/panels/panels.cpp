@@ -1,4 +1,5 @@
 #include "gui/panels/panel.h"
+#include "gui/route/route_comparison.h"
 #include "gui/sandbox/sandbox_ui.h"
 #include "gui/side_by_side/side_by_side.h"
 
@@ -18,6 +19,7 @@ std::vector<std::unique_ptr<Panel>> all_panels() {
   panels.push_back(page_panel());
   panels.push_back(connect_panel());
   panels.push_back(join_panel());
+  panels.push_back(comparison_panel());
   panels.push_back(pair_panel());
   panels.push_back(search_panel());
   panels.push_back(take_panel());

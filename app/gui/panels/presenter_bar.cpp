@@ -7,9 +7,12 @@
 
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/faults.h"
+#include "gui/model/commands/lesson.h"
 #include "gui/model/commands/navigation.h"
 #include "gui/model/commands/presenter.h"
 #include "gui/model/interventions.h"
+#include "gui/route/lesson_position.h"
+#include "gui/route/route_view.h"
 #include "gui/widgets/controls.h"
 #include "i18n/messages.h"
 
@@ -37,13 +40,8 @@ std::string presented_step(const Frame& frame) {
   const course::Session* session = document.session();
   if (session == nullptr)
     return i18n::tr(frame.ui.language, "gui.step", document.tape().position() + 1, document.trace().size());
-  size_t step = 0;
-  size_t steps = 0;
-  for (const course::Beat& beat : session->lesson().beats) {
-    if (is_told(session->lesson(), beat, session->variant())) ++steps;
-    if (&beat == &session->shown()) step = steps;
-  }
-  return i18n::tr(frame.ui.language, "gui.beat", step, steps);
+  const StepCounter counter = step_counter(document);
+  return i18n::tr(frame.ui.language, "gui.beat", counter.number, counter.total);
 }
 
 void draw_presenter_bar(const Frame& frame, scene::Rect rect) {
@@ -54,7 +52,7 @@ void draw_presenter_bar(const Frame& frame, scene::Rect rect) {
   const float left = rect.x + ui.width(status, kSmallDim) + ui.em(1);
   float right = rect.right();
   const auto add = [&](ButtonSpec spec, const AnyCommand& command) {
-    spec.key = frame.key_of(command);
+    spec.key = command.is<cmd::NextStep>() ? "Enter" : frame.key_of(command);
     spec.frame = false;
     spec.tight = true;
     const float width = button_size(ui, spec).w;
@@ -62,6 +60,7 @@ void draw_presenter_bar(const Frame& frame, scene::Rect rect) {
     if (right >= left && button(ui, spec, {right, rect.y, width, rect.h})) frame.ask(command);
   };
   const bool fencing = other_rule({frame.document.snapshot(), frame.document.scenario(), frame.possible}) == "none";
+  if (route_goes_on(frame.document)) add({.id = "presenter/next", .text = continue_text(frame), .on = true}, cmd::NextStep{});
   add({.id = "presenter/keys", .text = frame.words("presenter.keys")}, cmd::ToggleHelp{});
   add({.id = "presenter/fencing",
        .text = frame.words(fencing ? "gui.fencing_on" : "gui.fencing_off"),

@@ -4,6 +4,7 @@
 #include <map>
 #include <optional>
 #include <span>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -12,6 +13,7 @@
 #include "gui/model/lesson_controls.h"
 #include "gui/pages/chapter_navigation.h"
 #include "gui/panels/panel.h"
+#include "gui/route/lesson_position.h"
 #include "gui/sandbox/sandbox_ui.h"
 #include "gui/tabs/tabs.h"
 #include "gui/widgets/controls.h"
@@ -25,6 +27,7 @@ namespace {
 using scene::Rect;
 
 using Tabs = std::span<const TabSpec>;
+using ShownStep = std::tuple<std::string, size_t, bool>;
 
 class SidePanel final : public Panel {
  public:
@@ -116,7 +119,8 @@ class SidePanel final : public Panel {
 
   void rewind_on_new_step(const Frame& frame) {
     const course::Session* session = frame.document.session();
-    const std::pair<std::string, size_t> step = {frame.document.id(), session != nullptr ? session->beat() : 0};
+    ShownStep step = {frame.document.id(), 0, true};
+    if (session != nullptr) step = {frame.document.id(), saved_step(frame.document), session->narrates()};
     if (std::exchange(step_, step) == step) return;
     ImGui::SetScrollY(0);
     frame.view.clock_s = 0;  // The scroll position applies in the next frame.
@@ -182,7 +186,7 @@ class SidePanel final : public Panel {
   std::unique_ptr<TabContent> challenge_ = challenge_tab();
   std::unique_ptr<TabContent> class_ = class_tab();
   std::unique_ptr<TabContent> sandbox_ = sandbox_tab();
-  std::pair<std::string, size_t> step_;  // the document and step whose narration was drawn last
+  ShownStep step_;  // the document and step whose narration was drawn last
 };
 
 }  // namespace

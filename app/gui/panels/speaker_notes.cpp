@@ -6,6 +6,7 @@
 
 #include "course/lesson/quiz.h"
 #include "gui/panels/presenter_bar.h"
+#include "gui/route/lesson_position.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/flow.h"
 #include "gui/widgets/pane.h"
@@ -34,6 +35,10 @@ void draw_next(const Frame& frame, const course::Session& session) {
     if (!is_told(session.lesson(), beats[beat], session.variant())) continue;
     heading(frame.ui, frame.word("gui.notes_next"));
     return draw_prose(frame.ui, beats[beat].text.in(frame.ui.chinese()), scene::Role::kTextDim);
+  }
+  if (const course::Segment* next = next_segment(frame.document)) {
+    heading(frame.ui, frame.words("gui.notes_next") + "  ·  " + next->action.in(frame.ui.chinese()));
+    return draw_prose(frame.ui, next->steps.front().text.in(frame.ui.chinese()), scene::Role::kTextDim);
   }
   heading(frame.ui, frame.word("gui.summary"));
   draw_prose(frame.ui, session.lesson().summary.in(frame.ui.chinese()), scene::Role::kTextDim);

@@ -25,6 +25,11 @@ class ScaledMeasure final : public scene::TextMeasure {
   float px_;
 };
 
+std::string step_focus(const Document& document, const Playback& playback) {
+  if (document.session() == nullptr) return {};
+  return playback.until && document.stops_for_verdicts() ? playback.focus : document.session()->focus();
+}
+
 }  // namespace
 
 bool step_hides_parts(const Document& document, const View& view) {
@@ -50,7 +55,7 @@ scene::StageInput stage_input(const Document& document, const View& view, const 
           .event = event ? &*event : nullptr,
           .unfolded = view.unfolded,
           .hidden = hidden_parts(document, view),
-          .focus = document.session() != nullptr ? document.session()->shown().focus : std::string(),
+          .focus = step_focus(document, view.playback),
           .history = &document.trace()};
 }
 

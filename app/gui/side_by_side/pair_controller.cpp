@@ -5,6 +5,8 @@
 
 #include "gui/controllers/controller.h"
 #include "gui/controllers/signals.h"
+#include "gui/route/lesson_position.h"
+#include "gui/route/route_comparison.h"
 #include "gui/side_by_side/run_pair.h"
 #include "gui/side_by_side/side_by_side.h"
 
@@ -43,13 +45,21 @@ class PairController final : public Controller {
     });
   }
 
+  /// The runs of the route's comparison if that is open, or else the original and the selected variant.
+  RunPair::Selection selection() const {
+    const auto number = [](const ComparedSide& side) { return side.variant ? *side.variant + 1 : 0; };
+    const auto& sides = workspace_.models.get<RouteState>().comparison;
+    if (sides && sides->front().variant != sides->back().variant) return {number(sides->front()), number(sides->back())};
+    return {0, document().variant().value_or(0) + 1};
+  }
+
   void open() {
     const course::Lesson* lesson = document().lesson();
     if (lesson == nullptr || lesson->variants.empty()) return notify("pair.no_variants");
     lesson_ = *lesson;
-    state_.pair = std::make_unique<RunPair>(lesson_, RunPair::Selection{0, document().variant().value_or(0) + 1});
+    state_.pair = std::make_unique<RunPair>(lesson_, selection());
     const course::Session* session = document().session();
-    state_.concealed = session == nullptr || session->has_open_question();
+    state_.concealed = session == nullptr || session->has_open_question() || next_segment(document()) != nullptr;
     if (!tape().runs_by_itself()) view_.playback.playing = false;
     view_.page = view_.below = Page::kNone;
     view_.searching = view_.help = view_.welcome = view_.contents.focused = false;

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "course/lesson/quiz.h"
 #include "course/lesson/sweep.h"
 #include "gui/model/commands/faults.h"
 #include "gui/model/commands/lesson.h"
@@ -12,122 +11,44 @@
 #include "gui/model/commands/study.h"
 #include "gui/model/lesson_controls.h"
 #include "gui/panels/panel.h"
+#include "gui/route/lesson_position.h"
+#include "gui/route/route_view.h"
 #include "gui/sandbox/sandbox_ui.h"
 #include "gui/side_by_side/pair_commands.h"
-#include "gui/widgets/choice.h"
+#include "gui/tabs/prediction_view.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/flow.h"
 #include "gui/widgets/prose_view.h"
 #include "i18n/messages.h"
-#include "trace/conditions.h"
 
 namespace lockstep::gui {
 namespace {
 
 using scene::Role;
 
-ChoiceLook look_of(const course::Quiz& quiz, size_t option) {
-  if (quiz.answer) {
-    if (quiz.right && *quiz.right == option) return ChoiceLook::kRight;
-    return quiz.chosen && *quiz.chosen == option ? ChoiceLook::kWrong : ChoiceLook::kPlain;
-  }
-  return quiz.chosen && *quiz.chosen == option ? ChoiceLook::kChosen : ChoiceLook::kPlain;
-}
-
-void draw_answer(const Frame& frame, const course::Prediction& predict, const course::Quiz& quiz, bool explain) {
-  const Ui& ui = frame.ui;
-  if (!quiz.answer) {
-    paragraph(ui, frame.word(quiz.chosen ? "gui.not_yet_known" : "gui.ask_first"), kDimText);
-    return;
-  }
-  const bool right = quiz.chosen && quiz.right && *quiz.chosen == *quiz.right;
-  const Role role = !quiz.chosen ? Role::kAccent : right ? Role::kOk : Role::kDanger;
-  if (quiz.chosen) {
-    paragraph(ui, frame.word(right ? "gui.right" : "gui.wrong"), {.font = scene::Font::kBold, .ink = {.role = role}});
-  }
-  flow(ui, {{.text = frame.words("gui.answer_is"), .style = kDimText},
-            {.text = quiz.right ? predict.options[*quiz.right].text.in(ui.chinese())
-                                : trace::to_text(quiz.answer->value)}});
-  const int64_t event = quiz.answer->event.value_or(quiz.answer->at);
-  if (event >= 0) {
-    const std::string link = flow(ui, {{.text = frame.words("gui.decided_by"), .style = kDimText},
-                                       {.text = "#" + std::to_string(event + 1),
-                                        .style = {.ink = {.role = Role::kAccent}},
-                                        .link = "lesson/decided"}});
-    if (!link.empty()) frame.ask(cmd::Seek{event});
-  }
-  if (!explain) return;
-  gap(ui, 0.4f);
-  draw_aside(frame.ui, course::feedback(predict, quiz.right, ui.chinese()), role);
-}
-
-void draw_prediction(const Frame& frame, const course::Session& session) {
-  const course::Beat& beat = session.shown();
-  if (!beat.predict) return;
-  const bool chinese = frame.ui.chinese();
-  const course::Quiz quiz = session.quiz(session.beat());
-  heading(frame.ui, frame.word("gui.predict"));
-  paragraph(frame.ui, beat.predict->ask.in(chinese), kStrongText);
-  gap(frame.ui, 0.5f);
-  const std::vector<size_t> order = course::option_order(*beat.predict, frame.view.quiz_seed());
-  for (size_t place = 0; place < order.size(); ++place) {
-    const size_t i = order[place];
-    if (choice(frame.ui, {.id = "lesson/option/" + std::to_string(i + 1),
-                          .marker = std::to_string(place + 1),
-                          .text = beat.predict->options[i].text.in(chinese),
-                          .look = look_of(quiz, i),
-                          .enabled = !quiz.answer}))
-      frame.ask(cmd::Answer{place});
-  }
-  draw_answer(frame, *beat.predict, quiz, true);
-}
-
-void draw_earlier_prediction(const Frame& frame, const course::Session& session, size_t beat) {
-  const course::Prediction& predict = *session.lesson().beats[beat].predict;
-  const course::Quiz quiz = session.quiz(beat);
-  heading(frame.ui, frame.word("gui.your_prediction"));
-  paragraph(frame.ui, predict.ask.in(frame.ui.chinese()), kDimText);
-  if (quiz.chosen != quiz.right)
-    paragraph(frame.ui, "“" + predict.options[*quiz.chosen].text.in(frame.ui.chinese()) + "”");
-  draw_answer(frame, predict, quiz, session.just_revealed(beat));
-}
-
-/// Each result is explained on the step that reveals it. After that, the latest stays only where there is room.
-void draw_earlier_predictions(const Frame& frame, const course::Session& session) {
-  std::optional<size_t> latest;
-  bool room = !session.shown().predict && !(frame.view.interactive && session.at_last());
-  for (size_t beat = 0; beat < session.beat(); ++beat) {
-    if (!session.lesson().beats[beat].predict || !session.quiz(beat).chosen) continue;
-    latest = beat;
-    if (!session.just_revealed(beat)) continue;
-    draw_earlier_prediction(frame, session, beat);
-    room = false;
-  }
-  if (latest && room) draw_earlier_prediction(frame, session, *latest);
-}
-
 void draw_steps(const Frame& frame, const course::Session& session) {
   const Ui& ui = frame.ui;
+  const Document& document = frame.document;
+  const bool ends = session.at_last() && !route_goes_on(document);
   gap(ui, 0.9f);
-  const ImVec2 at = ImGui::GetCursorScreenPos();
-  ButtonSpec next = {.id = "lesson/next",
-                     .text = frame.words("gui.next"),
-                     .key = "Enter",
-                     .enabled = !session.at_last(),
-                     .primary = !session.at_last() && !session.asks()};
-  ButtonSpec back = {.id = "lesson/back", .text = frame.words("gui.previous"), .enabled = !session.at_first()};
-  const scene::Size next_size = button_size(ui, next);
-  const scene::Size back_size = button_size(ui, back);
-  if (button(ui, next, {at.x, at.y, next_size.w, next_size.h})) frame.ask(cmd::NextStep{});
-  const float behind = at.x + next_size.w + ui.em(0.5f);
-  if (button(ui, back, {behind, at.y, back_size.w, back_size.h})) frame.ask(cmd::PreviousStep{});
-  if (session.at_last()) {
-    const ButtonSpec on = {
-        .id = "lesson/go-on", .text = frame.words("gui.go_on"), .key = frame.key_of(cmd::Continue{}), .primary = true};
-    const scene::Size size = button_size(ui, on);
-    if (button(ui, on, {behind + back_size.w + ui.em(0.5f), at.y, size.w, size.h})) frame.ask(cmd::Continue{});
+  {
+    ButtonRow buttons(ui, {});
+    const auto add = [&](const ButtonSpec& spec, const AnyCommand& command) {
+      if (buttons.add(spec)) frame.ask(command);
+    };
+    const bool enter_goes_on = ends && frame.view.follows_routes;
+    if (!enter_goes_on) {
+      add({.id = "lesson/next", .text = continue_text(frame), .key = "Enter", .enabled = !ends,
+           .primary = !ends && !session.asks()}, cmd::NextStep{});
+    }
+    const bool at_start = session.at_first() && document.segment().value_or(0) == 0;
+    add({.id = "lesson/back", .text = frame.words("gui.previous"), .enabled = !at_start}, cmd::PreviousStep{});
+    if (ends) {
+      add({.id = "lesson/go-on", .text = frame.words("gui.go_on"),
+           .key = enter_goes_on ? "Enter" : frame.key_of(cmd::Continue{}), .primary = true}, cmd::Continue{});
+    }
+    if (enter_goes_on) add_skipped_button(frame, buttons);
   }
-  ImGui::SetCursorScreenPos({at.x, at.y + next_size.h});
   gap(ui, 0.2f);
   if (frame.view.playback.until) paragraph(ui, frame.word("gui.play_there"), kSmallDim);
   if (frame.view.playback.waiting) paragraph(ui, frame.word("gui.live_waiting"), kSmallDim);
@@ -256,14 +177,6 @@ void draw_variants(const Frame& frame, const course::Session& session) {
   if (row(frame.ui, compare)) frame.ask(cmd::OpenPair{});
 }
 
-/// How many of the lesson's first `end` beats this variant tells.
-size_t told_before(const course::Session& session, size_t end) {
-  const auto& beats = session.lesson().beats;
-  return static_cast<size_t>(
-      std::count_if(beats.begin(), beats.begin() + static_cast<ptrdiff_t>(end),
-                    [&](const course::Beat& beat) { return is_told(session.lesson(), beat, session.variant()); }));
-}
-
 /// How long it takes, and what one should know before: each leads there.
 void draw_preparation(const Frame& frame, const course::Lesson& lesson) {
   const Ui& ui = frame.ui;
@@ -286,21 +199,20 @@ void draw_preparation(const Frame& frame, const course::Lesson& lesson) {
 void draw_story(const Frame& frame, const course::Session& session) {
   const Ui& ui = frame.ui;
   const auto& lesson = session.lesson();
-  const std::string part = std::to_string(told_before(session, session.beat() + 1));
-  const std::string parts = std::to_string(told_before(session, lesson.beats.size()));
-  paragraph(ui, frame.say("gui.beat", {part, parts}), kSmallDim);
+  draw_step_heading(frame);
   gap(ui, 0.3f);
-  draw_prose(ui, session.shown().text.in(ui.chinese()));
-  if (session.at_first() && !lesson.objectives.empty()) {
+  if (session.verdict()) draw_verdict(frame, session);
+  if (session.narrates()) draw_prose(ui, session.shown().text.in(ui.chinese()));
+  const bool begins = session.at_first() && frame.document.segment().value_or(0) == 0;
+  if (begins && !lesson.objectives.empty()) {
     heading(ui, frame.word("gui.objectives"));
     for (const scenario::Text& objective : lesson.objectives) {
       flow(ui, {{.text = objective.in(ui.chinese())}}, {.indent = ui.em(1.2f), .marker = "•"});
     }
   }
-  if (session.at_first()) draw_preparation(frame, lesson);
-  draw_earlier_predictions(frame, session);
-  draw_prediction(frame, session);
-  if (session.at_last()) {
+  if (begins) draw_preparation(frame, lesson);
+  if (session.narrates()) draw_predictions(frame, session);
+  if (session.at_last() && !route_goes_on(frame.document)) {
     heading(ui, frame.word("gui.summary"));
     draw_prose(ui, lesson.summary.in(ui.chinese()));
   }

@@ -45,14 +45,14 @@ class BrowserApp {
               .today = today,
               .panels = saved_.panels}) {
     i18n::set_diagnostic_language(saved_.language);
-    if (app_.open(saved_.file).empty()) {
-      app_.turn_to(saved_.variant, std::max(0, saved_.part));
-    } else {
-      static_cast<void>(app_.open(""));  // An uploaded file does not survive a reload.
-    }
+    const bool reopened = app_.open(saved_.file).empty();
+    if (!reopened) static_cast<void>(app_.open(""));  // An uploaded file does not survive a reload.
     app_.learner().keep();
+    app_.start_for_user();
+    if (reopened && (saved_.part > 0 || !saved_.variant.empty()))
+      app_.turn_to(saved_.variant, std::max(0, saved_.part));
     app_.view().chance = std::chrono::system_clock::now().time_since_epoch().count();
-    app_.view().interactive = app_.view().follows_routes = app_.view().welcome = true;
+    app_.view().welcome = true;
   }
 
   /// `scale`: canvas pixels per CSS pixel.

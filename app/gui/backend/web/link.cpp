@@ -8,6 +8,9 @@
 
 #include "course/catalog/ids.h"
 #include "course/lesson/reading.h"
+#include "course/lesson/route.h"
+#include "gui/route/lesson_position.h"
+#include "gui/route/route_commands.h"
 #include "platform/data_folder.h"
 
 namespace lockstep::gui {
@@ -49,6 +52,17 @@ std::string open_linked_lesson(App& app, LinkFields fields) {
   const auto loaded = course::load_lesson(file);
   const course::Lesson lesson = loaded ? loaded.value() : course::Lesson();  // A challenge has no steps or variants.
 
+  if (!fields.contains("variant") && !fields.contains("step")) {
+    const size_t steps = course::step_count(lesson.route);
+    const bool names_step = fields.contains("route");
+    const size_t step = step_number(fields["route"]);
+    if (names_step && (step < 1 || step > steps))
+      return i18n::tr(language, "web.link.step", id, fields["route"], steps);
+    if (const auto problems = app.open(file); !problems.empty()) return scenario::describe(problems.front());
+    if (names_step) app.perform(cmd::ShowRouteStep{step - 1});
+    return {};
+  }
+
   const std::string& variant = fields["variant"];
   const auto number = variant.empty() ? std::nullopt : std::optional(course::index_of(lesson.variants, variant));
   if (number && *number >= lesson.variants.size()) {
@@ -75,7 +89,7 @@ std::string follow_link(App& app, const std::string& fragment) {
     language = field.mapped() == "en" ? trace::Language::kEn : trace::Language::kZh;
   }
   for (const auto& [name, value] : fields) {
-    const bool known = name == "lesson" || name == "variant" || name == "step";
+    const bool known = name == "lesson" || name == "variant" || name == "step" || name == "route";
     if (!known || !fields.contains("lesson")) return i18n::tr(language, "web.link.format", fragment);
   }
   return fields.empty() ? "" : open_linked_lesson(app, fields);
@@ -87,7 +101,9 @@ std::string link_to(const App& app) {
   if (app.view().page != Page::kNone || !document.file().starts_with(platform::data_folder() + "/")) return {};
   if (session == nullptr && document.attempt() == nullptr) return {};
   std::string link = "lesson=" + document.id();
-  if (session != nullptr) {
+  if (document.segment()) {
+    link += "&route=" + std::to_string(saved_step(document) + 1);
+  } else if (session != nullptr) {
     if (const auto variant = session->variant()) link += "&variant=" + session->lesson().variants[*variant].id;
     const std::vector<size_t> steps = steps_in(session->lesson(), session->variant());
     link += "&step=" + std::to_string(std::upper_bound(steps.begin(), steps.end(), session->beat()) - steps.begin());

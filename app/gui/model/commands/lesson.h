@@ -22,7 +22,7 @@ struct SaveDraft {};
 struct NextStep {};
 struct PreviousStep {};
 struct GoToStep {
-  std::string variant;  ///< empty: the current one
+  std::string variant;  ///< empty: the lesson's own scenario, or the current variant in a version 1 drive script
   size_t step = 0;
 };
 struct Answer {

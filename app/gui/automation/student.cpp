@@ -1,0 +1,53 @@
+#include "gui/automation/student.h"
+
+#include <fmt/core.h>
+
+#include <chrono>
+
+#include "gui/route/lesson_position.h"
+#include "gui/route/route_comparison.h"
+
+namespace lockstep::gui {
+
+std::string Student::read() {
+  const course::Session& session = *app_.document().session();
+  const bool asks = app_.view().follows_routes ? session.asks() : session.shown().predict.has_value();
+  // The answer varies with the stop, so that both verdicts occur.
+  if (asks && !press(std::to_string(1 + stop_ % session.shown().predict->options.size())))
+    return "selecting an answer has no effect";
+  return app_.items().illegible();
+}
+
+std::string Student::go_on() {
+  const StepCounter before = step_counter(app_.document());
+  if (!press("enter")) return "\"next\" has no effect";
+  if (!wait_for_live_run()) return "the live run did not reach the next step";
+  if (app_.view().playback.until) press("enter");  // Skips the animation.
+  ++stop_;
+  if (!app_.view().follows_routes) return {};
+  const StepCounter after = step_counter(app_.document());
+  if (after.total == before.total && after.number >= before.number && after.number <= before.number + 1) return {};
+  return fmt::format("the step counter jumped from {} of {} to {} of {}", before.number, before.total, after.number, after.total);
+}
+
+bool Student::is_done() const {
+  return comparison_is_open(app_.models()) || (app_.document().session()->at_last() && !route_goes_on(app_.document()));
+}
+
+bool Student::press(const std::string& key) {
+  const uint64_t before = Hands::looks();
+  KeyPress press;
+  static_cast<void>(key_named(key, press));
+  hands_.press(press);
+  return Hands::looks() != before;
+}
+
+bool Student::wait_for_live_run() {
+  if (!app_.view().playback.waiting) return true;
+  const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(2);
+  while (app_.view().playback.waiting && std::chrono::steady_clock::now() < deadline) hands_.frame();
+  hands_.settle();
+  return !app_.view().playback.waiting;
+}
+
+}  // namespace lockstep::gui

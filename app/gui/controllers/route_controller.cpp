@@ -1,0 +1,202 @@
+// Leads from one segment of a lesson's route to the next, and opens a lesson where the learner left it.
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include "course/lesson/route.h"
+#include "gui/controllers/controller.h"
+#include "gui/controllers/signals.h"
+#include "gui/gui.h"
+#include "gui/model/commands/live.h"
+#include "gui/model/commands/study.h"
+#include "gui/model/learner.h"
+#include "gui/route/lesson_position.h"
+#include "gui/route/route_commands.h"
+#include "gui/route/route_comparison.h"
+#include "gui/route/route_runs.h"
+
+namespace lockstep::gui {
+namespace {
+
+class RouteController final : public Controller {
+ public:
+  RouteController(Workspace& workspace, const GuiOptions& options)
+      : Controller(workspace), starts_presenting_(!options.presents.empty()) {
+    workspace.models.publish(state_);
+    on<cmd::DocumentReplaced>([this] { open_lesson(); });
+    on<cmd::ResumeLesson>([this] { open_lesson(); });
+    on<cmd::ShowRouteStep>([this](const auto& command) {
+      if (has_route()) show(course::position_of(lesson().route, command.number));
+    });
+    on<cmd::AdvanceRoute>([this] { advance(); });
+    on<cmd::RewindRoute>([this] { rewind(); });
+    on<cmd::CloseComparison>([this] {
+      if (!std::exchange(view_.help, false)) state_.comparison.reset();
+    });
+    on<cmd::Continue>([this] { state_.comparison.reset(); });
+    on<cmd::AnswerSkipped>([this] { answer_skipped(); });
+    on<cmd::StartLive>([this] { before_live_run(); });
+  }
+
+  void update(double /*seconds*/) override {
+    const std::optional<size_t> segment = document().segment();
+    if (!segment || std::exchange(lesson_, document().lesson()) != document().lesson()) forget_runs();
+    if (std::exchange(stays_live_, false) && segment) show({*segment, document().session()->beat()});
+    const bool live = document().world() == World::kLive;
+    if (live || !segment || !runs_.why_simulated(lesson(), *segment))
+      runs_.run_on(live ? std::optional(view_.connect.target) : std::nullopt);
+    if (!segment) return;
+    state_.why_simulated = runs_.why_simulated(lesson(), *segment);
+    // A segment begins at its first step also after a switch between simulated and live.
+    if (std::exchange(tape_, &tape()) != &tape() && tape().position() == trace::kNoEvent && *segment > 0)
+      workspace_.run(cmd::SkipToStep{0});
+    runs_.record_ahead(document());
+  }
+
+  /// A reloaded file or a link may have replaced the run since the last frame.
+  void before_draw() override {
+    if (!document().segment() || document().lesson() != lesson_) forget_runs();
+  }
+
+  std::optional<double> wake_after() const override {
+    constexpr double kPollSeconds = 0.2;
+    return runs_.is_recording() ? std::optional(kPollSeconds) : std::nullopt;
+  }
+
+ private:
+  const course::Lesson& lesson() const { return *document().lesson(); }
+  bool has_route() const { return document().lesson() != nullptr && !lesson().route.segments.empty(); }
+  course::LessonProgress progress() const { return workspace_.models.get<Learner>().progress_of(lesson()); }
+
+  void forget_runs() {
+    runs_.clear();
+    state_ = {};
+  }
+
+  void open_lesson() {
+    forget_runs();
+    lesson_ = document().lesson();
+    if (!view_.follows_routes || document().session() == nullptr) return;
+    // The next lesson also runs live, but the user's own servers are used only on request.
+    const std::optional<LiveTarget> target = runs_.target();
+    runs_.run_on(std::nullopt);
+    document().stop_for_verdicts();
+    const bool presenting = std::exchange(starts_presenting_, false) || view_.presenter.on();
+    if (presenting || !go_to_saved_place() || document().at_lesson_end()) restart();
+    stays_live_ = target && target->address.empty() && has_route();
+    if (!stays_live_) return;
+    runs_.clear();
+    runs_.run_on(LiveTarget{});
+  }
+
+  /// False if there is none, or the lesson no longer has it.
+  bool go_to_saved_place() {
+    const course::LessonProgress saved = progress();
+    course::LessonPlace place = saved.place;
+    if (place.version == 0 && !saved.finished) place.step = std::max(0, saved.parts - 1);  // saved by version 0.1.0
+    const auto step = static_cast<size_t>(place.step);
+    if (step == 0 || (place.on_route ? !has_route() : step >= lesson().beats.size())) return false;
+    if (place.on_route) {
+      show(course::position_of(lesson().route, step));
+      return true;
+    }
+    const size_t variant = course::index_of(lesson().variants, place.variant);
+    if (!place.variant.empty() && variant == lesson().variants.size()) return false;
+    document().play_variant(place.variant.empty() ? std::nullopt : std::optional(variant));
+    after_switch();
+    workspace_.run(cmd::SkipToStep{step});
+    return true;
+  }
+
+  void restart() {
+    if (has_route()) return show({});
+    document().play_variant(std::nullopt);
+    after_switch();
+  }
+
+  /// With a new session, so that the segment's questions are open. Only a live recording is used again.
+  void show(course::RoutePosition position) {
+    const bool is_recorded = document().segment() == position.segment && tape().live_status();
+    LessonRun run = is_recorded ? document().play_segment(position.segment) : runs_.take(lesson(), position.segment);
+    run.session.reset();
+    if (run.tape != nullptr && !run.tape->live_status()) run.tape.reset();
+    switch_to(position.segment, std::move(run));
+    workspace_.run(cmd::SkipToStep{position.step});
+  }
+
+  void switch_to(size_t segment, LessonRun run) {
+    const std::optional<size_t> left = document().segment();
+    LessonRun before = document().play_segment(segment, std::move(run));
+    if (left && left != segment) runs_.keep(*left, std::move(before));
+    after_switch();
+  }
+
+  void after_switch() {
+    tape_ = &tape();
+    state_.comparison.reset();
+    view_.shown = {};
+    workspace_.ensure_selection();
+    workspace_.after_new_run();
+  }
+
+  void advance() {
+    workspace_.run(cmd::Navigated{.studying = true});
+    view_.playback.waiting = false;
+    if (state_.comparison || !route_goes_on(document())) {
+      if (!view_.presenter.on()) workspace_.run(cmd::Continue{});
+      return;
+    }
+    if (next_segment(document()) != nullptr) return show({*document().segment() + 1, 0});
+    const auto side = [&](size_t index) {
+      const course::ComparedRun& run = lesson().route.compare[index];
+      return compared_side(lesson(), run, run.segment == document().segment() ? &tape() : runs_.tape_of(run.segment));
+    };
+    std::optional<ComparedSide> left = side(0);
+    std::optional<ComparedSide> right = side(1);
+    view_.playback.playing = false;
+    view_.playback.waiting = !left || !right;  // The lesson controller asks again.
+    if (left && right) state_.comparison = {{std::move(*left), std::move(*right)}};
+  }
+
+  void rewind() {
+    if (document().segment().value_or(0) == 0) return;
+    const size_t segment = *document().segment() - 1;
+    LessonRun run = runs_.take(lesson(), segment);
+    const bool is_as_left = run.session && run.session->at_last();
+    switch_to(segment, std::move(run));
+    if (!is_as_left) workspace_.run(cmd::SkipToStep{lesson().route.segments[segment].steps.size() - 1});
+  }
+
+  void answer_skipped() {
+    if (document().session() == nullptr) return;
+    const std::vector<size_t> skipped = skipped_questions(document(), progress());
+    if (skipped.empty()) return;
+    if (document().segment()) return show(course::position_of(lesson().route, skipped.front()));
+    workspace_.run(cmd::SkipToStep{skipped.front()});
+    document().reset_predictions();
+  }
+
+  /// A live run begins the route again, unless its first segment cannot run there.
+  void before_live_run() {
+    forget_runs();
+    tape_ = nullptr;
+    if (document().segment().value_or(0) == 0) return;
+    if (!course::why_not_live(lesson(), lesson().route.segments.front().variant, view_.connect.target.servers()))
+      document().play_segment(0);
+  }
+
+  RouteState state_;
+  RouteRuns runs_;
+  const course::Lesson* lesson_ = nullptr;  ///< that `runs_` and `state_` belong to
+  const Tape* tape_ = nullptr;              ///< that was shown in the last frame
+  bool starts_presenting_;
+  bool stays_live_ = false;  ///< the lesson that was just opened is to run live, as the previous one did
+};
+
+}  // namespace
+
+std::unique_ptr<Controller> route_controller(Workspace& workspace, const GuiOptions& options) {
+  return std::make_unique<RouteController>(workspace, options);
+}
+
+}  // namespace lockstep::gui

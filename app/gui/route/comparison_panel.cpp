@@ -1,0 +1,149 @@
+// Draws a route's comparison: two stages with their outcomes, above the lesson's summary.
+#include <algorithm>
+#include <cmath>
+#include <string>
+
+#include "gui/model/commands/lesson.h"
+#include "gui/panels/stage_input.h"
+#include "gui/route/lesson_position.h"
+#include "gui/route/route_commands.h"
+#include "gui/route/route_comparison.h"
+#include "gui/route/route_view.h"
+#include "gui/side_by_side/pair_commands.h"
+#include "gui/widgets/button_row.h"
+#include "gui/widgets/pane.h"
+#include "gui/widgets/prose_view.h"
+#include "gui/widgets/scene_view.h"
+
+namespace lockstep::gui {
+namespace {
+
+/// The rectangles of the left side, and those that span the window.
+struct ComparisonLayout {
+  scene::Rect heading;
+  scene::Rect stage;
+  scene::Rect summary;
+  scene::Rect buttons;
+};
+
+Ui comparison_ui(Ui ui, const View& view) {
+  if (view.presenter.on()) ui.px = presenter_small_px(ui.px);
+  return ui;
+}
+
+ComparisonLayout comparison_layout(const Ui& ui, const RouteState& state, const course::Lesson& lesson,
+                                   scene::Size window) {
+  const float half = std::floor(window.w / 2);
+  const auto lines = [&](const std::string& text, Style style, float width) {
+    return static_cast<float>(wrap_lines(ui, text, style, width - ui.em(3)).size());
+  };
+  float outcome = 0;
+  for (const ComparedSide& side : *state.comparison)
+    outcome = std::max(outcome, lines(side.outcome.in(ui.chinese()), kTitleText, half));
+  const float heading = std::round(ui.line_height() * (1 + 1.3F * outcome) + ui.em(1));
+  float text = ui.em(1);
+  for (const course::Paragraph& part : course::paragraphs_of(lesson.summary.in(ui.chinese()))) {
+    std::string words;
+    for (const course::Span& span : part.spans) words += span.text;
+    text += lines(words, kStrongText, window.w) * ui.line_height() + ui.em(0.5F);
+  }
+  const float summary = std::round(std::min(text, window.h / 4));
+  const float buttons = ui.row_height() + ui.em(0.8F);
+  const float stage = std::max(ui.em(4), window.h - heading - summary - buttons);
+  return {{0, 0, half, heading},
+          {0, heading, half, stage},
+          {0, heading + stage, window.w, summary},
+          {0, heading + stage + summary, window.w, buttons}};
+}
+
+scene::StageInput compared_stage(const ComparedSide& side, const View& view, const Ui& ui, scene::Rect rect, float px) {
+  scene::StageInput input = stage_input(*side.run, view, ui.fonts, {rect.w, rect.h}, px);
+  input.now_us = scene::StageInput::kSnapshotTime;
+  input.unfolded = false;
+  input.chosen.clear();
+  input.focus = side.focus;
+  if (!view.show_everything) input.hidden = scene::hidden_parts(side.stage_hide);
+  return input;
+}
+
+class ComparisonPanel final : public Panel {
+ public:
+  const char* id() const override { return "comparison"; }
+  Place place() const override { return Place::kOver; }
+
+  void draw(const Frame& frame, scene::Rect rect) override {
+    if (!comparison_is_open(*frame.models)) return;
+    const auto& state = frame.model<RouteState>();
+    const course::Lesson& lesson = *frame.document.lesson();
+    const Pane pane(frame.ui, {.id = "comparison", .rect = rect, .role = scene::Role::kBackground});
+    const Ui ui = comparison_ui(frame.ui, frame.view);
+    const ComparisonLayout layout = comparison_layout(ui, state, lesson, {rect.w, rect.h});
+    ImDrawList& list = *ImGui::GetWindowDrawList();
+    list.AddRectFilled(top_left(rect), {rect.w, layout.heading.h}, ui.color(scene::Role::kPanel));
+    list.AddRectFilled(top_left(layout.summary), bottom_right(rect), ui.color(scene::Role::kPanel));
+    const bool any_live = (*state.comparison)[0].live || (*state.comparison)[1].live;
+    draw_side(frame, ui, layout, 0, any_live);
+    draw_side(frame, ui, layout, 1, any_live);
+    draw_edge(ui, {0, 0, layout.stage.w, layout.summary.y}, Edge::kRight);
+    draw_edge(ui, layout.summary, Edge::kTop);
+    {
+      const Scroll scroll("comparison summary", layout.summary, scene::Size{ui.em(0.8F), ui.em(0.5F)});
+      draw_prose(ui, lesson.summary.in(ui.chinese()));
+    }
+    draw_buttons(frame, ui, layout.buttons);
+  }
+
+ private:
+  static void draw_side(const Frame& frame, const Ui& ui, ComparisonLayout layout, size_t index, bool any_live) {
+    const ComparedSide& side = (*frame.model<RouteState>().comparison)[index];
+    const std::string id = index == 0 ? "comparison/left" : "comparison/right";
+    layout.heading.x = layout.stage.x = index == 0 ? 0 : layout.stage.w;
+    const scene::Scene stage = scene::compose_stage(compared_stage(side, frame.view, ui, layout.stage, frame.stage_px));
+    ImGui::PushClipRect(top_left(layout.stage), bottom_right(layout.stage), true);
+    const SceneTouch touched = show_scene(frame.ui, id.c_str(), stage, {layout.stage.x, layout.stage.y});
+    ImGui::PopClipRect();
+    if (touched.hovered && touched.region != nullptr) tooltip(frame.ui, touched.region->tooltip);
+
+    const Scroll scroll(id.c_str(), layout.heading, scene::Size{ui.em(0.8F), ui.em(0.4F)});
+    const std::string source = any_live ? "  ·  " + frame.words(side.live ? "route.live" : "gui.simulated") : "";
+    const std::string& outcome = side.outcome.in(ui.chinese());
+    paragraph(ui, side.run->title(ui.chinese()) + source, kDimText);
+    paragraph(ui, outcome, kTitleText);
+    if (ui.items.listening()) ui.items.add({.id = id, .rect = layout.heading, .text = outcome});
+  }
+
+  static void draw_buttons(const Frame& frame, const Ui& ui, scene::Rect rect) {
+    const Scroll scroll("comparison buttons", rect, scene::Size{ui.em(0.8F), ui.em(0.2F)});
+    ButtonRow buttons(ui, {});
+    const auto add = [&](const char* id, i18n::Key text, const AnyCommand& command) {
+      const bool primary = command.is<cmd::NextStep>();
+      if (buttons.add({.id = id, .text = frame.words(text), .key = frame.key_of(command), .primary = primary}))
+        frame.ask(command);
+    };
+    const bool presenting = frame.view.presenter.on();
+    if (!presenting) add("lesson/go-on", "gui.go_on", cmd::NextStep{});
+    add("comparison/back", presenting ? i18n::Key("gui.previous") : i18n::Key("route.back_to_variants"),
+        cmd::CloseComparison{});
+    add("comparison/play", "route.play_both", cmd::OpenPair{});
+    if (!presenting) add_skipped_button(frame, buttons);
+    const size_t total = step_counter(frame.document).total;
+    buttons.say(i18n::tr(ui.language, "gui.beat", total, total), kDimText);
+  }
+};
+
+}  // namespace
+
+float comparison_stage_px(const Models& models, const Document& document, const View& view, const Ui& ui,
+                          scene::Size window) {
+  const auto& state = models.get<RouteState>();
+  const scene::Rect stage = comparison_layout(comparison_ui(ui, view), state, *document.lesson(), window).stage;
+  constexpr float kStageWidthEm = 50;  // Larger text is cut off on the cards.
+  float px = std::max(12.0F, std::floor(stage.w / kStageWidthEm));
+  for (const ComparedSide& side : *state.comparison)
+    px = std::min(px, scaled_stage_px(*side.run, view, ui.fonts, {stage.w, stage.h}, ui.px));
+  return px;
+}
+
+std::unique_ptr<Panel> comparison_panel() { return std::make_unique<ComparisonPanel>(); }
+
+}  // namespace lockstep::gui

@@ -1,0 +1,33 @@
+// Where the learner is in the open lesson, on its route or off it.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <vector>
+
+#include "course/study/progress.h"
+#include "gui/model/document.h"
+
+namespace lockstep::gui {
+
+/// As shown: "step `number` of `total`". Steps that the run does not reach are not counted.
+struct StepCounter {
+  size_t number = 0;
+  size_t total = 0;
+};
+/// Requires a session, as the functions below do. A route's comparison is its last step.
+StepCounter step_counter(const Document& document);
+
+/// The position that is saved: the step's number on the route, or else its index in the lesson.
+size_t saved_step(const Document& document);
+/// The key in LessonProgress::predictions of the question at this saved position.
+int32_t question_key(const Document& document, size_t saved);
+/// The saved positions of the questions that were never answered: all of the route's, or else those revealed so far.
+std::vector<size_t> skipped_questions(const Document& document, const course::LessonProgress& progress);
+
+/// The segment that follows the one that is shown; nullptr if there is none.
+const course::Segment* next_segment(const Document& document);
+/// True at the last step of a segment that another segment or the comparison follows.
+bool route_goes_on(const Document& document);
+
+}  // namespace lockstep::gui

@@ -1,0 +1,37 @@
+// The runs of a route's other segments: those that the learner has left, and live ones recorded ahead.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <optional>
+
+#include "gui/model/document.h"
+
+namespace lockstep::gui {
+
+class RouteRuns {
+ public:
+  /// Where segments run from now on; nullopt: in the simulator. A change discards all runs.
+  void run_on(const std::optional<LiveTarget>& target);
+  const std::optional<LiveTarget>& target() const { return target_; }
+  void clear() { runs_.clear(); }
+
+  /// Why the segment is simulated although the route runs live.
+  std::optional<scenario::Text> why_simulated(const course::Lesson& lesson, size_t segment) const;
+
+  void keep(size_t segment, LessonRun run) { runs_[segment] = std::move(run); }
+  /// The segment's run as it was left. Otherwise a new live run, or an empty one that is to be simulated.
+  LessonRun take(const course::Lesson& lesson, size_t segment);
+  /// nullptr if the segment has no run.
+  Tape* tape_of(size_t segment) const;
+
+  /// Reads what the live runs have recorded. Once none is recording, starts that of a later segment.
+  void record_ahead(const Document& document);
+  bool is_recording() const;
+
+ private:
+  std::optional<LiveTarget> target_;
+  std::map<size_t, LessonRun> runs_;
+};
+
+}  // namespace lockstep::gui
