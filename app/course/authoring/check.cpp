@@ -33,7 +33,7 @@ class Checker {
     for (size_t i = 0; i < lesson_->variants.size(); ++i) {
       report_.variants.push_back(lesson_->variants[i].id);
       variants_.emplace_back(lesson_, i);
-      read_run(variants_.back(), i, play::play_to_end(lesson_->variants[i].scenario));
+      variants_.back().read(play::play_to_end(lesson_->variants[i].scenario), true);
     }
     for (size_t i = 0; i < lesson_->claims.size(); ++i) check_claim(i);
     check_beats();
@@ -58,17 +58,13 @@ class Checker {
                             finding.at ? i18n::diagnostic("error.check.after_event", *finding.at + 1) : "");
   }
 
-  /// Lessons from before routes existed must keep passing, so their late verdicts are only warnings.
-  void read_run(Evidence& evidence, std::optional<size_t> variant, const trace::Trace& run) {
-    evidence.read(run, true);
-    auto& list = lesson_->route.segments.empty() ? report_.warnings : report_.problems;
-    for (scenario::Problem& problem : check_verdicts(*lesson_, variant, evidence, run)) list.push_back(std::move(problem));
-  }
-
   void play_base(const ScenarioObserver& on_scenario) {
     trace::Ending ending;
     const trace::Trace played = play::play_to_end(lesson_->scenario, &ending);
-    read_run(base_, std::nullopt, played);
+    base_.read(played, true);
+    // Lessons written before routes existed must keep passing, so their late verdicts are only warnings.
+    auto& late = lesson_->route.segments.empty() ? report_.warnings : report_.problems;
+    for (scenario::Problem& problem : check_verdicts(*lesson_, base_, played)) late.push_back(std::move(problem));
     if (on_scenario && is_plain_scenario(*lesson_)) on_scenario(*lesson_, played, ending);
   }
 

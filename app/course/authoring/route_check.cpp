@@ -18,24 +18,6 @@
 namespace lockstep::course {
 namespace {
 
-/// The first step before the verdict from which on the answer has its final value, if it had another at the question.
-std::optional<size_t> step_showing_answer(const Lesson& lesson, size_t question, const Evidence& evidence,
-                                          const trace::Trace& run) {
-  const std::optional<Answer>& answer = evidence.answer(question);
-  if (!answer) return std::nullopt;
-  const auto has_answer = [&](int64_t event) {
-    return trace::value_at(run.snapshot(event), run.lock_path(), lesson.beats[question].predict->at) == answer->value;
-  };
-  if (has_answer(*evidence.beat_at(question))) return std::nullopt;
-  std::optional<size_t> first;
-  for (const LessonStop& stop : stops_of(lesson, evidence, run)) {
-    if (stop.verdict == question) break;
-    if (!stop.narrates || stop.beat <= question) continue;
-    first = has_answer(stop.at) ? std::optional(first.value_or(stop.beat)) : std::nullopt;
-  }
-  return first;
-}
-
 /// One segment in one complete run.
 class SegmentCheck {
  public:
@@ -157,15 +139,13 @@ std::vector<scenario::Problem> check_route_run(const Lesson& lesson, std::option
   return problems;
 }
 
-std::vector<scenario::Problem> check_verdicts(const Lesson& lesson, std::optional<size_t> variant,
-                                              const Evidence& evidence, const trace::Trace& run) {
+std::vector<scenario::Problem> check_verdicts(const Lesson& lesson, const Evidence& evidence, const trace::Trace& run) {
   std::vector<scenario::Problem> problems;
   for (size_t step = 0; step < lesson.beats.size(); ++step) {
     const std::optional<size_t> early = step_showing_answer(lesson, step, evidence, run);
     if (!early) continue;
-    std::string message = i18n::diagnostic("error.route.answer_shown", *early + 1, evidence.answer(step)->at + 1);
-    if (variant) message = i18n::diagnostic("error.route.in_variant", lesson.variants[*variant].id, message);
-    problems.push_back(scenario::Place{lesson.file, ""}.at("beats").at(step).at("predict").problem(message));
+    const scenario::Place place = scenario::Place{lesson.file, ""}.at("beats").at(step).at("predict");
+    problems.push_back(place.problem(i18n::diagnostic("error.route.answer_shown", *early + 1, evidence.answer(step)->at + 1)));
   }
   return problems;
 }

@@ -19,7 +19,6 @@ std::vector<scenario::Problem> check_route_run(const Lesson& lesson, std::option
                                                const trace::Trace& run);
 
 /// Reports each question in `beats` whose answer an earlier step of this run already shows.
-std::vector<scenario::Problem> check_verdicts(const Lesson& lesson, std::optional<size_t> variant,
-                                              const Evidence& evidence, const trace::Trace& run);
+std::vector<scenario::Problem> check_verdicts(const Lesson& lesson, const Evidence& evidence, const trace::Trace& run);
 
 }  // namespace lockstep::course

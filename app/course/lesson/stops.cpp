@@ -1,7 +1,10 @@
 #include "course/lesson/stops.h"
 
+#include <memory>
 #include <set>
 #include <utility>
+
+#include "trace/conditions.h"
 
 namespace lockstep::course {
 
@@ -28,6 +31,42 @@ std::vector<LessonStop> stops_of(const Lesson& lesson, const Evidence& evidence,
   }
   judge_until(run.size());
   return stops;
+}
+
+std::optional<size_t> step_showing_answer(const Lesson& lesson, size_t question, const Evidence& evidence,
+                                          const trace::Trace& run) {
+  const std::optional<Answer>& answer = evidence.answer(question);
+  if (!answer) return std::nullopt;
+  const auto has_answer = [&](int64_t event) {
+    return trace::value_at(run.snapshot(event), run.lock_path(), lesson.beats[question].predict->at) == answer->value;
+  };
+  if (has_answer(*evidence.beat_at(question))) return std::nullopt;
+  std::optional<size_t> first;
+  for (const LessonStop& stop : stops_of(lesson, evidence, run)) {
+    if (stop.verdict == question) break;
+    if (!stop.narrates || stop.beat <= question) continue;
+    first = has_answer(stop.at) ? std::optional(first.value_or(stop.beat)) : std::nullopt;
+  }
+  return first;
+}
+
+Lesson with_prompt_verdicts(const Lesson& lesson, std::optional<size_t> variant, const trace::Trace& run) {
+  const auto evidence_of = [&](const Lesson& told) {
+    Evidence evidence(std::make_shared<const Lesson>(told), variant);
+    evidence.read(run, true);
+    return evidence;
+  };
+  const Evidence written = evidence_of(lesson);
+  Lesson prompt = lesson;
+  for (size_t question = 0; question < lesson.beats.size(); ++question) {
+    const std::optional<size_t> step = step_showing_answer(lesson, question, written, run);
+    if (!step) continue;
+    Prediction& predict = *prompt.beats[question].predict;
+    predict.moment = lesson.beats[*step].moment;
+    predict.moment.until.push_back({predict.at, scenario::Test::kIs, written.answer(question)->value});
+    if (!evidence_of(prompt).answer(question)) predict = *lesson.beats[question].predict;
+  }
+  return prompt;
 }
 
 }  // namespace lockstep::course

@@ -23,4 +23,11 @@ struct LessonStop {
 /// the same time and asks nothing.
 std::vector<LessonStop> stops_of(const Lesson& lesson, const Evidence& evidence, const trace::Trace& run);
 
+/// The first step before the verdict from which on the answer has its final value, if it had another at the question.
+std::optional<size_t> step_showing_answer(const Lesson& lesson, size_t question, const Evidence& evidence,
+                                          const trace::Trace& run);
+/// The lesson for this complete run of a variant: each verdict is moved up to the step that shows its answer. One
+/// condition cannot name that moment for all variants.
+Lesson with_prompt_verdicts(const Lesson& lesson, std::optional<size_t> variant, const trace::Trace& run);
+
 }  // namespace lockstep::course

@@ -180,12 +180,17 @@ LessonRun Document::play_segment(size_t segment, LessonRun run) {
 }
 
 void Document::begin_session(std::optional<size_t> variant) {
-  session_.emplace(segment_ ? course::segment_lesson(*lesson_, *segment_) : lesson_, variant, stops_for_verdicts_);
   expected_steps_.clear();
-  if (segment_ || !variant || !stops_for_verdicts_) return;
-  course::Evidence evidence(lesson_, variant);
-  evidence.read(play::play_to_end(session_->scenario()), true);
-  for (size_t step = 0; step < lesson_->beats.size(); ++step) expected_steps_.push_back(evidence.beat_at(step).has_value());
+  std::shared_ptr<const course::Lesson> told = segment_ ? course::segment_lesson(*lesson_, *segment_) : lesson_;
+  // A lesson with a route has had the steps and verdicts of its own scenario checked.
+  if (stops_for_verdicts_ && !segment_ && (variant || lesson_->route.segments.empty())) {
+    const trace::Trace run = play::play_to_end(course::scenario_of(*lesson_, variant));
+    told = std::make_shared<const course::Lesson>(course::with_prompt_verdicts(*lesson_, variant, run));
+    course::Evidence evidence(told, variant);
+    evidence.read(run, true);
+    for (size_t step = 0; step < told->beats.size(); ++step) expected_steps_.push_back(evidence.beat_at(step).has_value());
+  }
+  session_.emplace(told, variant, stops_for_verdicts_);
 }
 
 void Document::stop_for_verdicts() {

@@ -154,7 +154,7 @@ class Document {
   std::optional<course::Session> session_;
   std::optional<size_t> segment_;
   bool stops_for_verdicts_ = false;
-  std::vector<bool> expected_steps_;  ///< of a variant off the route; empty otherwise
+  std::vector<bool> expected_steps_;  ///< by simulation; empty: all that belong to the run
   std::optional<course::Attempt> attempt_;
   std::optional<size_t> left_variant_;
   std::vector<explore::Move> told_;
