@@ -118,6 +118,7 @@ struct RecordCommand {
   float font_px = 0;
   scene::Theme theme = scene::Theme::kDark;
   trace::Language language = trace::Language::kZh;
+  bool route = false;  ///< the lesson's route instead of one run
 };
 /// A moving picture of what happens between two moments.
 int record_command(const RecordCommand& command);

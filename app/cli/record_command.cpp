@@ -12,6 +12,7 @@
 
 #include "cli/subject.h"
 #include "export/film.h"
+#include "export/route_film.h"
 #include "platform/interruption.h"
 #include "platform/output.h"
 
@@ -53,13 +54,19 @@ int record_command(const RecordCommand& command) {
                   .language = command.language,
                   .title = title_of(opened.value(), command.language),
                   .chosen = command.chosen};
+  const course::Lesson* lesson = opened.value().lesson.get();
+  if (command.route && (lesson == nullptr || lesson->route.segments.empty()))
+    return complain({bad_argument("--route", i18n::diagnostic("cli.record.no_route", command.file))});
+  if (command.route && !(command.variant + command.from + command.to).empty())
+    return complain({bad_argument("--route", i18n::diagnostic("cli.record.route_alone"))});
   const Result<trace::Trace> trace = run_of(opened.value(), command.variant);
   if (!trace) return complain(trace.problems());
   if (const auto wrong = set_span(trace.value(), command, film)) return complain({*wrong});
   if (const auto stranger = unknown_client(trace.value(), command.chosen)) return complain({*stranger});
   if (isatty(STDERR_FILENO) != 0) film.go_on = tell_progress;
   const RemovedOnInterruption half_written(scenario::part_of(command.out));
-  const std::optional<Problem> problem = picture::record(trace.value(), film, command.out);
+  const std::optional<Problem> problem = command.route ? picture::record_route(*lesson, film, command.out)
+                                                       : picture::record(trace.value(), film, command.out);
   return problem ? complain({*problem}) : kExitDone;
 }
 
@@ -75,6 +82,7 @@ void lockstep::declare_record(cli::Command& command) {
   command.text("--out", "VIDEO", options.out, "cli.record.out").required();
   command.text("--from", "MOMENT", options.from, "cli.record.from");
   command.text("--to", "MOMENT", options.to, "cli.record.to");
+  command.flag("--route", options.route, "cli.record.route");
   add_speed(command, options.speed);
   command.number("--fps", "N", options.fps, {1, 50}, "cli.record.fps");
   command.text("--variant", "ID", options.variant, "cli.option.variant");

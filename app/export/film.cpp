@@ -25,16 +25,18 @@ constexpr double kLastStays = 2;  // seconds, before a film begins anew
 struct Moment {
   int64_t index = trace::kNoEvent;
   TimeUs now_us = 0;
+  size_t clip = 0;
 };
 
 /// What is to be seen, picture by picture.
-std::vector<Moment> moments_of(const trace::Trace& trace, const FilmOptions& options, int fps) {
-  const int64_t last = std::min(options.last, trace.size() - 1);
-  const double pace = options.speed * speed_up(trace.header().scenario.clients.size());
+std::vector<Moment> moments_of(const Clip& clip, double speed, int fps) {
+  const trace::Trace& trace = *clip.trace;
+  const int64_t last = std::min(clip.last, trace.size() - 1);
+  const double pace = speed * speed_up(trace.header().scenario.clients.size());
   const auto time_at = [&](int64_t index) { return index < 0 ? TimeUs{0} : trace.time_at(index); };
   std::vector<Moment> moments;
   double begins = 0;  // when the stretch after event `index` begins on the wall
-  for (int64_t index = std::min(options.first, last); index <= last; ++index) {
+  for (int64_t index = std::min(clip.first, last); index <= last; ++index) {
     const TimeUs from = time_at(index);
     const TimeUs stretch = index < last ? time_at(index + 1) - from : 0;
     const double lasts = index < last ? wall_seconds(stretch) / pace : kLastStays;
@@ -69,17 +71,18 @@ PictureOptions close_up(const trace::Trace& trace, const FilmOptions& options) {
 
 class Studio {
  public:
-  Studio(const trace::Trace& trace, const FilmOptions& options)
-      : palette_(scene::palette_of(options.theme)), pictures_(trace, measure_, close_up(trace, options)) {}
+  Studio(const std::vector<Clip>& clips, scene::Theme theme) : palette_(scene::palette_of(theme)) {
+    for (const Clip& clip : clips) pictures_.emplace_back(*clip.trace, measure_, clip.picture);
+  }
 
   Result<std::string> pixels_at(const Moment& moment) const {
-    return pixels_of(pictures_.at(moment.index, moment.now_us), palette_);
+    return pixels_of(pictures_[moment.clip].at(moment.index, moment.now_us), palette_);
   }
 
  private:
   const PangoMeasure measure_;
   const scene::Palette& palette_;
-  const Pictures pictures_;
+  std::vector<Pictures> pictures_;
 };
 
 /// Enough of the film to know its colours.
@@ -124,14 +127,23 @@ std::optional<Problem> film_problem(const std::string& path) {
 }
 
 std::optional<Problem> record(const trace::Trace& trace, const FilmOptions& options, const std::string& path) {
+  return record({{&trace, close_up(trace, options), options.first, options.last}}, options, path);
+}
+
+std::optional<Problem> record(const std::vector<Clip>& clips, const FilmOptions& options, const std::string& path) {
   if (auto problem = film_problem(path)) return problem;
   const bool is_gif = film_format_of(path).value() == FilmFormat::kGif;
   const int fps = options.fps > 0 ? options.fps : is_gif ? 12 : 30;
-  const std::vector<Moment> moments = moments_of(trace, options, fps);
+  std::vector<Moment> moments;
+  for (size_t clip = 0; clip < clips.size(); ++clip) {
+    for (const Moment& moment : moments_of(clips[clip], options.speed, fps))
+      moments.push_back({moment.index, moment.now_us, clip});
+  }
   const auto all = static_cast<int64_t>(moments.size());
-  const Studio studio(trace, options);
+  const Studio studio(clips, options.theme);
   const HalfWritten part(path);
-  const ReelFormat format = {static_cast<int>(options.picture.size.w), static_cast<int>(options.picture.size.h), fps};
+  const scene::Size size = clips.front().picture.size;
+  const ReelFormat format = {static_cast<int>(size.w), static_cast<int>(size.h), fps};
   const std::unique_ptr<Reel> reel = is_gif ? gif_reel(part.path(), format, samples_of(studio, moments))  //
                                             : mp4_reel(part.path(), format);
   for (int64_t done = 0; done < all; ++done) {

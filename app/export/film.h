@@ -5,6 +5,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "base/problem.h"
 #include "export/picture.h"
@@ -29,6 +30,19 @@ std::optional<scenario::Problem> film_problem(const std::string& path);
 
 /// Writes the film whole or not at all. Whoever stops it is told of no problem, and finds no file.
 [[nodiscard]] std::optional<scenario::Problem> record(const trace::Trace& trace, const FilmOptions& options,
+                                                      const std::string& path);
+
+/// One part of a film that shows several runs, or one run with a changing focus.
+struct Clip {
+  const trace::Trace* trace = nullptr;
+  PictureOptions picture;
+  int64_t first = trace::kNoEvent;
+  int64_t last = INT64_MAX;
+};
+
+/// The same for clips, one after another. Each rests on its last picture. They replace `picture`, `first` and `last` of
+/// the options, and must have one size.
+[[nodiscard]] std::optional<scenario::Problem> record(const std::vector<Clip>& clips, const FilmOptions& options,
                                                       const std::string& path);
 
 }  // namespace lockstep::picture

@@ -54,7 +54,8 @@ Scene heading_of(const Heading& heading, const scene::TextMeasure& measure) {
   x += taken + 1.2f * u;
   left -= taken + 1.2f * u;
   if (heading.index >= 0 && left > 8 * u) {
-    canvas.text({x, 0, left, all.h}, trace::sentence(heading.trace.event(heading.index), heading.options.language),
+    const trace::Event event = heading.trace.event(heading.index);
+    canvas.text({x, 0, left, all.h}, scene::visible_sentence(event, heading.options.hidden, heading.options.language),
                 {.size = small, .ink = {.role = Role::kTextDim}});
   }
   canvas.close();

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "trace/formats/sentences.h"
+
 namespace lockstep::scene {
 
 HiddenParts hidden_parts(const std::vector<std::string>& names) {
@@ -15,6 +17,14 @@ HiddenParts hidden_parts(const std::vector<std::string>& names) {
           .watches = has("watches"),
           .code_lines = has("code_lines"),
           .sync = has("sync")};
+}
+
+std::string visible_sentence(trace::Event event, const HiddenParts& hidden, trace::Language language) {
+  const trace::EventData none;
+  const bool token_is_optional = trace::form_of(event).en.find("{token}]") != std::string_view::npos;
+  if (hidden.tokens && token_is_optional) event.data.token = none.token;
+  if (hidden.zxids) event.data.zxid = none.zxid;
+  return trace::sentence(event, language);
 }
 
 }  // namespace lockstep::scene

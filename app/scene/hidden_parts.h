@@ -4,6 +4,9 @@
 #include <string>
 #include <vector>
 
+#include "trace/event.h"
+#include "trace/formats/text.h"
+
 namespace lockstep::scene {
 
 /// A hidden band keeps its space, so nothing moves when a later step reveals it.
@@ -23,5 +26,8 @@ struct HiddenParts {
 
 /// Converts a lesson's `stage_hide` list, whose names the lesson schema has validated.
 HiddenParts hidden_parts(const std::vector<std::string>& names);
+
+/// Describes the event, without the tokens and zxids that are hidden.
+std::string visible_sentence(trace::Event event, const HiddenParts& hidden, trace::Language language);
 
 }  // namespace lockstep::scene

@@ -6,6 +6,7 @@
 #include "gui/model/commands/playback.h"
 #include "gui/model/lesson_controls.h"
 #include "gui/panels/panel.h"
+#include "gui/panels/stage_input.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/pane.h"
 #include "i18n/messages.h"
@@ -150,7 +151,7 @@ class TransportPanel final : public Panel {
     const std::string time = trace::time_text(event->time_us);
     const float wide = frame.ui.width(time, kDimText) + frame.ui.em(0.7f);
     frame.ui.text(time, {rect.x, rect.y, wide, rect.h}, kDimText);
-    const std::string sentence = trace::sentence(*event, frame.ui.language);
+    const std::string sentence = scene::visible_sentence(*event, hidden_parts(frame.document, frame.view), frame.ui.language);
     const Rect rest = {rect.x + wide, rect.y, rect.w - wide, rect.h};
     const Touched touched =
         touch(frame.ui, {.id = "transport/event", .rect = rest, .text = sentence, .explained = true});

@@ -1,0 +1,17 @@
+// A lesson's route as an animation.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "course/lesson/lesson.h"
+#include "export/film.h"
+
+namespace lockstep::picture {
+
+/// Plays each segment from its first step to its last, under the segment's title, and rests at every step.
+/// Requires a route.
+[[nodiscard]] std::optional<scenario::Problem> record_route(const course::Lesson& lesson, const FilmOptions& options,
+                                                            const std::string& path);
+
+}  // namespace lockstep::picture
