@@ -1,9 +1,12 @@
-// The servers of an ensemble: a card each, with its role, how far it has applied the log, and the clients that
+// The servers of an ensemble: a card each, with its role, its log, and the clients that
 // it serves. A line below joins the servers that can reach each other, and their messages travel along it. The sides
 // of a partition are drawn apart.
+#include "scene/stage/stage_ensemble.h"
+
 #include <algorithm>
 
-#include "scene/stage/stage_bands.h"
+#include "i18n/messages.h"
+#include "scene/stage/stage_messages.h"
 
 namespace lockstep::scene {
 namespace {
@@ -38,7 +41,7 @@ Row row_of(const Band& band, size_t number) {
              static_cast<float>(band.model.servers.size());
   row.rect = {left + static_cast<float>(row.side.first) * row.cell + static_cast<float>(number) * gap, layout.servers.y,
               static_cast<float>(row.side.count) * row.cell, layout.servers.h};
-  row.card_w = std::min(row.cell - 0.6f * u, 24 * u);
+  row.card_w = std::min(row.cell - 0.6f * u, (layout.server_log_h > 0 ? 36 : 24) * u);
   row.card_bottom = row.rect.y + 0.3f * u + layout.server_card_h;
   row.wire_y = row.card_bottom + 0.3f * u + layout.server_track_h / 2;
   row.footer_y = row.rect.bottom() - layout.server_track_h;
@@ -104,12 +107,15 @@ float draw_clients(Canvas& canvas, const Sizes& s, const ServerView& server, Rec
 }
 
 /// Which of its links to other servers are cut.
-void draw_cut(Canvas& canvas, const Sizes& s, const ServerView& server, Point at, float width_max) {
-  const float width = std::min(canvas.width(server.cuts, s.small_bold) + 2 * s.u, width_max);
+void draw_cut(Canvas& canvas, const Band& band, const ServerView& server, Point at, float width_max) {
+  const Sizes& s = band.layout.sizes;
+  const std::string explained = server.cut_off ? "" : i18n::tr(band.language, "scene.links_cut", server.cuts);
+  const std::string_view label = canvas.first_fitting({explained, server.cuts}, s.small_bold, width_max - 2 * s.u);
+  const float width = std::min(canvas.width(label, s.small_bold) + 2 * s.u, width_max);
   const Rect rect = {at.x, at.y, width, s.small_h + 0.2f * s.u};
   canvas.box(rect, 0.3f * s.u, ink(Role::kWarnWash), {ink(Role::kWarn), 0.08f * s.u});
   canvas.cross({rect.x + 0.7f * s.u, rect.center().y}, 0.6f * s.u, {ink(Role::kWarn), 0.14f * s.u});
-  canvas.text({rect.x + 1.2f * s.u, rect.y + 0.1f * s.u, rect.w - 1.5f * s.u, s.small_h}, server.cuts,
+  canvas.text({rect.x + 1.2f * s.u, rect.y + 0.1f * s.u, rect.w - 1.5f * s.u, s.small_h}, label,
               {.size = s.small_bold, .ink = ink(Role::kWarn)});
 }
 
@@ -130,7 +136,8 @@ void draw_words(Canvas& canvas, const Band& band, const ServerView& server, Rect
   const float lag = std::min(canvas.width(server.lag, s.small_bold), second.w);
   const float gap = server.lag.empty() ? 0 : 0.6f * s.u;
   if (server.lag.empty() || second.w - lag - gap > 4.5f * s.u)
-    canvas.text({second.x, second.y, second.w - lag - gap, s.small_h}, server.zxid,
+    canvas.text({second.x, second.y, second.w - lag - gap, s.small_h},
+                canvas.first_fitting({server.zxid, server.brief_zxid}, s.small, second.w - lag - gap),
                 {.size = s.small, .ink = ink(Role::kTextDim)});
   canvas.text({second.right() - lag, second.y, lag, s.small_h}, server.lag,
               {.size = s.small_bold, .ink = ink(server.behind ? Role::kWarn : Role::kTextDim)});
@@ -141,7 +148,7 @@ void draw_server(Canvas& canvas, const Band& band, const Row& row, size_t place)
   const Sizes& s = layout.sizes;
   const ServerView& server = band.model.servers[place];
   const float middle = row.middle(place);
-  const Rect card = {middle - row.card_w / 2, row.card_bottom - layout.server_card_h, row.card_w, layout.server_card_h};
+  const Rect card = server_card(band, place);
   const bool wired = layout.server_tracks > 0;
   const bool shows_cuts = wired && !server.cuts.empty() && has_inner_cuts(band, row);
   const CardLook look = look_of(server, s);
@@ -152,15 +159,19 @@ void draw_server(Canvas& canvas, const Band& band, const Row& row, size_t place)
                 {ink(Role::kTextDim, 0.6f), 0.08f * s.u, server.up ? LineStyle::kSolid : LineStyle::kDotted});
   }
   canvas.box(card, 0.4f * s.u, look.fill, look.frame);
-  const float pad_y = (card.h - static_cast<float>(layout.server_lines) * s.small_h) / 2;
+  const float pad_y = (card.h - layout.server_log_h - static_cast<float>(layout.server_lines) * s.small_h) / 2;
   Rect inner = {card.x + 0.6f * s.u, card.y + pad_y, card.w - 1.2f * s.u, card.h - 2 * pad_y};
+  if (layout.server_log_h > 0) {
+    const float height = layout.server_log_h - 0.2f * s.u;
+    draw_log(canvas, band, place, {inner.x, inner.bottom() - height, inner.w + 0.3f * s.u, height});
+  }
   if (!server.up) {
     canvas.cross({inner.x + 0.4f * s.u, inner.y + s.small_h / 2}, 0.6f * s.u, {ink(Role::kWarn), 0.14f * s.u});
     inner.x += 1.2f * s.u;
     inner.w -= 1.2f * s.u;
   }
   draw_words(canvas, band, server, inner, look);
-  if (shows_cuts) draw_cut(canvas, s, server, {card.x, row.footer_y}, card.w);
+  if (shows_cuts) draw_cut(canvas, band, server, {card.x, row.footer_y}, card.w);
   canvas.close();
 }
 
@@ -223,7 +234,7 @@ void draw_track(Canvas& canvas, const Band& band, const Row& row, float y, std::
   }
 }
 
-/// Heartbeats are dots. Other messages are capsules on an arrow from the sender to the receiver.
+/// Heartbeats and dimmed messages are dots. Other messages are capsules on an arrow from the sender to the receiver.
 void draw_messages(Canvas& canvas, const Band& band, const Row& row) {
   const float u = band.layout.sizes.u;
   const float y = row.wire_y;
@@ -233,10 +244,10 @@ void draw_messages(Canvas& canvas, const Band& band, const Row& row) {
     const float from = row.middle(message.from);
     const float to = row.middle(message.to);
     const float x = from + (to - from) * message.progress;
-    if (message.ping) {
-      canvas.open_floating("message/" + message.id, Rect{x, y, 0, 0}.inset(-0.3f * u), message.tooltip);
-      canvas.circle({x, y}, 0.25f * u, ink(Role::kTextDim));
-      canvas.close();
+    const bool dimmed = message.emphasis == Emphasis::kDimmed;
+    if (message.ping || dimmed) {
+      draw_message_dot(canvas, band, message.id, message.tooltip, {x, y},
+                       ink(Role::kTextDim, dimmed ? kDimmedOpacity : 1));
       continue;
     }
     canvas.path({{from, row.card_bottom}, {from, y}, {to, y}, {to, row.card_bottom}}, {ink(Role::kAccent), 0.12f * u},
@@ -281,7 +292,20 @@ void draw_side(Canvas& canvas, const Band& band, const Row& row) {
 
 }  // namespace
 
+Rect server_card(const Band& band, size_t place) {
+  size_t side = 0;
+  while (place >= band.model.sides[side].first + band.model.sides[side].count) ++side;
+  const Row row = row_of(band, side);
+  const float height = band.layout.server_card_h;
+  return {row.middle(place) - row.card_w / 2, row.card_bottom - height, row.card_w, height};
+}
+
 void draw_ensemble(Canvas& canvas, const Band& band) {
+  const StageLayout& layout = band.layout;
+  if (layout.routes_h > 0) {  // Separates the servers from the data that they share.
+    canvas.line({layout.truth.x, layout.truth_head.y}, {layout.gutter.x - layout.pad, layout.truth_head.y},
+                {ink(Role::kLine), 0.08f * layout.sizes.u});
+  }
   for (size_t number = 0; number < band.model.sides.size(); ++number) {
     const Row row = row_of(band, number);
     if (number > 0) draw_partition(canvas, band, row);

@@ -4,6 +4,7 @@
 #include <span>
 
 #include "i18n/messages.h"
+#include "scene/stage/message_label.h"
 #include "scene/stage/stage_views.h"
 #include "scene/timeline/spans.h"
 #include "trace/formats/text.h"
@@ -25,8 +26,6 @@ std::string_view state_name(trace::ServerRole role) {
   return {};
 }
 
-int64_t epoch_of(zk::Zxid zxid) { return zxid >> 32; }
-
 std::string title_of(const StageInput& input, const trace::ServerRow& server) {
   if (server.process == trace::Process::kCrashed)
     return std::string(i18n::message(input.language, "scene.server_down"));
@@ -44,11 +43,11 @@ std::string title_of(const StageInput& input, const trace::ServerRow& server) {
 
 std::string lag_of(const StageInput& input, const trace::ServerRow& server, zk::Zxid committed) {
   if (server.zxid < committed) {
-    if (epoch_of(server.zxid) != epoch_of(committed))
+    if (zxid_epoch(server.zxid) != zxid_epoch(committed))
       return std::string(i18n::message(input.language, "scene.epochs_behind"));
     return i18n::tr(input.language, "scene.zxids_behind", std::to_string(committed - server.zxid));
   }
-  if (server.logged > server.zxid && epoch_of(server.logged) == epoch_of(server.zxid)) {
+  if (server.logged > server.zxid && zxid_epoch(server.logged) == zxid_epoch(server.zxid)) {
     return i18n::tr(input.language, "scene.not_committed", std::to_string(server.logged - server.zxid));
   }
   return {};
@@ -185,7 +184,7 @@ void add_messages(const StageInput& input, StageModel& model) {
          .to = to->second,
          .ping = message.what == "PING",
          .progress = std::clamp(static_cast<float>(gone) / static_cast<float>(whole), 0.0f, 1.0f),
-         .label = message.what,
+         .label = translated_message(message.what, input.language),
          .tooltip = message.link + "  " + message.what + (message.path.empty() ? "" : "\n" + message.path)});
   }
 }
@@ -265,7 +264,10 @@ void add_ensemble(const StageInput& input, const Census& census, StageModel& mod
     view.brief_title = row.process == trace::Process::kCrashed ? view.title : std::string(state_name(row.role));
     view.briefest_title = i18n::message(
         input.language, row.process == trace::Process::kCrashed ? "scene.server_down" : role_word(row.role));
-    if (!input.hidden.zxids) view.zxid = i18n::tr(input.language, "scene.zxid", trace::hex_text(row.zxid));
+    view.zxid = view.brief_zxid = input.hidden.zxids
+                                      ? i18n::tr(input.language, "scene.log")
+                                      : i18n::tr(input.language, "scene.log_applied", short_zxid(row.zxid));
+    if (!input.hidden.zxids) add_part(view.zxid, i18n::tr(input.language, "scene.zxid", trace::hex_text(row.zxid)));
     view.lag = lag_of(input, row, committed);
     view.behind = row.zxid < committed;
     add_cuts(input, view);
@@ -273,6 +275,10 @@ void add_ensemble(const StageInput& input, const Census& census, StageModel& mod
     if (!view.lag.empty()) view.tooltip += "\n" + view.lag;
     if (!view.cuts.empty()) view.tooltip += "\n✕ " + view.cuts;
   }
+  std::vector<std::string_view> ids;
+  ids.reserve(model.servers.size());
+  for (const ServerView& view : model.servers) ids.emplace_back(view.id);
+  model.log = log_entries(input, census, ids);
   add_clients(input, census, model);
   add_quorum(input, model);
   for (SideView& side : model.sides) label_side(input, model, side);

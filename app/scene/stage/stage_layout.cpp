@@ -105,11 +105,16 @@ float lay_out_servers(const StageInput& input, const Spacing& d, float y, StageL
   layout.servers = {layout.pad, y, layout.truth.w, 0};
   if (input.snapshot.servers.size() < 2) return 0;
   layout.server_lines = 2;
-  layout.server_card_h = 2 * d.server_pad * s.u + 2 * s.small_h;
+  if (layout.routes_h > 0) {
+    layout.server_log_h = 2 * s.small_h + 0.3f * s.u;
+    layout.servers.y = layout.truth.y + 0.1f * s.u;
+  }
+  layout.server_card_h = 2 * d.server_pad * s.u + 2 * s.small_h + layout.server_log_h;
   layout.server_track_h = s.small_h + 0.35f * s.u;
   layout.servers.h =
       layout.server_card_h + 0.6f * s.u + static_cast<float>(layout.server_tracks) * layout.server_track_h;
-  return layout.servers.h;
+  if (layout.routes_h > 0) layout.truth_head.y = layout.servers.bottom() + 0.3f * s.u;
+  return layout.servers.h + (layout.routes_h > 0 ? 0.4f * s.u : 0);
 }
 
 /// Lays the heights out from the top; returns the bottom.
@@ -127,7 +132,10 @@ float lay_out(const StageInput& input, const Spacing& d, StageLayout& layout) {
                                 : card_height(s, d) + layout.card_identity_h;
   y += layout.card_h + 0.3f * s.u;
   layout.belief.h = y - layout.belief.y;
-  layout.wires = {0, y, width, d.wires * s.u};
+  const auto& servers = input.snapshot.servers;
+  const bool has_logs = servers.size() > 1 && !trace::is_redis(servers.begin()->second.role);
+  layout.routes_h = has_logs ? 0.4f * d.wires * s.u : 0;
+  layout.wires = {0, y, width, d.wires * s.u + layout.routes_h};
   y += layout.wires.h;
   layout.truth = {layout.pad, y, width - 2 * layout.pad, 0};
   layout.truth_head = {layout.pad, y, layout.truth.w, s.body_h + d.head * s.u};

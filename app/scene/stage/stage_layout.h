@@ -72,6 +72,9 @@ struct StageLayout {
   bool ledger_collapsed = false;  ///< no client uses the resource: one line, and no gutter
   bool truth_collapsed = false;   ///< no client uses znodes or keys: only the heading and the servers
   bool narrow = false;            ///< clients are compact cards
+  // A ZooKeeper ensemble has its servers above the heading, and these two heights. Otherwise they are 0.
+  float routes_h = 0;      ///< the lower part of `wires`, where links turn towards their servers
+  float server_log_h = 0;  ///< the lower part of a server's card
 };
 
 /// Density, sizes and heights for a stage of this size; `columns` is empty yet. Of the snapshot it only asks

@@ -29,4 +29,15 @@ std::vector<Placed> place(const std::vector<const MessageView*>& messages, const
 
 void draw_capsule(Canvas& canvas, const Band& band, const Placed& placed, const Track& track);
 
+constexpr float kDimmedOpacity = 0.45f;
+
+/// A message without a label.
+void draw_message_dot(Canvas& canvas, const Band& band, const std::string& id, const std::string& tooltip, Point at,
+                      Ink color);
+
+/// Draws the messages on one of a client's wires, the first sent first. Dimmed messages are dots, and so are those on
+/// a cut wire unless they are the step's subject. The subject's label may extend beyond the track's sides.
+void draw_wire_messages(Canvas& canvas, const Band& band, const std::vector<const MessageView*>& messages,
+                        const Track& track, bool cut);
+
 }  // namespace lockstep::scene

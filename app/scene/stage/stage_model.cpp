@@ -7,6 +7,7 @@
 #include "recipes/traits.h"
 #include "scene/stage/fold.h"
 #include "scene/stage/stage_census.h"
+#include "scene/stage/stage_focus.h"
 #include "scene/stage/stage_views.h"
 #include "scene/timeline/spans.h"
 
@@ -192,7 +193,8 @@ void add_blocks(const StageInput& input, const ShownClients& shown, StageModel& 
                             .number = client.number,
                             .to_client = end.to_client,
                             .with_resource = is_resource(input, end.to_client ? link.from : link.to),
-                            .text = std::string(i18n::message(input.language, link.cut ? "scene.cut" : "scene.held"))});
+                            .text = std::string(i18n::message(input.language, link.cut ? "scene.cut" : "scene.held")),
+                            .cut = link.cut});
   }
 }
 
@@ -275,6 +277,7 @@ StageModel model_of(const StageInput& input, const ColumnRoom& room) {
     model.servers.push_back(server_view(input, id, server));
   }
   add_ensemble(input, census, model);
+  emphasize_messages(input, model);
   model.directory = input.scenario.lock_path;
   model.directory_note = directory_note(input, census);
   model.by_redis = census.truth.by_redis;

@@ -10,6 +10,7 @@
 
 #include "scene/palette.h"
 #include "scene/stage/stage.h"
+#include "scene/stage/stage_log.h"
 #include "trace/facts.h"
 
 namespace lockstep::scene {
@@ -102,6 +103,9 @@ struct WatchView {
   bool mutual = false;    ///< the other one watches back
 };
 
+/// How a message relates to the focus of a lesson step. Without a focus, all messages are normal.
+enum class Emphasis : uint8_t { kNormal, kSubject, kDimmed };
+
 struct MessageView {
   std::string id;      ///< its number
   size_t column = 0;   ///< of its client
@@ -114,6 +118,8 @@ struct MessageView {
   std::string label;
   std::string second;  ///< with a resource: token and what blocks it
   std::string tooltip;
+  Emphasis emphasis = Emphasis::kNormal;
+  std::string node = {};  ///< name of the znode or key that it is about; set only if there is a focus
 };
 
 /// A link that is cut or held.
@@ -125,6 +131,7 @@ struct BlockView {
   bool to_client = false;
   bool with_resource = false;
   std::string text;
+  bool cut = false;  ///< false: held
 };
 
 struct ServerView {
@@ -136,13 +143,14 @@ struct ServerView {
   std::string title;           ///< "LEADING · epoch 2"
   std::string brief_title;     ///< "LEADING"
   std::string briefest_title;  ///< the same in the reader's language, which is shorter
-  std::string zxid;            ///< "zxid 0x200000004": what it has applied
+  std::string zxid;            ///< "Log, applied up to 2:4 · zxid 0x200000004"
   std::string lag;             ///< "3 behind", "1 not committed"; empty: neither
   bool behind = false;
   std::string cuts;                                      ///< which links to other servers are cut; empty: none
   bool cut_off = false;                                  ///< all of them
   std::vector<std::pair<std::string, int32_t>> clients;  ///< whom it serves: ids and hues
   std::string tooltip;
+  std::string brief_zxid = {};  ///< "Log, applied up to 2:4"
 };
 
 /// Servers that are connected to each other, directly or through others. A partitioned ensemble has several sides.
@@ -164,6 +172,7 @@ struct QuorumMessageView {
   float progress = 0;  ///< 0: just sent; 1: due
   std::string label;
   std::string tooltip;
+  Emphasis emphasis = Emphasis::kNormal;
 };
 
 struct LedgerLine {
@@ -206,6 +215,8 @@ struct StageModel {
   std::vector<SideView> sides = {};
   std::string notifications = {};  ///< how many watches have fired; empty: none
   HiddenParts hidden = {};
+  std::vector<LogEntry> log = {};  ///< of a ZooKeeper ensemble; states are in the order of `servers`
+  std::string focused_link = {};   ///< "A>zk1"; empty if the focus is not a link
 };
 
 /// How many columns there may be.

@@ -57,9 +57,12 @@ float draw_heading(Canvas& canvas, const Band& band, float panel_w) {
   const float needed = canvas.width(directory, s.mono) + 1.5f * s.u;
   float x = head.x;
   const bool tight = right - x < needed + 16 * s.u;
+  const std::string_view replicated = i18n::message(band.language, "scene.replicated_note");
+  const bool explains = band.layout.routes_h > 0 && right - x > needed + 7 * s.u + canvas.width(replicated, s.small);
   x += draw_title(canvas, s, {x, head.y, right - x, head.h},
                   band.model.by_redis ? "Redis" : i18n::message(band.language, "scene.truth"),
-                  tight ? std::string_view()
+                  explains ? replicated
+                  : tight ? std::string_view()
                         : i18n::message(band.language, band.model.by_redis ? "scene.redis_note" : "scene.truth_note"));
   x += 1.2f * s.u;
   const float y = head.center().y - s.small_h / 2;

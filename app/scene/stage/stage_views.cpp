@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "i18n/messages.h"
+#include "scene/stage/message_label.h"
 #include "scene/timeline/spans.h"
 #include "trace/formats/text.h"
 
@@ -80,7 +81,7 @@ MessageView message_view(const StageInput& input, const std::string& id, const t
   const TimeUs whole = std::max<TimeUs>(between(message.sent_us, message.due_us), 1);
   const TimeUs gone = between(message.sent_us, now_of(input));
   view.progress = std::clamp(static_cast<float>(gone) / static_cast<float>(whole), 0.0f, 1.0f);
-  view.label = message.what;
+  view.label = translated_message(message.what, input.language);
   if (message.what == "write")
     view.label = i18n::tr(input.language, "scene.write") + " " + value_text(input, message.value);
   if (message.what == "accepted") view.label = i18n::message(input.language, "scene.accepted");

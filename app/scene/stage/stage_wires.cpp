@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "i18n/messages.h"
+#include "scene/stage/stage_ensemble.h"
 #include "scene/stage/stage_messages.h"
 
 namespace lockstep::scene {
@@ -55,17 +56,54 @@ Track track_room(const Band& band, size_t column, bool to_client) {
   return track;
 }
 
-/// The sign on a cut or held wire: past its middle, where no message gets.
-void draw_block(Canvas& canvas, const Sizes& s, const BlockView& block, const Track& track) {
-  const float y = track.from + (track.to - track.from) * 0.74f;
-  const float room = 2 * std::min(track.x - track.left, track.right - track.x);
-  if (room < 3.4f * s.u) return canvas.cross({track.x, y}, 0.9f * s.u, {ink(Role::kWarn), 0.2f * s.u});
-  const float width = std::min(canvas.width(block.text, s.small_bold) + 2 * s.u, room);
+float wire_x(const ColumnPlace& cell, bool to_client) {
+  return cell.card_x + cell.card_w * (to_client ? 0.75f : 0.25f);
+}
+
+/// The part of the wires band in which messages travel.
+Rect vertical_part(const StageLayout& layout) {
+  return {layout.wires.x, layout.wires.y, layout.wires.w, layout.wires.h - layout.routes_h};
+}
+
+/// The mark on a cut or held link. If both directions are blocked in the same way, they share one.
+struct BlockMark {
+  Rect rect;  ///< the sign, and the bar across both wires if it is shared
+  Rect sign;
+  std::string_view text;  ///< empty: there is only room for a cross
+};
+
+BlockMark mark_of(const Canvas& canvas, const Band& band, const BlockView& block, bool shared) {
+  const Sizes& s = band.layout.sizes;
+  const ColumnPlace& cell = band.layout.columns[block.column];
+  const Rect wires = vertical_part(band.layout);
   const float height = s.small_h + 0.2f * s.u;
-  const Rect rect = {track.x - width / 2, y - height / 2, width, height};
-  canvas.box(rect, 0.3f * s.u, ink(Role::kWarnWash), {ink(Role::kWarn), 0.08f * s.u});
-  canvas.cross({rect.x + 0.7f * s.u, y}, 0.6f * s.u, {ink(Role::kWarn), 0.14f * s.u});
-  canvas.text({rect.x + 1.2f * s.u, rect.y + 0.1f * s.u, rect.w - 1.5f * s.u, s.small_h}, block.text,
+  // A single wire's mark lies past its middle, where no message gets.
+  const float part = shared ? 0.5f : block.to_client ? 0.27f : 0.73f;
+  const Point center = {shared ? cell.x + cell.w / 2 : wire_x(cell, block.to_client), wires.y + part * wires.h};
+  const float room = cell.card_w / 2 - (shared ? 0.8f * s.u : 0);
+  BlockMark mark;
+  mark.text = canvas.first_fitting({block.cut ? i18n::message(band.language, "scene.network_cut") : "", block.text},
+                                   s.small_bold, room - 1.7f * s.u);
+  float width = canvas.width(mark.text, s.small_bold) + 1.7f * s.u;
+  if (width > cell.card_w / 2 + 0.7f * s.u) {
+    mark.text = {};
+    width = 1.4f * s.u;
+  }
+  mark.rect = mark.sign = {center.x - width / 2, center.y - height / 2, width, height};
+  if (shared) {
+    mark.rect.w = std::max(width, std::min(cell.card_w, cell.card_w / 2 + 1.6f * s.u));
+    mark.rect.x = center.x - mark.rect.w / 2;
+  }
+  return mark;
+}
+
+void draw_block_mark(Canvas& canvas, const Sizes& s, const BlockMark& mark) {
+  const Rect& sign = mark.sign;
+  const float y = sign.center().y;
+  if (mark.rect.w > sign.w) canvas.line({mark.rect.x, y}, {mark.rect.right(), y}, {ink(Role::kWarn), 0.2f * s.u});
+  canvas.box(sign, 0.3f * s.u, ink(Role::kWarnWash), {ink(Role::kWarn), 0.08f * s.u});
+  canvas.cross({sign.x + 0.7f * s.u, y}, 0.6f * s.u, {ink(Role::kWarn), 0.14f * s.u});
+  canvas.text({sign.x + 1.25f * s.u, sign.y + 0.1f * s.u, sign.w - 1.4f * s.u, s.small_h}, mark.text,
               {.size = s.small_bold, .ink = ink(Role::kWarn)});
 }
 
@@ -109,31 +147,92 @@ void draw_reply(Canvas& canvas, const Band& band, size_t column) {
   canvas.close();
 }
 
-void draw_wire(Canvas& canvas, const Band& band, size_t column, bool to_client) {
+bool is_open(const Band& band, size_t column) {
+  return !block_on(band.model, column, false) && !block_on(band.model, column, true);
+}
+
+bool shares_mark(const Band& band, size_t column) {
+  const BlockView* down = block_on(band.model, column, false);
+  const BlockView* up = block_on(band.model, column, true);
+  return down && up && down->cut == up->cut;
+}
+
+void draw_wire(Canvas& canvas, const Band& band, size_t column, bool to_client,
+               const std::optional<ServerRoute>& route) {
   const Sizes& s = band.layout.sizes;
   const ClientView& client = band.model.columns[column].client;
-  const ColumnPlace& place_of_column = band.layout.columns[column];
-  const Rect wires = band.layout.wires;
-  const float half = place_of_column.card_w / 2;
+  const ColumnPlace& cell = band.layout.columns[column];
+  const Rect wires = vertical_part(band.layout);
+  const bool fired = to_client && !client.fired_watch.empty() && is_open(band, column);
+  Stroke stroke = fired ? Stroke{hue(client.number), 0.16f * s.u} : wire_of(client, s);
+  const float arrow = client.tie == Tie::kNone ? 0 : 0.6f * s.u;
+  const Point top = {wire_x(cell, to_client), wires.y};
+  if (!route) {
+    const Point bottom = {top.x, wires.bottom() - 0.15f * s.u};
+    canvas.line(to_client ? bottom : top, to_client ? top : bottom, stroke, arrow);
+    if (client.tie == Tie::kOver && !block_on(band.model, column, to_client)) {
+      canvas.cross({top.x, wires.center().y}, 0.8f * s.u, {ink(Role::kTextDim), 0.12f * s.u});
+    }
+    return;
+  }
+  stroke.ink.opacity = 1;
+  stroke.width = std::max(stroke.width, 0.1f * s.u);
+  const Point corner = {top.x, route->lane_y};
+  if (!to_client) return canvas.path({top, corner, {route->port.x, corner.y}, route->port}, stroke, 0, arrow);
+  // Replies branch off the request wire's lane.
+  const float request_x = wire_x(cell, false);
+  const float branch = std::max(request_x, route->port.x);
+  if (branch >= top.x) return canvas.line(corner, top, stroke, arrow);
+  canvas.path({{branch, corner.y}, corner, top}, stroke, 0, arrow);
+}
+
+std::string link_id(const ClientView& client, bool to_client) {
+  return to_client ? client.server + ">" + client.id : client.id + ">" + client.server;
+}
+
+/// Each direction has a region. That of a blocked link is its mark.
+void draw_link_regions(Canvas& canvas, const Band& band, size_t column) {
+  const ClientView& client = band.model.columns[column].client;
+  const ColumnPlace& cell = band.layout.columns[column];
+  const Rect wires = vertical_part(band.layout);
+  const bool shared = shares_mark(band, column);
+  // A shared mark belongs to the first direction, so that the focus outlines all of it.
+  const bool first = shared && band.model.focused_link == link_id(client, true);
+  for (const bool to_client : {first, !first}) {
+    const std::string id = link_id(client, to_client);
+    Rect rect = {wire_x(cell, to_client) - cell.card_w / 4, wires.y, cell.card_w / 2, wires.h};
+    const BlockView* block = block_on(band.model, column, to_client);
+    if (!block) {
+      canvas.region("link/" + id, rect, id);
+      continue;
+    }
+    std::string tooltip = id + "  " + block->text;
+    const size_t waiting = messages_on(band.model, column, to_client).size();
+    if (waiting > 0) tooltip += "\n" + i18n::tr(band.language, "scene.messages_waiting", waiting);
+    const BlockMark mark = mark_of(canvas, band, *block, shared);
+    if (shared && to_client != first) {
+      rect.w = std::max((cell.card_w - mark.sign.w) / 2, cell.card_w / 8);
+      if (to_client) rect.x = cell.card_x + cell.card_w - rect.w;
+      canvas.region("link/" + id, rect, tooltip);
+      continue;
+    }
+    canvas.open_floating("link/" + id, mark.rect, tooltip);
+    draw_block_mark(canvas, band.layout.sizes, mark);
+    canvas.close();
+  }
+}
+
+void draw_traffic(Canvas& canvas, const Band& band, size_t column, bool to_client) {
+  const Sizes& s = band.layout.sizes;
+  const ClientView& client = band.model.columns[column].client;
+  const Rect wires = vertical_part(band.layout);
   Track track = track_room(band, column, to_client);
-  track.x = place_of_column.card_x + half * (to_client ? 1.5f : 0.5f);
+  track.x = wire_x(band.layout.columns[column], to_client);
   track.from = to_client ? wires.bottom() - 0.15f * s.u : wires.y;
   track.to = to_client ? wires.y : wires.bottom() - 0.15f * s.u;
   track.capsule_h = std::min(s.small_h + 0.35f * s.u, wires.h);
-  const std::string id = to_client ? client.server + ">" + client.id : client.id + ">" + client.server;
-  const Rect region = {track.x - half / 2, wires.y, half, wires.h};
-  canvas.open("link/" + id, region, id);
-  const BlockView* block = block_on(band.model, column, to_client);
-  const bool open = !block && !block_on(band.model, column, !to_client);
+  const bool open = is_open(band, column);
   const bool fired = !client.fired_watch.empty() && open;
-  const Stroke stroke = fired && to_client ? Stroke{hue(client.number), 0.16f * s.u} : wire_of(client, s);
-  canvas.line({track.x, track.from}, {track.x, track.to}, stroke, client.tie == Tie::kNone ? 0 : 0.6f * s.u);
-  if (client.tie == Tie::kOver && !block) {
-    canvas.cross({track.x, wires.center().y}, 0.8f * s.u, {ink(Role::kTextDim), 0.12f * s.u});
-  }
-  if (block) draw_block(canvas, s, *block, track);
-  canvas.close();
-  const std::vector<const MessageView*> messages = messages_on(band.model, column, to_client);
   if (fired) {  // Its tag takes the lower end of both wires.
     if (to_client) draw_fired_watch(canvas, band, column, track);
     (to_client ? track.from : track.to) -= s.small_h;
@@ -143,18 +242,31 @@ void draw_wire(Canvas& canvas, const Band& band, size_t column, bool to_client) 
     if (to_client) draw_reply(canvas, band, column);
     (to_client ? track.to : track.from) += s.small_h;
   }
-  if (block) track.to = track.from + (track.to - track.from) * 0.52f;
-  for (const Placed& placed : place(messages, track)) draw_capsule(canvas, band, placed, track);
+  const BlockView* block = block_on(band.model, column, to_client);
+  if (block) track.to = track.from + (track.to - track.from) * 0.5f;
+  if (block && shares_mark(band, column)) {  // Capsules stay beside the sign.
+    const Rect sign = mark_of(canvas, band, *block, true).sign.inset(-0.2f * s.u);
+    if (to_client) track.left = std::min(sign.right(), track.x);
+    if (!to_client) track.right = std::max(sign.x, track.x);
+  }
+  draw_wire_messages(canvas, band, messages_on(band.model, column, to_client), track, block && block->cut);
 }
 
 }  // namespace
 
 void draw_wires(Canvas& canvas, const Band& band) {
   canvas.open("band/wires", band.layout.wires);
-  for (size_t i = 0; i < band.model.columns.size(); ++i) {
-    if (band.model.columns[i].folded) continue;
-    draw_wire(canvas, band, i, false);
-    draw_wire(canvas, band, i, true);
+  const std::vector<std::optional<ServerRoute>> routes = server_routes(band);
+  const std::vector<ColumnView>& columns = band.model.columns;
+  for (size_t i = 0; i < columns.size(); ++i) {
+    if (columns[i].folded) continue;
+    for (const bool to_client : {false, true}) draw_wire(canvas, band, i, to_client, routes[i]);
+    draw_link_regions(canvas, band, i);
+  }
+  // Drawn last, because the subject's label may reach into the next column.
+  for (size_t i = 0; i < columns.size(); ++i) {
+    if (columns[i].folded) continue;
+    for (const bool to_client : {false, true}) draw_traffic(canvas, band, i, to_client);
   }
   canvas.close();
 }
