@@ -7,6 +7,7 @@
 #include "scene/stage/stage_bands.h"
 #include "scene/timeline/spans.h"
 #include "scene/timeline/timeline_content.h"
+#include "scene/timeline/timeline_cuts.h"
 
 namespace lockstep::scene {
 namespace {
@@ -145,18 +146,36 @@ void draw_veil(Canvas& canvas, const Plot& plot) {
 }
 
 void draw_scrubber(Canvas& canvas, const Plot& plot) {
-  const TimelineRows& rows = plot.rows;
-  const Sizes& s = rows.sizes;
+  const Sizes& s = plot.rows.sizes;
   const Rect bubble = bubble_of(canvas, plot);
   if (bubble.w <= 0) return;
-  const float x = plot.axis.x_of(plot.input.at_us);
-  canvas.line({x, rows.plot.y}, {x, rows.axis.y + 0.35f * s.u}, {ink(Role::kAccent), 0.12f * s.u});
   canvas.open_floating("timeline/scrubber", bubble);
   canvas.box(bubble, bubble.h / 2, ink(Role::kAccent));
   canvas.text({bubble.x + 0.6f * s.u, bubble.y + 0.2f * s.u, bubble.w - 1.2f * s.u, s.small_h},
               trace::time_text(plot.input.at_us),
               {.size = s.small_bold, .ink = ink(Role::kBackground), .align = Align::kCenter});
   canvas.close();
+}
+
+/// The scrubber's line, interrupted wherever it would cross a label.
+void add_playhead(Scene& scene, const Plot& plot) {
+  if (plot.input.at_us < plot.input.from_us || plot.input.at_us > plot.input.to_us) return;
+  const float u = plot.rows.sizes.u;
+  const float x = plot.axis.x_of(plot.input.at_us);
+  const float end = plot.rows.axis.y + 0.35f * u;
+  std::vector<std::pair<float, float>> gaps = {{end, end}};
+  for (const Shape& shape : scene.shapes) {
+    const Text* label = std::get_if<Text>(&shape);
+    if (label == nullptr || label->rect.y >= end) continue;
+    if (x > label->rect.x - 0.5f * u && x < label->rect.right() + 0.5f * u)
+      gaps.emplace_back(label->rect.y, label->rect.bottom());
+  }
+  std::sort(gaps.begin(), gaps.end());
+  float y = plot.rows.plot.y;
+  for (const auto& [top, bottom] : gaps) {
+    if (top > y) scene.shapes.emplace_back(Line{{x, y}, {x, top}, {ink(Role::kAccent), 0.12f * u}});
+    y = std::max(y, bottom);
+  }
 }
 
 }  // namespace
@@ -189,16 +208,20 @@ Scene compose_timeline(const TimelineInput& input) {
   canvas.open("band/plot", rows.plot);
   LabelRoom room(rows.rows.size());
   draw_compressed(canvas, plot);
+  const std::vector<CutLabel> cut_labels = draw_cut_bands(canvas, plot, room);
   draw_flights(canvas, plot);
   draw_spans(canvas, plot, room);
   draw_veil(canvas, plot);
+  draw_cut_labels(canvas, plot, cut_labels);
   draw_marks(canvas, plot, room);
   canvas.close();
   draw_axis(canvas, plot);
   draw_found(canvas, plot);
   draw_flags(canvas, plot);
   draw_scrubber(canvas, plot);
-  return canvas.take();
+  Scene scene = canvas.take();
+  add_playhead(scene, plot);
+  return scene;
 }
 
 }  // namespace lockstep::scene

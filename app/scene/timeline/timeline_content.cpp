@@ -11,6 +11,7 @@
 #include "scene/span_text.h"
 #include "scene/stage/stage_bands.h"
 #include "scene/timeline/spans.h"
+#include "scene/timeline/timeline_cuts.h"
 
 namespace lockstep::scene {
 namespace {
@@ -88,17 +89,9 @@ void draw_stop(Canvas& canvas, const Plot& plot, const Span& span, Rect bar, Lab
 
 /// Finds a place on the bar for its label that no mark or other label covers.
 std::optional<Rect> place_chip(const Plot& plot, const Span& span, Rect bar, Size size, LabelRoom& room) {
-  const std::vector<Mark>& marks = plot.input.index.marks();
-  const auto first_from = [&](float x) {
-    return std::lower_bound(marks.begin(), marks.end(), plot.axis.time_of(x),
-                            [](const Mark& mark, TimeUs time) { return mark.time_us < time; });
-  };
-  const float margin = 0.55f * plot.rows.sizes.u;
   for (const float part : {0.5f, 0.3f, 0.7f, 0.1f, 0.9f}) {
     const Rect chip = {bar.x + part * (bar.w - size.w), bar.center().y - size.h / 2, size.w, size.h};
-    const bool marked = std::any_of(first_from(chip.x - margin), first_from(chip.right() + margin),
-                                    [&](const Mark& mark) { return mark.lane == span.lane; });
-    if (!marked && room.take(row_index(plot, span.lane), true, chip)) return chip;
+    if (!covers_mark(plot, span.lane, chip) && room.take(row_index(plot, span.lane), true, chip)) return chip;
   }
   return std::nullopt;
 }
@@ -163,6 +156,17 @@ void draw_ownership(Canvas& canvas, const Plot& plot, const Span& span, Rect bar
 
 }  // namespace
 
+bool covers_mark(const Plot& plot, uint32_t lane, Rect rect) {
+  const std::vector<Mark>& marks = plot.input.index.marks();
+  const auto first_from = [&](float x) {
+    return std::lower_bound(marks.begin(), marks.end(), plot.axis.time_of(x),
+                            [](const Mark& mark, TimeUs time) { return mark.time_us < time; });
+  };
+  const float margin = 0.55f * plot.rows.sizes.u;
+  return std::any_of(first_from(rect.x - margin), first_from(rect.right() + margin),
+                     [&](const Mark& mark) { return mark.lane == lane; });
+}
+
 bool LabelRoom::take(size_t row, bool below, Rect rect) {
   const size_t line = 2 * row + (below ? 1 : 0);
   const float leading = 0.2f * rect.h;  // Blank above and below the letters.
@@ -223,6 +227,28 @@ uint32_t client_of(const Plot& plot, const Flight& flight) {
   return plot.input.index.is_client(flight.from) ? flight.from : flight.to;
 }
 
+/// A message that a cut stopped ends at the cut's band. If it is delivered after the link heals, it continues from
+/// there. False if no band lies on its way.
+bool draw_stopped_flight(Canvas& canvas, const Plot& plot, const Flight& flight, const Stroke& stroke) {
+  const float u = plot.rows.sizes.u;
+  const NetworkCut& cut = plot.input.index.cuts()[static_cast<size_t>(flight.cut)];
+  const float from_y = row_at(plot, flight.from).y;
+  const float to_y = row_at(plot, flight.to).y;
+  const std::optional<float> edge = cut_edge(plot, cut, from_y, to_y);
+  if (!edge) return false;
+  const TimeUs stopped_us = std::max(flight.sent_us, cut.from_us);
+  if (stopped_us >= plot.input.from_us) {
+    const Point end = {clamped_x(plot, stopped_us), *edge};
+    canvas.line({clamped_x(plot, flight.sent_us), from_y}, end, stroke);
+    canvas.cross(end, (flight.ping ? 0.25f : 0.4f) * u, {ink(Role::kWarn, flight.ping ? 0.6f : 1.0f), 0.08f * u});
+  }
+  if (flight.arrived_us >= 0 && flight.arrived_us <= plot.input.to_us && !flight.dropped) {
+    const float x = clamped_x(plot, flight.arrived_us);
+    canvas.line({x, *edge}, {x, to_y}, stroke, flight.ping ? 0 : std::min(0.55f * u, std::abs(to_y - *edge) / 2));
+  }
+  return true;
+}
+
 void draw_flight(Canvas& canvas, const Plot& plot, const Flight& flight) {
   const Sizes& s = plot.rows.sizes;
   const bool chosen =
@@ -232,6 +258,7 @@ void draw_flight(Canvas& canvas, const Plot& plot, const Flight& flight) {
   const bool of_client = plot.input.index.is_client(client);
   const Ink color = of_client ? hue(plot.input.index.number_of(client), opacity) : ink(Role::kTextDim, 0.7f * opacity);
   Stroke stroke = {color, (flight.ping ? 0.06f : 0.1f) * s.u};
+  if (flight.cut >= 0 && draw_stopped_flight(canvas, plot, flight, stroke)) return;
   const Point from = {plot.axis.x_of(flight.sent_us), row_at(plot, flight.from).y};
   Point to = {plot.axis.x_of(end_of(plot, flight.arrived_us)), row_at(plot, flight.to).y};
   const bool under_way = flight.arrived_us < 0;

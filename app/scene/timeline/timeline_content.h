@@ -25,6 +25,9 @@ class LabelRoom {
   std::vector<std::vector<Rect>> taken_;
 };
 
+/// Whether a label at `rect` would cover one of the lane's marks.
+bool covers_mark(const Plot& plot, uint32_t lane, Rect rect);
+
 void draw_spans(Canvas& canvas, const Plot& plot, LabelRoom& room);
 /// As arrows, or, where there are too many, as counts a column of pixels.
 void draw_flights(Canvas& canvas, const Plot& plot);

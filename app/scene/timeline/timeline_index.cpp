@@ -33,6 +33,17 @@ bool is_drawn(EventKind kind) {
   }
 }
 
+std::string partitioned_group(const Event& event) {
+  constexpr std::string_view kPrefix = "partition ";
+  return event.data.what.starts_with(kPrefix) ? event.data.what.substr(kPrefix.size()) : std::string();
+}
+
+bool changes_cuts(const Event& event) {
+  const std::string& what = event.data.what;
+  return event.data.error.empty() &&
+         (what.starts_with("cut ") || what.starts_with("heal ") || what.starts_with("partition "));
+}
+
 }  // namespace
 
 void TimelineIndex::reset() { *this = TimelineIndex(); }
@@ -53,6 +64,7 @@ void TimelineIndex::begin(const trace::Trace& trace) {
   for (const scenario::ClientSpec& client : scenario.clients) lane_of(client.id);
   const trace::Snapshot start = trace.snapshot(trace::kNoEvent);
   clients_ = start.clients;
+  take_links(start, 0, {});
   for (const auto& [id, server] : start.servers) {
     if (server.role != trace::ServerRole::kLeading) continue;
     const uint32_t lane = lane_of(id);
@@ -83,6 +95,7 @@ void TimelineIndex::take(const trace::Trace& trace, const Event& event) {
     case EventKind::kDropped: take_message(event); break;
     case EventKind::kIntervened:
       if (event.data.error.empty()) take_process(event);
+      if (changes_cuts(event)) take_links(trace.snapshot(event.index), event.time_us, partitioned_group(event));
       if (uses_redis_) take_key(trace, event);  // A master that restarts has forgotten its keys.
       break;
     case EventKind::kKeyChanged: take_key(trace, event); break;
@@ -115,6 +128,7 @@ void TimelineIndex::take_message(const Event& event) {
                   .ping = event.data.what == "ping" || event.data.what == "pong" || event.data.what == "PING"};
     flight.watch = event.data.what.rfind("Node", 0) == 0;  // as all of zk::WatchEventType are called
     flight.to_resource = flight.from == resource_lane_ || flight.to == resource_lane_;
+    if (const auto cut = cut_links_.find({flight.from, flight.to}); cut != cut_links_.end()) flight.cut = cut->second;
     in_flight_[number] = flights_.size();
     if (!flight.ping) note_activity(event.time_us);
     flights_.push_back(flight);
@@ -128,6 +142,8 @@ void TimelineIndex::take_message(const Event& event) {
   flight.arrived_us = event.time_us;
   if (!flight.ping) note_activity(event.time_us);
   flight.dropped = event.kind == EventKind::kDropped;
+  // In a live run, a message may have passed the relay just before the cut.
+  if (!flight.dropped && cut_links_.contains({flight.from, flight.to})) flight.cut = -1;
   settle(flight_ends_, found->second, event.time_us);
   in_flight_.erase(found);
 }

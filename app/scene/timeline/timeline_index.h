@@ -24,6 +24,16 @@ struct Flight {
   bool ping = false;     ///< keeps a session alive, nothing else; drawn faintly
   bool to_resource = false;
   bool watch = false;  ///< says that a watch has fired
+  int32_t cut = -1;    ///< index of the cut that stopped it; -1: none
+};
+
+/// A time during which a set of links was cut. If some of them heal first, the rest continue as another cut.
+struct NetworkCut {
+  TimeUs from_us = 0;
+  TimeUs to_us = -1;  ///< -1: it lasts
+  bool partition = false;
+  std::vector<uint32_t> lanes = {};  ///< sorted: the isolated side of a partition, or one end of the link
+  std::vector<std::pair<uint32_t, uint32_t>> links = {};  ///< lanes of sender and receiver
 };
 
 /// One event worth a mark: acquired, lost, expired, accepted, refused, ...
@@ -85,6 +95,7 @@ class TimelineIndex {
   const std::vector<Flight>& flights() const { return flights_; }  ///< by sent_us
   const std::vector<Mark>& marks() const { return marks_; }        ///< by time_us
   const std::vector<Span>& spans() const { return spans_; }        ///< by from_us
+  const std::vector<NetworkCut>& cuts() const { return cuts_; }    ///< by from_us
 
   /// In order of time. The stretch since last_activity_us() is still open and is not listed.
   const std::vector<IdleStretch>& idle() const { return idle_; }
@@ -94,6 +105,7 @@ class TimelineIndex {
   /// to look. Cost: one step for each 256 rows.
   size_t first_flight(TimeUs from_us) const;
   size_t first_span(TimeUs from_us) const;
+  size_t first_cut(TimeUs from_us) const;
 
  private:
   struct LaneState {
@@ -120,6 +132,9 @@ class TimelineIndex {
   void take(const trace::Trace& trace, const trace::Event& event);
   void take_message(const trace::Event& event);
   void take_process(const trace::Event& event);
+  /// Closes and opens cuts to match the snapshot. `group` names the isolated side if a partition has just begun.
+  void take_links(const trace::Snapshot& snapshot, TimeUs time_us, const std::string& group);
+  void open_cut(NetworkCut cut);
   void take_role(const trace::Event& event);
   void take_beliefs(const trace::Trace& trace, const trace::Event& event);
   void take_truth(const trace::Event& event);
@@ -165,6 +180,9 @@ class TimelineIndex {
   TimeUs last_activity_us_ = 0;
   std::vector<Block> flight_ends_;
   std::vector<Block> span_ends_;
+  std::vector<NetworkCut> cuts_;
+  std::vector<Block> cut_ends_;
+  std::map<std::pair<uint32_t, uint32_t>, int32_t> cut_links_;  // each link that is cut now, to its row of cuts_
 };
 
 }  // namespace lockstep::scene
