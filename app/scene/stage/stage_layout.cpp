@@ -106,7 +106,7 @@ float lay_out_servers(const StageInput& input, const Spacing& d, float y, StageL
   if (input.snapshot.servers.size() < 2) return 0;
   layout.server_lines = 2;
   if (layout.routes_h > 0) {
-    layout.server_log_h = 2 * s.small_h + 0.3f * s.u;
+    layout.server_log_h = input.history != nullptr ? 2 * s.small_h + 0.3f * s.u : 0;
     layout.servers.y = layout.truth.y + 0.1f * s.u;
   }
   layout.server_card_h = 2 * d.server_pad * s.u + 2 * s.small_h + layout.server_log_h;
@@ -133,8 +133,8 @@ float lay_out(const StageInput& input, const Spacing& d, StageLayout& layout) {
   y += layout.card_h + 0.3f * s.u;
   layout.belief.h = y - layout.belief.y;
   const auto& servers = input.snapshot.servers;
-  const bool has_logs = servers.size() > 1 && !trace::is_redis(servers.begin()->second.role);
-  layout.routes_h = has_logs ? 0.4f * d.wires * s.u : 0;
+  const bool routed = servers.size() > 1 && !trace::is_redis(servers.begin()->second.role);
+  layout.routes_h = routed ? 0.4f * d.wires * s.u : 0;
   layout.wires = {0, y, width, d.wires * s.u + layout.routes_h};
   y += layout.wires.h;
   layout.truth = {layout.pad, y, width - 2 * layout.pad, 0};
