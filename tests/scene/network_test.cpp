@@ -162,6 +162,17 @@ TEST_CASE("a write that only the old leader logged is shown as proposed and then
   CHECK(find_region(synced, "server/zk1/log/1:9") == nullptr);
 }
 
+TEST_CASE("a lesson that hides zxids shows no logs") {
+  const trace::Trace run = run_of("L43-zab");
+  const Scene scene = compose_stage({.snapshot = run.last(),
+                                     .scenario = run.header().scenario,
+                                     .measure = toys::PlainMeasure(),
+                                     .language = Language::kEn,
+                                     .hidden = {.zxids = true},
+                                     .history = &run});
+  CHECK_THAT(text_in(scene, "server/zk1"), Catch::Contains("LEADING") && !Catch::Contains(":"));
+}
+
 TEST_CASE("a log shows nothing that a live run does not record") {
   const trace::Trace run = as_recorded_live(run_of("L43-zab"));
   const Scene crashed = stage_at(run, first_event(run, EventKind::kIntervened, "crash zk3"));

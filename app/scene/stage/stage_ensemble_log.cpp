@@ -29,9 +29,9 @@ std::string entry_action(const LogEntry& entry, trace::Language language) {
 
 /// "1:9 proposed". A committed entry has a check mark instead of the word.
 std::string entry_heading(const Band& band, const LogEntry& entry, EntryState state) {
-  std::string heading = band.model.hidden.zxids ? "" : short_zxid(entry.zxid);
+  std::string heading = short_zxid(entry.zxid);
   if (state != EntryState::kProposed && state != EntryState::kTruncated) return heading;
-  return heading.append(heading.empty() ? "" : " ").append(entry_state_text(state, band.language));
+  return heading.append(" ").append(entry_state_text(state, band.language));
 }
 
 float slot_width(const Canvas& canvas, const Band& band, const LogEntry& entry) {
@@ -49,10 +49,8 @@ float slot_width(const Canvas& canvas, const Band& band, const LogEntry& entry) 
 
 std::string entry_tooltip(const Band& band, const LogEntry& entry, EntryState state) {
   std::string tooltip(entry_state_text(state, band.language));
-  if (!band.model.hidden.zxids) {
-    tooltip += "\n" + i18n::tr(band.language, "scene.log_zxid", trace::hex_text(entry.zxid), zxid_epoch(entry.zxid),
-                               zxid_counter(entry.zxid));
-  }
+  tooltip += "\n" + i18n::tr(band.language, "scene.log_zxid", trace::hex_text(entry.zxid), zxid_epoch(entry.zxid),
+                             zxid_counter(entry.zxid));
   if (!entry.operation.empty()) tooltip += "\n" + (entry.client.empty() ? "" : entry.client + " ") + entry.operation;
   if (!entry.path.empty()) tooltip += "\n" + entry.path;
   return tooltip;

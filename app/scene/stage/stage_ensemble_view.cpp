@@ -264,9 +264,8 @@ void add_ensemble(const StageInput& input, const Census& census, StageModel& mod
     view.brief_title = row.process == trace::Process::kCrashed ? view.title : std::string(state_name(row.role));
     view.briefest_title = i18n::message(
         input.language, row.process == trace::Process::kCrashed ? "scene.server_down" : role_word(row.role));
-    view.zxid = view.brief_zxid = input.hidden.zxids
-                                      ? i18n::tr(input.language, "scene.log")
-                                      : i18n::tr(input.language, "scene.log_applied", short_zxid(row.zxid));
+    if (shows_logs(input))
+      view.zxid = view.brief_zxid = i18n::tr(input.language, "scene.log_applied", short_zxid(row.zxid));
     if (!input.hidden.zxids) add_part(view.zxid, i18n::tr(input.language, "scene.zxid", trace::hex_text(row.zxid)));
     view.lag = lag_of(input, row, committed);
     view.behind = row.zxid < committed;
@@ -278,7 +277,7 @@ void add_ensemble(const StageInput& input, const Census& census, StageModel& mod
   std::vector<std::string_view> ids;
   ids.reserve(model.servers.size());
   for (const ServerView& view : model.servers) ids.emplace_back(view.id);
-  model.log = log_entries(input, census, ids);
+  if (shows_logs(input)) model.log = log_entries(input, census, ids);
   add_clients(input, census, model);
   add_quorum(input, model);
   for (SideView& side : model.sides) label_side(input, model, side);

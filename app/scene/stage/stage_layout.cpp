@@ -106,7 +106,7 @@ float lay_out_servers(const StageInput& input, const Spacing& d, float y, StageL
   if (input.snapshot.servers.size() < 2) return 0;
   layout.server_lines = 2;
   if (layout.routes_h > 0) {
-    layout.server_log_h = input.history != nullptr ? 2 * s.small_h + 0.3f * s.u : 0;
+    layout.server_log_h = shows_logs(input) ? 2 * s.small_h + 0.3f * s.u : 0;
     layout.servers.y = layout.truth.y + 0.1f * s.u;
   }
   layout.server_card_h = 2 * d.server_pad * s.u + 2 * s.small_h + layout.server_log_h;

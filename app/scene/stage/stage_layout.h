@@ -74,7 +74,7 @@ struct StageLayout {
   bool narrow = false;            ///< clients are compact cards
   // A ZooKeeper ensemble has its servers above the heading, and these two heights. Otherwise they are 0.
   float routes_h = 0;      ///< the lower part of `wires`, where links turn towards their servers
-  float server_log_h = 0;  ///< the lower part of a server's card; 0 without StageInput::history
+  float server_log_h = 0;  ///< the lower part of a server's card; 0 unless shows_logs()
 };
 
 /// Density, sizes and heights for a stage of this size; `columns` is empty yet. Of the snapshot it only asks

@@ -30,6 +30,9 @@ struct LogEntry {
 
 constexpr size_t kLogEntriesMax = 8;
 
+/// Entries are described by the trace and named by their zxids, so they need both.
+inline bool shows_logs(const StageInput& input) { return input.history != nullptr && !input.hidden.zxids; }
+
 /// The newest entries, oldest first. The snapshot says how far each server has logged and applied, and the preceding
 /// events describe the entries. The number of events read does not depend on the length of the trace.
 std::vector<LogEntry> log_entries(const StageInput& input, const Census& census,
