@@ -7,6 +7,8 @@
 
 #include "i18n/messages.h"
 #include "scene/stage/stage_messages.h"
+#include "scene/stage/stage_bands.h"
+#include "scene/stage/stage_resources.h"
 
 namespace lockstep::scene {
 namespace {
@@ -133,6 +135,7 @@ void draw_words(Canvas& canvas, const Band& band, const ServerView& server, Rect
       server.up && server.role == ServerRole::kFollowing && canvas.width(title, s.small_bold) > right - x;
   if (!unsaid) canvas.text({x, first.y, right - x, s.small_h}, title, {.size = s.small_bold, .ink = look.title});
   const Rect second = {inner.x, inner.y + s.small_h, inner.w, s.small_h};
+  if (draw_redis_key(canvas, band, server.id, second)) return;
   const float lag = std::min(canvas.width(server.lag, s.small_bold), second.w);
   const float gap = server.lag.empty() ? 0 : 0.6f * s.u;
   if (server.lag.empty() || second.w - lag - gap > 4.5f * s.u)

@@ -143,6 +143,8 @@ float lay_out(const StageInput& input, const Spacing& d, StageLayout& layout) {
   y += lay_out_servers(input, d, y, layout);
   layout.lanes_y = y;
   layout.lanes_h = (d.lanes + (layout.narrow && layout.servers.h == 0 ? 1.2f : 0)) * s.u;
+  const bool redis = !input.snapshot.servers.empty() && trace::is_redis(input.snapshot.servers.begin()->second.role);
+  if (redis) layout.lanes_h += 0.3f * s.u;  // for the clients' commands
   y += layout.lanes_h;
   layout.node_y = y;
   layout.node_h = s.small_h * 2 + 2 * d.node_pad * s.u;

@@ -3,7 +3,7 @@
 #include <set>
 
 #include "i18n/messages.h"
-#include "scene/stage/stage_bands.h"
+#include "scene/stage/stage_resources.h"
 #include "scene/stage/stage_views.h"
 
 namespace lockstep::scene {
@@ -19,14 +19,16 @@ struct Table {
   float right = 0;
 };
 
-Table table_in(const Sizes& s, Rect rect, bool tokens) {
+Table table_in(const Sizes& s, Rect rect, const LedgerView& ledger) {
+  const bool tasks = !ledger.provider.id.empty();
+  const bool tokens = !ledger.token_head.empty();
   const float unit = std::min(s.u, rect.w / 36);  // narrower where there is no room for full widths
   const float spread = std::clamp(rect.w / (44 * s.u), 1.0f, 1.35f);
   Table table{.number = rect.x + 0.6f * s.u};
-  table.who = table.number + 2.6f * unit * spread;
-  table.token = table.who + 4.4f * unit * spread;
+  table.who = table.number + (tasks ? 0 : 2.6f * unit * spread);
+  table.token = table.who + 4.4f * (tasks ? s.u : unit * spread);
   table.write = table.token + (tokens ? 6.5f * unit * spread : 0);
-  table.verdict = table.write + 8.5f * unit * spread;
+  table.verdict = table.write + (tasks ? 0.17f * rect.w : 8.5f * unit * spread);
   table.right = rect.right() - 0.6f * s.u;
   return table;
 }
@@ -36,67 +38,58 @@ struct Cell {
   float next = 0;
 };
 
-void put(Canvas& canvas, const Sizes& s, Rect row, Cell cell, std::string_view text, TextStyle style) {
-  if (cell.next <= cell.x) return;
+/// Returns the width taken.
+float put(Canvas& canvas, const Sizes& s, Rect row, Cell cell, std::string_view text, TextStyle style) {
+  if (cell.next <= cell.x) return 0;
   const float height = canvas.height(style.size);
-  canvas.text({cell.x, row.center().y - height / 2, cell.next - cell.x - 0.5f * s.u, height}, text, style);
+  return canvas.text({cell.x, row.center().y - height / 2, cell.next - cell.x - 0.5f * s.u, height}, text, style);
 }
 
 void draw_names(Canvas& canvas, const Band& band, const Table& t, Rect row) {
   const Sizes& s = band.layout.sizes;
   const TextStyle dim = {.size = s.small, .ink = ink(Role::kTextDim)};
+  const bool tasks = !band.model.ledger.provider.id.empty();
   put(canvas, s, row, {t.number, t.who}, i18n::message(band.language, "scene.number"), dim);
-  put(canvas, s, row, {t.who, t.token}, i18n::message(band.language, "scene.who"), dim);
-  put(canvas, s, row, {t.token, t.write}, i18n::message(band.language, "scene.token_head"), dim);
-  const bool tasks = !band.model.ledger.lines.empty() && band.model.ledger.lines.front().task;
+  put(canvas, s, row, {t.who, t.token}, i18n::message(band.language, tasks ? "scene.worker" : "scene.who"), dim);
+  put(canvas, s, row, {t.token, t.write}, band.model.ledger.token_head, dim);
   put(canvas, s, row, {t.write, t.verdict}, i18n::message(band.language, tasks ? "scene.task" : "scene.write"), dim);
-  put(canvas, s, row, {t.verdict, t.right}, i18n::message(band.language, "scene.verdict"), dim);
+  put(canvas, s, row, {t.verdict, t.right}, i18n::message(band.language, tasks ? "scene.task_state" : "scene.verdict"),
+      dim);
 }
 
-Role verdict_role(const LedgerLine& line) {
-  if (line.accepted) return line.stale ? Role::kDanger : Role::kOk;
-  return Role::kWarn;
-}
-
-void draw_row_ground(Canvas& canvas, const Sizes& s, const LedgerLine& line, Rect row) {
-  const Rect ground = row.inset(0.06f * s.u);
-  const float radius = 0.35f * s.u;
-  if (line.accepted && line.stale) {
-    canvas.box(ground, radius, ink(Role::kDangerWash));
-    canvas.hatch(ground, 0.95f * s.u, {ink(Role::kDanger, 0.14f), 0.28f * s.u});
-    canvas.box(ground, radius, ink(Role::kBackground, 0), {ink(Role::kDanger), 0.14f * s.u, LineStyle::kDashed});
-  } else if (!line.accepted) {
-    canvas.box(ground, radius, ink(Role::kWarnWash), {ink(Role::kWarn, 0.7f), 0.08f * s.u});
-  } else if (line.emphasised) {
-    canvas.box(ground, radius, ink(Role::kOkWash));
-  }
+RequestOutcome outcome_of(const LedgerLine& line) {
+  if (line.open) return RequestOutcome::kNeutral;
+  if (line.ignored) return RequestOutcome::kIgnored;
+  if (!line.accepted) return RequestOutcome::kRejected;
+  return line.stale ? RequestOutcome::kHarmful : RequestOutcome::kApplied;
 }
 
 void draw_verdict(Canvas& canvas, const Sizes& s, const LedgerLine& line, const Table& t, Rect row) {
-  const Ink color = ink(line.open ? Role::kTextDim : verdict_role(line));
-  const Point mark = {t.verdict + 0.5f * s.u, row.center().y};
-  const Stroke stroke = {color, 0.16f * s.u};
-  if (line.open) {
-    canvas.circle(mark, 0.3f * s.u, ink(Role::kPanel), {color, 0.1f * s.u});
-  } else if (line.accepted && !line.stale) {
-    draw_check(canvas, mark, 0.75f * s.u, stroke);
-  } else if (line.accepted) {  // a warning sign: accepted, and wrong
-    canvas.line({mark.x, mark.y - 0.45f * s.u}, {mark.x, mark.y + 0.1f * s.u}, {color, 0.2f * s.u});
-    canvas.circle({mark.x, mark.y + 0.42f * s.u}, 0.12f * s.u, color);
-  } else {
-    canvas.cross(mark, 0.65f * s.u, stroke);
-  }
+  const RequestOutcome outcome = outcome_of(line);
+  draw_outcome_mark(canvas, s, outcome, {t.verdict + 0.5f * s.u, row.center().y});
   const bool plain = line.accepted && !line.stale;
-  put(canvas, s, row, {t.verdict + 1.4f * s.u, t.right}, line.verdict, {.size = plain ? s.body : s.bold, .ink = color});
+  float x = t.verdict + 1.4f * s.u;
+  FontSize font = plain ? s.body : s.bold;
+  if (canvas.width(line.verdict, font) > t.right - x) font.px = s.small.px;
+  x += put(canvas, s, row, {x, t.right + 0.5f * s.u}, line.verdict, {.size = font, .ink = ink(outcome_role(outcome))});
+  x += 0.8f * s.u;
+  if (canvas.width(line.reason, s.small) > t.right - x - 0.5f * s.u) return;
+  put(canvas, s, row, {x, t.right}, line.reason, {.size = s.small, .ink = ink(Role::kTextDim)});
 }
 
 void draw_row(Canvas& canvas, const Sizes& s, const LedgerLine& line, const Table& t, Rect row) {
   if (line.task) canvas.open("task/" + line.write, row);
   // The cells are narrow: a long token is cut in them.
-  canvas.open("ledger/" + line.id, row, line.who + "  " + line.token + "  " + line.write + "\n" + line.verdict);
-  draw_row_ground(canvas, s, line, row);
-  const TextStyle plain = {.size = s.body, .ink = ink(Role::kText)};
-  put(canvas, s, row, {t.number, t.who}, line.id, {.size = s.small, .ink = ink(Role::kTextDim)});
+  std::string verdict = line.verdict;
+  add_part(verdict, line.reason);
+  canvas.open("ledger/" + line.id, row,
+              line.who + "  " + (t.write > t.token ? line.token + "  " : "") + line.write + "\n" + verdict);
+  const Rect ground = row.inset(0.06f * s.u);
+  if (line.emphasised && outcome_of(line) == RequestOutcome::kApplied)
+    canvas.box(ground, 0.35f * s.u, ink(Role::kOkWash));
+  draw_outcome_ground(canvas, s, outcome_of(line), ground);
+  const TextStyle plain = {.size = s.body, .ink = ink(line.ignored ? Role::kTextDim : Role::kText)};
+  if (!line.ignored) put(canvas, s, row, {t.number, t.who}, line.id, {.size = s.small, .ink = ink(Role::kTextDim)});
   const float height = std::min(1.5f * s.u, row.h - 0.2f * s.u);
   if (!line.who.empty()) {
     draw_badge(canvas, s, line.who,
@@ -136,7 +129,7 @@ std::set<size_t> visible_rows(const std::vector<LedgerLine>& lines, size_t room)
   };
   add_with_rival([](const LedgerLine& line) { return line.focused; });
   add_last(lines.size(), [](const LedgerLine&) { return true; });
-  add_with_rival([](const LedgerLine& line) { return line.stale || !line.accepted; });
+  add_with_rival([](const LedgerLine& line) { return line.stale || (!line.accepted && !line.ignored); });
   for (size_t end = lines.size(); end > 0 && rows.size() < room; --end) rows.insert(end - 1);
   return rows;
 }
@@ -144,7 +137,7 @@ std::set<size_t> visible_rows(const std::vector<LedgerLine>& lines, size_t room)
 void draw_table(Canvas& canvas, const Band& band, Rect rect) {
   const Sizes& s = band.layout.sizes;
   const LedgerView& ledger = band.model.ledger;
-  const Table table = table_in(s, rect, !band.model.hidden.tokens);
+  const Table table = table_in(s, rect, ledger);
   float y = rect.y;
   draw_names(canvas, band, table, {rect.x, y, rect.w, s.small_h});
   y += names_height(band);
@@ -159,23 +152,36 @@ void draw_table(Canvas& canvas, const Band& band, Rect rect) {
   }
 }
 
-/// What the resource knows, as lines in a box of its own.
-void draw_state_beside(Canvas& canvas, const Band& band, Rect rect) {
+std::string state_tooltip(const LedgerView& ledger) {
+  std::string tooltip = ledger.value;
+  for (const std::string* line : {&ledger.damage, &ledger.token_max, &ledger.rule}) {
+    if (!line->empty()) tooltip += "\n" + *line;
+  }
+  return tooltip;
+}
+
+/// What the resource knows, as lines in a box of its own, at the top of `room`.
+void draw_state_beside(Canvas& canvas, const Band& band, Rect room) {
   const Sizes& s = band.layout.sizes;
   const LedgerView& ledger = band.model.ledger;
-  canvas.open("resource/" + ledger.resource, rect, ledger.token_max);
-  canvas.box(rect, 0.5f * s.u, ink(Role::kCard), {ink(Role::kLine), 0.08f * s.u});
-  const float inner = rect.w - 1.6f * s.u;
-  const float lines = s.quote_h + (ledger.token_max.empty() ? 0 : 2 * s.small_h + 0.6f * s.u);
-  float y = rect.y + std::max(0.0f, std::min(0.7f * s.u, (rect.h - lines) / 2));
-  canvas.text({rect.x + 0.8f * s.u, y, inner, s.quote_h}, ledger.value,
-              {.size = s.quote_bold, .ink = ink(Role::kText)});
-  y += s.quote_h + 0.3f * s.u;
-  for (const std::string* line : {&ledger.token_max, &ledger.rule}) {
-    if (y + s.small_h > rect.bottom()) break;
-    canvas.text({rect.x + 0.8f * s.u, y, inner, s.small_h}, *line, {.size = s.small, .ink = ink(Role::kTextDim)});
-    y += s.small_h + 0.3f * s.u;
-  }
+  const bool damaged = ledger.damage_is_latest;
+  const float damage_h = ledger.damage.empty() ? 0 : s.body_h;
+  const float lines = s.quote_h + damage_h + (ledger.token_max.empty() ? 0 : 2 * s.small_h);
+  const Rect rect = {room.x, room.y, room.w, std::min(room.h, lines + 1.4f * s.u)};
+  canvas.open("resource/" + ledger.resource, rect, state_tooltip(ledger));
+  canvas.box(rect, 0.5f * s.u, ink(damaged ? Role::kDangerWash : Role::kCard),
+             {ink(damaged ? Role::kDanger : Role::kLine), (damaged ? 0.14f : 0.08f) * s.u});
+  float y = rect.y + std::max(0.0f, (rect.h - lines) / 2);
+  const auto add_line = [&](const std::string& text, FontSize font, float height, Role role) {
+    if (text.empty() || y + height > rect.bottom()) return;
+    canvas.text({rect.x + 0.8f * s.u, y, rect.w - 1.6f * s.u, height}, text, {.size = font, .ink = ink(role)});
+    y += height;
+  };
+  add_line(ledger.value, s.quote_bold, s.quote_h, Role::kText);
+  const bool large = damaged && canvas.width(ledger.damage, s.bold) <= rect.w - 1.6f * s.u;
+  add_line(ledger.damage, large ? s.bold : s.small, damage_h, Role::kDanger);
+  add_line(ledger.token_max, s.small, s.small_h, Role::kTextDim);
+  add_line(ledger.rule, s.small, s.small_h, Role::kTextDim);
   canvas.close();
 }
 
@@ -183,15 +189,20 @@ void draw_state_beside(Canvas& canvas, const Band& band, Rect rect) {
 float draw_state_in_title(Canvas& canvas, const Band& band, Rect room) {
   const Sizes& s = band.layout.sizes;
   const LedgerView& ledger = band.model.ledger;
-  std::string details = ledger.token_max;
-  add_part(details, ledger.rule);
-  const float value_w = canvas.width(ledger.value, s.bold) + (details.empty() ? 0 : 0.9f * s.u);
-  const float width = std::min(std::max(s.u, value_w + canvas.width(details, s.small)), room.w);
+  const bool damaged = !ledger.damage.empty();
+  const FontSize font = ledger.damage_is_latest ? s.bold : s.small;
+  const float value_w = canvas.width(ledger.value, s.bold) + 0.9f * s.u;
+  std::string all = ledger.token_max;
+  add_part(all, ledger.rule);
+  std::string_view details = ledger.damage;
+  if (!damaged) details = canvas.first_fitting({all, ledger.rule}, font, room.w - value_w);
+  if (!damaged && canvas.width(details, font) > room.w - value_w) details = {};
+  const float width = std::min(details.empty() ? value_w - 0.8f * s.u : value_w + canvas.width(details, font), room.w);
   const Rect rect = {room.right() - width, room.y, width, room.h};
-  canvas.open("resource/" + ledger.resource, rect, ledger.value + "\n" + details);
+  canvas.open("resource/" + ledger.resource, rect, state_tooltip(ledger));
   canvas.text(rect, ledger.value, {.size = s.bold, .ink = ink(Role::kText)});
   canvas.text({rect.x + value_w, rect.y, width - value_w, rect.h}, details,
-              {.size = s.small, .ink = ink(Role::kTextDim)});
+              {.size = font, .ink = ink(damaged ? Role::kDanger : Role::kTextDim)});
   canvas.close();
   return width;
 }
@@ -211,35 +222,51 @@ void draw_collapsed_ledger(Canvas& canvas, const Band& band) {
   canvas.close();
 }
 
-}  // namespace
-
-void draw_ledger(Canvas& canvas, const Band& band) {
-  if (band.layout.ledger_collapsed) return draw_collapsed_ledger(canvas, band);
+void draw_resource(Canvas& canvas, const Band& band, Rect panel) {
   const Sizes& s = band.layout.sizes;
-  const Rect panel = band.layout.ledger;
   const LedgerView& ledger = band.model.ledger;
-  canvas.open("band/ledger", panel);
+  const bool tasks = !ledger.provider.id.empty();
   canvas.box(panel, 0.6f * s.u, ink(Role::kPanel), {ink(Role::kLine), 0.08f * s.u});
   const Rect inner = {panel.x + 0.8f * s.u, panel.y + 0.3f * s.u, panel.w - 1.6f * s.u, panel.h - 0.6f * s.u};
   Rect title = {inner.x, inner.y, inner.w, s.body_h};
   Rect table = {inner.x, title.bottom() + 0.1f * s.u, inner.w, inner.h - title.h - 0.1f * s.u};
-  if (inner.w > 52 * s.u) {
+  if (inner.w > 52 * s.u && !tasks) {
     const float side = 16 * s.u;
-    const float height = std::min(table.h - 0.2f * s.u,
-                                  s.quote_h + (ledger.token_max.empty() ? 1.4f * s.u : 2 * s.small_h + 2.2f * s.u));
-    draw_state_beside(canvas, band, {inner.right() - side, table.y, side, height});
-    table.w -= side + s.u;
+    draw_state_beside(canvas, band, {inner.right() - side, inner.y + 0.3f * s.u, side, inner.h - 0.6f * s.u});
+    title.w = table.w = inner.w - side - s.u;
   } else {
     title.w -= draw_state_in_title(canvas, band, {title.x + 6 * s.u, title.y, title.w - 6 * s.u, title.h}) + 0.6f * s.u;
   }
   const int64_t earlier = ledger.earlier + static_cast<int64_t>(ledger.lines.size() - rows_in(band, table.h));
   const std::string count = earlier > 0 ? i18n::tr(band.language, "scene.earlier_rows", earlier) : "";
-  std::string note(i18n::message(band.language, "scene.ledger_note"));
+  std::string note(i18n::message(band.language, tasks ? "scene.task_table" : "scene.ledger_note"));
   add_part(note, count);
   draw_title(canvas, s, title,
              i18n::message(band.language, ledger.resource == "db" ? "scene.ledger" : "scene.resource"),
              canvas.first_fitting({note, count}, s.small, title.w - 6 * s.u));
   draw_table(canvas, band, table);
+}
+
+}  // namespace
+
+void draw_ledger(Canvas& canvas, const Band& band) {
+  if (band.layout.ledger_collapsed) return draw_collapsed_ledger(canvas, band);
+  const float u = band.layout.sizes.u;
+  const LedgerView& ledger = band.model.ledger;
+  const Rect all = band.layout.ledger;
+  const bool splits = all.w > 36 * u;
+  Rect panel = all;
+  canvas.open("band/ledger", all);
+  if (!ledger.provider.id.empty()) {
+    panel.w = (splits ? 0.42f : 0.5f) * all.w;
+    const float x = panel.right() + 0.6f * u;
+    draw_request_log(canvas, band, ledger.provider, {x, all.y, all.right() - x, all.h});
+  } else if (!ledger.znode_writes.id.empty() && splits) {
+    panel.x += 0.52f * all.w;
+    panel.w = all.right() - panel.x;
+    draw_request_log(canvas, band, ledger.znode_writes, {all.x, all.y, panel.x - 0.6f * u - all.x, all.h});
+  }
+  draw_resource(canvas, band, panel);
   canvas.close();
 }
 

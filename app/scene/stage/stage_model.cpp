@@ -8,6 +8,7 @@
 #include "scene/stage/fold.h"
 #include "scene/stage/stage_census.h"
 #include "scene/stage/stage_focus.h"
+#include "scene/stage/stage_resources.h"
 #include "scene/stage/stage_views.h"
 #include "scene/timeline/spans.h"
 
@@ -282,6 +283,8 @@ StageModel model_of(const StageInput& input, const ColumnRoom& room) {
   model.directory_note = directory_note(input, census);
   model.by_redis = census.truth.by_redis;
   model.ledger = ledger_view(input, census);
+  label_resource_messages(input, model);
+  add_redis_view(input, census, model);
   return model;
 }
 

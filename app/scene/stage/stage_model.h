@@ -11,6 +11,7 @@
 #include "scene/palette.h"
 #include "scene/stage/stage.h"
 #include "scene/stage/stage_log.h"
+#include "scene/stage/stage_requests.h"
 #include "trace/facts.h"
 
 namespace lockstep::scene {
@@ -120,6 +121,8 @@ struct MessageView {
   std::string tooltip;
   Emphasis emphasis = Emphasis::kNormal;
   std::string node = {};  ///< name of the znode or key that it is about; set only if there is a focus
+  bool off_subject = false;  ///< with a resource: the lesson step is about something else
+  bool decisive = false;     ///< names the capsule that several queued messages share
 };
 
 /// A link that is cut or held.
@@ -188,6 +191,8 @@ struct LedgerLine {
   bool emphasised = false;
   bool focused = false;
   bool task = false;  ///< `write` is the key of a task
+  bool ignored = false;     ///< a duplicate request that changed nothing; it has no row number
+  std::string reason = {};  ///< follows the verdict if there is room
 };
 
 struct LedgerView {
@@ -197,6 +202,11 @@ struct LedgerView {
   std::string rule;
   std::vector<LedgerLine> lines;  ///< the last `lines_max` of all, oldest first
   int64_t earlier = 0;            ///< rows before these
+  std::string token_head = {};    ///< title of the token column; empty: there is none
+  std::string damage = {};        ///< "A overwrote B's 40"; empty: none
+  RequestLog provider = {};       ///< the billing provider behind a task table
+  RequestLog znode_writes = {};   ///< the writes to the znode that the resource's clients follow
+  bool damage_is_latest = false;  ///< no write has been accepted since the damage
 };
 
 struct StageModel {
@@ -217,6 +227,7 @@ struct StageModel {
   HiddenParts hidden = {};
   std::vector<LogEntry> log = {};  ///< of a ZooKeeper ensemble; states are in the order of `servers`
   std::string focused_link = {};   ///< "A>zk1"; empty if the focus is not a link
+  RedisView redis = {};
 };
 
 /// How many columns there may be.

@@ -4,6 +4,7 @@
 
 #include "i18n/messages.h"
 #include "scene/stage/stage_bands.h"
+#include "scene/stage/stage_resources.h"
 
 namespace lockstep::scene {
 namespace {
@@ -307,6 +308,10 @@ void draw_truth(Canvas& canvas, const Band& band) {
                   i18n::tr(band.language, "scene.more_clients", std::to_string(column.fold.count)),
                   {.size = s.small, .ink = ink(Role::kTextDim), .align = Align::kCenter});
       canvas.close();
+      continue;
+    }
+    if (band.model.by_redis && !layout.narrow) {
+      draw_redis_column(canvas, band, i);
       continue;
     }
     draw_nodes(canvas, band, column.client, node, unsaid[i]);

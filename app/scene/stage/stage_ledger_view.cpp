@@ -1,0 +1,196 @@
+// The contents of the database band: its rows, its value, and the damage that a stale write has done.
+#include <algorithm>
+#include <variant>
+
+#include "recipes/traits.h"
+#include "scene/stage/stage_resources.h"
+#include "scene/stage/stage_views.h"
+
+namespace lockstep::scene {
+namespace {
+
+/// What the clients send with a write so that the resource can order it.
+enum class WriteGuard : uint8_t { kNone, kVersion, kToken };
+
+WriteGuard guard_of(const scenario::ClientSpec& client) {
+  const recipes::Traits traits = recipes::traits_of(client.options);
+  if (traits.follows) return WriteGuard::kVersion;
+  if (!traits.contends || traits.several_masters) return WriteGuard::kNone;
+  const auto* redis = std::get_if<recipes::RedisLockOptions>(&client.options);
+  return redis != nullptr && redis->token == recipes::RedisToken::kNone ? WriteGuard::kNone : WriteGuard::kToken;
+}
+
+/// Decided by the scenario where possible, so that the token column does not appear in the middle of a run.
+WriteGuard shown_guard(const StageInput& input, const trace::ResourceRow* resource) {
+  if (input.hidden.tokens) return WriteGuard::kNone;
+  WriteGuard guard = WriteGuard::kNone;
+  for (const scenario::ClientSpec& client : input.scenario.clients) {
+    guard = std::max(guard, guard_of(client));
+    if (guard == WriteGuard::kToken) break;
+  }
+  return guard == WriteGuard::kNone && resource != nullptr && resource->token_max >= 0 ? WriteGuard::kToken : guard;
+}
+
+std::string token_or_none(int64_t token, trace::Language language) {
+  return token < 0 ? std::string(i18n::message(language, "scene.none")) : trace::token_text(token);
+}
+
+void add_guard(const StageInput& input, const trace::ResourceRow& resource, WriteGuard guard, LedgerView& view) {
+  const trace::Language language = input.language;
+  const bool versions = guard == WriteGuard::kVersion;
+  view.token_head = i18n::message(language, versions ? "scene.version_head" : "scene.token_head");
+  view.token_max = i18n::tr(language, versions ? "scene.version_max" : "scene.token_max",
+                            token_or_none(resource.token_max, language));
+  std::string_view rule = trace::rule_label(resource.rule, language);
+  if (versions && resource.rule == trace::RegisterRule::kNone) rule = i18n::message(language, "scene.rule_any_version");
+  if (versions && resource.rule == trace::RegisterRule::kGreater) rule = i18n::message(language, "scene.rule_newer");
+  if (versions && resource.rule == trace::RegisterRule::kGreaterOrEqual)
+    rule = i18n::message(language, "scene.rule_not_older");
+  view.rule = i18n::tr(language, "scene.rule", rule);
+}
+
+void add_verdict(const StageInput& input, const trace::LedgerRow& row, WriteGuard guard, LedgerLine& line) {
+  const trace::Language language = input.language;
+  const std::string token = trace::token_text(row.token);
+  const bool versions = guard == WriteGuard::kVersion;
+  if (row.repeated) {
+    line.verdict = i18n::message(language, "scene.accepted_again");
+  } else if (row.accepted) {
+    line.verdict = i18n::message(language, row.stale ? "scene.accepted_stale" : "scene.accepted");
+  } else if (input.hidden.tokens) {
+    line.verdict = i18n::message(language, "scene.rejected");
+  } else if (row.token < 0) {
+    line.verdict = i18n::message(language, "scene.refused_no_token");
+  } else if (row.token > row.token_max_before) {
+    line.verdict = i18n::tr(language, "scene.refused_unclaimed", token);
+  } else if (row.token == row.token_max_before) {
+    line.verdict = i18n::tr(language, "scene.refused_equal", token);
+    line.reason = i18n::message(language, versions ? "scene.why_same_version" : "scene.why_same_token");
+  } else {
+    line.verdict = i18n::tr(language, "scene.refused", token, trace::token_text(row.token_max_before));
+    line.reason = i18n::message(language, versions ? "scene.why_old_version" : "scene.why_old_token");
+  }
+}
+
+/// What an accepted write has destroyed, given the accepted write before it (which may be null). Empty: nothing.
+std::string damage_of(const StageInput& input, const trace::LedgerRow& row, const trace::LedgerRow* before) {
+  if (row.adds)
+    return row.repeated ? i18n::tr(input.language, "scene.damage_twice", change_text(input, row.value)) : "";
+  if (before == nullptr || before->client == row.client || (!row.stale && !row.repeated)) return {};
+  const bool in_order = before->token >= 0 && before->token < row.token && !row.repeated;
+  if (in_order || (!before->adds && before->value == row.value)) return {};
+  return i18n::tr(input.language, "scene.damage_overwrote", row.client, before->client,
+                  before->adds ? change_text(input, before->value) : std::to_string(before->value));
+}
+
+/// The requests that the resource recognized by their ID. They are events only, because they write nothing.
+std::vector<std::pair<TimeUs, LedgerLine>> ignored_duplicates(const StageInput& input, const Census& census) {
+  std::vector<std::pair<TimeUs, LedgerLine>> lines;
+  if (!input.scenario.resource.knows_requests) return lines;
+  const RecentEvents recent = recent_events(input);
+  for (int64_t i = recent.end - 1; i >= recent.begin && lines.size() < kLedgerLinesMax; --i) {
+    if (input.history->kind_at(i) != trace::EventKind::kResourceRead) continue;
+    const trace::Event event = input.history->event(i);
+    if (event.data.what != "known" || event.cause < 0 || event.cause >= i) continue;
+    const trace::EventData request = input.history->event(event.cause).data;
+    lines.emplace_back(event.time_us,
+                       LedgerLine{.id = "duplicate/" + std::to_string(i),
+                                  .who = event.data.peer,
+                                  .number = hue_number(census, event.data.peer),
+                                  .token = token_or_none(event.data.token, input.language),
+                                  .write = request.what == "add" ? change_text(input, request.value)
+                                                                 : value_text(input, request.value),
+                                  .verdict = std::string(i18n::message(input.language, "scene.duplicate_ignored")),
+                                  .ignored = true,
+                                  .reason = std::string(i18n::message(input.language, "scene.why_same_request"))});
+  }
+  return lines;
+}
+
+void add_writes(const StageInput& input, const Census& census, WriteGuard guard, LedgerView& view) {
+  const auto& ledger = input.snapshot.ledger;
+  const size_t shown = std::min(ledger.size(), kLedgerLinesMax);
+  view.earlier = static_cast<int64_t>(ledger.size() - shown);
+  const bool just_written = input.event != nullptr && (input.event->kind == trace::EventKind::kWriteAccepted ||
+                                                       input.event->kind == trace::EventKind::kWriteRefused);
+  auto duplicates = ignored_duplicates(input, census);  // newest first
+  const auto add_duplicates_before = [&](TimeUs time_us) {
+    for (; !duplicates.empty() && duplicates.back().first < time_us; duplicates.pop_back()) {
+      if (!view.lines.empty()) view.lines.push_back(std::move(duplicates.back().second));
+    }
+  };
+  const trace::LedgerRow* last_accepted = nullptr;
+  for (auto entry = std::prev(ledger.end(), static_cast<std::ptrdiff_t>(shown)); entry != ledger.end(); ++entry) {
+    const trace::LedgerRow& row = entry->second;
+    add_duplicates_before(row.time_us);
+    LedgerLine line = {.id = entry->first,
+                       .who = row.client,
+                       .number = hue_number(census, row.client),
+                       .token = token_or_none(row.token, input.language),
+                       .write = row.adds ? change_text(input, row.value) : value_text(input, row.value),
+                       .accepted = row.accepted,
+                       .stale = row.stale || row.repeated,
+                       .emphasised = just_written && std::next(entry) == ledger.end(),
+                       .focused = focused_row(input, "/ledger/") == entry->first};
+    add_verdict(input, row, guard, line);
+    view.lines.push_back(std::move(line));
+    if (!row.accepted) continue;
+    std::string damage = damage_of(input, row, last_accepted);
+    view.damage_is_latest = !damage.empty();
+    if (view.damage_is_latest) view.damage = std::move(damage);
+    last_accepted = &row;
+  }
+  add_duplicates_before(INT64_MAX);
+  if (!view.damage.empty() && !view.damage_is_latest)
+    view.damage = i18n::tr(input.language, "scene.damage_earlier", view.damage);
+}
+
+/// One row for each task, in the scenario's order. The table knows nothing of bills: those are the provider's.
+void add_tasks(const StageInput& input, const Census& census, LedgerView& view) {
+  const trace::Language language = input.language;
+  constexpr i18n::Key kStates[] = {"scene.task_pending", "scene.task_running", "scene.task_done"};
+  const std::vector<std::string>& keys = input.scenario.resource.tasks;
+  int64_t done = 0;
+  for (const std::string& key : keys) {
+    const trace::TaskRow* task = trace::find(input.snapshot.tasks, key);
+    if (task == nullptr) continue;
+    const bool finished = task->state == trace::TaskState::kSucceeded;
+    done += finished ? 1 : 0;
+    if (view.lines.size() == kLedgerLinesMax) continue;
+    view.lines.push_back(
+        {.id = std::to_string(view.lines.size() + 1),
+         .who = task->worker,
+         .number = hue_number(census, task->worker),
+         .write = key,
+         .verdict = std::string(i18n::message(language, kStates[static_cast<size_t>(task->state)])),
+         .accepted = true,
+         .open = !finished,
+         .emphasised =
+             finished && input.event != nullptr && input.event->data.path == key && input.event->data.what == "finish",
+         .focused = focused_row(input, "/tasks/") == key,
+         .task = true,
+         .reason = task->claim > 1 ? i18n::tr(language, "scene.claim_number", task->claim) : std::string()});
+  }
+  view.value = i18n::tr(language, "scene.tasks_done", std::to_string(done), std::to_string(keys.size()));
+  view.provider = provider_log(input, census);
+}
+
+}  // namespace
+
+LedgerView ledger_view(const StageInput& input, const Census& census) {
+  const auto& resources = input.snapshot.resources;
+  const trace::ResourceRow* resource = resources.empty() ? nullptr : &resources.begin()->second;
+  LedgerView view{.resource = resources.empty() ? input.scenario.resource.id : resources.begin()->first};
+  if (!input.snapshot.tasks.empty()) {
+    add_tasks(input, census, view);
+    return view;
+  }
+  const WriteGuard guard = shown_guard(input, resource);
+  if (resource != nullptr) view.value = value_text(input, resource->value);
+  if (resource != nullptr && guard != WriteGuard::kNone) add_guard(input, *resource, guard, view);
+  add_writes(input, census, guard, view);
+  view.znode_writes = znode_write_log(input, census);
+  return view;
+}
+
+}  // namespace lockstep::scene

@@ -1,0 +1,164 @@
+// The requests that the billing provider and ZooKeeper have answered, recovered from the trace.
+#include <algorithm>
+#include <map>
+
+#include "recipes/traits.h"
+#include "scene/stage/stage_resources.h"
+#include "scene/stage/stage_views.h"
+
+namespace lockstep::scene {
+namespace {
+
+constexpr size_t kLogLinesMax = 24;
+
+RequestLine line_for(const Census& census, const trace::Event& event) {
+  return {.id = std::to_string(event.index),
+          .who = event.data.peer,
+          .number = hue_number(census, event.data.peer),
+          .subject = event.data.path};
+}
+
+/// `bills` is the number of bills for the task just after the event.
+RequestLine provider_line(trace::Language language, const Census& census, const trace::Event& event, int32_t bills) {
+  RequestLine line = line_for(census, event);
+  const std::string& what = event.data.what;
+  line.request = i18n::tr(language, what == "find" ? "scene.ask_billed" : "scene.ask_bill", line.subject);
+  if (what == "find") {
+    line.result = i18n::message(language, bills > 0 ? "scene.billed_yes" : "scene.billed_no");
+  } else if (what == "known") {
+    line.outcome = RequestOutcome::kIgnored;
+    line.result = i18n::message(language, "scene.bill_ignored");
+    line.brief_result = i18n::message(language, "scene.duplicate_ignored");
+  } else if (what == "bill") {
+    line.outcome = RequestOutcome::kApplied;
+    line.result = i18n::message(language, "scene.billed");
+  } else {
+    line.outcome = RequestOutcome::kHarmful;
+    line.result =
+        bills > 2 ? i18n::tr(language, "scene.billed_times", bills) : i18n::tr(language, "scene.billed_twice");
+  }
+  return line;
+}
+
+/// The command that a console was running at event `index`; empty for other clients.
+std::string_view console_command(const StageInput& input, const Member& member, int64_t begin, int64_t index) {
+  if (member.spec == nullptr) return {};
+  const auto commands = recipes::traits_of(member.spec->options).commands;
+  for (int64_t i = index; i >= begin && !commands.empty(); --i) {
+    if (input.history->kind_at(i) != trace::EventKind::kLine || input.history->lane_at(i) != member.id) continue;
+    const int32_t line = input.history->event(i).data.line;
+    return line >= 1 && line <= std::ssize(commands) ? commands[static_cast<size_t>(line - 1)] : std::string_view();
+  }
+  return {};
+}
+
+/// The path in a multi that begins with "check PATH;". Otherwise empty.
+std::string checked_path(std::string_view command) {
+  if (!command.starts_with("check ")) return {};
+  const std::string_view check = command.substr(0, command.find(';'));
+  return std::string(check.substr(check.rfind(' ') + 1));
+}
+
+void add_rejection(const StageInput& input, const std::string& error, const std::string& checked, RequestLine& line) {
+  const trace::Language language = input.language;
+  line.outcome = RequestOutcome::kRejected;
+  line.result = i18n::tr(language, "scene.rejected_because", error);
+  line.brief_result = error;
+  std::string reason;
+  if (error == "BadVersion") reason = i18n::message(language, "scene.why_bad_version");
+  if (error == "NoNode" && !checked.empty() && trace::find(input.snapshot.znodes, checked) == nullptr) {
+    const bool is_lock = zk::parent_of(checked) == input.scenario.lock_path;
+    reason = i18n::message(language, is_lock ? "scene.why_lock_node_gone" : "scene.why_checked_node_gone");
+  }
+  if (reason.empty()) return;
+  line.brief_result = reason;
+  line.result = i18n::tr(language, "scene.rejected_with_error", reason, error);
+}
+
+bool has_followers(const scenario::Scenario& scenario) {
+  return std::any_of(scenario.clients.begin(), scenario.clients.end(),
+                     [](const auto& client) { return recipes::traits_of(client.options).follows; });
+}
+
+}  // namespace
+
+RecentEvents recent_events(const StageInput& input) {
+  constexpr int64_t kRecentEventsMax = 4000;
+  if (input.history == nullptr) return {};
+  const int64_t last = input.event != nullptr ? input.event->index : input.history->index_at(input.snapshot.time_us);
+  const int64_t end = std::min(last + 1, input.history->size());
+  return {std::max<int64_t>(end - kRecentEventsMax, 0), end};
+}
+
+std::string_view focused_row(const StageInput& input, std::string_view table) {
+  if (!input.focus.starts_with(table)) return {};
+  const std::string_view row = std::string_view(input.focus).substr(table.size());
+  return row.substr(0, row.find('/'));
+}
+
+int32_t hue_number(const Census& census, std::string_view client) {
+  const Member* member = member_named(census, client);
+  return member != nullptr ? member->number : 0;
+}
+
+RequestLog provider_log(const StageInput& input, const Census& census) {
+  const trace::Language language = input.language;
+  const scenario::ResourceSpec& resource = input.scenario.resource;
+  RequestLog log = {
+      .id = "provider",
+      .title = std::string(i18n::message(language, "scene.provider")),
+      .note = i18n::tr(language, resource.bills_keys_once ? "scene.bills_keys_once" : "scene.bills_each_time")};
+  for (const std::string& key : resource.tasks) {
+    const trace::TaskRow* task = trace::find(input.snapshot.tasks, key);
+    if (task == nullptr || (log.totals.size() >= kLogLinesMax && task->bills <= 1)) continue;
+    const std::string bills = i18n::tr(language, "scene.bills", task->bills);
+    log.totals.push_back({i18n::tr(language, "scene.task_bills", key, bills), task->bills > 1});
+  }
+  std::map<std::string, int32_t> later_bills;
+  const RecentEvents recent = recent_events(input);
+  for (int64_t i = recent.end - 1; i >= recent.begin && log.lines.size() < kLogLinesMax; --i) {
+    if (input.history->kind_at(i) != trace::EventKind::kTaskChanged) continue;
+    const trace::Event event = input.history->event(i);
+    const bool bills = event.data.what.starts_with("bill");
+    const trace::TaskRow* task = trace::find(input.snapshot.tasks, event.data.path);
+    if (task == nullptr || (!bills && event.data.what != "find" && event.data.what != "known")) continue;
+    int32_t& later = later_bills[event.data.path];
+    log.lines.push_back(provider_line(language, census, event, task->bills - later));
+    later += bills ? 1 : 0;
+  }
+  std::reverse(log.lines.begin(), log.lines.end());
+  return log;
+}
+
+RequestLog znode_write_log(const StageInput& input, const Census& census) {
+  if (input.history == nullptr || input.snapshot.clients.size() > kUnfoldedClientsMax || !has_followers(input.scenario))
+    return {};
+  RequestLog log = {.id = "znode-writes",
+                    .title = std::string(i18n::message(input.language, "scene.znode_writes")),
+                    .note = i18n::tr(input.language, "scene.znode_writes_note", input.scenario.resource.id)};
+  const RecentEvents recent = recent_events(input);
+  for (int64_t i = recent.end - 1; i >= recent.begin && log.lines.size() < kLogLinesMax; --i) {
+    const trace::EventKind kind = input.history->kind_at(i);
+    if (kind != trace::EventKind::kCommitted && kind != trace::EventKind::kFailedRequest) continue;
+    const trace::Event event = input.history->event(i);
+    const Member* writer = member_named(census, event.data.peer);
+    if (writer == nullptr || (event.data.what != "setData" && event.data.what != "multi")) continue;
+    const std::string_view command = console_command(input, *writer, recent.begin, i);
+    RequestLine line = line_for(census, event);
+    line.request = command;
+    if (command.empty()) line.request = event.data.what + " " + event.data.path;
+    line.brief_request = event.data.what;
+    if (const size_t set = command.rfind("set "); set != std::string_view::npos)
+      line.brief_request = command.substr(set);
+    if (command.starts_with("check ")) line.brief_request.insert(0, "check; ");
+    line.subject = input.scenario.lock_path;
+    line.outcome = RequestOutcome::kApplied;
+    line.result = i18n::message(input.language, "scene.accepted");
+    if (kind == trace::EventKind::kFailedRequest) add_rejection(input, event.data.error, checked_path(command), line);
+    log.lines.push_back(std::move(line));
+  }
+  std::reverse(log.lines.begin(), log.lines.end());
+  return log;
+}
+
+}  // namespace lockstep::scene
