@@ -110,10 +110,9 @@ TEST_CASE("a Redis key shows its value and TTL, below the command that set it") 
              Contains("key held by A"));
 }
 
-TEST_CASE("a delayed release names its capsule, and its result stays after it has run") {
+TEST_CASE("a delayed release is shown in full, and its result stays after it has run") {
   ResourceRun redis("L27-redis");
   const Scene delayed = redis.stage(redis.write(3));
-  CHECK_THAT(text_in(delayed, "band/wires"), Contains("EVAL release script"));
   CHECK_THAT(text_in(delayed, "client/A/command"), Contains("EVAL release script") && Contains("delayed"));
   const std::string executed = text_in(redis.stage(redis.last()), "client/A/command");
   CHECK_THAT(executed, Contains("EVAL release script") && Contains("B's key not deleted"));
@@ -140,6 +139,7 @@ TEST_CASE("the provider lists each request with its outcome") {
   CHECK_THAT(text_in(scene, "provider/" + std::to_string(duplicate)), Contains("B bill T3 duplicate ignored"));
   CHECK_THAT(text_in(scene, "provider"), Contains("C bill T3 billed") && Contains("T3: 1 bill"));
   CHECK_THAT(text_in(scene, "task/T3"), !Contains("bill"));
+  CHECK(focused_region(scene, "/tasks/T3/bills") == find_region(scene, "provider"));
   // A query keeps the answer that it got at the time.
   CHECK_THAT(text_in(keyed.stage(duplicate, {.size = {1400, 900}}), "provider"),
              Contains("is T2 billed? yes") && Contains("is T3 billed? no"));
@@ -168,6 +168,8 @@ TEST_CASE("the value shows the damage only if a write has destroyed something") 
   CHECK_THAT(text_in(continued.stage(continued.write(4)), "resource/db"), Contains("earlier: A overwrote"));
   const ResourceRun retried("L24-idempotency");
   CHECK_THAT(text_in(retried.stage(retried.write(2)), "resource/db"), Contains("30 applied twice"));
+  const ResourceRun shards("L34-configuration", "plan");
+  CHECK_THAT(text_in(shards.stage(shards.last(), {.size = {1900, 900}}), "resource/gate"), !Contains("overwrote"));
   for (const ResourceRun& harmless :
        {ResourceRun("L18-gc-pause"), ResourceRun("L18-gc-pause", "early-wake"), ResourceRun("L36-redlock", "added")})
     CHECK_THAT(text_in(harmless.stage(harmless.last()), "resource/db"), !Contains("overwrote"));

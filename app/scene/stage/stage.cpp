@@ -67,6 +67,7 @@ Scene compose_stage(const StageInput& input) {
 float fitting_font(const StageInput& input) { return heights_of(input).sizes.u; }
 
 const Region* focused_region(const Scene& scene, std::string_view pointer) {
+  if (pointer.starts_with("/tasks/") && pointer.ends_with("/bills")) return find_region(scene, "provider");
   constexpr std::pair<std::string_view, std::string_view> kTables[] = {
       {"/clients/", "client/"}, {"/sessions/", "session/"}, {"/servers/", "server/"}, {"/resources/", "resource/"},
       {"/links/", "link/"},     {"/ledger/", "ledger/"},    {"/tasks/", "task/"},     {"/facts/", "facts/"}};

@@ -25,10 +25,11 @@ Table table_in(const Sizes& s, Rect rect, const LedgerView& ledger) {
   const float unit = std::min(s.u, rect.w / 36);  // narrower where there is no room for full widths
   const float spread = std::clamp(rect.w / (44 * s.u), 1.0f, 1.35f);
   Table table{.number = rect.x + 0.6f * s.u};
-  table.who = table.number + (tasks ? 0 : 2.6f * unit * spread);
+  const bool numbered = !tasks && rect.w > 24 * s.u;
+  table.who = table.number + (numbered ? 2.6f * unit * spread : 0);
   table.token = table.who + 4.4f * (tasks ? s.u : unit * spread);
   table.write = table.token + (tokens ? 6.5f * unit * spread : 0);
-  table.verdict = table.write + (tasks ? 0.17f * rect.w : 8.5f * unit * spread);
+  table.verdict = table.write + (tasks ? 0.17f * rect.w : (numbered ? 8.5f : 9.6f) * unit * spread);
   table.right = rect.right() - 0.6f * s.u;
   return table;
 }
@@ -99,7 +100,8 @@ void draw_row(Canvas& canvas, const Sizes& s, const LedgerLine& line, const Tabl
                 .number = line.number});
   }
   put(canvas, s, row, {t.token, t.write}, line.token, plain);
-  put(canvas, s, row, {t.write, t.verdict}, line.write, plain);
+  const bool fits = canvas.width(line.write, s.body) <= t.verdict - t.write - 0.5f * s.u;
+  put(canvas, s, row, {t.write, t.verdict}, line.write, {.size = fits ? s.body : s.small, .ink = plain.ink});
   draw_verdict(canvas, s, line, t, row);
   if (line.task) canvas.close();
   canvas.close();
@@ -189,9 +191,10 @@ void draw_state_beside(Canvas& canvas, const Band& band, Rect room) {
 float draw_state_in_title(Canvas& canvas, const Band& band, Rect room) {
   const Sizes& s = band.layout.sizes;
   const LedgerView& ledger = band.model.ledger;
-  const bool damaged = !ledger.damage.empty();
-  const FontSize font = ledger.damage_is_latest ? s.bold : s.small;
   const float value_w = canvas.width(ledger.value, s.bold) + 0.9f * s.u;
+  const auto fits = [&](FontSize size) { return canvas.width(ledger.damage, size) <= room.w - value_w; };
+  const bool damaged = ledger.damage_is_latest || (!ledger.damage.empty() && fits(s.small));
+  const FontSize font = ledger.damage_is_latest && fits(s.bold) ? s.bold : s.small;
   std::string all = ledger.token_max;
   add_part(all, ledger.rule);
   std::string_view details = ledger.damage;

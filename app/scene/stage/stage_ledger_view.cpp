@@ -72,12 +72,21 @@ void add_verdict(const StageInput& input, const trace::LedgerRow& row, WriteGuar
   }
 }
 
+/// Whether the tokens prove that `row` is at least as recent as `before`. Only czxids and versions always increase.
+bool follows_in_order(const Census& census, const trace::LedgerRow& row, const trace::LedgerRow& before) {
+  const Member* writer = member_named(census, row.client);
+  if (writer == nullptr || writer->spec == nullptr || before.token < 0) return false;
+  const recipes::Traits traits = recipes::traits_of(writer->spec->options);
+  return traits.token == recipes::TokenSource::kCzxid && !traits.lease && before.token <= row.token;
+}
+
 /// What an accepted write has destroyed, given the accepted write before it (which may be null). Empty: nothing.
-std::string damage_of(const StageInput& input, const trace::LedgerRow& row, const trace::LedgerRow* before) {
+std::string damage_of(const StageInput& input, const Census& census, const trace::LedgerRow& row,
+                      const trace::LedgerRow* before) {
   if (row.adds)
     return row.repeated ? i18n::tr(input.language, "scene.damage_twice", change_text(input, row.value)) : "";
   if (before == nullptr || before->client == row.client || (!row.stale && !row.repeated)) return {};
-  const bool in_order = before->token >= 0 && before->token < row.token && !row.repeated;
+  const bool in_order = !row.repeated && follows_in_order(census, row, *before);
   if (in_order || (!before->adds && before->value == row.value)) return {};
   return i18n::tr(input.language, "scene.damage_overwrote", row.client, before->client,
                   before->adds ? change_text(input, before->value) : std::to_string(before->value));
@@ -135,7 +144,7 @@ void add_writes(const StageInput& input, const Census& census, WriteGuard guard,
     add_verdict(input, row, guard, line);
     view.lines.push_back(std::move(line));
     if (!row.accepted) continue;
-    std::string damage = damage_of(input, row, last_accepted);
+    std::string damage = damage_of(input, census, row, last_accepted);
     view.damage_is_latest = !damage.empty();
     if (view.damage_is_latest) view.damage = std::move(damage);
     last_accepted = &row;

@@ -83,9 +83,6 @@ std::vector<Placed> place(const std::vector<const MessageView*>& messages, const
   for (size_t i = 0; i < messages.size() && i < room; ++i) placed.push_back({messages[i], 0, 0});
   if (messages.size() > room) {
     placed.back().more = messages.size() - room + 1;
-    for (size_t i = room; i < messages.size(); ++i) {
-      if (messages[i]->decisive) placed.back().message = messages[i];
-    }
   }
   float before = length + step;  // along the track, of the one ahead
   for (Placed& p : placed) {

@@ -80,7 +80,7 @@ void draw_redis_column(Canvas& canvas, const Band& band, size_t column) {
   const float height = std::min(2 * s.small_h + 1.0F * s.u, (room - 0.3F * s.u) / 2);
   const float gap = std::min(room - 2 * height, 0.8F * s.u);
   // Commands are long, so these boxes may be wider than the client's card.
-  const float width = std::clamp(19 * s.u, place.card_w, std::max(place.card_w, place.w - 0.6F * s.u));
+  const float width = std::clamp(19 * s.u, place.card_w, std::max(place.card_w, place.w - 1.0F * s.u));
   Rect rect = {place.x + (place.w - width) / 2, layout.lanes_y + (room - 2 * height - gap) / 2, width, height};
   const RequestLine& command = band.model.redis.commands[column];
   if (!command.request.empty()) draw_command(canvas, s, command, rect);

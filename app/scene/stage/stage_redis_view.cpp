@@ -30,11 +30,19 @@ RedisCommand command_named(std::string_view what, std::string_view line) {
   return RedisCommand::kOther;
 }
 
-std::string command_label(const StageInput& input, RedisCommand command, const std::string& what) {
-  if (command == RedisCommand::kLockScript) return i18n::tr(input.language, "scene.redis_lock_script");
-  if (command == RedisCommand::kRenewScript) return i18n::tr(input.language, "scene.redis_renew_script");
-  if (command == RedisCommand::kReleaseScript) return i18n::tr(input.language, "scene.redis_release_script");
-  return command == RedisCommand::kSet ? "SET NX PX" : what;
+std::string command_label(const StageInput& input, RedisCommand command, const std::string& what, bool brief) {
+  switch (command) {
+    case RedisCommand::kSet: return "SET NX PX";
+    case RedisCommand::kLockScript:
+      return i18n::tr(input.language, brief ? "scene.redis_lock_briefly" : "scene.redis_lock_script");
+    case RedisCommand::kRenewScript:
+      return i18n::tr(input.language, brief ? "scene.redis_renew_briefly" : "scene.redis_renew_script");
+    case RedisCommand::kReleaseScript:
+      return i18n::tr(input.language, brief ? "scene.redis_release_briefly" : "scene.redis_release_script");
+    case RedisCommand::kDel:
+    case RedisCommand::kOther: break;
+  }
+  return what;
 }
 
 std::string quoted_value(const std::string& value) {
@@ -77,11 +85,15 @@ class RedisHistory {
     return sent;
   }
 
-  /// The id of the listing's line that sent a request; empty if the trace does not say.
+  /// The id of the listing's line that sent a request; empty if unknown. The request's cause does not tell: a live
+  /// trace records a request on a delayed connection only when the delay ends.
   std::string line_of(const trace::Event& sent) const {
-    const bool known =
-        sent.cause >= 0 && sent.cause < recent_.end && is(sent.cause, trace::EventKind::kLine, sent.lane);
-    return known ? input_.history->event(sent.cause).data.what : std::string();
+    for (int64_t i = sent.index - 1; i >= recent_.begin; --i) {
+      if (!is(i, trace::EventKind::kLine, sent.lane)) continue;
+      std::string line = input_.history->event(i).data.what;
+      if (line != "work" && line != "write" && line != "wait" && line != "count") return line;
+    }
+    return {};
   }
 
   /// The event in which a request reached its server or was dropped.
@@ -173,9 +185,9 @@ RedisResult result_of(const StageInput& input, const RedisHistory& history, Redi
     return unanswered("scene.redis_in_flight", RequestOutcome::kNeutral);
   }
   const std::optional<trace::Event> arrival = history.arrival_of(sent);
-  if (arrival && arrival->kind == trace::EventKind::kDropped)
-    return unanswered("scene.redis_dropped", RequestOutcome::kRejected);
-  const std::string reply = arrival ? history.reply_to(*arrival) : std::string();
+  if (!arrival) return unanswered("scene.redis_in_flight", RequestOutcome::kNeutral);
+  if (arrival->kind == trace::EventKind::kDropped) return unanswered("scene.redis_dropped", RequestOutcome::kRejected);
+  const std::string reply = history.reply_to(*arrival);
   if (reply.empty()) return unanswered("scene.redis_no_reply", RequestOutcome::kNeutral);
   const std::string owner = history.owner_before(*arrival);
   return interpret_reply(input.language, command, reply, owner == sent.lane ? std::string() : owner);
@@ -211,7 +223,8 @@ RequestLine command_line(const StageInput& input, const RedisHistory& history, c
   const RedisCommand command = command_named(request.what, history.line_of(sent.front()));
   const std::string key(zk::name_in(request.path));
   RequestLine line = {.who = std::string(member.id), .number = member.number};
-  line.request = line.brief_request = command_label(input, command, request.what);
+  line.request = command_label(input, command, request.what, false);
+  line.brief_request = command_label(input, command, request.what, true);
   std::vector<RedisResult> results;
   results.reserve(sent.size());
   for (const trace::Event& one : sent) results.push_back(result_of(input, history, command, one));
@@ -284,8 +297,7 @@ void add_redis_view(const StageInput& input, const Census& census, StageModel& m
     const std::string& what = trace::find(input.snapshot.messages, view.id)->what;
     const RedisCommand command = command_named(what, {});
     if (command == RedisCommand::kOther) continue;
-    view.label = command_label(input, command, what);
-    view.decisive = command != RedisCommand::kRenewScript;
+    view.label = command_label(input, command, what, true);
   }
 }
 
