@@ -109,6 +109,10 @@ int check_command(const CheckCommand& command) {
     }
   });
   if (!problems.empty()) return complain(problems);
+  for (const course::LessonReport& lesson : report.lessons) {
+    for (const scenario::Problem& late : lesson.warnings)
+      warnings.push_back(i18n::diagnostic("check.warning", describe(late)));
+  }
   for (const std::string& warning : warnings) print_notice(warning);
   if (!report.unreadable.empty()) return complain(report.unreadable);
   return report.passed() ? kExitDone : kExitFailed;

@@ -98,8 +98,6 @@ void write_lesson(const LessonReport& report, const Words& words, std::ostream& 
   write_rows(rows_of(report, words), out);
   for (const SweepRow& sweep : report.sweeps) write_rows(rows_of(sweep, words), out);
   for (const scenario::Problem& problem : report.problems) out << "  " << describe(problem) << "\n";
-  for (const scenario::Problem& warning : report.warnings)
-    out << "  " << i18n::tr(words.language, "check.warning", describe(warning)) << "\n";
   if (report.to_write > 0) {
     const std::string count = std::to_string(report.to_write);
     out << "  " << i18n::tr(words.language, "check.still_to_write", count) << "\n";
