@@ -4,6 +4,8 @@
 #include "cli/command_line.h"
 #include "cli/commands.h"
 #include "course/catalog/ids.h"
+#include "course/catalog/lesson_numbers.h"
+#include "scenario/reading.h"
 
 namespace lockstep {
 namespace {
@@ -15,9 +17,13 @@ struct ListCommand {
 
 int list_command(const ListCommand& command) {
   std::vector<scenario::Problem> unreadable;
+  course::LessonNumbers numbers;
+  if (!command.ids_only)
+    numbers = course::LessonNumbers(course::load_chapters(scenario::data_folder() + "/lessons", unreadable));
   const auto problems = put_out({}, [&](std::ostream& out) {
     for (const course::Listed& entry : course::list_course(unreadable)) {
       out << entry.id;
+      if (const std::string number = numbers.of(entry.id); entry.built_in && !number.empty()) out << "  " << number;
       if (!command.ids_only) out << "  " << entry.title.in(command.language);
       if (!command.ids_only && !entry.built_in) out << "  (" << entry.file << ")";
       out << "\n";

@@ -102,6 +102,9 @@ class IdTest(CommandTest):
         files = (self.program.data / "lessons").glob("**/[LCD][0-9][0-9]-*.json")
         self.assertCountEqual([file.name[:3] for file in files], self.program.output("list --ids").split())
 
+    def test_list_shows_lesson_numbers(self):
+        self.assertIn("L18  6.1  A long GC pause", self.program.output("list --lang en").splitlines())
+
     def test_id_stands_for_its_file(self):
         self.assertEqual(self.summary("lessons/L03-five-steps.json"), self.summary("l3"))
         self.assertIn("lockstep list", self.error("play L99"))

@@ -9,9 +9,11 @@
 #include "course/catalog/chapter.h"
 #include "course/catalog/example.h"
 #include "course/catalog/figure.h"
+#include "course/catalog/ids.h"
 #include "course/catalog/opening.h"
 #include "course/catalog/shelf.h"
 #include "course/lesson/reading.h"
+#include "course/study/quick_path.h"
 #include "scenario/reading.h"
 #include "support/catch.h"
 
@@ -121,6 +123,44 @@ TEST_CASE("chapters: every lesson, challenge and card is in exactly one, after i
   for (const Topic& one : shipped_topics()) {
     for (const Card& question : one.cards) listed_once(question.id);
   }
+}
+
+TEST_CASE("chapters: core lessons build only on core lessons") {
+  const std::vector<Chapter> chapters = shipped_chapters();
+  const auto is_core = [&](const std::string& id) {
+    const Chapter* chapter = find_chapter(chapters, id);
+    return chapter != nullptr && !chapter->is_optional(id);
+  };
+  size_t core = 0;
+  for (const std::string& file : value_or_fail(lesson_files(shipped_lessons()))) {
+    const Lesson loaded = value_or_fail(load_lesson(file));
+    if (!is_core(loaded.id)) continue;
+    ++core;
+    for (const std::string& earlier : loaded.builds_on) {
+      INFO(loaded.id << " builds on " << earlier);
+      CHECK(is_core(earlier));
+    }
+  }
+  CHECK(core == 25);
+}
+
+TEST_CASE("chapters: the 30-minute path needs nothing outside it and takes at most 30 minutes") {
+  const Chapter path = shipped_chapters().front();
+  REQUIRE(path.is_quick_path());
+  REQUIRE_FALSE(path.lessons.empty());
+  std::set<std::string> before;
+  int32_t minutes = 0;
+  for (const std::string& id : path.lessons) {
+    const Lesson loaded = value_or_fail(load_lesson(built_in_file(id)));
+    for (const std::string& earlier : loaded.builds_on) {
+      INFO(id << " builds on " << earlier);
+      CHECK(before.count(earlier) == 1);
+    }
+    for (const bool chinese : {false, true}) CHECK_FALSE(path_takeaway(path, id, chinese).empty());
+    before.insert(id);
+    minutes += loaded.minutes;
+  }
+  CHECK(minutes <= 30);
 }
 
 TEST_CASE("chapters: both languages have the same blocks and links") {

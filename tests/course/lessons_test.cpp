@@ -83,7 +83,7 @@ std::set<std::string> leads_to(const std::map<std::string, Lesson>& course, cons
   return all;
 }
 
-TEST_CASE("lessons build on earlier ones, each named once, and only the first two on none") {
+TEST_CASE("lessons build on earlier ones, each named once, and only the first two and the path's first on none") {
   std::map<std::string, Lesson> course;
   for (const std::string& file : files()) {
     Lesson lesson = load_lesson(file).value();
@@ -91,7 +91,7 @@ TEST_CASE("lessons build on earlier ones, each named once, and only the first tw
   }
   for (const auto& [id, lesson] : course) {
     INFO(id);
-    CHECK(lesson.builds_on.empty() == (id == "L01" || id == "L02"));
+    CHECK(lesson.builds_on.empty() == (id == "L01" || id == "L02" || id == "L03"));
     for (const std::string& earlier : lesson.builds_on) {
       REQUIRE(course.count(earlier) == 1);
       REQUIRE(earlier < id);

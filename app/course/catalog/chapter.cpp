@@ -28,12 +28,23 @@ bool read_moment_fragment(const std::string& fragment, ChapterLink& link) {
   return true;
 }
 
-/// Validates every link and returns the members that the last section lists.
-scenario::Result<std::vector<std::string>> chapter_members(const std::vector<Block>& blocks, const std::string& file) {
+/// What a chapter's last section lists.
+struct ChapterMembers {
+  std::vector<std::string> all;
+  std::vector<std::string> lessons;
+  size_t core_lessons = 0;
+
+  bool operator==(const ChapterMembers&) const = default;
+};
+
+/// Also validates every link.
+scenario::Result<ChapterMembers> chapter_members(const std::vector<Block>& blocks, const std::string& file) {
   using Kind = ChapterLink::Kind;
-  std::vector<std::string> members;
+  ChapterMembers members;
+  bool core = true;
   for (const Block& block : blocks) {
-    if (block.level == 2) members.clear();
+    if (block.level == 2) members = {};
+    if (block.kind == Block::Kind::kHeading) core = members.lessons.empty();
     for (const std::string& target : block.links()) {
       const auto parsed = parse_chapter_link(target);
       if (!parsed) return scenario::Problem{file, "", scenario::describe(parsed.problems().front())};
@@ -41,7 +52,10 @@ scenario::Result<std::vector<std::string>> chapter_members(const std::vector<Blo
       if (block.kind == Block::Kind::kFigure && link.step == 0)
         return scenario::Problem{file, "", i18n::diagnostic("error.chapter.figure_link", target)};
       if (link.kind == Kind::kChapter || link.kind == Kind::kExample || link.kind == Kind::kOther) continue;
-      if (std::count(members.begin(), members.end(), link.id) == 0) members.push_back(link.id);
+      if (std::count(members.all.begin(), members.all.end(), link.id) > 0) continue;
+      members.all.push_back(link.id);
+      if (link.kind == Kind::kLesson) members.lessons.push_back(link.id);
+      if (core) members.core_lessons = members.lessons.size();
     }
   }
   return members;
@@ -87,6 +101,18 @@ scenario::Result<ChapterLink> parse_chapter_link(const std::string& target) {
   return link;
 }
 
+std::string listed_lesson(const Block& block) {
+  if (block.kind != Block::Kind::kParagraph) return {};
+  const Paragraph& item = block.cells.front();
+  if (item.marker.empty() || item.spans.empty()) return {};
+  const auto link = parse_chapter_link(item.spans.front().link);
+  return link && link.value().kind == ChapterLink::Kind::kLesson ? link.value().id : std::string();
+}
+
+bool Chapter::is_optional(const std::string& lesson) const {
+  return std::find(lessons.begin() + static_cast<std::ptrdiff_t>(core_lessons), lessons.end(), lesson) != lessons.end();
+}
+
 std::string Chapter::path_of(const ChapterLink& link) const {
   return (std::filesystem::path(folder) / link.file).lexically_normal().string();
 }
@@ -106,9 +132,11 @@ scenario::Result<Chapter> parse_chapter(const std::string& folder, const std::st
       return scenario::Problem{file, "", i18n::diagnostic("error.chapter.title")};
     const auto members = chapter_members(blocks, file);
     if (!members) return members.problems();
-    if (chinese && members.value() != chapter.members)
+    if (chinese && members.value() != ChapterMembers{chapter.members, chapter.lessons, chapter.core_lessons})
       return scenario::Problem{file, "", i18n::diagnostic("error.chapter.links_differ")};
-    chapter.members = members.value();
+    chapter.members = members.value().all;
+    chapter.lessons = members.value().lessons;
+    chapter.core_lessons = members.value().core_lessons;
     (chinese ? chapter.title.zh : chapter.title.en) = blocks.front().text();
     blocks.erase(blocks.begin());
     (chinese ? chapter.zh : chapter.en) = std::move(blocks);

@@ -25,6 +25,9 @@ struct ChapterLink {
 /// Classifies a link by its path, without reading any file.
 scenario::Result<ChapterLink> parse_chapter_link(const std::string& target);
 
+/// The id of the lesson if the block is a list item that begins with a link to one; otherwise empty.
+std::string listed_lesson(const Block& block);
+
 struct Chapter {
   std::string id;  ///< "06-fencing"
   std::string folder;
@@ -32,11 +35,14 @@ struct Chapter {
   scenario::Text title;
   std::vector<Block> zh;  ///< without the title
   std::vector<Block> en;
-  std::vector<std::string> members;  ///< ids of the lessons, challenges, drills and cards in its last section
+  std::vector<std::string> members;       ///< ids of the lessons, challenges, drills and cards in its last section
+  std::vector<std::string> lessons = {};  ///< ids of the lessons in its last section, in teaching order
+  size_t core_lessons = 0;                ///< how many of them are under the first heading; the rest are optional
 
   const std::vector<Block>& blocks(bool chinese) const { return chinese ? zh : en; }
   /// The 30-minute path borrows lessons from other chapters and has no members.
   bool is_quick_path() const { return number == 0; }
+  bool is_optional(const std::string& lesson) const;
   std::string path_of(const ChapterLink& link) const;
 };
 

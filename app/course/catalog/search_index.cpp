@@ -127,7 +127,7 @@ void SearchIndex::Item::say(const Text& text, size_t beat) {
 
 bool SearchIndex::Item::shows(size_t number, bool chinese_shown) const {
   if (source == Source::kEntry) return number < 2;
-  return number == (chinese_shown ? 0 : 1) || number == 2;
+  return number == (chinese_shown ? 0 : 1) || number >= 2;
 }
 
 SearchIndex::Item& SearchIndex::item(Source source, const std::string& id, const Text& title) {
@@ -151,6 +151,12 @@ void SearchIndex::add(const Lesson& lesson) {
   item.say(lesson.summary, last);
   for (const Claim& claim : lesson.claims) item.say(claim.text);
   for (const Variant& variant : lesson.variants) item.say(variant.title);
+}
+
+void SearchIndex::set_number(const std::string& lesson, const std::string& number) {
+  for (Item& one : items_) {
+    if (one.source == Source::kLesson && one.id == lesson) one.call(number, false);
+  }
 }
 
 void SearchIndex::add(const Challenge& challenge) {

@@ -38,6 +38,8 @@ class SearchIndex {
   void add(const Lesson& lesson);
   void add(const Challenge& challenge);
   void add(const Shelf& shelf);
+  /// Lets a lesson that was added also be found by its number ("6.1").
+  void set_number(const std::string& lesson, const std::string& number);
 
   /// Best first, those of one source together. `chinese`: of what both languages say, that is shown.
   std::vector<Hit> find(const std::string& typed, bool chinese) const;

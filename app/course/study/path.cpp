@@ -32,14 +32,16 @@ std::string last_studied(const Progress& progress) {
   return last;
 }
 
-/// All unfinished lessons: from `last` on, then from the beginning.
+/// All unfinished lessons: from `last` on, then from the beginning. Core lessons come first.
 Ids in_order(const Course& course, const Done& done, const std::string& last) {
   Ids order;
   const size_t count = course.lessons.size();
   const size_t from = index_of(course.lessons, last);
-  for (size_t passed = 0; passed < count; ++passed) {
-    const Stop& lesson = course.lessons[(from + passed) % count];
-    if (done.count(lesson.id) == 0) order.push_back(lesson.id);
+  for (const bool optional : {false, true}) {
+    for (size_t passed = 0; passed < count; ++passed) {
+      const Stop& lesson = course.lessons[(from + passed) % count];
+      if (lesson.optional == optional && done.count(lesson.id) == 0) order.push_back(lesson.id);
+    }
   }
   return order;
 }
@@ -87,6 +89,35 @@ Course in_chapter_order(Course course, const std::vector<Chapter>& chapters) {
   return course;
 }
 
+Course with_optional_lessons(Course course, const std::vector<Chapter>& chapters) {
+  for (Stop& lesson : course.lessons) {
+    const Chapter* chapter = find_chapter(chapters, lesson.id);
+    lesson.optional = chapter != nullptr && chapter->is_optional(lesson.id);
+  }
+  return course;
+}
+
+bool is_started(const Progress& progress, const std::string& lesson) {
+  const auto found = progress.lessons.find(lesson);
+  if (found == progress.lessons.end()) return false;
+  const LessonProgress& saved = found->second;
+  return saved.finished || saved.parts > 0 || saved.route_steps > 1 || saved.place.step > 0 ||
+         !saved.predictions.empty();
+}
+
+int32_t step_reached(const Progress& progress, const std::string& lesson) {
+  if (!is_started(progress, lesson)) return 0;
+  const LessonProgress& saved = progress.lessons.at(lesson);
+  return saved.place.version > 0 ? saved.place.step + 1 : std::max(saved.parts, 1);
+}
+
+Progress make_current(const Progress& progress, const std::string& lesson) {
+  const std::string last = last_studied(progress);
+  Progress change;
+  if (last != lesson) change.lessons[lesson].turn = last.empty() ? 1 : progress.lessons.at(last).turn + 1;
+  return change;
+}
+
 Ids lessons_ahead(Day day, const Course& course, const Progress& progress, const std::vector<Topic>& topics) {
   const Done done = finished_lessons(progress);
   Ids all = in_order(course, done, last_studied(progress));
@@ -114,6 +145,13 @@ Next next_for(Day day, const Course& course, const Progress& progress, const std
     if (progress.challenges.count(challenge) == 0) return {.kind = Next::Kind::kChallenge, .id = challenge};
   }
   return {};
+}
+
+Next next_after(const std::string& lesson, Day day, const Course& course, const Progress& progress,
+                const std::vector<Topic>& topics) {
+  Progress change = make_current(progress, lesson);
+  change.lessons[lesson].finished = day;
+  return next_for(day, course, merged(progress, change), topics);
 }
 
 Plan plan_from(Day today, const Course& course, const Progress& progress, const std::vector<Topic>& topics) {

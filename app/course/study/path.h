@@ -2,7 +2,7 @@
 //
 // Next is the lesson that one is in the middle of; else the day's cards; else the first unfinished lesson behind the one
 // finished last, or the first at all. The course has every lesson behind what it builds on; whoever begins with L18 goes on
-// from there, and comes to the beginnings later.
+// from there, and comes to the beginnings later. Optional lessons come after all core lessons.
 //
 // Before an interview there may be no time for all lessons. Then those come that most of the questions lead to, each behind
 // what it builds on.
@@ -21,6 +21,7 @@ namespace lockstep::course {
 struct Stop {
   std::string id;
   std::vector<std::string> builds_on;  ///< ids of earlier lessons
+  bool optional = false;
 };
 
 struct Course {
@@ -30,6 +31,16 @@ struct Course {
 
 /// Sorts lessons and challenges as the chapters list them. Those in no chapter come last.
 Course in_chapter_order(Course course, const std::vector<Chapter>& chapters);
+
+/// Marks the lessons that the chapters list as optional.
+Course with_optional_lessons(Course course, const std::vector<Chapter>& chapters);
+
+/// True if the learner has got past the lesson's first step or answered a question.
+bool is_started(const Progress& progress, const std::string& lesson);
+/// The step, from 1, at which the learner left the lesson; 0 if it is not started.
+int32_t step_reached(const Progress& progress, const std::string& lesson);
+/// The change to merge into the progress to make this the lesson that was studied last.
+Progress make_current(const Progress& progress, const std::string& lesson);
 
 inline constexpr int32_t kLessonsADay = 4;
 
@@ -46,6 +57,10 @@ struct Next {
 };
 
 Next next_for(Day day, const Course& course, const Progress& progress, const std::vector<Topic>& topics);
+
+/// What comes next for a learner at the end of `lesson`, whether or not it counts as finished.
+Next next_after(const std::string& lesson, Day day, const Course& course, const Progress& progress,
+                const std::vector<Topic>& topics);
 
 /// What a day before the interview brings.
 struct PlannedDay {

@@ -1,0 +1,47 @@
+#include "course/catalog/lesson_numbers.h"
+
+#include "course/lesson/letters.h"
+
+namespace lockstep::course {
+namespace {
+
+/// Whether the character at `at` makes its neighbor part of a file name, a link or a quoted value.
+bool joins_id(const std::string& text, size_t at) {
+  if (at >= text.size()) return false;
+  if (text[at] == '.') return at + 1 < text.size() && is_word_letter(text[at + 1]);
+  return std::string_view("-_/=@\"").find(text[at]) != std::string_view::npos;
+}
+
+}  // namespace
+
+LessonNumbers::LessonNumbers(const std::vector<Chapter>& chapters) {
+  for (const Chapter& chapter : chapters) {
+    if (chapter.is_quick_path()) continue;
+    for (size_t i = 0; i < chapter.lessons.size(); ++i)
+      numbers_.emplace(chapter.lessons[i], std::to_string(chapter.number) + "." + std::to_string(i + 1));
+  }
+}
+
+std::string LessonNumbers::of(std::string_view id) const {
+  const auto found = numbers_.find(id);
+  return found == numbers_.end() ? std::string() : found->second;
+}
+
+std::string LessonNumbers::replace_ids(std::string text) const {
+  for (size_t begin = 0; begin < text.size(); ++begin) {
+    size_t end = begin;
+    while (end < text.size() && is_word_letter(text[end])) ++end;
+    const bool ends_in_digit = end > begin && text[end - 1] >= '0' && text[end - 1] <= '9';
+    if (ends_in_digit && !(begin > 0 && joins_id(text, begin - 1)) && !joins_id(text, end)) {
+      const std::string number = of(std::string_view(text).substr(begin, end - begin));
+      if (!number.empty()) {
+        text.replace(begin, end - begin, number);
+        end = begin + number.size();
+      }
+    }
+    begin = end;
+  }
+  return text;
+}
+
+}  // namespace lockstep::course

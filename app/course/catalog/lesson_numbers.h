@@ -1,0 +1,27 @@
+// The numbers that learners see in place of lesson ids: "6.1" is the first lesson of chapter 6.
+#pragma once
+
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "course/catalog/chapter.h"
+
+namespace lockstep::course {
+
+class LessonNumbers {
+ public:
+  LessonNumbers() = default;
+  explicit LessonNumbers(const std::vector<Chapter>& chapters);
+
+  /// Empty if no chapter lists the lesson.
+  std::string of(std::string_view id) const;
+  /// Replaces the ids that the text mentions: "see L22" becomes "see 6.3". Keeps those in file names and quotes.
+  std::string replace_ids(std::string text) const;
+
+ private:
+  std::map<std::string, std::string, std::less<>> numbers_;
+};
+
+}  // namespace lockstep::course
