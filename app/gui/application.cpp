@@ -8,6 +8,7 @@
 #include "gui/model/commands/lesson.h"
 #include "gui/route/route_commands.h"
 #include "gui/route/route_comparison.h"
+#include "gui/path/titles.h"
 #include "gui/sandbox/file_dialog.h"
 #include "gui/side_by_side/side_by_side.h"
 #include "gui/widgets/text_field.h"
@@ -98,7 +99,10 @@ bool App::file_has_changed() const {
 
 std::string App::title() const {
   if (!has_document() || view().joined != nullptr || view().class_run != nullptr) return "Lockstep";
-  const std::string id = document().id();
+  const Catalog& catalog = workspace_.catalog;
+  if (view().page != Page::kNone && !view().presenter.on())
+    return page_title(view(), catalog.shelf.chapters) + " - Lockstep";
+  const std::string id = document_label(document(), workspace_.models.get<Learner>(), &catalog.numbers);
   const char* const unsaved = sandbox().shown && sandbox().unsaved ? " *" : "";
   return (id.empty() ? id : id + " ") + document().title(view().chinese()) + unsaved + " - Lockstep";
 }

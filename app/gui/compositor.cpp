@@ -41,7 +41,8 @@ Commands Compositor::draw(const Input& input, const std::vector<BindingGroup>& k
   items_.begin_frame();
   const bool tooltips = still_s_ >= kTooltipSeconds && !view.presenter.on();
   Terms* const terms = view.presenter.on() ? nullptr : &terms_;
-  const Ui ui = {items_, workspace_.fonts, scene::palette_of(view.theme), view.language, view.font_px, tooltips, terms};
+  Ui ui = {items_, workspace_.fonts, scene::palette_of(view.theme), view.language, view.font_px, tooltips, terms};
+  if (view.follows_routes) ui.numbers = &workspace_.catalog.numbers;
   apply_theme(ui);
   const Layout layout = arrange(ui);
   const float natural_px = natural_font_px(view, workspace_.size);
@@ -72,8 +73,9 @@ Commands Compositor::draw(const Input& input, const std::vector<BindingGroup>& k
 
 void Compositor::draw_notes(scene::Size size, const std::vector<BindingGroup>& keys) {
   const View& view = workspace_.view;
-  const Ui ui = {notes_items_, workspace_.fonts, scene::palette_of(view.theme), view.language,
-                 presenter_small_px(view.font_px)};
+  Ui ui = {notes_items_, workspace_.fonts, scene::palette_of(view.theme), view.language,
+           presenter_small_px(view.font_px)};
+  if (view.follows_routes) ui.numbers = &workspace_.catalog.numbers;
   apply_theme(ui);
   notes_items_.begin_frame();
   Commands ignored;

@@ -21,6 +21,7 @@ ControllerFactory navigation_controller;
 ControllerFactory pair_controller;
 ControllerFactory playback_controller;
 ControllerFactory presenter_controller;
+ControllerFactory reading_controller;
 ControllerFactory recovery_controller;
 ControllerFactory route_controller;
 ControllerFactory sandbox_controller;
@@ -50,6 +51,7 @@ std::vector<std::unique_ptr<Controller>> all_controllers(Workspace& workspace, c
   add(pair_controller);
   add(moment_controller);
   add(study_controller);
+  add(reading_controller);
   return controllers;
 }
 

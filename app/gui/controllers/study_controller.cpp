@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "course/catalog/ids.h"
+#include "course/study/quick_path.h"
 #include "gui/controllers/controller.h"
 #include "gui/controllers/signals.h"
 #include "gui/gui.h"
@@ -13,6 +14,8 @@
 #include "gui/model/commands/study.h"
 #include "gui/model/learner.h"
 #include "gui/pages/chapter_navigation.h"
+#include "gui/path/path_commands.h"
+#include "gui/path/up_next.h"
 #include "platform/output.h"
 #include "platform/places.h"
 
@@ -23,10 +26,17 @@ class StudyController final : public Controller {
  public:
   StudyController(Workspace& workspace, const GuiOptions& options)
       : Controller(workspace), learner_(options.progress, workspace.catalog.shelf.topics), today_(options.today) {
-    learner_.take_up(course::in_chapter_order(outline_of(workspace.catalog.entries), workspace.catalog.shelf.chapters));
-    learner_.look_ahead();
+    order_course();
     workspace.models.publish(learner_);
-    on<cmd::Continue>([this] { open_next(); });
+    workspace.models.publish(up_next_);
+    on<cmd::Continue>([this] {
+      record(/*went_on=*/studying_);
+      open(up_next());
+    });
+    on<cmd::OpenPathLesson>([this](const auto& command) {
+      open({.next = {.kind = course::Next::Kind::kLesson, .id = command.id}, .path = UpNext::PathChange::kJoin});
+    });
+    on<cmd::LeavePath>([this] { open(course_start(workspace_.catalog.shelf, learner_, outline_)); });
     on<cmd::RecordRecall>([this](const auto& command) { learner_.answered(command.card, command.recall); });
     on<cmd::SetInterviewDay>([this](const auto& command) { learner_.set_interview(command.day); });
     on<cmd::ExportCards>([this](const auto& command) { export_cards(command.format); });
@@ -36,10 +46,16 @@ class StudyController final : public Controller {
     on<cmd::DocumentReplaced>([this] { studying_ = false; });
   }
 
+  void update(double /*seconds*/) override {
+    if (core_first_ != view_.follows_routes) order_course();
+  }
+
+  void before_draw() override { up_next_ = up_next(); }
+
   void after_frame(double seconds) override {
     constexpr double kRetrySeconds = 5;
     if (today_) learner_.turn_to(today_());
-    learner_.follow(document(), std::exchange(studying_, view_.playback.playing));
+    record(std::exchange(studying_, view_.playback.playing));
     retry_s_ = learner_.is_kept() ? kRetrySeconds : retry_s_ - seconds;
     if (retry_s_ <= 0) {
       retry_s_ = kRetrySeconds;
@@ -53,10 +69,44 @@ class StudyController final : public Controller {
   }
 
  private:
-  void open_next() {
-    const course::Next next = learner_.next();
-    if (const auto* chapter = chapter_up_next(view_, document(), workspace_.catalog.shelf, next))
-      return workspace_.run(open_chapter(chapter->id));
+  void order_course() {
+    const auto& chapters = workspace_.catalog.shelf.chapters;
+    core_first_ = view_.follows_routes;
+    outline_ = course::in_chapter_order(outline_of(workspace_.catalog.entries), chapters);
+    if (core_first_) outline_ = course::with_optional_lessons(outline_, chapters);
+    learner_.take_up(outline_);
+  }
+
+  UpNext up_next() const { return find_up_next(view_, document(), workspace_.catalog.shelf, learner_, outline_); }
+  course::QuickPath quick_path() const {
+    return course::quick_path_of(workspace_.catalog.shelf.chapters, learner_.progress());
+  }
+
+  /// Saves how far the open lesson has got, also on the path.
+  void record(bool went_on) {
+    learner_.follow(document(), went_on);
+    if (!view_.follows_routes || !shows_lesson_end(view_, document())) return;
+    const course::QuickPath path = quick_path();
+    const std::string& lesson = learner_.key_of(document().id(), document().file());
+    if (path.following && path.is_ahead(lesson)) learner_.learn(course::pass_path_lesson(lesson));
+  }
+
+  void open(const UpNext& target) {
+    const course::Next& next = target.next;
+    const bool joins = target.path == UpNext::PathChange::kJoin;
+    if (target.path != UpNext::PathChange::kNone && quick_path().following != joins)
+      learner_.learn(course::set_following_path(learner_.progress(), joins));
+    // Otherwise Up next would lead back to a lesson that the learner has left unfinished.
+    if (view_.follows_routes && next.kind == course::Next::Kind::kLesson)
+      learner_.learn(course::make_current(learner_.progress(), next.id));
+    if (joins) {
+      view_.reading.document = next.id;
+      view_.reading.followed_link = true;
+    }
+    if (target.chapter != nullptr) {
+      const bool at_top = view_.follows_routes && target.chapter->is_quick_path();
+      return workspace_.run(open_chapter(target.chapter->id + (at_top ? "#" : "")));
+    }
     if (next.kind == course::Next::Kind::kNothing) return notify("gui.all_done");
     if (next.kind != course::Next::Kind::kCards) return resume(next);
     if (view_.page != Page::kInterview) workspace_.run(cmd::ShowPage{Page::kInterview});
@@ -66,10 +116,11 @@ class StudyController final : public Controller {
   /// Continues a lesson or challenge where the learner left it.
   void resume(const course::Next& next) {
     const auto reached = [&](const course::Session& session) {
-      return static_cast<int32_t>(session.beat()) + 1 >= next.parts;
+      return view_.follows_routes || static_cast<int32_t>(session.beat()) + 1 >= next.parts;
     };
     const bool is_open = course::progress_key(document().id(), document().file()) == next.id && view_.shown.id.empty();
-    const bool at_step = is_open && document().session() != nullptr && reached(*document().session());
+    const bool again = view_.follows_routes && document().at_lesson_end();
+    const bool at_step = is_open && !again && document().session() != nullptr && reached(*document().session());
     if (at_step || (is_open && document().attempt() != nullptr)) {
       // Do not skip a step that a page has covered.
       const bool covered = std::exchange(view_.page, Page::kNone) != Page::kNone && view_.interactive;
@@ -78,6 +129,7 @@ class StudyController final : public Controller {
     }
     const CourseEntry* entry = workspace_.catalog.find(next.id);
     if (entry == nullptr || !workspace_.try_open(entry->file) || document().session() == nullptr) return;
+    if (view_.follows_routes) return;  // Opening the lesson has restored its place.
     while (!reached(*document().session()) && document().session()->next(*tape().run())) continue;
     workspace_.after_seek();
   }
@@ -104,6 +156,9 @@ class StudyController final : public Controller {
   }
 
   Learner learner_;
+  course::Course outline_;
+  bool core_first_ = false;  ///< `outline_` marks the optional lessons
+  UpNext up_next_;
   std::function<course::Day()> today_;
   bool studying_ = false;  ///< the run was played or stepped through since the last frame
   double retry_s_ = 0;     ///< until the next attempt to save the progress

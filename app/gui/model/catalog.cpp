@@ -94,6 +94,13 @@ std::vector<scenario::Problem> Catalog::load() {
   }
   shelf.chapters = course::load_chapters(folder, problems);
   index.add(shelf);
+  numbers = course::LessonNumbers(shelf.chapters);
+  for (CourseEntry& entry : entries) {
+    entry.number = numbers.of(entry.id);
+    if (entry.number.empty()) continue;
+    entry.optional = course::find_chapter(shelf.chapters, entry.id)->is_optional(entry.id);
+    index.set_number(entry.id, entry.number);
+  }
   return problems;
 }
 

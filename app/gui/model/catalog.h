@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "base/problem.h"
+#include "course/catalog/lesson_numbers.h"
 #include "course/catalog/search_index.h"
 #include "course/catalog/shelf.h"
 #include "course/study/path.h"
@@ -21,12 +22,15 @@ struct CourseEntry {
   int32_t minutes = 0;
   std::vector<std::string> builds_on = {};  ///< ids of earlier lessons
   std::vector<int32_t> predictions = {};    ///< as course::prediction_steps()
+  std::string number = {};                  ///< "6.1"; empty if no chapter lists it as a lesson
+  bool optional = false;                    ///< its chapter does not list it as a core lesson
 };
 
 struct Catalog {
   std::vector<CourseEntry> entries;
   course::Shelf shelf;
   course::SearchIndex index;
+  course::LessonNumbers numbers = {};
 
   /// Skips files that cannot be read and returns their problems.
   [[nodiscard]] std::vector<scenario::Problem> load();

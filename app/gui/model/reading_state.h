@@ -1,16 +1,19 @@
 // View state of the chapter reader and the table of contents.
 #pragma once
 
+#include <cstdint>
+#include <map>
 #include <set>
 #include <string>
 
 namespace lockstep::gui {
 
 struct ReadingState {
-  std::string chapter = {};            ///< id of the chapter that is open, or was open last
-  std::string document = {};           ///< id of the document behind it, or of the one that a link opened
-  bool followed_link = false;          ///< `document` was opened from `chapter`
-  std::set<std::string> visited = {};  ///< chapters opened since the program started
+  std::string chapter = {};                    ///< id of the chapter that is open, or was open last
+  std::string document = {};                   ///< id of the document behind it, or of the one that a link opened
+  bool followed_link = false;                  ///< `document` was opened from `chapter`
+  std::set<std::string> visited = {};          ///< chapters opened since the program started
+  std::map<std::string, int32_t> blocks = {};  ///< the first visible block of each of them
 };
 
 struct ContentsState {

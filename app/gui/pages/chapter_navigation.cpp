@@ -1,8 +1,11 @@
 #include "gui/pages/chapter_navigation.h"
 
+#include <algorithm>
+
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/navigation.h"
+#include "gui/path/path_commands.h"
 #include "gui/widgets/controls.h"
 #include "i18n/messages.h"
 
@@ -46,11 +49,14 @@ void follow_link(const Frame& frame, const course::Chapter& chapter, const std::
     case Kind::kChallenge: {
       const size_t entry = course::index_of(frame.course, link.id);
       if (entry == frame.course.size()) return notify("gui.broken_link", target);
+      const bool to_moment = link.step > 0 || !link.variant.empty();
+      if (frame.view.follows_routes && chapter.is_quick_path() && !to_moment &&
+          std::count(chapter.lessons.begin(), chapter.lessons.end(), link.id) > 0)
+        return frame.ask(cmd::OpenPathLesson{link.id});
       frame.view.reading.document = link.id;
       frame.view.reading.followed_link = true;
       frame.ask(cmd::Open{frame.course[entry].file});
-      if (link.step > 0 || !link.variant.empty())
-        frame.ask(cmd::GoToStep{link.variant, link.step > 0 ? link.step - 1 : 0});
+      if (to_moment) frame.ask(cmd::GoToStep{link.variant, link.step > 0 ? link.step - 1 : 0});
       return;
     }
     case Kind::kDrill:
@@ -77,7 +83,7 @@ const course::Chapter* chapter_up_next(const View& view, const Document& documen
                                        const course::Next& next) {
   if (!view.interactive) return nullptr;
   const course::Chapter* origin = linking_chapter(view, document, shelf);
-  const bool ended = document.session() != nullptr && document.session()->at_last();
+  const bool ended = document.at_lesson_end();
   if (origin != nullptr && origin->is_quick_path() && ended && view.page == Page::kNone) return origin;
   if (next.kind != course::Next::Kind::kLesson || next.parts > 0) return nullptr;
   const course::Chapter* chapter = course::find_chapter(shelf.chapters, next.id);

@@ -8,7 +8,7 @@
 
 namespace lockstep::gui {
 
-/// Opens the chapter where it was left. "06-fencing#12" scrolls to block 12 instead.
+/// Opens the chapter where it was left. "06-fencing#12" scrolls to block 12 instead, "06-fencing#" to the top.
 AnyCommand open_chapter(const std::string& id);
 /// The chapter that the reader shows: the requested one, else the last one, unless another lesson was opened since.
 const course::Chapter* select_chapter(const Frame& frame);

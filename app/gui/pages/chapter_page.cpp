@@ -2,9 +2,13 @@
 #include <algorithm>
 #include <cstdlib>
 #include <map>
+#include <tuple>
 #include <utility>
 
+#include "gui/model/commands/study.h"
 #include "gui/pages/chapter_navigation.h"
+#include "gui/path/path_view.h"
+#include "gui/path/up_next.h"
 #include "gui/widgets/block_view.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/figure_view.h"
@@ -23,11 +27,16 @@ class ChapterPage final : public TabContent {
     if (chapter == nullptr) return paragraph(ui, frame.word("gui.no_chapters"), kDimText);
     prepare(frame, *chapter);
     read_keys(frame);
+    if (frame.view.follows_routes && chapter->is_quick_path()) {
+      gap(ui, 0.6F);
+      draw_quick_path(frame, text_column(ui, 0));
+    }
     first_visible_ = kNone;
     for (size_t i = 0; i < blocks_.size(); ++i) {
       gap(ui, gap_before(i));
       place(frame, i);
     }
+    if (frame.view.follows_routes) note_position(frame);
     scroll_to_ = kNone;
     draw_neighbours(frame);
   }
@@ -41,6 +50,7 @@ class ChapterPage final : public TabContent {
     float height = 0;  ///< 0: not measured yet
     bool visible = false;
   };
+  using LayoutKey = std::tuple<bool, float, float>;  // language, font size, width
   struct TabStop {
     size_t block = 0;
     std::string target;
@@ -58,11 +68,34 @@ class ChapterPage final : public TabContent {
     }
     width_ = width;
     px_ = ui.px;
+    // Dear ImGui keeps each chapter's scroll position in pixels, which is valid only for the same layout.
+    const LayoutKey layout = {chinese_, px_, width_};
+    if (frame.view.follows_routes && std::exchange(layouts_[chapter.id], layout) != layout)
+      scroll_to_ = last_position(frame);
     const Sought& sought = frame.view.sought;
     if (!sought.fresh) return;
+    found_ = kNone;
     const size_t hash = sought.id.find('#');
-    found_ = hash == std::string::npos ? kNone : std::strtoul(sought.id.c_str() + hash + 1, nullptr, 10);
-    if (found_ != kNone) scroll_to_ = found_;
+    if (hash == std::string::npos) return;
+    scroll_to_ = std::strtoul(sought.id.c_str() + hash + 1, nullptr, 10);
+    if (hash + 1 < sought.id.size()) found_ = scroll_to_;
+    focus_ = kNone;
+  }
+
+  /// The block at which the chapter was left, in this window or in an earlier one.
+  size_t last_position(const Frame& frame) const {
+    int32_t block = 0;
+    const auto& saved = frame.learner.progress().chapters;
+    const auto& recent = frame.view.reading.blocks;
+    if (const auto found = saved.find(chapter_->id); found != saved.end()) block = found->second.block;
+    if (const auto found = recent.find(chapter_->id); found != recent.end()) block = found->second;
+    return block > 0 && std::cmp_less(block, blocks_.size()) ? static_cast<size_t>(block) : 0;
+  }
+
+  void note_position(const Frame& frame) const {
+    if (scroll_to_ != kNone) frame.view.clock_s = 0;  // The scroll position applies in the next frame.
+    const size_t block = scroll_to_ != kNone ? scroll_to_ : first_visible_;
+    if (block < blocks_.size()) frame.view.reading.blocks[chapter_->id] = static_cast<int32_t>(block);
   }
 
   void load(const Frame& frame, const course::Chapter& chapter) {
@@ -85,13 +118,40 @@ class ChapterPage final : public TabContent {
     for (Placed& placed : blocks_) {
       if (placed.block.kind == Kind::kParagraph) placed.block.cells.front() = std::move(*marked++);
     }
+    if (frame.ui.numbers != nullptr) number_lessons(frame.ui);
+  }
+
+  /// Puts each lesson's number before its entry in a list.
+  void number_lessons(const Ui& ui) {
+    for (Placed& placed : blocks_) {
+      const std::string lesson = course::listed_lesson(placed.block);
+      if (lesson.empty()) continue;
+      course::Paragraph& item = placed.block.cells.front();
+      item.marker = "•";
+      item.spans.insert(item.spans.begin(), {.text = ui.lesson_label(lesson) + "  "});
+    }
+  }
+
+  bool has_next_lesson(const Frame& frame) const {
+    const auto& up_next = frame.model<UpNext>();
+    return frame.view.follows_routes && up_next.next.kind == course::Next::Kind::kLesson &&
+           course::find_chapter(frame.shelf.chapters, up_next.next.id) == chapter_;
+  }
+
+  bool enter_continues(const Frame& frame) const {
+    // The key press that opened the page also reaches its first frame.
+    if (!frame.view.follows_routes || frame.view.sought.fresh) return false;
+    return chapter_->is_quick_path() || has_next_lesson(frame);
   }
 
   void read_keys(const Frame& frame) {
     scroll_with_keys(frame.ui, frame.presses);
     if (stops_.empty()) return;
     const bool in_view = focus_ != kNone && blocks_[stops_[focus_].block].visible;
-    if (in_view && was_pressed(frame.presses, "enter")) follow_link(frame, *chapter_, stops_[focus_].target);
+    if (was_pressed(frame.presses, "enter")) {
+      if (in_view) follow_link(frame, *chapter_, stops_[focus_].target);
+      if (!in_view && enter_continues(frame)) frame.ask(cmd::Continue{});
+    }
     const bool back = was_pressed(frame.presses, "shift+tab");
     if (!back && !was_pressed(frame.presses, "tab")) return;
     if (!in_view) {
@@ -140,7 +200,7 @@ class ChapterPage final : public TabContent {
     const float top = ImGui::GetWindowPos().y + ui.em(1.5F);
     if (rect.bottom() > top) first_visible_ = std::min(first_visible_, index);
     if (index == scroll_to_ || (focused && std::exchange(focus_moved_, false) && visible.h < rect.h))
-      ImGui::SetScrollY(ImGui::GetScrollY() + rect.y - top);
+      ImGui::SetScrollY(index == 0 ? 0 : ImGui::GetScrollY() + rect.y - top);
     if (index == found_ && placed.block.kind != Kind::kFigure) {
       ImGui::GetWindowDrawList()->AddRectFilled({rect.x - ui.em(0.7F), rect.y}, {rect.x - ui.em(0.5F), rect.bottom()},
                                                 ui.color(scene::Role::kAccent));
@@ -167,7 +227,16 @@ class ChapterPage final : public TabContent {
     const auto& chapters = frame.shelf.chapters;
     const size_t index = course::index_of(chapters, chapter_->id);
     gap(ui, 2);
-    const scene::Rect line = text_column(ui, ui.row_height());
+    scene::Rect line = text_column(ui, ui.row_height());
+    const bool starts = has_next_lesson(frame);
+    if (starts) {
+      const ButtonSpec spec = {.id = "chapter/start",
+                               .text = start_lesson_text(frame, frame.model<UpNext>().next.id),
+                               .key = "Enter",
+                               .primary = true};
+      if (button(ui, spec, {line.x, line.y, button_size(ui, spec).w, line.h})) frame.ask(cmd::Continue{});
+      line.y += line.h + ui.em(1);
+    }
     for (const bool next : {false, true}) {
       if (next ? index + 1 == chapters.size() : index == 0) continue;
       const course::Chapter& other = chapters[next ? index + 1 : index - 1];
@@ -175,7 +244,7 @@ class ChapterPage final : public TabContent {
                                .text = frame.words(next ? "gui.next_chapter" : "gui.previous_chapter"),
                                .key = next ? "→" : "←",
                                .tooltip = other.title.in(ui.chinese()),
-                               .primary = next};
+                               .primary = next && !starts};
       const float width = button_size(ui, spec).w;
       if (button(ui, spec, {next ? line.right() - width : line.x, line.y, width, line.h}) ||
           was_pressed(frame.presses, next ? "right" : "left"))
@@ -192,6 +261,7 @@ class ChapterPage final : public TabContent {
   std::vector<TabStop> stops_;
   size_t focus_ = kNone;  // index into stops_
   bool focus_moved_ = false;
+  std::map<std::string, LayoutKey> layouts_;  // with which each chapter was last drawn
   size_t first_visible_ = 0;
   size_t scroll_to_ = kNone;
   size_t found_ = kNone;  // the block that a search found

@@ -282,7 +282,7 @@ class Sitting {
       const auto& lessons = drill().lessons;
       if (std::find(lessons.begin(), lessons.end(), entry.id) == lessons.end()) continue;
       const RowSpec spec = {.id = "drill/lesson/" + entry.id,
-                            .text = entry.id + "  " + entry.title.in(frame.ui.chinese())};
+                            .text = frame.ui.lesson_label(entry.id) + "  " + entry.title.in(frame.ui.chinese())};
       if (walk_.step(frame.ui, row(frame.ui, spec))) frame.ask(cmd::Open{entry.file});
     }
   }

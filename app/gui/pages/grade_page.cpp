@@ -159,9 +159,8 @@ class GradePage final : public TabContent {
     const auto lesson = std::find_if(frame.course.begin(), frame.course.end(),
                                      [&](const CourseEntry& entry) { return entry.id == result.lesson; });
     if (lesson == frame.course.end()) return;
-    if (add_button(buttons,
-                   {.id = "grade/lesson/" + result.id, .text = frame.say("grade.page.open_lesson", {result.lesson})}))
-      frame.ask(cmd::Open{lesson->file});
+    const std::string text = frame.say("grade.page.open_lesson", {frame.ui.lesson_label(result.lesson)});
+    if (add_button(buttons, {.id = "grade/lesson/" + result.id, .text = text})) frame.ask(cmd::Open{lesson->file});
   }
 
   static void draw_lines(const Ui& ui, const std::vector<std::string>& lines) {

@@ -2,14 +2,18 @@
 #include <algorithm>
 #include <cmath>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/navigation.h"
 #include "gui/model/commands/study.h"
 #include "gui/model/home.h"
+#include "gui/pages/chapter_navigation.h"
 #include "gui/panels/contents.h"
 #include "gui/panels/panel.h"
+#include "gui/path/path_view.h"
+#include "gui/path/up_next.h"
 #include "gui/sandbox/sandbox_commands.h"
 #include "gui/widgets/button_row.h"
 #include "gui/widgets/controls.h"
@@ -34,10 +38,19 @@ class HomePage final : public TabContent {
     gap(ui, 0.7F);
     draw_languages(frame);
     gap(ui, 1.2F);
-    const Tile next = continue_tile(frame, rows.front());
+    const course::QuickPath path = course::quick_path_of(frame.shelf.chapters, frame.learner.progress());
+    Tile next = continue_tile(frame, rows.front(), path);
+    std::vector<Tile> shortcuts = shortcut_tiles(frame, path);
+    if (frame.view.follows_routes && path.suggested) {
+      // A new learner is offered the path first, and the course in the path's usual place.
+      std::swap(next, shortcuts.front());
+      next.text = next.title + "  ·  " + next.text;
+      next.title = std::exchange(shortcuts.front().title, frame.words("home.full_course"));
+      std::swap(next.primary, shortcuts.front().primary);
+    }
     draw_tiles(frame, {next}, 1);
-    draw_tiles(frame, shortcut_tiles(frame, rows), 3);
-    heading(ui, frame.word("gui.chapters"));
+    draw_tiles(frame, shortcuts, 3);
+    heading(ui, frame.words("gui.chapters") + "  ·  " + progress_text(frame, rows, nullptr));
     draw_tiles(frame, chapter_tiles(frame, rows), 2);
     gap(ui, 0.6F);
     const std::vector<Tile> footer = footer_tiles(frame);
@@ -66,16 +79,24 @@ class HomePage final : public TabContent {
     }
   }
 
-  static Tile continue_tile(const Frame& frame, const ContentsRow& next) {
-    const bool started = !frame.learner.progress().lessons.empty();
-    return {"home/continue", frame.words(started ? "home.continue" : "home.start"), next.title, next.commands, true};
+  static Tile continue_tile(const Frame& frame, const ContentsRow& next, const course::QuickPath& path) {
+    const course::Progress& progress = frame.learner.progress();
+    const bool started = path.chapter != nullptr ? !path.suggested : !progress.lessons.empty();
+    const auto& up_next = frame.model<UpNext>();
+    const int32_t step = course::step_reached(progress, up_next.next.id);
+    std::string text = next.title;
+    if (up_next.chapter == nullptr && step > 0) text += "  ·  " + i18n::tr(frame.ui.language, "path.at_step", step);
+    if (up_next.chapter != nullptr && up_next.chapter == path.chapter) text += "  ·  " + path_status(frame, path);
+    return {"home/continue", frame.words(started ? "home.continue" : "home.start"), text, next.commands, true};
   }
 
-  static std::vector<Tile> shortcut_tiles(const Frame& frame, const std::vector<ContentsRow>& rows) {
+  static std::vector<Tile> shortcut_tiles(const Frame& frame, const course::QuickPath& path) {
     std::vector<Tile> tiles;
-    for (const ContentsRow& item : rows) {
-      if (item.kind == ContentsRow::Kind::kQuickPath)
-        tiles.push_back({"home/quick-path", item.title, frame.words("home.quick_path"), item.commands});
+    if (path.chapter != nullptr) {
+      tiles.push_back({"home/quick-path",
+                       path.chapter->title.in(frame.ui.chinese()),
+                       path_status(frame, path),
+                       {open_chapter(path.chapter->id + "#")}});
     }
     tiles.push_back({"home/sandbox", frame.words("sandbox.title"), frame.words("home.sandbox"), {cmd::OpenSandbox{}}});
     tiles.push_back({"home/interview",
@@ -85,19 +106,33 @@ class HomePage final : public TabContent {
     return tiles;
   }
 
+  /// "2 of 3 core lessons · 0 of 4 optional · 1 of 6 challenges" for one chapter, or with nullptr for all.
+  static std::string progress_text(const Frame& frame, const std::vector<ContentsRow>& rows,
+                                   const ContentsRow* chapter) {
+    std::string text;
+    const auto add = [&](i18n::Key message, const auto& counts) {
+      size_t total = 0;
+      size_t done = 0;
+      for (const ContentsRow& item : rows) {
+        if (item.entry == nullptr || !counts(*item.entry) || (chapter != nullptr && item.section != chapter->section))
+          continue;
+        ++total;
+        if (item.completion == course::Completion::kViewed || item.completion == course::Completion::kPassed) ++done;
+      }
+      if (total > 0) text += (text.empty() ? "" : "  ·  ") + i18n::tr(frame.ui.language, message, done, total);
+    };
+    add("home.core_progress", [](const CourseEntry& entry) { return !entry.number.empty() && !entry.optional; });
+    add("home.optional_progress", [](const CourseEntry& entry) { return entry.optional; });
+    add("home.challenge_progress", [](const CourseEntry& entry) { return entry.group == course::kChallengesFolder; });
+    return text;
+  }
+
   static std::vector<Tile> chapter_tiles(const Frame& frame, const std::vector<ContentsRow>& rows) {
     std::vector<Tile> tiles;
     for (const ContentsRow& chapter : rows) {
       if (chapter.kind != ContentsRow::Kind::kSection || chapter.commands.empty()) continue;
-      size_t total = 0;
-      size_t done = 0;
-      for (const ContentsRow& item : rows) {
-        if (item.kind != ContentsRow::Kind::kEntry || item.section != chapter.section) continue;
-        ++total;
-        if (item.completion == course::Completion::kViewed || item.completion == course::Completion::kPassed) ++done;
-      }
       tiles.push_back({"home/" + chapter.section, chapter.label + "  " + chapter.title,
-                       i18n::tr(frame.ui.language, "home.chapter_progress", done, total), chapter.commands});
+                       progress_text(frame, rows, &chapter), chapter.commands});
     }
     return tiles;
   }
@@ -143,7 +178,8 @@ class HomePage final : public TabContent {
     const Ui& ui = frame.ui;
     const float padding = ui.em(tile.primary ? 0.9F : 0.55F);
     scene::Rect line = {box.x + ui.em(1), box.y + padding, box.w - ui.em(2), ui.em(1.5F)};
-    const std::string key = tile.commands.empty() ? "" : frame.key_of(tile.commands.front());
+    std::string key;
+    if (!tile.commands.empty()) key = tile.primary ? "Enter" : frame.key_of(tile.commands.front());
     draw_keycap(ui, key, line, scene::Align::kRight);
     const auto write = [&](const std::string& text, Style style, float width) {
       for (const std::string& part : wrap_lines(ui, text, style, width)) {

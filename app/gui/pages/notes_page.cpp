@@ -19,7 +19,7 @@ void draw_claim(const Frame& frame, const course::NoteClaim& claim) {
   draw_prose(ui, claim.happens.in(ui.chinese()));
   gap(ui, 0.4f);
   const ButtonSpec show = {.id = "show/" + claim.id,
-                           .text = frame.words("gui.show_me") + "  " + claim.show.lesson,
+                           .text = frame.words("gui.show_me") + "  " + frame.ui.lesson_label(claim.show.lesson),
                            .tooltip = claim.show.text.in(ui.chinese()),
                            .icon = Icon::kPlay};
   const ImVec2 at = ImGui::GetCursorScreenPos();
@@ -55,7 +55,7 @@ class NotesPage final : public TabContent {
       for (const std::string& id : section.lessons) lessons += (lessons.empty() ? "" : "  ") + id;
       if (!row(frame.ui, {.id = "section/" + note.id + "/" + std::to_string(i),
                           .text = section.title.in(frame.ui.chinese()),
-                          .note = lessons}))
+                          .note = frame.ui.with_lesson_numbers(lessons)}))
         continue;
       for (const CourseEntry& entry : frame.course) {
         if (entry.id == section.lessons.front()) frame.ask(cmd::Open{entry.file});

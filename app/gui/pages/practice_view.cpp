@@ -68,7 +68,7 @@ void PracticeView::draw_open(const Frame& frame, const course::Card& card) {
     ButtonRow row(frame.ui, frame.presses);
     done = row.add({.id = "card/next", .text = frame.words("gui.next_question"), .primary = true}, "enter");
     if (row.add({.id = "card/show",
-                 .text = frame.words("gui.show_me") + "  " + card.show.lesson,
+                 .text = frame.words("gui.show_me") + "  " + ui.lesson_label(card.show.lesson),
                  .tooltip = card.show.text.in(ui.chinese()),
                  .icon = Icon::kPlay}))
       frame.ask(cmd::ShowMoment{card.id});

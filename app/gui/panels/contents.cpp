@@ -9,22 +9,24 @@
 #include "gui/model/commands/study.h"
 #include "gui/pages/chapter_navigation.h"
 #include "gui/pages/pages.h"
+#include "gui/path/up_next.h"
 
 namespace lockstep::gui {
 namespace {
 
 ContentsRow up_next_row(const Frame& frame) {
-  const course::Next& next = frame.learner.next();
+  const auto& up_next = frame.model<UpNext>();
+  const course::Next& next = up_next.next;
   ContentsRow next_row = {.kind = ContentsRow::Kind::kNext,
                           .id = "next",
                           .key = frame.key_of(cmd::Continue{}),
                           .commands = {cmd::Continue{}}};
-  if (const course::Chapter* chapter = chapter_up_next(frame.view, frame.document, frame.shelf, next)) {
-    next_row.title = chapter->title.in(frame.ui.chinese());
+  if (up_next.chapter != nullptr) {
+    next_row.title = up_next.chapter->title.in(frame.ui.chinese());
   } else if (next.kind == course::Next::Kind::kCards) {
     next_row.title = frame.say("gui.cards_today", {std::to_string(next.cards)});
   } else if (const size_t at = course::index_of(frame.course, next.id); at < frame.course.size()) {
-    next_row.title = next.id + "  " + frame.course[at].title.in(frame.ui.chinese());
+    next_row.title = frame.ui.lesson_label(next.id) + "  " + frame.course[at].title.in(frame.ui.chinese());
   } else {
     next_row.title = frame.words("gui.all_done");
     next_row.commands.clear();
@@ -37,7 +39,7 @@ std::string entry_tooltip(const Frame& frame, const CourseEntry& entry, course::
   const auto add = [&](const std::string& line) { text += (text.empty() ? "" : "\n") + line; };
   if (entry.minutes > 0) add(frame.say("gui.minutes", {std::to_string(entry.minutes)}));
   std::string before;
-  for (const std::string& id : entry.builds_on) before += (before.empty() ? "" : ", ") + id;
+  for (const std::string& id : entry.builds_on) before += (before.empty() ? "" : ", ") + frame.ui.lesson_label(id);
   if (!before.empty()) add(frame.words("gui.builds_on") + before);
   const course::Progress& progress = frame.learner.progress();
   if (const auto won = progress.challenges.find(entry.id); won != progress.challenges.end() && won->second > 0)
@@ -50,26 +52,28 @@ std::string entry_tooltip(const Frame& frame, const CourseEntry& entry, course::
     add(frame.say(completion == course::Completion::kPassed ? "gui.lesson_passed" : "gui.lesson_viewed",
                   {std::to_string(course::correct_predictions(lesson, entry.predictions)),
                    std::to_string(entry.predictions.size())}));
-  } else {
-    add(frame.say("gui.studied_parts", {std::to_string(lesson.parts)}));
+  } else if (const int32_t step = course::step_reached(progress, entry.id); step > 0) {
+    add(i18n::tr(frame.ui.language, lesson.place.version > 0 ? "path.at_step" : "gui.studied_parts", step));
   }
   return text;
 }
 
 ContentsRow entry_row(const Frame& frame, const CourseEntry& entry, const std::string& section) {
   const course::Progress& progress = frame.learner.progress();
-  const course::Completion completion = progress.challenges.count(entry.id) > 0
-                                            ? course::Completion::kPassed
-                                            : course::completion_of(progress, entry.id, entry.predictions);
+  course::Completion completion = course::Completion::kNew;
+  if (course::is_started(progress, entry.id)) completion = course::completion_of(progress, entry.id, entry.predictions);
+  if (progress.challenges.count(entry.id) > 0) completion = course::Completion::kPassed;
   return {.id = "course/" + entry.id,
           .section = section,
-          .label = entry.id.substr(0, entry.id.find('@')),  // See course::progress_key().
+          .label = frame.ui.lesson_label(entry.id).substr(0, entry.id.find('@')),  // See course::progress_key().
           .title = entry.title.in(frame.ui.chinese()),
           .tooltip = entry_tooltip(frame, entry, completion),
           .commands = {cmd::Open{entry.file}},
           .completion = completion,
           .current = frame.view.page == Page::kNone &&
-                     frame.learner.key_of(frame.document.id(), frame.document.file()) == entry.id};
+                     frame.learner.key_of(frame.document.id(), frame.document.file()) == entry.id,
+          .optional = entry.optional && frame.view.follows_routes,
+          .entry = &entry};
 }
 
 void add_chapter_rows(const Frame& frame, const course::Chapter& chapter, std::vector<ContentsRow>& rows) {
@@ -80,11 +84,17 @@ void add_chapter_rows(const Frame& frame, const course::Chapter& chapter, std::v
                   .title = chapter.title.in(frame.ui.chinese()),
                   .commands = {open_chapter(chapter.id)},
                   .current = frame.view.page == Page::kChapter && frame.view.reading.chapter == chapter.id});
+  std::string list;
   for (const std::string& id : chapter.members) {
     const auto entry = std::find_if(frame.course.begin(), frame.course.end(), [&](const CourseEntry& one) {
       return one.id == id && one.group != course::kOwnGroup;
     });
-    if (entry != frame.course.end()) rows.push_back(entry_row(frame, *entry, chapter.id));
+    if (entry == frame.course.end()) continue;
+    ContentsRow& added = rows.emplace_back(entry_row(frame, *entry, chapter.id));
+    if (!frame.view.follows_routes) continue;
+    std::string caption = added.optional ? frame.words("path.optional") : "";
+    if (entry->number.empty()) caption = course::group_title(entry->group).in(frame.ui.chinese());
+    if (std::exchange(list, caption) != caption) added.caption = caption;
   }
 }
 

@@ -15,13 +15,16 @@ struct ContentsRow {
   Kind kind = Kind::kEntry;
   std::string id = {};       ///< item id: "course/L18", "chapter/06-fencing", "page/1"
   std::string section = {};  ///< the section that it heads or belongs to
-  std::string label = {};    ///< before the title: "L18"
+  std::string label = {};    ///< before the title: "6.1"
   std::string title = {};
   std::string key = {};
   std::string tooltip = {};
   Commands commands = {};  ///< what a click does; empty for a section without a chapter
   course::Completion completion = course::Completion::kNew;
   bool current = false;
+  bool optional = false;               ///< a lesson that is not core
+  const CourseEntry* entry = nullptr;  ///< of a lesson or challenge
+  std::string caption = {};            ///< above the row: names the list that it begins
 };
 
 /// Includes the rows of collapsed sections. Lessons that no chapter lists are shown under their `group`.

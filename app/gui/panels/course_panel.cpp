@@ -62,6 +62,7 @@ class CoursePanel final : public Panel {
     scene::Rect line;  ///< the first line of the title, relative to the row
     std::vector<std::string> lines;
     float height = 0;
+    float caption = 0;  ///< the part of the height that the caption takes
   };
 
   /// Scripts address lessons by id, so they start with every section expanded.
@@ -135,11 +136,12 @@ class CoursePanel final : public Panel {
   }
 
   const RowLayout& layout(const Ui& ui, const ContentsRow& item) {
-    const auto [found, is_new] = layouts_.try_emplace(item.id + item.title);
+    const auto [found, is_new] = layouts_.try_emplace(item.id + item.label + item.title);
     RowLayout& result = found->second;
     if (!is_new) return result;
     const bool plain = item.kind == Kind::kEntry || item.kind == Kind::kPage;
     result.style = {.font = plain ? scene::Font::kSans : scene::Font::kBold, .level = Level::kSmall};
+    if (item.optional) result.style.ink.role = Role::kTextDim;
     const float padding = ui.em(item.kind == Kind::kNext ? 0.6F : plain ? 0.25F : 0.42F);
     float left = ui.em(1.6F);
     if (!item.label.empty()) left += std::max(ui.em(plain ? 2 : 1.2F), ui.width(item.label, kSmallDim) + ui.em(0.2F));
@@ -147,14 +149,17 @@ class CoursePanel final : public Panel {
     const float line = ui.em(1.25F);
     result.line = {left, padding + (item.kind == Kind::kNext ? line : 0), width_ - left - right, line};
     result.lines = wrap_lines(ui, item.title, result.style, result.line.w);
-    result.height = result.line.y + line * static_cast<float>(result.lines.size()) + padding;
+    result.caption = item.caption.empty() ? 0 : ui.em(1.5F);
+    result.height = result.caption + result.line.y + line * static_cast<float>(result.lines.size()) + padding;
     return result;
   }
 
   void draw_row(const Frame& frame, const ContentsRow& item, scene::Point at) {
     const Ui& ui = frame.ui;
     const RowLayout& shape = layout(ui, item);
-    const scene::Rect rect = {at.x, at.y, width_, shape.height};
+    if (shape.caption > 0)
+      ui.text(item.caption, {at.x + ui.em(1.6F), at.y + ui.em(0.25F), width_ - ui.em(2), ui.em(1.25F)}, kHeadingText);
+    const scene::Rect rect = {at.x, at.y + shape.caption, width_, shape.height - shape.caption};
     if (visible_part(rect).h <= 0 && !ui.items.listening()) return;
     const float fold = item.kind == Kind::kSection ? ui.em(1.6F) : 0;
     const Touched folded = touch(ui, {.id = "fold/" + item.section, .rect = {rect.x, rect.y, fold, rect.h}});
@@ -212,7 +217,8 @@ class CoursePanel final : public Panel {
   static void draw_mark(const Ui& ui, const ContentsRow& item, scene::Rect box) {
     ImDrawList& list = *ImGui::GetWindowDrawList();
     const auto publish = [&](const char* prefix) {
-      ui.items.add({.id = prefix + item.label, .rect = visible_part(box)});
+      const std::string id = item.id.substr(item.id.find('/') + 1);
+      ui.items.add({.id = prefix + id.substr(0, id.find('@')), .rect = visible_part(box)});
     };
     switch (item.completion) {
       case course::Completion::kNew: return;

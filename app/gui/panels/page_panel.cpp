@@ -6,6 +6,7 @@
 #include "gui/pages/chapter_navigation.h"
 #include "gui/pages/pages.h"
 #include "gui/panels/panel.h"
+#include "gui/path/titles.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/pane.h"
 #include "i18n/messages.h"
@@ -31,7 +32,7 @@ class PagePanel final : public Panel {
     const Pane pane(ui, {.id = "page", .rect = rect, .role = scene::Role::kPanel, .over = true});
     const float high = ui.em(3);
     const course::Chapter* chapter = page == Page::kChapter ? select_chapter(frame) : nullptr;
-    draw_head(frame, {rect.x, rect.y, rect.w, high}, chapter);
+    draw_head(frame, {rect.x, rect.y, rect.w, high});
     // Each chapter keeps its own scroll position.
     const std::string id = chapter != nullptr ? chapter->id : "page content " + std::to_string(static_cast<int>(page));
     const Scroll scroll(id.c_str(), {rect.x + 1, rect.y + high, rect.w - 2, rect.h - high - 1},
@@ -50,13 +51,11 @@ class PagePanel final : public Panel {
     return std::max(ui.em(1.4f), std::round((wide - ui.em(ems)) / 2));
   }
 
-  void draw_head(const Frame& frame, const Rect& head, const course::Chapter* chapter) const {
+  void draw_head(const Frame& frame, const Rect& head) const {
     const Ui& ui = frame.ui;
     const float margin =
         frame.view.page == kHomePage ? margin_of(ui, head.w, pages_.at(kHomePage).width_em) : margin_of(ui, head.w);
-    std::string title = chapter != nullptr ? chapter->title.in(ui.chinese()) : frame.words(name_of(frame.view.page));
-    if (chapter != nullptr && !chapter->is_quick_path())
-      title = frame.say("gui.chapter_title", {std::to_string(chapter->number), title});
+    const std::string title = page_title(frame.view, frame.shelf.chapters);
     const bool returns = frame.view.below == Page::kChapter;
     const ButtonSpec close = {.id = "page/close",
                               .text = returns ? frame.words("gui.back_to_chapter") : "×",

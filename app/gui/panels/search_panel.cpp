@@ -60,8 +60,8 @@ std::string source_name(const Frame& frame, Source source) {
   return {};
 }
 
-bool matches_by_name(const Hit& hit, const std::vector<std::string>& words) {
-  const std::string name = hit.id + " " + hit.title.en + " " + hit.title.zh;
+bool matches_by_name(const Ui& ui, const Hit& hit, const std::vector<std::string>& words) {
+  const std::string name = hit.id + " " + ui.lesson_label(hit.id) + " " + hit.title.en + " " + hit.title.zh;
   return std::all_of(words.begin(), words.end(),
                      [&](const std::string& word) { return !course::places_of({word}, name).empty(); });
 }
@@ -123,7 +123,7 @@ class SearchPanel final : public Panel {
     found_for_ = wanted;
     words_ = course::typed_words(typed_.text);
     hits_ = frame.index.find(typed_.text, frame.ui.chinese());
-    if (commanding) std::erase_if(hits_, [&](const Hit& hit) { return !matches_by_name(hit, words_); });
+    if (commanding) std::erase_if(hits_, [&](const Hit& hit) { return !matches_by_name(frame.ui, hit, words_); });
     actions_first_ = commanding;
     actions_ = named_actions(frame.keys);
     std::erase_if(actions_, [&](const NamedAction& action) { return !is_meant(action, words_); });
@@ -280,14 +280,15 @@ class SearchPanel final : public Panel {
     // Lessons and the like go by their numbers; an entry by its word in the other language, too.
     const bool entry = hit.source == Source::kEntry;
     const bool same = hit.title.zh == hit.title.en;
-    const std::string beside = !entry ? hit.id : same ? "" : hit.title.in(!ui.chinese());
+    const std::string beside = !entry ? ui.lesson_label(hit.id) : same ? "" : hit.title.in(!ui.chinese());
     const std::string& title = hit.title.in(ui.chinese());
     const float wide = ui.width(entry ? title : beside, entry ? kStrongText : kSmallDim) + ui.em(0.6f);
     const Rect first = {left, y, std::min(wide, room), ui.em(1.5f)};
     const Rect second = {left + wide, y, room - wide, ui.em(1.5f)};
     draw_found(ui, words_, title, entry ? first : second, kStrongText);
     draw_found(ui, words_, beside, entry ? second : first, kSmallDim);
-    draw_found(ui, words_, hit.line, {left, y + ui.em(1.45f), room, ui.em(1.3f)}, kSmallDim);
+    const std::string line = ui.with_lesson_numbers(hit.line);
+    draw_found(ui, words_, line, {left, y + ui.em(1.45f), room, ui.em(1.3f)}, kSmallDim);
   }
 
   /// Scrolls as far as it needs.

@@ -12,6 +12,7 @@
 #include "gui/model/interventions.h"
 #include "gui/panels/panel.h"
 #include "gui/panels/stage_input.h"
+#include "gui/path/titles.h"
 #include "gui/sandbox/sandbox_commands.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/pane.h"
@@ -159,7 +160,7 @@ class TopBar final : public Panel {
     const auto write = [&](const std::string& text, Style style, float after) {
       const float room = bar.right() - x;
       const float wide = std::min(ui.width(text, style) + 1, room);
-      if (wide < ui.em(1.5f)) return;
+      if (text.empty() || room < ui.em(1.5f)) return;
       ui.text(text, {x, bar.y, wide, bar.h}, style);
       x += wide + ui.em(after);
     };
@@ -168,8 +169,12 @@ class TopBar final : public Panel {
     } else {
       write("Lockstep", kTitleText, 1.1f);
     }
-    if (!frame.document.id().empty()) write(frame.document.id(), kDimText, 0.6f);
-    write(frame.document.title(ui.chinese()), {}, 1.1f);
+    if (frame.view.follows_routes && frame.view.page != Page::kNone) {
+      write(page_title(frame.view, frame.shelf.chapters), {}, 1.1f);
+    } else {
+      write(document_label(frame.document, frame.learner, ui.numbers), kDimText, 0.6f);
+      write(frame.document.title(ui.chinese()), {}, 1.1f);
+    }
     for (const BarButton& one : left_buttons(frame)) {
       if (!is_needed(frame, one.command)) continue;
       const scene::Size size = button_size(ui, one.spec);

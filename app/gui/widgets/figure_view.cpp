@@ -65,7 +65,7 @@ bool FigureView::draw(const Ui& ui, scene::Rect rect, bool focused) {
   const scene::Rect bar = {rect.x + ui.em(1), rect.bottom() - ui.em(2.2F), rect.w - ui.em(2), ui.em(2.2F)};
   draw_stage(ui, scene::Rect{rect.x, rect.y, rect.w, rect.h - bar.h}.inset(ui.em(0.25F)), touched.hovered);
   list.AddRectFilled({rect.x, bar.y}, {rect.right(), bar.y + 1}, ui.color(Role::kLine));
-  ui.text(i18n::tr(ui.language, "gui.figure", number_, link_.id), bar, kHeadingText);
+  ui.text(i18n::tr(ui.language, "gui.figure", number_, ui.lesson_label(link_.id)), bar, kHeadingText);
   ui.text(i18n::message(ui.language, "gui.open_moment"), bar, {.level = Level::kSmall, .ink = {.role = Role::kAccent}},
           scene::Align::kRight);
   const bool active = focused || touched.hovered;

@@ -41,11 +41,16 @@ bool ends_open(const std::vector<FlowRun>& runs, size_t run) {
   return !may_break(last_character(before).bytes, character_at(runs[run].text, 0).bytes);
 }
 
+/// Code keeps its lesson ids, because commands take them.
+std::string shown_text(const Ui& ui, const FlowRun& run) {
+  return run.style.font == scene::Font::kMono ? run.text : ui.with_lesson_numbers(run.text);
+}
+
 std::vector<Piece> pieces_of(const Ui& ui, const std::vector<FlowRun>& runs) {
   std::vector<Piece> pieces;
   for (size_t run = 0; run < runs.size(); ++run) {
     bool glued = run > 0 && ends_open(runs, run);
-    for (std::string& text : breakable_pieces(runs[run].text)) {
+    for (std::string& text : breakable_pieces(shown_text(ui, runs[run]))) {
       Piece piece = {.text = std::move(text), .run = run, .glued = glued};
       piece.width = ui.width(piece.text, runs[run].style);
       pieces.push_back(std::move(piece));
@@ -179,7 +184,7 @@ std::string flow(const Ui& ui, const std::vector<FlowRun>& runs, const FlowOptio
   }
   if (ui.items.listening() && visible_part({at.x, at.y, room, high * static_cast<float>(lines)}).h > 0) {
     std::string whole;
-    for (const FlowRun& run : runs) whole += run.text;
+    for (const FlowRun& run : runs) whole += shown_text(ui, run);
     ui.items.say(whole);
   }
   ImGui::SetCursorScreenPos(at);

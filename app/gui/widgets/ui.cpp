@@ -3,6 +3,9 @@
 #include <imgui_internal.h>
 
 #include <algorithm>
+#include <utility>
+
+#include "course/catalog/lesson_numbers.h"
 
 namespace lockstep::gui {
 namespace {
@@ -13,6 +16,16 @@ bool can_scroll() {
 }
 
 }  // namespace
+
+std::string Ui::lesson_label(const std::string& id) const {
+  const std::string number = numbers == nullptr ? "" : numbers->of(id);
+  return number.empty() ? id : number;
+}
+
+std::string Ui::with_lesson_numbers(std::string text) const {
+  if (numbers == nullptr) return text;
+  return numbers->replace_ids(std::move(text));
+}
 
 scene::FontSize Ui::font(Style style) const {
   switch (style.level) {

@@ -14,6 +14,10 @@
 #include "scene/scene.h"
 #include "trace/formats/text.h"
 
+namespace lockstep::course {
+class LessonNumbers;
+}
+
 namespace lockstep::gui {
 
 /// The type scale; everything that is written has one of these sizes.
@@ -36,8 +40,13 @@ class Ui {
   float px;                ///< size of body text
   bool rested = true;      ///< the mouse has stood still for a while: tooltips may show
   Terms* terms = nullptr;  ///< marks the glossary's words in prose; nullptr: they are not marked
+  const course::LessonNumbers* numbers = nullptr;  ///< nullptr: lessons are shown by id
 
   bool chinese() const { return language == trace::Language::kZh; }
+  /// What the learner sees for a lesson id: its number, or the id if it has none.
+  std::string lesson_label(const std::string& id) const;
+  /// The text with the lessons that it mentions shown by number.
+  std::string with_lesson_numbers(std::string text) const;
   /// Sizes and gaps come as multiples of the font's size, in whole pixels.
   float em(float n) const { return std::round(n * px); }
   float line_height() const { return em(1.6f); }  ///< of running text

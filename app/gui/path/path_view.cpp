@@ -1,0 +1,135 @@
+#include "gui/path/path_view.h"
+
+#include "gui/model/commands/study.h"
+#include "gui/path/path_commands.h"
+#include "gui/widgets/button_row.h"
+#include "gui/widgets/controls.h"
+#include "gui/widgets/flow.h"
+
+namespace lockstep::gui {
+namespace {
+
+class PathView {
+ public:
+  PathView(const Frame& frame, scene::Rect column)
+      : frame_(frame),
+        ui_(frame.ui),
+        path_(course::quick_path_of(frame.shelf.chapters, frame.learner.progress())),
+        box_(column),
+        line_{column.x + ui_.em(1), column.y + ui_.em(0.8F), column.w - ui_.em(2), 0} {}
+
+  void draw() {
+    if (path_.chapter == nullptr) return;
+    const bool ended = path_.next() == nullptr;
+    const size_t skipped = path_.count(State::kSkipped);
+    if (ended) {
+      write(frame_.words(skipped == 0 ? "path.complete" : "path.ended"), kTitleText);
+      write(skipped == 0 ? frame_.words("path.learned") : i18n::tr(ui_.language, "path.left", skipped), kBodyText);
+    } else {
+      write(path_status(frame_, path_), kStrongText);
+    }
+    line_.y += ui_.em(0.4F);
+    for (const course::PathLesson& lesson : path_.lessons) draw_lesson(lesson, ended);
+    line_.y += ui_.em(0.6F);
+    if (ended) write(frame_.words("path.course_next"), kBodyText);
+    draw_buttons();
+    box_.h = ImGui::GetCursorScreenPos().y + ui_.em(0.8F) - box_.y;
+    ImGui::GetWindowDrawList()->AddRect(top_left(box_), bottom_right(box_), ui_.color(Role::kLine), ui_.em(0.5F));
+    ImGui::SetCursorScreenPos(top_left(box_));
+    ImGui::Dummy({1, box_.h});
+  }
+
+ private:
+  using Role = scene::Role;
+  using State = course::PathLesson::State;
+
+  void write(const std::string& text, Style style, float indent = 0) {
+    ImGui::SetCursorScreenPos(top_left(line_));
+    paragraph(ui_, text, style, {.indent = indent, .width = line_.w});
+    line_.y = ImGui::GetCursorScreenPos().y;
+  }
+
+  std::string note_for(const course::PathLesson& lesson, const CourseEntry& entry) const {
+    if (lesson.state == State::kSkipped) return frame_.words("path.skipped");
+    const int32_t step = course::step_reached(frame_.learner.progress(), lesson.id);
+    if (lesson.state == State::kAhead && step > 0) return i18n::tr(ui_.language, "path.at_step", step);
+    return i18n::tr(ui_.language, "gui.minutes", entry.minutes);
+  }
+
+  void draw_lesson(const course::PathLesson& lesson, bool with_takeaway) {
+    const size_t at = course::index_of(frame_.course, lesson.id);
+    if (at == frame_.course.size()) return;
+    const CourseEntry& entry = frame_.course[at];
+    const std::string title = ui_.lesson_label(entry.id) + "  " + entry.title.in(ui_.chinese());
+    const bool is_next = &lesson == path_.next();
+    const std::string note = (is_next ? frame_.words("gui.go_on") + "  ·  " : "") + note_for(lesson, entry);
+    const scene::Rect rect = {line_.x, line_.y, line_.w, ui_.row_height()};
+    const Touched touched = touch(ui_, {.id = "path/" + lesson.id, .rect = rect, .text = title + " " + note});
+    if (touched.clicked) frame_.ask(cmd::OpenPathLesson{lesson.id});
+    if (is_next || touched.hovered) {
+      const scene::Ink wash = {.role = Role::kAccent, .opacity = is_next ? 0.16F : 0.08F};
+      ImGui::GetWindowDrawList()->AddRectFilled(top_left(rect), bottom_right(rect), ui_.color(wash), ui_.em(0.3F));
+    }
+    const float indent = ui_.em(2);
+    const float note_width = ui_.width(note, kSmallDim) + ui_.em(0.8F);
+    draw_mark(lesson, {rect.x, rect.y, indent, rect.h});
+    ui_.text(title, {rect.x + indent, rect.y, rect.w - indent - note_width, rect.h}, is_next ? kStrongText : kBodyText);
+    ui_.text(note, {rect.right() - note_width, rect.y, note_width, rect.h}, kSmallDim);
+    line_.y = rect.bottom();
+    if (!with_takeaway || lesson.state != State::kFinished) return;
+    write(course::path_takeaway(*path_.chapter, lesson.id, ui_.chinese()), kDimText, indent);
+    line_.y += ui_.em(0.3F);
+  }
+
+  void draw_mark(const course::PathLesson& lesson, scene::Rect box) const {
+    ImDrawList& list = *ImGui::GetWindowDrawList();
+    const auto publish = [&](const char* prefix) {
+      ui_.items.add({.id = prefix + lesson.id, .rect = visible_part(box)});
+    };
+    if (lesson.state == State::kFinished) {
+      ui_.text("✓", box, {scene::Font::kBold, Level::kBody, {.role = Role::kOk}}, scene::Align::kCenter);
+      publish("path/done/");
+    } else if (&lesson == path_.next()) {
+      draw_icon(list, Icon::kPlay, box.inset(ui_.em(0.5F)), ui_.color(Role::kAccent));
+      publish("path/next/");
+    } else {
+      list.AddCircle(vec(box.center()), ui_.em(0.3F), ui_.color(Role::kTextDim), 20, 0.11F * ui_.px);
+    }
+  }
+
+  void draw_buttons() {
+    const course::PathLesson* next = path_.next();
+    const std::string text = next == nullptr ? frame_.words("path.start_course") : start_lesson_text(frame_, next->id);
+    ImGui::SetCursorScreenPos({line_.x, line_.y + ui_.em(0.3F)});
+    ButtonRow buttons(ui_, frame_.presses);
+    if (buttons.add({.id = "path/continue", .text = text, .key = "Enter", .primary = true}))
+      frame_.ask(cmd::Continue{});
+    if (next != nullptr && path_.following && buttons.add({.id = "path/leave", .text = frame_.words("path.leave")}))
+      frame_.ask(cmd::LeavePath{});
+  }
+
+  const Frame& frame_;
+  const Ui& ui_;
+  course::QuickPath path_;
+  scene::Rect box_;
+  scene::Rect line_;  // where the next line goes
+};
+
+}  // namespace
+
+void draw_quick_path(const Frame& frame, scene::Rect column) { PathView(frame, column).draw(); }
+
+std::string start_lesson_text(const Frame& frame, const std::string& lesson) {
+  const bool started = course::is_started(frame.learner.progress(), lesson);
+  return frame.say(started ? "path.continue_lesson" : "path.start_lesson", {frame.ui.lesson_label(lesson)});
+}
+
+std::string path_status(const Frame& frame, const course::QuickPath& path) {
+  const size_t finished = path.count(course::PathLesson::State::kFinished);
+  if (finished > 0) return i18n::tr(frame.ui.language, "path.progress", finished, path.lessons.size());
+  int32_t minutes = 0;
+  for (const CourseEntry& entry : frame.course) minutes += path.has(entry.id) ? entry.minutes : 0;
+  return i18n::tr(frame.ui.language, "path.length", path.lessons.size(), minutes);
+}
+
+}  // namespace lockstep::gui

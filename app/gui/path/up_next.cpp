@@ -1,0 +1,67 @@
+#include "gui/path/up_next.h"
+
+#include <algorithm>
+#include <string>
+
+#include "course/study/quick_path.h"
+#include "gui/pages/chapter_navigation.h"
+
+namespace lockstep::gui {
+namespace {
+
+course::Next next_lesson(const std::string& id) { return {.kind = course::Next::Kind::kLesson, .id = id}; }
+
+/// The chapter that introduces a lesson that is not started, unless the learner has opened it before.
+const course::Chapter* unread_chapter(const View& view, const course::Shelf& shelf, const course::Progress& progress,
+                                      const course::Next& next) {
+  if (next.kind != course::Next::Kind::kLesson || course::is_started(progress, next.id)) return nullptr;
+  const course::Chapter* chapter = course::find_chapter(shelf.chapters, next.id);
+  if (chapter == nullptr) return nullptr;
+  return view.reading.visited.count(chapter->id) + progress.chapters.count(chapter->id) == 0 ? chapter : nullptr;
+}
+
+}  // namespace
+
+bool shows_lesson_end(const View& view, const Document& document) {
+  return view.page == Page::kNone && view.shown.id.empty() && document.at_lesson_end();
+}
+
+UpNext course_start(const course::Shelf& shelf, const Learner& learner, const course::Course& outline) {
+  UpNext start = {.path = UpNext::PathChange::kLeave};
+  const auto chapter = std::find_if(shelf.chapters.begin(), shelf.chapters.end(),
+                                    [](const course::Chapter& one) { return !one.is_quick_path(); });
+  if (chapter != shelf.chapters.end()) start.chapter = &*chapter;
+  const auto lesson = std::find_if(outline.lessons.begin(), outline.lessons.end(), [&](const course::Stop& one) {
+    return !one.optional && !course::is_finished(learner.progress(), one.id);
+  });
+  if (lesson != outline.lessons.end()) start.next = next_lesson(lesson->id);
+  return start;
+}
+
+UpNext find_up_next(const View& view, const Document& document, const course::Shelf& shelf, const Learner& learner,
+                    const course::Course& outline) {
+  if (!view.follows_routes) return {learner.next(), chapter_up_next(view, document, shelf, learner.next())};
+  const course::Progress& progress = learner.progress();
+  const course::QuickPath path = course::quick_path_of(shelf.chapters, progress);
+  if (path.chapter != nullptr && view.page == Page::kChapter && view.reading.chapter == path.chapter->id) {
+    if (path.next() == nullptr) return course_start(shelf, learner, outline);
+    return {.next = next_lesson(path.next()->id), .path = UpNext::PathChange::kJoin};
+  }
+  if (const course::Chapter* origin = chapter_up_next(view, document, shelf, {})) return {.chapter = origin};
+
+  const std::string open = view.page == Page::kNone ? learner.key_of(document.id(), document.file()) : "";
+  const bool ended = shows_lesson_end(view, document);
+  UpNext result;
+  if (path.following) {
+    if (path.has(open) && !ended) return {.next = next_lesson(open)};
+    // A look at another lesson keeps the learner on the path. Finishing one and going on from it does not.
+    if (!ended || path.has(open) || !course::is_finished(progress, open)) return {.chapter = path.chapter};
+    result.path = UpNext::PathChange::kLeave;
+  }
+  result.next = ended ? course::next_after(open, learner.today(), outline, progress, shelf.topics) : learner.next();
+  result.chapter = unread_chapter(view, shelf, progress, result.next);
+  if (result.chapter == course::find_chapter(shelf.chapters, open)) result.chapter = nullptr;
+  return result;
+}
+
+}  // namespace lockstep::gui

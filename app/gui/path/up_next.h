@@ -1,0 +1,31 @@
+// What cmd::Continue opens: a chapter, the 30-minute path, a lesson, today's cards or a challenge.
+#pragma once
+
+#include <cstdint>
+
+#include "course/catalog/shelf.h"
+#include "course/study/path.h"
+#include "gui/model/learner.h"
+#include "gui/model/view.h"
+
+namespace lockstep::gui {
+
+/// The study controller publishes it for each frame.
+struct UpNext {
+  enum class PathChange : uint8_t { kNone, kJoin, kLeave };
+
+  course::Next next = {};
+  const course::Chapter* chapter = nullptr;  ///< opens instead of `next`
+  PathChange path = PathChange::kNone;
+};
+
+UpNext find_up_next(const View& view, const Document& document, const course::Shelf& shelf, const Learner& learner,
+                    const course::Course& outline);
+
+/// Where leaving the 30-minute path leads: chapter 1, and then the first unfinished lesson.
+UpNext course_start(const course::Shelf& shelf, const Learner& learner, const course::Course& outline);
+
+/// True if the stage shows the end of a lesson.
+bool shows_lesson_end(const View& view, const Document& document);
+
+}  // namespace lockstep::gui

@@ -1,0 +1,45 @@
+// The 30-minute path, lesson numbers and reading positions in the window, also across restarts.
+#include <cstdlib>
+#include <filesystem>
+#include <string>
+#include <vector>
+
+#include "scenario/reading.h"
+#include "screen.h"
+#include "support/catch.h"
+
+namespace lockstep::gui_test {
+namespace {
+
+/// Runs each script in a new window, with one progress file that starts empty.
+void drive_in_turn(const std::vector<std::string>& scripts) {
+  const Screen screen;
+  REQUIRE(screen.ok());
+  std::string folder = (std::filesystem::temp_directory_path() / "lockstep-path-XXXXXX").string();
+  REQUIRE(mkdtemp(folder.data()) != nullptr);
+  for (const std::string& name : scripts) {
+    const std::string file = scenario::data_folder() + "/tests/gui/drives/" + name;
+    const Finished outcome = screen.run({LOCKSTEP_BINARY, "drive", file, "--progress", folder + "/progress.json"}, 200);
+    INFO(name << ": " << outcome.errors);
+    CHECK(outcome.exit_code == 0);
+  }
+  std::filesystem::remove_all(folder);
+}
+
+}  // namespace
+
+TEST_CASE("the path survives a restart and a look at another lesson, and ends in chapter 1") {
+  drive_in_turn({"path_start.json", "path_finish.json"});
+}
+
+TEST_CASE("skipped lessons get no tick, and the path and the course still go on") { drive_in_turn({"path_skip.json"}); }
+
+TEST_CASE("lessons are shown by number, and Up next takes core lessons first") {
+  drive_in_turn({"lesson_numbers.json"});
+}
+
+TEST_CASE("a chapter opens where it was left, after a restart and in the other language") {
+  drive_in_turn({"reading_leave.json", "reading_return.json"});
+}
+
+}  // namespace lockstep::gui_test
