@@ -6,9 +6,9 @@
 
 #include "gui/model/commands/classroom.h"
 #include "gui/model/commands/lesson.h"
+#include "gui/path/titles.h"
 #include "gui/route/route_commands.h"
 #include "gui/route/route_comparison.h"
-#include "gui/path/titles.h"
 #include "gui/sandbox/file_dialog.h"
 #include "gui/side_by_side/side_by_side.h"
 #include "gui/widgets/text_field.h"

@@ -7,7 +7,7 @@
 #include "recipes/traits.h"
 #include "scene/stage/fold.h"
 #include "scene/stage/stage_census.h"
-#include "scene/stage/stage_focus.h"
+#include "scene/stage/stage_emphasis.h"
 #include "scene/stage/stage_resources.h"
 #include "scene/stage/stage_views.h"
 #include "scene/timeline/spans.h"

@@ -1,4 +1,4 @@
-#include "scene/stage/stage_focus.h"
+#include "scene/stage/stage_emphasis.h"
 
 namespace lockstep::scene {
 namespace {
