@@ -220,3 +220,15 @@ TEST_CASE("hues are told apart, also without red or green") {
     }
   }
 }
+
+TEST_CASE("no client has the colour of a status, of the selection or of the focus") {
+  for (const Theme theme : kThemes) {
+    const Palette& p = palette_of(theme);
+    for (size_t hue = 0; hue < p.identity.size(); ++hue) {
+      for (const Role role : {Role::kWarn, Role::kDanger, Role::kOk, Role::kAccent, Role::kText}) {
+        INFO("theme " << static_cast<int>(theme) << ", hue " << hue << ", role " << static_cast<int>(role));
+        CHECK(distance(light_of(p.identity[hue]), light_of(p.color({.role = role}))) > (hue < 4 ? 0.11 : 0.08));
+      }
+    }
+  }
+}
