@@ -224,8 +224,8 @@ TEST_CASE("a console shows the result of its last command") {
 
 TEST_CASE("a reentrant mutex shows its hold count") {
   const PlayedLesson played = play_lesson("L26-curator-mutex");
-  CHECK(region_says(played.stage(2), "client/A", "count is 2"));
-  CHECK(region_says(played.stage(4), "client/A", "count is 1"));
+  CHECK(region_says(played.stage(2), "client/A", "hold count 2"));
+  CHECK(region_says(played.stage(4), "client/A", "hold count 1"));
 }
 
 TEST_CASE("the ledger keeps its headers, a stale write and its rival in view after later writes") {

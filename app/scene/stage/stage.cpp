@@ -4,6 +4,9 @@
 #include <utility>
 
 #include "scene/stage/stage_bands.h"
+#include "scene/stage/stage_child_list.h"
+#include "scene/stage/stage_focus.h"
+#include "scene/stage/stage_herd.h"
 
 namespace lockstep::scene {
 
@@ -42,25 +45,20 @@ void draw_check(Canvas& canvas, Point center, float size, Stroke stroke) {
 
 Scene compose_stage(const StageInput& input) {
   StageLayout layout = heights_of(input);
-  const StageModel model = model_of(input, room_of(input, layout));
+  StageModel model = model_of(input, room_of(input, layout));
+  if (!input.focus.empty()) clear_emphasis(model);
   place_columns(input, model, layout);
   Canvas canvas(layout.size, input.measure);
   const Band band{model, layout, input.language};
   draw_belief(canvas, band);
   if (!input.hidden.servers) draw_truth(canvas, band);
+  if (layout.detail_use == DetailUse::kChildLists && !model.child_list.client.empty()) draw_child_lists(canvas, band);
+  if (layout.detail_use == DetailUse::kNotifications && !input.hidden.watches) draw_notification_tally(canvas, band);
   if (!input.hidden.database) draw_ledger(canvas, band);
   if (!input.hidden.servers) draw_wires(canvas, band);
   if (!input.hidden.database && !layout.ledger_collapsed) draw_gutter(canvas, band);
   Scene scene = canvas.take();
-  const Region* focus = focused_region(scene, input.focus);
-  // A focused client is selected, which outlines it already.
-  if (focus != nullptr && !focus->id.starts_with("client/")) {
-    const float u = layout.sizes.u;
-    const Rect& rect = focus->rect;
-    scene.shapes.emplace_back(Box{.rect = {rect.x - 0.25f * u, rect.y - 0.1f * u, rect.w + 0.5f * u, rect.h + 0.2f * u},
-                                  .radius = 0.45f * u,
-                                  .stroke = {ink(Role::kAccent), 0.1f * u}});
-  }
+  outline_focus(scene, layout.sizes, input.focus);
   return scene;
 }
 
@@ -72,6 +70,7 @@ const Region* focused_region(const Scene& scene, std::string_view pointer) {
       {"/clients/", "client/"}, {"/sessions/", "session/"}, {"/servers/", "server/"}, {"/resources/", "resource/"},
       {"/links/", "link/"},     {"/ledger/", "ledger/"},    {"/tasks/", "task/"},     {"/facts/", "facts/"}};
   if (pointer.starts_with("/znodes")) return find_region(scene, "band/truth");
+  if (pointer == "/facts/woken_by_last_release") return find_region(scene, "facts/watch_events");
   for (const auto& [table, prefix] : kTables) {
     if (!pointer.starts_with(table)) continue;
     const std::string_view row = pointer.substr(table.size());

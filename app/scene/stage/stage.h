@@ -35,8 +35,8 @@ struct StageInput {
   /// All clients side by side; the scene may then be wider than `size`, for the window to scroll.
   bool unfolded = false;
   HiddenParts hidden = {};
-  std::string focus = {};                 ///< a lesson step's pointer, such as "/ledger/2": kept visible and outlined
-  const trace::Trace* history = nullptr;  ///< the snapshot's trace, to show which watches just fired; may be null
+  std::string focus = {};                 ///< a lesson step's pointer, such as "/ledger/2": kept visible, and the only emphasis
+  const trace::Trace* history = nullptr;  ///< the snapshot's trace, for what a snapshot does not store; may be null
   /// Never lower `font_px`. The scene may then be larger than `size`, for the window to scroll.
   bool keeps_font = false;
 
@@ -51,6 +51,10 @@ Scene compose_stage(const StageInput& input);
 
 /// The largest font size, up to `input.font_px`, at which the whole stage fits `input.size`.
 float fitting_font(const StageInput& input);
+
+/// As fitting_font, but if there is room to spare, the largest size up to `font_px_max` at which the cards keep their
+/// form and their text. The result does not depend on the focus.
+float filling_font(const StageInput& input, float font_px_max);
 
 /// The region that shows what a lesson step's pointer refers to; nullptr if the scene does not show it.
 const Region* focused_region(const Scene& scene, std::string_view pointer);

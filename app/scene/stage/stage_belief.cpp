@@ -3,15 +3,22 @@
 
 #include "i18n/messages.h"
 #include "scene/stage/stage_bands.h"
+#include "scene/stage/stage_card_status.h"
 
 namespace lockstep::scene {
 namespace {
 
 bool in_danger(const ClientView& client) { return client.danger == trace::Danger::kDangerous; }
 
+/// Paused or hung: it will go on later, without knowing what it has missed.
+bool is_frozen(const ClientView& client) { return client.stopped && client.process_state != trace::Process::kCrashed; }
+
 /// The frame says how the client is connected, unless it is in danger: nothing is more important.
 Stroke frame_of(const ClientView& client, const Sizes& s) {
   if (in_danger(client)) return {ink(Role::kDanger), 0.24f * s.u, LineStyle::kDashed};
+  if (is_frozen(client)) {
+    return {ink(Role::kWarn), 0.16f * s.u, client.tie == Tie::kUp ? LineStyle::kSolid : LineStyle::kDashed};
+  }
   const float width = (client.holds ? 0.16f : 0.1f) * s.u;
   switch (client.tie) {
     case Tie::kUp: return {hue(client.number), width, LineStyle::kSolid};
@@ -29,9 +36,10 @@ void draw_frame(Canvas& canvas, const Sizes& s, const ClientView& client, Rect c
                {ink(Role::kAccent), 0.1f * s.u, LineStyle::kSolid});
   }
   Ink fill = ink(Role::kCard);
-  if (client.holds && client.danger == trace::Danger::kNone) {
+  if ((client.holds && client.danger == trace::Danger::kNone) || client.wake == Wake::kWaking) {
     fill = {.role = Role::kIdentityWash, .identity = client.number};
   }
+  if (client.stopped) fill = ink(is_frozen(client) ? Role::kWarnWash : Role::kBackground);
   if (in_danger(client)) fill = ink(Role::kDangerWash);
   canvas.box(card, radius, fill);
   if (in_danger(client)) {
@@ -63,6 +71,35 @@ struct Inner {
   float y = 0;
 };
 
+/// As many parts of the detail line as fit `room`.
+std::string_view fitting_detail(const Canvas& canvas, const Sizes& s, const ClientView& client, float room) {
+  std::string_view text = client.detail;
+  while (!text.empty() && canvas.width(text, s.small) > room) {
+    const size_t last = text.rfind(" · ");
+    text = text.substr(0, last == std::string_view::npos ? 0 : last);
+  }
+  return text.empty() && canvas.width(client.brief_detail, s.small) <= room ? client.brief_detail : text;
+}
+
+/// The process and the connection of a client that is not stopped.
+void draw_process(Canvas& canvas, const Sizes& s, const ClientView& client, Rect line, bool with_server) {
+  const float beside_tie = client.tie == Tie::kNone ? line.w : line.w - 2.2f * s.u;
+  const std::string_view title = canvas.first_fitting({client.title, client.brief_title}, s.small_bold, line.w);
+  const bool large = canvas.width(title, s.bold) <= beside_tie;
+  // The frame says as much as the tie does.
+  const bool tied = large || canvas.width(title, s.small_bold) <= beside_tie;
+  const float taken = canvas.text({line.x, line.y, tied ? beside_tie : line.w, line.h}, title,
+                                  {.size = large ? s.bold : s.small_bold, .ink = ink(Role::kText)}) +
+                      0.5f * s.u;
+  if (tied) draw_tie(canvas, s, client.tie, {line.right(), line.center().y});
+  const std::string_view server =
+      canvas.first_fitting({client.server_note, client.server}, s.small, beside_tie - taken);
+  if (with_server && !client.server_note.empty() && canvas.width(server, s.small) <= beside_tie - taken) {
+    canvas.text({line.x + taken, line.center().y - s.small_h / 2, beside_tie - taken, s.small_h}, server,
+                {.size = s.small, .ink = ink(Role::kTextDim)});
+  }
+}
+
 /// Disc, process, connection. Returns the height.
 float draw_head(Canvas& canvas, const Sizes& s, const ClientView& client, Inner at, bool two_lines) {
   const float lines = two_lines ? s.body_h + s.small_h : s.body_h;
@@ -73,37 +110,51 @@ float draw_head(Canvas& canvas, const Sizes& s, const ClientView& client, Inner 
   const float x = at.x + badge + 0.6f * s.u;
   const float y = at.y + (height - lines) / 2;
   const float all = at.x + at.w - x;
-  const float beside_tie = client.tie == Tie::kNone ? all : all - 2.2f * s.u;
-  const float small = canvas.width(client.title, s.small_bold);
-  const bool large = canvas.width(client.title, s.bold) <= beside_tie;
-  // The frame says as much as the tie does.
-  const bool tied = large || small <= beside_tie;
-  canvas.text({x, y, tied ? beside_tie : all, s.body_h}, client.title,
-              {.size = large ? s.bold : s.small_bold, .ink = ink(client.stopped ? Role::kWarn : Role::kText)});
-  if (tied) draw_tie(canvas, s, client.tie, {at.x + at.w, y + s.body_h / 2});
-  if (!two_lines && large && !client.server_note.empty()) {
-    const float after = x + canvas.width(client.title, s.bold) + 0.5f * s.u;
-    canvas.text({after, y + (s.body_h - s.small_h) / 2, x + beside_tie - after, s.small_h}, client.server_note,
-                {.size = s.small, .ink = ink(Role::kTextDim)});
+  if (client.stopped) {
+    draw_stopped_label(canvas, s, client, {x, y, all, s.body_h});
+  } else {
+    draw_process(canvas, s, client, {x, y, all, s.body_h}, !two_lines);
   }
   if (two_lines) {
-    canvas.text({x, y + s.body_h, at.x + at.w - x, s.small_h}, client.detail,
+    canvas.text({x, y + s.body_h, all, s.small_h}, fitting_detail(canvas, s, client, all),
                 {.size = s.small, .ink = ink(Role::kTextDim)});
   }
   return height;
 }
 
+/// Filled while the client wakes up, and outlined once it waits again.
+void draw_wake_chip(Canvas& canvas, const Band& band, const ClientView& client, Rect chip) {
+  const Sizes& s = band.layout.sizes;
+  const bool waking = client.wake == Wake::kWaking;
+  canvas.box(chip, chip.h / 2, waking ? hue(client.number) : ink(Role::kWarnWash),
+             {waking ? hue(client.number) : ink(Role::kWarn), 0.08f * s.u});
+  canvas.text({chip.x, chip.center().y - s.small_h / 2, chip.w, s.small_h},
+              wake_text(canvas, band, client, chip.w - 0.3f * s.u),
+              {.size = s.small_bold,
+               .ink = waking ? Ink{.role = Role::kOnIdentity, .identity = client.number} : ink(Role::kWarn),
+               .align = Align::kCenter});
+}
+
 /// Whether it agrees with the truth, and where in its program it is.
-void draw_foot(Canvas& canvas, const Sizes& s, const ClientView& client, Inner at) {
+void draw_foot(Canvas& canvas, const Band& band, const ClientView& client, Inner at) {
+  const Sizes& s = band.layout.sizes;
   const float height = s.small_h + 0.5f * s.u;
   float x = at.x;
   const float brief = canvas.width(client.brief_line, s.small);
-  if (!client.chip.empty()) {
+  if (client.wake != Wake::kNone) {
+    const float width = canvas.width(wake_text(canvas, band, client, at.w - 0.3f * s.u), s.small_bold) + 1.2f * s.u;
+    const Rect chip = {x, at.y, std::min(width, at.w), height};
+    canvas.open("client/" + client.id + "/chip", chip);
+    draw_wake_chip(canvas, band, client, chip);
+    canvas.close();
+    x += chip.w + 0.5f * s.u;
+  } else if (!client.chip.empty()) {
     const FontSize font = in_danger(client) ? s.small_bold : s.small;
     const auto width_of = [&](const std::string& chip) {
       return std::min(canvas.width(chip, font) + 1.2f * s.u, at.w);
     };
-    const bool whole = client.brief_chip.empty() || width_of(client.chip) + 0.5f * s.u + brief <= at.w;
+    const float after = client.hold_count > 0 ? 7.5f * s.u : brief;
+    const bool whole = client.brief_chip.empty() || width_of(client.chip) + 0.5f * s.u + after <= at.w;
     const std::string& words = whole ? client.chip : client.brief_chip;
     const float width = width_of(words);
     const Rect chip = {x, at.y, width, height};
@@ -122,6 +173,7 @@ void draw_foot(Canvas& canvas, const Sizes& s, const ClientView& client, Inner a
     canvas.close();
     x += width + 0.5f * s.u;
   }
+  x += draw_hold_count(canvas, band, client, {x, at.y, at.x + at.w - x, height});
   const float left = at.x + at.w - x;
   const bool fits = canvas.width(client.line, s.small) <= left;
   if (!fits && brief > left) return;
@@ -146,6 +198,7 @@ void draw_quote(Canvas& canvas, const Sizes& s, const ClientView& client, Inner 
   constexpr std::string_view kMark = "“";
   if (text.starts_with(kMark) && canvas.width(text, font) > at.w)
     text = text.substr(kMark.size(), text.size() - 2 * kMark.size());
+  if (canvas.width(text, font) > at.w && !client.state.empty()) text = client.state;
   canvas.text({at.x, at.y, at.w, s.quote_h}, text,
               {.size = font, .ink = ink(in_danger(client) ? Role::kDanger : Role::kText)});
 }
@@ -168,7 +221,22 @@ void draw_card(Canvas& canvas, const Band& band, const ClientView& client, Rect 
   at.y += head + rest / 2;
   draw_quote(canvas, s, client, at);
   at.y += s.quote_h + rest / 2;
-  draw_foot(canvas, s, client, at);
+  draw_foot(canvas, band, client, at);
+  canvas.close();
+}
+
+/// A compact card that is lit up in the client's colour, so that a herd shows at a glance.
+void draw_waking_card(Canvas& canvas, const Band& band, const ClientView& client, Rect card) {
+  const Sizes& s = band.layout.sizes;
+  const Ink text = {.role = Role::kOnIdentity, .identity = client.number};
+  canvas.box(card, 0.6f * s.u, hue(client.number));
+  const float y = card.center().y - (s.quote_h + s.small_h) / 2;
+  const FontSize name = canvas.width(client.id, s.quote_bold) <= card.w ? s.quote_bold : s.small_bold;
+  canvas.text({card.x, y, card.w, s.quote_h}, client.id, {.size = name, .ink = text, .align = Align::kCenter});
+  const Rect line = {card.x, y + s.quote_h, card.w, s.small_h};
+  canvas.open("client/" + client.id + "/chip", line, client.tooltip);
+  canvas.text(line, wake_text(canvas, band, client, line.w - 0.2f * s.u),
+              {.size = s.small_bold, .ink = text, .align = Align::kCenter});
   canvas.close();
 }
 
@@ -177,14 +245,19 @@ void draw_compact_card(Canvas& canvas, const Band& band, const ClientView& clien
   const Sizes& s = band.layout.sizes;
   canvas.open("client/" + client.id, card, client.tooltip);
   draw_frame(canvas, s, client, card);
+  if (client.wake == Wake::kWaking) {
+    draw_waking_card(canvas, band, client, card);
+    return canvas.close();
+  }
+  if (client.stopped) draw_stopped_disc(canvas, client, {card.right() - 0.5f * s.u, card.y + 0.5f * s.u}, 0.6f * s.u);
   const float badge_h = 1.9f * s.u;
   const float gap = (card.h - badge_h - 2 * s.small_h) / 4;
   Rect line = {card.x + 0.1f * s.u, card.y + badge_h + 2 * gap, card.w - 0.2f * s.u, s.small_h};
   const float badge_w = std::max(badge_h, std::min(canvas.width(client.id, s.small_bold) + 0.7f * s.u, line.w));
   draw_badge(canvas, s, client.id,
              {{card.center().x - badge_w / 2, card.y + gap + badge_h / 2}, badge_h, badge_w, client.number});
-  canvas.text(line,
-              canvas.first_fitting({client.quote, client.brief_quote, client.state}, s.small, line.w - 0.4f * s.u),
+  const std::string_view state = client.state.empty() ? std::string_view("-") : client.state;
+  canvas.text(line, canvas.first_fitting({client.quote, client.brief_quote, state}, s.small, line.w - 0.4f * s.u),
               {.size = s.small, .ink = ink(in_danger(client) ? Role::kDanger : Role::kText), .align = Align::kCenter});
   line.y += s.small_h + gap;
   TextStyle style = {.size = s.small, .ink = ink(Role::kTextDim), .align = Align::kCenter};
@@ -194,8 +267,13 @@ void draw_compact_card(Canvas& canvas, const Band& band, const ClientView& clien
     style.ink = ink(Role::kOnDangerFill);
     canvas.text(line, canvas.first_fitting({client.chip, client.brief_chip}, s.small, line.w), style);
   } else if (client.stopped) {
-    style.ink = ink(Role::kWarn);
+    canvas.box(line, 0.3f * s.u, ink(is_frozen(client) ? Role::kWarn : Role::kTextDim));
+    style.ink = ink(Role::kBackground);
     canvas.text(line, canvas.first_fitting({client.title, client.process}, s.small, line.w), style);
+  } else if (client.wake == Wake::kWaitingAgain) {
+    draw_wake_chip(canvas, band, client, line);
+  } else if (client.hold_count > 0) {
+    draw_hold_count(canvas, band, client, line);
   } else {
     canvas.text(line, canvas.first_fitting({client.line, client.brief_line}, s.small, line.w - 0.4f * s.u), style);
   }
@@ -257,7 +335,8 @@ void draw_belief(Canvas& canvas, const Band& band) {
                                  i18n::message(band.language, "scene.belief_note"));
   const float count_x = title.x + taken + 2 * layout.sizes.u;
   const float right = std::min(title.right(), layout.size.w - 10 * layout.sizes.u);  // The window has a button there.
-  draw_notification_count(canvas, band, {count_x, title.y, right - count_x, title.h});
+  if (layout.detail_use != DetailUse::kNotifications)
+    draw_notification_count(canvas, band, {count_x, title.y, right - count_x, title.h});
   for (size_t i = 0; i < band.model.columns.size(); ++i) {
     const ColumnView& column = band.model.columns[i];
     const ColumnPlace& place = layout.columns[i];

@@ -95,6 +95,8 @@ std::string before_of(const StageInput& input, const Census& census, const trace
   for (const Member& member : census.members) {  // the node is gone; whoever still counts on it made it
     if (!member.row->node.empty() && zk::name_in(member.row->node) == row.waits_for) return std::string(member.id);
   }
+  if (std::string creator = creator_of(input, input.scenario.lock_path + "/" + row.waits_for); !creator.empty())
+    return creator;
   int32_t number = 0;
   if (zk::sequence_of(row.waits_for, number)) return "…" + row.waits_for.substr(row.waits_for.size() - 4);
   return trace::short_name(row.waits_for);
@@ -374,6 +376,7 @@ SessionView session_view(const StageInput& input, const std::string& id) {
     view.role = Role::kTextDim;
     if (session->timeout_us == 0) return view;  // Somebody else's: nobody has told.
     view.text = std::string(i18n::message(language, "scene.no_leader_counts"));
+    view.brief_text = i18n::message(language, "scene.no_leader_counts_briefly");
     return view;
   }
   const TimeUs left = between(now_of(input), session->expires_us);
@@ -434,7 +437,11 @@ ClientView client_view(const StageInput& input, const Census& census, const Memb
   view.tie = tie_of(row.connection);
   view.server = server_of(input, member);
   view.title = process_text(input, member);
+  view.process_state = row.process;
+  if (row.process == Process::kRunning) view.brief_title = i18n::message(input.language, "scene.running");
+  if (row.process == Process::kNotStarted) view.brief_title = i18n::message(input.language, state_word(member));
   view.detail = detail_of(input, row);
+  if (view.tie == Tie::kUnsure) view.brief_detail = i18n::message(input.language, "scene.first_connecting");
   view.server_note = server_text(input, row);
   view.quote = belief_text(input, census, member);
   if (row.process != Process::kCrashed) view.quote = i18n::tr(input.language, "scene.quote", view.quote);
@@ -450,11 +457,7 @@ ClientView client_view(const StageInput& input, const Census& census, const Memb
     view.brief_quote =
         i18n::tr(input.language, "scene.quote", i18n::tr(input.language, says, trace::token_text(row.token)));
   }
-  if (const std::optional<int> count = hold_count(input, member)) {
-    const std::string says = i18n::tr(input.language, "scene.says_hold_count", *count);
-    view.brief_quote = i18n::tr(input.language, "scene.quote", says);
-    view.quote = i18n::tr(input.language, "scene.quote", belief_text(input, census, member) + " · " + says);
-  }
+  view.hold_count = hold_count(input, member).value_or(0);
   if (!census.truth.by_redis) view.reply = last_reply(input, member);
   view.state = i18n::message(input.language, state_word(member));
   if (row.process == Process::kPaused) view.process = i18n::message(input.language, "scene.server_paused");

@@ -10,14 +10,20 @@
 namespace lockstep::scene {
 namespace {
 
-/// Walks backwards through one client's events. The search is bounded, and skipped in large runs, to keep frames cheap.
+/// The number of events up to the moment shown; 0 in large runs, which are not searched, to keep frames cheap.
+int64_t searchable_events(const StageInput& input) {
+  if (input.history == nullptr || input.snapshot.clients.size() > kUnfoldedClientsMax) return 0;
+  const int64_t position =
+      input.event != nullptr ? input.event->index : input.history->index_at(input.snapshot.time_us);
+  return std::min(position + 1, input.history->size());
+}
+
+/// Walks backwards through a bounded number of one client's events, or of all events if `client` is empty.
 class PastEvents {
  public:
   PastEvents(const StageInput& input, std::string_view client) : history_(input.history), client_(client) {
     constexpr int64_t kEventsMax = 20000;
-    if (history_ == nullptr || input.snapshot.clients.size() > kUnfoldedClientsMax) return;
-    const int64_t position = input.event != nullptr ? input.event->index : history_->index_at(input.snapshot.time_us);
-    end_ = std::min(position + 1, history_->size());
+    end_ = searchable_events(input);
     begin_ = std::max<int64_t>(end_ - kEventsMax, 0);
   }
 
@@ -25,11 +31,13 @@ class PastEvents {
     if (end_ > begin_) begin_ = std::max(begin_, history_->index_at(time_us) + 1);
   }
 
+  void start_before(int64_t index) { end_ = std::min(end_, index); }
+
   std::optional<trace::Event> previous(std::initializer_list<trace::EventKind> kinds) {
     while (end_ > begin_) {
       --end_;
       const bool wanted = std::find(kinds.begin(), kinds.end(), history_->kind_at(end_)) != kinds.end();
-      if (wanted && history_->lane_at(end_) == client_) return history_->event(end_);
+      if (wanted && (client_.empty() || history_->lane_at(end_) == client_)) return history_->event(end_);
     }
     return std::nullopt;
   }
@@ -66,6 +74,21 @@ ReplyView console_reply(PastEvents& events, std::span<const std::string> command
           .status = status};
 }
 
+/// The input with which the client received the lock's children in its current attempt.
+std::optional<trace::Event> last_listing(const StageInput& input, const Member& member) {
+  using trace::EventKind;
+  PastEvents events(input, member.id);
+  while (auto event = events.previous({EventKind::kInput, EventKind::kStarted, EventKind::kReleased, EventKind::kLost,
+                                       EventKind::kTimedOut, EventKind::kCancelled, EventKind::kFailed})) {
+    if (event->kind != EventKind::kInput) break;
+    if (event->data.what != "reply Ok" || event->cause < 0) continue;
+    const trace::EventData reply = input.history->event(event->cause).data;
+    if (reply.path == input.scenario.lock_path && reply.what.starts_with("getChildren")) return event;
+    if (reply.what.starts_with("create")) break;  // A new znode starts a new attempt.
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 ReplyView last_reply(const StageInput& input, const Member& member) {
@@ -80,7 +103,9 @@ ReplyView last_reply(const StageInput& input, const Member& member) {
 }
 
 std::optional<int> hold_count(const StageInput& input, const Member& member) {
-  if (member.spec == nullptr || !trace::believes_to_hold(*member.row)) return std::nullopt;
+  const bool suspended =
+      member.row->belief == recipes::Belief::kSuspended && member.row->process != trace::Process::kCrashed;
+  if (member.spec == nullptr || !(trace::believes_to_hold(*member.row) || suspended)) return std::nullopt;
   const auto plan = recipes::curator_plan_of(member.spec->options);
   if (!plan || !plan->reentrant) return std::nullopt;
   PastEvents events(input, member.id);
@@ -93,6 +118,40 @@ std::optional<int> hold_count(const StageInput& input, const Member& member) {
     if (line == "create") return count;
   }
   return std::nullopt;
+}
+
+std::optional<trace::Snapshot> snapshot_last_listed(const StageInput& input, const Member& member) {
+  const std::optional<trace::Event> listing = last_listing(input, member);
+  if (!listing) return std::nullopt;
+  // The reply's zxid identifies the state that was read, even if it came from a lagging follower.
+  PastEvents events(input, {});
+  events.start_before(listing->index);
+  while (const auto commit = events.previous({trace::EventKind::kCommitted})) {
+    if (commit->data.zxid <= listing->data.zxid) return input.history->snapshot(commit->index);
+  }
+  return std::nullopt;
+}
+
+std::string creator_of(const StageInput& input, const std::string& path) {
+  PastEvents events(input, {});
+  while (const auto commit = events.previous({trace::EventKind::kCommitted})) {
+    if (commit->data.path == path && commit->data.what == "create") return commit->data.peer;
+  }
+  return {};
+}
+
+std::vector<std::string> notified_by_last_release(const StageInput& input) {
+  constexpr int64_t kEventsMax = 500;
+  constexpr TimeUs kFiredWithin = 250 * kMillisecond;  // Followers fire their watches a little later.
+  const int64_t release = input.snapshot.counters.last_release;
+  const int64_t end = release < 0 ? 0 : std::min(searchable_events(input), release + kEventsMax);
+  std::vector<std::string> clients;
+  for (int64_t i = release + 1; i < end; ++i) {
+    const trace::Trace& history = *input.history;
+    if (between(history.time_at(release), history.time_at(i)) > kFiredWithin) break;
+    if (history.kind_at(i) == trace::EventKind::kWatchFired) clients.push_back(history.event(i).data.peer);
+  }
+  return clients;
 }
 
 }  // namespace lockstep::scene

@@ -3,6 +3,7 @@
 
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "scene/stage/stage_census.h"
 #include "scene/stage/stage_model.h"
@@ -14,5 +15,15 @@ ReplyView last_reply(const StageInput& input, const Member& member);
 
 /// The hold count of a client that thinks it holds a reentrant mutex.
 std::optional<int> hold_count(const StageInput& input, const Member& member);
+
+/// The state from which ZooKeeper answered the client's last getChildren on the lock's path, if the client has read
+/// that reply in its current attempt to acquire the lock.
+std::optional<trace::Snapshot> snapshot_last_listed(const StageInput& input, const Member& member);
+
+/// The client that created a znode, which may since have been deleted; empty if unknown.
+std::string creator_of(const StageInput& input, const std::string& path);
+
+/// The clients whose watches the last release triggered.
+std::vector<std::string> notified_by_last_release(const StageInput& input);
 
 }  // namespace lockstep::scene

@@ -85,6 +85,22 @@ bool uses_servers(const scenario::Scenario& scenario) {
          });
 }
 
+/// Decided by the scenario, so that the strip keeps its space from step to step.
+DetailUse detail_use_of(const StageInput& input) {
+  constexpr size_t kHerdMin = 6;
+  const auto& clients = input.scenario.clients;
+  if (input.history == nullptr || clients.size() > kUnfoldedClientsMax || input.snapshot.servers.size() != 1 ||
+      trace::is_redis(input.snapshot.servers.begin()->second.role)) {
+    return DetailUse::kNone;
+  }
+  const bool queues = std::any_of(clients.begin(), clients.end(), [](const auto& client) {
+    const recipes::Traits traits = recipes::traits_of(client.options);
+    return traits.contends && !traits.is_console && !traits.single_node;
+  });
+  if (clients.size() >= kHerdMin) return DetailUse::kNotifications;
+  return queues ? DetailUse::kChildLists : DetailUse::kNone;
+}
+
 float card_height(const Sizes& s, const Spacing& d) {
   const float head = std::max(2.1f * s.u, d.card_detail ? s.body_h + s.small_h : s.body_h);
   return 2 * d.card_pad * s.u + head + s.quote_h + s.small_h + 0.5f * s.u + 2 * d.card_gap * s.u;
@@ -145,6 +161,10 @@ float lay_out(const StageInput& input, const Spacing& d, StageLayout& layout) {
   layout.lanes_h = (d.lanes + (layout.narrow && layout.servers.h == 0 ? 1.2f : 0)) * s.u;
   const bool redis = !input.snapshot.servers.empty() && trace::is_redis(input.snapshot.servers.begin()->second.role);
   if (redis) layout.lanes_h += 0.3f * s.u;  // for the clients' commands
+  const size_t clients = input.snapshot.clients.size();
+  if (!layout.narrow && clients > 3 && clients <= kUnfoldedClientsMax) {
+    layout.lanes_h = std::max(layout.lanes_h, 1.4f * s.u);  // Two watch arrows can pass over the same node.
+  }
   y += layout.lanes_h;
   layout.node_y = y;
   layout.node_h = s.small_h * 2 + 2 * d.node_pad * s.u;
@@ -155,6 +175,10 @@ float lay_out(const StageInput& input, const Spacing& d, StageLayout& layout) {
   if (layout.truth_collapsed) y = layout.lanes_y;
   layout.truth.h = y - layout.truth.y;
   y += d.band_gap * s.u;
+  if (layout.detail_use != DetailUse::kNone) {
+    layout.detail = {layout.pad, y, layout.truth.w, 2 * s.small_h + (0.9f + d.row_pad) * s.u};
+    y += layout.detail.h + d.band_gap * s.u;
+  }
   layout.ledger_rows = d.rows;
   layout.ledger_row_h = row_height(s, d);
   layout.ledger = {layout.pad, y, width - 2 * layout.pad,
@@ -169,6 +193,7 @@ float lay_out(const StageInput& input, const Spacing& d, StageLayout& layout) {
 /// Moves everything from the truth band on down, and the wires' end with it.
 void lengthen_wires(StageLayout& layout, float by) {
   layout.wires.h += by;
+  layout.detail.y += by;
   for (float* y : {&layout.truth.y, &layout.truth_head.y, &layout.servers.y, &layout.lanes_y, &layout.node_y,
                    &layout.session_y, &layout.ledger.y}) {
     *y += by;
@@ -177,6 +202,7 @@ void lengthen_wires(StageLayout& layout, float by) {
 
 void lengthen_lanes(StageLayout& layout, float by) {
   layout.lanes_h += by;
+  layout.detail.y += by;
   layout.truth.h += by;
   for (float* y : {&layout.node_y, &layout.session_y, &layout.ledger.y}) *y += by;
 }
@@ -278,6 +304,7 @@ StageLayout heights_of(const StageInput& input) {
   StageLayout layout;
   layout.size = input.size;
   layout.ledger_collapsed = !uses_resource(input);
+  if (layout.ledger_collapsed) layout.detail_use = detail_use_of(input);
   layout.truth_collapsed = !input.unfolded && !uses_servers(input.scenario);
   layout.server_tracks = input.snapshot.servers.size() < 2 || has_independent_servers(input.scenario) ? 0 : 2;
   for (float font = std::clamp(input.font_px, kSmallest, 64.0f);; font *= 0.96f) {
@@ -319,6 +346,7 @@ void place_columns(const StageInput& input, const StageModel& model, StageLayout
     const float by = used - room.all;
     layout.size.w += by;
     layout.gutter.x += by;
+    layout.detail.w += by;
     for (Rect* rect :
          {&layout.belief, &layout.wires, &layout.truth, &layout.truth_head, &layout.servers, &layout.ledger}) {
       rect->w += by;

@@ -12,6 +12,9 @@ namespace lockstep::scene {
 
 enum class Density : uint8_t { kRoomy, kCompact, kTight };
 
+/// What the strip below the ZooKeeper band shows. Only a stage whose database is collapsed has room for one.
+enum class DetailUse : uint8_t { kNone, kChildLists, kNotifications };
+
 /// Font sizes and line heights; u, the font's size, is the unit of all distances.
 struct Sizes {
   float u = 14;
@@ -75,6 +78,8 @@ struct StageLayout {
   // A ZooKeeper ensemble has its servers above the heading, and these two heights. Otherwise they are 0.
   float routes_h = 0;      ///< the lower part of `wires`, where links turn towards their servers
   float server_log_h = 0;  ///< the lower part of a server's card; 0 unless shows_logs()
+  DetailUse detail_use = DetailUse::kNone;
+  Rect detail = {};
 };
 
 /// Density, sizes and heights for a stage of this size; `columns` is empty yet. Of the snapshot it only asks

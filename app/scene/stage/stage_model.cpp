@@ -9,6 +9,9 @@
 #include "scene/stage/stage_census.h"
 #include "scene/stage/stage_emphasis.h"
 #include "scene/stage/stage_resources.h"
+#include "scene/stage/stage_child_list.h"
+#include "scene/stage/stage_focus.h"
+#include "scene/stage/stage_herd.h"
 #include "scene/stage/stage_views.h"
 #include "scene/timeline/spans.h"
 
@@ -60,7 +63,9 @@ Columns columns_of(const StageInput& input, const Census& census, const ColumnRo
   const FoldRoom fold_room{.all = all, .shown = room.client, .folded = room.folded};
   Columns columns;
   columns.of_member.resize(order.size());
-  const std::vector<int64_t> wanted = folds ? wanted_of(census, order, input.chosen) : std::vector<int64_t>();
+  const std::string focused(focused_client(input.focus));
+  const std::string& subject = focused.empty() ? input.chosen : focused;
+  const std::vector<int64_t> wanted = folds ? wanted_of(census, order, subject) : std::vector<int64_t>();
   for (const FoldItem& item : fold(count, wanted, fold_room)) {
     ColumnView view{.folded = item.folded};
     if (item.folded) {
@@ -202,6 +207,7 @@ void add_blocks(const StageInput& input, const ShownClients& shown, StageModel& 
 /// A notification is in flight for milliseconds only, so its wire stays marked a little longer.
 void add_fired_watches(const StageInput& input, const ShownClients& shown, StageModel& model) {
   const trace::Counters& counters = input.snapshot.counters;
+  model.notification_count = counters.watch_events;
   if (counters.watch_events > 0)
     model.notifications = i18n::tr(input.language, "scene.notifications", counters.watch_events);
   // In an ensemble this counter misses the watches that fire on followers.
@@ -271,6 +277,8 @@ StageModel model_of(const StageInput& input, const ColumnRoom& room) {
   add_messages(input, shown, model);
   add_blocks(input, shown, model);
   if (!input.hidden.watches) add_fired_watches(input, shown, model);
+  if (!input.hidden.watches) mark_woken_clients(input, census, model);
+  if (!input.hidden.servers) model.child_list = child_list_view(input, census);
   const auto by_column = [](const auto& a, const auto& b) { return a.column < b.column; };
   std::stable_sort(model.messages.begin(), model.messages.end(), by_column);
   std::stable_sort(model.blocks.begin(), model.blocks.end(), by_column);

@@ -52,6 +52,9 @@ struct ReplyView {
   std::string status = {};      ///< "Ok", or the name of the error
 };
 
+/// What became of a waiter that the last release notified.
+enum class Wake : uint8_t { kNone, kWaking, kWaitingAgain };
+
 struct ClientView {
   std::string id;
   int32_t number = 0;  ///< its place in the scenario, which is its hue
@@ -80,6 +83,27 @@ struct ClientView {
   std::string process = {};      ///< "paused", "hung" or "crashed"; otherwise empty
   std::string fired_watch = {};  ///< the notification that a release has just sent it; empty: none
   ReplyView reply = {};
+  trace::Process process_state = trace::Process::kNotStarted;
+  std::string brief_title = {};
+  std::string brief_detail = {};
+  Wake wake = Wake::kNone;
+  int32_t hold_count = 0;  ///< of a reentrant mutex; 0: none
+};
+
+struct ChildEntry {
+  std::string name;
+  std::string digits;   ///< the end of its sequence number
+  std::string owner;    ///< empty: unknown
+  int32_t number = -1;  ///< the owner's hue
+  bool listed = false;  ///< it is in the list that the client read
+  bool exists = false;
+};
+
+/// The children that a client last read, in queue order, followed by those created since.
+struct ChildListView {
+  std::string client = {};  ///< empty: there is no list to show
+  bool waits = false;       ///< the client does not think that it holds the lock yet
+  std::vector<ChildEntry> entries = {};
 };
 
 struct FoldView {
@@ -227,6 +251,8 @@ struct StageModel {
   std::vector<LogEntry> log = {};  ///< of a ZooKeeper ensemble; states are in the order of `servers`
   std::string focused_link = {};   ///< "A>zk1"; empty if the focus is not a link
   RedisView redis = {};
+  int64_t notification_count = 0;
+  ChildListView child_list = {};
 };
 
 /// How many columns there may be.

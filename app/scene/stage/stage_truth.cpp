@@ -5,6 +5,7 @@
 #include "i18n/messages.h"
 #include "scene/stage/stage_bands.h"
 #include "scene/stage/stage_resources.h"
+#include "scene/stage/stage_child_list.h"
 
 namespace lockstep::scene {
 namespace {
@@ -57,9 +58,12 @@ float draw_heading(Canvas& canvas, const Band& band, float panel_w) {
   const std::string directory = band.model.directory + "  " + band.model.directory_note;
   const float needed = canvas.width(directory, s.mono) + 1.5f * s.u;
   float x = head.x;
-  const bool tight = right - x < needed + 16 * s.u;
   const std::string_view replicated = i18n::message(band.language, "scene.replicated_note");
   const bool explains = band.layout.routes_h > 0 && right - x > needed + 7 * s.u + canvas.width(replicated, s.small);
+  // Without a strip for it, a waiting client's child list is shown here, above the real nodes.
+  const bool lists =
+      band.model.child_list.waits && band.layout.detail_use == DetailUse::kNone && !band.model.hidden.watches;
+  const bool tight = right - x < needed + (lists ? 40 : 16) * s.u;
   x += draw_title(canvas, s, {x, head.y, right - x, head.h},
                   band.model.by_redis ? "Redis" : i18n::message(band.language, "scene.truth"),
                   explains ? replicated
@@ -71,6 +75,7 @@ float draw_heading(Canvas& canvas, const Band& band, float panel_w) {
   if (right - x < 4 * s.u) return path_x;
   x += canvas.text({x, y, right - x, s.small_h}, band.model.directory, {.size = s.mono, .ink = ink(Role::kText)});
   x += 0.7f * s.u;
+  if (lists && draw_child_list_inline(canvas, band, {x + s.u, head.y, right - x - s.u, head.h})) return path_x;
   if (right - x < canvas.width(band.model.directory_note, s.small)) return path_x;
   canvas.text({x, y, right - x, s.small_h}, band.model.directory_note, {.size = s.small, .ink = ink(Role::kTextDim)});
   return path_x;
@@ -140,6 +145,7 @@ void draw_node(Canvas& canvas, const Sizes& s, const ClientView& client, Rect re
   if (canvas.width(note, size) > inner) note = note.substr(0, note.rfind(" · czxid"));
   if (node.place >= 0 && canvas.width(note, size) > inner) note = "#" + std::to_string(node.place + 1);
   if (!node.brief_note.empty() && canvas.width(note, size) > inner) note = node.brief_note;
+  if (!named && canvas.width(note, size) > inner) note = "-";
   canvas.text({rect.x + margin, y, inner, s.small_h}, note, {.size = size, .ink = look.note, .align = Align::kCenter});
   canvas.close();
 }
@@ -221,7 +227,7 @@ void draw_session_briefly(Canvas& canvas, const Band& band, const SessionView& s
   if (bar > 2 * s.u) {
     draw_bar(canvas, session, number, {rect.x + left, rect.center().y - 0.21f * s.u, bar, 0.42f * s.u});
     canvas.text(line, session.countdown, {.size = s.small, .ink = style.ink, .align = Align::kRight});
-  } else {
+  } else if (canvas.width(session.countdown, s.small) <= line.w - left) {
     canvas.text({line.x + left, line.y, line.w - left, line.h}, session.countdown, style);
   }
   canvas.close();
@@ -256,7 +262,7 @@ void draw_session(Canvas& canvas, const Band& band, const ClientView& client, Re
   const bool named = tight && !band.model.hidden.session_ids && !session.ended && !session.brief_text.empty();
   const std::string with_id = named ? session.id + " " + session.brief_text : std::string();
   canvas.text({x, y, room, s.small_h},
-              canvas.first_fitting({session.text, with_id, session.brief_text, session.countdown}, s.small, room),
+              canvas.first_fitting({session.text, with_id, session.brief_text, session.countdown, "-"}, s.small, room),
               {.size = s.small, .ink = ink(session.role), .align = session.id.empty() ? Align::kCenter : Align::kLeft});
   canvas.close();
 }

@@ -80,22 +80,44 @@ float arrow_start_y(const Band& band, const WatchView& watch) {
   return layout.node_y + (has_node ? -0.1f * layout.sizes.u : (layout.node_h - layout.sizes.small_h) / 2);
 }
 
-/// Longer arrows run higher and land farther along the node, so that a herd's arrows nest without crossing.
-void draw_watch_over(Canvas& canvas, const Band& band, const WatchView& watch, size_t longest) {
+/// Assigns each arrow that passes over nodes the lowest lane in which it meets no other, shortest arrows first.
+std::map<const WatchView*, size_t> watch_lanes(const Band& band) {
+  std::vector<const WatchView*> arrows;
+  for (const WatchView& watch : band.model.watches) {
+    if (columns_spanned(watch) > 0 && !is_beside(band, watch)) arrows.push_back(&watch);
+  }
+  std::stable_sort(arrows.begin(), arrows.end(),
+                   [](const WatchView* a, const WatchView* b) { return columns_spanned(*a) < columns_spanned(*b); });
+  std::map<const WatchView*, size_t> lanes;
+  std::vector<std::vector<bool>> taken;  // by lane, then by the gap after a column
+  for (const WatchView* arrow : arrows) {
+    const auto first = static_cast<std::ptrdiff_t>(std::min(arrow->from, arrow->to));
+    const auto last = static_cast<std::ptrdiff_t>(std::max(arrow->from, arrow->to));
+    auto lane = std::find_if(taken.begin(), taken.end(), [&](const std::vector<bool>& gaps) {
+      return std::find(gaps.begin() + first, gaps.begin() + last, true) == gaps.begin() + last;
+    });
+    if (lane == taken.end()) lane = taken.emplace(lane, band.model.columns.size(), false);
+    std::fill(lane->begin() + first, lane->begin() + last, true);
+    lanes[arrow] = static_cast<size_t>(lane - taken.begin());
+  }
+  return lanes;
+}
+
+/// Higher arrows land farther along the node, so that a herd's arrows nest without crossing. `level` is 0 to 1.
+void draw_watch_over(Canvas& canvas, const Band& band, const WatchView& watch, float level) {
   const StageLayout& layout = band.layout;
   const float u = layout.sizes.u;
   const auto along = [&](size_t column, float part) {
     const ColumnPlace& place = layout.columns[column];
     return place.node_x + place.node_w * (watch.to < watch.from ? part : 1 - part);
   };
-  const float level = static_cast<float>(columns_spanned(watch) - 1) / static_cast<float>(longest);
-  const float lowest = std::min(0.9f * u, 0.6f * layout.lanes_h);
+  const float lowest = std::min(0.9f * u, std::max(0.5f * u, 0.45f * layout.lanes_h));
   const float y = layout.node_y - lowest - level * (layout.lanes_h - lowest);
-  const float from = along(watch.from, 0.2f);
-  const float to = along(watch.to, 0.88f - 0.8f * level);
+  const float from = along(watch.from, 0.18f);
+  const float to = along(watch.to, 0.88f - 0.58f * level);
   const float top = layout.node_y - 0.1f * u;
   canvas.path({{from, arrow_start_y(band, watch)}, {from, y}, {to, y}, {to, top}}, watch_stroke(band, watch), 0.3f * u,
-              0.55f * lowest);
+              0.65f * lowest);
 }
 
 /// Points to the directory's path, or just upwards if an ensemble's servers are in between.
@@ -119,8 +141,9 @@ void draw_directory_watch(Canvas& canvas, const Band& band, const WatchView& wat
 
 std::vector<bool> draw_watches(Canvas& canvas, const Band& band, float path_x) {
   std::vector<bool> unsaid(band.model.columns.size());
-  size_t longest = 1;
-  for (const WatchView& watch : band.model.watches) longest = std::max(longest, columns_spanned(watch));
+  const std::map<const WatchView*, size_t> lanes = watch_lanes(band);
+  size_t top_lane = 0;
+  for (const auto& [watch, lane] : lanes) top_lane = std::max(top_lane, lane);
   std::map<size_t, float> words;  // where those for the arrows between two neighbours stand, by the left one
   for (const WatchView& watch : band.model.watches) {
     if (watch.children) {
@@ -133,7 +156,8 @@ std::vector<bool> draw_watches(Canvas& canvas, const Band& band, float path_x) {
       const auto [found, first] = words.try_emplace(std::min(watch.from, watch.to), y);
       found->second = std::min(found->second, y);
     } else {
-      draw_watch_over(canvas, band, watch, longest);
+      const auto lane = static_cast<float>(lanes.at(&watch));
+      draw_watch_over(canvas, band, watch, top_lane == 0 ? 0.4f : lane / static_cast<float>(top_lane));
       unsaid[watch.from] = true;
     }
   }

@@ -1,0 +1,34 @@
+#include "scene/stage/stage_focus.h"
+
+#include "scene/stage/stage_bands.h"
+
+namespace lockstep::scene {
+
+std::string_view focused_client(std::string_view pointer) {
+  constexpr std::string_view kClients = "/clients/";
+  if (!pointer.starts_with(kClients)) return {};
+  pointer.remove_prefix(kClients.size());
+  return pointer.substr(0, pointer.find('/'));
+}
+
+void clear_emphasis(StageModel& model) {
+  for (ColumnView& column : model.columns) column.client.chosen = column.client.emphasised = false;
+  for (LedgerLine& line : model.ledger.lines) line.emphasised = false;
+}
+
+void outline_focus(Scene& scene, const Sizes& sizes, std::string_view pointer) {
+  const Region* focus = focused_region(scene, pointer);
+  if (focus == nullptr) return;
+  const float u = sizes.u;
+  const bool card = focus->id.starts_with("client/");
+  const float dx = (focus->id.starts_with("session/") ? 0.45F : 0.32F) * u;
+  const float dy = (card ? 0.32F : 0.14F) * u;
+  const Rect rect = {focus->rect.x - dx, focus->rect.y - dy, focus->rect.w + 2 * dx, focus->rect.h + 2 * dy};
+  const float radius = (card ? 0.9F : 0.5F) * u;
+  // The text colour has the highest contrast in every theme, and is neither a client's colour nor a status.
+  scene.shapes.emplace_back(
+      Box{.rect = rect.inset(-0.2F * u), .radius = radius + 0.2F * u, .stroke = {ink(Role::kText, 0.2F), 0.3F * u}});
+  scene.shapes.emplace_back(Box{.rect = rect, .radius = radius, .stroke = {ink(Role::kText), 0.2F * u}});
+}
+
+}  // namespace lockstep::scene

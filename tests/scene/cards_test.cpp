@@ -1,0 +1,308 @@
+// Checks the client cards, the focus, the child lists, the herd and the text size on the lessons' own runs.
+#include <algorithm>
+#include <cmath>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "course/catalog/shelf.h"
+#include "course/lesson/evidence.h"
+#include "course/lesson/reading.h"
+#include "play/run.h"
+#include "scenario/reading.h"
+#include "scene/faults.h"
+#include "scene/stage/stage.h"
+#include "scene/toys.h"
+#include "support/catch.h"
+
+namespace lockstep::scene {
+namespace {
+
+using LessonPtr = std::shared_ptr<const course::Lesson>;
+
+const std::map<std::string, LessonPtr>& lessons_by_id() {
+  static const std::map<std::string, LessonPtr> lessons = [] {
+    std::map<std::string, LessonPtr> loaded;
+    const auto files = course::lesson_files(scenario::data_folder() + "/lessons");
+    for (const std::string& file : files.value()) {
+      const auto lesson = std::make_shared<const course::Lesson>(course::load_lesson(file).value());
+      loaded[lesson->id] = lesson;
+    }
+    return loaded;
+  }();
+  return lessons;
+}
+
+struct StageOptions {
+  std::string focus = {};
+  std::string chosen = {};
+  Size size = {980, 440};
+  float font_px = 14;
+  trace::Language language = trace::Language::kEn;
+  HiddenParts hidden = {};
+};
+
+class LessonRun {
+ public:
+  explicit LessonRun(const std::string& id, const std::string& variant = {})
+      : trace_(play::play_to_end(*course::scenario_of({.lesson = id, .variant = variant}, *lessons_by_id().at(id)))) {}
+
+  const trace::Trace& trace() const { return trace_; }
+
+  /// The first event after which `holds` is true of the snapshot.
+  template <class Predicate>
+  int64_t first(Predicate holds) const {
+    trace::Cursor cursor(trace_);
+    for (int64_t i = 0; i < trace_.size(); ++i) {
+      cursor.seek(i);
+      if (trace_.ends_moment(i) && holds(cursor.snapshot())) return i;
+    }
+    FAIL("the run never gets there");
+    return 0;
+  }
+
+  /// The stage as the window shows it: with the text enlarged to fill the room.
+  Scene stage(int64_t index, const StageOptions& options) const {
+    const trace::Snapshot snapshot = trace_.snapshot(index);
+    const trace::Event event = trace_.event(std::max<int64_t>(index, 0));
+    const toys::PlainMeasure measure;
+    StageInput input = {.snapshot = snapshot,
+                        .scenario = trace_.header().scenario,
+                        .measure = measure,
+                        .size = options.size,
+                        .font_px = options.font_px,
+                        .language = options.language,
+                        .chosen = options.chosen,
+                        .event = index < 0 ? nullptr : &event,
+                        .hidden = options.hidden,
+                        .focus = options.focus,
+                        .history = &trace_};
+    input.font_px = filling_font(input, 1.5F * options.font_px);
+    return compose_stage(input);
+  }
+
+ private:
+  trace::Trace trace_;
+};
+
+template <class Shaped, class Predicate>
+int64_t count_shapes(const Scene& scene, Predicate matches) {
+  return std::count_if(scene.shapes.begin(), scene.shapes.end(), [&](const Shape& shape) {
+    const Shaped* shaped = std::get_if<Shaped>(&shape);
+    return shaped != nullptr && matches(*shaped);
+  });
+}
+
+int64_t count_texts(const Scene& scene, const std::string& words) {
+  return count_shapes<Text>(scene, [&](const Text& text) { return text.text == words; });
+}
+
+int64_t count_outlines(const Scene& scene, Role role) {
+  return count_shapes<Box>(scene, [&](const Box& box) {
+    return box.stroke.width > 0 && box.stroke.ink.role == role && box.stroke.ink.opacity == 1;
+  });
+}
+
+std::string cut_card_texts(const Scene& scene) {
+  std::string cut;
+  for (const Shape& shape : scene.shapes) {
+    const Text* text = std::get_if<Text>(&shape);
+    if (text == nullptr || text->region < 0 || !text->text.ends_with("…") || text->whole.empty()) continue;
+    const std::string& id = scene.regions[static_cast<size_t>(text->region)].id;
+    if (id.starts_with("client/") || id.starts_with("session/") || id.starts_with("children/")) {
+      cut += id + ": " + text->whole + "\n";
+    }
+  }
+  return cut;
+}
+
+void check_lesson_steps(const LessonPtr& lesson, std::optional<size_t> variant, StageOptions options,
+                        const LessonRun& run, const course::Evidence& evidence) {
+  std::optional<Rect> first_band;
+  for (size_t step = 0; step < lesson->beats.size(); ++step) {
+    const std::optional<int64_t> index = evidence.beat_at(step);
+    if (!index || !is_told(*lesson, lesson->beats[step], variant)) continue;
+    INFO("step " << step + 1 << " at " << options.size.w << "x" << options.size.h);
+    options.focus = lesson->beats[step].focus;
+    options.hidden = hidden_parts(lesson->beats[step].stage_hide);
+    const Scene scene = run.stage(*index, options);
+    CHECK_THAT(cut_card_texts(scene), Catch::Equals(""));
+    CHECK_THAT(faults::fault_of(scene, toys::PlainMeasure()), Catch::Equals(""));
+    if (!options.focus.empty()) CHECK(focused_region(scene, options.focus) != nullptr);
+    const Rect band = find_region(scene, "band/belief")->rect;
+    CHECK(band == first_band.value_or(band));
+    first_band = band;
+  }
+}
+
+}  // namespace
+
+TEST_CASE("at the window's sizes every lesson step shows its focus, keeps its text size, and cuts no card's text") {
+  const std::vector<StageOptions> stages = {{.size = {980, 440}, .font_px = 14},
+                                            {.size = {980, 650}, .font_px = 14},
+                                            {.size = {683, 520}, .font_px = 13},
+                                            {.size = {1488, 930}, .font_px = 19}};
+  for (const auto& [id, lesson] : lessons_by_id()) {
+    for (size_t i = 0; i <= lesson->variants.size(); ++i) {
+      const std::optional<size_t> variant = i == 0 ? std::nullopt : std::optional(i - 1);
+      const std::string name = i == 0 ? "" : lesson->variants[i - 1].id;
+      INFO(lesson->id << " " << name);
+      const LessonRun run(id, name);
+      course::Evidence evidence(lesson, variant);
+      evidence.read(run.trace(), true);
+      for (StageOptions options : stages) {
+        for (const trace::Language language : {trace::Language::kEn, trace::Language::kZh}) {
+          options.language = language;
+          check_lesson_steps(lesson, variant, options, run, evidence);
+        }
+      }
+    }
+  }
+}
+
+TEST_CASE("the focus of every interview card and note is on the stage") {
+  course::Shelf shelf;
+  for (const std::string& file : course::shelf_files(scenario::data_folder() + "/lessons")) {
+    REQUIRE(course::add_file(file, shelf).empty());
+  }
+  std::map<std::string, course::Showing> showings;
+  for (const course::Topic& topic : shelf.topics) {
+    for (const course::Card& card : topic.cards) showings[card.id] = card.show;
+  }
+  for (const course::Note& note : shelf.notes) {
+    for (const course::NoteClaim& claim : note.claims) showings[claim.id] = claim.show;
+  }
+  REQUIRE(showings.size() == shelf.showings());
+  for (const auto& entry : showings) {
+    const course::Showing& showing = entry.second;
+    if (showing.focus.empty()) continue;
+    INFO(entry.first << " " << showing.focus);
+    const LessonRun run(showing.lesson, showing.variant);
+    const Scene scene = run.stage(course::find(showing, run.trace()).value_or(0), {.focus = showing.focus});
+    CHECK(focused_region(scene, showing.focus) != nullptr);
+  }
+}
+
+TEST_CASE("the focus is the only emphasis") {
+  const LessonRun run("L18");
+  const int64_t written = run.first([](const trace::Snapshot& s) { return s.ledger.size() == 1; });
+  const Scene selected = run.stage(written, {.chosen = "B"});
+  CHECK(count_outlines(selected, Role::kAccent) == 1);
+  CHECK(count_outlines(selected, Role::kText) == 0);
+  for (const char* focus : {"/clients/A", "/clients/B", "/ledger/1", "/sessions/A#1"}) {
+    const Scene focused = run.stage(written, {.focus = focus, .chosen = "B"});
+    CHECK(count_outlines(focused, Role::kAccent) == 0);
+    CHECK(count_outlines(focused, Role::kText) == 1);
+    CHECK(faults::lies_in(focused_region(focused, focus)->rect, std::get<Box>(focused.shapes.back()).rect));
+  }
+}
+
+TEST_CASE("the focused client's child list is compared with the real one") {
+  const LessonRun run("L09");
+  const auto believes = [&](const char* client, recipes::Belief belief) {
+    return run.first([&](const trace::Snapshot& s) { return s.clients.at(client).belief == belief; });
+  };
+  const int64_t deleted = believes("B", recipes::Belief::kCancelled);
+  const Scene stale = run.stage(deleted, {.focus = "/clients/C"});
+  CHECK(text_in(stale, "children/read") == "List that C last read 0000 A 0001 B · deleted 0002 C");
+  CHECK(text_in(stale, "children/real") == "List in ZooKeeper now 0000 A 0002 C");
+  CHECK(count_texts(stale, "“I'm waiting for B”") == 1);
+  CHECK(text_in(run.stage(deleted, {.focus = "/clients/A"}), "children/read") == "List that A last read 0000 A");
+  CHECK(text_in(run.stage(believes("C", recipes::Belief::kHolding), {.focus = "/clients/C"}), "children/read") ==
+        "List that C last read 0002 C");
+  CHECK_FALSE(find_region(run.stage(deleted, {.chosen = "C"}), "children/read"));
+  CHECK_FALSE(find_region(run.stage(deleted, {.focus = "/clients/B"}), "children/read"));
+  CHECK_FALSE(
+      find_region(run.stage(believes("C", recipes::Belief::kAcquiring), {.focus = "/clients/C"}), "children/read"));
+}
+
+TEST_CASE("where the database takes the room, a waiting client's list is in the ZooKeeper heading") {
+  const LessonRun run("L13");
+  const int64_t queued = run.first([](const trace::Snapshot& s) { return s.watches.size() == 3; });
+  const Scene scene = run.stage(queued, {.focus = "/clients/B"});
+  CHECK(text_in(scene, "children/read") == "List that B last read 0000 A 0001 C 0002 D 0003 B");
+  CHECK_FALSE(find_region(scene, "children/real"));
+}
+
+TEST_CASE("a herd wakes seven clients at once, and six go back to waiting") {
+  const LessonRun herd("L08", "watch-smallest");
+  const int64_t fired = herd.first([](const trace::Snapshot& s) { return s.counters.watch_events == 7; });
+  CHECK(count_texts(herd.stage(fired, {}), "waking up") == 7);
+  const int64_t settled =
+      herd.first([](const trace::Snapshot& s) { return s.counters.grants == 2 && s.watches.size() == 6; });
+  const Scene after = herd.stage(settled, {});
+  CHECK(count_texts(after, "waking up") == 0);
+  CHECK(count_texts(after, "back to waiting") + count_texts(after, "waits again") == 6);
+
+  const LessonRun chain("L08");
+  const int64_t one = chain.first([](const trace::Snapshot& s) { return s.counters.watch_events == 1; });
+  CHECK(count_texts(chain.stage(one, {}), "waking up") == 1);
+  CHECK(count_texts(chain.stage(one, {.focus = "/clients/C1"}), "waking up") == 0);
+  for (const auto& [run, count] : {std::pair(&herd, 28), std::pair(&chain, 7)}) {
+    const Scene end = run->stage(run->trace().size() - 1, {.size = {683, 520}, .font_px = 13});
+    CHECK(text_in(end, "facts/watch_events") == "Watch notifications " + std::to_string(count));
+    const Rect tally = find_region(end, "facts/watch_events")->rect.inset(2);
+    CHECK(count_shapes<Box>(end, [&](const Box& box) { return faults::lies_in(box.rect, tally); }) == count);
+  }
+}
+
+TEST_CASE("a paused or hung client has a filled label and a frame in the warning colour") {
+  for (const auto& [lesson, client] : {std::pair("L18", "A"), std::pair("L09", "C")}) {
+    const LessonRun run(lesson);
+    const std::string id = client;
+    const int64_t stopped = run.first([&](const trace::Snapshot& s) { return s.clients.at(id).stops > 0; });
+    const auto marks = [&](int64_t index) {
+      const Scene scene = run.stage(index, {});
+      const Rect card = find_region(scene, "client/" + id)->rect;
+      return count_shapes<Box>(scene, [&](const Box& box) {
+        return faults::lies_in(box.rect, card) && (box.fill.role == Role::kWarn || box.stroke.ink.role == Role::kWarn);
+      });
+    };
+    CHECK(marks(stopped) == 2);
+    CHECK(marks(run.trace().index_at(run.trace().time_at(stopped) - 1)) == 0);
+  }
+}
+
+TEST_CASE("watch arrows that pass over the same node run in separate lanes") {
+  const LessonRun run("L13");
+  const Scene scene = run.stage(run.first([](const trace::Snapshot& s) { return s.watches.size() == 3; }), {});
+  const Rect truth = find_region(scene, "band/truth")->rect;
+  std::vector<float> lanes;
+  for (const Shape& shape : scene.shapes) {
+    const Path* path = std::get_if<Path>(&shape);
+    if (path != nullptr && path->arrow > 0 && truth.contains(path->points[0])) lanes.push_back(path->points[1].y);
+  }
+  REQUIRE(lanes.size() == 2);
+  CHECK(std::abs(lanes[0] - lanes[1]) > 7);
+}
+
+TEST_CASE("the hold count follows every acquire and release") {
+  const LessonRun run("L26");
+  std::map<std::string, std::vector<std::string>> counts;
+  for (int64_t i = 0; i < run.trace().size(); ++i) {
+    if (!run.trace().ends_moment(i)) continue;
+    const Scene scene = run.stage(i, {});
+    for (const char* client : {"A", "B"}) {
+      const std::string count = text_in(scene, std::string("client/") + client + "/hold_count");
+      if (counts[client].empty() || counts[client].back() != count) counts[client].push_back(count);
+    }
+  }
+  const std::vector<std::string> expected = {"", "hold count 1", "hold count 2", "hold count 1", ""};
+  CHECK(counts["A"] == expected);
+  CHECK(counts["B"] == expected);
+}
+
+TEST_CASE("the text grows to fill a large stage, and only shrinks on a small one") {
+  const toys::Moment moment = toys::gc_pause();
+  const toys::PlainMeasure measure;
+  StageInput input = {
+      .snapshot = moment.snapshot, .scenario = moment.scenario, .measure = measure, .size = {1488, 930}, .font_px = 19};
+  CHECK(filling_font(input, 28) > 22);
+  CHECK(filling_font(input, 20) <= 20);
+  input.size = {683, 400};
+  CHECK(filling_font(input, 28) == fitting_font(input));
+}
+
+}  // namespace lockstep::scene
