@@ -74,10 +74,13 @@ float scaled_stage_px(const Document& document, const View& view, const scene::T
   if (view.presenter.on() && view.presenter.timeline)
     wanted = std::min(wanted, std::max(12.0F, natural_stage.w / stage_width_em(clients)));
   const ScaledMeasure scaled(measure, view.font_px);
-  const float fitting = scene::fitting_font(stage_input(document, view, scaled, natural_stage, wanted));
+  const scene::StageInput input = stage_input(document, view, scaled, natural_stage, wanted);
+  constexpr float kGrowthMax = 1.5F;
+  const bool fills = view.interactive && !view.shows_class();
+  const float fitting = fills ? scene::filling_font(input, kGrowthMax * natural_px) : scene::fitting_font(input);
   // Grows more slowly than the interface font, because every pixel beyond the fit has to be scrolled.
   const float enlarged = fitting + 0.5F * std::max(0.0F, view.font_px - natural_px);
-  return std::floor(2 * std::min(view.font_px, enlarged)) / 2;
+  return std::floor(2 * std::min(view.font_px * std::max(1.0F, fitting / natural_px), enlarged)) / 2;
 }
 
 }  // namespace lockstep::gui
