@@ -305,4 +305,21 @@ TEST_CASE("the text grows to fill a large stage, and only shrinks on a small one
   CHECK(filling_font(input, 28) == fitting_font(input));
 }
 
+TEST_CASE("the text has its final size before a live run has recorded its servers") {
+  const LessonRun run("L29");
+  const toys::PlainMeasure measure;
+  const auto font_for = [&](const trace::Snapshot& snapshot) {
+    return filling_font({.snapshot = snapshot,
+                         .scenario = run.trace().header().scenario,
+                         .measure = measure,
+                         .size = {1488, 930},
+                         .font_px = 19,
+                         .history = &run.trace()},
+                        28);
+  };
+  trace::Snapshot first = run.trace().snapshot(trace::kNoEvent);
+  first.servers = {};
+  CHECK(font_for(first) == font_for(run.trace().last()));
+}
+
 }  // namespace lockstep::scene

@@ -84,17 +84,19 @@ std::string_view fitting_detail(const Canvas& canvas, const Sizes& s, const Clie
 /// The process and the connection of a client that is not stopped.
 void draw_process(Canvas& canvas, const Sizes& s, const ClientView& client, Rect line, bool with_server) {
   const float beside_tie = client.tie == Tie::kNone ? line.w : line.w - 2.2f * s.u;
-  const std::string_view title = canvas.first_fitting({client.title, client.brief_title}, s.small_bold, line.w);
-  const bool large = canvas.width(title, s.bold) <= beside_tie;
+  const bool large = canvas.width(client.title, s.bold) <= beside_tie;
+  const std::string_view title =
+      large ? client.title : canvas.first_fitting({client.title, client.brief_title}, s.small_bold, line.w);
   // The frame says as much as the tie does.
   const bool tied = large || canvas.width(title, s.small_bold) <= beside_tie;
   const float taken = canvas.text({line.x, line.y, tied ? beside_tie : line.w, line.h}, title,
                                   {.size = large ? s.bold : s.small_bold, .ink = ink(Role::kText)}) +
                       0.5f * s.u;
   if (tied) draw_tie(canvas, s, client.tie, {line.right(), line.center().y});
+  if (!with_server || client.server_note.empty()) return;
   const std::string_view server =
       canvas.first_fitting({client.server_note, client.server}, s.small, beside_tie - taken);
-  if (with_server && !client.server_note.empty() && canvas.width(server, s.small) <= beside_tie - taken) {
+  if (canvas.width(server, s.small) <= beside_tie - taken) {
     canvas.text({line.x + taken, line.center().y - s.small_h / 2, beside_tie - taken, s.small_h}, server,
                 {.size = s.small, .ink = ink(Role::kTextDim)});
   }

@@ -6,11 +6,20 @@
 namespace lockstep::scene {
 
 float filling_font(const StageInput& input, float font_px_max) {
-  const StageLayout base = heights_of(input);
   const size_t clients = input.snapshot.clients.size();
-  if (base.sizes.u < input.font_px || clients > kUnfoldedClientsMax || input.unfolded) return base.sizes.u;
-  StageInput larger = input;
-  larger.hidden = {};  // It changes from step to step.
+  if (clients > kUnfoldedClientsMax || input.unfolded) return fitting_font(input);
+  // Leaves out what changes from step to step. A live run's first snapshot has no servers or PIDs yet.
+  const bool has_latest = input.history != nullptr && input.history->last().clients.size() == clients;
+  StageInput larger = {.snapshot = has_latest ? input.history->last() : input.snapshot,
+                       .scenario = input.scenario,
+                       .measure = input.measure,
+                       .size = input.size,
+                       .font_px = input.font_px,
+                       .language = input.language,
+                       .chosen = {},
+                       .history = input.history};
+  const StageLayout base = heights_of(larger);
+  if (base.sizes.u < input.font_px) return base.sizes.u;
   larger.keeps_font = true;
   const auto has_room = [&](float font_px) {
     larger.font_px = font_px;

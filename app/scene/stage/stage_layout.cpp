@@ -89,8 +89,9 @@ bool uses_servers(const scenario::Scenario& scenario) {
 DetailUse detail_use_of(const StageInput& input) {
   constexpr size_t kHerdMin = 6;
   const auto& clients = input.scenario.clients;
-  if (input.history == nullptr || clients.size() > kUnfoldedClientsMax || input.snapshot.servers.size() != 1 ||
-      trace::is_redis(input.snapshot.servers.begin()->second.role)) {
+  const size_t servers = std::max(input.scenario.servers.size(), input.snapshot.servers.size());
+  if (input.history == nullptr || clients.size() > kUnfoldedClientsMax || servers > 1 ||
+      scenario::uses_redis(input.scenario)) {
     return DetailUse::kNone;
   }
   const bool queues = std::any_of(clients.begin(), clients.end(), [](const auto& client) {
