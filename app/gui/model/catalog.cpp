@@ -41,6 +41,7 @@ std::vector<CourseEntry> read_own_lessons() {
       entry.title = lesson.value().title;
       entry.minutes = lesson.value().minutes;
       entry.predictions = course::prediction_steps(lesson.value());
+      entry.route_questions = course::route_questions(lesson.value());
     } else {
       const std::string name = std::filesystem::path(file).stem().string();
       entry.id = name;
@@ -67,6 +68,7 @@ std::vector<CourseEntry> read_course(course::SearchIndex& index, std::vector<sce
     const course::Lesson& read = lesson.value();
     entries.push_back(
         {file, read.id, read.group, read.title, read.minutes, read.builds_on, course::prediction_steps(read)});
+    entries.back().route_questions = course::route_questions(read);
     index.add(read);
   }
   read_challenges(entries, index, problems);

@@ -24,6 +24,7 @@ struct CourseEntry {
   std::vector<int32_t> predictions = {};    ///< as course::prediction_steps()
   std::string number = {};                  ///< "6.1"; empty if no chapter lists it as a lesson
   bool optional = false;                    ///< its chapter does not list it as a core lesson
+  std::vector<int32_t> route_questions = {};  ///< as course::route_questions()
 };
 
 struct Catalog {
