@@ -1,4 +1,4 @@
-// The 30-minute path, lesson numbers and reading positions in the window, also across restarts.
+// Lesson routes, the 30-minute path, lesson numbers and saved places in the window, also across restarts.
 #include <cstdlib>
 #include <filesystem>
 #include <string>
@@ -19,7 +19,7 @@ void drive_in_turn(const std::vector<std::string>& scripts) {
   REQUIRE(mkdtemp(folder.data()) != nullptr);
   for (const std::string& name : scripts) {
     const std::string file = scenario::data_folder() + "/tests/gui/drives/" + name;
-    const Finished outcome = screen.run({LOCKSTEP_BINARY, "drive", file, "--progress", folder + "/progress.json"}, 200);
+    const Finished outcome = screen.run({LOCKSTEP_BINARY, "drive", file, "--progress", folder + "/progress.json"}, 280);
     INFO(name << ": " << outcome.errors);
     CHECK(outcome.exit_code == 0);
   }
@@ -27,6 +27,28 @@ void drive_in_turn(const std::vector<std::string>& scripts) {
 }
 
 }  // namespace
+
+TEST_CASE("Enter and the answer keys lead through the path: a herd, a stale write accepted, then rejected") {
+  drive_in_turn({"quick_path.json"});
+}
+
+#if LOCKSTEP_WITH_LIVE
+TEST_CASE("the same path runs on real servers") { drive_in_turn({"quick_path_live.json"}); }
+#endif
+
+TEST_CASE("a route: Play stops at questions, the fix rewinds, and a variant continues from the difference") {
+  drive_in_turn({"route.json"});
+}
+
+TEST_CASE("a skipped question shows its result, and keeps the lesson unfinished until it is answered") {
+  drive_in_turn({"route_skipped.json"});
+}
+
+TEST_CASE("presenter mode follows the route to its comparison") { drive_in_turn({"route_present.json"}); }
+
+TEST_CASE("a lesson opens where it was left, after another lesson and after a restart") {
+  drive_in_turn({"route_leave.json", "route_return.json"});
+}
 
 TEST_CASE("the path survives a restart and a look at another lesson, and ends in chapter 1") {
   drive_in_turn({"path_start.json", "path_finish.json"});

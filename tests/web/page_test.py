@@ -57,14 +57,14 @@ class Course(PageCase):
         page.load(f"lesson=L18&lang={language}")
         self.assertIn(lesson["title"][language], page.driver.title)
         page.press(*"]]]]")
-        steps = [step for step in lesson["beats"] if "only_in" not in step]
-        for number, step in enumerate(steps[:-1], 1):
-            self.assertEqual(page.fragment(), f"lesson=L18&step={number}&lang={language}")
+        for number in range(1, sum(len(segment["steps"]) for segment in lesson["route"]["segments"]) + 1):
+            self.assertEqual(page.fragment(), f"lesson=L18&route={number}&lang={language}")
             self.assertEqual(page.evaluate("app.illegible()"), "")
-            if "predict" in step:
+            if "lesson/option/1" in page.items():
                 page.click("lesson/option/1")
-            if f"step={number}&" in page.fragment():
-                page.click("lesson/next")
+            page.click("lesson/next")
+        self.see("comparison/left*60")
+        self.see("comparison/right*40")
         page.load()
         self.assertIn("finished", self.export_progress()["lessons"]["L18"])
 
@@ -109,12 +109,14 @@ class Course(PageCase):
         link = "lesson=L18&variant=no-check&step=3&lang=en"
         page.load(link)
         for bad in ("lesson=L99", "lesson=L18&step=0", "lesson=L18&step=13", "lesson=L18&step=2x",
-                    "lesson=L18&variant=nope", "lang=fr", "step=2", "%zz"):
+                    "lesson=L18&variant=nope", "lesson=L18&route=99", "lang=fr", "step=2", "%zz"):
             page.follow(bad)
             self.assertIn(bad.split("=")[-1], page.banner())
             self.assertEqual(page.fragment(), link)
         page.follow("lesson=L03")
-        self.assertEqual((page.banner(), page.fragment()), ("", "lesson=L03&step=1&lang=en"))
+        self.assertEqual((page.banner(), page.fragment()), ("", "lesson=L03&route=1&lang=en"))
+        page.follow("lesson=L18&route=8")
+        self.see("resource/db*60")
         page.click("top/world")
         self.see("need the desktop app")
 
@@ -126,7 +128,7 @@ class Traces(PageCase):
         self.page.press("e")
         for path in sorted(ROOT.glob("lessons/L*.json")):
             with self.subTest(path.name):
-                self.page.follow(f"lesson={read_json(path)['id']}")
+                self.page.follow(f"lesson={read_json(path)['id']}&step=1")
                 self.page.press("j")
                 self.assertEqual(self.page.take_download("*.jsonl"), self.desktop("play", path, "--format", "json"))
 

@@ -22,7 +22,10 @@ std::string Student::go_on() {
   const StepCounter before = step_counter(app_.document());
   if (!press("enter")) return "\"next\" has no effect";
   if (!wait_for_live_run()) return "the live run did not reach the next step";
-  if (app_.view().playback.until) press("enter");  // Skips the animation.
+  if (Playback& playback = app_.view().playback; playback.until) {
+    playback.playing = false;  // Or it could arrive in the frame of the key, which would then start the next step.
+    press("enter");
+  }
   ++stop_;
   if (!app_.view().follows_routes) return {};
   const StepCounter after = step_counter(app_.document());

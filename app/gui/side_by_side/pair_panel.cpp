@@ -183,7 +183,7 @@ void draw_pair_transport(const Frame& frame, const Ui& ui, const RunPair& pair, 
              Move{Move::kDifference}, Edge::kRight);
   bar_text(ui, bar,
            i18n::tr(ui.language, "pair.clock", trace::time_text(pair.now_us()),
-                    fmt::format("{:g}", std::exp2(frame.view.playback.speed)), frame.document.id()),
+                    fmt::format("{:g}", std::exp2(frame.view.playback.speed)), ui.lesson_label(frame.document.id())),
            kBodyText);
 }
 
