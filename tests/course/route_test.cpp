@@ -113,7 +113,7 @@ TEST_CASE("a step that shows the answer before its verdict is an error, and a wa
   CHECK(report.warnings.size() == 1);
 
   const trace::Trace run = play::play_to_end(lesson_of(lesson).scenario);
-  CHECK(check_lesson(with_prompt_verdicts(lesson_of(lesson), std::nullopt, run)).warnings.empty());
+  CHECK(check_lesson(fitted_to_run(lesson_of(lesson), std::nullopt, run)).warnings.empty());
 }
 
 TEST_CASE("a lesson is passed by the questions of its route or by those of its own run") {
@@ -165,6 +165,30 @@ TEST_CASE("on every route each verdict is shown once, where the stage has the an
     CHECK(judged == route_questions(lesson));
   }
   CHECK(comparisons >= 25);
+}
+
+TEST_CASE("in every variant, a lesson fitted to its run stops at each of its steps in turn") {
+  const std::vector<std::string> files = lesson_files(scenario::data_folder() + "/lessons").value();
+  for (const std::string& file : files) {
+    const Lesson lesson = load_lesson(file).value();
+    for (size_t variant = 0; variant < lesson.variants.size(); ++variant) {
+      INFO(lesson.id << " " << lesson.variants[variant].id);
+      play::Run run(lesson.variants[variant].scenario);
+      const auto fitted = std::make_shared<const Lesson>(
+          fitted_to_run(lesson, variant, play::play_to_end(lesson.variants[variant].scenario)));
+      std::vector<size_t> told;
+      for (size_t step = 0; step < fitted->beats.size(); ++step) {
+        if (is_told(*fitted, fitted->beats[step], variant)) told.push_back(step);
+      }
+      std::vector<size_t> shown;
+      Session session(fitted, variant, true);
+      do {
+        if (session.narrates()) shown.push_back(session.beat());
+      } while (session.next(run));
+      CHECK(shown == told);
+      CHECK(session.at_last());
+    }
+  }
 }
 
 }  // namespace lockstep::course

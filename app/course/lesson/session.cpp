@@ -73,7 +73,8 @@ bool Session::show(LessonStop stop, Playhead& run) {
 bool Session::next_stop(Playhead& run) {
   const auto following = [&] {
     const auto here = current_stop();
-    if (here != stops_.end()) return here + 1;
+    // A step that is found only at the end of the run can join the verdict that is being shown.
+    if (here != stops_.end()) return here->narrates == narrates_ ? here + 1 : here;
     return std::find_if(stops_.cbegin(), stops_.cend(), [&](const LessonStop& stop) { return stop.at > position_; });
   };
   // A verdict may yet turn out to share its stop with a step at the same time.

@@ -50,23 +50,24 @@ std::optional<size_t> step_showing_answer(const Lesson& lesson, size_t question,
   return first;
 }
 
-Lesson with_prompt_verdicts(const Lesson& lesson, std::optional<size_t> variant, const trace::Trace& run) {
+Lesson fitted_to_run(const Lesson& lesson, std::optional<size_t> variant, const trace::Trace& run) {
   const auto evidence_of = [&](const Lesson& told) {
     Evidence evidence(std::make_shared<const Lesson>(told), variant);
     evidence.read(run, true);
     return evidence;
   };
   const Evidence written = evidence_of(lesson);
-  Lesson prompt = lesson;
+  Lesson fitted = lesson;
   for (size_t question = 0; question < lesson.beats.size(); ++question) {
+    if (!written.beat_at(question)) fitted.beats[question].only_in = {""};  // No variant has this id.
     const std::optional<size_t> step = step_showing_answer(lesson, question, written, run);
     if (!step) continue;
-    Prediction& predict = *prompt.beats[question].predict;
+    Prediction& predict = *fitted.beats[question].predict;
     predict.moment = lesson.beats[*step].moment;
     predict.moment.until.push_back({predict.at, scenario::Test::kIs, written.answer(question)->value});
-    if (!evidence_of(prompt).answer(question)) predict = *lesson.beats[question].predict;
+    if (!evidence_of(fitted).answer(question)) predict = *lesson.beats[question].predict;
   }
-  return prompt;
+  return fitted;
 }
 
 }  // namespace lockstep::course

@@ -26,8 +26,8 @@ std::vector<LessonStop> stops_of(const Lesson& lesson, const Evidence& evidence,
 /// The first step before the verdict from which on the answer has its final value, if it had another at the question.
 std::optional<size_t> step_showing_answer(const Lesson& lesson, size_t question, const Evidence& evidence,
                                           const trace::Trace& run);
-/// The lesson for this complete run of a variant: each verdict is moved up to the step that shows its answer. One
-/// condition cannot name that moment for all variants.
-Lesson with_prompt_verdicts(const Lesson& lesson, std::optional<size_t> variant, const trace::Trace& run);
+/// The lesson for this complete run of a variant. Steps that the run does not reach are not told, and each verdict
+/// moves up to the step that shows its answer, because one condition cannot name that moment for all variants.
+Lesson fitted_to_run(const Lesson& lesson, std::optional<size_t> variant, const trace::Trace& run);
 
 }  // namespace lockstep::course

@@ -12,7 +12,7 @@ Remembered current_settings(const View& view, const Document& document, float sc
                          .panels = view.panels};
   if (document.lesson() == nullptr || document.session() == nullptr) return settings;
   settings.file = std::filesystem::absolute(document.file()).string();
-  if (view.follows_routes) return settings;  // The step is saved with the progress.
+  if (document.segment()) return settings;  // The place on a route is saved with the progress.
   settings.part = static_cast<int32_t>(document.session()->beat());
   if (const auto variant = document.session()->variant()) settings.variant = document.lesson()->variants[*variant].id;
   return settings;

@@ -167,7 +167,6 @@ void Document::play_variant(std::optional<size_t> variant) {
 LessonRun Document::play_segment(size_t segment, LessonRun run) {
   LessonRun before = {std::move(tape_), std::exchange(session_, std::move(run.session))};
   segment_ = segment;
-  expected_steps_.clear();
   if (!session_) {
     begin_session(lesson_->route.segments[segment].variant);
     if (run.tape != nullptr) run.tape->seek(trace::kNoEvent);
@@ -180,15 +179,11 @@ LessonRun Document::play_segment(size_t segment, LessonRun run) {
 }
 
 void Document::begin_session(std::optional<size_t> variant) {
-  expected_steps_.clear();
   std::shared_ptr<const course::Lesson> told = segment_ ? course::segment_lesson(*lesson_, *segment_) : lesson_;
   // A lesson with a route has had the steps and verdicts of its own scenario checked.
   if (stops_for_verdicts_ && !segment_ && (variant || lesson_->route.segments.empty())) {
     const trace::Trace run = play::play_to_end(course::scenario_of(*lesson_, variant));
-    told = std::make_shared<const course::Lesson>(course::with_prompt_verdicts(*lesson_, variant, run));
-    course::Evidence evidence(told, variant);
-    evidence.read(run, true);
-    for (size_t step = 0; step < told->beats.size(); ++step) expected_steps_.push_back(evidence.beat_at(step).has_value());
+    told = std::make_shared<const course::Lesson>(course::fitted_to_run(*lesson_, variant, run));
   }
   session_.emplace(told, variant, stops_for_verdicts_);
 }
@@ -200,11 +195,6 @@ void Document::stop_for_verdicts() {
 
 bool Document::at_lesson_end() const {
   return session_ && session_->at_last() && (!segment_ || *segment_ + 1 == lesson_->route.segments.size());
-}
-
-bool Document::expects_step(size_t step) const {
-  if (!expected_steps_.empty()) return expected_steps_[step];
-  return course::is_told(session_->lesson(), session_->lesson().beats[step], session_->variant());
 }
 
 std::optional<scenario::Problem> Document::play_live(const LiveTarget& target, bool paced) {

@@ -67,8 +67,6 @@ class Document {
   std::optional<size_t> segment() const { return session_ ? segment_ : std::nullopt; }
   /// True at the last step of the lesson, or of its route.
   bool at_lesson_end() const;
-  /// Whether the run is expected to reach this step of the session's lesson.
-  bool expects_step(size_t step) const;
   /// Restarts the lesson, which from now on also stops for each verdict.
   void stop_for_verdicts();
   bool stops_for_verdicts() const { return stops_for_verdicts_; }
@@ -154,7 +152,6 @@ class Document {
   std::optional<course::Session> session_;
   std::optional<size_t> segment_;
   bool stops_for_verdicts_ = false;
-  std::vector<bool> expected_steps_;  ///< by simulation; empty: all that belong to the run
   std::optional<course::Attempt> attempt_;
   std::optional<size_t> left_variant_;
   std::vector<explore::Move> told_;

@@ -13,7 +13,7 @@ StepCounter step_counter(const Document& document) {
     const bool passed = step <= session.beat();
     const bool counts = passed && document.stops_for_verdicts()
                             ? step == session.beat() || session.beat_at(step).has_value()
-                            : document.expects_step(step);
+                            : is_told(session.lesson(), session.lesson().beats[step], session.variant());
     if (counts) ++counter.total;
     if (counts && passed) ++counter.number;
   }
