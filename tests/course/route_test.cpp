@@ -113,7 +113,9 @@ TEST_CASE("a step that shows the answer before its verdict is an error, and a wa
   CHECK(report.warnings.size() == 1);
 
   const trace::Trace run = play::play_to_end(lesson_of(lesson).scenario);
-  CHECK(check_lesson(fitted_to_run(lesson_of(lesson), std::nullopt, run)).warnings.empty());
+  Evidence fitted(std::make_shared<const Lesson>(fitted_to_run(lesson_of(lesson), std::nullopt, run)), std::nullopt);
+  fitted.read(run, true);
+  CHECK(fitted.answer(0).value().at == fitted.beat_at(2));
 }
 
 TEST_CASE("a lesson is passed by the questions of its route or by those of its own run") {

@@ -8,6 +8,7 @@
 namespace lockstep::course {
 
 bool is_told(const Lesson& lesson, const Beat& beat, std::optional<size_t> variant) {
+  if (beat.omitted) return false;
   if (beat.only_in.empty()) return true;
   return variant && std::count(beat.only_in.begin(), beat.only_in.end(), lesson.variants[*variant].id) > 0;
 }

@@ -61,6 +61,7 @@ struct Beat {
   std::vector<std::string> only_in;  ///< variants that tell it; empty: all, and the lesson as it is
   /// Bands and details that the stage leaves out: the step's own list, or else the lesson's.
   std::vector<std::string> stage_hide = {};
+  bool omitted = false;  ///< by fitted_to_run(); never in a lesson that was read from a file
 
   bool operator==(const Beat&) const = default;
 };

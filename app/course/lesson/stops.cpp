@@ -59,7 +59,7 @@ Lesson fitted_to_run(const Lesson& lesson, std::optional<size_t> variant, const 
   const Evidence written = evidence_of(lesson);
   Lesson fitted = lesson;
   for (size_t question = 0; question < lesson.beats.size(); ++question) {
-    if (!written.beat_at(question)) fitted.beats[question].only_in = {""};  // No variant has this id.
+    fitted.beats[question].omitted = !written.beat_at(question);
     const std::optional<size_t> step = step_showing_answer(lesson, question, written, run);
     if (!step) continue;
     Prediction& predict = *fitted.beats[question].predict;

@@ -10,6 +10,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <tuple>
 
 #include <nlohmann/json_fwd.hpp>
 
@@ -25,7 +26,11 @@ struct LessonPlace {
   std::string variant = {};  ///< id, off the route; empty: the lesson's own scenario
   int32_t step = 0;          ///< from 0
 
-  auto operator<=>(const LessonPlace&) const = default;
+  bool operator==(const LessonPlace&) const = default;
+  bool operator<(const LessonPlace& other) const {
+    return std::tie(version, on_route, variant, step) <
+           std::tie(other.version, other.on_route, other.variant, other.step);
+  }
 };
 
 /// Where the learner left a chapter. Of two, the greater counts.
