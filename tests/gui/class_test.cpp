@@ -19,7 +19,7 @@ TEST_CASE("a teacher begins a round, freezes the holder, asks everybody, and com
     "clients": [{"id": "A", "session_timeout_ms": 3000, "job": {"work_ms": 700, "changes": [1, 1, 1, 1, 1, 1, 1, 1, 1, 1]}}],
     "resource": {"id": "db", "rule": "none", "initial": 0}})";
   const std::string script = folder.value().path() + "/script.json";
-  std::ofstream(script, std::ios::binary) << R"({"steps": [{"language": "en"}, {"size": [1440, 900]},
+  std::ofstream(script, std::ios::binary) << R"({"version": 2, "steps": [{"language": "en"},
     {"class": [")" + scenario + R"(", "Anna", "Ben", "李雷"]},
     {"expect_on_screen": "3 participants"}, {"expect_on_screen": "Scan the code or open the link to join"},
     {"wait_until": {"at": "/servers/zk1/serving", "is": true}},
@@ -33,7 +33,7 @@ TEST_CASE("a teacher begins a round, freezes the holder, asks everybody, and com
     {"wait_until": {"at": "/facts/stale_writes_refused", "is": 1}},
     {"open": "lessons/L01-six-properties.json"}, {"expect_not_on_screen": "class/queue"},
     {"click": "top/class"}, {"expect_on_screen": "class/queue"},
-    {"language": "zh"}, {"size": [1280, 800]}, {"frames": 3}, {"expect_on_screen": "全体排队"}, {"expect_legible": true},
+    {"language": "zh"}, {"expect_on_screen": "全体排队"}, {"expect_legible": true},
     {"click": "class/let-go"}, {"wait_until": {"at": "/facts/queue_length", "is": 0}},
     {"click": "class/end"}, {"click": "class/end-sure"}, {"wait_until": {"on_screen": "课堂已结束"}}, {"key": "home"}, {"expect_legible": true},
     {"wait_until": {"at": "/facts/writes_accepted", "is": 0}}]})";

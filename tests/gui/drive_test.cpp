@@ -25,7 +25,7 @@ Finished drive_steps(const Screen& screen, const std::string& steps, int seconds
   char name[] = "/tmp/lockstep-drive-XXXXXX";
   const int file = mkstemp(name);
   REQUIRE(file >= 0);
-  std::ofstream(name, std::ios::binary) << "{\"steps\": " << steps << "}";
+  std::ofstream(name, std::ios::binary) << R"({"version": 2, "steps": )" << steps << "}";
   const Finished outcome = screen.run({LOCKSTEP_BINARY, "drive", name}, seconds);
   remove(name);
   return outcome;
@@ -76,7 +76,7 @@ TEST_CASE("the glossary's words explained where they stand, its page, and the se
 }
 TEST_CASE("text fields: selection, clipboard, undo and focus") { drive(Screen(), "text_field.json"); }
 TEST_CASE("presenter mode: hidden answers, faults, fencing and timeline") { drive(Screen(), "present_controls.json"); }
-TEST_CASE("a result is shown beside the next question, and presenting repeats no old one") {
+TEST_CASE("a result is shown before the next question, and presenting repeats no old one") {
   drive(Screen(), "prediction_results.json");
 }
 TEST_CASE("text is legible in the frame where its panel starts to scroll") { drive(Screen(), "first_overflow.json"); }
@@ -96,11 +96,12 @@ TEST_CASE("two variants play side by side on one clock") { drive(Screen(), "side
 TEST_CASE("the command palette finds what can be done in either language, and does it") {
   drive(Screen(), "palette.json");
 }
-/// Goes through every third lesson from number `first` on, in a window that has room for most of what they say.
+
+/// Follows the route of every third lesson, from number `first` on.
 void study_lessons(const std::string& language, size_t first) {
   const auto lessons = lockstep::course::lesson_files(lockstep::scenario::data_folder() + "/lessons");
   REQUIRE(lessons.ok());
-  std::string steps = R"([{"size": [1280, 1180]}, {"language": ")" + language + "\"}";
+  std::string steps = R"([{"language": ")" + language + "\"}";
   for (size_t i = first; i < lessons.value().size(); i += 3) steps += R"(, {"study": ")" + lessons.value()[i] + "\"}";
   const Finished outcome = drive_steps(Screen(), steps + "]", 110);
   INFO(outcome.errors);
@@ -112,6 +113,34 @@ TEST_CASE("every lesson is studied to its summary in Chinese: L03, L06 and so on
 TEST_CASE("every lesson is studied to its summary in English: L01, L04 and so on") { study_lessons("en", 0); }
 TEST_CASE("every lesson is studied to its summary in English: L02, L05 and so on") { study_lessons("en", 1); }
 TEST_CASE("every lesson is studied to its summary in English: L03, L06 and so on") { study_lessons("en", 2); }
+
+/// Selects each variant of every third lesson under More, and follows it to its end. The languages alternate.
+void follow_variants(size_t first) {
+  const auto files = lockstep::course::lesson_files(lockstep::scenario::data_folder() + "/lessons");
+  REQUIRE(files.ok());
+  const Screen screen;
+  REQUIRE(screen.ok());
+  for (size_t i = first; i < files.value().size(); i += 3) {
+    const std::string& file = files.value()[i];
+    const auto lesson = lockstep::course::load_lesson(file);
+    REQUIRE(lesson.ok());
+    if (lesson.value().variants.empty()) continue;
+    std::vector<std::string> ids = {"base"};
+    for (const auto& variant : lesson.value().variants) ids.push_back(variant.id);
+    std::string steps = R"([{"language": "en"})";
+    for (const std::string& id : ids) {
+      steps += R"(, {"open": ")" + file + R"("}, {"key": "shift+u"}, {"scroll": ["lesson/next", -60]})";
+      steps += R"(, {"click": "variant/)" + id + R"("}, {"key": "shift+u"}, {"follow": true})";
+      steps += R"(, {"expect_on_screen": "lesson/route"}, {"key": "l"})";
+    }
+    const Finished outcome = drive_steps(screen, steps + "]", 110);
+    INFO(outcome.errors);
+    CHECK(outcome.exit_code == 0);
+  }
+}
+TEST_CASE("every variant is selected by hand and followed: L01, L04 and so on", "[slow]") { follow_variants(0); }
+TEST_CASE("every variant is selected by hand and followed: L02, L05 and so on", "[slow]") { follow_variants(1); }
+TEST_CASE("every variant is selected by hand and followed: L03, L06 and so on", "[slow]") { follow_variants(2); }
 
 #if LOCKSTEP_WITH_LIVE
 TEST_CASE("a lesson on a real server, played in the window and scrubbed afterwards") { drive(Screen(), "live.json"); }

@@ -51,7 +51,7 @@ class WindowManagerTest(unittest.TestCase):
         steps = [{"language": "en"}, *setup, {"desktop": TIMEOUT_SECONDS}, {"where": "top/keys"}]
         for _, item in stages:
             steps += [{"wait_until": {"on_screen": item}}, {"where": item}]
-        (self.program.home / "keys.json").write_text(json.dumps({"steps": steps}), encoding="utf-8")
+        (self.program.home / "keys.json").write_text(json.dumps({"version": 2, "steps": steps}), encoding="utf-8")
         script = self.program.start("drive keys.json")
         self.assertTrue(script.stdout.readline())
         self.focused("Lockstep")
@@ -108,7 +108,7 @@ class WindowManagerTest(unittest.TestCase):
         (self.program.home / "copied").write_text("会话\n过期\n", encoding="utf-8")
         self.program.start("-quiet -selection clipboard copied", executable="xclip")
         wait_for("the clipboard", lambda: self.tool("xclip", "-o", "-selection", "clipboard"))
-        self.drive([{"open": "lessons/L18-gc-pause.json"}],
+        self.drive([{"open": "lessons/L18-gc-pause.json"}, {"key": "shift+u"}, {"click": "variant/base"}],
                    ("f", "top/fencing*off"),
                    (f"ctrl+{US_Y}", "top/fencing*on"),
                    (f"ctrl+f {US_Y} a b BackSpace BackSpace {US_SEMICOLON} ctrl+v x", "search/field*zö会话 过期x"))

@@ -13,7 +13,7 @@ class ProgressTransfer(SandboxCase):
         (self.program.home / "other.json").write_text(json.dumps(progress), encoding="utf-8")
         (self.program.home / "broken.json").write_text("{", encoding="utf-8")
         self.drive(
-            [{"size": [1366, 900]}], keys("ctrl+h", "minus"), [{"click": "home/import"}], enter("broken"),
+            keys("ctrl+h"), [{"scroll": ["home/continue", -60]}, {"click": "home/import"}], enter("broken"),
             see("invalid JSON"), keys("ctrl+a"), enter("other"), see("Imported progress"), [{"click": "home/export"}])
         self.assertEqual(read_json(self.program.home / "lockstep-progress.json"), progress)
 

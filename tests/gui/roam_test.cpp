@@ -2,6 +2,7 @@
 #include <stdlib.h>
 
 #include <algorithm>
+#include <array>
 #include <filesystem>
 #include <fstream>
 
@@ -12,18 +13,24 @@ using namespace lockstep::gui_test;
 
 namespace {
 
+/// Random input seldom gets far into a lesson, so it starts at the first step, in the second run or at the comparison.
+constexpr std::array<const char*, 3> kStarts = {
+    R"({"frames": 1})", R"({"follow": {"at": "/resources/db/value", "is": 60}}, {"key": "enter"})",
+    R"({"follow": true})"};
+
 void roam(uint64_t seed, int steps, int seconds) {
   char folder[] = "/tmp/lockstep-roam-XXXXXX";
   REQUIRE(mkdtemp(folder) != nullptr);
   const std::string home = folder;
   const std::string script = home + "/roam.json";
-  std::ofstream(script) << R"({"steps": [{"open": "lessons/L18-gc-pause.json"}, {"roam": [)" << seed << ", " << steps
-                        << "]}]}";
+  std::ofstream(script) << R"({"version": 2, "steps": [{"language": ")" << (seed % 2 == 0 ? "zh" : "en")
+                        << R"("}, {"open": "lessons/L18-gc-pause.json"}, )" << kStarts[seed % kStarts.size()]
+                        << R"(, {"roam": [)" << seed << ", " << steps << "]}]}";
   const Screen screen;
   REQUIRE(screen.ok());
   const std::string there = "cd '" + home + "' && exec \"$0\" drive roam.json";
   const Finished outcome =
-      screen.run({"env", "XDG_DATA_HOME=" + home + "/data", "sh", "-c", there, LOCKSTEP_BINARY}, seconds);
+      screen.run({"env", "HOME=" + home, "XDG_DATA_HOME=" + home + "/data", "sh", "-c", there, LOCKSTEP_BINARY}, seconds);
   constexpr size_t kLast = 800;
   const std::string& said = outcome.errors;
   INFO("seed " << seed << ", the last steps:\n" << said.substr(said.size() - std::min(said.size(), kLast)));

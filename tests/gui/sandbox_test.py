@@ -69,7 +69,8 @@ class SandboxCase(unittest.TestCase):
 
     def drive(self, *parts):
         steps = [{"language": "en"}, {"open": "lessons/L18-gc-pause.json"}, *(step for part in parts for step in part)]
-        (self.program.home / "sandbox.json").write_text(json.dumps({"steps": steps}), encoding="utf-8")
+        script = {"version": 2, "steps": steps}
+        (self.program.home / "sandbox.json").write_text(json.dumps(script), encoding="utf-8")
         self.program.output("drive sandbox.json")
 
 
@@ -170,7 +171,7 @@ class Files(SandboxCase):
 class Live(SandboxCase):
     def test_edited_scenario_runs_on_a_real_server(self):
         self.drive(
-            [{"interactive": 1}], keys("ctrl+n"), click("add-client", "job/work_ms"), enter("50"),
+            keys("ctrl+n"), click("add-client", "job/work_ms"), enter("50"),
             click("live", "connect/start"), [{"wait_until": {"at": "/resources/db/value", "is": 70, "frames": 6000}}],
             see("top/world*Live"), click("run"), see("top/world*Simulated"))
 
