@@ -63,9 +63,9 @@ TEST_CASE("a lesson that is edited is read again where it was, a mistake is told
   folder.write("M01.json", lesson_saying("原来的讲解"));
   folder.write("drive.json", R"({"version": 2, "steps": [
       {"open": ")" + folder.file("M01.json") +
-                                 R"("}, {"desktop": 20},
+                                 R"("},
       {"key": "enter"}, {"wait_until": {"on_screen": "原来的讲解"}}, {"expect_on_screen": "步骤 2 / 4"},
-      {"where": "lesson/next"},
+      {"desktop": 20}, {"where": "lesson/next"},
       {"wait_until": {"on_screen": "改过的讲解"}}, {"expect_on_screen": "步骤 2 / 4"},
       {"expect": {"at": "/clients/B/belief", "is": "waiting"}},
       {"where": "lesson/next"},
