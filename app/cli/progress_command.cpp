@@ -39,7 +39,8 @@ void write_marks(const Progress& progress, trace::Language language, std::ostrea
     const auto lesson = course::load_lesson(course::file_of_lesson(id, scenario::data_folder() + "/lessons/"));
     if (!lesson) continue;
     const std::vector<int32_t> steps = course::prediction_steps(lesson.value());
-    const course::Completion completion = course::completion_of(progress, id, steps, course::route_questions(lesson.value()));
+    const course::Completion completion =
+        course::completion_of(progress, id, steps, course::route_questions(lesson.value()));
     (completion == course::Completion::kPassed ? passed : viewed) += " " + id;
   }
   if (!passed.empty()) out << i18n::tr(language, "cli.progress.passed", passed) << "\n";

@@ -55,7 +55,8 @@ TEST_CASE("a route reuses, changes and adds steps, and leaves the lesson's own s
   CHECK(fix.steps.at(0).text.en == "B waits");
   CHECK(fix.steps.at(0).predict == lesson.beats[0].predict);
   CHECK(step_count(lesson.route) == 5);
-  for (size_t number = 0; number < 5; ++number) CHECK(step_number(lesson.route, position_of(lesson.route, number)) == number);
+  for (size_t number = 0; number < 5; ++number)
+    CHECK(step_number(lesson.route, position_of(lesson.route, number)) == number);
   CHECK(position_of(lesson.route, 99).step == 1);
   CHECK(route_questions(lesson) == std::vector<int32_t>{1000, 1003});
 
@@ -144,7 +145,9 @@ TEST_CASE("on every route each verdict is shown once, where the stage has the an
       play::Run run(session.scenario());
       session.go_to(0, run);
       std::vector<LessonStop> stops;
-      const auto here = [&] { return LessonStop{run.position(), session.beat(), session.verdict(), session.narrates()}; };
+      const auto here = [&] {
+        return LessonStop{run.position(), session.beat(), session.verdict(), session.narrates()};
+      };
       do {
         stops.push_back(here());
         session.catch_up();

@@ -77,7 +77,8 @@ LiveReport check_live_run(const Lesson& lesson, std::optional<size_t> variant, c
   }
   // A sampled trace can lack the server state that a route's steps wait for.
   if (servers != LiveServers::kLocal) return report;
-  for (scenario::Problem& problem : check_route_run(lesson, variant, trace)) report.problems.push_back(std::move(problem));
+  for (scenario::Problem& problem : check_route_run(lesson, variant, trace))
+    report.problems.push_back(std::move(problem));
   return report;
 }
 

@@ -145,7 +145,8 @@ std::vector<scenario::Problem> check_verdicts(const Lesson& lesson, const Eviden
     const std::optional<size_t> early = step_showing_answer(lesson, step, evidence, run);
     if (!early) continue;
     const scenario::Place place = scenario::Place{lesson.file, ""}.at("beats").at(step).at("predict");
-    problems.push_back(place.problem(i18n::diagnostic("error.route.answer_shown", *early + 1, evidence.answer(step)->at + 1)));
+    problems.push_back(
+        place.problem(i18n::diagnostic("error.route.answer_shown", *early + 1, evidence.answer(step)->at + 1)));
   }
   return problems;
 }

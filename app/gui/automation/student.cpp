@@ -30,7 +30,8 @@ std::string Student::go_on() {
   if (!app_.view().follows_routes) return {};
   const StepCounter after = step_counter(app_.document());
   if (after.total == before.total && after.number >= before.number && after.number <= before.number + 1) return {};
-  return fmt::format("the step counter jumped from {} of {} to {} of {}", before.number, before.total, after.number, after.total);
+  return fmt::format("the step counter jumped from {} of {} to {} of {}", before.number, before.total, after.number,
+                     after.total);
 }
 
 bool Student::is_done() const {

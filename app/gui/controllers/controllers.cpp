@@ -39,7 +39,7 @@ std::vector<std::unique_ptr<Controller>> all_controllers(Workspace& workspace, c
   add(classroom_controller);
   add(display_controller);
   add(route_controller);  // prepares the route before a live run starts
-  add(live_controller);  // before the controllers that read new events
+  add(live_controller);   // before the controllers that read new events
   add(analysis_controller);
   add(challenge_controller);
   add(lesson_controller);

@@ -20,10 +20,10 @@ struct CourseEntry {
   std::string group;
   scenario::Text title;
   int32_t minutes = 0;
-  std::vector<std::string> builds_on = {};  ///< ids of earlier lessons
-  std::vector<int32_t> predictions = {};    ///< as course::prediction_steps()
-  std::string number = {};                  ///< "6.1"; empty if no chapter lists it as a lesson
-  bool optional = false;                    ///< its chapter does not list it as a core lesson
+  std::vector<std::string> builds_on = {};    ///< ids of earlier lessons
+  std::vector<int32_t> predictions = {};      ///< as course::prediction_steps()
+  std::string number = {};                    ///< "6.1"; empty if no chapter lists it as a lesson
+  bool optional = false;                      ///< its chapter does not list it as a core lesson
   std::vector<int32_t> route_questions = {};  ///< as course::route_questions()
 };
 

@@ -89,8 +89,7 @@ bool shows_timeline(const Document& document, const View& view) {
   if (view.tools.open) return true;
   if (view.timeline_open) return *view.timeline_open;
   // A challenge is about the order of events.
-  return shows_all_controls(document, view) || document.lesson() == nullptr ||
-         lesson_needs_timeline(document);
+  return shows_all_controls(document, view) || document.lesson() == nullptr || lesson_needs_timeline(document);
 }
 
 bool shows_all_faults(const Document& document, const View& view) {

@@ -60,7 +60,8 @@ void draw_presenter_bar(const Frame& frame, scene::Rect rect) {
     if (right >= left && button(ui, spec, {right, rect.y, width, rect.h})) frame.ask(command);
   };
   const bool fencing = other_rule({frame.document.snapshot(), frame.document.scenario(), frame.possible}) == "none";
-  if (route_goes_on(frame.document)) add({.id = "presenter/next", .text = continue_text(frame), .on = true}, cmd::NextStep{});
+  if (route_goes_on(frame.document))
+    add({.id = "presenter/next", .text = continue_text(frame), .on = true}, cmd::NextStep{});
   add({.id = "presenter/keys", .text = frame.words("presenter.keys")}, cmd::ToggleHelp{});
   add({.id = "presenter/fencing",
        .text = frame.words(fencing ? "gui.fencing_on" : "gui.fencing_off"),

@@ -49,7 +49,8 @@ class PairController final : public Controller {
   RunPair::Selection selection() const {
     const auto number = [](const ComparedSide& side) { return side.variant ? *side.variant + 1 : 0; };
     const auto& sides = workspace_.models.get<RouteState>().comparison;
-    if (sides && sides->front().variant != sides->back().variant) return {number(sides->front()), number(sides->back())};
+    if (sides && sides->front().variant != sides->back().variant)
+      return {number(sides->front()), number(sides->back())};
     return {0, document().variant().value_or(0) + 1};
   }
 
