@@ -151,12 +151,13 @@ void draw_foot(Canvas& canvas, const Band& band, const ClientView& client, Inner
     canvas.close();
     x += chip.w + 0.5f * s.u;
   } else if (!client.chip.empty()) {
-    const FontSize font = in_danger(client) ? s.small_bold : s.small;
+    const FontSize font = in_danger(client) || client.stuck ? s.small_bold : s.small;
     const auto width_of = [&](const std::string& chip) {
       return std::min(canvas.width(chip, font) + 1.2f * s.u, at.w);
     };
     const float after = client.hold_count > 0 ? 7.5f * s.u : brief;
-    const bool whole = client.brief_chip.empty() || width_of(client.chip) + 0.5f * s.u + after <= at.w;
+    const bool whole = client.stuck ? canvas.width(client.chip, font) + 1.2f * s.u <= at.w
+                                    : client.brief_chip.empty() || width_of(client.chip) + 0.5f * s.u + after <= at.w;
     const std::string& words = whole ? client.chip : client.brief_chip;
     const float width = width_of(words);
     const Rect chip = {x, at.y, width, height};
@@ -165,6 +166,9 @@ void draw_foot(Canvas& canvas, const Band& band, const ClientView& client, Inner
     if (in_danger(client)) {
       text = ink(Role::kOnDangerFill);
       canvas.box(chip, height / 2, ink(Role::kDangerFill));
+    } else if (client.stuck) {
+      text = ink(Role::kBackground);
+      canvas.box(chip, height / 2, ink(Role::kWarn));
     } else {
       if (client.danger == trace::Danger::kBehind) text = ink(Role::kTextDim);
       canvas.box(chip.inset(0.04f * s.u), height / 2, ink(Role::kBackground, 0),
@@ -264,9 +268,9 @@ void draw_compact_card(Canvas& canvas, const Band& band, const ClientView& clien
   line.y += s.small_h + gap;
   TextStyle style = {.size = s.small, .ink = ink(Role::kTextDim), .align = Align::kCenter};
   canvas.open("client/" + client.id + "/chip", line, client.tooltip);
-  if (in_danger(client)) {
-    canvas.box(line, line.h / 2, ink(Role::kDangerFill));
-    style.ink = ink(Role::kOnDangerFill);
+  if (in_danger(client) || client.stuck) {
+    canvas.box(line, line.h / 2, ink(client.stuck ? Role::kWarn : Role::kDangerFill));
+    style.ink = ink(client.stuck ? Role::kBackground : Role::kOnDangerFill);
     canvas.text(line, canvas.first_fitting({client.chip, client.brief_chip}, s.small, line.w), style);
   } else if (client.stopped) {
     canvas.box(line, 0.3f * s.u, ink(is_frozen(client) ? Role::kWarn : Role::kTextDim));

@@ -130,7 +130,7 @@ i18n::Key word_of(Belief belief, const Member& member) {
   switch (belief) {
     case Belief::kIdle: return "scene.says_idle";
     case Belief::kAcquiring: return follows(member) ? "scene.says_reading" : "scene.says_acquiring";
-    case Belief::kWaiting: return "scene.says_queued";
+    case Belief::kWaiting: return recipe_traits(member).single_node ? "scene.says_lock_taken" : "scene.says_queued";
     case Belief::kHolding: return "scene.says_holding_plainly";
     case Belief::kSuspended: return "scene.says_suspended";
     case Belief::kReleasing: return "scene.says_releasing";
@@ -178,7 +178,7 @@ std::string belief_text(const StageInput& input, const Census& census, const Mem
     return std::string(i18n::message(language, "scene.says_asking_again"));
   if (row.belief == Belief::kReleasing && row.token < 0 && !census.truth.by_redis &&
       !trace::holds_in(census.truth, member.id))
-    return i18n::tr(language, "scene.says_leaving");
+    return i18n::tr(language, recipe_traits(member).single_node ? "scene.says_giving_up" : "scene.says_leaving");
   const bool has_predecessor = row.belief == Belief::kWaiting && !recipe_traits(member).single_node;
   const std::string before = has_predecessor ? before_of(input, census, row) : std::string();
   if (!before.empty()) return i18n::tr(language, "scene.says_waiting", before);
@@ -194,6 +194,9 @@ std::string_view chip_text(const Member& member, trace::Danger danger, trace::La
   if (process == Process::kNotStarted || process == Process::kCrashed) return {};
   if (member.row->belief == Belief::kUntold) return {};  // There is nothing to compare.
   if (recipe_traits(member).is_console) return {};
+  const bool knows_of_trouble = member.row->belief == Belief::kLost || member.row->belief == Belief::kSuspended ||
+                                member.row->connection == Connection::kExpired;
+  if (danger == trace::Danger::kBehind && knows_of_trouble) return {};
   switch (danger) {
     case trace::Danger::kNone: return i18n::message(language, "scene.agrees");
     case trace::Danger::kBehind: return i18n::message(language, "scene.behind");
@@ -300,6 +303,14 @@ std::vector<std::string> nodes_of(const StageInput& input, const Census& census,
   return paths;
 }
 
+/// Whether the znode is another client's, which has only the name of this client's earlier one.
+bool is_replaced(const StageInput& input, const Census& census, const Member& member, const std::string& path) {
+  if (recipe_traits(member).single_node) return member.place < 0;
+  if (const Member* owner = owner_of(census, input.snapshot, path)) return owner->id != member.id;
+  const std::string creator = creator_of(input, path);
+  return !creator.empty() && creator != member.id;
+}
+
 NodeView node_view(const StageInput& input, const Census& census, const Member& member, const std::string& path) {
   const trace::Language language = input.language;
   NodeView view{.path = path, .name = trace::short_name(path)};
@@ -307,11 +318,12 @@ NodeView node_view(const StageInput& input, const Census& census, const Member& 
   if (parent != input.scenario.lock_path) view.name = std::string(zk::name_in(parent)) + "/" + view.name;
   view.tooltip = path;
   const trace::ZnodeRow* node = trace::find(input.snapshot.znodes, path);
-  const bool replaced = recipe_traits(member).single_node && member.place < 0;  // by the next holder's
-  if (!node || replaced) {
+  if (!node || is_replaced(input, census, member, path)) {
     view.kind = NodeView::Kind::kGhost;
     view.brief_note = i18n::message(language, "scene.gone_deleted");
     view.note = std::string(i18n::message(language, reason_gone(input, *member.row)));
+    const std::string deleter = deleter_of(input, path, member.id);
+    if (!deleter.empty() && deleter != member.id) view.note = i18n::tr(language, "scene.gone_deleted_by", deleter);
     return view;
   }
   view.place = parent == input.scenario.lock_path ? node_place(census, zk::name_in(path)) : -1;

@@ -31,6 +31,8 @@ class PastEvents {
     if (end_ > begin_) begin_ = std::max(begin_, history_->index_at(time_us) + 1);
   }
 
+  void stop_before(int64_t index) { begin_ = std::max(begin_, index); }
+
   void start_before(int64_t index) { end_ = std::min(end_, index); }
 
   std::optional<trace::Event> previous(std::initializer_list<trace::EventKind> kinds) {
@@ -99,6 +101,11 @@ ReplyView last_reply(const StageInput& input, const Member& member) {
   constexpr TimeUs kErrorShownFor = kSecond;
   events.stop_at(between(kErrorShownFor, now_of(input)));
   const std::string result = previous_result(events);
+  // A single-node lock sets its watch right after the failed create, which is the reason why it waits.
+  const bool waits_for_node = traits.single_node && member.row->belief == recipes::Belief::kWaiting;
+  if (waits_for_node && result == "Ok" && previous_result(events) == "NodeExists") {
+    return {.text = "create → NodeExists", .brief_text = "NodeExists", .status = "NodeExists"};
+  }
   return result == "Ok" ? ReplyView{} : ReplyView{.text = result, .status = result};
 }
 
@@ -126,7 +133,8 @@ std::optional<trace::Snapshot> snapshot_last_listed(const StageInput& input, con
   // The reply's zxid identifies the state that was read, even if it came from a lagging follower.
   PastEvents events(input, {});
   events.start_before(listing->index);
-  while (const auto commit = events.previous({trace::EventKind::kCommitted})) {
+  while (const auto commit = events.previous(
+             {trace::EventKind::kCommitted, trace::EventKind::kSessionExpired, trace::EventKind::kSessionClosed})) {
     if (commit->data.zxid <= listing->data.zxid) return input.history->snapshot(commit->index);
   }
   return std::nullopt;
@@ -138,6 +146,53 @@ std::string creator_of(const StageInput& input, const std::string& path) {
     if (commit->data.path == path && commit->data.what == "create") return commit->data.peer;
   }
   return {};
+}
+
+std::string deleter_of(const StageInput& input, const std::string& path, std::string_view creator) {
+  PastEvents events(input, {});
+  std::string deleter;
+  while (const auto commit = events.previous({trace::EventKind::kCommitted})) {
+    if (commit->data.path != path) continue;
+    if (commit->data.what == "delete") deleter = commit->data.peer;
+    if (commit->data.what != "create") continue;
+    if (commit->data.peer == creator) return deleter;
+    deleter.clear();  // That was a later znode with the same name.
+  }
+  return {};
+}
+
+bool searches_by_guid(const StageInput& input, const Member& member) {
+  if (member.spec == nullptr || member.row->line == 0 || searchable_events(input) == 0) return false;
+  if (recipes::line_id(scenario::recipe_of(input.scenario, *member.spec), member.row->line) == "find") return true;
+  if (member.place < 0 || recipes::traits_of(member.spec->options).is_console) return false;
+  PastEvents events(input, member.id);
+  while (const auto event = events.previous({trace::EventKind::kLine})) {
+    if (event->data.what == "find") return true;
+    if (event->data.what == "create") break;
+  }
+  return false;
+}
+
+bool has_acted_on(const StageInput& input, const trace::Event& watch_fired) {
+  PastEvents events(input, watch_fired.data.peer);
+  events.stop_before(watch_fired.index);
+  bool replied = false;
+  while (const auto event = events.previous({trace::EventKind::kInput, trace::EventKind::kAcquired})) {
+    if (event->kind == trace::EventKind::kAcquired) return true;
+    if (event->data.path == watch_fired.data.path) return replied;
+    replied = replied || event->data.what.starts_with("reply ");
+  }
+  return false;
+}
+
+bool is_being_notified(const StageInput& input, std::string_view client) {
+  if (searchable_events(input) == 0) return false;
+  const trace::Trace& history = *input.history;
+  const TimeUs now = input.snapshot.time_us;
+  for (int64_t i = history.index_at(now); i >= 0 && history.time_at(i) == now; --i) {
+    if (history.kind_at(i) == trace::EventKind::kWatchFired && history.event(i).data.peer == client) return true;
+  }
+  return false;
 }
 
 std::vector<std::string> notified_by_last_release(const StageInput& input) {

@@ -23,6 +23,18 @@ std::optional<trace::Snapshot> snapshot_last_listed(const StageInput& input, con
 /// The client that created a znode, which may since have been deleted; empty if unknown.
 std::string creator_of(const StageInput& input, const std::string& path);
 
+/// The client that deleted the znode that `creator` last created at this path; empty if none did, or unknown.
+std::string deleter_of(const StageInput& input, const std::string& path, std::string_view creator);
+
+/// Whether the client has looked for its node by GUID since it last sent a create, or is about to.
+bool searches_by_guid(const StageInput& input, const Member& member);
+
+/// Whether the notified client has since acquired the lock, or read the notification and then a reply.
+bool has_acted_on(const StageInput& input, const trace::Event& watch_fired);
+
+/// Whether a watch of the client fires at this very moment, so that its notification may not have been sent yet.
+bool is_being_notified(const StageInput& input, std::string_view client);
+
 /// The clients whose watches the last release triggered.
 std::vector<std::string> notified_by_last_release(const StageInput& input);
 

@@ -12,6 +12,8 @@
 #include "scene/stage/stage_child_list.h"
 #include "scene/stage/stage_focus.h"
 #include "scene/stage/stage_herd.h"
+#include "scene/stage/stage_history.h"
+#include "scene/stage/stage_queue_marks.h"
 #include "scene/stage/stage_views.h"
 #include "scene/timeline/spans.h"
 
@@ -223,6 +225,7 @@ void add_fired_watches(const StageInput& input, const ShownClients& shown, Stage
     const trace::Event event = history.event(i);
     const int64_t column = shown.column(event.data.peer);
     if (column < 0 || (input.event != nullptr && event.cause > input.event->index)) continue;
+    if (has_acted_on(input, event)) continue;
     ClientView& client = model.columns[static_cast<size_t>(column)].client;
     if (client.fired_watch.empty()) client.fired_watch = event.data.what + " " + event.data.path;
     if (client.danger == trace::Danger::kBehind && !client.chip.empty())
@@ -278,6 +281,7 @@ StageModel model_of(const StageInput& input, const ColumnRoom& room) {
   add_blocks(input, shown, model);
   if (!input.hidden.watches) add_fired_watches(input, shown, model);
   if (!input.hidden.watches) mark_woken_clients(input, census, model);
+  mark_queue(input, census, model);
   if (!input.hidden.servers) model.child_list = child_list_view(input, census);
   const auto by_column = [](const auto& a, const auto& b) { return a.column < b.column; };
   std::stable_sort(model.messages.begin(), model.messages.end(), by_column);

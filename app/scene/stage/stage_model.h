@@ -88,6 +88,7 @@ struct ClientView {
   std::string brief_detail = {};
   Wake wake = Wake::kNone;
   int32_t hold_count = 0;  ///< of a reentrant mutex; 0: none
+  bool stuck = false;      ///< it waits, and no notification will come
 };
 
 struct ChildEntry {
@@ -126,6 +127,7 @@ struct WatchView {
   size_t to_node = 0;
   bool children = false;  ///< on the lock's directory; `to` means nothing
   bool mutual = false;    ///< the other one watches back
+  bool leftover = false;  ///< its client has left the queue
 };
 
 /// How a message relates to the focus of a lesson step. Without a focus, all messages are normal.

@@ -18,6 +18,7 @@ size_t columns_spanned(const WatchView& watch) {
 bool is_beside(const Band& band, const WatchView& watch) { return !band.layout.narrow && columns_spanned(watch) == 1; }
 
 Stroke watch_stroke(const Band& band, const WatchView& watch) {
+  if (watch.leftover) return {ink(Role::kTextDim, 0.6f), 0.08f * band.layout.sizes.u, LineStyle::kDashed};
   return {hue(band.model.columns[watch.from].client.number), 0.1f * band.layout.sizes.u};
 }
 

@@ -1,0 +1,106 @@
+#include "scene/stage/stage_queue_marks.h"
+
+#include <algorithm>
+#include <variant>
+
+#include "i18n/messages.h"
+#include "recipes/traits.h"
+#include "scene/stage/stage_history.h"
+
+namespace lockstep::scene {
+namespace {
+
+bool expects_message(const trace::Snapshot& snapshot, std::string_view client) {
+  return std::any_of(snapshot.messages.begin(), snapshot.messages.end(), [&](const auto& entry) {
+    const trace::MessageRow& message = entry.second;
+    const trace::LinkRow* link = trace::find(snapshot.links, message.link);
+    return link != nullptr && (link->from == client || link->to == client) && message.what != "ping" &&
+           message.what != "pong";
+  });
+}
+
+/// As Facts::stuck_waiters, without the clients whose notification or expiry is about to be sent.
+bool is_stuck(const StageInput& input, const Member& member) {
+  const trace::ClientRow& row = *member.row;
+  const trace::SessionRow* session = trace::find(input.snapshot.sessions, row.session);
+  const bool rests = row.process == trace::Process::kRunning && row.connection == trace::Connection::kConnected &&
+                     row.unread == 0 && row.inputs == 0 && !row.at_line && !row.works;
+  if (row.belief != recipes::Belief::kWaiting || !rests) return false;
+  if (session == nullptr || session->life != trace::SessionLife::kLive) return false;
+  const bool watches = std::any_of(input.snapshot.watches.begin(), input.snapshot.watches.end(),
+                                   [&](const auto& watch) { return watch.second.session == row.session; });
+  return !watches && !expects_message(input.snapshot, member.id) && !is_being_notified(input, member.id);
+}
+
+bool has_acquire_timeout(const Member& member) {
+  const auto has_one = [](const auto& options) {
+    if constexpr (requires { options.acquire_timeout_us; }) return options.acquire_timeout_us > 0;
+    return false;
+  };
+  return member.spec != nullptr && std::visit(has_one, member.spec->options);
+}
+
+void mark_stuck(const StageInput& input, const Member& member, ClientView& client) {
+  client.stuck = true;
+  client.wake = Wake::kNone;
+  client.chip =
+      i18n::message(input.language, has_acquire_timeout(member) ? "scene.stuck_until_timeout" : "scene.stuck");
+  client.brief_chip = i18n::message(input.language, "scene.stuck_briefly");
+  client.tooltip += "\n" + client.chip;
+}
+
+bool has_left_queue(const Member& member) {
+  using recipes::Belief;
+  const Belief belief = member.row->belief;
+  return member.spec != nullptr && recipes::traits_of(member.spec->options).contends && belief != Belief::kAcquiring &&
+         belief != Belief::kWaiting && belief != Belief::kUntold;
+}
+
+void mark_leftover_watches(const StageInput& input, const Census& census, StageModel& model) {
+  for (WatchView& watch : model.watches) {
+    ClientView& client = model.columns[watch.from].client;
+    NodeView& node = client.nodes[watch.from_node];
+    const Member* member = member_named(census, client.id);
+    if (node.kind != NodeView::Kind::kNone || member == nullptr || !has_left_queue(*member)) continue;
+    watch.leftover = true;
+    node.note = i18n::message(input.language, "scene.leftover_watch");
+    node.brief_note = i18n::message(input.language, "scene.leftover_watch_briefly");
+    node.tooltip = i18n::message(input.language, "scene.leftover_watch_tip");
+    node.watch_note.clear();
+  }
+}
+
+void show_guids(StageModel& model) {
+  for (ColumnView& column : model.columns) {
+    for (NodeView& node : column.client.nodes) {
+      const std::string guid = short_guid(node.path);
+      if (!guid.empty()) node.name.insert(node.name.rfind('/') + 1, guid + "…");
+    }
+  }
+}
+
+}  // namespace
+
+std::string short_guid(std::string_view path) {
+  constexpr std::string_view kPrefix = "_c_";
+  constexpr size_t kShown = 4;
+  if (path.empty()) return {};
+  const std::string_view name = zk::name_in(path);
+  return name.starts_with(kPrefix) ? std::string(name.substr(kPrefix.size(), kShown)) : std::string();
+}
+
+void mark_queue(const StageInput& input, const Census& census, StageModel& model) {
+  if (census.truth.by_redis) return;
+  mark_leftover_watches(input, census, model);
+  if (census.members.size() > kUnfoldedClientsMax) return;
+  bool searched = false;
+  for (ColumnView& column : model.columns) {
+    const Member* member = member_named(census, column.client.id);
+    if (member == nullptr) continue;
+    if (!input.hidden.watches && is_stuck(input, *member)) mark_stuck(input, *member, column.client);
+    searched = searched || searches_by_guid(input, *member);
+  }
+  if (searched) show_guids(model);
+}
+
+}  // namespace lockstep::scene
