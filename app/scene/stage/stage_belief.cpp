@@ -102,8 +102,16 @@ void draw_process(Canvas& canvas, const Sizes& s, const ClientView& client, Rect
   }
 }
 
-/// Disc, process, connection. Returns the height.
-float draw_head(Canvas& canvas, const Sizes& s, const ClientView& client, Inner at, bool two_lines) {
+struct Head {
+  float height = 0;
+  bool has_note = false;
+};
+
+/// Disc, process, connection. The note replaces a plain "Connected", which the tie also says, unless the foot has room
+/// for a longer form of it.
+Head draw_head(Canvas& canvas, const Band& band, const ClientView& client, Inner at) {
+  const Sizes& s = band.layout.sizes;
+  const bool two_lines = band.layout.density != Density::kTight;
   const float lines = two_lines ? s.body_h + s.small_h : s.body_h;
   const float height = std::max(2.1f * s.u, lines);
   const float badge = draw_badge(
@@ -117,11 +125,16 @@ float draw_head(Canvas& canvas, const Sizes& s, const ClientView& client, Inner 
   } else {
     draw_process(canvas, s, client, {x, y, all, s.body_h}, !two_lines);
   }
-  if (two_lines) {
+  const bool plain = client.detail.empty() || client.detail == i18n::message(band.language, "scene.connected");
+  const float foot = at.w - (client.chip.empty() ? 0 : canvas.width(client.chip, s.small_bold) + 1.7f * s.u) -
+                     (client.hold_count > 0 ? 7.5f * s.u : 0);
+  const bool noted = two_lines && plain && note_width(canvas, s, client, all) >= note_width(canvas, s, client, foot) &&
+                     draw_note(canvas, s, client, {x, y + s.body_h, all, s.small_h}) > 0;
+  if (two_lines && !noted) {
     canvas.text({x, y + s.body_h, all, s.small_h}, fitting_detail(canvas, s, client, all),
                 {.size = s.small, .ink = ink(Role::kTextDim)});
   }
-  return height;
+  return {height, noted};
 }
 
 /// Filled while the client wakes up, and outlined once it waits again.
@@ -138,11 +151,15 @@ void draw_wake_chip(Canvas& canvas, const Band& band, const ClientView& client, 
 }
 
 /// Whether it agrees with the truth, and where in its program it is.
-void draw_foot(Canvas& canvas, const Band& band, const ClientView& client, Inner at) {
+void draw_foot(Canvas& canvas, const Band& band, const ClientView& client, Inner at, bool with_note) {
   const Sizes& s = band.layout.sizes;
   const float height = s.small_h + 0.5f * s.u;
   float x = at.x;
   const float brief = canvas.width(client.brief_line, s.small);
+  // A note that does not fit beside "in sync" says more than that chip.
+  const bool note_only = with_note && client.danger == trace::Danger::kNone && !client.stuck &&
+                         note_width(canvas, s, client, at.w - canvas.width(client.chip, s.small) - 1.7f * s.u) <= 0 &&
+                         note_width(canvas, s, client, at.w) > 0;
   if (client.wake != Wake::kNone) {
     const float width = canvas.width(wake_text(canvas, band, client, at.w - 0.3f * s.u), s.small_bold) + 1.2f * s.u;
     const Rect chip = {x, at.y, std::min(width, at.w), height};
@@ -150,12 +167,13 @@ void draw_foot(Canvas& canvas, const Band& band, const ClientView& client, Inner
     draw_wake_chip(canvas, band, client, chip);
     canvas.close();
     x += chip.w + 0.5f * s.u;
-  } else if (!client.chip.empty()) {
+  } else if (!client.chip.empty() && !note_only) {
     const FontSize font = in_danger(client) || client.stuck ? s.small_bold : s.small;
     const auto width_of = [&](const std::string& chip) {
       return std::min(canvas.width(chip, font) + 1.2f * s.u, at.w);
     };
-    const float after = client.hold_count > 0 ? 7.5f * s.u : brief;
+    const float note = with_note ? note_width(canvas, s, client, at.w) : 0;
+    const float after = client.hold_count > 0 ? 7.5f * s.u : std::max(brief, note);
     const bool whole = client.stuck ? canvas.width(client.chip, font) + 1.2f * s.u <= at.w
                                     : client.brief_chip.empty() || width_of(client.chip) + 0.5f * s.u + after <= at.w;
     const std::string& words = whole ? client.chip : client.brief_chip;
@@ -180,6 +198,7 @@ void draw_foot(Canvas& canvas, const Band& band, const ClientView& client, Inner
     x += width + 0.5f * s.u;
   }
   x += draw_hold_count(canvas, band, client, {x, at.y, at.x + at.w - x, height});
+  if (with_note) x += draw_note(canvas, s, client, {x, at.y, at.x + at.w - x, height});
   const float left = at.x + at.w - x;
   const bool fits = canvas.width(client.line, s.small) <= left;
   if (!fits && brief > left) return;
@@ -216,7 +235,8 @@ void draw_card(Canvas& canvas, const Band& band, const ClientView& client, Rect 
   canvas.open("client/" + client.id, card, client.tooltip);
   draw_frame(canvas, s, client, card);
   Inner at = {card.x + side, card.w - 2 * side, card.y + pad};
-  float head = draw_head(canvas, s, client, at, band.layout.density != Density::kTight);
+  const Head drawn = draw_head(canvas, band, client, at);
+  float head = drawn.height;
   const auto identity = std::find_if(client.identity.begin(), client.identity.end(),
                                      [&](const std::string& text) { return canvas.width(text, s.small) <= at.w; });
   if (identity != client.identity.end()) {
@@ -227,7 +247,7 @@ void draw_card(Canvas& canvas, const Band& band, const ClientView& client, Rect 
   at.y += head + rest / 2;
   draw_quote(canvas, s, client, at);
   at.y += s.quote_h + rest / 2;
-  draw_foot(canvas, band, client, at);
+  draw_foot(canvas, band, client, at, !drawn.has_note);
   canvas.close();
 }
 
@@ -280,6 +300,8 @@ void draw_compact_card(Canvas& canvas, const Band& band, const ClientView& clien
     draw_wake_chip(canvas, band, client, line);
   } else if (client.hold_count > 0) {
     draw_hold_count(canvas, band, client, line);
+  } else if (const float note = note_width(canvas, s, client, line.w); note > 0) {
+    draw_note(canvas, s, client, {line.center().x - note / 2, line.y, (line.w + note) / 2, line.h});
   } else {
     canvas.text(line, canvas.first_fitting({client.line, client.brief_line}, s.small, line.w - 0.4f * s.u), style);
   }

@@ -29,6 +29,15 @@ void draw_stopped_sign(Canvas& canvas, trace::Process process, Point center, flo
   }
 }
 
+constexpr float kNotePadding = 0.6F;
+
+std::string_view fitting_note(const Canvas& canvas, const Sizes& s, const ClientView& client, float room) {
+  const auto form = std::find_if(client.note.begin(), client.note.end(), [&](const std::string& text) {
+    return canvas.width(text, s.small) + kNotePadding * s.u <= room;
+  });
+  return form == client.note.end() ? std::string_view() : std::string_view(*form);
+}
+
 }  // namespace
 
 void draw_stopped_label(Canvas& canvas, const Sizes& s, const ClientView& client, Rect room) {
@@ -74,6 +83,22 @@ float draw_hold_count(Canvas& canvas, const Band& band, const ClientView& client
   canvas.text(
       {tag.x, tag.center().y - s.small_h / 2, tag.w, s.small_h}, text,
       {.size = s.small_bold, .ink = {.role = Role::kOnIdentity, .identity = client.number}, .align = Align::kCenter});
+  canvas.close();
+  return tag.w + 0.5F * s.u;
+}
+
+float note_width(const Canvas& canvas, const Sizes& s, const ClientView& client, float room) {
+  const std::string_view text = fitting_note(canvas, s, client, room);
+  return text.empty() ? 0 : canvas.width(text, s.small) + kNotePadding * s.u;
+}
+
+float draw_note(Canvas& canvas, const Sizes& s, const ClientView& client, Rect room) {
+  const Rect tag = {room.x, room.center().y - s.small_h / 2, note_width(canvas, s, client, room.w), s.small_h};
+  if (tag.w <= 0) return 0;
+  canvas.open("client/" + client.id + "/note", tag, client.note.front());
+  canvas.box(tag, 0.25F * s.u, ink(Role::kLine));
+  canvas.text(tag, fitting_note(canvas, s, client, room.w),
+              {.size = s.small, .ink = ink(Role::kText), .align = Align::kCenter});
   canvas.close();
   return tag.w + 0.5F * s.u;
 }

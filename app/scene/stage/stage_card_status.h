@@ -1,4 +1,4 @@
-// The marks on a client's card that say it is stopped, has been woken, or holds the lock more than once.
+// The marks on a client's card that say it is stopped, has been woken, or holds the lock more than once, and its note.
 #pragma once
 
 #include "scene/stage/stage_bands.h"
@@ -16,5 +16,11 @@ std::string_view wake_text(const Canvas& canvas, const Band& band, const ClientV
 
 /// Draws the hold count at the left of `room`, if the client has one. Returns the width taken.
 float draw_hold_count(Canvas& canvas, const Band& band, const ClientView& client, Rect room);
+
+/// The width of the longest form of the client's note that fits `room`; 0 if none does.
+float note_width(const Canvas& canvas, const Sizes& s, const ClientView& client, float room);
+
+/// Draws that form at the left of `room`. Returns the width taken.
+float draw_note(Canvas& canvas, const Sizes& s, const ClientView& client, Rect room);
 
 }  // namespace lockstep::scene

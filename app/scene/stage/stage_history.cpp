@@ -195,6 +195,21 @@ bool is_being_notified(const StageInput& input, std::string_view client) {
   return false;
 }
 
+bool has_sent_command(const StageInput& input, const Member& member) {
+  const auto event = PastEvents(input, member.id).previous({trace::EventKind::kLine, trace::EventKind::kStarted});
+  return event && event->kind == trace::EventKind::kLine && event->data.line == member.row->line;
+}
+
+std::optional<size_t> writes_since_acquired(const StageInput& input, const Member& member) {
+  PastEvents events(input, member.id);
+  size_t writes = 0;
+  while (const auto event = events.previous({trace::EventKind::kLine, trace::EventKind::kAcquired})) {
+    if (event->kind == trace::EventKind::kAcquired) return writes;
+    if (event->data.what == "write") ++writes;
+  }
+  return std::nullopt;
+}
+
 std::vector<std::string> notified_by_last_release(const StageInput& input) {
   constexpr int64_t kEventsMax = 500;
   constexpr TimeUs kFiredWithin = 250 * kMillisecond;  // Followers fire their watches a little later.

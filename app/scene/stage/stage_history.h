@@ -35,6 +35,12 @@ bool has_acted_on(const StageInput& input, const trace::Event& watch_fired);
 /// Whether a watch of the client fires at this very moment, so that its notification may not have been sent yet.
 bool is_being_notified(const StageInput& input, std::string_view client);
 
+/// Whether a console has sent the command at its current line, and waits for the reply.
+bool has_sent_command(const StageInput& input, const Member& member);
+
+/// How many writes the client has sent since it acquired the lock.
+std::optional<size_t> writes_since_acquired(const StageInput& input, const Member& member);
+
 /// The clients whose watches the last release triggered.
 std::vector<std::string> notified_by_last_release(const StageInput& input);
 

@@ -89,6 +89,7 @@ struct ClientView {
   Wake wake = Wake::kNone;
   int32_t hold_count = 0;  ///< of a reentrant mutex; 0: none
   bool stuck = false;      ///< it waits, and no notification will come
+  std::vector<std::string> note = {};  ///< what sets its behavior apart, from the longest form to the shortest
 };
 
 struct ChildEntry {
