@@ -210,6 +210,28 @@ std::optional<size_t> writes_since_acquired(const StageInput& input, const Membe
   return std::nullopt;
 }
 
+std::string followed_data(const StageInput& input, const Member& member) {
+  const auto data_in = [&](const trace::Snapshot& snapshot) {
+    const trace::ZnodeRow* node = trace::find(snapshot.znodes, input.scenario.lock_path);
+    return node != nullptr && node->stat.version == member.row->token ? node->data : std::string();
+  };
+  std::string data = data_in(input.snapshot);
+  if (!data.empty()) return data;
+  const auto adopted = PastEvents(input, member.id).previous({trace::EventKind::kAdopted});
+  if (!adopted) return {};
+  data = data_in(input.history->snapshot(adopted->index));
+  // The znode may have changed again before the client read the reply.
+  constexpr int kCommitsMax = 8;
+  PastEvents events(input, {});
+  events.start_before(adopted->index);
+  for (int i = 0; i < kCommitsMax && data.empty(); ++i) {
+    const auto commit = events.previous({trace::EventKind::kCommitted});
+    if (!commit) break;
+    data = data_in(input.history->snapshot(commit->index - 1));
+  }
+  return data;
+}
+
 std::vector<std::string> notified_by_last_release(const StageInput& input) {
   constexpr int64_t kEventsMax = 500;
   constexpr TimeUs kFiredWithin = 250 * kMillisecond;  // Followers fire their watches a little later.

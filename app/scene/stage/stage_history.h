@@ -41,6 +41,9 @@ bool has_sent_command(const StageInput& input, const Member& member);
 /// How many writes the client has sent since it acquired the lock.
 std::optional<size_t> writes_since_acquired(const StageInput& input, const Member& member);
 
+/// The data of the version that a following client uses; empty if unknown.
+std::string followed_data(const StageInput& input, const Member& member);
+
 /// The clients whose watches the last release triggered.
 std::vector<std::string> notified_by_last_release(const StageInput& input);
 

@@ -7,6 +7,7 @@
 #include "recipes/traits.h"
 #include "scene/stage/fold.h"
 #include "scene/stage/stage_census.h"
+#include "scene/stage/stage_data_node.h"
 #include "scene/stage/stage_emphasis.h"
 #include "scene/stage/stage_resources.h"
 #include "scene/stage/stage_child_list.h"
@@ -293,6 +294,7 @@ StageModel model_of(const StageInput& input, const ColumnRoom& room) {
   emphasize_messages(input, model);
   model.directory = input.scenario.lock_path;
   model.directory_note = directory_note(input, census);
+  add_data_node(input, census, model);
   model.by_redis = census.truth.by_redis;
   model.ledger = ledger_view(input, census);
   label_resource_messages(input, model);

@@ -256,6 +256,8 @@ struct StageModel {
   RedisView redis = {};
   int64_t notification_count = 0;
   ChildListView child_list = {};
+  std::string data = {};  ///< of the znode that clients follow; empty: they follow none
+  std::string data_version = {};
 };
 
 /// How many columns there may be.
