@@ -48,6 +48,18 @@ class PlayedLesson {
                           .history = &run_});
   }
 
+  /// The stage at the moment when a watch last fired, up to that step.
+  Scene stage_at_notification(size_t step) const {
+    int64_t index = evidence_.beat_at(step).value_or(0);
+    while (index > 0 && run_.kind_at(index) != trace::EventKind::kWatchFired) --index;
+    return compose_stage({.snapshot = run_.snapshot(run_.index_at(run_.time_at(index))),
+                          .scenario = run_.header().scenario,
+                          .measure = toys::PlainMeasure(),
+                          .size = kLaptopStage,
+                          .language = trace::Language::kEn,
+                          .history = &run_});
+  }
+
  private:
   std::shared_ptr<const course::Lesson> lesson_;
   std::optional<size_t> variant_;
@@ -157,8 +169,8 @@ TEST_CASE("a herd shows seven watch arrows and then seven notifications") {
           return path != nullptr && path->arrow > 0 && holder.contains(path->points.back());
         }) == 7);
   CHECK(find_region(waiting, "band/ledger")->rect.h < 30);
-  CHECK(notified(herd.stage(3)) == 7);
-  CHECK(notified(play_lesson("L08-herd").stage(2)) == 1);
+  CHECK(notified(herd.stage_at_notification(3)) == 7);
+  CHECK(notified(play_lesson("L08-herd").stage_at_notification(2)) == 1);
 }
 
 TEST_CASE("a partition has two sides with no wire between them, and each says whether it has a quorum") {
@@ -176,7 +188,7 @@ TEST_CASE("a partition has two sides with no wire between them, and each says wh
 }
 
 TEST_CASE("a watch that fires on a follower is shown too") {
-  CHECK(find_region(play_lesson("L29-majority").stage(11), "client/B/notification"));
+  CHECK(find_region(play_lesson("L29-majority").stage_at_notification(11), "client/B/notification"));
 }
 
 TEST_CASE("Redlock shows the requested TTL and does not count a crashed master") {

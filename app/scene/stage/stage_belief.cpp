@@ -174,9 +174,9 @@ void draw_foot(Canvas& canvas, const Band& band, const ClientView& client, Inner
     };
     const float note = with_note ? note_width(canvas, s, client, at.w) : 0;
     const float after = client.hold_count > 0 ? 7.5f * s.u : std::max(brief, note);
-    const bool whole = client.stuck ? canvas.width(client.chip, font) + 1.2f * s.u <= at.w
-                                    : client.brief_chip.empty() || width_of(client.chip) + 0.5f * s.u + after <= at.w;
-    const std::string& words = whole ? client.chip : client.brief_chip;
+    const bool whole = client.brief_chip.empty() || width_of(client.chip) + 0.5f * s.u + after <= at.w;
+    std::string words = whole ? client.chip : client.brief_chip;
+    if (client.stuck) words = stuck_text(canvas, band, client, at.w - 1.2f * s.u);
     const float width = width_of(words);
     const Rect chip = {x, at.y, width, height};
     canvas.open("client/" + client.id + "/chip", chip);
@@ -291,7 +291,10 @@ void draw_compact_card(Canvas& canvas, const Band& band, const ClientView& clien
   if (in_danger(client) || client.stuck) {
     canvas.box(line, line.h / 2, ink(client.stuck ? Role::kWarn : Role::kDangerFill));
     style.ink = ink(client.stuck ? Role::kBackground : Role::kOnDangerFill);
-    canvas.text(line, canvas.first_fitting({client.chip, client.brief_chip}, s.small, line.w), style);
+    canvas.text(line,
+                client.stuck ? stuck_text(canvas, band, client, line.w)
+                             : canvas.first_fitting({client.chip, client.brief_chip}, s.small, line.w),
+                style);
   } else if (client.stopped) {
     canvas.box(line, 0.3f * s.u, ink(is_frozen(client) ? Role::kWarn : Role::kTextDim));
     style.ink = ink(Role::kBackground);

@@ -70,6 +70,11 @@ std::string_view wake_text(const Canvas& canvas, const Band& band, const ClientV
       {words("scene.back_to_waiting"), words("scene.waits_again"), words("scene.waits_again_briefly")}, font, room);
 }
 
+std::string_view stuck_text(const Canvas& canvas, const Band& band, const ClientView& client, float room) {
+  return canvas.first_fitting({client.chip, client.brief_chip, i18n::message(band.language, "scene.stuck_briefly")},
+                              band.layout.sizes.small_bold, room);
+}
+
 float draw_hold_count(Canvas& canvas, const Band& band, const ClientView& client, Rect room) {
   if (client.hold_count == 0) return 0;
   const Sizes& s = band.layout.sizes;

@@ -14,6 +14,9 @@ void draw_stopped_disc(Canvas& canvas, const ClientView& client, Point center, f
 /// "waking up" or "back to waiting", in the longest form that fits `room`.
 std::string_view wake_text(const Canvas& canvas, const Band& band, const ClientView& client, float room);
 
+/// What a stuck client's chip says, in the longest form that fits `room`.
+std::string_view stuck_text(const Canvas& canvas, const Band& band, const ClientView& client, float room);
+
 /// Draws the hold count at the left of `room`, if the client has one. Returns the width taken.
 float draw_hold_count(Canvas& canvas, const Band& band, const ClientView& client, Rect room);
 

@@ -39,8 +39,8 @@ class NoteWriter {
     using recipes::TokenSource;
     using recipes::VanishedPredecessor;
     if (lock.check_in_client) {
-      return is_at("write") ? forms("scene.note_check_passed", "scene.note_check_passed_briefly")
-                            : forms("scene.note_own_check", "scene.note_own_check_briefly");
+      if (!is_at("write")) return forms({"scene.note_own_check", "scene.note_own_check_briefly"});
+      return forms({"scene.note_check_passed", "scene.note_check_passed_briefly", "scene.note_own_check_briefly"});
     }
     if (lock.token == TokenSource::kClock && lock.clock_ahead_us > 0) {
       return {i18n::tr(input_.language, "scene.note_clock_ahead", span(lock.clock_ahead_us))};
@@ -49,7 +49,7 @@ class NoteWriter {
     if (lock.token == TokenSource::kUuid) return form("scene.note_uuid_token");
     if (lock.vanished_predecessor == VanishedPredecessor::kIgnore) return form("scene.note_ignores_no_node");
     if (lock.vanished_predecessor == VanishedPredecessor::kTakeForLock) {
-      return forms("scene.note_no_node_is_lock", "scene.note_no_node_is_lock_briefly");
+      return forms({"scene.note_no_node_is_lock", "scene.note_no_node_is_lock_briefly"});
     }
     if (lock.lost_create_reply == recipes::LostCreateReply::kCreateAgain) return form("scene.note_creates_again");
     return {};
@@ -65,7 +65,7 @@ class NoteWriter {
         std::none_of(clients.begin(), clients.end(), is_deaf)) {
       return {};
     }
-    return forms("scene.note_listener", "scene.note_listener_briefly");
+    return forms({"scene.note_listener", "scene.note_listener_briefly"});
   }
 
   NoteForms of(const recipes::LeaderElectionOptions& election) const {
@@ -74,23 +74,25 @@ class NoteWriter {
       const bool runs_on = carries_on && row_.belief == recipes::Belief::kSuspended;
       return form(runs_on ? "scene.note_job_not_canceled" : "scene.note_job_canceling");
     }
-    if (carries_on) return forms("scene.note_carries_on", "scene.note_carries_on_briefly");
+    if (carries_on) return forms({"scene.note_carries_on", "scene.note_carries_on_briefly"});
     const recipes::JobPlan& job = member_.spec->job;
     if (election.term != recipes::Term::kWhileWorking || election.rounds < 2 || job.until_told) return {};
     const std::string turn = span(job.work_us * std::max<int64_t>(std::ssize(job.writes), 1));
-    return {i18n::tr(input_.language, "scene.note_turn", turn), turn};
+    NoteForms note = {i18n::tr(input_.language, "scene.note_turn", turn)};
+    if (row_.belief == recipes::Belief::kHolding) note.push_back(turn);  // Below "waiting", it would read as the wait.
+    return note;
   }
 
   NoteForms of(const recipes::SemaphoreOptions& semaphore) const {
     if (semaphore.crowd == recipes::Crowd::kWatchPredecessor) {
-      return forms("scene.note_watches_predecessor", "scene.note_watches_predecessor_briefly");
+      return forms({"scene.note_watches_predecessor", "scene.note_watches_predecessor_briefly"});
     }
     return semaphore.crowd == recipes::Crowd::kWatchAll ? form("scene.note_watches_all") : NoteForms();
   }
 
   NoteForms of(const recipes::ConfigWatchOptions& config) const {
     if (config.poll_us > 0) return {i18n::tr(input_.language, "scene.note_polls", span(config.poll_us))};
-    if (config.watch_apart) return forms("scene.note_watch_apart", "scene.note_watch_apart_briefly");
+    if (config.watch_apart) return forms({"scene.note_watch_apart", "scene.note_watch_apart_briefly"});
     if (config.watch_once) return form("scene.note_watch_once");
     if (config.any_version) return form("scene.note_any_version");
     return config.no_check ? form("scene.note_no_validation") : NoteForms();
@@ -134,7 +136,11 @@ class NoteWriter {
   }
   std::string span(TimeUs span_us) const { return span_text(span_us, input_.language); }
   NoteForms form(i18n::Key key) const { return {std::string(i18n::message(input_.language, key))}; }
-  NoteForms forms(i18n::Key whole, i18n::Key brief) const { return {form(whole).front(), form(brief).front()}; }
+  NoteForms forms(std::initializer_list<i18n::Key> keys) const {
+    NoteForms note;
+    for (const i18n::Key key : keys) note.emplace_back(i18n::message(input_.language, key));
+    return note;
+  }
 
   const StageInput& input_;
   const Member& member_;

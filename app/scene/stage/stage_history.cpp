@@ -185,16 +185,6 @@ bool has_acted_on(const StageInput& input, const trace::Event& watch_fired) {
   return false;
 }
 
-bool is_being_notified(const StageInput& input, std::string_view client) {
-  if (searchable_events(input) == 0) return false;
-  const trace::Trace& history = *input.history;
-  const TimeUs now = input.snapshot.time_us;
-  for (int64_t i = history.index_at(now); i >= 0 && history.time_at(i) == now; --i) {
-    if (history.kind_at(i) == trace::EventKind::kWatchFired && history.event(i).data.peer == client) return true;
-  }
-  return false;
-}
-
 bool has_sent_command(const StageInput& input, const Member& member) {
   const auto event = PastEvents(input, member.id).previous({trace::EventKind::kLine, trace::EventKind::kStarted});
   return event && event->kind == trace::EventKind::kLine && event->data.line == member.row->line;
@@ -204,7 +194,8 @@ std::optional<size_t> writes_since_acquired(const StageInput& input, const Membe
   PastEvents events(input, member.id);
   size_t writes = 0;
   while (const auto event = events.previous({trace::EventKind::kLine, trace::EventKind::kAcquired})) {
-    if (event->kind == trace::EventKind::kAcquired) return writes;
+    // The client's row shows the grant one event before the history does, so a create also ends the search.
+    if (event->kind == trace::EventKind::kAcquired || event->data.what == "create") return writes;
     if (event->data.what == "write") ++writes;
   }
   return std::nullopt;

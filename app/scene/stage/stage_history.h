@@ -32,9 +32,6 @@ bool searches_by_guid(const StageInput& input, const Member& member);
 /// Whether the notified client has since acquired the lock, or read the notification and then a reply.
 bool has_acted_on(const StageInput& input, const trace::Event& watch_fired);
 
-/// Whether a watch of the client fires at this very moment, so that its notification may not have been sent yet.
-bool is_being_notified(const StageInput& input, std::string_view client);
-
 /// Whether a console has sent the command at its current line, and waits for the reply.
 bool has_sent_command(const StageInput& input, const Member& member);
 

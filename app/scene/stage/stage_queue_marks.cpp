@@ -19,17 +19,25 @@ bool expects_message(const trace::Snapshot& snapshot, std::string_view client) {
   });
 }
 
-/// As Facts::stuck_waiters, without the clients whose notification or expiry is about to be sent.
+/// As Facts::stuck_waiters, but without a client whose session has ended: it is about to be told.
+bool is_stuck_in(const trace::Snapshot& snapshot, std::string_view client) {
+  const trace::ClientRow* row = trace::find(snapshot.clients, client);
+  if (row == nullptr || row->belief != recipes::Belief::kWaiting) return false;
+  const bool rests = row->process == trace::Process::kRunning && row->connection == trace::Connection::kConnected &&
+                     row->unread == 0 && row->inputs == 0 && !row->at_line && !row->works;
+  const trace::SessionRow* session = trace::find(snapshot.sessions, row->session);
+  if (!rests || session == nullptr || session->life != trace::SessionLife::kLive) return false;
+  const bool watches = std::any_of(snapshot.watches.begin(), snapshot.watches.end(),
+                                   [&](const auto& watch) { return watch.second.session == row->session; });
+  return !watches && !expects_message(snapshot, client);
+}
+
+/// Within a moment, what will wake a client may not have been sent yet. The end of the moment therefore has to agree.
 bool is_stuck(const StageInput& input, const Member& member) {
-  const trace::ClientRow& row = *member.row;
-  const trace::SessionRow* session = trace::find(input.snapshot.sessions, row.session);
-  const bool rests = row.process == trace::Process::kRunning && row.connection == trace::Connection::kConnected &&
-                     row.unread == 0 && row.inputs == 0 && !row.at_line && !row.works;
-  if (row.belief != recipes::Belief::kWaiting || !rests) return false;
-  if (session == nullptr || session->life != trace::SessionLife::kLive) return false;
-  const bool watches = std::any_of(input.snapshot.watches.begin(), input.snapshot.watches.end(),
-                                   [&](const auto& watch) { return watch.second.session == row.session; });
-  return !watches && !expects_message(input.snapshot, member.id) && !is_being_notified(input, member.id);
+  if (!is_stuck_in(input.snapshot, member.id)) return false;
+  if (input.history == nullptr || input.event == nullptr) return true;
+  const int64_t end = input.history->index_at(input.snapshot.time_us);
+  return end <= input.event->index || is_stuck_in(input.history->snapshot(end), member.id);
 }
 
 bool has_acquire_timeout(const Member& member) {
@@ -45,7 +53,7 @@ void mark_stuck(const StageInput& input, const Member& member, ClientView& clien
   client.wake = Wake::kNone;
   client.chip =
       i18n::message(input.language, has_acquire_timeout(member) ? "scene.stuck_until_timeout" : "scene.stuck");
-  client.brief_chip = i18n::message(input.language, "scene.stuck_briefly");
+  client.brief_chip = i18n::message(input.language, "scene.stuck_no_watch");
   client.tooltip += "\n" + client.chip;
 }
 
