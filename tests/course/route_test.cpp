@@ -87,6 +87,7 @@ TEST_CASE("each mistake in a route gets one error that names its place") {
       {"/segments/1/steps", "[5]", "/segments/1/steps/0", "already differs"},
       {"/segments/1/steps/0/predict", "2", "/segments/1/steps/0/predict", "has no question"},
       {"/segments/1/action", "null", "/segments/1", "action"},
+      {"", R"({"segments": [{"title": {"zh": "短", "en": "Short"}, "steps": [1]}]})", "", "at least two steps"},
       {"/compare", "null", "", "compare"},
       {"/compare/left/segment", "3", "/compare/left/segment", "from 1 to 2"},
       {"/compare/left/text/en", R"("{/clients/Z/belief}")", "/compare/left/text", "Z"},

@@ -28,6 +28,7 @@ class RouteReader {
     const Json& segments = route.at("segments");
     for (size_t i = 0; i < segments.size(); ++i) read_segment(segments.at(i), place.at("segments").at(i));
     if (!problems_.empty()) return problems_;
+    if (step_count(route_) < 2) complain(place, i18n::diagnostic("error.route.too_short"));
     if (route.contains("compare")) {
       for (const char* side : {"left", "right"}) read_side(route.at("compare").at(side), place.at("compare").at(side));
     } else if (segments.size() > 1) {

@@ -8,6 +8,7 @@
 #include "gui/controllers/signals.h"
 #include "gui/gui.h"
 #include "gui/model/commands/live.h"
+#include "gui/model/commands/navigation.h"
 #include "gui/model/commands/study.h"
 #include "gui/model/learner.h"
 #include "gui/route/lesson_position.h"
@@ -34,6 +35,7 @@ class RouteController final : public Controller {
       if (!std::exchange(view_.help, false)) state_.comparison.reset();
     });
     on<cmd::Continue>([this] { state_.comparison.reset(); });
+    on<cmd::ShowPage>([this] { state_.comparison.reset(); });
     on<cmd::AnswerSkipped>([this] { answer_skipped(); });
     on<cmd::StartLive>([this] { before_live_run(); });
   }
@@ -42,6 +44,11 @@ class RouteController final : public Controller {
     const std::optional<size_t> segment = document().segment();
     if (!segment || std::exchange(lesson_, document().lesson()) != document().lesson()) forget_runs();
     if (std::exchange(stays_live_, false) && segment) show({*segment, document().session()->beat()});
+    if (segment && runs_.target() && runs_.note_failure(*segment, tape())) {
+      const size_t step = view_.playback.skip_to.value_or(document().session()->beat());
+      switch_to(*segment, {});
+      workspace_.run(cmd::SkipToStep{step});
+    }
     const bool live = document().world() == World::kLive;
     if (live || !segment || !runs_.why_simulated(lesson(), *segment))
       runs_.run_on(live ? std::optional(view_.connect.target) : std::nullopt);

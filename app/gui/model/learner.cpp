@@ -38,7 +38,9 @@ bool is_complete(const Document& document, const LessonProgress& lesson) {
   const bool studied = document.segment()
                            ? static_cast<size_t>(lesson.route_steps) >= course::step_count(document.lesson()->route)
                            : static_cast<size_t>(lesson.parts) > step && step > 0 && document.session()->at_last();
-  return studied && (!document.stops_for_verdicts() || skipped_questions(document, lesson).empty());
+  if (!studied || !document.stops_for_verdicts()) return studied;
+  const StepCounter counter = step_counter(document);  // A fault can end the run before the remaining steps.
+  return (document.segment() || counter.number == counter.total) && skipped_questions(document, lesson).empty();
 }
 
 course::LessonPlace place_in(const Document& document, const course::LessonPlace& before) {
@@ -136,8 +138,9 @@ void Learner::follow_lesson(const Document& document, bool went_on) {
   const bool stepped = same && went_on && step > before;
   if (stepped && before <= studied) studied = std::max(studied, step + 1);
   if (!lesson.finished && is_complete(document, lesson)) lesson.finished = today_;
-  // A jump ahead, or a link to some moment, does not move the learner's place.
-  const bool keeps_place = on_route ? step < studied : stepped || (same && step < before && !known.place.on_route);
+  // Only stepping moves the learner's place. A jump, a link or a restart does not.
+  const bool stepped_back = same && step + 1 == before && on_route == known.place.on_route;
+  const bool keeps_place = (stepped || stepped_back) && (!on_route || step < studied);
   if (document.stops_for_verdicts() && keeps_place) lesson.place = place_in(document, known.place);
   if (lesson == known) return;
   lesson.turn = next_turn(progress());

@@ -4,7 +4,9 @@
 
 #include "course/lesson/route.h"
 #include "gui/model/commands/lesson.h"
+#include "gui/model/commands/navigation.h"
 #include "gui/model/commands/study.h"
+#include "gui/model/home.h"
 #include "gui/route/route_commands.h"
 #include "gui/side_by_side/pair_commands.h"
 #include "gui/side_by_side/side_by_side.h"
@@ -24,6 +26,8 @@ std::vector<BindingGroup> make_comparison_keys(bool presenting) {
     for (const char* key : {"right", "down", "space"}) bind(key, cmd::NextStep{}, "gui.next");
   } else {
     bind("w", cmd::Continue{}, "gui.go_on");
+    bind("y", cmd::ShowPage{Page::kChapter}, "gui.read_chapter");
+    bind("ctrl+h", cmd::ShowPage{kHomePage}, "home.title");
   }
   bind("shift+c", cmd::OpenPair{}, "route.play_both");
   return {lesson, pair_keys(presenting).back()};  // The last group has the display keys.

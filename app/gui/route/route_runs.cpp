@@ -5,6 +5,7 @@
 
 #include "course/lesson/route.h"
 #include "gui/model/paced_tape.h"
+#include "i18n/messages.h"
 
 namespace lockstep::gui {
 
@@ -15,9 +16,23 @@ void RouteRuns::run_on(const std::optional<LiveTarget>& target) {
 
 std::optional<scenario::Text> RouteRuns::why_simulated(const course::Lesson& lesson, size_t segment) const {
   if (!target_) return std::nullopt;
+  if (const auto failure = failures_.find(segment); failure != failures_.end())
+    return i18n::both("gui.live_failed", failure->second);
   const std::optional<size_t> variant = lesson.route.segments[segment].variant;
   if (auto why = course::why_not_live(lesson, variant, target_->servers())) return why;
   return target_->curator ? scenario::why_not_curator(course::scenario_of(lesson, variant)) : std::nullopt;
+}
+
+void RouteRuns::clear() {
+  runs_.clear();
+  failures_.clear();
+}
+
+bool RouteRuns::note_failure(size_t segment, const Tape& tape) {
+  const std::optional<LiveStatus> status = tape.runs_by_itself() ? std::nullopt : tape.live_status();
+  if (!status || status->state != LiveState::kFailed) return false;
+  failures_[segment] = status->error;
+  return true;
 }
 
 LessonRun RouteRuns::take(const course::Lesson& lesson, size_t segment) {
@@ -33,8 +48,10 @@ Tape* RouteRuns::tape_of(size_t segment) const {
 }
 
 void RouteRuns::record_ahead(const Document& document) {
-  for (const auto& [segment, run] : runs_) {
-    if (run.tape != nullptr) run.tape->poll();
+  for (auto& [segment, run] : runs_) {
+    if (run.tape == nullptr) continue;
+    run.tape->poll();
+    if (note_failure(segment, *run.tape)) run = {};
   }
   // One run at a time: lessons depend on real timers, which a second set of servers would disturb.
   if (!target_ || is_recording() || document.tape().runs_by_itself()) return;

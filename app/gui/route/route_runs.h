@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <map>
 #include <optional>
+#include <string>
 
 #include "gui/model/document.h"
 
@@ -14,10 +15,13 @@ class RouteRuns {
   /// Where segments run from now on; nullopt: in the simulator. A change discards all runs.
   void run_on(const std::optional<LiveTarget>& target);
   const std::optional<LiveTarget>& target() const { return target_; }
-  void clear() { runs_.clear(); }
+  void clear();
 
   /// Why the segment is simulated although the route runs live.
   std::optional<scenario::Text> why_simulated(const course::Lesson& lesson, size_t segment) const;
+
+  /// True if this live run of the segment has failed. The segment is simulated from then on.
+  bool note_failure(size_t segment, const Tape& tape);
 
   void keep(size_t segment, LessonRun run) { runs_[segment] = std::move(run); }
   /// The segment's run as it was left. Otherwise a new live run, or an empty one that is to be simulated.
@@ -32,6 +36,7 @@ class RouteRuns {
  private:
   std::optional<LiveTarget> target_;
   std::map<size_t, LessonRun> runs_;
+  std::map<size_t, std::string> failures_;  // by segment
 };
 
 }  // namespace lockstep::gui

@@ -59,7 +59,7 @@ void draw_claims(const Frame& frame, const course::Session& session) {
   const auto& claims = session.lesson().claims;
   if (claims.empty()) return;
   heading(ui, frame.words("gui.claims") + "  ·  " + frame.words("gui.claims_note"));
-  if (frame.view.interactive && session.has_open_question())
+  if (frame.view.interactive && (session.has_open_question() || next_segment(frame.document) != nullptr))
     return paragraph(ui, frame.word("gui.claims_hidden"), kDimText);
   for (size_t i = 0; i < claims.size(); ++i) {
     if (const auto why = frame.document.why_unverified(claims[i])) {
@@ -280,7 +280,7 @@ class LessonTab final : public TabContent {
     draw_steps(frame, *session);
     if (needs_variants(frame.document, frame.view)) {
       draw_claims(frame, *session);
-      if (session->at_last()) draw_sweeps(frame, session->lesson());
+      if (frame.document.at_lesson_end()) draw_sweeps(frame, session->lesson());
       draw_variants(frame, *session);
     }
     draw_edit_in_sandbox(frame);

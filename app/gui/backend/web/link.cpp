@@ -105,7 +105,7 @@ std::string link_to(const App& app) {
     link += "&route=" + std::to_string(saved_step(document) + 1);
   } else if (session != nullptr) {
     if (const auto variant = session->variant()) link += "&variant=" + session->lesson().variants[*variant].id;
-    const std::vector<size_t> steps = steps_in(session->lesson(), session->variant());
+    const std::vector<size_t> steps = steps_in(*document.lesson(), session->variant());
     link += "&step=" + std::to_string(std::upper_bound(steps.begin(), steps.end(), session->beat()) - steps.begin());
   }
   return link + "&lang=" + (app.view().chinese() ? "zh" : "en");
