@@ -8,6 +8,9 @@
 
 #include "course/catalog/shelf.h"
 #include "course/lesson/evidence.h"
+#include "course/lesson/reading.h"
+#include "course/lesson/route.h"
+#include "play/run.h"
 #include "scenario/reading.h"
 #include "scene/faults.h"
 #include "scene/lesson_run.h"
@@ -67,14 +70,20 @@ TEST_CASE("at the window's sizes every lesson step shows its focus, keeps its te
     for (size_t i = 0; i <= lesson->variants.size(); ++i) {
       const std::optional<size_t> variant = i == 0 ? std::nullopt : std::optional(i - 1);
       const std::string name = i == 0 ? "" : lesson->variants[i - 1].id;
-      INFO(lesson->id << " " << name);
       const LessonRun run(id, name);
-      course::Evidence evidence(lesson, variant);
-      evidence.read(run.trace(), true);
-      for (StageOptions options : stages) {
-        for (const trace::Language language : {trace::Language::kEn, trace::Language::kZh}) {
-          options.language = language;
-          check_lesson_steps(lesson, variant, options, run, evidence);
+      std::vector<LessonPtr> tellings = {lesson};
+      for (size_t k = 0; k < lesson->route.segments.size(); ++k) {
+        if (lesson->route.segments[k].variant == variant) tellings.push_back(course::segment_lesson(*lesson, k));
+      }
+      for (const LessonPtr& told : tellings) {
+        INFO(lesson->id << " " << name << (told == lesson ? "" : ", on the route"));
+        course::Evidence evidence(told, variant);
+        evidence.read(run.trace(), true);
+        for (StageOptions options : stages) {
+          for (const trace::Language language : {trace::Language::kEn, trace::Language::kZh}) {
+            options.language = language;
+            check_lesson_steps(told, variant, options, run, evidence);
+          }
         }
       }
     }

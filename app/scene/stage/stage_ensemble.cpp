@@ -124,15 +124,17 @@ void draw_cut(Canvas& canvas, const Band& band, const ServerView& server, Point 
 void draw_words(Canvas& canvas, const Band& band, const ServerView& server, Rect inner, const CardLook& look) {
   const Sizes& s = band.layout.sizes;
   const Rect first = {inner.x, inner.y, inner.w, s.small_h};
-  const float right = draw_clients(canvas, s, server, first);
+  float right = draw_clients(canvas, s, server, first);
   float x = first.x + canvas.text({first.x, first.y, right - first.x, s.small_h}, server.id,
                                   {.size = s.small_bold, .ink = ink(Role::kText)});
   x += 0.6f * s.u;
+  const float faults = draw_redis_faults(canvas, band, server.id, {x, first.y, right - x, first.h});
+  right -= faults;
   const std::string_view title =
       canvas.first_fitting({server.title, server.brief_title, server.briefest_title}, s.small_bold, right - x);
   // That a server follows goes without saying where there is no room to say it.
   const bool unsaid =
-      server.up && server.role == ServerRole::kFollowing && canvas.width(title, s.small_bold) > right - x;
+      server.up && (server.role == ServerRole::kFollowing || faults > 0) && canvas.width(title, s.small_bold) > right - x;
   if (!unsaid) canvas.text({x, first.y, right - x, s.small_h}, title, {.size = s.small_bold, .ink = look.title});
   const Rect second = {inner.x, inner.y + s.small_h, inner.w, s.small_h};
   if (draw_redis_key(canvas, band, server.id, second)) return;

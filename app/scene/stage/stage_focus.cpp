@@ -1,5 +1,7 @@
 #include "scene/stage/stage_focus.h"
 
+#include <algorithm>
+
 #include "scene/stage/stage_bands.h"
 
 namespace lockstep::scene {
@@ -20,12 +22,24 @@ void outline_focus(Scene& scene, const Sizes& sizes, std::string_view pointer) {
   const Region* focus = focused_region(scene, pointer);
   if (focus == nullptr) return;
   const float u = sizes.u;
+  // The text colour has the highest contrast in every theme, and is neither a client's colour nor a status.
+  const bool title_line = focus->id.starts_with("resource/") && focus->rect.h < 2 * sizes.small_h;
+  if (title_line || focus->id.starts_with("ledger/") || focus->id.starts_with("task/")) {
+    // A line of a table has neighbors directly above and below, so its outline stays within its height.
+    const float width = 0.14F * u;
+    const Rect line = {focus->rect.x - 0.3F * u, focus->rect.y + width / 2, focus->rect.w + 0.6F * u,
+                       focus->rect.h - width};
+    scene.shapes.emplace_back(Box{.rect = line, .radius = 0.35F * u, .stroke = {ink(Role::kText), width}});
+    return;
+  }
   const bool card = focus->id.starts_with("client/");
   const float dx = (focus->id.starts_with("session/") ? 0.45F : 0.32F) * u;
   const float dy = (card ? 0.32F : 0.14F) * u;
-  const Rect rect = {focus->rect.x - dx, focus->rect.y - dy, focus->rect.w + 2 * dx, focus->rect.h + 2 * dy};
+  const float margin = 0.45F * u;  // keeps the halo inside the scene
+  const float left = std::max(focus->rect.x - dx, margin);
+  const float right = std::min(focus->rect.right() + dx, scene.size.w - margin);
+  const Rect rect = {left, focus->rect.y - dy, right - left, focus->rect.h + 2 * dy};
   const float radius = (card ? 0.9F : 0.5F) * u;
-  // The text colour has the highest contrast in every theme, and is neither a client's colour nor a status.
   scene.shapes.emplace_back(
       Box{.rect = rect.inset(-0.2F * u), .radius = radius + 0.2F * u, .stroke = {ink(Role::kText, 0.2F), 0.3F * u}});
   scene.shapes.emplace_back(Box{.rect = rect, .radius = radius, .stroke = {ink(Role::kText), 0.2F * u}});

@@ -40,7 +40,8 @@ void label_resource_messages(const StageInput& input, StageModel& model) {
     if (!view.with_resource) continue;
     const trace::MessageRow& message = *trace::find(input.snapshot.messages, view.id);
     const std::string& client = model.columns[view.column].client.id;
-    view.off_subject = !is_step_subject(input, message, client);
+    const bool delayed_write = view.blocked && (message.what == "write" || message.what == "add");
+    view.off_subject = !delayed_write && !is_step_subject(input, message, client);
     if (std::string label = resource_label(input.language, message); !label.empty()) view.label = std::move(label);
     if (message.token >= 0 && !model.ledger.token_head.empty())
       view.second = model.ledger.token_head + " " + trace::token_text(message.token);
@@ -48,6 +49,8 @@ void label_resource_messages(const StageInput& input, StageModel& model) {
       view.label = i18n::tr(input.language, "scene.reply_to", client, view.label);
       continue;
     }
+    view.brief_second = client;
+    add_part(view.brief_second, view.second);
     std::string second = i18n::tr(input.language, "scene.request_from", client);
     add_part(second, view.second);
     view.second = std::move(second);

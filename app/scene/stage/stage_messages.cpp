@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "i18n/messages.h"
+
 namespace lockstep::scene {
 namespace {
 
@@ -37,7 +39,7 @@ void draw_subjects(Canvas& canvas, const Band& band, const std::vector<const Mes
       if (placed.more == 1) placed.more = 0;
       const float wanted = canvas.width(message.label + (placed.more > 0 ? " +00" : ""), s.small) + padding;
       const float lacking = std::max(0.0f, wanted - (room.right - room.left));
-      const Rect& wires = band.layout.wires;
+      const Rect wires = {band.layout.pad, 0, band.layout.wires.w - band.layout.pad, 0};
       room.left = std::max(wires.x, room.left - (message.to_client ? 0 : lacking));
       room.right = std::min(wires.right(), std::max(room.right, room.left + wanted));
       room.left = std::max(wires.x, std::min(room.left, room.right - wanted));
@@ -49,7 +51,30 @@ void draw_subjects(Canvas& canvas, const Band& band, const std::vector<const Mes
   }
 }
 
+bool are_all_pings(const std::vector<const MessageView*>& messages) {
+  return std::all_of(messages.begin(), messages.end(), [](const MessageView* message) { return message->ping; });
+}
+
+bool is_labeled(const MessageView& message, bool only_pings, bool cut) {
+  if (message.emphasis == Emphasis::kSubject) return !message.ping || (only_pings && !cut);
+  return message.emphasis == Emphasis::kNormal && !cut;
+}
+
+std::string shortened_label(std::string label, trace::Language language) {
+  const std::string_view closed = i18n::message(language, "scene.message_fin");
+  if (const size_t at = label.find(closed); at != std::string::npos)
+    return label.replace(at, closed.size(), i18n::message(language, "scene.message_fin_briefly"));
+  // "NodeDeleted" and "getChildren" are told apart by their ends.
+  return label.substr(label.starts_with("Node") ? 4 : label.starts_with("get") ? 3 : 0);
+}
+
 }  // namespace
+
+bool has_labels(const std::vector<const MessageView*>& messages, bool cut) {
+  const bool only_pings = are_all_pings(messages);
+  return std::any_of(messages.begin(), messages.end(),
+                     [&](const MessageView* message) { return is_labeled(*message, only_pings, cut); });
+}
 
 void draw_message_dot(Canvas& canvas, const Band& band, const std::string& id, const std::string& tooltip, Point at,
                       Ink color) {
@@ -61,12 +86,12 @@ void draw_message_dot(Canvas& canvas, const Band& band, const std::string& id, c
 
 void draw_wire_messages(Canvas& canvas, const Band& band, const std::vector<const MessageView*>& messages,
                         const Track& track, bool cut) {
-  const bool only_pings = std::all_of(messages.begin(), messages.end(), [](const MessageView* m) { return m->ping; });
+  const bool only_pings = are_all_pings(messages);
+  const bool has_room = std::abs(track.to - track.from) >= 0.9f * track.capsule_h;
   std::vector<const MessageView*> dots;
   std::vector<const MessageView*> labeled;
   for (const MessageView* message : messages) {
-    const bool subject = message->emphasis == Emphasis::kSubject && (!message->ping || (only_pings && !cut));
-    (subject || (message->emphasis == Emphasis::kNormal && !cut) ? labeled : dots).push_back(message);
+    (is_labeled(*message, only_pings, cut) && (has_room || !message->blocked) ? labeled : dots).push_back(message);
   }
   draw_dots(canvas, band, dots, track);
   if (labeled.empty()) return;
@@ -115,14 +140,15 @@ void draw_capsule(Canvas& canvas, const Band& band, const Placed& placed, const 
   const float margin = (band.layout.narrow ? 0.15f : 0.4f) * s.u;
   const float inner = width - 2 * margin;
   float y = rect.center().y - (two_lines ? s.small_h : s.small_h / 2);
-  // "NodeDeleted" and "getChildren" are told apart by their ends.
-  const size_t prefix = label.starts_with("Node") ? 4 : label.starts_with("get") ? 3 : 0;
   canvas.text({rect.x + margin, y, inner, s.small_h},
-              canvas.first_fitting({label, std::string_view(label).substr(prefix)}, s.small, inner),
+              canvas.first_fitting({label, shortened_label(label, band.language)}, s.small, inner),
               {.size = s.small, .ink = ink(quiet ? Role::kTextDim : Role::kText), .align = Align::kCenter});
   if (two_lines) {
     y += s.small_h;
-    canvas.text({rect.x + margin, y, inner, s.small_h}, message.second,
+    const std::string_view brief = message.brief_second;
+    const std::string_view last_word = brief.substr(brief.rfind(' ') + 1);  // the token's number
+    canvas.text({rect.x + margin, y, inner, s.small_h},
+                canvas.first_fitting({message.second, brief, last_word}, s.small, inner),
                 {.size = s.small, .ink = ink(message.blocked ? Role::kWarn : Role::kTextDim), .align = Align::kCenter});
   }
   canvas.close();

@@ -35,6 +35,9 @@ constexpr float kDimmedOpacity = 0.45f;
 void draw_message_dot(Canvas& canvas, const Band& band, const std::string& id, const std::string& tooltip, Point at,
                       Ink color);
 
+/// Whether draw_wire_messages labels any of these messages, given enough room.
+bool has_labels(const std::vector<const MessageView*>& messages, bool cut);
+
 /// Draws the messages on one of a client's wires, the first sent first. Dimmed messages are dots, and so are those on
 /// a cut wire unless they are the step's subject. The subject's label may extend beyond the track's sides.
 void draw_wire_messages(Canvas& canvas, const Band& band, const std::vector<const MessageView*>& messages,

@@ -149,6 +149,7 @@ struct MessageView {
   Emphasis emphasis = Emphasis::kNormal;
   std::string node = {};  ///< name of the znode or key that it is about; set only if there is a focus
   bool off_subject = false;  ///< with a resource: the lesson step is about something else
+  std::string brief_second = {};
 };
 
 /// A link that is cut or held.

@@ -7,6 +7,16 @@
 namespace lockstep::scene {
 namespace {
 
+/// The result in the longest form that fits. As a last resort, Redlock's rarest replies are left to the tooltip.
+std::string fitting_result(const Canvas& canvas, const RequestLine& command, FontSize font, float room) {
+  std::string text(canvas.first_fitting({command.result, command.brief_result}, font, room));
+  for (size_t end = text.rfind(" · "); end != std::string::npos && end > 0 && canvas.width(text, font) > room;
+       end = text.rfind(" · ", end - 1)) {
+    text.replace(end, std::string::npos, " · …");
+  }
+  return text;
+}
+
 void draw_command(Canvas& canvas, const Sizes& s, const RequestLine& command, Rect rect) {
   canvas.open("client/" + command.who + "/command", rect, command.tooltip);
   canvas.box(rect, 0.35F * s.u, ink(Role::kCard), {ink(Role::kLine), 0.08F * s.u});
@@ -19,7 +29,7 @@ void draw_command(Canvas& canvas, const Sizes& s, const RequestLine& command, Re
   line = {line.x + 1.2F * s.u, line.bottom(), line.w - 1.2F * s.u, line.h};
   draw_outcome_mark(canvas, s, command.outcome, {line.x - 0.8F * s.u, line.center().y});
   const FontSize font = command.outcome == RequestOutcome::kNeutral ? s.small : s.small_bold;
-  canvas.text(line, canvas.first_fitting({command.result, command.brief_result}, font, line.w),
+  canvas.text(line, fitting_result(canvas, command, font, line.w),
               {.size = font, .ink = ink(outcome_role(command.outcome))});
   canvas.close();
 }
@@ -86,6 +96,26 @@ void draw_redis_column(Canvas& canvas, const Band& band, size_t column) {
   if (!command.request.empty()) draw_command(canvas, s, command, rect);
   rect.y += height + gap;
   draw_own_key(canvas, band, band.model.columns[column].client, band.model.redis.values[column], rect);
+}
+
+float draw_redis_faults(Canvas& canvas, const Band& band, std::string_view server, Rect line) {
+  const Sizes& s = band.layout.sizes;
+  const float padding = 0.5F * s.u;
+  float right = line.right();
+  for (const RedisFaultView& fault : band.model.redis.faults) {
+    if (fault.server != server) continue;
+    const float room = right - line.x - padding;
+    const std::string_view text = canvas.first_fitting({fault.text, fault.brief_text}, s.small_bold, room);
+    const float width = canvas.width(text, s.small_bold) + padding;
+    if (width > right - line.x) break;
+    const Rect tag = {right - width, line.y, width, line.h};
+    canvas.open_floating(fault.id, tag, fault.text);
+    canvas.box(tag, 0.3F * s.u, ink(Role::kWarnWash), {ink(Role::kWarn), 0.08F * s.u});
+    canvas.text(tag, text, {.size = s.small_bold, .ink = ink(Role::kWarn), .align = Align::kCenter});
+    canvas.close();
+    right = tag.x - 0.2F * s.u;
+  }
+  return line.right() - right;
 }
 
 bool draw_redis_key(Canvas& canvas, const Band& band, std::string_view server, Rect line) {

@@ -142,6 +142,7 @@ struct RedisResult {
   std::string reply = {};  ///< "OK", "(nil)", "returned 0", or why there is no reply
   std::string meaning = {};
   RequestOutcome outcome = RequestOutcome::kNeutral;
+  TimeUs ran_us = -1;  ///< when the server ran it; -1: it has not
 };
 
 /// `other` is the client that had the key, if that was not the sender.
@@ -190,7 +191,9 @@ RedisResult result_of(const StageInput& input, const RedisHistory& history, Redi
   const std::string reply = history.reply_to(*arrival);
   if (reply.empty()) return unanswered("scene.redis_no_reply", RequestOutcome::kNeutral);
   const std::string owner = history.owner_before(*arrival);
-  return interpret_reply(input.language, command, reply, owner == sent.lane ? std::string() : owner);
+  RedisResult result = interpret_reply(input.language, command, reply, owner == sent.lane ? std::string() : owner);
+  result.ran_us = arrival->time_us;
+  return result;
 }
 
 /// Groups the servers by their reply: "OK: r1 r2 r3 · (nil): r4 r5". The most common reply comes first.
@@ -246,8 +249,12 @@ RequestLine command_line(const StageInput& input, const RedisHistory& history, c
     line.brief_result = result.meaning;
   }
   constexpr TimeUs kAgeShownAfter = 100 * kMillisecond;
-  if (const TimeUs age = between(sent.front().time_us, now_of(input)); age >= kAgeShownAfter)
-    line.age = i18n::tr(input.language, "scene.redis_sent_ago", span_text(age, input.language));
+  TimeUs ran_us = -1;
+  for (const RedisResult& result : results) ran_us = std::max(ran_us, result.ran_us);
+  if (const TimeUs age = between(ran_us < 0 ? sent.front().time_us : ran_us, now_of(input)); age >= kAgeShownAfter) {
+    line.age = i18n::tr(input.language, ran_us < 0 ? "scene.redis_sent_ago" : "scene.redis_ran_ago",
+                        span_text(age, input.language));
+  }
   line.tooltip = i18n::tr(input.language, "scene.redis_latest", line.who) + "\n" + line.request + "\n" + line.result;
   if (command == RedisCommand::kReleaseScript)
     line.tooltip.append("\n").append(redis::source_of(redis::Script::kDeleteIfMine));
@@ -283,6 +290,7 @@ std::string own_value(const StageInput& input, std::string_view client) {
 void add_redis_view(const StageInput& input, const Census& census, StageModel& model) {
   if (!model.by_redis) return;
   add_keys(input, census, model);
+  add_redis_faults(input, model);
   const RedisHistory history(input);
   const bool few_clients = input.snapshot.clients.size() <= kUnfoldedClientsMax;
   for (const ColumnView& column : model.columns) {

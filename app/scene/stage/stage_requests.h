@@ -53,10 +53,19 @@ struct RedisKeyView {
   std::string ttl = {};    ///< the time that is left
 };
 
+/// A Redis server's clock jump, or a blocked link between it and a client.
+struct RedisFaultView {
+  std::string server = {};
+  std::string id = {};  ///< of its region
+  std::string text = {};
+  std::string brief_text = {};
+};
+
 struct RedisView {
   std::vector<RedisKeyView> keys = {};     ///< of the running servers that have the key
   std::vector<std::string> values = {};    ///< by column: the value of the client's key; empty: it has none
   std::vector<RequestLine> commands = {};  ///< by column: the client's latest command; empty request: none
+  std::vector<RedisFaultView> faults = {};
 };
 
 }  // namespace lockstep::scene

@@ -33,6 +33,8 @@ RequestLog znode_write_log(const StageInput& input, const Census& census);
 void label_resource_messages(const StageInput& input, StageModel& model);
 /// Adds the keys and the clients' latest commands, and spells out the commands in flight.
 void add_redis_view(const StageInput& input, const Census& census, StageModel& model);
+/// Adds the clock jumps, and the blocked links to Redis servers that no client's wire shows.
+void add_redis_faults(const StageInput& input, StageModel& model);
 
 Role outcome_role(RequestOutcome outcome);
 /// The background of a row or card that shows this outcome.
@@ -42,6 +44,8 @@ void draw_request_log(Canvas& canvas, const Band& band, const RequestLog& log, R
 
 /// A client's latest command and its key, in its column of the Redis band.
 void draw_redis_column(Canvas& canvas, const Band& band, size_t column);
+/// Tags for a server's faults, at the right end of a line of its card. Returns the width taken.
+float draw_redis_faults(Canvas& canvas, const Band& band, std::string_view server, Rect line);
 /// The key on one of several servers, as a line of its card. Returns false if the server has none.
 bool draw_redis_key(Canvas& canvas, const Band& band, std::string_view server, Rect line);
 

@@ -72,14 +72,29 @@ struct BlockMark {
   std::string_view text;  ///< empty: there is only room for a cross
 };
 
+float queued_label_height(const Sizes& s) { return s.small_h + 0.1f * s.u; }
+
+/// A single wire's mark lies past its middle and a shared one in the middle, unless waiting labels need more room.
+float mark_y(const Band& band, const BlockView& block, bool shared, float height) {
+  const Sizes& s = band.layout.sizes;
+  const Rect wires = vertical_part(band.layout);
+  const auto labeled = [&](bool to_client) {
+    return shared ? has_labels(messages_on(band.model, block.column, to_client), block.cut)
+                  : to_client == block.to_client;
+  };
+  const float needed = std::min(queued_label_height(s) + 0.2f * s.u + height / 2, wires.h - height / 2);
+  float y = (shared ? 0.5f : block.to_client ? 0.27f : 0.73f) * wires.h;
+  if (labeled(true)) y = std::min(y, wires.h - needed);
+  if (labeled(false)) y = std::max(y, needed);
+  return wires.y + y;
+}
+
 BlockMark mark_of(const Canvas& canvas, const Band& band, const BlockView& block, bool shared) {
   const Sizes& s = band.layout.sizes;
   const ColumnPlace& cell = band.layout.columns[block.column];
-  const Rect wires = vertical_part(band.layout);
   const float height = s.small_h + 0.2f * s.u;
-  // A single wire's mark lies past its middle, where no message gets.
-  const float part = shared ? 0.5f : block.to_client ? 0.27f : 0.73f;
-  const Point center = {shared ? cell.x + cell.w / 2 : wire_x(cell, block.to_client), wires.y + part * wires.h};
+  const Point center = {shared ? cell.x + cell.w / 2 : wire_x(cell, block.to_client),
+                        mark_y(band, block, shared, height)};
   const float room = cell.card_w / 2 - (shared ? 0.8f * s.u : 0);
   BlockMark mark;
   mark.text = canvas.first_fitting({block.cut ? i18n::message(band.language, "scene.network_cut") : "", block.text},
@@ -243,11 +258,17 @@ void draw_traffic(Canvas& canvas, const Band& band, size_t column, bool to_clien
     (to_client ? track.to : track.from) += s.small_h;
   }
   const BlockView* block = block_on(band.model, column, to_client);
-  if (block) track.to = track.from + (track.to - track.from) * 0.5f;
-  if (block && shares_mark(band, column)) {  // Capsules stay beside the sign.
-    const Rect sign = mark_of(canvas, band, *block, true).sign.inset(-0.2f * s.u);
-    if (to_client) track.left = std::min(sign.right(), track.x);
-    if (!to_client) track.right = std::max(sign.x, track.x);
+  if (block) {  // Messages wait in front of the mark.
+    const bool shared = shares_mark(band, column);
+    const Rect sign = mark_of(canvas, band, *block, shared).sign;
+    track.capsule_h = queued_label_height(s);
+    track.from = to_client ? wires.bottom() - 0.1f * s.u : wires.y + 0.1f * s.u;
+    track.to = to_client ? std::min(sign.bottom(), track.from - 0.01f) : std::max(sign.y, track.from + 0.01f);
+    if (shared) {  // The two directions wait on different sides of it.
+      const ColumnPlace& cell = band.layout.columns[column];
+      track.left = cell.x + 0.15f * s.u;
+      track.right = cell.x + cell.w - 0.15f * s.u;
+    }
   }
   draw_wire_messages(canvas, band, messages_on(band.model, column, to_client), track, block && block->cut);
 }
