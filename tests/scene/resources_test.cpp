@@ -189,7 +189,7 @@ TEST_CASE("writes that ZooKeeper rejects are listed with the reason") {
              Contains("set /site 3 accepted") && Contains("set /site 2") && Contains("lock node is gone"));
   const ResourceRun versioned("L25-compare-and-set", "version");
   CHECK_THAT(text_in(versioned.stage(versioned.last()), "znode-writes"),
-             Contains("wrong version") && Contains("set -v 1 /site 2 accepted"));
+             Contains("wrong version") && Contains("set -v 1 /site 2 stale write accepted"));
   const ResourceRun config("L34-configuration");
   CHECK_THAT(text_in(config.stage(config.first(EventKind::kFailedRequest, "setData", "B")), "znode-writes"),
              Contains("wrong version"));

@@ -274,6 +274,28 @@ void draw_partition(Canvas& canvas, const Band& band, const Row& row) {
   canvas.path(std::move(points), {ink(Role::kWarn), 0.14f * band.layout.sizes.u}, 0);
 }
 
+/// A step's focus on a link between servers falls on the partition that cuts it, or else on the wire between them.
+void add_focused_server_link(Canvas& canvas, const Band& band, const Row& row) {
+  const std::string_view link = band.model.focused_link;
+  const std::vector<ServerView>& servers = band.model.servers;
+  const auto place_of = [&](std::string_view id) {
+    return static_cast<size_t>(
+        std::find_if(servers.begin(), servers.end(), [&](const ServerView& one) { return one.id == id; }) -
+        servers.begin());
+  };
+  const size_t from = place_of(link.substr(0, link.find('>')));
+  const size_t to = place_of(link.substr(link.find('>') + 1));
+  const size_t left = std::min(from, to);
+  const size_t right = std::max(from, to);
+  if (left == right || !row.has(right) || band.layout.server_tracks == 0) return;
+  const float gap = gap_between_sides(band);
+  const float height = band.layout.server_track_h;
+  Rect rect = {row.rect.x - 0.75f * gap, row.rect.y, 0.5f * gap, row.rect.h};
+  if (row.has(left)) rect = {row.middle(left), row.wire_y - height / 2, row.middle(right) - row.middle(left), height};
+  canvas.open_floating("link/" + std::string(link), rect, std::string(link));
+  canvas.close();
+}
+
 void draw_side(Canvas& canvas, const Band& band, const Row& row) {
   const Sizes& s = band.layout.sizes;
   const SideView& side = row.side;
@@ -314,6 +336,7 @@ void draw_ensemble(Canvas& canvas, const Band& band) {
   for (size_t number = 0; number < band.model.sides.size(); ++number) {
     const Row row = row_of(band, number);
     if (number > 0) draw_partition(canvas, band, row);
+    add_focused_server_link(canvas, band, row);
     canvas.open("ensemble/" + std::to_string(number), row.rect, row.side.label);
     if (band.layout.server_tracks > 0) draw_side(canvas, band, row);
     for (size_t i = 0; i < row.side.count; ++i) draw_server(canvas, band, row, row.side.first + i);

@@ -25,11 +25,9 @@ void outline_focus(Scene& scene, const Sizes& sizes, std::string_view pointer) {
   // The text colour has the highest contrast in every theme, and is neither a client's colour nor a status.
   const bool title_line = focus->id.starts_with("resource/") && focus->rect.h < 2 * sizes.small_h;
   if (title_line || focus->id.starts_with("ledger/") || focus->id.starts_with("task/")) {
-    // A line of a table has neighbors directly above and below, so its outline stays within its height.
-    const float width = 0.14F * u;
-    const Rect line = {focus->rect.x - 0.3F * u, focus->rect.y + width / 2, focus->rect.w + 0.6F * u,
-                       focus->rect.h - width};
-    scene.shapes.emplace_back(Box{.rect = line, .radius = 0.35F * u, .stroke = {ink(Role::kText), width}});
+    // A line of a table has neighbors directly above and below, so its outline follows its edge and has no halo.
+    const Rect line = {focus->rect.x - 0.3F * u, focus->rect.y, focus->rect.w + 0.6F * u, focus->rect.h};
+    scene.shapes.emplace_back(Box{.rect = line, .radius = 0.35F * u, .stroke = {ink(Role::kText), 0.14F * u}});
     return;
   }
   const bool card = focus->id.starts_with("client/");

@@ -83,6 +83,25 @@ void draw_gutter_capsule(Canvas& canvas, const Band& band, const Placed& placed,
              ink(Role::kBackground, 0.6f));
 }
 
+/// An open link to the resource has no mark of its own, so a step's focus on it falls on its message, or on the trunk.
+void add_focused_link(Canvas& canvas, const Band& band, const std::vector<Placed>& placed, const Track& track) {
+  const StageModel& model = band.model;
+  const std::string& link = model.focused_link;
+  const bool to_client = link.starts_with(model.ledger.resource + ">");
+  if (!to_client && !link.ends_with(">" + model.ledger.resource)) return;
+  if (std::any_of(model.blocks.begin(), model.blocks.end(), [&](const BlockView& block) { return block.link == link; }))
+    return;
+  const std::string client = to_client ? link.substr(link.find('>') + 1) : link.substr(0, link.find('>'));
+  const float u = band.layout.sizes.u;
+  Rect rect = {track.x - 0.5f * u, track.from, u, std::max(track.to - track.from, 1.0f)};
+  for (const Placed& p : placed) {
+    if (p.message->to_client == to_client && model.columns[p.message->column].client.id == client)
+      rect = {track.left, p.y - track.capsule_h / 2, track.right - track.left, track.capsule_h};
+  }
+  canvas.open_floating("link/" + link, rect, link);
+  canvas.close();
+}
+
 }  // namespace
 
 void draw_gutter(Canvas& canvas, const Band& band) {
@@ -117,6 +136,7 @@ void draw_gutter(Canvas& canvas, const Band& band) {
   for (const Placed& p : placed) draw_branch(canvas, band, p);
   draw_label(canvas, band);
   draw_blocks(canvas, band, blocks, label + 0.4f * s.u);
+  add_focused_link(canvas, band, placed, track);
   for (const Placed& p : placed) draw_gutter_capsule(canvas, band, p, track);
   canvas.close();
 }

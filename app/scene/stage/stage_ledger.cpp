@@ -59,7 +59,7 @@ void draw_names(Canvas& canvas, const Band& band, const Table& t, Rect row) {
 }
 
 RequestOutcome outcome_of(const LedgerLine& line) {
-  if (line.open) return RequestOutcome::kNeutral;
+  if (line.open || line.read) return RequestOutcome::kNeutral;
   if (line.ignored) return RequestOutcome::kIgnored;
   if (!line.accepted) return RequestOutcome::kRejected;
   return line.stale ? RequestOutcome::kHarmful : RequestOutcome::kApplied;
@@ -68,14 +68,18 @@ RequestOutcome outcome_of(const LedgerLine& line) {
 void draw_verdict(Canvas& canvas, const Sizes& s, const LedgerLine& line, const Table& t, Rect row) {
   const RequestOutcome outcome = outcome_of(line);
   draw_outcome_mark(canvas, s, outcome, {t.verdict + 0.5f * s.u, row.center().y});
-  const bool plain = line.accepted && !line.stale;
+  const bool plain = line.read || (line.accepted && !line.stale && !line.suspect);
   float x = t.verdict + 1.4f * s.u;
   FontSize font = plain ? s.body : s.bold;
   if (canvas.width(line.verdict, font) > t.right - x) font.px = s.small.px;
-  x += put(canvas, s, row, {x, t.right + 0.5f * s.u}, line.verdict, {.size = font, .ink = ink(outcome_role(outcome))});
+  const Role role = line.suspect ? Role::kWarn : outcome_role(outcome);
+  x += put(canvas, s, row, {x, t.right + 0.5f * s.u}, line.verdict, {.size = font, .ink = ink(role)});
   x += 0.8f * s.u;
-  if (canvas.width(line.reason, s.small) > t.right - x - 0.5f * s.u) return;
-  put(canvas, s, row, {x, t.right}, line.reason, {.size = s.small, .ink = ink(Role::kTextDim)});
+  const float room = t.right - x - 0.5f * s.u;
+  const std::string_view all = line.reason;
+  const std::string_view reason = canvas.first_fitting({all, all.substr(0, all.find(" · "))}, s.small, room);
+  if (canvas.width(reason, s.small) > room) return;
+  put(canvas, s, row, {x, t.right}, reason, {.size = s.small, .ink = ink(Role::kTextDim)});
 }
 
 void draw_row(Canvas& canvas, const Sizes& s, const LedgerLine& line, const Table& t, Rect row) {
@@ -88,9 +92,10 @@ void draw_row(Canvas& canvas, const Sizes& s, const LedgerLine& line, const Tabl
   const Rect ground = row.inset(0.06f * s.u);
   if (line.emphasised && outcome_of(line) == RequestOutcome::kApplied)
     canvas.box(ground, 0.35f * s.u, ink(Role::kOkWash));
-  draw_outcome_ground(canvas, s, outcome_of(line), ground);
-  const TextStyle plain = {.size = s.body, .ink = ink(line.ignored ? Role::kTextDim : Role::kText)};
-  if (!line.ignored) put(canvas, s, row, {t.number, t.who}, line.id, {.size = s.small, .ink = ink(Role::kTextDim)});
+  draw_outcome_ground(canvas, s, line.suspect ? RequestOutcome::kRejected : outcome_of(line), ground);
+  const bool numbered = !line.ignored && !line.read;
+  const TextStyle plain = {.size = s.body, .ink = ink(numbered ? Role::kText : Role::kTextDim)};
+  if (numbered) put(canvas, s, row, {t.number, t.who}, line.id, {.size = s.small, .ink = ink(Role::kTextDim)});
   const float height = std::min(1.5f * s.u, row.h - 0.2f * s.u);
   if (!line.who.empty()) {
     draw_badge(canvas, s, line.who,
@@ -116,7 +121,7 @@ size_t rows_in(const Band& band, float height) {
 }
 
 /// Picks the rows to show: the focused write, the latest one, the latest stale or rejected one, the write that a stale or
-/// rejected one competes with, and then the most recent.
+/// rejected one competes with, a read that the step is about, and then the most recent. Other reads fill spare rows.
 std::set<size_t> visible_rows(const std::vector<LedgerLine>& lines, size_t room) {
   std::set<size_t> rows;
   const auto add_last = [&](size_t end, const auto& matches) {
@@ -129,10 +134,19 @@ std::set<size_t> visible_rows(const std::vector<LedgerLine>& lines, size_t room)
     if (end == 0 || (lines[end - 1].accepted && !lines[end - 1].stale)) return;
     add_last(end, [&](const LedgerLine& line) { return line.accepted && line.who != lines[end - 1].who; });
   };
-  add_with_rival([](const LedgerLine& line) { return line.focused; });
-  add_last(lines.size(), [](const LedgerLine&) { return true; });
-  add_with_rival([](const LedgerLine& line) { return line.stale || (!line.accepted && !line.ignored); });
-  for (size_t end = lines.size(); end > 0 && rows.size() < room; --end) rows.insert(end - 1);
+  const auto add_all = [&](const auto& matches) {
+    for (size_t end = lines.size(); end > 0 && rows.size() < room; --end) {
+      if (matches(lines[end - 1])) rows.insert(end - 1);
+    }
+  };
+  const auto is_write = [](const LedgerLine& line) { return !line.read; };
+  add_with_rival([](const LedgerLine& line) { return line.focused && !line.read; });
+  add_last(lines.size(), is_write);
+  add_with_rival([](const LedgerLine& line) { return line.stale || (!line.accepted && !line.ignored && !line.read); });
+  add_last(lines.size(), [](const LedgerLine& line) { return line.focused; });
+  add_all(is_write);
+  add_all([](const LedgerLine& line) { return line.about_token; });
+  add_all([](const LedgerLine&) { return true; });
   return rows;
 }
 
@@ -156,7 +170,7 @@ void draw_table(Canvas& canvas, const Band& band, Rect rect) {
 
 std::string state_tooltip(const LedgerView& ledger) {
   std::string tooltip = ledger.value;
-  for (const std::string* line : {&ledger.damage, &ledger.token_max, &ledger.rule}) {
+  for (const std::string* line : {&ledger.damage, &ledger.token_max, &ledger.rule, &ledger.deduplication}) {
     if (!line->empty()) tooltip += "\n" + *line;
   }
   return tooltip;
@@ -168,7 +182,8 @@ void draw_state_beside(Canvas& canvas, const Band& band, Rect room) {
   const LedgerView& ledger = band.model.ledger;
   const bool damaged = ledger.damage_is_latest;
   const float damage_h = ledger.damage.empty() ? 0 : s.body_h;
-  const float lines = s.quote_h + damage_h + (ledger.token_max.empty() ? 0 : 2 * s.small_h);
+  const float lines = s.quote_h + damage_h + (ledger.token_max.empty() ? 0 : 2 * s.small_h) +
+                      (ledger.deduplication.empty() ? 0 : s.small_h);
   const Rect rect = {room.x, room.y, room.w, std::min(room.h, lines + 1.4f * s.u)};
   canvas.open("resource/" + ledger.resource, rect, state_tooltip(ledger));
   canvas.box(rect, 0.5f * s.u, ink(damaged ? Role::kDangerWash : Role::kCard),
@@ -184,6 +199,7 @@ void draw_state_beside(Canvas& canvas, const Band& band, Rect room) {
   add_line(ledger.damage, large ? s.bold : s.small, damage_h, Role::kDanger);
   add_line(ledger.token_max, s.small, s.small_h, Role::kTextDim);
   add_line(ledger.rule, s.small, s.small_h, Role::kTextDim);
+  add_line(ledger.deduplication, s.small, s.small_h, Role::kTextDim);
   canvas.close();
 }
 
@@ -195,10 +211,12 @@ float draw_state_in_title(Canvas& canvas, const Band& band, Rect room) {
   const auto fits = [&](FontSize size) { return canvas.width(ledger.damage, size) <= room.w - value_w; };
   const bool damaged = ledger.damage_is_latest || (!ledger.damage.empty() && fits(s.small));
   const FontSize font = ledger.damage_is_latest && fits(s.bold) ? s.bold : s.small;
+  std::string rules = ledger.rule;
+  add_part(rules, ledger.deduplication);
   std::string all = ledger.token_max;
-  add_part(all, ledger.rule);
+  add_part(all, rules);
   std::string_view details = ledger.damage;
-  if (!damaged) details = canvas.first_fitting({all, ledger.rule}, font, room.w - value_w);
+  if (!damaged) details = canvas.first_fitting({all, rules, ledger.deduplication, ledger.rule}, font, room.w - value_w);
   if (!damaged && canvas.width(details, font) > room.w - value_w) details = {};
   const float width = std::min(details.empty() ? value_w - 0.8f * s.u : value_w + canvas.width(details, font), room.w);
   const Rect rect = {room.right() - width, room.y, width, room.h};
@@ -240,7 +258,9 @@ void draw_resource(Canvas& canvas, const Band& band, Rect panel) {
   } else {
     title.w -= draw_state_in_title(canvas, band, {title.x + 6 * s.u, title.y, title.w - 6 * s.u, title.h}) + 0.6f * s.u;
   }
-  const int64_t earlier = ledger.earlier + static_cast<int64_t>(ledger.lines.size() - rows_in(band, table.h));
+  const auto is_write = [](const LedgerLine& line) { return !line.read; };
+  int64_t earlier = ledger.earlier + std::count_if(ledger.lines.begin(), ledger.lines.end(), is_write);
+  for (const size_t i : visible_rows(ledger.lines, rows_in(band, table.h))) earlier -= is_write(ledger.lines[i]) ? 1 : 0;
   const std::string count = earlier > 0 ? i18n::tr(band.language, "scene.earlier_rows", earlier) : "";
   std::string note(i18n::message(band.language, tasks ? "scene.task_table" : "scene.ledger_note"));
   add_part(note, count);

@@ -1,10 +1,14 @@
 // The contents of the database band: its rows, its value, and the damage that a stale write has done.
 #include <algorithm>
+#include <map>
 #include <variant>
 
 #include "recipes/traits.h"
+#include "scene/span_text.h"
+#include "scene/stage/stage_ledger_reads.h"
 #include "scene/stage/stage_resources.h"
 #include "scene/stage/stage_views.h"
+#include "scene/timeline/spans.h"
 
 namespace lockstep::scene {
 namespace {
@@ -29,10 +33,6 @@ WriteGuard shown_guard(const StageInput& input, const trace::ResourceRow* resour
     if (guard == WriteGuard::kToken) break;
   }
   return guard == WriteGuard::kNone && resource != nullptr && resource->token_max >= 0 ? WriteGuard::kToken : guard;
-}
-
-std::string token_or_none(int64_t token, trace::Language language) {
-  return token < 0 ? std::string(i18n::message(language, "scene.none")) : trace::token_text(token);
 }
 
 void add_guard(const StageInput& input, const trace::ResourceRow& resource, WriteGuard guard, LedgerView& view) {
@@ -69,6 +69,7 @@ void add_verdict(const StageInput& input, const trace::LedgerRow& row, WriteGuar
   } else {
     line.verdict = i18n::tr(language, "scene.refused", token, trace::token_text(row.token_max_before));
     line.reason = i18n::message(language, versions ? "scene.why_old_version" : "scene.why_old_token");
+    if (!versions && !row.stale) line.reason = i18n::tr(language, "scene.why_holder_rejected", row.client);
   }
 }
 
@@ -82,38 +83,62 @@ bool follows_in_order(const Census& census, const trace::LedgerRow& row, const t
 
 /// What an accepted write has destroyed, given the accepted write before it (which may be null). Empty: nothing.
 std::string damage_of(const StageInput& input, const Census& census, const trace::LedgerRow& row,
-                      const trace::LedgerRow* before) {
+                      const trace::LedgerRow* before, bool loses_update) {
   if (row.adds)
     return row.repeated ? i18n::tr(input.language, "scene.damage_twice", change_text(input, row.value)) : "";
-  if (before == nullptr || before->client == row.client || (!row.stale && !row.repeated)) return {};
+  if (before == nullptr || before->client == row.client || (!row.stale && !row.repeated && !loses_update)) return {};
   const bool in_order = !row.repeated && follows_in_order(census, row, *before);
-  if (in_order || (!before->adds && before->value == row.value)) return {};
+  if (!loses_update && (in_order || (!before->adds && before->value == row.value))) return {};
   return i18n::tr(input.language, "scene.damage_overwrote", row.client, before->client,
                   before->adds ? change_text(input, before->value) : std::to_string(before->value));
 }
 
-/// The requests that the resource recognized by their ID. They are events only, because they write nothing.
-std::vector<std::pair<TimeUs, LedgerLine>> ignored_duplicates(const StageInput& input, const Census& census) {
-  std::vector<std::pair<TimeUs, LedgerLine>> lines;
-  if (!input.scenario.resource.knows_requests) return lines;
-  const RecentEvents recent = recent_events(input);
-  for (int64_t i = recent.end - 1; i >= recent.begin && lines.size() < kLedgerLinesMax; --i) {
-    if (input.history->kind_at(i) != trace::EventKind::kResourceRead) continue;
-    const trace::Event event = input.history->event(i);
-    if (event.data.what != "known" || event.cause < 0 || event.cause >= i) continue;
-    const trace::EventData request = input.history->event(event.cause).data;
-    lines.emplace_back(event.time_us,
-                       LedgerLine{.id = "duplicate/" + std::to_string(i),
-                                  .who = event.data.peer,
-                                  .number = hue_number(census, event.data.peer),
-                                  .token = token_or_none(event.data.token, input.language),
-                                  .write = request.what == "add" ? change_text(input, request.value)
-                                                                 : value_text(input, request.value),
-                                  .verdict = std::string(i18n::message(input.language, "scene.duplicate_ignored")),
-                                  .ignored = true,
-                                  .reason = std::string(i18n::message(input.language, "scene.why_same_request"))});
+/// A ledger row that is shown.
+struct ListedWrite {
+  int64_t number = 0;
+  const trace::LedgerRow* row = nullptr;
+  std::string request_id = {};  ///< empty: not shown
+};
+
+/// The latest accepted write, other than a retry, that asked for the same as `row`; null if there is none.
+const ListedWrite* original_of(const std::vector<ListedWrite>& earlier, const trace::LedgerRow& row) {
+  const auto found = std::find_if(earlier.rbegin(), earlier.rend(), [&](const ListedWrite& write) {
+    const trace::LedgerRow& other = *write.row;
+    return other.accepted && !other.repeated && other.value == row.value && other.token == row.token &&
+           other.adds == row.adds && other.client == row.client;
+  });
+  return found == earlier.rend() ? nullptr : &*found;
+}
+
+/// Whether the client computed `write` from a value that it had read before another client's write, `before`.
+bool is_lost_update(const Census& census, const ResourceReads& reads, const ListedWrite& write,
+                    const ListedWrite& before) {
+  const std::string& client = write.row->client;
+  const Member* writer = member_named(census, client);
+  return before.row != nullptr && before.row->client != client && writer != nullptr && writer->spec != nullptr &&
+         writer->spec->job.sum == recipes::Sum::kByClient && has_not_read(reads, client, before.number, write.number);
+}
+
+/// Marks a retry that was applied again, and a write that undoes its own holder's later writes.
+void mark_repeat(const StageInput& input, const std::vector<ListedWrite>& earlier, const trace::LedgerRow& row,
+                 const trace::LedgerRow& before, LedgerLine& line) {
+  const bool restores = !line.stale && !row.adds && before.client == row.client && before.value != row.value;
+  const ListedWrite* original = row.repeated || restores ? original_of(earlier, row) : nullptr;
+  if (original == nullptr) return;
+  line.suspect = !row.repeated;
+  if (line.suspect) {
+    line.verdict = i18n::tr(input.language, "scene.accepted_repeat", original->number);
+  } else {
+    line.reason = i18n::tr(input.language, "scene.why_repeats", original->number);
   }
-  return lines;
+}
+
+void add_read(const StageInput& input, const std::vector<ListedWrite>& earlier, const ResourceRead& read,
+              LedgerView& view) {
+  LedgerLine& line = view.lines.emplace_back(read.line);
+  const ListedWrite* original = line.ignored ? original_of(earlier, read.repeats) : nullptr;
+  if (original != nullptr && !original->request_id.empty())
+    line.reason = i18n::tr(input.language, "scene.request_id", original->request_id);
 }
 
 void add_writes(const StageInput& input, const Census& census, WriteGuard guard, LedgerView& view) {
@@ -122,16 +147,16 @@ void add_writes(const StageInput& input, const Census& census, WriteGuard guard,
   view.earlier = static_cast<int64_t>(ledger.size() - shown);
   const bool just_written = input.event != nullptr && (input.event->kind == trace::EventKind::kWriteAccepted ||
                                                        input.event->kind == trace::EventKind::kWriteRefused);
-  auto duplicates = ignored_duplicates(input, census);  // newest first
-  const auto add_duplicates_before = [&](TimeUs time_us) {
-    for (; !duplicates.empty() && duplicates.back().first < time_us; duplicates.pop_back()) {
-      if (!view.lines.empty()) view.lines.push_back(std::move(duplicates.back().second));
-    }
-  };
-  const trace::LedgerRow* last_accepted = nullptr;
+  const ResourceReads reads = resource_reads(input, census);
+  auto read = reads.reads.begin();
+  std::vector<ListedWrite> earlier;
+  std::map<std::string_view, int> requests;  // by client
+  ListedWrite last_accepted;
   for (auto entry = std::prev(ledger.end(), static_cast<std::ptrdiff_t>(shown)); entry != ledger.end(); ++entry) {
     const trace::LedgerRow& row = entry->second;
-    add_duplicates_before(row.time_us);
+    ListedWrite write = {view.earlier + std::ssize(earlier) + 1, &row};
+    for (; read != reads.reads.end() && read->writes_before < write.number; ++read)
+      add_read(input, earlier, *read, view);
     LedgerLine line = {.id = entry->first,
                        .who = row.client,
                        .number = hue_number(census, row.client),
@@ -142,16 +167,57 @@ void add_writes(const StageInput& input, const Census& census, WriteGuard guard,
                        .emphasised = just_written && std::next(entry) == ledger.end(),
                        .focused = focused_row(input, "/ledger/") == entry->first};
     add_verdict(input, row, guard, line);
+    // A trace does not record request IDs, so each client's requests are numbered from its first.
+    if (input.scenario.resource.knows_requests && view.earlier == 0) {
+      write.request_id = row.client + "-" + std::to_string(++requests[row.client]);
+      if (line.reason.empty()) line.reason = i18n::tr(input.language, "scene.request_id", write.request_id);
+    }
+    if (row.accepted) {
+      const bool loses_update = is_lost_update(census, reads, write, last_accepted);
+      if (loses_update && !line.stale) {
+        line.stale = true;
+        line.verdict = i18n::message(input.language, "scene.accepted_lost_update");
+        line.reason = i18n::tr(input.language, "scene.why_read_before", last_accepted.number);
+      }
+      if (last_accepted.row != nullptr && guard != WriteGuard::kVersion)
+        mark_repeat(input, earlier, row, *last_accepted.row, line);
+      std::string damage = damage_of(input, census, row, last_accepted.row, loses_update);
+      view.damage_is_latest = !damage.empty();
+      if (view.damage_is_latest) view.damage = std::move(damage);
+      last_accepted = write;
+    }
     view.lines.push_back(std::move(line));
-    if (!row.accepted) continue;
-    std::string damage = damage_of(input, census, row, last_accepted);
-    view.damage_is_latest = !damage.empty();
-    if (view.damage_is_latest) view.damage = std::move(damage);
-    last_accepted = &row;
+    earlier.push_back(std::move(write));
   }
-  add_duplicates_before(INT64_MAX);
+  for (; read != reads.reads.end(); ++read) add_read(input, earlier, *read, view);
   if (!view.damage.empty() && !view.damage_is_latest)
     view.damage = i18n::tr(input.language, "scene.damage_earlier", view.damage);
+}
+
+/// Puts the time left on its lease in front of each running task's note. Searches the recent events once.
+void add_leases(const StageInput& input, const Census& census, LedgerView& view) {
+  std::map<std::string, LedgerLine*> running;
+  for (LedgerLine& line : view.lines) {
+    if (line.open && !line.who.empty()) running[line.write] = &line;
+  }
+  const RecentEvents recent = recent_events(input);
+  for (int64_t i = recent.end - 1; i >= recent.begin && !running.empty(); --i) {
+    if (input.history->kind_at(i) != trace::EventKind::kTaskChanged) continue;
+    const trace::Event event = input.history->event(i);
+    const auto task = running.find(event.data.path);
+    if (task == running.end() || (event.data.what != "claim" && event.data.what != "take over")) continue;
+    LedgerLine& line = *task->second;
+    running.erase(task);
+    const Member* worker = member_named(census, line.who);
+    if (worker == nullptr || worker->spec == nullptr) continue;
+    const auto* options = std::get_if<recipes::TaskWorkerOptions>(&worker->spec->options);
+    if (options == nullptr) continue;
+    const TimeUs left = between(between(event.time_us, now_of(input)), options->lease_us);
+    std::string note = left > 0 ? i18n::tr(input.language, "scene.task_lease", span_text(left, input.language))
+                                : i18n::tr(input.language, "scene.task_lease_expired");
+    add_part(note, line.reason);
+    line.reason = std::move(note);
+  }
 }
 
 /// One row for each task, in the scenario's order. The table knows nothing of bills: those are the provider's.
@@ -181,10 +247,15 @@ void add_tasks(const StageInput& input, const Census& census, LedgerView& view) 
          .reason = task->claim > 1 ? i18n::tr(language, "scene.claim_number", task->claim) : std::string()});
   }
   view.value = i18n::tr(language, "scene.tasks_done", std::to_string(done), std::to_string(keys.size()));
+  add_leases(input, census, view);
   view.provider = provider_log(input, census);
 }
 
 }  // namespace
+
+std::string token_or_none(int64_t token, trace::Language language) {
+  return token < 0 ? std::string(i18n::message(language, "scene.none")) : trace::token_text(token);
+}
 
 LedgerView ledger_view(const StageInput& input, const Census& census) {
   const auto& resources = input.snapshot.resources;
@@ -198,7 +269,14 @@ LedgerView ledger_view(const StageInput& input, const Census& census) {
   if (resource != nullptr) view.value = value_text(input, resource->value);
   if (resource != nullptr && guard != WriteGuard::kNone) add_guard(input, *resource, guard, view);
   add_writes(input, census, guard, view);
+  if (input.scenario.resource.knows_requests)
+    view.deduplication = i18n::message(input.language, "scene.remembers_requests");
   view.znode_writes = znode_write_log(input, census);
+  const RequestLog& log = view.znode_writes;
+  if (resource != nullptr && !log.damage.empty() && log.data == std::to_string(resource->value)) {
+    view.damage = log.damage;  // It has reached the resource.
+    view.damage_is_latest = true;
+  }
   return view;
 }
 

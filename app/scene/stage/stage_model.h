@@ -220,6 +220,9 @@ struct LedgerLine {
   bool task = false;  ///< `write` is the key of a task
   bool ignored = false;     ///< a duplicate request that changed nothing; it has no row number
   std::string reason = {};  ///< follows the verdict if there is room
+  bool read = false;        ///< a read, token check or claim; it has no row number
+  bool suspect = false;     ///< accepted, but it restores an older value of the same holder
+  bool about_token = false;  ///< of a read: it checks or registers a token
 };
 
 struct LedgerView {
@@ -234,6 +237,7 @@ struct LedgerView {
   RequestLog provider = {};       ///< the billing provider behind a task table
   RequestLog znode_writes = {};   ///< the writes to the znode that the resource's clients follow
   bool damage_is_latest = false;  ///< no write has been accepted since the damage
+  std::string deduplication = {};  ///< "remembers request IDs"; empty: it does not
 };
 
 struct StageModel {

@@ -1,8 +1,7 @@
-// The requests that the billing provider and ZooKeeper have answered, recovered from the trace.
+// The requests that the billing provider has answered, recovered from the trace.
 #include <algorithm>
 #include <map>
 
-#include "recipes/traits.h"
 #include "scene/stage/stage_resources.h"
 #include "scene/stage/stage_views.h"
 
@@ -40,46 +39,6 @@ RequestLine provider_line(trace::Language language, const Census& census, const 
   return line;
 }
 
-/// The command that a console was running at event `index`; empty for other clients.
-std::string_view console_command(const StageInput& input, const Member& member, int64_t begin, int64_t index) {
-  if (member.spec == nullptr) return {};
-  const auto commands = recipes::traits_of(member.spec->options).commands;
-  for (int64_t i = index; i >= begin && !commands.empty(); --i) {
-    if (input.history->kind_at(i) != trace::EventKind::kLine || input.history->lane_at(i) != member.id) continue;
-    const int32_t line = input.history->event(i).data.line;
-    return line >= 1 && line <= std::ssize(commands) ? commands[static_cast<size_t>(line - 1)] : std::string_view();
-  }
-  return {};
-}
-
-/// The path in a multi that begins with "check PATH;". Otherwise empty.
-std::string checked_path(std::string_view command) {
-  if (!command.starts_with("check ")) return {};
-  const std::string_view check = command.substr(0, command.find(';'));
-  return std::string(check.substr(check.rfind(' ') + 1));
-}
-
-void add_rejection(const StageInput& input, const std::string& error, const std::string& checked, RequestLine& line) {
-  const trace::Language language = input.language;
-  line.outcome = RequestOutcome::kRejected;
-  line.result = i18n::tr(language, "scene.rejected_because", error);
-  line.brief_result = error;
-  std::string reason;
-  if (error == "BadVersion") reason = i18n::message(language, "scene.why_bad_version");
-  if (error == "NoNode" && !checked.empty() && trace::find(input.snapshot.znodes, checked) == nullptr) {
-    const bool is_lock = zk::parent_of(checked) == input.scenario.lock_path;
-    reason = i18n::message(language, is_lock ? "scene.why_lock_node_gone" : "scene.why_checked_node_gone");
-  }
-  if (reason.empty()) return;
-  line.brief_result = reason;
-  line.result = i18n::tr(language, "scene.rejected_with_error", reason, error);
-}
-
-bool has_followers(const scenario::Scenario& scenario) {
-  return std::any_of(scenario.clients.begin(), scenario.clients.end(),
-                     [](const auto& client) { return recipes::traits_of(client.options).follows; });
-}
-
 }  // namespace
 
 RecentEvents recent_events(const StageInput& input) {
@@ -88,6 +47,15 @@ RecentEvents recent_events(const StageInput& input) {
   const int64_t last = input.event != nullptr ? input.event->index : input.history->index_at(input.snapshot.time_us);
   const int64_t end = std::min(last + 1, input.history->size());
   return {std::max<int64_t>(end - kRecentEventsMax, 0), end};
+}
+
+std::optional<trace::Event> line_before(const StageInput& input, std::string_view client, int64_t begin,
+                                        int64_t index) {
+  for (int64_t i = index; i >= begin; --i) {
+    if (input.history->kind_at(i) == trace::EventKind::kLine && input.history->lane_at(i) == client)
+      return input.history->event(i);
+  }
+  return std::nullopt;
 }
 
 std::string_view focused_row(const StageInput& input, std::string_view table) {
@@ -125,37 +93,6 @@ RequestLog provider_log(const StageInput& input, const Census& census) {
     int32_t& later = later_bills[event.data.path];
     log.lines.push_back(provider_line(language, census, event, task->bills - later));
     later += bills ? 1 : 0;
-  }
-  std::reverse(log.lines.begin(), log.lines.end());
-  return log;
-}
-
-RequestLog znode_write_log(const StageInput& input, const Census& census) {
-  if (input.history == nullptr || input.snapshot.clients.size() > kUnfoldedClientsMax || !has_followers(input.scenario))
-    return {};
-  RequestLog log = {.id = "znode-writes",
-                    .title = std::string(i18n::message(input.language, "scene.znode_writes")),
-                    .note = i18n::tr(input.language, "scene.znode_writes_note", input.scenario.resource.id)};
-  const RecentEvents recent = recent_events(input);
-  for (int64_t i = recent.end - 1; i >= recent.begin && log.lines.size() < kLogLinesMax; --i) {
-    const trace::EventKind kind = input.history->kind_at(i);
-    if (kind != trace::EventKind::kCommitted && kind != trace::EventKind::kFailedRequest) continue;
-    const trace::Event event = input.history->event(i);
-    const Member* writer = member_named(census, event.data.peer);
-    if (writer == nullptr || (event.data.what != "setData" && event.data.what != "multi")) continue;
-    const std::string_view command = console_command(input, *writer, recent.begin, i);
-    RequestLine line = line_for(census, event);
-    line.request = command;
-    if (command.empty()) line.request = event.data.what + " " + event.data.path;
-    line.brief_request = event.data.what;
-    if (const size_t set = command.rfind("set "); set != std::string_view::npos)
-      line.brief_request = command.substr(set);
-    if (command.starts_with("check ")) line.brief_request.insert(0, "check; ");
-    line.subject = input.scenario.lock_path;
-    line.outcome = RequestOutcome::kApplied;
-    line.result = i18n::message(input.language, "scene.accepted");
-    if (kind == trace::EventKind::kFailedRequest) add_rejection(input, event.data.error, checked_path(command), line);
-    log.lines.push_back(std::move(line));
   }
   std::reverse(log.lines.begin(), log.lines.end());
   return log;

@@ -42,6 +42,8 @@ struct RequestLog {
   std::string note = {};
   std::vector<RequestTotal> totals = {};
   std::vector<RequestLine> lines = {};  ///< oldest first
+  std::string damage = {};              ///< what the latest accepted request has overwritten; empty: nothing
+  std::string data = {};                ///< what that request has written; empty: unknown
 };
 
 /// The lock's key on one Redis server.

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -17,6 +18,8 @@ struct RecentEvents {
   int64_t end = 0;
 };
 RecentEvents recent_events(const StageInput& input);
+/// The last line of its listing that a client ran in the events from `begin` to `index`.
+std::optional<trace::Event> line_before(const StageInput& input, std::string_view client, int64_t begin, int64_t index);
 
 /// The row key in the step's pointer if it points into `table`: "2" for "/ledger/2" and "/ledger/". Otherwise empty.
 std::string_view focused_row(const StageInput& input, std::string_view table);
@@ -26,6 +29,7 @@ int32_t hue_number(const Census& census, std::string_view client);
 std::string value_text(const StageInput& input, int64_t value);
 /// "stock − 30"
 std::string change_text(const StageInput& input, int64_t change);
+std::string token_or_none(int64_t token, trace::Language language);
 
 RequestLog provider_log(const StageInput& input, const Census& census);
 RequestLog znode_write_log(const StageInput& input, const Census& census);
