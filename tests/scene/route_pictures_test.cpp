@@ -60,8 +60,8 @@ TEST_CASE("a delayed write shows its whole token, and the outline of its link st
     const Text* text = std::get_if<Text>(&shape);
     if (text != nullptr) CHECK_THAT(text->whole, !Contains("token"));
   }
-  const Box& halo = std::get<Box>(scene.shapes[scene.shapes.size() - 2]);
-  CHECK(halo.rect.right() + halo.stroke.width / 2 <= scene.size.w);
+  const Box& outline = std::get<Box>(scene.shapes.back());
+  CHECK(outline.rect.right() + outline.stroke.width / 2 < scene.size.w - 3);
 }
 
 TEST_CASE("labels of waiting messages touch neither the link's mark nor the stage's edge") {

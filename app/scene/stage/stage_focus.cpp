@@ -32,14 +32,17 @@ void outline_focus(Scene& scene, const Sizes& sizes, std::string_view pointer) {
   }
   const bool card = focus->id.starts_with("client/");
   const float dx = (focus->id.starts_with("session/") ? 0.45F : 0.32F) * u;
-  const float dy = (card ? 0.32F : 0.14F) * u;
+  const bool link = focus->id.starts_with("link/");  // Labels of waiting messages lie next to its mark.
+  const float dy = (card ? 0.32F : link ? 0.04F : 0.14F) * u;
   const float margin = 0.45F * u;  // keeps the halo inside the scene
   const float left = std::max(focus->rect.x - dx, margin);
   const float right = std::min(focus->rect.right() + dx, scene.size.w - margin);
   const Rect rect = {left, focus->rect.y - dy, right - left, focus->rect.h + 2 * dy};
   const float radius = (card ? 0.9F : 0.5F) * u;
-  scene.shapes.emplace_back(
-      Box{.rect = rect.inset(-0.2F * u), .radius = radius + 0.2F * u, .stroke = {ink(Role::kText, 0.2F), 0.3F * u}});
+  if (!link) {
+    scene.shapes.emplace_back(
+        Box{.rect = rect.inset(-0.2F * u), .radius = radius + 0.2F * u, .stroke = {ink(Role::kText, 0.2F), 0.3F * u}});
+  }
   scene.shapes.emplace_back(Box{.rect = rect, .radius = radius, .stroke = {ink(Role::kText), 0.2F * u}});
 }
 

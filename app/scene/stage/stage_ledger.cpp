@@ -71,15 +71,17 @@ void draw_verdict(Canvas& canvas, const Sizes& s, const LedgerLine& line, const 
   const bool plain = line.read || (line.accepted && !line.stale && !line.suspect);
   float x = t.verdict + 1.4f * s.u;
   FontSize font = plain ? s.body : s.bold;
-  if (canvas.width(line.verdict, font) > t.right - x) font.px = s.small.px;
+  std::string_view verdict = line.verdict;
+  if (canvas.width(verdict, font) > t.right - x) font.px = s.small.px;
+  // A task's lease implies that it is running.
+  constexpr std::string_view kDot = " · ";
+  if (const size_t dot = verdict.find(kDot); dot != std::string_view::npos)
+    verdict = canvas.first_fitting({verdict, verdict.substr(dot + kDot.size())}, font, t.right - x);
   const Role role = line.suspect ? Role::kWarn : outcome_role(outcome);
-  x += put(canvas, s, row, {x, t.right + 0.5f * s.u}, line.verdict, {.size = font, .ink = ink(role)});
+  x += put(canvas, s, row, {x, t.right + 0.5f * s.u}, verdict, {.size = font, .ink = ink(role)});
   x += 0.8f * s.u;
-  const float room = t.right - x - 0.5f * s.u;
-  const std::string_view all = line.reason;
-  const std::string_view reason = canvas.first_fitting({all, all.substr(0, all.find(" · "))}, s.small, room);
-  if (canvas.width(reason, s.small) > room) return;
-  put(canvas, s, row, {x, t.right}, reason, {.size = s.small, .ink = ink(Role::kTextDim)});
+  if (canvas.width(line.reason, s.small) > t.right - x - 0.5f * s.u) return;
+  put(canvas, s, row, {x, t.right}, line.reason, {.size = s.small, .ink = ink(Role::kTextDim)});
 }
 
 void draw_row(Canvas& canvas, const Sizes& s, const LedgerLine& line, const Table& t, Rect row) {

@@ -49,7 +49,8 @@ void describe_read(const StageInput& input, const scenario::ClientSpec& client, 
   } else if (tokens && is_token_check(input, client, begin, event.index)) {
     line.about_token = true;
     line.write = i18n::message(language, "scene.read_check");
-    line.verdict = i18n::tr(language, "scene.read_highest", token_or_none(data.token, language));
+    line.verdict = i18n::tr(language, data.token < 0 ? "scene.read_no_token" : "scene.read_highest",
+                            trace::token_text(data.token));
   } else if (client.job.unless_written && !client.job.writes.empty()) {
     const bool hit = data.value == client.job.writes.back();
     line.verdict = i18n::tr(language, hit ? "scene.read_hit" : "scene.read_miss", line.verdict);

@@ -194,7 +194,7 @@ void add_writes(const StageInput& input, const Census& census, WriteGuard guard,
     view.damage = i18n::tr(input.language, "scene.damage_earlier", view.damage);
 }
 
-/// Puts the time left on its lease in front of each running task's note. Searches the recent events once.
+/// Adds the time left on its lease to each running task's state. Searches the recent events once.
 void add_leases(const StageInput& input, const Census& census, LedgerView& view) {
   std::map<std::string, LedgerLine*> running;
   for (LedgerLine& line : view.lines) {
@@ -213,10 +213,8 @@ void add_leases(const StageInput& input, const Census& census, LedgerView& view)
     const auto* options = std::get_if<recipes::TaskWorkerOptions>(&worker->spec->options);
     if (options == nullptr) continue;
     const TimeUs left = between(between(event.time_us, now_of(input)), options->lease_us);
-    std::string note = left > 0 ? i18n::tr(input.language, "scene.task_lease", span_text(left, input.language))
-                                : i18n::tr(input.language, "scene.task_lease_expired");
-    add_part(note, line.reason);
-    line.reason = std::move(note);
+    add_part(line.verdict, left > 0 ? i18n::tr(input.language, "scene.task_lease", span_text(left, input.language))
+                                    : i18n::tr(input.language, "scene.task_lease_expired"));
   }
 }
 
