@@ -89,7 +89,9 @@ class RouteController final : public Controller {
     runs_.run_on(std::nullopt);
     document().stop_for_verdicts();
     const bool presenting = std::exchange(starts_presenting_, false) || view_.presenter.on();
-    if (presenting || !go_to_saved_place() || document().at_lesson_end()) restart();
+    bool resumed = !presenting && go_to_saved_place();
+    if (resumed && document().at_lesson_end()) resumed = !progress().finished && answer_skipped();
+    if (!resumed) restart();
     stays_live_ = target && target->address.empty() && has_route();
     if (!stays_live_) return;
     runs_.clear();
@@ -174,13 +176,18 @@ class RouteController final : public Controller {
     if (!is_as_left) workspace_.run(cmd::SkipToStep{lesson().route.segments[segment].steps.size() - 1});
   }
 
-  void answer_skipped() {
-    if (document().session() == nullptr) return;
+  /// False if no question was skipped.
+  bool answer_skipped() {
+    if (document().session() == nullptr) return false;
     const std::vector<size_t> skipped = skipped_questions(document(), progress());
-    if (skipped.empty()) return;
-    if (document().segment()) return show(course::position_of(lesson().route, skipped.front()));
-    workspace_.run(cmd::SkipToStep{skipped.front()});
-    document().reset_predictions();
+    if (skipped.empty()) return false;
+    if (document().segment()) {
+      show(course::position_of(lesson().route, skipped.front()));
+    } else {
+      workspace_.run(cmd::SkipToStep{skipped.front()});
+      document().reset_predictions();
+    }
+    return true;
   }
 
   /// A live run begins the route again, unless its first segment cannot run there.

@@ -113,13 +113,21 @@ class StudyController final : public Controller {
     view_.practise = true;
   }
 
+  /// True if a figure or a search has opened the lesson off its route, where the learner is not studying it.
+  bool shows_linked_moment() const {
+    const course::Lesson* lesson = document().lesson();
+    if (lesson == nullptr || lesson->route.segments.empty() || document().segment()) return false;
+    const course::LessonPlace place = learner_.progress_of(*lesson).place;
+    return place.version == 0 || place.on_route;
+  }
+
   /// Continues a lesson or challenge where the learner left it.
   void resume(const course::Next& next) {
     const auto reached = [&](const course::Session& session) {
       return view_.follows_routes || static_cast<int32_t>(session.beat()) + 1 >= next.parts;
     };
     const bool is_open = course::progress_key(document().id(), document().file()) == next.id && view_.shown.id.empty();
-    const bool again = view_.follows_routes && document().at_lesson_end();
+    const bool again = view_.follows_routes && (document().at_lesson_end() || shows_linked_moment());
     const bool at_step = is_open && !again && document().session() != nullptr && reached(*document().session());
     if (at_step || (is_open && document().attempt() != nullptr)) {
       // Do not skip a step that a page has covered.

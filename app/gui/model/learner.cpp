@@ -132,15 +132,21 @@ void Learner::follow_lesson(const Document& document, bool went_on) {
   const auto step = static_cast<int32_t>(beat_);
   const LessonProgress known = progress_of(*document.lesson());
   LessonProgress lesson = known;
-  for (const auto& [key, right] : predictions_of(document)) lesson.predictions[key] |= right;
+  // An injected fault can change the answer to a question, so only the lesson's own run counts.
+  const bool has_fault = document.stops_for_verdicts() && document.tape().own_after();
+  for (const auto& [key, right] : predictions_of(document)) {
+    if (right || !has_fault) lesson.predictions[key] |= right;
+  }
   // What was jumped over is not studied.
   int32_t& studied = on_route ? lesson.route_steps : lesson.parts;
-  const bool stepped = same && went_on && step > before;
+  const size_t beat = document.session()->beat();
+  const bool has_gap = on_route && step > before + 1 && (beat == 0 || !document.session()->beat_at(beat - 1));
+  const bool stepped = same && went_on && step > before && !has_gap;
   if (stepped && before <= studied) studied = std::max(studied, step + 1);
   if (!lesson.finished && is_complete(document, lesson)) lesson.finished = today_;
   // Only stepping moves the learner's place. A jump, a link or a restart does not.
   const bool stepped_back = same && step + 1 == before && on_route == known.place.on_route;
-  const bool keeps_place = (stepped || stepped_back) && (!on_route || step < studied);
+  const bool keeps_place = (stepped || stepped_back) && (on_route ? step < studied : lesson.finished || lesson.parts > 0);
   if (document.stops_for_verdicts() && keeps_place) lesson.place = place_in(document, known.place);
   if (lesson == known) return;
   lesson.turn = next_turn(progress());

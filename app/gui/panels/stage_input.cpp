@@ -33,6 +33,7 @@ std::string step_focus(const Document& document, const Playback& playback) {
 }  // namespace
 
 bool step_hides_parts(const Document& document, const View& view) {
+  if (view.follows_routes && document.tape().own_after()) return false;  // A fault may involve any detail.
   return view.interactive && document.session() != nullptr && !document.session()->shown().stage_hide.empty();
 }
 

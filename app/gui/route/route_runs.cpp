@@ -6,6 +6,7 @@
 #include "course/lesson/route.h"
 #include "gui/model/paced_tape.h"
 #include "i18n/messages.h"
+#include "scenario/curator_support.h"
 
 namespace lockstep::gui {
 

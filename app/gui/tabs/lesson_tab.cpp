@@ -61,6 +61,7 @@ void draw_claims(const Frame& frame, const course::Session& session) {
   heading(ui, frame.words("gui.claims") + "  ·  " + frame.words("gui.claims_note"));
   if (frame.view.interactive && (session.has_open_question() || next_segment(frame.document) != nullptr))
     return paragraph(ui, frame.word("gui.claims_hidden"), kDimText);
+  bool pending = false;
   for (size_t i = 0; i < claims.size(); ++i) {
     if (const auto why = frame.document.why_unverified(claims[i])) {
       flow(ui,
@@ -88,7 +89,9 @@ void draw_claims(const Frame& frame, const course::Session& session) {
     const FlowOptions hanging = {.indent = ui.em(1.3f), .marker = mark, .marker_style = {.ink = {.role = role}}};
     if (!flow(ui, runs, hanging).empty()) frame.ask(cmd::Seek{*finding.at});
     gap(ui, 0.2f);
+    pending = pending || finding.verdict == course::Verdict::kOpen;
   }
+  if (pending && frame.view.follows_routes) paragraph(ui, frame.word("route.claims_pending"), kSmallDim);
 }
 
 /// True if what the stage shows is no longer what the lesson alone makes.
@@ -280,8 +283,10 @@ class LessonTab final : public TabContent {
     draw_steps(frame, *session);
     if (needs_variants(frame.document, frame.view)) {
       draw_claims(frame, *session);
+      const bool variants_first = frame.view.follows_routes;  // The comparison's button leads to them.
+      if (variants_first) draw_variants(frame, *session);
       if (frame.document.at_lesson_end()) draw_sweeps(frame, session->lesson());
-      draw_variants(frame, *session);
+      if (!variants_first) draw_variants(frame, *session);
     }
     draw_edit_in_sandbox(frame);
   }

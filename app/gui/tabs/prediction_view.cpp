@@ -69,7 +69,8 @@ void draw_prediction(const Frame& frame, const course::Session& session) {
                           .enabled = !quiz.answer}))
       frame.ask(cmd::Answer{place});
   }
-  if (!quiz.answer || !frame.document.stops_for_verdicts()) draw_answer(frame, *beat.predict, quiz, true);
+  if (!quiz.answer || !frame.document.stops_for_verdicts()) return draw_answer(frame, *beat.predict, quiz, true);
+  if (!quiz.chosen) paragraph(frame.ui, frame.word("route.already_shown"), kDimText);
 }
 
 void draw_earlier_prediction(const Frame& frame, const course::Session& session, size_t beat) {
