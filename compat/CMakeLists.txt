@@ -8,3 +8,20 @@ foreach(line IN LISTS lines)
   file(CONFIGURE OUTPUT include/${released} CONTENT "${content}")
 endforeach()
 target_include_directories(lockstep_house INTERFACE ${CMAKE_CURRENT_SOURCE_DIR} ${CMAKE_CURRENT_BINARY_DIR}/include)
+
+# lockstep_also_links(NAME LAYER...): a program that links lockstep_NAME gets these layers too, as it did in 80f963f.
+# This affects only link lines. What a layer may include is still decided by app/layers.txt.
+function(lockstep_also_links name)
+  foreach(layer IN LISTS ARGN)
+    get_target_property(type lockstep_${layer} TYPE)
+    if(type STREQUAL "STATIC_LIBRARY")
+      target_link_libraries(lockstep_${name} INTERFACE $<LINK_ONLY:lockstep_${layer}>)
+    endif()
+  endforeach()
+endfunction()
+
+if(NOT EMSCRIPTEN)
+  lockstep_also_links(play compare)
+  lockstep_also_links(scene course)
+  lockstep_also_links(live watch classroom)
+endif()

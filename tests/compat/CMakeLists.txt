@@ -29,3 +29,17 @@ if(TARGET tests_compat)
   file(CONFIGURE OUTPUT released_headers.cpp @ONLY CONTENT "${includes}")
   target_sources(tests_compat PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/released_headers.cpp)
 endif()
+
+# lockstep_link_test(LAYER [ARGUMENT...]): runs link/LAYER.cpp, which links only that layer's library.
+function(lockstep_link_test layer)
+  add_executable(link_${layer} link/${layer}.cpp)
+  target_link_libraries(link_${layer} PRIVATE lockstep_${layer})
+  target_precompile_headers(link_${layer} REUSE_FROM lockstep_headers)
+  add_test(NAME "compat/linking only lockstep_${layer}" COMMAND link_${layer} ${ARGN})
+endfunction()
+
+lockstep_link_test(play ${CMAKE_CURRENT_SOURCE_DIR}/saved/live.jsonl)
+lockstep_link_test(scene ${CMAKE_CURRENT_SOURCE_DIR}/saved/lesson.json)
+if(LOCKSTEP_WITH_CLASSROOM)
+  lockstep_link_test(live)
+endif()
