@@ -12,6 +12,7 @@
 #include <utility>
 
 #include "base/utf8.h"
+#include "gui/backend/stand_ins.h"
 
 namespace lockstep::gui {
 namespace {
@@ -184,6 +185,7 @@ void Input::drop(std::string file) { events_.push_back({.kind = Kind::kDrop, .fi
 void Input::next_frame(ImGuiIO& io) {
   presses_.clear();
   dropped_.clear();
+  age_stand_ins();
   io.MouseWheel = io.MouseWheelH = 0;
   const bool typing = GImGui != nullptr && GImGui->WantTextInputNextFrame == 1;
   const int32_t released = std::exchange(editing_key_, 0);
@@ -229,7 +231,7 @@ void Input::take(const Event& event, ImGuiIO& io) {
       if (code == GLFW_KEY_LEFT_SHIFT || code == GLFW_KEY_RIGHT_SHIFT) modifiers_.shift = event.down;
       break;
     }
-    case Kind::kCharacter: io.AddInputCharacter(event.press.character); break;
+    case Kind::kCharacter: io.AddInputCharacter(stand_in_for(event.press.character)); break;
     case Kind::kDrop: dropped_ = event.file; break;
   }
 }

@@ -5,8 +5,10 @@
 #include <imgui_stdlib.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "base/utf8.h"
+#include "gui/backend/stand_ins.h"
 #include "gui/widgets/controls.h"
 
 namespace lockstep::gui {
@@ -61,7 +63,7 @@ int save_selection(ImGuiInputTextCallbackData* data) {
 /// InputText ignores the characters of the frame that activates it.
 void insert_pending_characters(Typed& typed) {
   for (const ImWchar code : ImGui::GetIO().InputQueueCharacters) {
-    const std::string bytes = utf8(code);
+    const std::string bytes = without_stand_ins(utf8(code));
     const size_t at = floor_character_boundary(typed.text, typed.cursor);
     typed = {typed.text.insert(at, bytes), at + bytes.size()};
   }
@@ -81,10 +83,60 @@ bool follow_focus(ImGuiID id, const FieldSpec& spec, Typed& typed) {
   return true;
 }
 
+/// While this exists, Dear ImGui pastes text with stand-ins and copies it without them.
+class StandInClipboard {
+ public:
+  StandInClipboard() { exchange(); }
+  ~StandInClipboard() { exchange(); }
+  StandInClipboard(const StandInClipboard&) = delete;
+  StandInClipboard& operator=(const StandInClipboard&) = delete;
+
+ private:
+  static const char* paste(void* user) {
+    auto& self = *static_cast<StandInClipboard*>(user);
+    const char* text = self.get_(self.user_);
+    self.pasted_ = with_stand_ins(text == nullptr ? "" : text);
+    return self.pasted_.c_str();
+  }
+  static void copy(void* user, const char* text) {
+    const auto& self = *static_cast<StandInClipboard*>(user);
+    self.set_(self.user_, without_stand_ins(text).c_str());
+  }
+  void exchange() {
+    ImGuiIO& io = ImGui::GetIO();
+    std::swap(io.GetClipboardTextFn, get_);
+    std::swap(io.SetClipboardTextFn, set_);
+    std::swap(io.ClipboardUserData, user_);
+  }
+
+  const char* (*get_)(void*) = paste;
+  void (*set_)(void*, const char*) = copy;
+  void* user_ = this;
+  std::string pasted_;
+};
+
+/// Converts the text, and with it the byte offsets of the cursor and the selection.
+Typed convert_typed(const Typed& typed, std::string (*convert)(std::string_view)) {
+  const auto offset = [&](size_t at) { return convert(std::string_view(typed.text).substr(0, at)).size(); };
+  Typed converted = {convert(typed.text), offset(typed.cursor)};
+  if (typed.anchor) converted.anchor = offset(*typed.anchor);
+  return converted;
+}
+
+void edit_typed(const std::string& label, bool gains_focus, Typed& typed) {
+  const StandInClipboard clipboard;
+  const Typed before = convert_typed(typed, with_stand_ins);
+  Typed edited = before;
+  ImGui::InputText(label.c_str(), &edited.text, ImGuiInputTextFlags_CallbackAlways,
+                   gains_focus ? restore_selection : save_selection, &edited);
+  if (edited.text != before.text || edited.cursor != before.cursor || edited.anchor != before.anchor)
+    typed = convert_typed(edited, without_stand_ins);
+}
+
 void draw_input(const Ui& ui, const FieldSpec& spec, const Rect& box, Typed& typed) {
   const std::string label = "##" + spec.id;
   const ImGuiID id = ImGui::GetID(label.c_str());
-  discard_stale_copy(id, typed.text);
+  discard_stale_copy(id, with_stand_ins(typed.text));
   const bool gains_focus = follow_focus(id, spec, typed);
 
   ImGui::PushFont(ui.fonts.at(ui.font(kBodyText)).font);
@@ -97,8 +149,7 @@ void draw_input(const Ui& ui, const FieldSpec& spec, const Rect& box, Typed& typ
   ImGuiWindow& window = *ImGui::GetCurrentWindow();
   const ImGuiWindowFlags flags = window.Flags;
   window.Flags |= ImGuiWindowFlags_NoBringToFrontOnFocus;
-  ImGui::InputText(label.c_str(), &typed.text, ImGuiInputTextFlags_CallbackAlways,
-                   gains_focus ? restore_selection : save_selection, &typed);
+  edit_typed(label, gains_focus, typed);
   window.Flags = flags;
   ImGui::PopStyleColor(2);
   ImGui::PopStyleVar();
