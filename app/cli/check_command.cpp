@@ -32,9 +32,9 @@ Result<std::vector<std::string>> lessons_of(std::vector<std::string> given) {
       continue;
     }
     const Result<std::vector<std::string>> within = course::lesson_files(one);
-    if (!within) return within.problems();
-    files.insert(files.end(), within.value().begin(), within.value().end());
     const std::vector<std::string> beside = course::shelf_files(one);
+    if (!within && beside.empty()) return within.problems();
+    if (within) files.insert(files.end(), within.value().begin(), within.value().end());
     files.insert(files.end(), beside.begin(), beside.end());
   }
   return files;

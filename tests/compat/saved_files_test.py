@@ -1,7 +1,6 @@
 """Files saved by each release open without loss. Later versions may add members to them."""
 
 import json
-import shutil
 import unittest
 from pathlib import Path
 
@@ -65,6 +64,29 @@ class SavedFiles(unittest.TestCase):
                 (self.program.home / "steps.json").write_text(json.dumps({"steps": steps}))
                 self.program.output("drive steps.json")
 
+    def test_drill_passes_in_any_folder_with_the_built_in_lessons(self):
+        saved = read_json(self.program.install("drill.json", "course/drills"))
+        for path in ("drill.json", "course"):
+            report = self.program.output(f"check {path}")
+            for item in saved["faults"] + saved["remedies"]:
+                self.assertIn(item["id"], report)
+
+    def test_drill_finds_a_lesson_beside_it_and_reports_a_missing_one(self):
+        drill = {**read_json(self.saved / "drill.json"), "lessons": ["L90"]}
+        (self.program.home / "drill.json").write_text(json.dumps(drill))
+        self.assertIn('there is no lesson "L90"', self.program.output("check drill.json", code=1))
+        lesson = {**read_json(self.saved / "lesson.json"), "id": "L90"}
+        (self.program.home / "L90-mine.json").write_text(json.dumps(lesson))
+        self.program.output("check drill.json")
+
+    def test_card_passes_with_the_built_in_lessons(self):
+        self.assertIn("1 demo link", self.program.output("check cards.json"))
+
+    def test_challenge_can_still_be_solved(self):
+        goal = read_json(self.saved / "challenge.json")["goal"]  # It "holds" if some run reaches it.
+        result = json.loads(self.program.run("explore challenge.json --format json").stdout)
+        self.assertEqual([True], [one["holds"] for one in result["properties"] if one["name"] == goal])
+
     def test_progress_is_found_in_the_home_folder(self):
         saved = read_json(self.program.install("progress.json", ".local/share/lockstep"))
         self.assert_kept(saved, json.loads(self.program.output("progress --export -")))
@@ -93,6 +115,17 @@ class Release80f963f(SavedFiles):
     def test_live_trace_agrees_with_the_simulator(self):
         self.assertEqual(0, self.program.run("compare live.jsonl").returncode)
 
+    def test_missing_text_distinguishes_a_fault_in_either_wording(self):
+        drill = read_json(self.saved / "drill.json")
+        del drill["faults"][2]
+        del drill["faults"][0]["patch"][0]["value"][2:]  # The only rejected write is too old for the readout.
+        for word, ambiguous in (("rejected", False), ("refused", False), ("denied", True)):
+            drill["faults"][0]["clues"] = [{"in": "rows", "lacks": word}]
+            (self.program.home / "drill.json").write_text(json.dumps(drill))
+            report = self.program.run("check drill.json").stdout
+            self.assertIn("strict-rule", report)
+            self.assertEqual(ambiguous, "/faults/0/clues" in report, report)
+
     def test_scenario_keeps_every_setting(self):
         self.assert_kept(read_json(self.saved / "scenario.json"), self.play("scenario.json")[0]["scenario"])
 
@@ -118,15 +151,6 @@ class Release6832928(SavedFiles):
         claim = {"id": "three-grants", "when": "end", "at": "/facts/grants", "is": 3}
         (self.program.home / "claimed.json").write_text(json.dumps({**saved, "claims": [claim]}))
         self.assertIn("three-grants", self.program.output("check claimed.json"))
-
-    def test_drill_keeps_its_faults_and_remedies(self):
-        saved = read_json(self.program.install("drill.json", "course/drills"))
-        # `check` looks for the lessons that a drill refers to in the folder above it.
-        for lesson in (self.program.data / "lessons").glob("L*.json"):
-            shutil.copy(lesson, self.program.home / "course")
-        report = self.program.output("check course/drills/drill.json")
-        for item in saved["faults"] + saved["remedies"]:
-            self.assertIn(item["id"], report)
 
     def test_grade_report_leads_to_its_lesson_and_deciding_event(self):
         failure, = (case for case in read_json(self.saved / "grade.json")["cases"] if case["result"] == "fail")

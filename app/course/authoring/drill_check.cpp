@@ -49,20 +49,34 @@ class DrillChecker {
       complain(place().at("scenario"), i18n::diagnostic("error.drill.unhealthy_baseline"));
   }
 
+  /// A fault's clues must all be right in one wording. Otherwise the closest wording's problems are reported.
   void check_clues(size_t fault) {
+    std::vector<scenario::Problem> fewest;
+    for (const ReadoutWording wording : kReadoutWordings) {
+      std::vector<scenario::Problem> problems = clue_problems(fault, wording);
+      if (problems.empty()) return;
+      if (fewest.empty() || problems.size() < fewest.size()) fewest = std::move(problems);
+    }
+    report_.problems.insert(report_.problems.end(), fewest.begin(), fewest.end());
+  }
+
+  std::vector<scenario::Problem> clue_problems(size_t fault, ReadoutWording wording) const {
     const std::vector<Clue>& clues = drill_.faults[fault].clues;
     const auto fit = [&](const Incident& incident) {
-      return std::all_of(clues.begin(), clues.end(), [&](const Clue& clue) { return incident.shows(clue); });
+      return std::all_of(clues.begin(), clues.end(), [&](const Clue& clue) { return incident.shows(clue, wording); });
     };
     const Place at = fault_place(fault).at("clues");
+    std::vector<scenario::Problem> problems;
     for (size_t i = 0; i < clues.size(); ++i) {
-      if (incidents_[fault].shows(clues[i])) continue;
-      complain(at.at(i), i18n::diagnostic(clues[i].there ? "error.drill.clue_absent" : "error.drill.clue_present"));
+      if (incidents_[fault].shows(clues[i], wording)) continue;
+      problems.push_back(
+          at.at(i).problem(i18n::diagnostic(clues[i].there ? "error.drill.clue_absent" : "error.drill.clue_present")));
     }
     for (size_t other = 0; other < incidents_.size(); ++other) {
       if (other == fault || !fit(incidents_[other])) continue;
-      complain(at, i18n::diagnostic("error.drill.ambiguous_clues", drill_.faults[other].id));
+      problems.push_back(at.problem(i18n::diagnostic("error.drill.ambiguous_clues", drill_.faults[other].id)));
     }
+    return problems;
   }
 
   void check_remedies(size_t fault) {

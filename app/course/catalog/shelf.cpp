@@ -209,37 +209,35 @@ std::vector<Problem> add_file(const std::string& path, Shelf& shelf) {
 std::vector<Problem> check_showings(const Shelf& shelf, const std::string& folder) {
   std::vector<Problem> problems = check_signs(shelf.signs);
   std::map<std::string, Lesson> lessons;
-  const Result<std::vector<std::string>> files = lesson_files(folder);
-  if (!files) return files.problems();
-  for (const std::string& file : files.value()) {
+  const auto load = [&](const std::string& file) {
     if (Result<Lesson> lesson = load_lesson(file)) lessons.emplace(lesson.value().id, std::move(lesson.value()));
+  };
+  if (const Result<std::vector<std::string>> files = lesson_files(folder)) {
+    for (const std::string& file : files.value()) load(file);
   }
-  const auto unknown = [&](const Place& place, const std::string& id) {
-    problems.push_back(place.problem(i18n::diagnostic("error.course.unknown_lesson", id, folder)));
+  const auto require_lesson = [&](const Place& place, const std::string& id) {
+    if (lessons.count(id) == 0) {
+      if (const std::string file = file_of_lesson(id, place.file); !file.empty()) load(file);
+    }
+    if (lessons.count(id) == 0)
+      problems.push_back(place.problem(i18n::diagnostic("error.course.unknown_lesson", id, folder)));
   };
   for (const auto& [run, asked] : showings_of(shelf)) {
+    for (const Named& named : asked) require_lesson(named.place.at("lesson"), run.first);
     const auto lesson = lessons.find(run.first);
-    if (lesson != lessons.end()) {
-      check_run(asked, lesson->second, problems);
-    } else {
-      for (const Named& named : asked) unknown(named.place.at("lesson"), run.first);
-    }
+    if (lesson != lessons.end()) check_run(asked, lesson->second, problems);
   }
   for (size_t i = 0; i < shelf.glossary.entries.size(); ++i) {
-    for (const std::string& id : shelf.glossary.entries[i].lessons) {
-      if (lessons.count(id) == 0) unknown(Place{shelf.glossary.file, ""}.at("glossary").at(i).at("lessons"), id);
-    }
+    for (const std::string& id : shelf.glossary.entries[i].lessons)
+      require_lesson(Place{shelf.glossary.file, ""}.at("glossary").at(i).at("lessons"), id);
   }
   for (const Drill& drill : shelf.drills) {
-    for (const std::string& id : drill.lessons) {
-      if (lessons.count(id) == 0) unknown(Place{drill.file, ""}.at("lessons"), id);
-    }
+    for (const std::string& id : drill.lessons) require_lesson(Place{drill.file, ""}.at("lessons"), id);
   }
   for (const Note& note : shelf.notes) {
     for (size_t i = 0; i < note.sections.size(); ++i) {
-      for (const std::string& id : note.sections[i].lessons) {
-        if (lessons.count(id) == 0) unknown(Place{note.file, ""}.at("sections").at(i).at("lessons"), id);
-      }
+      for (const std::string& id : note.sections[i].lessons)
+        require_lesson(Place{note.file, ""}.at("sections").at(i).at("lessons"), id);
     }
   }
   return problems;

@@ -46,7 +46,7 @@ std::string lessons_beside(const std::string& path);
 std::vector<scenario::Problem> add_file(const std::string& path, Shelf& shelf);
 
 /// Moments that never come, lessons and variants that are not there, and signs that are none. Each run is played once. The
-/// lessons are those in `folder`.
+/// lessons are those in `folder`, then those beside the referring file, then the built-in ones.
 std::vector<scenario::Problem> check_showings(const Shelf& shelf, const std::string& folder);
 
 }  // namespace lockstep::course

@@ -100,8 +100,11 @@ class DrillReader {
     json patched = root_.at("scenario");
     complain(apply_patches(value.at("patch"), patched, place.at("patch")));
     fault.scenario = scenario_of(patched_scenario(patched, place.at("patch")));
-    for (size_t i = 0; i < value.at("clues").size(); ++i)
-      fault.clues.push_back(clue_of(value.at("clues").at(i), place.at("clues").at(i)));
+    for (size_t i = 0; i < value.at("clues").size(); ++i) {
+      const Result<Clue> clue = clue_from_json(value.at("clues").at(i), place.at("clues").at(i));
+      if (clue) fault.clues.push_back(clue.value());
+      if (!clue) complain(clue.problems());
+    }
     for (size_t i = 0; i < value.at("decided").size(); ++i) {
       const Place at = place.at("decided").at(i);
       const auto read = scenario::condition_from_json(value.at("decided").at(i), at.file, at.pointer);
@@ -110,18 +113,6 @@ class DrillReader {
     }
     patched_.push_back(std::move(patched));
     drill_.faults.push_back(std::move(fault));
-  }
-
-  Clue clue_of(const json& value, const Place& place) {
-    if (value.contains("has") == value.contains("lacks"))
-      complain({place.problem(i18n::diagnostic("error.drill.clue"))});
-    Clue clue;
-    clue.there = value.contains("has");
-    clue.text = value.value(clue.there ? "has" : "lacks", "");
-    for (const Readout readout : kReadouts) {
-      if (name_of(readout) == value.at("in").get<std::string>()) clue.in = readout;
-    }
-    return clue;
   }
 
   void read_remedy(const json& value, const Place& place) {

@@ -12,6 +12,7 @@
 #include <nlohmann/json_fwd.hpp>
 
 #include "base/problem.h"
+#include "course/drills/clue.h"
 #include "course/drills/readout.h"
 #include "course/lesson/lesson.h"
 #include "scenario/condition.h"
@@ -42,15 +43,6 @@ inline constexpr Measure kMeasures[] = {Measure::kGrants, Measure::kServed, Meas
                                         Measure::kStaleWrites};
 /// As files name it: "grants", "served", "watch_events", "lost", "stale_writes".
 std::string_view name_of(Measure measure);
-
-/// Something to be seen in a readout, or missing there.
-struct Clue {
-  Readout in = Readout::kQueue;
-  std::string text;
-  bool there = true;
-
-  bool operator==(const Clue&) const = default;
-};
 
 /// One of the things that may be wrong. Its clues together fit no other fault of the drill.
 struct Fault {

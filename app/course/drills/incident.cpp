@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <set>
+#include <sstream>
 
 #include "recipes/fields.h"
 #include "trace/conditions.h"
@@ -120,19 +121,36 @@ Incident::Incident(Drill drill, size_t fault)
   run_.seek_time(drill_.call_us);
 }
 
-bool Incident::shows(const Clue& clue) const {
-  return (read_out(clue.in).find(clue.text) != std::string::npos) == clue.there;
+std::optional<ClueLines> Incident::find(const Clue& clue) const {
+  for (const ReadoutWording wording : kReadoutWordings) {
+    if (const auto lines = find_clue(clue, readout_content(clue.in, trace(), drill_.call_us, wording))) return lines;
+  }
+  return std::nullopt;
+}
+
+bool Incident::shows(const Clue& clue) const { return find(clue).has_value() == clue.there; }
+
+bool Incident::shows(const Clue& clue, ReadoutWording wording) const {
+  return find_clue(clue, readout_content(clue.in, trace(), drill_.call_us, wording)).has_value() == clue.there;
 }
 
 std::string Incident::excerpt(const Clue& clue) const {
-  const std::string text = read_out(clue.in);
-  const size_t at = text.find(clue.text);
-  if (!clue.there || at == std::string::npos) return {};
-  const size_t line = at == 0 ? 0 : text.rfind('\n', at - 1) + 1;
-  const size_t gap = text.rfind("\n\n", line);
-  const size_t part = gap == std::string::npos ? 0 : gap + 2;
-  const std::string head = text.substr(part, text.find('\n', part) + 1 - part);
-  return (line == part ? "" : head) + text.substr(line, text.find('\n', at + clue.text.size() - 1) + 1 - line);
+  const std::optional<ClueLines> found = clue.there ? find(clue) : std::nullopt;
+  if (!found) return {};
+  std::istringstream text(read_out(clue.in));
+  std::string head;
+  std::string lines;
+  std::string line;
+  for (size_t number = 0; number <= found->last && std::getline(text, line); ++number) {
+    if (number >= found->first) {
+      lines += line + "\n";
+    } else if (line.empty()) {
+      head.clear();
+    } else if (head.empty()) {
+      head = line + "\n";
+    }
+  }
+  return head + lines;
 }
 
 HeadOfQueue Incident::head() const {

@@ -62,8 +62,9 @@ class Incident {
 
   /// What is to be seen when the call comes.
   std::string read_out(Readout readout) const { return course::read_out(readout, trace(), drill_.call_us); }
-  /// Whether the clue is to be seen then.
+  /// Whether the clue is to be seen then. Text counts as present if any wording contains it.
   bool shows(const Clue& clue) const;
+  bool shows(const Clue& clue, ReadoutWording wording) const;
   /// The line in which it stands, below the first one of its part; empty if it is about something that is missing.
   std::string excerpt(const Clue& clue) const;
 
@@ -85,6 +86,7 @@ class Incident {
   Stretch after(std::optional<size_t> remedy) const;
 
  private:
+  std::optional<ClueLines> find(const Clue& clue) const;
   int64_t broken_off_by(const Remedy& remedy) const;
   scenario::Scenario scenario_with(size_t remedy) const;
 

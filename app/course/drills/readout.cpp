@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "course/drills/readout_table.h"
 #include "recipes/traits.h"
 #include "trace/facts.h"
 #include "trace/formats/text.h"
@@ -22,55 +23,47 @@ constexpr size_t kRowsShown = 20;
 constexpr TimeUs kBetweenDumps = 5 * kSecond;
 constexpr std::string_view kNothing = "-";
 
-/// Rows of cells with their columns aligned; the first row names them.
-class Columns {
- public:
-  explicit Columns(std::vector<std::string> names) : rows_{std::move(names)} {}
+ReadoutCell text_cell(const std::string& text) { return {text, text}; }
+ReadoutCell count_cell(int64_t number) { return {number, std::to_string(number)}; }
+ReadoutCell empty_cell() { return {{}, std::string(kNothing)}; }
 
-  void add(std::vector<std::string> row) { rows_.push_back(std::move(row)); }
-
-  std::string text() const {
-    std::vector<size_t> widths(rows_.front().size(), 0);
-    for (const auto& row : rows_) {
-      for (size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], row[i].size());
-    }
-    std::string text;
-    for (const auto& row : rows_) {
-      std::string line;
-      for (size_t i = 0; i < row.size(); ++i) line += row[i] + std::string(widths[i] - row[i].size() + 2, ' ');
-      text += line.substr(0, line.find_last_not_of(' ') + 1) + "\n";
-    }
-    return text;
-  }
-
- private:
-  std::vector<std::vector<std::string>> rows_;
-};
-
-/// "12.3"; nothing for what has not been.
-std::string seconds(TimeUs time) {
-  if (time < 0) return std::string(kNothing);
+/// "12.3", with the value in milliseconds; empty for a negative time.
+ReadoutCell seconds_cell(TimeUs time) {
+  if (time < 0) return empty_cell();
   const TimeUs tenths = (time + kSecond / 20) / (kSecond / 10);
-  return std::to_string(tenths / 10) + "." + std::to_string(tenths % 10);
+  return {tenths * 100, std::to_string(tenths / 10) + "." + std::to_string(tenths % 10)};
 }
 
-std::string milliseconds(TimeUs time) {
-  return time < 0 ? std::string(kNothing) : std::to_string((time + kMillisecond / 2) / kMillisecond);
+ReadoutCell milliseconds_cell(TimeUs time) {
+  return time < 0 ? empty_cell() : count_cell((time + kMillisecond / 2) / kMillisecond);
+}
+
+ReadoutCell token_cell(int64_t token, ReadoutWording wording) {
+  if (token == -1) return empty_cell();
+  return {token, wording == ReadoutWording::kFirstRelease ? trace::hex_text(token) : trace::token_text(token)};
+}
+
+ReadoutCell process_cell(trace::Process process) {
+  if (process == trace::Process::kNotStarted) return text_cell("not_started");
+  if (process == trace::Process::kCrashed) return text_cell("crashed");
+  return text_cell(process == trace::Process::kPaused ? "paused" : "running");
 }
 
 // ---- ZooKeeper ---------------------------------------------------------------------------------
 
-std::string queue_text(const Trace& trace, const Snapshot& now) {
-  Columns columns({"node", "ephemeralOwner", "connected as", "age (s)"});
+ReadoutContent queue_content(const Trace& trace, const Snapshot& now, ReadoutWording wording) {
+  std::vector<ReadoutCells> rows;
   for (const std::string& name : trace::queue_of(now, trace.lock_path())) {
     const trace::ZnodeRow& znode = *trace::find(now.znodes, node_path(trace.lock_path(), name));
     const trace::SessionRow* session = trace::find(now.sessions, znode.owner);
     const bool connected = session != nullptr && !session->server.empty();
-    columns.add({std::string(trace::short_name(name)), trace::hex_text(znode.stat.ephemeral_owner),
-                 connected ? session->client : std::string(kNothing),
-                 seconds(now.time_us - znode.stat.ctime * kMillisecond)});
+    rows.push_back({text_cell(trace::short_name(name)), text_cell(trace::hex_text(znode.stat.ephemeral_owner)),
+                    connected ? text_cell(session->client) : empty_cell(),
+                    seconds_cell(now.time_us - znode.stat.ctime * kMillisecond)});
   }
-  return "$ ls, stat " + trace.lock_path() + "\n\n" + columns.text();
+  ReadoutContent content{"$ ls, stat " + trace.lock_path() + "\n\n"};
+  add_table(tables_of(Readout::kQueue).front(), rows, wording, content);
+  return content;
 }
 
 std::string answers(const std::vector<FourLetters>& words, const Trace& trace, int64_t index) {
@@ -99,105 +92,126 @@ std::string_view silence_of(const trace::ClientRow& client) {
   return client.process == trace::Process::kCrashed ? "connection refused" : "";
 }
 
-/// Four tables with a row for each client.
-class MetricTables {
- public:
-  explicit MetricTables(TimeUs now_us) : now_us_(now_us) {}
+/// A client's cells in each of the four tables, after its name and process state.
+std::vector<ReadoutCells> metric_cells(const trace::ClientMetrics& metrics, TimeUs now_us, ReadoutWording wording) {
+  const auto part = [](const std::vector<TimeUs>& times, int32_t percent) {
+    return seconds_cell(trace::percentile(times, percent));
+  };
+  const auto since = [&](TimeUs start_us) { return seconds_cell(start_us < 0 ? -1 : now_us - start_us); };
+  const std::vector<TimeUs>& waits = metrics.waits;
+  const std::vector<TimeUs>& holds = metrics.holds;
+  return {{count_cell(static_cast<int64_t>(waits.size())), since(metrics.waits_since_us), part(waits, 50),
+           part(waits, 95), part(waits, 99), since(metrics.holds_since_us), part(holds, 50), part(holds, 95),
+           part(holds, 99), count_cell(metrics.timed_out)},
+          {count_cell(metrics.disconnected), count_cell(metrics.expired), seconds_cell(metrics.longest_pause_us),
+           count_cell(metrics.unanswered)},
+          {count_cell(metrics.creates), count_cell(metrics.deletes), count_cell(metrics.lists),
+           count_cell(metrics.watch_events), milliseconds_cell(trace::percentile(metrics.answers, 50)),
+           milliseconds_cell(trace::percentile(metrics.answers, 95))},
+          {count_cell(metrics.works ? 1 : 0), token_cell(metrics.token, wording), count_cell(metrics.writes_accepted),
+           count_cell(metrics.writes_refused)}};
+}
 
-  void add(const std::string& id, const trace::ClientMetrics& metrics) {
-    const std::vector<TimeUs>& waits = metrics.waits;
-    const std::vector<TimeUs>& holds = metrics.holds;
-    lock_.add({id, count(static_cast<int64_t>(waits.size())), since(metrics.waits_since_us), part(waits, 50),
-               part(waits, 95), part(waits, 99), since(metrics.holds_since_us), part(holds, 50), part(holds, 95),
-               part(holds, 99), count(metrics.timed_out)});
-    session_.add({id, count(metrics.disconnected), count(metrics.expired), seconds(metrics.longest_pause_us),
-                  count(metrics.unanswered)});
-    requests_.add({id, count(metrics.creates), count(metrics.deletes), count(metrics.lists),
-                   count(metrics.watch_events), milliseconds(trace::percentile(metrics.answers, 50)),
-                   milliseconds(trace::percentile(metrics.answers, 95))});
-    work_.add({id, count(metrics.works ? 1 : 0),
-               metrics.token == -1 ? std::string(kNothing) : trace::token_text(metrics.token),
-               count(metrics.writes_accepted), count(metrics.writes_refused)});
-  }
-  void add_silent(const std::string& id, std::string_view silence) {
-    for (Columns* columns : {&lock_, &session_, &requests_, &work_}) columns->add({id, std::string(silence)});
-  }
-
-  std::string text() const {
-    return lock_.text() + "\n" + session_.text() + "\n" + requests_.text() + "\n" + work_.text();
-  }
-
- private:
-  static std::string count(int64_t number) { return std::to_string(number); }
-  static std::string part(const std::vector<TimeUs>& times, int32_t percent) {
-    return seconds(trace::percentile(times, percent));
-  }
-  std::string since(TimeUs start_us) const { return seconds(start_us < 0 ? -1 : now_us_ - start_us); }
-
-  TimeUs now_us_;
-  Columns lock_{{"lock", "grants", "wait (s)", "p50", "p95", "p99", "hold (s)", "p50", "p95", "p99", "timed out"}};
-  Columns session_{{"session", "disconnected", "expired", "longest pause (s)", "unanswered requests"}};
-  Columns requests_{{"requests", "creates", "deletes", "lists", "watch events", "latency p50 (ms)", "p95"}};
-  Columns work_{{"work", "jobs running", "last token", "writes accepted", "rejected"}};
-};
-
-std::string metrics_text(const Trace& trace, int64_t index, const Snapshot& now) {
+ReadoutContent metrics_content(const Trace& trace, int64_t index, const Snapshot& now, ReadoutWording wording) {
   const std::map<std::string, trace::ClientMetrics> all = trace::client_metrics(trace, index);
-  MetricTables tables(now.time_us);
+  const std::vector<ReadoutColumns> tables = tables_of(Readout::kMetrics);
+  std::vector<std::vector<ReadoutCells>> rows(tables.size());
   for (const scenario::ClientSpec& client : trace.header().scenario.clients) {
     const auto found = all.find(client.id);
     if (found == all.end() || !is_program(client)) continue;
-    const std::string_view silence = silence_of(*trace::find(now.clients, client.id));
-    if (silence.empty()) {
-      tables.add(client.id, found->second);
-    } else {
-      tables.add_silent(client.id, silence);
+    const trace::ClientRow& state = *trace::find(now.clients, client.id);
+    const std::string silence(silence_of(state));
+    std::vector<ReadoutCells> cells = metric_cells(found->second, now.time_us, wording);
+    for (size_t i = 0; i < tables.size(); ++i) {
+      if (!silence.empty()) cells[i].assign(1, {.text = silence});
+      cells[i].insert(cells[i].begin(), {text_cell(client.id), process_cell(state.process)});
+      rows[i].push_back(std::move(cells[i]));
     }
   }
-  return tables.text();
+  ReadoutContent content;
+  for (size_t i = 0; i < tables.size(); ++i) {
+    if (i > 0) content.text += "\n";
+    add_table(tables[i], rows[i], wording, content);
+  }
+  return content;
+}
+
+/// The Java that the first release printed for a line.
+std::string first_release_java(const recipes::ListingLine& line) {
+  struct JavaChange {
+    std::string_view now, then;
+    std::string_view in_pseudo = {};  ///< limits the change to lines whose pseudocode contains this
+  };
+  constexpr JavaChange kJavaChanges[] = {
+      {"nameOf(node)", "node"},
+      {"node = path + \"/\" + c;", "node = c;"},
+      {"pool.shutdownNow(); pool.awaitTermination(30, SECONDS);", "job.cancel(true); pool.awaitTermination(...);"},
+      {"work();", "// job: while (!Thread.interrupted()) {", "job: work"},
+      {"resource.write(value, token);", "//   work(); resource.write(value, token); }", "job: write"},
+  };
+  std::string java = line.java;
+  for (const JavaChange& change : kJavaChanges) {
+    const size_t at = java.find(change.now);
+    if (at != std::string::npos && line.pseudo.find(change.in_pseudo) != std::string::npos)
+      java.replace(at, change.now.size(), change.then);
+  }
+  return java;
 }
 
 /// The line of its program on which a client stands.
-std::string line_of(const scenario::Scenario& scenario, const Snapshot& snapshot, const scenario::ClientSpec& client) {
-  const trace::ClientRow* row = trace::find(snapshot.clients, client.id);
-  if (row == nullptr || row->process == trace::Process::kNotStarted) return "not started";
-  if (row->process == trace::Process::kCrashed) return "no such process";
-  if (row->process == trace::Process::kPaused) return "no answer";
-  for (const recipes::ListingLine& line : recipes::listing(scenario::recipe_of(scenario, client))) {
+ReadoutCell line_cell(const recipes::Listing& listing, const trace::ClientRow* row, ReadoutWording wording) {
+  if (row == nullptr || row->process == trace::Process::kNotStarted) return {.text = "not started"};
+  if (row->process == trace::Process::kCrashed) return {.text = "no such process"};
+  if (row->process == trace::Process::kPaused) return {.text = "no answer"};
+  for (const recipes::ListingLine& line : listing) {
     if (line.number != row->line) continue;
-    return "at " + line.id + ": " + line.pseudo.substr(line.pseudo.find_first_not_of(' '));
+    const std::string code = wording == ReadoutWording::kFirstRelease ? first_release_java(line) : line.pseudo;
+    return {line.id, "at " + line.id + ": " + code.substr(std::min(code.find_first_not_of(' '), code.size()))};
   }
-  return "idle";
+  return text_cell("idle");
 }
 
-std::string threads_text(const Trace& trace, const Snapshot& now) {
+ReadoutContent threads_content(const Trace& trace, const Snapshot& now, ReadoutWording wording) {
   const scenario::Scenario& scenario = trace.header().scenario;
   const TimeUs first = std::max<TimeUs>(0, now.time_us - kBetweenDumps);
   const Snapshot before = trace.snapshot(trace.index_at(first));
-  std::string text;
+  const ReadoutColumns columns = tables_of(Readout::kThreads).front();
+  ReadoutContent content;
   for (const auto& [time_us, snapshot] : {std::pair(first, &before), std::pair(now.time_us, &now)}) {
-    text += (text.empty() ? "$ jstack (" : "\n$ jstack (") + trace::time_text(time_us) + ")\n";
+    const bool latest = snapshot == &now;
+    content.text += (latest ? "\n$ jstack (" : "$ jstack (") + trace::time_text(time_us) + ")\n";
     for (const scenario::ClientSpec& client : scenario.clients) {
-      if (is_program(client)) text += client.id + "  " + line_of(scenario, *snapshot, client) + "\n";
+      if (!is_program(client)) continue;
+      const trace::ClientRow* row = trace::find(snapshot->clients, client.id);
+      const ReadoutCell process = process_cell(row == nullptr ? trace::Process::kNotStarted : row->process);
+      const ReadoutCell line = line_cell(recipes::listing(scenario::recipe_of(scenario, client)), row, wording);
+      add_fields(columns, {text_cell(client.id), process, line, {.value = latest}}, content);
+      content.text += client.id + "  " + line.text + "\n";
     }
   }
-  return text;
+  return content;
 }
 
 // ---- The database ------------------------------------------------------------------------------
 
-std::string rows_text(const Snapshot& now) {
-  Columns columns({"time", "client", "token", "request", "result"});
+ReadoutContent rows_content(const Snapshot& now, ReadoutWording wording) {
+  const char* rejected = wording == ReadoutWording::kFirstRelease ? "refused" : "rejected";
+  std::vector<ReadoutCells> rows;
   const size_t skipped = now.ledger.size() - std::min(now.ledger.size(), kRowsShown);
   for (auto row = std::next(now.ledger.begin(), static_cast<ptrdiff_t>(skipped)); row != now.ledger.end(); ++row) {
     const trace::LedgerRow& one = row->second;
-    columns.add({trace::time_text(one.time_us), one.client,
-                 one.token == -1 ? std::string(kNothing) : trace::token_text(one.token),
-                 (one.adds ? "add " : "set ") + std::to_string(one.value), one.accepted ? "accepted" : "rejected"});
+    rows.push_back({{one.time_us / kMillisecond, trace::time_text(one.time_us)},
+                    text_cell(one.client),
+                    token_cell(one.token, wording),
+                    {one.value, (one.adds ? "add " : "set ") + std::to_string(one.value)},
+                    {one.accepted, one.accepted ? "accepted" : rejected}});
   }
-  std::string text;
-  for (const auto& [id, resource] : now.resources) text += id + ": value " + std::to_string(resource.value) + "\n";
-  return text + "\n" + columns.text();
+  ReadoutContent content;
+  for (const auto& [id, resource] : now.resources)
+    content.text += id + ": value " + std::to_string(resource.value) + "\n";
+  content.text += "\n";
+  add_table(tables_of(Readout::kRows).front(), rows, wording, content);
+  return content;
 }
 
 }  // namespace
@@ -221,18 +235,22 @@ std::string node_path(const std::string& lock_path, const std::string& name) {
 }
 
 std::string read_out(Readout readout, const Trace& trace, TimeUs now_us) {
+  return readout_content(readout, trace, now_us, ReadoutWording::kCurrent).text;
+}
+
+ReadoutContent readout_content(Readout readout, const Trace& trace, TimeUs now_us, ReadoutWording wording) {
   const int64_t index = trace.index_at(now_us);
   Snapshot now = trace.snapshot(index);
   now.time_us = now_us;
   switch (readout) {
-    case Readout::kQueue: return queue_text(trace, now);
-    case Readout::kServers: return answers({FourLetters::kSrvr, FourLetters::kMntr}, trace, index);
-    case Readout::kCons: return answers({FourLetters::kCons}, trace, index);
-    case Readout::kDump: return answers({FourLetters::kDump}, trace, index);
-    case Readout::kWchp: return answers({FourLetters::kWchp}, trace, index);
-    case Readout::kMetrics: return metrics_text(trace, index, now);
-    case Readout::kThreads: return threads_text(trace, now);
-    case Readout::kRows: return rows_text(now);
+    case Readout::kQueue: return queue_content(trace, now, wording);
+    case Readout::kServers: return {answers({FourLetters::kSrvr, FourLetters::kMntr}, trace, index)};
+    case Readout::kCons: return {answers({FourLetters::kCons}, trace, index)};
+    case Readout::kDump: return {answers({FourLetters::kDump}, trace, index)};
+    case Readout::kWchp: return {answers({FourLetters::kWchp}, trace, index)};
+    case Readout::kMetrics: return metrics_content(trace, index, now, wording);
+    case Readout::kThreads: return threads_content(trace, now, wording);
+    case Readout::kRows: return rows_content(now, wording);
   }
   return {};
 }

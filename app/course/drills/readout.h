@@ -6,9 +6,12 @@
 
 #include <array>
 #include <cstdint>
+#include <map>
 #include <string>
 #include <string_view>
+#include <vector>
 
+#include "scenario/condition.h"
 #include "trace/trace.h"
 
 namespace lockstep::course {
@@ -32,6 +35,26 @@ std::string_view name_of(Readout readout);
 /// At this time. Lines end with "\n"; a tab stands for what the tool prints as one. Parts are apart by an empty line, and
 /// begin with the command, or the names of their columns.
 std::string read_out(Readout readout, const trace::Trace& trace, TimeUs now_us);
+
+/// Text clues in users' drills quote the readouts of the release that they were written for. If you change the text of
+/// a readout, keep the released text as another wording. All wordings have the same lines in the same order.
+enum class ReadoutWording : uint8_t {
+  kCurrent,
+  kFirstRelease,  ///< 80f963f: hexadecimal tokens, "refused", Java in thread dumps and other headings
+};
+inline constexpr std::array kReadoutWordings = {ReadoutWording::kCurrent, ReadoutWording::kFirstRelease};
+
+/// The values in one line of a readout, by field names that do not depend on the wording.
+struct ReadoutRow {
+  size_t offset = 0;  ///< where the line starts in the text
+  std::map<std::string, scenario::Value> fields = {};
+};
+
+struct ReadoutContent {
+  std::string text = {};
+  std::vector<ReadoutRow> rows = {};
+};
+ReadoutContent readout_content(Readout readout, const trace::Trace& trace, TimeUs now_us, ReadoutWording wording);
 
 /// The whole path of a node in the lock's queue.
 std::string node_path(const std::string& lock_path, const std::string& name);

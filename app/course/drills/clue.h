@@ -1,0 +1,48 @@
+// The evidence for a drill's fault: text or a table row that a readout contains or lacks.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include <nlohmann/json_fwd.hpp>
+
+#include "base/place.h"
+#include "course/drills/readout.h"
+
+namespace lockstep::course {
+
+/// A field must equal `value` or, if there is none, be a number from `min` to `max`.
+struct FieldTest {
+  std::string field;
+  std::optional<scenario::Value> value = {};
+  int64_t min = INT64_MIN;
+  int64_t max = INT64_MAX;
+
+  bool operator==(const FieldTest&) const = default;
+};
+
+/// Something to be seen in a readout, or missing there.
+struct Clue {
+  Readout in = Readout::kQueue;
+  std::string text;  ///< the text to find, or a description of `fields`
+  bool there = true;
+  std::vector<FieldTest> fields = {};  ///< if not empty, the clue is a row that passes all of these
+
+  bool operator==(const Clue&) const = default;
+};
+
+/// `value` must be valid for the drill schema.
+scenario::Result<Clue> clue_from_json(const nlohmann::json& value, const scenario::Place& place);
+
+/// A range of a readout's lines, counted from 0.
+struct ClueLines {
+  size_t first = 0;
+  size_t last = 0;
+};
+
+/// The first match of the clue's text or fields, whether the clue wants one or not.
+std::optional<ClueLines> find_clue(const Clue& clue, const ReadoutContent& content);
+
+}  // namespace lockstep::course
