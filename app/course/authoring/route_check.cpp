@@ -61,7 +61,7 @@ class SegmentCheck {
         complain(step, i18n::diagnostic("error.route.answer_shown", *early + 1, evidence_.answer(step)->at + 1));
     }
     const TimeUs start_us = run_.snapshot(*evidence_.beat_at(0)).time_us;
-    if (start_us < latest_start_us || start_us == 0) return;
+    if (start_us <= latest_start_us) return;
     complain(0,
              i18n::diagnostic("error.route.late_start", trace::time_text(start_us), trace::time_text(latest_start_us)));
   }
