@@ -113,6 +113,16 @@ void draw_verdict(const Frame& frame, const course::Session& session) {
   const Ui& ui = frame.ui;
   const course::Prediction& predict = *session.lesson().beats[*session.verdict()].predict;
   const course::Quiz quiz = session.quiz(*session.verdict());
+  // After a seek, the stage may show the opposite of the answer.
+  const int64_t decided = quiz.answer->at;
+  const bool moved_on = decided >= 0 && frame.document.trace().time_at(decided) < frame.document.snapshot().time_us;
+  if (moved_on && !frame.view.playback.until) {
+    const FlowRun back = {
+        .text = frame.words("route.show_verdict"), .style = {.ink = {.role = Role::kAccent}}, .link = "lesson/result"};
+    if (!flow(ui, {back}).empty())
+      frame.ask(cmd::Seek{session.narrates() ? *session.beat_at(session.beat()) : decided});
+    return gap(ui, 1);
+  }
   const ImVec2 at = ImGui::GetCursorScreenPos();
   paragraph(ui, predict.ask.in(ui.chinese()), kStrongText);
   if (quiz.chosen && quiz.chosen != quiz.right)
