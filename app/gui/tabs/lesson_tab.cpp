@@ -282,7 +282,8 @@ class LessonTab final : public TabContent {
     draw_story(frame, *session);
     draw_steps(frame, *session);
     if (needs_variants(frame.document, frame.view)) {
-      draw_claims(frame, *session);
+      // Claims describe the lesson's own scenario to its end, and a route seldom stops there.
+      if (!frame.document.segment() || shows_all_faults(frame.document, frame.view)) draw_claims(frame, *session);
       const bool variants_first = frame.view.follows_routes;  // The comparison's button leads to them.
       if (variants_first) draw_variants(frame, *session);
       if (frame.document.at_lesson_end()) draw_sweeps(frame, session->lesson());
