@@ -63,7 +63,7 @@ TEST_CASE("a client that doubts its lock is not called unaware") {
 TEST_CASE("exactly the waiters that nothing will wake are marked as stuck") {
   CHECK(text_in(last_stage(LessonRun("L09", "ignore")), "client/C/chip") == "stuck: nothing will wake it");
   const std::vector<std::string> timed = texts_over_run(LessonRun("L11", "notify-timed"), "client/B/chip");
-  CHECK(std::count(timed.begin(), timed.end(), "stuck until its timeout") > 0);
+  CHECK(std::count(timed.begin(), timed.end(), "missed the wake-up") > 0);
   for (const char* lesson : {"L03", "L09", "L41"}) {
     const LessonRun run(lesson);
     for (int64_t i = 0; i < run.trace().size(); ++i) {
@@ -123,6 +123,63 @@ TEST_CASE("a card's note follows the client's options and job") {
   CHECK(std::count(console.begin(), console.end(), "next: set /site 2") == 1);
   const Texts leader = texts_over_run(LessonRun("L30"), "client/A/note");
   CHECK(std::count(leader.begin(), leader.end(), "canceling its job") == 1);
+}
+
+TEST_CASE("a card names how its client handles a notification") {
+  using Texts = std::vector<std::string>;
+  CHECK(texts_over_run(LessonRun("L10", "believe"), "client/C/note").at(0) == "trusts the notification");
+  CHECK(texts_over_run(LessonRun("L10"), "client/C/note").empty());
+  CHECK(texts_over_run(LessonRun("L11", "notify"), "client/B/note").at(0) == "uses wait/notify");
+  CHECK(texts_over_run(LessonRun("L11", "notify-timed"), "client/B/note").at(0) == "uses wait(5000)");
+  CHECK(texts_over_run(LessonRun("L11"), "client/B/note").empty());
+  CHECK(texts_over_run(LessonRun("L33", "semaphore"), "client/C/note") == Texts{"uses a child watch"});
+}
+
+TEST_CASE("a ZkLock's first remaining bug is not named before the learner has predicted it") {
+  const LessonRun first("L12");
+  CHECK(text_in(first.stage(first_belief(first, "C", recipes::Belief::kWaiting), {}), "client/C/note").empty());
+  CHECK(texts_over_run(first, "client/C/note").at(0) == "trusts the notification");
+  const LessonRun second("L12", "look-again");
+  CHECK(text_in(second.stage(first_belief(second, "A", recipes::Belief::kReleased), {}), "client/C/note").empty());
+  CHECK(text_in(last_stage(second), "client/C/note") == "ignores NoNode");
+  const Scene third = last_stage(LessonRun("L12", "one-line-later"));
+  CHECK(text_in(third, "client/C/note") == "uses wait/notify");
+  CHECK(text_in(third, "client/C/chip") == "missed the wake-up");
+  CHECK(texts_over_run(LessonRun("L12", "repaired"), "client/C/note").empty());
+}
+
+TEST_CASE("a listener's tag fits beside a danger chip and a hold count") {
+  const LessonRun run("L26", "listen");
+  const int64_t told =
+      run.first([](const trace::Snapshot& s) { return s.clients.at("B").connection == trace::Connection::kExpired; });
+  CHECK(find_region(run.stage(told, {.size = {760, 460}}), "client/B/note"));
+}
+
+TEST_CASE("a follower that has read an invalid value says that it rejected it") {
+  const LessonRun run("L34");
+  const Scene scene = run.stage(run.trace().size() - 1, {.size = {1488, 700}});
+  CHECK(text_in(scene, "client/C/chip") == "rejected v3");
+  CHECK(text_in(scene, "client/C/note").starts_with("validates"));
+  CHECK(count_texts(last_stage(LessonRun("L34", "no-check")), "rejected v3") == 0);
+}
+
+TEST_CASE("a semaphore's waiter waits for a permit") {
+  const LessonRun run("L33", "semaphore");
+  const Scene scene = run.stage(first_belief(run, "C", recipes::Belief::kWaiting), {.size = {1488, 500}});
+  CHECK(count_texts(scene, "“I'm waiting for a permit”") + count_texts(scene, "“I need a permit”") == 1);
+}
+
+TEST_CASE("a node that its owner no longer uses is abandoned") {
+  const auto abandoned = [](const Scene& scene) {
+    return count_shapes<Text>(scene, [](const Text& text) { return text.text.find("abandoned") != std::string::npos; });
+  };
+  const auto on_timeout = [](const LessonRun& run, const std::string& client) {
+    return run.stage(first_belief(run, client, recipes::Belief::kTimedOut), {});
+  };
+  CHECK(abandoned(on_timeout(LessonRun("L14", "leave-node"), "B")) == 1);
+  CHECK(abandoned(on_timeout(LessonRun("L16", "smallest"), "C")) == 1);
+  CHECK(abandoned(on_timeout(LessonRun("L14"), "B")) == 0);
+  CHECK(abandoned(last_stage(LessonRun("L15", "create-again"))) == 1);
 }
 
 TEST_CASE("a follower quotes the value that it uses, beside the znode's newer one") {

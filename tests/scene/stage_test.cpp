@@ -214,7 +214,7 @@ TEST_CASE("a client that has several nodes shows each, with its place in the que
   toys::add_node(moment, "B", 44, 0x109);  // B knows of this one only, and waits behind C
   toys::add_watch(moment, "B", 43);
   Scene scene = stage_of(moment);
-  CHECK(text_in(scene, "znode/" + toys::node_path(42)) == "1 lock-0000000042 holder");
+  CHECK(text_in(scene, "znode/" + toys::node_path(42)) == "1 lock-0000000042 abandoned");
   CHECK(text_in(scene, "znode/" + toys::node_path(44)) == "3 lock-0000000044");
   CHECK(says(scene, "znode/" + toys::node_path(43), "position 2"));
   CHECK(middle_of(scene, "znode/" + toys::node_path(42)) < middle_of(scene, "znode/" + toys::node_path(44)));

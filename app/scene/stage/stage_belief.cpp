@@ -108,7 +108,7 @@ struct Head {
 };
 
 /// Disc, process, connection. The note replaces a plain "Connected", which the tie also says, unless the foot has room
-/// for a longer form of it.
+/// for a longer form of it. It replaces any connection text when a danger chip and a hold count fill the foot.
 Head draw_head(Canvas& canvas, const Band& band, const ClientView& client, Inner at) {
   const Sizes& s = band.layout.sizes;
   const bool two_lines = band.layout.density != Density::kTight;
@@ -128,7 +128,9 @@ Head draw_head(Canvas& canvas, const Band& band, const ClientView& client, Inner
   const bool plain = client.detail.empty() || client.detail == i18n::message(band.language, "scene.connected");
   const float foot = at.w - (client.chip.empty() ? 0 : canvas.width(client.chip, s.small_bold) + 1.7f * s.u) -
                      (client.hold_count > 0 ? 7.5f * s.u : 0);
-  const bool noted = two_lines && plain && note_width(canvas, s, client, all) >= note_width(canvas, s, client, foot) &&
+  const bool crowded = in_danger(client) && client.hold_count > 0 && note_width(canvas, s, client, foot) <= 0;
+  const bool noted = two_lines && (plain || crowded) &&
+                     note_width(canvas, s, client, all) >= note_width(canvas, s, client, foot) &&
                      draw_note(canvas, s, client, {x, y + s.body_h, all, s.small_h}) > 0;
   if (two_lines && !noted) {
     canvas.text({x, y + s.body_h, all, s.small_h}, fitting_detail(canvas, s, client, all),

@@ -1,7 +1,6 @@
 #include "scene/stage/stage_client_note.h"
 
 #include <algorithm>
-#include <type_traits>
 #include <variant>
 
 #include "i18n/messages.h"
@@ -52,7 +51,16 @@ class NoteWriter {
       return forms({"scene.note_no_node_is_lock", "scene.note_no_node_is_lock_briefly"});
     }
     if (lock.lost_create_reply == recipes::LostCreateReply::kCreateAgain) return form("scene.note_creates_again");
-    return {};
+    if (lock.believe_wake_up) return skips_recheck();
+    return lock.forget_early_events ? wait_notify(lock) : NoteForms();
+  }
+
+  /// The first bug that remains. Learners are asked to find the first two, so those are named only once they show:
+  /// here when the client enters wrongly, and in mark_queue when it is stuck.
+  NoteForms of(const recipes::ZkLockOptions& lock) const {
+    if (lock.believe_wake_up) return member_.dangerous && member_.place > 0 ? skips_recheck() : NoteForms();
+    if (lock.vanished_predecessor == recipes::VanishedPredecessor::kIgnore) return {};
+    return lock.forget_early_events ? wait_notify(lock) : NoteForms();
   }
 
   NoteForms of(const recipes::ReentrantMutexOptions& mutex) const {
@@ -87,7 +95,8 @@ class NoteWriter {
     if (semaphore.crowd == recipes::Crowd::kWatchPredecessor) {
       return forms({"scene.note_watches_predecessor", "scene.note_watches_predecessor_briefly"});
     }
-    return semaphore.crowd == recipes::Crowd::kWatchAll ? form("scene.note_watches_all") : NoteForms();
+    if (semaphore.crowd == recipes::Crowd::kWatchAll) return form("scene.note_watches_all");
+    return forms({"scene.note_child_watch", "scene.note_child_watch_briefly"});
   }
 
   NoteForms of(const recipes::ConfigWatchOptions& config) const {
@@ -130,6 +139,13 @@ class NoteWriter {
   }
 
  private:
+  NoteForms skips_recheck() const { return forms({"scene.note_no_recheck", "scene.note_no_recheck_briefly"}); }
+  NoteForms wait_notify(const recipes::FairLockOptions& lock) const {
+    const std::string call = lock.acquire_timeout_us > 0
+                                 ? "wait(" + std::to_string(lock.acquire_timeout_us / kMillisecond) + ")"
+                                 : std::string("wait/notify");
+    return {i18n::tr(input_.language, "scene.note_uses", call), call};
+  }
   bool is_focused() const { return focused_client(input_.focus) == member_.id; }
   bool is_at(std::string_view line) const {
     return row_.line > 0 && recipes::line_id(scenario::recipe_of(input_.scenario, *member_.spec), row_.line) == line;
@@ -157,8 +173,7 @@ std::vector<std::string> client_note(const StageInput& input, const Census& cens
   }
   const NoteWriter writer(input, member);
   const auto of_options = [&]<class Options>(const Options& options) {
-    // ZkLock has many bugs at once, and naming one of them would mislead.
-    if constexpr (!std::is_same_v<Options, recipes::ZkLockOptions> && requires { writer.of(options); }) {
+    if constexpr (requires { writer.of(options); }) {
       return writer.of(options);
     } else {
       return NoteForms();

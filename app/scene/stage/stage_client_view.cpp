@@ -180,6 +180,8 @@ std::string belief_text(const StageInput& input, const Census& census, const Mem
   if (row.belief == Belief::kReleasing && row.token < 0 && !census.truth.by_redis &&
       !trace::holds_in(census.truth, member.id))
     return i18n::tr(language, recipe_traits(member).single_node ? "scene.says_giving_up" : "scene.says_leaving");
+  if (row.belief == Belief::kWaiting && recipe_traits(member).counts_permits)
+    return i18n::tr(language, "scene.says_awaiting_permit");
   const bool has_predecessor = row.belief == Belief::kWaiting && !recipe_traits(member).single_node;
   const std::string before = has_predecessor ? before_of(input, census, row) : std::string();
   if (!before.empty()) return i18n::tr(language, "scene.says_waiting", before);
@@ -461,6 +463,9 @@ ClientView client_view(const StageInput& input, const Census& census, const Memb
   if (row.belief == Belief::kFollowing) {
     const std::string brief = i18n::tr(input.language, "scene.says_following_briefly", std::to_string(row.token));
     view.brief_quote = i18n::tr(input.language, "scene.quote", brief);
+  } else if (row.belief == Belief::kWaiting && row.process != Process::kCrashed &&
+             recipe_traits(member).counts_permits) {
+    view.brief_quote = i18n::tr(input.language, "scene.quote", i18n::tr(input.language, "scene.says_needs_permit"));
   } else if ((row.token < 0 || input.hidden.tokens) && row.belief == Belief::kHolding) {
     view.brief_quote.clear();
   } else if (row.belief == Belief::kHolding && row.process != Process::kCrashed &&

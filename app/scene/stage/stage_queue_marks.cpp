@@ -4,6 +4,7 @@
 #include <variant>
 
 #include "i18n/messages.h"
+#include "recipes/plan.h"
 #include "recipes/traits.h"
 #include "scene/stage/stage_history.h"
 
@@ -48,12 +49,76 @@ bool has_acquire_timeout(const Member& member) {
   return member.spec != nullptr && std::visit(has_one, member.spec->options);
 }
 
+/// The options of a fair lock or a ZkLock; nullptr for other recipes.
+const recipes::FairLockOptions* fair_lock_options(const Member& member) {
+  if (member.spec == nullptr) return nullptr;
+  if (const auto* lock = std::get_if<recipes::ZkLockOptions>(&member.spec->options)) return lock;
+  return std::get_if<recipes::FairLockOptions>(&member.spec->options);
+}
+
+/// Whether a lost wake-up is the only way in which this lock can get stuck.
+bool sticks_only_by_lost_wake_up(const recipes::FairLockOptions& lock) {
+  return lock.forget_early_events && lock.vanished_predecessor != recipes::VanishedPredecessor::kIgnore &&
+         lock.after_reconnect == recipes::AfterReconnect::kLookAgain && !lock.block_in_callback;
+}
+
 void mark_stuck(const StageInput& input, const Member& member, ClientView& client) {
   client.stuck = true;
   client.wake = Wake::kNone;
   client.chip =
       i18n::message(input.language, has_acquire_timeout(member) ? "scene.stuck_until_timeout" : "scene.stuck");
   client.brief_chip = i18n::message(input.language, "scene.stuck_no_watch");
+  client.tooltip += "\n" + client.chip;
+  const recipes::FairLockOptions* lock = fair_lock_options(member);
+  if (lock == nullptr) return;
+  if (sticks_only_by_lost_wake_up(*lock)) {
+    client.chip = i18n::message(input.language, "scene.missed_wake_up");
+    client.brief_chip = i18n::message(input.language, "scene.missed_wake_up_briefly");
+    client.tooltip += "\n" + client.chip;
+  } else if (client.note.empty() && lock->vanished_predecessor == recipes::VanishedPredecessor::kIgnore) {
+    client.note = {i18n::tr(input.language, "scene.note_ignores_no_node")};
+  }
+}
+
+/// Marks the nodes that a client has left in the queue, by giving up or by creating another one.
+void mark_abandoned_nodes(const StageInput& input, const Member& member, ClientView& client) {
+  if (fair_lock_options(member) == nullptr) return;
+  const trace::ClientRow& row = *member.row;
+  const bool gave_up = row.belief == recipes::Belief::kTimedOut || row.belief == recipes::Belief::kCancelled;
+  for (NodeView& node : client.nodes) {
+    const bool superseded = !row.node.empty() && node.path != row.node && node.session.empty();
+    if (node.place < 0 || !(gave_up || superseded)) continue;
+    node.brief_note = i18n::message(input.language, "scene.abandoned");
+    // Before the czxid, because a narrow box cuts the note there.
+    node.note.insert(std::min(node.note.rfind(" · czxid"), node.note.size()), " · " + node.brief_note);
+    node.tooltip += "\n" + node.brief_note;
+  }
+}
+
+/// While the znode holds an invalid value, marks a follower that validates, and says when it has rejected the value.
+void mark_validation(const StageInput& input, const Member& member, ClientView& client) {
+  const trace::ClientRow& row = *member.row;
+  if (member.spec == nullptr || row.belief != recipes::Belief::kFollowing || row.process == trace::Process::kCrashed) {
+    return;
+  }
+  const auto* config = std::get_if<recipes::ConfigWatchOptions>(&member.spec->options);
+  const trace::ZnodeRow* node = trace::find(input.snapshot.znodes, input.scenario.lock_path);
+  if (config == nullptr || config->no_check || config->uses != recipes::Uses::kNumber || node == nullptr ||
+      recipes::number_in(node->data).has_value()) {
+    return;
+  }
+  if (client.note.empty()) {
+    client.note = {i18n::tr(input.language, "scene.note_validates"),
+                   i18n::tr(input.language, "scene.note_validates_briefly")};
+  }
+  // The read sets the watch, so on a single server a client that waits with a watch has read the current value.
+  const bool watches = std::any_of(input.snapshot.watches.begin(), input.snapshot.watches.end(),
+                                   [&](const auto& watch) { return watch.second.session == row.session; });
+  const bool waits =
+      row.line > 0 && recipes::line_id(scenario::recipe_of(input.scenario, *member.spec), row.line) == "wait";
+  const bool has_read = watches && waits && !config->watch_apart && input.snapshot.servers.size() == 1;
+  if (!has_read || row.token >= node->stat.version) return;
+  client.chip = i18n::tr(input.language, "scene.rejected_version", std::to_string(node->stat.version));
   client.tooltip += "\n" + client.chip;
 }
 
@@ -106,6 +171,8 @@ void mark_queue(const StageInput& input, const Census& census, StageModel& model
     const Member* member = member_named(census, column.client.id);
     if (member == nullptr) continue;
     if (!input.hidden.watches && is_stuck(input, *member)) mark_stuck(input, *member, column.client);
+    mark_abandoned_nodes(input, *member, column.client);
+    mark_validation(input, *member, column.client);
     searched = searched || searches_by_guid(input, *member);
   }
   if (searched) show_guids(model);

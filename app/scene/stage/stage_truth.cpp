@@ -145,8 +145,8 @@ void draw_node(Canvas& canvas, const Sizes& s, const ClientView& client, Rect re
   const FontSize size = node.kind == NodeView::Kind::kHolder ? s.small_bold : s.small;
   // A truncated czxid is useless. The tooltip has the whole note.
   if (canvas.width(note, size) > inner) note = note.substr(0, note.rfind(" · czxid"));
-  if (node.place >= 0 && canvas.width(note, size) > inner) note = "#" + std::to_string(node.place + 1);
   if (!node.brief_note.empty() && canvas.width(note, size) > inner) note = node.brief_note;
+  if (node.place >= 0 && canvas.width(note, size) > inner) note = "#" + std::to_string(node.place + 1);
   if (!named && canvas.width(note, size) > inner) note = "-";
   canvas.text({rect.x + margin, y, inner, s.small_h}, note, {.size = size, .ink = look.note, .align = Align::kCenter});
   canvas.close();
