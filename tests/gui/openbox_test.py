@@ -62,7 +62,7 @@ class WindowManagerTest(unittest.TestCase):
 
     def test_speaker_notes_leave_the_presentation_on_screen(self):
         self.program.start("present --lang en L18")
-        slides = self.focused("L18")
+        slides = self.focused("6.1 ")
         wait_for("full screen", lambda: self.size(slides) == "1920x1200")
         self.keys("n")
         self.focused("Speaker notes")
@@ -73,14 +73,14 @@ class WindowManagerTest(unittest.TestCase):
         self.assertIn("window state: Normal", state)
         self.assertIn("_NET_WM_STATE_FULLSCREEN", state)
         self.keys("Escape")
-        self.focused("L18")
+        self.focused("6.1 ")
         wait_for("the previous size", lambda: self.size(slides) == "1440x900")
 
     def test_window_scales_with_the_font_and_german_symbols_resize_it(self):
         self.tool("xrdb", "-nocpp", "-merge", stdin="Xft.dpi: 192\n")
         self.use_layout("de")
         self.program.start("open L18 --lang en --size 800x500 --font 14")
-        self.assertEqual(self.size(self.focused("L18")), "1600x1000")
+        self.assertEqual(self.size(self.focused("6.1 ")), "1600x1000")
         self.wait_for_setting("width", 800)
         self.keys(US_SLASH)  # "-"
         self.wait_for_setting("font_px", 13)
@@ -92,7 +92,7 @@ class WindowManagerTest(unittest.TestCase):
         settings.parent.mkdir(parents=True, exist_ok=True)
         settings.write_text(json.dumps({"side_share": 0.5, "narration_share": 0.25}), encoding="utf-8")
         self.program.start("open L18 --lang en --size 1200x600 --font 14")
-        window = self.focused("L18")
+        window = self.focused("6.1 ")
         self.wait_for_setting("width", 1200)
         # Each key changes a setting, which shows that the window has handled the mouse event before it.
         self.tool("xdotool", "mousemove", "--window", window, "603", "300", "key", "t")
