@@ -135,11 +135,12 @@ class Files(SandboxCase):
     def test_rename_and_delete(self):
         self.write("a.json")
         self.write("b.json")
+        (self.program.home / "0.json").write_text("{}", encoding="utf-8")  # It is listed first, without scrolling.
         self.drive(
             keys("ctrl+s", "ctrl+o"), click("dialog/file/a.json", "dialog/rename"), enter("b"), see("already exists"),
             keys("ctrl+a"), enter("c"), click("dialog/file/b.json", "dialog/delete", "dialog/delete"),
             click("dialog/lessons", "dialog/file/*M01", "dialog/rename"), enter("Demo"),
-            click("dialog/working", "dialog/file/sandbox.json", "dialog/delete"), see("use a file manager"))
+            click("dialog/working", "dialog/file/0.json", "dialog/delete"), see("use a file manager"))
         self.assertEqual(self.files(), ["c.json"])
         self.assertEqual(read_json(self.folder.parent / "lessons/M01-Demo.json")["title"]["en"], "Demo")
 
