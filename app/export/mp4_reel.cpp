@@ -1,6 +1,7 @@
 // A film as an MP4: ffmpeg reads the pictures from its standard input, and writes the file.
 #include "export/reel.h"
 #include "i18n/messages.h"
+#include "platform/path_search.h"
 #include "platform/piped_program.h"
 #include "platform/system.h"
 
@@ -47,7 +48,7 @@ std::unique_ptr<Reel> mp4_reel(const std::string& path, const ReelFormat& format
 }
 
 std::optional<Problem> ffmpeg_problem(const std::string& path) {
-  if (platform::is_on_path("ffmpeg")) return std::nullopt;
+  if (!platform::find_on_path("ffmpeg").empty()) return std::nullopt;
   const std::string advice = platform::kIsWindows ? i18n::diagnostic("error.export.ffmpeg_missing_windows")
                                                  : i18n::diagnostic("error.export.ffmpeg_missing");
   return Problem{path, "", advice, ProblemKind::kEnvironment};

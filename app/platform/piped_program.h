@@ -9,9 +9,6 @@
 
 namespace lockstep::platform {
 
-/// True if a folder in PATH has this program. `name` has no ".exe".
-bool is_on_path(const std::string& name);
-
 /// The program's standard output is discarded, and its standard error is this process's.
 class PipedProgram {
  public:

@@ -1,11 +1,10 @@
 // The parts of process.h that are the same on every system.
-#include <cstdlib>
-#include <sstream>
 #include <utility>
 
 #include "live/system/monotonic.h"
 #include "live/system/process.h"
 #include "live/system/sockets.h"
+#include "platform/path_search.h"
 #include "platform/system.h"
 
 namespace lockstep::live {
@@ -52,17 +51,7 @@ std::string program_file(const std::string& path) {
   return platform::kIsWindows && !platform::can_execute(path) ? path + ".exe" : path;
 }
 
-std::string program_on_path(const std::string& name) {
-  const char* path = std::getenv("PATH");
-  std::istringstream folders(path != nullptr ? path : "/usr/bin:/bin");
-  for (std::string candidate; std::getline(folders, candidate, platform::kPathListSeparator);) {
-    candidate.append("/").append(name);
-    // Windows folders also hold shell scripts without an extension, which it cannot run.
-    if (platform::kIsWindows && !name.ends_with(".exe")) candidate += ".exe";
-    if (platform::can_execute(candidate)) return candidate;
-  }
-  return "";
-}
+std::string program_on_path(const std::string& name) { return platform::find_on_path(name); }
 
 std::string own_program() { return platform::program_path(); }
 

@@ -8,20 +8,9 @@
 #include <unistd.h>
 
 #include <cerrno>
-#include <cstdlib>
-#include <sstream>
 #include <utility>
 
 namespace lockstep::platform {
-
-bool is_on_path(const std::string& name) {
-  const char* path = std::getenv("PATH");
-  std::istringstream folders(path == nullptr ? "" : path);
-  for (std::string folder; std::getline(folders, folder, ':');) {
-    if (access(folder.append("/").append(name).c_str(), X_OK) == 0) return true;
-  }
-  return false;
-}
 
 struct PipedProgram::Handles {
   int input = -1;

@@ -1,92 +1,32 @@
 #include "platform/piped_program.h"
 
-#include <array>
-#include <cstdlib>
 #include <filesystem>
-#include <sstream>
 #include <utility>
 
-#include "platform/windows/win32.h"
+#include "platform/path_search.h"
+#include "platform/windows/process_start.h"
 
 namespace lockstep::platform {
 namespace {
 
-/// Empty if there is none. Unlike CreateProcess, this does not look in the working folder.
-std::filesystem::path program_on_path(const std::string& name) {
-  const wchar_t* path = _wgetenv(L"PATH");
-  std::wistringstream folders(path == nullptr ? L"" : path);
-  for (std::wstring folder; std::getline(folders, folder, L';');) {
-    std::erase(folder, L'"');
-    std::filesystem::path file = std::filesystem::path(folder) / (name + ".exe");
-    std::error_code error;
-    if (!folder.empty() && std::filesystem::is_regular_file(file, error)) return file;
-  }
-  return {};
-}
-
-/// Quotes each word for the C runtime, where backslashes are special only before a quotation mark.
-std::wstring piped_command_line(const std::vector<std::string>& command) {
-  std::string line;
-  for (const std::string& word : command) {
-    line += line.empty() ? "\"" : " \"";
-    size_t backslashes = 0;
-    for (const char c : word) {
-      if (c == '"') line.append(backslashes + 1, '\\');
-      backslashes = c == '\\' ? backslashes + 1 : 0;
-      line += c;
-    }
-    line.append(backslashes, '\\') += '"';
-  }
-  return to_utf16(line);
-}
-
-/// Returns the process, or nullptr with the reason in `error`. It inherits only its standard handles.
-HANDLE start_piped(const std::filesystem::path& program, std::wstring line, HANDLE input, std::error_code& error) {
-  SECURITY_ATTRIBUTES inherited = {sizeof(inherited), nullptr, TRUE};
-  const auto open_null = [&] {
-    return CreateFileW(L"NUL", GENERIC_WRITE, FILE_SHARE_WRITE, &inherited, OPEN_EXISTING, 0, nullptr);
-  };
-  SetHandleInformation(input, HANDLE_FLAG_INHERIT, HANDLE_FLAG_INHERIT);
-  HANDLE output = open_null();
+/// Returns the process, or nullptr with the reason in `error`.
+HANDLE start_piped(const std::string& program, std::wstring line, HANDLE input, std::error_code& error) {
+  const Handle null =
+      own_handle(CreateFileW(L"NUL", GENERIC_WRITE, FILE_SHARE_WRITE, nullptr, OPEN_EXISTING, 0, nullptr));
   HANDLE messages = GetStdHandle(STD_ERROR_HANDLE);
-  HANDLE self = GetCurrentProcess();
-  if (GetFileType(messages) == FILE_TYPE_UNKNOWN ||
-      DuplicateHandle(self, messages, self, &messages, 0, TRUE, DUPLICATE_SAME_ACCESS) == 0) {
-    messages = open_null();
-  }
-  std::array handles = {input, output, messages};
-
-  SIZE_T size = 0;
-  InitializeProcThreadAttributeList(nullptr, 1, 0, &size);
-  std::vector<char> attributes(size);
-  STARTUPINFOEXW startup = {};
-  startup.lpAttributeList = reinterpret_cast<LPPROC_THREAD_ATTRIBUTE_LIST>(attributes.data());
-  InitializeProcThreadAttributeList(startup.lpAttributeList, 1, 0, &size);
-  UpdateProcThreadAttribute(startup.lpAttributeList, 0, PROC_THREAD_ATTRIBUTE_HANDLE_LIST, handles.data(),
-                            sizeof(handles), nullptr, nullptr);
-  startup.StartupInfo.cb = sizeof(startup);
-  startup.StartupInfo.dwFlags = STARTF_USESTDHANDLES;
-  startup.StartupInfo.hStdInput = input;
-  startup.StartupInfo.hStdOutput = output;
-  startup.StartupInfo.hStdError = messages;
-
+  StartupInfo startup({input, null.get(), GetFileType(messages) == FILE_TYPE_UNKNOWN ? null.get() : messages});
   const DWORD flags = EXTENDED_STARTUPINFO_PRESENT | (GetConsoleCP() == 0 ? CREATE_NO_WINDOW : 0);
   PROCESS_INFORMATION started = {};
-  if (CreateProcessW(program.c_str(), line.data(), nullptr, nullptr, TRUE, flags, nullptr, nullptr,
-                     &startup.StartupInfo, &started) != 0) {
-    CloseHandle(started.hThread);
-  } else {
+  if (CreateProcessW(std::filesystem::path(program).make_preferred().c_str(), line.data(), nullptr, nullptr, TRUE,
+                     flags, nullptr, nullptr, startup.get(), &started) == 0) {
     error.assign(static_cast<int>(GetLastError()), std::system_category());
+    return nullptr;
   }
-  DeleteProcThreadAttributeList(startup.lpAttributeList);
-  CloseHandle(output);
-  CloseHandle(messages);
-  return error ? nullptr : started.hProcess;
+  CloseHandle(started.hThread);
+  return started.hProcess;
 }
 
 }  // namespace
-
-bool is_on_path(const std::string& name) { return !program_on_path(name).empty(); }
 
 struct PipedProgram::Handles {
   HANDLE input = nullptr;
@@ -95,7 +35,7 @@ struct PipedProgram::Handles {
 
 PipedProgram::PipedProgram(const std::vector<std::string>& command) : handles_(std::make_unique<Handles>()) {
   constexpr DWORD kPipeBytes = 1 << 20;
-  const std::filesystem::path program = program_on_path(command.front());
+  const std::string program = find_on_path(command.front());
   HANDLE read_end = nullptr;
   if (program.empty()) {
     start_error_ = std::make_error_code(std::errc::no_such_file_or_directory);
@@ -103,7 +43,7 @@ PipedProgram::PipedProgram(const std::vector<std::string>& command) : handles_(s
     start_error_.assign(static_cast<int>(GetLastError()), std::system_category());
     handles_->input = nullptr;
   } else {
-    handles_->process = start_piped(program, piped_command_line(command), read_end, start_error_);
+    handles_->process = start_piped(program, command_line(command), read_end, start_error_);
     CloseHandle(read_end);
   }
 }

@@ -3,6 +3,7 @@
 #include <array>
 
 #include "live/system/windows/pumps.h"
+#include "platform/windows/process_start.h"
 // After windows.h.
 #include <timeapi.h>
 
@@ -108,7 +109,7 @@ int standard_input() {
   static const int kInput = [] {
     std::string why;
     Pipe pipe = open_pipe(why);
-    pump_to_socket(duplicate_handle(GetStdHandle(STD_INPUT_HANDLE)),
+    pump_to_socket(platform::duplicate_handle(GetStdHandle(STD_INPUT_HANDLE)),
                    std::make_shared<Descriptor>(std::move(pipe.write_end)));
     return pipe.read_end.release();
   }();

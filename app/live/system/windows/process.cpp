@@ -142,8 +142,8 @@ scenario::Result<Process> Process::start(const ProcessOptions& options) {
                                   FILE_SHARE_READ | FILE_SHARE_WRITE | FILE_SHARE_DELETE, nullptr, OPEN_ALWAYS, 0,
                                   nullptr));
   }
-  StandardHandles handles = {input.read_end.get(), output.write_end.get(),
-                             options.errors >= 0 ? errors.write_end.get() : GetStdHandle(STD_ERROR_HANDLE)};
+  platform::StandardHandles handles = {input.read_end.get(), output.write_end.get(),
+                                       options.errors >= 0 ? errors.write_end.get() : GetStdHandle(STD_ERROR_HANDLE)};
   if (file) handles.output = handles.errors = file.get();
 
   auto native = std::make_shared<Native>();

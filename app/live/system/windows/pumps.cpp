@@ -3,6 +3,8 @@
 #include <array>
 #include <thread>
 
+#include "platform/windows/process_start.h"
+
 namespace lockstep::live {
 namespace {
 
@@ -12,7 +14,7 @@ constexpr DWORD kPumpBytes = 16384;
 
 platform::Handle pump_to_socket(platform::Handle source, SharedSocket socket) {
   platform::Handle done(CreateEventW(nullptr, TRUE, FALSE, nullptr));
-  std::thread([source = std::move(source), socket = std::move(socket), event = duplicate_handle(done.get())] {
+  std::thread([source = std::move(source), socket = std::move(socket), event = platform::duplicate_handle(done.get())] {
     std::array<char, kPumpBytes> bytes = {};
     // An empty write to a pipe gives an empty read. For a file, that is the end.
     const bool is_pipe = GetFileType(source.get()) == FILE_TYPE_PIPE;
@@ -36,13 +38,6 @@ void pump_from_socket(SharedSocket socket, platform::Handle target) {
       if (count > 0) WriteFile(target.get(), bytes.data(), static_cast<DWORD>(count), &written, nullptr);
     }
   }).detach();
-}
-
-platform::Handle duplicate_handle(HANDLE handle, bool inheritable) {
-  HANDLE copy = nullptr;
-  DuplicateHandle(GetCurrentProcess(), handle, GetCurrentProcess(), &copy, 0, inheritable ? TRUE : FALSE,
-                  DUPLICATE_SAME_ACCESS);
-  return platform::Handle(copy);
 }
 
 }  // namespace lockstep::live

@@ -15,7 +15,4 @@ platform::Handle pump_to_socket(platform::Handle source, SharedSocket socket);
 /// Copies until the socket's stream ends, and then closes `target`.
 void pump_from_socket(SharedSocket socket, platform::Handle target);
 
-/// A copy of a handle; empty if there is none.
-platform::Handle duplicate_handle(HANDLE handle, bool inheritable = false);
-
 }  // namespace lockstep::live

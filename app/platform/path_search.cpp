@@ -1,0 +1,24 @@
+#include "platform/path_search.h"
+
+#include <cstdlib>
+#include <sstream>
+
+#include "platform/system.h"
+
+namespace lockstep::platform {
+
+std::string find_on_path(const std::string& name) {
+  const char* path = std::getenv("PATH");
+  std::istringstream folders(path != nullptr ? path : "/usr/bin:/bin");
+  for (std::string candidate; std::getline(folders, candidate, kPathListSeparator);) {
+    if (kIsWindows) std::erase(candidate, '"');
+    if (candidate.empty()) continue;
+    candidate.append("/").append(name);
+    // Windows folders also hold shell scripts without an extension, which it cannot run.
+    if (kIsWindows && !name.ends_with(".exe")) candidate += ".exe";
+    if (can_execute(candidate)) return candidate;
+  }
+  return "";
+}
+
+}  // namespace lockstep::platform
