@@ -51,6 +51,6 @@ target_link_options(lockstep PRIVATE -sEXPORTED_RUNTIME_METHODS=FS,ENV -Wl,--com
 lockstep_page(lockstep SCRIPTS_FIRST FONTS ${fonts} DATA ${course} ${data}
               SCRIPTS ${backend}/compiler.js ${backend}/messages.js ${root}/app/platform/web/files.js
                       ${backend}/input.js ${backend}/touch.js ${backend}/history.js ${backend}/text_version.js
-                      ${backend}/presenter.js ${backend}/page.js)
+                      ${backend}/system_glyphs.js ${backend}/presenter.js ${backend}/page.js)
 
 add_subdirectory(${root}/tests/bench/web bench EXCLUDE_FROM_ALL)

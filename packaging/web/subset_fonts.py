@@ -1,4 +1,4 @@
-"""Reduces the desktop app's fonts to the characters of the course, common Chinese (GB 2312) and Latin.
+"""Reduces the desktop app's fonts to the characters of the course and Latin. The device draws the others.
 
 Usage: subset_fonts.py FOLDER TEXT_FILE...
 Each output is named after its family, which is how app/gui/backend/web/system_fonts.cpp finds it.
@@ -14,11 +14,6 @@ FONTS = Path("/usr/share/fonts")
 PUNCTUATION = set(range(0x2010, 0x2028))
 LATIN = set(range(0x20, 0x180))
 SYMBOLS = set(range(0x2190, 0x2200)) | set(range(0x25A0, 0x2600))
-
-
-def common_chinese() -> set[int]:
-    pairs = (bytes([row, cell]) for row in range(0xA1, 0xF8) for cell in range(0xA1, 0xFF))
-    return {ord(character) for pair in pairs for character in pair.decode("gb2312", "ignore")}
 
 
 def reduced(font: TTFont, characters: set[int]) -> TTFont:
@@ -50,7 +45,7 @@ def write_fonts(folder: Path, characters: set[int]) -> None:
 
 def main() -> None:
     folder, *texts = map(Path, sys.argv[1:])
-    characters = common_chinese() | LATIN | PUNCTUATION | SYMBOLS
+    characters = LATIN | PUNCTUATION | SYMBOLS
     for path in texts:
         characters.update(map(ord, set(path.read_text(encoding="utf-8"))))
     # Subsetting is slow, and most edits add no character.

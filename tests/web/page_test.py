@@ -245,6 +245,17 @@ class Input(PageCase):
         page.press("ctrl+v")
         self.see("search/field*熊猫熊猫")
 
+    def test_characters_beyond_the_course_use_the_fonts_of_the_device(self):
+        page = self.page
+        page.load("lesson=L18&lang=zh")
+        page.press("/")
+        page.send("Input.insertText", text="喆鎖ロック락Ж")
+        page.settle()
+        self.assertEqual(page.evaluate("app.illegible()"), "")
+        page.send("Input.insertText", text="\u0378")  # not assigned in Unicode
+        page.settle()
+        self.assertIn("\u0378", page.evaluate("app.illegible()"))
+
     def test_scale_licenses_and_idling(self):
         page = self.page
         page.load("lang=en")

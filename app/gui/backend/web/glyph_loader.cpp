@@ -2,6 +2,7 @@
 #include "gui/backend/glyph_loader.h"
 
 #include <GLES3/gl3.h>
+#include <emscripten/val.h>
 #include <ft2build.h>
 #include <imgui_freetype.h>
 #include FT_FREETYPE_H
@@ -12,6 +13,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "base/utf8.h"
@@ -44,6 +46,36 @@ class RowPacker {
   int y_ = 0;
   int row_height_ = 0;
 };
+
+/// In pixels; `top` is above the baseline.
+struct GlyphImage {
+  int left = 0;
+  int top = 0;
+  int width = 0;
+  int height = 0;
+  float advance = 0;
+  std::vector<uint8_t> coverage = {};  ///< row by row
+};
+
+GlyphImage image_of(const FT_GlyphSlotRec& glyph) {
+  const FT_Bitmap& bitmap = glyph.bitmap;
+  GlyphImage image = {glyph.bitmap_left, glyph.bitmap_top, static_cast<int>(bitmap.width),
+                      static_cast<int>(bitmap.rows), static_cast<float>(glyph.advance.x) / 64};
+  for (int y = 0; y < image.height; ++y) {
+    const uint8_t* row = bitmap.buffer + ptrdiff_t{y} * bitmap.pitch;
+    image.coverage.insert(image.coverage.end(), row, row + image.width);
+  }
+  return image;
+}
+
+/// See system_glyphs.js.
+std::optional<GlyphImage> system_glyph(uint32_t code, float px, bool bold) {
+  const emscripten::val glyph = emscripten::val::global("systemGlyph")(code, px, bold);
+  if (glyph.isNull()) return std::nullopt;
+  return GlyphImage{glyph["left"].as<int>(),      glyph["top"].as<int>(),
+                    glyph["width"].as<int>(),     glyph["height"].as<int>(),
+                    glyph["advance"].as<float>(), emscripten::convertJSArrayToNumberVector<uint8_t>(glyph["coverage"])};
+}
 
 class WebGlyphLoader final : public GlyphLoader {
  public:
@@ -84,7 +116,7 @@ class WebGlyphLoader final : public GlyphLoader {
       const uint32_t code = next_code(text, at);
       if (code < ' ' || code >= kBasicPlane || font.FindGlyphNoFallback(static_cast<ImWchar>(code)) != nullptr)
         continue;
-      if (FT_GlyphSlot glyph = rasterize(fonts_.at(&font), code)) add_glyph(font, static_cast<ImWchar>(code), *glyph);
+      if (const auto glyph = rasterize(fonts_.at(&font), code)) add_glyph(font, static_cast<ImWchar>(code), *glyph);
     }
     return !full_;
   }
@@ -115,47 +147,51 @@ class WebGlyphLoader final : public GlyphLoader {
     return open.face;
   }
 
-  /// From the first face that has the character; nullptr if none does.
-  FT_GlyphSlot rasterize(const Source& source, uint32_t code) {
+  /// From the first face that has the character, or else from the device's fonts.
+  std::optional<GlyphImage> rasterize(const Source& source, uint32_t code) {
     for (const Face& face : *source.faces) {
       const bool narrow = source.english && face.number_en != face.number && is_punctuation(code) && face.has_en[code];
       if (!narrow && !face.has[code]) continue;
       FT_Face sized = face_at_size(face, narrow ? face.number_en : face.number, source.px);
       if (sized == nullptr || FT_Load_Char(sized, code, FT_LOAD_NO_BITMAP | FT_LOAD_TARGET_LIGHT) != 0) continue;
       if (face.embolden) FT_GlyphSlot_Embolden(sized->glyph);
-      if (FT_Render_Glyph(sized->glyph, FT_RENDER_MODE_NORMAL) == 0) return sized->glyph;
+      if (FT_Render_Glyph(sized->glyph, FT_RENDER_MODE_NORMAL) == 0) return image_of(*sized->glyph);
     }
-    return nullptr;
+    if (unavailable_.contains(code)) return std::nullopt;
+    const Face& first = source.faces->front();
+    const FT_Face style = face_at_size(first, first.number, source.px);
+    const bool bold = first.embolden || (style != nullptr && (style->style_flags & FT_STYLE_FLAG_BOLD) != 0);
+    std::optional<GlyphImage> image = system_glyph(code, source.px, bold);
+    if (!image) unavailable_.insert(code);
+    return image;
   }
 
   /// Returns the bitmap's corner in the texture; nullopt if it is empty or there is no room.
-  std::optional<std::pair<int, int>> upload(const ImFontAtlas& atlas, const FT_Bitmap& bitmap) {
-    const auto width = static_cast<int>(bitmap.width);
-    const auto height = static_cast<int>(bitmap.rows);
+  std::optional<std::pair<int, int>> upload(const ImFontAtlas& atlas, const GlyphImage& image) {
+    const int width = image.width;
+    const int height = image.height;
     if (width == 0 || height == 0) return std::nullopt;
     const auto corner = packer_.place(width, height);
     full_ = full_ || !corner;
     if (!corner) return std::nullopt;
     pixels_.clear();
-    for (int y = 0; y < height; ++y) {
-      for (int x = 0; x < width; ++x) pixels_.push_back(IM_COL32(255, 255, 255, bitmap.buffer[y * bitmap.pitch + x]));
-    }
+    for (const uint8_t coverage : image.coverage) pixels_.push_back(IM_COL32(255, 255, 255, coverage));
     glBindTexture(GL_TEXTURE_2D, static_cast<GLuint>(reinterpret_cast<uintptr_t>(atlas.TexID)));
     glTexSubImage2D(GL_TEXTURE_2D, 0, corner->first, corner->second, width, height, GL_RGBA, GL_UNSIGNED_BYTE,
                     pixels_.data());
     return corner;
   }
 
-  void add_glyph(ImFont& font, ImWchar code, const FT_GlyphSlotRec& glyph) {
+  void add_glyph(ImFont& font, ImWchar code, const GlyphImage& glyph) {
     const ImFontAtlas& atlas = *font.ContainerAtlas;
-    const auto corner = upload(atlas, glyph.bitmap);
-    const float width = corner ? static_cast<float>(glyph.bitmap.width) : 0;
-    const float height = corner ? static_cast<float>(glyph.bitmap.rows) : 0;
+    const auto corner = upload(atlas, glyph);
+    const float width = corner ? static_cast<float>(glyph.width) : 0;
+    const float height = corner ? static_cast<float>(glyph.height) : 0;
     const float u = corner ? static_cast<float>(corner->first) * atlas.TexUvScale.x : 0;
     const float v = corner ? static_cast<float>(corner->second) * atlas.TexUvScale.y : 0;
-    const auto x = static_cast<float>(glyph.bitmap_left);
-    const float y = std::round(font.Ascent) - static_cast<float>(glyph.bitmap_top);
-    const float advance = std::ceil(static_cast<float>(glyph.advance.x) / 64);
+    const auto x = static_cast<float>(glyph.left);
+    const float y = std::round(font.Ascent) - static_cast<float>(glyph.top);
+    const float advance = std::ceil(glyph.advance);
     font.AddGlyph(nullptr, code, x, y, x + width, y + height, u, v, u + width * atlas.TexUvScale.x,
                   v + height * atlas.TexUvScale.y, advance);
 
@@ -173,6 +209,7 @@ class WebGlyphLoader final : public GlyphLoader {
   std::map<std::pair<const std::string*, int32_t>, OpenFace> faces_;  // by file and number
   std::map<const ImFont*, Source> added_;                             // to the atlas that is being built
   std::map<const ImFont*, Source> fonts_;
+  std::set<uint32_t> unavailable_;  // characters that no font has
   RowPacker packer_;
   std::vector<ImU32> pixels_;
   int side_ = 1024;
