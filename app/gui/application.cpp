@@ -50,6 +50,8 @@ App::App(const GuiOptions& options) : fonts_(find_font_files(), make_glyph_loade
   controllers_ = all_controllers(workspace_, options);
 }
 
+void App::open_empty_run() { workspace_.show(Document::of_run("", {}, play::Run(trace::Trace()))); }
+
 void App::load_course() {
   if (course_loader_.done()) return;
   course_loader_.read_all();

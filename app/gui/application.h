@@ -20,6 +20,8 @@ class App {
 
   /// On failure the current document stays open.
   [[nodiscard]] std::vector<scenario::Problem> open(const std::string& file) { return workspace_.open(file); }
+  /// Opens a run without clients, which is quicker than a lesson, so that a page can be drawn over it.
+  void open_empty_run();
 
   /// A bundled course starts with what the home page shows, and frame() reads more when it must. This reads the rest.
   void load_course();

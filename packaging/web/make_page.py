@@ -24,11 +24,8 @@ BUNDLED = {
     "Noto Sans CJK": "fonts-noto-cjk",
     "DejaVu fonts": "fonts-dejavu-core",
 }
-PAYLOAD = """<script id="wasm" type="application/gzip">{wasm}</script>
-{signal}<script id="data" type="application/gzip">{data}</script>
-<script id="fonts" type="application/octet-stream">{fonts}</script>
-{signal}"""
 SIGNAL = '<script>dispatchEvent(new Event("embedded"));</script>\n'  # loader.js waits for it
+PART_LENGTH = 1 << 19  # a multiple of 4, so that each part is valid base64
 
 
 def read(path: Path) -> str:
@@ -76,15 +73,18 @@ def main() -> None:
     files = {str(path.resolve().relative_to(ROOT)): path.read_bytes() for path in arguments.data}
     font_files = sorted(arguments.fonts.iterdir()) if arguments.fonts else []
     fonts = {f"fonts/{path.name}": path.read_bytes() for path in font_files}
-    payload = PAYLOAD.format(
-        signal=SIGNAL if arguments.scripts_first else "",
-        wasm=packed(arguments.program.with_suffix(".wasm").read_bytes()),
-        data=packed(b"".join(files.values())),
-        fonts=base64.b64encode(b"".join(fonts.values())).decode())  # They compress poorly and inflate slowly.
+    wasm = packed(arguments.program.with_suffix(".wasm").read_bytes())
+    parts = {f"wasm{start}": wasm[start:start + PART_LENGTH] for start in range(0, len(wasm), PART_LENGTH)}
+    embedded = {**(parts if arguments.scripts_first else {"wasm": wasm}),
+                "data": packed(b"".join(files.values())),
+                "fonts": base64.b64encode(b"".join(fonts.values())).decode()}  # They compress poorly.
+    signal = SIGNAL if arguments.scripts_first else ""
+    payload = "".join(f'<script id="{name}" type="application/octet-stream">{text}</script>\n{signal}'
+                      for name, text in embedded.items())
     page = Template(read(ROOT / "packaging/web/page.html")).substitute(
         icon=base64.b64encode((ROOT / "packaging/lockstep.svg").read_bytes()).decode(),
         licenses=licenses(),
-        files=json.dumps({"data": sizes(files), "fonts": sizes(fonts)}),
+        files=json.dumps({"data": sizes(files), "fonts": sizes(fonts), "parts": list(parts)}),
         payload_first="" if arguments.scripts_first else payload,
         payload_last=payload if arguments.scripts_first else "",
         runtime=read(arguments.program),

@@ -10,7 +10,7 @@ from statistics import median
 
 from browser import PAGE, ROOT, LockstepPage
 
-REPEATS = 3
+REPEATS = 9
 IDLE_SECONDS = 3
 
 
@@ -47,7 +47,7 @@ def simulator_row(native_program):
         browser.driver.get(PAGE.with_stem("simulator").as_uri())
         browser.evaluate("loadProgram()")
         samples = [(browser.evaluate("program._events_per_second()"), float(subprocess.check_output([native_program])))
-                   for _ in range(3 * REPEATS)]
+                   for _ in range(REPEATS)]
     web, native = map(median, zip(*samples))
     return "Simulator time against native", f"{native / web:.1f}x ({web:,.0f} and {native:,.0f} events/s)", "3x"
 

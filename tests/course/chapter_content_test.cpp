@@ -80,6 +80,20 @@ std::string without_comments(const std::string& code, const std::string& languag
 
 }  // namespace
 
+TEST_CASE("the outline of each chapter has the title and members of the whole chapter") {
+  std::vector<scenario::Problem> problems;
+  const std::vector<Chapter> outlines = load_chapter_outlines(shipped_lessons(), problems);
+  const std::vector<Chapter> chapters = shipped_chapters();
+  REQUIRE(outlines.size() == chapters.size());
+  for (size_t i = 0; i < chapters.size(); ++i) {
+    CAPTURE(chapters[i].id);
+    CHECK(outlines[i].title == chapters[i].title);
+    CHECK(outlines[i].members == chapters[i].members);
+    CHECK(outlines[i].lessons == chapters[i].lessons);
+    CHECK(outlines[i].core_lessons == chapters[i].core_lessons);
+  }
+}
+
 TEST_CASE("chapters: links resolve and figures are reached") {
   const std::vector<Topic> topics = shipped_topics();
   std::set<std::string> checked;

@@ -66,16 +66,76 @@ std::string chapter_file(const std::string& folder, const std::string& id, bool 
   return folder + "/" + id + (chinese ? ".zh.md" : ".en.md");
 }
 
-scenario::Result<Chapter> load_chapter(const std::string& folder, const std::string& id) {
+Chapter empty_chapter(const std::string& folder, const std::string& id) {
+  Chapter chapter;
+  chapter.id = id;
+  chapter.folder = folder;
+  std::from_chars(id.data(), id.data() + id.size(), chapter.number);
+  return chapter;
+}
+
+/// The headings and links of the last section, found without a Markdown parser.
+std::vector<Block> last_section_outline(std::string_view markdown) {
+  std::vector<Block> blocks;
+  for (size_t at = markdown.rfind("\n## "); at < markdown.size(); ++at) {
+    const std::string_view rest = markdown.substr(at);
+    if (rest.starts_with("\n#")) blocks.push_back({.kind = Block::Kind::kHeading});
+    if (!rest.starts_with("](")) continue;
+    blocks.emplace_back().cells.emplace_back().spans.emplace_back().link = rest.substr(2, rest.find(')') - 2);
+  }
+  return blocks;
+}
+
+scenario::Result<Chapter> outline_chapter(const std::string& folder, const std::string& id,
+                                          const scenario::Text& markdown) {
+  const auto title = [](const std::string& text) {
+    return text.starts_with("# ") ? text.substr(2, text.find('\n') - 2) : "";
+  };
+  const auto members = chapter_members(last_section_outline(markdown.en), chapter_file(folder, id, false));
+  if (!members) return members.problems();
+  Chapter chapter = empty_chapter(folder, id);
+  chapter.title.zh = title(markdown.zh);
+  chapter.title.en = title(markdown.en);
+  if (!chapter.is_quick_path()) chapter.members = members.value().all;
+  chapter.lessons = members.value().lessons;
+  chapter.core_lessons = members.value().core_lessons;
+  return chapter;
+}
+
+using ChapterParser = decltype(parse_chapter);
+
+scenario::Result<Chapter> load_chapter(const std::string& folder, const std::string& id, ChapterParser& parse) {
   const auto zh = scenario::read_file(chapter_file(folder, id, true));
   if (!zh) return zh.problems();
   const auto en = scenario::read_file(chapter_file(folder, id, false));
   if (!en) return en.problems();
-  return parse_chapter(folder, id, {zh.value(), en.value()});
+  return parse(folder, id, {zh.value(), en.value()});
 }
 
 bool is_chapter_name(const std::string& name) {
   return (name.ends_with(".en.md") || name.ends_with(".zh.md")) && name.front() >= '0' && name.front() <= '9';
+}
+
+std::vector<Chapter> load_chapter_folder(const std::string& lessons_folder, ChapterParser& parse,
+                                         std::vector<scenario::Problem>& problems) {
+  const std::string folder = lessons_folder + "/chapters";
+  std::set<std::string> ids;
+  std::error_code error;
+  for (std::filesystem::directory_iterator at(folder, error), end; !error && at != end; at.increment(error)) {
+    const std::string name = at->path().filename().string();
+    if (is_chapter_name(name)) ids.insert(name.substr(0, name.find('.')));
+  }
+  if (error && error != std::errc::no_such_file_or_directory)
+    problems.push_back({folder, "", i18n::diagnostic("error.file.list", i18n::translate_external(error.message()))});
+  std::vector<Chapter> chapters;
+  for (const std::string& id : ids) {
+    if (auto chapter = load_chapter(folder, id, parse)) {
+      chapters.push_back(std::move(chapter.value()));
+    } else {
+      problems.push_back(chapter.problems().front());
+    }
+  }
+  return chapters;
 }
 
 }  // namespace
@@ -121,10 +181,7 @@ std::string Chapter::path_of(const ChapterLink& link) const {
 
 scenario::Result<Chapter> parse_chapter(const std::string& folder, const std::string& id,
                                         const scenario::Text& markdown) {
-  Chapter chapter;
-  chapter.id = id;
-  chapter.folder = folder;
-  std::from_chars(id.data(), id.data() + id.size(), chapter.number);
+  Chapter chapter = empty_chapter(folder, id);
   for (const bool chinese : {false, true}) {
     const std::string file = chapter_file(folder, id, chinese);
     auto parsed = parse_article(markdown.in(chinese), file);
@@ -148,24 +205,12 @@ scenario::Result<Chapter> parse_chapter(const std::string& folder, const std::st
 }
 
 std::vector<Chapter> load_chapters(const std::string& lessons_folder, std::vector<scenario::Problem>& problems) {
-  const std::string folder = lessons_folder + "/chapters";
-  std::set<std::string> ids;
-  std::error_code error;
-  for (std::filesystem::directory_iterator at(folder, error), end; !error && at != end; at.increment(error)) {
-    const std::string name = at->path().filename().string();
-    if (is_chapter_name(name)) ids.insert(name.substr(0, name.find('.')));
-  }
-  if (error && error != std::errc::no_such_file_or_directory)
-    problems.push_back({folder, "", i18n::diagnostic("error.file.list", i18n::translate_external(error.message()))});
-  std::vector<Chapter> chapters;
-  for (const std::string& id : ids) {
-    if (auto chapter = load_chapter(folder, id)) {
-      chapters.push_back(std::move(chapter.value()));
-    } else {
-      problems.push_back(chapter.problems().front());
-    }
-  }
-  return chapters;
+  return load_chapter_folder(lessons_folder, parse_chapter, problems);
+}
+
+std::vector<Chapter> load_chapter_outlines(const std::string& lessons_folder,
+                                           std::vector<scenario::Problem>& problems) {
+  return load_chapter_folder(lessons_folder, outline_chapter, problems);
 }
 
 const Chapter* find_chapter(const std::vector<Chapter>& chapters, const std::string& id) {

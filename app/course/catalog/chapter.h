@@ -50,6 +50,8 @@ scenario::Result<Chapter> parse_chapter(const std::string& folder, const std::st
                                         const scenario::Text& markdown);
 /// The chapters beside the lessons in `lessons_folder`, in order. A broken one is left out and added to `problems`.
 std::vector<Chapter> load_chapters(const std::string& lessons_folder, std::vector<scenario::Problem>& problems);
+/// Much faster than load_chapters(), for chapters that are known to be valid. Their blocks stay empty.
+std::vector<Chapter> load_chapter_outlines(const std::string& lessons_folder, std::vector<scenario::Problem>& problems);
 
 /// The chapter with this id, or the one that has this member; nullptr if there is none.
 const Chapter* find_chapter(const std::vector<Chapter>& chapters, const std::string& id);

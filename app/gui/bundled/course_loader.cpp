@@ -48,10 +48,21 @@ std::vector<scenario::Problem> add_shelf_file(Catalog& catalog, const std::strin
   return course::add_file(file, catalog.shelf);
 }
 
+/// Keeps the chapters where they are, since pages may point to them.
+std::vector<scenario::Problem> add_chapter_texts(Catalog& catalog) {
+  std::vector<scenario::Problem> problems;
+  for (const course::Chapter& complete : course::load_chapters(bundled_folder(), problems)) {
+    for (course::Chapter& chapter : catalog.shelf.chapters) {
+      if (chapter.id == complete.id) chapter = complete;
+    }
+  }
+  return problems;
+}
+
 }  // namespace
 
 void CourseLoader::list() {
-  if (list_entries()) catalog_.shelf.chapters = course::load_chapters(bundled_folder(), problems_);
+  if (list_entries()) catalog_.shelf.chapters = course::load_chapter_outlines(bundled_folder(), problems_);
   if (catalog_.shelf.chapters.empty()) {
     catalog_ = {};
     problems_ = catalog_.load();  // The checks say what is wrong.
@@ -98,10 +109,11 @@ void CourseLoader::plan() {
     } else if (folder == course::kNotesFolder) {
       add(kRest, add_shelf_file, file);
     } else {
-      add(folder == course::kInterviewFolder ? kCards : kBesideLesson, add_shelf_file, file);
+      add(folder == course::kInterviewFolder ? kCardsAndChapters : kBesideLesson, add_shelf_file, file);
     }
   }
   for (const std::string& file : course::review_files(bundled_folder())) add(kReviews, add_bundled_review, file);
+  tasks_[kCardsAndChapters].emplace_back([&catalog] { return add_chapter_texts(catalog); });
   tasks_[kRest].emplace_back([&catalog] {
     catalog.complete_index();
     return Problems{};
@@ -109,12 +121,13 @@ void CourseLoader::plan() {
 }
 
 void CourseLoader::read_for_home(const course::Progress& progress) {
-  if (progress != course::Progress{}) read(kCards);  // Cards can be what is due next.
+  if (progress != course::Progress{})
+    read(kCardsAndChapters);  // Cards can be due next, and the 30-minute path quotes its chapter.
   if (!progress.reviews.empty()) read(kReviews);
 }
 
 void CourseLoader::read_for_lesson() {
-  read(kCards);
+  read(kCardsAndChapters);
   read(kBesideLesson);
 }
 

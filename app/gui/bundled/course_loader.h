@@ -20,7 +20,7 @@ class CourseLoader {
   /// Until list() is called, there is nothing to read.
   explicit CourseLoader(Catalog& catalog) : catalog_(catalog) {}
 
-  /// Reads the chapters, the user's lessons, and the titles and order of the course's lessons and challenges.
+  /// Reads the chapters' outlines, the user's lessons, and the titles and order of the course's lessons and challenges.
   void list();
 
   /// Reads what else the home page needs to show this progress.
@@ -37,7 +37,7 @@ class CourseLoader {
 
  private:
   /// In the order of reading. The search index comes last, because it needs the others.
-  enum Part : uint8_t { kCards, kBesideLesson, kReviews, kRest, kPartCount };
+  enum Part : uint8_t { kCardsAndChapters, kBesideLesson, kReviews, kRest, kPartCount };
   using Problems = std::vector<scenario::Problem>;
   using Task = std::function<Problems()>;
 

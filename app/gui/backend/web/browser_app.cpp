@@ -39,6 +39,18 @@ class BrowserApp {
               .today = today,
               .panels = saved_.panels}) {
     i18n::set_diagnostic_language(saved_.language);
+  }
+
+  /// The home page does not need a lesson, so its first frame can come before resume().
+  void preview_home() {
+    app_.open_empty_run();
+    app_.start_for_user();
+    app_.view().page = kHomePage;
+  }
+
+  /// Opens the lesson of the last visit. Call it once, before any input or link.
+  void resume() {
+    resumed_ = true;
     const bool reopened = reopen(saved_.file);
     if (!reopened) reopen("");  // An uploaded file does not survive a reload.
     app_.learner().keep();
@@ -85,7 +97,7 @@ class BrowserApp {
   bool has_notice() const { return !app_.view().notice.empty(); }
 
   void save_settings() {
-    if (app_.view().presenter.on()) return;
+    if (!resumed_ || app_.view().presenter.on()) return;
     const Remembered settings = current_settings(app_.view(), app_.document(), scale_);
     if (std::exchange(saved_, settings) == settings) return;
     static_cast<void>(write_remembered(window_file(), settings));  // files.js reports a failure.
@@ -156,6 +168,7 @@ class BrowserApp {
   scene::Size size_;
   float scale_ = 1;
   int settling_ = 0;
+  bool resumed_ = false;
 };
 
 }  // namespace
@@ -164,6 +177,8 @@ EMSCRIPTEN_BINDINGS(app) {
   emscripten::function("openCanvas", &open_canvas);
   emscripten::class_<BrowserApp>("App")
       .constructor<float, float>()
+      .function("previewHome", &BrowserApp::preview_home)
+      .function("resume", &BrowserApp::resume)
       .function("resize", &BrowserApp::resize)
       .function("frame", &BrowserApp::frame)
       .function("readAhead", &BrowserApp::read_ahead)

@@ -1,6 +1,7 @@
 // Unpacks the program and its data, which packaging/web/make_page.py has embedded in the page.
 
 let program = null; // the Emscripten module
+const embedded = JSON.parse(document.getElementById("files").textContent);
 
 function decodeBase64(text) {
   if (Uint8Array.fromBase64) return Uint8Array.fromBase64(text);
@@ -34,9 +35,11 @@ async function unpack(id) {
 }
 
 function createFiles(list, bytes) {
+  const folders = new Set(list.map(([name]) => name.slice(0, name.lastIndexOf("/"))));
+  for (const folder of folders) program.FS.mkdirTree(`/lockstep/${folder}`);
   let offset = 0;
   for (const [name, size] of list) {
-    createFile(`/lockstep/${name}`, bytes.subarray(offset, offset + size));
+    program.FS.writeFile(`/lockstep/${name}`, bytes.subarray(offset, offset + size), { canOwn: true });
     offset += size;
   }
 }
@@ -53,7 +56,6 @@ async function startProgram(options) {
 async function loadProgram(options = {}, start = startProgram) {
   let data, fonts;
   [program, data, fonts] = await Promise.all([start(options), unpack("data"), takeEmbedded("fonts")]);
-  const files = JSON.parse(document.getElementById("files").textContent);
-  createFiles(files.data, data);
-  createFiles(files.fonts, fonts);
+  createFiles(embedded.data, data);
+  createFiles(embedded.fonts, fonts);
 }

@@ -41,18 +41,29 @@ function requestFrame() {
   });
 }
 
-function drawFrame() {
+/** Returns what App.frame() does. */
+function paint(source) {
   const [width, height] = pixelSize(canvas);
   if (canvas.width !== width || canvas.height !== height) Object.assign(canvas, { width, height });
-  app.resize(width, height, pixelRatio());
+  source.resize(width, height, pixelRatio());
   const now = performance.now();
   advanceFling(now);
-  const wait = app.frame(input, (now - (loop.lastTime ?? now)) / 1000);
+  const wait = source.frame(input, (now - (loop.lastTime ?? now)) / 1000);
+  if (loop.lastTime === null) performance.mark("first frame");
   loop.lastTime = now;
-  if (++loop.frames === 1) {
-    performance.mark("first frame");
-    setTimeout(readAhead);
-  }
+  return wait;
+}
+
+/** Resolves when the browser has shown the frame. */
+async function previewHome(starting) {
+  starting.previewHome();
+  paint(starting);
+  await new Promise((resume) => requestAnimationFrame(() => setTimeout(resume)));
+}
+
+function drawFrame() {
+  const wait = paint(app);
+  if (++loop.frames === 1) setTimeout(readAhead);
   mirrorStatus(app.status());
   if (wait === 0) requestFrame();
   if (wait > 0 && !loop.requested) loop.timer = setTimeout(requestFrame, wait * 1000);
@@ -91,11 +102,16 @@ async function start() {
   updateTexts();
   listenToOffer();
   if (!globalThis.WebAssembly?.Tag || !globalThis.DecompressionStream) return reportUnsupported();
+  // The worker is still compiling at that point. openCanvas() asks for the same context.
+  addEventListener("DOMContentLoaded", () => canvas.getContext("webgl2", { alpha: false, depth: false, antialias: false }));
   await loadProgram({ preRun: [({ ENV }) => Object.assign(ENV, { HOME, LANG: navigator.language })] }, startInParallel);
   if (!program.openCanvas()) return reportUnsupported();
   mountFiles();
   input = new program.Input();
-  app = new program.App(innerWidth, innerHeight);
+  const starting = new program.App(innerWidth, innerHeight);
+  if (!location.hash && !document.hidden) await previewHome(starting);
+  starting.resume();
+  app = starting;
   followLink(false);
   listenToPointer();
   listenToTouch();
