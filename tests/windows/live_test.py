@@ -4,6 +4,7 @@ import json
 import os
 import shutil
 import socket
+import subprocess
 import sys
 from pathlib import Path
 
@@ -12,7 +13,7 @@ from kazoo.client import KazooClient
 from wine import ROOT, TIMEOUT_SECONDS, WindowsCase, main, start, windows_path
 
 sys.path[:0] = [str(ROOT / "tests/compat"), str(ROOT / "tests/grade")]
-from grade_test import ALL_PASS, NAIVE, verdicts  # noqa: E402
+from grade_test import ALL_PASS, NAIVE, ONE_SHOT, verdicts  # noqa: E402
 from program import read_json, wait_for  # noqa: E402
 
 JDK = Path(os.environ.get("LOCKSTEP_WINDOWS_JDK", ROOT / "build-windows/jdk/win-64/Library/lib/jvm"))
@@ -113,6 +114,16 @@ class Grade(WindowsCase):
 
     def test_correct_lock(self):
         self.assertEqual(ALL_PASS, self.grade("FairLock.java", 0))
+
+    def test_python_lock(self):
+        python = self.folder / "python"
+        subprocess.run(["micromamba", "create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge",
+                        "--platform", "win-64", "--prefix", python, "python=3.11", "kazoo"], check=True)
+        # micromamba puts pure Python packages where Linux has them.
+        (python / "lib/python3.11/site-packages/kazoo").rename(python / "Lib/site-packages/kazoo")
+        shutil.rmtree(python / "lib")
+        self.environment["WINEPATH"] = windows_path(python)
+        self.assertEqual(ONE_SHOT, self.grade("kazoo_lock.py", 0))
 
 
 if __name__ == "__main__":
