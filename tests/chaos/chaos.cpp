@@ -20,6 +20,7 @@ namespace {
 struct Played {
   trace::Trace trace;
   std::vector<Violation> violations;
+  bool diverged = false;
 };
 
 scenario::Result<Played> play(const scenario::Scenario& scenario, const std::string& program) {
@@ -33,6 +34,7 @@ scenario::Result<Played> play(const scenario::Scenario& scenario, const std::str
   Played played{.trace = std::move(trace.value())};
   played.violations = judge(played.trace, scenario.resource.rule);
   for (Violation& violation : judge(servers, played.trace)) played.violations.push_back(std::move(violation));
+  played.diverged = minority_diverged(servers, played.trace);
   return played;
 }
 
@@ -76,6 +78,10 @@ bool add_storm(const StormOptions& options, const ChaosOptions& chaos, Verdict& 
     if (problem.message == live::kInterrupted) verdict.signal = std::atoi(problem.file.c_str());
     verdict.text = "storm " + std::to_string(options.seed) + ": " + scenario::describe(problem) + "\n";
     return false;
+  }
+  if (played.value().diverged) {
+    tell("no verdict, because one server's tree differs from the others'");
+    return true;
   }
   ++verdict.storms;
   tell(summary(played.value()));

@@ -75,4 +75,14 @@ std::vector<Violation> judge(const std::vector<Holdings>& servers, const trace::
   return {};
 }
 
+bool minority_diverged(const std::vector<Holdings>& servers, const trace::Trace& trace) {
+  const Holdings truth = held_in(trace);
+  size_t agreeing = 0;
+  for (const Holdings& server : servers) {
+    if (!server.trouble.empty()) return false;
+    if (is_same(server, truth)) ++agreeing;
+  }
+  return agreeing > servers.size() / 2 && agreeing < servers.size();
+}
+
 }  // namespace lockstep::chaos

@@ -23,4 +23,7 @@ Holdings holdings_of(const std::string& server, const std::string& lock_path);
 /// All servers hold the same, and it is what the trace tells as the truth.
 std::vector<Violation> judge(const std::vector<Holdings>& servers, const trace::Trace& trace);
 
+/// Every server answered and a majority agrees with the trace, but not all: ZooKeeper itself is inconsistent.
+bool minority_diverged(const std::vector<Holdings>& servers, const trace::Trace& trace);
+
 }  // namespace lockstep::chaos

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "chaos/checks.h"
+#include "chaos/holdings.h"
 #include "chaos/storm.h"
 #include "play/run.h"
 #include "support/catch.h"
@@ -86,4 +87,16 @@ TEST_CASE("storms bring to light what a recipe does wrong") {
     while (seed <= 100 && !finds(mistake, seed)) ++seed;
     CHECK(seed <= 100);
   }
+}
+
+TEST_CASE("only a minority that differs from the trace counts as a diverged server") {
+  const trace::Trace trace = play::play_to_end(storm({.seed = 1}));
+  const Holdings right = {.lock = trace.last().znodes.at(trace.lock_path()).stat};
+  REQUIRE(judge({right}, trace).empty());
+  Holdings ahead = right;
+  ++ahead.lock.cversion;
+  CHECK(minority_diverged({right, right, ahead}, trace));
+  CHECK_FALSE(minority_diverged({right, right, right}, trace));
+  CHECK_FALSE(minority_diverged({right, ahead, ahead}, trace));
+  CHECK_FALSE(minority_diverged({right, right, {.trouble = "cannot be asked"}}, trace));
 }
