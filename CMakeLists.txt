@@ -95,6 +95,11 @@ lockstep_optional(LIVE SQLite3_FOUND zookeeper_FOUND asio_FOUND hiredis_FOUND)
 if(LOCKSTEP_CLASSROOM AND LOCKSTEP_WITH_LIVE)
   # Its types depend on the macros that it was compiled with, which only its package files know.
   lockstep_find(httplib PACKAGE httplib httplib::httplib PKG_CONFIG cpp-httplib HEADERS httplib.h)
+  # Newer headers call OpenSSL, which its pkg-config file lists as a private dependency.
+  get_target_property(httplib_macros lockstep_httplib INTERFACE_COMPILE_DEFINITIONS)
+  if(httplib_macros MATCHES CPPHTTPLIB_OPENSSL_SUPPORT)
+    lockstep_use_pkg_config(lockstep_httplib libcrypto)
+  endif()
   lockstep_find(qrencode PKG_CONFIG libqrencode LIBRARY qrencode HEADERS qrencode.h)
 endif()
 lockstep_optional(CLASSROOM LOCKSTEP_WITH_LIVE httplib_FOUND qrencode_FOUND)
