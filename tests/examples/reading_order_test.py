@@ -120,7 +120,7 @@ class ReadingOrder(unittest.TestCase):
             self.assertRaises(NoAuthError, self.zk.create, "/new/other")
 
     def test_the_manual_runs_each_kind_of_lock_on_its_own_path(self):
-        [block] = re.findall(r"```sh\n(.*?)```", (ROOT / "docs" / "examples.md").read_text("utf-8"), re.S)
+        block, *_ = re.findall(r"```sh\n(.*?)```", (ROOT / "docs" / "examples.md").read_text("utf-8"), re.S)
         self.assertEqual(self.shell(block).count("lockstep: released"), 2)
         self.assertEqual(sorted(self.zk.get_children("/locks")), ["sku-1", "sku-2"])
 

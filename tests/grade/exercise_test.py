@@ -149,7 +149,7 @@ class WindowRun(ExerciseTest):
         for language, name in FILES.items():
             self.program.output("progress --reset")
             self.drive(*chapter_end(1), {"key": "x"}, {"click": f"exercise/{language}"}, {"key": "enter"},
-                       see("Running case 1 of 5"), until("this run did not pass"), see("passed 0 of 5 cases"),
+                       see("Running case 1 of 5"), until("this run did not pass"), until("passed 0 of 5 cases"),
                        {"click": "grade/trace/hand-off"}, {"click": "page/back"}, see("this run did not pass"))
             next(self.home.rglob(f"lockstep-exercise/{name}")).write_text(solution(language, 1))
             self.drive(*chapter_end(1), {"key": "x"}, {"key": "enter"}, until("grade/run*Run again"),

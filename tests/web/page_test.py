@@ -282,7 +282,8 @@ class Explorer(PageCase):
         page.click("explore/start", settle=False)
         page.click("top/language", settle=False)
         page.wait("chinese")
-        page.resize(200, 150)  # Software rendering would take most of each frame.
+        # Software rendering would take most of each frame. A narrower page would look for the book.
+        page.resize(640, 60)
         page.settle()
         page.resize(1000, 700)
         self.see("最多使用 512 MiB")
