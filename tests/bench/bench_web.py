@@ -16,7 +16,8 @@ IDLE_SECONDS = 3
 
 @contextmanager
 def fresh_browser():
-    with tempfile.TemporaryDirectory() as folder, closing(LockstepPage(Path(folder))) as browser:
+    # Logging requests makes the browser keep a copy of the page, which a user's does not.
+    with tempfile.TemporaryDirectory() as folder, closing(LockstepPage(Path(folder), log_requests=False)) as browser:
         # The start of the graphics process is not part of any page.
         browser.evaluate("document.createElement('canvas').getContext('webgl2').getError()")
         yield browser

@@ -28,7 +28,7 @@ def wait_for(condition, what):
 
 
 class Browser:
-    def __init__(self, folder, flags=(), preferences=None):
+    def __init__(self, folder, flags=(), preferences=None, log_requests=True):
         self.downloads = folder / "downloads"
         self.downloads.mkdir(parents=True)
         options = webdriver.ChromeOptions()
@@ -38,7 +38,7 @@ class Browser:
         if os.geteuid() == 0:
             options.add_argument("--no-sandbox")
         options.add_experimental_option("prefs", preferences or {})
-        options.set_capability("goog:loggingPrefs", {"browser": "SEVERE", "performance": "ALL"})
+        options.set_capability("goog:loggingPrefs", {"browser": "SEVERE", "performance": "ALL" if log_requests else "OFF"})
         self.driver = webdriver.Chrome(service=Service(shutil.which("chromedriver")), options=options)
         self.driver.set_script_timeout(PATIENCE_S)
         self.send("Browser.setDownloadBehavior", behavior="allow", downloadPath=str(self.downloads))

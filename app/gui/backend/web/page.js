@@ -102,8 +102,6 @@ async function start() {
   updateTexts();
   listenToOffer();
   if (!globalThis.WebAssembly?.Tag || !globalThis.DecompressionStream) return reportUnsupported();
-  // The worker is still compiling at that point. openCanvas() asks for the same context.
-  addEventListener("DOMContentLoaded", () => canvas.getContext("webgl2", { alpha: false, depth: false, antialias: false }));
   await loadProgram({ preRun: [({ ENV }) => Object.assign(ENV, { HOME, LANG: navigator.language })] }, startInParallel);
   if (!program.openCanvas()) return reportUnsupported();
   mountFiles();
