@@ -88,12 +88,25 @@ class Servers(WindowsCase):
         program.wait(TIMEOUT_SECONDS)
         wait_for("the children to end", lambda: not running())
 
+    def test_cleanup_gives_up_on_a_file_in_use(self):
+        folder = self.folder / "lockstep-run"
+        (folder / "zk1").mkdir(parents=True)
+        (folder / "zk1/zoo.cfg").touch()
+        with subprocess.Popen(["wine", "cmd", "/c", "set /p line=waiting >log"], cwd=folder / "zk1",
+                              env=self.environment, stdin=subprocess.PIPE):
+            wait_for("the open file", (folder / "zk1/log").exists)
+            self.windows("--internal-folder-guard", windows_path(folder), code=3, timeout=120)
+            self.assertEqual(["log"], [path.name for path in (folder / "zk1").iterdir()])
+        self.windows("--internal-folder-guard", windows_path(folder))
+        self.assertFalse(folder.exists())
+
 
 class Lessons(WindowsCase):
     def test_zookeeper_lessons_pass_check(self):
         lessons = [read_json(file) for file in sorted(ROOT.glob("lessons/L*.json"))]
         ids = [lesson["id"] for lesson in lessons if lesson["id"] not in REDIS_LESSONS]
-        output = self.windows("check", *ids, *LIVE, "--jobs", "2", timeout=7000).decode()
+        # Wine passes every socket call through one process, which two ensembles at once overload.
+        output = self.windows("check", *ids, *LIVE, "--jobs", "1", timeout=7000).decode()
         for lesson in lessons:
             if lesson["id"] in ids and "simulated_only" not in lesson:
                 self.assertIn(f"{lesson['id']}: passed", output)

@@ -11,6 +11,7 @@
 #include "live/system/disk_space.h"
 #include "live/system/environment.h"
 #include "live/system/monotonic.h"
+#include "live/system/remove_tree.h"
 #include "live/system/server_log.h"
 #include "live/zookeeper/greeting.h"
 #include "live/zookeeper/installation.h"
@@ -140,7 +141,7 @@ std::vector<Problem> Servers::write_folder(const ServersOptions& options, size_t
   const auto folder_name = decode_in_child_locale(server.folder);
   if (!folder_name) return {environment(options.folder, i18n::diagnostic("error.file.temporary_encoding"))};
   std::error_code error;
-  std::filesystem::remove_all(server.folder, error);  // Of an earlier attempt.
+  remove_tree(server.folder);  // Of an earlier attempt.
   std::filesystem::create_directories(server.folder + "/data", error);
   if (error)
     return {environment(server.folder,

@@ -10,6 +10,7 @@
 #include "live/system/disk_space.h"
 #include "live/system/environment.h"
 #include "live/system/monotonic.h"
+#include "live/system/remove_tree.h"
 #include "live/system/server_access.h"
 
 namespace lockstep::live {
@@ -46,9 +47,7 @@ int guard_folder(const std::string& path) {
   // Files cannot be removed while a dying server still has them open.
   constexpr int kAttempts = 50;
   for (int attempt = 0; attempt < kAttempts; ++attempt, sleep_us(200 * kMillisecond)) {
-    std::error_code error;
-    std::filesystem::remove_all(path, error);
-    if (!error) return 0;
+    if (remove_tree(path)) return 0;
   }
   return 3;
 }
