@@ -38,7 +38,8 @@ class Browser:
         if os.geteuid() == 0:
             options.add_argument("--no-sandbox")
         options.add_experimental_option("prefs", preferences or {})
-        options.set_capability("goog:loggingPrefs", {"browser": "SEVERE", "performance": "ALL" if log_requests else "OFF"})
+        logs = {"browser": "SEVERE", "performance": "ALL" if log_requests else "OFF"}
+        options.set_capability("goog:loggingPrefs", logs)
         self.driver = webdriver.Chrome(service=Service(shutil.which("chromedriver")), options=options)
         self.driver.set_script_timeout(PATIENCE_S)
         self.send("Browser.setDownloadBehavior", behavior="allow", downloadPath=str(self.downloads))

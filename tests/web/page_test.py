@@ -163,11 +163,10 @@ class Traces(PageCase):
     def test_every_lesson_matches_the_desktop(self):
         self.page.resize(800, 600)
         self.page.load("lesson=L01&lang=en")
-        self.page.press("e")
         for path in sorted(ROOT.glob("lessons/L*.json")):
             with self.subTest(path.name):
                 self.page.follow(f"lesson={read_json(path)['id']}&step=1")
-                self.page.press("j")
+                self.page.press("e", "j")
                 self.assertEqual(self.page.take_download("*.jsonl"), self.desktop("play", path, "--format", "json"))
 
 
