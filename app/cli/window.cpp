@@ -4,6 +4,7 @@
 #include "cli/window.h"
 #include "gui/model/remembered.h"
 #include "platform/interruption.h"
+#include "platform/terminal.h"
 #include "platform/user.h"
 
 namespace lockstep {
@@ -44,6 +45,7 @@ gui::GuiOptions with_saved_settings(const cli::Command& command, gui::GuiOptions
 }
 
 int run_window(gui::GuiOptions options) {
+  terminal::close_own_console();
   options.progress = progress_file();
   options.today = today;
   options.offers_network = true;

@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <chrono>
 #include <cmath>
-#include <cstdio>
+#include <iostream>
 
 #include "gui/application.h"
 #include "gui/backend/error_box.h"
@@ -27,7 +27,7 @@ int complain(const std::vector<scenario::Problem>& problems) {
   int code = 2;
   std::string text;
   for (const scenario::Problem& problem : problems) {
-    std::fprintf(stderr, "lockstep: %s\n", scenario::describe(problem).c_str());
+    std::cerr << "lockstep: " + scenario::describe(problem) + "\n";
     text += scenario::describe(problem) + "\n";
     if (problem.kind == scenario::ProblemKind::kEnvironment) code = 3;
   }

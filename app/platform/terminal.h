@@ -55,7 +55,10 @@ class SingleKeys {
 /// Occupies any closed standard descriptor, so that a file opened later is not mistaken for it.
 void hold_standard_descriptors();
 
-/// Call first. On Windows it makes all files binary and the console UTF-8, and closes the console of a double click.
+/// Call first. On Windows it makes all files binary and the console UTF-8.
 void prepare_standard_streams();
+
+/// Call before opening the window. On Windows it closes a console that no other process uses, as after a double click.
+void close_own_console();
 
 }  // namespace lockstep::terminal

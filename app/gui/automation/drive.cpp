@@ -5,7 +5,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
-#include <ostream>
+#include <iostream>
 
 #include <fmt/format.h>
 
@@ -365,7 +365,7 @@ class Driver {
 int report_script_problems(const std::vector<scenario::Problem>& problems) {
   int code = 2;
   for (const scenario::Problem& problem : problems) {
-    std::fprintf(stderr, "lockstep drive: %s\n", scenario::describe(problem).c_str());
+    std::cerr << "lockstep drive: " + scenario::describe(problem) + "\n";
     if (problem.kind == scenario::ProblemKind::kEnvironment) code = 3;
   }
   return code;
@@ -392,7 +392,7 @@ int drive_main(const DriveOptions& options) {
   for (size_t i = 0; i < script.value().steps.size() && !options.ends(); ++i) {
     const Failure failure = driver.run(script.value().steps[i]);
     if (!failure) continue;
-    std::fprintf(stderr, "lockstep drive: %s#/steps/%zu: %s\n", options.script.c_str(), i, failure->why.c_str());
+    std::cerr << fmt::format("lockstep drive: {}#/steps/{}: {}\n", options.script, i, failure->why);
     return failure->code;
   }
   return 0;

@@ -2,7 +2,7 @@
 #include "gui/model/tape.h"
 
 #if LOCKSTEP_WITH_LIVE
-#include <cstdio>
+#include <iostream>
 
 #include "live/run/live_run.h"
 #include "live/system/credentials.h"
@@ -28,7 +28,7 @@ class LiveTape final : public Tape {
     if (live_->servers().own) return;
     live_->stop();
     for (const scenario::Problem& problem : live_->problems())
-      std::fprintf(stderr, "lockstep: %s\n", scenario::describe(problem).c_str());
+      std::cerr << "lockstep: " + scenario::describe(problem) + "\n";
   }
 
   const scenario::Scenario& scenario() const override { return live_->trace().header().scenario; }

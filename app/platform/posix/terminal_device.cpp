@@ -42,4 +42,6 @@ void hold_standard_descriptors() {
 
 void prepare_standard_streams() { hold_standard_descriptors(); }
 
+void close_own_console() {}
+
 }  // namespace lockstep::terminal

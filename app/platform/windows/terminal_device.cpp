@@ -4,8 +4,10 @@
 #include <array>
 #include <cstdio>
 #include <cstdlib>
+#include <iostream>
 
 #include "platform/terminal.h"
+#include "platform/windows/console_buffer.h"
 #include "platform/windows/win32.h"
 
 namespace lockstep::terminal {
@@ -33,17 +35,6 @@ class Utf8Console {
   UINT input_ = GetConsoleCP();
   UINT output_ = GetConsoleOutputCP();
 };
-
-/// A console with no other process in it was opened for a double click.
-void close_own_console() {
-  std::array<DWORD, 2> sharing = {};
-  if (GetConsoleProcessList(sharing.data(), 2) != 1) return;
-  // Otherwise the streams would write to whichever files get the console's handles next.
-  if (is_terminal(Stream::kInput)) std::freopen("NUL", "rb", stdin);
-  if (is_terminal(Stream::kOutput)) std::freopen("NUL", "wb", stdout);
-  if (is_terminal(Stream::kError)) std::freopen("NUL", "wb", stderr);
-  FreeConsole();
-}
 
 }  // namespace
 
@@ -76,13 +67,25 @@ void hold_standard_descriptors() {}
 void prepare_standard_streams() {
   _fmode = _O_BINARY;
   for (FILE* stream : {stdin, stdout, stderr}) _setmode(_fileno(stream), _O_BINARY);
-  close_own_console();
   static const Utf8Console kUntilExit;
   for (const Stream stream : {Stream::kOutput, Stream::kError}) {
     DWORD mode = 0;
     if (GetConsoleMode(handle_of(stream), &mode) == FALSE) continue;
     SetConsoleMode(handle_of(stream), mode | ENABLE_PROCESSED_OUTPUT | ENABLE_VIRTUAL_TERMINAL_PROCESSING);
   }
+  // Never destroyed, because the streams are used until the process ends.
+  if (is_terminal(Stream::kOutput)) std::cout.rdbuf(new platform::ConsoleBuffer(STD_OUTPUT_HANDLE));
+  if (is_terminal(Stream::kError)) std::cerr.rdbuf(new platform::ConsoleBuffer(STD_ERROR_HANDLE));
+}
+
+void close_own_console() {
+  std::array<DWORD, 2> sharing = {};
+  if (GetConsoleProcessList(sharing.data(), 2) != 1) return;
+  // Otherwise the streams would write to whichever files get the console's handles next.
+  if (is_terminal(Stream::kInput)) std::freopen("NUL", "rb", stdin);
+  if (is_terminal(Stream::kOutput)) std::freopen("NUL", "wb", stdout);
+  if (is_terminal(Stream::kError)) std::freopen("NUL", "wb", stderr);
+  FreeConsole();
 }
 
 }  // namespace lockstep::terminal
