@@ -16,6 +16,7 @@ class LiveController final : public Controller {
     on<cmd::ShowConnect>([this] {
       if (const i18n::Key reason = platform::host().needs_desktop; !reason.empty()) return notify(reason);
       view_.connect.open = true;
+      view_.taking = false;
     });
     on<cmd::StartLive>([this] { start(); });
     on<cmd::DocumentReplaced>([this] {

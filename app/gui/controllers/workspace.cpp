@@ -103,8 +103,9 @@ void Workspace::ensure_selection() {
 
 void Workspace::notice(std::string text) {
   constexpr double kNoticeSeconds = 6;
+  constexpr double kBytesReadPerSecond = 12;  // Two English words, or four Chinese characters.
   view.notice = std::move(text);
-  view.notice_s = kNoticeSeconds;
+  view.notice_s = std::max(kNoticeSeconds, static_cast<double>(view.notice.size()) / kBytesReadPerSecond);
 }
 
 }  // namespace lockstep::gui

@@ -14,6 +14,8 @@
 #include "gui/widgets/pane.h"
 #include "gui/widgets/text_field.h"
 #include "i18n/messages.h"
+#include "platform/path_search.h"
+#include "platform/system.h"
 #include "recipes/curator_plan.h"
 #include "scenario/curator_support.h"
 
@@ -130,10 +132,22 @@ class ConnectPanel final : public Panel {
     ImGui::Dummy({1, rect.h});
   }
 
+  static bool lacks_local_redis() {
+    if constexpr (platform::kIsWindows) {
+      static const bool kLacking = platform::find_on_path("redis-server").empty();
+      return kLacking;
+    }
+    return false;
+  }
+
   /// Returns false if the lesson cannot run on the selected servers.
   bool draw_limits(const Frame& frame) const {
     if (const auto why = focus_ == kCurator ? scenario::why_not_curator(frame.document.own_scenario()) : std::nullopt) {
       draw_message(frame.ui, "connect/unsupported", why->in(frame.ui.language), scene::Role::kWarn);
+      return false;
+    }
+    if (!external() && scenario::uses_redis(frame.document.own_scenario()) && lacks_local_redis()) {
+      draw_message(frame.ui, "connect/unsupported", frame.words("gui.connect_no_redis"), scene::Role::kWarn);
       return false;
     }
     const course::Lesson* lesson = frame.document.lesson();

@@ -117,13 +117,8 @@ class TakePanel final : public Panel {
       row.say(frame.say("gui.taking_now", {std::to_string(frame.taking.share())}), kDimText);
       return;
     }
-    const ImVec2 at = ImGui::GetCursorScreenPos();
-    const Rect line = {at.x, at.y, ImGui::GetContentRegionAvail().x, ui.row_height()};
-    ImGui::Dummy({line.w, line.h});
-    const std::string& news = frame.view.notice;
-    ui.text(news.empty() ? frame.words(platform::host().export_destination) : news, line,
-            news.empty() ? kSmallDim : kBodyText);
-    if (ImGui::IsItemHovered()) tooltip(ui, news);
+    if (!frame.view.notice.empty()) return paragraph(ui, frame.view.notice, kBodyText);
+    paragraph(ui, frame.words(platform::host().export_destination), kSmallDim);
   }
 
   /// A click beside it closes it; above it stands the button that does so, too.
