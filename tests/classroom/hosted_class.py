@@ -63,6 +63,16 @@ class HostedClass(ExitStack):
         return json.loads(reply.partition(b"\r\n\r\n")[2])
 
 
+class Room:
+    """A class that another test started, given by its link."""
+
+    request = HostedClass.request
+
+    def __init__(self, link):
+        self.link = link
+        self.port = urlsplit(link).port
+
+
 class Phone:
     def __init__(self, room, name):
         self.room = room

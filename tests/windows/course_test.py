@@ -1,25 +1,18 @@
-"""The simulated course, progress and voting on Windows, compared with Linux."""
+"""The simulated course, exports, the sandbox, progress and voting on Windows, compared with Linux."""
 
 import csv
 import io
 import json
 import shutil
+import struct
+import subprocess
 import sys
-from urllib.parse import urlsplit
 
 from wine import ROOT, TIMEOUT_SECONDS, WindowsCase, main
 
 sys.path.insert(0, str(ROOT / "tests/classroom"))
-from hosted_class import HostedClass, wait_until  # noqa: E402
+from hosted_class import Room, wait_until  # noqa: E402
 from hosted_vote import Voter  # noqa: E402
-
-
-class Room:
-    request = HostedClass.request
-
-    def __init__(self, link):
-        self.link = link
-        self.port = urlsplit(link).port
 
 
 class Course(WindowsCase):
@@ -55,6 +48,44 @@ class Course(WindowsCase):
         for run, name in ((self.windows, "反例 一.jsonl"), (self.linux, "expected.jsonl")):
             run("explore", "L18", "--variant", "no-check", "--threads", "2", "--out", name, "--lang", "en", code=1)
         self.assertEqual((self.folder / "expected.jsonl").read_bytes(), (self.folder / "反例 一.jsonl").read_bytes())
+
+    def test_pdf_export(self):
+        self.windows("draw", "L18", "--handout", "--lang", "zh", "--out", "讲义 一.pdf")
+        text = subprocess.check_output(["pdftotext", self.folder / "讲义 一.pdf", "-"], encoding="utf-8")
+        self.assertIn(json.loads((ROOT / "lessons/L18-gc-pause.json").read_bytes())["title"]["zh"], text)
+
+    def test_gif_export(self):
+        self.windows("record", "L18", "--from", "8s", "--fps", "2", "--size", "640x360", "--out", "动 画.gif")
+        animation = (self.folder / "动 画.gif").read_bytes()
+        self.assertEqual((b"GIF89a", 640, 360), struct.unpack("<6sHH", animation[:10]))
+        self.assertTrue(animation.endswith(b"\0;"), "the trailer is missing")
+
+    def test_book_is_identical(self):
+        def files(run, name):
+            run("book", "--out", name, "--lang", "en")
+            top = self.folder / name
+            return {path.relative_to(top): path.read_bytes() for path in top.rglob("*") if path.is_file()}
+
+        book, expected = files(self.windows, "书 本"), files(self.linux, "expected")
+        self.assertTrue(expected)
+        self.assertEqual([], [name for name in book | expected if book.get(name) != expected.get(name)])
+
+    def test_sandbox_saves_a_scenario(self):
+        self.windows("drive", self.script(
+            {"language": "en"}, {"open": "lessons/L18-gc-pause.json"}, {"key": "ctrl+n"},
+            {"click": "sandbox/all"}, {"click": "sandbox/client/session_timeout_ms"}, {"type": "8000"},
+            {"key": "enter"}, {"key": "ctrl+s"}, {"type": "我的 锁"}, {"key": "enter"},
+            {"expect_not_on_screen": "unsaved changes"}))
+        saved = json.loads((self.installed.profile / "AppData/Roaming/lockstep/scenarios/我的 锁.json").read_bytes())
+        self.assertEqual({8000}, {client["session_timeout_ms"] for client in saved["clients"]})
+
+    def test_window_says_what_is_left_out(self):
+        self.windows("drive", self.script(
+            {"language": "en"}, {"open": "lessons/L27-redis.json"}, {"interactive": 1},
+            {"click": "top/take"}, {"click": "take/mp4"}, {"expect_on_screen": "export a .gif instead"},
+            {"click": "top/world"}, {"expect_not_on_screen": "take/mp4"},
+            {"expect_on_screen": "includes no Redis server"}, {"expect_disabled": "connect/start"},
+            {"click": "connect/external"}, {"type": "127.0.0.1:6379"}, {"expect_enabled": "connect/start"}))
 
     def test_progress_is_in_the_application_data_folder(self):
         shutil.copy(ROOT / "tests/compat/saved/progress.json", self.folder / "旧 进度.json")

@@ -12,13 +12,19 @@ from kazoo.client import KazooClient
 
 from wine import ROOT, TIMEOUT_SECONDS, WindowsCase, main, start, windows_path
 
-sys.path[:0] = [str(ROOT / "tests/compat"), str(ROOT / "tests/grade")]
+sys.path[:0] = [str(ROOT / "tests" / name) for name in ("classroom", "compat", "grade")]
 from grade_test import ALL_PASS, NAIVE, ONE_SHOT, verdicts  # noqa: E402
+from hosted_class import Phone, Room  # noqa: E402
 from program import read_json, wait_for  # noqa: E402
 
 JDK = Path(os.environ.get("LOCKSTEP_WINDOWS_JDK", ROOT / "build-windows/jdk/win-64/Library/lib/jvm"))
 REDIS_LESSONS = ("L27", "L36")
 LIVE = ("--backend", "live", "--lang", "en")
+
+
+def free_port():
+    with socket.create_server(("127.0.0.1", 0)) as free:
+        return free.getsockname()[1]
 
 
 class Servers(WindowsCase):
@@ -29,8 +35,7 @@ class Servers(WindowsCase):
         return address
 
     def start_redis(self):
-        with socket.create_server(("127.0.0.1", 0)) as free:
-            port = free.getsockname()[1]
+        port = free_port()
         # Debian's redis-tools has the server under another name.
         server = start(self.addCleanup, ["redis-server", "--bind", "127.0.0.1", "--port", str(port), "--save", ""],
                        executable="/usr/bin/redis-check-rdb", cwd=self.folder)
@@ -79,6 +84,17 @@ class Servers(WindowsCase):
         self.addCleanup(wait_for, "the server to end", lambda: not self.installed.running_programs())
         self.expect_watch_shows_the_queue(self.start_windows("servers", "--lang", "en").stdout.readline().strip())
 
+    def test_phones_take_turns_in_a_lock_queue(self):
+        self.addCleanup(wait_for, "the server to end", lambda: not self.installed.running_programs())
+        room = Room(self.start_windows("servers", "--web", str(free_port()), "--lang", "en").stdout.readline().strip())
+        first, second = Phone(room, "小明"), Phone(room, "Ada")
+        first.press("q")
+        first.wait_for_mood("holds")
+        second.press("q")
+        second.wait_for_mood("waits")
+        first.press("r")
+        second.wait_for_mood("holds")
+
     def test_kill_leaves_no_process(self):
         running = self.installed.running_programs
         program = self.start_windows("play", "L18", *LIVE)
@@ -104,12 +120,17 @@ class Servers(WindowsCase):
 class Lessons(WindowsCase):
     def test_zookeeper_lessons_pass_check(self):
         lessons = [read_json(file) for file in sorted(ROOT.glob("lessons/L*.json"))]
-        ids = [lesson["id"] for lesson in lessons if lesson["id"] not in REDIS_LESSONS]
-        # Wine passes every socket call through one process, which two ensembles at once overload.
-        output = self.windows("check", *ids, *LIVE, "--jobs", "1", timeout=7000).decode()
-        for lesson in lessons:
-            if lesson["id"] in ids and "simulated_only" not in lesson:
-                self.assertIn(f"{lesson['id']}: passed", output)
+        ids = [lesson["id"] for lesson in lessons
+               if lesson["id"] not in REDIS_LESSONS and "simulated_only" not in lesson]
+        self.assertTrue(ids)
+        for lesson in ids:
+            with self.subTest(lesson):
+                # Wine passes every socket call through one process, which two ensembles at once overload.
+                output = self.windows("check", lesson, *LIVE, "--jobs", "1", timeout=1500).decode()
+                self.assertIn(f"{lesson}: passed", output)
+            # In Wine 8 that process can keep a closed socket, and then polls it with a whole core until it ends.
+            self.installed.stop_wine()
+            self.installed.start_wine()
 
 
 class Grade(WindowsCase):

@@ -59,11 +59,17 @@ class Installation:
             "WINEPREFIX": str(self.folder / "wine"), "WINEDEBUG": "-all",
             # Wine would offer to download Mono and Gecko, and add desktop menus.
             "WINEDLLOVERRIDES": "mscoree,mshtml,winemenubuilder.exe="}
-        # Wine's own services start now, so that they inherit no test's pipes.
+        unittest.addModuleCleanup(self.stop_wine)
+        self.start_wine()
+
+    def start_wine(self):
+        """Wine's own services start now, so that they inherit no test's pipes."""
         self.control("wineserver", "--persistent")
-        unittest.addModuleCleanup(self.control, "wineserver", "--wait")
-        unittest.addModuleCleanup(self.control, "wineserver", "--kill")  # Only this prefix's.
         self.control("wine", "wineboot")
+
+    def stop_wine(self):
+        self.control("wineserver", "--kill")  # Only this prefix's.
+        self.control("wineserver", "--wait")
 
     def control(self, *command):
         subprocess.run(command, env=self.environment, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL,
