@@ -186,7 +186,7 @@ class ServerFailures(MachineTest):
         output = self.play(3, ZOOKEEPER_RUN, JAVA_TOOL_OPTIONS="-XX:+Nonsense")
         self.assertIn("Unrecognized VM option 'Nonsense'", output)
         self.replace_program("redis-server", f'#!/bin/bash\nexec -a redis-server {REDIS} "$@" --nonsense 1\n')
-        self.assertRegex(self.play(3, REDIS_RUN), "exited during startup.*nonsense.*Bad directive")
+        self.assertRegex(self.play(3, REDIS_RUN), "exited during startup.*its log says: .*>>> 'nonsense")
         self.replace_program("redis-server", "#!/bin/sh\nexit 7\n")
         self.assertIn("(exit code 7); its log is empty", self.play(3, REDIS_RUN))
 
