@@ -9,10 +9,10 @@ from commands_test import CommandTest, read_json
 
 
 class HandoutTest(CommandTest):
-    def pages(self, arguments):
+    def pages(self, arguments, order="-raw"):
         """The text of each page, with single spaces."""
         self.program.output(f"draw {arguments} --handout --out paper.pdf")
-        text = subprocess.check_output(["pdftotext", "-raw", self.program.home / "paper.pdf", "-"], encoding="utf-8")
+        text = subprocess.check_output(["pdftotext", order, self.program.home / "paper.pdf", "-"], encoding="utf-8")
         return [" ".join(page.split()) for page in text.split("\f")[:-1]]
 
 
@@ -88,7 +88,7 @@ class WholeCourse(HandoutTest):
         numbers = re.findall(r"^L\d+  (\d+)\.(\d+) ", self.program.output("list"), re.M)
         expected = [f"{chapter}.{lesson}" for chapter, lesson in sorted((int(a), int(b)) for a, b in numbers)]
         for language in "en", "zh":
-            pages = self.pages(f"lessons --lang {language}")
+            pages = self.pages(f"lessons --lang {language}", order="-layout")
             self.assertEqual(list(dict.fromkeys(page.split()[0] for page in pages)), expected)
 
 

@@ -102,7 +102,7 @@ class Everything(WindowCase):
             keys("1", "n"), see("Questions  ·  not answered", "of 1 correct"), keys("backspace"), see("mock/start"))
 
     def test_a_chapter_leads_to_its_reviews_and_back(self):
-        self.drive(keys("y", "end"), click("link/*Publishing a price"), see("class PriceLock"),
+        self.drive(keys("y", "end", "pageup"), click("link/*Publishing a price"), see("class PriceLock"),
                    keys("escape"), see("Interview cards"))
 
 
