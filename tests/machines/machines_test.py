@@ -15,6 +15,9 @@ from pathlib import Path
 
 from kazoo.client import KazooClient
 
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "compat"))
+from program import free_port  # noqa: E402
+
 BINARY = os.path.abspath(os.environ["LOCKSTEP_BINARY"])
 JARS = Path("/usr/share/java")
 JAVA = shutil.which("java")
@@ -31,11 +34,6 @@ def scenario(count=1, work_ms=20, **client):
 
 ZOOKEEPER_RUN = scenario()
 REDIS_RUN = scenario(recipe="redis_lock")
-
-
-def free_port():
-    with socket.create_server(("127.0.0.1", 0)) as listener:
-        return listener.getsockname()[1]
 
 
 def ask(port, request):

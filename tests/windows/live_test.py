@@ -3,7 +3,6 @@
 import json
 import os
 import shutil
-import socket
 import subprocess
 import sys
 from pathlib import Path
@@ -15,16 +14,11 @@ from wine import ROOT, TIMEOUT_SECONDS, WindowsCase, main, start, windows_path
 sys.path[:0] = [str(ROOT / "tests" / name) for name in ("classroom", "compat", "grade")]
 from grade_test import ALL_PASS, NAIVE, ONE_SHOT, verdicts  # noqa: E402
 from hosted_class import Phone, Room  # noqa: E402
-from program import read_json, wait_for  # noqa: E402
+from program import free_port, read_json, wait_for  # noqa: E402
 
 JDK = Path(os.environ.get("LOCKSTEP_WINDOWS_JDK", ROOT / "build-windows/jdk/win-64/Library/lib/jvm"))
 REDIS_LESSONS = ("L27", "L36")
 LIVE = ("--backend", "live", "--lang", "en")
-
-
-def free_port():
-    with socket.create_server(("127.0.0.1", 0)) as free:
-        return free.getsockname()[1]
 
 
 class Servers(WindowsCase):
