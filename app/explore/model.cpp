@@ -125,6 +125,7 @@ Model::Model(const scenario::Scenario& scenario, std::optional<sim::World> begin
   int32_t number = 0;
   for (const scenario::AllowedFault& fault : scenario_.faults) allow(fault, number++);
   if (scenario::uses_redis(scenario_)) tell_replicas();
+  for (Move& move : moves_) move.links = links_;
   if (links_ == Links::kFull) return;
   // These come last, so that of two equally short counterexamples the one without a delay is found.
   const scenario::Scenario timed = on_one_server(scenario);

@@ -64,6 +64,7 @@ struct Move {
   int32_t fault = kFree;                                    // which of the scenario's allowed faults pays for it
   uint32_t link = 0;  // kArrive, kSend: which of the client's, as sim/effects.h counts them with one server
   Disruption disruption = {};  // kIntervene
+  Links links = Links::kAtomic;  // of its model: the same transition does less with full links
 
   bool operator==(const Move&) const = default;
 };

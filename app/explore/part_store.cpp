@@ -33,6 +33,13 @@ bool is_told(const ClientPart& part) {
   });
 }
 
+bool is_connecting(const ClientPart& part) {
+  const auto connects = [](const sim::InFlight& message) { return message.packet->kind == sim::PacketKind::kConnect; };
+  return std::any_of(part.links.begin(), part.links.end(), [&](const sim::Link& link) {
+    return !link.cut && !link.held && std::any_of(link.queue.begin(), link.queue.end(), connects);
+  });
+}
+
 /// Clears what no later request and no property depends on.
 void forget_task_history(sim::TaskTable& table) {
   for (sim::Task& task : table.tasks) {
@@ -65,6 +72,7 @@ ClientTraits traits_of(const ClientPart& part) {
   return {.waits = lives && !follows && (belief == Belief::kWaiting || belief == Belief::kAcquiring),
           .holds_awake = sim::app_runs(process) && process.library.socket.empty() && holds &&
                          !is_behind_time(process) && !is_told(part),
+          .connects = is_connecting(part),
           .was_served = part.has_held || belief == Belief::kHolding || (is_reduced && has_finished_round),
           .reads = recipes::is_reader(recipes::node(process.recipe)),
           .failed = belief == Belief::kFailed && process.library.state != sim::LibraryState::kExpired};
@@ -185,6 +193,10 @@ int32_t PartStore::permits(uint32_t server_part, const std::string& lock_path) c
   if (has_redis()) return 1;
   const sim::Znode* parent = servers_[server_part].database.tree.find(lock_path);
   return parent == nullptr ? 1 : recipes::permits_in(parent->data);
+}
+
+bool PartStore::answers(uint32_t server_part) const {
+  return !has_redis() && servers_[server_part].process == trace::Process::kRunning;
 }
 
 void PartStore::rank(State& state) {

@@ -65,6 +65,7 @@ struct ClientPart {
 struct ClientTraits {
   bool waits = false;        ///< for the lock
   bool holds_awake = false;  ///< takes itself for the holder or works as one, and has heard everything that has come
+  bool connects = false;     ///< its connect request is in flight, and no fault of the link stops it
   bool was_served = false;   ///< holds the lock, or has held it
   bool reads = false;        ///< shares the lock with other readers
   bool failed = false;       ///< has given up with an error, though nobody has ended its session
@@ -152,6 +153,8 @@ class PartStore {
   bool bills_twice(uint32_t database_part) const { return bills_twice_[database_part]; }
   /// How many may hold the lock at once, by what this server's tree says.
   int32_t permits(uint32_t server_part, const std::string& lock_path) const;
+  /// Whether this is a ZooKeeper server that can answer a connect request.
+  bool answers(uint32_t server_part) const;
 
   /// Replaces all numbers in a state by their ranks.
   void rank(State& state);

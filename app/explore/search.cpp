@@ -231,7 +231,8 @@ Search::Look Search::look_at(const State& state) const {
     const ClientTraits& traits = steps_.parts().traits(state[slot]);
     const uint32_t bit = 1u << (slot - kFirstClientSlot);
     if (traits.waits) look.waiting |= bit;
-    if (traits.holds_awake) holders |= bit;
+    // The reply to a connect request is a notification too: it says whether the session has expired.
+    if (traits.holds_awake && !(traits.connects && steps_.parts().answers(state[kServerSlot]))) holders |= bit;
     if (traits.was_served) served |= bit;
     failed = failed || traits.failed;
   }

@@ -115,7 +115,41 @@ Compared check_seeds(uint64_t first, uint64_t count, uint64_t states_max, uint64
   return compared;
 }
 
+/// Two such clients that each write once, and one fault.
+nlohmann::json two_clients(nlohmann::json client, const std::string& fault) {
+  nlohmann::json text = {{"servers", {"s1"}}, {"faults", {{fault, 1}}}, {"resource", {{"tasks", {"t"}}}}};
+  if (fault.starts_with("crash")) text["servers"] = {"s1", "s2", "s3"};
+  client["job"] = {{"work_ms", 20}, {"writes", {1}}};
+  for (const char* id : {"A", "B"}) {
+    client["id"] = id;
+    text["clients"].push_back(client);
+  }
+  return text;
+}
+
 }  // namespace
+
+TEST_CASE("a counterexample with full links replays with them even if no message arrives in it") {
+  Compared compared;
+  check_against_simulator(two_clients({{"options", {{"lost_create_reply", "create_again"}}}}, "cut"), 20'000, 1,
+                          compared);
+  CHECK(compared.with_full_links == 1);
+  CHECK(compared.unconfirmed == 0);
+}
+
+TEST_CASE("a leader that carries on is a second holder only while it cannot reconnect") {
+  const nlohmann::json leader = {{"recipe", "leader_election"}, {"options", {{"when_suspended", "carry_on"}}}};
+  for (const std::string fault : {"cut", "pause s1"}) {
+    const auto scenario = scenario::scenario_from_json(two_clients(leader, fault), "test", "");
+    REQUIRE(scenario);
+    for (const explore::Links links : {explore::Links::kAtomic, explore::Links::kFull}) {
+      CAPTURE(fault, links);
+      explore::Search search(scenario.value(), {}, {.links = links});
+      finish(search);
+      CHECK(finding_of(search, explore::Property::kOneHolder).found == (fault == "cut"));
+    }
+  }
+}
 
 TEST_CASE("generated scenarios agree with the simulator") { check_seeds(0, 56, 4000, 10); }
 
@@ -140,17 +174,10 @@ TEST_CASE("every fault-sensitive option agrees with the simulator under each kin
       {"recipe": "billing_run", "options": {"bill_unasked": true}}, {"recipe": "billing_run"},
       {"recipe": "task_worker"}])");
   Compared compared;
-  for (nlohmann::json client : clients) {
+  for (const nlohmann::json& client : clients) {
     for (const std::string fault :
          {"pause", "hang", "expire", "cut", "hold A>s1", "hold s1>A", "pause s1", "crash s2", "crash s3"}) {
-      nlohmann::json text = {{"servers", {"s1"}}, {"faults", {{fault, 1}}}, {"resource", {{"tasks", {"t"}}}}};
-      if (fault.starts_with("crash")) text["servers"] = {"s1", "s2", "s3"};
-      client["job"] = {{"work_ms", 20}, {"writes", {1}}};
-      for (const char* id : {"A", "B"}) {
-        client["id"] = id;
-        text["clients"].push_back(client);
-      }
-      check_against_simulator(text, 20'000, 60, compared);
+      check_against_simulator(two_clients(client, fault), 20'000, 60, compared);
     }
   }
   CHECK(compared.complete >= 8 * clients.size());

@@ -52,7 +52,8 @@ Replay replay(const scenario::Scenario& scenario, const std::vector<explore::Mov
   bool crashes = false;
   for (const explore::Move& move : story) {
     if (move.kind == explore::MoveKind::kSend) is_atomic = true;
-    if (move.kind == explore::MoveKind::kArrive && !is_atomic) links = explore::Links::kFull;
+    const bool arrives = move.kind == explore::MoveKind::kArrive && !is_atomic;
+    if (arrives || move.links == explore::Links::kFull) links = explore::Links::kFull;
     if (move.intervention && ensemble.handles(*move.intervention)) crashes = true;
   }
   if (crashes && ensemble.size() > 1) return replay_on_ensemble(scenario, story, links);
