@@ -1,7 +1,10 @@
 // What a trace says about a lesson: places, in order, and what changes when the run does.
 #include "course/lesson/evidence.h"
 
+#include <fstream>
+
 #include "play/run.h"
+#include "scenario/reading.h"
 #include "tiny.h"
 
 using namespace lockstep;
@@ -61,6 +64,25 @@ TEST_CASE("a moment at a line counts the visits to it") {
     CHECK(snapshot.resources.at("db").value == (visit == 1 ? 0 : 8));
     CHECK(snapshot.clients.at("A").writes_sent == visit - 1);
   }
+}
+
+TEST_CASE("in a live run, a client may pass its line before the previous step is reached") {
+  json value = json::parse(std::ifstream(scenario::data_folder() + "/lessons/L45-commit-first.json"));
+  // A learns late that it has released the lock, so B reads the stock before A sends its write.
+  json& steps = value["scenario"]["steps"];
+  steps.insert(steps.begin(), json::parse(R"({"after_ms": 500, "do": ["let go zk1>A"]})"));
+  steps.insert(steps.begin(), json::parse(R"({"at_line": {"client": "A", "line": "release"}, "do": ["hold zk1>A"]})"));
+  const auto lesson = shared(value);
+  const trace::Trace simulated = play::play_to_end(lesson->variants[0].scenario);
+  CHECK_FALSE(whole(lesson, 0).beat_at(3));
+
+  trace::Trace live({trace::Source::kLive, simulated.header().scenario}, simulated.snapshot(trace::kNoEvent));
+  for (int64_t index = 0; index < simulated.size(); ++index)
+    live.append(simulated.event(index), simulated.snapshot(index));
+  Evidence evidence(lesson, 0);
+  evidence.read(live, true);
+  REQUIRE(evidence.beat_at(2));
+  CHECK(evidence.beat_at(3) == evidence.beat_at(2));
 }
 
 TEST_CASE("an end that was not the end is taken back") {

@@ -72,15 +72,18 @@ void Evidence::look(const Trace& trace, int64_t index, const Snapshot& snapshot)
       decisions_[i] = {before, trace::value_at(earlier, lock_path_, claim.condition.at)};
     }
   }
-  find_beats(index, snapshot);
+  find_beats(trace, index, snapshot);
   look_for_answers(trace, index, snapshot);
 }
 
-void Evidence::find_beats(int64_t index, const Snapshot& snapshot) {
+void Evidence::find_beats(const Trace& trace, int64_t index, const Snapshot& snapshot) {
+  // Real processes race, so a client may pass its line before another one completes the previous step.
+  bool accepts_past_visit = false;
   for (; next_beat_ < beats_.size(); ++next_beat_) {
     const Beat& beat = lesson_->beats[next_beat_];
     if (!is_told(*lesson_, beat, variant_)) continue;
-    if (!reached(beat.moment, snapshot)) return;
+    if (!reached(beat.moment, snapshot, accepts_past_visit)) return;
+    accepts_past_visit = trace.header().source == trace::Source::kLive;
     beats_[next_beat_] = index;
     comes_to_be_[next_beat_] = beat.predict && !is_there(*beat.predict, snapshot);
   }
@@ -152,7 +155,7 @@ int64_t Evidence::last_change(const std::string& pointer, const Trace& trace, in
   return changed;
 }
 
-bool Evidence::reached(const Moment& moment, const Snapshot& snapshot) const {
+bool Evidence::reached(const Moment& moment, const Snapshot& snapshot, bool accepts_past_visit) const {
   if (moment.at_end) return false;  // finish() finds these.
   for (const Condition& condition : moment.until) {
     if (!trace::holds(condition, snapshot, lock_path_)) return false;
@@ -160,7 +163,7 @@ bool Evidence::reached(const Moment& moment, const Snapshot& snapshot) const {
   if (moment.line.empty()) return true;
   for (const LineVisits& line : lines_) {
     if (line.client != moment.client || line.line != moment.line) continue;
-    return line.there && line.visits == moment.visit;
+    return accepts_past_visit ? line.visits >= moment.visit : line.there && line.visits == moment.visit;
   }
   return false;
 }

@@ -90,8 +90,8 @@ class Evidence {
   std::optional<int64_t> first_after(const trace::Trace& trace, int64_t from,
                                      const std::function<bool(const trace::Snapshot&)>& is_it);
   std::optional<int64_t> first_answered(const trace::Trace& trace, const Prediction& predict, int64_t asked);
-  void find_beats(int64_t index, const trace::Snapshot& snapshot);
-  bool reached(const Moment& moment, const trace::Snapshot& snapshot) const;
+  void find_beats(const trace::Trace& trace, int64_t index, const trace::Snapshot& snapshot);
+  bool reached(const Moment& moment, const trace::Snapshot& snapshot, bool accepts_past_visit = false) const;
   void start_counting(const scenario::Scenario& scenario);
   void count_lines(const trace::Snapshot& snapshot);
   Answer read_answer(const Prediction& predict, const trace::Trace& trace, int64_t index) const;
