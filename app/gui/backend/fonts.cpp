@@ -1,7 +1,9 @@
 #include "gui/backend/fonts.h"
 
+#include <algorithm>
 #include <cfloat>
 #include <cmath>
+#include <iterator>
 
 #include "base/utf8.h"
 #include "gui/backend/imgui_versions.h"
@@ -13,14 +15,12 @@
 namespace lockstep::gui {
 namespace {
 
-std::vector<ImWchar> ranges_of(const std::vector<bool>& codes) {
+/// `codes` are in ascending order.
+std::vector<ImWchar> ranges_of(const std::vector<ImWchar>& codes) {
   std::vector<ImWchar> ranges;
-  for (size_t code = 1; code < codes.size(); ++code) {
-    if (!codes[code]) continue;
-    const size_t from = code;
-    while (code + 1 < codes.size() && codes[code + 1]) ++code;
-    ranges.push_back(static_cast<ImWchar>(from));
-    ranges.push_back(static_cast<ImWchar>(code));
+  for (const ImWchar code : codes) {
+    if (ranges.empty() || ranges.back() + 1 != code) ranges.insert(ranges.end(), 2, code);
+    ranges.back() = code;
   }
   ranges.push_back(0);
   return ranges;
@@ -84,15 +84,19 @@ void Fonts::build(ImFontAtlas& atlas) {
   atlas.Flags |= ImFontAtlasFlags_NoMouseCursors;
   built_.clear();
   ranges_.clear();
+  std::vector<ImWchar> codes;
+  for (size_t code = 1; code < kBasicPlane; ++code) {
+    if (wanted_[code]) codes.push_back(static_cast<ImWchar>(code));
+  }
   using scene::Font;
   std::vector<float> bases = {choice_.px};
   if (std::fabs(choice_.stage_px - choice_.px) > 0.3f) bases.push_back(choice_.stage_px);
   if (choice_.detail_px > 0 && choice_.detail_px != choice_.px) bases.push_back(choice_.detail_px);
   for (const float base : bases) {
     for (const float scale : {1.0f, 0.86f, 1.12f}) {
-      add(atlas, {Font::kSans, scale * base});
-      add(atlas, {Font::kBold, scale * base});
-      if (scale < 1) add(atlas, {Font::kMono, scale * base});
+      add(atlas, {Font::kSans, scale * base}, codes);
+      add(atlas, {Font::kBold, scale * base}, codes);
+      if (scale < 1) add(atlas, {Font::kMono, scale * base}, codes);
     }
   }
   if (atlas.Fonts.empty()) atlas.AddFontDefault();
@@ -100,23 +104,18 @@ void Fonts::build(ImFontAtlas& atlas) {
   build_atlas(atlas);
 }
 
-void Fonts::add(ImFontAtlas& atlas, scene::FontSize size) {
+void Fonts::add(ImFontAtlas& atlas, scene::FontSize size, std::vector<ImWchar> missing) {
   Built built = {.family = size.font, .px = size.px};
   if (loader_ != nullptr && !faces_of(size.font).empty()) {
     built.font = loader_->add_font(atlas, faces_of(size.font), size.px, choice_.language);
     return built_.push_back(built);
   }
-  std::vector<bool> missing = wanted_;
   // Takes from `has` what is still missing.
-  const auto add_face = [&](const Face& face, int32_t number, const std::vector<bool>& has, bool punctuation_only) {
-    std::vector<bool> taken(kBasicPlane, false);
-    bool any = false;
-    for (size_t code = 1; code < kBasicPlane; ++code) {
-      if (!missing[code] || !has[code] || (punctuation_only && !is_punctuation(code))) continue;
-      taken[code] = any = true;
-      missing[code] = false;
-    }
-    if (!any) return;
+  const auto add_face = [&](const Face& face, int32_t number, const auto& has) {
+    std::vector<ImWchar> taken;
+    std::copy_if(missing.begin(), missing.end(), std::back_inserter(taken), has);
+    if (taken.empty()) return;
+    std::erase_if(missing, has);
     ranges_.push_back(ranges_of(taken));
     if (built.font == nullptr) built.line_per_em = face.line_per_em;
     built.font = add_face_to_atlas(atlas, face, number, size.px, ranges_.back().data(), built.font != nullptr);
@@ -125,12 +124,9 @@ void Fonts::add(ImFontAtlas& atlas, scene::FontSize size) {
     // The first face must come first, since it decides ascent and descent: so in English its
     // punctuation is set aside for a moment.
     const bool english = choice_.language == trace::Language::kEn && face.number_en != face.number;
-    std::vector<bool> has = face.has;
-    for (size_t code = 0; english && code < kBasicPlane; ++code) {
-      if (is_punctuation(code) && face.has_en[code]) has[code] = false;
-    }
-    add_face(face, face.number, has, false);
-    if (english) add_face(face, face.number_en, face.has_en, true);
+    const auto is_english = [&](ImWchar code) { return english && is_punctuation(code) && face.has_en[code]; };
+    add_face(face, face.number, [&](ImWchar code) { return face.has[code] && !is_english(code); });
+    add_face(face, face.number_en, is_english);
   }
   if (built.font != nullptr) built_.push_back(built);
 }

@@ -73,7 +73,7 @@ class Fonts final : public scene::TextMeasure {
   };
 
   void build(ImFontAtlas& atlas);
-  void add(ImFontAtlas& atlas, scene::FontSize size);
+  void add(ImFontAtlas& atlas, scene::FontSize size, std::vector<ImWchar> missing);
   const std::vector<Face>& faces_of(scene::Font family) const;
 
   FontFiles files_;
