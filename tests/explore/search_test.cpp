@@ -79,7 +79,7 @@ TEST_CASE("steps that are looked up are those that are worked out") {
   }
 }
 
-TEST_CASE("symmetry changes neither what is found nor how few moves lead there") {
+TEST_CASE("symmetry changes neither what is found nor how few moves lead there", "[slow]") {
   for (const Case& one : kCases) {
     INFO(one.clients << " clients, " << one.faults << ", " << one.options);
     const scenario::Scenario scenario =

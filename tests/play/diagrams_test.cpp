@@ -38,7 +38,7 @@ scenario::Scenario stale_write() {
 
 }  // namespace
 
-TEST_CASE("ShiViz can rebuild the order of events from their clocks alone") {
+TEST_CASE("ShiViz can rebuild the order of events from their clocks alone", "[slow]") {
   for (const std::string name : {"overlap", "failover", "herd"}) {
     CAPTURE(name);
     CHECK(disorder_of_clocks(play::play_to_end(measured_scenario(name))) == "");

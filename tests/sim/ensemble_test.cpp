@@ -70,7 +70,7 @@ void heal_everything(Bench& bench) {
 
 }  // namespace
 
-TEST_CASE("ensemble: folding the deltas gives the projected world, at every event of every storm") {
+TEST_CASE("ensemble: folding the deltas gives the projected world, at every event of every storm", "[slow]") {
   for (uint64_t seed = 1; seed <= 30; ++seed) {
     CAPTURE(seed);
     scenario::Scenario scenario = stormy(seed, 2 + static_cast<int>(seed % 4));

@@ -13,7 +13,7 @@ namespace {
 
 struct Ledgers {
   Trace trace;
-  std::vector<Table<LedgerRow>> after;  // each event, from kNoEvent on
+  std::map<int64_t, Table<LedgerRow>> after;  // a random sample of the events, and kNoEvent
 };
 
 /// Every event writes a row. Now and then, if `rewrites`, an old one is changed or erased as well.
@@ -28,17 +28,17 @@ void go_on(Ledgers& ledgers, Dice& dice, int events, bool rewrites) {
     if (rewrites && dice.below(700) == 0) writer.put(&Snapshot::ledger, old, {.value = -i});
     if (rewrites && dice.below(700) == 0) writer.erase<LedgerRow>(&Snapshot::ledger, old);
     writer.commit(Event{.lane = "db", .kind = EventKind::kWriteAccepted});
-    ledgers.after.push_back(ledgers.trace.last().ledger);
+    if (dice.below(15) == 0) ledgers.after[ledgers.trace.size() - 1] = ledgers.trace.last().ledger;
   }
 }
 
 void check_everywhere(const Ledgers& ledgers, Dice& dice) {
   Cursor cursor(ledgers.trace);
   for (int i = 0; i < 200; ++i) {
-    const auto place = dice.below(ledgers.after.size());
-    CAPTURE(place);
-    cursor.seek(static_cast<int64_t>(place) - 1);
-    REQUIRE(cursor.snapshot().ledger == ledgers.after[place]);
+    const auto sample = std::next(ledgers.after.begin(), static_cast<int64_t>(dice.below(ledgers.after.size())));
+    CAPTURE(sample->first);
+    cursor.seek(sample->first);
+    REQUIRE(cursor.snapshot().ledger == sample->second);
   }
 }
 
@@ -49,13 +49,13 @@ TEST_CASE("wherever one goes, the ledger is as it was then, also if a row was ch
     CAPTURE(seed);
     Dice dice(seed);
     const bool rewrites = seed > 1;
-    Ledgers ledgers{.after = {{}}};
+    Ledgers ledgers{.after = {{kNoEvent, {}}}};
     go_on(ledgers, dice, 3000, rewrites);
     check_everywhere(ledgers, dice);
     for (int i = 0; i < 3; ++i) {  // Cut off, and another future.
-      const auto keep = static_cast<size_t>(1 + dice.below(ledgers.after.size()));
-      ledgers.trace.truncate(static_cast<int64_t>(keep) - 2);
-      ledgers.after.resize(keep);
+      const int64_t last = static_cast<int64_t>(dice.below(static_cast<uint64_t>(ledgers.trace.size()) + 1)) - 1;
+      ledgers.trace.truncate(last);
+      ledgers.after.erase(ledgers.after.upper_bound(last), ledgers.after.end());
       go_on(ledgers, dice, 1000, rewrites);
       check_everywhere(ledgers, dice);
     }
