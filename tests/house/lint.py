@@ -1,8 +1,10 @@
 """Runs clang-format and clang-tidy on C and C++ files, and flake8 and mypy on Python files."""
 
 import argparse
+import json
 import os
 import re
+import shlex
 import subprocess
 import sys
 from collections import Counter, defaultdict
@@ -34,22 +36,26 @@ def included_headers(root: Path, source: Path) -> set[Path]:
     return {Path(folder, name) for name in names for folder in (str(source.parent), ".", "app", "tests")}
 
 
-def target_arguments(source: Path) -> list[str]:
+def preprocessor_flags(build: Path) -> list[str]:
+    """Returns the macros and include folders of all compile commands, since a unit mixes files of many targets."""
+    entries = json.loads((build / "compile_commands.json").read_text(encoding="utf-8"))
+    words = (word for entry in entries for word in shlex.split(entry["command"].replace(" -isystem ", " -isystem")))
+    return list(dict.fromkeys(word for word in words if word.startswith(("-D", "-I", "-isystem"))))
+
+
+def windows_flags() -> list[str]:
     """Windows sources are parsed with MinGW's headers, and with this system's for the portable libraries."""
-    if "windows" not in source.parts:
-        return []
     mingw = Path(subprocess.check_output(["x86_64-w64-mingw32-g++-posix", "-print-file-name=include/c++"],
                                          text=True).strip())
-    flags = ["--target=x86_64-w64-mingw32", "-D_WIN32_WINNT=0x0A00", "-DWIN32_LEAN_AND_MEAN", "-DNOMINMAX",
-             "-nostdinc++", f"-isystem{mingw}", f"-isystem{mingw}/x86_64-w64-mingw32", "-idirafter/usr/include"]
-    return [f"--extra-arg={flag}" for flag in flags]
+    return ["--target=x86_64-w64-mingw32", "-D_WIN32_WINNT=0x0A00", "-DWIN32_LEAN_AND_MEAN", "-DNOMINMAX",
+            "-nostdinc++", f"-isystem{mingw}", f"-isystem{mingw}/x86_64-w64-mingw32", "-idirafter/usr/include"]
 
 
 def cpp_commands(root: Path, build: Path, files: list[Path]) -> list[list[str]]:
     if not files:
         return []
-    # Parsing dominates the cost. A header is checked with a source that includes it, if there is one, and the
-    # other files of a layer or test folder are checked together, as they are compiled.
+    # Library headers dominate the cost of a unit, so the program is one unit and the tests are another.
+    # A header is checked with a source that includes it, if there is one.
     covered = {header for path in files if path.suffix != ".h" for header in included_headers(root, path)}
     units = defaultdict(list)
     for path in sorted(set(files) - covered, key=lambda path: (path.suffix != ".h", path)):
@@ -58,14 +64,18 @@ def cpp_commands(root: Path, build: Path, files: list[Path]) -> list[list[str]]:
         if path.is_relative_to("packaging/windows/ports"):  # These are parts of other projects' C sources.
             continue
         alone = path.suffix == ".c" or NEEDS_OWN_UNIT.search((root / path).read_text(encoding="utf-8"))
-        folder = Path(*path.parent.parts[:2]) if path.parts[0] == "app" else path.parent
-        units[path if alone else Path("windows") if "windows" in path.parts else folder].append(path)
+        group = "windows" if "windows" in path.parts else "tests" if path.parts[0] in ("tests", "compat") else "program"
+        units[str(path) if alone else group].append(path)
     file_filter = "|".join(f"/{re.escape(str(path))}$" for path in files)
     tidy = ["clang-tidy", "-p", str(build), "--quiet", "--warnings-as-errors=*", "--extra-arg=-w",
             f"--header-filter={file_filter}"]
-    return [["clang-format", "--dry-run", "--Werror", *map(str, files)],
-            *([*tidy, *target_arguments(last), *(f"--extra-arg=--include={root / path}" for path in others), str(last)]
-              for *others, last in units.values())]
+    commands = [["clang-format", "--dry-run", "--Werror", *map(str, files)]]
+    shared_flags = preprocessor_flags(build)
+    for *others, last in sorted(units.values(), key=len, reverse=True):
+        flags = windows_flags() if "windows" in last.parts else shared_flags if others else []
+        includes = [f"--include={root / path}" for path in others]
+        commands.append([*tidy, *(f"--extra-arg={flag}" for flag in flags + includes), str(last)])
+    return commands
 
 
 def python_commands(build: Path, files: list[Path]) -> list[list[str]]:

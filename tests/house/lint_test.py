@@ -18,7 +18,8 @@ def failures(files, exempt=""):
         root = Path(folder)
         for name in (".clang-format", ".clang-tidy", ".flake8"):
             shutil.copy(Path(__file__).resolve().parents[2] / name, root)
-        database = [{"directory": folder, "file": "app/a.cpp", "command": f"c++ -std=c++20 -c {root}/app/a.cpp"}]
+        database = [{"directory": folder, "file": name, "command": f"c++ -std=c++20 {flags} -c {root}/{name}"}
+                    for name, flags in (("app/a.cpp", ""), ("app/0/a.cpp", f"-DONE=1 -isystem {root}/library"))]
         files = {**files, "tests/house/lint_exempt.txt": exempt, "build/compile_commands.json": json.dumps(database)}
         for name, text in files.items():
             (root / name).parent.mkdir(parents=True, exist_ok=True)
@@ -36,6 +37,11 @@ class LintTest(unittest.TestCase):
                       {"app/a.h": NULL_AS_ZERO, "app/a.cpp": '#include "a.h"\n'}):
             with self.subTest(files=list(files)):
                 self.assertIn("modernize-use-nullptr", failures(files))
+
+    def test_files_of_different_targets_keep_their_flags(self):
+        files = {"app/0/a.cpp": "#include <two.h>\nconstexpr int kThree = ONE + kTwo;\n", "app/a.cpp": "",
+                 "library/two.h": "constexpr int kTwo = 2;\n"}
+        self.assertEqual("", failures(files, exempt="library/two.h"))
 
     def test_header_that_only_an_exempt_header_includes(self):
         files = {"app/layer/a.h": '#pragma once\n#include "old.h"\n', "app/layer/old.h": '#include "z.h"\n',
