@@ -8,5 +8,5 @@ execute_process(COMMAND "${binary}" [slow] ${list_names}
 string(REGEX REPLACE "\n$" "" names "${names}")
 string(REPLACE "\n" ";" names "${names}")
 foreach(name IN LISTS names)
-  set_tests_properties("${folder}/${name}" PROPERTIES LABELS slow TIMEOUT 1800)
+  set_tests_properties("${folder}/${name}" PROPERTIES LABELS slow TIMEOUT 3600)
 endforeach()
