@@ -5,6 +5,7 @@
 
 #include "live/system/one_thread_asio.h"
 #include "live/system/relay.h"
+#include "live/zookeeper/new_leader_ack.h"
 
 namespace lockstep::live {
 
@@ -62,8 +63,9 @@ ServerLinks::ServerLinks(const std::vector<PeerPorts>& real) : state_(std::make_
     for (size_t to = 0; to < real.size(); ++to) {
       if (from == to) continue;
       State::Pair& pair = state.pair(from, to);
-      pair.quorum = std::make_unique<Relay>(
-          state.io, RelayOptions{.upstream = {.port = real[to].quorum}, .patience_us = kLearnerPatience});
+      pair.quorum = std::make_unique<Relay>(state.io, RelayOptions{.upstream = {.port = real[to].quorum},
+                                                                   .patience_us = kLearnerPatience,
+                                                                   .make_inspector = correct_new_leader_ack});
       pair.election = std::make_unique<Relay>(
           state.io, RelayOptions{.upstream = {.port = real[to].election}, .on_greeting = forget_address});
     }
