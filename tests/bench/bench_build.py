@@ -17,7 +17,7 @@ def cpu_seconds(*command):
 
 
 def configure(source, folder):
-    # Version 0.1.0 uses ccache unless another launcher is set.
+    # The build uses ccache unless another launcher is set.
     return cpu_seconds("cmake", "-S", source, "-B", folder, "--preset", "release", "-DCMAKE_CXX_COMPILER_LAUNCHER=env")
 
 

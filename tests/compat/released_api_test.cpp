@@ -11,6 +11,7 @@
 #include "gui/side_by_side/first_difference.h"
 #include "live/live.h"
 #include "live/seats.h"
+#include "scenario/reading.h"
 #include "scene/stage/stage.h"
 #include "scene/toys.h"
 #include "support/catch.h"
@@ -53,7 +54,7 @@ TEST_CASE("the options of a live run expose their seats") {
 // The tests below use what 6832928 offered.
 
 std::shared_ptr<const course::Lesson> saved_lesson() {
-  const auto folder = std::filesystem::path(__FILE__).parent_path();
+  const auto folder = std::filesystem::path(scenario::data_folder()) / "tests/compat";
   const auto loaded = course::load_lesson(folder / "saved-6832928/lesson.json");
   REQUIRE(loaded);
   return std::make_shared<const course::Lesson>(loaded.value());

@@ -1,5 +1,4 @@
 // A drill's clues, by fields and by the text of each release.
-#include <filesystem>
 
 #include <nlohmann/json.hpp>
 
@@ -11,7 +10,7 @@ namespace lockstep::course {
 namespace {
 
 std::string saved_text(const std::string& name) {
-  const auto text = scenario::read_file(std::filesystem::path(__FILE__).parent_path() / "../compat" / name);
+  const auto text = scenario::read_file(scenario::data_folder() + "/tests/compat/" + name);
   REQUIRE(text.ok());
   return text.value();
 }
