@@ -25,8 +25,11 @@ installed() {
     sed -n 's/^installed //p' | sort -u || true
 }
 
-# missing KIND...: the packages of these kinds that are not.
-missing() { comm -23 <(listed "$@" | sort -u) <(installed); }
+# present: the installed packages, and npm if another Node.js brings it. Debian's npm conflicts with such a Node.js.
+present() { { installed && if command -v npm >/dev/null; then echo npm; fi; } | sort -u; }
+
+# missing KIND...: the packages of these kinds that are not present.
+missing() { comm -23 <(listed "$@" | sort -u) <(present); }
 
 # apt ARGUMENT...: apt-get as root, without questions; its output is shown as it comes on a
 # terminal, else only when it fails.
