@@ -6,20 +6,21 @@ Each part observes one interface and yields one line per fact. Additions pass; r
 """
 
 import argparse
+import csv
 import json
+import os
 import re
 import shutil
 import signal
-import socket
 import sys
 from http.client import HTTPConnection
 from urllib.parse import urlsplit
 from xml.etree import ElementTree
 
-from program import HERE, TIMEOUT_SECONDS, Program, json_lines, read_json, wait_for
+from program import HERE, SAVED, SAVED_AA98F138, TIMEOUT_SECONDS, Program, free_port, json_lines, read_json, wait_for
 
 COMMANDS = """list play check explore grade draft compare draw record progress cards watch join servers open present
-drive"""
+drive checkpoint book votes lecture assignment gradebook generate"""
 INVOCATIONS = """\
 --version
 --no-such-option
@@ -79,7 +80,46 @@ grade --init java
 grade --init python --out starter
 grade --init ruby
 grade missing.py
-grade --case missing -- true"""
+grade --case missing -- true
+grade --chapter 7 -- true
+grade --jobs 0 -- true
+grade --batch missing"""
+TEACHING_INVOCATIONS = """\
+checkpoint
+checkpoint 6
+checkpoint 06-fencing --seed 7 --answers --lang zh
+checkpoint fencing --format json
+checkpoint 11
+play checkpoint:06-fencing/7/1/answer --brief
+present checkpoint:6 --seed 7
+present checkpoint:11
+play R03 --brief
+assignment L18
+assignment R03 --title Week --out week.json
+assignment L18 --title Other --out week.json
+assignment L99 --title Week
+assignment lecture-45 --out week1.json
+assignment lecture-90 --out week2.json
+open assignment.json
+check assignment.json lecture.json
+gradebook assignment.json hand-ins --out marks.csv
+gradebook assignment.json missing
+gradebook lesson.json hand-ins
+lecture
+lecture lecture.json --out notes.html
+lecture lecture-90 --lang zh
+lecture missing
+present lecture-45 --notes
+draw lecture.json --handout --answer-sheet --out a.pdf
+record routed-lesson.json --route --speed 16 --fps 1 --size 640x480 --out a.gif
+book
+book --out book --app C:/app
+generate man
+generate bash
+generate ruby
+progress --import progress-learner.json
+progress --import lesson.json
+progress --reset --export -"""
 
 
 def members(label, value):
@@ -93,6 +133,16 @@ def members(label, value):
             yield from members(f"{label}/*", element)
     else:
         yield f"{label}: {'null' if value is None else type(value).__name__}"
+
+
+def columns(label, text):
+    header = next(csv.reader(text.removeprefix("\ufeff").splitlines()))
+    yield from (f"{label} column {index:02}: {name}" for index, name in enumerate(header))
+
+
+def exit_codes_of(program, invocations):
+    for arguments in invocations.splitlines():
+        yield f"{arguments}: {program.run(arguments).returncode}"
 
 
 def options(program):
@@ -115,8 +165,7 @@ def exit_codes(program):
     (program.home / "wrong-token.jsonl").write_text("".join(json.dumps(line) + "\n" for line in live))
     scenario = json.dumps({"clients": [{"id": "A"}]})
     (program.home / "one-client.json").write_text(scenario)
-    for arguments in INVOCATIONS.splitlines():
-        yield f"{arguments}: {program.run(arguments).returncode}"
+    yield from exit_codes_of(program, INVOCATIONS)
     yield f"play -: {program.run('play -', stdin=scenario).returncode}"
 
 
@@ -145,10 +194,24 @@ def formats(program):
     for event in events:
         yield from (f"trace event /{key}" for key in event)
         yield from members(f"trace event {event['kind']} ", event.get("data", {}))
-    columns = program.output("play trace.jsonl --format csv").splitlines()[0].split(",")
-    yield from (f"csv column {index:02}: {name}" for index, name in enumerate(columns))
+    yield from columns("csv", program.output("play trace.jsonl --format csv"))
     for path in program.data.glob("assets/*.schema.json"):
         yield from schema_names(f"{path.stem} ", read_json(path))
+
+
+def teaching(program):
+    """Checkpoints, homework, lectures and code reviews. There is no display here."""
+    yield from exit_codes_of(program, TEACHING_INVOCATIONS)
+    checkpoint = json.loads(program.output("checkpoint 6 --seed 7 --answers --format json"))
+    yield from members("checkpoint ", checkpoint)
+    for question in checkpoint["questions"]:
+        yield f"checkpoint question {question['run']}: {question['id']}, {question['kind']}"
+    assignment = json.loads(program.output("assignment L18 C04 checkpoint:6 lesson.json --title Week"))
+    yield f"assignment /id = {assignment['id']}"  # Hand-ins name their assignment by this id.
+    yield from (line for line in members("assignment ", assignment) if "/own_lesson/" not in line)
+    yield from (f"assignment item {kind}" for item in assignment["items"] for kind in item)
+    program.output("gradebook assignment.json hand-ins")
+    yield from columns("gradebook", (program.home / "gradebook-2.csv").read_text(encoding="utf-8"))
 
 
 def course_ids(program):
@@ -172,8 +235,7 @@ def links(lesson):
 
 
 def grade(program):
-    for arguments in GRADE_INVOCATIONS.splitlines():
-        yield f"{arguments}: {program.run(arguments).returncode}"
+    yield from exit_codes_of(program, GRADE_INVOCATIONS)
     shutil.copy(HERE.parent / "grade/sample_lock.py", program.home)
     cases, lock = "--case hand-off --case middle-waiter-dies", f"{sys.executable} sample_lock.py no-recheck"
     report = json.loads(program.output(f"grade {cases} --format json -- {lock}", code=1))
@@ -186,6 +248,25 @@ def grade(program):
     for element in ElementTree.fromstring(program.output("grade --case herd --format junit -- false", code=1)).iter():
         yield f"junit {element.tag}"
         yield from (f"junit {element.tag} {name}" for name in element.attrib)
+
+
+def grade_class(program):
+    """Grades a class of one saved lock and one syntax error, and a stage of the exercise."""
+    (program.home / "class").mkdir()
+    shutil.copy(HERE.parent / "grade/adapt/queue_lock.py", program.home / "class/faulty.py")
+    (program.home / "class/broken.py").write_text("class (")
+    yield from exit_codes_of(program, "grade --batch class --case middle-waiter-dies --format gradescope --out out")
+    out = program.home / "out"
+    yield from columns("scores.csv", (out / "scores.csv").read_text(encoding="utf-8"))
+    for path in out.glob("reports/*/*"):
+        yield f"file {path.relative_to(out)}"
+        if path.name in ("report.json", "results.json"):
+            yield from (line for line in members(f"{path.name} ", read_json(path)) if "/output/*" not in line)
+    case, = read_json(out / "reports/faulty/report.json")["cases"]
+    yield from (f"location kind {location['kind']}" for location in case["locations"])
+    report = json.loads(program.output("grade --chapter 3 --format json -- false", code=1))
+    yield from (f"chapter 3 case {case['id']}" for case in report["cases"])
+    yield from members("progress /exercise", json.loads(program.output("progress --export -"))["exercise"])
 
 
 def watch(program):
@@ -218,6 +299,10 @@ def watch(program):
         wait_for("the scenario to join the queue", lambda: clients[0].get_children(path))
         player.send_signal(ending)
         yield f"play after {ending.name}: {shell_exit_code(player)}"
+    for client, lock in zip(clients + clients[::-1], "abab"):  # Each holds one lock and waits for the other.
+        client.create(f"/crossed/{lock}/lock-", ephemeral=True, sequence=True, makepath=True)
+    report = program.output(f"watch {address} /crossed/a /crossed/b --once --format json")
+    yield from members("queue /deadlocks", json.loads(report)["deadlocks"])
     for client in clients:
         client.stop()
     server.send_signal(signal.SIGINT)
@@ -229,27 +314,33 @@ def shell_exit_code(process):
     return code if code >= 0 else 128 - code
 
 
-def classroom(program):
-    with socket.create_server(("127.0.0.1", 0)) as free:
-        port = free.getsockname()[1]
-    link = urlsplit(program.start(f"servers --web {port}").stdout.readline().strip())
-    assert link.port == port, link
+class Phone:
+    """Sends requests to the link that a class or a vote printed."""
 
-    def request(route, body=None):
-        connection = HTTPConnection("127.0.0.1", port, timeout=TIMEOUT_SECONDS)
-        connection.request("GET" if body is None else "POST", link.path + route, body and json.dumps(body))
+    def __init__(self, host):
+        self.link = urlsplit(host.stdout.readline().strip())
+
+    def request(self, route, body=None):
+        connection = HTTPConnection("127.0.0.1", self.link.port, timeout=TIMEOUT_SECONDS)
+        connection.request("GET" if body is None else "POST", self.link.path + route, body and json.dumps(body))
         with connection.getresponse() as response:
             kind = response.headers.get_content_type()
             return response.status, kind, json.load(response) if kind == "application/json" else {}
 
-    def observe(label, route, body=None):
-        status, kind, reply = request(route, body)
+    def observe(self, label, route, body=None):
+        status, kind, reply = self.request(route, body)
         yield f"{label}: {status} {kind}"
         yield from members(f"{label} ", reply)
         if reply.get("problem", "").isidentifier():  # a code, not a sentence
             yield f"{label} /problem = {reply['problem']}"
         return reply
 
+
+def classroom(program):
+    port = free_port()
+    phone = Phone(program.start(f"servers --web {port}"))
+    assert phone.link.port == port, phone.link
+    observe = phone.observe
     yield from observe("GET page", "")
     yield from observe("GET page (trailing slash)", "/")
     yield from observe("GET page (wrong link)", "0")
@@ -264,20 +355,65 @@ def classroom(program):
     view = f"/view?key={key}&lang=en&seen="
     for action, mood in (("q", "holds"), ("f", "frozen"), ("w", "holds"), ("r", "aside")):
         yield from observe(f"POST press {action}", "/press", {"key": key, "action": action})
-        wait_for(f"mood {mood}", lambda: request(view)[2]["mood"] == mood)
+        wait_for(f"mood {mood}", lambda: phone.request(view)[2]["mood"] == mood)
         yield from observe("GET view", view)
     yield from observe("POST press x", "/press", {"key": key, "action": "x"})
 
 
+def voting(program):
+    # The script waits at each picture until the pipe is read.
+    os.mkfifo(program.home / "pause")
+    pause = [{"where": "presenter/vote"}, {"picture": "pause"}]
+    forward = {"key": "right"}
+    steps = [{"size": [1000, 600]}, {"vote": "log.jsonl"}, {"present": ["lesson.json"]}, forward, forward,
+             {"click": "vote/open"}, *pause,
+             {"click": "vote/close"}, {"expect_on_screen": "vote/again"}, {"expect_on_screen": "vote/bar/2*1"},
+             forward, forward, forward, *pause, {"key": "shift+q"}, {"key": "shift+q"}, *pause]
+    (program.home / "vote.json").write_text(json.dumps({"version": 2, "steps": steps}))
+    program.start_display()
+    host = program.start("drive vote.json")
+    program.callback(host.kill)  # A waiting script does not react to SIGTERM.
+    phone = Phone(host)
+
+    def go_on():
+        (program.home / "pause").read_bytes()
+        assert host.stdout.readline(), "the script failed"
+
+    assert host.stdout.readline(), "the script failed"
+    yield from phone.observe("GET page", "")
+    key = (yield from phone.observe("POST take", "/take", {"name": "A"}))["key"]
+    view = f"/view?key={key}&lang=en&seen="
+    yield from phone.observe("POST take (same name)", "/take", {"name": "A"})
+    yield from phone.observe("POST take (no name)", "/take", {"name": ""})
+    yield from phone.observe("GET view (unknown key)", "/view?key=none")
+    ballot = (yield from phone.observe("GET view (open)", view))["ballot"]
+    vote = {"key": key, "round": ballot["round"], "option": 1}
+    yield from phone.observe("POST vote (no round)", "/vote", {"key": key, "option": 1})
+    yield from phone.observe("POST vote (unknown key)", "/vote", {**vote, "key": "none"})
+    yield from phone.observe("POST vote (unknown option)", "/vote", {**vote, "option": 9})
+    yield from phone.observe("POST vote", "/vote", vote)
+    go_on()
+    yield from phone.observe("POST vote (closed)", "/vote", vote)
+    yield from phone.observe("GET view (revealed)", view)
+    go_on()
+    yield from phone.observe("GET view (ended)", view)
+    for record in json_lines((program.home / "log.jsonl").read_text(encoding="utf-8")):
+        yield from members(f"log {record.get('kind', 'header')} ", record)
+    yield from columns("votes", program.output("votes log.jsonl"))
+    yield from columns("votes --anonymous", program.output("votes log.jsonl --anonymous"))
+    yield from exit_codes_of(program, "votes\nvotes lesson.json\nvotes log.jsonl --out log.jsonl")
+
+
 def main():
-    parts = {part.__name__: part for part in (options, exit_codes, formats, course_ids, grade, watch, classroom)}
+    parts = {part.__name__: part for part in (options, exit_codes, formats, teaching, course_ids, grade, grade_class,
+                                              watch, classroom, voting)}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("part", choices=parts)
     parser.add_argument("--record", action="store_true", help="add the new facts to the list")
     arguments = parser.parse_args()
     path = HERE / "interface" / f"{arguments.part}.txt"
     expected = set(path.read_text(encoding="utf-8").splitlines())
-    with Program() as program:
+    with Program(SAVED_AA98F138 if arguments.part in ("teaching", "voting") else SAVED) as program:
         observed = set(parts[arguments.part](program))
     if expected - observed:
         print("Removed or changed:", *sorted(expected - observed), sep="\n  ")

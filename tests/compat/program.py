@@ -13,6 +13,7 @@ from pathlib import Path
 HERE = Path(__file__).resolve().parent
 SAVED = HERE / "saved"  # by 80f963f
 SAVED_6832928 = HERE / "saved-6832928"
+SAVED_AA98F138 = HERE / "saved-aa98f138"
 TIMEOUT_SECONDS = 120
 
 

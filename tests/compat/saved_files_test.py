@@ -7,12 +7,10 @@ from pathlib import Path
 from program import SAVED, SAVED_6832928, Program, json_lines, read_json, wait_for
 
 
-class SavedFiles(unittest.TestCase):
-    """The tests that apply to every release. A subclass names the files."""
+class ReleaseCase(unittest.TestCase):
+    """Runs each test in a home folder with the files of one release."""
 
     saved: Path
-    traces: tuple[str, ...]
-    lessons: tuple[str, ...]
 
     def setUp(self):
         self.program = self.enterContext(Program(self.saved))
@@ -34,6 +32,25 @@ class SavedFiles(unittest.TestCase):
 
     def play(self, arguments):
         return json_lines(self.program.output(f"play {arguments} --format json"))
+
+    def assert_window_restores_its_settings(self):
+        settings = self.program.install("window.json", ".config/lockstep")
+        saved = read_json(settings)
+        self.program.environment["LANG"] = "zh_CN.UTF-8" if saved["language"] == "en" else "en_US.UTF-8"
+        self.program.start_display()
+        self.program.start("")
+        # The window saves its actual state once it is idle, with the file name made absolute.
+        wait_for("the window to save its settings", lambda: read_json(settings) != saved)
+        restored = read_json(settings)
+        self.assertLessEqual(set(saved.pop("recent", [])), set(restored["recent"]))
+        self.assert_kept({**saved, "file": str(self.program.home / saved["file"])}, restored)
+
+
+class SavedFiles(ReleaseCase):
+    """The tests for both releases of version 0.1.0. A subclass names the files."""
+
+    traces: tuple[str, ...]
+    lessons: tuple[str, ...]
 
     def test_traces_keep_every_event_and_member(self):
         for name in self.traces:
@@ -97,14 +114,7 @@ class SavedFiles(unittest.TestCase):
         self.assert_kept(saved, json.loads(self.program.output("progress --export -")))
 
     def test_window_restores_its_settings(self):
-        settings = self.program.install("window.json", ".config/lockstep")
-        saved = read_json(settings)
-        self.program.environment["LANG"] = "zh_CN.UTF-8" if saved["language"] == "en" else "en_US.UTF-8"
-        self.program.start_display()
-        self.program.start("")
-        # The window saves its actual state once it is idle, with the file name made absolute.
-        wait_for("the window to save its settings", lambda: read_json(settings) != saved)
-        self.assert_kept({**saved, "file": str(self.program.home / saved["file"])}, read_json(settings))
+        self.assert_window_restores_its_settings()
 
 
 class Release80f963f(SavedFiles):
