@@ -42,8 +42,8 @@ std::vector<std::string> first_round_cards(const Shelf& shelf, const Progress& p
 }
 
 ReportItem card_report(Round round, const Card& card, const std::vector<bool>& said) {
-  ReportItem item = {round, card.ask, {}, {card.show.lesson}, card.id, said.size()};
-  for (size_t i = 0; i < said.size(); ++i) {
+  ReportItem item = {round, card.ask, {}, {card.show.lesson}, card.id, std::min(said.size(), card.points.size())};
+  for (size_t i = 0; i < item.points; ++i) {
     if (!said[i]) item.missed.push_back(card.points[i].text);
   }
   return item;
@@ -60,77 +60,109 @@ ReportItem review_report(const Text& title, const Review& review, const ReviewAn
   return item;
 }
 
+const Lesson* recorded_review(const Shelf& shelf, const InterviewRecord& record) {
+  const size_t index = index_of(shelf.reviews, record.review);
+  return index < shelf.reviews.size() ? &shelf.reviews[index] : nullptr;
+}
+
+/// nullptr also if the drill no longer has the fault.
+const Drill* recorded_drill(const Shelf& shelf, const InterviewRecord& record) {
+  const std::optional<Case> found = case_named(shelf.drills, record.drill + "/" + record.fault);
+  return found ? found->drill : nullptr;
+}
+
+InterviewState new_interview(const Shelf& shelf, const Progress& progress, const InterviewSetup& setup) {
+  const Card* design = setup.problem == FinalProblem::kDesign ? pick_design_problem(shelf, progress) : nullptr;
+  const int64_t last = progress.mock_interviews.empty() ? 0 : progress.mock_interviews.rbegin()->number;
+  InterviewRecord record = {.number = last + 1, .day = setup.day};
+  if (const Lesson* review = pick_review(shelf, progress, setup.seed)) record.review = review->id;
+  if (design != nullptr) {
+    record.design.card = design->id;
+  } else if (!shelf.drills.empty()) {
+    const Drill& drill = shelf.drills[static_cast<size_t>(setup.seed % shelf.drills.size())];
+    record.drill = drill.id;
+    record.fault = drill.faults[fault_drawn(drill, setup.seed, 0)].id;
+  }
+  return {record, Round::kQuestions, first_round_cards(shelf, progress, setup, design), setup.time, setup.time / 2};
+}
+
 }  // namespace
 
-InterviewRounds::InterviewRounds(const Shelf& shelf, const Progress& progress, const InterviewSetup& setup)
-    : shelf_(&shelf),
-      design_(setup.problem == FinalProblem::kDesign ? pick_design_problem(shelf, progress) : nullptr),
-      questions_(first_round_cards(shelf, progress, setup, design_), setup.time / 2),
-      review_(pick_review(shelf, progress, setup.seed)),
-      time_(setup.time),
-      left_(setup.time / 2) {
-  if (design_ != nullptr || shelf.drills.empty()) return;
-  drill_ = &shelf.drills[static_cast<size_t>(setup.seed % shelf.drills.size())];
-  fault_ = fault_drawn(*drill_, setup.seed, 0);
+std::vector<ReportItem> interview_report(const Shelf& shelf, const InterviewRecord& record) {
+  std::vector<ReportItem> items;
+  const auto add_card = [&](Round round, const CardAnswer& answer) {
+    const Card* card = find_card(shelf.topics, answer.card);
+    if (card != nullptr && !answer.said.empty()) items.push_back(card_report(round, *card, answer.said));
+  };
+  for (const CardAnswer& answer : record.questions) add_card(Round::kQuestions, answer);
+  const Lesson* review = recorded_review(shelf, record);
+  if (review != nullptr && review->review && record.line)
+    items.push_back(review_report(review->title, *review->review, {record.line, record.fix}));
+  add_card(Round::kProblem, record.design);
+  if (const Drill* drill = recorded_drill(shelf, record); drill != nullptr && !record.diagnosis.empty()) {
+    items.push_back({Round::kProblem, drill->title, {}, drill->lessons, {}, 1});
+    if (record.diagnosis != record.fault)
+      items.back().missed.push_back(drill->faults[index_of(drill->faults, record.fault)].diagnosis);
+  }
+  return items;
 }
 
-void InterviewRounds::pass(TimeUs time) {
-  left_ = std::max<TimeUs>(0, left_ - time);
-  questions_.pass(time);
+InterviewRounds::InterviewRounds(const Shelf& shelf, const Progress& progress, const InterviewSetup& setup)
+    : InterviewRounds(shelf, new_interview(shelf, progress, setup)) {}
+
+InterviewRounds::InterviewRounds(const Shelf& shelf, InterviewState state) : shelf_(&shelf), state_(std::move(state)) {
+  std::erase_if(state_.upcoming, [&](const std::string& id) { return find_card(shelf.topics, id) == nullptr; });
+  skip_empty_rounds();
 }
+
+void InterviewRounds::pass(TimeUs time) { state_.left = std::max<TimeUs>(0, state_.left - time); }
 
 const Card* InterviewRounds::card() const {
-  if (round_ == Round::kQuestions) return find_card(shelf_->topics, questions_.current().card);
-  return round_ == Round::kProblem ? design_ : nullptr;
+  if (round() == Round::kQuestions && !state_.upcoming.empty()) return find_card(shelf_->topics, state_.upcoming[0]);
+  return round() == Round::kProblem ? find_card(shelf_->topics, state_.record.design.card) : nullptr;
 }
 
 void InterviewRounds::tick(std::vector<bool> said) {
   const Card* asked = card();
   if (asked == nullptr) return;
   said.resize(asked->points.size());
-  if (round_ == Round::kProblem) {
-    design_said_ = std::move(said);
+  if (round() == Round::kProblem) {
+    state_.record.design.said = std::move(said);
     return next_round();
   }
-  questions_.answered();
-  for (size_t point = 0; point < said.size(); ++point) questions_.reveal(point);
-  questions_.tick(std::move(said));
-  if (questions_.stage() == MockInterview::Stage::kOver) next_round();
+  state_.record.questions.push_back({asked->id, std::move(said)});
+  state_.upcoming.erase(state_.upcoming.begin());
+  if (state_.left == 0 || state_.upcoming.empty()) next_round();
 }
 
-void InterviewRounds::end_questions() {
-  if (questions_.stage() != MockInterview::Stage::kOver) questions_.stop();
+const Lesson* InterviewRounds::review() const { return recorded_review(*shelf_, state_.record); }
+
+void InterviewRounds::set_review_answers(ReviewAnswers answers) {
+  state_.record.line = answers.line;
+  state_.record.fix = answers.fix;
+}
+
+const Drill* InterviewRounds::drill() const { return recorded_drill(*shelf_, state_.record); }
+
+size_t InterviewRounds::fault() const {
+  return drill() != nullptr ? index_of(drill()->faults, state_.record.fault) : 0;
+}
+
+void InterviewRounds::set_diagnosis(std::optional<size_t> fault) {
+  state_.record.diagnosis = fault && drill() != nullptr ? drill()->faults[*fault].id : "";
 }
 
 void InterviewRounds::next_round() {
-  end_questions();
-  left_ = time_ / 4;
-  if (round_ < Round::kReview && review_ != nullptr) {
-    round_ = Round::kReview;
-  } else {
-    round_ = round_ < Round::kProblem && (design_ != nullptr || drill_ != nullptr) ? Round::kProblem : Round::kReport;
-  }
+  if (round() == Round::kReport) return;
+  state_.round = static_cast<Round>(static_cast<int32_t>(round()) + 1);
+  state_.left = state_.time / 4;
+  skip_empty_rounds();
 }
 
-void InterviewRounds::stop() {
-  end_questions();
-  round_ = Round::kReport;
-}
-
-std::vector<ReportItem> InterviewRounds::report() const {
-  std::vector<ReportItem> items;
-  for (const Asked& asked : questions_.asked()) {
-    if (!asked.said.empty())
-      items.push_back(card_report(Round::kQuestions, *find_card(shelf_->topics, asked.card), asked.said));
-  }
-  if (review_ != nullptr && review_->review && review_answers_.line)
-    items.push_back(review_report(review_->title, *review_->review, review_answers_));
-  if (!design_said_.empty()) items.push_back(card_report(Round::kProblem, *design_, design_said_));
-  if (drill_ != nullptr && diagnosis_) {
-    items.push_back({Round::kProblem, drill_->title, {}, drill_->lessons, {}, 1});
-    if (diagnosis_ != fault_) items.back().missed.push_back(drill_->faults[fault_].diagnosis);
-  }
-  return items;
+void InterviewRounds::skip_empty_rounds() {
+  const bool has_material = card() != nullptr || (round() == Round::kReview && review() != nullptr) ||
+                            (round() == Round::kProblem && drill() != nullptr);
+  if (!has_material) next_round();
 }
 
 }  // namespace lockstep::course

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "course/catalog/shelf.h"
+#include "course/study/interview_record.h"
 #include "course/study/mock_interview.h"
 
 namespace lockstep::course {
@@ -20,6 +21,16 @@ struct InterviewSetup {
   TimeUs time = 0;                  ///< half for the questions, and a quarter for each other round
   FinalProblem problem = FinalProblem::kIncident;
   uint64_t seed = 0;
+  Day day = 0;
+};
+
+/// All that is needed to continue an interview.
+struct InterviewState {
+  InterviewRecord record;
+  Round round = Round::kReport;
+  std::vector<std::string> upcoming = {};  ///< the first round's remaining cards, from the current one on
+  TimeUs time = 0;                         ///< as in InterviewSetup
+  TimeUs left = 0;                         ///< in this round
 };
 
 /// One question, listing or problem in the report.
@@ -32,50 +43,45 @@ struct ReportItem {
   size_t points = 0;                      ///< statements or answers in all
 };
 
+/// Everything that was answered and is still in the course, in order.
+std::vector<ReportItem> interview_report(const Shelf& shelf, const InterviewRecord& record);
+
 class InterviewRounds {
  public:
   /// `shelf` must outlive this. A round for which it has no material is left out.
   InterviewRounds(const Shelf& shelf, const Progress& progress, const InterviewSetup& setup);
+  /// Continues an interview, without the material that the course no longer has.
+  InterviewRounds(const Shelf& shelf, InterviewState state);
 
-  Round round() const { return round_; }
+  const InterviewState& state() const { return state_; }
+  Round round() const { return state_.round; }
   /// In this round. Running out ends only the first round, after its current question.
-  TimeUs left() const { return left_; }
+  TimeUs left() const { return state_.left; }
   void pass(TimeUs time);
 
   /// The card that is being asked; nullptr in a review, an incident or the report.
   const Card* card() const;
-  size_t question_number() const { return questions_.asked().size(); }
+  size_t question_number() const { return state_.record.questions.size() + (round() == Round::kQuestions ? 1 : 0); }
   /// Records which of the card's statements the answer made, and goes on.
   void tick(std::vector<bool> said);
 
-  const Lesson* review() const { return review_; }
-  void set_review_answers(ReviewAnswers answers) { review_answers_ = answers; }
+  const Lesson* review() const;
+  void set_review_answers(ReviewAnswers answers);
   /// nullptr if the last round is a design problem.
-  const Drill* drill() const { return drill_; }
-  size_t fault() const { return fault_; }
-  void set_diagnosis(std::optional<size_t> fault) { diagnosis_ = fault; }
+  const Drill* drill() const;
+  size_t fault() const;
+  void set_diagnosis(std::optional<size_t> fault);
 
   void next_round();
-  void stop();
+  void stop() { state_.round = Round::kReport; }
 
-  /// Everything that was answered, in order.
-  std::vector<ReportItem> report() const;
+  std::vector<ReportItem> report() const { return interview_report(*shelf_, state_.record); }
 
  private:
-  void end_questions();
+  void skip_empty_rounds();
 
   const Shelf* shelf_;
-  const Card* design_;
-  MockInterview questions_;
-  const Lesson* review_;
-  const Drill* drill_ = nullptr;
-  size_t fault_ = 0;
-  TimeUs time_;
-  TimeUs left_;
-  Round round_ = Round::kQuestions;
-  ReviewAnswers review_answers_;
-  std::optional<size_t> diagnosis_;
-  std::vector<bool> design_said_;
+  InterviewState state_;
 };
 
 }  // namespace lockstep::course

@@ -161,7 +161,7 @@ Plan plan_from(Day today, const Course& course, const Progress& progress, const 
   const auto days = static_cast<size_t>(*progress.interview.day - today);
   const size_t a_day = (lessons.size() + days - 1) / days;
   Progress ahead = progress;
-  for (size_t i = 0; i < days; ++i) {
+  for (size_t i = 0; i < std::min<size_t>(days, kPlanDaysMax); ++i) {
     const Day day = today + static_cast<Day>(i);
     const DayCards cards = cards_for(day, ahead, topics);
     for (const std::string& card : cards.cards) ahead.cards[card][day] = Recall::kAll;
@@ -173,6 +173,8 @@ Plan plan_from(Day today, const Course& course, const Progress& progress, const 
     }
     plan.days.push_back(std::move(planned));
   }
+  plan.goes_on = days > plan.days.size();
+  if (plan.goes_on) return plan;
   for (const Topic& topic : topics) {
     for (const Card& card : topic.cards) plan.cards_left += ahead.cards.count(card.id) == 0 ? 1 : 0;
   }

@@ -70,10 +70,14 @@ struct PlannedDay {
   std::vector<std::string> lessons;
 };
 
+/// Planning takes time for each day, and an interview may be centuries away if the clock is wrong.
+inline constexpr int32_t kPlanDaysMax = 90;
+
 struct Plan {
-  std::vector<PlannedDay> days;  ///< from today to the day before the interview
+  std::vector<PlannedDay> days;  ///< from today to the day before the interview, but at most kPlanDaysMax
   int32_t cards_left = 0;        ///< for which there is no time
   int32_t lessons_left = 0;
+  bool goes_on = false;  ///< more days follow, so it is not known what will be left
 };
 
 /// Empty: there is no interview ahead.

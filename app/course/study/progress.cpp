@@ -4,6 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "course/drills/drill.h"
 #include "i18n/messages.h"
 #include "scenario/schema.h"
 
@@ -80,6 +81,12 @@ class ProgressReader {
       const Place place = place_.at("reviews").at(id);
       progress.reviews[id] = {review_answer(value, "line", place), review_answer(value, "fix", place)};
     }
+    if (root.contains("drills")) root.at("drills").get_to(progress.drills);
+    const json mocks = root.value("mock_interviews", json::array());
+    for (size_t i = 0; i < mocks.size(); ++i) {
+      const Day day = day_of(mocks[i].at("day"), place_.at("mock_interviews").at(i).at("day"));
+      progress.mock_interviews.insert(interview_record_from_json(mocks[i], day));
+    }
     const json& interview = root.at("interview");
     progress.interview.version = interview.at("version").get<int64_t>();
     if (interview.contains("day"))
@@ -153,6 +160,10 @@ Progress merged(Progress one, const Progress& other) {
     merge_into(one.reviews[id].line, review.line);
     merge_into(one.reviews[id].fix, review.fix);
   }
+  for (const auto& [id, faults] : other.drills) {
+    for (const auto& [fault, right] : faults) one.drills[id][fault] |= right;
+  }
+  one.mock_interviews.insert(other.mock_interviews.begin(), other.mock_interviews.end());
   const auto rank = [](const InterviewDate& date) { return std::pair(date.version, date.day); };
   if (rank(other.interview) > rank(one.interview)) one.interview = other.interview;
   return one;
@@ -161,6 +172,14 @@ Progress merged(Progress one, const Progress& other) {
 bool is_finished(const Progress& progress, const std::string& lesson) {
   const auto found = progress.lessons.find(lesson);
   return found != progress.lessons.end() && found->second.finished;
+}
+
+size_t diagnosed_faults(const Progress& progress, const Drill& drill) {
+  const auto asked = progress.drills.find(drill.id);
+  if (asked == progress.drills.end()) return 0;
+  return static_cast<size_t>(std::count_if(drill.faults.begin(), drill.faults.end(), [&](const Fault& fault) {
+    return asked->second.count(fault.id) > 0 && asked->second.at(fault.id);
+  }));
 }
 
 json progress_to_json(const Progress& progress) {
@@ -183,6 +202,9 @@ json progress_to_json(const Progress& progress) {
   for (const auto& [id, best] : progress.exercise)
     root["exercise"][id] = {{"cases", best.cases}, {"passed", best.passed}};
   for (const auto& [id, saved] : progress.checkpoints) root["checkpoints"][id] = checkpoint_progress_to_json(saved);
+  if (!progress.drills.empty()) root["drills"] = progress.drills;
+  for (const InterviewRecord& record : progress.mock_interviews)
+    root["mock_interviews"].push_back(interview_record_to_json(record));
   return root;
 }
 

@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <tuple>
 
@@ -17,8 +18,11 @@
 #include "base/problem.h"
 #include "course/assessment/checkpoint_progress.h"
 #include "course/study/day.h"
+#include "course/study/interview_record.h"
 
 namespace lockstep::course {
+
+struct Drill;
 
 /// Where the learner left a lesson. Of two, the greater counts.
 struct LessonPlace {
@@ -104,6 +108,9 @@ struct Progress {
   std::map<std::string, StageProgress> exercise = {};  ///< by chapter id
   std::map<std::string, CheckpointProgress> checkpoints = {};  ///< by chapter id
   std::map<std::string, ReviewProgress> reviews = {};  ///< by id ("R03")
+  /// By the ids of the drill and of each fault that was asked: diagnosed correctly, at least once.
+  std::map<std::string, std::map<std::string, bool>> drills = {};
+  std::set<InterviewRecord> mock_interviews = {};  ///< the finished ones, oldest first
 
   bool operator==(const Progress&) const = default;
 };
@@ -112,6 +119,8 @@ struct Progress {
 Progress merged(Progress one, const Progress& other);
 
 bool is_finished(const Progress& progress, const std::string& lesson);
+/// How many of the drill's faults have been diagnosed correctly.
+size_t diagnosed_faults(const Progress& progress, const Drill& drill);
 
 /// The version of the file's form that this program writes.
 inline constexpr int32_t kProgressVersion = 1;

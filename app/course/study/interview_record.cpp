@@ -1,0 +1,51 @@
+#include "course/study/interview_record.h"
+
+#include <nlohmann/json.hpp>
+
+namespace lockstep::course {
+namespace {
+
+nlohmann::json card_answer_to_json(const CardAnswer& answer) { return {{"card", answer.card}, {"said", answer.said}}; }
+
+CardAnswer card_answer_from_json(const nlohmann::json& value) {
+  return {value.at("card").get<std::string>(), value.at("said").get<std::vector<bool>>()};
+}
+
+}  // namespace
+
+bool InterviewRecord::operator<(const InterviewRecord& other) const {
+  const auto members = [](const InterviewRecord& one) {
+    return std::tie(one.number, one.day, one.questions, one.review, one.line, one.fix, one.design, one.drill, one.fault,
+                    one.diagnosis);
+  };
+  return members(*this) < members(other);
+}
+
+nlohmann::json interview_record_to_json(const InterviewRecord& record) {
+  nlohmann::json value = {
+      {"number", record.number}, {"day", date_of(record.day)}, {"questions", nlohmann::json::array()}};
+  for (const CardAnswer& answer : record.questions) value["questions"].push_back(card_answer_to_json(answer));
+  if (!record.review.empty()) value["review"] = record.review;
+  if (record.line) value["line"] = *record.line;
+  if (record.fix) value["fix"] = *record.fix;
+  if (!record.design.card.empty()) value["design"] = card_answer_to_json(record.design);
+  if (!record.drill.empty()) value["drill"] = record.drill;
+  if (!record.fault.empty()) value["fault"] = record.fault;
+  if (!record.diagnosis.empty()) value["diagnosis"] = record.diagnosis;
+  return value;
+}
+
+InterviewRecord interview_record_from_json(const nlohmann::json& value, Day day) {
+  InterviewRecord record = {.number = value.at("number").get<int64_t>(), .day = day};
+  for (const nlohmann::json& answer : value.at("questions")) record.questions.push_back(card_answer_from_json(answer));
+  record.review = value.value("review", "");
+  if (value.contains("line")) record.line = value.at("line").get<size_t>();
+  if (value.contains("fix")) record.fix = value.at("fix").get<size_t>();
+  if (value.contains("design")) record.design = card_answer_from_json(value.at("design"));
+  record.drill = value.value("drill", "");
+  record.fault = value.value("fault", "");
+  record.diagnosis = value.value("diagnosis", "");
+  return record;
+}
+
+}  // namespace lockstep::course
