@@ -30,7 +30,7 @@ class GlyphLoader {
 ImFont* add_face_to_atlas(ImFontAtlas& atlas, const Face& face, int32_t number, float px, const ImWchar* ranges,
                           bool merge);
 
-/// nullptr on the desktop, where a complete atlas is built quickly enough.
+/// nullptr with Dear ImGui 1.92 and newer, which does this itself.
 std::shared_ptr<GlyphLoader> make_glyph_loader();
 
 }  // namespace lockstep::gui
