@@ -17,6 +17,7 @@
 #include "course/study/exercise.h"
 #include "course/study/path.h"
 #include "course/study/progress_file.h"
+#include "gui/resume/resume_file.h"
 #include "i18n/messages.h"
 #include "platform/user.h"
 #include "scenario/reading.h"
@@ -28,9 +29,9 @@ using course::Progress;
 using scenario::Problem;
 using scenario::Result;
 
-size_t files_in(const std::string& folder) {
+std::vector<std::string> lesson_files_in(const std::string& folder) {
   const auto files = course::lesson_files(scenario::data_folder() + "/lessons" + folder);
-  return files ? files.value().size() : 0;
+  return files ? files.value() : std::vector<std::string>();
 }
 
 /// Lists the finished lessons of the course under "Passed" and "Viewed".
@@ -73,14 +74,26 @@ void write_summary(const Progress& progress, const std::vector<course::Topic>& t
   for (const course::Topic& topic : topics) cards += topic.cards.size();
   const std::string due = std::to_string(course::cards_for(today(), progress, topics).cards.size());
   const auto line = [&](const char* key, const auto&... values) { out << i18n::tr(language, key, values...) << "\n"; };
-  line("cli.progress.lessons", finished, files_in(""));
+  line("cli.progress.lessons", finished, lesson_files_in("").size());
   line("cli.progress.predictions", right, asked);
-  line("cli.progress.challenges", solved, files_in(std::string("/") + course::kChallengesFolder));
+  line("cli.progress.challenges", solved, lesson_files_in(std::string("/") + course::kChallengesFolder).size());
   std::vector<Problem> unreadable;  // `check` reports them.
   const auto reviews = course::load_reviews(scenario::data_folder() + "/lessons", unreadable);
   line("cli.progress.reviews", course::passed_reviews(progress, reviews), reviews.size());
+  course::Shelf shelf;
+  for (const std::string& file : lesson_files_in(std::string("/") + course::kDrillsFolder))
+    course::add_file(file, shelf);
+  size_t diagnosed = 0;
+  size_t faults = 0;
+  for (const course::Drill& drill : shelf.drills) {
+    diagnosed += course::diagnosed_faults(progress, drill);
+    faults += drill.faults.size();
+  }
+  line("cli.progress.drills", diagnosed, faults);
   line("cli.progress.questions", progress.cards.size(), cards, due);
   line("cli.progress.interview", interview_text(progress, language));
+  if (const auto& mocks = progress.mock_interviews; !mocks.empty())
+    line("cli.progress.mock_interviews", mocks.size(), course::date_of(mocks.rbegin()->day));
   for (const course::ExerciseStage& stage : course::exercise_stages()) {
     if (progress.exercise.count(stage.chapter) > 0)
       line("cli.progress.exercise", course::exercise_status(progress, stage, language));
@@ -104,6 +117,7 @@ std::optional<Problem> too_much_asked(const ProgressCommand& command) {
 int reset(course::ProgressFile& file, trace::Language language) {
   const Result<std::string> kept = file.reset();
   if (!kept) return complain(kept.problems());
+  if (const auto problem = gui::resume::forget_place(resume_file())) return complain({*problem});
   const std::string& name = kept.value();
   print_notice(name.empty() ? i18n::tr(language, "cli.progress.nothing_to_reset")
                             : i18n::tr(language, "cli.progress.was_reset", name));

@@ -1,8 +1,6 @@
-#include <filesystem>
-
 #include "cli/shared_options.h"
 #include "cli/window.h"
-#include "gui/model/remembered.h"
+#include "gui/startup/user_options.h"
 #include "platform/interruption.h"
 #include "platform/terminal.h"
 #include "platform/user.h"
@@ -22,26 +20,15 @@ gui::GuiOptions& add_window_options(cli::Command& command) {
 }
 
 gui::GuiOptions with_saved_settings(const cli::Command& command, gui::GuiOptions window) {
-  window.welcomes = window.file.empty() && !window.live;
-  if (window.safe) return window;
-  window.remembers = window_file();
-  const std::optional<gui::Remembered> last = gui::read_remembered(window.remembers);
-  if (!last) return window;
-  window.recent = last->recent;
-  window.panels = last->panels;
-  if (!command.given("--lang")) window.language = last->language;
-  if (!command.given("--theme")) window.theme = last->theme;
-  if (!command.given("--font")) window.font_px = last->font_px;
-  if (!command.given("--size")) {
-    window.size = last->size;
-    window.place = last->place;
+  gui::GuiOptions saved = gui::startup::with_user_data(window);
+  if (command.given("--lang")) saved.language = window.language;
+  if (command.given("--theme")) saved.theme = window.theme;
+  if (command.given("--font")) saved.font_px = window.font_px;
+  if (command.given("--size")) {
+    saved.size = window.size;
+    saved.place.reset();
   }
-  std::error_code error;
-  if (!window.file.empty() || !std::filesystem::exists(last->file, error)) return window;
-  window.file = last->file;
-  window.variant = last->variant;
-  window.part = last->part;
-  return window;
+  return saved;
 }
 
 int run_window(gui::GuiOptions options) {

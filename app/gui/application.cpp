@@ -4,9 +4,12 @@
 #include <cmath>
 #include <utility>
 
+#include "gui/bundled/trusted_reading.h"
 #include "gui/model/commands/classroom.h"
 #include "gui/model/commands/lesson.h"
 #include "gui/path/titles.h"
+#include "gui/resume/resume_file.h"
+#include "gui/resume/screen.h"
 #include "gui/route/route_commands.h"
 #include "gui/route/route_comparison.h"
 #include "gui/sandbox/file_dialog.h"
@@ -17,20 +20,6 @@
 #include "scenario/reading.h"
 
 namespace lockstep::gui {
-namespace {
-
-/// Requests the glyphs of the interface and the course up front. Others are added when they are first measured.
-void request_glyphs(Fonts& fonts, const Catalog& catalog) {
-  fonts.want(i18n::catalog_source(trace::Language::kZh));
-  for (const CourseEntry& entry : catalog.entries) fonts.want(entry.title.zh + course::group_title(entry.group).zh);
-  // All of the course, since searching shows texts from anywhere in it.
-  for (const CourseEntry& entry : catalog.entries) {
-    if (const auto bytes = scenario::read_file(entry.file)) fonts.want(bytes.value());
-  }
-  fonts.want(course::all_text(catalog.shelf));
-}
-
-}  // namespace
 
 float font_for(scene::Size size) { return std::clamp(std::round(std::min(size.w / 90, size.h / 56)), 14.0f, 24.0f); }
 
@@ -41,13 +30,17 @@ App::App(const GuiOptions& options) : fonts_(find_font_files(), make_glyph_loade
   view().panels = options.panels;
   view().font_px = std::clamp(options.font_px > 0 ? options.font_px : font_for(options.size), kFontPxMin, kFontPxMax);
   workspace_.size = options.size;
-  const bool bundled = platform::host().course_is_bundled;
-  if (bundled) course_loader_.list();
-  const auto problems = bundled ? course_loader_.take_problems() : workspace_.catalog.load();
+  if (options.loads_in_stages) course_loader_.list();
+  const auto problems = options.loads_in_stages ? course_loader_.take_problems() : workspace_.catalog.load();
   if (!problems.empty()) workspace_.notice(scenario::describe(problems.front()));
   if (!fonts_.chinese()) workspace_.notice(i18n::tr(view().language, "gui.no_chinese_font"));
-  if (fonts_.preloads()) request_glyphs(fonts_, workspace_.catalog);
   controllers_ = all_controllers(workspace_, options);
+}
+
+std::vector<scenario::Problem> App::open(const std::string& file) {
+  const auto open_file = [&] { return workspace_.open(file); };
+  const bool is_ours = file.empty() || file.starts_with(scenario::data_folder() + "/");
+  return platform::host().course_is_bundled && is_ours ? read_trusted(open_file) : open_file();
 }
 
 void App::open_empty_run() { workspace_.show(Document::of_run("", {}, play::Run(trace::Trace()))); }
@@ -67,7 +60,7 @@ bool App::load_course_file() {
 
 void App::load_shown_course() {
   if (course_loader_.done()) return;
-  if (view().page == Page::kHome) {
+  if (view().page == Page::kHome || view().welcome) {
     course_loader_.read_for_home(learner().progress());
   } else if (view().page == Page::kNone) {
     course_loader_.read_for_lesson();
@@ -171,6 +164,25 @@ void App::perform_for_user(const AnyCommand& command) {
 void App::start_for_user() {
   view().interactive = view().follows_routes = true;
   workspace_.run(cmd::ResumeLesson{});
+}
+
+const nlohmann::json& App::save_state() {
+  nlohmann::json screen = resume::save_screen(workspace_);
+  for (const auto& controller : controllers_) controller->save_state(screen);
+  if (!sandbox().dialog_open) view().saved[resume::kScreenPart] = std::move(screen);  // A dialog hides the page.
+  return view().saved;
+}
+
+void App::restore_state(nlohmann::json parts, bool any_screen) {
+  view().saved = std::move(parts);
+  nlohmann::json screen = view().saved.value(resume::kScreenPart, nlohmann::json());
+  const std::string subject = resume::subject_of(workspace_);
+  const bool same_subject = !subject.empty() && screen.contains("subject") && screen.at("subject") == subject;
+  if (!any_screen && !same_subject) screen = nullptr;
+  if (resume::needs_whole_course(screen)) load_course();
+  resume::reopen_document(workspace_, screen);
+  for (const auto& controller : controllers_) controller->restore_state(screen);
+  resume::restore_place(workspace_, screen);
 }
 
 void App::turn_to(const std::string& variant, size_t part) { workspace_.run(cmd::GoToStep{variant, part}); }

@@ -19,11 +19,11 @@ class App {
   explicit App(const GuiOptions& options);
 
   /// On failure the current document stays open.
-  [[nodiscard]] std::vector<scenario::Problem> open(const std::string& file) { return workspace_.open(file); }
+  [[nodiscard]] std::vector<scenario::Problem> open(const std::string& file);
   /// Opens a run without clients, which is quicker than a lesson, so that a page can be drawn over it.
   void open_empty_run();
 
-  /// A bundled course starts with what the home page shows, and frame() reads more when it must. This reads the rest.
+  /// A course that loads in stages starts with what the home page shows, and frame() reads more when it must. This reads the rest.
   void load_course();
   /// Reads one more of its files. False if none was left.
   bool load_course_file();
@@ -67,6 +67,10 @@ class App {
   void perform(const Command& command);  ///< defined in compat/gui/app.h
   /// Makes the window behave as it does for a person, and shows the open lesson where it was left.
   void start_for_user();
+  /// What the next start needs to continue from here: the parts of the resume file.
+  const nlohmann::json& save_state();
+  /// Without `any_screen`, the saved screen is restored only if it is about the file that is open now.
+  void restore_state(nlohmann::json parts, bool any_screen);
   /// Goes to a step of the open lesson.
   void turn_to(const std::string& variant, size_t part);
   /// Shows only this participant's queue.

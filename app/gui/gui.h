@@ -51,6 +51,10 @@ struct GuiOptions {
   std::shared_ptr<voting::VoteSession> voting = {};  ///< lets phones vote on what is presented
   bool offers_network = false;                       ///< the Vote button may listen on more than loopback
   std::string lecture = {};  ///< the file of the plan whose speaker notes are shown
+  std::string resume = {};   ///< the file that says where the user left off; empty: none is read or written
+  uint64_t seed = 1;         ///< for View::chance
+  bool loads_in_stages = false;  ///< the first frame does not wait for the whole course (App::load_course())
+  bool version_1_layout = false;  ///< only for drive scripts of version 1
 };
 
 /// The font size that suits a window of this size.

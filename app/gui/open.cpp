@@ -1,19 +1,20 @@
 // `lockstep open`: the window, until it is closed.
 #include <algorithm>
 #include <chrono>
-#include <cmath>
+#include <cstdlib>
 #include <iostream>
+#include <utility>
 
 #include "gui/application.h"
 #include "gui/backend/error_box.h"
 #include "gui/backend/file_watch.h"
 #include "gui/backend/window.h"
 #include "gui/gui.h"
-#include "gui/model/commands/live.h"
-#include "gui/model/commands/presenter.h"
-#include "gui/model/current_settings.h"
-#include "gui/model/remembered.h"
+#include "gui/startup/screen_report.h"
+#include "gui/startup/startup.h"
+#include "gui/widgets/page_keys.h"
 #include "i18n/messages.h"
+#include "platform/output.h"
 
 namespace lockstep::gui {
 namespace {
@@ -97,44 +98,50 @@ void rest(const App& app, Window& window, Ending& ending) {
   }
 }
 
-/// What the next window is to begin with. `scale`: of the screen, which may be another one then.
-Remembered state_of(const App& app, const Window& window, float scale) {
-  Remembered state = current_settings(app.view(), app.document(), scale);
-  state.size = {std::round(window.size().w / scale), std::round(window.size().h / scale)};
-  state.place = window.place();
-  return state;
+/// Reads the rest of the course until there is input. False if all of it had been read.
+bool read_course_ahead(App& app, Window& window) {
+  if (!app.load_course_file()) return false;
+  do {
+    window.listen(0);
+  } while (!window.input().pending() && app.load_course_file());
+  return true;
 }
 
-/// Remembers, whenever there is nothing else to do, what has changed.
-class Memory {
+/// With LOCKSTEP_SCREEN_FILE set, F12 writes a report of the screen to that file, once the input before it has settled.
+class ScreenReporter {
  public:
-  Memory(std::string file, float scale) : file_(std::move(file)), scale_(scale) {}
+  explicit ScreenReporter(App& app) {
+    if (file_ != nullptr) app.items().listen();
+  }
 
-  void keep(const App& app, const Window& window) {
-    if (file_.empty() || app.view().presenter.on()) return;
-    const Remembered state = state_of(app, window, scale_);
-    if (state == kept_) return;
-    kept_ = state;
-    static_cast<void>(write_remembered(file_, state));  // Who cannot write there does not miss it.
+  void note_keys(const Input& input) { wanted_ = wanted_ || (file_ != nullptr && was_pressed(input.presses(), "f12")); }
+  void write_if_wanted(App& app) {
+    if (!std::exchange(wanted_, false)) return;
+    const auto problem = scenario::write_file(file_, [&](std::ostream& out) { out << startup::screen_report(app); });
+    if (problem) std::cerr << "lockstep: " + scenario::describe(*problem) + "\n";
   }
 
  private:
-  std::string file_;
-  float scale_;
-  Remembered kept_;
+  const char* file_ = std::getenv("LOCKSTEP_SCREEN_FILE");
+  bool wanted_ = false;
 };
 
-void run(App& app, Window& window, Memory& memory, const std::function<bool()>& ends) {
+void run(startup::Startup& session, Window& window, const std::function<bool()>& ends) {
+  using Moment = startup::Startup::Moment;
+  App& app = session.app();
+  const float scale = window.scale();
+  const auto display = [&] { return startup::Display{window.size(), scale, window.place()}; };
+  session.begin(display());
   Ending ending(ends);
   double last = window.now();
   std::string title;
   int settling = kSettleFrames;
   NotesWindow notes;
+  ScreenReporter reporter(app);
   while (!app.sandbox().may_quit && !ending.has_come()) {
     const bool busy = app.moving() || window.input().pending() || settling > 0;
     if (busy) window.listen(app.document().tape().runs_by_itself() ? kLiveSeconds : 0);
-    if (!busy) memory.keep(app, window);
-    if (!busy) rest(app, window, ending);
+    if (!busy && !read_course_ahead(app, window)) rest(app, window, ending);
     if (window.input().pending()) settling = kSettleFrames;
     if (window.closing()) {
       window.cancel_close();
@@ -147,46 +154,28 @@ void run(App& app, Window& window, Memory& memory, const std::function<bool()>& 
     if (!busy) settling = kSettleFrames;  // something woke us: perhaps the window was uncovered or resized
     --settling;
     draw_frame(app, window, seconds);
+    reporter.note_keys(window.input());
     window.fill_screen(app.view().presenter.on());  // First, so that the notes open above it or on another monitor.
     notes.draw(app, window, seconds);
     if (app.title() != title) window.set_title(title = app.title());
+    session.save(display(), settling == 0 ? Moment::kIdle : Moment::kBusy, seconds);
+    if (settling == 0) reporter.write_if_wanted(app);
   }
+  session.save(display(), Moment::kClosing);
 }
 
 }  // namespace
 
 int window_main(const GuiOptions& options) {
-  for (const std::string& file : options.presents) {  // Before a hall is looking.
-    if (const auto opened = Document::open(file); !opened) return complain(opened.problems());
-  }
-  App app(options);
-  const auto problems = app.open(options.file);
-  if (!problems.empty()) return complain(problems);
-  if (options.live && app.document().world() != World::kSimulated) {
-    return complain({{.file = options.file, .message = i18n::diagnostic("error.live.trace")}});
-  }
+  GuiOptions seeded = options;
+  seeded.seed = static_cast<uint64_t>(std::chrono::system_clock::now().time_since_epoch().count());
+  startup::Startup session(std::move(seeded));
+  App& app = session.app();
+  if (const auto problems = session.open(); !problems.empty()) return complain(problems);
   auto window = Window::open(
       {.title = app.title(), .size = options.size, .place = options.place, .fits_screen = true, .scales = true});
   if (!window) return complain(window.problems());
-  i18n::set_diagnostic_language(options.language);  // From here on, errors appear in the window.
-  app.learner().keep();  // Not before there is a window: who cannot open one needs nothing of it.
-  const float scale = window.value()->scale();
-  const scene::Size size = window.value()->size();
-  const float font_px = options.font_px > 0 ? options.font_px : font_for({size.w / scale, size.h / scale});
-  app.view().font_px = std::clamp(font_px * scale, kFontPxMin, kFontPxMax);
-  app.view().chance = static_cast<uint64_t>(std::chrono::system_clock::now().time_since_epoch().count());
-  app.start_for_user();
-  if (options.part > 0 || !options.variant.empty())
-    app.turn_to(options.variant, static_cast<size_t>(std::max(0, options.part)));
-  if (options.live) app.perform(cmd::StartLive{});
-  if (options.joined != nullptr) app.join(options.joined);
-  if (options.class_run != nullptr) app.teach(options.class_run);
-  if (!options.presents.empty()) app.perform(cmd::TogglePresenter{});
-  app.view().presenter.notes = options.notes && !options.presents.empty();
-  app.view().welcome = options.welcomes;
-  Memory memory(options.remembers, scale);
-  run(app, *window.value(), memory, options.ends);
-  memory.keep(app, *window.value());
+  run(session, *window.value(), options.ends);
   if (app.learner().is_kept()) return 0;
   const auto unkept = app.learner().keep();
   return unkept ? complain({*unkept}) : 0;

@@ -35,6 +35,11 @@ std::string progress_file() {
   return folder.empty() ? "" : folder + "/progress.json";
 }
 
+std::string resume_file() {
+  const std::string folder = user_folder();
+  return folder.empty() ? "" : folder + "/resume.json";
+}
+
 std::string window_file() {
   const std::string folder = own_folder_in("XDG_CONFIG_HOME", "/.config");
   return folder.empty() ? "" : folder + "/window.json";

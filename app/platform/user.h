@@ -16,6 +16,9 @@ std::string user_folder();
 /// The file of what they have learnt; empty: there is no place for it.
 std::string progress_file();
 
+/// The file that says where the user left off; empty: likewise.
+std::string resume_file();
+
 /// The file of how their window looked: "$XDG_CONFIG_HOME/lockstep/window.json", else below "~/.config"; empty: likewise.
 std::string window_file();
 

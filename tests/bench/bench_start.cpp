@@ -6,6 +6,7 @@
 #include <imgui.h>
 #include <unistd.h>
 
+#include <array>
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
@@ -17,8 +18,12 @@
 
 #include "base/utf8.h"
 #include "bench/measure.h"
-#include "gui/application.h"
+#include "course/study/progress_file.h"
 #include "gui/backend/window.h"
+#include "gui/startup/startup.h"
+#include "gui/startup/user_options.h"
+#include "platform/user.h"
+#include "scenario/reading.h"
 
 namespace lockstep::bench {
 namespace {
@@ -42,11 +47,15 @@ std::string characters_of(const ImFontAtlas& atlas) {
 }
 
 int start_app(const std::string& glyphs) {
-  gui::App app({.size = kSize});
-  const auto problems = app.open("");
+  gui::GuiOptions options = gui::startup::with_user_data({});
+  options.size = kSize;
+  gui::startup::Startup session(options);
+  gui::App& app = session.app();
+  const auto problems = session.open();
   if (!problems.empty()) return say(problems.front());
   auto window = gui::Window::open({.size = kSize, .scripted = true});
   if (!window) return say(window.problems().front());
+  session.begin({kSize});
   const bool fonts_changed = app.prepare(*ImGui::GetIO().Fonts);
   window.value()->begin_frame(app.fonts(), fonts_changed, 0);
   app.frame(window.value()->input(), window.value()->size(), 0);
@@ -84,25 +93,53 @@ double seconds_of(const std::string& program, const std::string& mode, const std
   return said && well ? seconds : -1;
 }
 
+/// A user's data folder, and what the window shows with it.
+struct Profile {
+  const char* name;
+  bool has_progress;
+  const char* resume;
+};
+constexpr std::array kProfiles = {
+    Profile{"new user, home page", false, nullptr},
+    Profile{"everything passed and an interview in 30 days, home page", true, nullptr},
+    Profile{"the same, in the middle of L18", true,
+            R"({"lockstep_resume": 1, "screen": {"document": "L18", "place": {"segment": 0, "step": 5}, "view": {}}})"}};
+
+void use_profile(const Profile& profile, const std::filesystem::path& folder) {
+  std::filesystem::remove_all(folder);
+  std::filesystem::create_directories(folder / "lockstep");
+  setenv("XDG_DATA_HOME", folder.c_str(), 1);
+  setenv("XDG_CONFIG_HOME", folder.c_str(), 1);
+  if (profile.resume != nullptr) std::ofstream(resume_file()) << profile.resume;
+  if (!profile.has_progress) return;
+  const std::string complete = scenario::data_folder() + "/tests/compat/saved-aa98f138/progress-complete.json";
+  course::Progress progress = course::load_progress(complete).value();
+  progress.interview.day = today() + 30;
+  if (const auto problem = course::save_progress(progress, progress_file())) std::exit(say(*problem));
+}
+
 int run(const std::string& program, int repeats) {
-  const auto path = std::filesystem::temp_directory_path() / ("lockstep-glyphs-" + std::to_string(getpid()));
-  const std::string glyphs = path.string();
-  std::vector<double> app;
-  std::vector<double> bare;
-  std::vector<double> ratios;
-  for (int repeat = 0; repeat < repeats; ++repeat) {
-    app.push_back(seconds_of(program, "app", glyphs));
-    bare.push_back(app.back() < 0 ? -1 : seconds_of(program, "bare", glyphs));
-    if (bare.back() < 0) return 3;
-    ratios.push_back(app.back() / bare.back());
-  }
-  std::filesystem::remove(path);
+  const auto folder = std::filesystem::temp_directory_path() / ("lockstep-start-" + std::to_string(getpid()));
+  const std::string glyphs = (folder / "glyphs").string();
   Table table({"From the start of the process to the first frame",
                "xvfb-run build/tests/bench/bench_start " + std::to_string(repeats)},
-              {"what", "CPU ms", "ratio"});
-  table.add({"bare Dear ImGui window, same fonts and glyphs", in_figures(median(bare) * 1e3), "1.00"});
-  table.add({"Lockstep with its first lesson", in_figures(median(app) * 1e3), in_figures(median(ratios))});
-  table.note("CPU time of all threads; medians of " + std::to_string(repeats) + " interleaved starts.");
+              {"profile", "Lockstep, CPU ms", "bare window, CPU ms", "ratio"});
+  for (const Profile& profile : kProfiles) {
+    use_profile(profile, folder);
+    std::vector<double> app;
+    std::vector<double> bare;
+    std::vector<double> ratios;
+    for (int repeat = 0; repeat < repeats; ++repeat) {
+      app.push_back(seconds_of(program, "app", glyphs));
+      bare.push_back(app.back() < 0 ? -1 : seconds_of(program, "bare", glyphs));
+      if (bare.back() < 0) return 3;
+      ratios.push_back(app.back() / bare.back());
+    }
+    table.add({profile.name, in_figures(median(app) * 1e3), in_figures(median(bare) * 1e3), in_figures(median(ratios))});
+  }
+  std::filesystem::remove_all(folder);
+  table.note("The bare Dear ImGui window has the same fonts and glyphs. CPU time of all threads; medians of " +
+             std::to_string(repeats) + " interleaved starts.");
   table.print();
   return 0;
 }

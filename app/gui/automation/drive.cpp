@@ -20,6 +20,7 @@
 #include "gui/lecture/lecture_notes.h"
 #include "gui/model/commands/live.h"
 #include "gui/model/commands/presenter.h"
+#include "gui/startup/startup.h"
 #include "gui/vote/vote_commands.h"
 #include "platform/output.h"
 #include "scenario/reading.h"
@@ -53,8 +54,8 @@ using Failure = std::optional<Failed>;
 
 class Driver {
  public:
-  Driver(App& app, Window& window, const std::function<bool()>& ends)
-      : app_(app), window_(window), hands_(app, window), ends_(ends) {}
+  Driver(App& app, Window& window, course::Day& today, const std::function<bool()>& ends)
+      : app_(app), window_(window), hands_(app, window), today_(today), ends_(ends) {}
 
   Failure run(const Step& step) {
     return std::visit([this](const auto& one) { return act(one); }, step);
@@ -333,7 +334,7 @@ class Driver {
   }
 
   Failure act(const DayStep& step) {
-    app_.learner().turn_to(step.day);
+    today_ = step.day;
     settle();
     return {};
   }
@@ -359,6 +360,7 @@ class Driver {
   App& app_;
   Window& window_;
   Hands hands_;
+  course::Day& today_;
   const std::function<bool()>& ends_;
 };
 
@@ -378,17 +380,18 @@ int drive_main(const DriveOptions& options) {
   if (!script) return report_script_problems(script.problems());
   const bool as_user = script.value().version >= 2;
   const scene::Size size = as_user ? kLaptopSize : kSize;
-  App app(GuiOptions{.size = size, .progress = options.progress});
-  app.learner().turn_to(kDay);
+  course::Day day = kDay;
+  startup::Startup session(
+      {.size = size, .progress = options.progress, .today = [&] { return day; }, .version_1_layout = !as_user});
+  App& app = session.app();
   app.items().listen();
-  const auto problems = app.open({});
-  if (!problems.empty()) return report_script_problems(problems);
+  if (const auto problems = session.open(); !problems.empty()) return report_script_problems(problems);
   auto window = Window::open({.size = size, .scripted = true});
   if (!window) return report_script_problems(window.problems());
-  app.learner().keep();
-  if (as_user) app.start_for_user();
-  Driver driver(app, *window.value(), options.ends);
+  session.begin({size});
+  Driver driver(app, *window.value(), day, options.ends);
   driver.settle();
+  app.load_course();  // As a window does once it is idle.
   for (size_t i = 0; i < script.value().steps.size() && !options.ends(); ++i) {
     const Failure failure = driver.run(script.value().steps[i]);
     if (!failure) continue;

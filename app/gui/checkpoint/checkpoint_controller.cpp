@@ -9,6 +9,7 @@
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/navigation.h"
 #include "gui/model/learner.h"
+#include "gui/resume/saved_json.h"
 
 namespace lockstep::gui {
 namespace {
@@ -29,6 +30,19 @@ class CheckpointController final : public Controller {
     if (attempt().seed != state_.checkpoint.seed) open(std::string(state_.checkpoint.chapter), false);
   }
 
+  void save_state(nlohmann::json& screen) override {
+    const bool needed =
+        view_.page == Page::kCheckpoint || view_.below == Page::kCheckpoint || view_.shown.page == Page::kCheckpoint;
+    if (needed) screen["checkpoint"] = {{"chapter", state_.checkpoint.chapter}, {"question", state_.shown}};
+  }
+
+  void restore_state(const nlohmann::json& screen) override {
+    resume::read_part(screen, "checkpoint", [&](const nlohmann::json& saved) {
+      open(saved.at("chapter").get<std::string>(), false);
+      if (!state_.checkpoint.questions.empty()) show(saved.value("question", state_.shown));
+    });
+  }
+
  private:
   Learner& learner() const { return workspace_.models.get<Learner>(); }
   course::CheckpointAttempt attempt() const {
@@ -44,10 +58,6 @@ class CheckpointController final : public Controller {
     state_.checkpoint = std::move(made.value());
     if (starts || last.questions != state_.checkpoint.questions.size())
       learner().learn(course::start_attempt(learner().progress(), state_.checkpoint));
-    for (const course::CheckpointQuestion& question : state_.checkpoint.questions) {
-      workspace_.fonts.want(question.setup.zh + question.ask.zh + question.why.zh);
-      for (const course::CheckpointOption& option : question.options) workspace_.fonts.want(option.text.zh);
-    }
     show(state_.checkpoint.questions.size());
   }
 

@@ -19,6 +19,13 @@ namespace {
 
 class CheckpointPage final : public TabContent {
  public:
+  nlohmann::json save() const override { return {{"question", position_}, {"input", input_.save()}}; }
+
+  void restore(const Frame& /*frame*/, const nlohmann::json& saved) override {
+    saved.at("question").get_to(position_);
+    input_.restore(saved.at("input"));
+  }
+
   void draw(const Frame& whole) override {
     Frame frame = whole;
     if (frame.view.sought.fresh) frame.presses.clear();  // The key that opened the page also reaches its first frame.

@@ -3,6 +3,7 @@
 #include <charconv>
 
 #include "course/assessment/checkpoint_report.h"
+#include "gui/resume/saved_json.h"
 #include "gui/widgets/button_row.h"
 #include "gui/widgets/choice.h"
 #include "gui/widgets/page_keys.h"
@@ -34,6 +35,13 @@ void draw_checkpoint_verdict(const Frame& frame, const course::CheckpointQuestio
   gap(ui, 0.5F);
   draw_aside(ui, question.why.in(ui.language), role);
   gap(ui, 0.9F);
+}
+
+nlohmann::json CheckpointInput::save() const { return {{"selected", selected_}, {"typed", typed_.text}}; }
+
+void CheckpointInput::restore(const nlohmann::json& saved) {
+  selected_ = resume::strings_at(saved, "selected");
+  typed_ = resume::typed_at(saved, "typed");
 }
 
 std::optional<course::CheckpointAnswer> CheckpointInput::draw(const Frame& frame,

@@ -21,6 +21,8 @@ class CheckpointInput {
  public:
   /// Returns the answer in the frame in which it is submitted or skipped.
   std::optional<course::CheckpointAnswer> draw(const Frame& frame, const course::CheckpointQuestion& question);
+  nlohmann::json save() const;
+  void restore(const nlohmann::json& saved);
 
  private:
   std::optional<course::CheckpointAnswer> draw_number(const Frame& frame);

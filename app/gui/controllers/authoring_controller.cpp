@@ -48,17 +48,11 @@ class AuthoringController final : public Controller {
     }
     opened.value()->go_where(document());
     workspace_.document = std::move(opened.value());
-    if (document().lesson() != nullptr) workspace_.fonts.want(course::all_text(*document().lesson()));
     workspace_.ensure_selection();
     view_.playback = {.speed = view_.playback.speed};
-    list_own_lessons();
+    workspace_.catalog.reload_own_lessons();
     workspace_.after_seek();
     notify("gui.read_again");
-  }
-
-  void list_own_lessons() {
-    workspace_.catalog.reload_own_lessons();
-    for (const CourseEntry& entry : workspace_.catalog.entries) workspace_.fonts.want(entry.title.zh);
   }
 
   /// Saves the whole run, wherever the playhead is.
@@ -69,7 +63,7 @@ class AuthoringController final : public Controller {
       head = {.title = lesson->title, .group = lesson->group, .builds_on = {lesson->id}};
     const auto kept = course::keep_draft(run != nullptr ? run->whole() : tape().whole(0), head);
     if (!kept) return report(kept.problems().front());
-    list_own_lessons();
+    workspace_.catalog.reload_own_lessons();
     const std::string id = std::filesystem::path(kept.value()).filename().string().substr(0, 3);
     notify("gui.draft_kept", id, kept.value());
   }

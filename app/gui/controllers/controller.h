@@ -28,6 +28,11 @@ class Controller {
   /// Called after the panels' commands have run.
   virtual void after_frame(double /*seconds*/) {}
 
+  /// Updates this feature's part of View::saved, and adds to `screen` what it has put on the screen.
+  virtual void save_state(nlohmann::json& /*screen*/) {}
+  /// Called once at the start. `screen` is null if the window is to show something else.
+  virtual void restore_state(const nlohmann::json& /*screen*/) {}
+
   /// True while the window must draw continuously.
   virtual bool busy() const { return false; }
   /// Seconds until an idle window must draw again.

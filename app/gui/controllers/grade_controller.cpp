@@ -12,8 +12,10 @@
 #include "gui/controllers/controller.h"
 #include "gui/controllers/signals.h"
 #include "gui/exercise/exercise_view.h"
+#include "gui/exercise/saved_grading.h"
 #include "gui/model/commands/grade.h"
 #include "gui/model/grading.h"
+#include "gui/resume/saved_json.h"
 #include "platform/user.h"
 
 namespace lockstep::gui {
@@ -33,6 +35,7 @@ class GradeController final : public Controller {
                                        .out = base::path_text(std::filesystem::path(user_folder()) / "grade"),
                                        .selection = command.selection});
       grading_ = {.file = command.file, .running = true, .selection = command.selection, .stage = command.stage};
+      view_.saved["grading"] = nullptr;  // The run overwrites that report's traces.
     });
     on<cmd::CreateStarter>([this](const auto& command) { create_starter(command.language); });
     on<cmd::CancelGrading>([this] {
@@ -49,9 +52,15 @@ class GradeController final : public Controller {
     grading_.report = run_->report();
     if (grading_.running) return;
     run_.reset();
-    if (grading_.stage == nullptr || grading_.cancelled || !grading_.report.problems.empty()) return;
+    if (grading_.cancelled || !grading_.report.problems.empty()) return;
+    view_.saved["grading"] = exercise::save_grading(grading_);
+    if (grading_.stage == nullptr) return;
     workspace_.models.get<Learner>().learn(
         course::exercise_progress(*grading_.stage, grade::passed_cases(grading_.report)));
+  }
+
+  void restore_state(const nlohmann::json& /*screen*/) override {
+    resume::read_part(view_.saved, "grading", [&](const auto& saved) { grading_ = exercise::load_grading(saved); });
   }
 #endif
 

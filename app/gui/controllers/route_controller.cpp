@@ -40,7 +40,6 @@ class RouteController final : public Controller {
       if (!std::exchange(view_.help, false)) state_.comparison.reset();
     });
     on<cmd::Continue>([this] { state_.comparison.reset(); });
-    on<cmd::ShowPage>([this] { state_.comparison.reset(); });
     on<cmd::AnswerSkipped>([this] { answer_skipped(); });
     on<cmd::StartLive>([this] { before_live_run(); });
   }
@@ -68,6 +67,7 @@ class RouteController final : public Controller {
   /// A reloaded file or a link may have replaced the run since the last frame.
   void before_draw() override {
     if (!document().segment() || document().lesson() != lesson_) forget_runs();
+    if (view_.page != Page::kNone) state_.comparison.reset();  // It would cover the page.
   }
 
   std::optional<double> wake_after() const override {

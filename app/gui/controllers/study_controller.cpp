@@ -32,6 +32,7 @@ class StudyController final : public Controller {
  public:
   StudyController(Workspace& workspace, const GuiOptions& options)
       : Controller(workspace), learner_(options.progress, workspace.catalog.shelf.topics), today_(options.today) {
+    follow_date();
     order_course();
     workspace.models.publish(learner_);
     workspace.models.publish(up_next_);
@@ -56,6 +57,7 @@ class StudyController final : public Controller {
   }
 
   void update(double /*seconds*/) override {
+    follow_date();
     if (core_first_ != view_.follows_routes) order_course();
   }
 
@@ -63,7 +65,6 @@ class StudyController final : public Controller {
 
   void after_frame(double seconds) override {
     constexpr double kRetrySeconds = 5;
-    if (today_) learner_.turn_to(today_());
     record(std::exchange(studying_, view_.playback.playing));
     retry_s_ = learner_.is_kept() ? kRetrySeconds : retry_s_ - seconds;
     if (retry_s_ <= 0) {
@@ -77,6 +78,10 @@ class StudyController final : public Controller {
   std::optional<double> wake_after() const override { return learner_.is_kept() ? backup_s_ : std::optional(retry_s_); }
 
  private:
+  void follow_date() {
+    if (today_) learner_.turn_to(today_());
+  }
+
   /// The backup's name stays long enough to be read, however soon the next save succeeds.
   void expire_backup_warning(double seconds) {
     constexpr double kBackupSeconds = 20;

@@ -9,7 +9,6 @@
 #include "base/paths.h"
 #include "course/assessment/checkpoint_lesson.h"
 #include "course/authoring/own_lessons.h"
-#include "course/lesson/reading.h"
 #include "gui/controllers/signals.h"
 #include "gui/homework/homework.h"
 #include "gui/model/remembered.h"
@@ -56,10 +55,6 @@ bool Workspace::try_open(const std::string& file) {
 
 void Workspace::show(std::unique_ptr<Document> next) {
   std::unique_ptr<Document> previous = std::exchange(document, std::move(next));
-  // Request all glyphs at once: each missing one rebuilds the atlas, which takes longer than a frame.
-  if (document->lesson() != nullptr) fonts.want(course::all_text(*document->lesson()));
-  if (const course::Attempt* attempt = document->attempt())
-    fonts.want(attempt->challenge().text.zh + attempt->challenge().after.zh);
   view.tools = {};
   view.menu = {};
   view.page = view.below = Page::kNone;

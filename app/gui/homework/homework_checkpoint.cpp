@@ -1,5 +1,6 @@
 #include "gui/homework/homework_checkpoint.h"
 
+#include "gui/resume/saved_json.h"
 #include "gui/widgets/button_row.h"
 #include "gui/widgets/page_keys.h"
 
@@ -11,11 +12,20 @@ void HomeworkCheckpointView::show(size_t index) {
   ImGui::SetScrollY(0);
 }
 
+nlohmann::json HomeworkCheckpointView::save() const {
+  return {{"question", resume::or_null(shown_)}, {"input", input_.save()}};
+}
+
+void HomeworkCheckpointView::restore(const nlohmann::json& saved) {
+  shown_ = resume::index_at(saved, "question", SIZE_MAX);
+  input_.restore(saved.at("input"));
+}
+
 void HomeworkCheckpointView::draw(const Frame& frame, const Homework& homework, size_t item) {
   const course::Checkpoint& checkpoint = homework.checkpoints.at(item);
   const size_t count = checkpoint.questions.size();
   const auto& answers = homework.work_on(item).answers;
-  if (!shown_) show(answers.size() < count ? answers.size() : 0);
+  if (!shown_ || *shown_ >= count) show(answers.size() < count ? answers.size() : 0);
   const size_t index = shown_.value_or(0);
   const course::CheckpointQuestion& question = checkpoint.questions[index];
   const auto given = answers.find(index + 1);

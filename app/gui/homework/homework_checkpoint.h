@@ -13,6 +13,8 @@ class HomeworkCheckpointView {
   /// Starts at the first open question, or at the first question if all are answered.
   void draw(const Frame& frame, const Homework& homework, size_t item);
   void close() { shown_.reset(); }
+  nlohmann::json save() const;
+  void restore(const nlohmann::json& saved);
 
  private:
   void show(size_t index);

@@ -14,6 +14,8 @@
 #include "gui/homework/homework_choices.h"
 #include "gui/model/commands/challenge.h"
 #include "gui/model/commands/lesson.h"
+#include "gui/model/commands/presenter.h"
+#include "gui/resume/saved_json.h"
 #include "gui/route/route_commands.h"
 #include "platform/output.h"
 #include "platform/places.h"
@@ -52,12 +54,11 @@ class HomeworkController final : public Controller {
     on<cmd::AnswerHomeworkQuestion>([this](const auto& command) {
       if (state_.open_checkpoint) record_answer(*state_.open_checkpoint, command.index + 1, command.answer);
     });
-    on<cmd::ExplainHomeworkQuestion>([this](const auto& command) { explain(command.index); });
-    on<cmd::HandInHomework>([this] { hand_in(); });
-    on<cmd::NewAssignment>([this] {
-      state_.message.clear();
-      state_.choices = homework_choices(workspace_.catalog, view_.recent);
+    on<cmd::ExplainHomeworkQuestion>([this](const auto& command) {
+      if (state_.open_checkpoint) explain(*state_.open_checkpoint, command.index);
     });
+    on<cmd::HandInHomework>([this] { hand_in(); });
+    on<cmd::NewAssignment>([this] { show_form(); });
     on<cmd::SaveAssignment>([this](const auto& command) { save_assignment(command.title, command.picks); });
     on<cmd::DocumentReplaced>([this] { state_.on_stage.reset(); });
     on<cmd::ShowHint>([this] { count_hint(); });
@@ -65,7 +66,38 @@ class HomeworkController final : public Controller {
 
   void before_draw() override {
     const bool shown = view_.page == Page::kHomework;
-    if (!std::exchange(page_shown_, shown) && shown) state_.stored = store_.assignments();
+    if (!std::exchange(page_shown_, shown) && shown) {
+      continue_saved();
+      state_.stored = store_.assignments();
+    }
+  }
+
+  void save_state(nlohmann::json& screen) override {
+    if (waits_) return;
+    nlohmann::json& part = view_.saved["homework"] = nullptr;
+    if (!state_.choices.empty()) part["form"] = true;
+    if (!state_.assignment) return;
+    part["assignment"] = assignment().id;
+    if (state_.work) part["student"] = work().student;
+    if (state_.open_checkpoint) part["checkpoint"] = assignment().items[*state_.open_checkpoint].id;
+    if (!state_.on_stage) return;
+    screen["homework"] = {{"assignment", assignment().id},
+                          {"student", work().student},
+                          {"item", assignment().items[*state_.on_stage].id},
+                          {"explained", explained_}};
+  }
+
+  void restore_state(const nlohmann::json& screen) override {
+    waits_ = true;
+    if (state_.assignment || screen.contains("homework")) continue_saved();
+    resume::read_part(screen, "homework", [&](const nlohmann::json& saved) {
+      if (!state_.work || saved.at("assignment") != assignment().id || saved.at("student") != work().student) return;
+      const size_t item = course::index_of(assignment().items, saved.value("item", ""));
+      if (item == assignment().items.size()) return;
+      if (!state_.checkpoints.contains(item)) return open_item(item);
+      const auto question = resume::index_at(saved, "explained", state_.checkpoints.at(item).questions.size());
+      if (question && state_.work_on(item).answers.contains(*question + 1)) explain(item, *question);
+    });
   }
 
   void after_frame(double /*seconds*/) override {
@@ -91,7 +123,37 @@ class HomeworkController final : public Controller {
     state_.failed = false;
   }
 
+  /// Reopens the assignment of the last session, unless the user has opened another. This waits until it is needed,
+  /// because it computes the questions of all its checkpoints.
+  void continue_saved() {
+    if (!std::exchange(waits_, false)) return;
+    resume::read_part(view_.saved, "homework", [&](const nlohmann::json& saved) {
+      const std::string id = saved.value("assignment", "");
+      if (!state_.assignment && saved.contains("form")) show_form();
+      if (!state_.assignment && !id.empty() && !store_.file_of(id).empty()) {
+        auto loaded = assessment::load_assignment(store_.file_of(id));
+        if (!loaded) return fail(loaded.problems().front());
+        take_up(std::move(loaded.value()));
+      }
+      if (!state_.assignment || assignment().id != id || state_.work || !saved.contains("student")) return;
+      start_as(saved.at("student").get<std::string>());
+      const size_t item = course::index_of(assignment().items, saved.value("checkpoint", ""));
+      if (state_.checkpoints.contains(item)) state_.open_checkpoint = item;
+    });
+  }
+
+  void take_up(assessment::Assignment loaded) {
+    state_ = {.assignment = std::move(loaded)};
+    state_.students = store_.students(assignment().id);
+  }
+
+  void show_form() {
+    state_.message.clear();
+    state_.choices = homework_choices(workspace_.catalog, view_.recent);
+  }
+
   void show_page() {
+    if (view_.presenter.on()) workspace_.run(cmd::TogglePresenter{});
     view_.page = Page::kHomework;
     view_.below = Page::kNone;
     view_.welcome = view_.searching = view_.playback.playing = false;
@@ -114,9 +176,7 @@ class HomeworkController final : public Controller {
     }
     if (!state_.assignment || assignment().source != loaded.value().source) {
       clear_stage();
-      state_ = {.assignment = std::move(loaded.value())};
-      state_.students = store_.students(assignment().id);
-      workspace_.fonts.want(assignment().source);
+      take_up(std::move(loaded.value()));
       if (const auto problem = store_.keep(assignment())) fail(*problem);
     }
     state_.choices.clear();
@@ -210,9 +270,7 @@ class HomeworkController final : public Controller {
     workspace_.run(has_route ? AnyCommand(cmd::ShowRouteStep{step}) : cmd::GoToStep{"", step});
   }
 
-  void explain(size_t index) {
-    if (!state_.open_checkpoint) return;
-    const size_t item = *state_.open_checkpoint;
+  void explain(size_t item, size_t index) {
     const course::Checkpoint& checkpoint = state_.checkpoints.at(item);
     const auto lesson =
         course::checkpoint_lesson(course::address_text({checkpoint.chapter, checkpoint.seed, index, true}));
@@ -220,6 +278,7 @@ class HomeworkController final : public Controller {
     workspace_.show(Document::of_lesson(std::make_shared<const course::Lesson>(lesson.value())));
     workspace_.run(cmd::GoToStep{"", 1});
     state_.on_stage = item;
+    explained_ = index;
   }
 
   void record_answer(size_t item, size_t number, const course::CheckpointAnswer& answer) {
@@ -277,6 +336,8 @@ class HomeworkController final : public Controller {
   Homework state_;
   assessment::HomeworkStore store_;
   bool page_shown_ = false;
+  bool waits_ = false;                                  ///< the last session's homework has not been reopened yet
+  size_t explained_ = 0;                                ///< the checkpoint question whose run was opened last
   std::map<size_t, course::CheckpointAnswer> pending_;  ///< the questions shown so far, with the selected options
   std::vector<explore::Move> moves_;                    ///< as last recorded
 };

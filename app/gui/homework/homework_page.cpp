@@ -7,6 +7,7 @@
 #include "gui/homework/homework.h"
 #include "gui/homework/homework_checkpoint.h"
 #include "gui/panels/panel.h"
+#include "gui/resume/saved_json.h"
 #include "gui/sandbox/sandbox_commands.h"
 #include "gui/widgets/button_row.h"
 #include "gui/widgets/flow.h"
@@ -19,6 +20,17 @@ namespace {
 
 class HomeworkPage final : public TabContent {
  public:
+  nlohmann::json save() const override {
+    return {{"name", name_.text}, {"title", title_.text}, {"picked", picked_}, {"checkpoint", checkpoint_.save()}};
+  }
+
+  void restore(const Frame& /*frame*/, const nlohmann::json& saved) override {
+    name_ = resume::typed_at(saved, "name");
+    title_ = resume::typed_at(saved, "title");
+    picked_ = saved.value("picked", picked_);
+    checkpoint_.restore(saved.at("checkpoint"));
+  }
+
   void draw(const Frame& frame) override {
     const auto& homework = frame.model<Homework>();
     Frame own = frame;

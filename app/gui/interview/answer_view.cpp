@@ -5,11 +5,23 @@
 #include <utility>
 
 #include "gui/pages/card_view.h"
+#include "gui/resume/saved_json.h"
 #include "gui/widgets/flow.h"
 #include "gui/widgets/page_keys.h"
 #include "gui/widgets/prose_view.h"
 
 namespace lockstep::gui {
+
+nlohmann::json AnswerView::save() const {
+  return {{"paragraphs", paragraphs_}, {"typed", typed_.text}, {"compares", compares_}, {"said", said_}};
+}
+
+void AnswerView::restore(const nlohmann::json& saved) {
+  paragraphs_ = resume::strings_at(saved, "paragraphs");
+  typed_ = resume::typed_at(saved, "typed");
+  compares_ = saved.value("compares", false);
+  said_ = saved.value("said", std::vector<bool>());
+}
 
 bool AnswerView::draw(const Frame& frame, const course::Card& card, const course::Text& model,
                       const AddButtons& add_buttons) {

@@ -20,6 +20,9 @@ class AnswerView {
   /// By statement of the card: the learner has checked it off.
   const std::vector<bool>& said() const { return said_; }
 
+  nlohmann::json save() const;
+  void restore(const nlohmann::json& saved);
+
   /// Returns true once the learner has checked off the statements and goes on.
   bool draw(const Frame& frame, const course::Card& card, const course::Text& model, const AddButtons& add_buttons);
 

@@ -9,9 +9,50 @@
 #include "gui/interview/report_view.h"
 #include "gui/model/commands/study.h"
 #include "gui/pages/card_view.h"
+#include "gui/resume/saved_json.h"
 #include "gui/widgets/page_keys.h"
 
 namespace lockstep::gui {
+namespace {
+
+course::InterviewState saved_interview_state(const nlohmann::json& saved) {
+  constexpr size_t kRounds = static_cast<size_t>(course::Round::kReport) + 1;
+  constexpr size_t kSecondsMax = size_t{24} * 60 * 60;
+  const auto time_at = [&](const char* name) {
+    return static_cast<TimeUs>(resume::index_at(saved, name, kSecondsMax).value_or(0)) * kSecond;
+  };
+  const nlohmann::json& record = saved.at("record");
+  return {course::interview_record_from_json(record, course::day_named(record.value("day", "")).value_or(0)),
+          static_cast<course::Round>(resume::index_at(saved, "round", kRounds).value_or(kRounds - 1)),
+          resume::strings_at(saved, "upcoming"), time_at("seconds"), time_at("seconds_left")};
+}
+
+}  // namespace
+
+RoundsView::RoundsView(const Frame& frame, const nlohmann::json& saved)
+    : interview_(frame.shelf, saved_interview_state(saved)) {
+  const course::Card* card = interview_.card();
+  if (card != nullptr && saved.value("card", "") == card->id) answer_.restore(saved.at("answer"));
+  const course::Lesson* lesson = interview_.review();
+  if (saved.contains("review") && lesson != nullptr && lesson->review)
+    review_.emplace(*lesson, *lesson->review).restore(saved.at("review"));
+  if (!saved.contains("drill") || interview_.drill() == nullptr) return;
+  drill_ = drill_view(*interview_.drill(), interview_.fault());
+  drill_->restore(frame, saved.at("drill"));
+}
+
+nlohmann::json RoundsView::save() const {
+  const course::InterviewState& state = interview_.state();
+  nlohmann::json saved = {{"record", course::interview_record_to_json(state.record)},
+                          {"round", state.round},
+                          {"upcoming", state.upcoming},
+                          {"seconds", state.time / kSecond},
+                          {"seconds_left", (state.left + kSecond - 1) / kSecond}};
+  if (const course::Card* card = interview_.card()) saved.update({{"card", card->id}, {"answer", answer_.save()}});
+  if (review_) saved["review"] = review_->save();
+  if (drill_ != nullptr) saved["drill"] = drill_->save();
+  return saved;
+}
 
 std::optional<float> RoundsView::width_em() const {
   if (interview_.round() == course::Round::kReview) return kReviewWidthEm;
@@ -104,6 +145,12 @@ void RoundsView::draw_incident(const Frame& frame) {
 }
 
 bool RoundsView::draw_report(const Frame& frame, PracticeView& practice) {
+  const course::InterviewRecord& record = interview_.state().record;
+  if (record.has_answers() && !frame.learner.progress().mock_interviews.contains(record)) {
+    course::Progress news;
+    news.mock_interviews.insert(record);
+    frame.ask(cmd::ImportProgress{news});
+  }
   scroll_with_page_keys(frame.ui, frame.presses);
   walk_.begin(frame.presses);
   draw_interview_report(frame, interview_, walk_);

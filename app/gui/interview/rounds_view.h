@@ -16,7 +16,10 @@ namespace lockstep::gui {
 class RoundsView {
  public:
   explicit RoundsView(course::InterviewRounds interview) : interview_(std::move(interview)) {}
+  /// Continues from save(). Throws nlohmann::json::exception for anything else.
+  RoundsView(const Frame& frame, const nlohmann::json& saved);
 
+  nlohmann::json save() const;
   std::optional<float> width_em() const;
   /// Also scrolls the page. Returns false once the report is closed; cards to retry are handed to `practice`.
   bool draw(const Frame& frame, PracticeView& practice);

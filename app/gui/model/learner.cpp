@@ -66,7 +66,11 @@ void Learner::take_up(course::Course course) {
 
 void Learner::look_ahead() {
   next_ = course::next_for(today_, course_, progress(), topics_);
-  plan_ = course::plan_from(today_, course_, progress(), topics_);
+  plan_.reset();
+}
+
+const course::Plan& Learner::plan() const {
+  return plan_ ? *plan_ : plan_.emplace(course::plan_from(today_, course_, progress(), topics_));
 }
 
 void Learner::learn(const Progress& news) {

@@ -24,7 +24,7 @@ class Learner {
   course::Day today() const { return today_; }
   const course::Next& next() const { return next_; }
   /// Until the interview; empty: there is none ahead.
-  const course::Plan& plan() const { return plan_; }
+  const course::Plan& plan() const;
 
   void turn_to(course::Day today);
   void take_up(course::Course course);
@@ -70,7 +70,7 @@ class Learner {
   course::Course course_;
   const std::vector<course::Topic>& topics_;
   course::Next next_;
-  course::Plan plan_;
+  mutable std::optional<course::Plan> plan_;  // computed when it is first shown
   std::string lesson_;     // that is open
   size_t beat_ = 0;        // where it was,
   uint64_t revision_ = 0;  // and the document

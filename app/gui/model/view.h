@@ -9,6 +9,8 @@
 #include <string>
 #include <vector>
 
+#include <nlohmann/json.hpp>
+
 #include "course/lesson/quiz.h"
 #include "gui/model/connect_screen.h"
 #include "gui/model/event_search.h"
@@ -135,6 +137,8 @@ struct View {
   std::map<Page, std::string> page_items = {};
   bool portrait = false;  ///< the side panel is below the stage
   bool narrow = false;    ///< portrait, and as narrow as a phone
+  /// The parts of the resume file. A feature reads its part when it is first needed, and from then on keeps it current.
+  nlohmann::json saved = nlohmann::json::object();
 
   bool chinese() const { return language == trace::Language::kZh; }
   bool shows_class() const { return class_run != nullptr && !class_waits; }

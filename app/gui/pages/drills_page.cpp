@@ -8,8 +8,10 @@
 
 #include "course/drills/incident.h"
 #include "gui/model/commands/lesson.h"
+#include "gui/model/commands/study.h"
 #include "gui/pages/drill_view.h"
 #include "gui/panels/panel.h"
+#include "gui/resume/saved_json.h"
 #include "gui/widgets/choice.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/flow.h"
@@ -135,6 +137,32 @@ class Sitting {
   /// What was said to be wrong; nullopt: nothing yet.
   const std::optional<size_t>& diagnosis() const { return diagnosis_; }
 
+  nlohmann::json save() const {
+    nlohmann::json saved = {{"drill", drill().id}, {"fault", incident_.fault().id}};
+    if (diagnosis_) saved["diagnosis"] = drill().faults[*diagnosis_].id;
+    for (const Readout readout : open_) saved["open"].push_back(name_of(readout));
+    for (const Readout readout : looked_) saved["looked"].push_back(name_of(readout));
+    for (const auto& [remedy, result] : tried_) saved["remedies"].push_back(drill().remedies[remedy].id);
+    return saved;
+  }
+
+  void restore(const nlohmann::json& saved) {
+    for (const auto& [key, readouts] : {std::pair("open", &open_), std::pair("looked", &looked_)}) {
+      const std::vector<std::string> names = resume::strings_at(saved, key);
+      for (const Readout readout : course::kReadouts) {
+        if (std::count(names.begin(), names.end(), name_of(readout)) > 0) readouts->insert(readout);
+      }
+    }
+    const size_t diagnosis = course::index_of(drill().faults, saved.value("diagnosis", ""));
+    if (diagnosis == drill().faults.size()) return;
+    diagnosis_ = diagnosis;
+    reveal();
+    for (const std::string& id : resume::strings_at(saved, "remedies")) {
+      if (const size_t remedy = course::index_of(drill().remedies, id); remedy < drill().remedies.size())
+        try_remedy(remedy);
+    }
+  }
+
   void draw(const Frame& frame) {
     const Ui& ui = frame.ui;
     paragraph(ui, drill().id + "  " + drill().title.in(ui.chinese()), kTitleText);
@@ -150,6 +178,8 @@ class Sitting {
   }
 
  private:
+  void try_remedy(size_t remedy) { tried_[remedy] = {incident_.after(remedy), incident_.can_do(remedy)}; }
+
   void draw_readouts(const Frame& frame) {
     heading(frame.ui, frame.word("gui.drill_look"));
     for (const Readout readout : course::kReadouts) {
@@ -196,6 +226,9 @@ class Sitting {
         if (by_key) ImGui::SetScrollHereY(0.3f);
         diagnosis_ = i;
         reveal();
+        course::Progress news;
+        news.drills[drill().id][incident_.fault().id] = i == fault();
+        frame.ask(cmd::ImportProgress{news});
       }
       gap(frame.ui, 0.45f);
     }
@@ -251,8 +284,7 @@ class Sitting {
                                .marker = tried_.count(i) > 0 ? "–" : "+",
                                .text = remedy.text.in(ui.chinese()),
                                .look = tried_.count(i) > 0 ? ChoiceLook::kChosen : ChoiceLook::kPlain};
-      if (walk_.step(ui, choice(ui, spec)) && tried_.erase(i) == 0)
-        tried_[i] = {incident_.after(i), incident_.can_do(i)};
+      if (walk_.step(ui, choice(ui, spec)) && tried_.erase(i) == 0) try_remedy(i);
       gap(ui, 0.45f);
       if (tried_.count(i) > 0) draw_outcome(frame, i);
     }
@@ -315,6 +347,8 @@ class SingleDrill final : public DrillView {
   SingleDrill(const course::Drill& drill, size_t fault) : sitting_(drill, fault, walk_) {}
 
   std::optional<size_t> diagnosis() const override { return sitting_.diagnosis(); }
+  nlohmann::json save() const override { return sitting_.save(); }
+  void restore(const Frame& /*frame*/, const nlohmann::json& saved) override { sitting_.restore(saved); }
   void draw(const Frame& frame) override {
     walk_.begin(frame.presses);
     sitting_.draw(frame);
@@ -327,24 +361,29 @@ class SingleDrill final : public DrillView {
 
 class DrillsPage final : public TabContent {
  public:
+  nlohmann::json save() const override { return sitting_ ? sitting_->save() : nlohmann::json::object(); }
+
+  void restore(const Frame& frame, const nlohmann::json& saved) override {
+    const auto one = course::case_named(frame.shelf.drills, saved.value("drill", "") + "/" + saved.value("fault", ""));
+    if (one) sitting_.emplace(*one->drill, one->fault, walk_).restore(saved);
+  }
+
   void draw(const Frame& frame) override {
     walk_.begin(frame.presses);
     gap(frame.ui, 0.8f);
     for (const course::Drill& drill : frame.shelf.drills) {
       if (frame.view.sought.fresh && frame.view.sought.id == drill.id) begin(frame, drill);
     }
-    if (frame.view.sought.overview) sitting_.reset();
+    if (frame.view.sought.overview) leave();
     frame.view.page_items[Page::kDrills] = sitting_ ? sitting_->drill().id : "";
     if (!sitting_) return draw_list(frame);
     if (draw_button(frame, walk_, {.id = "drill/all", .text = frame.words("gui.drill_all")})) {
       walk_.leave();
-      return sitting_.reset();
+      return leave();
     }
     gap(frame.ui, 0.8f);
-    const bool was_open = !sitting_->diagnosis();
     sitting_->draw(frame);
     if (!sitting_->diagnosis()) return;
-    if (was_open) note_diagnosis();
     gap(frame.ui, 1.2f);
     if (draw_button(frame, walk_, {.id = "drill/again", .text = frame.words("gui.drill_again")}))
       begin(frame, sitting_->drill());
@@ -362,7 +401,7 @@ class DrillsPage final : public TabContent {
   }
 
   bool draw_entry(const Frame& frame, const course::Drill& drill) {
-    const std::string found = std::to_string(found_[drill.id].size());
+    const std::string found = std::to_string(course::diagnosed_faults(frame.learner.progress(), drill));
     const std::string level = frame.say("gui.challenge_level", {std::to_string(drill.level)});
     const RowSpec spec = {
         .id = "drill/" + drill.id,
@@ -372,23 +411,26 @@ class DrillsPage final : public TabContent {
   }
 
   void begin(const Frame& frame, course::Drill drill) {
-    const size_t fault = course::fault_drawn(drill, frame.view.chance, turns_[drill.id]);
+    const bool repeats = sitting_ && sitting_->diagnosis() && sitting_->drill().id == drill.id;
+    const size_t last = repeats ? sitting_->fault() : SIZE_MAX;
+    leave();
+    size_t fault = course::fault_drawn(drill, frame.view.chance, turns_[drill.id]);
+    // The last fault may have been drawn before a restart, with another seed.
+    if (fault == last) fault = course::fault_drawn(drill, frame.view.chance, ++turns_[drill.id]);
     sitting_.emplace(std::move(drill), fault, walk_);
     walk_.leave();
     ImGui::SetScrollY(0);
   }
 
-  /// The next time another fault is in it.
-  void note_diagnosis() {
-    const std::string& id = sitting_->drill().id;
-    ++turns_[id];
-    if (*sitting_->diagnosis() == sitting_->fault()) found_[id].insert(sitting_->fault());
+  /// After a diagnosis, the drill has another fault the next time.
+  void leave() {
+    if (sitting_ && sitting_->diagnosis()) ++turns_[sitting_->drill().id];
+    sitting_.reset();
   }
 
   Walk walk_;
   std::optional<Sitting> sitting_;
-  std::map<std::string, int32_t> turns_;           // by drill: how often it was gone through
-  std::map<std::string, std::set<size_t>> found_;  // faults that were recognized
+  std::map<std::string, int32_t> turns_;  // by drill: how often it was gone through
 };
 
 }  // namespace

@@ -11,10 +11,12 @@ namespace {
 
 class ExamplePage final : public TabContent {
  public:
+  nlohmann::json save() const override { return {{"name", name_}}; }
+  void restore(const Frame& /*frame*/, const nlohmann::json& saved) override { open(saved.value("name", "")); }
+
   void draw(const Frame& frame) override {
     if (frame.view.sought.fresh) {
-      name_ = frame.view.sought.id;
-      example_ = course::read_example(name_);
+      open(frame.view.sought.id);
       ImGui::SetScrollY(0);
     }
     scroll_with_keys(frame.ui, frame.presses);
@@ -27,6 +29,11 @@ class ExamplePage final : public TabContent {
   }
 
  private:
+  void open(const std::string& name) {
+    name_ = name;
+    example_ = course::read_example(name_);
+  }
+
   std::string name_;
   scenario::Result<course::Example> example_ = course::Example();
 };

@@ -17,6 +17,7 @@
 #include "gui/model/commands/lesson.h"
 #include "gui/model/grading.h"
 #include "gui/panels/panel.h"
+#include "gui/resume/saved_json.h"
 #include "gui/widgets/button_row.h"
 #include "gui/widgets/file_list.h"
 #include "gui/widgets/flow.h"
@@ -32,6 +33,16 @@ namespace {
 class GradePage final : public TabContent {
  public:
   explicit GradePage(const course::ExerciseStage* stage = nullptr) : stage_(stage) {}
+
+  nlohmann::json save() const override {
+    return {{"path", path_.text}, {"stage", stage_ != nullptr ? stage_->chapter : ""}};
+  }
+
+  void restore(const Frame& /*frame*/, const nlohmann::json& saved) override {
+    const course::ExerciseStage* stage = course::exercise_stage_of(saved.value("stage", ""));
+    if (stage_ != nullptr && stage != nullptr) stage_ = stage;
+    set_path(saved.value("path", ""));
+  }
 
   void draw(const Frame& frame) override {
     const Ui& ui = frame.ui;

@@ -9,6 +9,7 @@
 #include "gui/pages/mock_view.h"
 #include "gui/pages/practice_view.h"
 #include "gui/panels/panel.h"
+#include "gui/resume/saved_json.h"
 #include "gui/widgets/button_row.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/flow.h"
@@ -53,6 +54,16 @@ std::string plain_text(const std::string& markdown) {
 class InterviewPage final : public TabContent {
  public:
   std::optional<float> width_em() const override { return mock_.rounds() ? mock_.rounds()->width_em() : std::nullopt; }
+
+  nlohmann::json save() const override {
+    return {{"section", section_}, {"practice", practice_.save()}, {"mock", mock_.save()}};
+  }
+
+  void restore(const Frame& frame, const nlohmann::json& saved) override {
+    section_ = kSections[resume::index_at(saved, "section", kSections.size()).value_or(0)].section;
+    resume::read_part(saved, "practice", [&](const nlohmann::json& part) { practice_.restore(part); });
+    resume::read_part(saved, "mock", [&](const nlohmann::json& part) { mock_.restore(frame, part); });
+  }
 
   void draw(const Frame& frame) override {
     if (mock_.rounds() == nullptr) scroll_with_keys(frame.ui, frame.presses);
@@ -154,6 +165,7 @@ class InterviewPage final : public TabContent {
     tell_left("gui.plan_cards_left", plan.cards_left);
     tell_left("gui.plan_lessons_left", plan.lessons_left);
     for (const course::PlannedDay& day : plan.days) draw_planned(frame, day);
+    if (plan.goes_on) paragraph(ui, frame.say("gui.plan_horizon", {std::to_string(plan.days.size())}), kDimText);
   }
 
   static void draw_planned(const Frame& frame, const course::PlannedDay& day) {

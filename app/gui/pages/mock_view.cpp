@@ -7,7 +7,9 @@
 
 #include "gui/model/commands/study.h"
 #include "gui/pages/card_view.h"
+#include "gui/resume/saved_json.h"
 #include "gui/widgets/button_row.h"
+#include "gui/widgets/controls.h"
 #include "gui/widgets/flow.h"
 #include "gui/widgets/prose_view.h"
 
@@ -46,6 +48,22 @@ void draw_result(const Frame& frame, const course::Asked& asked) {
 
 }  // namespace
 
+nlohmann::json MockView::save() const {
+  nlohmann::json saved = {{"left_out", left_out_},
+                          {"minutes", minutes_},
+                          {"design_problem", problem_ == course::FinalProblem::kDesign}};
+  if (rounds_) saved["interview"] = rounds_->save();
+  return saved;
+}
+
+void MockView::restore(const Frame& frame, const nlohmann::json& saved) {
+  left_out_ = saved.value("left_out", left_out_);
+  const int32_t minutes = saved.value("minutes", 0);
+  if (std::count(std::begin(kMinutes), std::end(kMinutes), minutes) > 0) minutes_ = minutes;
+  if (saved.value("design_problem", false)) problem_ = course::FinalProblem::kDesign;
+  if (saved.contains("interview")) rounds_.emplace(frame, saved.at("interview"));
+}
+
 void MockView::draw_setup(const Frame& frame) {
   const Ui& ui = frame.ui;
   paragraph(ui, frame.word(frame.view.follows_routes ? "interview.about" : "gui.mock_about"), kDimText);
@@ -76,11 +94,33 @@ void MockView::draw_setup(const Frame& frame) {
   }
   if (frame.view.follows_routes) draw_problem_choice(frame);
   gap(ui, 1.2f);
-  ButtonRow row(frame.ui, frame.presses);
   const bool any = std::any_of(topics.begin(), topics.end(),
                                [&](const course::Topic& topic) { return left_out_.count(topic.id) == 0; });
-  if (row.add({.id = "mock/start", .text = frame.words("gui.start_cards"), .enabled = any, .primary = true}, "enter"))
-    begin(frame);
+  const ButtonSpec start = {.id = "mock/start", .text = frame.words("gui.start_cards"), .enabled = any, .primary = true};
+  if (ButtonRow(frame.ui, frame.presses).add(start, "enter")) begin(frame);
+  draw_earlier(frame);
+}
+
+/// Newest first. A row opens that interview's report.
+void MockView::draw_earlier(const Frame& frame) {
+  const auto& records = frame.learner.progress().mock_interviews;
+  if (records.empty()) return;
+  heading(frame.ui, frame.word("interview.earlier"));
+  size_t number = records.size();
+  for (auto record = records.rbegin(); record != records.rend(); ++record) {
+    size_t points = 0;
+    size_t missed = 0;
+    for (const course::ReportItem& item : course::interview_report(frame.shelf, *record)) {
+      points += item.points;
+      missed += item.missed.size();
+    }
+    const RowSpec spec = {.id = "mock/earlier/" + std::to_string(number--),
+                          .text = course::date_of(record->day),
+                          .note = i18n::tr(frame.ui.language, "interview.total", points - missed, points)};
+    if (!row(frame.ui, spec)) continue;
+    rounds_.emplace(course::InterviewRounds(frame.shelf, {*record}));
+    ImGui::SetScrollY(0);
+  }
 }
 
 void MockView::draw_problem_choice(const Frame& frame) {
@@ -101,7 +141,8 @@ void MockView::begin(const Frame& frame) {
   }
   const TimeUs time = minutes_ * 60 * kSecond;
   if (frame.view.follows_routes) {
-    const course::InterviewSetup setup = {chosen, time, problem_, frame.view.chance + started_++};
+    const course::InterviewSetup setup = {chosen, time, problem_, frame.view.chance + started_++,
+                                          frame.learner.today()};
     rounds_.emplace(course::InterviewRounds(frame.shelf, frame.learner.progress(), setup));
   } else {
     interview_.emplace(course::interview_cards(frame.shelf.topics, chosen, frame.learner.progress()), time);

@@ -26,7 +26,11 @@ class MockView {
   /// Which topics, how long, and the way in.
   void draw_setup(const Frame& frame);
 
+  nlohmann::json save() const;
+  void restore(const Frame& frame, const nlohmann::json& saved);
+
  private:
+  void draw_earlier(const Frame& frame);
   void begin(const Frame& frame);
   void draw_problem_choice(const Frame& frame);
   void draw_clock(const Frame& frame);

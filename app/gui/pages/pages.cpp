@@ -1,5 +1,8 @@
 #include "gui/pages/pages.h"
 
+#include <cctype>
+#include <string_view>
+
 #include "i18n/messages.h"
 
 namespace lockstep::gui {
@@ -11,6 +14,27 @@ std::span<const PageSpec> all_pages() {
 #undef LOCKSTEP_PAGE
   };
   return kPages;
+}
+
+std::string page_name(Page page) {
+  std::string_view enumerator = "k";
+#define LOCKSTEP_PAGE(one, ...) \
+  if (page == Page::one) enumerator = #one;
+#include "gui/pages/page_list.inc"
+#undef LOCKSTEP_PAGE
+  std::string name;
+  for (const char letter : enumerator.substr(1)) {
+    if (std::isupper(letter) != 0 && !name.empty()) name += '-';
+    name += static_cast<char>(std::tolower(letter));
+  }
+  return name;
+}
+
+Page page_named(const std::string& name) {
+  for (const PageSpec& spec : all_pages()) {
+    if (page_name(spec.page) == name) return spec.page;
+  }
+  return Page::kNone;
 }
 
 i18n::Key name_of(Page page) {

@@ -3,6 +3,7 @@
 
 #include <memory>
 #include <span>
+#include <string>
 
 #include "gui/panels/panel.h"
 
@@ -18,5 +19,10 @@ struct PageSpec {
 
 /// In sidebar order.
 std::span<const PageSpec> all_pages();
+
+/// For links and saved files: the enumerator in lower case, such as "interview". Empty for Page::kNone.
+std::string page_name(Page page);
+/// Page::kNone if there is no such page.
+Page page_named(const std::string& name);
 
 }  // namespace lockstep::gui

@@ -5,6 +5,7 @@
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/study.h"
 #include "gui/pages/card_view.h"
+#include "gui/resume/saved_json.h"
 #include "gui/widgets/button_row.h"
 #include "gui/widgets/flow.h"
 
@@ -27,6 +28,18 @@ void PracticeView::begin(std::vector<std::string> cards) {
   *this = {};
   cards_ = std::move(cards);
   ImGui::SetScrollY(0);
+}
+
+nlohmann::json PracticeView::save() const {
+  return {{"cards", cards_}, {"at", at_}, {"open", open_}, {"said", said_}, {"complete", complete_}};
+}
+
+void PracticeView::restore(const nlohmann::json& saved) {
+  cards_ = resume::strings_at(saved, "cards");
+  at_ = resume::index_at(saved, "at", cards_.size() + 1).value_or(0);
+  complete_ = resume::index_at(saved, "complete", at_ + 1).value_or(0);
+  open_ = saved.value("open", false);
+  said_ = saved.value("said", std::vector<bool>());
 }
 
 void PracticeView::next() {

@@ -15,6 +15,8 @@ class PracticeView {
   /// False: there is nothing to draw.
   bool running() const { return !cards_.empty(); }
   void draw(const Frame& frame);
+  nlohmann::json save() const;
+  void restore(const nlohmann::json& saved);
 
  private:
   void draw_hidden(const Frame& frame);

@@ -1,5 +1,6 @@
 // A page: what is read rather than watched, over stage, timeline and tabs.
 #include <map>
+#include <utility>
 
 #include "gui/model/commands/navigation.h"
 #include "gui/model/home.h"
@@ -7,6 +8,8 @@
 #include "gui/pages/pages.h"
 #include "gui/panels/panel.h"
 #include "gui/path/titles.h"
+#include "gui/resume/resume_file.h"
+#include "gui/resume/saved_json.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/pane.h"
 #include "i18n/messages.h"
@@ -29,19 +32,31 @@ class PagePanel final : public Panel {
     const Page page = frame.view.page;
     if (page == Page::kNone) return;
     const Ui& ui = frame.ui;
+    Entry& entry = pages_.at(page);
+    const std::string part = resume::kPagePartPrefix + page_name(page);
+    float scroll_em = 0;
+    if (!std::exchange(entry.restored, true)) {
+      resume::read_part(frame.view.saved, part, [&](const nlohmann::json& saved) {
+        entry.content->restore(frame, saved);
+        scroll_em = saved.value("scroll_em", 0.0F);
+      });
+    }
     const Pane pane(ui, {.id = "page", .rect = rect, .role = scene::Role::kPanel, .over = true});
     const float high = ui.em(3);
     const course::Chapter* chapter = page == Page::kChapter ? select_chapter(frame) : nullptr;
     draw_head(frame, {rect.x, rect.y, rect.w, high});
     // Each chapter keeps its own scroll position.
     const std::string id = chapter != nullptr ? chapter->id : "page content " + std::to_string(static_cast<int>(page));
-    const float width_em = pages_.at(page).content->width_em().value_or(pages_.at(page).width_em);
+    const float width_em = entry.content->width_em().value_or(entry.width_em);
     const Scroll scroll(id.c_str(), {rect.x + 1, rect.y + high, rect.w - 2, rect.h - high - 1},
                         scene::Size{margin_of(ui, rect.w, width_em), 0});
+    if (scroll_em > 0 && !frame.view.sought.fresh) ImGui::SetScrollY(std::round(ui.em(scroll_em)));
     Frame own = frame;
     if (frame.view.searching || frame.view.help) own.presses.clear();  // They are for what lies over the page.
     if (frame.view.contents.focused || frame.view.taking) own.presses.clear();
-    pages_.at(page).content->draw(own);
+    entry.content->draw(own);
+    nlohmann::json& saved = frame.view.saved[part] = entry.content->save();
+    if (chapter == nullptr) saved["scroll_em"] = ImGui::GetScrollY() / ui.px;  // A chapter's place is progress.
     frame.view.sought.fresh = frame.view.sought.overview = false;
     gap(ui, 2);
   }
@@ -73,6 +88,7 @@ class PagePanel final : public Panel {
   struct Entry {
     std::unique_ptr<TabContent> content;
     float width_em;
+    bool restored = false;
   };
   std::map<Page, Entry> pages_;
 };

@@ -83,6 +83,10 @@ class TabContent {
   virtual void draw(const Frame& frame) = 0;
   /// Of a page that needs another width than it is registered with.
   virtual std::optional<float> width_em() const { return std::nullopt; }
+  /// What a page needs to look the same after a restart. Saved state refers to the course by id.
+  virtual nlohmann::json save() const { return nlohmann::json::object(); }
+  /// Called before the page is first drawn. The course may have changed, and `saved` may hold anything.
+  virtual void restore(const Frame& /*frame*/, const nlohmann::json& /*saved*/) {}
 };
 
 #define LOCKSTEP_TAB(enumerator, number, factory, ...) std::unique_ptr<TabContent> factory();

@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "gui/resume/saved_json.h"
 #include "gui/review/listing_view.h"
 #include "gui/review/review_commands.h"
 #include "gui/widgets/choice_box.h"
@@ -24,6 +25,21 @@ void draw_review_verdict(const Frame& frame, bool right, const std::string& deta
 
 ReviewView::ReviewView(const course::Lesson& lesson, course::Review review)
     : id_(lesson.id), file_(lesson.file), title_(lesson.title), review_(std::move(review)) {}
+
+nlohmann::json ReviewView::save() const {
+  return {{"review", id_},
+          {"line", resume::or_null(answers_.line)},
+          {"fix", resume::or_null(answers_.fix)},
+          {"selected_line", selected_line_},
+          {"selected_fix", resume::or_null(shown_fix_)}};
+}
+
+void ReviewView::restore(const nlohmann::json& saved) {
+  const size_t lines = review_.code.size() + 1;
+  answers_ = {resume::index_at(saved, "line", lines), resume::index_at(saved, "fix", review_.fixes.size())};
+  selected_line_ = resume::index_at(saved, "selected_line", lines).value_or(0);
+  shown_fix_ = resume::index_at(saved, "selected_fix", review_.fixes.size());
+}
 
 void ReviewView::draw(const Frame& page_frame, const AddButtons& add_buttons) {
   Frame frame = page_frame;

@@ -24,6 +24,9 @@ class ReviewView {
   const course::ReviewAnswers& answers() const { return answers_; }
   bool is_complete() const { return answers_.is_complete(review_); }
 
+  nlohmann::json save() const;
+  void restore(const nlohmann::json& saved);
+
   /// Also scrolls the page. `add_buttons` adds the caller's buttons after this view's own.
   void draw(const Frame& page_frame, const AddButtons& add_buttons);
 

@@ -17,6 +17,13 @@ class ReviewsPage final : public TabContent {
  public:
   std::optional<float> width_em() const override { return open_ ? std::optional(kReviewWidthEm) : std::nullopt; }
 
+  nlohmann::json save() const override { return open_ ? open_->save() : nlohmann::json::object(); }
+
+  void restore(const Frame& frame, const nlohmann::json& saved) override {
+    const course::Lesson* lesson = find_review(frame, saved.value("review", ""));
+    if (lesson != nullptr && lesson->review) open_.emplace(*lesson, *lesson->review).restore(saved);
+  }
+
   void draw(const Frame& frame) override {
     gap(frame.ui, 0.8F);
     if (frame.view.sought.overview) open_.reset();
@@ -32,12 +39,15 @@ class ReviewsPage final : public TabContent {
 
  private:
   /// An open file takes precedence, since it may be the user's own.
-  void open_sought(const Frame& frame) {
-    const std::string& id = frame.view.sought.id;
-    frame.view.clock_s = 0;
-    if (is_review(frame.document) && frame.document.id() == id) return open(*frame.document.lesson());
+  static const course::Lesson* find_review(const Frame& frame, const std::string& id) {
+    if (is_review(frame.document) && frame.document.id() == id) return frame.document.lesson();
     const size_t index = course::index_of(frame.shelf.reviews, id);
-    if (index < frame.shelf.reviews.size()) open(frame.shelf.reviews[index]);
+    return index < frame.shelf.reviews.size() ? &frame.shelf.reviews[index] : nullptr;
+  }
+
+  void open_sought(const Frame& frame) {
+    frame.view.clock_s = 0;
+    if (const course::Lesson* lesson = find_review(frame, frame.view.sought.id)) open(*lesson);
   }
 
   void open(const course::Lesson& lesson) {

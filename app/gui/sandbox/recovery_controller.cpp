@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "gui/controllers/controller.h"
+#include "gui/resume/saved_json.h"
 #include "gui/sandbox/sandbox.h"
 #include "platform/output.h"
 
@@ -13,7 +14,7 @@ class RecoveryController final : public Controller {
  public:
   explicit RecoveryController(Workspace& workspace) : Controller(workspace) {
     on<cmd::LoadSandbox>([this] {
-      if (!std::exchange(announced_, true) && path_exists(first_path()))
+      if (!std::exchange(announced_, true) && path_exists(first_path()) && copy_.path != first_path())
         notify("sandbox.recovered", file_name_of(first_path()));
     });
   }
@@ -31,6 +32,18 @@ class RecoveryController final : public Controller {
     } else if (!copy_.path.empty()) {
       if (const auto problem = delete_own_file(std::exchange(copy_, {}).path)) report(*problem);
     }
+  }
+
+  void save_state(nlohmann::json& /*screen*/) override {
+    view_.saved["autosave"] = copy_.path.empty() ? nlohmann::json() : nlohmann::json(copy_.path);
+  }
+
+  /// The restored sandbox keeps its copy, unless that has other edits than the sandbox.
+  void restore_state(const nlohmann::json& /*screen*/) override {
+    resume::read_part(view_.saved, "autosave", [&](const nlohmann::json& path) {
+      const ScenarioFile copy = {path.get<std::string>(), workspace_.models.get<Sandbox>().source};
+      if (!copy.content.is_null() && json_in_file(copy.path) == copy.content) copy_ = copy;
+    });
   }
 
  private:

@@ -10,6 +10,7 @@
 #include "gui/model/commands/faults.h"
 #include "gui/model/commands/live.h"
 #include "gui/model/exploration.h"
+#include "gui/resume/saved_json.h"
 #include "gui/sandbox/sandbox.h"
 #include "gui/sandbox/scenario_edits.h"
 #include "play/retelling.h"
@@ -72,7 +73,61 @@ class SandboxController final : public Controller {
     update_status();
   }
 
+  void save_state(nlohmann::json& screen) override {
+    if (sandbox_.source.is_null()) return;
+    if (status_.shown) screen["sandbox"] = true;
+    // Before quitting, the user has saved the changes or chosen to discard them.
+    const json& source = status_.may_quit ? sandbox_.saved.content : source_to_resume();
+    constexpr size_t kUndoStepsMax = 20;
+    const auto steps = static_cast<ptrdiff_t>(std::min(sandbox_.history.size(), kUndoStepsMax));
+    view_.saved["sandbox"] = {{"source", source},
+                              {"history", std::vector<json>(sandbox_.history.end() - steps, sandbox_.history.end())},
+                              {"file", sandbox_.saved.path},
+                              {"file_content", sandbox_.saved.content},
+                              {"section", sandbox_.section},
+                              {"client", resume::or_null(sandbox_.client)},
+                              {"auto_explore", sandbox_.auto_explore}};
+  }
+
+  void restore_state(const nlohmann::json& screen) override {
+    resume::read_part(view_.saved, "sandbox", [&](const json& saved) {
+      ScenarioFile file = {saved.value("file", ""), saved.at("file_content")};
+      json source = saved.at("source");
+      // Without unsaved changes, the file counts: it may have been edited elsewhere.
+      if (const json now = file.path.empty() ? json() : json_in_file(file.path);
+          source == file.content && now.is_object())
+        source = file.content = now;
+      if (source.is_null()) return;
+      const auto read = course::scenario_claims_from_json(source, file.path);
+      if (!read) return report(read.problems().front());
+      sandbox_ = {.source = source, .scenario = read.value().scenario, .saved = file};
+      sandbox_.history = saved.value("history", std::vector<json>());
+      sandbox_.client = resume::index_at(saved, "client", SIZE_MAX);
+      rebuild_form();
+      constexpr size_t kFormSections = static_cast<size_t>(FormSection::kScript) + 1;
+      sandbox_.section = static_cast<FormSection>(resume::index_at(saved, "section", kFormSections).value_or(0));
+      sandbox_.auto_explore = saved.value("auto_explore", false);
+      if (screen.contains("sandbox")) show_form();
+      update_status();
+    });
+  }
+
  private:
+  /// The source with the run's injected faults. Finding their script replays the run, so large runs are left out.
+  const json& source_to_resume() {
+    constexpr size_t kReplayedClientsMax = 100;
+    if (!status_.shown || !has_injected_faults(document()) || sandbox_.scenario.clients.size() > kReplayedClientsMax) {
+      with_faults_.reset();
+      return sandbox_.source;
+    }
+    const std::pair<int32_t, int64_t> run = {tape().branch(), tape().trace().size()};
+    if (!with_faults_ || (with_faults_->first != run && !view_.playback.playing)) {
+      const auto scripted = source_with_faults(document());
+      with_faults_ = {run, scripted ? scripted.value() : sandbox_.source};
+    }
+    return with_faults_->second;
+  }
+
   Exploration& exploration() { return workspace_.models.get<Exploration>(); }
 
   scenario::Text title() const {
@@ -165,19 +220,22 @@ class SandboxController final : public Controller {
     return std::nullopt;
   }
 
+  scenario::Result<json> source_with_faults(Document& played) const {
+    const auto scripted = play::retold(played.tape().run()->whole(), play::Delays::kExact);
+    if (!scripted) return scripted.problems();
+    json source = sandbox_.source;
+    const json values = scenario::scenario_to_json(scripted.value());
+    source["steps"] = values.at("steps");
+    if (scripted.value().time_max_us > sandbox_.scenario.time_max_us) source["time_max_ms"] = values.at("time_max_ms");
+    return source;
+  }
+
   /// Turns the run's injected faults into script steps. False if there are none or no script reproduces them.
   bool record_faults(Document& played) {
     if (!has_injected_faults(played)) return false;
-    const auto scripted = play::retold(played.tape().run()->whole(), play::Delays::kExact);
-    json source = sandbox_.source;
-    if (scripted) {
-      const json values = scenario::scenario_to_json(scripted.value());
-      source["steps"] = values.at("steps");
-      if (scripted.value().time_max_us > sandbox_.scenario.time_max_us)
-        source["time_max_ms"] = values.at("time_max_ms");
-    }
+    const auto scripted = source_with_faults(played);
     if (!sandbox_.scenario.steps.empty()) set_message(i18n::tr(view_.language, "sandbox.script_rewritten"));
-    const auto problem = scripted ? accept(source) : scripted.problems().front();
+    const auto problem = scripted ? accept(scripted.value()) : scripted.problems().front();
     if (problem) set_message(i18n::tr(view_.language, "sandbox.faults_not_kept", problem->message));
     return !problem;
   }
@@ -227,9 +285,12 @@ class SandboxController final : public Controller {
 
   void undo() {
     if (has_injected_faults(document()) || sandbox_.history.empty()) return workspace_.run(cmd::Undo{});
-    sandbox_.source = std::move(sandbox_.history.back());
+    json source = std::move(sandbox_.history.back());
     sandbox_.history.pop_back();
-    sandbox_.scenario = scenario::scenario_from_json(sandbox_.source, "", "").value();
+    const auto read = course::scenario_claims_from_json(source, "");  // It may come from the resume file.
+    if (!read) return report(read.problems().front());
+    sandbox_.source = std::move(source);
+    sandbox_.scenario = read.value().scenario;
     set_message({});
     after_edit();
   }
@@ -237,6 +298,7 @@ class SandboxController final : public Controller {
   Sandbox sandbox_;
   SandboxStatus status_;
   std::set<std::string> leading_bugs_;
+  std::optional<std::pair<std::pair<int32_t, int64_t>, json>> with_faults_;  ///< for a branch and its length
   bool allowed_faults_changed_ = false;
 };
 

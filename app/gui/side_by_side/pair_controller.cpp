@@ -35,6 +35,10 @@ class PairController final : public Controller {
     if (state_.pair) state_.pair->advance(std::min(seconds, kFrameSecondsMax) * std::exp2(view_.playback.speed));
   }
 
+  void before_draw() override {
+    if (view_.page != Page::kNone) state_ = {};  // The pair would cover the page.
+  }
+
   bool busy() const override { return state_.pair && state_.pair->playing(); }
 
  private:

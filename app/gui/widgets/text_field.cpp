@@ -146,7 +146,6 @@ void draw_input(const Ui& ui, const FieldSpec& spec, const Rect& box, Typed& typ
   ImGui::PopStyleVar();
   ImGui::PopFont();
 
-  ui.fonts.want(typed.text);
   ui.items.add({.id = spec.id, .rect = visible_part(box), .text = typed.text});
   if (const std::string missing = ui.fonts.missing(typed.text, ui.font(kBodyText)); !missing.empty()) {
     ui.items.draw({.text = typed.text, .rect = box, .sight = box, .missing = missing});

@@ -3,12 +3,12 @@
 #include <emscripten/val.h>
 
 #include <algorithm>
-#include <cctype>
 #include <filesystem>
-#include <string_view>
 
 #include "course/lesson/route.h"
+#include "gui/homework/homework.h"
 #include "gui/model/home.h"
+#include "gui/pages/pages.h"
 #include "gui/route/lesson_position.h"
 #include "gui/route/route_comparison.h"
 #include "gui/sandbox/sandbox.h"
@@ -17,19 +17,11 @@
 namespace lockstep::gui {
 namespace {
 
-std::string_view enumerator_of(Page page) {
-#define LOCKSTEP_PAGE(enumerator, ...) \
-  if (page == Page::enumerator) return #enumerator;
-#include "gui/pages/page_list.inc"
-#undef LOCKSTEP_PAGE
-  return "kNone";
-}
-
 std::string page_fragment(const View& view) {
   std::string item;
   if (const auto shown = view.page_items.find(view.page); shown != view.page_items.end()) item = shown->second;
   if (view.page == Page::kChapter) item = view.reading.chapter;
-  return "page=" + address_name(view.page) + (item.empty() ? "" : "&" + link_field("item", item));
+  return "page=" + page_name(view.page) + (item.empty() ? "" : "&" + link_field("item", item));
 }
 
 /// Empty if the document has no file.
@@ -78,15 +70,6 @@ std::string shown_moments(const App& app) {
   return moment(*sides->front().run, sides->front().variant) + " " + moment(*sides->back().run, sides->back().variant);
 }
 
-std::string address_name(Page page) {
-  std::string name;
-  for (const unsigned char letter : enumerator_of(page).substr(1)) {
-    if (std::isupper(letter) != 0 && !name.empty()) name += '-';
-    name += static_cast<char>(std::tolower(letter));
-  }
-  return name;
-}
-
 std::vector<size_t> linked_steps(const course::Lesson& lesson, std::optional<size_t> variant) {
   std::vector<size_t> steps = {0};
   for (size_t i = 1; i < lesson.beats.size(); ++i) {
@@ -98,13 +81,15 @@ std::vector<size_t> linked_steps(const course::Lesson& lesson, std::optional<siz
 Address Addresses::of_screen(const App& app) {
   const View& view = app.view();
   const Page page = view.presenter.on() ? Page::kNone : view.page;
-  if (page == kHomePage) return {"home", ""};
+  if (page == kHomePage || view.welcome) return {"home", ""};
   Address address = page == Page::kNone ? of_document(app) : Address{page_fragment(view), page_fragment(view)};
   if (address.fragment) *address.fragment += view.chinese() ? "&lang=zh" : "&lang=en";
   return address;
 }
 
 Address Addresses::of_document(const App& app) {
+  // The lesson's own link would open it outside the assignment, where answers do not count.
+  if (does_homework(app.models())) return {"homework item", "page=" + page_name(Page::kHomework)};
   if (app.sandbox().shown) {
     if (const nlohmann::json& source = app.models().get<Sandbox>().source; source != scenario_) {
       scenario_ = source;

@@ -41,9 +41,6 @@ std::string link_field(const std::string& name, const std::string& value);
 /// For automation: "lesson/variant/event" of each run on the screen, separated by spaces, as the book's figures have it.
 std::string shown_moments(const App& app);
 
-/// The enumerator in lower case: "interview" for Page::kInterview, "code-review" for Page::kCodeReview.
-std::string address_name(Page page);
-
 /// The indices of the steps that belong to a variant. Links number these, as the lesson tab does.
 std::vector<size_t> linked_steps(const course::Lesson& lesson, std::optional<size_t> variant);
 

@@ -1,19 +1,20 @@
-// The application as page.js sees it. This is the browser's counterpart of gui/open.cpp.
+// The application as page.js sees it. This is the browser's counterpart of the loop in gui/open.cpp.
 #include <emscripten/bind.h>
 #include <imgui_internal.h>
 
 #include <algorithm>
 #include <chrono>
-#include <filesystem>
+#include <stdexcept>
+#include <utility>
 
 #include "gui/application.h"
 #include "gui/backend/web/browser_input.h"
 #include "gui/backend/web/canvas.h"
 #include "gui/backend/web/link.h"
-#include "gui/bundled/trusted_reading.h"
 #include "gui/model/commands/presenter.h"
-#include "gui/model/current_settings.h"
-#include "platform/data_folder.h"
+#include "gui/startup/screen_report.h"
+#include "gui/startup/startup.h"
+#include "gui/startup/user_options.h"
 #include "platform/user.h"
 
 namespace lockstep::gui {
@@ -21,44 +22,28 @@ namespace {
 
 using emscripten::val;
 
-Remembered initial_settings() {
-  return read_remembered(window_file())
-      .value_or(Remembered{.language = locale_language().value_or(trace::Language::kZh)});
+GuiOptions browser_options(scene::Size size) {
+  GuiOptions options = startup::with_user_data({.language = locale_language().value_or(trace::Language::kZh)});
+  options.size = size;
+  options.seed = std::chrono::system_clock::now().time_since_epoch().count();
+  i18n::set_diagnostic_language(options.language);
+  return options;
 }
 
 class BrowserApp {
  public:
   /// The size is in CSS pixels.
-  BrowserApp(float width, float height)
-      : app_({.language = saved_.language,
-              .theme = saved_.theme,
-              .font_px = saved_.font_px,
-              .size = {width, height},
-              .recent = saved_.recent,
-              .progress = progress_file(),
-              .today = today,
-              .panels = saved_.panels}) {
-    i18n::set_diagnostic_language(saved_.language);
-  }
+  BrowserApp(float width, float height) : session_(browser_options({width, height})), size_{width, height} {}
 
   /// The home page does not need a lesson, so its first frame can come before resume().
-  void preview_home() {
-    app_.open_empty_run();
-    app_.start_for_user();
-    app_.view().page = kHomePage;
-  }
+  void preview_home() { session_.preview_home(); }
 
-  /// Opens the lesson of the last visit. Call it once, before any input or link.
+  /// Returns to where the last visit ended. Call it once, before any input or link.
   void resume() {
+    if (const auto problems = session_.open(); !problems.empty())
+      throw std::runtime_error(scenario::describe(problems.front()));
+    session_.begin(display());
     resumed_ = true;
-    const bool reopened = reopen(saved_.file);
-    if (!reopened) reopen("");  // An uploaded file does not survive a reload.
-    app_.learner().keep();
-    app_.start_for_user();
-    if (reopened && (saved_.part > 0 || !saved_.variant.empty()))
-      app_.turn_to(saved_.variant, std::max(0, saved_.part));
-    app_.view().chance = std::chrono::system_clock::now().time_since_epoch().count();
-    app_.view().welcome = true;
   }
 
   /// `scale`: canvas pixels per CSS pixel.
@@ -81,9 +66,9 @@ class BrowserApp {
     app_.frame(input.events(), size_, seconds);
     ImGui::Render();
     paint_canvas(app_.palette());
-    if (--settling_ > 0 || app_.moving() || app_.fonts().stale()) return 0;
-    save_settings();
-    return app_.rest_seconds();
+    const bool busy = --settling_ > 0 || app_.moving() || app_.fonts().stale();
+    if (resumed_) session_.save(display(), busy ? Moment::kBusy : Moment::kIdle, seconds);
+    return busy ? 0 : app_.rest_seconds();
   }
 
   /// Reads the course for a few milliseconds. False once all of it has been read.
@@ -96,11 +81,9 @@ class BrowserApp {
   }
   bool has_notice() const { return !app_.view().notice.empty(); }
 
+  /// The page is about to be closed, reloaded or hidden.
   void save_settings() {
-    if (!resumed_ || app_.view().presenter.on()) return;
-    const Remembered settings = current_settings(app_.view(), app_.document(), scale_);
-    if (std::exchange(saved_, settings) == settings) return;
-    static_cast<void>(write_remembered(window_file(), settings));  // files.js reports a failure.
+    if (resumed_) session_.save(display(), Moment::kClosing);
   }
 
   /// What the page mirrors outside the canvas.
@@ -123,6 +106,9 @@ class BrowserApp {
   }
 
   std::string follow(const std::string& fragment, bool revisit) {
+    // After a reload, the restored screen has more than its link says, such as the homework that a lesson belongs to.
+    const bool first = !std::exchange(has_followed_, true);
+    if (first && !fragment.empty() && addresses_.of_screen(app_).fragment == fragment) return {};
     return follow_link(app_, addresses_, fragment, revisit);
   }
 
@@ -150,18 +136,17 @@ class BrowserApp {
     return items;
   }
   bool shows(const std::string& text) { return app_.items().on_screen(text); }
+  std::string screen() { return startup::screen_report(app_); }
   std::string moments() const { return shown_moments(app_); }
   std::string illegible() { return app_.items().illegible(); }
 
  private:
-  /// An empty name is the first lesson.
-  bool reopen(const std::string& file) {
-    const auto open = [&] { return app_.open(file).empty(); };
-    return file.empty() || file.starts_with(platform::data_folder() + "/") ? read_trusted(open) : open();
-  }
+  using Moment = startup::Startup::Moment;
 
-  Remembered saved_ = initial_settings();
-  App app_;
+  startup::Display display() const { return {size_, scale_}; }
+
+  startup::Startup session_;
+  App& app_ = session_.app();
   Addresses addresses_;
   const Learner& learner_ = app_.learner();
   Offscreen notes_{*ImGui::GetIO().Fonts};
@@ -169,6 +154,7 @@ class BrowserApp {
   float scale_ = 1;
   int settling_ = 0;
   bool resumed_ = false;
+  bool has_followed_ = false;
 };
 
 }  // namespace
@@ -191,6 +177,7 @@ EMSCRIPTEN_BINDINGS(app) {
       .function("stopPresenting", &BrowserApp::stop_presenting)
       .function("items", &BrowserApp::items)
       .function("shows", &BrowserApp::shows)
+      .function("screen", &BrowserApp::screen)
       .function("moments", &BrowserApp::moments)
       .function("illegible", &BrowserApp::illegible);
 }

@@ -91,7 +91,7 @@ class LinkOpener {
     const std::string& item = fields_["item"];
     std::string known;
     for (const PageSpec& spec : all_pages()) {
-      const std::string name = address_name(spec.page);
+      const std::string name = page_name(spec.page);
       known += (known.empty() ? "" : ", ") + name;
       if (in_capitals(name) != in_capitals(fields_["page"])) continue;
       if (!may_have_item(spec.page, item)) return message("web.link.item", name, item);
@@ -287,7 +287,8 @@ std::string follow_link(App& app, Addresses& addresses, const std::string& fragm
     return {};
   }
   // Back from a page returns to the run as it was left, with its injected faults and answers.
-  if (const auto open = addresses.of_document(app).fragment; revisit && open && fields_of(*open) == fields) {
+  if (const auto open = addresses.of_document(app).fragment;
+      revisit && !fields.contains("page") && open && fields_of(*open) == fields) {
     opener.uncover();
     return {};
   }

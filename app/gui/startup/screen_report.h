@@ -1,0 +1,13 @@
+// What is on the screen, as JSON, for tests that start the program as a user does. See docs/testing.md.
+#pragma once
+
+#include <string>
+
+#include "gui/application.h"
+
+namespace lockstep::gui::startup {
+
+/// The title, the texts and the visible items of the last frame. Items must have been recorded in it.
+std::string screen_report(App& app);
+
+}  // namespace lockstep::gui::startup
