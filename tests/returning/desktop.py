@@ -1,0 +1,141 @@
+"""A user at the real window: starts the program under a window manager, presses real keys, and reads the screen."""
+
+import functools
+import json
+import os
+import subprocess
+import sys
+import time
+from pathlib import Path
+
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "compat"))
+from program import TIMEOUT_SECONDS, Program, wait_for  # noqa: E402
+
+# Keys have the names that browsers use.
+X_KEYS = {"Enter": "Return", "Backspace": "BackSpace", "PageUp": "Prior", "PageDown": "Next", "ArrowUp": "Up",
+          "ArrowDown": "Down", "ArrowLeft": "Left", "ArrowRight": "Right", " ": "space"}
+
+
+@functools.cache
+def faketime_library():
+    return subprocess.check_output(["faketime", "-m", "-f", "+0", "printenv", "LD_PRELOAD"], encoding="utf-8").strip()
+
+
+class Screen:
+    """One frame, as the program reports it."""
+
+    def __init__(self, report):
+        self.__dict__.update(json.loads(report))
+
+    def shows(self, text):
+        return text in self.items or any(text in shown for shown in self.texts)
+
+    def enabled(self, prefix):
+        return sorted(name for name, item in self.items.items() if name.startswith(prefix) and item["enabled"])
+
+
+class User:
+    """What a user does in the same way on the desktop and in a browser."""
+
+    def see(self, text):
+        """Waits until the text or the item is on the screen."""
+        deadline = time.monotonic() + TIMEOUT_SECONDS
+        while not (screen := self.look()).shows(text):
+            assert time.monotonic() < deadline, f"{text} is not on the screen: {list(screen.items)} {screen.texts}"
+            time.sleep(0.2)
+        return screen
+
+    def settle(self):
+        """Waits until nothing moves. Enter finishes the motion of a lesson's step."""
+        while (screen := self.look()).moving:
+            if screen.playing and screen.enabled("lesson/"):
+                self.press("Enter")
+        return screen
+
+
+class Desktop(Program, User):
+    """The profile is fresh, and lasts until the context ends."""
+
+    def __init__(self, size="1366x768"):
+        super().__init__()
+        self.environment.update(LANG="C.UTF-8", LP_NUM_THREADS="1")
+        self.environment.update({name: os.environ[name] for name in ("JAVA_HOME", "ZOOKEEPER_HOME")
+                                 if name in os.environ})
+        server = self.start(f"-displayfd 1 -screen 0 {size}x24 -nolisten tcp -noreset", executable="Xvfb")
+        self.environment["DISPLAY"] = ":" + server.stdout.readline().strip()
+        self.start("--sm-disable --startup echo", executable="openbox").stdout.readline()
+        self.report = self.home / "screen-report.json"
+        self.environment["LOCKSTEP_SCREEN_FILE"] = str(self.report)
+        self.process = None
+        self.window = None
+
+    def xdotool(self, *arguments):
+        return subprocess.run(["xdotool", *map(str, arguments)], env=self.environment, stdout=subprocess.PIPE,
+                              stderr=subprocess.DEVNULL, encoding="utf-8", timeout=TIMEOUT_SECONDS).stdout.strip()
+
+    def launch(self, arguments="", days=0):
+        """Starts the program with the clock this many days ahead, and waits until its window has the keyboard."""
+        usual = self.environment
+        if days:
+            self.environment = {**usual, "LD_PRELOAD": faketime_library(), "FAKETIME": f"{days:+}d",
+                                "FAKETIME_DONT_FAKE_MONOTONIC": "1", "NO_FAKE_STAT": "1"}
+        self.process = self.start(arguments)
+        self.environment = usual
+
+        def focused():
+            assert self.process.poll() is None, f"lockstep {arguments} ended with {self.process.returncode}"
+            window, _, title = self.xdotool("getactivewindow", "getwindowfocus", "getwindowname").rpartition("\n")
+            return "Lockstep" in title and (window or self.xdotool("getwindowfocus"))
+        self.window = wait_for("the window", focused)
+        return self.process
+
+    def close_window(self):
+        """Asks the window manager to close it. Returns the exit code."""
+        self.press("alt+F4")
+        return self.ended()
+
+    def kill(self):
+        self.process.kill()
+        self.ended()
+
+    def ended(self):
+        code = self.process.wait(TIMEOUT_SECONDS)
+        wait_for("the window to go", lambda: "Lockstep" not in self.xdotool("getwindowfocus", "getwindowname"))
+        return code
+
+    def press(self, *chords):
+        names = ["+".join(X_KEYS.get(key, key) for key in chord.split("+")) for chord in chords]
+        self.xdotool("key", "--delay", 10, *names)  # GLFW discards a repeated key press that has the same timestamp.
+
+    def type(self, text):
+        self.xdotool("type", "--delay", 10, text)
+
+    def click(self, name):
+        item = self.see(name).items[name]
+        self.xdotool("mousemove", "--window", self.window, round(item["x"]), round(item["y"]), "click", 1)
+        self.look()  # The window asks where the pointer is when it handles the click.
+        self.xdotool("mousemove", 0, 0)  # Otherwise a tooltip may appear.
+
+    def look(self):
+        """The screen after all earlier input."""
+        self.report.unlink(missing_ok=True)
+        self.press("F12")
+        deadline = time.monotonic() + TIMEOUT_SECONDS
+        while not self.report.exists():
+            assert self.process.poll() is None, f"the program ended with {self.process.returncode}"
+            assert time.monotonic() < deadline, "the window does not respond"
+            time.sleep(0.005)
+        return Screen(self.report.read_text(encoding="utf-8"))
+
+    def open_file(self, path):
+        self.press("ctrl+o")
+        self.see("dialog/open")
+        self.press("ctrl+a")
+        self.type(str(path))
+        self.press("Enter")
+
+    def results(self):
+        """The saved progress and homework."""
+        folder = self.home / ".local/share/lockstep"
+        files = [*folder.glob("progress.json"), *folder.glob("homework/*/*.json")]
+        return {str(file.relative_to(folder)): json.loads(file.read_text(encoding="utf-8")) for file in files}
