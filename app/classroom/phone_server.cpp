@@ -33,6 +33,8 @@ constexpr size_t kFreeThreads = 20;
 /// A refusal is delayed, which slows a flood down at no cost in CPU time.
 constexpr auto kRefusalDelay = std::chrono::milliseconds(500);
 constexpr size_t kDelayedRefusalsMax = 64;
+constexpr std::string_view kWordAlphabet = "abcdefghjkmnpqrstuvwxyz23456789";  // without letters that look alike
+constexpr int kWordLength = 6;
 
 std::string random_text(std::string_view alphabet, int length) {
   std::random_device random;
@@ -88,6 +90,10 @@ std::optional<size_t> index_member(const json& body, const char* name) {
 }
 
 std::string new_participant_key() { return random_text("abcdefghijklmnopqrstuvwxyz234567", 19); }
+
+bool is_link_word(const std::string& text) {
+  return text.size() == kWordLength && text.find_first_not_of(kWordAlphabet) == std::string::npos;
+}
 
 class LoopbackServer : public httplib::Server {
  public:
@@ -204,7 +210,7 @@ scenario::Result<std::unique_ptr<PhoneServer>> PhoneServer::open(std::unique_ptr
   State& state = *opened->state_;
   state.activity = std::move(activity);
   state.page = filled_page(std::move(page.value()), options.mode);
-  const std::string word = random_text("abcdefghjkmnpqrstuvwxyz23456789", 6);  // without letters that look alike
+  const std::string word = options.word.empty() ? random_text(kWordAlphabet, kWordLength) : options.word;
   state.serve(word, options.participants_max);
   const uint16_t http_port = state.server.bind_to_loopback();
   live::RelayOptions front = {.host = options.address, .port = options.port, .connections_max = 2000};
@@ -227,6 +233,8 @@ scenario::Result<std::unique_ptr<PhoneServer>> PhoneServer::open(std::unique_ptr
   state.front_thread = std::thread([&state] { state.io.run(); });
   return opened;
 }
+
+uint16_t PhoneServer::port() const { return state_->front->port(); }
 
 PhoneServer::~PhoneServer() {
   if (!state_->thread.joinable()) return;

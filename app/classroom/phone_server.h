@@ -42,6 +42,8 @@ std::optional<size_t> index_member(const nlohmann::json& body, const char* name)
 
 /// 95 random bits that identify a participant.
 std::string new_participant_key();
+/// True if the text can be the WORD of a link.
+bool is_link_word(const std::string& text);
 
 /// What phones take part in. Called from many threads.
 class PhoneActivity {
@@ -55,7 +57,7 @@ class PhoneActivity {
   virtual PhoneReply vote(const nlohmann::json& body) = 0;
   /// Routes a connection that starts with a line of JSON instead of HTTP.
   virtual live::Route route_guest(std::string& /*bytes*/) const { return {live::Route::State::kRefused}; }
-  /// From now on, every view() returns at once and says that the class has ended.
+  /// The server is stopping. From now on, every view() returns at once and says whether the class has ended.
   virtual void end() = 0;
 };
 
@@ -64,6 +66,7 @@ struct PhoneServerOptions {
   uint16_t port = 0;                  ///< 0: any that is free
   std::string mode = {};              ///< tells the page what it is for: "queue" or "vote"
   size_t participants_max = 0;
+  std::string word = {};  ///< of an earlier link; empty: a new one
 };
 
 class PhoneServer {
@@ -76,6 +79,8 @@ class PhoneServer {
 
   /// "http://192.168.1.5:8080/k7fq3m"
   const std::string& link() const { return link_; }
+  uint16_t port() const;
+  std::string word() const { return link_.substr(link_.rfind('/') + 1); }
 
  private:
   struct State;

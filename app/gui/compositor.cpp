@@ -26,6 +26,7 @@ constexpr double kTooltipSeconds = 0.45;
 bool is_shown(const Panel& panel, const View& view) {
   if (view.joined != nullptr && std::string_view(panel.id()) != "join") return false;
   if (std::string_view(panel.id()) == "notice") return true;
+  if (view.presenter.overview) return std::string_view(panel.id()) == "overview";
   const Place place = panel.place();
   if (place == Place::kVote) return view.presenter.on() && view.presenter.vote_panel;
   if (view.page == kHomePage) return place == Place::kTop || place == Place::kPage || place == Place::kOver;

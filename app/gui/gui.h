@@ -19,6 +19,10 @@ class ClassRun;
 class Joined;
 }  // namespace lockstep::live
 
+namespace lockstep::lecture {
+class LectureStore;
+}
+
 namespace lockstep::voting {
 class VoteSession;
 }
@@ -55,6 +59,7 @@ struct GuiOptions {
   uint64_t seed = 1;         ///< for View::chance
   bool loads_in_stages = false;  ///< the first frame does not wait for the whole course (App::load_course())
   bool version_1_layout = false;  ///< only for drive scripts of version 1
+  std::shared_ptr<lockstep::lecture::LectureStore> saved_lecture = {};  ///< resumes and saves what is presented
 };
 
 /// The font size that suits a window of this size.

@@ -5,15 +5,15 @@
 #include <array>
 #include <cerrno>
 #include <ctime>
-#include <map>
+#include <filesystem>
 #include <nlohmann/json.hpp>
 #include <system_error>
-#include <tuple>
 
 #include "base/csv.h"
 #include "classroom/phone_server.h"
 #include "i18n/messages.h"
 #include "live/system/environment.h"
+#include "platform/output.h"
 #include "platform/system.h"
 
 namespace lockstep::voting {
@@ -32,78 +32,53 @@ std::string utc_now() {
 
 std::string log_line(const json& record) { return record.dump(-1, ' ', false, json::error_handler_t::replace); }
 
-/// The records of a log, numbered as in the file.
-class LogReader {
- public:
-  /// False if the record is invalid.
-  bool read(const json& record) {
-    const std::string kind = string_member(record, "kind");
-    const size_t number = index_member(record, "question").value_or(0);
-    if (kind == "question") return number > 0 && read_question(record, questions_[number]);
-    const auto question = questions_.find(number);
-    const size_t option = index_member(record, "option").value_or(0);
-    if (question == questions_.end() || option == 0 || option > question->second.options.size()) return false;
-    if (kind == "answer") {
-      question->second.answer = option;
-      return true;
-    }
-    const size_t round = index_member(record, "round").value_or(0);
-    const size_t participant = index_member(record, "participant").value_or(0);
-    votes_[{number, round, participant}] = {string_member(record, "name"), string_member(record, "time"), option};
-    return kind == "vote" && round > 0 && participant > 0;
+bool read_question(const json& record, LogRecords::Asked& question) {
+  const auto options = record.find("options");
+  if (!question.options.empty() || options == record.end() || !options->is_array()) return false;
+  question.lesson = string_member(record, "lesson");
+  question.ask = string_member(record, "text");
+  for (const json& option : *options) {
+    if (!option.is_string()) return false;
+    question.options.push_back(option.get<std::string>());
   }
+  return true;
+}
 
-  std::string csv(CsvNames names) const {
-    using base::csv_cell;
-    const bool named = names == CsvNames::kNamed;
-    std::string text = "lesson,question,question_text,round,participant,option,option_text,correct";
-    text += named ? ",name,time\r\n" : "\r\n";
-    for (const auto& [key, vote] : votes_) {
-      const auto& [number, round, participant] = key;
-      const LoggedQuestion& question = questions_.at(number);
-      const char* correct = vote.option == question.answer ? "1" : "0";
-      text += fmt::format("{},{},{},{},{},{},{},{}", csv_cell(question.lesson), number, csv_cell(question.ask), round,
-                          participant, vote.option, csv_cell(question.options[vote.option - 1]),
-                          question.answer ? correct : "");
-      text += named ? fmt::format(",{},{}\r\n", csv_cell(vote.name), csv_cell(vote.time)) : "\r\n";
-    }
-    return text;
-  }
-
- private:
-  struct LoggedQuestion {
-    std::string lesson;
-    std::string ask;
-    std::vector<std::string> options;
-    std::optional<size_t> answer;
-  };
-  struct LoggedVote {
-    std::string name;
-    std::string time;
-    size_t option = 0;
-  };
-
-  static bool read_question(const json& record, LoggedQuestion& question) {
-    const auto options = record.find("options");
-    if (!question.options.empty() || options == record.end() || !options->is_array()) return false;
-    question.lesson = string_member(record, "lesson");
-    question.ask = string_member(record, "text");
-    for (const json& option : *options) {
-      if (!option.is_string()) return false;
-      question.options.push_back(option.get<std::string>());
-    }
+/// False if the record is invalid.
+bool read_record(const json& record, LogRecords& records) {
+  const std::string kind = string_member(record, "kind");
+  const size_t number = index_member(record, "question").value_or(0);
+  if (kind == "question") return number > 0 && read_question(record, records.questions[number]);
+  const auto question = records.questions.find(number);
+  const size_t option = index_member(record, "option").value_or(0);
+  if (question == records.questions.end() || option == 0 || option > question->second.options.size()) return false;
+  if (kind == "answer") {
+    question->second.answer = option;
     return true;
   }
-
-  std::map<size_t, LoggedQuestion> questions_;
-  std::map<std::tuple<size_t, size_t, size_t>, LoggedVote> votes_;  // by question, round and participant
-};
+  const size_t round = index_member(record, "round").value_or(0);
+  const size_t participant = index_member(record, "participant").value_or(0);
+  records.votes[{number, round, participant}] = {string_member(record, "name"), string_member(record, "time"), option};
+  return kind == "vote" && round > 0 && participant > 0;
+}
 
 }  // namespace
+
+void VoteLog::resume(std::string path, std::string text) {
+  path_ = std::move(path);
+  text_ = std::move(text);
+  std::error_code error;
+  std::filesystem::resize_file(path_, text_.size(), error);
+  if (error) return note_failure(error.default_error_condition().value());
+  file_.open(path_, std::ios::binary | std::ios::app);
+  if (!text_.ends_with('\n')) append("");
+}
 
 void VoteLog::add_question(size_t question, const std::string& lesson, const std::string& ask,
                            const std::vector<std::string>& options) {
   if (text_.empty()) {
+    std::error_code error;
+    if (std::filesystem::is_regular_file(path_, error)) path_ = scenario::free_name(path_);
     file_.open(path_, std::ios::binary | std::ios::app);
     append(log_line({{"lockstep_votes", 1}}));
   }
@@ -128,25 +103,52 @@ void VoteLog::add_answer(size_t question, size_t option) {
 void VoteLog::append(const std::string& line) {
   text_.append(line).push_back('\n');
   if (write_problem_ || file_ << line << '\n' << std::flush) return;
-  const std::string reason = i18n::translate_external(std::generic_category().message(errno));
+  note_failure(errno);
+}
+
+void VoteLog::note_failure(int error) {
+  const std::string reason = i18n::translate_external(std::generic_category().message(error));
   write_problem_ = live::environment(path_, i18n::diagnostic("vote.error.write", reason));
 }
 
-scenario::Result<std::string> votes_csv(const std::string& log, const std::string& file, CsvNames names) {
+scenario::Result<LogRecords> read_log(const std::string& log, const std::string& file) {
   size_t end = log.find('\n');
   if (index_member(json::parse(log.substr(0, end), nullptr, false), "lockstep_votes") != size_t{1})
     return scenario::Problem{file, "", i18n::diagnostic("vote.error.not_a_log")};
-  LogReader reader;
+  LogRecords records;
+  records.bytes = log.size();
   for (size_t line = 2; end != std::string::npos; ++line) {
     const size_t begin = end + 1;
     end = log.find('\n', begin);
     const std::string text = log.substr(begin, end - begin);
     if (text.find_first_not_of(" \t\r") == std::string::npos) continue;
     const json record = json::parse(text, nullptr, false);
-    if (record.is_discarded() && end == std::string::npos) break;
-    if (!reader.read(record)) return scenario::Problem{file, "", i18n::diagnostic("vote.error.line", line)};
+    if (record.is_discarded() && end == std::string::npos) {
+      records.bytes = begin;
+    } else if (!read_record(record, records)) {
+      return scenario::Problem{file, "", i18n::diagnostic("vote.error.line", line)};
+    }
   }
-  return reader.csv(names);
+  return records;
+}
+
+scenario::Result<std::string> votes_csv(const std::string& log, const std::string& file, CsvNames names) {
+  using base::csv_cell;
+  const auto records = read_log(log, file);
+  if (!records) return records.problems();
+  const bool named = names == CsvNames::kNamed;
+  std::string text = "lesson,question,question_text,round,participant,option,option_text,correct";
+  text += named ? ",name,time\r\n" : "\r\n";
+  for (const auto& [key, vote] : records.value().votes) {
+    const auto& [number, round, participant] = key;
+    const LogRecords::Asked& question = records.value().questions.at(number);
+    const char* correct = vote.option == question.answer ? "1" : "0";
+    text += fmt::format("{},{},{},{},{},{},{},{}", csv_cell(question.lesson), number, csv_cell(question.ask), round,
+                        participant, vote.option, csv_cell(question.options[vote.option - 1]),
+                        question.answer ? correct : "");
+    text += named ? fmt::format(",{},{}\r\n", csv_cell(vote.name), csv_cell(vote.time)) : "\r\n";
+  }
+  return text;
 }
 
 }  // namespace lockstep::voting

@@ -7,28 +7,35 @@
 #include <map>
 #include <mutex>
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
 #include "classroom/phone_server.h"
+#include "classroom/voting/question.h"
+#include "classroom/voting/saved_room.h"
 #include "classroom/voting/tally.h"
 #include "classroom/voting/vote_log.h"
 #include "i18n/language.h"
 
 namespace lockstep::voting {
 
-constexpr size_t kVotersMax = 300;
-
-struct Question {
-  std::string lesson;
-  i18n::Text ask;
-  std::vector<i18n::Text> options;  ///< in the order of the slide
-};
-
 class VoteRoom {
  public:
   explicit VoteRoom(std::string log_path) : log_(std::move(log_path)) {}
+
+  // ---- Across restarts ----------------------------------------------------------------------------------
+  /// Continues a saved vote, with the votes in its log. Call it first. False if that log is missing or is not this
+  /// vote's: the participants and questions then continue in the room's own log.
+  bool restore(const SavedRoom& saved);
+  /// Lets each participant join once more under the same name. A phone keeps its key for one link only.
+  void expect_rejoins();
+  /// Saves the room in `file`, now and after each change, until end() deletes it.
+  void save_in(std::string file, SavedLink link);
+  /// Refuses all further requests. If the room is saved, phones keep reconnecting; otherwise the class has ended.
+  void suspend();
+  /// The numbers of the questions by their ids. Of a question that was asked again, the last.
+  std::map<std::string, size_t> question_numbers() const;
+  std::optional<scenario::Problem> save_problem() const;
 
   // ---- For the teacher ----------------------------------------------------------------------------------
   /// Returns the question's number. The log gets its text in `language`.
@@ -43,6 +50,7 @@ class VoteRoom {
   bool is_revealed(size_t question) const;
   void end();
   Tally tally() const;
+  std::string log_path() const;
   std::string log_text() const;
   std::optional<scenario::Problem> log_problem() const;
 
@@ -54,39 +62,45 @@ class VoteRoom {
   classroom::PhoneReply vote(const std::string& key, size_t round, size_t option);
 
  private:
-  struct Participant {
-    size_t number = 0;
-    std::string name;
-  };
   struct Round {
-    size_t number = 0;               // among the rounds of all questions
     std::map<size_t, size_t> votes;  // options, by participant
     std::vector<size_t> counts;
   };
   struct Asked {
     Question question;
+    i18n::Language language;  // in the log
     std::vector<Round> rounds = {};
+    size_t last_round = 0;  // its number among the rounds of all questions
     bool revealed = false;
     std::optional<size_t> answer = {};
   };
 
+  bool is_own_log(const LogRecords& records) const;
+  void replay(const LogRecords& records);
+  void log_question(size_t question);
+  void save();
+  /// Also saves the room.
   void notify_phones();
   /// The last round of the shown question; nullptr if there is none.
   const Round* shown_round() const;
-  std::string view_name(const Participant& participant, i18n::Language language) const;
-  nlohmann::json ballot_for(const Participant& participant, i18n::Language language) const;
+  std::string view_name(size_t participant, i18n::Language language) const;
+  nlohmann::json ballot_for(size_t participant, i18n::Language language) const;
 
   mutable std::mutex mutex_;  // of all below
   std::condition_variable changed_;
   VoteLog log_;
-  std::map<std::string, Participant> participants_;  // by key
-  std::set<std::string> names_;
+  std::vector<SavedVoter> participants_;
+  std::map<std::string, size_t> numbers_;  // of the participants, by key
   std::vector<Asked> asked_;
   std::optional<size_t> shown_;
   size_t rounds_ = 0;
   uint64_t version_ = 1;  // of what all phones are shown
   bool open_ = false;
   bool ended_ = false;
+  bool suspended_ = false;
+  std::string saved_file_;  // empty: the room is not saved
+  SavedLink link_;
+  std::optional<scenario::Problem> save_problem_;
 };
 
 }  // namespace lockstep::voting

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "classroom/classroom.h"
+#include "i18n/messages.h"
 #include "platform/output.h"
 #include "platform/system.h"
 
@@ -18,7 +19,7 @@ class VoteActivity final : public classroom::PhoneActivity {
   explicit VoteActivity(VoteRoom& room) : room_(room) {}
 
   bool has_participant(const std::string& key) const override { return room_.has_participant(key); }
-  void end() override { room_.end(); }
+  void end() override { room_.suspend(); }
   classroom::PhoneReply view(const classroom::ViewRequest& request) override { return room_.view(request); }
 
   classroom::PhoneReply take(const nlohmann::json& body) override {
@@ -62,14 +63,48 @@ scenario::Result<std::shared_ptr<VoteSession>> VoteSession::open(const VoteOptio
   if (const auto network = live::network_of(options.address); !network) return network.problems();
   if (auto problem = scenario::output_problem(options.log)) return *problem;
   std::error_code error;
-  const bool exists = std::filesystem::is_regular_file(options.log, error);
-  auto session = std::make_shared<VoteSession>(exists ? scenario::free_name(options.log) : options.log);
-  auto server = classroom::PhoneServer::open(
-      std::make_unique<VoteActivity>(session->room_),
-      {.address = options.address, .port = options.port, .mode = "vote", .participants_max = kVotersMax});
-  if (!server) return server.problems();
-  session->server_ = std::move(server.value());
+  std::vector<i18n::Text> warnings;
+  const std::optional<SavedRoom> saved = read_saved_room(options.saved, warnings);
+  const bool is_free = saved && !std::filesystem::exists(saved->log, error) && !scenario::output_problem(saved->log);
+  const std::string& log = is_free ? saved->log : options.log;
+  auto session =
+      std::make_shared<VoteSession>(std::filesystem::is_regular_file(log, error) ? scenario::free_name(log) : log);
+  session->warnings_ = std::move(warnings);
+  session->options_ = options;
+  VoteRoom& room = session->room_;
+  if (saved && !room.restore(*saved))
+    session->warnings_.push_back(i18n::both("vote.resume.new_log", saved->log, room.log_path()));
+  session->log_path_ = room.log_path();
+
+  const std::string word = saved ? saved->link.word : "";
+  const bool has_old_port = saved && options.port == 0 && !session->listen(saved->link.port, word);
+  if (auto problem = has_old_port ? std::nullopt : session->listen(options.port, word)) return *problem;
+  const SavedLink link = {options.address, session->server_->port(), session->server_->word(), options.from_window};
+  if (saved && (link.address != saved->link.address || link.port != saved->link.port)) {
+    room.expect_rejoins();
+    const bool port_was_taken = options.port == 0 && !has_old_port;
+    session->warnings_.push_back(port_was_taken ? i18n::both("vote.resume.port_taken", saved->link.port)
+                                                : i18n::both("vote.resume.new_link"));
+  }
+  room.save_in(options.saved, link);
   return session;
+}
+
+std::optional<scenario::Problem> VoteSession::listen(uint16_t port, const std::string& word) {
+  auto server = classroom::PhoneServer::open(
+      std::make_unique<VoteActivity>(room_),
+      {.address = options_.address, .port = port, .mode = "vote", .participants_max = kVotersMax, .word = word});
+  if (!server) return server.problems().front();
+  server_ = std::move(server.value());
+  link_ = server_->link();
+  return std::nullopt;
+}
+
+scenario::Result<std::shared_ptr<VoteSession>> VoteSession::start_afresh() {
+  if (server_ != nullptr) options_.port = server_->port();
+  room_.end();
+  server_.reset();
+  return open(options_);
 }
 
 }  // namespace lockstep::voting

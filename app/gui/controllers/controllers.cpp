@@ -21,11 +21,13 @@ ControllerFactory lesson_controller;
 ControllerFactory live_controller;
 ControllerFactory moment_controller;
 ControllerFactory navigation_controller;
+ControllerFactory overview_controller;
 ControllerFactory pair_controller;
 ControllerFactory playback_controller;
 ControllerFactory presenter_controller;
 ControllerFactory reading_controller;
 ControllerFactory recovery_controller;
+ControllerFactory resume_controller;
 ControllerFactory review_controller;
 ControllerFactory route_controller;
 ControllerFactory sandbox_controller;
@@ -49,6 +51,8 @@ std::vector<std::unique_ptr<Controller>> all_controllers(Workspace& workspace, c
   add(challenge_controller);
   add(lesson_controller);
   add(presenter_controller);
+  add(resume_controller);  // after the presentation has begun
+  add(overview_controller);
   add(playback_controller);  // after the controllers that start playback
 #if LOCKSTEP_WITH_CLASSROOM
   add(vote_controller);  // after the presenter has chosen the slide

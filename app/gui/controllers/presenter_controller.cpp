@@ -8,6 +8,7 @@
 #include "gui/controllers/controller.h"
 #include "gui/controllers/signals.h"
 #include "gui/gui.h"
+#include "gui/lecture/slide_position.h"
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/presenter.h"
@@ -23,25 +24,34 @@ namespace {
 class PresenterController final : public Controller {
  public:
   PresenterController(Workspace& workspace, const GuiOptions& options)
-      : Controller(workspace), files_(options.presents), loops_(options.loops) {
+      : Controller(workspace),
+        presented_{options.presents},
+        loops_(options.loops),
+        keeps_slide_(!options.presents.empty()) {
+    workspace.models.publish(presented_);
     on<cmd::TogglePresenter>([this] { toggle(); });
     on<cmd::ToggleBlank>([this] { view_.presenter.blank = !view_.presenter.blank; });
     on<cmd::ToggleSpotlight>([this] { view_.presenter.spotlight = !view_.presenter.spotlight; });
     on<cmd::ToggleSpeakerNotes>([this] { view_.presenter.notes = !view_.presenter.notes; });
     on<cmd::TogglePresenterTimeline>([this] { view_.presenter.timeline = !view_.presenter.timeline; });
     on<cmd::NextSlide>([this] { next_slide(); });
+    on<cmd::FollowSlide>([this] { follow_lesson(); });
+    on<cmd::ShowSlide>([this](const auto& command) {
+      follow_lesson();
+      view_.presenter.show(command.slide);
+    });
     on<cmd::PresentFiles>([this](const auto& command) {
       files_ = command.files;
-      if (!view_.presenter.on()) toggle();
+      if (!view_.presenter.on()) workspace_.run(cmd::TogglePresenter{});
       workspace_.try_open(files_.front());
     });
   }
 
   void update(double seconds) override {
+    if (clock_runs_) view_.presenter.seconds += seconds;
     if (!view_.presenter.on()) return;
-    view_.presenter.seconds += seconds;
     if (workspace_.size != fitted_size_) fit_font();  // The window fills the screen some frames after F5.
-    if (view_.presenter.loops && !view_.playback.playing) advance_when_read(seconds);
+    if (view_.presenter.loops && !view_.playback.playing && !view_.presenter.overview) advance_when_read(seconds);
   }
 
   void before_draw() override { follow_lesson(); }
@@ -61,10 +71,14 @@ class PresenterController final : public Controller {
 
   void toggle() {
     if (view_.presenter.on()) {
+      if (keeps_slide_) left_ = current_slide(workspace_, document().file());
       view_.font_px = view_.presenter.end();
       view_.page = page_before_;
       return;
     }
+    const Slide slide = view_.presenter.slide();
+    const bool returns = left_ && left_ == current_slide(workspace_, document().file());
+    clock_runs_ = true;
     view_.presenter.begin(view_.font_px);
     view_.presenter.loops = loops_;
     fit_font();
@@ -72,6 +86,7 @@ class PresenterController final : public Controller {
     view_.page = view_.below = Page::kNone;
     view_.help = view_.searching = view_.welcome = view_.contents.focused = false;
     if (view_.tools.open) workspace_.run(cmd::FindEvents{});
+    if (returns) return workspace_.run(cmd::ShowSlide{slide});
     if (view_.interactive) hide_answers();
   }
 
@@ -137,8 +152,12 @@ class PresenterController final : public Controller {
     if (read_s_ <= 0) workspace_.run(cmd::NextStep{});
   }
 
-  std::vector<std::string> files_;
+  PresentedFiles presented_;
+  std::vector<std::string>& files_ = presented_.files;
   bool loops_;
+  bool keeps_slide_;  ///< F5 returns to the slide that Esc left, even at the end of a lesson
+  std::optional<lecture::SavedSlide> left_;
+  bool clock_runs_ = false;
   scene::Size fitted_size_;
   Page page_before_ = Page::kNone;
   double read_s_ = 0;  ///< reading time left for this slide when looping

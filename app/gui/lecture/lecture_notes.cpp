@@ -3,6 +3,7 @@
 #include "course/lecture/speaker_notes.h"
 #include "gui/controllers/controller.h"
 #include "gui/gui.h"
+#include "gui/lecture/overview.h"
 #include "gui/route/lesson_position.h"
 #include "gui/route/route_comparison.h"
 #include "gui/widgets/controls.h"
@@ -42,6 +43,16 @@ bool has_plan_steps(const Document& document) {
   return document.segment() || (document.lesson()->route.segments.empty() && !document.variant());
 }
 
+/// The audience's overview has no text for the steps to come.
+void draw_selected_step(const Frame& frame) {
+  const auto& overview = frame.model<Overview>();
+  const OverviewPart& part = overview.parts[overview.selected.part];
+  if (part.steps.empty()) return;
+  heading(frame.ui, i18n::tr(frame.ui.language, "overview.selected", part.title, overview.selected.step + 1));
+  paragraph(frame.ui, part.steps[overview.selected.step].text.in(frame.ui.language), kStrongText);
+  gap(frame.ui, 1);
+}
+
 }  // namespace
 
 std::unique_ptr<Controller> lecture_controller(Workspace& workspace, const GuiOptions& options) {
@@ -62,6 +73,7 @@ size_t planned_rounds(const lecture::Plan& plan, const Document& document) {
 
 void draw_lecture_notes(const Frame& frame) {
   using Kind = lecture::NoteLine::Kind;
+  if (frame.view.presenter.overview) draw_selected_step(frame);
   const Document& document = frame.document;
   const bool on_route = has_plan_steps(document);
   const bool compares = comparison_is_open(*frame.models);

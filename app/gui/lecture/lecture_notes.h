@@ -17,7 +17,7 @@ struct FollowLecturePlan {
 /// How often the class votes on the current step's question. Once, unless the step belongs to the plan.
 size_t planned_rounds(const lecture::Plan& plan, const Document& document);
 
-/// Draws nothing unless a plan is presented and the open lesson belongs to it.
+/// Draws the step that is selected in the overview, and the plan's notes if the open lesson belongs to one.
 void draw_lecture_notes(const Frame& frame);
 
 }  // namespace lockstep::gui

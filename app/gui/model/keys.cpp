@@ -151,6 +151,7 @@ std::vector<BindingGroup> presenter_groups() {
     keys.push_back(on(key, cmd::NextStep{}, "gui.next"));
   for (const char* key : {"pageup", "left", "up"}) keys.push_back(on(key, cmd::PreviousStep{}, "gui.previous"));
   for (const char* key : {"b", "."}) keys.push_back(on(key, cmd::ToggleBlank{}, "gui.blank"));
+  keys.push_back(on("g", cmd::ToggleOverview{}, "overview.key"));
   keys.push_back(on("s", cmd::ToggleSpotlight{}, "gui.spotlight"));
   keys.push_back(on("n", cmd::ToggleSpeakerNotes{}, "gui.speaker_notes"));
   keys.push_back(on("shift+t", cmd::TogglePresenterTimeline{}, "presenter.timeline"));
@@ -188,6 +189,10 @@ bool key_is_active(const AnyCommand& command, const View& view) {
   if (view.taking && !closes && !command.is<cmd::ToggleExportPanel>()) return false;  // Letters select formats there.
   if (view.connect.open && !closes && !everywhere) return false;
   if (view.joined != nullptr) return everywhere;
+  if (view.presenter.overview) {  // It has keys of its own.
+    return everywhere || command.is<cmd::ToggleOverview>() || command.is<cmd::TogglePresenter>() ||
+           command.is<cmd::ToggleSpeakerNotes>();
+  }
   const bool covered = view.page != Page::kNone || view.searching || view.contents.focused;
   return !covered || command.scope() != KeyScope::kStage;
 }

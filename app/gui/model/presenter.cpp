@@ -28,13 +28,15 @@ std::string text_on(const course::Session& session, Slide slide, size_t asked, b
 float presenter_small_px(float px) { return std::max(kFontPxMin, std::round(0.7f * px)); }
 
 void Presenter::begin(float font_px) {
+  const double elapsed = seconds;
   *this = Presenter();
+  seconds = elapsed;
   on_ = true;
   font_px_ = font_px;
 }
 
 float Presenter::end() {
-  on_ = blank = spotlight = loops = notes = timeline = false;
+  on_ = blank = spotlight = loops = notes = timeline = overview = false;
   return font_px_;
 }
 
@@ -96,6 +98,11 @@ bool Presenter::back() {
   if (at_ == 0) return false;
   --at_;
   return true;
+}
+
+void Presenter::show(Slide slide) {
+  const auto found = std::find(slides_.begin(), slides_.end(), slide);
+  if (found != slides_.end()) at_ = static_cast<size_t>(found - slides_.begin());
 }
 
 double Presenter::reading_seconds(const course::Session& session, bool chinese) const {

@@ -39,6 +39,8 @@ class Presenter {
   /// False, and nothing changes, if this was the beat's last slide (or first).
   bool next();
   bool back();
+  /// Turns to this slide, if the beat has it.
+  void show(Slide slide);
 
   bool blank = false;      ///< the screen is dark: the hall looks at who speaks
   bool spotlight = false;  ///< all but the place round the mouse is dim
@@ -46,8 +48,9 @@ class Presenter {
   bool notes = false;      ///< a second window is for whoever speaks
   bool timeline = false;   ///< is shown between the stage and the caption
   bool vote_panel = false;  ///< is shown beside the stage
+  bool overview = false;    ///< covers the presentation
   float wanted = 0;        ///< height that the caption needs, in pixels
-  double seconds = 0;      ///< since it began
+  double seconds = 0;      ///< since it first began
 
   /// How long somebody needs to read the slide.
   double reading_seconds(const course::Session& session, bool chinese) const;

@@ -1,3 +1,5 @@
+#include "gui/lecture/overview.h"
+#include "gui/lecture/resume.h"
 #include "gui/panels/panel.h"
 #include "gui/route/route_comparison.h"
 #include "gui/sandbox/sandbox_ui.h"
@@ -25,6 +27,8 @@ std::vector<std::unique_ptr<Panel>> all_panels() {
   panels.push_back(join_panel());
   panels.push_back(comparison_panel());
   panels.push_back(pair_panel());
+  panels.push_back(resume_banner());
+  panels.push_back(overview_panel());
   panels.push_back(search_panel());
   panels.push_back(take_panel());
   panels.push_back(keys_panel());

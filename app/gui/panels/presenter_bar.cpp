@@ -75,6 +75,7 @@ void draw_presenter_bar(const Frame& frame, scene::Rect rect) {
   add({.id = "presenter/vote", .text = frame.words("vote.button"), .on = frame.view.presenter.vote_panel},
       cmd::ToggleVotePanel{});
 #endif
+  add({.id = "presenter/overview", .text = frame.words("overview.title")}, cmd::ToggleOverview{});
 }
 
 }  // namespace lockstep::gui

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "gui/model/commands/lesson.h"
+#include "gui/model/commands/presenter.h"
 #include "gui/panels/stage_input.h"
 #include "gui/route/lesson_position.h"
 #include "gui/route/route_commands.h"
@@ -140,6 +141,7 @@ class ComparisonPanel final : public Panel {
     add("comparison/back", presenting ? i18n::Key("gui.previous") : i18n::Key("route.back_to_variants"),
         cmd::CloseComparison{});
     add("comparison/play", "route.play_both", cmd::OpenPair{});
+    if (presenting) add("presenter/overview", "overview.title", cmd::ToggleOverview{});
     if (!presenting) add_skipped_button(frame, buttons);
     const size_t total = step_counter(frame.document).total;
     buttons.say(i18n::tr(ui.language, "gui.beat", total, total), kDimText);

@@ -5,6 +5,7 @@
 #include "course/lesson/route.h"
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/navigation.h"
+#include "gui/model/commands/presenter.h"
 #include "gui/model/commands/study.h"
 #include "gui/model/home.h"
 #include "gui/route/route_commands.h"
@@ -24,6 +25,7 @@ std::vector<BindingGroup> make_comparison_keys(bool presenting) {
   for (const char* key : {"escape", "pageup", "left", "up"}) bind(key, cmd::CloseComparison{}, "gui.previous");
   if (presenting) {
     for (const char* key : {"right", "down", "space"}) bind(key, cmd::NextStep{}, "gui.next");
+    bind("g", cmd::ToggleOverview{}, "overview.key");
   } else {
     bind("w", cmd::Continue{}, "gui.go_on");
     bind("y", cmd::ShowPage{Page::kChapter}, "gui.read_chapter");

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <memory>
+#include <string>
 
 #include "gui/model/command.h"
 
@@ -21,6 +22,12 @@ struct AdvanceVote {
 struct UseVoteSession {
   std::shared_ptr<voting::VoteSession> session;
 };
+/// Names the file in which the lecture's vote is saved, and continues a vote that the Vote button started.
+struct ResumeVoting {
+  std::string file;
+};
+/// Replaces a running vote with one that has a new link and a new log.
+struct RestartVoting {};
 struct SelectVoteAddress {
   size_t index = 0;
 };

@@ -4,7 +4,6 @@
 #include <filesystem>
 #include <map>
 #include <ostream>
-#include <tuple>
 #include <utility>
 
 #include "classroom/classroom.h"
@@ -13,6 +12,9 @@
 #include "gui/controllers/controller.h"
 #include "gui/gui.h"
 #include "gui/lecture/lecture_notes.h"
+#include "gui/lecture/resume.h"
+#include "gui/lecture/slide_position.h"
+#include "gui/route/lesson_position.h"
 #include "gui/route/route_comparison.h"
 #include "gui/side_by_side/side_by_side.h"
 #include "gui/vote/vote_commands.h"
@@ -33,6 +35,8 @@ class VoteController final : public Controller {
     on<cmd::Vote>([this] { vote(); });
     on<cmd::AdvanceVote>([this](const auto& command) { command.handled = advance(); });
     on<cmd::UseVoteSession>([this](const auto& command) { use(command.session); });
+    on<cmd::ResumeVoting>([this](const auto& command) { resume(command.file); });
+    on<cmd::RestartVoting>([this] { restart(); });
     on<cmd::SelectVoteAddress>([this](const auto& command) { status_.address = command.index; });
     on<cmd::NextVoteAddress>([this] {
       if (++status_.address >= status_.addresses.size()) status_.address = 0;
@@ -55,15 +59,15 @@ class VoteController final : public Controller {
   bool has_news() const override { return poll_seconds() && voting_->room().tally() != status_.tally; }
 
  private:
-  /// File, segment, variant, step and text. The text changes when the lesson is edited.
-  using QuestionKey = std::tuple<std::string, std::optional<size_t>, std::optional<size_t>, size_t, std::string>;
-
   bool is_running() const { return status_.phase == VotePhase::kRunning || status_.phase == VotePhase::kConfirmingEnd; }
   voting::VoteRoom& room() { return voting_->room(); }
 
   void use(std::shared_ptr<voting::VoteSession> session) {
     voting_ = std::move(session);
-    questions_.clear();
+    questions_ = room().question_numbers();
+    file_.clear();
+    save_has_failed_ = false;
+    for (const i18n::Text& warning : voting_->warnings()) workspace_.run(cmd::WarnTeacher{warning});
     status_ = {};
     status_.phase = VotePhase::kRunning;
     status_.link = voting_->link();
@@ -81,11 +85,33 @@ class VoteController final : public Controller {
     status_.address = 0;
   }
 
-  void start() {
-    auto opened = voting::VoteSession::open(
-        {.address = status_.addresses.at(status_.address), .log = voting::default_log_path(user_folder_)});
+  void use_if_opened(scenario::Result<std::shared_ptr<voting::VoteSession>> opened) {
     if (!opened) return report(opened.problems().front());
     use(std::move(opened.value()));
+  }
+
+  void start(const std::string& address) {
+    use_if_opened(voting::VoteSession::open(
+        {.address = address, .log = voting::default_log_path(user_folder_), .saved = saved_, .from_window = true}));
+  }
+
+  void resume(const std::string& file) {
+    saved_ = file;
+    if (voting_ != nullptr) return;
+    std::vector<i18n::Text> warnings;
+    const std::optional<voting::SavedRoom> saved = voting::read_saved_room(file, warnings);
+    if (saved && saved->link.from_window) {
+      if (live::network_of(saved->link.address)) return start(saved->link.address);
+      warnings.push_back(i18n::both("vote.resume.address_gone", saved->link.address));
+      show_panel(true);
+    }
+    for (const i18n::Text& warning : warnings) workspace_.run(cmd::WarnTeacher{warning});
+  }
+
+  void restart() {
+    if (!is_running()) return;
+    status_.phase = VotePhase::kEnded;
+    use_if_opened(voting_->start_afresh());
   }
 
   void end() {
@@ -96,7 +122,7 @@ class VoteController final : public Controller {
   }
 
   void vote() {
-    if (status_.phase == VotePhase::kNotStarted && panel_shown_) return start();
+    if (status_.phase == VotePhase::kNotStarted && panel_shown_) return start(status_.addresses.at(status_.address));
     if (status_.phase == VotePhase::kEnded) status_.phase = VotePhase::kNotStarted;
     show_panel(true);
     if (!is_running()) return;
@@ -119,7 +145,7 @@ class VoteController final : public Controller {
   /// The step whose question is on the slide, if there is one.
   std::optional<size_t> step_on_slide() const {
     const course::Session* session = document().session();
-    if (session == nullptr || !view_.presenter.on() || view_.playback.playing || view_.playback.waiting) return {};
+    if (session == nullptr || view_.playback.playing || view_.playback.waiting) return {};
     if (comparison_is_open(workspace_.models) || pair_is_open(workspace_.models)) return {};
     const Slide slide = view_.presenter.slide();
     if (slide == Slide::kQuestion || slide == Slide::kAnswer) return view_.presenter.asked();
@@ -131,12 +157,28 @@ class VoteController final : public Controller {
     return prediction ? &*prediction : nullptr;
   }
 
-  QuestionKey key_at(size_t step) const {
+  /// As on the slide, also while the teacher has left presenter mode.
+  std::vector<size_t> order_at(size_t step) const {
+    return course::option_order(*prediction_at(step),
+                                view_.interactive ? std::optional(course::kPresentedSeed) : std::nullopt);
+  }
+
+  /// Changes when the question or its options are edited, but not when it moves to another step.
+  std::string key_at(size_t step) const {
     const course::Prediction& prediction = *prediction_at(step);
-    std::string text = prediction.ask.en + prediction.ask.zh;
-    for (const size_t option : course::option_order(prediction, view_.quiz_seed()))
+    const bool on_route = document().segment().has_value();
+    const std::vector<const course::Beat*> steps = steps_of(*document().lesson(), on_route);
+    const auto before = static_cast<std::ptrdiff_t>(saved_step(document()) - document().session()->beat() + step);
+    const auto repeats = std::count_if(steps.begin(), steps.begin() + before, [&](const course::Beat* one) {
+      return one->predict && one->predict->ask == prediction.ask;
+    });
+    const std::optional<size_t> variant = document().variant();
+    std::string text =
+        fmt::format("{}\n{} {} {}\n{}{}", file_name_, on_route, repeats,
+                    variant ? document().lesson()->variants[*variant].id : "", prediction.ask.en, prediction.ask.zh);
+    for (const size_t option : order_at(step))
       text += "\n" + prediction.options[option].text.en + prediction.options[option].text.zh;
-    return {document().file(), document().segment(), document().variant(), step, text};
+    return lecture::digest_of(text);
   }
 
   /// Requires status_.can_vote.
@@ -145,9 +187,8 @@ class VoteController final : public Controller {
     const auto [entry, is_new] = questions_.try_emplace(key_at(step));
     if (is_new) {
       const course::Prediction& prediction = *prediction_at(step);
-      voting::Question question = {document().id(), prediction.ask, {}};
-      for (const size_t option : course::option_order(prediction, view_.quiz_seed()))
-        question.options.push_back(prediction.options[option].text);
+      voting::Question question = {document().id(), prediction.ask, {}, entry->first};
+      for (const size_t option : order_at(step)) question.options.push_back(prediction.options[option].text);
       entry->second = room().add(std::move(question), view_.language);
     }
     room().show(entry->second);
@@ -157,11 +198,18 @@ class VoteController final : public Controller {
   /// Closes a vote as soon as the presentation leaves its question, before the run can show anything.
   void follow_slide() {
     status_.on_question = status_.can_vote = false;
-    if (!is_running()) return;
-    if (std::exchange(file_, document().file()) != document().file()) room().show(std::nullopt);
-    if (const std::optional<size_t> step = step_on_slide()) follow_question(*step);
+    if (!is_running() || (file_.empty() && !view_.presenter.on())) return;  // A resumed vote waits for its slide.
+    if (file_ != document().file()) {
+      if (!file_.empty()) room().show(std::nullopt);
+      file_ = document().file();
+      file_name_ = lecture::stable_file_name(file_);
+    }
+    const std::optional<size_t> step = step_on_slide();
+    if (step && (view_.presenter.on() || has_open_vote(*step))) follow_question(*step);
     if (!status_.can_vote) room().close_round();
     status_.tally = room().tally();
+    if (const auto problem = room().save_problem(); problem && !std::exchange(save_has_failed_, true))
+      workspace_.run(cmd::WarnTeacher{i18n::both("vote.resume.unsaved", scenario::describe(*problem))});
     if (status_.unsaved) return;
     if (const auto problem = room().log_problem()) {
       status_.unsaved = true;
@@ -169,10 +217,15 @@ class VoteController final : public Controller {
     }
   }
 
+  /// Outside presenter mode, a vote stays open while the window stays on its question.
+  bool has_open_vote(size_t step) const {
+    return voting_->room().tally().open && view_.presenter.slide() == Slide::kText && key_at(step) == shown_key_;
+  }
+
   void follow_question(size_t step) {
     const course::Session& session = *document().session();
     const course::Quiz quiz = session.quiz(step);
-    const QuestionKey key = key_at(step);
+    const std::string& key = shown_key_ = key_at(step);
     // A lesson that starts over asks its questions anew.
     if (!quiz.answer && questions_.contains(key) && room().is_revealed(questions_[key])) questions_.erase(key);
     const auto found = questions_.find(key);
@@ -189,15 +242,15 @@ class VoteController final : public Controller {
   /// The position of an option on the slide.
   std::optional<size_t> place_of(size_t step, std::optional<size_t> option) const {
     if (!option) return std::nullopt;
-    const std::vector<size_t> order = course::option_order(*prediction_at(step), view_.quiz_seed());
+    const std::vector<size_t> order = order_at(step);
     return static_cast<size_t>(std::find(order.begin(), order.end(), *option) - order.begin());
   }
 
   void export_csv(bool anonymous) {
     const std::string log = voting_ == nullptr ? "" : room().log_text();
     if (log.empty()) return notify("vote.nothing_to_export");
-    const auto csv = voting::votes_csv(log, voting_->log_path(),
-                                       anonymous ? voting::CsvNames::kAnonymous : voting::CsvNames::kNamed);
+    const auto csv =
+        voting::votes_csv(log, room().log_path(), anonymous ? voting::CsvNames::kAnonymous : voting::CsvNames::kNamed);
     if (!csv) return report(csv.problems().front());
     const std::string path = scenario::free_name(picture::folder_of(picture::Place::kDocuments) + "/" +
                                                  voting::dated_votes_name() + (anonymous ? "-anonymous.csv" : ".csv"));
@@ -212,7 +265,11 @@ class VoteController final : public Controller {
   VoteStatus status_;
   bool panel_shown_ = false;
   std::string file_;                         ///< that was presented in the last frame
-  std::map<QuestionKey, size_t> questions_;  ///< their numbers in the room, once a vote was opened
+  std::string file_name_;                    ///< its stable name
+  std::map<std::string, size_t> questions_;  ///< their numbers in the room, once a vote was opened
+  std::string shown_key_;                    ///< of the last question that was on a slide
+  std::string saved_;                        ///< as VoteOptions::saved
+  bool save_has_failed_ = false;
 };
 
 }  // namespace

@@ -273,6 +273,8 @@ Relay::Relay(asio::io_context& io, RelayOptions options) : state_(std::make_shar
   const bool reuses = state_->options.port != 0 && !platform::kIsWindows;
   if (!error) acceptor.set_option(tcp::acceptor::reuse_address(reuses), error);
   if (!error) acceptor.bind({address, state_->options.port}, error);
+  // Connections inherit the option. Without it they keep a restarted program from this port for a minute.
+  if (!error && !platform::kIsWindows) acceptor.set_option(tcp::acceptor::reuse_address(true), error);
   if (!error) acceptor.listen(asio::socket_base::max_listen_connections, error);
   if (error) return;
   state_->port = acceptor.local_endpoint(error).port();

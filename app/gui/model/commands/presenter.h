@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "gui/model/command.h"
+#include "gui/model/presenter.h"
 
 namespace lockstep::gui::cmd {
 
@@ -21,5 +22,12 @@ struct ToggleSpotlight {};
 struct ToggleSpeakerNotes {};
 /// Shows the next slide, step or lesson. NextStep does this in presenter mode.
 struct NextSlide {};
+/// Brings the slide up to date with the lesson's step.
+struct FollowSlide {};
+/// Also turns to this slide, if the step has it.
+struct ShowSlide {
+  Slide slide = Slide::kText;
+};
+struct ToggleOverview {};
 
 }  // namespace lockstep::gui::cmd

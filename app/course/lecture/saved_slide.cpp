@@ -1,0 +1,46 @@
+#include "course/lecture/saved_slide.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+
+#include "base/paths.h"
+#include "course/assessment/checkpoint_lesson.h"
+#include "platform/data_folder.h"
+#include "sim/sha1.h"
+
+namespace lockstep::lecture {
+
+std::string digest_of(std::string_view text) {
+  std::string digits;
+  for (const char byte : sim::sha1(text).substr(0, 6)) digits += fmt::format("{:02x}", static_cast<uint8_t>(byte));
+  return digits;
+}
+
+std::string stable_file_name(const std::string& file) {
+  if (file.starts_with(course::kCheckpointScheme)) return file;
+  const auto resolved = [](const std::string& path) {
+    std::error_code error;
+    const std::filesystem::path absolute = std::filesystem::absolute(path, error);
+    const std::filesystem::path real = std::filesystem::weakly_canonical(absolute, error);
+    return base::path_text(error ? absolute : real);
+  };
+  const std::string path = resolved(file);
+  const std::string built_in = resolved(platform::data_folder() + "/lessons") + "/";
+  return path.starts_with(built_in) ? path.substr(built_in.size()) : path;
+}
+
+std::string step_digest(const course::Beat& step) {
+  return digest_of(step.text.en + step.text.zh + (step.predict ? step.predict->ask.en + step.predict->ask.zh : ""));
+}
+
+size_t find_step(const std::vector<const course::Beat*>& steps, const SavedStep& saved) {
+  const size_t by_number = std::min(saved.number, steps.size() - 1);
+  const auto is_saved = [&](const course::Beat* step) { return step_digest(*step) == saved.digest; };
+  if (is_saved(steps[by_number])) return by_number;
+  const auto found = std::find_if(steps.begin(), steps.end(), is_saved);
+  return found == steps.end() ? by_number : static_cast<size_t>(found - steps.begin());
+}
+
+}  // namespace lockstep::lecture

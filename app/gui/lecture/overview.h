@@ -1,0 +1,55 @@
+// The overview of a presentation: its parts and their steps, to jump to any of them.
+#pragma once
+
+#include <cstddef>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "gui/model/command.h"
+#include "i18n/language.h"
+
+namespace lockstep::gui {
+
+class Panel;
+
+struct OverviewStep {
+  std::optional<size_t> index;  ///< on the route or in the lesson; nullopt: the comparison
+  i18n::Text text;              ///< plain
+  i18n::Text kind;              ///< "Question", "Vote" or empty
+  /// The audience may see the text. That of a step still to come could answer a question.
+  bool is_public = false;
+};
+
+struct OverviewPart {
+  i18n::Text title;
+  i18n::Text minutes = {};               ///< in a lecture plan
+  std::string file = {};                 ///< empty: the part has no slides
+  std::vector<OverviewStep> steps = {};  ///< empty unless it is a lesson
+};
+
+struct OverviewPlace {
+  size_t part = 0;
+  size_t step = 0;
+};
+
+/// Published by the overview controller. Valid while Presenter::overview is set.
+struct Overview {
+  std::vector<OverviewPart> parts;
+  OverviewPlace current;
+  OverviewPlace selected;
+};
+
+namespace cmd {
+struct SelectInOverview {
+  OverviewPlace place;
+};
+struct JumpFromOverview {
+  OverviewPlace place;
+};
+}  // namespace cmd
+
+std::unique_ptr<Panel> overview_panel();
+
+}  // namespace lockstep::gui

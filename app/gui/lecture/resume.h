@@ -1,0 +1,40 @@
+// Continues a lecture after a restart, and tells the teacher so. See docs/presenting.md.
+#pragma once
+
+#include <memory>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "gui/model/command.h"
+#include "i18n/language.h"
+
+namespace lockstep::gui {
+
+class Panel;
+
+/// Published by the resume controller.
+struct LectureStatus {
+  std::string resumed;  ///< when the resumed lecture began, in local time; empty once the teacher has seen it
+  std::vector<i18n::Text> warnings;
+  std::set<std::string> presented;  ///< as in lecture::SavedLecture
+
+  bool has_banner() const { return !resumed.empty() || !warnings.empty(); }
+};
+
+namespace cmd {
+/// Goes to the first slide with a new clock. A running vote gets a new link and a new log.
+struct StartAfresh {};
+struct DismissLectureBanner {};
+/// Adds a line to the banner.
+struct WarnTeacher {
+  i18n::Text text;
+};
+}  // namespace cmd
+
+/// The key of cmd::StartAfresh. It works only while the banner or the overview offers it.
+inline constexpr const char* kStartAfreshKey = "ctrl+n";
+
+std::unique_ptr<Panel> resume_banner();
+
+}  // namespace lockstep::gui
