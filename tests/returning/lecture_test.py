@@ -1,0 +1,252 @@
+"""A lecture survives its presenter. $LOCKSTEP_SEED selects the stopping points (default: 1)."""
+
+import csv
+import io
+import json
+import os
+import random
+import re
+import sys
+import unittest
+from pathlib import Path
+from urllib.parse import urlsplit
+
+from desktop import Desktop
+
+TESTS = Path(__file__).resolve().parents[1]
+sys.path[:0] = [str(TESTS / "classroom"), str(TESTS / "web")]
+from browser import Browser  # noqa: E402
+from hosted_class import Room, wait_until  # noqa: E402
+from hosted_vote import Voter  # noqa: E402
+
+NEXT, BACK = "ArrowRight", "ArrowLeft"
+CLOCK = re.compile(r"(\d+) min elapsed")
+
+
+class Teacher(Desktop):
+    def present(self, arguments, days=0):
+        """Returns the link, if the command starts voting."""
+        process = self.launch(f"present {arguments} --lang en", days)
+        self.see("presenter/overview")
+        return process.stdout.readline().strip() if "--vote" in arguments else None
+
+    def turn(self, *keys):
+        """Presses the keys, and skips the motion after each. Returns the screen."""
+        for key in keys:
+            self.press(key)
+            while (screen := self.look()).playing:
+                self.press(NEXT)
+        return screen
+
+    def jump(self, part, step):
+        self.press("g", BACK, "Home", *["ArrowDown"] * (part - 1), NEXT, "Home", *["ArrowDown"] * (step - 1), "Enter")
+        return self.see(f"Lesson step {step} of")
+
+    def slide(self):
+        """All that the audience reads, but for the time."""
+        screen = self.look()
+        return screen.title, [CLOCK.sub("", text) for text in screen.texts]
+
+    def minutes(self):
+        return int(CLOCK.search(" ".join(self.look().texts))[1])
+
+    def lecture_file(self):
+        (file,) = [file for file in self.home.glob(".local/share/lockstep/lectures/*.json") if len(file.suffixes) == 1]
+        return file
+
+    def logs(self):
+        return sorted(self.home.glob(".local/share/lockstep/votes/*"))
+
+    def votes(self, log):
+        return list(csv.DictReader(io.StringIO(self.output(f"votes {log}"))))
+
+
+def view_of(voter):
+    view = voter.view()
+    return view["name"], view["ballot"]
+
+
+class LectureCase(unittest.TestCase):
+    def setUp(self):
+        self.teacher = self.enterContext(Teacher("800x450"))  # Drawing in software takes most of the time.
+
+
+class RandomStops(LectureCase):
+    QUESTIONS = [(2, 4), (2, 6), (3, 4), (4, 8), (5, 3), (5, 10)]  # the parts and steps of the planned votes
+
+    def vote(self, voters, cast):
+        """Some of the voters vote, if a round is open."""
+        for number, voter in enumerate(voters):
+            ballot = voter.ballot()
+            if ballot and ballot["open"] and (number == 0 or self.random.random() < 0.6):
+                option = self.random.randrange(len(ballot["options"]))
+                self.assertIsNone(voter.vote(option, ballot["round"]))
+                cast[ballot["round"], number] = (ballot["question"], f"phone{number}", ballot["options"][option])
+
+    def test_the_same_slide_link_voters_and_log(self):
+        seed = int(os.environ.get("LOCKSTEP_SEED", 1))
+        print("seed", seed)
+        self.random = random.Random(seed)
+        teacher, command = self.teacher, "lecture-45 --vote"
+        link = teacher.present(command)
+        voters, cast, minutes = [], {}, 0
+        endings = self.random.sample([teacher.kill, teacher.close_window] * 2, 4)
+        lengths = self.random.sample([0, 2, *(self.random.randrange(1, 8) for _ in range(2))], 4)
+        stops = zip((0, 1, 365, -30), endings, lengths, self.random.sample(self.QUESTIONS, 4))
+        for days, end, length, question in stops:
+            voters.append(Voter(Room(link), f"phone{len(voters)}"))
+            teacher.jump(*question)
+            for key in [NEXT, *self.random.choices([NEXT, BACK, "o", "2"], [8, 1, 1, 1], k=length)]:
+                teacher.turn(key)
+                self.vote(voters, cast)
+            slide, views = teacher.slide(), [view_of(voter) for voter in voters]
+            end()
+            if not minutes:
+                minutes = 12
+                saved = teacher.lecture_file()
+                saved.write_text(json.dumps({**json.loads(saved.read_text()), "elapsed": 720}))
+
+            self.assertEqual(teacher.present(command, days), link)
+            teacher.see("Resumed the lecture that began on")
+            teacher.press("y")
+            self.assertEqual(teacher.slide(), slide)
+            self.assertEqual([view_of(voter) for voter in voters], views)
+            self.assertIn(teacher.minutes(), range(minutes, minutes + 5))
+            self.vote(voters, cast)
+        (log,) = teacher.logs()
+        self.assertCountEqual([(row["question_text"], row["name"], row["option_text"]) for row in teacher.votes(log)],
+                              cast.values())
+        self.assertEqual({(row["participant"], row["name"]) for row in teacher.votes(log)},
+                         {(str(number + 1), f"phone{number}") for _, number in cast})
+
+
+class PhoneInABrowser(LectureCase):
+    def see(self, text):
+        self.phone.wait("document.body.innerText.includes(arguments[0])", text)
+
+    def tap(self, option):
+        self.phone.driver.find_element("css selector", f".option:nth-child({option})").click()
+
+    def test_it_reconnects_by_itself_until_the_teacher_starts_afresh(self):
+        teacher = self.teacher
+        link = teacher.present("L08 --vote")
+        self.phone = Browser(teacher.home / "phone", ["--lang=en"])
+        self.addCleanup(self.phone.close)
+        self.phone.driver.get(link)
+        self.phone.driver.find_element("id", "name").send_keys("Ann\n")
+        teacher.jump(1, 2)
+        teacher.press(NEXT)
+        self.see("Voting is open.")
+        teacher.press("Escape")
+        teacher.see("top/home")
+        self.tap(1)
+        self.see("Vote recorded.")
+        teacher.press("F5")
+        self.assertIn("vote/close", teacher.see("1 of 1 have voted").items)
+
+        teacher.close_window()
+        self.see("Reconnecting")
+        self.tap(3)
+        self.assertEqual(teacher.present("L08 --vote", days=7), link)
+        self.see("Vote recorded.")
+        self.phone.wait("!document.body.innerText.includes('Reconnecting')")
+        self.assertIn("lecture/afresh", teacher.turn(NEXT, NEXT).items)  # It may be next week's class.
+        (log,) = teacher.logs()
+        self.assertEqual([(row["name"], row["option"]) for row in teacher.votes(log)], [("Ann", "3")])
+
+        before = log.read_bytes()
+        teacher.click("lecture/afresh")
+        self.see("The class has ended.")
+        screen = teacher.see("0 joined")
+        self.assertTrue(screen.shows("Lesson step 1 of") and not screen.shows("Resumed"))
+        Voter(Room(screen.items["vote/code"]["text"]), "Ann")
+        teacher.jump(1, 2)
+        teacher.turn(NEXT)
+        self.assertEqual((len(teacher.logs()), log.read_bytes()), (2, before))
+
+
+class Changes(LectureCase):
+    def start_voting(self):
+        """With the Vote button, on loopback. Returns the link."""
+        self.teacher.press("q")
+        self.teacher.click("vote/address/127.0.0.1")
+        self.teacher.press("o")
+        return self.teacher.see("vote/code").items["vote/code"]["text"]
+
+    def test_the_vote_button_an_edited_lesson_and_the_last_slide(self):
+        teacher = self.teacher
+        lesson = json.loads((teacher.home / "lessons/L08-herd.json").read_text(encoding="utf-8"))
+        (teacher.home / "own.json").write_text(json.dumps(lesson))
+        teacher.present("own.json")
+        ann = Voter(Room(self.start_voting()), "Ann")
+        teacher.jump(1, 4)
+        teacher.turn(NEXT)
+        self.assertIsNone(ann.vote(1))
+        teacher.kill()
+        del lesson["route"]["segments"][0]["steps"][2]
+        (teacher.home / "own.json").write_text(json.dumps(lesson))
+
+        teacher.present("own.json")
+        self.assertTrue(teacher.see("1 of 1 have voted").shows("Lesson step 3 of 8"))
+        self.assertEqual((ann.ballot()["open"], ann.ballot()["vote"]), (True, 1))
+        teacher.press("g", "End", "Enter")
+        self.assertNotIn("lecture/afresh", teacher.see("comparison/left").items)
+        teacher.close_window()
+        self.assertEqual(list(teacher.home.glob(".local/share/lockstep/lectures/*.json")), [])
+
+    def test_a_vote_after_f5(self):
+        teacher = self.teacher
+        teacher.launch("open L08 --lang en")
+        teacher.press("F5")
+        teacher.jump(1, 2)
+        ann = Voter(Room(self.start_voting()), "Ann")
+        teacher.turn(NEXT)
+        teacher.kill()
+        teacher.launch("open L08 --lang en")
+        teacher.press("F5")
+        teacher.see("Resumed the lecture")
+        self.assertIsNone(ann.vote(0))
+        self.assertTrue(teacher.see("1 of 1 have voted").shows("Lesson step 2 of"))
+
+    def test_a_second_window_a_damaged_file_and_fresh(self):
+        teacher, command = self.teacher, "L08 --vote"
+        link = teacher.present(command)
+        teacher.jump(1, 3)
+        first, saved = teacher.process, teacher.lecture_file()
+        second = teacher.start(f"present {command} --fresh --lang en")
+        self.assertNotEqual(urlsplit(second.stdout.readline()).path, urlsplit(link).path)
+        wait_until("the second window", lambda: teacher.xdotool("getwindowfocus") not in ("", teacher.window))
+        teacher.see("open in another window")
+        second.terminate()
+        second.wait()
+        self.assertEqual((first.poll(), json.loads(saved.read_text())["step"]["number"]), (None, 2))
+        teacher.kill()
+
+        saved.write_text('{"lockstep_saved_lecture": 1, "sta')
+        self.assertEqual(teacher.present(command), link)
+        self.assertTrue(teacher.see("cannot be read").shows("Lesson step 1 of"))
+        self.assertTrue(Path(f"{saved}.damaged").exists())
+        teacher.jump(1, 3)
+        teacher.kill()
+        self.assertNotEqual(teacher.present(command + " --fresh"), link)
+        self.assertNotIn("lecture/afresh", teacher.see("Lesson step 1 of").items)
+
+
+class Overview(LectureCase):
+    def test_the_mouse_reaches_any_step_and_no_later_text_is_shown(self):
+        def part(number):
+            return [{"click": "presenter/overview"}, {"click": f"overview/part/{number}"}, {"expect_legible": True}]
+        answer = "all seven clients wake up"  # in step 3 of L08, after the question of step 2
+        steps = [{"language": "en"}, {"present": ["lecture-45"]},
+                 *part(3), {"expect_not_on_screen": answer}, {"click": "overview/step/3"}, {"expect_on_screen": answer},
+                 *part(3), {"expect_on_screen": answer}, {"click": "overview/step/2"},
+                 {"expect_enabled": "caption/option/1"}, *part(3), {"expect_not_on_screen": answer},
+                 {"key": "escape"}, {"expect_on_screen": "Lesson step 2 of 9"},
+                 *part(6), {"click": "overview/go"}, {"expect_on_screen": "comparison/left"},
+                 *part(1), {"click": "overview/step/1"}, {"expect_on_screen": "Lesson step 1 of"}]
+        (self.teacher.home / "script.json").write_text(json.dumps({"version": 2, "steps": steps}))
+        self.teacher.output("drive script.json")
+
+
+if __name__ == "__main__":
+    unittest.main()
