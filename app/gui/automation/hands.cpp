@@ -4,6 +4,7 @@
 
 #include <functional>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "base/utf8.h"
@@ -14,8 +15,10 @@ namespace lockstep::gui {
 namespace {
 
 constexpr double kFrameSeconds = 1.0 / 60;
-/// One of so many frames is shown, for whoever watches.
+/// With a GPU, one of this many frames is shown, so that a person can watch the script.
 constexpr int64_t kFramesShown = 15;
+/// An unchanged picture is shown again after this time, in case another window has covered it.
+constexpr double kRepaintSeconds = 1;
 constexpr int kDragFrames = 8;
 
 }  // namespace
@@ -30,9 +33,16 @@ void Hands::frame() {
   app_.frame(window_.input(), window_.size(), kFrameSeconds);
   window_.end_frame();
   pixels_.width = 0;  // painted and read when somebody asks: drawing costs far more than deciding
-  if (++frames_ % kFramesShown != 0 && desktop_seconds_ <= 0) return;
+  if (!is_due_on_screen()) return;
   window_.paint(background());
   window_.swap();
+  shown_at_ = window_.now();
+}
+
+bool Hands::is_due_on_screen() {
+  if (desktop_seconds_ <= 0) return !window_.paints_in_software() && ++frames_ % kFramesShown == 0;
+  const uint64_t picture = looks();
+  return std::exchange(shown_, picture) != picture || window_.now() - shown_at_ >= kRepaintSeconds;
 }
 
 void Hands::frames(int count) {

@@ -44,12 +44,16 @@ class Hands {
 
  private:
   bool is_in_real_time();
+  /// Whether to paint this frame although the script does not read its pixels.
+  bool is_due_on_screen();
   scene::Rgb background() const { return app_.palette().color({.role = scene::Role::kBackground}); }
 
   App& app_;
   Window& window_;
   Window::Pixels pixels_;
   int64_t frames_ = 0;
+  uint64_t shown_ = 0;  ///< looks() of the frame on the screen
+  double shown_at_ = 0;
   double desktop_seconds_ = 0;
 };
 

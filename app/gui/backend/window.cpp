@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <string_view>
 
 #include "base/utf8.h"
 #include "gui/backend/imgui_versions.h"
@@ -400,6 +401,12 @@ void Window::paint(scene::Rgb background) {
                static_cast<float>(background.b) / 255, 1);
   glClear(GL_COLOR_BUFFER_BIT);
   ImGui_ImplOpenGL3_RenderDrawData(ImGui::GetDrawData());
+}
+
+bool Window::paints_in_software() const {
+  const auto* name = reinterpret_cast<const char*>(glGetString(GL_RENDERER));
+  const std::string_view renderer = name == nullptr ? "" : name;
+  return renderer.starts_with("llvmpipe") || renderer.starts_with("softpipe");
 }
 
 void Window::swap() { glfwSwapBuffers(window_); }

@@ -73,6 +73,8 @@ class Window {
   void end_frame();
   /// Draws the frame, on what is shown next.
   void paint(scene::Rgb background);
+  /// True without a GPU, where painting a frame takes far longer than building it.
+  bool paints_in_software() const;
   /// Shows the frame.
   void swap();
 
