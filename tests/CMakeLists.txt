@@ -51,19 +51,19 @@ function(lockstep_test_folder folder library)
     add_dependencies(${binary} lockstep)
     target_compile_definitions(${binary} PRIVATE LOCKSTEP_BINARY="$<TARGET_FILE:lockstep>")
   endif()
+  set_target_properties(${binary} PROPERTIES CROSSCOMPILING_EMULATOR ${test_launcher})  # Catch2 starts tests with it.
   # NoTests: a name that CMake cannot carry as one word of a list (; and unpaired brackets) fails aloud,
   # instead of passing with nothing run.
   catch_discover_tests(${binary} TEST_PREFIX "${folder}/" EXTRA_ARGS --warn ${no_match}
                        PROPERTIES TIMEOUT ${test_seconds} SKIP_REGULAR_EXPRESSION ${skip_marker})
 
-  # What Catch2 calls [slow] CTest shall know as label `slow`. Catch2 2.13 cannot hand over tags,
-  # so CTest asks the binary when it starts (slow.cmake).
-  set(labels ${CMAKE_CURRENT_BINARY_DIR}/${binary}_slow.cmake)
+  # Catch2 2.13 cannot hand over tags, so CTest asks the binary when it starts (tags.cmake).
+  set(labels ${CMAKE_CURRENT_BINARY_DIR}/${binary}_tags.cmake)
   file(GENERATE OUTPUT ${labels} CONTENT
 "set(folder ${folder})
 set(binary [==[$<TARGET_FILE:${binary}>]==])
 set(list_names ${list_names})
-include([==[${CMAKE_CURRENT_SOURCE_DIR}/slow.cmake]==])
+include([==[${CMAKE_CURRENT_SOURCE_DIR}/tags.cmake]==])
 ")
   set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${labels})
 endfunction()
@@ -107,6 +107,7 @@ if(LOCKSTEP_WITH_CLASSROOM)  # a class's page is asked as phones ask it
   endforeach()
   lockstep_python_test(classroom/voting classroom/voting_test.py Voting)
   lockstep_python_test("classroom/full class" classroom/voting_test.py FullClass)
+  lockstep_python_test("classroom/a phone votes in a browser" classroom/phone_page_test.py -k test_voting)
   lockstep_python_test("classroom/phone page" classroom/phone_page_test.py)
   set_tests_properties("classroom/full class" "classroom/phone page" PROPERTIES LABELS slow TIMEOUT 900)
   if(LOCKSTEP_WITH_EXPORT)
@@ -215,7 +216,7 @@ endif()
 if(TARGET lockstep_installed AND CMAKE_BUILD_TYPE STREQUAL Release)
   lockstep_python_test(packaging/install packaging/install_test.py)
   lockstep_python_test(packaging/archive packaging/archive_test.py)
-  set_tests_properties(packaging/archive PROPERTIES LABELS slow TIMEOUT 1800 RUN_SERIAL ON)
+  set_tests_properties(packaging/archive PROPERTIES LABELS slow TIMEOUT 1800)
 endif()
 add_subdirectory(watch)
 if(LOCKSTEP_WITH_CLASSROOM AND TARGET lockstep_contenders)

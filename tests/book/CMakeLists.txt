@@ -1,5 +1,6 @@
 lockstep_python_test(book/export export_test.py)
-foreach(part Chromium Firefox Accessibility)
+lockstep_python_test(book/Chromium browser_test.py Chromium)
+foreach(part Layout Firefox Accessibility)
   lockstep_python_test(book/${part} browser_test.py ${part})
   set_tests_properties(book/${part} PROPERTIES LABELS slow TIMEOUT 1800)
 endforeach()

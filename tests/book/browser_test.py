@@ -1,4 +1,4 @@
-"""The book in real browsers, opened from files. Argument: Chromium, Firefox or Accessibility."""
+"""The book in real browsers, opened from files. Argument: Chromium, Layout, Firefox or Accessibility."""
 
 import os
 import subprocess
@@ -97,11 +97,13 @@ class BrowserTest(BookTest):
                                                                   {"name": "prefers-reduced-motion", "value": motion}])
 
 
-class Reading:
-    """What must work in every browser."""
-
+class NoErrors:
     def tearDown(self):
         self.assertEqual([], self.browser.errors())
+
+
+class EveryPage(NoErrors):
+    """What must fit the screen in every browser."""
 
     def check_steps(self, name, size):
         self.open(name, size)
@@ -132,6 +134,10 @@ class Reading:
         for name in ["index.html", "cards.html", "cards/Q29.html", "glossary.html", *chapters]:
             self.open(f"en/{name}", (320, 568))
             self.assertEqual(320, self.browser.evaluate("Math.max(innerWidth, document.body.scrollWidth)"), name)
+
+
+class Reading(NoErrors):
+    """What must work in every browser."""
 
     def test_a_crowded_stage_scrolls_to_the_focus(self):
         self.open("en/lessons/L18-2.html#step-2")
@@ -229,8 +235,12 @@ class Reading:
         self.assertIsNone(self.of("#results img", "src"))
 
 
-class Firefox(Reading, BrowserTest):
+class Firefox(EveryPage, Reading, BrowserTest):
     driver = FirefoxPage
+
+
+class Layout(EveryPage, BrowserTest):
+    """In Chromium."""
 
 
 class Chromium(Reading, BrowserTest):

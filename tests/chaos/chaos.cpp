@@ -16,6 +16,8 @@
 namespace lockstep::chaos {
 namespace {
 
+constexpr uint64_t kSeedsWithoutVerdictMax = 2;
+
 /// A storm as it was played for real, and what did not hold.
 struct Played {
   trace::Trace trace;
@@ -96,6 +98,10 @@ Verdict chaos(const ChaosOptions& options) {
   Verdict verdict;
   const TimeUs until = live::monotonic_us() + options.time_us;
   for (uint64_t seed = options.seed; verdict.storms == 0 || live::monotonic_us() < until; ++seed) {
+    if (verdict.storms == 0 && seed - options.seed == kSeedsWithoutVerdictMax) {
+      verdict.text = "no run of the first " + std::to_string(kSeedsWithoutVerdictMax) + " seeds got a verdict\n";
+      return verdict;
+    }
     for (const auto rule : {scenario::RegisterRule::kGreaterOrEqual, scenario::RegisterRule::kNone}) {
       if (!add_storm({.seed = seed, .rule = rule}, options, verdict)) return verdict;
     }

@@ -23,7 +23,7 @@ struct Verdict {
 };
 
 /// Each seed is played twice: with the register's check, and without it, when stale writes must be accepted and tokens
-/// fall, or the storm would show nothing.
+/// fall, or the storm would show nothing. It fails if no run of the first two seeds gets a verdict.
 Verdict chaos(const ChaosOptions& options);
 
 }  // namespace lockstep::chaos

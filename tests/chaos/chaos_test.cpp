@@ -2,6 +2,7 @@
 #include "chaos/chaos.h"
 
 #include "support/catch.h"
+#include "support/sampling.h"
 
 using namespace lockstep;
 using namespace lockstep::chaos;
@@ -13,10 +14,17 @@ void hold_for(TimeUs time_us, uint64_t seed) {
       chaos::chaos({.seed = seed, .time_us = time_us, .program = LOCKSTEP_BINARY, .progress = true});
   INFO(verdict.text);
   CHECK(verdict.held);
+  CHECK(verdict.storms > 0);
 }
 
 }  // namespace
 
-TEST_CASE("on real servers, what must hold holds for a minute of storms", "[slow]") { hold_for(40 * kSecond, 1); }
+TEST_CASE("on real servers, what must hold holds in one storm, with fencing and without", "[live]") { hold_for(0, 1); }
 
-TEST_CASE("on real servers, what must hold holds for ten minutes of storms", "[slow]") { hold_for(580 * kSecond, 101); }
+TEST_CASE("on real servers, what must hold holds for a minute of storms", "[live][slow]") {
+  hold_for(40 * kSecond, sampling::sample<uint64_t>({2, 101, 103, 105, 107, 109}, 1).front());
+}
+
+TEST_CASE("on real servers, what must hold holds for ten minutes of storms", "[live][soak]") {
+  hold_for(580 * kSecond, 101);
+}

@@ -4,8 +4,10 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
+#include "cli/agreement.h"
 #include "cli/process.h"
 #include "support/catch.h"
+#include "support/sampling.h"
 
 using namespace lockstep::cli_tests;
 using Catch::Matchers::Contains;
@@ -37,6 +39,7 @@ std::vector<std::string> lesson_names() {
     if (entry.path().extension() == ".json") names.push_back(entry.path().stem());
   }
   REQUIRE(names.size() >= 4);
+  std::sort(names.begin(), names.end());
   return names;
 }
 
@@ -71,65 +74,65 @@ std::vector<std::string> variants_of(const std::string& name) {
   return ids;
 }
 
-/// A real run cannot be repeated, so the recording of a disagreement is kept beside the program.
 void check_agreement(const std::string& name, std::vector<std::string> more) {
   std::string asked = name;
   for (const std::string& word : more) asked += " " + word;
   const Scratch scratch;
   const std::string recording = scratch.path("live.jsonl");
   more.insert(more.end(), {"--out", recording});
-  const Outcome outcome = compare(lesson(name), more);
-  if (outcome.code == 1) {
-    const auto kept = std::filesystem::path(LOCKSTEP_BINARY).parent_path() /
-                      ("disagreement-" + std::to_string(std::hash<std::string>()(bytes_of(recording))) + ".jsonl");
-    std::filesystem::copy_file(recording, kept);
-    UNSCOPED_INFO("To reproduce: lockstep compare " << kept.string());
-  }
-  INFO(asked << "\n" << outcome.out << outcome.err);
-  CHECK(outcome.code == 0);
-  CHECK_THAT(outcome.out, StartsWith("Match: the simulator reproduces all "));
+  INFO(asked);
+  check_match(compare(lesson(name), more), recording);
 }
 
 }  // namespace
 
 // At a tick of 100 ms a lesson's session time-outs are 0.3 s, and it takes a second of everybody's time.
-TEST_CASE("the simulator produces a real run of L03") { check_agreement("L03-five-steps", {"--tick", "100"}); }
-TEST_CASE("the simulator produces a real run of L08") { check_agreement("L08-herd", {"--tick", "100"}); }
-TEST_CASE("the simulator produces a real run of L17") { check_agreement("L17-three-faults", {"--tick", "100"}); }
-TEST_CASE("the simulator produces a real run of L18") { check_agreement("L18-gc-pause", {"--tick", "100"}); }
-TEST_CASE("the simulator produces a real run of L18 without a check") {
+TEST_CASE("the simulator produces a real run of L03", "[live]") {
+  check_agreement("L03-five-steps", {"--tick", "100"});
+}
+TEST_CASE("the simulator produces a real run of L08", "[live]") { check_agreement("L08-herd", {"--tick", "100"}); }
+TEST_CASE("the simulator produces a real run of L17", "[live]") {
+  check_agreement("L17-three-faults", {"--tick", "100"});
+}
+TEST_CASE("the simulator produces a real run of L18", "[live]") { check_agreement("L18-gc-pause", {"--tick", "100"}); }
+TEST_CASE("the simulator produces a real run of L18 without a check", "[live]") {
   check_agreement("L18-gc-pause", {"--variant", "no-check", "--tick", "100"});
 }
-TEST_CASE("the simulator produces a real run of L19") { check_agreement("L19-first-token", {"--tick", "100"}); }
-TEST_CASE("the simulator produces a real run of L41") { check_agreement("L41-single-node-lock", {"--tick", "200"}); }
-TEST_CASE("the simulator produces a real run of L42") { check_agreement("L42-fencing-demo", {"--tick", "200"}); }
-TEST_CASE("the simulator produces real runs on three servers") {
+TEST_CASE("the simulator produces a real run of L19", "[live]") {
+  check_agreement("L19-first-token", {"--tick", "100"});
+}
+TEST_CASE("the simulator produces a real run of L41", "[live]") {
+  check_agreement("L41-single-node-lock", {"--tick", "200"});
+}
+TEST_CASE("the simulator produces a real run of L42", "[live]") {
+  check_agreement("L42-fencing-demo", {"--tick", "200"});
+}
+TEST_CASE("the simulator produces real runs on three servers", "[live]") {
   check_agreement("L18-gc-pause", {"--servers", "3", "--tick", "100"});
   check_agreement("../tests/measured/overlap", {"--tick", "100"});
 }
-TEST_CASE("the simulator produces a real run in which a leader without a quorum ends a session") {
+TEST_CASE("the simulator produces a real run in which a leader without a quorum ends a session", "[live]") {
   check_agreement("../tests/measured/halves", {"--tick", "100"});
 }
-TEST_CASE("the simulator produces real runs of all lessons and their variants, on one server and on three", "[slow]") {
+// The live checks in live_check_test.cpp compare every lesson's own run. These runs have a short tick, and more servers.
+TEST_CASE("the simulator produces real runs of all lessons and their variants, on one server and on three",
+          "[live][slow]") {
+  std::vector<std::pair<std::string, std::vector<std::string>>> runs;
   for (const std::string& name : lesson_names()) {
     if (!is_of_zookeeper(name)) continue;
     for (const std::string& variant : variants_of(name)) {
-      if (servers_of(name) > 1) {
-        check_agreement(name, variant.empty() ? std::vector<std::string>{"--tick", "100"}
-                                              : std::vector<std::string>{"--tick", "100", "--variant", variant});
-        continue;
-      }
-      for (const std::vector<std::string>& servers : {{}, std::vector<std::string>{"--servers", "3"}}) {
-        std::vector<std::string> more = {"--tick", "100"};
-        more.insert(more.end(), servers.begin(), servers.end());
-        if (!variant.empty()) more.insert(more.end(), {"--variant", variant});
-        check_agreement(name, more);
-      }
+      std::vector<std::string> more = {"--tick", "100"};
+      if (!variant.empty()) more.insert(more.end(), {"--variant", variant});
+      runs.emplace_back(name, more);
+      if (servers_of(name) > 1) continue;
+      more.insert(more.end(), {"--servers", "3"});
+      runs.emplace_back(name, more);
     }
   }
+  for (const auto& [name, more] : lockstep::sampling::sample(runs, 20)) check_agreement(name, more);
 }
 
-TEST_CASE("a recording that was tampered with is told from a real run, where it was") {
+TEST_CASE("a recording that was tampered with is told from a real run, where it was", "[live]") {
   const Scratch scratch;
   const std::string recording = scratch.path("live.jsonl");
   const Outcome made = compare(lesson("L03-five-steps"), {"--tick", "100", "--out", recording});

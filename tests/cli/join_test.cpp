@@ -25,7 +25,7 @@ std::string rest_of_line(const std::string& text, const std::string& before) {
 
 }  // namespace
 
-TEST_CASE("join: a teacher lets a class in, and a pupil queues, is frozen, wakes and leaves") {
+TEST_CASE("join: a teacher lets a class in, and a pupil queues, is frozen, wakes and leaves", "[live]") {
   OnTerminal teacher({"servers", "--bind", "127.0.0.1", "--lang", "en"}, 160, 40);
   const std::string invitation = teacher.until("lockstep watch ");
   REQUIRE_THAT(invitation, Contains("any machine in 127.0.0.0/8 can reach these servers"));
@@ -53,7 +53,7 @@ TEST_CASE("join: a teacher lets a class in, and a pupil queues, is frozen, wakes
   CHECK(teacher.code() == 0);
 }
 
-TEST_CASE("join: a class's servers leave nothing behind, even if they are killed") {
+TEST_CASE("join: a class's servers leave nothing behind, even if they are killed", "[live]") {
   const Scratch scratch;
   setenv("TMPDIR", scratch.folder().c_str(), 1);
   {

@@ -9,6 +9,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "agreement.h"
 #include "course/catalog/opening.h"
 #include "course/lesson/live_limits.h"
 #include "course/lesson/reading.h"
@@ -41,7 +42,20 @@ trace::Trace saved_trace(const std::string& path) {
   return opened.value().recorded.value();
 }
 
-/// Checks the lessons whose ids are in [first, last].
+/// The simulator must reproduce each ZooKeeper run that is saved in this folder.
+void compare_recordings(const Scratch& scratch) {
+  int compared = 0;
+  for (const std::string& name : scratch.names()) {
+    const std::string recording = scratch.path(name);
+    if (!name.ends_with(".jsonl") || scenario::uses_redis(saved_trace(recording).header().scenario)) continue;
+    INFO(name);
+    check_match(run(Start{.arguments = {"compare", recording, "--lang", "en"}, .seconds = 120}), recording);
+    ++compared;
+  }
+  CHECK(compared > 0);
+}
+
+/// Runs each lesson whose id is in [first, last] once, and uses the run for both `check` and `compare`.
 void check_lessons_live(const std::string& first, const std::string& last) {
   std::vector<std::string> files;
   for (const auto& entry : std::filesystem::directory_iterator(std::filesystem::path(kLesson).parent_path())) {
@@ -49,14 +63,19 @@ void check_lessons_live(const std::string& first, const std::string& last) {
     if (id >= first && id <= last) files.push_back(entry.path().string());
   }
   REQUIRE_FALSE(files.empty());
+  const Scratch scratch;
+  files.insert(files.end(), {"--out", scratch.folder()});
   const Outcome outcome = check_live(files, 1750);
-  INFO(outcome.out << outcome.err);
-  CHECK(outcome.code == 0);
+  {
+    INFO(outcome.out << outcome.err);
+    CHECK(outcome.code == 0);
+  }
+  compare_recordings(scratch);
 }
 
 }  // namespace
 
-TEST_CASE("live check: SQLite rejects the stale write of L18 and accepts it without fencing") {
+TEST_CASE("live check: SQLite rejects the stale write of L18 and accepts it without fencing", "[live]") {
   const Scratch scratch;
   const std::string file = scratch.file("L18.json", lesson_with_live_variant("L18-gc-pause", "no-check").dump());
   const Outcome outcome = check_live({file, "--jobs", "2", "--out", scratch.folder()});
@@ -87,7 +106,7 @@ TEST_CASE("live check: SQLite rejects the stale write of L18 and accepts it with
   }
 }
 
-TEST_CASE("live check: a lost wake-up leaves a waiter stuck and the correct recipe never does") {
+TEST_CASE("live check: a lost wake-up leaves a waiter stuck and the correct recipe never does", "[live]") {
   const Scratch scratch;
   const auto value = lesson_with_live_variant("L11-lost-wake-up", "notify");
   const Outcome outcome = check_live({scratch.file("L11.json", value.dump()), "--jobs", "2"});
@@ -96,7 +115,7 @@ TEST_CASE("live check: a lost wake-up leaves a waiter stuck and the correct reci
   CHECK(printed(outcome, "L11 notify: passed (claims 3/3"));
 }
 
-TEST_CASE("live check: a false claim fails") {
+TEST_CASE("live check: a false claim fails", "[live]") {
   const Scratch scratch;
   auto value = lesson_with_live_variant("L40-cache-rebuild", "");
   value["claims"][0]["is"] = 2;
@@ -127,9 +146,9 @@ TEST_CASE("live check: a lesson has a reason exactly when the live backend rejec
   }
 }
 
-TEST_CASE("live check: lessons up to L16", "[slow]") { check_lessons_live("L01", "L16"); }
-TEST_CASE("live check: lessons L17 to L28", "[slow]") { check_lessons_live("L17", "L28"); }
-TEST_CASE("live check: lessons from L29", "[slow]") { check_lessons_live("L29", "L99"); }
+TEST_CASE("live check: lessons up to L16", "[live][slow]") { check_lessons_live("L01", "L16"); }
+TEST_CASE("live check: lessons L17 to L28", "[live][slow]") { check_lessons_live("L17", "L28"); }
+TEST_CASE("live check: lessons from L29", "[live][slow]") { check_lessons_live("L29", "L99"); }
 
 }  // namespace lockstep::cli_tests
 

@@ -76,7 +76,7 @@ class Shop {
 
 }  // namespace
 
-TEST_CASE("watch: one look as JSON, as text, and in place until Ctrl-C, nothing hostile reaches the terminal") {
+TEST_CASE("watch: one look as JSON, as text, and in place until Ctrl-C, nothing hostile reaches the terminal", "[live]") {
   Shop shop;
   const std::string connect = shop.connect() + "/shop";
 
@@ -133,7 +133,7 @@ TEST_CASE("watch: one look as JSON, as text, and in place until Ctrl-C, nothing 
   CHECK(terminal.interrupt() == SIGINT);
 }
 
-TEST_CASE("watch: it finds the locks that there are, and what it has seen opens as a trace") {
+TEST_CASE("watch: it finds the locks that there are, and what it has seen opens as a trace", "[live]") {
   Shop shop;
   shop.add_others();
   const Outcome tree = run({"watch", shop.connect(), "--lang", "en"});
@@ -160,7 +160,7 @@ TEST_CASE("watch: it finds the locks that there are, and what it has seen opens 
   CHECK(run({"draw", file, "--out", scratch.path("seen.png")}).code == 0);
 }
 
-TEST_CASE("watch: what it cannot look at is named, and a secret is not") {
+TEST_CASE("watch: what it cannot look at is named, and a secret is not", "[live]") {
   const Scratch scratch;
   const auto refused = [](std::vector<std::string> arguments, int code) {
     arguments.insert(arguments.begin(), "watch");

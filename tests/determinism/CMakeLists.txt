@@ -22,9 +22,9 @@ target_precompile_headers(play_all REUSE_FROM tests_headers)
 
 # lockstep_same_runs(NAME FIRST SECOND): the test determinism/NAME.
 function(lockstep_same_runs name first second)
-  add_test(NAME "determinism/${name}"
-    COMMAND ${CMAKE_COMMAND} -DFIRST=${first} -DSECOND=${second} -DLESSONS=${lessons}
-            -P ${CMAKE_CURRENT_SOURCE_DIR}/compare.cmake)
+  lockstep_test("determinism/${name}"
+    ${CMAKE_COMMAND} -DFIRST=${first} -DSECOND=${second} -DLESSONS=${lessons}
+    -P ${CMAKE_CURRENT_SOURCE_DIR}/compare.cmake)
   set_tests_properties("determinism/${name}" PROPERTIES TIMEOUT 300)
 endfunction()
 
@@ -57,5 +57,5 @@ lockstep_same_runs("clang and libc++" $<TARGET_FILE:play_all> ${binary})
 # The rest of the core must compile with them too.
 set(rest ${CMAKE_CURRENT_BINARY_DIR}/rest.cpp)
 lockstep_single_unit(${rest} app/compare app/course app/scene)
-add_test(NAME house/portable_core COMMAND ${clang} -fsyntax-only ${rest})
+lockstep_test(house/portable_core ${clang} -fsyntax-only ${rest})
 set_tests_properties(house/portable_core PROPERTIES TIMEOUT 600)

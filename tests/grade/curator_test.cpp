@@ -28,15 +28,15 @@ void verify_with_curator(const std::string& file, std::optional<size_t> variant)
 
 }  // namespace
 
-TEST_CASE("a paused Curator client makes a stale write", "[slow]") {
+TEST_CASE("a paused Curator client makes a stale write", "[live][slow]") {
   verify_with_curator("L18-gc-pause.json", std::nullopt);
 }
 
-TEST_CASE("the Curator lesson holds for real Curator clients", "[slow]") {
+TEST_CASE("the Curator lesson holds for real Curator clients", "[live][slow]") {
   verify_with_curator("L26-curator-mutex.json", std::nullopt);
 }
 
-TEST_CASE("the Curator lesson's variants hold for real Curator clients", "[slow]") {
+TEST_CASE("the Curator lesson's variants hold for real Curator clients", "[live][slow]") {
   for (size_t variant = 0; variant < 3; ++variant) verify_with_curator("L26-curator-mutex.json", variant);
 }
 

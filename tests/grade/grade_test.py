@@ -14,6 +14,9 @@ from pathlib import Path
 from xml.etree import ElementTree
 
 HERE = Path(__file__).resolve().parent
+sys.path.append(str(HERE.parent / "support"))
+import sampling  # noqa: E402
+
 EXAMPLES = HERE.parents[1] / "recipes" / "examples"
 GRADE = [os.path.abspath(os.environ["LOCKSTEP_BINARY"]), "grade", "--lang", "en"]
 CASES = ["hand-off", "missing-parent", "vanished-predecessor", "middle-waiter-dies", "holder-dies", "lost-create-reply",
@@ -300,14 +303,16 @@ class Matrix(GradeTest):
 
 class Repeats(GradeTest):
     def test_verdicts_do_not_depend_on_load(self):
-        """Half of the repeats run while every core is busy. GRADE_REPEATS overrides their number."""
-        for repeat in range(int(os.environ.get("GRADE_REPEATS", "20"))):
+        """Every other repeat runs while all cores are busy. GRADE_REPEATS overrides their number."""
+        locks = sampling.sample([([EXAMPLES / "FairLock.java"], ALL_PASS), ([EXAMPLES / "NaiveLock.java"], NAIVE)], 1)
+        bugs = sampling.sample(Verdicts.BUGS, 6)
+        for repeat in range(1, 1 + int(os.environ.get("GRADE_REPEATS", 20 if sampling.SOAK else 1))):
             busy_cores = repeat % 2 * len(os.sched_getaffinity(0))
             with ExitStack() as stack:
                 for _ in range(busy_cores):
                     stack.callback(stack.enter_context(subprocess.Popen(["yes"], stdout=subprocess.DEVNULL)).kill)
-                self.expect_verdicts([([EXAMPLES / "FairLock.java"], ALL_PASS), ([EXAMPLES / "NaiveLock.java"], NAIVE)])
-                self.expect_findings(Verdicts.BUGS, self.reports(bug_runs(Verdicts.BUGS)))
+                self.expect_verdicts(locks)
+                self.expect_findings(bugs, self.reports(bug_runs(bugs)))
 
 
 if __name__ == "__main__":

@@ -10,7 +10,7 @@
 namespace live = lockstep::live;
 using lockstep::gui_test::Screen;
 
-TEST_CASE("a teacher begins a round, freezes the holder, asks everybody, and comes back from a lesson") {
+TEST_CASE("a teacher begins a round, freezes the holder, asks everybody, and comes back from a lesson", "[live]") {
   const auto folder = live::Folder::make();
   REQUIRE(folder.ok());
   const std::string scenario = folder.value().path() + "/class.json";

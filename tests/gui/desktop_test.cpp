@@ -56,7 +56,7 @@ int brightness(const Screen& screen) {
 
 }  // namespace
 
-TEST_CASE("real mouse and keys: one action of each panel, and a text") {
+TEST_CASE("real mouse and keys: one action of each panel, and a text", "[live]") {
   const Screen screen;
   REQUIRE(screen.ok());
   Program window(screen,

@@ -144,8 +144,11 @@ TEST_CASE("every variant is selected by hand and followed: L02, L05 and so on", 
 TEST_CASE("every variant is selected by hand and followed: L03, L06 and so on", "[slow]") { follow_variants(2); }
 
 #if LOCKSTEP_WITH_LIVE
-TEST_CASE("a lesson on a real server, played in the window and scrubbed afterwards") { drive(Screen(), "live.json"); }
-TEST_CASE("L18 live: predictions are answered, and SQLite rejects the stale write unless fencing is off", "[slow]") {
+TEST_CASE("a lesson on a real server, played in the window and scrubbed afterwards", "[live]") {
+  drive(Screen(), "live.json");
+}
+TEST_CASE("L18 live: predictions are answered, and SQLite rejects the stale write unless fencing is off",
+          "[live][slow]") {
   drive(Screen(), "live_lesson.json");
 }
 TEST_CASE("the Connect screen reports a bad address and an unsupported lesson, and can be cancelled") {

@@ -12,7 +12,7 @@
 namespace live = lockstep::live;
 using lockstep::gui_test::Screen;
 
-TEST_CASE("a guest queues behind somebody else, and votes on what comes next, in his own window") {
+TEST_CASE("a guest queues behind somebody else, and votes on what comes next, in his own window", "[live]") {
   const auto folder = live::Folder::make();
   REQUIRE(folder.ok());
   const std::string scenario = folder.value().path() + "/class.json";

@@ -11,7 +11,7 @@
 namespace live = lockstep::live;
 using lockstep::gui_test::Screen;
 
-TEST_CASE("somebody queues, is frozen, wakes and lets go, all in a window of his own") {
+TEST_CASE("somebody queues, is frozen, wakes and lets go, all in a window of his own", "[live]") {
   const auto folder = live::Folder::make();
   REQUIRE(folder.ok());
   const auto servers = live::Servers::start({.folder = folder.value().path()});

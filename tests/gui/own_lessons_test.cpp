@@ -89,7 +89,7 @@ TEST_CASE("a lesson that is edited is read again where it was, a mistake is told
   CHECK(outcome.exit_code == 0);
 }
 
-TEST_CASE("a window at rest that has the keyboard sees the change, too") {
+TEST_CASE("a window at rest that has the keyboard sees the change, too", "[live]") {
   const Folder folder;
   folder.write("M01.json", lesson_saying("讲解", "Before"));
   const Screen screen;

@@ -21,7 +21,7 @@ bool window_becomes(const Screen& screen, const std::string& title, bool there) 
 
 }  // namespace
 
-TEST_CASE("whoever presents has notes in a second window, and the hall's window goes on without it") {
+TEST_CASE("whoever presents has notes in a second window, and the hall's window goes on without it", "[live]") {
   const Screen screen;
   REQUIRE(screen.ok());
   const std::string lesson = lockstep::scenario::data_folder() + "/lessons/L18-gc-pause.json";

@@ -8,6 +8,7 @@
 
 #include "screen.h"
 #include "support/catch.h"
+#include "support/sampling.h"
 
 using namespace lockstep::gui_test;
 
@@ -45,5 +46,6 @@ TEST_CASE("whatever is clicked and typed without any idea, the window goes on") 
 }
 
 TEST_CASE("the same for a long time", "[slow]") {
-  for (uint64_t seed = 11; seed <= 20; ++seed) roam(seed, 2000, 300);
+  for (const uint64_t seed : lockstep::sampling::sample<uint64_t>({11, 12, 13, 14, 15, 16, 17, 18, 19, 20}, 2))
+    roam(seed, 2000, 600);
 }

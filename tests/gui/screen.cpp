@@ -107,7 +107,7 @@ Screen::Screen() {
     dup2(nowhere, 2);
     close(pipe_ends[0]);
     become({"Xvfb", "-displayfd", std::to_string(pipe_ends[1]), "-screen", "0", "1920x1200x24", "-nolisten", "tcp",
-            "-fbdir", folder_},
+            "-noreset", "-fbdir", folder_},
            {});
   }
   close(pipe_ends[1]);

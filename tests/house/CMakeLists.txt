@@ -3,12 +3,12 @@ if(LOCKSTEP_SANITIZED)
   return()
 endif()
 
-add_test(NAME "house/layers, portability, names"
-  COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/house.py ${CMAKE_SOURCE_DIR})
-add_test(NAME "house/each check can fail"
-  COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/house_test.py)
+lockstep_test("house/layers, portability, names"
+  /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/house.py ${CMAKE_SOURCE_DIR})
+lockstep_test("house/each check can fail"
+  /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/house_test.py)
 lockstep_python_test("house/skipped suites are reported" skip_test.py)
-add_test(NAME "house/glad"
-  COMMAND ${CMAKE_COMMAND} -DSOURCE=${CMAKE_SOURCE_DIR} -DBINARY=${CMAKE_CURRENT_BINARY_DIR}/glad
+lockstep_test("house/glad"
+  ${CMAKE_COMMAND} -DSOURCE=${CMAKE_SOURCE_DIR} -DBINARY=${CMAKE_CURRENT_BINARY_DIR}/glad
           -P ${CMAKE_CURRENT_SOURCE_DIR}/glad_test.cmake)
 set_tests_properties("house/glad" PROPERTIES TIMEOUT 120)

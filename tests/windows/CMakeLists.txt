@@ -13,5 +13,6 @@ endforeach()
 get_property(tests DIRECTORY PROPERTY TESTS)
 # Wine makes processes slow to start, and live runs go by the clock.
 set_tests_properties(${tests} PROPERTIES LABELS slow TIMEOUT 7200 RUN_SERIAL ON)
+set_tests_properties(windows/Course PROPERTIES RUN_SERIAL OFF)  # It has no live run.
 set_property(TEST ${tests} APPEND PROPERTY ENVIRONMENT
              LOCKSTEP_WINDOWS_ZIP=${CMAKE_SOURCE_DIR}/build-windows/lockstep-${PROJECT_VERSION}-windows-x86_64.zip)
