@@ -1,5 +1,5 @@
-# These use build-web/lockstep.html, which `tests/run --all` builds.
-foreach(part Course Traces Files BlockedStorage Input Explorer)
+# These use build-web/lockstep.html, which `tests/run --all` and `.ci/run` build.
+foreach(part Smoke Course Traces Files BlockedStorage Input Explorer)
   lockstep_python_test(web/${part} page_test.py ${part})
   set_tests_properties(web/${part} PROPERTIES LABELS slow TIMEOUT 900)
 endforeach()

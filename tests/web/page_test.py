@@ -50,6 +50,21 @@ class PageCase(unittest.TestCase):
         return json.loads(self.page.take_download("lockstep-progress*.json"))
 
 
+class Smoke(PageCase):
+    def test_a_lesson_runs_as_on_the_desktop(self):
+        page = self.page
+        page.resize(800, 600)
+        page.load("lang=zh")
+        self.see("home/continue")
+        self.assertEqual(page.evaluate("app.illegible()"), "")
+        page.follow("lesson=L18&route=1&lang=en")
+        page.press(*"]]]]", "Enter")
+        self.assertEqual(page.fragment(), "lesson=L18&route=2&lang=en")
+        page.follow("lesson=L18&step=1")
+        page.press("e", "j")
+        self.assertEqual(page.take_download("*.jsonl"), self.desktop("play", "L18", "--format", "json"))
+
+
 class Course(PageCase):
     def click_through_l18(self, language):
         page = self.page
