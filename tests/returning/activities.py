@@ -10,6 +10,8 @@ from typing import Callable
 SEED = int(os.environ.get("LOCKSTEP_SEED", "1"))
 # The same day, a day later, a year later, and with the clock set back by a day and by fifty years.
 CLOCKS = (0, 1, 365, -1, -18250)
+# Too narrow for the sidebar, whose expanded chapters are not saved. Small frames are also quicker to paint.
+SIZE = (860, 768)
 ASSIGNMENT = "assignment L19 C04 checkpoint:3 --title Week --out week.json"
 
 

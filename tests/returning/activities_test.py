@@ -2,7 +2,7 @@
 
 import unittest
 
-from activities import ASSIGNMENT, check_coming_back
+from activities import ASSIGNMENT, SIZE, check_coming_back
 from desktop import Desktop
 
 
@@ -19,7 +19,7 @@ class ComingBack(unittest.TestCase):
     maxDiff = None
 
     def check(self, *names):
-        user = self.enterContext(Learner())
+        user = self.enterContext(Learner(size="{}x{}".format(*SIZE)))
         user.output(ASSIGNMENT)
         user.launch("open --lang en")
         check_coming_back(self, user, names, ["close", "kill"])

@@ -5,7 +5,7 @@ import sys
 import unittest
 from pathlib import Path
 
-from activities import ASSIGNMENT, check_coming_back
+from activities import ASSIGNMENT, SIZE, check_coming_back
 from desktop import Program, Screen, User
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "web"))
@@ -16,7 +16,7 @@ class Visitor(User):
     def __init__(self, home):
         self.home = home
         self.page = LockstepPage(home, log_requests=False)
-        self.page.resize(1100, 768)  # Software rendering is slow.
+        self.page.resize(*SIZE)
         self.clock = None
 
     def look(self):

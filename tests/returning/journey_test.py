@@ -136,6 +136,22 @@ class Starts(JourneyCase):
         screen = user.settle()
         self.assertTrue(screen.title.endswith("A lock in five steps - Lockstep") and "page/close" not in screen.items, screen.title)
 
+    def test_the_same_command_continues_homework_and_a_later_one_asks_for_the_name(self):
+        user = self.user
+        user.output("assignment L19 --title Week --out week.json")
+        user.launch("open week.json --lang en")
+        user.see("homework/name")
+        user.type("Anna")
+        user.press("Enter")
+        user.click("homework/next")
+        user.kill()
+        user.launch("open week.json")
+        user.see("homework/return")
+        go_home(user)
+        user.kill()
+        user.launch("open week.json")
+        self.assertEqual(user.see("homework/name").items["homework/student/1"]["text"], "Anna")
+
     def test_a_damaged_resume_file_is_reported_and_kept(self):
         (self.data / "resume.json").write_text('{"lockstep_resume": 1, "scr')
         self.user.launch("open --lang en")

@@ -88,7 +88,8 @@ class HomeworkController final : public Controller {
   }
 
   void restore_state(const nlohmann::json& screen) override {
-    waits_ = true;
+    // An assignment that is opened anew asks for the name, since the next student may be at this computer.
+    waits_ = !state_.assignment || !screen.is_null();
     if (state_.assignment || screen.contains("homework")) continue_saved();
     resume::read_part(screen, "homework", [&](const nlohmann::json& saved) {
       if (!state_.work || saved.at("assignment") != assignment().id || saved.at("student") != work().student) return;
@@ -171,6 +172,7 @@ class HomeworkController final : public Controller {
     if (assessment::kind_of_file(file) == course::FileKind::kHandIn) return open_hand_in(file);
     auto loaded = assessment::load_assignment(file);
     if (!loaded) return loaded.problems();
+    waits_ = false;
     if (workspace_.document == nullptr) {
       if (auto problems = workspace_.open(""); !problems.empty()) return problems;
     }

@@ -32,7 +32,10 @@ void restore_attempt(Workspace& workspace, course::Attempt& attempt, const nlohm
 
 nlohmann::json save_session(const Workspace& workspace, const course::Session& session) {
   const Document& document = *workspace.document;
-  nlohmann::json place = {{"step", session.beat()}, {"option_seed", workspace.view.chance}};
+  nlohmann::json place = {{"step", session.beat()}};
+  // The options on the screen keep their order. Otherwise each start shuffles anew.
+  if (workspace.view.page == Page::kNone && (session.shown().predict || session.verdict()))
+    place["option_seed"] = workspace.view.chance;
   if (const auto segment = document.segment()) {
     place["segment"] = *segment;
   } else if (const auto variant = session.variant()) {

@@ -28,7 +28,8 @@ std::string document_address(const Document& document) {
   static const std::string course_folder = platform::data_folder() + "/lessons/";
   std::error_code error;
   const std::string file = base::normal_path_text(std::filesystem::absolute(document.file(), error));
-  return file.starts_with(course_folder) ? document.id() : file;  // The program may move, and course files be renamed.
+  const bool built_in = file.starts_with(course_folder) && file.find("/" + document.id() + "-") != std::string::npos;
+  return built_in ? document.id() : file;  // The program may move, and the course's files may be renamed.
 }
 
 Page page_at(const nlohmann::json& object, const char* name) { return page_named(object.value(name, "")); }
@@ -80,7 +81,7 @@ bool is_reopened(const Workspace& workspace, const nlohmann::json& screen) {
 std::string subject_of(const Workspace& workspace) {
   const Page page = workspace.view.page;
   const auto& homework = workspace.models.get<Homework>();
-  if (homework.assignment && (page == Page::kHomework || homework.on_stage))
+  if (homework.assignment && (page == Page::kHomework || (page == Page::kNone && homework.on_stage)))
     return "homework " + homework.assignment->id;
   const bool covered = page != Page::kNone && !(page == Page::kReviews && is_review(*workspace.document));
   return covered ? "" : document_address(*workspace.document);
