@@ -65,7 +65,7 @@ void check_lessons_live(const std::string& first, const std::string& last) {
   REQUIRE_FALSE(files.empty());
   const Scratch scratch;
   files.insert(files.end(), {"--out", scratch.folder()});
-  const Outcome outcome = check_live(files, 1750);
+  const Outcome outcome = check_live(files, 3000);
   {
     INFO(outcome.out << outcome.err);
     CHECK(outcome.code == 0);

@@ -48,7 +48,8 @@ class Program(ExitStack):
         self.data = next(folder for folder in (beside, beside.parent, HERE.parents[1]) if (folder / "assets").is_dir())
         self.home = Path(self.enter_context(tempfile.TemporaryDirectory()))
         self.environment = {"HOME": str(self.home), "PATH": os.environ["PATH"], "LANG": "en_US.UTF-8"}
-        self.environment.update((name, value) for name, value in os.environ.items() if name.endswith("SAN_OPTIONS"))
+        self.environment.update((name, value) for name, value in os.environ.items()
+                                if name.endswith("SAN_OPTIONS") or name == "LOCKSTEP_SERVER_CLASS_ARCHIVE")
         shutil.copytree(saved, self.home, dirs_exist_ok=True)
         (self.home / "lessons").symlink_to(self.data / "lessons")
 

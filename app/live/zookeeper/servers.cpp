@@ -1,6 +1,7 @@
 #include "live/zookeeper/servers.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <sstream>
@@ -37,6 +38,9 @@ std::vector<std::string> java_options(const ServersOptions& options) {
                                    "-Dzookeeper.preAllocSize=1024"};
   if (!options.force_sync) java.push_back("-Dzookeeper.forceSync=no");
   if (options.quick_start) java.push_back("-XX:TieredStopAtLevel=1");
+  // Java ignores an archive that does not fit its version or the class path.
+  if (const char* archive = std::getenv("LOCKSTEP_SERVER_CLASS_ARCHIVE"); archive != nullptr && *archive != '\0')
+    java.push_back(std::string("-XX:SharedArchiveFile=") + archive);
   return java;
 }
 
