@@ -139,7 +139,7 @@ void run(startup::Startup& session, Window& window, const std::function<bool()>&
   NotesWindow notes;
   ScreenReporter reporter(app);
   while (!app.sandbox().may_quit && !ending.has_come()) {
-    const bool busy = app.moving() || window.input().pending() || settling > 0;
+    const bool busy = app.moving() || window.input().pending() || settling > 0 || app.fonts().stale();
     if (busy) window.listen(app.document().tape().runs_by_itself() ? kLiveSeconds : 0);
     if (!busy && !read_course_ahead(app, window)) rest(app, window, ending);
     if (window.input().pending()) settling = kSettleFrames;

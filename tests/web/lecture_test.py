@@ -217,9 +217,6 @@ class Homework(PageCase):
         self.do_lesson("L19", ["Both will"])
         self.do_checkpoint(questions["Ben"][:2], wrong=[0])
         page.reload()
-        self.show_home_footer()
-        for item in ("home/homework", "homework/stored/1", "homework/student/1"):
-            page.click(item)
         self.see("1 of 2 answered")
         self.see("2 of 6 answered")
         self.do_lesson("L19", RIGHT["L19"][1:])

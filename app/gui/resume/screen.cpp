@@ -15,6 +15,7 @@
 #include "gui/review/review_commands.h"
 #include "gui/review/review_stage.h"
 #include "gui/sandbox/sandbox_commands.h"
+#include "gui/sandbox/scenario_files.h"
 #include "gui/tabs/tabs.h"
 #include "platform/data_folder.h"
 
@@ -117,7 +118,8 @@ void reopen_document(Workspace& workspace, const nlohmann::json& screen) {
     const auto address = saved.get<std::string>();
     if (address.empty() || address == "-" || address == document_address(*workspace.document)) return;
     const std::string built_in = course::built_in_file(address);
-    workspace.try_open(built_in.empty() ? address : built_in);
+    const std::string& file = built_in.empty() ? address : built_in;
+    if (file.starts_with(course::kCheckpointScheme) || path_exists(file)) workspace.try_open(file);
   });
 }
 

@@ -8,7 +8,6 @@
 #include "course/lesson/route.h"
 #include "gui/homework/homework.h"
 #include "gui/model/home.h"
-#include "gui/pages/pages.h"
 #include "gui/route/lesson_position.h"
 #include "gui/route/route_comparison.h"
 #include "gui/sandbox/sandbox.h"
@@ -21,7 +20,7 @@ std::string page_fragment(const View& view) {
   std::string item;
   if (const auto shown = view.page_items.find(view.page); shown != view.page_items.end()) item = shown->second;
   if (view.page == Page::kChapter) item = view.reading.chapter;
-  return "page=" + page_name(view.page) + (item.empty() ? "" : "&" + link_field("item", item));
+  return "page=" + address_name(view.page) + (item.empty() ? "" : "&" + link_field("item", item));
 }
 
 /// Empty if the document has no file.
@@ -89,7 +88,7 @@ Address Addresses::of_screen(const App& app) {
 
 Address Addresses::of_document(const App& app) {
   // The lesson's own link would open it outside the assignment, where answers do not count.
-  if (does_homework(app.models())) return {"homework item", "page=" + page_name(Page::kHomework)};
+  if (does_homework(app.models())) return {"homework item", "page=" + address_name(Page::kHomework)};
   if (app.sandbox().shown) {
     if (const nlohmann::json& source = app.models().get<Sandbox>().source; source != scenario_) {
       scenario_ = source;

@@ -11,6 +11,7 @@
 #include <nlohmann/json.hpp>
 
 #include "gui/application.h"
+#include "gui/pages/pages.h"
 
 namespace lockstep::gui {
 
@@ -40,6 +41,8 @@ std::string link_field(const std::string& name, const std::string& value);
 
 /// For automation: "lesson/variant/event" of each run on the screen, separated by spaces, as the book's figures have it.
 std::string shown_moments(const App& app);
+
+inline std::string address_name(Page page) { return page_name(page); }
 
 /// The indices of the steps that belong to a variant. Links number these, as the lesson tab does.
 std::vector<size_t> linked_steps(const course::Lesson& lesson, std::optional<size_t> variant);

@@ -106,9 +106,7 @@ class BrowserApp {
   }
 
   std::string follow(const std::string& fragment, bool revisit) {
-    // After a reload, the restored screen has more than its link says, such as the homework that a lesson belongs to.
-    const bool first = !std::exchange(has_followed_, true);
-    if (first && !fragment.empty() && addresses_.of_screen(app_).fragment == fragment) return {};
+    if (!std::exchange(has_followed_, true) && is_restored(fragment)) return {};
     return follow_link(app_, addresses_, fragment, revisit);
   }
 
@@ -142,6 +140,15 @@ class BrowserApp {
 
  private:
   using Moment = startup::Startup::Moment;
+
+  /// After a reload, the restored screen has more than its link says, such as the homework that a lesson belongs to.
+  bool is_restored(const std::string& fragment) {
+    const std::optional<std::string> shown = addresses_.of_screen(app_).fragment;
+    if (shown == fragment) return !fragment.empty();
+    if (val::global("history")["state"].isNull()) return false;  // A new link, not a visited history entry.
+    // A screen without a link keeps the address of the one before it, and the sandbox's lacks its injected faults.
+    return !shown || (app_.sandbox().shown && fragment.starts_with("sandbox="));
+  }
 
   startup::Display display() const { return {size_, scale_}; }
 

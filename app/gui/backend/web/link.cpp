@@ -91,7 +91,7 @@ class LinkOpener {
     const std::string& item = fields_["item"];
     std::string known;
     for (const PageSpec& spec : all_pages()) {
-      const std::string name = page_name(spec.page);
+      const std::string name = address_name(spec.page);
       known += (known.empty() ? "" : ", ") + name;
       if (in_capitals(name) != in_capitals(fields_["page"])) continue;
       if (!may_have_item(spec.page, item)) return message("web.link.item", name, item);
