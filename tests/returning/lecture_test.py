@@ -113,6 +113,8 @@ class RandomStops(LectureCase):
             self.assertEqual([view_of(voter) for voter in voters], views)
             self.assertIn(teacher.minutes(), range(minutes, minutes + 5))
             self.vote(voters, cast)
+        teacher.press("Escape", "F5")
+        self.assertGreaterEqual(teacher.minutes(), minutes)
         (log,) = teacher.logs()
         self.assertCountEqual([(row["question_text"], row["name"], row["option_text"]) for row in teacher.votes(log)],
                               cast.values())

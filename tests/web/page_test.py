@@ -157,6 +157,18 @@ class Course(PageCase):
         page.press("n", "F5")
         self.see("top/home")
 
+    def test_presenter_overview(self):
+        page = self.page
+        page.load("lesson=L08&lang=en")
+        page.press("F5")
+        page.click("presenter/overview")
+        self.see("overview/step/3")
+        self.assertFalse(page.shows("all seven clients wake up"))
+        page.click("overview/step/3")
+        self.see("all seven clients wake up")
+        page.press("g", "ArrowDown", "Enter")
+        self.see("Lesson step 4 of")
+
     def test_links(self):
         page = self.page
         link = "lesson=L18&variant=no-check&step=3&lang=en"

@@ -44,12 +44,7 @@ class ResumeController final : public Controller {
 
   /// Closing the window on the last slide ends the lecture. A vote whose file is gone ends instead of being suspended.
   ~ResumeController() override {
-    if (store_ == nullptr || !begun_) return;
-    if (finished_) {
-      store_->discard();
-    } else {
-      static_cast<void>(store_->save(lecture_));  // No window is left to report a failure.
-    }
+    if (store_ != nullptr && finished_) store_->discard();
   }
 
   void after_frame(double /*seconds*/) override { follow(); }
@@ -163,7 +158,7 @@ class ResumeController final : public Controller {
   void save() {
     constexpr int64_t kClockSeconds = 5;
     const bool is_due = lecture_.elapsed / kClockSeconds != saved_.elapsed / kClockSeconds;
-    if (lecture_.slide == saved_.slide && !(is_due && view_.presenter.on())) return;
+    if (lecture_.slide == saved_.slide && !is_due) return;
     saved_ = lecture_;
     const auto problem = store_->save(lecture_);
     if (problem && !std::exchange(has_failed_, true) && user_folder_.empty())
