@@ -121,7 +121,7 @@ TEST_CASE_METHOD(StoppedVote, "when the port is taken, participants keep their v
   const auto other = VoteSession::open({.port = port(), .log = folder + "/other.jsonl"});
   REQUIRE(other.ok());
   CHECK_FALSE(VoteSession::open({.port = port(), .log = options.log, .saved = options.saved}).ok());
-  CHECK_FALSE(VoteSession::open({.address = "192.0.2.1", .log = options.log, .saved = options.saved}).ok());
+  CHECK_FALSE(VoteSession::open({.address = "gone", .log = options.log, .saved = options.saved}).ok());
   const auto session = resume();
   CHECK(session->link() != link);
   CHECK(warning_of(*session).find("is in use") != std::string::npos);

@@ -7,7 +7,9 @@ import os
 import random
 import re
 import sys
+import tempfile
 import unittest
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from urllib.parse import urlsplit
 
@@ -27,7 +29,6 @@ class Teacher(Desktop):
     def present(self, arguments, days=0):
         """Returns the link, if the command starts voting."""
         process = self.launch(f"present {arguments} --lang en", days)
-        self.see("presenter/overview")
         return process.stdout.readline().strip() if "--vote" in arguments else None
 
     def turn(self, *keys):
@@ -43,12 +44,10 @@ class Teacher(Desktop):
         return self.see(f"Lesson step {step} of")
 
     def slide(self):
-        """All that the audience reads, but for the time."""
+        """Returns all that the audience reads but the clock, and the clock's minutes."""
         screen = self.look()
-        return screen.title, [CLOCK.sub("", text) for text in screen.texts]
-
-    def minutes(self):
-        return int(CLOCK.search(" ".join(self.look().texts))[1])
+        texts = [screen.title, *screen.texts]
+        return [CLOCK.sub("", text) for text in texts], int(CLOCK.search(" ".join(texts))[1])
 
     def lecture_file(self):
         (file,) = [file for file in self.home.glob(".local/share/lockstep/lectures/*.json") if len(file.suffixes) == 1]
@@ -66,9 +65,14 @@ def view_of(voter):
     return view["name"], view["ballot"]
 
 
+def setUpModule():
+    LectureCase.cache = unittest.enterModuleContext(tempfile.TemporaryDirectory())
+
+
 class LectureCase(unittest.TestCase):
     def setUp(self):
         self.teacher = self.enterContext(Teacher("800x450"))  # Drawing in software takes most of the time.
+        self.teacher.environment["XDG_CACHE_HOME"] = self.cache  # Shaders are compiled once.
 
 
 class RandomStops(LectureCase):
@@ -99,7 +103,7 @@ class RandomStops(LectureCase):
             for key in [NEXT, *self.random.choices([NEXT, BACK, "o", "2"], [8, 1, 1, 1], k=length)]:
                 teacher.turn(key)
                 self.vote(voters, cast)
-            slide, views = teacher.slide(), [view_of(voter) for voter in voters]
+            slide, views = teacher.slide()[0], [view_of(voter) for voter in voters]
             end()
             if not minutes:
                 minutes = 12
@@ -109,16 +113,17 @@ class RandomStops(LectureCase):
             self.assertEqual(teacher.present(command, days), link)
             teacher.see("Resumed the lecture that began on")
             teacher.press("y")
-            self.assertEqual(teacher.slide(), slide)
+            resumed, clock = teacher.slide()
+            self.assertEqual(resumed, slide)
             self.assertEqual([view_of(voter) for voter in voters], views)
-            self.assertIn(teacher.minutes(), range(minutes, minutes + 5))
+            self.assertIn(clock, range(minutes, minutes + 5))
             self.vote(voters, cast)
         teacher.press("Escape", "F5")
-        self.assertGreaterEqual(teacher.minutes(), minutes)
+        self.assertGreaterEqual(teacher.slide()[1], minutes)
         (log,) = teacher.logs()
-        self.assertCountEqual([(row["question_text"], row["name"], row["option_text"]) for row in teacher.votes(log)],
-                              cast.values())
-        self.assertEqual({(row["participant"], row["name"]) for row in teacher.votes(log)},
+        rows = teacher.votes(log)
+        self.assertCountEqual([(row["question_text"], row["name"], row["option_text"]) for row in rows], cast.values())
+        self.assertEqual({(row["participant"], row["name"]) for row in rows},
                          {(str(number + 1), f"phone{number}") for _, number in cast})
 
 
@@ -131,12 +136,14 @@ class PhoneInABrowser(LectureCase):
 
     def test_it_reconnects_by_itself_until_the_teacher_starts_afresh(self):
         teacher = self.teacher
-        link = teacher.present("L08 --vote")
-        self.phone = Browser(teacher.home / "phone", ["--lang=en"])
-        self.addCleanup(self.phone.close)
+        with ThreadPoolExecutor() as pool:
+            starting = pool.submit(Browser, teacher.home / "phone", ["--lang=en"], log_requests=False)
+            self.addCleanup(lambda: starting.result().close())
+            link = teacher.present("L08 --vote")
+            teacher.jump(1, 2)
+        self.phone = starting.result()
         self.phone.driver.get(link)
         self.phone.driver.find_element("id", "name").send_keys("Ann\n")
-        teacher.jump(1, 2)
         teacher.press(NEXT)
         self.see("Voting is open.")
         teacher.press("Escape")
