@@ -104,6 +104,10 @@ class Editing(SandboxCase):
             keys("ctrl+n", *["down"] * 12, "enter"), see("Fencing rule"),
             keys("down", "down", "enter", "down", "down", "enter"), see("top/fencing*on"))
 
+    def test_an_unsaved_scenario_can_be_chosen_in_the_presenters_overview(self):
+        self.drive(
+            keys("ctrl+n", "f5", "g"), see("overview/go"), keys("enter"), not_see("overview/go"), see("client/A"))
+
     def test_l12_is_fixed_switch_by_switch(self):
         lesson = next(self.program.data.glob("lessons/L12-*"))
         two_holders, stuck = "sandbox/violation/one_holder", "sandbox/violation/nobody_stuck"

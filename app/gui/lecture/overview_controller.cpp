@@ -122,11 +122,13 @@ class OverviewController final : public Controller {
   /// A part without slides leads to where its notes are: the next lesson's first step, or else the last slide.
   OverviewPlace with_slides(OverviewPlace place) const {
     const std::vector<OverviewPart>& parts = overview_.parts;
-    if (!parts[place.part].file.empty()) return place;
+    // An unsaved scenario has no file either.
+    const auto has_slides = [&](size_t part) { return part == overview_.current.part || !parts[part].file.empty(); };
+    if (has_slides(place.part)) return place;
     for (size_t part = place.part; part < parts.size(); ++part) {
-      if (!parts[part].file.empty()) return {part, 0};
+      if (has_slides(part)) return {part, 0};
     }
-    while (parts[place.part].file.empty()) --place.part;
+    while (!has_slides(place.part)) --place.part;
     return {place.part, std::max<size_t>(parts[place.part].steps.size(), 1) - 1};
   }
 
