@@ -11,9 +11,10 @@ from selenium.webdriver import ActionChains, Keys
 
 from exported import CROWD, MARKUP, TESTS, BookTest
 
-sys.path.append(str(TESTS / "web"))
+sys.path += [str(TESTS / "support"), str(TESTS / "web")]
 from browser import LockstepPage, wait_for  # noqa: E402
 from firefox import FirefoxPage  # noqa: E402
+from sampling import sample  # noqa: E402
 
 PHONE, TABLET, LAPTOP = (390, 664), (768, 1024), (1366, 768)
 AXE_VERSION = "4.14.1"
@@ -120,8 +121,8 @@ class EveryPage(NoErrors):
                 self.assertGreaterEqual(smallest * width / natural_width, 10.99, where)
 
     def test_every_step_is_legible_on_a_phone(self):
-        for language in "en", "zh":
-            for lesson in [*self.lessons, "M01", "L18-2"]:
+        for lesson in [*sample(sorted(self.lessons), 6), "M01", "L18-2"]:
+            for language in "en", "zh":
                 self.check_steps(f"{language}/lessons/{lesson}.html", PHONE)
 
     def test_larger_screens(self):

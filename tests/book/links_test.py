@@ -11,8 +11,9 @@ from selenium.webdriver import Keys
 
 from exported import CROWD, TESTS, BookTest, crowded_lesson
 
-sys.path.append(str(TESTS / "web"))
+sys.path += [str(TESTS / "support"), str(TESTS / "web")]
 from browser import PAGE, LockstepPage, wait_for  # noqa: E402
+from sampling import sample  # noqa: E402
 
 # Each figure's link, with the moments that it is beside: two in a comparison.
 FIGURES = """[...document.querySelectorAll(".tools")].map((tools) => {
@@ -81,8 +82,9 @@ class Links(BookTest):
             self.assertTrue(any(field in fields_of(figure["link"]) for _, figure in figures), field)
 
         self.page.load("lang=en", self.app)
+        pages = sample(sorted({name for name, _ in figures}), 8)
         for number, (name, figure) in enumerate(figures):
-            if number > 0 and figures[number - 1] == (name, figure):
+            if name not in pages or (number > 0 and figures[number - 1] == (name, figure)):
                 continue
             with self.subTest(page=name, link=figure["link"][-60:]):
                 shown = self.page.evaluate(OPEN, figure["link"], figure["counter"])

@@ -177,7 +177,7 @@ TEST_CASE("changed traces are read or refused, and what is read can be told") {
   CHECK(tally.taken > 0);
 }
 
-TEST_CASE("files changed in very many ways are read or refused", "[slow]") {
+TEST_CASE("files changed in very many ways are read or refused", "[soak]") {
   for (const char* name : kLessons) fuzz(bytes_of(lesson(name)), 3000);
   fuzz(kScenario, 20000);
   fuzz(short_trace(), 20000);

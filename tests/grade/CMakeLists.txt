@@ -23,6 +23,7 @@ foreach(part Command Window PythonStages JavaStages WindowRun)
 endforeach()
 set_tests_properties(grade/exercise/PythonStages grade/exercise/JavaStages grade/exercise/Window
                      grade/exercise/WindowRun PROPERTIES LABELS slow TIMEOUT 3600)
+set_property(TEST grade/exercise/JavaStages APPEND PROPERTY LABELS soak)
 foreach(part Matrix Repeats CuratorWindow)
   lockstep_python_test("grade/${part}" grade_test.py ${part})
   set_tests_properties("grade/${part}" PROPERTIES LABELS slow TIMEOUT 7200)

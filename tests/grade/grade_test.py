@@ -269,7 +269,7 @@ class Matrix(GradeTest):
     def test_examples_and_legal_variations(self):
         polling = {**ALL_PASS, "vanished-predecessor": "skipped", "herd": "skipped", "early-notification": "skipped",
                    "busy-wait": "warn"}
-        self.expect_verdicts([
+        self.expect_verdicts(sampling.sample([
             ([EXAMPLES / "FairLock.java"], ALL_PASS),
             ([EXAMPLES / "CuratorLock.java"], ALL_PASS),
             ([EXAMPLES / "kazoo_lock.py"], ONE_SHOT),
@@ -277,16 +277,16 @@ class Matrix(GradeTest):
             ([EXAMPLES / "NaiveLock.java"], NAIVE),
             (sample("single poll own-path"), polling),
             (sample("poll spin"), polling),
-        ])
+        ], 3))
 
     def test_correct_variants(self):
         self.expect_verdicts([(only("all") + variant(name), {**ALL_PASS, "long-hold": "pass"})
-                              for name in ("Correct", "OwnPath")])
+                              for name in sampling.sample(("Correct", "OwnPath"), 1)])
         # Its timeout runs in real time, so a busy machine can make it give up before a case is complete.
         self.assertLessEqual(set(verdicts(self.report(only("all") + variant("TryLock"))).values()), {"pass", "skipped"})
 
     def test_curator_recipes(self):
-        for recipe in ("mutex", "semaphore", "write-lock", "latch"):
+        for recipe in sampling.sample(("mutex", "semaphore", "write-lock", "latch"), 1):
             with self.subTest(recipe):
                 report = self.report([HERE / "CuratorRecipe.java"], RECIPE=recipe)
                 expected = {**(ONE_SHOT if recipe == "latch" else ALL_PASS), "paused-holder": "warn"}

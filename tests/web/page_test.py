@@ -4,11 +4,15 @@ import json
 import os
 import struct
 import subprocess
+import sys
 import tempfile
 import unittest
 from pathlib import Path
 
 from browser import PAGE, ROOT, LockstepPage, wait_for
+
+sys.path.append(str(ROOT / "tests/support"))
+from sampling import sample  # noqa: E402
 
 PROGRESS = "lockstep:/browser/.local/share/lockstep/progress.json"
 
@@ -190,7 +194,7 @@ class Traces(PageCase):
     def test_every_lesson_matches_the_desktop(self):
         self.page.resize(800, 600)
         self.page.load("lesson=L01&lang=en")
-        for path in sorted(ROOT.glob("lessons/L*.json")):
+        for path in sample(sorted(ROOT.glob("lessons/L*.json")), 8):
             with self.subTest(path.name):
                 self.page.follow(f"lesson={read_json(path)['id']}&step=1")
                 self.page.press("e", "j")

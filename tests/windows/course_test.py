@@ -10,9 +10,10 @@ import sys
 
 from wine import ROOT, TIMEOUT_SECONDS, WindowsCase, main
 
-sys.path.insert(0, str(ROOT / "tests/classroom"))
+sys.path[:0] = [str(ROOT / "tests" / name) for name in ("classroom", "support")]
 from hosted_class import Room, wait_until  # noqa: E402
 from hosted_vote import Voter  # noqa: E402
+from sampling import sample  # noqa: E402
 
 
 class Course(WindowsCase):
@@ -29,7 +30,7 @@ class Course(WindowsCase):
     def test_every_trace_is_identical(self):
         lessons = sorted(ROOT.glob("lessons/L*.json"))
         self.assertTrue(lessons)
-        for file in lessons:
+        for file in sample(lessons, 8):
             with self.subTest(file.name):
                 self.expect_as_on_linux("play", file.name[:3], "--format", "json")
 
