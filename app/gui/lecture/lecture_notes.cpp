@@ -17,24 +17,17 @@ class LectureController final : public Controller {
  public:
   LectureController(Workspace& workspace, const GuiOptions& options) : Controller(workspace) {
     workspace.models.publish(plan_);
-    on<cmd::FollowLecturePlan>([this](const auto& command) { follow(command.plan); });
+    on<cmd::FollowLecturePlan>([this](const auto& command) { plan_ = command.plan; });
     if (options.lecture.empty()) return;
     const auto loaded = lecture::load_plan(options.lecture);
     if (!loaded) {
       report(loaded.problems().front());
       return;
     }
-    follow(loaded.value());
+    plan_ = loaded.value();
   }
 
  private:
-  void follow(const lecture::Plan& plan) {
-    plan_ = plan;
-    // The notes window shares the atlas, and cannot add glyphs to it in time.
-    for (const i18n::Language language : {i18n::Language::kZh, i18n::Language::kEn})
-      workspace_.fonts.want(lecture::notes_text(lecture::printed_notes(plan_, nullptr, language)));
-  }
-
   lecture::Plan plan_;
 };
 
