@@ -80,6 +80,22 @@ class Journey(JourneyCase):
             self.assertIn(text, summary)
         self.assertEqual(len(json.loads(user.output("progress --export -"))["drills"]["D01"]), 1)
 
+    def drive(self, *steps):
+        script = {"version": 2, "steps": [{"language": "en"}, *steps]}
+        (self.user.home / "script.json").write_text(json.dumps(script))
+        self.user.output(f"drive script.json --progress {self.data}/progress.json")
+
+    def test_homework_and_presenting_stay_apart_from_own_study(self):
+        self.user.output("assignment L03 --title Week --out week.json")
+        enter, home = {"key": "enter"}, {"key": "ctrl+h"}
+        self.drive(home, enter, enter, enter, enter, {"expect_on_screen": "Lesson step 2 of"},
+                   {"drop": "week.json"}, {"type": "Anna"}, enter, enter, {"expect_on_screen": "homework/return"},
+                   home, enter, enter, {"expect_not_on_screen": "homework/return"},
+                   {"expect_on_screen": "Lesson step 2 of"})
+        studied = self.user.results()["progress.json"]
+        self.drive({"present": ["lessons/L03-five-steps.json"]}, *[{"key": "1"}, enter] * 12)
+        self.assertEqual(self.user.results()["progress.json"], studied)
+
     def test_a_finished_mock_interview_is_kept_and_counted(self):
         user = self.user
         user.launch("open --lang en")
@@ -143,10 +159,13 @@ class Starts(JourneyCase):
         user.see("homework/name")
         user.type("Anna")
         user.press("Enter")
+        user.click("homework/hand-in")
         user.click("homework/next")
         user.kill()
         user.launch("open week.json")
-        user.see("homework/return")
+        self.advance_to("lesson/verdict")
+        user.click("homework/return")
+        user.see("You have done more since you saved hand-in-Anna.json")
         go_home(user)
         user.kill()
         user.launch("open week.json")

@@ -107,7 +107,7 @@ class StudyController final : public Controller {
 
   /// Saves how far the open lesson has got, also on the path.
   void record(bool went_on) {
-    if (does_homework(workspace_.models)) return;
+    if (does_homework(workspace_.models) || view_.presenter.on()) return;  // Neither is the user's own study.
     learner_.follow(document(), went_on);
     if (!view_.follows_routes || !shows_lesson_end(view_, document())) return;
     const course::QuickPath path = quick_path();
@@ -155,7 +155,8 @@ class StudyController final : public Controller {
     const auto reached = [&](const course::Session& session) {
       return view_.follows_routes || static_cast<int32_t>(session.beat()) + 1 >= next.parts;
     };
-    const bool is_open = course::progress_key(document().id(), document().file()) == next.id && view_.shown.id.empty();
+    const bool is_open = course::progress_key(document().id(), document().file()) == next.id &&
+                         view_.shown.id.empty() && !does_homework(workspace_.models);
     const bool again = view_.follows_routes && (document().at_lesson_end() || shows_linked_moment());
     const bool at_step = is_open && !again && document().session() != nullptr && reached(*document().session());
     if (at_step || (is_open && document().attempt() != nullptr)) {
