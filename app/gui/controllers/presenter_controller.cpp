@@ -72,6 +72,7 @@ class PresenterController final : public Controller {
   void toggle() {
     if (view_.presenter.on()) {
       if (keeps_slide_) left_ = current_slide(workspace_, document().file());
+      had_notes_ = keeps_slide_ && view_.presenter.notes;
       view_.font_px = view_.presenter.end();
       view_.page = page_before_;
       return;
@@ -81,6 +82,7 @@ class PresenterController final : public Controller {
     clock_runs_ = true;
     view_.presenter.begin(view_.font_px);
     view_.presenter.loops = loops_;
+    view_.presenter.notes = had_notes_;
     fit_font();
     page_before_ = view_.page == Page::kChapter ? view_.page : Page::kNone;
     view_.page = view_.below = Page::kNone;
@@ -157,6 +159,7 @@ class PresenterController final : public Controller {
   bool loops_;
   bool keeps_slide_;  ///< F5 returns to the slide that Esc left, even at the end of a lesson
   std::optional<lecture::SavedSlide> left_;
+  bool had_notes_ = false;
   bool clock_runs_ = false;
   scene::Size fitted_size_;
   Page page_before_ = Page::kNone;

@@ -34,6 +34,9 @@ struct Homework {
   std::optional<size_t> on_stage;                                  ///< the item that the open document belongs to
   std::optional<size_t> open_checkpoint;                           ///< the item that the page asks
 
+  std::string handed_in;          ///< the file of this student's last hand-in
+  bool hand_in_outdated = false;  ///< the work has changed since
+
   std::string message;  ///< the result of the last action
   bool failed = false;
   std::string save_problem;  ///< set until a save succeeds

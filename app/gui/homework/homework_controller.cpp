@@ -79,6 +79,8 @@ class HomeworkController final : public Controller {
     if (!state_.assignment) return;
     part["assignment"] = assignment().id;
     if (state_.work) part["student"] = work().student;
+    if (!state_.handed_in.empty())
+      part.update({{"handed_in", state_.handed_in}, {"outdated", state_.hand_in_outdated}});
     if (state_.open_checkpoint) part["checkpoint"] = assignment().items[*state_.open_checkpoint].id;
     if (!state_.on_stage) return;
     screen["homework"] = {{"assignment", assignment().id},
@@ -138,6 +140,8 @@ class HomeworkController final : public Controller {
       }
       if (!state_.assignment || assignment().id != id || state_.work || !saved.contains("student")) return;
       start_as(saved.at("student").get<std::string>());
+      state_.handed_in = saved.value("handed_in", "");
+      state_.hand_in_outdated = saved.value("outdated", false);
       const size_t item = course::index_of(assignment().items, saved.value("checkpoint", ""));
       if (state_.checkpoints.contains(item)) state_.open_checkpoint = item;
     });
@@ -236,6 +240,7 @@ class HomeworkController final : public Controller {
   }
 
   void save() {
+    state_.hand_in_outdated = true;
     const auto problem = store_.keep(work());
     state_.save_problem = problem ? scenario::describe(*problem) : "";
   }
@@ -323,7 +328,9 @@ class HomeworkController final : public Controller {
     save();  // Includes what another window has recorded.
     const std::string path = homework_output_path("hand-in-", work().student);
     if (const auto problem = assessment::save_hand_in(work(), path)) return fail(*problem);
-    report_file("homework.handed_in", path);
+    state_.message.clear();
+    state_.handed_in = path;
+    state_.hand_in_outdated = false;
   }
 
   void save_assignment(const std::string& title, const std::vector<std::string>& picks) {

@@ -1,5 +1,6 @@
 // The homework page: the list of assignments, the form for a new one, and a student's work on one.
 #include <algorithm>
+#include <filesystem>
 #include <set>
 #include <utility>
 
@@ -98,6 +99,16 @@ class HomeworkPage final : public TabContent {
       say(frame.say("homework.not_saved", {homework.save_problem}), scene::Role::kWarn);
   }
 
+  static void draw_hand_in(const Frame& frame, const Homework& homework) {
+    if (homework.handed_in.empty()) return;
+    const std::filesystem::path file = homework.handed_in;
+    const bool outdated = homework.hand_in_outdated;
+    const i18n::Key message = outdated ? i18n::Key("homework.hand_in_outdated") : i18n::Key("homework.handed_in");
+    gap(frame.ui, 0.5F);
+    paragraph(frame.ui, frame.say(message, {file.filename().string(), file.parent_path().string()}),
+              {.ink = {.role = outdated ? scene::Role::kWarn : scene::Role::kOk}});
+  }
+
   void draw_assignments(const Frame& frame, const Homework& homework) {
     paragraph(frame.ui, frame.word("homework.intro"));
     gap(frame.ui, 0.8F);
@@ -182,6 +193,7 @@ class HomeworkPage final : public TabContent {
       add_button(frame, buttons, {.id = "homework/back", .text = frame.words("homework.leave")},
                  cmd::LeaveHomeworkView{});
     }
+    draw_hand_in(frame, homework);
     draw_messages(frame, homework);
     heading(ui, frame.word("homework.contents"));
     for (size_t i = 0; i < count; ++i) {

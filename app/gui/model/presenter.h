@@ -49,6 +49,7 @@ class Presenter {
   bool timeline = false;   ///< is shown between the stage and the caption
   bool vote_panel = false;  ///< is shown beside the stage
   bool overview = false;    ///< covers the presentation
+  bool has_voters = false;  ///< phones are connected, also while presenter mode is left
   float wanted = 0;        ///< height that the caption needs, in pixels
   double seconds = 0;      ///< since it first began
 

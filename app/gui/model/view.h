@@ -145,7 +145,7 @@ struct View {
   /// For course::option_order().
   std::optional<uint64_t> quiz_seed() const {
     if (!interactive) return std::nullopt;
-    return presenter.on() ? course::kPresentedSeed : chance;
+    return presenter.on() || presenter.has_voters ? course::kPresentedSeed : chance;
   }
 };
 

@@ -176,7 +176,7 @@ class InterviewPage final : public TabContent {
     ui.text(day_text(frame, day.day), {at.x, at.y, ui.em(8), high}, style);
     const auto count = [&](i18n::Key what, int32_t number, float x) {
       if (number > 0)
-        ui.text(frame.say(what, {std::to_string(number)}), {at.x + ui.em(x), at.y, ui.em(5), high}, kDimText);
+        ui.text(frame.say(what, {std::to_string(number)}), {at.x + ui.em(x), at.y, ui.em(6.5f), high}, kDimText);
     };
     count("gui.plan_fresh", day.fresh, 8.5f);
     count("gui.plan_repeated", day.repeated, 13);
@@ -185,7 +185,7 @@ class InterviewPage final : public TabContent {
       lessons.push_back({.text = id, .style = {.ink = {.role = scene::Role::kAccent}}, .link = "plan/" + id});
       lessons.push_back({.text = "  "});
     }
-    const std::string clicked = flow(ui, lessons, {.indent = ui.em(18)});
+    const std::string clicked = flow(ui, lessons, {.indent = ui.em(20)});
     ImGui::SetCursorScreenPos({at.x, std::max(at.y + high, ImGui::GetCursorScreenPos().y)});
     for (const CourseEntry& entry : frame.course) {
       if (!clicked.empty() && clicked == "plan/" + entry.id) frame.ask(cmd::Open{entry.file});

@@ -41,12 +41,21 @@ class RecoveryController final : public Controller {
   /// The restored sandbox keeps its copy, unless that has other edits than the sandbox.
   void restore_state(const nlohmann::json& /*screen*/) override {
     resume::read_part(view_.saved, "autosave", [&](const nlohmann::json& path) {
-      const ScenarioFile copy = {path.get<std::string>(), workspace_.models.get<Sandbox>().source};
-      if (!copy.content.is_null() && json_in_file(copy.path) == copy.content) copy_ = copy;
+      const ScenarioFile copy = {path.get<std::string>(), json_in_file(path.get<std::string>())};
+      const nlohmann::json& source = workspace_.models.get<Sandbox>().source;
+      if (source.is_object() && copy.content.is_object() && without_script(copy.content) == without_script(source))
+        copy_ = copy;
     });
   }
 
  private:
+  /// Only the restored sandbox has the injected faults.
+  static nlohmann::json without_script(nlohmann::json source) {
+    source.erase("steps");
+    source.erase("time_max_ms");
+    return source;
+  }
+
   static std::string first_path() { return own_scenarios_folder() + "/autosave.json"; }
 
   ScenarioFile copy_;

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "course/lesson/quiz.h"
+#include "gui/homework/homework.h"
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/playback.h"
 #include "gui/widgets/choice.h"
@@ -27,7 +28,9 @@ ChoiceLook look_of(const course::Quiz& quiz, size_t option) {
 void draw_answer(const Frame& frame, const course::Prediction& predict, const course::Quiz& quiz, bool explain) {
   const Ui& ui = frame.ui;
   if (!quiz.answer) {
-    paragraph(ui, frame.word(quiz.chosen ? "gui.not_yet_known" : "gui.ask_first"), kDimText);
+    const bool must_answer = homework_needs_answer(*frame.models, frame.document);
+    const i18n::Key hint = must_answer ? i18n::Key("homework.answer_first") : i18n::Key("gui.ask_first");
+    paragraph(ui, frame.word(quiz.chosen ? i18n::Key("gui.not_yet_known") : hint), kDimText);
     return;
   }
   const bool right = quiz.chosen && quiz.right && *quiz.chosen == *quiz.right;

@@ -14,6 +14,7 @@
 #include "gui/lecture/lecture_notes.h"
 #include "gui/lecture/resume.h"
 #include "gui/lecture/slide_position.h"
+#include "gui/model/commands/presenter.h"
 #include "gui/route/lesson_position.h"
 #include "gui/route/route_comparison.h"
 #include "gui/side_by_side/side_by_side.h"
@@ -44,11 +45,15 @@ class VoteController final : public Controller {
     on<cmd::ToggleVotePanel>([this] { show_panel(!panel_shown_ || status_.phase == VotePhase::kConfirmingEnd); });
     on<cmd::ExportVotes>([this](const auto& command) { export_csv(command.anonymous); });
     on<cmd::EndVoting>([this] { end(); });
+    on<cmd::TogglePresenter>([this] {
+      if (!view_.presenter.on() && is_running() && status_.tally.open) notify("vote.still_open");
+    });
     if (options.voting != nullptr) use(options.voting);
   }
 
   void before_draw() override {
     view_.presenter.vote_panel = panel_shown_;
+    view_.presenter.has_voters = is_running();
     follow_slide();
   }
 
