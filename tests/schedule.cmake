@@ -19,6 +19,8 @@ function(lockstep_schedule names tagged_live)
   set(unassigned "${names}")
   # Real-time tests that are idle most of the time.
   lockstep_assign(RESOURCE_GROUPS timers:1 "^cli/live check: lessons " "^gui/the same path runs on real servers")
+  # It depends on the timing of three servers and the client library, so no other busy real-time test runs beside it.
+  lockstep_assign(RESOURCE_GROUPS timers:4 "^conformance/the simulated ensemble")
   # Exceptions to the folders below.
   lockstep_assign(RESOURCE_GROUPS cores:1 "^classroom/(option numbers|voting)$")
   # Other real-time tests.
@@ -46,7 +48,7 @@ function(lockstep_schedule names tagged_live)
   lockstep_assign(COST 1000 "^cli/live check: lessons ")
   lockstep_assign(COST 300 "^book/(Accessibility|Firefox|Layout|Links)" "^classroom/option numbers" "^web/"
                            "^grade/(Matrix|Repeats|exercise/.*(Stages|Run))" "^packaging/archive" "^windows/Course")
-  lockstep_assign(COST 150 "^gui/the same path runs on real servers")
+  lockstep_assign(COST 150 "^gui/the same path runs on real servers" "^returning/")
   lockstep_assign(COST 50 "^book/Chromium" "^chaos/on real servers" "^classroom/thirty visitors"
                           "^conformance/the simulat")
   lockstep_assign(COST 30 "^docs/commands" "^explore/(what is forgotten|steps that are looked up)"

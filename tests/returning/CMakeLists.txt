@@ -7,7 +7,7 @@ list(REMOVE_ITEM scripts browser_test.py)
 foreach(script IN LISTS scripts)
   string(REGEX REPLACE "_test[.]py$" "" name ${script})
   lockstep_python_test(returning/${name} ${script})
-  set_tests_properties(returning/${name} PROPERTIES COST 40)
+  set_tests_properties(returning/${name} PROPERTIES TIMEOUT 600)
 endforeach()
 
 # This one uses build-web/lockstep.html.
