@@ -173,7 +173,9 @@ class RouteController final : public Controller {
     std::optional<ComparedSide> right = side(1);
     view_.playback.playing = false;
     view_.playback.waiting = !left || !right;  // The lesson controller asks again.
-    if (left && right) state_.comparison = {{std::move(*left), std::move(*right)}};
+    if (!left || !right) return;
+    state_.comparison = {{std::move(*left), std::move(*right)}};
+    view_.page = view_.below = Page::kNone;  // A code review opens on its page.
   }
 
   void rewind() {
