@@ -1,5 +1,6 @@
-#include "cli/shared_options.h"
 #include "cli/window.h"
+
+#include "cli/shared_options.h"
 #include "gui/startup/user_options.h"
 #include "platform/interruption.h"
 #include "platform/terminal.h"
@@ -19,7 +20,7 @@ gui::GuiOptions& add_window_options(cli::Command& command) {
   return window;
 }
 
-gui::GuiOptions with_saved_settings(const cli::Command& command, gui::GuiOptions window) {
+gui::GuiOptions with_saved_settings(const cli::Command& command, const gui::GuiOptions& window) {
   gui::GuiOptions saved = gui::startup::with_user_data(window);
   if (command.given("--lang")) saved.language = window.language;
   if (command.given("--theme")) saved.theme = window.theme;

@@ -74,7 +74,8 @@ class Journey(JourneyCase):
         with open(user.home / "marks.csv", encoding="utf-8-sig", newline="") as file:
             self.assertEqual([(row["student"], row["max_points"], row["note"]) for row in csv.DictReader(file)],
                              [("Anna", "2", "")])
-        self.assertEqual(len(json.loads((user.home / "in/hand-in-Anna.json").read_text())["items"]["L19"]["answers"]), 2)
+        hand_in = json.loads((user.home / "in/hand-in-Anna.json").read_text())
+        self.assertEqual(len(hand_in["items"]["L19"]["answers"]), 2)
         summary = user.output("progress --lang en")
         for text in ("Lessons      1 of", f"Drills       {diagnosed} of", "days left: 7"):
             self.assertIn(text, summary)
