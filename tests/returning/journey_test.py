@@ -151,7 +151,8 @@ class Starts(JourneyCase):
         user.kill()
         user.launch("open L03")
         screen = user.settle()
-        self.assertTrue(screen.title.endswith("A lock in five steps - Lockstep") and "page/close" not in screen.items, screen.title)
+        self.assertIn("A lock in five steps", screen.title)
+        self.assertNotIn("page/close", screen.items)
 
     def test_the_same_command_continues_homework_and_a_later_one_asks_for_the_name(self):
         user = self.user

@@ -179,13 +179,13 @@ class InterviewPage final : public TabContent {
         ui.text(frame.say(what, {std::to_string(number)}), {at.x + ui.em(x), at.y, ui.em(6.5f), high}, kDimText);
     };
     count("gui.plan_fresh", day.fresh, 8.5f);
-    count("gui.plan_repeated", day.repeated, 13);
+    count("gui.plan_repeated", day.repeated, 14);
     std::vector<FlowRun> lessons;
     for (const std::string& id : day.lessons) {
       lessons.push_back({.text = id, .style = {.ink = {.role = scene::Role::kAccent}}, .link = "plan/" + id});
       lessons.push_back({.text = "  "});
     }
-    const std::string clicked = flow(ui, lessons, {.indent = ui.em(20)});
+    const std::string clicked = flow(ui, lessons, {.indent = ui.em(21)});
     ImGui::SetCursorScreenPos({at.x, std::max(at.y + high, ImGui::GetCursorScreenPos().y)});
     for (const CourseEntry& entry : frame.course) {
       if (!clicked.empty() && clicked == "plan/" + entry.id) frame.ask(cmd::Open{entry.file});
