@@ -149,7 +149,10 @@ size_t InterviewRounds::fault() const {
 }
 
 void InterviewRounds::set_diagnosis(std::optional<size_t> fault) {
-  state_.record.diagnosis = fault && drill() != nullptr ? drill()->faults[*fault].id : "";
+  const Drill* asked = drill();
+  state_.record.diagnosis.clear();
+  if (!fault || asked == nullptr) return;
+  state_.record.diagnosis = *fault < asked->faults.size() ? asked->faults[*fault].id : "?";  // Any other is wrong.
 }
 
 void InterviewRounds::next_round() {
