@@ -63,7 +63,8 @@ void App::load_shown_course() {
   if (view().page == Page::kHome || view().welcome) {
     course_loader_.read_for_home(learner().progress());
   } else if (view().page == Page::kNone) {
-    course_loader_.read_for_lesson();
+    // A user opens the sidebar beside a run with a command, which reads the rest.
+    view().interactive ? course_loader_.read_for_stage() : course_loader_.read_for_lesson();
   } else {
     course_loader_.read_all();
   }

@@ -98,7 +98,7 @@ void CourseLoader::plan() {
     if (entry.group == course::kChallengesFolder) {
       add(kRest, index_challenge, entry.file);
     } else {
-      add(kBesideLesson, add_lesson_details, entry.file);
+      add(kLessonDetails, add_lesson_details, entry.file);
     }
   }
   for (const std::string& file : course::shelf_files(bundled_folder())) {
@@ -126,9 +126,14 @@ void CourseLoader::read_for_home(const course::Progress& progress) {
   if (!progress.reviews.empty()) read(kReviews);
 }
 
-void CourseLoader::read_for_lesson() {
+void CourseLoader::read_for_stage() {
   read(kCardsAndChapters);
   read(kBesideLesson);
+}
+
+void CourseLoader::read_for_lesson() {
+  read_for_stage();
+  read(kLessonDetails);
 }
 
 void CourseLoader::read_all() {

@@ -25,7 +25,9 @@ class CourseLoader {
 
   /// Reads what else the home page needs to show this progress.
   void read_for_home(const course::Progress& progress);
-  /// Reads what is shown beside a run.
+  /// Reads what is shown beside a run while the sidebar is closed.
+  void read_for_stage();
+  /// Also reads what the sidebar needs for its marks.
   void read_for_lesson();
   void read_all();
   /// Reads one file. Requires !done().
@@ -37,7 +39,7 @@ class CourseLoader {
 
  private:
   /// In the order of reading. The search index comes last, because it needs the others.
-  enum Part : uint8_t { kCardsAndChapters, kBesideLesson, kReviews, kRest, kPartCount };
+  enum Part : uint8_t { kCardsAndChapters, kBesideLesson, kLessonDetails, kReviews, kRest, kPartCount };
   using Problems = std::vector<scenario::Problem>;
   using Task = std::function<Problems()>;
 
