@@ -93,27 +93,32 @@ class Course(PageCase):
     def test_l18_in_chinese(self):
         self.click_through_l18("zh")
 
-    def test_chapters_drills_cards_and_challenges(self):
+    def visit_chapters_drills_cards_and_challenges(self, language):
         page = self.page
-        for language in ("en", "zh"):
-            page.load(f"lang={language}")
-            page.click("home/quick-path")
-            self.see("link/../L03-five-steps.json")
-            page.press("o")
-            page.click("drill/D01")
-            self.see("drill/read/threads")
-            page.press("i")
-            page.click("interview/mock")
-            page.press("Enter")
-            self.assertEqual(page.evaluate("app.illegible()"), "")
-            page.click("mock/round")
-            page.click("review/no-bug")
-            self.assertEqual(page.evaluate("app.illegible()"), "")
-            page.follow("lesson=C01")
-            page.press(*"]]]3")
-            page.click("move/0")
-            page.click("move/0")
-            self.see("challenge/next")
+        page.load(f"lang={language}")
+        page.click("home/quick-path")
+        self.see("link/../L03-five-steps.json")
+        page.press("o")
+        page.click("drill/D01")
+        self.see("drill/read/threads")
+        page.press("i")
+        page.click("interview/mock")
+        page.press("Enter")
+        self.assertEqual(page.evaluate("app.illegible()"), "")
+        page.click("mock/round")
+        page.click("review/no-bug")
+        self.assertEqual(page.evaluate("app.illegible()"), "")
+        page.follow("lesson=C01")
+        page.press(*"]]]3")
+        page.click("move/0")
+        page.click("move/0")
+        self.see("challenge/next")
+
+    def test_activities_in_english(self):
+        self.visit_chapters_drills_cards_and_challenges("en")
+
+    def test_activities_in_chinese(self):
+        self.visit_chapters_drills_cards_and_challenges("zh")
 
     def test_nothing_waits_for_reading_ahead(self):
         page = self.page
