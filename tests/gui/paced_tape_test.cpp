@@ -1,5 +1,4 @@
 // A lesson on a run that records ahead of the reader. The simulator stands in for the live run.
-#include "course/lesson/places.h"
 #include "gui/model/paced_tape.h"
 
 #include "course/lesson/reading.h"
@@ -37,7 +36,7 @@ TEST_CASE("a paced lesson stays on its step until the run reaches the next one")
   CHECK(paced.tape->trace().empty());
   CHECK_FALSE(paced.tape->ended());
   REQUIRE(paced.session.next(*paced.tape));
-  CHECK(paced.session.beat() == course::run_steps(*paced.lesson, std::nullopt).at(1).step);
+  CHECK(paced.session.beat() == 1);
   CHECK(paced.session.has_open_question());
   CHECK(paced.tape->whole(0).size() == paced.recording->trace().size());
 }

@@ -6,7 +6,6 @@
 #include "course/authoring/draft.h"
 #include "course/authoring/route_check.h"
 #include "course/catalog/shelf.h"
-#include "course/lesson/quiz.h"
 #include "course/lesson/reading.h"
 #include "course/lesson/scenario_claims.h"
 #include "i18n/messages.h"
@@ -42,13 +41,7 @@ class Checker {
       if (lesson_->beats[i].predict) check_answer(i);
     }
     for (size_t i = 0; i < lesson_->sweeps.size(); ++i) check_sweep(i);
-    for (scenario::Problem& problem : check_route(*lesson_)) {
-      const auto is_same = [&](const auto& other) {
-        return other.pointer == problem.pointer && other.message == problem.message;
-      };
-      if (std::none_of(report_.problems.begin(), report_.problems.end(), is_same))
-        report_.problems.push_back(std::move(problem));
-    }
+    for (scenario::Problem& problem : check_route(*lesson_)) report_.problems.push_back(std::move(problem));
     return std::move(report_);
   }
 
@@ -69,8 +62,8 @@ class Checker {
     trace::Ending ending;
     const trace::Trace played = play::play_to_end(lesson_->scenario, &ending);
     base_.read(played, true);
-    // Outside a segment the window moves a late verdict up. Only format 1 with a route has treated that as an error.
-    auto& late = lesson_->route.segments.empty() || lesson_->format > 1 ? report_.warnings : report_.problems;
+    // Lessons written before routes existed must keep passing, so their late verdicts are only warnings.
+    auto& late = lesson_->route.segments.empty() ? report_.warnings : report_.problems;
     for (scenario::Problem& problem : check_verdicts(*lesson_, base_, played)) late.push_back(std::move(problem));
     if (on_scenario && is_plain_scenario(*lesson_)) on_scenario(*lesson_, played, ending);
   }
@@ -109,7 +102,7 @@ class Checker {
       can_break = can_break || breaks;
       check_break(row, i, breaks);
     }
-    if (!can_break && !variants_.empty())
+    if (!can_break && !is_plain_scenario(*lesson_))
       complain(row.passed, at, i18n::diagnostic("error.check.claim_never_broken", claim.id));
     report_.claims.push_back(std::move(row));
   }
@@ -130,21 +123,20 @@ class Checker {
     bool passed = true;
     for (size_t i = 0; i < lesson_->beats.size(); ++i) {
       const Beat& beat = lesson_->beats[i];
-      const Place at = step_in_file(*lesson_, i);
+      const Place at = place().at("beats").at(i);
       const std::string why = i18n::diagnostic("error.check.condition_not_met");
-      if (must_reach(*lesson_, beat, {}) && !base_.beat_at(i))
+      if (is_told(*lesson_, beat, {}) && !base_.beat_at(i))
         complain(passed, at, i18n::diagnostic("error.check.unreachable", why));
-      for (size_t k = 0; k < variants_.size(); ++k) {
-        if (!must_reach(*lesson_, beat, k) || variants_[k].beat_at(i)) continue;
-        complain(passed, lesson_->format == 1 ? at.at("only_in") : at,
-                 i18n::diagnostic("error.check.unreachable_in_variant", lesson_->variants[k].id, why));
+      for (const std::string& id : beat.only_in) {
+        if (variants_[index_of(lesson_->variants, id)].beat_at(i)) continue;
+        complain(passed, at.at("only_in"), i18n::diagnostic("error.check.unreachable_in_variant", id, why));
       }
     }
   }
 
   void check_answer(size_t beat) {
     const Prediction& predict = *lesson_->beats[beat].predict;
-    const Place at = step_in_file(*lesson_, beat).at("predict");
+    const Place at = place().at("beats").at(beat).at("predict");
     AnswerRow row{beat, predict.ask, base_.answer(beat), {}, true};
     bool differs = false;
     for (size_t i = 0; i < variants_.size(); ++i) {
@@ -152,14 +144,14 @@ class Checker {
       row.variants.push_back(answer);
       if (!answer) continue;
       differs = differs || (row.base && answer->value != row.base->value);
-      if (!option_for(predict, answer->value)) {
+      if (!is_option(predict, answer->value)) {
         complain(row.passed, at.at("options"),
                  i18n::diagnostic("error.check.variant_answer_not_listed", lesson_->variants[i].id,
                                   trace::to_text(answer->value)));
       }
     }
     check_base_answer(row, predict, at);
-    if (!differs && !predict.same_because && lesson_->format == 1) {
+    if (!differs && !predict.same_because) {
       complain(row.passed, at.at("answer"), i18n::diagnostic("error.check.constant_answer"));
     }
     if (differs && predict.same_because) {
@@ -174,13 +166,18 @@ class Checker {
     if (row.base->at == *base_.beat_at(row.beat)) {
       complain(row.passed, at.at("answer"), i18n::diagnostic("error.check.answer_known"));
     }
-    if (!option_for(predict, row.base->value)) {
+    if (!is_option(predict, row.base->value)) {
       complain(row.passed, at.at("options"),
                i18n::diagnostic("error.check.answer_not_listed", trace::to_text(row.base->value)));
     }
     if (!predict.events.empty() && !row.base->event) {
       complain(row.passed, at.at("events"), i18n::diagnostic("error.check.no_deciding_event"));
     }
+  }
+
+  static bool is_option(const Prediction& predict, const scenario::Value& value) {
+    return std::any_of(predict.options.begin(), predict.options.end(),
+                       [&](const Option& option) { return option.value == value; });
   }
 
   // ---- Sweeps ----------------------------------------------------------------------------------

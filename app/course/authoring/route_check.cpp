@@ -8,7 +8,6 @@
 
 #include "base/place.h"
 #include "course/lesson/key_difference.h"
-#include "course/lesson/quiz.h"
 #include "course/lesson/route.h"
 #include "course/lesson/stops.h"
 #include "i18n/messages.h"
@@ -55,7 +54,7 @@ class SegmentCheck {
     plain.read(run_, true);
     for (size_t step = 0; step < segment_.steps.size(); ++step) {
       const int64_t at = *evidence_.beat_at(step);
-      const std::optional<size_t> source = lesson_.format == 1 ? segment_.sources[step] : std::nullopt;
+      const std::optional<size_t> source = segment_.sources[step];
       if (const auto usual = source ? plain.beat_at(*source) : std::nullopt; usual && *usual != at)
         complain(step, i18n::diagnostic("error.route.moved_step", *source + 1, at + 1, *usual + 1));
       if (const auto early = step_showing_answer(*part_, step, evidence_, run_))
@@ -68,10 +67,8 @@ class SegmentCheck {
   }
 
  private:
-  scenario::Place route() const { return {lesson_.file, lesson_.format == 1 ? "/route" : ""}; }
+  scenario::Place route() const { return scenario::Place{lesson_.file, ""}.at("route"); }
   void complain(size_t step, const std::string& message) {
-    if (const std::optional<size_t> source = segment_.sources[step]; source && lesson_.format > 1)
-      return problems_.push_back(step_in_file(lesson_, *source).problem(message));
     const size_t in_file = lesson_.review && index_ > 0 ? index_ - 1 : index_;  // The listing's segment is generated.
     problems_.push_back(route().at("segments").at(in_file).at("steps").at(step).problem(message));
   }
@@ -80,7 +77,8 @@ class SegmentCheck {
     const std::optional<Answer>& answer = evidence_.answer(step);
     if (!answer) return complain(step, i18n::diagnostic("error.check.answer_undetermined"));
     if (answer->at == evidence_.beat_at(step)) complain(step, i18n::diagnostic("error.check.answer_known"));
-    if (!option_for(*segment_.steps[step].predict, answer->value))
+    const std::vector<Option>& options = segment_.steps[step].predict->options;
+    if (std::none_of(options.begin(), options.end(), [&](const Option& one) { return one.value == answer->value; }))
       complain(step, i18n::diagnostic("error.check.answer_not_listed", trace::to_text(answer->value)));
     size_t limit = std::min(step + 1, segment_.steps.size() - 1);
     while (limit + 1 < segment_.steps.size() && !segment_.steps[limit].predict) ++limit;
@@ -147,7 +145,7 @@ std::vector<scenario::Problem> check_verdicts(const Lesson& lesson, const Eviden
   for (size_t step = 0; step < lesson.beats.size(); ++step) {
     const std::optional<size_t> early = step_showing_answer(lesson, step, evidence, run);
     if (!early) continue;
-    const scenario::Place place = step_in_file(lesson, step).at("predict");
+    const scenario::Place place = scenario::Place{lesson.file, ""}.at("beats").at(step).at("predict");
     problems.push_back(
         place.problem(i18n::diagnostic("error.route.answer_shown", *early + 1, evidence.answer(step)->at + 1)));
   }

@@ -1,4 +1,4 @@
-// Verifies a lesson's route, and that each verdict comes with the moment that shows it. See docs/writing-lessons.md.
+// Verifies a lesson's route, and that each verdict comes with the moment that shows it. See docs/routes.md.
 #pragma once
 
 #include <cstddef>

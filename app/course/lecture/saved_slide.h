@@ -6,8 +6,9 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
-#include "course/lesson/places.h"
+#include "course/lesson/lesson.h"
 
 namespace lockstep::lecture {
 
@@ -17,14 +18,24 @@ std::string digest_of(std::string_view text);
 /// Relative to the data folder for a built-in file, so that it stays the same when Lockstep moves. Otherwise absolute.
 std::string stable_file_name(const std::string& file);
 
-/// Tells the step from those of other lessons.
-std::string step_digest(const course::Lesson& lesson, const course::Beat& step);
+/// Steps have no ids, so a step is known by its text, and by its number once that text has been edited.
+struct SavedStep {
+  std::string digest;
+  size_t number = 0;
+
+  bool operator==(const SavedStep&) const = default;
+};
+std::string step_digest(const course::Beat& step);
+/// The index of the saved step among `steps`, of which there must be one.
+size_t find_step(const std::vector<const course::Beat*>& steps, const SavedStep& saved);
 
 struct SavedSlide {
   std::string file;     ///< as stable_file_name(); empty: nothing has been presented
   std::string id = {};  ///< of the lesson, which finds it if its file has been renamed
-  course::StepMark step = {};
-  std::optional<course::StepMark> verdict = {};  ///< the step whose question has come back
+  bool on_route = false;
+  std::string variant = {};  ///< its id, off the route
+  SavedStep step = {};
+  std::optional<SavedStep> verdict = {};  ///< the step whose question has come back
   std::string shows = {};                 ///< "text", "question", "answer", "summary" or "comparison"
   std::optional<size_t> chosen = {};      ///< the option that is marked on the slide
   bool answered = false;                  ///< the run has shown the answer to the question on the slide
