@@ -19,6 +19,12 @@
 namespace lockstep::cli_tests {
 namespace {
 
+#ifdef __SANITIZE_ADDRESS__
+constexpr int kSlowdown = 5;  // How much longer the program may take under sanitizers.
+#else
+constexpr int kSlowdown = 1;
+#endif
+
 namespace fs = std::filesystem;
 using Clock = std::chrono::steady_clock;
 
@@ -116,7 +122,7 @@ Outcome run(const Start& start) {
     close(out.read);
     watched.read = -1;
   }
-  outcome.late = !read_all(watched, err, Clock::now() + std::chrono::seconds(start.seconds),
+  outcome.late = !read_all(watched, err, Clock::now() + std::chrono::seconds(start.seconds * kSlowdown),
                            Interrupter(child, start.interrupted_at), outcome);
   if (outcome.late) kill(child, SIGKILL);
   int status = 0;

@@ -32,7 +32,7 @@ lockstep_same_runs("two runs" $<TARGET_FILE:play_all> $<TARGET_FILE:play_all>)
 
 # clang with libc++ stands for the browser and Windows.
 if(no_libcxx)
-  lockstep_skip_suites(determinism/clang house/portable_core NEEDS clang libc++-dev libc++abi-dev)
+  lockstep_skip_suites(determinism/clang NEEDS clang libc++-dev libc++abi-dev)
   return()
 endif()
 set(clang ${PORTABLE_CLANG} -std=c++20 -stdlib=libc++ -I${CMAKE_SOURCE_DIR} -I${CMAKE_SOURCE_DIR}/app
@@ -57,5 +57,12 @@ lockstep_same_runs("clang and libc++" $<TARGET_FILE:play_all> ${binary})
 # The rest of the core must compile with them too.
 set(rest ${CMAKE_CURRENT_BINARY_DIR}/rest.cpp)
 lockstep_single_unit(${rest} app/compare app/course app/scene)
-lockstep_test(house/portable_core ${clang} -fsyntax-only ${rest})
-set_tests_properties(house/portable_core PROPERTIES TIMEOUT 600)
+add_custom_command(
+  OUTPUT ${rest}.checked
+  COMMAND ${clang} -fsyntax-only -MD -MF ${rest}.d -MT ${rest}.checked ${rest}
+  COMMAND ${CMAKE_COMMAND} -E touch ${rest}.checked
+  DEPENDS ${rest}
+  DEPFILE ${rest}.d
+  COMMENT "Checking that the rest of the core compiles with clang and libc++"
+  VERBATIM)
+add_custom_target(portable_core ALL DEPENDS ${rest}.checked)

@@ -65,18 +65,30 @@ Outcome outcome(const scenario::Scenario& scenario, const explore::Shortcuts& sh
 
 }  // namespace
 
-TEST_CASE("steps that are looked up are those that are worked out") {
+TEST_CASE("caching steps, forgetting details and skipping covered states each leave the findings unchanged") {
+  uint64_t skipped = 0;
   for (const Case& one : kCases) {
-    INFO(one.clients << " clients, " << one.faults << ", " << one.options);
+    INFO(one.clients << " clients, " << one.faults << ", " << one.rule << ", " << one.options);
     const scenario::Scenario scenario =
         alike(one.clients, nlohmann::json::parse(one.faults), one.rule, nlohmann::json::parse(one.options), one.recipe);
-    const Outcome looked_up = outcome(scenario, {.remembers = true, .symmetry = true});
-    const Outcome worked_out = outcome(scenario, {.remembers = false, .symmetry = true});
-    CHECK(looked_up.progress.worlds == worked_out.progress.worlds);
-    CHECK(looked_up.progress.moves == worked_out.progress.moves);
-    CHECK(looked_up.progress.depth == worked_out.progress.depth);
-    CHECK(looked_up.findings == worked_out.findings);
+    const Outcome standard = outcome(scenario, {});
+
+    const Outcome uncached = outcome(scenario, {.remembers = false});
+    CHECK(standard.progress.worlds == uncached.progress.worlds);
+    CHECK(standard.progress.moves == uncached.progress.moves);
+    CHECK(standard.progress.depth == uncached.progress.depth);
+    CHECK(standard.findings == uncached.findings);
+
+    const Outcome detailed = outcome(scenario, {.forgets = false});
+    CHECK(standard.findings == detailed.findings);
+    CHECK(standard.progress.worlds <= detailed.progress.worlds);
+
+    const Outcome uncovered = outcome(scenario, {.covers = false});
+    CHECK(standard.findings == uncovered.findings);
+    CHECK(standard.progress.worlds <= uncovered.progress.worlds);
+    skipped += uncovered.progress.worlds - standard.progress.worlds;
   }
+  CHECK(skipped > 0);
 }
 
 TEST_CASE("symmetry changes neither what is found nor how few moves lead there", "[slow]") {
@@ -93,33 +105,6 @@ TEST_CASE("symmetry changes neither what is found nor how few moves lead there",
     CHECK(folded.progress.worlds <= whole.progress.worlds);
     CHECK(whole.progress.worlds <= folded.progress.worlds * orders);
   }
-}
-
-TEST_CASE("what is forgotten of a world makes no difference to what is found") {
-  for (const Case& one : kCases) {
-    INFO(one.clients << " clients, " << one.faults << ", " << one.rule << ", " << one.options);
-    const scenario::Scenario scenario =
-        alike(one.clients, nlohmann::json::parse(one.faults), one.rule, nlohmann::json::parse(one.options), one.recipe);
-    const Outcome short_memory = outcome(scenario, {});
-    const Outcome long_memory = outcome(scenario, {.forgets = false});
-    CHECK(short_memory.findings == long_memory.findings);
-    CHECK(short_memory.progress.worlds <= long_memory.progress.worlds);
-  }
-}
-
-TEST_CASE("a world in which less may still go wrong adds nothing to one that is the same otherwise") {
-  uint64_t fewer = 0;
-  for (const Case& one : kCases) {
-    INFO(one.clients << " clients, " << one.faults << ", " << one.rule << ", " << one.options);
-    const scenario::Scenario scenario =
-        alike(one.clients, nlohmann::json::parse(one.faults), one.rule, nlohmann::json::parse(one.options), one.recipe);
-    const Outcome covered = outcome(scenario, {});
-    const Outcome counted = outcome(scenario, {.covers = false});
-    CHECK(covered.findings == counted.findings);
-    CHECK(covered.progress.worlds <= counted.progress.worlds);
-    fewer += counted.progress.worlds - covered.progress.worlds;
-  }
-  CHECK(fewer > 0);
 }
 
 /// Where it ends without them.

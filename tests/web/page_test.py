@@ -319,7 +319,8 @@ class Explorer(PageCase):
         page.wait("chinese")
         # Software rendering would take most of each frame. A narrower page would look for the book.
         page.resize(640, 60)
-        page.settle()
+        # Filling the memory takes minutes of CPU time, and this test runs at a low priority.
+        wait_for(lambda: not page.evaluate("loop.requested"), "the search to end", seconds=800)
         page.resize(1000, 700)
         self.see("最多使用 512 MiB")
 
