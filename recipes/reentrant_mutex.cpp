@@ -36,6 +36,26 @@ Belief ReentrantMutex::belief() const {
 
 bool ReentrantMutex::works() const { return (holds() || is_unlocked() || phase_ == Phase::kCommit) && job_.works(); }
 
+CallSite call_site_of(const ReentrantMutexOptions& options, const CallerState& caller) {
+  const bool holds = caller.belief == Belief::kHolding;
+  if (options.releases < options.acquires && holds && caller.has_ended) return CallSite::kNotReleased;
+  if (options.ignore_failed_acquire && holds && !caller.has_token) return CallSite::kAcquireFailed;
+  if (options.ignore_failed_acquire && caller.release_threw) return CallSite::kReleaseThrew;
+  if (options.release_before_commit && caller.works) return holds ? CallSite::kInTransaction : CallSite::kUncommitted;
+  if (!options.not_reentrant) return CallSite::kNone;
+  if (holds) return CallSite::kNotReentrant;
+  const bool queues = caller.belief == Belief::kAcquiring || caller.belief == Belief::kWaiting;
+  return queues && caller.has_token ? CallSite::kSecondAcquire : CallSite::kNone;
+}
+
+CallSite ReentrantMutex::call_site() const {
+  return call_site_of(options_, {.belief = belief(),
+                                 .has_token = token() >= 0,
+                                 .works = works(),
+                                 .has_ended = line() == ReentrantMutexLine::kNone,
+                                 .release_threw = phase_ == Phase::kReleaseFailed});
+}
+
 bool ReentrantMutex::defers_commit() const {
   return options_.release_before_commit && options_.releases >= options_.acquires && job_.is_at_last_write(plan_);
 }

@@ -30,6 +30,7 @@
 #include <string_view>
 #include <vector>
 
+#include "recipes/call_site.h"
 #include "recipes/fair_lock.h"
 
 namespace lockstep::recipes {
@@ -64,6 +65,15 @@ struct ReentrantMutexOptions {
     visit("not_reentrant", self.not_reentrant);
   }
 };
+
+struct CallerState {
+  Belief belief = Belief::kIdle;
+  bool has_token = false;
+  bool works = false;
+  bool has_ended = false;
+  bool release_threw = false;
+};
+CallSite call_site_of(const ReentrantMutexOptions& options, const CallerState& caller);
 
 /// The lines of the listing; up to kWait they are the fair lock's.
 enum class ReentrantMutexLine : uint8_t {
@@ -104,6 +114,9 @@ class ReentrantMutex {
   bool awaits(DeadlineId id) const { return job_.awaits(id); }
   /// How often it has acquired and not released.
   int32_t count() const { return count_; }
+  /// count(), or 0 if the lock is not reentrant.
+  int32_t hold_count() const { return options_.not_reentrant ? 0 : count_; }
+  CallSite call_site() const;
   Listing listing() const;
   /// "create", "find", "list", "look", "watch", "wait", "reenter", "work", "write", "leave", "release".
   static std::string_view line_id(int number);

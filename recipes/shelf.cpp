@@ -85,6 +85,16 @@ int32_t rounds_done(const Recipe& recipe) {
   return std::visit([](const auto& machine) { return machine.rounds_done(); }, recipe);
 }
 
+int32_t hold_count(const Recipe& recipe) {
+  const auto* mutex = std::get_if<ReentrantMutex>(&recipe);
+  return mutex == nullptr ? 0 : mutex->hold_count();
+}
+
+CallSite call_site(const Recipe& recipe) {
+  const auto* mutex = std::get_if<ReentrantMutex>(&recipe);
+  return mutex == nullptr ? CallSite::kNone : mutex->call_site();
+}
+
 Listing listing(const Recipe& recipe) {
   return std::visit([](const auto& machine) { return machine.listing(); }, recipe);
 }

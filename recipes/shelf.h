@@ -70,6 +70,9 @@ const std::string& waits_for(const Recipe& recipe);
 /// Whether its job runs now, whatever it believes about the lock.
 bool works(const Recipe& recipe);
 int32_t rounds_done(const Recipe& recipe);
+/// How often it has acquired a reentrant lock without releasing it; 0 in other recipes.
+int32_t hold_count(const Recipe& recipe);
+CallSite call_site(const Recipe& recipe);
 Listing listing(const Recipe& recipe);
 /// The line with this id ("write"); 0 if the listing has none.
 int line_named(const Recipe& recipe, std::string_view id);

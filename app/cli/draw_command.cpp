@@ -35,8 +35,9 @@ int draw_command(const DrawCommand& command) {
     options.focus = step.value().focus;
     return step.value().position;
   };
-  const Result<int64_t> index =
-      command.at.starts_with("beat:") ? select_step() : event_at(trace.value(), "--at", command.at);
+  const Result<int64_t> index = command.at.starts_with("beat:") || command.at.starts_with("step:")
+                                    ? select_step()
+                                    : event_at(trace.value(), "--at", command.at);
   if (!index) return complain(index.problems());
   if (const auto stranger = unknown_client(trace.value(), command.chosen)) return complain({*stranger});
   options.size = command.size;

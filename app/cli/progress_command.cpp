@@ -13,8 +13,8 @@
 #include "course/lesson/reading.h"
 #include "course/review/review_catalog.h"
 #include "course/study/cards_text.h"
-#include "course/study/completion.h"
 #include "course/study/exercise.h"
+#include "course/study/lesson_marks.h"
 #include "course/study/path.h"
 #include "course/study/progress_file.h"
 #include "gui/resume/resume_file.h"
@@ -42,9 +42,7 @@ void write_marks(const Progress& progress, trace::Language language, std::ostrea
     if (!studied.finished) continue;
     const auto lesson = course::load_lesson(course::file_of_lesson(id, scenario::data_folder() + "/lessons/"));
     if (!lesson) continue;
-    const std::vector<int32_t> steps = course::prediction_steps(lesson.value());
-    const course::Completion completion =
-        course::completion_of(progress, id, steps, course::route_questions(lesson.value()));
+    const course::Completion completion = course::mark_in(studied, course::keys_of_lesson(lesson.value())).completion;
     (completion == course::Completion::kPassed ? passed : viewed) += " " + id;
   }
   if (!passed.empty()) out << i18n::tr(language, "cli.progress.passed", passed) << "\n";

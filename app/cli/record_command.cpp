@@ -55,7 +55,7 @@ int record_command(const RecordCommand& command) {
                   .title = title_of(opened.value(), command.language),
                   .chosen = command.chosen};
   const course::Lesson* lesson = opened.value().lesson.get();
-  if (command.route && (lesson == nullptr || lesson->route.segments.empty()))
+  if (command.route && lesson == nullptr)
     return complain({bad_argument("--route", i18n::diagnostic("cli.record.no_route", command.file))});
   if (command.route && !(command.variant + command.from + command.to).empty())
     return complain({bad_argument("--route", i18n::diagnostic("cli.record.route_alone"))});

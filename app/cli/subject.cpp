@@ -72,6 +72,7 @@ Result<int64_t> event_at(const trace::Trace& trace, const std::string& option, c
 }
 
 Result<course::Figure> lesson_step_at(const course::Opened& opened, const std::string& variant, const std::string& at) {
+  if (at.starts_with("step:")) return course::run_to_step_named(opened, variant, at.substr(at.find(':') + 1));
   size_t step = 0;
   const char* end = at.data() + at.size();
   if (std::from_chars(at.data() + at.find(':') + 1, end, step).ptr != end || step == 0)

@@ -28,7 +28,7 @@ void tell_missing(const course::Opened& opened);
 /// start), a time ("8.5s"), or "end", which "" means too.
 scenario::Result<int64_t> event_at(const trace::Trace& trace, const std::string& option, const std::string& at);
 
-/// The figure for `--at beat:N`: step N of the lesson's file, counted from 1.
+/// The figure for `--at step:ID` or `--at beat:N`.
 scenario::Result<course::Figure> lesson_step_at(const course::Opened& opened, const std::string& variant,
                                                 const std::string& at);
 

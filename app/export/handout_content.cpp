@@ -8,16 +8,17 @@
 #include "course/assessment/checkpoint_lesson.h"
 #include "course/catalog/ids.h"
 #include "course/catalog/lesson_numbers.h"
+#include "course/lesson/letters.h"
 #include "course/lesson/prose.h"
 #include "course/lesson/quiz.h"
-#include "course/lesson/route.h"
-#include "export/handout_questions.h"
+#include "course/lesson/script.h"
 #include "i18n/messages.h"
 
 namespace lockstep::picture {
 namespace {
 
 using course::Lesson;
+using course::ScriptStep;
 using trace::Language;
 
 /// As Pango's markup, which is XML.
@@ -73,15 +74,19 @@ class Writer {
         numbers_(options.chapters),
         key_(course::progress_key(lesson->id, lesson->file)),
         checkpoint_(course::parse_question_address(lesson->file)),
-        telling_(telling_of(lesson)) {}
+        script_(course::compile_script(lesson)) {
+    for (size_t step = 0; step < script_.steps.size(); ++step) {
+      if (script_.steps[step].beat.predict) questions_.push_back(step);
+    }
+  }
 
   std::vector<Content> pages() const {
     std::vector<Content> pages;
-    for (size_t question = 0; question < telling_.questions.size(); ++question)
+    for (size_t question = 0; question < questions_.size(); ++question)
       pages.push_back(question_page(question));
     if (pages.empty()) {
-      pages.push_back(page_at(0, telling_.steps.size() - 1));
-      add_programs(pages.back(), 0, telling_.steps.size() - 1);
+      pages.push_back(page_at(0, script_.steps.size() - 1));
+      add_programs(pages.back(), 0, script_.steps.size() - 1);
     }
     add_aims(pages.front());
     if (checkpoint_) return pages;
@@ -94,8 +99,8 @@ class Writer {
 
   std::vector<Part> answers() const {
     std::vector<Part> parts;
-    for (size_t question = 0; question < telling_.questions.size(); ++question) {
-      const ToldStep& step = telling_.steps[telling_.questions[question]];
+    for (size_t question = 0; question < questions_.size(); ++question) {
+      const ScriptStep& step = script_.steps[questions_[question]];
       Part part = {question == 0 ? label_of(key_) + "  " + in(lesson_.title) : "", {}};
       const std::string number = checkpoint_ ? "" : "<b>" + say("handout.prediction", question + 1) + "</b>  ";
       part.paragraphs.push_back({.markup = number + escaped(in(step.beat.predict->ask)), .above = 0.4f});
@@ -122,21 +127,31 @@ class Writer {
     return number.empty() ? key.substr(0, key.find('@')) : number;
   }
 
+  /// A page follows the previous question, but skips the rest of its run if this question is in a later run.
+  size_t first_step_for(size_t question) const {
+    if (question == 0) return 0;
+    size_t step = questions_[question - 1];
+    const size_t previous = script_.steps[step].run;
+    if (previous == script_.steps[questions_[question]].run) return step + 1;
+    while (script_.steps[step].run == previous) ++step;
+    return step;
+  }
+
   Content question_page(size_t question) const {
-    const size_t first = first_step_for(telling_, question);
-    const size_t last = telling_.questions[question];
-    const ToldStep& step = telling_.steps[last];
+    const size_t first = first_step_for(question);
+    const size_t last = questions_[question];
+    const ScriptStep& step = script_.steps[last];
     Content page = page_at(first, last);
     Part part = {checkpoint_
                      ? say("course.checkpoint.position", checkpoint_->index + 1, course::kQuestionsPerCheckpoint)
-                     : say("handout.prediction_of", question + 1, telling_.questions.size()),
+                     : say("handout.prediction_of", question + 1, questions_.size()),
                  options_of(step, options_.answers)};
     part.paragraphs.insert(part.paragraphs.begin(), {.markup = "<b>" + escaped(in(step.beat.predict->ask)) + "</b>"});
     if (!options_.answers)
       part.paragraphs.push_back({.markup = say("handout.reason"), .above = 0.5f, .answered = true});
     page.parts.push_back(std::move(part));
     if (options_.answers) page.parts.push_back({"", explanation(step)});
-    if (lesson_.review && step.segment == 0) {
+    if (lesson_.review && step.run == 0) {
       page.parts.push_back(reviewed_code(*lesson_.review));
     } else {
       add_programs(page, first, last);
@@ -157,7 +172,7 @@ class Writer {
 
   /// The head, the narration of these steps, and the picture of the last one.
   Content page_at(size_t first, size_t last) const {
-    const ToldStep& step = telling_.steps[last];
+    const ScriptStep& step = script_.steps[last];
     Content page;
     page.id = label_of(key_);
     page.title = in(lesson_.title);
@@ -165,8 +180,8 @@ class Writer {
     page.name = say(options_.answers ? "handout.with_answers" : "handout.name");
     page.writes_name = !options_.answers;
     page.story = story(first, last);
-    page.has_picture = !lesson_.review || step.segment != 0;
-    page.run = telling_.runs[step.segment];
+    page.has_picture = !lesson_.review || step.run != 0;
+    page.run = script_.runs[step.run].trace;
     page.moment = options_.answers && step.answer ? step.answer->at : step.at;
     page.hidden = scene::hidden_parts(step.beat.stage_hide);
     page.focus = page.moment == step.at ? step.beat.focus : "";
@@ -195,20 +210,19 @@ class Writer {
   std::vector<Part> story(size_t first, size_t last) const {
     std::vector<Part> parts;
     for (size_t i = first; i <= last; ++i) {
-      const ToldStep& step = telling_.steps[i];
-      const bool titled =
-          !lesson_.route.segments.empty() && (i == first || step.segment != telling_.steps[i - 1].segment);
-      std::string heading = titled ? in(lesson_.route.segments[step.segment].title) : "";
+      const ScriptStep& step = script_.steps[i];
+      const bool titled = i == first || step.run != script_.steps[i - 1].run;
+      std::string heading = titled ? in(script_.runs[step.run].title) : "";
       for (const Paragraph& paragraph : prose_of(in(step.beat.text)))
         parts.push_back({std::exchange(heading, ""), {paragraph}});
     }
     return parts;
   }
 
-  std::vector<Paragraph> options_of(const ToldStep& step, bool ticks) const {
+  std::vector<Paragraph> options_of(const ScriptStep& step, bool ticks) const {
     std::vector<Paragraph> options;
     for (const size_t index : course::option_order(*step.beat.predict, course::kPresentedSeed)) {
-      const bool right = ticks && step.outcome() == index;
+      const bool right = ticks && step.right == index;
       const std::string text = escaped(in(step.beat.predict->options[index].text));
       options.push_back({.markup = right ? "<b>" + text + "</b>" : text,
                          .mark = right ? Mark::kTicked : Mark::kBox,
@@ -218,20 +232,20 @@ class Writer {
     return options;
   }
 
-  std::vector<Paragraph> explanation(const ToldStep& step) const {
-    return prose_of(printed(course::feedback(*step.beat.predict, step.outcome(), language_ == Language::kZh)));
+  std::vector<Paragraph> explanation(const ScriptStep& step) const {
+    return prose_of(printed(course::feedback(*step.beat.predict, step.right, language_ == Language::kZh)));
   }
 
   /// Whether the question or its step names the client, or an earlier step on the page points to its program.
   bool refers_to(const std::string& client, size_t first, size_t last) const {
-    const course::Beat& asking = telling_.steps[last].beat;
+    const course::Beat& asking = script_.steps[last].beat;
     if (!asking.predict) return false;
     if (names_id(asking.text, client) || names_id(asking.predict->ask, client)) return true;
     for (const course::Option& option : asking.predict->options) {
       if (names_id(option.text, client)) return true;
     }
     for (size_t i = first; i < last; ++i) {
-      const std::string& text = telling_.steps[i].beat.text.in(language_);
+      const std::string& text = script_.steps[i].beat.text.in(language_);
       if (without_code_tab(text, language_) != text && names_id({text, text}, client)) return true;
     }
     return false;
@@ -274,13 +288,10 @@ class Writer {
   /// The route's comparison, or else the claims about the lesson's own run.
   Part results() const {
     Part part = {say("handout.what_run_shows"), {}, !options_.answers};
-    for (const course::ComparedRun& side : lesson_.route.compare) {
-      const trace::Trace& run = telling_.runs[side.segment];
-      const std::optional<int64_t> event = course::compared_event(lesson_, side, run, true);
-      if (!event) continue;
-      part.paragraphs.push_back({.markup = "<b>" + escaped(in(lesson_.route.segments[side.segment].title)) + "</b>\n" +
-                                           escaped(in(course::with_values(side.text, run, *event))),
-                                 .mark = Mark::kHolds});
+    for (const course::ScriptSide& side : script_.comparison) {
+      part.paragraphs.push_back(
+          {.markup = "<b>" + escaped(in(script_.runs[side.run].title)) + "</b>\n" + escaped(in(side.outcome)),
+           .mark = Mark::kHolds});
     }
     if (!part.paragraphs.empty()) return part;
     for (const course::Claim& claim : lesson_.claims)
@@ -294,10 +305,19 @@ class Writer {
   course::LessonNumbers numbers_;
   std::string key_;  // differs from the id in a user's lesson that reuses a built-in one
   std::optional<course::QuestionAddress> checkpoint_;
-  Telling telling_;
+  course::Script script_;
+  std::vector<size_t> questions_;  // the steps that ask
 };
 
 }  // namespace
+
+bool names_id(const scenario::Text& text, const std::string& id) {
+  const std::string words = " " + text.en + " " + text.zh + " ";
+  for (size_t at = words.find(id, 1); at != std::string::npos; at = words.find(id, at + 1)) {
+    if (!course::is_word_letter(words[at - 1]) && !course::is_word_letter(words[at + id.size()])) return true;
+  }
+  return false;
+}
 
 std::vector<Content> pages_of(const std::shared_ptr<const Lesson>& lesson, const HandoutOptions& options) {
   return Writer(lesson, options).pages();

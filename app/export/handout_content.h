@@ -65,4 +65,7 @@ std::vector<Part> answers_of(const std::shared_ptr<const course::Lesson>& lesson
 /// The first of pages_of().
 Content content_of(const std::shared_ptr<const course::Lesson>& lesson, const HandoutOptions& options);
 
+/// Whether the text has this id as a word of its own, in either language.
+bool names_id(const scenario::Text& text, const std::string& id);
+
 }  // namespace lockstep::picture

@@ -1,38 +1,31 @@
 #include "export/route_film.h"
 
-#include <deque>
+#include <memory>
 #include <vector>
 
-#include "course/lesson/evidence.h"
-#include "course/lesson/route.h"
+#include "course/lesson/script.h"
 #include "i18n/messages.h"
-#include "play/run.h"
 
 namespace lockstep::picture {
 
 std::optional<scenario::Problem> record_route(const course::Lesson& lesson, const FilmOptions& options,
                                               const std::string& path) {
-  const std::vector<course::Segment>& segments = lesson.route.segments;
-  std::deque<trace::Trace> runs;  // The clips point into it.
+  const course::Script script = course::compile_script(std::make_shared<const course::Lesson>(lesson));
+  if (script.problem) return script.problem;
   std::vector<Clip> clips;
-  for (size_t index = 0; index < segments.size(); ++index) {
-    const course::Segment& segment = segments[index];
-    const trace::Trace& run = runs.emplace_back(play::play_to_end(course::scenario_of(lesson, segment.variant)));
-    course::Evidence evidence(course::segment_lesson(lesson, index), segment.variant);
-    evidence.read(run, true);
-    Clip clip = {&run, options.picture};
+  for (const course::ScriptStep& step : script.steps) {
+    const course::ScriptRun& run = script.runs[step.run];
+    Clip clip = {&run.trace, options.picture};
     clip.picture.timeline = false;
-    clip.picture.title = i18n::tr(clip.picture.language, "route.run", index + 1, segments.size(),
-                                  segment.title.in(clip.picture.language));
-    for (size_t step = 0; step < segment.steps.size(); ++step) {
-      const std::optional<int64_t> at = evidence.beat_at(step);
-      if (!at) return scenario::Problem{lesson.file, "/route", i18n::diagnostic("error.route.not_playable")};
-      clip.first = step == 0 ? *at : clip.last;
-      clip.last = *at;
-      clip.picture.focus = segment.steps[step].focus;
-      clip.picture.hidden = scene::hidden_parts(segment.steps[step].stage_hide);
-      clips.push_back(clip);
+    if (step.place.segment) {
+      clip.picture.title = i18n::tr(clip.picture.language, "route.run", step.run + 1, script.runs.size(),
+                                    run.title.in(clip.picture.language));
     }
+    clip.first = step.place.step == 0 || clips.empty() ? step.at : clips.back().last;
+    clip.last = step.at;
+    clip.picture.focus = step.beat.focus;
+    clip.picture.hidden = scene::hidden_parts(step.beat.stage_hide);
+    clips.push_back(clip);
   }
   return record(clips, options, path);
 }

@@ -10,7 +10,6 @@
 namespace lockstep::picture {
 
 /// Plays each segment from its first step to its last, under the segment's title, and rests at every step.
-/// Requires a route.
 [[nodiscard]] std::optional<scenario::Problem> record_route(const course::Lesson& lesson, const FilmOptions& options,
                                                             const std::string& path);
 

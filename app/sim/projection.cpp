@@ -81,6 +81,8 @@ void write_row(const World& world, uint32_t client, trace::ClientRow& row) {
   row.rounds_done = recipes::rounds_done(process.recipe);
   row.writes_sent = process.writes_sent;
   row.works = recipes::works(process.recipe);
+  row.hold_count = recipes::hold_count(process.recipe);
+  row.call_site = recipes::call_site(process.recipe);
 }
 
 /// The server that serves the session's newest connection; -1: none.

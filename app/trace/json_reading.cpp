@@ -11,6 +11,7 @@
 #include "trace/json_rows.h"
 #include "trace/json_stream.h"
 #include "trace/names.h"
+#include "trace/older_rows.h"
 
 namespace lockstep::trace {
 namespace {
@@ -165,7 +166,7 @@ void read_cause(const json& line, int64_t index, Event& event, LineReader& reade
   }
 }
 
-void read_event(const json& line, Trace& trace, LineReader& reader) {
+void read_event(const json& line, Trace& trace, OlderRows& older, LineReader& reader) {
   if (!reader.is_object(line, Spot{})) return;
   refuse_others(line, {"i", "t_us", "lane", "kind", "cause", "data", "delta"}, reader);
   Event event;
@@ -182,6 +183,9 @@ void read_event(const json& line, Trace& trace, LineReader& reader) {
   Writer writer(trace);
   if (const auto delta = line.find("delta"); delta != line.end() && !reader.failed()) {
     reader.read_rows(*delta, root.at("delta"), trace.last(), writer);
+    if (older.is_needed() && !reader.failed() && delta->contains("clients")) {
+      for (const auto& client : delta->at("clients").items()) older.complete(client.key(), event, trace.last(), writer);
+    }
   }
   if (!reader.failed()) writer.commit(std::move(event));
 }
@@ -235,6 +239,7 @@ Result<Trace> read_json_lines(std::istream& in, const std::string& file, int64_t
   int64_t count = 0;
   std::string text;
   int64_t number = 0;
+  OlderRows older;
   bool has_header = false;
   bool streamed = false;  // see write_stream_header()
   while (next_line(in, text)) {
@@ -244,8 +249,10 @@ Result<Trace> read_json_lines(std::istream& in, const std::string& file, int64_t
     const json line = parse_line(text, reader);
     if (streamed && reader.failed() && in.eof()) break;
     if (!reader.failed() && !has_header) trace = read_header(line, count, reader);
-    if (!reader.failed() && has_header) read_event(line, trace, reader);
+    if (!reader.failed() && has_header) read_event(line, trace, older, reader);
     if (reader.failed()) return reader.problem();
+    if (!has_header && line.value("version", json()).is_string())
+      older = OlderRows(trace.header().scenario, line.at("version").get<std::string>());
     if (std::max(count, trace.size()) > kEventsMax)
       return Problem{file, "", i18n::diagnostic("error.trace.too_many_events", kEventsMax)};
     has_header = true;

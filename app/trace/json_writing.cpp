@@ -46,6 +46,8 @@ Json struct_to_json(const T& value, uint64_t fields) {
   });
   if constexpr (std::is_same_v<T, ClientRow>) {
     if (value.pid == 0) object.erase("pid");
+    if (value.hold_count == 0) object.erase("hold_count");
+    if (value.call_site == CallSite::kNone) object.erase("call_site");
   }
   return object;
 }

@@ -136,6 +136,7 @@ bool from_name(std::string_view name, E& value) {
 template bool from_name(std::string_view, Process&);
 template bool from_name(std::string_view, Connection&);
 template bool from_name(std::string_view, Belief&);
+template bool from_name(std::string_view, CallSite&);
 template bool from_name(std::string_view, SessionLife&);
 template bool from_name(std::string_view, WatchTable&);
 template bool from_name(std::string_view, ServerRole&);

@@ -10,6 +10,7 @@
 #include <string>
 #include <string_view>
 
+#include "recipes/call_site.h"
 #include "recipes/machine.h"
 #include "recipes/zookeeper.h"
 #include "scenario/scenario.h"
@@ -18,6 +19,7 @@
 namespace lockstep::trace {
 
 using recipes::Belief;
+using recipes::CallSite;
 using scenario::RegisterRule;
 using TaskState = tasks::State;
 
@@ -57,6 +59,8 @@ struct ClientRow {
   int32_t writes_sent = 0;
   bool works = false;  ///< its job runs, whatever it believes about the lock
   int32_t pid = 0;     ///< of its latest process in a live run; 0: none, and left out of files
+  int32_t hold_count = 0;  ///< of a reentrant lock; 0: none
+  CallSite call_site = CallSite::kNone;
 
   bool operator==(const ClientRow&) const = default;
 
@@ -80,6 +84,8 @@ struct ClientRow {
     visit("writes_sent", self.writes_sent);
     visit("works", self.works);
     visit("pid", self.pid);
+    visit("hold_count", self.hold_count);
+    visit("call_site", self.call_site);
   }
 };
 

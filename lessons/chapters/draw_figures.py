@@ -23,7 +23,8 @@ def main() -> None:
     for chapter in sorted(CHAPTERS.glob("[0-9]*.md")):
         for image, language, lesson, fragment in FIGURE.findall(chapter.read_text(encoding="utf-8")):
             moment = dict(parse_qsl(fragment))
-            command = [str(binary), "draw", lesson, "--at", "beat:" + moment.get("step", ""), "--out", image,
+            step = "step:" + moment["at"] if "at" in moment else "beat:" + moment.get("step", "")
+            command = [str(binary), "draw", lesson, "--at", step, "--out", image,
                        "--lang", language, "--theme", "light", "--size", "960x800", "--font", "14"]
             if "variant" in moment:
                 command += ["--variant", moment["variant"]]

@@ -42,7 +42,7 @@ def version() -> str:
 
 def copy_course(top: Path) -> None:
     """The layout follows the checkout, so that the manual's links work."""
-    for folder in ("assets", "docs", "lessons", "recipes/examples"):
+    for folder in ("assets", "docs", "lessons", "recipes/examples", "compat/course-0.2.0"):
         shutil.copytree(ROOT / folder, top / folder, ignore=shutil.ignore_patterns("i18n", "__pycache__"))
     for file in ("README.md", "README.zh-CN.md", "CONTRIBUTING.md", "LICENSE"):
         shutil.copy(ROOT / file, top)

@@ -194,7 +194,7 @@ class Reading(NoErrors):
         self.open("en/lessons/L18.html#step-2")
         self.tap(".current a.app")
         app = (self.book.parent / "lockstep.html").as_uri()
-        wait_for(lambda: self.browser.url() == f"{app}#lesson=L18&route=2&lang=en", "the app")
+        wait_for(lambda: self.browser.url() == f"{app}#lesson=L18&route=2&at=first-write&lang=en", "the app")
 
     def test_a_teachers_figure_carries_its_lesson(self):
         self.open("en/lessons/L18-2.html#step-2")
@@ -205,8 +205,8 @@ class Reading(NoErrors):
 
     def test_a_step_off_the_route_opens_the_nearest_one(self):
         """The route has the runs no-check (steps 1 to 8) and the original (12 to 14), but not early-wake."""
-        for fields, step in (("variant=no-check&step=5", "step-3"), ("variant=no-check&step=4", "step-2"),
-                             ("step=10", "step-14"), ("variant=early-wake&step=6", "step-4"),
+        for fields, step in (("variant=no-check&step=3", "step-3"), ("variant=no-check&step=2", "step-2"),
+                             ("step=9", "step-13"), ("step=10", "step-14"), ("variant=early-wake&step=4", "step-4"),
                              ("variant=unknown&step=2", "step-1")):
             self.open(f"en/lessons/L18.html#{fields}")
             self.assertEqual(step, self.of(".current", "id"), fields)

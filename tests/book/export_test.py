@@ -139,14 +139,12 @@ class Export(BookTest):
         for name, lesson in self.lessons.items():
             links = self.page(f"zh/lessons/{name}.html").app_links()
             self.assertEqual({(name, "zh")}, {(link["lesson"], link["lang"]) for link in links})
-            segments = lesson.get("route", {}).get("segments", [])
-            if segments and all("steps" in segment for segment in segments):
-                count = sum(len(segment["steps"]) for segment in segments)
-                count += "compare" in lesson["route"]
-                self.assertEqual(set(range(1, count + 1)), {int(link["route"]) for link in links}, name)
-                counters = re.findall(r"Step (\d+) of (\d+)", self.page(f"en/lessons/{name}.html").text)
-                self.assertEqual({(link["route"], str(count)) for link in links}, set(counters), name)
-        self.assertIn({"lesson": "L03", "step": "5", "lang": "en"},
+            steps = [step for segment in lesson["segments"] for step in segment["steps"]]
+            steps += ["comparison"] * ("compare" in lesson)
+            self.assertEqual(set(enumerate(steps, 1)), {(int(link["route"]), link["at"]) for link in links}, name)
+            counters = re.findall(r"Step (\d+) of (\d+)", self.page(f"en/lessons/{name}.html").text)
+            self.assertEqual({(link["route"], str(len(steps))) for link in links}, set(counters), name)
+        self.assertIn({"lesson": "L03", "step": "5", "at": "watch-chain", "lang": "en"},
                       self.page("en/chapters/00-quick-path.html").app_links())
         self.assertEqual([{"moment": "Q29", "lang": "en"}], self.page("en/cards/Q29.html").app_links())
 

@@ -65,7 +65,8 @@ class BookTest(unittest.TestCase):
         home = cls.program.home
         cls.lessons = {lesson["id"]: lesson for lesson in map(read_json, (home / "lessons").glob("*.json"))}
         (home / "mine").mkdir()
-        (home / "mine/a.json").write_text(json.dumps(lesson_with_markup(read_json(home / "lessons/L18-gc-pause.json"))))
+        marked_up = lesson_with_markup(read_json(cls.program.frozen / "L18-gc-pause.json"))
+        (home / "mine/a.json").write_text(json.dumps(marked_up))
         (home / "mine/b.json").write_text(json.dumps(crowded_lesson()))
         (home / "mine/c.json").write_text(json.dumps(large_lesson()))
         cls.book = home / "site/book"

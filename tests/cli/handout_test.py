@@ -19,7 +19,8 @@ class HandoutTest(CommandTest):
 class Handouts(HandoutTest):
     def test_options_are_numbered_as_in_presenter_mode_and_on_the_answer_sheet(self):
         lesson = read_json(self.program.home / "lessons/L02-nodes-and-numbers.json")
-        options = [option["en"] for option in lesson["beats"][2]["predict"]["options"]]
+        first = next(step["predict"] for step in lesson["steps"] if "predict" in step)
+        options = [option["en"] for option in first["options"]]
         page = self.pages("L02")[0]
         printed = [int(re.search(r"\((\d)\) " + re.escape(option), page)[1]) for option in options]
         self.assertNotEqual(printed, sorted(printed))
@@ -30,7 +31,7 @@ class Handouts(HandoutTest):
             steps += [{"interactive": seed}, {"frames": 2}, *({"where": f"caption/option/{n}"} for n in range(1, 5))]
         self.program.environment.update(LP_NUM_THREADS="1")
         self.program.start_display()
-        shown = self.program.output("drive " + self.save(json.dumps({"version": 2, "steps": steps}))).splitlines()
+        shown = self.program.output("drive " + self.save(json.dumps({"version": 3, "steps": steps}))).splitlines()
         self.assertEqual(len(shown), 12)
         for first in 0, 4, 8:
             heights = [float(line.split()[-1]) for line in shown[first:first + 4]]
@@ -48,7 +49,7 @@ class Handouts(HandoutTest):
         self.assertRegex(self.pages("L08 L41 --answer-sheet")[0], r"3\.3 The herd effect.*3\.1 The single-node lock")
 
     def test_long_narration_continues_on_more_pages(self):
-        lesson = read_json(self.program.home / "lessons/L39-device-gateway.json")
+        lesson = read_json(self.program.frozen / "L39-device-gateway.json")
         del lesson["route"]
         for step in lesson["beats"]:
             step.pop("predict", None)

@@ -70,14 +70,14 @@ class Window(SingleLanguageTest):
         steps = []
         for language, other in OTHER.items():
             lesson = self.lesson(language)
-            lesson["route"]["segments"][0]["steps"][0] = {"text": {language: f"Only {language}"}}
+            lesson["steps"][0]["text"] = {language: f"Only {language}"}
             seen = [{"expect_on_screen": f"Only {language}"}, {"expect_on_screen": lesson["title"][language]},
                     {"expect_legible": True}]
             steps += [{"language": other}, {"open": self.save(lesson, f"{language}.json")}, *seen,
                       {"key": "f5"}, *seen, {"key": "escape"}]
         self.program.environment.update(LP_NUM_THREADS="1")
         self.program.start_display()
-        self.program.output("drive " + self.save({"version": 2, "steps": steps}))
+        self.program.output("drive " + self.save({"version": 3, "steps": steps}))
 
 
 if __name__ == "__main__":

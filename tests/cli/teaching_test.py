@@ -52,7 +52,7 @@ class Assignments(TeachingCase):
 
     def test_bad_files_name_the_place(self):
         good = {"lockstep_assignment": 1, "id": "a", "title": {"en": "T"}, "items": [{"challenge": "C01"}]}
-        for change, expected in (({"lockstep_assignment": 2}, "newer Lockstep"), ({"id": "../a"}, "#/id"),
+        for change, expected in (({"lockstep_assignment": 3}, "newer Lockstep"), ({"id": "../a"}, "#/id"),
                                  ({"items": [{"lesson": "L99"}]}, "#/items/0/lesson"), ({"items": [{}]}, "#/items/0"),
                                  ({"items": [{"own_lesson": {}}]}, "bad.json#/items/0/own_lesson: ")):
             with self.subTest(change):
@@ -182,6 +182,72 @@ class Lectures(TeachingCase):
         self.assertIn("<h1>a &lt;b> &amp; c</h1>", page)
         self.assertIn("Answer: 28: one fewer with each release", page)
         self.assertIn("lists the plans", self.complaint("lecture lecture-60"))
+
+
+class EditedLessons(TeachingCase):
+    """A teacher's copy of L40, whose fifth step asks its only question."""
+
+    def setUp(self):
+        super().setUp()
+        self.lesson = {**read_json(self.home / "lessons/L40-cache-rebuild.json"), "id": "M01"}
+        self.lesson.pop("builds_on")
+        self.write("mine.json", self.lesson)
+
+    @staticmethod
+    def insert_step(lesson):
+        lesson["steps"].insert(0, {"id": "hello", "text": {"zh": "你好", "en": "Hello"}})
+        lesson["segments"][0]["steps"].insert(0, "hello")
+
+    def notes(self, lesson, step, version=2):
+        notes = {"en": "Say it"}
+        self.write("plan.json", {"lockstep_lecture": version, "title": notes, "minutes": 9, "parts": [
+            {"lesson": lesson, "minutes": 9, "notes": notes,
+             "steps": [{"step": step, "vote": "once", "notes": notes}]}]})
+        return self.program.output("lecture plan.json")
+
+    def test_a_plan_follows_its_step(self):
+        self.assertIn("Step 5", self.notes("L40", 5, version=1))
+        self.assertIn("Step 5", self.notes("mine.json", "first-rebuild"))
+        self.insert_step(self.lesson)
+        self.write("mine.json", self.lesson)
+        self.assertIn("Step 6", self.notes("mine.json", "first-rebuild"))
+        self.assertEqual(self.program.run("check plan.json").returncode, 0)
+        self.assertIn("Say it", self.notes("mine.json", "gone"))
+        checked = self.program.run("check plan.json")
+        self.assertEqual(checked.returncode, 1)
+        self.assertIn('there is no step "gone"', checked.stdout + checked.stderr)
+
+    def drive(self, *steps):
+        self.write("script.json", {"version": 3, "steps": [{"language": "en"}, *steps]})
+        self.program.output("drive script.json --progress progress-of-anna.json")
+
+    def test_the_student_and_the_gradebook_are_told_which_question_changed(self):
+        self.program.start_display()
+        self.program.output("assignment mine.json --title Week --out week.json")
+        begin = [{"drop": "week.json"}, {"type": "Anna"}, {"key": "enter"}]
+        self.drive(*begin, {"click": "homework/item/M01"}, {"follow": True}, {"key": "w"},
+                   {"click": "homework/hand-in"})
+        (self.home / "in").mkdir()
+        next(self.home.glob("hand-in-*.json")).rename(self.home / "in/anna.json")
+
+        def row():
+            self.program.output("gradebook week.json in --out book.csv")
+            with open(self.home / "book.csv", encoding="utf-8-sig") as table:
+                return next(csv.DictReader(table))
+        before = row()
+        self.assertEqual((before["max_points"], before["note"]), ("1", ""))
+        assignment = read_json(self.home / "week.json")
+        lesson = assignment["items"][0]["own_lesson"]
+        self.insert_step(lesson)
+        self.write("week.json", assignment)
+        self.assertEqual(row(), before)
+
+        question = next(step["predict"] for step in lesson["steps"] if "predict" in step)
+        question["options"].reverse()
+        self.write("week.json", assignment)
+        self.assertEqual(row()["max_points"], "0")
+        self.assertIn(question["ask"]["en"], row()["note"])
+        self.drive(*begin, {"expect_on_screen": "Your teacher has changed"}, {"expect_legible": True})
 
 
 if __name__ == "__main__":

@@ -221,14 +221,14 @@ def course_ids(program):
         for kind in ("variants", "claims", "faults", "remedies"):
             yield from (f"{name} {kind} {item['id']}" for item in content.get(kind, []) if "id" in item)
         yield from (f"card {card['id']}" for card in content.get("cards", []))
-        if "beats" in content:
-            yield from links(content)
+    for path in (program.data / "compat/course-0.2.0").rglob("[LR]*.json"):
+        yield from links(read_json(path))
     yield from (f"list {name}" for name in program.output("list --ids").split())
     yield from (f"chapter {path.name}" for path in program.data.glob("lessons/chapters/*.??.md"))
 
 
 def links(lesson):
-    """Yields the browser link to the last step of each variant. Links count steps, so the count must not change."""
+    """Yields the browser link to the last step of each variant. tests/course/released_course_test.cpp opens each."""
     for variant in ["", *(item["id"] for item in lesson.get("variants", []))]:
         steps = sum(variant in beat.get("only_in", [variant]) for beat in lesson["beats"])
         yield f"link #lesson={lesson['id']}{variant and '&variant=' + variant}&step={steps}"

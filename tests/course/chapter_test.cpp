@@ -7,10 +7,12 @@
 #include "course/catalog/figure.h"
 #include "course/catalog/opening.h"
 #include "course/catalog/search_index.h"
+#include "course/lesson/reading.h"
 #include "course/study/completion.h"
 #include "course/study/path.h"
 #include "scenario/reading.h"
 #include "support/catch.h"
+#include "support/frozen_lesson.h"
 
 namespace lockstep::course {
 namespace {
@@ -77,8 +79,8 @@ TEST_CASE("a malformed chapter gets one error that says where and what to do") {
   CHECK_THAT(chapter_error("# T\n## S\nList<T> x"), Contains("under \"S\"") && Contains("<T> in backticks"));
   CHECK_THAT(chapter_error("# T\n![a](a.svg)"), Contains("paragraph of its own"));
   CHECK_THAT(chapter_error("# T\n[![](a.svg)](../L01-a.json#step=1)"), Contains("caption"));
-  CHECK_THAT(chapter_error("# T\n[![a](a.svg)](../L01-a.json)"), Contains("add #step=N"));
-  CHECK_THAT(chapter_error("# T\n[a](../L01-a.json#step=0)"), Contains("from 1"));
+  CHECK_THAT(chapter_error("# T\n[![a](a.svg)](../L01-a.json)"), Contains("add #at=ID"));
+  CHECK_THAT(chapter_error("# T\n[a](../L01-a.json#step=0)"), Contains("expected #at=ID"));
   CHECK_THAT(chapter_error("# T\n<!-- source: A.java#b -->\ntext"), Contains("put a code block"));
   CHECK_THAT(chapter_error("# T\n## S\n[a](../L01-a.json)"), Contains("01-a.zh.md") && Contains("same links"));
 }
@@ -109,12 +111,16 @@ TEST_CASE("search finds the block of a chapter") {
 TEST_CASE("a figure needs a step that its run reaches") {
   const auto opened = open_file(scenario::data_folder() + "/lessons/L18-gc-pause.json");
   REQUIRE(opened.ok());
-  const std::vector<Beat>& steps = opened.value().lesson->beats;
+  const std::vector<Beat> steps = load_lesson(frozen_lesson_file("L18-gc-pause")).value().beats;
   CHECK(run_to_step(opened.value(), "", 1).value().position == trace::kNoEvent);
   CHECK_FALSE(run_to_step(opened.value(), "", steps.size() + 1).ok());
   CHECK_FALSE(run_to_step(opened.value(), "unknown", 1).ok());
   for (size_t i = 0; i < steps.size(); ++i)
     CHECK(run_to_step(opened.value(), "", i + 1).ok() == steps[i].only_in.empty());
+  const Lesson& lesson = *opened.value().lesson;
+  for (const Beat& step : lesson.beats)
+    CHECK(run_to_step_named(opened.value(), "", step.id).ok() == is_told(lesson, step, std::nullopt));
+  CHECK_FALSE(run_to_step_named(opened.value(), "", "unknown").ok());
 }
 
 TEST_CASE("passing a lesson takes its last step and every prediction of the base run") {

@@ -5,6 +5,7 @@
 
 #include "play/run.h"
 #include "scenario/reading.h"
+#include "support/frozen_lesson.h"
 #include "tiny.h"
 
 using namespace lockstep;
@@ -67,7 +68,7 @@ TEST_CASE("a moment at a line counts the visits to it") {
 }
 
 TEST_CASE("in a live run, a client may pass its line before the previous step is reached") {
-  json value = json::parse(std::ifstream(scenario::data_folder() + "/lessons/L45-commit-first.json"));
+  json value = json::parse(std::ifstream(frozen_lesson_file("L45-commit-first")));
   // A learns late that it has released the lock, so B reads the stock before A sends its write.
   json& steps = value["scenario"]["steps"];
   steps.insert(steps.begin(), json::parse(R"({"after_ms": 500, "do": ["let go zk1>A"]})"));

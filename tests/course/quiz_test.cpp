@@ -5,7 +5,7 @@
 #include <map>
 
 #include "course/lesson/reading.h"
-#include "course/lesson/session.h"
+#include "course/lesson/script.h"
 #include "scenario/reading.h"
 #include "support/catch.h"
 
@@ -22,13 +22,8 @@ std::vector<SolvedPrediction> solved_predictions() {
   const auto paths = lesson_files(scenario::data_folder() + "/lessons");
   for (const std::string& path : paths.value()) {
     const auto lesson = std::make_shared<const Lesson>(load_lesson(path).value());
-    Session session(lesson, std::nullopt);
-    play::Run run(lesson->scenario);
-    session.go_to(lesson->beats.size() - 1, run);
-    for (size_t step = 0; step < lesson->beats.size(); ++step) {
-      const auto& prediction = lesson->beats[step].predict;
-      const auto right = session.quiz(step).right;
-      if (prediction && right) solved.push_back({*prediction, *right});
+    for (const ScriptStep& step : compile_script(lesson).steps) {
+      if (step.right) solved.push_back({*step.beat.predict, *step.right});
     }
   }
   return solved;

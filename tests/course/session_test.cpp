@@ -3,6 +3,7 @@
 
 #include "course/lesson/reading.h"
 #include "scenario/reading.h"
+#include "support/frozen_lesson.h"
 #include "tiny.h"
 #include "trace/conditions.h"
 
@@ -208,7 +209,7 @@ TEST_CASE("each prediction's result is shown on exactly one later step") {
 }
 
 TEST_CASE("playing to the end stops at the first of two closing steps") {
-  const std::string file = scenario::data_folder() + "/lessons/L36-redlock.json";
+  const std::string file = frozen_lesson_file("L36-redlock");
   Session session(std::make_shared<const Lesson>(load_lesson(file).value()), std::nullopt);
   play::Run run(session.scenario());
   for (Session ahead = session; ahead.next(run);) continue;

@@ -43,7 +43,7 @@ class HomeworkCase(SandboxCase):
 
     def drive(self, *parts):
         steps = [{"language": "en"}, *(step for part in parts for step in part)]
-        (self.home / "script.json").write_text(json.dumps({"version": 2, "steps": steps}), encoding="utf-8")
+        (self.home / "script.json").write_text(json.dumps({"version": 3, "steps": steps}), encoding="utf-8")
         self.program.output(f"drive script.json --progress {self.progress}")
 
     def assign(self, items):
@@ -131,7 +131,7 @@ class Details(HomeworkCase):
         self.assertEqual(self.gradebook()[0]["Anna"]["score"], "100")
 
     def test_a_teacher_assigns_an_own_lesson_in_the_window(self):
-        lesson = {**read_json(self.home / "lessons/L08-herd.json"), "id": "M01"}
+        lesson = {**read_json(self.program.frozen / "L08-herd.json"), "id": "M01"}
         del lesson["route"]
         own = self.home / ".local/share/lockstep/lessons/M01-herd.json"
         own.parent.mkdir(parents=True)

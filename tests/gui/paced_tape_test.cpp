@@ -1,5 +1,6 @@
 // A lesson on a run that records ahead of the reader. The simulator stands in for the live run.
 #include "gui/model/paced_tape.h"
+#include "course/lesson/places.h"
 
 #include "course/lesson/reading.h"
 #include "course/lesson/session.h"
@@ -36,7 +37,7 @@ TEST_CASE("a paced lesson stays on its step until the run reaches the next one")
   CHECK(paced.tape->trace().empty());
   CHECK_FALSE(paced.tape->ended());
   REQUIRE(paced.session.next(*paced.tape));
-  CHECK(paced.session.beat() == 1);
+  CHECK(paced.session.beat() == course::run_steps(*paced.lesson, std::nullopt).at(1).step);
   CHECK(paced.session.has_open_question());
   CHECK(paced.tape->whole(0).size() == paced.recording->trace().size());
 }
@@ -52,7 +53,8 @@ TEST_CASE("a paced lesson has the steps and answers of its recording, and never 
     CHECK(paced.tape->snapshot() == run.snapshot());
     CHECK(paced.tape->trace().last().time_us == run.snapshot().time_us);
   }
-  CHECK(paced.tape->ended());
+  CHECK(paced.session.at_last());
+  CHECK_FALSE(paced.tape->ended());  // The lesson's last step comes before the end of its run.
   CHECK_FALSE(paced.session.has_open_question());
   for (size_t step = 0; step < paced.lesson->beats.size(); ++step) {
     if (paced.lesson->beats[step].predict) CHECK(paced.session.quiz(step) == expected.quiz(step));

@@ -11,16 +11,16 @@ namespace lockstep::gui {
 
 TEST_CASE("a lesson has a timeline if it mentions one or is about timing") {
   const auto has_timeline = [](const std::string& name) {
-    const auto opened = Document::open(scenario::data_folder() + "/lessons/" + name + ".json");
+    const auto opened = Document::open(scenario::data_folder() + "/" + name + ".json");
     REQUIRE(opened.ok());
     View view;
     view.interactive = true;
     return shows_timeline(*opened.value(), view);
   };
-  CHECK_FALSE(has_timeline("L01-six-properties"));
-  CHECK_FALSE(has_timeline("L03-five-steps"));
-  CHECK(has_timeline("L18-gc-pause"));
-  CHECK(has_timeline("L35-hold-time"));
+  CHECK_FALSE(has_timeline("lessons/L01-six-properties"));
+  CHECK_FALSE(has_timeline("lessons/L03-five-steps"));
+  CHECK(has_timeline("lessons/L18-gc-pause"));
+  CHECK(has_timeline("compat/course-0.2.0/L35-hold-time"));  // It only mentions one.
 }
 
 TEST_CASE("the presenter's timeline takes no height from the stage") {

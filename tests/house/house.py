@@ -58,6 +58,9 @@ WORDS = [
     ("long", PORTABLE, r"\blong\b", "fixed-width integers: long differs between platforms"),
     ("binary", PORTABLE, r"\bstd::[io]?fstream\b(?:\s+\w+)?\s*[({](?![^;]*\bbinary\b)[^;)}]",
      "open files with std::ios::binary: Windows would change line ends"),
+    ("recipe", {"scene"}, r"\brecipes::\w*Options\b|(?:get_if|holds_alternative|get)<(?:const )?recipes::"
+     r"|(?:\.|->)options\b(?!\))|\b(?!traits_of|behavior_of)\w+\((?:[^()]*, )?[\w.>&-]+(?:\.|->)options\)",
+     "the picture reads the snapshot, traits_of() and behavior_of(), never a recipe's type or options"),
     ("exceptions", {"recipes", "sim"}, r"\bthrow\b|\btry\b|\bcatch\b",
      "no exceptions here: outcomes are values"),
 ]

@@ -192,7 +192,11 @@ class Changes(LectureCase):
         teacher.turn(NEXT)
         self.assertIsNone(ann.vote(1))
         teacher.kill()
-        del lesson["route"]["segments"][0]["steps"][2]
+        removed = lesson["segments"][0]["steps"].pop(2)
+        lesson["steps"] = [step for step in lesson["steps"] if step["id"] != removed]
+        for run in lesson["variants"]:
+            if "steps" in run:
+                run["steps"] = [step for step in run["steps"] if step != removed]
         (teacher.home / "own.json").write_text(json.dumps(lesson))
 
         teacher.present("own.json")
@@ -253,7 +257,7 @@ class Overview(LectureCase):
                  {"key": "escape"}, {"expect_on_screen": "Lesson step 2 of 9"},
                  *part(6), {"click": "overview/go"}, {"expect_on_screen": "comparison/left"},
                  *part(1), {"click": "overview/step/1"}, {"expect_on_screen": "Lesson step 1 of"}]
-        (self.teacher.home / "script.json").write_text(json.dumps({"version": 2, "steps": steps}))
+        (self.teacher.home / "script.json").write_text(json.dumps({"version": 3, "steps": steps}))
         self.teacher.output("drive script.json")
 
 

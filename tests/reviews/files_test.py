@@ -28,7 +28,7 @@ class Files(unittest.TestCase):
     def test_mistakes_are_reported_where_they_are(self):
         cases = [
             ("faulty_lines", [18], 2, "/review/faulty_lines/0: line 18 is listed twice or does not exist"),
-            ("faulty_lines", None, 2, "/route/segments/0: the first segment runs the listing as written"),
+            ("faulty_lines", None, 2, "/segments/0: the first segment runs the listing as written"),
             ("suspects", [7, 8], 2, "/review/suspects: exactly one of the suspects"),
             ("code", ["a\nb"], 2, "/review/code/0"),
             ("fixes", None, 2, '/review: a listing with "faulty_lines" needs "fixes"'),

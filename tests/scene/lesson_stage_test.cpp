@@ -16,6 +16,7 @@
 #include "scene/timeline/timeline.h"
 #include "scene/toys.h"
 #include "support/catch.h"
+#include "support/frozen_lesson.h"
 
 namespace lockstep::scene {
 namespace {
@@ -68,8 +69,7 @@ class PlayedLesson {
 };
 
 PlayedLesson play_lesson(const std::string& name, const std::string& variant = {}) {
-  const auto lesson = std::make_shared<const course::Lesson>(
-      course::load_lesson(scenario::data_folder() + "/lessons/" + name + ".json").value());
+  const auto lesson = std::make_shared<const course::Lesson>(course::load_lesson(frozen_lesson_file(name)).value());
   return {lesson, variant.empty() ? std::nullopt : std::optional(course::index_of(lesson->variants, variant))};
 }
 

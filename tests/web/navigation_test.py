@@ -59,7 +59,7 @@ class Navigation:
         page.press("o")
         page.click("drill/D01")
         visits = [("", "home/continue"), ("page=chapter&item=00-quick-path&lang=en", "link/../L03-five-steps.json"),
-                  ("lesson=L03&route=2&lang=en", "client/A"), ("page=drills&lang=en", "drill/D02"),
+                  ("lesson=L03&route=2&at=create-node&lang=en", "client/A"), ("page=drills&lang=en", "drill/D02"),
                   ("page=drills&item=D01&lang=en", "drill/all")]
         for visit in reversed(visits[:-1]):
             page.traverse(-1)
@@ -72,7 +72,7 @@ class Navigation:
         self.expect("page=drills&lang=zh", "drill/D02")
         page.press("ctrl+o")
         page.traverse(-1)
-        self.expect("lesson=L03&route=2&lang=zh", "client/A")
+        self.expect("lesson=L03&route=2&at=create-node&lang=zh", "client/A")
         self.assertFalse(page.shows("dialog/upload"))
 
     def test_every_page_has_an_address(self):
@@ -100,8 +100,8 @@ class Navigation:
             page.follow(bad)
             self.assertIn(bad.split("=")[-1], page.banner())
             self.assertEqual(page.fragment(), "moment=Q29&lang=en")
-        page.follow("utm_source=mail&lesson=l18&step=3&fbclid=1")
-        self.expect("lesson=L18&step=3&lang=en", "client/A")
+        page.follow("utm_source=mail&lesson=l18&step=5&fbclid=1")
+        self.expect("lesson=L18&step=3&at=a-paused&lang=en", "client/A")
 
     def test_a_reload_stays_in_the_users_own_lessons(self):
         page = self.page
@@ -121,12 +121,12 @@ class Navigation:
         page.press("ctrl+s")
         page.follow("lesson=m01")
         page.reload()
-        self.expect("lesson=M01&step=1&lang=en", "client/A")
+        self.expect("lesson=M01&step=1&at=start&lang=en", "client/A")
         page.follow("file=/Downloads/other.json")
         self.assertIn("other.json is not stored in this browser", page.banner())
 
         source = base64.urlsafe_b64encode(path.read_bytes()).decode().rstrip("=")
-        link = f"source={source}&route=3&lang=en"
+        link = f"source={source}&route=3&at=a-paused&lang=en"
         page.follow(link)
         page.reload()
         self.expect(link, "Uploaded")

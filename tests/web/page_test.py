@@ -63,7 +63,7 @@ class Smoke(PageCase):
         self.assertEqual(page.evaluate("app.illegible()"), "")
         page.follow("lesson=L18&route=1&lang=en")
         page.press(*"]]]]", "Enter")
-        self.assertEqual(page.fragment(), "lesson=L18&route=2&lang=en")
+        self.assertEqual(page.fragment(), "lesson=L18&route=2&at=first-write&lang=en")
         page.follow("lesson=L18&step=1")
         page.press("e", "j")
         self.assertEqual(page.take_download("*.jsonl"), self.desktop("play", "L18", "--format", "json"))
@@ -76,8 +76,8 @@ class Course(PageCase):
         page.load(f"lesson=L18&lang={language}")
         self.assertIn(lesson["title"][language], page.driver.title)
         page.press(*"]]]]")
-        for number in range(1, sum(len(segment["steps"]) for segment in lesson["route"]["segments"]) + 1):
-            self.assertEqual(page.fragment(), f"lesson=L18&route={number}&lang={language}")
+        for number, step in enumerate((step for segment in lesson["segments"] for step in segment["steps"]), 1):
+            self.assertEqual(page.fragment(), f"lesson=L18&route={number}&at={step}&lang={language}")
             self.assertEqual(page.evaluate("app.illegible()"), "")
             if "lesson/option/1" in page.items():
                 page.click("lesson/option/1")
@@ -180,15 +180,16 @@ class Course(PageCase):
 
     def test_links(self):
         page = self.page
-        link = "lesson=L18&variant=no-check&step=3&lang=en"
+        link = "lesson=L18&variant=no-check&step=3&at=a-paused&lang=en"
         page.load(link)
         for bad in ("lesson=L99", "lesson=L18&step=0", "lesson=L18&step=13", "lesson=L18&step=2x",
-                    "lesson=L18&variant=nope", "lesson=L18&route=99", "lang=fr", "step=2", "lesson=%zz"):
+                    "lesson=L18&variant=nope", "lesson=L18&route=99", "lesson=L18&at=nowhere", "lang=fr", "step=2",
+                    "lesson=%zz"):
             page.follow(bad)
             self.assertIn(bad.split("=")[-1], page.banner())
             self.assertEqual(page.fragment(), link)
         page.follow("lesson=L03")
-        self.assertEqual((page.banner(), page.fragment()), ("", "lesson=L03&route=1&lang=en"))
+        self.assertEqual((page.banner(), page.fragment()), ("", "lesson=L03&route=1&at=start&lang=en"))
         page.follow("lesson=L18&route=8")
         self.see("resource/db*60")
         page.click("top/world")

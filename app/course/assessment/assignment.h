@@ -23,7 +23,8 @@ struct AssignmentItem {
   std::string file = {};  ///< of a built-in lesson or challenge
   std::shared_ptr<const course::Lesson> lesson = {};
   std::shared_ptr<const course::Challenge> challenge = {};
-  std::vector<ScoredQuestion> questions = {};  ///< of a lesson
+  std::vector<ScoredQuestion> questions = {};                                   ///< of a lesson
+  std::shared_ptr<const std::vector<course::QuestionTemplate>> templates = {};  ///< of a checkpoint
 
   std::string chapter() const { return id.substr(course::kCheckpointScheme.size()); }
   /// "6.1 (L18)" for a built-in lesson, otherwise the id.
@@ -39,10 +40,12 @@ struct Assignment {
 
 scenario::Result<Assignment> load_assignment(const std::string& path);
 
-/// Each of `picks` is a lesson file, a built-in challenge file or "checkpoint:CHAPTER". Lessons that are not built in
-/// are embedded. The same title and items always give the same id.
+/// Each of `picks` is a lesson file, a built-in challenge file or "checkpoint:CHAPTER". Lessons and checkpoint
+/// templates are embedded, so that every release asks the same questions. The same title and content give the same id.
 scenario::Result<Assignment> make_assignment(const std::string& title, const std::vector<std::string>& picks);
 
+/// The questions of a checkpoint item for one student.
+scenario::Result<course::Checkpoint> checkpoint_for(const AssignmentItem& item, uint64_t seed);
 /// The seed of a student's checkpoint questions. It depends only on the assignment's id and student_key().
 uint64_t checkpoint_seed(const Assignment& assignment, const std::string& student);
 

@@ -27,6 +27,19 @@ std::set<std::string> question_texts(const std::vector<QuestionTemplate>& templa
   return texts;
 }
 
+std::vector<const QuestionTemplate*> templates_for_topics(const std::vector<QuestionTemplate>& all, uint64_t seed,
+                                                          const std::vector<std::string>& topics) {
+  std::vector<const QuestionTemplate*> selected = select_templates(all, seed);
+  for (size_t i = 0; i < std::min(topics.size(), selected.size()); ++i) {
+    const size_t index = index_of(all, topics[i]);
+    if (index == all.size()) continue;
+    const QuestionTemplate* displaced = selected[i];
+    std::replace(selected.begin(), selected.end(), &all[index], displaced);
+    selected[i] = &all[index];
+  }
+  return selected;
+}
+
 }  // namespace
 
 std::vector<std::string> checkpoint_chapters() {
@@ -55,9 +68,15 @@ Result<Checkpoint> make_checkpoint(const std::string& chapter, uint64_t seed) {
   if (!id) return id.problems();
   const Result<std::vector<QuestionTemplate>> templates = load_templates(id.value());
   if (!templates) return templates.problems();
-  Checkpoint checkpoint = {id.value(), seed, {}};
+  return make_checkpoint(id.value(), seed, templates.value(), {});
+}
+
+Result<Checkpoint> make_checkpoint(const std::string& chapter, uint64_t seed,
+                                   const std::vector<QuestionTemplate>& templates,
+                                   const std::vector<std::string>& topics) {
+  Checkpoint checkpoint = {chapter, seed, {}};
   std::vector<scenario::Problem> problems;
-  for (const QuestionTemplate* source : select_templates(templates.value(), seed)) {
+  for (const QuestionTemplate* source : templates_for_topics(templates, seed, topics)) {
     Result<CheckpointQuestion> question = solve_template(*source, seed, 0);
     if (question) {
       checkpoint.questions.push_back(std::move(question.value()));

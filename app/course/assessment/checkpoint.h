@@ -15,6 +15,8 @@
 
 namespace lockstep::course {
 
+struct QuestionTemplate;
+
 inline constexpr size_t kQuestionsPerCheckpoint = 6;
 
 enum class QuestionKind : uint8_t {
@@ -73,6 +75,10 @@ scenario::Result<std::string> checkpoint_chapter_named(const std::string& name);
 
 /// `chapter` is anything that checkpoint_chapter_named() accepts. Plays every question's scenario.
 scenario::Result<Checkpoint> make_checkpoint(const std::string& chapter, uint64_t seed);
+/// The same from these templates. It asks those in `topics` that exist, and selects the rest by the seed.
+scenario::Result<Checkpoint> make_checkpoint(const std::string& chapter, uint64_t seed,
+                                             const std::vector<QuestionTemplate>& templates,
+                                             const std::vector<std::string>& topics);
 /// One question of that checkpoint, counted from 0. An `alternative` above 0 keeps its numbers and names, but takes another
 /// of its template's cases.
 scenario::Result<CheckpointQuestion> make_checkpoint_question(const std::string& chapter, uint64_t seed, size_t index,

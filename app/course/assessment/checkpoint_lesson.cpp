@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "course/lesson/places.h"
 #include "i18n/messages.h"
 #include "recipes/fields.h"
 
@@ -100,6 +101,30 @@ Prediction question_as_prediction(const CheckpointQuestion& question, const Ques
   return prediction;
 }
 
+Lesson question_lesson(const CheckpointQuestion& question, const QuestionAddress& address) {
+  Lesson lesson;
+  lesson.file = address_text(address);
+  const std::string chapter = checkpoint_chapter_named(address.chapter).value();
+  lesson.id = fmt::format("CP{}.{}", std::stoi(chapter), address.index + 1);
+  lesson.title = i18n::both("course.checkpoint.lesson_title", address.index + 1);
+  lesson.summary = i18n::both("course.checkpoint.taught_in", question.lesson);
+  lesson.scenario = question.scenario;
+  lesson.simulated_only = i18n::both("course.checkpoint.simulated_only");
+  lesson.beats.resize(address.explains ? 2 : 1);
+  if (address.explains) {
+    lesson.beats[0].text = {question.setup.zh + "\n\n" + question.ask.zh, question.setup.en + "\n\n" + question.ask.en};
+    const Text answer = i18n::both("course.checkpoint.answer", answer_text(question, question.answer));
+    lesson.beats[1].text =
+        i18n::both("course.checkpoint.explanation", question.ask, answer, question.why, question.setup);
+    lesson.beats[1].moment = question.deciding;
+  } else {
+    lesson.beats[0].text = question.setup;
+    lesson.beats[0].predict = question_as_prediction(question, address);
+  }
+  name_steps_by_position(lesson);
+  return lesson;
+}
+
 }  // namespace
 
 std::string address_text(const QuestionAddress& address) {
@@ -142,27 +167,13 @@ Result<Lesson> checkpoint_lesson(const std::string& address) {
   if (!parsed) return scenario::Problem{address, "", i18n::diagnostic("error.checkpoint.address")};
   const Result<CheckpointQuestion> made = make_checkpoint_question(parsed->chapter, parsed->seed, parsed->index);
   if (!made) return made.problems();
-  const CheckpointQuestion& question = made.value();
-  Lesson lesson;
+  Lesson lesson = question_lesson(made.value(), *parsed);
   lesson.file = address;
-  const std::string chapter = checkpoint_chapter_named(parsed->chapter).value();
-  lesson.id = fmt::format("CP{}.{}", std::stoi(chapter), parsed->index + 1);
-  lesson.title = i18n::both("course.checkpoint.lesson_title", parsed->index + 1);
-  lesson.summary = i18n::both("course.checkpoint.taught_in", question.lesson);
-  lesson.scenario = question.scenario;
-  lesson.simulated_only = i18n::both("course.checkpoint.simulated_only");
-  lesson.beats.resize(parsed->explains ? 2 : 1);
-  if (parsed->explains) {
-    lesson.beats[0].text = {question.setup.zh + "\n\n" + question.ask.zh, question.setup.en + "\n\n" + question.ask.en};
-    const Text answer = i18n::both("course.checkpoint.answer", answer_text(question, question.answer));
-    lesson.beats[1].text =
-        i18n::both("course.checkpoint.explanation", question.ask, answer, question.why, question.setup);
-    lesson.beats[1].moment = question.deciding;
-  } else {
-    lesson.beats[0].text = question.setup;
-    lesson.beats[0].predict = question_as_prediction(question, *parsed);
-  }
   return lesson;
+}
+
+Lesson explanation_lesson(const Checkpoint& checkpoint, size_t index) {
+  return question_lesson(checkpoint.questions[index], {checkpoint.chapter, checkpoint.seed, index, true});
 }
 
 }  // namespace lockstep::course

@@ -30,5 +30,7 @@ scenario::Result<std::vector<std::string>> with_checkpoint_questions(const std::
 /// A question is one step with a multiple-choice prediction. An explanation has the question as its first step, and the
 /// answer at the deciding event as its second.
 scenario::Result<Lesson> checkpoint_lesson(const std::string& address);
+/// The explanation of a question that has been made already.
+Lesson explanation_lesson(const Checkpoint& checkpoint, size_t index);
 
 }  // namespace lockstep::course

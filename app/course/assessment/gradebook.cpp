@@ -6,6 +6,8 @@
 #include <tuple>
 
 #include "base/paths.h"
+#include "base/printable.h"
+#include "course/assessment/answer_matching.h"
 #include "course/assessment/hand_in_folder.h"
 #include "i18n/messages.h"
 
@@ -20,15 +22,18 @@ class HandInScorer {
     const HandIn& hand_in = collected.work;
     GradebookRow row = {hand_in.student, collected.files, checkpoint_seed(assignment_, hand_in.student)};
     if (collected.shares_name) row.notes.push_back(i18n::diagnostic("gradebook.note.same_name"));
-    const auto note = [&](i18n::Key message, const std::string& item) {
-      row.notes.push_back(i18n::diagnostic(message, item));
+    const auto note = [&](i18n::Key message, const auto&... values) {
+      row.notes.push_back(i18n::diagnostic(message, values...));
       problems.push_back({base::path_text(folder_ / collected.files.front()), "", row.notes.back()});
     };
     for (size_t index = 0; index < assignment_.items.size(); ++index) {
       const AssignmentItem& item = assignment_.items[index];
       const ItemWork& work = hand_in.work_on(item.id);
       const bool is_challenge = item.kind == ItemKind::kChallenge;
+      changed_.clear();
       row.scores.push_back(score_item(index, work, row.seed, problems));
+      for (const i18n::Text& ask : changed_)
+        note("gradebook.note.changed_question", item.id, base::printable(ask.in(i18n::diagnostic_language())));
       row.hints += work.hints;
       if (!row.scores.back().points)
         note(is_challenge ? "gradebook.note.bad_moves" : "gradebook.note.other_questions", item.id);
@@ -66,12 +71,14 @@ class HandInScorer {
   }
 
   ItemScore score_answers(size_t index, const std::vector<ScoredQuestion>& questions, const ItemWork& work) {
-    const auto max_points = static_cast<int32_t>(questions.size());
-    if (!work.answers.empty() && work.questions != digest_of(questions)) return {std::nullopt, max_points};
+    const MatchedAnswers matched = match_answers(work, questions);
+    const auto max_points = static_cast<int32_t>(questions.size() - matched.outdated.size());
+    if (matched.unknown) return {std::nullopt, max_points};
+    changed_ = matched.changed;
     int32_t points = 0;
     for (const ScoredQuestion& question : questions) {
-      const auto found = work.answers.find(question.number);
-      if (found == work.answers.end()) continue;
+      const auto found = matched.answers.find(question.number);
+      if (found == matched.answers.end()) continue;
       const bool right = found->second == question.right;
       Tally& tally = count(index, question, right);
       points += right ? 1 : 0;
@@ -87,7 +94,7 @@ class HandInScorer {
     const AssignmentItem& item = assignment_.items[index];
     if (item.kind == ItemKind::kLesson) return score_answers(index, item.questions, work);
     if (item.kind == ItemKind::kChallenge) return score_challenge(index, work);
-    const auto checkpoint = course::make_checkpoint(item.chapter(), seed);
+    const auto checkpoint = checkpoint_for(item, seed);
     if (checkpoint) return score_answers(index, checkpoint_questions(checkpoint.value()), work);
     problems.push_back(checkpoint.problems().front());
     return {};
@@ -113,6 +120,7 @@ class HandInScorer {
 
   const Assignment& assignment_;
   std::filesystem::path folder_;
+  std::vector<i18n::Text> changed_;                                   // in the item that was scored last
   std::map<size_t, course::Attempt> attempts_;                        // by item
   std::map<std::tuple<size_t, size_t, std::string>, Tally> tallies_;  // by item, step and topic
 };

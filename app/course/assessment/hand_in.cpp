@@ -22,6 +22,11 @@ ItemWork item_work_from_json(const nlohmann::json& value) {
     work.answers.emplace(answer.at("question").get<size_t>(),
                          course::checkpoint_answer_from_json(answer.at("answer")).value_or(course::CheckpointAnswer{}));
   }
+  for (const nlohmann::json& named : value.value("named_answers", nlohmann::json::array())) {
+    work.named.push_back(
+        {named.at("id"), named.at("version"), text_in_any_language(named.at("ask")),
+         course::checkpoint_answer_from_json(named.at("answer")).value_or(course::CheckpointAnswer{})});
+  }
   if (value.contains("result"))
     work.result = value.at("result") == "reached" ? ChallengeResult::kReached : ChallengeResult::kImpossible;
   return work;
@@ -32,11 +37,24 @@ nlohmann::json item_work_to_json(const ItemWork& work) {
   if (!work.questions.empty()) value["questions"] = work.questions;
   for (const auto& [number, answer] : work.answers)
     value["answers"].push_back({{"question", number}, {"answer", course::checkpoint_answer_to_json(answer)}});
+  for (const NamedAnswer& named : work.named) {
+    value["named_answers"].push_back({{"id", named.id},
+                                      {"version", named.version},
+                                      {"ask", {{"zh", named.ask.zh}, {"en", named.ask.en}}},
+                                      {"answer", course::checkpoint_answer_to_json(named.answer)}});
+  }
   if (!work.moves.empty()) value["moves"] = work.moves;
   if (work.result != ChallengeResult::kUnfinished)
     value["result"] = work.result == ChallengeResult::kReached ? "reached" : "impossible";
   if (work.hints > 0) value["hints"] = work.hints;
   return value;
+}
+
+const NamedAnswer* answer_to_same_question(const ItemWork& work, const NamedAnswer& other) {
+  const auto found = std::find_if(work.named.begin(), work.named.end(), [&](const NamedAnswer& one) {
+    return one.id == other.id && one.version == other.version;
+  });
+  return found == work.named.end() ? nullptr : &*found;
 }
 
 }  // namespace
@@ -83,7 +101,10 @@ std::optional<scenario::Problem> save_hand_in(const HandIn& hand_in, const std::
                          {"assignment", hand_in.assignment},
                          {"student", hand_in.student},
                          {"items", nlohmann::json::object()}};
-  for (const auto& [id, work] : hand_in.items) root["items"][id] = item_work_to_json(work);
+  for (const auto& [id, work] : hand_in.items) {
+    root["items"][id] = item_work_to_json(work);
+    if (!work.named.empty()) root["lockstep_hand_in"] = 2;
+  }
   return scenario::write_lasting_file(path, [&](std::ostream& out) { out << root.dump(2) << "\n"; });
 }
 
@@ -91,8 +112,11 @@ HandIn combined(HandIn earlier, const HandIn& later) {
   earlier.student = later.student;
   for (const auto& [id, added] : later.items) {
     ItemWork& work = earlier.items[id];
-    if (work.questions != added.questions && !added.answers.empty()) work = {.questions = added.questions};
-    work.answers.insert(added.answers.begin(), added.answers.end());
+    if (work.answers.empty() && !added.answers.empty()) work.questions = added.questions;
+    if (work.questions == added.questions) work.answers.insert(added.answers.begin(), added.answers.end());
+    for (const NamedAnswer& named : added.named) {
+      if (answer_to_same_question(work, named) == nullptr) work.named.push_back(named);
+    }
     work.hints = std::max(work.hints, added.hints);
     if (work.result != ChallengeResult::kUnfinished) continue;
     work.moves = added.moves;
@@ -106,9 +130,14 @@ bool contradict(const HandIn& one, const HandIn& other) {
     const ItemWork& second = other.work_on(id);
     const bool finished = work.result != ChallengeResult::kUnfinished && second.result != ChallengeResult::kUnfinished;
     if (finished && (work.result != second.result || work.moves != second.moves)) return true;
+    if (!work.answers.empty() && !second.answers.empty() && work.questions != second.questions) return true;
     for (const auto& [number, answer] : work.answers) {
       const auto found = second.answers.find(number);
-      if (found != second.answers.end() && (found->second != answer || work.questions != second.questions)) return true;
+      if (found != second.answers.end() && found->second != answer) return true;
+    }
+    for (const NamedAnswer& named : work.named) {
+      const NamedAnswer* found = answer_to_same_question(second, named);
+      if (found != nullptr && found->answer != named.answer) return true;
     }
   }
   return false;

@@ -17,6 +17,16 @@ namespace lockstep::assessment {
 /// What the student claims about a challenge. The gradebook verifies it.
 enum class ChallengeResult : uint8_t { kUnfinished, kReached, kImpossible };
 
+/// An answer that is found again after its lesson has been edited.
+struct NamedAnswer {
+  std::string id;       ///< of the question
+  std::string version;  ///< changes with the question's meaning or right answer
+  i18n::Text ask;       ///< as the student saw it
+  course::CheckpointAnswer answer;
+
+  bool operator==(const NamedAnswer&) const = default;
+};
+
 struct ItemWork {
   std::string questions = {};  ///< digest_of() the questions that were asked
   /// By question number: as ScoredQuestion::right, or no answer if the question was skipped.
@@ -24,6 +34,7 @@ struct ItemWork {
   std::vector<std::string> moves = {};
   ChallengeResult result = ChallengeResult::kUnfinished;
   int32_t hints = 0;
+  std::vector<NamedAnswer> named = {};  ///< see answer_matching.h
 
   bool operator==(const ItemWork&) const = default;
 };
@@ -49,7 +60,7 @@ std::string student_key(const std::string& name);
 scenario::Result<HandIn> load_hand_in(const std::string& path);
 [[nodiscard]] std::optional<scenario::Problem> save_hand_in(const HandIn& hand_in, const std::string& path);
 
-/// The work of both. Answers and finished challenges in `earlier` stay as they are, unless the questions have changed.
+/// The work of both. Answers and finished challenges in `earlier` stay as they are.
 HandIn combined(HandIn earlier, const HandIn& later);
 /// True if both answer a question or finish a challenge, and differently. Then neither continues the other.
 bool contradict(const HandIn& one, const HandIn& other);

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "course/assessment/question_template.h"
+#include "course/lesson/released_course.h"
 #include "recipes/fields.h"
 
 namespace lockstep::course {
@@ -55,7 +57,17 @@ Progress start_attempt(const Progress& progress, const Checkpoint& checkpoint) {
                                                    .seed = checkpoint.seed,
                                                    .questions = checkpoint.questions.size(),
                                                    .lesson_turn = latest_lesson(progress).second};
+  for (const CheckpointQuestion& question : checkpoint.questions)
+    change.checkpoints[checkpoint.chapter].latest.topics.push_back(question.id);
   return change;
+}
+
+scenario::Result<Checkpoint> checkpoint_of_attempt(const std::string& chapter, const CheckpointAttempt& attempt) {
+  std::optional<ReleasedCourse> released;
+  if (attempt.topics.empty()) released.emplace();
+  const auto templates = load_templates(chapter);
+  if (!templates) return templates.problems();
+  return make_checkpoint(chapter, attempt.seed, templates.value(), attempt.topics);
 }
 
 Progress answer_next_question(const Progress& progress, const Checkpoint& checkpoint, const CheckpointAnswer& answer) {

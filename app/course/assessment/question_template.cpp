@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "course/assessment/checkpoint.h"
+#include "course/lesson/released_course.h"
 #include "i18n/messages.h"
 #include "recipes/fields.h"
 #include "scenario/reading.h"
@@ -116,7 +117,7 @@ class TemplateFiller {
 };
 
 Result<json> read_template_file(const std::string& path) {
-  const Result<std::string> bytes = scenario::read_file(path);
+  const Result<std::string> bytes = scenario::read_file(file_in_use(path));
   if (!bytes) return bytes.problems();
   return scenario::parse_json(bytes.value(), path);
 }

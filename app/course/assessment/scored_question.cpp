@@ -2,42 +2,15 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <memory>
 #include <nlohmann/json.hpp>
 
-#include "course/lesson/evidence.h"
 #include "course/lesson/route.h"
-#include "play/run.h"
+#include "course/lesson/script.h"
 #include "recipes/fields.h"
 #include "trace/conditions.h"
 
 namespace lockstep::assessment {
-namespace {
-
-void add_run_questions(const std::shared_ptr<const course::Lesson>& lesson, std::optional<size_t> variant,
-                       size_t steps_before, std::vector<ScoredQuestion>& questions) {
-  course::Evidence evidence(lesson, variant);
-  evidence.read(play::play_to_end(course::scenario_of(*lesson, variant)), true);
-  for (size_t step = 0; step < lesson->beats.size(); ++step) {
-    const auto& prediction = lesson->beats[step].predict;
-    const auto& answer = evidence.answer(step);
-    if (!prediction || !answer) continue;
-    const std::vector<course::Option>& options = prediction->options;
-    const auto right = std::find_if(options.begin(), options.end(),
-                                    [&](const course::Option& option) { return option.value == answer->value; });
-    if (right == options.end()) continue;
-    ScoredQuestion question = {steps_before + step + 1, prediction->ask, int64_t{right - options.begin() + 1}};
-    question.digest = hash_of(prediction->at);
-    for (const course::Option& option : options) {
-      question.options.push_back(option.text);
-      question.digest = hash_combine(question.digest, hash_of(trace::to_text(option.value)));
-    }
-    questions.push_back(std::move(question));
-  }
-}
-
-}  // namespace
 
 const i18n::Text* ScoredQuestion::option(const course::CheckpointAnswer& answer) const {
   const auto* place = std::get_if<int64_t>(&answer);
@@ -45,13 +18,25 @@ const i18n::Text* ScoredQuestion::option(const course::CheckpointAnswer& answer)
   return &options[static_cast<size_t>(*place - 1)];
 }
 
+size_t question_number(const course::Lesson& lesson, const course::StepPlace& place) {
+  return (place.segment ? course::step_number(lesson.route, {*place.segment, place.step}) : place.step) + 1;
+}
+
 std::vector<ScoredQuestion> lesson_questions(const course::Lesson& lesson) {
   std::vector<ScoredQuestion> questions;
-  const course::Route& route = lesson.route;
-  if (route.segments.empty()) add_run_questions(std::make_shared<const course::Lesson>(lesson), {}, 0, questions);
-  for (size_t segment = 0; segment < route.segments.size(); ++segment) {
-    add_run_questions(course::segment_lesson(lesson, segment), route.segments[segment].variant,
-                      course::step_number(route, {segment, 0}), questions);
+  const course::Script script = course::compile_script(std::make_shared<const course::Lesson>(lesson));
+  for (const course::ScriptStep& step : script.steps) {
+    if (!step.right || !step.beat.predict) continue;
+    const course::Prediction& prediction = *step.beat.predict;
+    ScoredQuestion question = {question_number(lesson, step.place), prediction.ask,
+                               static_cast<int64_t>(*step.right + 1)};
+    question.id = prediction.id;
+    question.digest = hash_of(prediction.at);
+    for (const course::Option& option : prediction.options) {
+      question.options.push_back(option.text);
+      question.digest = hash_combine(question.digest, hash_of(trace::to_text(option.value)));
+    }
+    questions.push_back(std::move(question));
   }
   return questions;
 }
@@ -60,7 +45,7 @@ std::vector<ScoredQuestion> checkpoint_questions(const course::Checkpoint& check
   std::vector<ScoredQuestion> questions;
   questions.reserve(checkpoint.questions.size());
   for (const course::CheckpointQuestion& one : checkpoint.questions)
-    questions.push_back({questions.size() + 1, one.ask, one.answer, {}, one.id, one.lesson, hash_of(one.id)});
+    questions.push_back({questions.size() + 1, one.ask, one.answer, {}, one.id, one.lesson, hash_of(one.id), one.id});
   return questions;
 }
 

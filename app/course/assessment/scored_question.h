@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "course/assessment/checkpoint.h"
-#include "course/lesson/lesson.h"
+#include "course/lesson/places.h"
 
 namespace lockstep::assessment {
 
@@ -19,12 +19,15 @@ struct ScoredQuestion {
   std::string topic = {};                ///< of a checkpoint question: the same for all of its variations
   std::string taught_in = {};            ///< of a checkpoint question: a lesson id
   uint64_t digest = 0;                   ///< changes with the meaning of the question, not with its wording
+  std::string id = {};                   ///< of the question or its template
 
   /// nullptr unless the answer is the number of one of `options`.
   const i18n::Text* option(const course::CheckpointAnswer& answer) const;
 };
 
-/// Plays the lesson. With a route, these are the route's questions and step numbers.
+/// The ScoredQuestion::number of a question at this step of the script.
+size_t question_number(const course::Lesson& lesson, const course::StepPlace& place);
+/// Plays the lesson's script.
 std::vector<ScoredQuestion> lesson_questions(const course::Lesson& lesson);
 std::vector<ScoredQuestion> checkpoint_questions(const course::Checkpoint& checkpoint);
 

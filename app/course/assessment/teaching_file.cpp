@@ -24,7 +24,7 @@ constexpr auto kTeachingFormats = std::to_array<TeachingFormat>({
     {course::FileKind::kHandIn, "lockstep_hand_in", "hand-in.schema.json", "error.file_kind.hand_in"},
     {course::FileKind::kLecture, "lockstep_lecture", "lecture.schema.json", "error.file_kind.lecture"},
 });
-constexpr int64_t kTeachingFormatVersion = 1;
+constexpr int64_t kTeachingFormatVersion = 2;
 
 }  // namespace
 

@@ -6,6 +6,7 @@
 #include "course/authoring/draft.h"
 #include "course/authoring/route_check.h"
 #include "course/catalog/shelf.h"
+#include "course/lesson/quiz.h"
 #include "course/lesson/reading.h"
 #include "course/lesson/scenario_claims.h"
 #include "i18n/messages.h"
@@ -29,7 +30,8 @@ class Checker {
 
   LessonReport check(const ScenarioObserver& on_scenario = {}) {
     check_prerequisites();
-    play_base(on_scenario);
+    const trace::Trace base_run = play_base(on_scenario);
+    if (!is_plain_scenario(*lesson_)) script_ = compile_script(lesson_);
     for (size_t i = 0; i < lesson_->variants.size(); ++i) {
       report_.variants.push_back(lesson_->variants[i].id);
       variants_.emplace_back(lesson_, i);
@@ -41,7 +43,13 @@ class Checker {
       if (lesson_->beats[i].predict) check_answer(i);
     }
     for (size_t i = 0; i < lesson_->sweeps.size(); ++i) check_sweep(i);
-    for (scenario::Problem& problem : check_route(*lesson_)) report_.problems.push_back(std::move(problem));
+    for (scenario::Problem& problem : check_script(*lesson_, script_, base_run)) {
+      const auto is_same = [&](const auto& other) {
+        return other.pointer == problem.pointer && other.message == problem.message;
+      };
+      if (std::none_of(report_.problems.begin(), report_.problems.end(), is_same))
+        report_.problems.push_back(std::move(problem));
+    }
     return std::move(report_);
   }
 
@@ -58,14 +66,15 @@ class Checker {
                             finding.at ? i18n::diagnostic("error.check.after_event", *finding.at + 1) : "");
   }
 
-  void play_base(const ScenarioObserver& on_scenario) {
+  trace::Trace play_base(const ScenarioObserver& on_scenario) {
     trace::Ending ending;
-    const trace::Trace played = play::play_to_end(lesson_->scenario, &ending);
+    trace::Trace played = play::play_to_end(lesson_->scenario, &ending);
     base_.read(played, true);
-    // Lessons written before routes existed must keep passing, so their late verdicts are only warnings.
-    auto& late = lesson_->route.segments.empty() ? report_.warnings : report_.problems;
+    // Outside a segment the window moves a late verdict up. Only format 1 with a route has treated that as an error.
+    auto& late = lesson_->route.segments.empty() || lesson_->format > 1 ? report_.warnings : report_.problems;
     for (scenario::Problem& problem : check_verdicts(*lesson_, base_, played)) late.push_back(std::move(problem));
     if (on_scenario && is_plain_scenario(*lesson_)) on_scenario(*lesson_, played, ending);
+    return played;
   }
 
   void check_prerequisites() {
@@ -102,7 +111,7 @@ class Checker {
       can_break = can_break || breaks;
       check_break(row, i, breaks);
     }
-    if (!can_break && !is_plain_scenario(*lesson_))
+    if (!can_break && !variants_.empty())
       complain(row.passed, at, i18n::diagnostic("error.check.claim_never_broken", claim.id));
     report_.claims.push_back(std::move(row));
   }
@@ -123,20 +132,22 @@ class Checker {
     bool passed = true;
     for (size_t i = 0; i < lesson_->beats.size(); ++i) {
       const Beat& beat = lesson_->beats[i];
-      const Place at = place().at("beats").at(i);
+      const Place at = step_in_file(*lesson_, i);
       const std::string why = i18n::diagnostic("error.check.condition_not_met");
-      if (is_told(*lesson_, beat, {}) && !base_.beat_at(i))
+      if (must_reach(*lesson_, beat, {}) && !base_.beat_at(i))
         complain(passed, at, i18n::diagnostic("error.check.unreachable", why));
-      for (const std::string& id : beat.only_in) {
-        if (variants_[index_of(lesson_->variants, id)].beat_at(i)) continue;
-        complain(passed, at.at("only_in"), i18n::diagnostic("error.check.unreachable_in_variant", id, why));
+      const bool script_fails = lesson_->format > 1 && script_.problem;  // That is reported once, for the segment.
+      for (size_t k = 0; k < variants_.size() && !script_fails; ++k) {
+        if (!must_reach(*lesson_, beat, k) || variants_[k].beat_at(i)) continue;
+        complain(passed, lesson_->format == 1 ? at.at("only_in") : at,
+                 i18n::diagnostic("error.check.unreachable_in_variant", lesson_->variants[k].id, why));
       }
     }
   }
 
   void check_answer(size_t beat) {
     const Prediction& predict = *lesson_->beats[beat].predict;
-    const Place at = place().at("beats").at(beat).at("predict");
+    const Place at = step_in_file(*lesson_, beat).at("predict");
     AnswerRow row{beat, predict.ask, base_.answer(beat), {}, true};
     bool differs = false;
     for (size_t i = 0; i < variants_.size(); ++i) {
@@ -144,18 +155,22 @@ class Checker {
       row.variants.push_back(answer);
       if (!answer) continue;
       differs = differs || (row.base && answer->value != row.base->value);
-      if (!is_option(predict, answer->value)) {
+      if (!option_for(predict, answer->value)) {
         complain(row.passed, at.at("options"),
                  i18n::diagnostic("error.check.variant_answer_not_listed", lesson_->variants[i].id,
                                   trace::to_text(answer->value)));
       }
     }
     check_base_answer(row, predict, at);
-    if (!differs && !predict.same_because) {
+    if (!differs && !predict.same_because && lesson_->format == 1) {
       complain(row.passed, at.at("answer"), i18n::diagnostic("error.check.constant_answer"));
     }
     if (differs && predict.same_because) {
       complain(row.passed, at.at("same_because"), i18n::diagnostic("error.check.answer_varies"));
+    }
+    for (const ScriptStep& step : script_.steps) {  // A segment may ask what its run does not when selected by hand.
+      std::optional<Answer>& cell = step.place.variant ? row.variants[*step.place.variant] : row.base;
+      if (!cell && step.beat.id == lesson_->beats[beat].id) cell = step.answer;
     }
     report_.answers.push_back(std::move(row));
   }
@@ -166,18 +181,13 @@ class Checker {
     if (row.base->at == *base_.beat_at(row.beat)) {
       complain(row.passed, at.at("answer"), i18n::diagnostic("error.check.answer_known"));
     }
-    if (!is_option(predict, row.base->value)) {
+    if (!option_for(predict, row.base->value)) {
       complain(row.passed, at.at("options"),
                i18n::diagnostic("error.check.answer_not_listed", trace::to_text(row.base->value)));
     }
     if (!predict.events.empty() && !row.base->event) {
       complain(row.passed, at.at("events"), i18n::diagnostic("error.check.no_deciding_event"));
     }
-  }
-
-  static bool is_option(const Prediction& predict, const scenario::Value& value) {
-    return std::any_of(predict.options.begin(), predict.options.end(),
-                       [&](const Option& option) { return option.value == value; });
   }
 
   // ---- Sweeps ----------------------------------------------------------------------------------
@@ -196,6 +206,7 @@ class Checker {
   std::shared_ptr<const Lesson> lesson_;
   Evidence base_;
   std::vector<Evidence> variants_;
+  Script script_;
   LessonReport report_;
 };
 

@@ -4,9 +4,9 @@
 // A lesson passes if
 //   1. every claim holds in the lesson as it is;
 //   2. each variant breaks the claims that it names, and no other;
-//   3. each claim is broken by some variant: one that cannot fail says nothing;
+//   3. each claim is broken by some variant, if there are any: one that cannot fail says nothing;
 //   4. every beat is reached, and every question is asked before its answer is there;
-//   5. every answer is among the options, and differs in some variant, or the lesson says why it cannot;
+//   5. every answer is among the options, and in format 1 differs in some variant, or the lesson says why it cannot;
 //   6. every case of a sweep gives the number that it says;
 //   7. what it builds on is there, and comes earlier in the course;
 //   8. its route follows the rules in route_check.h.

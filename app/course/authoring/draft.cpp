@@ -4,7 +4,9 @@
 
 #include "course/authoring/check.h"
 #include "course/authoring/draft_parts.h"
+#include "course/catalog/shelf.h"
 #include "course/lesson/reading.h"
+#include "course/lesson/script_from_json.h"
 #include "i18n/messages.h"
 #include "play/retelling.h"
 #include "play/run.h"
@@ -94,17 +96,21 @@ Result<json> draft_of(const trace::Trace& story, const DraftHead& head) {
   const trace::Trace run = play::play_to_end(scenario.value(), &ending);
   const json plain = plain_scenario(scenario.value());
   const DraftClaims seen = draft_claims(run, plain);
-  json draft = {{"id", head.id},
+  json draft = {{kLessonFormatKey, kLessonFormat},
+                {"id", head.id},
                 {"title", json_of(title_of(story, head))},
                 {"group", head.group},
                 {"minutes", 5},
                 {"objectives", {json_of(to_write("draft.hint.objective"))}},
                 {"scenario", plain},
-                {"beats", draft_beats(run, ending)},
+                {"steps", draft_beats(run, ending)},
                 {"claims", seen.claims},
                 {"variants", seen.variants},
                 {"summary", json_of(to_write("draft.hint.summary"))}};
-  if (!head.builds_on.empty()) draft["builds_on"] = head.builds_on;
+  if (head.group == kOwnGroup) draft.erase("group");
+  for (const std::string& id : head.builds_on) {
+    if (id < head.id && !file_of_lesson(id, head.id).empty()) draft["builds_on"].push_back(id);
+  }
   const Result<Lesson> lesson = lesson_from_json(draft, head.id);
   if (!lesson) return lesson.problems();
   const LessonReport report = check_lesson(lesson.value());

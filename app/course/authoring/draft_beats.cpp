@@ -86,17 +86,28 @@ std::string names_of(const trace::Trace& run, Language language) {
   return names;
 }
 
+/// "session-expired", or "acquired-2" for the second step of that kind.
+std::string step_id_for(const Event& event, const json& earlier) {
+  std::string kind(trace::name_of(event.kind));
+  std::replace(kind.begin(), kind.end(), '_', '-');
+  std::string id = kind;
+  const auto has_id = [&](const json& step) { return step.at("id") == id; };
+  for (int32_t number = 2; std::any_of(earlier.begin(), earlier.end(), has_id); ++number)
+    id = kind + "-" + std::to_string(number);
+  return id;
+}
+
 json first_beat(const trace::Trace& run) {
   const std::string count = std::to_string(run.header().scenario.clients.size());
   const Text ask = to_write("draft.hint.introduction");
   const Text names = {names_of(run, Language::kZh), names_of(run, Language::kEn)};
-  return {{"text", text_json(i18n::both("draft.first_step", count, names, ask))}};
+  return {{"id", "start"}, {"text", text_json(i18n::both("draft.first_step", count, names, ask))}};
 }
 
 json last_beat(const trace::Ending& ending) {
   const Text ask = to_write("draft.hint.variant");
   const Text reason = {trace::words_of(ending, Language::kZh), trace::words_of(ending, Language::kEn)};
-  return {{"text", text_json(i18n::both("draft.last_step", reason, ask))}, {"at_end", true}};
+  return {{"id", "end"}, {"text", text_json(i18n::both("draft.last_step", reason, ask))}, {"at_end", true}};
 }
 
 }  // namespace
@@ -111,6 +122,7 @@ json draft_beats(const trace::Trace& run, const trace::Ending& ending) {
     const Event event = run.event(index);
     json beat = {{"text", text_json({sentence_of(event, Language::kZh) + ask.zh,
                                      sentence_of(event, Language::kEn) + " " + ask.en})}};
+    beat["id"] = step_id_for(event, beats);
     const std::string focus = focus_of(event, run.snapshot(index));
     if (!focus.empty()) beat["focus"] = focus;
     for (const scenario::Condition& condition : until) beat["until"].push_back(scenario::condition_to_json(condition));

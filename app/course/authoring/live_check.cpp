@@ -7,6 +7,7 @@
 #include "base/place.h"
 #include "course/authoring/route_check.h"
 #include "course/lesson/evidence.h"
+#include "course/lesson/quiz.h"
 #include "i18n/messages.h"
 #include "play/run.h"
 #include "trace/conditions.h"
@@ -33,8 +34,7 @@ void check_live_answer(const Prediction& prediction, const std::optional<Answer>
     return;
   }
   const std::string found = i18n::diagnostic("error.check.live_answer", trace::to_text(live->value));
-  if (std::none_of(prediction.options.begin(), prediction.options.end(),
-                   [&](const Option& option) { return option.value == live->value; })) {
+  if (!option_for(prediction, live->value)) {
     report.problems.push_back(place.problem(i18n::diagnostic("error.check.live_answer_not_listed", found)));
     return;
   }
@@ -66,12 +66,12 @@ LiveReport check_live_run(const Lesson& lesson, std::optional<size_t> variant, c
   }
   for (size_t i = 0; i < lesson.beats.size(); ++i) {
     const Beat& beat = lesson.beats[i];
-    const scenario::Place place = file.at("beats").at(i);
+    const scenario::Place place = step_in_file(lesson, i);
     if (live.beat_at(i)) {
       ++report.steps;
       if (beat.predict)
         check_live_answer(*beat.predict, live.answer(i), simulated.answer(i), place.at("predict"), report);
-    } else if (is_told(lesson, beat, variant) && (!variant || !beat.only_in.empty())) {
+    } else if (must_reach(lesson, beat, variant)) {
       report.problems.push_back(place.problem(i18n::diagnostic("error.check.step_unreachable")));
     }
   }

@@ -18,29 +18,31 @@
 namespace lockstep::course {
 namespace {
 
-/// One segment in one complete run.
+/// How a message names the step with this index in its list.
+std::string step_label(const Lesson& lesson, const Beat& step, size_t index) {
+  return lesson.format == 1 ? std::to_string(index + 1) : '"' + step.id + '"';
+}
+
+/// One segment of a compiled script.
 class SegmentCheck {
  public:
-  SegmentCheck(const Lesson& lesson, size_t segment, const trace::Trace& run, std::vector<scenario::Problem>& problems)
-      : lesson_(lesson),
-        index_(segment),
-        segment_(lesson.route.segments[segment]),
-        part_(segment_lesson(lesson, segment)),
-        evidence_(part_, segment_.variant),
-        run_(run),
-        problems_(problems) {
-    evidence_.read(run, true);
+  SegmentCheck(const Lesson& lesson, const Script& script, size_t segment, const trace::Trace& run,
+               std::vector<scenario::Problem>& problems)
+      : lesson_(lesson), index_(segment), segment_(lesson.route.segments[segment]), run_(run), problems_(problems) {
+    for (const ScriptStep& step : script.steps) {
+      if (step.place.segment == segment && step.place.step == steps_.size()) steps_.push_back(&step);
+    }
   }
 
   /// The rules that hold on real servers too. False if a step is missing.
   bool check_reached() {
-    for (size_t step = 0; step < segment_.steps.size(); ++step) {
-      if (evidence_.beat_at(step)) continue;
-      complain(step, i18n::diagnostic("error.check.unreachable", i18n::diagnostic("error.check.condition_not_met")));
+    if (steps_.size() < segment_.steps.size()) {
+      complain(steps_.size(),
+               i18n::diagnostic("error.check.unreachable", i18n::diagnostic("error.check.condition_not_met")));
       return false;
     }
-    for (size_t step = 0; step < segment_.steps.size(); ++step) {
-      if (segment_.steps[step].predict) check_question(step);
+    for (size_t step = 0; step < steps_.size(); ++step) {
+      if (steps_[step]->beat.predict) check_question(step);
     }
     for (size_t side = 0; side < lesson_.route.compare.size(); ++side) {
       if (lesson_.route.compare[side].segment == index_) check_side(side);
@@ -51,40 +53,42 @@ class SegmentCheck {
   /// The rules that need exact events. `latest_start_us`: where this run first differs from the earlier ones.
   void check_moments(TimeUs latest_start_us) {
     Evidence plain(std::make_shared<const Lesson>(lesson_), segment_.variant);
-    plain.read(run_, true);
-    for (size_t step = 0; step < segment_.steps.size(); ++step) {
-      const int64_t at = *evidence_.beat_at(step);
-      const std::optional<size_t> source = segment_.sources[step];
-      if (const auto usual = source ? plain.beat_at(*source) : std::nullopt; usual && *usual != at)
-        complain(step, i18n::diagnostic("error.route.moved_step", *source + 1, at + 1, *usual + 1));
-      if (const auto early = step_showing_answer(*part_, step, evidence_, run_))
-        complain(step, i18n::diagnostic("error.route.answer_shown", *early + 1, evidence_.answer(step)->at + 1));
+    if (lesson_.format == 1) plain.read(run_, true);
+    for (size_t index = 0; index < steps_.size(); ++index) {
+      const ScriptStep& step = *steps_[index];
+      const std::optional<size_t> source = lesson_.format == 1 ? segment_.sources[index] : std::nullopt;
+      if (const auto usual = source ? plain.beat_at(*source) : std::nullopt; usual && *usual != step.at)
+        complain(index, i18n::diagnostic("error.route.moved_step", *source + 1, step.at + 1, *usual + 1));
+      if (step.shown_early && step.answer)
+        complain(index, i18n::diagnostic("error.route.answer_shown", label(*step.shown_early), step.answer->at + 1));
     }
-    const TimeUs start_us = run_.snapshot(*evidence_.beat_at(0)).time_us;
+    const TimeUs start_us = run_.snapshot(steps_.front()->at).time_us;
     if (start_us <= latest_start_us) return;
     complain(0,
              i18n::diagnostic("error.route.late_start", trace::time_text(start_us), trace::time_text(latest_start_us)));
   }
 
  private:
-  scenario::Place route() const { return scenario::Place{lesson_.file, ""}.at("route"); }
+  scenario::Place route() const { return {lesson_.file, lesson_.format == 1 ? "/route" : ""}; }
+  std::string label(size_t step) const { return step_label(lesson_, segment_.steps[step], step); }
   void complain(size_t step, const std::string& message) {
+    if (const std::optional<size_t> source = segment_.sources[step]; source && lesson_.format > 1)
+      return problems_.push_back(step_in_file(lesson_, *source).problem(message));
     const size_t in_file = lesson_.review && index_ > 0 ? index_ - 1 : index_;  // The listing's segment is generated.
     problems_.push_back(route().at("segments").at(in_file).at("steps").at(step).problem(message));
   }
 
   void check_question(size_t step) {
-    const std::optional<Answer>& answer = evidence_.answer(step);
+    const std::optional<Answer>& answer = steps_[step]->answer;
     if (!answer) return complain(step, i18n::diagnostic("error.check.answer_undetermined"));
-    if (answer->at == evidence_.beat_at(step)) complain(step, i18n::diagnostic("error.check.answer_known"));
-    const std::vector<Option>& options = segment_.steps[step].predict->options;
-    if (std::none_of(options.begin(), options.end(), [&](const Option& one) { return one.value == answer->value; }))
+    if (answer->at == steps_[step]->at) complain(step, i18n::diagnostic("error.check.answer_known"));
+    if (!steps_[step]->right)
       complain(step, i18n::diagnostic("error.check.answer_not_listed", trace::to_text(answer->value)));
-    size_t limit = std::min(step + 1, segment_.steps.size() - 1);
-    while (limit + 1 < segment_.steps.size() && !segment_.steps[limit].predict) ++limit;
-    const int64_t latest = *evidence_.beat_at(limit);
+    size_t limit = std::min(step + 1, steps_.size() - 1);
+    while (limit + 1 < steps_.size() && !steps_[limit]->beat.predict) ++limit;
+    const int64_t latest = steps_[limit]->at;
     if (answer->at > latest)
-      complain(step, i18n::diagnostic("error.route.late_answer", answer->at + 1, limit + 1, latest + 1));
+      complain(step, i18n::diagnostic("error.route.late_answer", answer->at + 1, label(limit), latest + 1));
   }
 
   void check_side(size_t side) {
@@ -101,8 +105,7 @@ class SegmentCheck {
   const Lesson& lesson_;
   size_t index_;
   const Segment& segment_;
-  std::shared_ptr<const Lesson> part_;
-  Evidence evidence_;
+  std::vector<const ScriptStep*> steps_;  // up to the first that the run does not reach
   const trace::Trace& run_;
   std::vector<scenario::Problem>& problems_;
 };
@@ -110,22 +113,25 @@ class SegmentCheck {
 }  // namespace
 
 std::vector<scenario::Problem> check_route(const Lesson& lesson) {
+  return check_script(lesson, compile_script(std::make_shared<const Lesson>(lesson)),
+                      play::play_to_end(lesson.scenario));
+}
+
+std::vector<scenario::Problem> check_script(const Lesson& lesson, const Script& script, const trace::Trace& base_run) {
   constexpr TimeUs kAnyTime = std::numeric_limits<TimeUs>::max();
   std::vector<scenario::Problem> problems;
-  if (lesson.route.segments.empty()) return problems;
-  std::map<std::optional<size_t>, trace::Trace> runs;  // the lesson's own and those of the segments so far
-  runs.emplace(std::nullopt, play::play_to_end(lesson.scenario));
+  std::map<std::optional<size_t>, const trace::Trace*> runs = {{std::nullopt, &base_run}};  // and the segments' so far
   for (size_t index = 0; index < lesson.route.segments.size(); ++index) {
-    const std::optional<size_t> variant = lesson.route.segments[index].variant;
-    if (runs.count(variant) == 0) runs.emplace(variant, play::play_to_end(scenario_of(lesson, variant)));
-    const trace::Trace& run = runs.at(variant);
+    const std::optional<size_t> variant = script.runs[index].variant;
+    const trace::Trace& run = script.runs[index].trace;
+    runs.emplace(variant, &run);
     TimeUs latest_start_us = runs.size() == 1 ? kAnyTime : 0;
     for (const auto& [other, earlier] : runs) {
       if (other == variant) continue;
-      const std::optional<FirstDifference> difference = first_key_difference(earlier, run);
+      const std::optional<FirstDifference> difference = first_key_difference(*earlier, run);
       latest_start_us = std::max(latest_start_us, difference ? difference->time_us : kAnyTime);
     }
-    SegmentCheck check(lesson, index, run, problems);
+    SegmentCheck check(lesson, script, index, run, problems);
     if (check.check_reached()) check.check_moments(latest_start_us);
   }
   return problems;
@@ -135,7 +141,9 @@ std::vector<scenario::Problem> check_route_run(const Lesson& lesson, std::option
                                                const trace::Trace& run) {
   std::vector<scenario::Problem> problems;
   for (size_t index = 0; index < lesson.route.segments.size(); ++index) {
-    if (lesson.route.segments[index].variant == variant) SegmentCheck(lesson, index, run, problems).check_reached();
+    if (lesson.route.segments[index].variant != variant) continue;
+    const Script script = compile_segment(std::make_shared<const Lesson>(lesson), index, run);
+    SegmentCheck(lesson, script, index, run, problems).check_reached();
   }
   return problems;
 }
@@ -145,9 +153,9 @@ std::vector<scenario::Problem> check_verdicts(const Lesson& lesson, const Eviden
   for (size_t step = 0; step < lesson.beats.size(); ++step) {
     const std::optional<size_t> early = step_showing_answer(lesson, step, evidence, run);
     if (!early) continue;
-    const scenario::Place place = scenario::Place{lesson.file, ""}.at("beats").at(step).at("predict");
-    problems.push_back(
-        place.problem(i18n::diagnostic("error.route.answer_shown", *early + 1, evidence.answer(step)->at + 1)));
+    const scenario::Place place = step_in_file(lesson, step).at("predict");
+    problems.push_back(place.problem(i18n::diagnostic(
+        "error.route.answer_shown", step_label(lesson, lesson.beats[*early], *early), evidence.answer(step)->at + 1)));
   }
   return problems;
 }

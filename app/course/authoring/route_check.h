@@ -1,4 +1,4 @@
-// Verifies a lesson's route, and that each verdict comes with the moment that shows it. See docs/routes.md.
+// Verifies a lesson's route, and that each verdict comes with the moment that shows it. See docs/writing-lessons.md.
 #pragma once
 
 #include <cstddef>
@@ -8,11 +8,14 @@
 #include "base/problem.h"
 #include "course/lesson/evidence.h"
 #include "course/lesson/lesson.h"
+#include "course/lesson/script.h"
 
 namespace lockstep::course {
 
 /// Simulates the route's runs and applies every rule.
 std::vector<scenario::Problem> check_route(const Lesson& lesson);
+/// The same, with runs that the caller has already simulated.
+std::vector<scenario::Problem> check_script(const Lesson& lesson, const Script& script, const trace::Trace& base_run);
 
 /// Checks that a complete run of a variant reaches and answers everything that the route shows of it.
 std::vector<scenario::Problem> check_route_run(const Lesson& lesson, std::optional<size_t> variant,

@@ -18,8 +18,8 @@ bool read_moment_fragment(const std::string& fragment, ChapterLink& link) {
   std::istringstream parts(fragment);
   for (std::string part; std::getline(parts, part, '&');) {
     const std::string value = part.substr(part.find('=') + 1);
-    if (part.starts_with("variant=")) {
-      link.variant = value;
+    if (part.starts_with("variant=") || part.starts_with("at=")) {
+      (part.starts_with("at=") ? link.at : link.variant) = value;
       continue;
     }
     const char* end = value.data() + value.size();
@@ -50,7 +50,7 @@ scenario::Result<ChapterMembers> chapter_members(const std::vector<Block>& block
       const auto parsed = parse_chapter_link(target);
       if (!parsed) return scenario::Problem{file, "", scenario::describe(parsed.problems().front())};
       const ChapterLink& link = parsed.value();
-      if (block.kind == Block::Kind::kFigure && link.step == 0)
+      if (block.kind == Block::Kind::kFigure && !link.names_step())
         return scenario::Problem{file, "", i18n::diagnostic("error.chapter.figure_link", target)};
       if (link.kind == Kind::kChapter || link.kind == Kind::kExample || link.kind == Kind::kOther) continue;
       if (std::count(members.all.begin(), members.all.end(), link.id) > 0) continue;

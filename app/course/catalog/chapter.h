@@ -18,6 +18,9 @@ struct ChapterLink {
   std::string file = {};  ///< relative to the chapter; for kOther possibly a URL
   size_t step = 0;        ///< of a lesson, from 1; 0: none given
   std::string variant = {};
+  std::string at = {};  ///< the id of a lesson's step, instead of `step`
+
+  bool names_step() const { return step > 0 || !at.empty(); }
 
   bool operator==(const ChapterLink&) const = default;
 };

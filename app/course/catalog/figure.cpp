@@ -2,33 +2,61 @@
 
 #include <optional>
 
+#include "base/nearest.h"
 #include "course/catalog/opening.h"
+#include "course/lesson/released_course.h"
 #include "course/lesson/session.h"
 #include "i18n/messages.h"
 
 namespace lockstep::course {
 
-scenario::Result<Figure> run_to_step(const Opened& opened, const std::string& variant, size_t step) {
+namespace {
+
+/// `name` is what the user has called the step.
+scenario::Result<Figure> figure_at(const Opened& opened, const std::string& variant, size_t step,
+                                   const std::string& name) {
   const auto problem = [&](const std::string& message) { return scenario::Problem{opened.file, "", message}; };
-  if (opened.lesson == nullptr) return problem(i18n::diagnostic("error.chapter.not_a_lesson"));
   const Lesson& lesson = *opened.lesson;
-  if (step < 1 || step > lesson.beats.size())
-    return problem(i18n::diagnostic("error.chapter.unknown_step", step, lesson.beats.size()));
   const auto played = scenario_of(opened, variant);
   if (!played) return played.problems();
   std::optional<size_t> variant_index;
   if (!variant.empty()) variant_index = index_of(lesson.variants, variant);
   Session session(opened.lesson, variant_index);
   play::Run run(played.value());
-  session.go_to(step - 1, run);
-  if (session.beat() != step - 1) {
+  session.go_to(step, run);
+  if (session.beat() != step) {
     return problem(i18n::diagnostic("error.chapter.unreachable_step",
                                     variant.empty() ? i18n::diagnostic("error.chapter.base_run")
                                                     : i18n::diagnostic("error.chapter.variant", variant),
-                                    step));
+                                    name));
   }
   const Beat& shown = session.shown();
   return Figure{played.value(), run.snapshot(), run.position(), run.trace(), shown.stage_hide, shown.focus};
+}
+
+scenario::Problem has_no_steps(const Opened& opened) {
+  return {opened.file, "", i18n::diagnostic("error.chapter.not_a_lesson")};
+}
+
+}  // namespace
+
+scenario::Result<Figure> run_to_step(const Opened& opened, const std::string& variant, size_t step) {
+  if (opened.lesson == nullptr) return has_no_steps(opened);
+  Opened numbered = opened;
+  numbered.lesson = std::make_shared<const Lesson>(released_lesson(*opened.lesson));
+  const size_t count = numbered.lesson->beats.size();
+  if (step < 1 || step > count)
+    return scenario::Problem{opened.file, "", i18n::diagnostic("error.chapter.unknown_step", step, count)};
+  return figure_at(numbered, variant, step - 1, std::to_string(step));
+}
+
+scenario::Result<Figure> run_to_step_named(const Opened& opened, const std::string& variant, const std::string& id) {
+  if (opened.lesson == nullptr) return has_no_steps(opened);
+  if (const std::optional<size_t> step = beat_named(*opened.lesson, id)) return figure_at(opened, variant, *step, id);
+  std::vector<std::string> known;
+  known.reserve(opened.lesson->beats.size());
+  for (const Beat& step : opened.lesson->beats) known.push_back(step.id);
+  return scenario::Problem{opened.file, "", i18n::diagnostic("error.script.unknown_step", id, scenario::one_of(known))};
 }
 
 }  // namespace lockstep::course

@@ -8,6 +8,7 @@
 
 #include "base/utf8.h"
 #include "course/lesson/letters.h"
+#include "course/lesson/places.h"
 #include "course/lesson/prose.h"
 
 namespace lockstep::course {
@@ -146,13 +147,12 @@ SearchIndex::Item& SearchIndex::item(Source source, const std::string& id, const
 void SearchIndex::add(const Lesson& lesson) {
   Item& item = this->item(Source::kLesson, lesson.id, lesson.title);
   for (const Text& objective : lesson.objectives) item.say(objective);
-  size_t last = 0;  // the story ends with the summary
   for (size_t beat = 0; beat < lesson.beats.size(); ++beat) {
     item.say(lesson.beats[beat].text, beat);
     if (lesson.beats[beat].predict) item.say(lesson.beats[beat].predict->ask, beat);
-    if (is_told(lesson, lesson.beats[beat], {})) last = beat;
   }
-  item.say(lesson.summary, last);
+  const std::vector<StepPlace> steps = lesson.format == 1 ? run_steps(lesson, {}) : script_steps(lesson);
+  item.say(lesson.summary, steps.empty() ? 0 : index_of(lesson.beats, step_at(lesson, steps.back()).id));
   for (const Claim& claim : lesson.claims) item.say(claim.text);
   for (const Variant& variant : lesson.variants) item.say(variant.title);
 }

@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
+#include "base/nearest.h"
 #include "base/paths.h"
 #include "base/place.h"
 #include "course/assessment/assignment.h"
@@ -11,7 +12,7 @@
 #include "course/catalog/ids.h"
 #include "course/catalog/lesson_numbers.h"
 #include "course/lesson/reading.h"
-#include "course/lesson/route.h"
+#include "course/lesson/released_course.h"
 #include "i18n/messages.h"
 #include "platform/data_folder.h"
 
@@ -24,14 +25,49 @@ std::string beside(const std::string& file, const std::string& name) {
   return base::path_text(std::filesystem::path(file).parent_path() / name);
 }
 
-/// How many of the first `count` entries of `beats` a lesson without a route shows.
-size_t steps_shown(const course::Lesson& lesson, size_t count) {
-  const auto is_shown = [&](const course::Beat& beat) { return course::is_told(lesson, beat, std::nullopt); };
-  return static_cast<size_t>(
-      std::count_if(lesson.beats.begin(), lesson.beats.begin() + static_cast<std::ptrdiff_t>(count), is_shown));
+/// A route's comparison is its last step.
+size_t presented_steps(const course::Lesson& lesson) {
+  return course::script_steps(lesson).size() + (lesson.route.compare.empty() ? 0 : 1);
 }
 
-scenario::Result<Part> part_from_json(const nlohmann::json& value, const scenario::Place& place) {
+/// A step of version 0.2.0 that is gone passes its notes on to the nearest one, without its vote.
+StepNote note_at_released_step(StepNote note, const course::Lesson& lesson, const std::vector<course::StepIds>& route,
+                               size_t position) {
+  const std::vector<course::StepPlace> steps = course::script_steps(lesson);
+  const size_t index = course::nearest_step(lesson, steps, route, position).value_or(0);
+  const course::Beat& step = course::step_at(lesson, steps[index]);
+  const bool has_lost_question = step.id != route[position].step || !step.predict;
+  if (has_lost_question && !route[position].question.empty()) note.votes = Votes::kNone;
+  note.step = index + 1;
+  return note;
+}
+
+/// In a plan of version 1, numbers are those of version 0.2.0.
+StepNote step_note_from_json(const nlohmann::json& value, const Part& part, int64_t version) {
+  const course::Lesson& lesson = *part.lesson;
+  const std::string vote = value.value("vote", "");
+  const Votes votes = vote.empty() ? Votes::kNone : vote == "once" ? Votes::kOnce : Votes::kTwice;
+  StepNote note = {0, votes, text_in_any_language(value.at("notes"))};
+  const course::Positions* released = course::released_positions(lesson);
+  const std::vector<course::StepIds> route = released == nullptr ? std::vector<course::StepIds>() : released->route;
+  if (!value.at("step").is_string()) {
+    note.step = value.at("step").get<size_t>();
+    if (released == nullptr || version > 1) return note;
+    if (note.step <= route.size()) return note_at_released_step(note, lesson, route, note.step - 1);
+    note.step += course::script_steps(lesson).size() - route.size();
+    return note;
+  }
+  const auto id = value.at("step").get<std::string>();
+  if (const auto index = course::find_step(lesson, course::script_steps(lesson), id)) note.step = *index + 1;
+  if (id == course::kComparisonId && !lesson.route.compare.empty()) note.step = presented_steps(lesson);
+  if (note.step > 0) return note;
+  const auto before = std::find_if(route.begin(), route.end(), [&](const auto& one) { return one.step == id; });
+  if (before != route.end())
+    return note_at_released_step(note, lesson, route, static_cast<size_t>(before - route.begin()));
+  return {part.steps.empty() ? 1 : part.steps.back().step, Votes::kNone, note.notes, id};
+}
+
+scenario::Result<Part> part_from_json(const nlohmann::json& value, const scenario::Place& place, int64_t version) {
   if (value.contains("lesson") == value.contains("title") || (value.contains("title") && value.contains("steps")))
     return place.problem(i18n::diagnostic("lecture.error.part"));
   Part part = {.minutes = value.at("minutes").get<int32_t>(), .notes = text_in_any_language(value.at("notes"))};
@@ -50,22 +86,16 @@ scenario::Result<Part> part_from_json(const nlohmann::json& value, const scenari
   const std::string& id = part.lesson->id;
   part.label = course::progress_key(id, part.lesson->file) == id ? course::number_and_id(id) : id;
   part.questions = assessment::lesson_questions(*part.lesson);
-  if (part.lesson->route.segments.empty()) {
-    for (assessment::ScoredQuestion& question : part.questions)
-      question.number = steps_shown(*part.lesson, question.number);
+  const std::vector<course::StepPlace> steps = course::script_steps(*part.lesson);
+  for (assessment::ScoredQuestion& question : part.questions) {
+    const auto is_up_to_question = [&](const course::StepPlace& step) {
+      return assessment::question_number(*part.lesson, step) <= question.number;
+    };
+    question.number = static_cast<size_t>(std::count_if(steps.begin(), steps.end(), is_up_to_question));
   }
-  for (const nlohmann::json& step : value.value("steps", nlohmann::json::array())) {
-    const std::string vote = step.value("vote", "");
-    const Votes votes = vote.empty() ? Votes::kNone : vote == "once" ? Votes::kOnce : Votes::kTwice;
-    part.steps.push_back({step.at("step").get<size_t>(), votes, text_in_any_language(step.at("notes"))});
-  }
+  for (const nlohmann::json& step : value.value("steps", nlohmann::json::array()))
+    part.steps.push_back(step_note_from_json(step, part, version));
   return part;
-}
-
-/// A route's comparison is its last step.
-size_t presented_steps(const course::Lesson& lesson) {
-  if (!lesson.route.segments.empty()) return course::step_count(lesson.route) + (lesson.route.compare.empty() ? 0 : 1);
-  return steps_shown(lesson, lesson.beats.size());
 }
 
 size_t minutes_needed(const Part& part) {
@@ -85,7 +115,13 @@ void check_part(const Part& part, const scenario::Place& place, std::vector<scen
   for (size_t i = 0; i < part.steps.size(); ++i) {
     const StepNote& note = part.steps[i];
     const scenario::Place at = place.at("steps").at(i);
-    if (note.step > steps) {
+    if (!note.missing.empty()) {
+      std::vector<std::string> known;
+      for (const course::StepPlace& step : course::script_steps(*part.lesson))
+        known.push_back(course::step_at(*part.lesson, step).id);
+      problems.push_back(
+          at.at("step").problem(i18n::diagnostic("error.script.unknown_step", note.missing, scenario::one_of(known))));
+    } else if (note.step > steps) {
       problems.push_back(at.at("step").problem(i18n::diagnostic("lecture.error.step", part.lesson->id, steps)));
     } else if (note.votes != Votes::kNone && part.question_at(note.step) == nullptr) {
       problems.push_back(at.at("vote").problem(i18n::diagnostic("lecture.error.vote", part.lesson->id, note.step)));
@@ -116,7 +152,7 @@ scenario::Result<Plan> load_plan(const std::string& path) {
   std::vector<std::string> lessons;
   for (const nlohmann::json& value : root.at("parts")) {
     const scenario::Place place = parts.at(plan.parts.size());
-    auto part = part_from_json(value, place);
+    auto part = part_from_json(value, place, root.at("lockstep_lecture").get<int64_t>());
     if (!part) return part.problems();
     if (const auto& lesson = part.value().lesson) {
       // The presenter finds its place in the list by the lesson's file.

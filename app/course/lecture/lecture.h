@@ -17,6 +17,7 @@ struct StepNote {
   size_t step = 0;  ///< from 1, as the presenter counts
   Votes votes = Votes::kNone;
   i18n::Text notes;
+  std::string missing = {};  ///< an id that the lesson does not have; the note then follows the previous one
 };
 
 /// A lesson, or a stretch without slides such as the opening or a break.

@@ -13,18 +13,20 @@
 namespace lockstep::lecture {
 namespace {
 
-nlohmann::json saved_step_json(const SavedStep& step) { return {{"digest", step.digest}, {"number", step.number}}; }
-SavedStep saved_step_from(const nlohmann::json& step) { return {step.at("digest"), step.at("number")}; }
-
 nlohmann::json saved_lecture_json(const SavedLecture& lecture) {
   const SavedSlide& slide = lecture.slide;
-  nlohmann::json root = {
-      {"lockstep_saved_lecture", 1},    {"started", lecture.started}, {"elapsed", lecture.elapsed},
-      {"presented", lecture.presented}, {"file", slide.file},         {"id", slide.id},
-      {"on_route", slide.on_route},     {"variant", slide.variant},   {"step", saved_step_json(slide.step)},
-      {"shows", slide.shows},           {"answered", slide.answered}, {"event", slide.event},
-      {"client", slide.client}};
-  if (slide.verdict) root["verdict"] = saved_step_json(*slide.verdict);
+  nlohmann::json root = {{"lockstep_saved_lecture", 1},
+                         {"started", lecture.started},
+                         {"elapsed", lecture.elapsed},
+                         {"presented", lecture.presented},
+                         {"file", slide.file},
+                         {"id", slide.id},
+                         {"step", course::mark_to_json(slide.step)},
+                         {"shows", slide.shows},
+                         {"answered", slide.answered},
+                         {"event", slide.event},
+                         {"client", slide.client}};
+  if (slide.verdict) root["verdict"] = course::mark_to_json(*slide.verdict);
   if (slide.chosen) root["chosen"] = *slide.chosen;
   return root;
 }
@@ -37,15 +39,13 @@ std::optional<SavedLecture> saved_lecture_from(const nlohmann::json& root) {
                             .elapsed = root.at("elapsed"),
                             .slide = {.file = root.at("file"),
                                       .id = root.at("id"),
-                                      .on_route = root.at("on_route"),
-                                      .variant = root.at("variant"),
-                                      .step = saved_step_from(root.at("step")),
+                                      .step = course::mark_from_json(root.at("step")),
                                       .shows = root.at("shows"),
                                       .answered = root.at("answered"),
                                       .event = root.at("event"),
                                       .client = root.at("client")},
                             .presented = root.at("presented").get<std::set<std::string>>()};
-    if (root.contains("verdict")) lecture.slide.verdict = saved_step_from(root.at("verdict"));
+    if (root.contains("verdict")) lecture.slide.verdict = course::mark_from_json(root.at("verdict"));
     if (root.contains("chosen")) lecture.slide.chosen = root.at("chosen").get<size_t>();
     const auto is_time = [](int64_t seconds) { return seconds >= 0 && seconds < kYear3000; };
     if (!is_time(lecture.started) || !is_time(lecture.elapsed)) return std::nullopt;

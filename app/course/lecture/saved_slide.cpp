@@ -2,7 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <filesystem>
 
 #include "base/paths.h"
@@ -31,16 +30,8 @@ std::string stable_file_name(const std::string& file) {
   return path.starts_with(built_in) ? path.substr(built_in.size()) : path;
 }
 
-std::string step_digest(const course::Beat& step) {
-  return digest_of(step.text.en + step.text.zh + (step.predict ? step.predict->ask.en + step.predict->ask.zh : ""));
-}
-
-size_t find_step(const std::vector<const course::Beat*>& steps, const SavedStep& saved) {
-  const size_t by_number = std::min(saved.number, steps.size() - 1);
-  const auto is_saved = [&](const course::Beat* step) { return step_digest(*step) == saved.digest; };
-  if (is_saved(steps[by_number])) return by_number;
-  const auto found = std::find_if(steps.begin(), steps.end(), is_saved);
-  return found == steps.end() ? by_number : static_cast<size_t>(found - steps.begin());
+std::string step_digest(const course::Lesson& lesson, const course::Beat& step) {
+  return digest_of(lesson.id + " " + course::saved_id(lesson, step));
 }
 
 }  // namespace lockstep::lecture

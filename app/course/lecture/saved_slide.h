@@ -6,9 +6,8 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <vector>
 
-#include "course/lesson/lesson.h"
+#include "course/lesson/places.h"
 
 namespace lockstep::lecture {
 
@@ -18,29 +17,19 @@ std::string digest_of(std::string_view text);
 /// Relative to the data folder for a built-in file, so that it stays the same when Lockstep moves. Otherwise absolute.
 std::string stable_file_name(const std::string& file);
 
-/// Steps have no ids, so a step is known by its text, and by its number once that text has been edited.
-struct SavedStep {
-  std::string digest;
-  size_t number = 0;
-
-  bool operator==(const SavedStep&) const = default;
-};
-std::string step_digest(const course::Beat& step);
-/// The index of the saved step among `steps`, of which there must be one.
-size_t find_step(const std::vector<const course::Beat*>& steps, const SavedStep& saved);
+/// Tells the step from those of other lessons.
+std::string step_digest(const course::Lesson& lesson, const course::Beat& step);
 
 struct SavedSlide {
   std::string file;     ///< as stable_file_name(); empty: nothing has been presented
   std::string id = {};  ///< of the lesson, which finds it if its file has been renamed
-  bool on_route = false;
-  std::string variant = {};  ///< its id, off the route
-  SavedStep step = {};
-  std::optional<SavedStep> verdict = {};  ///< the step whose question has come back
-  std::string shows = {};                 ///< "text", "question", "answer", "summary" or "comparison"
-  std::optional<size_t> chosen = {};      ///< the option that is marked on the slide
-  bool answered = false;                  ///< the run has shown the answer to the question on the slide
-  int64_t event = trace::kNoEvent;        ///< the position in a scenario or trace, which has no steps
-  std::string client = {};                ///< the selected one
+  course::StepMark step = {};
+  std::optional<course::StepMark> verdict = {};  ///< the step whose question has come back
+  std::string shows = {};                        ///< "text", "question", "answer", "summary" or "comparison"
+  std::optional<size_t> chosen = {};             ///< the option that is marked on the slide
+  bool answered = false;                         ///< the run has shown the answer to the question on the slide
+  int64_t event = trace::kNoEvent;               ///< the position in a scenario or trace, which has no steps
+  std::string client = {};                       ///< the selected one
 
   bool operator==(const SavedSlide&) const = default;
 };

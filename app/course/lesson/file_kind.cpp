@@ -75,6 +75,7 @@ bool is_trace(const std::string& bytes) { return find_trace_key(bytes) < first_l
 FileKind kind_of(const json& value) {
   if (!value.is_object()) return FileKind::kOther;
   if (value.contains("lockstep_trace")) return FileKind::kTrace;
+  if (value.contains("lockstep_lesson")) return FileKind::kLesson;
   if (value.contains("lockstep_assignment")) return FileKind::kAssignment;
   if (value.contains("lockstep_hand_in")) return FileKind::kHandIn;
   if (value.contains("lockstep_lecture")) return FileKind::kLecture;

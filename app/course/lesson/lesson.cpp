@@ -10,7 +10,16 @@ namespace lockstep::course {
 bool is_told(const Lesson& lesson, const Beat& beat, std::optional<size_t> variant) {
   if (beat.omitted) return false;
   if (beat.only_in.empty()) return true;
-  return variant && std::count(beat.only_in.begin(), beat.only_in.end(), lesson.variants[*variant].id) > 0;
+  return std::count(beat.only_in.begin(), beat.only_in.end(), variant ? lesson.variants[*variant].id : "") > 0;
+}
+
+bool must_reach(const Lesson& lesson, const Beat& beat, std::optional<size_t> variant) {
+  if (!is_told(lesson, beat, variant)) return false;
+  return !variant || (!beat.only_in.empty() && !lesson.variants[*variant].inherits_steps);
+}
+
+scenario::Place step_in_file(const Lesson& lesson, size_t step) {
+  return scenario::Place{lesson.file, ""}.at(lesson.format == 1 ? "beats" : "steps").at(step);
 }
 
 std::string all_text(const Lesson& lesson) {
@@ -43,7 +52,9 @@ std::string all_text(const Lesson& lesson) {
   for (const Segment& segment : lesson.route.segments) {
     add(segment.title);
     add(segment.action);
-    std::for_each(segment.steps.begin(), segment.steps.end(), add_step);
+    for (size_t step = 0; step < segment.steps.size(); ++step) {
+      if (lesson.format == 1 || !segment.sources[step]) add_step(segment.steps[step]);
+    }
   }
   for (const ComparedRun& side : lesson.route.compare) add(side.text);
   return all;

@@ -8,8 +8,10 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <tuple>
 #include <vector>
 
+#include "base/place.h"
 #include "course/review/review.h"
 #include "scenario/condition.h"
 #include "scenario/scenario.h"
@@ -50,8 +52,14 @@ struct Prediction {
   std::vector<trace::EventKind> events;  ///< the last of these kinds until then decided it
   std::optional<Text> same_because;      ///< why the answer is the same in every variant
   std::optional<scenario::Value> given_answer = {};  ///< of a question about a listing; it replaces the value at `at`
+  std::string id = {};                               ///< unique among the lesson's questions
 
-  bool operator==(const Prediction&) const = default;
+  /// Ignores the id, which in format 1 depends on the step that asks.
+  bool operator==(const Prediction& other) const {
+    return std::tie(ask, options, at, moment, why, events, same_because, given_answer) ==
+           std::tie(other.ask, other.options, other.at, other.moment, other.why, other.events, other.same_because,
+                    other.given_answer);
+  }
 };
 
 /// One step of the story: the run goes on to the moment, and then the text is shown.
@@ -60,12 +68,18 @@ struct Beat {
   std::string focus;  ///< pointer of what the text speaks of ("/clients/A"); empty: nothing special
   Moment moment;
   std::optional<Prediction> predict;
-  std::vector<std::string> only_in;  ///< variants that tell it; empty: all, and the lesson as it is
+  std::vector<std::string> only_in;  ///< ids of the runs that show it, "" for the base run; empty: all
   /// Bands and details that the stage leaves out: the step's own list, or else the lesson's.
   std::vector<std::string> stage_hide = {};
   bool omitted = false;  ///< by fitted_to_run(); never in a lesson that was read from a file
+  std::string id = {};   ///< unique in the lesson. Format 1 has none, so its steps are named after their positions.
 
-  bool operator==(const Beat&) const = default;
+  /// Ignores the id, as Prediction does.
+  bool operator==(const Beat& other) const {
+    return std::tie(text, focus, moment, predict, only_in, stage_hide, omitted) ==
+           std::tie(other.text, other.focus, other.moment, other.predict, other.only_in, other.stage_hide,
+                    other.omitted);
+  }
 };
 
 enum class When : uint8_t {
@@ -91,6 +105,7 @@ struct Variant {
   scenario::Scenario scenario;      ///< with the patch applied
   std::vector<std::string> breaks;  ///< ids of the claims that do not hold in it; all others do
   std::optional<Text> simulated_only = {};  ///< why it cannot run live
+  bool inherits_steps = false;              ///< it shows those steps of the base run that it reaches
 
   bool operator==(const Variant&) const = default;
 };
@@ -135,7 +150,7 @@ struct ComparedRun {
   bool operator==(const ComparedRun&) const = default;
 };
 
-/// The order in which the window tells a lesson. See docs/routes.md.
+/// The order in which the window tells a lesson. See "Segments" in docs/writing-lessons.md.
 struct Route {
   std::vector<Segment> segments;     ///< empty: the lesson has no route
   std::vector<ComparedRun> compare;  ///< left and right, or empty
@@ -152,7 +167,7 @@ struct Lesson {
   std::vector<std::string> builds_on;  ///< ids of earlier lessons that one should know
   std::vector<Text> objectives;
   scenario::Scenario scenario;
-  std::vector<Beat> beats;  ///< the first stands at the start of the run
+  std::vector<Beat> beats;  ///< the file's list of steps; each run shows some of them, in this order
   std::vector<Claim> claims;
   std::vector<Variant> variants;
   std::vector<Sweep> sweeps;
@@ -162,6 +177,7 @@ struct Lesson {
   /// Of a user's lesson that is written in one language. Both members of each Text then hold that language.
   std::optional<trace::Language> only_language = {};
   std::optional<Review> review = {};  ///< if set, the route begins with its questions (review_questions.h)
+  int32_t format = 1;                 ///< 1: "beats" and "route"; 2: "steps" with ids
 
   bool operator==(const Lesson&) const = default;
 };
@@ -173,6 +189,10 @@ constexpr const char* kGroups[] = {"basics", "watches",   "queue",    "sessions"
 constexpr const char* kOwnGroup = "own";
 /// True if the beat belongs to the story as this variant tells it (nullopt: the lesson as it is).
 bool is_told(const Lesson& lesson, const Beat& beat, std::optional<size_t> variant);
+/// True if it is an error when the run does not reach the step.
+bool must_reach(const Lesson& lesson, const Beat& beat, std::optional<size_t> variant);
+/// Where an entry of `beats` is in the lesson's file.
+scenario::Place step_in_file(const Lesson& lesson, size_t step);
 
 /// Everything that the lesson may show, in both languages, for whoever needs the characters beforehand.
 std::string all_text(const Lesson& lesson);

@@ -6,10 +6,12 @@
 
 #include "course/catalog/opening.h"
 #include "course/lesson/patch.h"
+#include "course/lesson/places.h"
 #include "course/lesson/prose.h"
 #include "course/lesson/reading.h"
 #include "course/lesson/route_from_json.h"
 #include "course/lesson/scenario_claims.h"
+#include "course/lesson/script_from_json.h"
 #include "course/lesson/single_language.h"
 #include "course/review/review_from_json.h"
 #include "course/review/review_questions.h"
@@ -28,6 +30,8 @@ using scenario::Problem;
 using scenario::Result;
 using scenario::Scenario;
 
+constexpr int32_t kUsualMinutes = 5;
+
 /// Reads one lesson, collecting every complaint. The schema has let the JSON through: types are right.
 class Reader {
  public:
@@ -44,12 +48,14 @@ class Reader {
     each("claims", [&](const json& claim, const Place& at) { read_claim(claim, at); });
     each("variants", [&](const json& variant, const Place& at) { read_variant(variant, at); });
     check_only_in();
+    if (problems_.empty() && lesson_.format > 1) read_script();
     each("sweeps", [&](const json& sweep, const Place& at) { read_sweep(sweep, at); });
     if (problems_.empty() && root_.contains("route")) read_route();
     fold_interventions(lesson_.scenario);
     for (Variant& variant : lesson_.variants) fold_interventions(variant.scenario);
     if (problems_.empty() && root_.contains("review")) read_review();
     if (!problems_.empty()) return problems_;
+    if (lesson_.format == 1) name_steps_by_position(lesson_);
     return std::move(lesson_);
   }
 
@@ -78,8 +84,9 @@ class Reader {
   void read_head() {
     lesson_.file = place_.file;
     lesson_.id = root_.at("id").get<std::string>();
-    lesson_.group = root_.at("group").get<std::string>();
-    lesson_.minutes = root_.at("minutes").get<int32_t>();
+    lesson_.format = root_.value(kLessonFormatKey, 1);
+    lesson_.group = root_.value("group", kOwnGroup);
+    lesson_.minutes = root_.value("minutes", kUsualMinutes);
     lesson_.title = scenario::text_from_json(root_.at("title"));
     lesson_.summary = prose(root_.at("summary"), place_.at("summary"));
     lesson_.simulated_only = simulated_only(root_, place_);
@@ -159,7 +166,7 @@ class Reader {
     }
     const bool waits = !moment.until.empty() || !moment.line.empty();
     if (moment.at_end && waits) complain(place.at("at_end"), i18n::diagnostic("error.lesson.conflicting_conditions"));
-    if (lesson_.beats.empty() && (waits || moment.at_end)) {
+    if (lesson_.format == 1 && lesson_.beats.empty() && (waits || moment.at_end)) {
       complain(place, i18n::diagnostic("error.lesson.first_step_condition"));
     }
     return moment;
@@ -175,13 +182,19 @@ class Reader {
     return beat;
   }
 
-  void read_route() {
-    const auto read_step = [&](const json& value, const Place& place, const Scenario& played) {
+  StepReader step_reader() {
+    return [this](const json& value, const Place& place, const Scenario& played) {
       subject_ = &played;
-      return step_of(value, place);
+      Beat step = step_of(value, place);
+      subject_ = &lesson_.scenario;
+      return step;
     };
-    Result<Route> route = route_from_json(root_, lesson_, read_step);
-    subject_ = &lesson_.scenario;
+  }
+
+  void read_script() { complain(script_from_json(root_, lesson_, step_reader())); }
+
+  void read_route() {
+    Result<Route> route = route_from_json(root_, lesson_, step_reader());
     if (!route) return complain(route.problems());
     lesson_.route = std::move(route.value());
   }
@@ -305,7 +318,7 @@ class Reader {
     variant.title = scenario::text_from_json(value.at("title"));
     variant.simulated_only = simulated_only(value, place);
     if (const auto patched = patched_scenario(value, place)) variant.scenario = *patched;
-    const json& breaks = value.at("breaks");
+    const json breaks = value.value("breaks", json::array());
     for (size_t i = 0; i < breaks.size(); ++i) {
       const auto id = breaks.at(i).get<std::string>();
       variant.breaks.push_back(id);
@@ -384,7 +397,13 @@ Result<Lesson> lesson_from_json(const json& value, const std::string& file) {
   json filled;
   if (language) copy_language(*language, filled = value);
   const json& complete = language ? filled : value;
-  std::vector<Problem> problems = scenario::check_against_schema(complete, "lesson.schema.json", place);
+  const json version = value.is_object() ? value.value(kLessonFormatKey, json()) : json();
+  if (version.is_number_integer() && version > kLessonFormat)
+    return place.at(kLessonFormatKey)
+        .problem(i18n::diagnostic("error.progress.newer_version", version.dump(), kLessonFormat));
+  const bool has_ids = !version.is_null() || (value.contains("steps") && !value.contains("beats"));
+  std::vector<Problem> problems =
+      scenario::check_against_schema(complete, has_ids ? "lesson-2.schema.json" : "lesson.schema.json", place);
   if (problems.empty()) return Reader(scenario::with_legacy_server_name(complete), place, language).read();
   const std::vector<Problem> own = language ? without_copies(*language, problems) : problems;
   return own.empty() ? problems : own;

@@ -8,7 +8,10 @@
 
 #include <nlohmann/json.hpp>
 
+#include "course/lesson/places.h"
+#include "course/lesson/released_course.h"
 #include "course/lesson/route_from_json.h"
+#include "course/lesson/script_from_json.h"
 #include "scenario/reading.h"
 
 namespace lockstep::course {
@@ -63,7 +66,7 @@ std::string heading_members(std::string_view object) {
 }  // namespace
 
 std::optional<Lesson> load_heading(const std::string& path) {
-  const auto bytes = scenario::read_file(path);
+  const auto bytes = scenario::read_file(file_in_use(path));
   if (!bytes) return std::nullopt;
   const auto parsed = scenario::parse_json(heading_members(bytes.value()), path);
   if (!parsed) return std::nullopt;
@@ -83,7 +86,7 @@ std::optional<Lesson> load_heading(const std::string& path) {
 }
 
 scenario::Result<Lesson> load_outline(const std::string& path) {
-  const auto bytes = scenario::read_file(path);
+  const auto bytes = scenario::read_file(file_in_use(path));
   if (!bytes) return bytes.problems();
   auto parsed = scenario::parse_json(bytes.value(), path);
   if (!parsed) return parsed.problems();
@@ -104,16 +107,23 @@ scenario::Result<Lesson> load_outline(const std::string& path) {
     value.at("id").get_to(variant.id);
     variant.title = scenario::text_from_json(value.at("title"));
   }
-  if (!root.contains("route")) return lesson;
-
-  // The real comparison would be checked against the scenarios, and a route of several segments must have one.
-  nlohmann::json& route = root.at("route");
-  const nlohmann::json side = {{"segment", 1}, {"text", {{"en", ""}, {"zh", ""}}}};
-  route["compare"] = {{"left", side}, {"right", side}};
-  auto read =
-      route_from_json(root, lesson, [](const auto& step, const auto&, const auto&) { return outline_step(step); });
-  if (!read) return read.problems();
-  lesson.route.segments = std::move(read.value().segments);
+  const auto read_step = [](const auto& step, const auto&, const auto&) { return outline_step(step); };
+  lesson.format = root.value(kLessonFormatKey, 1);
+  root.erase("compare");  // It would be checked against the scenarios.
+  if (lesson.format > 1) {
+    const std::vector<scenario::Problem> problems = script_from_json(root, lesson, read_step);
+    if (!problems.empty()) return problems;
+    return lesson;
+  }
+  if (root.contains("route")) {
+    // A route of several segments must have a comparison.
+    const nlohmann::json side = {{"segment", 1}, {"text", {{"en", ""}, {"zh", ""}}}};
+    root.at("route")["compare"] = {{"left", side}, {"right", side}};
+    auto read = route_from_json(root, lesson, read_step);
+    if (!read) return read.problems();
+    lesson.route.segments = std::move(read.value().segments);
+  }
+  name_steps_by_position(lesson);
   return lesson;
 }
 

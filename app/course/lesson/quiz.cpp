@@ -18,6 +18,13 @@ std::vector<size_t> option_order(const Prediction& prediction, std::optional<uin
   return order;
 }
 
+std::optional<size_t> option_for(const Prediction& prediction, const scenario::Value& value) {
+  for (size_t option = 0; option < prediction.options.size(); ++option) {
+    if (prediction.options[option].value == value) return option;
+  }
+  return std::nullopt;
+}
+
 std::string feedback(const Prediction& prediction, std::optional<size_t> outcome, bool chinese) {
   const std::string& rule = prediction.why.in(chinese);
   if (!outcome) return rule;

@@ -17,6 +17,9 @@ inline constexpr uint64_t kPresentedSeed = 0;
 /// Indexes of the options in display order. The same seed gives the same order; no seed gives the file's order.
 std::vector<size_t> option_order(const Prediction& prediction, std::optional<uint64_t> seed);
 
+/// The option that has this value; nullopt if there is none.
+std::optional<size_t> option_for(const Prediction& prediction, const scenario::Value& value);
+
 /// Markdown that explains why option `outcome` came true in this run, followed by the general rule.
 std::string feedback(const Prediction& prediction, std::optional<size_t> outcome, bool chinese);
 

@@ -30,6 +30,7 @@ const scenario::Scenario& scenario_of(const Lesson& lesson, std::optional<size_t
 std::shared_ptr<const Lesson> segment_lesson(const Lesson& lesson, size_t segment) {
   auto part = std::make_shared<Lesson>(lesson);
   part->beats = lesson.route.segments[segment].steps;
+  for (Beat& step : part->beats) step.only_in.clear();
   part->route = {};
   return part;
 }

@@ -14,6 +14,10 @@
 namespace lockstep::course {
 namespace {
 
+bool has_condition(const nlohmann::json& step) {
+  return step.contains("until") || step.contains("at_line") || step.contains("at_end");
+}
+
 class RouteReader {
   using Json = nlohmann::json;
   using Place = scenario::Place;
@@ -39,10 +43,6 @@ class RouteReader {
   }
 
  private:
-  static bool has_condition(const Json& step) {
-    return step.contains("until") || step.contains("at_line") || step.contains("at_end");
-  }
-
   void complain(const Place& place, std::string message) { problems_.push_back(place.problem(std::move(message))); }
 
   /// The index for a number that counts from 1.
@@ -126,16 +126,7 @@ class RouteReader {
   void read_side(const Json& value, const Place& place) {
     const std::optional<size_t> index = index_in(value.at("segment"), route_.segments.size(), place.at("segment"));
     if (!index) return;
-    const Segment& segment = route_.segments[*index];
-    const scenario::Scenario& played = scenario_of(lesson_, segment.variant);
-    const Beat step = read_step_(value, place, played);
-    ComparedRun side = {*index, step.text, {}, value.contains("focus") ? step.focus : segment.steps.back().focus};
-    if (has_condition(value)) side.moment = step.moment;
-    for (const std::string& pointer : placeholders_in(side.text)) {
-      for (scenario::Problem& problem : check_pointer(played, pointer, place.at("text")))
-        problems_.push_back(std::move(problem));
-    }
-    route_.compare.push_back(std::move(side));
+    route_.compare.push_back(compared_run_from_json(value, place, lesson_, route_, *index, read_step_, problems_));
   }
 
   const Json& root_;
@@ -147,6 +138,21 @@ class RouteReader {
 };
 
 }  // namespace
+
+ComparedRun compared_run_from_json(const nlohmann::json& value, const scenario::Place& place, const Lesson& lesson,
+                                   const Route& route, size_t segment, const StepReader& read_step,
+                                   std::vector<scenario::Problem>& problems) {
+  const Segment& shown = route.segments[segment];
+  const scenario::Scenario& played = scenario_of(lesson, shown.variant);
+  const Beat step = read_step(value, place, played);
+  ComparedRun side = {segment, step.text, {}, value.contains("focus") ? step.focus : shown.steps.back().focus};
+  if (has_condition(value)) side.moment = step.moment;
+  for (const std::string& pointer : placeholders_in(side.text)) {
+    for (scenario::Problem& problem : check_pointer(played, pointer, place.at("text")))
+      problems.push_back(std::move(problem));
+  }
+  return side;
+}
 
 scenario::Result<Route> route_from_json(const nlohmann::json& root, const Lesson& lesson, const StepReader& read_step) {
   return RouteReader(root, lesson, read_step).read();

@@ -17,4 +17,9 @@ using StepReader = std::function<Beat(const nlohmann::json&, const scenario::Pla
 /// `root` is the whole file, which has passed its schema. `lesson` holds its steps and variants.
 scenario::Result<Route> route_from_json(const nlohmann::json& root, const Lesson& lesson, const StepReader& read_step);
 
+/// One side of the comparison, in either format. It shows `route.segments[segment]`.
+ComparedRun compared_run_from_json(const nlohmann::json& value, const scenario::Place& place, const Lesson& lesson,
+                                   const Route& route, size_t segment, const StepReader& read_step,
+                                   std::vector<scenario::Problem>& problems);
+
 }  // namespace lockstep::course

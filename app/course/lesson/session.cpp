@@ -2,6 +2,9 @@
 
 #include <algorithm>
 
+#include "course/lesson/places.h"
+#include "course/lesson/quiz.h"
+
 namespace lockstep::course {
 namespace {
 
@@ -26,7 +29,9 @@ Session::Session(std::shared_ptr<const Lesson> lesson, std::optional<size_t> var
       variant_(variant),
       evidence_(lesson_, variant_),
       chosen_(lesson_->beats.size()),
-      revealed_(lesson_->beats.size()) {}
+      revealed_(lesson_->beats.size()) {
+  if (lesson_->format > 1) beat_ = first_ = run_steps(*lesson_, variant_).front().step;
+}
 
 Session::Session(std::shared_ptr<const Lesson> lesson, std::optional<size_t> variant, bool stops_for_verdicts)
     : Session(std::move(lesson), variant) {
@@ -91,11 +96,7 @@ bool Session::next_stop(Playhead& run) {
   return false;
 }
 
-const std::string& Session::focus() const {
-  if (narrates_) return shown().focus;
-  const std::string& answer = lesson_->beats[*verdict_].predict->at;
-  return answer.starts_with("/facts/") ? shown().focus : answer;
-}
+const std::string& Session::focus() const { return focus_of(*lesson_, {position_, beat_, verdict_, narrates_}); }
 
 bool Session::pauses_playback() const {
   return std::any_of(stops_.begin(), stops_.end(), [&](const LessonStop& stop) {
@@ -146,6 +147,8 @@ void Session::go_to(size_t beat, play::Run& run) {
 
 bool Session::go_to(size_t beat, Playhead& run) {
   follow(run);
+  beat = std::max(beat, first_);
+  while (beat > first_ && !is_told(*lesson_, lesson_->beats[beat], variant_)) --beat;
   while (!evidence_.beat_at(beat) && run.grow()) follow(run);
   follow(run);
   if (!evidence_.beat_at(beat) && !run.ended()) return false;
@@ -162,7 +165,7 @@ bool Session::at_last() const {
 void Session::catch_up() {
   if (stops_for_verdicts_) {
     if (const auto here = current_stop(); here != stops_.end() && here->at == position_) return select(*here);
-    select({});
+    select({trace::kNoEvent, first_, {}, true});
     for (const LessonStop& stop : stops_) {
       if (stop.at <= position_) select(stop);
       if (stop.at >= position_) break;  // Of several stops at one event, the first is shown.
@@ -172,7 +175,7 @@ void Session::catch_up() {
   // Several steps can fall on one event, as when a live run is slow. None of them may be skipped.
   const bool at_end = lesson_->beats.back().moment.at_end && evidence_.beat_at(lesson_->beats.size() - 1) == position_;
   if (evidence_.beat_at(beat_) == position_ && (!at_end || shown().moment.at_end)) return;
-  beat_ = 0;
+  beat_ = first_;
   for (size_t beat = 0; beat < lesson_->beats.size(); ++beat) {
     const std::optional<int64_t> at = evidence_.beat_at(beat);
     const bool arrived = evidence_.beat_at(beat_) == position_ && (!at_end || shown().moment.at_end);
@@ -222,11 +225,7 @@ bool Session::choose(size_t beat, size_t option) {
 
 Quiz Session::quiz(size_t beat) const {
   Quiz quiz{chosen_[beat], revealed_[beat], {}};
-  if (!quiz.answer) return quiz;
-  const std::vector<Option>& options = lesson_->beats[beat].predict->options;
-  for (size_t i = 0; i < options.size(); ++i) {
-    if (options[i].value == quiz.answer->value) quiz.right = i;
-  }
+  if (quiz.answer) quiz.right = option_for(*lesson_->beats[beat].predict, quiz.answer->value);
   return quiz;
 }
 
@@ -237,6 +236,8 @@ size_t same_beat(const Lesson& before, size_t beat, const Lesson& now) {
   const auto found = [&](const auto& is_it) {
     return static_cast<size_t>(std::find_if(now.beats.begin(), now.beats.end(), is_it) - now.beats.begin());
   };
+  const size_t same_id = found([&](const Beat& one) { return now.format > 1 && one.id == shown.id; });
+  if (same_id < now.beats.size()) return same_id;
   const size_t same_text = found([&](const Beat& one) { return one.text == shown.text; });
   if (same_text < now.beats.size()) return same_text;
   const size_t same_moment = found([&](const Beat& one) { return one.moment == shown.moment; });

@@ -46,7 +46,7 @@ class Session {
   // ---- The story -------------------------------------------------------------------------------
   size_t beat() const { return beat_; }
   const Beat& shown() const { return lesson_->beats[beat_]; }
-  bool at_first() const { return beat_ == 0 && narrates(); }
+  bool at_first() const { return beat_ == first_ && narrates(); }
   bool at_last() const;
   /// The step whose question is judged at this stop.
   std::optional<size_t> verdict() const { return verdict_; }
@@ -103,6 +103,7 @@ class Session {
   std::shared_ptr<const Lesson> lesson_;
   std::optional<size_t> variant_;
   Evidence evidence_;
+  size_t first_ = 0;  // the run's first step
   size_t beat_ = 0;
   int64_t position_ = trace::kNoEvent;
   std::vector<std::optional<size_t>> chosen_;  // by beat
@@ -113,8 +114,8 @@ class Session {
   bool narrates_ = true;
 };
 
-/// Which beat of `now`, another reading of the lesson, beat number `beat` has become: the one with its text, or else with
-/// its moment, or else with its number.
+/// Which beat of `now`, another reading of the lesson, beat number `beat` has become: the one with its id or text, or
+/// else with its moment, or else with its number.
 size_t same_beat(const Lesson& before, size_t beat, const Lesson& now);
 
 }  // namespace lockstep::course

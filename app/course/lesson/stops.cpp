@@ -33,6 +33,13 @@ std::vector<LessonStop> stops_of(const Lesson& lesson, const Evidence& evidence,
   return stops;
 }
 
+const std::string& focus_of(const Lesson& lesson, const LessonStop& stop) {
+  const std::string& usual = lesson.beats[stop.beat].focus;
+  if (stop.narrates || !stop.verdict) return usual;
+  const std::optional<Prediction>& question = lesson.beats[*stop.verdict].predict;
+  return !question || question->at.starts_with("/facts/") ? usual : question->at;
+}
+
 std::optional<size_t> step_showing_answer(const Lesson& lesson, size_t question, const Evidence& evidence,
                                           const trace::Trace& run) {
   const std::optional<Answer>& answer = evidence.answer(question);

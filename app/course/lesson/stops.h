@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "course/lesson/evidence.h"
@@ -22,6 +23,9 @@ struct LessonStop {
 /// The stops that `evidence` has found in `run` so far, in order. A verdict shares the stop of a step that stands at
 /// the same time and asks nothing.
 std::vector<LessonStop> stops_of(const Lesson& lesson, const Evidence& evidence, const trace::Trace& run);
+
+/// The pointer to what the stop is about.
+const std::string& focus_of(const Lesson& lesson, const LessonStop& stop);
 
 /// The first step before the verdict from which on the answer has its final value, if it had another at the question.
 std::optional<size_t> step_showing_answer(const Lesson& lesson, size_t question, const Evidence& evidence,

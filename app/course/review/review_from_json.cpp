@@ -97,7 +97,8 @@ class ReviewReader {
     const std::optional<size_t> variant = lesson_.route.segments.front().variant;
     const bool fails = variant && !lesson_.variants[*variant].breaks.empty();
     if (fails != review_.has_bug())
-      complain({lesson_.file, "/route/segments/0"}, i18n::diagnostic("error.review.first_run"));
+      complain({lesson_.file, lesson_.format == 1 ? "/route/segments/0" : "/segments/0"},
+               i18n::diagnostic("error.review.first_run"));
   }
 
   const Lesson& lesson_;

@@ -81,18 +81,20 @@ void add_review_questions(Lesson& lesson) {
   segment.title = i18n::both("review.listing");
   play::Run run(scenario_of(lesson, segment.variant));
   Moment moment;
-  const auto add_step = [&](Text text, Prediction (*question)(const Review&, Moment)) {
+  const auto add_step = [&](const char* id, Text text, Prediction (*question)(const Review&, Moment)) {
     Beat& step = segment.steps.emplace_back();
     segment.sources.emplace_back();
+    step.id = id;
     step.text = std::move(text);
     step.moment = moment;
     if (question == nullptr) return;
     moment = next_instant(run);
     step.predict = question(review, moment);
+    step.predict->id = id;
   };
-  add_step(review.task, line_question);
-  if (review.has_bug()) add_step(as_paragraphs(bug_location(review), review.task), fix_question);
-  add_step(review.has_bug() ? rejected_fixes(review) : bug_location(review), nullptr);
+  add_step("review_line", review.task, line_question);
+  if (review.has_bug()) add_step("review_fix", as_paragraphs(bug_location(review), review.task), fix_question);
+  add_step("review_result", review.has_bug() ? rejected_fixes(review) : bug_location(review), nullptr);
 
   route.segments.front().action = i18n::both("gui.show_on_stage");
   route.segments.insert(route.segments.begin(), std::move(segment));

@@ -102,7 +102,7 @@ bool is_started(const Progress& progress, const std::string& lesson) {
   if (found == progress.lessons.end()) return false;
   const LessonProgress& saved = found->second;
   return saved.finished || saved.parts > 0 || saved.route_steps > 1 || saved.place.step > 0 ||
-         !saved.predictions.empty();
+         !saved.predictions.empty() || saved.studied.size() > 1 || !saved.answers.empty();
 }
 
 int32_t step_reached(const Progress& progress, const std::string& lesson) {

@@ -26,6 +26,9 @@ void merge_into(LessonProgress& one, const LessonProgress& other) {
   for (const auto& [part, right] : other.predictions) one.predictions[part] |= right;
   one.route_steps = std::max(one.route_steps, other.route_steps);
   one.place = std::max(one.place, other.place);
+  one.studied.insert(other.studied.begin(), other.studied.end());
+  for (const auto& [question, right] : other.answers) one.answers[question] |= right;
+  one.passed |= other.passed;
 }
 
 void merge_into(std::optional<ReviewAnswer>& one, const std::optional<ReviewAnswer>& other) {
@@ -49,7 +52,11 @@ json lesson_to_json(const LessonProgress& lesson) {
   if (left.version > 0) {
     value["place"] = {
         {"version", left.version}, {"on_route", left.on_route}, {"variant", left.variant}, {"step", left.step}};
+    if (!left.id.empty()) value["place"]["id"] = left.id;
   }
+  if (!lesson.studied.empty()) value["studied"] = lesson.studied;
+  if (!lesson.answers.empty()) value["answers"] = lesson.answers;
+  if (lesson.passed) value["passed"] = true;
   return value;
 }
 
@@ -127,8 +134,11 @@ class ProgressReader {
     if (value.contains("place")) {
       const json& left = value.at("place");
       lesson.place = {left.at("version").get<int64_t>(), left.at("on_route").get<bool>(),
-                      left.at("variant").get<std::string>(), left.at("step").get<int32_t>()};
+                      left.at("variant").get<std::string>(), left.at("step").get<int32_t>(), left.value("id", "")};
     }
+    lesson.studied = value.value("studied", lesson.studied);
+    lesson.answers = value.value("answers", lesson.answers);
+    lesson.passed = value.value("passed", false);
     return lesson;
   }
 

@@ -30,11 +30,12 @@ struct LessonPlace {
   bool on_route = false;     ///< `step` counts the steps of the lesson's route
   std::string variant = {};  ///< id, off the route; empty: the lesson's own scenario
   int32_t step = 0;          ///< from 0
+  std::string id = {};       ///< of the step, in a lesson that has ids
 
   bool operator==(const LessonPlace&) const = default;
   bool operator<(const LessonPlace& other) const {
-    return std::tie(version, on_route, variant, step) <
-           std::tie(other.version, other.on_route, other.variant, other.step);
+    return std::tie(version, on_route, variant, step, id) <
+           std::tie(other.version, other.on_route, other.variant, other.step, other.id);
   }
 };
 
@@ -53,6 +54,10 @@ struct LessonProgress {
   std::map<int32_t, bool> predictions;  ///< by the part that asks: answered rightly, once at least
   int32_t route_steps = 0;              ///< studied, from the route's beginning; the greater number counts
   LessonPlace place = {};
+  // These survive an edit of the lesson. lesson_marks.h converts between them and the positions above.
+  std::set<std::string> studied = {};        ///< ids of steps
+  std::map<std::string, bool> answers = {};  ///< by question id: answered correctly, at least once
+  bool passed = false;                       ///< stays set when questions are added
 
   bool operator==(const LessonProgress&) const = default;
 };

@@ -6,6 +6,7 @@
 
 #include "course/catalog/pseudocode.h"
 #include "course/lesson/route.h"
+#include "course/lesson/step_links.h"
 #include "export/book/description.h"
 #include "export/svg.h"
 #include "recipes/fields.h"
@@ -179,9 +180,7 @@ Html captioned_figure(const Page& page, const Moment& moment, const Html& captio
 }
 
 size_t linked_step(const course::Lesson& lesson, std::optional<size_t> variant, size_t beat) {
-  size_t step = 1;  // The app's links count only the steps that belong to the run.
-  for (size_t index = 1; index <= beat; ++index) step += course::is_told(lesson, lesson.beats[index], variant) ? 1 : 0;
-  return step;
+  return course::linked_number(lesson, {{}, variant, beat});
 }
 
 std::optional<size_t> variant_index(const course::Lesson& lesson, const std::string& id) {

@@ -6,7 +6,7 @@
 
 #include "base/utf8.h"
 #include "course/lesson/quiz.h"
-#include "course/lesson/route.h"
+#include "course/lesson/step_links.h"
 #include "course/lesson/sweep.h"
 #include "export/book/figure.h"
 #include "export/book/pages.h"
@@ -38,16 +38,15 @@ class LessonPage {
       : index_(index),
         entry_(edition.material.lessons[index]),
         lesson_(*entry_.lesson),
+        script_(entry_.script),
         page_(edition, lesson_path(entry_)) {}
 
   std::optional<scenario::Problem> write() {
     std::string objectives;
     for (const i18n::Text& objective : lesson_.objectives) objectives += page_.text(objective) + " · ";
     add_to_search("", objectives + course::plain_text(page_.text(lesson_.summary)));
-    for (size_t segment = 0; segment < entry_.tellings.size(); ++segment) {
-      for (const course::LessonStop& stop : entry_.tellings[segment].stops) add_stop(segment, stop);
-    }
-    if (auto problem = add_ending()) return problem;
+    for (const course::ScriptStop& stop : script_.stops) add_stop(stop);
+    add_ending();
     match_steps_off_route({});
     for (size_t variant = 0; variant < lesson_.variants.size(); ++variant) match_steps_off_route(variant);
     if (entry_.own && (entry_.encoded.empty() || page_.edition().options.app_missing)) {
@@ -74,7 +73,9 @@ class LessonPage {
   };
 
   static std::string anchor(size_t number) { return "step-" + std::to_string(number); }
-  static std::string question_name(size_t segment, size_t beat) { return fmt::format("q{}-{}", segment, beat); }
+  static std::string question_name(const course::ScriptStep& step) {
+    return fmt::format("q{}-{}", step.run, step.place.step);
+  }
 
   void add_to_search(const std::string& fragment, std::string text) const {
     page_.edition().search_entries.push_back({page_.path() + fragment, page_.tr("book.kind.lesson"),
@@ -87,14 +88,8 @@ class LessonPage {
     return language.empty() ? content : element("div", {{"lang", language}}, content);
   }
 
-  size_t number_in_links(size_t segment, size_t beat) const {
-    if (lesson_.route.segments.empty()) return linked_step(lesson_, {}, beat);
-    return course::step_number(lesson_.route, {segment, beat}) + 1;
-  }
-
-  std::string app_fields(size_t number) const {
-    return (entry_.own ? "" : "lesson=" + lesson_.id + "&") + (lesson_.route.segments.empty() ? "step=" : "route=") +
-           std::to_string(number);
+  std::string app_fields(const course::LinkedStep& step) const {
+    return (entry_.own ? "" : "lesson=" + lesson_.id + "&") + course::step_link_fields(lesson_, step);
   }
 
   /// Carries an own lesson to the app. It is shown only without the script, which copies it to each figure's link.
@@ -128,12 +123,12 @@ class LessonPage {
   /// The app also shows whole runs. Notes for each of their steps which step of this page is nearest.
   void match_steps_off_route(std::optional<size_t> variant) {
     course::Evidence evidence(entry_.lesson, variant);
-    const auto tells = [&](const Telling& telling) { return telling.variant == variant; };
-    if (std::any_of(entry_.tellings.begin(), entry_.tellings.end(), tells)) evidence.read(entry_.run(variant), true);
+    const auto tells = [&](const course::ScriptRun& run) { return run.variant == variant; };
+    if (std::any_of(script_.runs.begin(), script_.runs.end(), tells)) evidence.read(entry_.run(variant), true);
     Step* nearest = &steps_.front();
     for (size_t index = 0; index < lesson_.beats.size(); ++index) {
       const course::Beat& beat = lesson_.beats[index];
-      if (index > 0 && !course::is_told(lesson_, beat, variant)) continue;
+      if ((index > 0 || lesson_.format > 1) && !course::is_told(lesson_, beat, variant)) continue;
       const std::optional<int64_t> event = evidence.beat_at(index);
       Step* match = event ? step_before(variant, *event, beat) : nullptr;
       if (match == nullptr) match = similar_step(beat);
@@ -144,46 +139,40 @@ class LessonPage {
     }
   }
 
-  void add_stop(size_t segment, const course::LessonStop& stop) {
-    const Telling& telling = entry_.tellings[segment];
-    const course::Beat& beat = telling.lesson->beats[stop.beat];
-    Moment moment = {entry_,
-                     telling.variant,
-                     stop.at,
-                     beat.focus,
-                     scene::hidden_parts(beat.stage_hide),
-                     app_fields(number_in_links(segment, stop.beat))};
+  void add_stop(const course::ScriptStop& stop) {
+    const course::ScriptStep& shown = script_.steps[stop.step];
+    const course::ScriptRun& run = script_.runs[shown.run];
+    const course::Beat& beat = shown.beat;
+    course::LinkedStep linked = {{shown.place}};
     Step step;
     step.number = stop.narrates ? ++count_ : count_;
     Html narration;
     if (stop.verdict) {
+      const course::ScriptStep& asked = script_.steps[*stop.verdict];
       if (!stop.narrates) {
-        const std::string asked = std::to_string(number_in_links(segment, *stop.verdict));
-        step.anchor = "verdict-" + asked;
-        moment.app_fields += "&verdict=" + asked;
+        step.anchor = "verdict-" + std::to_string(course::linked_number(lesson_, asked.place));
+        linked.verdict = asked.place.step;
       }
-      narration += verdict(segment, *stop.verdict);
-      const std::string& answer = telling.lesson->beats[*stop.verdict].predict->at;
-      if (!stop.narrates && !answer.starts_with("/facts/")) moment.focus = answer;
+      narration += verdict(asked);
     }
     if (stop.narrates) {
       step.anchor = anchor(step.number);
       step.beat = &beat;
-      step.variant = telling.variant;
+      step.variant = run.variant;
       step.event = stop.at;
       narration += page_.prose(beat.text.in(page_.language()), true);
       add_to_search("#" + step.anchor, course::plain_text(page_.text(beat.text)));
-      step.asks = beat.predict && telling.evidence.answer(stop.beat);
-      if (step.asks) narration += question(*beat.predict, question_name(segment, stop.beat));
+      step.asks = beat.predict && shown.answer;
+      if (step.asks) narration += question(*beat.predict, question_name(shown));
     }
-    const Figure figure = figure_of(page_, moment);
+    const Figure figure = figure_of(
+        page_, {entry_, run.variant, stop.at, stop.focus, scene::hidden_parts(beat.stage_hide), app_fields(linked)});
     step.content = element("figure", figure.image) +
                    element("div", {{"class", "narration"}}, in_lesson_language(narration)) + figure.tools;
     if (steps_.empty()) step.content += objectives();
-    if (entry_.tellings.size() > 1) {
-      const course::Segment& part = lesson_.route.segments[segment];
-      step.run = page_.tr("route.run", segment + 1, entry_.tellings.size(), page_.text(part.title));
-      if (&stop == &telling.stops.front()) step.action = page_.text(part.action);
+    if (script_.runs.size() > 1) {
+      step.run = page_.tr("route.run", shown.run + 1, script_.runs.size(), page_.text(run.title));
+      if (stop.narrates && shown.place.step == 0) step.action = page_.text(run.action);
     }
     steps_.push_back(std::move(step));
   }
@@ -211,19 +200,15 @@ class LessonPage {
     return element("fieldset", element("legend", page_.text(predict.ask)) + options);
   }
 
-  Html verdict(size_t segment, size_t beat) const {
-    const Telling& telling = entry_.tellings[segment];
-    const course::Prediction& predict = *telling.lesson->beats[beat].predict;
-    const scenario::Value value = telling.evidence.answer(beat).value_or(course::Answer()).value;
-    std::optional<size_t> right;
-    for (size_t option = 0; option < predict.options.size(); ++option) {
-      if (predict.options[option].value == value) right = option;
-    }
+  Html verdict(const course::ScriptStep& asked) const {
+    const course::Prediction& predict = *asked.beat.predict;
+    const scenario::Value value = asked.answer.value_or(course::Answer()).value;
+    const std::optional<size_t> right = asked.right;
     const std::string answer =
         right ? page_.text(predict.options[*right].text) : course::value_words(predict.at, value, page_.language());
     return element("div",
                    {{"class", "verdict"},
-                    {"data-question", question_name(segment, beat)},
+                    {"data-question", question_name(asked)},
                     {"data-answer", right ? std::to_string(*right) : ""}},
                    element("p", {{"class", "judgment"}}, {}) +
                        element("p", {{"class", "asked"}}, page_.text(predict.ask)) +
@@ -231,25 +216,14 @@ class LessonPage {
                        page_.prose(course::feedback(predict, right, page_.chinese())));
   }
 
-  std::optional<scenario::Problem> add_ending() {
+  void add_ending() {
     Html sides;
-    for (const course::ComparedRun& side : lesson_.route.compare) {
-      const course::Segment& segment = lesson_.route.segments[side.segment];
-      const trace::Trace& run = entry_.run(segment.variant);
-      const std::optional<int64_t> event = course::compared_event(lesson_, side, run, true);
-      if (!event)
-        return scenario::Problem{lesson_.file, "/route/compare", i18n::diagnostic("error.route.not_playable")};
-      const course::Beat& last = segment.steps.back();
-      const Moment moment = {entry_,
-                             segment.variant,
-                             *event,
-                             side.focus.empty() ? last.focus : side.focus,
-                             scene::hidden_parts(last.stage_hide),
-                             app_fields(count_ + 1),
-                             true};
-      const Figure figure = figure_of(page_, moment);
-      const Html caption =
-          element("strong", page_.text(segment.title)) + " " + page_.text(course::with_values(side.text, run, *event));
+    for (const course::ScriptSide& side : script_.comparison) {
+      const course::ScriptRun& run = script_.runs[side.run];
+      const Figure figure =
+          figure_of(page_, {entry_, run.variant, side.at, side.focus, scene::hidden_parts(side.stage_hide),
+                            app_fields({.comparison = true}), true});
+      const Html caption = element("strong", page_.text(run.title)) + " " + page_.text(side.outcome);
       sides += element("div", element("figure", element("figcaption", caption) + figure.image) + figure.tools);
     }
     if (!sides.empty()) {
@@ -261,7 +235,6 @@ class LessonPage {
         {"summary", 0, page_.tr("handout.summary"),
          element("div", {{"class", "narration summary"}},
                  in_lesson_language(page_.prose(lesson_.summary.in(page_.language()), true)) + onward_links())});
-    return std::nullopt;
   }
 
   Html onward_links() const {
@@ -322,6 +295,7 @@ class LessonPage {
   const size_t index_;
   BookLesson& entry_;
   const course::Lesson& lesson_;
+  const course::Script& script_;
   const Page page_;
   std::vector<Step> steps_;
   size_t count_ = 0;  // of the numbered steps

@@ -7,7 +7,6 @@
 
 #include "course/lesson/reading.h"
 #include "course/lesson/route.h"
-#include "i18n/messages.h"
 #include "play/run.h"
 #include "scenario/reading.h"
 #include "sim/sha1.h"
@@ -19,29 +18,11 @@ using Problems = std::vector<scenario::Problem>;
 
 void add_problems(Problems& all, const Problems& more) { all.insert(all.end(), more.begin(), more.end()); }
 
-Telling telling_of(BookLesson& entry, const std::shared_ptr<const course::Lesson>& steps,
-                   std::optional<size_t> variant) {
-  Telling telling = {steps, variant, course::Evidence(steps, variant)};
-  telling.evidence.read(entry.run(variant), true);
-  telling.stops = course::stops_of(*steps, telling.evidence, entry.run(variant));
-  return telling;
-}
-
-void add_tellings(BookLesson& entry, Problems& problems) {
-  const course::Lesson& lesson = *entry.lesson;
-  if (lesson.route.segments.empty()) {
-    const auto fitted = std::make_shared<const course::Lesson>(course::fitted_to_run(lesson, {}, entry.run({})));
-    entry.tellings.push_back(telling_of(entry, fitted, {}));
-  }
-  for (size_t index = 0; index < lesson.route.segments.size(); ++index) {
-    const course::Segment& segment = lesson.route.segments[index];
-    entry.tellings.push_back(telling_of(entry, course::segment_lesson(lesson, index), segment.variant));
-    for (size_t step = 0; step < segment.steps.size(); ++step) {
-      if (entry.tellings.back().evidence.beat_at(step)) continue;
-      problems.push_back({lesson.file, "/route", i18n::diagnostic("error.route.not_playable")});
-      return;
-    }
-  }
+void add_script(BookLesson& entry, Problems& problems) {
+  entry.script = course::compile_script(entry.lesson);
+  if (entry.script.problem) problems.push_back(*entry.script.problem);
+  entry.runs.resize(entry.lesson->variants.size() + 1);
+  for (const course::ScriptRun& run : entry.script.runs) entry.runs[run.variant ? *run.variant + 1 : 0] = run.trace;
 }
 
 std::string encoded_for_links(const std::string& file) {
@@ -127,7 +108,7 @@ scenario::Result<Material> load_material(const std::vector<std::string>& own_les
   sort_by_chapters(material);
   for (const std::string& path : own_lessons) add_lessons(path, true, material.lessons, problems);
   if (!problems.empty()) return problems;
-  for (BookLesson& entry : material.lessons) add_tellings(entry, problems);
+  for (BookLesson& entry : material.lessons) add_script(entry, problems);
   if (!problems.empty()) return problems;
   return material;
 }

@@ -8,18 +8,10 @@
 
 #include "course/catalog/lesson_numbers.h"
 #include "course/catalog/shelf.h"
-#include "course/lesson/stops.h"
+#include "course/lesson/script.h"
 #include "trace/trace.h"
 
 namespace lockstep::book {
-
-/// A lesson's steps on one of its runs.
-struct Telling {
-  std::shared_ptr<const course::Lesson> lesson;  ///< its beats are the steps
-  std::optional<size_t> variant;
-  course::Evidence evidence;
-  std::vector<course::LessonStop> stops = {};
-};
 
 struct BookLesson {
   std::shared_ptr<const course::Lesson> lesson;
@@ -27,7 +19,7 @@ struct BookLesson {
   bool own = false;
   std::string encoded = {};             ///< an own lesson's JSON in base64url, for links; empty if it is too large
   std::vector<trace::Trace> runs = {};  ///< the lesson's own scenario, then its variants; empty until first needed
-  std::vector<Telling> tellings = {};   ///< by segment of the route; one if there is no route
+  course::Script script = {};
 
   /// Simulates the run when it is first asked for.
   const trace::Trace& run(std::optional<size_t> variant);

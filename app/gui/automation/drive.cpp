@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 
 #include "course/lecture/playlist.h"
+#include "course/lesson/released_course.h"
 #include "gui/application.h"
 #include "gui/automation/drive_script.h"
 #include "gui/automation/hands.h"
@@ -379,6 +380,8 @@ int drive_main(const DriveOptions& options) {
   const auto script = read_script(options.script);
   if (!script) return report_script_problems(script.problems());
   const bool as_user = script.value().version >= 2;
+  std::optional<course::ReleasedCourse> released;
+  if (script.value().version < 3) released.emplace();
   const scene::Size size = as_user ? kLaptopSize : kSize;
   course::Day day = kDay;
   startup::Startup session(

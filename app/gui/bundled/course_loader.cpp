@@ -8,7 +8,6 @@
 #include "course/lesson/outline.h"
 #include "course/lesson/reading.h"
 #include "course/review/review_catalog.h"
-#include "course/study/completion.h"
 #include "gui/bundled/trusted_reading.h"
 #include "scenario/reading.h"
 #include "scenario/unchecked_reading.h"
@@ -22,9 +21,7 @@ std::vector<scenario::Problem> add_lesson_details(Catalog& catalog, const std::s
   const auto lesson = scenario::UncheckedReading::is_active() ? course::load_outline(file) : course::load_lesson(file);
   if (!lesson) return lesson.problems();
   for (CourseEntry& entry : catalog.entries) {
-    if (entry.file != file) continue;
-    entry.predictions = course::prediction_steps(lesson.value());
-    entry.route_questions = course::route_questions(lesson.value());
+    if (entry.file == file) entry.note_questions(lesson.value());
   }
   catalog.index.add(lesson.value());
   return {};

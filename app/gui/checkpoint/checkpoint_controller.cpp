@@ -53,7 +53,8 @@ class CheckpointController final : public Controller {
     const course::CheckpointAttempt last = course::checkpoint_progress_of(learner().progress(), chapter).latest;
     const bool starts = last.number == 0 || (retry && last.is_finished());
     const uint64_t seed = starts ? course::next_attempt_seed(learner().progress(), chapter, view_.chance) : last.seed;
-    scenario::Result<course::Checkpoint> made = course::make_checkpoint(chapter, seed);
+    scenario::Result<course::Checkpoint> made =
+        starts ? course::make_checkpoint(chapter, seed) : course::checkpoint_of_attempt(chapter, last);
     if (!made) return report(made.problems().front());
     state_.checkpoint = std::move(made.value());
     if (starts || last.questions != state_.checkpoint.questions.size())
@@ -82,7 +83,8 @@ class CheckpointController final : public Controller {
     const std::vector<course::CheckpointAnswer> answers = attempt().answers;
     if (state_.shown >= std::min(answers.size(), checkpoint.questions.size())) return;
     const std::string address = course::address_text({checkpoint.chapter, checkpoint.seed, state_.shown, true});
-    if (!workspace_.try_open(address)) return;
+    const course::Lesson lesson = course::explanation_lesson(checkpoint, state_.shown);
+    workspace_.show(Document::of_lesson(std::make_shared<const course::Lesson>(lesson)));
     workspace_.run(cmd::GoToStep{"", 1});
     const course::CheckpointQuestion& question = checkpoint.questions[state_.shown];
     const scenario::Text given = course::answer_text(question, answers[state_.shown]);

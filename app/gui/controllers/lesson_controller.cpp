@@ -1,8 +1,10 @@
 // Steps through a lesson, its predictions and its variants.
+#include <algorithm>
 #include <string>
 #include <vector>
 
 #include "course/lesson/quiz.h"
+#include "course/lesson/released_course.h"
 #include "gui/controllers/controller.h"
 #include "gui/controllers/signals.h"
 #include "gui/homework/homework.h"
@@ -11,6 +13,7 @@
 #include "gui/model/commands/live.h"
 #include "gui/model/commands/playback.h"
 #include "gui/model/commands/presenter.h"
+#include "gui/route/lesson_position.h"
 #include "gui/route/route_commands.h"
 #include "gui/route/variant_switch.h"
 
@@ -33,6 +36,12 @@ class LessonController final : public Controller {
       if (workspace_.try_open(command.file) && command.step > 0) show_step(command.step);
     });
     on<cmd::GoToStep>([this](const auto& command) { show_step_of(command.variant, command.step); });
+    on<cmd::GoToNamedStep>([this](const auto& command) {
+      if (document().lesson() == nullptr) return;
+      workspace_.run(cmd::GoToStep{command.variant, course::beat_named(*document().lesson(), command.id).value_or(0)});
+    });
+    on<cmd::GoToReleasedStep>([this](const auto& command) { show_released_step(command.variant, command.beat); });
+    on<cmd::SkipToEvent>([this](const auto& command) { skip_to_event(command.event); });
     on<cmd::NextStep>([this] { next_step(); });
     on<cmd::PlayToNextStep>([this] { play_to_next_step(); });
     on<cmd::PreviousStep>([this] { previous_step(); });
@@ -61,8 +70,21 @@ class LessonController final : public Controller {
   void show_step(size_t step) {
     const course::Lesson* lesson = document().lesson();
     if (lesson == nullptr || step >= lesson->beats.size()) return;
-    const std::vector<std::string>& only_in = lesson->beats[step].only_in;
-    show_step_of(only_in.empty() ? "" : only_in.front(), step);
+    workspace_.run(go_to(*lesson, course::usual_place(*lesson, step)));
+  }
+
+  void show_released_step(const std::string& variant, size_t beat) {
+    const course::Lesson* lesson = document().lesson();
+    if (lesson == nullptr) return;
+    const course::StepMoment moment = course::released_moment(*lesson, course::variant_named(*lesson, variant), beat);
+    workspace_.run(go_to(*lesson, moment.place));
+    if (moment.event) skip_to_event(*moment.event);
+  }
+
+  void skip_to_event(int64_t event) {
+    while (tape().trace().size() <= event && tape().grow()) continue;
+    tape().seek(std::clamp(event, trace::kNoEvent, tape().trace().size() - 1));
+    workspace_.after_seek();
   }
 
   void show_step_of(const std::string& variant, size_t step) {
@@ -79,6 +101,8 @@ class LessonController final : public Controller {
 
   void skip_to(size_t step) {
     course::Session* session = document().session();
+    // A run's first step may come after its start.
+    if (session != nullptr && session->at_first() && session->lesson().format > 1) session->go_to(0, tape());
     while (session != nullptr && session->beat() < step && session->next(tape())) continue;
     workspace_.ensure_selection();
     workspace_.after_seek();

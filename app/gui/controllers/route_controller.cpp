@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <optional>
 #include <utility>
+#include <vector>
 
 #include "course/lesson/route.h"
 #include "gui/controllers/controller.h"
@@ -27,11 +28,11 @@ class RouteController final : public Controller {
     on<cmd::DocumentReplaced>([this] { open_lesson(); });
     on<cmd::ResumeLesson>([this] { open_lesson(); });
     on<cmd::ShowRouteStep>([this](const auto& command) {
-      if (has_route()) show(course::position_of(lesson().route, command.number));
+      if (document().lesson() != nullptr) show_script_step(command.number);
     });
     on<cmd::ShowComparison>([this] {
-      if (!has_route() || lesson().route.compare.empty()) return;
-      show(course::position_of(lesson().route, course::step_count(lesson().route) - 1));
+      if (document().lesson() == nullptr || lesson().route.compare.empty()) return;
+      show(course::script_steps(lesson()).back());
       compare();
     });
     on<cmd::AdvanceRoute>([this] { advance(); });
@@ -47,7 +48,7 @@ class RouteController final : public Controller {
   void update(double /*seconds*/) override {
     const std::optional<size_t> segment = document().segment();
     if (!segment || std::exchange(lesson_, document().lesson()) != document().lesson()) forget_runs();
-    if (std::exchange(stays_live_, false) && segment) show({*segment, document().session()->beat()});
+    if (std::exchange(stays_live_, false) && segment) show(shown_place(document()));
     if (segment && runs_.target() && runs_.note_failure(*segment, tape())) {
       const size_t step = view_.playback.skip_to.value_or(document().session()->beat());
       switch_to(*segment, {});
@@ -77,7 +78,6 @@ class RouteController final : public Controller {
 
  private:
   const course::Lesson& lesson() const { return *document().lesson(); }
-  bool has_route() const { return document().lesson() != nullptr && !lesson().route.segments.empty(); }
   course::LessonProgress progress() const { return workspace_.models.get<Learner>().progress_of(lesson()); }
 
   void forget_runs() {
@@ -96,8 +96,8 @@ class RouteController final : public Controller {
     const bool presenting = std::exchange(starts_presenting_, false) || view_.presenter.on();
     bool resumed = !presenting && go_to_saved_place();
     if (resumed && document().at_lesson_end()) resumed = !progress().finished && answer_skipped();
-    if (!resumed) restart();
-    stays_live_ = target && target->address.empty() && has_route();
+    if (!resumed) show_script_step(0);
+    stays_live_ = target && target->address.empty() && document().segment();
     if (!stays_live_) return;
     runs_.clear();
     runs_.run_on(LiveTarget{});
@@ -109,33 +109,37 @@ class RouteController final : public Controller {
     course::LessonPlace place = saved.place;
     if (place.version == 0 && !saved.finished) place.step = std::max(0, saved.parts - 1);  // saved by version 0.1.0
     const auto step = static_cast<size_t>(place.step);
-    if (step == 0 || (place.on_route ? !has_route() : step >= lesson().beats.size())) return false;
+    if (step == 0 || (!place.on_route && step >= lesson().beats.size())) return false;
+    const std::optional<size_t> variant = course::variant_named(lesson(), place.variant);
     if (place.on_route) {
-      show(course::position_of(lesson().route, step));
-      return true;
+      show_script_step(step);
+    } else if (place.variant.empty() || variant) {
+      show({.variant = variant, .step = step});
+    } else {
+      return false;
     }
-    const size_t variant = course::index_of(lesson().variants, place.variant);
-    if (!place.variant.empty() && variant == lesson().variants.size()) return false;
-    document().play_variant(place.variant.empty() ? std::nullopt : std::optional(variant));
-    after_switch();
-    workspace_.run(cmd::SkipToStep{step});
     return true;
   }
 
-  void restart() {
-    if (has_route()) return show({});
-    document().play_variant(std::nullopt);
-    after_switch();
+  /// A number past the end shows the last step.
+  void show_script_step(size_t number) {
+    const std::vector<course::StepPlace> steps = course::script_steps(lesson());
+    show(steps[std::min(number, steps.size() - 1)]);
   }
 
-  /// With a new session, so that the segment's questions are open. Only a live recording is used again.
-  void show(course::RoutePosition position) {
-    const bool is_recorded = document().segment() == position.segment && tape().live_status();
-    LessonRun run = is_recorded ? document().play_segment(position.segment) : runs_.take(lesson(), position.segment);
-    run.session.reset();
-    if (run.tape != nullptr && !run.tape->live_status()) run.tape.reset();
-    switch_to(position.segment, std::move(run));
-    workspace_.run(cmd::SkipToStep{position.step});
+  /// With a new session, so that the run's questions are open. Only a segment's live recording is used again.
+  void show(const course::StepPlace& place) {
+    if (const std::optional<size_t> segment = place.segment) {
+      const bool is_recorded = document().segment() == segment && tape().live_status();
+      LessonRun run = is_recorded ? document().play_segment(*segment) : runs_.take(lesson(), *segment);
+      run.session.reset();
+      if (run.tape != nullptr && !run.tape->live_status()) run.tape.reset();
+      switch_to(*segment, std::move(run));
+    } else {
+      document().play_variant(place.variant);
+      after_switch();
+    }
+    workspace_.run(cmd::SkipToStep{place.step});
   }
 
   void switch_to(size_t segment, LessonRun run) {
@@ -160,7 +164,7 @@ class RouteController final : public Controller {
       if (!view_.presenter.on()) workspace_.run(cmd::Continue{});
       return;
     }
-    if (next_segment(document()) != nullptr) return show({*document().segment() + 1, 0});
+    if (next_segment(document()) != nullptr) return show({.segment = *document().segment() + 1});
     compare();
   }
 
@@ -193,7 +197,7 @@ class RouteController final : public Controller {
     const std::vector<size_t> skipped = skipped_questions(document(), progress());
     if (skipped.empty()) return false;
     if (document().segment()) {
-      show(course::position_of(lesson().route, skipped.front()));
+      show_script_step(skipped.front());
     } else {
       workspace_.run(cmd::SkipToStep{skipped.front()});
       document().reset_predictions();

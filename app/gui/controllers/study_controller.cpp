@@ -22,6 +22,7 @@
 #include "gui/path/up_next.h"
 #include "gui/review/review_commands.h"
 #include "gui/review/review_stage.h"
+#include "gui/route/lesson_position.h"
 #include "platform/output.h"
 #include "platform/places.h"
 
@@ -145,7 +146,7 @@ class StudyController final : public Controller {
   /// True if a figure or a search has opened the lesson off its route, where the learner is not studying it.
   bool shows_linked_moment() const {
     const course::Lesson* lesson = document().lesson();
-    if (lesson == nullptr || lesson->route.segments.empty() || document().segment()) return false;
+    if (lesson == nullptr || follows_script(document())) return false;
     const course::LessonPlace place = learner_.progress_of(*lesson).place;
     return place.version == 0 || place.on_route;
   }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "course/assessment/answer_matching.h"
 #include "course/assessment/teaching_file.h"
 #include "gui/model/commands/study.h"
 #include "gui/panels/panel.h"
@@ -11,11 +12,11 @@
 
 namespace lockstep::gui {
 
-const assessment::ItemWork& Homework::work_on(size_t item) const {
-  static const assessment::ItemWork kNone;
-  if (!work || !assignment) return kNone;
-  const assessment::ItemWork& saved = work->work_on(assignment->items[item].id);
-  return saved.answers.empty() || saved.questions == assessment::digest_of(questions[item]) ? saved : kNone;
+assessment::ItemWork Homework::work_on(size_t item) const {
+  if (!work || !assignment) return {};
+  assessment::ItemWork saved = work->work_on(assignment->items[item].id);
+  saved.answers = assessment::match_answers(saved, questions[item]).answers;
+  return saved;
 }
 
 bool Homework::is_finished(size_t item) const {
@@ -26,16 +27,14 @@ bool Homework::is_finished(size_t item) const {
 
 std::optional<size_t> Homework::open_question(const Document& document, size_t step) const {
   if (!on_stage || checkpoints.contains(*on_stage) || !counts_as_homework(document)) return std::nullopt;
-  const size_t number = saved_step(document) - document.session()->beat() + step + 1;
+  const size_t number = assessment::question_number(*document.lesson(), shown_place(document, step));
   const auto& asked = questions[*on_stage];
   const bool is_asked = std::any_of(asked.begin(), asked.end(), [&](const auto& one) { return one.number == number; });
   return is_asked && !work_on(*on_stage).answers.contains(number) ? std::optional(number) : std::nullopt;
 }
 
 bool counts_as_homework(const Document& document) {
-  if (document.session() == nullptr || document.world() != World::kSimulated || document.tape().own_after())
-    return false;
-  return document.segment() || (document.lesson()->route.segments.empty() && !document.variant());
+  return follows_script(document) && document.world() == World::kSimulated && !document.tape().own_after();
 }
 
 bool homework_needs_answer(const Models& models, const Document& document) {

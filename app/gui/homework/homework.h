@@ -41,8 +41,8 @@ struct Homework {
   bool failed = false;
   std::string save_problem;  ///< set until a save succeeds
 
-  /// Requires `work`. Answers to another version's questions are left out.
-  const assessment::ItemWork& work_on(size_t item) const;
+  /// Requires `work`. Its `answers` are those to the item's current questions.
+  assessment::ItemWork work_on(size_t item) const;
   bool is_finished(size_t item) const;
   /// The number of the question at this step of the open session, if an answer to it would be recorded now.
   std::optional<size_t> open_question(const Document& document, size_t step) const;

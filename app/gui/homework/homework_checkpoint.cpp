@@ -24,7 +24,7 @@ void HomeworkCheckpointView::restore(const nlohmann::json& saved) {
 void HomeworkCheckpointView::draw(const Frame& frame, const Homework& homework, size_t item) {
   const course::Checkpoint& checkpoint = homework.checkpoints.at(item);
   const size_t count = checkpoint.questions.size();
-  const auto& answers = homework.work_on(item).answers;
+  const auto answers = homework.work_on(item).answers;
   if (!shown_ || *shown_ >= count) show(answers.size() < count ? answers.size() : 0);
   const size_t index = shown_.value_or(0);
   const course::CheckpointQuestion& question = checkpoint.questions[index];

@@ -6,6 +6,7 @@
 
 #include "base/printable.h"
 #include "base/utf8.h"
+#include "course/assessment/answer_matching.h"
 #include "course/assessment/teaching_file.h"
 #include "gui/controllers/controller.h"
 #include "gui/controllers/signals.h"
@@ -16,7 +17,7 @@
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/presenter.h"
 #include "gui/resume/saved_json.h"
-#include "gui/route/route_commands.h"
+#include "gui/route/lesson_position.h"
 #include "platform/output.h"
 #include "platform/places.h"
 
@@ -228,7 +229,7 @@ class HomeworkController final : public Controller {
     for (const assessment::AssignmentItem& item : assignment().items) {
       next.questions.push_back(item.questions);
       if (item.kind != assessment::ItemKind::kCheckpoint) continue;
-      const auto checkpoint = course::make_checkpoint(item.chapter(), seed);
+      const auto checkpoint = assessment::checkpoint_for(item, seed);
       if (!checkpoint) return fail(checkpoint.problems().front());
       next.questions.back() = assessment::checkpoint_questions(checkpoint.value());
       next.checkpoints[next.questions.size() - 1] = checkpoint.value();
@@ -252,7 +253,7 @@ class HomeworkController final : public Controller {
       state_.open_checkpoint = index;
       return;
     }
-    if (item.file.empty()) {
+    if (item.lesson != nullptr) {
       workspace_.show(Document::of_lesson(item.lesson));
     } else if (!workspace_.try_open(item.file)) {
       return;
@@ -273,25 +274,24 @@ class HomeworkController final : public Controller {
       if (state_.is_finished(item) || !state_.work_on(item).answers.contains(question.number)) break;
       step = question.number;
     }
-    const bool has_route = !document().lesson()->route.segments.empty();
-    workspace_.run(has_route ? AnyCommand(cmd::ShowRouteStep{step}) : cmd::GoToStep{"", step});
+    const course::Lesson& lesson = *document().lesson();
+    const std::vector<course::StepPlace> steps = course::script_steps(lesson);
+    const auto is_later = [&](const course::StepPlace& one) { return assessment::question_number(lesson, one) > step; };
+    workspace_.run(go_to(lesson, *std::find_if(steps.begin(), steps.end() - 1, is_later)));
   }
 
   void explain(size_t item, size_t index) {
-    const course::Checkpoint& checkpoint = state_.checkpoints.at(item);
-    const auto lesson =
-        course::checkpoint_lesson(course::address_text({checkpoint.chapter, checkpoint.seed, index, true}));
-    if (!lesson) return fail(lesson.problems().front());
-    workspace_.show(Document::of_lesson(std::make_shared<const course::Lesson>(lesson.value())));
+    const course::Lesson lesson = course::explanation_lesson(state_.checkpoints.at(item), index);
+    workspace_.show(Document::of_lesson(std::make_shared<const course::Lesson>(lesson)));
     workspace_.run(cmd::GoToStep{"", 1});
     state_.on_stage = item;
     explained_ = index;
   }
 
   void record_answer(size_t item, size_t number, const course::CheckpointAnswer& answer) {
-    const std::string digest = assessment::digest_of(state_.questions[item]);
-    if (work_on(item).questions != digest) work_on(item) = {.questions = digest};
-    work_on(item).answers.emplace(number, answer);
+    const assessment::AssignmentItem& assigned = assignment().items[item];
+    const bool is_teachers_own = assigned.lesson != nullptr && assigned.file.empty();
+    assessment::record_answer(work_on(item), state_.questions[item], number, answer, is_teachers_own);
     save();
   }
 

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/printable.h"
+#include "course/assessment/answer_matching.h"
 #include "gui/homework/homework.h"
 #include "gui/homework/homework_checkpoint.h"
 #include "gui/panels/panel.h"
@@ -159,7 +160,7 @@ class HomeworkPage final : public TabContent {
 
   static std::string status_of(const Frame& frame, const Homework& homework, const assessment::AssignmentItem& item,
                                size_t index) {
-    const assessment::ItemWork& work = homework.work_on(index);
+    const assessment::ItemWork work = homework.work_on(index);
     if (item.kind != assessment::ItemKind::kChallenge) {
       const size_t total = homework.questions[index].size();
       return total == 0 ? frame.words("homework.status.no_questions")
@@ -168,6 +169,18 @@ class HomeworkPage final : public TabContent {
     if (work.result == assessment::ChallengeResult::kImpossible) return frame.words("homework.status.impossible");
     if (work.result == assessment::ChallengeResult::kReached) return frame.words("homework.status.reached");
     return frame.words(work.moves.empty() ? "homework.status.new" : "homework.status.started");
+  }
+
+  static void draw_changed_questions(const Frame& frame, const assessment::AssignmentItem& item,
+                                     const assessment::ItemWork& work,
+                                     const std::vector<assessment::ScoredQuestion>& questions) {
+    const assessment::MatchedAnswers matched = assessment::match_answers(work, questions);
+    const std::string label = label_of(frame, item, !item.file.empty());
+    const Style warning = {.ink = {.role = scene::Role::kWarn}};
+    if (matched.unknown) paragraph(frame.ui, frame.say("homework.questions_changed", {label}), warning);
+    for (const i18n::Text& ask : matched.changed)
+      paragraph(frame.ui, frame.say("homework.question_changed", {label, base::printable(ask.in(frame.ui.language))}),
+                warning);
   }
 
   void draw_work(const Frame& frame, const Homework& homework, const assessment::Assignment& assignment,
@@ -195,6 +208,8 @@ class HomeworkPage final : public TabContent {
     }
     draw_hand_in(frame, homework);
     draw_messages(frame, homework);
+    for (size_t i = 0; i < count; ++i)
+      draw_changed_questions(frame, assignment.items[i], work.work_on(assignment.items[i].id), homework.questions[i]);
     heading(ui, frame.word("homework.contents"));
     for (size_t i = 0; i < count; ++i) {
       const assessment::AssignmentItem& item = assignment.items[i];

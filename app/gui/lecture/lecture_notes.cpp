@@ -31,11 +31,6 @@ class LectureController final : public Controller {
   lecture::Plan plan_;
 };
 
-/// A plan numbers the steps of a lesson's default telling.
-bool has_plan_steps(const Document& document) {
-  return document.segment() || (document.lesson()->route.segments.empty() && !document.variant());
-}
-
 /// The audience's overview has no text for the steps to come.
 void draw_selected_step(const Frame& frame) {
   const auto& overview = frame.model<Overview>();
@@ -54,7 +49,7 @@ std::unique_ptr<Controller> lecture_controller(Workspace& workspace, const GuiOp
 
 size_t planned_rounds(const lecture::Plan& plan, const Document& document) {
   for (const lecture::Part& part : plan.parts) {
-    if (part.lesson == nullptr || part.lesson->file != document.file() || !has_plan_steps(document)) continue;
+    if (part.lesson == nullptr || part.lesson->file != document.file() || !follows_script(document)) continue;
     const size_t step = step_counter(document).number;
     for (const lecture::StepNote& note : part.steps) {
       if (note.step == step && note.votes != lecture::Votes::kNone) return note.votes == lecture::Votes::kTwice ? 2 : 1;
@@ -68,7 +63,7 @@ void draw_lecture_notes(const Frame& frame) {
   using Kind = lecture::NoteLine::Kind;
   if (frame.view.presenter.overview) draw_selected_step(frame);
   const Document& document = frame.document;
-  const bool on_route = has_plan_steps(document);
+  const bool on_route = follows_script(document);
   const bool compares = comparison_is_open(*frame.models);
   size_t step = on_route ? step_counter(document).number + (compares ? 1 : 0) : 0;
   // A question comes back for its answer, and its notes come with it.

@@ -76,7 +76,7 @@ class OverviewController final : public Controller {
 
   static void follow_route(Document& other) {
     other.stop_for_verdicts();
-    if (!other.lesson()->route.segments.empty()) other.play_segment(0);
+    if (const auto segment = course::script_steps(*other.lesson()).front().segment) other.play_segment(*segment);
   }
 
   void add_document(const Document& shown, const lecture::Part* planned) {
@@ -91,14 +91,15 @@ class OverviewController final : public Controller {
   void add_steps(OverviewPart& part, const Document& shown, const lecture::Part* planned) {
     const bool on_route = shown.segment().has_value();
     const bool is_current = &shown == &document();
-    const course::Lesson& lesson = on_route ? *shown.lesson() : shown.session()->lesson();
-    const std::vector<const course::Beat*> steps = steps_of(lesson, on_route);
-    for (size_t index = 0; index < steps.size(); ++index) {
-      const course::Beat& step = *steps[index];
-      if (!on_route && !is_told(lesson, step, shown.variant())) continue;
+    const course::Lesson& lesson = *shown.lesson();
+    for (const course::StepPlace& place : course::steps_around(lesson, shown_place(shown))) {
+      const course::Beat& step = course::step_at(lesson, place);
+      if (!on_route && shown.session()->lesson().beats[place.step].omitted) continue;
+      const size_t index = on_route ? part.steps.size() : place.step;
       const bool is_ahead = is_current && index > saved_step(shown);
       if (is_current && !is_ahead) overview_.current.step = part.steps.size();
-      const bool is_presented = workspace_.models.get<LectureStatus>().presented.contains(lecture::step_digest(step));
+      const bool is_presented =
+          workspace_.models.get<LectureStatus>().presented.contains(lecture::step_digest(lesson, step));
       const i18n::Text& text = step.predict ? step.predict->ask : step.text;
       part.steps.push_back({index,
                             {course::plain_text(text.zh), course::plain_text(text.en)},

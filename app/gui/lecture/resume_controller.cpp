@@ -13,7 +13,7 @@
 #include "gui/lecture/slide_position.h"
 #include "gui/model/commands/playback.h"
 #include "gui/model/commands/presenter.h"
-#include "gui/route/route_commands.h"
+#include "gui/route/lesson_position.h"
 #include "gui/vote/vote_commands.h"
 #include "platform/system.h"
 
@@ -119,8 +119,8 @@ class ResumeController final : public Controller {
   void show_first_slide() {
     if (!files().empty()) {
       workspace_.try_open(files().front());
-    } else if (document().segment()) {
-      workspace_.run(cmd::ShowRouteStep{0});
+    } else if (follows_script(document())) {
+      workspace_.run(go_to(*document().lesson(), course::script_steps(*document().lesson()).front()));
     } else {
       workspace_.run(cmd::Restart{});
       document().reset_predictions();
@@ -151,7 +151,8 @@ class ResumeController final : public Controller {
     // Going on is an answer to the banner, unless the lecture may be that of another class.
     if (is_same_class_ && !lecture_.slide.file.empty()) status_.resumed.clear();
     lecture_.slide = slide;
-    if (slide.shows == "text") status_.presented.insert(slide.step.digest);
+    if (slide.shows == "text")
+      status_.presented.insert(lecture::step_digest(*document().lesson(), document().session()->shown()));
     lecture_.presented = status_.presented;
   }
 

@@ -14,9 +14,6 @@ struct PresentedFiles {
   std::vector<std::string> files;
 };
 
-/// The steps of all segments of the route, or else the lesson's own.
-std::vector<const course::Beat*> steps_of(const course::Lesson& lesson, bool on_route);
-
 /// `file`: the open document's, as lecture::stable_file_name().
 lecture::SavedSlide current_slide(const Workspace& workspace, const std::string& file);
 /// Shows the slide, or the nearest that the open document still has.

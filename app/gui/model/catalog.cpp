@@ -34,6 +34,12 @@ void read_challenges(std::vector<CourseEntry>& entries, course::SearchIndex& ind
 
 }  // namespace
 
+void CourseEntry::note_questions(const course::Lesson& lesson) {
+  predictions = course::prediction_steps(lesson);
+  route_questions = course::route_questions(lesson);
+  keys = course::keys_of_lesson(lesson);
+}
+
 std::vector<CourseEntry> read_own_lessons() {
   std::vector<CourseEntry> entries;
   for (const std::string& file : course::own_lessons()) {
@@ -42,8 +48,7 @@ std::vector<CourseEntry> read_own_lessons() {
       entry.id = course::progress_key(lesson.value().id, file);
       entry.title = lesson.value().title;
       entry.minutes = lesson.value().minutes;
-      entry.predictions = course::prediction_steps(lesson.value());
-      entry.route_questions = course::route_questions(lesson.value());
+      entry.note_questions(lesson.value());
     } else {
       const std::string name = std::filesystem::path(file).stem().string();
       entry.id = name;
@@ -68,9 +73,8 @@ std::vector<CourseEntry> read_course(course::SearchIndex& index, std::vector<sce
       continue;
     }
     const course::Lesson& read = lesson.value();
-    entries.push_back(
-        {file, read.id, read.group, read.title, read.minutes, read.builds_on, course::prediction_steps(read)});
-    entries.back().route_questions = course::route_questions(read);
+    entries.push_back({file, read.id, read.group, read.title, read.minutes, read.builds_on});
+    entries.back().note_questions(read);
     index.add(read);
   }
   read_challenges(entries, index, problems);

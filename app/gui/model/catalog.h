@@ -9,6 +9,7 @@
 #include "course/catalog/lesson_numbers.h"
 #include "course/catalog/search_index.h"
 #include "course/catalog/shelf.h"
+#include "course/study/lesson_marks.h"
 #include "course/study/path.h"
 
 namespace lockstep::gui {
@@ -25,6 +26,10 @@ struct CourseEntry {
   std::string number = {};                    ///< "6.1"; empty if no chapter lists it as a lesson
   bool optional = false;                      ///< its chapter does not list it as a core lesson
   std::vector<int32_t> route_questions = {};  ///< as course::route_questions()
+  course::LessonKeys keys = {};
+
+  /// Sets `predictions`, `route_questions` and `keys`.
+  void note_questions(const course::Lesson& lesson);
 };
 
 struct Catalog {

@@ -14,7 +14,8 @@ Remembered current_settings(const View& view, const Document& document, float sc
                          .panels = view.panels};
   if (document.lesson() == nullptr || document.session() == nullptr) return settings;
   settings.file = base::path_text(std::filesystem::absolute(document.file()));
-  if (document.segment()) return settings;  // The place on a route is saved with the progress.
+  // Places on a route and steps with ids are saved with the progress and the screen.
+  if (document.segment() || document.lesson()->format > 1) return settings;
   settings.part = static_cast<int32_t>(document.session()->beat());
   if (const auto variant = document.session()->variant()) settings.variant = document.lesson()->variants[*variant].id;
   return settings;

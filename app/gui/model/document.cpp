@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "course/catalog/opening.h"
-#include "course/lesson/route.h"
+#include "course/lesson/script.h"
 #include "gui/model/branches.h"
 #include "gui/model/paced_tape.h"
 #include "i18n/messages.h"
@@ -187,12 +187,8 @@ LessonRun Document::play_segment(size_t segment, LessonRun run) {
 }
 
 void Document::begin_session(std::optional<size_t> variant) {
-  std::shared_ptr<const course::Lesson> told = segment_ ? course::segment_lesson(*lesson_, *segment_) : lesson_;
-  // A lesson with a route has had the steps and verdicts of its own scenario checked.
-  if (stops_for_verdicts_ && !segment_ && (variant || lesson_->route.segments.empty())) {
-    const trace::Trace run = play::play_to_end(course::scenario_of(*lesson_, variant));
-    told = std::make_shared<const course::Lesson>(course::fitted_to_run(*lesson_, variant, run));
-  }
+  const bool as_written = !stops_for_verdicts_ && !segment_;  // in a version 1 drive script
+  const auto told = as_written ? lesson_ : course::steps_shown(lesson_, segment_, variant);
   session_.emplace(told, variant, stops_for_verdicts_);
 }
 
@@ -262,11 +258,12 @@ void Document::go_where(const Document& before) {
   const course::Session* shown = before.session();
   if (shown == nullptr || !session_) return;
   if (before.stops_for_verdicts_) stop_for_verdicts();
-  if (before.segment_ && *before.segment_ < lesson_->route.segments.size()) {
-    play_segment(*before.segment_);
+  const course::StepMark mark = course::mark_of(*before.lesson(), {before.segment_, shown->variant(), shown->beat()});
+  const course::StepPlace place = course::place_of(*lesson_, mark);
+  if (place.segment && before.stops_for_verdicts_) {
+    play_segment(*place.segment);
   } else if (shown->variant()) {
-    const size_t variant = course::index_of(lesson_->variants, before.lesson()->variants[*shown->variant()].id);
-    if (variant < lesson_->variants.size()) play_variant(variant);
+    play_variant(course::variant_named(*lesson_, course::variant_id(*before.lesson(), shown->variant())));
   }
   session_->go_to(course::same_beat(shown->lesson(), shown->beat(), session_->lesson()), *tape_->run());
   refresh();

@@ -6,6 +6,7 @@
 #include "course/assessment/checkpoint_lesson.h"
 #include "course/catalog/ids.h"
 #include "course/lesson/route.h"
+#include "course/study/lesson_marks.h"
 #include "gui/route/lesson_position.h"
 
 namespace lockstep::gui {
@@ -35,6 +36,7 @@ std::map<int32_t, bool> predictions_of(const Document& document) {
 
 /// Every step has been studied. With verdicts as stops of their own, no question has been skipped either.
 bool is_complete(const Document& document, const LessonProgress& lesson) {
+  if (document.lesson()->format > 1 && !follows_script(document)) return false;  // Such a run has only some steps.
   const size_t step = saved_step(document);
   const bool studied = document.segment()
                            ? static_cast<size_t>(lesson.route_steps) >= course::step_count(document.lesson()->route)
@@ -48,7 +50,7 @@ course::LessonPlace place_in(const Document& document, const course::LessonPlace
   const bool on_route = document.segment().has_value();
   const std::optional<size_t> variant = on_route ? std::nullopt : document.variant();
   course::LessonPlace place = {before.version, on_route, variant ? document.lesson()->variants[*variant].id : "",
-                               static_cast<int32_t>(saved_step(document))};
+                               static_cast<int32_t>(saved_step(document)), before.id};
   if (place != before) ++place.version;
   return place;
 }
@@ -135,6 +137,16 @@ void Learner::follow_attempt(const course::Attempt& attempt) {
 }
 
 LessonProgress Learner::progress_of(const course::Lesson& lesson) const {
+  return course::in_current_positions(saved_progress_of(lesson), keys_for(lesson));
+}
+
+course::LessonKeys Learner::keys_for(const course::Lesson& lesson) const {
+  const auto [entry, is_new] = released_.try_emplace({lesson.file, lesson.format});
+  if (is_new) entry->second = course::released_positions(lesson);
+  return {course::positions_of(lesson), entry->second, lesson.format > 1};
+}
+
+LessonProgress Learner::saved_progress_of(const course::Lesson& lesson) const {
   const auto found = progress().lessons.find(key_of(lesson.id, lesson.file));
   return found == progress().lessons.end() ? LessonProgress{} : found->second;
 }
@@ -158,7 +170,8 @@ void Learner::follow_lesson(const Document& document, bool went_on) {
   const size_t beat = document.session()->beat();
   const bool has_gap = on_route && step > before + 1 && (beat == 0 || !document.session()->beat_at(beat - 1));
   const bool stepped = same && went_on && step > before && !has_gap;
-  if (stepped && before <= studied) studied = std::max(studied, step + 1);
+  const bool counts = document.lesson()->format == 1 || follows_script(document);
+  if (counts && stepped && before <= studied) studied = std::max(studied, step + 1);
   if (!lesson.finished && is_complete(document, lesson)) lesson.finished = today_;
   // Only stepping moves the learner's place. A jump, a link or a restart does not.
   const bool stepped_back = same && step + 1 == before && on_route == known.place.on_route;
@@ -167,7 +180,7 @@ void Learner::follow_lesson(const Document& document, bool went_on) {
   if (lesson == known) return;
   lesson.turn = next_turn(progress());
   Progress news;
-  news.lessons[id] = lesson;
+  news.lessons[id] = course::for_saving(lesson, saved_progress_of(*document.lesson()), keys_for(*document.lesson()));
   learn(news);
 }
 

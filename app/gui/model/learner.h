@@ -7,6 +7,7 @@
 #include <string>
 #include <utility>
 
+#include "course/study/lesson_marks.h"
 #include "course/study/path.h"
 #include "course/study/progress_file.h"
 #include "gui/model/document.h"
@@ -19,7 +20,7 @@ class Learner {
   Learner(std::string file, const std::vector<course::Topic>& topics) : file_(std::move(file)), topics_(topics) {}
 
   const course::Progress& progress() const { return file_.progress(); }
-  /// Empty if the lesson has not been started.
+  /// With positions in the lesson as it is now. Empty if the lesson has not been started.
   course::LessonProgress progress_of(const course::Lesson& lesson) const;
   course::Day today() const { return today_; }
   const course::Next& next() const { return next_; }
@@ -57,6 +58,8 @@ class Learner {
 
  private:
   void take_notice(const std::optional<scenario::Problem>& problem, bool writing);
+  course::LessonProgress saved_progress_of(const course::Lesson& lesson) const;
+  course::LessonKeys keys_for(const course::Lesson& lesson) const;
   void follow_lesson(const Document& document, bool went_on);
   void follow_attempt(const course::Attempt& attempt);
 
@@ -76,6 +79,7 @@ class Learner {
   uint64_t revision_ = 0;  // and the document
   bool on_route_ = false;
   mutable std::map<std::pair<std::string, std::string>, std::string> keys_;
+  mutable std::map<std::pair<std::string, int32_t>, const course::Positions*> released_;  // by file and format
 };
 
 }  // namespace lockstep::gui

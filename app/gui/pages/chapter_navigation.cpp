@@ -6,6 +6,7 @@
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/navigation.h"
 #include "gui/path/path_commands.h"
+#include "gui/route/route_commands.h"
 #include "gui/widgets/controls.h"
 #include "i18n/messages.h"
 #include "platform/browser.h"
@@ -50,14 +51,15 @@ void follow_link(const Frame& frame, const course::Chapter& chapter, const std::
     case Kind::kChallenge: {
       const size_t entry = course::index_of(frame.course, link.id);
       if (entry == frame.course.size()) return notify("gui.broken_link", target);
-      const bool to_moment = link.step > 0 || !link.variant.empty();
+      const bool to_moment = link.names_step() || !link.variant.empty();
       if (frame.view.follows_routes && chapter.is_quick_path() && !to_moment &&
           std::count(chapter.lessons.begin(), chapter.lessons.end(), link.id) > 0)
         return frame.ask(cmd::OpenPathLesson{link.id});
       frame.view.reading.document = link.id;
       frame.view.reading.followed_link = true;
       frame.ask(cmd::Open{frame.course[entry].file});
-      if (to_moment) frame.ask(cmd::GoToStep{link.variant, link.step > 0 ? link.step - 1 : 0});
+      if (link.step > 0) return frame.ask(cmd::GoToReleasedStep{link.variant, link.step - 1});
+      if (to_moment) frame.ask(cmd::GoToNamedStep{link.variant, link.at});
       return;
     }
     case Kind::kDrill:

@@ -55,10 +55,9 @@ std::string entry_tooltip(const Frame& frame, const CourseEntry& entry, course::
   const course::LessonProgress& lesson = found->second;
   if (lesson.finished) {
     add(course::date_of(*lesson.finished));
-    const bool by_own_run = course::completion_of(progress, entry.id, entry.predictions) == course::Completion::kPassed;
-    const auto& questions = by_own_run || lesson.route_steps == 0 ? entry.predictions : entry.route_questions;
+    const course::LessonMark mark = course::mark_in(lesson, entry.keys);
     add(frame.say(completion == course::Completion::kPassed ? "gui.lesson_passed" : "gui.lesson_viewed",
-                  {std::to_string(course::correct_predictions(lesson, questions)), std::to_string(questions.size())}));
+                  {std::to_string(mark.right), std::to_string(mark.questions)}));
   } else if (const int32_t step = course::step_reached(progress, entry.id); step > 0) {
     add(i18n::tr(frame.ui.language, lesson.place.version > 0 ? "path.at_step" : "gui.studied_parts", step));
   }
@@ -69,7 +68,7 @@ ContentsRow entry_row(const Frame& frame, const CourseEntry& entry, const std::s
   const course::Progress& progress = frame.learner.progress();
   course::Completion completion = course::Completion::kNew;
   if (course::is_started(progress, entry.id))
-    completion = course::completion_of(progress, entry.id, entry.predictions, entry.route_questions);
+    completion = course::mark_in(progress.lessons.at(entry.id), entry.keys).completion;
   if (progress.challenges.count(entry.id) > 0) completion = course::Completion::kPassed;
   return {.id = "course/" + entry.id,
           .section = section,

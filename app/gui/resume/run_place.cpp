@@ -1,12 +1,9 @@
 #include "gui/resume/run_place.h"
 
-#include <algorithm>
 #include <string>
 #include <vector>
 
 #include "course/assessment/hand_in.h"
-#include "course/lesson/route.h"
-#include "gui/model/commands/lesson.h"
 #include "gui/resume/saved_json.h"
 #include "gui/route/lesson_position.h"
 #include "gui/route/route_commands.h"
@@ -32,16 +29,14 @@ void restore_attempt(Workspace& workspace, course::Attempt& attempt, const nlohm
 
 nlohmann::json save_session(const Workspace& workspace, const course::Session& session) {
   const Document& document = *workspace.document;
-  nlohmann::json place = {{"step", session.beat()}};
+  const auto mark = [&](size_t step) {
+    return course::mark_to_json(course::mark_of(*document.lesson(), shown_place(document, step)));
+  };
+  nlohmann::json place = {{"step", mark(session.beat())}};
   // The options on the screen keep their order. Otherwise each start shuffles anew.
   if (workspace.view.page == Page::kNone && (session.shown().predict || session.verdict()))
     place["option_seed"] = workspace.view.chance;
-  if (const auto segment = document.segment()) {
-    place["segment"] = *segment;
-  } else if (const auto variant = session.variant()) {
-    place["variant"] = document.lesson()->variants[*variant].id;
-  }
-  if (!session.narrates()) place["verdict"] = or_null(session.verdict());
+  if (const auto verdict = session.verdict(); verdict && !session.narrates()) place["verdict"] = mark(*verdict);
   if (comparison_is_open(workspace.models)) place["comparison"] = true;
   // The lesson's own simulated run is restored. Answers about another run must not be judged by it.
   if (document.world() != World::kSimulated || document.tape().own_after()) return place;
@@ -50,7 +45,7 @@ nlohmann::json save_session(const Workspace& workspace, const course::Session& s
     const course::Quiz quiz = session.quiz(step);
     if (!quiz.chosen && !quiz.answer) continue;
     place["questions"].push_back(
-        {{"step", step}, {"option", or_null(quiz.chosen)}, {"revealed", quiz.answer.has_value()}});
+        {{"step", mark(step)}, {"option", or_null(quiz.chosen)}, {"revealed", quiz.answer.has_value()}});
   }
   const int64_t event = document.tape().position();
   if (session.narrates() && !workspace.view.playback.playing && session.beat_at(session.beat()) != event)
@@ -58,55 +53,52 @@ nlohmann::json save_session(const Workspace& workspace, const course::Session& s
   return place;
 }
 
-/// Starts the saved run with all its questions open. False if the lesson no longer has that run.
-bool restart_saved_run(Workspace& workspace, const nlohmann::json& place) {
-  const course::Lesson& lesson = *workspace.document->lesson();
-  if (place.contains("segment")) {
-    const std::optional<size_t> segment = index_at(place, "segment", lesson.route.segments.size());
-    if (segment) workspace.run(cmd::ShowRouteStep{course::step_number(lesson.route, {*segment, 0})});
-    return segment.has_value();
-  }
-  const std::string variant = place.value("variant", "");
-  if (!variant.empty() && course::index_of(lesson.variants, variant) == lesson.variants.size()) return false;
-  workspace.run(cmd::GoToStep{variant, 0});
-  return true;
-}
-
-void restore_answers(course::Session& session, Tape& tape, const nlohmann::json& questions) {
+void restore_answers(Document& document, const nlohmann::json& questions) {
+  course::Session& session = *document.session();
   const std::vector<course::Beat>& steps = session.lesson().beats;
   std::vector<size_t> revealed;
   for (const nlohmann::json& question : questions) {
-    const std::optional<size_t> step = index_at(question, "step", steps.size());
+    const std::optional<size_t> step = marked_step(document, course::mark_from_json(question.at("step")));
     if (!step || !steps[*step].predict) continue;
     if (const auto option = index_at(question, "option", SIZE_MAX)) session.choose(*step, *option);
     if (question.value("revealed", false)) revealed.push_back(*step);
   }
   for (const size_t step : revealed) {
-    while (!session.quiz(step).answer && session.next(tape)) continue;
+    while (!session.quiz(step).answer && session.next(document.tape())) continue;
   }
 }
 
 void restore_session(Workspace& workspace, const nlohmann::json& place) {
-  if (!place.contains("step") || !restart_saved_run(workspace, place)) return;
+  if (!place.contains("step")) return;
+  const size_t step = restart_marked_run(workspace, course::mark_from_json(place.at("step")));
   Document& document = *workspace.document;
-  course::Session& session = *document.session();
-  Tape& tape = document.tape();
   workspace.view.chance = place.value("option_seed", workspace.view.chance);
-  restore_answers(session, tape, place.value("questions", nlohmann::json::array()));
-  const size_t steps = session.lesson().beats.size();
-  workspace.run(cmd::SkipToStep{index_at(place, "step", steps).value_or(steps - 1)});
-  if (const auto verdict = index_at(place, "verdict", steps)) workspace.run(cmd::SkipToVerdict{*verdict});
-  if (place.contains("event")) {
-    const auto event = place.at("event").get<int64_t>();
-    while (tape.trace().size() <= event && tape.grow()) continue;
-    tape.seek(std::clamp<int64_t>(event, trace::kNoEvent, tape.trace().size() - 1));
-    workspace.after_seek();
+  restore_answers(document, place.value("questions", nlohmann::json::array()));
+  workspace.run(cmd::SkipToStep{step});
+  if (place.contains("verdict")) {
+    if (const auto verdict = marked_step(document, course::mark_from_json(place.at("verdict"))))
+      workspace.run(cmd::SkipToVerdict{*verdict});
   }
+  if (place.contains("event")) workspace.run(cmd::SkipToEvent{place.at("event").get<int64_t>()});
   if (place.contains("comparison") && route_goes_on(document) && next_segment(document) == nullptr)
     workspace.run(cmd::AdvanceRoute{});
 }
 
 }  // namespace
+
+size_t restart_marked_run(Workspace& workspace, const course::StepMark& mark) {
+  const course::Lesson& lesson = *workspace.document->lesson();
+  const course::StepPlace place = course::place_of(lesson, mark);
+  workspace.run(go_to(lesson, {place.segment, place.variant, 0}));
+  return place.step;
+}
+
+std::optional<size_t> marked_step(const Document& document, const course::StepMark& mark) {
+  const course::Lesson& lesson = *document.lesson();
+  const course::StepPlace place = course::place_of(lesson, mark);
+  const bool is_same = place == shown_place(document, place.step) && course::mark_of(lesson, place).id == mark.id;
+  return is_same ? std::optional(place.step) : std::nullopt;
+}
 
 nlohmann::json save_run_place(const Workspace& workspace) {
   const Document& document = *workspace.document;

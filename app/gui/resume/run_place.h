@@ -2,10 +2,17 @@
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>
+#include <optional>
 
+#include "course/lesson/places.h"
 #include "gui/controllers/workspace.h"
 
 namespace lockstep::gui::resume {
+
+/// Starts the marked step's run with all its questions open, and returns that step of the session, or the nearest.
+size_t restart_marked_run(Workspace& workspace, const course::StepMark& mark);
+/// The marked step of the open session; nullopt if its run no longer has it.
+std::optional<size_t> marked_step(const Document& document, const course::StepMark& mark);
 
 nlohmann::json save_run_place(const Workspace& workspace);
 /// The lesson may have been edited since. Then this goes as far as it still fits.

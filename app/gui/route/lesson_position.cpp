@@ -5,6 +5,8 @@
 #include "course/assessment/checkpoint_lesson.h"
 #include "course/lesson/route.h"
 #include "course/study/completion.h"
+#include "gui/model/commands/lesson.h"
+#include "gui/route/route_commands.h"
 #include "i18n/messages.h"
 
 namespace lockstep::gui {
@@ -59,6 +61,19 @@ std::vector<size_t> skipped_questions(const Document& document, const course::Le
     if (asks(saved) && progress.predictions.count(question_key(document, saved)) == 0) skipped.push_back(saved);
   }
   return skipped;
+}
+
+course::StepPlace shown_place(const Document& document, std::optional<size_t> step) {
+  return {document.segment(), document.variant(), step.value_or(document.session()->beat())};
+}
+
+bool follows_script(const Document& document) {
+  return document.session() != nullptr && course::is_in_script(*document.lesson(), shown_place(document));
+}
+
+AnyCommand go_to(const course::Lesson& lesson, const course::StepPlace& place) {
+  if (place.segment) return cmd::ShowRouteStep{course::step_number(lesson.route, {*place.segment, place.step})};
+  return cmd::GoToStep{course::variant_id(lesson, place.variant), place.step};
 }
 
 const course::Segment* next_segment(const Document& document) {

@@ -3,9 +3,12 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <vector>
 
+#include "course/lesson/places.h"
 #include "course/study/progress.h"
+#include "gui/model/command.h"
 #include "gui/model/document.h"
 
 namespace lockstep::gui {
@@ -26,6 +29,13 @@ size_t saved_step(const Document& document);
 int32_t question_key(const Document& document, size_t saved);
 /// The saved positions of the questions that were never answered: all of the route's, or else those revealed so far.
 std::vector<size_t> skipped_questions(const Document& document, const course::LessonProgress& progress);
+
+/// Of a step of the open session (default: the current one).
+course::StepPlace shown_place(const Document& document, std::optional<size_t> step = {});
+/// False in a run that the learner has selected by hand.
+bool follows_script(const Document& document);
+/// The command that shows this step of the open lesson, with the questions of its run open.
+AnyCommand go_to(const course::Lesson& lesson, const course::StepPlace& place);
 
 /// The segment that follows the one that is shown; nullptr if there is none.
 const course::Segment* next_segment(const Document& document);

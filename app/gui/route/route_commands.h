@@ -2,6 +2,8 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
+#include <string>
 
 #include "gui/model/command.h"
 
@@ -9,7 +11,7 @@ namespace lockstep::gui::cmd {
 
 /// Shows the open lesson where the learner left it.
 struct ResumeLesson {};
-/// Counts the steps of all segments from 0. The segment's questions are asked again.
+/// Counts the steps of the lesson's script from 0. The run's questions are asked again.
 struct ShowRouteStep {
   size_t number = 0;
 };
@@ -25,6 +27,20 @@ struct AnswerSkipped {};
 /// Shows a step of the current run without playing to it, and waits for a live run to get there.
 struct SkipToStep {
   size_t step = 0;
+};
+/// Shows the run after this event, simulating as far as needed.
+struct SkipToEvent {
+  int64_t event = 0;
+};
+/// Shows the step with this id in a run of the open lesson, or else the start of that run.
+struct GoToNamedStep {
+  std::string variant;
+  std::string id;
+};
+/// Shows what was this entry of the lesson's `beats` when a file of version 0.2.0 was saved.
+struct GoToReleasedStep {
+  std::string variant;
+  size_t beat = 0;
 };
 /// Shows the verdict on the question of this step, if it is a stop of its own between the current step and the next.
 struct SkipToVerdict {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "course/study/lesson_marks.h"
 #include "gui/homework/homework.h"
 #include "gui/route/lesson_position.h"
 #include "gui/route/route_commands.h"
@@ -15,15 +16,15 @@ void draw_step_heading(const Frame& frame) {
   const Document& document = frame.document;
   const course::Lesson& lesson = *document.lesson();
   paragraph(ui, step_text(document, ui.language), kSmallDim);
-  if (!frame.view.follows_routes || lesson.route.segments.empty()) return;
+  if (!frame.view.follows_routes) return;
   if (const std::optional<size_t> segment = document.segment()) {
     const size_t count = lesson.route.segments.size();
     const std::string& title = lesson.route.segments[*segment].title.in(ui.chinese());
     if (count > 1) paragraph(ui, i18n::tr(ui.language, "route.run", *segment + 1, count, title), kHeadingText);
     if (const auto& why = frame.model<RouteState>().why_simulated)
       paragraph(ui, frame.say("route.simulated_because", {why->in(ui.chinese())}), kSmallDim);
-    return;
   }
+  if (follows_script(document)) return;
   const std::string variant =
       (document.variant() ? lesson.variants[*document.variant()].title : base_run_title(lesson)).in(ui.chinese());
   paragraph(ui, variant, kHeadingText);
@@ -31,7 +32,7 @@ void draw_step_heading(const Frame& frame) {
                         .style = {.level = Level::kSmall, .ink = {.role = scene::Role::kAccent}},
                         .link = "lesson/route"};
   if (flow(ui, {back}).empty()) return;
-  const int32_t studied = frame.learner.progress_of(lesson).route_steps;
+  const int32_t studied = course::studied_steps(frame.learner.progress_of(lesson), course::positions_of(lesson));
   frame.ask(cmd::ShowRouteStep{static_cast<size_t>(std::max(0, studied - 1))});
 }
 

@@ -172,11 +172,14 @@ class VoteController final : public Controller {
   std::string key_at(size_t step) const {
     const course::Prediction& prediction = *prediction_at(step);
     const bool on_route = document().segment().has_value();
-    const std::vector<const course::Beat*> steps = steps_of(*document().lesson(), on_route);
-    const auto before = static_cast<std::ptrdiff_t>(saved_step(document()) - document().session()->beat() + step);
-    const auto repeats = std::count_if(steps.begin(), steps.begin() + before, [&](const course::Beat* one) {
-      return one->predict && one->predict->ask == prediction.ask;
-    });
+    const course::Lesson& lesson = *document().lesson();
+    const course::StepPlace place = shown_place(document(), step);
+    const std::vector<course::StepPlace> steps = course::steps_around(lesson, place);
+    const auto asks_same = [&](const course::StepPlace& one) {
+      const std::optional<course::Prediction>& other = course::step_at(lesson, one).predict;
+      return other && other->ask == prediction.ask;
+    };
+    const auto repeats = std::count_if(steps.begin(), std::find(steps.begin(), steps.end(), place), asks_same);
     const std::optional<size_t> variant = document().variant();
     std::string text =
         fmt::format("{}\n{} {} {}\n{}{}", file_name_, on_route, repeats,

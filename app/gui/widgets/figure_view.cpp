@@ -18,7 +18,11 @@ FigureView::FigureView(const course::Chapter& chapter, const std::string& target
 
 void FigureView::load() {
   const auto opened = course::open_file(file_);
-  auto figure = opened ? course::run_to_step(opened.value(), link_.variant, link_.step) : opened.problems();
+  const auto run_to_link = [&](const course::Opened& lesson) {
+    return link_.at.empty() ? course::run_to_step(lesson, link_.variant, link_.step)
+                            : course::run_to_step_named(lesson, link_.variant, link_.at);
+  };
+  auto figure = opened ? run_to_link(opened.value()) : opened.problems();
   if (figure) {
     figure_ = std::move(figure.value());
   } else {

@@ -38,6 +38,8 @@ void change_row(const ClientReport& report, TimeUs now_us, trace::ClientRow& row
   row.rounds_done = report.state.rounds_done;
   row.writes_sent = report.state.writes_sent;
   row.works = report.state.works;
+  row.hold_count = report.state.hold_count;
+  row.call_site = report.state.call_site;
   // Having heard of its expiry, a client that still has a line to run has opened another session.
   const bool looked = report.event == EventKind::kInput && report.data.what == "Expired";
   if (!looked || row.line == 0) return;

@@ -39,7 +39,9 @@ class RecipeApplication final : public Application {
             .node = recipes::node(recipe_),
             .waits_for = recipes::waits_for(recipe_),
             .rounds_done = recipes::rounds_done(recipe_),
-            .works = recipes::works(recipe_)};
+            .works = recipes::works(recipe_),
+            .hold_count = recipes::hold_count(recipe_),
+            .call_site = recipes::call_site(recipe_)};
   }
 
  private:

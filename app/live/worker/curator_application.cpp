@@ -154,6 +154,8 @@ AppState CuratorApplication::state() const {
   shown.line = line_id().empty() ? 0 : recipes::line_named(listing_, line_id());
   shown.at_line = ready();
   shown.works = state_.belief == Belief::kHolding && job_.works();
+  if (plan_.reentrant && holds()) shown.hold_count = acquires_ - releases_;
+  if (phase_ == Phase::kEnded && state_.belief == Belief::kHolding) shown.call_site = trace::CallSite::kNotReleased;
   return shown;
 }
 

@@ -85,6 +85,8 @@ struct AppState {
   int32_t writes_sent = 0;
   int32_t inputs = 0;
   bool works = false;
+  int32_t hold_count = 0;
+  trace::CallSite call_site = trace::CallSite::kNone;
 
   template <class Self, class Visit>
   static void each_field(Self& self, Visit&& visit) {
@@ -98,6 +100,8 @@ struct AppState {
     visit("writes_sent", self.writes_sent);
     visit("inputs", self.inputs);
     visit("works", self.works);
+    visit("hold_count", self.hold_count);
+    visit("call_site", self.call_site);
   }
 };
 

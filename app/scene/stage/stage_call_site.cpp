@@ -2,7 +2,6 @@
 
 #include <optional>
 #include <string>
-#include <variant>
 
 #include "i18n/messages.h"
 #include "scene/stage/stage_history.h"
@@ -18,52 +17,28 @@ void set_quote(const StageInput& input, i18n::Key says, ClientView& client) {
 
 /// "stock = 70"; empty if the value that the client read is unknown.
 std::string uncommitted_write(const StageInput& input, const Member& member) {
+  if (member.spec == nullptr || member.spec->job.writes.empty()) return {};
   const recipes::JobPlan& job = member.spec->job;
-  if (job.writes.empty()) return {};
   if (job.sum == recipes::Sum::kNone) return value_text(input, job.writes.back());
   if (job.sum == recipes::Sum::kByResource) return change_text(input, job.writes.back());
   const std::optional<int64_t> read = last_value_read(input, member);
   return read ? value_text(input, recipes::added(*read, job.writes.back())) : std::string();
 }
 
-void mark_late_commit(const StageInput& input, const Member& member, ClientView& client) {
-  const trace::ClientRow& row = *member.row;
-  if (!row.works) return;
-  if (row.belief == recipes::Belief::kHolding) {
-    client.note = {i18n::tr(input.language, "scene.note_in_transaction")};
-    return;
-  }
-  set_quote(input, row.belief == recipes::Belief::kReleasing ? "scene.says_releasing" : "scene.says_released", client);
+void mark_uncommitted(const StageInput& input, const Member& member, ClientView& client) {
+  const bool releases = member.row->belief == recipes::Belief::kReleasing;
+  set_quote(input, releases ? "scene.says_releasing" : "scene.says_released", client);
   client.note = {i18n::tr(input.language, "scene.note_uncommitted_briefly")};
   if (const std::string write = uncommitted_write(input, member); !write.empty()) {
     client.note.insert(client.note.begin(), i18n::tr(input.language, "scene.note_uncommitted", write));
   }
 }
 
-void mark_ignored_failure(const StageInput& input, const Member& member, ClientView& client) {
-  const recipes::Belief belief = member.row->belief;
-  if (belief == recipes::Belief::kHolding && member.row->token < 0) {
-    client.hold_count = 0;
-    client.note = {i18n::tr(input.language, "scene.note_acquire_failed"),
-                   i18n::tr(input.language, "scene.note_acquire_failed_briefly")};
-    if (client.danger == trace::Danger::kDangerous) client.chip = i18n::message(input.language, "scene.never_acquired");
-  } else if (belief == recipes::Belief::kFailed) {
-    const std::optional<trace::Event> notice = last_notice(input, member);
-    if (!notice || notice->kind != trace::EventKind::kTimedOut) return;
-    set_quote(input, "scene.says_not_owner", client);
-    client.note = {"IllegalMonitorStateException"};
-  }
-}
-
 void mark_second_acquire(const StageInput& input, const Member& member, ClientView& client) {
-  const recipes::Belief belief = member.row->belief;
-  client.hold_count = 0;
-  if (belief == recipes::Belief::kHolding) client.note = {i18n::tr(input.language, "scene.note_not_reentrant")};
-  const bool queues = belief == recipes::Belief::kAcquiring || belief == recipes::Belief::kWaiting;
-  if (!queues || !client.holds || member.row->token < 0) return;
+  if (!client.holds) return;
   client.note = {i18n::tr(input.language, "scene.note_second_acquire")};
   client.danger = trace::Danger::kNone;  // It knows that its first node is at the head of the queue.
-  client.stuck = belief == recipes::Belief::kWaiting;
+  client.stuck = member.row->belief == recipes::Belief::kWaiting;
   client.chip = client.stuck ? i18n::tr(input.language, "scene.waits_for_itself") : std::string();
   client.brief_chip = client.chip;
 }
@@ -71,16 +46,26 @@ void mark_second_acquire(const StageInput& input, const Member& member, ClientVi
 }  // namespace
 
 void mark_call_site(const StageInput& input, const Member& member, ClientView& client) {
-  const trace::ClientRow& row = *member.row;
-  if (member.spec == nullptr || row.process == trace::Process::kCrashed) return;
-  const auto* mutex = std::get_if<recipes::ReentrantMutexOptions>(&member.spec->options);
-  if (mutex == nullptr) return;
-  if (mutex->not_reentrant) mark_second_acquire(input, member, client);
-  if (mutex->release_before_commit) mark_late_commit(input, member, client);
-  if (mutex->ignore_failed_acquire) mark_ignored_failure(input, member, client);
-  if (mutex->releases < mutex->acquires && row.belief == recipes::Belief::kHolding && row.line == 0) {
-    client.note = {i18n::tr(input.language, "scene.note_not_released"),
-                   i18n::tr(input.language, "scene.note_not_released_briefly")};
+  using trace::CallSite;
+  if (member.row->process == trace::Process::kCrashed) return;
+  const auto say = [&](i18n::Key key) { return i18n::tr(input.language, key); };
+  switch (member.row->call_site) {
+    case CallSite::kNone: break;
+    case CallSite::kInTransaction: client.note = {say("scene.note_in_transaction")}; break;
+    case CallSite::kUncommitted: mark_uncommitted(input, member, client); break;
+    case CallSite::kAcquireFailed:
+      client.note = {say("scene.note_acquire_failed"), say("scene.note_acquire_failed_briefly")};
+      if (client.danger == trace::Danger::kDangerous) client.chip = say("scene.never_acquired");
+      break;
+    case CallSite::kReleaseThrew:
+      set_quote(input, "scene.says_not_owner", client);
+      client.note = {"IllegalMonitorStateException"};
+      break;
+    case CallSite::kNotReentrant: client.note = {say("scene.note_not_reentrant")}; break;
+    case CallSite::kSecondAcquire: mark_second_acquire(input, member, client); break;
+    case CallSite::kNotReleased:
+      client.note = {say("scene.note_not_released"), say("scene.note_not_released_briefly")};
+      break;
   }
 }
 

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "recipes/behavior.h"
 #include "scene/stage/stage.h"
 #include "trace/facts.h"
 
@@ -33,6 +34,11 @@ struct Census {
 
 /// The snapshot and the scenario must outlive it.
 Census census_of(const trace::Snapshot& snapshot, const scenario::Scenario& scenario);
+
+/// The defaults for a client that is not in the scenario.
+inline recipes::Behavior behavior_of(const Member& member) {
+  return member.spec == nullptr ? recipes::Behavior() : recipes::behavior_of(member.spec->options);
+}
 
 /// nullptr if there is none.
 const Member* member_named(const Census& census, std::string_view id);

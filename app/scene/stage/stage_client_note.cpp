@@ -1,7 +1,6 @@
 #include "scene/stage/stage_client_note.h"
 
 #include <algorithm>
-#include <variant>
 
 #include "i18n/messages.h"
 #include "recipes/traits.h"
@@ -29,96 +28,70 @@ std::string command_names(std::string_view commands, bool keeps_last) {
   }
 }
 
-/// Words the note of one client, with one overload for each family of recipes.
+/// Words the note of one client.
 class NoteWriter {
+  using Variation = recipes::Variation;
+
  public:
-  NoteWriter(const StageInput& input, const Member& member) : input_(input), member_(member), row_(*member.row) {}
+  NoteWriter(const StageInput& input, const Member& member)
+      : input_(input), member_(member), row_(*member.row), behavior_(behavior_of(member)) {}
 
-  NoteForms of(const recipes::FairLockOptions& lock) const {
-    using recipes::TokenSource;
-    using recipes::VanishedPredecessor;
-    if (lock.check_in_client) {
-      if (!is_at("write")) return forms({"scene.note_own_check", "scene.note_own_check_briefly"});
-      return forms({"scene.note_check_passed", "scene.note_check_passed_briefly", "scene.note_own_check_briefly"});
+  /// A puzzle's bug is named only once it shows: here if the client enters wrongly, in mark_queue if it is stuck.
+  NoteForms variation() const {
+    const bool has_entered_wrongly = member_.dangerous && member_.place > 0;
+    if (behavior_.is_puzzle && !(behavior_.variation == Variation::kSkipsRecheck && has_entered_wrongly)) return {};
+    switch (behavior_.variation) {
+      case Variation::kChecksTokenItself: return own_check();
+      case Variation::kClockToken: return clock_token();
+      case Variation::kUuidToken: return form("scene.note_uuid_token");
+      case Variation::kIgnoresNoNode: return form("scene.note_ignores_no_node");
+      case Variation::kTakesNoNodeAsLock:
+        return forms({"scene.note_no_node_is_lock", "scene.note_no_node_is_lock_briefly"});
+      case Variation::kCreatesAgain: return form("scene.note_creates_again");
+      case Variation::kSkipsRecheck: return forms({"scene.note_no_recheck", "scene.note_no_recheck_briefly"});
+      case Variation::kUsesWaitNotify: return wait_notify();
+      case Variation::kListensForSessionLoss: return listener();
+      case Variation::kLeadsWhileSuspended: return forms({"scene.note_carries_on", "scene.note_carries_on_briefly"});
+      case Variation::kLeadsInTurns: return turn();
+      case Variation::kWatchesPredecessor:
+        return forms({"scene.note_watches_predecessor", "scene.note_watches_predecessor_briefly"});
+      case Variation::kWatchesAll: return form("scene.note_watches_all");
+      case Variation::kWatchesChildren: return forms({"scene.note_child_watch", "scene.note_child_watch_briefly"});
+      case Variation::kPolls: return {i18n::tr(input_.language, "scene.note_polls", span(behavior_.poll_us))};
+      case Variation::kWatchesSeparately: return forms({"scene.note_watch_apart", "scene.note_watch_apart_briefly"});
+      case Variation::kWatchesOnce: return form("scene.note_watch_once");
+      case Variation::kWritesAnyVersion: return form("scene.note_any_version");
+      case Variation::kSkipsValidation: return form("scene.note_no_validation");
+      case Variation::kIgnoresSessionLoss:
+      case Variation::kNone: break;
     }
-    if (lock.token == TokenSource::kClock && lock.clock_ahead_us > 0) {
-      return {i18n::tr(input_.language, "scene.note_clock_ahead", span(lock.clock_ahead_us))};
-    }
-    if (lock.token == TokenSource::kClock) return form("scene.note_clock_token");
-    if (lock.token == TokenSource::kUuid) return form("scene.note_uuid_token");
-    if (lock.vanished_predecessor == VanishedPredecessor::kIgnore) return form("scene.note_ignores_no_node");
-    if (lock.vanished_predecessor == VanishedPredecessor::kTakeForLock) {
-      return forms({"scene.note_no_node_is_lock", "scene.note_no_node_is_lock_briefly"});
-    }
-    if (lock.lost_create_reply == recipes::LostCreateReply::kCreateAgain) return form("scene.note_creates_again");
-    if (lock.believe_wake_up) return skips_recheck();
-    return lock.forget_early_events ? wait_notify(lock) : NoteForms();
+    return {};
   }
 
-  /// The first bug that remains. Learners are asked to find the first two, so those are named only once they show:
-  /// here when the client enters wrongly, and in mark_queue when it is stuck.
-  NoteForms of(const recipes::ZkLockOptions& lock) const {
-    if (lock.believe_wake_up) return member_.dangerous && member_.place > 0 ? skips_recheck() : NoteForms();
-    if (lock.vanished_predecessor == recipes::VanishedPredecessor::kIgnore) return {};
-    return lock.forget_early_events ? wait_notify(lock) : NoteForms();
-  }
-
-  NoteForms of(const recipes::ReentrantMutexOptions& mutex) const {
-    const auto is_deaf = [](const scenario::ClientSpec& client) {
-      const auto* other = std::get_if<recipes::ReentrantMutexOptions>(&client.options);
-      return other != nullptr && other->count_after_loss == recipes::CountAfterLoss::kKeep;
-    };
-    const auto& clients = input_.scenario.clients;
-    if (mutex.count_after_loss == recipes::CountAfterLoss::kKeep ||
-        std::none_of(clients.begin(), clients.end(), is_deaf)) {
-      return {};
-    }
-    return forms({"scene.note_listener", "scene.note_listener_briefly"});
-  }
-
-  NoteForms of(const recipes::LeaderElectionOptions& election) const {
-    const bool carries_on = election.when_suspended == recipes::WhenSuspended::kCarryOn;
-    if (row_.works && row_.belief != recipes::Belief::kHolding && !election.work_unelected) {
-      const bool runs_on = carries_on && row_.belief == recipes::Belief::kSuspended;
+  NoteForms leader_job() const {
+    if (!behavior_.has_leader_job) return {};
+    if (row_.works && row_.belief != recipes::Belief::kHolding && !behavior_.works_unelected) {
+      const bool runs_on =
+          behavior_.variation == Variation::kLeadsWhileSuspended && row_.belief == recipes::Belief::kSuspended;
       return form(runs_on ? "scene.note_job_not_canceled" : "scene.note_job_canceling");
     }
     if (const std::optional<trace::Event> notice = last_notice(input_, member_)) {
       if (notice->data.what == recipes::kJobCancelled && !row_.works) return form("scene.note_job_canceled");
       if (notice->data.what == recipes::kJobRestarted && row_.works) return form("scene.note_job_restarted");
     }
-    if (carries_on) return forms({"scene.note_carries_on", "scene.note_carries_on_briefly"});
-    const recipes::JobPlan& job = member_.spec->job;
-    if (election.term != recipes::Term::kWhileWorking || election.rounds < 2 || job.until_told) return {};
-    const std::string turn = span(job.work_us * std::max<int64_t>(std::ssize(job.writes), 1));
-    NoteForms note = {i18n::tr(input_.language, "scene.note_turn", turn)};
-    if (row_.belief == recipes::Belief::kHolding) note.push_back(turn);  // Below "waiting", it would read as the wait.
-    return note;
+    return {};
   }
 
-  NoteForms of(const recipes::SemaphoreOptions& semaphore) const {
-    if (semaphore.crowd == recipes::Crowd::kWatchPredecessor) {
-      return forms({"scene.note_watches_predecessor", "scene.note_watches_predecessor_briefly"});
-    }
-    if (semaphore.crowd == recipes::Crowd::kWatchAll) return form("scene.note_watches_all");
-    return forms({"scene.note_child_watch", "scene.note_child_watch_briefly"});
-  }
-
-  NoteForms of(const recipes::ConfigWatchOptions& config) const {
-    if (config.poll_us > 0) return {i18n::tr(input_.language, "scene.note_polls", span(config.poll_us))};
-    if (config.watch_apart) return forms({"scene.note_watch_apart", "scene.note_watch_apart_briefly"});
-    if (config.watch_once) return form("scene.note_watch_once");
-    if (config.any_version) return form("scene.note_any_version");
-    return config.no_check ? form("scene.note_no_validation") : NoteForms();
-  }
-
-  NoteForms of(const recipes::ConsoleOptions& console) const {
+  NoteForms console() const {
+    const recipes::Traits traits = recipes::traits_of(member_.spec->options);
+    if (!traits.is_console) return {};
     if (const std::string path = path_meant_by_console(input_, member_); !path.empty()) {
       return {i18n::tr(input_.language, "scene.note_full_name", zk::name_in(path)),
               i18n::tr(input_.language, "scene.note_full_name_briefly", short_guid(path))};
     }
-    if (!is_focused() || row_.line < 1 || row_.line > std::ssize(console.commands)) return {};
+    if (!is_focused() || row_.line < 1 || row_.line > std::ssize(traits.commands)) return {};
     const i18n::Key key = has_sent_command(input_, member_) ? "scene.note_sent" : "scene.note_next";
-    const std::string& command = console.commands[static_cast<size_t>(row_.line - 1)];
+    const std::string& command = traits.commands[static_cast<size_t>(row_.line - 1)];
     NoteForms note;
     for (const std::string& text : {command, command_names(command, true), command_names(command, false)}) {
       note.push_back(i18n::tr(input_.language, key, text));
@@ -147,12 +120,37 @@ class NoteWriter {
   }
 
  private:
-  NoteForms skips_recheck() const { return forms({"scene.note_no_recheck", "scene.note_no_recheck_briefly"}); }
-  NoteForms wait_notify(const recipes::FairLockOptions& lock) const {
-    const std::string call = lock.acquire_timeout_us > 0
-                                 ? "wait(" + std::to_string(lock.acquire_timeout_us / kMillisecond) + ")"
+  NoteForms own_check() const {
+    if (!is_at("write")) return forms({"scene.note_own_check", "scene.note_own_check_briefly"});
+    return forms({"scene.note_check_passed", "scene.note_check_passed_briefly", "scene.note_own_check_briefly"});
+  }
+  NoteForms clock_token() const {
+    if (behavior_.clock_ahead_us <= 0) return form("scene.note_clock_token");
+    return {i18n::tr(input_.language, "scene.note_clock_ahead", span(behavior_.clock_ahead_us))};
+  }
+  NoteForms wait_notify() const {
+    const std::string call = behavior_.acquire_timeout_us > 0
+                                 ? "wait(" + std::to_string(behavior_.acquire_timeout_us / kMillisecond) + ")"
                                  : std::string("wait/notify");
     return {i18n::tr(input_.language, "scene.note_uses", call), call};
+  }
+  /// Worth a note only beside a client that has no listener.
+  NoteForms listener() const {
+    const auto has_none = [](const scenario::ClientSpec& client) {
+      return recipes::behavior_of(client.options).variation == Variation::kIgnoresSessionLoss;
+    };
+    const auto& clients = input_.scenario.clients;
+    if (std::none_of(clients.begin(), clients.end(), has_none)) return {};
+    return forms({"scene.note_listener", "scene.note_listener_briefly"});
+  }
+  NoteForms turn() const {
+    const recipes::JobPlan& job = member_.spec->job;
+    if (job.until_told) return {};
+    const std::string length = span(job.work_us * std::max<int64_t>(std::ssize(job.writes), 1));
+    NoteForms note = {i18n::tr(input_.language, "scene.note_turn", length)};
+    if (row_.belief == recipes::Belief::kHolding)
+      note.push_back(length);  // Below "waiting", it would read as the wait.
+    return note;
   }
   bool is_focused() const { return focused_client(input_.focus) == member_.id; }
   bool is_at(std::string_view line) const {
@@ -169,6 +167,7 @@ class NoteWriter {
   const StageInput& input_;
   const Member& member_;
   const trace::ClientRow& row_;
+  recipes::Behavior behavior_;
 };
 
 }  // namespace
@@ -180,15 +179,10 @@ std::vector<std::string> client_note(const StageInput& input, const Census& cens
     return {};
   }
   const NoteWriter writer(input, member);
-  const auto of_options = [&]<class Options>(const Options& options) {
-    if constexpr (requires { writer.of(options); }) {
-      return writer.of(options);
-    } else {
-      return NoteForms();
-    }
-  };
   NoteForms note = writer.guid(census.truth.queue);
-  if (note.empty()) note = std::visit(of_options, member.spec->options);
+  if (note.empty()) note = writer.console();
+  if (note.empty()) note = writer.leader_job();
+  if (note.empty()) note = writer.variation();
   return note.empty() ? writer.pending_writes() : note;
 }
 

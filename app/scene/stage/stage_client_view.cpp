@@ -497,7 +497,7 @@ ClientView client_view(const StageInput& input, const Census& census, const Memb
     view.brief_quote =
         i18n::tr(input.language, "scene.quote", i18n::tr(input.language, says, trace::token_text(row.token)));
   }
-  view.hold_count = hold_count(input, member).value_or(0);
+  if (row.process != Process::kCrashed) view.hold_count = row.hold_count;
   if (!census.truth.by_redis) view.reply = last_reply(input, member);
   view.state = i18n::message(input.language, state_word(member));
   if (row.process == Process::kPaused) view.process = i18n::message(input.language, "scene.server_paused");

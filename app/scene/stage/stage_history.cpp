@@ -125,23 +125,6 @@ std::string path_meant_by_console(const StageInput& input, const Member& member)
   return trace::full_path_for(std::string_view(reply.text).substr(0, reply.text.rfind(" → ")), input.snapshot);
 }
 
-std::optional<int> hold_count(const StageInput& input, const Member& member) {
-  const bool suspended =
-      member.row->belief == recipes::Belief::kSuspended && member.row->process != trace::Process::kCrashed;
-  if (member.spec == nullptr || !(trace::believes_to_hold(*member.row) || suspended)) return std::nullopt;
-  if (!std::holds_alternative<recipes::ReentrantMutexOptions>(member.spec->options)) return std::nullopt;
-  PastEvents events(input, member.id);
-  int count = 1;
-  while (const auto event = events.previous({trace::EventKind::kLine})) {
-    const std::string& line = event->data.what;
-    if (line == "reenter") ++count;
-    if (line == "leave") --count;
-    // The listing is also run after a reconnect, so only a new znode resets the count.
-    if (line == "create") return count;
-  }
-  return std::nullopt;
-}
-
 std::optional<trace::Snapshot> snapshot_last_listed(const StageInput& input, const Member& member) {
   const std::optional<trace::Event> listing = last_listing(input, member);
   if (!listing) return std::nullopt;

@@ -25,8 +25,7 @@ void describe_duplicate(const StageInput& input, const trace::Event& event, Reso
 }
 
 bool is_token_check(const StageInput& input, const scenario::ClientSpec& client, int64_t begin, int64_t index) {
-  const auto* lock = std::get_if<recipes::FairLockOptions>(&client.options);
-  if (lock == nullptr || !lock->check_in_client) return false;
+  if (recipes::behavior_of(client.options).variation != recipes::Variation::kChecksTokenItself) return false;
   const auto line = line_before(input, client.id, begin, index);
   return line && line->data.what == "check";
 }

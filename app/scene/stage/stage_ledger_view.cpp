@@ -19,9 +19,7 @@ enum class WriteGuard : uint8_t { kNone, kVersion, kToken };
 WriteGuard guard_of(const scenario::ClientSpec& client) {
   const recipes::Traits traits = recipes::traits_of(client.options);
   if (traits.follows) return WriteGuard::kVersion;
-  if (!traits.contends || traits.several_masters) return WriteGuard::kNone;
-  const auto* redis = std::get_if<recipes::RedisLockOptions>(&client.options);
-  return redis != nullptr && redis->token == recipes::RedisToken::kNone ? WriteGuard::kNone : WriteGuard::kToken;
+  return traits.contends && recipes::behavior_of(client.options).sends_token ? WriteGuard::kToken : WriteGuard::kNone;
 }
 
 /// Decided by the scenario where possible, so that the token column does not appear in the middle of a run.
@@ -209,10 +207,9 @@ void add_leases(const StageInput& input, const Census& census, LedgerView& view)
     LedgerLine& line = *task->second;
     running.erase(task);
     const Member* worker = member_named(census, line.who);
-    if (worker == nullptr || worker->spec == nullptr) continue;
-    const auto* options = std::get_if<recipes::TaskWorkerOptions>(&worker->spec->options);
-    if (options == nullptr) continue;
-    const TimeUs left = between(between(event.time_us, now_of(input)), options->lease_us);
+    const TimeUs lease_us = worker == nullptr ? 0 : behavior_of(*worker).lease_us;
+    if (lease_us == 0) continue;
+    const TimeUs left = between(between(event.time_us, now_of(input)), lease_us);
     add_part(line.verdict, left > 0 ? i18n::tr(input.language, "scene.task_lease", span_text(left, input.language))
                                     : i18n::tr(input.language, "scene.task_lease_expired"));
   }

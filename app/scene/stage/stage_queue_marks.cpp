@@ -1,7 +1,6 @@
 #include "scene/stage/stage_queue_marks.h"
 
 #include <algorithm>
-#include <variant>
 
 #include "i18n/messages.h"
 #include "recipes/plan.h"
@@ -41,48 +40,26 @@ bool is_stuck(const StageInput& input, const Member& member) {
   return end <= input.event->index || is_stuck_in(input.history->snapshot(end), member.id);
 }
 
-bool has_acquire_timeout(const Member& member) {
-  const auto has_one = [](const auto& options) {
-    if constexpr (requires { options.acquire_timeout_us; }) return options.acquire_timeout_us > 0;
-    return false;
-  };
-  return member.spec != nullptr && std::visit(has_one, member.spec->options);
-}
-
-/// The options of a fair lock or a ZkLock; nullptr for other recipes.
-const recipes::FairLockOptions* fair_lock_options(const Member& member) {
-  if (member.spec == nullptr) return nullptr;
-  if (const auto* lock = std::get_if<recipes::ZkLockOptions>(&member.spec->options)) return lock;
-  return std::get_if<recipes::FairLockOptions>(&member.spec->options);
-}
-
-/// Whether a lost wake-up is the only way in which this lock can get stuck.
-bool sticks_only_by_lost_wake_up(const recipes::FairLockOptions& lock) {
-  return lock.forget_early_events && lock.vanished_predecessor != recipes::VanishedPredecessor::kIgnore &&
-         lock.after_reconnect == recipes::AfterReconnect::kLookAgain && !lock.block_in_callback;
-}
-
 void mark_stuck(const StageInput& input, const Member& member, ClientView& client) {
   client.stuck = true;
   client.wake = Wake::kNone;
+  const recipes::Behavior behavior = behavior_of(member);
   client.chip =
-      i18n::message(input.language, has_acquire_timeout(member) ? "scene.stuck_until_timeout" : "scene.stuck");
+      i18n::message(input.language, behavior.acquire_timeout_us > 0 ? "scene.stuck_until_timeout" : "scene.stuck");
   client.brief_chip = i18n::message(input.language, "scene.stuck_no_watch");
   client.tooltip += "\n" + client.chip;
-  const recipes::FairLockOptions* lock = fair_lock_options(member);
-  if (lock == nullptr) return;
-  if (sticks_only_by_lost_wake_up(*lock)) {
+  if (behavior.sticks_only_by_lost_wake_up) {
     client.chip = i18n::message(input.language, "scene.missed_wake_up");
     client.brief_chip = i18n::message(input.language, "scene.missed_wake_up_briefly");
     client.tooltip += "\n" + client.chip;
-  } else if (client.note.empty() && lock->vanished_predecessor == recipes::VanishedPredecessor::kIgnore) {
+  } else if (client.note.empty() && behavior.ignores_no_node) {
     client.note = {i18n::tr(input.language, "scene.note_ignores_no_node")};
   }
 }
 
 /// Marks the nodes that a client has left in the queue, by giving up or by creating another one.
 void mark_abandoned_nodes(const StageInput& input, const Member& member, ClientView& client) {
-  if (fair_lock_options(member) == nullptr) return;
+  if (!behavior_of(member).can_abandon_nodes) return;
   const trace::ClientRow& row = *member.row;
   const bool gave_up = row.belief == recipes::Belief::kTimedOut || row.belief == recipes::Belief::kCancelled;
   for (NodeView& node : client.nodes) {
@@ -101,12 +78,9 @@ void mark_validation(const StageInput& input, const Member& member, ClientView& 
   if (member.spec == nullptr || row.belief != recipes::Belief::kFollowing || row.process == trace::Process::kCrashed) {
     return;
   }
-  const auto* config = std::get_if<recipes::ConfigWatchOptions>(&member.spec->options);
+  const recipes::Behavior behavior = behavior_of(member);
   const trace::ZnodeRow* node = trace::find(input.snapshot.znodes, input.scenario.lock_path);
-  if (config == nullptr || config->no_check || config->uses != recipes::Uses::kNumber || node == nullptr ||
-      recipes::number_in(node->data).has_value()) {
-    return;
-  }
+  if (!behavior.validates_number || node == nullptr || recipes::number_in(node->data).has_value()) return;
   if (client.note.empty()) {
     client.note = {i18n::tr(input.language, "scene.note_validates"),
                    i18n::tr(input.language, "scene.note_validates_briefly")};
@@ -116,7 +90,7 @@ void mark_validation(const StageInput& input, const Member& member, ClientView& 
                                    [&](const auto& watch) { return watch.second.session == row.session; });
   const bool waits =
       row.line > 0 && recipes::line_id(scenario::recipe_of(input.scenario, *member.spec), row.line) == "wait";
-  const bool has_read = watches && waits && !config->watch_apart && input.snapshot.servers.size() == 1;
+  const bool has_read = watches && waits && behavior.watches_with_read && input.snapshot.servers.size() == 1;
   if (!has_read || row.token >= node->stat.version) return;
   client.chip = i18n::tr(input.language, "scene.rejected_version", std::to_string(node->stat.version));
   client.tooltip += "\n" + client.chip;

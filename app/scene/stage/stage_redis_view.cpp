@@ -53,10 +53,7 @@ std::string quoted_value(const std::string& value) {
 }
 
 int64_t requested_ttl_ms(const scenario::ClientSpec& client) {
-  TimeUs ttl = 0;
-  if (const auto* lock = std::get_if<recipes::RedisLockOptions>(&client.options)) ttl = lock->ttl_us;
-  if (const auto* lock = std::get_if<recipes::RedlockOptions>(&client.options)) ttl = lock->ttl_us;
-  return std::max<int64_t>(1, ttl / kMillisecond);
+  return std::max<int64_t>(1, recipes::behavior_of(client.options).lease_us / kMillisecond);
 }
 
 /// Reads the recent exchanges between clients and Redis servers.

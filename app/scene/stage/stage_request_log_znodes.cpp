@@ -112,7 +112,7 @@ std::string changed_data(const std::string& change, const std::string* read) {
 }
 
 /// A trace does not record a request's arguments. They follow from the state in which the client began its edit.
-ZnodeChange describe_edit(const StageInput& input, const recipes::ConfigWatchOptions& options, const ZnodeWrite& write,
+ZnodeChange describe_edit(const StageInput& input, const recipes::Behavior& behavior, const ZnodeWrite& write,
                           int64_t begin, RequestLine& line) {
   auto edit = line_before(input, line.who, begin, write.event.index);
   while (edit && edit->data.what != "edit") edit = line_before(input, line.who, begin, edit->index - 1);
@@ -124,21 +124,21 @@ ZnodeChange describe_edit(const StageInput& input, const recipes::ConfigWatchOpt
   if (editor == nullptr || node == nullptr || editor->token < 0) return {};
   int64_t version = editor->token;
   ZnodeChange change;
-  if (begin == 0 && write.writer.changes < options.changes.size())
+  if (begin == 0 && write.writer.changes < behavior.changes.size())
     change.data =
-        changed_data(options.changes[write.writer.changes], node->stat.version == version ? &node->data : nullptr);
+        changed_data(behavior.changes[write.writer.changes], node->stat.version == version ? &node->data : nullptr);
   if (write.event.kind == trace::EventKind::kCommitted) {
     cursor.seek(write.event.index);
     node = trace::find(cursor.snapshot().znodes, input.scenario.lock_path);
     if (node == nullptr) return {};
     change.data = node->data;
-    change.loses_update = options.any_version && node->stat.version > version + 1;
+    change.loses_update = behavior.writes_any_version && node->stat.version > version + 1;
     version = node->stat.version - 1;
   }
   const std::string data = change.data.empty() ? "…" : change.data;
-  line.brief_request = "setData(" + data + (options.any_version ? ")" : ", v" + std::to_string(version) + ")");
-  line.request = i18n::tr(input.language, options.any_version ? "scene.set_any_version" : "scene.set_version", data,
-                          std::to_string(version));
+  line.brief_request = "setData(" + data + (behavior.writes_any_version ? ")" : ", v" + std::to_string(version) + ")");
+  line.request = i18n::tr(input.language, behavior.writes_any_version ? "scene.set_any_version" : "scene.set_version",
+                          data, std::to_string(version));
   return change;
 }
 
@@ -168,9 +168,9 @@ RequestLog znode_write_log(const StageInput& input, const Census& census) {
                         .result = i18n::tr(language, "scene.accepted"),
                         .outcome = RequestOutcome::kApplied,
                         .subject = input.scenario.lock_path};
-    const auto* editor = std::get_if<recipes::ConfigWatchOptions>(&writer->spec->options);
-    const ZnodeChange change = editor != nullptr && i + kEditsMax >= writes.size()
-                                   ? describe_edit(input, *editor, writes[i], recent.begin, line)
+    const recipes::Behavior behavior = behavior_of(*writer);
+    const ZnodeChange change = behavior.edits_config && i + kEditsMax >= writes.size()
+                                   ? describe_edit(input, behavior, writes[i], recent.begin, line)
                                    : describe_command(input, recipes::traits_of(writer->spec->options).commands,
                                                       recent.begin, event.index, line);
     if (event.kind == trace::EventKind::kFailedRequest) {

@@ -2,10 +2,9 @@
 
 #include <emscripten/val.h>
 
-#include <algorithm>
 #include <filesystem>
 
-#include "course/lesson/route.h"
+#include "course/lesson/step_links.h"
 #include "gui/homework/homework.h"
 #include "gui/model/home.h"
 #include "gui/route/lesson_position.h"
@@ -38,18 +37,10 @@ std::string step_fields(const App& app) {
   const Document& document = app.document();
   const course::Session* session = document.session();
   if (session == nullptr) return {};
-  const course::Route& route = document.lesson()->route;
-  if (app.models().get<RouteState>().comparison) return "&route=" + std::to_string(course::step_count(route) + 1);
-  const auto variant = session->variant();
-  const std::vector<size_t> steps = linked_steps(*document.lesson(), variant);
-  const auto number = [&](size_t beat) {
-    if (document.segment()) return std::to_string(course::step_number(route, {*document.segment(), beat}) + 1);
-    return std::to_string(std::upper_bound(steps.begin(), steps.end(), beat) - steps.begin());
-  };
-  const std::string verdict = session->narrates() ? "" : "&verdict=" + number(session->verdict().value_or(0));
-  if (document.segment()) return "&route=" + number(session->beat()) + verdict;
-  return (variant ? "&" + link_field("variant", session->lesson().variants[*variant].id) : "") +
-         "&step=" + number(session->beat()) + verdict;
+  const course::LinkedStep step = {{shown_place(document)},
+                                   session->narrates() ? std::nullopt : session->verdict(),
+                                   app.models().get<RouteState>().comparison.has_value()};
+  return "&" + course::step_link_fields(*document.lesson(), step);
 }
 
 }  // namespace
@@ -67,14 +58,6 @@ std::string shown_moments(const App& app) {
   const auto& sides = app.models().get<RouteState>().comparison;
   if (!sides) return moment(document, document.variant());
   return moment(*sides->front().run, sides->front().variant) + " " + moment(*sides->back().run, sides->back().variant);
-}
-
-std::vector<size_t> linked_steps(const course::Lesson& lesson, std::optional<size_t> variant) {
-  std::vector<size_t> steps = {0};
-  for (size_t i = 1; i < lesson.beats.size(); ++i) {
-    if (course::is_told(lesson, lesson.beats[i], variant)) steps.push_back(i);
-  }
-  return steps;
 }
 
 Address Addresses::of_screen(const App& app) {

@@ -44,7 +44,4 @@ std::string shown_moments(const App& app);
 
 inline std::string address_name(Page page) { return page_name(page); }
 
-/// The indices of the steps that belong to a variant. Links number these, as the lesson tab does.
-std::vector<size_t> linked_steps(const course::Lesson& lesson, std::optional<size_t> variant);
-
 }  // namespace lockstep::gui

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <cctype>
-#include <charconv>
 #include <filesystem>
 #include <map>
 #include <utility>
@@ -15,14 +14,15 @@
 #include "course/catalog/opening.h"
 #include "course/lesson/file_kind.h"
 #include "course/lesson/reading.h"
-#include "course/lesson/route.h"
 #include "course/lesson/scenario_claims.h"
+#include "course/lesson/step_links.h"
 #include "gui/checkpoint/checkpoint_commands.h"
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/navigation.h"
 #include "gui/model/commands/presenter.h"
 #include "gui/model/home.h"
 #include "gui/pages/pages.h"
+#include "gui/route/lesson_position.h"
 #include "gui/route/route_commands.h"
 #include "gui/sandbox/file_dialog.h"
 #include "gui/sandbox/sandbox.h"
@@ -39,20 +39,12 @@ LinkFields fields_of(const std::string& fragment) {
   using emscripten::val;
   const val parameters = val::global("URLSearchParams").new_(fragment);
   LinkFields fields;
-  for (const std::string name : {"lesson", "file", "source", "book", "variant", "step", "route", "verdict", "page",
-                                 "item", "moment", "sandbox", "lang"}) {
+  for (const std::string name : {"lesson", "file", "source", "book", "variant", "step", "route", "at", "verdict",
+                                 "page", "item", "moment", "sandbox", "lang"}) {
     const val value = parameters.call<val>("get", name);
     if (!value.isNull()) fields[name] = value.as<std::string>();
   }
   return fields;
-}
-
-/// Counts from 1. Returns 0 if the text is not a number.
-size_t step_number(const std::string& text) {
-  if (text.empty()) return 1;
-  size_t step = 0;
-  const char* const end = text.data() + text.size();
-  return std::from_chars(text.data(), end, step).ptr == end ? step : 0;
 }
 
 std::string in_capitals(std::string text) {
@@ -216,53 +208,20 @@ class LinkOpener {
   }
 
   bool names_step() const {
-    return fields_.contains("variant") || fields_.contains("step") || fields_.contains("route");
+    return fields_.contains("variant") || fields_.contains("step") || fields_.contains("route") ||
+           fields_.contains("at");
   }
 
   /// Sets `to_step_`.
   std::string find_step(const course::Lesson& lesson, const std::string& name) {
-    const bool on_route = !fields_.contains("variant") && !fields_.contains("step");
-    return on_route ? find_route_step(lesson.route, name) : find_run_step(lesson, name);
-  }
-
-  std::string find_route_step(const course::Route& route, const std::string& name) {
-    const size_t steps = course::step_count(route);
-    const size_t last = steps + (route.compare.empty() ? 0 : 1);
-    const size_t step = step_number(fields_["route"]);
-    if (step < 1 || step > last) return message("web.link.step", name, fields_["route"], last);
-    to_step_ = {step > steps ? AnyCommand(cmd::ShowComparison{}) : AnyCommand(cmd::ShowRouteStep{step - 1})};
-    if (!fields_.contains("verdict")) return {};
-    const size_t asked = step_number(fields_["verdict"]);
-    if (asked < 1 || asked > step || step > steps) return no_question(name);
-    const course::RoutePosition question = course::position_of(route, asked - 1);
-    if (question.segment != course::position_of(route, step - 1).segment ||
-        !route.segments[question.segment].steps[question.step].predict)
-      return no_question(name);
-    to_step_.emplace_back(cmd::SkipToVerdict{question.step});
+    const auto found = course::linked_step_of(lesson, fields_, name, view_.language);
+    if (!found) return found.problems().front().message;
+    const course::LinkedStep& step = found.value();
+    to_step_ = {step.comparison ? AnyCommand(cmd::ShowComparison{}) : go_to(lesson, step.moment.place)};
+    if (step.moment.event) to_step_.emplace_back(cmd::SkipToEvent{*step.moment.event});
+    if (step.verdict) to_step_.emplace_back(cmd::SkipToVerdict{*step.verdict});
     return {};
   }
-
-  std::string find_run_step(const course::Lesson& lesson, const std::string& name) {
-    const std::string& variant = fields_["variant"];
-    const auto number = variant.empty() ? std::nullopt : std::optional(course::index_of(lesson.variants, variant));
-    if (number && *number >= lesson.variants.size()) {
-      std::string known;
-      for (const auto& one : lesson.variants) known += (known.empty() ? "" : ", ") + one.id;
-      return message("web.link.variant", name, variant, known.empty() ? "-" : known);
-    }
-    const size_t step = step_number(fields_["step"]);
-    const std::vector<size_t> steps = linked_steps(lesson, number);
-    if (step < 1 || step > steps.size()) return message("web.link.step", name, fields_["step"], steps.size());
-    to_step_ = {AnyCommand(cmd::GoToStep{variant, steps[step - 1]})};
-    if (!fields_.contains("verdict")) return {};
-    const size_t asked = step_number(fields_["verdict"]);
-    if (asked < 1 || asked > step || lesson.beats.empty() || !lesson.beats[steps[asked - 1]].predict)
-      return no_question(name);
-    to_step_.emplace_back(cmd::SkipToVerdict{steps[asked - 1]});
-    return {};
-  }
-
-  std::string no_question(const std::string& name) { return message("web.link.verdict", name, fields_["verdict"]); }
 
   App& app_;
   View& view_;

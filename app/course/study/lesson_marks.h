@@ -1,0 +1,34 @@
+// Converts between saved progress, which names steps and questions by id, and positions in the lesson as it is today.
+// A built-in lesson's progress also keeps the positions of version 0.2.0, which that version and its scripts read.
+#pragma once
+
+#include <cstddef>
+
+#include "course/lesson/released_course.h"
+#include "course/study/completion.h"
+
+namespace lockstep::course {
+
+/// What is needed of a lesson to read its progress.
+struct LessonKeys {
+  Positions current = {};
+  const Positions* released = nullptr;
+  bool has_ids = false;
+};
+LessonKeys keys_of_lesson(const Lesson& lesson);
+/// How many steps of the lesson's script have been studied. `current` is a result of in_current_positions().
+int32_t studied_steps(const LessonProgress& current, const Positions& positions);
+
+/// With `parts`, `route_steps`, `predictions` and `place` as positions in `keys.current`.
+LessonProgress in_current_positions(const LessonProgress& saved, const LessonKeys& keys);
+/// The inverse: `saved` with what `current` adds to it.
+LessonProgress for_saving(const LessonProgress& current, const LessonProgress& saved, const LessonKeys& keys);
+
+struct LessonMark {
+  Completion completion = Completion::kStarted;
+  size_t right = 0;
+  size_t questions = 0;
+};
+LessonMark mark_in(const LessonProgress& saved, const LessonKeys& keys);
+
+}  // namespace lockstep::course

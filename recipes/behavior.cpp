@@ -1,0 +1,93 @@
+#include "recipes/behavior.h"
+
+#include <variant>
+
+namespace lockstep::recipes {
+namespace {
+
+Variation variation_of(const FairLockOptions& lock) {
+  if (lock.check_in_client) return Variation::kChecksTokenItself;
+  if (lock.token == TokenSource::kClock) return Variation::kClockToken;
+  if (lock.token == TokenSource::kUuid) return Variation::kUuidToken;
+  if (lock.vanished_predecessor == VanishedPredecessor::kIgnore) return Variation::kIgnoresNoNode;
+  if (lock.vanished_predecessor == VanishedPredecessor::kTakeForLock) return Variation::kTakesNoNodeAsLock;
+  if (lock.lost_create_reply == LostCreateReply::kCreateAgain) return Variation::kCreatesAgain;
+  if (lock.believe_wake_up) return Variation::kSkipsRecheck;
+  return lock.forget_early_events ? Variation::kUsesWaitNotify : Variation::kNone;
+}
+
+Variation variation_of(const ConfigWatchOptions& config) {
+  if (config.poll_us > 0) return Variation::kPolls;
+  if (config.watch_apart) return Variation::kWatchesSeparately;
+  if (config.watch_once) return Variation::kWatchesOnce;
+  if (config.any_version) return Variation::kWritesAnyVersion;
+  return config.no_check ? Variation::kSkipsValidation : Variation::kNone;
+}
+
+struct BehaviorOf {
+  Behavior operator()(const FairLockOptions& lock) const {
+    const bool ignores_no_node = lock.vanished_predecessor == VanishedPredecessor::kIgnore;
+    return {.variation = variation_of(lock),
+            .clock_ahead_us = lock.clock_ahead_us,
+            .can_abandon_nodes = true,
+            .ignores_no_node = ignores_no_node,
+            .sticks_only_by_lost_wake_up = lock.forget_early_events && !ignores_no_node &&
+                                           lock.after_reconnect == AfterReconnect::kLookAgain &&
+                                           !lock.block_in_callback};
+  }
+  /// Its variation is the first bug that remains.
+  Behavior operator()(const ZkLockOptions& lock) const {
+    Behavior behavior = (*this)(static_cast<const FairLockOptions&>(lock));
+    behavior.is_puzzle = lock.believe_wake_up || behavior.ignores_no_node;
+    behavior.variation = lock.forget_early_events ? Variation::kUsesWaitNotify : Variation::kNone;
+    if (behavior.ignores_no_node) behavior.variation = Variation::kIgnoresNoNode;
+    if (lock.believe_wake_up) behavior.variation = Variation::kSkipsRecheck;
+    return behavior;
+  }
+  Behavior operator()(const ReentrantMutexOptions& mutex) const {
+    const bool listens = mutex.count_after_loss == CountAfterLoss::kForget;
+    return {.variation = listens ? Variation::kListensForSessionLoss : Variation::kIgnoresSessionLoss};
+  }
+  Behavior operator()(const LeaderElectionOptions& election) const {
+    Behavior behavior = {.has_leader_job = true, .works_unelected = election.work_unelected};
+    if (election.term == Term::kWhileWorking && election.rounds > 1) behavior.variation = Variation::kLeadsInTurns;
+    if (election.when_suspended == WhenSuspended::kCarryOn) behavior.variation = Variation::kLeadsWhileSuspended;
+    return behavior;
+  }
+  Behavior operator()(const SemaphoreOptions& semaphore) const {
+    if (semaphore.crowd == Crowd::kWatchPredecessor) return {.variation = Variation::kWatchesPredecessor};
+    return {.variation = semaphore.crowd == Crowd::kWatchAll ? Variation::kWatchesAll : Variation::kWatchesChildren};
+  }
+  Behavior operator()(const ConfigWatchOptions& config) const {
+    return {.variation = variation_of(config),
+            .poll_us = config.poll_us,
+            .edits_config = true,
+            .validates_number = !config.no_check && config.uses == Uses::kNumber,
+            .watches_with_read = !config.watch_apart,
+            .writes_any_version = config.any_version,
+            .changes = config.changes};
+  }
+  Behavior operator()(const RedisLockOptions& lock) const {
+    return {.lease_us = lock.ttl_us, .sends_token = lock.token != RedisToken::kNone};
+  }
+  Behavior operator()(const RedlockOptions& lock) const { return {.lease_us = lock.ttl_us, .sends_token = false}; }
+  Behavior operator()(const TaskWorkerOptions& worker) const { return {.lease_us = worker.lease_us}; }
+  template <class Options>
+  Behavior operator()(const Options& /*options*/) const {
+    return {};
+  }
+};
+
+}  // namespace
+
+Behavior behavior_of(const RecipeOptions& options) {
+  return std::visit(
+      [](const auto& own) {
+        Behavior behavior = BehaviorOf{}(own);
+        if constexpr (requires { own.acquire_timeout_us; }) behavior.acquire_timeout_us = own.acquire_timeout_us;
+        return behavior;
+      },
+      options);
+}
+
+}  // namespace lockstep::recipes

@@ -1,0 +1,63 @@
+// How a client's options make it behave for the whole run, in the terms that the stage needs. What it is doing at one
+// moment is in its row of the snapshot.
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <string>
+
+#include "recipes/shelf.h"
+
+namespace lockstep::recipes {
+
+/// The most important way in which a client differs from the usual recipe, or from its alternatives.
+enum class Variation : uint8_t {
+  kNone,
+  kChecksTokenItself,
+  kClockToken,
+  kUuidToken,
+  kIgnoresNoNode,
+  kTakesNoNodeAsLock,
+  kCreatesAgain,
+  kSkipsRecheck,
+  kUsesWaitNotify,
+  kIgnoresSessionLoss,
+  kListensForSessionLoss,
+  kLeadsWhileSuspended,
+  kLeadsInTurns,
+  kWatchesPredecessor,
+  kWatchesAll,
+  kWatchesChildren,
+  kPolls,
+  kWatchesSeparately,
+  kWatchesOnce,
+  kWritesAnyVersion,
+  kSkipsValidation,
+};
+
+struct Behavior {
+  Variation variation = Variation::kNone;
+  bool is_puzzle = false;  ///< learners are asked to find the variation
+  TimeUs clock_ahead_us = 0;
+  TimeUs poll_us = 0;
+  TimeUs acquire_timeout_us = 0;
+  TimeUs lease_us = 0;  ///< of a Redis key or a task
+  bool sends_token = true;
+
+  bool can_abandon_nodes = false;
+  bool ignores_no_node = false;
+  bool sticks_only_by_lost_wake_up = false;
+
+  bool has_leader_job = false;  ///< a job that is canceled and restarted with its leadership
+  bool works_unelected = false;
+
+  bool edits_config = false;
+  bool validates_number = false;
+  bool watches_with_read = false;
+  bool writes_any_version = false;
+  std::span<const std::string> changes = {};  ///< to the configuration; valid as long as the options are
+};
+
+Behavior behavior_of(const RecipeOptions& options);
+
+}  // namespace lockstep::recipes

@@ -1,0 +1,239 @@
+// Editing a lesson or a chapter's templates loses nothing that was saved before.
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <random>
+#include <string>
+#include <vector>
+
+#include "course/assessment/answer_matching.h"
+#include "course/assessment/mastery.h"
+#include "course/assessment/question_template.h"
+#include "course/catalog/ids.h"
+#include "course/lesson/reading.h"
+#include "course/saved_links.h"
+#include "course/study/lesson_marks.h"
+#include "scenario/reading.h"
+
+namespace lockstep::course {
+namespace {
+
+/// A built-in lesson, and random edits of it. No edit removes a question or changes its meaning.
+class EditedLesson {
+ public:
+  EditedLesson(const std::string& id, uint64_t seed)
+      : file_(built_in_file(id)), root_(nlohmann::json::parse(scenario::read_file(file_).value())), random_(seed) {}
+
+  Lesson lesson() const {
+    const scenario::Result<Lesson> read = lesson_from_json(root_, file_);
+    INFO((read ? "" : describe(read.problems().front())));
+    REQUIRE(read.ok());
+    return read.value();
+  }
+
+  void edit() {
+    nlohmann::json& ids = root_["segments"][below(root_["segments"].size())]["steps"];
+    const size_t at = below(ids.size());
+    nlohmann::json& steps = root_["steps"];
+    const auto step = std::find_if(steps.begin(), steps.end(), [&](const auto& one) { return one["id"] == ids[at]; });
+    const bool asks = step->contains("predict");
+    const bool is_inner = at > 0 && !asks;
+    const size_t kind = below(4);
+    if (kind == 0 && is_inner) {  // remove
+      const nlohmann::json id = ids[at];
+      steps.erase(step);
+      each_list([&](nlohmann::json& list) { list.erase(std::remove(list.begin(), list.end(), id), list.end()); });
+    } else if (kind == 1 && is_inner && at + 1 < ids.size() && (step + 1)->at("id") == ids[at + 1] &&
+               !(step + 1)->contains("predict")) {  // reorder
+      const nlohmann::json first = ids[at];
+      const nlohmann::json second = ids[at + 1];
+      std::swap((*step)["id"], (*(step + 1))["id"]);
+      std::swap((*step)["text"], (*(step + 1))["text"]);
+      each_list([&](nlohmann::json& list) {
+        for (nlohmann::json& id : list) {
+          if (id == first || id == second) id = id == first ? second : first;
+        }
+      });
+    } else if (kind == 2 && asks) {  // reword
+      (*step)["predict"]["ask"]["en"] = "Reworded " + std::to_string(++edits_) + "?";
+      (*step)["predict"]["options"][0]["en"] = "Another option";
+    } else {  // insert
+      nlohmann::json added = *step;
+      added.erase("predict");
+      added["id"] = "added-" + std::to_string(++edits_);
+      ids.insert(ids.begin() + static_cast<std::ptrdiff_t>(at), added["id"]);
+      steps.insert(step, added);
+    }
+  }
+
+ private:
+  size_t below(size_t count) { return random_() % count; }
+
+  /// Visits every list of step ids.
+  template <class Visit>
+  void each_list(Visit visit) {
+    if (root_.contains("base_steps")) visit(root_["base_steps"]);
+    for (const char* key : {"segments", "variants"}) {
+      for (nlohmann::json& run : root_[key]) {
+        if (run.contains("steps")) visit(run["steps"]);
+      }
+    }
+  }
+
+  std::string file_;
+  nlohmann::json root_;
+  std::mt19937_64 random_;
+  int32_t edits_ = 0;
+};
+
+/// Calls `check(original, edited)` after each of several edits.
+template <class Check>
+void after_each_edit(Check check) {
+  for (const char* id : {"L08", "L18", "L40"}) {
+    for (uint64_t seed = 1; seed <= 3; ++seed) {
+      EditedLesson edited(id, seed);
+      const Lesson original = edited.lesson();
+      for (int32_t count = 1; count <= 6; ++count) {
+        INFO(id << ", seed " << seed << ", edit " << count);
+        edited.edit();
+        check(original, edited.lesson());
+      }
+    }
+  }
+}
+
+/// The step must be the same if the lesson still has it. Otherwise it must be close to where the step was.
+void check_same_or_near(const Lesson& original, size_t before, const Lesson& edited, size_t now) {
+  const std::vector<StepPlace> old_steps = script_steps(original);
+  const std::vector<StepPlace> steps = script_steps(edited);
+  REQUIRE(now < steps.size());
+  const std::optional<size_t> same = find_step(edited, steps, step_at(original, old_steps[before]).id);
+  constexpr size_t kEditsMax = 6;
+  CHECK((same ? now == *same : std::max(now, before) - std::min(now, before) <= kEditsMax));
+}
+
+/// As the window saves it at this step, with every question so far answered.
+LessonProgress studied_to(const Lesson& lesson, size_t step, bool answers_right) {
+  LessonProgress progress = {.route_steps = static_cast<int32_t>(step + 1),
+                             .place = {1, true, "", static_cast<int32_t>(step)}};
+  for (const int32_t key : route_questions(lesson)) {
+    if (key <= route_question_key(step)) progress.predictions[key] = answers_right;
+  }
+  if (step + 1 == step_count(lesson.route)) progress.finished = 20'000;
+  return progress;
+}
+
+LessonProgress through_file(const LessonProgress& lesson) {
+  Progress progress;
+  progress.lessons["L01"] = lesson;
+  return progress_from_json(progress_to_json(progress), "progress.json").value().lessons.at("L01");
+}
+
+assessment::ItemWork answered_correctly(const std::vector<assessment::ScoredQuestion>& questions) {
+  assessment::ItemWork work;
+  for (const auto& question : questions) record_answer(work, questions, question.number, question.right, true);
+  return work;
+}
+
+}  // namespace
+
+TEST_CASE("after an edit, released and new progress keep their mark and place") {
+  after_each_edit([](const Lesson& original, const Lesson& edited) {
+    const LessonKeys keys = keys_of_lesson(edited);
+    for (size_t step = 0; step < step_count(original.route); ++step) {
+      for (const bool right : {true, false}) {
+        const LessonProgress released = studied_to(original, step, right);
+        const Completion done = right ? Completion::kPassed : Completion::kViewed;
+        for (const LessonProgress& saved :
+             {released, through_file(for_saving(released, {}, keys_of_lesson(original)))}) {
+          const LessonProgress now = in_current_positions(saved, keys);
+          check_same_or_near(original, step, edited, static_cast<size_t>(now.place.step));
+          CHECK(mark_in(saved, keys).completion == (released.finished ? done : Completion::kStarted));
+          CHECK(correct_predictions(now, route_questions(edited)) == (right ? released.predictions.size() : 0));
+          CHECK((now.place.step == 0 || now.route_steps > now.place.step));
+        }
+      }
+    }
+  });
+}
+
+TEST_CASE("a passed lesson stays passed when it gets another question") {
+  const Lesson lesson = EditedLesson("L40", 1).lesson();
+  const LessonProgress released = studied_to(lesson, step_count(lesson.route) - 1, true);
+  const LessonProgress saved = for_saving(released, {}, keys_of_lesson(lesson));
+  CHECK(saved.predictions == released.predictions);
+  CHECK(saved.route_steps == released.route_steps);
+  LessonKeys keys = keys_of_lesson(lesson);
+  keys.current.route.push_back({"new", "new"});
+  CHECK(mark_in(released, keys).completion == Completion::kPassed);
+  LessonProgress revisited = in_current_positions(released, keys);
+  revisited.predictions[route_question_key(keys.current.route.size() - 1)] = false;
+  CHECK(mark_in(for_saving(revisited, released, keys), keys).completion == Completion::kPassed);
+  keys.released = nullptr;
+  CHECK(mark_in(saved, keys).completion == Completion::kPassed);
+}
+
+TEST_CASE("after an edit, links and saved screens open the same step or a near one") {
+  after_each_edit([](const Lesson& original, const Lesson& edited) {
+    const std::vector<StepPlace> steps = script_steps(original);
+    for (size_t step = 0; step < steps.size(); ++step) {
+      for (const std::string& link : {"route=" + std::to_string(step + 1), step_link_fields(original, {{steps[step]}})})
+        check_same_or_near(original, step, edited, mark_of(edited, open_step_link(edited, link).moment.place).number);
+      check_same_or_near(original, step, edited,
+                         mark_of(edited, place_of(edited, mark_of(original, steps[step]))).number);
+    }
+    CHECK(open_step_link(edited, "route=" + std::to_string(steps.size() + 1)).comparison);
+    CHECK(open_step_link(edited, step_link_fields(original, {.comparison = true})).comparison);
+  });
+}
+
+TEST_CASE("after an edit, a hand-in gets the same score") {
+  after_each_edit([](const Lesson& original, const Lesson& edited) {
+    const assessment::ItemWork work = answered_correctly(assessment::lesson_questions(original));
+    const std::vector<assessment::ScoredQuestion> questions = assessment::lesson_questions(edited);
+    assessment::MatchedAnswers matched = match_answers(work, questions);
+    REQUIRE(matched.answers.size() == work.answers.size());
+    for (const auto& question : questions) CHECK(matched.answers[question.number] == question.right);
+    CHECK((matched.changed.empty() && !matched.unknown));
+  });
+}
+
+TEST_CASE("a changed question is named, and answering it again overwrites nothing") {
+  std::vector<assessment::ScoredQuestion> questions = {{2, {"甲", "First?"}, int64_t{1}, {}, {}, {}, 1, "first"},
+                                                       {5, {"乙", "Second?"}, int64_t{2}, {}, {}, {}, 2, "second"}};
+  assessment::ItemWork work = answered_correctly(questions);
+  const assessment::ItemWork before = work;
+  questions[1].right = int64_t{1};
+  assessment::MatchedAnswers matched = match_answers(work, questions);
+  CHECK(matched.changed == std::vector<i18n::Text>{{"乙", "Second?"}});
+  CHECK(matched.outdated == std::set<size_t>{5});
+  CHECK(matched.answers.size() == 1);
+
+  record_answer(work, questions, 5, int64_t{1}, true);
+  record_answer(work, questions, 2, int64_t{3}, true);
+  matched = match_answers(work, questions);
+  CHECK(matched.answers == std::map<size_t, CheckpointAnswer>{{2, int64_t{1}}, {5, int64_t{1}}});
+  CHECK(matched.outdated.empty());
+  CHECK(work.answers == before.answers);
+  CHECK(std::equal(before.named.begin(), before.named.end(), work.named.begin()));
+
+  work.named.clear();  // as version 0.2.0 saved it
+  CHECK(match_answers(work, questions).unknown);
+}
+
+TEST_CASE("a checkpoint attempt keeps its questions when templates are added") {
+  const std::string chapter = "03-fair-lock";
+  std::vector<QuestionTemplate> templates = load_templates(chapter).value();
+  for (uint64_t seed = 1; seed <= 3; ++seed) {
+    const Checkpoint begun = make_checkpoint(chapter, seed).value();
+    CheckpointAttempt attempt = start_attempt({}, begun).checkpoints.at(chapter).latest;
+    QuestionTemplate added = templates.back();
+    added.id += "-copy";
+    templates.insert(templates.begin(), added);
+    CHECK(make_checkpoint(chapter, seed, templates, attempt.topics).value() == begun);
+    attempt.topics.clear();
+    const ReleasedCourse released;
+    CHECK(checkpoint_of_attempt(chapter, attempt).value() == make_checkpoint(chapter, seed).value());
+  }
+}
+
+}  // namespace lockstep::course
