@@ -1,5 +1,8 @@
 // Editing a lesson or a chapter's templates loses nothing that was saved before.
 #include <algorithm>
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
 #include <nlohmann/json.hpp>
 #include <random>
 #include <string>
@@ -9,6 +12,7 @@
 #include "course/assessment/mastery.h"
 #include "course/assessment/question_template.h"
 #include "course/catalog/ids.h"
+#include "course/lecture/lecture.h"
 #include "course/lesson/reading.h"
 #include "course/saved_links.h"
 #include "course/study/lesson_marks.h"
@@ -29,6 +33,8 @@ class EditedLesson {
     REQUIRE(read.ok());
     return read.value();
   }
+
+  const nlohmann::json& json() const { return root_; }
 
   void edit() {
     nlohmann::json& ids = root_["segments"][below(root_["segments"].size())]["steps"];
@@ -87,7 +93,7 @@ class EditedLesson {
 
 /// Calls `check(original, edited)` after each of several edits.
 template <class Check>
-void after_each_edit(Check check) {
+void with_each_edit(Check check) {
   for (const char* id : {"L08", "L18", "L40"}) {
     for (uint64_t seed = 1; seed <= 3; ++seed) {
       EditedLesson edited(id, seed);
@@ -95,10 +101,15 @@ void after_each_edit(Check check) {
       for (int32_t count = 1; count <= 6; ++count) {
         INFO(id << ", seed " << seed << ", edit " << count);
         edited.edit();
-        check(original, edited.lesson());
+        check(original, edited);
       }
     }
   }
+}
+
+template <class Check>
+void after_each_edit(Check check) {
+  with_each_edit([&](const Lesson& original, const EditedLesson& edited) { check(original, edited.lesson()); });
 }
 
 /// The step must be the same if the lesson still has it. Otherwise it must be close to where the step was.
@@ -154,6 +165,54 @@ TEST_CASE("after an edit, released and new progress keep their mark and place") 
       }
     }
   });
+}
+
+TEST_CASE("after an edit, the progress files of every release keep their marks") {
+  std::vector<Progress> files;
+  for (const char* name : {"saved/progress.json", "saved-6832928/progress.json", "saved-aa98f138/progress-learner.json",
+                           "saved-aa98f138/progress-complete.json"}) {
+    const std::string path = scenario::data_folder() + "/tests/compat/" + name;
+    files.push_back(progress_from_json(nlohmann::json::parse(scenario::read_file(path).value()), path).value());
+  }
+  size_t passed = 0;
+  after_each_edit([&](const Lesson& original, const Lesson& edited) {
+    const LessonKeys frozen = keys_of_lesson(released_lesson(original));
+    const auto place_with = [](const LessonProgress& saved, const Lesson& lesson) {
+      return static_cast<size_t>(in_current_positions(saved, keys_of_lesson(lesson)).place.step);
+    };
+    for (const Progress& file : files) {
+      if (!file.lessons.contains(original.id)) continue;
+      const LessonProgress& saved = file.lessons.at(original.id);
+      const Completion mark = mark_in(saved, keys_of_lesson(edited)).completion;
+      CHECK(mark == mark_in(saved, frozen).completion);
+      passed += mark == Completion::kPassed ? 1 : 0;
+      CHECK(place_with(saved, edited) < script_steps(edited).size());
+      if (saved.place.on_route)  // Version 0.1.0 saved no place in the script.
+        check_same_or_near(original, place_with(saved, original), edited, place_with(saved, edited));
+    }
+  });
+  CHECK(passed > 0);
+}
+
+TEST_CASE("after an edit, a lecture plan has its notes at the same step or a near one") {
+  std::string folder = (std::filesystem::temp_directory_path() / "lockstep_plan_XXXXXX").string();
+  REQUIRE(mkdtemp(folder.data()) != nullptr);
+  with_each_edit([&](const Lesson& original, const EditedLesson& edited) {
+    const nlohmann::json text = {{"en", "Notes"}};
+    nlohmann::json part = {{"lesson", "lesson.json"}, {"minutes", 60}, {"notes", text}};
+    for (const StepPlace& step : script_steps(original))
+      part["steps"].push_back({{"step", step_at(original, step).id}, {"notes", text}});
+    std::ofstream(folder + "/lesson.json", std::ios::binary) << edited.json();
+    std::ofstream(folder + "/plan.json", std::ios::binary) << nlohmann::json(
+        {{"lockstep_lecture", 2}, {"title", text}, {"minutes", 60}, {"parts", nlohmann::json::array({part})}});
+    const auto plan = lecture::load_plan(folder + "/plan.json");
+    REQUIRE(plan.ok());
+    const lecture::Part& loaded = plan.value().parts.at(0);
+    REQUIRE(loaded.steps.size() == part["steps"].size());
+    for (size_t step = 0; step < loaded.steps.size(); ++step)
+      check_same_or_near(original, step, *loaded.lesson, loaded.steps[step].step - 1);
+  });
+  std::filesystem::remove_all(folder);
 }
 
 TEST_CASE("a passed lesson stays passed when it gets another question") {

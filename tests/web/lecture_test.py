@@ -19,14 +19,15 @@ from program import Program  # noqa: E402
 
 PLAN = read_json(ROOT / "lessons/lectures/lecture-45.json")
 NEXT = {"key": "right"}
-# For each planned vote: the presses of Next that reach the question, those that reveal its answer, and that answer.
+# For each planned vote: the step's number, the presses of Next that reach the question, those that reveal its answer,
+# and that answer.
 VOTES = {
-    ("L03", 4): (6, 3, "Only the next waiter will watch it"),
-    ("L03", 6): (3, 3, "It lists the children again"),
-    ("L08", 4): (15, 3, "28: one fewer with each release"),
-    ("L04", 8): (23, 3, "It will be alive, since it has not timed out"),
-    ("L18", 3): (9, 5, "Both A and B will think they hold it"),
-    ("L18", 10): (10, 3, "A sends it, and the database accepts it"),
+    ("L03", "set-watch"): (4, 6, 3, "Only the next waiter will watch it"),
+    ("L03", "a-releases"): (6, 3, 3, "It lists the children again"),
+    ("L08", "herd-effect"): (4, 15, 3, "28: one fewer with each release"),
+    ("L04", "b-crashes"): (8, 23, 3, "It will be alive, since it has not timed out"),
+    ("L18", "a-paused"): (3, 9, 5, "Both A and B will think they hold it"),
+    ("L18", "client-checks"): (10, 10, 3, "A sends it, and the database accepts it"),
 }
 CHECKPOINT = "checkpoint:00-quick-path"
 RIGHT = {"L19": ["Only B will", "It will be 85"], "L22": ["The database will accept it", "The stock will be 90"]}
@@ -48,8 +49,8 @@ def lecture_script():
     """Pauses while each round is open, and after each answer. Next opens only the planned rounds."""
     steps = [{"present": ["lecture-45"]}, *PAUSE]
     for lesson, step, rounds in planned_votes():
-        to_question, to_answer, _ = VOTES[lesson, step]
-        steps += [NEXT] * to_question + [{"expect_on_screen": f"Lesson step {step} of"}]
+        number, to_question, to_answer, _ = VOTES[lesson, step]
+        steps += [NEXT] * to_question + [{"expect_on_screen": f"Lesson step {number} of"}]
         for _ in range(rounds):
             steps += [NEXT, *PAUSE, {"frames": 1}, {"expect_on_screen": "2 of 2 have voted"},
                       NEXT, {"expect_on_screen": "vote/bar/1"}]
@@ -96,7 +97,7 @@ class Lecture(unittest.TestCase):
                 room.next_pause()
                 ballot = ben.ballot()
                 self.assertNotIn("answer", ballot)
-                right = ballot["options"].index(VOTES[lesson, step][2])
+                right = ballot["options"].index(VOTES[lesson, step][3])
                 wrong = (right + 1) % len(ballot["options"])
                 self.vote(ballot, right if number == rounds else wrong)
                 self.assertIsNone(ben.vote(wrong))
