@@ -43,9 +43,9 @@ class ReleaseCase(unittest.TestCase):
         wait_for("the window to save its settings", lambda: read_json(settings) != saved)
         restored = read_json(settings)
         self.assertLessEqual(set(saved.pop("recent", [])), set(restored["recent"]))
-        part = saved.pop("part", 0)
+        part = saved.pop("part", 0) if saved["file"].startswith("lessons/") else 0
         self.assert_kept({**saved, "file": str(self.program.home / saved["file"])}, restored)
-        if part:  # The step is now saved by id, with the screen. This one stands where the saved step of L19 did.
+        if part:  # A built-in step is saved by id, with the screen. This one stands where L19's saved step did.
             screen = self.program.home / ".local/share/lockstep/resume.json"
             wait_for("the window to save its screen", screen.exists)
             self.assertEqual("write-in-flight", read_json(screen)["screen"]["place"]["step"]["id"])
