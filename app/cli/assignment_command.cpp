@@ -43,6 +43,8 @@ int assignment_command(const AssignmentCommand& command) {
   // The gradebook needs the assignment that the students received.
   if (holds_other_assignment(command.out, assignment.value()))
     return complain({bad_argument("--out " + command.out, i18n::diagnostic("cli.assignment.exists"))});
+  for (const std::string& fault : own_lesson_faults(assignment.value()))
+    print_notice(i18n::diagnostic("check.warning", fault));
   const auto problems = put_out(command.out, [&](std::ostream& out) { out << assignment.value().source; });
   return problems.empty() ? kExitDone : complain(problems);
 }

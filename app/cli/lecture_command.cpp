@@ -7,6 +7,7 @@
 #include "cli/command_line.h"
 #include "cli/commands.h"
 #include "course/assessment/teaching_file.h"
+#include "course/authoring/check.h"
 #include "course/lecture/speaker_notes.h"
 #include "i18n/messages.h"
 #include "platform/data_folder.h"
@@ -75,14 +76,29 @@ void check_plan_file(const std::string& file, i18n::Language language, TeachingF
 
 void check_assignment_file(const std::string& file, i18n::Language language, TeachingFileReport& report) {
   const auto assignment = assessment::load_assignment(file);
-  if (assignment) {
-    report.text += i18n::tr(language, "cli.check.assignment_opens", base::printable(file)) + "\n";
-  } else {
+  if (!assignment) {
     report.unreadable.insert(report.unreadable.end(), assignment.problems().begin(), assignment.problems().end());
+    return;
   }
+  const std::vector<std::string> faults = own_lesson_faults(assignment.value());
+  for (const std::string& fault : faults) report.text += base::printable(file) + ": " + fault + "\n";
+  if (faults.empty()) report.text += i18n::tr(language, "cli.check.assignment_opens", base::printable(file)) + "\n";
+  report.passed = report.passed && faults.empty();
 }
 
 }  // namespace
+
+std::vector<std::string> own_lesson_faults(const assessment::Assignment& assignment) {
+  std::vector<std::string> faults;
+  for (const assessment::AssignmentItem& item : assignment.items) {
+    if (item.lesson == nullptr || !item.file.empty()) continue;
+    for (scenario::Problem& problem : course::check_lesson(*item.lesson).problems) {
+      problem.file = item.id;
+      faults.push_back(describe(problem));
+    }
+  }
+  return faults;
+}
 
 scenario::Result<assessment::Assignment> load_named_assignment(const std::string& word) {
   const std::string file = lecture::find_plan(word);

@@ -22,4 +22,7 @@ struct TeachingFileReport {
 TeachingFileReport check_teaching_files(std::vector<std::string> given, std::vector<std::string>& files,
                                         i18n::Language language);
 
+/// What `check` finds in the teacher's own lessons.
+std::vector<std::string> own_lesson_faults(const assessment::Assignment& assignment);
+
 }  // namespace lockstep

@@ -37,6 +37,17 @@ class Assignments(TeachingCase):
         self.assertIn("the assignment is valid", self.program.output("check week.json"))
         self.assertIn("this is an assignment", self.complaint("play week.json"))
 
+    def test_a_fault_in_an_own_lesson_is_reported(self):
+        lesson = {**read_json(self.home / "lessons/L40-cache-rebuild.json"), "id": "M01"}
+        lesson["steps"][1]["until"] = [{"at": "/facts/grants", "is": 99}]
+        self.write("mine.json", lesson)
+        made = self.program.run("assignment mine.json --title Week --out week.json")
+        self.assertEqual(made.returncode, 0)
+        self.assertIn("never reached", made.stderr)
+        checked = self.program.run("check week.json")
+        self.assertEqual(checked.returncode, 1)
+        self.assertIn("M01#/steps/1", checked.stdout)
+
     def test_another_assignment_is_not_overwritten(self):
         for _ in range(2):
             self.program.output("assignment C01 --title First --out week.json")
@@ -244,6 +255,19 @@ class EditedLessons(TeachingCase):
 
         question = next(step["predict"] for step in lesson["steps"] if "predict" in step)
         question["options"].reverse()
+        self.write("week.json", assignment)
+        self.assertEqual(row(), before)
+
+        last = next(step for step in lesson["steps"] if step["id"] == lesson["segments"][-1]["steps"][0])
+        last["predict"] = {**question, "ask": {"zh": "新题目", "en": "A new question?"},
+                           "answer": {"at": "/facts/grants_out_of_order"},
+                           "options": [{"zh": "零", "en": "None", "value": 0}, {"zh": "一", "en": "One", "value": 1}]}
+        self.write("week.json", assignment)
+        self.assertEqual({**row(), "note": ""}, before)
+        self.assertIn("A new question?", row()["note"])
+        del last["predict"]
+
+        question["options"].append({"zh": "别的", "en": "Something else", "value": 999})
         self.write("week.json", assignment)
         self.assertEqual(row()["max_points"], "0")
         self.assertIn(question["ask"]["en"], row()["note"])

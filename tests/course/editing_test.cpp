@@ -61,7 +61,9 @@ class EditedLesson {
       });
     } else if (kind == 2 && asks) {  // reword
       (*step)["predict"]["ask"]["en"] = "Reworded " + std::to_string(++edits_) + "?";
-      (*step)["predict"]["options"][0]["en"] = "Another option";
+      nlohmann::json& options = (*step)["predict"]["options"];
+      options[0]["en"] = "Another option";
+      std::rotate(options.begin(), options.begin() + 1, options.end());
     } else {  // insert
       nlohmann::json added = *step;
       added.erase("predict");
@@ -252,7 +254,7 @@ TEST_CASE("after an edit, a hand-in gets the same score") {
     assessment::MatchedAnswers matched = match_answers(work, questions);
     REQUIRE(matched.answers.size() == work.answers.size());
     for (const auto& question : questions) CHECK(matched.answers[question.number] == question.right);
-    CHECK((matched.changed.empty() && !matched.unknown));
+    CHECK((matched.changed.empty() && matched.added.empty() && !matched.unknown));
   });
 }
 
@@ -271,7 +273,7 @@ TEST_CASE("a changed question is named, and answering it again overwrites nothin
   record_answer(work, questions, 2, int64_t{3}, true);
   matched = match_answers(work, questions);
   CHECK(matched.answers == std::map<size_t, CheckpointAnswer>{{2, int64_t{1}}, {5, int64_t{1}}});
-  CHECK(matched.outdated.empty());
+  CHECK((matched.outdated.empty() && matched.changed.empty() && matched.added.empty()));
   CHECK(work.answers == before.answers);
   CHECK(std::equal(before.named.begin(), before.named.end(), work.named.begin()));
 

@@ -1,6 +1,7 @@
 #include "course/assessment/answer_matching.h"
 
 #include <algorithm>
+#include <numeric>
 #include <string>
 
 namespace lockstep::assessment {
@@ -11,26 +12,60 @@ std::string version_of(ScoredQuestion question) {
   return digest_of({question});
 }
 
+/// For each version that the question has with its options in some order, that order.
+using Versions = std::map<std::string, std::vector<size_t>>;
+
+Versions versions_of(const ScoredQuestion& question, bool may_be_reordered) {
+  constexpr size_t kOptionsMax = 6;  // A question with more is about the lines of a listing.
+  std::vector<size_t> order(question.options.size());
+  std::iota(order.begin(), order.end(), size_t{0});
+  Versions versions = {{version_of(question), order}};
+  if (!may_be_reordered || question.meaning.empty() || order.size() > kOptionsMax) return versions;
+  while (std::next_permutation(order.begin(), order.end()))
+    versions.emplace(version_of(with_options_reordered(question, order)), order);
+  return versions;
+}
+
+course::CheckpointAnswer renumbered(const course::CheckpointAnswer& answer, const std::vector<size_t>& order) {
+  const auto* number = std::get_if<int64_t>(&answer);
+  if (number == nullptr || *number < 1 || *number > static_cast<int64_t>(order.size())) return answer;
+  return static_cast<int64_t>(order[static_cast<size_t>(*number - 1)] + 1);
+}
+
 /// Moves the answers that fit an open question from `pending` to `matched`.
-void take_matching(std::vector<NamedAnswer>& pending, const std::vector<ScoredQuestion>& questions, bool needs_same_id,
+void take_matching(std::vector<NamedAnswer>& pending, const std::vector<ScoredQuestion>& questions,
+                   const std::vector<Versions>& versions, bool needs_same_id,
                    std::map<size_t, course::CheckpointAnswer>& matched) {
-  for (const ScoredQuestion& question : questions) {
-    const std::string version = version_of(question);
+  for (size_t i = 0; i < questions.size(); ++i) {
     const auto found = std::find_if(pending.begin(), pending.end(), [&](const NamedAnswer& one) {
-      return one.version == version && (one.id == question.id || !needs_same_id);
+      return versions[i].contains(one.version) && (one.id == questions[i].id || !needs_same_id);
     });
-    if (found != pending.end() && matched.emplace(question.number, found->answer).second) pending.erase(found);
+    if (found == pending.end()) continue;
+    const course::CheckpointAnswer answer = renumbered(found->answer, versions[i].at(found->version));
+    if (matched.emplace(questions[i].number, answer).second) pending.erase(found);
   }
+}
+
+bool is_answered_again(const ItemWork& work, const NamedAnswer& old, const std::vector<NamedAnswer>& pending) {
+  return std::any_of(std::find(work.named.begin(), work.named.end(), old), work.named.end(), [&](const auto& later) {
+    return later.id == old.id && std::find(pending.begin(), pending.end(), later) == pending.end();
+  });
 }
 
 }  // namespace
 
 MatchedAnswers match_answers(const ItemWork& work, const std::vector<ScoredQuestion>& questions) {
   MatchedAnswers result;
+  std::vector<Versions> versions;
+  versions.reserve(questions.size());
+  for (const ScoredQuestion& question : questions)
+    versions.push_back(versions_of(question, !work.named.empty() && work.questions != digest_of(questions)));
   std::vector<NamedAnswer> pending = work.named;
-  take_matching(pending, questions, true, result.answers);
-  take_matching(pending, questions, false, result.answers);  // In format 1, a question's id follows its position.
+  take_matching(pending, questions, versions, true, result.answers);
+  // In format 1, a question's id follows its position.
+  take_matching(pending, questions, versions, false, result.answers);
   for (const NamedAnswer& named : pending) {
+    if (is_answered_again(work, named, pending)) continue;
     result.changed.push_back(named.ask);
     const auto same_ask = [&](const ScoredQuestion& question) { return question.ask == named.ask; };
     const auto by_ask =
@@ -40,6 +75,12 @@ MatchedAnswers match_answers(const ItemWork& work, const std::vector<ScoredQuest
       result.outdated.insert(questions[index].number);
       break;
     }
+  }
+  for (size_t i = 0; i < questions.size() && !work.offered.empty(); ++i) {
+    const auto was_offered = [&](const auto& version) { return work.offered.contains(version.first); };
+    const size_t number = questions[i].number;
+    if (std::none_of(versions[i].begin(), versions[i].end(), was_offered) && !result.outdated.contains(number))
+      result.added.insert(number);
   }
   if (work.questions == digest_of(questions)) {
     result.answers.insert(work.answers.begin(), work.answers.end());
@@ -60,6 +101,7 @@ void record_answer(ItemWork& work, const std::vector<ScoredQuestion>& questions,
   // A hand-in that version 0.2.0 began has no ids yet.
   const bool names_all = is_numbered && work.named.empty();
   for (const ScoredQuestion& question : questions) {
+    work.offered.insert(version_of(question));
     const bool is_new = question.number == number;
     if (is_new || (names_all && work.answers.contains(question.number)))
       work.named.push_back(

@@ -13,10 +13,11 @@ namespace lockstep::assessment {
 
 struct MatchedAnswers {
   std::map<size_t, course::CheckpointAnswer> answers = {};  ///< by ScoredQuestion::number
-  /// Questions that were answered and have changed or gone since, as the student saw them.
+  /// Questions that were answered, have changed or gone since, and were not answered again, as the student saw them.
   std::vector<i18n::Text> changed = {};
   std::set<size_t> outdated = {};  ///< the numbers of questions of which only an earlier version was answered
   bool unknown = false;            ///< some answers are to other questions, and the hand-in does not say which
+  std::set<size_t> added = {};     ///< the numbers of other questions that the student's copy did not have
 };
 
 MatchedAnswers match_answers(const ItemWork& work, const std::vector<ScoredQuestion>& questions);

@@ -31,9 +31,12 @@ class HandInScorer {
       const ItemWork& work = hand_in.work_on(item.id);
       const bool is_challenge = item.kind == ItemKind::kChallenge;
       changed_.clear();
+      added_.clear();
       row.scores.push_back(score_item(index, work, row.seed, problems));
       for (const i18n::Text& ask : changed_)
         note("gradebook.note.changed_question", item.id, base::printable(ask.in(i18n::diagnostic_language())));
+      for (const i18n::Text& ask : added_)
+        note("gradebook.note.added_question", item.id, base::printable(ask.in(i18n::diagnostic_language())));
       row.hints += work.hints;
       if (!row.scores.back().points)
         note(is_challenge ? "gradebook.note.bad_moves" : "gradebook.note.other_questions", item.id);
@@ -72,11 +75,12 @@ class HandInScorer {
 
   ItemScore score_answers(size_t index, const std::vector<ScoredQuestion>& questions, const ItemWork& work) {
     const MatchedAnswers matched = match_answers(work, questions);
-    const auto max_points = static_cast<int32_t>(questions.size() - matched.outdated.size());
+    const auto max_points = static_cast<int32_t>(questions.size() - matched.outdated.size() - matched.added.size());
     if (matched.unknown) return {std::nullopt, max_points};
     changed_ = matched.changed;
     int32_t points = 0;
     for (const ScoredQuestion& question : questions) {
+      if (matched.added.contains(question.number)) added_.push_back(question.ask);
       const auto found = matched.answers.find(question.number);
       if (found == matched.answers.end()) continue;
       const bool right = found->second == question.right;
@@ -121,6 +125,7 @@ class HandInScorer {
   const Assignment& assignment_;
   std::filesystem::path folder_;
   std::vector<i18n::Text> changed_;                                   // in the item that was scored last
+  std::vector<i18n::Text> added_;                                     // likewise
   std::map<size_t, course::Attempt> attempts_;                        // by item
   std::map<std::tuple<size_t, size_t, std::string>, Tally> tallies_;  // by item, step and topic
 };

@@ -27,6 +27,7 @@ ItemWork item_work_from_json(const nlohmann::json& value) {
         {named.at("id"), named.at("version"), text_in_any_language(named.at("ask")),
          course::checkpoint_answer_from_json(named.at("answer")).value_or(course::CheckpointAnswer{})});
   }
+  work.offered = value.value("offered", std::set<std::string>());
   if (value.contains("result"))
     work.result = value.at("result") == "reached" ? ChallengeResult::kReached : ChallengeResult::kImpossible;
   return work;
@@ -43,6 +44,7 @@ nlohmann::json item_work_to_json(const ItemWork& work) {
                                       {"ask", {{"zh", named.ask.zh}, {"en", named.ask.en}}},
                                       {"answer", course::checkpoint_answer_to_json(named.answer)}});
   }
+  if (!work.offered.empty()) value["offered"] = work.offered;
   if (!work.moves.empty()) value["moves"] = work.moves;
   if (work.result != ChallengeResult::kUnfinished)
     value["result"] = work.result == ChallengeResult::kReached ? "reached" : "impossible";
@@ -117,6 +119,7 @@ HandIn combined(HandIn earlier, const HandIn& later) {
     for (const NamedAnswer& named : added.named) {
       if (answer_to_same_question(work, named) == nullptr) work.named.push_back(named);
     }
+    work.offered.insert(added.offered.begin(), added.offered.end());
     work.hints = std::max(work.hints, added.hints);
     if (work.result != ChallengeResult::kUnfinished) continue;
     work.moves = added.moves;

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -35,6 +36,7 @@ struct ItemWork {
   ChallengeResult result = ChallengeResult::kUnfinished;
   int32_t hints = 0;
   std::vector<NamedAnswer> named = {};  ///< see answer_matching.h
+  std::set<std::string> offered = {};   ///< the versions of all questions that the item had, answered or not
 
   bool operator==(const ItemWork&) const = default;
 };

@@ -11,6 +11,26 @@
 #include "trace/conditions.h"
 
 namespace lockstep::assessment {
+namespace {
+
+uint64_t digest_of_meaning(const std::vector<uint64_t>& meaning) {
+  uint64_t digest = meaning.front();
+  for (size_t i = 1; i < meaning.size(); ++i) digest = hash_combine(digest, meaning[i]);
+  return digest;
+}
+
+}  // namespace
+
+ScoredQuestion with_options_reordered(const ScoredQuestion& question, const std::vector<size_t>& order) {
+  ScoredQuestion other = question;
+  for (size_t i = 0; i < order.size(); ++i) {
+    other.options[i] = question.options[order[i]];
+    other.meaning[i + 1] = question.meaning[order[i] + 1];
+    if (question.option(question.right) == &question.options[order[i]]) other.right = static_cast<int64_t>(i + 1);
+  }
+  other.digest = digest_of_meaning(other.meaning);
+  return other;
+}
 
 const i18n::Text* ScoredQuestion::option(const course::CheckpointAnswer& answer) const {
   const auto* place = std::get_if<int64_t>(&answer);
@@ -31,11 +51,12 @@ std::vector<ScoredQuestion> lesson_questions(const course::Lesson& lesson) {
     ScoredQuestion question = {question_number(lesson, step.place), prediction.ask,
                                static_cast<int64_t>(*step.right + 1)};
     question.id = prediction.id;
-    question.digest = hash_of(prediction.at);
+    question.meaning = {hash_of(prediction.at)};
     for (const course::Option& option : prediction.options) {
       question.options.push_back(option.text);
-      question.digest = hash_combine(question.digest, hash_of(trace::to_text(option.value)));
+      question.meaning.push_back(hash_of(trace::to_text(option.value)));
     }
+    question.digest = digest_of_meaning(question.meaning);
     questions.push_back(std::move(question));
   }
   return questions;

@@ -20,10 +20,14 @@ struct ScoredQuestion {
   std::string taught_in = {};            ///< of a checkpoint question: a lesson id
   uint64_t digest = 0;                   ///< changes with the meaning of the question, not with its wording
   std::string id = {};                   ///< of the question or its template
+  std::vector<uint64_t> meaning = {};  ///< of a lesson's question: the hashes of its pointer and of its options' values
 
   /// nullptr unless the answer is the number of one of `options`.
   const i18n::Text* option(const course::CheckpointAnswer& answer) const;
 };
+
+/// The same question with its options in another order: `order[i]` is the index of the option that comes i-th.
+ScoredQuestion with_options_reordered(const ScoredQuestion& question, const std::vector<size_t>& order);
 
 /// The ScoredQuestion::number of a question at this step of the script.
 size_t question_number(const course::Lesson& lesson, const course::StepPlace& place);

@@ -177,6 +177,7 @@ class HomeworkPage final : public TabContent {
     const assessment::MatchedAnswers matched = assessment::match_answers(work, questions);
     const std::string label = label_of(frame, item, !item.file.empty());
     const Style warning = {.ink = {.role = scene::Role::kWarn}};
+    if (matched.unknown || !matched.changed.empty()) gap(frame.ui, 0.6F);
     if (matched.unknown) paragraph(frame.ui, frame.say("homework.questions_changed", {label}), warning);
     for (const i18n::Text& ask : matched.changed)
       paragraph(frame.ui, frame.say("homework.question_changed", {label, base::printable(ask.in(frame.ui.language))}),
