@@ -36,6 +36,18 @@ WALK = """(async () => {
   }
   return views;
 })()"""
+# After a load, the browser may still scroll to the fragment or to the old position. This waits until it has stopped.
+KEEP_IN_VIEW = """((target) => {
+  window.isInView = false;
+  const check = (position, calmFrames) => {
+    const frames = document.readyState === "complete" && scrollY === position ? calmFrames + 1 : 0;
+    target.scrollIntoView({block: "nearest"});
+    const next = scrollY;
+    window.isInView = frames >= 3;
+    if (!window.isInView) requestAnimationFrame(() => check(next, frames));
+  };
+  check(null, 0);
+})(document.querySelector(arguments[0]))"""
 
 
 class BrowserTest(BookTest):
@@ -69,7 +81,8 @@ class BrowserTest(BookTest):
         self.expect(f"section:nth-of-type({number}).current")
 
     def tap(self, selector):
-        self.of(selector, "scrollIntoView({block: 'nearest'})")
+        self.browser.evaluate(KEEP_IN_VIEW, selector)
+        self.browser.wait("window.isInView")
         box = self.of(selector, "getClientRects()[0].toJSON()")
         self.browser.touch([{"x": box["x"] + box["width"] / 2, "y": box["y"] + box["height"] / 2}])
 
