@@ -50,6 +50,7 @@ nlohmann::json save_session(const Workspace& workspace, const course::Session& s
   const int64_t event = document.tape().position();
   if (session.narrates() && !workspace.view.playback.playing && session.beat_at(session.beat()) != event)
     place["event"] = event;
+  place["known_events"] = document.trace().size();  // After Back, the timeline still shows what was seen.
   return place;
 }
 
@@ -79,6 +80,9 @@ void restore_session(Workspace& workspace, const nlohmann::json& place) {
     if (const auto verdict = marked_step(document, course::mark_from_json(place.at("verdict"))))
       workspace.run(cmd::SkipToVerdict{*verdict});
   }
+  const auto known_events = place.value("known_events", int64_t{0});
+  while (document.trace().size() < known_events && document.tape().grow()) continue;
+  document.refresh();
   if (place.contains("event")) workspace.run(cmd::SkipToEvent{place.at("event").get<int64_t>()});
   if (place.contains("comparison") && route_goes_on(document) && next_segment(document) == nullptr)
     workspace.run(cmd::AdvanceRoute{});
