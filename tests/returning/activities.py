@@ -150,17 +150,18 @@ def make_move(user, activity, rng):
     return move
 
 
-def without_clock(text):
-    return re.sub(r"\d+:\d\d", "m:ss", text)
+def comparable(text):
+    """Without a clock, and without the name after a client's line number, which is drawn only where it fits."""
+    return re.sub(r"\b(line \d+) [a-z-]+$", r"\1", re.sub(r"\d+:\d\d", "m:ss", text))
 
 
 def place_of(screen, activity, same_day, notice):
     """On the same day, the whole screen. What is due and up next depends on the date."""
-    items = {name: (without_clock(item["text"]), item["enabled"]) for name, item in screen.items.items()
+    items = {name: (comparable(item["text"]), item["enabled"]) for name, item in screen.items.items()
              if (same_day or name.startswith(activity.items)) and not name.startswith("notice")}
     if not same_day:
         items = {name: item for name, item in items.items() if "Up next" not in item[0]}
-    texts = [without_clock(text) for text in screen.texts if same_day and text not in notice]
+    texts = [comparable(text) for text in screen.texts if same_day and text not in notice]
     return [screen.title, *(f"{name}: {item}" for name, item in items.items()), *texts]
 
 

@@ -103,6 +103,8 @@ class RandomStops(LectureCase):
             for key in [NEXT, *self.random.choices([NEXT, BACK, "o", "2"], [8, 1, 1, 1], k=length)]:
                 teacher.turn(key)
                 self.vote(voters, cast)
+            if teacher.look().shows("comparison/left"):  # It has no clock to compare.
+                teacher.turn(BACK)
             slide, views = teacher.slide()[0], [view_of(voter) for voter in voters]
             end()
             if not minutes:
