@@ -23,8 +23,7 @@ def read_layers():
 
 SEES = read_layers()
 
-CORE = {"recipes", "i18n", "base", "scenario", "trace", "sim", "explore", "compare", "play", "course", "scene",
-        "storyboard"}
+CORE = {"recipes", "i18n", "base", "scenario", "trace", "sim", "explore", "compare", "play", "course", "scene"}
 PORTABLE = CORE | {"export", "gui"}  # what will run in a browser and on Windows too
 
 # Headers that one folder alone may see.
