@@ -281,6 +281,21 @@ TEST_CASE("a changed question is named, and answering it again overwrites nothin
   CHECK(match_answers(work, questions).unknown);
 }
 
+TEST_CASE("an answer counts after its options were reordered and then put back") {
+  const auto questions = assessment::lesson_questions(load_lesson(built_in_file("L18")).value());
+  auto reordered = questions;
+  reordered.at(1) = with_options_reordered(questions.at(1), {1, 2, 0});
+  assessment::ItemWork work;
+  record_answer(work, questions, questions[0].number, questions[0].right, true);
+  record_answer(work, reordered, reordered[1].number, reordered[1].right, true);
+  assessment::MatchedAnswers matched = match_answers(work, questions);
+  CHECK(matched.answers[questions[1].number] == questions[1].right);
+  CHECK(matched.changed.empty());
+
+  work.offered = {"another question"};  // An answered question always counts, so no score exceeds its maximum.
+  CHECK(match_answers(work, questions).added.empty());
+}
+
 TEST_CASE("a checkpoint attempt keeps its questions when templates are added") {
   const std::string chapter = "03-fair-lock";
   std::vector<QuestionTemplate> templates = load_templates(chapter).value();

@@ -26,6 +26,14 @@ Versions versions_of(const ScoredQuestion& question, bool may_be_reordered) {
   return versions;
 }
 
+/// True if the student has had a question that is not among these as it was then.
+bool knows_other_versions(const ItemWork& work, const std::vector<ScoredQuestion>& questions) {
+  std::set<std::string> others = work.offered;
+  for (const NamedAnswer& named : work.named) others.insert(named.version);
+  for (const ScoredQuestion& question : questions) others.erase(version_of(question));
+  return !others.empty();
+}
+
 course::CheckpointAnswer renumbered(const course::CheckpointAnswer& answer, const std::vector<size_t>& order) {
   const auto* number = std::get_if<int64_t>(&answer);
   if (number == nullptr || *number < 1 || *number > static_cast<int64_t>(order.size())) return answer;
@@ -58,8 +66,8 @@ MatchedAnswers match_answers(const ItemWork& work, const std::vector<ScoredQuest
   MatchedAnswers result;
   std::vector<Versions> versions;
   versions.reserve(questions.size());
-  for (const ScoredQuestion& question : questions)
-    versions.push_back(versions_of(question, !work.named.empty() && work.questions != digest_of(questions)));
+  const bool may_be_reordered = knows_other_versions(work, questions);
+  for (const ScoredQuestion& question : questions) versions.push_back(versions_of(question, may_be_reordered));
   std::vector<NamedAnswer> pending = work.named;
   take_matching(pending, questions, versions, true, result.answers);
   // In format 1, a question's id follows its position.
@@ -79,8 +87,8 @@ MatchedAnswers match_answers(const ItemWork& work, const std::vector<ScoredQuest
   for (size_t i = 0; i < questions.size() && !work.offered.empty(); ++i) {
     const auto was_offered = [&](const auto& version) { return work.offered.contains(version.first); };
     const size_t number = questions[i].number;
-    if (std::none_of(versions[i].begin(), versions[i].end(), was_offered) && !result.outdated.contains(number))
-      result.added.insert(number);
+    if (result.answers.contains(number) || result.outdated.contains(number)) continue;
+    if (std::none_of(versions[i].begin(), versions[i].end(), was_offered)) result.added.insert(number);
   }
   if (work.questions == digest_of(questions)) {
     result.answers.insert(work.answers.begin(), work.answers.end());
