@@ -86,6 +86,23 @@ class Journey(JourneyCase):
         (self.user.home / "script.json").write_text(json.dumps(script))
         self.user.output(f"drive script.json --progress {self.data}/progress.json")
 
+    def test_the_timeline_keeps_what_was_seen_before_back(self):
+        user = self.user
+        user.launch("open L17 --lang en")
+        if not user.settle().shows("timeline/axis"):
+            user.press("shift+t")
+        axes = [user.see("timeline/axis").items["timeline/axis"]["text"]]
+        for key in ("Enter", "PageUp"):
+            user.press(key)
+            user.settle()
+        axes.append(user.settle().items["timeline/axis"]["text"])
+        self.assertNotEqual(*axes)
+        user.close_window()
+        user.launch("open L17 --lang en")
+        if not user.settle().shows("timeline/axis"):
+            user.press("shift+t")
+        self.assertEqual(user.see("timeline/axis").items["timeline/axis"]["text"], axes[1])
+
     def test_homework_and_presenting_stay_apart_from_own_study(self):
         self.user.output("assignment L03 --title Week --out week.json")
         enter, home = {"key": "enter"}, {"key": "ctrl+h"}
