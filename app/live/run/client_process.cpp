@@ -11,8 +11,6 @@ namespace lockstep::live {
 namespace {
 
 constexpr TimeUs kStopPatience = 2 * kSecond;
-constexpr TimeUs kFirstReplyPatience = kSecond;
-constexpr TimeUs kFirstCuratorReplyPatience = 10 * kSecond;
 constexpr TimeUs kStartPatience = 20 * kSecond;
 
 }  // namespace
@@ -41,12 +39,7 @@ std::vector<ClientReport> ClientProcess::hear() {
   while (process_->take_line(line)) {
     ClientReport report;
     if (!from_line(line, report)) continue;
-    const bool curator = process_->runs_curator();
-    if (!has_begun_) under_way_us_ = monotonic_us() + (curator ? kFirstCuratorReplyPatience : kFirstReplyPatience);
-    has_begun_ = true;
-    const bool answered = report.event == trace::EventKind::kInput && report.data.what != "Connected";
-    const bool works_alone = report.event == trace::EventKind::kLine && report.op.empty() && report.request < 0;
-    if (answered || (works_alone && !curator) || report.kind != ReportKind::kEvent) under_way_us_ = 0;
+    startup_.observe(report, process_->runs_curator(), monotonic_us());
     if (report.kind == ReportKind::kEnded) ended_ = true;
     if (report.kind == ReportKind::kAtBreak) stops_itself_ = report.then == AtBreak::kStopItself;
     if (report.kind == ReportKind::kEvent && report.event == trace::EventKind::kConnected) {
@@ -57,7 +50,7 @@ std::vector<ClientReport> ClientProcess::hear() {
   return reports;
 }
 
-bool ClientProcess::is_under_way() const { return has_begun_ && monotonic_us() >= under_way_us_; }
+bool ClientProcess::is_under_way() const { return startup_.is_under_way(monotonic_us()); }
 
 ProcessChange ClientProcess::poll() {
   const ProcessChange change = process_->poll();

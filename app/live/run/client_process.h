@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "live/run/client_startup.h"
 #include "live/run/workplace.h"
 #include "live/system/process.h"
 #include "live/system/relay.h"
@@ -49,7 +50,7 @@ class ClientProcess {
   bool ended() const { return ended_; }  ///< its recipe, or the process
   int32_t starts() const { return starts_; }
   /// It has said something since its first start.
-  bool has_begun() const { return has_begun_; }
+  bool has_begun() const { return startup_.has_begun(); }
   /// Its first request has been answered, or will not be soon. Clients that start later then queue behind it.
   bool is_under_way() const;
   std::string ending() const { return process_->ending(); }
@@ -71,8 +72,7 @@ class ClientProcess {
   int32_t starts_ = 0;
   SessionKey session_;
   std::vector<ClientOrder> kept_orders_;
-  bool has_begun_ = false;
-  TimeUs under_way_us_ = 0;    // CLOCK_MONOTONIC from which is_under_way() holds
+  ClientStartup startup_;
   bool stops_itself_ = false;  // it has said so
   bool stands_ = false;        // as the kernel says
   bool paused_ = false;        // as we want it

@@ -29,6 +29,13 @@ AtBreak at_break_of(const scenario::Step& step) {
   return AtBreak::kWait;
 }
 
+bool breaks_at(const scenario::Scenario& scenario, const std::string& client, int line, int32_t visit) {
+  return std::ranges::any_of(scenario.steps, [&](const scenario::Step& step) {
+    return !step.at_line.empty() && step.when.empty() && step.client == client && step.visit == visit &&
+           line_in(scenario, step) == line;
+  });
+}
+
 bool is_checkpoint(const scenario::Step& step, const std::string& client, const AppState& state) {
   if (step.after_us > 0 || !step.at_line.empty()) return false;
   trace::Snapshot own;

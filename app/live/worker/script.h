@@ -62,6 +62,9 @@ class Script {
 /// What a client does at the break that this step arms.
 AtBreak at_break_of(const scenario::Step& step);
 
+/// True if a step is triggered by this visit of the client to this line, and by nothing else.
+bool breaks_at(const scenario::Scenario& scenario, const std::string& client, int line, int32_t visit);
+
 /// True if the step acts without delay on conditions about this client's own state, and `state` meets them. The merged
 /// snapshot lags behind the client, so the client has to wait there until the script has seen it.
 bool is_checkpoint(const scenario::Step& step, const std::string& client, const AppState& state);

@@ -18,6 +18,7 @@ namespace lockstep::live {
 namespace {
 
 constexpr TimeUs kResumedWritePatience = kSecond;
+constexpr TimeUs kLateBreakPatience = kSecond;
 constexpr TimeUs kConnectPatience = 5 * kSecond;
 
 const scenario::ClientSpec* spec_named(const scenario::Scenario& scenario, const std::string& id) {
@@ -339,9 +340,16 @@ void Worker::announce(const recipes::Output& output, ClientReport& told) {
 bool Worker::pause_at_break(int line) {
   line_visited_ = line;
   const int32_t visit = ++visits_[line];
-  const auto here = std::find_if(breaks_.begin(), breaks_.end(), [&](const Break& one) {
-    return one.line == line && (one.visit == visit || one.visit == 0);
-  });
+  const auto is_here = [&](const Break& one) { return one.line == line && (one.visit == visit || one.visit == 0); };
+  // The script arms a break only after its earlier steps, which run late on a busy machine. A restarted client counts its
+  // visits again, so it cannot tell whether the break is still to come.
+  if (options_.begin.start == 1 && breaks_at(options_.scenario, spec_->id, line, visit)) {
+    const TimeUs until = now() + kLateBreakPatience;
+    while (!quit_ && now() < until && std::ranges::none_of(breaks_, is_here)) {
+      if (wait_readable(standard_input(), std::max<TimeUs>(0, until - now())) && !hear_orders()) quit_ = true;
+    }
+  }
+  const auto here = std::ranges::find_if(breaks_, is_here);
   if (here == breaks_.end()) return false;
   const AtBreak then = here->then;
   breaks_.erase(here);
