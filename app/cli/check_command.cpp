@@ -11,11 +11,14 @@
 #include "cli/shared_options.h"
 #include "course/authoring/check.h"
 #include "course/authoring/report_table.h"
+#include "course/catalog/opening.h"
 #include "course/catalog/shelf.h"
 #include "course/lesson/reading.h"
 #include "course/review/review_catalog.h"
 #include "i18n/messages.h"
 #include "scenario/reading.h"
+#include "storyboard/labels.h"
+#include "storyboard/rules.h"
 #include "trace/conditions.h"
 
 namespace lockstep {
@@ -90,6 +93,14 @@ void warn_of_vacuous_claims(const course::Lesson& lesson, const trace::Trace& pl
     warn_of_mixed_types(claims[i].condition, played, scenario::Place{file, "/claims"}.at(i), language, warnings);
 }
 
+/// They fail a built-in lesson, and are warnings in a user's.
+void add_picture_problems(course::LessonReport& report) {
+  if (report.directed == nullptr) return;
+  auto& list = course::is_built_in_lesson(report.file) ? report.problems : report.warnings;
+  for (scenario::Problem& problem : storyboard::check_pictures(*report.directed, storyboard::EstimatedMeasure()))
+    list.push_back(std::move(problem));
+}
+
 }  // namespace
 
 int check_command(const CheckCommand& command) {
@@ -103,10 +114,11 @@ int check_command(const CheckCommand& command) {
   }
   std::vector<std::string> warnings;
   const TeachingFileReport teaching = check_teaching_files(command.files, files.value(), command.language);
-  const course::CourseReport report =
+  course::CourseReport report =
       course::check_all(files.value(), [&](const auto& lesson, const auto& played, const auto& ending) {
         warn_of_vacuous_claims(lesson, played, ending, command.language, warnings);
       });
+  for (course::LessonReport& lesson : report.lessons) add_picture_problems(lesson);
   const auto problems = put_out({}, [&](std::ostream& out) {
     out << teaching.text;
     for (const course::LessonReport& one : report.scenarios) write_scenario_report(one, command.language, out);

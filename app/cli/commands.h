@@ -102,6 +102,7 @@ struct DrawCommand {
   float font_px = 0;  ///< 0: fitting the size
   scene::Theme theme = scene::Theme::kDark;
   trace::Language language = trace::Language::kZh;
+  bool storyboard = false;  ///< `out` is then a folder
 };
 int draw_command(const DrawCommand& command);
 

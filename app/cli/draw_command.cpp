@@ -10,14 +10,35 @@
 #include "export/draw.h"
 #include "export/pango_measure.h"
 #include "export/picture.h"
+#include "export/storyboard_sheets.h"
 #include "platform/output.h"
+#include "storyboard/shown.h"
 
 namespace lockstep {
 
 using scenario::Problem;
 using scenario::Result;
 
+namespace {
+
+int storyboard_command(const DrawCommand& command) {
+  for (const auto& [name, value] :
+       {std::pair("--at", command.at), {"--variant", command.variant}, {"--client", command.chosen}}) {
+    if (!value.empty()) return complain({bad_argument(name, i18n::diagnostic("cli.draw.not_with_storyboard"))});
+  }
+  const Result<course::Opened> opened = course::open_file(command.file);
+  if (!opened) return complain(opened.problems());
+  const auto& lesson = opened.value().lesson;
+  if (lesson == nullptr || !storyboard::is_directed(*lesson))
+    return complain({{command.file, "", i18n::diagnostic("cli.draw.needs_pictures")}});
+  const auto problem = picture::write_storyboard(*lesson, {command.size, command.theme, command.language}, command.out);
+  return problem ? complain({*problem}) : kExitDone;
+}
+
+}  // namespace
+
 int draw_command(const DrawCommand& command) {
+  if (command.storyboard) return storyboard_command(command);
   const Result<picture::Format> format = picture::format_of(command.out);
   if (!format) return complain(format.problems());
   if (const auto wrong = scenario::output_problem(command.out)) return complain({*wrong});
@@ -68,15 +89,21 @@ void lockstep::declare_draw(cli::Command& command) {
   command.text("--at", "MOMENT", options.at, "cli.draw.at");
   command.text("--variant", "ID", options.variant, "cli.option.variant");
   command.text("--client", "ID", options.chosen, "cli.option.client");
-  add_size(command, options.size);
+  auto& size = command.make<scene::Size>();
+  add_size(command, size);
   add_font(command, options.font_px);
   add_theme(command, options.theme);
+  command.flag("--storyboard", options.storyboard, "cli.draw.storyboard");
   command.flag("--handout", handout, "cli.draw.handout");
   command.flag("--answers", answers, "cli.draw.answers");
   command.flag("--answer-sheet", answer_sheet, "cli.draw.answer_sheet");
   command.number("--seed", "N", seed, {}, "cli.present.seed");
   command.language(options.language);
   command.run = [&] {
+    if (options.storyboard) options.size = {1366, 768};
+    if (size.w > 0) options.size = size;
+    if (handout && options.storyboard)
+      return complain({bad_argument("--handout", i18n::diagnostic("cli.draw.not_with_storyboard"))});
     if (handout) return handout_command({files, options.out, answers, options.language, answer_sheet, seed});
     if (seed) return complain({bad_argument("--seed", i18n::diagnostic("cli.draw.needs_handout"))});
     if (answer_sheet) return complain({bad_argument("--answer-sheet", i18n::diagnostic("cli.draw.needs_handout"))});

@@ -26,10 +26,16 @@ struct Moment {
   int64_t index = trace::kNoEvent;
   TimeUs now_us = 0;
   size_t clip = 0;
+  double seconds = 0;  ///< into a clip that draws itself
 };
 
 /// What is to be seen, picture by picture.
 std::vector<Moment> moments_of(const Clip& clip, double speed, int fps) {
+  if (clip.draw) {
+    std::vector<Moment> moments(static_cast<size_t>((clip.seconds / speed + kLastStays) * fps));
+    for (size_t i = 0; i < moments.size(); ++i) moments[i].seconds = static_cast<double>(i) / fps * speed;
+    return moments;
+  }
   const trace::Trace& trace = *clip.trace;
   const int64_t last = std::min(clip.last, trace.size() - 1);
   const double pace = speed * speed_up(trace.header().scenario.clients.size());
@@ -71,15 +77,17 @@ PictureOptions close_up(const trace::Trace& trace, const FilmOptions& options) {
 
 class Studio {
  public:
-  Studio(const std::vector<Clip>& clips, scene::Theme theme) : palette_(scene::palette_of(theme)) {
+  Studio(const std::vector<Clip>& clips, scene::Theme theme) : clips_(clips), palette_(scene::palette_of(theme)) {
     for (const Clip& clip : clips) pictures_.emplace_back(*clip.trace, measure_, clip.picture);
   }
 
   Result<std::string> pixels_at(const Moment& moment) const {
+    if (const auto& draw = clips_[moment.clip].draw) return pixels_of(draw(moment.seconds), palette_);
     return pixels_of(pictures_[moment.clip].at(moment.index, moment.now_us), palette_);
   }
 
  private:
+  const std::vector<Clip>& clips_;
   const PangoMeasure measure_;
   const scene::Palette& palette_;
   std::vector<Pictures> pictures_;
@@ -138,7 +146,7 @@ std::optional<Problem> record(const std::vector<Clip>& clips, const FilmOptions&
   std::vector<Moment> moments;
   for (size_t clip = 0; clip < clips.size(); ++clip) {
     for (const Moment& moment : moments_of(clips[clip], options.speed, fps))
-      moments.push_back({moment.index, moment.now_us, clip});
+      moments.push_back({moment.index, moment.now_us, clip, moment.seconds});
   }
   const auto all = static_cast<int64_t>(moments.size());
   const Studio studio(clips, options.theme);

@@ -38,6 +38,9 @@ struct Clip {
   PictureOptions picture;
   int64_t first = trace::kNoEvent;
   int64_t last = INT64_MAX;
+  /// If set, draws the clip at each time up to `seconds`, in place of the run's whole stage.
+  std::function<scene::Scene(double seconds)> draw = {};
+  double seconds = 0;
 };
 
 /// The same for clips, one after another. Each rests on its last picture. They replace `picture`, `first` and `last` of

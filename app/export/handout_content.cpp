@@ -13,6 +13,7 @@
 #include "course/lesson/quiz.h"
 #include "course/lesson/script.h"
 #include "i18n/messages.h"
+#include "storyboard/board.h"
 
 namespace lockstep::picture {
 namespace {
@@ -185,6 +186,17 @@ class Writer {
     page.moment = options_.answers && step.answer ? step.answer->at : step.at;
     page.hidden = scene::hidden_parts(step.beat.stage_hide);
     page.focus = page.moment == step.at ? step.beat.focus : "";
+    if (storyboard::is_directed(lesson_)) {
+      const storyboard::Board board(lesson_, script_, language_);
+      for (size_t stop = 0; stop < script_.stops.size(); ++stop) {
+        const course::ScriptStop& one = script_.stops[stop];
+        if (options_.answers && step.answer ? one.verdict != last : !one.narrates || one.step != last) continue;
+        page.shown = board.shown(stop, false);
+        page.moment = one.at;
+        page.caption = board.motion(stop).caption();
+      }
+      return page;
+    }
     page.caption = say("handout.at_start");
     if (page.moment != trace::kNoEvent) {
       const trace::Event event = page.run.event(page.moment);

@@ -2,11 +2,13 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "export/handout.h"
 #include "scene/hidden_parts.h"
+#include "scene/views/view.h"
 #include "trace/trace.h"
 
 namespace lockstep::picture {
@@ -56,6 +58,7 @@ struct Content {
   bool has_picture = true;
   scene::HiddenParts hidden = {};
   std::string focus = {};
+  std::optional<views::Shown> shown = {};  ///< the step's own picture, in place of the whole stage
 };
 
 /// One for each prediction, and at least one.

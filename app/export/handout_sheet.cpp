@@ -196,6 +196,11 @@ class Setter {
     constexpr float kSmallest = 0.86f;  // of the stage's texts, beside its usual ones
     const PangoMeasure measure;
     const trace::Snapshot snapshot = content_.run.snapshot(content_.moment);
+    if (content_.shown) {
+      const float px = kMin / kSmallest + 0.01f;
+      const views::Look look = {&measure, {kWide, views::height_em(false) * px}, px, language_, false};
+      return views::flatten(views::compose({content_.run, content_.moment, snapshot}, *content_.shown, look));
+    }
     trace::Event event;
     scene::StageInput input{.snapshot = snapshot,
                             .scenario = content_.run.header().scenario,

@@ -1,18 +1,58 @@
 #include "export/route_film.h"
 
+#include <algorithm>
 #include <memory>
+#include <utility>
 #include <vector>
 
 #include "course/lesson/script.h"
+#include "export/pango_measure.h"
 #include "i18n/messages.h"
+#include "storyboard/board.h"
 
 namespace lockstep::picture {
+namespace {
+
+/// Plays the stop's motion, or for a slider shows some of its positions.
+Clip directed_clip(const storyboard::Board& board, size_t stop, const PictureOptions& options, views::Look look) {
+  Clip clip = {&board.run(stop), options};
+  clip.picture.timeline = false;
+  if (auto samples = board.samples(stop, look); !samples.empty()) {
+    constexpr double kSampleSeconds = 2.5;
+    clip.seconds = kSampleSeconds * static_cast<double>(samples.size() - 1);
+    clip.draw = [samples = std::move(samples)](double seconds) {
+      return views::flatten(
+          samples[std::min(samples.size() - 1, static_cast<size_t>(seconds / kSampleSeconds))].second);
+    };
+    return clip;
+  }
+  const auto previous = stop > 0 ? std::optional(board.picture(stop - 1, look, false)) : std::nullopt;
+  const views::Shown shown = board.shown(stop, false);
+  look.px = views::fitting_px(shown, look);
+  motion::Motion motion = board.motion(stop);
+  clip.seconds = motion.ms() / 1000.0;
+  clip.draw = [player = motion::Player(board.run(stop), std::move(motion), shown, look, previous)](double seconds) {
+    return views::flatten(player.at(1000 * seconds));
+  };
+  return clip;
+}
+
+}  // namespace
 
 std::optional<scenario::Problem> record_route(const course::Lesson& lesson, const FilmOptions& options,
                                               const std::string& path) {
   const course::Script script = course::compile_script(std::make_shared<const course::Lesson>(lesson));
   if (script.problem) return script.problem;
   std::vector<Clip> clips;
+  if (storyboard::is_directed(lesson)) {
+    const PangoMeasure measure;
+    const PictureOptions& picture = options.picture;
+    const storyboard::Board board(lesson, script, picture.language);
+    const float px = picture.font_px > 0 ? picture.font_px : picture.size.w / 40;
+    for (size_t stop = 0; stop < script.stops.size(); ++stop)
+      clips.push_back(directed_clip(board, stop, picture, {&measure, picture.size, px, picture.language}));
+    return record(clips, options, path);
+  }
   for (const course::ScriptStep& step : script.steps) {
     const course::ScriptRun& run = script.runs[step.run];
     Clip clip = {&run.trace, options.picture};

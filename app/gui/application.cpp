@@ -14,6 +14,7 @@
 #include "gui/route/route_comparison.h"
 #include "gui/sandbox/file_dialog.h"
 #include "gui/side_by_side/side_by_side.h"
+#include "gui/turns/turn_state.h"
 #include "gui/widgets/text_field.h"
 #include "i18n/messages.h"
 #include "platform/host.h"
@@ -83,7 +84,8 @@ bool App::prepare(ImFontAtlas& atlas) {
   fonts_.choose({.px = view().font_px,
                  .stage_px = compositor_.stage_font_px(),
                  .language = view().language,
-                 .detail_px = view().presenter.on() ? presenter_small_px(view().font_px) : 0});
+                 .detail_px = view().presenter.on() ? presenter_small_px(view().font_px) : compositor_.narration_px(),
+                 .large_numbers = view().directed});
   return fonts_.refresh(atlas);
 }
 
@@ -102,7 +104,8 @@ void App::frame(const Input& input, scene::Size size, double seconds) {
   };
   Commands by_key = commands_of(bindings(), presses);
   std::erase_if(by_key, [&](const AnyCommand& command) { return !key_is_active(command, view()); });
-  for (const AnyCommand& command : by_key) perform_for_user(command);
+  for (const AnyCommand& command : by_key)
+    perform_for_user(turns::with_turn_keys(workspace_.models.get<turns::TurnState>(), command));
   if (!input.dropped().empty()) perform_for_user(cmd::DropFile{input.dropped()});
   document().refresh();
   for (const auto& controller : controllers_) controller->before_draw();

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "gui/calm/calm_screen.h"
 #include "gui/model/commands/navigation.h"
 #include "gui/model/home.h"
 #include "gui/model/interventions.h"
@@ -15,6 +16,7 @@
 #include "gui/panels/timeline_tools.h"
 #include "gui/route/route_comparison.h"
 #include "gui/side_by_side/side_by_side.h"
+#include "gui/turns/turn_state.h"
 #include "gui/widgets/controls.h"
 #include "scene/timeline/timeline.h"
 
@@ -51,13 +53,9 @@ Commands Compositor::draw(const Input& input, const std::vector<BindingGroup>& k
     workspace_.size.h -= draw_progress_warning(ui, workspace_.models.get<Learner>(), workspace_.size);
   view.portrait = view.interactive && !view.presenter.on() && is_portrait(workspace_.size);
   view.narrow = view.portrait && workspace_.size.w < ui.em(kTwoColumnsEm);
-  const Layout layout = arrange(ui);
-  const float natural_px = natural_font_px(view, workspace_.size);
-  const scene::Rect natural =
-      natural_px == ui.px ? layout.stage : arrange({items_, ui.fonts, ui.palette, ui.language, natural_px}).stage;
-  const float px = scaled_stage_px(*workspace_.document, view, ui.fonts, {natural.w, natural.h}, natural_px);
-  stage_px_ = std::min(view.stage_zoom * px, kFontPxMax);
-  view.stage_scrolls = ui.px > natural_px;
+  const Layout layout = view.calm ? arrange_calm(ui) : arrange(ui);
+  stage_px_ = view.directed ? picture_px(ui, layout) : whole_stage_px(ui, layout);
+  view.stage_scrolls = ui.px > natural_font_px(view, workspace_.size);
   view.clock_s = -1;
   const bool paired = pair_is_open(workspace_.models);
   if (paired) stage_px_ = pair_stage_px(workspace_.models, view, ui, workspace_.size);
@@ -71,6 +69,7 @@ Commands Compositor::draw(const Input& input, const std::vector<BindingGroup>& k
   for (const auto& panel : panels_) {
     if ((paired || compares) && panel->place() != Place::kOver) continue;
     if (panel->place() == Place::kTimeline && layout.timeline.h <= 0) continue;
+    if (view.calm && (panel->place() == Place::kActions || panel->place() == Place::kTransport)) continue;
     if (is_shown(*panel, view)) panel->draw(frame, layout.at(panel->place()));
   }
   const std::string term = terms_.take_clicked();
@@ -91,6 +90,40 @@ void Compositor::draw_notes(scene::Size size, const std::vector<BindingGroup>& k
 
 std::optional<double> Compositor::wake_after() const {
   return still_s_ < kTooltipSeconds ? std::optional(kTooltipSeconds - still_s_ + 0.01) : std::nullopt;
+}
+
+float Compositor::whole_stage_px(const Ui& ui, const Layout& layout) {
+  const View& view = workspace_.view;
+  const float natural_px = natural_font_px(view, workspace_.size);
+  const scene::Rect natural =
+      natural_px == ui.px ? layout.stage : arrange({items_, ui.fonts, ui.palette, ui.language, natural_px}).stage;
+  const float px = scaled_stage_px(*workspace_.document, view, ui.fonts, {natural.w, natural.h}, natural_px);
+  return std::min(view.stage_zoom * px, kFontPxMax);
+}
+
+float Compositor::picture_px(const Ui& ui, const Layout& layout) const {
+  const float most = std::min(workspace_.view.calm ? screen_.picture_px : 1.2F * ui.px, kFontPxMax);
+  return views::fitting_px(workspace_.models.get<turns::TurnState>().display.shown(),
+                           {&ui.fonts, {layout.stage.w, layout.stage.h}, most});
+}
+
+Layout Compositor::arrange_calm(const Ui& ui) {
+  const View& view = workspace_.view;
+  const scene::Size size = workspace_.size;
+  Layout layout = layout_of({.size = size,
+                             .px = ui.px,
+                             .course_open = view.course_open,
+                             .live = workspace_.document->world() == World::kLive,
+                             .portrait = view.portrait});
+  screen_ = calm::screen_of(view, size, layout.course.w);
+  const scene::Rect& picture = screen_.picture;
+  layout.top = {0, 0, size.w, screen_.bar.h};
+  layout.course = {0, picture.y, layout.course.w, size.h - picture.y};
+  layout.live = {picture.x, picture.y, picture.w, std::min(layout.live.h, picture.h / 2)};
+  layout.stage = {picture.x, layout.live.bottom(), picture.w, picture.h - layout.live.h};
+  layout.side = screen_.side;
+  layout.timeline = {};
+  return layout;
 }
 
 Layout Compositor::arrange(const Ui& ui) const {

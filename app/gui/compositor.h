@@ -8,12 +8,15 @@
 #include "gui/panels/panel.h"
 #include "gui/widgets/item.h"
 #include "gui/widgets/terms.h"
+#include "storyboard/screen.h"
 
 namespace lockstep::gui {
 
 class Compositor {
  public:
-  explicit Compositor(Workspace& workspace) : workspace_(workspace), terms_(workspace.catalog.shelf.glossary) {}
+  explicit Compositor(Workspace& workspace) : workspace_(workspace), terms_(workspace.catalog.shelf.glossary) {
+    workspace.models.publish(screen_);
+  }
 
   /// Draws the main window and returns the commands that its panels queued.
   Commands draw(const Input& input, const std::vector<BindingGroup>& keys, double seconds);
@@ -24,8 +27,13 @@ class Compositor {
   std::optional<double> wake_after() const;
   Items& items() { return items_; }
   float stage_font_px() const { return stage_px_; }
+  /// 0 unless the screen of a directed lesson is shown.
+  float narration_px() const { return workspace_.view.calm ? screen_.text_px : 0; }
 
  private:
+  float whole_stage_px(const Ui& ui, const Layout& layout);
+  float picture_px(const Ui& ui, const Layout& layout) const;
+  Layout arrange_calm(const Ui& ui);
   Layout arrange(const Ui& ui) const;
   Frame frame_for(const Ui& ui, const std::vector<BindingGroup>& keys, Commands& commands) const;
 
@@ -35,6 +43,7 @@ class Compositor {
   Items notes_items_;
   std::vector<std::unique_ptr<Panel>> panels_ = all_panels();
   float stage_px_ = 16;
+  storyboard::Screen screen_;
   scene::Point mouse_;
   double still_s_ = 0;  ///< since the mouse last moved
 };

@@ -130,6 +130,7 @@ class Export(BookTest):
     def test_figures_are_described(self):
         for page in self.pages.values():
             descriptions = page.values("details", "class").count("description")
+            descriptions += page.values("details", "class").count("choice")  # Each is named after its slider's value.
             self.assertEqual(descriptions, len([alt for alt in page.values("img", "alt") if alt]), page.path)
             self.assertEqual(descriptions, len(page.values("img", "src")), page.path)
         self.assertIn("A: stock = 60, stale write accepted", self.page("en/lessons/L18.html").text)
@@ -144,7 +145,7 @@ class Export(BookTest):
             self.assertEqual(set(enumerate(steps, 1)), {(int(link["route"]), link["at"]) for link in links}, name)
             counters = re.findall(r"Step (\d+) of (\d+)", self.page(f"en/lessons/{name}.html").text)
             self.assertEqual({(link["route"], str(len(steps))) for link in links}, set(counters), name)
-        self.assertIn({"lesson": "L03", "step": "5", "at": "watch-chain", "lang": "en"},
+        self.assertIn({"lesson": "L03", "step": "6", "at": "watch-chain", "lang": "en"},
                       self.page("en/chapters/00-quick-path.html").app_links())
         self.assertEqual([{"moment": "Q29", "lang": "en"}], self.page("en/cards/Q29.html").app_links())
 

@@ -16,7 +16,8 @@ namespace {
 
 /// Random input seldom gets far into a lesson, so it starts at the first step, in the second run or at the comparison.
 constexpr std::array<const char*, 3> kStarts = {
-    R"({"frames": 1})", R"({"follow": {"at": "/resources/db/value", "is": 60}}, {"key": "enter"})",
+    R"({"frames": 1})",
+    R"({"follow": {"at": "/resources/db/value", "is": 60}}, {"key": "enter"}, {"key": "right"}, {"key": "enter"})",
     R"({"follow": true})"};
 
 void roam(uint64_t seed, int steps, int seconds) {

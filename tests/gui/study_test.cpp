@@ -37,10 +37,10 @@ class Home {
   std::string path_;
 };
 
-std::string script(const std::string& name) { return scenario::data_folder() + "/tests/gui/drives/" + name; }
+std::string drive_file(const std::string& name) { return scenario::data_folder() + "/tests/gui/drives/" + name; }
 
 void drive_with(const Screen& screen, const std::string& name, const std::string& progress) {
-  const Finished outcome = screen.run({LOCKSTEP_BINARY, "drive", script(name), "--progress", progress}, 100);
+  const Finished outcome = screen.run({LOCKSTEP_BINARY, "drive", drive_file(name), "--progress", progress}, 100);
   INFO(outcome.errors);
   REQUIRE(outcome.exit_code == 0);
 }
@@ -72,7 +72,7 @@ TEST_CASE("a mock interview: the clock, the follow-up, the report, and cards to 
   const Home home;
   const std::string in_home = "cd '" + home.path("") + "' && exec \"$0\" drive \"$1\"";
   const Finished outcome = screen.run(
-      {"env", "XDG_DATA_HOME=" + home.path("data"), "sh", "-c", in_home, LOCKSTEP_BINARY, script("interview.json")},
+      {"env", "XDG_DATA_HOME=" + home.path("data"), "sh", "-c", in_home, LOCKSTEP_BINARY, drive_file("interview.json")},
       100);
   INFO(outcome.errors);
   REQUIRE(outcome.exit_code == 0);

@@ -23,7 +23,8 @@ def read_layers():
 
 SEES = read_layers()
 
-CORE = {"recipes", "i18n", "base", "scenario", "trace", "sim", "explore", "compare", "play", "course", "scene"}
+CORE = {"recipes", "i18n", "base", "scenario", "trace", "sim", "explore", "compare", "play", "course", "scene",
+        "storyboard"}
 PORTABLE = CORE | {"export", "gui"}  # what will run in a browser and on Windows too
 
 # Headers that one folder alone may see.

@@ -18,7 +18,7 @@ IDEOGRAPH = re.compile("[\u4e00-\u9fff]")
 # The position of the key among a function's arguments. The values follow it.
 KEY_POSITION = {"tr": 1, "both": 0, "diagnostic": 0, "say": 0, "word": 0, "words": 0}
 # Chinese that is data: punctuation for line breaks, sentence ends and the font, and a sample for the line height.
-PUNCTUATION_FILES = {"flow.cpp", "search_index.cpp", "fonts.cpp"}
+PUNCTUATION_FILES = {"line_breaks.cpp", "search_index.cpp", "fonts.cpp"}
 FONT_SAMPLE = '"Ag锁"'
 # Event members that only one language mentions.
 OPTIONAL_MEMBERS = {"event.committed.closesession": {"zxid"}, "event.watch_fired": {"lane"}}

@@ -76,7 +76,7 @@ class LectureCase(unittest.TestCase):
 
 
 class RandomStops(LectureCase):
-    QUESTIONS = [(2, 4), (2, 6), (3, 4), (4, 8), (5, 3), (5, 10)]  # the parts and steps of the planned votes
+    QUESTIONS = [(2, 9), (2, 11), (3, 4), (4, 8), (5, 3), (5, 11)]  # the parts and steps of the planned votes
 
     def vote(self, voters, cast):
         """Some of the voters vote, if a round is open."""
@@ -202,7 +202,7 @@ class Changes(LectureCase):
         (teacher.home / "own.json").write_text(json.dumps(lesson))
 
         teacher.present("own.json")
-        self.assertTrue(teacher.see("1 of 1 have voted").shows("Lesson step 3 of 8"))
+        self.assertTrue(teacher.see("1 of 1 have voted").shows("Lesson step 3 of 9"))
         self.assertEqual((ann.ballot()["open"], ann.ballot()["vote"]), (True, 1))
         teacher.press("g", "End", "Enter")
         self.assertNotIn("lecture/afresh", teacher.see("comparison/left").items)
@@ -251,12 +251,12 @@ class Overview(LectureCase):
     def test_the_mouse_reaches_any_step_and_no_later_text_is_shown(self):
         def part(number):
             return [{"click": "presenter/overview"}, {"click": f"overview/part/{number}"}, {"expect_legible": True}]
-        answer = "all seven clients wake up"  # in step 3 of L08, after the question of step 2
+        answer = "All seven waiters wake up"  # in step 3 of L08, after the question of step 2
         steps = [{"language": "en"}, {"present": ["lecture-45"]},
                  *part(3), {"expect_not_on_screen": answer}, {"click": "overview/step/3"}, {"expect_on_screen": answer},
                  *part(3), {"expect_on_screen": answer}, {"click": "overview/step/2"},
                  {"expect_enabled": "caption/option/1"}, *part(3), {"expect_not_on_screen": answer},
-                 {"key": "escape"}, {"expect_on_screen": "Lesson step 2 of 9"},
+                 {"key": "escape"}, {"expect_on_screen": "Lesson step 2 of 10"},
                  *part(6), {"click": "overview/go"}, {"expect_on_screen": "comparison/left"},
                  *part(1), {"click": "overview/step/1"}, {"expect_on_screen": "Lesson step 1 of"}]
         (self.teacher.home / "script.json").write_text(json.dumps({"version": 3, "steps": steps}))

@@ -22,12 +22,12 @@ NEXT = {"key": "right"}
 # For each planned vote: the step's number, the presses of Next that reach the question, those that reveal its answer,
 # and that answer.
 VOTES = {
-    ("L03", "set-watch"): (4, 6, 3, "Only the next waiter will watch it"),
-    ("L03", "a-releases"): (6, 3, 3, "It lists the children again"),
+    ("L03", "set-watch"): (9, 15, 3, "B's node, just ahead of its own"),
+    ("L03", "a-releases"): (11, 3, 3, "It lists the children again"),
     ("L08", "herd-effect"): (4, 15, 3, "28: one fewer with each release"),
-    ("L04", "b-crashes"): (8, 23, 3, "It will be alive, since it has not timed out"),
-    ("L18", "a-paused"): (3, 9, 5, "Both A and B will think they hold it"),
-    ("L18", "client-checks"): (10, 10, 3, "A sends it, and the database accepts it"),
+    ("L04", "b-crashes"): (8, 26, 3, "It will be alive, since it has not timed out"),
+    ("L18", "a-paused"): (3, 12, 5, "Both A and B will think they hold it"),
+    ("L18", "client-checks"): (11, 13, 3, "A sends it, and the database accepts it"),
 }
 CHECKPOINT = "checkpoint:00-quick-path"
 RIGHT = {"L19": ["Only B will", "It will be 85"], "L22": ["The database will accept it", "The stock will be 90"]}

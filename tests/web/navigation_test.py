@@ -59,7 +59,7 @@ class Navigation:
         page.press("o")
         page.click("drill/D01")
         visits = [("", "home/continue"), ("page=chapter&item=00-quick-path&lang=en", "link/../L03-five-steps.json"),
-                  ("lesson=L03&route=2&at=create-node&lang=en", "client/A"), ("page=drills&lang=en", "drill/D02"),
+                  ("lesson=L03&route=2&at=both-read&lang=en", "client/A"), ("page=drills&lang=en", "drill/D02"),
                   ("page=drills&item=D01&lang=en", "drill/all")]
         for visit in reversed(visits[:-1]):
             page.traverse(-1)
@@ -72,7 +72,7 @@ class Navigation:
         self.expect("page=drills&lang=zh", "drill/D02")
         page.press("ctrl+o")
         page.traverse(-1)
-        self.expect("lesson=L03&route=2&at=create-node&lang=zh", "client/A")
+        self.expect("lesson=L03&route=2&at=both-read&lang=zh", "client/A")
         self.assertFalse(page.shows("dialog/upload"))
 
     def test_every_page_has_an_address(self):
@@ -176,8 +176,8 @@ class Navigation:
             page.resize(*size, touch=True)
             page.wait("canvas.width === arguments[0] && !loop.requested", size[0])
             for _ in ("en", "zh"):
-                self.assertGreater(page.position("tab/lesson")["y"], page.position("transport/play")["y"])
-                self.assertLess(page.position("tab/lesson")["x"], size[0] / 4)
+                self.assertGreater(page.position("lesson/back")["y"], page.position("resource/db")["y"])
+                self.assertLess(page.position("lesson/back")["x"], size[0] / 4)
                 self.assertEqual(page.evaluate("app.illegible()"), "")
                 page.tap("top/language")
 
@@ -236,7 +236,7 @@ class Chromium(Navigation, unittest.TestCase):
         centers = []
         for touch in False, True:
             page.resize(*PHONE, touch=touch)
-            page.load("lesson=L18&route=2&lang=en")
+            page.load("lesson=L18&step=2&at=first-write&lang=en")
             centers.append(page.position("lesson/next")["x"])
         self.assertLess(centers[1], centers[0] - 10)
 

@@ -81,6 +81,8 @@ class Course(PageCase):
             self.assertEqual(page.evaluate("app.illegible()"), "")
             if "lesson/option/1" in page.items():
                 page.click("lesson/option/1")
+            if "slider/1" in page.items():
+                page.click("slider/1")
             page.click("lesson/next")
         self.see("comparison/left*60")
         self.see("comparison/right*40")
@@ -172,9 +174,9 @@ class Course(PageCase):
         page.press("F5")
         page.click("presenter/overview")
         self.see("overview/step/3")
-        self.assertFalse(page.shows("all seven clients wake up"))
+        self.assertFalse(page.shows("All seven waiters wake up"))
         page.click("overview/step/3")
-        self.see("all seven clients wake up")
+        self.see("All seven waiters wake up")
         page.press("g", "ArrowDown", "Enter")
         self.see("Lesson step 4 of")
 
@@ -189,7 +191,7 @@ class Course(PageCase):
             self.assertIn(bad.split("=")[-1], page.banner())
             self.assertEqual(page.fragment(), link)
         page.follow("lesson=L03")
-        self.assertEqual((page.banner(), page.fragment()), ("", "lesson=L03&route=1&at=start&lang=en"))
+        self.assertEqual((page.banner(), page.fragment()), ("", "lesson=L03&route=1&at=shop&lang=en"))
         page.follow("lesson=L18&route=8")
         self.see("resource/db*60")
         page.click("top/world")

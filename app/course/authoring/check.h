@@ -13,6 +13,7 @@
 #pragma once
 
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -55,6 +56,8 @@ struct LessonReport {
   int32_t to_write = 0;                     ///< texts that a draft has left to its author
   std::vector<scenario::Problem> problems;  ///< empty: it passes
   std::vector<scenario::Problem> warnings = {};
+  /// The lesson, if any of its steps has a picture. A higher layer checks those (storyboard/rules.h).
+  std::shared_ptr<const Lesson> directed = {};
 
   bool passed() const { return problems.empty(); }
 };

@@ -39,6 +39,7 @@ std::string all_text(const Lesson& lesson) {
   }
   const auto add_step = [&](const Beat& beat) {
     add(beat.text);
+    if (beat.direction && beat.direction->turn) add(beat.direction->turn->prompt);
     if (!beat.predict) return;
     add(beat.predict->ask);
     add(beat.predict->why);

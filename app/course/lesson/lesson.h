@@ -13,6 +13,7 @@
 
 #include "base/place.h"
 #include "course/review/review.h"
+#include "course/script/direction.h"
 #include "scenario/condition.h"
 #include "scenario/scenario.h"
 #include "trace/event.h"
@@ -73,12 +74,13 @@ struct Beat {
   std::vector<std::string> stage_hide = {};
   bool omitted = false;  ///< by fitted_to_run(); never in a lesson that was read from a file
   std::string id = {};   ///< unique in the lesson. Format 1 has none, so its steps are named after their positions.
+  std::optional<script::Direction> direction = {};  ///< without it, the step shows the whole stage
 
   /// Ignores the id, as Prediction does.
   bool operator==(const Beat& other) const {
-    return std::tie(text, focus, moment, predict, only_in, stage_hide, omitted) ==
+    return std::tie(text, focus, moment, predict, only_in, stage_hide, omitted, direction) ==
            std::tie(other.text, other.focus, other.moment, other.predict, other.only_in, other.stage_hide,
-                    other.omitted);
+                    other.omitted, other.direction);
   }
 };
 
@@ -146,6 +148,7 @@ struct ComparedRun {
   Text text;                     ///< with {/pointer} placeholders
   std::optional<Moment> moment;  ///< nullopt: that of the segment's last step
   std::string focus;
+  std::optional<script::Direction> direction = {};
 
   bool operator==(const ComparedRun&) const = default;
 };

@@ -15,6 +15,7 @@
 #include "course/lesson/single_language.h"
 #include "course/review/review_from_json.h"
 #include "course/review/review_questions.h"
+#include "course/script/direction_from_json.h"
 #include "i18n/messages.h"
 #include "scenario/checks.h"
 #include "scenario/reading.h"
@@ -179,6 +180,7 @@ class Reader {
     beat.stage_hide = value.value("stage_hide", root_.value("stage_hide", std::vector<std::string>{}));
     beat.moment = moment_of(value, place);
     if (value.contains("predict")) beat.predict = prediction_of(value.at("predict"), place.at("predict"));
+    complain(script::read_direction(value, place, *subject_, root_.at("scenario"), beat));
     return beat;
   }
 

@@ -147,6 +147,7 @@ ComparedRun compared_run_from_json(const nlohmann::json& value, const scenario::
   const Beat step = read_step(value, place, played);
   ComparedRun side = {segment, step.text, {}, value.contains("focus") ? step.focus : shown.steps.back().focus};
   if (has_condition(value)) side.moment = step.moment;
+  side.direction = step.direction;
   for (const std::string& pointer : placeholders_in(side.text)) {
     for (scenario::Problem& problem : check_pointer(played, pointer, place.at("text")))
       problems.push_back(std::move(problem));

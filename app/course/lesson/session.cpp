@@ -98,6 +98,12 @@ bool Session::next_stop(Playhead& run) {
 
 const std::string& Session::focus() const { return focus_of(*lesson_, {position_, beat_, verdict_, narrates_}); }
 
+std::pair<int64_t, int64_t> Session::stop_span() const {
+  const auto here = current_stop();
+  if (here == stops_.end()) return {position_, position_};
+  return {here == stops_.begin() ? here->at : (here - 1)->at, here->at};
+}
+
 bool Session::pauses_playback() const {
   return std::any_of(stops_.begin(), stops_.end(), [&](const LessonStop& stop) {
     const bool asks_here = lesson_->beats[stop.beat].predict && !revealed_[stop.beat];

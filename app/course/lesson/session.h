@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "course/lesson/evidence.h"
@@ -56,6 +57,8 @@ class Session {
   const std::string& focus() const;
   /// Where the step stands in the run so far.
   std::optional<int64_t> beat_at(size_t beat) const { return evidence_.beat_at(beat); }
+  /// The positions of the stop before this one, and of this one. The first stop has its own twice.
+  std::pair<int64_t, int64_t> stop_span() const;
   /// True if playback should pause at the run's position: for a question, a verdict or the last step.
   bool pauses_playback() const;
   /// Lets the run go on to the next beat that it reaches, and shows that. False, with the run at its end,

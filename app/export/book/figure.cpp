@@ -47,16 +47,22 @@ StageImage add_image(const Page& page, scene::Scene stage, const std::string& fo
 
 std::string pixels(float length) { return std::to_string(std::lround(length)); }
 
-Html stage_html(const Page& page, scene::StageInput input, bool always_narrow, const std::string& alt) {
+Html stage_html(const Page& page, const Moment& moment, scene::StageInput input, const std::string& alt) {
+  const bool always_narrow = moment.always_narrow;
+  const auto directed = [&](float width, float px) {
+    return views::flatten(moment.picture({&input.measure, {width, views::height_em(true) * px}, px, input.language}));
+  };
   input.size = {kNarrowWidth, 0};
   input.font_px = kNarrowFont;
-  const StageImage narrow = add_image(page, scene::compose_narrow_stage(input), input.focus);
+  const StageImage narrow =
+      add_image(page, moment.picture ? directed(kNarrowWidth, 13) : scene::compose_narrow_stage(input), input.focus);
   Html sources;
   float wide_zoom = 1;
   if (!always_narrow) {
     input.size = kWideSize;
     input.font_px = kWideFont;
-    const StageImage wide = add_image(page, scene::compose_stage(input), input.focus);
+    const StageImage wide =
+        add_image(page, moment.picture ? directed(kWideSize.w, 19) : scene::compose_stage(input), input.focus);
     wide_zoom = wide.size.w / kWideSize.w;
     sources = tag("source", {{"media", kWideScreen},
                              {"srcset", wide.href},
@@ -167,7 +173,7 @@ Figure figure_of(const Page& page, const Moment& moment) {
   const course::Lesson& lesson = *moment.entry.lesson;
   const std::string name =
       fmt::format("{}/{}/{}", lesson.id, moment.variant ? lesson.variants[*moment.variant].id : "", moment.event);
-  return {stage_html(page, input, moment.always_narrow, description.brief),
+  return {stage_html(page, moment, input, description.brief),
           element("div", {{"class", "tools"}, {"data-moment", name}},
                   disclosure("description", page.tr("book.description"), description.full) + code_html(page, input) +
                       app_link(page, moment))};

@@ -1,11 +1,13 @@
 // A moment of a run on a page: the stage as an image, its text description, and the link to the app.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
 
 #include "export/book/page.h"
 #include "scene/hidden_parts.h"
+#include "scene/views/view.h"
 
 namespace lockstep::book {
 
@@ -17,6 +19,8 @@ struct Moment {
   scene::HiddenParts hidden = {};
   std::string app_fields = {};  ///< where the app shows it: "lesson=L18&route=3", or "route=3" in an own lesson
   bool always_narrow = false;
+  /// If set, draws the step's own picture in place of the whole stage.
+  std::function<views::Picture(const views::Look&)> picture = {};
 };
 
 struct Figure {

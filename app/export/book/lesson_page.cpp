@@ -11,6 +11,7 @@
 #include "export/book/figure.h"
 #include "export/book/pages.h"
 #include "scenario/reading.h"
+#include "storyboard/board.h"
 
 namespace lockstep::book {
 namespace {
@@ -45,7 +46,7 @@ class LessonPage {
     std::string objectives;
     for (const i18n::Text& objective : lesson_.objectives) objectives += page_.text(objective) + " · ";
     add_to_search("", objectives + course::plain_text(page_.text(lesson_.summary)));
-    for (const course::ScriptStop& stop : script_.stops) add_stop(stop);
+    for (size_t stop = 0; stop < script_.stops.size(); ++stop) add_stop(stop);
     add_ending();
     match_steps_off_route({});
     for (size_t variant = 0; variant < lesson_.variants.size(); ++variant) match_steps_off_route(variant);
@@ -139,7 +140,24 @@ class LessonPage {
     }
   }
 
-  void add_stop(const course::ScriptStop& stop) {
+  storyboard::Board board() const { return {lesson_, script_, page_.language()}; }
+
+  /// A slider becomes a few of its positions, each of which the reader can open.
+  Html slider_choices(size_t index, Moment moment) const {
+    const views::Look any = {&page_.edition().measure, {860, 520}, 19, page_.language()};
+    const auto samples = board().samples(index, any);
+    moment.always_narrow = true;  // They are in the narration's column.
+    Html choices;
+    for (size_t sample = 0; sample < samples.size(); ++sample) {
+      moment.picture = [&](const views::Look& look) { return board().samples(index, look)[sample].second; };
+      const std::string words = scene::text_in(views::flatten(samples[sample].second), "caption");
+      choices += disclosure("choice", samples[sample].first, figure_of(page_, moment).image + element("p", words));
+    }
+    return choices;
+  }
+
+  void add_stop(size_t index) {
+    const course::ScriptStop& stop = script_.stops[index];
     const course::ScriptStep& shown = script_.steps[stop.step];
     const course::ScriptRun& run = script_.runs[shown.run];
     const course::Beat& beat = shown.beat;
@@ -165,8 +183,13 @@ class LessonPage {
       step.asks = beat.predict && shown.answer;
       if (step.asks) narration += question(*beat.predict, question_name(shown));
     }
-    const Figure figure = figure_of(
-        page_, {entry_, run.variant, stop.at, stop.focus, scene::hidden_parts(beat.stage_hide), app_fields(linked)});
+    Moment moment = {
+        entry_, run.variant, stop.at, stop.focus, scene::hidden_parts(beat.stage_hide), app_fields(linked)};
+    if (storyboard::is_directed(lesson_)) {
+      narration += slider_choices(index, moment);
+      moment.picture = [&](const views::Look& look) { return board().picture(index, look, false); };
+    }
+    const Figure figure = figure_of(page_, moment);
     step.content = element("figure", figure.image) +
                    element("div", {{"class", "narration"}}, in_lesson_language(narration)) + figure.tools;
     if (steps_.empty()) step.content += objectives();
@@ -220,9 +243,16 @@ class LessonPage {
     Html sides;
     for (const course::ScriptSide& side : script_.comparison) {
       const course::ScriptRun& run = script_.runs[side.run];
-      const Figure figure =
-          figure_of(page_, {entry_, run.variant, side.at, side.focus, scene::hidden_parts(side.stage_hide),
-                            app_fields({.comparison = true}), true});
+      Moment moment = {entry_,
+                       run.variant,
+                       side.at,
+                       side.focus,
+                       scene::hidden_parts(side.stage_hide),
+                       app_fields({.comparison = true}),
+                       true};
+      if (storyboard::is_directed(lesson_))
+        moment.picture = [&](const views::Look& look) { return board().side(sides.empty() ? 0 : 1, look); };
+      const Figure figure = figure_of(page_, moment);
       const Html caption = element("strong", page_.text(run.title)) + " " + page_.text(side.outcome);
       sides += element("div", element("figure", element("figcaption", caption) + figure.image) + figure.tools);
     }

@@ -28,6 +28,7 @@ constexpr int kDragFrames = 8;
 void Hands::frame() {
   if (!app_.has_document()) return;
   window_.listen(is_in_real_time() ? kFrameSeconds : 0);
+  app_.view().fade_left_ms = 0;  // A script looks at the picture, not at its fading in.
   const bool fonts_changed = app_.prepare(*ImGui::GetIO().Fonts);
   window_.begin_frame(app_.fonts(), fonts_changed, kFrameSeconds);
   app_.frame(window_.input(), window_.size(), kFrameSeconds);

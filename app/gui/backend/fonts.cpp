@@ -7,6 +7,7 @@
 
 #include "base/utf8.h"
 #include "gui/backend/imgui_versions.h"
+#include "scene/views/sheet.h"
 
 #if !LOCKSTEP_DYNAMIC_FONTS
 #include <imgui_freetype.h>
@@ -98,6 +99,10 @@ void Fonts::build(ImFontAtlas& atlas) {
       add(atlas, {Font::kBold, scale * base}, codes);
       if (scale < 1) add(atlas, {Font::kMono, scale * base}, codes);
     }
+  }
+  if (choice_.large_numbers) {
+    add(atlas, {Font::kBold, views::kLargeScale * choice_.stage_px},
+        {' ', '-', '0', '1', '2', '3', '4', '5', '6', '7', '8', '9'});
   }
   if (atlas.Fonts.empty()) atlas.AddFontDefault();
   if (loader_ != nullptr) return loader_->build(atlas);

@@ -29,7 +29,8 @@ class Fonts final : public scene::TextMeasure {
     float px = 16;
     float stage_px = 16;  ///< text of the stage; glyphs that are scaled look blurred
     trace::Language language = trace::Language::kZh;
-    float detail_px = 0;  ///< small text in presenter mode; 0: none
+    float detail_px = 0;  ///< small text in presenter mode, or a lesson's narration; 0: none
+    bool large_numbers = false;  ///< for the stage
 
     bool operator==(const Choice&) const = default;
   };

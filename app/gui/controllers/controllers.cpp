@@ -32,6 +32,7 @@ ControllerFactory review_controller;
 ControllerFactory route_controller;
 ControllerFactory sandbox_controller;
 ControllerFactory study_controller;
+ControllerFactory turn_controller;
 ControllerFactory vote_controller;
 
 std::vector<std::unique_ptr<Controller>> all_controllers(Workspace& workspace, const GuiOptions& options) {
@@ -53,6 +54,7 @@ std::vector<std::unique_ptr<Controller>> all_controllers(Workspace& workspace, c
   add(presenter_controller);
   add(resume_controller);  // after the presentation has begun
   add(overview_controller);
+  add(turn_controller);      // decides who plays to the next stop
   add(playback_controller);  // after the controllers that start playback
 #if LOCKSTEP_WITH_CLASSROOM
   add(vote_controller);  // after the presenter has chosen the slide

@@ -16,6 +16,7 @@
 #include "gui/route/lesson_position.h"
 #include "gui/route/route_commands.h"
 #include "gui/route/variant_switch.h"
+#include "gui/turns/turn_commands.h"
 
 namespace lockstep::gui {
 namespace {
@@ -135,6 +136,9 @@ class LessonController final : public Controller {
 
   void next_step() {
     if (view_.playback.skip_to) return;
+    bool taken = false;
+    if (!view_.playback.waiting) workspace_.run(cmd::OfferContinue{taken});
+    if (taken) return;
     if (view_.presenter.on() && !view_.playback.until) return workspace_.run(cmd::NextSlide{});
     if (homework_needs_answer(workspace_.models, document())) return notify("homework.answer_first");
     play_to_next_step();
@@ -174,6 +178,7 @@ class LessonController final : public Controller {
     playback.playing = true;
     playback.until = target;
     playback.focus = ahead.focus();
+    playback.until_step = ahead.beat();
     playback.slow_from_us = view_.follows_routes ? deciding_message_time(run->trace(), target) : std::nullopt;
   }
 
@@ -189,7 +194,7 @@ class LessonController final : public Controller {
 
   void answer(size_t option) {
     course::Session* session = document().session();
-    if (session == nullptr) return;
+    if (session == nullptr || view_.playback.directed) return;  // The motion may have shown the result.
     const auto& prediction = session->shown().predict;
     if (!prediction || !session->narrates() || option >= prediction->options.size()) return;
     const std::vector<size_t> order = course::option_order(*prediction, view_.quiz_seed());

@@ -43,7 +43,7 @@ class PlaybackController final : public Controller {
 
   void update(double seconds) override {
     constexpr double kFrameSecondsMax = 0.1;  // A slow frame must not make the run jump.
-    if (!view_.playback.playing) return;
+    if (!view_.playback.playing || view_.playback.directed) return;
     view_.playback.advance(tape(), std::min(seconds, kFrameSecondsMax), [this] {
       course::Session* session = document().session();
       if (session == nullptr || !document().stops_for_verdicts()) return false;

@@ -303,7 +303,9 @@ class HomeworkController final : public Controller {
       const course::Quiz quiz = session.quiz(step);
       if (step == session.beat() && session.asks()) pending_.try_emplace(*number);
       if (quiz.chosen) pending_[*number] = static_cast<int64_t>(*quiz.chosen + 1);
-      if (quiz.answer && pending_.contains(*number)) record_answer(item, *number, pending_[*number]);
+      const bool is_being_shown = view_.playback.directed && step == session.beat();
+      if ((quiz.answer || is_being_shown) && pending_.contains(*number))
+        record_answer(item, *number, pending_[*number]);
     }
   }
 

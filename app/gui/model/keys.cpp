@@ -13,6 +13,7 @@
 #include "gui/model/view.h"
 #include "gui/sandbox/sandbox_commands.h"
 #include "gui/side_by_side/pair_commands.h"
+#include "gui/turns/turn_commands.h"
 #include "gui/vote/vote_commands.h"
 #include "i18n/messages.h"
 
@@ -112,7 +113,8 @@ std::vector<Binding> for_lessons() {
           on("enter", cmd::NextStep{}, "gui.next"),         on("pageup", cmd::PreviousStep{}, "gui.previous"),
           on("1", cmd::Answer{0}, "gui.answer_key"),        on("2", cmd::Answer{1}, "gui.answer_key"),
           on("3", cmd::Answer{2}, "gui.answer_key"),        on("4", cmd::Answer{3}, "gui.answer_key"),
-          on("5", cmd::Answer{4}, "gui.answer_key")};
+          on("5", cmd::Answer{4}, "gui.answer_key"),        on("shift+p", cmd::ReplayMotion{}, "turn.replay"),
+          on("shift+m", cmd::ToggleReducedMotion{}, "turn.reduce_motion")};
 }
 
 std::vector<Binding> for_files() {
@@ -156,6 +158,7 @@ std::vector<BindingGroup> presenter_groups() {
   keys.push_back(on("n", cmd::ToggleSpeakerNotes{}, "gui.speaker_notes"));
   keys.push_back(on("shift+t", cmd::TogglePresenterTimeline{}, "presenter.timeline"));
   keys.push_back(on("shift+c", cmd::OpenPair{}, "pair.open"));
+  keys.push_back(on("shift+p", cmd::ReplayMotion{}, "turn.replay"));
   keys.push_back(on("shift+space", cmd::PlayPause{}, "gui.play"));
   for (size_t option = 0; option < 5; ++option) {
     keys.push_back(on(std::to_string(option + 1).c_str(), cmd::Answer{option}, "gui.answer_key"));

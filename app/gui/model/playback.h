@@ -24,6 +24,8 @@ struct Playback {
   std::optional<size_t> skip_to = {};  ///< a lesson step to show as soon as the live run has reached it
   std::string focus = {};              ///< with `until`: what the step that is being played to is about
   std::optional<TimeUs> slow_from_us = {};  ///< with `until`: when the message that brings that step about is sent
+  size_t until_step = 0;                    ///< with `until`: the step that is shown there
+  bool directed = false;                    ///< with `until`: a motion plays, and moves the run when it ends
 
   /// To where the tape stands.
   void settle(const Tape& tape);

@@ -139,6 +139,9 @@ struct View {
   bool narrow = false;    ///< portrait, and as narrow as a phone
   /// The parts of the resume file. A feature reads its part when it is first needed, and from then on keeps it current.
   nlohmann::json saved = nlohmann::json::object();
+  bool directed = false;    ///< the stage shows the lesson step's own picture (turns/)
+  bool calm = false;        ///< and the rest of the window is the lesson screen (calm/)
+  double fade_left_ms = 0;  ///< until that picture has replaced the one before
 
   bool chinese() const { return language == trace::Language::kZh; }
   bool shows_class() const { return class_run != nullptr && !class_waits; }

@@ -14,6 +14,7 @@
 #include "gui/widgets/flow.h"
 #include "gui/widgets/pane.h"
 #include "gui/widgets/prose_view.h"
+#include "storyboard/shown.h"
 #include "trace/formats/sentences.h"
 
 namespace lockstep::gui {
@@ -49,6 +50,8 @@ class SlideView {
       if (slide == Slide::kText) {
         if (step == 0) paragraph(ui_, title.in(chinese), kTitleText);
         draw_prose(ui_, beat.text.in(chinese));
+        if (const script::Turn* turn = frame_.view.directed && !beat.predict ? storyboard::turn_of(beat) : nullptr)
+          paragraph(ui_, frame_.words("turn.yours") + turn->prompt.in(chinese), {.font = scene::Font::kBold, .ink = {.role = scene::Role::kWarn}});
         if (many_options) draw_question();
         return;
       }
@@ -184,7 +187,7 @@ class CaptionPanel final : public Panel {
       ui.px = px;
       if (view.height(revisits ? Slide::kAnswer : slide, step) <= room.h) break;
     }
-    view.draw(slide, step);
+    if (!frame.view.playback.directed) view.draw(slide, step);
     return tallest_;
   }
 

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "gui/calm/calm_screen.h"
 #include "gui/homework/homework.h"
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/navigation.h"
@@ -41,6 +42,7 @@ class SidePanel final : public Panel {
   Place place() const override { return Place::kSide; }
 
   void draw(const Frame& frame, Rect rect) override {
+    if (frame.view.calm) return narration_.draw(frame, rect);
     const Pane pane(frame.ui, {.id = "side", .rect = rect});
     draw_edge(frame.ui, rect, frame.view.portrait ? Edge::kTop : Edge::kLeft);
     if (frame.view.interactive && !frame.view.portrait) rect = draw_width_splitter(frame, rect);
@@ -189,6 +191,7 @@ class SidePanel final : public Panel {
   std::unique_ptr<TabContent> challenge_ = challenge_tab();
   std::unique_ptr<TabContent> class_ = class_tab();
   std::unique_ptr<TabContent> sandbox_ = sandbox_tab();
+  calm::Narration narration_;
   ShownStep step_;  // the document and step whose narration was drawn last
 };
 

@@ -12,6 +12,7 @@
 #include "gui/panels/panel.h"
 #include "gui/panels/stage_input.h"
 #include "gui/review/review_stage.h"
+#include "gui/turns/picture_view.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/pane.h"
 #include "gui/widgets/scene_view.h"
@@ -137,6 +138,7 @@ class StagePanel final : public Panel {
   Place place() const override { return Place::kStage; }
 
   void draw(const Frame& frame, scene::Rect rect) override {
+    if (frame.view.directed) return picture_.draw(frame, rect);
     if (shows_listing(frame.document)) return draw_listing_stage(frame, rect);
     const scene::Size size = {rect.w * frame.view.stage_zoom, rect.h * frame.view.stage_zoom};
     scene::StageInput input = stage_input(frame.document, frame.view, frame.ui.fonts, size, frame.stage_px);
@@ -229,6 +231,7 @@ class StagePanel final : public Panel {
     if (touch.hovered && !touch.held && frame.view.menu.region.empty()) tooltip(frame.ui, touch.region->tooltip);
   }
 
+  turns::PictureView picture_;
   StageKey key_;
   scene::Scene scene_;
   StageCamera camera_;

@@ -2,6 +2,7 @@
 // and fencing.
 #include <algorithm>
 
+#include "gui/calm/calm_screen.h"
 #include "gui/model/commands/classroom.h"
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/export.h"
@@ -105,6 +106,7 @@ class TopBar final : public Panel {
   Place place() const override { return Place::kTop; }
 
   void draw(const Frame& frame, Rect rect) override {
+    if (frame.view.calm) return calm::draw_bar(frame, rect);
     const Pane pane(frame.ui, {.id = "top", .rect = rect});
     draw_edge(frame.ui, rect, Edge::kBottom);
     const float right = draw_right(frame, rect);

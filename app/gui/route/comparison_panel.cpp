@@ -5,6 +5,7 @@
 
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/presenter.h"
+#include "gui/model/limits.h"
 #include "gui/panels/stage_input.h"
 #include "gui/route/lesson_position.h"
 #include "gui/route/route_commands.h"
@@ -15,6 +16,7 @@
 #include "gui/widgets/pane.h"
 #include "gui/widgets/prose_view.h"
 #include "gui/widgets/scene_view.h"
+#include "storyboard/board.h"
 
 namespace lockstep::gui {
 namespace {
@@ -114,7 +116,12 @@ class ComparisonPanel final : public Panel {
     layout.heading.x = layout.stage.x = offset.x;
     layout.heading.y += offset.y;
     layout.stage.y += offset.y;
-    const scene::Scene stage = scene::compose_stage(compared_stage(side, frame.view, ui, layout.stage, frame.stage_px));
+    const views::Look look = {&ui.fonts, {layout.stage.w, layout.stage.h}, frame.stage_px, ui.language};
+    const scene::Scene stage =
+        frame.view.directed
+            ? views::flatten(storyboard::side_picture(*frame.document.lesson(), index, side.run->trace(),
+                                                      side.run->tape().position(), look))
+            : scene::compose_stage(compared_stage(side, frame.view, ui, layout.stage, frame.stage_px));
     ImGui::PushClipRect(top_left(layout.stage), bottom_right(layout.stage), true);
     const SceneTouch touched = show_scene(frame.ui, id.c_str(), stage, {layout.stage.x, layout.stage.y});
     ImGui::PopClipRect();
@@ -155,6 +162,9 @@ float comparison_stage_px(const Models& models, const Document& document, const 
   const auto& state = models.get<RouteState>();
   const scene::Rect stage =
       comparison_layout(comparison_ui(ui, view), state, *document.lesson(), window, view.portrait).stage;
+  if (view.directed)
+    return storyboard::comparison_px(*document.lesson(),
+                                     {&ui.fonts, {stage.w, stage.h}, std::min(1.6F * ui.px, kFontPxMax)});
   constexpr float kStageWidthEm = 50;  // Larger text is cut off on the cards.
   float px = std::max(12.0F, std::floor(stage.w / kStageWidthEm));
   for (const ComparedSide& side : *state.comparison)

@@ -5,26 +5,10 @@
 #include "base/utf8.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/terms.h"
+#include "scene/line_breaks.h"
 
 namespace lockstep::gui {
 namespace {
-
-constexpr std::string_view kClosing = "，。、；：！？）》」』】”’…—,.;:!?)]}%";
-constexpr std::string_view kOpening = "（《「『【“‘([{";
-
-size_t character_length(std::string_view text, size_t at) { return character_at(text, at).bytes.size(); }
-
-bool is_wide(std::string_view character) { return character.size() > 1 && character_at(character, 0).wide(); }
-
-bool is_among(std::string_view character, std::string_view set) {
-  return !character.empty() && set.find(character) != std::string_view::npos;
-}
-
-bool may_break(std::string_view before, std::string_view after) {
-  if (is_among(before, kOpening) || is_among(after, kClosing)) return false;
-  if (before == " ") return after != " ";
-  return after != " " && (is_wide(before) || is_wide(after));
-}
 
 struct Piece {
   std::string text;
@@ -38,7 +22,7 @@ struct Piece {
 bool ends_open(const std::vector<FlowRun>& runs, size_t run) {
   const std::string& before = runs[run - 1].text;
   if (before.empty() || runs[run].text.empty()) return false;
-  return !may_break(last_character(before).bytes, character_at(runs[run].text, 0).bytes);
+  return !scene::may_break(last_character(before).bytes, character_at(runs[run].text, 0).bytes);
 }
 
 /// Code keeps its lesson ids, because commands take them.
@@ -112,18 +96,7 @@ std::vector<Span> stretches_of(const std::vector<Piece>& pieces) {
 
 }  // namespace
 
-std::vector<std::string> breakable_pieces(std::string_view text) {
-  std::vector<std::string> pieces;
-  std::string_view before;
-  for (size_t at = 0; at < text.size();) {
-    const std::string_view character = text.substr(at, character_length(text, at));
-    if (pieces.empty() || may_break(before, character)) pieces.emplace_back();
-    pieces.back() += character;
-    before = character;
-    at += character.size();
-  }
-  return pieces;
-}
+std::vector<std::string> breakable_pieces(std::string_view text) { return scene::breakable_pieces(text); }
 
 FlowExtent flow_extent(const Ui& ui, const std::vector<FlowRun>& runs) {
   FlowExtent extent;
@@ -137,20 +110,7 @@ FlowExtent flow_extent(const Ui& ui, const std::vector<FlowRun>& runs) {
 }
 
 std::vector<std::string> wrap_lines(const Ui& ui, std::string_view text, Style style, float width) {
-  const auto trimmed = [](const std::string& line) { return line.substr(0, line.find_last_not_of(' ') + 1); };
-  const auto fits = [&](const std::string& line) { return ui.width(trimmed(line), style) <= width; };
-  std::vector<std::string> lines(1);
-  for (const std::string& piece : breakable_pieces(text)) {
-    const bool whole = fits(piece);
-    for (size_t at = 0; at < piece.size();) {
-      const std::string part = whole ? piece : piece.substr(at, character_length(piece, at));
-      if (!lines.back().empty() && !fits(lines.back() + part)) lines.emplace_back();
-      lines.back() += part;
-      at += part.size();
-    }
-  }
-  for (std::string& line : lines) line = trimmed(line);
-  return lines;
+  return scene::wrap_lines(ui.fonts, text, ui.font(style), width);
 }
 
 std::string flow(const Ui& ui, const std::vector<FlowRun>& runs, const FlowOptions& options) {

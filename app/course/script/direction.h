@@ -1,0 +1,106 @@
+// What a lesson step shows, and what the learner does in it. See "Pictures" and "Turns" in docs/writing-lessons.md.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "scenario/condition.h"
+#include "scenario/scenario.h"
+
+namespace lockstep::script {
+
+using scenario::Text;
+
+/// A button in the picture, on the thing at `on`.
+struct Choice {
+  Text label;
+  std::string on;
+  std::string action = {};  ///< of an act other than the first: what happens instead of the script
+  TimeUs span_us = 0;       ///< how long its run is shown
+
+  bool operator==(const Choice&) const = default;
+};
+
+struct Slider {
+  Text label;
+  std::string path;  ///< of a number in the scenario
+  int64_t from = 0;
+  int64_t to = 0;
+  int64_t step = 1;
+  int64_t start = 0;
+  int64_t plus = 0;  ///< is added to the value before it goes into the scenario
+
+  size_t positions() const { return static_cast<size_t>((to - from) / step) + 1; }
+  int64_t value_at(size_t position) const { return from + step * static_cast<int64_t>(position); }
+  bool operator==(const Slider&) const = default;
+};
+
+struct VariedRun {
+  Text title;
+  std::string scenario;  ///< as JSON, which a slider's path points into
+
+  bool operator==(const VariedRun&) const = default;
+};
+
+/// The first outcome whose conditions hold at the end of a run is the run's.
+struct Outcome {
+  std::vector<scenario::Condition> when;
+  Text label;
+  Text text;  ///< with {/pointer} placeholders
+  bool harms = false;
+
+  bool operator==(const Outcome&) const = default;
+};
+
+struct Vary {
+  std::vector<Slider> sliders;
+  std::vector<VariedRun> runs;
+  std::vector<Outcome> outcomes;
+  std::string count;  ///< a pointer: its value in each run is drawn as a bar, instead of the timeline
+
+  bool operator==(const Vary&) const = default;
+};
+
+enum class TurnKind : uint8_t { kAct, kPick, kVary };
+
+struct Turn {
+  TurnKind kind = TurnKind::kAct;
+  Text prompt;
+  std::vector<Choice> choices = {};  ///< of a pick: one for each option of the step's question
+  Vary vary = {};
+
+  bool operator==(const Turn&) const = default;
+};
+
+struct CodeLine {
+  std::string java;
+  int32_t line = 0;  ///< in the client's listing; 0: none
+
+  bool operator==(const CodeLine&) const = default;
+};
+
+/// A number that the text gives as {/pointer=number}.
+struct StatedNumber {
+  std::string pointer;
+  std::string number;
+
+  bool operator==(const StatedNumber&) const = default;
+};
+
+struct Direction {
+  std::string view;
+  std::vector<std::string> show = {};
+  std::vector<std::string> context = {};  ///< shown dimmed
+  Text damage = {};
+  std::vector<CodeLine> code = {};
+  std::vector<StatedNumber> numbers = {};
+  std::vector<std::string> gives_away = {};  ///< the answer to the step's question
+  std::vector<std::string> needs = {};       ///< to answer it
+  std::optional<Turn> turn = {};
+
+  bool operator==(const Direction&) const = default;
+};
+
+}  // namespace lockstep::script

@@ -1,0 +1,195 @@
+#include "course/script/direction_from_json.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <utility>
+
+#include "course/lesson/patch.h"
+#include "course/lesson/reading.h"
+#include "course/lesson/route.h"
+#include "i18n/messages.h"
+#include "scenario/checks.h"
+#include "scenario/reading.h"
+
+namespace lockstep::script {
+namespace {
+
+class DirectionReader {
+  using Json = nlohmann::json;
+  using Place = scenario::Place;
+
+ public:
+  DirectionReader(const scenario::Scenario& played, const Json& base) : played_(played), base_(base) {}
+
+  std::vector<scenario::Problem> read(const Json& step, const Place& place, course::Beat& beat) {
+    if (!step.contains("show")) {
+      for (const char* key : {"view", "context", "damage", "code", "turn"}) {
+        if (step.contains(key)) complain(place.at(key), i18n::diagnostic("error.direction.needs_show"));
+      }
+      return problems_;
+    }
+    direction_ = {step.value("view", "stage"), pointers(step, "show", place), pointers(step, "context", place)};
+    if (step.contains("damage")) direction_.damage = scenario::text_from_json(step.at("damage"));
+    if (step.contains("predict")) {
+      direction_.gives_away = pointers(step.at("predict"), "gives_away", place.at("predict"));
+      direction_.needs = pointers(step.at("predict"), "needs", place.at("predict"));
+    }
+    if (step.contains("code") != (direction_.view == "code")) complain(place, i18n::diagnostic("error.direction.code"));
+    each(step, "code", place, [&](const Json& line, const Place& at) { read_code_line(line, at); });
+    if (step.contains("id")) read_numbers(beat.text, place.at("text"));
+    if (step.contains("turn")) read_turn(step.at("turn"), place.at("turn"), beat);
+    beat.direction = std::move(direction_);
+    return problems_;
+  }
+
+ private:
+  void complain(const Place& place, std::string message) { problems_.push_back(place.problem(std::move(message))); }
+  void complain(const std::vector<scenario::Problem>& more) {
+    problems_.insert(problems_.end(), more.begin(), more.end());
+  }
+
+  template <class Read>
+  static void each(const Json& object, const char* key, const Place& place, const Read& read) {
+    if (!object.contains(key)) return;
+    for (size_t i = 0; i < object.at(key).size(); ++i) read(object.at(key)[i], place.at(key).at(i));
+  }
+
+  std::string pointer(const std::string& text, const Place& place) {
+    complain(course::check_pointer(played_, text, place));
+    return text;
+  }
+
+  std::vector<std::string> pointers(const Json& object, const char* key, const Place& place) {
+    std::vector<std::string> all;
+    each(object, key, place,
+         [&](const Json& one, const Place& at) { all.push_back(pointer(one.get<std::string>(), at)); });
+    return all;
+  }
+
+  void read_numbers(Text& text, const Place& place) {
+    for (const std::string& placeholder : course::placeholders_in(text)) {
+      const size_t equals = placeholder.find('=');
+      if (equals == std::string::npos) {
+        complain(place, i18n::diagnostic("error.direction.number", "{" + placeholder + "=70}"));
+        continue;
+      }
+      const StatedNumber stated = {pointer(placeholder.substr(0, equals), place), placeholder.substr(equals + 1)};
+      const std::string whole = "{" + placeholder + "}";
+      for (std::string* words : {&text.zh, &text.en}) {
+        for (size_t at = words->find(whole); at != std::string::npos; at = words->find(whole, at))
+          words->replace(at, whole.size(), stated.number);
+      }
+      direction_.numbers.push_back(stated);
+    }
+  }
+
+  void read_code_line(const Json& value, const Place& place) {
+    direction_.code.push_back({value.at("java").get<std::string>()});
+    if (!value.contains("line")) return;
+    const auto is_shown = [&](const scenario::ClientSpec& client) {
+      return std::count(direction_.show.begin(), direction_.show.end(), "/clients/" + client.id) > 0;
+    };
+    const auto client = std::find_if(played_.clients.begin(), played_.clients.end(), is_shown);
+    if (client == played_.clients.end()) return complain(place, i18n::diagnostic("error.direction.code"));
+    scenario::Step at_line;
+    at_line.client = client->id;
+    at_line.at_line = value.at("line").get<std::string>();
+    complain(scenario::check_line(played_, at_line, place));
+    for (const recipes::ListingLine& line : recipes::listing(scenario::recipe_of(played_, *client))) {
+      if (line.id == at_line.at_line) direction_.code.back().line = line.number;
+    }
+  }
+
+  void read_turn(const Json& value, const Place& place, const course::Beat& beat) {
+    if (value.count("act") + value.count("pick") + value.count("vary") != 1)
+      return complain(place, i18n::diagnostic("error.direction.turn"));
+    Turn turn = {value.contains("act")    ? TurnKind::kAct
+                 : value.contains("pick") ? TurnKind::kPick
+                                          : TurnKind::kVary,
+                 scenario::text_from_json(value.at("prompt"))};
+    each(value, turn.kind == TurnKind::kAct ? "act" : "pick", place, [&](const Json& choice, const Place& at) {
+      const bool needs_action = turn.kind == TurnKind::kAct && !turn.choices.empty();
+      turn.choices.push_back(choice_of(choice, at, needs_action));
+    });
+    if (turn.kind == TurnKind::kPick && (!beat.predict || beat.predict->options.size() != turn.choices.size()))
+      complain(place.at("pick"), i18n::diagnostic("error.direction.pick"));
+    if (turn.kind == TurnKind::kVary) turn.vary = vary_of(value.at("vary"), place.at("vary"));
+    direction_.turn = std::move(turn);
+  }
+
+  Choice choice_of(const Json& value, const Place& place, bool needs_action) {
+    constexpr int64_t kUsualSpanMs = 12'000;
+    Choice choice = {scenario::text_from_json(value.at("label")),
+                     pointer(value.at("on").get<std::string>(), place.at("on")), value.value("do", ""),
+                     value.value("for_ms", kUsualSpanMs) * kMillisecond};
+    if (needs_action == choice.action.empty()) complain(place, i18n::diagnostic("error.direction.act"));
+    if (choice.action.empty()) return choice;
+    if (const auto action = scenario::intervention_named(choice.action)) {
+      complain(scenario::check_intervention(played_, *action, place.at("do")));
+    } else {
+      complain(place.at("do"), i18n::diagnostic("error.lesson.action", choice.action));
+    }
+    return choice;
+  }
+
+  Vary vary_of(const Json& value, const Place& place) {
+    Vary vary;
+    each(value, "sliders", place,
+         [&](const Json& one, const Place& at) { vary.sliders.push_back(slider_of(one, at)); });
+    each(value, "runs", place, [&](const Json& run, const Place& at) {
+      Json patched = base_;
+      if (run.contains("patch")) complain(course::apply_patches(run.at("patch"), patched, at.at("patch")));
+      vary.runs.push_back({run.contains("title") ? scenario::text_from_json(run.at("title")) : Text(), patched.dump()});
+    });
+    if (vary.runs.empty()) vary.runs.push_back({{}, base_.dump()});
+    each(value, "outcomes", place,
+         [&](const Json& one, const Place& at) { vary.outcomes.push_back(outcome_of(one, at)); });
+    if (value.contains("count")) vary.count = pointer(value.at("count").get<std::string>(), place.at("count"));
+    return vary;
+  }
+
+  Slider slider_of(const Json& value, const Place& place) {
+    constexpr int64_t kStepsMax = 100;
+    const auto from = value.at("from").get<int64_t>();
+    Slider slider = {scenario::text_from_json(value.at("label")),
+                     value.at("path").get<std::string>(),
+                     from,
+                     value.at("to").get<int64_t>(),
+                     value.value("step", int64_t{1}),
+                     value.value("start", from),
+                     value.value("plus", int64_t{0})};
+    if (slider.to <= from || slider.start < from || slider.start > slider.to ||
+        (slider.to - from) / slider.step > kStepsMax)
+      complain(place, i18n::diagnostic("error.direction.slider", kStepsMax));
+    return slider;
+  }
+
+  Outcome outcome_of(const Json& value, const Place& place) {
+    Outcome outcome = {{},
+                       scenario::text_from_json(value.at("label")),
+                       scenario::text_from_json(value.at("text")),
+                       value.value("harms", false)};
+    for (const std::string& placeholder : course::placeholders_in(outcome.text)) pointer(placeholder, place.at("text"));
+    each(value, "when", place, [&](const Json& one, const Place& at) {
+      const auto condition = scenario::condition_from_json(one, at.file, at.pointer);
+      complain(condition ? course::check_condition(played_, condition.value(), at) : condition.problems());
+      if (condition) outcome.when.push_back(condition.value());
+    });
+    return outcome;
+  }
+
+  const scenario::Scenario& played_;
+  const Json& base_;
+  Direction direction_;
+  std::vector<scenario::Problem> problems_;
+};
+
+}  // namespace
+
+std::vector<scenario::Problem> read_direction(const nlohmann::json& step, const scenario::Place& place,
+                                              const scenario::Scenario& played, const nlohmann::json& base,
+                                              course::Beat& beat) {
+  return DirectionReader(played, base).read(step, place, beat);
+}
+
+}  // namespace lockstep::script

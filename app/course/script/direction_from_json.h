@@ -1,0 +1,18 @@
+#pragma once
+
+#include <nlohmann/json_fwd.hpp>
+#include <vector>
+
+#include "base/place.h"
+#include "base/problem.h"
+#include "course/lesson/lesson.h"
+
+namespace lockstep::script {
+
+/// Sets `beat.direction` if the step has a "show" list, and replaces the stated numbers in its text.
+/// `played` is the scenario of the step's run, and `base` the lesson's own. The schema must have accepted the step.
+std::vector<scenario::Problem> read_direction(const nlohmann::json& step, const scenario::Place& place,
+                                              const scenario::Scenario& played, const nlohmann::json& base,
+                                              course::Beat& beat);
+
+}  // namespace lockstep::script

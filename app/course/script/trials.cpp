@@ -1,0 +1,87 @@
+#include "course/script/trials.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <utility>
+
+#include "course/lesson/patch.h"
+#include "play/run.h"
+#include "scenario/reading.h"
+#include "trace/conditions.h"
+
+namespace lockstep::script {
+
+scenario::Result<trace::Trace> try_choice(const scenario::Scenario& scenario, int64_t position, const Choice& choice) {
+  play::Run scripted(scenario);
+  scripted.seek(position);
+  size_t faults = 0;
+  for (int64_t index = 0; index <= position; ++index)
+    faults += scripted.trace().kind_at(index) == trace::EventKind::kIntervened ? 1 : 0;
+  scenario::Scenario shortened = scenario;
+  auto pending = shortened.steps.begin();
+  for (; pending != shortened.steps.end() && pending->actions.size() <= faults; ++pending)
+    faults -= pending->actions.size();
+  shortened.steps.erase(pending, shortened.steps.end());
+
+  play::Run run(std::move(shortened));
+  run.seek(position);
+  const TimeUs end_us = run.snapshot().time_us + choice.span_us;
+  if (const auto problem = run.intervene(choice.action)) return *problem;
+  run.simulate_until(end_us);
+  trace::Trace result = run.trace();
+  result.truncate(std::max(run.position(), result.index_at(end_us)));
+  return result;
+}
+
+Experiment::Experiment(Vary vary) : vary_(std::move(vary)) {
+  for (const Slider& slider : vary_.sliders)
+    positions_.push_back(static_cast<size_t>((slider.start - slider.from) / slider.step));
+  current_ = trial_at(positions_);
+  outcomes_[positions_] = current_.outcome;
+}
+
+void Experiment::move(size_t slider, int64_t position) {
+  if (slider >= positions_.size()) return;
+  const auto goal = static_cast<size_t>(
+      std::clamp<int64_t>(position, 0, static_cast<int64_t>(vary_.sliders[slider].positions()) - 1));
+  for (size_t& at = positions_[slider]; at != goal;) {
+    at = at < goal ? at + 1 : at - 1;
+    if (at != goal && (vary_.outcomes.empty() || outcomes_.contains(positions_))) continue;
+    current_ = trial_at(positions_);
+    outcomes_[positions_] = current_.outcome;
+  }
+}
+
+std::optional<size_t> Experiment::found(size_t slider, size_t position) const {
+  std::vector<size_t> positions = positions_;
+  positions[slider] = position;
+  const auto tried = outcomes_.find(positions);
+  return tried == outcomes_.end() ? std::nullopt : tried->second;
+}
+
+Trial Experiment::trial_at(const std::vector<size_t>& positions) const {
+  Trial trial;
+  for (const VariedRun& run : vary_.runs) {
+    nlohmann::json varied = nlohmann::json::parse(run.scenario);
+    for (size_t i = 0; i < positions.size(); ++i) {
+      const Slider& slider = vary_.sliders[i];
+      const int64_t value = slider.value_at(positions[i]) + slider.plus;
+      // "add" would insert into a list, and "replace" rejects a missing member or an unchanged value.
+      nlohmann::json replaced = varied;
+      if (!course::apply_patch({{"op", "remove"}, {"path", slider.path}}, replaced)) varied = std::move(replaced);
+      if (const auto wrong = course::apply_patch({{"op", "add"}, {"path", slider.path}, {"value", value}}, varied))
+        return {.problems = {{slider.path, "", *wrong}}};
+    }
+    const auto scenario = scenario::scenario_from_json(varied, "scenario", "");
+    if (!scenario) return {.problems = scenario.problems()};
+    trial.runs.push_back(play::play_to_end(scenario.value()));
+  }
+  const trace::Trace& first = trial.runs.front();
+  const auto holds = [&](const scenario::Condition& one) { return trace::holds(one, first.last(), first.lock_path()); };
+  for (size_t i = 0; i < vary_.outcomes.size() && !trial.outcome; ++i) {
+    if (std::all_of(vary_.outcomes[i].when.begin(), vary_.outcomes[i].when.end(), holds)) trial.outcome = i;
+  }
+  return trial;
+}
+
+}  // namespace lockstep::script

@@ -1,0 +1,47 @@
+// The runs that a learner's turn makes: another action than the script's, or another position of the sliders.
+// They are always simulated.
+#pragma once
+
+#include <cstddef>
+#include <map>
+#include <optional>
+#include <vector>
+
+#include "base/problem.h"
+#include "course/script/direction.h"
+#include "trace/trace.h"
+
+namespace lockstep::script {
+
+/// The scenario's run up to `position`, and then the choice's action in place of the remaining faults.
+scenario::Result<trace::Trace> try_choice(const scenario::Scenario& scenario, int64_t position, const Choice& choice);
+
+/// The runs for one position of the sliders.
+struct Trial {
+  std::vector<trace::Trace> runs = {};
+  std::optional<size_t> outcome = {};  ///< of the first run
+  std::vector<scenario::Problem> problems = {};
+};
+
+/// The sliders of a turn, and every position that has been tried.
+class Experiment {
+ public:
+  explicit Experiment(Vary vary);
+
+  const Vary& vary() const { return vary_; }
+  const std::vector<size_t>& positions() const { return positions_; }
+  /// Also tries the positions on the way. `position` is clamped.
+  void move(size_t slider, int64_t position);
+  const Trial& current() const { return current_; }
+  /// The outcome with one slider elsewhere; nullopt if that has not been tried, or has none.
+  std::optional<size_t> found(size_t slider, size_t position) const;
+  Trial trial_at(const std::vector<size_t>& positions) const;
+
+ private:
+  Vary vary_;
+  std::vector<size_t> positions_;
+  Trial current_;
+  std::map<std::vector<size_t>, std::optional<size_t>> outcomes_;
+};
+
+}  // namespace lockstep::script

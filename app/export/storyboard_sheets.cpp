@@ -1,0 +1,191 @@
+#include "export/storyboard_sheets.h"
+
+#include <fmt/format.h>
+
+#include <filesystem>
+#include <memory>
+#include <nlohmann/json.hpp>
+#include <ostream>
+
+#include "base/paths.h"
+#include "course/lesson/prose.h"
+#include "course/lesson/quiz.h"
+#include "export/draw.h"
+#include "export/pango_measure.h"
+#include "i18n/messages.h"
+#include "platform/output.h"
+#include "scene/canvas.h"
+#include "scene/line_breaks.h"
+#include "storyboard/board.h"
+#include "storyboard/labels.h"
+#include "storyboard/screen.h"
+
+namespace lockstep::picture {
+namespace {
+
+/// Text that runs down a column.
+class TextColumn {
+ public:
+  TextColumn(scene::Canvas& canvas, scene::Rect rect, float px)
+      : canvas_(canvas), line_{rect.x + px, rect.y + px, rect.w - 2 * px, 1.6F * px}, px_(px) {}
+
+  void write(const std::string& markdown, scene::Font font = scene::Font::kSans,
+             scene::Role role = scene::Role::kText) {
+    for (const course::Paragraph& paragraph : course::paragraphs_of(markdown)) {
+      std::string words = paragraph.marker.empty() ? "" : paragraph.marker + " ";
+      for (const course::Span& span : paragraph.spans) words += span.text;
+      for (const std::string& part : scene::wrap_lines(canvas_.measure(), words, {font, px_}, line_.w)) {
+        canvas_.text(line_, part, {{font, px_}, {.role = role}});
+        line_.y += line_.h;
+      }
+      line_.y += 0.5F * px_;
+    }
+  }
+
+ private:
+  scene::Canvas& canvas_;
+  scene::Rect line_;
+  float px_;
+};
+
+class StoryboardWriter {
+  using Json = nlohmann::ordered_json;
+  using Role = scene::Role;
+
+ public:
+  StoryboardWriter(const storyboard::Board& board, const StoryboardOptions& options, const std::string& folder)
+      : board_(board),
+        options_(options),
+        folder_(folder),
+        screen_(
+            storyboard::screen_of({0, 0, options.size.w, options.size.h}, options.size.h > 1.15F * options.size.w)) {}
+
+  std::optional<scenario::Problem> write() {
+    for (size_t stop = 0; stop < board_.script().stops.size(); ++stop) {
+      if (auto problem = write_stop(stop)) return problem;
+    }
+    if (auto problem = write_comparison()) return problem;
+    const Json all = {{"lesson", board_.lesson().id}, {"stops", stops_}};
+    return scenario::write_file(base::path_text(folder_ / "storyboard.json"),
+                                [&](std::ostream& out) { out << all.dump(2) << "\n"; });
+  }
+
+ private:
+  const std::string& in(const i18n::Text& text) const { return text.in(options_.language); }
+
+  Json turn_name(size_t stop) const {
+    if (const script::Turn* turn = board_.turn(stop))
+      return turn->kind == script::TurnKind::kAct ? "act" : turn->kind == script::TurnKind::kPick ? "pick" : "vary";
+    return board_.script().stops[stop].narrates && board_.step(stop).beat.predict ? Json("predict") : Json();
+  }
+
+  std::optional<scenario::Problem> add(Json entry, const scene::Scene& image,
+                                       const std::vector<views::Picture>& pictures) {
+    size_t count = 0;
+    float smallest_px = screen_.picture_px;
+    for (const views::Picture& picture : pictures) {
+      const storyboard::Labels labels = storyboard::labels_of(picture, measure_);
+      count = std::max(count, labels.texts.size());
+      if (!labels.texts.empty()) smallest_px = std::min(smallest_px, labels.smallest_px);
+    }
+    const std::string name = fmt::format("{:02}.png", stops_.size() + 1);
+    entry.update({{"image", name}, {"labels", count}, {"smallest_text_px", static_cast<int>(smallest_px)}});
+    stops_.push_back(std::move(entry));
+    return draw(image, scene::palette_of(options_.theme), base::path_text(folder_ / name));
+  }
+
+  void write_narration(size_t stop, TextColumn& column) const {
+    const course::ScriptStop& one = board_.script().stops[stop];
+    if (const course::ScriptStep* asked = one.verdict ? &board_.script().steps[*one.verdict] : nullptr;
+        asked != nullptr && asked->beat.predict)
+      column.write(course::feedback(*asked->beat.predict, asked->right, options_.language == i18n::Language::kZh),
+                   scene::Font::kSans, Role::kTextDim);
+    if (!one.narrates) return;
+    const course::Beat& beat = board_.step(stop).beat;
+    column.write(in(beat.text));
+    const script::Turn* turn = board_.turn(stop);
+    if (turn != nullptr)
+      column.write(i18n::tr(options_.language, "turn.yours") + in(turn->prompt), scene::Font::kBold, Role::kWarn);
+    if (!beat.predict) return;
+    column.write(in(beat.predict->ask), scene::Font::kBold);
+    if (turn != nullptr && turn->kind == script::TurnKind::kPick) return;
+    for (const size_t option : course::option_order(*beat.predict, course::kPresentedSeed))
+      column.write("- " + in(beat.predict->options[option].text));
+  }
+
+  std::optional<scenario::Problem> write_stop(size_t stop) {
+    scene::Canvas canvas(options_.size, measure_);
+    const float px = screen_.text_px;
+    canvas.box(screen_.bar, 0, {.role = Role::kPanel});
+    canvas.text({px, 0, screen_.bar.w - 2 * px, screen_.bar.h}, in(board_.lesson().title), {{scene::Font::kBold, px}});
+    canvas.box(screen_.side, 0, {.role = Role::kPanel});
+    TextColumn column(canvas, screen_.side, px);
+    write_narration(stop, column);
+    scene::Scene image = canvas.take();
+    const views::Picture picture = board_.picture(
+        stop, {&measure_, {screen_.picture.w, screen_.picture.h}, screen_.picture_px, options_.language}, true);
+    scene::append(image, views::flatten(picture), {screen_.picture.x, screen_.picture.y});
+
+    const motion::Motion motion = board_.motion(stop);
+    Json keys = Json::array();
+    for (const motion::Shot& shot : motion.shots) {
+      if (shot.continues) keys.back()["ms"] = keys.back()["ms"].get<int32_t>() + shot.ms;
+      if (!shot.continues && !shot.caption.empty()) keys.push_back({{"caption", shot.caption}, {"ms", shot.ms}});
+    }
+    const bool moves = motion.shots.front().position != motion.shots.back().position;
+    return add({{"id", board_.id(stop)},
+                {"view", board_.direction(stop).view},
+                {"turn", turn_name(stop)},
+                {"play_ms", moves ? motion.ms() : motion::kFadeMs},
+                {"key_events", keys}},
+               image, {picture});
+  }
+
+  std::optional<scenario::Problem> write_comparison() {
+    if (board_.script().comparison.empty()) return std::nullopt;
+    const scene::Size half = {options_.size.w / 2, 0.7F * options_.size.h};
+    const float top = 0.14F * options_.size.h;
+    scene::Canvas canvas(options_.size, measure_);
+    std::vector<views::Picture> sides;
+    for (const course::ScriptSide& side : board_.script().comparison) {
+      TextColumn(canvas, {half.w * static_cast<float>(sides.size()), 0, half.w, top}, screen_.text_px)
+          .write(in(board_.script().runs[side.run].title) + "\n\n" + in(side.outcome), scene::Font::kBold);
+      sides.push_back(board_.side(sides.size(), {&measure_, half, screen_.picture_px, options_.language}));
+    }
+    TextColumn(canvas, {0, top + half.h, options_.size.w, 0}, 0.7F * screen_.text_px)
+        .write(in(board_.lesson().summary));
+    scene::Scene image = canvas.take();
+    scene::append(image, views::flatten(sides[0]), {0, top});
+    scene::append(image, views::flatten(sides[1]), {half.w, top});
+    return add({{"id", course::kComparisonId},
+                {"view", storyboard::direction_of(board_.lesson(), board_.lesson().route.compare[0]).view},
+                {"turn", nullptr},
+                {"play_ms", 0},
+                {"key_events", Json::array()}},
+               image, sides);
+  }
+
+  const storyboard::Board& board_;
+  const StoryboardOptions& options_;
+  const std::filesystem::path folder_;
+  const storyboard::Screen screen_;
+  const PangoMeasure measure_;
+  Json stops_ = Json::array();
+};
+
+}  // namespace
+
+std::optional<scenario::Problem> write_storyboard(const course::Lesson& lesson, const StoryboardOptions& options,
+                                                  const std::string& folder) {
+  const course::Script script = course::compile_script(std::make_shared<const course::Lesson>(lesson));
+  if (script.problem) return script.problem;
+  std::error_code error;
+  std::filesystem::create_directories(folder, error);
+  if (error) {
+    return scenario::Problem{folder, "",
+                             i18n::diagnostic("error.file.write", i18n::translate_external(error.message()))};
+  }
+  return StoryboardWriter(storyboard::Board(lesson, script, options.language), options, folder).write();
+}
+
+}  // namespace lockstep::picture

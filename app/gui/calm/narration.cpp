@@ -1,0 +1,194 @@
+#include <algorithm>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "course/lesson/quiz.h"
+#include "gui/calm/calm_screen.h"
+#include "gui/homework/homework.h"
+#include "gui/model/commands/display.h"
+#include "gui/model/commands/lesson.h"
+#include "gui/pages/chapter_navigation.h"
+#include "gui/route/lesson_position.h"
+#include "gui/route/route_view.h"
+#include "gui/turns/turn_state.h"
+#include "gui/widgets/choice.h"
+#include "gui/widgets/pane.h"
+#include "gui/widgets/prose_view.h"
+
+namespace lockstep::calm {
+namespace {
+
+/// Draws the parts of the narration. Hints keep the window's usual text size.
+class NarrationView {
+  using Role = scene::Role;
+
+ public:
+  NarrationView(const gui::Frame& frame, float px)
+      : frame_(frame), ui_(frame.ui), session_(*frame.document.session()), state_(frame.model<turns::TurnState>()) {
+    ui_.px = px;
+  }
+
+  bool is_moving() const { return frame_.view.playback.until || state_.is_trying; }
+  bool has_options() const { return !is_moving() && session_.narrates() && session_.shown().predict; }
+
+  void draw_text() const {
+    gui::draw_step_heading(frame_);
+    gui::gap(ui_, 0.4F);
+    if (state_.is_trying) return draw_trial();
+    if (is_moving()) return;
+    if (const std::optional<size_t> question = session_.verdict()) draw_verdict(*question);
+    if (session_.narrates()) gui::draw_prose(ui_, session_.shown().text.in(ui_.chinese()));
+    if (state_.turn != nullptr) draw_turn(*state_.turn);
+    if (const auto& question = session_.shown().predict; question && has_options()) {
+      gui::gap(ui_, 0.6F);
+      gui::paragraph(ui_, question->ask.in(ui_.chinese()), gui::kStrongText);
+      gui::gap(ui_, 0.4F);
+    }
+    if (frame_.document.at_lesson_end()) draw_ending();
+  }
+
+  void draw_options() const {
+    const std::optional<course::Prediction>& question = session_.shown().predict;
+    if (!question) return;
+    const course::Quiz quiz = session_.quiz(session_.beat());
+    const std::vector<size_t> order = course::option_order(*question, frame_.view.quiz_seed());
+    for (size_t place = 0; place < order.size(); ++place) {
+      const size_t option = order[place];
+      gui::ChoiceLook look = quiz.chosen == option ? gui::ChoiceLook::kChosen : gui::ChoiceLook::kPlain;
+      if (quiz.right == option) look = gui::ChoiceLook::kRight;
+      if (gui::choice(ui_, {.id = "lesson/option/" + std::to_string(option + 1),
+                            .marker = std::to_string(place + 1),
+                            .text = question->options[option].text.in(ui_.chinese()),
+                            .look = look,
+                            .enabled = !quiz.answer,
+                            .compact = frame_.view.portrait}))
+        frame_.ask(gui::cmd::Answer{place});
+    }
+    if (gui::homework_needs_answer(*frame_.models, frame_.document)) hint("homework.answer_first");
+  }
+
+  void draw_buttons(scene::Rect rect) const {
+    namespace cmd = gui::cmd;
+    const bool ends = session_.at_last() && !gui::route_goes_on(frame_.document) && !awaits_learner();
+    const scene::Rect row = {rect.x + ui_.em(0.8F), rect.center().y - ui_.em(1.2F), rect.w - ui_.em(1.6F),
+                             ui_.em(2.4F)};
+    const bool at_start = session_.at_first() && frame_.document.segment() == size_t{0};
+    const gui::ButtonSpec back = {
+        .id = "lesson/back", .text = frame_.words("gui.previous"), .enabled = !at_start, .frame = false};
+    const float back_width = gui::button_size(ui_, back).w;
+    if (gui::button(ui_, back, {row.x, row.y, back_width, row.h})) frame_.ask(cmd::PreviousStep{});
+    gui::ButtonSpec next = {
+        .id = ends ? "lesson/go-on" : "lesson/next", .text = continue_words(ends), .key = "Enter", .primary = true};
+    const scene::Rect place = {row.x + back_width + ui_.em(0.4F), row.y, row.w - back_width - ui_.em(0.4F), row.h};
+    if (gui::button_size(ui_, next).w > place.w) next.key.clear();
+    if (gui::button(gui::button_size(ui_, next).w > place.w ? frame_.ui : ui_, next, place))
+      frame_.ask(cmd::NextStep{});
+  }
+
+ private:
+  void hint(i18n::Key key) const { gui::paragraph(frame_.ui, frame_.word(key), gui::kDimText); }
+
+  bool awaits_learner() const {
+    return state_.turn != nullptr &&
+           (state_.turn->kind == script::TurnKind::kAct || (state_.experiment && !state_.has_varied));
+  }
+
+  std::string continue_words(bool ends) const {
+    if (frame_.view.playback.waiting) return frame_.words("turn.waiting");
+    if (is_moving()) return frame_.words("turn.skip");
+    if (awaits_learner()) return frame_.words("turn.do_it");
+    return ends ? frame_.words("gui.go_on") : gui::continue_text(frame_);
+  }
+
+  /// A wrong guess is normal, so it is not shown as an error.
+  void draw_verdict(size_t step) const {
+    const std::optional<course::Prediction>& question = session_.lesson().beats[step].predict;
+    if (!question) return;
+    const course::Quiz quiz = session_.quiz(step);
+    const ImVec2 at = ImGui::GetCursorScreenPos();
+    const bool is_right = quiz.chosen && quiz.chosen == quiz.right;
+    const Role role = is_right ? Role::kOk : Role::kAccent;
+    const i18n::Key lead = is_right ? "turn.correct" : quiz.chosen ? "turn.not_quite" : "gui.answer_is";
+    gui::flow(ui_, {{.text = frame_.words(lead), .style = {.font = scene::Font::kBold, .ink = {.role = role}}},
+                    {.text = quiz.right ? question->options[*quiz.right].text.in(ui_.chinese()) : ""}});
+    gui::gap(ui_, 0.3F);
+    gui::draw_aside(ui_, course::feedback(*question, quiz.right, ui_.chinese()), role);
+    const scene::Rect rect = {at.x, at.y, ImGui::GetContentRegionAvail().x, ImGui::GetCursorScreenPos().y - at.y};
+    if (ui_.items.listening()) ui_.items.add({.id = "lesson/verdict", .rect = gui::visible_part(rect)});
+    gui::gap(ui_, 0.7F);
+  }
+
+  void draw_turn(const script::Turn& turn) const {
+    gui::gap(ui_, 0.6F);
+    gui::flow(
+        ui_, {{.text = frame_.words("turn.yours"), .style = {.font = scene::Font::kBold, .ink = {.role = Role::kWarn}}},
+              {.text = turn.prompt.in(ui_.chinese())}});
+    if (frame_.document.world() == gui::World::kLive && turn.kind != script::TurnKind::kPick)
+      hint(turn.kind == script::TurnKind::kVary ? "turn.slider_simulated" : "turn.live_recorded");
+    if (state_.tried.empty()) return;
+    gui::gap(ui_, 0.5F);
+    gui::paragraph(ui_, frame_.word("turn.tried"), gui::kDimText);
+    for (const std::string& caption : state_.tried)
+      gui::paragraph(ui_, caption, gui::kDimText, {.indent = ui_.em(1.2F), .marker = "•"});
+  }
+
+  void draw_trial() const {
+    gui::paragraph(ui_, frame_.word("turn.trying"), gui::kStrongText);
+    if (frame_.document.world() == gui::World::kLive) hint("gui.simulated");
+  }
+
+  void draw_ending() const {
+    if (frame_.document.lesson()->route.compare.empty()) {
+      gui::heading(frame_.ui, frame_.word("gui.summary"));
+      gui::draw_prose(frame_.ui, session_.lesson().summary.in(ui_.chinese()));
+    }
+    gui::gap(ui_, 0.6F);
+    gui::ButtonRow buttons(frame_.ui, {});
+    gui::add_skipped_button(frame_, buttons);
+    if (!session_.lesson().variants.empty() &&
+        buttons.add({.id = "lesson/variants", .text = frame_.words("turn.variants")}))
+      frame_.ask(gui::cmd::ToggleShowEverything{});
+  }
+
+  const gui::Frame& frame_;
+  gui::Ui ui_;
+  const course::Session& session_;
+  const turns::TurnState& state_;
+};
+
+}  // namespace
+
+void Narration::draw(const gui::Frame& frame, scene::Rect rect) {
+  const auto& screen = frame.model<storyboard::Screen>();
+  const gui::Pane pane(frame.ui, {.id = "side", .rect = rect});
+  gui::draw_edge(frame.ui, rect, frame.view.portrait ? gui::Edge::kTop : gui::Edge::kLeft);
+  rect = gui::draw_homework_bar(frame, gui::draw_chapter_return(frame, rect));
+  const NarrationView view(frame, screen.text_px);
+  // On a phone the text scrolls, and the options stay above the buttons.
+  const bool pins_options = frame.view.portrait && view.has_options();
+  const float room = std::max(2.0F, screen.buttons.y - rect.y);
+  const float options = pins_options ? std::clamp(options_height_, 1.0F, std::max(1.0F, 0.75F * room)) : 0;
+  const float padding = std::round(0.9F * screen.text_px);
+  {
+    const gui::Scroll scroll("narration", {rect.x, rect.y, rect.w, room - options}, scene::Size{padding, padding / 2});
+    const course::Session& session = *frame.document.session();
+    if (const decltype(step_) step = {&session.lesson(), session.beat(), session.narrates()};
+        std::exchange(step_, step) != step) {
+      ImGui::SetScrollY(0);
+      frame.view.clock_s = 0;  // The scroll position applies in the next frame.
+    }
+    view.draw_text();
+    if (view.has_options() && !pins_options) view.draw_options();
+  }
+  if (pins_options) {
+    const gui::Scroll scroll("options", {rect.x, screen.buttons.y - options, rect.w, options}, scene::Size{padding, 0});
+    const float top = ImGui::GetCursorScreenPos().y;
+    view.draw_options();
+    const float height = ImGui::GetCursorScreenPos().y - top + 1;
+    if (std::exchange(options_height_, height) != height) frame.view.clock_s = 0;
+  }
+  view.draw_buttons(screen.buttons);
+}
+
+}  // namespace lockstep::calm

@@ -1,0 +1,50 @@
+// The picture that the window shows of a lesson step: a still, the fade between two stills, or a motion.
+#pragma once
+
+#include <functional>
+#include <optional>
+
+#include "scene/motion/player.h"
+
+namespace lockstep::turns {
+
+class Display {
+ public:
+  using Still = std::function<views::Picture(const views::Look&)>;
+
+  /// Also remembers the picture to fade from.
+  void show(Still still, views::Shown shown);
+  /// Replaces the still until stop(). `run` must live that long.
+  void play(const trace::Trace& run, motion::Motion motion, views::Shown shown);
+  void stop();
+  bool is_playing() const { return playing_.has_value(); }
+  /// Returns the time left, which is negative after the end.
+  double advance(double ms);
+
+  const views::Shown& shown() const { return playing_ ? playing_->shown : shown_; }
+  /// `fade_left_ms` is 0 once the still is fully shown. `font_stamp` changes when the fonts do.
+  const scene::Scene& scene(const views::Look& look, float font_stamp, double fade_left_ms, bool stills) const;
+
+ private:
+  struct Playing {
+    const trace::Trace* run;
+    motion::Motion motion;
+    views::Shown shown;
+    double ms = 0;
+  };
+
+  Still still_;
+  views::Shown shown_;
+  std::optional<Playing> playing_;
+  views::Picture before_;  // what the fade or the motion starts from
+
+  mutable views::Look look_;
+  mutable float font_stamp_ = 0;
+  mutable std::optional<views::Picture> composed_;
+  mutable std::optional<motion::Player> player_;
+  mutable views::Picture drawn_;
+  mutable scene::Scene scene_;
+  mutable bool is_at_rest_ = false;  // `scene_` is the still
+};
+
+}  // namespace lockstep::turns

@@ -1,0 +1,26 @@
+// What the learner does in a step's picture.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+
+#include "gui/model/command.h"
+
+namespace lockstep::gui::cmd {
+
+/// Presses a button of an act or a pick. The first button of an act continues the lesson.
+struct PressControl {
+  size_t index = 0;
+};
+struct MoveSlider {
+  size_t slider = 0;
+  int64_t position = 0;
+};
+/// Comes before the lesson continues. Sets `taken` if the picture has used the key instead.
+struct OfferContinue {
+  bool& taken;
+};
+struct ReplayMotion {};
+struct ToggleReducedMotion {};
+
+}  // namespace lockstep::gui::cmd

@@ -1,0 +1,27 @@
+#include "gui/turns/turn_state.h"
+
+#include "gui/model/commands/display.h"
+#include "gui/model/commands/lesson.h"
+#include "gui/model/commands/playback.h"
+#include "gui/turns/turn_commands.h"
+
+namespace lockstep::turns {
+
+gui::AnyCommand with_turn_keys(const TurnState& state, const gui::AnyCommand& command) {
+  namespace cmd = gui::cmd;
+  if (state.turn == nullptr) return command;
+  if (state.turn->kind == script::TurnKind::kAct && !state.asks && command.is<cmd::Answer>())
+    return cmd::PressControl{command.as<cmd::Answer>().option};
+  if (!state.experiment) return command;
+  const std::vector<size_t>& positions = state.experiment->positions();
+  const auto moved = [&](size_t slider, int64_t by) {
+    return cmd::MoveSlider{slider, static_cast<int64_t>(positions[slider]) + by};
+  };
+  if (command.is<cmd::StepForward>() || command.is<cmd::StepBack>())
+    return moved(0, command.is<cmd::StepBack>() ? -1 : 1);
+  if (command.is<cmd::ZoomIn>() || command.is<cmd::ZoomOut>())
+    return moved(positions.size() - 1, command.is<cmd::ZoomOut>() ? -1 : 1);
+  return command;
+}
+
+}  // namespace lockstep::turns

@@ -1,0 +1,28 @@
+// The picture of the shown lesson step and the learner's turn in it, as the turn controller publishes them.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "course/script/trials.h"
+#include "gui/model/command.h"
+#include "gui/turns/display.h"
+
+namespace lockstep::turns {
+
+struct TurnState {
+  Display display;
+  const script::Turn* turn = nullptr;  ///< nullptr while a motion plays, and once a pick has been judged
+  std::optional<script::Experiment> experiment;
+  bool has_varied = false;         ///< a slider has moved, so Enter continues
+  bool is_trying = false;          ///< the run of another action than the script's is playing
+  std::vector<std::string> tried;  ///< the captions of the last such run
+  bool asks = false;               ///< the step has a question, which the number keys answer
+  bool reduces_motion = false;
+};
+
+/// During a turn, the arrow keys move sliders, and the number keys press the buttons of an act.
+gui::AnyCommand with_turn_keys(const TurnState& state, const gui::AnyCommand& command);
+
+}  // namespace lockstep::turns

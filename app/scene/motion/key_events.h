@@ -1,0 +1,45 @@
+// The few events of a lesson step that the learner should see, found from what the step shows.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "scene/views/view.h"
+
+namespace lockstep::motion {
+
+/// In the order in which they are left out if a step has too many.
+enum class Happening : uint8_t {
+  kList,
+  kHeartbeat,
+  kRead,
+  kCreate,
+  kWatch,
+  kNotify,
+  kSilence,  ///< a session's timer runs down
+  kDelete,
+  kLose,
+  kAcquire,
+  kSend,  ///< a write that has not arrived when the step ends
+  kSessionEnd,
+  kWrite,
+  kFault,
+};
+
+/// Events of one kind that play as one.
+struct KeyEvent {
+  Happening what = Happening::kFault;
+  std::vector<trace::Event> events;  ///< in order, and never empty
+  std::vector<std::string> clients;  ///< one for each event
+};
+
+constexpr size_t kKeyEventsMax = 5;
+
+/// Each shown event after `from` up to `to`, by itself and in order.
+std::vector<KeyEvent> shown_events(const trace::Trace& run, int64_t from, int64_t to, const views::Shown& shown);
+/// Joins events of one kind, orders them by their last event, and keeps the most important.
+std::vector<KeyEvent> key_events(const std::vector<KeyEvent>& events);
+std::string caption_of(const KeyEvent& key, const views::Shown& shown, i18n::Language language);
+
+}  // namespace lockstep::motion

@@ -1,0 +1,145 @@
+#include "scene/motion/motion.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "i18n/messages.h"
+#include "scene/motion/key_events.h"
+#include "scene/views/database.h"
+#include "scene/views/parts.h"
+
+namespace lockstep::motion {
+namespace {
+
+class Director {
+ public:
+  Director(const trace::Trace& run, const views::Shown& shown, i18n::Language language)
+      : run_(run), shown_(shown), language_(language) {}
+
+  Motion direct(int64_t from, int64_t to) {
+    shots_.push_back({from, run_.snapshot(from)});
+    const std::vector<KeyEvent> events = shown_events(run_, from, to, shown_);
+    const auto acquires = [](const KeyEvent& event) { return event.what == Happening::kAcquire; };
+    const auto is_special = [](const KeyEvent& event) { return event.what > Happening::kAcquire; };
+    if (std::count_if(events.begin(), events.end(), acquires) > 1 &&
+        std::none_of(events.begin(), events.end(), is_special)) {
+      add_hand_offs(events);
+    } else {
+      const std::vector<KeyEvent> keys = key_events(events);
+      for (size_t index = 0; index < keys.size(); ++index) add_key_event(keys, index);
+    }
+    shots_.push_back({to, run_.snapshot(to)});
+    fit_time();
+    return {std::move(shots_)};
+  }
+
+ private:
+  Flight flight_of(Happening what, const trace::Event& event, const std::string& client) const {
+    const std::string card = "client/" + client;
+    const std::string database = "resource/" + run_.header().scenario.resource.id;
+    const auto request = [&](i18n::Key label) {
+      return Flight{card, views::kZooKeeperSprite, i18n::tr(language_, label), client};
+    };
+    const auto with_reply = [](Flight flight, std::string reply) {
+      flight.reply = std::move(reply);
+      return flight;
+    };
+    switch (what) {
+      case Happening::kList:
+        return with_reply(request("motion.message.list"), i18n::tr(language_, "motion.message.names"));
+      case Happening::kHeartbeat: return request("motion.message.heartbeat");
+      case Happening::kCreate: return request("motion.message.create");
+      case Happening::kWatch: return request("picture.watch");
+      case Happening::kDelete: return request("motion.message.delete");
+      case Happening::kNotify:
+        return {views::kZooKeeperSprite, card, i18n::tr(language_, "motion.message.notification"), client};
+      case Happening::kRead:
+        return {card, database, i18n::tr(language_, "motion.message.read"), client, std::to_string(event.data.value)};
+      case Happening::kSend:
+        return {card, views::kWriteSprite, views::write_words(shown_, event.data, language_), client};
+      case Happening::kWrite: {
+        const auto& messages = shots_.back().after.messages;
+        const bool waits = shown_.has("/links/" + client + ">" + event.lane) &&
+                           std::any_of(messages.begin(), messages.end(), [&](const auto& entry) {
+                             return entry.second.what == "write" && entry.second.link == client + ">" + event.lane;
+                           });
+        return {waits ? views::kWriteSprite : card, database, views::write_words(shown_, event.data, language_),
+                client};
+      }
+      default: return {};
+    }
+  }
+
+  /// Clients run side by side, so a shot may end after some events of a later one. Their effects wait for it.
+  void hold_back(Shot& shot, const KeyEvent& later) const {
+    if (later.what != Happening::kWatch) return;
+    const trace::Snapshot& before = shots_.back().after;
+    for (size_t i = 0; i < later.events.size() && later.events[i].index <= shot.position; ++i) {
+      const std::string& client = later.clients[i];
+      std::erase_if(shot.after.watches, [&](const auto& entry) {
+        return views::client_of(entry.second.session) == client && before.watches.count(entry.first) == 0;
+      });
+      if (trace::ClientRow* row = trace::find(shot.after.clients, client)) row->belief = trace::Belief::kAcquiring;
+    }
+  }
+
+  void add_key_event(const std::vector<KeyEvent>& keys, size_t index) {
+    const KeyEvent& key = keys[index];
+    const int64_t position = key.events.back().index;
+    Shot shot = {position, run_.snapshot(position), 1100, caption_of(key, shown_, language_)};
+    for (size_t i = 0; i < key.events.size(); ++i) {
+      Flight flight = flight_of(key.what, key.events[i], key.clients[i]);
+      if (!flight.from.empty()) shot.flights.push_back(std::move(flight));
+    }
+    if (!shot.flights.empty()) shot.ms = shot.flights.front().reply.empty() ? 1400 : 1800;
+    if (key.what == Happening::kSilence) {
+      shot.after.time_us = key.events.back().time_us;
+      shot.counts_down = true;
+      shot.ms = 2200;
+    }
+    for (size_t later = index + 1; later < keys.size(); ++later) hold_back(shot, keys[later]);
+    shots_.push_back(std::move(shot));
+  }
+
+  /// One shot for each new holder, with the notifications that led to it.
+  void add_hand_offs(const std::vector<KeyEvent>& events) {
+    std::vector<Flight> flights;
+    for (const KeyEvent& event : events) {
+      const trace::Event& happened = event.events.front();
+      if (event.what == Happening::kNotify) flights.push_back(flight_of(event.what, happened, event.clients.front()));
+      if (event.what != Happening::kAcquire) continue;
+      shots_.push_back({happened.index, run_.snapshot(happened.index), 900, i18n::tr(language_, "motion.hand_offs"),
+                        std::exchange(flights, {}), false, shots_.size() > 1});
+    }
+  }
+
+  /// Shortens the key events alike until the step fits.
+  void fit_time() {
+    int32_t keys_ms = -2 * kFadeMs;
+    for (const Shot& shot : shots_) keys_ms += shot.ms;
+    constexpr int32_t kKeysMsMax = kStepMsMax - 2 * kFadeMs;
+    for (size_t i = 1; i + 1 < shots_.size() && keys_ms > kKeysMsMax; ++i)
+      shots_[i].ms = std::max(1, shots_[i].ms * kKeysMsMax / keys_ms);
+  }
+
+  const trace::Trace& run_;
+  const views::Shown& shown_;
+  const i18n::Language language_;
+  std::vector<Shot> shots_;
+};
+
+}  // namespace
+
+int32_t Motion::ms() const {
+  int32_t total = 0;
+  for (const Shot& shot : shots) total += shot.ms;
+  return total;
+}
+
+std::string Motion::caption() const { return shots.size() < 2 ? std::string() : shots[shots.size() - 2].caption; }
+
+Motion direct(const trace::Trace& run, int64_t from, int64_t to, const views::Shown& shown, i18n::Language language) {
+  return Director(run, shown, language).direct(from, to);
+}
+
+}  // namespace lockstep::motion

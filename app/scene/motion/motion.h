@@ -1,0 +1,49 @@
+// The way from one stop of a lesson to the next, as a list of timed shots. See "Motion" in docs/writing-lessons.md.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "scene/views/view.h"
+
+namespace lockstep::motion {
+
+constexpr int32_t kStepMsMax = 8000;
+constexpr int32_t kKeyEventMsMin = 800;
+/// How long it takes one picture to turn into another.
+constexpr int32_t kFadeMs = 400;
+
+/// A message, between the sprites with these ids.
+struct Flight {
+  std::string from;
+  std::string to;
+  std::string label;
+  std::string client;
+  std::string reply = {};  ///< if set, the message returns with this label
+};
+
+/// Its messages fly first, and then the picture turns into that of `after`.
+struct Shot {
+  int64_t position = trace::kNoEvent;
+  trace::Snapshot after;
+  int32_t ms = kFadeMs;
+  std::string caption = {};  ///< empty: set-up or idle time
+  std::vector<Flight> flights = {};
+  bool counts_down = false;  ///< time passes evenly instead
+  bool continues = false;    ///< belongs to the key event of the shot before
+};
+
+struct Motion {
+  /// The first only changes the picture to the step's own, and the last ends at the stop.
+  std::vector<Shot> shots;
+
+  int32_t ms() const;
+  /// That of the last key event.
+  std::string caption() const;
+};
+
+/// From just after event `from` to just after `to`.
+Motion direct(const trace::Trace& run, int64_t from, int64_t to, const views::Shown& shown, i18n::Language language);
+
+}  // namespace lockstep::motion

@@ -1,0 +1,118 @@
+#include "scene/motion/player.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "scene/views/parts.h"
+
+namespace lockstep::motion {
+namespace {
+
+/// The point of `rect` that is nearest to `to`.
+scene::Point nearest_point(const scene::Rect& rect, scene::Point to) {
+  return {std::clamp(to.x, rect.x, rect.right()), std::clamp(to.y, rect.y, rect.bottom())};
+}
+
+/// Where a message leaves or reaches `own`, on its way to or from `other`.
+scene::Point port_of(const views::Sprite& own, const views::Sprite& other) {
+  if (own.id == views::kZooKeeperSprite) return nearest_point(own.rect, other.rect.center());
+  const scene::Point center = own.rect.center();
+  if (other.rect.y >= own.rect.bottom()) return {center.x, own.rect.bottom()};
+  return other.rect.bottom() <= own.rect.y ? scene::Point{center.x, own.rect.y}
+                                           : nearest_point(own.rect, other.rect.center());
+}
+
+float part_between(float share, float from, float to) { return std::clamp((share - from) / (to - from), 0.0F, 1.0F); }
+
+void replace_caption(views::Picture& picture, const views::Picture& source) {
+  std::erase_if(picture.sprites, [](const views::Sprite& sprite) { return sprite.id == "caption"; });
+  if (const views::Sprite* caption = source.find("caption")) picture.sprites.push_back(*caption);
+}
+
+}  // namespace
+
+float eased(float share) { return share * share * (3 - 2 * share); }
+
+Player::Player(const trace::Trace& run, Motion motion, views::Shown shown, const views::Look& look,
+               std::optional<views::Picture> previous)
+    : run_(&run),
+      motion_(std::move(motion)),
+      shown_(std::move(shown)),
+      passing_(shown_),
+      look_(look),
+      previous_(std::move(previous)) {
+  passing_.damage.clear();
+  passing_.controls.clear();
+}
+
+const views::Picture& Player::picture_after(size_t shot) const {
+  while (pictures_.size() <= shot) {
+    const Shot& next = motion_.shots[pictures_.size()];
+    const bool is_last = pictures_.size() + 1 == motion_.shots.size();
+    pictures_.push_back(views::compose({*run_, next.position, next.after}, is_last ? shown_ : passing_, look_,
+                                       is_last ? motion_.caption() : next.caption));
+  }
+  return pictures_[shot];
+}
+
+views::Picture Player::countdown(size_t shot, float share) const {
+  const Shot& before = motion_.shots[shot - 1];
+  const Shot& now = motion_.shots[shot];
+  const TimeUs time_us =
+      before.after.time_us + static_cast<TimeUs>(static_cast<double>(now.after.time_us - before.after.time_us) * share);
+  const int64_t position = std::clamp(run_->index_at(time_us), before.position, now.position);
+  trace::Snapshot snapshot = run_->snapshot(position);
+  snapshot.time_us = time_us;
+  return views::compose({*run_, position, snapshot}, passing_, look_, now.caption);
+}
+
+views::Picture Player::with_flights(size_t shot, float share) const {
+  constexpr size_t kLabelledMax = 3;
+  const Shot& now = motion_.shots[shot];
+  const views::Picture& before = picture_after(shot - 1);
+  const views::Picture& after = picture_after(shot);
+  const views::Moment moment = {*run_, now.position, now.after};
+  views::Sheet sheet(moment, passing_, look_);
+  sheet.picture = before;
+  replace_caption(sheet.picture, after);
+  const auto sprite = [&](const std::string& id) {
+    return before.find(id) != nullptr ? before.find(id) : after.find(id);
+  };
+  for (const Flight& flight : now.flights) {
+    const views::Sprite* from = sprite(flight.from);
+    const views::Sprite* to = sprite(flight.to);
+    if (from == nullptr || to == nullptr) continue;
+    const bool returns = !flight.reply.empty() && share > 0.5F;
+    const float way = eased(flight.reply.empty() ? share : returns ? 2 - 2 * share : 2 * share);
+    const scene::Point start = port_of(*from, *to);
+    const scene::Point end = port_of(*to, *from);
+    const scene::Point at = {start.x + (end.x - start.x) * way, start.y + (end.y - start.y) * way};
+    const scene::Ink hue = {scene::Role::kIdentity, sheet.identity(flight.client)};
+    const float radius = 0.5F * sheet.u;
+    sheet.add("message/" + flight.client, {at.x - radius, at.y - radius, 2 * radius, 2 * radius}, {},
+              [&](scene::Canvas& canvas) {
+                if (now.flights.size() > kLabelledMax) return canvas.circle(at, radius, hue);
+                views::draw_pill(sheet, canvas, at, returns ? flight.reply : flight.label, hue);
+              });
+  }
+  return std::move(sheet.picture);
+}
+
+views::Picture Player::at(double ms, bool stills) const {
+  size_t shot = 0;
+  for (; shot + 1 < motion_.shots.size() && ms >= motion_.shots[shot].ms; ++shot) ms -= motion_.shots[shot].ms;
+  const Shot& now = motion_.shots[shot];
+  const float share = std::clamp(static_cast<float>(ms / now.ms), 0.0F, 1.0F);
+  const views::Picture& after = picture_after(shot);
+  if (stills || (shot == 0 && !previous_)) return after;
+  if (now.caption.empty())
+    return views::blend(shot == 0 && previous_ ? *previous_ : picture_after(shot - 1), after, eased(share));
+  if (now.counts_down) return countdown(shot, share);
+  const float arrival = now.flights.empty() ? 0 : 0.6F;
+  if (share < arrival) return with_flights(shot, share / arrival);
+  views::Picture before = now.flights.empty() ? picture_after(shot - 1) : with_flights(shot, 1);
+  replace_caption(before, after);
+  return views::blend(before, after, eased(part_between(share, arrival, now.flights.empty() ? 0.5F : 0.85F)));
+}
+
+}  // namespace lockstep::motion

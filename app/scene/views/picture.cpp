@@ -1,0 +1,139 @@
+#include "scene/views/picture.h"
+
+#include <algorithm>
+#include <utility>
+#include <variant>
+
+#include "recipes/fields.h"
+
+namespace lockstep::views {
+namespace {
+
+using scene::Shape;
+
+float between(float from, float to, float share) { return from + (to - from) * share; }
+scene::Point between(scene::Point from, scene::Point to, float share) {
+  return {between(from.x, to.x, share), between(from.y, to.y, share)};
+}
+scene::Rect between(const scene::Rect& from, const scene::Rect& to, float share) {
+  return {between(from.x, to.x, share), between(from.y, to.y, share), between(from.w, to.w, share),
+          between(from.h, to.h, share)};
+}
+
+/// `shape` on its way to the position and size of `goal`, which has the same type.
+Shape moved_towards(Shape shape, const Shape& goal, float share) {
+  std::visit(
+      overloaded{[&](scene::Box& box) { box.rect = between(box.rect, std::get<scene::Box>(goal).rect, share); },
+                 [&](scene::Circle& circle) {
+                   const auto& other = std::get<scene::Circle>(goal);
+                   circle.center = between(circle.center, other.center, share);
+                   circle.radius = between(circle.radius, other.radius, share);
+                 },
+                 [&](scene::Line& line) {
+                   line.from = between(line.from, std::get<scene::Line>(goal).from, share);
+                   line.to = between(line.to, std::get<scene::Line>(goal).to, share);
+                 },
+                 [&](scene::Path& path) {
+                   const std::vector<scene::Point>& points = std::get<scene::Path>(goal).points;
+                   for (size_t i = 0; i < points.size() && points.size() == path.points.size(); ++i)
+                     path.points[i] = between(path.points[i], points[i], share);
+                 },
+                 [&](scene::Text& text) { text.rect = between(text.rect, std::get<scene::Text>(goal).rect, share); }},
+      shape);
+  return shape;
+}
+
+/// Text is gone at half opacity, so that an old and a new label are never seen on top of each other.
+void add_faded(Sprite& sprite, Shape shape, float opacity) {
+  if (std::holds_alternative<scene::Text>(shape)) opacity = 2 * opacity - 1;
+  if (opacity <= 0) return;
+  std::visit(overloaded{[&](scene::Text& text) { text.ink.opacity *= opacity; },
+                        [&](auto& other) {
+                          other.stroke.ink.opacity *= opacity;
+                          if constexpr (requires { other.fill; }) other.fill.opacity *= opacity;
+                        }},
+             shape);
+  sprite.shapes.push_back(std::move(shape));
+}
+
+Sprite faded_sprite(const Sprite& sprite, float opacity) {
+  Sprite result = {sprite.id, sprite.rect, sprite.pointers, {}};
+  for (const Shape& shape : sprite.shapes) add_faded(result, shape, opacity);
+  return result;
+}
+
+bool differ_only_in_place(const Shape& one, const Shape& other) {
+  return std::visit(overloaded{[&](const scene::Text& text) {
+                                 scene::Text same = std::get<scene::Text>(other);
+                                 same.rect = text.rect;
+                                 return same == text;
+                               },
+                               [&]<class Drawn>(const Drawn& drawn) {
+                                 const Drawn& second = std::get<Drawn>(other);
+                                 if constexpr (requires { drawn.fill; }) {
+                                   if (drawn.fill != second.fill) return false;
+                                 }
+                                 if constexpr (requires { drawn.points; }) {
+                                   if (drawn.points.size() != second.points.size()) return false;
+                                 }
+                                 return drawn.stroke == second.stroke;
+                               }},
+                    one);
+}
+
+Sprite blended_sprite(const Sprite& from, const Sprite& to, float share) {
+  Sprite result = {to.id, between(from.rect, to.rect, share), to.pointers, {}};
+  for (size_t i = 0; i < std::max(from.shapes.size(), to.shapes.size()); ++i) {
+    const Shape* old = i < from.shapes.size() ? &from.shapes[i] : nullptr;
+    const Shape* now = i < to.shapes.size() ? &to.shapes[i] : nullptr;
+    const bool paired = old != nullptr && now != nullptr && old->index() == now->index();
+    if (paired && differ_only_in_place(*old, *now)) {
+      result.shapes.push_back(moved_towards(*old, *now, share));
+      continue;
+    }
+    if (old != nullptr) add_faded(result, paired ? moved_towards(*old, *now, share) : *old, 1 - share);
+    if (now != nullptr) add_faded(result, paired ? moved_towards(*now, *old, 1 - share) : *now, share);
+  }
+  return result;
+}
+
+}  // namespace
+
+const Sprite* Picture::find(std::string_view id) const {
+  const auto found = std::find_if(sprites.begin(), sprites.end(), [&](const Sprite& one) { return one.id == id; });
+  return found == sprites.end() ? nullptr : &*found;
+}
+
+bool Picture::draws(std::string_view pointer) const {
+  return std::any_of(sprites.begin(), sprites.end(), [&](const Sprite& one) {
+    return std::find(one.pointers.begin(), one.pointers.end(), pointer) != one.pointers.end();
+  });
+}
+
+scene::Scene flatten(const Picture& picture) {
+  scene::Scene result;
+  result.size = picture.size;
+  for (const Sprite& sprite : picture.sprites) {
+    for (const Shape& shape : sprite.shapes) {
+      if (auto* text = std::get_if<scene::Text>(&result.shapes.emplace_back(shape)))
+        text->region = static_cast<int32_t>(result.regions.size());
+    }
+    result.regions.push_back({sprite.id, sprite.rect, {}, -1, true});
+  }
+  return result;
+}
+
+Picture blend(const Picture& from, const Picture& to, float share) {
+  if (share <= 0 || share >= 1) return share <= 0 ? from : to;
+  Picture result = {to.size, {}};
+  for (const Sprite& sprite : to.sprites) {
+    const Sprite* old = from.find(sprite.id);
+    result.sprites.push_back(old != nullptr ? blended_sprite(*old, sprite, share) : faded_sprite(sprite, share));
+  }
+  for (const Sprite& sprite : from.sprites) {
+    if (to.find(sprite.id) == nullptr) result.sprites.push_back(faded_sprite(sprite, 1 - share));
+  }
+  return result;
+}
+
+}  // namespace lockstep::views

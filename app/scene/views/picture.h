@@ -1,0 +1,32 @@
+// A picture as sprites: things that keep their identity from one moment to the next, so that they can move and fade.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "scene/scene.h"
+
+namespace lockstep::views {
+
+struct Sprite {
+  std::string id;  ///< also its region's
+  scene::Rect rect;
+  std::vector<std::string> pointers;  ///< of the values in the run that it shows
+  std::vector<scene::Shape> shapes;   ///< optional ones come last, so that the others can be paired by position
+};
+
+struct Picture {
+  scene::Size size;
+  std::vector<Sprite> sprites;  ///< painted first to last
+
+  /// nullptr if there is none.
+  const Sprite* find(std::string_view id) const;
+  bool draws(std::string_view pointer) const;
+};
+
+scene::Scene flatten(const Picture& picture);
+/// The picture at `share` (0 to 1) of the way. Sprites that are in both move, and the others fade.
+Picture blend(const Picture& from, const Picture& to, float share);
+
+}  // namespace lockstep::views

@@ -1,0 +1,90 @@
+#include "scene/views/sheet.h"
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+#include <variant>
+
+#include "recipes/fields.h"
+#include "scene/line_breaks.h"
+
+namespace lockstep::views {
+namespace {
+
+/// Text changes its colour instead of fading, which keeps its contrast.
+void dim_shape(scene::Shape& shape) {
+  constexpr float kOpacity = 0.4F;
+  std::visit(overloaded{[](scene::Text& text) {
+                          if (text.ink.role == scene::Role::kText || text.ink.role == scene::Role::kIdentity)
+                            text.ink = ink_of(scene::Role::kTextDim);
+                        },
+                        [&](auto& other) { other.stroke.ink.opacity *= kOpacity; }},
+             shape);
+}
+
+}  // namespace
+
+Sheet::Sheet(const Moment& at, const Shown& things, const Look& how)
+    : moment(at),
+      shown(things),
+      look(how),
+      u(how.px),
+      small{scene::Font::kSans, 0.86F * u},
+      body{scene::Font::kSans, u},
+      bold{scene::Font::kBold, u},
+      mono{scene::Font::kMono, 0.86F * u},
+      large{scene::Font::kBold, kLargeScale * u},
+      picture{how.size, {}},
+      top_(std::round(std::max(0.0F, how.size.h - height_em(how.captioned) * u) / 2 + 0.6F * u)) {}
+
+void Sheet::add(std::string id, scene::Rect rect, std::vector<std::string> pointers,
+                const std::function<void(scene::Canvas&)>& draw) {
+  scene::Canvas canvas(look.size, *look.measure);
+  draw(canvas);
+  Sprite sprite = {std::move(id), rect, std::move(pointers), canvas.take().shapes};
+  if (!sprite.pointers.empty() && std::count(shown.dimmed.begin(), shown.dimmed.end(), sprite.pointers.front()) > 0)
+    std::for_each(sprite.shapes.begin(), sprite.shapes.end(), dim_shape);
+  picture.sprites.push_back(std::move(sprite));
+}
+
+void Sheet::label(std::string id, scene::Rect rect, const std::string& text, const scene::TextStyle& style,
+                  std::vector<std::string> pointers) {
+  add(std::move(id), rect, std::move(pointers), [&](scene::Canvas& canvas) { canvas.text(rect, text, style); });
+}
+
+void Sheet::caption(const std::string& text) {
+  if (text.empty()) return;
+  const scene::FontSize size = {scene::Font::kSans, 1.12F * u};
+  const scene::Rect rect = row(u, look.size.w - 2 * u, 21.7F, 3.2F);
+  add("caption", rect, {}, [&](scene::Canvas& canvas) {
+    scene::Rect line = {rect.x, rect.y, rect.w, 1.6F * u};
+    for (const std::string& words : scene::wrap_lines(*look.measure, text, size, rect.w)) {
+      canvas.text(line, words, centered(size));
+      line.y += line.h;
+    }
+  });
+}
+
+int32_t Sheet::identity_of(const trace::Trace& run, const std::string& client) {
+  const auto& clients = run.header().scenario.clients;
+  const auto found = std::find_if(clients.begin(), clients.end(), [&](const auto& one) { return one.id == client; });
+  return static_cast<int32_t>(found - clients.begin());
+}
+
+trace::Event Sheet::last_event(trace::EventKind kind, const std::function<bool(const trace::Event&)>& matches) const {
+  for (int64_t index = moment.position; index >= 0; --index) {
+    if (moment.run.kind_at(index) != kind) continue;
+    if (trace::Event event = moment.run.event(index); matches(event)) return event;
+  }
+  trace::Event none;
+  none.index = trace::kNoEvent;
+  return none;
+}
+
+std::string seconds_text(TimeUs span_us, i18n::Language language) {
+  const int64_t tenths = (span_us + 50 * kMillisecond) / (100 * kMillisecond);
+  const std::string fraction = tenths % 10 == 0 ? "" : "." + std::to_string(tenths % 10);
+  return i18n::tr(language, "picture.seconds", std::to_string(tenths / 10) + fraction);
+}
+
+}  // namespace lockstep::views

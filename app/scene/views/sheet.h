@@ -1,0 +1,73 @@
+// What the views draw on: collects sprites, and has the fonts and measures that all of them share.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "i18n/messages.h"
+#include "scene/canvas.h"
+#include "scene/views/view.h"
+
+namespace lockstep::views {
+
+class Sheet {
+ public:
+  Sheet(const Moment& moment, const Shown& shown, const Look& look);
+
+  /// Adds a sprite that shows the values at `pointers`. It is dimmed if the first of them is context.
+  void add(std::string id, scene::Rect rect, std::vector<std::string> pointers,
+           const std::function<void(scene::Canvas&)>& draw);
+  /// A sprite that is one line of text.
+  void label(std::string id, scene::Rect rect, const std::string& text, const scene::TextStyle& style,
+             std::vector<std::string> pointers = {});
+  void caption(const std::string& text);
+
+  /// `top` and `height` are in multiples of the text size, from the top of the picture's content.
+  scene::Rect row(float x, float width, float top, float height) const { return {x, y(top), width, height * u}; }
+  float y(float em) const { return top_ + em * u; }
+  float width(std::string_view text, scene::FontSize size) const { return look.measure->width(text, size); }
+  template <class... Arguments>
+  std::string say(i18n::Key key, const Arguments&... arguments) const {
+    return i18n::tr(look.language, key, arguments...);
+  }
+  const scenario::Scenario& scenario() const { return moment.run.header().scenario; }
+  /// The number of a client's colour.
+  int32_t identity(const std::string& client) const { return identity_of(moment.run, client); }
+  static int32_t identity_of(const trace::Trace& run, const std::string& client);
+  /// The last event up to the moment that is of this kind and matches; its index is kNoEvent if there is none.
+  trace::Event last_event(trace::EventKind kind, const std::function<bool(const trace::Event&)>& matches) const;
+
+  const Moment& moment;
+  const Shown& shown;
+  const Look& look;
+  const float u;  ///< the text size
+  const scene::FontSize small;
+  const scene::FontSize body;
+  const scene::FontSize bold;
+  const scene::FontSize mono;
+  const scene::FontSize large;  ///< for numbers only
+  Picture picture;
+
+ private:
+  float top_;
+};
+
+/// The size of `Sheet::large` beside the text size.
+constexpr float kLargeScale = 2.4F;
+
+inline scene::Ink ink_of(scene::Role role) { return {.role = role}; }
+inline scene::TextStyle centered(scene::FontSize size, scene::Ink ink = {}) {
+  return {size, ink, scene::Align::kCenter};
+}
+/// "6 s" or "1.5 s".
+std::string seconds_text(TimeUs span_us, i18n::Language language);
+
+// Each is defined in the file of its name.
+void draw_stage_view(Sheet& sheet);
+void draw_tree_view(Sheet& sheet);
+void draw_code_view(Sheet& sheet);
+/// Between these rows, from the start of the run to `end_us`.
+void draw_timeline_view(Sheet& sheet, float top_em, TimeUs end_us);
+
+}  // namespace lockstep::views

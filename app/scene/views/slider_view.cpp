@@ -1,0 +1,92 @@
+#include "scene/views/slider_view.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "scene/views/sheet.h"
+
+namespace lockstep::views {
+namespace {
+
+using scene::Role;
+
+/// Colours each stretch of positions with one finding, and names the longest stretch of each finding.
+void draw_findings(const Sheet& sheet, scene::Canvas& canvas, const Slider& slider, scene::Rect track) {
+  struct Stretch {
+    Finding finding;
+    scene::Rect rect;
+  };
+  const std::vector<std::optional<Finding>>& findings = slider.findings;
+  const auto x_at = [&](size_t position) {
+    const float share =
+        (static_cast<float>(position) - 0.5F) / static_cast<float>(std::max<size_t>(2, findings.size()) - 1);
+    return track.x + track.w * std::clamp(share, 0.0F, 1.0F);
+  };
+  std::vector<Stretch> stretches;
+  for (size_t from = 0, to = 0; from < findings.size(); from = to) {
+    while (to < findings.size() && findings[to] == findings[from]) ++to;
+    if (const std::optional<Finding>& finding = findings[from])
+      stretches.push_back({*finding, {x_at(from), track.y, x_at(to) - x_at(from), track.h}});
+  }
+  float free_x = track.x;
+  for (const Stretch& stretch : stretches) {
+    const scene::Ink ink = ink_of(stretch.finding.harms ? Role::kDanger : Role::kOk);
+    canvas.box(stretch.rect, track.h / 2, ink);
+    const bool is_longest = std::none_of(stretches.begin(), stretches.end(), [&](const Stretch& other) {
+      return other.finding == stretch.finding &&
+             std::pair(other.rect.w, -other.rect.x) > std::pair(stretch.rect.w, -stretch.rect.x);
+    });
+    const float wide = sheet.width(stretch.finding.label, sheet.small);
+    const float x = std::max(free_x, std::min(stretch.rect.center().x - wide / 2, track.right() - wide));
+    if (!is_longest || x + wide > track.right() + 1) continue;
+    canvas.text({x, track.bottom() + 0.55F * sheet.u, wide, 1.3F * sheet.u}, stretch.finding.label, {sheet.small, ink});
+    free_x = x + wide + 0.8F * sheet.u;
+  }
+}
+
+void add_slider(Sheet& sheet, const Slider& slider, size_t index) {
+  const float u = sheet.u;
+  const scene::Rect rect = sheet.row(2 * u, sheet.look.size.w - 4 * u, 5 * static_cast<float>(index), 4.4F);
+  const scene::Rect track = {rect.x, rect.y + 2.2F * u, rect.w, 0.55F * u};
+  const float share =
+      static_cast<float>(slider.position) / static_cast<float>(std::max<size_t>(2, slider.findings.size()) - 1);
+  sheet.add("slider/" + std::to_string(index + 1), rect, {}, [&](scene::Canvas& canvas) {
+    canvas.text({rect.x, rect.y, rect.w, 1.5F * u}, sheet.say("picture.slider", slider.label, slider.value),
+                {sheet.bold});
+    canvas.box(track, track.h / 2, ink_of(Role::kLine));
+    draw_findings(sheet, canvas, slider, track);
+    canvas.circle({track.x + track.w * share, track.center().y}, 0.7F * u, ink_of(Role::kWarn),
+                  {ink_of(Role::kBackground), 0.12F * u});
+  });
+}
+
+void add_count_bar(Sheet& sheet, const SliderView& view, size_t index, float top_em) {
+  const float u = sheet.u;
+  const CountBar& bar = view.bars[index];
+  const scene::Rect rect = sheet.row(2 * u, sheet.look.size.w - 4 * u, top_em + 6 * static_cast<float>(index), 5);
+  const float room = rect.w - sheet.width(std::to_string(view.count_max), sheet.large) - u;
+  const float wide = std::max(0.2F * u, room * static_cast<float>(bar.count) / static_cast<float>(view.count_max));
+  const bool is_largest =
+      std::none_of(view.bars.begin(), view.bars.end(), [&](const CountBar& one) { return one.count > bar.count; });
+  sheet.add("count/" + std::to_string(index + 1), rect, sheet.shown.pointers, [&](scene::Canvas& canvas) {
+    const scene::Ink ink = ink_of(is_largest ? Role::kDanger : Role::kOk);
+    canvas.text({rect.x, rect.y, rect.w, 1.5F * u}, bar.label, {sheet.body});
+    canvas.box({rect.x, rect.y + 2.1F * u, wide, 2.2F * u}, 0.3F * u, ink);
+    canvas.text({rect.x + wide + 0.6F * u, rect.y + 1.6F * u, rect.w - wide - 0.6F * u, 3.2F * u},
+                std::to_string(bar.count), {sheet.large, ink});
+  });
+}
+
+}  // namespace
+
+Picture compose_sliders(const Moment& moment, const Shown& shown, const Look& look, const SliderView& view) {
+  Sheet sheet(moment, shown, look);
+  for (size_t index = 0; index < view.sliders.size(); ++index) add_slider(sheet, view.sliders[index], index);
+  const float top_em = 5 * static_cast<float>(view.sliders.size()) + 0.3F;
+  for (size_t index = 0; index < view.bars.size(); ++index) add_count_bar(sheet, view, index, top_em + 1);
+  if (view.bars.empty()) draw_timeline_view(sheet, top_em, view.end_us);
+  sheet.caption(view.caption);
+  return std::move(sheet.picture);
+}
+
+}  // namespace lockstep::views

@@ -1,0 +1,177 @@
+// One lane of bars for each shown client, and the database's value over time.
+#include <algorithm>
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "scene/views/parts.h"
+
+namespace lockstep::views {
+namespace {
+
+class TimelineView {
+  using Role = scene::Role;
+  using Rect = scene::Rect;
+  using EventKind = trace::EventKind;
+
+ public:
+  TimelineView(Sheet& sheet, float top_em, TimeUs end_us)
+      : sheet_(sheet),
+        u_(sheet.u),
+        clients_(shown_clients(sheet)),
+        top_em_(top_em),
+        end_us_(std::max<TimeUs>(1, end_us)),
+        now_us_(std::min(end_us_, sheet.moment.snapshot.time_us)),
+        left_(4.5F * u_),
+        width_(sheet.look.size.w - left_ - 1.5F * u_) {
+    for (int64_t index = 0; index <= sheet.moment.position; ++index) {
+      const EventKind kind = sheet.moment.run.kind_at(index);
+      if (kind == EventKind::kAcquired || kind == EventKind::kReleased || kind == EventKind::kLost ||
+          kind == EventKind::kIntervened || kind == EventKind::kSessionExpired)
+        marks_.push_back(sheet.moment.run.event(index));
+    }
+  }
+
+  void draw() {
+    for (size_t lane = 0; lane < clients_.size(); ++lane) draw_lane(lane);
+    for (const auto& [id, session] : sheet_.moment.snapshot.sessions) {
+      if (sheet_.shown.has("/sessions/" + id)) draw_expiry(id, session);
+    }
+    draw_values();
+  }
+
+ private:
+  float x_of(TimeUs time_us) const {
+    return left_ + width_ * static_cast<float>(std::min(time_us, end_us_)) / static_cast<float>(end_us_);
+  }
+  Rect lane_rect(size_t lane, TimeUs from_us, TimeUs to_us) const {
+    return sheet_.row(x_of(from_us), x_of(to_us) - x_of(from_us), top_em_ + 1.8F + 2.7F * static_cast<float>(lane),
+                      1.8F);
+  }
+
+  /// Calls `draw` for each span from an event that `begins` to the next that `ends`.
+  void each_span(const std::function<bool(const trace::Event&)>& begins,
+                 const std::function<bool(const trace::Event&)>& ends,
+                 const std::function<void(const trace::Event&, TimeUs)>& draw) const {
+    for (auto first = std::find_if(marks_.begin(), marks_.end(), begins); first != marks_.end();) {
+      const auto last = std::find_if(first + 1, marks_.end(), ends);
+      draw(*first, last == marks_.end() ? now_us_ : last->time_us);
+      first = std::find_if(last, marks_.end(), begins);
+    }
+  }
+
+  void draw_lane(size_t lane) {
+    const std::string& client = clients_[lane];
+    const Rect all = lane_rect(lane, 0, end_us_);
+    const scene::Ink hue = {Role::kIdentity, sheet_.identity(client)};
+    sheet_.add("lane/" + client, all, {"/clients/" + client, "/clients"}, [&](scene::Canvas& canvas) {
+      canvas.line({all.x, all.center().y}, {all.right(), all.center().y}, {ink_of(Role::kLine), 0.08F * u_});
+      draw_name(sheet_, canvas, {all.x - 2 * u_, all.center().y}, client);
+      const auto is = [&](EventKind kind) {
+        return [&client, kind](const trace::Event& event) { return event.kind == kind && event.lane == client; };
+      };
+      const auto lets_go = [&](const trace::Event& event) {
+        const bool has_expired = event.kind == EventKind::kSessionExpired && event.data.peer == client;
+        return has_expired || is(EventKind::kReleased)(event) || is(EventKind::kLost)(event);
+      };
+      each_span(is(EventKind::kAcquired), lets_go, [&](const trace::Event& first, TimeUs to_us) {
+        const Rect bar = lane_rect(lane, first.time_us, to_us);
+        canvas.box(bar, 0.3F * u_, hue);
+        if (bar.w > 1.3F * u_)
+          draw_lock(canvas, {bar.x + 0.7F * u_, bar.center().y}, u_, {Role::kOnIdentity, hue.identity});
+      });
+      draw_faults(canvas, lane, "pause " + client, "resume " + client, "picture.paused");
+      draw_faults(canvas, lane, "crash " + client, "restart " + client, "picture.crashed");
+      draw_faults(canvas, lane, "cut " + client, "heal ", "picture.cut");
+    });
+  }
+
+  void draw_faults(scene::Canvas& canvas, size_t lane, const std::string& begin, const std::string& end,
+                   i18n::Key name) const {
+    const auto is = [](const std::string& action) {
+      return [&action](const trace::Event& event) {
+        const std::string& what = event.data.what;
+        return event.kind == EventKind::kIntervened && what.starts_with(action) &&
+               (what.size() == action.size() || action.back() == ' ' || what[action.size()] == '-' ||
+                what[action.size()] == '>');
+      };
+    };
+    each_span(is(begin), is(end), [&](const trace::Event& first, TimeUs to_us) {
+      const Rect bar = lane_rect(lane, first.time_us, to_us).inset(0.15F * u_);
+      canvas.box({bar.x, bar.y, std::max(bar.w, 0.2F * u_), bar.h}, 0.3F * u_, ink_of(Role::kWarnWash),
+                 {ink_of(Role::kWarn), 0.08F * u_});
+      const std::string words = sheet_.say(name);
+      const float wide = sheet_.width(words, sheet_.small);
+      const bool fits = wide + 0.6F * u_ < bar.w;
+      canvas.text({bar.x + (fits ? 0.4F * u_ : 0), fits ? bar.y : bar.y - 1.45F * u_, wide, fits ? bar.h : 1.2F * u_},
+                  words, {sheet_.small, ink_of(Role::kWarn)});
+    });
+  }
+
+  void draw_expiry(const std::string& id, const trace::SessionRow& session) {
+    const std::string words = sheet_.say("picture.session.expires", session.client);
+    const float x = x_of(session.expires_us);
+    const float wide = sheet_.width(words, sheet_.small);
+    const Rect rect = sheet_.row(std::min(x - wide / 2, sheet_.look.size.w - wide), wide, top_em_, 1.3F);
+    sheet_.add("session/" + id, rect, {"/sessions/" + id}, [&](scene::Canvas& canvas) {
+      if (session.life != trace::SessionLife::kExpired) return;
+      canvas.line({x, rect.bottom()}, {x, lane_rect(clients_.size(), 0, 0).y - 0.6F * u_},
+                  {ink_of(Role::kText), 0.08F * u_, scene::LineStyle::kDashed});
+      canvas.text(rect, words, centered(sheet_.small));
+    });
+  }
+
+  void draw_values() {
+    const scenario::ResourceSpec& spec = sheet_.scenario().resource;
+    if (!sheet_.shown.has("/resources/" + spec.id)) return;
+    const Rect all = lane_rect(clients_.size(), 0, end_us_);
+    std::vector<trace::LedgerRow> writes(1);
+    writes.front().value = spec.initial_value;
+    for (const auto& [number, row] : sheet_.moment.snapshot.ledger) {
+      if (!row.accepted) continue;
+      const int64_t before = writes.back().value;
+      writes.push_back(row);
+      if (row.adds) writes.back().value += before;
+    }
+    sheet_.add("resource/" + spec.id, all, {"/resources/" + spec.id}, [&](scene::Canvas& canvas) {
+      canvas.text({0.3F * u_, all.y, left_ - 0.6F * u_, all.h}, spec.label.in(sheet_.look.language),
+                  centered(sheet_.bold, ink_of(Role::kTextDim)));
+      float free_x = 0;  // below the strip, for values that do not fit into it
+      for (size_t i = 0; i < writes.size(); ++i) {
+        const trace::LedgerRow& write = writes[i];
+        const Rect bar =
+            lane_rect(clients_.size(), write.time_us, i + 1 < writes.size() ? writes[i + 1].time_us : end_us_);
+        const auto lane =
+            static_cast<size_t>(std::find(clients_.begin(), clients_.end(), write.client) - clients_.begin());
+        const scene::Ink hue =
+            write.stale ? ink_of(Role::kDanger) : scene::Ink{Role::kIdentity, sheet_.identity(write.client)};
+        canvas.box(bar, 0.2F * u_, ink_of(write.stale ? Role::kDangerWash : Role::kCard),
+                   {i == 0 ? ink_of(Role::kLine) : hue, 0.07F * u_});
+        if (lane < clients_.size())
+          canvas.line({bar.x, lane_rect(lane, 0, 0).bottom()}, {bar.x, bar.y}, {hue, 0.1F * u_}, 0.5F * u_);
+        const std::string value = std::to_string(write.value);
+        const float wide = sheet_.width(value, sheet_.bold) + 0.3F * u_;
+        const Rect below = {std::max(free_x, bar.center().x - wide / 2), bar.bottom(), wide, 1.4F * u_};
+        if (wide > bar.w) free_x = below.right();
+        canvas.text(wide > bar.w ? below : bar, value,
+                    centered(sheet_.bold, ink_of(write.stale ? Role::kDanger : Role::kText)));
+      }
+    });
+  }
+
+  Sheet& sheet_;
+  const float u_;
+  const std::vector<std::string> clients_;
+  const float top_em_;
+  const TimeUs end_us_;
+  const TimeUs now_us_;
+  const float left_;
+  const float width_;
+  std::vector<trace::Event> marks_;
+};
+
+}  // namespace
+
+void draw_timeline_view(Sheet& sheet, float top_em, TimeUs end_us) { TimelineView(sheet, top_em, end_us).draw(); }
+
+}  // namespace lockstep::views

@@ -1,0 +1,75 @@
+// The picture of a lesson step, made from the things that the step says it shows. See "Pictures" in
+// docs/writing-lessons.md.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "i18n/language.h"
+#include "scene/text_measure.h"
+#include "scene/views/picture.h"
+#include "trace/trace.h"
+
+namespace lockstep::views {
+
+enum class Kind : uint8_t { kStage, kTree, kCode, kTimeline };
+
+struct CodeLine {
+  std::string text;
+  int32_t line = 0;  ///< in the client's listing; 0: none
+};
+
+/// A button in the picture. Its region is "turn/N", counted from 1.
+struct Control {
+  std::string on;  ///< the pointer of the thing that it belongs to
+  std::string label;
+  bool emphasized = true;
+};
+
+struct Shown {
+  Kind view = Kind::kStage;
+  std::vector<std::string> pointers = {};
+  std::vector<std::string> dimmed = {};  ///< some of `pointers`
+  /// The clients, and whether the database, have a place on the stage. The same for a whole run, so nothing jumps.
+  std::vector<std::string> cast = {};
+  bool has_database = false;
+  std::string damage = {};
+  std::vector<CodeLine> code = {};
+  std::vector<Control> controls = {};
+
+  bool has(std::string_view pointer) const;
+  bool has_client(const std::string& id) const { return has("/clients") || has("/clients/" + id); }
+  bool has_node(const std::string& client) const { return has("/znodes") || has("/clients/" + client + "/node"); }
+  bool has_watch(const std::string& client) const {
+    return has("/watches") || has("/clients/" + client + "/waits_for");
+  }
+};
+
+/// What a picture is drawn for.
+struct Look {
+  const scene::TextMeasure* measure = nullptr;
+  scene::Size size;
+  float px = 20;
+  i18n::Language language = i18n::Language::kZh;
+  bool captioned = true;  ///< keeps room for a caption
+
+  bool operator==(const Look&) const = default;
+};
+
+/// One moment of a run. While a motion plays, `snapshot` may hold back effects that have not been shown yet.
+struct Moment {
+  const trace::Trace& run;
+  int64_t position = trace::kNoEvent;
+  const trace::Snapshot& snapshot;
+};
+
+/// The height of a picture, in multiples of its text size.
+float height_em(bool captioned);
+/// The largest text size, up to `look.px`, at which the pictures of this cast fit.
+float fitting_px(const Shown& shown, const Look& look);
+
+Picture compose(const Moment& moment, const Shown& shown, const Look& look, const std::string& caption = {});
+
+}  // namespace lockstep::views

@@ -1,0 +1,64 @@
+#include "storyboard/labels.h"
+
+#include <algorithm>
+#include <variant>
+
+#include "base/utf8.h"
+
+namespace lockstep::storyboard {
+namespace {
+
+/// Where the letters are.
+scene::Rect ink_rect(const scene::Text& text, const scene::TextMeasure& measure) {
+  const float wide = measure.width(text.text, text.size);
+  const float spare = text.rect.w - wide;
+  const float indent = text.align == scene::Align::kLeft ? 0 : text.align == scene::Align::kCenter ? spare / 2 : spare;
+  return {text.rect.x + indent, text.rect.center().y - text.size.px / 2, wide, text.size.px};
+}
+
+bool intersects(const scene::Rect& one, const scene::Rect& other) {
+  return one.x < other.right() && other.x < one.right() && one.y < other.bottom() && other.y < one.bottom();
+}
+
+}  // namespace
+
+Labels labels_of(const views::Picture& picture, const scene::TextMeasure& measure) {
+  Labels labels;
+  std::vector<scene::Rect> taken;
+  for (const views::Sprite& sprite : picture.sprites) {
+    for (const scene::Shape& shape : sprite.shapes) {
+      const auto* text = std::get_if<scene::Text>(&shape);
+      if (text == nullptr) continue;
+      const std::string& whole = text->whole.empty() ? text->text : text->whole;
+      const scene::Rect rect = ink_rect(*text, measure);
+      labels.smallest_px = taken.empty() ? text->size.px : std::min(labels.smallest_px, text->size.px);
+      labels.texts.push_back(whole);
+      const bool is_inside =
+          rect.x >= -1 && rect.y >= -1 && rect.right() <= picture.size.w + 1 && rect.bottom() <= picture.size.h + 1;
+      if (!text->whole.empty() || !is_inside) labels.clipped.push_back(whole);
+      if (std::any_of(taken.begin(), taken.end(), [&](const scene::Rect& other) { return intersects(rect, other); }))
+        labels.overlapping.push_back(whole);
+      taken.push_back(rect);
+    }
+  }
+  return labels;
+}
+
+float EstimatedMeasure::width(std::string_view text, scene::FontSize size) const {
+  constexpr std::string_view kNarrow = " iljtfrI'.,:;!()/";
+  constexpr std::string_view kBroad = "mwMW";
+  float ems = 0;
+  for (size_t at = 0; at < text.size();) {
+    const Utf8Character character = character_at(text, at);
+    at += character.bytes.size();
+    const auto is_in = [&](std::string_view set) { return set.find(character.bytes) != std::string_view::npos; };
+    if (character.wide() || size.font == scene::Font::kMono) {
+      ems += character.wide() ? 1 : 0.61F;
+    } else {
+      ems += (is_in(kNarrow) ? 0.32F : is_in(kBroad) ? 0.9F : 0.6F) * (size.font == scene::Font::kBold ? 1.06F : 1);
+    }
+  }
+  return ems * size.px;
+}
+
+}  // namespace lockstep::storyboard

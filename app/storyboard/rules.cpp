@@ -1,0 +1,223 @@
+#include "storyboard/rules.h"
+
+#include <algorithm>
+#include <memory>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "i18n/messages.h"
+#include "scene/views/sheet.h"
+#include "storyboard/board.h"
+#include "storyboard/labels.h"
+#include "storyboard/screen.h"
+#include "trace/conditions.h"
+
+namespace lockstep::storyboard {
+namespace {
+
+/// The runs of ASCII letters, digits and name characters in a text.
+std::set<std::string> words_in(const std::string& text) {
+  std::set<std::string> words;
+  std::string word;
+  for (const char c : text + " ") {
+    const bool is_alphanumeric = (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z');
+    if (is_alphanumeric || c == '/' || (!word.empty() && (c == '-' || c == '.' || c == ','))) {
+      word += c;
+    } else if (!word.empty()) {
+      words.insert(word.substr(0, word.find_last_not_of("-.,") + 1));
+      word.clear();
+    }
+  }
+  return words;
+}
+
+/// A number as a text gives it: times are in seconds.
+std::string number_words(const std::string& pointer, const scenario::Value& value) {
+  const auto* number = std::get_if<int64_t>(&value);
+  if (number == nullptr || !pointer.ends_with("_us")) return trace::to_text(value);
+  const std::string seconds = views::seconds_text(*number, i18n::Language::kEn);
+  return seconds.substr(0, seconds.find(' '));
+}
+
+class PictureCheck {
+ public:
+  PictureCheck(const Board& board, const scene::TextMeasure& measure, std::vector<scenario::Problem>& problems)
+      : board_(board), lesson_(board.lesson()), measure_(measure), problems_(problems) {}
+
+  void check() {
+    constexpr size_t kMedianMax = 25;
+    const Screen screen = screen_of({0, 0, 1366, 768}, false);
+    const views::Look look = {&measure_, {screen.picture.w, screen.picture.h}, screen.picture_px, board_.language()};
+    std::vector<size_t> counts;
+    for (size_t stop = 0; stop < board_.script().stops.size(); ++stop) {
+      const course::Beat& beat = board_.step(stop).beat;
+      place_ = course::step_in_file(lesson_, course::index_of(lesson_.beats, beat.id));
+      const views::Picture picture = board_.picture(stop, look, true);
+      counts.push_back(check_labels(picture).size());
+      for (const auto& [name, sample] : board_.samples(stop, look)) check_labels(sample);
+      if (!board_.script().stops[stop].narrates) continue;
+      check_drawn(board_.shown(stop, true), picture);
+      check_names(stop, picture);
+      check_numbers(stop, picture);
+      if (beat.predict) check_question(stop, *beat.predict, picture);
+      if (board_.turn(stop) != nullptr) check_turn(stop, *board_.turn(stop));
+    }
+    std::sort(counts.begin(), counts.end());
+    place_ = {lesson_.file, "/steps"};
+    if (counts[counts.size() / 2] > kMedianMax) complain("error.picture.median", counts[counts.size() / 2], kMedianMax);
+    if (!board_.script().comparison.empty())
+      check_comparison({&measure_, {683, 540}, screen.picture_px, board_.language()});
+  }
+
+ private:
+  template <class... Arguments>
+  void complain(i18n::Key key, const Arguments&... arguments) {
+    const scenario::Problem problem = place_.problem(i18n::diagnostic(key, arguments...));
+    const auto is_same = [&](const auto& other) {
+      return other.pointer == problem.pointer && other.message == problem.message;
+    };
+    if (std::none_of(problems_.begin(), problems_.end(), is_same)) problems_.push_back(problem);
+  }
+
+  scenario::Value value_at(size_t stop, const std::string& pointer) const {
+    const trace::Trace& run = board_.run(stop);
+    return trace::value_at(run.snapshot(board_.script().stops[stop].at), run.lock_path(), pointer);
+  }
+
+  std::vector<std::string> check_labels(const views::Picture& picture) {
+    constexpr float kTextPxMin = 16;
+    constexpr size_t kLabelsMax = 40;
+    Labels labels = labels_of(picture, measure_);
+    for (const std::string& text : labels.clipped) complain("error.picture.clipped", text);
+    for (const std::string& text : labels.overlapping) complain("error.picture.overlap", text);
+    if (!labels.texts.empty() && labels.smallest_px < kTextPxMin)
+      complain("error.picture.small", static_cast<int>(labels.smallest_px), static_cast<int>(kTextPxMin));
+    if (labels.texts.size() > kLabelsMax) complain("error.picture.labels", labels.texts.size(), kLabelsMax);
+    return std::move(labels.texts);
+  }
+
+  void check_drawn(const views::Shown& shown, const views::Picture& picture) {
+    for (const std::string& pointer : shown.pointers) {
+      if (!picture.draws(pointer)) complain("error.picture.not_drawn", pointer);
+    }
+    for (size_t index = 0; index < shown.controls.size(); ++index) {
+      if (picture.find("turn/" + std::to_string(index + 1)) == nullptr)
+        complain("error.picture.not_drawn", shown.controls[index].on);
+    }
+  }
+
+  void check_names(size_t stop, const views::Picture& picture) {
+    const i18n::Text& text = board_.step(stop).beat.text;
+    const std::set<std::string> english = words_in(text.en);
+    const std::set<std::string> chinese = words_in(text.zh);  // has no article "A"
+    for (const scenario::ClientSpec& client : board_.run(stop).header().scenario.clients) {
+      const std::string pointer = "/clients/" + client.id;
+      if (english.contains(client.id) && chinese.contains(client.id) && !picture.draws(pointer) &&
+          !picture.draws(pointer + "/node"))
+        complain("error.picture.not_shown", client.id);
+    }
+    for (const std::string& word : english) {
+      const bool is_path = word.size() > 1 && word.front() == '/';
+      const bool is_node = word.starts_with("lock-") && word.back() >= '0' && word.back() <= '9';
+      const auto has_name = [&](const views::Sprite& one) {
+        return one.id.starts_with("znode/") && one.id.ends_with(word);
+      };
+      if ((is_path || is_node) && std::none_of(picture.sprites.begin(), picture.sprites.end(), has_name))
+        complain("error.picture.not_shown", word);
+    }
+  }
+
+  void check_numbers(size_t stop, const views::Picture& picture) {
+    std::set<std::string> bare = words_in(board_.step(stop).beat.text.in(board_.language()));
+    for (const script::StatedNumber& stated : board_.direction(stop).numbers) {
+      bare.erase(stated.number);
+      const std::string found = number_words(stated.pointer, value_at(stop, stated.pointer));
+      if (found != stated.number) complain("error.picture.wrong_number", stated.pointer, stated.number, found);
+      if (!picture.draws(stated.pointer)) complain("error.picture.not_shown", stated.pointer);
+    }
+    for (const views::Sprite& sprite : picture.sprites) {
+      for (const std::string& pointer : sprite.pointers) {
+        const bool is_a_number =
+            pointer.starts_with("/facts/") || pointer.ends_with("/value") || pointer.ends_with("/timeout_us");
+        const std::string number = is_a_number ? number_words(pointer, value_at(stop, pointer)) : "";
+        if (bare.erase(number) > 0) complain("error.picture.bare_number", number, "{" + pointer + "=" + number + "}");
+      }
+    }
+  }
+
+  void check_question(size_t stop, const course::Prediction& question, const views::Picture& picture) {
+    for (const std::string& pointer : board_.direction(stop).gives_away) {
+      if (picture.draws(pointer)) complain("error.picture.gives_away", pointer);
+    }
+    for (const std::string& pointer : board_.direction(stop).needs) {
+      if (!picture.draws(pointer)) complain("error.picture.needed", pointer);
+    }
+    // A value that has been there for a while only raises the question of whether it will stay.
+    const std::optional<course::Answer>& answer = board_.step(stop).answer;
+    const bool is_old = stop > 0 && board_.step(stop - 1).run == board_.step(stop).run &&
+                        value_at(stop - 1, question.at) == value_at(stop, question.at);
+    if (answer && picture.draws(question.at) && value_at(stop, question.at) == answer->value && !is_old)
+      complain("error.picture.gives_away", question.at);
+  }
+
+  void check_turn(size_t stop, const script::Turn& turn) {
+    for (const script::Choice& choice : turn.choices) {
+      if (choice.action.empty()) continue;
+      const auto tried = script::try_choice(board_.run(stop).header().scenario, board_.script().stops[stop].at, choice);
+      if (!tried) complain("error.picture.turn", tried.problems().front().message);
+    }
+    if (turn.kind != script::TurnKind::kVary) return;
+    script::Experiment experiment(turn.vary);
+    for (size_t slider = 0; slider < turn.vary.sliders.size(); ++slider) {
+      for (const size_t position : {turn.vary.sliders[slider].positions() - 1, size_t{0}}) {
+        experiment.move(slider, static_cast<int64_t>(position));
+        const script::Trial& trial = experiment.current();
+        if (!trial.problems.empty()) return complain("error.picture.turn", scenario::describe(trial.problems.front()));
+        if (!trial.outcome && turn.vary.count.empty()) complain("error.picture.no_outcome");
+      }
+    }
+  }
+
+  void check_comparison(const views::Look& look) {
+    std::vector<std::vector<std::string>> texts;
+    for (size_t index = 0; index < 2; ++index) {
+      place_ = scenario::Place{lesson_.file, "/compare"}.at(index == 0 ? "left" : "right");
+      const course::ComparedRun& side = lesson_.route.compare[index];
+      const views::Shown shown = shown_of(lesson_, side.segment, direction_of(lesson_, side), board_.language());
+      const views::Picture picture = board_.side(index, look);
+      check_drawn(shown, picture);
+      texts.push_back(check_labels(picture));
+      std::erase(texts.back(), shown.damage);
+      const course::ScriptSide& moment = board_.script().comparison[index];
+      const trace::Counters counters = board_.script().runs[moment.run].trace.snapshot(moment.at).counters;
+      if (counters.stale_writes_accepted + counters.writes_repeated > 0 && shown.damage.empty())
+        complain("error.picture.no_damage");
+    }
+    place_ = {lesson_.file, "/compare"};
+    if (texts[0] == texts[1]) complain("error.picture.same_sides");
+  }
+
+  const Board& board_;
+  const course::Lesson& lesson_;
+  const scene::TextMeasure& measure_;
+  std::vector<scenario::Problem>& problems_;
+  scenario::Place place_;
+};
+
+}  // namespace
+
+std::vector<scenario::Problem> check_pictures(const course::Lesson& lesson, const scene::TextMeasure& measure) {
+  std::vector<scenario::Problem> problems;
+  if (std::none_of(lesson.beats.begin(), lesson.beats.end(),
+                   [](const auto& step) { return step.direction.has_value(); }))
+    return problems;
+  if (!is_directed(lesson)) return {{lesson.file, "/steps", i18n::diagnostic("error.picture.partly_directed")}};
+  const course::Script script = course::compile_script(std::make_shared<const course::Lesson>(lesson));
+  if (script.problem) return problems;
+  for (const i18n::Language language : {i18n::Language::kEn, i18n::Language::kZh})
+    PictureCheck(Board(lesson, script, language), measure, problems).check();
+  return problems;
+}
+
+}  // namespace lockstep::storyboard

@@ -1,0 +1,30 @@
+#include "storyboard/screen.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace lockstep::storyboard {
+
+Screen screen_of(scene::Rect window, bool portrait, float larger_px) {
+  Screen screen;
+  const float natural_px = portrait ? std::clamp(std::round(window.w / 36), 16.0F, 28.0F)
+                                    : std::max(20.0F, std::round(std::min(window.w / 68, window.h / 38.4F)));
+  screen.text_px = std::max(12.0F, natural_px + larger_px);
+  screen.picture_px = 1.1F * std::max(natural_px, screen.text_px);
+  screen.bar = {window.x, window.y, window.w, std::round(2.5F * natural_px)};
+  const float top = screen.bar.bottom();
+  const float below = std::max(2.0F, window.bottom() - top);
+  if (portrait) {
+    screen.picture = {window.x, top, window.w, std::round(std::min(0.52F * below, 0.87F * window.w))};
+    screen.side = {window.x, screen.picture.bottom(), window.w, below - screen.picture.h};
+  } else {
+    const float side = std::round(std::min(0.5F * window.w, std::max(0.33F * window.w, 18 * screen.text_px)));
+    screen.picture = {window.x, top, window.w - side, below};
+    screen.side = {screen.picture.right(), top, side, below};
+  }
+  const float buttons = std::round(std::min((portrait ? 3.2F : 3.8F) * screen.text_px, screen.side.h / 2));
+  screen.buttons = {screen.side.x, screen.side.bottom() - buttons, screen.side.w, buttons};
+  return screen;
+}
+
+}  // namespace lockstep::storyboard

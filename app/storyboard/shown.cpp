@@ -1,0 +1,126 @@
+#include "storyboard/shown.h"
+
+#include <algorithm>
+#include <string>
+
+#include "course/lesson/route.h"
+#include "scene/views/sheet.h"
+#include "trace/conditions.h"
+
+namespace lockstep::storyboard {
+namespace {
+
+std::vector<std::string> pointers_of(const script::Direction& direction) {
+  std::vector<std::string> pointers = direction.show;
+  pointers.insert(pointers.end(), direction.context.begin(), direction.context.end());
+  return pointers;
+}
+
+int64_t count_in(const trace::Trace& run, const std::string& pointer) {
+  const scenario::Value value = trace::value_at(run.last(), run.lock_path(), pointer);
+  return std::holds_alternative<int64_t>(value) ? std::get<int64_t>(value) : 0;
+}
+
+}  // namespace
+
+bool is_directed(const course::Lesson& lesson) {
+  const std::vector<course::Segment>& segments = lesson.route.segments;
+  return !segments.empty() && std::all_of(segments.begin(), segments.end(), [](const course::Segment& segment) {
+    return std::all_of(segment.steps.begin(), segment.steps.end(),
+                       [](const auto& step) { return step.direction.has_value(); });
+  });
+}
+
+const script::Turn* turn_of(const course::Beat& step) {
+  return step.direction && step.direction->turn ? &*step.direction->turn : nullptr;
+}
+
+views::Shown shown_of(const course::Lesson& lesson, size_t segment, const script::Direction& direction,
+                      i18n::Language language) {
+  views::Shown shown = {
+      .pointers = pointers_of(direction), .dimmed = direction.context, .damage = direction.damage.in(language)};
+  if (direction.view == "tree") shown.view = views::Kind::kTree;
+  if (direction.view == "code") shown.view = views::Kind::kCode;
+  if (direction.view == "timeline") shown.view = views::Kind::kTimeline;
+  for (const script::CodeLine& line : direction.code) shown.code.push_back({line.java, line.line});
+
+  views::Shown whole = {.pointers = shown.pointers};
+  for (const course::Beat& step : lesson.route.segments[segment].steps) {
+    if (!step.direction) continue;
+    for (const std::string& pointer : pointers_of(*step.direction)) whole.pointers.push_back(pointer);
+  }
+  const scenario::Scenario& played = course::scenario_of(lesson, lesson.route.segments[segment].variant);
+  for (const scenario::ClientSpec& client : played.clients) {
+    if (whole.has_client(client.id) || whole.has_node(client.id)) shown.cast.push_back(client.id);
+  }
+  shown.has_database = whole.has("/resources/" + played.resource.id);
+  return shown;
+}
+
+std::vector<views::Control> controls_of(const script::Turn& turn, std::optional<size_t> chosen,
+                                        i18n::Language language) {
+  std::vector<views::Control> controls;
+  for (const script::Choice& choice : turn.choices) {
+    const bool emphasized = turn.kind == script::TurnKind::kAct ? controls.empty() : chosen == controls.size();
+    controls.push_back({choice.on, choice.label.in(language), emphasized});
+  }
+  return controls;
+}
+
+const script::Direction& direction_of(const course::Lesson& lesson, const course::ComparedRun& side) {
+  static const script::Direction kNone;
+  const auto& direction = side.direction ? side.direction : lesson.route.segments[side.segment].steps.back().direction;
+  return direction ? *direction : kNone;
+}
+
+std::string slider_words(const script::Slider& slider, size_t position, i18n::Language language) {
+  const int64_t value = slider.value_at(position);
+  return slider.path.ends_with("_ms") ? views::seconds_text(value * kMillisecond, language) : std::to_string(value);
+}
+
+int64_t count_max(const script::Experiment& experiment) {
+  int64_t most = 1;
+  if (experiment.vary().count.empty()) return most;
+  std::vector<size_t> ends;
+  for (const script::Slider& slider : experiment.vary().sliders) ends.push_back(slider.positions() - 1);
+  for (const trace::Trace& run : experiment.trial_at(ends).runs)
+    most = std::max(most, count_in(run, experiment.vary().count));
+  return most;
+}
+
+views::Picture experiment_picture(const script::Experiment& experiment, int64_t count_max, const views::Shown& shown,
+                                  const views::Look& look) {
+  const script::Vary& vary = experiment.vary();
+  const script::Trial& trial = experiment.current();
+  views::SliderView view;
+  for (size_t index = 0; index < vary.sliders.size(); ++index) {
+    const script::Slider& slider = vary.sliders[index];
+    const size_t position = experiment.positions()[index];
+    view.sliders.push_back(
+        {slider.label.in(look.language), slider_words(slider, position, look.language), position, {}});
+    view.sliders.back().findings.resize(slider.positions());
+    for (size_t at = 0; at < slider.positions() && index == 0; ++at) {
+      if (const std::optional<size_t> outcome = experiment.found(index, at))
+        view.sliders.back().findings[at] = {vary.outcomes[*outcome].label.in(look.language),
+                                            vary.outcomes[*outcome].harms};
+    }
+  }
+  if (trial.runs.empty()) {
+    const trace::Trace none;
+    view.caption = scenario::describe(trial.problems.front());
+    return views::compose_sliders({none, trace::kNoEvent, none.last()}, {}, look, view);
+  }
+  const trace::Trace& run = trial.runs.front();
+  for (size_t index = 0; index < trial.runs.size() && !vary.count.empty(); ++index) {
+    view.bars.push_back({vary.runs[index].title.in(look.language), count_in(trial.runs[index], vary.count)});
+    view.count_max = std::max({view.count_max, count_max, view.bars.back().count});
+  }
+  view.end_us = run.header().scenario.time_max_us;
+  if (trial.outcome)
+    view.caption = course::with_values(vary.outcomes[*trial.outcome].text, run, run.size() - 1).in(look.language);
+  trace::Snapshot end = run.last();
+  end.time_us = view.end_us;
+  return views::compose_sliders({run, run.size() - 1, end}, shown, look, view);
+}
+
+}  // namespace lockstep::storyboard

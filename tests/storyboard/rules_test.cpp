@@ -1,0 +1,105 @@
+// Each picture rule of docs/writing-lessons.md, with a lesson that breaks it.
+#include "storyboard/rules.h"
+
+#include <string>
+
+#include "storyboard/directed_lessons.h"
+
+namespace lockstep::storyboard_tests {
+namespace {
+
+using Catch::Contains;
+using nlohmann::json;
+
+std::string faults_of(const json& value) {
+  const auto lesson = course::lesson_from_json(value, "lesson.json");
+  std::string all;
+  for (const auto& problem :
+       lesson ? storyboard::check_pictures(lesson.value(), storyboard::EstimatedMeasure()) : lesson.problems())
+    all += scenario::describe(problem) + "\n";
+  return all;
+}
+
+json both(const std::string& text) { return {{"zh", text}, {"en", text}}; }
+
+/// The faults of L18 with one member of a step replaced.
+std::string faults_with(const std::string& step, const std::string& pointer, const json& value) {
+  json lesson = lesson_json("L18-gc-pause");
+  step_in(lesson, step)[json::json_pointer(pointer)] = value;
+  return faults_of(lesson);
+}
+
+}  // namespace
+
+TEST_CASE("the lessons of the 30-minute path keep every picture rule and have at least two turns") {
+  for (const char* name : kDirectedLessons) {
+    INFO(name);
+    const Staged staged(lesson_json(name));
+    REQUIRE(storyboard::is_directed(staged.lesson));
+    CHECK(faults_of(lesson_json(name)).empty());
+    size_t turns = 0;
+    for (size_t stop = 0; stop < staged.script.stops.size(); ++stop)
+      turns += staged.board.turn(stop) != nullptr ? 1 : 0;
+    CHECK(turns >= 2);
+  }
+}
+
+TEST_CASE("rule 1: everything that a step shows is drawn, whole and large enough") {
+  CHECK_THAT(faults_with("start", "/show/-", "/ledger/1"), Contains("/ledger/1 cannot be drawn"));
+  CHECK_THAT(faults_with("update-lost", "/damage", both(std::string(200, 'x'))), Contains("does not fit"));
+  CHECK_THAT(faults_with("first-write", "/turn/act/1/label",
+                         both("Pause B, although it is only waiting for the lock and nothing else")),
+             Contains("overlaps"));
+  json lesson = lesson_json("L08-herd");
+  lesson["scenario"]["clients"].push_back({{"ids", {{"prefix", "E"}, {"count", 8}}}, {"start_ms", 60'000}});
+  CHECK_THAT(faults_of(lesson), Contains("px high at 1366x768"));
+}
+
+TEST_CASE("rule 2: the names and numbers in the text are those in the picture") {
+  CHECK_THAT(faults_with("start", "/text", both("C waits.")), Contains("the text names C"));
+  CHECK_THAT(faults_with("start", "/text", both("See lock-0000000000.")), Contains("the text names lock-0000000000"));
+  CHECK_THAT(faults_with("start", "/text", both("The stock is 100.")), Contains("{/resources/db/value=100}"));
+  CHECK_THAT(faults_with("start", "/text", both("The stock is {/resources/db/value=99}.")),
+             Contains("in the run it is 100"));
+  CHECK_THAT(faults_with("start", "/text", both("The stock is {/resources/db/value}.")), Contains("write the number"));
+}
+
+TEST_CASE("rule 3: a picture has few labels") {
+  json lesson = lesson_json("L08-herd");
+  for (json& step : lesson["steps"]) {
+    if (!step.contains("show") || step["id"] == "start" || step["id"] == "more-waiters") continue;
+    for (int client = 1; client <= 8; ++client) step["show"].push_back("/sessions/C" + std::to_string(client) + "#1");
+  }
+  CHECK_THAT(faults_of(lesson), Contains("the median picture has"));
+  lesson["scenario"]["clients"].push_back({{"ids", {{"prefix", "E"}, {"count", 16}}}, {"start_ms", 60'000}});
+  CHECK_THAT(faults_of(lesson), Contains("labels, and may have 40"));
+}
+
+TEST_CASE("rule 4: a question's picture has what it needs, and not its answer") {
+  CHECK_THAT(faults_with("a-paused", "/show/-", "/facts/believers"), Contains("gives the answer away"));
+  CHECK_THAT(faults_with("a-paused", "/predict/needs/-", "/clients/A/token"),
+             Contains("the question needs /clients/A/token"));
+}
+
+TEST_CASE("rule 5: the sides of a comparison differ, and damage is named") {
+  json lesson = lesson_json("L18-gc-pause");
+  lesson["compare"]["left"].erase("damage");
+  CHECK_THAT(faults_of(lesson), Contains("say in \"damage\""));
+  for (const char* side : {"left", "right"}) lesson["compare"][side]["show"] = {"/clients/B"};
+  CHECK_THAT(faults_of(lesson), Contains("the two sides show the same"));
+}
+
+TEST_CASE("a turn that cannot work is reported at its place") {
+  CHECK_THAT(faults_with("first-write", "/turn/act/1/do", "pause Z"), Contains("/turn/act/1/do"));
+  CHECK_THAT(faults_with("first-write", "/turn/act/1/do", "resume B"), Contains("cannot be run"));
+  CHECK_THAT(faults_with("first-write", "/turn/act/0/do", "pause B"), Contains("continues the script"));
+  CHECK_THAT(faults_with("pause-length", "/turn/vary/sliders/0/to", 0), Contains("must be below"));
+  CHECK_THAT(faults_with("pause-length", "/turn/vary/sliders/0/path", "/nothing/here"), Contains("cannot be run"));
+  CHECK_THAT(faults_with("same-stale-write", "/turn/pick/-", {{"label", both("Wait")}, {"on", "/clients/A"}}),
+             Contains("one button for each option"));
+  json lesson = lesson_json("L18-gc-pause");
+  step_in(lesson, "start").erase("show");
+  CHECK_THAT(faults_of(lesson), Contains("each of their steps"));
+}
+
+}  // namespace lockstep::storyboard_tests
