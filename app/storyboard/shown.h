@@ -15,6 +15,9 @@ bool is_directed(const course::Lesson& lesson);
 /// nullptr if the step has none.
 const script::Turn* turn_of(const course::Beat& step);
 
+/// The step of the segment whose act a live run waits for.
+std::optional<size_t> live_act_of(const course::Lesson& lesson, size_t segment);
+
 /// Without controls. `direction` belongs to a step of the segment, or to a side of the comparison.
 views::Shown shown_of(const course::Lesson& lesson, size_t segment, const script::Direction& direction,
                       i18n::Language language);

@@ -1,4 +1,4 @@
-// What a lesson step shows, and what the learner does in it. See "Pictures" and "Turns" in docs/writing-lessons.md.
+// What a lesson step shows, and what the learner does in it. See "Pictures" and "Turns" in docs/directing-lessons.md.
 #pragma once
 
 #include <cstdint>
@@ -19,6 +19,7 @@ struct Choice {
   std::string on;
   std::string action = {};  ///< of an act other than the first: what happens instead of the script
   TimeUs span_us = 0;       ///< how long its run is shown
+  bool live = false;        ///< on real servers, the scenario's first step waits for this button
 
   bool operator==(const Choice&) const = default;
 };

@@ -9,6 +9,7 @@
 #include "course/lesson/route.h"
 #include "i18n/messages.h"
 #include "scenario/checks.h"
+#include "scenario/held_script.h"
 #include "scenario/reading.h"
 
 namespace lockstep::script {
@@ -110,6 +111,8 @@ class DirectionReader {
     each(value, turn.kind == TurnKind::kAct ? "act" : "pick", place, [&](const Json& choice, const Place& at) {
       const bool needs_action = turn.kind == TurnKind::kAct && !turn.choices.empty();
       turn.choices.push_back(choice_of(choice, at, needs_action));
+      if (turn.choices.back().live && (turn.kind != TurnKind::kAct || needs_action || !can_hold_script(played_)))
+        complain(at.at("live"), i18n::diagnostic("error.direction.live"));
     });
     if (turn.kind == TurnKind::kPick && (!beat.predict || beat.predict->options.size() != turn.choices.size()))
       complain(place.at("pick"), i18n::diagnostic("error.direction.pick"));
@@ -121,7 +124,7 @@ class DirectionReader {
     constexpr int64_t kUsualSpanMs = 12'000;
     Choice choice = {scenario::text_from_json(value.at("label")),
                      pointer(value.at("on").get<std::string>(), place.at("on")), value.value("do", ""),
-                     value.value("for_ms", kUsualSpanMs) * kMillisecond};
+                     value.value("for_ms", kUsualSpanMs) * kMillisecond, value.value("live", false)};
     if (needs_action == choice.action.empty()) complain(place, i18n::diagnostic("error.direction.act"));
     if (choice.action.empty()) return choice;
     if (const auto action = scenario::intervention_named(choice.action)) {

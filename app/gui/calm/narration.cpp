@@ -124,8 +124,12 @@ class NarrationView {
     gui::flow(
         ui_, {{.text = frame_.words("turn.yours"), .style = {.font = scene::Font::kBold, .ink = {.role = Role::kWarn}}},
               {.text = turn.prompt.in(ui_.chinese())}});
-    if (frame_.document.world() == gui::World::kLive && turn.kind != script::TurnKind::kPick)
-      hint(turn.kind == script::TurnKind::kVary ? "turn.slider_simulated" : "turn.live_recorded");
+    if (frame_.document.world() == gui::World::kLive) {
+      const bool is_held = frame_.document.tape().holds_script();
+      if (turn.kind == script::TurnKind::kVary) hint("turn.slider_simulated");
+      if (turn.kind == script::TurnKind::kAct)
+        hint(is_held && turn.choices.front().live ? "turn.live_act" : "turn.live_recorded");
+    }
     if (state_.tried.empty()) return;
     gui::gap(ui_, 0.5F);
     gui::paragraph(ui_, frame_.word("turn.tried"), gui::kDimText);

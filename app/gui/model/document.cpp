@@ -10,6 +10,7 @@
 #include "gui/model/paced_tape.h"
 #include "i18n/messages.h"
 #include "play/counterexample/story.h"
+#include "storyboard/shown.h"
 
 namespace lockstep::gui {
 
@@ -203,7 +204,8 @@ bool Document::at_lesson_end() const {
 
 std::optional<scenario::Problem> Document::play_live(const LiveTarget& target, bool paced) {
   if (live_) play_simulated();  // Stop the previous run first: both could use the same lock.
-  Result<std::unique_ptr<Tape>> tape = live_tape(scenario_, target, is_course_file());
+  const bool awaits_act = paced && segment_ && storyboard::live_act_of(*lesson_, *segment_);
+  Result<std::unique_ptr<Tape>> tape = live_tape(scenario_, target, is_course_file(), awaits_act);
   if (!tape) return tape.problems().front();
   leave_session();
   if (lesson_) begin_session(left_variant_);

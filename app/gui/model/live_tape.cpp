@@ -55,6 +55,8 @@ class LiveTape final : public Tape {
     return more > 0 || phase_ != before;
   }
   bool runs_by_itself() const override { return phase_ != live::LivePhase::kFinished; }
+  bool holds_script() const override { return live_->holds_script(); }
+  void release_script() override { live_->release_script(); }
   std::optional<LiveStatus> live_status() const override;
   std::vector<scenario::Problem> take_problems() override {
     if (runs_by_itself() || told_) return {};
@@ -186,8 +188,8 @@ const std::vector<std::string>& LiveTape::possible() {
 }  // namespace
 
 scenario::Result<std::unique_ptr<Tape>> live_tape(const scenario::Scenario& scenario, const LiveTarget& target,
-                                                  bool private_root) {
-  live::LiveOptions options = {.private_root = private_root, .curator = target.curator};
+                                                  bool private_root, bool holds_script) {
+  live::LiveOptions options = {.private_root = private_root, .curator = target.curator, .holds_script = holds_script};
   if (!target.address.empty()) {
     const bool redis = scenario::uses_redis(scenario);
     const live::ServerKind kind = redis ? live::ServerKind::kRedis : live::ServerKind::kZookeeper;
@@ -208,7 +210,7 @@ std::unique_ptr<Tape> class_tape(const std::shared_ptr<live::ClassRun>& run) {
 }
 #endif
 #else
-scenario::Result<std::unique_ptr<Tape>> live_tape(const scenario::Scenario&, const LiveTarget&, bool) {
+scenario::Result<std::unique_ptr<Tape>> live_tape(const scenario::Scenario&, const LiveTarget&, bool, bool) {
   return scenario::Problem{.message = i18n::diagnostic("error.live.not_built"),
                            .kind = scenario::ProblemKind::kEnvironment};
 }

@@ -46,6 +46,8 @@ class PacedTape final : public Tape {
   }
   bool runs_by_itself() const override { return recording_->runs_by_itself(); }
   std::vector<scenario::Problem> take_problems() override { return recording_->take_problems(); }
+  bool holds_script() const override { return recording_->holds_script(); }
+  void release_script() override { recording_->release_script(); }
   std::optional<LiveStatus> live_status() const override { return recording_->live_status(); }
 
   void seek(int64_t index) override {

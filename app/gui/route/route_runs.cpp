@@ -7,6 +7,7 @@
 #include "gui/model/paced_tape.h"
 #include "i18n/messages.h"
 #include "scenario/curator_support.h"
+#include "storyboard/shown.h"
 
 namespace lockstep::gui {
 
@@ -36,10 +37,16 @@ bool RouteRuns::note_failure(size_t segment, const Tape& tape) {
   return true;
 }
 
+void RouteRuns::keep(size_t segment, LessonRun run) {
+  if (run.tape != nullptr) run.tape->release_script();  // Nobody is there to act.
+  runs_[segment] = std::move(run);
+}
+
 LessonRun RouteRuns::take(const course::Lesson& lesson, size_t segment) {
   if (auto kept = runs_.extract(segment)) return std::move(kept.mapped());
   if (!target_ || why_simulated(lesson, segment)) return {};
-  auto tape = live_tape(course::scenario_of(lesson, lesson.route.segments[segment].variant), *target_, true);
+  auto tape = live_tape(course::scenario_of(lesson, lesson.route.segments[segment].variant), *target_, true,
+                        storyboard::live_act_of(lesson, segment).has_value());
   return {tape ? paced_tape(std::move(tape.value())) : nullptr};
 }
 

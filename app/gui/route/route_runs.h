@@ -23,7 +23,7 @@ class RouteRuns {
   /// True if this live run of the segment has failed. The segment is simulated from then on.
   bool note_failure(size_t segment, const Tape& tape);
 
-  void keep(size_t segment, LessonRun run) { runs_[segment] = std::move(run); }
+  void keep(size_t segment, LessonRun run);
   /// The segment's run as it was left. Otherwise a new live run, or an empty one that is to be simulated.
   LessonRun take(const course::Lesson& lesson, size_t segment);
   /// nullptr if the segment has no run.

@@ -49,6 +49,7 @@ class TurnController final : public Controller {
     view_.fade_left_ms = std::max(0.0, view_.fade_left_ms - ms);
     const bool was_playing = state_.display.is_playing();
     follow_lesson();
+    if (workspace_.document != nullptr && tape().holds_script() && !awaits_live_act()) tape().release_script();
     if (sweep_ms_) sweep(ms);
     if (!was_playing || !state_.display.is_playing()) return;
     constexpr double kTrialRestMs = 2000;
@@ -83,6 +84,13 @@ class TurnController final : public Controller {
     const bool has_panel = view_.tab != Tab::kLesson || view_.timeline_open.value_or(false) || view_.tools.open;
     return !wants_more && (view_.presenter.on() || !has_panel) && view_.shown.id.empty() &&
            view_.file_problems.empty() && storyboard::is_directed(*document().lesson());
+  }
+
+  /// False once the learner has asked for a step after the act, or has left the lesson's screen.
+  bool awaits_live_act() const {
+    if (!view_.directed) return false;
+    const size_t wanted = view_.playback.skip_to.value_or(session().beat() + (view_.playback.waiting ? 1 : 0));
+    return wanted <= storyboard::live_act_of(*document().lesson(), document().segment().value_or(0));
   }
 
   views::Shown shown_of(size_t step) const {

@@ -8,6 +8,7 @@
 #include "live/run/packet_observer.h"
 #include "live/system/environment.h"
 #include "live/system/one_thread_asio.h"
+#include "live/worker/script.h"
 
 namespace lockstep::live {
 
@@ -98,6 +99,10 @@ void ClientGroup::start(ClientProcess& client) {
               addresses.end());
   for (const std::string& address : addresses) begin.connect += (begin.connect.empty() ? "" : ",") + address;
   if (scenario::uses_redis(run_.scenario)) begin.connect = masters_for(client);
+  if (run_.outbox.holds_script && run_.scenario.steps.front().client == client.id()) {
+    begin.line = line_in(run_.scenario, run_.scenario.steps.front());
+    begin.visit = run_.scenario.steps.front().visit;
+  }
   scenario::Scenario sent = run_.scenario;
   if (run_.hooks && sent.steps.empty()) {  // Otherwise each process of a class would validate all the other clients.
     sent.clients = {client.spec()};

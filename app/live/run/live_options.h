@@ -73,6 +73,9 @@ struct LiveOptions {
   std::function<void(const trace::Trace&)> on_trace = {};
   /// Each client locks with a real Curator InterProcessMutex. See scenario::why_not_curator().
   bool curator = false;
+  /// The scenario's first step waits for LiveRun::release_script(), for ten minutes at most, and its client waits at its
+  /// line. That time does not count towards the time limit. Ignored unless can_hold_script().
+  bool holds_script = false;
 };
 
 enum class LivePhase { kNotStarted, kStarting, kPlaying, kStopping, kFinished };

@@ -31,6 +31,9 @@ class LiveRun {
   const trace::Trace& trace() const;
   /// Interferes now: any intervention by hand, as the scenario's steps do.
   void intervene(const scenario::Intervention& intervention);
+  /// See LiveOptions::holds_script.
+  [[nodiscard]] bool holds_script() const;
+  void release_script();
   /// Known before the phase becomes kPlaying, and kept after the run.
   LiveServers servers() const;
   LivePhase phase() const;

@@ -4,6 +4,7 @@
 #include "live/run/runner.h"
 #include "live/system/ending_signals.h"
 #include "live/system/monotonic.h"
+#include "scenario/held_script.h"
 #include "trace/json_stream.h"
 
 namespace lockstep::live {
@@ -24,6 +25,7 @@ struct LiveRun::State {
 LiveRun::LiveRun(scenario::Scenario scenario, LiveOptions options) : state_(std::make_unique<State>()) {
   if (scenario.servers.empty()) scenario.servers.push_back({"zk1"});
   state_->trace = empty_trace(options.connect.empty() ? trace::Source::kLive : trace::Source::kSampled, scenario);
+  state_->outbox.holds_script = options.holds_script && scenario::can_hold_script(scenario);
   state_->scenario = std::move(scenario);
   state_->options = std::move(options);
 }
@@ -59,6 +61,10 @@ void LiveRun::intervene(const scenario::Intervention& intervention) {
   const std::lock_guard lock(state_->outbox.mutex);
   state_->outbox.interventions.push_back(intervention);
 }
+
+bool LiveRun::holds_script() const { return state_->outbox.holds_script && !finished(); }
+
+void LiveRun::release_script() { state_->outbox.holds_script = false; }
 
 LiveServers LiveRun::servers() const {
   const std::lock_guard lock(state_->outbox.mutex);

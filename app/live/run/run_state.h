@@ -21,6 +21,7 @@ struct Outbox {
   std::atomic<LivePhase> phase{LivePhase::kNotStarted};
   std::atomic<TimeUs> zero_us{0};
   std::atomic<bool> stop{false};
+  std::atomic<bool> holds_script{false};
 
   std::mutex mutex;  // of all below
   std::vector<EventPatch> recorded;

@@ -22,6 +22,7 @@ using scenario::Problem;
 
 /// For how long nobody may have anything more to do, though steps of the script are left.
 constexpr TimeUs kIdlePatience = 3 * kSecond;
+constexpr TimeUs kScriptHoldMax = 600 * kSecond;
 
 std::vector<std::string> texts_of(const std::vector<Address>& addresses) {
   std::vector<std::string> texts;
@@ -192,7 +193,7 @@ void Runner::play() {
       why = script_->done() ? trace::EndKind::kDone : trace::EndKind::kStepsLeft;
       break;
     }
-    if (run_.now() - run_.extra_time_us >= run_.scenario.time_max_us) {
+    if (run_.now() - run_.extra_time_us - held_us_ >= run_.scenario.time_max_us) {
       why = trace::EndKind::kTimeUp;
       break;
     }
@@ -254,6 +255,11 @@ void Runner::follow_script() {
   }
   for (const scenario::Intervention& intervention : by_hand) inject(intervention);
   if (run_.hooks) run_.hooks->on_round();
+  if (run_.outbox.holds_script) {
+    held_us_ = run_.now();
+    if (held_us_ < kScriptHoldMax) return;
+    run_.outbox.holds_script = false;
+  }
   const std::vector<Wish> wishes = script_->next(run_.recorder->snapshot(), run_.now(), told_us_);
   for (const Wish& wish : wishes) fulfil(wish);
 }

@@ -65,6 +65,7 @@ class Runner : private RunControl {
   std::unique_ptr<Script> script_;
 
   TimeUs idle_since_us_ = 0;
+  TimeUs held_us_ = 0;  // for how long the script was held at its start
   TimeUs disk_check_due_us_ = 0;
   TimeUs told_us_ = 0;  // until when the snapshot tells all
   struct Checkpoint {

@@ -5,9 +5,7 @@
 #include "trace/conditions.h"
 
 namespace lockstep::live {
-namespace {
 
-/// The line's number in the client's own listing; 0: it has none of that name.
 int line_in(const scenario::Scenario& scenario, const scenario::Step& step) {
   for (const scenario::ClientSpec& client : scenario.clients) {
     if (client.id == step.client) {
@@ -16,8 +14,6 @@ int line_in(const scenario::Scenario& scenario, const scenario::Step& step) {
   }
   return 0;
 }
-
-}  // namespace
 
 AtBreak at_break_of(const scenario::Step& step) {
   if (step.after_us > 0) return AtBreak::kWait;

@@ -59,6 +59,9 @@ class Script {
   TimeUs done_us_ = -1;   // when the step before was done
 };
 
+/// The number of the step's line in its client's listing; 0: it has none of that name.
+int line_in(const scenario::Scenario& scenario, const scenario::Step& step);
+
 /// What a client does at the break that this step arms.
 AtBreak at_break_of(const scenario::Step& step);
 

@@ -53,7 +53,7 @@ struct ClientOrder {
   std::string connect = {};   ///< kBegin: ZooKeeper, or the masters of Redis by group
   std::string resource = {};  ///< kBegin: "host:port"
   TimeUs zero_us = 0;         ///< kBegin: CLOCK_MONOTONIC at the run's zero
-  int32_t line = 0;
+  int32_t line = 0;           ///< kBegin: at this visit of this line, wait for the break however long it takes
   int32_t visit = 1;
   AtBreak then = AtBreak::kStopItself;
   ServerAccess access = {};  ///< kBegin

@@ -344,9 +344,11 @@ bool Worker::pause_at_break(int line) {
   // The script arms a break only after its earlier steps, which run late on a busy machine. A restarted client counts its
   // visits again, so it cannot tell whether the break is still to come.
   if (options_.begin.start == 1 && breaks_at(options_.scenario, spec_->id, line, visit)) {
+    const bool is_held = options_.begin.line == line && options_.begin.visit == visit;
     const TimeUs until = now() + kLateBreakPatience;
-    while (!quit_ && now() < until && std::ranges::none_of(breaks_, is_here)) {
-      if (wait_readable(standard_input(), std::max<TimeUs>(0, until - now())) && !hear_orders()) quit_ = true;
+    while (!quit_ && (is_held || now() < until) && std::ranges::none_of(breaks_, is_here)) {
+      const TimeUs timeout_us = is_held ? kNoTimeout : std::max<TimeUs>(0, until - now());
+      if (wait_readable(standard_input(), timeout_us) && !hear_orders()) quit_ = true;
     }
   }
   const auto here = std::ranges::find_if(breaks_, is_here);
