@@ -7,6 +7,7 @@
 #include "gui/bundled/trusted_reading.h"
 #include "gui/model/commands/classroom.h"
 #include "gui/model/commands/lesson.h"
+#include "gui/model/home.h"
 #include "gui/path/titles.h"
 #include "gui/resume/resume_file.h"
 #include "gui/resume/screen.h"
@@ -85,7 +86,8 @@ bool App::prepare(ImFontAtlas& atlas) {
                  .stage_px = compositor_.stage_font_px(),
                  .language = view().language,
                  .detail_px = view().presenter.on() ? presenter_small_px(view().font_px) : compositor_.narration_px(),
-                 .large_numbers = view().directed});
+                 .large_numbers = view().directed || view().page == kHomePage,
+                 .question_px = view().presents_picture() ? presenter_question_px(view().font_px) : 0});
   return fonts_.refresh(atlas);
 }
 

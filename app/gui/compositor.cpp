@@ -151,6 +151,7 @@ Layout Compositor::arrange(const Ui& ui) const {
                        .live = document.world() == World::kLive && !view.shows_class()};
   input.presents_timeline = view.presenter.timeline;
   input.presents_vote = view.presenter.vote_panel;
+  input.caption_beside = view.presents_picture();
   input.portrait = view.portrait;
   input.side_share = view.panels.side_share;
   input.timeline_open = shows_timeline(document, view);

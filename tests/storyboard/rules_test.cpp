@@ -44,6 +44,23 @@ TEST_CASE("the lessons of the 30-minute path keep every picture rule and have at
   }
 }
 
+TEST_CASE("on a 1280x720 projector, every picture of the path is whole and has text of at least 20 px") {
+  for (const char* name : kDirectedLessons) {
+    const Staged staged(lesson_json(name));
+    for (const i18n::Language language : {i18n::Language::kEn, i18n::Language::kZh}) {
+      const storyboard::Board board(staged.lesson, staged.script, language);
+      for (size_t stop = 0; stop < staged.script.stops.size(); ++stop) {
+        INFO(name << " " << board.id(stop));
+        const views::Picture picture = board.picture(stop, {&staged.measure, {845, 681}, 25, language}, true);
+        const storyboard::Labels labels = storyboard::labels_of(picture, staged.measure);
+        CHECK(labels.smallest_px >= 20);
+        CHECK(labels.clipped == std::vector<std::string>());
+        CHECK(labels.overlapping == std::vector<std::string>());
+      }
+    }
+  }
+}
+
 TEST_CASE("rule 1: everything that a step shows is drawn, whole and large enough") {
   CHECK_THAT(faults_with("start", "/show/-", "/ledger/1"), Contains("/ledger/1 cannot be drawn"));
   CHECK_THAT(faults_with("update-lost", "/damage", both(std::string(200, 'x'))), Contains("does not fit"));

@@ -31,6 +31,7 @@ class Fonts final : public scene::TextMeasure {
     trace::Language language = trace::Language::kZh;
     float detail_px = 0;  ///< small text in presenter mode, or a lesson's narration; 0: none
     bool large_numbers = false;  ///< for the stage
+    float question_px = 0;       ///< of a presented question; 0: none
 
     bool operator==(const Choice&) const = default;
   };

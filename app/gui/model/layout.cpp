@@ -27,6 +27,12 @@ Layout layout_for_hall(const LayoutInput& input) {
   const scene::Size size = input.size;
   Layout layout;
   layout.over = layout.page = {0, 0, size.w, size.h};
+  if (input.caption_beside) {
+    const float high = std::max(1.0f, size.h - std::round(1.85f * input.px));
+    layout.stage = {0, 0, std::round(0.66f * size.w), high};
+    layout.caption = {layout.stage.w, 0, size.w - layout.stage.w, high};
+    return layout;
+  }
   const float high = std::round(std::clamp(input.caption_wanted, 0.16f * size.h, 0.46f * size.h));
   // Beside the stage, whose text size is limited by its height long before its width.
   const float vote = input.presents_vote ? std::round(0.24f * size.w) : 0;

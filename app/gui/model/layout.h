@@ -40,6 +40,7 @@ struct LayoutInput {
   size_t clients = 0;          ///< on the stage
   bool presents_vote = false;
   bool portrait = false;       ///< the side panel goes below the stage
+  bool caption_beside = false;  ///< while presenting: the caption is a column, and its bar is below both
 };
 
 /// From this width on, the side panel has the narration beside the other tab instead of above it.

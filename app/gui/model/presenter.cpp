@@ -27,6 +27,8 @@ std::string text_on(const course::Session& session, Slide slide, size_t asked, b
 
 float presenter_small_px(float px) { return std::max(kFontPxMin, std::round(0.7f * px)); }
 
+float presenter_question_px(float px) { return std::round(px * 4 / 3); }
+
 void Presenter::begin(float font_px) {
   const double elapsed = seconds;
   *this = Presenter();

@@ -20,6 +20,8 @@ enum class Slide : uint8_t {
 
 /// The size of long captions, the timeline and the speaker notes in a presentation with text of `px`.
 float presenter_small_px(float px);
+/// The size of a question and its options beside a step's picture.
+float presenter_question_px(float px);
 
 class Presenter {
  public:

@@ -40,28 +40,47 @@ class SlideView {
     const bool chinese = ui_.chinese();
     if (slide == Slide::kSummary)
       return column("caption text", room_, [&] { draw_prose(ui_, lesson.summary.in(chinese)); });
-    const auto [left, right] = halves(frame_.ui, room_);
+    const bool one_column = frame_.view.presents_picture();
+    Ui asking = ui_;
+    if (one_column) asking.px = presenter_question_px(frame_.ui.px);
     const auto draw_question = [&] {
-      paragraph(ui_, beat.predict->ask.in(chinese), kStrongText);
+      paragraph(asking, beat.predict->ask.in(chinese), kStrongText);
       gap(ui_, 0.5f);
     };
-    const bool many_options = beat.predict && beat.predict->options.size() > kRoomyOptionsMax;
-    column("caption text", beat.predict ? left : room_, [&] {
-      if (slide == Slide::kText) {
-        if (step == 0) paragraph(ui_, title.in(chinese), kTitleText);
-        draw_prose(ui_, beat.text.in(chinese));
-        if (const script::Turn* turn = frame_.view.directed && !beat.predict ? storyboard::turn_of(beat) : nullptr)
-          paragraph(ui_, frame_.words("turn.yours") + turn->prompt.in(chinese), {.font = scene::Font::kBold, .ink = {.role = scene::Role::kWarn}});
-        if (many_options) draw_question();
-        return;
+    const auto draw_text = [&] {
+      if (step == 0) paragraph(ui_, title.in(chinese), kTitleText);
+      draw_prose(ui_, beat.text.in(chinese));
+      if (const script::Turn* turn = frame_.view.directed && !beat.predict ? storyboard::turn_of(beat) : nullptr) {
+        gap(ui_, 0.4f);
+        paragraph(ui_, frame_.words("turn.yours") + turn->prompt.in(chinese),
+                  {.font = scene::Font::kBold, .ink = {.role = scene::Role::kWarn}});
       }
-      draw_question();
+    };
+    const auto draw_feedback = [&] {
       if (slide == Slide::kAnswer) draw_prose(ui_, course::feedback(*beat.predict, session.quiz(step).right, chinese));
+    };
+    if (!beat.predict) return column("caption text", room_, draw_text);
+    if (one_column) {
+      return column("caption text", room_, [&] {
+        if (slide == Slide::kText) {
+          draw_text();
+          gap(ui_, 0.4f);
+        }
+        draw_question();
+        draw_options(asking, step, slide == Slide::kAnswer);
+        draw_feedback();
+      });
+    }
+    const auto [left, right] = halves(frame_.ui, room_);
+    const bool asks_left = slide != Slide::kText || beat.predict->options.size() > kRoomyOptionsMax;
+    column("caption text", left, [&] {
+      if (slide == Slide::kText) draw_text();
+      if (asks_left) draw_question();
+      draw_feedback();
     });
-    if (!beat.predict) return;
     column("caption options", right, [&] {
-      if (slide == Slide::kText && !many_options) draw_question();
-      draw_options(session, step, slide == Slide::kAnswer);
+      if (!asks_left) draw_question();
+      draw_options(ui_, step, slide == Slide::kAnswer);
     });
   }
 
@@ -111,7 +130,8 @@ class SlideView {
   }
 
   /// The hall's choice is marked; what is right only on the slide that says so.
-  void draw_options(const course::Session& session, size_t beat, bool answers) {
+  void draw_options(const Ui& ui, size_t beat, bool answers) {
+    const course::Session& session = *frame_.document.session();
     const Quiz quiz = session.quiz(beat);
     const auto& options = session.lesson().beats[beat].predict->options;
     const auto order = course::option_order(*session.lesson().beats[beat].predict, frame_.view.quiz_seed());
@@ -120,12 +140,12 @@ class SlideView {
       ChoiceLook look = quiz.chosen == i ? ChoiceLook::kChosen : ChoiceLook::kPlain;
       if (answers && quiz.right == i) look = ChoiceLook::kRight;
       if (answers && quiz.chosen == i && quiz.right != i) look = ChoiceLook::kWrong;
-      if (choice(ui_, {.id = "caption/option/" + std::to_string(i + 1),
+      if (choice(ui, {.id = "caption/option/" + std::to_string(i + 1),
                        .marker = std::to_string(place + 1),
                        .text = options[i].text.in(ui_.chinese()),
                        .look = look,
                        .enabled = !quiz.answer,
-                       .compact = options.size() > kRoomyOptionsMax}))
+                       .compact = options.size() > kRoomyOptionsMax || frame_.view.presents_picture()}))
         frame_.ask(cmd::Answer{place});
     }
   }
@@ -144,6 +164,7 @@ class CaptionPanel final : public Panel {
   Place place() const override { return Place::kCaption; }
 
   void draw(const Frame& frame, Rect rect) override {
+    if (frame.view.presents_picture()) return draw_beside_picture(frame, rect);
     const Ui& ui = frame.ui;
     const Pane pane(ui, {.id = "caption", .rect = rect});
     draw_edge(ui, rect, Edge::kTop);
@@ -160,6 +181,19 @@ class CaptionPanel final : public Panel {
   }
 
  private:
+  void draw_beside_picture(const Frame& frame, Rect rect) {
+    const Ui& ui = frame.ui;
+    {
+      const Rect bar = {0, rect.bottom(), rect.right(), std::round(1.85f * ui.px)};
+      const Pane pane(ui, {.id = "caption bar", .rect = bar});
+      draw_edge(ui, bar, Edge::kTop);
+      draw_presenter_bar(frame, {ui.em(1.6f), bar.y + ui.em(0.15f), bar.w - ui.em(3.2f), ui.em(1.55f)});
+    }
+    const Pane pane(ui, {.id = "caption", .rect = rect});
+    draw_edge(ui, rect, Edge::kLeft);
+    if (frame.document.session() != nullptr) draw_slide(frame, rect.inset(ui.em(0.6f)));
+  }
+
   /// Without a lesson: what has just happened. Returns the height to reserve.
   static float draw_event(const Frame& frame, const Rect& room) {
     const Scroll scroll("caption text", room, 0);

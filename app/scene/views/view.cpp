@@ -18,7 +18,7 @@ float height_em(bool captioned) { return captioned ? 26.0F : 22.6F; }
 float fitting_px(const Shown& shown, const Look& look) {
   constexpr float kPhoneWidth = 600;
   const bool many = shown.cast.size() > 4;
-  const float column = look.size.w < kPhoneWidth ? (many ? 3.5F : 7.0F) : (many ? 4.2F : 10.0F);
+  const float column = look.size.w < kPhoneWidth ? (many ? 3.5F : 7.0F) : (many ? 4.2F : 8.4F);
   const float width_em = 2 + column * static_cast<float>(shown.cast.size()) + (shown.has_database ? kDatabaseEm : 0);
   const float px =
       std::min({look.px, look.size.w / std::max(width_em, 30.0F), look.size.h / height_em(look.captioned)});
