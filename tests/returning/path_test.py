@@ -83,6 +83,17 @@ class QuickPath(unittest.TestCase):
         user.press("shift+u")
         self.assertFalse(user.see("transport/play").shows("slider/1"))
 
+    def test_a_phone_keeps_its_controls_on_screen_and_compares_one_side_at_a_time(self):
+        user = self.user
+        user.launch("open L18 --lang en --size 390x664")
+        while not (screen := user.settle()).shows("comparison/left"):
+            for name in screen.enabled("lesson/option/") + screen.enabled("lesson/next"):
+                self.assertLess(screen.items[name]["y"], 664)
+            user.press("Enter")
+        self.assertFalse(screen.shows("comparison/right"))
+        user.click("comparison/after")
+        self.assertFalse(user.see("comparison/right").shows("comparison/left"))
+
     def test_the_storyboard_has_an_image_of_each_stop(self):
         self.user.output("draw L18 --storyboard --out board --lang zh")
         folder = self.user.home / "board"

@@ -63,8 +63,10 @@ std::string released_file(const std::string& path) {
 ReleasedCourse::ReleasedCourse() { ++released_course_users(); }
 ReleasedCourse::~ReleasedCourse() { --released_course_users(); }
 
+bool uses_released_course() { return released_course_users() > 0; }
+
 std::string file_in_use(const std::string& path) {
-  const std::string frozen = released_course_users() > 0 ? released_file(path) : "";
+  const std::string frozen = uses_released_course() ? released_file(path) : "";
   return frozen.empty() ? path : frozen;
 }
 

@@ -25,6 +25,8 @@ class ReleasedCourse {
   ReleasedCourse& operator=(ReleasedCourse&&) = delete;
   ~ReleasedCourse();
 };
+/// True in a drive script of an earlier version, which also keeps the pages of that version.
+bool uses_released_course();
 /// The file to read for `path`.
 std::string file_in_use(const std::string& path);
 

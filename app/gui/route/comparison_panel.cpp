@@ -3,6 +3,7 @@
 #include <cmath>
 #include <string>
 
+#include "course/lesson/released_course.h"
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/presenter.h"
 #include "gui/model/limits.h"
@@ -28,7 +29,10 @@ struct ComparisonLayout {
   scene::Rect summary;
   scene::Rect buttons;
   scene::Point offset;  ///< of the right side, which in portrait is below the left one
+  scene::Rect tabs;     ///< choose the side, if there is room for only one
 };
+
+bool shows_one_side(const View& view) { return view.narrow && !course::uses_released_course(); }
 
 Ui comparison_ui(Ui ui, const View& view) {
   if (view.presenter.on()) ui.px = presenter_small_px(ui.px);
@@ -36,7 +40,8 @@ Ui comparison_ui(Ui ui, const View& view) {
 }
 
 ComparisonLayout comparison_layout(const Ui& ui, const RouteState& state, const course::Lesson& lesson,
-                                   scene::Size window, bool portrait) {
+                                   scene::Size window, const View& view) {
+  const bool portrait = view.portrait;
   const float side_width = portrait ? window.w : std::floor(window.w / 2);
   const auto lines = [&](const std::string& text, Style style, float width) {
     return static_cast<float>(wrap_lines(ui, text, style, width - ui.em(3)).size());
@@ -54,14 +59,17 @@ ComparisonLayout comparison_layout(const Ui& ui, const RouteState& state, const 
   const float summary = std::round(std::min(text, window.h / 4));
   const float buttons = ui.row_height() + ui.em(0.8F);
   const float room = window.h - summary - buttons;
-  const float stage = std::max(ui.em(4), (portrait ? std::floor(room / 2) : room) - heading);
-  const scene::Point offset = portrait ? scene::Point{0, heading + stage} : scene::Point{side_width, 0};
-  const float bottom = offset.y + heading + stage;
-  return {{0, 0, side_width, heading},
-          {0, heading, side_width, stage},
+  const bool stacked = portrait && !shows_one_side(view);
+  const float tabs = shows_one_side(view) ? std::round(ui.em(3)) : 0;
+  const float stage = std::max(ui.em(4), (stacked ? std::floor(room / 2) : room) - heading - tabs);
+  const scene::Point offset = {portrait ? 0 : side_width, stacked ? heading + stage : 0};
+  const float bottom = tabs + offset.y + heading + stage;
+  return {{0, tabs, side_width, heading},
+          {0, tabs + heading, side_width, stage},
           {0, bottom, window.w, summary},
           {0, bottom + summary, window.w, buttons},
-          offset};
+          offset,
+          {0, 0, window.w, tabs}};
 }
 
 scene::StageInput compared_stage(const ComparedSide& side, const View& view, const Ui& ui, scene::Rect rect, float px) {
@@ -84,21 +92,26 @@ class ComparisonPanel final : public Panel {
   Place place() const override { return Place::kOver; }
 
   void draw(const Frame& frame, scene::Rect rect) override {
-    if (!comparison_is_open(*frame.models)) return;
+    if (!comparison_is_open(*frame.models)) {
+      shown_side_ = 0;
+      return;
+    }
     const auto& state = frame.model<RouteState>();
     const course::Lesson& lesson = *frame.document.lesson();
     const Pane pane(frame.ui, {.id = "comparison", .rect = rect, .role = scene::Role::kBackground});
     const Ui ui = comparison_ui(frame.ui, frame.view);
-    const ComparisonLayout layout = comparison_layout(ui, state, lesson, {rect.w, rect.h}, frame.view.portrait);
+    const ComparisonLayout layout = comparison_layout(ui, state, lesson, {rect.w, rect.h}, frame.view);
     ImDrawList& list = *ImGui::GetWindowDrawList();
-    list.AddRectFilled(top_left(rect), {rect.w, layout.heading.h}, ui.color(scene::Role::kPanel));
-    if (frame.view.portrait)
+    list.AddRectFilled(top_left(rect), {rect.w, layout.heading.bottom()}, ui.color(scene::Role::kPanel));
+    if (layout.offset.y > 0)
       list.AddRectFilled({0, layout.offset.y}, {rect.w, layout.offset.y + layout.heading.h},
                          ui.color(scene::Role::kPanel));
     list.AddRectFilled(top_left(layout.summary), bottom_right(rect), ui.color(scene::Role::kPanel));
     const bool any_live = (*state.comparison)[0].live || (*state.comparison)[1].live;
-    draw_side(frame, ui, layout, 0, any_live);
-    draw_side(frame, ui, layout, 1, any_live);
+    if (layout.tabs.h > 0) draw_tabs(frame, layout.tabs);
+    for (size_t side = 0; side < 2; ++side) {
+      if (layout.tabs.h == 0 || side == shown_side_) draw_side(frame, ui, layout, side, any_live);
+    }
     draw_edge(ui, {0, 0, layout.stage.w, layout.summary.y}, Edge::kRight);
     draw_edge(ui, layout.summary, Edge::kTop);
     {
@@ -109,6 +122,19 @@ class ComparisonPanel final : public Panel {
   }
 
  private:
+  void draw_tabs(const Frame& frame, scene::Rect rect) {
+    const float margin = frame.ui.em(0.3F);
+    for (size_t side = 0; side < 2; ++side) {
+      const ButtonSpec tab = {.id = side == 0 ? "comparison/before" : "comparison/after",
+                              .text = frame.words(side == 0 ? "route.before" : "route.after"),
+                              .on = side == shown_side_};
+      const scene::Rect half = {static_cast<float>(side) * rect.w / 2, rect.y, rect.w / 2, rect.h};
+      if (!button(frame.ui, tab, half.inset(margin))) continue;
+      shown_side_ = side;
+      frame.view.clock_s = 0;  // The other tab may have been drawn already.
+    }
+  }
+
   static void draw_side(const Frame& frame, const Ui& ui, ComparisonLayout layout, size_t index, bool any_live) {
     const ComparedSide& side = (*frame.model<RouteState>().comparison)[index];
     const std::string id = index == 0 ? "comparison/left" : "comparison/right";
@@ -153,6 +179,8 @@ class ComparisonPanel final : public Panel {
     const size_t total = step_counter(frame.document).total;
     buttons.say(i18n::tr(ui.language, "gui.beat", total, total), kDimText);
   }
+
+  size_t shown_side_ = 0;
 };
 
 }  // namespace
@@ -161,7 +189,7 @@ float comparison_stage_px(const Models& models, const Document& document, const 
                           scene::Size window) {
   const auto& state = models.get<RouteState>();
   const scene::Rect stage =
-      comparison_layout(comparison_ui(ui, view), state, *document.lesson(), window, view.portrait).stage;
+      comparison_layout(comparison_ui(ui, view), state, *document.lesson(), window, view).stage;
   if (view.directed)
     return storyboard::comparison_px(*document.lesson(),
                                      {&ui.fonts, {stage.w, stage.h}, std::min(1.6F * ui.px, kFontPxMax)});
