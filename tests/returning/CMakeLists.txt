@@ -9,6 +9,8 @@ foreach(script IN LISTS scripts)
   lockstep_python_test(returning/${name} ${script})
   set_tests_properties(returning/${name} PROPERTIES TIMEOUT 600)
 endforeach()
+# The default suite runs the path on real servers once, as a drive script.
+set_tests_properties(returning/live_path PROPERTIES LABELS slow TIMEOUT 900)
 
 # This one uses build-web/lockstep.html.
 lockstep_python_test(web/Returning browser_test.py)

@@ -1,11 +1,13 @@
 """The 30-minute path from a fresh profile, with only the mouse and with only Enter, and its storyboard."""
 
 import json
+import time
 import unittest
 
 from desktop import Desktop
 
 LESSONS = ["L03", "L08", "L04", "L18"]
+PATH_SECONDS_MAX = 400
 
 
 class QuickPath(unittest.TestCase):
@@ -23,20 +25,42 @@ class QuickPath(unittest.TestCase):
             self.user.xdotool(*action)
             self.user.look()
 
-    def test_with_the_mouse_alone(self):
+    def start(self, live):
         user = self.user
         user.launch("--lang en")
-        user.click("home/continue")
-        used, done = set(), set()
-        for _ in range(200):
-            screen = user.look()
-            here = tuple(text for text in screen.texts if text.startswith(("Lesson step", "Run ")))
-            if screen.shows("You have finished the path"):
-                break
-            if screen.shows("path/continue"):
-                user.click("path/continue")
+        if live:
+            self.open_first_lesson()
+            user.click("top/world")
+            user.click("connect/start")
+            user.see("live/servers")
+
+    def open_first_lesson(self):
+        self.user.click("home/continue")
+        self.user.click("path/continue")
+
+    def screens(self):
+        """Each screen up to the path's end at which the user can do something."""
+        deadline = time.monotonic() + PATH_SECONDS_MAX
+        while not (screen := self.user.look()).shows("Start the checkpoint"):
+            self.assertLess(time.monotonic(), deadline, f"the path does not end: {screen.texts}")
+            if screen.shows("Waiting for the server"):
+                time.sleep(0.2)
+            else:
+                yield screen
+
+    def walk_with_the_mouse(self, live):
+        user = self.user
+        self.start(live)
+        used, done, seen = set(), set(), set()
+        for screen in self.screens():
+            seen.update(screen.texts)
+            here = tuple(text for text in screen.texts if text.startswith(("Lesson step", "Run ")) or ".  " in text)
+            onward = "lesson/next" if screen.enabled("lesson/next") else "lesson/go-on"
+            if screen.shows("home/continue") or screen.shows("path/continue"):
+                user.click("home/continue" if screen.shows("home/continue") else "path/continue")
+                done.clear()
             elif screen.playing:
-                user.click("lesson/next" if screen.enabled("lesson/next") else "lesson/go-on")
+                user.click(onward)
             elif screen.shows("slider/1") and here not in done:
                 self.drag("slider/1", 300)
                 used.add("vary")
@@ -48,24 +72,37 @@ class QuickPath(unittest.TestCase):
                 used.add("pick" if screen.enabled("lesson/option/") and here not in done else "act")
                 user.click("turn/1")
             else:
-                user.click("lesson/next" if screen.enabled("lesson/next") else "lesson/go-on")
+                user.click(onward)
         self.assertEqual(used, {"act", "pick", "vary"})
         self.assertEqual(self.finished(), LESSONS)
+        self.assertEqual(any("acts on the real process" in text for text in seen), live)
+        user.click("path/continue")
+        user.see("Question 1")
 
-    def test_with_enter_alone(self):
-        user = self.user
-        user.launch("--lang en")
+    def walk_with_enter(self, live):
+        self.start(live)
         seen = set()
-        for _ in range(200):
-            screen = user.look()
+        for screen in self.screens():
             seen.update(screen.texts)
-            if screen.shows("Start chapter 1"):
-                break
-            user.press("Enter")
-        else:
-            self.fail(f"the path does not end: {screen.texts}")
+            self.user.press("Enter")
         for text in ("only 60 are really left", "Waiting clients: 28", "B loses the lock", "a sale is lost", "rejected"):
             self.assertIn(text, seen)
+        self.assertEqual(any("acts on the real process" in text for text in seen), live)
+
+
+class Simulated(QuickPath):
+    def test_with_the_mouse_alone(self):
+        self.walk_with_the_mouse(live=False)
+
+    def test_with_enter_alone(self):
+        self.walk_with_enter(live=False)
+
+    def test_the_page_keeps_its_summary_until_it_is_asked_for(self):
+        self.user.launch("--lang en")
+        self.user.click("home/continue")
+        self.assertFalse(self.user.see("path/summary").shows("The queue"))
+        self.user.click("path/summary")
+        self.user.see("The queue")
 
     def test_keys_try_another_action_and_move_a_slider(self):
         user = self.user

@@ -28,15 +28,21 @@ class ChapterPage final : public TabContent {
     gap(ui, 0.6F);
     if (chapter == nullptr) return paragraph(ui, frame.word("gui.no_chapters"), kDimText);
     prepare(frame, *chapter);
+    fold_summary(frame);
     read_keys(frame);
     if (frame.view.follows_routes && chapter->is_quick_path()) {
       gap(ui, 0.6F);
       draw_quick_path(frame, text_column(ui, 0));
     }
     first_visible_ = kNone;
-    for (size_t i = 0; i < blocks_.size(); ++i) {
+    for (size_t i = 0; i < shown_blocks_; ++i) {
       gap(ui, gap_before(i));
       place(frame, i);
+    }
+    if (shown_blocks_ < blocks_.size()) {
+      scroll_to_ = kNone;
+      draw_summary_button(frame);
+      return draw_neighbours(frame);
     }
     draw_exercise_box(frame, chapter->id, text_column(ui, 0));
     if (frame.view.follows_routes) note_position(frame);
@@ -84,6 +90,27 @@ class ChapterPage final : public TabContent {
     scroll_to_ = std::strtoul(sought.id.c_str() + hash + 1, nullptr, 10);
     if (hash + 1 < sought.id.size()) found_ = scroll_to_;
     focus_ = kNone;
+  }
+
+  /// The path's page ends before its first section, unless the learner has asked for more or a search has led there.
+  void fold_summary(const Frame& frame) {
+    shown_blocks_ = blocks_.size();
+    if (!chapter_->is_quick_path()) return;
+    wants_summary_ = wants_summary_ || (found_ != kNone && found_ > 0);
+    if (wants_summary_ || !hides_path_summary(frame)) return;
+    const auto section = std::ranges::find_if(
+        blocks_, [](const Placed& one) { return one.block.kind == Kind::kHeading && one.block.level > 1; });
+    shown_blocks_ = static_cast<size_t>(section - blocks_.begin());
+  }
+
+  void draw_summary_button(const Frame& frame) {
+    gap(frame.ui, 1);
+    const ButtonSpec spec = {.id = "path/summary", .text = frame.words("path.show_summary")};
+    scene::Rect rect = text_column(frame.ui, frame.ui.row_height());
+    rect.w = std::min(rect.w, button_size(frame.ui, spec).w);
+    if (!button(frame.ui, spec, rect)) return;
+    wants_summary_ = true;
+    frame.view.clock_s = 0;
   }
 
   /// The block at which the chapter was left, in this window or in an earlier one.
@@ -158,6 +185,10 @@ class ChapterPage final : public TabContent {
     }
     const bool back = was_pressed(frame.presses, "shift+tab");
     if (!back && !was_pressed(frame.presses, "tab")) return;
+    if (shown_blocks_ < blocks_.size()) {  // All links are in the summary.
+      wants_summary_ = true;
+      shown_blocks_ = blocks_.size();
+    }
     if (!in_view) {
       focus_ = 0;
       while (focus_ < stops_.size() && stops_[focus_].block < first_visible_) ++focus_;
@@ -261,6 +292,8 @@ class ChapterPage final : public TabContent {
   float width_ = 0;
   float px_ = 0;
   std::vector<Placed> blocks_;
+  size_t shown_blocks_ = 0;
+  bool wants_summary_ = false;  // of the 30-minute path, before its end
   std::map<size_t, FigureView> figures_;  // by block
   std::vector<TabStop> stops_;
   size_t focus_ = kNone;  // index into stops_

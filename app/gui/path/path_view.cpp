@@ -1,7 +1,9 @@
 #include "gui/path/path_view.h"
 
+#include "course/lesson/released_course.h"
 #include "gui/model/commands/study.h"
 #include "gui/path/path_commands.h"
+#include "gui/path/up_next.h"
 #include "gui/widgets/button_row.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/flow.h"
@@ -31,7 +33,7 @@ class PathView {
     line_.y += ui_.em(0.4F);
     for (const course::PathLesson& lesson : path_.lessons) draw_lesson(lesson, ended);
     line_.y += ui_.em(0.6F);
-    if (ended) write(frame_.words("path.course_next"), kBodyText);
+    if (ended) write(frame_.words(checkpoint_is_due() ? "path.checkpoint_next" : "path.course_next"), kBodyText);
     draw_buttons();
     box_.h = ImGui::GetCursorScreenPos().y + ui_.em(0.8F) - box_.y;
     ImGui::GetWindowDrawList()->AddRect(top_left(box_), bottom_right(box_), ui_.color(Role::kLine), ui_.em(0.5F));
@@ -42,6 +44,8 @@ class PathView {
  private:
   using Role = scene::Role;
   using State = course::PathLesson::State;
+
+  bool checkpoint_is_due() const { return path_checkpoint_is_due(path_, frame_.learner.progress()); }
 
   void write(const std::string& text, Style style, float indent = 0) {
     ImGui::SetCursorScreenPos(top_left(line_));
@@ -99,12 +103,15 @@ class PathView {
 
   void draw_buttons() {
     const course::PathLesson* next = path_.next();
-    const std::string text = next == nullptr ? frame_.words("path.start_course") : start_lesson_text(frame_, next->id);
+    const std::string text = next != nullptr       ? start_lesson_text(frame_, next->id)
+                             : checkpoint_is_due() ? frame_.words("checkpoint.start")
+                                                   : frame_.words("path.start_course");
     ImGui::SetCursorScreenPos({line_.x, line_.y + ui_.em(0.3F)});
     ButtonRow buttons(ui_, frame_.presses);
     if (buttons.add({.id = "path/continue", .text = text, .key = "Enter", .primary = true}))
       frame_.ask(cmd::Continue{});
-    if (next != nullptr && path_.following && buttons.add({.id = "path/leave", .text = frame_.words("path.leave")}))
+    const bool may_leave = checkpoint_is_due() || (next != nullptr && path_.following);
+    if (may_leave && buttons.add({.id = "path/leave", .text = frame_.words("path.leave")}))
       frame_.ask(cmd::LeavePath{});
   }
 
@@ -118,6 +125,11 @@ class PathView {
 }  // namespace
 
 void draw_quick_path(const Frame& frame, scene::Rect column) { PathView(frame, column).draw(); }
+
+bool hides_path_summary(const Frame& frame) {
+  return frame.view.follows_routes && !course::uses_released_course() &&
+         course::quick_path_of(frame.shelf.chapters, frame.learner.progress()).next() != nullptr;
+}
 
 std::string start_lesson_text(const Frame& frame, const std::string& lesson) {
   const bool started = course::is_started(frame.learner.progress(), lesson);

@@ -10,6 +10,8 @@ namespace lockstep::gui {
 
 /// Draws from the top of `column` down, and leaves Dear ImGui's cursor below.
 void draw_quick_path(const Frame& frame, scene::Rect column);
+/// True until the learner has reached the path's end, because its summary answers the lessons' questions.
+bool hides_path_summary(const Frame& frame);
 
 /// "Start lesson 3.2" or "Continue lesson 3.2".
 std::string start_lesson_text(const Frame& frame, const std::string& lesson);

@@ -5,7 +5,7 @@
 
 #include "course/assessment/checkpoint_lesson.h"
 #include "course/assessment/mastery.h"
-#include "course/study/quick_path.h"
+#include "course/lesson/released_course.h"
 #include "gui/pages/chapter_navigation.h"
 
 namespace lockstep::gui {
@@ -32,6 +32,11 @@ bool shows_lesson_end(const View& view, const Document& document) {
   return view.page == Page::kNone && view.shown.id.empty() && document.at_lesson_end();
 }
 
+bool path_checkpoint_is_due(const course::QuickPath& path, const course::Progress& progress) {
+  return path.chapter != nullptr && path.next() == nullptr && !course::uses_released_course() &&
+         course::checkpoint_progress_of(progress, path.chapter->id).best_percent < 0;
+}
+
 UpNext course_start(const course::Shelf& shelf, const Learner& learner, const course::Course& outline) {
   UpNext start = {.path = UpNext::PathChange::kLeave};
   const auto chapter = std::find_if(shelf.chapters.begin(), shelf.chapters.end(),
@@ -52,6 +57,7 @@ UpNext find_up_next(const View& view, const Document& document, const course::Sh
   const course::Progress& progress = learner.progress();
   const course::QuickPath path = course::quick_path_of(shelf.chapters, progress);
   if (path.chapter != nullptr && view.page == Page::kChapter && view.reading.chapter == path.chapter->id) {
+    if (path_checkpoint_is_due(path, progress)) return {.checkpoint = path.chapter->id};
     if (path.next() == nullptr) return course_start(shelf, learner, outline);
     return {.next = next_lesson(path.next()->id), .path = UpNext::PathChange::kJoin};
   }

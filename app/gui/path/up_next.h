@@ -6,6 +6,7 @@
 
 #include "course/catalog/shelf.h"
 #include "course/study/path.h"
+#include "course/study/quick_path.h"
 #include "gui/model/learner.h"
 #include "gui/model/view.h"
 
@@ -23,6 +24,9 @@ struct UpNext {
 
 UpNext find_up_next(const View& view, const Document& document, const course::Shelf& shelf, const Learner& learner,
                     const course::Course& outline);
+
+/// True if the learner is past the path's last lesson, and has never finished its checkpoint.
+bool path_checkpoint_is_due(const course::QuickPath& path, const course::Progress& progress);
 
 /// Where leaving the 30-minute path leads: chapter 1, and then the first unfinished lesson.
 UpNext course_start(const course::Shelf& shelf, const Learner& learner, const course::Course& outline);
