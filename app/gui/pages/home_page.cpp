@@ -5,6 +5,8 @@
 #include <utility>
 #include <vector>
 
+#include "course/catalog/ids.h"
+#include "course/lesson/released_course.h"
 #include "course/review/review_catalog.h"
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/navigation.h"
@@ -13,6 +15,7 @@
 #include "gui/pages/chapter_navigation.h"
 #include "gui/panels/contents.h"
 #include "gui/panels/panel.h"
+#include "gui/path/path_preview.h"
 #include "gui/path/path_view.h"
 #include "gui/path/up_next.h"
 #include "gui/sandbox/sandbox_commands.h"
@@ -21,6 +24,7 @@
 #include "gui/widgets/flow.h"
 #include "gui/widgets/keycap.h"
 #include "gui/widgets/page_keys.h"
+#include "gui/widgets/scene_view.h"
 #include "gui/widgets/walk.h"
 #include "platform/host.h"
 
@@ -34,11 +38,6 @@ class HomePage final : public TabContent {
     const std::vector<ContentsRow> rows = contents_rows(frame);
     walk_.begin(frame.presses);
     activated_ = false;
-    gap(ui, 1.2F);
-    paragraph(ui, frame.word("gui.welcome"), kTitleText);
-    gap(ui, 0.7F);
-    draw_languages(frame);
-    gap(ui, 1.2F);
     const course::QuickPath path = course::quick_path_of(frame.shelf.chapters, frame.learner.progress());
     Tile next = continue_tile(frame, rows.front(), path);
     std::vector<Tile> shortcuts = shortcut_tiles(frame, path);
@@ -49,7 +48,7 @@ class HomePage final : public TabContent {
       next.title = std::exchange(shortcuts.front().title, frame.words("home.full_course"));
       std::swap(next.primary, shortcuts.front().primary);
     }
-    draw_tiles(frame, {next}, 1);
+    draw_welcome(frame, path, next);
     draw_tiles(frame, shortcuts, 4);
     heading(ui, frame.words("gui.chapters") + "  ·  " + progress_text(frame, rows, nullptr));
     draw_tiles(frame, chapter_tiles(frame, rows), 2);
@@ -69,6 +68,36 @@ class HomePage final : public TabContent {
     Commands commands;
     bool primary = false;
   };
+
+  /// A new learner also sees a picture from the path: beside the welcome, or in a narrow window below it.
+  void draw_welcome(const Frame& frame, const course::QuickPath& path, const Tile& next) {
+    const Ui& ui = frame.ui;
+    const ImVec2 top = ImGui::GetCursorScreenPos();
+    const float room = ImGui::GetContentRegionAvail().x;
+    const bool beside = room >= ui.em(56);
+    const float picture_width = beside ? std::floor(0.58F * room) : room;
+    const scene::Scene* picture = preview(frame, path, picture_width);
+    const float width = picture != nullptr && beside ? room - picture_width - ui.em(1) : room;
+    gap(ui, width < room ? 4 : 1.2F);
+    paragraph(ui, frame.word("gui.welcome"), kTitleText, {.width = width});
+    gap(ui, 0.7F);
+    draw_languages(frame);
+    gap(ui, 1.2F);
+    draw_tiles(frame, {next}, 1, width);
+    if (picture == nullptr) return;
+    const float below = ImGui::GetCursorScreenPos().y;
+    const scene::Point at = {top.x + room - picture_width, beside ? top.y : below};
+    if (show_scene(ui, "home picture", *picture, at).clicked) activate(frame, next);
+    ImGui::SetCursorScreenPos({top.x, std::max(below, at.y + picture->size.h)});
+    ImGui::Dummy({1, 1});
+  }
+
+  /// nullptr if there is none to show.
+  const scene::Scene* preview(const Frame& frame, const course::QuickPath& path, float width) {
+    if (!frame.view.follows_routes || !path.suggested || course::uses_released_course()) return nullptr;
+    const scene::Scene& picture = preview_.scene(frame, course::built_in_file(path.lessons.back().id), width);
+    return picture.shapes.empty() ? nullptr : &picture;
+  }
 
   static void draw_languages(const Frame& frame) {
     ButtonRow buttons(frame.ui, frame.presses);
@@ -161,9 +190,9 @@ class HomePage final : public TabContent {
   }
 
   /// A narrow window gets one column. The tiles of a row have the same height.
-  void draw_tiles(const Frame& frame, const std::vector<Tile>& tiles, size_t columns) {
+  void draw_tiles(const Frame& frame, const std::vector<Tile>& tiles, size_t columns,
+                  float room = ImGui::GetContentRegionAvail().x) {
     const Ui& ui = frame.ui;
-    const float room = ImGui::GetContentRegionAvail().x;
     if (room < ui.em(44)) columns = 1;
     const float spacing = ui.em(0.6F);
     const float pitch = std::floor((room + spacing) / static_cast<float>(columns));
@@ -223,6 +252,7 @@ class HomePage final : public TabContent {
     walk_.leave();
   }
 
+  PathPreview preview_;
   Walk walk_;
   bool activated_ = false;  // in this frame
 };
