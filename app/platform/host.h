@@ -16,6 +16,8 @@ struct Host {
   void (*show_licenses)() = nullptr;
   /// The URL that opens a scenario's JSON in the sandbox; empty if it is too large. nullptr: there are no links.
   std::string (*scenario_link)(const std::string& json) = nullptr;
+  /// The system's accessibility setting. nullptr: it is not known.
+  bool (*prefers_reduced_motion)() = nullptr;
   bool course_is_bundled = false;  ///< the course's files cannot have changed since the build
 
   i18n::Key needs_desktop;  ///< lists the features that this host lacks; empty on the desktop

@@ -1,4 +1,4 @@
-// Verifies that each step's picture shows what its text says. See "Picture rules" in docs/writing-lessons.md.
+// Verifies that each step's picture shows what its text says. See "Picture rules" in docs/directing-lessons.md.
 #pragma once
 
 #include <vector>

@@ -191,12 +191,14 @@ TEST_CASE("texts are readable on what they lie on, in every theme") {
     check({.role = Role::kOk}, {.role = Role::kOkWash});
     check({.role = Role::kOnDangerFill}, {.role = Role::kDangerFill});
     check({.role = Role::kBackground}, {.role = Role::kAccent});
+    check({.role = Role::kCard}, {.role = Role::kWarn});  // the button of a turn
     for (int32_t hue = 0; hue < kIdentities; ++hue) {
       check({.role = Role::kOnIdentity, .identity = hue}, {.role = Role::kIdentity, .identity = hue});
       for (const Role text : {Role::kText, Role::kTextDim, Role::kWarn, Role::kOk}) {
         check({.role = text}, {.role = Role::kIdentityWash, .identity = hue});
       }
-      check({.role = Role::kIdentity, .identity = hue}, {.role = Role::kCard});
+      for (const Role ground : {Role::kCard, Role::kPanel, Role::kBackground, Role::kIdentityWash})
+        check({.role = Role::kIdentity, .identity = hue}, {.role = ground, .identity = hue});
     }
   }
 }

@@ -1,4 +1,4 @@
-// Each picture rule of docs/writing-lessons.md, with a lesson that breaks it.
+// Each picture rule of docs/directing-lessons.md, with a lesson that breaks it.
 #include "storyboard/rules.h"
 
 #include <string>

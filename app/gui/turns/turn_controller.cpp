@@ -14,6 +14,7 @@
 #include "gui/side_by_side/side_by_side.h"
 #include "gui/turns/turn_commands.h"
 #include "gui/turns/turn_state.h"
+#include "platform/host.h"
 #include "storyboard/shown.h"
 
 namespace lockstep::gui {
@@ -73,7 +74,10 @@ class TurnController final : public Controller {
   /// The language, the learner's answer and whether the turn is offered, which also change the picture.
   using LookKey = std::tuple<i18n::Language, std::optional<size_t>, bool>;
 
-  bool reduces_motion() const { return view_.saved.contains(kReducedMotion) && view_.saved.at(kReducedMotion) == true; }
+  bool reduces_motion() const {
+    if (view_.saved.contains(kReducedMotion)) return view_.saved.at(kReducedMotion) == true;
+    return platform::host().prefers_reduced_motion != nullptr && platform::host().prefers_reduced_motion();
+  }
   const course::Session& session() const { return *document().session(); }
 
   /// Whatever the learner opens beside the lesson brings back the whole stage.

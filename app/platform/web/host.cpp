@@ -9,6 +9,12 @@ std::string link_to_scenario(const std::string& json) {
   return emscripten::val::global("scenarioLink")(json).as<std::string>();
 }
 
+bool browser_prefers_reduced_motion() {
+  static const emscripten::val kQuery =
+      emscripten::val::global().call<emscripten::val>("matchMedia", std::string("(prefers-reduced-motion: reduce)"));
+  return kQuery["matches"].as<bool>();
+}
+
 }  // namespace
 
 const Host& host() {
@@ -17,6 +23,7 @@ const Host& host() {
                                     .upload_file = [] { emscripten::val::global("chooseFile")(); },
                                     .show_licenses = [] { emscripten::val::global("showLicenses")(); },
                                     .scenario_link = link_to_scenario,
+                                    .prefers_reduced_motion = browser_prefers_reduced_motion,
                                     .course_is_bundled = true,
                                     .needs_desktop = "web.needs_desktop",
                                     .export_unavailable = "web.export_unavailable",

@@ -1,5 +1,5 @@
 // The picture of a lesson step, made from the things that the step says it shows. See "Pictures" in
-// docs/writing-lessons.md.
+// docs/directing-lessons.md.
 #pragma once
 
 #include <cstdint>
