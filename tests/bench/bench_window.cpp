@@ -15,10 +15,14 @@
 
 #include "bench/measure.h"
 #include "bench/queues.h"
+#include "course/catalog/ids.h"
 #include "gui/application.h"
 #include "gui/backend/window.h"
 #include "gui/model/commands/playback.h"
+#include "gui/route/route_commands.h"
+#include "gui/turns/turn_commands.h"
 #include "scenario/reading.h"
+#include "storyboard/shown.h"
 
 namespace lockstep::bench {
 namespace {
@@ -28,12 +32,24 @@ constexpr int kWarmUpFrames = 10;
 /// By then everybody has queued up.
 constexpr TimeUs kFrom = 8 * kSecond;
 
-/// One thing to look at; without clients: the demo window.
+/// One thing to look at; without clients or a lesson: the demo window.
 struct View {
   uint32_t clients = 0;
   bool unfolded = false;
+  const char* lesson = nullptr;
+  size_t step = 0;     ///< of the lesson's script, from 0
+  bool drags = false;  ///< the step's slider moves in every frame; otherwise the step's motion plays
 };
-constexpr View kViews[] = {{0}, {3}, {100}, {100, true}, {1'000}, {1'000, true}};
+constexpr View kViews[] = {{0},
+                           {3},
+                           {100},
+                           {100, true},
+                           {1'000},
+                           {1'000, true},
+                           {.lesson = "L18", .step = 3},
+                           {.lesson = "L18", .step = 8, .drags = true},
+                           {.lesson = "L08", .step = 2},
+                           {.lesson = "L08", .step = 8, .drags = true}};
 
 /// How many times over a frame's triangles cover the window: what drawing in software pays for.
 double screens_drawn() {
@@ -71,6 +87,8 @@ class Bench {
       : app_(app), window_(window), folder_(folder) {}
 
   bool look_at(const View& view) {
+    app_.view().interactive = app_.view().follows_routes = view.lesson != nullptr;
+    if (view.lesson != nullptr) return look_at_lesson(view);
     demo_ = view.clients == 0;
     if (demo_) return true;
     const std::string file = (folder_ / ("queue-" + std::to_string(view.clients) + ".json")).string();
@@ -97,9 +115,24 @@ class Bench {
   }
 
  private:
+  bool look_at_lesson(const View& view) {
+    if (!app_.open(course::built_in_file(view.lesson)).empty()) return false;
+    app_.perform(gui::cmd::ShowRouteStep{view.step});
+    frame();
+    const script::Turn* turn = storyboard::turn_of(app_.document().session()->shown());
+    if (!app_.view().calm || (view.drags && (turn == nullptr || turn->vary.sliders.empty()))) {
+      std::fprintf(stderr, "bench_window: step %zu of %s is not the one to measure\n", view.step, view.lesson);
+      return false;
+    }
+    if (view.drags) slider_positions_ = static_cast<int64_t>(turn->vary.sliders.front().positions());
+    if (!view.drags) app_.perform(gui::cmd::ReplayMotion{});
+    return true;
+  }
+
   void frame() {
     window_.listen(0);
     const double start = cpu_seconds();
+    if (slider_positions_ > 0) app_.perform(gui::cmd::MoveSlider{0, ++frames_ % slider_positions_});
     const bool fonts_changed = app_.prepare(*ImGui::GetIO().Fonts);
     window_.begin_frame(app_.fonts(), fonts_changed, kFrameSeconds);
     if (demo_) {
@@ -118,9 +151,12 @@ class Bench {
   std::filesystem::path folder_;
   bool demo_ = false;
   double deciding_ = 0;
+  int64_t slider_positions_ = 0;  // 0: nothing is dragged
+  int64_t frames_ = 0;
 };
 
 std::string name_of(const View& view) {
+  if (view.lesson != nullptr) return std::string(view.lesson) + (view.drags ? ", dragging a slider" : ", in motion");
   if (view.clients == 0) return "Dear ImGui's demo window";
   const std::string folded = view.unfolded ? ", unfolded" : view.clients > 3 ? ", folded" : "";
   return in_figures(int64_t{view.clients}) + " clients" + folded;
