@@ -61,7 +61,7 @@ views::Shown shown_of(const course::Lesson& lesson, size_t segment, const script
   }
   const scenario::Scenario& played = course::scenario_of(lesson, lesson.route.segments[segment].variant);
   for (const scenario::ClientSpec& client : played.clients) {
-    if (whole.has_client(client.id) || whole.has_node(client.id)) shown.cast.push_back(client.id);
+    if (whole.has_client(client.id) || whole.has("/clients/" + client.id + "/node")) shown.cast.push_back(client.id);
   }
   shown.has_database = whole.has("/resources/" + played.resource.id);
   return shown;

@@ -168,7 +168,10 @@ void add_card(Sheet& sheet, const std::string& client, scene::Rect rect) {
         draw_name(sheet, canvas, {name_x, rect.y + 1.4F * u}, client);
         const scene::Rect line = {rect.x + 0.1F * u, rect.y + 2.6F * u, rect.w - 0.2F * u, 1.5F * u};
         const scene::Point lock = roomy ? scene::Point{rect.right() - 1.2F * u, rect.y + 1.4F * u} : line.center();
-        if (roomy && !words.full.empty()) canvas.text(line, sheet.say(words.full), centered(sheet.bold, ink_of(text)));
+        if (roomy && !words.full.empty()) {
+          const bool fits = words.brief.empty() || sheet.width(sheet.say(words.full), sheet.bold) <= line.w;
+          canvas.text(line, sheet.say(fits ? words.full : words.brief), centered(sheet.bold, ink_of(text)));
+        }
         if (!stopped.empty()) {
           const scene::Rect beside = {rect.x + 2.8F * u, rect.y + 0.65F * u, rect.w - 4.6F * u, 1.5F * u};
           canvas.text(roomy ? beside : line, sheet.say(stopped),
