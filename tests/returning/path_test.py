@@ -35,7 +35,7 @@ class QuickPath(unittest.TestCase):
             user.see("live/servers")
 
     def open_first_lesson(self):
-        self.user.click("home/continue")
+        self.user.click("home/quick-path")
         self.user.click("path/continue")
 
     def screens(self):
@@ -56,8 +56,8 @@ class QuickPath(unittest.TestCase):
             seen.update(screen.texts)
             here = tuple(text for text in screen.texts if text.startswith(("Lesson step", "Run ")) or ".  " in text)
             onward = "lesson/next" if screen.enabled("lesson/next") else "lesson/go-on"
-            if screen.shows("home/continue") or screen.shows("path/continue"):
-                user.click("home/continue" if screen.shows("home/continue") else "path/continue")
+            if screen.shows("home/quick-path") or screen.shows("path/continue"):
+                user.click("home/quick-path" if screen.shows("home/quick-path") else "path/continue")
                 done.clear()
             elif screen.playing:
                 user.click(onward)
@@ -99,7 +99,7 @@ class Simulated(QuickPath):
 
     def test_the_page_keeps_its_summary_until_it_is_asked_for(self):
         self.user.launch("--lang en")
-        self.user.click("home/continue")
+        self.user.click("home/quick-path")
         self.assertFalse(self.user.see("path/summary").shows("The queue"))
         self.user.click("path/summary")
         self.user.see("The queue")

@@ -33,24 +33,24 @@ class NarrationView {
   bool has_options() const { return !is_moving() && session_.narrates() && session_.shown().predict; }
 
   void draw_text() const {
-    gui::draw_step_heading(frame_);
-    gui::gap(ui_, 0.4F);
+    if (!frame_.view.narrow || !has_options()) {
+      gui::draw_step_heading(frame_);
+      gui::gap(ui_, 0.4F);
+    }
     if (state_.is_trying) return draw_trial();
     if (is_moving()) return;
     if (const std::optional<size_t> question = session_.verdict()) draw_verdict(*question);
     if (session_.narrates()) gui::draw_prose(ui_, session_.shown().text.in(ui_.chinese()));
     if (state_.turn != nullptr) draw_turn(*state_.turn);
-    if (const auto& question = session_.shown().predict; question && has_options()) {
-      gui::gap(ui_, 0.6F);
-      gui::paragraph(ui_, question->ask.in(ui_.chinese()), gui::kStrongText);
-      gui::gap(ui_, 0.4F);
-    }
     if (frame_.document.at_lesson_end()) draw_ending();
   }
 
   void draw_options() const {
     const std::optional<course::Prediction>& question = session_.shown().predict;
     if (!question) return;
+    gui::gap(ui_, frame_.view.portrait ? 0.2F : 0.6F);
+    gui::paragraph(ui_, question->ask.in(ui_.chinese()), gui::kStrongText);
+    gui::gap(ui_, frame_.view.portrait ? 0.2F : 0.4F);
     const course::Quiz quiz = session_.quiz(session_.beat());
     const std::vector<size_t> order = course::option_order(*question, frame_.view.quiz_seed());
     for (size_t place = 0; place < order.size(); ++place) {
@@ -169,10 +169,10 @@ void Narration::draw(const gui::Frame& frame, scene::Rect rect) {
   gui::draw_edge(frame.ui, rect, frame.view.portrait ? gui::Edge::kTop : gui::Edge::kLeft);
   rect = gui::draw_homework_bar(frame, gui::draw_chapter_return(frame, rect));
   const NarrationView view(frame, screen.text_px);
-  // On a phone the text scrolls, and the options stay above the buttons.
+  // On a phone the text scrolls, and the question and its options stay above the buttons.
   const bool pins_options = frame.view.portrait && view.has_options();
   const float room = std::max(2.0F, screen.buttons.y - rect.y);
-  const float options = pins_options ? std::clamp(options_height_, 1.0F, std::max(1.0F, 0.75F * room)) : 0;
+  const float options = pins_options ? std::clamp(options_height_, 1.0F, std::max(1.0F, 0.85F * room)) : 0;
   const float padding = std::round(0.9F * screen.text_px);
   {
     const gui::Scroll scroll("narration", {rect.x, rect.y, rect.w, room - options}, scene::Size{padding, padding / 2});

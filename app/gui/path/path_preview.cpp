@@ -1,5 +1,6 @@
 #include "gui/path/path_preview.h"
 
+#include <algorithm>
 #include <string>
 #include <utility>
 
@@ -37,6 +38,9 @@ void PathPreview::compose(const views::Look& look) {
     const script::Turn* turn = board.turn(stop);
     if (turn != nullptr && turn->kind == script::TurnKind::kAct) scene_ = flatten(board.picture(stop, look, true));
   }
+  scene_.size.h = 0;  // Without the room that later steps need.
+  for (const scene::Region& region : scene_.regions)
+    scene_.size.h = std::max(scene_.size.h, region.rect.bottom() + look.px);
 }
 
 }  // namespace lockstep::gui
