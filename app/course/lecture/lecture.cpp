@@ -82,6 +82,8 @@ scenario::Result<Part> part_from_json(const nlohmann::json& value, const scenari
   const auto lesson = course::load_lesson(files.front());
   if (!lesson) return lesson.problems();
   part.lesson = std::make_shared<const course::Lesson>(lesson.value());
+  part.planned =
+      version > 1 ? part.lesson : std::make_shared<const course::Lesson>(course::released_lesson(*part.lesson));
   part.title = part.lesson->title;
   const std::string& id = part.lesson->id;
   part.label = course::progress_key(id, part.lesson->file) == id ? course::number_and_id(id) : id;
@@ -98,11 +100,11 @@ scenario::Result<Part> part_from_json(const nlohmann::json& value, const scenari
   return part;
 }
 
-size_t minutes_needed(const Part& part) {
+size_t minutes_needed(const Part& part, const course::Lesson& lesson) {
   constexpr size_t kStepSeconds = 30;  // also for a question that is answered aloud
   constexpr size_t kVoteSeconds = 60;
   constexpr size_t kDiscussionSeconds = 90;
-  size_t seconds = kStepSeconds * (presented_steps(*part.lesson) + part.questions.size());
+  size_t seconds = kStepSeconds * (presented_steps(lesson) + assessment::lesson_questions(lesson).size());
   for (const StepNote& note : part.steps) {
     if (note.votes != Votes::kNone) seconds += kVoteSeconds;
     if (note.votes == Votes::kTwice) seconds += kDiscussionSeconds + kVoteSeconds;
@@ -111,7 +113,7 @@ size_t minutes_needed(const Part& part) {
 }
 
 void check_part(const Part& part, const scenario::Place& place, std::vector<scenario::Problem>& problems) {
-  const size_t steps = presented_steps(*part.lesson);
+  const course::Lesson& planned = part.planned != nullptr ? *part.planned : *part.lesson;
   for (size_t i = 0; i < part.steps.size(); ++i) {
     const StepNote& note = part.steps[i];
     const scenario::Place at = place.at("steps").at(i);
@@ -121,13 +123,14 @@ void check_part(const Part& part, const scenario::Place& place, std::vector<scen
         known.push_back(course::step_at(*part.lesson, step).id);
       problems.push_back(
           at.at("step").problem(i18n::diagnostic("error.script.unknown_step", note.missing, scenario::one_of(known))));
-    } else if (note.step > steps) {
-      problems.push_back(at.at("step").problem(i18n::diagnostic("lecture.error.step", part.lesson->id, steps)));
+    } else if (note.step > presented_steps(*part.lesson)) {
+      problems.push_back(
+          at.at("step").problem(i18n::diagnostic("lecture.error.step", part.lesson->id, presented_steps(planned))));
     } else if (note.votes != Votes::kNone && part.question_at(note.step) == nullptr) {
       problems.push_back(at.at("vote").problem(i18n::diagnostic("lecture.error.vote", part.lesson->id, note.step)));
     }
   }
-  const size_t needed = minutes_needed(part);
+  const size_t needed = std::min(minutes_needed(part, planned), minutes_needed(part, *part.lesson));
   if (needed > static_cast<size_t>(part.minutes))
     problems.push_back(
         place.at("minutes").problem(i18n::diagnostic("lecture.error.too_short", part.lesson->id, needed)));

@@ -30,6 +30,8 @@ struct Part {
   std::vector<assessment::ScoredQuestion> questions = {};
   std::vector<StepNote> steps = {};
   std::string label = {};  ///< of the lesson: "6.5 (L19)", or only the id of a user's lesson
+  /// The lesson that the plan was written for: `lesson`, or in a plan of version 1 that of release 0.2.0.
+  std::shared_ptr<const course::Lesson> planned = {};
 
   /// nullptr if the step asks nothing.
   const assessment::ScoredQuestion* question_at(size_t step) const;

@@ -84,12 +84,24 @@ class StepLinkReader {
     const scenario::Result<LinkedStep> before = by_number(frozen);
     if (!before || steps_.empty()) return before ? LinkedStep() : before;
     if (before.value().comparison) return end_of_route();
+    const StepPlace& place = before.value().moment.place;
+    return with_verdict(
+        {on_route_ ? released_route_moment(frozen, place) : released_moment(lesson_, variant_, place.step)});
+  }
+
+  /// If the step now belongs to another run, the link keeps its run and leaves the route.
+  StepMoment released_route_moment(const Lesson& frozen, const StepPlace& before) {
     const std::vector<StepIds>& route = released_positions(lesson_)->route;
-    LinkedStep linked;
-    linked.moment = on_route_
-                        ? StepMoment{steps_[nearest_step(lesson_, steps_, route, number("route") - 1).value_or(0)]}
-                        : released_moment(lesson_, variant_, before.value().moment.place.step);
-    return with_verdict(linked);
+    const StepPlace& now = steps_[nearest_step(lesson_, steps_, route, number("route") - 1).value_or(0)];
+    if (!before.segment || !now.segment) return {now};
+    const Segment& segment = frozen.route.segments[*before.segment];
+    const std::string run = variant_id(frozen, segment.variant);
+    if (run == variant_id(lesson_, lesson_.route.segments[*now.segment].variant)) return {now};
+    const std::optional<size_t> variant = variant_named(lesson_, run);
+    const std::vector<StepPlace> steps = run_steps(lesson_, variant);
+    const std::optional<size_t> same = find_step(lesson_, steps, step_at(lesson_, now).id);
+    if (const std::optional<size_t> beat = segment.sources[before.step]) return released_moment(lesson_, variant, *beat);
+    return {same ? steps[*same] : now};
   }
 
   /// The number finds the nearest step once this one has been removed.
