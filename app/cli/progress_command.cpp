@@ -63,8 +63,12 @@ void write_summary(const Progress& progress, const std::vector<course::Topic>& t
   for (const auto& [id, lesson] : progress.lessons) {
     if (course::built_in_file(id).empty()) continue;
     if (lesson.finished) ++finished;
-    asked += lesson.predictions.size();
-    for (const auto& [part, was_right] : lesson.predictions) right += was_right ? 1 : 0;
+    const auto count = [&](const auto& answers) {
+      asked += answers.size();
+      for (const auto& [question, was_right] : answers) right += was_right ? 1 : 0;
+    };
+    // Questions that version 0.2.0 did not have are saved only by id.
+    lesson.answers.empty() ? count(lesson.predictions) : count(lesson.answers);
   }
   size_t solved = 0;
   for (const auto& [id, moves] : progress.challenges) solved += course::built_in_file(id).empty() ? 0 : 1;
