@@ -22,6 +22,8 @@ PUNCTUATION_FILES = {"line_breaks.cpp", "search_index.cpp", "fonts.cpp"}
 FONT_SAMPLE = '"Ag锁"'
 # Event members that only one language mentions.
 OPTIONAL_MEMBERS = {"event.committed.closesession": {"zxid"}, "event.watch_fired": {"lane"}}
+# Only English needs the number of clients, for the verb.
+OPTIONAL_MEMBERS |= {f"motion.{name}": {"1"} for name in ("create", "heartbeat", "list", "read", "read_token", "watch")}
 
 
 def read(path):

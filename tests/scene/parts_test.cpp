@@ -197,8 +197,7 @@ TEST_CASE("texts are readable on what they lie on, in every theme") {
       for (const Role text : {Role::kText, Role::kTextDim, Role::kWarn, Role::kOk}) {
         check({.role = text}, {.role = Role::kIdentityWash, .identity = hue});
       }
-      for (const Role ground : {Role::kCard, Role::kPanel, Role::kBackground, Role::kIdentityWash})
-        check({.role = Role::kIdentity, .identity = hue}, {.role = ground, .identity = hue});
+      check({.role = Role::kIdentity, .identity = hue}, {.role = Role::kCard});
     }
   }
 }

@@ -98,8 +98,7 @@ class ChapterPage final : public TabContent {
     if (!chapter_->is_quick_path()) return;
     wants_summary_ = wants_summary_ || (found_ != kNone && found_ > 0);
     if (wants_summary_ || !hides_path_summary(frame)) return;
-    const auto section = std::ranges::find_if(
-        blocks_, [](const Placed& one) { return one.block.kind == Kind::kHeading && one.block.level > 1; });
+    const auto section = std::find_if(blocks_.begin(), blocks_.end(), [](const Placed& one) { return one.block.kind == Kind::kHeading && one.block.level > 1; });
     shown_blocks_ = static_cast<size_t>(section - blocks_.begin());
   }
 
@@ -279,7 +278,7 @@ class ChapterPage final : public TabContent {
                                .text = frame.words(next ? "gui.next_chapter" : "gui.previous_chapter"),
                                .key = next ? "→" : "←",
                                .tooltip = other.title.in(ui.chinese()),
-                               .primary = next && !starts};
+                               .primary = next && !starts && shown_blocks_ == blocks_.size()};
       const float width = button_size(ui, spec).w;
       if (button(ui, spec, {next ? line.right() - width : line.x, line.y, width, line.h}) ||
           was_pressed(frame.presses, next ? "right" : "left"))

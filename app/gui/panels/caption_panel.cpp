@@ -109,7 +109,8 @@ class SlideView {
   template <class Content>
   void column(const char* id, const Rect& rect, const Content& content) {
     if (!measuring_) {
-      const Scroll scroll(id, rect, 0);
+      const float margin = std::round(frame_.ui.em(0.5f));  // for the space that ends a full line
+      const Scroll scroll(id, {rect.x - margin, rect.y, rect.w + 2 * margin, rect.h}, scene::Size{margin, 0});
       return content();
     }
     // Laid out below the visible part of a window that is one pixel high.

@@ -138,6 +138,33 @@ std::string client_names(const std::vector<std::string>& clients, i18n::Language
   return clients.size() == 1 ? names : i18n::tr(language, "motion.and", names, clients.back());
 }
 
+/// Takes the clients' names, their number and the value. Empty for a fault.
+i18n::Key caption_key(const KeyEvent& key, const views::Shown& shown) {
+  const trace::Event& event = key.events.back();
+  switch (key.what) {
+    case Happening::kList: return "motion.list";
+    case Happening::kHeartbeat: return "motion.heartbeat";
+    case Happening::kRead: {
+      const bool has_tokens = shown.has("/resources/" + event.lane + "/token_max") && event.data.token >= 0;
+      return has_tokens ? i18n::Key("motion.read_token") : i18n::Key("motion.read");
+    }
+    case Happening::kCreate: return "motion.create";
+    case Happening::kWatch: return "motion.watch";
+    case Happening::kNotify: return "motion.notify";
+    case Happening::kSilence: return "motion.silence";
+    case Happening::kDelete: return "motion.delete";
+    case Happening::kLose: return "motion.lose";
+    case Happening::kAcquire: return "motion.acquire";
+    case Happening::kSend: return "motion.send";
+    case Happening::kSessionEnd:
+      return event.kind == trace::EventKind::kSessionExpired ? i18n::Key("motion.expire") : i18n::Key("motion.close");
+    case Happening::kWrite:
+      return event.kind == trace::EventKind::kWriteAccepted ? i18n::Key("motion.accept") : i18n::Key("motion.reject");
+    case Happening::kFault: break;
+  }
+  return {};
+}
+
 std::string fault_caption(const trace::Event& event, const std::string& client, i18n::Language language) {
   constexpr std::pair<std::string_view, i18n::Key> kFaults[] = {
       {"pause ", "motion.pause"}, {"resume ", "motion.resume"}, {"crash ", "motion.crash"},  {"hang ", "motion.hang"},
@@ -186,31 +213,9 @@ std::vector<KeyEvent> key_events(const std::vector<KeyEvent>& events) {
 
 std::string caption_of(const KeyEvent& key, const views::Shown& shown, i18n::Language language) {
   const trace::Event& event = key.events.back();
-  const auto say = [&](i18n::Key message) {
-    return i18n::tr(language, message, client_names(key.clients, language), key.clients.size(), event.data.value);
-  };
-  switch (key.what) {
-    case Happening::kList: return say("motion.list");
-    case Happening::kHeartbeat: return say("motion.heartbeat");
-    case Happening::kRead: {
-      const bool has_tokens = shown.has("/resources/" + event.lane + "/token_max") && event.data.token >= 0;
-      return say(has_tokens ? "motion.read_token" : "motion.read");
-    }
-    case Happening::kCreate: return say("motion.create");
-    case Happening::kWatch: return say("motion.watch");
-    case Happening::kNotify: return say("motion.notify");
-    case Happening::kSilence: return say("motion.silence");
-    case Happening::kDelete: return say("motion.delete");
-    case Happening::kLose: return say("motion.lose");
-    case Happening::kAcquire: return say("motion.acquire");
-    case Happening::kSend: return say("motion.send");
-    case Happening::kSessionEnd:
-      return say(event.kind == trace::EventKind::kSessionExpired ? "motion.expire" : "motion.close");
-    case Happening::kWrite:
-      return say(event.kind == trace::EventKind::kWriteAccepted ? "motion.accept" : "motion.reject");
-    case Happening::kFault: break;
-  }
-  return fault_caption(event, key.clients.front(), language);
+  if (key.what == Happening::kFault) return fault_caption(event, key.clients.front(), language);
+  return i18n::tr(language, caption_key(key, shown), client_names(key.clients, language), key.clients.size(),
+                  event.data.value);
 }
 
 }  // namespace lockstep::motion

@@ -169,8 +169,9 @@ void add_card(Sheet& sheet, const std::string& client, scene::Rect rect) {
         const scene::Rect line = {rect.x + 0.1F * u, rect.y + 2.6F * u, rect.w - 0.2F * u, 1.5F * u};
         const scene::Point lock = roomy ? scene::Point{rect.right() - 1.2F * u, rect.y + 1.4F * u} : line.center();
         if (roomy && !words.full.empty()) {
-          const bool fits = words.brief.empty() || sheet.width(sheet.say(words.full), sheet.bold) <= line.w;
-          canvas.text(line, sheet.say(fits ? words.full : words.brief), centered(sheet.bold, ink_of(text)));
+          const bool fits = sheet.width(sheet.say(words.full), sheet.bold) <= line.w;
+          canvas.text(line, sheet.say(fits || words.brief.empty() ? words.full : words.brief),
+                      centered(fits ? sheet.bold : sheet.small, ink_of(text)));
         }
         if (!stopped.empty()) {
           const scene::Rect beside = {rect.x + 2.8F * u, rect.y + 0.65F * u, rect.w - 4.6F * u, 1.5F * u};
@@ -208,7 +209,7 @@ void add_node(Sheet& sheet, const QueueNode& node, scene::Rect rect) {
                            : node.holds ? "picture.node.holder"
                                         : "picture.node.of";
     canvas.text({rect.x, rect.y + 1.65F * u, rect.w, 1.4F * u}, sheet.say(role, node.client),
-                centered(sheet.small, frame));
+                centered(sheet.small, node.holds ? ink_of(Role::kText) : frame));
   });
 }
 
