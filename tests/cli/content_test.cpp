@@ -23,10 +23,11 @@ std::string about(const std::string& scenario) {
 /// A scenario with one client and these members beside.
 std::string with(const std::string& members) { return R"({"clients": [{"id": "A"}], )" + members + "}"; }
 
-/// A lesson of the course with the first `from` become `to`.
-std::string changed(const std::string& name, const std::string& from, const std::string& to) {
+/// A lesson of the course with the first `from` after `section` become `to`.
+std::string changed(const std::string& name, const std::string& from, const std::string& to,
+                    const std::string& section = "") {
   std::string text = bytes_of(lesson(name));
-  const size_t at = text.find(from);
+  const size_t at = text.find(from, text.find(section));
   REQUIRE(at != std::string::npos);
   return text.replace(at, from.size(), to);
 }
@@ -156,10 +157,7 @@ TEST_CASE("check takes a folder for the lessons in it") {
 }
 
 TEST_CASE("a claim that does not hold is named, and the exit code is 1") {
-  const Outcome broken = check(changed("L18-gc-pause", R"("at": "/resources/db/value", "is": 40
-    })",
-                                       R"("at": "/resources/db/value", "is": 41
-    })"));
+  const Outcome broken = check(changed("L18-gc-pause", "\"is\": 40\n    }", "\"is\": 41\n    }"));
   INFO(broken.out << broken.err);
   CHECK(broken.code == 1);
   CHECK_THAT(broken.out,
@@ -169,7 +167,7 @@ TEST_CASE("a claim that does not hold is named, and the exit code is 1") {
 TEST_CASE("a variant that breaks nothing is named, and the exit code is 1") {
   const Outcome harmless =
       check(changed("L18-gc-pause", R"({"op": "replace", "path": "/resource/rule", "value": "none"})",
-                    R"({"op": "replace", "path": "/resource/rule", "value": "greater"})"));
+                    R"({"op": "replace", "path": "/resource/rule", "value": "greater"})", "\"variants\""));
   INFO(harmless.out << harmless.err);
   CHECK(harmless.code == 1);
   CHECK_THAT(harmless.out,
@@ -213,7 +211,7 @@ TEST_CASE("a patch that leads nowhere is named by its place") {
   };
   for (const auto& [patch, said] : patches) {
     INFO(patch);
-    const std::string complained = complaint(check(changed("L18-gc-pause", rule, patch)), 2);
+    const std::string complained = complaint(check(changed("L18-gc-pause", rule, patch, "\"variants\"")), 2);
     CHECK_THAT(complained, Contains("#/variants/0/patch") && Contains(said));
   }
 }

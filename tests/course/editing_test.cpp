@@ -67,6 +67,7 @@ class EditedLesson {
     } else {  // insert
       nlohmann::json added = *step;
       added.erase("predict");
+      added.erase("turn");
       added["id"] = "added-" + std::to_string(++edits_);
       ids.insert(ids.begin() + static_cast<std::ptrdiff_t>(at), added["id"]);
       steps.insert(step, added);
@@ -96,7 +97,7 @@ class EditedLesson {
 /// Calls `check(original, edited)` after each of several edits.
 template <class Check>
 void with_each_edit(Check check) {
-  for (const char* id : {"L08", "L18", "L40"}) {
+  for (const char* id : {"L08", "L18", "L09", "L40"}) {
     for (uint64_t seed = 1; seed <= 3; ++seed) {
       EditedLesson edited(id, seed);
       const Lesson original = edited.lesson();
@@ -122,6 +123,14 @@ void check_same_or_near(const Lesson& original, size_t before, const Lesson& edi
   const std::optional<size_t> same = find_step(edited, steps, step_at(original, old_steps[before]).id);
   constexpr size_t kEditsMax = 6;
   CHECK((same ? now == *same : std::max(now, before) - std::min(now, before) <= kEditsMax));
+}
+
+/// True if the lesson's positions are still those that version 0.2.0 saved.
+bool has_released_route(const Lesson& lesson) {
+  const auto same_step = [](const StepIds& one, const StepIds& other) { return one.step == other.step; };
+  const std::vector<StepIds> now = positions_of(lesson).route;
+  const std::vector<StepIds>& released = released_positions(lesson)->route;
+  return std::equal(now.begin(), now.end(), released.begin(), released.end(), same_step);
 }
 
 /// As the window saves it at this step, with every question so far answered.
@@ -156,8 +165,9 @@ TEST_CASE("after an edit, released and new progress keep their mark and place") 
       for (const bool right : {true, false}) {
         const LessonProgress released = studied_to(original, step, right);
         const Completion done = right ? Completion::kPassed : Completion::kViewed;
-        for (const LessonProgress& saved :
-             {released, through_file(for_saving(released, {}, keys_of_lesson(original)))}) {
+        std::vector<LessonProgress> files = {through_file(for_saving(released, {}, keys_of_lesson(original)))};
+        if (has_released_route(original)) files.push_back(released);
+        for (const LessonProgress& saved : files) {
           const LessonProgress now = in_current_positions(saved, keys);
           check_same_or_near(original, step, edited, static_cast<size_t>(now.place.step));
           CHECK(mark_in(saved, keys).completion == (released.finished ? done : Completion::kStarted));
@@ -237,12 +247,14 @@ TEST_CASE("after an edit, links and saved screens open the same step or a near o
   after_each_edit([](const Lesson& original, const Lesson& edited) {
     const std::vector<StepPlace> steps = script_steps(original);
     for (size_t step = 0; step < steps.size(); ++step) {
-      for (const std::string& link : {"route=" + std::to_string(step + 1), step_link_fields(original, {{steps[step]}})})
+      std::vector<std::string> links = {step_link_fields(original, {{steps[step]}})};
+      if (has_released_route(original)) links.push_back("route=" + std::to_string(step + 1));
+      for (const std::string& link : links)
         check_same_or_near(original, step, edited, mark_of(edited, open_step_link(edited, link).moment.place).number);
       check_same_or_near(original, step, edited,
                          mark_of(edited, place_of(edited, mark_of(original, steps[step]))).number);
     }
-    CHECK(open_step_link(edited, "route=" + std::to_string(steps.size() + 1)).comparison);
+    CHECK(open_step_link(edited, "route=" + std::to_string(released_positions(original)->route.size() + 1)).comparison);
     CHECK(open_step_link(edited, step_link_fields(original, {.comparison = true})).comparison);
   });
 }
@@ -282,7 +294,8 @@ TEST_CASE("a changed question is named, and answering it again overwrites nothin
 }
 
 TEST_CASE("an answer counts after its options were reordered and then put back") {
-  const auto questions = assessment::lesson_questions(load_lesson(built_in_file("L18")).value());
+  auto questions = assessment::lesson_questions(load_lesson(built_in_file("L18")).value());
+  questions.resize(2);
   auto reordered = questions;
   reordered.at(1) = with_options_reordered(questions.at(1), {1, 2, 0});
   assessment::ItemWork work;

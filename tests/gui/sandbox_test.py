@@ -132,7 +132,7 @@ class Files(SandboxCase):
             keys("escape", "escape", "ctrl+shift+s"), enter("b"), see("already exists"),
             keys("escape"), enter("no/such"), see("dialog/save"), keys("escape"),
             [{"drop": "lessons/L18-gc-pause.json"}], keys("ctrl+e"), see("Save the changes"), keys("escape"),
-            click("top/sandbox"), see("Servers: 2"), keys("ctrl+n", "enter"), see("Not saved yet"))
+            keys("shift+u"), click("top/sandbox"), see("Servers: 2"), keys("ctrl+n", "enter"), see("Not saved yet"))
         self.assertEqual(read_json(mine), {**SCENARIO, "servers": ["zk1", "zk2"]})
         self.assertEqual(read_json(other), SCENARIO)
 

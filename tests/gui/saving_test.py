@@ -41,7 +41,7 @@ class Saving(SandboxCase):
         os.mkfifo(pipe)
         script = self.start_drive(
             file, not_see(UNSAVED), keys("enter", "enter"), see(UNSAVED), keys("t", "escape"), see(UNSAVED),
-            [{"expect_legible": True}, {"where": "top/keys"}, {"picture": pipe.name}],
+            [{"expect_legible": True}, {"where": "top/language"}, {"picture": pipe.name}],
             keys("pageup"), not_see(UNSAVED))
         self.assertTrue(script.stdout.readline())
         self.assertEqual(EMPTY, read_json(file))

@@ -45,8 +45,9 @@ class Journey(JourneyCase):
         self.advance_to("comparison/play")
         page(user, "o", "drill/D01")
         user.click("drill/D01")
+        covered = user.look().texts.count("Correct")  # The lesson below the page has a result too.
         user.press("1")
-        diagnosed = int(user.see("drill/fault/1").shows("Correct"))
+        diagnosed = user.see("drill/fault/1").texts.count("Correct") - covered
 
         go_home(user)
         user.open_file(user.home / "week.json")

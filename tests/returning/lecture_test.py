@@ -45,7 +45,7 @@ class Teacher(Desktop):
 
     def slide(self):
         """Returns all that the audience reads but the clock, and the clock's minutes."""
-        screen = self.look()
+        screen = self.settle()
         texts = [screen.title, *screen.texts]
         return [CLOCK.sub("", text) for text in texts], int(CLOCK.search(" ".join(texts))[1])
 
