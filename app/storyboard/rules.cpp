@@ -1,5 +1,7 @@
 #include "storyboard/rules.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <memory>
 #include <set>
@@ -141,7 +143,8 @@ class PictureCheck {
         const bool is_a_number =
             pointer.starts_with("/facts/") || pointer.ends_with("/value") || pointer.ends_with("/timeout_us");
         const std::string number = is_a_number ? number_words(pointer, value_at(stop, pointer)) : "";
-        if (bare.erase(number) > 0) complain("error.picture.bare_number", number, "{" + pointer + "=" + number + "}");
+        if (bare.erase(number) > 0)
+          complain("error.picture.bare_number", number, fmt::format("{{{}={}}}", pointer, number));
       }
     }
   }

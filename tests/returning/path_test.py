@@ -85,7 +85,8 @@ class QuickPath(unittest.TestCase):
         for screen in self.screens():
             seen.update(screen.texts)
             self.user.press("Enter")
-        for text in ("only 60 are really left", "Waiting clients: 28", "B loses the lock", "a sale is lost", "rejected"):
+        for text in ("only 60 are really left", "Waiting clients: 28", "B loses the lock", "a sale is lost",
+                     "rejected"):
             self.assertIn(text, seen)
         self.assertEqual(any("acts on the real process" in text for text in seen), live)
 

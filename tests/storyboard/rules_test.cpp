@@ -54,8 +54,8 @@ TEST_CASE("on a 1280x720 projector, every picture of the path is whole and has t
         const views::Picture picture = board.picture(stop, {&staged.measure, {845, 681}, 25, language}, true);
         const storyboard::Labels labels = storyboard::labels_of(picture, staged.measure);
         CHECK(labels.smallest_px >= 20);
-        CHECK(labels.clipped == std::vector<std::string>());
-        CHECK(labels.overlapping == std::vector<std::string>());
+        CAPTURE(labels.clipped, labels.overlapping);
+        CHECK((labels.clipped.empty() && labels.overlapping.empty()));
       }
     }
   }

@@ -100,7 +100,8 @@ class StepLinkReader {
     const std::optional<size_t> variant = variant_named(lesson_, run);
     const std::vector<StepPlace> steps = run_steps(lesson_, variant);
     const std::optional<size_t> same = find_step(lesson_, steps, step_at(lesson_, now).id);
-    if (const std::optional<size_t> beat = segment.sources[before.step]) return released_moment(lesson_, variant, *beat);
+    if (const std::optional<size_t> beat = segment.sources[before.step])
+      return released_moment(lesson_, variant, *beat);
     return {same ? steps[*same] : now};
   }
 

@@ -98,7 +98,9 @@ class ChapterPage final : public TabContent {
     if (!chapter_->is_quick_path()) return;
     wants_summary_ = wants_summary_ || (found_ != kNone && found_ > 0);
     if (wants_summary_ || !hides_path_summary(frame)) return;
-    const auto section = std::find_if(blocks_.begin(), blocks_.end(), [](const Placed& one) { return one.block.kind == Kind::kHeading && one.block.level > 1; });
+    const auto section = std::find_if(blocks_.begin(), blocks_.end(), [](const Placed& one) {
+      return one.block.kind == Kind::kHeading && one.block.level > 1;
+    });
     shown_blocks_ = static_cast<size_t>(section - blocks_.begin());
   }
 
@@ -292,7 +294,7 @@ class ChapterPage final : public TabContent {
   float px_ = 0;
   std::vector<Placed> blocks_;
   size_t shown_blocks_ = 0;
-  bool wants_summary_ = false;  // of the 30-minute path, before its end
+  bool wants_summary_ = false;            // of the 30-minute path, before its end
   std::map<size_t, FigureView> figures_;  // by block
   std::vector<TabStop> stops_;
   size_t focus_ = kNone;  // index into stops_

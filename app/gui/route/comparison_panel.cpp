@@ -188,8 +188,7 @@ class ComparisonPanel final : public Panel {
 float comparison_stage_px(const Models& models, const Document& document, const View& view, const Ui& ui,
                           scene::Size window) {
   const auto& state = models.get<RouteState>();
-  const scene::Rect stage =
-      comparison_layout(comparison_ui(ui, view), state, *document.lesson(), window, view).stage;
+  const scene::Rect stage = comparison_layout(comparison_ui(ui, view), state, *document.lesson(), window, view).stage;
   if (view.directed)
     return storyboard::comparison_px(*document.lesson(),
                                      {&ui.fonts, {stage.w, stage.h}, std::min(1.6F * ui.px, kFontPxMax)});
