@@ -53,12 +53,12 @@ class Navigation:
         page = self.page
         page.load("lang=en")
         page.click("home/quick-path")
-        page.click("link/../L03-five-steps.json")
+        page.click("path/L03")
         page.press(*"]]]]")
         page.click("lesson/next")
         page.press("o")
         page.click("drill/D01")
-        visits = [("", "home/continue"), ("page=chapter&item=00-quick-path&lang=en", "link/../L03-five-steps.json"),
+        visits = [("", "home/continue"), ("page=chapter&item=00-quick-path&lang=en", "path/L03"),
                   ("lesson=L03&route=2&at=both-read&lang=en", "client/A"), ("page=drills&lang=en", "drill/D02"),
                   ("page=drills&item=D01&lang=en", "drill/all")]
         for visit in reversed(visits[:-1]):
@@ -159,6 +159,7 @@ class Navigation:
         page = self.page
         page.resize(*TABLET, touch=True)
         page.load("page=chapter&item=00-quick-path&lang=en")
+        page.tap("path/summary")
         while page.items().get("figure/1", {"y": 1})["y"] > 0.6:
             page.swipe({"x": 300, "y": 800}, 0, -150)
         before = page.position("figure/1")
@@ -227,8 +228,9 @@ class Chromium(Navigation, unittest.TestCase):
         page.load("lang=en")
         page.resize(*PHONE, touch=True)
         page.wait("canvas.width === arguments[0] && !loop.requested", PHONE[0])
+        self.assertFalse(page.shows("home/01-why-locks"))
         page.touch([{"x": 200, "y": 500 - 40 * step} for step in range(4)], rest_s=0)
-        page.wait("app.shows('home/licenses') && fling === null")
+        page.wait("app.shows('home/07-idempotency') && fling === null")
 
     def test_a_touch_screen_has_no_shortcuts_on_its_buttons(self):
         """A button is centered on its text and its shortcut, so it moves left without the shortcut."""

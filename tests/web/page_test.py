@@ -99,7 +99,7 @@ class Course(PageCase):
         page = self.page
         page.load(f"lang={language}")
         page.click("home/quick-path")
-        self.see("link/../L03-five-steps.json")
+        self.see("path/continue")
         page.press("o")
         page.click("drill/D01")
         self.see("drill/read/threads")

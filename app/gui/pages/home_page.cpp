@@ -24,7 +24,7 @@
 #include "gui/widgets/flow.h"
 #include "gui/widgets/keycap.h"
 #include "gui/widgets/page_keys.h"
-#include "gui/widgets/scene_view.h"
+#include "gui/widgets/painter.h"
 #include "gui/widgets/walk.h"
 #include "platform/host.h"
 
@@ -37,6 +37,7 @@ class HomePage final : public TabContent {
     const Ui& ui = frame.ui;
     const std::vector<ContentsRow> rows = contents_rows(frame);
     walk_.begin(frame.presses);
+    scroll_with_page_keys(ui, frame.presses);
     activated_ = false;
     const course::QuickPath path = course::quick_path_of(frame.shelf.chapters, frame.learner.progress());
     Tile next = continue_tile(frame, rows.front(), path);
@@ -87,7 +88,9 @@ class HomePage final : public TabContent {
     if (picture == nullptr) return;
     const float below = ImGui::GetCursorScreenPos().y;
     const scene::Point at = {top.x + room - picture_width, beside ? top.y : below};
-    if (show_scene(ui, "home picture", *picture, at).clicked) activate(frame, next);
+    paint(ui, *picture, at);
+    if (touch(ui, {.id = "home/picture", .rect = {at.x, at.y, picture->size.w, picture->size.h}}).clicked)
+      activate(frame, next);
     ImGui::SetCursorScreenPos({top.x, std::max(below, at.y + picture->size.h)});
     ImGui::Dummy({1, 1});
   }
