@@ -118,6 +118,9 @@ class Simulated(QuickPath):
             user.press("Enter")
         user.press("Right", "Right", "Up")
         self.assertTrue(user.see("A is paused for: 4 s").shows("A's session timeout: 8 s"))
+        self.assertEqual(user.close_window(), 0)
+        user.launch()
+        self.assertTrue(user.see("A is paused for: 4 s").shows("A's session timeout: 8 s"))
         user.press("shift+u")
         self.assertFalse(user.see("transport/play").shows("slider/1"))
 

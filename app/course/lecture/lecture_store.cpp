@@ -27,6 +27,7 @@ nlohmann::json saved_lecture_json(const SavedLecture& lecture) {
                          {"event", slide.event},
                          {"client", slide.client}};
   if (slide.verdict) root["verdict"] = course::mark_to_json(*slide.verdict);
+  if (!slide.sliders.empty()) root["sliders"] = slide.sliders;
   if (slide.chosen) root["chosen"] = *slide.chosen;
   return root;
 }
@@ -46,6 +47,7 @@ std::optional<SavedLecture> saved_lecture_from(const nlohmann::json& root) {
                                       .client = root.at("client")},
                             .presented = root.at("presented").get<std::set<std::string>>()};
     if (root.contains("verdict")) lecture.slide.verdict = course::mark_from_json(root.at("verdict"));
+    if (root.contains("sliders")) root.at("sliders").get_to(lecture.slide.sliders);
     if (root.contains("chosen")) lecture.slide.chosen = root.at("chosen").get<size_t>();
     const auto is_time = [](int64_t seconds) { return seconds >= 0 && seconds < kYear3000; };
     if (!is_time(lecture.started) || !is_time(lecture.elapsed)) return std::nullopt;

@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "course/lesson/places.h"
 
@@ -24,12 +25,13 @@ struct SavedSlide {
   std::string file;     ///< as stable_file_name(); empty: nothing has been presented
   std::string id = {};  ///< of the lesson, which finds it if its file has been renamed
   course::StepMark step = {};
-  std::optional<course::StepMark> verdict = {};  ///< the step whose question has come back
-  std::string shows = {};                        ///< "text", "question", "answer", "summary" or "comparison"
-  std::optional<size_t> chosen = {};             ///< the option that is marked on the slide
-  bool answered = false;                         ///< the run has shown the answer to the question on the slide
-  int64_t event = trace::kNoEvent;               ///< the position in a scenario or trace, which has no steps
-  std::string client = {};                       ///< the selected one
+  std::optional<course::StepMark> verdict = {};   ///< the step whose question has come back
+  std::string shows = {};                         ///< "text", "question", "answer", "summary" or "comparison"
+  std::optional<size_t> chosen = {};              ///< the option that is marked on the slide
+  bool answered = false;                          ///< the run has shown the answer to the question on the slide
+  int64_t event = trace::kNoEvent;                ///< the position in a scenario or trace, which has no steps
+  std::string client = {};                        ///< the selected one
+  std::vector<std::vector<size_t>> sliders = {};  ///< as script::Experiment::history()
 
   bool operator==(const SavedSlide&) const = default;
 };

@@ -59,6 +59,25 @@ std::optional<size_t> Experiment::found(size_t slider, size_t position) const {
   return tried == outcomes_.end() ? std::nullopt : tried->second;
 }
 
+std::vector<std::vector<size_t>> Experiment::history() const {
+  std::vector<std::vector<size_t>> all;
+  for (const auto& [tried, outcome] : outcomes_) {
+    if (tried != positions_) all.push_back(tried);
+  }
+  all.push_back(positions_);
+  return all;
+}
+
+void Experiment::restore(const std::vector<std::vector<size_t>>& history) {
+  const auto is_on_track = [](size_t position, const Slider& slider) { return position < slider.positions(); };
+  for (const std::vector<size_t>& tried : history) {
+    if (!std::equal(tried.begin(), tried.end(), vary_.sliders.begin(), vary_.sliders.end(), is_on_track)) continue;
+    positions_ = tried;
+    current_ = trial_at(positions_);
+    outcomes_[positions_] = current_.outcome;
+  }
+}
+
 Trial Experiment::trial_at(const std::vector<size_t>& positions) const {
   Trial trial;
   for (const VariedRun& run : vary_.runs) {

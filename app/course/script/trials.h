@@ -35,6 +35,10 @@ class Experiment {
   const Trial& current() const { return current_; }
   /// The outcome with one slider elsewhere; nullopt if that has not been tried, or has none.
   std::optional<size_t> found(size_t slider, size_t position) const;
+  /// The positions that have been tried, with the current ones last.
+  std::vector<std::vector<size_t>> history() const;
+  /// Tries them again. Positions that the sliders do not have are ignored.
+  void restore(const std::vector<std::vector<size_t>>& history);
   Trial trial_at(const std::vector<size_t>& positions) const;
 
  private:

@@ -10,6 +10,8 @@
 #include "gui/route/lesson_position.h"
 #include "gui/route/route_commands.h"
 #include "gui/route/route_comparison.h"
+#include "gui/turns/turn_commands.h"
+#include "gui/turns/turn_state.h"
 
 namespace lockstep::gui {
 namespace {
@@ -39,6 +41,7 @@ lecture::SavedSlide current_slide(const Workspace& workspace, const std::string&
   if (verdict) slide.verdict = course::mark_of(*document.lesson(), shown_place(document, verdict));
   const bool compares = workspace.models.get<RouteState>().comparison.has_value();
   slide.shows = compares ? kComparisonSlide : kSlideNames.at(static_cast<size_t>(workspace.view.presenter.slide()));
+  slide.sliders = workspace.models.get<turns::TurnState>().slider_history();
   const size_t question = verdict.value_or(session->beat());
   if (session->lesson().beats[question].predict) {
     slide.chosen = session->quiz(question).chosen;
@@ -58,6 +61,7 @@ void show_slide(Workspace& workspace, const lecture::SavedSlide& slide) {
   workspace.run(cmd::SkipToStep{step});
   if (verdict && document.session()->verdict() != verdict) workspace.run(cmd::SkipToVerdict{*verdict});
   if (document.number_of(slide.client) >= 0) workspace.run(cmd::SelectClient{slide.client});
+  workspace.run(cmd::RestoreSliders{slide.sliders});
   const auto name = std::find(kSlideNames.begin(), kSlideNames.end(), slide.shows);
   if (name != kSlideNames.end()) workspace.run(cmd::ShowSlide{static_cast<Slide>(name - kSlideNames.begin())});
 }

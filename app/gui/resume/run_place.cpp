@@ -8,6 +8,8 @@
 #include "gui/route/lesson_position.h"
 #include "gui/route/route_commands.h"
 #include "gui/route/route_comparison.h"
+#include "gui/turns/turn_commands.h"
+#include "gui/turns/turn_state.h"
 
 namespace lockstep::gui::resume {
 namespace {
@@ -38,6 +40,8 @@ nlohmann::json save_session(const Workspace& workspace, const course::Session& s
     place["option_seed"] = workspace.view.chance;
   if (const auto verdict = session.verdict(); verdict && !session.narrates()) place["verdict"] = mark(*verdict);
   if (comparison_is_open(workspace.models)) place["comparison"] = true;
+  if (const auto sliders = workspace.models.get<turns::TurnState>().slider_history(); !sliders.empty())
+    place["sliders"] = sliders;
   // The lesson's own simulated run is restored. Answers about another run must not be judged by it.
   if (document.world() != World::kSimulated || document.tape().own_after()) return place;
   for (size_t step = 0; step < session.lesson().beats.size(); ++step) {
@@ -84,6 +88,8 @@ void restore_session(Workspace& workspace, const nlohmann::json& place) {
   while (document.trace().size() < known_events && document.tape().grow()) continue;
   document.refresh();
   if (place.contains("event")) workspace.run(cmd::SkipToEvent{place.at("event").get<int64_t>()});
+  if (place.contains("sliders"))
+    workspace.run(cmd::RestoreSliders{place.at("sliders").get<std::vector<std::vector<size_t>>>()});
   if (place.contains("comparison") && route_goes_on(document) && next_segment(document) == nullptr)
     workspace.run(cmd::AdvanceRoute{});
 }

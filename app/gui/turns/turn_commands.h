@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <vector>
 
 #include "gui/model/command.h"
 
@@ -15,6 +16,10 @@ struct PressControl {
 struct MoveSlider {
   size_t slider = 0;
   int64_t position = 0;
+};
+/// Puts the shown step's sliders back after a restart. See TurnState::slider_history().
+struct RestoreSliders {
+  std::vector<std::vector<size_t>> history;
 };
 /// Comes before the lesson continues. Sets `taken` if the picture has used the key instead.
 struct OfferContinue {

@@ -4,6 +4,7 @@
 #include <optional>
 #include <tuple>
 #include <utility>
+#include <vector>
 
 #include "course/lesson/quiz.h"
 #include "course/lesson/script.h"
@@ -36,6 +37,7 @@ class TurnController final : public Controller {
       sweep_ms_.reset();
       move_slider(command.slider, command.position);
     });
+    on<cmd::RestoreSliders>([this](const auto& command) { saved_sliders_ = command.history; });
     on<cmd::OfferContinue>([this](const auto& command) { command.taken = take_continue(); });
     on<cmd::ReplayMotion>([this] { replay(); });
     on<cmd::ToggleReducedMotion>([this] {
@@ -130,6 +132,11 @@ class TurnController final : public Controller {
     const bool has_arrived = goal_ && goal_ != view_.playback.until;
     if (has_arrived || stop != stop_) end_motion(!has_arrived && !view_.playback.playing);
     if (std::exchange(stop_, stop) != stop) begin_stop();
+    if (const auto saved = std::exchange(saved_sliders_, {}); state_.experiment && !saved.empty()) {
+      state_.experiment->restore(saved);
+      state_.has_varied = true;
+      look_.reset();
+    }
     const std::optional<size_t> chosen =
         session().shown().predict ? session().quiz(session().beat()).chosen : std::nullopt;
     if (const LookKey look = {view_.language, chosen, offers_turn()}; std::exchange(look_, look) != look)
@@ -281,6 +288,7 @@ class TurnController final : public Controller {
   std::optional<LookKey> look_;  // nullopt: the still must be made again
   std::optional<int64_t> goal_;  // of the motion to the next stop, while the run waits at this one
   std::optional<double> sweep_ms_;
+  std::vector<std::vector<size_t>> saved_sliders_;  // until the restored step is shown
   int64_t count_max_ = 1;
   trace::Trace trial_;
 };

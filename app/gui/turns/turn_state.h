@@ -20,6 +20,11 @@ struct TurnState {
   std::vector<std::string> tried;  ///< the captions of the last such run
   bool asks = false;               ///< the step has a question, which the number keys answer
   bool reduces_motion = false;
+
+  /// What to save of the sliders; empty unless one has moved.
+  std::vector<std::vector<size_t>> slider_history() const {
+    return experiment && has_varied ? experiment->history() : std::vector<std::vector<size_t>>();
+  }
 };
 
 /// During a turn, the arrow keys move sliders, and the number keys press the buttons of an act.
