@@ -108,15 +108,24 @@ bool read_course_ahead(App& app, Window& window) {
 }
 
 /// With LOCKSTEP_SCREEN_FILE set, F12 writes a report of the screen to that file, once the input before it has settled.
+/// Shift+F12 also stops any motion until the next report, so that the report is still true when a test acts on it.
 class ScreenReporter {
  public:
   explicit ScreenReporter(App& app) {
     if (file_ != nullptr) app.items().listen();
   }
 
-  void note_keys(const Input& input) { wanted_ = wanted_ || (file_ != nullptr && was_pressed(input.presses(), "f12")); }
+  void note_keys(const Input& input) {
+    if (file_ == nullptr) return;
+    const bool with_shift = was_pressed(input.presses(), "shift+f12");
+    if (!with_shift && !was_pressed(input.presses(), "f12")) return;
+    wanted_ = true;
+    stops_time_ = with_shift;
+  }
+  bool stops_time() const { return stops_time_; }
   void write_if_wanted(App& app) {
     if (!std::exchange(wanted_, false)) return;
+    stops_time_ = stops_time_ && startup::screen_moves(app);
     const auto problem = scenario::write_file(file_, [&](std::ostream& out) { out << startup::screen_report(app); });
     if (problem) std::cerr << "lockstep: " + scenario::describe(*problem) + "\n";
   }
@@ -124,6 +133,7 @@ class ScreenReporter {
  private:
   const char* file_ = std::getenv("LOCKSTEP_SCREEN_FILE");
   bool wanted_ = false;
+  bool stops_time_ = false;
 };
 
 void run(startup::Startup& session, Window& window, const std::function<bool()>& ends) {
@@ -149,7 +159,7 @@ void run(startup::Startup& session, Window& window, const std::function<bool()>&
       settling = kSettleFrames;
     }
     const double now = window.now();
-    const double seconds = now - last;
+    const double seconds = reporter.stops_time() ? 0 : now - last;
     last = now;
     if (!busy) settling = kSettleFrames;  // something woke us: perhaps the window was uncovered or resized
     --settling;

@@ -45,11 +45,20 @@ class User:
             time.sleep(0.2)
         return screen
 
-    def settle(self):
-        """Waits until nothing moves. Enter finishes the motion of a lesson's step."""
-        while (screen := self.look()).moving:
-            if screen.playing and screen.enabled("lesson/"):
+    def freeze(self):
+        """The screen, with its motion stopped until the next look where that is possible."""
+        return self.look()
+
+    def settle(self, skip=None):
+        """Waits until nothing moves. Enter, or else `skip(screen)`, finishes the motion of a lesson's step."""
+        while (screen := self.freeze()).moving:
+            if screen.playing and skip:
+                skip(screen)
+            elif screen.playing and screen.enabled("lesson/"):
                 self.press("Enter")
+            else:
+                self.look()
+                time.sleep(0.05)
         return screen
 
 
@@ -111,16 +120,19 @@ class Desktop(Program, User):
     def type(self, text):
         self.xdotool("type", "--delay", 10, text)
 
-    def click(self, name):
-        item = self.see(name).items[name]
+    def click(self, name, screen=None):
+        item = (screen or self.see(name)).items[name]
         self.xdotool("mousemove", "--window", self.window, round(item["x"]), round(item["y"]), "click", 1)
         self.look()  # The window asks where the pointer is when it handles the click.
         self.xdotool("mousemove", 0, 0)  # Otherwise a tooltip may appear.
 
-    def look(self):
+    def freeze(self):
+        return self.look("shift+F12")
+
+    def look(self, key="F12"):
         """The screen after all earlier input."""
         self.report.unlink(missing_ok=True)
-        self.press("F12")
+        self.press(key)
         deadline = time.monotonic() + TIMEOUT_SECONDS
         while not self.report.exists():
             assert self.process.poll() is None, f"the program ended with {self.process.returncode}"

@@ -35,8 +35,7 @@ class Teacher(Desktop):
         """Presses the keys, and skips the motion after each. Returns the screen."""
         for key in keys:
             self.press(key)
-            while (screen := self.look()).playing:
-                self.press(NEXT)
+            screen = self.settle(lambda _: self.press(NEXT))
         return screen
 
     def jump(self, part, step):

@@ -38,10 +38,10 @@ class QuickPath(unittest.TestCase):
         self.user.click("home/quick-path")
         self.user.click("path/continue")
 
-    def screens(self):
+    def screens(self, skip=None):
         """Each screen up to the path's end at which the user can do something."""
         deadline = time.monotonic() + PATH_SECONDS_MAX
-        while not (screen := self.user.look()).shows("Start the checkpoint"):
+        while not (screen := self.user.settle(skip)).shows("Start the checkpoint"):
             self.assertLess(time.monotonic(), deadline, f"the path does not end: {screen.texts}")
             if screen.shows("Waiting for the server"):
                 time.sleep(0.2)
@@ -52,15 +52,16 @@ class QuickPath(unittest.TestCase):
         user = self.user
         self.start(live)
         used, done, seen = set(), set(), set()
-        for screen in self.screens():
+
+        def go_on(screen):
+            user.click("lesson/next" if screen.enabled("lesson/next") else "lesson/go-on", screen)
+
+        for screen in self.screens(go_on):
             seen.update(screen.texts)
             here = tuple(text for text in screen.texts if text.startswith(("Lesson step", "Run ")) or ".  " in text)
-            onward = "lesson/next" if screen.enabled("lesson/next") else "lesson/go-on"
             if screen.shows("home/quick-path") or screen.shows("path/continue"):
                 user.click("home/quick-path" if screen.shows("home/quick-path") else "path/continue")
                 done.clear()
-            elif screen.playing:
-                user.click(onward)
             elif screen.shows("slider/1") and here not in done:
                 self.drag("slider/1", 300)
                 used.add("vary")
@@ -72,7 +73,7 @@ class QuickPath(unittest.TestCase):
                 used.add("pick" if screen.enabled("lesson/option/") and here not in done else "act")
                 user.click("turn/1")
             else:
-                user.click(onward)
+                go_on(screen)
         self.assertEqual(used, {"act", "pick", "vary"})
         self.assertEqual(self.finished(), LESSONS)
         self.assertEqual(any("acts on the real process" in text for text in seen), live)
@@ -111,9 +112,11 @@ class Simulated(QuickPath):
         user.press("Enter")
         user.settle()
         user.press("2")
-        user.see("B is paused")
-        user.press("Enter")
-        self.assertTrue(user.see("In your last try:").shows("Lesson step 2 of"))
+        if user.freeze().shows("Here is what would happen"):
+            user.press("Enter")
+        screen = user.settle()
+        for text in ("In your last try:", "B is paused", "Lesson step 2 of"):
+            self.assertTrue(screen.shows(text), text)
         while not user.settle().shows("slider/1"):
             user.press("Enter")
         user.press("Right", "Right", "Up")

@@ -86,6 +86,7 @@ TEST_CASE("between two pictures, things move or fade") {
   CHECK(middle.find("client/A")->rect.x ==
         Approx((tree.find("client/A")->rect.x + stage.find("client/A")->rect.x) / 2));
   CHECK(std::get<scene::Box>(middle.find("znode//locks")->shapes.front()).fill.opacity == Approx(0.5));
+  CHECK(scene::find_region(views::flatten(middle), "znode//locks") == nullptr);  // What fades out cannot be clicked.
   CHECK(views::flatten(views::blend(tree, stage, 1)) == views::flatten(stage));
 }
 

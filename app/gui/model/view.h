@@ -142,6 +142,7 @@ struct View {
   bool directed = false;    ///< the stage shows the lesson step's own picture (turns/)
   bool calm = false;        ///< and the rest of the window is the lesson screen (calm/)
   double fade_left_ms = 0;  ///< until that picture has replaced the one before
+  bool picture_moves = false;
 
   bool chinese() const { return language == trace::Language::kZh; }
   bool shows_class() const { return class_run != nullptr && !class_waits; }

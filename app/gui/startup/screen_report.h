@@ -9,5 +9,7 @@ namespace lockstep::gui::startup {
 
 /// The title, the texts and the visible items of the last frame. Items must have been recorded in it.
 std::string screen_report(App& app);
+/// Real processes that run behind a still screen do not count.
+bool screen_moves(App& app);
 
 }  // namespace lockstep::gui::startup

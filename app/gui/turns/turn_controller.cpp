@@ -64,6 +64,7 @@ class TurnController final : public Controller {
   }
 
   void before_draw() override { follow_lesson(); }
+  void after_frame(double /*seconds*/) override { view_.picture_moves = busy(); }
   bool busy() const override {
     return view_.directed && (state_.display.is_playing() || sweep_ms_ || view_.fade_left_ms > 0);
   }

@@ -45,6 +45,7 @@ class Items {
   const std::string& hovered() const { return hovered_; }
   const std::map<std::string, Item, std::less<>>& all() const { return items_; }
   const std::vector<std::string>& texts() const { return texts_; }
+  const std::vector<Line>& lines() const { return lines_; }
   /// As legible.h says, of what is on the screen.
   std::string illegible() const;
   /// True if `text` stands in one of the texts, or is the id (or pattern) of an item in sight.

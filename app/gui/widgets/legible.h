@@ -17,6 +17,7 @@ struct Line {
   bool cut = false;             ///< it ends in "…", since there was no room for the rest
   std::string missing = {};     ///< characters that no font here has
   const void* layer = nullptr;  ///< lines of one layer must not lie on each other
+  float px = 0;                 ///< the font size
 };
 
 /// What is wrong with the first line that cannot be read: it has a character without a glyph, it was cut and lies on none

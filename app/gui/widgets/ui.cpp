@@ -78,7 +78,8 @@ void Ui::line(ImDrawList& list, std::string_view text, scene::FontSize size, sce
               .scrolls = can_scroll(),
               .cut = cut,
               .missing = fonts.missing(text, size),
-              .layer = &list});
+              .layer = &list,
+              .px = size.px});
 }
 
 scene::Rect visible_part(const scene::Rect& rect) {

@@ -118,20 +118,20 @@ scene::Scene flatten(const Picture& picture) {
       if (auto* text = std::get_if<scene::Text>(&result.shapes.emplace_back(shape)))
         text->region = static_cast<int32_t>(result.regions.size());
     }
-    result.regions.push_back({sprite.id, sprite.rect, {}, -1, true});
+    result.regions.push_back({sprite.is_leaving ? "" : sprite.id, sprite.rect, {}, -1, true});
   }
   return result;
 }
 
 Picture blend(const Picture& from, const Picture& to, float share) {
-  if (share <= 0 || share >= 1) return share <= 0 ? from : to;
+  if (share >= 1) return to;
   Picture result = {to.size, {}};
   for (const Sprite& sprite : to.sprites) {
     const Sprite* old = from.find(sprite.id);
     result.sprites.push_back(old != nullptr ? blended_sprite(*old, sprite, share) : faded_sprite(sprite, share));
   }
   for (const Sprite& sprite : from.sprites) {
-    if (to.find(sprite.id) == nullptr) result.sprites.push_back(faded_sprite(sprite, 1 - share));
+    if (to.find(sprite.id) == nullptr) result.sprites.emplace_back(faded_sprite(sprite, 1 - share)).is_leaving = true;
   }
   return result;
 }

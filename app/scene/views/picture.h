@@ -14,6 +14,7 @@ struct Sprite {
   scene::Rect rect;
   std::vector<std::string> pointers;  ///< of the values in the run that it shows
   std::vector<scene::Shape> shapes;   ///< optional ones come last, so that the others can be paired by position
+  bool is_leaving = false;            ///< it is fading out, and can no longer be clicked
 };
 
 struct Picture {
