@@ -78,14 +78,13 @@ views::Picture side_picture(const course::Lesson& lesson, size_t index, const tr
                             views::Look look) {
   const course::ComparedRun& side = lesson.route.compare[index];
   look.captioned = false;
-  return views::compose({run, position, run.snapshot(position)},
-                        shown_of(lesson, side.segment, direction_of(lesson, side), look.language), look);
+  return views::compose({run, position, run.snapshot(position)}, shown_of(lesson, side, look.language), look);
 }
 
-float comparison_px(const course::Lesson& lesson, views::Look look) {
+float comparison_px(const course::Lesson& lesson, views::Look look, bool tight) {
   look.captioned = false;
   for (const course::ComparedRun& side : lesson.route.compare)
-    look.px = views::fitting_px(shown_of(lesson, side.segment, direction_of(lesson, side), look.language), look);
+    look.px = views::fitting_px(shown_of(lesson, side, look.language), look, tight);
   return look.px;
 }
 

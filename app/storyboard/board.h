@@ -51,7 +51,7 @@ class Board {
 /// The picture of a comparison's side at `position` of its run.
 views::Picture side_picture(const course::Lesson& lesson, size_t index, const trace::Trace& run, int64_t position,
                             views::Look look);
-/// The text size that fits both sides.
-float comparison_px(const course::Lesson& lesson, views::Look look);
+/// The text size that fits both sides. See views::fitting_px().
+float comparison_px(const course::Lesson& lesson, views::Look look, bool tight = false);
 
 }  // namespace lockstep::storyboard

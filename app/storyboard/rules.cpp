@@ -187,7 +187,7 @@ class PictureCheck {
     for (size_t index = 0; index < 2; ++index) {
       place_ = scenario::Place{lesson_.file, "/compare"}.at(index == 0 ? "left" : "right");
       const course::ComparedRun& side = lesson_.route.compare[index];
-      const views::Shown shown = shown_of(lesson_, side.segment, direction_of(lesson_, side), board_.language());
+      const views::Shown shown = shown_of(lesson_, side, board_.language());
       const views::Picture picture = board_.side(index, look);
       check_drawn(shown, picture);
       texts.push_back(check_labels(picture));

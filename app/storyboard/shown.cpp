@@ -16,6 +16,31 @@ std::vector<std::string> pointers_of(const script::Direction& direction) {
   return pointers;
 }
 
+views::Shown things_of(const script::Direction& direction, i18n::Language language) {
+  views::Shown shown = {
+      .pointers = pointers_of(direction), .dimmed = direction.context, .damage = direction.damage.in(language)};
+  if (direction.view == "tree") shown.view = views::Kind::kTree;
+  if (direction.view == "code") shown.view = views::Kind::kCode;
+  if (direction.view == "timeline") shown.view = views::Kind::kTimeline;
+  for (const script::CodeLine& line : direction.code) {
+    const views::Diff changed = line.diff == "added" ? views::Diff::kAdded : views::Diff::kRemoved;
+    shown.code.push_back({line.java, line.line, line.diff.empty() ? views::Diff::kSame : changed,
+                          line.thread == "event", line.notifies});
+  }
+  return shown;
+}
+
+/// Keeps a place in `shown` for everything in `whole`.
+void assign_places(views::Shown& shown, const views::Shown& whole, const scenario::Scenario& played) {
+  for (const scenario::ClientSpec& client : played.clients) {
+    if (whole.has_client(client.id) || whole.has("/clients/" + client.id + "/node")) shown.cast.push_back(client.id);
+  }
+  shown.has_database = whole.has("/resources/" + played.resource.id);
+  shown.database_is_alone = std::all_of(whole.pointers.begin(), whole.pointers.end(), [](const std::string& pointer) {
+    return pointer.starts_with("/resources/") || (pointer.starts_with("/clients") && !pointer.ends_with("/node"));
+  });
+}
+
 int64_t count_in(const trace::Trace& run, const std::string& pointer) {
   const scenario::Value value = trace::value_at(run.last(), run.lock_path(), pointer);
   return std::holds_alternative<int64_t>(value) ? std::get<int64_t>(value) : 0;
@@ -47,23 +72,23 @@ std::optional<size_t> live_act_of(const course::Lesson& lesson, size_t segment) 
 
 views::Shown shown_of(const course::Lesson& lesson, size_t segment, const script::Direction& direction,
                       i18n::Language language) {
-  views::Shown shown = {
-      .pointers = pointers_of(direction), .dimmed = direction.context, .damage = direction.damage.in(language)};
-  if (direction.view == "tree") shown.view = views::Kind::kTree;
-  if (direction.view == "code") shown.view = views::Kind::kCode;
-  if (direction.view == "timeline") shown.view = views::Kind::kTimeline;
-  for (const script::CodeLine& line : direction.code) shown.code.push_back({line.java, line.line});
-
+  views::Shown shown = things_of(direction, language);
   views::Shown whole = {.pointers = shown.pointers};
   for (const course::Beat& step : lesson.route.segments[segment].steps) {
     if (!step.direction) continue;
     for (const std::string& pointer : pointers_of(*step.direction)) whole.pointers.push_back(pointer);
   }
-  const scenario::Scenario& played = course::scenario_of(lesson, lesson.route.segments[segment].variant);
-  for (const scenario::ClientSpec& client : played.clients) {
-    if (whole.has_client(client.id) || whole.has("/clients/" + client.id + "/node")) shown.cast.push_back(client.id);
+  assign_places(shown, whole, course::scenario_of(lesson, lesson.route.segments[segment].variant));
+  return shown;
+}
+
+views::Shown shown_of(const course::Lesson& lesson, const course::ComparedRun& side, i18n::Language language) {
+  views::Shown shown = things_of(direction_of(lesson, side), language);
+  views::Shown both;
+  for (const course::ComparedRun& one : lesson.route.compare) {
+    for (const std::string& pointer : pointers_of(direction_of(lesson, one))) both.pointers.push_back(pointer);
   }
-  shown.has_database = whole.has("/resources/" + played.resource.id);
+  assign_places(shown, both, course::scenario_of(lesson, lesson.route.segments[side.segment].variant));
   return shown;
 }
 

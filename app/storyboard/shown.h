@@ -18,9 +18,11 @@ const script::Turn* turn_of(const course::Beat& step);
 /// The step of the segment whose act a live run waits for.
 std::optional<size_t> live_act_of(const course::Lesson& lesson, size_t segment);
 
-/// Without controls. `direction` belongs to a step of the segment, or to a side of the comparison.
+/// Without controls. `direction` belongs to a step of the segment.
 views::Shown shown_of(const course::Lesson& lesson, size_t segment, const script::Direction& direction,
                       i18n::Language language);
+/// Things have the same place on both sides of the comparison.
+views::Shown shown_of(const course::Lesson& lesson, const course::ComparedRun& side, i18n::Language language);
 /// The buttons of an act or a pick. `chosen` is the option that the learner has picked.
 std::vector<views::Control> controls_of(const script::Turn& turn, std::optional<size_t> chosen,
                                         i18n::Language language);

@@ -77,7 +77,10 @@ struct Turn {
 
 struct CodeLine {
   std::string java;
-  int32_t line = 0;  ///< in the client's listing; 0: none
+  int32_t line = 0;         ///< in the client's listing; 0: none
+  std::string thread = {};  ///< "main" or "event"
+  std::string diff = {};    ///< "added", "removed" or empty
+  bool notifies = false;    ///< the event thread's line that reacts to a notification
 
   bool operator==(const CodeLine&) const = default;
 };

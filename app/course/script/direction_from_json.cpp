@@ -85,8 +85,15 @@ class DirectionReader {
   }
 
   void read_code_line(const Json& value, const Place& place) {
-    direction_.code.push_back({value.at("java").get<std::string>()});
+    direction_.code.push_back(
+        {value.at("java").get<std::string>(), 0, value.value("thread", "main"), value.value("diff", "")});
     if (!value.contains("line")) return;
+    CodeLine& code = direction_.code.back();
+    if (code.diff == "removed") return complain(place.at("line"), i18n::diagnostic("error.direction.removed_line"));
+    code.notifies = value.at("line") == "notified";
+    if (code.notifies != (code.thread == "event"))
+      return complain(place.at("line"), i18n::diagnostic("error.direction.event_line"));
+    if (code.notifies) return;
     const auto is_shown = [&](const scenario::ClientSpec& client) {
       return std::count(direction_.show.begin(), direction_.show.end(), "/clients/" + client.id) > 0;
     };
@@ -97,7 +104,7 @@ class DirectionReader {
     at_line.at_line = value.at("line").get<std::string>();
     complain(scenario::check_line(played_, at_line, place));
     for (const recipes::ListingLine& line : recipes::listing(scenario::recipe_of(played_, *client))) {
-      if (line.id == at_line.at_line) direction_.code.back().line = line.number;
+      if (line.id == at_line.at_line) code.line = line.number;
     }
   }
 

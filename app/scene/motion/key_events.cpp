@@ -104,7 +104,9 @@ class EventFinder {
         return add_if(
             data.what == "write" && shown_.has("/links/" + event.lane + ">" + data.peer) && is_in_flight_at(event, to),
             Happening::kSend, event.lane);
-      case EventKind::kWatchFired: return add_if(shown_.has_watch(data.peer), Happening::kNotify, data.peer);
+      case EventKind::kWatchFired:
+        return add_if(shown_.has_watch(data.peer) || (shown_.has_client(data.peer) && shown_.has_node(data.peer)),
+                      Happening::kNotify, data.peer);
       case EventKind::kSessionExpired:
       case EventKind::kSessionClosed:
         return add_if(shown_.has("/sessions/" + data.session), Happening::kSessionEnd, data.peer);
@@ -144,10 +146,7 @@ i18n::Key caption_key(const KeyEvent& key, const views::Shown& shown) {
   switch (key.what) {
     case Happening::kList: return "motion.list";
     case Happening::kHeartbeat: return "motion.heartbeat";
-    case Happening::kRead: {
-      const bool has_tokens = shown.has("/resources/" + event.lane + "/token_max") && event.data.token >= 0;
-      return has_tokens ? i18n::Key("motion.read_token") : i18n::Key("motion.read");
-    }
+    case Happening::kRead: return reads_token(event, shown) ? i18n::Key("motion.read_token") : i18n::Key("motion.read");
     case Happening::kCreate: return "motion.create";
     case Happening::kWatch: return "motion.watch";
     case Happening::kNotify: return "motion.notify";
@@ -209,6 +208,10 @@ std::vector<KeyEvent> key_events(const std::vector<KeyEvent>& events) {
                                 [](const KeyEvent& one, const KeyEvent& other) { return one.what < other.what; }));
   }
   return keys;
+}
+
+bool reads_token(const trace::Event& read, const views::Shown& shown) {
+  return shown.has("/resources/" + read.lane + "/token_max") && read.data.token >= 0;
 }
 
 std::string caption_of(const KeyEvent& key, const views::Shown& shown, i18n::Language language) {

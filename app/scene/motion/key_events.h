@@ -40,6 +40,8 @@ constexpr size_t kKeyEventsMax = 5;
 std::vector<KeyEvent> shown_events(const trace::Trace& run, int64_t from, int64_t to, const views::Shown& shown);
 /// Joins events of one kind, orders them by their last event, and keeps the most important.
 std::vector<KeyEvent> key_events(const std::vector<KeyEvent>& events);
+/// True if the step follows the highest token in this read of the database, instead of the value.
+bool reads_token(const trace::Event& read, const views::Shown& shown);
 std::string caption_of(const KeyEvent& key, const views::Shown& shown, i18n::Language language);
 
 }  // namespace lockstep::motion

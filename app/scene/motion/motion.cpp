@@ -54,7 +54,9 @@ class Director {
       case Happening::kNotify:
         return {views::kZooKeeperSprite, card, i18n::tr(language_, "motion.message.notification"), client};
       case Happening::kRead:
-        return {card, database, i18n::tr(language_, "motion.message.read"), client, std::to_string(event.data.value)};
+        return {card, database, i18n::tr(language_, "motion.message.read"), client,
+                reads_token(event, shown_) ? i18n::tr(language_, "picture.token", event.data.token)
+                                           : std::to_string(event.data.value)};
       case Happening::kSend:
         return {card, views::kWriteSprite, views::write_words(shown_, event.data, language_), client};
       case Happening::kWrite: {

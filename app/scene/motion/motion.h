@@ -1,4 +1,4 @@
-// The way from one stop of a lesson to the next, as a list of timed shots. See "Motion" in docs/writing-lessons.md.
+// The way from one stop of a lesson to the next, as a list of timed shots. See "Motion" in docs/directing-lessons.md.
 #pragma once
 
 #include <cstdint>

@@ -18,17 +18,6 @@ struct CardWords {
   i18n::Key brief = {};
 };
 
-bool was_woken(const Sheet& sheet, const std::string& client) {
-  for (const auto& [id, watch] : sheet.moment.snapshot.watches) {
-    if (client_of(watch.session) == client) return false;
-  }
-  const auto last = [&](trace::EventKind kind) {
-    return sheet.last_event(kind, [&](const auto& event) { return event.data.peer == client || event.lane == client; })
-        .index;
-  };
-  return last(trace::EventKind::kWatchFired) > last(trace::EventKind::kReleased);
-}
-
 /// A client that is only waiting for the reply to its delete has nothing left to do.
 bool shows_lock(const Sheet& sheet, const trace::ClientRow& row) {
   const bool is_releasing = row.belief == trace::Belief::kReleasing && sheet.moment.snapshot.znodes.count(row.node) > 0;
@@ -69,7 +58,34 @@ std::string node_number(const std::string& path) {
   return zk::sequence_of(zk::name_in(path), number) ? std::to_string(number) : std::string();
 }
 
+/// What the client has read or is going to write.
+std::string job_words(const Sheet& sheet, const std::string& client, const trace::ClientRow& row) {
+  const auto& clients = sheet.scenario().clients;
+  const auto number = static_cast<size_t>(sheet.identity(client));
+  if (!row.works || number >= clients.size()) return {};
+  const recipes::JobPlan& job = clients[number].job;
+  if (job.sum == recipes::Sum::kByClient) {
+    const trace::Event read = sheet.last_event(trace::EventKind::kResourceRead,
+                                               [&](const trace::Event& event) { return event.data.peer == client; });
+    return read.index == trace::kNoEvent ? "" : sheet.say("picture.has_read", read.data.value);
+  }
+  const auto next = static_cast<size_t>(row.writes_sent);
+  return job.sum == recipes::Sum::kNone && next < job.writes.size() ? sheet.say("picture.to_write", job.writes[next])
+                                                                    : "";
+}
+
 }  // namespace
+
+bool was_woken(const Sheet& sheet, const std::string& client) {
+  for (const auto& [id, watch] : sheet.moment.snapshot.watches) {
+    if (client_of(watch.session) == client) return false;
+  }
+  const auto last = [&](trace::EventKind kind) {
+    return sheet.last_event(kind, [&](const auto& event) { return event.data.peer == client || event.lane == client; })
+        .index;
+  };
+  return last(trace::EventKind::kWatchFired) > last(trace::EventKind::kReleased);
+}
 
 std::vector<std::string> shown_clients(const Sheet& sheet) {
   std::vector<std::string> clients = sheet.shown.cast;
@@ -169,7 +185,7 @@ void add_card(Sheet& sheet, const std::string& client, scene::Rect rect) {
         const scene::Rect line = {rect.x + 0.1F * u, rect.y + 2.6F * u, rect.w - 0.2F * u, 1.5F * u};
         const scene::Point lock = roomy ? scene::Point{rect.right() - 1.2F * u, rect.y + 1.4F * u} : line.center();
         if (roomy && !words.full.empty()) {
-          const bool fits = sheet.width(sheet.say(words.full), sheet.bold) <= line.w;
+          const bool fits = sheet.width(sheet.say(words.full), sheet.bold) <= line.w - 0.2F * u;
           canvas.text(line, sheet.say(fits || words.brief.empty() ? words.full : words.brief),
                       centered(fits ? sheet.bold : sheet.small, ink_of(text)));
         }
@@ -184,6 +200,26 @@ void add_card(Sheet& sheet, const std::string& client, scene::Rect rect) {
         if (!roomy && runs && !believes && !says_nothing && !words.brief.empty())
           canvas.text(line, sheet.say(words.brief), centered(sheet.small, ink_of(text)));
       });
+}
+
+void add_chip(Sheet& sheet, const std::string& client, scene::Rect card) {
+  const trace::ClientRow* row = trace::find(sheet.moment.snapshot.clients, client);
+  if (row == nullptr) return;
+  std::vector<std::string> pointers;
+  std::string words;
+  const auto append = [&](const char* field, const std::string& part) {
+    const std::string pointer = "/clients/" + client + field;
+    if (!sheet.shown.has(pointer) || part.empty()) return;
+    pointers.push_back(pointer);
+    words += (words.empty() ? "" : " · ") + part;
+  };
+  append("/works", job_words(sheet, client, *row));
+  append("/token", row->token < 0 ? "" : sheet.say("picture.token", row->token));
+  if (words.empty()) return;
+  const scene::Rect rect = {card.x, card.bottom() + 0.5F * sheet.u, card.w, 1.6F * sheet.u};
+  sheet.add("chip/client/" + client, rect, std::move(pointers), [&](scene::Canvas& canvas) {
+    draw_pill(sheet, canvas, rect.center(), words, {Role::kIdentity, sheet.identity(client)});
+  });
 }
 
 void add_node(Sheet& sheet, const QueueNode& node, scene::Rect rect) {
@@ -247,7 +283,7 @@ void add_controls(Sheet& sheet) {
     // Below a client and its chip, below a node, and in the free corner above the database.
     const bool is_chip_row_used = sheet.picture.find("chip/" + owner->id) != nullptr;
     float top = owner->rect.bottom() + (is_chip_row_used ? 2.6F : 0.5F) * u;
-    if (owner->id.starts_with("resource/")) top = sheet.y(0);
+    if (owner->id.starts_with("resource/")) top = sheet.y(sheet.shown.database_is_alone ? 5.2F : 0);
     const scene::Rect rect = {x, top + 2.5F * u * placed[control.on]++, wide, 2.1F * u};
     sheet.add("turn/" + std::to_string(index + 1), rect, {}, [&](scene::Canvas& canvas) {
       canvas.box(rect, 0.45F * u, ink_of(control.emphasized ? Role::kWarn : Role::kCard),

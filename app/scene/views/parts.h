@@ -26,6 +26,8 @@ std::vector<QueueNode> shown_queue(const Sheet& sheet);
 std::vector<std::string> shown_clients(const Sheet& sheet);
 /// The client that a session's id belongs to.
 inline std::string client_of(const std::string& session) { return session.substr(0, session.rfind('#')); }
+/// True from a notification until the client sets another watch or releases the lock.
+bool was_woken(const Sheet& sheet, const std::string& client);
 
 void draw_lock(scene::Canvas& canvas, scene::Point center, float size, scene::Ink ink);
 /// A disc with the client's id.
@@ -36,6 +38,8 @@ scene::Rect draw_pill(const Sheet& sheet, scene::Canvas& canvas, scene::Point ce
 
 /// What a client thinks and what its process is doing.
 void add_card(Sheet& sheet, const std::string& client, scene::Rect rect);
+/// Below its card: what the step shows of the client's work and token.
+void add_chip(Sheet& sheet, const std::string& client, scene::Rect card);
 /// With a second line, for its owner, if `rect` is high enough.
 void add_node(Sheet& sheet, const QueueNode& node, scene::Rect rect);
 void add_zookeeper(Sheet& sheet, scene::Rect rect, std::vector<std::string> pointers);

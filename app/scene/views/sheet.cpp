@@ -53,7 +53,7 @@ void Sheet::label(std::string id, scene::Rect rect, const std::string& text, con
 }
 
 void Sheet::caption(const std::string& text) {
-  if (text.empty()) return;
+  if (text.empty() || !look.captioned) return;
   const scene::FontSize size = {scene::Font::kSans, 1.12F * u};
   const scene::Rect rect = row(u, look.size.w - 2 * u, 21.7F, 3.2F);
   add("caption", rect, {}, [&](scene::Canvas& canvas) {

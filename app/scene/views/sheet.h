@@ -67,6 +67,8 @@ std::string seconds_text(TimeUs span_us, i18n::Language language);
 void draw_stage_view(Sheet& sheet);
 void draw_tree_view(Sheet& sheet);
 void draw_code_view(Sheet& sheet);
+/// The width that the code view needs, in multiples of the text size.
+float code_width_em(const Shown& shown);
 /// Between these rows, from the start of the run to `end_us`.
 void draw_timeline_view(Sheet& sheet, float top_em, TimeUs end_us);
 

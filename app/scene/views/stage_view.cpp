@@ -19,7 +19,7 @@ class StageView {
   explicit StageView(Sheet& sheet)
       : sheet_(sheet), shown_(sheet.shown), snapshot_(sheet.moment.snapshot), u_(sheet.u), nodes_(shown_queue(sheet)) {
     const auto columns = static_cast<float>(std::max<size_t>(1, shown_.cast.size()));
-    const float database = shown_.has_database ? kDatabaseEm * u_ : 0;
+    const float database = shown_.has_database && !shown_.database_is_alone ? kDatabaseEm * u_ : 0;
     pitch_ = std::min(15 * u_, (sheet.look.size.w - 2 * u_ - database) / columns);
     left_ = (sheet.look.size.w - columns * pitch_ - database) / 2;
     box_ = sheet.row(left_, columns * pitch_, 10.2F, 9);
@@ -31,11 +31,14 @@ class StageView {
       if (pointer.starts_with("/links/")) draw_link(pointer);
     }
     for (const std::string& client : shown_clients(sheet_)) {
-      add_card(sheet_, client, cell(column_of(client), 0, kCardEm, 0.04F * pitch_));
-      draw_chip(client);
+      const Rect card = cell(column_of(client), 0, kCardEm, 0.04F * pitch_);
+      add_card(sheet_, client, card);
+      add_chip(sheet_, client, card);
     }
     if (shows_zookeeper()) draw_zookeeper();
-    add_database(sheet_, sheet_.row(box_.right() + u_, (kDatabaseEm - 1.5F) * u_, 10.2F, 7.4F));
+    const float wide = (kDatabaseEm - 1.5F) * u_;
+    const float x = shown_.database_is_alone ? box_.center().x - wide / 2 : box_.right() + u_;
+    add_database(sheet_, sheet_.row(x, wide, 10.2F, 7.4F));
   }
 
  private:
@@ -82,46 +85,13 @@ class StageView {
     });
   }
 
-  /// What the client has read or is going to write.
-  std::string job_words(const std::string& client, const trace::ClientRow& row) const {
-    const auto& clients = sheet_.scenario().clients;
-    const auto number = static_cast<size_t>(sheet_.identity(client));
-    if (!row.works || number >= clients.size()) return {};
-    const recipes::JobPlan& job = clients[number].job;
-    if (job.sum == recipes::Sum::kByClient) {
-      const trace::Event read = sheet_.last_event(trace::EventKind::kResourceRead,
-                                                  [&](const trace::Event& event) { return event.data.peer == client; });
-      return read.index == trace::kNoEvent ? "" : sheet_.say("picture.has_read", read.data.value);
-    }
-    const auto next = static_cast<size_t>(row.writes_sent);
-    return job.sum == recipes::Sum::kNone && next < job.writes.size() ? sheet_.say("picture.to_write", job.writes[next])
-                                                                      : "";
-  }
-
-  void draw_chip(const std::string& client) {
-    const trace::ClientRow* row = trace::find(snapshot_.clients, client);
-    if (row == nullptr) return;
-    std::vector<std::string> pointers;
-    std::string words;
-    const auto append = [&](const char* field, const std::string& part) {
-      const std::string pointer = "/clients/" + client + field;
-      if (!shown_.has(pointer) || part.empty()) return;
-      pointers.push_back(pointer);
-      words += (words.empty() ? "" : " · ") + part;
-    };
-    append("/works", job_words(client, *row));
-    append("/token", row->token < 0 ? "" : sheet_.say("picture.token", row->token));
-    if (words.empty()) return;
-    const Rect rect = cell(column_of(client), 4.9F, 1.6F, 0);
-    sheet_.add("chip/client/" + client, rect, std::move(pointers), [&](scene::Canvas& canvas) {
-      draw_pill(sheet_, canvas, rect.center(), words, {Role::kIdentity, sheet_.identity(client)});
-    });
-  }
-
   void draw_zookeeper() {
     add_zookeeper(sheet_, box_, {"/znodes"});
     const size_t box = sheet_.picture.sprites.size() - 1;
-    for (size_t i = 0; i < nodes_.size(); ++i) add_node(sheet_, nodes_[i], node_rects_[i]);
+    for (size_t i = 0; i < nodes_.size(); ++i) {
+      add_node(sheet_, nodes_[i], node_rects_[i]);
+      draw_token_source(nodes_[i], node_rects_[i]);
+    }
     bool has_all = true;
     bool has_any = false;
     for (const auto& [id, watch] : snapshot_.watches) {
@@ -136,6 +106,16 @@ class StageView {
     for (const auto& [id, session] : snapshot_.sessions) {
       if (shown_.has("/sessions/" + id)) draw_session(id, session);
     }
+  }
+
+  /// The czxid below a node, if that is its client's shown token and no session timer is in its place.
+  void draw_token_source(const QueueNode& node, Rect above) {
+    const trace::ClientRow* client = trace::find(snapshot_.clients, node.client);
+    const trace::ZnodeRow* row = trace::find(snapshot_.znodes, node.path);
+    if (client == nullptr || row == nullptr || client->token != row->stat.czxid) return;
+    if (!shown_.has("/clients/" + node.client + "/token") || shown_.has("/sessions/" + row->owner)) return;
+    sheet_.label("czxid/" + node.client, sheet_.row(above.x, above.w, 16.1F, 1.5F),
+                 "czxid " + std::to_string(client->token), centered(sheet_.small));
   }
 
   bool draw_watch(const trace::WatchRow& watch) {

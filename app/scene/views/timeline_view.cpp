@@ -74,15 +74,19 @@ class TimelineView {
         const bool has_expired = event.kind == EventKind::kSessionExpired && event.data.peer == client;
         return has_expired || is(EventKind::kReleased)(event) || is(EventKind::kLost)(event);
       };
+      std::vector<Rect> locks;
       each_span(is(EventKind::kAcquired), lets_go, [&](const trace::Event& first, TimeUs to_us) {
         const Rect bar = lane_rect(lane, first.time_us, to_us);
         canvas.box(bar, 0.3F * u_, hue);
-        if (bar.w > 1.3F * u_)
-          draw_lock(canvas, {bar.x + 0.7F * u_, bar.center().y}, u_, {Role::kOnIdentity, hue.identity});
+        if (bar.w > 1.3F * u_) locks.push_back({bar.x, bar.y, 1.3F * u_, bar.h});
       });
       draw_faults(canvas, lane, "pause " + client, "resume " + client, "picture.paused");
       draw_faults(canvas, lane, "crash " + client, "restart " + client, "picture.crashed");
       draw_faults(canvas, lane, "cut " + client, "heal ", "picture.cut");
+      for (const Rect& plate : locks) {  // Last, because a fault may begin right after the grant.
+        canvas.box(plate, 0.3F * u_, hue);
+        draw_lock(canvas, plate.center(), u_, {Role::kOnIdentity, hue.identity});
+      }
     });
   }
 
@@ -102,8 +106,8 @@ class TimelineView {
                  {ink_of(Role::kWarn), 0.08F * u_});
       const std::string words = sheet_.say(name);
       const float wide = sheet_.width(words, sheet_.small);
-      const bool fits = wide + 0.6F * u_ < bar.w;
-      canvas.text({bar.x + (fits ? 0.4F * u_ : 0), fits ? bar.y : bar.y - 1.45F * u_, wide, fits ? bar.h : 1.2F * u_},
+      const bool fits = wide + 1.6F * u_ < bar.w;
+      canvas.text({bar.x + (fits ? 1.3F * u_ : 0), fits ? bar.y : bar.y - 1.45F * u_, wide, fits ? bar.h : 1.2F * u_},
                   words, {sheet_.small, ink_of(Role::kWarn)});
     });
   }

@@ -13,15 +13,17 @@ bool Shown::has(std::string_view pointer) const {
   return std::find(pointers.begin(), pointers.end(), pointer) != pointers.end();
 }
 
-float height_em(bool captioned) { return captioned ? 26.0F : 22.6F; }
+float height_em(bool captioned) { return captioned ? 26.0F : 22.0F; }
 
-float fitting_px(const Shown& shown, const Look& look) {
+float fitting_px(const Shown& shown, const Look& look, bool tight) {
   constexpr float kPhoneWidth = 600;
   const bool many = shown.cast.size() > 4;
-  const float column = look.size.w < kPhoneWidth ? (many ? 3.5F : 7.0F) : (many ? 4.2F : 8.4F);
+  float column = look.size.w < kPhoneWidth ? (many ? 3.5F : 7.0F) : (many ? 4.2F : 8.4F);
+  if (tight) column = many ? 3.1F : 7.0F;
+  const float least_em = shown.view == Kind::kCode ? code_width_em(shown) : tight ? 27.0F : 30.0F;
   const float width_em = 2 + column * static_cast<float>(shown.cast.size()) + (shown.has_database ? kDatabaseEm : 0);
   const float px =
-      std::min({look.px, look.size.w / std::max(width_em, 30.0F), look.size.h / height_em(look.captioned)});
+      std::min({look.px, look.size.w / std::max(width_em, least_em), look.size.h / height_em(look.captioned)});
   return std::max(4.0F, std::floor(2 * px) / 2);
 }
 

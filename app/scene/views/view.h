@@ -16,9 +16,14 @@ namespace lockstep::views {
 
 enum class Kind : uint8_t { kStage, kTree, kCode, kTimeline };
 
+enum class Diff : uint8_t { kSame, kAdded, kRemoved };
+
 struct CodeLine {
   std::string text;
   int32_t line = 0;  ///< in the client's listing; 0: none
+  Diff diff = Diff::kSame;
+  bool on_event_thread = false;
+  bool notifies = false;  ///< it is current once the client has been notified
 };
 
 /// A button in the picture. Its region is "turn/N", counted from 1.
@@ -35,6 +40,7 @@ struct Shown {
   /// The clients, and whether the database, have a place on the stage. The same for a whole run, so nothing jumps.
   std::vector<std::string> cast = {};
   bool has_database = false;
+  bool database_is_alone = false;  ///< nothing else is below the clients, so it goes in the middle
   std::string damage = {};
   std::vector<CodeLine> code = {};
   std::vector<Control> controls = {};
@@ -68,7 +74,8 @@ struct Moment {
 /// The height of a picture, in multiples of its text size.
 float height_em(bool captioned);
 /// The largest text size, up to `look.px`, at which the pictures of this cast fit.
-float fitting_px(const Shown& shown, const Look& look);
+/// `tight` prefers large text to wide cards.
+float fitting_px(const Shown& shown, const Look& look, bool tight = false);
 
 Picture compose(const Moment& moment, const Shown& shown, const Look& look, const std::string& caption = {});
 
