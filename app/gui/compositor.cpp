@@ -103,8 +103,9 @@ float Compositor::whole_stage_px(const Ui& ui, const Layout& layout) {
 
 float Compositor::picture_px(const Ui& ui, const Layout& layout) const {
   const float most = std::min(workspace_.view.calm ? screen_.picture_px : 1.2F * ui.px, kFontPxMax);
-  return views::fitting_px(workspace_.models.get<turns::TurnState>().display.shown(),
-                           {&ui.fonts, {layout.stage.w, layout.stage.h}, most});
+  return views::fitting_px(
+      workspace_.models.get<turns::TurnState>().display.shown(),
+      {&ui.fonts, {layout.stage.w, layout.stage.h}, most, ui.language, !workspace_.view.votes_below_picture()});
 }
 
 Layout Compositor::arrange_calm(const Ui& ui) {
@@ -152,6 +153,7 @@ Layout Compositor::arrange(const Ui& ui) const {
   input.presents_timeline = view.presenter.timeline;
   input.presents_vote = view.presenter.vote_panel;
   input.caption_beside = view.presents_picture();
+  input.votes_below = view.votes_below_picture();
   input.portrait = view.portrait;
   input.side_share = view.panels.side_share;
   input.timeline_open = shows_timeline(document, view);

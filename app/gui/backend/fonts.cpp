@@ -75,6 +75,7 @@ void Fonts::want(std::string_view text) const {
 bool Fonts::refresh(ImFontAtlas& atlas) {
   if (!stale_) return false;
   build(atlas);
+  ++generation_;
   stale_ = false;
   return true;
 }

@@ -44,6 +44,8 @@ class Fonts final : public scene::TextMeasure {
   bool refresh(ImFontAtlas& atlas);
   /// True if the next refresh() will build the atlas again.
   bool stale() const { return stale_; }
+  /// Changes whenever the measures may have changed.
+  int generation() const { return generation_; }
 
   /// A font, and the size to give to Dear ImGui for the em that was asked for.
   struct Drawn {
@@ -81,6 +83,7 @@ class Fonts final : public scene::TextMeasure {
   FontFiles files_;
   std::shared_ptr<GlyphLoader> loader_;
   Choice choice_;
+  int generation_ = 0;
   mutable std::vector<bool> wanted_;  // by code point
   mutable bool stale_ = true;
   std::vector<Built> built_;

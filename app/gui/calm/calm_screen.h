@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "gui/panels/panel.h"
+#include "gui/widgets/controls.h"
 #include "storyboard/screen.h"
 
 namespace lockstep::calm {
@@ -13,6 +14,9 @@ namespace lockstep::calm {
 storyboard::Screen screen_of(const gui::View& view, scene::Size window, float sidebar);
 
 void draw_bar(const gui::Frame& frame, scene::Rect rect);
+/// Back and Continue, in their fixed place.
+void draw_navigation(const gui::Frame& frame, gui::ButtonSpec back, const gui::AnyCommand& go_back,
+                     gui::ButtonSpec next);
 
 /// The step's text, question and turn, above Back and a Continue button that never moves.
 class Narration {

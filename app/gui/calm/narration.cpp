@@ -33,7 +33,8 @@ class NarrationView {
   bool has_options() const { return !is_moving() && session_.narrates() && session_.shown().predict; }
 
   void draw_text() const {
-    if (!frame_.view.narrow || !has_options()) {
+    // A phone has little room, and the bar shows the progress.
+    if (!frame_.view.narrow || (session_.at_first() && !has_options())) {
       gui::draw_step_heading(frame_);
       gui::gap(ui_, 0.4F);
     }
@@ -68,22 +69,11 @@ class NarrationView {
     if (gui::homework_needs_answer(*frame_.models, frame_.document)) hint("homework.answer_first");
   }
 
-  void draw_buttons(scene::Rect rect) const {
-    namespace cmd = gui::cmd;
+  void draw_buttons() const {
     const bool ends = session_.at_last() && !gui::route_goes_on(frame_.document) && !awaits_learner();
-    const scene::Rect row = {rect.x + ui_.em(0.8F), rect.center().y - ui_.em(1.2F), rect.w - ui_.em(1.6F),
-                             ui_.em(2.4F)};
     const bool at_start = session_.at_first() && frame_.document.segment() == size_t{0};
-    const gui::ButtonSpec back = {
-        .id = "lesson/back", .text = frame_.words("gui.previous"), .enabled = !at_start, .frame = false};
-    const float back_width = gui::button_size(ui_, back).w;
-    if (gui::button(ui_, back, {row.x, row.y, back_width, row.h})) frame_.ask(cmd::PreviousStep{});
-    gui::ButtonSpec next = {
-        .id = ends ? "lesson/go-on" : "lesson/next", .text = continue_words(ends), .key = "Enter", .primary = true};
-    const scene::Rect place = {row.x + back_width + ui_.em(0.4F), row.y, row.w - back_width - ui_.em(0.4F), row.h};
-    if (gui::button_size(ui_, next).w > place.w) next.key.clear();
-    if (gui::button(gui::button_size(ui_, next).w > place.w ? frame_.ui : ui_, next, place))
-      frame_.ask(cmd::NextStep{});
+    draw_navigation(frame_, {.id = "lesson/back", .enabled = !at_start}, gui::cmd::PreviousStep{},
+                    {.id = ends ? "lesson/go-on" : "lesson/next", .text = continue_words(ends)});
   }
 
  private:
@@ -163,6 +153,24 @@ class NarrationView {
 
 }  // namespace
 
+void draw_navigation(const gui::Frame& frame, gui::ButtonSpec back, const gui::AnyCommand& go_back,
+                     gui::ButtonSpec next) {
+  const auto& screen = frame.model<storyboard::Screen>();
+  gui::Ui ui = frame.ui;
+  ui.px = screen.text_px;
+  const scene::Rect& rect = screen.buttons;
+  const scene::Rect row = {rect.x + ui.em(0.8F), rect.center().y - ui.em(1.2F), rect.w - ui.em(1.6F), ui.em(2.4F)};
+  back.text = frame.words("gui.previous");
+  back.frame = false;
+  const float back_width = gui::button_size(ui, back).w;
+  if (gui::button(ui, back, {row.x, row.y, back_width, row.h})) frame.ask(go_back);
+  next.key = "Enter";
+  next.primary = true;
+  const scene::Rect place = {row.x + back_width + ui.em(0.4F), row.y, row.w - back_width - ui.em(0.4F), row.h};
+  if (gui::button_size(ui, next).w > place.w) next.key.clear();
+  if (gui::button(gui::button_size(ui, next).w > place.w ? frame.ui : ui, next, place)) frame.ask(gui::cmd::NextStep{});
+}
+
 void Narration::draw(const gui::Frame& frame, scene::Rect rect) {
   const auto& screen = frame.model<storyboard::Screen>();
   const gui::Pane pane(frame.ui, {.id = "side", .rect = rect});
@@ -192,7 +200,7 @@ void Narration::draw(const gui::Frame& frame, scene::Rect rect) {
     const float height = ImGui::GetCursorScreenPos().y - top + 1;
     if (std::exchange(options_height_, height) != height) frame.view.clock_s = 0;
   }
-  view.draw_buttons(screen.buttons);
+  view.draw_buttons();
 }
 
 }  // namespace lockstep::calm

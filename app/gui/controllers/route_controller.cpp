@@ -12,6 +12,7 @@
 #include "gui/model/commands/navigation.h"
 #include "gui/model/commands/study.h"
 #include "gui/model/learner.h"
+#include "gui/route/comparison_layout.h"
 #include "gui/route/lesson_position.h"
 #include "gui/route/route_commands.h"
 #include "gui/route/route_comparison.h"
@@ -40,6 +41,7 @@ class RouteController final : public Controller {
     on<cmd::CloseComparison>([this] {
       if (!std::exchange(view_.help, false)) state_.comparison.reset();
     });
+    on<cmd::ShowComparedSide>([this](const auto& command) { state_.shown_side = command.side; });
     on<cmd::Continue>([this] { state_.comparison.reset(); });
     on<cmd::AnswerSkipped>([this] { answer_skipped(); });
     on<cmd::StartLive>([this] { before_live_run(); });
@@ -160,6 +162,7 @@ class RouteController final : public Controller {
   void advance() {
     workspace_.run(cmd::Navigated{.studying = true});
     view_.playback.waiting = false;
+    if (state_.comparison && shows_one_side(view_) && std::exchange(state_.shown_side, 1) == 0) return;
     if (state_.comparison || !route_goes_on(document())) {
       if (!view_.presenter.on()) workspace_.run(cmd::Continue{});
       return;
@@ -179,6 +182,7 @@ class RouteController final : public Controller {
     view_.playback.waiting = !left || !right;  // The lesson controller asks again.
     if (!left || !right) return;
     state_.comparison = {{std::move(*left), std::move(*right)}};
+    state_.shown_side = 0;
     view_.page = view_.below = Page::kNone;  // A code review opens on its page.
   }
 

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "scene/views/view.h"
+
 namespace lockstep::gui {
 
 bool course_fits(scene::Size size, float px) { return size.w / px >= 62; }
@@ -21,18 +23,34 @@ float stage_px(float stage_width, float px, size_t clients) {
   return std::floor(2 * std::clamp(stage_width / wanted, least, px)) / 2;
 }
 
+float presenter_bar_height(float px) { return std::round(1.85f * px); }
+
 namespace {
 
-Layout layout_for_hall(const LayoutInput& input) {
+Layout layout_beside_picture(const LayoutInput& input) {
   const scene::Size size = input.size;
   Layout layout;
   layout.over = layout.page = {0, 0, size.w, size.h};
-  if (input.caption_beside) {
-    const float high = std::max(1.0f, size.h - std::round(1.85f * input.px));
-    layout.stage = {0, 0, std::round(0.66f * size.w), high};
-    layout.caption = {layout.stage.w, 0, size.w - layout.stage.w, high};
-    return layout;
-  }
+  const float high = std::max(2.0f, size.h - presenter_bar_height(input.px));
+  layout.stage = {0, 0, std::round(0.66f * size.w), high};
+  layout.caption = {layout.stage.w, 0, size.w - layout.stage.w, high};
+  if (!input.presents_vote) return layout;
+  // The picture has the same size and position wherever the votes are.
+  constexpr float kVotesEm = 6.9f;
+  const float bar = input.live ? std::round(2.8f * input.px) : 0;
+  const float em = std::max(1.0f, high - bar) / (views::height_em(false) + kVotesEm);
+  layout.stage.h = std::round(bar + em * views::height_em(!input.votes_below));
+  if (!input.votes_below) layout.caption.h = std::round(0.58f * high);
+  const scene::Rect& above = input.votes_below ? layout.stage : layout.caption;
+  layout.vote = {above.x, above.h, above.w, std::max(1.0f, high - above.h)};
+  return layout;
+}
+
+Layout layout_for_hall(const LayoutInput& input) {
+  if (input.caption_beside) return layout_beside_picture(input);
+  const scene::Size size = input.size;
+  Layout layout;
+  layout.over = layout.page = {0, 0, size.w, size.h};
   const float high = std::round(std::clamp(input.caption_wanted, 0.16f * size.h, 0.46f * size.h));
   // Beside the stage, whose text size is limited by its height long before its width.
   const float vote = input.presents_vote ? std::round(0.24f * size.w) : 0;

@@ -41,6 +41,7 @@ struct LayoutInput {
   bool presents_vote = false;
   bool portrait = false;       ///< the side panel goes below the stage
   bool caption_beside = false;  ///< while presenting: the caption is a column, and its bar is below both
+  bool votes_below = false;     ///< with `caption_beside`: the votes are below the stage instead of the caption
 };
 
 /// From this width on, the side panel has the narration beside the other tab instead of above it.
@@ -64,6 +65,9 @@ struct Layout {
 };
 
 Layout layout_of(const LayoutInput& input);
+
+/// The height of the presenter's bar below a picture and its slide.
+float presenter_bar_height(float px);
 
 /// The size of the stage's text: smaller than the rest where that lets more of the clients be seen side by side,
 /// but never below 12 pixels, nor much smaller.

@@ -49,6 +49,7 @@ class Presenter {
   bool loops = false;      ///< goes on by itself, after the last lesson with the first
   bool notes = false;      ///< a second window is for whoever speaks
   bool timeline = false;   ///< is shown between the stage and the caption
+  bool vote_on_question = false;  ///< voting has started, and the slide has a question
   bool vote_panel = false;  ///< is shown beside the stage
   bool overview = false;    ///< covers the presentation
   bool has_voters = false;  ///< phones are connected, also while presenter mode is left

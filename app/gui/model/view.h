@@ -147,7 +147,9 @@ struct View {
   bool chinese() const { return language == trace::Language::kZh; }
   bool shows_class() const { return class_run != nullptr && !class_waits; }
   /// A projector is limited by its height, so a step's picture gets all of it, and the slide goes beside it.
-  bool presents_picture() const { return directed && presenter.on() && !presenter.timeline && !presenter.vote_panel; }
+  bool presents_picture() const { return directed && presenter.on() && !presenter.timeline; }
+  /// Then the votes on a question take the place of the picture's caption.
+  bool votes_below_picture() const { return presents_picture() && presenter.vote_panel && presenter.vote_on_question; }
   /// For course::option_order().
   std::optional<uint64_t> quiz_seed() const {
     if (!interactive) return std::nullopt;

@@ -185,7 +185,8 @@ class CaptionPanel final : public Panel {
   void draw_beside_picture(const Frame& frame, Rect rect) {
     const Ui& ui = frame.ui;
     {
-      const Rect bar = {0, rect.bottom(), rect.right(), std::round(1.85f * ui.px)};
+      const float height = presenter_bar_height(ui.px);
+      const Rect bar = {0, ImGui::GetIO().DisplaySize.y - height, rect.right(), height};
       const Pane pane(ui, {.id = "caption bar", .rect = bar});
       draw_edge(ui, bar, Edge::kTop);
       draw_presenter_bar(frame, {ui.em(1.6f), bar.y + ui.em(0.15f), bar.w - ui.em(3.2f), ui.em(1.55f)});

@@ -6,7 +6,6 @@
 
 #include "course/lesson/reading.h"
 #include "play/run.h"
-#include "scene/views/sheet.h"
 
 namespace lockstep::gui {
 
@@ -22,11 +21,9 @@ const scene::Scene& PathPreview::scene(const Frame& frame, const std::string& le
   const Ui& ui = frame.ui;
   const float px = frame.stage_px;
   const views::Look look = {&ui.fonts, {width, px * views::height_em(false)}, px, ui.language, false};
-  const float font_stamp = ui.fonts.width("Lockstep", {scene::Font::kSans, px}) +
-                           ui.fonts.width("100", {scene::Font::kBold, views::kLargeScale * px});
-  if (look != look_ || font_stamp != font_stamp_) compose(look);
+  if (look != look_ || ui.fonts.generation() != font_generation_) compose(look);
   look_ = look;
-  font_stamp_ = font_stamp;
+  font_generation_ = ui.fonts.generation();
   return scene_;
 }
 

@@ -20,7 +20,7 @@ class PathPreview {
   std::shared_ptr<const course::Lesson> lesson_;
   std::optional<course::Script> script_;  // has no stops if the lesson cannot be read
   views::Look look_;
-  float font_stamp_ = 0;
+  int font_generation_ = 0;
   scene::Scene scene_;
 };
 

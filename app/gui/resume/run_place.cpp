@@ -39,7 +39,10 @@ nlohmann::json save_session(const Workspace& workspace, const course::Session& s
   if (workspace.view.page == Page::kNone && (session.shown().predict || session.verdict()))
     place["option_seed"] = workspace.view.chance;
   if (const auto verdict = session.verdict(); verdict && !session.narrates()) place["verdict"] = mark(*verdict);
-  if (comparison_is_open(workspace.models)) place["comparison"] = true;
+  if (comparison_is_open(workspace.models)) {
+    place["comparison"] = true;
+    place["side"] = workspace.models.get<RouteState>().shown_side;
+  }
   if (const auto sliders = workspace.models.get<turns::TurnState>().slider_history(); !sliders.empty())
     place["sliders"] = sliders;
   // The lesson's own simulated run is restored. Answers about another run must not be judged by it.
@@ -92,6 +95,7 @@ void restore_session(Workspace& workspace, const nlohmann::json& place) {
     workspace.run(cmd::RestoreSliders{place.at("sliders").get<std::vector<std::vector<size_t>>>()});
   if (place.contains("comparison") && route_goes_on(document) && next_segment(document) == nullptr)
     workspace.run(cmd::AdvanceRoute{});
+  workspace.run(cmd::ShowComparedSide{index_at(place, "side", 2).value_or(0)});
 }
 
 }  // namespace

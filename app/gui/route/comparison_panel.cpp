@@ -3,11 +3,12 @@
 #include <cmath>
 #include <string>
 
-#include "course/lesson/released_course.h"
+#include "gui/calm/calm_screen.h"
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/presenter.h"
 #include "gui/model/limits.h"
 #include "gui/panels/stage_input.h"
+#include "gui/route/comparison_layout.h"
 #include "gui/route/lesson_position.h"
 #include "gui/route/route_commands.h"
 #include "gui/route/route_comparison.h"
@@ -22,56 +23,6 @@
 namespace lockstep::gui {
 namespace {
 
-/// The rectangles of the left side, and those that span the window.
-struct ComparisonLayout {
-  scene::Rect heading;
-  scene::Rect stage;
-  scene::Rect summary;
-  scene::Rect buttons;
-  scene::Point offset;  ///< of the right side, which in portrait is below the left one
-  scene::Rect tabs;     ///< choose the side, if there is room for only one
-};
-
-bool shows_one_side(const View& view) { return view.narrow && !course::uses_released_course(); }
-
-Ui comparison_ui(Ui ui, const View& view) {
-  if (view.presenter.on()) ui.px = presenter_small_px(ui.px);
-  return ui;
-}
-
-ComparisonLayout comparison_layout(const Ui& ui, const RouteState& state, const course::Lesson& lesson,
-                                   scene::Size window, const View& view) {
-  const bool portrait = view.portrait;
-  const float side_width = portrait ? window.w : std::floor(window.w / 2);
-  const auto lines = [&](const std::string& text, Style style, float width) {
-    return static_cast<float>(wrap_lines(ui, text, style, width - ui.em(3)).size());
-  };
-  float outcome = 0;
-  for (const ComparedSide& side : *state.comparison)
-    outcome = std::max(outcome, lines(side.outcome.in(ui.chinese()), kTitleText, side_width));
-  const float heading = std::round(ui.line_height() * (1 + 1.3F * outcome) + ui.em(1));
-  float text = ui.em(1);
-  for (const course::Paragraph& part : course::paragraphs_of(lesson.summary.in(ui.chinese()))) {
-    std::string words;
-    for (const course::Span& span : part.spans) words += span.text;
-    text += lines(words, kStrongText, window.w) * ui.line_height() + ui.em(0.5F);
-  }
-  const float summary = std::round(std::min(text, window.h / 4));
-  const float buttons = ui.row_height() + ui.em(0.8F);
-  const float room = window.h - summary - buttons;
-  const bool stacked = portrait && !shows_one_side(view);
-  const float tabs = shows_one_side(view) ? std::round(ui.em(3)) : 0;
-  const float stage = std::max(ui.em(4), (stacked ? std::floor(room / 2) : room) - heading - tabs);
-  const scene::Point offset = {portrait ? 0 : side_width, stacked ? heading + stage : 0};
-  const float bottom = tabs + offset.y + heading + stage;
-  return {{0, tabs, side_width, heading},
-          {0, tabs + heading, side_width, stage},
-          {0, bottom, window.w, summary},
-          {0, bottom + summary, window.w, buttons},
-          offset,
-          {0, 0, window.w, tabs}};
-}
-
 scene::StageInput compared_stage(const ComparedSide& side, const View& view, const Ui& ui, scene::Rect rect, float px) {
   scene::StageInput input = stage_input(*side.run, view, ui.fonts, {rect.w, rect.h}, px);
   input.now_us = scene::StageInput::kSnapshotTime;
@@ -82,8 +33,9 @@ scene::StageInput compared_stage(const ComparedSide& side, const View& view, con
   return input;
 }
 
-i18n::Key lesson_end_label(const Document& document) {
-  return document.lesson()->review ? i18n::Key("review.back") : i18n::Key("gui.go_on");
+i18n::Key comparison_next_label(const Frame& frame) {
+  if (shows_one_side(frame.view) && frame.model<RouteState>().shown_side == 0) return "route.show_after";
+  return frame.document.lesson()->review ? i18n::Key("review.back") : i18n::Key("gui.go_on");
 }
 
 class ComparisonPanel final : public Panel {
@@ -92,15 +44,12 @@ class ComparisonPanel final : public Panel {
   Place place() const override { return Place::kOver; }
 
   void draw(const Frame& frame, scene::Rect rect) override {
-    if (!comparison_is_open(*frame.models)) {
-      shown_side_ = 0;
-      return;
-    }
+    if (!comparison_is_open(*frame.models)) return;
     const auto& state = frame.model<RouteState>();
     const course::Lesson& lesson = *frame.document.lesson();
     const Pane pane(frame.ui, {.id = "comparison", .rect = rect, .role = scene::Role::kBackground});
-    const Ui ui = comparison_ui(frame.ui, frame.view);
-    const ComparisonLayout layout = comparison_layout(ui, state, lesson, {rect.w, rect.h}, frame.view);
+    const ComparisonLayout layout = comparison_layout(frame.ui, *frame.models, lesson, {rect.w, rect.h}, frame.view);
+    const Ui& ui = layout.ui;
     ImDrawList& list = *ImGui::GetWindowDrawList();
     list.AddRectFilled(top_left(rect), {rect.w, layout.heading.bottom()}, ui.color(scene::Role::kPanel));
     if (layout.offset.y > 0)
@@ -110,28 +59,33 @@ class ComparisonPanel final : public Panel {
     const bool any_live = (*state.comparison)[0].live || (*state.comparison)[1].live;
     if (layout.tabs.h > 0) draw_tabs(frame, layout.tabs);
     for (size_t side = 0; side < 2; ++side) {
-      if (layout.tabs.h == 0 || side == shown_side_) draw_side(frame, ui, layout, side, any_live);
+      if (layout.tabs.h == 0 || side == state.shown_side) draw_side(frame, ui, layout, side, any_live);
     }
     draw_edge(ui, {0, 0, layout.stage.w, layout.summary.y}, Edge::kRight);
-    draw_edge(ui, layout.summary, Edge::kTop);
+    draw_edge(ui, {0, layout.summary.y, rect.w, 1}, Edge::kTop);
     {
       const Scroll scroll("comparison summary", layout.summary, scene::Size{ui.em(0.8F), ui.em(0.5F)});
-      draw_prose(ui, lesson.summary.in(ui.chinese()));
+      draw_prose(layout.summary_ui, lesson.summary.in(ui.chinese()));
+      if (layout.buttons.h == 0) draw_buttons(frame, ui);
     }
-    draw_buttons(frame, ui, layout.buttons);
+    if (layout.buttons.h > 0) {
+      const Scroll scroll("comparison buttons", layout.buttons, scene::Size{ui.em(0.8F), ui.em(0.2F)});
+      draw_buttons(frame, ui);
+    }
+    if (frame.view.calm)
+      calm::draw_navigation(frame, {.id = "comparison/back"}, cmd::CloseComparison{},
+                            {.id = "lesson/go-on", .text = frame.words(comparison_next_label(frame))});
   }
 
  private:
-  void draw_tabs(const Frame& frame, scene::Rect rect) {
+  static void draw_tabs(const Frame& frame, scene::Rect rect) {
     const float margin = frame.ui.em(0.3F);
     for (size_t side = 0; side < 2; ++side) {
       const ButtonSpec tab = {.id = side == 0 ? "comparison/before" : "comparison/after",
                               .text = frame.words(side == 0 ? "route.before" : "route.after"),
-                              .on = side == shown_side_};
+                              .on = side == frame.model<RouteState>().shown_side};
       const scene::Rect half = {static_cast<float>(side) * rect.w / 2, rect.y, rect.w / 2, rect.h};
-      if (!button(frame.ui, tab, half.inset(margin))) continue;
-      shown_side_ = side;
-      frame.view.clock_s = 0;  // The other tab may have been drawn already.
+      if (button(frame.ui, tab, half.inset(margin))) frame.ask(cmd::ShowComparedSide{side});
     }
   }
 
@@ -157,12 +111,11 @@ class ComparisonPanel final : public Panel {
     const std::string source = any_live ? "  ·  " + frame.words(side.live ? "route.live" : "gui.simulated") : "";
     const std::string& outcome = side.outcome.in(ui.chinese());
     paragraph(ui, side.run->title(ui.chinese()) + source, kDimText);
-    paragraph(ui, outcome, kTitleText);
+    paragraph(layout.outcome_ui, outcome, layout.outcome_style);
     if (ui.items.listening()) ui.items.add({.id = id, .rect = layout.heading, .text = outcome});
   }
 
-  static void draw_buttons(const Frame& frame, const Ui& ui, scene::Rect rect) {
-    const Scroll scroll("comparison buttons", rect, scene::Size{ui.em(0.8F), ui.em(0.2F)});
+  static void draw_buttons(const Frame& frame, const Ui& ui) {
     ButtonRow buttons(ui, {});
     const auto add = [&](const char* id, i18n::Key text, const AnyCommand& command) {
       const bool primary = command.is<cmd::NextStep>();
@@ -170,17 +123,17 @@ class ComparisonPanel final : public Panel {
         frame.ask(command);
     };
     const bool presenting = frame.view.presenter.on();
-    if (!presenting) add("lesson/go-on", lesson_end_label(frame.document), cmd::NextStep{});
-    add("comparison/back", presenting ? i18n::Key("gui.previous") : i18n::Key("route.back_to_variants"),
-        cmd::CloseComparison{});
+    if (!frame.view.calm) {
+      if (!presenting) add("lesson/go-on", comparison_next_label(frame), cmd::NextStep{});
+      add("comparison/back", presenting ? i18n::Key("gui.previous") : i18n::Key("route.back_to_variants"),
+          cmd::CloseComparison{});
+    }
     add("comparison/play", "route.play_both", cmd::OpenPair{});
     if (presenting) add("presenter/overview", "overview.title", cmd::ToggleOverview{});
     if (!presenting) add_skipped_button(frame, buttons);
     const size_t total = step_counter(frame.document).total;
     buttons.say(i18n::tr(ui.language, "gui.beat", total, total), kDimText);
   }
-
-  size_t shown_side_ = 0;
 };
 
 }  // namespace
@@ -188,10 +141,10 @@ class ComparisonPanel final : public Panel {
 float comparison_stage_px(const Models& models, const Document& document, const View& view, const Ui& ui,
                           scene::Size window) {
   const auto& state = models.get<RouteState>();
-  const scene::Rect stage = comparison_layout(comparison_ui(ui, view), state, *document.lesson(), window, view).stage;
+  const scene::Rect stage = comparison_layout(ui, models, *document.lesson(), window, view).stage;
   if (view.directed)
-    return storyboard::comparison_px(*document.lesson(),
-                                     {&ui.fonts, {stage.w, stage.h}, std::min(1.6F * ui.px, kFontPxMax)});
+    return storyboard::comparison_px(
+        *document.lesson(), {&ui.fonts, {stage.w, stage.h}, std::min(1.6F * ui.px, kFontPxMax)}, view.presenter.on());
   constexpr float kStageWidthEm = 50;  // Larger text is cut off on the cards.
   float px = std::max(12.0F, std::floor(stage.w / kStageWidthEm));
   for (const ComparedSide& side : *state.comparison)

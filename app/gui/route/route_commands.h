@@ -22,6 +22,10 @@ struct AdvanceRoute {};
 /// From the first step of a run: back to the previous one.
 struct RewindRoute {};
 struct CloseComparison {};
+/// On a phone: 0 for the left side, or 1.
+struct ShowComparedSide {
+  size_t side = 0;
+};
 /// Goes back to the first question that the learner has never answered.
 struct AnswerSkipped {};
 /// Shows a step of the current run without playing to it, and waits for a live run to get there.

@@ -24,6 +24,7 @@ struct ComparedSide {
 struct RouteState {
   std::optional<std::array<ComparedSide, 2>> comparison;
   std::optional<scenario::Text> why_simulated;  ///< of the segment that is shown, if the route runs live
+  size_t shown_side = 0;                        ///< where there is room for only one
 };
 
 /// `recorded`: the segment's run, or nullptr. Unless that is a live run which has the moment, the side is simulated.

@@ -29,10 +29,11 @@ double Display::advance(double ms) {
   return playing_->motion.ms() - playing_->ms;
 }
 
-const scene::Scene& Display::scene(const views::Look& look, float font_stamp, double fade_left_ms, bool stills) const {
-  if (look != look_ || font_stamp != font_stamp_) {
+const scene::Scene& Display::scene(const views::Look& look, int font_generation, double fade_left_ms,
+                                   bool stills) const {
+  if (look != look_ || font_generation != font_generation_) {
     look_ = look;
-    font_stamp_ = font_stamp;
+    font_generation_ = font_generation;
     composed_.reset();
     player_.reset();
   }

@@ -22,8 +22,8 @@ class Display {
   double advance(double ms);
 
   const views::Shown& shown() const { return playing_ ? playing_->shown : shown_; }
-  /// `fade_left_ms` is 0 once the still is fully shown. `font_stamp` changes when the fonts do.
-  const scene::Scene& scene(const views::Look& look, float font_stamp, double fade_left_ms, bool stills) const;
+  /// `fade_left_ms` is 0 once the still is fully shown. `font_generation` changes when the fonts do.
+  const scene::Scene& scene(const views::Look& look, int font_generation, double fade_left_ms, bool stills) const;
 
  private:
   struct Playing {
@@ -39,7 +39,7 @@ class Display {
   views::Picture before_;  // what the fade or the motion starts from
 
   mutable views::Look look_;
-  mutable float font_stamp_ = 0;
+  mutable int font_generation_ = 0;
   mutable std::optional<views::Picture> composed_;
   mutable std::optional<motion::Player> player_;
   mutable views::Picture drawn_;

@@ -30,10 +30,10 @@ std::optional<size_t> control_at(const gui::Frame& frame, const script::Turn& tu
 void PictureView::draw(const gui::Frame& frame, scene::Rect rect) {
   const auto& state = frame.model<TurnState>();
   const gui::Ui& ui = frame.ui;
-  const views::Look look = {&ui.fonts, {rect.w, rect.h}, frame.stage_px, ui.language};
-  const float font_stamp = ui.fonts.width("Lockstep", {scene::Font::kSans, look.px}) +
-                           ui.fonts.width("100", {scene::Font::kBold, 3 * look.px});
-  const scene::Scene& picture = state.display.scene(look, font_stamp, frame.view.fade_left_ms, state.reduces_motion);
+  const views::Look look = {
+      &ui.fonts, {rect.w, rect.h}, frame.stage_px, ui.language, !frame.view.votes_below_picture()};
+  const scene::Scene& picture =
+      state.display.scene(look, ui.fonts.generation(), frame.view.fade_left_ms, state.reduces_motion);
   const gui::Pane pane(ui, {.id = "stage", .rect = rect, .role = scene::Role::kBackground});
   const gui::SceneTouch touch = gui::show_scene(ui, "stage scene", picture, {rect.x, rect.y});
   drag(frame, picture, touch);

@@ -53,6 +53,7 @@ class VoteController final : public Controller {
 
   void before_draw() override {
     view_.presenter.vote_panel = panel_shown_;
+    view_.presenter.vote_on_question = status_.phase != VotePhase::kNotStarted && step_on_slide().has_value();
     view_.presenter.has_voters = is_running();
     follow_slide();
   }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <numeric>
+#include <optional>
 
 #include "gui/panels/panel.h"
 #include "gui/vote/qr_view.h"
@@ -45,13 +46,23 @@ class VoteView {
     const bool has_round = status_.on_question && !tally.rounds.empty();
     const float note = status_.unsaved || status_.is_private ? ui_.line_height() : 0;
     const float footer = frame_.ui.line_height() + note + ui_.em(status_.can_vote ? 3.4f : 5.6f);
-    const float height = std::max(ui_.em(4), room_.h - footer);
+    // In a wide panel, the count and the buttons are at the right.
+    const bool is_wide = frame_.view.presents_picture();
+    const float height = is_wide ? room_.h : std::max(ui_.em(4), room_.h - footer);
+    const float column = std::round(0.43f * room_.w);
+    const scene::Rect beside = {room_.right() - column, room_.y, column, room_.h};
+    if (is_wide) room_.w -= column + ui_.em(0.8f);
     if (has_round && !tally.open) {
       draw_result(height);
     } else {
       draw_invitation(code, height);
     }
-    ImGui::SetCursorScreenPos({room_.x, room_.y + height});
+    std::optional<Scroll> scroll;
+    if (is_wide) {
+      scroll.emplace("vote controls", room_ = beside, 0.0f);
+    } else {
+      ImGui::SetCursorScreenPos({room_.x, room_.y + height});
+    }
     draw_count(has_round);
     if (status_.unsaved) {
       paragraph(ui_, frame_.word("vote.unsaved"), {.level = Level::kSmall, .ink = {.role = scene::Role::kDanger}});
@@ -108,17 +119,20 @@ class VoteView {
   }
 
   void draw_invitation(const live::QrCode& code, float height) const {
+    const bool link_is_beside = frame_.view.votes_below_picture();
+    const float indent = link_is_beside ? qr_side(code, height) : 0;
     std::vector<std::string> lines = {status_.link};
     const size_t slash = status_.link.rfind('/');
-    if (ui_.width(status_.link, kStrongText) > room_.w)
+    if (ui_.width(status_.link, kStrongText) > room_.w - indent)
       lines = {status_.link.substr(0, slash), status_.link.substr(slash)};
     const float line_height = ui_.line_height();
-    const float side = qr_side(code, std::min(room_.w, height - line_height * static_cast<float>(lines.size())));
-    draw_qr_code(ui_, code, {std::round(room_.center().x - side / 2), room_.y}, side);
+    const float link_height = line_height * static_cast<float>(lines.size());
+    const float side = link_is_beside ? indent : qr_side(code, std::min(room_.w, height - link_height));
+    draw_qr_code(ui_, code, {link_is_beside ? room_.x : std::round(room_.center().x - side / 2), room_.y}, side);
     touch(ui_, {.id = "vote/code", .rect = {room_.x, room_.y, room_.w, side}, .text = status_.link});
-    float y = room_.y + side;
+    float y = room_.y + (link_is_beside ? std::round((side - link_height) / 2) : side);
     for (const std::string& line : lines) {
-      ui_.text(line, {room_.x, y, room_.w, line_height}, kStrongText, scene::Align::kCenter);
+      ui_.text(line, {room_.x + indent, y, room_.w - indent, line_height}, kStrongText, scene::Align::kCenter);
       y += line_height;
     }
   }
@@ -198,7 +212,8 @@ class VotePanel final : public Panel {
     if (link != link_) code_ = live::qr_code(link_ = link);
     const Pane pane(frame.ui, {.id = "vote", .rect = rect});
     draw_edge(frame.ui, rect, Edge::kLeft);
-    const scene::Rect room = rect.inset(frame.ui.em(0.5f));
+    if (frame.view.presents_picture()) draw_edge(frame.ui, rect, Edge::kTop);
+    const scene::Rect room = rect.inset(frame.ui.em(frame.view.votes_below_picture() ? 0.3f : 0.5f));
     const Scroll scroll("vote content", room, 0);
     VoteView(frame, room).draw(code_);
   }
