@@ -1,6 +1,7 @@
 #include "gui/widgets/pane.h"
 
 #include "gui/backend/imgui_versions.h"
+#include "gui/backend/pane_fill.h"
 
 namespace lockstep::gui {
 
@@ -18,7 +19,10 @@ Pane::Pane(const Ui& ui, const PaneSpec& spec) {
   // costs more than most of what lies on it.
   if (spec.role == scene::Role::kBackground) flags |= ImGuiWindowFlags_NoBackground;
   if (!spec.scrolls) flags |= ImGuiWindowFlags_NoScrollWithMouse;
-  ImGui::Begin(spec.id, nullptr, flags);
+  // Begin() draws the scroll bar, which a later fill would cover.
+  const bool fills = spec.role != scene::Role::kBackground && !spec.over && !spec.scrolls;
+  ImGui::Begin(spec.id, nullptr, fills ? flags | ImGuiWindowFlags_NoBackground : flags);
+  if (fills) fill_pane(*ImGui::GetWindowDrawList(), top_left(spec.rect), bottom_right(spec.rect), ui.color(spec.role));
   if (spec.over && ImGui::IsWindowAppearing()) ImGui::SetWindowFocus();
 }
 
