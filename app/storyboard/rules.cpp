@@ -192,6 +192,7 @@ class PictureCheck {
       check_drawn(shown, picture);
       texts.push_back(check_labels(picture));
       std::erase(texts.back(), shown.damage);
+      std::erase(texts.back(), shown.benefit);
       const course::ScriptSide& moment = board_.script().comparison[index];
       const trace::Counters counters = board_.script().runs[moment.run].trace.snapshot(moment.at).counters;
       if (counters.stale_writes_accepted + counters.writes_repeated > 0 && shown.damage.empty())

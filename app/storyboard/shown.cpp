@@ -17,8 +17,10 @@ std::vector<std::string> pointers_of(const script::Direction& direction) {
 }
 
 views::Shown things_of(const script::Direction& direction, i18n::Language language) {
-  views::Shown shown = {
-      .pointers = pointers_of(direction), .dimmed = direction.context, .damage = direction.damage.in(language)};
+  views::Shown shown = {.pointers = pointers_of(direction),
+                        .dimmed = direction.context,
+                        .damage = direction.damage.in(language),
+                        .benefit = direction.benefit.in(language)};
   if (direction.view == "tree") shown.view = views::Kind::kTree;
   if (direction.view == "code") shown.view = views::Kind::kCode;
   if (direction.view == "timeline") shown.view = views::Kind::kTimeline;

@@ -191,7 +191,7 @@ class Lectures(TeachingCase):
         self.program.output("lecture plan.json --out notes.html")
         page = (self.home / "notes.html").read_text(encoding="utf-8")
         self.assertIn("<h1>a &lt;b> &amp; c</h1>", page)
-        self.assertIn("Answer: 28: one fewer with each release", page)
+        self.assertIn("Answer: One fewer each time, so 28", page)
         self.assertIn("lists the plans", self.complaint("lecture lecture-60"))
 
 

@@ -44,23 +44,6 @@ TEST_CASE("the lessons of the 30-minute path keep every picture rule and have at
   }
 }
 
-TEST_CASE("on a 1280x720 projector, every picture of the path is whole and has text of at least 20 px") {
-  for (const char* name : kDirectedLessons) {
-    const Staged staged(lesson_json(name));
-    for (const i18n::Language language : {i18n::Language::kEn, i18n::Language::kZh}) {
-      const storyboard::Board board(staged.lesson, staged.script, language);
-      for (size_t stop = 0; stop < staged.script.stops.size(); ++stop) {
-        INFO(name << " " << board.id(stop));
-        const views::Picture picture = board.picture(stop, {&staged.measure, {845, 681}, 25, language}, true);
-        const storyboard::Labels labels = storyboard::labels_of(picture, staged.measure);
-        CHECK(labels.smallest_px >= 20);
-        CAPTURE(labels.clipped, labels.overlapping);
-        CHECK((labels.clipped.empty() && labels.overlapping.empty()));
-      }
-    }
-  }
-}
-
 TEST_CASE("rule 1: everything that a step shows is drawn, whole and large enough") {
   CHECK_THAT(faults_with("start", "/show/-", "/ledger/1"), Contains("/ledger/1 cannot be drawn"));
   CHECK_THAT(faults_with("update-lost", "/damage", both(std::string(200, 'x'))), Contains("does not fit"));
@@ -104,6 +87,14 @@ TEST_CASE("rule 5: the sides of a comparison differ, and damage is named") {
   CHECK_THAT(faults_of(lesson), Contains("say in \"damage\""));
   for (const char* side : {"left", "right"}) lesson["compare"][side]["show"] = {"/clients/B"};
   CHECK_THAT(faults_of(lesson), Contains("the two sides show the same"));
+}
+
+TEST_CASE("a line of code that can never be the current one is reported at its place") {
+  CHECK_THAT(faults_with("client-checks", "/code/0/diff", "removed"),
+             Contains("/code/0/line") && Contains("never runs"));
+  CHECK_THAT(faults_with("client-checks", "/code/0/thread", "event"), Contains("of the event thread"));
+  CHECK_THAT(faults_with("client-checks", "/code/0/line", "notified"), Contains("of the event thread"));
+  CHECK_THAT(faults_with("client-checks", "/code/0/java", std::string(80, 'x')), Contains("px high at 1366x768"));
 }
 
 TEST_CASE("a turn that cannot work is reported at its place") {

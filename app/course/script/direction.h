@@ -98,6 +98,7 @@ struct Direction {
   std::vector<std::string> show = {};
   std::vector<std::string> context = {};  ///< shown dimmed
   Text damage = {};
+  Text benefit = {};
   std::vector<CodeLine> code = {};
   std::vector<StatedNumber> numbers = {};
   std::vector<std::string> gives_away = {};  ///< the answer to the step's question

@@ -24,13 +24,14 @@ class DirectionReader {
 
   std::vector<scenario::Problem> read(const Json& step, const Place& place, course::Beat& beat) {
     if (!step.contains("show")) {
-      for (const char* key : {"view", "context", "damage", "code", "turn"}) {
+      for (const char* key : {"view", "context", "damage", "benefit", "code", "turn"}) {
         if (step.contains(key)) complain(place.at(key), i18n::diagnostic("error.direction.needs_show"));
       }
       return problems_;
     }
     direction_ = {step.value("view", "stage"), pointers(step, "show", place), pointers(step, "context", place)};
     if (step.contains("damage")) direction_.damage = scenario::text_from_json(step.at("damage"));
+    if (step.contains("benefit")) direction_.benefit = scenario::text_from_json(step.at("benefit"));
     if (step.contains("predict")) {
       direction_.gives_away = pointers(step.at("predict"), "gives_away", place.at("predict"));
       direction_.needs = pointers(step.at("predict"), "needs", place.at("predict"));

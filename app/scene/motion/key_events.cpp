@@ -214,6 +214,18 @@ bool reads_token(const trace::Event& read, const views::Shown& shown) {
   return shown.has("/resources/" + read.lane + "/token_max") && read.data.token >= 0;
 }
 
+std::string waiters_caption(const trace::Trace& run, const views::Shown& shown, TimeUs after_us,
+                            i18n::Language language) {
+  std::vector<std::string> waiters;
+  for (const auto& [id, row] : run.last().clients) {
+    if (shown.has_client(id) && row.belief == trace::Belief::kWaiting && row.process != trace::Process::kCrashed)
+      waiters.push_back(id);
+  }
+  if (waiters.empty()) return {};
+  return i18n::tr(language, "motion.still_waiting", client_names(waiters, language),
+                  views::seconds_text(after_us, language));
+}
+
 std::string caption_of(const KeyEvent& key, const views::Shown& shown, i18n::Language language) {
   const trace::Event& event = key.events.back();
   if (key.what == Happening::kFault) return fault_caption(event, key.clients.front(), language);

@@ -42,6 +42,9 @@ std::vector<KeyEvent> shown_events(const trace::Trace& run, int64_t from, int64_
 std::vector<KeyEvent> key_events(const std::vector<KeyEvent>& events);
 /// True if the step follows the highest token in this read of the database, instead of the value.
 bool reads_token(const trace::Event& read, const views::Shown& shown);
+/// Which shown clients are still waiting when the run ends; empty if none is.
+std::string waiters_caption(const trace::Trace& run, const views::Shown& shown, TimeUs after_us,
+                            i18n::Language language);
 std::string caption_of(const KeyEvent& key, const views::Shown& shown, i18n::Language language);
 
 }  // namespace lockstep::motion

@@ -41,7 +41,7 @@ Player::Player(const trace::Trace& run, Motion motion, views::Shown shown, const
       passing_(shown_),
       look_(look),
       previous_(std::move(previous)) {
-  passing_.damage.clear();
+  passing_.hide_results();
   passing_.controls.clear();
 }
 

@@ -10,7 +10,7 @@
 namespace lockstep::views {
 namespace {
 
-constexpr float kCodeCardEm = 8.4F;
+constexpr float kCodeCardEm = 9;
 
 /// The width of a thread's lane, in multiples of the text size; 0 if it has no lines.
 float code_lane_em(const Shown& shown, bool event_thread) {

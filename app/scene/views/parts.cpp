@@ -18,6 +18,15 @@ struct CardWords {
   i18n::Key brief = {};
 };
 
+/// It is deleting its node without having held the lock.
+bool is_giving_up(const Sheet& sheet, const std::string& client, const trace::ClientRow& row) {
+  const auto last = [&](trace::EventKind kind) {
+    return sheet.last_event(kind, [&](const trace::Event& event) { return event.lane == client; }).index;
+  };
+  return row.belief == trace::Belief::kReleasing &&
+         last(trace::EventKind::kAcquired) <= last(trace::EventKind::kReleased);
+}
+
 /// A client that is only waiting for the reply to its delete has nothing left to do.
 bool shows_lock(const Sheet& sheet, const trace::ClientRow& row) {
   const bool is_releasing = row.belief == trace::Belief::kReleasing && sheet.moment.snapshot.znodes.count(row.node) > 0;
@@ -27,11 +36,13 @@ bool shows_lock(const Sheet& sheet, const trace::ClientRow& row) {
 CardWords card_words(const Sheet& sheet, const std::string& client, const trace::ClientRow& row) {
   using trace::Belief;
   if (row.process == trace::Process::kNotStarted || row.process == trace::Process::kCrashed) return {};
+  if (is_giving_up(sheet, client, row)) return {"picture.client.gave_up", "picture.client.gave_up_brief"};
   if (shows_lock(sheet, row)) return {"picture.client.holding", {}};
   switch (row.belief) {
     case Belief::kAcquiring:
     case Belief::kWaiting:
-      if (was_woken(sheet, client)) return {"picture.client.woken", "picture.client.woken_brief"};
+      if (row.process == trace::Process::kRunning && was_woken(sheet, client))
+        return {"picture.client.woken", "picture.client.woken_brief"};
       if (row.belief == Belief::kWaiting) return {"picture.client.waiting", "picture.client.waiting_brief"};
       return {"picture.client.asking", {}};
     case Belief::kSuspended: return {"picture.client.unsure", "picture.client.unsure_brief"};
@@ -114,7 +125,8 @@ std::vector<QueueNode> shown_queue(const Sheet& sheet) {
     // The label waits for the client's own conclusion, which is a key event of its own.
     const bool knows =
         row != nullptr && row->belief != trace::Belief::kWaiting && row->belief != trace::Belief::kAcquiring;
-    nodes.push_back({parent + name, client, knows && trace::holds_in(truth, client), false});
+    nodes.push_back(
+        {parent + name, client, knows && trace::holds_in(truth, client), false, name == truth.queue.front()});
   }
   if (is_handing_over) {
     std::stable_sort(nodes.begin(), nodes.end(), [](const QueueNode& one, const QueueNode& other) {
@@ -157,7 +169,7 @@ void add_card(Sheet& sheet, const std::string& client, scene::Rect rect) {
   if (row == nullptr) return;
   const float u = sheet.u;
   const int32_t identity = sheet.identity(client);
-  const bool believes = shows_lock(sheet, *row);
+  const bool believes = shows_lock(sheet, *row) && !is_giving_up(sheet, client, *row);
   const bool is_wrong =
       trace::danger_of(sheet.moment.snapshot, sheet.moment.run.lock_path(), client) == trace::Danger::kDangerous;
   const CardWords words = card_words(sheet, client, *row);
@@ -241,9 +253,9 @@ void add_node(Sheet& sheet, const QueueNode& node, scene::Rect rect) {
     style.struck = node.deleted;
     canvas.text(has_owner_line ? scene::Rect{rect.x, rect.y + 0.25F * u, rect.w, 1.4F * u} : rect, fitting, style);
     if (!has_owner_line) return;
-    const i18n::Key role = node.deleted ? "picture.node.deleted"
-                           : node.holds ? "picture.node.holder"
-                                        : "picture.node.of";
+    const i18n::Key role = node.deleted                  ? "picture.node.deleted"
+                           : node.holds && node.is_first ? "picture.node.first"
+                                                         : "picture.node.of";
     canvas.text({rect.x, rect.y + 1.65F * u, rect.w, 1.4F * u}, sheet.say(role, node.client),
                 centered(sheet.small, node.holds ? ink_of(Role::kText) : frame));
   });
@@ -258,14 +270,14 @@ void add_zookeeper(Sheet& sheet, scene::Rect rect, std::vector<std::string> poin
   });
 }
 
-void add_damage(Sheet& sheet) {
-  if (sheet.shown.damage.empty()) return;
+void add_result(Sheet& sheet, const char* id, const std::string& text, Role role) {
+  if (text.empty()) return;
   const Sprite* database = sheet.picture.find("resource/" + sheet.scenario().resource.id);
   const float room = sheet.look.size.w - 2 * sheet.u;
-  const float wide = std::min(room, sheet.width(sheet.shown.damage, sheet.bold));
+  const float wide = std::min(room, sheet.width(text, sheet.bold));
   const float middle = database != nullptr ? database->rect.center().x : sheet.look.size.w / 2;
   const float x = std::max(sheet.u, std::min(middle - wide / 2, sheet.u + room - wide));
-  sheet.label("damage", sheet.row(x, wide, 19.7F, 1.6F), sheet.shown.damage, {sheet.bold, ink_of(Role::kDanger)});
+  sheet.label(id, sheet.row(x, wide, 19.7F, 1.6F), text, {sheet.bold, ink_of(role)});
 }
 
 void add_controls(Sheet& sheet) {

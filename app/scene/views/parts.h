@@ -18,6 +18,7 @@ struct QueueNode {
   std::string client;
   bool holds = false;
   bool deleted = false;  ///< but a watch on it has not fired yet
+  bool is_first = false;
 };
 
 /// The nodes of the lock's queue that are shown, in its order.
@@ -43,7 +44,8 @@ void add_chip(Sheet& sheet, const std::string& client, scene::Rect card);
 /// With a second line, for its owner, if `rect` is high enough.
 void add_node(Sheet& sheet, const QueueNode& node, scene::Rect rect);
 void add_zookeeper(Sheet& sheet, scene::Rect rect, std::vector<std::string> pointers);
-void add_damage(Sheet& sheet);
+/// The step's damage or benefit, below the database if there is one.
+void add_result(Sheet& sheet, const char* id, const std::string& text, scene::Role role);
 /// Each control goes next to the sprite that shows its pointer.
 void add_controls(Sheet& sheet);
 

@@ -66,10 +66,10 @@ void add_count_bar(Sheet& sheet, const SliderView& view, size_t index, float top
   const scene::Rect rect = sheet.row(2 * u, sheet.look.size.w - 4 * u, top_em + 6 * static_cast<float>(index), 5);
   const float room = rect.w - sheet.width(std::to_string(view.count_max), sheet.large) - u;
   const float wide = std::max(0.2F * u, room * static_cast<float>(bar.count) / static_cast<float>(view.count_max));
-  const bool is_largest =
-      std::none_of(view.bars.begin(), view.bars.end(), [&](const CountBar& one) { return one.count > bar.count; });
+  const bool is_larger =
+      std::any_of(view.bars.begin(), view.bars.end(), [&](const CountBar& one) { return one.count < bar.count; });
   sheet.add("count/" + std::to_string(index + 1), rect, sheet.shown.pointers, [&](scene::Canvas& canvas) {
-    const scene::Ink ink = ink_of(is_largest ? Role::kDanger : Role::kOk);
+    const scene::Ink ink = ink_of(is_larger ? Role::kDanger : Role::kOk);
     canvas.text({rect.x, rect.y, rect.w, 1.5F * u}, bar.label, {sheet.body});
     canvas.box({rect.x, rect.y + 2.1F * u, wide, 2.2F * u}, 0.3F * u, ink);
     canvas.text({rect.x + wide + 0.6F * u, rect.y + 1.6F * u, rect.w - wide - 0.6F * u, 3.2F * u},

@@ -35,7 +35,8 @@ Picture compose(const Moment& moment, const Shown& shown, const Look& look, cons
     case Kind::kCode: draw_code_view(sheet); break;
     case Kind::kTimeline: draw_timeline_view(sheet, 3, moment.snapshot.time_us + kSecond); break;
   }
-  add_damage(sheet);
+  add_result(sheet, "damage", shown.damage, scene::Role::kDanger);
+  add_result(sheet, "benefit", shown.benefit, scene::Role::kOk);
   add_controls(sheet);
   sheet.caption(caption);
   return std::move(sheet.picture);

@@ -42,9 +42,12 @@ struct Shown {
   bool has_database = false;
   bool database_is_alone = false;  ///< nothing else is below the clients, so it goes in the middle
   std::string damage = {};
+  std::string benefit = {};
   std::vector<CodeLine> code = {};
   std::vector<Control> controls = {};
 
+  /// They are true only at the step's own moment.
+  void hide_results() { damage = benefit = std::string(); }
   bool has(std::string_view pointer) const;
   bool has_client(const std::string& id) const { return has("/clients") || has("/clients/" + id); }
   bool has_node(const std::string& client) const { return has("/znodes") || has("/clients/" + client + "/node"); }

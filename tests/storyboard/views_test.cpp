@@ -1,0 +1,109 @@
+// What the views draw of a moment.
+#include <string>
+#include <variant>
+
+#include "scene/motion/key_events.h"
+#include "storyboard/directed_lessons.h"
+#include "storyboard/rules.h"
+
+namespace lockstep::storyboard_tests {
+namespace {
+
+views::Picture picture_at(const Staged& staged, const std::string& id) {
+  return staged.board.picture(staged.stop(id), staged.look, false);
+}
+
+std::string words_of(const views::Picture& picture, const std::string& sprite) {
+  return scene::text_in(views::flatten(picture), sprite);
+}
+
+/// The text of the marked line in a lane; empty if there is none.
+std::string current_line(const views::Picture& picture, const std::string& lane) {
+  const views::Sprite* marker = picture.find(lane + "/current");
+  for (const views::Sprite& sprite : picture.sprites) {
+    if (marker != nullptr && &sprite != marker && sprite.rect == marker->rect) return words_of(picture, sprite.id);
+  }
+  return {};
+}
+
+trace::Trace other_action(const Staged& staged, size_t stop) {
+  return script::try_choice(staged.board.run(stop).header().scenario, staged.script.stops[stop].at,
+                            staged.board.turn(stop)->choices[1])
+      .value();
+}
+
+}  // namespace
+
+TEST_CASE("the code view shows a fix as a diff, and where the client has stopped") {
+  nlohmann::json lesson = lesson_json("L18-gc-pause");
+  step_in(lesson, "client-checks")["code"][0] = {{"java", "db.write(left);"}, {"diff", "removed"}};
+  const views::Picture picture = picture_at(Staged(lesson), "client-checks");
+  CHECK(words_of(picture, "code/1") == "- db.write(left);");
+  CHECK(std::get<scene::Text>(picture.find("code/1")->shapes.back()).struck);
+  CHECK(words_of(picture, "code/2") == "+ if (token < db.maxToken()) {");
+  CHECK(current_line(picture, "code") == "db.write(left, token);");
+  CHECK(words_of(picture, "code/current") == "stopped here");
+}
+
+TEST_CASE("each thread has its own lane and current line") {
+  nlohmann::json lesson = lesson_json("L03-five-steps");
+  const auto lanes = nlohmann::json::parse(R"json({"view": "code", "show": ["/clients/B", "/znodes"], "code": [
+      {"java": "zk.exists(previous, this);", "line": "watch"},
+      {"java": "latch.await();", "line": "wait"},
+      {"java": "// on NodeDeleted", "thread": "event"},
+      {"java": "latch.countDown();", "thread": "event", "line": "notified"}]})json");
+  for (const char* id : {"watch-chain", "a-releases"}) {
+    step_in(lesson, id).update(lanes);
+    step_in(lesson, id).erase("turn");
+    step_in(lesson, id)["text"] = {{"en", "B waits."}, {"zh", "B 在等待。"}};
+  }
+  const Staged staged(lesson);
+  CHECK(storyboard::check_pictures(staged.lesson, staged.measure).empty());
+  CHECK(current_line(picture_at(staged, "watch-chain"), "event thread").empty());
+  const views::Picture woken = picture_at(staged, "a-releases");
+  CHECK(current_line(woken, "code") == "latch.await();");
+  CHECK(current_line(woken, "event thread") == "latch.countDown();");
+  CHECK(woken.find("band/code")->rect.right() < woken.find("band/event thread")->rect.x);
+}
+
+TEST_CASE("a token is shown with the czxid that it comes from") {
+  const views::Picture picture = picture_at(Staged(lesson_json("L18-gc-pause")), "fencing-token");
+  const std::string token = words_of(picture, "chip/client/A");
+  CHECK(words_of(picture, "czxid/A") == "czxid" + token.substr(token.find(' ')));
+}
+
+TEST_CASE("what a fix achieves appears at its stop, and not before the motion has shown it") {
+  const Staged staged(lesson_json("L18-gc-pause"));
+  const size_t stop = staged.stop("write-rejected");
+  const motion::Motion motion = staged.board.motion(stop);
+  const motion::Player player(staged.board.run(stop), motion, staged.board.shown(stop, false), staged.look,
+                              std::nullopt);
+  CHECK(player.at(motion::kFadeMs + 1).find("benefit") == nullptr);
+  CHECK_THAT(words_of(player.at(motion.ms()), "benefit"), Catch::Contains("40 is right"));
+}
+
+TEST_CASE("a client that gives up is never shown as a holder or as done") {
+  const Staged staged(lesson_json("L03-five-steps"));
+  const size_t stop = staged.stop("watch-chain");
+  const trace::Trace run = other_action(staged, stop);
+  std::string card;
+  for (int64_t at = staged.script.stops[stop].at; at < run.size(); ++at) {
+    card =
+        words_of(views::compose({run, at, run.snapshot(at)}, staged.board.shown(stop, false), staged.look), "client/C");
+    CHECK_THAT(card, !Catch::Contains("hold") && !Catch::Contains("done"));
+  }
+  CHECK(card == "C I gave up");
+}
+
+TEST_CASE("a paused client is not woken by its notification") {
+  const Staged staged(lesson_json("L18-gc-pause"));
+  const size_t stop = staged.stop("first-write");
+  const trace::Trace run = other_action(staged, stop);
+  const views::Shown shown = staged.board.shown(stop, false);
+  CHECK(words_of(views::compose({run, run.size() - 1, run.last()}, shown, staged.look), "client/B") ==
+        "B I'm waiting paused");
+  CHECK(motion::waiters_caption(run, shown, 3 * kSecond, i18n::Language::kEn) ==
+        "Still waiting for the lock after 3 s: B");
+}
+
+}  // namespace lockstep::storyboard_tests
