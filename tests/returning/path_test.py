@@ -130,13 +130,39 @@ class Simulated(QuickPath):
     def test_a_phone_keeps_its_controls_on_screen_and_compares_one_side_at_a_time(self):
         user = self.user
         user.launch("open L18 --lang en --size 390x664")
+        place = [user.look().items["lesson/next"][axis] for axis in "xy"]
         while not (screen := user.settle()).shows("comparison/left"):
             for name in screen.enabled("lesson/option/") + screen.enabled("lesson/next"):
                 self.assertLess(screen.items[name]["y"], 664)
             user.press("Enter")
         self.assertFalse(screen.shows("comparison/right"))
-        user.click("comparison/after")
+        self.assertEqual([screen.items["lesson/go-on"][axis] for axis in "xy"], place)
+        user.press("Enter")
         self.assertFalse(user.see("comparison/right").shows("comparison/left"))
+        user.kill()
+        user.launch("--size 390x664")
+        self.assertFalse(user.see("comparison/right").shows("comparison/left"))
+        user.click("comparison/before")
+        self.assertFalse(user.see("comparison/left").shows("comparison/right"))
+
+    def test_one_click_returns_from_the_whole_stage_even_after_a_fault(self):
+        user = self.user
+        user.launch("open L18 --lang en")
+        user.press("Enter")
+        user.settle()
+        user.click("tab/more")
+        user.press("k")
+        user.see("Restore the original run")
+        user.click("top/picture")
+        screen = user.settle()
+        self.assertEqual(screen.items["turn/1"]["text"], "Pause A")
+        self.assertFalse(screen.shows("transport/play"))
+        user.press("Enter")
+        self.assertEqual(user.settle().items["lesson/next"]["text"], "Skip the question")
+        user.click("lesson/option/1")
+        while not (screen := user.settle()).shows("lesson/verdict"):
+            user.press("Enter")
+        self.assertTrue(screen.shows("You answered: Only B"))
 
     def test_the_storyboard_has_an_image_of_each_stop(self):
         self.user.output("draw L18 --storyboard --out board --lang zh")

@@ -89,6 +89,16 @@ class Course(PageCase):
         page.load()
         self.assertIn("finished", self.export_progress()["lessons"]["L18"])
 
+    def test_the_reduced_motion_setting_shows_stills(self):
+        page = self.page
+        for setting, flies in (("no-preference", True), ("reduce", False)):
+            page.send("Emulation.setEmulatedMedia", features=[{"name": "prefers-reduced-motion", "value": setting}])
+            page.load("lesson=L18&route=6&lang=en")
+            page.evaluate("""(window.flew = false, (function watch() {
+                flew ||= 'message/B' in app.items(); requestAnimationFrame(watch); })())""")
+            page.press("shift+p")
+            self.assertEqual(page.evaluate("flew"), flies)
+
     def test_l18_in_english(self):
         self.click_through_l18("en")
 

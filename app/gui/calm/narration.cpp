@@ -67,6 +67,7 @@ class NarrationView {
         frame_.ask(gui::cmd::Answer{place});
     }
     if (gui::homework_needs_answer(*frame_.models, frame_.document)) hint("homework.answer_first");
+    if (quiz.answer && !quiz.chosen && !frame_.view.narrow) hint("route.already_shown");
   }
 
   void draw_buttons() const {
@@ -88,6 +89,10 @@ class NarrationView {
     if (frame_.view.playback.waiting) return frame_.words("turn.waiting");
     if (is_moving()) return frame_.words("turn.skip");
     if (awaits_learner()) return frame_.words("turn.do_it");
+    if (has_options() && !gui::homework_needs_answer(*frame_.models, frame_.document)) {
+      const course::Quiz quiz = session_.quiz(session_.beat());
+      if (!quiz.chosen && !quiz.answer) return frame_.words("turn.skip_question");
+    }
     return ends ? frame_.words("gui.go_on") : gui::continue_text(frame_);
   }
 
@@ -99,6 +104,9 @@ class NarrationView {
     const ImVec2 at = ImGui::GetCursorScreenPos();
     const bool is_right = quiz.chosen && quiz.chosen == quiz.right;
     const Role role = is_right ? Role::kOk : Role::kAccent;
+    if (quiz.chosen && !is_right)
+      gui::paragraph(ui_, frame_.say("route.your_answer", {question->options[*quiz.chosen].text.in(ui_.chinese())}),
+                     gui::kDimText);
     const i18n::Key lead = is_right ? "turn.correct" : quiz.chosen ? "turn.not_quite" : "gui.answer_is";
     gui::flow(ui_, {{.text = frame_.words(lead), .style = {.font = scene::Font::kBold, .ink = {.role = role}}},
                     {.text = quiz.right ? question->options[*quiz.right].text.in(ui_.chinese()) : ""}});

@@ -87,7 +87,9 @@ class HomePage final : public TabContent {
     draw_tiles(frame, {next}, 1, width);
     if (picture == nullptr) return;
     const float below = ImGui::GetCursorScreenPos().y;
-    const scene::Point at = {top.x + room - picture_width, beside ? top.y : below};
+    const scene::Rect title = {top.x + room - picture_width, beside ? top.y : below, picture_width, ui.line_height()};
+    ui.text(frame.word("home.preview"), title, kDimText, scene::Align::kCenter);
+    const scene::Point at = {title.x, title.bottom()};
     paint(ui, *picture, at);
     if (touch(ui, {.id = "home/picture", .rect = {at.x, at.y, picture->size.w, picture->size.h}}).clicked)
       activate(frame, next);
@@ -118,7 +120,8 @@ class HomePage final : public TabContent {
     const auto& up_next = frame.model<UpNext>();
     const int32_t step = course::step_reached(progress, up_next.next.id);
     std::string text = next.title;
-    if (up_next.chapter == nullptr && step > 0) text += "  ·  " + i18n::tr(frame.ui.language, "path.at_step", step);
+    if (up_next.chapter == nullptr && step > 0 && !course::is_finished(progress, up_next.next.id))
+      text += "  ·  " + i18n::tr(frame.ui.language, "path.at_step", step);
     if (up_next.chapter != nullptr && up_next.chapter == path.chapter) text += "  ·  " + path_status(frame, path);
     return {"home/continue", frame.words(started ? "home.continue" : "home.start"), text, next.commands, true};
   }

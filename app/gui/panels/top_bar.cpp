@@ -15,6 +15,8 @@
 #include "gui/panels/stage_input.h"
 #include "gui/path/titles.h"
 #include "gui/sandbox/sandbox_commands.h"
+#include "gui/turns/turn_commands.h"
+#include "gui/turns/turn_state.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/pane.h"
 #include "i18n/messages.h"
@@ -97,6 +99,11 @@ std::vector<BarButton> right_buttons(const Frame& frame) {
       {{.id = "top/smaller", .tooltip = frame.words("gui.smaller"), .icon = Icon::kMinus}, cmd::FontSmaller{}},
       {{.id = "top/larger", .tooltip = frame.words("gui.larger"), .icon = Icon::kPlus}, cmd::FontLarger{}},
       {{.id = "top/keys", .text = "?", .tooltip = frame.words("gui.keys_tip")}, cmd::ToggleHelp{}},
+      {{.id = "top/picture",
+        .text = frame.words("turn.return"),
+        .tooltip = frame.words("turn.return_tip"),
+        .on = true},
+       cmd::ReturnToPicture{}},
   };
 }
 
@@ -124,6 +131,8 @@ class TopBar final : public Panel {
     const bool secondary = command.is<cmd::ToggleFencing>() || command.is<cmd::FontSmaller>() ||
                            command.is<cmd::FontLarger>() || command.is<cmd::ToggleHelp>();
     if (frame.view.narrow && secondary) return false;
+    if (command.is<cmd::ReturnToPicture>())
+      return !covered && !frame.view.narrow && frame.model<turns::TurnState>().can_return;
     if (command.is<cmd::ToggleFencing>()) return !covered && !hidden_parts(frame.document, frame.view).tokens;
     if (command.is<cmd::ToggleExportPanel>()) return !covered || frame.taking.is_under_way();
     return !covered || !command.is<cmd::ToggleLive>();

@@ -1,6 +1,7 @@
 #include "gui/path/path_view.h"
 
 #include "course/lesson/released_course.h"
+#include "gui/checkpoint/checkpoint_commands.h"
 #include "gui/model/commands/study.h"
 #include "gui/path/path_commands.h"
 #include "gui/path/up_next.h"
@@ -33,6 +34,10 @@ class PathView {
     line_.y += ui_.em(0.4F);
     for (const course::PathLesson& lesson : path_.lessons) draw_lesson(lesson, ended);
     line_.y += ui_.em(0.6F);
+    if (const auto score = checkpoint(); ended && score.best_percent >= 0) {
+      const i18n::Key status = score.is_mastered() ? "checkpoint.status.mastered" : "checkpoint.status.tried";
+      write(frame_.say("path.checkpoint_status", {i18n::tr(ui_.language, status, score.best_percent)}), kStrongText);
+    }
     if (ended) write(frame_.words(checkpoint_is_due() ? "path.checkpoint_next" : "path.course_next"), kBodyText);
     draw_buttons();
     box_.h = ImGui::GetCursorScreenPos().y + ui_.em(0.8F) - box_.y;
@@ -45,6 +50,9 @@ class PathView {
   using Role = scene::Role;
   using State = course::PathLesson::State;
 
+  course::CheckpointProgress checkpoint() const {
+    return course::checkpoint_progress_of(frame_.learner.progress(), path_.chapter->id);
+  }
   bool checkpoint_is_due() const { return path_checkpoint_is_due(path_, frame_.learner.progress()); }
 
   void write(const std::string& text, Style style, float indent = 0) {
@@ -110,6 +118,9 @@ class PathView {
     ButtonRow buttons(ui_, frame_.presses);
     if (buttons.add({.id = "path/continue", .text = text, .key = "Enter", .primary = true}))
       frame_.ask(cmd::Continue{});
+    const bool may_retry = next == nullptr && checkpoint().best_percent >= 0 && !checkpoint().is_mastered();
+    if (may_retry && buttons.add({.id = "path/retry", .text = frame_.words("checkpoint.retry")}))
+      frame_.ask(cmd::OpenCheckpoint{path_.chapter->id, /*retry=*/true});
     const bool may_leave = checkpoint_is_due() || (next != nullptr && path_.following);
     if (may_leave && buttons.add({.id = "path/leave", .text = frame_.words("path.leave")}))
       frame_.ask(cmd::LeavePath{});

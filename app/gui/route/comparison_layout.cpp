@@ -31,7 +31,7 @@ void place_comparison_footer(ComparisonLayout& layout, const storyboard::Screen&
                              scene::Size window, const View& view) {
   const bool is_beside = view.calm && !view.portrait;
   const float width = is_beside ? screen.buttons.x : window.w;
-  const float most = view.directed && view.presenter.on() ? window.h / 8 : window.h / 4;
+  const float most = view.directed && view.presenter.on() ? 0.12F * window.h : window.h / 4;
   const float summary =
       std::round(view.calm ? most : std::min(compared_summary_height(layout.ui, lesson, width), most));
   const float buttons = view.calm ? screen.buttons.h : layout.ui.row_height() + layout.ui.em(0.8F);

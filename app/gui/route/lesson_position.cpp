@@ -8,6 +8,7 @@
 #include "gui/model/commands/lesson.h"
 #include "gui/route/route_commands.h"
 #include "i18n/messages.h"
+#include "storyboard/shown.h"
 
 namespace lockstep::gui {
 
@@ -90,7 +91,8 @@ bool route_goes_on(const Document& document) {
 i18n::Text base_run_title(const course::Lesson& lesson) {
   const std::vector<course::Segment>& segments = lesson.route.segments;
   const auto last = std::find_if(segments.rbegin(), segments.rend(), [](const auto& one) { return !one.variant; });
-  return lesson.review && last != segments.rend() ? last->title : i18n::both("gui.as_it_is");
+  return (lesson.review || storyboard::is_directed(lesson)) && last != segments.rend() ? last->title
+                                                                                       : i18n::both("gui.as_it_is");
 }
 
 }  // namespace lockstep::gui

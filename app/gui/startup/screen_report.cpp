@@ -31,7 +31,8 @@ std::string screen_report(App& app) {
                                  {"playing", app.view().playback.playing},
                                  {"texts", app.items().texts()},
                                  {"items", items},
-                                 {"lines", lines}};
+                                 {"lines", lines},
+                                 {"illegible", app.items().illegible()}};
   return report.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }
 

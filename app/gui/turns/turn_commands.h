@@ -25,6 +25,8 @@ struct RestoreSliders {
 struct OfferContinue {
   bool& taken;
 };
+/// Closes whatever has replaced the step's picture, and undoes the learner's own faults.
+struct ReturnToPicture {};
 struct ReplayMotion {};
 struct ToggleReducedMotion {};
 

@@ -10,12 +10,16 @@
 #include "course/lesson/script.h"
 #include "gui/controllers/controller.h"
 #include "gui/controllers/signals.h"
+#include "gui/model/commands/display.h"
+#include "gui/model/commands/faults.h"
 #include "gui/model/commands/lesson.h"
+#include "gui/route/route_commands.h"
 #include "gui/route/route_comparison.h"
 #include "gui/side_by_side/side_by_side.h"
 #include "gui/turns/turn_commands.h"
 #include "gui/turns/turn_state.h"
 #include "platform/host.h"
+#include "scene/motion/key_events.h"
 #include "storyboard/shown.h"
 
 namespace lockstep::gui {
@@ -39,6 +43,7 @@ class TurnController final : public Controller {
     });
     on<cmd::RestoreSliders>([this](const auto& command) { saved_sliders_ = command.history; });
     on<cmd::OfferContinue>([this](const auto& command) { command.taken = take_continue(); });
+    on<cmd::ReturnToPicture>([this] { return_to_picture(); });
     on<cmd::ReplayMotion>([this] { replay(); });
     on<cmd::ToggleReducedMotion>([this] {
       view_.saved[kReducedMotion] = !reduces_motion();
@@ -83,14 +88,28 @@ class TurnController final : public Controller {
   }
   const course::Session& session() const { return *document().session(); }
 
-  /// Whatever the learner opens beside the lesson brings back the whole stage.
-  bool is_directed() const {
+  bool has_pictures() const {
     if (workspace_.document == nullptr || !view_.interactive || !document().segment() || view_.shows_class())
       return false;
+    return view_.shown.id.empty() && view_.file_problems.empty() && storyboard::is_directed(*document().lesson());
+  }
+
+  void return_to_picture() {
+    view_.show_everything = false;
+    view_.stage_zoom = 1;
+    view_.tab = Tab::kLesson;
+    if (view_.tools.open) workspace_.run(cmd::ToggleTimeline{});  // This closes its tools.
+    view_.timeline_open.reset();
+    if (tape().own_after()) workspace_.run(cmd::UndoAll{});
+    if (session().stop_span().second != tape().position()) workspace_.run(cmd::SkipToStep{session().beat()});
+  }
+
+  /// Whatever the learner opens beside the lesson brings back the whole stage.
+  bool is_directed() const {
+    if (!has_pictures()) return false;
     const bool wants_more = view_.show_everything || view_.stage_zoom != 1 || tape().own_after();
     const bool has_panel = view_.tab != Tab::kLesson || view_.timeline_open.value_or(false) || view_.tools.open;
-    return !wants_more && (view_.presenter.on() || !has_panel) && view_.shown.id.empty() &&
-           view_.file_problems.empty() && storyboard::is_directed(*document().lesson());
+    return !wants_more && (view_.presenter.on() || !has_panel);
   }
 
   /// False once the learner has asked for a step after the act, or has left the lesson's screen.
@@ -126,6 +145,9 @@ class TurnController final : public Controller {
   void follow_lesson() {
     view_.directed = is_directed();
     view_.calm = view_.directed && !view_.presenter.on() && view_.page == Page::kNone;
+    // A fault on a real server cannot be undone.
+    state_.can_return =
+        !view_.directed && has_pictures() && !(tape().own_after() && document().world() == World::kLive);
     if (!view_.directed) return forget();
     state_.reduces_motion = reduces_motion();
     const StopKey stop = {&tape(),          &session().lesson(),  document().past(),
@@ -188,7 +210,7 @@ class TurnController final : public Controller {
           shown);
     }
     if (state_.turn != nullptr) shown.controls = storyboard::controls_of(*state_.turn, chosen, view_.language);
-    if (session().stop_span().second != tape().position()) shown.damage.clear();
+    if (session().stop_span().second != tape().position()) shown.hide_results();
     state_.display.show(
         [this, shown, caption = motion_to_here(shown).caption()](const views::Look& look) {
           return views::compose({tape().trace(), tape().position(), tape().snapshot()}, shown, look, caption);
@@ -238,11 +260,14 @@ class TurnController final : public Controller {
     state_.display.stop();
     trial_ = std::move(run.value());
     views::Shown shown = shown_of(session().beat());
+    shown.hide_results();
     motion::Motion motion = motion::direct(trial_, from, trial_.size() - 1, shown, view_.language);
     state_.tried.clear();
     for (const motion::Shot& shot : motion.shots) {
       if (!shot.caption.empty() && !shot.continues) state_.tried.push_back(shot.caption);
     }
+    if (std::string rest = motion::waiters_caption(trial_, shown, choice.span_us, view_.language); !rest.empty())
+      state_.tried.push_back(std::move(rest));
     state_.display.play(trial_, std::move(motion), std::move(shown));
     state_.is_trying = true;
   }

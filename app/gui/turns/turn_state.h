@@ -20,6 +20,7 @@ struct TurnState {
   std::vector<std::string> tried;  ///< the captions of the last such run
   bool asks = false;               ///< the step has a question, which the number keys answer
   bool reduces_motion = false;
+  bool can_return = false;  ///< the whole stage is shown in place of the step's picture
 
   /// What to save of the sliders; empty unless one has moved.
   std::vector<std::vector<size_t>> slider_history() const {
