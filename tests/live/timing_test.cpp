@@ -46,6 +46,9 @@ TEST_CASE("a held script keeps its client's session beyond the time limit, and t
   run.poll();
   INFO(told(run.trace()));
   CHECK(run.trace().last().counters.stale_writes_accepted == 1);
+  int64_t counted = 0;
+  while (run.trace().snapshot(counted).clients.at("A").writes_sent == 0) REQUIRE(++counted < run.trace().size());
+  CHECK(run.trace().kind_at(counted) == EventKind::kSent);  // as in the simulator
 }
 
 TEST_CASE("a client whose first request is lost in a server crash stays ahead of the next client", "[live]") {

@@ -4,7 +4,7 @@ import json
 import time
 import unittest
 
-from desktop import Desktop
+from desktop import Desktop, wait_for
 
 LESSONS = ["L03", "L08", "L04", "L18"]
 PATH_SECONDS_MAX = 400
@@ -33,6 +33,7 @@ class QuickPath(unittest.TestCase):
             user.click("top/world")
             user.click("connect/start")
             user.see("live/servers")
+            wait_for("the dialog to close", lambda: not user.look().shows("connect/start"))
 
     def open_first_lesson(self):
         self.user.click("home/quick-path")
@@ -85,9 +86,11 @@ class QuickPath(unittest.TestCase):
         seen = set()
         for screen in self.screens():
             seen.update(screen.texts)
+            if screen.shows("Start A"):
+                self.assertIn("znode//locks/sku-1", screen.items)
             self.user.press("Enter")
         for text in ("only 60 are really left", "Waiting clients: 28", "B loses the lock", "a sale is lost",
-                     "rejected"):
+                     "on its way", "rejected"):
             self.assertIn(text, seen)
         self.assertEqual(any("acts on the real process" in text for text in seen), live)
 

@@ -36,7 +36,7 @@ void change_row(const ClientReport& report, TimeUs now_us, trace::ClientRow& row
   row.node = report.state.node;
   row.waits_for = report.state.waits_for;
   row.rounds_done = report.state.rounds_done;
-  row.writes_sent = report.state.writes_sent;
+  if (report.request < 0) row.writes_sent = report.state.writes_sent;  // Otherwise record_sent() counts it.
   row.works = report.state.works;
   row.hold_count = report.state.hold_count;
   row.call_site = report.state.call_site;
@@ -166,6 +166,10 @@ void Recorder::record_sent(const std::string& client, const ClientReport& report
                            .due_us = now_us_ + kTypicalFlight};
   const int64_t message = messages_++;
   writer_.put(&Snapshot::messages, std::to_string(message), row);
+  // As in the simulator, a write counts once it is on its link, so a step that waits for the count can draw it.
+  trace::ClientRow sender = client_row(client);
+  sender.writes_sent = report.state.writes_sent;
+  writer_.put(&Snapshot::clients, client, sender);
   causes.messages[report.request] = message;
   causes.requests[report.request] = emit(
       EventKind::kSent, client,

@@ -46,6 +46,10 @@ void draw_tree_view(Sheet& sheet) {
     const bool is_queued = path.starts_with(sheet.moment.run.lock_path() + "/") && !row.owner.empty();
     if (path != "/" && !path.starts_with("/zookeeper") && !is_queued) paths.push_back(path);
   }
+  if (sheet.moment.snapshot.znodes.empty()) {  // A live run reports the lock's parents only with its first event.
+    for (std::string path = sheet.moment.run.lock_path(); path.starts_with('/'); path.erase(path.rfind('/')))
+      paths.push_back(path);
+  }
   std::sort(paths.begin(), paths.end());
   auto after = std::find(paths.begin(), paths.end(), sheet.moment.run.lock_path());
   for (const QueueNode& node : queue) after = paths.insert(after == paths.end() ? after : after + 1, node.path);
