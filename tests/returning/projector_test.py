@@ -2,7 +2,7 @@
 
 import unittest
 
-from desktop import Desktop
+from desktop import Desktop, wait_for
 
 PICTURE = ("band/", "client/", "chip/", "resource/", "write", "turn/", "slider/", "count/", "lane/", "damage")
 
@@ -28,6 +28,7 @@ class Projector(unittest.TestCase):
     def present(self, options):
         with Desktop("1280x720") as teacher:
             teacher.launch(f"present L03 L08 L04 L18 {options}")
+            wait_for("the full screen", lambda: 695 < teacher.see("presenter/vote").items["presenter/vote"]["y"] < 705)
             teacher.press("shift+m")  # With reduced motion, Enter moves a slider at once.
             comparisons = questions = 0
             for _ in range(150):

@@ -42,7 +42,7 @@ TEST_CASE("the code view shows a fix as a diff, and where the client has stopped
   CHECK(std::get<scene::Text>(picture.find("code/1")->shapes.back()).struck);
   CHECK(words_of(picture, "code/2") == "+ if (token < db.maxToken()) {");
   CHECK(current_line(picture, "code") == "db.write(left, token);");
-  CHECK(words_of(picture, "code/current") == "stopped here");
+  CHECK(words_of(picture, "code/current") == "frozen here");
 }
 
 TEST_CASE("each thread has its own lane and current line") {
@@ -66,10 +66,28 @@ TEST_CASE("each thread has its own lane and current line") {
   CHECK(woken.find("band/code")->rect.right() < woken.find("band/event thread")->rect.x);
 }
 
+TEST_CASE("a line is marked while its request flies, and a node stays until its session expires") {
+  const Staged staged(lesson_json("L18-gc-pause"));
+  const auto first_key_event = [&](const char* id) {
+    const size_t stop = staged.stop(id);
+    return motion::Player(staged.board.run(stop), staged.board.motion(stop), staged.board.shown(stop, false),
+                          staged.look, std::nullopt)
+        .at(motion::kFadeMs + 1);
+  };
+  CHECK(current_line(first_key_event("client-checks"), "code") == "+ if (token < db.maxToken()) {");
+  CHECK(first_key_event("stock-wrong-again").draws("/clients/A/node"));
+}
+
 TEST_CASE("a token is shown with the czxid that it comes from") {
   const views::Picture picture = picture_at(Staged(lesson_json("L18-gc-pause")), "fencing-token");
   const std::string token = words_of(picture, "chip/client/A");
   CHECK(words_of(picture, "czxid/A") == "czxid" + token.substr(token.find(' ')));
+}
+
+TEST_CASE("the database says whether it checks tokens") {
+  const Staged staged(lesson_json("L18-gc-pause"));
+  CHECK_THAT(words_of(picture_at(staged, "stock-wrong-again"), "resource/db"), Catch::Contains("no token check"));
+  CHECK_THAT(words_of(picture_at(staged, "b-write-arrives"), "resource/db"), Catch::Contains("rejects old tokens"));
 }
 
 TEST_CASE("what a fix achieves appears at its stop, and not before the motion has shown it") {

@@ -67,6 +67,7 @@ class LivePanel final : public Panel {
       case LiveState::kRunning: break;
     }
     if (frame.view.playback.waiting) return {"live/waiting", frame.words("gui.live_waiting"), Role::kText};
+    if (behind && frame.document.tape().holds_script()) return {"live/behind", frame.words("gui.live_held"), Role::kOk};
     if (behind) return {"live/behind", frame.say("gui.live_behind", {lag}), Role::kWarn};
     return {"live/current", frame.words("gui.live_current"), Role::kOk};
   }

@@ -119,7 +119,9 @@ class PathView {
     if (buttons.add({.id = "path/continue", .text = text, .key = "Enter", .primary = true}))
       frame_.ask(cmd::Continue{});
     const bool may_retry = next == nullptr && checkpoint().best_percent >= 0 && !checkpoint().is_mastered();
-    if (may_retry && buttons.add({.id = "path/retry", .text = frame_.words("checkpoint.retry")}))
+    if (may_retry && buttons.add({.id = "path/retry",
+                                  .text = frame_.words(checkpoint().latest.is_finished() ? "checkpoint.retry"
+                                                                                         : "checkpoint.continue")}))
       frame_.ask(cmd::OpenCheckpoint{path_.chapter->id, /*retry=*/true});
     const bool may_leave = checkpoint_is_due() || (next != nullptr && path_.following);
     if (may_leave && buttons.add({.id = "path/leave", .text = frame_.words("path.leave")}))

@@ -132,9 +132,10 @@ class EventFinder {
 /// Whether several of these, by different clients, can play at once.
 bool plays_together(Happening what) { return what <= Happening::kNotify; }
 
+constexpr size_t kNamedClientsMax = 3;
+
 std::string client_names(const std::vector<std::string>& clients, i18n::Language language) {
-  constexpr size_t kNamedMax = 3;
-  if (clients.size() > kNamedMax) return i18n::tr(language, "motion.clients", clients.size());
+  if (clients.size() > kNamedClientsMax) return i18n::tr(language, "motion.clients", clients.size());
   std::string names = clients.front();
   for (size_t i = 1; i + 1 < clients.size(); ++i) names += i18n::tr(language, "common.list_separator") + clients[i];
   return clients.size() == 1 ? names : i18n::tr(language, "motion.and", names, clients.back());
@@ -229,8 +230,12 @@ std::string waiters_caption(const trace::Trace& run, const views::Shown& shown, 
 std::string caption_of(const KeyEvent& key, const views::Shown& shown, i18n::Language language) {
   const trace::Event& event = key.events.back();
   if (key.what == Happening::kFault) return fault_caption(event, key.clients.front(), language);
-  return i18n::tr(language, caption_key(key, shown), client_names(key.clients, language), key.clients.size(),
-                  event.data.value);
+  const std::string names = client_names(key.clients, language);
+  std::string caption = i18n::tr(language, caption_key(key, shown), names, key.clients.size(), event.data.value);
+  // Chinese has a space after a Latin name, but not after a Chinese word.
+  if (language == i18n::Language::kZh && key.clients.size() > kNamedClientsMax && caption.starts_with(names + " "))
+    caption.erase(names.size(), 1);
+  return caption;
 }
 
 }  // namespace lockstep::motion

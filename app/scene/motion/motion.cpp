@@ -85,12 +85,20 @@ class Director {
     }
   }
 
+  /// A line of code is the cause of its request, so it is marked before the request flies.
+  void reach_line_first(const std::string& client, const trace::Event& request) {
+    trace::ClientRow* row = trace::find(shots_.back().after.clients, client);
+    if (row != nullptr && shown_.view == views::Kind::kCode)
+      row->line = run_.snapshot(request.index).clients.at(client).line;
+  }
+
   void add_key_event(const std::vector<KeyEvent>& keys, size_t index) {
     const KeyEvent& key = keys[index];
     const int64_t position = key.events.back().index;
     Shot shot = {position, run_.snapshot(position), 1100, caption_of(key, shown_, language_)};
     for (size_t i = 0; i < key.events.size(); ++i) {
       Flight flight = flight_of(key.what, key.events[i], key.clients[i]);
+      if (flight.from.starts_with("client/")) reach_line_first(key.clients[i], key.events[i]);
       if (!flight.from.empty()) shot.flights.push_back(std::move(flight));
     }
     if (!shot.flights.empty()) shot.ms = shot.flights.front().reply.empty() ? 1400 : 1800;

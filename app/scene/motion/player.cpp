@@ -43,6 +43,11 @@ Player::Player(const trace::Trace& run, Motion motion, views::Shown shown, const
       previous_(std::move(previous)) {
   passing_.hide_results();
   passing_.controls.clear();
+  // A step cannot name a node that is gone at its stop, but the node must be seen to go with its session.
+  for (const auto& [id, session] : motion_.shots.back().after.sessions) {
+    if (shown_.has("/sessions/" + id) && session.life != trace::SessionLife::kLive)
+      passing_.pointers.push_back("/clients/" + session.client + "/node");
+  }
 }
 
 const views::Picture& Player::picture_after(size_t shot) const {

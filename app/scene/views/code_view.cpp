@@ -79,11 +79,17 @@ class CodeView {
     const auto rect_of = [&](size_t index) {
       return sheet_.row(x + 0.4F * u_, wide - 0.8F * u_, top_em + kLineEm * static_cast<float>(index), kLineEm);
     };
+    sheet_.add("band/" + id + "/diff", panel, {}, [&](scene::Canvas& canvas) {
+      for (size_t index = 0; index < code.size(); ++index) {
+        if (code[index].diff != Diff::kSame)
+          canvas.box(rect_of(index), 0, ink_of(code[index].diff == Diff::kAdded ? Role::kOkWash : Role::kDangerWash));
+      }
+    });
     const auto here = std::find_if(code.begin(), code.end(), [&](const CodeLine& line) { return is_current(line); });
     const auto current = static_cast<size_t>(here - code.begin());
     if (here != code.end()) draw_marker(id + "/current", *here, rect_of(current));
     for (size_t index = 0; index < code.size(); ++index)
-      draw_line(id + "/" + std::to_string(index + 1), code[index], rect_of(index), index == current);
+      draw_line(id + "/" + std::to_string(index + 1), code[index], rect_of(index));
   }
 
   /// A sprite of its own, so that it slides from line to line.
@@ -100,15 +106,11 @@ class CodeView {
     });
   }
 
-  void draw_line(const std::string& id, const CodeLine& line, Rect rect, bool is_marked) {
+  void draw_line(const std::string& id, const CodeLine& line, Rect rect) {
     const bool is_added = line.diff == Diff::kAdded;
     sheet_.add(id, rect, {}, [&](scene::Canvas& canvas) {
-      if (line.diff != Diff::kSame) {
-        scene::Ink wash = ink_of(is_added ? Role::kOkWash : Role::kDangerWash);
-        wash.opacity = is_marked ? 0 : 1;
-        canvas.box(rect, 0, wash);
+      if (line.diff != Diff::kSame)
         canvas.text({rect.x, rect.y, 1.2F * u_, rect.h}, is_added ? "+" : "-", centered(sheet_.mono));
-      }
       canvas.text({rect.x + 1.2F * u_, rect.y, rect.w - 1.2F * u_, rect.h}, line.text,
                   {.size = sheet_.mono, .struck = line.diff == Diff::kRemoved});
     });
