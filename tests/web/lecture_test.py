@@ -24,8 +24,8 @@ NEXT = {"key": "right"}
 VOTES = {
     ("L03", "set-watch"): (9, 15, 3, "B's node, just ahead of its own"),
     ("L03", "a-releases"): (11, 3, 3, "It lists the children again"),
-    ("L08", "herd-effect"): (4, 15, 3, "28: one fewer with each release"),
-    ("L04", "b-crashes"): (8, 26, 3, "It will be alive, since it has not timed out"),
+    ("L08", "herd-effect"): (4, 15, 3, "One fewer each time, so 28"),
+    ("L04", "b-crashes"): (8, 26, 3, "It will still be alive on the server"),
     ("L18", "a-paused"): (3, 12, 5, "Both A and B will think they hold it"),
     ("L18", "client-checks"): (11, 13, 3, "A sends it, and the database accepts it"),
 }
