@@ -79,14 +79,16 @@ void add_database(Sheet& sheet, scene::Rect rect) {
     canvas.box(rect, 1.1F * u, ink_of(is_wrong ? Role::kDangerWash : Role::kPanel), frame);
     const scene::Rect lid = {rect.x, rect.y, rect.w, (has_rule ? 3.2F : 2.2F) * u};
     canvas.box(lid, 1.1F * u, ink_of(Role::kCard), frame);
-    canvas.text({lid.x, lid.y, lid.w, 2.1F * u}, sheet.say("picture.database"), centered(sheet.bold, ink_of(Role::kTextDim)));
+    canvas.text({lid.x, lid.y, lid.w, 2.1F * u}, sheet.say("picture.database"),
+                centered(sheet.bold, ink_of(Role::kTextDim)));
     canvas.text({rect.x, rect.y + (has_rule ? 4.2F : 3.9F) * u, rect.w, 3.2F * u}, std::to_string(row->value),
                 centered(sheet.large, ink_of(is_wrong ? Role::kDanger : Role::kText)));
     canvas.text({rect.x, rect.y + (has_rule ? 3.25F : 2.5F) * u, rect.w, 1.4F * u}, spec.label.in(sheet.look.language),
                 centered(sheet.small, ink_of(Role::kTextDim)));
     if (!has_rule) return;
     const bool checks = row->rule != scenario::RegisterRule::kNone;
-    canvas.text({lid.x, lid.y + 1.6F * u, lid.w, 1.4F * u}, sheet.say(checks ? "picture.rule.checks" : "picture.rule.none"),
+    canvas.text({lid.x, lid.y + 1.6F * u, lid.w, 1.4F * u},
+                sheet.say(checks ? "picture.rule.checks" : "picture.rule.none"),
                 centered(sheet.small, ink_of(checks ? Role::kOk : Role::kWarn)));
   });
   if (sheet.shown.has(pointer + "/token_max") && row->token_max >= 0) {
