@@ -86,7 +86,8 @@ std::string string_member(const json& body, const char* name) {
 
 std::optional<size_t> index_member(const json& body, const char* name) {
   const auto found = body.find(name);
-  return found != body.end() && found->is_number_unsigned() ? std::optional(found->get<size_t>()) : std::nullopt;
+  if (found == body.end() || !found->is_number_integer()) return std::nullopt;
+  return found->is_number_unsigned() || *found >= 0 ? std::optional(found->get<size_t>()) : std::nullopt;
 }
 
 std::string new_participant_key() { return random_text("abcdefghijklmnopqrstuvwxyz234567", 19); }

@@ -28,12 +28,16 @@ int votes_command([[maybe_unused]] const VotesCommand& command) {
     return complain({bad_argument("--out", i18n::diagnostic("vote.error.overwrites_log"))});
   const auto log = scenario::read_file(command.file);
   if (!log) return complain(log.problems());
-  const auto csv = voting::votes_csv(log.value(), command.file,
-                                     command.anonymous ? voting::CsvNames::kAnonymous : voting::CsvNames::kNamed);
-  if (!csv) return complain(csv.problems());
+  const auto records = voting::read_log(log.value(), command.file);
+  if (!records) return complain(records.problems());
+  if (const auto line = records.value().incomplete_line)
+    print_notice(
+        scenario::describe(scenario::Problem{command.file, "", i18n::diagnostic("vote.incomplete_line", *line)}));
+  const std::string csv =
+      voting::votes_csv(records.value(), command.anonymous ? voting::CsvNames::kAnonymous : voting::CsvNames::kNamed);
   const bool to_file = !command.out.empty() && command.out != "-";
   const auto problems =
-      put_out(command.out, [&](std::ostream& out) { out << (to_file ? voting::kByteOrderMark : "") << csv.value(); });
+      put_out(command.out, [&](std::ostream& out) { out << (to_file ? voting::kByteOrderMark : "") << csv; });
   return problems.empty() ? kExitDone : complain(problems);
 #else
   return complain({missing_part("votes", Part::kClassroom)});

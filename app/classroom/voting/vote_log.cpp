@@ -2,11 +2,13 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <ctime>
 #include <filesystem>
 #include <nlohmann/json.hpp>
+#include <sstream>
 #include <system_error>
 
 #include "base/csv.h"
@@ -15,6 +17,7 @@
 #include "live/system/environment.h"
 #include "platform/output.h"
 #include "platform/system.h"
+#include "scenario/reading.h"
 
 namespace lockstep::voting {
 namespace {
@@ -60,6 +63,39 @@ bool read_record(const json& record, LogRecords& records) {
   const size_t participant = index_member(record, "participant").value_or(0);
   records.votes[{number, round, participant}] = {string_member(record, "name"), string_member(record, "time"), option};
   return kind == "vote" && round > 0 && participant > 0;
+}
+
+/// Of a line that is too long, only enough for parse_json() to reject it.
+std::string line_between(const std::string& log, size_t begin, size_t end) {
+  return log.substr(begin, std::min(end - begin, scenario::kJsonBytesMax + 1));
+}
+
+/// Whether the line is a JSON object as far as it goes, but ends early. A power failure can pad it with zero bytes.
+bool is_incomplete(const std::string& line) {
+  if (line.size() > scenario::kJsonBytesMax) return false;
+  const std::string written = line.substr(0, line.find_last_not_of('\0') + 1);
+  if (written.empty()) return true;
+  std::istringstream in(written);
+  return written.starts_with('{') && !json::accept(in) && in.eof();
+}
+
+/// parse_json() sees a single line, which it calls line 1.
+scenario::Problem on_line(size_t line, scenario::Problem problem) {
+  const std::string first = i18n::diagnostic("error.json.line", 1);
+  problem.message.replace(0, problem.message.starts_with(first) ? first.size() : 0,
+                          i18n::diagnostic("error.json.line", line));
+  return problem;
+}
+
+std::optional<scenario::Problem> header_problem(const std::string& line, const std::string& file) {
+  const auto header = scenario::parse_json(line, file);
+  // UTF-16 has zero bytes. For any other text without the marker, it helps more to say that this is the wrong file.
+  const bool may_be_log = line.find("lockstep_votes") != std::string::npos || line.find('\0') != std::string::npos;
+  if (!header && (may_be_log || line.size() > scenario::kJsonBytesMax)) return header.problems().front();
+  const size_t version = header ? index_member(header.value(), "lockstep_votes").value_or(0) : 0;
+  if (version == 1) return std::nullopt;
+  if (version == 0) return scenario::Problem{file, "", i18n::diagnostic("vote.error.not_a_log")};
+  return scenario::Problem{file, "", i18n::diagnostic("error.progress.newer_version", version, 1)};
 }
 
 }  // namespace
@@ -113,19 +149,20 @@ void VoteLog::note_failure(int error) {
 
 scenario::Result<LogRecords> read_log(const std::string& log, const std::string& file) {
   size_t end = log.find('\n');
-  if (index_member(json::parse(log.substr(0, end), nullptr, false), "lockstep_votes") != size_t{1})
-    return scenario::Problem{file, "", i18n::diagnostic("vote.error.not_a_log")};
+  if (auto problem = header_problem(line_between(log, 0, end), file)) return *problem;
   LogRecords records;
   records.bytes = log.size();
   for (size_t line = 2; end != std::string::npos; ++line) {
     const size_t begin = end + 1;
     end = log.find('\n', begin);
-    const std::string text = log.substr(begin, end - begin);
-    if (text.find_first_not_of(" \t\r") == std::string::npos) continue;
-    const json record = json::parse(text, nullptr, false);
-    if (record.is_discarded() && end == std::string::npos) {
+    const std::string text = line_between(log, begin, end);
+    if (text.size() <= scenario::kJsonBytesMax && text.find_first_not_of(" \t\r") == std::string::npos) continue;
+    const auto record = scenario::parse_json(text, file);
+    if (!record && !is_incomplete(text)) return on_line(line, record.problems().front());
+    if (!record && end == std::string::npos) {
       records.bytes = begin;
-    } else if (!read_record(record, records)) {
+      records.incomplete_line = line;
+    } else if (!record || !read_record(record.value(), records)) {
       return scenario::Problem{file, "", i18n::diagnostic("vote.error.line", line)};
     }
   }
@@ -133,20 +170,24 @@ scenario::Result<LogRecords> read_log(const std::string& log, const std::string&
 }
 
 scenario::Result<std::string> votes_csv(const std::string& log, const std::string& file, CsvNames names) {
-  using base::csv_cell;
   const auto records = read_log(log, file);
   if (!records) return records.problems();
+  return votes_csv(records.value(), names);
+}
+
+std::string votes_csv(const LogRecords& records, CsvNames names) {
+  using base::csv_cell;
   const bool named = names == CsvNames::kNamed;
   std::string text = "lesson,question,question_text,round,participant,option,option_text,correct";
   text += named ? ",name,time\r\n" : "\r\n";
-  for (const auto& [key, vote] : records.value().votes) {
+  for (const auto& [key, vote] : records.votes) {
     const auto& [number, round, participant] = key;
-    const LogRecords::Asked& question = records.value().questions.at(number);
+    const LogRecords::Asked& question = records.questions.at(number);
     const char* correct = vote.option == question.answer ? "1" : "0";
     text += fmt::format("{},{},{},{},{},{},{},{}", csv_cell(question.lesson), number, csv_cell(question.ask), round,
                         participant, vote.option, csv_cell(question.options[vote.option - 1]),
                         question.answer ? correct : "");
-    text += named ? fmt::format(",{},{}\r\n", csv_cell(vote.name), csv_cell(vote.time)) : "\r\n";
+    text += named ? fmt::format(",{},{}\r\n", base::csv_name_cell(vote.name), csv_cell(vote.time)) : "\r\n";
   }
   return text;
 }

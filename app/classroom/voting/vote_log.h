@@ -30,6 +30,7 @@ struct LogRecords {
   std::map<size_t, Asked> questions;
   std::map<std::tuple<size_t, size_t, size_t>, Vote> votes;  ///< the last ones, by question, round and participant
   size_t bytes = 0;                                          ///< of the log, without an incomplete last line
+  std::optional<size_t> incomplete_line;                     ///< the number of that line
 };
 
 /// `file` names the log in problems.
@@ -71,5 +72,6 @@ constexpr const char* kByteOrderMark = "\xEF\xBB\xBF";
 /// One row for each participant's last vote in each round. An incomplete last line of the log is ignored.
 /// `file` names the log in problems.
 scenario::Result<std::string> votes_csv(const std::string& log, const std::string& file, CsvNames names);
+std::string votes_csv(const LogRecords& records, CsvNames names);
 
 }  // namespace lockstep::voting
