@@ -25,6 +25,18 @@ class Files(unittest.TestCase):
         self.assertIn("R03  The nightly report", self.program.output("list"))
         self.assertIn("which belongs to B", self.program.output("play r3 --variant as-written --brief"))
 
+    def test_a_review_in_one_language(self):
+        text = (self.program.data / "lessons/reviews/R03-nightly-report.json").read_bytes()
+        for kept, dropped in (("zh", "en"), ("en", "zh")):
+            lesson = json.loads(text, object_hook=lambda value: {key: value[key] for key in value if key != dropped})
+            self.write("mine.json", {**lesson, "id": "M01"})
+            self.program.output("check mine.json")
+            lesson["review"]["why"][kept] += " `"
+            self.write("mine.json", {**lesson, "id": "M01"})
+            errors = self.program.run("check mine.json").stderr
+            self.assertIn(f"/review/why/{kept}", errors)
+            self.assertNotIn(f"/review/why/{dropped}", errors)
+
     def test_mistakes_are_reported_where_they_are(self):
         cases = [
             ("faulty_lines", [18], 2, "/review/faulty_lines/0: line 18 is listed twice or does not exist"),

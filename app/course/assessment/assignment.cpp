@@ -16,6 +16,7 @@
 #include "course/catalog/chapter.h"
 #include "course/catalog/ids.h"
 #include "course/catalog/lesson_numbers.h"
+#include "course/catalog/lesson_reference.h"
 #include "course/catalog/opening.h"
 #include "course/lesson/reading.h"
 #include "course/lesson/released_course.h"
@@ -93,6 +94,18 @@ scenario::Result<AssignmentItem> item_from_json(const nlohmann::json& entry, con
   return AssignmentItem{ItemKind::kChallenge, challenge->id, challenge->title, file, nullptr, challenge};
 }
 
+/// Replaces an item's lesson numbers with ids, so that a saved assignment keeps its meaning in later releases.
+nlohmann::json item_with_ids(nlohmann::json entry) {
+  for (const char* path : {"/lesson", "/own_lesson/builds_on", "/own_lesson/review/lessons"}) {
+    const nlohmann::json::json_pointer pointer(path);
+    if (!entry.contains(pointer)) continue;
+    for (nlohmann::json& reference : entry.at(pointer)) {  // A string iterates over itself.
+      if (reference.is_string()) reference = course::referenced_id(reference.get<std::string>());
+    }
+  }
+  return entry;
+}
+
 /// Requires JSON that fits the schema. `names`: by item, what errors call it instead of its place in the file.
 scenario::Result<Assignment> assignment_from_json(const nlohmann::json& root, const std::string& file,
                                                   const std::vector<std::string>& names = {}) {
@@ -160,8 +173,9 @@ std::optional<scenario::Problem> unanswered_question(const AssignmentItem& item,
 std::string AssignmentItem::number_and_id() const { return file.empty() ? id : course::number_and_id(id); }
 
 scenario::Result<Assignment> load_assignment(const std::string& path) {
-  const auto content = read_teaching_file(path, course::FileKind::kAssignment);
+  auto content = read_teaching_file(path, course::FileKind::kAssignment);
   if (!content) return content.problems();
+  for (nlohmann::json& entry : content.value().at("items")) entry = item_with_ids(std::move(entry));
   return assignment_from_json(content.value(), path);
 }
 
@@ -176,7 +190,7 @@ scenario::Result<Assignment> make_assignment(const std::string& title, const std
   for (const std::string& pick : picks) {
     const auto entry = entry_for_pick(pick, content);
     if (!entry) return entry.problems();
-    root["items"].push_back(entry.value());
+    root["items"].push_back(item_with_ids(entry.value()));
   }
   // The id is that of format 1, so an assignment that is made again by a later version accepts the same hand-ins.
   root["id"] = fmt::format("{:016x}", hash_of(root.dump()));

@@ -4,6 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "course/catalog/lesson_reference.h"
 #include "course/lesson/patch.h"
 #include "course/lesson/prose.h"
 #include "course/lesson/reading.h"
@@ -73,7 +74,7 @@ class DrillReader {
     drill_.title = scenario::text_from_json(root_.at("title"));
     drill_.level = root_.at("level").get<int32_t>();
     drill_.report = prose(root_.at("report"), place_.at("report"));
-    drill_.lessons = root_.at("lessons").get<std::vector<std::string>>();
+    drill_.lessons = referenced_ids(root_.at("lessons").get<std::vector<std::string>>());
     drill_.call_us = time("call_ms");
     drill_.watch_us = time("watch_ms");
     const auto named = root_.at("symptom").get<std::string>();

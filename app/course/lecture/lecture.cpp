@@ -11,6 +11,7 @@
 #include "course/assessment/teaching_file.h"
 #include "course/catalog/ids.h"
 #include "course/catalog/lesson_numbers.h"
+#include "course/catalog/lesson_reference.h"
 #include "course/lesson/reading.h"
 #include "course/lesson/released_course.h"
 #include "i18n/messages.h"
@@ -75,7 +76,7 @@ scenario::Result<Part> part_from_json(const nlohmann::json& value, const scenari
     part.title = text_in_any_language(value.at("title"));
     return part;
   }
-  const auto name = value.at("lesson").get<std::string>();
+  const auto name = course::referenced_id(value.at("lesson").get<std::string>());
   const std::vector<std::string> files =
       name.ends_with(".json") ? std::vector{beside(place.file, name)} : course::files_with_id(name);
   if (files.size() != 1) return place.at("lesson").problem(i18n::diagnostic("lecture.error.lesson", name));

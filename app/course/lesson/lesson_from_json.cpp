@@ -4,6 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "course/catalog/lesson_reference.h"
 #include "course/catalog/opening.h"
 #include "course/lesson/patch.h"
 #include "course/lesson/places.h"
@@ -91,7 +92,7 @@ class Reader {
     lesson_.title = scenario::text_from_json(root_.at("title"));
     lesson_.summary = prose(root_.at("summary"), place_.at("summary"));
     lesson_.simulated_only = simulated_only(root_, place_);
-    lesson_.builds_on = root_.value("builds_on", std::vector<std::string>{});
+    lesson_.builds_on = referenced_ids(root_.value("builds_on", std::vector<std::string>{}));
     each("objectives", [&](const json& text, const Place& at) { lesson_.objectives.push_back(unmarked(text, at)); });
   }
 

@@ -8,6 +8,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "course/catalog/lesson_reference.h"
 #include "course/lesson/places.h"
 #include "course/lesson/released_course.h"
 #include "course/lesson/route_from_json.h"
@@ -78,7 +79,7 @@ std::optional<Lesson> load_heading(const std::string& path) {
     lesson.title = scenario::text_from_json(root.at("title"));
     lesson.group = root.value("group", "");
     lesson.minutes = root.value("minutes", 0);
-    lesson.builds_on = root.value("builds_on", std::vector<std::string>{});
+    lesson.builds_on = referenced_ids(root.value("builds_on", std::vector<std::string>{}));
     return lesson;
   } catch (const nlohmann::json::exception&) {
     return std::nullopt;

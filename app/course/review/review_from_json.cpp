@@ -6,7 +6,9 @@
 #include <utility>
 
 #include "base/place.h"
+#include "course/catalog/lesson_reference.h"
 #include "course/lesson/prose.h"
+#include "course/lesson/single_language.h"
 #include "i18n/messages.h"
 #include "scenario/reading.h"
 
@@ -22,7 +24,7 @@ class ReviewReader {
 
   scenario::Result<Review> read(const Json& value) {
     review_.library = value.at("library").get<std::string>();
-    review_.lessons = value.at("lessons").get<std::vector<std::string>>();
+    review_.lessons = referenced_ids(value.at("lessons").get<std::vector<std::string>>());
     review_.task = prose(value.at("task"), place_.at("task"));
     review_.why = prose(value.at("why"), place_.at("why"));
     review_.code = value.at("code").get<std::vector<std::string>>();
@@ -40,7 +42,9 @@ class ReviewReader {
 
   Text prose(const Json& value, const Place& place) {
     Text text = scenario::text_from_json(value);
-    for (scenario::Problem& problem : markup_problems(text, place)) problems_.push_back(std::move(problem));
+    std::vector<scenario::Problem> found = markup_problems(text, place);
+    if (lesson_.only_language) found = without_copies(*lesson_.only_language, found);
+    problems_.insert(problems_.end(), found.begin(), found.end());
     return text;
   }
 

@@ -11,6 +11,7 @@
 
 #include "course/catalog/example.h"
 #include "course/catalog/ids.h"
+#include "course/catalog/lesson_reference.h"
 #include "course/catalog/opening.h"
 #include "course/lesson/file_kind.h"
 #include "course/lesson/reading.h"
@@ -126,7 +127,7 @@ class LinkOpener {
   }
 
   std::string open_lesson() {
-    const std::string& id = fields_["lesson"];
+    const std::string id = course::referenced_id(fields_["lesson"]);
     for (const std::string& spelling : {id, in_capitals(id)}) {
       const CourseEntry* entry = app_.catalog().find(spelling);
       const std::string file = entry != nullptr ? entry->file : course::built_in_file(spelling);
