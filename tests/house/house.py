@@ -34,6 +34,7 @@ FOREIGN = [
     (r"zookeeper|sqlite3|hiredis", "live"),
     (r"asio|boost/", "live classroom grade"),
     (r"httplib|openssl/|qrencode", "classroom"),
+    (r"zip\.h", "archive"),
     (r"CLI/", "cli main"),
 ]
 

@@ -10,10 +10,11 @@ import sys
 
 from wine import ROOT, TIMEOUT_SECONDS, WindowsCase, main
 
-sys.path[:0] = [str(ROOT / "tests" / name) for name in ("classroom", "support")]
+sys.path[:0] = [str(ROOT / "tests" / name) for name in ("classroom", "cli", "support")]
 from hosted_class import Room, wait_until  # noqa: E402
 from hosted_vote import Voter  # noqa: E402
 from sampling import sample  # noqa: E402
+from zipped_hand_ins_test import hand_in, zipped  # noqa: E402
 
 
 class Course(WindowsCase):
@@ -96,6 +97,13 @@ class Course(WindowsCase):
         saved = self.installed.profile / "AppData/Roaming/lockstep/progress.json"
         self.assertTrue(json.loads(saved.read_bytes())["lessons"])
         self.expect_as_on_linux("progress", "--export", "-")
+
+    def test_gradebook_reads_a_zip_with_gbk_names(self):
+        (self.folder / "week.json").write_text(json.dumps(
+            {"lockstep_assignment": 1, "id": "week", "title": {"en": "Week"}, "items": [{"challenge": "C09"}]}))
+        (self.folder / "全 班.zip").write_bytes(zipped({"李雷.zip".encode("gbk"): zipped({"a.json": hand_in("Li")})}))
+        table = self.expect_as_on_linux("gradebook", "week.json", "全 班.zip", "--out", "-", "--lang", "en")
+        self.assertIn("李雷.zip/a.json", table.decode())
 
     def test_vote_over_loopback(self):
         host = self.start_windows("drive", self.script(

@@ -41,7 +41,7 @@ struct Gradebook {
   std::vector<scenario::Problem> problems;  ///< damaged, duplicate and unrelated files
 };
 
-/// Includes subfolders. Fails only if the folder itself cannot be listed.
+/// Includes subfolders and zips. `folder` can be a zip too. Fails only if it cannot be read.
 scenario::Result<Gradebook> make_gradebook(const Assignment& assignment, const std::string& folder);
 
 }  // namespace lockstep::assessment

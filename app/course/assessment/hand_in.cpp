@@ -10,6 +10,7 @@
 #include "course/lesson/letters.h"
 #include "i18n/messages.h"
 #include "platform/output.h"
+#include "scenario/reading.h"
 
 namespace lockstep::assessment {
 namespace {
@@ -88,7 +89,13 @@ std::string student_key(const std::string& name) {
 }
 
 scenario::Result<HandIn> load_hand_in(const std::string& path) {
-  const auto content = read_teaching_file(path, course::FileKind::kHandIn);
+  const auto bytes = scenario::read_file(path);
+  if (!bytes) return bytes.problems();
+  return parse_hand_in(bytes.value(), path);
+}
+
+scenario::Result<HandIn> parse_hand_in(const std::string& text, const std::string& path) {
+  const auto content = parse_teaching_file(text, path, course::FileKind::kHandIn);
   if (!content) return content.problems();
   const nlohmann::json& root = content.value();
   HandIn hand_in = {root.at("assignment").get<std::string>(), student_name(root.at("student").get<std::string>())};

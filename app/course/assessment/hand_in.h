@@ -60,6 +60,7 @@ std::string student_name(const std::string& typed);
 std::string student_key(const std::string& name);
 
 scenario::Result<HandIn> load_hand_in(const std::string& path);
+scenario::Result<HandIn> parse_hand_in(const std::string& text, const std::string& path);
 [[nodiscard]] std::optional<scenario::Problem> save_hand_in(const HandIn& hand_in, const std::string& path);
 
 /// The work of both. Answers and finished challenges in `earlier` stay as they are.

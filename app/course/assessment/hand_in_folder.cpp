@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <map>
 
+#include "archive/zip_reader.h"
 #include "base/paths.h"
 #include "i18n/messages.h"
 
@@ -29,36 +30,84 @@ std::optional<scenario::Problem> list_hand_in_files(const std::filesystem::path&
                            i18n::diagnostic("error.file.list", i18n::translate_external(error.message()))};
 }
 
-scenario::Result<HandIn> load_hand_in_for(const std::string& assignment, const std::string& file) {
-  constexpr uintmax_t kHandInBytesMax = 4U << 20;
+constexpr uintmax_t kHandInBytesMax = 4U << 20;
+
+struct FoundHandIn {
+  std::string file;
+  scenario::Result<HandIn> work;
+};
+
+scenario::Problem not_a_hand_in(const std::string& file) {
+  return {file, "", i18n::diagnostic("gradebook.not_a_hand_in")};
+}
+
+/// A detailed error helps only with a file that is named like a hand-in.
+FoundHandIn found_hand_in(const std::string& file, scenario::Result<HandIn> work) {
+  if (!work && !file.ends_with(".json")) return {file, not_a_hand_in(file)};
+  return {file, std::move(work)};
+}
+
+FoundHandIn plain_hand_in(const std::string& file) {
   std::error_code error;
   if (!std::filesystem::is_regular_file(file, error) || std::filesystem::file_size(file, error) > kHandInBytesMax)
-    return scenario::Problem{file, "", i18n::diagnostic("gradebook.not_a_hand_in")};
-  auto work = load_hand_in(file);
-  if (!work && std::filesystem::path(file).extension() != ".json")
-    return scenario::Problem{file, "", i18n::diagnostic("gradebook.not_a_hand_in")};
-  if (work && work.value().assignment != assignment) {
-    return scenario::Problem{
-        file, "", i18n::diagnostic("gradebook.other_assignment", work.value().student, work.value().assignment)};
+    return {file, not_a_hand_in(file)};
+  return found_hand_in(file, load_hand_in(file));
+}
+
+bool is_zip_file(const std::string& path) {
+  std::error_code error;
+  return archive::has_zip_extension(path) && std::filesystem::is_regular_file(path, error);
+}
+
+scenario::Result<std::vector<FoundHandIn>> hand_ins_in_zip(const std::string& zip) {
+  const auto files = archive::read_zip(zip, kHandInBytesMax);
+  if (!files) return files.problems();
+  std::vector<FoundHandIn> found;
+  for (const archive::ZipFile& zipped : files.value()) {
+    const std::string file = zip + "/" + zipped.name;
+    found.push_back(zipped.content ? found_hand_in(file, parse_hand_in(zipped.content.value(), file))
+                                   : FoundHandIn{file, zipped.content.problems()});
   }
-  return work;
+  return found;
+}
+
+scenario::Result<std::vector<FoundHandIn>> hand_ins_in_folder(const std::string& folder,
+                                                              std::vector<scenario::Problem>& problems) {
+  std::vector<std::string> files;
+  if (const auto problem = list_hand_in_files(folder, files, problems)) return *problem;
+  std::sort(files.begin(), files.end());
+  std::vector<FoundHandIn> found;
+  for (const std::string& file : files) {
+    // A student may only have renamed the hand-in to .zip, to get it past an upload form.
+    if (FoundHandIn plain = plain_hand_in(file); plain.work || !is_zip_file(file)) {
+      found.push_back(std::move(plain));
+    } else if (const auto zipped = hand_ins_in_zip(file)) {
+      found.insert(found.end(), zipped.value().begin(), zipped.value().end());
+    } else {
+      found.push_back({file, zipped.problems()});
+    }
+  }
+  return found;
 }
 
 }  // namespace
 
 scenario::Result<HandInFolder> collect_hand_ins(const std::string& assignment, const std::string& folder) {
   HandInFolder result;
-  std::vector<std::string> files;
-  if (const auto problem = list_hand_in_files(folder, files, result.problems)) return *problem;
-  std::sort(files.begin(), files.end());
+  const auto found = is_zip_file(folder) ? hand_ins_in_zip(folder) : hand_ins_in_folder(folder, result.problems);
+  if (!found) return found.problems();
   std::map<std::string, std::vector<CollectedWork>> by_student;
-  for (const std::string& file : files) {
-    const auto loaded = load_hand_in_for(assignment, file);
+  for (const auto& [file, loaded] : found.value()) {
     if (!loaded) {
       result.problems.push_back(loaded.problems().front());
       continue;
     }
     const HandIn& work = loaded.value();
+    if (work.assignment != assignment) {
+      result.problems.push_back(
+          {file, "", i18n::diagnostic("gradebook.other_assignment", work.student, work.assignment)});
+      continue;
+    }
     const std::string name = base::path_text(std::filesystem::path(file).lexically_relative(folder));
     std::vector<CollectedWork>& known = by_student[student_key(work.student)];
     const auto same =

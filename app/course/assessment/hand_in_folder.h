@@ -19,7 +19,7 @@ struct HandInFolder {
   std::vector<scenario::Problem> problems;
 };
 
-/// Includes subfolders, but not hidden files. Fails only if the folder itself cannot be listed.
+/// Includes subfolders and zips, but not hidden files. `folder` can be a zip too. Fails only if it cannot be read.
 scenario::Result<HandInFolder> collect_hand_ins(const std::string& assignment, const std::string& folder);
 
 }  // namespace lockstep::assessment

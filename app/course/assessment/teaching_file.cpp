@@ -29,13 +29,18 @@ constexpr int64_t kTeachingFormatVersion = 2;
 }  // namespace
 
 scenario::Result<nlohmann::json> read_teaching_file(const std::string& path, course::FileKind kind) {
+  const auto bytes = scenario::read_file(path);
+  if (!bytes) return bytes.problems();
+  return parse_teaching_file(bytes.value(), path, kind);
+}
+
+scenario::Result<nlohmann::json> parse_teaching_file(const std::string& text, const std::string& path,
+                                                     course::FileKind kind) {
   const TeachingFormat& format = *std::find_if(kTeachingFormats.begin(), kTeachingFormats.end(),
                                                [&](const TeachingFormat& one) { return one.kind == kind; });
   const std::string expected = i18n::diagnostic(format.name);
-  const auto bytes = scenario::read_file(path);
-  if (!bytes) return bytes.problems();
-  if (course::is_trace(bytes.value())) return course::wrong_kind(path, course::FileKind::kTrace, expected);
-  auto content = scenario::parse_json(bytes.value(), path);
+  if (course::is_trace(text)) return course::wrong_kind(path, course::FileKind::kTrace, expected);
+  auto content = scenario::parse_json(text, path);
   if (!content) return content;
   const course::FileKind found = course::kind_of(content.value());
   if (found != kind) return course::wrong_kind(path, found, expected);

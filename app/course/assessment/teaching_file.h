@@ -12,6 +12,9 @@ namespace lockstep::assessment {
 
 /// Reads an assignment, a hand-in or a lecture plan, and checks its kind, version and schema.
 scenario::Result<nlohmann::json> read_teaching_file(const std::string& path, course::FileKind kind);
+/// The same for a file that is already in memory.
+scenario::Result<nlohmann::json> parse_teaching_file(const std::string& text, const std::string& path,
+                                                     course::FileKind kind);
 
 /// kOther if the path is not a regular file of JSON.
 course::FileKind kind_of_file(const std::string& path);
