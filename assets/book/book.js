@@ -138,19 +138,36 @@ function setUpCards() {
   }
 }
 
-/** The entries that contain all words, best first. Of a lesson's steps only the best is kept. */
+const lettersAndDigits = (text) => text.toLowerCase().replace(/[^a-z0-9]/g, "");
+
+/** Whether a query quotes an error message, by the rules of app/course/errors/symptom_search.cpp. */
+function quotesMessage(message, signatures, letters, wordCount) {
+  if (wordCount >= 3 && letters.length >= 12 && lettersAndDigits(message).includes(letters)) return true;
+  return signatures.some((signature) => new RegExp(signature.split("…").map(lettersAndDigits).join(".{0,200}")).test(letters));
+}
+
+/** The quoted errors, then the entries that contain all words, best first. Of a lesson's steps only the best is kept. */
 function search(index, words) {
   const query = words.join(" ");
   const best = new Map();
-  for (const [href, kind, title, aliases, text] of index) {
-    const name = `${title} ${aliases}`.toLowerCase();
+  const letters = lettersAndDigits(query);
+  function offer(hit) {
+    const key = hit.href.replace(/#step-.*/, "");
+    if (!best.has(key) || best.get(key).score < hit.score) best.set(key, hit);
+  }
+  for (const [href, kind, title, aliases, text, signatures] of index) {
+    const name = [title, aliases, ...(signatures ?? [])].join(" ").toLowerCase();
+    if (signatures) {
+      const quoted = quotesMessage(title, signatures, letters, words.length);
+      if (quoted || words.every((word) => name.includes(word))) offer({ href, kind, title, cause: text, score: quoted ? 6 : 3 });
+      continue;
+    }
     const body = text.toLowerCase();
     if (!words.every((word) => name.includes(word) || body.includes(word))) continue;
     const named = words.every((word) => name.includes(word));
     const exact = title.toLowerCase() === query || aliases.toLowerCase().split(" ").includes(query);
     const score = named ? 3 + name.includes(query) + exact : body.includes(query) + words.every((word) => body.includes(word));
-    const key = href.replace(/#step-.*/, "");
-    if (!best.has(key) || best.get(key).score < score) best.set(key, { href, kind, title, text, score });
+    offer({ href, kind, title, text, score });
   }
   return [...best.values()].sort((left, right) => right.score - left.score);
 }
@@ -184,7 +201,7 @@ function setUpSearch() {
     one("#count").textContent = words.length ? count : "";
     one("#results").replaceChildren(...hits.map((hit) => {
       const link = Object.assign(create("a", hit.title), { href: hit.href });
-      return create("li", link, " ", create("small", hit.kind), excerpt(hit.text, words));
+      return create("li", link, " ", create("small", hit.kind), hit.cause ? create("p", hit.cause) : excerpt(hit.text, words));
     }));
   }
 
@@ -194,7 +211,8 @@ function setUpSearch() {
   }
 
   field.oninput = () => {
-    history.replaceState(null, "", `#${new URLSearchParams({ q: field.value })}`);
+    // A pasted log can exceed the length limit of an address.
+    history.replaceState(null, "", `#${new URLSearchParams({ q: field.value.slice(0, 20000) })}`);
     update();
   };
   form.onsubmit = (event) => {

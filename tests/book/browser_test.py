@@ -1,5 +1,6 @@
 """The book in real browsers, opened from files. Argument: Chromium, Layout, Firefox or Accessibility."""
 
+import json
 import os
 import subprocess
 import sys
@@ -9,7 +10,7 @@ from xml.etree import ElementTree
 
 from selenium.webdriver import ActionChains, Keys
 
-from exported import CROWD, MARKUP, TESTS, BookTest
+from exported import CROWD, MARKUP, TESTS, BookTest, read_json
 
 sys.path += [str(TESTS / "support"), str(TESTS / "web")]
 from browser import LockstepPage, wait_for  # noqa: E402
@@ -145,7 +146,8 @@ class EveryPage(NoErrors):
 
     def test_other_pages_fit_a_narrow_screen(self):
         chapters = [f"chapters/{path.name}" for path in (self.book / "en/chapters").iterdir()]
-        for name in ["index.html", "cards.html", "cards/Q29.html", "glossary.html", *chapters]:
+        for name in ["index.html", "cards.html", "cards/Q29.html", "glossary.html", "drills.html",
+                     "errors/not-locked-by-thread.html", *chapters]:
             self.open(f"en/{name}", (320, 568))
             self.assertEqual(320, self.browser.evaluate("Math.max(innerWidth, document.body.scrollWidth)"), name)
 
@@ -248,6 +250,21 @@ class Reading(NoErrors):
         self.assertEqual(MARKUP, self.of("#results a", "textContent"))
         self.assertIsNone(self.of("#results img", "src"))
 
+    def test_search_for_errors_and_drills(self):
+        self.assertEqual("drills.html#D06", self.search("zh", "Oversold inventory")[0])
+        self.assertIn("errors/bad-version.html", self.search("zh", "BadVers"))
+        errors = read_json(self.program.home / "lessons/errors/errors.json")["errors"]
+        causes = {f"errors/{error['id']}.html": error["cause"]["zh"].replace("`", "") for error in errors}
+        for case in read_json(TESTS / "course/pasted_errors.json"):
+            found = self.browser.evaluate(f"""(() => {{
+                document.querySelector('#query').select();
+                document.execCommand('insertText', false, {json.dumps(case["query"])});
+                return [...document.querySelectorAll('#results a[href^=errors]')]
+                    .map((link) => [link.getAttribute('href'), link.parentNode.lastChild.textContent]);
+            }})()""")
+            pages = [f"errors/{name}.html" for name in case["errors"]]
+            self.assertEqual([[page, causes[page]] for page in pages], found, case["query"])
+
 
 class Firefox(EveryPage, Reading, BrowserTest):
     driver = FirefoxPage
@@ -323,6 +340,7 @@ class Accessibility(BrowserTest):
             self.emulate(scheme, "reduce")
             for name in ("../index.html", "index.html", "chapters/08-curator-and-redis.html", "cards.html",
                          "cards/Q29.html", "glossary.html", "examples/FairLock.java.html",
+                         "drills.html", "errors/no-node.html",
                          "search.html#q=redlock", "lessons/L12.html", "lessons/L18-2.html"):
                 self.open(f"{language}/{name}", size)
                 if name.startswith("search"):

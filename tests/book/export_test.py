@@ -148,6 +148,8 @@ class Export(BookTest):
         self.assertIn({"lesson": "L03", "step": "6", "at": "watch-chain", "lang": "en"},
                       self.page("en/chapters/00-quick-path.html").app_links())
         self.assertEqual([{"moment": "Q29", "lang": "en"}], self.page("en/cards/Q29.html").app_links())
+        self.assertEqual([{"moment": "error/no-node", "lang": "en"}], self.page("en/errors/no-node.html").app_links())
+        self.assertIn({"page": "drills", "item": "D06", "lang": "zh"}, self.page("zh/drills.html").app_links())
 
     def test_a_teachers_lesson_is_in_one_link_unless_it_is_too_large(self):
         [link] = self.page("en/lessons/L18-2.html").app_links()

@@ -228,6 +228,9 @@ SearchIndex::Found SearchIndex::look(const Item& item, const std::vector<std::st
       named = true;
       seen = seen || item.shows(title, chinese);
     }
+    const auto has_word = [&](const Line& line) { return line.small.find(word) != std::string::npos; };
+    // Stop at the first missing word, since a pasted log has thousands.
+    if (!named && std::none_of(item.lines.begin(), item.lines.end(), has_word)) return {};
     if (!named) wanted.push_back(word);
     if (!seen) unseen.push_back(word);
   }

@@ -66,6 +66,8 @@ std::optional<Problem> add_pages(Edition& edition) {
   }
   if (auto problem = add_card_pages(edition)) return problem;
   add_glossary_page(edition);
+  add_drills_page(edition);
+  if (auto problem = add_error_pages(edition)) return problem;
   add_contents_page(edition);
   add_search_page(edition);
   return std::nullopt;

@@ -86,6 +86,7 @@ void add_search_page(Edition& edition) {
   std::set<std::string> listed;
   for (const SearchEntry& entry : edition.search_entries) {
     entries.push_back({entry.href, entry.kind, entry.title, entry.aliases, entry.text});
+    if (!entry.signatures.empty()) entries.back().push_back(entry.signatures);
     if (listed.insert(entry.title).second) titles += element("li", link(entry.href, entry.title));
   }
   // A script rather than JSON, because a page that is opened from a file may not fetch anything.

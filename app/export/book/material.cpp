@@ -99,7 +99,7 @@ scenario::Result<Material> load_material(const std::vector<std::string>& own_les
   Problems problems;
   material.shelf.chapters = course::load_chapters(folder, problems);
   material.numbers = course::LessonNumbers(material.shelf.chapters);
-  for (const char* part : {course::kInterviewFolder, course::kGlossaryFolder}) {
+  for (const char* part : {course::kInterviewFolder, course::kGlossaryFolder, course::kDrillsFolder}) {
     const auto files = course::lesson_files(folder + "/" + part);
     if (!files) return files.problems();
     for (const std::string& file : files.value()) add_problems(problems, course::add_file(file, material.shelf));

@@ -26,7 +26,7 @@ struct BookLesson {
 };
 
 struct Material {
-  course::Shelf shelf;  ///< only chapters, cards and the glossary
+  course::Shelf shelf;  ///< only chapters, cards, drills and the glossary
   course::LessonNumbers numbers;
   std::vector<BookLesson> lessons;  ///< in reading order, the user's own last
 

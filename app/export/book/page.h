@@ -22,6 +22,7 @@ struct SearchEntry {
   std::string title;
   std::string aliases;  ///< match like the title, but are not shown
   std::string text;
+  std::vector<std::string> signatures = {};  ///< only of an error message; see course::ErrorMessage
 };
 
 /// The book in one language.

@@ -13,6 +13,8 @@ namespace lockstep::book {
 [[nodiscard]] std::optional<scenario::Problem> add_chapter_page(Edition& edition, const course::Chapter& chapter);
 /// The deck, and a page with the full answer for each card.
 [[nodiscard]] std::optional<scenario::Problem> add_card_pages(Edition& edition);
+[[nodiscard]] std::optional<scenario::Problem> add_error_pages(Edition& edition);
+void add_drills_page(Edition& edition);
 void add_glossary_page(Edition& edition);
 void add_contents_page(Edition& edition);
 /// Must come last, since it writes the search entries of all other pages.

@@ -1,8 +1,9 @@
-// Opens the moment of a run that a card, claim, drill case or warning sign refers to.
+// Opens the moment of a run that a card, claim, drill case, known error or warning sign refers to.
 #include <string>
 #include <utility>
 
 #include "course/drills/incident.h"
+#include "course/errors/known_errors.h"
 #include "gui/controllers/controller.h"
 #include "gui/model/commands/lesson.h"
 
@@ -20,6 +21,7 @@ class MomentController final : public Controller {
     const course::Shelf& shelf = workspace_.catalog.shelf;
     if (const course::Sign* sign = shelf.sign(id)) return show_sign(*sign);
     if (const auto one = course::case_named(shelf.drills, id)) return show_case(*one);
+    if (const course::KnownError* error = course::error_of_moment(id)) return show_error(*error);
     if (const course::Showing* moment = shelf.find(id)) show_in_lesson(id, *moment);
   }
 
@@ -51,16 +53,38 @@ class MomentController final : public Controller {
 
   void show_in_lesson(const std::string& id, const course::Showing& moment) {
     const Page page = view_.page;
-    const CourseEntry* entry = workspace_.catalog.find(moment.lesson);
-    if (entry == nullptr) return notify("gui.no_such_lesson", moment.lesson);
-    if (!workspace_.try_open(entry->file)) return;
-    const size_t variant = course::index_of(document().lesson()->variants, moment.variant);
-    document().play_variant(moment.variant.empty() ? std::nullopt : std::optional(variant));
-    while (!tape().ended() && tape().grow()) continue;
+    if (!play_lesson(moment.lesson, moment.variant)) return;
     tape().seek(course::find(moment, tape().trace()).value_or(trace::kNoEvent));
     view_.shown = {id, page, moment.text};
     workspace_.after_seek();
     workspace_.select_focus(moment.focus);
+  }
+
+  void show_error(const course::KnownError& error) {
+    const course::ErrorRun& run = error.run;
+    if (!play_lesson(run.lesson, run.variant)) return;
+    tape().seek(run.find_in(tape().trace()).value_or(trace::kNoEvent));
+    const auto text = [&](bool chinese) { return error.cause.in(chinese) + "\n\n" + run.text.in(chinese); };
+    view_.tab = Tab::kLesson;
+    view_.shown = {error.moment_id(), Page::kNone, {text(true), text(false)}};
+    workspace_.after_seek();
+    workspace_.select_focus(run.focus(tape().trace()));
+  }
+
+  /// Opens a lesson and runs a variant to its end. Returns false after telling the user why it cannot.
+  bool play_lesson(const std::string& lesson, const std::string& variant) {
+    const CourseEntry* entry = workspace_.catalog.find(lesson);
+    if (entry == nullptr) notify("gui.no_such_lesson", lesson);
+    if (entry == nullptr || !workspace_.try_open(entry->file)) return false;
+    const auto& variants = document().lesson()->variants;
+    const size_t index = course::index_of(variants, variant);
+    if (!variant.empty() && index >= variants.size()) {
+      notify("gui.no_such_lesson", lesson + "/" + variant);
+      return false;
+    }
+    document().play_variant(variant.empty() ? std::nullopt : std::optional(index));
+    while (!tape().ended() && tape().grow()) continue;
+    return true;
   }
 };
 

@@ -9,6 +9,7 @@
 #include "course/catalog/ids.h"
 #include "course/catalog/opening.h"
 #include "course/drills/incident.h"
+#include "course/errors/known_errors.h"
 #include "course/lesson/reading.h"
 #include "course/review/review_catalog.h"
 #include "course/study/completion.h"
@@ -129,7 +130,8 @@ void Catalog::reload_own_lessons() {
 }
 
 bool Catalog::has_moment(const std::string& id) const {
-  return shelf.sign(id) != nullptr || course::case_named(shelf.drills, id) || shelf.find(id) != nullptr;
+  return shelf.sign(id) != nullptr || course::case_named(shelf.drills, id) || shelf.find(id) != nullptr ||
+         course::error_of_moment(id) != nullptr;
 }
 
 const CourseEntry* Catalog::find(const std::string& id) const {

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "course/errors/symptom_search.h"
 #include "gui/model/action_list.h"
 #include "gui/model/commands/faults.h"
 #include "gui/model/commands/lesson.h"
@@ -12,6 +13,7 @@
 #include "gui/pages/chapter_navigation.h"
 #include "gui/panels/panel.h"
 #include "gui/widgets/controls.h"
+#include "gui/widgets/flow.h"
 #include "gui/widgets/keycap.h"
 #include "gui/widgets/pane.h"
 #include "gui/widgets/text_field.h"
@@ -26,6 +28,8 @@ using scene::Rect;
 
 /// So many of a kind are shown until one asks for all.
 constexpr size_t kOfEach = 4;
+/// Errors take more room, since each shows its whole cause.
+constexpr size_t kOfErrors = 2;
 
 /// One row of the list: a kind's name, something that was found, or how many more there are.
 struct FoundRow {
@@ -33,18 +37,30 @@ struct FoundRow {
     kHeading,
     kHit,
     kMore,
+    kErrors,
+    kError,
+    kMoreErrors,
+    kDrills,
+    kDrill,
     kActions,
     kAction,
     kFiles,
     kFile
-  };  ///< kActions: their heading; kFiles, too
+  };  ///< kActions: their heading; kFiles, kErrors and kDrills, too
 
   Kind kind = Kind::kHit;
   Source source = Source::kLesson;
   size_t number = 0;  ///< of the hit or action, or how many more
+  std::vector<std::string> lines = {};  ///< below the title of an error or a drill
 
-  float height(const Ui& ui) const { return ui.em(kind == Kind::kHit ? 3.2f : can_choose() ? 1.9f : 2.1f); }
-  bool can_choose() const { return kind != Kind::kHeading && kind != Kind::kActions && kind != Kind::kFiles; }
+  float height(const Ui& ui) const {
+    return ui.em(kind == Kind::kHit ? 3.2f : can_choose() ? 1.9f : 2.1f) +
+           ui.em(1.3f) * static_cast<float>(lines.size());
+  }
+  bool can_choose() const {
+    return kind != Kind::kHeading && kind != Kind::kActions && kind != Kind::kFiles && kind != Kind::kErrors &&
+           kind != Kind::kDrills;
+  }
 };
 
 std::string source_name(const Frame& frame, Source source) {
@@ -102,18 +118,23 @@ class SearchPanel final : public Panel {
     const float head = ui.em(3.6f);
     const float foot = ui.em(1.9f);
     const float wide = std::min(rect.w - ui.em(2), ui.em(46));
+    wrap_causes(ui, wide);
     const float top = rect.y + ui.em(3.2f);
     const float high = std::min(rect.bottom() - ui.em(1) - top, head + list_height(ui) + foot);
     const Rect box = {std::round(rect.x + (rect.w - wide) / 2), top, wide, high};
     const Pane pane(ui, {.id = "search", .rect = box, .role = scene::Role::kCard, .over = true});
     const Rect field = {box.x + ui.em(0.7f), box.y + ui.em(0.7f), box.w - ui.em(1.4f), ui.em(2.2f)};
     const i18n::Key hint = frame.view.commanding ? "gui.command_hint" : "gui.search_hint";
-    if (text_field(frame.ui, {.id = "search/field", .hint = frame.words(hint)}, field, typed_)) find(frame);
+    if (text_field(frame.ui, {.id = "search/field", .hint = frame.words(hint)}, field, typed_)) {
+      find(frame);
+      wrap_causes(ui, wide);
+    }
     listen(frame);
     draw_list(frame, {box.x + 1, box.y + head, box.w - 2, box.h - head - foot});
     close_by_click(frame, box);
-    if (shows_shortcuts())
-      ui.text(frame.word("gui.search_keys"), {field.x + ui.em(0.4f), box.bottom() - foot, field.w, foot}, kSmallDim);
+    const Rect footer = {field.x + ui.em(0.4f), box.bottom() - foot, field.w, foot};
+    if (!problem_.empty()) ui.text(problem_, footer, kSmallDim);
+    if (problem_.empty() && shows_shortcuts()) ui.text(frame.word("gui.search_keys"), footer, kSmallDim);
   }
 
  private:
@@ -126,6 +147,7 @@ class SearchPanel final : public Panel {
     words_ = course::typed_words(typed_.text);
     hits_ = frame.index.find(typed_.text, frame.ui.chinese());
     if (commanding) std::erase_if(hits_, [&](const Hit& hit) { return !matches_by_name(frame.ui, hit, words_); });
+    find_symptoms(frame);
     actions_first_ = commanding;
     actions_ = named_actions(frame.keys);
     std::erase_if(actions_, [&](const NamedAction& action) { return !is_meant(action, words_); });
@@ -135,6 +157,49 @@ class SearchPanel final : public Panel {
     list_rows();
     chosen_ = 1;  // below the first heading
     follow_ = true;
+  }
+
+  void find_symptoms(const Frame& frame) {
+    drills_ = course::find_drills(frame.shelf.drills, typed_.text, frame.ui.chinese());
+    errors_.clear();
+    all_errors_ = false;
+    if (words_.empty()) return;
+    const auto& known = course::known_errors();
+    problem_ = known ? "" : scenario::describe(known.problems().front());
+    if (known) errors_ = course::find_errors(known.value(), typed_.text, frame.ui.chinese());
+    if (frame.view.commanding) std::erase_if(errors_, [](const course::SymptomHit& hit) { return !hit.exact; });
+  }
+
+  /// A group with an exact hit goes first. Any other follows the first group, where it is still in view.
+  void insert_group(const std::vector<FoundRow>& group, bool exact) {
+    const auto is_heading = [](const FoundRow& row) { return !row.can_choose(); };
+    const auto at = exact || rows_.empty() ? rows_.begin() : std::find_if(rows_.begin() + 1, rows_.end(), is_heading);
+    rows_.insert(at, group.begin(), group.end());
+  }
+
+  void list_errors() {
+    if (errors_.empty()) return;
+    const size_t shown = all_errors_ || errors_.size() <= kOfErrors + 1 ? errors_.size() : kOfErrors;
+    std::vector<FoundRow> group = {{.kind = FoundRow::Kind::kErrors}};
+    for (size_t i = 0; i < shown; ++i) group.push_back({.kind = FoundRow::Kind::kError, .number = i});
+    if (shown < errors_.size()) group.push_back({.kind = FoundRow::Kind::kMoreErrors, .number = errors_.size() - shown});
+    insert_group(group, errors_.front().exact);
+  }
+
+  void list_drills() {
+    if (drills_.empty()) return;
+    std::vector<FoundRow> group = {{.kind = FoundRow::Kind::kDrills}};
+    for (size_t i = 0; i < drills_.size(); ++i)
+      group.push_back({.kind = FoundRow::Kind::kDrill, .number = i, .lines = {drills_[i].text}});
+    insert_group(group, drills_.front().exact);
+  }
+
+  /// Leaves room for the margins and the scroll bar.
+  void wrap_causes(const Ui& ui, float panel_width) {
+    for (FoundRow& row : rows_) {
+      if (row.kind == FoundRow::Kind::kError)
+        row.lines = wrap_lines(ui, errors_[row.number].text, kSmallDim, panel_width - ui.em(3.5f));
+    }
   }
 
   void list_rows() {
@@ -149,6 +214,8 @@ class SearchPanel final : public Panel {
       if (shown < to) rows_.push_back({FoundRow::Kind::kMore, source, to - shown});
       from = to;
     }
+    list_errors();
+    list_drills();
     if (!files_.empty()) rows_.push_back({.kind = FoundRow::Kind::kFiles});
     for (size_t i = 0; i < files_.size(); ++i) rows_.push_back({.kind = FoundRow::Kind::kFile, .number = i});
     const auto before_actions = std::ssize(rows_);
@@ -220,6 +287,8 @@ class SearchPanel final : public Panel {
   static std::string heading_of(const Frame& frame, const FoundRow& row) {
     if (row.kind == FoundRow::Kind::kActions) return frame.words("gui.commands");
     if (row.kind == FoundRow::Kind::kFiles) return frame.words("gui.recent_files");
+    if (row.kind == FoundRow::Kind::kErrors) return frame.words("known_errors.title");
+    if (row.kind == FoundRow::Kind::kDrills) return frame.words("gui.drills");
     return source_name(frame, row.source);
   }
 
@@ -237,15 +306,34 @@ class SearchPanel final : public Panel {
     if (touched.clicked) open(frame, number);
   }
 
+  void draw_symptom(const Frame& frame, size_t number, const course::SymptomHit& hit, const Rect& rect) {
+    const Ui& ui = frame.ui;
+    const Touched touched = touch(ui, {.id = "found/" + hit.id, .rect = rect, .text = hit.title});
+    mark(ui, number, rect, touched.hovered);
+    Rect line = {rect.x + ui.em(1.1f), rect.y + ui.em(0.2f), rect.w - ui.em(2), ui.em(1.5f)};
+    const float label = ui.width(hit.label, kSmallDim) + ui.em(0.6f);
+    ui.text(hit.label, {line.x, line.y, label, line.h}, kSmallDim);
+    draw_found(ui, hit.exact ? std::vector<std::string>() : words_, hit.title,
+               {line.x + label, line.y, line.w - label, line.h}, kStrongText);
+    for (const std::string& text : rows_[number].lines) {
+      line = {line.x, line.bottom(), line.w, ui.em(1.3f)};
+      ui.text(text, line, kSmallDim);
+    }
+    if (touched.clicked) open(frame, number);
+  }
+
   void draw_choice(const Frame& frame, size_t number, const Rect& rect) {
     const Ui& ui = frame.ui;
     const FoundRow row = rows_[number];
     if (row.kind == FoundRow::Kind::kAction) return draw_action(frame, number, rect);
     if (row.kind == FoundRow::Kind::kFile) return draw_file(frame, number, rect);
+    if (row.kind == FoundRow::Kind::kError) return draw_symptom(frame, number, errors_[row.number], rect);
+    if (row.kind == FoundRow::Kind::kDrill) return draw_symptom(frame, number, drills_[row.number], rect);
     const bool is_hit = row.kind == FoundRow::Kind::kHit;
     const std::string more = is_hit ? "" : frame.say("gui.more_of", {std::to_string(row.number)});
-    const std::string id =
-        is_hit ? "found/" + hits_[row.number].id : "more/" + std::to_string(static_cast<int>(row.source));
+    const std::string group =
+        row.kind == FoundRow::Kind::kMoreErrors ? "errors" : std::to_string(static_cast<int>(row.source));
+    const std::string id = is_hit ? "found/" + hits_[row.number].id : "more/" + group;
     const std::string text = is_hit ? hits_[row.number].title.in(ui.chinese()) : more;
     const Touched touched = touch(ui, {.id = id, .rect = rect, .text = text});
     mark(ui, number, rect, touched.hovered);
@@ -317,7 +405,17 @@ class SearchPanel final : public Panel {
       all_of_ = row.source;
       return list_rows();
     }
-    const Hit& hit = hits_[row.number];
+    if (row.kind == FoundRow::Kind::kMoreErrors) {
+      all_errors_ = true;
+      return list_rows();
+    }
+    frame.view.searching = false;
+    if (row.kind == FoundRow::Kind::kError) return frame.ask(cmd::ShowMoment{errors_[row.number].id});
+    if (row.kind == FoundRow::Kind::kDrill) return frame.ask(cmd::ShowPage{Page::kDrills, drills_[row.number].id});
+    open_hit(frame, hits_[row.number]);
+  }
+
+  static void open_hit(const Frame& frame, const Hit& hit) {
     const auto turn_to = [&](Page page) { frame.ask(cmd::ShowPage{page, hit.id}); };
     if (hit.source == Source::kEntry) turn_to(Page::kGlossary);
     if (hit.source == Source::kCard) turn_to(Page::kInterview);
@@ -327,13 +425,16 @@ class SearchPanel final : public Panel {
     for (const CourseEntry& entry : frame.course) {
       if (entry.id == hit.id) frame.ask(cmd::Open{entry.file, hit.beat});
     }
-    frame.view.searching = false;
   }
 
   Typed typed_;
   std::string found_for_;  ///< the language, and what was typed, for which the rest was found
   std::vector<std::string> words_;
   std::vector<Hit> hits_;
+  std::vector<course::SymptomHit> errors_;
+  std::vector<course::SymptomHit> drills_;
+  bool all_errors_ = false;
+  std::string problem_;  ///< why the known errors cannot be read
   bool actions_first_ = false;
   std::vector<NamedAction> actions_;
   std::vector<std::string> files_;  ///< that were opened lately, as long as nothing is typed

@@ -1,0 +1,96 @@
+#include "course/errors/symptom_search.h"
+
+#include <algorithm>
+#include <string_view>
+#include <utility>
+
+#include "course/catalog/search_index.h"
+#include "course/lesson/letters.h"
+#include "course/lesson/prose.h"
+
+namespace lockstep::course {
+namespace {
+
+constexpr std::string_view kSignatureGap = "…";
+constexpr size_t kGapLettersMax = 200;
+/// Anything shorter may be an ordinary term, such as "session timeout".
+constexpr size_t kQuoteWordsMin = 3;
+constexpr size_t kQuoteLettersMin = 12;
+
+/// Drops what terminals and log formats change: case, punctuation, spaces and line breaks.
+std::string letters_and_digits(std::string_view text) {
+  std::string letters;
+  for (const char letter : text) {
+    if (is_word_letter(letter)) letters += lowered(letter);
+  }
+  return letters;
+}
+
+/// Whether the signature starts within the first `reach` letters.
+bool has_signature(std::string_view letters, std::string_view signature, size_t reach) {
+  const size_t gap = signature.find(kSignatureGap);
+  const std::string part = letters_and_digits(signature.substr(0, gap));
+  const std::string_view range = letters.substr(0, reach + part.size());
+  for (size_t at = range.find(part); at != std::string_view::npos; at = range.find(part, at + 1)) {
+    if (gap == std::string_view::npos ||
+        has_signature(letters.substr(at + part.size()), signature.substr(gap + kSignatureGap.size()), kGapLettersMax))
+      return true;
+  }
+  return false;
+}
+
+bool quotes_message(const ErrorMessage& message, const std::string& letters, size_t word_count) {
+  if (word_count >= kQuoteWordsMin && letters.size() >= kQuoteLettersMin &&
+      letters_and_digits(message.text).find(letters) != std::string::npos)
+    return true;
+  return std::any_of(message.signatures.begin(), message.signatures.end(),
+                     [&](const std::string& signature) { return has_signature(letters, signature, letters.size()); });
+}
+
+bool has_every_word(const std::string& text, const std::vector<std::string>& words) {
+  return !words.empty() && std::all_of(words.begin(), words.end(),
+                                       [&](const std::string& word) { return !places_of({word}, text).empty(); });
+}
+
+std::string searchable_text(const ErrorMessage& message) {
+  std::string text = message.project + " " + message.text;
+  for (const std::string& signature : message.signatures) text += " " + signature;
+  return text;
+}
+
+std::vector<SymptomHit> exact_first(std::vector<SymptomHit> hits) {
+  std::stable_partition(hits.begin(), hits.end(), [](const SymptomHit& hit) { return hit.exact; });
+  return hits;
+}
+
+}  // namespace
+
+std::vector<SymptomHit> find_errors(const KnownErrors& errors, const std::string& query, bool chinese) {
+  const std::vector<std::string> words = typed_words(query);
+  const std::string letters = letters_and_digits(query);
+  const auto is_quoted = [&](const ErrorMessage& one) { return quotes_message(one, letters, words.size()); };
+  const auto shares_words = [&](const ErrorMessage& one) { return has_every_word(searchable_text(one), words); };
+  std::vector<SymptomHit> hits;
+  for (const KnownError& error : errors) {
+    auto message = std::find_if(error.messages.begin(), error.messages.end(), is_quoted);
+    const bool exact = message != error.messages.end();
+    if (!exact) message = std::find_if(error.messages.begin(), error.messages.end(), shares_words);
+    if (message == error.messages.end()) continue;
+    hits.push_back({error.moment_id(), message->project, message->text, plain_text(error.cause.in(chinese)), exact});
+  }
+  return exact_first(std::move(hits));
+}
+
+std::vector<SymptomHit> find_drills(const std::vector<Drill>& drills, const std::string& query, bool chinese) {
+  const std::vector<std::string> words = typed_words(query);
+  const auto is_query = [&](const std::string& name) { return typed_words(name) == words; };
+  std::vector<SymptomHit> hits;
+  for (const Drill& drill : drills) {
+    if (!has_every_word(drill.id + " " + drill.title.en + " " + drill.title.zh, words)) continue;
+    const bool exact = is_query(drill.id) || is_query(drill.title.en) || is_query(drill.title.zh);
+    hits.push_back({drill.id, drill.id, drill.title.in(chinese), plain_text(drill.report.in(chinese)), exact});
+  }
+  return exact_first(std::move(hits));
+}
+
+}  // namespace lockstep::course
