@@ -9,6 +9,7 @@
 #include "live/redis/redis_guard.h"
 #include "live/system/credentials.h"
 #include "live/system/monotonic.h"
+#include "live/system/peer_address.h"
 #include "live/system/process.h"
 #include "live/system/server_log.h"
 #include "live/zookeeper/ensemble.h"
@@ -117,6 +118,8 @@ class RedisEnsemble : public Ensemble {
     for (const Node& node : nodes_) all.push_back(node.address);
     return all;
   }
+  /// The addresses that have answered: a client's timeout can be too short to try a host's other addresses first.
+  std::vector<Address> client_addresses() const override { return own() ? addresses() : reached_; }
   std::vector<Problem> prepare(const std::string& path, const std::string&, Truth&) override;
   ServerAccess access() const override { return access_; }
   std::string version(size_t index) override;
@@ -143,6 +146,7 @@ class RedisEnsemble : public Ensemble {
 
   RedisOptions options_;
   std::vector<Node> nodes_;
+  std::vector<Address> reached_;
   std::vector<size_t> masters_;  // by group
   std::unique_ptr<ServerLinks> links_;
   std::string key_;
@@ -193,6 +197,7 @@ std::vector<Problem> RedisEnsemble::start_foreign() {
     const std::string error = check_master(*node.control);
     if (!error.empty()) return {lacking(to_text(node.address), error)};
     masters_.push_back(i);
+    reached_.push_back(peer_address(node.control->descriptor()).value_or(node.address));
     nodes_.push_back(std::move(node));
   }
   if (servers.size() != options_.servers.size()) {

@@ -34,9 +34,14 @@ constexpr redis::ReplyKind kLost = redis::ReplyKind::kConnectionLost;
 void RedisConnection::Free::operator()(redisContext* context) const { redisFree(context); }
 
 RedisConnection::RedisConnection(const Address& server, TimeUs patience_us, const RedisLogin& login) {
-  const timeval patience = native::to_timeval(patience_us);
-  context_.reset(redisConnectWithTimeout(server.host.c_str(), server.port, patience));
-  if (ok()) redisSetTimeout(context_.get(), patience);
+  // hiredis itself gives up at the first address that refuses, and ignores IPv6 if the host also has IPv4.
+  if (Descriptor socket = connect_to(server, patience_us, connect_error_); socket.ok()) {
+    native::set_blocking(socket.get());
+    send_without_delay(socket.get());
+    context_.reset(redisConnectFd(socket.release()));
+    if (!context_) connect_error_ = "out of memory";
+  }
+  if (ok()) redisSetTimeout(context_.get(), native::to_timeval(patience_us));
   if (!login.password.empty()) {
     login.user.empty() ? send({"AUTH", login.password}) : send({"AUTH", login.user, login.password});
     pending_login_.emplace_back(i18n::diagnostic("error.redis.auth"));
@@ -64,7 +69,7 @@ void RedisConnection::check_login(const redis::Reply& reply) {
 std::string RedisConnection::error() const {
   if (!refusal_.empty()) return explain_redis_error(refusal_);
   if (ok() || !login_error_.empty()) return login_error_;
-  const std::string why = context_ ? context_->errstr : "out of memory";
+  const std::string why = context_ ? context_->errstr : connect_error_;
   return i18n::diagnostic("error.redis.no_reply", i18n::translate_external(why));
 }
 

@@ -48,6 +48,7 @@ class RedisConnection {
 
   std::unique_ptr<redisContext, Free> context_;
   std::vector<std::string> pending_login_;  // for each unanswered login command, the message if it fails
+  std::string connect_error_;
   std::string login_error_;
   std::string refusal_;
 };

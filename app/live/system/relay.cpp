@@ -17,6 +17,8 @@ using asio::ip::tcp;
 using ErrorCode = asio::error_code;
 
 constexpr auto kTryAgainAfter = std::chrono::milliseconds(10);
+/// How long a connection attempt may take while the host has further addresses.
+constexpr auto kNextAddressAfter = std::chrono::seconds(1);
 constexpr size_t kFirstBytesMax = 8192;
 
 struct Gate {
@@ -138,7 +140,8 @@ class Relay::Passage : public std::enable_shared_from_this<Passage> {
     ErrorCode error;
     const auto address = asio::ip::make_address(upstream.host, error);
     if (error) return resolve(upstream);
-    onward({address, upstream.port});
+    endpoints_.emplace_back(address, upstream.port);
+    onward(0);
   }
 
   void resolve(const Address& upstream) {
@@ -147,15 +150,20 @@ class Relay::Passage : public std::enable_shared_from_this<Passage> {
         upstream.host, std::to_string(upstream.port),
         [self = shared_from_this(), resolver](ErrorCode error, const tcp::resolver::results_type& found) {
           if (error || found.empty()) return self->close();
-          self->onward(found.begin()->endpoint());
+          for (const auto& entry : found) self->endpoints_.push_back(entry.endpoint());
+          self->onward(0);
         });
   }
 
-  void onward(const tcp::endpoint& endpoint) {
-    ends_[1].async_connect(endpoint, [self = shared_from_this(), endpoint](ErrorCode error) {
-      if (error == asio::error::connection_refused && self->tries_again()) {
-        return self->onward_later(endpoint);
-      }
+  /// Tries the upstream's addresses in order, starting at `index`.
+  void onward(size_t index) {
+    if (closed_) return;
+    ends_[1] = tcp::socket(state_->io);
+    const bool has_next = index + 1 < endpoints_.size();
+    const auto deadline = has_next ? connect_deadline() : nullptr;
+    ends_[1].async_connect(endpoints_[index], [self = shared_from_this(), index, deadline](ErrorCode error) {
+      if (deadline && (error || !self->ends_[1].is_open())) return self->onward(index + 1);
+      if (error == asio::error::connection_refused && self->tries_again()) return self->onward_later();
       if (error || self->closed_) return self->close();
       ErrorCode ignored;
       for (tcp::socket& end : self->ends_) end.set_option(tcp::no_delay(true), ignored);
@@ -164,6 +172,16 @@ class Relay::Passage : public std::enable_shared_from_this<Passage> {
       self->begin_forth();
       self->take(Direction::kBack);
     });
+  }
+
+  /// Aborts the connection attempt after a while, unless the returned timer is destroyed first.
+  std::shared_ptr<asio::steady_timer> connect_deadline() {
+    auto timer = std::make_shared<asio::steady_timer>(state_->io, kNextAddressAfter);
+    timer->async_wait([self = shared_from_this(), armed = std::weak_ptr(timer)](ErrorCode) {
+      ErrorCode ignored;
+      if (!armed.expired()) self->ends_[1].close(ignored);
+    });
+    return timer;
   }
 
   void begin_forth() {
@@ -179,13 +197,9 @@ class Relay::Passage : public std::enable_shared_from_this<Passage> {
     return !closed_ && !given_up() && monotonic_us() - refused_since_us_ < state_->options.patience_us;
   }
 
-  void onward_later(const tcp::endpoint& endpoint) {
+  void onward_later() {
     auto timer = std::make_shared<asio::steady_timer>(state_->io, kTryAgainAfter);
-    timer->async_wait([self = shared_from_this(), timer, endpoint](ErrorCode) {
-      ErrorCode ignored;
-      self->ends_[1].close(ignored);
-      if (!self->closed_) self->onward(endpoint);
-    });
+    timer->async_wait([self = shared_from_this(), timer](ErrorCode) { self->onward(0); });
   }
 
   tcp::socket& source(Direction direction) { return ends_[direction == Direction::kForth ? 0 : 1]; }
@@ -232,6 +246,7 @@ class Relay::Passage : public std::enable_shared_from_this<Passage> {
 
   std::shared_ptr<State> state_;
   std::array<tcp::socket, 2> ends_;
+  std::vector<tcp::endpoint> endpoints_;  // of the upstream
   std::array<Pump, 2> pumps_;
   Inspector inspect_;
   RelayObserver observer_;

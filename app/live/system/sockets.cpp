@@ -68,8 +68,12 @@ Descriptor connect_to(const Address& address, TimeUs patience_us, std::string& w
   }
   Descriptor connected;
   int error = 0;
-  for (const addrinfo* info = found; info && !connected.ok(); info = info->ai_next) {
-    connected = connect_one(*info, until, error);
+  int untried = 0;
+  for (const addrinfo* info = found; info; info = info->ai_next) ++untried;
+  for (const addrinfo* info = found; info && !connected.ok(); info = info->ai_next, --untried) {
+    // An address that does not answer must leave time for the others.
+    const TimeUs now = monotonic_us();
+    connected = connect_one(*info, now + (until - now) / untried, error);
   }
   freeaddrinfo(found);
   if (!connected.ok()) why = native::error_text(error);
