@@ -127,6 +127,7 @@ class Display {
   std::string key() const {
     std::string all =
         std::to_string(static_cast<int>(watch_.link())) + not_told_text(watch_.words(), command_.language);
+    all += new_session_text(watch_, command_.language);
     for (size_t i = 0; i < watch_.size(); ++i) {
       all += " " + std::to_string(static_cast<int>(watch_.directory(i).presence)) + "." +
              std::to_string(watch_.changes(i));
@@ -161,6 +162,7 @@ class Display {
     if (!link.empty()) tell(link, link);
     if (link.empty() && told_link_) tell("again", i18n::tr(command_.language, "cli.watch.reconnected"));
     told_link_ = !link.empty();
+    if (const std::string cause = new_session_text(watch_, command_.language); !cause.empty()) tell(cause, cause);
     for (size_t i = 0; i < watch_.size(); ++i) {
       const std::string path = live::printable(watch_.directory(i).path, 200);
       const std::string state = path + "  " + state_text(watch_.directory(i), watch_.queue(i), command_.language);

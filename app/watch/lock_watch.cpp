@@ -9,6 +9,7 @@
 #include "live/zookeeper/refusals.h"
 #include "recipes/paths.h"
 #include "recipes/queue.h"
+#include "watch/server_zxids.h"
 
 namespace lockstep::live {
 namespace {
@@ -87,6 +88,7 @@ bool LockWatch::work() {
     if (changed) ask_data(watched);
   }
   const TimeUs now = monotonic_us();
+  if (link_ == LinkState::kLost) recover(now);
   if (link_ != LinkState::kConnected) return changed;
   if (has_read_all()) changed = check_deadlocks(now) || changed;
   list_due(now);
@@ -218,17 +220,54 @@ void LockWatch::take_session(const recipes::SessionChanged& change, TimeUs time_
   switch (change.state) {
     case zk::SessionState::kConnected:
       link_ = LinkState::kConnected;
-      session_id_ = change.session;
+      reopen_at_.reset();
+      if (std::exchange(session_id_, change.session) != change.session) check_new_session();
       connected_ms_ = wall_ms() - (monotonic_us() - time_us) / kMillisecond;
       return;
-    case zk::SessionState::kDisconnected: link_ = LinkState::kLost; return;
-    case zk::SessionState::kAuthFailed: link_ = LinkState::kRefused; return;
-    case zk::SessionState::kExpired:
+    case zk::SessionState::kDisconnected:
       link_ = LinkState::kLost;
-      ++expiries_;
-      begin_again();
+      loss_.reset();
+      reopen_at_ = time_us + options_.timeout_us;
+      probe_at_ = time_us + kSecond;
       return;
+    case zk::SessionState::kAuthFailed: link_ = LinkState::kRefused; return;
+    case zk::SessionState::kExpired: return replace_session(SessionLoss::kExpired);
   }
+}
+
+/// A server silently drops a client that has seen a later zxid than its own, and libzookeeper retries forever.
+void LockWatch::recover(TimeUs now) {
+  if (reopen_at_ && now >= *reopen_at_) return loss_ ? begin_again() : replace_session(SessionLoss::kTimedOut);
+  if (loss_ || !options_.asks_words || now < probe_at_) return;
+  const auto zxids = watch::server_zxids(options_.connect.servers, kWordPatience);
+  probe_at_ = monotonic_us() + kWordsEvery;
+  if (zxids.empty() || *zxids.rbegin() >= seen_zxid_) return;
+  note_data_reset();
+  replace_session(SessionLoss::kDataReset);
+}
+
+/// Opening a session is a transaction, so the servers must now be past every zxid seen before.
+void LockWatch::check_new_session() {
+  if (!options_.asks_words) return;
+  const auto zxids = watch::server_zxids(options_.connect.servers, kWordPatience);
+  if (zxids.empty()) return;
+  if (loss_ && *zxids.rbegin() <= seen_zxid_) note_data_reset();
+  seen_zxid_ = *zxids.begin();
+}
+
+/// Names and zxids can now repeat, so the next listings must not reuse what is known about any node.
+void LockWatch::note_data_reset() {
+  loss_ = SessionLoss::kDataReset;
+  seen_zxid_ = 0;
+  confirmed_.clear();
+  for (Watched& watched : watched_) watched.stat = {.czxid = kNoSuchNode};
+}
+
+void LockWatch::replace_session(SessionLoss cause) {
+  link_ = LinkState::kLost;
+  loss_ = cause;
+  ++expiries_;
+  begin_again();
 }
 
 /// With a new session, since the watches of the old one are gone. What is known of nodes that are still there stays.
@@ -244,7 +283,10 @@ void LockWatch::begin_again() {
     watched.data_asked.clear();
     watched.data_watched.clear();
   }
-  (void)open();  // The addresses were good before.
+  words_at_ = 0;
+  reopen_at_.reset();
+  // The host name of a container may not resolve while it restarts.
+  if (!open().empty()) reopen_at_ = monotonic_us() + kSecond;
 }
 
 void LockWatch::take_watch(const recipes::WatchFired& fired) {
@@ -267,6 +309,7 @@ void LockWatch::take_reply(const zk::Request& request, const zk::Reply& reply) {
     return;
   }
   outstanding_ = std::max(outstanding_ - 1, 0);
+  seen_zxid_ = std::max({seen_zxid_, reply.stat.mzxid, reply.stat.pzxid});
   if (reply.error == kLoginRequired) needs_login_ = true;
   // A read can be repeated.
   if (zk::is_outcome_unknown(reply.error) || reply.error == kOverloaded) return due_.push_front(request);
@@ -316,6 +359,9 @@ void LockWatch::take_listing(Watched& watched, const zk::Reply& reply) {
   LockDirectory& directory = watched.directory;
   directory.presence = Presence::kThere;
   watched.listed_us = monotonic_us();
+  // Other clients may have pushed the servers' zxid past ours already, but the directory can still show a reset.
+  const bool recreated_earlier = reply.stat.ctime != watched.stat.ctime && reply.stat.czxid <= watched.stat.pzxid;
+  if (loss_ && (recreated_earlier || reply.stat.pzxid < watched.stat.pzxid)) note_data_reset();
   if (reply.stat.czxid != watched.stat.czxid) {  // Another one of this name, whose numbers begin again.
     if (forget_nodes(watched, [](const std::string&, const LockNode&) { return true; }) > 0) ++watched.changes;
     watched.stat.mzxid = 0;

@@ -55,6 +55,13 @@ struct LockWatchOptions {
 
 enum class LinkState : uint8_t { kConnecting, kConnected, kLost, kRefused };
 
+/// Why a session was replaced with a new one.
+enum class SessionLoss : uint8_t {
+  kExpired,    ///< a server said so
+  kTimedOut,   ///< no server accepted it for a whole session timeout
+  kDataReset,  ///< the servers have lost transactions that it had seen
+};
+
 class LockWatch {
  public:
   explicit LockWatch(LockWatchOptions options);
@@ -73,6 +80,8 @@ class LockWatch {
   bool needs_login() const { return needs_login_; }
   /// How often a session has expired and another was begun.
   int expiries() const { return expiries_; }
+  /// Set while connected, if the last reconnection needed a new session.
+  std::optional<SessionLoss> session_loss() const { return link_ == LinkState::kConnected ? loss_ : std::nullopt; }
   /// True once everything that can be read has been, and the servers were asked for what they tell.
   bool complete() const { return words_asked_ && has_read_all(); }
   size_t size() const { return watched_.size(); }
@@ -130,6 +139,10 @@ class LockWatch {
   void regroup(Watched& watched);
   void ask_data(Watched& watched);
   void list_due(TimeUs now);
+  void recover(TimeUs now);
+  void check_new_session();
+  void note_data_reset();
+  void replace_session(SessionLoss cause);
   void begin_again();
   void add_credentials();
   void ask_words(TimeUs now);
@@ -146,6 +159,10 @@ class LockWatch {
   LinkState link_ = LinkState::kConnecting;
   bool needs_login_ = false;
   int expiries_ = 0;
+  std::optional<SessionLoss> loss_;
+  std::optional<TimeUs> reopen_at_;  // while disconnected: when to open a new session
+  TimeUs probe_at_ = 0;              // while disconnected: when to ask the servers for their zxids
+  zk::Zxid seen_zxid_ = 0;           // the servers' history has reached at least this
   zk::SessionId session_id_ = 0;
   int64_t connected_ms_ = 0;  // by our wall clock
   ServerWords words_;

@@ -207,6 +207,7 @@ void add_table(const std::vector<TableRow>& rows, size_t columns, std::vector<st
 std::vector<std::string> lines_of(const live::LockWatch& watch, const Page& page, Language language) {
   std::vector<std::string> lines;
   add_wrapped(link_text(watch.link(), language), "", page.columns, lines);
+  add_wrapped(new_session_text(watch, language), "", page.columns, lines);
   for (const watch::Deadlock& deadlock : watch.deadlocks())
     watch::add_deadlock_lines(deadlock, language, page.columns, lines);
   for (size_t i = 0; i < watch.size(); ++i) {
@@ -243,12 +244,17 @@ json json_of(const live::LockWatch& watch, Language language) {
   for (const live::NotTold& one : watch.words().not_told) {
     not_told.push_back({{"server", one.server}, {"word", one.word}, {"why", kWhy[static_cast<size_t>(one.why)]}});
   }
-  return {{"time_ms", watch.now_ms()},
-          {"clock", watch.knows_servers_clock() ? "server" : "own"},
-          {"connected", watch.link() == live::LinkState::kConnected},
-          {"directories", std::move(directories)},
-          {"deadlocks", watch::deadlocks_json(deadlocks, language)},
-          {"not_told", std::move(not_told)}};
+  json report = {{"time_ms", watch.now_ms()},
+                 {"clock", watch.knows_servers_clock() ? "server" : "own"},
+                 {"connected", watch.link() == live::LinkState::kConnected},
+                 {"directories", std::move(directories)},
+                 {"deadlocks", watch::deadlocks_json(deadlocks, language)},
+                 {"not_told", std::move(not_told)}};
+  if (const auto loss = watch.session_loss()) {
+    constexpr const char* kCauses[] = {"expired", "timed-out", "data-reset"};
+    report["new_session"] = {{"cause", kCauses[static_cast<size_t>(*loss)]}, {"text", new_session_text(watch, language)}};
+  }
+  return report;
 }
 
 }  // namespace lockstep

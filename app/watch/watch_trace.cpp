@@ -102,7 +102,11 @@ void WatchTrace::remove(const std::string& path, TimeUs now_us) {
 void WatchTrace::see(const LockDirectory& directory, TimeUs now_us) {
   std::vector<std::string> gone;
   for (const auto& [path, row] : now_.znodes) {
-    if (path != directory.path && directory.nodes.count(std::string(zk::name_in(path))) == 0) gone.push_back(path);
+    if (path == directory.path) continue;
+    const auto node = directory.nodes.find(std::string(zk::name_in(path)));
+    // A different creation time means that another node has taken the name.
+    if (node == directory.nodes.end() || node->second.stat.value_or(row.stat).ctime != row.stat.ctime)
+      gone.push_back(path);
   }
   for (const std::string& path : gone) remove(path, now_us);
   std::vector<std::pair<zk::Zxid, std::string>> come;

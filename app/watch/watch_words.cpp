@@ -165,6 +165,17 @@ std::string link_text(live::LinkState link, Language language) {
   return "";
 }
 
+std::string new_session_text(const live::LockWatch& watch, Language language) {
+  const std::optional<live::SessionLoss> loss = watch.session_loss();
+  if (!loss) return "";
+  switch (*loss) {
+    case live::SessionLoss::kExpired: return i18n::tr(language, "watch.new_session.expired");
+    case live::SessionLoss::kTimedOut: return i18n::tr(language, "watch.new_session.timed_out");
+    case live::SessionLoss::kDataReset: return i18n::tr(language, "watch.new_session.data_reset");
+  }
+  return "";
+}
+
 std::string not_told_text(const live::ServerWords& words, Language language) {
   using Why = live::NotTold::Why;
   const auto named = [&](Why why) {

@@ -31,5 +31,7 @@ std::string link_text(live::LinkState link, trace::Language language);
 
 /// What the servers did not tell, and what is therefore unknown; empty: they have told all.
 std::string not_told_text(const live::ServerWords& words, trace::Language language);
+/// Why the watch has a new session; empty if it has kept its session.
+std::string new_session_text(const live::LockWatch& watch, trace::Language language);
 
 }  // namespace lockstep

@@ -20,6 +20,7 @@
 #include "support/catch.h"
 #include "watch/lock_tree.h"
 #include "watch/lock_watch.h"
+#include "watch/watch_words.h"
 
 using namespace lockstep;
 using namespace lockstep::live;
@@ -261,6 +262,12 @@ TEST_CASE("what whoever is on call should know") {
   CHECK(advice_for(directory, words, 1000 + kHeldLongMs - 1).empty());
   CHECK(advice_for(directory, words, 1000 + kHeldLongMs) == Advices{Advice::kHeldLong});
 
+  SECTION("a long hold can be a blocked thread or a leaked node") {
+    const LockQueue queue = queue_of(directory);
+    const Finding finding = findings_of(directory, queue, words, 1000 + kHeldLongMs).at(0);
+    const std::string text = advice_text(finding, directory, queue, trace::Language::kEn);
+    for (const char* part : {"blocked", "leaked", "thread dump"}) CHECK(text.find(part) != std::string::npos);
+  }
   SECTION("nobody waits: it may hold as long as it likes") {
     CHECK(advice_for(directory_with({names[0]}), words, 10 * kHeldLongMs).empty());
   }
@@ -387,7 +394,7 @@ TEST_CASE("nothing but reads leaves us, each node is asked for once, and no fast
   CHECK(found.value().locks[1].path == "/later");
   // exists, getData, getChildren2, ping, auth, closeSession; and what a session begins with.
   const std::set<std::string> allowed = {kExists,   "4",    kGetChildren2, "11",   "100", "-11",
-                                         "session", "conf", "cons",        "wchs", "wchp"};
+                                         "session", "conf", "cons",        "wchs", "wchp", "srvr"};
   std::set<std::string> seen;
   for (const std::string& one : relay.asked()) {
     if (seen.insert(one).second) {
@@ -478,7 +485,22 @@ TEST_CASE("a lost connection and an expired session are told, and it goes on", "
   relay.cut(false);
   CHECK(works_until(watch, [&] { return watch.queue(0).places.size() == 2; }));
   CHECK(watch.expiries() == 1);
+  CHECK(watch.session_loss());
+  CHECK(watch.session_loss() != SessionLoss::kDataReset);
   CHECK(watch.session() != before);
   lane.make("/locks/" + kGuid + "-lock-", zk::CreateMode::kEphemeralSequential);
   CHECK(works_until(watch, [&] { return watch.queue(0).places.size() == 3; }));
+}
+
+TEST_CASE("a session that no server accepts is replaced after its timeout", "[live]") {
+  Server server;
+  RequestRelay relay(server.servers.value().address(0));
+  LockWatch watch({.connect = servers_at(relay.connect()), .paths = {"/locks"}, .timeout_us = kSecond});
+  REQUIRE(watch.open().empty());
+  REQUIRE(works_until(watch, [&] { return watch.complete(); }));
+  relay.cut(true);
+  REQUIRE(works_until(watch, [&] { return watch.expiries() == 1; }));
+  relay.cut(false);
+  REQUIRE(works_until(watch, [&] { return watch.link() == LinkState::kConnected && watch.complete(); }));
+  CHECK(watch.session_loss() == SessionLoss::kTimedOut);
 }
