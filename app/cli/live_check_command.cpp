@@ -23,7 +23,7 @@
 namespace lockstep {
 namespace {
 
-enum class RunStatus : uint8_t { kPending, kPassed, kFailed, kSkipped };
+enum class RunStatus : uint8_t { kPending, kPassed, kFailed, kSkipped, kStalled };
 
 /// A lesson or one of its variants.
 struct LessonRun {
@@ -63,17 +63,35 @@ class LiveChecker {
     for (const LessonRun& run : runs_) {
       (run.variant ? variants : lessons).push_back(run.status);
       if (run.status == RunStatus::kFailed) lessons.back() = RunStatus::kFailed;
+      if (run.status == RunStatus::kStalled && lessons.back() != RunStatus::kFailed) lessons.back() = run.status;
     }
     print("\n" + i18n::tr(command_.language, "cli.check.live_totals", totals(lessons), totals(variants)));
+    const std::string stalled = stalled_lessons();
+    if (!stalled.empty())
+      print(i18n::tr(command_.language, "cli.check.rerun", "lockstep check --backend live" + stalled));
     if (!errors_.empty()) return complain(errors_);
-    return std::count(lessons.begin(), lessons.end(), RunStatus::kFailed) > 0 ? kExitFailed : kExitDone;
+    if (std::count(lessons.begin(), lessons.end(), RunStatus::kFailed) > 0) return kExitFailed;
+    return stalled.empty() ? kExitDone : kExitEnvironment;
   }
 
  private:
   std::string totals(const std::vector<RunStatus>& all) const {
-    const auto count = [&](RunStatus status) { return std::to_string(std::count(all.begin(), all.end(), status)); };
-    return i18n::tr(command_.language, "cli.check.counts", count(RunStatus::kPassed), count(RunStatus::kFailed),
-                    count(RunStatus::kSkipped));
+    const auto count = [&](RunStatus status) { return std::count(all.begin(), all.end(), status); };
+    std::string text = i18n::tr(command_.language, "cli.check.counts", count(RunStatus::kPassed),
+                                count(RunStatus::kFailed), count(RunStatus::kSkipped));
+    if (count(RunStatus::kStalled) == 0) return text;
+    return i18n::tr(command_.language, "cli.check.counts_stalled", text, count(RunStatus::kStalled));
+  }
+
+  /// The lessons that have a stalled run, as command-line arguments with a space before each.
+  std::string stalled_lessons() const {
+    std::string arguments;
+    const course::Lesson* previous = nullptr;
+    for (const LessonRun& run : runs_) {
+      if (run.status != RunStatus::kStalled || std::exchange(previous, run.lesson) == run.lesson) continue;
+      arguments += " \"" + run.lesson->file + "\"";
+    }
+    return arguments;
   }
 
   void add_errors(const std::vector<scenario::Problem>& errors) {
@@ -121,6 +139,7 @@ class LiveChecker {
         run.live = std::make_unique<live::LiveRun>(
             run.variant ? lesson.variants[*run.variant].scenario : lesson.scenario,
             live::LiveOptions{.place = {lesson.file, "/scenario"}, .private_root = true});
+        run.live->stop_on_stall();
         run.live->start();
       }
       const bool finished = run.live->finished();
@@ -131,10 +150,23 @@ class LiveChecker {
   }
 
   void finish(LessonRun& run) {
-    add_errors(run.live->problems());
-    if (!errors_.empty()) return;
-    const trace::Trace& trace = run.live->trace();
-    const course::LiveReport report = course::check_live_run(*run.lesson, run.variant, trace);
+    if (const TimeUs stall_us = run.live->stall_us(); stall_us > 0) {
+      run.status = RunStatus::kStalled;
+      print(i18n::tr(command_.language, "cli.check.stalled", run.name(" "), stall_us / kSecond));
+    } else {
+      add_errors(run.live->problems());
+      if (!errors_.empty()) return;
+      verify(run);
+    }
+    if (!command_.out.empty()) {
+      add_errors(put_out(command_.out + "/" + run.name("-") + ".jsonl",
+                         [&](std::ostream& out) { trace::write_json_lines(run.live->trace(), out); }));
+    }
+    run.live.reset();
+  }
+
+  void verify(LessonRun& run) {
+    const course::LiveReport report = course::check_live_run(*run.lesson, run.variant, run.live->trace());
     run.status = report.problems.empty() ? RunStatus::kPassed : RunStatus::kFailed;
     std::ostringstream text;
     text << i18n::tr(command_.language, report.problems.empty() ? "cli.check.passed" : "cli.check.failed",
@@ -143,11 +175,6 @@ class LiveChecker {
     for (const scenario::Problem& note : report.notes)
       text << "\n  " << i18n::tr(command_.language, "cli.check.note", scenario::describe(note));
     print(text.str());
-    if (!command_.out.empty()) {
-      add_errors(put_out(command_.out + "/" + run.name("-") + ".jsonl",
-                         [&](std::ostream& out) { trace::write_json_lines(trace, out); }));
-    }
-    run.live.reset();
   }
 
   const LiveCheckCommand& command_;

@@ -201,7 +201,9 @@ scenario::Result<std::unique_ptr<Tape>> live_tape(const scenario::Scenario& scen
     if (!credentials) return credentials.problems();
     options.credentials = credentials.value();
   }
-  return std::unique_ptr<Tape>(std::make_unique<LiveTape>(std::make_shared<live::LiveRun>(scenario, options)));
+  auto run = std::make_shared<live::LiveRun>(scenario, options);
+  if (private_root) run->stop_on_stall();  // A course file: its text would no longer match the run.
+  return std::unique_ptr<Tape>(std::make_unique<LiveTape>(std::move(run)));
 }
 
 #if LOCKSTEP_WITH_CLASSROOM

@@ -25,6 +25,12 @@ class LiveRun {
   LiveRun(const LiveRun&) = delete;
   LiveRun& operator=(const LiveRun&) = delete;
 
+  /// Makes the run end with a problem if the machine stalls while it plays; see StallDetector. For runs whose result is
+  /// compared with an expected one. Call it before start().
+  void stop_on_stall();
+  /// The length of the stall that has ended the run, or 0.
+  TimeUs stall_us() const;
+
   void start();
   /// Appends what has happened since to trace(), and returns how many events that were.
   int64_t poll();

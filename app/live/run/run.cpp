@@ -32,6 +32,10 @@ LiveRun::LiveRun(scenario::Scenario scenario, LiveOptions options) : state_(std:
 
 LiveRun::~LiveRun() { stop(); }
 
+void LiveRun::stop_on_stall() { state_->outbox.stops_on_stall = true; }
+
+TimeUs LiveRun::stall_us() const { return state_->outbox.stall_us; }
+
 void LiveRun::start() {
   if (state_->thread.joinable()) return;
   state_->outbox.phase = LivePhase::kStarting;

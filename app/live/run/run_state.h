@@ -22,6 +22,8 @@ struct Outbox {
   std::atomic<TimeUs> zero_us{0};
   std::atomic<bool> stop{false};
   std::atomic<bool> holds_script{false};
+  std::atomic<bool> stops_on_stall{false};
+  std::atomic<TimeUs> stall_us{0};
 
   std::mutex mutex;  // of all below
   std::vector<EventPatch> recorded;

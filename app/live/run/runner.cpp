@@ -92,6 +92,7 @@ bool Runner::start_parts() {
   }
   servers_.publish();
   align_with_tick();
+  if (run_.outbox.stops_on_stall) stalls_.emplace();
   run_.zero_us = monotonic_us();
   begin_recording(std::move(truth));
   return std::all_of(run_.scenario.clients.begin(), run_.scenario.clients.end(),
@@ -158,6 +159,7 @@ void Runner::play() {
   while (!run_.outbox.stop && !run_.failed) {
     if (!run_.hooks) clients_.start_due();
     clients_.relay_traffic();
+    if (check_stall()) break;
     TimeUs heard_us = run_.now();
     listen();
     // The script can take long: it waits for servers. What others have told meanwhile has to be heard before it is settled
@@ -198,6 +200,7 @@ void Runner::play() {
       break;
     }
   }
+  check_stall();
   wind_up(run_.failed ? trace::EndKind::kFailed : why);
 }
 
@@ -213,6 +216,16 @@ void Runner::listen() {
   disk_check_due_us_ = run_.now() + kSecond;
   // A member of an ensemble keeps running on a full disk, but stops serving.
   if (is_disk_nearly_full(folder_.path())) check_disk_space();
+}
+
+/// Fails the run after a stall, which expires sessions and timers that the scenario did not mean to expire.
+bool Runner::check_stall() {
+  const TimeUs stall_us = stalls_ ? stalls_->longest_us() : 0;
+  if (stall_us == 0) return false;
+  stalls_.reset();
+  run_.outbox.stall_us = stall_us;
+  run_.fail({environment("", i18n::diagnostic("error.live.stalled", stall_us / kSecond))});
+  return true;
 }
 
 /// Fails the run if the disk is full. That comes first in the report, because it causes the other problems.

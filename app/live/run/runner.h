@@ -16,6 +16,7 @@
 #include "live/run/run_state.h"
 #include "live/run/server_group.h"
 #include "live/system/folder.h"
+#include "live/system/stall_detector.h"
 #include "live/worker/script.h"
 #include "trace/formats/ending.h"
 
@@ -45,6 +46,7 @@ class Runner : private RunControl {
 
   void play();
   void listen();
+  bool check_stall();
   void check_disk_space();
   void listen_to(ClientProcess& client);
   void follow_script();
@@ -63,6 +65,7 @@ class Runner : private RunControl {
   FaultInjector faults_{run_, servers_, clients_, resource_};
   std::optional<trace::Cursor> published_;  // in the recorder's trace
   std::unique_ptr<Script> script_;
+  std::optional<StallDetector> stalls_;
 
   TimeUs idle_since_us_ = 0;
   TimeUs held_us_ = 0;  // for how long the script was held at its start
