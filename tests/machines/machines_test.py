@@ -85,15 +85,16 @@ class MachineTest(unittest.TestCase):
     def start(self, command, **options):
         process = self.stack.enter_context(subprocess.Popen(command, stdout=subprocess.DEVNULL, **options))
         self.stack.callback(process.kill)
+        return process
 
-    def start_zookeeper(self, *settings):
-        port = free_port()
+    def start_zookeeper(self, *settings, port=None):
+        port = port or free_port()
         config = self.write("zoo.cfg", "\n".join([
             "tickTime=500", f"dataDir={self.folder}/data", f"clientPort={port}", "clientPortAddress=127.0.0.1",
             "admin.enableServer=false", "forceSync=no", *settings]))
-        self.start([JAVA, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp",
-                    f"{JARS}/zookeeper.jar:{JARS}/slf4j-nop.jar", "org.apache.zookeeper.server.ZooKeeperServerMain",
-                    config])
+        self.zookeeper = self.start([
+            JAVA, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", f"{JARS}/zookeeper.jar:{JARS}/slf4j-nop.jar",
+            "org.apache.zookeeper.server.ZooKeeperServerMain", config])
         wait_until(lambda: b"Mode:" in ask(port, b"srvr"))
         return f"127.0.0.1:{port}"
 

@@ -1,0 +1,137 @@
+"""Host names with dead addresses, a server that loses its data, and a machine that stalls."""
+
+import json
+import os
+import re
+import shlex
+import shutil
+import signal
+import socket
+import subprocess
+import time
+import unittest
+from contextlib import ExitStack
+from ctypes.util import find_library
+from pathlib import Path
+
+from machines_test import BINARY, REDIS, REDIS_RUN, TIMEOUT, ZOOKEEPER_RUN, MachineTest, ask, scenario, wait_until
+
+STALL_MS = 2200  # just above StallDetector::kThreshold
+
+
+class HostNames(MachineTest):
+    def resolve_localhost(self, *addresses):
+        library = find_library("nss_wrapper")
+        self.assertTrue(library, "install libnss-wrapper")
+        hosts = self.write("hosts", "".join(f"{address} localhost\n" for address in addresses))
+        self.environment.update(LD_PRELOAD=library, NSS_WRAPPER_HOSTS=str(hosts), NSS_WRAPPER_DISABLE_DEEPBIND="1",
+                                ASAN_OPTIONS="verify_asan_link_order=0")
+
+    def check_run(self, run, option, port):
+        self.assertIn("all clients have finished", self.play(0, run, option, f"localhost:{port}").lower())
+
+    def test_redis_listens_only_on_the_last_address(self):
+        port = self.start_redis()
+        for first in "::1", "127.0.0.2":
+            with self.subTest(first):
+                self.resolve_localhost(first, "127.0.0.1")
+                self.check_run(REDIS_RUN, "--redis", port)
+
+    def test_no_address_accepts(self):
+        port = self.start_redis()
+        self.resolve_localhost("::1", "127.0.0.2")
+        self.assertIn("Connection refused", self.play(3, REDIS_RUN, "--redis", f"localhost:{port}"))
+
+    def test_zookeeper_listens_only_on_the_last_address(self):
+        port = self.start_zookeeper("4lw.commands.whitelist=*").split(":")[1]
+        self.resolve_localhost("::1", "127.0.0.1")
+        self.check_run(ZOOKEEPER_RUN, "--connect", port)
+        seen = json.loads(self.lockstep(0, "watch", f"localhost:{port}", "/queue", "--once", "--format", "json"))
+        self.assertEqual(seen["not_told"], [])
+
+    def test_a_silent_address_leaves_time_for_the_next(self):
+        port = self.start_redis()
+        # Linux drops connection attempts while the backlog is full.
+        self.stack.enter_context(socket.create_server(("127.0.0.2", port), backlog=0))
+        self.stack.enter_context(socket.create_connection(("127.0.0.2", port)))
+        self.resolve_localhost("127.0.0.2", *["127.0.0.1"] * 7)  # More addresses shorten the wait for each.
+        self.check_run(REDIS_RUN, "--redis", port)
+
+
+class BackgroundTest(MachineTest):
+    def launch(self, name, *arguments):
+        """Returns the process and a function that reads its output so far."""
+        path = self.folder / name
+        with path.open("w") as output:
+            process = self.stack.enter_context(
+                subprocess.Popen([BINARY, *arguments, "--lang", "en"], stdout=output, env=self.environment))
+        self.stack.callback(process.kill)
+        return process, path.read_text
+
+
+class Restarts(BackgroundTest):
+    def hold(self, address, name):
+        client = self.kazoo(address)
+        client.create("/queue/lock-", name, ephemeral=True, sequence=True, makepath=True)
+        return client
+
+    def test_watch_follows_a_server_that_restarts_with_empty_data(self):
+        address = self.start_zookeeper()
+        old = self.hold(address, b"old")
+        for _ in range(20):  # Keeps the new server's zxid below the old one.
+            old.set("/", b"")
+        _, text = self.launch("text", "watch", address, "/queue")
+        _, lines = self.launch("json", "watch", address, "/queue", "--format", "json")
+        wait_until(lambda: "(old) holds" in text() and '"old"' in lines())
+        self.assertNotIn("new_session", lines())
+
+        self.zookeeper.kill()
+        self.zookeeper.wait()
+        old.stop()
+        shutil.rmtree(self.folder / "data")
+        self.start_zookeeper(port=int(address.split(":")[1]))
+        self.hold(address, b"new")  # The node gets the same name as before.
+
+        wait_until(lambda: "(new) holds" in text() and re.search('"new".*\n', lines()))
+        self.assertIn("restarted with empty or older data", text())
+        seen = json.loads(re.search('.*"new".*', lines())[0])
+        self.assertEqual((seen["connected"], seen["new_session"]["cause"]), (True, "data-reset"))
+
+
+class Stalls(BackgroundTest):
+    def with_claim(self, run):
+        claim = {"id": "one-worker", "when": "always", "at": "/facts/workers", "max": 1}
+        return self.write("my run.json", json.dumps({**run, "claims": [claim]}))
+
+    def test_a_frozen_run_has_no_verdict(self):
+        self.replace_program("redis-server", f'#!/bin/bash\necho "$@" >~/redis\nexec -a redis-server {REDIS} "$@"\n')
+        file = self.with_claim(scenario(work_ms=30000, recipe="redis_lock"))
+        check, output = self.launch("output", "check", "--backend", "live", file)
+
+        def locked():
+            port = re.search(r"--port (\d+) ", (self.folder / "redis").read_text())
+            return port and ask(int(port[1]), b"EXISTS /queue\r\n") == b":1\r\n"
+
+        wait_until(locked)
+        children = [int(pid) for path in Path(f"/proc/{check.pid}/task").glob("*/children")
+                    for pid in path.read_text().split()]
+        with ExitStack() as frozen:
+            for pid in check.pid, *children:
+                os.kill(pid, signal.SIGSTOP)
+                frozen.callback(os.kill, pid, signal.SIGCONT)
+            time.sleep(STALL_MS / 1000)  # the fault itself
+        self.assertEqual(check.wait(TIMEOUT), 3, output())
+        self.assertRegex(output(), r"no verdict. The machine stalled for \d+ s")
+        self.assertIn("0 passed, 0 failed, 0 skipped, 1 without a verdict", output())
+        rerun = shlex.split(output().partition("run again: ")[2])
+        self.assertEqual(rerun, ["lockstep", "check", "--backend", "live", str(file)])
+
+    def test_injected_pauses_are_not_a_stall(self):
+        steps = [{"when": [{"at": "/clients/A/belief", "is": "holding"}], "do": ["pause A", "pause r1"]},
+                 {"after_ms": STALL_MS, "do": ["resume r1", "resume A"]}]
+        file = self.with_claim({**scenario(work_ms=300, recipe="redis_lock"), "steps": steps})
+        self.assertIn("1 passed", self.lockstep(0, "check", "--backend", "live", file))
+
+
+if __name__ == "__main__":
+    unittest.main()
