@@ -39,4 +39,13 @@ TEST_CASE("the sandbox names places that have no field") {
   CHECK(label_at({}, "", trace::Language::kEn) == "Scenario");
 }
 
+TEST_CASE("the sandbox splits a list of paths at any common separator") {
+  const auto schema = nlohmann::json::parse(R"({"type": "array", "items": {"type": "string"}})");
+  FormField field;
+  field.schema = &schema;
+  CHECK(parse_field(field, "/a/x, /b /c; /d\uFF0C/e\uFF1B /f,/g").dump() ==
+        R"(["/a/x","/b","/c","/d","/e","/f","/g"])");
+  CHECK(parse_field(field, "ls /; set /a 1,2").dump() == R"(["ls /","set /a 1,2"])");
+}
+
 }  // namespace lockstep::gui

@@ -120,6 +120,51 @@ class Editing(SandboxCase):
             click("options/forget_early_events"), until("No violation"), see("Some bugs are still enabled"))
 
 
+class Questions(SandboxCase):
+    def test_each_template_shows_the_summary_of_play(self):
+        steps = keys("ctrl+b") + see("answer/templates")
+        for template in read_json(self.program.data / "assets/templates.json"):
+            file = self.program.data / f"assets/templates/{template['name']}.json"
+            steps += click("templates", "template/" + template["name"])
+            for language in ("zh", "en"):
+                summary = self.program.output(f"play {file} --brief --lang {language}").split("\n\n")[-1]
+                findings = [line.strip() for line in summary.splitlines()[1:-1]]
+                self.assertTrue(findings)
+                steps += [{"language": language}] + see(template["question"][language], *findings)
+        self.drive(steps)
+
+    def test_a_template_does_not_replace_unsaved_work(self):
+        self.drive(
+            keys("ctrl+b"), click("add-client"), not_see("answer/templates"),
+            keys("shift+n", "down", "enter"), see("Save the changes"), keys("escape"), see("sandbox/select/C"),
+            click("template/holder-pause", "dialog/save"), enter("mine"), see("90 instead of 80"),
+            click("database"), choose("resource/rule", "greater"), not_see("answer/summary"),
+            click("to-end"), see("Lost updates: none"))
+        self.assertEqual(len(read_json(self.folder / "mine.json")["clients"]), 3)
+
+    def test_a_blocked_run_stops_and_continues_after_a_fault(self):
+        idle = see("only heartbeats") + [{"expect": {"at": "/time_us", "max": 2000000}}]
+        self.drive(
+            keys("ctrl+b"), click("template/holder-hang"), idle, keys("end"), idle,
+            click("run"), not_see("answer/summary"), until("answer/summary"), idle,
+            keys("k"), not_see("answer/summary"), keys("end"), see("waiting: none"), expect("/resources/db/value", 90),
+            keys("ctrl+z"), idle, keys("space"), [{"wait_until": {"at": "/time_us", "min": 3000000}}])
+
+    def test_playback_waits_while_an_injected_fault_blocks_the_run(self):
+        self.drive(
+            keys("ctrl+b"), click("run"), [{"wait_until": {"at": "/clients/B/line", "is": 6}}],
+            keys("h"), until("only heartbeats"), keys("h"), until("all clients have finished"),
+            expect("/resources/db/value", 80))
+
+    def test_scripts_reach_the_less_common_fields(self):
+        self.drive(
+            keys("ctrl+b"), click("job/until_told", "database", "resource/tasks"), see("More settings"),
+            enter("a; b"), keys("ctrl+s", "enter"))
+        saved = read_json(self.folder / "scenario.json")
+        self.assertEqual(saved["resource"]["tasks"], ["a", "b"])
+        self.assertTrue(saved["clients"][0]["job"]["until_told"])
+
+
 class Files(SandboxCase):
     def test_unsaved_work_and_hidden_members_survive(self):
         mine, other = self.write("a.json"), self.write("b.json")

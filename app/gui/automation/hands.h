@@ -43,6 +43,8 @@ class Hands {
   std::string similar(const std::string& id) const;
 
  private:
+  /// Scrolls the sandbox's form, so that scripts do not depend on the order of its fields.
+  void scroll_form_to(const std::string& id);
   bool is_in_real_time();
   /// Whether to paint this frame although the script does not read its pixels.
   bool is_due_on_screen();

@@ -1,10 +1,14 @@
 // Plays, steps and seeks.
 #include <algorithm>
+#include <utility>
 
 #include "gui/controllers/controller.h"
 #include "gui/controllers/signals.h"
+#include "gui/model/commands/faults.h"
 #include "gui/model/commands/playback.h"
 #include "gui/model/time_range.h"
+#include "gui/sandbox/run_result.h"
+#include "gui/sandbox/sandbox_commands.h"
 
 namespace lockstep::gui {
 namespace {
@@ -39,12 +43,30 @@ class PlaybackController final : public Controller {
       tape().seek(trace::kNoEvent);
       workspace_.after_new_run();
     });
+    workspace.models.publish(result_);
+    on<cmd::DocumentReplaced>([this] {
+      result_ = {};
+      waits_for_fault_ = false;
+    });
+    const auto stop_waiting = [this] { waits_for_fault_ = false; };
+    on<cmd::Navigated>(stop_waiting);
+    on<cmd::Restart>(stop_waiting);
+    on<cmd::Undo>(stop_waiting);
+    const auto note_fault = [this] {
+      result_ = {};
+      fault_injected_ = true;
+    };
+    on<cmd::Intervene>(note_fault);
+    on<cmd::ClientAction>(note_fault);
+    on<cmd::ToggleFencing>(note_fault);
+    on<cmd::AddClient>(note_fault);
   }
 
   void update(double seconds) override {
     constexpr double kFrameSecondsMax = 0.1;  // A slow frame must not make the run jump.
     if (!view_.playback.playing || view_.playback.directed) return;
     view_.playback.advance(tape(), std::min(seconds, kFrameSecondsMax), [this] {
+      if (in_sandbox()) return pauses_for_fault();
       course::Session* session = document().session();
       if (session == nullptr || !document().stops_for_verdicts()) return false;
       session->follow(tape());
@@ -53,9 +75,26 @@ class PlaybackController final : public Controller {
     view_.range = showing(view_.range, view_.playback.now_us);
   }
 
+  void before_draw() override {
+    if (in_sandbox()) result_.update(document(), view_.playback.playing, view_.language);
+  }
+
+  /// A fault can make a playing run idle, or give an idle one something to play again.
+  void after_frame(double /*seconds*/) override {
+    if (std::exchange(fault_injected_, false) && in_sandbox() && (view_.playback.playing || waits_for_fault_))
+      view_.playback.playing = !pauses_for_fault();
+  }
+
   bool busy() const override { return view_.playback.playing; }
 
  private:
+  bool in_sandbox() const { return workspace_.models.get<SandboxStatus>().shown; }
+
+  bool pauses_for_fault() {
+    waits_for_fault_ = result_.becomes_idle(document());
+    return waits_for_fault_;
+  }
+
   void play_or_pause() {
     workspace_.run(cmd::Navigated{});
     view_.playback.playing = !view_.playback.playing;
@@ -80,6 +119,10 @@ class PlaybackController final : public Controller {
   }
 
   void seek_end() {
+    if (in_sandbox() && result_.seek_idle(document())) {
+      notify("sandbox.idle_notice");
+      return stop_here();
+    }
     while (!tape().ended() && tape().grow()) continue;
     tape().follow_latest();
     const std::string reason = trace::words_of(tape().ending(), view_.language);
@@ -93,6 +136,10 @@ class PlaybackController final : public Controller {
     seek(tape().trace().index_at(time_us));
     view_.playback.now_us = std::max(view_.playback.now_us, time_us);
   }
+
+  sandbox::RunResult result_;
+  bool fault_injected_ = false;
+  bool waits_for_fault_ = false;  ///< playback stopped because the run became idle
 };
 
 }  // namespace

@@ -12,6 +12,7 @@
 #include "gui/model/home.h"
 #include "gui/model/view.h"
 #include "gui/sandbox/sandbox_commands.h"
+#include "gui/sandbox/templates.h"
 #include "gui/side_by_side/pair_commands.h"
 #include "gui/turns/turn_commands.h"
 #include "gui/vote/vote_commands.h"
@@ -142,6 +143,7 @@ std::vector<BindingGroup> sandbox_groups() {
       if (binding.command.is<cmd::ZoomIn>() || binding.command.is<cmd::ZoomOut>()) binding.press.shift = true;
     }
   }
+  groups.back().bindings.push_back(on("shift+n", cmd::ToggleTemplates{}, "sandbox.choose_template"));
   groups.back().bindings.push_back(on("ctrl+s", cmd::SaveScenario{}, "sandbox.save"));
   groups.back().bindings.push_back(on("ctrl+shift+s", cmd::SaveScenarioAs{}, "sandbox.save_as"));
   return groups;

@@ -45,7 +45,9 @@ void FieldView::draw(const Frame& frame, const FormField& field) {
                            .on = field.bug_enabled || (!field.mixed && field.value == true)};
   const ImVec2 at = ImGui::GetCursorScreenPos();
   const float width = ImGui::GetContentRegionAvail().x;
-  const float control = std::min(width, std::max(button_size(ui, spec).w, ui.em(is_switch(field) ? 3.5F : 8)));
+  const float control = is_text_list(field)
+                            ? width
+                            : std::min(width, std::max(button_size(ui, spec).w, ui.em(is_switch(field) ? 3.5F : 8)));
   const bool stacked = width - control < ui.em(8);
   const std::string label = field_label(field, ui.language);
   paragraph(ui, field.bug_enabled ? frame.say("sandbox.bug_label", {label}) : label,

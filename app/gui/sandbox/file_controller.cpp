@@ -12,12 +12,14 @@
 #include "gui/controllers/controller.h"
 #include "gui/homework/homework.h"
 #include "gui/model/commands/lesson.h"
+#include "gui/model/commands/playback.h"
 #include "gui/model/commands/study.h"
 #include "gui/model/learner.h"
 #include "gui/model/remembered.h"
 #include "gui/sandbox/file_dialog.h"
 #include "gui/sandbox/sandbox.h"
 #include "gui/sandbox/scenario_edits.h"
+#include "gui/sandbox/templates.h"
 #include "platform/host.h"
 #include "platform/output.h"
 #include "platform/places.h"
@@ -37,6 +39,7 @@ class FileController final : public Controller {
       status_.shown ? workspace_.run(cmd::OpenSandbox{}) : load({scenario_file_of(document()), true});
     });
     on<cmd::OpenScenario>([this](const auto& command) { load({command.file}); });
+    on<cmd::OpenTemplate>([this](const auto& command) { open_template(command.source); });
     on<cmd::CopyScenarioLink>([this] { copy_link(); });
     on<cmd::ChooseFile>([this] { choose_file(); });
     on<cmd::ChooseProgressFile>([this] { choose_progress_file(); });
@@ -123,6 +126,13 @@ class FileController final : public Controller {
       cmd::LoadSandbox latest = command;  // The user may just have saved to this very file.
       if (!latest.file.path.empty()) latest.file.content = json_in_file(latest.file.path);
       workspace_.run(latest);
+    });
+  }
+
+  void open_template(const nlohmann::json& source) {
+    protect_unsaved([this, source] {
+      workspace_.run(cmd::LoadSandbox{{"", source}});
+      if (sandbox_.source == source) workspace_.run(cmd::ToEnd{});
     });
   }
 

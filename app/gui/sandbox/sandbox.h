@@ -32,8 +32,9 @@ struct Sandbox {          // NOLINT(bugprone-exception-escape): nlohmann::json
   std::vector<FormField> fields;
   std::optional<FieldEntry> entry;
   bool auto_explore = false;
-  std::string message;        ///< about the last edit
-  std::string message_field;  ///< the id of the field it concerns, if any
+  std::string message;             ///< about the last edit
+  std::string message_field;       ///< the id of the field it concerns, if any
+  bool choosing_template = false;  ///< the list of templates has the arrow keys
 };
 
 namespace cmd {

@@ -9,10 +9,12 @@
 #include "gui/model/commands/explore.h"
 #include "gui/model/commands/faults.h"
 #include "gui/model/commands/live.h"
+#include "gui/model/commands/navigation.h"
 #include "gui/model/exploration.h"
 #include "gui/resume/saved_json.h"
 #include "gui/sandbox/sandbox.h"
 #include "gui/sandbox/scenario_edits.h"
+#include "gui/sandbox/templates.h"
 #include "play/retelling.h"
 #include "scenario/reading.h"
 
@@ -45,6 +47,12 @@ class SandboxController final : public Controller {
       if (!sandbox_.message_field.empty()) set_message({});
       rebuild_form();
     });
+    on<cmd::ToggleTemplates>([this] {
+      sandbox_.choosing_template = !sandbox_.choosing_template || view_.tab != Tab::kLesson;
+      view_.tab = Tab::kLesson;
+    });
+    on<cmd::Close>([this] { sandbox_.choosing_template = false; });
+    on<cmd::Navigated>([this] { sandbox_.choosing_template = false; });
     on<cmd::ToggleAutoExplore>([this] {
       sandbox_.auto_explore = !sandbox_.auto_explore;
       flush();
@@ -199,6 +207,7 @@ class SandboxController final : public Controller {
   void rebuild_form() {
     if (sandbox_.client >= sandbox_.source.at("clients").size()) sandbox_.client.reset();
     sandbox_.entry.reset();
+    sandbox_.choosing_template = false;
     std::vector<FormField>& fields = sandbox_.fields;
     fields = form_fields(sandbox_.source, sandbox_.scenario, sandbox_.client);
     if (sandbox_.section != FormSection::kBugs) {

@@ -1,5 +1,6 @@
 // The Sandbox tab: file and run buttons above the form's sections.
 #include <algorithm>
+#include <cmath>
 #include <string>
 #include <utility>
 
@@ -7,9 +8,12 @@
 #include "gui/model/commands/live.h"
 #include "gui/model/commands/navigation.h"
 #include "gui/model/commands/playback.h"
+#include "gui/sandbox/answer_pane.h"
+#include "gui/sandbox/field_order.h"
 #include "gui/sandbox/field_view.h"
 #include "gui/sandbox/sandbox_ui.h"
 #include "gui/sandbox/scenario_edits.h"
+#include "gui/sandbox/templates.h"
 #include "gui/widgets/button_row.h"
 #include "gui/widgets/flow.h"
 #include "gui/widgets/pane.h"
@@ -38,8 +42,10 @@ class SandboxTab final : public TabContent {
     const Sandbox& sandbox = frame.model<Sandbox>();
     const bool has_keys = key_is_active(cmd::UndoInSandbox{}, frame.view) && !frame.view.typing && !sandbox.entry &&
                           !frame.model<SandboxStatus>().dialog_open;
-    if (ImGui::IsMouseClicked(0)) walk_.leave();
-    walk_.begin(has_keys ? frame.presses : std::vector<KeyPress>());
+    if (ImGui::IsMouseClicked(0) || sandbox.choosing_template) walk_.leave();
+    if (!sandbox.choosing_template) template_walk_.leave();
+    walk_.begin(has_keys && !sandbox.choosing_template ? frame.presses : std::vector<KeyPress>());
+    template_walk_.begin(has_keys && sandbox.choosing_template ? frame.presses : std::vector<KeyPress>());
     draw_file_buttons(frame, sandbox);
     draw_file_state(frame, sandbox);
     draw_run_buttons(frame);
@@ -54,13 +60,23 @@ class SandboxTab final : public TabContent {
     const ImVec2 at = ImGui::GetCursorScreenPos();
     const ImVec2 room = ImGui::GetContentRegionAvail();
     const scene::Rect rect = {at.x, at.y, room.x, std::max(ui.em(12), room.y - ImGui::GetScrollY() - ui.em(1.1F))};
+    const float answer = std::min(sandbox::answer_pane_height(frame, rect.w), std::floor(rect.h * 0.7F));
+    draw_form(frame, sandbox, {rect.x, rect.y, rect.w, rect.h - answer});
+    if (answer <= 0) return;
+    sandbox::draw_answer_pane(frame, {rect.x, rect.bottom() - answer, rect.w, answer},
+                              sandbox.choosing_template ? template_walk_ : walk_);
+  }
+
+ private:
+  void draw_form(const Frame& frame, const Sandbox& sandbox, scene::Rect rect) {
+    const Ui& ui = frame.ui;
     draw_edge(ui, rect, Edge::kTop);
+    ui.items.add({.id = "form/fields", .rect = visible_part(rect)});
     const std::string id = "sandbox section " + std::to_string(static_cast<int>(sandbox.section));
     const Scroll scroll(id.c_str(), rect, scene::Size{ui.em(0.2F), ui.em(0.5F)});
     draw_section(frame, sandbox);
   }
 
- private:
   bool add(const Frame& frame, ButtonRow& buttons, ButtonSpec spec) {
     spec.tight = true;
     return walk_.step(frame.ui, buttons.add(spec)) && spec.enabled;
@@ -73,9 +89,19 @@ class SandboxTab final : public TabContent {
       frame.ask(command);
   }
 
+  /// The arrow keys skip this button, which has its own key: released drive scripts count their presses.
+  static void add_shortcut(const Frame& frame, ButtonRow& buttons, ButtonSpec spec, const AnyCommand& command) {
+    spec.tooltip = frame.key_of(command);
+    spec.tight = true;
+    if (buttons.add(spec)) frame.ask(command);
+  }
+
   void draw_file_buttons(const Frame& frame, const Sandbox& sandbox) {
     ButtonRow buttons(frame.ui, {});
     add_command(frame, buttons, "sandbox/new", "sandbox.new", cmd::NewScenario{});
+    add_shortcut(frame, buttons,
+                 {.id = "sandbox/templates", .text = frame.words("sandbox.templates"), .on = sandbox.choosing_template},
+                 cmd::ToggleTemplates{});
     add_command(frame, buttons, "sandbox/open", "sandbox.open", cmd::ChooseFile{});
     add_command(frame, buttons, "sandbox/save", "sandbox.save", cmd::SaveScenario{});
     add_command(frame, buttons, "sandbox/save-as", "sandbox.save_as", cmd::SaveScenarioAs{});
@@ -100,6 +126,7 @@ class SandboxTab final : public TabContent {
       frame.ask(simulated ? AnyCommand(cmd::ToStart{}) : cmd::BackToRun{});
       frame.ask(cmd::PlayPause{});
     }
+    add_shortcut(frame, buttons, {.id = "sandbox/to-end", .text = frame.words("sandbox.run_to_end")}, cmd::ToEnd{});
     add_command(frame, buttons, "sandbox/live", "sandbox.run_live", cmd::ShowConnect{});
     add_command(frame, buttons, "sandbox/explore", "gui.explore", cmd::ShowTab{Tab::kExplore});
   }
@@ -127,8 +154,11 @@ class SandboxTab final : public TabContent {
     }
     gap(frame.ui, 0.6F);
     bool any = false;
+    bool among_common = sandbox.section != FormSection::kBugs;
     for (const FormField& field : sandbox.fields) {
       if (field.section != sandbox.section) continue;
+      if (!sandbox::is_common(field.member) && std::exchange(among_common, false))
+        heading(frame.ui, frame.word("sandbox.more_settings"));
       fields_.draw(frame, field);
       any = true;
     }
@@ -236,6 +266,7 @@ class SandboxTab final : public TabContent {
   }
 
   Walk walk_;
+  Walk template_walk_;
   FieldView fields_{walk_};
 };
 

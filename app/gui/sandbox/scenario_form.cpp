@@ -7,6 +7,7 @@
 #include <string_view>
 #include <utility>
 
+#include "gui/sandbox/field_order.h"
 #include "i18n/messages.h"
 #include "scenario/options_json.h"
 #include "scenario/reading.h"
@@ -16,11 +17,6 @@ namespace {
 
 using nlohmann::json;
 
-/// These come first, in this order.
-constexpr auto kLeadingMembers =
-    std::to_array<std::string_view>({"name", "recipe", "rule", "session_timeout_ms", "ttl_ms", "acquire_timeout_ms",
-                                     "try_once", "start_ms", "work_ms", "writes", "changes", "added_by", "rounds",
-                                     "initial", "observer", "replica_of", "tick_ms", "lock_path", "lock_data"});
 constexpr auto kRunMembers = std::to_array<std::string_view>({"name", "seed", "time_max_ms", "step_ms"});
 constexpr auto kRedisMembers = std::to_array<std::string_view>({"replica_of", "reply_timeout_ms"});
 constexpr auto kZooKeeperMembers = std::to_array<std::string_view>(
@@ -96,7 +92,7 @@ class FormBuilder {
     fields.reserve(fields_.size());
     for (auto& entry : fields_) fields.push_back(std::move(entry.second));
     const auto rank = [](const FormField& field) {
-      return std::find(kLeadingMembers.begin(), kLeadingMembers.end(), field.member);
+      return std::find(sandbox::kCommonMembers.begin(), sandbox::kCommonMembers.end(), field.member);
     };
     std::stable_sort(fields.begin(), fields.end(), [&](const auto& a, const auto& b) { return rank(a) < rank(b); });
     return fields;
@@ -113,6 +109,16 @@ json parse_element(const json& schema, const std::string& text) {
   if (element_type(schema) == "string") return text;
   const json number = json::parse(text, nullptr, false);
   return number.is_number() ? number : json(text);
+}
+
+/// A list of paths may also be separated by commas, spaces, or the full-width marks that a Chinese input method types.
+std::string with_path_separators(std::string text) {
+  if (!text.starts_with('/')) return text;
+  for (const std::string_view mark : {" /", ",/", ",;/", "\uFF0C/", "\uFF0C;/", "\uFF1B/", "\uFF1B;/"}) {
+    for (size_t at = text.find(mark); at != std::string::npos; at = text.find(mark, at))
+      text.replace(at, mark.size(), ";/");
+  }
+  return text;
 }
 
 }  // namespace
@@ -171,6 +177,10 @@ std::string label_at(const std::vector<FormField>& fields, const std::string& po
   return i18n::tr(language, "sandbox.scenario");
 }
 
+bool is_text_list(const FormField& field) {
+  return field.schema->contains("items") && element_type(*field.schema) == "string";
+}
+
 std::string field_text(const FormField& field) {
   if (field.mixed || field.value.is_null()) return {};
   if (!field.value.is_array()) return element_text(field.value);
@@ -186,8 +196,9 @@ json parse_field(const FormField& field, const std::string& text) {
   if (text.empty()) return nullptr;
   if (!field.schema->contains("items")) return parse_element(*field.schema, text);
   json list = json::array();
-  std::istringstream in(text);
+  std::istringstream in(with_path_separators(text));
   for (std::string item; std::getline(in >> std::ws, item, list_separator(*field.schema));) {
+    if (item.empty() && text.starts_with('/')) continue;
     list.push_back(parse_element(*field.schema, item.substr(0, item.find_last_not_of(' ') + 1)));
   }
   return list;

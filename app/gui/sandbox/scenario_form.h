@@ -40,6 +40,7 @@ std::string field_label(const FormField& field, trace::Language language);
 /// What the form calls the part of the scenario at `pointer`: a field, a script step or a section.
 std::string label_at(const std::vector<FormField>& fields, const std::string& pointer, trace::Language language);
 
+bool is_text_list(const FormField& field);
 std::string field_text(const FormField& field);
 /// Empty text gives null, the default. Text that should be a number but is not stays text, for the schema to reject.
 nlohmann::json parse_field(const FormField& field, const std::string& text);
