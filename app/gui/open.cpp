@@ -179,6 +179,8 @@ void run(startup::Startup& session, Window& window, const std::function<bool()>&
 int window_main(const GuiOptions& options) {
   GuiOptions seeded = options;
   seeded.seed = static_cast<uint64_t>(std::chrono::system_clock::now().time_since_epoch().count());
+  // Makes the shuffled options, checkpoints and drills of a test repeatable.
+  if (const char* seed = std::getenv("LOCKSTEP_WINDOW_SEED")) seeded.seed = std::strtoull(seed, nullptr, 10);
   startup::Startup session(std::move(seeded));
   App& app = session.app();
   if (const auto problems = session.open(); !problems.empty()) return complain(problems);

@@ -3,6 +3,7 @@
 import functools
 import json
 import os
+import random
 import subprocess
 import sys
 import time
@@ -76,6 +77,7 @@ class Desktop(Program, User):
         self.start("--sm-disable --startup echo", executable="openbox").stdout.readline()
         self.report = self.home / "screen-report.json"
         self.environment["LOCKSTEP_SCREEN_FILE"] = str(self.report)
+        self.seeds = random.Random(os.environ.get("LOCKSTEP_SEED", "1"))
         self.process = None
         self.window = None
 
@@ -85,6 +87,7 @@ class Desktop(Program, User):
 
     def launch(self, arguments="", days=0):
         """Starts the program with the clock this many days ahead, and waits until its window has the keyboard."""
+        self.environment["LOCKSTEP_WINDOW_SEED"] = str(self.seeds.getrandbits(62))  # As for a user, each start differs.
         usual = self.environment
         if days:
             self.environment = {**usual, "LD_PRELOAD": faketime_library(), "FAKETIME": f"{days:+}d",
