@@ -19,7 +19,8 @@ auto at(T& list, size_t place) {
 
 }  // namespace
 
-Names::Entry::Entry(const std::string& text) : hash(hash_of(text)), name(std::make_shared<const std::string>(text)) {
+/// It only points to the text, which is enough for a lookup. insert() makes the copy.
+Names::Entry::Entry(const std::string& text) : hash(hash_of(text)), name(std::shared_ptr<void>(), &text) {
   numbered = zk::sequence_of(text, number);
 }
 
@@ -92,7 +93,8 @@ Names::Block& Names::own(size_t number) {
 }
 
 bool Names::insert(const std::string& name) {
-  const Entry entry(name);
+  Entry entry(name);
+  entry.name = std::make_shared<const std::string>(name);
   const size_t number = block_of(entry);
   if (blocks_.empty()) blocks_.push_back(std::make_shared<Block>());
   const size_t place = blocks_[number]->place_of(entry);

@@ -1,6 +1,6 @@
 #include "recipes/zookeeper.h"
 
-#include <cstdio>
+#include <charconv>
 #include <limits>
 
 namespace lockstep::zk {
@@ -130,8 +130,9 @@ bool sequence_of(std::string_view name, int32_t& number) {
 
 std::string sequence_suffix(int32_t number) {
   char text[16];
-  std::snprintf(text, sizeof text, "%010d", number);
-  return text;
+  std::string suffix(text, std::to_chars(text, text + sizeof text, number).ptr);
+  if (suffix.size() < 10) suffix.insert(number < 0 ? 1 : 0, 10 - suffix.size(), '0');  // As "%010d".
+  return suffix;
 }
 
 }  // namespace lockstep::zk

@@ -85,7 +85,6 @@ Effects::Effects(World& world, Observer* observer, Moved* moved)
 }
 
 trace::Event& Effects::begin_event(int64_t index, Lane lane, trace::EventKind kind, int64_t cause) {
-  static const trace::EventData kNoData;
   trace::Event& event = draft_->event;
   event.index = index;
   event.time_us = world_.now_us;
@@ -93,7 +92,14 @@ trace::Event& Effects::begin_event(int64_t index, Lane lane, trace::EventKind ki
   draft_->touched.lane = lane_number(lane);
   event.kind = kind;
   event.cause = cause;
-  trace::copy_changes(event.data, kNoData, ~uint64_t{0});
+  trace::EventData::each_field(event.data, []<class Field>(const char*, Field& field) {
+    if constexpr (std::is_same_v<Field, std::string>) {
+      field.clear();
+    } else {
+      field = {};
+    }
+  });
+  event.data.message = event.data.token = -1;
   return event;
 }
 
@@ -110,8 +116,8 @@ void Effects::send(uint32_t link_index, Packet&& packet, int64_t cause) {
   touch_message(link_index, message.number);
   message.cause = emit(sender_of(link), trace::EventKind::kSent, cause, [&](trace::EventData& data) {
     data.what = what_of(*message.packet);
-    data.path = path_of(*message.packet);
-    data.peer = lane_name(world_, receiver_of(link));
+    trace::set_text(data.path, path_of(*message.packet));
+    trace::set_text(data.peer, lane_name(world_, receiver_of(link)));
     data.message = message.number;
     data.token = message.packet->to_resource.token;
     data.value = message.packet->to_resource.value;

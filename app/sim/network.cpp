@@ -26,10 +26,12 @@ std::string what_of(const Packet& packet) {
     case PacketKind::kCloseSession: return "closeSession";
     case PacketKind::kAuthReply: return packet.reply.error == zk::Error::kOk ? "addAuth ok" : "addAuth AuthFailed";
     case PacketKind::kConnectReply: return packet.session == 0 ? "session expired" : "connected";
-    case PacketKind::kReply:
-      return std::string(zk::name_of(packet.request.op))
-          .append(" ")
-          .append(packet.reply.error == zk::Error::kOk ? "ok" : zk::name_of(packet.reply.error));
+    case PacketKind::kReply: {
+      std::string what(zk::name_of(packet.request.op));
+      what += ' ';
+      what += packet.reply.error == zk::Error::kOk ? "ok" : zk::name_of(packet.reply.error);
+      return what;
+    }
     case PacketKind::kPong: return "pong";
     case PacketKind::kWatchEvent: return std::string(zk::name_of(packet.event));
     case PacketKind::kSetWatchesReply: return "setWatches ok";

@@ -18,6 +18,14 @@ void Packer::clear() {
 }
 
 void Packer::put_string(std::string_view text) {
+  if (text.size() > kShortTextMax || room_.size() - size_ <= kShortTextMax) return put_long_string(text);
+  uint8_t* const at = room_.data() + size_;
+  size_ += 1 + text.size();
+  *at = static_cast<uint8_t>(text.size() << 1);
+  copy_text(text, reinterpret_cast<char*>(at + 1));
+}
+
+void Packer::put_long_string(std::string_view text) {
   make_room(text.size() + 2 * kNumberBytesMax);
   uint8_t* const begin = room_.data();
   uint8_t* at = begin + size_;
@@ -25,7 +33,8 @@ void Packer::put_string(std::string_view text) {
   const bool worth_it = text.size() >= kReferredSizeMin;
   for (size_t i = 0; worth_it && i < strings_; ++i) {
     const Literal literal = literals_[i];
-    if (literal.size == text.size() && std::memcmp(begin + literal.offset, text.data(), text.size()) == 0) {
+    if (literal.size == text.size() && begin[literal.offset] == static_cast<uint8_t>(text[0]) &&
+        std::memcmp(begin + literal.offset, text.data(), text.size()) == 0) {
       at = write_number(uint64_t{literal.offset} << 1 | 1, at);
       size_ = static_cast<size_t>(write_number(text.size(), at) - begin);
       return;

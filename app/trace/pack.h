@@ -73,6 +73,7 @@ class Packer {
     uint32_t size = 0;
   };
 
+  [[gnu::noinline]] void put_long_string(std::string_view text);
   void make_room(size_t bytes) {
     if (room_.size() - size_ < bytes) grow(bytes);
   }
@@ -181,7 +182,7 @@ template <class T>
 
 /// As above, against a value with every field at its default.
 template <class T>
-void pack_whole(const T& value, Packer& packer) {
+[[gnu::flatten]] void pack_whole(const T& value, Packer& packer) {
   static const T kNothing{};
   pack_changes(kNothing, value, changed_fields(kNothing, value), packer);
 }
