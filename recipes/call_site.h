@@ -15,6 +15,25 @@ enum class CallSite : uint8_t {
   kNotReentrant,   ///< it holds a lock that is not reentrant
   kSecondAcquire,  ///< it acquires that lock again
   kNotReleased,    ///< it has ended, and still holds the lock
+  kWrongThread,    ///< release() threw in another thread, so it still holds the lock
+};
+
+/// Options of every lock. Their names are listed among the lock's own.
+struct CallerBugs {
+  bool release_before_commit = false;
+  bool ignore_failed_acquire = false;
+  bool never_release = false;
+  bool release_from_other_thread = false;
+
+  bool operator==(const CallerBugs&) const = default;
+
+  template <class Self, class Visit>
+  static void each_field(Self& self, Visit&& visit) {
+    visit("release_before_commit", self.release_before_commit);
+    visit("ignore_failed_acquire", self.ignore_failed_acquire);
+    visit("never_release", self.never_release);
+    visit("release_from_other_thread", self.release_from_other_thread);
+  }
 };
 
 std::string_view name_of(CallSite site);

@@ -7,9 +7,8 @@ namespace lockstep::recipes {
 bool awaits(const Recipe& recipe, DeadlineId id) {
   return std::visit(
       [id](const auto& machine) {
-        if (id == DeadlineId::kAcquireTimeout) {
-          return machine.belief() == Belief::kAcquiring || machine.belief() == Belief::kWaiting;
-        }
+        const bool acquires = machine.belief() == Belief::kAcquiring || machine.belief() == Belief::kWaiting;
+        if (id == DeadlineId::kAcquireTimeout && !acquires) return false;
         if constexpr (requires { machine.awaits(id); }) {
           return machine.awaits(id);
         } else {

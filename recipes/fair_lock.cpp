@@ -8,6 +8,7 @@ namespace lockstep::recipes {
 
 void FairLock::handle(const Input& input, TimeUs now, Outputs& out) {
   if (blocked_) return;
+  const bool was_retrying = uses_up_retries();
   std::visit(overloaded{
                  [&](const Start&) { on_start(now, out); },
                  [&](const ReplyArrived& arrived) { on_reply(arrived.reply, now, out); },
@@ -21,6 +22,11 @@ void FairLock::handle(const Input& input, TimeUs now, Outputs& out) {
                  [](const TaskReplied&) {},
              },
              input);
+  if (!was_retrying && uses_up_retries()) out.push_back(SetDeadline{DeadlineId::kRetry, now + options_.retry_for_us});
+}
+
+bool FairLock::uses_up_retries() const {
+  return options_.retry_for_us > 0 && !connected_ && session_ != 0 && !granted_ && !ended();
 }
 
 void FairLock::on_start(TimeUs now, Outputs& out) {
@@ -139,8 +145,11 @@ void FairLock::on_deadline(DeadlineId id, TimeUs now, Outputs& out) {
       job_.deadline_passed(id, setting_.job);
       if (job_.step() == JobStep::kFinished) release();
       return;
-    case DeadlineId::kWorkStopped:  // Here, whoever loses the lock has stopped working.
     case DeadlineId::kRetry:
+      if (!uses_up_retries()) return;
+      out.push_back(Notice{NoticeKind::kFailed, token_, zk::Error::kConnectionLoss, kRetriesExhausted});
+      return end(Belief::kFailed);
+    case DeadlineId::kWorkStopped:  // Here, whoever loses the lock has stopped working.
     case DeadlineId::kExtend:
     case DeadlineId::kLeaseOver: return;
   }

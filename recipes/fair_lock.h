@@ -64,6 +64,7 @@
 #include <string_view>
 #include <vector>
 
+#include "recipes/call_site.h"
 #include "recipes/giving_up.h"
 #include "recipes/job.h"
 #include "recipes/listing.h"
@@ -164,6 +165,9 @@ struct FairLockOptions {
 
   ReportTimeout report_timeout = ReportTimeout::kAtDeadline;
   bool try_once = false;  ///< give up instead of waiting
+  /// How long a disconnected client retries an acquire or release before it fails and forgets its node; 0: forever.
+  TimeUs retry_for_us = 0;
+  CallerBugs caller = {};
 
   bool operator==(const FairLockOptions&) const = default;
 
@@ -198,6 +202,8 @@ struct FairLockOptions {
     visit("last_number", self.last_number);
     visit("report_timeout", self.report_timeout);
     visit("try_once", self.try_once);
+    visit("retry_for_us", self.retry_for_us);
+    CallerBugs::each_field(self.caller, visit);
   }
 };
 
@@ -231,6 +237,11 @@ class FairLock {
   void carry_on_after(const SessionChanged& change, Outputs& out);
   /// Joins the queue with a new node and leaves the current one there. Requires that it holds the lock.
   void acquire_again(TimeUs now, Outputs& out) { begin_acquire(now, out); }
+  /// Continues the write numbers of the lock that this one replaces, and expects the replies that it still awaited.
+  void continue_job_of(const FairLock& earlier) {
+    job_ = earlier.job_;
+    job_.stop();
+  }
 
   /// True if the machine is about to run its current line, and nothing keeps it from doing so.
   bool ready() const;
@@ -392,6 +403,7 @@ class FairLock {
   void forget_list();
   bool needs_first() const;
   bool may_still_hold() const;
+  bool uses_up_retries() const;
   void end(Belief outcome);
   void expire(TimeUs now, Outputs& out);
   void be_sure_again(Outputs& out);

@@ -196,6 +196,9 @@ ListingLine release_line(const FairLockOptions& options) {
   if (options.lost_delete_reply == LostDeleteReply::kTakeForDone)
     return line_of(FairLockLine::kRelease, "delete(node), no retry",
                    "zk.delete(node, -1);  // once, whatever comes of it", true);
+  if (options.retry_for_us > 0)
+    return line_of(FairLockLine::kRelease, "delete(node); retries used up: throw",
+                   "retryPolicy.run(() -> zk.delete(node, -1));", true);
   if (options.one_flight && options.rounds > 1)
     return line_of(FairLockLine::kRelease, "multi(delete(node), create next node); goto 2; last round: delete(node)",
                    "node = zk.multi(List.of(Op.delete(node, -1), Op.create(next, data, acl, EPHEMERAL_SEQUENTIAL)));");

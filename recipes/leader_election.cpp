@@ -27,6 +27,16 @@ void LeaderElection::handle(const Input& input, TimeUs now, Outputs& out) {
     return job_.next_line(plan_, now, job_token_, out);
   }
   elect(input, now, out);
+  const auto* change = std::get_if<SessionChanged>(&input);
+  if (options_.leave_on_disconnect && change != nullptr && change->state == zk::SessionState::kDisconnected) {
+    elect(Command{CommandKind::kCancel}, now, out);  // A leader ignores it.
+  }
+}
+
+bool LeaderElection::dropped_out() const {
+  if (!ended()) return false;
+  if (belief() == Belief::kCancelled) return options_.leave_on_disconnect;
+  return belief() == Belief::kFailed || (belief() == Belief::kLost && rounds_done() == 0);
 }
 
 void LeaderElection::elect(const Input& input, TimeUs now, Outputs& out) {

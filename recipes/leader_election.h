@@ -51,6 +51,7 @@ struct LeaderElectionOptions {
   WhenSuspended when_suspended = WhenSuspended::kCancel;
   OldSession old_session = OldSession::kForget;  ///< the fair lock's
   bool work_unelected = false;  ///< having a node is taken for leading: work begins with it, and uses its number
+  bool leave_on_disconnect = false;  ///< a standby stops waiting when its connection drops, and does not requeue
 
   bool operator==(const LeaderElectionOptions&) const = default;
 
@@ -64,6 +65,7 @@ struct LeaderElectionOptions {
     visit("when_suspended", self.when_suspended);
     visit("old_session", self.old_session);
     visit("work_unelected", self.work_unelected);
+    visit("leave_on_disconnect", self.leave_on_disconnect);
   }
 };
 
@@ -104,6 +106,8 @@ class LeaderElection {
   /// Whether its work runs, leader or not.
   bool works() const { return job_.works(); }
   bool awaits(DeadlineId id) const { return id == DeadlineId::kWorkStopped ? stopping_ : job_.awaits(id); }
+  /// Whether a fault has made it leave the election for good.
+  bool dropped_out() const;
   Listing listing() const;
   /// "create", "find", "list", "look", "watch", "wait", "lead", "work", "write", "release".
   static std::string_view line_id(int number);

@@ -39,6 +39,10 @@ std::string_view LeaderElection::line_id(int number) {
 Listing LeaderElection::listing() const {
   Listing listing = election_.listing();
   listing.resize(static_cast<size_t>(LeaderElectionLine::kWait));  // As for any lock: create, ..., wait.
+  if (options_.leave_on_disconnect) {
+    listing.back().pseudo += "; disconnected: leave the election";
+    listing.back().mistake = true;
+  }
   listing.push_back(lead_line(options_));
   listing.push_back(
       line_of(LeaderElectionLine::kWork, "  job: work until cancelled", "work();"));

@@ -227,6 +227,7 @@ struct Notice {
   int64_t token = -1;
   zk::Error error = zk::Error::kOk;
   std::string_view detail = {};  ///< one of the constants below, or empty; the `what` of its event
+  std::string lock = {};         ///< of a client with several locks: the path of the one that this is about
 };
 
 /// Of kLost: the server answered the release, but the lock was gone by then.
@@ -237,6 +238,12 @@ constexpr std::string_view kReleaseUnconfirmed = "release unconfirmed";
 constexpr std::string_view kTriedOnce = "tried once";
 /// Of kFailed: the caller released a lock that it had never acquired.
 constexpr std::string_view kNotOwner = "not the owner";
+/// Of kFailed: release() was called in a thread that does not own the lock, which stays held.
+constexpr std::string_view kWrongThread = "wrong thread";
+/// Of kFailed: the connection did not come back within `retry_for_ms`.
+constexpr std::string_view kRetriesExhausted = "retries exhausted";
+/// The notice is about Notice::lock alone.
+constexpr std::string_view kOneOfSeveral = "one of several";
 /// Of kSuspended and kLost: a leader's running job is cancelled.
 constexpr std::string_view kJobCancelled = "job cancelled";
 /// Of kConfirmed: a leader's job starts again from its beginning.

@@ -35,6 +35,7 @@
 #include <string_view>
 #include <utility>
 
+#include "recipes/call_site.h"
 #include "recipes/giving_up.h"
 #include "recipes/job.h"
 #include "recipes/listing.h"
@@ -68,6 +69,8 @@ struct RedisLockOptions {
 
   ReportTimeout report_timeout = ReportTimeout::kAtDeadline;
   bool try_once = false;  ///< give up instead of waiting
+  CallerBugs caller = {};
+  bool not_reentrant = false;  ///< the caller acquires the lock again while it holds it
 
   bool operator==(const RedisLockOptions&) const = default;
 
@@ -86,6 +89,8 @@ struct RedisLockOptions {
     visit("believe_beyond_ttl", self.believe_beyond_ttl);
     visit("report_timeout", self.report_timeout);
     visit("try_once", self.try_once);
+    CallerBugs::each_field(self.caller, visit);
+    visit("not_reentrant", self.not_reentrant);
   }
 };
 

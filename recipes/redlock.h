@@ -24,6 +24,7 @@
 #include <string_view>
 #include <vector>
 
+#include "recipes/call_site.h"
 #include "recipes/giving_up.h"
 #include "recipes/job.h"
 #include "recipes/listing.h"
@@ -44,6 +45,8 @@ struct RedlockOptions {
 
   ReportTimeout report_timeout = ReportTimeout::kAtDeadline;
   bool try_once = false;  ///< give up instead of waiting
+  CallerBugs caller = {};
+  bool not_reentrant = false;  ///< the caller acquires the lock again while it holds it
 
   bool operator==(const RedlockOptions&) const = default;
 
@@ -57,6 +60,8 @@ struct RedlockOptions {
     visit("believe_beyond_ttl", self.believe_beyond_ttl);
     visit("report_timeout", self.report_timeout);
     visit("try_once", self.try_once);
+    CallerBugs::each_field(self.caller, visit);
+    visit("not_reentrant", self.not_reentrant);
   }
 };
 

@@ -38,6 +38,7 @@ bool ReentrantMutex::works() const { return (holds() || is_unlocked() || phase_ 
 
 CallSite call_site_of(const ReentrantMutexOptions& options, const CallerState& caller) {
   const bool holds = caller.belief == Belief::kHolding;
+  if (options.release_from_other_thread && options.releases > 0 && holds && caller.has_ended) return CallSite::kWrongThread;
   if (options.releases < options.acquires && holds && caller.has_ended) return CallSite::kNotReleased;
   if (options.ignore_failed_acquire && holds && !caller.has_token) return CallSite::kAcquireFailed;
   if (options.ignore_failed_acquire && caller.release_threw) return CallSite::kReleaseThrew;
@@ -57,6 +58,7 @@ CallSite ReentrantMutex::call_site() const {
 }
 
 bool ReentrantMutex::defers_commit() const {
+  if (options_.release_from_other_thread) return false;
   return options_.release_before_commit && options_.releases >= options_.acquires && job_.is_at_last_write(plan_);
 }
 
@@ -170,6 +172,11 @@ void ReentrantMutex::work_or_leave() {
 }
 
 void ReentrantMutex::release_once(TimeUs now, Outputs& out) {
+  if (options_.release_from_other_thread) {
+    phase_ = Phase::kForgotten;
+    out.push_back(Notice{.kind = NoticeKind::kFailed, .detail = kWrongThread});
+    return;
+  }
   ++released_;
   if (count_ > 1) {
     --count_;
@@ -251,6 +258,10 @@ Listing ReentrantMutex::listing() const {
       ReentrantMutexLine::kLeave,
       forgets ? "release(): count - 1; total calls: " + std::to_string(options_.releases) : "release(): count - 1",
       "mutex.release();", forgets));
+  if (options_.release_from_other_thread) {
+    listing.back() = line_of(ReentrantMutexLine::kLeave, "release() in another thread: throws",
+                             "executor.submit(() -> mutex.release());", true);
+  }
   listing.push_back(line_of(ReentrantMutexLine::kRelease,
                             commits_late ? "count 0: delete(node); goto 9" : "count 0: delete(node)",
                             "// the last release deletes the node", commits_late));

@@ -16,6 +16,7 @@
 //     Curator's does with IllegalMonitorStateException.
 //   - not_reentrant: each acquire creates its own node, so the second one waits behind the first. If it gives up, the
 //     caller skips the job and releases the first.
+//   - release_from_other_thread: release() throws IllegalMonitorStateException, and the node stays.
 //
 // What it does not give: fencing and idempotency, as any lock.
 //
@@ -49,6 +50,7 @@ struct ReentrantMutexOptions {
   bool release_before_commit = false;
   bool ignore_failed_acquire = false;
   bool not_reentrant = false;
+  bool release_from_other_thread = false;
 
   bool operator==(const ReentrantMutexOptions&) const = default;
 
@@ -63,6 +65,7 @@ struct ReentrantMutexOptions {
     visit("release_before_commit", self.release_before_commit);
     visit("ignore_failed_acquire", self.ignore_failed_acquire);
     visit("not_reentrant", self.not_reentrant);
+    visit("release_from_other_thread", self.release_from_other_thread);
   }
 };
 

@@ -128,7 +128,8 @@ void Semaphore::begin_round(TimeUs now, Outputs& out) {
   if (options_.acquire_timeout_us > 0) {
     out.push_back(SetDeadline{DeadlineId::kAcquireTimeout, now + options_.acquire_timeout_us});
   }
-  lease_ = {};
+  const FairLock earlier = std::exchange(lease_, {});
+  lease_.continue_job_of(earlier);
   gate_.clear();
   if (!has_gate()) return ask_for_lease(now, out);
   phase_ = Phase::kGate;
@@ -144,9 +145,11 @@ void Semaphore::ask_for_lease(TimeUs now, Outputs& out) {
   Setting setting = setting_;
   setting.guid_seed = lock_seed(setting_.guid_seed, 2 * rounds_done_ + 1);
   const bool alone = options_.crowd == Crowd::kWatchPredecessor;
+  const FairLock earlier = std::move(lease_);
   lease_ = FairLock(std::move(setting), {.watch = alone ? WatchTarget::kPredecessor : WatchTarget::kChildren,
                                          .report_timeout = options_.report_timeout,
                                          .try_once = options_.try_once});
+  lease_.continue_job_of(earlier);
   tell_lease(Start{}, now, out);
   if (session_ != 0) tell_lease(SessionChanged{zk::SessionState::kConnected, session_}, now, out);
 }

@@ -44,6 +44,7 @@ struct SemaphoreOptions {
   Crowd crowd = Crowd::kAtGate;
   ReportTimeout report_timeout = ReportTimeout::kAtDeadline;
   bool try_once = false;  ///< give up instead of waiting
+  CallerBugs caller = {};
 
   bool operator==(const SemaphoreOptions&) const = default;
 
@@ -55,6 +56,7 @@ struct SemaphoreOptions {
     visit("crowd", self.crowd);
     visit("report_timeout", self.report_timeout);
     visit("try_once", self.try_once);
+    CallerBugs::each_field(self.caller, visit);
   }
 };
 

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <iterator>
 
+#include "recipes/without_job.h"
+
 namespace lockstep::recipes {
 namespace {
 
@@ -10,7 +12,25 @@ namespace {
 template <class Visit>
 void each_alternative(Visit&& visit) {
   [&]<size_t... I>(std::index_sequence<I...>) { (visit(std::integral_constant<size_t, I>()), ...); }
-  (std::make_index_sequence<std::variant_size_v<Recipe>>());
+  (std::make_index_sequence<std::variant_size_v<RecipeOptions>>());
+}
+
+template <class Machine, class Options>
+Recipe with_caller(Setting setting, const Options& options) {
+  if constexpr (requires { options.caller; }) {
+    bool reenters = false;
+    bool checks_token = false;
+    if constexpr (requires { options.not_reentrant; }) reenters = options.not_reentrant;
+    if constexpr (requires { options.check_in_client; }) checks_token = options.check_in_client;
+    if (reenters || options.caller != CallerBugs{}) {
+      std::vector<BuggyCaller::Lock> locks;
+      locks.emplace_back(Machine(without_job(setting), options));
+      ++setting.guid_seed;
+      if (reenters) locks.emplace_back(Machine(without_job(setting), options));
+      return BuggyCaller(std::move(locks), setting.job, options.caller, checks_token);
+    }
+  }
+  return Machine(std::move(setting), options);
 }
 
 }  // namespace
@@ -19,7 +39,7 @@ Recipe make_recipe(const RecipeOptions& options, Setting setting) {
   Recipe recipe;
   each_alternative([&](auto index) {
     using Machine = std::variant_alternative_t<index, Recipe>;
-    if (const auto* chosen = std::get_if<index>(&options)) recipe = Machine(std::move(setting), *chosen);
+    if (const auto* chosen = std::get_if<index>(&options)) recipe = with_caller<Machine>(std::move(setting), *chosen);
   });
   return recipe;
 }
@@ -45,6 +65,7 @@ bool ready(const Recipe& recipe) {
 }
 
 bool listens(const Recipe& recipe) {
+  if (const auto* caller = std::get_if<BuggyCaller>(&recipe)) return !caller->blocked();
   const auto* lock = std::get_if<FairLock>(&recipe);
   return lock == nullptr || !lock->blocked();
 }
@@ -90,7 +111,14 @@ int32_t hold_count(const Recipe& recipe) {
   return mutex == nullptr ? 0 : mutex->hold_count();
 }
 
+int32_t locks_held(const Recipe& recipe) {
+  if (const auto* caller = std::get_if<BuggyCaller>(&recipe)) return caller->locks_held();
+  const auto* several = std::get_if<MultiLock>(&recipe);
+  return several == nullptr ? 0 : several->locks_held();
+}
+
 CallSite call_site(const Recipe& recipe) {
+  if (const auto* caller = std::get_if<BuggyCaller>(&recipe)) return caller->call_site();
   const auto* mutex = std::get_if<ReentrantMutex>(&recipe);
   return mutex == nullptr ? CallSite::kNone : mutex->call_site();
 }

@@ -16,10 +16,12 @@
 #include <variant>
 
 #include "recipes/billing_run.h"
+#include "recipes/buggy_caller.h"
 #include "recipes/config_watch.h"
 #include "recipes/console.h"
 #include "recipes/fair_lock.h"
 #include "recipes/leader_election.h"
+#include "recipes/multi_lock.h"
 #include "recipes/no_lock.h"
 #include "recipes/redis_lock.h"
 #include "recipes/redlock.h"
@@ -34,13 +36,13 @@ namespace lockstep::recipes {
 
 template <class... Recipes>
 struct ShelfOf {
-  using Recipe = std::variant<Recipes...>;
+  using Recipe = std::variant<Recipes..., BuggyCaller>;  // a lock with CallerBugs runs inside the last
   using Options = std::variant<typename Recipes::Options...>;  // in the same order
   static constexpr std::string_view kNames[] = {Recipes::kName...};
 };
 
 using Shelf = ShelfOf<FairLock, ReentrantMutex, LeaderElection, ZkLock, Semaphore, ConfigWatch, ShardWorker, RedisLock,
-                      Redlock, TaskWorker, BillingRun, NoLock, Console, SingleNodeLock>;
+                      Redlock, TaskWorker, BillingRun, NoLock, Console, SingleNodeLock, MultiLock>;
 
 using Recipe = Shelf::Recipe;
 /// The choice of a recipe, and its options.
@@ -72,6 +74,8 @@ bool works(const Recipe& recipe);
 int32_t rounds_done(const Recipe& recipe);
 /// How often it has acquired a reentrant lock without releasing it; 0 in other recipes.
 int32_t hold_count(const Recipe& recipe);
+/// How many of its locks a multi-lock thinks it holds; 0 in other recipes.
+int32_t locks_held(const Recipe& recipe);
 CallSite call_site(const Recipe& recipe);
 Listing listing(const Recipe& recipe);
 /// The line with this id ("write"); 0 if the listing has none.

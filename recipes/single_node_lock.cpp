@@ -9,6 +9,7 @@ namespace lockstep::recipes {
 
 SingleNodeLock::SingleNodeLock(const Setting& setting, Options options)
     : path_((setting.path == "/" ? "" : setting.path) + "/" + std::string(kNodeName)),
+      data_(options.adopt_by_client_id ? setting.client : ""),
       plan_(setting.job),
       options_(options) {}
 
@@ -96,9 +97,14 @@ void SingleNodeLock::after_create(const zk::Reply& reply, Outputs& out) {
   }
 }
 
+bool SingleNodeLock::is_own(const zk::Reply& read) const {
+  if (options_.adopt_by_client_id) return read.data == data_;
+  return read.stat.ephemeral_owner == session_ && !options_.skip_owner_check;
+}
+
 void SingleNodeLock::after_watch(const zk::Reply& reply, TimeUs now, Outputs& out) {
   const bool exists = reply.error == zk::Error::kOk;
-  if (exists && reply.stat.ephemeral_owner == session_ && !options_.skip_owner_check) {
+  if (exists && is_own(reply)) {
     grant(reply.stat.czxid, out);
   } else if (exists && options_.try_once) {
     outcome_ = Belief::kTimedOut;
@@ -139,7 +145,8 @@ void SingleNodeLock::run_line(TimeUs now, Outputs& out) {
 zk::Request SingleNodeLock::next_request() const {
   switch (state_) {
     case State::kParent: return {.op = zk::Op::kCreate, .path = missing_parent_};
-    case State::kCreate: return {.op = zk::Op::kCreate, .path = path_, .mode = zk::CreateMode::kEphemeral};
+    case State::kCreate:
+      return {.op = zk::Op::kCreate, .path = path_, .data = data_, .mode = zk::CreateMode::kEphemeral};
     case State::kWatch: return {.op = zk::Op::kGetData, .path = path_, .watch = !options_.try_once};
     case State::kRelease: return {.op = zk::Op::kDelete, .path = path_};
     case State::kSync: return {.op = zk::Op::kSync, .path = path_};
@@ -251,14 +258,15 @@ Listing SingleNodeLock::listing() const {
     const int number = static_cast<int>(lines.size()) + 1;
     lines.push_back({number, std::string(line_id(number)), std::move(pseudo), std::move(java), bug});
   };
-  const std::string owner_check = options_.skip_owner_check ? "" : "; my session owns it: goto 4";
+  std::string owner_check = options_.skip_owner_check ? "" : "; my session owns it: goto 4";
+  if (options_.adopt_by_client_id) owner_check = "; its data is my client id: goto 4";
   const std::string timeout = options_.acquire_timeout_us > 0 ? "; timeout: give up" : "";
   const std::string read = options_.try_once ? "  getData(path/lock)" : "  getData(path/lock, watch)";
   const std::string retry = options_.retry_delete_blindly ? "goto 6" : "goto 7";
   add("create(path/lock, EPHEMERAL); OK: token = czxid, goto 4", "zk.create(node, data, acl, EPHEMERAL, stat);");
   add(read + "; NoNode: goto 1" + owner_check,
       options_.try_once ? "zk.getData(node, false, stat);" : "zk.getData(node, this, stat);",
-      options_.skip_owner_check);
+      options_.skip_owner_check || options_.adopt_by_client_id);
   add(options_.try_once ? "  give up" : "  wait for an event; goto 1" + timeout,
       options_.try_once ? "return false;" : "events.acquire();");
   add("work (pause while disconnected)", "work();");

@@ -15,6 +15,7 @@
 #include <string>
 #include <string_view>
 
+#include "recipes/call_site.h"
 #include "recipes/giving_up.h"
 #include "recipes/listing.h"
 #include "recipes/setting.h"
@@ -31,6 +32,9 @@ struct SingleNodeLockOptions {
 
   ReportTimeout report_timeout = ReportTimeout::kAtDeadline;
   bool try_once = false;  ///< give up instead of waiting
+  /// Bug: recognizes its node by the client id in its data, which a restarted process shares with the old one.
+  bool adopt_by_client_id = false;
+  CallerBugs caller = {};
 
   bool operator==(const SingleNodeLockOptions&) const = default;
 
@@ -42,6 +46,8 @@ struct SingleNodeLockOptions {
     visit("retry_delete_blindly", self.retry_delete_blindly);
     visit("report_timeout", self.report_timeout);
     visit("try_once", self.try_once);
+    visit("adopt_by_client_id", self.adopt_by_client_id);
+    CallerBugs::each_field(self.caller, visit);
   }
 };
 
@@ -78,6 +84,7 @@ class SingleNodeLock {
   template <class Self, class Visit>
   static void each_field(Self& self, Visit&& visit) {
     visit("path", self.path_);
+    visit("data", self.data_);
     visit("plan", self.plan_);
     visit("options", self.options_);
     visit("state", self.state_);
@@ -119,10 +126,12 @@ class SingleNodeLock {
   void fail(zk::Error error, Outputs& out);
   void finish_round(TimeUs now, Outputs& out);
   void finish_without_node(zk::Error error, TimeUs now, Outputs& out);
+  bool is_own(const zk::Reply& read) const;
   bool granted() const { return belief_ == Belief::kHolding || belief_ == Belief::kSuspended; }
   bool acquiring() const { return belief_ == Belief::kAcquiring || belief_ == Belief::kWaiting; }
 
   std::string path_;  // of the lock node
+  std::string data_;  // with adopt_by_client_id
   JobPlan plan_;
   Options options_;
   State state_ = State::kIdle;

@@ -3,6 +3,7 @@
 
 #include "recipes/billing_run.h"
 #include "recipes/leader_election.h"
+#include "recipes/multi_lock.h"
 #include "recipes/semaphore.h"
 
 namespace lockstep::recipes {
@@ -10,6 +11,13 @@ namespace lockstep::recipes {
 void FairLock::forget_token() {
   czxid_ = 0;
   token_ = -1;
+}
+
+void MultiLock::forget_what_is_shown() {
+  for (uint32_t lock = 0; lock < locks_.size(); ++lock) {
+    if (lock != fenced_) locks_[lock].forget_token();
+    locks_[lock].forget_what_is_shown();
+  }
 }
 
 // A lock that has ended is left alone in the recipes below, because they still read its outcome.

@@ -30,15 +30,17 @@ struct TraitsOf {
   Traits operator()(const ReentrantMutex::Options& mutex) const {
     return {.java_example = "CuratorLock.java", .queues_behind_itself = mutex.not_reentrant && mutex.acquires > 1};
   }
-  Traits operator()(const SingleNodeLock::Options&) const {
-    return {.single_node = true, .java_example = "SingleNodeLock.java"};
+  Traits operator()(const SingleNodeLock::Options& lock) const {
+    return {.single_node = true, .java_example = "SingleNodeLock.java", .stores_client_id = lock.adopt_by_client_id};
   }
+  Traits operator()(const MultiLock::Options&) const { return {.watches_only_deletions = true}; }
   Traits operator()(const Semaphore::Options&) const { return {.counts_permits = true}; }
   Traits operator()(const LeaderElection::Options& election) const {
     return {.elects = true,
             .holds_until_closed = election.term == Term::kUntilClosed,
             .watches_only_deletions = true,
-            .java_example = "LeaderWorker.java"};
+            .java_example = "LeaderWorker.java",
+            .may_drop_out = election.leave_on_disconnect || election.after_expiry == AfterExpiry::kStop};
   }
   Traits operator()(const BillingRun::Options&) const {
     return {.elects = true, .needs_tasks = true, .watches_only_deletions = true};
@@ -67,7 +69,15 @@ bool follows(const Recipe& recipe) {
   return std::holds_alternative<ConfigWatch>(recipe) || std::holds_alternative<ShardWorker>(recipe);
 }
 
+bool is_candidate(const Recipe& recipe) { return std::holds_alternative<LeaderElection>(recipe) && !ended(recipe); }
+
+bool dropped_out(const Recipe& recipe) {
+  const auto* election = std::get_if<LeaderElection>(&recipe);
+  return election != nullptr && election->dropped_out();
+}
+
 bool renews_lease_next(const Recipe& recipe) {
+  if (std::holds_alternative<BuggyCaller>(recipe)) return line_id(recipe, line(recipe)) == "extend";
   return std::holds_alternative<RedisLock>(recipe) && line(recipe) == static_cast<int>(RedisLockLine::kExtend);
 }
 

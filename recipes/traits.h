@@ -35,12 +35,18 @@ struct Traits {
   std::span<const std::string> commands;  ///< of a console; valid as long as the options are
   std::string_view java_example;          ///< file in recipes/examples/, if there is one
   bool queues_behind_itself = false;      ///< acquires a lock that is not reentrant twice
+  bool may_drop_out = false;              ///< a fault can make it leave its election for good
+  bool stores_client_id = false;          ///< in a znode
 };
 
 Traits traits_of(const RecipeOptions& options);
 
 /// Traits::follows, for a running recipe.
 bool follows(const Recipe& recipe);
+/// Whether it leads or stands by in a leader election.
+bool is_candidate(const Recipe& recipe);
+/// See LeaderElection::dropped_out.
+bool dropped_out(const Recipe& recipe);
 /// Whether the next line is the watchdog's lease renewal.
 bool renews_lease_next(const Recipe& recipe);
 

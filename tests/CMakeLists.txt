@@ -167,8 +167,11 @@ lockstep_test_folder(measured lockstep_play)  # what real servers have shown, in
 lockstep_test_folder(mistakes lockstep_play)  # what each mistake of a recipe does
 lockstep_test_folder(reports lockstep_play)  # what went wrong for others
 target_link_libraries(tests_reports PRIVATE lockstep_live)
+lockstep_python_test(reports/answers reports/answers_test.py)
+lockstep_python_test(locks/simulated locks/several_locks_test.py Simulated)
 if(LOCKSTEP_WITH_LIVE)  # for them, and on real servers too
   target_sources(tests_reports PRIVATE chaos/holdings.cpp)
+  lockstep_python_test(locks/live locks/several_locks_test.py Live)
 endif()
 lockstep_test_folder(cli lockstep_cli)  # whole runs of the program: its command line and its output
 if(LOCKSTEP_WITH_CLASSROOM AND LOCKSTEP_WITH_EXPORT)

@@ -24,6 +24,7 @@
 #include "trace/formats/sentences.h"
 #include "trace/formats/text.h"
 #include "trace/json.h"
+#include "trace/wait_cycle.h"
 
 namespace lockstep {
 namespace {
@@ -165,7 +166,7 @@ void write_story(const trace::Trace& story, trace::Language language, std::ostre
   for (int64_t i = 0; i < story.size(); ++i) {
     if (!trace::is_told(story.kind_at(i))) continue;
     const trace::Event event = story.event(i);
-    out << "  " << trace::time_text(event.time_us) << "  " << trace::sentence(event, language) << "\n";
+    out << "  " << trace::time_text(event.time_us) << "  " << trace::sentence(story, i, language) << "\n";
   }
 }
 
@@ -244,6 +245,10 @@ int explore_within(const ExploreCommand& command, bool bounds_lesson) {
       out << i18n::tr(language, "cli.explore.counterexample", what) << "\n";
       write_story(story, command.language, out);
       if (breach->property == explore::Property::kOneHolder) write_workers(story.last(), command.language, out);
+      const std::string deadlock = story.has_own_locks() ? trace::deadlock_text(story.last(), language) : "";
+      if (!deadlock.empty()) out << "  " << deadlock << "\n";
+      if (breach->property == explore::Property::kSomebodyLeads)
+        out << "  " << i18n::tr(language, "cli.explore.no_leader", trace::time_text(story.last().time_us)) << "\n";
       for (const std::string& client : breach->stuck) out << i18n::tr(language, "cli.explore.doomed", client) << "\n";
     });
   }

@@ -9,6 +9,7 @@
 #include "explore/task_leases.h"
 #include "i18n/messages.h"
 #include "recipes/traits.h"
+#include "scenario/locks.h"
 
 namespace lockstep::explore {
 namespace {
@@ -87,6 +88,7 @@ std::vector<Abstraction> abstractions_of(const scenario::Scenario& scenario, Lin
   add(!followers.empty(), "explore.abstraction.znode_data", followers);
   add(writers.empty() && followers.empty(), "explore.abstraction.no_writes");  // Followers can write without a job.
   add(!released.empty(), "explore.abstraction.holders_release", released);
+  add(scenario::locks_of(scenario).size() > 1 && !writers.empty(), "explore.abstraction.tokens_per_lock");
   add(!redis, "explore.abstraction.untimed");
   add(redis, "explore.abstraction.redis_leases");
   add(links == Links::kAtomic, "explore.abstraction.atomic_links");

@@ -31,11 +31,12 @@ std::vector<Disruption> crash_disruptions(uint32_t clients, bool standalone) {
 
 bool mishandles_disconnects(const scenario::ClientSpec& client) {
   static constexpr std::string_view kOptions[] = {
-      "lost_create_reply", "lost_delete_reply",    "lost_change_reply", "unanswered_create",     "after_reconnect",
-      "old_session",       "retry_delete_blindly", "skip_owner_check",  "ignore_session_events", "old_work"};
+      "lost_create_reply",     "lost_delete_reply", "lost_change_reply",    "unanswered_create",
+      "after_reconnect",       "old_session",       "retry_delete_blindly", "skip_owner_check",
+      "ignore_session_events", "old_work",          "retry_for_us",         "leave_on_disconnect"};
   bool found = client.forgets_watches;
   const auto check = [&]<class Field>(const char* name, const Field& value) {
-    if constexpr (std::is_enum_v<Field> || std::is_same_v<Field, bool>) {
+    if constexpr (std::is_enum_v<Field> || std::is_integral_v<Field>) {
       if (value != Field{} && std::find(std::begin(kOptions), std::end(kOptions), name) != std::end(kOptions))
         found = true;
     }
@@ -59,6 +60,9 @@ std::vector<Disruption> disruptions_of(const scenario::Scenario& scenario, const
     for (uint32_t subset = 1; subset < 1u << clients; ++subset) all.push_back({.clients = subset});
   }
   if (client >= clients || !mishandles_disconnects(scenario.clients[client])) return all;
+  if (action == Action::kHeal && ensemble.size() > 1 && names_server(scenario, intervention.target)) {
+    all.push_back({0, Interrupted::kSessionMoved, client});
+  }
   if (action == Action::kExpire) all.push_back({1u << client, Interrupted::kRequestLost, client});
   if (action == Action::kResume) {
     // The pause outlasted the read timeout but not the session. Only the C library checks before it sends.
@@ -78,6 +82,14 @@ bool has_idle_connection(const sim::World& world, uint32_t client) {
          world.servers.front().process == trace::Process::kRunning;
 }
 
+bool has_abandoned_request(const sim::World& world, uint32_t client) {
+  const sim::Fifo<sim::InFlight>& queue = world.links[sim::link_to_server(world, client, 0)].queue;
+  const sim::Process& process = world.processes[client];
+  const auto is_request = [](const sim::InFlight& one) { return one.packet->kind == sim::PacketKind::kRequest; };
+  return sim::io_runs(process) && process.library.state == sim::LibraryState::kHandshake &&
+         process.library.session != 0 && std::any_of(queue.begin(), queue.end(), is_request);
+}
+
 bool can_interrupt(const sim::World& world, const Disruption& disruption) {
   const sim::Process& process = world.processes[disruption.requester];
   const bool resends = disruption.interrupted == Interrupted::kWriteResent;
@@ -94,6 +106,7 @@ bool can_interrupt(const sim::World& world, const Disruption& disruption) {
 
 std::string suffix_of(const scenario::Scenario& scenario, const Disruption& disruption, const std::string& verb) {
   if (disruption.interrupted == Interrupted::kWriteResent) return " [resend write]";
+  if (disruption.interrupted == Interrupted::kSessionMoved) return " [session moved]";
   if (disruption.clients == 0) return {};
   std::string text = " [" + verb;
   for (size_t client = 0; client < scenario.clients.size(); ++client) {

@@ -15,7 +15,8 @@ enum class Interrupted : uint8_t {
   kNone,
   kRequestLost,
   kReplyLost,
-  kWriteResent,  ///< the client stalls after a database write, and resends it before it reads the reply
+  kWriteResent,   ///< the client stalls after a database write, and resends it before it reads the reply
+  kSessionMoved,  ///< when a link heals, the client reaches another member first, so its earlier request is rejected
 };
 
 struct Disruption {
@@ -39,6 +40,8 @@ std::vector<Disruption> disruptions_of(const scenario::Scenario& scenario, const
 
 /// Whether the client runs or is paused, is connected, and has no message in flight to or from the server.
 bool has_idle_connection(const sim::World& world, uint32_t client);
+/// Whether a request is still in flight on a connection that its client has given up.
+bool has_abandoned_request(const sim::World& world, uint32_t client);
 /// Whether the requester's next line sends a request that can be interrupted in this way.
 bool can_interrupt(const sim::World& world, const Disruption& disruption);
 

@@ -313,6 +313,7 @@ bool Model::can_intervene(const sim::World& world, const Move& move) const {
     if (move.client == kEverybody ? !silent_session(world, client) : !has_idle_connection(world, client)) return false;
   }
   if (disruption.interrupted == Interrupted::kNone) return true;
+  if (disruption.interrupted == Interrupted::kSessionMoved) return has_abandoned_request(world, move.client);
   return (resumes || sim::app_runs(world.processes[disruption.requester])) && can_interrupt(world, disruption);
 }
 
@@ -320,6 +321,13 @@ void Model::intervene(Unfolding& unfolding, sim::World& world, const Move& move)
   const Intervention& what = *move.intervention;
   const Disruption& disruption = move.disruption;
   if (disruption.interrupted == Interrupted::kWriteResent) return unfolding.resend_write(move.client);
+  if (disruption.interrupted == Interrupted::kSessionMoved) {
+    sim::Fifo<sim::InFlight>& queue = world.links[sim::link_to_server(world, move.client, 0)].queue;
+    for (sim::InFlight& message : std::exchange(queue, {})) {
+      if (message.packet->kind != sim::PacketKind::kRequest) queue.push_back(std::move(message));
+    }
+    return unfolding.intervene(what, move.client);
+  }
   if (what.action == Action::kResume && disruption.clients != 0) {
     if (move.client != kEverybody) return unfolding.resume_late(what, move.client, disruption.interrupted);
     std::vector<uint32_t> overdue;

@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "recipes/traits.h"
+#include "scenario/locks.h"
 
 namespace lockstep::explore {
 namespace {
@@ -41,6 +42,7 @@ bool mentions_sequence(const scenario::Scenario& scenario) {
   walk("", scenario.resource.tasks, lookalikes);
   for (const scenario::ClientSpec& client : scenario.clients) {
     walk("", client.id, lookalikes);
+    walk("", client.lock_path, lookalikes);
     walk("", client.options, lookalikes);
   }
   return lookalikes.found;
@@ -102,7 +104,7 @@ Numbering numbering_of(const scenario::Scenario& scenario, bool forgets) {
     if (ranks_tokens(client) && tokens_of(client.options) != numbering.tokens) return as_they_are(scenario);
   }
   const auto is_semaphore = [](const scenario::ClientSpec& client) {
-    return recipes::traits_of(client.options).counts_permits;
+    return recipes::traits_of(client.options).counts_permits && !scenario::has_own_locks(client);
   };
   numbering.has_gate =
       forgets && numbering.sequences && std::all_of(scenario.clients.begin(), scenario.clients.end(), is_semaphore);

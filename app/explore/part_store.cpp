@@ -75,7 +75,9 @@ ClientTraits traits_of(const ClientPart& part) {
           .connects = is_connecting(part),
           .was_served = part.has_held || belief == Belief::kHolding || (is_reduced && has_finished_round),
           .reads = recipes::is_reader(recipes::node(process.recipe)),
-          .failed = belief == Belief::kFailed && process.library.state != sim::LibraryState::kExpired};
+          .failed = belief == Belief::kFailed && process.library.state != sim::LibraryState::kExpired,
+          .is_candidate = recipes::is_candidate(process.recipe),
+          .dropped_out = recipes::dropped_out(process.recipe)};
 }
 
 }  // namespace
@@ -135,7 +137,8 @@ uint32_t PartStore::keep(uint32_t slot, sim::World& world, uint32_t before) {
   const bool may_claim = spec.job.claim_first && recipes::traits_of(spec.options).elects;  // Its job can start early.
   const bool has_held = (before != kNone && clients_[before].has_held) ||
                         (belief == recipes::Belief::kHolding && !recipes::has_state_reductions(process.recipe));
-  if (!needs_token(belief) && !recipes::works(process.recipe) && !may_claim)
+  const bool has_several = std::holds_alternative<recipes::MultiLockOptions>(spec.options);  // It holds while it waits.
+  if (!needs_token(belief) && !recipes::works(process.recipe) && !may_claim && !has_several)
     walk("recipe", process.recipe, forgetting);
   ClientPart part{std::move(process), {std::make_move_iterator(first), std::make_move_iterator(end)}, has_held};
   const uint32_t number = number_in(clients_, part, kNone);

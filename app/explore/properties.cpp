@@ -3,13 +3,21 @@
 #include <algorithm>
 
 #include "i18n/messages.h"
+#include "recipes/traits.h"
+#include "scenario/locks.h"
 
 namespace lockstep::explore {
 namespace {
 
 /// Whether there is a lock that can go from one client to another.
 bool has_contenders(const scenario::Scenario& scenario) {
-  return std::count_if(scenario.clients.begin(), scenario.clients.end(), scenario::contends) > 1;
+  uint32_t taken = 0;
+  for (const scenario::ClientSpec& client : scenario.clients) {
+    const uint32_t locks = scenario::contends(client) ? scenario::lock_bits_of(scenario, client) : 0;
+    if ((taken & locks) != 0) return true;
+    taken |= locks;
+  }
+  return false;
 }
 
 PropertyRow property_row(Property property, Kind kind, std::string_view name, i18n::Key key) {
@@ -30,6 +38,7 @@ const std::array<PropertyRow, kPropertyCount> kProperties = {{
     property_row(Property::kWriteWithoutLock, Kind::kWorthKnowing, "write_without_lock", "property.write_without_lock"),
     property_row(Property::kWriteUnderWork, Kind::kWorthKnowing, "write_under_work", "property.write_under_work"),
     property_row(Property::kWriteAccepted, Kind::kSometimes, "write_accepted", "property.write_accepted"),
+    property_row(Property::kSomebodyLeads, Kind::kAlways, "somebody_leads", "property.somebody_leads"),
 }};
 
 const PropertyRow& row_of(Property property) {
@@ -43,6 +52,9 @@ bool is_asked(Property property, const scenario::Scenario& scenario) {
     case Property::kNoLostChange: return scenario::may_lose_changes(scenario);
     case Property::kWrittenOnce: return scenario::may_repeat_writes(scenario);
     case Property::kBilledOnce: return !scenario.resource.tasks.empty();
+    case Property::kSomebodyLeads:
+      return std::any_of(scenario.clients.begin(), scenario.clients.end(),
+                         [](const auto& client) { return recipes::traits_of(client.options).may_drop_out; });
     default: return true;
   }
 }

@@ -6,6 +6,7 @@
 
 #include "explore/coverage.h"
 #include "recipes/bug.h"
+#include "scenario/locks.h"
 
 namespace lockstep::explore {
 namespace {
@@ -17,13 +18,27 @@ constexpr uint32_t kTooManyHold = 1u << 16;
 constexpr uint32_t kSomebodyFailed = 1u << 17;
 constexpr uint32_t kBilledTwice = 1u << 18;
 constexpr uint32_t kSecondServed = 1u << 19;
+constexpr uint32_t kNobodyLeads = 1u << 20;
 
 constexpr std::pair<uint32_t, Property> kTold[] = {
     {kDoubleWrite, Property::kNoDoubleWrite},     {kWriteWithoutLock, Property::kWriteWithoutLock},
     {kWriteUnderWork, Property::kWriteUnderWork}, {kRepeatedWrite, Property::kWrittenOnce},
     {kLostChange, Property::kNoLostChange},       {kTooManyHold, Property::kOneHolder},
     {kSomebodyFailed, Property::kNobodyFails},    {kBilledTwice, Property::kBilledOnce},
-    {kAcceptedWrite, Property::kWriteAccepted},   {kSecondServed, Property::kLockChangesHands}};
+    {kAcceptedWrite, Property::kWriteAccepted},   {kSecondServed, Property::kLockChangesHands},
+    {kNobodyLeads, Property::kSomebodyLeads}};
+
+/// Symmetry swaps only clients that take the same locks, so this holds in every state.
+std::vector<std::pair<std::string, uint32_t>> clients_by_lock(const scenario::Scenario& scenario) {
+  std::vector<std::pair<std::string, uint32_t>> locks;
+  for (const std::string& path : scenario::locks_of(scenario)) {
+    uint32_t clients = 0;
+    for (size_t client = 0; client < scenario.clients.size(); ++client)
+      clients |= (scenario::lock_bits_of(scenario, scenario.clients[client]) >> locks.size() & 1) << client;
+    locks.emplace_back(path, clients);
+  }
+  return locks;
+}
 
 }  // namespace
 
@@ -45,6 +60,7 @@ Search::Search(const scenario::Scenario& scenario, const Limits& limits, const S
       uses_symmetry_(shortcuts.symmetry && symmetry_.is_there()),
       first_(steps_.first()),
       every_fault_(all_faults(model_.scenario())),
+      locks_(clients_by_lock(model_.scenario())),
       at_once_(limits.threads > 1 ? 4096 : 32),
       worker_(limits.threads > 1 ? std::make_unique<Worker>() : nullptr),
       worlds_(first_.size(), shortcuts.covers),
@@ -226,6 +242,8 @@ Search::Look Search::look_at(const State& state) const {
   Look look;
   uint32_t holders = 0;
   uint32_t served = 0;
+  uint32_t candidates = 0;
+  uint32_t dropouts = 0;
   bool failed = false;
   for (size_t slot = kFirstClientSlot; slot < state.size(); ++slot) {
     const ClientTraits& traits = steps_.parts().traits(state[slot]);
@@ -234,19 +252,24 @@ Search::Look Search::look_at(const State& state) const {
     // The reply to a connect request is a notification too: it says whether the session has expired.
     if (traits.holds_awake && !(traits.connects && steps_.parts().answers(state[kServerSlot]))) holders |= bit;
     if (traits.was_served) served |= bit;
+    if (traits.is_candidate) candidates |= bit;
+    if (traits.dropped_out) dropouts |= bit;
     failed = failed || traits.failed;
   }
-  if (std::popcount(holders) > 1 && are_too_many(state, holders)) look.told |= kTooManyHold;
+  for (const auto& [path, clients] : locks_) {
+    if (std::popcount(holders & clients) > 1 && are_too_many(state, holders & clients, path)) look.told |= kTooManyHold;
+    if (std::popcount(served & clients) > 1) look.told |= kSecondServed;
+    if ((dropouts & clients) != 0 && (candidates & clients) == 0) look.told |= kNobodyLeads;
+  }
   if (failed && state[kFaultsSlot] == every_fault_) look.told |= kSomebodyFailed;
   if (steps_.parts().bills_twice(state[kDatabaseSlot])) look.told |= kBilledTwice;
-  if (std::popcount(served) > 1) look.told |= kSecondServed;
   return look;
 }
 
 /// Readers share the lock; a semaphore has as many holders as permits.
-bool Search::are_too_many(const State& state, uint32_t holders) const {
+bool Search::are_too_many(const State& state, uint32_t holders, const std::string& lock) const {
   const PartStore& parts = steps_.parts();
-  if (std::popcount(holders) <= parts.permits(state[kServerSlot], model_.scenario().lock_path)) return false;
+  if (std::popcount(holders) <= parts.permits(state[kServerSlot], lock)) return false;
   for (size_t slot = kFirstClientSlot; slot < state.size(); ++slot) {
     if ((holders >> (slot - kFirstClientSlot) & 1) != 0 && !parts.traits(state[slot]).reads) return true;
   }
@@ -273,6 +296,11 @@ std::optional<Search::Stuck> Search::first_stuck() const {
       changed = changed || left != stuck[number];
       stuck[number] = left;
     }
+  }
+  // A deadlock is certain some steps before its cycle is complete. Prefer the first state in which nothing can move.
+  for (uint32_t number = 0; locks_.size() > 1 && number < stuck.size(); ++number) {
+    const uint64_t end = number + 1 < ways_from_.size() ? ways_from_[number + 1] : ways_on_.size();
+    if (stuck[number] != 0 && ways_from_[number] == end) return Stuck{number, stuck[number]};
   }
   const auto first = std::find_if(stuck.begin(), stuck.end(), [](uint32_t clients) { return clients != 0; });
   if (first == stuck.end()) return std::nullopt;

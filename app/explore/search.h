@@ -142,7 +142,7 @@ class Search {
   void note(Property property, uint32_t number, uint16_t move);
   void tell_of(uint32_t happened, uint32_t number, uint16_t move);
   Look look_at(const State& state) const;
-  bool are_too_many(const State& state, uint32_t holders) const;
+  bool are_too_many(const State& state, uint32_t holders, const std::string& lock) const;
   /// The first world in which somebody is, and who, as bits of places.
   struct Stuck {
     uint32_t number = 0;
@@ -174,6 +174,7 @@ class Search {
   bool uses_symmetry_;
   State first_;           // in which it begins, with everybody in its own place
   uint32_t every_fault_;  // none of them spent yet
+  std::vector<std::pair<std::string, uint32_t>> locks_;  // each path, and its clients as bits
   MoveSet all_moves_;
   std::vector<MoveSet> paid_by_;  // by fault: the moves that it pays for
   // While successors are looked for:

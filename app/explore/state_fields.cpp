@@ -49,12 +49,14 @@ constexpr FieldRow kFieldRows[] = {
     {"recipes::Job", Stands::kForItself, "seen next_write attempts unanswered"},
 
     // Recipes
-    {"recipes::FairLockOptions", Stands::kForItself, "acquire_timeout_us rounds clock_ahead_us"},
+    {"recipes::FairLockOptions", Stands::kForItself, "acquire_timeout_us rounds clock_ahead_us retry_for_us"},
     {"recipes::FairLock", Stands::kSession, "session"},
     {"recipes::FairLock", Stands::kZxid, "czxid"},
     {"recipes::FairLock", Stands::kToken, "token"},
     {"recipes::FairLock", Stands::kForItself, "attempt rounds_done"},
     {"recipes::FairLock::Listed", Stands::kZxid, "as_of"},
+    {"recipes::MultiLock", Stands::kForItself, "gap_us fenced current asking"},
+    {"recipes::BuggyCaller", Stands::kForItself, "asking replies_due"},
     {"recipes::ReentrantMutexOptions", Stands::kForItself, "acquires releases acquire_timeout_us"},
     {"recipes::ReentrantMutex", Stands::kForItself, "count released"},
     {"recipes::LeaderElectionOptions", Stands::kForItself, "rounds stop_us"},
@@ -161,7 +163,7 @@ constexpr FieldRow kFieldRows[] = {
     {"sim::RedisCopy", Stands::kCount, "offset"},
 
     // The database
-    {"sim::Register", Stands::kToken, "token_max"},
+    {"sim::Register", Stands::kToken, "token_max lock_tokens"},
     {"sim::Register", Stands::kClient, "last_writer"},
     {"sim::Register", Stands::kCount, "rows"},
     {"sim::Register", Stands::kForItself, "value unseen"},

@@ -4,12 +4,14 @@
 #include <numeric>
 
 #include "explore/fault_targets.h"
+#include "recipes/traits.h"
 
 namespace lockstep::explore {
 namespace {
 
 /// A plan of shards names clients in a znode's data, which is not relabeled.
 bool looks_up_own_id(const recipes::RecipeOptions& options) {
+  if (recipes::traits_of(options).stores_client_id) return true;
   return std::visit(
       [](const auto& chosen) {
         if constexpr (requires { chosen.uses; }) return chosen.uses == recipes::Uses::kOwnShards;

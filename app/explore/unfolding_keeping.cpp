@@ -114,7 +114,8 @@ void Unfolding::settle_lease(uint32_t client) {
   using recipes::Belief;
   const Belief belief = recipes::belief(process.recipe);
   // A client may have been granted the lock without knowing it yet.
-  const bool may_hold = belief == Belief::kHolding || belief == Belief::kAcquiring || belief == Belief::kWaiting;
+  const bool may_hold = belief == Belief::kHolding || belief == Belief::kAcquiring || belief == Belief::kWaiting ||
+                        recipes::works(process.recipe);
   const auto is_empty = [&](uint32_t link) { return world_.links[link].queue.empty(); };
   for (sim::RedisLine& line : process.redis) {
     if (!line.waits) line.until_us = 0;

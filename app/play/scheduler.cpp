@@ -84,7 +84,11 @@ void Scheduler::enter(Known& known, sim::Mover mover, uint32_t index) {
 void Scheduler::look_at_client(const sim::World& world, uint32_t client) {
   if (client >= clients_.size()) clients_.resize(client + 1);
   auto& known = clients_[client];
-  for (size_t i = 0; i < kClientMovers.size(); ++i) look(world, kClientMovers[i], client, known[i]);
+  const auto dues = sim::dues_of_client(world, client);
+  for (size_t i = 0; i < dues.size(); ++i) {
+    known[i].due_us = dues[i];
+    if (dues[i] < known[i].entry_us) enter(known[i], kClientMovers[i], client);
+  }
 }
 
 std::optional<sim::Enabled> Scheduler::next(const sim::World& world) {

@@ -26,8 +26,7 @@ class Scheduler {
 
  private:
   /// Those that belong to a client: what is known of them lies together, since they are looked at together.
-  static constexpr std::array kClientMovers = {sim::Mover::kStart, sim::Mover::kIo, sim::Mover::kInput,
-                                               sim::Mover::kLine, sim::Mover::kDeadline};
+  static constexpr std::array kClientMovers = sim::kClientMovers;
   struct Due {
     TimeUs at_us = sim::kNever;
     uint64_t who = 0;  // mover and index, in this order

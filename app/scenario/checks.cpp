@@ -16,7 +16,6 @@ namespace {
 
 constexpr size_t kServersMax = 7;
 /// Every client keeps a copy of the path, and every parent in it becomes a znode.
-constexpr size_t kLockPathBytesMax = 4096;
 /// Two ids of 32 four-byte characters, and a separator.
 constexpr size_t kLinkBytesMax = 257;
 
@@ -207,21 +206,6 @@ void check_latency(const Latency& latency, const Place& place, std::vector<Probl
   problems.push_back(place.problem(i18n::diagnostic("error.scenario.reversed_range")));
 }
 
-/// ZooKeeper's rules for a path, and not the root, which can hold no lock's queue of its own, nor what is the servers'.
-bool is_lock_path(const std::string& path) {
-  if (path.size() < 2 || path[0] != '/' || path.back() == '/') return false;
-  if (path == "/zookeeper" || path.starts_with("/zookeeper/")) return false;
-  size_t begin = 1;
-  while (begin <= path.size()) {
-    const size_t end = std::min(path.find('/', begin), path.size());
-    const std::string name = path.substr(begin, end - begin);
-    if (name.empty() || name == "." || name == "..") return false;
-    begin = end + 1;
-  }
-  return std::all_of(path.begin(), path.end(),
-                     [](char c) { return static_cast<unsigned char>(c) >= 0x20 && c != 0x7f; });
-}
-
 bool is_client_or_say(const Scenario& scenario, const std::string& id, const Place& place,
                       std::vector<Problem>& problems) {
   if (client_named(scenario, id) != nullptr) return true;
@@ -366,15 +350,7 @@ std::vector<Problem> check(const Draft& draft) {
   check_commands(draft, problems);
   check_tasks(draft, problems);
   check_first_servers(draft, problems);
-  if (scenario.lock_path.size() > kLockPathBytesMax) {
-    problems.push_back(
-        draft.place.at("lock_path").problem(i18n::diagnostic("error.scenario.lock_path_too_long", kLockPathBytesMax)));
-  } else if (!is_lock_path(scenario.lock_path)) {
-    problems.push_back(
-        draft.place.at("lock_path").problem(i18n::diagnostic("error.scenario.lock_path", scenario.lock_path)));
-  } else if (!uses_redis(scenario) && !zk::is_valid_path(scenario.lock_path)) {
-    problems.push_back(draft.place.at("lock_path").problem(i18n::diagnostic("error.scenario.lock_path_character")));
-  }
+  check_locks(draft, problems);
   check_latency(scenario.link, draft.place.at("latency_ms"), problems);
   check_latency(scenario.server_link, draft.place.at("server_latency_ms"), problems);
   check_latency(scenario.resource_link, draft.place.at("resource_latency_ms"), problems);

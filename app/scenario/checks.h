@@ -26,6 +26,9 @@ struct Draft {
 /// Every problem, in the order of the file's members.
 std::vector<Problem> check(const Draft& draft);
 
+/// The part of check() about lock paths.
+void check_locks(const Draft& draft, std::vector<Problem>& problems);
+
 /// What is wrong with one intervention of a scenario's script or of a lesson.
 std::vector<Problem> check_intervention(const Scenario& scenario, const Intervention& intervention, const Place& place);
 /// What is wrong with a step's, or a beat's, line.

@@ -46,7 +46,7 @@ uint64_t guid_seed_of(const Scenario& scenario, const ClientSpec& client, uint32
 }
 
 recipes::Recipe recipe_of(const Scenario& scenario, const ClientSpec& client, uint32_t incarnation) {
-  return recipes::make_recipe(client.options, {.path = scenario.lock_path,
+  return recipes::make_recipe(client.options, {.path = client.lock_path.empty() ? scenario.lock_path : client.lock_path,
                                                .guid_seed = guid_seed_of(scenario, client, incarnation),
                                                .job = client.job,
                                                .client = client.id,

@@ -80,6 +80,7 @@ ClientSpec client_of(const json& object) {
   read_time(object, "session_timeout_ms", client.session_timeout_us);
   read_time(object, "start_ms", client.start_us);
   read(object, "server", client.server);
+  read(object, "lock_path", client.lock_path);
   read(object, "local_expiry", client.local_expiry);
   read(object, "forgets_watches", client.forgets_watches);
   read_time(object, "reply_timeout_ms", client.reply_timeout_us);

@@ -45,9 +45,12 @@ json client_json(const ClientSpec& client) {
       {"reply_timeout_ms", ms_from_time(client.reply_timeout_us)},
   };
   // Left out when off, so that traces that do not use them stay the same as in earlier releases.
-  for (const char* name : {"release_before_commit", "ignore_failed_acquire", "not_reentrant"}) {
+  for (const char* name : {"release_before_commit", "ignore_failed_acquire", "not_reentrant", "never_release",
+                           "release_from_other_thread", "adopt_by_client_id", "leave_on_disconnect"}) {
     if (!object.at("options").value(name, false)) object.at("options").erase(name);
   }
+  if (object.at("options").value("retry_for_ms", json(0)) == 0) object.at("options").erase("retry_for_ms");
+  if (!client.lock_path.empty()) object["lock_path"] = client.lock_path;
   if (!client.server.empty()) object["server"] = client.server;
   return object;
 }

@@ -83,7 +83,7 @@ void announce(World& world, uint32_t client, const recipes::Notice& notice, int6
   fx.emit({LaneKind::kClient, client}, kind_of(notice.kind), cause, [&](EventData& data) {
     data.what = notice.detail;
     data.token = notice.token;
-    data.path = recipes::node(world.processes[client].recipe);
+    data.path = notice.lock.empty() ? recipes::node(world.processes[client].recipe) : notice.lock;
     if (notice.error != zk::Error::kOk) data.error = zk::name_of(notice.error);
   });
 }

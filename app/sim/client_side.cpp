@@ -154,7 +154,7 @@ void forget_watches(Library& library) {
   library.children_watches.clear();
 }
 
-void session_is_over(World& world, uint32_t client, int64_t cause, Effects& fx) {
+void session_is_over(World& world, uint32_t client, int64_t cause, Effects& fx, std::string_view what = {}) {
   Library& library = world.processes[client].library;
   library.state = LibraryState::kExpired;
   library.socket.clear();
@@ -162,8 +162,10 @@ void session_is_over(World& world, uint32_t client, int64_t cause, Effects& fx) 
   fx.touch_client(client);
   tell(world, client, recipes::SessionChanged{zk::SessionState::kExpired, 0}, fx.next(), fx);
   fail_all(world, client, zk::Error::kSessionExpired, fx.next(), fx);
-  fx.emit({LaneKind::kClient, client}, EventKind::kExpired, cause,
-          [&](EventData& data) { data.session = session_name(world, library.session); });
+  fx.emit({LaneKind::kClient, client}, EventKind::kExpired, cause, [&](EventData& data) {
+    data.what = what;
+    data.session = session_name(world, library.session);
+  });
 }
 
 void established(World& world, uint32_t client, const Packet& packet, int64_t cause, Effects& fx) {
@@ -273,7 +275,7 @@ void run_timer(World& world, uint32_t client, Effects& fx) {
   const bool silent = world.now_us >= library.heard_us + silence_limit(library);
   const bool connected = library.state == LibraryState::kConnected;
   if (!connected && world.now_us >= local_expiry_time(library, habits_of(world, client))) {
-    return session_is_over(world, client, library.timer_cause, fx);
+    return session_is_over(world, client, library.timer_cause, fx, trace::kLocalExpiry);
   }
   switch (library.state) {
     case LibraryState::kConnecting: return open_connection(world, client, fx);

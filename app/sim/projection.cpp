@@ -4,6 +4,7 @@
 #include <array>
 #include <charconv>
 
+#include "scenario/locks.h"
 #include "sim/ensemble.h"
 #include "trace/short_text.h"
 
@@ -51,6 +52,24 @@ void write_redis_ties(const World& world, const Process& process, trace::ClientR
   row.server = server_id(world, line.open ? line.server : world.redis->masters.front());
 }
 
+/// One dispatch for all of these, since most events change a client's row.
+template <class Recipe>
+void write_recipe(const Recipe& recipe, trace::ClientRow& row) {
+  row.belief = recipe.belief();
+  row.token = recipe.token();
+  row.line = static_cast<int32_t>(recipe.line());
+  row.at_line = recipe.ready();
+  set_text(row.node, recipe.node());
+  set_text(row.waits_for, recipe.waits_for());
+  row.rounds_done = recipe.rounds_done();
+  row.works = recipe.works();
+  row.hold_count = row.locks_held = 0;
+  row.call_site = trace::CallSite::kNone;
+  if constexpr (requires { recipe.hold_count(); }) row.hold_count = recipe.hold_count();
+  if constexpr (requires { recipe.locks_held(); }) row.locks_held = recipe.locks_held();
+  if constexpr (requires { recipe.call_site(); }) row.call_site = recipe.call_site();
+}
+
 void write_row(const World& world, uint32_t client, trace::ClientRow& row) {
   const Process& process = world.processes[client];
   const Library& library = process.library;
@@ -58,12 +77,7 @@ void write_row(const World& world, uint32_t client, trace::ClientRow& row) {
   row.process_since_us = process.since_us;
   row.stops = process.stops;
   row.connection = connection_of(library.state);
-  row.belief = recipes::belief(process.recipe);
-  row.token = recipes::token(process.recipe);
-  row.line = recipes::line(process.recipe);
-  row.at_line = recipes::ready(process.recipe);
-  set_text(row.node, recipes::node(process.recipe));
-  set_text(row.waits_for, recipes::waits_for(process.recipe));
+  std::visit([&](const auto& recipe) { write_recipe(recipe, row); }, process.recipe);
   uint32_t session = 0;
   if (session_index(world, library.session, session)) {
     write_session_id(world, world.sessions[session], row.session);
@@ -78,11 +92,9 @@ void write_row(const World& world, uint32_t client, trace::ClientRow& row) {
   if (!process.redis.empty()) write_redis_ties(world, process, row);
   row.unread = static_cast<int32_t>(library.socket.size());
   row.inputs = static_cast<int32_t>(process.inputs.size());
-  row.rounds_done = recipes::rounds_done(process.recipe);
   row.writes_sent = process.writes_sent;
-  row.works = recipes::works(process.recipe);
-  row.hold_count = recipes::hold_count(process.recipe);
-  row.call_site = recipes::call_site(process.recipe);
+  const scenario::ClientSpec& spec = world.scenario->clients[client];
+  if (scenario::has_own_locks(spec) || !row.locks.empty()) row.locks = scenario::own_locks_text(*world.scenario, spec);
 }
 
 /// The server that serves the session's newest connection; -1: none.
@@ -154,7 +166,7 @@ void write_row(const World& world, uint32_t index, trace::LinkRow& row) {
 
 void write_row(const World& world, uint32_t link, const InFlight& message, trace::MessageRow& row) {
   write_link_name(world, link, row.link);
-  row.what = what_of(*message.packet);
+  set_text(row.what, what_of(*message.packet));
   set_text(row.path, path_of(*message.packet));
   row.token = message.packet->to_resource.token;
   row.value = message.packet->to_resource.value;
@@ -388,8 +400,9 @@ void Recorder::put_ledger(const World& world, const Touched& touched, const Judg
 }
 
 void Recorder::on_event(const World& world, trace::Event& event, const Touched& touched, const Judged& judged) {
-  put_clients(world, touched);
-  put_truth(world, touched);
+  if (!touched.clients.empty()) put_clients(world, touched);
+  if (!touched.sessions.empty() || !touched.znodes.empty() || !touched.watches.empty() || !touched.servers.empty())
+    put_truth(world, touched);
   if (!touched.keys.empty()) put_keys(world, touched);
   if (!touched.links.empty() || !touched.messages.empty()) put_network(world, touched);
   if (touched.resource || touched.ledger || !touched.tasks.empty()) put_ledger(world, touched, judged);

@@ -3,6 +3,8 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
+#include <string>
 #include <vector>
 
 #include "recipes/machine.h"
@@ -33,6 +35,8 @@ struct Register {
   bool knows_requests = false;
   std::vector<LastRequest> requests;  // by client; empty: no write ever comes twice
   std::vector<uint8_t> unseen;        // by client: the value has changed since it looked; empty: nobody adds for itself
+  /// With several locks: the highest token of each. `token_max` is that of the latest request's lock.
+  std::map<std::string, int64_t> lock_tokens = {};
 
   bool operator==(const Register&) const = default;
 
@@ -46,6 +50,7 @@ struct Register {
     visit("knows_requests", self.knows_requests);
     visit("requests", self.requests);
     visit("unseen", self.unseen);
+    visit("lock_tokens", self.lock_tokens);
   }
 };
 

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "recipes/queue.h"
+#include "scenario/locks.h"
 #include "sim/effects.h"
 
 namespace lockstep::sim {
@@ -15,8 +16,7 @@ bool owns(const World& world, uint32_t client, const std::string& path) {
 
 /// Whether, in truth, the client holds the lock now: it owns the oldest node, or a reader's before which there are only
 /// readers; of a semaphore one of the oldest, as many as there are permits.
-bool holds_in_truth(const World& world, uint32_t client) {
-  const std::string& path = world.scenario->lock_path;
+bool holds_lock(const World& world, uint32_t client, const std::string& path) {
   const Znode* parent = truth(world).tree.find(path);
   if (parent == nullptr) return false;
   int32_t free = recipes::permits_in(parent->data);
@@ -29,6 +29,18 @@ bool holds_in_truth(const World& world, uint32_t client) {
   }
   const std::string single = path + "/" + std::string(recipes::SingleNodeLock::kNodeName);
   return truth(world).tree.find(single) != nullptr && owns(world, client, single);
+}
+
+bool holds_in_truth(const World& world, uint32_t client) {
+  const scenario::ClientSpec& spec = world.scenario->clients[client];
+  if (!scenario::has_own_locks(spec)) return holds_lock(world, client, world.scenario->lock_path);
+  const std::vector<std::string> paths = scenario::locks_of(*world.scenario, spec);
+  return std::all_of(paths.begin(), paths.end(), [&](const auto& path) { return holds_lock(world, client, path); });
+}
+
+bool share_a_lock(const scenario::Scenario& scenario, uint32_t one, uint32_t other) {
+  const auto bits = [&](uint32_t client) { return scenario::lock_bits_of(scenario, scenario.clients[client]); };
+  return (bits(one) & bits(other)) != 0;
 }
 
 /// Whether who sends this write has no right to it any more: it does not hold the lock, or works by an old version.
@@ -47,7 +59,8 @@ bool is_somebody_at_work(const World& world, uint32_t but) {
   const auto holds = has_redis(world) ? holds_by_redis : holds_in_truth;
   for (uint32_t client = 0; client < world.processes.size(); ++client) {
     // In this order: whoever explores this looks at nobody's process but the holder's.
-    if (client != but && holds(world, client) && recipes::works(world.processes[client].recipe)) return true;
+    if (client == but || !holds(world, client) || !share_a_lock(*world.scenario, client, but)) continue;
+    if (recipes::works(world.processes[client].recipe)) return true;
   }
   return false;
 }
@@ -64,6 +77,13 @@ bool is_overtaken(World& world, uint32_t client) {
 
 void arrive_at_resource(World& world, uint32_t client, const Packet& packet, int64_t cause, Effects& fx) {
   Register& row = *world.resource;
+  int64_t* lock_token = nullptr;
+  if (!row.lock_tokens.empty()) {
+    const std::string lock = scenario::fenced_lock_of(*world.scenario, world.scenario->clients[client]);
+    lock_token = &row.lock_tokens.try_emplace(lock, -1).first->second;
+    row.token_max = *lock_token;
+    fx.touch_resource();
+  }
   Packet answer{.kind = PacketKind::kFromResource, .incarnation = packet.incarnation};
   answer.to_resource.read_only = packet.to_resource.read_only;
   const recipes::SendToResource& write = packet.to_resource;
@@ -124,6 +144,7 @@ void arrive_at_resource(World& world, uint32_t client, const Packet& packet, int
       data.stale = judged.stale;
     });
   }
+  if (lock_token != nullptr) *lock_token = row.token_max;
   answer.from_resource.read_only = write.read_only;
   answer.from_resource.value = row.value;
   answer.from_resource.token_max = row.token_max;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "recipes/bug.h"
+#include "scenario/locks.h"
 #include "sim/ensemble.h"
 #include "sim/resolve.h"
 #include "trace/short_text.h"
@@ -15,13 +16,12 @@ using trace::EventKind;
 using ProcessState = trace::Process;
 
 /// An administrator's session creates the lock's directory before the run, as whoever deploys a lock would.
-void create_lock_path(Database& database, const scenario::Scenario& scenario) {
-  const std::string& path = scenario.lock_path;
-  database.tree = DataTree(scenario.sequence_overflow == scenario::SequenceOverflow::kAsDocumented);
+void create_lock_path(Database& database, const scenario::Scenario& scenario, const std::string& path) {
   const auto create = [&](const std::string& at, const std::string& data = {}) {
     const Resolved resolved = resolve(database.tree, {.op = zk::Op::kCreate, .path = at, .data = data}, {});
+    ++database.zxid;  // A failed create is a transaction too.
     if (resolved.error != zk::Error::kOk) return;
-    database.tree.apply(resolved.changes.front(), {.zxid = ++database.zxid, .time_us = 0, .session = 0});
+    database.tree.apply(resolved.changes.front(), {.zxid = database.zxid, .time_us = 0, .session = 0});
   };
   ++database.zxid;  // createSession
   for (size_t slash = path.find('/', 1); slash != std::string::npos; slash = path.find('/', slash + 1)) {
@@ -32,6 +32,11 @@ void create_lock_path(Database& database, const scenario::Scenario& scenario) {
     database.tree.count_creates(path, scenario.sequence_start);
   }
   ++database.zxid;  // closeSession
+}
+
+void create_lock_paths(Database& database, const scenario::Scenario& scenario) {
+  database.tree = DataTree(scenario.sequence_overflow == scenario::SequenceOverflow::kAsDocumented);
+  for (const std::string& path : scenario::locks_of(scenario)) create_lock_path(database, scenario, path);
 }
 
 /// Of equal logs, the last voter's is elected.
@@ -77,7 +82,7 @@ std::string members_text(const scenario::Scenario& scenario) {
 /// An ensemble that has elected a leader in its first epoch, and in which everybody has caught up.
 void make_ensemble(World& world, const scenario::Scenario& scenario) {
   world.committed.zxid = first_zxid(1);
-  create_lock_path(world.committed, scenario);
+  create_lock_paths(world.committed, scenario);
   world.committed.tree.set_members(members_text(scenario));
   const uint32_t leader = first_leader(scenario);
   for (uint32_t i = 0; i < scenario.servers.size(); ++i) {
@@ -226,6 +231,12 @@ TimeUs due_of(const World& world, Mover mover, uint32_t index) {
   return kNever;
 }
 
+std::array<TimeUs, kClientMovers.size()> dues_of_client(const World& world, uint32_t client) {
+  const Process& process = world.processes[client];
+  if (!app_runs(process)) return {due_of(world, Mover::kStart, client), due_of_io(world, client), kNever, kNever, kNever};
+  return {kNever, due_of_io(world, client), process.next.input_us, process.next.line_us, deadline_of(process)};
+}
+
 bool World::operator==(const World& other) const { return *scenario == *other.scenario && fields_equal(*this, other); }
 
 void write_link_name(const World& world, uint32_t index, std::string& name) {
@@ -264,7 +275,7 @@ World initial_world(const scenario::Scenario& scenario) {
   if (scenario::uses_redis(scenario)) {
     make_redis(world, scenario);
   } else if (is_alone(world)) {
-    create_lock_path(world.servers.front().database, scenario);
+    create_lock_paths(world.servers.front().database, scenario);
   } else {
     make_ensemble(world, scenario);
   }
@@ -278,6 +289,9 @@ World initial_world(const scenario::Scenario& scenario) {
   for (size_t i = 0; i < scenario.clients.size(); ++i) add_process(world);
   if (scenario::may_repeat_writes(scenario)) world.resource->requests.resize(scenario.clients.size());
   if (scenario::may_lose_changes(scenario)) world.resource->unseen.resize(scenario.clients.size());
+  if (scenario::has_own_locks(scenario)) {
+    for (const std::string& path : scenario::locks_of(scenario)) world.resource->lock_tokens[path] = -1;
+  }
   world.resource->rule = scenario.resource.rule;
   world.resource->value = scenario.resource.initial_value;
   world.resource->knows_requests = scenario.resource.knows_requests;
@@ -358,8 +372,8 @@ void deliver(World& world, uint32_t index, int64_t cause, Effects& fx) {
   const int64_t arrived =
       fx.emit(receiver_of(link), kind, cause == trace::kNoEvent ? message.cause : cause, [&](EventData& data) {
         data.what = stale && is_refused(world, link, packet) ? "connection refused" : sim::what_of(packet);
-        data.path = path_of(packet);
-        data.peer = lane_name(world, sender_of(link));
+        trace::set_text(data.path, path_of(packet));
+        trace::set_text(data.peer, lane_name(world, sender_of(link)));
         data.message = message.number;
         data.token = packet.to_resource.token;
         data.value = packet.to_resource.value;

@@ -4,6 +4,7 @@
 // time never falls. Clients and servers go by their places in the scenario.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -106,6 +107,9 @@ std::optional<Choice> choice_named(const World& world, const std::string& name);
 /// When this mover comes due; kNever if it is not enabled. It may lie in the past: then it is overdue, and
 /// happens now.
 TimeUs due_of(const World& world, Mover mover, uint32_t index);
+/// The same for all of a client's movers at once.
+inline constexpr std::array kClientMovers = {Mover::kStart, Mover::kIo, Mover::kInput, Mover::kLine, Mover::kDeadline};
+std::array<TimeUs, kClientMovers.size()> dues_of_client(const World& world, uint32_t client);
 
 struct Enabled {
   Choice choice;

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "course/lesson/route.h"
+#include "scenario/locks.h"
 #include "scene/views/sheet.h"
 #include "trace/conditions.h"
 
@@ -37,6 +38,7 @@ void assign_places(views::Shown& shown, const views::Shown& whole, const scenari
   for (const scenario::ClientSpec& client : played.clients) {
     if (whole.has_client(client.id) || whole.has("/clients/" + client.id + "/node")) shown.cast.push_back(client.id);
   }
+  shown.has_lock_grid = scenario::has_own_locks(played);
   shown.has_database = whole.has("/resources/" + played.resource.id);
   shown.database_is_alone = std::all_of(whole.pointers.begin(), whole.pointers.end(), [](const std::string& pointer) {
     return pointer.starts_with("/resources/") || (pointer.starts_with("/clients") && !pointer.ends_with("/node"));

@@ -5,6 +5,7 @@
 
 #include "i18n/messages.h"
 #include "trace/delta.h"
+#include "trace/locks.h"
 #include "trace/names.h"
 
 namespace lockstep::trace {
@@ -83,7 +84,7 @@ Value client_value(const Snapshot& snapshot, std::string_view lock_path, Rest re
   const Rest field = rest.behind();
   if (field.begin + 1 == field.end) {
     if (field.front() == "danger") return std::string(name_of(danger_of(snapshot, lock_path, id)));
-    if (field.front() == "place") return place_of(truth_of(snapshot, lock_path), id);
+    if (field.front() == "place") return place_of(truth_for(truth_of(snapshot, lock_path), *client), id);
   }
   return value_in(*client, field);
 }

@@ -66,6 +66,9 @@ constexpr std::string_view kNotPossible = "NotPossible";
 /// What data.what of a write ends with if the same had been accepted before.
 constexpr std::string_view kAgain = "again";
 
+/// The data.what of kExpired if the client library gave the session up by its own clock.
+constexpr std::string_view kLocalExpiry = "local";
+
 /// What the event is about. Members that do not apply stay at their defaults and are left out of files.
 struct EventData {
   std::string what;      ///< the operation, intervention, line id, input or state

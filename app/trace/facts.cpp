@@ -6,6 +6,8 @@
 
 #include "recipes/queue.h"
 #include "recipes/single_node_lock.h"
+#include "trace/locks.h"
+#include "trace/wait_cycle.h"
 
 namespace lockstep::trace {
 namespace {
@@ -108,9 +110,7 @@ void find_redis_holder(const Snapshot& snapshot, Truth& truth) {
   }
 }
 
-}  // namespace
-
-Truth truth_of(const Snapshot& snapshot, std::string_view lock_path) {
+Truth truth_of_one(const Snapshot& snapshot, std::string_view lock_path) {
   const std::vector<Queued> queue = queued_in(snapshot, lock_path);
   Truth truth;
   truth.lock_path = lock_path;
@@ -139,6 +139,16 @@ Truth truth_of(const Snapshot& snapshot, std::string_view lock_path) {
   return truth;
 }
 
+}  // namespace
+
+Truth truth_of(const Snapshot& snapshot, std::string_view lock_path) {
+  Truth truth = truth_of_one(snapshot, lock_path);
+  for (const std::string_view path : own_locks_in(snapshot)) {
+    if (path != lock_path) truth.others.push_back(truth_of_one(snapshot, path));
+  }
+  return truth;
+}
+
 bool holds_in(const Truth& truth, std::string_view client) {
   return std::find(truth.holders.begin(), truth.holders.end(), client) != truth.holders.end();
 }
@@ -147,7 +157,7 @@ bool is_stale(const Snapshot& snapshot, const Truth& truth, std::string_view cli
   const ClientRow* row = find(snapshot.clients, client);
   const bool follows = row != nullptr && recipes::owns_nothing(row->belief);
   if (follows) return token != -1 && token < truth.version;
-  return !holds_in(truth, client);
+  return row == nullptr ? !holds_in(truth, client) : !holds_all(truth, client, *row);
 }
 
 int64_t place_of(const Truth& truth, std::string_view client) {
@@ -180,7 +190,7 @@ bool counts_on_vanished_node(const Snapshot& snapshot, const Truth& truth, const
                       client.belief == Belief::kSuspended || client.belief == Belief::kReleasing;
   if (queues && !client.node.empty() && !find(snapshot.znodes, client.node)) return true;
   return client.belief == Belief::kWaiting && !client.waits_for.empty() &&
-         !find(snapshot.znodes, path_in(truth.lock_path, client.waits_for));
+         !find(snapshot.znodes, path_in(truth_for(truth, client).lock_path, client.waits_for));
 }
 
 }  // namespace
@@ -191,7 +201,7 @@ Danger danger_of(const Snapshot& snapshot, const Truth& truth, std::string_view 
     return Danger::kNone;
   }
   if (client->belief == Belief::kUntold) return Danger::kNone;
-  const bool holds = holds_in(truth, id);
+  const bool holds = holds_all(truth, id, *client);
   if (believes_to_hold(*client)) return holds ? Danger::kNone : Danger::kDangerous;
   // Who releases knows what it has, and what it has asked for. Who queues for nothing has only made a node.
   if (holds && client->belief != Belief::kReleasing && !recipes::owns_nothing(client->belief)) return Danger::kBehind;
@@ -320,7 +330,7 @@ std::set<std::pair<std::string_view, std::string_view>> data_watches(const Snaps
   return watches;
 }
 
-void count_waiters(const Snapshot& snapshot, const Truth& truth, Facts& facts) {
+void count_waiters(const Snapshot& snapshot, const Truth& all, const Truth& truth, Facts& facts) {
   if (truth.by_redis) {  // They ask again by themselves.
     for (const auto& [id, client] : snapshot.clients) facts.waiters += believes_to_wait(client) ? 1 : 0;
     return;
@@ -330,7 +340,7 @@ void count_waiters(const Snapshot& snapshot, const Truth& truth, Facts& facts) {
   const auto places = places_in(truth.queue);
   const auto watches = data_watches(snapshot);
   for (const auto& [id, client] : snapshot.clients) {
-    if (!believes_to_wait(client)) continue;
+    if (!believes_to_wait(client) || &truth_for(all, client) != &truth) continue;
     ++facts.waiters;
     if (!is_at_rest(client) || expecting.count(id) > 0) continue;  // It is about to do something.
     if (watching.count(client.session) == 0) ++facts.stuck_waiters;
@@ -342,20 +352,37 @@ void count_waiters(const Snapshot& snapshot, const Truth& truth, Facts& facts) {
   }
 }
 
+/// `lock` is `all` or one of its others.
+void count_lock(const Snapshot& snapshot, const Truth& all, const Truth& lock, Facts& facts) {
+  int64_t believers = 0;
+  int64_t workers = 0;
+  for (const auto& [id, client] : snapshot.clients) {
+    if (believes_to_hold(client, lock.lock_path, all.lock_path)) ++believers;
+    const bool works = client.works && client.process != Process::kCrashed;
+    if (works && takes_lock(client, lock.lock_path, all.lock_path)) ++workers;
+  }
+  facts.believers = std::max(facts.believers, believers);
+  facts.workers = std::max(facts.workers, workers);
+  facts.holders = std::max(facts.holders, static_cast<int64_t>(lock.holders.size()));
+  facts.queue_length = std::max(facts.queue_length, static_cast<int64_t>(lock.queue.size()));
+  count_waiters(snapshot, all, lock, facts);
+  if (lock.queue.empty()) return;
+  const std::string first = path_in(lock.lock_path, lock.queue.front());
+  const int64_t watches = std::count_if(snapshot.watches.begin(), snapshot.watches.end(),
+                                        [&](const auto& watch) { return watch.second.path == first; });
+  facts.watches_on_first = std::max(facts.watches_on_first, watches);
+}
+
 }  // namespace
 
 Facts facts_of(const Snapshot& snapshot, const Truth& truth) {
   Facts facts;
   facts.counters = snapshot.counters;
-  facts.believers = count_believers(snapshot);
-  facts.holders = static_cast<int64_t>(truth.holders.size());
-  facts.queue_length = static_cast<int64_t>(truth.queue.size());
   facts.messages_in_flight = static_cast<int64_t>(snapshot.messages.size());
   for (const auto& [id, client] : snapshot.clients) {
     const Danger danger = danger_of(snapshot, truth, id);
     if (danger == Danger::kDangerous) ++facts.dangerous;
     if (danger == Danger::kBehind) ++facts.behind;
-    if (client.works && client.process != Process::kCrashed) ++facts.workers;
   }
   for (const auto& [key, task] : snapshot.tasks) {
     const bool done = task.state == TaskState::kSucceeded;
@@ -363,13 +390,9 @@ Facts facts_of(const Snapshot& snapshot, const Truth& truth) {
     if (done && task.bills == 0) ++facts.tasks_unbilled;
     if (task.bills > 1) ++facts.tasks_overbilled;
   }
-  count_waiters(snapshot, truth, facts);
-  if (!truth.queue.empty()) {
-    const std::string first = path_in(truth.lock_path, truth.queue.front());
-    for (const auto& [id, watch] : snapshot.watches) {
-      if (watch.path == first) ++facts.watches_on_first;
-    }
-  }
+  count_lock(snapshot, truth, truth, facts);
+  for (const Truth& other : truth.others) count_lock(snapshot, truth, other, facts);
+  if (has_own_locks(snapshot)) facts.deadlocked = static_cast<int64_t>(circular_waits(snapshot).size());
   return facts;
 }
 

@@ -53,6 +53,7 @@ struct Truth {
   Places places;  ///< by client: of its first node in the queue, from 0
   /// Of clients that have several nodes there, the others: one forgotten after a lost reply, or of an earlier session.
   std::vector<std::pair<std::string, int64_t>> more_places;
+  std::vector<Truth> others = {};  ///< of the other locks that clients name; see locks.h
 };
 Truth truth_of(const Snapshot& snapshot, std::string_view lock_path);
 
@@ -75,6 +76,7 @@ zk::Zxid committed_in(const Snapshot& snapshot);
 
 /// At the end of a moment (Trace::ends_moment) they are what a person would say. Within a moment a waiter
 /// may count as stuck for the length of a step, because what will wake it is not sent yet.
+/// With several locks, `believers`, `workers`, `holders`, `queue_length` and `watches_on_first` are the most of any lock.
 struct Facts {
   int64_t believers = 0;  ///< clients that believe that they hold the lock
   int64_t workers = 0;    ///< clients whose job runs, whatever they believe
@@ -91,6 +93,7 @@ struct Facts {
   int64_t tasks_unbilled = 0;    ///< done by the table's word, and never billed
   int64_t tasks_overbilled = 0;  ///< billed more than once
   Counters counters;
+  int64_t deadlocked = 0;  ///< with several locks: the clients on a cycle of waits
 
   /// The counters are visited as members of their own: /facts/watch_events.
   template <class Self, class Visit>
@@ -110,6 +113,7 @@ struct Facts {
     visit("tasks_unbilled", self.tasks_unbilled);
     visit("tasks_overbilled", self.tasks_overbilled);
     Counters::each_count(self.counters, visit);
+    visit("deadlocked", self.deadlocked);
   }
 };
 

@@ -8,6 +8,7 @@
 #include "trace/delta.h"
 #include "trace/json.h"
 #include "trace/json_stream.h"
+#include "trace/locks.h"
 #include "trace/names.h"
 
 namespace lockstep::trace {
@@ -48,6 +49,8 @@ Json struct_to_json(const T& value, uint64_t fields) {
     if (value.pid == 0) object.erase("pid");
     if (value.hold_count == 0) object.erase("hold_count");
     if (value.call_site == CallSite::kNone) object.erase("call_site");
+    if (value.locks.empty()) object.erase("locks_held");
+    if (value.locks.empty()) object.erase("locks");
   }
   return object;
 }
@@ -94,7 +97,7 @@ struct Derived {
     facts = facts_of(snapshot, truth);
     for (const auto& [id, client] : snapshot.clients) {
       standings.emplace_hint(standings.end(), id,
-                             Standing{.danger = danger_of(snapshot, truth, id), .place = place_of(truth, id)});
+                             Standing{.danger = danger_of(snapshot, truth, id), .place = place_of(truth_for(truth, client), id)});
     }
   }
 };
@@ -185,6 +188,7 @@ Json snapshot_json(const Snapshot& snapshot, const Derived& derived) {
     add(whole, name, std::move(rows));
   });
   add(whole, "facts", struct_to_json(derived.facts, kAllFields));
+  if (!has_own_locks(snapshot)) whole["facts"].erase("deadlocked");
   return whole;
 }
 

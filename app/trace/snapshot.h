@@ -61,6 +61,8 @@ struct ClientRow {
   int32_t pid = 0;     ///< of its latest process in a live run; 0: none, and left out of files
   int32_t hold_count = 0;  ///< of a reentrant lock; 0: none
   CallSite call_site = CallSite::kNone;
+  int32_t locks_held = 0;  ///< of a multi-lock: how many of `locks`, from the first, it thinks it holds
+  std::string locks = {};  ///< its lock paths in the order of acquisition, one per line; empty: the scenario's
 
   bool operator==(const ClientRow&) const = default;
 
@@ -86,6 +88,8 @@ struct ClientRow {
     visit("pid", self.pid);
     visit("hold_count", self.hold_count);
     visit("call_site", self.call_site);
+    visit("locks_held", self.locks_held);
+    visit("locks", self.locks);
   }
 };
 

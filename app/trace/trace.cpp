@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "scenario/locks.h"
 #include "trace/delta.h"
+#include "trace/locks.h"
 #include "trace/facts.h"
 #include "trace/writer.h"
 
@@ -26,6 +28,7 @@ size_t keyframe_distance(size_t keyframe_bytes) {
 }  // namespace
 
 Trace::Trace(Header header, Snapshot initial) : header_(std::move(header)), last_(std::move(initial)) {
+  has_own_locks_ = scenario::has_own_locks(header_.scenario);
   Counters& counters = last_.counters;
   counters.believers = count_believers(last_);
   counters.believers_max = std::max(counters.believers_max, counters.believers);
@@ -83,7 +86,7 @@ void Trace::fold(Snapshot& snapshot, int64_t from, int64_t to) const {
     snapshot.time_us = entry.time_us;
     event.kind = entry.kind;
     if (is_counted(entry.kind)) unpack_event(index, event);
-    count(snapshot.counters, event);
+    has_own_locks_ ? count_per_lock(snapshot, event, lock_path()) : count(snapshot.counters, event);
   }
 }
 
@@ -141,10 +144,11 @@ void Trace::commit(Event& event, uint32_t lane, Packer& delta) {
   index_.push_back({.time_us = event.time_us, .place = place, .lane = lane, .kind = event.kind});
 
   last_.time_us = event.time_us;
-  count(last_.counters, event);
+  has_own_locks_ ? count_per_lock(last_, event, lock_path()) : count(last_.counters, event);
+  if (records_.end() <= next_keyframe_) return;
   const Keyframe& previous = keyframes_.back();
-  const uint64_t since = records_.end() - place_of(previous.index + 1);
-  if (since > keyframe_distance(previous.bytes())) keyframes_.keep(event.index, last_);
+  next_keyframe_ = place_of(previous.index + 1) + keyframe_distance(previous.bytes());
+  if (records_.end() > next_keyframe_) keyframes_.keep(event.index, last_);
 }
 
 void Trace::truncate(int64_t index) {
@@ -153,6 +157,7 @@ void Trace::truncate(int64_t index) {
   last_ = snapshot(last);
   ++generation_;
   keyframes_.truncate(last);
+  next_keyframe_ = 0;
   records_.truncate(place_of(last + 1));
   index_.resize(static_cast<size_t>(last + 1));
 }

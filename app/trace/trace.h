@@ -41,6 +41,8 @@ class Trace {
 
   const Header& header() const { return header_; }
   const std::string& lock_path() const { return header_.scenario.lock_path; }
+  /// Whether some clients use other locks than lock_path().
+  bool has_own_locks() const { return has_own_locks_; }
   int64_t size() const { return static_cast<int64_t>(index_.size()); }
   bool empty() const { return index_.empty(); }
 
@@ -121,6 +123,8 @@ class Trace {
   std::unordered_map<std::string, uint32_t> lane_numbers_;  // only ever looked up
   Snapshot last_;
   uint64_t generation_ = 0;  // counts the times that rows of last_ may have moved
+  Records::Place next_keyframe_ = 0;  // none is due before the records reach this far
+  bool has_own_locks_ = false;
 };
 
 /// A moving position in a trace. Stepping forwards folds one delta; seeking anywhere folds from the nearest

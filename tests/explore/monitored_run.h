@@ -2,6 +2,7 @@
 #pragma once
 
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -11,6 +12,7 @@
 #include "explore/properties.h"
 #include "recipes/queue.h"
 #include "recipes/traits.h"
+#include "scenario/locks.h"
 #include "sim/world.h"
 
 namespace lockstep {
@@ -19,7 +21,12 @@ class MonitoredRun : private sim::Observer {
  public:
   using Property = explore::Property;
 
-  explicit MonitoredRun(const scenario::Scenario& scenario) : world_(sim::initial_world(scenario)) {}
+  explicit MonitoredRun(const scenario::Scenario& scenario) : world_(sim::initial_world(scenario)) {
+    for (size_t client = 0; client < scenario.clients.size(); ++client) {
+      for (const std::string& path : scenario::locks_of(scenario, scenario.clients[client]))
+        users_[path].push_back(client);
+    }
+  }
 
   const sim::World& world() const { return world_; }
   bool saw(Property property) const { return seen_.contains(property); }
@@ -37,7 +44,13 @@ class MonitoredRun : private sim::Observer {
     for (size_t client = 0; client < world_.processes.size(); ++client) {
       if (recipes::belief(world_.processes[client].recipe) == recipes::Belief::kHolding) holders_.insert(client);
     }
-    note(holders_.size() > 1, Property::kLockChangesHands);
+    for (const auto& lock : users_) {
+      const auto count = [&](const auto& test) { return std::count_if(lock.second.begin(), lock.second.end(), test); };
+      note(count([&](size_t client) { return holders_.contains(client); }) > 1, Property::kLockChangesHands);
+      note(count([&](size_t client) { return recipes::dropped_out(world_.processes[client].recipe); }) > 0 &&
+               count([&](size_t client) { return recipes::is_candidate(world_.processes[client].recipe); }) == 0,
+           Property::kSomebodyLeads);
+    }
     note(has_too_many_holders() && is_settled(), Property::kOneHolder);
   }
 
@@ -77,9 +90,15 @@ class MonitoredRun : private sim::Observer {
   }
 
   bool has_too_many_holders() const {
+    return std::any_of(users_.begin(), users_.end(), [&](const auto& lock) { return are_too_many(lock.second); });
+  }
+
+ private:
+  bool are_too_many(const std::vector<size_t>& clients) const {
     int32_t holders = 0;
     bool exclusive = false;
-    for (const sim::Process& process : world_.processes) {
+    for (const size_t client : clients) {
+      const sim::Process& process = world_.processes[client];
       const recipes::Belief belief = recipes::belief(process.recipe);
       const bool holds =
           belief == recipes::Belief::kHolding || (recipes::works(process.recipe) && !recipes::owns_nothing(belief));
@@ -90,7 +109,6 @@ class MonitoredRun : private sim::Observer {
     return exclusive && holders > recipes::permits_in(world_.scenario->lock_data);
   }
 
- private:
   void note(bool happened, Property property) {
     if (happened && seen_.insert(property).second) log_.append("<").append(explore::name_of(property)).append("> ");
   }
@@ -162,6 +180,7 @@ class MonitoredRun : private sim::Observer {
   }
 
   sim::World world_;
+  std::map<std::string, std::vector<size_t>> users_;  // of each lock
   std::set<Property> seen_;
   std::set<size_t> holders_;  // the clients that have held the lock
   std::string log_;

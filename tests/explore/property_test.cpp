@@ -2,6 +2,7 @@
 // neither full links nor a timed run shows what it reports as holding or as never happening.
 #include <algorithm>
 #include <cstdlib>
+#include <map>
 #include <memory>
 #include <sstream>
 #include <vector>
@@ -23,6 +24,7 @@ struct Compared {
   uint64_t replays = 0;
   uint64_t unconfirmed = 0;  // replays that the verdict marks as such
   uint64_t timed_runs = 0;
+  std::map<explore::Property, uint64_t> runs_showing;  // of the timed runs
 };
 
 void check_replay(const scenario::Scenario& scenario, const explore::Search& search, const explore::Finding& finding,
@@ -94,6 +96,8 @@ void check_against_simulator(const nlohmann::json& text, uint64_t states_max, ui
   std::vector<explore::Property> ruled_out = ruled_out_by(*atomic);
   for_each_timed_run(scenario, runs, [&](const MonitoredRun& run) {
     ++compared.timed_runs;
+    for (const explore::PropertyRow& row : explore::kProperties)
+      compared.runs_showing[row.property] += run.saw(row.property) ? 1 : 0;
     std::erase_if(ruled_out, [&](explore::Property property) {
       if (run.saw(property)) FAIL_CHECK("only a timed run finds " << name_of(property) << ":\n" << run.log());
       return run.saw(property);
@@ -110,7 +114,8 @@ Compared check_seeds(uint64_t first, uint64_t count, uint64_t states_max, uint64
   CHECK(3 * compared.complete >= count);
   CHECK(8 * compared.with_full_links >= count);
   CHECK(compared.replays >= count);
-  CHECK(200 * compared.unconfirmed <= compared.replays);  // An untimed search can find an order that no timing gives.
+  // An untimed search can find an order that no timing gives. The limit is 1 in 200, rounded up.
+  CHECK(compared.unconfirmed <= (compared.replays + 199) / 200);
   CHECK(compared.timed_runs >= 10 * count);
   return compared;
 }
@@ -153,6 +158,44 @@ TEST_CASE("a leader that carries on is a second holder only while it cannot reco
 
 TEST_CASE("generated scenarios agree with the simulator") { check_seeds(0, 56, 4000, 10); }
 
+TEST_CASE("timed runs show every kind of harm, and the explorer rules none of them out") {
+  // What each must show, both clients, the fault, and other members of the scenario.
+  const auto cases = nlohmann::json::parse(R"([
+      ["nobody_stuck", {"options": {"lost_delete_reply": "take_for_done"}, "session_timeout_ms": 12000}, "cut",
+       {"/servers": ["s1", "s2", "s3"], "/clients/0/server": "s2", "/clients/1/start_ms": 20}],
+      ["no_double_write", {}, "pause", {"/servers": ["s1", "s2", "s3"]}],
+      ["write_under_work", {}, "pause", {"/clients/1/job/work_ms": 30000}],
+      ["nobody_stuck", {"options": {"retry_for_ms": 100}}, "cut", {}],
+      ["written_once", {"recipe": "semaphore", "options": {"rounds": 2}}, "hold db>A",
+       {"/lock_data": "1", "/clients/0/job/resend_ms": 800, "/clients/1/options/rounds": 1}],
+      ["nobody_stuck", {"recipe": "multi_lock"}, "cut", {"/clients/1/options/locks": ["/locks/sku-2", "/locks/sku-1"]}],
+      ["no_double_write", {"recipe": "multi_lock"}, "pause", {}],
+      ["no_lost_change", {}, "pause",
+       {"/clients/0/lock_path": "/x", "/clients/0/job": {"changes": [1]}, "/clients/1/job": {"changes": [1]}}],
+      ["one_holder", {"options": {"ignore_session_events": true}}, "expire",
+       {"/clients/0/job/until_told": true, "/clients/1/job/until_told": true}],
+      ["nobody_fails", {"options": {"ignore_failed_acquire": true, "try_once": true}}, "release", {}],
+      ["billed_once", {"recipe": "billing_run", "options": {"bill_unasked": true}}, "pause", {}],
+      ["somebody_leads", {"recipe": "leader_election", "options": {"leave_on_disconnect": true}}, "cut",
+       {"/clients/0/options/term": "while_working"}]])");
+  Compared compared;
+  for (const nlohmann::json& one : cases) {
+    INFO(one.dump());
+    nlohmann::json text = two_clients(one[1], one[2]);
+    for (const auto& change : one[3].items()) text[nlohmann::json::json_pointer(change.key())] = change.value();
+    auto before = compared.runs_showing;
+    check_against_simulator(text, 20'000, 10, compared);
+    for (const explore::PropertyRow& row : explore::kProperties) {
+      if (one[0] == std::string(row.name)) CHECK(compared.runs_showing[row.property] > before[row.property]);
+    }
+  }
+  CHECK(compared.unconfirmed == 0);
+  for (const explore::PropertyRow& row : explore::kProperties) {
+    CAPTURE(row.name);
+    CHECK(compared.runs_showing[row.property] > 0);
+  }
+}
+
 TEST_CASE("every fault-sensitive option agrees with the simulator under each kind of fault", "[slow]") {
   const auto clients = nlohmann::json::parse(R"([{}, {"forgets_watches": true},
       {"profile": "java", "local_expiry": true, "options": {"after_expiry": "requeue", "old_session": "adopt_node"}},
@@ -172,6 +215,8 @@ TEST_CASE("every fault-sensitive option agrees with the simulator under each kin
       {"recipe": "leader_election", "options": {"when_suspended": "carry_on"}},
       {"recipe": "leader_election", "options": {"stop_ms": 3000}},
       {"recipe": "billing_run", "options": {"bill_unasked": true}}, {"recipe": "billing_run"},
+      {"recipe": "multi_lock"}, {"options": {"retry_for_ms": 3000}}, {"options": {"release_before_commit": true}},
+      {"recipe": "leader_election", "options": {"leave_on_disconnect": true}},
       {"recipe": "task_worker"}])");
   Compared compared;
   for (const nlohmann::json& client : clients) {

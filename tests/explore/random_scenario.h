@@ -35,6 +35,7 @@ class RandomScenario {
     Json one = client();
     for (const char* id : {"A", "B", "C"}) {
       one["id"] = id;
+      if (recipe_ == "multi_lock") one["options"]["locks"] = pick(R"([["/x", "/y"], ["/y", "/x"], ["/y"]])");
       if (all["clients"].size() < 2 || one_in(10)) all["clients"].push_back(one);
       if (one_in(4)) one = client();
     }
@@ -73,6 +74,8 @@ class RandomScenario {
     one["options"] = options();
     one["job"] = pick(R"([{"writes": [1]}, {"writes": [1]}, {"changes": [-1]}, {"writes": [1], "claim_first": true},
                           {"writes": [1], "resend_ms": 500}, {"writes": [1], "until_told": true}])");
+    if (recipe_.ends_with("_lock") && recipe_ != "no_lock" && recipe_ != "multi_lock" && !redis_ && one_in(4))
+      one["lock_path"] = "/x";
     one["job"]["work_ms"] = pick("[0, 100]");
     return one;
   }

@@ -65,6 +65,16 @@ class FaultInjector {
     if (what.action == Action::kPartition) end(Action::kHeal, "all");
   }
 
+  /// Ends the injected faults just after the client notices that it is disconnected. False if it never does.
+  bool end_after_disconnect(uint32_t client, TimeUs delay_us) {
+    if (ends_.empty() || sim::has_redis(run_.world())) return false;
+    while (run_.world().processes[client].library.state == sim::LibraryState::kConnected) {
+      if (!run_.step(ends_.begin()->first)) return false;
+    }
+    for (const auto& end : std::exchange(ends_, {})) ends_.emplace(run_.world().now_us + delay_us, end.second);
+    return true;
+  }
+
   /// Injects the remaining faults at random times and for random durations, and runs to the end.
   const MonitoredRun& finish(uint64_t seed) {
     bits_.seed(seed);
@@ -109,7 +119,7 @@ class FaultInjector {
 };
 
 /// Passes `check` the runs with each allowed fault just before and just after each line of a run without faults, and
-/// then `random_runs` runs with faults at random times.
+/// then `random_runs` runs with faults at random times. A fault that disconnects its client also runs in a brief form.
 template <class Check>
 void for_each_timed_run(const scenario::Scenario& scenario, uint64_t random_runs, Check check) {
   constexpr size_t kLinesMax = 40;  // A client that polls never runs out of lines.
@@ -119,7 +129,9 @@ void for_each_timed_run(const scenario::Scenario& scenario, uint64_t random_runs
     for (size_t fault = 0; fault < base.faults_left(); ++fault) {
       FaultInjector branch = base;
       branch.inject(fault, client);
+      FaultInjector brief = branch;
       check(branch.finish(++seed));
+      if (brief.end_after_disconnect(client, 300 * kMillisecond)) check(brief.finish(seed));
     }
   };
   while (base.run().lines() < kLinesMax) {

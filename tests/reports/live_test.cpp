@@ -155,6 +155,10 @@ TEST_CASE("on a real server: work that begins before it leads") { check_live("cu
 TEST_CASE("on a real server: a plan from somebody who led") { check_live("kafka-6082"); }
 TEST_CASE("on a real server: a resource that wants the very token") { check_live("nanoca-32"); }
 TEST_CASE("on a real server: a counter that begins again") { check_live("redisson-6510"); }
+TEST_CASE("on a real server: a release from another thread") { check_live("release-from-other-thread"); }
+TEST_CASE("on a real server: a restarted client and its old node", "[slow]") { check_live("restart-adopts-old-node"); }
+TEST_CASE("on a real server: retries that run out", "[slow]") { check_live("retries-run-out"); }
+TEST_CASE("on a real server: a standby that leaves", "[slow]") { check_live("standby-leaves-election"); }
 TEST_CASE("on real servers: a plan from a server that is behind") { check_live("helix-1118"); }
 TEST_CASE("on real servers: a partition, and two leaders") { check_live("curator-444"); }
 TEST_CASE("on real servers: no ephemeral outlives its session when a follower was away, or a leader deposed") {

@@ -21,6 +21,7 @@ enum class Harm : uint8_t {
   kLosesLock,      ///< the last client loses the lock, though nothing is wrong
   kOverwritten,    ///< what the last client has published is replaced by what somebody had in hand before
   kNeverTold,      ///< at the end a client still believes that it holds a lock which it does not hold
+  kNobodyLeads,    ///< at the end no client thinks that it leads
 };
 
 struct Mistake {
@@ -59,6 +60,7 @@ inline bool is_harmed(const trace::Trace& trace, Harm harm) {
       const auto& options = std::get<recipes::ShardWorkerOptions>(trace.header().scenario.clients.back().options);
       return last.znodes.at(trace.lock_path()).data != options.changes.back();
     }
+    case Harm::kNobodyLeads: return last.counters.believers == 0;
     case Harm::kNeverTold: return trace::facts_of(last, trace.lock_path()).dangerous > 0;
   }
   return false;

@@ -42,6 +42,9 @@ Outcome outcome_of(const trace::Trace& trace) {
   const trace::Snapshot end = trace.snapshot(trace.size() - 1);
   const trace::Truth truth = trace::truth_of(end, trace.lock_path());
   outcome.holders = truth.holders;
+  for (const trace::Truth& other : truth.others) {
+    outcome.holders.insert(outcome.holders.end(), other.holders.begin(), other.holders.end());
+  }
   outcome.facts = trace::facts_of(end, truth);
   return outcome;
 }

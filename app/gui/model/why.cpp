@@ -4,7 +4,7 @@
 
 #include "i18n/messages.h"
 #include "recipes/shelf.h"
-#include "trace/facts.h"
+#include "trace/locks.h"
 #include "trace/formats/text.h"
 
 namespace lockstep::gui {
@@ -53,7 +53,7 @@ class Reasoner {
   std::string say(i18n::Key what, std::initializer_list<std::string_view> values = {}) const {
     return i18n::format_strings(input_.language, what, values);
   }
-  std::string told(int64_t event) const { return trace::sentence(input_.trace.event(event), input_.language); }
+  std::string told(int64_t event) const { return trace::sentence(input_.trace, event, input_.language); }
 
   /// The last event at or before the position for which `is` holds; kNoEvent if there is none.
   template <class Is>
@@ -78,8 +78,8 @@ class Reasoner {
       why.state.push_back({say("gui.why_believes", {trace::token_text(row.token)}), trace::kNoEvent, Tone::kDanger});
       const i18n::Key danger_word =
           row.connection == trace::Connection::kExpired ? "gui.why_danger_told" : "gui.why_danger";
-      const std::string truth =
-          truth_.holders.empty() ? say("gui.why_danger_not") : say(danger_word, {truth_.holders.front()});
+      const std::vector<std::string>& holders = trace::truth_for(truth_, row).holders;
+      const std::string truth = holders.empty() ? say("gui.why_danger_not") : say(danger_word, {holders.front()});
       why.state.push_back({truth, end_of_session(id), Tone::kDanger});
     } else if (row.belief == trace::Belief::kWaiting) {
       why.state.push_back({say("gui.why_waits")});
@@ -93,7 +93,7 @@ class Reasoner {
   void tell_predecessor(const trace::ClientRow& row, WhyClient& why) const {
     if (row.waits_for.empty()) return;
     std::string text = say("gui.why_behind_node", {trace::short_name(row.waits_for)});
-    const trace::ZnodeRow* node = trace::find(input_.snapshot.znodes, path_of(row.waits_for));
+    const trace::ZnodeRow* node = trace::find(input_.snapshot.znodes, path_ahead_of(row));
     const std::string owner = node == nullptr ? std::string() : owner_of(*node);
     if (!owner.empty()) text += (input_.language == trace::Language::kEn ? " " : "") + say("gui.why_owned_by", {owner});
     why.state.push_back({text});
@@ -223,8 +223,9 @@ class Reasoner {
     if (ended != trace::kNoEvent) why.reasons.push_back({say("gui.why_stale", {row.client}) + told(ended), ended});
   }
 
-  std::string path_of(const std::string& node) const {
-    return node.front() == '/' ? node : input_.trace.lock_path() + "/" + node;
+  std::string path_ahead_of(const trace::ClientRow& row) const {
+    const std::string& node = row.waits_for;
+    return node.front() == '/' ? node : trace::truth_for(truth_, row).lock_path + "/" + node;
   }
   std::string owner_of(const trace::ZnodeRow& node) const {
     const trace::SessionRow* session = trace::find(input_.snapshot.sessions, node.owner);

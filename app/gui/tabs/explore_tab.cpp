@@ -131,7 +131,7 @@ class ExploreTab final : public TabContent {
       const explore::Move& move = document.told()[i];
       const bool decides = last || move.fault != explore::kFree || move.kind == explore::MoveKind::kExpire;
       const int64_t position = document.tape().position();
-      const std::string text = trace::sentence(document.trace().event(event), frame.ui.language);
+      const std::string text = trace::sentence(document.trace(), event, frame.ui.language);
       if (row(frame.ui, {.id = "story/" + std::to_string(i + 1),
                          .text = std::to_string(i + 1) + "  " + text,
                          .tooltip = text,

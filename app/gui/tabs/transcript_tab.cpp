@@ -43,7 +43,7 @@ class TranscriptTab final : public TabContent {
                            .style = {.level = Level::kSmall, .ink = {.role = scene::Role::kAccent}},
                            .link = "event/" + std::to_string(index + 1)},
                           {.text = "  " + trace::time_text(event.time_us) + "  ", .style = kSmallDim},
-                          {.text = trace::sentence(event, frame.ui.language)}});
+                          {.text = trace::sentence(frame.document.trace(), event.index, frame.ui.language)}});
       if (!link.empty()) frame.ask(cmd::Seek{index});
     }
   }

@@ -6,6 +6,7 @@
 #include "i18n/messages.h"
 #include "live/zookeeper/servers.h"
 #include "scenario/curator_support.h"
+#include "scenario/locks.h"
 
 namespace lockstep::live {
 namespace {
@@ -72,7 +73,8 @@ std::optional<Problem> unplayable(const scenario::Scenario& scenario, const Live
     return problem("/sequence_start", i18n::diagnostic("error.live.sequence_start", kSequenceStartMax));
   if (scenario.sequence_overflow != scenario::SequenceOverflow::kSticks)
     return problem("/sequence_overflow", i18n::diagnostic("error.live.sequence_overflow"));
-  if (!scenario.create_lock_path && (!options.connect.empty() || zk::parent_of(scenario.lock_path) == "/"))
+  const auto is_at_root = [](const std::string& path) { return zk::parent_of(path) == "/"; };
+  if (!scenario.create_lock_path && (!options.connect.empty() || std::ranges::any_of(locks_of(scenario), is_at_root)))
     return problem("/create_lock_path", i18n::diagnostic("error.live.create_lock_path"));
   if (scenario::uses_redis(scenario) && (options.servers || !options.connect.empty()))
     return problem("/clients", i18n::diagnostic("error.live.needs_redis"));

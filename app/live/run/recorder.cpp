@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "scenario/locks.h"
+
 namespace lockstep::live {
 namespace {
 
@@ -21,7 +23,8 @@ void put_links(trace::Snapshot& snapshot, const scenario::Scenario& scenario, co
 
 trace::Trace empty_trace(trace::Source source, const scenario::Scenario& scenario) {
   trace::Snapshot snapshot;
-  for (const scenario::ClientSpec& client : scenario.clients) snapshot.clients[client.id] = {};
+  for (const scenario::ClientSpec& client : scenario.clients)
+    snapshot.clients[client.id].locks = scenario::own_locks_text(scenario, client);
   put_links(snapshot, scenario, scenario.resource.id);
   snapshot.resources[scenario.resource.id] = {.rule = scenario.resource.rule, .value = scenario.resource.initial_value};
   for (const std::string& task : scenario.resource.tasks) snapshot.tasks[task] = {};

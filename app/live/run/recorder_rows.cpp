@@ -40,6 +40,8 @@ void change_row(const ClientReport& report, TimeUs now_us, trace::ClientRow& row
   row.works = report.state.works;
   row.hold_count = report.state.hold_count;
   row.call_site = report.state.call_site;
+  row.locks_held = report.state.locks_held;
+  row.locks = report.state.locks;
   // Having heard of its expiry, a client that still has a line to run has opened another session.
   const bool looked = report.event == EventKind::kInput && report.data.what == "Expired";
   if (!looked || row.line == 0) return;
@@ -90,7 +92,8 @@ void Recorder::record(ClientSaid said) {
     }
   } else if (is_of_library(report.event)) {
     const bool lives = session_row(row.session).life == trace::SessionLife::kLive;
-    if (report.event == EventKind::kExpired && lives && options_.source == trace::Source::kSampled) {
+    const bool is_confirmed = report.event == EventKind::kExpired && report.data.what != trace::kLocalExpiry;
+    if (is_confirmed && lives && options_.source == trace::Source::kSampled) {
       // No sample has told of it, since it had no node; but it must have happened.
       record(
           Txn{.session = session_row(row.session).session_id, .zxid = truth_.zxid(), .kind = TxnKind::kCloseSession});
@@ -293,6 +296,7 @@ void Recorder::record(const Noted& noted) {
       const trace::ClientRow before = client_row(id);
       if (client.process == before.process) continue;
       client.pid = before.pid;
+      client.locks = before.locks;
       client.process_since_us = now_us_;
       client.stops = before.stops + (client.process == trace::Process::kRunning ? 0 : 1);
     }

@@ -13,6 +13,7 @@
 #include "live/system/monotonic.h"
 #include "platform/data_folder.h"
 #include "platform/system.h"
+#include "scenario/locks.h"
 
 namespace lockstep::live {
 
@@ -82,11 +83,11 @@ bool Runner::start_parts() {
   if (!run_.hooks) clients_.preload();
   if (!servers_.start(folder_.path()) || !start_resource()) return false;
   Truth truth;
-  const std::string& path = run_.scenario.lock_path;
   const bool whole = run_.scenario.create_lock_path;
-  std::vector<Problem> problems = servers_.ensemble().prepare(whole ? path : zk::parent_of(path),
-                                                              whole ? run_.scenario.lock_data : std::string(), truth);
-  if (!problems.empty()) {
+  for (const std::string& path : scenario::locks_of(run_.scenario)) {
+    std::vector<Problem> problems = servers_.ensemble().prepare(whole ? path : zk::parent_of(path),
+                                                                whole ? run_.scenario.lock_data : std::string(), truth);
+    if (problems.empty()) continue;
     run_.fail(std::move(problems));
     return false;
   }

@@ -41,7 +41,8 @@ class RecipeApplication final : public Application {
             .rounds_done = recipes::rounds_done(recipe_),
             .works = recipes::works(recipe_),
             .hold_count = recipes::hold_count(recipe_),
-            .call_site = recipes::call_site(recipe_)};
+            .call_site = recipes::call_site(recipe_),
+            .locks_held = recipes::locks_held(recipe_)};
   }
 
  private:

@@ -79,6 +79,18 @@ bool RegisterDatabase::read(RegisterState& state) {
   return true;
 }
 
+bool RegisterDatabase::select_lock(const std::string& lock) {
+  if (lock == lock_) return true;
+  RegisterState state;
+  const Statement update = prepare("UPDATE register SET token_max = ?1 WHERE id = ?2");
+  if (!update || !read(state)) return false;
+  lock_tokens_[lock_] = state.token_max;
+  lock_ = lock;
+  sqlite3_bind_int64(update.get(), 1, lock_tokens_.try_emplace(lock, -1).first->second);
+  sqlite3_bind_text(update.get(), 2, id_.c_str(), -1, SQLITE_TRANSIENT);
+  return sqlite3_step(update.get()) == SQLITE_DONE;
+}
+
 bool RegisterDatabase::update(const RegisterWrite& write, bool& accepted) {
   const Statement update = prepare(write.claim ? claim_sql(rule_) : update_sql(rule_, write.adds));
   if (!update) return false;

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <string>
 
@@ -40,6 +41,8 @@ class RegisterDatabase {
   static scenario::Result<RegisterDatabase> open(const std::string& path, const scenario::ResourceSpec& spec);
 
   void set_rule(scenario::RegisterRule rule) { rule_ = rule; }
+  /// With several locks: makes `token_max` that of this lock, before a request with its token. False on an error.
+  [[nodiscard]] bool select_lock(const std::string& lock);
   /// False if the database could not be read, as for a full disk.
   [[nodiscard]] bool read(RegisterState& state);
   /// Accepted: the UPDATE changed the row, or knew the request. All of it is one transaction.
@@ -66,6 +69,8 @@ class RegisterDatabase {
   std::string id_;
   scenario::RegisterRule rule_ = scenario::RegisterRule::kNone;
   bool knows_requests_ = false;
+  std::string lock_;
+  std::map<std::string, int64_t> lock_tokens_;
 };
 
 }  // namespace lockstep::live

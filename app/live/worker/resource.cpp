@@ -93,6 +93,7 @@ class Resource {
     RegisterVerdict verdict = {.accepted = request.read_only};
     const bool claims = request.read_only && request.token != -1;
     const bool ok = request.about_task             ? tasks_.apply(request, monotonic_us(), judgement)
+                    : !database_.select_lock(request.lock) ? false
                     : request.read_only && !claims ? database_.read(verdict.after)
                                                    : database_.write({.token = request.token,
                                                                       .value = request.value,

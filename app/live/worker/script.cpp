@@ -39,9 +39,11 @@ bool is_checkpoint(const scenario::Step& step, const std::string& client, const 
   for (const scenario::Condition& condition : step.when) {
     if (!condition.at.starts_with(prefix) || condition.test == scenario::Test::kSameAs) continue;
     const std::string field = condition.at.substr(prefix.size());
-    if (field != "belief" && field != "line" && field != "rounds_done" && field != "writes_sent") continue;
+    if (field != "belief" && field != "line" && field != "rounds_done" && field != "writes_sent" && field != "locks_held")
+      continue;
     own.clients[client] = {
         .belief = state.belief, .line = state.line, .rounds_done = state.rounds_done, .writes_sent = state.writes_sent};
+    own.clients[client].locks_held = state.locks_held;
     if (!trace::holds(condition, own, "")) return false;
   }
   return !own.clients.empty();

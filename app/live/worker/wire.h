@@ -87,6 +87,8 @@ struct AppState {
   bool works = false;
   int32_t hold_count = 0;
   trace::CallSite call_site = trace::CallSite::kNone;
+  int32_t locks_held = 0;
+  std::string locks = {};
 
   template <class Self, class Visit>
   static void each_field(Self& self, Visit&& visit) {
@@ -102,6 +104,8 @@ struct AppState {
     visit("works", self.works);
     visit("hold_count", self.hold_count);
     visit("call_site", self.call_site);
+    visit("locks_held", self.locks_held);
+    visit("locks", self.locks);
   }
 };
 
@@ -236,6 +240,7 @@ struct WriteRequest {
   int32_t serial = 0;
   bool about_task = false;  ///< it is no write, but what `task` says
   tasks::Request task = {};
+  std::string lock = {};  ///< with several locks: the one that `token` belongs to
 
   template <class Self, class Visit>
   static void each_field(Self& self, Visit&& visit) {
@@ -249,6 +254,7 @@ struct WriteRequest {
     visit("token", self.token);
     visit("value", self.value);
     visit("serial", self.serial);
+    visit("lock", self.lock);
   }
 };
 

@@ -13,6 +13,7 @@
 #include "live/worker/worker_words.h"
 #include "platform/system.h"
 #include "recipes/bug.h"
+#include "scenario/locks.h"
 
 namespace lockstep::live {
 namespace {
@@ -79,7 +80,7 @@ bool Worker::begin() {
     application_ = std::make_unique<CuratorApplication>(*curator, *spec_, recipe_);
     report({.event = trace::EventKind::kStarted, .data = {.value = curator->process().pid()}});
     curator->send("connect " + options_.begin.connect + " " + std::to_string(spec_->session_timeout_us / kMillisecond) +
-                  " " + options_.scenario.lock_path);
+                  " " + scenario::locks_of(options_.scenario, *spec_).front());
     return true;
   }
   recipes::Outputs outputs;
@@ -204,7 +205,7 @@ void Worker::give_session_up() {
   if (over_us_ == 0 || now() < over_us_) return;
   session_.forget();
   const SessionNews over = {.time_us = monotonic_us(), .input = recipes::SessionChanged{zk::SessionState::kExpired, 0}};
-  report_library(over);
+  report_library(over, trace::kLocalExpiry);
   inputs_.push_back({over.input, {}});
 }
 
@@ -386,7 +387,7 @@ void Worker::act(const recipes::Outputs& outputs) {
                    },
                    [&](const recipes::Notice& notice) {
                      ClientReport told = report_of(notice, recipe_);
-                     told.data.path = state().node;
+                     told.data.path = notice.lock.empty() ? state().node : notice.lock;
                      told.time_us = step_us_;  // Part of the same step.
                      report(std::move(told));
                    },
@@ -401,6 +402,7 @@ void Worker::act(const recipes::Outputs& outputs) {
 }
 
 void Worker::send_to_resource(const recipes::SendToResource& send) {
+  const scenario::Scenario& played = options_.scenario;
   const WriteRequest request = {.client = spec_->id,
                                 .start = options_.begin.start,
                                 .request = ++requests_,
@@ -408,7 +410,8 @@ void Worker::send_to_resource(const recipes::SendToResource& send) {
                                 .adds = send.adds,
                                 .token = send.token,
                                 .value = send.value,
-                                .serial = send.serial};
+                                .serial = send.serial,
+                                .lock = has_own_locks(played) ? fenced_lock_of(played, *spec_) : ""};
   write_to_resource(request);
 }
 
@@ -424,6 +427,7 @@ TimeUs Worker::now() const { return monotonic_us() - options_.begin.zero_us; }
 
 AppState Worker::state() const {
   AppState shown = application_->state();
+  if (spec_) shown.locks = scenario::own_locks_text(options_.scenario, *spec_);
   shown.writes_sent = writes_;
   shown.inputs = static_cast<int32_t>(inputs_.size());
   return shown;
@@ -440,11 +444,12 @@ void Worker::report(ClientReport told) {
 }
 
 /// What the library told, at the moment when it did: the application may look at it much later.
-void Worker::report_library(const SessionNews& news) {
+void Worker::report_library(const SessionNews& news, std::string_view what) {
   const auto* change = std::get_if<recipes::SessionChanged>(&news.input);
   if (!change) return;
   ClientReport told = {.time_us = std::max(blocked_until_us_ + 1, news.time_us - options_.begin.zero_us),
                        .state = {.inputs = 1}};
+  told.data.what = what;
   switch (change->state) {
     case zk::SessionState::kConnected:
       told.event = trace::EventKind::kConnected;

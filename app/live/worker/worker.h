@@ -75,7 +75,7 @@ class Worker {
   TimeUs now() const;
   AppState state() const;
   void report(ClientReport report);
-  void report_library(const SessionNews& news);
+  void report_library(const SessionNews& news, std::string_view what = {});
   void trouble(const std::string& why);
 
   WorkerOptions options_;

@@ -50,7 +50,7 @@ class Ensemble {
   /// Empty if the server does not report it.
   virtual std::string version(size_t index) { return zookeeper_version(addresses()[index]); }
   virtual std::string product(size_t) { return "ZooKeeper"; }
-  /// Makes `path` with its parents and this data, and fills in the truth as it is then.
+  /// Makes `path` with its parents and this data, and fills in the truth as it is then. Called once for each lock.
   [[nodiscard]] virtual std::vector<scenario::Problem> prepare(const std::string& path, const std::string& data,
                                                                Truth& truth) = 0;
   /// What has happened since, in the order of zxids.

@@ -56,7 +56,7 @@ class ForeignEnsemble : public Ensemble {
   scenario::Result<zk::Reply> read_or_create(const std::string& path, const std::string& data);
   void take_news(std::vector<SeenTxn>& out);
   std::vector<Problem> check_alive();
-  void take_children(const zk::Reply& reply);
+  void take_children(const std::string& parent, const zk::Reply& reply);
   void take_stat(const std::string& path, const zk::Reply& reply);
 
   std::vector<Address> addresses_;
@@ -65,17 +65,16 @@ class ForeignEnsemble : public Ensemble {
   ServerAccess access_;
   ZookeeperGuard guard_;
   ZookeeperSession session_;
-  std::string path_;
+  std::map<std::string, int32_t> locks_;  // each path, and the version of its data
   std::vector<Problem> leftovers_;
   std::map<std::string, zk::Stat> known_;  // the children that have been told of
   std::set<std::string> asked_;            // children whose Stat is outstanding
   std::vector<Txn> found_;                 // new children, to be told with the sample that they are of
-  bool sampling_ = false;
+  size_t sampling_ = 0;  // outstanding lists
   TimeUs sampled_us_ = 0;
   TimeUs answered_us_ = 0;  // when a server was last heard of
   zk::Zxid zxid_ = 0;
   bool follows_data_ = false;  // of the path itself
-  int32_t version_ = 0;
 };
 
 /// The last change of a node's data, as a read tells of it.
@@ -117,7 +116,7 @@ scenario::Result<zk::Reply> ForeignEnsemble::read_or_create(const std::string& p
     }
     reply = ask({.op = zk::Op::kGetData, .path = path});
   }
-  const bool unreadable_parent = reply.error == zk::Error::kNoAuth && path != path_;
+  const bool unreadable_parent = reply.error == zk::Error::kNoAuth && !locks_.contains(path);
   if (reply.error != zk::Error::kOk && !unreadable_parent) {
     return environment(place, i18n::diagnostic("error.zookeeper.read", explain_zookeeper_error(reply.error)));
   }
@@ -128,14 +127,16 @@ scenario::Result<zk::Reply> ForeignEnsemble::read_or_create(const std::string& p
 }
 
 std::vector<Problem> ForeignEnsemble::prepare(const std::string& path, const std::string& data, Truth& truth) {
-  path_ = path;
+  const bool is_first = locks_.empty();
+  locks_[path] = 0;
   follows_data_ = !data.empty();
   std::vector<Problem> problems = guard_.problems();
-  if (problems.empty()) problems = session_.open();
-  if (problems.empty()) problems = prepare_root();
+  if (problems.empty() && is_first) problems = session_.open();
+  if (problems.empty() && is_first) problems = prepare_root();
   if (!problems.empty()) return problems;
   for (size_t slash = path.find('/', 1);; slash = path.find('/', slash + 1)) {
     const std::string part = path.substr(0, slash);
+    if (slash != std::string::npos && truth.has(part)) continue;
     const auto read = read_or_create(part, slash == std::string::npos ? data : std::string());
     if (!read) return read.problems();
     const zk::Reply& reply = read.value();
@@ -146,7 +147,7 @@ std::vector<Problem> ForeignEnsemble::prepare(const std::string& path, const std
                  .path = part,
                  .data = reply.data});
     if (reply.stat.version > 0) truth.apply(change_of(part, reply));
-    version_ = reply.stat.version;
+    locks_[path] = reply.stat.version;
     if (slash == std::string::npos) break;
   }
   // Whoever queues there already belongs to the truth that we begin with.
@@ -168,10 +169,12 @@ std::vector<Problem> ForeignEnsemble::poll(std::vector<SeenTxn>& out) {
   take_news(out);
   const TimeUs now = monotonic_us();
   if (!sampling_ && asked_.empty() && now - sampled_us_ >= kSampleInterval) {
-    sampling_ = true;
+    sampling_ = locks_.size();
     sampled_us_ = now;
-    session_.send({.op = zk::Op::kGetChildren, .path = path_});
-    if (follows_data_) session_.send({.op = zk::Op::kGetData, .path = path_});
+    for (const auto& [path, version] : locks_) {
+      session_.send({.op = zk::Op::kGetChildren, .path = path});
+      if (follows_data_) session_.send({.op = zk::Op::kGetData, .path = path});
+    }
   }
   std::vector<Problem> problems = guard_.problems();
   return problems.empty() ? check_alive() : problems;
@@ -200,7 +203,7 @@ void ForeignEnsemble::take_news(std::vector<SeenTxn>& out) {
   while (session_.take(news)) {
     if (const auto* change = std::get_if<recipes::SessionChanged>(&news.input)) {
       if (change->state == zk::SessionState::kExpired) {
-        sampling_ = false;
+        sampling_ = 0;
         asked_.clear();
         (void)session_.open();  // It was good before; if not now, then the next sample tells.
       }
@@ -210,15 +213,15 @@ void ForeignEnsemble::take_news(std::vector<SeenTxn>& out) {
     if (!arrived) continue;
     if (comes_from_server(arrived->reply.error)) answered_us_ = news.time_us;
     if (news.request.op == zk::Op::kGetChildren) {
-      sampling_ = false;
-      if (arrived->reply.error == zk::Error::kOk) take_children(arrived->reply);
+      if (sampling_ > 0) --sampling_;
+      if (arrived->reply.error == zk::Error::kOk) take_children(news.request.path, arrived->reply);
     } else if (news.request.op == zk::Op::kExists) {
       take_stat(news.request.path, arrived->reply);
-    } else if (news.request.op == zk::Op::kGetData && arrived->reply.stat.version > version_) {
-      version_ = arrived->reply.stat.version;
-      found_.push_back(change_of(path_, arrived->reply));
+    } else if (news.request.op == zk::Op::kGetData && arrived->reply.stat.version > locks_[news.request.path]) {
+      locks_[news.request.path] = arrived->reply.stat.version;
+      found_.push_back(change_of(news.request.path, arrived->reply));
     }
-    if (asked_.empty() && !found_.empty()) {
+    if (!sampling_ && asked_.empty() && !found_.empty()) {
       std::sort(found_.begin(), found_.end(), [](const Txn& a, const Txn& b) { return a.zxid < b.zxid; });
       for (Txn& txn : found_) out.push_back({news.time_us, std::move(txn)});
       found_.clear();
@@ -226,12 +229,12 @@ void ForeignEnsemble::take_news(std::vector<SeenTxn>& out) {
   }
 }
 
-void ForeignEnsemble::take_children(const zk::Reply& reply) {
+void ForeignEnsemble::take_children(const std::string& parent, const zk::Reply& reply) {
   zxid_ = std::max(zxid_, reply.stat.pzxid);
   std::set<std::string> now;
-  for (const std::string& name : reply.children) now.insert(path_ + "/" + name);
+  for (const std::string& name : reply.children) now.insert(parent + "/" + name);
   for (auto known = known_.begin(); known != known_.end();) {
-    if (now.count(known->first) > 0) {
+    if (now.count(known->first) > 0 || zk::parent_of(known->first) != parent) {
       ++known;
       continue;
     }

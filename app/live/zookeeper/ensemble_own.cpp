@@ -131,7 +131,8 @@ std::vector<Problem> OwnEnsemble::prepare(const std::string& path, const std::st
   // Until the log tells of it, and of the end of the session that made it.
   const TimeUs until = monotonic_us() + kPreparePatience;
   int sessions = 0;
-  while (!truth.has(path) || sessions > 0) {
+  bool has_closed = false;
+  while (!has_closed || !truth.has(path) || sessions > 0) {
     std::vector<Txn> found;
     std::vector<Problem> problems = txns_.poll(found);
     if (problems.empty()) problems = exited_server();
@@ -140,6 +141,7 @@ std::vector<Problem> OwnEnsemble::prepare(const std::string& path, const std::st
       truth.apply(txn);
       if (txn.kind == TxnKind::kCreateSession) ++sessions;
       if (txn.kind == TxnKind::kCloseSession) --sessions;
+      has_closed = has_closed || txn.kind == TxnKind::kCloseSession;
     }
     if (monotonic_us() > until) {
       return {{servers_.log_folder(0), "", i18n::diagnostic("error.zookeeper.transactions_missing"),

@@ -49,14 +49,15 @@ Replay replay(const scenario::Scenario& scenario, const std::vector<explore::Mov
   const explore::Ensemble ensemble(scenario);
   explore::Links links = explore::Links::kAtomic;
   bool is_atomic = false;  // With atomic links, only a request that was sent separately arrives separately.
-  bool crashes = false;
+  bool needs_members = false;
   for (const explore::Move& move : story) {
     if (move.kind == explore::MoveKind::kSend) is_atomic = true;
     const bool arrives = move.kind == explore::MoveKind::kArrive && !is_atomic;
     if (arrives || move.links == explore::Links::kFull) links = explore::Links::kFull;
-    if (move.intervention && ensemble.handles(*move.intervention)) crashes = true;
+    if (move.intervention && ensemble.handles(*move.intervention)) needs_members = true;
+    if (move.disruption.interrupted == explore::Interrupted::kSessionMoved) needs_members = true;
   }
-  if (crashes && ensemble.size() > 1) return replay_on_ensemble(scenario, story, links);
+  if (needs_members && ensemble.size() > 1) return replay_on_ensemble(scenario, story, links);
   return ZooKeeperTeller(scenario, links).replay(story);
 }
 

@@ -5,6 +5,7 @@
 
 #include "explore/leases.h"
 #include "explore/slow_requests.h"
+#include "scenario/locks.h"
 
 namespace lockstep::play {
 namespace {
@@ -78,8 +79,12 @@ bool Teller::matches_story() const {
     if (!sim::has_redis(world()) && recipes::line(actual) != recipes::line(expected.recipe)) return false;
   }
   const auto znodes = [](const sim::World& one) {
-    const sim::Znode* lock = sim::truth(one).tree.find(one.scenario->lock_path);
-    return lock == nullptr ? 0 : lock->by_age.size();
+    std::vector<size_t> counts;
+    for (const std::string& path : scenario::locks_of(*one.scenario)) {
+      const sim::Znode* lock = sim::truth(one).tree.find(path);
+      counts.push_back(lock == nullptr ? 0 : lock->by_age.size());
+    }
+    return counts;
   };
   return znodes(world()) == znodes(explored_) && world().resource->last_writer == explored_.resource->last_writer;
 }

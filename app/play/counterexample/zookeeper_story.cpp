@@ -97,6 +97,7 @@ bool ZooKeeperTeller::inject(const explore::Move& move) {
   if (!move.intervention) return false;
   const scenario::Intervention& what = *move.intervention;
   const explore::Disruption& disruption = move.disruption;
+  if (disruption.interrupted == Interrupted::kSessionMoved) return move_session(move.client);
   if (what.action == Action::kResume && disruption.clients != 0) {
     return move.client == explore::kEverybody ? resume_server(move) : resume_late(move);
   }
@@ -128,6 +129,29 @@ void ZooKeeperTeller::await_replication(const scenario::Intervention& crash, uin
     return false;
   };
   while (!is_logged() && !world().processes[requester].library.outstanding.empty() && go_on(sim::kNever)) continue;
+}
+
+/// Heals the link to the client's previous server only after it has reconnected to another one.
+bool ZooKeeperTeller::move_session(uint32_t client) {
+  const auto heal = [&](uint32_t server) {
+    interfere({Action::kHeal, world().scenario->clients[client].id + "-" + sim::server_id(world(), server), {}});
+  };
+  const auto is_request = [](const sim::InFlight& one) { return one.packet->kind == sim::PacketKind::kRequest; };
+  std::vector<uint32_t> previous;
+  for (uint32_t server = 0; server < world().servers.size(); ++server) {
+    const auto& queue = world().links[sim::link_to_server(world(), client, server)].queue;
+    std::any_of(queue.begin(), queue.end(), is_request) ? previous.push_back(server) : heal(server);
+  }
+  const sim::Library& library = world().processes[client].library;
+  const auto deliver = [&](uint32_t link) { return force({.mover = Mover::kDeliver, .index = link}); };
+  while (is_reconnecting(library)) {
+    if (!deliver(sim::link_to_server(world(), client, library.server)) &&
+        !deliver(sim::link_from_server(world(), client, library.server)) && !go_on(sim::kNever)) {
+      return false;
+    }
+  }
+  std::for_each(previous.begin(), previous.end(), heal);
+  return true;
 }
 
 bool ZooKeeperTeller::resume_late(const explore::Move& move) {

@@ -20,6 +20,7 @@ class ZooKeeperTeller final : public Teller {
   bool pass_deadline(uint32_t client);
   bool time_out(uint32_t client);
   bool inject(const explore::Move& move);
+  bool move_session(uint32_t client);
   bool resume_late(const explore::Move& move);
   bool resume_server(const explore::Move& move);
   void await_replication(const scenario::Intervention& crash, uint32_t requester);

@@ -8,6 +8,7 @@
 #include "i18n/messages.h"
 #include "scene/views/parts.h"
 #include "trace/formats/sentences.h"
+#include "trace/locks.h"
 
 namespace lockstep::motion {
 namespace {
@@ -26,7 +27,7 @@ class EventFinder {
       for (const auto& [id, watch] : cursor_.snapshot().watches) watches.insert(id);
       const std::string silent = silent_client();
       const trace::Event event = run_.event(index);
-      const trace::Belief before = belief_of(event.lane);
+      const trace::ClientRow before = row_of(event.lane);
       cursor_.seek(index);
       const size_t count = found_.size();
       classify(event, to);
@@ -66,18 +67,22 @@ class EventFinder {
     return {};
   }
 
-  trace::Belief belief_of(const std::string& client) const {
+  trace::ClientRow row_of(const std::string& client) const {
     const trace::ClientRow* row = trace::find(cursor_.snapshot().clients, client);
-    return row == nullptr ? trace::Belief::kIdle : row->belief;
+    return row == nullptr ? trace::ClientRow() : *row;
   }
 
   /// A client's row changes one event before it reports the change, and a step may stop between the two.
-  void classify_belief(const trace::Event& event, trace::Belief before) {
-    const trace::Belief now = belief_of(event.lane);
-    if (now == before) return;
-    if (now == trace::Belief::kHolding && before != trace::Belief::kSuspended)
+  void classify_belief(trace::Event event, const trace::ClientRow& before) {
+    const trace::ClientRow now = row_of(event.lane);
+    const bool holds = now.belief == trace::Belief::kHolding && now.belief != before.belief;
+    if (now.locks_held > before.locks_held) {
+      event.data.what = recipes::kOneOfSeveral;
+      event.data.path = trace::current_lock_of(now, run_.lock_path());
+    }
+    if ((holds || now.locks_held > before.locks_held) && before.belief != trace::Belief::kSuspended)
       add(Happening::kAcquire, event, event.lane);
-    if (now == trace::Belief::kLost) add(Happening::kLose, event, event.lane);
+    if (now.belief == trace::Belief::kLost && now.belief != before.belief) add(Happening::kLose, event, event.lane);
   }
 
   bool is_in_flight_at(const trace::Event& sent, int64_t position) const {
@@ -110,6 +115,7 @@ class EventFinder {
       case EventKind::kSessionExpired:
       case EventKind::kSessionClosed:
         return add_if(shown_.has("/sessions/" + data.session), Happening::kSessionEnd, data.peer);
+      case EventKind::kTimedOut: return add(Happening::kFault, event, event.lane);
       case EventKind::kResourceRead: return add_if(has_database, Happening::kRead, data.peer);
       case EventKind::kWriteAccepted:
       case EventKind::kWriteRefused: return add_if(has_database, Happening::kWrite, data.peer);
@@ -169,6 +175,7 @@ std::string fault_caption(const trace::Event& event, const std::string& client, 
   constexpr std::pair<std::string_view, i18n::Key> kFaults[] = {
       {"pause ", "motion.pause"}, {"resume ", "motion.resume"}, {"crash ", "motion.crash"},  {"hang ", "motion.hang"},
       {"cut ", "motion.cut"},     {"heal ", "motion.heal"},     {"cancel ", "motion.cancel"}};
+  if (event.kind == trace::EventKind::kTimedOut) return i18n::tr(language, "motion.time_out", client);
   for (const auto& [verb, key] : kFaults) {
     if (event.data.what.starts_with(verb)) return i18n::tr(language, key, client);
   }
@@ -230,6 +237,10 @@ std::string waiters_caption(const trace::Trace& run, const views::Shown& shown, 
 std::string caption_of(const KeyEvent& key, const views::Shown& shown, i18n::Language language) {
   const trace::Event& event = key.events.back();
   if (key.what == Happening::kFault) return fault_caption(event, key.clients.front(), language);
+  if (event.data.what == recipes::kOneOfSeveral)
+    return i18n::tr(language, "motion.acquire_named", key.clients.front(), zk::name_in(event.data.path));
+  if (key.what == Happening::kDelete && shown.has_lock_grid)
+    return i18n::tr(language, "motion.delete_named", key.clients.front(), zk::name_in(zk::parent_of(event.data.path)));
   const std::string names = client_names(key.clients, language);
   std::string caption = i18n::tr(language, caption_key(key, shown), names, key.clients.size(), event.data.value);
   // Chinese has a space after a Latin name, but not after a Chinese word.

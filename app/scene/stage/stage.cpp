@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "scene/locks/stage_grid.h"
 #include "scene/stage/stage_bands.h"
 #include "scene/stage/stage_child_list.h"
 #include "scene/stage/stage_focus.h"
@@ -52,6 +53,7 @@ Scene compose_stage(const StageInput& input) {
   const Band band{model, layout, input.language};
   draw_belief(canvas, band);
   if (!input.hidden.servers) draw_truth(canvas, band);
+  if (!input.hidden.servers && layout.lock_rows > 0) locks::draw_stage_grid(canvas, input, band);
   if (layout.detail_use == DetailUse::kChildLists && !model.child_list.client.empty()) draw_child_lists(canvas, band);
   if (layout.detail_use == DetailUse::kNotifications && !input.hidden.watches) draw_notification_tally(canvas, band);
   if (!input.hidden.database) draw_ledger(canvas, band);

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "trace/locks.h"
+
 namespace lockstep::scene {
 namespace {
 
@@ -43,7 +45,7 @@ Census census_of(const trace::Snapshot& snapshot, const scenario::Scenario& scen
     source.id = {};
     member.spec = spec;
     member.number = static_cast<int32_t>(census.members.size());
-    member.place = trace::place_of(census.truth, member.id);
+    member.place = trace::place_of(trace::truth_for(census.truth, *member.row), member.id);
     member.dangerous = trace::believes_to_hold(*member.row) &&
                        trace::danger_of(snapshot, census.truth, member.id) == trace::Danger::kDangerous;
     census.by_id[entry].second = census.members.size();

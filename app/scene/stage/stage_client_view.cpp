@@ -11,6 +11,7 @@
 #include "scene/stage/stage_history.h"
 #include "scene/timeline/spans.h"
 #include "trace/formats/text.h"
+#include "trace/locks.h"
 
 namespace lockstep::scene {
 namespace {
@@ -96,12 +97,13 @@ std::string detail_of(const StageInput& input, const trace::ClientRow& row) {
 /// Whom it waits for, by name if that is known.
 std::string before_of(const StageInput& input, const Census& census, const trace::ClientRow& row) {
   if (row.waits_for.empty()) return {};
-  const Member* owner = owner_of(census, input.snapshot, input.scenario.lock_path + "/" + row.waits_for);
+  const std::string ahead = trace::truth_for(census.truth, row).lock_path + "/" + row.waits_for;
+  const Member* owner = owner_of(census, input.snapshot, ahead);
   if (owner) return std::string(owner->id);
   for (const Member& member : census.members) {  // the node is gone; whoever still counts on it made it
     if (!member.row->node.empty() && zk::name_in(member.row->node) == row.waits_for) return std::string(member.id);
   }
-  if (std::string creator = creator_of(input, input.scenario.lock_path + "/" + row.waits_for); !creator.empty())
+  if (std::string creator = creator_of(input, ahead); !creator.empty())
     return creator;
   int32_t number = 0;
   if (zk::sequence_of(row.waits_for, number)) return "…" + row.waits_for.substr(row.waits_for.size() - 4);
@@ -372,6 +374,7 @@ NodeView node_view(const StageInput& input, const Census& census, const Member& 
 
 std::vector<NodeView> node_views(const StageInput& input, const Census& census, const Member& member) {
   if (census.truth.by_redis) return {key_view(input, census, member)};
+  if (!member.row->locks.empty()) return {NodeView()};  // See scene/locks.
   std::vector<NodeView> views;
   for (const std::string& path : nodes_of(input, census, member)) {
     views.push_back(node_view(input, census, member, path));
@@ -467,7 +470,7 @@ ClientView client_view(const StageInput& input, const Census& census, const Memb
   view.id = member.id;
   view.number = member.number;
   view.danger = trace::danger_of(input.snapshot, census.truth, member.id);
-  view.holds = trace::holds_in(census.truth, member.id);
+  view.holds = trace::holds_all(census.truth, member.id, row);
   view.stopped = row.process != Process::kRunning && row.process != Process::kNotStarted;
   view.chosen = input.chosen == member.id;
   view.emphasised = input.event && input.event->lane == member.id;

@@ -4,6 +4,8 @@
 #include <cmath>
 
 #include "recipes/traits.h"
+#include "scenario/locks.h"
+#include "scene/locks/lock_grid.h"
 #include "scene/stage/stage_census.h"
 
 namespace lockstep::scene {
@@ -166,9 +168,12 @@ float lay_out(const StageInput& input, const Spacing& d, StageLayout& layout) {
   if (!layout.narrow && clients > 3 && clients <= kUnfoldedClientsMax) {
     layout.lanes_h = std::max(layout.lanes_h, 1.4f * s.u);  // Two watch arrows can pass over the same node.
   }
+  if (layout.lock_rows > 0) layout.lanes_h = s.small_h;
   y += layout.lanes_h;
   layout.node_y = y;
   layout.node_h = s.small_h * 2 + 2 * d.node_pad * s.u;
+  if (layout.lock_rows > 0)
+    layout.node_h = static_cast<float>(layout.lock_rows) * 1.6f * (s.small_h + d.node_pad * s.u);
   y += layout.node_h + d.session_gap * s.u;
   layout.session_y = y;
   layout.session_h = layout.narrow && input.hidden.sessions ? 0 : session_height(s, d);
@@ -232,6 +237,7 @@ float narrow_column(const Sizes& s) { return 3.8f * s.u; }
 float least_column(const Sizes& s) { return 10.5f * s.u; }
 float calm_column(const Sizes& s) { return 13 * s.u; }  // most texts fit
 float fold_width(const Sizes& s) { return 7 * s.u; }
+float lock_names_width(const StageLayout& layout) { return layout.lock_rows > 0 ? locks::kNamesEm * layout.sizes.u : 0; }
 
 float gutter_width(const StageInput& input, const StageLayout& layout) {
   if (layout.ledger_collapsed) return 0;
@@ -250,7 +256,7 @@ float width_needed(const StageInput& input, const StageLayout& layout, float pad
   const float columns =
       clients > kUnfoldedClientsMax ? column + 2 * fold_width(s) : static_cast<float>(clients) * column;
   const float servers = 6 * s.u * static_cast<float>(input.snapshot.servers.size());
-  return std::max({columns, servers, 20 * s.u}) + 3 * pad * s.u + gutter_width(input, layout);
+  return std::max({columns + lock_names_width(layout), servers, 20 * s.u}) + 3 * pad * s.u + gutter_width(input, layout);
 }
 
 /// Lays out the roomiest density that fits at the layout's font size. If none does, lays out the tightest and returns
@@ -305,7 +311,8 @@ StageLayout heights_of(const StageInput& input) {
   StageLayout layout;
   layout.size = input.size;
   layout.ledger_collapsed = !uses_resource(input);
-  if (layout.ledger_collapsed) layout.detail_use = detail_use_of(input);
+  if (scenario::has_own_locks(input.scenario)) layout.lock_rows = scenario::locks_of(input.scenario).size();
+  if (layout.ledger_collapsed && layout.lock_rows == 0) layout.detail_use = detail_use_of(input);
   layout.truth_collapsed = !input.unfolded && !uses_servers(input.scenario);
   layout.server_tracks = input.snapshot.servers.size() < 2 || has_independent_servers(input.scenario) ? 0 : 2;
   for (float font = std::clamp(input.font_px, kSmallest, 64.0f);; font *= 0.96f) {
@@ -323,6 +330,7 @@ StageLayout heights_of(const StageInput& input) {
 ColumnRoom room_of(const StageInput& input, const StageLayout& layout) {
   const Sizes& s = layout.sizes;
   ColumnRoom room{.all = layout.gutter.x - 2 * layout.pad, .client = 15.5f * s.u, .folded = fold_width(s)};
+  room.all -= lock_names_width(layout);
   // Better squeezed than folded, and than fewer than four where some must be.
   const auto clients = static_cast<float>(input.snapshot.clients.size());
   const bool squeezed = clients * least_column(s) <= room.all;
@@ -353,7 +361,7 @@ void place_columns(const StageInput& input, const StageModel& model, StageLayout
       rect->w += by;
     }
   }
-  float x = layout.pad + std::max(0.0f, (room.all - used) / 2);
+  float x = layout.pad + lock_names_width(layout) + std::max(0.0f, (room.all - used) / 2);
   for (const ColumnView& column : model.columns) {
     const float w = column.folded ? room.folded : pitch;
     float gap = column.folded ? 1.2f * s.u : std::clamp(0.14f * w, 1.4f * s.u, 6 * s.u);

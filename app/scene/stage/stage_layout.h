@@ -80,6 +80,7 @@ struct StageLayout {
   float server_log_h = 0;  ///< the lower part of a server's card; 0 unless shows_logs()
   DetailUse detail_use = DetailUse::kNone;
   Rect detail = {};
+  size_t lock_rows = 0;  ///< if clients name their own locks: how many share `node_h`
 };
 
 /// Density, sizes and heights for a stage of this size; `columns` is empty yet. Of the snapshot it only asks

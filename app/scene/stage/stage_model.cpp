@@ -5,6 +5,7 @@
 
 #include "i18n/messages.h"
 #include "recipes/traits.h"
+#include "scenario/locks.h"
 #include "scene/stage/fold.h"
 #include "scene/stage/stage_census.h"
 #include "scene/stage/stage_data_node.h"
@@ -276,14 +277,15 @@ StageModel model_of(const StageInput& input, const ColumnRoom& room) {
   const ShownClients shown(columns.views);
   StageModel model;
   model.hidden = input.hidden;
-  if (!input.hidden.watches) model.watches = watches_of(input, census, shown, columns);
+  const bool has_one_queue = !scenario::has_own_locks(input.scenario);
+  if (has_one_queue && !input.hidden.watches) model.watches = watches_of(input, census, shown, columns);
   model.columns = std::move(columns.views);
   add_messages(input, shown, model);
   add_blocks(input, shown, model);
   if (!input.hidden.watches) add_fired_watches(input, shown, model);
   if (!input.hidden.watches) mark_woken_clients(input, census, model);
   mark_queue(input, census, model);
-  if (!input.hidden.servers) model.child_list = child_list_view(input, census);
+  if (has_one_queue && !input.hidden.servers) model.child_list = child_list_view(input, census);
   const auto by_column = [](const auto& a, const auto& b) { return a.column < b.column; };
   std::stable_sort(model.messages.begin(), model.messages.end(), by_column);
   std::stable_sort(model.blocks.begin(), model.blocks.end(), by_column);
@@ -292,8 +294,8 @@ StageModel model_of(const StageInput& input, const ColumnRoom& room) {
   }
   add_ensemble(input, census, model);
   emphasize_messages(input, model);
-  model.directory = input.scenario.lock_path;
-  model.directory_note = directory_note(input, census);
+  if (has_one_queue) model.directory = input.scenario.lock_path;
+  if (has_one_queue) model.directory_note = directory_note(input, census);
   add_data_node(input, census, model);
   model.by_redis = census.truth.by_redis;
   model.ledger = ledger_view(input, census);

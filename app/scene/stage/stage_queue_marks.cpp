@@ -61,7 +61,8 @@ void mark_stuck(const StageInput& input, const Member& member, ClientView& clien
 void mark_abandoned_nodes(const StageInput& input, const Member& member, ClientView& client) {
   if (!behavior_of(member).can_abandon_nodes) return;
   const trace::ClientRow& row = *member.row;
-  const bool gave_up = row.belief == recipes::Belief::kTimedOut || row.belief == recipes::Belief::kCancelled;
+  const bool gave_up = row.belief == recipes::Belief::kTimedOut || row.belief == recipes::Belief::kCancelled ||
+                       row.belief == recipes::Belief::kFailed;
   for (NodeView& node : client.nodes) {
     const bool superseded = !row.node.empty() && node.path != row.node && node.session.empty();
     if (node.place < 0 || !(gave_up || superseded)) continue;

@@ -322,7 +322,7 @@ void draw_truth(Canvas& canvas, const Band& band) {
       draw_redis_column(canvas, band, i);
       continue;
     }
-    draw_nodes(canvas, band, column.client, node, unsaid[i]);
+    if (layout.lock_rows == 0) draw_nodes(canvas, band, column.client, node, unsaid[i]);
     draw_sessions(canvas, band, column.client, {place.node_x, layout.session_y, place.node_w, layout.session_h});
   }
   canvas.close();

@@ -6,7 +6,7 @@
 #include "recipes/queue.h"
 #include "recipes/zookeeper.h"
 #include "scene/timeline/spans.h"
-#include "trace/facts.h"
+#include "trace/locks.h"
 
 namespace lockstep::scene {
 namespace {
@@ -56,7 +56,7 @@ void TimelineIndex::begin(const trace::Trace& trace) {
   uses_redis_ = scenario::uses_redis(scenario);
   truth_lane_ = 0;
   // A path, so that it is nobody's id.
-  if (scenario.servers.size() > 1) lane_of("/" + std::string(zk::name_in(scenario.lock_path)));
+  if (scenario.servers.size() > 1) lane_of("/" + std::string(trace.has_own_locks() ? "locks" : zk::name_in(scenario.lock_path)));
   for (const scenario::ServerSpec& server : scenario.servers) lane_of(server.id);
   if (scenario.servers.empty()) lane_of("zk1");
   resource_lane_ = lane_of(scenario.resource.id);
@@ -105,7 +105,7 @@ void TimelineIndex::take(const trace::Trace& trace, const Event& event) {
       break;
     case EventKind::kCommitted:
     case EventKind::kSessionExpired:
-    case EventKind::kSessionClosed: take_truth(event); break;
+    case EventKind::kSessionClosed: trace.has_own_locks() ? take_key(trace, event) : take_truth(event); break;
     default: break;
   }
   const bool changes_state = event.kind == EventKind::kIntervened || event.kind == EventKind::kRoleChanged ||
@@ -194,11 +194,13 @@ void TimelineIndex::take_beliefs(const trace::Trace& trace, const Event& event) 
   }
 }
 
-/// A Redis lock has no queue to follow, and changes hands seldom.
+/// A Redis lock has no queue to follow, and changes hands seldom. With several locks, a holder has all of its own.
 void TimelineIndex::take_key(const trace::Trace& trace, const Event& event) {
   std::vector<uint32_t> holders;
-  for (const std::string& holder : trace::truth_of(trace.snapshot(event.index), lock_path_).holders) {
-    holders.push_back(lane_of(holder));
+  const trace::Snapshot now = trace.snapshot(event.index);
+  const trace::Truth truth = trace::truth_of(now, lock_path_);
+  for (const auto& [id, client] : now.clients) {
+    if (trace::holds_all(truth, id, client)) holders.push_back(lane_of(id));
   }
   set_holders(std::move(holders), event.time_us);
 }

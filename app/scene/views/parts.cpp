@@ -4,8 +4,8 @@
 #include <map>
 #include <utility>
 
-#include "trace/facts.h"
 #include "trace/formats/text.h"
+#include "trace/locks.h"
 
 namespace lockstep::views {
 namespace {
@@ -23,8 +23,13 @@ bool is_giving_up(const Sheet& sheet, const std::string& client, const trace::Cl
   const auto last = [&](trace::EventKind kind) {
     return sheet.last_event(kind, [&](const trace::Event& event) { return event.lane == client; }).index;
   };
-  return row.belief == trace::Belief::kReleasing &&
-         last(trace::EventKind::kAcquired) <= last(trace::EventKind::kReleased);
+  if (row.belief != trace::Belief::kReleasing) return false;
+  const std::vector<std::string_view> locks = trace::locks_of(row, {});
+  if (locks.size() == 1) return last(trace::EventKind::kAcquired) <= last(trace::EventKind::kReleased);
+  const auto got_last = [&](const trace::Event& event) {
+    return event.lane == client && event.data.path == locks.back();
+  };
+  return sheet.last_event(trace::EventKind::kAcquired, got_last).index == trace::kNoEvent;
 }
 
 /// A client that is only waiting for the reply to its delete has nothing left to do.
@@ -37,6 +42,10 @@ CardWords card_words(const Sheet& sheet, const std::string& client, const trace:
   using trace::Belief;
   if (row.process == trace::Process::kNotStarted || row.process == trace::Process::kCrashed) return {};
   if (is_giving_up(sheet, client, row)) return {"picture.client.gave_up", "picture.client.gave_up_brief"};
+  const bool has_several = trace::locks_of(row, {}).size() > 1;
+  if (has_several && row.belief == Belief::kHolding)
+    return {"picture.client.holding_all", "picture.client.working_brief"};
+  if (has_several && row.belief == Belief::kAcquiring) return {"picture.client.needs", "picture.client.needs_brief"};
   if (shows_lock(sheet, row)) return {"picture.client.holding", {}};
   switch (row.belief) {
     case Belief::kAcquiring:
@@ -173,6 +182,8 @@ void add_card(Sheet& sheet, const std::string& client, scene::Rect rect) {
   const bool is_wrong =
       trace::danger_of(sheet.moment.snapshot, sheet.moment.run.lock_path(), client) == trace::Danger::kDangerous;
   const CardWords words = card_words(sheet, client, *row);
+  const std::vector<std::string_view> locks = trace::locks_of(*row, sheet.moment.run.lock_path());
+  const std::string_view needed = zk::name_in(locks[std::min(static_cast<size_t>(row->locks_held), locks.size() - 1)]);
   const bool is_woken = words.full == "picture.client.woken";
   const bool roomy = rect.w >= 7.5F * u;
   const i18n::Key stopped = stopped_word(row->process);
@@ -197,8 +208,8 @@ void add_card(Sheet& sheet, const std::string& client, scene::Rect rect) {
         const scene::Rect line = {rect.x + 0.1F * u, rect.y + 2.6F * u, rect.w - 0.2F * u, 1.5F * u};
         const scene::Point lock = roomy ? scene::Point{rect.right() - 1.2F * u, rect.y + 1.4F * u} : line.center();
         if (roomy && !words.full.empty()) {
-          const bool fits = sheet.width(sheet.say(words.full), sheet.bold) <= line.w - 0.2F * u;
-          canvas.text(line, sheet.say(fits || words.brief.empty() ? words.full : words.brief),
+          const bool fits = sheet.width(sheet.say(words.full, needed), sheet.bold) <= line.w - 0.2F * u;
+          canvas.text(line, sheet.say(fits || words.brief.empty() ? words.full : words.brief, needed),
                       centered(fits ? sheet.bold : sheet.small, ink_of(text)));
         }
         if (!stopped.empty()) {
@@ -210,7 +221,7 @@ void add_card(Sheet& sheet, const std::string& client, scene::Rect rect) {
         // In a long queue, waiting is what nearly everyone does.
         const bool says_nothing = rect.w < 5 * u && words.full == "picture.client.waiting";
         if (!roomy && runs && !believes && !says_nothing && !words.brief.empty())
-          canvas.text(line, sheet.say(words.brief), centered(sheet.small, ink_of(text)));
+          canvas.text(line, sheet.say(words.brief, needed), centered(sheet.small, ink_of(text)));
       });
 }
 

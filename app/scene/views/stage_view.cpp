@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "scene/locks/lock_grid.h"
 #include "scene/views/database.h"
 #include "scene/views/parts.h"
 #include "trace/conditions.h"
@@ -20,9 +21,10 @@ class StageView {
       : sheet_(sheet), shown_(sheet.shown), snapshot_(sheet.moment.snapshot), u_(sheet.u), nodes_(shown_queue(sheet)) {
     const auto columns = static_cast<float>(std::max<size_t>(1, shown_.cast.size()));
     const float database = shown_.has_database && !shown_.database_is_alone ? kDatabaseEm * u_ : 0;
-    pitch_ = std::min(15 * u_, (sheet.look.size.w - 2 * u_ - database) / columns);
-    left_ = (sheet.look.size.w - columns * pitch_ - database) / 2;
-    box_ = sheet.row(left_, columns * pitch_, 10.2F, 9);
+    const float names = shown_.has_lock_grid ? locks::kNamesEm * u_ : 0;
+    pitch_ = std::min(15 * u_, (sheet.look.size.w - 2 * u_ - names - database) / columns);
+    left_ = (sheet.look.size.w + names - columns * pitch_ - database) / 2;
+    box_ = sheet.row(left_ - names, names + columns * pitch_, 10.2F, 9);
     place_nodes();
   }
 
@@ -35,7 +37,10 @@ class StageView {
       add_card(sheet_, client, card);
       add_chip(sheet_, client, card);
     }
-    if (shows_zookeeper()) draw_zookeeper();
+    if (shows_zookeeper()) shown_.has_lock_grid ? draw_lock_grid() : draw_zookeeper();
+    for (const auto& [id, session] : snapshot_.sessions) {
+      if (shown_.has("/sessions/" + id)) draw_session(id, session);
+    }
     const float wide = (kDatabaseEm - 1.5F) * u_;
     const float x = shown_.database_is_alone ? box_.center().x - wide / 2 : box_.right() + u_;
     add_database(sheet_, sheet_.row(x, wide, 10.2F, 7.4F));
@@ -103,8 +108,27 @@ class StageView {
     if (has_all) sheet_.picture.sprites[box].pointers.emplace_back("/watches");
     const float counters = draw_counters();
     if (has_any) draw_watch_legend(counters);
-    for (const auto& [id, session] : snapshot_.sessions) {
-      if (shown_.has("/sessions/" + id)) draw_session(id, session);
+  }
+
+  void draw_lock_grid() {
+    add_zookeeper(sheet_, box_, {"/znodes", "/watches"});
+    if (shown_.has("/facts/deadlocked")) sheet_.picture.sprites.back().pointers.emplace_back("/facts/deadlocked");
+    const auto column = [&](const std::string& client) -> std::optional<locks::Column> {
+      if (!shown_.has_node(client) || column_of(client) == shown_.cast.size()) return std::nullopt;
+      const Rect rect = cell(column_of(client), 0, 0, 0.12F * pitch_);
+      return locks::Column{rect.x, rect.w, sheet_.identity(client)};
+    };
+    const locks::Grid grid(snapshot_, sheet_.scenario(),
+                           sheet_.row(box_.x + 0.3F * u_, box_.w - 0.6F * u_, 12.9F, 6.2F), u_, column);
+    for (const locks::Row& row : grid.rows())
+      sheet_.add("band/lock" + row.path, row.rect, {}, [&](scene::Canvas& canvas) { grid.draw_row(canvas, row); });
+    for (const locks::Node& node : grid.nodes()) {
+      const std::string client = "/clients/" + node.client;
+      sheet_.add("znode/" + node.path, node.rect, {client + "/node", client + "/place"},
+                 [&](scene::Canvas& canvas) { grid.draw_node(canvas, node, sheet_.look.language); });
+      if (node.ahead.empty() || !shown_.has_watch(node.client)) continue;
+      sheet_.add("band/watch/" + node.client, node.rect, {client + "/waits_for"},
+                 [&](scene::Canvas& canvas) { grid.draw_wait(canvas, node, shown_.has("/facts/deadlocked")); });
     }
   }
 
@@ -174,7 +198,7 @@ class StageView {
 
   /// The time until the server expires the session, unless it hears from the client.
   void draw_session(const std::string& id, const trace::SessionRow& session) {
-    const Rect rect = cell(column_of(session.client), 16.3F, 2.3F, 0.3F * u_);
+    const Rect rect = cell(column_of(session.client), shown_.has_lock_grid ? 10.7F : 16.3F, 2.3F, 0.3F * u_);
     const bool lives = session.life == trace::SessionLife::kLive;
     const TimeUs whole_us = std::max<TimeUs>(1, session.expires_us - session.heard_us);
     const TimeUs left_us = lives ? std::clamp<TimeUs>(session.expires_us - snapshot_.time_us, 0, whole_us) : 0;

@@ -5,6 +5,8 @@
 #include <vector>
 
 #include "scene/views/parts.h"
+#include "trace/locks.h"
+#include "trace/wait_cycle.h"
 
 namespace lockstep::views {
 namespace {
@@ -75,7 +77,16 @@ class TimelineView {
         return has_expired || is(EventKind::kReleased)(event) || is(EventKind::kLost)(event);
       };
       std::vector<Rect> locks;
-      each_span(is(EventKind::kAcquired), lets_go, [&](const trace::Event& first, TimeUs to_us) {
+      const trace::ClientRow* row = trace::find(sheet_.moment.snapshot.clients, client);
+      const auto completes = [&](const trace::Event& event) {
+        const bool is_partial = row != nullptr && event.data.what == recipes::kOneOfSeveral &&
+                                event.data.path != trace::locks_of(*row, {}).back();
+        return is(EventKind::kAcquired)(event) && !is_partial;
+      };
+      each_span([&](const trace::Event& event) { return is(EventKind::kAcquired)(event) && !completes(event); },
+                [&](const trace::Event& event) { return completes(event) || lets_go(event); },
+                [&](const trace::Event& first, TimeUs to_us) { draw_partial_hold(canvas, lane, first, to_us); });
+      each_span(completes, lets_go, [&](const trace::Event& first, TimeUs to_us) {
         const Rect bar = lane_rect(lane, first.time_us, to_us);
         canvas.box(bar, 0.3F * u_, hue);
         if (bar.w > 1.3F * u_) locks.push_back({bar.x, bar.y, 1.3F * u_, bar.h});
@@ -88,6 +99,20 @@ class TimelineView {
         draw_lock(canvas, plate.center(), u_, {Role::kOnIdentity, hue.identity});
       }
     });
+  }
+
+  /// The time from a client's first lock until it has them all.
+  void draw_partial_hold(scene::Canvas& canvas, size_t lane, const trace::Event& first, TimeUs to_us) const {
+    const std::vector<trace::CircularWait> cycles = trace::circular_waits(sheet_.moment.snapshot);
+    const bool is_stuck = to_us == now_us_ && std::any_of(cycles.begin(), cycles.end(),
+                                                          [&](const auto& wait) { return wait.client == first.lane; });
+    const int32_t identity = sheet_.identity(first.lane);
+    const Rect bar = lane_rect(lane, first.time_us, to_us);
+    canvas.box(bar, 0.3F * u_, {is_stuck ? Role::kDangerWash : Role::kIdentityWash, identity},
+               {{is_stuck ? Role::kDanger : Role::kIdentity, identity}, 0.08F * u_});
+    const std::string words =
+        sheet_.say(is_stuck ? "picture.partial_hold.stuck" : "picture.partial_hold", zk::name_in(first.data.path));
+    if (sheet_.width(words, sheet_.small) < bar.w) canvas.text(bar, words, centered(sheet_.small));
   }
 
   void draw_faults(scene::Canvas& canvas, size_t lane, const std::string& begin, const std::string& end,

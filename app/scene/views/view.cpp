@@ -4,6 +4,7 @@
 #include <cmath>
 #include <utility>
 
+#include "scene/locks/lock_grid.h"
 #include "scene/views/parts.h"
 #include "scene/views/sheet.h"
 
@@ -21,7 +22,8 @@ float fitting_px(const Shown& shown, const Look& look, bool tight) {
   float column = look.size.w < kPhoneWidth ? (many ? 3.5F : 7.0F) : (many ? 4.2F : 8.4F);
   if (tight) column = many ? 3.1F : 7.0F;
   const float least_em = shown.view == Kind::kCode ? code_width_em(shown) : tight ? 27.0F : 30.0F;
-  const float width_em = 2 + column * static_cast<float>(shown.cast.size()) + (shown.has_database ? kDatabaseEm : 0);
+  const float width_em = 2 + column * static_cast<float>(shown.cast.size()) + (shown.has_database ? kDatabaseEm : 0) +
+                         (shown.has_lock_grid ? locks::kNamesEm : 0);
   const float px =
       std::min({look.px, look.size.w / std::max(width_em, least_em), look.size.h / height_em(look.captioned)});
   return std::max(4.0F, std::floor(2 * px) / 2);

@@ -45,6 +45,7 @@ struct Shown {
   std::string benefit = {};
   std::vector<CodeLine> code = {};
   std::vector<Control> controls = {};
+  bool has_lock_grid = false;  ///< the clients name their own locks
 
   /// They are true only at the step's own moment.
   void hide_results() { damage = benefit = std::string(); }

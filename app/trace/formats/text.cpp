@@ -123,6 +123,21 @@ std::string sentence(const Event& event, Language language) {
   return text;
 }
 
+std::string sentence(const Trace& trace, int64_t index, Language language) {
+  Event event = trace.event(index);
+  if (!trace.has_own_locks() || !event.data.path.starts_with('/')) return sentence(event, language);
+  const std::string parent = zk::parent_of(event.data.path);
+  if (event.kind == EventKind::kAcquired && event.data.what.empty()) {
+    event.data.what = recipes::kOneOfSeveral;
+    event.data.path = parent;
+  }
+  std::string text = sentence(event, language);
+  const std::string name = node_text(event.data.path);
+  const size_t at = text.find(name);
+  if (name != event.data.path && at != std::string::npos) text.insert(at, parent + "/");
+  return text;
+}
+
 std::string time_text(TimeUs time_us) {
   // Unsigned, since the smallest number has no positive twin.
   const auto bits = static_cast<uint64_t>(time_us);
@@ -171,7 +186,7 @@ void write_text(const Trace& trace, Language language, std::ostream& out) {
   for (int64_t index = 0; index < trace.size(); ++index) {
     const Event event = trace.event(index);
     out << fmt::format("{:>{}}  {:>{}}  {:{}}  {}\n", index + 1, number_width, time_text(event.time_us), time_width,
-                       event.lane, lane_width, sentence(event, language));
+                       event.lane, lane_width, sentence(trace, event.index, language));
   }
 }
 

@@ -13,6 +13,8 @@ namespace lockstep::trace {
 
 /// "A's session expired on zk1; its node lock-0000000000 is deleted." Names of ZooKeeper stay as they are.
 std::string sentence(const Event& event, Language language);
+/// The same for an event of this trace. With several locks, it also says which queue a node is in.
+std::string sentence(const Trace& trace, int64_t index, Language language);
 
 /// "8.004 s": seconds with milliseconds.
 std::string time_text(TimeUs time_us);

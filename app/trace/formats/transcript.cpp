@@ -2,7 +2,8 @@
 #include <utility>
 
 #include "i18n/messages.h"
-#include "trace/facts.h"
+#include "trace/locks.h"
+#include "trace/wait_cycle.h"
 #include "trace/formats/text.h"
 
 namespace lockstep::trace {
@@ -19,7 +20,7 @@ class Transcript {
     head("transcript.clients");
     for (const auto& [id, client] : snapshot_.clients) write_client(id, client);
     head("transcript.servers");
-    write_queue();
+    write_queues();
     for (const auto& [id, session] : snapshot_.sessions) write_session(id, session);
     write_watches();
     for (const auto& [id, server] : snapshot_.servers) write_server(id, server);
@@ -95,15 +96,26 @@ class Transcript {
 
   // ---- Truth -----------------------------------------------------------------------------------
 
-  void write_queue() {
+  void write_queues() {
+    if (truth_.others.empty()) return write_queue(truth_);
+    std::set<std::string_view> paths = own_locks_in(snapshot_);
+    if (find(snapshot_.znodes, truth_.lock_path) != nullptr) paths.insert(truth_.lock_path);
+    for (const std::string_view path : paths) {
+      line("  " + std::string(path));
+      write_queue(truth_for(truth_, path));
+    }
+    if (const std::string deadlock = deadlock_text(snapshot_, language_); !deadlock.empty()) line("  " + deadlock);
+  }
+
+  void write_queue(const Truth& lock) {
     const std::string nobody = i18n::tr(language_, "transcript.none");
     std::string holders;
-    for (const std::string& holder : truth_.holders) holders += (holders.empty() ? "" : comma()) + holder;
+    for (const std::string& holder : lock.holders) holders += (holders.empty() ? "" : comma()) + holder;
     item(i18n::tr(language_, "transcript.holder"), holders.empty() ? nobody : holders);
-    if (truth_.queue.empty()) item(i18n::tr(language_, "transcript.queue"), i18n::tr(language_, "transcript.empty"));
+    if (lock.queue.empty()) item(i18n::tr(language_, "transcript.queue"), i18n::tr(language_, "transcript.empty"));
     int64_t place = 0;
-    for (const std::string& name : truth_.queue) {
-      const std::string path = truth_.lock_path == "/" ? "/" + name : truth_.lock_path + "/" + name;
+    for (const std::string& name : lock.queue) {
+      const std::string path = lock.lock_path == "/" ? "/" + name : lock.lock_path + "/" + name;
       const ZnodeRow* znode = find(snapshot_.znodes, path);
       if (!znode) continue;
       const std::string owner = znode->owner.empty() ? i18n::tr(language_, "transcript.no_session") : znode->owner;

@@ -3,7 +3,8 @@
 
 #include "recipes/queue.h"
 #include "recipes/traits.h"
-#include "trace/facts.h"
+#include "scenario/locks.h"
+#include "trace/locks.h"
 #include "trace/summary/holder_tracker.h"
 #include "trace/summary/summary.h"
 
@@ -21,6 +22,8 @@ class OverlapTracker {
   }
 
   void check(size_t permits, TimeUs now_us) {
+    if (!writers_.empty()) empty_since_us_.reset();
+    if (writers_.empty() && !empty_since_us_) empty_since_us_ = now_us;
     const bool too_many = !writers_.empty() && readers_.size() + writers_.size() > permits;
     if (too_many && !is_open()) {
       overlaps_.push_back({writers_, {now_us}});
@@ -30,6 +33,7 @@ class OverlapTracker {
     }
   }
 
+  std::optional<TimeUs> empty_since_us() const { return empty_since_us_; }
   std::vector<Overlap> take_overlaps() { return std::move(overlaps_); }
 
  private:
@@ -38,18 +42,21 @@ class OverlapTracker {
   std::set<std::string, ShorterFirst> readers_;
   std::set<std::string, ShorterFirst> writers_;
   std::vector<Overlap> overlaps_;
+  std::optional<TimeUs> empty_since_us_;
 };
 
 class Summarizer {
  public:
   explicit Summarizer(const Trace& trace) : trace_(trace), cursor_(trace), incidents_(trace) {
     Snapshot::each_table(now(), [&](const char* name, const auto&) { tables_.emplace_back(name); });
-    newcomer_.lock = &lock_at(trace.lock_path());
-    for (const scenario::ClientSpec& spec : trace.header().scenario.clients) {
+    const scenario::Scenario& scenario = trace.header().scenario;
+    for (const std::string& path : scenario::locks_of(scenario)) newcomer_.lock = &lock_at(path);
+    for (const scenario::ClientSpec& spec : scenario.clients) {
       const recipes::Traits traits = recipes::traits_of(spec.options);
       newcomer_.queues = traits.contends && !recipes::speaks_redis(spec.options);
       newcomer_.works_alone = traits.contends || !(traits.follows || traits.needs_tasks);
       counts_permits_ = counts_permits_ || traits.counts_permits;
+      if (traits.elects && !traits.needs_tasks) lock_at(scenario::fenced_lock_of(scenario, spec)).is_election = true;
       clients_[spec.id] = newcomer_;
     }
   }
@@ -60,7 +67,8 @@ class Summarizer {
     for (int64_t index = 0; index < trace_.size(); ++index) read_event(index);
     for (auto& [path, lock] : locks_) {
       summary_.locks[path] = {lock.holders.take_holdings(), lock.believers.take_overlaps(),
-                              lock.workers.take_overlaps()};
+                              lock.workers.take_overlaps(),
+                              lock.is_election ? lock.believers.empty_since_us() : std::nullopt};
     }
     summary_.incidents = incidents_.take_incidents();
     return std::move(summary_);
@@ -71,6 +79,7 @@ class Summarizer {
     HolderTracker holders;
     OverlapTracker believers = {};
     OverlapTracker workers = {};
+    bool is_election = false;
   };
   struct Client {
     Lock* lock = nullptr;
@@ -129,6 +138,7 @@ class Summarizer {
     } else {
       summary_.waiting_since.erase(id);
     }
+    if (trace_.has_own_locks()) return update_each_lock(id, alive ? *row : ClientRow(), client.works_alone);
     if (!alive) return;
     if (client.queues && row->node.starts_with('/') && row->node != trace_.lock_path()) {
       // A queue further below the lock path, such as a semaphore's gate, is part of that lock.
@@ -138,6 +148,14 @@ class Summarizer {
     }
     client.lock->believers.set(id, believes_to_hold(*row), client.reads);
     client.lock->workers.set(id, row->works && client.works_alone, client.reads);
+  }
+
+  void update_each_lock(const std::string& id, const ClientRow& row, bool works_alone) {
+    const bool reads = !row.node.empty() && recipes::is_reader(zk::name_in(row.node));
+    for (auto& [path, lock] : locks_) {
+      lock.believers.set(id, believes_to_hold(row, path, trace_.lock_path()), reads);
+      lock.workers.set(id, row.works && works_alone && takes_lock(row, path, trace_.lock_path()), reads);
+    }
   }
 
   void update_locks() {

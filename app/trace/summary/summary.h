@@ -31,8 +31,9 @@ struct Overlap {
 
 struct LockSummary {
   std::vector<Holding> holdings;
-  std::vector<Overlap> holder_overlaps;  ///< of clients that thought they held the lock
-  std::vector<Overlap> worker_overlaps;  ///< of clients in the critical section
+  std::vector<Overlap> holder_overlaps;           ///< of clients that thought they held the lock
+  std::vector<Overlap> worker_overlaps;           ///< of clients in the critical section
+  std::optional<TimeUs> no_leader_since_us = {};  ///< of an election in which no client leads at the end
 };
 
 struct Summary {

@@ -8,6 +8,7 @@
 #include "trace/formats/text.h"
 #include "trace/summary/summary.h"
 #include "trace/summary/summary_text.h"
+#include "trace/wait_cycle.h"
 
 namespace lockstep::trace {
 namespace {
@@ -20,26 +21,6 @@ bool has_only_znodes(const Trace& trace) {
   return trace.header().source == Source::kSampled &&
          std::all_of(clients.begin(), clients.end(),
                      [](const auto& entry) { return entry.second.belief == Belief::kUntold; });
-}
-
-/// The znode that a waiting client is queued behind, or null.
-const ZnodeRow* node_ahead(const Snapshot& now, const ClientRow& client) {
-  if (client.belief != Belief::kWaiting || client.waits_for.empty()) return nullptr;
-  return find(now.znodes, client.node.substr(0, client.node.rfind('/') + 1) + client.waits_for);
-}
-
-/// Whether the chain of clients that it waits for leads back to the client itself.
-bool waits_in_cycle(const Snapshot& now, const ClientRow& start) {
-  const ClientRow* client = &start;
-  for (size_t hops = 0; hops < now.clients.size(); ++hops) {
-    const ZnodeRow* ahead = node_ahead(now, *client);
-    const SessionRow* session = ahead == nullptr ? nullptr : find(now.sessions, ahead->owner);
-    client = session == nullptr ? nullptr : find(now.clients, session->client);
-    // The node of a crashed process or an earlier session disappears when that session expires.
-    if (client == nullptr || client->process == Process::kCrashed || client->session != ahead->owner) return false;
-    if (client == &start) return true;
-  }
-  return false;
 }
 
 std::string command_text(const OperatorCommand& command, Language language) {
@@ -241,19 +222,25 @@ class SummaryWriter {
     section(say("summary.waiters"), waiters, [&](const auto& waiter) {
       return say("summary.waiter", waiter.first, time_text(waiter.second), waiting_reason(waiter.first));
     });
+    const std::string deadlock = trace_.has_own_locks() ? deadlock_text(trace_.last(), language_) : "";
+    if (!deadlock.empty()) line(deadlock);
+    for (const auto& [path, lock] : summary_.locks) {
+      if (lock.no_leader_since_us) line(say("summary.no_leader", path, time_text(*lock.no_leader_since_us)));
+    }
   }
 
   std::string waiting_reason(const std::string& id) const {
     const Snapshot& end = trace_.last();
     const ClientRow& client = end.clients.at(id);
     if (client.process != Process::kRunning) return say("summary.paused");
+    if (client.call_site == CallSite::kSecondAcquire && client.node.empty()) return say("summary.own_key");
     const Snapshot alone = {.clients = {{id, client}},
                             .watches = end.watches,
                             .servers = end.servers,
                             .links = end.links,
                             .messages = end.messages};
     if (facts_of(alone, trace_.lock_path()).stuck_waiters > 0) return say("summary.stuck");
-    const ZnodeRow* ahead = node_ahead(end, client);
+    const ZnodeRow* ahead = find(end.znodes, path_ahead(client));
     const SessionRow* session = ahead == nullptr ? nullptr : find(end.sessions, ahead->owner);
     if (session == nullptr) return {};
     const ClientRow* owner = find(end.clients, session->client);
@@ -261,12 +248,17 @@ class SummaryWriter {
     const bool reacquires = std::any_of(specs.begin(), specs.end(), [&](const scenario::ClientSpec& spec) {
       return spec.id == id && recipes::traits_of(spec.options).queues_behind_itself;
     });
-    const bool abandoned =
-        owner != nullptr && owner->session == ahead->owner && !(reacquires && session->client == id) &&
-        (session->client == id || owner->belief == Belief::kTimedOut || owner->belief == Belief::kCancelled);
-    return say(abandoned ? "summary.behind_abandoned" : "summary.behind", short_name(client.waits_for),
+    const bool abandoned = owner != nullptr && owner->session == ahead->owner &&
+                           !(reacquires && session->client == id) &&
+                           (session->client == id || owner->belief == Belief::kTimedOut ||
+                            owner->belief == Belief::kCancelled || owner->belief == Belief::kFailed);
+    const std::vector<CircularWait> cycles = circular_waits(end);
+    const bool is_circular =
+        std::any_of(cycles.begin(), cycles.end(), [&](const auto& wait) { return wait.client == id; });
+    const std::string lock = trace_.has_own_locks() ? zk::parent_of(path_ahead(client)) + "/" : "";
+    return say(abandoned ? "summary.behind_abandoned" : "summary.behind", lock + short_name(client.waits_for),
                session->client) +
-           (waits_in_cycle(end, client) ? say("summary.deadlock") : "");
+           (is_circular ? say("summary.deadlock") : "");
   }
 
   const Trace& trace_;
@@ -295,7 +287,7 @@ void write_key_events(const Trace& trace, Language language, std::ostream& out) 
                         (kind == EventKind::kKeyChanged && trace.event(index).data.what == "expire") ||
                         (kind == EventKind::kDeadline && trace.event(index).data.what == "work stopped");
     const bool is_incident = incident != incidents.end() && incident->first == index;
-    if (is_key && !is_incident) print(sentence(trace.event(index), language));
+    if (is_key && !is_incident) print(sentence(trace, index, language));
     for (; incident != incidents.end() && incident->first == index; ++incident) print(incident->second);
   }
 }
