@@ -12,7 +12,8 @@
 
 namespace lockstep::storyboard_tests {
 
-inline constexpr const char* kDirectedLessons[] = {"L03-five-steps", "L08-herd", "L04-ephemeral", "L18-gc-pause"};
+inline constexpr const char* kDirectedLessons[] = {"L03-five-steps", "L08-herd", "L04-ephemeral", "L18-gc-pause",
+                                                   "L50-two-locks"};
 
 inline nlohmann::json lesson_json(const std::string& name) {
   return nlohmann::json::parse(scenario::read_file(scenario::data_folder() + "/lessons/" + name + ".json").value());
