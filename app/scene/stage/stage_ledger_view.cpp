@@ -4,6 +4,7 @@
 #include <variant>
 
 #include "recipes/traits.h"
+#include "scenario/locks.h"
 #include "scene/span_text.h"
 #include "scene/stage/stage_ledger_reads.h"
 #include "scene/stage/stage_resources.h"
@@ -44,7 +45,7 @@ void add_guard(const StageInput& input, const trace::ResourceRow& resource, Writ
   if (versions && resource.rule == trace::RegisterRule::kGreater) rule = i18n::message(language, "scene.rule_newer");
   if (versions && resource.rule == trace::RegisterRule::kGreaterOrEqual)
     rule = i18n::message(language, "scene.rule_not_older");
-  view.rule = i18n::tr(language, "scene.rule", rule);
+  view.rule = i18n::tr(language, scenario::has_own_locks(input.scenario) ? "scene.rule_per_lock" : "scene.rule", rule);
 }
 
 void add_verdict(const StageInput& input, const trace::LedgerRow& row, WriteGuard guard, LedgerLine& line) {
