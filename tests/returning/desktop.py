@@ -80,6 +80,7 @@ class Desktop(Program, User):
         self.seeds = random.Random(os.environ.get("LOCKSTEP_SEED", "1"))
         self.process = None
         self.window = None
+        self.xdotool("mousemove", 0, 0)  # The pointer starts over the window, where a tooltip may appear at any time.
 
     def xdotool(self, *arguments):
         return subprocess.run(["xdotool", *map(str, arguments)], env=self.environment, stdout=subprocess.PIPE,
