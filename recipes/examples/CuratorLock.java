@@ -169,6 +169,7 @@ public final class CuratorLock extends InterProcessMutex {
         Integer.parseInt(env.getOrDefault("LOCKSTEP_SESSION_MS", "10000"));
     long waitSeconds = args.length > 0 ? Long.parseLong(args[0]) : 600;
 
+    // region client
     CuratorFrameworkFactory.Builder builder = CuratorFrameworkFactory.builder()
         .connectString(servers)
         .sessionTimeoutMs(sessionMs)
@@ -186,6 +187,7 @@ public final class CuratorLock extends InterProcessMutex {
       client.getConnectionStateListenable().addListener(lock::onStateChange);
       runLocked(lock, waitSeconds);
     }
+    // endregion
   }
 
   /** Each line of input stands for one write, until 'release' or its end. */
