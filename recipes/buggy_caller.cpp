@@ -165,7 +165,7 @@ CallSite BuggyCaller::call_site() const {
     case Phase::kSecondAcquire: return CallSite::kSecondAcquire;
     case Phase::kWork: return bugs_.release_before_commit ? CallSite::kInTransaction : CallSite::kNone;
     case Phase::kCommit: return CallSite::kUncommitted;
-    case Phase::kLeaked: return bugs_.never_release ? CallSite::kNotReleased : CallSite::kWrongThread;
+    case Phase::kLeaked: return bugs_.never_release ? CallSite::kNotReleased : CallSite::kOtherThread;
     case Phase::kReleaseThrew: return CallSite::kReleaseThrew;
     default: return is_unlocked() ? CallSite::kAcquireFailed : CallSite::kNone;
   }

@@ -12,7 +12,7 @@ std::string_view name_of(CallSite site) {
     case CallSite::kNotReentrant: return "not_reentrant";
     case CallSite::kSecondAcquire: return "second_acquire";
     case CallSite::kNotReleased: return "not_released";
-    case CallSite::kWrongThread: return "wrong_thread";
+    case CallSite::kOtherThread: return "wrong_thread";
   }
   return "unknown";
 }

@@ -15,7 +15,7 @@ enum class CallSite : uint8_t {
   kNotReentrant,   ///< it holds a lock that is not reentrant
   kSecondAcquire,  ///< it acquires that lock again
   kNotReleased,    ///< it has ended, and still holds the lock
-  kWrongThread,    ///< release() threw in another thread, so it still holds the lock
+  kOtherThread,    ///< release() threw in another thread, so it still holds the lock
 };
 
 /// Options of every lock. Their names are listed among the lock's own.

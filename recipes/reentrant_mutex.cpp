@@ -38,7 +38,7 @@ bool ReentrantMutex::works() const { return (holds() || is_unlocked() || phase_ 
 
 CallSite call_site_of(const ReentrantMutexOptions& options, const CallerState& caller) {
   const bool holds = caller.belief == Belief::kHolding;
-  if (options.release_from_other_thread && options.releases > 0 && holds && caller.has_ended) return CallSite::kWrongThread;
+  if (options.release_from_other_thread && options.releases > 0 && holds && caller.has_ended) return CallSite::kOtherThread;
   if (options.releases < options.acquires && holds && caller.has_ended) return CallSite::kNotReleased;
   if (options.ignore_failed_acquire && holds && !caller.has_token) return CallSite::kAcquireFailed;
   if (options.ignore_failed_acquire && caller.release_threw) return CallSite::kReleaseThrew;

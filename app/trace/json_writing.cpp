@@ -49,7 +49,7 @@ Json struct_to_json(const T& value, uint64_t fields) {
     if (value.pid == 0) object.erase("pid");
     if (value.hold_count == 0) object.erase("hold_count");
     if (value.call_site == CallSite::kNone) object.erase("call_site");
-    if (value.locks.empty()) object.erase("locks_held");
+    if (value.locks_held == 0) object.erase("locks_held");
     if (value.locks.empty()) object.erase("locks");
   }
   return object;

@@ -167,7 +167,7 @@ TEST_CASE("chapters: core lessons build only on core lessons") {
       CHECK(is_core(earlier));
     }
   }
-  CHECK(core == 25);
+  CHECK(core == 26);
 }
 
 TEST_CASE("chapters: the 30-minute path needs nothing outside it and takes at most 30 minutes") {

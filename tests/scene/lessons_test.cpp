@@ -12,6 +12,7 @@
 #include "scene/timeline/timeline_index.h"
 #include "support/catch.h"
 #include "trace/facts.h"
+#include "trace/locks.h"
 
 using namespace lockstep;
 using namespace lockstep::scene;
@@ -26,10 +27,13 @@ Said facts_at(const trace::Snapshot& snapshot, const scenario::Scenario& scenari
   Said said;
   for (const auto& [id, client] : snapshot.clients) {
     if (!trace::believes_to_hold(client)) continue;
-    said.push_back(id + (trace::holds_in(truth, id) ? " holds" : " in danger"));
+    said.push_back(id + (trace::holds_all(truth, id, client) ? " holds" : " in danger"));
   }
   std::string lock;
   for (const std::string& holder : truth.holders) lock += " " + holder;
+  for (const auto& [id, client] : snapshot.clients) {
+    if (!client.locks.empty() && trace::holds_all(truth, id, client)) lock += " " + id;
+  }
   if (!lock.empty() && scenario::has_lock(scenario)) said.push_back("lock:" + lock);
   std::sort(said.begin(), said.end());
   return said;

@@ -9,6 +9,7 @@
 #include "course/lesson/reading.h"
 #include "play/run.h"
 #include "recipes/queue.h"
+#include "scenario/locks.h"
 #include "scenario/reading.h"
 #include "support/catch.h"
 #include "trace/facts.h"
@@ -25,10 +26,8 @@ bool overlaps_at(const std::vector<trace::Overlap>& overlaps, TimeUs time) {
   return std::any_of(overlaps.begin(), overlaps.end(), [&](const auto& one) { return covers(one.period, time); });
 }
 
-void compare_with_facts(const trace::Trace& run) {
-  const trace::Summary summary = trace::summarize(run);
-  REQUIRE(summary.locks.size() == 1);
-  const trace::LockSummary& lock = summary.locks.at(run.lock_path());
+void compare_lock_with_facts(const trace::Trace& run, const trace::Summary& summary, const std::string& path) {
+  const trace::LockSummary& lock = summary.locks.at(path);
   const trace::Counters& counters = run.last().counters;
   REQUIRE(std::ssize(summary.stale_writes) == counters.stale_writes_accepted + counters.stale_writes_refused);
   const auto& clients = run.header().scenario.clients;
@@ -40,7 +39,7 @@ void compare_with_facts(const trace::Trace& run) {
     cursor.seek(index);
     const TimeUs time = run.time_at(index);
     CAPTURE(time);
-    const trace::Truth truth = trace::truth_of(cursor.snapshot(), run.lock_path());
+    const trace::Truth truth = trace::truth_of(cursor.snapshot(), path);
     std::set<std::string> holders;
     for (const trace::Holding& holding : lock.holdings) {
       if (covers(holding.period, time)) holders.insert(holding.client);
@@ -52,6 +51,13 @@ void compare_with_facts(const trace::Trace& run) {
     REQUIRE(overlaps_at(lock.holder_overlaps, time) == (facts.believers > truth.permits));
     REQUIRE(overlaps_at(lock.worker_overlaps, time) == (facts.workers > truth.permits));
   }
+}
+
+void compare_with_facts(const trace::Trace& run) {
+  const trace::Summary summary = trace::summarize(run);
+  const std::vector<std::string> paths = scenario::locks_of(run.header().scenario);
+  REQUIRE(summary.locks.size() == paths.size());
+  for (const std::string& path : paths) compare_lock_with_facts(run, summary, path);
 }
 
 }  // namespace

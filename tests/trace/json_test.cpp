@@ -45,6 +45,18 @@ std::string problem_with(const std::string& line) {
 
 std::string event_with(const std::string& more) { return R"({"i":0,"t_us":5,"lane":"A","kind":"line")" + more + "}"; }
 
+/// A snapshot omits these members at their defaults, but a patch may set them back to those.
+json with_optional_members(json snapshot) {
+  snapshot["facts"].emplace("deadlocked", 0);
+  for (json& client : snapshot["clients"]) {
+    client.emplace("hold_count", 0);
+    client.emplace("call_site", std::string(name_of(CallSite::kNone)));
+    client.emplace("locks_held", 0);
+    client.emplace("locks", "");
+  }
+  return snapshot;
+}
+
 }  // namespace
 
 TEST_CASE("a trace written and read is the same trace, byte for byte") {
@@ -77,7 +89,8 @@ TEST_CASE("merging the patches over the initial snapshot gives each snapshot's J
     const json line = json::parse(lines[i]);
     if (line.contains("delta")) merged.merge_patch(line.at("delta"));
     const Snapshot snapshot = recorded.trace.snapshot(static_cast<int64_t>(i) - 1);
-    REQUIRE(merged == json(snapshot_to_json(snapshot, recorded.trace.lock_path())));
+    const json whole = snapshot_to_json(snapshot, recorded.trace.lock_path());
+    REQUIRE(with_optional_members(merged) == with_optional_members(whole));
   }
 }
 

@@ -63,7 +63,7 @@ void mark_call_site(const StageInput& input, const Member& member, ClientView& c
       break;
     case CallSite::kNotReentrant: client.note = {say("scene.note_not_reentrant")}; break;
     case CallSite::kSecondAcquire: mark_second_acquire(input, member, client); break;
-    case CallSite::kWrongThread:
+    case CallSite::kOtherThread:
       client.note = {say("scene.note_wrong_thread"), say("scene.note_not_released_briefly")};
       break;
     case CallSite::kNotReleased:

@@ -48,6 +48,8 @@ std::string owners_label(const Plot& plot, const Span& span) {
     if (!names.empty()) names += i18n::tr(language, "common.list_separator");
     names += plot.input.index.lanes()[owner];
   }
+  if (plot.input.trace.has_own_locks() && span.owners.size() > 1)
+    return i18n::tr(language, "scene.span_own_locks", names);
   if (is_election(scenario)) return i18n::tr(language, "scene.span_leader_is", names);
   if (recipes::permits_in(scenario.lock_data) > 1) return i18n::tr(language, "scene.span_permits", names);
   return i18n::tr(language, span.owners.size() > 1 ? "scene.span_shared" : "scene.span_owned", names);
