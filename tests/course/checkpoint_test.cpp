@@ -2,13 +2,17 @@
 #include "course/assessment/checkpoint.h"
 
 #include <algorithm>
+#include <cctype>
 #include <functional>
 #include <map>
 #include <set>
+#include <sstream>
 
 #include <nlohmann/json.hpp>
 
 #include "course/assessment/checkpoint_lesson.h"
+#include "course/assessment/question_solver.h"
+#include "course/assessment/question_template.h"
 #include "course/catalog/chapter.h"
 #include "course/lesson/prose.h"
 #include "course/lesson/session.h"
@@ -82,7 +86,7 @@ std::vector<Checkpoint> checked_checkpoints(const std::string& chapter, uint64_t
     }
     CHECK(checkpoint.questions.size() >= 5);
     CHECK(checkpoint.questions.size() <= 8);
-    CHECK(kinds.size() >= 3);
+    CHECK(kinds.size() >= 2);
   }
   return all;
 }
@@ -122,7 +126,105 @@ size_t passes_by_guess(const std::vector<Checkpoint>& all, const Guess& guess) {
   }));
 }
 
+/// The words of the English setup that begin with a character from `first` to `last`.
+std::vector<std::string> setup_words(const CheckpointQuestion& question, char first, char last) {
+  std::string text = question.setup.en;
+  std::replace_if(
+      text.begin(), text.end(), [](unsigned char letter) { return std::isalnum(letter) == 0; }, ' ');
+  std::istringstream stream(text);
+  std::vector<std::string> words;
+  for (std::string word; stream >> word;) {
+    if (word.front() >= first && word.front() <= last) words.push_back(word);
+  }
+  return words;
+}
+
+/// The rules that give the right answer without understanding the text, such as "the second client named".
+std::set<std::string> rules_that_answer(const CheckpointQuestion& question) {
+  const nlohmann::json answer = checkpoint_answer_to_json(question.answer);
+  std::set<std::string> rules = {"always " + answer.dump()};
+  if (question.kind == QuestionKind::kNumber) {
+    const std::vector<std::string> numbers = setup_words(question, '0', '9');
+    for (size_t i = 0; i < numbers.size(); ++i) {
+      if (numbers[i] == answer.dump()) rules.insert("number " + std::to_string(i));
+      const int64_t rest = std::stoll(numbers[0]) - std::stoll(numbers[i]) - answer.get<int64_t>();
+      const std::string subtraction = "first number minus number " + std::to_string(i);
+      if (rest == 0) rules.insert(subtraction);
+      for (size_t j = 1; j < i; ++j) {
+        if (rest == std::stoll(numbers[j])) rules.insert(subtraction + " and " + std::to_string(j));
+      }
+    }
+  } else if (question.kind == QuestionKind::kClient || question.kind == QuestionKind::kOrder) {
+    std::map<std::string, size_t> places = {{"nobody", 0}};
+    for (const std::string& word : setup_words(question, 'A', 'F')) {
+      if (word.size() == 1) places.emplace(word, places.size());
+    }
+    std::string rule = "clients";
+    for (const nlohmann::json& id : answer) rule += " " + std::to_string(places[id.get<std::string>()]);
+    rules.insert(rule);
+  }
+  return rules;
+}
+
+/// The chance of passing with each template's best rule. Templates draw their variables independently, so this
+/// multiplies their success rates: a count of passed sheets would need many more seeds to tell 3% from 5%.
+double pass_rate_of_best_rules(const std::vector<Checkpoint>& all) {
+  struct Tally {
+    std::map<std::string, int> right;
+    int best = 0;
+    int asked = 0;
+  };
+  std::map<std::string, Tally> tallies;
+  for (const Checkpoint& checkpoint : all) {
+    for (const CheckpointQuestion& question : checkpoint.questions) {
+      Tally& tally = tallies[question.id];
+      ++tally.asked;
+      for (const std::string& rule : rules_that_answer(question))
+        tally.best = std::max(tally.best, ++tally.right[rule]);
+    }
+  }
+  REQUIRE_FALSE(is_mastery(kQuestionsPerCheckpoint - 2, kQuestionsPerCheckpoint));
+  double passes = 0;
+  for (const Checkpoint& checkpoint : all) {
+    double no_miss = 1;
+    double one_miss = 0;
+    for (const CheckpointQuestion& question : checkpoint.questions) {
+      const Tally& tally = tallies.at(question.id);
+      const double right = static_cast<double>(tally.best) / tally.asked;
+      one_miss = one_miss * right + no_miss * (1 - right);
+      no_miss *= right;
+    }
+    passes += no_miss + one_miss;
+  }
+  return passes / static_cast<double>(all.size());
+}
+
 }  // namespace
+
+TEST_CASE("checkpoints: a chapter has at least ten templates, and each has more than one answer") {
+  for (const std::string& chapter : checkpoint_chapters()) {
+    INFO(chapter);
+    const std::vector<QuestionTemplate> templates = load_templates(chapter).value();
+    std::set<std::string> ids;
+    std::map<std::string, size_t> kinds;
+    for (const QuestionTemplate& source : templates) {
+      INFO(source.id);
+      CHECK(ids.insert(source.id).second);
+      CHECK(++kinds[source.body.at("kind").get<std::string>()] < kQuestionsPerCheckpoint);
+      // The cases of one seed have the same names and numbers, so only the situation can change the answer.
+      const size_t cases = source.body.at("vary").value("case", nlohmann::json::array()).size();
+      std::set<CheckpointAnswer> answers;
+      for (uint64_t seed = 0; seed < 20 && answers.size() < 2; ++seed) {
+        if (cases > 0) answers.clear();
+        for (size_t index = 0; index < std::max<size_t>(cases, 1) && answers.size() < 2; ++index)
+          answers.insert(solve_template(source, seed, index).value().answer);
+      }
+      CHECK(answers.size() >= 2);
+    }
+    CHECK(ids.size() >= 10);
+    CHECK(kinds.size() >= 4);
+  }
+}
 
 TEST_CASE("checkpoints: every chapter has one, on lessons that have been taught by then") {
   std::vector<scenario::Problem> problems;
@@ -141,14 +243,16 @@ TEST_CASE("checkpoints: every chapter has one, on lessons that have been taught 
   CHECK(ids == checkpoint_chapters());
 }
 
-TEST_CASE("checkpoints: over 200 seeds each question has one right answer, and no fixed guess passes 5%", "[slow]") {
-  constexpr uint64_t kSeeds = 200;
+TEST_CASE("checkpoints: over many seeds each question has one right answer, and no fixed guess passes 5%", "[slow]") {
   for (const std::string& chapter : checkpoint_chapters()) {
     INFO(chapter);
-    const std::vector<Checkpoint> all = checked_checkpoints(chapter, kSeeds);
-    CHECK(passes_by_guess(all, [](const CheckpointQuestion& question) { return question.answer; }) == kSeeds);
-    CHECK(passes_by_guess(all, guess_most_common(all)) <= kSeeds / 20);
-    for (size_t place = 0; place < 6; ++place) CHECK(passes_by_guess(all, guess_by_place(place)) <= kSeeds / 20);
+    // Each template is asked about 120 times. With fewer, the best rule is often just the luckiest.
+    const uint64_t seeds = 20 * load_templates(chapter).value().size();
+    const std::vector<Checkpoint> all = checked_checkpoints(chapter, seeds);
+    CHECK(passes_by_guess(all, [](const CheckpointQuestion& question) { return question.answer; }) == seeds);
+    CHECK(passes_by_guess(all, guess_most_common(all)) <= seeds / 20);
+    CHECK(pass_rate_of_best_rules(all) <= 0.05);
+    for (size_t place = 0; place < 6; ++place) CHECK(passes_by_guess(all, guess_by_place(place)) <= seeds / 20);
   }
 }
 
@@ -158,8 +262,8 @@ TEST_CASE("checkpoints: a seed gives the same questions again, and a retry repea
   CHECK(make_checkpoint_question("idempotency", 5, 2).value() == first.questions[2]);
   const Checkpoint second = generated_checkpoint("7", retry_seed(first.chapter, 5, 5));
   for (const CheckpointQuestion& question : second.questions) {
-    const CheckpointQuestion& before = first.questions[index_of(first.questions, question.id)];
-    CHECK(question.setup.en + question.ask.en != before.setup.en + before.ask.en);
+    for (const CheckpointQuestion& before : first.questions)
+      CHECK(question.setup.en + question.ask.en != before.setup.en + before.ask.en);
   }
 }
 

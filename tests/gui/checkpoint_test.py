@@ -25,7 +25,8 @@ class Checkpoint(SandboxCase):
             self.program.output(f"checkpoint 6 --seed {SEED} --answers --format json --lang en"))["questions"]
         self.file = self.program.home / "progress.json"
         self.before = read_json(self.file)
-        attempt = {"attempt": 1, "seed": SEED, "questions": 6, "answers": [], "correct": 0, "missed": [], "turn": 0}
+        attempt = {"attempt": 1, "seed": SEED, "questions": 6, "answers": [], "correct": 0, "missed": [], "turn": 0,
+                   "topics": [question["id"] for question in self.questions]}
         self.file.write_text(json.dumps({**self.before, "checkpoints": {CHAPTER: attempt}}), encoding="utf-8")
 
     def take(self, *parts):
