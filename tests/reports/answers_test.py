@@ -59,6 +59,11 @@ class CallSites(CommandTest):
         self.failures(two_sales("redis_lock", {"release_before_commit": True}),
                       "no_double_write", "one_holder", "no_lost_change")
 
+    def test_a_write_right_after_the_release_is_stale_on_real_redis(self):
+        bug = {"release_before_commit": True}
+        end = self.end_of(two_sales("redis_lock", bug, bug), "--backend", "live")
+        self.assertEqual(end["facts"]["stale_writes_accepted"], 2)
+
     def test_an_ignored_timeout_makes_two_holders(self):
         for recipe in LOCKS:
             end = self.end_of(two_sales(recipe, second={"acquire_timeout_ms": 500, "ignore_failed_acquire": True}))

@@ -14,6 +14,18 @@ bool is_of_library(EventKind kind) {
   return kind == EventKind::kConnected || kind == EventKind::kDisconnected || kind == EventKind::kExpired;
 }
 
+/// Redis keys are sampled, so a client may report its release before a sample shows that the key is gone.
+bool has_deleted_its_key(const trace::Trace& run, const std::string& client) {
+  const trace::ClientRow* row = trace::find(run.last().clients, client);
+  if (!scenario::uses_redis(run.header().scenario) || row == nullptr || row->belief != trace::Belief::kReleased)
+    return false;
+  for (int64_t index = run.size(); index-- > 0;) {
+    if (run.kind_at(index) == EventKind::kReleased && run.lane_at(index) == client)
+      return run.event(index).data.what != recipes::kReleaseUnconfirmed;
+  }
+  return false;
+}
+
 /// What the report changes of the client's row.
 void change_row(const ClientReport& report, TimeUs now_us, trace::ClientRow& row) {
   row.inputs = report.state.inputs;
@@ -230,7 +242,8 @@ void Recorder::record_judgement(const Judgement& judgement) {
   }
   // Judged by the truth at this moment.
   const trace::Truth truth = trace::truth_of(trace_.last(), trace_.lock_path());
-  const bool stale = trace::is_stale(trace_.last(), truth, request.client, request.token);
+  const bool stale = trace::is_stale(trace_.last(), truth, request.client, request.token) ||
+                     has_deleted_its_key(trace_, request.client);
   trace::ResourceRow row = *trace::find(trace_.last().resources, resource);
   row.value = judgement.answer.value;
   row.token_max = judgement.answer.token_max;
