@@ -39,6 +39,10 @@ class Simulated(CommandTest):
         self.assertIn("Deadlock: A waits for B on /locks/1; B waits for C on /locks/2; C waits for A on /locks/0",
                       self.lockstep("play", self.folder / "run.jsonl", "--brief"))
 
+    def test_the_summary_opens_with_a_deadlock_that_has_ended(self):
+        scenario = ring(2) | {"steps": [{"after_ms": 5000, "do": ["cancel A"]}]}
+        self.assertRegex(self.lockstep("play", scenario, "--brief"), r"Summary.*\n  Deadlock: A waits .* to 5.0\d+ s")
+
     def test_a_waiter_behind_the_cycle_is_not_on_it(self):
         scenario = ring(2)
         scenario["clients"].append({"id": "C", "lock_path": "/locks/0", "start_ms": 1000})

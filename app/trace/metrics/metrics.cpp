@@ -4,7 +4,9 @@
 #include <variant>
 
 #include "recipes/traits.h"
+#include "scenario/locks.h"
 #include "trace/facts.h"
+#include "trace/locks.h"
 
 namespace lockstep::trace {
 namespace {
@@ -70,7 +72,7 @@ void Metrics::extend(const Trace& trace, int64_t most) {
 void Metrics::begin(const Trace& trace) {
   cursor_.emplace(trace);
   lock_path_ = trace.lock_path();
-  series_.front().path = lock_path_;
+  series_.front().path = scenario::locks_of(trace.header().scenario).front();
   for (const scenario::ClientSpec& client : trace.header().scenario.clients) {
     if (recipes::traits_of(client.options).is_console) consoles_.insert(client.id);
   }
@@ -176,7 +178,7 @@ void Metrics::take_belief(Client& client, const ClientRow& row) {
 void Metrics::take_place(Client& client, const ClientRow& row) {
   int64_t place = kNothing;
   if (row.belief == Belief::kWaiting && row.process != Process::kCrashed)
-    place = series_of_path(row.node.empty() ? lock_path_ : zk::parent_of(row.node));
+    place = series_of_path(row.node.empty() ? std::string(current_lock_of(row, lock_path_)) : zk::parent_of(row.node));
   if (place == client.waits_in) return;
   if (client.waits_in != kNothing) add(series_[static_cast<size_t>(client.waits_in)], -1);
   if (place != kNothing) add(series_[static_cast<size_t>(place)], +1);
@@ -235,7 +237,7 @@ void Metrics::set(Series& series, int64_t value) {
 }
 
 int64_t Metrics::series_of_path(const std::string& path) {
-  if (path == lock_path_) return 0;
+  if (path == series_.front().path) return 0;
   for (size_t i = static_cast<size_t>(Metric::kMetrics_); i < series_.size(); ++i) {
     if (series_[i].path == path) return static_cast<int64_t>(i);
   }

@@ -61,6 +61,7 @@ void IncidentFinder::read_event(int64_t index, const Snapshot& now) {
     case EventKind::kWriteAccepted: return read_write(trace_.event(index), now);
     case EventKind::kTimedOut: client_named(trace_.lane_at(index)).timed_out = true; return;
     case EventKind::kStarted: client_named(trace_.lane_at(index)).timed_out = false; return;
+    case EventKind::kFailed:
     case EventKind::kSuspended:
     case EventKind::kLost: return read_notice(trace_.event(index));
     default: return;
@@ -82,7 +83,7 @@ void IncidentFinder::read_row(int64_t index, std::string_view table, std::string
 
 void IncidentFinder::read_notice(const Event& event) {
   const std::string& detail = event.data.what;
-  if (detail == recipes::kReleaseRefused || detail == recipes::kReleaseUnconfirmed) {
+  if (detail == recipes::kReleaseRefused || detail == recipes::kReleaseUnconfirmed || detail == recipes::kWrongThread) {
     found_.failed_releases.push_back(event);
   }
   Client& client = client_named(event.lane);

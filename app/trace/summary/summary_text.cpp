@@ -49,6 +49,30 @@ int64_t release_after(const Trace& trace, const Event& deletion) {
   return kNoEvent;
 }
 
+struct Deadlock {
+  int64_t event = 0;  ///< that completes the cycle
+  std::string text;
+  Period period;
+};
+
+/// Also those that a crash or a timeout has ended.
+std::vector<Deadlock> deadlocks_in(const Trace& trace, Language language) {
+  std::vector<Deadlock> all;
+  if (!trace.has_own_locks()) return all;
+  Cursor cursor(trace);
+  std::string current;
+  for (int64_t index = 0; index < trace.size(); ++index) {
+    if (!trace.ends_moment(index)) continue;
+    cursor.seek(index);
+    std::string text = deadlock_text(cursor.snapshot(), language);
+    if (text == current) continue;
+    if (!current.empty()) all.back().period.to_us = trace.time_at(index);
+    if (!text.empty()) all.push_back({index, text, {trace.time_at(index)}});
+    current = std::move(text);
+  }
+  return all;
+}
+
 /// The key events that are not key events by their kind alone, by index.
 std::multimap<int64_t, std::string> incident_lines(const Trace& trace, Language language) {
   const Incidents incidents = summarize(trace).incidents;
@@ -64,6 +88,10 @@ std::multimap<int64_t, std::string> incident_lines(const Trace& trace, Language 
     const Event event = trace.event(index);
     lines.emplace(index, i18n::tr(language, "summary.late_cleanup", event.data.peer, short_name(event.data.path)));
   }
+  for (const Deadlock& one : deadlocks_in(trace, language)) {
+    if (is_mark(trace.kind_at(one.event))) lines.emplace(one.event, sentence(trace, one.event, language));
+    lines.emplace(one.event, one.text);
+  }
   return lines;
 }
 
@@ -77,6 +105,7 @@ class SummaryWriter {
     const bool has_lock = scenario::has_lock(trace_.header().scenario);
     out_ << "\n" << say("summary.title") << "\n";
     if (!has_lock) line(say("summary.no_lock"));
+    for (const Deadlock& one : deadlocks_in(trace_, language_)) line(during(one.text, one.period));
     for (const auto& [path, lock] : summary_.locks) {
       if (has_lock) write_holdings(path, lock, only_znodes);
       if (has_lock && !only_znodes) write_overlaps(say("summary.holder_overlaps"), lock.holder_overlaps);
@@ -198,7 +227,7 @@ class SummaryWriter {
       const EventKind kind = trace_.kind_at(index);
       if (kind == EventKind::kWriteRefused && !trace_.event(index).data.stale) rejected.push_back(trace_.event(index));
       if (kind == EventKind::kTimedOut || kind == EventKind::kCancelled || kind == EventKind::kFailed) {
-        gave_up.push_back(trace_.event(index));
+        if (trace_.event(index).data.what != recipes::kWrongThread) gave_up.push_back(trace_.event(index));
       }
     }
     list("summary.rejected_writes", rejected, as_sentence);
@@ -222,8 +251,6 @@ class SummaryWriter {
     section(say("summary.waiters"), waiters, [&](const auto& waiter) {
       return say("summary.waiter", waiter.first, time_text(waiter.second), waiting_reason(waiter.first));
     });
-    const std::string deadlock = trace_.has_own_locks() ? deadlock_text(trace_.last(), language_) : "";
-    if (!deadlock.empty()) line(deadlock);
     for (const auto& [path, lock] : summary_.locks) {
       if (lock.no_leader_since_us) line(say("summary.no_leader", path, time_text(*lock.no_leader_since_us)));
     }
