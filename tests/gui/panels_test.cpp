@@ -45,6 +45,7 @@ TEST_CASE("the sandbox splits a list of paths at any common separator") {
   field.schema = &schema;
   CHECK(parse_field(field, "/a/x, /b /c; /d\uFF0C/e\uFF1B /f,/g").dump() ==
         R"(["/a/x","/b","/c","/d","/e","/f","/g"])");
+  CHECK(parse_field(field, "/a/x, a/y").dump() == R"(["/a/x","a/y"])");  // The reader then rejects the second.
   CHECK(parse_field(field, "ls /; set /a 1,2").dump() == R"(["ls /","set /a 1,2"])");
 }
 

@@ -114,9 +114,9 @@ json parse_element(const json& schema, const std::string& text) {
 /// A list of paths may also be separated by commas, spaces, or the full-width marks that a Chinese input method types.
 std::string with_path_separators(std::string text) {
   if (!text.starts_with('/')) return text;
-  for (const std::string_view mark : {" /", ",/", ",;/", "\uFF0C/", "\uFF0C;/", "\uFF1B/", "\uFF1B;/"}) {
+  for (const std::string_view mark : {" /", ",", "\uFF0C", "\uFF1B", "\u3001"}) {
     for (size_t at = text.find(mark); at != std::string::npos; at = text.find(mark, at))
-      text.replace(at, mark.size(), ";/");
+      text.replace(at, mark.size(), mark == " /" ? ";/" : ";");
   }
   return text;
 }
