@@ -63,6 +63,16 @@ TEST_CASE("search: a whole title, then a part of one, then a text") {
   CHECK(found(index, "  ").empty());
 }
 
+TEST_CASE("search: the lesson that teaches a term comes before those that mention it") {
+  const IndexedCourse course;
+  for (const char* typed : {"deadlock", "死锁", "opposite order"}) {
+    const std::vector<Hit> hits = course.index.find(typed, false);
+    const auto first = std::find_if(hits.begin(), hits.end(), [](const Hit& hit) { return hit.source == Source::kLesson; });
+    REQUIRE(first != hits.end());
+    CHECK(first->id == "L50");
+  }
+}
+
 TEST_CASE("search: words by their beginnings, Chinese anywhere, all of them in one place") {
   SearchIndex index;
   index.add(

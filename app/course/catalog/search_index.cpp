@@ -170,6 +170,7 @@ void SearchIndex::add(const Challenge& challenge) {
 void SearchIndex::add(const Shelf& shelf) {
   for (const Entry& entry : shelf.glossary.entries) {
     Item& item = this->item(Source::kEntry, entry.id, {entry.zh.front(), entry.en.front()});
+    item.lessons = entry.lessons;
     for (const bool chinese : {true, false}) {
       for (const std::string& word : entry.words(chinese)) item.call(word, chinese);
     }
@@ -268,9 +269,17 @@ std::vector<Hit> SearchIndex::find(const std::string& typed, bool chinese) const
     all.push_back(found);
     best_of(found) = std::min(best_of(found), found.rank);
   }
+  // For a glossary term, the lessons that teach it come before those that only mention it.
+  std::vector<std::string> teaching;
+  for (const Found& found : all) {
+    if (found.rank == 0 && found.item->source == Source::kEntry) teaching = found.item->lessons;
+  }
+  const auto place_of = [&](const Found& found) {
+    return found.rank < 2 ? teaching.begin() : std::find(teaching.begin(), teaching.end(), found.item->id);
+  };
   std::stable_sort(all.begin(), all.end(), [&](const Found& one, const Found& other) {
-    return std::tuple(best_of(one), one.item->source, one.rank) <
-           std::tuple(best_of(other), other.item->source, other.rank);
+    return std::tuple(best_of(one), one.item->source, one.rank, place_of(one)) <
+           std::tuple(best_of(other), other.item->source, other.rank, place_of(other));
   });
   std::vector<Hit> hits;
   for (const Found& found : all) {

@@ -59,6 +59,7 @@ class SearchIndex {
     std::vector<Line> titles;         ///< the title in both languages, the id, other words for it
     std::vector<std::string> wholes;  ///< each of them as it would be typed
     std::vector<Line> lines;
+    std::vector<std::string> lessons = {};  ///< that teach a glossary term
 
     void call(const std::string& name, bool chinese);
     void say(const Text& text, size_t beat = 0);

@@ -13,6 +13,7 @@
 #include "course/lesson/released_course.h"
 #include "course/lesson/route_from_json.h"
 #include "course/lesson/script_from_json.h"
+#include "course/script/direction_from_json.h"
 #include "scenario/reading.h"
 
 namespace lockstep::course {
@@ -35,6 +36,8 @@ Beat outline_step(const nlohmann::json& value) {
   step.text = scenario::text_from_json(value.at("text"));
   step.only_in = value.value("only_in", std::vector<std::string>{});
   if (value.contains("predict")) step.predict = Prediction{.ask = outline_text(value.at("predict").at("ask"))};
+  if (value.contains("show")) step.text = script::with_stated_numbers(step.text);
+  if (value.contains("show") && step.predict) step.predict->ask = script::with_stated_numbers(step.predict->ask);
   return step;
 }
 

@@ -75,14 +75,9 @@ class DirectionReader {
         complain(place, i18n::diagnostic("error.direction.number", "{" + placeholder + "=70}"));
         continue;
       }
-      const StatedNumber stated = {pointer(placeholder.substr(0, equals), place), placeholder.substr(equals + 1)};
-      const std::string whole = "{" + placeholder + "}";
-      for (std::string* words : {&text.zh, &text.en}) {
-        for (size_t at = words->find(whole); at != std::string::npos; at = words->find(whole, at))
-          words->replace(at, whole.size(), stated.number);
-      }
-      direction_.numbers.push_back(stated);
+      direction_.numbers.push_back({pointer(placeholder.substr(0, equals), place), placeholder.substr(equals + 1)});
     }
+    text = with_stated_numbers(text);
   }
 
   void read_code_line(const Json& value, const Place& place) {
@@ -196,6 +191,17 @@ class DirectionReader {
 };
 
 }  // namespace
+
+Text with_stated_numbers(Text text) {
+  for (const std::string& placeholder : course::placeholders_in(text)) {
+    const std::string whole = "{" + placeholder + "}";
+    for (std::string* words : {&text.zh, &text.en}) {
+      for (size_t at = words->find(whole); at != std::string::npos; at = words->find(whole, at))
+        words->replace(at, whole.size(), placeholder.substr(placeholder.find('=') + 1));
+    }
+  }
+  return text;
+}
 
 std::vector<scenario::Problem> read_direction(const nlohmann::json& step, const scenario::Place& place,
                                               const scenario::Scenario& played, const nlohmann::json& base,
