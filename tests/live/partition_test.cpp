@@ -54,7 +54,13 @@ TEST_CASE("one client alone is parted from all servers", "[live]") {
 
 TEST_CASE("behind a partitioned follower a client holds on while another one gets the lock", "[live]") {
   const Scratch scratch;
-  const trace::Trace trace = played(measured_scenario("overlap"), options());
+  // The run lasts until zk1 has rejoined, however long its election takes.
+  scenario::Scenario scenario = measured_scenario("overlap");
+  scenario.clients.at(1).job = scenario.clients.at(0).job;
+  const scenario::Condition follows = scenario.steps.front().when.back();
+  scenario.steps.push_back(
+      {.when = {follows}, .after_us = kSecond, .actions = {scenario::intervention_named("release B").value()}});
+  const trace::Trace trace = played(scenario, options());
   INFO(told(trace));
   const TimeUs parted = time_of(trace, "partition zk1,A");
   const TimeUs healed = time_of(trace, "heal all");
