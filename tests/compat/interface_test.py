@@ -205,7 +205,7 @@ def teaching(program):
     checkpoint = json.loads(program.output("checkpoint 6 --seed 7 --answers --format json"))
     yield from members("checkpoint ", checkpoint)
     for question in checkpoint["questions"]:
-        yield f"checkpoint question {question['run']}: {question['id']}, {question['kind']}"
+        yield f"checkpoint question {question['run']}"  # A seed draws other questions when a chapter gains some.
     assignment = json.loads(program.output("assignment L18 C04 checkpoint:6 lesson.json --title Week"))
     yield f"assignment /id = {assignment['id']}"  # Hand-ins name their assignment by this id.
     yield from (line for line in members("assignment ", assignment) if "/own_lesson/" not in line)

@@ -241,7 +241,8 @@ class Sql(unittest.TestCase):
         lessons = EXAMPLES.parents[1] / "lessons"
         files = [*lessons.rglob("*.json"), *lessons.rglob("*.md")]
         statements = {
-            (file.name, sql) for file in files for sql in re.findall(
+            (file.name, sql.replace("\\n", "\n"))
+            for file in files for sql in re.findall(
                 r"UPDATE stock\s+SET[^`;\"]*", file.read_text("utf-8"))}
         self.assertTrue(statements)
         for name, sql in sorted(statements):
