@@ -37,7 +37,6 @@ Beat outline_step(const nlohmann::json& value) {
   step.only_in = value.value("only_in", std::vector<std::string>{});
   if (value.contains("predict")) step.predict = Prediction{.ask = outline_text(value.at("predict").at("ask"))};
   if (value.contains("show")) step.text = script::with_stated_numbers(step.text);
-  if (value.contains("show") && step.predict) step.predict->ask = script::with_stated_numbers(step.predict->ask);
   return step;
 }
 
