@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "explore/fault_targets.h"
+#include "explore/required_links.h"
 #include "explore/search.h"
 #include "explore/slow_requests.h"
 #include "explore/task_leases.h"
@@ -91,6 +92,7 @@ std::vector<Abstraction> abstractions_of(const scenario::Scenario& scenario, Lin
   add(scenario::locks_of(scenario).size() > 1 && !writers.empty(), "explore.abstraction.tokens_per_lock");
   add(!redis, "explore.abstraction.untimed");
   add(redis, "explore.abstraction.redis_leases");
+  links = required_links(scenario, links);
   add(links == Links::kAtomic, "explore.abstraction.atomic_links");
   add(links == Links::kFull, "explore.abstraction.full_links");
   const bool uses_database = !writers.empty() || !followers.empty() || !scenario.resource.tasks.empty();

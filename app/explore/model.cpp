@@ -5,6 +5,7 @@
 #include "explore/fault_targets.h"
 #include "explore/leases.h"
 #include "explore/numbers.h"
+#include "explore/required_links.h"
 #include "explore/slow_requests.h"
 #include "explore/task_leases.h"
 #include "recipes/redis_lease.h"
@@ -104,7 +105,7 @@ Model::Model(const scenario::Scenario& scenario, std::optional<sim::World> begin
       ensemble_(scenario),
       slow_database_(has_slow_database(scenario)),
       begin_(std::move(begin)),
-      links_(links),
+      links_(required_links(scenario, links)),
       forgets_(forgets) {
   const auto clients = static_cast<uint32_t>(scenario_.clients.size());
   const MoveKind notices = scenario::uses_redis(scenario_) ? MoveKind::kLease : MoveKind::kHear;

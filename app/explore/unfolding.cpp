@@ -148,7 +148,8 @@ void Unfolding::run_line(uint32_t client) {
   meet(client);
   const bool rests = sim::due_of(world_, Mover::kLine, client) == sim::kNever;
   if (rests) pass(client, recipes::DeadlineId::kRetry);  // It asks again.
-  apply({.mover = Mover::kLine, .index = client});
+  // A second Redis lock still has to wait if the first one's request is unanswered.
+  if (!rests || sim::due_of(world_, Mover::kLine, client) != sim::kNever) apply({.mover = Mover::kLine, .index = client});
   settle();
 }
 

@@ -64,6 +64,10 @@ class CallSites(CommandTest):
         end = self.end_of(two_sales("redis_lock", bug, bug), "--backend", "live")
         self.assertEqual(end["facts"]["stale_writes_accepted"], 2)
 
+    def test_a_second_redis_acquire_is_explored_while_a_renewal_is_unanswered(self):
+        scenario = two_sales("redis_lock", {"not_reentrant": True}) | {"servers": ["r1"], "faults": {"cut A>r1": 1}}
+        self.assertIn("FAILS", self.lockstep("explore", scenario, code=1).upper())
+
     def test_an_ignored_timeout_makes_two_holders(self):
         for recipe in LOCKS:
             end = self.end_of(two_sales(recipe, second={"acquire_timeout_ms": 500, "ignore_failed_acquire": True}))
