@@ -6,6 +6,7 @@
 #include "cli/shared_options.h"
 #include "cli/subject.h"
 #include "course/assessment/checkpoint_report.h"
+#include "course/lesson/released_course.h"
 
 namespace lockstep {
 namespace {
@@ -14,12 +15,21 @@ struct CheckpointCommand {
   std::string chapter;
   uint64_t seed = 1;
   bool answers = false;
+  bool released = false;
   Output format = Output::kText;
   trace::Language language = trace::Language::kEn;
 };
 
+scenario::Result<course::Checkpoint> requested_checkpoint(const CheckpointCommand& command) {
+  if (!command.released) return course::make_checkpoint(command.chapter, command.seed);
+  const course::ReleasedCourse released;
+  auto checkpoint = course::make_checkpoint(command.chapter, command.seed);
+  if (checkpoint) checkpoint.value().chapter += course::kReleasedSuffix;
+  return checkpoint;
+}
+
 int checkpoint_command(const CheckpointCommand& command) {
-  const scenario::Result<course::Checkpoint> checkpoint = course::make_checkpoint(command.chapter, command.seed);
+  const scenario::Result<course::Checkpoint> checkpoint = requested_checkpoint(command);
   if (!checkpoint) return complain(checkpoint.problems());
   const auto problems = put_out("", [&](std::ostream& out) {
     if (command.format == Output::kJson) {
@@ -39,6 +49,7 @@ void declare_checkpoint(cli::Command& command) {
   command.argument("CHAPTER", options.chapter, "cli.checkpoint.chapter").required();
   command.number("--seed", "N", options.seed, {}, "cli.checkpoint.seed");
   command.flag("--answers", options.answers, "cli.checkpoint.answers");
+  command.flag("--released", options.released, "cli.checkpoint.released");
   add_format(command, options.format);
   command.language(options.language);
   command.run = [&] { return checkpoint_command(options); };

@@ -27,6 +27,15 @@ class TeachingCase(unittest.TestCase):
 
 
 class Assignments(TeachingCase):
+    def test_the_released_checkpoint_keeps_its_questions_and_runs(self):
+        sheet = json.loads(self.program.output("checkpoint 6 --released --seed 7 --answers --format json"))
+        self.assertEqual([question["id"] for question in sheet["questions"]],  # as aa98f138 prints them
+                         ["accepted-writes", "claim-first", "stale-write", "equal-tokens", "token-source",
+                          "can-overwrite"])
+        run = sheet["questions"][0]["run"]
+        self.assertNotEqual(self.program.output(f"play {run} --brief"),
+                            self.program.output(f"play {run.replace('@0.2.0', '')} --brief"))
+
     def test_own_lessons_are_embedded_and_built_in_items_are_named(self):
         lesson = {**read_json(self.home / "lessons/L08-herd.json"), "id": "M01"}
         self.write("mine.json", lesson)

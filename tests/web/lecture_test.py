@@ -134,7 +134,7 @@ class Homework(PageCase):
         empty = {"lockstep_hand_in": 1, "assignment": read_json(self.assignment)["id"], "student": name, "items": {}}
         (self.teacher.home / "empty/hand-in.json").write_text(json.dumps(empty), encoding="utf-8")
         seed = self.gradebook("empty")[0][name]["seed"]
-        command = f"checkpoint 00-quick-path --seed {seed} --answers --format json"
+        command = f"checkpoint 00-quick-path --released --seed {seed} --answers --format json"
         return json.loads(self.teacher.output(command))["questions"]
 
     def type(self, text):

@@ -8,7 +8,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "course/assessment/checkpoint_report.h"
 #include "course/lesson/places.h"
+#include "course/lesson/released_course.h"
 #include "i18n/messages.h"
 #include "recipes/fields.h"
 
@@ -167,8 +169,13 @@ Result<std::vector<std::string>> with_checkpoint_questions(const std::vector<std
 }
 
 Result<Lesson> checkpoint_lesson(const std::string& address) {
-  const std::optional<QuestionAddress> parsed = parse_question_address(address);
+  std::optional<QuestionAddress> parsed = parse_question_address(address);
   if (!parsed) return scenario::Problem{address, "", i18n::diagnostic("error.checkpoint.address")};
+  std::optional<ReleasedCourse> released;
+  if (parsed->chapter.ends_with(kReleasedSuffix)) {
+    parsed->chapter.erase(parsed->chapter.rfind(kReleasedSuffix));
+    released.emplace();
+  }
   const Result<CheckpointQuestion> made = make_checkpoint_question(parsed->chapter, parsed->seed, parsed->index);
   if (!made) return made.problems();
   Lesson lesson = question_lesson(made.value(), *parsed);
