@@ -1,7 +1,10 @@
+import static java.util.concurrent.TimeUnit.SECONDS;
+
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import javax.sql.DataSource;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
@@ -141,6 +144,56 @@ public final class CallSites implements Shop {
     }));
   }
   // endregion
+
+  // Lessons L45 and L49 quote these versions, which have shorter lines.
+
+  /** Fix for sellAndCommitLate(). */
+  void sellAndCommitFirst(int count) throws Exception {
+    // region commit-first
+    mutex.acquire();
+    try {
+      inTransaction(() -> deduct(count));
+    } finally {
+      mutex.release();
+    }
+    // endregion
+  }
+
+  /** Bug: nothing records that the job has run. */
+  void dailyJob() throws Exception {
+    // region no-record
+    if (!mutex.acquire(0, SECONDS)) return;
+    try {
+      pay(100);
+    } finally {
+      mutex.release();
+    }
+    // endregion
+  }
+
+  /** Fix: the record outlasts the lock. */
+  void dailyJobOnce(String date) throws Exception {
+    // region with-record
+    if (!mutex.acquire(0, SECONDS)) return;
+    try {
+      if (hasRun(date)) return;
+      payAndRecord(100, date);  // atomically
+    } finally {
+      mutex.release();
+    }
+    // endregion
+  }
+
+  private void payAndRecord(int amount, String date) {
+    inTransaction(() -> {
+      db.update("INSERT INTO job_run VALUES (?)", date);
+      return pay(amount);
+    });
+  }
+
+  private void inTransaction(IntSupplier update) {
+    transactions.execute(status -> update.getAsInt());
+  }
 
   private void runUnlessLocked(Runnable job) throws Exception {
     if (!mutex.acquire(0, TimeUnit.SECONDS)) {
@@ -293,6 +346,13 @@ public final class CallSites implements Shop {
       show(zk, path, "schedule-bug", s -> s.twice(s::payInterest));
       show(zk, path, "schedule-fix",
           s -> s.twice(() -> s.payInterestOnce("2025-01-31")));
+      if (args.length > 0 && args[0].equals("lessons")) {
+        show(zk, path, "commit-first",
+            s -> s.withSlowCommit((shop, n) -> s.sellAndCommitFirst(n)));
+        show(zk, path, "no-record", s -> s.twice(s::dailyJob));
+        show(zk, path, "with-record",
+            s -> s.twice(() -> s.dailyJobOnce("2025-01-31")));
+      }
     }
   }
 }

@@ -1,0 +1,33 @@
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import org.apache.zookeeper.ZooKeeper;
+
+/** L14: a client stops waiting while its session is still alive. */
+final class AcquireTimeout extends QueueClient {
+  AcquireTimeout(ZooKeeper zk, String dir) {
+    super(zk, dir);
+  }
+
+  /** Bug: the node stays in the queue until the session ends. */
+  boolean tryAcquireAndLeaveNode() throws Exception {
+    // region leave-node
+    node = create("lock-");
+    if (!awaitTurn(3, SECONDS)) {
+      return false;  // timed out
+    }
+    return true;
+    // endregion
+  }
+
+  /** Fix: leaves the queue before it returns. */
+  boolean tryAcquire() throws Exception {
+    // region delete-node
+    node = create("lock-");
+    if (!awaitTurn(3, SECONDS)) {
+      deleteOwnNode();
+      return false;  // timed out
+    }
+    return true;
+    // endregion
+  }
+}

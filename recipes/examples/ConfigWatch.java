@@ -1,0 +1,61 @@
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import org.apache.zookeeper.Watcher;
+import org.apache.zookeeper.ZooKeeper;
+
+/** L07: three ways to track a setting. Each runs until it is interrupted. */
+final class ConfigWatch {
+  private final ZooKeeper zk;
+  private final String path;
+  private final Consumer<byte[]> board;
+  final Semaphore changed = new Semaphore(0);
+  private final Watcher watcher = event -> changed.release();
+
+  ConfigWatch(ZooKeeper zk, String path, Consumer<byte[]> board) {
+    this.zk = zk;
+    this.path = path;
+    this.board = board;
+  }
+
+  /** Bug: misses a change between the read and the watch. */
+  void readThenWatch() throws Exception {
+    // region read-then-watch
+    while (true) {
+      var data = zk.getData(path, false, null);
+      report(data);
+      zk.exists(path, watcher);
+      awaitNotification();
+    }
+    // endregion
+  }
+
+  /** Fix: one request reads the node and sets the watch. */
+  void watchWithRead() throws Exception {
+    // region watch-with-read
+    while (true) {
+      var data = zk.getData(path, watcher, null);
+      report(data);
+      awaitNotification();
+    }
+    // endregion
+  }
+
+  /** Correct, but up to one interval late. */
+  void poll() throws Exception {
+    // region poll
+    while (true) {
+      var data = zk.getData(path, false, null);
+      report(data);
+      Thread.sleep(3000);
+    }
+    // endregion
+  }
+
+  private void report(byte[] data) {
+    board.accept(data);
+  }
+
+  private void awaitNotification() throws InterruptedException {
+    changed.acquire();
+  }
+}

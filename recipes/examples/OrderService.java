@@ -1,0 +1,105 @@
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.recipes.locks.InterProcessMutex;
+
+/** L46 to L48: three ways to misuse an InterProcessMutex. */
+final class OrderService {
+  private final CuratorFramework zk;
+  private final String dir;
+  private final InterProcessMutex lock;
+  private final StockDatabase db;
+
+  OrderService(CuratorFramework zk, String dir, StockDatabase db) {
+    this.zk = zk;
+    this.dir = dir;
+    this.db = db;
+    lock = new InterProcessMutex(zk, dir);
+  }
+
+  /** Bug: a timeout returns false and throws nothing. */
+  boolean sellUnchecked(int count) throws Exception {
+    // region result-ignored
+    lock.acquire(1500, MILLISECONDS);
+    try {
+      deduct(count);
+    } finally {
+      lock.release();
+    }
+    return true;
+    // endregion
+  }
+
+  /** Fix: checks the result before the try block. */
+  boolean trySell(int count) throws Exception {
+    // region result-checked
+    if (!lock.acquire(1500, MILLISECONDS))
+      return false;
+    try {
+      deduct(count);
+    } finally {
+      lock.release();
+    }
+    return true;
+    // endregion
+  }
+
+  /** Bug: an exception skips release(). */
+  void sellWithoutFinally(int count, Runnable sendReceipt) throws Exception {
+    // region no-finally
+    lock.acquire();
+    deduct(count);
+    sendReceipt.run();  // may throw
+    lock.release();
+    // endregion
+  }
+
+  /** Fix: releases however the method ends. */
+  void sell(int count, Runnable sendReceipt) throws Exception {
+    // region finally
+    lock.acquire();
+    try {
+      deduct(count);
+      sendReceipt.run();  // may throw
+    } finally {
+      lock.release();
+    }
+    // endregion
+  }
+
+  interface StockMethod {
+    void reserve(int count) throws Exception;
+  }
+
+  /** The outer method. It calls one of the next two. */
+  void order(StockMethod stock, int count) throws Exception {
+    // region outer
+    lock.acquire();  // outer method
+    try { stock.reserve(count); }
+    finally { lock.release(); }
+    // endregion
+  }
+
+  /** Bug: a new object queues behind the outer method's node. */
+  void reserveWithNewLock(int count) throws Exception {
+    // region new-object
+    var lock = new InterProcessMutex(zk, dir);
+    lock.acquire();  // inner method
+    try { deduct(count); }
+    finally { lock.release(); }
+    // endregion
+  }
+
+  /** Fix: the shared object only raises its hold count. */
+  void reserve(int count) throws Exception {
+    // region shared-object
+    lock.acquire();  // inner method
+    try { deduct(count); }
+    finally { lock.release(); }
+    // endregion
+  }
+
+  private void deduct(int count) {
+    db.write(db.read() - count);
+  }
+}

@@ -1,0 +1,59 @@
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import org.apache.zookeeper.ZooKeeper;
+
+/** L16: when to delete a node, and which one. */
+final class ReleaseOrder extends QueueClient {
+  ReleaseOrder(ZooKeeper zk, String dir) {
+    super(zk, dir);
+  }
+
+  /** Bug: releases the lock while the write is in flight. */
+  void saveWithoutWaiting(StockDatabase db, int left) throws Exception {
+    // region too-early
+    acquire();
+    try {
+      db.writeAsync(left);
+    } finally {
+      zk.delete(node, -1);
+    }
+    // endregion
+  }
+
+  /** Fix: waits for the database's reply. */
+  void save(StockDatabase db, int left) throws Exception {
+    // region wait-for-reply
+    acquire();
+    try {
+      db.writeAsync(left).join();
+    } finally {
+      zk.delete(node, -1);
+    }
+    // endregion
+  }
+
+  /** Bug: the first node is the holder's. */
+  boolean tryAcquireOrDeleteFirst() throws Exception {
+    // region delete-first
+    node = create("lock-");
+    if (!awaitTurn(1500, MILLISECONDS)) {
+      String[] names = sortedChildren();
+      zk.delete(dir + "/" + names[0], -1);
+      return false;
+    }
+    return true;
+    // endregion
+  }
+
+  /** Fix: deletes the path that create returned. */
+  boolean tryAcquire() throws Exception {
+    // region delete-own
+    node = create("lock-");
+    if (!awaitTurn(1500, MILLISECONDS)) {
+      zk.delete(node, -1);
+      return false;
+    }
+    return true;
+    // endregion
+  }
+}
