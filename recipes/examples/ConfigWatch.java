@@ -8,7 +8,7 @@ final class ConfigWatch {
   private final ZooKeeper zk;
   private final String path;
   private final Consumer<byte[]> board;
-  final Semaphore changed = new Semaphore(0);
+  private final Semaphore changed = new Semaphore(0);
   private final Watcher watcher = event -> changed.release();
 
   ConfigWatch(ZooKeeper zk, String path, Consumer<byte[]> board) {

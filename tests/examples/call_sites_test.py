@@ -17,7 +17,7 @@ class CallSites(unittest.TestCase):
         with contextlib.ExitStack() as stack:
             server = Server(stack)
             output = subprocess.check_output(
-                [*JAVA, "-cp", ":".join(classpath), CALL_SITES],
+                [*JAVA, "-cp", ":".join(classpath), CALL_SITES, "lessons"],
                 env={**os.environ,
                      "LOCKSTEP_CONNECT": f"{HOST}:{server.port}"},
                 text=True, timeout=600)
@@ -31,7 +31,10 @@ class CallSites(unittest.TestCase):
             "nested-bug: sold false",
             "nested-fix: sold true",
             "schedule-bug: paid 200",
-            "schedule-fix: paid 100"])
+            "schedule-fix: paid 100",
+            "commit-first: stock 50",
+            "no-record: paid 200",
+            "with-record: paid 100"])
 
 
 if __name__ == "__main__":

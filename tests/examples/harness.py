@@ -49,20 +49,20 @@ def running(command, **options):
 class Server:
     """A standalone server. Its folder also holds the compiled examples."""
 
-    def __init__(self, stack, container_check_ms=3600000):
+    def __init__(self, stack, container_check_ms=3600000, sources=()):
         self.folder = stack.enter_context(tempfile.TemporaryDirectory())
         subprocess.check_call([
             "javac", "-J-XX:TieredStopAtLevel=1", "-proc:none",
             "-cp", CLASSPATH, "-d", self.folder,
             *set(EXAMPLES.glob("*.java")) - {CALL_SITES},
-            *Path(__file__).parent.glob("*.java")])
+            *Path(__file__).parent.glob("*.java"), *sources])
         with socket.create_server((HOST, 0)) as probe:
             self.port = probe.getsockname()[1]
         config = Path(self.folder, "zoo.cfg")
         config.write_text(
             f"dataDir={self.folder}\nclientPortAddress={HOST}\n"
             f"clientPort={self.port}\ntickTime=200\nmaxSessionTimeout=60000\n"
-            "forceSync=no\nadmin.enableServer=false\n"
+            "forceSync=no\nadmin.enableServer=false\nmaxClientCnxns=0\n"
             "4lw.commands.whitelist=srvr,wchp\n")
         stack.enter_context(running([
             *JAVA, f"-Dznode.container.checkIntervalMs={container_check_ms}",

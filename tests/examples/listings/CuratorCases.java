@@ -1,0 +1,70 @@
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.curator.framework.recipes.locks.InterProcessMutex;
+import org.apache.curator.framework.recipes.locks.LockInternals;
+import org.apache.curator.framework.state.ConnectionState;
+
+/** L26 and L46 to L48: InterProcessMutex. */
+class CuratorCases {
+  interface Job {
+    void run(HoldCount client, Runnable work) throws Exception;
+  }
+
+  static void start() {
+    Runnable fails = () -> {
+      throw new IllegalStateException();
+    };
+    Listings.run("L26-no-listener", s -> reenter(s, HoldCount::runWithoutListener, true));
+    Listings.run("L26-listener", s -> reenter(s, HoldCount::runWithListener, true));
+    Listings.run("L26-listener-no-fault", s -> reenter(s, HoldCount::runWithListener, false));
+    Listings.run("L46-result-ignored", s -> whileLocked(s, shop -> shop.sellUnchecked(20)));
+    Listings.run("L46-result-checked", s -> whileLocked(s, shop -> shop.trySell(20)));
+    Listings.run("L46-lock-free", s -> order(s, "B", shop -> shop.trySell(20)));
+    Listings.run("L47-no-finally", s -> order(s, "A", shop -> shop.sellWithoutFinally(30, fails)));
+    Listings.run("L47-finally", s -> order(s, "A", shop -> shop.sell(30, fails)));
+    Listings.run("L48-new-object", s -> order(s, "A", shop -> shop.order(shop::reserveWithNewLock, 30)));
+    Listings.run("L48-shared-object", s -> order(s, "A", shop -> shop.order(shop::reserve, 30)));
+  }
+
+  /** With the fault, B loses its session between its two acquires, and C gets the lock. */
+  private static String reenter(Scene s, Job job, boolean fault) throws Exception {
+    var client = s.curator("B");
+    var zk = (Session) client.getZookeeperClient().getZooKeeper();
+    var acquired = new Once();
+    if (fault) {
+      acquired.action = () -> {
+        // Every listener has received LOST before any receives RECONNECTED.
+        var reconnected = new CountDownLatch(1);
+        client.getConnectionStateListenable().addListener((source, state) -> {
+          if (state == ConnectionState.RECONNECTED) reconnected.countDown();
+        });
+        zk.cutAndEnd();
+        new InterProcessMutex(s.curator("C"), s.dir).acquire();
+        zk.heal();
+        reconnected.await();
+      };
+    }
+    var mutex = new InterProcessMutex(client, s.dir) {
+      @Override
+      public void acquire() throws Exception {
+        super.acquire();
+        acquired.fire();
+      }
+    };
+    var worked = new AtomicBoolean();
+    job.run(new HoldCount(client, mutex), () -> worked.set(true));
+    return "worked " + worked + " " + s.queue();
+  }
+
+  private static String whileLocked(Scene s, Scene.Method<OrderService> method) throws Exception {
+    new InterProcessMutex(s.curator("A"), s.dir).acquire();
+    return order(s, "B", method);
+  }
+
+  private static String order(Scene s, String name, Scene.Method<OrderService> method) throws Exception {
+    var db = new StockDatabase(false);
+    var shop = new OrderService(s.curator(name), s.dir, db);
+    var task = new Task(() -> method.run(shop));
+    return task.outcome(() -> task.waitsIn(LockInternals.class)) + " " + s.queue() + ", stock " + db.read();
+  }
+}

@@ -1,0 +1,78 @@
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Collection;
+import java.util.concurrent.CompletableFuture;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Watcher;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.HostProvider;
+import org.apache.zookeeper.data.Stat;
+
+/** A real client, with hooks that stall its caller just before and after it sets a watch. */
+class Session extends ZooKeeper {
+  static final String HOST = "127.0.0.1";
+  static final int TIMEOUT_MS = 60000;
+  final Once beforeWatch = new Once();
+  final Once afterWatch = new Once();
+  private final Route route;
+
+  Session(int port, Watcher watcher) throws IOException {
+    this(new Route(port), watcher);
+  }
+
+  private Session(Route route, Watcher watcher) throws IOException {
+    super(HOST + ":" + route.port, TIMEOUT_MS, watcher, false, route);
+    this.route = route;
+  }
+
+  @Override
+  public byte[] getData(String path, Watcher watcher, Stat stat) throws KeeperException, InterruptedException {
+    beforeWatch.fire();
+    byte[] data = super.getData(path, watcher, stat);
+    afterWatch.fire();
+    return data;
+  }
+
+  /** Returns once the watchers have seen every change that the server has made so far. */
+  void deliverEvents() {
+    var done = new CompletableFuture<Void>();
+    sync("/", (code, path, context) -> done.complete(null), null);
+    done.join();
+  }
+
+  /** Ends the session on the server. This client cannot reconnect, and so cannot find out, until heal(). */
+  void cutAndEnd() throws Exception {
+    route.open = new CompletableFuture<>();
+    try (var twin = new ZooKeeper(HOST + ":" + route.port, TIMEOUT_MS, e -> {}, getSessionId(), getSessionPasswd())) {
+      twin.exists("/", false);
+    }
+  }
+
+  void heal() {
+    route.open.complete(null);
+  }
+
+  private static class Route implements HostProvider {
+    final int port;
+    volatile CompletableFuture<Void> open = CompletableFuture.completedFuture(null);
+
+    Route(int port) {
+      this.port = port;
+    }
+
+    public InetSocketAddress next(long spinDelay) {
+      open.join();
+      return new InetSocketAddress(HOST, port);
+    }
+
+    public int size() {
+      return 1;
+    }
+
+    public void onConnected() {}
+
+    public boolean updateServerList(Collection<InetSocketAddress> servers, InetSocketAddress current) {
+      return false;
+    }
+  }
+}
