@@ -44,7 +44,7 @@ inline std::string moments_at(const Lesson& lesson, const Script& script, const 
     const ScriptStep& shown = script.steps[stop.step];
     const bool is_verdict = stop.verdict && script.steps[*stop.verdict].place.step == step.verdict;
     if (shown.place == step.moment.place && (step.verdict ? is_verdict : stop.narrates))
-      return moment(shown.run, stop.at);
+      return moment(shown.run, step.moment.event.value_or(stop.at));
   }
   return "nothing";
 }

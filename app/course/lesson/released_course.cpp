@@ -114,7 +114,11 @@ StepMoment released_moment(const Lesson& lesson, std::optional<size_t> variant, 
   beat = std::min(beat, frozen->beats.size() - 1);
   while (beat > 0 && !before.beat_at(beat)) --beat;
   const int64_t event = before.beat_at(beat).value_or(trace::kNoEvent);
+  return moment_in_run(lesson, variant, run, event, beat < released->beats.size() ? released->beats[beat].step : "");
+}
 
+StepMoment moment_in_run(const Lesson& lesson, std::optional<size_t> variant, const trace::Trace& run, int64_t event,
+                         const std::string& id) {
   Evidence now(std::make_shared<const Lesson>(lesson), variant);
   now.read(run, true);
   const std::vector<StepPlace> steps = run_steps(lesson, variant);
@@ -123,7 +127,7 @@ StepMoment released_moment(const Lesson& lesson, std::optional<size_t> variant, 
     const std::optional<int64_t> at = now.beat_at(step.step);
     if (!at || *at > event) continue;
     nearest = step;
-    if (*at == event && beat < released->beats.size() && step_at(lesson, step).id == released->beats[beat].step) break;
+    if (*at == event && step_at(lesson, step).id == id) break;
   }
   return {nearest, now.beat_at(nearest.step) == event ? std::nullopt : std::optional(event)};
 }

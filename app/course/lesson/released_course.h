@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "course/lesson/places.h"
+#include "trace/trace.h"
 
 namespace lockstep::course {
 
@@ -57,6 +58,9 @@ struct StepMoment {
 Lesson released_lesson(const Lesson& lesson);
 /// Where the lesson shows what was this entry of `beats` in a run of version 0.2.0.
 StepMoment released_moment(const Lesson& lesson, std::optional<size_t> variant, size_t beat);
+/// An event of the variant's `run`, after the nearest step before it. Of several steps at the event, `id` is preferred.
+StepMoment moment_in_run(const Lesson& lesson, std::optional<size_t> variant, const trace::Trace& run, int64_t event,
+                         const std::string& id);
 /// The entry of `beats` that has this id, or that had it if the lesson is a frozen copy.
 std::optional<size_t> beat_named(const Lesson& lesson, const std::string& id);
 

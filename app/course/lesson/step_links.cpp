@@ -2,11 +2,15 @@
 
 #include <algorithm>
 #include <charconv>
+#include <memory>
+#include <tuple>
 #include <utility>
 #include <vector>
 
 #include "course/lesson/route.h"
+#include "course/lesson/script.h"
 #include "i18n/messages.h"
+#include "play/run.h"
 
 namespace lockstep::course {
 namespace {
@@ -84,25 +88,41 @@ class StepLinkReader {
     const scenario::Result<LinkedStep> before = by_number(frozen);
     if (!before || steps_.empty()) return before ? LinkedStep() : before;
     if (before.value().comparison) return end_of_route();
-    const StepPlace& place = before.value().moment.place;
-    return with_verdict(
-        {on_route_ ? released_route_moment(frozen, place) : released_moment(lesson_, variant_, place.step)});
+    if (on_route_ && before.value().moment.place.segment) return on_released_route(frozen, before.value());
+    return with_verdict({released_moment(lesson_, variant_, before.value().moment.place.step)});
   }
 
-  /// If the step now belongs to another run, the link keeps its run and leaves the route.
-  StepMoment released_route_moment(const Lesson& frozen, const StepPlace& before) {
-    const std::vector<StepIds>& route = released_positions(lesson_)->route;
-    const StepPlace& now = steps_[nearest_step(lesson_, steps_, route, number("route") - 1).value_or(0)];
-    if (!before.segment || !now.segment) return {now};
-    const Segment& segment = frozen.route.segments[*before.segment];
-    const std::string run = variant_id(frozen, segment.variant);
-    if (run == variant_id(lesson_, lesson_.route.segments[*now.segment].variant)) return {now};
-    const std::optional<size_t> variant = variant_named(lesson_, run);
-    const std::vector<StepPlace> steps = run_steps(lesson_, variant);
-    const std::optional<size_t> same = find_step(lesson_, steps, step_at(lesson_, now).id);
-    if (const std::optional<size_t> beat = segment.sources[before.step])
-      return released_moment(lesson_, variant, *beat);
-    return {same ? steps[*same] : now};
+  /// Today's stop at the same event of the same run. Without one, that event after the nearest step before it.
+  LinkedStep on_released_route(const Lesson& frozen, const LinkedStep& before) {
+    const StepPlace& place = before.moment.place;
+    const size_t segment = place.segment.value_or(0);
+    const std::optional<size_t> variant =
+        variant_named(lesson_, variant_id(frozen, frozen.route.segments[segment].variant));
+    const trace::Trace run = play::play_to_end(scenario_of(lesson_, variant));
+    const Script then = compile_segment(std::make_shared<const Lesson>(frozen), segment, run);
+    const auto linked = std::find_if(then.stops.begin(), then.stops.end(), [&](const ScriptStop& stop) {
+      if (before.verdict) return stop.verdict && then.steps[*stop.verdict].place.step == before.verdict;
+      return stop.narrates && then.steps[stop.step].place.step == place.step;
+    });
+    const int64_t event = linked == then.stops.end() ? trace::kNoEvent : linked->at;
+    const std::string& id = released_positions(lesson_)->route.at(number("route") - 1).step;
+
+    std::optional<LinkedStep> best;
+    std::tuple<int64_t, bool, bool> best_rank;
+    for (size_t index = 0; index < lesson_.route.segments.size(); ++index) {
+      if (lesson_.route.segments[index].variant != variant) continue;
+      const Script now = compile_segment(std::make_shared<const Lesson>(lesson_), index, run);
+      for (const ScriptStop& stop : now.stops) {
+        const ScriptStep& step = now.steps[stop.step];
+        const bool judges = stop.verdict && stop.at == event && (has_verdict_ || !stop.narrates);
+        const std::tuple rank = {stop.at, judges == has_verdict_, step.beat.id == id};
+        if (stop.at > event || !(stop.narrates || judges) || (best && rank <= best_rank)) continue;
+        best_rank = rank;
+        best = {{step.place, stop.at == event ? std::nullopt : std::optional(event)},
+                judges ? std::optional(now.steps[stop.verdict.value_or(0)].place.step) : std::nullopt};
+      }
+    }
+    return best ? *best : LinkedStep{moment_in_run(lesson_, variant, run, event, id)};
   }
 
   /// The number finds the nearest step once this one has been removed.
