@@ -24,6 +24,7 @@ std::string Board::id(size_t stop) const {
 
 views::Shown Board::shown(size_t stop, bool with_controls) const {
   views::Shown shown = shown_of(lesson_, step(stop).run, direction(stop), language_);
+  if (!script_.stops[stop].narrates) shown.hide_results();
   if (with_controls && turn(stop) != nullptr) shown.controls = controls_of(*turn(stop), std::nullopt, language_);
   return shown;
 }

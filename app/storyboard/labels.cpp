@@ -6,22 +6,6 @@
 #include "base/utf8.h"
 
 namespace lockstep::storyboard {
-namespace {
-
-/// Where the letters are.
-scene::Rect ink_rect(const scene::Text& text, const scene::TextMeasure& measure) {
-  const float wide = measure.width(text.text, text.size);
-  const float spare = text.rect.w - wide;
-  const float indent = text.align == scene::Align::kLeft ? 0 : text.align == scene::Align::kCenter ? spare / 2 : spare;
-  return {text.rect.x + indent, text.rect.center().y - text.size.px / 2, wide, text.size.px};
-}
-
-bool intersects(const scene::Rect& one, const scene::Rect& other) {
-  return one.x < other.right() && other.x < one.right() && one.y < other.bottom() && other.y < one.bottom();
-}
-
-}  // namespace
-
 Labels labels_of(const views::Picture& picture, const scene::TextMeasure& measure) {
   Labels labels;
   std::vector<scene::Rect> taken;
@@ -30,13 +14,18 @@ Labels labels_of(const views::Picture& picture, const scene::TextMeasure& measur
       const auto* text = std::get_if<scene::Text>(&shape);
       if (text == nullptr) continue;
       const std::string& whole = text->whole.empty() ? text->text : text->whole;
-      const scene::Rect rect = ink_rect(*text, measure);
+      const scene::Rect rect = views::ink_rect(*text, measure);
       labels.smallest_px = taken.empty() ? text->size.px : std::min(labels.smallest_px, text->size.px);
       labels.texts.push_back(whole);
       const bool is_inside =
           rect.x >= -1 && rect.y >= -1 && rect.right() <= picture.size.w + 1 && rect.bottom() <= picture.size.h + 1;
       if (!text->whole.empty() || !is_inside) labels.clipped.push_back(whole);
-      if (std::any_of(taken.begin(), taken.end(), [&](const scene::Rect& other) { return intersects(rect, other); }))
+      const auto meets = [&](const scene::Rect& other) { return views::intersects(rect, other); };
+      const auto covers = [&](const views::Sprite& other) {
+        return &other > &sprite && other.is_solid() && meets(other.rect);
+      };
+      if (std::any_of(taken.begin(), taken.end(), meets) ||
+          std::any_of(picture.sprites.begin(), picture.sprites.end(), covers))
         labels.overlapping.push_back(whole);
       taken.push_back(rect);
     }

@@ -8,6 +8,7 @@
 #include <string>
 #include <utility>
 
+#include "course/lesson/route.h"
 #include "i18n/messages.h"
 #include "scene/views/sheet.h"
 #include "storyboard/board.h"
@@ -103,6 +104,12 @@ class PictureCheck {
     for (const std::string& pointer : shown.pointers) {
       if (!picture.draws(pointer)) complain("error.picture.not_drawn", pointer);
     }
+    for (const views::Note& note : shown.notes) {
+      if (!note.on.empty() && !picture.draws(note.on)) complain("error.picture.not_drawn", note.on);
+      for (const std::string& pointer : course::placeholders_in({note.text, note.text})) {
+        if (!picture.draws(pointer)) complain("error.picture.not_drawn", pointer);
+      }
+    }
     for (size_t index = 0; index < shown.controls.size(); ++index) {
       if (picture.find("turn/" + std::to_string(index + 1)) == nullptr)
         complain("error.picture.not_drawn", shown.controls[index].on);
@@ -123,7 +130,12 @@ class PictureCheck {
       const bool is_path = word.size() > 1 && word.front() == '/';
       const bool is_node = word.starts_with("lock-") && word.back() >= '0' && word.back() <= '9';
       const auto has_name = [&](const views::Sprite& one) {
-        return one.id.starts_with("znode/") && one.id.ends_with(word);
+        const auto spells = [&](const scene::Shape& shape) {
+          return std::holds_alternative<scene::Text>(shape) &&
+                 words_in(std::get<scene::Text>(shape).text).contains(word);
+        };
+        return (one.id.starts_with("znode/") && one.id.ends_with(word)) ||
+               std::any_of(one.shapes.begin(), one.shapes.end(), spells);
       };
       if ((is_path || is_node) && std::none_of(picture.sprites.begin(), picture.sprites.end(), has_name))
         complain("error.picture.not_shown", word);

@@ -25,10 +25,13 @@ views::Shown things_of(const script::Direction& direction, i18n::Language langua
   if (direction.view == "tree") shown.view = views::Kind::kTree;
   if (direction.view == "code") shown.view = views::Kind::kCode;
   if (direction.view == "timeline") shown.view = views::Kind::kTimeline;
+  if (direction.view == "servers") shown.view = views::Kind::kServers;
+  for (const script::Note& note : direction.notes)
+    shown.notes.push_back({note.on, note.text.in(language), !course::placeholders_in(note.text).empty()});
   for (const script::CodeLine& line : direction.code) {
     const views::Diff changed = line.diff == "added" ? views::Diff::kAdded : views::Diff::kRemoved;
-    shown.code.push_back({line.java, line.line, line.diff.empty() ? views::Diff::kSame : changed,
-                          line.thread == "event", line.notifies});
+    shown.code.push_back({line.java, line.lines, line.diff.empty() ? views::Diff::kSame : changed,
+                          line.thread == "event", line.notifies, line.when});
   }
   return shown;
 }
@@ -39,9 +42,12 @@ void assign_places(views::Shown& shown, const views::Shown& whole, const scenari
     if (whole.has_client(client.id) || whole.has("/clients/" + client.id + "/node")) shown.cast.push_back(client.id);
   }
   shown.has_lock_grid = scenario::has_own_locks(played);
-  shown.has_database = whole.has("/resources/" + played.resource.id);
-  shown.database_is_alone = std::all_of(whole.pointers.begin(), whole.pointers.end(), [](const std::string& pointer) {
-    return pointer.starts_with("/resources/") || (pointer.starts_with("/clients") && !pointer.ends_with("/node"));
+  shown.has_database = whole.has("/resources/" + played.resource.id) || whole.has_any("/tasks");
+  if (whole.has("/servers")) shown.servers = played.servers.size();
+  shown.database_is_alone = std::all_of(whole.pointers.begin(), whole.pointers.end(), [&](const std::string& pointer) {
+    if (pointer.starts_with("/links/")) return pointer.find(played.resource.id) != std::string::npos;
+    return pointer.starts_with("/resources/") || pointer.starts_with("/ledger") || pointer.starts_with("/tasks") ||
+           pointer == "/time_us" || (pointer.starts_with("/clients") && !pointer.ends_with("/node"));
   });
 }
 
@@ -77,9 +83,14 @@ std::optional<size_t> live_act_of(const course::Lesson& lesson, size_t segment) 
 views::Shown shown_of(const course::Lesson& lesson, size_t segment, const script::Direction& direction,
                       i18n::Language language) {
   views::Shown shown = things_of(direction, language);
+  shown.resource_label = lesson.scenario.resource.label.in(language);
   views::Shown whole = {.pointers = shown.pointers};
+  const script::Direction* before = nullptr;
   for (const course::Beat& step : lesson.route.segments[segment].steps) {
     if (!step.direction) continue;
+    for (size_t i = 0; i < direction.notes.size() && before != nullptr && *step.direction == direction; ++i)
+      shown.notes[i].lasts |= std::count(before->notes.begin(), before->notes.end(), direction.notes[i]) > 0;
+    before = &*step.direction;
     for (const std::string& pointer : pointers_of(*step.direction)) whole.pointers.push_back(pointer);
   }
   assign_places(shown, whole, course::scenario_of(lesson, lesson.route.segments[segment].variant));
@@ -113,6 +124,7 @@ const script::Direction& direction_of(const course::Lesson& lesson, const course
 }
 
 std::string slider_words(const script::Slider& slider, size_t position, i18n::Language language) {
+  if (!slider.cases.empty()) return slider.cases[position].title.in(language);
   const int64_t value = slider.value_at(position);
   return slider.path.ends_with("_ms") ? views::seconds_text(value * kMillisecond, language) : std::to_string(value);
 }
@@ -122,8 +134,10 @@ int64_t count_max(const script::Experiment& experiment) {
   if (experiment.vary().count.empty()) return most;
   std::vector<size_t> ends;
   for (const script::Slider& slider : experiment.vary().sliders) ends.push_back(slider.positions() - 1);
-  for (const trace::Trace& run : experiment.trial_at(ends).runs)
-    most = std::max(most, count_in(run, experiment.vary().count));
+  for (const std::vector<size_t>& positions : {std::vector<size_t>(ends.size()), ends}) {
+    for (const trace::Trace& run : experiment.trial_at(positions).runs)
+      most = std::max(most, count_in(run, experiment.vary().count));
+  }
   return most;
 }
 
@@ -158,8 +172,11 @@ views::Picture experiment_picture(const script::Experiment& experiment, int64_t 
   if (trial.outcome)
     view.caption = course::with_values(vary.outcomes[*trial.outcome].text, run, run.size() - 1).in(look.language);
   trace::Snapshot end = run.last();
-  end.time_us = view.end_us;
-  return views::compose_sliders({run, run.size() - 1, end}, shown, look, view);
+  if (shown.view == views::Kind::kTimeline) end.time_us = view.end_us;
+  views::Shown varied = shown;  // A slider may change who takes part.
+  varied.cast.clear();
+  assign_places(varied, shown, run.header().scenario);
+  return views::compose_sliders({run, run.size() - 1, end}, varied, look, view);
 }
 
 }  // namespace lockstep::storyboard

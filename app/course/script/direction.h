@@ -24,6 +24,14 @@ struct Choice {
   bool operator==(const Choice&) const = default;
 };
 
+/// A position of a slider that runs through the cases of a sweep.
+struct SliderCase {
+  Text title;
+  std::string patch;  ///< as JSON
+
+  bool operator==(const SliderCase&) const = default;
+};
+
 struct Slider {
   Text label;
   std::string path;  ///< of a number in the scenario
@@ -31,7 +39,9 @@ struct Slider {
   int64_t to = 0;
   int64_t step = 1;
   int64_t start = 0;
-  int64_t plus = 0;  ///< is added to the value before it goes into the scenario
+  int64_t plus = 0;        ///< is added to the value before it goes into the scenario
+  std::string sweep = {};  ///< instead of `path`: the id of the sweep that `cases` come from
+  std::vector<SliderCase> cases = {};
 
   size_t positions() const { return static_cast<size_t>((to - from) / step) + 1; }
   int64_t value_at(size_t position) const { return from + step * static_cast<int64_t>(position); }
@@ -77,12 +87,21 @@ struct Turn {
 
 struct CodeLine {
   std::string java;
-  int32_t line = 0;         ///< in the client's listing; 0: none
-  std::string thread = {};  ///< "main" or "event"
-  std::string diff = {};    ///< "added", "removed" or empty
-  bool notifies = false;    ///< the event thread's line that reacts to a notification
+  std::vector<int32_t> lines = {};             ///< of the client's listing
+  std::string thread = {};                     ///< "main" or "event"
+  std::string diff = {};                       ///< "added", "removed" or empty
+  bool notifies = false;                       ///< the event thread's line that reacts to a notification
+  std::vector<scenario::Condition> when = {};  ///< must hold too while it is the current line
 
   bool operator==(const CodeLine&) const = default;
+};
+
+/// A few words beside the thing at `on`, or below the picture.
+struct Note {
+  std::string on;
+  Text text;  ///< with {/pointer} placeholders
+
+  bool operator==(const Note&) const = default;
 };
 
 /// A number that the text gives as {/pointer=number}.
@@ -104,6 +123,8 @@ struct Direction {
   std::vector<std::string> gives_away = {};  ///< the answer to the step's question
   std::vector<std::string> needs = {};       ///< to answer it
   std::optional<Turn> turn = {};
+  std::vector<Note> notes = {};
+  std::string source = {};  ///< the file in recipes/examples that `code` quotes
 
   bool operator==(const Direction&) const = default;
 };

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <sstream>
 #include <utility>
 
 #include "course/lesson/patch.h"
@@ -20,11 +21,12 @@ class DirectionReader {
   using Place = scenario::Place;
 
  public:
-  DirectionReader(const scenario::Scenario& played, const Json& base) : played_(played), base_(base) {}
+  DirectionReader(const scenario::Scenario& played, const Json& lesson)
+      : played_(played), lesson_(lesson), base_(lesson.at("scenario")) {}
 
   std::vector<scenario::Problem> read(const Json& step, const Place& place, course::Beat& beat) {
     if (!step.contains("show")) {
-      for (const char* key : {"view", "context", "damage", "benefit", "code", "turn"}) {
+      for (const char* key : {"view", "context", "damage", "benefit", "code", "source", "notes", "turn"}) {
         if (step.contains(key)) complain(place.at(key), i18n::diagnostic("error.direction.needs_show"));
       }
       return problems_;
@@ -38,6 +40,8 @@ class DirectionReader {
     }
     if (step.contains("code") != (direction_.view == "code")) complain(place, i18n::diagnostic("error.direction.code"));
     each(step, "code", place, [&](const Json& line, const Place& at) { read_code_line(line, at); });
+    direction_.source = step.value("source", "");
+    each(step, "notes", place, [&](const Json& note, const Place& at) { read_note(note, at); });
     if (step.contains("id")) read_numbers(beat.text, place.at("text"));
     if (step.contains("turn")) read_turn(step.at("turn"), place.at("turn"), beat);
     beat.direction = std::move(direction_);
@@ -61,10 +65,40 @@ class DirectionReader {
     return text;
   }
 
+  /// Also accepts what pictures work out from the run, and no snapshot stores.
+  std::string shown_pointer(const std::string& text, const Place& place) {
+    constexpr std::pair<std::string_view, std::string_view> kDerived[] = {
+        {"/clients/", "/reply"}, {"/clients/", "/command"}, {"/clients/", "/list"},
+        {"/clients/", "/guid"},  {"/clients/", "/data"},    {"/znodes/", "/counter"}};
+    const bool is_derived = std::any_of(std::begin(kDerived), std::end(kDerived), [&](const auto& one) {
+      return text.starts_with(one.first) && text.ends_with(one.second);
+    });
+    if (text != "/quorum" && !text.starts_with("/code/"))
+      pointer(is_derived ? text.substr(0, text.rfind('/')) : text, place);
+    return text;
+  }
+
+  std::vector<scenario::Condition> conditions(const Json& object, const Place& place) {
+    std::vector<scenario::Condition> all;
+    each(object, "when", place, [&](const Json& one, const Place& at) {
+      const auto condition = scenario::condition_from_json(one, at.file, at.pointer);
+      complain(condition ? course::check_condition(played_, condition.value(), at) : condition.problems());
+      if (condition) all.push_back(condition.value());
+    });
+    return all;
+  }
+
+  void read_note(const Json& value, const Place& place) {
+    Note note = {value.value("on", ""), scenario::text_from_json(value.at("text"))};
+    if (!note.on.empty()) shown_pointer(note.on, place.at("on"));
+    for (const std::string& placeholder : course::placeholders_in(note.text)) pointer(placeholder, place.at("text"));
+    direction_.notes.push_back(std::move(note));
+  }
+
   std::vector<std::string> pointers(const Json& object, const char* key, const Place& place) {
     std::vector<std::string> all;
     each(object, key, place,
-         [&](const Json& one, const Place& at) { all.push_back(pointer(one.get<std::string>(), at)); });
+         [&](const Json& one, const Place& at) { all.push_back(shown_pointer(one.get<std::string>(), at)); });
     return all;
   }
 
@@ -81,8 +115,12 @@ class DirectionReader {
   }
 
   void read_code_line(const Json& value, const Place& place) {
-    direction_.code.push_back(
-        {value.at("java").get<std::string>(), 0, value.value("thread", "main"), value.value("diff", "")});
+    direction_.code.push_back({value.at("java").get<std::string>(),
+                               {},
+                               value.value("thread", "main"),
+                               value.value("diff", ""),
+                               false,
+                               conditions(value, place)});
     if (!value.contains("line")) return;
     CodeLine& code = direction_.code.back();
     if (code.diff == "removed") return complain(place.at("line"), i18n::diagnostic("error.direction.removed_line"));
@@ -90,17 +128,22 @@ class DirectionReader {
     if (code.notifies != (code.thread == "event"))
       return complain(place.at("line"), i18n::diagnostic("error.direction.event_line"));
     if (code.notifies) return;
-    const auto is_shown = [&](const scenario::ClientSpec& client) {
-      return std::count(direction_.show.begin(), direction_.show.end(), "/clients/" + client.id) > 0;
-    };
-    const auto client = std::find_if(played_.clients.begin(), played_.clients.end(), is_shown);
-    if (client == played_.clients.end()) return complain(place, i18n::diagnostic("error.direction.code"));
+    for (const std::string& shown : direction_.show) {
+      for (const scenario::ClientSpec& client : played_.clients) {
+        if (shown == "/clients/" + client.id) return read_line_ids(value.at("line").get<std::string>(), client, place);
+      }
+    }
+    complain(place, i18n::diagnostic("error.direction.code"));
+  }
+
+  void read_line_ids(const std::string& ids, const scenario::ClientSpec& client, const Place& place) {
     scenario::Step at_line;
-    at_line.client = client->id;
-    at_line.at_line = value.at("line").get<std::string>();
-    complain(scenario::check_line(played_, at_line, place));
-    for (const recipes::ListingLine& line : recipes::listing(scenario::recipe_of(played_, *client))) {
-      if (line.id == at_line.at_line) code.line = line.number;
+    at_line.client = client.id;
+    for (std::istringstream words(ids); words >> at_line.at_line;) {
+      complain(scenario::check_line(played_, at_line, place));
+      for (const recipes::ListingLine& line : recipes::listing(scenario::recipe_of(played_, client))) {
+        if (line.id == at_line.at_line) direction_.code.back().lines.push_back(line.number);
+      }
     }
   }
 
@@ -126,7 +169,7 @@ class DirectionReader {
   Choice choice_of(const Json& value, const Place& place, bool needs_action) {
     constexpr int64_t kUsualSpanMs = 12'000;
     Choice choice = {scenario::text_from_json(value.at("label")),
-                     pointer(value.at("on").get<std::string>(), place.at("on")), value.value("do", ""),
+                     shown_pointer(value.at("on").get<std::string>(), place.at("on")), value.value("do", ""),
                      value.value("for_ms", kUsualSpanMs) * kMillisecond, value.value("live", false)};
     if (needs_action == choice.action.empty()) complain(place, i18n::diagnostic("error.direction.act"));
     if (choice.action.empty()) return choice;
@@ -154,7 +197,25 @@ class DirectionReader {
     return vary;
   }
 
+  Slider sweep_slider(const Json& value, const Place& place) {
+    Slider slider = {.label = scenario::text_from_json(value.at("label")),
+                     .path = {},
+                     .start = value.value("start", int64_t{0}),
+                     .sweep = value.value("sweep", "")};
+    each(lesson_, "sweeps", place, [&](const Json& sweep, const Place&) {
+      if (sweep.at("id") != slider.sweep) return;
+      for (const Json& one : sweep.at("cases"))
+        slider.cases.push_back({scenario::text_from_json(one.at("title")), one.value("patch", Json::array()).dump()});
+    });
+    slider.to = std::ssize(slider.cases) - 1;
+    if (slider.to < std::max<int64_t>(1, slider.start) || value.contains("path"))
+      complain(place, i18n::diagnostic("error.direction.sweep"));
+    return slider;
+  }
+
   Slider slider_of(const Json& value, const Place& place) {
+    if (value.contains("sweep") || value.count("path") + value.count("from") + value.count("to") < 3)
+      return sweep_slider(value, place);
     constexpr int64_t kStepsMax = 100;
     const auto from = value.at("from").get<int64_t>();
     Slider slider = {scenario::text_from_json(value.at("label")),
@@ -171,20 +232,14 @@ class DirectionReader {
   }
 
   Outcome outcome_of(const Json& value, const Place& place) {
-    Outcome outcome = {{},
-                       scenario::text_from_json(value.at("label")),
-                       scenario::text_from_json(value.at("text")),
-                       value.value("harms", false)};
+    Outcome outcome = {conditions(value, place), scenario::text_from_json(value.at("label")),
+                       scenario::text_from_json(value.at("text")), value.value("harms", false)};
     for (const std::string& placeholder : course::placeholders_in(outcome.text)) pointer(placeholder, place.at("text"));
-    each(value, "when", place, [&](const Json& one, const Place& at) {
-      const auto condition = scenario::condition_from_json(one, at.file, at.pointer);
-      complain(condition ? course::check_condition(played_, condition.value(), at) : condition.problems());
-      if (condition) outcome.when.push_back(condition.value());
-    });
     return outcome;
   }
 
   const scenario::Scenario& played_;
+  const Json& lesson_;
   const Json& base_;
   Direction direction_;
   std::vector<scenario::Problem> problems_;
@@ -204,9 +259,9 @@ Text with_stated_numbers(Text text) {
 }
 
 std::vector<scenario::Problem> read_direction(const nlohmann::json& step, const scenario::Place& place,
-                                              const scenario::Scenario& played, const nlohmann::json& base,
+                                              const scenario::Scenario& played, const nlohmann::json& lesson,
                                               course::Beat& beat) {
-  return DirectionReader(played, base).read(step, place, beat);
+  return DirectionReader(played, lesson).read(step, place, beat);
 }
 
 }  // namespace lockstep::script

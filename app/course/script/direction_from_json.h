@@ -13,9 +13,9 @@ namespace lockstep::script {
 course::Text with_stated_numbers(course::Text text);
 
 /// Sets `beat.direction` if the step has a "show" list, and replaces the stated numbers in its text.
-/// `played` is the scenario of the step's run, and `base` the lesson's own. The schema must have accepted the step.
+/// `played` is the scenario of the step's run, and `lesson` the whole file. The schema must have accepted the step.
 std::vector<scenario::Problem> read_direction(const nlohmann::json& step, const scenario::Place& place,
-                                              const scenario::Scenario& played, const nlohmann::json& base,
+                                              const scenario::Scenario& played, const nlohmann::json& lesson,
                                               course::Beat& beat);
 
 }  // namespace lockstep::script

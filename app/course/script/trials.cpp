@@ -84,6 +84,12 @@ Trial Experiment::trial_at(const std::vector<size_t>& positions) const {
     nlohmann::json varied = nlohmann::json::parse(run.scenario);
     for (size_t i = 0; i < positions.size(); ++i) {
       const Slider& slider = vary_.sliders[i];
+      if (!slider.cases.empty()) {
+        auto wrong =
+            course::apply_patches(nlohmann::json::parse(slider.cases[positions[i]].patch), varied, {slider.sweep, ""});
+        if (!wrong.empty()) return {.problems = std::move(wrong)};
+        continue;
+      }
       const int64_t value = slider.value_at(positions[i]) + slider.plus;
       // "add" would insert into a list, and "replace" rejects a missing member or an unchanged value.
       nlohmann::json replaced = varied;

@@ -210,7 +210,7 @@ class TurnController final : public Controller {
           shown);
     }
     if (state_.turn != nullptr) shown.controls = storyboard::controls_of(*state_.turn, chosen, view_.language);
-    if (session().stop_span().second != tape().position()) shown.hide_results();
+    if (session().stop_span().second != tape().position() || !session().narrates()) shown.hide_results();
     state_.display.show(
         [this, shown, caption = motion_to_here(shown).caption()](const views::Look& look) {
           return views::compose({tape().trace(), tape().position(), tape().snapshot()}, shown, look, caption);

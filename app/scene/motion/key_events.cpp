@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "i18n/messages.h"
-#include "scene/views/parts.h"
-#include "trace/formats/sentences.h"
+#include "scene/views/database.h"
+#include "scene/views/znodes.h"
 #include "trace/locks.h"
 
 namespace lockstep::motion {
@@ -31,17 +31,22 @@ class EventFinder {
       cursor_.seek(index);
       const size_t count = found_.size();
       classify(event, to);
+      classify_detail(event);
+      if (shown_.has("/servers")) classify_server(event);
       classify_belief(event, before);
       for (const auto& [id, watch] : cursor_.snapshot().watches) {
         const std::string client = views::client_of(watch.session);
-        if (watches.count(id) == 0 && shown_.has_watch(client)) add(Happening::kWatch, event, client);
+        if (watches.count(id) == 0 && shown_.has_watch(client))
+          add(Happening::kWatch, event, client, views::traits_in(run_, client).contends ? "" : "motion.watch_data");
       }
       if (found_.size() == count && index < to) continue;
-      if (!silent.empty() && event.time_us - last_us_ >= kSecond) {
+      const bool ends_lease = found_.size() > count && found_.back().words == "motion.key.expire";
+      if ((!silent.empty() || ends_lease) && event.time_us - last_us_ >= kSecond) {
         // It ends just before the event that follows it.
         trace::Event end = event;
         end.index -= found_.size() > count ? 1 : 0;
-        found_.insert(found_.begin() + static_cast<std::ptrdiff_t>(count), {Happening::kSilence, {end}, {silent}});
+        found_.insert(found_.begin() + static_cast<std::ptrdiff_t>(count),
+                      {Happening::kSilence, {end}, {silent}, ends_lease ? "motion.key.runs_down" : ""});
       }
       last_us_ = event.time_us;
     }
@@ -49,8 +54,8 @@ class EventFinder {
   }
 
  private:
-  void add(Happening what, const trace::Event& event, const std::string& client) {
-    if (shown_.has_client(client) || shown_.has_node(client)) found_.push_back({what, {event}, {client}});
+  void add(Happening what, const trace::Event& event, const std::string& client, i18n::Key words = {}) {
+    if (shown_.has_client(client) || shown_.has_node(client)) found_.push_back({what, {event}, {client}, words});
   }
 
   /// A client whose shown session lives, although it cannot send heartbeats; empty if there is none.
@@ -61,7 +66,8 @@ class EventFinder {
       if (row == nullptr || session.life != trace::SessionLife::kLive || !shown_.has("/sessions/" + id)) continue;
       bool is_silent = row->process == trace::Process::kPaused || row->process == trace::Process::kCrashed;
       for (const auto& [name, link] : snapshot.links)
-        is_silent = is_silent || (link.cut && link.from == session.client);
+        is_silent = is_silent || (link.cut && link.from == session.client &&
+                                  link.to == (session.server.empty() ? row->server : session.server));
       if (is_silent) return session.client;
     }
     return {};
@@ -81,8 +87,141 @@ class EventFinder {
       event.data.path = trace::current_lock_of(now, run_.lock_path());
     }
     if ((holds || now.locks_held > before.locks_held) && before.belief != trace::Belief::kSuspended)
-      add(Happening::kAcquire, event, event.lane);
-    if (now.belief == trace::Belief::kLost && now.belief != before.belief) add(Happening::kLose, event, event.lane);
+      add(Happening::kAcquire, event, event.lane, acquire_words(event.lane));
+    if (now.belief == trace::Belief::kFollowing && now.token != before.token) {
+      event.data.value = now.token;
+      add(Happening::kChange, event, event.lane, "motion.adopt");
+    }
+    if (now.hold_count != before.hold_count && !holds && shown_.has("/clients/" + event.lane + "/hold_count")) {
+      event.data.value = now.hold_count;
+      add(Happening::kChange, event, event.lane, "motion.hold_count");
+    }
+    if (now.belief == before.belief) return;
+    if (now.belief == trace::Belief::kLost)
+      add(Happening::kLose, event, event.lane,
+          views::traits_in(run_, event.lane).elects ? "motion.lose_leadership" : "");
+    if (now.belief == trace::Belief::kSuspended) add(Happening::kDetail, event, event.lane, "motion.suspend");
+    if (holds && before.belief == trace::Belief::kSuspended)
+      add(Happening::kChange, event, event.lane, "motion.confirm");
+  }
+
+  i18n::Key acquire_words(const std::string& client) const {
+    const trace::Truth truth = trace::truth_of(cursor_.snapshot(), run_.lock_path());
+    const recipes::Traits traits = views::traits_in(run_, client);
+    if (!trace::holds_in(truth, client)) return "motion.acquire_wrongly";
+    if (traits.elects) return "motion.lead";
+    if (traits.counts_permits) return "motion.acquire_permit";
+    return traits.single_node || trace::place_of(truth, client) != 0 || !shown_.has_node(client) ||
+                   shown_.view == views::Kind::kCode
+               ? "motion.acquire_plainly"
+               : "";
+  }
+
+  void classify_commit(const trace::Event& event) {
+    const trace::EventData& data = event.data;
+    const bool is_named = views::names_znode(shown_, data.path);
+    if (data.what == "setData" || data.what == "multi") {
+      if (shown_.has_any("/znodes/")) add(Happening::kChange, event, data.peer, "motion.set_data");
+      return;
+    }
+    if ((data.what != "create" && data.what != "delete") || (!shown_.has_node(data.peer) && !is_named)) return;
+    if (data.what == "create") {
+      if (!views::traits_in(run_, data.peer).contends)
+        return add(Happening::kChange, event, data.peer, "motion.create_path");
+      return add(Happening::kCreate, event, data.peer);
+    }
+    const trace::Snapshot before = run_.snapshot(event.index - 1);
+    const trace::ZnodeRow* node = trace::find(before.znodes, data.path);
+    const bool is_own = node == nullptr || views::client_of(node->owner) == data.peer;
+    add(Happening::kDelete, event, data.peer, is_own ? "" : "motion.delete_path");
+  }
+
+  void classify_detail(const trace::Event& event) {
+    const trace::EventData& data = event.data;
+    const bool has_state = shown_.has("/clients/" + event.lane + "/connection");
+    if (event.kind == EventKind::kDisconnected && has_state)
+      add(Happening::kDetail, event, event.lane, "motion.disconnect");
+    if (event.kind == EventKind::kExpired && has_state) add(Happening::kChange, event, event.lane, "motion.expired");
+    if (event.kind == EventKind::kSessionReattached && shown_.has("/clients/" + data.peer + "/connection"))
+      add(Happening::kDetail, event, data.peer, "motion.reconnect");
+    const bool is_query = data.what == "getChildren" || data.what == "getData" || data.what == "exists";
+    if (event.kind == EventKind::kSent && is_query && !views::traits_in(run_, event.lane).contends)
+      add(Happening::kDetail, event, event.lane, data.what == "getChildren" ? "motion.list" : "motion.read_node");
+    if (event.kind == EventKind::kFailedRequest && shown_.has("/clients/" + data.peer + "/reply")) {
+      trace::Event failed = event;
+      failed.data.peer = data.error;
+      add(Happening::kCreate, failed, data.peer, "motion.request_fails");
+    }
+    if (event.kind == EventKind::kTaskChanged && (shown_.has("/tasks") || shown_.has("/tasks/" + data.path)))
+      add(data.what.starts_with("bill") || data.what == "known" || data.what == "find" ? Happening::kBill
+                                                                                       : Happening::kChange,
+          event, data.peer);
+  }
+
+  void classify_server(const trace::Event& event) {
+    constexpr std::pair<std::string_view, i18n::Key> kChanges[] = {
+        {"LOOKING", "motion.server.looks"}, {"FOLLOWING", "motion.server.follows"}, {"LEADING", "motion.server.leads"},
+        {"set", "motion.key.set"},          {"extend", "motion.key.extend"},        {"delete", "motion.key.delete"},
+        {"expire", "motion.key.expire"},    {"receive", "motion.key.receive"}};
+    i18n::Key words;
+    for (const auto& [what, key] : kChanges) {
+      if ((event.kind == EventKind::kRoleChanged || event.kind == EventKind::kKeyChanged) && event.data.what == what)
+        words = key;
+    }
+    if (shown_.has_any("/servers/", "/logged")) {
+      if (event.kind == EventKind::kLogged) words = "motion.server.logs";
+      if (event.kind == EventKind::kCommitted) words = "motion.server.commits";
+      if (event.kind == EventKind::kTruncated) words = "motion.server.truncates";
+    }
+    if (!words.empty()) found_.push_back({Happening::kServer, {event}, {event.lane}, words});
+  }
+
+  void classify_fault(trace::Event event) {
+    using scenario::Action;
+    constexpr std::pair<Action, i18n::Key> kFaults[] = {
+        {Action::kPause, "motion.pause"},         {Action::kResume, "motion.resume"},
+        {Action::kCrash, "motion.crash"},         {Action::kHang, "motion.hang"},
+        {Action::kFree, "motion.free"},           {Action::kRestart, "motion.restart"},
+        {Action::kCancel, "motion.cancel"},       {Action::kRelease, "motion.release"},
+        {Action::kCut, "motion.cut_one_way"},     {Action::kHeal, "motion.heal_all"},
+        {Action::kHold, "motion.delay"},          {Action::kLetGo, "motion.let_go"},
+        {Action::kPartition, "motion.partition"}, {Action::kPromote, "motion.promote"},
+        {Action::kJump, "motion.clock_jump"}};
+    const std::optional<scenario::Intervention> fault = scenario::intervention_named(event.data.what);
+    // The session's end and the message's arrival say it.
+    if (!fault || fault->action == Action::kExpire || fault->action == Action::kDeliver) return;
+    const bool is_link = scenario::target_of(fault->action) == scenario::TargetKind::kLink;
+    const size_t middle = is_link ? fault->target.find_first_of("->") : std::string::npos;
+    const std::string subject = fault->target.substr(0, middle);
+    event.data.peer = middle == std::string::npos ? "" : fault->target.substr(middle + 1);
+    i18n::Key words;
+    for (const auto& [action, key] : kFaults) words = action == fault->action ? key : words;
+    const trace::Snapshot& snapshot = cursor_.snapshot();
+    const auto is_client = [&](const std::string& id) { return snapshot.clients.count(id) > 0; };
+    const bool is_only_link =
+        is_client(subject) && snapshot.servers.size() == 1 && snapshot.servers.count(event.data.peer) > 0;
+    if (fault->action == Action::kCut && middle != std::string::npos && fault->target[middle] == '-')
+      words = is_only_link ? "motion.cut" : "motion.cut_link";
+    if (fault->action == Action::kHeal && middle != std::string::npos)
+      words = is_only_link ? "motion.heal" : "motion.heal_link";
+    const std::string& client = is_client(subject) ? subject : event.data.peer;
+    const bool is_shown = is_client(client) ? shown_.has_client(client) || shown_.has_node(client)
+                                            : shown_.has("/servers") || snapshot.servers.size() == 1;
+    // A scenario also delays messages and holds a console back only to put events in order.
+    const bool is_delay = fault->action == Action::kHold || fault->action == Action::kLetGo;
+    const bool is_hang = fault->action == Action::kHang || fault->action == Action::kFree;
+    if (!is_shown || (is_delay && !shown_.has("/links/" + fault->target)) ||
+        (is_hang && views::traits_in(run_, client).is_console))
+      return;
+    found_.push_back(
+        {fault->action == Action::kRelease ? Happening::kDetail : Happening::kFault, {event}, {subject}, words});
+  }
+
+  void classify_session_end(const trace::Event& event) {
+    const bool had_node = run_.snapshot(event.index - 1).znodes.size() > cursor_.snapshot().znodes.size();
+    if (!shown_.has("/sessions/" + event.data.session) && !(had_node && shown_.has_node(event.data.peer))) return;
+    const i18n::Key plain = event.kind == EventKind::kSessionExpired ? "motion.expire_plainly" : "motion.close_plainly";
+    add(Happening::kSessionEnd, event, event.data.peer, had_node ? "" : plain);
   }
 
   bool is_in_flight_at(const trace::Event& sent, int64_t position) const {
@@ -96,34 +235,33 @@ class EventFinder {
       if (is_shown) add(what, event, client);
     };
     switch (event.kind) {
-      case EventKind::kCommitted:
-        add_if(data.what == "create" && shown_.has_node(data.peer), Happening::kCreate, data.peer);
-        return add_if(data.what == "delete" && shown_.has_node(data.peer), Happening::kDelete, data.peer);
+      case EventKind::kCommitted: return classify_commit(event);
       case EventKind::kArrived: {
         const trace::ClientRow* sender = trace::find(cursor_.snapshot().clients, data.peer);
         const bool is_followed = sender != nullptr && shown_.has("/sessions/" + sender->session + "/heard_us");
         return add_if(data.what == "ping" && is_followed, Happening::kHeartbeat, data.peer);
       }
       case EventKind::kSent:
-        add_if(data.what == "getChildren" && shown_.has_node(event.lane), Happening::kList, event.lane);
-        return add_if(
-            data.what == "write" && shown_.has("/links/" + event.lane + ">" + data.peer) && is_in_flight_at(event, to),
-            Happening::kSend, event.lane);
+        add_if(data.what == "getChildren" && shown_.has_node(event.lane) && views::traits_in(run_, event.lane).contends,
+               Happening::kList, event.lane);
+        return add_if(views::is_write(data.what) && shown_.has("/links/" + event.lane + ">" + data.peer) &&
+                          is_in_flight_at(event, to),
+                      Happening::kSend, event.lane);
       case EventKind::kWatchFired:
         return add_if(shown_.has_watch(data.peer) || (shown_.has_client(data.peer) && shown_.has_node(data.peer)),
                       Happening::kNotify, data.peer);
       case EventKind::kSessionExpired:
-      case EventKind::kSessionClosed:
-        return add_if(shown_.has("/sessions/" + data.session), Happening::kSessionEnd, data.peer);
-      case EventKind::kTimedOut: return add(Happening::kFault, event, event.lane);
-      case EventKind::kResourceRead: return add_if(has_database, Happening::kRead, data.peer);
+      case EventKind::kSessionClosed: return classify_session_end(event);
+      case EventKind::kTimedOut: return add(Happening::kFault, event, event.lane, "motion.time_out");
+      case EventKind::kResourceRead:
+        if (!has_database || data.what.empty()) return add_if(has_database, Happening::kRead, data.peer);
+        return add(Happening::kWrite, event, data.peer,
+                   data.what == "known"   ? "motion.duplicate"
+                   : data.what == "claim" ? "motion.claim"
+                                          : "motion.claim_rejected");
       case EventKind::kWriteAccepted:
       case EventKind::kWriteRefused: return add_if(has_database, Happening::kWrite, data.peer);
-      case EventKind::kIntervened: {
-        const std::optional<scenario::Intervention> fault = scenario::intervention_named(data.what);
-        if (!fault || fault->action == scenario::Action::kExpire) return;  // The session's end says it.
-        return add(Happening::kFault, event, fault->target.substr(0, fault->target.find_first_of("->")));
-      }
+      case EventKind::kIntervened: return classify_fault(event);
       default: return;
     }
   }
@@ -138,50 +276,6 @@ class EventFinder {
 /// Whether several of these, by different clients, can play at once.
 bool plays_together(Happening what) { return what <= Happening::kNotify; }
 
-constexpr size_t kNamedClientsMax = 3;
-
-std::string client_names(const std::vector<std::string>& clients, i18n::Language language) {
-  if (clients.size() > kNamedClientsMax) return i18n::tr(language, "motion.clients", clients.size());
-  std::string names = clients.front();
-  for (size_t i = 1; i + 1 < clients.size(); ++i) names += i18n::tr(language, "common.list_separator") + clients[i];
-  return clients.size() == 1 ? names : i18n::tr(language, "motion.and", names, clients.back());
-}
-
-/// Takes the clients' names, their number and the value. Empty for a fault.
-i18n::Key caption_key(const KeyEvent& key, const views::Shown& shown) {
-  const trace::Event& event = key.events.back();
-  switch (key.what) {
-    case Happening::kList: return "motion.list";
-    case Happening::kHeartbeat: return "motion.heartbeat";
-    case Happening::kRead: return reads_token(event, shown) ? i18n::Key("motion.read_token") : i18n::Key("motion.read");
-    case Happening::kCreate: return "motion.create";
-    case Happening::kWatch: return "motion.watch";
-    case Happening::kNotify: return "motion.notify";
-    case Happening::kSilence: return "motion.silence";
-    case Happening::kDelete: return "motion.delete";
-    case Happening::kLose: return "motion.lose";
-    case Happening::kAcquire: return "motion.acquire";
-    case Happening::kSend: return "motion.send";
-    case Happening::kSessionEnd:
-      return event.kind == trace::EventKind::kSessionExpired ? i18n::Key("motion.expire") : i18n::Key("motion.close");
-    case Happening::kWrite:
-      return event.kind == trace::EventKind::kWriteAccepted ? i18n::Key("motion.accept") : i18n::Key("motion.reject");
-    case Happening::kFault: break;
-  }
-  return {};
-}
-
-std::string fault_caption(const trace::Event& event, const std::string& client, i18n::Language language) {
-  constexpr std::pair<std::string_view, i18n::Key> kFaults[] = {
-      {"pause ", "motion.pause"}, {"resume ", "motion.resume"}, {"crash ", "motion.crash"},  {"hang ", "motion.hang"},
-      {"cut ", "motion.cut"},     {"heal ", "motion.heal"},     {"cancel ", "motion.cancel"}};
-  if (event.kind == trace::EventKind::kTimedOut) return i18n::tr(language, "motion.time_out", client);
-  for (const auto& [verb, key] : kFaults) {
-    if (event.data.what.starts_with(verb)) return i18n::tr(language, key, client);
-  }
-  return trace::sentence(event, language);
-}
-
 }  // namespace
 
 std::vector<KeyEvent> shown_events(const trace::Trace& run, int64_t from, int64_t to, const views::Shown& shown) {
@@ -192,10 +286,15 @@ std::vector<KeyEvent> key_events(const std::vector<KeyEvent>& events) {
   std::vector<KeyEvent> keys;
   for (const KeyEvent& event : events) {
     const std::string& client = event.clients.front();
-    const auto same =
-        std::find_if(keys.rbegin(), keys.rend(), [&](const KeyEvent& key) { return key.what == event.what; });
+    const auto same = std::find_if(keys.rbegin(), keys.rend(), [&](const KeyEvent& key) {
+      const bool is_same_change = event.what != Happening::kServer ||
+                                  (key.events.back().data.zxid == event.events.front().data.zxid &&
+                                   key.events.back().data.peer == event.events.front().data.peer) ||
+                                  event.events.front().kind == trace::EventKind::kRoleChanged;
+      return key.what == event.what && key.words == event.words && is_same_change;
+    });
     const bool repeats = same != keys.rend() && std::count(same->clients.begin(), same->clients.end(), client) > 0;
-    if (repeats && event.what == Happening::kHeartbeat) continue;
+    if (repeats && (event.what == Happening::kHeartbeat || event.words == "motion.key.extend")) continue;
     // Joining would move that key event behind something that it has caused.
     const auto depends = [&](const KeyEvent& later) {
       return !plays_together(later.what) &&
@@ -216,37 +315,6 @@ std::vector<KeyEvent> key_events(const std::vector<KeyEvent>& events) {
                                 [](const KeyEvent& one, const KeyEvent& other) { return one.what < other.what; }));
   }
   return keys;
-}
-
-bool reads_token(const trace::Event& read, const views::Shown& shown) {
-  return shown.has("/resources/" + read.lane + "/token_max") && read.data.token >= 0;
-}
-
-std::string waiters_caption(const trace::Trace& run, const views::Shown& shown, TimeUs after_us,
-                            i18n::Language language) {
-  std::vector<std::string> waiters;
-  for (const auto& [id, row] : run.last().clients) {
-    if (shown.has_client(id) && row.belief == trace::Belief::kWaiting && row.process != trace::Process::kCrashed)
-      waiters.push_back(id);
-  }
-  if (waiters.empty()) return {};
-  return i18n::tr(language, "motion.still_waiting", client_names(waiters, language),
-                  views::seconds_text(after_us, language));
-}
-
-std::string caption_of(const KeyEvent& key, const views::Shown& shown, i18n::Language language) {
-  const trace::Event& event = key.events.back();
-  if (key.what == Happening::kFault) return fault_caption(event, key.clients.front(), language);
-  if (event.data.what == recipes::kOneOfSeveral)
-    return i18n::tr(language, "motion.acquire_named", key.clients.front(), zk::name_in(event.data.path));
-  if (key.what == Happening::kDelete && shown.has_lock_grid)
-    return i18n::tr(language, "motion.delete_named", key.clients.front(), zk::name_in(zk::parent_of(event.data.path)));
-  const std::string names = client_names(key.clients, language);
-  std::string caption = i18n::tr(language, caption_key(key, shown), names, key.clients.size(), event.data.value);
-  // Chinese has a space after a Latin name, but not after a Chinese word.
-  if (language == i18n::Language::kZh && key.clients.size() > kNamedClientsMax && caption.starts_with(names + " "))
-    caption.erase(names.size(), 1);
-  return caption;
 }
 
 }  // namespace lockstep::motion

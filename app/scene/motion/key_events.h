@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "i18n/messages.h"
 #include "scene/views/view.h"
 
 namespace lockstep::motion {
@@ -13,16 +14,20 @@ namespace lockstep::motion {
 enum class Happening : uint8_t {
   kList,
   kHeartbeat,
+  kDetail,  ///< of a client or a task, such as a lost connection
   kRead,
   kCreate,
   kWatch,
+  kServer,  ///< a role, log or key changes; `clients` has the servers
   kNotify,
   kSilence,  ///< a session's timer runs down
+  kChange,   ///< a command's result, or new data in a znode
   kDelete,
   kLose,
   kAcquire,
   kSend,  ///< a write that has not arrived when the step ends
   kSessionEnd,
+  kBill,
   kWrite,
   kFault,
 };
@@ -32,6 +37,7 @@ struct KeyEvent {
   Happening what = Happening::kFault;
   std::vector<trace::Event> events;  ///< in order, and never empty
   std::vector<std::string> clients;  ///< one for each event
+  i18n::Key words = {};              ///< its caption, if that is not the usual one of `what`
 };
 
 constexpr size_t kKeyEventsMax = 5;

@@ -20,7 +20,9 @@ class Director {
     shots_.push_back({from, run_.snapshot(from)});
     const std::vector<KeyEvent> events = shown_events(run_, from, to, shown_);
     const auto acquires = [](const KeyEvent& event) { return event.what == Happening::kAcquire; };
-    const auto is_special = [](const KeyEvent& event) { return event.what > Happening::kAcquire; };
+    const auto is_special = [](const KeyEvent& event) {
+      return event.what > Happening::kAcquire || (event.what == Happening::kAcquire && !event.words.empty());
+    };
     if (!shown_.has_lock_grid && std::count_if(events.begin(), events.end(), acquires) > 1 &&
         std::none_of(events.begin(), events.end(), is_special)) {
       add_hand_offs(events);
@@ -48,7 +50,10 @@ class Director {
       case Happening::kList:
         return with_reply(request("motion.message.list"), i18n::tr(language_, "motion.message.names"));
       case Happening::kHeartbeat: return request("motion.message.heartbeat");
-      case Happening::kCreate: return request("motion.message.create");
+      case Happening::kCreate:
+        if (event.kind == trace::EventKind::kFailedRequest)
+          return {card, views::kZooKeeperSprite, event.data.what, client, event.data.error};
+        return request("motion.message.create");
       case Happening::kWatch: return request("picture.watch");
       case Happening::kDelete: return request("motion.message.delete");
       case Happening::kNotify:
@@ -58,15 +63,37 @@ class Director {
                 reads_token(event, shown_) ? i18n::tr(language_, "picture.token", event.data.token)
                                            : std::to_string(event.data.value)};
       case Happening::kSend:
-        return {card, views::kWriteSprite, views::write_words(shown_, event.data, language_), client};
+        return {card, views::kWriteSprite, views::write_words(run_, shown_, client, event.data, language_), client};
+      case Happening::kDetail: return event.kind == trace::EventKind::kSent ? request("motion.message.read") : Flight();
+      case Happening::kServer:
+        if (event.kind != trace::EventKind::kKeyChanged || event.data.what == "expire" || event.data.what == "receive")
+          return {};
+        return {"client/" + event.data.peer, "server/" + client,
+                event.data.what == "set"      ? "SET"
+                : event.data.what == "delete" ? "DEL"
+                                              : "PEXPIRE",
+                event.data.peer};
+      case Happening::kBill: return {card, views::kProviderSprite, event.data.path, client};
+      case Happening::kChange:
+        if (event.kind == trace::EventKind::kTaskChanged)
+          return {card, views::kTaskTableSprite, event.data.path, client};
+        return event.kind == trace::EventKind::kCommitted
+                   ? Flight{card, views::kZooKeeperSprite, event.data.what, client}
+                   : Flight();
       case Happening::kWrite: {
+        if (event.kind == trace::EventKind::kResourceRead)
+          return {card, database,
+                  i18n::tr(language_, event.data.what == "known" ? "motion.message.retry" : "picture.token",
+                           event.data.token),
+                  client};
         const auto& messages = shots_.back().after.messages;
-        const bool waits = shown_.has("/links/" + client + ">" + event.lane) &&
-                           std::any_of(messages.begin(), messages.end(), [&](const auto& entry) {
-                             return entry.second.what == "write" && entry.second.link == client + ">" + event.lane;
-                           });
-        return {waits ? views::kWriteSprite : card, database, views::write_words(shown_, event.data, language_),
-                client};
+        const bool waits =
+            shown_.has("/links/" + client + ">" + event.lane) &&
+            std::any_of(messages.begin(), messages.end(), [&](const auto& entry) {
+              return views::is_write(entry.second.what) && entry.second.link == client + ">" + event.lane;
+            });
+        return {waits ? views::kWriteSprite : card, database,
+                views::write_words(run_, shown_, client, event.data, language_), client};
       }
       default: return {};
     }
@@ -81,7 +108,9 @@ class Director {
       std::erase_if(shot.after.watches, [&](const auto& entry) {
         return views::client_of(entry.second.session) == client && before.watches.count(entry.first) == 0;
       });
-      if (trace::ClientRow* row = trace::find(shot.after.clients, client)) row->belief = trace::Belief::kAcquiring;
+      if (trace::ClientRow* row = trace::find(shot.after.clients, client);
+          row != nullptr && row->belief == trace::Belief::kWaiting)
+        row->belief = trace::Belief::kAcquiring;
     }
   }
 

@@ -94,8 +94,8 @@ views::Picture Player::with_flights(size_t shot, float share) const {
     const scene::Point at = {start.x + (end.x - start.x) * way, start.y + (end.y - start.y) * way};
     const scene::Ink hue = {scene::Role::kIdentity, sheet.identity(flight.client)};
     const float radius = 0.5F * sheet.u;
-    sheet.add("message/" + flight.client, {at.x - radius, at.y - radius, 2 * radius, 2 * radius}, {},
-              [&](scene::Canvas& canvas) {
+    sheet.add("message/" + (flight.to.starts_with("server/") ? flight.to : flight.client),
+              {at.x - radius, at.y - radius, 2 * radius, 2 * radius}, {}, [&](scene::Canvas& canvas) {
                 if (now.flights.size() > kLabelledMax) return canvas.circle(at, radius, hue);
                 views::draw_pill(sheet, canvas, at, returns ? flight.reply : flight.label, hue);
               });

@@ -1,16 +1,19 @@
 // A few lines of the first shown client's program, in one lane for each thread, above the queue and the database.
 #include <algorithm>
+#include <map>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "scene/views/database.h"
-#include "scene/views/parts.h"
+#include "scene/views/znodes.h"
+#include "trace/conditions.h"
 
 namespace lockstep::views {
 namespace {
 
 constexpr float kCodeCardEm = 9;
+constexpr float kCodeLineEm = 1.4F;
 
 /// The width of a thread's lane, in multiples of the text size; 0 if it has no lines.
 float code_lane_em(const Shown& shown, bool event_thread) {
@@ -31,53 +34,91 @@ class CodeView {
       : sheet_(sheet), client_(std::move(client)), row_(row), u_(sheet.u) {}
 
   void draw() {
-    const float wide = std::min(sheet_.look.size.w - 2 * u_, std::max(40.0F, code_width_em(sheet_.shown)) * u_);
+    const Shown& shown = sheet_.shown;
+    const float wide = std::min(sheet_.look.size.w - 2 * u_, 46 * u_);
     const float left = (sheet_.look.size.w - wide) / 2;
-    const float beside_card = (kCodeCardEm + 0.6F) * u_;
-    const float event_em = code_lane_em(sheet_.shown, true);
-    Rect below = sheet_.row(left, wide, 13.6F, 5.9F);
-    // Two lanes need the whole width, so the card goes below them.
-    const Rect card = sheet_.row(left, kCodeCardEm * u_, event_em > 0 ? 13.6F : 0, kCardEm);
-    add_card(sheet_, client_, card);
-    add_chip(sheet_, client_, card);
-    if (event_em > 0) {
-      const float event =
-          (wide - 0.6F * u_) * event_em / (event_em + std::max(9.0F, code_lane_em(sheet_.shown, false)));
-      draw_lane(false, left, wide - event - 0.6F * u_, "picture.thread.main");
-      draw_lane(true, left + wide - event, event, "picture.thread.event");
-      below.x += beside_card;
-      below.w -= beside_card;
+    const float main = std::max(9.0F, code_lane_em(shown, false)) * u_;
+    const float event = code_lane_em(shown, true) * u_;
+    const float gap = 0.6F * u_;
+    std::vector<std::string> others = shown_clients(sheet_);
+    if (event == 0 && wide >= main + gap + kCodeCardEm * u_) {
+      const float card =
+          has_line_labels() ? kCodeCardEm * u_ : std::clamp(wide - main - 6 * u_, kCodeCardEm * u_, 13 * u_);
+      draw_client(client_, sheet_.row(left, card, 0, kCardEm));
+      std::erase(others, client_);
+      draw_lane(false, {left + card + gap, 0}, wide - card - gap, {});
+    } else if (event > 0 && wide >= main + gap + event) {
+      const float first = (wide - gap) * main / (main + event);
+      draw_lane(false, {left, 0}, first, "picture.thread.main");
+      draw_lane(true, {left + first + gap, 0}, wide - first - gap, "picture.thread.event");
     } else {
-      draw_lane(false, left + beside_card, wide - beside_card, {});
+      line_em_ = event > 0 ? 1.15F : 1.3F;
+      draw_lane(false, {left, 0}, wide, event > 0 ? "picture.thread.main" : "picture.code.of");
+      if (event > 0) draw_lane(true, {left, bottom_em_ + 0.2F}, wide, "picture.thread.event");
     }
-    if (sheet_.shown.has("/resources/" + sheet_.scenario().resource.id)) {
-      below.w -= kDatabaseEm * u_;
-      add_database(sheet_,
-                   sheet_.row(below.right() + u_, (kDatabaseEm - 1.5F) * u_, std::max(10.2F, bottom_em_ + 0.4F), 7.4F));
-    }
-    draw_queue(below);
+    draw_below(others, sheet_.row(left, wide, std::max(10.6F, bottom_em_ + 0.4F), 5.9F));
   }
 
  private:
-  bool is_current(const CodeLine& line) const {
-    return line.notifies ? was_woken(sheet_, client_) : line.line != 0 && line.line == row_.line;
+  void draw_client(const std::string& client, Rect card) {
+    add_card(sheet_, client, cards_[client] = card);
+    add_chip(sheet_, client, card);
   }
 
-  void draw_lane(bool event_thread, float x, float wide, i18n::Key title) {
-    constexpr float kLineEm = 1.55F;
+  /// The other clients, the lock and the database, from left to right.
+  void draw_below(const std::vector<std::string>& clients, Rect row) {
+    const Shown& shown = sheet_.shown;
+    if (shown.has("/resources/" + sheet_.scenario().resource.id)) {
+      const bool has_rule = shown.has_any("/resources/", "/rule");
+      const float wide = (has_rule ? 9.0F : 8.0F) * u_;
+      row.w -= wide + 0.6F * u_;
+      add_database(sheet_, {row.right() + 0.6F * u_, row.y, wide, has_rule ? 7.4F * u_ : row.h});
+    }
+    const bool has_lock = shown.has_any("/znodes") || shown.has("/servers") || shown.has_any("/clients/", "/node");
+    const float lock = has_lock ? std::max(8.0F, 6 * static_cast<float>(shown_queue(sheet_).size())) * u_ : 0;
+    const float pitch = std::clamp((row.w - lock) / static_cast<float>(std::max<size_t>(1, clients.size())), 5 * u_,
+                                   (kCodeCardEm + 0.6F) * u_);
+    for (const std::string& client : clients) {
+      draw_client(client, {row.x, row.y, pitch - 0.6F * u_, kCardEm * u_});
+      row.x += pitch;
+      row.w -= pitch;
+    }
+    if (has_lock) shown.has("/servers") ? add_servers(sheet_, row) : draw_queue(row);
+  }
+
+  bool has_line_labels() const {
+    const auto is_on_line = [](const auto& label) { return label.on.starts_with("/code/"); };
+    return std::any_of(sheet_.shown.notes.begin(), sheet_.shown.notes.end(), is_on_line) ||
+           std::any_of(sheet_.shown.controls.begin(), sheet_.shown.controls.end(), is_on_line);
+  }
+
+  bool is_current(const CodeLine& line) const {
+    const auto holds = [&](const scenario::Condition& one) {
+      return trace::holds(one, sheet_.moment.snapshot, sheet_.moment.run.lock_path());
+    };
+    if (!std::all_of(line.when.begin(), line.when.end(), holds)) return false;
+    if (line.notifies) return was_woken(sheet_, client_);
+    return line.lines.empty() ? !line.when.empty() : std::count(line.lines.begin(), line.lines.end(), row_.line) > 0;
+  }
+
+  /// `corner.y` is in multiples of the text size.
+  void draw_lane(bool event_thread, scene::Point corner, float wide, i18n::Key title) {
+    const float x = corner.x;
     std::vector<CodeLine> code = sheet_.shown.code;
     std::erase_if(code, [&](const CodeLine& line) { return line.on_event_thread != event_thread; });
     const std::string id = event_thread ? "event thread" : "code";
-    const float top_em = title.empty() ? 0.4F : 0.4F + kLineEm;
-    const Rect panel = sheet_.row(x, wide, 0, top_em + 0.4F + kLineEm * static_cast<float>(code.size()));
-    bottom_em_ = std::max(bottom_em_, panel.h / u_);
+    const float top_em = corner.y + (title.empty() ? 0.4F : 0.4F + line_em_);
+    const Rect panel =
+        sheet_.row(x, wide, corner.y, top_em - corner.y + 0.3F + line_em_ * static_cast<float>(code.size()));
+    bottom_em_ = std::max(bottom_em_, corner.y + panel.h / u_);
     sheet_.add("band/" + id, panel, {}, [&](scene::Canvas& canvas) {
       canvas.box(panel, 0.55F * u_, ink_of(Role::kPanel), {{Role::kIdentity, sheet_.identity(client_)}, 0.07F * u_});
       if (!title.empty())
-        canvas.text(sheet_.row(x + 0.7F * u_, wide - u_, 0.3F, kLineEm), sheet_.say(title), {sheet_.bold});
+        canvas.text(sheet_.row(x + 0.7F * u_, wide - u_, corner.y + 0.3F, line_em_), sheet_.say(title, client_),
+                    {sheet_.bold});
     });
     const auto rect_of = [&](size_t index) {
-      return sheet_.row(x + 0.4F * u_, wide - 0.8F * u_, top_em + kLineEm * static_cast<float>(index), kLineEm);
+      return sheet_.row(x + 0.4F * u_, wide - 0.8F * u_, top_em + line_em_ * static_cast<float>(index), line_em_);
     };
     sheet_.add("band/" + id + "/diff", panel, {}, [&](scene::Canvas& canvas) {
       for (size_t index = 0; index < code.size(); ++index) {
@@ -88,8 +129,12 @@ class CodeView {
     const auto here = std::find_if(code.begin(), code.end(), [&](const CodeLine& line) { return is_current(line); });
     const auto current = static_cast<size_t>(here - code.begin());
     if (here != code.end()) draw_marker(id + "/current", *here, rect_of(current));
-    for (size_t index = 0; index < code.size(); ++index)
-      draw_line(id + "/" + std::to_string(index + 1), code[index], rect_of(index));
+    size_t index = 0;
+    for (size_t number = 1; number <= sheet_.shown.code.size(); ++number) {
+      if (sheet_.shown.code[number - 1].on_event_thread != event_thread) continue;
+      draw_line(id + "/" + std::to_string(index + 1), number, rect_of(index));
+      ++index;
+    }
   }
 
   /// A sprite of its own, so that it slides from line to line.
@@ -101,14 +146,15 @@ class CodeView {
       const std::string words = sheet_.say("picture.code.stopped");
       const float wide = sheet_.width(words, sheet_.small) + 0.4F * u_;
       // The card says so too, if there is no room here.
-      if (is_stopped && sheet_.width(line.text, sheet_.mono) + wide + 1.6F * u_ <= rect.w)
+      if (is_stopped && !has_line_labels() && sheet_.width(line.text, sheet_.mono) + wide + 1.6F * u_ <= rect.w)
         canvas.text({rect.right() - wide, rect.y, wide, rect.h}, words, {sheet_.small, ink_of(Role::kWarn)});
     });
   }
 
-  void draw_line(const std::string& id, const CodeLine& line, Rect rect) {
+  void draw_line(const std::string& id, size_t number, Rect rect) {
+    const CodeLine& line = sheet_.shown.code[number - 1];
     const bool is_added = line.diff == Diff::kAdded;
-    sheet_.add(id, rect, {}, [&](scene::Canvas& canvas) {
+    sheet_.add(id, rect, {"/code/" + std::to_string(number)}, [&](scene::Canvas& canvas) {
       if (line.diff != Diff::kSame)
         canvas.text({rect.x, rect.y, 1.2F * u_, rect.h}, is_added ? "+" : "-", centered(sheet_.mono));
       canvas.text({rect.x + 1.2F * u_, rect.y, rect.w - 1.2F * u_, rect.h}, line.text,
@@ -118,33 +164,39 @@ class CodeView {
 
   void draw_queue(Rect box) {
     const std::vector<QueueNode> nodes = shown_queue(sheet_);
-    if (nodes.empty() && !sheet_.shown.has("/znodes")) return;
     add_zookeeper(sheet_, box, {"/znodes"});
-    const float pitch = (box.w - u_) / static_cast<float>(std::max(nodes.size(), sheet_.shown.cast.size()));
+    const float pitch = std::min(11 * u_, box.w / static_cast<float>(std::max<size_t>(1, nodes.size())));
     for (size_t index = 0; index < nodes.size(); ++index) {
       add_node(
           sheet_, nodes[index],
-          {box.x + 0.7F * u_ + pitch * static_cast<float>(index), box.y + 2.1F * u_, pitch - 0.4F * u_, 3.3F * u_});
+          {box.x + 0.6F * u_ + pitch * static_cast<float>(index), box.y + 2.1F * u_, pitch - 1.2F * u_, 3.3F * u_});
     }
+    if (nodes.empty()) add_named_znodes(sheet_, {box.x, box.y + 2 * u_, box.w, 3.6F * u_});
+    if (add_watches(sheet_, nodes, [this](const std::string& client) { return cards_[client]; }))
+      add_watch_legend(sheet_, box, box.right());
   }
 
   Sheet& sheet_;
   const std::string client_;
   const trace::ClientRow& row_;
   const float u_;
+  std::map<std::string, Rect> cards_;
+  float line_em_ = kCodeLineEm;
   float bottom_em_ = 0;  // of the longest lane
 };
 
 }  // namespace
 
 float code_width_em(const Shown& shown) {
-  return std::max(30.0F, 2.6F + code_lane_em(shown, false) + std::max(kCodeCardEm, code_lane_em(shown, true)));
+  return std::max(30.0F, 2 + std::max(code_lane_em(shown, false), code_lane_em(shown, true)));
 }
 
 void draw_code_view(Sheet& sheet) {
-  const std::vector<std::string> clients = shown_clients(sheet);
-  const trace::ClientRow* row = clients.empty() ? nullptr : trace::find(sheet.moment.snapshot.clients, clients.front());
-  if (row != nullptr) CodeView(sheet, clients.front(), *row).draw();
+  for (const std::string& pointer : sheet.shown.pointers) {
+    for (const auto& [id, row] : sheet.moment.snapshot.clients) {
+      if (pointer == "/clients/" + id) return CodeView(sheet, id, row).draw();
+    }
+  }
 }
 
 }  // namespace lockstep::views

@@ -11,6 +11,8 @@ namespace {
 
 using scene::Role;
 
+bool shows_tokens(const Shown& shown) { return shown.has_any("/", "/token") || shown.has_any("/", "/token_max"); }
+
 struct ShownWrite {
   std::vector<std::string> pointers;
   std::string client;
@@ -19,49 +21,91 @@ struct ShownWrite {
   Role role = Role::kTextDim;
 };
 
-/// The last shown row of the ledger, or else a write that is on a shown link.
-ShownWrite shown_write(const Sheet& sheet) {
-  ShownWrite write;
-  for (const auto& [number, row] : sheet.moment.snapshot.ledger) {
+/// The shown rows of the ledger, and then a write on each shown link.
+std::vector<ShownWrite> shown_writes(const Sheet& sheet) {
+  const trace::Snapshot& snapshot = sheet.moment.snapshot;
+  std::vector<ShownWrite> writes;
+  for (const auto& [number, row] : snapshot.ledger) {
     const std::string pointer = "/ledger/" + number;
     if (!sheet.shown.has(pointer)) continue;
-    write = {{pointer, pointer + "/accepted", pointer + "/value"}, row.client, {}, "picture.write.accepted", Role::kOk};
+    ShownWrite write = {
+        {pointer, pointer + "/accepted", pointer + "/value"}, row.client, {}, "picture.write.accepted", Role::kOk};
     write.data.token = row.token;
     write.data.value = row.value;
-    if (row.stale) write.state = "picture.write.stale", write.role = Role::kDanger;
+    if (!sheet.shown.damage.empty() && number == std::to_string(snapshot.ledger.size())) write.role = Role::kDanger;
+    if (row.stale && traits_in(sheet.moment.run, row.client).contends)
+      write.state = "picture.write.stale", write.role = Role::kDanger;
+    if (row.repeated) write.state = "picture.write.repeated", write.role = Role::kDanger;
     if (!row.accepted) write.state = "picture.write.rejected", write.role = Role::kWarn;
+    if (shows_tokens(sheet.shown)) write.pointers.push_back(pointer + "/token");
+    writes.push_back(std::move(write));
   }
-  for (const auto& [number, message] : sheet.moment.snapshot.messages) {
-    if (message.what != "write" || !sheet.shown.has("/links/" + message.link)) continue;
-    write = {{"/links/" + message.link}, message.link.substr(0, message.link.find('>')), {}, "picture.write.arriving"};
+  for (const auto& [number, message] : snapshot.messages) {
+    const trace::LinkRow* link = trace::find(snapshot.links, message.link);
+    if (link == nullptr || !is_write(message.what) || !sheet.shown.has("/links/" + message.link)) continue;
+    ShownWrite write = {{"/links/" + message.link},
+                        link->from,
+                        {},
+                        link->held || link->cut ? "picture.write.delayed" : "picture.write.arriving"};
     write.data.token = message.token;
     write.data.value = message.value;
+    writes.push_back(std::move(write));
   }
-  return write;
+  return writes;
 }
 
-void add_write(Sheet& sheet, const ShownWrite& write, scene::Rect database) {
+/// Above the database, the oldest on top. One write has three lines, and each of several has two.
+void add_writes(Sheet& sheet, const std::vector<ShownWrite>& writes, scene::Rect database) {
   const float u = sheet.u;
-  const scene::Rect rect = sheet.row(database.x - 0.5F * u, database.w + u, 5.2F, 4.4F);
-  const scene::Ink hue = {Role::kIdentity, sheet.identity(write.client)};
-  sheet.add(kWriteSprite, rect, write.pointers, [&](scene::Canvas& canvas) {
-    canvas.box(rect, 0.5F * u, ink_of(Role::kCard), {hue, 0.1F * u});
-    canvas.line({rect.center().x, rect.bottom()}, {rect.center().x, database.y}, {hue, 0.11F * u}, 0.5F * u);
-    const auto line = [&](float top) { return scene::Rect{rect.x, rect.y + top * u, rect.w, 1.35F * u}; };
-    canvas.text(line(0.15F), sheet.say("picture.write.from", write.client), centered(sheet.small, hue));
-    canvas.text(line(1.5F), write_words(sheet.shown, write.data, sheet.look.language), centered(sheet.bold));
-    canvas.text(line(2.85F), sheet.say(write.state), centered(sheet.small, ink_of(write.role)));
-  });
+  const bool is_alone = writes.size() == 1;
+  const float high = (is_alone ? 4.4F : 2.8F) * u;
+  const bool is_beside = sheet.shown.database_is_alone;
+  const float stack = (high + 0.3F * u) * static_cast<float>(writes.size());
+  scene::Rect rect = {database.x - 0.7F * u, database.y - 0.3F * u - stack, database.w + 1.7F * u, high};
+  if (is_beside)
+    rect = {std::max(0.0F, database.x - 11.5F * u), database.center().y - stack / 2,
+            std::min(rect.w, database.x - 0.8F * u), high};
+  for (const ShownWrite& write : writes) {
+    const scene::Ink hue = {Role::kIdentity, sheet.identity(write.client)};
+    const bool is_last = &write == &writes.back();
+    const std::string words = write_words(sheet.moment.run, sheet.shown, write.client, write.data, sheet.look.language);
+    sheet.add(
+        kWriteSprite + (is_last ? "" : "/" + std::to_string(&write - writes.data())), rect, write.pointers,
+        [&](scene::Canvas& canvas) {
+          canvas.box(rect, 0.5F * u, ink_of(Role::kCard), {hue, 0.1F * u});
+          const auto line = [&](float top) { return scene::Rect{rect.x, rect.y + top * u, rect.w, 1.35F * u}; };
+          const scene::FontSize size = sheet.width(words, sheet.bold) < rect.w - 0.3F * u ? sheet.bold : sheet.small;
+          canvas.text(line(is_alone ? 1.5F : 0.1F), words, centered(size));
+          canvas.text(line(is_alone ? 2.85F : 1.35F), (is_alone ? "" : write.client + ": ") + sheet.say(write.state),
+                      centered(sheet.small, ink_of(write.role)));
+          if (is_alone)
+            canvas.text(line(0.15F), sheet.say("picture.write.from", write.client), centered(sheet.small, hue));
+          if (is_beside) {
+            canvas.line({rect.right(), rect.center().y}, {database.x, rect.center().y}, {hue, 0.11F * u}, 0.5F * u);
+          } else if (is_last) {
+            canvas.line({rect.center().x, rect.bottom()}, {rect.center().x, database.y}, {hue, 0.11F * u}, 0.5F * u);
+          }
+        });
+    rect.y += high + 0.3F * u;
+  }
+}
+
+i18n::Key rule_words(scenario::RegisterRule rule) {
+  if (rule == scenario::RegisterRule::kNone) return "picture.rule.none";
+  return rule == scenario::RegisterRule::kGreater ? "picture.rule.greater" : "picture.rule.checks";
 }
 
 }  // namespace
 
-std::string write_words(const Shown& shown, const trace::EventData& write, i18n::Language language) {
-  const bool has_tokens = std::any_of(shown.pointers.begin(), shown.pointers.end(), [](const std::string& pointer) {
-    return pointer.ends_with("/token") || pointer.ends_with("/token_max");
-  });
-  const std::string words = i18n::tr(language, "picture.write.value", write.value);
-  return has_tokens && write.token >= 0 ? words + " · " + i18n::tr(language, "picture.token", write.token) : words;
+std::string write_words(const trace::Trace& run, const Shown& shown, const std::string& client,
+                        const trace::EventData& write, i18n::Language language) {
+  const auto& clients = run.header().scenario.clients;
+  const auto number = static_cast<size_t>(Sheet::identity_of(run, client));
+  const bool adds = number < clients.size() && clients[number].job.sum == recipes::Sum::kByResource;
+  const std::string words = adds ? (write.value < 0 ? "" : "+") + std::to_string(write.value)
+                                 : i18n::tr(language, "picture.write.value", write.value);
+  return shows_tokens(shown) && write.token >= 0 ? words + " · " + i18n::tr(language, "picture.token", write.token)
+                                                 : words;
 }
 
 void add_database(Sheet& sheet, scene::Rect rect) {
@@ -70,32 +114,48 @@ void add_database(Sheet& sheet, scene::Rect rect) {
   const trace::ResourceRow* row = trace::find(sheet.moment.snapshot.resources, spec.id);
   if (row == nullptr || !sheet.shown.has(pointer)) return;
   const float u = sheet.u;
+  const bool is_low = rect.h < 7 * u;
   const bool has_rule = sheet.shown.has(pointer + "/rule");
+  // Any other resource, such as a cache or a device, goes by its label.
+  const bool is_database = spec.id == "db";
+  const std::string& label = spec.label.in(sheet.look.language);
   std::vector<std::string> pointers = {pointer, pointer + "/value"};
   if (has_rule) pointers.push_back(pointer + "/rule");
   sheet.add("resource/" + spec.id, rect, std::move(pointers), [&](scene::Canvas& canvas) {
     const bool is_wrong = !sheet.shown.damage.empty();
     const scene::Stroke frame = {ink_of(is_wrong ? Role::kDanger : Role::kLine), 0.08F * u};
     canvas.box(rect, 1.1F * u, ink_of(is_wrong ? Role::kDangerWash : Role::kPanel), frame);
-    const scene::Rect lid = {rect.x, rect.y, rect.w, (has_rule ? 3.2F : 2.2F) * u};
+    const scene::Rect lid = {rect.x, rect.y, rect.w, (has_rule ? 3.2F : is_low ? 1.9F : 2.2F) * u};
     canvas.box(lid, 1.1F * u, ink_of(Role::kCard), frame);
-    canvas.text({lid.x, lid.y, lid.w, 2.1F * u}, sheet.say("picture.database"),
+    canvas.text({lid.x, lid.y, lid.w, 2.0F * u}, is_database ? sheet.say("picture.database") : label,
                 centered(sheet.bold, ink_of(Role::kTextDim)));
-    canvas.text({rect.x, rect.y + (has_rule ? 4.2F : 3.9F) * u, rect.w, 3.2F * u}, std::to_string(row->value),
-                centered(sheet.large, ink_of(is_wrong ? Role::kDanger : Role::kText)));
-    canvas.text({rect.x, rect.y + (has_rule ? 3.25F : 2.5F) * u, rect.w, 1.4F * u}, spec.label.in(sheet.look.language),
-                centered(sheet.small, ink_of(Role::kTextDim)));
+    canvas.text({rect.x,
+                 rect.y + (has_rule ? 4.2F
+                           : is_low ? 2.8F
+                                    : 3.9F) *
+                              u,
+                 rect.w, 3.2F * u},
+                std::to_string(row->value), centered(sheet.large, ink_of(is_wrong ? Role::kDanger : Role::kText)));
+    canvas.text({rect.x,
+                 rect.y + (has_rule ? 3.25F
+                           : is_low ? 1.9F
+                                    : 2.5F) *
+                              u,
+                 rect.w, 1.4F * u},
+                is_database ? label : "", centered(sheet.small, ink_of(Role::kTextDim)));
     if (!has_rule) return;
     const bool checks = row->rule != scenario::RegisterRule::kNone;
-    canvas.text({lid.x, lid.y + 1.6F * u, lid.w, 1.4F * u},
-                sheet.say(checks ? "picture.rule.checks" : "picture.rule.none"),
+    canvas.text({lid.x, lid.y + 1.6F * u, lid.w, 1.4F * u}, sheet.say(rule_words(row->rule)),
                 centered(sheet.small, ink_of(checks ? Role::kOk : Role::kWarn)));
   });
   if (sheet.shown.has(pointer + "/token_max") && row->token_max >= 0) {
-    sheet.label("highest token", {rect.x - 0.5F * u, rect.bottom() + 0.2F * u, rect.w + u, 1.5F * u},
-                sheet.say("picture.highest_token", row->token_max), centered(sheet.bold), {pointer + "/token_max"});
+    const std::string words = sheet.say("picture.highest_token", row->token_max);
+    const bool fits = sheet.width(words, sheet.bold) <= rect.w + 2 * u;
+    sheet.label("highest token", {rect.x - u, rect.bottom() + 0.2F * u, rect.w + 2 * u, 1.5F * u},
+                fits ? words : sheet.say("picture.highest_brief", row->token_max),
+                centered(fits ? sheet.bold : sheet.small), {pointer + "/token_max"});
   }
-  if (const ShownWrite write = shown_write(sheet); !write.pointers.empty()) add_write(sheet, write, rect);
+  if (sheet.shown.view != Kind::kCode) add_writes(sheet, shown_writes(sheet), rect);
 }
 
 }  // namespace lockstep::views

@@ -1,4 +1,4 @@
-// The database on the stage: its value, its highest token, and one write on its way or just judged.
+// The database on the stage: its value, its highest token, and writes on their way or judged.
 #pragma once
 
 #include <string>
@@ -7,11 +7,14 @@
 
 namespace lockstep::views {
 
-/// The sprite of the write above the database.
+/// The sprite of the latest write above the database.
 constexpr const char* kWriteSprite = "write";
 
-/// "write 60", with the token if the step shows tokens.
-std::string write_words(const Shown& shown, const trace::EventData& write, i18n::Language language);
+/// Takes what a message is.
+inline bool is_write(std::string_view what) { return what == "write" || what == "add"; }
+/// "write 60" or "-30", with the token if the step shows tokens.
+std::string write_words(const trace::Trace& run, const Shown& shown, const std::string& client,
+                        const trace::EventData& write, i18n::Language language);
 /// Draws what the step shows of it, which may be nothing.
 void add_database(Sheet& sheet, scene::Rect rect);
 

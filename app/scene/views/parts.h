@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "recipes/traits.h"
 #include "scene/views/sheet.h"
 
 namespace lockstep::views {
@@ -12,6 +13,8 @@ namespace lockstep::views {
 constexpr float kDatabaseEm = 10.5F;
 constexpr float kCardEm = 4.4F;
 constexpr const char* kZooKeeperSprite = "band/zookeeper";
+constexpr const char* kTaskTableSprite = "tasks/table";
+constexpr const char* kProviderSprite = "tasks/provider";
 
 struct QueueNode {
   std::string path;
@@ -27,6 +30,15 @@ std::vector<QueueNode> shown_queue(const Sheet& sheet);
 std::vector<std::string> shown_clients(const Sheet& sheet);
 /// The client that a session's id belongs to.
 inline std::string client_of(const std::string& session) { return session.substr(0, session.rfind('#')); }
+/// The defaults for a client that is not in the scenario.
+recipes::Traits traits_in(const trace::Trace& run, const std::string& client);
+bool uses_redis(const trace::Snapshot& snapshot);
+/// "lock-…3"
+std::string abridged_name(const std::string& path);
+/// ZooKeeper's name of the state, such as "Disconnected"; empty before the first session and after the last.
+std::string connection_words(const trace::ClientRow& row, i18n::Language language);
+/// Of a link that is cut or held.
+i18n::Key link_fault(const trace::Snapshot& snapshot, const trace::LinkRow& link);
 /// True from a notification until the client sets another watch or releases the lock.
 bool was_woken(const Sheet& sheet, const std::string& client);
 
@@ -39,14 +51,14 @@ scene::Rect draw_pill(const Sheet& sheet, scene::Canvas& canvas, scene::Point ce
 
 /// What a client thinks and what its process is doing.
 void add_card(Sheet& sheet, const std::string& client, scene::Rect rect);
-/// Below its card: what the step shows of the client's work and token.
-void add_chip(Sheet& sheet, const std::string& client, scene::Rect card);
+/// Below its card: what else the step shows of the client. Returns the lower edge.
+float add_chip(Sheet& sheet, const std::string& client, scene::Rect card);
 /// With a second line, for its owner, if `rect` is high enough.
 void add_node(Sheet& sheet, const QueueNode& node, scene::Rect rect);
 void add_zookeeper(Sheet& sheet, scene::Rect rect, std::vector<std::string> pointers);
-/// The step's damage or benefit, below the database if there is one.
-void add_result(Sheet& sheet, const char* id, const std::string& text, scene::Role role);
-/// Each control goes next to the sprite that shows its pointer.
-void add_controls(Sheet& sheet);
+/// The shown servers side by side, with their roles, logs and keys.
+void add_servers(Sheet& sheet, scene::Rect box);
+/// The shown tasks, and what the provider has billed for them.
+void add_tasks(Sheet& sheet, scene::Rect column);
 
 }  // namespace lockstep::views

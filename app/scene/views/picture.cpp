@@ -99,6 +99,23 @@ Sprite blended_sprite(const Sprite& from, const Sprite& to, float share) {
 
 }  // namespace
 
+scene::Rect ink_rect(const scene::Text& text, const scene::TextMeasure& measure) {
+  const float wide = measure.width(text.text, text.size);
+  const float spare = text.rect.w - wide;
+  const float indent = text.align == scene::Align::kLeft ? 0 : text.align == scene::Align::kCenter ? spare / 2 : spare;
+  return {text.rect.x + indent, text.rect.center().y - text.size.px / 2, wide, text.size.px};
+}
+
+bool intersects(const scene::Rect& one, const scene::Rect& other) {
+  return one.x < other.right() && other.x < one.right() && one.y < other.bottom() && other.y < one.bottom();
+}
+
+bool Sprite::is_solid() const {
+  constexpr std::string_view kSolid[] = {"client/",   "chip/", "znode/", "field/", "server/",
+                                         "resource/", "write", "note/",  "turn/",  "tasks/"};
+  return std::any_of(std::begin(kSolid), std::end(kSolid), [&](std::string_view kind) { return id.starts_with(kind); });
+}
+
 const Sprite* Picture::find(std::string_view id) const {
   const auto found = std::find_if(sprites.begin(), sprites.end(), [&](const Sprite& one) { return one.id == id; });
   return found == sprites.end() ? nullptr : &*found;

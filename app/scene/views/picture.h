@@ -15,6 +15,9 @@ struct Sprite {
   std::vector<std::string> pointers;  ///< of the values in the run that it shows
   std::vector<scene::Shape> shapes;   ///< optional ones come last, so that the others can be paired by position
   bool is_leaving = false;            ///< it is fading out, and can no longer be clicked
+
+  /// It hides whatever is behind its rectangle.
+  bool is_solid() const;
 };
 
 struct Picture {
@@ -25,6 +28,10 @@ struct Picture {
   const Sprite* find(std::string_view id) const;
   bool draws(std::string_view pointer) const;
 };
+
+/// Where the letters are.
+scene::Rect ink_rect(const scene::Text& text, const scene::TextMeasure& measure);
+bool intersects(const scene::Rect& one, const scene::Rect& other);
 
 scene::Scene flatten(const Picture& picture);
 /// The picture at `share` (0 to 1) of the way. Sprites that are in both move, and the others fade.

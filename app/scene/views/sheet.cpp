@@ -24,6 +24,24 @@ void dim_shape(scene::Shape& shape) {
 
 }  // namespace
 
+WholeStage::WholeStage(const Moment& moment, const Look& look)
+    : event(moment.position < 0 ? trace::Event() : moment.run.event(moment.position)),
+      input{.snapshot = moment.snapshot,
+            .scenario = moment.run.header().scenario,
+            .measure = *look.measure,
+            .language = look.language,
+            .chosen = {},
+            .event = moment.position < 0 ? nullptr : &event,
+            .unfolded = true,
+            .history = moment.position < 0 ? nullptr : &moment.run},
+      census(scene::census_of(input.snapshot, input.scenario)),
+      model(scene::model_of(input, {static_cast<float>(census.members.size() + 1), 1, 1})) {}
+
+const WholeStage& Sheet::whole() const {
+  if (!whole_) whole_ = std::make_unique<WholeStage>(moment, look);
+  return *whole_;
+}
+
 Sheet::Sheet(const Moment& at, const Shown& things, const Look& how)
     : moment(at),
       shown(things),

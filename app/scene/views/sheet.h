@@ -2,14 +2,31 @@
 #pragma once
 
 #include <functional>
+#include <memory>
 #include <string>
 #include <vector>
 
 #include "i18n/messages.h"
 #include "scene/canvas.h"
+#include "scene/stage/stage_model.h"
 #include "scene/views/view.h"
 
 namespace lockstep::views {
+
+/// What the whole stage says about a moment. The views draw some of it.
+struct WholeStage {
+  WholeStage(const Moment& moment, const Look& look);
+  WholeStage(const WholeStage&) = delete;
+  WholeStage& operator=(const WholeStage&) = delete;
+  WholeStage(WholeStage&&) = delete;
+  WholeStage& operator=(WholeStage&&) = delete;
+  ~WholeStage() = default;
+
+  trace::Event event;
+  scene::StageInput input;
+  scene::Census census;
+  scene::StageModel model;
+};
 
 class Sheet {
  public:
@@ -37,6 +54,8 @@ class Sheet {
   static int32_t identity_of(const trace::Trace& run, const std::string& client);
   /// The last event up to the moment that is of this kind and matches; its index is kNoEvent if there is none.
   trace::Event last_event(trace::EventKind kind, const std::function<bool(const trace::Event&)>& matches) const;
+  /// Computed at the first call.
+  const WholeStage& whole() const;
 
   const Moment& moment;
   const Shown& shown;
@@ -51,6 +70,7 @@ class Sheet {
 
  private:
   float top_;
+  mutable std::unique_ptr<WholeStage> whole_;
 };
 
 /// The size of `Sheet::large` beside the text size.
@@ -64,7 +84,8 @@ inline scene::TextStyle centered(scene::FontSize size, scene::Ink ink = {}) {
 std::string seconds_text(TimeUs span_us, i18n::Language language);
 
 // Each is defined in the file of its name.
-void draw_stage_view(Sheet& sheet);
+/// The clients begin at `top_em`. Also draws the servers view.
+void draw_stage_view(Sheet& sheet, float top_em);
 void draw_tree_view(Sheet& sheet);
 void draw_code_view(Sheet& sheet);
 /// The width that the code view needs, in multiples of the text size.

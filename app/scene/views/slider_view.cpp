@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "scene/views/sheet.h"
+#include "scene/views/annotations.h"
 
 namespace lockstep::views {
 namespace {
@@ -69,7 +69,7 @@ void add_count_bar(Sheet& sheet, const SliderView& view, size_t index, float top
   const bool is_larger =
       std::any_of(view.bars.begin(), view.bars.end(), [&](const CountBar& one) { return one.count < bar.count; });
   sheet.add("count/" + std::to_string(index + 1), rect, sheet.shown.pointers, [&](scene::Canvas& canvas) {
-    const scene::Ink ink = ink_of(is_larger ? Role::kDanger : Role::kOk);
+    const scene::Ink ink = ink_of(view.bars.size() == 1 ? Role::kAccent : is_larger ? Role::kDanger : Role::kOk);
     canvas.text({rect.x, rect.y, rect.w, 1.5F * u}, bar.label, {sheet.body});
     canvas.box({rect.x, rect.y + 2.1F * u, wide, 2.2F * u}, 0.3F * u, ink);
     canvas.text({rect.x + wide + 0.6F * u, rect.y + 1.6F * u, rect.w - wide - 0.6F * u, 3.2F * u},
@@ -84,7 +84,10 @@ Picture compose_sliders(const Moment& moment, const Shown& shown, const Look& lo
   for (size_t index = 0; index < view.sliders.size(); ++index) add_slider(sheet, view.sliders[index], index);
   const float top_em = 5 * static_cast<float>(view.sliders.size()) + 0.3F;
   for (size_t index = 0; index < view.bars.size(); ++index) add_count_bar(sheet, view, index, top_em + 1);
-  if (view.bars.empty()) draw_timeline_view(sheet, top_em, view.end_us);
+  if (view.bars.empty())
+    shown.view == Kind::kTimeline ? draw_timeline_view(sheet, top_em, view.end_us)
+                                  : draw_stage_view(sheet, top_em - 0.4F);
+  add_notes(sheet);
   sheet.caption(view.caption);
   return std::move(sheet.picture);
 }

@@ -1,4 +1,4 @@
-// Clients in a row, each above its node in ZooKeeper's queue, and the database beside them.
+// Clients in a row, each above its node in ZooKeeper's queue or above the servers, and the database beside them.
 #include <algorithm>
 #include <string>
 #include <utility>
@@ -7,6 +7,7 @@
 #include "scene/locks/lock_grid.h"
 #include "scene/views/database.h"
 #include "scene/views/parts.h"
+#include "scene/views/znodes.h"
 #include "trace/conditions.h"
 
 namespace lockstep::views {
@@ -17,33 +18,41 @@ class StageView {
   using Rect = scene::Rect;
 
  public:
-  explicit StageView(Sheet& sheet)
-      : sheet_(sheet), shown_(sheet.shown), snapshot_(sheet.moment.snapshot), u_(sheet.u), nodes_(shown_queue(sheet)) {
+  StageView(Sheet& sheet, float top_em)
+      : sheet_(sheet),
+        shown_(sheet.shown),
+        snapshot_(sheet.moment.snapshot),
+        u_(sheet.u),
+        top_em_(top_em),
+        nodes_(shown_queue(sheet)) {
     const auto columns = static_cast<float>(std::max<size_t>(1, shown_.cast.size()));
     const float database = shown_.has_database && !shown_.database_is_alone ? kDatabaseEm * u_ : 0;
     const float names = shown_.has_lock_grid ? locks::kNamesEm * u_ : 0;
-    pitch_ = std::min(15 * u_, (sheet.look.size.w - 2 * u_ - names - database) / columns);
+    pitch_ = std::min(std::max(15.0F, (shown_.servers > 1 ? 42 : 22) / columns) * u_,
+                      (sheet.look.size.w - 2 * u_ - names - database) / columns);
     left_ = (sheet.look.size.w + names - columns * pitch_ - database) / 2;
-    box_ = sheet.row(left_ - names, names + columns * pitch_, 10.2F, 9);
+    box_ = sheet.row(left_ - names, names + columns * pitch_, top_em > 0 ? 11.4F : 10.2F, 9);
     place_nodes();
   }
 
   void draw() {
-    for (const std::string& pointer : shown_.pointers) {
-      if (pointer.starts_with("/links/")) draw_link(pointer);
+    if (shown_.view == Kind::kServers) {
+      add_servers(sheet_, box_);
+    } else if (shows_zookeeper()) {
+      shown_.has_lock_grid ? draw_lock_grid() : draw_zookeeper();
+      for (const auto& [id, session] : snapshot_.sessions) {
+        if (shown_.has("/sessions/" + id)) draw_session(id, session);
+      }
     }
+    for (const std::string& client : shown_clients(sheet_)) draw_wire(client);
     for (const std::string& client : shown_clients(sheet_)) {
-      const Rect card = cell(column_of(client), 0, kCardEm, 0.04F * pitch_);
-      add_card(sheet_, client, card);
-      add_chip(sheet_, client, card);
-    }
-    if (shows_zookeeper()) shown_.has_lock_grid ? draw_lock_grid() : draw_zookeeper();
-    for (const auto& [id, session] : snapshot_.sessions) {
-      if (shown_.has("/sessions/" + id)) draw_session(id, session);
+      add_card(sheet_, client, card_of(client));
+      add_chip(sheet_, client, card_of(client));
     }
     const float wide = (kDatabaseEm - 1.5F) * u_;
     const float x = shown_.database_is_alone ? box_.center().x - wide / 2 : box_.right() + u_;
     add_database(sheet_, sheet_.row(x, wide, 10.2F, 7.4F));
+    add_tasks(sheet_, sheet_.row(x - 0.5F * u_, wide + u_, 10.2F, 9));
   }
 
  private:
@@ -54,6 +63,10 @@ class StageView {
     return sheet_.row(left_ + static_cast<float>(column) * pitch_ + margin, pitch_ - 2 * margin, top_em, height_em);
   }
 
+  Rect card_of(const std::string& client) const {
+    return cell(column_of(client), top_em_, kCardEm, std::max(0.04F * pitch_, pitch_ / 2 - 7 * u_));
+  }
+
   /// A node is below its client as long as that keeps the queue in order.
   void place_nodes() {
     std::vector<size_t> columns;
@@ -61,53 +74,86 @@ class StageView {
       columns.push_back(std::max(column_of(node.client), columns.empty() ? 0 : columns.back() + 1));
     const bool fits = columns.empty() || columns.back() < shown_.cast.size();
     const float margin = std::clamp(0.16F * pitch_, 0.5F * u_, 0.95F * u_);
-    for (size_t i = 0; i < nodes_.size(); ++i) node_rects_.push_back(cell(fits ? columns[i] : i, 12.5F, 3.3F, margin));
+    const float pitch = std::min(pitch_, box_.w / static_cast<float>(std::max<size_t>(1, nodes_.size())));
+    for (size_t i = 0; i < nodes_.size(); ++i) {
+      const float x = left_ + pitch * static_cast<float>(fits ? columns[i] : i);
+      node_rects_.push_back({x + margin, box_.y + 2.3F * u_, pitch - 2 * margin, 3.3F * u_});
+    }
   }
 
   bool shows_zookeeper() const {
     return std::any_of(shown_.pointers.begin(), shown_.pointers.end(), [](const std::string& pointer) {
-      return pointer == "/znodes" || pointer == "/watches" || pointer.ends_with("/node") ||
+      return pointer.starts_with("/znodes") || pointer == "/watches" || pointer.ends_with("/node") ||
              pointer.starts_with("/sessions/") || pointer.starts_with("/facts/");
     });
   }
 
-  /// Only links to ZooKeeper. A link to the database is shown by the write that is on it.
-  void draw_link(const std::string& pointer) {
-    const trace::LinkRow* link = trace::find(snapshot_.links, pointer.substr(std::string_view("/links/").size()));
-    if (link == nullptr || link->to == sheet_.scenario().resource.id || !shown_.has_client(link->from)) return;
-    const float x = cell(column_of(link->from), 0, 0, 0).center().x;
-    const Rect rect = {x - u_, sheet_.y(kCardEm), 2 * u_, box_.y - sheet_.y(kCardEm)};
-    sheet_.add("band" + pointer, rect, {pointer, pointer + "/cut"}, [&](scene::Canvas& canvas) {
-      const scene::Ink ink =
-          link->cut ? ink_of(Role::kDanger) : scene::Ink{Role::kIdentity, sheet_.identity(link->from)};
-      canvas.line({x, rect.y}, {x, rect.bottom()},
-                  {ink, 0.1F * u_, link->cut ? scene::LineStyle::kDotted : scene::LineStyle::kSolid});
-      if (!link->cut) return;
-      canvas.cross(rect.center(), 1.1F * u_, {ink, 0.18F * u_});
-      const std::string words = sheet_.say("picture.cut");
-      canvas.text({x + u_, rect.center().y - 0.7F * u_, sheet_.width(words, sheet_.small), 1.4F * u_}, words,
-                  {sheet_.small, ink});
-    });
+  /// The server that the step names a link to, or in the servers view the one that the client uses; empty: none.
+  std::string wired_server(const std::string& client) const {
+    for (const auto& [id, link] : snapshot_.links) {
+      const std::string& other = link.from == client ? link.to : link.from;
+      if (shown_.has("/links/" + id) && (link.from == client || link.to == client) &&
+          snapshot_.servers.count(other) > 0)
+        return other;
+    }
+    const trace::ClientRow* row = trace::find(snapshot_.clients, client);
+    if (row == nullptr || !shown_.has("/servers") ||
+        (snapshot_.servers.size() > 1 && scene::has_independent_servers(sheet_.scenario())))
+      return {};
+    return row->connection == trace::Connection::kConnected && row->process != trace::Process::kCrashed ? row->server
+                                                                                                        : "";
+  }
+
+  /// A link to the database is shown by the write that is on it instead.
+  void draw_wire(const std::string& client) {
+    const std::string server = wired_server(client);
+    if (server.empty()) return;
+    std::vector<std::string> pointers;
+    const trace::LinkRow* faulty = nullptr;
+    for (const std::string& id : {client + ">" + server, server + ">" + client}) {
+      pointers.insert(pointers.end(), {"/links/" + id, "/links/" + id + "/cut"});
+      const trace::LinkRow* link = trace::find(snapshot_.links, id);
+      if (faulty == nullptr && link != nullptr && (link->cut || link->held)) faulty = link;
+    }
+    const Rect card = card_of(client);
+    const scene::Point from = {card.center().x, card.bottom()};
+    scene::Point to = {from.x, box_.y};
+    if (const Sprite* own = sheet_.picture.find("server/" + server)) {
+      to.x = std::clamp(from.x, own->rect.x + 0.3F * own->rect.w, own->rect.x + 0.7F * own->rect.w);
+      pointers.push_back("/clients/" + client + "/server");
+    }
+    sheet_.add("band" + pointers.front(), {from.x - u_, from.y, 2 * u_, to.y - from.y}, pointers,
+               [&](scene::Canvas& canvas) {
+                 if (faulty == nullptr)
+                   return canvas.line(from, to, {{Role::kIdentity, sheet_.identity(client)}, 0.1F * u_});
+                 const scene::Ink ink = ink_of(faulty->cut ? Role::kDanger : Role::kWarn);
+                 canvas.line(from, to, {ink, 0.1F * u_, scene::LineStyle::kDotted});
+                 const std::string words = sheet_.say(link_fault(snapshot_, *faulty));
+                 const float wide = sheet_.width(words, sheet_.small) + 0.6F * u_;
+                 const Rect plate = {to.x + 0.17F * (from.x - to.x) - wide / 2, to.y - 1.55F * u_, wide, 1.25F * u_};
+                 canvas.box(plate, 0.3F * u_, ink_of(Role::kBackground), {ink, 0.07F * u_});
+                 canvas.text(plate, words, centered(sheet_.small, ink));
+                 if (faulty->cut && top_em_ == 0)
+                   canvas.cross({(from.x + to.x) / 2, (from.y + to.y) / 2}, 1.1F * u_, {ink, 0.18F * u_});
+               });
   }
 
   void draw_zookeeper() {
     add_zookeeper(sheet_, box_, {"/znodes"});
-    const size_t box = sheet_.picture.sprites.size() - 1;
     for (size_t i = 0; i < nodes_.size(); ++i) {
       add_node(sheet_, nodes_[i], node_rects_[i]);
       draw_token_source(nodes_[i], node_rects_[i]);
     }
-    bool has_all = true;
-    bool has_any = false;
-    for (const auto& [id, watch] : snapshot_.watches) {
-      if (!shown_.has_watch(client_of(watch.session))) continue;
-      const bool is_drawn = draw_watch(watch);
-      has_all = has_all && is_drawn;
-      has_any = has_any || is_drawn;
+    float right = draw_counters();
+    if (shown_.has("/znodes") || shown_.has_any("/clients/", "/node")) {
+      const size_t count = sheet_.picture.sprites.size();
+      add_named_znodes(sheet_, {box_.x + 6.6F * u_, box_.y + 0.35F * u_, right - box_.x - 6.6F * u_, 1.5F * u_});
+      if (sheet_.picture.sprites.size() > count) right = sheet_.picture.sprites[count].rect.x;
+    } else {
+      add_named_znodes(sheet_, {box_.x, box_.y + 2.3F * u_, box_.w, (shown_.has_any("/sessions/") ? 3.6F : 5.8F) * u_});
     }
-    if (has_all) sheet_.picture.sprites[box].pointers.emplace_back("/watches");
-    const float counters = draw_counters();
-    if (has_any) draw_watch_legend(counters);
+    if (add_watches(sheet_, nodes_, [this](const std::string& client) { return card_of(client); }))
+      add_watch_legend(sheet_, box_, right);
   }
 
   void draw_lock_grid() {
@@ -142,31 +188,6 @@ class StageView {
                  "czxid " + std::to_string(client->token), centered(sheet_.small));
   }
 
-  bool draw_watch(const trace::WatchRow& watch) {
-    const std::string client = client_of(watch.session);
-    const auto index_where = [&](const auto& matches) {
-      return static_cast<size_t>(std::find_if(nodes_.begin(), nodes_.end(), matches) - nodes_.begin());
-    };
-    const size_t from = index_where([&](const QueueNode& node) { return node.client == client; });
-    const size_t to = index_where([&](const QueueNode& node) { return node.path == watch.path; });
-    if (from == nodes_.size() || to >= from) return false;
-    const Rect& source = node_rects_[from];
-    const Rect& target = node_rects_[to];
-    std::vector<scene::Point> points = {{source.x, source.center().y}, {target.right(), source.center().y}};
-    if (to + 1 < from) {
-      // The farther a watch comes, the deeper it runs and the further left it ends, so that no two cross.
-      const float share =
-          static_cast<float>(from - to - 1) / static_cast<float>(std::max<size_t>(3, nodes_.size() - 1));
-      const float depth = source.bottom() + (0.6F + 2.7F * share) * u_;
-      const float x = target.right() - target.w * share;
-      points = {{source.center().x, source.bottom()}, {source.center().x, depth}, {x, depth}, {x, target.bottom()}};
-    }
-    sheet_.add("band/watch/" + client, source, {"/clients/" + client + "/waits_for"}, [&](scene::Canvas& canvas) {
-      canvas.path(points, {{Role::kIdentity, sheet_.identity(client)}, 0.11F * u_}, 0.4F * u_, 0.55F * u_);
-    });
-    return true;
-  }
-
   /// At the right of the title. Returns where they begin.
   float draw_counters() {
     constexpr std::pair<std::string_view, i18n::Key> kCounters[] = {{"/facts/watch_events", "picture.notifications"},
@@ -178,35 +199,35 @@ class StageView {
           sheet_.say(key, std::get<int64_t>(trace::value_at(snapshot_, sheet_.moment.run.lock_path(), pointer)));
       const float wide = sheet_.width(words, sheet_.bold);
       right -= wide;
-      sheet_.label(std::string(pointer.substr(1)), sheet_.row(right, wide, 10.5F, 1.6F), words,
+      sheet_.label(std::string(pointer.substr(1)), {right, box_.y + 0.3F * u_, wide, 1.6F * u_}, words,
                    {sheet_.bold, ink_of(Role::kWarn)}, {std::string(pointer)});
       right -= u_;
     }
     return right;
   }
 
-  void draw_watch_legend(float right) {
-    const std::string words = sheet_.say("picture.watch");
-    const Rect rect = sheet_.row(box_.x + 7.4F * u_, sheet_.width(words, sheet_.small) + 1.8F * u_, 10.5F, 1.6F);
-    if (rect.right() > right) return;
-    sheet_.add("band/legend", rect, {}, [&](scene::Canvas& canvas) {
-      const scene::Ink ink = ink_of(Role::kTextDim);
-      canvas.line({rect.x + 1.4F * u_, rect.center().y}, {rect.x, rect.center().y}, {ink, 0.11F * u_}, 0.55F * u_);
-      canvas.text({rect.x + 1.8F * u_, rect.y, rect.w - 1.8F * u_, rect.h}, words, {sheet_.small, ink});
-    });
-  }
-
   /// The time until the server expires the session, unless it hears from the client.
   void draw_session(const std::string& id, const trace::SessionRow& session) {
-    const Rect rect = cell(column_of(session.client), shown_.has_lock_grid ? 10.7F : 16.3F, 2.3F, 0.3F * u_);
+    Rect rect = cell(column_of(session.client), 0, 2.3F, 0.3F * u_);
+    rect.y = box_.y + (shown_.has_lock_grid ? 0.5F : 6.1F) * u_;
+    // It needs its client's name if another client's node is above it.
+    bool is_displaced = false;
+    for (size_t i = 0; i < nodes_.size() && !shown_.has_lock_grid; ++i)
+      is_displaced =
+          is_displaced || (nodes_[i].client != session.client && rect.contains({node_rects_[i].center().x, rect.y}));
+    const std::string whose = is_displaced ? session.client + ": " : "";
     const bool lives = session.life == trace::SessionLife::kLive;
     const TimeUs whole_us = std::max<TimeUs>(1, session.expires_us - session.heard_us);
-    const TimeUs left_us = lives ? std::clamp<TimeUs>(session.expires_us - snapshot_.time_us, 0, whole_us) : 0;
+    const TimeUs left_us = lives && session.expires_us < 0 ? whole_us
+                           : lives ? std::clamp<TimeUs>(session.expires_us - snapshot_.time_us, 0, whole_us)
+                                   : 0;
     const float share = static_cast<float>(left_us) / static_cast<float>(whole_us);
     const bool is_expired = session.life == trace::SessionLife::kExpired;
     const i18n::Key ended = is_expired ? "picture.session.expired" : "picture.session.closed";
     const std::string timeout = seconds_text(session.timeout_us, sheet_.look.language);
-    const std::string words = lives ? sheet_.say("picture.session.timeout", timeout) : sheet_.say(ended);
+    const std::string words = whose + (lives ? sheet_.say("picture.session.timeout", timeout) : sheet_.say(ended));
+    const std::string middle = whose + (lives ? sheet_.say("picture.session.brief", timeout)
+                                              : sheet_.say(is_expired ? "scene.state_expired" : "scene.state_closed"));
     const std::string pointer = "/sessions/" + id;
     sheet_.add("session/" + id, rect, {pointer, pointer + "/life", pointer + "/timeout_us", pointer + "/heard_us"},
                [&](scene::Canvas& canvas) {
@@ -215,7 +236,7 @@ class StageView {
                  canvas.box({bar.x, bar.y, bar.w * share, bar.h}, bar.h / 2,
                             {Role::kIdentity, sheet_.identity(session.client)});
                  canvas.text({rect.x, rect.y + 0.8F * u_, rect.w, 1.4F * u_},
-                             canvas.first_fitting({words, lives ? timeout : words}, sheet_.small, rect.w),
+                             canvas.first_fitting({words, middle, lives ? timeout : middle}, sheet_.small, rect.w),
                              centered(sheet_.small, ink_of(is_expired ? Role::kDanger : Role::kTextDim)));
                });
   }
@@ -224,6 +245,7 @@ class StageView {
   const Shown& shown_;
   const trace::Snapshot& snapshot_;
   const float u_;
+  const float top_em_;
   const std::vector<QueueNode> nodes_;
   std::vector<Rect> node_rects_;
   float pitch_ = 0;
@@ -233,6 +255,6 @@ class StageView {
 
 }  // namespace
 
-void draw_stage_view(Sheet& sheet) { StageView(sheet).draw(); }
+void draw_stage_view(Sheet& sheet, float top_em) { StageView(sheet, top_em).draw(); }
 
 }  // namespace lockstep::views

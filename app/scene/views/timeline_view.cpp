@@ -20,22 +20,34 @@ class TimelineView {
   TimelineView(Sheet& sheet, float top_em, TimeUs end_us)
       : sheet_(sheet),
         u_(sheet.u),
-        clients_(shown_clients(sheet)),
         top_em_(top_em),
         end_us_(std::max<TimeUs>(1, end_us)),
         now_us_(std::min(end_us_, sheet.moment.snapshot.time_us)),
-        left_(4.5F * u_),
+        left_(
+            std::max(4.5F * u_, sheet.width(sheet.scenario().resource.label.in(sheet.look.language), sheet.bold) + u_)),
         width_(sheet.look.size.w - left_ - 1.5F * u_) {
+    for (const std::string& client : shown_clients(sheet)) {
+      for (const char* field : {"", "/works", "/connection"}) {
+        if (*field != 0 && !sheet.shown.has("/clients/" + client + field)) continue;
+        clients_.push_back(client);
+        fields_.emplace_back(field);
+      }
+    }
+    const size_t rows = clients_.size() + (sheet.shown.has_any("/resources/") ? 1 : 0);
+    pitch_em_ = std::min(
+        2.7F, ((sheet.shown.has("/time_us") ? 16.0F : 17.6F) - top_em) / static_cast<float>(std::max<size_t>(1, rows)));
+    if (sheet.shown.has("/time_us")) draw_axis(rows);
     for (int64_t index = 0; index <= sheet.moment.position; ++index) {
       const EventKind kind = sheet.moment.run.kind_at(index);
       if (kind == EventKind::kAcquired || kind == EventKind::kReleased || kind == EventKind::kLost ||
-          kind == EventKind::kIntervened || kind == EventKind::kSessionExpired)
+          kind == EventKind::kIntervened || kind == EventKind::kSessionExpired || kind == EventKind::kKeyChanged)
         marks_.push_back(sheet.moment.run.event(index));
     }
   }
 
   void draw() {
-    for (size_t lane = 0; lane < clients_.size(); ++lane) draw_lane(lane);
+    for (size_t lane = 0; lane < clients_.size(); ++lane)
+      fields_[lane].empty() ? draw_lane(lane) : draw_field_lane(lane);
     for (const auto& [id, session] : sheet_.moment.snapshot.sessions) {
       if (sheet_.shown.has("/sessions/" + id)) draw_expiry(id, session);
     }
@@ -47,8 +59,74 @@ class TimelineView {
     return left_ + width_ * static_cast<float>(std::min(time_us, end_us_)) / static_cast<float>(end_us_);
   }
   Rect lane_rect(size_t lane, TimeUs from_us, TimeUs to_us) const {
-    return sheet_.row(x_of(from_us), x_of(to_us) - x_of(from_us), top_em_ + 1.8F + 2.7F * static_cast<float>(lane),
+    return sheet_.row(x_of(from_us), x_of(to_us) - x_of(from_us), top_em_ + 1.8F + pitch_em_ * static_cast<float>(lane),
                       1.8F);
+  }
+
+  void draw_axis(size_t row) {
+    const Rect all = lane_rect(row, 0, end_us_);
+    TimeUs step_us = kSecond;
+    for (int turn = 0; end_us_ / step_us > 5; ++turn) step_us = turn % 3 == 1 ? step_us * 5 / 2 : step_us * 2;
+    const float y = all.y + (sheet_.shown.has_any("/resources/") ? 0.6F : -0.3F) * u_;
+    sheet_.add("band/time", all, {"/time_us"}, [&](scene::Canvas& canvas) {
+      canvas.line({all.x, y}, {all.right(), y}, {ink_of(Role::kTextDim), 0.06F * u_});
+      for (TimeUs time_us = 0; time_us <= end_us_; time_us += step_us) {
+        canvas.line({x_of(time_us), y - 0.25F * u_}, {x_of(time_us), y}, {ink_of(Role::kTextDim), 0.06F * u_});
+        canvas.text({x_of(time_us) - 2 * u_, y, 4 * u_, 1.2F * u_}, seconds_text(time_us, sheet_.look.language),
+                    centered(sheet_.small, ink_of(Role::kTextDim)));
+      }
+    });
+  }
+
+  /// An outlined bar for each stretch in which `words_of` says the same of the client, unless that is nothing.
+  void draw_states(scene::Canvas& canvas, size_t lane,
+                   const std::function<std::string(const trace::ClientRow&)>& words_of) const {
+    trace::Cursor cursor(sheet_.moment.run);
+    std::string words;
+    TimeUs since_us = 0;
+    const auto change = [&](std::string next, TimeUs time_us) {
+      if (next == words) return;
+      const Rect bar = lane_rect(lane, since_us, time_us).inset(0.05F * u_);
+      if (!words.empty() && bar.w > 0) {
+        const bool warns = fields_[lane] == "/connection" && words != sheet_.say("picture.connection.connected");
+        canvas.box(bar, 0.3F * u_, ink_of(warns ? Role::kWarnWash : Role::kCard),
+                   {{warns ? Role::kWarn : Role::kIdentity, sheet_.identity(clients_[lane])}, 0.06F * u_});
+        if (sheet_.width(words, sheet_.small) < bar.w) canvas.text(bar, words, centered(sheet_.small));
+      }
+      words = std::move(next);
+      since_us = time_us;
+    };
+    for (int64_t index = 0; index <= sheet_.moment.position; ++index) {
+      cursor.seek(index);
+      const trace::ClientRow* row = trace::find(cursor.snapshot().clients, clients_[lane]);
+      change(row == nullptr || row->process == trace::Process::kCrashed ? "" : words_of(*row),
+             cursor.snapshot().time_us);
+    }
+    change({}, now_us_);
+  }
+
+  /// Below the client's own lane: when its job runs, or the state of its connection.
+  void draw_field_lane(size_t lane) {
+    const std::string id = clients_[lane] + fields_[lane];
+    const bool is_job = fields_[lane] == "/works";
+    const Rect all = lane_rect(lane, 0, end_us_);
+    sheet_.add("lane/" + id, all, {"/clients/" + id}, [&](scene::Canvas& canvas) {
+      canvas.text({0, all.y, left_, all.h},
+                  sheet_.say(is_job ? "picture.lane.job" : "picture.lane.state", clients_[lane]),
+                  centered(sheet_.small, ink_of(Role::kTextDim)));
+      draw_states(canvas, lane, [&](const trace::ClientRow& row) {
+        if (!is_job) return connection_words(row, sheet_.look.language);
+        return row.works ? sheet_.say("picture.client.working_brief") : "";
+      });
+    });
+  }
+
+  /// What a running client does while it does not hold the lock.
+  std::string idle_words(const trace::ClientRow& row, bool with_waits) const {
+    if (row.process != trace::Process::kRunning) return {};
+    if (row.belief == trace::Belief::kFollowing) return "v" + std::to_string(row.token);
+    const bool waits = row.belief == trace::Belief::kWaiting || row.belief == trace::Belief::kAcquiring;
+    return with_waits && waits ? sheet_.say("picture.client.waiting_brief") : "";
   }
 
   /// Calls `draw` for each span from an event that `begins` to the next that `ends`.
@@ -66,39 +144,48 @@ class TimelineView {
     const std::string& client = clients_[lane];
     const Rect all = lane_rect(lane, 0, end_us_);
     const scene::Ink hue = {Role::kIdentity, sheet_.identity(client)};
-    sheet_.add("lane/" + client, all, {"/clients/" + client, "/clients"}, [&](scene::Canvas& canvas) {
-      canvas.line({all.x, all.center().y}, {all.right(), all.center().y}, {ink_of(Role::kLine), 0.08F * u_});
-      draw_name(sheet_, canvas, {all.x - 2 * u_, all.center().y}, client);
-      const auto is = [&](EventKind kind) {
-        return [&client, kind](const trace::Event& event) { return event.kind == kind && event.lane == client; };
-      };
-      const auto lets_go = [&](const trace::Event& event) {
-        const bool has_expired = event.kind == EventKind::kSessionExpired && event.data.peer == client;
-        return has_expired || is(EventKind::kReleased)(event) || is(EventKind::kLost)(event);
-      };
-      std::vector<Rect> locks;
-      const trace::ClientRow* row = trace::find(sheet_.moment.snapshot.clients, client);
-      const auto completes = [&](const trace::Event& event) {
-        const bool is_partial = row != nullptr && event.data.what == recipes::kOneOfSeveral &&
-                                event.data.path != trace::locks_of(*row, {}).back();
-        return is(EventKind::kAcquired)(event) && !is_partial;
-      };
-      each_span([&](const trace::Event& event) { return is(EventKind::kAcquired)(event) && !completes(event); },
-                [&](const trace::Event& event) { return completes(event) || lets_go(event); },
-                [&](const trace::Event& first, TimeUs to_us) { draw_partial_hold(canvas, lane, first, to_us); });
-      each_span(completes, lets_go, [&](const trace::Event& first, TimeUs to_us) {
-        const Rect bar = lane_rect(lane, first.time_us, to_us);
-        canvas.box(bar, 0.3F * u_, hue);
-        if (bar.w > 1.3F * u_) locks.push_back({bar.x, bar.y, 1.3F * u_, bar.h});
-      });
-      draw_faults(canvas, lane, "pause " + client, "resume " + client, "picture.paused");
-      draw_faults(canvas, lane, "crash " + client, "restart " + client, "picture.crashed");
-      draw_faults(canvas, lane, "cut " + client, "heal ", "picture.cut");
-      for (const Rect& plate : locks) {  // Last, because a fault may begin right after the grant.
-        canvas.box(plate, 0.3F * u_, hue);
-        draw_lock(canvas, plate.center(), u_, {Role::kOnIdentity, hue.identity});
-      }
-    });
+    sheet_.add(
+        "lane/" + client, all, {"/clients/" + client, "/clients", "/clients/" + client + "/waits_for"},
+        [&](scene::Canvas& canvas) {
+          canvas.line({all.x, all.center().y}, {all.right(), all.center().y}, {ink_of(Role::kLine), 0.08F * u_});
+          draw_name(sheet_, canvas, {all.x - 2 * u_, all.center().y}, client);
+          const bool with_waits = sheet_.shown.has("/clients/" + client + "/waits_for");
+          if (with_waits || traits_in(sheet_.moment.run, client).follows)
+            draw_states(canvas, lane, [&](const trace::ClientRow& row) { return idle_words(row, with_waits); });
+          const auto is = [&](EventKind kind) {
+            return [&client, kind](const trace::Event& event) { return event.kind == kind && event.lane == client; };
+          };
+          const auto lets_go = [&](const trace::Event& event) {
+            const bool has_expired = event.kind == EventKind::kSessionExpired && event.data.peer == client;
+            if (event.kind == EventKind::kKeyChanged)
+              return !trace::holds_in(
+                  trace::truth_of(sheet_.moment.run.snapshot(event.index), sheet_.moment.run.lock_path()), client);
+            return has_expired || is(EventKind::kReleased)(event) || is(EventKind::kLost)(event);
+          };
+          std::vector<Rect> locks;
+          const trace::ClientRow* row = trace::find(sheet_.moment.snapshot.clients, client);
+          const auto completes = [&](const trace::Event& event) {
+            const bool is_partial = row != nullptr && event.data.what == recipes::kOneOfSeveral &&
+                                    event.data.path != trace::locks_of(*row, {}).back();
+            return is(EventKind::kAcquired)(event) && !is_partial;
+          };
+          each_span([&](const trace::Event& event) { return is(EventKind::kAcquired)(event) && !completes(event); },
+                    [&](const trace::Event& event) { return completes(event) || lets_go(event); },
+                    [&](const trace::Event& first, TimeUs to_us) { draw_partial_hold(canvas, lane, first, to_us); });
+          each_span(completes, lets_go, [&](const trace::Event& first, TimeUs to_us) {
+            const Rect bar = lane_rect(lane, first.time_us, to_us);
+            canvas.box(bar, 0.3F * u_, hue);
+            if (bar.w > 1.3F * u_) locks.push_back({bar.x, bar.y, 1.3F * u_, bar.h});
+          });
+          draw_faults(canvas, lane, "pause " + client, "resume " + client, "picture.paused");
+          draw_faults(canvas, lane, "hang " + client, "free " + client, "picture.hung");
+          draw_faults(canvas, lane, "crash " + client, "restart " + client, "picture.crashed");
+          draw_faults(canvas, lane, "cut " + client, "heal ", "picture.cut");
+          for (const Rect& plate : locks) {  // Last, because a fault may begin right after the grant.
+            canvas.box(plate, 0.3F * u_, hue);
+            draw_lock(canvas, plate.center(), u_, {Role::kOnIdentity, hue.identity});
+          }
+        });
   }
 
   /// The time from a client's first lock until it has them all.
@@ -150,6 +237,17 @@ class TimelineView {
     });
   }
 
+  void draw_rejections(scene::Canvas& canvas, Rect strip) const {
+    for (const auto& [number, row] : sheet_.moment.snapshot.ledger) {
+      const auto lane = static_cast<size_t>(std::find(clients_.begin(), clients_.end(), row.client) - clients_.begin());
+      if (row.accepted || lane == clients_.size()) continue;
+      const scene::Point end = {x_of(row.time_us), strip.y - 0.45F * u_};
+      canvas.line({end.x, lane_rect(lane, 0, 0).bottom()}, end,
+                  {ink_of(Role::kWarn), 0.1F * u_, scene::LineStyle::kDashed});
+      canvas.cross(end, 0.7F * u_, {ink_of(Role::kWarn), 0.16F * u_});
+    }
+  }
+
   void draw_values() {
     const scenario::ResourceSpec& spec = sheet_.scenario().resource;
     if (!sheet_.shown.has("/resources/" + spec.id)) return;
@@ -160,9 +258,11 @@ class TimelineView {
       if (!row.accepted) continue;
       const int64_t before = writes.back().value;
       writes.push_back(row);
+      writes.back().stale = row.repeated || (row.stale && traits_in(sheet_.moment.run, row.client).contends);
       if (row.adds) writes.back().value += before;
     }
     sheet_.add("resource/" + spec.id, all, {"/resources/" + spec.id}, [&](scene::Canvas& canvas) {
+      draw_rejections(canvas, all);
       canvas.text({0.3F * u_, all.y, left_ - 0.6F * u_, all.h}, spec.label.in(sheet_.look.language),
                   centered(sheet_.bold, ink_of(Role::kTextDim)));
       float free_x = 0;  // below the strip, for values that do not fit into it
@@ -190,7 +290,9 @@ class TimelineView {
 
   Sheet& sheet_;
   const float u_;
-  const std::vector<std::string> clients_;
+  std::vector<std::string> clients_;  // one for each lane
+  std::vector<std::string> fields_;   // of each lane; empty for the client's own
+  float pitch_em_ = 0;
   const float top_em_;
   const TimeUs end_us_;
   const TimeUs now_us_;

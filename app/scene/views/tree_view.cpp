@@ -1,70 +1,74 @@
 // The znodes as a tree, and the shown clients beside it.
 #include <algorithm>
+#include <map>
 #include <string>
 #include <vector>
 
-#include "scene/views/parts.h"
-#include "trace/conditions.h"
+#include "scene/views/znodes.h"
 
 namespace lockstep::views {
 namespace {
 
-std::string pointer_of_znode(const std::string& path) {
-  std::string pointer = "/znodes/";
-  for (const char c : path) pointer += c == '/' ? "~1" : c == '~' ? "~0" : std::string(1, c);
-  return pointer;
-}
-
 /// The shown fields of a node, such as its version, at its right.
 void add_node_fields(Sheet& sheet, const std::string& path, scene::Rect node) {
   float x = node.right() + 0.5F * sheet.u;
-  for (const std::string& pointer : sheet.shown.pointers) {
-    if (!pointer.starts_with(pointer_of_znode(path) + "/")) continue;
-    const scenario::Value value = trace::value_at(sheet.moment.snapshot, sheet.moment.run.lock_path(), pointer);
-    const std::string words = pointer.substr(pointer.rfind('/') + 1) + " " + trace::to_text(value);
-    const scene::Rect rect = {x, node.y, sheet.width(words, sheet.small) + sheet.u, node.h};
-    sheet.add("field" + pointer, rect, {pointer}, [&](scene::Canvas& canvas) {
-      draw_pill(sheet, canvas, rect.center(), words, ink_of(scene::Role::kAccent));
+  for (const NodeField& field : shown_fields(sheet, path)) {
+    const scene::Rect rect = {x, node.center().y - 0.8F * sheet.u, sheet.width(field.words, sheet.small) + sheet.u,
+                              1.6F * sheet.u};
+    sheet.add("field" + field.pointer, rect, {field.pointer}, [&](scene::Canvas& canvas) {
+      draw_pill(sheet, canvas, rect.center(), field.words, ink_of(scene::Role::kAccent));
     });
     x = rect.right() + 0.4F * sheet.u;
   }
 }
 
-}  // namespace
+/// Parents before their children, and the queue in its order.
+std::vector<std::string> tree_paths(const Sheet& sheet, const std::vector<QueueNode>& queue) {
+  const trace::Snapshot& snapshot = sheet.moment.snapshot;
+  const std::string& lock = sheet.moment.run.lock_path();
+  std::vector<std::string> paths;
+  const auto add_with_parents = [&](std::string path) {
+    for (; path.starts_with('/'); path.erase(path.rfind('/'))) paths.push_back(path);
+  };
+  for (const auto& [path, row] : snapshot.znodes) {
+    if (path != "/" && !path.starts_with("/zookeeper") &&
+        (sheet.shown.has("/znodes") || names_znode(sheet.shown, path)))
+      add_with_parents(path);
+  }
+  // A live run reports the lock's parents only with its first event.
+  if (snapshot.znodes.empty() || !queue.empty()) add_with_parents(lock);
+  const auto with_slash_first = [](std::string path) {
+    std::replace(path.begin(), path.end(), '/', '\1');
+    return path;
+  };
+  std::sort(paths.begin(), paths.end(),
+            [&](const auto& one, const auto& other) { return with_slash_first(one) < with_slash_first(other); });
+  paths.erase(std::unique(paths.begin(), paths.end()), paths.end());
+  for (const QueueNode& node : queue) std::erase(paths, node.path);
+  auto after = std::find(paths.begin(), paths.end(), lock);
+  for (const QueueNode& node : queue) after = paths.insert(after + 1, node.path);
+  return paths;
+}
 
-void draw_tree_view(Sheet& sheet) {
+void add_tree(Sheet& sheet, scene::Rect box) {
   using scene::Role;
   const float u = sheet.u;
-  const float wide = std::min(sheet.look.size.w - 2 * u, 38 * u);
-  const float card = std::min(12 * u, 0.3F * wide);
-  const scene::Rect box = sheet.row((sheet.look.size.w - wide) / 2, 0.58F * wide, 0, 19.2F);
-  add_zookeeper(sheet, box, {"/znodes"});
-
   const std::vector<QueueNode> queue = shown_queue(sheet);
-  std::vector<std::string> paths;  // parents before their children, and a queue in its order
-  for (const auto& [path, row] : sheet.moment.snapshot.znodes) {
-    const bool is_queued = path.starts_with(sheet.moment.run.lock_path() + "/") && !row.owner.empty();
-    if (path != "/" && !path.starts_with("/zookeeper") && !is_queued) paths.push_back(path);
-  }
-  if (sheet.moment.snapshot.znodes.empty()) {  // A live run reports the lock's parents only with its first event.
-    for (std::string path = sheet.moment.run.lock_path(); path.starts_with('/'); path.erase(path.rfind('/')))
-      paths.push_back(path);
-  }
-  std::sort(paths.begin(), paths.end());
-  auto after = std::find(paths.begin(), paths.end(), sheet.moment.run.lock_path());
-  for (const QueueNode& node : queue) after = paths.insert(after == paths.end() ? after : after + 1, node.path);
-
+  const std::vector<std::string> paths = tree_paths(sheet, queue);
+  const auto count = static_cast<float>(paths.size());
+  const bool is_roomy = 2.4F * count + 1.3F * static_cast<float>(queue.size()) <= 16.8F;
   float top = 2.4F;
   for (const std::string& path : paths) {
     const auto depth = static_cast<float>(std::count(path.begin(), path.end(), '/') - 1);
     const auto node = std::find_if(queue.begin(), queue.end(), [&](const QueueNode& one) { return one.path == path; });
-    const std::string name = (depth == 0 ? "/" : "") + std::string(zk::name_in(path));
+    const std::string name = (depth == 0 ? "/" : "") + trace::short_name(path);
     const bool is_queued = node != queue.end();
+    const float high = is_roomy && is_queued ? 3.3F : std::min(2.0F, 16.6F / count - 0.4F);
     const scene::Rect rect =
-        sheet.row(box.x + (0.9F + 2.2F * depth) * u, is_queued ? 10 * u : sheet.width(name, sheet.mono) + 2.4F * u, top,
-                  is_queued ? 3.3F : 2.2F);
+        sheet.row(box.x + (0.7F + 1.5F * depth) * u,
+                  std::max(is_queued ? 6 * u : 0, sheet.width(name, sheet.mono) + 1.2F * u), top, high);
     if (const Sprite* parent = sheet.picture.find("znode/" + path.substr(0, path.rfind('/')))) {
-      const scene::Point from = {parent->rect.x + 1.1F * u, parent->rect.bottom()};
+      const scene::Point from = {parent->rect.x + 0.7F * u, parent->rect.bottom()};
       sheet.add("band/edge" + path, rect, {}, [&](scene::Canvas& canvas) {
         canvas.path({from, {from.x, rect.center().y}, {rect.x, rect.center().y}}, {ink_of(Role::kTextDim), 0.08F * u},
                     0);
@@ -79,15 +83,32 @@ void draw_tree_view(Sheet& sheet) {
       });
     }
     add_node_fields(sheet, path, rect);
-    top += rect.h / u + 0.7F;
+    top += high + 0.4F;
   }
+}
 
+}  // namespace
+
+void draw_tree_view(Sheet& sheet) {
+  const float u = sheet.u;
   const std::vector<std::string> clients = shown_clients(sheet);
-  top = std::max(0.0F, 10 - 2.5F * static_cast<float>(clients.size()));
+  const float wide = std::min(sheet.look.size.w - 2 * u, 40 * u);
+  const float card = sheet.shown.cast.empty() ? 0 : std::clamp(wide - 23 * u, 8 * u, 14 * u);
+  const scene::Rect box = sheet.row((sheet.look.size.w - wide) / 2, wide - 1.1F * card, 0, 19.2F);
+  add_zookeeper(sheet, box, {"/znodes"});
+  add_tree(sheet, box);
+
+  std::map<std::string, scene::Rect> cards;
+  float free_y = box.y;
   for (const std::string& client : clients) {
-    add_card(sheet, client, sheet.row(box.x + wide - card, card, top, kCardEm));
-    top += 5;
+    const float even_y = box.y + box.h * static_cast<float>(cards.size()) / static_cast<float>(clients.size());
+    const scene::Rect rect = {box.x + wide - card, std::max(free_y, clients.size() < 3 ? even_y : 0), card,
+                              kCardEm * u};
+    add_card(sheet, client, cards[client] = rect);
+    free_y = add_chip(sheet, client, rect) + 0.5F * u;
   }
+  if (add_watches(sheet, {}, [&](const std::string& client) { return cards[client]; }))
+    add_watch_legend(sheet, box, box.right());
 }
 
 }  // namespace lockstep::views

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "scene/locks/lock_grid.h"
+#include "scene/views/annotations.h"
 #include "scene/views/parts.h"
 #include "scene/views/sheet.h"
 
@@ -12,6 +13,22 @@ namespace lockstep::views {
 
 bool Shown::has(std::string_view pointer) const {
   return std::find(pointers.begin(), pointers.end(), pointer) != pointers.end();
+}
+
+bool Shown::has_any(std::string_view prefix, std::string_view suffix) const {
+  return std::any_of(pointers.begin(), pointers.end(),
+                     [&](const std::string& one) { return one.starts_with(prefix) && one.ends_with(suffix); });
+}
+
+void Shown::hide_results() {
+  damage = benefit = std::string();
+  std::erase_if(notes, [](const Note& note) { return !note.lasts; });
+}
+
+std::string pointer_of_znode(const std::string& path) {
+  std::string pointer = "/znodes/";
+  for (const char c : path) pointer += c == '/' ? "~1" : c == '~' ? "~0" : std::string(1, c);
+  return pointer;
 }
 
 float height_em(bool captioned) { return captioned ? 26.0F : 22.0F; }
@@ -22,7 +39,10 @@ float fitting_px(const Shown& shown, const Look& look, bool tight) {
   float column = look.size.w < kPhoneWidth ? (many ? 3.5F : 7.0F) : (many ? 4.2F : 8.4F);
   if (tight) column = many ? 3.1F : 7.0F;
   const float least_em = shown.view == Kind::kCode ? code_width_em(shown) : tight ? 27.0F : 30.0F;
-  const float width_em = 2 + column * static_cast<float>(shown.cast.size()) + (shown.has_database ? kDatabaseEm : 0) +
+  const bool has_columns = shown.view == Kind::kStage || shown.view == Kind::kServers;
+  const float columns =
+      std::max(column * static_cast<float>(shown.cast.size()), 4.6F * static_cast<float>(shown.servers));
+  const float width_em = 2 + (has_columns ? columns : 0) + (shown.has_database ? kDatabaseEm : 0) +
                          (shown.has_lock_grid ? locks::kNamesEm : 0);
   const float px =
       std::min({look.px, look.size.w / std::max(width_em, least_em), look.size.h / height_em(look.captioned)});
@@ -32,13 +52,13 @@ float fitting_px(const Shown& shown, const Look& look, bool tight) {
 Picture compose(const Moment& moment, const Shown& shown, const Look& look, const std::string& caption) {
   Sheet sheet(moment, shown, look);
   switch (shown.view) {
-    case Kind::kStage: draw_stage_view(sheet); break;
+    case Kind::kStage:
+    case Kind::kServers: draw_stage_view(sheet, 0); break;
     case Kind::kTree: draw_tree_view(sheet); break;
     case Kind::kCode: draw_code_view(sheet); break;
-    case Kind::kTimeline: draw_timeline_view(sheet, 3, moment.snapshot.time_us + kSecond); break;
+    case Kind::kTimeline: draw_timeline_view(sheet, 1.5F, moment.snapshot.time_us + kSecond); break;
   }
-  add_result(sheet, "damage", shown.damage, scene::Role::kDanger);
-  add_result(sheet, "benefit", shown.benefit, scene::Role::kOk);
+  add_notes(sheet);
   add_controls(sheet);
   sheet.caption(caption);
   return std::move(sheet.picture);

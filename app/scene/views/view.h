@@ -14,16 +14,24 @@
 
 namespace lockstep::views {
 
-enum class Kind : uint8_t { kStage, kTree, kCode, kTimeline };
+enum class Kind : uint8_t { kStage, kTree, kCode, kTimeline, kServers };
 
 enum class Diff : uint8_t { kSame, kAdded, kRemoved };
 
 struct CodeLine {
   std::string text;
-  int32_t line = 0;  ///< in the client's listing; 0: none
+  std::vector<int32_t> lines = {};  ///< of the client's listing
   Diff diff = Diff::kSame;
   bool on_event_thread = false;
-  bool notifies = false;  ///< it is current once the client has been notified
+  bool notifies = false;                       ///< it is current once the client has been notified
+  std::vector<scenario::Condition> when = {};  ///< must hold too while it is current
+};
+
+/// A few words beside the thing at `on`, or below the picture.
+struct Note {
+  std::string on;
+  std::string text;    ///< with {/pointer} placeholders
+  bool lasts = false;  ///< it is true on the way to the step too
 };
 
 /// A button in the picture. Its region is "turn/N", counted from 1.
@@ -46,16 +54,23 @@ struct Shown {
   std::vector<CodeLine> code = {};
   std::vector<Control> controls = {};
   bool has_lock_grid = false;  ///< the clients name their own locks
+  size_t servers = 0;          ///< how many have a place
+  std::string resource_label = {};
+  std::vector<Note> notes = {};
 
   /// They are true only at the step's own moment.
-  void hide_results() { damage = benefit = std::string(); }
+  void hide_results();
   bool has(std::string_view pointer) const;
+  bool has_any(std::string_view prefix, std::string_view suffix = {}) const;
   bool has_client(const std::string& id) const { return has("/clients") || has("/clients/" + id); }
   bool has_node(const std::string& client) const { return has("/znodes") || has("/clients/" + client + "/node"); }
   bool has_watch(const std::string& client) const {
     return has("/watches") || has("/clients/" + client + "/waits_for");
   }
 };
+
+/// "/znodes/~1locks" for "/locks".
+std::string pointer_of_znode(const std::string& path);
 
 /// What a picture is drawn for.
 struct Look {

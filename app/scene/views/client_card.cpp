@@ -1,0 +1,170 @@
+// A client's card: what it thinks, in its own words, and whether its process runs.
+#include <algorithm>
+
+#include "recipes/traits.h"
+#include "scene/stage/stage_history.h"
+#include "scene/views/parts.h"
+#include "trace/locks.h"
+
+namespace lockstep::views {
+namespace {
+
+using scene::Role;
+
+/// A client's state in its own words, and a shorter form for a narrow card.
+struct CardWords {
+  i18n::Key full = {};
+  i18n::Key brief = {};
+};
+
+/// It is deleting its node without having held the lock.
+bool is_giving_up(const Sheet& sheet, const std::string& client, const trace::ClientRow& row) {
+  const auto last = [&](trace::EventKind kind) {
+    return sheet.last_event(kind, [&](const trace::Event& event) { return event.lane == client; }).index;
+  };
+  if (row.belief != trace::Belief::kReleasing) return false;
+  const std::vector<std::string_view> locks = trace::locks_of(row, {});
+  if (locks.size() == 1) return last(trace::EventKind::kAcquired) <= last(trace::EventKind::kReleased);
+  const auto got_last = [&](const trace::Event& event) {
+    return event.lane == client && event.data.path == locks.back();
+  };
+  return sheet.last_event(trace::EventKind::kAcquired, got_last).index == trace::kNoEvent;
+}
+
+/// A client that is only waiting for the reply to its delete has nothing left to do.
+bool shows_lock(const Sheet& sheet, const trace::ClientRow& row) {
+  const bool is_releasing = row.belief == trace::Belief::kReleasing && sheet.moment.snapshot.znodes.count(row.node) > 0;
+  return row.process != trace::Process::kCrashed && (row.belief == trace::Belief::kHolding || is_releasing);
+}
+
+/// Its notification is held up in the network, or has come and gone without an effect.
+bool sleeps_on(const Sheet& sheet, const std::string& client, const trace::ClientRow& row) {
+  const trace::Snapshot& snapshot = sheet.moment.snapshot;
+  if (row.belief != trace::Belief::kWaiting || row.unread + row.inputs > 0) return false;
+  return std::none_of(snapshot.messages.begin(), snapshot.messages.end(), [&](const auto& entry) {
+    const trace::LinkRow* link = trace::find(snapshot.links, entry.second.link);
+    return link != nullptr && link->to == client && !link->cut && !link->held && entry.second.what.starts_with("Node");
+  });
+}
+
+CardWords card_words(const Sheet& sheet, const std::string& client, const trace::ClientRow& row) {
+  using trace::Belief;
+  if (row.process == trace::Process::kNotStarted || row.process == trace::Process::kCrashed) return {};
+  if (is_giving_up(sheet, client, row)) return {"picture.client.gave_up", "picture.client.gave_up_brief"};
+  const bool has_several = trace::locks_of(row, {}).size() > 1;
+  if (has_several && row.belief == Belief::kHolding)
+    return {"picture.client.holding_all", "picture.client.working_brief"};
+  if (has_several && row.belief == Belief::kAcquiring) return {"picture.client.needs", "picture.client.needs_brief"};
+  if (shows_lock(sheet, row)) return {"picture.client.holding", {}};
+  switch (row.belief) {
+    case Belief::kAcquiring:
+    case Belief::kWaiting:
+      if (row.process == trace::Process::kRunning && was_woken(sheet, client) && !sleeps_on(sheet, client, row))
+        return {"picture.client.woken", "picture.client.woken_brief"};
+      if (row.belief == Belief::kWaiting) return {"picture.client.waiting", "picture.client.waiting_brief"};
+      return {"picture.client.asking", {}};
+    case Belief::kSuspended: return {"picture.client.unsure", "picture.client.unsure_brief"};
+    case Belief::kLost: return {"picture.client.lost", "picture.client.lost_brief"};
+    case Belief::kTimedOut:
+    case Belief::kCancelled: return {"picture.client.gave_up", "picture.client.gave_up_brief"};
+    case Belief::kFailed: return {"picture.client.failed", "picture.client.failed_brief"};
+    case Belief::kFollowing: return {"picture.client.using", "picture.client.using_brief"};
+    case Belief::kWorking: return {"picture.client.working", "picture.client.working_brief"};
+    case Belief::kReleasing:
+    case Belief::kReleased:
+      if (row.works || row.call_site == trace::CallSite::kUncommitted)
+        return {"picture.client.unlocked", "picture.client.working_brief"};
+      [[fallthrough]];
+    case Belief::kDone: return {"picture.client.done", "picture.client.done_brief"};
+    default: return row.works ? CardWords{"picture.client.working", "picture.client.working_brief"} : CardWords{};
+  }
+}
+
+/// A leader and the holder of a permit do not speak of a lock.
+CardWords in_role(CardWords words, const recipes::Traits& traits) {
+  if (traits.is_console) return {"picture.client.console", "picture.client.console_brief"};
+  if (traits.counts_permits && words.full == "picture.client.holding") return {"picture.client.permit", {}};
+  if (traits.follows && (words.full == "picture.client.asking" || words.full == "picture.client.woken"))
+    return {"picture.client.reading", {}};
+  if (!traits.elects) return words;
+  if (words.full == "picture.client.holding") words.full = "picture.client.leading";
+  if (words.full == "picture.client.asking") words.full = "picture.client.candidate";
+  if (words.full == "picture.client.unsure") words.full = "picture.client.unsure_leader";
+  if (words.full == "picture.client.lost") words.full = "picture.client.not_leader";
+  return words;
+}
+
+i18n::Key stopped_word(trace::Process process) {
+  if (process == trace::Process::kPaused) return "picture.paused";
+  if (process == trace::Process::kHung) return "picture.hung";
+  return process == trace::Process::kCrashed ? "picture.crashed" : i18n::Key();
+}
+
+/// What the card's words are about: the data that a follower uses, or the next lock that a client needs.
+std::string card_subject(const Sheet& sheet, const std::string& client, const trace::ClientRow& row) {
+  if (row.belief == trace::Belief::kFollowing) {
+    constexpr size_t kQuotedMax = 6;
+    const std::string data =
+        scene::followed_data(sheet.whole().input, *scene::member_named(sheet.whole().census, client));
+    return data.empty() || data.size() > kQuotedMax ? sheet.say("scene.version", std::to_string(row.token)) : data;
+  }
+  const std::vector<std::string_view> locks = trace::locks_of(row, sheet.moment.run.lock_path());
+  return std::string(zk::name_in(locks[std::min(static_cast<size_t>(row.locks_held), locks.size() - 1)]));
+}
+
+}  // namespace
+
+void add_card(Sheet& sheet, const std::string& client, scene::Rect rect) {
+  const trace::ClientRow* row = trace::find(sheet.moment.snapshot.clients, client);
+  if (row == nullptr) return;
+  const float u = sheet.u;
+  const int32_t identity = sheet.identity(client);
+  const bool believes = shows_lock(sheet, *row) && !is_giving_up(sheet, client, *row);
+  const bool is_wrong =
+      trace::danger_of(sheet.moment.snapshot, sheet.moment.run.lock_path(), client) == trace::Danger::kDangerous;
+  const CardWords words = in_role(card_words(sheet, client, *row), traits_in(sheet.moment.run, client));
+  const std::string needed = card_subject(sheet, client, *row);
+  const bool is_woken = words.full == "picture.client.woken";
+  const bool roomy = rect.w >= 7.5F * u;
+  const i18n::Key stopped = stopped_word(row->process);
+  const std::string pointer = "/clients/" + client;
+  const bool runs = row->process == trace::Process::kRunning;
+
+  scene::Ink fill = believes ? scene::Ink{Role::kIdentityWash, identity} : ink_of(Role::kPanel);
+  scene::Ink frame = {Role::kIdentity, identity};
+  Role text = Role::kText;
+  if (is_woken) fill = ink_of(Role::kWarnWash), frame = ink_of(text = Role::kWarn);
+  if (is_wrong) fill = ink_of(Role::kDangerWash), frame = ink_of(text = Role::kDanger);
+  if (!believes && !is_woken && row->belief != trace::Belief::kFollowing) text = Role::kTextDim;
+
+  sheet.add(
+      "client/" + client, rect, {pointer, pointer + "/belief", pointer + "/process", "/clients"},
+      [&](scene::Canvas& canvas) {
+        canvas.box(rect, 0.55F * u, fill,
+                   {frame, (believes || is_woken ? 0.14F : 0.07F) * u,
+                    runs ? scene::LineStyle::kSolid : scene::LineStyle::kDashed});
+        const float name_x = roomy ? rect.x + 1.5F * u : rect.center().x;
+        draw_name(sheet, canvas, {name_x, rect.y + 1.4F * u}, client);
+        const scene::Rect line = {rect.x + 0.1F * u, rect.y + 2.6F * u, rect.w - 0.2F * u, 1.5F * u};
+        const scene::Point lock = roomy ? scene::Point{rect.right() - 1.2F * u, rect.y + 1.4F * u} : line.center();
+        if (roomy && !words.full.empty()) {
+          const bool fits = sheet.width(sheet.say(words.full, needed), sheet.bold) <= line.w - 0.2F * u;
+          const bool fits_small = sheet.width(sheet.say(words.full, needed), sheet.small) <= line.w;
+          canvas.text(line, sheet.say(fits_small || words.brief.empty() ? words.full : words.brief, needed),
+                      centered(fits ? sheet.bold : sheet.small, ink_of(text)));
+        }
+        if (!stopped.empty()) {
+          const scene::Rect beside = {rect.x + 2.8F * u, rect.y + 0.65F * u, rect.w - (believes ? 4.6F : 3.0F) * u,
+                                      1.5F * u};
+          canvas.text(roomy ? beside : line, sheet.say(stopped),
+                      {sheet.small, ink_of(Role::kWarn), roomy ? scene::Align::kLeft : scene::Align::kCenter});
+        }
+        if (believes && (roomy || runs)) draw_lock(canvas, lock, 1.3F * u, frame);
+        // In a long queue, waiting is what nearly everyone does.
+        const bool says_nothing = rect.w < 5 * u && words.full == "picture.client.waiting";
+        if (!roomy && runs && !believes && !says_nothing && !words.brief.empty())
+          canvas.text(line, sheet.say(words.brief, needed), centered(sheet.small, ink_of(text)));
+      });
+}
+
+}  // namespace lockstep::views

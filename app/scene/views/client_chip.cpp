@@ -1,0 +1,225 @@
+// The details of a client that a step shows, on a plate below its card.
+#include <algorithm>
+#include <utility>
+
+#include "scene/line_breaks.h"
+#include "scene/stage/stage_call_site.h"
+#include "scene/stage/stage_history.h"
+#include "scene/stage/stage_queue_marks.h"
+#include "scene/views/annotations.h"
+#include "scene/views/parts.h"
+
+namespace lockstep::views {
+namespace {
+
+class ClientDetails {
+  using Role = scene::Role;
+
+ public:
+  struct Line {
+    std::string text;
+    Role role = Role::kText;
+  };
+
+  ClientDetails(const Sheet& sheet, const std::string& client, const trace::ClientRow& row, float room)
+      : sheet_(sheet), client_(client), row_(row), own_("/clients/" + client), room_(room) {
+    add_work();
+    add_code_state();
+    add_requests();
+    add_server_state();
+    for (const Note& note : sheet.shown.notes) {
+      if (note.on == own_) add_lines(note_words(sheet, note, pointers), Role::kText);
+    }
+  }
+
+  std::vector<Line> lines;
+  std::vector<std::string> pointers;
+
+ private:
+  bool shows(const char* field) const { return sheet_.shown.has(own_ + field); }
+  const scene::StageInput& input() const { return sheet_.whole().input; }
+  const scene::Member& member() const { return *scene::member_named(sheet_.whole().census, client_); }
+
+  void add_lines(const std::string& text, Role role) {
+    if (text.empty()) return;
+    for (std::string& line : scene::wrap_lines(*sheet_.look.measure, text, sheet_.small, room_))
+      lines.push_back({std::move(line), role});
+  }
+  void add(const std::string& pointer, const std::string& text, Role role = Role::kText) {
+    if (text.empty()) return;
+    pointers.push_back(pointer);
+    add_lines(text, role);
+  }
+
+  /// What the client has read or is going to write.
+  std::string job_words() const {
+    if (!row_.works || member().spec == nullptr) return {};
+    const recipes::JobPlan& job = member().spec->job;
+    if (job.sum == recipes::Sum::kByClient) {
+      const std::optional<int64_t> read = scene::last_value_read(input(), member());
+      return read ? sheet_.say("picture.has_read", *read) : "";
+    }
+    const auto next = static_cast<size_t>(row_.writes_sent);
+    if (job.sum == recipes::Sum::kNone && next < job.writes.size())
+      return sheet_.say("picture.to_write", job.writes[next]);
+    return job.writes.empty() || job.sum != recipes::Sum::kNone ? sheet_.say("picture.job_runs") : "";
+  }
+
+  void add_work() {
+    if (shows("/works")) add(own_ + "/works", job_words());
+    if (shows("/token") && row_.token >= 0) {
+      const bool is_version = traits_in(sheet_.moment.run, client_).follows;
+      add(own_ + "/token", sheet_.say(is_version ? "scene.version" : "picture.token", std::to_string(row_.token)));
+    }
+    if (pointers.size() == 2 && lines.size() == 2) {
+      const std::string both = lines[0].text + " · " + lines[1].text;
+      if (sheet_.width(both, sheet_.small) <= room_) lines = {{both}};
+    }
+    if (shows("/data")) add(own_ + "/data", scene::followed_data(input(), member()));
+  }
+
+  void add_code_state() {
+    if (shows("/hold_count")) add(own_ + "/hold_count", sheet_.say("picture.hold_count", row_.hold_count));
+    if (shows("/call_site")) {
+      scene::ClientView view;
+      view.holds = true;
+      scene::mark_call_site(input(), member(), view);
+      if (!view.note.empty()) add(own_ + "/call_site", view.stuck ? view.chip : view.note.front(), Role::kWarn);
+    }
+    if (shows("/connection")) {
+      add(own_ + "/connection", connection_words(row_, sheet_.look.language),
+          row_.connection == trace::Connection::kConnected ? Role::kText : Role::kWarn);
+    }
+    if (shows("/guid")) {
+      const std::vector<std::string>& queue = sheet_.whole().census.truth.queue;
+      const std::string guid =
+          scene::short_guid(member().place < 0 ? row_.node : "/" + queue[static_cast<size_t>(member().place)]);
+      if (!guid.empty()) add(own_ + "/guid", "GUID " + guid);
+    }
+  }
+
+  /// The latest request of the client that the whole stage lists.
+  scene::RequestLine last_request() const {
+    const scene::StageModel& model = sheet_.whole().model;
+    for (size_t column = 0; column < model.redis.commands.size(); ++column) {
+      if (model.columns[column].client.id == client_) return model.redis.commands[column];
+    }
+    const bool is_console = traits_in(sheet_.moment.run, client_).is_console;
+    for (const auto* log : {&model.ledger.provider.lines, &model.ledger.znode_writes.lines}) {
+      const auto own = std::find_if(log->rbegin(), log->rend(), [&](const auto& line) { return line.who == client_; });
+      if (own != log->rend() && !is_console) return *own;
+    }
+    const scene::ReplyView reply = scene::last_reply(input(), member());
+    return {.request = reply.text,
+            .brief_request = reply.brief_text,
+            .outcome = reply.status == "Ok" ? scene::RequestOutcome::kApplied : scene::RequestOutcome::kRejected};
+  }
+
+  void add_reply() {
+    const scene::RequestLine line = last_request();
+    const auto fitting = [&](const std::string& full, const std::string& brief, float rows) {
+      return brief.empty() || sheet_.width(full, sheet_.small) <= rows * room_ ? full : brief;
+    };
+    const Role role = line.outcome == scene::RequestOutcome::kHarmful    ? Role::kDanger
+                      : line.outcome == scene::RequestOutcome::kRejected ? Role::kWarn
+                                                                         : Role::kText;
+    if (line.result.empty()) return add(own_ + "/reply", fitting(line.request, line.brief_request, 2.5F), role);
+    add(own_ + "/reply", fitting(line.request, line.brief_request, 1));
+    add_lines("→ " + fitting(line.result, line.brief_result, 0.9F), role);
+  }
+
+  void add_requests() {
+    if (shows("/reply")) add_reply();
+    const std::span<const std::string> commands = traits_in(sheet_.moment.run, client_).commands;
+    if (shows("/command") && row_.line >= 1 && row_.line <= std::ssize(commands)) {
+      add(own_ + "/command",
+          sheet_.say(scene::has_sent_command(input(), member()) ? "scene.note_sent" : "scene.note_next",
+                     commands[static_cast<size_t>(row_.line - 1)]));
+    }
+    const auto listed = shows("/list") ? scene::snapshot_last_listed(input(), member()) : std::nullopt;
+    if (!listed) return;
+    const std::string parent = sheet_.moment.run.lock_path() + "/";
+    std::string owners;
+    for (const std::string& name : trace::queue_of(*listed, sheet_.moment.run.lock_path()))
+      owners += (owners.empty() ? "" : ", ") + client_of(listed->znodes.at(parent + name).owner);
+    add(own_ + "/list", sheet_.say("picture.listed", owners));
+  }
+
+  /// What the stage view draws elsewhere, and the other views have no place for.
+  void add_server_state() {
+    const trace::Snapshot& snapshot = sheet_.moment.snapshot;
+    const Kind view = sheet_.shown.view;
+    for (const auto& [id, link] : snapshot.links) {
+      if (!sheet_.shown.has("/links/" + id) || (link.from != client_ && link.to != client_) || !(link.cut || link.held))
+        continue;
+      const bool has_wire = (view == Kind::kStage || view == Kind::kServers) && !snapshot.resources.count(link.from);
+      if (!has_wire) add("/links/" + id, sheet_.say(link_fault(snapshot, link)), Role::kWarn);
+    }
+    if (view == Kind::kStage) return;
+    for (const QueueNode& node : view == Kind::kServers ? shown_queue(sheet_) : std::vector<QueueNode>()) {
+      if (node.client != client_ || node.deleted) continue;
+      add(own_ + "/node",
+          sheet_.say(node.is_first ? "picture.node.own_first" : "picture.node.own", abridged_name(node.path)));
+    }
+    for (const auto& [id, session] : snapshot.sessions) {
+      const std::string pointer = "/sessions/" + id;
+      if (session.client != client_ || !sheet_.shown.has(pointer)) continue;
+      const bool is_expired = session.life == trace::SessionLife::kExpired;
+      const i18n::Key ended = is_expired ? "picture.session.expired" : "picture.session.closed";
+      add(pointer, sheet_.say(session.life == trace::SessionLife::kLive ? "picture.session.alive" : ended),
+          is_expired ? Role::kDanger : Role::kText);
+      pointers.push_back(pointer + "/life");
+    }
+  }
+
+  const Sheet& sheet_;
+  const std::string& client_;
+  const trace::ClientRow& row_;
+  const std::string own_;
+  const float room_;
+};
+
+}  // namespace
+
+std::string connection_words(const trace::ClientRow& row, i18n::Language language) {
+  switch (row.connection) {
+    case trace::Connection::kConnected: return i18n::tr(language, "picture.connection.connected");
+    case trace::Connection::kConnecting:
+      return row.session.empty() ? "" : i18n::tr(language, "picture.connection.lost");
+    case trace::Connection::kExpired: return i18n::tr(language, "picture.connection.expired");
+    default: return {};
+  }
+}
+
+i18n::Key link_fault(const trace::Snapshot& snapshot, const trace::LinkRow& link) {
+  const bool to_client = snapshot.clients.count(link.to) > 0;
+  if (!link.cut) return to_client ? "picture.link.inbound_delayed" : "picture.link.delayed";
+  const trace::LinkRow* back = trace::find(snapshot.links, link.to + ">" + link.from);
+  if (back == nullptr || back->cut) return "picture.cut";
+  return to_client ? "picture.link.replies_lost" : "picture.link.requests_lost";
+}
+
+float add_chip(Sheet& sheet, const std::string& client, scene::Rect card) {
+  const trace::ClientRow* row = trace::find(sheet.moment.snapshot.clients, client);
+  if (row == nullptr) return card.bottom();
+  const float u = sheet.u;
+  const ClientDetails details(sheet, client, *row, card.w - 0.2F * u);
+  if (details.lines.empty()) return card.bottom();
+  float wide = 0;
+  for (const auto& line : details.lines) wide = std::max(wide, sheet.width(line.text, sheet.small));
+  wide = std::min(wide + u, card.w + 0.5F * u);
+  const scene::Rect rect = {card.center().x - wide / 2, card.bottom() + 0.4F * u, wide,
+                            (0.4F + 1.2F * static_cast<float>(details.lines.size())) * u};
+  sheet.add("chip/client/" + client, rect, details.pointers, [&](scene::Canvas& canvas) {
+    canvas.box(rect, 0.6F * u, ink_of(scene::Role::kCard),
+               {{scene::Role::kIdentity, sheet.identity(client)}, 0.07F * u});
+    scene::Rect at = {rect.x, rect.y + 0.2F * u, rect.w, 1.2F * u};
+    for (const auto& line : details.lines) {
+      canvas.text(at, line.text, centered(sheet.small, ink_of(line.role)));
+      at.y += at.h;
+    }
+  });
+  return rect.bottom();
+}
+
+}  // namespace lockstep::views

@@ -1,0 +1,219 @@
+// The members of an ensemble or of a Redis deployment: their roles, logs and keys, and the partitions between them.
+#include <algorithm>
+#include <utility>
+
+#include "scene/line_breaks.h"
+#include "scene/views/parts.h"
+
+namespace lockstep::views {
+namespace {
+
+/// Draws one server, from the top down.
+class ServerCard {
+  using Role = scene::Role;
+  using Rect = scene::Rect;
+
+ public:
+  ServerCard(const Sheet& sheet, scene::Canvas& canvas, size_t place, Rect rect)
+      : sheet_(sheet),
+        canvas_(canvas),
+        model_(sheet.whole().model),
+        place_(place),
+        id_(model_.servers[place].id),
+        row_(sheet.moment.snapshot.servers.at(id_)),
+        rect_(rect),
+        u_(sheet.u),
+        y_(rect.y + 0.2F * u_) {}
+
+  void draw() {
+    const bool runs = row_.process == trace::Process::kRunning;
+    const bool leads = runs && row_.role == trace::ServerRole::kLeading;
+    canvas_.box(rect_, 0.55F * u_, ink_of(runs ? Role::kPanel : Role::kBackground),
+                {ink_of(leads ? Role::kAccent : Role::kTextDim), (leads ? 0.16F : 0.06F) * u_,
+                 runs ? scene::LineStyle::kSolid : scene::LineStyle::kDashed});
+    draw_title(!runs ? Role::kDanger : leads ? Role::kAccent : row_.serving ? Role::kText : Role::kWarn);
+    if (runs && shows("/epoch")) line(sheet_.say("scene.epoch", std::to_string(row_.epoch)));
+    if (runs && shows("/vote") && !row_.vote.empty()) line(sheet_.say("scene.votes_for", row_.vote));
+    if (shows("/zxid")) line(sheet_.say("picture.server.last_zxid", scene::short_zxid(row_.logged)));
+    if (sheet_.shown.has("/keys") && row_.process != trace::Process::kCrashed) draw_key();
+    if (runs) draw_faults();
+    if (shows("/logged")) draw_log();
+  }
+
+ private:
+  bool shows(const char* field) const { return sheet_.shown.has_any("/servers/", field); }
+  Rect next(float em) { return {rect_.x + 0.2F * u_, std::exchange(y_, y_ + em * u_), rect_.w - 0.4F * u_, em * u_}; }
+  void line(const std::string& text, Role role = Role::kText) {
+    for (const std::string& words : scene::wrap_lines(canvas_.measure(), text, sheet_.small, rect_.w - 0.4F * u_))
+      canvas_.text(next(1.2F), words, centered(sheet_.small, ink_of(role)));
+  }
+
+  i18n::Key role_words() const {
+    using trace::ServerRole;
+    if (row_.process != trace::Process::kRunning)
+      return row_.process == trace::Process::kCrashed ? "picture.crashed" : "picture.paused";
+    switch (row_.role) {
+      case ServerRole::kLooking: return "picture.server.looking";
+      case ServerRole::kFollowing: return "picture.server.follower";
+      case ServerRole::kLeading: return "picture.server.leader";
+      case ServerRole::kObserving: return "picture.server.observer";
+      case ServerRole::kReplica: return "picture.server.replica";
+      case ServerRole::kMaster:
+        if (model_.servers.size() == 1 || scene::has_independent_servers(sheet_.scenario())) return {};
+        return row_.leader == id_ ? "picture.server.master" : "scene.old_master";
+      case ServerRole::kStandalone: break;
+    }
+    return {};
+  }
+
+  void draw_title(Role role) {
+    const std::string words = role_words().empty() ? "" : sheet_.say(role_words());
+    const std::string name = model_.by_redis && rect_.w > 5 * u_ ? "Redis " + id_ : id_;
+    const std::string both = words.empty() ? name : name + " · " + words;
+    const bool fits = sheet_.width(both, sheet_.bold) <= rect_.w - 0.6F * u_;
+    canvas_.text(next(1.5F), fits ? both : name, centered(sheet_.bold, ink_of(role)));
+    if (!fits && !words.empty()) line(words, role);
+  }
+
+  void draw_key() {
+    const trace::Snapshot& snapshot = sheet_.moment.snapshot;
+    const trace::KeyRow* key = trace::find(snapshot.keys, id_ + " " + sheet_.moment.run.lock_path());
+    if (key == nullptr) {
+      canvas_.text(next(3.7F), sheet_.say("picture.key.none"), centered(sheet_.small, ink_of(Role::kTextDim)));
+      return;
+    }
+    const scene::Ink hue = {Role::kIdentity, sheet_.identity(key->owner)};
+    const Rect plate = next(1.9F).inset(0.1F * u_);
+    canvas_.box(plate, 0.4F * u_, {Role::kIdentityWash, hue.identity}, {hue, 0.1F * u_});
+    const std::string whose = sheet_.say("picture.key.of", key->owner);
+    canvas_.text(plate, canvas_.first_fitting({whose, key->owner}, sheet_.bold, plate.w), centered(sheet_.bold));
+    if (key->expires_us < 0) return line(sheet_.say("picture.key.no_ttl"), Role::kWarn);
+    const TimeUs whole_us = std::max<TimeUs>(1, key->expires_us - key->since_us);
+    const TimeUs left_us = std::clamp<TimeUs>(key->expires_us - snapshot.time_us, 0, whole_us);
+    Rect bar = next(0.6F).inset(0.12F * u_);
+    canvas_.box(bar, bar.h / 2, ink_of(Role::kLine));
+    bar.w *= static_cast<float>(left_us) / static_cast<float>(whole_us);
+    canvas_.box(bar, bar.h / 2, hue);
+    const std::string left = seconds_text(left_us, sheet_.look.language);
+    const std::string full = sheet_.say("picture.key.left", left);
+    line(std::string(canvas_.first_fitting({full, left}, sheet_.small, rect_.w - 0.4F * u_)));
+  }
+
+  /// Those that no wire or partition line shows.
+  void draw_faults() {
+    for (const scene::RedisFaultView& fault : model_.redis.faults) {
+      if (fault.server == id_ && fault.id.ends_with("/clock"))
+        line(std::string(canvas_.first_fitting({fault.text, fault.brief_text}, sheet_.small, 1.6F * rect_.w)),
+             Role::kDanger);
+    }
+    const auto side_of = [&](const std::string& server) {
+      const auto place =
+          std::find_if(model_.servers.begin(), model_.servers.end(), [&](const auto& one) { return one.id == server; });
+      return std::count_if(model_.sides.begin(), model_.sides.end(), [&](const scene::SideView& side) {
+        return std::cmp_less_equal(side.first, place - model_.servers.begin());
+      });
+    };
+    for (const auto& [name, link] : sheet_.moment.snapshot.links) {
+      if (link.to != id_ || !(link.cut || link.held)) continue;
+      const trace::ServerRow* sender = trace::find(sheet_.moment.snapshot.servers, link.from);
+      const bool is_unseen = sender != nullptr
+                                 ? sender->process != trace::Process::kCrashed && side_of(link.from) == side_of(id_)
+                                 : model_.servers.size() > 1 && scene::has_independent_servers(sheet_.scenario()) &&
+                                       sheet_.shown.has_client(link.from);
+      if (is_unseen)
+        line(sheet_.say(link.cut ? "picture.server.cut_from" : "picture.server.delayed_from", link.from),
+             Role::kDanger);
+    }
+  }
+
+  /// The newest entries, at the same height on every server.
+  void draw_log() {
+    constexpr size_t kEntries = 3;
+    constexpr i18n::Key kStates[] = {"", "picture.log.proposed", "picture.log.committed", "picture.log.discarded"};
+    constexpr Role kRoles[] = {Role::kLine, Role::kWarn, Role::kOk, Role::kDanger};
+    y_ = rect_.bottom() - (1.45F * kEntries + 0.2F) * u_;
+    for (size_t index = model_.log.size() - std::min(kEntries, model_.log.size()); index < model_.log.size(); ++index) {
+      const scene::LogEntry& entry = model_.log[index];
+      const scene::EntryState state = entry.states[place_];
+      const Rect plate = next(1.45F).inset(0.08F * u_);
+      const scene::Ink ink = ink_of(kRoles[static_cast<size_t>(state)]);
+      canvas_.box(plate, 0.3F * u_, ink_of(state == scene::EntryState::kMissing ? Role::kPanel : Role::kCard),
+                  {ink, 0.07F * u_,
+                   state == scene::EntryState::kCommitted ? scene::LineStyle::kSolid : scene::LineStyle::kDashed});
+      if (state == scene::EntryState::kMissing) continue;
+      const std::string zxid = scene::short_zxid(entry.zxid);
+      const std::string outcome = " " + sheet_.say(kStates[static_cast<size_t>(state)]);
+      const i18n::Key what = entry.operation == "create"          ? "picture.node.of"
+                             : entry.operation == "createSession" ? "picture.log.session"
+                                                                  : "picture.log.other";
+      const std::string full =
+          zxid + " " + sheet_.say(what, entry.client, entry.operation).append(" ·").append(outcome);
+      const std::string brief = zxid + outcome;
+      canvas_.text(plate,
+                   canvas_.first_fitting({entry.client.empty() ? brief : full, brief, zxid}, sheet_.small, plate.w),
+                   centered(sheet_.small, ink));
+    }
+  }
+
+  const Sheet& sheet_;
+  scene::Canvas& canvas_;
+  const scene::StageModel& model_;
+  const size_t place_;
+  const std::string& id_;
+  const trace::ServerRow& row_;
+  const Rect rect_;
+  const float u_;
+  float y_;
+};
+
+/// The partition line at its left, and whether it has a quorum.
+void add_partition_side(Sheet& sheet, const scene::SideView& side, scene::Rect rect) {
+  using scene::Role;
+  const float u = sheet.u;
+  if (side.first > 0) {
+    sheet.add("band/partition/" + std::to_string(side.first), rect, {}, [&](scene::Canvas& canvas) {
+      canvas.line({rect.x, rect.y - 0.3F * u}, {rect.x, rect.bottom()},
+                  {ink_of(Role::kDanger), 0.2F * u, scene::LineStyle::kDashed});
+      canvas.text({rect.x - 3 * u, rect.y - 1.6F * u, 6 * u, 1.2F * u}, sheet.say("picture.partition"),
+                  centered(sheet.small, ink_of(Role::kDanger)));
+    });
+  }
+  if (!sheet.shown.has("/quorum") || side.label.empty()) return;
+  const scene::Rect line = {rect.x, rect.bottom() - 1.2F * u, rect.w, 1.4F * u};
+  sheet.add("band/quorum/" + std::to_string(side.first), line, {"/quorum"}, [&](scene::Canvas& canvas) {
+    canvas.text(line, canvas.first_fitting({side.label, side.brief_label}, sheet.small, line.w - 0.4F * u),
+                centered(sheet.small, ink_of(side.has_quorum ? Role::kOk : Role::kDanger)));
+  });
+}
+
+}  // namespace
+
+void add_servers(Sheet& sheet, scene::Rect box) {
+  const scene::StageModel& model = sheet.whole().model;
+  if (!sheet.shown.has("/servers") || model.servers.empty()) return;
+  const float u = sheet.u;
+  const auto count = static_cast<float>(model.servers.size());
+  const float pitch = std::min(15 * u, box.w / count);
+  box = {box.center().x - pitch * count / 2, box.y, pitch * count, box.h};
+  std::vector<std::string> all = {"/servers"};
+  if (sheet.shown.has("/keys") && model.by_redis) all.emplace_back("/keys");
+  sheet.add(kZooKeeperSprite, box, std::move(all), [](scene::Canvas&) {});
+  const float high = std::min(box.h, (model.servers.size() == 1 ? 5.9F : model.by_redis ? 9.0F : 7.7F) * u);
+  for (size_t place = 0; place < model.servers.size(); ++place) {
+    const scene::Rect rect = {box.x + pitch * (static_cast<float>(place) + 0.03F), box.y, 0.94F * pitch, high};
+    const std::string pointer = "/servers/" + model.servers[place].id;
+    std::vector<std::string> pointers = {pointer, pointer + "/role", pointer + "/process"};
+    for (const char* field : {"/epoch", "/vote", "/zxid", "/logged"}) {
+      if (sheet.shown.has_any("/servers/", field)) pointers.push_back(pointer + field);
+    }
+    sheet.add("server/" + model.servers[place].id, rect, std::move(pointers),
+              [&](scene::Canvas& canvas) { ServerCard(sheet, canvas, place, rect).draw(); });
+  }
+  for (const scene::SideView& side : model.sides) {
+    add_partition_side(
+        sheet, side,
+        {box.x + pitch * static_cast<float>(side.first), box.y, pitch * static_cast<float>(side.count), box.h});
+  }
+}
+
+}  // namespace lockstep::views

@@ -1,0 +1,29 @@
+// Znodes that a step names by their path, and the watches that lead to nodes.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "scene/views/parts.h"
+
+namespace lockstep::views {
+
+struct NodeField {
+  std::string pointer;
+  std::string words;  ///< "version 3"
+};
+
+/// Whether the step shows this znode or one of its fields.
+bool names_znode(const Shown& shown, const std::string& path);
+std::vector<NodeField> shown_fields(const Sheet& sheet, const std::string& path);
+/// The named znodes that have no sprite yet, side by side. A low `row` has one line for each.
+void add_named_znodes(Sheet& sheet, scene::Rect row);
+
+/// An arrow for each shown watch: from its client's node if that is further back in `queue`, and else from the rectangle
+/// that `card_of` gives. Returns whether there is any.
+bool add_watches(Sheet& sheet, const std::vector<QueueNode>& queue,
+                 const std::function<scene::Rect(const std::string&)>& card_of);
+/// After the title of ZooKeeper's `box`, if it ends before `right`.
+void add_watch_legend(Sheet& sheet, scene::Rect box, float right);
+
+}  // namespace lockstep::views
