@@ -7,11 +7,13 @@
 #if LOCKSTEP_WITH_EXPORT
 #include "cli/playing.h"
 #include "cli/subject.h"
+#include "course/lesson/places.h"
 #include "export/draw.h"
 #include "export/pango_measure.h"
 #include "export/picture.h"
 #include "export/storyboard_sheets.h"
 #include "platform/output.h"
+#include "storyboard/overview.h"
 #include "storyboard/shown.h"
 
 namespace lockstep {
@@ -66,7 +68,16 @@ int draw_command(const DrawCommand& command) {
   options.language = command.language;
   options.chosen = command.chosen;
   const picture::PangoMeasure measure;
-  const scene::Scene scene = picture::picture_of(trace.value(), index.value(), measure, options);
+  const course::Lesson* lesson = opened.value().lesson.get();
+  const auto step_picture = [&] {
+    const views::Look look = {&measure, command.size, command.size.h, command.language};
+    return views::flatten(storyboard::figure_picture(
+        *lesson, course::variant_named(*lesson, command.variant), command.at.substr(command.at.find(':') + 1),
+        {trace.value(), index.value(), trace.value().snapshot(index.value())}, look));
+  };
+  const scene::Scene scene = command.at.starts_with("step:") && storyboard::is_directed(*lesson)
+                                 ? step_picture()
+                                 : picture::picture_of(trace.value(), index.value(), measure, options);
   const std::optional<Problem> problem = picture::draw(scene, scene::palette_of(command.theme), command.out);
   return problem ? complain({*problem}) : kExitDone;
 }

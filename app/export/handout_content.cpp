@@ -186,7 +186,7 @@ class Writer {
     page.moment = options_.answers && step.answer ? step.answer->at : step.at;
     page.hidden = scene::hidden_parts(step.beat.stage_hide);
     page.focus = page.moment == step.at ? step.beat.focus : "";
-    if (storyboard::is_directed(lesson_)) {
+    if (page.has_picture && storyboard::is_directed(lesson_)) {
       const storyboard::Board board(lesson_, script_, language_);
       for (size_t stop = 0; stop < script_.stops.size(); ++stop) {
         const course::ScriptStop& one = script_.stops[stop];

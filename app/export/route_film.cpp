@@ -50,7 +50,8 @@ std::optional<scenario::Problem> record_route(const course::Lesson& lesson, cons
     const storyboard::Board board(lesson, script, picture.language);
     const float px = picture.font_px > 0 ? picture.font_px : picture.size.w / 40;
     for (size_t stop = 0; stop < script.stops.size(); ++stop)
-      clips.push_back(directed_clip(board, stop, picture, {&measure, picture.size, px, picture.language}));
+      if (board.has_picture(stop))
+        clips.push_back(directed_clip(board, stop, picture, {&measure, picture.size, px, picture.language}));
     return record(clips, options, path);
   }
   for (const course::ScriptStep& step : script.steps) {

@@ -62,6 +62,7 @@ class StoryboardWriter {
 
   std::optional<scenario::Problem> write() {
     for (size_t stop = 0; stop < board_.script().stops.size(); ++stop) {
+      if (!board_.has_picture(stop)) continue;
       if (auto problem = write_stop(stop)) return problem;
     }
     if (auto problem = write_comparison()) return problem;
@@ -108,7 +109,6 @@ class StoryboardWriter {
       column.write(i18n::tr(options_.language, "turn.yours") + in(turn->prompt), scene::Font::kBold, Role::kWarn);
     if (!beat.predict) return;
     column.write(in(beat.predict->ask), scene::Font::kBold);
-    if (turn != nullptr && turn->kind == script::TurnKind::kPick) return;
     for (const size_t option : course::option_order(*beat.predict, course::kPresentedSeed))
       column.write("- " + in(beat.predict->options[option].text));
   }

@@ -82,12 +82,13 @@ void App::after_loading() {
 
 bool App::prepare(ImFontAtlas& atlas) {
   if (view().interactive) i18n::set_diagnostic_language(view().language);
-  fonts_.choose({.px = view().font_px,
-                 .stage_px = compositor_.stage_font_px(),
-                 .language = view().language,
-                 .detail_px = view().presenter.on() ? presenter_small_px(view().font_px) : compositor_.narration_px(),
-                 .large_numbers = view().directed || view().page == kHomePage,
-                 .question_px = view().presents_picture() ? presenter_question_px(view().font_px) : 0});
+  fonts_.choose(
+      {.px = view().font_px,
+       .stage_px = compositor_.stage_font_px(),
+       .language = view().language,
+       .detail_px = view().presenter.on() ? presenter_small_px(view().font_px) : compositor_.narration_px(),
+       .large_numbers = view().directed || view().overview || view().page == kHomePage || view().page_has_pictures(),
+       .question_px = view().presents_picture() ? presenter_question_px(view().font_px) : 0});
   return fonts_.refresh(atlas);
 }
 

@@ -18,6 +18,7 @@
 #include "gui/side_by_side/side_by_side.h"
 #include "gui/turns/turn_state.h"
 #include "gui/widgets/controls.h"
+#include "gui/widgets/figure_view.h"
 #include "scene/timeline/timeline.h"
 
 namespace lockstep::gui {
@@ -54,7 +55,8 @@ Commands Compositor::draw(const Input& input, const std::vector<BindingGroup>& k
   view.portrait = view.interactive && !view.presenter.on() && is_portrait(workspace_.size);
   view.narrow = view.portrait && workspace_.size.w < ui.em(kTwoColumnsEm);
   const Layout layout = view.calm ? arrange_calm(ui) : arrange(ui);
-  stage_px_ = view.directed ? picture_px(ui, layout) : whole_stage_px(ui, layout);
+  stage_px_ = view.directed || view.overview ? picture_px(ui, layout) : whole_stage_px(ui, layout);
+  if (view.page_has_pictures()) stage_px_ = FigureView::picture_px(ui);
   view.stage_scrolls = ui.px > natural_font_px(view, workspace_.size);
   view.clock_s = -1;
   const bool paired = pair_is_open(workspace_.models);
@@ -102,7 +104,8 @@ float Compositor::whole_stage_px(const Ui& ui, const Layout& layout) {
 }
 
 float Compositor::picture_px(const Ui& ui, const Layout& layout) const {
-  const float most = std::min(workspace_.view.calm ? screen_.picture_px : 1.2F * ui.px, kFontPxMax);
+  const float most = std::min(
+      workspace_.view.calm ? screen_.picture_px : (workspace_.view.overview ? 1.5F : 1.2F) * ui.px, kFontPxMax);
   return views::fitting_px(
       workspace_.models.get<turns::TurnState>().display.shown(),
       {&ui.fonts, {layout.stage.w, layout.stage.h}, most, ui.language, !workspace_.view.votes_below_picture()});

@@ -26,6 +26,8 @@ class Board {
   // These take an index into Script::stops.
   const course::ScriptStep& step(size_t stop) const { return script_.steps[script_.stops[stop].step]; }
   const trace::Trace& run(size_t stop) const { return script_.runs[step(stop).run].trace; }
+  /// False while a code review shows its listing.
+  bool has_picture(size_t stop) const { return step(stop).beat.direction.has_value(); }
   const script::Direction& direction(size_t stop) const;
   /// nullptr if the learner has nothing to do in the picture.
   const script::Turn* turn(size_t stop) const;

@@ -37,6 +37,7 @@ std::set<std::string> words_in(const std::string& text) {
 
 /// A number as a text gives it: times are in seconds.
 std::string number_words(const std::string& pointer, const scenario::Value& value) {
+  if (const auto* text = std::get_if<std::string>(&value)) return *text;
   const auto* number = std::get_if<int64_t>(&value);
   if (number == nullptr || !pointer.ends_with("_us")) return trace::to_text(value);
   const std::string seconds = views::seconds_text(*number, i18n::Language::kEn);
@@ -54,6 +55,7 @@ class PictureCheck {
     const views::Look look = {&measure_, {screen.picture.w, screen.picture.h}, screen.picture_px, board_.language()};
     std::vector<size_t> counts;
     for (size_t stop = 0; stop < board_.script().stops.size(); ++stop) {
+      if (!board_.has_picture(stop)) continue;
       const course::Beat& beat = board_.step(stop).beat;
       place_ = course::step_in_file(lesson_, course::index_of(lesson_.beats, beat.id));
       const views::Picture picture = board_.picture(stop, look, true);
@@ -172,7 +174,9 @@ class PictureCheck {
     const std::optional<course::Answer>& answer = board_.step(stop).answer;
     const bool is_old = stop > 0 && board_.step(stop - 1).run == board_.step(stop).run &&
                         value_at(stop - 1, question.at) == value_at(stop, question.at);
-    if (answer && picture.draws(question.at) && value_at(stop, question.at) == answer->value && !is_old)
+    const std::vector<std::string>& needs = board_.direction(stop).needs;
+    const bool is_needed = std::count(needs.begin(), needs.end(), question.at) > 0;
+    if (answer && picture.draws(question.at) && value_at(stop, question.at) == answer->value && !is_old && !is_needed)
       complain("error.picture.gives_away", question.at);
   }
 
@@ -207,7 +211,8 @@ class PictureCheck {
       std::erase(texts.back(), shown.benefit);
       const course::ScriptSide& moment = board_.script().comparison[index];
       const trace::Counters counters = board_.script().runs[moment.run].trace.snapshot(moment.at).counters;
-      if (counters.stale_writes_accepted + counters.writes_repeated > 0 && shown.damage.empty())
+      if (counters.stale_writes_accepted + counters.writes_repeated > 0 && shown.has_any("/resources/") &&
+          shown.damage.empty())
         complain("error.picture.no_damage");
     }
     place_ = {lesson_.file, "/compare"};

@@ -36,7 +36,13 @@ views::Shown things_of(const script::Direction& direction, i18n::Language langua
   return shown;
 }
 
-/// Keeps a place in `shown` for everything in `whole`.
+int64_t count_in(const trace::Trace& run, const std::string& pointer) {
+  const scenario::Value value = trace::value_at(run.last(), run.lock_path(), pointer);
+  return std::holds_alternative<int64_t>(value) ? std::get<int64_t>(value) : 0;
+}
+
+}  // namespace
+
 void assign_places(views::Shown& shown, const views::Shown& whole, const scenario::Scenario& played) {
   for (const scenario::ClientSpec& client : played.clients) {
     if (whole.has_client(client.id) || whole.has("/clients/" + client.id + "/node")) shown.cast.push_back(client.id);
@@ -51,19 +57,14 @@ void assign_places(views::Shown& shown, const views::Shown& whole, const scenari
   });
 }
 
-int64_t count_in(const trace::Trace& run, const std::string& pointer) {
-  const scenario::Value value = trace::value_at(run.last(), run.lock_path(), pointer);
-  return std::holds_alternative<int64_t>(value) ? std::get<int64_t>(value) : 0;
-}
-
-}  // namespace
-
 bool is_directed(const course::Lesson& lesson) {
   const std::vector<course::Segment>& segments = lesson.route.segments;
-  return !segments.empty() && std::all_of(segments.begin(), segments.end(), [](const course::Segment& segment) {
-    return std::all_of(segment.steps.begin(), segment.steps.end(),
-                       [](const auto& step) { return step.direction.has_value(); });
-  });
+  const int listings = lesson.review ? 1 : 0;
+  return std::ssize(segments) > listings &&
+         std::all_of(segments.begin() + listings, segments.end(), [](const course::Segment& segment) {
+           return std::all_of(segment.steps.begin(), segment.steps.end(),
+                              [](const auto& step) { return step.direction.has_value(); });
+         });
 }
 
 const script::Turn* turn_of(const course::Beat& step) {
@@ -175,6 +176,7 @@ views::Picture experiment_picture(const script::Experiment& experiment, int64_t 
   if (shown.view == views::Kind::kTimeline) end.time_us = view.end_us;
   views::Shown varied = shown;  // A slider may change who takes part.
   varied.cast.clear();
+  varied.harms = trial.outcome && vary.outcomes[*trial.outcome].harms;
   assign_places(varied, shown, run.header().scenario);
   return views::compose_sliders({run, run.size() - 1, end}, varied, look, view);
 }

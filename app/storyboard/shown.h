@@ -11,7 +11,10 @@
 namespace lockstep::storyboard {
 
 /// True if every step of the lesson's segments says what it shows.
+/// A code review's listing needs no picture.
 bool is_directed(const course::Lesson& lesson);
+/// Keeps a place in `shown` for everything in `whole`.
+void assign_places(views::Shown& shown, const views::Shown& whole, const scenario::Scenario& played);
 /// nullptr if the step has none.
 const script::Turn* turn_of(const course::Beat& step);
 

@@ -25,7 +25,7 @@ def main() -> None:
             moment = dict(parse_qsl(fragment))
             step = "step:" + moment["at"] if "at" in moment else "beat:" + moment.get("step", "")
             command = [str(binary), "draw", lesson, "--at", step, "--out", image,
-                       "--lang", language, "--theme", "light", "--size", "960x800", "--font", "14"]
+                       "--lang", language, "--theme", "light", "--size", "900x440"]
             if "variant" in moment:
                 command += ["--variant", moment["variant"]]
             if subprocess.run(command, cwd=CHAPTERS, check=False).returncode != 0:

@@ -9,6 +9,7 @@
 #include "course/assessment/question_solver.h"
 #include "course/assessment/question_template.h"
 #include "course/lesson/reading.h"
+#include "course/lesson/released_course.h"
 #include "i18n/messages.h"
 
 namespace lockstep::course {
@@ -106,7 +107,14 @@ uint64_t retry_seed(const std::string& chapter, uint64_t previous, uint64_t cand
   if (!templates) return candidate;
   try {
     const std::set<std::string> seen = question_texts(templates.value(), previous);
+    const std::vector<const QuestionTemplate*> asked = select_templates(templates.value(), previous);
+    const auto was_asked = [&](const QuestionTemplate* kind) {
+      return std::count(asked.begin(), asked.end(), kind) > 0;
+    };
+    const auto repeats_max = std::max(std::ssize(asked) / 2, 2 * std::ssize(asked) - std::ssize(templates.value()));
     for (uint64_t seed = candidate; seed - candidate < kTriesMax; ++seed) {
+      const std::vector<const QuestionTemplate*> kinds = select_templates(templates.value(), seed);
+      if (!uses_released_course() && std::count_if(kinds.begin(), kinds.end(), was_asked) > repeats_max) continue;
       const std::set<std::string> texts = question_texts(templates.value(), seed);
       if (std::none_of(texts.begin(), texts.end(), [&](const std::string& text) { return seen.contains(text); }))
         return seed;

@@ -51,11 +51,12 @@ struct CheckpointQuestion {
 
   // The run that shows the answer.
   scenario::Scenario scenario;
-  std::string at;         ///< see value_in_run()
-  Moment moment;          ///< when the value is read
-  scenario::Value value;  ///< what was read
-  int64_t unit = 1;       ///< a numeric answer is the value divided by this
-  Moment deciding;        ///< the event that decides the answer
+  std::string at;                        ///< see value_in_run()
+  Moment moment;                         ///< when the value is read
+  scenario::Value value;                 ///< what was read
+  int64_t unit = 1;                      ///< a numeric answer is the value divided by this
+  Moment deciding;                       ///< the event that decides the answer
+  std::optional<int64_t> pictured = {};  ///< the event whose picture is shown with the question
 
   bool operator==(const CheckpointQuestion&) const = default;
 };
@@ -83,7 +84,7 @@ scenario::Result<Checkpoint> make_checkpoint(const std::string& chapter, uint64_
 /// of its template's cases.
 scenario::Result<CheckpointQuestion> make_checkpoint_question(const std::string& chapter, uint64_t seed, size_t index,
                                                               size_t alternative = 0);
-/// The first seed from `candidate` on whose checkpoint repeats no question of `previous`.
+/// The first seed from `candidate` on whose checkpoint repeats no question of `previous`, and at most half of its kinds.
 uint64_t retry_seed(const std::string& chapter, uint64_t previous, uint64_t candidate);
 
 bool is_correct(const CheckpointQuestion& question, const CheckpointAnswer& answer);

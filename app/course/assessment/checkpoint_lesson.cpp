@@ -123,10 +123,6 @@ Lesson question_lesson(const CheckpointQuestion& question, const QuestionAddress
     lesson.beats[0].text = question.setup;
     lesson.beats[0].predict = question_as_prediction(question, address);
   }
-  if (std::stoi(chapter) == 1) {  // The first chapter has taught none of these.
-    for (auto& beat : lesson.beats)
-      beat.stage_hide = {"session_ids", "zxids", "tokens", "watches", "code_lines", "sync"};
-  }
   name_steps_by_position(lesson);
   return lesson;
 }

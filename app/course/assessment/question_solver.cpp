@@ -116,6 +116,17 @@ void play_question(CheckpointQuestion& question) {
   if (question.deciding.at_end) question.deciding = last_change_of_answer(question, trace, answer->at);
 }
 
+int64_t pictured_event(const scenario::Scenario& played, const Moment& moment) {
+  const trace::Trace run = play::play_to_end(played);
+  trace::Cursor cursor(run);
+  const auto holds = [&](const auto& condition) { return trace::holds(condition, cursor.snapshot(), run.lock_path()); };
+  for (int64_t index = 0; index < run.size(); ++index) {
+    cursor.seek(index);
+    if (std::all_of(moment.until.begin(), moment.until.end(), holds)) return index;
+  }
+  throw TemplateError(i18n::diagnostic("error.checkpoint.never_reached", "picture"));
+}
+
 /// A znode's data is a string, even if it holds a number.
 std::optional<int64_t> number_in(const scenario::Value& value) {
   if (const auto* number = std::get_if<int64_t>(&value)) return *number;
@@ -176,6 +187,8 @@ CheckpointQuestion solve_filled(const json& filled, uint64_t seed) {
   question.moment = template_moment(filled, "until");
   question.deciding = template_moment(filled, "deciding");
   play_question(question);
+  if (filled.contains("picture"))
+    question.pictured = pictured_event(question.scenario, template_moment(filled, "picture"));
   question.answer = answer_from_run(question);
   if (question.kind != QuestionKind::kPossible) return question;
   // The scripted run is what the learner sees, so it must show what the explorer finds.

@@ -68,8 +68,8 @@ class DirectionReader {
   /// Also accepts what pictures work out from the run, and no snapshot stores.
   std::string shown_pointer(const std::string& text, const Place& place) {
     constexpr std::pair<std::string_view, std::string_view> kDerived[] = {
-        {"/clients/", "/reply"}, {"/clients/", "/command"}, {"/clients/", "/list"},
-        {"/clients/", "/guid"},  {"/clients/", "/data"},    {"/znodes/", "/counter"}};
+        {"/clients/", "/reply"}, {"/clients/", "/messages"}, {"/clients/", "/command"}, {"/clients/", "/list"},
+        {"/clients/", "/guid"},  {"/clients/", "/data"},     {"/znodes/", "/counter"}};
     const bool is_derived = std::any_of(std::begin(kDerived), std::end(kDerived), [&](const auto& one) {
       return text.starts_with(one.first) && text.ends_with(one.second);
     });

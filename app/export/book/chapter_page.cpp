@@ -6,6 +6,8 @@
 #include "course/lesson/step_links.h"
 #include "export/book/figure.h"
 #include "export/book/pages.h"
+#include "storyboard/overview.h"
+#include "storyboard/shown.h"
 
 namespace lockstep::book {
 namespace {
@@ -114,10 +116,17 @@ class ChapterPage {
     for (const course::Span& span : block.cells.front().spans) caption += page_.styled(span);
     caption += Html(" ") + link(page_.href(lesson_path(*entry)), page_.title_of(*entry));
     const std::string fields = "lesson=" + lesson.id + "&" + course::step_link_fields(lesson, {{{{}, variant, beat}}});
-    return captioned_figure(
-        page_,
-        {*entry, variant, *event, lesson.beats[beat].focus, scene::hidden_parts(lesson.beats[beat].stage_hide), fields},
-        caption);
+    const course::Beat& step = lesson.beats[beat];
+    Moment moment = {*entry, variant, *event, step.focus, scene::hidden_parts(step.stage_hide), fields};
+    const trace::Trace& run = entry->run(variant);
+    if (storyboard::is_directed(lesson)) {
+      moment.picture = [&](views::Look look) {
+        look.size.h = views::height_em(false) * look.px;
+        return storyboard::figure_picture(lesson, variant, step.id, {run, moment.event, run.snapshot(moment.event)},
+                                          look);
+      };
+    }
+    return captioned_figure(page_, moment, caption);
   }
 
   Html spans_html(const course::Paragraph& paragraph) {

@@ -185,7 +185,7 @@ class LessonPage {
     }
     Moment moment = {
         entry_, run.variant, stop.at, stop.focus, scene::hidden_parts(beat.stage_hide), app_fields(linked)};
-    if (storyboard::is_directed(lesson_)) {
+    if (storyboard::is_directed(lesson_) && board().has_picture(index)) {
       narration += slider_choices(index, moment);
       moment.picture = [&](const views::Look& look) { return board().picture(index, look, false); };
     }

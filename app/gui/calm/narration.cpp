@@ -9,6 +9,7 @@
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/lesson.h"
 #include "gui/pages/chapter_navigation.h"
+#include "gui/review/review_stage.h"
 #include "gui/route/lesson_position.h"
 #include "gui/route/route_view.h"
 #include "gui/turns/turn_state.h"
@@ -183,7 +184,7 @@ void Narration::draw(const gui::Frame& frame, scene::Rect rect) {
   const auto& screen = frame.model<storyboard::Screen>();
   const gui::Pane pane(frame.ui, {.id = "side", .rect = rect});
   gui::draw_edge(frame.ui, rect, frame.view.portrait ? gui::Edge::kTop : gui::Edge::kLeft);
-  rect = gui::draw_homework_bar(frame, gui::draw_chapter_return(frame, rect));
+  rect = gui::draw_homework_bar(frame, gui::draw_review_return(frame, gui::draw_chapter_return(frame, rect)));
   const NarrationView view(frame, screen.text_px);
   // On a phone the text scrolls, and the question and its options stay above the buttons.
   const bool pins_options = frame.view.portrait && view.has_options();

@@ -42,7 +42,7 @@ class CheckpointPage final : public TabContent {
     scroll_with_keys(ui, frame.presses);
     gap(ui, 1.2F);
     if (state.shown >= checkpoint.questions.size()) return draw_result(frame, checkpoint, attempt);
-    draw_checkpoint_question(frame, checkpoint, state.shown);
+    draw_checkpoint_question(frame, checkpoint, state.shown, &picture_);
     if (state.shown < attempt.answers.size()) return draw_feedback(frame, state, attempt.answers[state.shown]);
     if (const auto answer = input_.draw(frame, checkpoint.questions[state.shown]))
       frame.ask(cmd::AnswerCheckpoint{*answer});
@@ -115,6 +115,7 @@ class CheckpointPage final : public TabContent {
 
   Position position_;
   CheckpointInput input_;
+  QuestionPicture picture_;
 };
 
 }  // namespace

@@ -1,17 +1,38 @@
 #include "gui/checkpoint/question_view.h"
 
 #include <charconv>
+#include <utility>
 
 #include "course/assessment/checkpoint_report.h"
 #include "gui/resume/saved_json.h"
 #include "gui/widgets/button_row.h"
 #include "gui/widgets/choice.h"
 #include "gui/widgets/page_keys.h"
+#include "gui/widgets/painter.h"
 #include "gui/widgets/prose_view.h"
+#include "play/run.h"
+#include "storyboard/overview.h"
 
 namespace lockstep::gui {
 
-void draw_checkpoint_question(const Frame& frame, const course::Checkpoint& checkpoint, size_t index) {
+void QuestionPicture::draw(const Ui& ui, const course::CheckpointQuestion& question) {
+  if (!question.pictured) return;
+  const float width = ImGui::GetContentRegionAvail().x;
+  if (const Key key = {question.setup.en, width, ui.language, ui.fonts.generation()}; std::exchange(key_, key) != key) {
+    const trace::Trace run = play::play_to_end(question.scenario);
+    const views::Shown shown = storyboard::overview_of(run, *question.pictured, ui.language);
+    views::Look look = {&ui.fonts, {width, width}, ui.px, ui.language, false};
+    look.px = views::fitting_px(shown, look);
+    look.size.h = look.px * views::height_em(false);
+    scene_ = views::flatten(views::compose({run, *question.pictured, run.snapshot(*question.pictured)}, shown, look));
+  }
+  const ImVec2 at = ImGui::GetCursorScreenPos();
+  paint(ui, scene_, {at.x, at.y});
+  ImGui::Dummy({width, scene_.size.h - ui.em(1)});
+}
+
+void draw_checkpoint_question(const Frame& frame, const course::Checkpoint& checkpoint, size_t index,
+                              QuestionPicture* picture) {
   const Ui& ui = frame.ui;
   const course::CheckpointQuestion& question = checkpoint.questions[index];
   paragraph(ui, i18n::tr(ui.language, "course.checkpoint.position", index + 1, checkpoint.questions.size()),
@@ -19,6 +40,7 @@ void draw_checkpoint_question(const Frame& frame, const course::Checkpoint& chec
   gap(ui, 0.6F);
   draw_prose(ui, question.setup.in(ui.language));
   gap(ui, 0.9F);
+  if (picture != nullptr) picture->draw(ui, question);
   paragraph(ui, question.ask.in(ui.language), kStrongText);
   gap(ui, 0.5F);
 }

@@ -3,6 +3,7 @@
 
 #include <optional>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "course/assessment/checkpoint.h"
@@ -11,8 +12,20 @@
 
 namespace lockstep::gui {
 
+/// The situation that a question starts from, if its template names one. The text alone is always enough.
+class QuestionPicture {
+ public:
+  void draw(const Ui& ui, const course::CheckpointQuestion& question);
+
+ private:
+  using Key = std::tuple<std::string, float, i18n::Language, int>;
+  Key key_;
+  scene::Scene scene_;
+};
+
 /// The position, the setup and the question itself.
-void draw_checkpoint_question(const Frame& frame, const course::Checkpoint& checkpoint, size_t index);
+void draw_checkpoint_question(const Frame& frame, const course::Checkpoint& checkpoint, size_t index,
+                              QuestionPicture* picture = nullptr);
 void draw_checkpoint_verdict(const Frame& frame, const course::CheckpointQuestion& question,
                              const course::CheckpointAnswer& given);
 

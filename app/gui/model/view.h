@@ -139,6 +139,7 @@ struct View {
   bool narrow = false;    ///< portrait, and as narrow as a phone
   /// The parts of the resume file. A feature reads its part when it is first needed, and from then on keeps it current.
   nlohmann::json saved = nlohmann::json::object();
+  bool overview = false;    ///< the stage shows a picture of a challenge's or checkpoint's run (turns/)
   bool directed = false;    ///< the stage shows the lesson step's own picture (turns/)
   bool calm = false;        ///< and the rest of the window is the lesson screen (calm/)
   double fade_left_ms = 0;  ///< until that picture has replaced the one before
@@ -147,6 +148,7 @@ struct View {
   bool chinese() const { return language == trace::Language::kZh; }
   bool shows_class() const { return class_run != nullptr && !class_waits; }
   /// A projector is limited by its height, so a step's picture gets all of it, and the slide goes beside it.
+  bool page_has_pictures() const { return follows_routes && (page == Page::kChapter || page == Page::kCheckpoint); }
   bool presents_picture() const { return directed && presenter.on() && !presenter.timeline; }
   /// Then the votes on a question take the place of the picture's caption.
   bool votes_below_picture() const { return presents_picture() && presenter.vote_panel && presenter.vote_on_question; }

@@ -164,6 +164,10 @@ class HomePage final : public TabContent {
       if (total > 0) text += (text.empty() ? "" : "  ·  ") + i18n::tr(frame.ui.language, message, done, total);
     };
     add("home.core_progress", [](const CourseEntry& entry) { return !entry.number.empty() && !entry.optional; });
+    int32_t minutes = 0;
+    for (const CourseEntry& entry : frame.course) minutes += entry.number.empty() || entry.optional ? 0 : entry.minutes;
+    if (chapter == nullptr && frame.view.follows_routes)
+      text += i18n::tr(frame.ui.language, "home.core_length", (minutes + 30) / 60);
     add("home.optional_progress", [](const CourseEntry& entry) { return entry.optional; });
     add("home.challenge_progress", [](const CourseEntry& entry) { return entry.group == course::kChallengesFolder; });
     const auto& exercise = frame.learner.progress().exercise;

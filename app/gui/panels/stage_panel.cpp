@@ -138,7 +138,7 @@ class StagePanel final : public Panel {
   Place place() const override { return Place::kStage; }
 
   void draw(const Frame& frame, scene::Rect rect) override {
-    if (frame.view.directed) return picture_.draw(frame, rect);
+    if (frame.view.directed || frame.view.overview) return picture_.draw(frame, rect);
     if (shows_listing(frame.document)) return draw_listing_stage(frame, rect);
     const scene::Size size = {rect.w * frame.view.stage_zoom, rect.h * frame.view.stage_zoom};
     scene::StageInput input = stage_input(frame.document, frame.view, frame.ui.fonts, size, frame.stage_px);

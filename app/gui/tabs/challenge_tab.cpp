@@ -72,6 +72,12 @@ std::string words_of(const Frame& frame, const Move& move) {
   return frame.say("gui.move_run", {client.id, std::to_string(number), code});
 }
 
+/// Without the remark in parentheses, which says how to bring it about or prevent it.
+std::string goal_words(const course::Challenge& challenge, i18n::Language language) {
+  const std::string sentence(explore::sentence(challenge.goal, language));
+  return sentence.substr(0, std::min(sentence.find(" ("), sentence.find("（")));
+}
+
 class ChallengeTab final : public TabContent {
  public:
   void draw(const Frame& frame) override {
@@ -85,7 +91,7 @@ class ChallengeTab final : public TabContent {
     gap(ui, 0.6f);
     const bool breaks = explore::kind_of(challenge.goal) == explore::Kind::kAlways;
     flow(ui, {{.text = frame.words(breaks ? "gui.challenge_break" : "gui.challenge_bring") + " ", .style = kStrongText},
-              {.text = std::string(explore::sentence(challenge.goal, ui.language))}});
+              {.text = goal_words(challenge, ui.language)}});
     gap(ui, 0.8f);
     const bool over = draw_end(frame, attempt);
     if (!over) draw_turn(frame, attempt);

@@ -16,6 +16,7 @@
 #include "gui/widgets/pane.h"
 #include "gui/widgets/user_source.h"
 #include "i18n/messages.h"
+#include "recipes/behavior.h"
 
 namespace lockstep::gui {
 namespace {
@@ -218,11 +219,19 @@ void draw_inactive(const Frame& frame, const Program& program) {
   draw_nowhere(frame, program.ended, "gui.has_ended");
 }
 
+recipes::Listing default_listing(const Program& program) {
+  const auto defaults = recipes::recipe_named(recipes::name_of(program.options.front()));
+  return course::with_unused_lines(recipes::listing(recipes::make_recipe(*defaults, {})));
+}
+
 /// Each line of pseudocode above the Java that implements it. With `follow`, scrolls to the selected client's line.
 void draw_java_steps(const Frame& frame, const Program& program, const course::Example& example, bool follow) {
+  const recipes::Listing usual = default_listing(program);
   const auto region_at = [&](size_t i) {
     while (i < program.lines.size() && program.lines[i].text.id.empty()) ++i;
-    return i < program.lines.size() ? course::region_for_line(example, program.lines[i].text.id) : std::string_view();
+    // The example does not implement a line that the client's options have changed.
+    const bool is_usual = i < program.lines.size() && std::count(usual.begin(), usual.end(), program.lines[i].text) > 0;
+    return is_usual ? course::region_for_line(example, program.lines[i].text.id) : std::string_view();
   };
   for (size_t i = 0; i < program.lines.size(); ++i) {
     draw_line(frame, program.lines[i]);
@@ -237,10 +246,12 @@ void draw_java_steps(const Frame& frame, const Program& program, const course::E
   }
 }
 
-/// Whether options have changed the listing, so that the Java program does something else than the clients.
+/// Whether the Java program does something else than the clients.
 bool differs_from_java(const Program& program) {
-  const auto defaults = recipes::recipe_named(recipes::name_of(program.options.front()));
-  return !reads_as(program, course::with_unused_lines(recipes::listing(recipes::make_recipe(*defaults, {}))));
+  const auto usual = recipes::behavior_of(*recipes::recipe_named(recipes::name_of(program.options.front()))).variation;
+  const auto varies = [&](const auto& options) { return recipes::behavior_of(options).variation != usual; };
+  return !reads_as(program, default_listing(program)) ||
+         std::any_of(program.options.begin(), program.options.end(), varies);
 }
 
 class CodeTab final : public TabContent {
@@ -320,7 +331,8 @@ class CodeTab final : public TabContent {
                             .text = frame.words(whole_file_ ? "gui.code.show_steps" : "gui.code.show_file"),
                             .style = {.level = Level::kSmall, .ink = {.role = Role::kAccent}}};
     if (row(ui, toggle)) whole_file_ = !whole_file_;
-    if (differs_from_java(program)) paragraph(ui, frame.words("gui.code.java_differs"), kSmallDim);
+    if (differs_from_java(program))
+      paragraph(ui, frame.words("gui.code.java_differs"), {.level = Level::kSmall, .ink = {.role = Role::kWarn}});
     gap(ui, 0.4f);
     if (whole_file_) {
       code_block(ui, {.code = example.value().code, .language = "java"});

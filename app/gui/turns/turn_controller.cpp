@@ -6,16 +6,20 @@
 #include <utility>
 #include <vector>
 
+#include "course/assessment/checkpoint_lesson.h"
 #include "course/lesson/quiz.h"
+#include "course/lesson/released_course.h"
 #include "course/lesson/script.h"
 #include "gui/controllers/controller.h"
 #include "gui/controllers/signals.h"
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/faults.h"
 #include "gui/model/commands/lesson.h"
+#include "gui/review/review_stage.h"
 #include "gui/route/route_commands.h"
 #include "gui/route/route_comparison.h"
 #include "gui/side_by_side/side_by_side.h"
+#include "gui/turns/overview_player.h"
 #include "gui/turns/turn_commands.h"
 #include "gui/turns/turn_state.h"
 #include "platform/host.h"
@@ -71,7 +75,7 @@ class TurnController final : public Controller {
   void before_draw() override { follow_lesson(); }
   void after_frame(double /*seconds*/) override { view_.picture_moves = busy(); }
   bool busy() const override {
-    return view_.directed && (state_.display.is_playing() || sweep_ms_ || view_.fade_left_ms > 0);
+    return (view_.directed || view_.overview) && (state_.display.is_playing() || sweep_ms_ || view_.fade_left_ms > 0);
   }
 
  private:
@@ -91,7 +95,16 @@ class TurnController final : public Controller {
   bool has_pictures() const {
     if (workspace_.document == nullptr || !view_.interactive || !document().segment() || view_.shows_class())
       return false;
+    if (shows_listing(document())) return false;
     return view_.shown.id.empty() && view_.file_problems.empty() && storyboard::is_directed(*document().lesson());
+  }
+
+  bool shows_overview() const {
+    if (workspace_.document == nullptr || !view_.interactive || course::uses_released_course()) return false;
+    const bool is_checkpoint =
+        document().lesson() != nullptr && document().lesson()->file.starts_with(course::kCheckpointScheme);
+    return (is_checkpoint || document().attempt() != nullptr) && !view_.show_everything && view_.stage_zoom == 1 &&
+           view_.page == Page::kNone;
   }
 
   void return_to_picture() {
@@ -128,6 +141,7 @@ class TurnController final : public Controller {
 
   void forget() {
     end_motion(false);
+    overview_.forget();
     stop_.reset();
     sweep_ms_.reset();
     state_.turn = nullptr;
@@ -148,8 +162,10 @@ class TurnController final : public Controller {
     // A fault on a real server cannot be undone.
     state_.can_return =
         !view_.directed && has_pictures() && !(tape().own_after() && document().world() == World::kLive);
-    if (!view_.directed) return forget();
+    view_.overview = shows_overview();
     state_.reduces_motion = reduces_motion();
+    if (view_.overview) return overview_.follow(document(), view_.language, view_.playback.playing);
+    if (!view_.directed) return forget();
     const StopKey stop = {&tape(),          &session().lesson(),  document().past(),
                           session().beat(), session().narrates(), tape().position()};
     const bool has_arrived = goal_ && goal_ != view_.playback.until;
@@ -229,6 +245,7 @@ class TurnController final : public Controller {
   }
 
   void replay() {
+    if (view_.overview) return overview_.replay();
     if (!view_.directed || goal_ || state_.experiment) return;
     views::Shown shown = shown_of(session().beat());
     motion::Motion motion = motion_to_here(shown);
@@ -309,6 +326,7 @@ class TurnController final : public Controller {
   static constexpr double kSweepMs = 5000;
 
   turns::TurnState state_;
+  turns::OverviewPlayer overview_{state_.display};
   script::Turn turn_;  // a copy, because a command may replace the session at any time
   std::optional<StopKey> stop_;
   std::optional<LookKey> look_;  // nullopt: the still must be made again

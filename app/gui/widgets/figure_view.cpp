@@ -3,11 +3,14 @@
 #include <utility>
 
 #include "course/catalog/opening.h"
+#include "course/lesson/released_course.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/flow.h"
 #include "gui/widgets/painter.h"
 #include "i18n/messages.h"
 #include "scene/stage/stage.h"
+#include "storyboard/overview.h"
+#include "storyboard/shown.h"
 
 namespace lockstep::gui {
 
@@ -15,6 +18,11 @@ FigureView::FigureView(const course::Chapter& chapter, const std::string& target
     : link_(course::parse_chapter_link(target).value()),
       file_(chapter.path_of(link_)),
       number_(std::to_string(number)) {}
+
+float FigureView::height(const Ui& ui, float width) {
+  // The released course has no pictures, and the whole stage needs more room.
+  return std::clamp(std::round(0.75F * width), ui.em(12), ui.em(course::uses_released_course() ? 37 : 29.5F));
+}
 
 void FigureView::load() {
   const auto opened = course::open_file(file_);
@@ -25,6 +33,7 @@ void FigureView::load() {
   auto figure = opened ? run_to_link(opened.value()) : opened.problems();
   if (figure) {
     figure_ = std::move(figure.value());
+    if (!link_.at.empty() && storyboard::is_directed(*opened.value().lesson)) directed_ = opened.value().lesson;
   } else {
     error_ = scenario::describe(figure.problems().front());
   }
@@ -38,7 +47,12 @@ void FigureView::draw_stage(const Ui& ui, scene::Rect rect, bool hovered) {
   const float text_width =
       ui.width(i18n::message(ui.language, "gui.open_moment"), kBodyText) + ui.width("“”", kBodyText);
   const scene::Size size = {rect.w, rect.h};
-  if (std::exchange(text_width_, text_width) != text_width || !(scene_.size == size)) {
+  const bool is_stale = std::exchange(text_width_, text_width) != text_width || !(scene_.size == size);
+  if (is_stale && directed_ != nullptr) {
+    scene_ = views::flatten(storyboard::figure_picture(
+        *directed_, course::variant_named(*directed_, link_.variant), link_.at,
+        {figure_->history, figure_->position, figure_->snapshot}, {&ui.fonts, size, picture_px(ui), ui.language}));
+  } else if (is_stale) {
     const trace::Event event = figure_->position < 0 ? trace::Event{} : figure_->history.event(figure_->position);
     scene_ = scene::compose_stage({.snapshot = figure_->snapshot,
                                    .scenario = figure_->scenario,

@@ -39,11 +39,48 @@ i18n::Key caption_key(const KeyEvent& key, const views::Shown& shown) {
     case Happening::kWrite:
       if (event.kind == trace::EventKind::kWriteAccepted && event.data.what.ends_with(trace::kAgain))
         return "motion.accept_again";
-      if (event.kind == trace::EventKind::kWriteAccepted && event.data.what == "add") return "motion.accept_change";
+      if (event.kind == trace::EventKind::kWriteAccepted && event.data.what == "add")
+        return event.data.value < 0 ? "motion.deduct" : "motion.accept_change";
+      if (event.lane != "db")
+        return event.kind == trace::EventKind::kWriteAccepted ? "motion.accept_elsewhere" : "motion.reject_elsewhere";
       return event.kind == trace::EventKind::kWriteAccepted ? i18n::Key("motion.accept") : i18n::Key("motion.reject");
     default: break;
   }
   return {};
+}
+
+/// As the picture calls it.
+std::string party_name(const std::string& id, const views::Shown& shown, i18n::Language language) {
+  if (id == "db") return i18n::tr(language, "motion.database");
+  return id == "zk1" && shown.servers == 0 ? "ZooKeeper" : id;
+}
+
+std::string subject_of(const KeyEvent& key, const views::Shown& shown, i18n::Language language) {
+  std::vector<std::string> names =
+      key.what == Happening::kFault ? scenario::members_of(key.clients.front()) : key.clients;
+  if (key.what == Happening::kServer && names.size() > kNamedClientsMax)
+    return i18n::tr(language, "motion.servers", names.size());
+  if (key.what == Happening::kServer) std::sort(names.begin(), names.end());
+  if (key.what == Happening::kFault && names.size() > kNamedClientsMax) return key.clients.front();
+  return party_name(client_names(names, language), shown, language);
+}
+
+std::string object_of(const KeyEvent& key, const views::Shown& shown, i18n::Language language) {
+  const trace::Event& event = key.events.back();
+  if (key.words == "motion.server.logs") return scene::short_zxid(event.data.zxid);
+  if (key.what != Happening::kRead && key.what != Happening::kWrite)
+    return party_name(event.data.peer, shown, language);
+  return event.lane == "db" ? party_name(event.lane, shown, language)
+                            : i18n::tr(language, "motion.resource", shown.resource_label);
+}
+
+/// Chinese has a space beside a Latin name, but none between two Chinese words.
+std::string without_inner_spaces(std::string text) {
+  const auto is_wide = [&](size_t at) { return at < text.size() && static_cast<unsigned char>(text[at]) >= 0x80; };
+  for (size_t at = text.find(' ', 1); at != std::string::npos; at = text.find(' ', at + 1)) {
+    if (is_wide(at - 1) && is_wide(at + 1)) text.erase(at, 1);
+  }
+  return text;
 }
 
 }  // namespace
@@ -66,25 +103,24 @@ std::string waiters_caption(const trace::Trace& run, const views::Shown& shown, 
 
 std::string caption_of(const KeyEvent& key, const views::Shown& shown, i18n::Language language) {
   const trace::Event& event = key.events.back();
-  if (caption_key(key, shown).empty()) return trace::sentence(event, language);
+  if (caption_key(key, shown).empty()) {
+    std::string sentence = trace::sentence(event, language);
+    for (const std::string& speaker : {event.lane + ": ", event.lane + "："}) {
+      if (sentence.starts_with(speaker)) sentence.erase(0, speaker.size());
+    }
+    return sentence;
+  }
   if (event.data.what == recipes::kOneOfSeveral)
     return i18n::tr(language, "motion.acquire_named", key.clients.front(), zk::name_in(event.data.path));
   if (key.what == Happening::kDelete && shown.has_lock_grid)
     return i18n::tr(language, "motion.delete_named", key.clients.front(), zk::name_in(zk::parent_of(event.data.path)));
-  const bool counts_servers = key.what == Happening::kServer && key.clients.size() > kNamedClientsMax;
-  const std::string names =
-      counts_servers ? i18n::tr(language, "motion.servers", key.clients.size()) : client_names(key.clients, language);
-  const bool is_database = event.lane == "db";
-  const bool at_resource = key.what == Happening::kRead || key.what == Happening::kWrite;
-  const std::string party = !at_resource  ? event.data.peer
-                            : is_database ? i18n::tr(language, "motion.database")
-                                          : i18n::tr(language, "motion.resource", shown.resource_label);
-  std::string caption = i18n::tr(language, caption_key(key, shown), names, key.clients.size(), event.data.value, party,
-                                 event.data.path.empty() ? "" : trace::short_name(event.data.path));
-  // Chinese has a space after a Latin name, but not after a Chinese word.
-  if (language == i18n::Language::kZh && key.clients.size() > kNamedClientsMax && caption.starts_with(names + " "))
-    caption.erase(names.size(), 1);
-  return caption;
+  const i18n::Key words = caption_key(key, shown);
+  const std::string value = std::to_string(event.data.value);
+  const std::string caption =
+      i18n::tr(language, words, subject_of(key, shown, language), key.clients.size(),
+               words == "motion.deduct" ? value.substr(1) : value, object_of(key, shown, language),
+               event.data.path.empty() ? "" : trace::short_name(event.data.path));
+  return language == i18n::Language::kZh ? without_inner_spaces(caption) : caption;
 }
 
 }  // namespace lockstep::motion

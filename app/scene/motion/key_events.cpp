@@ -34,6 +34,7 @@ class EventFinder {
       classify_detail(event);
       if (shown_.has("/servers")) classify_server(event);
       classify_belief(event, before);
+      classify_state(event, before);
       for (const auto& [id, watch] : cursor_.snapshot().watches) {
         const std::string client = views::client_of(watch.session);
         if (watches.count(id) == 0 && shown_.has_watch(client))
@@ -50,6 +51,7 @@ class EventFinder {
       }
       last_us_ = event.time_us;
     }
+    if (to > from) add_stuck_waiters(from, to);
     return std::move(found_);
   }
 
@@ -82,31 +84,96 @@ class EventFinder {
   void classify_belief(trace::Event event, const trace::ClientRow& before) {
     const trace::ClientRow now = row_of(event.lane);
     const bool holds = now.belief == trace::Belief::kHolding && now.belief != before.belief;
+    const auto waits = [](const trace::ClientRow& row) {
+      return row.belief == trace::Belief::kWaiting || row.belief == trace::Belief::kAcquiring;
+    };
+    if (waits(before) && !waits(now) && is_timing_out(event))
+      add(Happening::kFault, event, event.lane, "motion.time_out");
     if (now.locks_held > before.locks_held) {
       event.data.what = recipes::kOneOfSeveral;
       event.data.path = trace::current_lock_of(now, run_.lock_path());
     }
     if ((holds || now.locks_held > before.locks_held) && before.belief != trace::Belief::kSuspended)
       add(Happening::kAcquire, event, event.lane, acquire_words(event.lane));
-    if (now.belief == trace::Belief::kFollowing && now.token != before.token) {
-      event.data.value = now.token;
-      add(Happening::kChange, event, event.lane, "motion.adopt");
-    }
-    if (now.hold_count != before.hold_count && !holds && shown_.has("/clients/" + event.lane + "/hold_count")) {
-      event.data.value = now.hold_count;
-      add(Happening::kChange, event, event.lane, "motion.hold_count");
-    }
     if (now.belief == before.belief) return;
     if (now.belief == trace::Belief::kLost)
       add(Happening::kLose, event, event.lane,
-          views::traits_in(run_, event.lane).elects ? "motion.lose_leadership" : "");
-    if (now.belief == trace::Belief::kSuspended) add(Happening::kDetail, event, event.lane, "motion.suspend");
+          views::traits_in(run_, event.lane).elects       ? "motion.lose_leadership"
+          : now.connection == trace::Connection::kExpired ? ""
+                                                          : "motion.lose_by_guess");
+    if (now.belief == trace::Belief::kWaiting && shown_.has_client(event.lane) &&
+        (!shown_.has_watch(event.lane) || shown_.has("/keys")))
+      add(Happening::kDetail, event, event.lane, "motion.wait");
+    if (now.belief == trace::Belief::kSuspended && !shown_.has_any("/tasks") && !shown_.has_any("/ledger"))
+      add(Happening::kDetail, event, event.lane, "motion.suspend");
     if (holds && before.belief == trace::Belief::kSuspended)
       add(Happening::kChange, event, event.lane, "motion.confirm");
   }
 
+  /// A client reports a timeout only after it has cleaned up.
+  bool is_timing_out(const trace::Event& event) const {
+    for (int64_t index = event.index; index < run_.size(); ++index) {
+      const EventKind kind = run_.kind_at(index);
+      if (kind >= EventKind::kAcquired && kind <= EventKind::kFailed && run_.lane_at(index) == event.lane)
+        return kind == EventKind::kTimedOut && run_.event(index).data.what != recipes::kTriedOnce;
+    }
+    return false;
+  }
+
+  /// What changes in a client's row, apart from its belief.
+  void classify_state(trace::Event event, const trace::ClientRow& before) {
+    const trace::ClientRow now = row_of(event.lane);
+    const auto shows = [&](const char* field) { return shown_.has("/clients/" + event.lane + field); };
+    if (now.belief == trace::Belief::kFollowing && now.token != before.token) {
+      const trace::ZnodeRow* node = trace::find(cursor_.snapshot().znodes, run_.lock_path());
+      event.data.value = now.token;
+      event.data.peer = node != nullptr && node->stat.version == now.token ? node->data : "";
+      add(Happening::kChange, event, event.lane, event.data.peer.empty() ? "motion.adopt" : "motion.adopt_data");
+    }
+    if (now.hold_count != before.hold_count && before.hold_count > 0 && shows("/hold_count")) {
+      event.data.value = now.hold_count;
+      add(Happening::kChange, event, event.lane, "motion.hold_count");
+    }
+    if (now.call_site != before.call_site && now.call_site == trace::CallSite::kReleaseThrew)
+      add(Happening::kChange, event, event.lane, "motion.release_throws");
+    if (now.call_site != before.call_site && now.call_site == trace::CallSite::kNotReleased)
+      add(Happening::kChange, event, event.lane, "motion.not_released");
+    if (before.works && !now.works && shows("/works") && views::traits_in(run_, event.lane).elects)
+      add(Happening::kChange, event, event.lane, "motion.job_ends");
+    if (now.connection == before.connection || !shows("/connection") || before.session.empty()) return;
+    if (now.connection == trace::Connection::kConnecting && before.connection == trace::Connection::kConnected)
+      add(Happening::kChange, event, event.lane, "motion.disconnect");
+    if (now.connection == trace::Connection::kExpired) add(Happening::kChange, event, event.lane, "motion.expired");
+    if (now.connection == trace::Connection::kConnected && now.session == before.session)
+      add(Happening::kDetail, event, event.lane, "motion.reconnect");
+  }
+
+  void add_stuck_waiters(int64_t from, int64_t to) {
+    const trace::Snapshot& now = cursor_.snapshot();
+    const auto stuck = [&](const trace::Snapshot& at) { return trace::facts_of(at, run_.lock_path()).stuck_waiters; };
+    if (!run_.ends_moment(to) || stuck(now) <= stuck(run_.snapshot(from))) return;
+    for (const auto& client : now.clients) {
+      const auto is_own = [&](const auto& watch) { return watch.second.session == client.second.session; };
+      if (client.second.belief == trace::Belief::kWaiting && client.second.process == trace::Process::kRunning &&
+          std::none_of(now.watches.begin(), now.watches.end(), is_own))
+        add(Happening::kLose, run_.event(to), client.first, "motion.stuck");
+    }
+  }
+
+  void classify_notification(const trace::Event& event) {
+    const std::string& client = event.data.peer;
+    const trace::Belief belief = row_of(client).belief;
+    const bool cares =
+        belief == trace::Belief::kWaiting || belief == trace::Belief::kAcquiring || recipes::owns_nothing(belief);
+    if (!cares || !(shown_.has_watch(client) || (shown_.has_client(client) && shown_.has_node(client)))) return;
+    const trace::LinkRow* link = trace::find(cursor_.snapshot().links, event.lane + ">" + client);
+    if (link != nullptr && (link->cut || link->held))
+      return add(Happening::kChange, event, client, "motion.notify_blocked");
+    add(Happening::kNotify, event, client);
+  }
+
   i18n::Key acquire_words(const std::string& client) const {
-    const trace::Truth truth = trace::truth_of(cursor_.snapshot(), run_.lock_path());
+    const trace::Truth truth = trace::truth_for(trace::truth_of(cursor_.snapshot(), run_.lock_path()), row_of(client));
     const recipes::Traits traits = views::traits_in(run_, client);
     if (!trace::holds_in(truth, client)) return "motion.acquire_wrongly";
     if (traits.elects) return "motion.lead";
@@ -121,10 +188,17 @@ class EventFinder {
     const trace::EventData& data = event.data;
     const bool is_named = views::names_znode(shown_, data.path);
     if (data.what == "setData" || data.what == "multi") {
-      if (shown_.has_any("/znodes/")) add(Happening::kChange, event, data.peer, "motion.set_data");
+      const trace::ZnodeRow* node =
+          data.what == "setData" ? trace::find(cursor_.snapshot().znodes, data.path) : nullptr;
+      trace::Event change = event;
+      if (node != nullptr) change.data.peer = node->data;
+      if (shown_.has_any("/znodes/"))
+        add(Happening::kChange, change, data.peer, node != nullptr ? "motion.set_value" : "motion.set_data");
       return;
     }
     if ((data.what != "create" && data.what != "delete") || (!shown_.has_node(data.peer) && !is_named)) return;
+    const bool is_in_queue = shown_.has_lock_grid || zk::parent_of(data.path) == run_.lock_path();
+    if (!is_in_queue && !is_named && shown_.view != views::Kind::kTree) return;
     if (data.what == "create") {
       if (!views::traits_in(run_, data.peer).contends)
         return add(Happening::kChange, event, data.peer, "motion.create_path");
@@ -133,21 +207,26 @@ class EventFinder {
     const trace::Snapshot before = run_.snapshot(event.index - 1);
     const trace::ZnodeRow* node = trace::find(before.znodes, data.path);
     const bool is_own = node == nullptr || views::client_of(node->owner) == data.peer;
-    add(Happening::kDelete, event, data.peer, is_own ? "" : "motion.delete_path");
+    trace::Event deletion = event;
+    if (!is_own) deletion.data.peer = views::client_of(node->owner);
+    add(Happening::kDelete, deletion, data.peer,
+        is_own                ? ""
+        : node->owner.empty() ? "motion.delete_path"
+                              : "motion.delete_other");
   }
 
   void classify_detail(const trace::Event& event) {
     const trace::EventData& data = event.data;
-    const bool has_state = shown_.has("/clients/" + event.lane + "/connection");
-    if (event.kind == EventKind::kDisconnected && has_state)
-      add(Happening::kDetail, event, event.lane, "motion.disconnect");
-    if (event.kind == EventKind::kExpired && has_state) add(Happening::kChange, event, event.lane, "motion.expired");
-    if (event.kind == EventKind::kSessionReattached && shown_.has("/clients/" + data.peer + "/connection"))
-      add(Happening::kDetail, event, data.peer, "motion.reconnect");
+    if (event.kind == EventKind::kInput && data.what == "reply (integer) 0" && cursor_.snapshot().servers.size() == 1)
+      add(Happening::kChange, event, event.lane, "motion.key.not_owner");
     const bool is_query = data.what == "getChildren" || data.what == "getData" || data.what == "exists";
     if (event.kind == EventKind::kSent && is_query && !views::traits_in(run_, event.lane).contends)
       add(Happening::kDetail, event, event.lane, data.what == "getChildren" ? "motion.list" : "motion.read_node");
-    if (event.kind == EventKind::kFailedRequest && shown_.has("/clients/" + data.peer + "/reply")) {
+    if (event.kind == EventKind::kInput && data.what == "reply NoNode" && views::traits_in(run_, event.lane).contends &&
+        row_of(event.lane).belief == trace::Belief::kWaiting)
+      add(Happening::kChange, event, event.lane, "motion.no_node");
+    if (event.kind == EventKind::kFailedRequest && !data.error.empty() &&
+        (shown_.has("/clients/" + data.peer + "/reply") || views::traits_in(run_, data.peer).single_node)) {
       trace::Event failed = event;
       failed.data.peer = data.error;
       add(Happening::kCreate, failed, data.peer, "motion.request_fails");
@@ -173,6 +252,11 @@ class EventFinder {
       if (event.kind == EventKind::kCommitted) words = "motion.server.commits";
       if (event.kind == EventKind::kTruncated) words = "motion.server.truncates";
     }
+    if (words == "motion.key.delete") {
+      const trace::Snapshot before = run_.snapshot(event.index - 1);
+      const trace::KeyRow* key = trace::find(before.keys, event.lane + " " + event.data.path);
+      if (key != nullptr && key->owner != event.data.peer) words = "motion.key.delete_other";
+    }
     if (!words.empty()) found_.push_back({Happening::kServer, {event}, {event.lane}, words});
   }
 
@@ -189,7 +273,8 @@ class EventFinder {
         {Action::kJump, "motion.clock_jump"}};
     const std::optional<scenario::Intervention> fault = scenario::intervention_named(event.data.what);
     // The session's end and the message's arrival say it.
-    if (!fault || fault->action == Action::kExpire || fault->action == Action::kDeliver) return;
+    if (!fault || !event.data.error.empty() || fault->action == Action::kExpire || fault->action == Action::kDeliver)
+      return;
     const bool is_link = scenario::target_of(fault->action) == scenario::TargetKind::kLink;
     const size_t middle = is_link ? fault->target.find_first_of("->") : std::string::npos;
     const std::string subject = fault->target.substr(0, middle);
@@ -198,15 +283,19 @@ class EventFinder {
     for (const auto& [action, key] : kFaults) words = action == fault->action ? key : words;
     const trace::Snapshot& snapshot = cursor_.snapshot();
     const auto is_client = [&](const std::string& id) { return snapshot.clients.count(id) > 0; };
-    const bool is_only_link =
-        is_client(subject) && snapshot.servers.size() == 1 && snapshot.servers.count(event.data.peer) > 0;
+    const bool is_only_link = is_client(subject) && !views::uses_redis(snapshot) && snapshot.servers.size() == 1 &&
+                              snapshot.servers.count(event.data.peer) > 0;
     if (fault->action == Action::kCut && middle != std::string::npos && fault->target[middle] == '-')
       words = is_only_link ? "motion.cut" : "motion.cut_link";
     if (fault->action == Action::kHeal && middle != std::string::npos)
       words = is_only_link ? "motion.heal" : "motion.heal_link";
     const std::string& client = is_client(subject) ? subject : event.data.peer;
-    const bool is_shown = is_client(client) ? shown_.has_client(client) || shown_.has_node(client)
-                                            : shown_.has("/servers") || snapshot.servers.size() == 1;
+    const bool is_shown = is_client(client)
+                              ? shown_.has_client(client) || shown_.has_node(client)
+                              : shown_.has("/servers") || (snapshot.servers.size() == 1 && !shown_.database_is_alone) ||
+                                    shown_.has_any("/links/");
+    if (fault->action == Action::kHang && views::uses_redis(snapshot)) words = "motion.hang_plainly";
+    if (fault->action == Action::kRelease && views::traits_in(run_, client).elects) words = "motion.step_down";
     // A scenario also delays messages and holds a console back only to put events in order.
     const bool is_delay = fault->action == Action::kHold || fault->action == Action::kLetGo;
     const bool is_hang = fault->action == Action::kHang || fault->action == Action::kFree;
@@ -242,17 +331,16 @@ class EventFinder {
         return add_if(data.what == "ping" && is_followed, Happening::kHeartbeat, data.peer);
       }
       case EventKind::kSent:
-        add_if(data.what == "getChildren" && shown_.has_node(event.lane) && views::traits_in(run_, event.lane).contends,
+        add_if(data.what == "getChildren" && shown_.has_client(event.lane) && shown_.has_node(event.lane) &&
+                   views::traits_in(run_, event.lane).contends,
                Happening::kList, event.lane);
         return add_if(views::is_write(data.what) && shown_.has("/links/" + event.lane + ">" + data.peer) &&
                           is_in_flight_at(event, to),
                       Happening::kSend, event.lane);
-      case EventKind::kWatchFired:
-        return add_if(shown_.has_watch(data.peer) || (shown_.has_client(data.peer) && shown_.has_node(data.peer)),
-                      Happening::kNotify, data.peer);
+      case EventKind::kWatchFired: return classify_notification(event);
       case EventKind::kSessionExpired:
       case EventKind::kSessionClosed: return classify_session_end(event);
-      case EventKind::kTimedOut: return add(Happening::kFault, event, event.lane, "motion.time_out");
+
       case EventKind::kResourceRead:
         if (!has_database || data.what.empty()) return add_if(has_database, Happening::kRead, data.peer);
         return add(Happening::kWrite, event, data.peer,
@@ -275,6 +363,15 @@ class EventFinder {
 
 /// Whether several of these, by different clients, can play at once.
 bool plays_together(Happening what) { return what <= Happening::kNotify; }
+
+/// Of neighbours that say the same, the later one stays.
+void join_repeats(std::vector<KeyEvent>& keys) {
+  const auto says_same = [](const KeyEvent& one, const KeyEvent& other) {
+    return one.what <= Happening::kSilence && one.what == other.what && one.words == other.words &&
+           one.clients == other.clients;
+  };
+  keys.erase(keys.begin(), std::unique(keys.rbegin(), keys.rend(), says_same).base());
+}
 
 }  // namespace
 
@@ -310,9 +407,14 @@ std::vector<KeyEvent> key_events(const std::vector<KeyEvent>& events) {
   std::stable_sort(keys.begin(), keys.end(), [](const KeyEvent& one, const KeyEvent& other) {
     return one.events.back().index < other.events.back().index;
   });
+  const auto is_routine = [](const KeyEvent& key) { return key.words == "motion.key.extend"; };
+  if (std::any_of(keys.begin(), keys.end(), [](const KeyEvent& key) { return key.what > Happening::kServer; }))
+    std::erase_if(keys, is_routine);
+  join_repeats(keys);
   while (keys.size() > kKeyEventsMax) {
     keys.erase(std::min_element(keys.begin(), keys.end(),
                                 [](const KeyEvent& one, const KeyEvent& other) { return one.what < other.what; }));
+    join_repeats(keys);
   }
   return keys;
 }

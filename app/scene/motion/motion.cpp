@@ -21,7 +21,9 @@ class Director {
     const std::vector<KeyEvent> events = shown_events(run_, from, to, shown_);
     const auto acquires = [](const KeyEvent& event) { return event.what == Happening::kAcquire; };
     const auto is_special = [](const KeyEvent& event) {
-      return event.what > Happening::kAcquire || (event.what == Happening::kAcquire && !event.words.empty());
+      return event.what > Happening::kAcquire ||
+             (event.what == Happening::kAcquire && event.words == "motion.acquire_wrongly") ||
+             event.what == Happening::kChange;
     };
     if (!shown_.has_lock_grid && std::count_if(events.begin(), events.end(), acquires) > 1 &&
         std::none_of(events.begin(), events.end(), is_special)) {

@@ -40,6 +40,10 @@ scene::Rect place_beside(const Sheet& sheet, const Sprite& owner, scene::Size si
   };
   const scene::Point middle = {near.center().x - size.w / 2, near.center().y - size.h / 2};
   if (owner.pointers.front().starts_with("/code/")) return at(near.right() - size.w, middle.y);
+  for (int row = 0; row < 20 && owner.id.starts_with("resource/") && sheet.shown.database_is_alone; ++row) {
+    const scene::Rect rect = at(near.right() + 0.6F * u, near.y + 0.4F * u * static_cast<float>(row));
+    if (is_vacant(sheet, rect.inset(-0.15F * u))) return rect;
+  }
   const scene::Point below = {0, 1};
   const scene::Point above = {0, -1};
   const scene::Point right = {1, 0};

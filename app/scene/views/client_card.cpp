@@ -37,14 +37,17 @@ bool shows_lock(const Sheet& sheet, const trace::ClientRow& row) {
   return row.process != trace::Process::kCrashed && (row.belief == trace::Belief::kHolding || is_releasing);
 }
 
+bool is_cut_off(const Sheet& sheet, const std::string& client, const trace::ClientRow& row) {
+  const trace::LinkRow* link = trace::find(sheet.moment.snapshot.links, row.server + ">" + client);
+  return link != nullptr && (link->cut || link->held);
+}
+
 /// Its notification is held up in the network, or has come and gone without an effect.
 bool sleeps_on(const Sheet& sheet, const std::string& client, const trace::ClientRow& row) {
-  const trace::Snapshot& snapshot = sheet.moment.snapshot;
+  const Moment& at = sheet.moment;
   if (row.belief != trace::Belief::kWaiting || row.unread + row.inputs > 0) return false;
-  return std::none_of(snapshot.messages.begin(), snapshot.messages.end(), [&](const auto& entry) {
-    const trace::LinkRow* link = trace::find(snapshot.links, entry.second.link);
-    return link != nullptr && link->to == client && !link->cut && !link->held && entry.second.what.starts_with("Node");
-  });
+  return is_cut_off(sheet, client, row) || (at.run.kind_at(at.position) != trace::EventKind::kWatchFired &&
+                                            trace::facts_of(at.snapshot, at.run.lock_path()).stuck_waiters > 0);
 }
 
 CardWords card_words(const Sheet& sheet, const std::string& client, const trace::ClientRow& row) {
@@ -71,6 +74,10 @@ CardWords card_words(const Sheet& sheet, const std::string& client, const trace:
     case Belief::kFollowing: return {"picture.client.using", "picture.client.using_brief"};
     case Belief::kWorking: return {"picture.client.working", "picture.client.working_brief"};
     case Belief::kReleasing:
+      if (row.at_line || row.process != trace::Process::kRunning || is_cut_off(sheet, client, row) ||
+          uses_redis(sheet.moment.snapshot))
+        return {"picture.client.releasing", "scene.state_leaving"};
+      [[fallthrough]];
     case Belief::kReleased:
       if (row.works || row.call_site == trace::CallSite::kUncommitted)
         return {"picture.client.unlocked", "picture.client.working_brief"};

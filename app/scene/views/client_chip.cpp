@@ -3,10 +3,12 @@
 #include <utility>
 
 #include "scene/line_breaks.h"
+#include "scene/stage/message_label.h"
 #include "scene/stage/stage_call_site.h"
 #include "scene/stage/stage_history.h"
 #include "scene/stage/stage_queue_marks.h"
 #include "scene/views/annotations.h"
+#include "scene/views/database.h"
 #include "scene/views/parts.h"
 
 namespace lockstep::views {
@@ -19,6 +21,7 @@ class ClientDetails {
   struct Line {
     std::string text;
     Role role = Role::kText;
+    float timer = -1;  ///< if not negative, a bar that is this full is drawn instead
   };
 
   ClientDetails(const Sheet& sheet, const std::string& client, const trace::ClientRow& row, float room)
@@ -53,6 +56,8 @@ class ClientDetails {
 
   /// What the client has read or is going to write.
   std::string job_words() const {
+    if (!row_.works && row_.token >= 0 && traits_in(sheet_.moment.run, client_).elects)
+      return sheet_.say("picture.job_stopped");
     if (!row_.works || member().spec == nullptr) return {};
     const recipes::JobPlan& job = member().spec->job;
     if (job.sum == recipes::Sum::kByClient) {
@@ -128,7 +133,26 @@ class ClientDetails {
     add_lines("→ " + fitting(line.result, line.brief_result, 0.9F), role);
   }
 
+  /// The first message in each direction between the client and its servers.
+  void add_messages() {
+    const trace::Snapshot& snapshot = sheet_.moment.snapshot;
+    for (const bool inbound : {false, true}) {
+      for (const auto& [number, message] : snapshot.messages) {
+        const trace::LinkRow* link = trace::find(snapshot.links, message.link);
+        if (link == nullptr || (inbound ? link->to : link->from) != client_ || message.what.starts_with("ping") ||
+            is_write(message.what))
+          continue;
+        add(own_ + "/messages",
+            (inbound ? "↑ " : "↓ ") + scene::translated_message(message.what, sheet_.look.language));
+        break;
+      }
+    }
+    if (row_.unread + row_.inputs > 0)
+      add(own_ + "/messages", sheet_.say("scene.unread", std::to_string(row_.unread + row_.inputs)));
+  }
+
   void add_requests() {
+    if (shows("/messages")) add_messages();
     if (shows("/reply")) add_reply();
     const std::span<const std::string> commands = traits_in(sheet_.moment.run, client_).commands;
     if (shows("/command") && row_.line >= 1 && row_.line <= std::ssize(commands)) {
@@ -169,6 +193,8 @@ class ClientDetails {
       add(pointer, sheet_.say(session.life == trace::SessionLife::kLive ? "picture.session.alive" : ended),
           is_expired ? Role::kDanger : Role::kText);
       pointers.push_back(pointer + "/life");
+      if (view == Kind::kServers && session.life == trace::SessionLife::kLive && session.expires_us >= 0)
+        lines.push_back({"", Role::kText, time_left(session, snapshot.time_us)});
     }
   }
 
@@ -216,6 +242,12 @@ float add_chip(Sheet& sheet, const std::string& client, scene::Rect card) {
     scene::Rect at = {rect.x, rect.y + 0.2F * u, rect.w, 1.2F * u};
     for (const auto& line : details.lines) {
       canvas.text(at, line.text, centered(sheet.small, ink_of(line.role)));
+      if (line.timer >= 0) {
+        const scene::Rect bar = at.inset(0.35F * u);
+        canvas.box(bar, bar.h / 2, ink_of(scene::Role::kLine));
+        canvas.box({bar.x, bar.y, bar.w * line.timer, bar.h}, bar.h / 2,
+                   {scene::Role::kIdentity, sheet.identity(client)});
+      }
       at.y += at.h;
     }
   });

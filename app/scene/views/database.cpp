@@ -148,8 +148,9 @@ void add_database(Sheet& sheet, scene::Rect rect) {
     canvas.text({lid.x, lid.y + 1.6F * u, lid.w, 1.4F * u}, sheet.say(rule_words(row->rule)),
                 centered(sheet.small, ink_of(checks ? Role::kOk : Role::kWarn)));
   });
-  if (sheet.shown.has(pointer + "/token_max") && row->token_max >= 0) {
-    const std::string words = sheet.say("picture.highest_token", row->token_max);
+  if (sheet.shown.has(pointer + "/token_max")) {
+    const std::string words =
+        sheet.say(row->token_max < 0 ? "picture.no_token" : "picture.highest_token", row->token_max);
     const bool fits = sheet.width(words, sheet.bold) <= rect.w + 2 * u;
     sheet.label("highest token", {rect.x - u, rect.bottom() + 0.2F * u, rect.w + 2 * u, 1.5F * u},
                 fits ? words : sheet.say("picture.highest_brief", row->token_max),

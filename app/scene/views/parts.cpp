@@ -26,6 +26,14 @@ recipes::Traits traits_in(const trace::Trace& run, const std::string& client) {
   return number < clients.size() ? recipes::traits_of(clients[number].options) : recipes::Traits();
 }
 
+float time_left(const trace::SessionRow& session, TimeUs now_us) {
+  if (session.life != trace::SessionLife::kLive) return 0;
+  if (session.expires_us < 0) return 1;
+  const TimeUs whole_us = std::max<TimeUs>(1, session.expires_us - session.heard_us);
+  return static_cast<float>(std::clamp<TimeUs>(session.expires_us - now_us, 0, whole_us)) /
+         static_cast<float>(whole_us);
+}
+
 bool uses_redis(const trace::Snapshot& snapshot) {
   return !snapshot.servers.empty() && trace::is_redis(snapshot.servers.begin()->second.role);
 }
@@ -70,6 +78,11 @@ std::vector<QueueNode> shown_queue(const Sheet& sheet) {
     const bool is_listed = std::any_of(nodes.begin(), nodes.end(), [&](const auto& one) { return one.path == path; });
     if (is_listed || !path.starts_with(parent) || snapshot.znodes.count(path) > 0) continue;
     nodes.push_back({path, creator(path), false, true});
+  }
+  if (sheet.shown.view == Kind::kTree && nodes.empty()) {  // There a node stays, struck out, until the next change.
+    const trace::EventData last = sheet.last_event(trace::EventKind::kCommitted, [](const auto&) { return true; }).data;
+    if (last.what == "delete" && last.path.starts_with(parent))
+      nodes.push_back({last.path, creator(last.path), false, true});
   }
   const bool is_handing_over = !nodes.empty();
   for (const std::string& name : truth.queue) {

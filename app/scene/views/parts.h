@@ -37,6 +37,8 @@ bool uses_redis(const trace::Snapshot& snapshot);
 std::string abridged_name(const std::string& path);
 /// ZooKeeper's name of the state, such as "Disconnected"; empty before the first session and after the last.
 std::string connection_words(const trace::ClientRow& row, i18n::Language language);
+/// The share of its timer that has not run down.
+float time_left(const trace::SessionRow& session, TimeUs now_us);
 /// Of a link that is cut or held.
 i18n::Key link_fault(const trace::Snapshot& snapshot, const trace::LinkRow& link);
 /// True from a notification until the client sets another watch or releases the lock.

@@ -50,7 +50,9 @@ class StageView {
       add_chip(sheet_, client, card_of(client));
     }
     const float wide = (kDatabaseEm - 1.5F) * u_;
-    const float x = shown_.database_is_alone ? box_.center().x - wide / 2 : box_.right() + u_;
+    const float x = shown_.database_is_alone
+                        ? std::max(box_.center().x - wide / 2, shown_.has_any("/tasks") ? 0 : 12.2F * u_)
+                        : box_.right() + u_;
     add_database(sheet_, sheet_.row(x, wide, 10.2F, 7.4F));
     add_tasks(sheet_, sheet_.row(x - 0.5F * u_, wide + u_, 10.2F, 9));
   }
@@ -134,7 +136,7 @@ class StageView {
                  canvas.box(plate, 0.3F * u_, ink_of(Role::kBackground), {ink, 0.07F * u_});
                  canvas.text(plate, words, centered(sheet_.small, ink));
                  if (faulty->cut && top_em_ == 0)
-                   canvas.cross({(from.x + to.x) / 2, (from.y + to.y) / 2}, 1.1F * u_, {ink, 0.18F * u_});
+                   canvas.cross({from.x + 0.2F * (to.x - from.x), from.y + 1.2F * u_}, 1.1F * u_, {ink, 0.18F * u_});
                });
   }
 
@@ -150,10 +152,17 @@ class StageView {
       add_named_znodes(sheet_, {box_.x + 6.6F * u_, box_.y + 0.35F * u_, right - box_.x - 6.6F * u_, 1.5F * u_});
       if (sheet_.picture.sprites.size() > count) right = sheet_.picture.sprites[count].rect.x;
     } else {
-      add_named_znodes(sheet_, {box_.x, box_.y + 2.3F * u_, box_.w, (shown_.has_any("/sessions/") ? 3.6F : 5.8F) * u_});
+      add_named_znodes(sheet_, {box_.x, box_.y + 2.3F * u_, box_.w, (shown_.has_any("/sessions/") ? 3.6F : 5.2F) * u_});
     }
-    if (add_watches(sheet_, nodes_, [this](const std::string& client) { return card_of(client); }))
-      add_watch_legend(sheet_, box_, right);
+    bool crosses_title = false;
+    const auto start_at_card = [&](const std::string& client) {
+      crosses_title = true;
+      return card_of(client);
+    };
+    if (!add_watches(sheet_, nodes_, start_at_card)) return;
+    if (!crosses_title) return add_watch_legend(sheet_, box_, right);
+    if (!shown_.has_any("/sessions/"))
+      add_watch_legend(sheet_, {box_.x - 6.9F * u_, box_.bottom() - 1.9F * u_, 0, 0}, box_.right());
   }
 
   void draw_lock_grid() {
@@ -217,11 +226,7 @@ class StageView {
           is_displaced || (nodes_[i].client != session.client && rect.contains({node_rects_[i].center().x, rect.y}));
     const std::string whose = is_displaced ? session.client + ": " : "";
     const bool lives = session.life == trace::SessionLife::kLive;
-    const TimeUs whole_us = std::max<TimeUs>(1, session.expires_us - session.heard_us);
-    const TimeUs left_us = lives && session.expires_us < 0 ? whole_us
-                           : lives ? std::clamp<TimeUs>(session.expires_us - snapshot_.time_us, 0, whole_us)
-                                   : 0;
-    const float share = static_cast<float>(left_us) / static_cast<float>(whole_us);
+    const float share = time_left(session, snapshot_.time_us);
     const bool is_expired = session.life == trace::SessionLife::kExpired;
     const i18n::Key ended = is_expired ? "picture.session.expired" : "picture.session.closed";
     const std::string timeout = seconds_text(session.timeout_us, sheet_.look.language);

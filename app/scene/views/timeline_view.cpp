@@ -27,8 +27,8 @@ class TimelineView {
             std::max(4.5F * u_, sheet.width(sheet.scenario().resource.label.in(sheet.look.language), sheet.bold) + u_)),
         width_(sheet.look.size.w - left_ - 1.5F * u_) {
     for (const std::string& client : shown_clients(sheet)) {
-      for (const char* field : {"", "/works", "/connection"}) {
-        if (*field != 0 && !sheet.shown.has("/clients/" + client + field)) continue;
+      for (const char* field : {"", "/works", "/connection", kWriteLane}) {
+        if (*field != 0 && !sheet.shown.has(lane_pointer(client, field))) continue;
         clients_.push_back(client);
         fields_.emplace_back(field);
       }
@@ -40,7 +40,8 @@ class TimelineView {
     for (int64_t index = 0; index <= sheet.moment.position; ++index) {
       const EventKind kind = sheet.moment.run.kind_at(index);
       if (kind == EventKind::kAcquired || kind == EventKind::kReleased || kind == EventKind::kLost ||
-          kind == EventKind::kIntervened || kind == EventKind::kSessionExpired || kind == EventKind::kKeyChanged)
+          kind == EventKind::kIntervened || kind == EventKind::kSessionExpired || kind == EventKind::kKeyChanged ||
+          kind == EventKind::kCommitted)
         marks_.push_back(sheet.moment.run.event(index));
     }
   }
@@ -55,6 +56,12 @@ class TimelineView {
   }
 
  private:
+  static constexpr const char* kWriteLane = "/write";
+
+  std::string lane_pointer(const std::string& client, const std::string& field) const {
+    return field == kWriteLane ? "/links/" + client + ">" + sheet_.scenario().resource.id
+                               : "/clients/" + client + field;
+  }
   float x_of(TimeUs time_us) const {
     return left_ + width_ * static_cast<float>(std::min(time_us, end_us_)) / static_cast<float>(end_us_);
   }
@@ -105,12 +112,14 @@ class TimelineView {
     change({}, now_us_);
   }
 
-  /// Below the client's own lane: when its job runs, or the state of its connection.
+  /// Below the client's own lane: when its job runs or its write is delayed, or the state of its connection.
   void draw_field_lane(size_t lane) {
     const std::string id = clients_[lane] + fields_[lane];
     const bool is_job = fields_[lane] == "/works";
     const Rect all = lane_rect(lane, 0, end_us_);
-    sheet_.add("lane/" + id, all, {"/clients/" + id}, [&](scene::Canvas& canvas) {
+    sheet_.add("lane/" + id, all, {lane_pointer(clients_[lane], fields_[lane])}, [&](scene::Canvas& canvas) {
+      if (fields_[lane] == kWriteLane)
+        return draw_faults(canvas, lane, "hold " + clients_[lane], "let go " + clients_[lane], "picture.lane.write");
       canvas.text({0, all.y, left_, all.h},
                   sheet_.say(is_job ? "picture.lane.job" : "picture.lane.state", clients_[lane]),
                   centered(sheet_.small, ink_of(Role::kTextDim)));
@@ -157,7 +166,9 @@ class TimelineView {
           };
           const auto lets_go = [&](const trace::Event& event) {
             const bool has_expired = event.kind == EventKind::kSessionExpired && event.data.peer == client;
-            if (event.kind == EventKind::kKeyChanged)
+            const bool is_by_other = event.kind == EventKind::kCommitted && event.data.what == "delete" &&
+                                     event.data.peer != client && !sheet_.shown.has_lock_grid;
+            if (event.kind == EventKind::kKeyChanged || is_by_other)
               return !trace::holds_in(
                   trace::truth_of(sheet_.moment.run.snapshot(event.index), sheet_.moment.run.lock_path()), client);
             return has_expired || is(EventKind::kReleased)(event) || is(EventKind::kLost)(event);
@@ -175,7 +186,7 @@ class TimelineView {
           each_span(completes, lets_go, [&](const trace::Event& first, TimeUs to_us) {
             const Rect bar = lane_rect(lane, first.time_us, to_us);
             canvas.box(bar, 0.3F * u_, hue);
-            if (bar.w > 1.3F * u_) locks.push_back({bar.x, bar.y, 1.3F * u_, bar.h});
+            if (bar.w > 1.3F * u_ || to_us == now_us_) locks.push_back({bar.x, bar.y, 1.3F * u_, bar.h});
           });
           draw_faults(canvas, lane, "pause " + client, "resume " + client, "picture.paused");
           draw_faults(canvas, lane, "hang " + client, "free " + client, "picture.hung");
@@ -212,7 +223,16 @@ class TimelineView {
                 what[action.size()] == '>');
       };
     };
-    each_span(is(begin), is(end), [&](const trace::Event& first, TimeUs to_us) {
+    const std::string& client = clients_[lane];
+    const auto begins = [&](const trace::Event& event) {
+      const auto fault =
+          event.kind == EventKind::kIntervened ? scenario::intervention_named(event.data.what) : std::nullopt;
+      if (!fault || fault->action != scenario::Action::kPartition) return is(begin)(event);
+      const std::vector<std::string> side = scenario::members_of(fault->target);
+      return begin.starts_with("cut ") && std::count(side.begin(), side.end(), client) > 0;
+    };
+    const auto ends = [&](const trace::Event& event) { return is(end)(event) || event.data.what == "crash " + client; };
+    each_span(begins, ends, [&](const trace::Event& first, TimeUs to_us) {
       const Rect bar = lane_rect(lane, first.time_us, to_us).inset(0.15F * u_);
       canvas.box({bar.x, bar.y, std::max(bar.w, 0.2F * u_), bar.h}, 0.3F * u_, ink_of(Role::kWarnWash),
                  {ink_of(Role::kWarn), 0.08F * u_});
@@ -261,6 +281,11 @@ class TimelineView {
       writes.back().stale = row.repeated || (row.stale && traits_in(sheet_.moment.run, row.client).contends);
       if (row.adds) writes.back().value += before;
     }
+    // Red means damage. If no write was stale or repeated, the last value stands for it.
+    const bool harms = sheet_.shown.harms || !sheet_.shown.damage.empty();
+    const bool has_culprit = std::any_of(writes.begin(), writes.end(), [](const auto& write) { return write.stale; });
+    for (trace::LedgerRow& write : writes)
+      write.stale = harms && (has_culprit ? write.stale : &write == &writes.back());
     sheet_.add("resource/" + spec.id, all, {"/resources/" + spec.id}, [&](scene::Canvas& canvas) {
       draw_rejections(canvas, all);
       canvas.text({0.3F * u_, all.y, left_ - 0.6F * u_, all.h}, spec.label.in(sheet_.look.language),

@@ -13,10 +13,12 @@ namespace {
 void add_node_fields(Sheet& sheet, const std::string& path, scene::Rect node) {
   float x = node.right() + 0.5F * sheet.u;
   for (const NodeField& field : shown_fields(sheet, path)) {
-    const scene::Rect rect = {x, node.center().y - 0.8F * sheet.u, sheet.width(field.words, sheet.small) + sheet.u,
+    const scene::FontSize size = field.pointer.ends_with("/data") ? sheet.bold : sheet.small;
+    const scene::Rect rect = {x, node.center().y - 0.8F * sheet.u, sheet.width(field.words, size) + sheet.u,
                               1.6F * sheet.u};
     sheet.add("field" + field.pointer, rect, {field.pointer}, [&](scene::Canvas& canvas) {
-      draw_pill(sheet, canvas, rect.center(), field.words, ink_of(scene::Role::kAccent));
+      canvas.box(rect, rect.h / 2, ink_of(scene::Role::kCard), {ink_of(scene::Role::kAccent), 0.07F * sheet.u});
+      canvas.text(rect, field.words, centered(size));
     });
     x = rect.right() + 0.4F * sheet.u;
   }

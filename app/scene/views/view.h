@@ -56,6 +56,7 @@ struct Shown {
   bool has_lock_grid = false;  ///< the clients name their own locks
   size_t servers = 0;          ///< how many have a place
   std::string resource_label = {};
+  bool harms = false;  ///< a slider's outcome is bad
   std::vector<Note> notes = {};
 
   /// They are true only at the step's own moment.

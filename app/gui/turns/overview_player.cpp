@@ -1,0 +1,32 @@
+#include "gui/turns/overview_player.h"
+
+#include <algorithm>
+
+#include "storyboard/overview.h"
+
+namespace lockstep::turns {
+
+void OverviewPlayer::follow(const gui::Document& document, i18n::Language language, bool plays) {
+  const int64_t to = document.tape().position();
+  const std::tuple key = {document.past(), to, language};
+  if (key == key_ || (plays && display_.is_playing())) return;
+  const bool is_challenge = document.attempt() != nullptr;
+  const int64_t from = key_ ? std::min(std::get<1>(*key_), to) : is_challenge ? to : trace::kNoEvent;
+  key_ = key;
+  display_.stop();
+  run_ = document.trace();
+  shown_ = storyboard::overview_of(run_, to, language, is_challenge);
+  motion_ = motion::direct(run_, from, to, shown_, language);
+  display_.show(
+      [this, to](const views::Look& look) {
+        return views::compose({run_, to, run_.snapshot(to)}, shown_, look, motion_.caption());
+      },
+      shown_);
+  if (from < to) replay();
+}
+
+void OverviewPlayer::replay() { display_.play(run_, motion_, shown_); }
+
+void OverviewPlayer::forget() { key_.reset(); }
+
+}  // namespace lockstep::turns

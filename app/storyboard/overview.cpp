@@ -1,0 +1,142 @@
+#include "storyboard/overview.h"
+
+#include <algorithm>
+#include <string>
+
+#include "i18n/messages.h"
+#include "scene/views/parts.h"
+#include "storyboard/shown.h"
+
+namespace lockstep::storyboard {
+namespace {
+
+class OverviewMaker {
+ public:
+  OverviewMaker(const trace::Trace& run, int64_t position)
+      : run_(run), played_(run.header().scenario), snapshot_(run.snapshot(position)) {}
+
+  views::Shown make(i18n::Language language, bool messages) {
+    choose_view();
+    add_resource();
+    const size_t room = shown_.view == views::Kind::kTree ? 3 : has_resource_ ? 8 : 10;
+    for (size_t index = 0; index < std::min(room, played_.clients.size()); ++index)
+      add_client(played_.clients[index], messages);
+    if (played_.clients.size() > room)
+      shown_.notes.push_back({"", i18n::tr(language, "picture.more_clients", played_.clients.size() - room), true});
+    shown_.resource_label = played_.resource.label.in(language);
+    const views::Shown whole = shown_;
+    assign_places(shown_, whole, played_);
+    return shown_;
+  }
+
+ private:
+  void add(const std::string& pointer) { shown_.pointers.push_back(pointer); }
+  size_t count_with(bool recipes::Traits::*trait) const {
+    return static_cast<size_t>(std::count_if(played_.clients.begin(), played_.clients.end(), [&](const auto& client) {
+      return recipes::traits_of(client.options).*trait;
+    }));
+  }
+
+  void choose_view() {
+    const std::string lock = views::pointer_of_znode(run_.lock_path());
+    if (views::uses_redis(snapshot_) || played_.servers.size() > 1) {
+      shown_.view = views::Kind::kServers;
+      shown_.pointers = {"/servers", views::uses_redis(snapshot_) ? "/keys" : "/quorum"};
+      if (!views::uses_redis(snapshot_)) add("/servers/" + played_.servers.front().id + "/zxid");
+    } else if (count_with(&recipes::Traits::follows) > 0) {
+      shown_.pointers = {lock + "/data", lock + "/stat/version"};
+    } else if (count_with(&recipes::Traits::is_console) == played_.clients.size()) {
+      shown_.view = views::Kind::kTree;
+      add("/znodes");
+      for (const auto& [path, node] : snapshot_.znodes) {
+        if (!node.data.empty()) add(views::pointer_of_znode(path) + "/data");
+        if (node.stat.version > 0) add(views::pointer_of_znode(path) + "/stat/version");
+      }
+    } else if (count_with(&recipes::Traits::contends) > 0) {
+      add("/facts/deadlocked");
+      if (played_.clients.size() > 4) add("/facts/watch_events");
+      const auto watches_parent = [&](const auto& entry) { return entry.second.path == run_.lock_path(); };
+      if (std::any_of(snapshot_.watches.begin(), snapshot_.watches.end(), watches_parent)) add(lock);
+    }
+  }
+
+  void add_resource() {
+    const bool is_written = std::any_of(played_.clients.begin(), played_.clients.end(),
+                                        [](const auto& client) { return !client.job.writes.empty(); });
+    has_resource_ = is_written || !played_.resource.tasks.empty();
+    if (!played_.resource.tasks.empty()) return add("/tasks");
+    if (!is_written) return;
+    const std::string resource = "/resources/" + played_.resource.id;
+    add(resource);
+    const trace::ResourceRow* row = trace::find(snapshot_.resources, played_.resource.id);
+    has_tokens_ = row != nullptr && row->rule != scenario::RegisterRule::kNone;
+    if (has_tokens_) shown_.pointers.insert(shown_.pointers.end(), {resource + "/rule", resource + "/token_max"});
+    int64_t free_rows = 3;
+    for (const auto& [number, message] : snapshot_.messages) {
+      if (message.link.ends_with(">" + played_.resource.id)) add("/links/" + message.link), --free_rows;
+    }
+    for (size_t number = snapshot_.ledger.size(); number > 0 && free_rows-- > 0; --number)
+      add("/ledger/" + std::to_string(number));
+  }
+
+  /// Its blocked links, and its session while that is in question.
+  void add_faults(const std::string& client, const trace::ClientRow& row) {
+    bool has_fault = row.stops > 0;
+    for (const auto& [id, link] : snapshot_.links) {
+      if ((link.from != client && link.to != client) || !(link.cut || link.held)) continue;
+      if (played_.servers.size() < 2 || link.from == played_.resource.id) add("/links/" + id);
+      has_fault = has_fault || link.from == row.server || link.to == row.server;
+    }
+    const trace::SessionRow* session =
+        trace::find(snapshot_.sessions, row.session.empty() ? client + "#1" : row.session);
+    if (session != nullptr && (has_fault || session->life == trace::SessionLife::kExpired))
+      add("/sessions/" + (row.session.empty() ? client + "#1" : row.session));
+  }
+
+  void add_client(const scenario::ClientSpec& client, bool messages) {
+    const std::string own = "/clients/" + client.id;
+    const recipes::Traits traits = recipes::traits_of(client.options);
+    shown_.pointers.insert(shown_.pointers.end(), {own, own + "/waits_for"});
+    if (count_with(&recipes::Traits::contends) > 0) add(own + "/node");
+    const trace::ClientRow* row = trace::find(snapshot_.clients, client.id);
+    if (row == nullptr || played_.clients.size() > 5) return;
+    add_faults(client.id, *row);
+    if (row->process == trace::Process::kCrashed) return;
+    if (messages) add(own + "/messages");
+    if (has_tokens_) add(own + "/token");
+    if (client.job.sum == recipes::Sum::kByClient) add(own + "/works");
+    if (row->hold_count > 1) add(own + "/hold_count");
+    if (row->call_site != trace::CallSite::kNone) add(own + "/call_site");
+    if (traits.is_console || traits.follows) add(own + "/reply");
+  }
+
+  const trace::Trace& run_;
+  const scenario::Scenario& played_;
+  const trace::Snapshot snapshot_;
+  views::Shown shown_;
+  bool has_resource_ = false;
+  bool has_tokens_ = false;
+};
+
+}  // namespace
+
+views::Shown overview_of(const trace::Trace& run, int64_t position, i18n::Language language, bool messages) {
+  return OverviewMaker(run, position).make(language, messages);
+}
+
+views::Picture figure_picture(const course::Lesson& lesson, std::optional<size_t> variant, const std::string& step,
+                              const views::Moment& moment, views::Look look) {
+  views::Shown shown = overview_of(moment.run, moment.position, look.language);
+  for (size_t segment = 0; segment < lesson.route.segments.size(); ++segment) {
+    for (const course::Beat& beat : lesson.route.segments[segment].steps) {
+      const bool has_slider = turn_of(beat) != nullptr && turn_of(beat)->kind == script::TurnKind::kVary;
+      if (beat.id == step && beat.direction && !has_slider && lesson.route.segments[segment].variant == variant)
+        shown = shown_of(lesson, segment, *beat.direction, look.language);
+    }
+  }
+  look.captioned = false;
+  look.px = views::fitting_px(shown, look);
+  return views::compose(moment, shown, look);
+}
+
+}  // namespace lockstep::storyboard

@@ -1,0 +1,19 @@
+// Pictures of moments that no step directs: the runs of challenges and checkpoints, and figures off a lesson's route.
+#pragma once
+
+#include <optional>
+
+#include "course/lesson/lesson.h"
+#include "scene/views/view.h"
+
+namespace lockstep::storyboard {
+
+/// Chooses the view and the things in it from what the run uses. With `messages`, each client lists what is in flight.
+views::Shown overview_of(const trace::Trace& run, int64_t position, i18n::Language language, bool messages = false);
+
+/// The step's own picture if the route shows it in this run, and else an overview. `look.px` is the largest text size.
+/// Requires is_directed(lesson).
+views::Picture figure_picture(const course::Lesson& lesson, std::optional<size_t> variant, const std::string& step,
+                              const views::Moment& moment, views::Look look);
+
+}  // namespace lockstep::storyboard
