@@ -30,25 +30,6 @@ script::Experiment experiment_of(const Staged& staged, const std::string& id) {
 
 }  // namespace
 
-TEST_CASE("every step has at most five key events of at least 0.8 s, and takes at most 8 s") {
-  for (const char* name : kDirectedLessons) {
-    const Staged staged(lesson_json(name));
-    for (size_t stop = 0; stop < staged.script.stops.size(); ++stop) {
-      INFO(name << " " << staged.board.id(stop));
-      const motion::Motion motion = staged.board.motion(stop);
-      CHECK(captions_of(motion).size() <= 5);
-      CHECK(motion.ms() <= 8000);
-      int32_t idle_ms = 0;
-      for (const motion::Shot& shot : motion.shots) {
-        if (shot.caption.empty()) idle_ms += shot.ms;
-        CHECK((shot.caption.empty() || shot.ms >= 800));
-      }
-      CHECK(idle_ms <= 1500);
-      CHECK(motion.shots.back().after == staged.board.run(stop).snapshot(staged.script.stops[stop].at));
-    }
-  }
-}
-
 TEST_CASE("seven notifications play as one, and arrive before anyone wakes") {
   const Staged staged(lesson_json("L08-herd"));
   const size_t stop = staged.stop("all-wake");

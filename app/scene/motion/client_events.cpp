@@ -1,0 +1,107 @@
+// Key events in which a client's own state changes.
+#include <algorithm>
+
+#include "scene/motion/event_scan.h"
+#include "scene/views/parts.h"
+#include "trace/locks.h"
+
+namespace lockstep::motion {
+namespace {
+
+using trace::EventKind;
+
+/// A client reports a timeout only after it has cleaned up.
+bool is_timing_out(const EventScan& scan, const trace::Event& event) {
+  for (int64_t index = event.index; index < scan.run.size(); ++index) {
+    const EventKind kind = scan.run.kind_at(index);
+    if (kind >= EventKind::kAcquired && kind <= EventKind::kFailed && scan.run.lane_at(index) == event.lane)
+      return kind == EventKind::kTimedOut && scan.run.event(index).data.what != recipes::kTriedOnce;
+  }
+  return false;
+}
+
+i18n::Key acquire_words(const EventScan& scan, const std::string& client) {
+  const trace::Truth truth = trace::truth_for(trace::truth_of(scan.now(), scan.run.lock_path()), scan.row_of(client));
+  const recipes::Traits traits = views::traits_in(scan.run, client);
+  if (!trace::holds_in(truth, client)) return "motion.acquire_wrongly";
+  if (traits.elects) return "motion.lead";
+  if (traits.counts_permits) return "motion.acquire_permit";
+  return traits.single_node || trace::place_of(truth, client) != 0 || !scan.shown.has_node(client) ||
+                 scan.shown.view == views::Kind::kCode
+             ? "motion.acquire_plainly"
+             : "";
+}
+
+}  // namespace
+
+/// A client's row changes one event before it reports the change, and a step may stop between the two.
+void classify_belief(EventScan& scan, trace::Event event, const trace::ClientRow& before) {
+  const trace::ClientRow now = scan.row_of(event.lane);
+  const bool holds = now.belief == trace::Belief::kHolding && now.belief != before.belief;
+  const auto waits = [](const trace::ClientRow& row) {
+    return row.belief == trace::Belief::kWaiting || row.belief == trace::Belief::kAcquiring;
+  };
+  if (waits(before) && !waits(now) && is_timing_out(scan, event))
+    scan.add(Happening::kFault, event, event.lane, "motion.time_out");
+  if (now.locks_held > before.locks_held) {
+    event.data.what = recipes::kOneOfSeveral;
+    event.data.path = trace::current_lock_of(now, scan.run.lock_path());
+  }
+  if ((holds || now.locks_held > before.locks_held) && before.belief != trace::Belief::kSuspended)
+    scan.add(Happening::kAcquire, event, event.lane, acquire_words(scan, event.lane));
+  if (now.belief == before.belief) return;
+  if (now.belief == trace::Belief::kLost)
+    scan.add(Happening::kLose, event, event.lane,
+             views::traits_in(scan.run, event.lane).elects   ? "motion.lose_leadership"
+             : now.connection == trace::Connection::kExpired ? ""
+                                                             : "motion.lose_by_guess");
+  if (now.belief == trace::Belief::kWaiting && scan.shown.has_client(event.lane) &&
+      (!scan.shown.has_watch(event.lane) || scan.shown.has("/keys")))
+    scan.add(Happening::kDetail, event, event.lane, "motion.wait");
+  if (now.belief == trace::Belief::kSuspended && !scan.shown.has_any("/tasks") && !scan.shown.has_any("/ledger"))
+    scan.add(Happening::kDetail, event, event.lane, "motion.suspend");
+  if (holds && before.belief == trace::Belief::kSuspended)
+    scan.add(Happening::kChange, event, event.lane, "motion.confirm");
+}
+
+/// What changes in a client's row, apart from its belief.
+void classify_state(EventScan& scan, trace::Event event, const trace::ClientRow& before) {
+  const trace::ClientRow now = scan.row_of(event.lane);
+  const auto shows = [&](const char* field) { return scan.shown.has("/clients/" + event.lane + field); };
+  if (now.belief == trace::Belief::kFollowing && now.token != before.token) {
+    const trace::ZnodeRow* node = trace::find(scan.now().znodes, scan.run.lock_path());
+    event.data.value = now.token;
+    event.data.peer = node != nullptr && node->stat.version == now.token ? node->data : "";
+    scan.add(Happening::kChange, event, event.lane, event.data.peer.empty() ? "motion.adopt" : "motion.adopt_data");
+  }
+  if (now.hold_count != before.hold_count && before.hold_count > 0 && shows("/hold_count")) {
+    event.data.value = now.hold_count;
+    scan.add(Happening::kChange, event, event.lane, "motion.hold_count");
+  }
+  if (now.call_site != before.call_site && now.call_site == trace::CallSite::kReleaseThrew)
+    scan.add(Happening::kChange, event, event.lane, "motion.release_throws");
+  if (now.call_site != before.call_site && now.call_site == trace::CallSite::kNotReleased)
+    scan.add(Happening::kChange, event, event.lane, "motion.not_released");
+  if (before.works && !now.works && shows("/works") && views::traits_in(scan.run, event.lane).elects)
+    scan.add(Happening::kChange, event, event.lane, "motion.job_ends");
+  if (now.connection == before.connection || !shows("/connection") || before.session.empty()) return;
+  if (now.connection == trace::Connection::kConnecting && before.connection == trace::Connection::kConnected)
+    scan.add(Happening::kChange, event, event.lane, "motion.disconnect");
+  if (now.connection == trace::Connection::kExpired) scan.add(Happening::kChange, event, event.lane, "motion.expired");
+  if (now.connection == trace::Connection::kConnected && now.session == before.session)
+    scan.add(Happening::kDetail, event, event.lane, "motion.reconnect");
+}
+
+void add_stuck_waiters(EventScan& scan, int64_t from, int64_t to) {
+  const trace::Snapshot& now = scan.now();
+  const auto stuck = [&](const trace::Snapshot& at) { return trace::facts_of(at, scan.run.lock_path()).stuck_waiters; };
+  if (!scan.run.ends_moment(to) || stuck(now) <= stuck(scan.run.snapshot(from))) return;
+  for (const auto& client : now.clients) {
+    const auto is_own = [&](const auto& watch) { return watch.second.session == client.second.session; };
+    if (client.second.belief == trace::Belief::kWaiting && client.second.process == trace::Process::kRunning &&
+        std::none_of(now.watches.begin(), now.watches.end(), is_own))
+      scan.add(Happening::kLose, scan.run.event(to), client.first, "motion.stuck");
+  }
+}
+
+}  // namespace lockstep::motion

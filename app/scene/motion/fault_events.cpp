@@ -1,0 +1,79 @@
+// Key events for injected faults and for their ends.
+#include <optional>
+#include <utility>
+
+#include "scene/motion/event_scan.h"
+#include "scene/views/parts.h"
+
+namespace lockstep::motion {
+namespace {
+
+using scenario::Action;
+
+struct FaultTarget {
+  std::string subject;
+  std::string peer = {};  ///< the other end of a link
+  bool is_two_way = false;
+};
+
+FaultTarget fault_target(const trace::Snapshot& snapshot, const scenario::Intervention& fault) {
+  for (const auto& [id, link] : snapshot.links) {
+    if (fault.target == id || fault.target == link.from + "-" + link.to)
+      return {link.from, link.to, fault.target != id};
+  }
+  return {fault.target};
+}
+
+i18n::Key fault_words(const EventScan& scan, Action action, const FaultTarget& target) {
+  constexpr std::pair<Action, i18n::Key> kFaults[] = {
+      {Action::kPause, "motion.pause"},         {Action::kResume, "motion.resume"},
+      {Action::kCrash, "motion.crash"},         {Action::kHang, "motion.hang"},
+      {Action::kFree, "motion.free"},           {Action::kRestart, "motion.restart"},
+      {Action::kCancel, "motion.cancel"},       {Action::kRelease, "motion.release"},
+      {Action::kCut, "motion.cut_one_way"},     {Action::kHeal, "motion.heal_all"},
+      {Action::kHold, "motion.delay"},          {Action::kLetGo, "motion.let_go"},
+      {Action::kPartition, "motion.partition"}, {Action::kPromote, "motion.promote"},
+      {Action::kJump, "motion.clock_jump"}};
+  const bool has_redis = views::uses_redis(scan.now());
+  const bool is_only_link = !has_redis && scan.now().servers.size() == 1 && scan.now().servers.count(target.peer) > 0;
+  if (action == Action::kCut && target.is_two_way) return is_only_link ? "motion.cut" : "motion.cut_link";
+  if (action == Action::kHeal && !target.peer.empty()) return is_only_link ? "motion.heal" : "motion.heal_link";
+  if (action == Action::kHang && has_redis) return "motion.hang_plainly";
+  if (action == Action::kRelease && views::traits_in(scan.run, target.subject).elects) return "motion.step_down";
+  for (const auto& [known, words] : kFaults) {
+    if (known == action) return words;
+  }
+  return {};
+}
+
+bool shows_fault(const EventScan& scan, const scenario::Intervention& fault, const FaultTarget& target) {
+  const views::Shown& shown = scan.shown;
+  // The session's end and the message's arrival are key events of their own.
+  if (fault.action == Action::kExpire || fault.action == Action::kDeliver) return false;
+  // A scenario also delays messages, and holds a console back, only to put events in order.
+  if (fault.action == Action::kHold || fault.action == Action::kLetGo) return shown.has("/links/" + fault.target);
+  if ((fault.action == Action::kHang || fault.action == Action::kFree) &&
+      views::traits_in(scan.run, target.subject).is_console)
+    return false;
+  for (const std::string& id : {target.subject, target.peer}) {
+    if (scan.now().clients.count(id) > 0) return shown.has_client(id) || shown.has_node(id);
+  }
+  return shown.has("/servers") || shown.has_any("/links/") ||
+         (scan.now().servers.size() == 1 && !shown.database_is_alone);
+}
+
+}  // namespace
+
+void classify_fault(EventScan& scan, trace::Event event) {
+  const std::optional<scenario::Intervention> fault = scenario::intervention_named(event.data.what);
+  if (!fault || !event.data.error.empty()) return;
+  const FaultTarget target = fault_target(scan.now(), *fault);
+  if (!shows_fault(scan, *fault, target)) return;
+  event.data.peer = target.peer;
+  scan.found.push_back({fault->action == Action::kRelease ? Happening::kDetail : Happening::kFault,
+                        {std::move(event)},
+                        {target.subject},
+                        fault_words(scan, fault->action, target)});
+}
+
+}  // namespace lockstep::motion

@@ -1,0 +1,84 @@
+// Key events on ZooKeeper and Redis servers.
+#include <utility>
+
+#include "scene/motion/event_scan.h"
+#include "scene/views/znodes.h"
+
+namespace lockstep::motion {
+
+using trace::EventKind;
+
+void classify_commit(EventScan& scan, const trace::Event& event) {
+  const trace::EventData& data = event.data;
+  const bool is_named = views::names_znode(scan.shown, data.path);
+  if (data.what == "setData" || data.what == "multi") {
+    const trace::ZnodeRow* node = data.what == "setData" ? trace::find(scan.now().znodes, data.path) : nullptr;
+    trace::Event change = event;
+    if (node != nullptr) change.data.peer = node->data;
+    if (scan.shown.has_any("/znodes/"))
+      scan.add(Happening::kChange, change, data.peer, node != nullptr ? "motion.set_value" : "motion.set_data");
+    return;
+  }
+  if ((data.what != "create" && data.what != "delete") || (!scan.shown.has_node(data.peer) && !is_named)) return;
+  const bool is_in_queue = scan.shown.has_lock_grid || zk::parent_of(data.path) == scan.run.lock_path();
+  if (!is_in_queue && !is_named && scan.shown.view != views::Kind::kTree) return;
+  if (data.what == "create") {
+    if (!views::traits_in(scan.run, data.peer).contends)
+      return scan.add(Happening::kChange, event, data.peer, "motion.create_path");
+    return scan.add(Happening::kCreate, event, data.peer);
+  }
+  const trace::Snapshot before = scan.run.snapshot(event.index - 1);
+  const trace::ZnodeRow* node = trace::find(before.znodes, data.path);
+  const bool is_own = node == nullptr || views::client_of(node->owner) == data.peer;
+  trace::Event deletion = event;
+  if (!is_own) deletion.data.peer = views::client_of(node->owner);
+  scan.add(Happening::kDelete, deletion, data.peer,
+           is_own                ? ""
+           : node->owner.empty() ? "motion.delete_path"
+                                 : "motion.delete_other");
+}
+
+void classify_notification(EventScan& scan, const trace::Event& event) {
+  const std::string& client = event.data.peer;
+  const trace::Belief belief = scan.row_of(client).belief;
+  const bool cares =
+      belief == trace::Belief::kWaiting || belief == trace::Belief::kAcquiring || recipes::owns_nothing(belief);
+  if (!cares || !(scan.shown.has_watch(client) || (scan.shown.has_client(client) && scan.shown.has_node(client))))
+    return;
+  const trace::LinkRow* link = trace::find(scan.now().links, event.lane + ">" + client);
+  if (link != nullptr && (link->cut || link->held))
+    return scan.add(Happening::kChange, event, client, "motion.notify_blocked");
+  scan.add(Happening::kNotify, event, client);
+}
+
+void classify_session_end(EventScan& scan, const trace::Event& event) {
+  const bool had_node = scan.run.snapshot(event.index - 1).znodes.size() > scan.now().znodes.size();
+  if (!scan.shown.has("/sessions/" + event.data.session) && !(had_node && scan.shown.has_node(event.data.peer))) return;
+  const i18n::Key plain = event.kind == EventKind::kSessionExpired ? "motion.expire_plainly" : "motion.close_plainly";
+  scan.add(Happening::kSessionEnd, event, event.data.peer, had_node ? "" : plain);
+}
+
+void classify_server(EventScan& scan, const trace::Event& event) {
+  constexpr std::pair<std::string_view, i18n::Key> kChanges[] = {
+      {"LOOKING", "motion.server.looks"}, {"FOLLOWING", "motion.server.follows"}, {"LEADING", "motion.server.leads"},
+      {"set", "motion.key.set"},          {"extend", "motion.key.extend"},        {"delete", "motion.key.delete"},
+      {"expire", "motion.key.expire"},    {"receive", "motion.key.receive"}};
+  i18n::Key words;
+  for (const auto& [what, key] : kChanges) {
+    if ((event.kind == EventKind::kRoleChanged || event.kind == EventKind::kKeyChanged) && event.data.what == what)
+      words = key;
+  }
+  if (scan.shown.has_any("/servers/", "/logged")) {
+    if (event.kind == EventKind::kLogged) words = "motion.server.logs";
+    if (event.kind == EventKind::kCommitted) words = "motion.server.commits";
+    if (event.kind == EventKind::kTruncated) words = "motion.server.truncates";
+  }
+  if (words == "motion.key.delete") {
+    const trace::Snapshot before = scan.run.snapshot(event.index - 1);
+    const trace::KeyRow* key = trace::find(before.keys, event.lane + " " + event.data.path);
+    if (key != nullptr && key->owner != event.data.peer) words = "motion.key.delete_other";
+  }
+  if (!words.empty()) scan.found.push_back({Happening::kServer, {event}, {event.lane}, words});
+}
+
+}  // namespace lockstep::motion

@@ -1,0 +1,175 @@
+// The rules of docs/directing-lessons.md, on everything that the built-in course shows.
+#include <algorithm>
+#include <iterator>
+#include <sstream>
+
+#include "course/assessment/checkpoint_lesson.h"
+#include "course/catalog/chapter.h"
+#include "course/catalog/example.h"
+#include "course/catalog/opening.h"
+#include "course/drills/attempt.h"
+#include "play/run.h"
+#include "play/story.h"
+#include "storyboard/directed_lessons.h"
+#include "storyboard/overview.h"
+#include "storyboard/rules.h"
+
+namespace lockstep::storyboard_tests {
+namespace {
+
+std::vector<std::string> built_in_files(const std::string& folder) {
+  return course::lesson_files(scenario::data_folder() + "/lessons" + folder).value();
+}
+
+std::vector<course::Beat> route_steps(const course::Lesson& lesson) {
+  std::vector<course::Beat> steps;
+  for (const course::Segment& segment : lesson.route.segments)
+    steps.insert(steps.end(), segment.steps.begin(), segment.steps.end());
+  return steps;
+}
+
+void check_motion(const motion::Motion& motion) {
+  int32_t idle_ms = 0;
+  std::vector<int32_t> key_ms;
+  for (const motion::Shot& shot : motion.shots) {
+    if (!shot.caption.empty() && !shot.continues) key_ms.push_back(0);
+    (shot.caption.empty() ? idle_ms : key_ms.back()) += shot.ms;
+  }
+  CHECK(key_ms.size() <= 5);
+  for (const int32_t ms : key_ms) CHECK(ms >= 800);
+  CHECK(idle_ms <= 1500);
+  CHECK(motion.ms() <= 8000);
+}
+
+/// At the size of the stage beside the side panel, in a window of 1366x768.
+void check_overview(const trace::Trace& run, int64_t from, int64_t to, bool messages) {
+  const storyboard::EstimatedMeasure measure;
+  for (const i18n::Language language : {i18n::Language::kEn, i18n::Language::kZh}) {
+    const views::Shown shown = storyboard::overview_of(run, to, language, messages);
+    views::Look look = {&measure, {915, 600}, 22, language};
+    look.px = views::fitting_px(shown, look);
+    const motion::Motion motion = motion::direct(run, from, to, shown, language);
+    check_motion(motion);
+    const storyboard::Labels labels =
+        storyboard::labels_of(views::compose({run, to, run.snapshot(to)}, shown, look, motion.caption()), measure);
+    CHECK(labels.clipped == std::vector<std::string>());
+    CHECK(labels.overlapping == std::vector<std::string>());
+    CHECK(labels.smallest_px >= 16);
+    CHECK(labels.texts.size() <= 40);
+  }
+}
+
+/// The lines that are not marked `omitted` must be in `source`, in their order.
+void check_quotation(const std::vector<script::CodeLine>& code, const std::string& source, const std::string& omitted) {
+  for (const char* thread : {"main", "event"}) {
+    size_t at = 0;
+    for (const script::CodeLine& line : code) {
+      const std::string text = line.java.substr(std::min(line.java.find_first_not_of(' '), line.java.size()));
+      if (line.thread != thread || line.diff == omitted || text == "...") continue;
+      INFO(text);
+      CHECK(source.find(text, at) != std::string::npos);
+      at = std::min(source.find(text, at), source.size()) + text.size();
+    }
+  }
+}
+
+}  // namespace
+
+TEST_CASE("every lesson and code review keeps the picture and motion rules") {
+  for (const char* folder : {"", "/reviews"}) {
+    for (const std::string& file : built_in_files(folder)) {
+      INFO(file);
+      const std::string text = scenario::read_file(file).value();
+      CHECK(text.find("stage_hide") == std::string::npos);
+      CHECK(text.find("goto") == std::string::npos);
+      const Staged staged(nlohmann::json::parse(text));
+      REQUIRE(storyboard::is_directed(staged.lesson));
+      for (const auto& problem : storyboard::check_pictures(staged.lesson, staged.measure))
+        FAIL_CHECK(scenario::describe(problem));
+      for (size_t stop = 0; stop < staged.script.stops.size(); ++stop) {
+        INFO(staged.board.id(stop));
+        const motion::Motion motion = staged.board.motion(stop);
+        check_motion(motion);
+        CHECK(motion.shots.back().after == staged.board.run(stop).snapshot(staged.script.stops[stop].at));
+      }
+    }
+  }
+}
+
+TEST_CASE("lessons are short and hands-on, and the READMEs say how long the core course takes") {
+  std::vector<scenario::Problem> problems;
+  const auto chapters = course::load_chapter_outlines(scenario::data_folder() + "/lessons", problems);
+  int32_t with_slider = 0;
+  int32_t core_minutes = 0;
+  for (const std::string& file : built_in_files("")) {
+    const course::Lesson lesson = course::load_lesson(file).value();
+    INFO(lesson.id);
+    std::vector<script::TurnKind> turns;
+    for (const course::Beat& step : route_steps(lesson)) {
+      INFO(step.id);
+      std::istringstream words(step.text.en);
+      CHECK(std::distance(std::istream_iterator<std::string>(words), {}) <= 45);
+      if (const script::Turn* turn = storyboard::turn_of(step)) turns.push_back(turn->kind);
+    }
+    with_slider += std::count(turns.begin(), turns.end(), script::TurnKind::kVary) > 0 ? 1 : 0;
+    if (course::find_chapter(chapters, lesson.id)->is_optional(lesson.id)) continue;
+    CHECK(route_steps(lesson).size() <= (lesson.id == "L18" ? 15 : 12));
+    CHECK_FALSE(turns.empty());
+    core_minutes += lesson.minutes;
+  }
+  CHECK(with_slider >= 12);
+  const std::string hours = std::to_string((core_minutes + 30) / 60);
+  CHECK_THAT(scenario::read_file(scenario::data_folder() + "/README.md").value(),
+             Catch::Contains("about " + hours + " hours"));
+  CHECK_THAT(scenario::read_file(scenario::data_folder() + "/README.zh-CN.md").value(),
+             Catch::Contains(hours + " 小时"));
+}
+
+TEST_CASE("a lesson's code is quoted from a runnable example, before and after its fix") {
+  for (const std::string& file : built_in_files("")) {
+    for (const course::Beat& step : route_steps(course::load_lesson(file).value())) {
+      if (!step.direction || step.direction->code.empty()) continue;
+      INFO(file << " " << step.id);
+      const auto source = course::read_example(step.direction->source);
+      REQUIRE(source.ok());
+      for (const char* omitted : {"added", "removed"})
+        check_quotation(step.direction->code, source.value().code, omitted);
+    }
+  }
+}
+
+TEST_CASE("the pictures of checkpoint questions and of their runs keep the rules") {
+  for (const std::string& chapter : course::checkpoint_chapters()) {
+    for (uint64_t seed = 1; seed <= 8; ++seed) {
+      const course::Checkpoint checkpoint = course::make_checkpoint(chapter, seed).value();
+      for (size_t index = 0; index < checkpoint.questions.size(); ++index) {
+        const course::CheckpointQuestion& question = checkpoint.questions[index];
+        INFO(chapter << "/" << seed << "/" << index + 1 << " " << question.id);
+        const course::Script script = course::compile_script(
+            std::make_shared<const course::Lesson>(course::explanation_lesson(checkpoint, index)));
+        check_overview(script.runs.front().trace, trace::kNoEvent, script.stops.back().at, false);
+        if (!question.pictured) continue;
+        CHECK(*question.pictured < script.stops.back().at);
+        check_overview(script.runs.front().trace, trace::kNoEvent, *question.pictured, false);
+      }
+    }
+  }
+}
+
+TEST_CASE("the pictures of a challenge keep the rules after any moves") {
+  for (const std::string& file : built_in_files("/challenges")) {
+    course::Attempt attempt(course::open_file(file).value().challenge);
+    for (uint64_t seed = 1; seed <= 4; ++seed, attempt.restart()) {
+      int64_t from = trace::kNoEvent;
+      for (uint64_t move = 0; move < 25 && !attempt.choices().empty(); ++move) {
+        INFO(attempt.challenge().id << ", seed " << seed << ", move " << move);
+        attempt.make(hash_combine(seed, move) % attempt.choices().size());
+        const trace::Trace run = play::tell(attempt.challenge().scenario, attempt.moves());
+        check_overview(run, std::min(from, run.size() - 1), run.size() - 1, true);
+        from = run.size() - 1;
+      }
+    }
+  }
+}
+
+}  // namespace lockstep::storyboard_tests
