@@ -13,7 +13,10 @@ namespace {
 class OverviewMaker {
  public:
   OverviewMaker(const trace::Trace& run, int64_t position)
-      : run_(run), played_(run.header().scenario), snapshot_(run.snapshot(position)) {}
+      : run_(run), played_(run.header().scenario), snapshot_(run.snapshot(position)) {
+    while (position >= 0 && run.kind_at(position) != trace::EventKind::kLine) --position;
+    if (position >= 0) last_active_ = run.lane_at(position);
+  }
 
   views::Shown make(i18n::Language language, bool messages) {
     choose_view();
@@ -107,13 +110,15 @@ class OverviewMaker {
     if (client.job.sum == recipes::Sum::kByClient) add(own + "/works");
     if (row->hold_count > 1) add(own + "/hold_count");
     if (row->call_site != trace::CallSite::kNone) add(own + "/call_site");
-    if (traits.is_console || traits.follows) add(own + "/reply");
+    const bool has_room = shown_.view != views::Kind::kTree || played_.clients.size() < 3 || client.id == last_active_;
+    if ((traits.is_console || traits.follows) && has_room) add(own + "/reply");
   }
 
   const trace::Trace& run_;
   const scenario::Scenario& played_;
   const trace::Snapshot snapshot_;
   views::Shown shown_;
+  std::string last_active_;
   bool has_resource_ = false;
   bool has_tokens_ = false;
 };

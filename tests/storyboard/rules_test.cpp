@@ -94,7 +94,7 @@ TEST_CASE("a line of code that can never be the current one is reported at its p
              Contains("/code/0/line") && Contains("never runs"));
   CHECK_THAT(faults_with("client-checks", "/code/0/thread", "event"), Contains("of the event thread"));
   CHECK_THAT(faults_with("client-checks", "/code/0/line", "notified"), Contains("of the event thread"));
-  CHECK_THAT(faults_with("client-checks", "/code/0/java", std::string(80, 'x')), Contains("px high at 1366x768"));
+  CHECK_THAT(faults_with("client-checks", "/code/0/java", std::string(100, 'x')), Contains("px high at 1366x768"));
 }
 
 TEST_CASE("a turn that cannot work is reported at its place") {

@@ -25,7 +25,8 @@ class Director {
              (event.what == Happening::kAcquire && event.words == "motion.acquire_wrongly") ||
              event.what == Happening::kChange;
     };
-    if (!shown_.has_lock_grid && std::count_if(events.begin(), events.end(), acquires) > 1 &&
+    const bool is_shared = run_.snapshot(to).counters.believers_max > 1;
+    if (!shown_.has_lock_grid && !is_shared && std::count_if(events.begin(), events.end(), acquires) > 1 &&
         std::none_of(events.begin(), events.end(), is_special)) {
       add_hand_offs(events);
     } else {

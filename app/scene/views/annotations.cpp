@@ -39,7 +39,8 @@ scene::Rect place_beside(const Sheet& sheet, const Sprite& owner, scene::Size si
     return scene::Rect{std::max(0.2F * u, std::min(x, sheet.look.size.w - size.w - 0.2F * u)), y, size.w, size.h};
   };
   const scene::Point middle = {near.center().x - size.w / 2, near.center().y - size.h / 2};
-  if (owner.pointers.front().starts_with("/code/")) return at(near.right() - size.w, middle.y);
+  if (!owner.pointers.empty() && owner.pointers.front().starts_with("/code/"))
+    return at(near.right() - size.w, middle.y);
   for (int row = 0; row < 20 && owner.id.starts_with("resource/") && sheet.shown.database_is_alone; ++row) {
     const scene::Rect rect = at(near.right() + 0.6F * u, near.y + 0.4F * u * static_cast<float>(row));
     if (is_vacant(sheet, rect.inset(-0.15F * u))) return rect;
@@ -52,8 +53,8 @@ scene::Rect place_beside(const Sheet& sheet, const Sprite& owner, scene::Size si
     directions.insert(directions.begin(), above);
   if (owner.id.starts_with("znode/") && sheet.shown.view == Kind::kTree) directions.insert(directions.begin(), right);
   for (const scene::Point direction : directions) {
-    for (int gap = 0; gap < 22; ++gap) {
-      const float away = 0.4F * u * static_cast<float>(gap + 1);
+    for (int gap = 0; gap < 44; ++gap) {
+      const float away = 0.2F * u * static_cast<float>(gap + 2);
       const scene::Rect rect = at(middle.x + direction.x * ((near.w + size.w) / 2 + away),
                                   middle.y + direction.y * ((near.h + size.h) / 2 + away));
       if (is_vacant(sheet, rect.inset(-0.15F * u))) return rect;
@@ -130,8 +131,12 @@ void add_controls(Sheet& sheet) {
     const Control& control = sheet.shown.controls[index];
     const Sprite* owner = sprite_showing(sheet, control.on);
     if (owner == nullptr) continue;
+    // The buttons on one thing stay together.
+    const bool follows =
+        index > 0 && sheet.shown.controls[index - 1].on == control.on && sheet.shown.view == Kind::kTree;
     const float high = control.on.starts_with("/code/") ? owner->rect.h - 0.1F * u : 2.1F * u;
-    const scene::Rect rect = place_beside(sheet, *owner, {sheet.width(control.label, sheet.bold) + 1.4F * u, high});
+    const scene::Rect rect = place_beside(sheet, follows ? sheet.picture.sprites.back() : *owner,
+                                          {sheet.width(control.label, sheet.bold) + 1.4F * u, high});
     sheet.add("turn/" + std::to_string(index + 1), rect, {}, [&](scene::Canvas& canvas) {
       canvas.box(rect, 0.45F * u, ink_of(control.emphasized ? Role::kWarn : Role::kCard),
                  {ink_of(Role::kWarn), 0.08F * u});

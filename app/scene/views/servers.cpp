@@ -70,7 +70,7 @@ class ServerCard {
     const std::string words = role_words().empty() ? "" : sheet_.say(role_words());
     const std::string name = model_.by_redis && rect_.w > 5 * u_ ? "Redis " + id_ : id_;
     const std::string both = words.empty() ? name : name + " · " + words;
-    const bool fits = sheet_.width(both, sheet_.bold) <= rect_.w - 0.6F * u_;
+    const bool fits = rect_.w > 9 * u_ && sheet_.width(both, sheet_.bold) <= rect_.w - 0.6F * u_;
     canvas_.text(next(1.5F), fits ? both : name, centered(sheet_.bold, ink_of(role)));
     if (!fits && !words.empty()) line(words, role);
   }
@@ -198,7 +198,9 @@ void add_servers(Sheet& sheet, scene::Rect box) {
   std::vector<std::string> all = {"/servers"};
   if (sheet.shown.has("/keys") && model.by_redis) all.emplace_back("/keys");
   sheet.add(kZooKeeperSprite, box, std::move(all), [](scene::Canvas&) {});
-  const float high = std::min(box.h, (model.servers.size() == 1 ? 5.9F : model.by_redis ? 9.0F : 7.7F) * u);
+  const float members_em = sheet.shown.has_any("/servers/") ? 7.7F : 5.0F;
+  const float high = std::min(box.h, (model.servers.size() == 1 ? 5.9F : model.by_redis ? 9.0F : members_em) * u);
+  box.h = std::min(box.h, high + 1.3F * u);
   for (size_t place = 0; place < model.servers.size(); ++place) {
     const scene::Rect rect = {box.x + pitch * (static_cast<float>(place) + 0.03F), box.y, 0.94F * pitch, high};
     const std::string pointer = "/servers/" + model.servers[place].id;

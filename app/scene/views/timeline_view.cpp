@@ -44,6 +44,11 @@ class TimelineView {
           kind == EventKind::kCommitted)
         marks_.push_back(sheet.moment.run.event(index));
     }
+    // A client holds the lock one event before it reports that.
+    const int64_t next = sheet.moment.position + 1;
+    if (next < sheet.moment.run.size() && sheet.moment.run.kind_at(next) == EventKind::kAcquired &&
+        sheet.moment.run.time_at(next) <= now_us_)
+      marks_.push_back(sheet.moment.run.event(next));
   }
 
   void draw() {
