@@ -26,13 +26,14 @@ final class LostWakeUp extends QueueClient {
   void awaitNotifyOrTimeout() throws Exception {
     watcher = event -> wake();
     // region timed-wait
+    long end = now() + 5000;
     while (true) {
       String prev = findPredecessor();
       if (prev == null) return;  // acquired
       if (!watch(prev)) continue;
-      long end = now() + 5000;
       synchronized (this) {
-        wait(5000);
+        // wait(0) would wait forever.
+        wait(Math.max(1, end - now()));
       }
       if (now() >= end) giveUp();
     }
