@@ -43,6 +43,8 @@ EXPECTED = {
     "L26-no-listener": "worked true [C]",
     "L26-listener": "worked false [C]",
     "L26-listener-no-fault": "worked true []",
+    "L40-one-check": "[returns, returns, returns] [], queries 3, cached 7",
+    "L40-second-check": "[returns, returns, returns] [], queries 1, cached 7",
     "L46-result-ignored": "throws IllegalMonitorStateException [A], stock 80",
     "L46-result-checked": "returns [A], stock 100",
     "L46-lock-free": "returns [], stock 80",

@@ -1,10 +1,14 @@
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.framework.recipes.locks.LockInternals;
 import org.apache.curator.framework.state.ConnectionState;
 
-/** L26 and L46 to L48: InterProcessMutex. */
+/** L26, L40 and L46 to L48: InterProcessMutex. */
 class CuratorCases {
   interface Job {
     void run(HoldCount client, Runnable work) throws Exception;
@@ -17,6 +21,8 @@ class CuratorCases {
     Listings.run("L26-no-listener", s -> reenter(s, HoldCount::runWithoutListener, true));
     Listings.run("L26-listener", s -> reenter(s, HoldCount::runWithListener, true));
     Listings.run("L26-listener-no-fault", s -> reenter(s, HoldCount::runWithListener, false));
+    Listings.run("L40-one-check", s -> stampede(s, loader -> loader.loadWithoutRecheck("hot")));
+    Listings.run("L40-second-check", s -> stampede(s, loader -> loader.load("hot")));
     Listings.run("L46-result-ignored", s -> whileLocked(s, shop -> shop.sellUnchecked(20)));
     Listings.run("L46-result-checked", s -> whileLocked(s, shop -> shop.trySell(20)));
     Listings.run("L46-lock-free", s -> order(s, "B", shop -> shop.trySell(20)));
@@ -54,6 +60,23 @@ class CuratorCases {
     var worked = new AtomicBoolean();
     job.run(new HoldCount(client, mutex), () -> worked.set(true));
     return "worked " + worked + " " + s.queue();
+  }
+
+  /** The first query does not finish until all three clients have missed the cache and queued. */
+  private static String stampede(Scene s, Scene.Method<CacheLoader> method) throws Exception {
+    var cache = new ConcurrentHashMap<String, Integer>();
+    var queries = new AtomicInteger();
+    var tasks = new ArrayList<Task>();
+    for (String name : List.of("A", "B", "C")) {
+      var loader = new CacheLoader(new InterProcessMutex(s.curator(name), s.dir), cache, () -> {
+        if (queries.incrementAndGet() == 1) Task.waitUntil(() -> s.observer.getChildren(s.dir, false).size() == 3);
+        return 7;
+      });
+      tasks.add(new Task(() -> method.run(loader)));
+    }
+    var outcomes = new ArrayList<String>();
+    for (Task task : tasks) outcomes.add(task.join());
+    return outcomes + " " + s.queue() + ", queries " + queries + ", cached " + cache.get("hot");
   }
 
   private static String whileLocked(Scene s, Scene.Method<OrderService> method) throws Exception {
