@@ -265,6 +265,7 @@ class Writer {
 
   /// Clients with the same program share its listing. If the question names no client, the first one's is printed.
   void add_programs(Content& page, size_t first, size_t last) const {
+    if (page.shown) return;  // A step's own picture has the code that its question needs.
     const scenario::Scenario& played = page.run.header().scenario;
     std::vector<std::pair<std::string, recipes::Listing>> programs;
     const auto add = [&](const scenario::ClientSpec& client) {

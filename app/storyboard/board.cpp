@@ -4,6 +4,7 @@
 #include <set>
 
 #include "i18n/messages.h"
+#include "storyboard/labels.h"
 
 namespace lockstep::storyboard {
 
@@ -26,12 +27,15 @@ views::Shown Board::shown(size_t stop, bool with_controls) const {
   views::Shown shown = shown_of(lesson_, step(stop).run, direction(stop), language_);
   if (!script_.stops[stop].narrates) shown.hide_results();
   if (with_controls && turn(stop) != nullptr) shown.controls = controls_of(*turn(stop), std::nullopt, language_);
+  if (turn(stop) == nullptr || turn(stop)->kind != script::TurnKind::kVary)
+    reserve_width(shown, run(stop), script_.stops[stop].at, language_);
   return shown;
 }
 
 motion::Motion Board::motion(size_t stop) const {
   const size_t before = stop > 0 && step(stop - 1).run == step(stop).run ? stop - 1 : stop;
-  return motion::direct(run(stop), script_.stops[before].at, script_.stops[stop].at, shown(stop, false), language_);
+  return motion::direct(run(stop), script_.stops[before].at, script_.stops[stop].at,
+                        shown_of(lesson_, step(stop).run, direction(stop), language_), language_);
 }
 
 views::Picture Board::picture(size_t stop, views::Look look, bool with_controls) const {
@@ -79,7 +83,10 @@ views::Picture side_picture(const course::Lesson& lesson, size_t index, const tr
                             views::Look look) {
   const course::ComparedRun& side = lesson.route.compare[index];
   look.captioned = false;
-  return views::compose({run, position, run.snapshot(position)}, shown_of(lesson, side, look.language), look);
+  views::Shown shown = shown_of(lesson, side, look.language);
+  reserve_width(shown, run, position, look.language);
+  if (shown.least_em * look.px > look.size.w) look.px = views::fitting_px(shown, look);
+  return views::compose({run, position, run.snapshot(position)}, shown, look);
 }
 
 float comparison_px(const course::Lesson& lesson, views::Look look, bool tight) {

@@ -33,6 +33,28 @@ Labels labels_of(const views::Picture& picture, const scene::TextMeasure& measur
   return labels;
 }
 
+float needed_width_em(const std::function<views::Picture(const views::Look&)>& draw, i18n::Language language) {
+  constexpr float kPx = 20;
+  constexpr int kNarrowestEm = 30;
+  constexpr int kWidestEm = 48;
+  const EstimatedMeasure measure;
+  for (int em = kNarrowestEm; em <= kWidestEm; em += 2) {
+    const scene::Size size = {static_cast<float>(em) * kPx, views::height_em(true) * kPx};
+    const Labels labels = labels_of(draw({&measure, size, kPx, language}), measure);
+    if (labels.clipped.empty() && labels.overlapping.empty()) return em == kNarrowestEm ? 0 : static_cast<float>(em);
+  }
+  return 0;
+}
+
+void reserve_width(views::Shown& shown, const trace::Trace& run, int64_t position, i18n::Language language) {
+  const trace::Snapshot snapshot = run.snapshot(position);
+  shown.least_em = needed_width_em(
+      [&](const views::Look& look) {
+        return views::compose({run, position, snapshot}, shown, look);
+      },
+      language);
+}
+
 float EstimatedMeasure::width(std::string_view text, scene::FontSize size) const {
   constexpr std::string_view kNarrow = " iljtfrI'.,:;!()/";
   constexpr std::string_view kBroad = "mwMW";

@@ -2,11 +2,12 @@
 #pragma once
 
 #include <cstddef>
+#include <functional>
 #include <string>
 #include <vector>
 
 #include "scene/text_measure.h"
-#include "scene/views/picture.h"
+#include "scene/views/view.h"
 
 namespace lockstep::storyboard {
 
@@ -25,5 +26,11 @@ class EstimatedMeasure final : public scene::TextMeasure {
   float width(std::string_view text, scene::FontSize size) const override;
   float height(scene::FontSize size) const override { return 1.4F * size.px; }
 };
+
+/// The least width, in multiples of the text size, at which no label of this picture is clipped or covered.
+/// 0 if any usual width will do, or none.
+float needed_width_em(const std::function<views::Picture(const views::Look&)>& draw, i18n::Language language);
+/// Sets `shown.least_em` for this moment.
+void reserve_width(views::Shown& shown, const trace::Trace& run, int64_t position, i18n::Language language);
 
 }  // namespace lockstep::storyboard

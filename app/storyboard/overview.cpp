@@ -5,6 +5,7 @@
 
 #include "i18n/messages.h"
 #include "scene/views/parts.h"
+#include "storyboard/labels.h"
 #include "storyboard/shown.h"
 
 namespace lockstep::storyboard {
@@ -73,7 +74,8 @@ class OverviewMaker {
     add(resource);
     const trace::ResourceRow* row = trace::find(snapshot_.resources, played_.resource.id);
     has_tokens_ = row != nullptr && row->rule != scenario::RegisterRule::kNone;
-    if (has_tokens_) shown_.pointers.insert(shown_.pointers.end(), {resource + "/rule", resource + "/token_max"});
+    if (has_tokens_) add(resource + "/token_max");
+    if (has_tokens_ && played_.resource.id == "db") add(resource + "/rule");  // Elsewhere, a gateway may be checking.
     int64_t free_rows = 3;
     for (const auto& [number, message] : snapshot_.messages) {
       if (message.link.ends_with(">" + played_.resource.id)) add("/links/" + message.link), --free_rows;
@@ -126,7 +128,9 @@ class OverviewMaker {
 }  // namespace
 
 views::Shown overview_of(const trace::Trace& run, int64_t position, i18n::Language language, bool messages) {
-  return OverviewMaker(run, position).make(language, messages);
+  views::Shown shown = OverviewMaker(run, position).make(language, messages);
+  reserve_width(shown, run, position, language);
+  return shown;
 }
 
 views::Picture figure_picture(const course::Lesson& lesson, std::optional<size_t> variant, const std::string& step,
@@ -139,6 +143,7 @@ views::Picture figure_picture(const course::Lesson& lesson, std::optional<size_t
         shown = shown_of(lesson, segment, *beat.direction, look.language);
     }
   }
+  reserve_width(shown, moment.run, moment.position, look.language);
   look.captioned = false;
   look.px = views::fitting_px(shown, look);
   return views::compose(moment, shown, look);

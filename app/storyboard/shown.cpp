@@ -6,6 +6,7 @@
 #include "course/lesson/route.h"
 #include "scenario/locks.h"
 #include "scene/views/sheet.h"
+#include "storyboard/labels.h"
 #include "trace/conditions.h"
 
 namespace lockstep::storyboard {
@@ -178,7 +179,13 @@ views::Picture experiment_picture(const script::Experiment& experiment, int64_t 
   varied.cast.clear();
   varied.harms = trial.outcome && vary.outcomes[*trial.outcome].harms;
   assign_places(varied, shown, run.header().scenario);
-  return views::compose_sliders({run, run.size() - 1, end}, varied, look, view);
+  const auto draw = [&](const views::Look& how) {
+    return views::compose_sliders({run, run.size() - 1, end}, varied, how, view);
+  };
+  varied.least_em = needed_width_em(draw, look.language);
+  views::Look fitted = look;
+  if (varied.least_em * look.px > look.size.w) fitted.px = views::fitting_px(varied, look);
+  return draw(fitted);
 }
 
 }  // namespace lockstep::storyboard

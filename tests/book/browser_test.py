@@ -219,9 +219,9 @@ class Reading(NoErrors):
         self.assertIn("/lockstep.html#source=", self.browser.url())
 
     def test_a_step_off_the_route_opens_the_nearest_one(self):
-        """The route has the runs no-check (steps 1 to 9) and the original (13 to 16), but not early-wake."""
+        """The route has the runs no-check (steps 1 to 8) and the original (12 to 15), but not early-wake."""
         for fields, step in (("variant=no-check&step=3", "step-3"), ("variant=no-check&step=2", "step-2"),
-                             ("step=9", "step-15"), ("step=10", "step-16"), ("variant=early-wake&step=4", "step-4"),
+                             ("step=9", "step-15"), ("variant=early-wake&step=4", "step-4"),
                              ("variant=unknown&step=2", "step-1")):
             self.open(f"en/lessons/L18.html#{fields}")
             self.assertEqual(step, self.of(".current", "id"), fields)

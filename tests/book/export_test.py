@@ -133,7 +133,7 @@ class Export(BookTest):
             descriptions += page.values("details", "class").count("choice")  # Each is named after its slider's value.
             self.assertEqual(descriptions, len([alt for alt in page.values("img", "alt") if alt]), page.path)
             self.assertEqual(descriptions, len(page.values("img", "src")), page.path)
-        self.assertIn("A: stock = 60, stale write accepted", self.page("en/lessons/L18.html").text)
+        self.assertIn("A: stock = 60, token 6, stale write accepted", self.page("en/lessons/L18.html").text)
         self.assertIn("T2: 2 bills", self.page("en/lessons/L31.html").text)
 
     def test_each_step_links_to_its_moment_in_the_app(self):

@@ -81,7 +81,7 @@ TEST_CASE("live check: SQLite rejects the stale write of L18 and accepts it with
   const Outcome outcome = check_live({file, "--jobs", "2", "--out", scratch.folder()});
   INFO(outcome.out << outcome.err);
   REQUIRE(outcome.code == 0);
-  CHECK(printed(outcome, "L18: passed (claims 4/4, steps 10, predictions 2)"));
+  CHECK(printed(outcome, "L18: passed (claims 4/4, steps 9, predictions 2)"));
   CHECK(printed(outcome, "L18 no-pause: skipped. Not in this test."));
   CHECK(printed(outcome, "Variants: 1 passed, 0 failed, 5 skipped"));
   CHECK(saved_trace(scratch.path("L18-no-check.jsonl")).last().counters.stale_writes_accepted == 1);

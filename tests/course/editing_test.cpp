@@ -228,7 +228,7 @@ TEST_CASE("after an edit, a lecture plan has its notes at the same step or a nea
 }
 
 TEST_CASE("a passed lesson stays passed when it gets another question") {
-  const Lesson lesson = EditedLesson("L40", 1).lesson();
+  const Lesson lesson = EditedLesson("L39", 1).lesson();  // It has the steps of its released version.
   const LessonProgress released = studied_to(lesson, step_count(lesson.route) - 1, true);
   const LessonProgress saved = for_saving(released, {}, keys_of_lesson(lesson));
   CHECK(saved.predictions == released.predictions);

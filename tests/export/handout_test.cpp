@@ -153,16 +153,18 @@ void check_references(const Question& question, const picture::Content& page, co
   for (const scenario::ClientSpec& client : question.scenario.clients) {
     if (!matches(words, "\\b" + client.id + "\\b")) continue;
     CHECK(matches(drawn, "\\b" + client.id + "\\b"));
+    if (question.step.direction) continue;
     CHECK(matches(printed, "(Program listing|程序清单).*\\b" + client.id + "\\b"));
     for (const recipes::ListingLine& line : recipes::listing(scenario::recipe_of(question.scenario, client)))
       check_printed("\n" + std::to_string(line.number) + "\n" + line.pseudo + "\n");
   }
+  if (question.step.direction) CHECK_FALSE(matches(printed, "goto"));
   const std::regex reference("\\b(?:line (\\d+)|(zk\\d))\\b");
   for (std::sregex_iterator at(words.begin(), words.end(), reference), end; at != end; ++at) {
     if ((*at)[1].matched) check_printed("\n" + at->str(1) + "\n");
     if ((*at)[2].matched) CHECK_THAT(drawn, Catch::Contains(at->str(2)));
   }
-  if (matches(question.step.text.en, "their logs")) CHECK(matches(drawn, "Log|日志"));
+  if (matches(question.step.text.en, "their logs")) CHECK(matches(drawn, "committed|已提交"));
   if (matches(words, "\\brule\\b")) CHECK(matches(drawn, "[Tt]oken"));
 }
 

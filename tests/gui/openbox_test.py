@@ -91,8 +91,8 @@ class WindowManagerTest(unittest.TestCase):
         settings = self.program.home / ".config/lockstep/window.json"
         settings.parent.mkdir(parents=True, exist_ok=True)
         settings.write_text(json.dumps({"side_share": 0.5, "narration_share": 0.25}), encoding="utf-8")
-        self.program.start("open L19 --lang en --size 1200x600 --font 14")
-        window = self.focused("6.5 ")
+        self.program.start("open C01 --lang en --size 1200x600 --font 14")
+        window = self.focused("C01 ")
         self.wait_for_setting("width", 1200)
         # Each key changes a setting, which shows that the window has handled the mouse event before it.
         self.tool("xdotool", "mousemove", "--window", window, "603", "300", "key", "t")

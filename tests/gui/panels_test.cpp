@@ -17,7 +17,7 @@ TEST_CASE("a lesson has a timeline if it mentions one or is about timing") {
     view.interactive = true;
     return shows_timeline(*opened.value(), view);
   };
-  CHECK_FALSE(has_timeline("lessons/L01-six-properties"));
+  CHECK_FALSE(has_timeline("compat/course-0.2.0/L01-six-properties"));
   CHECK_FALSE(has_timeline("lessons/L03-five-steps"));
   CHECK(has_timeline("lessons/L18-gc-pause"));
   CHECK(has_timeline("compat/course-0.2.0/L35-hold-time"));  // It only mentions one.

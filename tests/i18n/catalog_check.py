@@ -23,7 +23,9 @@ FONT_SAMPLE = '"Ag锁"'
 # Event members that only one language mentions.
 OPTIONAL_MEMBERS = {"event.committed.closesession": {"zxid"}, "event.watch_fired": {"lane"}}
 # Only English needs the number of clients, for the verb.
-OPTIONAL_MEMBERS |= {f"motion.{name}": {"1"} for name in ("create", "heartbeat", "list", "read", "read_token", "watch")}
+OPTIONAL_MEMBERS |= {f"motion.{name}": {"1"} for name in (
+    "create", "heartbeat", "list", "read", "read_node", "read_token", "reconnect", "server.follows", "server.logs",
+    "server.looks", "server.truncates", "suspend", "wait", "watch", "watch_data")}
 
 
 def read(path):

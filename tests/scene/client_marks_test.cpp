@@ -130,7 +130,7 @@ TEST_CASE("a card names how its client handles a notification") {
   CHECK(texts_over_run(LessonRun("L10", "believe"), "client/C/note").at(0) == "trusts the notification");
   CHECK(texts_over_run(LessonRun("L10"), "client/C/note").empty());
   CHECK(texts_over_run(LessonRun("L11", "notify"), "client/B/note").at(0) == "uses wait/notify");
-  CHECK(texts_over_run(LessonRun("L11", "notify-timed"), "client/B/note").at(0) == "uses wait(5000)");
+  CHECK(texts_over_run(LessonRun("L11", "notify-timed"), "client/B/note").at(0) == "uses wait(timeout)");
   CHECK(texts_over_run(LessonRun("L11"), "client/B/note").empty());
   CHECK(texts_over_run(LessonRun("L33", "semaphore"), "client/C/note") == Texts{"uses a child watch"});
 }

@@ -11,6 +11,7 @@
 #include "export/svg.h"
 #include "recipes/fields.h"
 #include "scene/stage/stage_narrow.h"
+#include "storyboard/labels.h"
 
 namespace lockstep::book {
 namespace {
@@ -50,7 +51,13 @@ std::string pixels(float length) { return std::to_string(std::lround(length)); }
 Html stage_html(const Page& page, const Moment& moment, scene::StageInput input, const std::string& alt) {
   const bool always_narrow = moment.always_narrow;
   const auto directed = [&](float width, float px) {
-    return views::flatten(moment.picture({&input.measure, {width, views::height_em(true) * px}, px, input.language}));
+    constexpr float kTextPxMin = 11;
+    views::Look look = {&input.measure, {width, views::height_em(true) * px}, px, input.language};
+    const views::Picture picture = moment.picture(look);
+    const float smallest_px = storyboard::labels_of(picture, input.measure).smallest_px;
+    if (smallest_px == 0 || smallest_px >= kTextPxMin) return views::flatten(picture);
+    look.size.w = std::ceil(width * 0.86F * px / smallest_px);  // It scrolls sideways instead.
+    return views::flatten(moment.picture(look));
   };
   input.size = {kNarrowWidth, 0};
   input.font_px = kNarrowFont;

@@ -3,12 +3,14 @@
 #include <string>
 
 #include "gui/calm/calm_screen.h"
+#include "gui/model/commands/classroom.h"
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/live.h"
 #include "gui/model/commands/navigation.h"
 #include "gui/model/home.h"
 #include "gui/path/titles.h"
 #include "gui/route/lesson_position.h"
+#include "gui/sandbox/sandbox_commands.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/pane.h"
 
@@ -44,7 +46,7 @@ void draw_bar(const gui::Frame& frame, scene::Rect rect) {
   float left = rect.x + ui.em(0.5F);
   float right = rect.right() - ui.em(0.5F);
   const auto add = [&](gui::ButtonSpec spec, const gui::AnyCommand& command, bool at_right) {
-    spec.frame = spec.on;
+    spec.frame = spec.on || spec.primary;
     if (spec.tooltip.empty()) spec.tooltip = frame.key_of(command);
     const scene::Size size = gui::button_size(ui, spec);
     const float x = at_right ? right - size.w : left;
@@ -54,6 +56,10 @@ void draw_bar(const gui::Frame& frame, scene::Rect rect) {
   add({.id = "top/course", .tooltip = frame.words("gui.course_tip"), .icon = gui::Icon::kMenu}, cmd::ToggleSidebar{},
       false);
   add({.id = "top/home", .text = frame.words("home.title")}, cmd::ShowPage{gui::kHomePage}, false);
+  if (frame.view.class_waits)
+    add({.id = "top/class", .text = frame.words("gui.class_back"), .primary = true}, cmd::ReturnToClass{}, false);
+  if (frame.model<gui::SandboxStatus>().unsaved && !frame.view.narrow)
+    add({.id = "top/sandbox", .text = frame.words("sandbox.return")}, cmd::OpenSandbox{}, false);
   add({.id = "tab/more", .text = frame.words("side.more"), .tooltip = frame.words("side.more_tip")},
       cmd::ToggleShowEverything{}, true);
   add({.id = "top/language", .text = frame.words("gui.language_button"), .tooltip = frame.words("gui.language_tip")},

@@ -42,7 +42,7 @@ class SlideView {
       return column("caption text", room_, [&] { draw_prose(ui_, lesson.summary.in(chinese)); });
     const bool one_column = frame_.view.presents_picture();
     Ui asking = ui_;
-    if (one_column) asking.px = presenter_question_px(frame_.ui.px);
+    if (one_column && !shrinks_question_) asking.px = presenter_question_px(frame_.ui.px);
     const auto draw_question = [&] {
       paragraph(asking, beat.predict->ask.in(chinese), kStrongText);
       gap(ui_, 0.5f);
@@ -89,9 +89,13 @@ class SlideView {
     const Ui hidden = {unlisted, ui_.fonts, ui_.palette, ui_.language, ui_.px, false};
     SlideView view(frame_, hidden, room_);
     view.measuring_ = true;
+    view.shrinks_question_ = shrinks_question_;
     view.draw(slide, step);
     return view.height_;
   }
+
+  /// Gives the question and its options the size of the other text.
+  void shrink_question() { shrinks_question_ = true; }
 
   float tallest() const {
     const course::Session& session = *frame_.document.session();
@@ -155,6 +159,7 @@ class SlideView {
   const Ui& ui_;
   Rect room_;
   bool measuring_ = false;
+  bool shrinks_question_ = false;
   float height_ = 0;
 };
 
@@ -219,6 +224,7 @@ class CaptionPanel final : public Panel {
     const LayoutKey key = {&session.lesson(), session.variant(), room.w, summary_width};
     if (std::exchange(measured_, key) != key) tallest_ = view.tallest();
 
+    if (view.height(revisits ? Slide::kAnswer : slide, step) > room.h) view.shrink_question();
     for (const float px : {normal, frame.ui.font(kSmallDim).px, smallest}) {
       ui.px = px;
       if (view.height(revisits ? Slide::kAnswer : slide, step) <= room.h) break;

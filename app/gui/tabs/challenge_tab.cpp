@@ -75,7 +75,7 @@ std::string words_of(const Frame& frame, const Move& move) {
 /// Without the remark in parentheses, which says how to bring it about or prevent it.
 std::string goal_words(const course::Challenge& challenge, i18n::Language language) {
   const std::string sentence(explore::sentence(challenge.goal, language));
-  return sentence.substr(0, std::min(sentence.find(" ("), sentence.find("（")));
+  return sentence.substr(0, sentence.find(i18n::message(language, "challenge.remark_start")));
 }
 
 class ChallengeTab final : public TabContent {

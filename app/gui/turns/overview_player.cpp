@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "scene/motion/key_events.h"
 #include "storyboard/overview.h"
 
 namespace lockstep::turns {
@@ -17,9 +18,12 @@ void OverviewPlayer::follow(const gui::Document& document, i18n::Language langua
   run_ = document.trace();
   shown_ = storyboard::overview_of(run_, to, language, is_challenge);
   motion_ = motion::direct(run_, from, to, shown_, language);
+  // The still's caption does not depend on how the run got here, so it is the same after a restart.
+  const std::vector<motion::KeyEvent> events = motion::shown_events(run_, trace::kNoEvent, to, shown_);
+  const std::string caption = events.empty() ? "" : motion::caption_of(events.back(), shown_, language);
   display_.show(
-      [this, to](const views::Look& look) {
-        return views::compose({run_, to, run_.snapshot(to)}, shown_, look, motion_.caption());
+      [this, to, caption](const views::Look& look) {
+        return views::compose({run_, to, run_.snapshot(to)}, shown_, look, caption);
       },
       shown_);
   if (from < to) replay();

@@ -24,6 +24,7 @@
 #include "gui/turns/turn_state.h"
 #include "platform/host.h"
 #include "scene/motion/key_events.h"
+#include "storyboard/labels.h"
 #include "storyboard/shown.h"
 
 namespace lockstep::gui {
@@ -227,6 +228,7 @@ class TurnController final : public Controller {
     }
     if (state_.turn != nullptr) shown.controls = storyboard::controls_of(*state_.turn, chosen, view_.language);
     if (session().stop_span().second != tape().position() || !session().narrates()) shown.hide_results();
+    storyboard::reserve_width(shown, tape().trace(), tape().position(), view_.language);
     state_.display.show(
         [this, shown, caption = motion_to_here(shown).caption()](const views::Look& look) {
           return views::compose({tape().trace(), tape().position(), tape().snapshot()}, shown, look, caption);
@@ -236,6 +238,7 @@ class TurnController final : public Controller {
 
   void begin_motion(int64_t goal) {
     views::Shown shown = shown_of(view_.playback.until_step);
+    storyboard::reserve_width(shown, tape().trace(), goal, view_.language);
     motion::Motion motion = motion::direct(tape().trace(), tape().position(), goal, shown, view_.language);
     state_.display.play(tape().trace(), std::move(motion), std::move(shown));
     state_.turn = nullptr;
@@ -248,6 +251,7 @@ class TurnController final : public Controller {
     if (view_.overview) return overview_.replay();
     if (!view_.directed || goal_ || state_.experiment) return;
     views::Shown shown = shown_of(session().beat());
+    shown.least_em = state_.display.shown().least_em;
     motion::Motion motion = motion_to_here(shown);
     state_.display.play(tape().trace(), std::move(motion), std::move(shown));
   }

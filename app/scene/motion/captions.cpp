@@ -52,6 +52,7 @@ i18n::Key caption_key(const KeyEvent& key, const views::Shown& shown) {
 /// As the picture calls it.
 std::string party_name(const std::string& id, const views::Shown& shown, i18n::Language language) {
   if (id == "db") return i18n::tr(language, "motion.database");
+  if (shown.has("/resources/" + id)) return i18n::tr(language, "motion.resource", shown.resource_label);
   return id == "zk1" && shown.servers == 0 ? "ZooKeeper" : id;
 }
 
@@ -68,10 +69,8 @@ std::string subject_of(const KeyEvent& key, const views::Shown& shown, i18n::Lan
 std::string object_of(const KeyEvent& key, const views::Shown& shown, i18n::Language language) {
   const trace::Event& event = key.events.back();
   if (key.words == "motion.server.logs") return scene::short_zxid(event.data.zxid);
-  if (key.what != Happening::kRead && key.what != Happening::kWrite)
-    return party_name(event.data.peer, shown, language);
-  return event.lane == "db" ? party_name(event.lane, shown, language)
-                            : i18n::tr(language, "motion.resource", shown.resource_label);
+  return party_name(key.what == Happening::kRead || key.what == Happening::kWrite ? event.lane : event.data.peer, shown,
+                    language);
 }
 
 /// Chinese has a space beside a Latin name, but none between two Chinese words.
@@ -105,9 +104,8 @@ std::string caption_of(const KeyEvent& key, const views::Shown& shown, i18n::Lan
   const trace::Event& event = key.events.back();
   if (caption_key(key, shown).empty()) {
     std::string sentence = trace::sentence(event, language);
-    for (const std::string& speaker : {event.lane + ": ", event.lane + "："}) {
-      if (sentence.starts_with(speaker)) sentence.erase(0, speaker.size());
-    }
+    const std::string speaker = i18n::tr(language, "motion.speaker", event.lane);
+    if (sentence.starts_with(speaker)) sentence.erase(0, speaker.size());
     return sentence;
   }
   if (event.data.what == recipes::kOneOfSeveral)

@@ -58,7 +58,8 @@ void classify_belief(EventScan& scan, trace::Event event, const trace::ClientRow
   if (now.belief == trace::Belief::kWaiting && scan.shown.has_client(event.lane) &&
       (!scan.shown.has_watch(event.lane) || scan.shown.has("/keys")))
     scan.add(Happening::kDetail, event, event.lane, "motion.wait");
-  if (now.belief == trace::Belief::kSuspended && !scan.shown.has_any("/tasks") && !scan.shown.has_any("/ledger"))
+  if (now.belief == trace::Belief::kSuspended && now.connection != trace::Connection::kExpired &&
+      !scan.shown.has_any("/tasks") && !scan.shown.has_any("/ledger"))
     scan.add(Happening::kDetail, event, event.lane, "motion.suspend");
   if (holds && before.belief == trace::Belief::kSuspended)
     scan.add(Happening::kChange, event, event.lane, "motion.confirm");

@@ -25,8 +25,9 @@ class Director {
              (event.what == Happening::kAcquire && event.words == "motion.acquire_wrongly") ||
              event.what == Happening::kChange;
     };
-    const bool is_shared = run_.snapshot(to).counters.believers_max > 1;
-    if (!shown_.has_lock_grid && !is_shared && std::count_if(events.begin(), events.end(), acquires) > 1 &&
+    const bool is_shared = !shown_.has_lock_grid && run_.snapshot(to).counters.believers_max > 1;
+    const bool has_grid = shown_.has_lock_grid && shown_.view != views::Kind::kTimeline;
+    if (!has_grid && !is_shared && std::count_if(events.begin(), events.end(), acquires) > 1 &&
         std::none_of(events.begin(), events.end(), is_special)) {
       add_hand_offs(events);
     } else {
@@ -150,7 +151,8 @@ class Director {
       const trace::Event& happened = event.events.front();
       if (event.what == Happening::kNotify) flights.push_back(flight_of(event.what, happened, event.clients.front()));
       if (event.what != Happening::kAcquire) continue;
-      shots_.push_back({happened.index, run_.snapshot(happened.index), 900, i18n::tr(language_, "motion.hand_offs"),
+      shots_.push_back({happened.index, run_.snapshot(happened.index), 900,
+                        i18n::tr(language_, shown_.has_lock_grid ? "motion.hand_offs_each" : "motion.hand_offs"),
                         std::exchange(flights, {}), false, shots_.size() > 1});
     }
   }

@@ -31,10 +31,19 @@ bool is_in_flight_at(const EventScan& scan, const trace::Event& sent, int64_t po
   return scan.run.snapshot(position).messages.count(std::to_string(sent.data.message)) > 0;
 }
 
+/// Empty unless the network has held the write up.
+i18n::Key late_write_words(const trace::Trace& run, const trace::Event& write) {
+  int64_t sent = write.cause;
+  while (sent != trace::kNoEvent && run.kind_at(sent) != EventKind::kSent) sent = run.event(sent).cause;
+  if (sent == trace::kNoEvent || write.time_us - run.time_at(sent) < kSecond / 2) return {};
+  if (write.kind == EventKind::kWriteRefused) return "motion.reject_late";
+  return write.data.what.ends_with(trace::kAgain) ? "" : "motion.accept_late";
+}
+
 void classify_detail(EventScan& scan, const trace::Event& event) {
   const trace::EventData& data = event.data;
-  if (event.kind == EventKind::kInput && data.what == "reply (integer) 0" && scan.now().servers.size() == 1)
-    scan.add(Happening::kChange, event, event.lane, "motion.key.not_owner");
+  if (event.kind == EventKind::kSent && data.what.ends_with("(integer) 0") && scan.now().servers.size() == 1)
+    scan.add(Happening::kChange, event, data.peer, "motion.key.not_owner");
   const bool is_query = data.what == "getChildren" || data.what == "getData" || data.what == "exists";
   if (event.kind == EventKind::kSent && is_query && !views::traits_in(scan.run, event.lane).contends)
     scan.add(Happening::kDetail, event, event.lane, data.what == "getChildren" ? "motion.list" : "motion.read_node");
@@ -84,7 +93,9 @@ void classify(EventScan& scan, const trace::Event& event, int64_t to) {
                       : data.what == "claim" ? "motion.claim"
                                              : "motion.claim_rejected");
     case EventKind::kWriteAccepted:
-    case EventKind::kWriteRefused: return add_if(has_database, Happening::kWrite, data.peer);
+    case EventKind::kWriteRefused:
+      if (has_database) scan.add(Happening::kWrite, event, data.peer, late_write_words(scan.run, event));
+      return;
     case EventKind::kIntervened: return classify_fault(scan, event);
     default: return;
   }

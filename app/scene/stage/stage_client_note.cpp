@@ -129,9 +129,7 @@ class NoteWriter {
     return {i18n::tr(input_.language, "scene.note_clock_ahead", span(behavior_.clock_ahead_us))};
   }
   NoteForms wait_notify() const {
-    const std::string call = behavior_.acquire_timeout_us > 0
-                                 ? "wait(" + std::to_string(behavior_.acquire_timeout_us / kMillisecond) + ")"
-                                 : std::string("wait/notify");
+    const std::string call = behavior_.acquire_timeout_us > 0 ? "wait(timeout)" : "wait/notify";
     return {i18n::tr(input_.language, "scene.note_uses", call), call};
   }
   /// Worth a note only beside a client that has no listener.

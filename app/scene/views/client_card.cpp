@@ -150,7 +150,8 @@ void add_card(Sheet& sheet, const std::string& client, scene::Rect rect) {
         canvas.box(rect, 0.55F * u, fill,
                    {frame, (believes || is_woken ? 0.14F : 0.07F) * u,
                     runs ? scene::LineStyle::kSolid : scene::LineStyle::kDashed});
-        const float name_x = roomy ? rect.x + 1.5F * u : rect.center().x;
+        const float half_name = std::max(0.9F * u, sheet.width(client, sheet.bold) / 2 + 0.35F * u);
+        const float name_x = roomy ? rect.x + 0.6F * u + half_name : rect.center().x;
         draw_name(sheet, canvas, {name_x, rect.y + 1.4F * u}, client);
         const scene::Rect line = {rect.x + 0.1F * u, rect.y + 2.6F * u, rect.w - 0.2F * u, 1.5F * u};
         const scene::Point lock = roomy ? scene::Point{rect.right() - 1.2F * u, rect.y + 1.4F * u} : line.center();
@@ -161,8 +162,8 @@ void add_card(Sheet& sheet, const std::string& client, scene::Rect rect) {
                       centered(fits ? sheet.bold : sheet.small, ink_of(text)));
         }
         if (!stopped.empty()) {
-          const scene::Rect beside = {rect.x + 2.8F * u, rect.y + 0.65F * u, rect.w - (believes ? 4.6F : 3.0F) * u,
-                                      1.5F * u};
+          const scene::Rect beside = {name_x + half_name + 0.4F * u, rect.y + 0.65F * u,
+                                      rect.w - (believes ? 4.6F : 3.0F) * u, 1.5F * u};
           canvas.text(roomy ? beside : line, sheet.say(stopped),
                       {sheet.small, ink_of(Role::kWarn), roomy ? scene::Align::kLeft : scene::Align::kCenter});
         }

@@ -142,7 +142,8 @@ class CodeView {
     const bool is_stopped =
         !line.on_event_thread && (row_.process == trace::Process::kPaused || row_.process == trace::Process::kHung);
     sheet_.add(id, rect, {"/clients/" + client_ + "/line"}, [&](scene::Canvas& canvas) {
-      canvas.box(rect, 0.3F * u_, ink_of(Role::kWarnWash), {ink_of(Role::kWarn), 0.07F * u_});
+      canvas.box(rect, 0.3F * u_, ink_of(line.diff == Diff::kAdded ? Role::kOkWash : Role::kWarnWash),
+                 {ink_of(Role::kWarn), 0.07F * u_});
       const std::string words = sheet_.say("picture.code.stopped");
       const float wide = sheet_.width(words, sheet_.small) + 0.4F * u_;
       // The card says so too, if there is no room here.

@@ -191,7 +191,8 @@ class TimelineView {
           each_span(completes, lets_go, [&](const trace::Event& first, TimeUs to_us) {
             const Rect bar = lane_rect(lane, first.time_us, to_us);
             canvas.box(bar, 0.3F * u_, hue);
-            if (bar.w > 1.3F * u_ || to_us == now_us_) locks.push_back({bar.x, bar.y, 1.3F * u_, bar.h});
+            if (bar.w > 1.3F * u_ || (to_us == now_us_ && bar.x + 1.3F * u_ < all.right() + u_))
+              locks.push_back({bar.x, bar.y, 1.3F * u_, bar.h});
           });
           draw_faults(canvas, lane, "pause " + client, "resume " + client, "picture.paused");
           draw_faults(canvas, lane, "hang " + client, "free " + client, "picture.hung");
@@ -236,7 +237,9 @@ class TimelineView {
       const std::vector<std::string> side = scenario::members_of(fault->target);
       return begin.starts_with("cut ") && std::count(side.begin(), side.end(), client) > 0;
     };
-    const auto ends = [&](const trace::Event& event) { return is(end)(event) || event.data.what == "crash " + client; };
+    const auto ends = [&](const trace::Event& event) {
+      return is(end)(event) || (fields_[lane].empty() && event.data.what == "crash " + client);
+    };
     each_span(begins, ends, [&](const trace::Event& first, TimeUs to_us) {
       const Rect bar = lane_rect(lane, first.time_us, to_us).inset(0.15F * u_);
       canvas.box({bar.x, bar.y, std::max(bar.w, 0.2F * u_), bar.h}, 0.3F * u_, ink_of(Role::kWarnWash),
@@ -253,7 +256,7 @@ class TimelineView {
     const std::string words = sheet_.say("picture.session.expires", session.client);
     const float x = x_of(session.expires_us);
     const float wide = sheet_.width(words, sheet_.small);
-    const Rect rect = sheet_.row(std::min(x - wide / 2, sheet_.look.size.w - wide), wide, top_em_, 1.3F);
+    const Rect rect = sheet_.row(std::min(x - wide / 2, sheet_.look.size.w - wide - 0.5F * u_), wide, top_em_, 1.3F);
     sheet_.add("session/" + id, rect, {"/sessions/" + id}, [&](scene::Canvas& canvas) {
       if (session.life != trace::SessionLife::kExpired) return;
       canvas.line({x, rect.bottom()}, {x, lane_rect(clients_.size(), 0, 0).y - 0.6F * u_},

@@ -44,8 +44,8 @@ float fitting_px(const Shown& shown, const Look& look, bool tight) {
       std::max(column * static_cast<float>(shown.cast.size()), 4.6F * static_cast<float>(shown.servers));
   const float width_em = 2 + (has_columns ? columns : 0) + (shown.has_database ? kDatabaseEm : 0) +
                          (shown.has_lock_grid ? locks::kNamesEm : 0);
-  const float px =
-      std::min({look.px, look.size.w / std::max(width_em, least_em), look.size.h / height_em(look.captioned)});
+  const float px = std::min(
+      {look.px, look.size.w / std::max({width_em, least_em, shown.least_em}), look.size.h / height_em(look.captioned)});
   return std::max(4.0F, std::floor(2 * px) / 2);
 }
 

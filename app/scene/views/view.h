@@ -56,6 +56,7 @@ struct Shown {
   bool has_lock_grid = false;  ///< the clients name their own locks
   size_t servers = 0;          ///< how many have a place
   std::string resource_label = {};
+  float least_em = 0;  ///< the width that its labels need, in multiples of the text size
   bool harms = false;  ///< a slider's outcome is bad
   std::vector<Note> notes = {};
 
