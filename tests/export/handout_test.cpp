@@ -172,7 +172,10 @@ void check_references(const Question& question, const picture::Content& page, co
 
 TEST_CASE("every lesson fits on its pages, in both languages, and prints what its questions refer to") {
   const picture::Context pango = context();
-  for (const Lesson& lesson : the_course()) {
+  std::vector<Lesson> lessons = the_course();
+  lessons.push_back(std::make_shared<const course::Lesson>(  // It has no pictures, so its listings are printed.
+      course::load_lesson(scenario::data_folder() + "/compat/course-0.2.0/L12-fix-zklock.json").value()));
+  for (const Lesson& lesson : lessons) {
     const std::vector<Question> questions = questions_of(*lesson);
     for (const trace::Language language : {trace::Language::kZh, trace::Language::kEn}) {
       const auto pages = picture::pages_of(lesson, {.language = language});

@@ -22,6 +22,8 @@ std::string client_names(const std::vector<std::string>& clients, i18n::Language
 i18n::Key caption_key(const KeyEvent& key, const views::Shown& shown) {
   const trace::Event& event = key.events.back();
   if (!key.words.empty()) return key.words;
+  // Their number would answer the question of how many will be woken.
+  if (key.what == Happening::kWatch && key.clients.size() > kNamedClientsMax) return "motion.watch_all";
   switch (key.what) {
     case Happening::kList: return "motion.list";
     case Happening::kHeartbeat: return "motion.heartbeat";

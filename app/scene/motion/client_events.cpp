@@ -50,6 +50,8 @@ void classify_belief(EventScan& scan, trace::Event event, const trace::ClientRow
   if ((holds || now.locks_held > before.locks_held) && before.belief != trace::Belief::kSuspended)
     scan.add(Happening::kAcquire, event, event.lane, acquire_words(scan, event.lane));
   if (now.belief == before.belief) return;
+  if (now.belief == trace::Belief::kReleasing && now.call_site == trace::CallSite::kUncommitted)
+    scan.add(Happening::kChange, event, event.lane, "motion.release_early");
   if (now.belief == trace::Belief::kLost)
     scan.add(Happening::kLose, event, event.lane,
              views::traits_in(scan.run, event.lane).elects   ? "motion.lose_leadership"

@@ -11,8 +11,8 @@ bool plays_together(Happening what) { return what <= Happening::kNotify; }
 /// Of neighbours that say the same, the later one stays.
 void join_repeats(std::vector<KeyEvent>& keys) {
   const auto says_same = [](const KeyEvent& one, const KeyEvent& other) {
-    return one.what <= Happening::kSilence && one.what == other.what && one.words == other.words &&
-           one.clients == other.clients;
+    return (one.what <= Happening::kSilence || one.words == "motion.key.not_renewed") && one.what == other.what &&
+           one.words == other.words && one.clients == other.clients;
   };
   keys.erase(keys.begin(), std::unique(keys.rbegin(), keys.rend(), says_same).base());
 }

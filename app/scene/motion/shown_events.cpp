@@ -42,8 +42,10 @@ i18n::Key late_write_words(const trace::Trace& run, const trace::Event& write) {
 
 void classify_detail(EventScan& scan, const trace::Event& event) {
   const trace::EventData& data = event.data;
-  if (event.kind == EventKind::kSent && data.what.ends_with("(integer) 0") && scan.now().servers.size() == 1)
-    scan.add(Happening::kChange, event, data.peer, "motion.key.not_owner");
+  if (event.kind == EventKind::kSent && data.what.ends_with("(integer) 0") && scan.now().servers.size() == 1) {
+    const bool renews = event.cause != trace::kNoEvent && scan.run.event(event.cause).data.what.ends_with("extend");
+    scan.add(Happening::kChange, event, data.peer, renews ? "motion.key.not_renewed" : "motion.key.not_owner");
+  }
   const bool is_query = data.what == "getChildren" || data.what == "getData" || data.what == "exists";
   if (event.kind == EventKind::kSent && is_query && !views::traits_in(scan.run, event.lane).contends)
     scan.add(Happening::kDetail, event, event.lane, data.what == "getChildren" ? "motion.list" : "motion.read_node");

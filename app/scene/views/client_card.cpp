@@ -45,9 +45,9 @@ bool is_cut_off(const Sheet& sheet, const std::string& client, const trace::Clie
 /// Its notification is held up in the network, or has come and gone without an effect.
 bool sleeps_on(const Sheet& sheet, const std::string& client, const trace::ClientRow& row) {
   const Moment& at = sheet.moment;
-  if (row.belief != trace::Belief::kWaiting || row.unread + row.inputs > 0) return false;
-  return is_cut_off(sheet, client, row) || (at.run.kind_at(at.position) != trace::EventKind::kWatchFired &&
-                                            trace::facts_of(at.snapshot, at.run.lock_path()).stuck_waiters > 0);
+  if (row.belief != trace::Belief::kWaiting || row.unread + row.inputs > 0 || row.at_line) return false;
+  return is_cut_off(sheet, client, row) ||
+         (at.run.ends_moment(at.position) && trace::facts_of(at.snapshot, at.run.lock_path()).stuck_waiters > 0);
 }
 
 CardWords card_words(const Sheet& sheet, const std::string& client, const trace::ClientRow& row) {

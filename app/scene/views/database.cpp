@@ -34,9 +34,8 @@ std::vector<ShownWrite> shown_writes(const Sheet& sheet) {
     write.data.value = row.value;
     const trace::Counters& counts = snapshot.counters;
     const bool has_culprit = counts.stale_writes_accepted + counts.writes_repeated + counts.writes_refused > 0;
-    const bool is_context = std::count(sheet.shown.dimmed.begin(), sheet.shown.dimmed.end(), pointer) > 0;
-    if (!sheet.shown.damage.empty() && !has_culprit && !is_context && number == std::to_string(snapshot.ledger.size()))
-      write.role = Role::kDanger;
+    const bool is_damage = sheet.shown.damages(pointer) && sheet.shown.damages("/resources/" + row.resource);
+    if (is_damage && !has_culprit && number == std::to_string(snapshot.ledger.size())) write.role = Role::kDanger;
     if (row.stale && traits_in(sheet.moment.run, row.client).contends)
       write.state = "picture.write.stale", write.role = Role::kDanger;
     if (row.repeated) write.state = "picture.write.repeated", write.role = Role::kDanger;
@@ -126,8 +125,7 @@ void add_database(Sheet& sheet, scene::Rect rect) {
   std::vector<std::string> pointers = {pointer, pointer + "/value"};
   if (has_rule) pointers.push_back(pointer + "/rule");
   sheet.add("resource/" + spec.id, rect, std::move(pointers), [&](scene::Canvas& canvas) {
-    const bool is_wrong =
-        !sheet.shown.damage.empty() && std::count(sheet.shown.dimmed.begin(), sheet.shown.dimmed.end(), pointer) == 0;
+    const bool is_wrong = sheet.shown.damages(pointer);
     const scene::Stroke frame = {ink_of(is_wrong ? Role::kDanger : Role::kLine), 0.08F * u};
     canvas.box(rect, 1.1F * u, ink_of(is_wrong ? Role::kDangerWash : Role::kPanel), frame);
     const scene::Rect lid = {rect.x, rect.y, rect.w, (has_rule ? 3.2F : is_low ? 1.9F : 2.2F) * u};

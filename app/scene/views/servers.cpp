@@ -94,7 +94,7 @@ class ServerCard {
     canvas_.box(bar, bar.h / 2, ink_of(Role::kLine));
     bar.w *= static_cast<float>(left_us) / static_cast<float>(whole_us);
     canvas_.box(bar, bar.h / 2, hue);
-    const std::string left = seconds_text(left_us, sheet_.look.language);
+    const std::string left = seconds_text(std::max(left_us, kSecond / 10), sheet_.look.language);
     const std::string full = sheet_.say("picture.key.left", left);
     line(std::string(canvas_.first_fitting({full, left}, sheet_.small, rect_.w - 0.4F * u_)));
   }
@@ -140,6 +140,9 @@ class ServerCard {
       canvas_.box(plate, 0.3F * u_, ink_of(state == scene::EntryState::kMissing ? Role::kPanel : Role::kCard),
                   {ink, 0.07F * u_,
                    state == scene::EntryState::kCommitted ? scene::LineStyle::kSolid : scene::LineStyle::kDashed});
+      if (state == scene::EntryState::kMissing && index + kEntries == model_.log.size() && row_.logged < entry.zxid)
+        canvas_.text(plate, sheet_.say("picture.log.ends", scene::short_zxid(row_.logged)),
+                     centered(sheet_.small, ink_of(Role::kTextDim)));
       if (state == scene::EntryState::kMissing) continue;
       const std::string zxid = scene::short_zxid(entry.zxid);
       const std::string outcome = " " + sheet_.say(kStates[static_cast<size_t>(state)]);

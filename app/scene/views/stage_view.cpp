@@ -215,10 +215,25 @@ class StageView {
     return right;
   }
 
+  /// Only if each shown session has a node, because any other timer stays in its client's column.
+  bool timers_follow_nodes() const {
+    return !shown_.has_lock_grid &&
+           std::all_of(snapshot_.sessions.begin(), snapshot_.sessions.end(), [&](const auto& entry) {
+             const auto is_own = [&](const QueueNode& node) { return node.client == entry.second.client; };
+             return !shown_.has("/sessions/" + entry.first) || std::any_of(nodes_.begin(), nodes_.end(), is_own);
+           });
+  }
+
   /// The time until the server expires the session, unless it hears from the client.
   void draw_session(const std::string& id, const trace::SessionRow& session) {
     Rect rect = cell(column_of(session.client), 0, 2.3F, 0.3F * u_);
     rect.y = box_.y + (shown_.has_lock_grid ? 0.5F : 6.1F) * u_;
+    const auto own = std::find_if(nodes_.begin(), nodes_.end(),
+                                  [&](const QueueNode& node) { return node.client == session.client; });
+    if (own != nodes_.end() && timers_follow_nodes()) {
+      const Rect node = node_rects_[static_cast<size_t>(own - nodes_.begin())].inset(-0.65F * u_);
+      rect = {node.x, rect.y, node.w, rect.h};
+    }
     // It needs its client's name if another client's node is above it.
     bool is_displaced = false;
     for (size_t i = 0; i < nodes_.size() && !shown_.has_lock_grid; ++i)

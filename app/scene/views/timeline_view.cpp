@@ -191,7 +191,7 @@ class TimelineView {
           each_span(completes, lets_go, [&](const trace::Event& first, TimeUs to_us) {
             const Rect bar = lane_rect(lane, first.time_us, to_us);
             canvas.box(bar, 0.3F * u_, hue);
-            if (bar.w > 1.3F * u_ || (to_us == now_us_ && bar.x + 1.3F * u_ < all.right() + u_))
+            if (bar.w > 1.3F * u_ || (first.time_us == now_us_ && bar.x + 1.3F * u_ < all.right() + u_))
               locks.push_back({bar.x, bar.y, 1.3F * u_, bar.h});
           });
           draw_faults(canvas, lane, "pause " + client, "resume " + client, "picture.paused");
@@ -265,9 +265,15 @@ class TimelineView {
     });
   }
 
+  /// Where its writes start; the number of lanes if it has none.
+  size_t lowest_lane(const std::string& client) const {
+    const auto last = std::find(clients_.rbegin(), clients_.rend(), client);
+    return last == clients_.rend() ? clients_.size() : static_cast<size_t>(clients_.rend() - last - 1);
+  }
+
   void draw_rejections(scene::Canvas& canvas, Rect strip) const {
     for (const auto& [number, row] : sheet_.moment.snapshot.ledger) {
-      const auto lane = static_cast<size_t>(std::find(clients_.begin(), clients_.end(), row.client) - clients_.begin());
+      const auto lane = lowest_lane(row.client);
       if (row.accepted || lane == clients_.size()) continue;
       const scene::Point end = {x_of(row.time_us), strip.y - 0.45F * u_};
       canvas.line({end.x, lane_rect(lane, 0, 0).bottom()}, end,
@@ -290,7 +296,7 @@ class TimelineView {
       if (row.adds) writes.back().value += before;
     }
     // Red means damage. If no write was stale or repeated, the last value stands for it.
-    const bool harms = sheet_.shown.harms || !sheet_.shown.damage.empty();
+    const bool harms = sheet_.shown.damages("/resources/" + spec.id);
     const bool has_culprit = std::any_of(writes.begin(), writes.end(), [](const auto& write) { return write.stale; });
     for (trace::LedgerRow& write : writes)
       write.stale = harms && (has_culprit ? write.stale : &write == &writes.back());
@@ -303,8 +309,7 @@ class TimelineView {
         const trace::LedgerRow& write = writes[i];
         const Rect bar =
             lane_rect(clients_.size(), write.time_us, i + 1 < writes.size() ? writes[i + 1].time_us : end_us_);
-        const auto lane =
-            static_cast<size_t>(std::find(clients_.begin(), clients_.end(), write.client) - clients_.begin());
+        const auto lane = lowest_lane(write.client);
         const scene::Ink hue =
             write.stale ? ink_of(Role::kDanger) : scene::Ink{Role::kIdentity, sheet_.identity(write.client)};
         canvas.box(bar, 0.2F * u_, ink_of(write.stale ? Role::kDangerWash : Role::kCard),

@@ -20,6 +20,10 @@ bool Shown::has_any(std::string_view prefix, std::string_view suffix) const {
                      [&](const std::string& one) { return one.starts_with(prefix) && one.ends_with(suffix); });
 }
 
+bool Shown::damages(std::string_view pointer) const {
+  return (harms || !damage.empty()) && std::count(dimmed.begin(), dimmed.end(), pointer) == 0;
+}
+
 void Shown::hide_results() {
   damage = benefit = std::string();
   std::erase_if(notes, [](const Note& note) { return !note.lasts; });

@@ -64,6 +64,8 @@ struct Shown {
   void hide_results();
   bool has(std::string_view pointer) const;
   bool has_any(std::string_view prefix, std::string_view suffix = {}) const;
+  /// Whether something has gone wrong, and this thing is more than context.
+  bool damages(std::string_view pointer) const;
   bool has_client(const std::string& id) const { return has("/clients") || has("/clients/" + id); }
   bool has_node(const std::string& client) const { return has("/znodes") || has("/clients/" + client + "/node"); }
   bool has_watch(const std::string& client) const {
