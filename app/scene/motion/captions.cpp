@@ -35,7 +35,7 @@ i18n::Key caption_key(const KeyEvent& key, const views::Shown& shown) {
     case Happening::kDelete: return "motion.delete";
     case Happening::kLose: return "motion.lose";
     case Happening::kAcquire: return "motion.acquire";
-    case Happening::kSend: return "motion.send";
+    case Happening::kSend: return event.data.value < 0 ? "motion.send_request" : "motion.send";
     case Happening::kSessionEnd:
       return event.kind == trace::EventKind::kSessionExpired ? i18n::Key("motion.expire") : i18n::Key("motion.close");
     case Happening::kWrite:

@@ -43,7 +43,7 @@ i18n::Key late_write_words(const trace::Trace& run, const trace::Event& write) {
 void classify_detail(EventScan& scan, const trace::Event& event) {
   const trace::EventData& data = event.data;
   if (event.kind == EventKind::kSent && data.what.ends_with("(integer) 0") && scan.now().servers.size() == 1) {
-    const bool renews = event.cause != trace::kNoEvent && scan.run.event(event.cause).data.what.ends_with("extend");
+    const bool renews = event.cause != trace::kNoEvent && scan.run.event(event.cause).data.what.starts_with("extend");
     scan.add(Happening::kChange, event, data.peer, renews ? "motion.key.not_renewed" : "motion.key.not_owner");
   }
   const bool is_query = data.what == "getChildren" || data.what == "getData" || data.what == "exists";
