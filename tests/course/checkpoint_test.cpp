@@ -297,4 +297,16 @@ TEST_CASE("checkpoints: a presented question reads its answer from the run, and 
   }
 }
 
+TEST_CASE("checkpoints: a retry repeats at most half of the kinds") {
+  for (int number = 1; number <= 10; ++number) {
+    const std::string chapter = checkpoint_chapter_named(std::to_string(number)).value();
+    const Checkpoint first = make_checkpoint(chapter, 1).value();
+    const Checkpoint second = make_checkpoint(chapter, retry_seed(chapter, 1, 2)).value();
+    INFO(chapter);
+    CHECK(std::count_if(second.questions.begin(), second.questions.end(), [&](const CheckpointQuestion& question) {
+            return index_of(first.questions, question.id) < first.questions.size();
+          }) <= 3);
+  }
+}
+
 }  // namespace lockstep::course

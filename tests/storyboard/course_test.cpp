@@ -52,8 +52,9 @@ void check_overview(const trace::Trace& run, int64_t from, int64_t to, bool mess
     check_motion(motion);
     const storyboard::Labels labels =
         storyboard::labels_of(views::compose({run, to, run.snapshot(to)}, shown, look, motion.caption()), measure);
-    CHECK(labels.clipped == std::vector<std::string>());
-    CHECK(labels.overlapping == std::vector<std::string>());
+    CAPTURE(labels.clipped, labels.overlapping);
+    CHECK(labels.clipped.empty());
+    CHECK(labels.overlapping.empty());
     CHECK(labels.smallest_px >= 16);
     CHECK(labels.texts.size() <= 40);
   }

@@ -46,7 +46,7 @@ void classify_detail(EventScan& scan, const trace::Event& event) {
     const bool renews = event.cause != trace::kNoEvent && scan.run.event(event.cause).data.what.starts_with("extend");
     scan.add(Happening::kChange, event, data.peer, renews ? "motion.key.not_renewed" : "motion.key.not_owner");
   }
-  const bool is_query = data.what == "getChildren" || data.what == "getData" || data.what == "exists";
+  const bool is_query = data.what == "getChildren" || data.what == "getData";
   if (event.kind == EventKind::kSent && is_query && !views::traits_in(scan.run, event.lane).contends)
     scan.add(Happening::kDetail, event, event.lane, data.what == "getChildren" ? "motion.list" : "motion.read_node");
   if (event.kind == EventKind::kInput && data.what == "reply NoNode" &&

@@ -50,6 +50,16 @@ bool sleeps_on(const Sheet& sheet, const std::string& client, const trace::Clien
          (at.run.ends_moment(at.position) && trace::facts_of(at.snapshot, at.run.lock_path()).stuck_waiters > 0);
 }
 
+bool is_idle_worker(const Sheet& sheet, const std::string& client) {
+  const trace::Snapshot& snapshot = sheet.moment.snapshot;
+  const auto is_own = [&](const auto& task) {
+    return task.second.worker == client && task.second.state == trace::TaskState::kRunning;
+  };
+  return !snapshot.tasks.empty() && !snapshot.clients.at(client).works &&
+         snapshot.clients.at(client).process == trace::Process::kRunning &&
+         std::none_of(snapshot.tasks.begin(), snapshot.tasks.end(), is_own);
+}
+
 CardWords card_words(const Sheet& sheet, const std::string& client, const trace::ClientRow& row) {
   using trace::Belief;
   if (row.process == trace::Process::kNotStarted || row.process == trace::Process::kCrashed) return {};
@@ -58,6 +68,10 @@ CardWords card_words(const Sheet& sheet, const std::string& client, const trace:
   if (has_several && row.belief == Belief::kHolding)
     return {"picture.client.holding_all", "picture.client.working_brief"};
   if (has_several && row.belief == Belief::kAcquiring) return {"picture.client.needs", "picture.client.needs_brief"};
+  if (row.belief == Belief::kSuspended && row.connection == trace::Connection::kExpired)
+    return {"picture.client.lost", "picture.client.lost_brief"};
+  if (row.belief == Belief::kReleasing && is_cut_off(sheet, client, row))
+    return {"picture.client.releasing", "scene.state_leaving"};
   if (shows_lock(sheet, row)) return {"picture.client.holding", {}};
   switch (row.belief) {
     case Belief::kAcquiring:
@@ -72,10 +86,11 @@ CardWords card_words(const Sheet& sheet, const std::string& client, const trace:
     case Belief::kCancelled: return {"picture.client.gave_up", "picture.client.gave_up_brief"};
     case Belief::kFailed: return {"picture.client.failed", "picture.client.failed_brief"};
     case Belief::kFollowing: return {"picture.client.using", "picture.client.using_brief"};
-    case Belief::kWorking: return {"picture.client.working", "picture.client.working_brief"};
+    case Belief::kWorking:
+      return is_idle_worker(sheet, client) ? CardWords{"picture.client.idle", {}}
+                                           : CardWords{"picture.client.working", "picture.client.working_brief"};
     case Belief::kReleasing:
-      if (row.at_line || row.process != trace::Process::kRunning || is_cut_off(sheet, client, row) ||
-          uses_redis(sheet.moment.snapshot))
+      if (row.at_line || row.process != trace::Process::kRunning || uses_redis(sheet.moment.snapshot))
         return {"picture.client.releasing", "scene.state_leaving"};
       [[fallthrough]];
     case Belief::kReleased:

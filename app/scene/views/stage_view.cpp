@@ -28,7 +28,7 @@ class StageView {
     const auto columns = static_cast<float>(std::max<size_t>(1, shown_.cast.size()));
     const float database = shown_.has_database && !shown_.database_is_alone ? kDatabaseEm * u_ : 0;
     const float names = shown_.has_lock_grid ? locks::kNamesEm * u_ : 0;
-    pitch_ = std::min(std::max(15.0F, (shown_.servers > 1 ? 42 : 22) / columns) * u_,
+    pitch_ = std::min(std::max(15.0F, (shown_.servers > 1 ? 42.0F : 22.0F) / columns) * u_,
                       (sheet.look.size.w - 2 * u_ - names - database) / columns);
     left_ = (sheet.look.size.w + names - columns * pitch_ - database) / 2;
     box_ = sheet.row(left_ - names, names + columns * pitch_, top_em > 0 ? 11.4F : 10.2F, 9);
@@ -112,7 +112,8 @@ class StageView {
     if (server.empty()) return;
     std::vector<std::string> pointers;
     const trace::LinkRow* faulty = nullptr;
-    for (const std::string& id : {client + ">" + server, server + ">" + client}) {
+    const std::string ids[] = {client + ">" + server, server + ">" + client};
+    for (const std::string& id : ids) {
       pointers.insert(pointers.end(), {"/links/" + id, "/links/" + id + "/cut"});
       const trace::LinkRow* link = trace::find(snapshot_.links, id);
       if (faulty == nullptr && link != nullptr && (link->cut || link->held)) faulty = link;

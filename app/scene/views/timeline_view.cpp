@@ -179,6 +179,7 @@ class TimelineView {
             return has_expired || is(EventKind::kReleased)(event) || is(EventKind::kLost)(event);
           };
           std::vector<Rect> locks;
+          bool is_first = true;  // A first hold is marked even before it has a length.
           const trace::ClientRow* row = trace::find(sheet_.moment.snapshot.clients, client);
           const auto completes = [&](const trace::Event& event) {
             const bool is_partial = row != nullptr && event.data.what == recipes::kOneOfSeveral &&
@@ -191,8 +192,9 @@ class TimelineView {
           each_span(completes, lets_go, [&](const trace::Event& first, TimeUs to_us) {
             const Rect bar = lane_rect(lane, first.time_us, to_us);
             canvas.box(bar, 0.3F * u_, hue);
-            if (bar.w > 1.3F * u_ || (first.time_us == now_us_ && bar.x + 1.3F * u_ < all.right() + u_))
+            if (bar.w > 1.3F * u_ || (first.time_us == now_us_ && is_first))
               locks.push_back({bar.x, bar.y, 1.3F * u_, bar.h});
+            is_first = false;
           });
           draw_faults(canvas, lane, "pause " + client, "resume " + client, "picture.paused");
           draw_faults(canvas, lane, "hang " + client, "free " + client, "picture.hung");

@@ -1,0 +1,85 @@
+// What the pictures and captions say about servers, tasks, retries and faulty clients.
+#include <string>
+
+#include "course/assessment/checkpoint.h"
+#include "play/run.h"
+#include "storyboard/directed_lessons.h"
+#include "storyboard/overview.h"
+
+namespace lockstep::storyboard_tests {
+namespace {
+
+using Catch::Contains;
+
+std::string region_at(const std::string& lesson, const std::string& step, const std::string& region) {
+  const Staged staged(lesson_json(lesson));
+  return scene::text_in(views::flatten(staged.board.picture(staged.stop(step), staged.look, true)), region);
+}
+
+std::string captions_at(const std::string& lesson, const std::string& step) {
+  const Staged staged(lesson_json(lesson));
+  std::string all;
+  for (const motion::Shot& shot : staged.board.motion(staged.stop(step)).shots) all.append(shot.caption).append("\n");
+  return all;
+}
+
+}  // namespace
+
+TEST_CASE("the servers view shows each member's own log and key") {
+  CHECK_THAT(region_at("L43-zab", "commit", "server/zk3"), Contains("leader") && Contains("1:7 A's node · committed"));
+  CHECK_THAT(region_at("L43-zab", "commit", "server/zk2"), Contains("follower") && !Contains("1:7"));
+  CHECK_THAT(region_at("L27-redis", "two-holders", "server/r1"), Contains("C's key"));
+}
+
+TEST_CASE("a parent's counter counts every child that was created") {
+  CHECK_THAT(region_at("L02-nodes-and-numbers", "sequence-gap", "field/znodes/~1locks~1sku-1/counter"),
+             Contains("next number: 3"));
+}
+
+TEST_CASE("a repeated write and a second bill are named") {
+  CHECK_THAT(region_at("L24-idempotency", "deducted-twice", "write"), Contains("applied again"));
+  CHECK_THAT(region_at("L31-not-exactly-once", "t3-billed-twice", "tasks/provider"), Contains("T3: 2 bills"));
+}
+
+TEST_CASE("captions do not credit a client with what it has not done") {
+  CHECK_THAT(captions_at("L46-failed-try-lock", "result-ignored"),
+             Contains("B's wait times out\nB goes ahead without holding the lock"));
+  CHECK_THAT(captions_at("L21-token-sources", "stale-write-accepted"), Contains("A's delayed write arrives"));
+  CHECK_THAT(captions_at("L27-redis", "two-holders"),
+             Contains("A deletes another client's key") && !Contains("changes nothing"));
+  CHECK_THAT(captions_at("L33-readers-and-permits", "readers-share"), !Contains("passes down"));
+  CHECK_THAT(captions_at("L11-lost-wake-up", "lost-wake-up"), Contains("no notification will come"));
+  CHECK_THAT(region_at("L11-lost-wake-up", "lost-wake-up", "client/B"), Contains("I'm waiting"));
+}
+
+TEST_CASE("a sweep's cases are a slider's positions, and an unknown sweep is reported") {
+  nlohmann::json lesson = lesson_json("L11-lost-wake-up");
+  const Staged staged(lesson);
+  size_t stop = 0;
+  while (staged.board.turn(stop) == nullptr || staged.board.turn(stop)->kind != script::TurnKind::kVary) ++stop;
+  script::Experiment experiment(staged.board.turn(stop)->vary);
+  std::vector<bool> harms;
+  for (int64_t position = 0; position < 4; ++position) {
+    experiment.move(0, position);
+    harms.push_back(experiment.vary().outcomes.at(experiment.current().outcome.value_or(99)).harms);
+  }
+  // Only a release between the watch and wait() loses the wake-up.
+  CHECK(harms == std::vector{false, false, true, false});
+
+  step_in(lesson, staged.board.id(stop))["turn"]["vary"]["sliders"][0]["sweep"] = "missing";
+  const auto broken = course::lesson_from_json(lesson, "lesson.json");
+  REQUIRE_FALSE(broken.ok());
+  CHECK_THAT(scenario::describe(broken.problems().front()), Contains("/sliders/0") && Contains("lesson's sweeps"));
+}
+
+TEST_CASE("the runs of chapter 1's checkpoint show no fencing tokens") {
+  for (uint64_t seed = 1; seed <= 5; ++seed) {
+    const course::Checkpoint checkpoint = course::make_checkpoint("1", seed).value();
+    for (const course::CheckpointQuestion& question : checkpoint.questions) {
+      const trace::Trace run = play::play_to_end(question.scenario);
+      CHECK_FALSE(storyboard::overview_of(run, run.size() - 1, i18n::Language::kEn).has_any("/", "/token"));
+    }
+  }
+}
+
+}  // namespace lockstep::storyboard_tests
