@@ -11,6 +11,12 @@
 namespace lockstep::storyboard {
 namespace {
 
+bool is_about_writes(explore::Property goal) {
+  return std::any_of(explore::kProperties.begin(), explore::kProperties.end(), [&](const explore::PropertyRow& row) {
+    return row.property == goal && row.name.find("write") != std::string_view::npos;
+  });
+}
+
 class OverviewMaker {
  public:
   OverviewMaker(const trace::Trace& run, int64_t position)
@@ -19,17 +25,23 @@ class OverviewMaker {
     if (position >= 0) last_active_ = run.lane_at(position);
   }
 
-  views::Shown make(i18n::Language language, bool messages) {
+  views::Shown make(i18n::Language language, const course::Challenge* challenge) {
     choose_view();
-    add_resource();
+    if (challenge == nullptr || is_about_writes(challenge->goal)) add_resource();
     const size_t room = shown_.view == views::Kind::kTree ? 3 : has_resource_ ? 8 : 10;
     for (size_t index = 0; index < std::min(room, played_.clients.size()); ++index)
-      add_client(played_.clients[index], messages);
+      add_client(played_.clients[index], challenge != nullptr);
     if (played_.clients.size() > room)
       shown_.notes.push_back({"", i18n::tr(language, "picture.more_clients", played_.clients.size() - room), true});
     shown_.resource_label = played_.resource.label.in(language);
     const views::Shown whole = shown_;
     assign_places(shown_, whole, played_);
+    // In the order of their arrival, clients stand above their own nodes.
+    const auto start_of = [&](const std::string& id) {
+      return played_.clients[static_cast<size_t>(views::Sheet::identity_of(run_, id))].start_us;
+    };
+    std::stable_sort(shown_.cast.begin(), shown_.cast.end(),
+                     [&](const auto& one, const auto& other) { return start_of(one) < start_of(other); });
     return shown_;
   }
 
@@ -108,6 +120,7 @@ class OverviewMaker {
     add_faults(client.id, *row);
     if (row->process == trace::Process::kCrashed) return;
     if (messages) add(own + "/messages");
+    if (messages && row->belief != trace::Belief::kHolding) add(own + "/list");
     if (has_tokens_) add(own + "/token");
     if (client.job.sum == recipes::Sum::kByClient) add(own + "/works");
     if (row->hold_count > 1) add(own + "/hold_count");
@@ -127,8 +140,13 @@ class OverviewMaker {
 
 }  // namespace
 
-views::Shown overview_of(const trace::Trace& run, int64_t position, i18n::Language language, bool messages) {
-  views::Shown shown = OverviewMaker(run, position).make(language, messages);
+views::Shown overview_of(const trace::Trace& run, int64_t position, i18n::Language language,
+                         const course::Challenge* challenge) {
+  views::Shown shown = OverviewMaker(run, position).make(language, challenge);
+  const EstimatedMeasure measure;
+  const trace::Snapshot snapshot = run.snapshot(position);
+  const views::WholeStage whole({run, position, snapshot}, {&measure, {}, 0, language});
+  if (shown.has_database && whole.model.ledger.damage_is_latest) shown.damage = whole.model.ledger.damage;
   reserve_width(shown, run, position, language);
   return shown;
 }

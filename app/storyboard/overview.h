@@ -3,13 +3,16 @@
 
 #include <optional>
 
+#include "course/drills/challenge.h"
 #include "course/lesson/lesson.h"
 #include "scene/views/view.h"
 
 namespace lockstep::storyboard {
 
-/// Chooses the view and the things in it from what the run uses. With `messages`, each client lists what is in flight.
-views::Shown overview_of(const trace::Trace& run, int64_t position, i18n::Language language, bool messages = false);
+/// Chooses the view and the things in it from what the run uses. In a `challenge`, each client also lists what it has
+/// read and what is in flight, and the database is shown only if the goal is about writes.
+views::Shown overview_of(const trace::Trace& run, int64_t position, i18n::Language language,
+                         const course::Challenge* challenge = nullptr);
 
 /// The step's own picture if the route shows it in this run, and else an overview. `look.px` is the largest text size.
 /// Requires is_directed(lesson).

@@ -43,6 +43,15 @@ TEST_CASE("mastery: needs 80% of the first answers of a finished attempt, and is
   CHECK(masters_first_chapter(after_attempt(mastered, 2, {0, 0, 0, 0, 0})));
 }
 
+TEST_CASE("mastery: leads on to the next chapter, even with a miss, until another lesson is studied") {
+  std::vector<scenario::Problem> problems;
+  const std::vector<Chapter> chapters = load_chapter_outlines(scenario::data_folder() + "/lessons", problems);
+  const Progress mastered = after_attempt({}, 1, {0, 1, 1, 1, 1});
+  CHECK(lesson_after_mastery(mastered, chapters) == "L02");
+  CHECK(lesson_after_mastery(after_attempt({}, 1, {0, 0, 1, 1, 1}), chapters).empty());
+  CHECK(lesson_after_mastery(merged(mastered, make_current(mastered, "L18")), chapters).empty());
+}
+
 TEST_CASE("mastery: attempts survive the file and merge in any order") {
   const Progress begun = after_attempt({}, 1, {1, 0});
   const Progress failed = after_attempt({}, 1, {1, 0, 0, 1, 1});

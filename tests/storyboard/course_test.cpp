@@ -42,10 +42,10 @@ void check_motion(const motion::Motion& motion) {
 }
 
 /// At the size of the stage beside the side panel, in a window of 1366x768.
-void check_overview(const trace::Trace& run, int64_t from, int64_t to, bool messages) {
+void check_overview(const trace::Trace& run, int64_t from, int64_t to, const course::Challenge* challenge = nullptr) {
   const storyboard::EstimatedMeasure measure;
   for (const i18n::Language language : {i18n::Language::kEn, i18n::Language::kZh}) {
-    const views::Shown shown = storyboard::overview_of(run, to, language, messages);
+    const views::Shown shown = storyboard::overview_of(run, to, language, challenge);
     views::Look look = {&measure, {915, 600}, 22, language};
     look.px = views::fitting_px(shown, look);
     const motion::Motion motion = motion::direct(run, from, to, shown, language);
@@ -148,10 +148,10 @@ TEST_CASE("the pictures of checkpoint questions and of their runs keep the rules
         INFO(chapter << "/" << seed << "/" << index + 1 << " " << question.id);
         const course::Script script = course::compile_script(
             std::make_shared<const course::Lesson>(course::explanation_lesson(checkpoint, index)));
-        check_overview(script.runs.front().trace, trace::kNoEvent, script.stops.back().at, false);
+        check_overview(script.runs.front().trace, trace::kNoEvent, script.stops.back().at);
         if (!question.pictured) continue;
         CHECK(*question.pictured < script.stops.back().at);
-        check_overview(script.runs.front().trace, trace::kNoEvent, *question.pictured, false);
+        check_overview(script.runs.front().trace, trace::kNoEvent, *question.pictured);
       }
     }
   }
@@ -166,7 +166,7 @@ TEST_CASE("the pictures of a challenge keep the rules after any moves") {
         INFO(attempt.challenge().id << ", seed " << seed << ", move " << move);
         attempt.make(hash_combine(seed, move) % attempt.choices().size());
         const trace::Trace run = play::tell(attempt.challenge().scenario, attempt.moves());
-        check_overview(run, std::min(from, run.size() - 1), run.size() - 1, true);
+        check_overview(run, std::min(from, run.size() - 1), run.size() - 1, &attempt.challenge());
         from = run.size() - 1;
       }
     }

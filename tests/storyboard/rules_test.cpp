@@ -108,6 +108,7 @@ TEST_CASE("a turn that cannot work is reported at its place") {
              Contains("one button for each option"));
   json lesson = lesson_json("L18-gc-pause");
   step_in(lesson, "start").erase("show");
+  step_in(lesson, "start").erase("notes");
   CHECK_THAT(faults_of(lesson), Contains("each of their steps"));
 }
 

@@ -119,6 +119,22 @@ CheckpointStep step_after_chapter(const Progress& progress, const std::vector<Ch
                                                                         : CheckpointStep{};
 }
 
+std::string lesson_after_mastery(const Progress& progress, const std::vector<Chapter>& chapters) {
+  const Chapter* mastered = find_chapter(chapters, latest_attempt(progress).first);
+  if (mastered == nullptr || mastered->is_quick_path()) return {};
+  const CheckpointAttempt attempt = checkpoint_progress_of(progress, mastered->id).latest;
+  if (!attempt.is_finished() || !is_mastery(attempt.correct, attempt.questions) ||
+      latest_lesson(progress).second > attempt.lesson_turn)
+    return {};
+  for (const Chapter& chapter : chapters) {
+    if (chapter.number <= mastered->number || checkpoint_progress_of(progress, chapter.id).is_mastered()) continue;
+    for (const std::string& lesson : chapter.lessons) {
+      if (!chapter.is_optional(lesson) && !is_finished(progress, lesson)) return lesson;
+    }
+  }
+  return {};
+}
+
 CheckpointStep step_after_course(const Progress& progress, const std::vector<Chapter>& chapters) {
   for (const Chapter& chapter : chapters) {
     const CheckpointProgress saved = checkpoint_progress_of(progress, chapter.id);

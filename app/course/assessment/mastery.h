@@ -36,5 +36,7 @@ CheckpointStep step_after_attempt(const Progress& progress);
 CheckpointStep step_after_chapter(const Progress& progress, const std::vector<Chapter>& chapters);
 /// For a learner without lessons ahead: the next step for the first chapter that is not mastered.
 CheckpointStep step_after_course(const Progress& progress, const std::vector<Chapter>& chapters);
+/// If mastering a chapter is the last thing that the learner did: the first open core lesson after it. Otherwise empty.
+std::string lesson_after_mastery(const Progress& progress, const std::vector<Chapter>& chapters);
 
 }  // namespace lockstep::course

@@ -69,6 +69,7 @@ void CheckpointInput::restore(const nlohmann::json& saved) {
 std::optional<course::CheckpointAnswer> CheckpointInput::draw(const Frame& frame,
                                                               const course::CheckpointQuestion& question) {
   const Ui& ui = frame.ui;
+  const std::vector<std::string> before = selected_;
   paragraph(ui, course::answer_instruction(question).in(ui.language), kDimText);
   gap(ui, 0.5F);
   const std::optional<course::CheckpointAnswer> answer =
@@ -89,6 +90,8 @@ std::optional<course::CheckpointAnswer> CheckpointInput::draw(const Frame& frame
   }
   gap(ui, 0.5F);
   paragraph(ui, frame.word("checkpoint.first_answer"), kSmallDim);
+  // A picture may have pushed the buttons out of the window.
+  if (question.pictured && selected_ != before) ImGui::SetScrollY(ImGui::GetScrollMaxY());
   return submitted;
 }
 

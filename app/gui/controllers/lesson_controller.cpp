@@ -37,10 +37,7 @@ class LessonController final : public Controller {
       if (workspace_.try_open(command.file) && command.step > 0) show_step(command.step);
     });
     on<cmd::GoToStep>([this](const auto& command) { show_step_of(command.variant, command.step); });
-    on<cmd::GoToNamedStep>([this](const auto& command) {
-      if (document().lesson() == nullptr) return;
-      workspace_.run(cmd::GoToStep{command.variant, course::beat_named(*document().lesson(), command.id).value_or(0)});
-    });
+    on<cmd::GoToNamedStep>([this](const auto& command) { show_named_step(command.variant, command.id); });
     on<cmd::GoToReleasedStep>([this](const auto& command) { show_released_step(command.variant, command.beat); });
     on<cmd::SkipToEvent>([this](const auto& command) { skip_to_event(command.event); });
     on<cmd::NextStep>([this] { next_step(); });
@@ -72,6 +69,18 @@ class LessonController final : public Controller {
     const course::Lesson* lesson = document().lesson();
     if (lesson == nullptr || step >= lesson->beats.size()) return;
     workspace_.run(go_to(*lesson, course::usual_place(*lesson, step)));
+  }
+
+  /// On the route if that shows the step in this run, so that a chapter's figure opens its own picture.
+  void show_named_step(const std::string& variant, const std::string& id) {
+    const course::Lesson* lesson = document().lesson();
+    if (lesson == nullptr) return;
+    const std::optional<size_t> step = course::beat_named(*lesson, id);
+    const course::StepPlace usual = course::usual_place(*lesson, step.value_or(0));
+    const bool is_on_route =
+        step && usual.segment && course::variant_id(*lesson, lesson->route.segments[*usual.segment].variant) == variant;
+    workspace_.run(is_on_route && view_.follows_routes ? go_to(*lesson, usual)
+                                                       : cmd::GoToStep{variant, step.value_or(0)});
   }
 
   void show_released_step(const std::string& variant, size_t beat) {

@@ -61,6 +61,10 @@ UpNext find_up_next(const View& view, const Document& document, const course::Sh
     if (path.next() == nullptr) return course_start(shelf, learner, outline);
     return {.next = next_lesson(path.next()->id), .path = UpNext::PathChange::kJoin};
   }
+  const bool moves_on = !course::uses_released_course() &&
+                        (view.page == Page::kCheckpoint || learner.next().kind != course::Next::Kind::kCards);
+  if (const std::string id = course::lesson_after_mastery(progress, shelf.chapters); moves_on && !id.empty())
+    return {.next = next_lesson(id), .chapter = unread_chapter(view, shelf, progress, next_lesson(id))};
   if (const auto step = course::step_after_attempt(progress); !step.chapter.empty()) return checkpoint_up_next(step);
   if (const course::Chapter* origin = chapter_up_next(view, document, shelf, {})) return {.chapter = origin};
 

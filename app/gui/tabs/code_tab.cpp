@@ -254,6 +254,26 @@ bool differs_from_java(const Program& program) {
          std::any_of(program.options.begin(), program.options.end(), varies);
 }
 
+/// The Java that the lesson's pictures have last shown in this run, without the lines that a fix removes.
+void draw_lesson_code(const Frame& frame) {
+  const course::Session* session = frame.document.session();
+  if (session == nullptr || !frame.document.segment()) return;
+  for (size_t step = session->beat() + 1; step-- > 0;) {
+    const std::optional<script::Direction>& direction = session->lesson().beats[step].direction;
+    if (!direction || direction->source.empty()) continue;
+    paragraph(frame.ui, frame.say("gui.code.from_lesson", {direction->source}), kSmallDim);
+    for (const char* thread : {"main", "event"}) {
+      std::string code;
+      for (const script::CodeLine& line : direction->code) {
+        if (line.thread == thread && line.diff != "removed") code += line.java + "\n";
+      }
+      if (!code.empty()) code_block(frame.ui, {.code = code, .language = "java"});
+      gap(frame.ui, 0.4f);
+    }
+    return;
+  }
+}
+
 class CodeTab final : public TabContent {
  public:
   void draw(const Frame& frame) override {
@@ -296,6 +316,7 @@ class CodeTab final : public TabContent {
   }
 
   void draw_programs(const Frame& frame) {
+    if (frame.view.java) draw_lesson_code(frame);
     for (size_t i = 0; i < programs_.size(); ++i) {
       const Program& program = programs_[i];
       if (!frame.view.java || !draw_java(frame, program, std::to_string(i))) {

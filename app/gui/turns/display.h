@@ -17,6 +17,8 @@ class Display {
   /// Replaces the still until stop(). `run` must live that long.
   void play(const trace::Trace& run, motion::Motion motion, views::Shown shown);
   void stop();
+  /// The next picture does not fade in from the last.
+  void clear() { before_ = drawn_ = {}; }
   bool is_playing() const { return playing_.has_value(); }
   /// Returns the time left, which is negative after the end.
   double advance(double ms);

@@ -11,12 +11,13 @@ void OverviewPlayer::follow(const gui::Document& document, i18n::Language langua
   const int64_t to = document.tape().position();
   const std::tuple key = {document.past(), to, language};
   if (key == key_ || (plays && display_.is_playing())) return;
-  const bool is_challenge = document.attempt() != nullptr;
-  const int64_t from = key_ ? std::min(std::get<1>(*key_), to) : is_challenge ? to : trace::kNoEvent;
+  const bool has_moved = key_ && std::get<1>(*key_) < to;
+  const int64_t from = key_ ? std::min(std::get<1>(*key_), to) : trace::kNoEvent;
   key_ = key;
   display_.stop();
   run_ = document.trace();
-  shown_ = storyboard::overview_of(run_, to, language, is_challenge);
+  shown_ = storyboard::overview_of(run_, to, language,
+                                   document.attempt() == nullptr ? nullptr : &document.attempt()->challenge());
   motion_ = motion::direct(run_, from, to, shown_, language);
   // The still's caption does not depend on how the run got here, so it is the same after a restart.
   const std::vector<motion::KeyEvent> events = motion::shown_events(run_, trace::kNoEvent, to, shown_);
@@ -26,7 +27,7 @@ void OverviewPlayer::follow(const gui::Document& document, i18n::Language langua
         return views::compose({run_, to, run_.snapshot(to)}, shown_, look, caption);
       },
       shown_);
-  if (from < to) replay();
+  if (has_moved) replay();
 }
 
 void OverviewPlayer::replay() { display_.play(run_, motion_, shown_); }

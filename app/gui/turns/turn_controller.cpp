@@ -36,6 +36,7 @@ class TurnController final : public Controller {
     workspace.models.publish(state_);
     on<cmd::DocumentReplaced>([this] {
       forget();
+      state_.display.clear();
       if (!view_.interactive || document().lesson() == nullptr || !storyboard::is_directed(*document().lesson()))
         return;
       view_.show_everything = false;  // Its turns need its pictures, whatever was opened beside the last lesson.
@@ -84,8 +85,8 @@ class TurnController final : public Controller {
 
   /// The run and the stop in it.
   using StopKey = std::tuple<const Tape*, const course::Lesson*, uint64_t, size_t, bool, int64_t>;
-  /// The language, the learner's answer and whether the turn is offered, which also change the picture.
-  using LookKey = std::tuple<i18n::Language, std::optional<size_t>, bool>;
+  /// The language, the learner's answer, whether the turn is offered and the options' order, which also change the picture.
+  using LookKey = std::tuple<i18n::Language, std::optional<size_t>, bool, std::optional<uint64_t>>;
 
   bool reduces_motion() const {
     if (view_.saved.contains(kReducedMotion)) return view_.saved.at(kReducedMotion) == true;
@@ -179,7 +180,8 @@ class TurnController final : public Controller {
     }
     const std::optional<size_t> chosen =
         session().shown().predict ? session().quiz(session().beat()).chosen : std::nullopt;
-    if (const LookKey look = {view_.language, chosen, offers_turn()}; std::exchange(look_, look) != look)
+    if (const LookKey look = {view_.language, chosen, offers_turn(), view_.quiz_seed()};
+        std::exchange(look_, look) != look)
       show_still(chosen);
     if (view_.playback.until && !goal_) begin_motion(*view_.playback.until);
   }
@@ -227,6 +229,9 @@ class TurnController final : public Controller {
           shown);
     }
     if (state_.turn != nullptr) shown.controls = storyboard::controls_of(*state_.turn, chosen, view_.language);
+    if (const auto& question = session().shown().predict;
+        question && state_.turn != nullptr && turn_.kind == script::TurnKind::kPick)
+      shown.control_order = course::option_order(*question, view_.quiz_seed());
     if (session().stop_span().second != tape().position() || !session().narrates()) shown.hide_results();
     storyboard::reserve_width(shown, tape().trace(), tape().position(), view_.language);
     state_.display.show(

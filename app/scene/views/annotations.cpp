@@ -127,13 +127,14 @@ void add_notes(Sheet& sheet) {
 void add_controls(Sheet& sheet) {
   using scene::Role;
   const float u = sheet.u;
-  for (size_t index = 0; index < sheet.shown.controls.size(); ++index) {
+  std::string last_on;
+  for (size_t place = 0; place < sheet.shown.controls.size(); ++place) {
+    const size_t index = sheet.shown.control_order.empty() ? place : sheet.shown.control_order[place];
     const Control& control = sheet.shown.controls[index];
     const Sprite* owner = sprite_showing(sheet, control.on);
     if (owner == nullptr) continue;
     // The buttons on one thing stay together.
-    const bool follows =
-        index > 0 && sheet.shown.controls[index - 1].on == control.on && sheet.shown.view == Kind::kTree;
+    const bool follows = std::exchange(last_on, control.on) == control.on && sheet.shown.view == Kind::kTree;
     const float high = control.on.starts_with("/code/") ? owner->rect.h - 0.1F * u : 2.1F * u;
     const scene::Rect rect = place_beside(sheet, follows ? sheet.picture.sprites.back() : *owner,
                                           {sheet.width(control.label, sheet.bold) + 1.4F * u, high});

@@ -56,8 +56,9 @@ struct Shown {
   bool has_lock_grid = false;  ///< the clients name their own locks
   size_t servers = 0;          ///< how many have a place
   std::string resource_label = {};
-  float least_em = 0;  ///< the width that its labels need, in multiples of the text size
-  bool harms = false;  ///< a slider's outcome is bad
+  std::vector<size_t> control_order = {};  ///< in which they are placed; empty: their own
+  float least_em = 0;                      ///< the width that its labels need, in multiples of the text size
+  bool harms = false;                      ///< a slider's outcome is bad
   std::vector<Note> notes = {};
 
   /// They are true only at the step's own moment.
