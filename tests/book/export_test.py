@@ -145,7 +145,7 @@ class Export(BookTest):
             self.assertEqual(set(enumerate(steps, 1)), {(int(link["route"]), link["at"]) for link in links}, name)
             counters = re.findall(r"Step (\d+) of (\d+)", self.page(f"en/lessons/{name}.html").text)
             self.assertEqual({(link["route"], str(len(steps))) for link in links}, set(counters), name)
-        self.assertIn({"lesson": "L03", "variant": "one-by-one", "step": "6", "at": "watch-chain", "lang": "en"},
+        self.assertIn({"lesson": "L03", "step": "6", "at": "watch-chain", "lang": "en"},
                       self.page("en/chapters/00-quick-path.html").app_links())
         self.assertEqual([{"moment": "Q29", "lang": "en"}], self.page("en/cards/Q29.html").app_links())
         self.assertEqual([{"moment": "error/no-node", "lang": "en"}], self.page("en/errors/no-node.html").app_links())
