@@ -1,4 +1,4 @@
-# Decides which tests run at the same time, and which start first. See "Scheduling" in docs/testing.md.
+# Decides which tests run at the same time, and which start first. See "Scheduling" in docs/dev/testing.md.
 # Both CMake and CTest read this file. tests/house/slots.json says how many slots there are.
 
 # lockstep_assign(PROPERTY VALUE REGEX...): sets the property of the tests in `unassigned` that match, and removes them

@@ -1,4 +1,4 @@
-# Tests every push. A tag vVERSION also publishes the downloads and the site; see docs/releasing.md.
+# Tests every push. A tag vVERSION also publishes the downloads and the site; see docs/dev/releasing.md.
 name: CI
 
 on: [push, pull_request]

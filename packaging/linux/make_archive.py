@@ -18,7 +18,7 @@ JDK = Path("/usr/lib/jvm/default-java")
 # Log4j 1 uses java.beans, which is in java.desktop. The server reports its open files through jdk.management.
 JAVA_MODULES = ("java.base,java.desktop,java.logging,java.management,java.naming,java.security.jgss,"
                 "java.security.sasl,jdk.charsets,jdk.management,jdk.unsupported")
-# The server under another name; see docs/architecture.md.
+# The server under another name; see docs/dev/architecture.md.
 REDIS_SERVER = Path("/usr/bin/redis-check-rdb")
 SYSTEM_LIBRARIES = re.compile(
     # glibc

@@ -43,9 +43,9 @@ def problems(root):
             yield f"{page.path.relative_to(root)}: {problem}"
     for readme in sorted(root.glob("README*.md")):
         links = Page(readme).links()
-        for path in sorted(root.glob("docs/*.md")):
-            if f"docs/{path.name}" not in links:
-                yield f"{readme.name}: no link to docs/{path.name}"
+        for path in sorted(root.glob("docs/**/*.md")):
+            if (name := path.relative_to(root).as_posix()) not in links:
+                yield f"{readme.name}: no link to {name}"
 
 
 class Links(unittest.TestCase):
@@ -56,7 +56,8 @@ class Links(unittest.TestCase):
     def test_each_kind_of_problem_is_found(self):
         with tempfile.TemporaryDirectory() as folder:
             root = Path(folder)
-            (root / "docs").mkdir()
+            (root / "docs/dev").mkdir(parents=True)
+            (root / "docs/dev/b.md").touch()
             (root / "docs/a.md").write_text("# A `b`, c\n# 锁\n# 锁\n```sh\n# comment\napp/gone\n```\n", encoding="utf-8")
             (root / "README.md").write_text(
                 "[ok](docs/a.md#a-b-c) [ok](docs/a.md#锁-1) `[ok](quoted)` `docs/*.md`\n"
@@ -64,7 +65,7 @@ class Links(unittest.TestCase):
             self.assertEqual(list(problems(root)), [
                 "README.md: broken link gone.svg", "README.md: no such heading docs/a.md#comment",
                 "README.md: no such path gone.h", "docs/a.md: no such path app/gone",
-                "README.md: no link to docs/a.md"])
+                "README.md: no link to docs/a.md", "README.md: no link to docs/dev/b.md"])
 
 
 if __name__ == "__main__":

@@ -44,7 +44,7 @@ class Page:
 
 
 def manual(root):
-    return [Page(path) for path in sorted([*root.glob("README*.md"), *root.glob("docs/*.md")])]
+    return [Page(path) for path in sorted([*root.glob("README*.md"), *root.glob("docs/**/*.md")])]
 
 
 def all_pages(root):
