@@ -1,4 +1,5 @@
-# Builds lockstep.html. The compiler flags and libraries are in cmake/web_libraries.cmake.
+# Builds lockstep.html and the extra files of a hosted copy.
+# The compiler flags and libraries are in cmake/web_libraries.cmake.
 
 set(root ${CMAKE_SOURCE_DIR})
 set(backend ${root}/app/gui/backend/web)
@@ -54,6 +55,16 @@ target_link_options(lockstep PRIVATE -sEXPORTED_RUNTIME_METHODS=FS,ENV -Wl,--com
 lockstep_page(lockstep SCRIPTS_FIRST FONTS ${fonts} DATA ${course} ${data}
               SCRIPTS ${backend}/compiler.js ${backend}/messages.js ${root}/app/platform/web/files.js
                       ${backend}/input.js ${backend}/touch.js ${backend}/history.js ${backend}/text_version.js
-                      ${backend}/system_glyphs.js ${backend}/presenter.js ${backend}/page.js)
+                      ${backend}/system_glyphs.js ${backend}/presenter.js ${backend}/offline.js ${backend}/page.js)
+
+set(hosted_files lockstep-worker.js lockstep.webmanifest lockstep-icon-180.png lockstep-icon-192.png
+                 lockstep-icon-512.png lockstep-icon-maskable.png)
+list(TRANSFORM hosted_files PREPEND ${CMAKE_BINARY_DIR}/)
+add_custom_command(OUTPUT ${hosted_files}
+  COMMAND /usr/bin/python3 ${CMAKE_CURRENT_SOURCE_DIR}/make_hosted_files.py ${CMAKE_BINARY_DIR}
+  DEPENDS make_hosted_files.py lockstep-worker.js ${root}/packaging/lockstep.svg
+  COMMENT "Writing the service worker, the manifest and the icons" VERBATIM)
+add_custom_target(web_hosted_files DEPENDS ${hosted_files})
+add_dependencies(lockstep_page web_hosted_files)
 
 add_subdirectory(${root}/tests/bench/web bench EXCLUDE_FROM_ALL)

@@ -15,6 +15,8 @@ FLAGS = ["--headless", "--disable-gpu", "--enable-unsafe-swiftshader", "--disabl
          "--disable-background-networking", "--disable-component-update", "--disable-sync", "--disable-dev-shm-usage",
          "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"]
 PATIENCE_S = 240
+# Chromium logs this to the console when the page is hosted without lockstep-worker.js.
+MISSING_WORKER = "(404) was received when fetching the script"
 MODIFIERS = {"alt": 1, "ctrl": 2, "meta": 4, "shift": 8}
 
 
@@ -30,7 +32,7 @@ def wait_for(condition, what, seconds=PATIENCE_S):
 class Browser:
     def __init__(self, folder, flags=(), preferences=None, log_requests=True):
         self.downloads = folder / "downloads"
-        self.downloads.mkdir(parents=True)
+        self.downloads.mkdir(parents=True, exist_ok=True)
         options = webdriver.ChromeOptions()
         options.binary_location = shutil.which("chromium")
         for flag in [*FLAGS, *flags, f"--user-data-dir={folder}/profile"]:

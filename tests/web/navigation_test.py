@@ -13,7 +13,7 @@ import unittest
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
-from browser import PAGE, ROOT, LockstepPage, wait_for
+from browser import MISSING_WORKER, PAGE, ROOT, LockstepPage, wait_for
 from firefox import FirefoxPage
 
 PHONE = (390, 664)
@@ -43,7 +43,8 @@ class Navigation:
         self.page.resize(1100, 700)
 
     def tearDown(self):
-        self.assertEqual([error for error in self.page.errors() if "book/" not in error], [])
+        self.assertEqual([error for error in self.page.errors()
+                          if "book/" not in error and MISSING_WORKER not in error], [])
 
     def expect(self, fragment, item):
         self.assertEqual((self.page.fragment(), self.page.banner()), (fragment, ""))
