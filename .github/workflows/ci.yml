@@ -60,7 +60,7 @@ jobs:
       - name: Assemble the site
         run: |
           mkdir site
-          cp -r dist/book dist/lockstep.html site
+          cp -r dist/book dist/lockstep.html dist/lockstep.webmanifest dist/lockstep-worker.js dist/lockstep-icon-*.png site
           cp dist/lockstep.html site/index.html
       - uses: actions/upload-pages-artifact@v5
         with:
