@@ -1,11 +1,8 @@
 """The book in real browsers, opened from files. Argument: Chromium, Layout, Firefox or Accessibility."""
 
 import json
-import os
-import subprocess
 import sys
 import unittest
-from pathlib import Path
 from xml.etree import ElementTree
 
 from selenium.webdriver import ActionChains, Keys
@@ -13,12 +10,12 @@ from selenium.webdriver import ActionChains, Keys
 from exported import CROWD, MARKUP, TESTS, BookTest, read_json
 
 sys.path += [str(TESTS / "support"), str(TESTS / "web")]
+import axe  # noqa: E402
 from browser import LockstepPage, wait_for  # noqa: E402
 from firefox import FirefoxPage  # noqa: E402
 from sampling import sample  # noqa: E402
 
 PHONE, TABLET, LAPTOP = (390, 664), (768, 1024), (1366, 768)
-AXE_VERSION = "4.14.1"
 # Steps through a lesson as a reader who skips the questions, and reports what each step looks like.
 WALK = """(async () => {
   const views = [];
@@ -403,26 +400,8 @@ class Chromium(Reading, BrowserTest):
 
 
 class Accessibility(BrowserTest):
-    @classmethod
-    def setUpClass(cls):
-        """Debian has no axe-core, so npm installs it into the build folder."""
-        folder = Path(os.environ["LOCKSTEP_BINARY"]).parent / f"axe-core-{AXE_VERSION}"
-        script = folder / "node_modules/axe-core/axe.min.js"
-        if not script.exists():
-            subprocess.run(["npm", "install", "--prefix", folder, "--ignore-scripts", "--no-audit", "--no-fund",
-                            f"axe-core@{AXE_VERSION}"], check=True)
-        cls.axe = script.read_text(encoding="utf-8")
-        super().setUpClass()
-
     def audit(self, what):
-        self.browser.driver.execute_script(self.axe)
-        result = self.browser.evaluate("""axe.run({preload: false, runOnly:
-            ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"]}).then((result) => ({
-            passes: result.passes.length,
-            violations: result.violations.map(({id, nodes}) => [id, nodes[0].html, nodes[0].failureSummary])}))""")
-        with self.subTest(what):
-            self.assertEqual([], result["violations"])
-            self.assertGreater(result["passes"], 5)
+        axe.audit(self, self.browser, what)
 
     def audit_opened(self, what):
         self.browser.evaluate("document.querySelectorAll('details').forEach((details) => details.open = true)")
