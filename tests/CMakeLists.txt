@@ -109,7 +109,9 @@ if(LOCKSTEP_WITH_CLASSROOM)  # a class's page is asked as phones ask it
   lockstep_python_test("classroom/full class" classroom/voting_test.py FullClass)
   lockstep_python_test("classroom/a phone votes in a browser" classroom/phone_page_test.py -k test_voting)
   lockstep_python_test("classroom/phone page" classroom/phone_page_test.py)
-  set_tests_properties("classroom/full class" "classroom/phone page" PROPERTIES LABELS slow TIMEOUT 900)
+  lockstep_python_test(classroom/accessibility classroom/accessibility_test.py)
+  set_tests_properties("classroom/full class" "classroom/phone page" classroom/accessibility
+                       PROPERTIES LABELS slow TIMEOUT 900)
   if(LOCKSTEP_WITH_EXPORT)
     lockstep_python_test("classroom/option numbers" classroom/option_numbers_test.py)
     set_tests_properties("classroom/option numbers" PROPERTIES LABELS slow TIMEOUT 900)
