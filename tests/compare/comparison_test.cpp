@@ -179,7 +179,7 @@ TEST_CASE("runs in which an ensemble was cut apart are found again, but for a fe
     }
   }
   INFO(parted);
-  CHECK(std::count(parted.begin(), parted.end(), '\n') <= 2);  // docs/conformance.md says which.
+  CHECK(std::count(parted.begin(), parted.end(), '\n') <= 2);  // docs/dev/conformance.md says which.
 }
 
 TEST_CASE("a silence is found again that ends just after a ping") {

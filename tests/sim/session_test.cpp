@@ -1,5 +1,5 @@
 // Sessions in time. Expected values: the formulas of ZooKeeper 3.8 and what was measured on real servers
-// (docs/conformance.md, docs/zookeeper.md A4, A5, A7).
+// (docs/dev/conformance.md, docs/zookeeper.md A4, A5, A7).
 #include "sim/server.h"
 #include "support/catch.h"
 #include "support/fair_lock.h"

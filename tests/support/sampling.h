@@ -1,4 +1,4 @@
-// Chooses the part of a long list that a slow test runs. See "Samples" in docs/testing.md.
+// Chooses the part of a long list that a slow test runs. See "Samples" in docs/dev/testing.md.
 #pragma once
 
 #include <cstdint>

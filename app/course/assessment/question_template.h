@@ -1,4 +1,4 @@
-// Question templates: JSON with {placeholders}, whose values are drawn from a seed. See docs/chapters.md.
+// Question templates: JSON with {placeholders}, whose values are drawn from a seed. See docs/dev/chapters.md.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// The chapters of the course: lessons/chapters/NN-slug.en.md and NN-slug.zh.md. See docs/chapters.md for the format.
+// The chapters of the course: lessons/chapters/NN-slug.en.md and NN-slug.zh.md. See docs/dev/chapters.md for the format.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// What is on the screen, as JSON, for tests that start the program as a user does. See docs/testing.md.
+// What is on the screen, as JSON, for tests that start the program as a user does. See docs/dev/testing.md.
 #pragma once
 
 #include <string>
