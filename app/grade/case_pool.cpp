@@ -85,7 +85,7 @@ class CasePool {
 
   bool works_alone(SharedServer& server) {
     if (!options_.goes_on_after) return true;
-    auto outcome = locate(decide_case(solo_case(), options_.command, server, cancel_, shared_setup_));
+    auto outcome = decide_case(solo_case(), options_.command, server, cancel_, shared_setup_, options_.locate);
     if (!outcome) problems_ = outcome.problems();
     if (!outcome || cancel_) return false;
     return outcome.value().result.verdict != Verdict::kFail || options_.goes_on_after(outcome.value());
@@ -106,7 +106,7 @@ class CasePool {
     ++running_;
     CaseSetup setup = shared_setup_;
     lock.unlock();
-    auto outcome = locate(decide(test, server, setup));
+    auto outcome = decide(test, server, setup);
     lock.lock();
     if (!cancel_) {
       shared_setup_.without_lock_path = shared_setup_.without_lock_path || setup.without_lock_path;
@@ -147,7 +147,7 @@ class CasePool {
     const live::CommandLine& inner = is_timed ? options_.timed_command : options_.inner_command;
     if (!inner.empty() && (is_timed || has_step(test, Verb::kLockAgain))) {
       CaseSetup inner_setup = setup;
-      auto attempt = decide_case(test, inner, server, cancel_, inner_setup);
+      auto attempt = decide_case(test, inner, server, cancel_, inner_setup, options_.locate);
       if (!attempt || cancel_) return attempt;
       if (attempt.value().reached_fault) {
         i18n::Text& why = attempt.value().result.why;
@@ -157,14 +157,7 @@ class CasePool {
         return attempt;
       }
     }
-    return decide_case(test, options_.command, server, cancel_, setup);
-  }
-
-  /// At once, because a later client may get the same port, which names the probe's log.
-  scenario::Result<CaseOutcome> locate(scenario::Result<CaseOutcome> outcome) const {
-    if (outcome && !cancel_ && options_.locate)
-      outcome.value().result.locations = options_.locate(outcome.value().result);
-    return outcome;
+    return decide_case(test, options_.command, server, cancel_, setup, options_.locate);
   }
 
   std::string trace_path(std::string_view id, size_t index) const {

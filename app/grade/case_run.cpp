@@ -346,7 +346,7 @@ class CaseRun {
 }  // namespace
 
 scenario::Result<CaseOutcome> run_case(const Case& test, const live::CommandLine& command, SharedServer& server,
-                                       const std::atomic<bool>& cancel, const CaseSetup& setup) {
+                                       const std::atomic<bool>& cancel, const CaseSetup& setup, const Locate& locate) {
   std::vector<std::string> paths = {zk::parent_of(kLockPath)};
   if (!setup.without_lock_path) paths.emplace_back(kLockPath);
   if (!setup.own_parent.empty()) paths.clear();
@@ -354,14 +354,17 @@ scenario::Result<CaseOutcome> run_case(const Case& test, const live::CommandLine
     paths.insert(paths.begin(), path);
   if (!test.parent_exists) paths.pop_back();
   if (auto problems = server.reset_to(paths); !problems.empty()) return problems;
-  return CaseRun(test, command, server, cancel, setup).run();
+  CaseRun attempt(test, command, server, cancel, setup);
+  scenario::Result<CaseOutcome> outcome = attempt.run();
+  if (outcome && !cancel && locate) outcome.value().result.locations = locate(outcome.value().result);
+  return outcome;
 }
 
 scenario::Result<CaseOutcome> decide_case(const Case& test, const live::CommandLine& command, SharedServer& server,
-                                          const std::atomic<bool>& cancel, CaseSetup& setup) {
+                                          const std::atomic<bool>& cancel, CaseSetup& setup, const Locate& locate) {
   int64_t timeout_seconds = 0;
   for (int attempts = 0;;) {
-    auto attempt = run_case(test, command, server, cancel, setup);
+    auto attempt = run_case(test, command, server, cancel, setup, locate);
     if (!attempt || cancel) return attempt;
     CaseOutcome& outcome = attempt.value();
     timeout_seconds = std::max(timeout_seconds, outcome.result.timeout_seconds);

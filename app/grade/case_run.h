@@ -2,6 +2,7 @@
 #pragma once
 
 #include <atomic>
+#include <functional>
 
 #include "grade/cases.h"
 #include "grade/report.h"
@@ -36,11 +37,16 @@ struct CaseOutcome {
   std::vector<std::vector<Request>> recorded = {};  ///< one list for each Verb::kRecord that was reached
 };
 
+/// Finds the lines of the program that a failure points to. It is called while the clients still run, because the end
+/// of a case wakes a stuck client, and a later client may get the same port, which names the probe's log.
+using Locate = std::function<std::vector<SourceLocation>(const CaseResult&)>;
+
 /// Makes one attempt. The outcome is meaningless once `cancel` is set.
 scenario::Result<CaseOutcome> run_case(const Case& test, const live::CommandLine& command, SharedServer& server,
-                                       const std::atomic<bool>& cancel, const CaseSetup& setup = {});
+                                       const std::atomic<bool>& cancel, const CaseSetup& setup = {},
+                                       const Locate& locate = {});
 /// Repeats the case until an attempt counts, and updates `setup`.
 scenario::Result<CaseOutcome> decide_case(const Case& test, const live::CommandLine& command, SharedServer& server,
-                                          const std::atomic<bool>& cancel, CaseSetup& setup);
+                                          const std::atomic<bool>& cancel, CaseSetup& setup, const Locate& locate = {});
 
 }  // namespace lockstep::grade
