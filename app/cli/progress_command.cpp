@@ -74,7 +74,13 @@ void write_summary(const Progress& progress, const std::vector<course::Topic>& t
   for (const auto& [id, moves] : progress.challenges) solved += course::built_in_file(id).empty() ? 0 : 1;
   size_t cards = 0;
   for (const course::Topic& topic : topics) cards += topic.cards.size();
-  const std::string due = std::to_string(course::cards_for(today(), progress, topics).cards.size());
+  const Progress practice = course::with_merged_cards(progress, topics);
+  const auto is_merged = [&](const auto& entry) {
+    return course::find_card(topics, entry.first) != nullptr && !course::is_current_card(topics, entry.first);
+  };
+  const auto practiced =
+      std::ssize(practice.cards) - std::count_if(practice.cards.begin(), practice.cards.end(), is_merged);
+  const std::string due = std::to_string(course::cards_for(today(), practice, topics).cards.size());
   const auto line = [&](const char* key, const auto&... values) { out << i18n::tr(language, key, values...) << "\n"; };
   line("cli.progress.lessons", finished, lesson_files_in("").size());
   line("cli.progress.predictions", right, asked);
@@ -92,7 +98,7 @@ void write_summary(const Progress& progress, const std::vector<course::Topic>& t
     faults += drill.faults.size();
   }
   line("cli.progress.drills", diagnosed, faults);
-  line("cli.progress.questions", progress.cards.size(), cards, due);
+  line("cli.progress.questions", practiced, cards, due);
   line("cli.progress.interview", interview_text(progress, language));
   if (const auto& mocks = progress.mock_interviews; !mocks.empty())
     line("cli.progress.mock_interviews", mocks.size(), course::date_of(mocks.rbegin()->day));

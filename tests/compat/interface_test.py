@@ -220,7 +220,8 @@ def course_ids(program):
         yield f"{name} {content.get('id', '')}".strip()
         for kind in ("variants", "claims", "faults", "remedies"):
             yield from (f"{name} {kind} {item['id']}" for item in content.get(kind, []) if "id" in item)
-        yield from (f"card {card['id']}" for card in content.get("cards", []))
+        cards = [one for card in content.get("cards", []) for one in [card, *card.get("merged", [])]]
+        yield from (f"card {card['id']}" for card in cards)
     for path in (program.data / "compat/course-0.2.0").rglob("[LR]*.json"):
         yield from links(read_json(path))
     yield from (f"list {name}" for name in program.output("list --ids").split())

@@ -36,7 +36,12 @@ ByRun showings_of(const Shelf& shelf) {
     runs[{showing.lesson, showing.variant}].push_back({&showing, place.at("show")});
   };
   for (const Topic& topic : shelf.topics) {
-    for (size_t i = 0; i < topic.cards.size(); ++i) add(topic.cards[i].show, Place{topic.file, ""}.at("cards").at(i));
+    for (size_t i = 0; i < topic.cards.size(); ++i) {
+      const Place place = Place{topic.file, ""}.at("cards").at(i);
+      const Card& card = topic.cards[i];
+      add(card.show, place);
+      for (size_t old = 0; old < card.merged.size(); ++old) add(card.merged[old].show, place.at("merged").at(old));
+    }
   }
   for (const Note& note : shelf.notes) {
     for (size_t i = 0; i < note.claims.size(); ++i) add(note.claims[i].show, Place{note.file, ""}.at("claims").at(i));
@@ -106,10 +111,8 @@ size_t Shelf::showings() const {
 }
 
 const Showing* Shelf::find(const std::string& id) const {
-  for (const Topic& topic : topics) {
-    const size_t at = index_of(topic.cards, id);
-    if (at < topic.cards.size()) return &topic.cards[at].show;
-  }
+  if (const Card* card = find_card(topics, id))
+    return card->id == id ? &card->show : &card->merged[index_of(card->merged, id)].show;
   for (const Note& note : notes) {
     const size_t at = index_of(note.claims, id);
     if (at < note.claims.size()) return &note.claims[at].show;

@@ -1,5 +1,6 @@
 #include "course/study/cards.h"
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "base/utf8.h"
@@ -87,12 +88,17 @@ class CardReader {
       const Place at = place.at("wrong").at(i);
       card.wrong.push_back({text(wrong.at(i).at("said"), at.at("said")), text(wrong.at(i).at("but"), at.at("but"))});
     }
-    const scenario::Result<Showing> show = showing_from_json(value.at("show"), place.at("show"));
-    if (show)
-      card.show = show.value();
-    else
-      problems_.insert(problems_.end(), show.problems().begin(), show.problems().end());
+    card.show = showing(value, place);
+    for (const json& earlier : value.value("merged", json::array()))
+      card.merged.push_back({earlier.at("id"), showing(earlier, place.at("merged").at(card.merged.size()))});
     return card;
+  }
+
+  Showing showing(const json& card, const Place& place) {
+    const scenario::Result<Showing> show = showing_from_json(card.at("show"), place.at("show"));
+    if (show) return show.value();
+    problems_.insert(problems_.end(), show.problems().begin(), show.problems().end());
+    return {};
   }
 
   Place place_;
@@ -102,16 +108,25 @@ class CardReader {
 
 }  // namespace
 
+bool Card::has_id(const std::string& wanted) const {
+  return id == wanted || index_of(merged, wanted) < merged.size();
+}
+
 const Topic* topic_of(const std::vector<Topic>& topics, const std::string& id) {
   for (const Topic& topic : topics) {
-    if (index_of(topic.cards, id) < topic.cards.size()) return &topic;
+    if (std::any_of(topic.cards.begin(), topic.cards.end(), [&](const Card& card) { return card.has_id(id); }))
+      return &topic;
   }
   return nullptr;
 }
 
 const Card* find_card(const std::vector<Topic>& topics, const std::string& id) {
-  const Topic* topic = topic_of(topics, id);
-  return topic == nullptr ? nullptr : &topic->cards[index_of(topic->cards, id)];
+  for (const Topic& topic : topics) {
+    for (const Card& card : topic.cards) {
+      if (card.has_id(id)) return &card;
+    }
+  }
+  return nullptr;
 }
 
 scenario::Result<Topic> topic_from_json(const json& value, const std::string& file) {

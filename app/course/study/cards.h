@@ -26,6 +26,14 @@ struct WrongAnswer {
   bool operator==(const WrongAnswer&) const = default;
 };
 
+/// An earlier card that another one replaces. Its links still show its own moment.
+struct MergedCard {
+  std::string id;
+  Showing show;
+
+  bool operator==(const MergedCard&) const = default;
+};
+
 struct Card {
   std::string id;  ///< "Q29"
   Text ask;
@@ -35,6 +43,9 @@ struct Card {
   std::vector<WrongAnswer> wrong;
   Showing show;
   bool design_problem = false;  ///< can be the last round of a mock interview
+  std::vector<MergedCard> merged = {};
+
+  bool has_id(const std::string& wanted) const;
 
   bool operator==(const Card&) const = default;
 };
@@ -51,7 +62,7 @@ struct Topic {
 /// Where the course's cards are, below the folder of its lessons.
 inline constexpr const char* kInterviewFolder = "interview";
 
-/// The card with this id, and its topic; nullptr: there is none.
+/// The card that has this id or has replaced it, and its topic; nullptr: there is none.
 const Card* find_card(const std::vector<Topic>& topics, const std::string& id);
 const Topic* topic_of(const std::vector<Topic>& topics, const std::string& id);
 

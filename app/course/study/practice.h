@@ -48,4 +48,9 @@ std::vector<std::string> more_cards(Day day, const Progress& progress, const std
 /// The same cards in an order in which neighbours are of different topics as far as possible.
 std::vector<std::string> mixed(const std::vector<std::string>& cards, const std::vector<Topic>& topics);
 
+/// False if the course no longer has the card, or has merged it into another.
+bool is_current_card(const std::vector<Topic>& topics, const std::string& id);
+/// Gives each card the answers to the cards that it replaces, which also stay under their own ids.
+Progress with_merged_cards(const Progress& progress, const std::vector<Topic>& topics);
+
 }  // namespace lockstep::course

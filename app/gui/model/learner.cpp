@@ -67,6 +67,8 @@ void Learner::take_up(course::Course course) {
 }
 
 void Learner::look_ahead() {
+  if (const Progress all = course::with_merged_cards(progress(), topics_); all != progress())
+    take_notice(file_.add(all), /*writing=*/true);
   next_ = course::next_for(today_, course_, progress(), topics_);
   plan_.reset();
   study_plan_.reset();
