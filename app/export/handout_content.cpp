@@ -89,12 +89,8 @@ class Writer {
       pages.push_back(page_at(0, script_.steps.size() - 1));
       add_programs(pages.back(), 0, script_.steps.size() - 1);
     }
-    add_aims(pages.front());
-    if (checkpoint_) return pages;
-    Content& last = pages.back();
-    last.parts.push_back(results());
-    last.parts.push_back({say("handout.summary"), prose_of(in(lesson_.summary)), !options_.answers});
-    last.fold = say("handout.fold");
+    add_prerequisites(pages.front());
+    if (!checkpoint_) pages.push_back(summary_page());
     return pages;
   }
 
@@ -171,15 +167,30 @@ class Writer {
                        : title + "  ·  " + lesson_.id + minutes;
   }
 
-  /// The head, the narration of these steps, and the picture of the last one.
-  Content page_at(size_t first, size_t last) const {
-    const ScriptStep& step = script_.steps[last];
+  /// The objectives, the results and the summary answer the questions, so they have a page of their own.
+  Content summary_page() const {
+    Content page = head();
+    page.has_picture = false;
+    for (const scenario::Text& objective : lesson_.objectives)
+      page.aims.push_back({.markup = escaped(in(objective)), .mark = Mark::kBullet});
+    page.parts = {results(), {say("handout.summary"), prose_of(in(lesson_.summary))}};
+    return page;
+  }
+
+  Content head() const {
     Content page;
     page.id = label_of(key_);
     page.title = in(lesson_.title);
     page.note = note();
     page.name = say(options_.answers ? "handout.with_answers" : "handout.name");
     page.writes_name = !options_.answers;
+    return page;
+  }
+
+  /// The head, the narration of these steps, and the picture of the last one.
+  Content page_at(size_t first, size_t last) const {
+    const ScriptStep& step = script_.steps[last];
+    Content page = head();
     page.story = story(first, last);
     page.has_picture = !lesson_.review || step.run != 0;
     page.run = script_.runs[step.run].trace;
@@ -205,9 +216,7 @@ class Writer {
     return page;
   }
 
-  void add_aims(Content& page) const {
-    for (const scenario::Text& objective : lesson_.objectives)
-      page.aims.push_back({.markup = escaped(in(objective)), .mark = Mark::kBullet});
+  void add_prerequisites(Content& page) const {
     if (lesson_.builds_on.empty()) return;
     std::string earlier;
     for (const std::string& id : lesson_.builds_on) {
@@ -300,7 +309,7 @@ class Writer {
 
   /// The route's comparison, or else the claims about the lesson's own run.
   Part results() const {
-    Part part = {say("handout.what_run_shows"), {}, !options_.answers};
+    Part part = {say("handout.what_run_shows"), {}};
     for (const course::ScriptSide& side : script_.comparison) {
       part.paragraphs.push_back(
           {.markup = "<b>" + escaped(in(script_.runs[side.run].title)) + "</b>\n" + escaped(in(side.outcome)),

@@ -36,10 +36,10 @@ struct Paragraph {
 struct Part {
   std::string heading;  ///< empty: it goes on with the part before, perhaps in the next column
   std::vector<Paragraph> paragraphs;
-  bool afterwards = false;  ///< it tells what the questions are about: for below the fold
+  bool afterwards = false;  ///< kept for 0.2.0 code; it has no effect
 };
 
-/// The results and the summary, which end the `parts` of the page that has a `fold`.
+/// The results and the summary, which are the `parts` of a lesson's last page.
 constexpr int kClosingParts = 2;
 
 struct Content {
@@ -52,8 +52,8 @@ struct Content {
   std::string caption;          ///< of the picture: when that is, and what has just happened
   trace::Trace run;
   int64_t moment = trace::kNoEvent;  ///< which the picture shows
-  std::vector<Part> parts;  ///< those for afterwards last
-  std::string fold;         ///< stands where the page is folded
+  std::vector<Part> parts;
+  std::string fold;  ///< kept for 0.2.0 code; it is not printed
   std::vector<Part> story = {};  ///< the narration, above the picture
   bool has_picture = true;
   scene::HiddenParts hidden = {};
@@ -61,7 +61,7 @@ struct Content {
   std::optional<views::Shown> shown = {};  ///< the step's own picture, in place of the whole stage
 };
 
-/// One for each prediction, and at least one.
+/// One for each prediction, and at least one, and then the summary's. A checkpoint's question has no summary.
 std::vector<Content> pages_of(const std::shared_ptr<const course::Lesson>& lesson, const HandoutOptions& options);
 /// The lesson's entries on the answer sheet.
 std::vector<Part> answers_of(const std::shared_ptr<const course::Lesson>& lesson, const HandoutOptions& options);

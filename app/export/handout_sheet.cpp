@@ -299,27 +299,13 @@ class Setter {
     return top + columns.height() + 0.8f * size_;
   }
 
-  /// What is for afterwards stands at the bottom, below a fold. What is left of the page is room to write.
+  /// What is left of the page is room to write.
   bool set_columns(float top) {
-    const auto first_later =
-        std::find_if(content_.parts.begin(), content_.parts.end(), [](const Part& part) { return part.afterwards; });
-    const auto fold = static_cast<size_t>(first_later - content_.parts.begin());
-    const Columns now = balanced(content_.parts, 0, fold);
-    const Columns later = balanced(content_.parts, fold, content_.parts.size());
-    const bool folds = later.end > later.begin;
-    const float later_top = kSheet.h - kSheetMargin - later.height();
-    const float bottom = folds ? later_top - 2.5f * size_ : later_top;
-    if (top + now.height() > bottom) return false;
-    if (folds) draw_fold(later_top - 1.75f * size_);
-    set_both(content_.parts, now, top, bottom - top);
-    set_both(content_.parts, later, later_top, later.height());
+    const Columns columns = balanced(content_.parts, 0, content_.parts.size());
+    const float room = kSheet.h - kSheetMargin - top;
+    if (columns.height() > room) return false;
+    set_both(content_.parts, columns, top, room);
     return true;
-  }
-
-  void draw_fold(float y) {
-    const scene::Stroke dashes = {{.role = Role::kTextDim}, 0.6f, scene::LineStyle::kDashed};
-    sheet_.shapes.shapes.emplace_back(scene::Line{{kSheetMargin, y}, {kSheetMargin + kWide, y}, dashes});
-    put(plain(content_.fold), {kSheetMargin, y + 1}, kWide, {kMin, Role::kTextDim, false, scene::Align::kRight});
   }
 
   void set_both(const std::vector<Part>& parts, const Columns& columns, float top, float room) {
@@ -407,10 +393,9 @@ std::vector<Sheet> sheets_of(const Content& content, trace::Language language, P
   const std::ptrdiff_t all = std::ssize(content.parts);
   const auto is_listing = [](const Part& part) { return !part.paragraphs.empty() && part.paragraphs.front().code; };
   const auto listing = std::find_if(content.parts.begin(), content.parts.end(), is_listing);
-  const std::ptrdiff_t unfolded = content.fold.empty() ? all : all - kClosingParts;
   const std::ptrdiff_t question = listing - content.parts.begin();
   for (const auto& [kept, moves_story] :
-       {std::pair(all, false), {unfolded, false}, {all, true}, {unfolded, true}, {question, true}}) {
+       {std::pair(all, false), {all, true}, {question, true}}) {
     std::vector<Sheet> sheets = split_sheets(content, kept, moves_story, language, context);
     if (!sheets.empty()) return sheets;
   }

@@ -56,7 +56,7 @@ class Handouts(HandoutTest):
         lesson["beats"][0]["text"]["en"] = "\n\n".join(f"Paragraph {number}." for number in range(200))
         pages = self.pages(self.save(lesson))
         self.assertEqual(re.findall(r"Paragraph (\d+)", " ".join(pages)), [str(number) for number in range(200)])
-        self.assertIn("Program listing: A", pages[-1])
+        self.assertIn("Program listing: A", pages[-2])
 
     def test_a_lecture_plan_names_its_lessons(self):
         parts = read_json(self.program.home / "lessons/lectures/lecture-45.json")["parts"]

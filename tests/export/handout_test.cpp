@@ -179,7 +179,7 @@ TEST_CASE("every lesson fits on its pages, in both languages, and prints what it
     const std::vector<Question> questions = questions_of(*lesson);
     for (const trace::Language language : {trace::Language::kZh, trace::Language::kEn}) {
       const auto pages = picture::pages_of(lesson, {.language = language});
-      REQUIRE(pages.size() == std::max<size_t>(questions.size(), 1));
+      REQUIRE(pages.size() == std::max<size_t>(questions.size(), 1) + 1);
       for (size_t i = 0; i < pages.size(); ++i) {
         CAPTURE(lesson->id, i, language == trace::Language::kZh);
         const std::vector<picture::Sheet> sheets = picture::sheets_of(pages[i], language, pango.get());
@@ -239,13 +239,32 @@ TEST_CASE("a learner's handout gives no answer away, and a teacher's has each wi
   }
 }
 
-TEST_CASE("a handout is a PDF with a page for each question, and a lesson that is too long is named") {
+TEST_CASE("a lesson's objectives, results and summary are on a page without a question") {
+  const auto text_of = [](const picture::Content& page) {
+    std::string text;
+    for (const picture::Paragraph& aim : page.aims) text += aim.markup;
+    for (const picture::Part& part : page.parts) text += part.heading + "\n";
+    return text;
+  };
+  for (const Lesson& lesson : the_course()) {
+    CAPTURE(lesson->id);
+    const auto pages = picture::pages_of(lesson, {.language = trace::Language::kEn});
+    CHECK(pages.back().aims.size() == lesson->objectives.size());
+    CHECK_THAT(text_of(pages.back()), Catch::Contains("Summary") && !Catch::Contains("Prediction"));
+    for (size_t i = 0; i + 1 < pages.size(); ++i) {
+      CHECK_THAT(text_of(pages[i]), !Catch::Contains("Summary") && !Catch::Contains(pages.back().parts.front().heading));
+      CHECK(pages[i].aims.size() <= 1);  // what the lesson builds on
+    }
+  }
+}
+
+TEST_CASE("a handout is a PDF with a page for each question and the summary, and a lesson that is too long is named") {
   const Lesson lesson = the_course().front();
   REQUIRE(questions_of(*lesson).size() == 3);
   const auto pdf = picture::handout_of({lesson, lesson, lesson}, {});
   REQUIRE(pdf.ok());
   CHECK(pdf.value().rfind("%PDF-", 0) == 0);
-  CHECK(with_streams_inflated(pdf.value()).find("/Count 9") != std::string::npos);
+  CHECK(with_streams_inflated(pdf.value()).find("/Count 12") != std::string::npos);
   CHECK(pdf.value() == picture::handout_of({lesson, lesson, lesson}, {}).value());
   course::Lesson endless = *lesson;
   endless.file = "endless.json";
