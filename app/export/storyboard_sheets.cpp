@@ -74,6 +74,11 @@ class StoryboardWriter {
  private:
   const std::string& in(const i18n::Text& text) const { return text.in(options_.language); }
 
+  views::Look look(scene::Size size) const {
+    const bool is_phone = screen_.picture.w == options_.size.w && options_.size.w < 560;
+    return {&measure_, size, screen_.picture_px, options_.language, true, is_phone ? 14.0F : 0};
+  }
+
   Json turn_name(size_t stop) const {
     if (const script::Turn* turn = board_.turn(stop))
       return turn->kind == script::TurnKind::kAct ? "act" : turn->kind == script::TurnKind::kPick ? "pick" : "vary";
@@ -122,8 +127,7 @@ class StoryboardWriter {
     TextColumn column(canvas, screen_.side, px);
     write_narration(stop, column);
     scene::Scene image = canvas.take();
-    const views::Picture picture = board_.picture(
-        stop, {&measure_, {screen_.picture.w, screen_.picture.h}, screen_.picture_px, options_.language}, true);
+    const views::Picture picture = board_.picture(stop, look({screen_.picture.w, screen_.picture.h}), true);
     scene::append(image, views::flatten(picture), {screen_.picture.x, screen_.picture.y});
 
     const motion::Motion motion = board_.motion(stop);

@@ -43,11 +43,13 @@ views::Picture Board::picture(size_t stop, views::Look look, bool with_controls)
   look.px = views::fitting_px(things, look);
   if (turn(stop) != nullptr && turn(stop)->kind == script::TurnKind::kVary) {
     const script::Experiment experiment(turn(stop)->vary);
-    return experiment_picture(experiment, count_max(experiment), things, look);
+    const int64_t most = count_max(experiment);
+    return legible_picture([&](const views::Look& how) { return experiment_picture(experiment, most, things, how); },
+                           look);
   }
   const int64_t at = script_.stops[stop].at;
-  return views::compose({run(stop), at, run(stop).snapshot(at)}, things, look,
-                        look.captioned ? motion(stop).caption() : "");
+  return legible_picture({run(stop), at, run(stop).snapshot(at)}, things, look,
+                         look.captioned ? motion(stop).caption() : "");
 }
 
 std::vector<std::pair<std::string, views::Picture>> Board::samples(size_t stop, views::Look look) const {
@@ -86,7 +88,7 @@ views::Picture side_picture(const course::Lesson& lesson, size_t index, const tr
   views::Shown shown = shown_of(lesson, side, look.language);
   reserve_width(shown, run, position, look.language);
   if (shown.least_em * look.px > look.size.w) look.px = views::fitting_px(shown, look);
-  return views::compose({run, position, run.snapshot(position)}, shown, look);
+  return legible_picture({run, position, run.snapshot(position)}, shown, look);
 }
 
 float comparison_px(const course::Lesson& lesson, views::Look look, bool tight) {

@@ -55,6 +55,31 @@ void reserve_width(views::Shown& shown, const trace::Trace& run, int64_t positio
       language);
 }
 
+views::Picture legible_picture(const std::function<views::Picture(const views::Look&)>& draw, views::Look look) {
+  if (look.least_px <= 0) return draw(look);
+  constexpr int kLayouts = 7;
+  constexpr int kSizes = 7;
+  const float step = look.least_px / 14;
+  const float px = look.px;
+  for (int smaller = 0; smaller < kSizes; ++smaller) {
+    // The text keeps its size in a smaller layout, which has room for more columns.
+    for (int layout = 0; layout < kLayouts; ++layout) {
+      views::Look trial = look;
+      trial.px = px - 0.5F * step * static_cast<float>(layout);
+      trial.least_px -= step * static_cast<float>(smaller);
+      views::Picture picture = draw(trial);
+      const Labels labels = labels_of(picture, *look.measure);
+      if (labels.clipped.empty() && labels.overlapping.empty()) return picture;
+    }
+  }
+  return draw(look);
+}
+
+views::Picture legible_picture(const views::Moment& moment, const views::Shown& shown, const views::Look& look,
+                               const std::string& caption) {
+  return legible_picture([&](const views::Look& how) { return views::compose(moment, shown, how, caption); }, look);
+}
+
 float EstimatedMeasure::width(std::string_view text, scene::FontSize size) const {
   constexpr std::string_view kNarrow = " iljtfrI'.,:;!()/";
   constexpr std::string_view kBroad = "mwMW";

@@ -164,7 +164,7 @@ views::Picture figure_picture(const course::Lesson& lesson, std::optional<size_t
   reserve_width(shown, moment.run, moment.position, look.language);
   look.captioned = false;
   look.px = views::fitting_px(shown, look);
-  return views::compose(moment, shown, look);
+  return legible_picture(moment, shown, look);
 }
 
 }  // namespace lockstep::storyboard

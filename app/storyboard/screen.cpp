@@ -5,9 +5,9 @@
 
 namespace lockstep::storyboard {
 
-Screen screen_of(scene::Rect window, bool portrait, float larger_px) {
+Screen screen_of(scene::Rect window, bool portrait, float larger_px, float pixel_scale) {
   Screen screen;
-  const float natural_px = portrait ? std::clamp(std::round(window.w / 36), 16.0F, 28.0F)
+  const float natural_px = portrait ? pixel_scale * std::clamp(std::round(window.w / 36 / pixel_scale), 16.0F, 28.0F)
                                     : std::max(20.0F, std::round(std::min(window.w / 68, window.h / 38.4F)));
   screen.text_px = std::max(12.0F, natural_px + larger_px);
   screen.picture_px = 1.1F * std::max(natural_px, screen.text_px);
@@ -15,7 +15,7 @@ Screen screen_of(scene::Rect window, bool portrait, float larger_px) {
   const float top = screen.bar.bottom();
   const float below = std::max(2.0F, window.bottom() - top);
   if (portrait) {
-    screen.picture = {window.x, top, window.w, std::round(std::min(0.52F * below, 0.87F * window.w))};
+    screen.picture = {window.x, top, window.w, std::round(std::min(0.55F * below, 0.87F * window.w))};
     screen.side = {window.x, screen.picture.bottom(), window.w, below - screen.picture.h};
   } else {
     const float side = std::round(std::min(0.5F * window.w, std::max(0.33F * window.w, 18 * screen.text_px)));

@@ -15,6 +15,6 @@ struct Screen {
 };
 
 /// `larger_px` is added to the narration's size. In `portrait`, the narration is below the picture.
-Screen screen_of(scene::Rect window, bool portrait, float larger_px = 0);
+Screen screen_of(scene::Rect window, bool portrait, float larger_px = 0, float pixel_scale = 1);
 
 }  // namespace lockstep::storyboard

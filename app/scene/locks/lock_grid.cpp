@@ -26,8 +26,8 @@ std::string distinct_part(const std::string& path, const std::vector<std::string
 }  // namespace
 
 Grid::Grid(const trace::Snapshot& snapshot, const scenario::Scenario& scenario, Rect area, float text_px,
-           const std::function<std::optional<Column>(const std::string&)>& column_of)
-    : u_(text_px) {
+           const std::function<std::optional<Column>(const std::string&)>& column_of, float least_px)
+    : u_(text_px), label_px_(std::max(0.86F * text_px, least_px)) {
   const std::vector<std::string> paths = scenario::locks_of(scenario);
   const trace::Truth all = trace::truth_of(snapshot, scenario.lock_path);
   const std::vector<trace::CircularWait> cycles = trace::circular_waits(snapshot);
@@ -72,14 +72,14 @@ void Grid::draw_row(scene::Canvas& canvas, const Row& row) const {
   canvas.box({row.rect.x, row.rect.y - pad, row.rect.w, row.rect.h + 2 * pad}, 0.45F * u_,
              {.role = Role::kLine, .opacity = 0.35F});
   canvas.text({row.rect.x + 0.5F * u_, row.rect.y, (kNamesEm - 0.8F) * u_, row.rect.h}, row.name,
-              {{scene::Font::kMono, 0.86F * u_}});
+              {{scene::Font::kMono, label_px_}});
 }
 
 void Grid::draw_node(scene::Canvas& canvas, const Node& node, i18n::Language language) const {
   const scene::Ink hue = {Role::kIdentity, node.identity};
   canvas.box(node.rect, 0.4F * u_, {node.holds ? Role::kIdentityWash : Role::kCard, node.identity},
              {hue, (node.holds ? 0.14F : 0.07F) * u_});
-  const scene::FontSize size = {node.holds ? scene::Font::kBold : scene::Font::kSans, 0.86F * u_};
+  const scene::FontSize size = {node.holds ? scene::Font::kBold : scene::Font::kSans, label_px_};
   const std::string words =
       i18n::tr(language, node.holds ? "picture.grid.holder" : "picture.grid.queued", node.client, node.place + 1);
   const bool fits = canvas.width(words, size) + (node.holds ? 2.0F : 0.4F) * u_ <= node.rect.w;

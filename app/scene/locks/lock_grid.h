@@ -44,7 +44,7 @@ class Grid {
  public:
   /// `column_of` returns nothing for a client that is not shown.
   Grid(const trace::Snapshot& snapshot, const scenario::Scenario& scenario, scene::Rect area, float text_px,
-       const std::function<std::optional<Column>(const std::string&)>& column_of);
+       const std::function<std::optional<Column>(const std::string&)>& column_of, float least_px = 0);
 
   const std::vector<Row>& rows() const { return rows_; }
   const std::vector<Node>& nodes() const { return nodes_; }
@@ -59,6 +59,7 @@ class Grid {
   void draw_arrow(scene::Canvas& canvas, const Node& from, const Node& to, scene::Stroke stroke) const;
 
   float u_;
+  float label_px_;
   float gap_ = 0;  // between the nodes of two rows
   std::vector<Row> rows_;
   std::vector<Node> nodes_;

@@ -1,9 +1,11 @@
 #include "scene/views/annotations.h"
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
 #include <variant>
 
+#include "scene/line_breaks.h"
 #include "scene/views/parts.h"
 #include "trace/conditions.h"
 
@@ -31,6 +33,23 @@ bool is_vacant(const Sheet& sheet, const scene::Rect& rect) {
   });
 }
 
+/// Anywhere in the picture; `wanted` itself if there is none.
+scene::Rect nearest_vacant(const Sheet& sheet, const scene::Rect& wanted) {
+  const float step = 0.5F * sheet.u;
+  const auto columns = static_cast<int>((sheet.look.size.w - wanted.w) / step);
+  scene::Rect best = wanted;
+  float least = sheet.look.size.w + sheet.look.size.h;
+  for (int row = 0; row < static_cast<int>(2 * kFooterEm); ++row) {
+    for (int column = 1; column < columns; ++column) {
+      const scene::Rect rect = {step * static_cast<float>(column), sheet.y(0) + step * static_cast<float>(row),
+                                wanted.w, wanted.h};
+      const float distance = std::hypot(rect.x - wanted.x, rect.y - wanted.y);
+      if (distance < least && is_vacant(sheet, rect.inset(-0.15F * sheet.u))) best = rect, least = distance;
+    }
+  }
+  return best;
+}
+
 /// The nearest vacant place in the directions that suit the view. If there is none, `check` reports the overlap.
 scene::Rect place_beside(const Sheet& sheet, const Sprite& owner, scene::Size size) {
   const float u = sheet.u;
@@ -40,7 +59,7 @@ scene::Rect place_beside(const Sheet& sheet, const Sprite& owner, scene::Size si
   };
   const scene::Point middle = {near.center().x - size.w / 2, near.center().y - size.h / 2};
   if (!owner.pointers.empty() && owner.pointers.front().starts_with("/code/"))
-    return at(near.right() - size.w, middle.y);
+    return at(near.right() - size.w, near.bottom() - (std::min(near.h, kCodeLineEm * u) + size.h) / 2);
   for (int row = 0; row < 20 && owner.id.starts_with("resource/") && sheet.shown.database_is_alone; ++row) {
     const scene::Rect rect = at(near.right() + 0.6F * u, near.y + 0.4F * u * static_cast<float>(row));
     if (is_vacant(sheet, rect.inset(-0.15F * u))) return rect;
@@ -60,30 +79,66 @@ scene::Rect place_beside(const Sheet& sheet, const Sprite& owner, scene::Size si
       if (is_vacant(sheet, rect.inset(-0.15F * u))) return rect;
     }
   }
-  return at(middle.x, near.bottom());
+  const scene::Rect first_choice = at(middle.x, near.bottom());
+  return sheet.look.least_px > 0 ? nearest_vacant(sheet, first_choice) : first_choice;
 }
 
 void add_note(Sheet& sheet, const Note& note, const std::function<scene::Rect(scene::Size)>& place) {
   std::vector<std::string> pointers;
   const std::string words = note_words(sheet, note, pointers);
   if (words.empty()) return;
-  const scene::Rect rect = place({sheet.width(words, sheet.small) + sheet.u, 1.4F * sheet.u});
+  const float u = sheet.u;
+  const float room = sheet.look.size.w - 2 * sheet.margin - u;
+  const std::vector<std::string> lines =
+      sheet.look.least_px > 0 ? scene::wrap_lines(*sheet.look.measure, words, sheet.small, room) : std::vector{words};
+  float wide = 0;
+  for (const std::string& line : lines) wide = std::max(wide, sheet.width(line, sheet.small));
+  const scene::Rect rect = place({wide + u, 1.4F * u * static_cast<float>(lines.size())});
   sheet.add("note/" + note.on + note.text, rect, std::move(pointers), [&](scene::Canvas& canvas) {
-    canvas.box(rect, rect.h / 2, ink_of(scene::Role::kCard), {ink_of(scene::Role::kAccent), 0.07F * sheet.u});
-    canvas.text(rect, words, centered(sheet.small));
+    canvas.box(rect, 0.7F * u, ink_of(scene::Role::kCard), {ink_of(scene::Role::kAccent), 0.07F * u});
+    scene::Rect at = {rect.x, rect.y, rect.w, 1.4F * u};
+    for (const std::string& line : lines) {
+      canvas.text(at, line, centered(sheet.small));
+      at.y += at.h;
+    }
   });
 }
 
-/// Below the database if there is one, and right of `left`.
-void add_result(Sheet& sheet, const char* id, const std::string& text, scene::Role role, float left) {
-  if (text.empty()) return;
-  const Sprite* database = sheet.picture.find("resource/" + sheet.scenario().resource.id);
-  const float right = sheet.look.size.w - sheet.u;
-  const float wide = std::min(right - sheet.u, sheet.width(text, sheet.bold));
-  const float middle = database != nullptr ? database->rect.center().x : sheet.look.size.w / 2;
-  const float x = std::max(left, std::min(middle - wide / 2, right - wide));
-  sheet.label(id, sheet.row(x, wide, kFooterEm, 1.6F), text, {sheet.bold, ink_of(role)});
-}
+/// The row of notes and results below the picture. On a phone, what does not fit begins another row.
+class Footer {
+ public:
+  explicit Footer(Sheet& sheet) : sheet_(sheet), left_(sheet.margin) {}
+
+  scene::Rect place_note(scene::Size size) {
+    make_room(size);
+    return {std::exchange(left_, left_ + size.w + 0.6F * sheet_.u), sheet_.y(top_em_ + 0.1F), size.w, size.h};
+  }
+
+  /// Below the database if there is one, and right of the notes.
+  void add_result(const char* id, const std::string& text, scene::Role role) {
+    if (text.empty()) return;
+    const Sprite* database = sheet_.picture.find("resource/" + sheet_.scenario().resource.id);
+    const float right = sheet_.look.size.w - sheet_.margin;
+    const float wide = std::min(right - sheet_.margin, sheet_.width(text, sheet_.bold));
+    make_room({wide, 1.4F * sheet_.u});
+    const float middle = database != nullptr ? database->rect.center().x : sheet_.look.size.w / 2;
+    const float x = std::max(left_, std::min(middle - wide / 2, right - wide));
+    sheet_.label(id, sheet_.row(x, wide, top_em_, 1.6F), text, {sheet_.bold, ink_of(role)});
+  }
+
+ private:
+  void make_room(scene::Size size) {
+    if (sheet_.look.least_px > 0 && left_ > sheet_.margin && left_ + size.w > sheet_.look.size.w) {
+      left_ = sheet_.margin;
+      top_em_ = sheet_.footer_bottom_em;
+    }
+    sheet_.footer_bottom_em = std::max(sheet_.footer_bottom_em, top_em_ + size.h / sheet_.u + 0.2F);
+  }
+
+  Sheet& sheet_;
+  float left_;
+  float top_em_ = kFooterEm;
+};
 
 }  // namespace
 
@@ -107,16 +162,12 @@ std::string note_words(const Sheet& sheet, const Note& note, std::vector<std::st
 }
 
 void add_notes(Sheet& sheet) {
-  float left = sheet.u;
+  Footer footer(sheet);
   for (const Note& note : sheet.shown.notes) {
-    if (!note.on.empty()) continue;
-    add_note(sheet, note, [&](scene::Size size) {
-      return scene::Rect{std::exchange(left, left + size.w + 0.6F * sheet.u), sheet.y(kFooterEm + 0.1F), size.w,
-                         size.h};
-    });
+    if (note.on.empty()) add_note(sheet, note, [&](scene::Size size) { return footer.place_note(size); });
   }
-  add_result(sheet, "damage", sheet.shown.damage, scene::Role::kDanger, left);
-  add_result(sheet, "benefit", sheet.shown.benefit, scene::Role::kOk, left);
+  footer.add_result("damage", sheet.shown.damage, scene::Role::kDanger);
+  footer.add_result("benefit", sheet.shown.benefit, scene::Role::kOk);
   for (const Note& note : sheet.shown.notes) {
     const Sprite* owner = sprite_showing(sheet, note.on);
     if (owner != nullptr && !(owner->id.starts_with("client/") && note.on == owner->pointers.front()))
@@ -135,7 +186,8 @@ void add_controls(Sheet& sheet) {
     if (owner == nullptr) continue;
     // The buttons on one thing stay together.
     const bool follows = std::exchange(last_on, control.on) == control.on && sheet.shown.view == Kind::kTree;
-    const float high = control.on.starts_with("/code/") ? owner->rect.h - 0.1F * u : 2.1F * u;
+    const float high =
+        control.on.starts_with("/code/") ? std::min(owner->rect.h, kCodeLineEm * u) - 0.1F * u : 2.1F * u;
     const scene::Rect rect = place_beside(sheet, follows ? sheet.picture.sprites.back() : *owner,
                                           {sheet.width(control.label, sheet.bold) + 1.4F * u, high});
     sheet.add("turn/" + std::to_string(index + 1), rect, {}, [&](scene::Canvas& canvas) {

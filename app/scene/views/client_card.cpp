@@ -134,6 +134,12 @@ std::string card_subject(const Sheet& sheet, const std::string& client, const tr
   return std::string(zk::name_in(locks[std::min(static_cast<size_t>(row.locks_held), locks.size() - 1)]));
 }
 
+/// On a phone, the mark replaces a word that is too wide for its card.
+std::string word_or_mark(const Sheet& sheet, std::string word, const std::string& mark, float room) {
+  const bool is_too_wide = sheet.look.least_px > 0 && sheet.width(word, sheet.small) > room;
+  return is_too_wide && !mark.empty() ? mark : std::move(word);
+}
+
 }  // namespace
 
 void add_card(Sheet& sheet, const std::string& client, scene::Rect rect) {
@@ -168,7 +174,8 @@ void add_card(Sheet& sheet, const std::string& client, scene::Rect rect) {
         const float half_name = std::max(0.9F * u, sheet.width(client, sheet.bold) / 2 + 0.35F * u);
         const float name_x = roomy ? rect.x + 0.6F * u + half_name : rect.center().x;
         draw_name(sheet, canvas, {name_x, rect.y + 1.4F * u}, client);
-        const scene::Rect line = {rect.x + 0.1F * u, rect.y + 2.6F * u, rect.w - 0.2F * u, 1.5F * u};
+        const float inset = sheet.look.least_px > 0 ? -0.05F * u : 0.1F * u;
+        const scene::Rect line = {rect.x + inset, rect.y + 2.6F * u, rect.w - 2 * inset, 1.5F * u};
         const scene::Point lock = roomy ? scene::Point{rect.right() - 1.2F * u, rect.y + 1.4F * u} : line.center();
         if (roomy && !words.full.empty()) {
           const bool fits = sheet.width(sheet.say(words.full, needed), sheet.bold) <= line.w - 0.2F * u;
@@ -179,14 +186,19 @@ void add_card(Sheet& sheet, const std::string& client, scene::Rect rect) {
         if (!stopped.empty()) {
           const scene::Rect beside = {name_x + half_name + 0.4F * u, rect.y + 0.65F * u,
                                       rect.w - (believes ? 4.6F : 3.0F) * u, 1.5F * u};
-          canvas.text(roomy ? beside : line, sheet.say(stopped),
-                      {sheet.small, ink_of(Role::kWarn), roomy ? scene::Align::kLeft : scene::Align::kCenter});
+          canvas.text(
+              roomy ? beside : line,
+              word_or_mark(sheet, sheet.say(stopped), row->process == trace::Process::kCrashed ? "✗" : "", line.w),
+              {sheet.small, ink_of(Role::kWarn), roomy ? scene::Align::kLeft : scene::Align::kCenter});
         }
         if (believes && (roomy || runs)) draw_lock(canvas, lock, 1.3F * u, frame);
         // In a long queue, waiting is what nearly everyone does.
         const bool says_nothing = rect.w < 5 * u && words.full == "picture.client.waiting";
         if (!roomy && runs && !believes && !says_nothing && !words.brief.empty())
-          canvas.text(line, sheet.say(words.brief, needed), centered(sheet.small, ink_of(text)));
+          canvas.text(line,
+                      word_or_mark(sheet, sheet.say(words.brief, needed),
+                                   row->belief == trace::Belief::kSuspended ? "?" : "", line.w),
+                      centered(sheet.small, ink_of(text)));
       });
 }
 

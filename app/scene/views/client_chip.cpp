@@ -234,7 +234,8 @@ float add_chip(Sheet& sheet, const std::string& client, scene::Rect card) {
   float wide = 0;
   for (const auto& line : details.lines) wide = std::max(wide, sheet.width(line.text, sheet.small));
   wide = std::min(wide + u, card.w + 0.5F * u);
-  const scene::Rect rect = {card.center().x - wide / 2, card.bottom() + 0.4F * u, wide,
+  const scene::Rect rect = {std::max(0.0F, std::min(card.center().x - wide / 2, sheet.look.size.w - wide)),
+                            card.bottom() + 0.4F * u, wide,
                             (0.4F + 1.2F * static_cast<float>(details.lines.size())) * u};
   sheet.add("chip/client/" + client, rect, details.pointers, [&](scene::Canvas& canvas) {
     canvas.box(rect, 0.6F * u, ink_of(scene::Role::kCard),

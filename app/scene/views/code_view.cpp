@@ -13,7 +13,6 @@ namespace lockstep::views {
 namespace {
 
 constexpr float kCodeCardEm = 9;
-constexpr float kCodeLineEm = 1.4F;
 
 /// The width of a thread's lane, in multiples of the text size; 0 if it has no lines.
 float code_lane_em(const Shown& shown, bool event_thread) {
@@ -35,13 +34,14 @@ class CodeView {
 
   void draw() {
     const Shown& shown = sheet_.shown;
-    const float wide = std::min(sheet_.look.size.w - 2 * u_, 46 * u_);
+    const float wide = std::min(sheet_.look.size.w - 2 * sheet_.margin, 46 * u_);
     const float left = (sheet_.look.size.w - wide) / 2;
-    const float main = std::max(9.0F, code_lane_em(shown, false)) * u_;
-    const float event = code_lane_em(shown, true) * u_;
+    const float em = sheet_.look.least_px > 0 ? sheet_.mono.px / 0.86F : u_;
+    const float main = std::max(9.0F, code_lane_em(shown, false)) * em;
+    const float event = code_lane_em(shown, true) * em;
     const float gap = 0.6F * u_;
     std::vector<std::string> others = shown_clients(sheet_);
-    if (event == 0 && wide >= main + gap + kCodeCardEm * u_) {
+    if (event == 0 && !(sheet_.look.least_px > 0 && has_line_labels()) && wide >= main + gap + kCodeCardEm * u_) {
       const float card =
           has_line_labels() ? kCodeCardEm * u_ : std::clamp(wide - main - 6 * u_, kCodeCardEm * u_, 13 * u_);
       draw_client(client_, sheet_.row(left, card, 0, kCardEm));
@@ -108,8 +108,14 @@ class CodeView {
     std::erase_if(code, [&](const CodeLine& line) { return line.on_event_thread != event_thread; });
     const std::string id = event_thread ? "event thread" : "code";
     const float top_em = corner.y + (title.empty() ? 0.4F : 0.4F + line_em_);
-    const Rect panel =
-        sheet_.row(x, wide, corner.y, top_em - corner.y + 0.3F + line_em_ * static_cast<float>(code.size()));
+    std::vector<size_t> numbers;
+    std::vector<float> tops = {top_em};
+    for (size_t number = 1; number <= sheet_.shown.code.size(); ++number) {
+      if (sheet_.shown.code[number - 1].on_event_thread != event_thread) continue;
+      numbers.push_back(number);
+      tops.push_back(tops.back() + line_em_ * static_cast<float>(rows_of(number, wide - 2 * u_).size()));
+    }
+    const Rect panel = sheet_.row(x, wide, corner.y, tops.back() - corner.y + 0.3F);
     bottom_em_ = std::max(bottom_em_, corner.y + panel.h / u_);
     sheet_.add("band/" + id, panel, {}, [&](scene::Canvas& canvas) {
       canvas.box(panel, 0.55F * u_, ink_of(Role::kPanel), {{Role::kIdentity, sheet_.identity(client_)}, 0.07F * u_});
@@ -118,7 +124,7 @@ class CodeView {
                     {sheet_.bold});
     });
     const auto rect_of = [&](size_t index) {
-      return sheet_.row(x + 0.4F * u_, wide - 0.8F * u_, top_em + line_em_ * static_cast<float>(index), line_em_);
+      return sheet_.row(x + 0.4F * u_, wide - 0.8F * u_, tops[index], tops[index + 1] - tops[index]);
     };
     sheet_.add("band/" + id + "/diff", panel, {}, [&](scene::Canvas& canvas) {
       for (size_t index = 0; index < code.size(); ++index) {
@@ -129,12 +135,33 @@ class CodeView {
     const auto here = std::find_if(code.begin(), code.end(), [&](const CodeLine& line) { return is_current(line); });
     const auto current = static_cast<size_t>(here - code.begin());
     if (here != code.end()) draw_marker(id + "/current", *here, rect_of(current));
-    size_t index = 0;
-    for (size_t number = 1; number <= sheet_.shown.code.size(); ++number) {
-      if (sheet_.shown.code[number - 1].on_event_thread != event_thread) continue;
-      draw_line(id + "/" + std::to_string(index + 1), number, rect_of(index));
-      ++index;
+    for (size_t index = 0; index < numbers.size(); ++index)
+      draw_line(id + "/" + std::to_string(index + 1), numbers[index], rect_of(index));
+  }
+
+  /// On a phone, a long line goes on in another row, and a note or button that does not fit beside it gets one too.
+  std::vector<std::string> rows_of(size_t number, float room) const {
+    std::vector<std::string> rows = {sheet_.shown.code[number - 1].text};
+    if (sheet_.look.least_px <= 0) return rows;
+    const size_t indent = std::min(rows.front().find_first_not_of(' '), rows.front().size());
+    const auto columns = static_cast<size_t>(room / sheet_.width("m", sheet_.mono));
+    while (rows.back().size() > columns && sheet_.width(rows.back(), sheet_.mono) > room) {
+      const size_t space = rows.back().rfind(' ', columns);
+      if (space == std::string::npos || space <= indent + 4) break;
+      const std::string rest = std::string(indent + 3, ' ') + rows.back().substr(space);
+      rows.back().resize(space);
+      rows.push_back(rest);
     }
+    const std::string pointer = "/code/" + std::to_string(number);
+    float label = 0;
+    for (const Note& note : sheet_.shown.notes) {
+      if (note.on == pointer) label = sheet_.width(note.text, sheet_.small) + u_;
+    }
+    for (const Control& control : sheet_.shown.controls) {
+      if (control.on == pointer) label = sheet_.width(control.label, sheet_.bold) + 1.4F * u_;
+    }
+    if (label > 0 && sheet_.width(rows.back(), sheet_.mono) + label > room) rows.emplace_back();
+    return rows;
   }
 
   /// A sprite of its own, so that it slides from line to line.
@@ -156,10 +183,13 @@ class CodeView {
     const CodeLine& line = sheet_.shown.code[number - 1];
     const bool is_added = line.diff == Diff::kAdded;
     sheet_.add(id, rect, {"/code/" + std::to_string(number)}, [&](scene::Canvas& canvas) {
+      Rect at = {rect.x + 1.2F * u_, rect.y, rect.w - 1.2F * u_, line_em_ * u_};
       if (line.diff != Diff::kSame)
-        canvas.text({rect.x, rect.y, 1.2F * u_, rect.h}, is_added ? "+" : "-", centered(sheet_.mono));
-      canvas.text({rect.x + 1.2F * u_, rect.y, rect.w - 1.2F * u_, rect.h}, line.text,
-                  {.size = sheet_.mono, .struck = line.diff == Diff::kRemoved});
+        canvas.text({rect.x, rect.y, 1.2F * u_, at.h}, is_added ? "+" : "-", centered(sheet_.mono));
+      for (const std::string& row : rows_of(number, at.w)) {
+        canvas.text(at, row, {.size = sheet_.mono, .struck = line.diff == Diff::kRemoved});
+        at.y += at.h;
+      }
     });
   }
 

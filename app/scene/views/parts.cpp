@@ -157,7 +157,10 @@ void add_node(Sheet& sheet, const QueueNode& node, scene::Rect rect) {
                            : node.holds && node.is_first ? "picture.node.first"
                            : node.holds                  ? "picture.node.holder"
                                                          : "picture.node.of";
-    canvas.text({rect.x, rect.y + 1.65F * u, rect.w, 1.4F * u}, sheet.say(role, node.client),
+    const std::string words = sheet.say(role, node.client);
+    const bool may_abridge = sheet.look.least_px > 0 && role == i18n::Key("picture.node.of");
+    canvas.text({rect.x, rect.y + 1.65F * u, rect.w, 1.4F * u},
+                canvas.first_fitting({words, may_abridge ? node.client : words}, sheet.small, rect.w),
                 centered(sheet.small, node.holds ? ink_of(Role::kText) : frame));
   });
 }
@@ -166,7 +169,7 @@ void add_zookeeper(Sheet& sheet, scene::Rect rect, std::vector<std::string> poin
   const float u = sheet.u;
   sheet.add(kZooKeeperSprite, rect, std::move(pointers), [&](scene::Canvas& canvas) {
     canvas.box(rect, 0.6F * u, ink_of(Role::kPanel), {ink_of(Role::kLine), 0.06F * u});
-    canvas.text({rect.x + 0.7F * u, rect.y + 0.3F * u, 6 * u, 1.6F * u}, "ZooKeeper",
+    canvas.text({rect.x + 0.7F * u, rect.y + 0.3F * u, 6 * sheet.bold.px, 1.6F * u}, "ZooKeeper",
                 {sheet.bold, ink_of(Role::kTextDim)});
   });
 }

@@ -12,6 +12,7 @@ namespace lockstep::views {
 /// The width of the database's column on the stage, in multiples of the text size.
 constexpr float kDatabaseEm = 10.5F;
 constexpr float kCardEm = 4.4F;
+constexpr float kCodeLineEm = 1.4F;
 constexpr const char* kZooKeeperSprite = "band/zookeeper";
 constexpr const char* kTaskTableSprite = "tasks/table";
 constexpr const char* kProviderSprite = "tasks/provider";

@@ -34,7 +34,11 @@ class ServerCard {
     draw_title(!runs ? Role::kDanger : leads ? Role::kAccent : row_.serving ? Role::kText : Role::kWarn);
     if (runs && shows("/epoch")) line(sheet_.say("scene.epoch", std::to_string(row_.epoch)));
     if (runs && shows("/vote") && !row_.vote.empty()) line(sheet_.say("scene.votes_for", row_.vote));
-    if (shows("/zxid")) line(sheet_.say("picture.server.last_zxid", scene::short_zxid(row_.logged)));
+    if (shows("/zxid")) {
+      const std::string zxid = scene::short_zxid(row_.logged);
+      const std::string words = sheet_.say("picture.server.last_zxid", zxid);
+      line(sheet_.look.least_px > 0 && sheet_.width(words, sheet_.small) > rect_.w ? "zxid " + zxid : words);
+    }
     if (sheet_.shown.has("/keys") && row_.process != trace::Process::kCrashed) draw_key();
     if (runs) draw_faults();
     if (shows("/logged")) draw_log();
@@ -42,9 +46,14 @@ class ServerCard {
 
  private:
   bool shows(const char* field) const { return sheet_.shown.has_any("/servers/", field); }
-  Rect next(float em) { return {rect_.x + 0.2F * u_, std::exchange(y_, y_ + em * u_), rect_.w - 0.4F * u_, em * u_}; }
+  Rect next(float em) { return {rect_.x + padding_, std::exchange(y_, y_ + em * u_), rect_.w - 2 * padding_, em * u_}; }
+  /// On a phone, a row of text is a little wider than the card.
+  Rect plate_in(Rect row, float inset_em) const {
+    const float overhang = std::max(0.0F, rect_.x - row.x);
+    return Rect{row.x + overhang, row.y, row.w - 2 * overhang, row.h}.inset(inset_em * u_);
+  }
   void line(const std::string& text, Role role = Role::kText) {
-    for (const std::string& words : scene::wrap_lines(canvas_.measure(), text, sheet_.small, rect_.w - 0.4F * u_))
+    for (const std::string& words : scene::wrap_lines(canvas_.measure(), text, sheet_.small, rect_.w - 2 * padding_))
       canvas_.text(next(1.2F), words, centered(sheet_.small, ink_of(role)));
   }
 
@@ -83,14 +92,14 @@ class ServerCard {
       return;
     }
     const scene::Ink hue = {Role::kIdentity, sheet_.identity(key->owner)};
-    const Rect plate = next(1.9F).inset(0.1F * u_);
+    const Rect plate = plate_in(next(1.9F), 0.1F);
     canvas_.box(plate, 0.4F * u_, {Role::kIdentityWash, hue.identity}, {hue, 0.1F * u_});
     const std::string whose = sheet_.say("picture.key.of", key->owner);
     canvas_.text(plate, canvas_.first_fitting({whose, key->owner}, sheet_.bold, plate.w), centered(sheet_.bold));
     if (key->expires_us < 0) return line(sheet_.say("picture.key.no_ttl"), Role::kWarn);
     const TimeUs whole_us = std::max<TimeUs>(1, key->expires_us - key->since_us);
     const TimeUs left_us = std::clamp<TimeUs>(key->expires_us - snapshot.time_us, 0, whole_us);
-    Rect bar = next(0.6F).inset(0.12F * u_);
+    Rect bar = plate_in(next(0.6F), 0.12F);
     canvas_.box(bar, bar.h / 2, ink_of(Role::kLine));
     bar.w *= static_cast<float>(left_us) / static_cast<float>(whole_us);
     canvas_.box(bar, bar.h / 2, hue);
@@ -135,7 +144,7 @@ class ServerCard {
     for (size_t index = model_.log.size() - std::min(kEntries, model_.log.size()); index < model_.log.size(); ++index) {
       const scene::LogEntry& entry = model_.log[index];
       const scene::EntryState state = entry.states[place_];
-      const Rect plate = next(1.45F).inset(0.08F * u_);
+      const Rect plate = plate_in(next(1.45F), 0.08F);
       const scene::Ink ink = ink_of(kRoles[static_cast<size_t>(state)]);
       canvas_.box(plate, 0.3F * u_, ink_of(state == scene::EntryState::kMissing ? Role::kPanel : Role::kCard),
                   {ink, 0.07F * u_,
@@ -166,6 +175,7 @@ class ServerCard {
   const trace::ServerRow& row_;
   const Rect rect_;
   const float u_;
+  const float padding_ = sheet_.look.least_px > 0 ? -0.04F * rect_.w : 0.2F * u_;
   float y_;
 };
 

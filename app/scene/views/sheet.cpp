@@ -47,10 +47,11 @@ Sheet::Sheet(const Moment& at, const Shown& things, const Look& how)
       shown(things),
       look(how),
       u(how.px),
-      small{scene::Font::kSans, 0.86F * u},
-      body{scene::Font::kSans, u},
-      bold{scene::Font::kBold, u},
-      mono{scene::Font::kMono, 0.86F * u},
+      margin(how.least_px > 0 ? 0.2F * u : u),
+      small{scene::Font::kSans, std::max(0.86F * u, how.least_px)},
+      body{scene::Font::kSans, std::max(u, how.least_px)},
+      bold{scene::Font::kBold, body.px},
+      mono{scene::Font::kMono, small.px},
       large{scene::Font::kBold, kLargeScale * u},
       picture{how.size, {}},
       top_(std::round(std::max(0.0F, how.size.h - height_em(how.captioned) * u) / 2 + 0.6F * u)) {}
@@ -72,8 +73,8 @@ void Sheet::label(std::string id, scene::Rect rect, const std::string& text, con
 
 void Sheet::caption(const std::string& text) {
   if (text.empty() || !look.captioned) return;
-  const scene::FontSize size = {scene::Font::kSans, 1.12F * u};
-  const scene::Rect rect = row(u, look.size.w - 2 * u, 21.7F, 3.2F);
+  const scene::FontSize size = {scene::Font::kSans, look.least_px > 0 ? body.px : 1.12F * u};
+  const scene::Rect rect = row(margin, look.size.w - 2 * margin, std::max(21.7F, footer_bottom_em + 0.1F), 3.2F);
   add("caption", rect, {}, [&](scene::Canvas& canvas) {
     scene::Rect line = {rect.x, rect.y, rect.w, 1.6F * u};
     for (const std::string& words : scene::wrap_lines(*look.measure, text, size, rect.w)) {

@@ -60,13 +60,15 @@ class Sheet {
   const Moment& moment;
   const Shown& shown;
   const Look& look;
-  const float u;  ///< the text size
+  const float u;       ///< the text size
+  const float margin;  ///< at the left and the right
   const scene::FontSize small;
   const scene::FontSize body;
   const scene::FontSize bold;
   const scene::FontSize mono;
   const scene::FontSize large;  ///< for numbers only
   Picture picture;
+  float footer_bottom_em = 0;  ///< the caption goes below it
 
  private:
   float top_;

@@ -26,12 +26,16 @@ class StageView {
         top_em_(top_em),
         nodes_(shown_queue(sheet)) {
     const auto columns = static_cast<float>(std::max<size_t>(1, shown_.cast.size()));
-    const float database = shown_.has_database && !shown_.database_is_alone ? kDatabaseEm * u_ : 0;
+    const bool is_phone = sheet.look.least_px > 0;
+    // A phone has no room to keep the database's place free in the steps that do not show it.
+    const bool uses_column = !is_phone || shown_.has_any("/resources/") || shown_.has_any("/tasks");
+    const float database = shown_.has_database && !shown_.database_is_alone && uses_column ? kDatabaseEm * u_ : 0;
     const float names = shown_.has_lock_grid ? locks::kNamesEm * u_ : 0;
     pitch_ = std::min(std::max(15.0F, (shown_.servers > 1 ? 42.0F : 22.0F) / columns) * u_,
-                      (sheet.look.size.w - 2 * u_ - names - database) / columns);
+                      (sheet.look.size.w - 2 * sheet.margin - names - database) / columns);
     left_ = (sheet.look.size.w + names - columns * pitch_ - database) / 2;
-    box_ = sheet.row(left_ - names, names + columns * pitch_, top_em > 0 ? 11.4F : 10.2F, 9);
+    const float lowered = top_em > 0 && is_phone && !shown_.has_any("/sessions/") ? 1 : 0;
+    box_ = sheet.row(left_ - names, names + columns * pitch_, (top_em > 0 ? 11.4F : 10.2F) + lowered, 9 - lowered);
     place_nodes();
   }
 
@@ -50,8 +54,9 @@ class StageView {
       add_chip(sheet_, client, card_of(client));
     }
     const float wide = (kDatabaseEm - 1.5F) * u_;
+    const float writes = (sheet_.look.least_px > 0 ? 14.0F : 12.2F) * u_;
     const float x = shown_.database_is_alone
-                        ? std::max(box_.center().x - wide / 2, shown_.has_any("/tasks") ? 0 : 12.2F * u_)
+                        ? std::max(box_.center().x - wide / 2, shown_.has_any("/tasks") ? 0 : writes)
                         : box_.right() + u_;
     add_database(sheet_, sheet_.row(x, wide, 10.2F, 7.4F));
     add_tasks(sheet_, sheet_.row(x - 0.5F * u_, wide + u_, 10.2F, 9));
@@ -75,7 +80,7 @@ class StageView {
     for (const QueueNode& node : nodes_)
       columns.push_back(std::max(column_of(node.client), columns.empty() ? 0 : columns.back() + 1));
     const bool fits = columns.empty() || columns.back() < shown_.cast.size();
-    const float margin = std::clamp(0.16F * pitch_, 0.5F * u_, 0.95F * u_);
+    const float margin = std::clamp((sheet_.look.least_px > 0 ? 0.1F : 0.16F) * pitch_, 0.5F * u_, 0.95F * u_);
     const float pitch = std::min(pitch_, box_.w / static_cast<float>(std::max<size_t>(1, nodes_.size())));
     for (size_t i = 0; i < nodes_.size(); ++i) {
       const float x = left_ + pitch * static_cast<float>(fits ? columns[i] : i);
@@ -163,7 +168,7 @@ class StageView {
     if (!add_watches(sheet_, nodes_, start_at_card)) return;
     if (!crosses_title) return add_watch_legend(sheet_, box_, right);
     if (!shown_.has_any("/sessions/"))
-      add_watch_legend(sheet_, {box_.x - 6.9F * u_, box_.bottom() - 1.9F * u_, 0, 0}, box_.right());
+      add_watch_legend(sheet_, {box_.x - 6.9F * sheet_.bold.px, box_.bottom() - 1.9F * u_, 0, 0}, box_.right());
   }
 
   void draw_lock_grid() {
@@ -175,7 +180,8 @@ class StageView {
       return locks::Column{rect.x, rect.w, sheet_.identity(client)};
     };
     const locks::Grid grid(snapshot_, sheet_.scenario(),
-                           sheet_.row(box_.x + 0.3F * u_, box_.w - 0.6F * u_, 12.9F, 6.2F), u_, column);
+                           sheet_.row(box_.x + 0.3F * u_, box_.w - 0.6F * u_, 12.9F, 6.2F), u_, column,
+                           sheet_.look.least_px);
     for (const locks::Row& row : grid.rows())
       sheet_.add("band/lock" + row.path, row.rect, {}, [&](scene::Canvas& canvas) { grid.draw_row(canvas, row); });
     for (const locks::Node& node : grid.nodes()) {

@@ -34,8 +34,8 @@ class TimelineView {
       }
     }
     const size_t rows = clients_.size() + (sheet.shown.has_any("/resources/") ? 1 : 0);
-    pitch_em_ = std::min(
-        2.7F, ((sheet.shown.has("/time_us") ? 16.0F : 17.6F) - top_em) / static_cast<float>(std::max<size_t>(1, rows)));
+    pitch_em_ = std::min(2.7F, ((sheet.shown.has("/time_us") ? 17.8F : 19.4F) - lanes_em_) /
+                                   static_cast<float>(std::max<size_t>(1, rows)));
     if (sheet.shown.has("/time_us")) draw_axis(rows);
     for (int64_t index = 0; index <= sheet.moment.position; ++index) {
       const EventKind kind = sheet.moment.run.kind_at(index);
@@ -71,7 +71,7 @@ class TimelineView {
     return left_ + width_ * static_cast<float>(std::min(time_us, end_us_)) / static_cast<float>(end_us_);
   }
   Rect lane_rect(size_t lane, TimeUs from_us, TimeUs to_us) const {
-    return sheet_.row(x_of(from_us), x_of(to_us) - x_of(from_us), top_em_ + 1.8F + pitch_em_ * static_cast<float>(lane),
+    return sheet_.row(x_of(from_us), x_of(to_us) - x_of(from_us), lanes_em_ + pitch_em_ * static_cast<float>(lane),
                       1.8F);
   }
 
@@ -334,6 +334,8 @@ class TimelineView {
   std::vector<std::string> fields_;   // of each lane; empty for the client's own
   float pitch_em_ = 0;
   const float top_em_;
+  // On a phone, the label of a session's expiry needs a row of its own.
+  const float lanes_em_ = top_em_ + (sheet_.look.least_px > 0 && sheet_.shown.has_any("/sessions/") ? 2.9F : 1.8F);
   const TimeUs end_us_;
   const TimeUs now_us_;
   const float left_;

@@ -94,7 +94,7 @@ void add_tree(Sheet& sheet, scene::Rect box) {
 void draw_tree_view(Sheet& sheet) {
   const float u = sheet.u;
   const std::vector<std::string> clients = shown_clients(sheet);
-  const float wide = std::min(sheet.look.size.w - 2 * u, 40 * u);
+  const float wide = std::min(sheet.look.size.w - 2 * sheet.margin, 40 * u);
   const float card = sheet.shown.cast.empty() ? 0 : std::clamp(wide - 23 * u, 8 * u, 14 * u);
   const scene::Rect box = sheet.row((sheet.look.size.w - wide) / 2, wide - 1.1F * card, 0, 19.2F);
   add_zookeeper(sheet, box, {"/znodes"});

@@ -84,6 +84,7 @@ struct Look {
   float px = 20;
   i18n::Language language = i18n::Language::kZh;
   bool captioned = true;  ///< keeps room for a caption
+  float least_px = 0;     ///< on a phone: no text is smaller, even if `px` is, and the margins are narrow
 
   bool operator==(const Look&) const = default;
 };

@@ -134,7 +134,8 @@ bool add_watches(Sheet& sheet, const std::vector<QueueNode>& queue,
 void add_watch_legend(Sheet& sheet, scene::Rect box, float right) {
   const float u = sheet.u;
   const std::string words = sheet.say("picture.watch");
-  const scene::Rect rect = {box.x + 7.4F * u, box.y + 0.3F * u, sheet.width(words, sheet.small) + 1.8F * u, 1.6F * u};
+  const scene::Rect rect = {box.x + 7.4F * sheet.bold.px, box.y + 0.3F * u, sheet.width(words, sheet.small) + 1.8F * u,
+                            1.6F * u};
   if (rect.right() > right) return;
   sheet.add("band/legend", rect, {}, [&](scene::Canvas& canvas) {
     const scene::Ink ink = ink_of(scene::Role::kTextDim);
