@@ -1,12 +1,13 @@
 // `lockstep assignment`: writes an assignment file.
 #include <filesystem>
-#include <ostream>
+#include <iostream>
 
 #include "cli/command_line.h"
 #include "cli/commands.h"
 #include "cli/lecture_command.h"
 #include "cli/shared_options.h"
 #include "course/assessment/assignment.h"
+#include "course/assessment/homework_link.h"
 #include "course/lecture/lecture.h"
 #include "i18n/messages.h"
 
@@ -17,6 +18,7 @@ struct AssignmentCommand {
   std::vector<std::string> items;
   std::string title;
   std::string out;
+  std::string site;
 };
 
 scenario::Result<assessment::Assignment> requested_assignment(const AssignmentCommand& command) {
@@ -38,6 +40,11 @@ bool holds_other_assignment(const std::string& file, const assessment::Assignmen
 }
 
 int assignment_command(const AssignmentCommand& command) {
+  if (!command.site.empty()) {
+    if (const auto problem = assessment::site_problem(command.site)) return complain({*problem});
+    if (!command.out.ends_with(".json"))
+      return complain({bad_argument("--site", i18n::diagnostic("cli.assignment.site_needs_out"))});
+  }
   const auto assignment = requested_assignment(command);
   if (!assignment) return complain(assignment.problems());
   // The gradebook needs the assignment that the students received.
@@ -46,7 +53,11 @@ int assignment_command(const AssignmentCommand& command) {
   for (const std::string& fault : own_lesson_faults(assignment.value()))
     print_notice(i18n::diagnostic("check.warning", fault));
   const auto problems = put_out(command.out, [&](std::ostream& out) { out << assignment.value().source; });
-  return problems.empty() ? kExitDone : complain(problems);
+  if (!problems.empty()) return complain(problems);
+  if (command.site.empty()) return kExitDone;
+  print_notice(i18n::diagnostic("cli.assignment.upload", command.out));
+  std::cout << assessment::homework_link(command.site, command.out) << '\n';
+  return kExitDone;
 }
 
 }  // namespace
@@ -57,6 +68,7 @@ void declare_assignment(cli::Command& command) {
   add_input(command, options.items, "cli.assignment.items").required();
   command.text("--title", "TEXT", options.title, "cli.assignment.title");
   command.text("--out", "FILE", options.out, "cli.option.out");
+  command.text("--site", "URL", options.site, "cli.assignment.site");
   add_message_language(command);
   command.run = [&] { return assignment_command(options); };
 }

@@ -37,7 +37,7 @@ class Book(SiteTest):
             self.page.wait("[...document.images].some((image) => image.naturalWidth > 0)")
             self.page.go(self.page.evaluate("document.querySelector('a[href*=\"lockstep.html#lesson\"]').href"))
             self.page.wait_for_start()
-            self.assertEqual(self.page.evaluate("offerLink.href"), f"{lesson}#step-1")
+            self.assertEqual(self.page.evaluate("offerLink.href"), f"{lesson}#at-start")
 
 
 if __name__ == "__main__":

@@ -71,10 +71,10 @@ class Navigation:
         page.press("l")
         page.traverse(-1)
         self.expect("page=drills&lang=zh", "drill/D02")
-        page.press("ctrl+o")
+        page.press("ctrl+f")
         page.traverse(-1)
         self.expect("lesson=L03&route=2&at=both-read&lang=zh", "client/A")
-        self.assertFalse(page.shows("dialog/upload"))
+        self.assertFalse(page.shows("search/field"))
 
     def test_every_page_has_an_address(self):
         page = self.page
@@ -206,7 +206,7 @@ class Navigation:
             page.load("lesson=L18&lang=en", f"{folder}/lockstep.html")
             page.wait("canvas.offsetTop > 0 && canvas.height === canvas.clientHeight && !loop.requested")
             page.tap("top/language")
-            self.assertEqual(page.evaluate("offerLink.href"), f"{folder}/book/zh/lessons/L18.html#step-1")
+            self.assertEqual(page.evaluate("offerLink.href"), f"{folder}/book/zh/lessons/L18.html#at-start")
             for link, target in (("page=chapter&item=06-fencing", "chapters/06-fencing"), ("page=interview", "cards"),
                                  ("page=glossary", "glossary"), ("lesson=C01", "index")):
                 page.follow(link)

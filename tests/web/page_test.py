@@ -233,8 +233,8 @@ class Files(PageCase):
         self.see("broken.json")
         page.drop(self.write("场景.json", {"clients": [{"id": "Q"}]}))
         self.see("client/Q")
-        page.press("ctrl+o")
-        page.choose("dialog/upload", self.write("chosen.json", {"clients": [{"id": "R"}]}))
+        page.follow("page=homework")
+        page.choose("homework/open", self.write("chosen.json", {"clients": [{"id": "R"}]}))
         self.see("client/R")
 
     def test_sandbox_files_survive_a_reload(self):
@@ -245,7 +245,8 @@ class Files(PageCase):
         page.press("ctrl+s")
         page.press(*"mine", "Enter")
         page.load()
-        page.press("ctrl+o")
+        page.click("home/sandbox")
+        page.click("sandbox/open")
         page.press(*"mine", "Enter")
         self.see("client/C")
 

@@ -41,7 +41,10 @@ class FileController final : public Controller {
     on<cmd::OpenScenario>([this](const auto& command) { load({command.file}); });
     on<cmd::OpenTemplate>([this](const auto& command) { open_template(command.source); });
     on<cmd::CopyScenarioLink>([this] { copy_link(); });
-    on<cmd::ChooseFile>([this] { choose_file(); });
+    on<cmd::ChooseFile>([this] {
+      if (!picks_with_system()) choose_file();
+    });
+    on<cmd::ChooseSavedFile>([this] { choose_file(); });
     on<cmd::ChooseProgressFile>([this] { choose_progress_file(); });
     on<cmd::DropFile>([this](const auto& command) { open_dropped(command.path); });
     on<cmd::SaveScenario>([this] { save(false, [] {}); });
@@ -142,6 +145,13 @@ class FileController final : public Controller {
   }
   static std::string completed(const std::string& path) { return path_exists(path) ? path : with_json_extension(path); }
 
+  /// Opens the browser's file picker, if there is one. The file arrives as if it had been dropped.
+  static bool picks_with_system() {
+    const auto upload = platform::host().upload_file;
+    if (upload != nullptr) upload();
+    return upload != nullptr;
+  }
+
   void choose_file() {
     push({.kind = Kind::kPath,
           .title = i18n::tr(view_.language, "sandbox.open_title"),
@@ -153,13 +163,13 @@ class FileController final : public Controller {
   }
 
   void choose_progress_file() {
+    if (picks_with_system()) return;
     push(
         {.kind = Kind::kPath,
          .title = i18n::tr(view_.language, "home.import_progress"),
          .input = picture::folder_of(picture::Place::kDocuments) + "/",
          .buttons = {{"open", "sandbox.open", "enter", [this](const auto& path) { import_progress(completed(path)); }}},
          .opens = true});
-    if (const auto upload = platform::host().upload_file) upload();
   }
 
   static bool is_progress_file(const std::string& path) { return json_in_file(path).contains("lockstep_progress"); }

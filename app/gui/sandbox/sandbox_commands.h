@@ -24,9 +24,12 @@ struct EditInSandbox {};
 struct NewScenario {
   static constexpr KeyScope kScope = KeyScope::kPages;
 };
+/// In a browser, with the system's file picker.
 struct ChooseFile {
   static constexpr KeyScope kScope = KeyScope::kPages;
 };
+/// Always in Lockstep's own dialog, which lists what is saved in browser storage.
+struct ChooseSavedFile {};
 struct SaveScenario {
   static constexpr KeyScope kScope = KeyScope::kPages;
 };

@@ -102,7 +102,8 @@ class SandboxTab final : public TabContent {
     add_shortcut(frame, buttons,
                  {.id = "sandbox/templates", .text = frame.words("sandbox.templates"), .on = sandbox.choosing_template},
                  cmd::ToggleTemplates{});
-    add_command(frame, buttons, "sandbox/open", "sandbox.open", cmd::ChooseFile{});
+    add_command(frame, buttons, "sandbox/open", "sandbox.open",
+                platform::host().upload_file == nullptr ? AnyCommand(cmd::ChooseFile{}) : cmd::ChooseSavedFile{});
     add_command(frame, buttons, "sandbox/save", "sandbox.save", cmd::SaveScenario{});
     add_command(frame, buttons, "sandbox/save-as", "sandbox.save_as", cmd::SaveScenarioAs{});
     if (platform::host().scenario_link != nullptr)

@@ -1,10 +1,12 @@
 // Keeps the address bar and the browser's history in step with the application (address.h, link.h).
 
 const SCENARIO_LINK_MAX = 60_000; // characters
+const ASSIGNMENT_WAIT_MS = 60_000;
 const address = {
   place: null, // of the current history entry; null: the next address replaces the entry
   link: null,
   pending: null, // the place in the previous frame
+  fetching: null, // the fragment whose assignment is being downloaded
 };
 
 function urlOf(fragment) {
@@ -38,7 +40,7 @@ function scenarioLink(json) {
 
 /** A new place gets a history entry. Steps within it, and changes of language, replace the entry. */
 function mirrorAddress({ place, link = address.link ?? "" }) {
-  if (place === undefined || (place === address.place && link === address.link)) return;
+  if (address.fetching || place === undefined || (place === address.place && link === address.link)) return;
   // A page settles on its item only when it is drawn, one frame after the command that opens it.
   if (place !== address.place && place !== address.pending) {
     address.pending = place;
@@ -54,12 +56,49 @@ function mirrorAddress({ place, link = address.link ?? "" }) {
   offerTextVersion(link);
 }
 
-function followLink(revisit) {
+/** Copies an assignment from the page's own site into the file system. Returns its path, or throws the reason. */
+async function fetchAssignment(name) {
+  const parts = name.split("/");
+  if (!location.protocol.startsWith("http") || parts.includes("")) {
+    throw translate(MESSAGE("web.link.homework_elsewhere"), name);
+  }
+  const url = parts.map(encodeURIComponent).join("/"); // Always a relative path.
+  let response, content;
+  try {
+    // The teacher may have corrected the file since the last visit.
+    response = await fetch(url, { cache: "no-cache", signal: AbortSignal.timeout(ASSIGNMENT_WAIT_MS) });
+    content = await response.blob();
+  } catch {
+    throw translate(MESSAGE("web.link.homework_offline"), name);
+  }
+  if (!response.ok) throw translate(MESSAGE("web.link.homework_missing"), name, response.status);
+  if (content.size > UPLOAD_MIB_MAX * 2 ** 20) throw translate(MESSAGE("web.file_too_large"), name, UPLOAD_MIB_MAX);
+  const path = "/Links/homework/assignment.json";
+  createFile(path, new Uint8Array(await content.arrayBuffer()));
+  return path;
+}
+
+function reportLink(problem) {
   const invalid = MESSAGE("web.link.invalid");
-  const problem = app.follow(location.hash.slice(1), revisit);
   if (problem) showMessage(invalid, problem);
   else if (shownMessage?.[0].en === invalid.en) hideMessage();
-  address.place = address.pending = null;
+  address.place = address.pending = address.fetching = null;
+}
+
+function followLink(revisit) {
+  const fragment = location.hash.slice(1);
+  const name = new URLSearchParams(fragment).get("homework");
+  if (!name?.endsWith(".json")) return reportLink(app.follow(fragment, revisit));
+  reportLink(app.follow(fragment.replace(/(^|&)homework=[^&]*/, "$1page=homework"), revisit));
+  address.fetching = fragment;
+  const finish = (open) => {
+    if (address.fetching !== fragment) return; // The user has followed another link meanwhile.
+    reportLink(open());
+    requestFrame();
+  };
+  fetchAssignment(name)
+    .then((path) => finish(() => app.followHomework(fragment, path)), (reason) => finish(() => String(reason)))
+    .catch(stopWithError);
 }
 
 function listenToHistory() {

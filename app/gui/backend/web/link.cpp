@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "course/assessment/homework_link.h"
 #include "course/catalog/example.h"
 #include "course/catalog/ids.h"
 #include "course/catalog/lesson_reference.h"
@@ -18,6 +19,7 @@
 #include "course/lesson/scenario_claims.h"
 #include "course/lesson/step_links.h"
 #include "gui/checkpoint/checkpoint_commands.h"
+#include "gui/homework/homework.h"
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/navigation.h"
 #include "gui/model/commands/presenter.h"
@@ -41,7 +43,7 @@ LinkFields fields_of(const std::string& fragment) {
   const val parameters = val::global("URLSearchParams").new_(fragment);
   LinkFields fields;
   for (const std::string name : {"lesson", "file", "source", "book", "variant", "step", "route", "at", "verdict",
-                                 "page", "item", "moment", "sandbox", "lang"}) {
+                                 "page", "item", "moment", "sandbox", "homework", "lang"}) {
     const val value = parameters.call<val>("get", name);
     if (!value.isNull()) fields[name] = value.as<std::string>();
   }
@@ -164,6 +166,21 @@ class LinkOpener {
     return open_document(file);
   }
 
+  /// `file`: what the page has downloaded for a name that is not built in.
+  std::string open_homework(const std::string& file) {
+    const std::string& name = fields_["homework"];
+    const std::string path = file.empty() ? assessment::built_in_assignment(name) : file;
+    if (path.empty()) return message("web.link.homework", name);
+    if (auto loaded = assessment::load_assignment(path); !loaded) {
+      scenario::Problem problem = loaded.problems().front();
+      problem.file = name;
+      return scenario::describe(problem);
+    }
+    uncover();
+    app_.perform(cmd::OpenHomework{path});
+    return {};
+  }
+
  private:
   template <class... Values>
   std::string message(i18n::Key key, const Values&... values) const {
@@ -232,7 +249,8 @@ class LinkOpener {
 
 }  // namespace
 
-std::string follow_link(App& app, Addresses& addresses, const std::string& fragment, bool revisit) {
+std::string follow_link(App& app, Addresses& addresses, const std::string& fragment, bool revisit,
+                        const std::string& download) {
   LinkFields fields = fields_of(fragment);
   trace::Language& language = app.view().language;
   if (const auto field = fields.extract("lang"); field && !revisit) {
@@ -256,6 +274,7 @@ std::string follow_link(App& app, Addresses& addresses, const std::string& fragm
   app.load_course();
   if (fields.contains("file")) return opener.open_file();
   if (fields.contains("source")) return opener.open_source(addresses);
+  if (fields.contains("homework")) return opener.open_homework(download);
   if (fields.contains("page")) return opener.open_page();
   if (fields.contains("moment")) return opener.open_moment();
   if (fields.contains("sandbox")) return opener.open_sandbox(revisit);

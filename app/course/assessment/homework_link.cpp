@@ -1,0 +1,53 @@
+#include "course/assessment/homework_link.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <filesystem>
+#include <string_view>
+
+#include "base/paths.h"
+#include "course/assessment/teaching_file.h"
+#include "i18n/messages.h"
+#include "platform/data_folder.h"
+
+namespace lockstep::assessment {
+namespace {
+
+bool is_unreserved_in_url(char c) {
+  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+         std::string_view("-._~").find(c) != std::string_view::npos;
+}
+
+std::string percent_encoded(const std::string& text) {
+  std::string encoded;
+  for (const char c : text)
+    encoded += is_unreserved_in_url(c) ? std::string(1, c) : fmt::format("%{:02X}", static_cast<uint8_t>(c));
+  return encoded;
+}
+
+}  // namespace
+
+std::string built_in_assignment(const std::string& name) {
+  if (!std::all_of(name.begin(), name.end(), is_unreserved_in_url)) return {};
+  const std::string file = platform::data_folder() + "/lessons/lectures/" + name + ".json";
+  return kind_of_file(file) == course::FileKind::kAssignment ? file : "";
+}
+
+std::optional<scenario::Problem> site_problem(const std::string& site) {
+  constexpr size_t kSiteMax = 200;  // A longer link makes a QR code that a phone cannot read from a distance.
+  const bool has_scheme = site.starts_with("https://") || site.starts_with("http://");
+  const bool is_plain = std::none_of(site.begin(), site.end(), [](unsigned char c) { return c <= ' ' || c == '#'; });
+  if (has_scheme && is_plain && !site.ends_with("//") && site.size() <= kSiteMax) return std::nullopt;
+  return scenario::Problem{"--site", "", i18n::diagnostic("homework.error.site", kSiteMax)};
+}
+
+std::string homework_link(const std::string& site, const std::string& file) {
+  const std::filesystem::path path(file);
+  std::error_code error;
+  const bool is_built_in = std::filesystem::equivalent(path, built_in_assignment(base::path_text(path.stem())), error);
+  return site + "#homework=" + percent_encoded(base::path_text(is_built_in ? path.stem() : path.filename()));
+}
+
+}  // namespace lockstep::assessment

@@ -1,0 +1,20 @@
+// Links that open an assignment in a hosted lockstep.html. See docs/homework.md.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "base/problem.h"
+
+namespace lockstep::assessment {
+
+/// The file of a built-in assignment such as "homework-45"; empty if there is none of this name.
+std::string built_in_assignment(const std::string& name);
+
+/// nullopt if `site` can be the address of lockstep.html.
+std::optional<scenario::Problem> site_problem(const std::string& site);
+
+/// The link names a built-in assignment, which the page contains, or else a file beside the page.
+std::string homework_link(const std::string& site, const std::string& file);
+
+}  // namespace lockstep::assessment
