@@ -8,6 +8,7 @@
 #include "cli/subject.h"
 #include "cli/vote_options.h"
 #include "cli/window.h"
+#include "course/assessment/homework_link.h"
 #include "course/lecture/lecture_store.h"
 #include "course/lecture/playlist.h"
 #include "platform/user.h"
@@ -22,12 +23,15 @@ void declare_present(cli::Command& command) {
   command.flag("--loop", options.loops, "cli.present.loop");
   auto& fresh = command.make<bool>();
   command.flag("--fresh", fresh, "cli.present.fresh");
+  command.text("--site", "URL", options.site, "cli.present.site");
   auto& vote = cli::add_vote_options(command);
   auto& seed = command.make<std::optional<uint64_t>>();
   command.number("--seed", "N", seed, {}, "cli.present.seed");
   command.language(options.language, cli::LanguageHint::kNever);
   add_theme(command, options.theme);
   command.run = [&] {
+    if (const auto problem = assessment::site_problem(options.site); problem && !options.site.empty())
+      return complain({*problem});
     const uint64_t checkpoint_seed = seed.value_or(lecture::kDefaultCheckpointSeed);
     const auto playlist = lecture::expand_playlist(options.presents, checkpoint_seed);
     if (!playlist) return complain(playlist.problems());

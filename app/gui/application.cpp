@@ -88,7 +88,9 @@ bool App::prepare(ImFontAtlas& atlas) {
        .language = view().language,
        .detail_px = view().presenter.on() ? presenter_small_px(view().font_px) : compositor_.narration_px(),
        .large_numbers = view().directed || view().overview || view().page == kHomePage || view().page_has_pictures(),
-       .question_px = view().presents_picture() ? presenter_question_px(view().font_px) : 0});
+       .question_px =
+           view().presents_picture() || view().presents_text_slide() ? presenter_question_px(view().font_px) : 0,
+       .least_px = view().least_px()});
   return fonts_.refresh(atlas);
 }
 
@@ -102,7 +104,8 @@ void App::frame(const Input& input, scene::Size size, double seconds) {
   if (view().typing) std::erase_if(presses, is_typing);
   if (sandbox().dialog_open) presses.clear();
   const auto bindings = [&]() -> const auto& {
-    if (comparison_is_open(workspace_.models)) return comparison_keys(view().presenter.on());
+    if (comparison_is_open(workspace_.models) && !view().presents_text_slide())
+      return comparison_keys(view().presenter.on());
     return pair_is_open(workspace_.models) ? pair_keys(view().presenter.on()) : keys();
   };
   Commands by_key = commands_of(bindings(), presses);

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "course/lesson/released_course.h"
 #include "gui/calm/calm_screen.h"
+#include "gui/lecture/text_slide_panel.h"
 #include "gui/model/commands/navigation.h"
 #include "gui/model/home.h"
 #include "gui/model/interventions.h"
@@ -32,10 +34,21 @@ bool is_shown(const Panel& panel, const View& view) {
   if (view.presenter.overview) return std::string_view(panel.id()) == "overview";
   const Place place = panel.place();
   if (place == Place::kVote) return view.presenter.on() && view.presenter.vote_panel;
+  if (view.presents_text_slide())
+    return place == Place::kTextSlide || (place == Place::kOver && std::string_view(panel.id()) != "comparison");
+  if (place == Place::kTextSlide) return false;
   if (view.page == kHomePage) return place == Place::kTop || place == Place::kPage || place == Place::kOver;
   if (!view.presenter.on()) return place != Place::kCaption;
   if (place == Place::kTimeline) return view.presenter.timeline;
   return place == Place::kStage || place == Place::kLive || place == Place::kCaption || place == Place::kOver;
+}
+
+/// A phone shows one thing at a time: the course's contents, a page, or the run.
+bool is_covered_on_phone(Place place, const View& view) {
+  if (place == Place::kTop || place == Place::kOver) return false;
+  if (view.course_open && view.page != kHomePage) return place != Place::kCourse;
+  if (view.page != Page::kNone) return place != Place::kPage && place != Place::kCourse;
+  return place == Place::kTransport && view.overview;
 }
 
 }  // namespace
@@ -54,14 +67,17 @@ Commands Compositor::draw(const Input& input, const std::vector<BindingGroup>& k
     workspace_.size.h -= draw_progress_warning(ui, workspace_.models.get<Learner>(), workspace_.size);
   view.portrait = view.interactive && !view.presenter.on() && is_portrait(workspace_.size);
   view.narrow = view.portrait && workspace_.size.w < ui.em(kTwoColumnsEm);
-  const Layout layout = view.calm ? arrange_calm(ui) : arrange(ui);
+  if (!course::uses_released_course()) ui.least_px = view.least_px();
+  Layout layout = view.calm ? arrange_calm(ui) : arrange(ui);
+  if (ui.least_px > 0 && view.course_open) layout.course.w = workspace_.size.w;
   stage_px_ = view.directed || view.overview ? picture_px(ui, layout) : whole_stage_px(ui, layout);
   if (view.page_has_pictures()) stage_px_ = FigureView::picture_px(ui);
   view.stage_scrolls = ui.px > natural_font_px(view, workspace_.size);
   view.clock_s = -1;
   const bool paired = pair_is_open(workspace_.models);
   if (paired) stage_px_ = pair_stage_px(workspace_.models, view, ui, workspace_.size);
-  const bool compares = comparison_is_open(workspace_.models);
+  const bool compares = comparison_is_open(workspace_.models) && !view.presents_text_slide();
+  if (view.presents_text_slide()) stage_px_ = slide_title_px(ui.px);
   if (compares) stage_px_ = comparison_stage_px(workspace_.models, *workspace_.document, view, ui, workspace_.size);
 
   Commands commands;
@@ -72,6 +88,7 @@ Commands Compositor::draw(const Input& input, const std::vector<BindingGroup>& k
     if ((paired || compares) && panel->place() != Place::kOver) continue;
     if (panel->place() == Place::kTimeline && layout.timeline.h <= 0) continue;
     if (view.calm && (panel->place() == Place::kActions || panel->place() == Place::kTransport)) continue;
+    if (ui.least_px > 0 && is_covered_on_phone(panel->place(), view)) continue;
     if (is_shown(*panel, view)) panel->draw(frame, layout.at(panel->place()));
   }
   const std::string term = terms_.take_clicked();
@@ -106,9 +123,13 @@ float Compositor::whole_stage_px(const Ui& ui, const Layout& layout) {
 float Compositor::picture_px(const Ui& ui, const Layout& layout) const {
   const float most = std::min(
       workspace_.view.calm ? screen_.picture_px : (workspace_.view.overview ? 1.5F : 1.2F) * ui.px, kFontPxMax);
-  return views::fitting_px(
-      workspace_.models.get<turns::TurnState>().display.shown(),
-      {&ui.fonts, {layout.stage.w, layout.stage.h}, most, ui.language, !workspace_.view.votes_below_picture()});
+  return views::fitting_px(workspace_.models.get<turns::TurnState>().display.shown(),
+                           {&ui.fonts,
+                            {layout.stage.w, layout.stage.h},
+                            most,
+                            ui.language,
+                            !workspace_.view.votes_below_picture(),
+                            ui.least_px});
 }
 
 Layout Compositor::arrange_calm(const Ui& ui) {
@@ -157,7 +178,9 @@ Layout Compositor::arrange(const Ui& ui) const {
   input.presents_vote = view.presenter.vote_panel;
   input.caption_beside = view.presents_picture();
   input.votes_below = view.votes_below_picture();
+  input.text_slide = view.presents_text_slide();
   input.portrait = view.portrait;
+  input.has_transport = ui.least_px <= 0 || !view.overview;
   input.side_share = view.panels.side_share;
   input.timeline_open = shows_timeline(document, view);
   input.side_is_split = keeps_narration(document, view);

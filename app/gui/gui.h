@@ -60,6 +60,7 @@ struct GuiOptions {
   bool loads_in_stages = false;  ///< the first frame does not wait for the whole course (App::load_course())
   bool version_1_layout = false;  ///< only for drive scripts of version 1
   std::shared_ptr<lockstep::lecture::LectureStore> saved_lecture = {};  ///< resumes and saves what is presented
+  std::string site = {};  ///< the address of a hosted lockstep.html, for the link on a lecture's homework slide
 };
 
 /// The font size that suits a window of this size.

@@ -32,14 +32,15 @@ class Voting(unittest.TestCase):
     def test_vote_discuss_vote_again(self):
         room = self.room
         room.drive([
-            {"present": [HERD]}, *TO_QUESTION, {"expect_on_screen": "vote/code"}, *PAUSE,
-            {"click": "vote/open"}, *PAUSE,
+            {"present": [HERD]}, {"expect_on_screen": "vote/code"}, *TO_QUESTION,
+            {"expect_not_on_screen": "vote/code"}, *PAUSE,
+            {"click": "vote/open"}, {"expect_on_screen": "vote/code"}, *PAUSE,
             {"frames": 1}, {"expect_on_screen": "10 of 10 have voted"}, {"expect_not_on_screen": "vote/bar/1"},
             NEXT, {"expect_on_screen": "vote/bar/1*10"}, {"expect_legible": True}, *PAUSE,
             {"key": "o"}, *PAUSE,
             {"key": "shift+space"}, {"wait_until": {"on_screen": "vote/bar/1*10 → "}}, {"key": "o"}, *PAUSE,
             NEXT, {"expect_legible": True}, {"key": "e"}, {"key": "shift+e"}, *PAUSE,
-            {"click": "vote/end"}, {"click": "vote/end-sure"}, *PAUSE])
+            {"key": "q"}, {"click": "vote/end"}, {"click": "vote/end-sure"}, *PAUSE])
         voters = [Voter(room, name) for name in NAMES]
         ann = voters[-1]
         self.assertEqual(NAMES, [voter.view()["name"] for voter in voters])

@@ -197,6 +197,25 @@ class Lectures(TeachingCase):
             checkpoint = json.loads(self.program.output(f"checkpoint {items[-1]['checkpoint']} --format json"))
             self.assertLessEqual({question["lesson"] for question in checkpoint["questions"]}, taught)
 
+    def test_a_text_slide_is_checked(self):
+        words, lesson = {"en": "N"}, {"lesson": "L08", "minutes": 9, "notes": {"en": "N"}}
+        for part, expected in (({"title": words, "homework": True}, 'needs the plan\'s "assignment"'),
+                               ({"lesson": "L03", "text": words}, 'or "title"'), ({"text": words}, 'or "title"'),
+                               ({"title": words, "text": {"en": "# Heading"}}, "/parts/0/text")):
+            self.write("plan.json", {"lockstep_lecture": 2, "title": words, "minutes": 10,
+                                     "parts": [{**part, "minutes": 1, "notes": words}, lesson]})
+            self.assertIn(expected, self.complaint("check plan.json"))
+
+    def test_a_homework_link_names_the_file_beside_the_page(self):
+        site = "https://example.org/os/lockstep.html"
+        self.assertEqual(self.program.output(f"assignment L08 --title T --out 周&1.json --site {site}"),
+                         f"{site}#homework=%E5%91%A8%261.json\n")
+        self.assertIn("add --out", self.complaint(f"assignment L08 --title T --site {site}"))
+        for bad in "example.org", "javascript:alert(1)", f"{site}#lang=en", "https://":
+            self.assertIn("--site", self.complaint(f"assignment L08 --title T --out no.json --site {bad}"))
+            self.assertIn("--site", self.complaint(f"present lecture-45 --site {bad}"))
+        self.assertFalse((self.home / "no.json").exists())
+
     def test_only_built_in_lessons_have_numbers(self):
         self.assertIn("Lesson 6.5 (L19): ", self.program.output("lecture lecture-45"))
         self.write("mine.json", {**read_json(self.home / "lessons/L08-herd.json"), "title": {"en": "Mine", "zh": "M"}})

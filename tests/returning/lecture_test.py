@@ -75,7 +75,7 @@ class LectureCase(unittest.TestCase):
 
 
 class RandomStops(LectureCase):
-    QUESTIONS = [(2, 9), (2, 11), (3, 4), (4, 8), (5, 3), (5, 11)]  # the parts and steps of the planned votes
+    QUESTIONS = [(3, 8), (3, 10), (4, 4), (5, 8), (6, 10), (6, 14)]  # the parts and steps of the planned votes
 
     def vote(self, voters, cast):
         """Some of the voters vote, if a round is open."""
@@ -126,6 +126,66 @@ class RandomStops(LectureCase):
         self.assertCountEqual([(row["question_text"], row["name"], row["option_text"]) for row in rows], cast.values())
         self.assertEqual({(row["participant"], row["name"]) for row in rows},
                          {(str(number + 1), f"phone{number}") for _, number in cast})
+
+
+class WholeLecture(LectureCase):
+    def test_from_the_title_to_the_homework_with_a_restart(self):
+        teacher, site = self.teacher, "https://example.org/os/lockstep.html"
+        command = f"lecture-45 --vote --site {site}"
+        link = teacher.present(command)
+        self.assertEqual(teacher.see("Today's question").items["vote/code"]["text"], link)
+        voters = [Voter(Room(link), name) for name in ("Ann", "Bo", "Cy")]
+        teacher.press("k")  # The lesson behind the slide takes no faults.
+        example = teacher.turn(NEXT)
+        self.assertTrue(example.shows("The last ticket is sold twice") and not example.shows("vote/code"))
+        self.assertTrue(teacher.turn(NEXT).shows("Send the orders"))
+        self.assertTrue(teacher.turn(BACK).shows("The last ticket is sold twice"))
+
+        self.assertFalse(teacher.jump(6, 10).shows("vote/code"))
+        self.assertTrue(teacher.turn(NEXT).shows("vote/code"))
+        for voter, option in zip(voters, (0, 2, 2)):
+            self.assertIsNone(voter.vote(option))
+        options = voters[0].ballot()["options"]
+        result = teacher.turn(NEXT)
+        self.assertFalse(result.shows("vote/code"))
+        in_place = {round(item["y"]): item["text"] for name, item in result.items.items() if "caption/option" in name}
+        bars = [result.items[f"vote/bar/{number}"] for number in (1, 2, 3)]
+        self.assertEqual([(in_place[round(bar["y"])], bar["text"]) for bar in bars], list(zip(options, "102")))
+        wait_until("the controls to disappear", lambda: "Overview" not in [one["text"] for one in teacher.look().lines])
+        teacher.xdotool("mousemove", 300, 200)
+        wait_until("the controls to return", lambda: "Overview" in [one["text"] for one in teacher.look().lines])
+        self.assertTrue(teacher.turn("q").shows("vote/export"))
+
+        teacher.press("g", NEXT, "End", "Enter")
+        teacher.see("comparison/left")
+        self.assertFalse(teacher.turn(NEXT).shows("comparison/left"))
+        teacher.close_window()
+        self.assertEqual(teacher.present(command, days=1), link)
+        teacher.see("Not by the lock alone")
+        self.assertTrue(teacher.turn("y", BACK).shows("comparison/left"))
+        homework = teacher.turn(NEXT, NEXT)
+        self.assertEqual(homework.items["slide/code"]["text"], f"{site}#homework=homework-45")
+        self.assertTrue(homework.shows("Challenge C04"))
+        teacher.close_window()
+        self.assertEqual(list(teacher.home.glob(".local/share/lockstep/lectures/*.json")), [])
+
+    def test_every_text_slide_is_large_and_whole_on_a_projector(self):
+        teacher = self.enterContext(Teacher("1280x720"))
+        teacher.present("lecture-90")
+        wait_until("the full screen", lambda: teacher.see("presenter/keys").items["presenter/keys"]["y"] > 690)
+        parts = json.loads((teacher.home / "lessons/lectures/lecture-90.json").read_text(encoding="utf-8"))["parts"]
+        for place, part in enumerate(parts):
+            if "text" not in part:
+                continue
+            teacher.press("g", BACK, "Home", *["ArrowDown"] * place, "Enter")
+            for language in "en", "zh":
+                teacher.see(part["title"][language])
+                screen = teacher.settle()
+                lines = [line for line in screen.lines if line["y"] < 680]
+                self.assertEqual((screen.illegible, [line for line in lines if not line["whole"]]), ("", []))
+                self.assertGreaterEqual(min(line["px"] for line in lines), 24, screen.texts)
+                teacher.press("l")
+        self.assertTrue(screen.shows("homework-90.json"))
 
 
 class PhoneInABrowser(LectureCase):
@@ -252,12 +312,12 @@ class Overview(LectureCase):
             return [{"click": "presenter/overview"}, {"click": f"overview/part/{number}"}, {"expect_legible": True}]
         answer = "All seven waiters wake up"  # in step 3 of L08, after the question of step 2
         steps = [{"language": "en"}, {"present": ["lecture-45"]},
-                 *part(3), {"expect_not_on_screen": answer}, {"click": "overview/step/3"}, {"expect_on_screen": answer},
-                 *part(3), {"expect_on_screen": answer}, {"click": "overview/step/2"},
-                 {"expect_enabled": "caption/option/1"}, *part(3), {"expect_not_on_screen": answer},
+                 *part(4), {"expect_not_on_screen": answer}, {"click": "overview/step/3"}, {"expect_on_screen": answer},
+                 *part(4), {"expect_on_screen": answer}, {"click": "overview/step/2"},
+                 {"expect_enabled": "caption/option/1"}, *part(4), {"expect_not_on_screen": answer},
                  {"key": "escape"}, {"expect_on_screen": "Lesson step 2 of 10"},
-                 *part(6), {"click": "overview/go"}, {"expect_on_screen": "comparison/left"},
-                 *part(1), {"click": "overview/step/1"}, {"expect_on_screen": "Lesson step 1 of"}]
+                 *part(7), {"click": "overview/go"}, {"expect_on_screen": "Not by the lock alone"},
+                 *part(1), {"click": "overview/step/1"}, {"expect_on_screen": "Today's question"}]
         (self.teacher.home / "script.json").write_text(json.dumps({"version": 3, "steps": steps}))
         self.teacher.output("drive script.json")
 

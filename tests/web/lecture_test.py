@@ -19,15 +19,14 @@ from program import Program  # noqa: E402
 
 PLAN = read_json(ROOT / "lessons/lectures/lecture-45.json")
 NEXT = {"key": "right"}
-# For each planned vote: the step's number, the presses of Next that reach the question, those that reveal its answer,
-# and that answer.
+# For each planned vote: the step's number, the presses of Next that reveal its answer, and that answer.
 VOTES = {
-    ("L03", "set-watch"): (9, 15, 3, "B's node, just ahead of its own"),
-    ("L03", "a-releases"): (11, 3, 3, "It lists the children again"),
-    ("L08", "herd-effect"): (4, 15, 3, "One fewer each time, so 28"),
-    ("L04", "b-crashes"): (8, 26, 3, "It will still be alive on the server"),
-    ("L18", "a-paused"): (3, 12, 5, "Both A and B will think they hold it"),
-    ("L18", "client-checks"): (11, 13, 3, "A sends it, and the database accepts it"),
+    ("L03", "set-watch"): (8, 3, "B's node, just ahead of its own"),
+    ("L03", "a-releases"): (10, 3, "It lists the children again"),
+    ("L08", "herd-effect"): (4, 3, "One fewer each time, so 28"),
+    ("L04", "b-crashes"): (8, 3, "It will still be alive on the server"),
+    ("L18", "client-checks"): (10, 3, "A sends it, and the database accepts it"),
+    ("L18", "same-stale-write"): (14, 3, "Reject the write"),
 }
 CHECKPOINT = "checkpoint:00-quick-path"
 RIGHT = {"L19": ["Only B will", "It will be 85"], "L22": ["The database will accept it", "The stock will be 90"]}
@@ -49,8 +48,10 @@ def lecture_script():
     """Pauses while each round is open, and after each answer. Next opens only the planned rounds."""
     steps = [{"present": ["lecture-45"]}, *PAUSE]
     for lesson, step, rounds in planned_votes():
-        number, to_question, to_answer, _ = VOTES[lesson, step]
-        steps += [NEXT] * to_question + [{"expect_on_screen": f"Lesson step {number} of"}]
+        number, to_answer, _ = VOTES[lesson, step]
+        part = [part.get("lesson") for part in PLAN["parts"]].index(lesson) + 1
+        steps += [{"key": "g"}, {"click": f"overview/part/{part}"}, {"click": f"overview/step/{number}"},
+                  {"expect_on_screen": f"Lesson step {number} of"}]
         for _ in range(rounds):
             steps += [NEXT, *PAUSE, {"frames": 1}, {"expect_on_screen": "2 of 2 have voted"},
                       NEXT, {"expect_on_screen": "vote/bar/1"}]
@@ -97,7 +98,7 @@ class Lecture(unittest.TestCase):
                 room.next_pause()
                 ballot = ben.ballot()
                 self.assertNotIn("answer", ballot)
-                right = ballot["options"].index(VOTES[lesson, step][3])
+                right = ballot["options"].index(VOTES[lesson, step][2])
                 wrong = (right + 1) % len(ballot["options"])
                 self.vote(ballot, right if number == rounds else wrong)
                 self.assertIsNone(ben.vote(wrong))

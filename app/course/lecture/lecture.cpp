@@ -12,6 +12,8 @@
 #include "course/catalog/ids.h"
 #include "course/catalog/lesson_numbers.h"
 #include "course/catalog/lesson_reference.h"
+#include "course/lecture/saved_slide.h"
+#include "course/lesson/prose.h"
 #include "course/lesson/reading.h"
 #include "course/lesson/released_course.h"
 #include "i18n/messages.h"
@@ -68,13 +70,25 @@ StepNote step_note_from_json(const nlohmann::json& value, const Part& part, int6
   return {part.steps.empty() ? 1 : part.steps.back().step, Votes::kNone, note.notes, id};
 }
 
+scenario::Result<Part> with_text_slide(Part part, const nlohmann::json& value, const scenario::Place& place) {
+  part.shows_homework = value.value("homework", false);
+  if (!value.contains("text") && !part.shows_homework) return part;
+  const i18n::Text text = value.contains("text") ? text_in_any_language(value.at("text")) : i18n::Text();
+  const std::vector<scenario::Problem> problems = course::markup_problems(text, place.at("text"));
+  if (!problems.empty()) return problems;
+  // Drive scripts of earlier versions expect a plan to begin with its first lesson.
+  if (!course::uses_released_course()) part.text = text;
+  return part;
+}
+
 scenario::Result<Part> part_from_json(const nlohmann::json& value, const scenario::Place& place, int64_t version) {
-  if (value.contains("lesson") == value.contains("title") || (value.contains("title") && value.contains("steps")))
+  const bool has_text = value.contains("title") || value.contains("text") || value.contains("homework");
+  if (has_text == value.contains("lesson") || (has_text && (!value.contains("title") || value.contains("steps"))))
     return place.problem(i18n::diagnostic("lecture.error.part"));
   Part part = {.minutes = value.at("minutes").get<int32_t>(), .notes = text_in_any_language(value.at("notes"))};
   if (value.contains("title")) {
     part.title = text_in_any_language(value.at("title"));
-    return part;
+    return with_text_slide(std::move(part), value, place);
   }
   const auto name = course::referenced_id(value.at("lesson").get<std::string>());
   const std::vector<std::string> files =
@@ -145,6 +159,34 @@ const assessment::ScoredQuestion* Part::question_at(size_t step) const {
   return found == questions.end() ? nullptr : &*found;
 }
 
+std::optional<size_t> Plan::part_with_lesson(const std::string& lesson_file) const {
+  for (size_t part = 0; part < parts.size(); ++part) {
+    if (parts[part].lesson != nullptr && parts[part].lesson->file == lesson_file) return part;
+  }
+  return std::nullopt;
+}
+
+std::optional<size_t> Plan::after(size_t part) const {
+  while (++part < parts.size()) {
+    if (parts[part].has_slides()) return part;
+  }
+  return std::nullopt;
+}
+
+std::optional<size_t> Plan::before(size_t part) const {
+  while (part-- > 0) {
+    if (parts[part].has_slides()) return part;
+  }
+  return std::nullopt;
+}
+
+std::string Plan::name_of(size_t part) const {
+  const i18n::Text& named = parts[part].title;
+  size_t repeats = 0;
+  for (size_t other = 0; other < part; ++other) repeats += parts[other].title == named ? 1 : 0;
+  return digest_of(named.en + named.zh + std::to_string(repeats));
+}
+
 scenario::Result<Plan> load_plan(const std::string& path) {
   const auto content = assessment::read_teaching_file(path, course::FileKind::kLecture);
   if (!content) return content.problems();
@@ -158,6 +200,8 @@ scenario::Result<Plan> load_plan(const std::string& path) {
     const scenario::Place place = parts.at(plan.parts.size());
     auto part = part_from_json(value, place, root.at("lockstep_lecture").get<int64_t>());
     if (!part) return part.problems();
+    if (part.value().shows_homework && plan.assignment.empty())
+      return place.at("homework").problem(i18n::diagnostic("lecture.error.homework"));
     if (const auto& lesson = part.value().lesson) {
       // The presenter finds its place in the list by the lesson's file.
       if (std::count(lessons.begin(), lessons.end(), lesson->file) > 0)

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -20,7 +21,7 @@ struct StepNote {
   std::string missing = {};  ///< an id that the lesson does not have; the note then follows the previous one
 };
 
-/// A lesson, or a stretch without slides such as the opening or a break.
+/// A lesson, a text slide, or a stretch without slides.
 struct Part {
   i18n::Text title;
   int32_t start = 0;  ///< minutes since the lecture began
@@ -32,7 +33,10 @@ struct Part {
   std::string label = {};  ///< of the lesson: "6.5 (L19)", or only the id of a user's lesson
   /// The lesson that the plan was written for: `lesson`, or in a plan of version 1 that of release 0.2.0.
   std::shared_ptr<const course::Lesson> planned = {};
+  std::optional<i18n::Text> text = {};  ///< of a text slide, with the markup of a lesson's steps
+  bool shows_homework = false;          ///< the text slide says how to get the plan's assignment
 
+  bool has_slides() const { return lesson != nullptr || text.has_value(); }
   /// nullptr if the step asks nothing.
   const assessment::ScoredQuestion* question_at(size_t step) const;
 };
@@ -43,6 +47,13 @@ struct Plan {
   int32_t minutes = 0;
   std::string assignment;  ///< the path of its file; may be empty
   std::vector<Part> parts;
+
+  std::optional<size_t> part_with_lesson(const std::string& lesson_file) const;
+  /// The nearest part with slides after or before this one.
+  std::optional<size_t> after(size_t part) const;
+  std::optional<size_t> before(size_t part) const;
+  /// Names a part in saved files, so that it is found again after the plan has been edited.
+  std::string name_of(size_t part) const;
 };
 
 scenario::Result<Plan> load_plan(const std::string& path);

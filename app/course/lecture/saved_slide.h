@@ -32,6 +32,7 @@ struct SavedSlide {
   int64_t event = trace::kNoEvent;                ///< the position in a scenario or trace, which has no steps
   std::string client = {};                        ///< the selected one
   std::vector<std::vector<size_t>> sliders = {};  ///< as script::Experiment::history()
+  std::string text_slide = {};                    ///< that covers the lesson, as Plan::name_of()
 
   bool operator==(const SavedSlide&) const = default;
 };

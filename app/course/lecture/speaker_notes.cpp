@@ -2,7 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <array>
 
 #include "base/printable.h"
@@ -60,29 +59,29 @@ std::vector<NoteLine> printed_notes(const Plan& plan, const assessment::Assignme
   return lines;
 }
 
-std::vector<NoteLine> notes_at(const Plan& plan, const std::string& file, size_t step, bool at_end,
-                               i18n::Language language) {
+std::vector<NoteLine> notes_of_part(const Plan& plan, size_t part, size_t step, bool at_end, i18n::Language language) {
   std::vector<NoteLine> lines;
-  const auto has_slides = [](const Part& part) { return part.lesson != nullptr; };
-  const auto here = std::find_if(plan.parts.begin(), plan.parts.end(),
-                                 [&](const Part& part) { return has_slides(part) && part.lesson->file == file; });
-  if (here == plan.parts.end()) return lines;
   if (step == 1) {
-    auto first = here;
-    while (first != plan.parts.begin() && !has_slides(*(first - 1))) --first;
-    for (; first <= here; ++first) add_part_notes(*first, language, lines);
+    const std::optional<size_t> before = plan.before(part);
+    for (size_t one = before ? *before + 1 : 0; one <= part; ++one) add_part_notes(plan.parts[one], language, lines);
   } else {
-    lines.push_back(part_heading(*here, language));
+    lines.push_back(part_heading(plan.parts[part], language));
   }
-  for (const StepNote& note : here->steps) {
+  for (const StepNote& note : plan.parts[part].steps) {
     if (note.step != step) continue;
     add_vote_line(note, language, lines);
     lines.push_back({LineKind::kText, note.notes.in(language)});
   }
-  if (at_end && std::none_of(here + 1, plan.parts.end(), has_slides)) {
-    for (auto part = here + 1; part != plan.parts.end(); ++part) add_part_notes(*part, language, lines);
+  if (at_end && !plan.after(part)) {
+    for (size_t one = part + 1; one < plan.parts.size(); ++one) add_part_notes(plan.parts[one], language, lines);
   }
   return lines;
+}
+
+std::vector<NoteLine> notes_at(const Plan& plan, const std::string& file, size_t step, bool at_end,
+                               i18n::Language language) {
+  const std::optional<size_t> part = plan.part_with_lesson(file);
+  return part ? notes_of_part(plan, *part, step, at_end, language) : std::vector<NoteLine>();
 }
 
 std::string notes_text(const std::vector<NoteLine>& lines) {

@@ -20,8 +20,10 @@ struct NoteLine {
 std::vector<NoteLine> printed_notes(const Plan& plan, const assessment::Assignment* assignment,
                                     i18n::Language language);
 
-/// The notes for one step of a lesson, given by its file. Parts without slides come with the first step of the next
-/// lesson, or else with the end of the last one.
+/// The notes for one step of a part, counted from 1. Parts without slides come with the next slide, or else with the
+/// last one.
+std::vector<NoteLine> notes_of_part(const Plan& plan, size_t part, size_t step, bool at_end, i18n::Language language);
+/// The same for a lesson, given by its file.
 std::vector<NoteLine> notes_at(const Plan& plan, const std::string& file, size_t step, bool at_end,
                                i18n::Language language);
 

@@ -145,6 +145,7 @@ class LessonController final : public Controller {
 
   void next_step() {
     if (view_.playback.skip_to) return;
+    if (view_.presents_text_slide()) return workspace_.run(cmd::NextSlide{});
     bool taken = false;
     if (!view_.playback.waiting) workspace_.run(cmd::OfferContinue{taken});
     if (taken) return;
@@ -195,7 +196,9 @@ class LessonController final : public Controller {
     course::Session* session = document().session();
     if (session == nullptr) return;
     view_.playback.playing = view_.playback.waiting = false;
-    if (view_.presenter.on() && view_.presenter.back()) return;
+    bool handled = false;
+    if (view_.presenter.on()) workspace_.run(cmd::PreviousTextSlide{handled});
+    if (handled || (view_.presenter.on() && view_.presenter.back())) return;
     view_.playback.skip_to.reset();
     if (session->back(tape())) return workspace_.after_seek();
     workspace_.run(cmd::RewindRoute{});

@@ -1,14 +1,18 @@
 // Presenter mode: slides, the list of lessons, and advancing unattended.
+#include <imgui.h>
+
 #include <algorithm>
 #include <cmath>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "course/lesson/released_course.h"
 #include "gui/controllers/controller.h"
 #include "gui/controllers/signals.h"
 #include "gui/gui.h"
 #include "gui/lecture/slide_position.h"
+#include "gui/lecture/text_slides.h"
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/presenter.h"
@@ -43,26 +47,43 @@ class PresenterController final : public Controller {
     on<cmd::PresentFiles>([this](const auto& command) {
       files_ = command.files;
       if (!view_.presenter.on()) workspace_.run(cmd::TogglePresenter{});
-      workspace_.try_open(files_.front());
+      slides_.open(files_.front());
     });
+    on<cmd::ShowTextSlide>([this](const auto& command) { slides_.show(command.part); });
+    on<cmd::PreviousTextSlide>([this](const auto& command) { command.handled = slides_.back(); });
+    on<cmd::DocumentReplaced>([this] { view_.presenter.text_slide.reset(); });
   }
 
   void update(double seconds) override {
     if (clock_runs_) view_.presenter.seconds += seconds;
     if (!view_.presenter.on()) return;
+    controls_s_ -= seconds;
     if (workspace_.size != fitted_size_) fit_font();  // The window fills the screen some frames after F5.
     if (view_.presenter.loops && !view_.playback.playing && !view_.presenter.overview) advance_when_read(seconds);
   }
 
-  void before_draw() override { follow_lesson(); }
+  void before_draw() override {
+    follow_lesson();
+    follow_pointer();
+  }
 
   std::optional<double> wake_after() const override {
-    constexpr double kClockTick = 1;  // The speaker notes show a clock.
-    if (view_.presenter.loops) return view_.presenter.notes ? std::min(read_s_, kClockTick) : read_s_;
-    return view_.presenter.notes ? std::optional(kClockTick) : std::nullopt;
+    constexpr double kTick = 1;  // The speaker notes show a clock, and the controls disappear.
+    const bool ticks = view_.presenter.notes || (view_.presenter.on() && controls_s_ > 0);
+    if (view_.presenter.loops) return ticks ? std::min(read_s_, kTick) : read_s_;
+    return ticks ? std::optional(kTick) : std::nullopt;
   }
 
  private:
+  /// The teacher's buttons are shown only while the pointer moves.
+  void follow_pointer() {
+    const ImVec2 pointer = ImGui::GetIO().MousePos;
+    if (ImGui::IsMousePosValid(&pointer) && (pointer.x != pointer_.x || pointer.y != pointer_.y))
+      controls_s_ = kControlsSeconds;
+    pointer_ = pointer;
+    view_.presenter.shows_controls = controls_s_ > 0 || !view_.interactive || course::uses_released_course();
+  }
+
   void follow_lesson() {
     const course::Session* session = document().session();
     if (session == nullptr || !document().stops_for_verdicts()) return view_.presenter.follow(session);
@@ -79,8 +100,11 @@ class PresenterController final : public Controller {
     }
     const Slide slide = view_.presenter.slide();
     const bool returns = left_ && left_ == current_slide(workspace_, document().file());
-    clock_runs_ = true;
+    const bool is_first = !std::exchange(clock_runs_, true);
+    const std::optional<size_t> text_slide = view_.presenter.text_slide;
     view_.presenter.begin(view_.font_px);
+    if (returns) view_.presenter.text_slide = text_slide;
+    controls_s_ = kControlsSeconds;
     view_.presenter.loops = loops_;
     view_.presenter.notes = had_notes_;
     fit_font();
@@ -90,6 +114,7 @@ class PresenterController final : public Controller {
     if (view_.tools.open) workspace_.run(cmd::FindEvents{});
     if (returns) return workspace_.run(cmd::ShowSlide{slide});
     if (view_.interactive) hide_answers();
+    if (is_first) slides_.show_opening();
   }
 
   void fit_font() {
@@ -127,15 +152,21 @@ class PresenterController final : public Controller {
     workspace_.run(cmd::AdvanceVote{voted});
     if (voted) return;
 #endif
+    if (view_.presenter.text_slide) return next_part();
     const bool compares = comparison_is_open(workspace_.models);
     if (!compares && view_.presenter.next()) return;
     if (!compares && route_goes_on(document())) return workspace_.run(cmd::AdvanceRoute{});
     // After an injected fault the run may never reach the remaining steps.
     if (session != nullptr && !session->at_last() && tape().own_after()) return play_on();
     if (files_.empty() || (session != nullptr && !session->at_last())) return workspace_.run(cmd::PlayToNextStep{});
+    next_part();
+  }
+
+  void next_part() {
+    if (slides_.next()) return;
     const auto here = std::find(files_.begin(), files_.end(), document().file());
     const bool last = here == files_.end() || here + 1 == files_.end();
-    if (!last || view_.presenter.loops) workspace_.try_open(last ? files_.front() : *(here + 1));
+    if (!last || view_.presenter.loops) slides_.open(last ? files_.front() : *(here + 1));
   }
 
   void play_on() {
@@ -147,14 +178,18 @@ class PresenterController final : public Controller {
 
   void advance_when_read(double seconds) {
     const course::Session* session = document().session();
-    constexpr double kComparisonSeconds = 30;
-    if (read_s_ <= 0 && comparison_is_open(workspace_.models)) read_s_ = kComparisonSeconds;
+    constexpr double kLongSlideSeconds = 30;
+    if (read_s_ <= 0 && (view_.presenter.text_slide || comparison_is_open(workspace_.models)))
+      read_s_ = kLongSlideSeconds;
     if (read_s_ <= 0) read_s_ = session == nullptr ? 5 : view_.presenter.reading_seconds(*session, view_.chinese());
     read_s_ -= seconds;
     if (read_s_ <= 0) workspace_.run(cmd::NextStep{});
   }
 
+  static constexpr double kControlsSeconds = 3;
+
   PresentedFiles presented_;
+  TextSlides slides_{workspace_};
   std::vector<std::string>& files_ = presented_.files;
   bool loops_;
   bool keeps_slide_;  ///< F5 returns to the slide that Esc left, even at the end of a lesson
@@ -163,7 +198,9 @@ class PresenterController final : public Controller {
   bool clock_runs_ = false;
   scene::Size fitted_size_;
   Page page_before_ = Page::kNone;
-  double read_s_ = 0;  ///< reading time left for this slide when looping
+  double read_s_ = 0;      ///< reading time left for this slide when looping
+  double controls_s_ = 0;  ///< until the teacher's buttons disappear
+  ImVec2 pointer_;
 };
 
 }  // namespace

@@ -1,13 +1,22 @@
 #include "gui/lecture/lecture_notes.h"
 
+#include <algorithm>
+#include <filesystem>
+
+#include "base/paths.h"
+#include "base/printable.h"
+#include "course/assessment/homework_link.h"
 #include "course/lecture/speaker_notes.h"
 #include "gui/controllers/controller.h"
 #include "gui/gui.h"
 #include "gui/lecture/overview.h"
+#include "gui/lecture/resume.h"
+#include "gui/lecture/text_slide_panel.h"
 #include "gui/route/lesson_position.h"
 #include "gui/route/route_comparison.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/flow.h"
+#include "gui/widgets/prose_view.h"
 
 namespace lockstep::gui {
 namespace {
@@ -17,18 +26,40 @@ class LectureController final : public Controller {
  public:
   LectureController(Workspace& workspace, const GuiOptions& options) : Controller(workspace) {
     workspace.models.publish(plan_);
-    on<cmd::FollowLecturePlan>([this](const auto& command) { plan_ = command.plan; });
+    workspace.models.publish(homework_);
+    on<cmd::FollowLecturePlan>([this](const auto& command) { follow(command.plan, ""); });
     if (options.lecture.empty()) return;
     const auto loaded = lecture::load_plan(options.lecture);
     if (!loaded) {
       report(loaded.problems().front());
       return;
     }
-    plan_ = loaded.value();
+    follow(loaded.value(), options.site);
   }
 
  private:
+  void follow(const lecture::Plan& plan, const std::string& site) {
+    plan_ = plan;
+    homework_ = {};
+    view_.presenter.text_slide.reset();
+    const auto shows_homework = [](const lecture::Part& part) { return part.shows_homework && part.text; };
+    if (std::none_of(plan.parts.begin(), plan.parts.end(), shows_homework)) return;
+    homework_.file_name = base::path_text(std::filesystem::path(plan.assignment).filename());
+    if (!site.empty()) homework_.link = assessment::homework_link(site, plan.assignment);
+    const auto assignment = assessment::load_assignment(plan.assignment);
+    if (!assignment) {
+      const std::string problem = scenario::describe(assignment.problems().front());
+      return workspace_.run(cmd::WarnTeacher{{problem, problem}});
+    }
+    for (const assessment::AssignmentItem& item : assignment.value().items) {
+      const std::string number = item.number_and_id().substr(0, item.number_and_id().find(' '));
+      homework_.items.push_back({base::printable(item_label(item, number, i18n::Language::kZh)),
+                                 base::printable(item_label(item, number, i18n::Language::kEn))});
+    }
+  }
+
   lecture::Plan plan_;
+  HomeworkSlide homework_;
 };
 
 /// The audience's overview has no text for the steps to come.
@@ -71,7 +102,10 @@ void draw_lecture_notes(const Frame& frame) {
   const bool is_verdict = !compares && (presenter.slide() == Slide::kQuestion || presenter.slide() == Slide::kAnswer);
   if (on_route && is_verdict) step -= document.session()->beat() - presenter.asked();
   const bool at_end = compares || (document.at_lesson_end() && !route_goes_on(document));
-  const auto lines = lecture::notes_at(frame.model<lecture::Plan>(), document.file(), step, at_end, frame.ui.language);
+  const auto& plan = frame.model<lecture::Plan>();
+  const auto lines = presenter.text_slide
+                         ? lecture::notes_of_part(plan, *presenter.text_slide, 1, true, frame.ui.language)
+                         : lecture::notes_at(plan, document.file(), step, at_end, frame.ui.language);
   for (const lecture::NoteLine& line : lines) {
     if (line.kind == Kind::kVote && is_verdict) continue;
     const scene::Role role = line.kind == Kind::kVote ? scene::Role::kWarn : scene::Role::kAccent;
@@ -80,6 +114,8 @@ void draw_lecture_notes(const Frame& frame) {
     gap(frame.ui, 0.3F);
   }
   if (!lines.empty()) heading(frame.ui, frame.word("lecture.on_slide"));
+  if (presenter.text_slide)
+    draw_prose(frame.ui, plan.parts[*presenter.text_slide].text.value_or(i18n::Text()).in(frame.ui.language));
 }
 
 }  // namespace lockstep::gui

@@ -24,9 +24,10 @@ struct OverviewStep {
 
 struct OverviewPart {
   i18n::Text title;
-  i18n::Text minutes = {};               ///< in a lecture plan
-  std::string file = {};                 ///< empty: the part has no slides
-  std::vector<OverviewStep> steps = {};  ///< empty unless it is a lesson
+  i18n::Text minutes = {};                ///< in a lecture plan
+  std::string file = {};                  ///< empty for a text slide, and for a part without slides
+  std::vector<OverviewStep> steps = {};   ///< empty unless it is a lesson
+  std::optional<size_t> text_slide = {};  ///< its part in the lecture plan
 };
 
 struct OverviewPlace {

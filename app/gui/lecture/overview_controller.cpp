@@ -43,18 +43,23 @@ class OverviewController final : public Controller {
     std::vector<std::string> files = workspace_.models.get<PresentedFiles>().files;
     if (std::count(files.begin(), files.end(), document().file()) == 0) files.push_back(document().file());
     const std::vector<lecture::Part>& planned = workspace_.models.get<lecture::Plan>().parts;
-    const auto add_without_slides = [&](auto part) {
-      for (; part != planned.end() && part->lesson == nullptr; ++part)
+    const auto add_up_to_lesson = [&](auto part) {
+      for (; part != planned.end() && part->lesson == nullptr; ++part) {
         overview_.parts.push_back({part->title, minutes_of(*part)});
+        if (part->text) overview_.parts.back().text_slide = static_cast<size_t>(part - planned.begin());
+      }
     };
     bool plan_has_begun = false;
     for (const std::string& file : files) {
       const auto part = std::find_if(planned.begin(), planned.end(), [&](const lecture::Part& one) {
         return one.lesson != nullptr && one.lesson->file == file;
       });
-      if (part != planned.end() && !std::exchange(plan_has_begun, true)) add_without_slides(planned.begin());
+      if (part != planned.end() && !std::exchange(plan_has_begun, true)) add_up_to_lesson(planned.begin());
       add_file(file, part == planned.end() ? nullptr : &*part);
-      if (part != planned.end()) add_without_slides(part + 1);
+      if (part != planned.end()) add_up_to_lesson(part + 1);
+    }
+    for (size_t part = 0; view_.presenter.text_slide && part < overview_.parts.size(); ++part) {
+      if (overview_.parts[part].text_slide == view_.presenter.text_slide) overview_.current = {part, 0};
     }
   }
 
@@ -120,11 +125,13 @@ class OverviewController final : public Controller {
     return i18n::both(has_vote ? "overview.vote" : "overview.question");
   }
 
-  /// A part without slides leads to where its notes are: the next lesson's first step, or else the last slide.
+  /// A part without slides leads to where its notes are: the next slide, or else the last slide.
   OverviewPlace with_slides(OverviewPlace place) const {
     const std::vector<OverviewPart>& parts = overview_.parts;
     // An unsaved scenario has no file either.
-    const auto has_slides = [&](size_t part) { return part == overview_.current.part || !parts[part].file.empty(); };
+    const auto has_slides = [&](size_t part) {
+      return part == overview_.current.part || !parts[part].file.empty() || parts[part].text_slide;
+    };
     if (has_slides(place.part)) return place;
     for (size_t part = place.part; part < parts.size(); ++part) {
       if (has_slides(part)) return {part, 0};
@@ -137,6 +144,8 @@ class OverviewController final : public Controller {
     view_.presenter.overview = false;
     const OverviewPlace place = with_slides(wanted);
     const OverviewPart& part = overview_.parts[place.part];
+    if (part.text_slide) return workspace_.run(cmd::ShowTextSlide{*part.text_slide});
+    view_.presenter.text_slide.reset();
     if (part.file != document().file() && !workspace_.try_open(part.file)) return;
     if (part.steps.empty() || document().session() == nullptr) return;
     const std::optional<size_t> index = part.steps[place.step].index;

@@ -103,7 +103,7 @@ class OverviewPanel final : public Panel {
                             .text = part.title.in(ui.language),
                             .note = part.minutes.in(ui.language),
                             .on = i == selected_.part,
-                            .style = part.file.empty() ? kDimText : style};
+                            .style = part.file.empty() && !part.text_slide ? kDimText : style};
       if (!draw_row(ui, spec, !in_steps_)) continue;
       in_steps_ = false;
       scrolls_ = kScrollFrames;
@@ -119,8 +119,12 @@ class OverviewPanel final : public Panel {
       spec.on = step == selected_.step;
       if (draw_row(ui, std::move(spec), in_steps_)) frame.ask(cmd::JumpFromOverview{{selected_.part, step}});
     };
-    if (part.steps.empty())
-      add(0, {.id = "overview/step/1", .text = frame.words(part.file.empty() ? "overview.no_slides" : "overview.run")});
+    if (part.steps.empty()) {
+      const i18n::Key text = part.text_slide     ? "overview.slide"
+                             : part.file.empty() ? "overview.no_slides"
+                                                 : "overview.run";
+      add(0, {.id = "overview/step/1", .text = frame.words(text)});
+    }
     for (size_t i = 0; i < part.steps.size(); ++i) {
       const OverviewStep& step = part.steps[i];
       const bool is_current = selected_.part == overview.current.part && i == overview.current.step;

@@ -118,7 +118,7 @@ class ResumeController final : public Controller {
 
   void show_first_slide() {
     if (!files().empty()) {
-      workspace_.try_open(files().front());
+      workspace_.run(cmd::PresentFiles{files()});
     } else if (follows_script(document())) {
       workspace_.run(go_to(*document().lesson(), course::script_steps(*document().lesson()).front()));
     } else {
@@ -151,7 +151,7 @@ class ResumeController final : public Controller {
     // Going on is an answer to the banner, unless the lecture may be that of another class.
     if (is_same_class_ && !lecture_.slide.file.empty()) status_.resumed.clear();
     lecture_.slide = slide;
-    if (slide.shows == "text")
+    if (slide.shows == "text" && slide.text_slide.empty())
       status_.presented.insert(lecture::step_digest(*document().lesson(), document().session()->shown()));
     lecture_.presented = status_.presented;
   }

@@ -4,6 +4,7 @@
 #include <array>
 #include <string_view>
 
+#include "gui/lecture/text_slides.h"
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/presenter.h"
 #include "gui/resume/run_place.h"
@@ -32,6 +33,8 @@ lecture::SavedSlide current_slide(const Workspace& workspace, const std::string&
   const Document& document = *workspace.document;
   const course::Session* session = document.session();
   lecture::SavedSlide slide = {.file = file, .id = document.id(), .client = workspace.view.chosen};
+  if (const auto part = workspace.view.presenter.text_slide)
+    slide.text_slide = workspace.models.get<lecture::Plan>().name_of(*part);
   if (session == nullptr) {
     slide.event = document.tape().position();
     return slide;
@@ -51,6 +54,11 @@ lecture::SavedSlide current_slide(const Workspace& workspace, const std::string&
 }
 
 void show_slide(Workspace& workspace, const lecture::SavedSlide& slide) {
+  const auto& plan = workspace.models.get<lecture::Plan>();
+  for (size_t part = 0; part < plan.parts.size(); ++part) {
+    if (plan.parts[part].text && plan.name_of(part) == slide.text_slide) return workspace.run(cmd::ShowTextSlide{part});
+  }
+  workspace.view.presenter.text_slide.reset();
   Document& document = *workspace.document;
   if (document.session() == nullptr) return workspace.run(cmd::SkipToEvent{slide.event});
   const course::Lesson& lesson = *document.lesson();
@@ -68,6 +76,9 @@ void show_slide(Workspace& workspace, const lecture::SavedSlide& slide) {
 
 bool is_on_last_slide(const Workspace& workspace) {
   const Document& document = *workspace.document;
+  const auto& plan = workspace.models.get<lecture::Plan>();
+  if (const auto part = presented_part(plan, workspace.view, document); part && plan.after(*part)) return false;
+  if (workspace.view.presenter.text_slide) return true;
   if (document.session() == nullptr)
     return document.tape().ended() && document.tape().position() + 1 == document.trace().size();
   return workspace.models.get<RouteState>().comparison || workspace.view.presenter.slide() == Slide::kSummary;

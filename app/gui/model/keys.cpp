@@ -124,6 +124,14 @@ std::vector<Binding> for_files() {
           on("ctrl+o", cmd::ChooseFile{}, "sandbox.open_title")};
 }
 
+/// Of the presenter's keys.
+bool acts_on_lesson(const AnyCommand& command) {
+  return command.is<cmd::ClientAction>() || command.is<cmd::ToggleFencing>() || command.is<cmd::AddClient>() ||
+         command.is<cmd::Undo>() || command.is<cmd::NextClient>() || command.is<cmd::Answer>() ||
+         command.is<cmd::OpenPair>() || command.is<cmd::ReplayMotion>() || command.is<cmd::PlayPause>() ||
+         command.is<cmd::TogglePresenterTimeline>();
+}
+
 }  // namespace
 
 std::vector<BindingGroup> binding_groups() {
@@ -198,6 +206,7 @@ bool key_is_active(const AnyCommand& command, const View& view) {
     return everywhere || command.is<cmd::ToggleOverview>() || command.is<cmd::TogglePresenter>() ||
            command.is<cmd::ToggleSpeakerNotes>();
   }
+  if (view.presents_text_slide() && acts_on_lesson(command)) return false;
   const bool covered = view.page != Page::kNone || view.searching || view.contents.focused;
   return !covered || command.scope() != KeyScope::kStage;
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 #include "scene/views/view.h"
 
@@ -34,7 +35,11 @@ Layout layout_beside_picture(const LayoutInput& input) {
   const float high = std::max(2.0f, size.h - presenter_bar_height(input.px));
   layout.stage = {0, 0, std::round(0.66f * size.w), high};
   layout.caption = {layout.stage.w, 0, size.w - layout.stage.w, high};
-  if (!input.presents_vote) return layout;
+  if (input.text_slide) {
+    layout.stage.w = input.presents_vote ? layout.stage.w : size.w;
+    layout.vote = std::exchange(layout.caption, {});
+  }
+  if (input.text_slide || !input.presents_vote) return layout;
   // The picture has the same size and position wherever the votes are.
   constexpr float kVotesEm = 6.9f;
   const float bar = input.live ? std::round(2.8f * input.px) : 0;
@@ -47,7 +52,7 @@ Layout layout_beside_picture(const LayoutInput& input) {
 }
 
 Layout layout_for_hall(const LayoutInput& input) {
-  if (input.caption_beside) return layout_beside_picture(input);
+  if (input.caption_beside || input.text_slide) return layout_beside_picture(input);
   const scene::Size size = input.size;
   Layout layout;
   layout.over = layout.page = {0, 0, size.w, size.h};
@@ -88,14 +93,15 @@ Layout layout_with_panels(const LayoutInput& input) {
   const float middle = std::max(1.0f, w - course - (input.portrait ? 0 : side));
   const float strip = em(2.4f);
   const float actions = input.action_rows == 0 ? 0 : strip + static_cast<float>(input.action_rows - 1) * em(2.1f);
-  const float rest = std::max(1.0f, below - under - actions - strip);
+  const float transport = input.has_transport ? strip : 0;
+  const float rest = std::max(1.0f, below - under - actions - transport);
   const float tools = std::min(input.timeline_tools, 0.3f * rest);
   const float share = input.live ? 0.25f : 0.33f;  // A live run needs more room for its bar and taller cards.
   const float lanes = std::round(std::min({std::max(em(8), input.timeline_wanted), share * rest, em(24)}));
   const float timeline = input.timeline_open ? tools + lanes : 0;
   layout.stage = {x, layout.top.h, middle, rest - timeline};
   layout.actions = {x, layout.stage.bottom(), middle, actions};
-  layout.transport = {x, layout.actions.bottom(), middle, strip};
+  layout.transport = {x, layout.actions.bottom(), middle, transport};
   layout.timeline = {x, layout.transport.bottom(), middle, timeline};
   return layout;
 }
@@ -104,7 +110,7 @@ Layout layout_with_panels(const LayoutInput& input) {
 
 Layout layout_of(const LayoutInput& input) {
   Layout layout = input.presents ? layout_for_hall(input) : layout_with_panels(input);
-  if (!input.live) return layout;
+  if (!input.live || input.text_slide) return layout;
   scene::Rect& stage = layout.stage;
   layout.live = {stage.x, stage.y, stage.w, std::round(std::min(2.8f * input.px, stage.h / 2))};
   stage = {stage.x, layout.live.bottom(), stage.w, stage.h - layout.live.h};
@@ -115,7 +121,8 @@ scene::Rect Layout::at(Place place) const {
   switch (place) {
     case Place::kTop: return top;
     case Place::kCourse: return course;
-    case Place::kStage: return stage;
+    case Place::kStage:
+    case Place::kTextSlide: return stage;
     case Place::kActions: return actions;
     case Place::kTransport: return transport;
     case Place::kTimeline: return timeline;

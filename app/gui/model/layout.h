@@ -21,6 +21,7 @@ enum class Place : uint8_t {
   kOver,
   kLive,
   kVote,
+  kTextSlide,
 };
 
 struct LayoutInput {
@@ -42,6 +43,8 @@ struct LayoutInput {
   bool portrait = false;       ///< the side panel goes below the stage
   bool caption_beside = false;  ///< while presenting: the caption is a column, and its bar is below both
   bool votes_below = false;     ///< with `caption_beside`: the votes are below the stage instead of the caption
+  bool text_slide = false;      ///< while presenting: it has the stage's place, and there is no caption
+  bool has_transport = true;
 };
 
 /// From this width on, the side panel has the narration beside the other tab instead of above it.

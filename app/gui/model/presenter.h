@@ -50,10 +50,13 @@ class Presenter {
   bool notes = false;      ///< a second window is for whoever speaks
   bool timeline = false;   ///< is shown between the stage and the caption
   bool vote_on_question = false;  ///< voting has started, and the slide has a question
+  std::vector<std::vector<size_t>> votes;  ///< on that question, by closed round and option
   bool vote_panel = false;  ///< is shown beside the stage
   bool overview = false;    ///< covers the presentation
   bool has_voters = false;  ///< phones are connected, also while presenter mode is left
   float wanted = 0;        ///< height that the caption needs, in pixels
+  std::optional<size_t> text_slide;  ///< the part of the lecture plan whose slide covers the lesson
+  bool shows_controls = true;        ///< the teacher's buttons
   double seconds = 0;      ///< since it first began
 
   /// How long somebody needs to read the slide.

@@ -2,6 +2,7 @@
 // changes what happened.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -144,12 +145,16 @@ struct View {
   bool calm = false;        ///< and the rest of the window is the lesson screen (calm/)
   double fade_left_ms = 0;  ///< until that picture has replaced the one before
   bool picture_moves = false;
+  float pixel_scale = 1;  ///< window pixels per pixel of a screen with the usual density
 
   bool chinese() const { return language == trace::Language::kZh; }
   bool shows_class() const { return class_run != nullptr && !class_waits; }
   /// A projector is limited by its height, so a step's picture gets all of it, and the slide goes beside it.
   bool page_has_pictures() const { return follows_routes && (page == Page::kChapter || page == Page::kCheckpoint); }
   bool presents_picture() const { return directed && presenter.on() && !presenter.timeline; }
+  /// See Ui::least_px.
+  float least_px() const { return narrow ? std::min(font_px, 14 * pixel_scale) : 0; }
+  bool presents_text_slide() const { return presenter.on() && presenter.text_slide.has_value(); }
   /// Then the votes on a question take the place of the picture's caption.
   bool votes_below_picture() const { return presents_picture() && presenter.vote_panel && presenter.vote_on_question; }
   /// For course::option_order().

@@ -1,10 +1,13 @@
 // What a hall reads below the stage while somebody presents (presenter.h), and what darkens the screen for it.
 #include <algorithm>
 #include <cmath>
+#include <numeric>
+#include <optional>
 #include <tuple>
 #include <utility>
 
 #include "course/lesson/quiz.h"
+#include "course/lesson/released_course.h"
 #include "gui/backend/imgui_versions.h"
 #include "gui/model/commands/lesson.h"
 #include "gui/panels/panel.h"
@@ -62,12 +65,13 @@ class SlideView {
     if (!beat.predict) return column("caption text", room_, draw_text);
     if (one_column) {
       return column("caption text", room_, [&] {
-        if (slide == Slide::kText) {
+        if (slide == Slide::kText && !shows_votes(step)) {
           draw_text();
           gap(ui_, 0.4f);
         }
         draw_question();
         draw_options(asking, step, slide == Slide::kAnswer);
+        if (slide != Slide::kAnswer) draw_vote_legend(step);
         draw_feedback();
       });
     }
@@ -77,6 +81,7 @@ class SlideView {
       if (slide == Slide::kText) draw_text();
       if (asks_left) draw_question();
       draw_feedback();
+      if (slide != Slide::kAnswer && !course::uses_released_course()) draw_vote_legend(step);
     });
     column("caption options", right, [&] {
       if (!asks_left) draw_question();
@@ -90,12 +95,16 @@ class SlideView {
     SlideView view(frame_, hidden, room_);
     view.measuring_ = true;
     view.shrinks_question_ = shrinks_question_;
+    view.voted_step_ = voted_step_;
     view.draw(slide, step);
     return view.height_;
   }
 
   /// Gives the question and its options the size of the other text.
   void shrink_question() { shrinks_question_ = true; }
+
+  /// The options of this step show the votes that they got.
+  void show_votes_at(size_t step) { voted_step_ = step; }
 
   float tallest() const {
     const course::Session& session = *frame_.document.session();
@@ -134,6 +143,29 @@ class SlideView {
     return {{room.x, room.y, wide, room.h}, {room.right() - wide, room.y, wide, room.h}};
   }
 
+  bool shows_votes(size_t step) const { return !frame_.view.presenter.votes.empty() && step == voted_step_; }
+
+  std::optional<VoteShare> share_at(size_t step, size_t place) const {
+    if (!shows_votes(step)) return std::nullopt;
+    const std::vector<std::vector<size_t>>& rounds = frame_.view.presenter.votes;
+    const auto share = [&](const std::vector<size_t>& counts) {
+      const size_t total = std::accumulate(counts.begin(), counts.end(), size_t{0});
+      return static_cast<float>(counts.at(place)) / static_cast<float>(std::max<size_t>(total, 1));
+    };
+    VoteShare result = {"vote/bar/" + std::to_string(place + 1), std::to_string(rounds.back().at(place)),
+                        share(rounds.back())};
+    if (rounds.size() < 2) return result;
+    result.count.insert(0, std::to_string(rounds[rounds.size() - 2].at(place)) + " → ");
+    result.before = share(rounds[rounds.size() - 2]);
+    return result;
+  }
+
+  void draw_vote_legend(size_t step) const {
+    if (!shows_votes(step)) return;
+    gap(ui_, 0.3f);
+    paragraph(ui_, frame_.word(frame_.view.presenter.votes.size() > 1 ? "vote.result_compared" : "vote.result"), kDimText);
+  }
+
   /// The hall's choice is marked; what is right only on the slide that says so.
   void draw_options(const Ui& ui, size_t beat, bool answers) {
     const course::Session& session = *frame_.document.session();
@@ -150,7 +182,8 @@ class SlideView {
                        .text = options[i].text.in(ui_.chinese()),
                        .look = look,
                        .enabled = !quiz.answer,
-                       .compact = options.size() > kRoomyOptionsMax || frame_.view.presents_picture()}))
+                       .compact = options.size() > kRoomyOptionsMax || frame_.view.presents_picture(),
+ .votes = share_at(beat, place)}))
         frame_.ask(cmd::Answer{place});
     }
   }
@@ -160,6 +193,7 @@ class SlideView {
   Rect room_;
   bool measuring_ = false;
   bool shrinks_question_ = false;
+  std::optional<size_t> voted_step_;
   float height_ = 0;
 };
 
@@ -189,13 +223,7 @@ class CaptionPanel final : public Panel {
  private:
   void draw_beside_picture(const Frame& frame, Rect rect) {
     const Ui& ui = frame.ui;
-    {
-      const float height = presenter_bar_height(ui.px);
-      const Rect bar = {0, ImGui::GetIO().DisplaySize.y - height, rect.right(), height};
-      const Pane pane(ui, {.id = "caption bar", .rect = bar});
-      draw_edge(ui, bar, Edge::kTop);
-      draw_presenter_bar(frame, {ui.em(1.6f), bar.y + ui.em(0.15f), bar.w - ui.em(3.2f), ui.em(1.55f)});
-    }
+    draw_presenter_strip(frame, rect.right());
     const Pane pane(ui, {.id = "caption", .rect = rect});
     draw_edge(ui, rect, Edge::kLeft);
     if (frame.document.session() != nullptr) draw_slide(frame, rect.inset(ui.em(0.6f)));
@@ -224,10 +252,12 @@ class CaptionPanel final : public Panel {
     const LayoutKey key = {&session.lesson(), session.variant(), room.w, summary_width};
     if (std::exchange(measured_, key) != key) tallest_ = view.tallest();
 
-    if (view.height(revisits ? Slide::kAnswer : slide, step) > room.h) view.shrink_question();
+    view.show_votes_at(step);
+    const Slide longest = revisits ? Slide::kAnswer : slide;
+    if (view.height(longest, step) > room.h) view.shrink_question();
     for (const float px : {normal, frame.ui.font(kSmallDim).px, smallest}) {
       ui.px = px;
-      if (view.height(revisits ? Slide::kAnswer : slide, step) <= room.h) break;
+      if (view.height(longest, step) <= room.h) break;
     }
     if (!frame.view.playback.directed) view.draw(slide, step);
     return tallest_;

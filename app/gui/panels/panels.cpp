@@ -1,5 +1,6 @@
 #include "gui/lecture/overview.h"
 #include "gui/lecture/resume.h"
+#include "gui/lecture/text_slide_panel.h"
 #include "gui/panels/panel.h"
 #include "gui/route/route_comparison.h"
 #include "gui/sandbox/sandbox_ui.h"
@@ -19,6 +20,7 @@ std::vector<std::unique_ptr<Panel>> all_panels() {
   panels.push_back(timeline_panel());
   panels.push_back(side_panel());
   panels.push_back(caption_panel());
+  panels.push_back(text_slide_panel());
 #if LOCKSTEP_WITH_CLASSROOM
   panels.push_back(vote_panel());
 #endif

@@ -5,6 +5,8 @@
 #include <cmath>
 #include <ctime>
 
+#include "course/lecture/lecture.h"
+#include "course/lesson/released_course.h"
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/faults.h"
 #include "gui/model/commands/lesson.h"
@@ -14,7 +16,9 @@
 #include "gui/route/lesson_position.h"
 #include "gui/route/route_view.h"
 #include "gui/vote/vote_commands.h"
+#include "gui/vote/vote_status.h"
 #include "gui/widgets/controls.h"
+#include "gui/widgets/pane.h"
 #include "i18n/messages.h"
 
 namespace lockstep::gui {
@@ -37,6 +41,8 @@ std::string presenter_clock(const Frame& frame) {
 }  // namespace
 
 std::string presented_step(const Frame& frame) {
+  if (const auto part = frame.view.presenter.text_slide)
+    return frame.model<lecture::Plan>().parts.at(*part).title.in(frame.ui.language);
   const Document& document = frame.document;
   const course::Session* session = document.session();
   if (session == nullptr)
@@ -47,7 +53,9 @@ std::string presented_step(const Frame& frame) {
 void draw_presenter_bar(const Frame& frame, scene::Rect rect) {
   Ui ui = frame.ui;
   ui.px = presenter_small_px(ui.px);
-  const std::string status = presented_step(frame) + "  ·  " + presenter_clock(frame);
+  const bool has_lesson = !frame.view.presenter.text_slide;
+  const std::string status = (has_lesson ? presented_step(frame) + "  ·  " : "") + presenter_clock(frame);
+  const bool shown = frame.view.presenter.shows_controls || rect.contains(frame.mouse);
   ui.text(status, rect, kSmallDim);
   const float left = rect.x + ui.width(status, kSmallDim) + ui.em(1);
   float right = rect.right();
@@ -57,25 +65,42 @@ void draw_presenter_bar(const Frame& frame, scene::Rect rect) {
     spec.tight = true;
     const float width = button_size(ui, spec).w;
     right -= width + ui.em(0.3f);
-    if (right >= left && button(ui, spec, {right, rect.y, width, rect.h})) frame.ask(command);
+    const scene::Rect place = {right, rect.y, width, rect.h};
+    if (right < left) return;
+    if (shown ? button(ui, spec, place) : touch(ui, {spec.id, place, spec.text, spec.enabled}).clicked)
+      frame.ask(command);
   };
   const bool fencing = other_rule({frame.document.snapshot(), frame.document.scenario(), frame.possible}) == "none";
-  if (route_goes_on(frame.document))
+#if LOCKSTEP_WITH_CLASSROOM
+  if (const auto vote = vote_button(frame); vote && !course::uses_released_course()) add(*vote, cmd::Vote{});
+#endif
+  if (has_lesson && route_goes_on(frame.document))
     add({.id = "presenter/next", .text = continue_text(frame), .on = true}, cmd::NextStep{});
   add({.id = "presenter/keys", .text = frame.words("presenter.keys")}, cmd::ToggleHelp{});
-  add({.id = "presenter/fencing",
-       .text = frame.words(fencing ? "gui.fencing_on" : "gui.fencing_off"),
-       .enabled = frame.document.attempt() == nullptr},
-      cmd::ToggleFencing{});
-  if (!frame.view.chosen.empty())
-    add({.id = "presenter/client", .text = frame.say("presenter.client", {frame.view.chosen})}, cmd::NextClient{});
-  add({.id = "presenter/timeline", .text = frame.words("presenter.timeline"), .on = frame.view.presenter.timeline},
-      cmd::TogglePresenterTimeline{});
+  if (has_lesson) {
+    add({.id = "presenter/fencing",
+         .text = frame.words(fencing ? "gui.fencing_on" : "gui.fencing_off"),
+         .enabled = frame.document.attempt() == nullptr},
+        cmd::ToggleFencing{});
+    if (!frame.view.chosen.empty())
+      add({.id = "presenter/client", .text = frame.say("presenter.client", {frame.view.chosen})}, cmd::NextClient{});
+    add({.id = "presenter/timeline", .text = frame.words("presenter.timeline"), .on = frame.view.presenter.timeline},
+        cmd::TogglePresenterTimeline{});
+  }
 #if LOCKSTEP_WITH_CLASSROOM
   add({.id = "presenter/vote", .text = frame.words("vote.button"), .on = frame.view.presenter.vote_panel},
       cmd::ToggleVotePanel{});
 #endif
   add({.id = "presenter/overview", .text = frame.words("overview.title")}, cmd::ToggleOverview{});
+}
+
+void draw_presenter_strip(const Frame& frame, float width) {
+  const Ui& ui = frame.ui;
+  const float height = presenter_bar_height(ui.px);
+  const scene::Rect bar = {0, ImGui::GetIO().DisplaySize.y - height, width, height};
+  const Pane pane(ui, {.id = "caption bar", .rect = bar});
+  draw_edge(ui, bar, Edge::kTop);
+  draw_presenter_bar(frame, {ui.em(1.6f), bar.y + ui.em(0.15f), bar.w - ui.em(3.2f), ui.em(1.55f)});
 }
 
 }  // namespace lockstep::gui

@@ -11,5 +11,7 @@ namespace lockstep::gui {
 std::string presented_step(const Frame& frame);
 
 void draw_presenter_bar(const Frame& frame, scene::Rect rect);
+/// The same in a pane of its own, along the bottom of the window.
+void draw_presenter_strip(const Frame& frame, float width);
 
 }  // namespace lockstep::gui

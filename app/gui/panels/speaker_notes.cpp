@@ -8,6 +8,7 @@
 #include "gui/lecture/lecture_notes.h"
 #include "gui/panels/presenter_bar.h"
 #include "gui/route/lesson_position.h"
+#include "gui/vote/vote_status.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/flow.h"
 #include "gui/widgets/pane.h"
@@ -70,11 +71,15 @@ void draw_speaker_notes(const Frame& frame, scene::Rect rect) {
   const course::Session* session = frame.document.session();
   const auto seconds = static_cast<int64_t>(presenter.seconds);
   const std::string clock = fmt::format("{}:{:02}", seconds / 60, seconds % 60);
-  paragraph(ui, clock + "   " + frame.document.title(ui.chinese()), kTitleText);
-  paragraph(ui, presented_step(frame), kDimText);
+  paragraph(ui, clock + "   " + (presenter.text_slide ? presented_step(frame) : frame.document.title(ui.chinese())), kTitleText);
+  if (!presenter.text_slide) paragraph(ui, presented_step(frame), kDimText);
+#if LOCKSTEP_WITH_CLASSROOM
+  if (const std::string votes = vote_summary(frame); !votes.empty()) paragraph(ui, votes, kDimText);
+#endif
   gap(ui, 0.6f);
   if (session == nullptr) return;
   draw_lecture_notes(frame);
+  if (presenter.text_slide) return;
   draw_prose(ui, session->shown().text.in(ui.chinese()));
   const bool asked_before = presenter.slide() == Slide::kQuestion || presenter.slide() == Slide::kAnswer;
   if (asked_before) draw_question(frame, *session, presenter.asked());

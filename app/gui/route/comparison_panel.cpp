@@ -98,7 +98,8 @@ class ComparisonPanel final : public Panel {
     layout.heading.x = layout.stage.x = offset.x;
     layout.heading.y += offset.y;
     layout.stage.y += offset.y;
-    const views::Look look = {&ui.fonts, {layout.stage.w, layout.stage.h}, frame.stage_px, ui.language};
+    const views::Look look = {&ui.fonts,  {layout.stage.w, layout.stage.h}, frame.stage_px, ui.language, false,
+                              ui.least_px};
     const scene::Scene stage =
         frame.view.directed
             ? views::flatten(storyboard::side_picture(*frame.document.lesson(), index, side.run->trace(),
@@ -120,6 +121,7 @@ class ComparisonPanel final : public Panel {
   static void draw_buttons(const Frame& frame, const Ui& ui) {
     ButtonRow buttons(ui, {});
     const auto add = [&](const char* id, i18n::Key text, const AnyCommand& command) {
+      if (frame.view.presenter.on() && !frame.view.presenter.shows_controls) return;
       const bool primary = command.is<cmd::NextStep>();
       if (buttons.add({.id = id, .text = frame.words(text), .key = frame.key_of(command), .primary = primary}))
         frame.ask(command);
@@ -147,7 +149,9 @@ float comparison_stage_px(const Models& models, const Document& document, const 
   const scene::Rect stage = comparison_layout(ui, models, *document.lesson(), window, view).stage;
   if (view.directed)
     return storyboard::comparison_px(
-        *document.lesson(), {&ui.fonts, {stage.w, stage.h}, std::min(1.6F * ui.px, kFontPxMax)}, view.presenter.on());
+        *document.lesson(),
+        {&ui.fonts, {stage.w, stage.h}, std::min(1.6F * ui.px, kFontPxMax), ui.language, false, ui.least_px},
+        view.presenter.on());
   constexpr float kStageWidthEm = 50;  // Larger text is cut off on the cards.
   float px = std::max(12.0F, std::floor(stage.w / kStageWidthEm));
   for (const ComparedSide& side : *state.comparison)

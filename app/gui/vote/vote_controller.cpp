@@ -4,11 +4,13 @@
 #include <filesystem>
 #include <map>
 #include <ostream>
+#include <tuple>
 #include <utility>
 
 #include "classroom/classroom.h"
 #include "classroom/voting/vote_session.h"
 #include "course/lesson/quiz.h"
+#include "course/lesson/released_course.h"
 #include "gui/controllers/controller.h"
 #include "gui/gui.h"
 #include "gui/lecture/lecture_notes.h"
@@ -42,7 +44,7 @@ class VoteController final : public Controller {
     on<cmd::NextVoteAddress>([this] {
       if (++status_.address >= status_.addresses.size()) status_.address = 0;
     });
-    on<cmd::ToggleVotePanel>([this] { show_panel(!panel_shown_ || status_.phase == VotePhase::kConfirmingEnd); });
+    on<cmd::ToggleVotePanel>([this] { show_panel(!shows_panel() || status_.phase == VotePhase::kConfirmingEnd); });
     on<cmd::ExportVotes>([this](const auto& command) { export_csv(command.anonymous); });
     on<cmd::EndVoting>([this] { end(); });
     on<cmd::TogglePresenter>([this] {
@@ -52,10 +54,16 @@ class VoteController final : public Controller {
   }
 
   void before_draw() override {
-    view_.presenter.vote_panel = panel_shown_;
-    view_.presenter.vote_on_question = status_.phase != VotePhase::kNotStarted && step_on_slide().has_value();
-    view_.presenter.has_voters = is_running();
     follow_slide();
+    hide_panel_on_new_slide();
+    Presenter& presenter = view_.presenter;
+    const voting::Tally& tally = status_.tally;
+    status_.has_buttons = panel_ == PanelState::kRequested;
+    presenter.vote_panel = shows_panel();
+    presenter.vote_on_question = status_.phase != VotePhase::kNotStarted && step_on_slide().has_value();
+    presenter.has_voters = is_running();
+    presenter.votes.clear();
+    if (status_.on_question && !tally.open) presenter.votes = tally.rounds;
   }
 
   std::optional<double> poll_seconds() const override {
@@ -65,6 +73,32 @@ class VoteController final : public Controller {
   bool has_news() const override { return poll_seconds() && voting_->room().tally() != status_.tally; }
 
  private:
+  enum class PanelState : uint8_t {
+    kDuringVotes,
+    kInviting,   ///< on the first slide, so that students can join
+    kRequested,  ///< by the teacher, for this slide
+    kHidden,     ///< by the teacher, until the next vote
+  };
+
+  bool shows_panel() const {
+    if (panel_ == PanelState::kDuringVotes) return is_running() && status_.can_vote && status_.tally.open;
+    return panel_ != PanelState::kHidden;
+  }
+
+  /// Drive scripts of earlier versions keep the panel.
+  static PanelState usual(PanelState state) { return course::uses_released_course() ? PanelState::kRequested : state; }
+
+  void hide_panel_on_new_slide() {
+    if (!view_.presenter.on()) return;
+    const course::Session* session = document().session();
+    const SlideKey slide = {document().file(), view_.presenter.text_slide, session == nullptr ? 0 : session->beat(),
+                            view_.playback.playing};
+    const bool is_new = slide_.has_value() && slide_ != slide;
+    slide_ = slide;
+    if (is_new && status_.phase != VotePhase::kNotStarted && panel_ != PanelState::kHidden)
+      panel_ = usual(PanelState::kDuringVotes);
+  }
+
   bool is_running() const { return status_.phase == VotePhase::kRunning || status_.phase == VotePhase::kConfirmingEnd; }
   voting::VoteRoom& room() { return voting_->room(); }
 
@@ -78,11 +112,13 @@ class VoteController final : public Controller {
     status_.phase = VotePhase::kRunning;
     status_.link = voting_->link();
     status_.is_private = voting_->is_private();
-    panel_shown_ = true;
+    const bool invites = room().tally().participants == 0 || !voting_->warnings().empty();
+    panel_ = usual(invites ? PanelState::kInviting : PanelState::kDuringVotes);
+    slide_.reset();
   }
 
   void show_panel(bool shown) {
-    panel_shown_ = shown;
+    panel_ = shown ? PanelState::kRequested : PanelState::kHidden;
     if (status_.phase == VotePhase::kConfirmingEnd) status_.phase = VotePhase::kRunning;
     if (status_.phase != VotePhase::kNotStarted) return;
     status_.addresses = offers_network_ ? live::own_ipv4_addresses() : std::vector<std::string>();
@@ -122,16 +158,17 @@ class VoteController final : public Controller {
 
   void end() {
     if (!is_running()) return;
-    panel_shown_ = true;
+    panel_ = PanelState::kRequested;
     status_.phase = status_.phase == VotePhase::kRunning ? VotePhase::kConfirmingEnd : VotePhase::kEnded;
     if (status_.phase == VotePhase::kEnded) room().end();
   }
 
   void vote() {
-    if (status_.phase == VotePhase::kNotStarted && panel_shown_) return start(status_.addresses.at(status_.address));
+    if (status_.phase == VotePhase::kNotStarted && shows_panel()) return start(status_.addresses.at(status_.address));
     if (status_.phase == VotePhase::kEnded) status_.phase = VotePhase::kNotStarted;
-    show_panel(true);
-    if (!is_running()) return;
+    if (!is_running()) return show_panel(true);
+    status_.phase = VotePhase::kRunning;
+    panel_ = usual(PanelState::kDuringVotes);
     follow_slide();
     if (status_.tally.open) return room().close_round();
     if (!status_.can_vote) return notify("vote.no_question");
@@ -152,7 +189,8 @@ class VoteController final : public Controller {
   std::optional<size_t> step_on_slide() const {
     const course::Session* session = document().session();
     if (session == nullptr || view_.playback.playing || view_.playback.waiting) return {};
-    if (comparison_is_open(workspace_.models) || pair_is_open(workspace_.models)) return {};
+    if (view_.presenter.text_slide || comparison_is_open(workspace_.models) || pair_is_open(workspace_.models))
+      return {};
     const Slide slide = view_.presenter.slide();
     if (slide == Slide::kQuestion || slide == Slide::kAnswer) return view_.presenter.asked();
     return slide == Slide::kText && session->shown().predict ? std::optional(session->beat()) : std::nullopt;
@@ -222,6 +260,7 @@ class VoteController final : public Controller {
     if (status_.unsaved) return;
     if (const auto problem = room().log_problem()) {
       status_.unsaved = true;
+      panel_ = PanelState::kRequested;
       report(*problem);
     }
   }
@@ -272,7 +311,9 @@ class VoteController final : public Controller {
   bool offers_network_;
   std::shared_ptr<voting::VoteSession> voting_;
   VoteStatus status_;
-  bool panel_shown_ = false;
+  PanelState panel_ = PanelState::kDuringVotes;
+  using SlideKey = std::tuple<std::string, std::optional<size_t>, size_t, bool>;
+  std::optional<SlideKey> slide_;            ///< of the last frame
   std::string file_;                         ///< that was presented in the last frame
   std::string file_name_;                    ///< its stable name
   std::map<std::string, size_t> questions_;  ///< their numbers in the room, once a vote was opened

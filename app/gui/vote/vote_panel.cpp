@@ -1,10 +1,11 @@
-// Beside a presented stage: the QR code, the number of votes, the result, and the teacher's buttons.
+// Beside a slide: the QR code and the number of votes, and the teacher's buttons if they were asked for.
 #if LOCKSTEP_WITH_CLASSROOM
 #include <algorithm>
 #include <cmath>
 #include <numeric>
 #include <optional>
 
+#include "course/lesson/released_course.h"
 #include "gui/panels/panel.h"
 #include "gui/vote/qr_view.h"
 #include "gui/vote/vote_commands.h"
@@ -42,34 +43,32 @@ class VoteView {
       case VotePhase::kEnded: return draw_ended();
       case VotePhase::kRunning: break;
     }
-    const voting::Tally& tally = status_.tally;
-    const bool has_round = status_.on_question && !tally.rounds.empty();
     const float note = status_.unsaved || status_.is_private ? ui_.line_height() : 0;
-    const float footer = frame_.ui.line_height() + note + ui_.em(status_.can_vote ? 3.4f : 5.6f);
+    const float buttons = status_.has_buttons ? ui_.em(status_.can_vote ? 2.6f : 4.8f) : 0;
+    const float footer = frame_.ui.line_height() + note + ui_.em(0.8f) + buttons;
     // In a wide panel, the count and the buttons are at the right.
-    const bool is_wide = frame_.view.presents_picture();
-    const float height = is_wide ? room_.h : std::max(ui_.em(4), room_.h - footer);
+    const bool is_wide = room_.w > 1.2f * room_.h;
+    const float height =
+        is_wide ? room_.h
+                : std::clamp(room_.h - footer, ui_.em(4), std::max(ui_.em(4), room_.w + 2 * frame_.ui.line_height()));
     const float column = std::round(0.43f * room_.w);
     const scene::Rect beside = {room_.right() - column, room_.y, column, room_.h};
     if (is_wide) room_.w -= column + ui_.em(0.8f);
-    if (has_round && !tally.open) {
-      draw_result(height);
-    } else {
-      draw_invitation(code, height);
-    }
+    if (frame_.view.presents_text_slide()) room_.y += std::round(std::max(0.0f, room_.h - height - footer) / 2);
+    draw_invitation(code, height);
     std::optional<Scroll> scroll;
     if (is_wide) {
       scroll.emplace("vote controls", room_ = beside, 0.0f);
     } else {
       ImGui::SetCursorScreenPos({room_.x, room_.y + height});
     }
-    draw_count(has_round);
+    draw_count();
     if (status_.unsaved) {
       paragraph(ui_, frame_.word("vote.unsaved"), {.level = Level::kSmall, .ink = {.role = scene::Role::kDanger}});
     } else if (status_.is_private) {
       paragraph(ui_, frame_.word("vote.private"), kSmallDim);
     }
-    draw_buttons(has_round);
+    if (status_.has_buttons) draw_buttons();
   }
 
  private:
@@ -120,80 +119,42 @@ class VoteView {
 
   void draw_invitation(const live::QrCode& code, float height) const {
     const bool link_is_beside = frame_.view.votes_below_picture();
+    const Ui& ui = frame_.view.presents_text_slide() ? frame_.ui : ui_;
     const float indent = link_is_beside ? qr_side(code, height) : 0;
     std::vector<std::string> lines = {status_.link};
     const size_t slash = status_.link.rfind('/');
-    if (ui_.width(status_.link, kStrongText) > room_.w - indent)
+    if (ui.width(status_.link, kStrongText) > room_.w - indent)
       lines = {status_.link.substr(0, slash), status_.link.substr(slash)};
-    const float line_height = ui_.line_height();
+    const float line_height = ui.line_height();
     const float link_height = line_height * static_cast<float>(lines.size());
     const float side = link_is_beside ? indent : qr_side(code, std::min(room_.w, height - link_height));
     draw_qr_code(ui_, code, {link_is_beside ? room_.x : std::round(room_.center().x - side / 2), room_.y}, side);
     touch(ui_, {.id = "vote/code", .rect = {room_.x, room_.y, room_.w, side}, .text = status_.link});
     float y = room_.y + (link_is_beside ? std::round((side - link_height) / 2) : side);
     for (const std::string& line : lines) {
-      ui_.text(line, {room_.x + indent, y, room_.w - indent, line_height}, kStrongText, scene::Align::kCenter);
+      ui.text(line, {room_.x + indent, y, room_.w - indent, line_height}, kStrongText, scene::Align::kCenter);
       y += line_height;
     }
   }
 
-  /// One bar for each option, numbered as on the slide. A thin bar below it shows the previous round.
-  void draw_result(float height) const {
-    const std::vector<std::vector<size_t>>& rounds = status_.tally.rounds;
-    const std::vector<size_t>& counts = rounds.back();
-    const std::vector<size_t>* before = rounds.size() > 1 ? &rounds[rounds.size() - 2] : nullptr;
-    ui_.text(frame_.word(before != nullptr ? "vote.result_compared" : "vote.result"),
-             {room_.x, room_.y, room_.w, ui_.line_height()}, kHeadingText);
-    const float pitch =
-        std::floor(std::min(ui_.em(3.4f), (height - ui_.line_height()) / static_cast<float>(counts.size())));
-    const Ui& ui = pitch >= frame_.ui.line_height() ? frame_.ui : ui_;
-    const float label = ui.em(2);
-    const std::string widest = std::to_string(status_.tally.participants);
-    const float figure = ui.width(before != nullptr ? widest + " → " + widest : widest, kStrongText) + ui.em(0.6f);
-    for (size_t i = 0; i < counts.size(); ++i) {
-      const scene::Rect line = {room_.x, room_.y + ui_.line_height() + static_cast<float>(i) * pitch, room_.w, pitch};
-      const bool right = status_.tally.answer == i && frame_.view.presenter.slide() == Slide::kAnswer;
-      const Style style = {.font = scene::Font::kBold, .ink = {.role = right ? scene::Role::kOk : scene::Role::kText}};
-      const std::string number = std::to_string(i + 1);
-      const std::string count =
-          (before != nullptr ? std::to_string((*before)[i]) + " → " : "") + std::to_string(counts[i]);
-      ui.text(number + (right ? " ✓" : ""), {line.x, line.y, label, pitch}, style);
-      ui.text(count, {line.right() - figure, line.y, figure, pitch}, style, scene::Align::kRight);
-      const scene::Rect bar = {line.x + label, line.y + std::round(0.22f * pitch), line.w - label - figure,
-                               std::round(0.5f * pitch)};
-      draw_share(ui, bar, counts[i], vote_total(counts), right ? scene::Role::kOk : scene::Role::kAccent);
-      if (before != nullptr) {
-        draw_share(ui, {bar.x, bar.bottom() + 2, bar.w, std::round(0.12f * pitch)}, (*before)[i], vote_total(*before),
-                   scene::Role::kTextDim);
-      }
-      touch(ui, {.id = "vote/bar/" + number, .rect = line, .text = count});
-    }
-  }
-
-  void draw_count(bool has_round) const {
+  void draw_count() const {
     const voting::Tally& tally = status_.tally;
-    const size_t votes = has_round ? vote_total(tally.rounds.back()) : 0;
-    paragraph(frame_.ui,
-              has_round ? i18n::tr(ui_.language, "gui.class_voted", votes, tally.participants)
-                        : i18n::tr(ui_.language, "vote.joined", tally.participants),
-              kStrongText);
+    paragraph(frame_.ui, vote_summary(frame_), kStrongText);
     const scene::Rect progress = {room_.x, ImGui::GetCursorScreenPos().y, room_.w, ui_.em(0.4f)};
-    if (tally.open) draw_share(ui_, progress, votes, tally.participants, scene::Role::kAccent);
+    if (tally.open)
+      draw_share(ui_, progress, vote_total(tally.rounds.back()), tally.participants, scene::Role::kAccent);
     gap(ui_, 0.8f);
   }
 
-  void draw_buttons(bool has_round) const {
+  /// Drive scripts of earlier versions find the vote's button and the result's heading here.
+  void draw_buttons() const {
+    const bool is_released = course::uses_released_course();
+    if (const size_t rounds = frame_.view.presenter.votes.size(); is_released && rounds > 0)
+      paragraph(ui_, frame_.word(rounds > 1 ? "vote.result_compared" : "vote.result"), kSmallDim);
     ButtonRow buttons(ui_, {});
-    if (!status_.can_vote) {
-      add_exports(buttons);
-      add(buttons, {.id = "vote/end", .text = frame_.words("vote.end"), .tight = true}, cmd::EndVoting{});
-    } else if (status_.tally.open) {
-      add(buttons, {.id = "vote/close", .text = frame_.words("vote.close"), .primary = true}, cmd::Vote{});
-    } else if (has_round) {
-      add(buttons, {.id = "vote/again", .text = frame_.words("vote.again")}, cmd::Vote{});
-    } else {
-      add(buttons, {.id = "vote/open", .text = frame_.words("vote.open"), .primary = true}, cmd::Vote{});
-    }
+    if (const auto vote = vote_button(frame_); vote && is_released) return add(buttons, *vote, cmd::Vote{});
+    add_exports(buttons);
+    add(buttons, {.id = "vote/end", .text = frame_.words("vote.end"), .tight = true}, cmd::EndVoting{});
   }
 
   const Frame& frame_;
@@ -212,7 +173,7 @@ class VotePanel final : public Panel {
     if (link != link_) code_ = live::qr_code(link_ = link);
     const Pane pane(frame.ui, {.id = "vote", .rect = rect});
     draw_edge(frame.ui, rect, Edge::kLeft);
-    if (frame.view.presents_picture()) draw_edge(frame.ui, rect, Edge::kTop);
+    if (rect.y > 0) draw_edge(frame.ui, rect, Edge::kTop);
     const scene::Rect room = rect.inset(frame.ui.em(frame.view.votes_below_picture() ? 0.3f : 0.5f));
     const Scroll scroll("vote content", room, 0);
     VoteView(frame, room).draw(code_);
@@ -224,6 +185,23 @@ class VotePanel final : public Panel {
 };
 
 }  // namespace
+
+std::string vote_summary(const Frame& frame) {
+  if (!frame.view.presenter.has_voters) return {};
+  const auto& status = frame.model<VoteStatus>();
+  const voting::Tally& tally = status.tally;
+  if (!status.on_question || tally.rounds.empty())
+    return i18n::tr(frame.ui.language, "vote.joined", tally.participants);
+  return i18n::tr(frame.ui.language, "gui.class_voted", vote_total(tally.rounds.back()), tally.participants);
+}
+
+std::optional<ButtonSpec> vote_button(const Frame& frame) {
+  const auto& status = frame.model<VoteStatus>();
+  if (!status.can_vote) return std::nullopt;
+  if (status.tally.open) return ButtonSpec{.id = "vote/close", .text = frame.words("vote.close"), .primary = true};
+  if (!status.tally.rounds.empty()) return ButtonSpec{.id = "vote/again", .text = frame.words("vote.again")};
+  return ButtonSpec{.id = "vote/open", .text = frame.words("vote.open"), .primary = true};
+}
 
 std::unique_ptr<Panel> vote_panel() { return std::make_unique<VotePanel>(); }
 

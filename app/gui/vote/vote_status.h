@@ -3,14 +3,17 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "classroom/voting/tally.h"
+#include "gui/widgets/controls.h"
 
 namespace lockstep::gui {
 
 class Panel;
+struct Frame;
 
 enum class VotePhase : uint8_t { kNotStarted, kRunning, kConfirmingEnd, kEnded };
 
@@ -24,7 +27,13 @@ struct VoteStatus {
   voting::Tally tally;
   bool on_question = false;  ///< the slide shows the question of `tally`
   bool can_vote = false;     ///< and the run has not shown its answer
+  bool has_buttons = false;  ///< the teacher has asked for the panel
 };
+
+/// "12 of 30 have voted" or "30 joined"; empty unless phones are connected.
+std::string vote_summary(const Frame& frame);
+/// The button for cmd::Vote, if the slide's question can be voted on.
+std::optional<ButtonSpec> vote_button(const Frame& frame);
 
 std::unique_ptr<Panel> vote_panel();
 

@@ -24,7 +24,8 @@ bool choice(const Ui& ui, const AnswerSpec& spec) {
                          .text = {{.text = spec.text + mark}},
                          .role = frame_of(spec.look),
                          .enabled = spec.enabled,
-                         .compact = spec.compact});
+                         .compact = spec.compact,
+ .votes = spec.votes});
 }
 
 }  // namespace lockstep::gui

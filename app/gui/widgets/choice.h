@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "gui/widgets/ui.h"
+#include "gui/widgets/choice_box.h"
 
 namespace lockstep::gui {
 
@@ -16,6 +16,7 @@ struct AnswerSpec {
   ChoiceLook look = ChoiceLook::kPlain;
   bool enabled = true;
   bool compact = false;
+  std::optional<VoteShare> votes = {};
 };
 
 /// A choice_box() that looks accordingly; true if clicked.

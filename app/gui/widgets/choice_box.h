@@ -1,12 +1,21 @@
 // A text in a box of its own that can be chosen: an answer, a point to tick off.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "gui/widgets/flow.h"
 
 namespace lockstep::gui {
+
+/// The votes for an answer, as a bar and a number in its box.
+struct VoteShare {
+  std::string id;
+  std::string count;
+  float share = 0;                   ///< from 0 to 1
+  std::optional<float> before = {};  ///< in the previous round
+};
 
 struct ChoiceSpec {
   std::string id;
@@ -15,6 +24,7 @@ struct ChoiceSpec {
   scene::Role role = scene::Role::kLine;  ///< any other: the box is marked with it
   bool enabled = true;
   bool compact = false;  ///< less padding, for one of many
+  std::optional<VoteShare> votes = {};
 };
 
 /// As wide as the window; true if it was clicked.

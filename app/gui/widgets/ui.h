@@ -41,6 +41,7 @@ class Ui {
   bool rested = true;      ///< the mouse has stood still for a while: tooltips may show
   Terms* terms = nullptr;  ///< marks the glossary's words in prose; nullptr: they are not marked
   const course::LessonNumbers* numbers = nullptr;  ///< nullptr: lessons are shown by id
+  float least_px = 0;  ///< on a phone: small text has this size too, as has the text in pictures
 
   bool chinese() const { return language == trace::Language::kZh; }
   /// What the learner sees for a lesson id: its number, or the id if it has none.

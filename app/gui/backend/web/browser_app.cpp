@@ -51,7 +51,7 @@ class BrowserApp {
     size_ = {width, height};
     if (app_.view().presenter.on()) return;  // It fits the font to the size.
     app_.view().font_px = std::clamp(app_.view().font_px * scale / scale_, kFontPxMin, kFontPxMax);
-    scale_ = scale;
+    app_.view().pixel_scale = scale_ = scale;
   }
 
   /// Returns the seconds until the next frame is due; negative: not before the next input.
@@ -108,6 +108,9 @@ class BrowserApp {
   std::string follow(const std::string& fragment, bool revisit) {
     if (!std::exchange(has_followed_, true) && is_restored(fragment)) return {};
     return follow_link(app_, addresses_, fragment, revisit);
+  }
+  std::string follow_homework(const std::string& fragment, const std::string& download) {
+    return follow_link(app_, addresses_, fragment, false, download);
   }
 
   val draw_notes(float width, float height) {
@@ -179,6 +182,7 @@ EMSCRIPTEN_BINDINGS(app) {
       .function("saveSettings", &BrowserApp::save_settings)
       .function("status", &BrowserApp::status)
       .function("follow", &BrowserApp::follow)
+      .function("followHomework", &BrowserApp::follow_homework)
       .function("drawNotes", &BrowserApp::draw_notes)
       .function("closeNotes", &BrowserApp::close_notes)
       .function("stopPresenting", &BrowserApp::stop_presenting)

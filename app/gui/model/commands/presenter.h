@@ -28,6 +28,14 @@ struct FollowSlide {};
 struct ShowSlide {
   Slide slide = Slide::kText;
 };
+/// Shows a text slide of the lecture plan, over the end of the lesson before it.
+struct ShowTextSlide {
+  size_t part = 0;
+};
+/// Goes back to a text slide or from one, if the plan has one there. Sets `handled` if it did.
+struct PreviousTextSlide {
+  bool& handled;
+};
 struct ToggleOverview {};
 
 }  // namespace lockstep::gui::cmd
