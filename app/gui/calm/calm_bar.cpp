@@ -34,8 +34,10 @@ void draw_progress(const gui::Frame& frame, scene::Rect rect) {
 }  // namespace
 
 storyboard::Screen screen_of(const gui::View& view, scene::Size window, float sidebar) {
-  const float usual_px = std::clamp(std::round(std::min(window.w / 90, window.h / 56)), 14.0F, 24.0F);
-  return storyboard::screen_of({sidebar, 0, window.w - sidebar, window.h}, view.portrait, view.font_px - usual_px);
+  const float scale = view.portrait ? view.pixel_scale : 1;
+  const float usual_px = scale * std::clamp(std::round(std::min(window.w / 90, window.h / 56) / scale), 14.0F, 24.0F);
+  return storyboard::screen_of({sidebar, 0, window.w - sidebar, window.h}, view.portrait, view.font_px - usual_px,
+                               scale);
 }
 
 void draw_bar(const gui::Frame& frame, scene::Rect rect) {

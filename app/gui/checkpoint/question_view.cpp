@@ -11,6 +11,7 @@
 #include "gui/widgets/painter.h"
 #include "gui/widgets/prose_view.h"
 #include "play/run.h"
+#include "storyboard/labels.h"
 #include "storyboard/overview.h"
 
 namespace lockstep::gui {
@@ -21,10 +22,11 @@ void QuestionPicture::draw(const Ui& ui, const course::CheckpointQuestion& quest
   if (const Key key = {question.setup.en, width, ui.language, ui.fonts.generation()}; std::exchange(key_, key) != key) {
     const trace::Trace run = play::play_to_end(question.scenario);
     const views::Shown shown = storyboard::overview_of(run, *question.pictured, ui.language);
-    views::Look look = {&ui.fonts, {width, width}, ui.px, ui.language, false};
+    views::Look look = {&ui.fonts, {width, width}, ui.px, ui.language, false, ui.least_px};
     look.px = views::fitting_px(shown, look);
     look.size.h = look.px * views::height_em(false);
-    scene_ = views::flatten(views::compose({run, *question.pictured, run.snapshot(*question.pictured)}, shown, look));
+    scene_ = views::flatten(
+        storyboard::legible_picture({run, *question.pictured, run.snapshot(*question.pictured)}, shown, look));
   }
   const ImVec2 at = ImGui::GetCursorScreenPos();
   paint(ui, scene_, {at.x, at.y});

@@ -20,7 +20,7 @@ const scene::Scene& PathPreview::scene(const Frame& frame, const std::string& le
   }
   const Ui& ui = frame.ui;
   const float px = frame.stage_px;
-  const views::Look look = {&ui.fonts, {width, px * views::height_em(false)}, px, ui.language, false};
+  const views::Look look = {&ui.fonts, {width, px * views::height_em(false)}, px, ui.language, false, ui.least_px};
   if (look != look_ || ui.fonts.generation() != font_generation_) compose(look);
   look_ = look;
   font_generation_ = ui.fonts.generation();

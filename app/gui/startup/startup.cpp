@@ -54,6 +54,7 @@ void Startup::begin(const Display& display) {
   const scene::Size unscaled = {display.size.w / display.scale, display.size.h / display.scale};
   const float font_px = options_.font_px > 0 ? options_.font_px : font_for(unscaled);
   view.font_px = std::clamp(font_px * display.scale, kFontPxMin, kFontPxMax);
+  view.pixel_scale = display.scale;
   view.chance = options_.seed;
   if (options_.version_1_layout) return;
   i18n::set_diagnostic_language(view.language);  // From here on, errors appear in the window.

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "storyboard/labels.h"
+
 namespace lockstep::turns {
 
 void Display::show(Still still, views::Shown shown) {
@@ -44,7 +46,7 @@ const scene::Scene& Display::scene(const views::Look& look, int font_generation,
     if (!player_) player_.emplace(*playing_->run, playing_->motion, playing_->shown, look, before_);
     drawn_ = player_->at(playing_->ms, stills);
   } else {
-    if (!composed_) composed_ = still_(look);
+    if (!composed_) composed_ = storyboard::legible_picture(still_, look);
     const auto share = static_cast<float>(1 - fade_left_ms / motion::kFadeMs);
     drawn_ = rests ? *composed_ : views::blend(before_, *composed_, motion::eased(share));
   }

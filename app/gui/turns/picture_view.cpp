@@ -31,7 +31,7 @@ void PictureView::draw(const gui::Frame& frame, scene::Rect rect) {
   const auto& state = frame.model<TurnState>();
   const gui::Ui& ui = frame.ui;
   const views::Look look = {
-      &ui.fonts, {rect.w, rect.h}, frame.stage_px, ui.language, !frame.view.votes_below_picture()};
+      &ui.fonts, {rect.w, rect.h}, frame.stage_px, ui.language, !frame.view.votes_below_picture(), ui.least_px};
   const scene::Scene& picture =
       state.display.scene(look, ui.fonts.generation(), frame.view.fade_left_ms, state.reduces_motion);
   const gui::Pane pane(ui, {.id = "stage", .rect = rect, .role = scene::Role::kBackground});

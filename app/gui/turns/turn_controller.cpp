@@ -105,8 +105,11 @@ class TurnController final : public Controller {
     if (workspace_.document == nullptr || !view_.interactive || course::uses_released_course()) return false;
     const bool is_checkpoint =
         document().lesson() != nullptr && document().lesson()->file.starts_with(course::kCheckpointScheme);
-    return (is_checkpoint || document().attempt() != nullptr) && !view_.show_everything && view_.stage_zoom == 1 &&
-           view_.page == Page::kNone;
+    // The whole stage's text is too small for a phone.
+    const bool is_on_phone = view_.narrow && (document().lesson() != nullptr || !view_.shown.id.empty()) &&
+                             !is_directed() && !shows_listing(document());
+    return (is_checkpoint || is_on_phone || document().attempt() != nullptr) && !view_.show_everything &&
+           view_.stage_zoom == 1 && view_.page == Page::kNone;
   }
 
   void return_to_picture() {

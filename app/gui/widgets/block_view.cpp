@@ -123,12 +123,12 @@ class BlockPainter {
     return y;
   }
 
-  /// For narrow windows: every cell below its column's heading.
+  /// For narrow windows: every cell beside its column's heading.
   float stacked_table(scene::Point at, float width) {
     for (size_t i = block_.columns; i < block_.cells.size(); ++i) {
       if (i % block_.columns == 0) at.y = rule({at.x, at.y + ui_.em(0.4F)}, width) + ui_.em(0.4F);
-      at.y = text(block_.cells[i % block_.columns], kHeadingText, at, width);
-      at.y = text(block_.cells[i], kBodyText, at, width);
+      const float heading = text(block_.cells[i % block_.columns], kHeadingText, at, 0.36F * width);
+      at.y = std::max(heading, text(block_.cells[i], kBodyText, {at.x + 0.4F * width, at.y}, 0.6F * width));
     }
     return rule({at.x, at.y + ui_.em(0.4F)}, width);
   }

@@ -1,6 +1,7 @@
 #include "gui/widgets/controls.h"
 #include "gui/backend/imgui_versions.h"
 #include "gui/widgets/flow.h"
+#include "gui/widgets/flow.h"
 #include "gui/widgets/keycap.h"
 
 #include <algorithm>
@@ -155,7 +156,18 @@ bool button(const Ui& ui, const ButtonSpec& spec, Rect rect) {
 
 bool row(const Ui& ui, const RowSpec& spec) {
   const ImVec2 at = ImGui::GetCursorScreenPos();
-  const Rect rect = {at.x, at.y, ImGui::GetContentRegionAvail().x, ui.row_height()};
+  Rect rect = {at.x, at.y, ImGui::GetContentRegionAvail().x, ui.row_height()};
+  const float left = rect.x + ui.em(1.0f) + spec.indent;
+  const float note = spec.note.empty() ? 0 : ui.width(spec.note, kSmallDim);
+  const float right = rect.right() - ui.em(0.8f) - keycap_width(ui, spec.key);
+  const float room = right - left - (note > 0 ? note + ui.em(0.6f) : 0);
+  // A phone has no tooltips, and a finger needs a higher row.
+  const bool is_on_phone = ui.least_px > 0;
+  const std::vector<std::string> lines =
+      is_on_phone ? wrap_lines(ui, spec.text, spec.style, std::max(room, ui.em(4))) : std::vector{spec.text};
+  const float line_height = is_on_phone ? ui.em(1.4f) : rect.h;
+  const float text_height = line_height * static_cast<float>(lines.size());
+  if (is_on_phone) rect.h = text_height + ui.em(1);
   const Touched touched = touch(
       ui,
       {.id = spec.id, .rect = rect, .text = spec.text, .enabled = spec.enabled, .explained = !spec.tooltip.empty()});
@@ -169,12 +181,13 @@ bool row(const Ui& ui, const RowSpec& spec) {
   }
   Style style = spec.style;
   if (!spec.enabled) style.ink = {.role = Role::kTextDim, .opacity = 0.6f};
-  const float left = rect.x + ui.em(1.0f) + spec.indent;
-  const float note = spec.note.empty() ? 0 : ui.width(spec.note, kSmallDim);
-  const float right = rect.right() - ui.em(0.8f) - keycap_width(ui, spec.key);
   draw_keycap(ui, spec.key, {right, rect.y, 0, rect.h});
-  const float room = right - left - (note > 0 ? note + ui.em(0.6f) : 0);
-  ui.text(spec.text, {left, rect.y, room, rect.h}, style);
+  Rect line = {left, rect.center().y - text_height / 2, room, line_height};
+  for (const std::string& text : lines) {
+    ui.text(text, line, style);
+    line.y += line.h;
+  }
+  if (lines.size() > 1 && ui.items.listening() && visible_part(rect).w > 0) ui.items.say(spec.text);
   if (note > 0) ui.text(spec.note, {right - note, rect.y, note + 1, rect.h}, kSmallDim);
   if (touched.hovered) tooltip(ui, spec.tooltip);
   return touched.clicked;

@@ -49,9 +49,10 @@ void FigureView::draw_stage(const Ui& ui, scene::Rect rect, bool hovered) {
   const scene::Size size = {rect.w, rect.h};
   const bool is_stale = std::exchange(text_width_, text_width) != text_width || !(scene_.size == size);
   if (is_stale && directed_ != nullptr) {
-    scene_ = views::flatten(storyboard::figure_picture(
-        *directed_, course::variant_named(*directed_, link_.variant), link_.at,
-        {figure_->history, figure_->position, figure_->snapshot}, {&ui.fonts, size, picture_px(ui), ui.language}));
+    scene_ =
+        views::flatten(storyboard::figure_picture(*directed_, course::variant_named(*directed_, link_.variant),
+                                                  link_.at, {figure_->history, figure_->position, figure_->snapshot},
+                                                  {&ui.fonts, size, picture_px(ui), ui.language, false, ui.least_px}));
   } else if (is_stale) {
     const trace::Event event = figure_->position < 0 ? trace::Event{} : figure_->history.event(figure_->position);
     scene_ = scene::compose_stage({.snapshot = figure_->snapshot,
