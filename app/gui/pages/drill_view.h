@@ -1,4 +1,4 @@
-// One drill with a given fault, for pages other than the drills page.
+// One drill with a given fault.
 #pragma once
 
 #include <memory>
@@ -6,15 +6,22 @@
 
 #include "course/drills/drill.h"
 #include "gui/panels/panel.h"
+#include "gui/widgets/controls.h"
+#include "gui/widgets/walk.h"
 
 namespace lockstep::gui {
 
 class DrillView : public TabContent {
  public:
+  virtual const course::Drill& drill() const = 0;
+  virtual size_t fault() const = 0;
   /// The fault that the learner has named.
   virtual std::optional<size_t> diagnosis() const = 0;
 };
 
-std::unique_ptr<DrillView> drill_view(const course::Drill& drill, size_t fault);
+/// `walk`: the page's, if the arrow keys move among its items too.
+std::unique_ptr<DrillView> drill_view(const course::Drill& drill, size_t fault, Walk* walk = nullptr);
+/// A button on a line of its own. True if it was clicked or selected with the keys.
+bool draw_drill_button(const Frame& frame, Walk& walk, const ButtonSpec& spec);
 
 }  // namespace lockstep::gui

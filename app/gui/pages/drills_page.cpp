@@ -1,375 +1,16 @@
-// Drills: somebody calls, one looks at what an operator has, says what is wrong, and sees what each thing to do makes of
-// it. Which fault is in it, one is told only then.
-#include <algorithm>
+// The list of drills. Each time one is opened, it has another fault.
 #include <array>
 #include <map>
-#include <optional>
-#include <set>
-#include <span>
 
 #include "course/drills/incident.h"
-#include "course/lesson/released_course.h"
-#include "gui/model/commands/lesson.h"
-#include "gui/model/commands/study.h"
 #include "gui/pages/drill_view.h"
-#include "gui/panels/panel.h"
-#include "gui/resume/saved_json.h"
-#include "gui/widgets/choice.h"
-#include "gui/widgets/controls.h"
 #include "gui/widgets/flow.h"
-#include "gui/widgets/output_view.h"
 #include "gui/widgets/page_keys.h"
-#include "gui/widgets/prose_view.h"
-#include "gui/widgets/walk.h"
-#include "i18n/messages.h"
 
 namespace lockstep::gui {
 namespace {
 
-using course::Effect;
-using course::Readout;
-using course::Stretch;
-using scene::Rect;
-using scene::Role;
-
-constexpr std::array kReadoutWords = {"gui.read_queue", "gui.read_servers", "gui.read_cons",    "gui.read_dump",
-                                      "gui.read_wchp",  "gui.read_metrics", "gui.read_threads", "gui.read_rows",
-                                      "gui.read_log"};
 constexpr std::array kSymptomWords = {"gui.standstill", "gui.herd", "gui.two_writers", "gui.slow"};
-
-/// Drive scripts of version 0.2.0 count the readouts, and had no log.
-std::span<const Readout> offered_readouts() {
-  return std::span(course::kReadouts).first(course::kReadouts.size() - (course::uses_released_course() ? 1 : 0));
-}
-
-i18n::Key word_of(Readout readout) { return kReadoutWords[static_cast<size_t>(readout)]; }
-
-i18n::Key word_of(Effect effect) {
-  switch (effect) {
-    case Effect::kHarm: return "gui.effect_harm";
-    case Effect::kStands: return "gui.effect_stands";
-    case Effect::kWorse: return "gui.effect_worse";
-    case Effect::kSame: return "gui.effect_same";
-    case Effect::kBetter: return "gui.effect_better";
-  }
-  return "gui.effect_same";
-}
-
-Role role_of(Effect effect) {
-  if (effect == Effect::kBetter) return Role::kOk;
-  return effect == Effect::kHarm ? Role::kDanger : Role::kWarn;
-}
-
-// ---- What came of it ---------------------------------------------------------------------------
-
-struct ResultRow {
-  i18n::Key name;
-  int64_t Stretch::*count;
-  bool always = false;  ///< also if there was none
-};
-constexpr std::array kResultRows = {ResultRow{"gui.result_grants", &Stretch::grants, true},
-                                    ResultRow{"gui.result_served", &Stretch::served, true},
-                                    ResultRow{"gui.result_waiters", &Stretch::waiters, true},
-                                    ResultRow{"gui.result_writers", &Stretch::writers, true},
-                                    ResultRow{"gui.result_stale", &Stretch::stale_writes, true},
-                                    ResultRow{"gui.result_refused", &Stretch::refused_writes},
-                                    ResultRow{"gui.result_broken", &Stretch::broken_off},
-                                    ResultRow{"gui.result_lost", &Stretch::lost},
-                                    ResultRow{"gui.result_expired", &Stretch::expired},
-                                    ResultRow{"gui.result_events", &Stretch::watch_events}};
-
-struct Column {
-  i18n::Key name;
-  Stretch stretch;
-};
-
-bool is_harm(const ResultRow& row, const Stretch& stretch) {
-  if (row.count == &Stretch::stale_writes) return stretch.stale_writes > 0;
-  return row.count == &Stretch::writers && stretch.writers > 1 && !stretch.checked;
-}
-
-/// Numbers side by side, each in a column of its own.
-void draw_results(const Frame& frame, TimeUs watched, const std::vector<Column>& columns) {
-  const Ui& ui = frame.ui;
-  const float wide = ImGui::GetContentRegionAvail().x;
-  const float each = std::min(ui.em(8), 0.2f * wide);
-  const auto draw_line = [&](std::string_view name, Style name_style, auto&& cell) {
-    const ImVec2 at = ImGui::GetCursorScreenPos();
-    const float names = wide - each * static_cast<float>(columns.size());
-    ui.text(name, {at.x, at.y, names, ui.line_height()}, name_style);
-    for (size_t i = 0; i < columns.size(); ++i)
-      cell(columns[i], Rect{at.x + names + static_cast<float>(i) * each, at.y, each, ui.line_height()});
-    ImGui::Dummy({wide, ui.line_height()});
-  };
-  draw_line(frame.say("gui.result_for", {std::to_string(watched / kSecond)}), kSmallDim,
-            [&](const Column& column, const Rect& rect) {
-              ui.text(frame.word(column.name), rect, kSmallDim, scene::Align::kRight);
-            });
-  for (const ResultRow& row : kResultRows) {
-    const bool any =
-        std::any_of(columns.begin(), columns.end(), [&](const Column& one) { return one.stretch.*row.count != 0; });
-    if (!any && !row.always) continue;
-    draw_line(frame.word(row.name), kBodyText, [&](const Column& column, const Rect& rect) {
-      Style style = kBodyText;
-      if (is_harm(row, column.stretch)) style = {.font = scene::Font::kBold, .ink = {.role = Role::kDanger}};
-      ui.text(std::to_string(column.stretch.*row.count), rect, style, scene::Align::kRight);
-    });
-  }
-}
-
-/// A button in the text's flow.
-bool draw_button(const Frame& frame, Walk& walk, const ButtonSpec& spec) {
-  const ImVec2 at = ImGui::GetCursorScreenPos();
-  const scene::Size size = button_size(frame.ui, spec);
-  const bool clicked = walk.step(frame.ui, button(frame.ui, spec, {at.x, at.y, size.w, size.h}));
-  ImGui::SetCursorScreenPos(at);
-  ImGui::Dummy({size.w, size.h});
-  return clicked;
-}
-
-// ---- One drill, being looked into --------------------------------------------------------------
-
-/// A remedy that is looked at.
-struct Tried {
-  Stretch after;
-  bool possible = true;
-};
-
-class Sitting {
- public:
-  Sitting(const course::Drill& drill, size_t fault, Walk& walk)
-      : walk_(walk), incident_(drill, fault), before_(incident_.before()), alone_(incident_.after(std::nullopt)) {}
-
-  const course::Drill& drill() const { return incident_.drill(); }
-  size_t fault() const { return incident_.fault_number(); }
-  /// What was said to be wrong; nullopt: nothing yet.
-  const std::optional<size_t>& diagnosis() const { return diagnosis_; }
-
-  nlohmann::json save() const {
-    nlohmann::json saved = {{"drill", drill().id}, {"fault", incident_.fault().id}};
-    if (diagnosis_) saved["diagnosis"] = drill().faults[*diagnosis_].id;
-    for (const Readout readout : open_) saved["open"].push_back(name_of(readout));
-    for (const Readout readout : looked_) saved["looked"].push_back(name_of(readout));
-    for (const auto& [remedy, result] : tried_) saved["remedies"].push_back(drill().remedies[remedy].id);
-    return saved;
-  }
-
-  void restore(const nlohmann::json& saved) {
-    for (const auto& [key, readouts] : {std::pair("open", &open_), std::pair("looked", &looked_)}) {
-      const std::vector<std::string> names = resume::strings_at(saved, key);
-      for (const Readout readout : course::kReadouts) {
-        if (std::count(names.begin(), names.end(), name_of(readout)) > 0) readouts->insert(readout);
-      }
-    }
-    const size_t diagnosis = course::index_of(drill().faults, saved.value("diagnosis", ""));
-    if (diagnosis == drill().faults.size()) return;
-    diagnosis_ = diagnosis;
-    reveal();
-    for (const std::string& id : resume::strings_at(saved, "remedies")) {
-      if (const size_t remedy = course::index_of(drill().remedies, id); remedy < drill().remedies.size())
-        try_remedy(remedy);
-    }
-  }
-
-  void draw(const Frame& frame) {
-    const Ui& ui = frame.ui;
-    paragraph(ui, drill().id + "  " + drill().title.in(ui.chinese()), kTitleText);
-    gap(ui, 0.6f);
-    paragraph(ui, frame.say("gui.drill_call", {trace::time_text(drill().call_us)}), kSmallDim);
-    draw_aside(ui, drill().report.in(ui.chinese()), Role::kWarn);
-    draw_readouts(frame);
-    draw_diagnoses(frame);
-    if (!diagnosis_) return;
-    draw_truth(frame);
-    draw_remedies(frame);
-    draw_lessons(frame);
-  }
-
- private:
-  void try_remedy(size_t remedy) { tried_[remedy] = {incident_.after(remedy), incident_.can_do(remedy)}; }
-
-  void draw_readouts(const Frame& frame) {
-    heading(frame.ui, frame.word("gui.drill_look"));
-    for (const Readout readout : offered_readouts()) {
-      const std::string name(name_of(readout));
-      const bool is_open = open_.count(readout) > 0;
-      const ImVec2 at = ImGui::GetCursorScreenPos();
-      const Rect mark = {at.x + frame.ui.em(0.9f), at.y, frame.ui.em(1), frame.ui.row_height()};
-      const RowSpec spec = {
-          .id = "drill/read/" + name, .text = frame.words(word_of(readout)), .note = name, .indent = frame.ui.em(1.1f)};
-      const bool clicked = walk_.step(frame.ui, row(frame.ui, spec));
-      frame.ui.text(is_open ? "–" : "+", mark, kDimText);
-      if (clicked) {
-        if (is_open) open_.erase(readout);
-        if (!is_open) open_.insert(readout);
-        if (!diagnosis_) looked_.insert(readout);
-      }
-      if (!is_open) continue;
-      gap(frame.ui, 0.2f);
-      draw_output(frame.ui, text_of(readout));
-      gap(frame.ui, 0.5f);
-    }
-  }
-
-  const std::string& text_of(Readout readout) {
-    const auto [found, is_new] = texts_.try_emplace(readout);
-    if (is_new) found->second = incident_.read_out(readout);
-    return found->second;
-  }
-
-  void draw_diagnoses(const Frame& frame) {
-    heading(frame.ui, frame.word("gui.drill_ask"));
-    for (size_t i = 0; i < drill().faults.size(); ++i) {
-      ChoiceLook look = ChoiceLook::kPlain;
-      if (diagnosis_ == i) look = ChoiceLook::kWrong;
-      if (diagnosis_ && fault() == i) look = ChoiceLook::kRight;
-      const std::string number = std::to_string(i + 1);
-      const AnswerSpec spec = {.id = "drill/fault/" + number,
-                               .marker = number,
-                               .text = drill().faults[i].diagnosis.in(frame.ui.chinese()),
-                               .look = look,
-                               .enabled = !diagnosis_};
-      const bool by_key = !frame.view.typing && was_pressed(frame.presses, number);
-      if (walk_.step(frame.ui, choice(frame.ui, spec) || by_key) && !diagnosis_) {
-        if (by_key) ImGui::SetScrollHereY(0.3f);
-        diagnosis_ = i;
-        reveal();
-        course::Progress news;
-        news.drills[drill().id][incident_.fault().id] = i == fault();
-        frame.ask(cmd::ImportProgress{news});
-      }
-      gap(frame.ui, 0.45f);
-    }
-  }
-
-  void draw_truth(const Frame& frame) {
-    const Ui& ui = frame.ui;
-    const bool right = *diagnosis_ == fault();
-    const Role role = right ? Role::kOk : Role::kDanger;
-    paragraph(ui, frame.word(right ? "gui.right" : "gui.wrong"), {.font = scene::Font::kBold, .ink = {.role = role}});
-    gap(ui, 0.3f);
-    draw_aside(ui, incident_.fault().truth.in(ui.chinese()), role);
-    gap(ui, 0.6f);
-    flow(ui, {{.text = trace::time_text(decided_.time_us) + "  ", .style = kDimText},
-              {.text = trace::sentence(decided_, ui.language)}});
-    gap(ui, 0.4f);
-    draw_show(frame, std::nullopt);
-    heading(ui, frame.word("gui.drill_clues"));
-    for (size_t i = 0; i < excerpts_.size(); ++i) draw_clue(frame, i);
-    gap(ui, 0.4f);
-    paragraph(ui,
-              frame.say("gui.drill_looked", {std::to_string(looked_.size()), std::to_string(offered_readouts().size())}),
-              kDimText);
-  }
-
-  /// What is told once one has said what is wrong.
-  void reveal() {
-    for (const course::Clue& clue : incident_.fault().clues) excerpts_.push_back(incident_.excerpt(clue));
-    if (const auto at = incident_.decided_at()) decided_ = incident_.trace().event(*at);
-  }
-
-  void draw_clue(const Frame& frame, size_t number) const {
-    const Ui& ui = frame.ui;
-    const course::Clue& clue = incident_.fault().clues[number];
-    std::vector<FlowRun> runs = {{.text = frame.words(word_of(clue.in))}};
-    if (!clue.there) {
-      runs.push_back({.text = frame.words("gui.drill_lacks"), .style = kDimText});
-      runs.push_back({.text = clue.text, .style = kCodeText});
-    }
-    if (looked_.count(clue.in) == 0) runs.push_back({.text = frame.words("gui.drill_unseen"), .style = kSmallDim});
-    flow(ui, runs, {.indent = ui.em(1.2f), .marker = "•"});
-    gap(ui, 0.2f);
-    if (clue.there) draw_output(ui, excerpts_[number]);
-    if (!clue.why.en.empty()) flow(ui, runs_of(clue.why.in(ui.chinese())), {.indent = ui.em(1.2f)});
-    gap(ui, 0.5f);
-  }
-
-  void draw_remedies(const Frame& frame) {
-    const Ui& ui = frame.ui;
-    heading(ui, frame.word("gui.drill_do"));
-    for (size_t i = 0; i < drill().remedies.size(); ++i) {
-      const course::Remedy& remedy = drill().remedies[i];
-      const AnswerSpec spec = {.id = "drill/do/" + remedy.id,
-                               .marker = tried_.count(i) > 0 ? "–" : "+",
-                               .text = remedy.text.in(ui.chinese()),
-                               .look = tried_.count(i) > 0 ? ChoiceLook::kChosen : ChoiceLook::kPlain};
-      if (walk_.step(ui, choice(ui, spec)) && tried_.erase(i) == 0) try_remedy(i);
-      gap(ui, 0.45f);
-      if (tried_.count(i) > 0) draw_outcome(frame, i);
-    }
-    if (tried_.empty())
-      draw_results(frame, drill().watch_us, {{"gui.result_before", before_}, {"gui.result_alone", alone_}});
-  }
-
-  void draw_outcome(const Frame& frame, size_t remedy) {
-    const Ui& ui = frame.ui;
-    const auto& [after, possible] = tried_.at(remedy);
-    const Effect effect = incident_.effect(alone_, after);
-    ImGui::Indent(ui.em(1.2f));
-    const std::vector<std::string>& hidden = drill().remedies[remedy].hides;
-    const bool hides = effect == Effect::kBetter && std::count(hidden.begin(), hidden.end(), incident_.fault().id) > 0;
-    paragraph(ui, frame.word(hides ? i18n::Key("gui.effect_hides") : word_of(effect)),
-              {.font = scene::Font::kBold, .ink = {.role = hides ? Role::kWarn : role_of(effect)}});
-    if (!possible) paragraph(ui, frame.word("gui.drill_nothing"), kDimText);
-    draw_results(frame, drill().watch_us,
-                 {{"gui.result_before", before_}, {"gui.result_alone", alone_}, {"gui.result_done", after}});
-    gap(ui, 0.5f);
-    draw_prose(ui, drill().remedies[remedy].after.in(ui.chinese()));
-    gap(ui, 0.5f);
-    draw_show(frame, remedy);
-    ImGui::Unindent(ui.em(1.2f));
-    gap(ui, 1);
-  }
-
-  void draw_lessons(const Frame& frame) {
-    heading(frame.ui, frame.word("gui.drill_lessons"));
-    for (const CourseEntry& entry : frame.course) {
-      const auto& lessons = drill().lessons;
-      if (std::find(lessons.begin(), lessons.end(), entry.id) == lessons.end()) continue;
-      const RowSpec spec = {.id = "drill/lesson/" + entry.id,
-                            .text = frame.ui.lesson_label(entry.id) + "  " + entry.title.in(frame.ui.chinese())};
-      if (walk_.step(frame.ui, row(frame.ui, spec))) frame.ask(cmd::Open{entry.file});
-    }
-  }
-
-  void draw_show(const Frame& frame, std::optional<size_t> remedy) {
-    const std::string name = name_of(course::Case{&drill(), fault(), remedy});
-    if (draw_button(frame, walk_,
-                    {.id = remedy ? "drill/show/" + drill().remedies[*remedy].id : "drill/show",
-                     .text = frame.words("gui.show_on_stage"),
-                     .icon = Icon::kPlay}))
-      frame.ask(cmd::ShowMoment{name});
-  }
-
-  Walk& walk_;
-  course::Incident incident_;
-  Stretch before_;
-  Stretch alone_;
-  std::map<Readout, std::string> texts_;
-  std::set<Readout> open_;
-  std::set<Readout> looked_;  // before one said what is wrong
-  std::optional<size_t> diagnosis_;
-  std::vector<std::string> excerpts_;  // by clue, once it is told
-  trace::Event decided_;
-  std::map<size_t, Tried> tried_;
-};
-
-class SingleDrill final : public DrillView {
- public:
-  SingleDrill(const course::Drill& drill, size_t fault) : sitting_(drill, fault, walk_) {}
-
-  std::optional<size_t> diagnosis() const override { return sitting_.diagnosis(); }
-  nlohmann::json save() const override { return sitting_.save(); }
-  void restore(const Frame& /*frame*/, const nlohmann::json& saved) override { sitting_.restore(saved); }
-  void draw(const Frame& frame) override {
-    walk_.begin(frame.presses);
-    sitting_.draw(frame);
-  }
-
- private:
-  Walk walk_;
-  Sitting sitting_;
-};
 
 class DrillsPage final : public TabContent {
  public:
@@ -377,27 +18,30 @@ class DrillsPage final : public TabContent {
 
   void restore(const Frame& frame, const nlohmann::json& saved) override {
     const auto one = course::case_named(frame.shelf.drills, saved.value("drill", "") + "/" + saved.value("fault", ""));
-    if (one) sitting_.emplace(*one->drill, one->fault, walk_).restore(saved);
+    if (!one) return;
+    sitting_ = drill_view(*one->drill, one->fault, &walk_);
+    sitting_->restore(frame, saved);
   }
 
   void draw(const Frame& frame) override {
     walk_.begin(frame.presses);
-    gap(frame.ui, 0.8f);
+    scroll_with_page_keys(frame.ui, frame.presses);
+    gap(frame.ui, 0.8F);
     for (const course::Drill& drill : frame.shelf.drills) {
       if (frame.view.sought.fresh && frame.view.sought.id == drill.id) begin(frame, drill);
     }
     if (frame.view.sought.overview) leave();
     frame.view.page_items[Page::kDrills] = sitting_ ? sitting_->drill().id : "";
     if (!sitting_) return draw_list(frame);
-    if (draw_button(frame, walk_, {.id = "drill/all", .text = frame.words("gui.drill_all")})) {
+    if (draw_drill_button(frame, walk_, {.id = "drill/all", .text = frame.words("gui.drill_all")})) {
       walk_.leave();
       return leave();
     }
-    gap(frame.ui, 0.8f);
+    gap(frame.ui, 0.8F);
     sitting_->draw(frame);
     if (!sitting_->diagnosis()) return;
-    gap(frame.ui, 1.2f);
-    if (draw_button(frame, walk_, {.id = "drill/again", .text = frame.words("gui.drill_again")}))
+    gap(frame.ui, 1.2F);
+    if (draw_drill_button(frame, walk_, {.id = "drill/again", .text = frame.words("gui.drill_again")}))
       begin(frame, sitting_->drill());
   }
 
@@ -429,7 +73,7 @@ class DrillsPage final : public TabContent {
     size_t fault = course::fault_drawn(drill, frame.view.chance, turns_[drill.id]);
     // The last fault may have been drawn before a restart, with another seed.
     if (fault == last) fault = course::fault_drawn(drill, frame.view.chance, ++turns_[drill.id]);
-    sitting_.emplace(std::move(drill), fault, walk_);
+    sitting_ = drill_view(drill, fault, &walk_);
     walk_.leave();
     ImGui::SetScrollY(0);
   }
@@ -441,15 +85,11 @@ class DrillsPage final : public TabContent {
   }
 
   Walk walk_;
-  std::optional<Sitting> sitting_;
+  std::unique_ptr<DrillView> sitting_;
   std::map<std::string, int32_t> turns_;  // by drill: how often it was gone through
 };
 
 }  // namespace
-
-std::unique_ptr<DrillView> drill_view(const course::Drill& drill, size_t fault) {
-  return std::make_unique<SingleDrill>(drill, fault);
-}
 
 std::unique_ptr<TabContent> drills_page() { return std::make_unique<DrillsPage>(); }
 
