@@ -17,6 +17,8 @@
 #include "course/study/lesson_marks.h"
 #include "course/study/path.h"
 #include "course/study/progress_file.h"
+#include "course/study/study_plan.h"
+#include "gui/model/catalog.h"
 #include "gui/resume/resume_file.h"
 #include "i18n/messages.h"
 #include "platform/user.h"
@@ -55,6 +57,17 @@ std::string interview_text(const Progress& progress, trace::Language language) {
   return i18n::tr(language, "cli.progress.days_left", course::date_of(*day), *day - today());
 }
 
+/// As in the window, where a study plan decides them.
+size_t cards_due(const Progress& progress, const std::vector<course::Topic>& topics) {
+  if (progress.interview.day) {
+    gui::Catalog catalog;
+    static_cast<void>(catalog.load());  // `check` reports damaged files.
+    if (const course::Course outline = catalog.outline(true); course::has_study_plan(today(), outline, progress))
+      return course::planned_cards(today(), outline, progress, topics).cards.size();
+  }
+  return course::cards_for(today(), progress, topics).cards.size();
+}
+
 void write_summary(const Progress& progress, const std::vector<course::Topic>& topics, trace::Language language,
                    std::ostream& out) {
   size_t finished = 0;
@@ -80,7 +93,7 @@ void write_summary(const Progress& progress, const std::vector<course::Topic>& t
   };
   const auto practiced =
       std::ssize(practice.cards) - std::count_if(practice.cards.begin(), practice.cards.end(), is_merged);
-  const std::string due = std::to_string(course::cards_for(today(), practice, topics).cards.size());
+  const std::string due = std::to_string(cards_due(practice, topics));
   const auto line = [&](const char* key, const auto&... values) { out << i18n::tr(language, key, values...) << "\n"; };
   line("cli.progress.lessons", finished, lesson_files_in("").size());
   line("cli.progress.predictions", right, asked);

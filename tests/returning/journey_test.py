@@ -123,6 +123,13 @@ class Journey(JourneyCase):
         user.click("interview/minutes/45")
         self.assertIn("Lesson 1.1", user.see("With 90 minutes a day").items["plan/L01"]["text"])
         self.assertFalse(any("lessons," in text for text in user.look().texts))
+        self.assertIn("due today: 0", user.output("progress"))
+        user.press("Enter")
+        while not user.settle().shows("lesson/go-on"):
+            user.press("1", "Enter")
+        user.press("w")
+        self.assertIn("2.1", user.see("lesson/next").title)  # not the checkpoint or the chapter, which are not planned
+        page(user, "i", "interview/today")
         user.kill()
 
         user.launch(days=6)

@@ -7,7 +7,6 @@
 #include "base/paths.h"
 #include "course/assessment/mastery.h"
 #include "course/catalog/ids.h"
-#include "course/lesson/released_course.h"
 #include "course/study/quick_path.h"
 #include "gui/checkpoint/checkpoint_commands.h"
 #include "gui/controllers/controller.h"
@@ -100,15 +99,8 @@ class StudyController final : public Controller {
   }
 
   void order_course() {
-    const auto& chapters = workspace_.catalog.shelf.chapters;
     core_first_ = view_.follows_routes;
-    outline_ = course::in_chapter_order(outline_of(workspace_.catalog.entries), chapters);
-    if (core_first_) outline_ = course::with_optional_lessons(outline_, chapters);
-    for (const course::Lesson& lesson : workspace_.catalog.shelf.reviews) {
-      outline_.reviews.push_back({.id = lesson.id, .minutes = lesson.minutes});
-      if (lesson.review) outline_.reviews.back().builds_on = lesson.review->lessons;
-    }
-    outline_.has_durations = core_first_ && !course::uses_released_course();
+    outline_ = workspace_.catalog.outline(core_first_);
     learner_.take_up(outline_);
   }
 

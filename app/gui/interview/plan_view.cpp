@@ -66,8 +66,10 @@ void draw_unplanned_summary(const Frame& frame, const course::StudyPlan& plan) {
   add("plan.left.reviews", left.reviews);
   add("plan.left.mock_interviews", left.mock_interviews);
   paragraph(frame.ui, frame.say("plan.left", {list}), {.ink = {.role = scene::Role::kWarn}});
-  if (plan.enough_minutes > 0)
-    paragraph(frame.ui, i18n::tr(frame.ui.language, "plan.enough", plan.enough_minutes), kDimText);
+  paragraph(frame.ui,
+            plan.enough_minutes > 0 ? i18n::tr(frame.ui.language, "plan.enough", plan.enough_minutes)
+                                    : frame.words("plan.never_enough"),
+            kDimText);
 }
 
 /// True if it was clicked.

@@ -11,6 +11,7 @@
 #include "course/drills/incident.h"
 #include "course/errors/known_errors.h"
 #include "course/lesson/reading.h"
+#include "course/lesson/released_course.h"
 #include "course/review/review_catalog.h"
 #include "course/study/completion.h"
 #include "scenario/reading.h"
@@ -106,6 +107,17 @@ std::vector<scenario::Problem> Catalog::load() {
   number_entries();
   complete_index();
   return problems;
+}
+
+course::Course Catalog::outline(bool core_first) const {
+  course::Course ordered = course::in_chapter_order(outline_of(entries), shelf.chapters);
+  if (core_first) ordered = course::with_optional_lessons(ordered, shelf.chapters);
+  for (const course::Lesson& lesson : shelf.reviews) {
+    ordered.reviews.push_back({.id = lesson.id, .minutes = lesson.minutes});
+    if (lesson.review) ordered.reviews.back().builds_on = lesson.review->lessons;
+  }
+  ordered.has_durations = core_first && !course::uses_released_course();
+  return ordered;
 }
 
 void Catalog::number_entries() {

@@ -79,6 +79,7 @@ UpNext find_up_next(const View& view, const Document& document, const course::Sh
   }
   result.next = ended ? course::next_after(open, learner.today(), outline, progress, shelf.topics) : learner.next();
   const bool is_due = result.next.kind == course::Next::Kind::kLesson || result.next.kind == course::Next::Kind::kCards;
+  if (is_due && learner.has_study_plan()) return result;  // The plan has no time for chapters and checkpoints.
   const course::CheckpointStep step = is_due ? course::step_after_chapter(progress, shelf.chapters)
                                              : course::step_after_course(progress, shelf.chapters);
   const bool reads_on = view.page == Page::kChapter && view.reading.chapter != step.chapter;

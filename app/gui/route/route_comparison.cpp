@@ -29,6 +29,7 @@ std::vector<BindingGroup> make_comparison_keys(bool presenting) {
   } else {
     bind("w", cmd::Continue{}, "gui.go_on");
     bind("y", cmd::ShowPage{Page::kChapter}, "gui.read_chapter");
+    bind("i", cmd::ShowPage{Page::kInterview}, "gui.interview");
     bind("ctrl+h", cmd::ShowPage{kHomePage}, "home.title");
     for (const char* key : {"/", "ctrl+f"}) bind(key, cmd::ToggleSearch{}, "gui.search");
     bind("ctrl+p", cmd::ToggleSearch{.commands_only = true}, "gui.commands");
