@@ -88,3 +88,20 @@ TEST_CASE("interview rounds: the review is an unseen one, and the design problem
 }
 
 }  // namespace lockstep::course
+
+TEST_CASE("interview rounds: a skipped fix is a miss, and the next interviews have other drills") {
+  const Shelf& shelf = interview_material();
+  const Review review = shelf.reviews.front().review.value_or(Review());
+  REQUIRE(review.has_bug());
+  const InterviewScore score =
+      score_of(interview_report(shelf, {.review = shelf.reviews.front().id, .line = review.faulty_lines.front()}));
+  CHECK(std::pair(score.right, score.points) == std::pair<size_t, size_t>(1, 2));
+
+  Progress progress;
+  std::set<std::string> drills;
+  for (size_t i = 0; i < shelf.drills.size(); ++i) {
+    const InterviewRounds interview(shelf, progress, {{"watches"}, 600 * kSecond, FinalProblem::kIncident, 7});
+    CHECK(drills.insert(interview.state().record.drill).second);
+    progress.mock_interviews.insert(interview.state().record);
+  }
+}

@@ -1,9 +1,11 @@
 #include "course/study/interview_rounds.h"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 #include "course/drills/incident.h"
+#include "course/lesson/released_course.h"
 #include "course/review/review_catalog.h"
 #include "i18n/messages.h"
 
@@ -32,6 +34,18 @@ const Lesson* pick_review(const Shelf& shelf, const Progress& progress, uint64_t
     if (!found.empty()) return found[static_cast<size_t>(seed % found.size())];
   }
   return nullptr;
+}
+
+/// Prefers the drills that the candidate has met least often.
+const Drill& pick_drill(const Shelf& shelf, const Progress& progress, uint64_t seed) {
+  std::map<size_t, std::vector<const Drill*>> by_visits;
+  for (const Drill& drill : shelf.drills) {
+    size_t visits = diagnosed_faults(progress, drill);
+    for (const InterviewRecord& record : progress.mock_interviews) visits += record.drill == drill.id ? 1 : 0;
+    by_visits[uses_released_course() ? 0 : visits].push_back(&drill);
+  }
+  const std::vector<const Drill*>& found = by_visits.begin()->second;
+  return *found[static_cast<size_t>(seed % found.size())];
 }
 
 /// One card from each stretch of the topics, which are ordered from basics to design. The last topic has the last card.
@@ -74,9 +88,10 @@ ReportItem card_report(Round round, const Card& card, const std::vector<bool>& s
 }
 
 ReportItem review_report(const Text& title, const Review& review, const ReviewAnswers& answers) {
-  ReportItem item = {Round::kReview, title, {}, review.lessons, {}, answers.fix ? 2U : 1U};
+  const bool asks_fix = answers.fix || (review.has_bug() && !uses_released_course());
+  ReportItem item = {Round::kReview, title, {}, review.lessons, {}, asks_fix ? 2U : 1U};
   if (!review.is_right_line(answers.line.value_or(kNoBug))) item.missed.push_back(review.why);
-  if (answers.fix && answers.fix != review.right_fix) {
+  if (asks_fix && answers.fix != review.right_fix) {
     const Text& fix = review.fixes[review.right_fix].text;
     item.missed.push_back({i18n::tr(i18n::Language::kZh, "interview.right_fix", fix.zh),
                            i18n::tr(i18n::Language::kEn, "interview.right_fix", fix.en)});
@@ -103,7 +118,7 @@ InterviewState new_interview(const Shelf& shelf, const Progress& progress, const
   if (design != nullptr) {
     record.design.card = design->id;
   } else if (!shelf.drills.empty()) {
-    const Drill& drill = shelf.drills[static_cast<size_t>(setup.seed % shelf.drills.size())];
+    const Drill& drill = pick_drill(shelf, progress, setup.seed);
     record.drill = drill.id;
     record.fault = drill.faults[fault_drawn(drill, setup.seed, 0)].id;
   }
