@@ -157,6 +157,12 @@ function setUpLesson() {
     else next.textContent = following ? following.dataset.action || words.next : words.finish;
   }
 
+  /** The controls can hide the end of a step, such as its last option, without cutting through any text. */
+  function markHiddenText() {
+    const last = all(".narration, fieldset, .verdict", steps[current]).map((part) => part.getBoundingClientRect().bottom);
+    controls.classList.toggle("covers", Math.max(...last) > controls.getBoundingClientRect().top + 8);
+  }
+
   function show(index) {
     steps[current].classList.remove("current");
     current = index;
@@ -165,6 +171,7 @@ function setUpLesson() {
     for (const step of steps.slice(current, current + 2)) all("img", step).forEach((image) => (image.loading = "eager"));
     showFocus(steps[current]);
     updateControls();
+    requestAnimationFrame(markHiddenText);
   }
 
   function go(index) {
@@ -214,6 +221,7 @@ function setUpLesson() {
   next.onclick = proceed;
   addEventListener("change", updateControls);
   addEventListener("change", save);
+  for (const name of ["scroll", "resize"]) addEventListener(name, markHiddenText, { passive: true });
   addEventListener("pageshow", () => show(current)); // The browser may have restored answers.
   addEventListener("hashchange", () => go(location.hash ? addressed() : 0));
   addEventListener("keydown", (event) => {

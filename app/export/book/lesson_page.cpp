@@ -199,7 +199,7 @@ class LessonPage {
     const views::Look any = {&page_.edition().measure, {860, 520}, 19, page_.language()};
     const auto samples = board().samples(index, any);
     moment.always_narrow = true;  // They are in the narration's column.
-    Html choices;
+    Html choices = element("p", page_.tr("book.slider_choices"));
     for (size_t sample = 0; sample < samples.size(); ++sample) {
       moment.picture = [&](const views::Look& look) { return board().samples(index, look)[sample].second; };
       const std::string words = scene::text_in(views::flatten(samples[sample].second), "caption");
