@@ -205,6 +205,9 @@ class Lectures(TeachingCase):
             self.write("plan.json", {"lockstep_lecture": 2, "title": words, "minutes": 10,
                                      "parts": [{**part, "minutes": 1, "notes": words}, lesson]})
             self.assertIn(expected, self.complaint("check plan.json"))
+        long = {"title": words, "text": {"zh": "锁" * 750}, "minutes": 1, "notes": words}
+        self.write("plan.json", {"lockstep_lecture": 2, "title": words, "minutes": 10, "parts": [long, lesson]})
+        self.assertIn("does not fit on a slide", self.program.output("check plan.json", code=1))
 
     def test_a_homework_link_names_the_file_beside_the_page(self):
         site = "https://example.org/os/lockstep.html"

@@ -141,6 +141,8 @@ class WholeLecture(LectureCase):
         self.assertTrue(teacher.turn(NEXT).shows("Send the orders"))
         self.assertTrue(teacher.turn(BACK).shows("The last ticket is sold twice"))
 
+        teacher.jump(5, 1)
+        self.assertIn("3.3", teacher.turn(BACK).title)
         self.assertFalse(teacher.jump(6, 10).shows("vote/code"))
         self.assertTrue(teacher.turn(NEXT).shows("vote/code"))
         for voter, option in zip(voters, (0, 2, 2)):

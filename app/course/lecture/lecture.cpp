@@ -7,6 +7,7 @@
 #include "base/nearest.h"
 #include "base/paths.h"
 #include "base/place.h"
+#include "base/utf8.h"
 #include "course/assessment/assignment.h"
 #include "course/assessment/teaching_file.h"
 #include "course/catalog/ids.h"
@@ -127,6 +128,19 @@ size_t minutes_needed(const Part& part, const course::Lesson& lesson) {
   return (seconds + 59) / 60;
 }
 
+/// An estimate for a projector of 1280x720, where a long slide has text of 21 px.
+bool fits_on_slide(const std::string& markdown) {
+  constexpr size_t kColumns = 100;  // A Chinese character takes two.
+  constexpr size_t kLines = 14;
+  size_t lines = 0;
+  for (const course::Paragraph& paragraph : course::paragraphs_of(markdown)) {
+    size_t columns = 0;
+    for (const course::Span& span : paragraph.spans) columns += (span.text.size() + count_characters(span.text)) / 2;
+    lines += 1 + columns / kColumns;
+  }
+  return lines <= kLines;
+}
+
 void check_part(const Part& part, const scenario::Place& place, std::vector<scenario::Problem>& problems) {
   const course::Lesson& planned = part.planned != nullptr ? *part.planned : *part.lesson;
   for (size_t i = 0; i < part.steps.size(); ++i) {
@@ -239,8 +253,10 @@ std::vector<scenario::Problem> check_plan(const Plan& plan) {
   if (total != plan.minutes)
     problems.push_back({plan.file, "/minutes", i18n::diagnostic("lecture.error.total", total, plan.minutes)});
   for (size_t i = 0; i < plan.parts.size(); ++i) {
-    if (plan.parts[i].lesson != nullptr)
-      check_part(plan.parts[i], scenario::Place{plan.file, "/parts"}.at(i), problems);
+    const scenario::Place place = scenario::Place{plan.file, "/parts"}.at(i);
+    if (plan.parts[i].lesson != nullptr) check_part(plan.parts[i], place, problems);
+    if (const auto& text = plan.parts[i].text; text && !(fits_on_slide(text->en) && fits_on_slide(text->zh)))
+      problems.push_back(place.at("text").problem(i18n::diagnostic("lecture.error.too_long")));
   }
   if (plan.assignment.empty()) return problems;
   const auto assignment = assessment::load_assignment(plan.assignment);

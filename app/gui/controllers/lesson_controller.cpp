@@ -197,7 +197,7 @@ class LessonController final : public Controller {
     if (session == nullptr) return;
     view_.playback.playing = view_.playback.waiting = false;
     bool handled = false;
-    if (view_.presenter.on()) workspace_.run(cmd::PreviousTextSlide{handled});
+    if (view_.presenter.on()) workspace_.run(cmd::PreviousPart{handled});
     if (handled || (view_.presenter.on() && view_.presenter.back())) return;
     view_.playback.skip_to.reset();
     if (session->back(tape())) return workspace_.after_seek();

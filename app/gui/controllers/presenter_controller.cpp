@@ -50,7 +50,7 @@ class PresenterController final : public Controller {
       slides_.open(files_.front());
     });
     on<cmd::ShowTextSlide>([this](const auto& command) { slides_.show(command.part); });
-    on<cmd::PreviousTextSlide>([this](const auto& command) { command.handled = slides_.back(); });
+    on<cmd::PreviousPart>([this](const auto& command) { command.handled = slides_.back() || back_to_previous_file(); });
     on<cmd::DocumentReplaced>([this] { view_.presenter.text_slide.reset(); });
   }
 
@@ -167,6 +167,14 @@ class PresenterController final : public Controller {
     const auto here = std::find(files_.begin(), files_.end(), document().file());
     const bool last = here == files_.end() || here + 1 == files_.end();
     if (!last || view_.presenter.loops) slides_.open(last ? files_.front() : *(here + 1));
+  }
+
+  bool back_to_previous_file() {
+    const auto here = std::find(files_.begin(), files_.end(), document().file());
+    if (here == files_.end() || here == files_.begin() || !slides_.is_on_first_slide()) return false;
+    if (course::uses_released_course() || !workspace_.try_open(*(here - 1))) return false;
+    slides_.show_end_of_lesson();
+    return true;
   }
 
   void play_on() {

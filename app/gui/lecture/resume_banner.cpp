@@ -29,7 +29,7 @@ class ResumeBanner final : public Panel {
     const ButtonSpec afresh = {.id = "lecture/afresh", .text = frame.words("lecture.afresh"), .key = "Ctrl+N"};
     const float margin = ui.em(0.4F);
     const float buttons = button_size(ui, dismiss).w + ui.em(0.5F) + button_size(ui, afresh).w + 1;
-    const float width = std::round(0.75F * rect.w) - margin;  // The QR code is to the right.
+    const float width = std::round(0.66F * rect.w) - 2 * margin;  // The question or the QR code is to the right.
     const float text_width = std::max(ui.em(8), width - buttons - 5 * margin);
 
     std::vector<std::string> lines;

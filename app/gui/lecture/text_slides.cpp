@@ -51,6 +51,12 @@ void TextSlides::show_end_of_lesson() {
   workspace_.run(cmd::ShowSlide{Slide::kSummary});
 }
 
+bool TextSlides::is_on_first_slide() const {
+  const Document& document = *workspace_.document;
+  return follows_script(document) && step_counter(document).number == 1 && document.session()->narrates() &&
+         workspace_.view.presenter.slide() == Slide::kText;
+}
+
 bool TextSlides::next() {
   const std::optional<size_t> here = presented_part(plan(), workspace_.view, *workspace_.document);
   const std::optional<size_t> part = here ? plan().after(*here) : std::nullopt;
@@ -71,9 +77,7 @@ bool TextSlides::back() {
     if (part) presenter.text_slide = is_text ? part : std::nullopt;
     return true;
   }
-  const bool at_start = follows_script(document) && step_counter(document).number == 1 &&
-                        document.session()->narrates() && presenter.slide() == Slide::kText;
-  if (!is_text || !at_start) return false;
+  if (!is_text || !is_on_first_slide()) return false;
   show(*part);
   return true;
 }

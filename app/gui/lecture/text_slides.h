@@ -24,10 +24,12 @@ class TextSlides {
   bool next();
   /// False unless this is a text slide, or the first slide after one.
   bool back();
+  /// Of the open lesson.
+  bool is_on_first_slide() const;
+  void show_end_of_lesson();
 
  private:
   const lecture::Plan& plan() const { return workspace_.models.get<lecture::Plan>(); }
-  void show_end_of_lesson();
 
   Workspace& workspace_;
 };

@@ -192,7 +192,10 @@ std::string vote_summary(const Frame& frame) {
   const voting::Tally& tally = status.tally;
   if (!status.on_question || tally.rounds.empty())
     return i18n::tr(frame.ui.language, "vote.joined", tally.participants);
-  return i18n::tr(frame.ui.language, "gui.class_voted", vote_total(tally.rounds.back()), tally.participants);
+  const std::string count =
+      i18n::tr(frame.ui.language, "gui.class_voted", vote_total(tally.rounds.back()), tally.participants);
+  const bool repeats = tally.rounds.size() > 1 && !course::uses_released_course();
+  return repeats ? i18n::tr(frame.ui.language, "vote.round", tally.rounds.size(), count) : count;
 }
 
 std::optional<ButtonSpec> vote_button(const Frame& frame) {

@@ -179,7 +179,13 @@ void add_controls(Sheet& sheet) {
   using scene::Role;
   const float u = sheet.u;
   std::string last_on;
-  for (size_t place = 0; place < sheet.shown.controls.size(); ++place) {
+  const std::vector<Control>& controls = sheet.shown.controls;
+  // Buttons pile up above the database, so the first must be placed last.
+  const bool piles_up = sheet.shown.view != Kind::kTimeline && !sheet.shown.database_is_alone &&
+                        std::all_of(controls.begin(), controls.end(),
+                                    [](const Control& one) { return one.on.starts_with("/resources/"); });
+  for (size_t placed = 0; placed < controls.size(); ++placed) {
+    const size_t place = piles_up ? controls.size() - 1 - placed : placed;
     const size_t index = sheet.shown.control_order.empty() ? place : sheet.shown.control_order[place];
     const Control& control = sheet.shown.controls[index];
     const Sprite* owner = sprite_showing(sheet, control.on);

@@ -32,8 +32,8 @@ struct ShowSlide {
 struct ShowTextSlide {
   size_t part = 0;
 };
-/// Goes back to a text slide or from one, if the plan has one there. Sets `handled` if it did.
-struct PreviousTextSlide {
+/// Goes back from a text slide, or from the first slide of a lesson. Sets `handled` if it did.
+struct PreviousPart {
   bool& handled;
 };
 struct ToggleOverview {};
