@@ -145,7 +145,8 @@ class HomeworkLink(PhoneCase):
         answered += self.go_on(until=["comparison/left"])
         self.assertEqual(answered, 2)
 
-        page.load(self.link.partition("#")[2], self.url)  # The student taps the link in the chat again.
+        self.host.stop()
+        page.follow(self.link.partition("#")[2])  # The student taps the link again, without a network.
         page.wait("app.shows('homework/student/1') || app.shows('homework/hand-in')")
         if page.shows("homework/student/1"):
             self.tap("homework/student/1")
@@ -164,7 +165,8 @@ class HomeworkLink(PhoneCase):
         self.tap("homework/name")
         self.type("Bo")
         self.tap("homework/start", "homework/item/L19")
-        self.assertIn("client/A", self.items())
+        self.assertEqual(self.go_on(until=["comparison/left"]), 2)
+        self.items()
 
     def test_a_bad_link_says_why_and_opens_nothing(self):
         assignment = json.loads(self.file.read_text(encoding="utf-8"))

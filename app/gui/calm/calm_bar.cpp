@@ -3,11 +3,11 @@
 #include <string>
 
 #include "gui/calm/calm_screen.h"
+#include "gui/homework/homework.h"
 #include "gui/model/commands/classroom.h"
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/live.h"
 #include "gui/model/commands/navigation.h"
-#include "gui/model/home.h"
 #include "gui/path/titles.h"
 #include "gui/route/lesson_position.h"
 #include "gui/sandbox/sandbox_commands.h"
@@ -57,7 +57,8 @@ void draw_bar(const gui::Frame& frame, scene::Rect rect) {
   };
   add({.id = "top/course", .tooltip = frame.words("gui.course_tip"), .icon = gui::Icon::kMenu}, cmd::ToggleSidebar{},
       false);
-  add({.id = "top/home", .text = frame.words("home.title")}, cmd::ShowPage{gui::kHomePage}, false);
+  const auto [home, go_home] = gui::home_button(frame);
+  add(home, go_home, false);
   if (frame.view.class_waits)
     add({.id = "top/class", .text = frame.words("gui.class_back"), .primary = true}, cmd::ReturnToClass{}, false);
   if (frame.model<gui::SandboxStatus>().unsaved && !frame.view.narrow)

@@ -26,6 +26,7 @@ class Narration {
  private:
   std::tuple<const course::Lesson*, size_t, bool> step_;  // that was drawn last
   float options_height_ = 0;                              // in the last frame
+  bool is_compact_ = false;                               // on a phone, the step and its options need the smaller text
 };
 
 }  // namespace lockstep::calm

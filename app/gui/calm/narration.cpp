@@ -67,7 +67,8 @@ class NarrationView {
                             .compact = frame_.view.portrait}))
         frame_.ask(gui::cmd::Answer{place});
     }
-    if (gui::homework_needs_answer(*frame_.models, frame_.document)) hint("homework.answer_first");
+    if (!frame_.view.narrow && gui::homework_needs_answer(*frame_.models, frame_.document))
+      hint("homework.answer_first");
     if (quiz.answer && !quiz.chosen && !frame_.view.narrow) hint("route.already_shown");
   }
 
@@ -89,6 +90,8 @@ class NarrationView {
   std::string continue_words(bool ends) const {
     if (frame_.view.playback.waiting) return frame_.words("turn.waiting");
     if (is_moving()) return frame_.words("turn.skip");
+    if (frame_.view.narrow && has_options() && gui::homework_needs_answer(*frame_.models, frame_.document))
+      return frame_.words("homework.choose");
     if (awaits_learner()) return frame_.words("turn.do_it");
     if (has_options() && !gui::homework_needs_answer(*frame_.models, frame_.document)) {
       const course::Quiz quiz = session_.quiz(session_.beat());
@@ -185,21 +188,28 @@ void Narration::draw(const gui::Frame& frame, scene::Rect rect) {
   const gui::Pane pane(frame.ui, {.id = "side", .rect = rect});
   gui::draw_edge(frame.ui, rect, frame.view.portrait ? gui::Edge::kTop : gui::Edge::kLeft);
   rect = gui::draw_homework_bar(frame, gui::draw_review_return(frame, gui::draw_chapter_return(frame, rect)));
-  const NarrationView view(frame, screen.text_px);
+  const course::Session& session = *frame.document.session();
+  const decltype(step_) step = {&session.lesson(), session.beat(), session.narrates()};
+  const bool is_new = std::exchange(step_, step) != step;
+  is_compact_ = is_compact_ && !is_new && frame.ui.least_px > 0;
+  const NarrationView view(frame, is_compact_ ? frame.ui.px : screen.text_px);
   // On a phone the text scrolls, and the question and its options stay above the buttons.
   const bool pins_options = frame.view.portrait && view.has_options();
   const float room = std::max(2.0F, screen.buttons.y - rect.y);
   const float options = pins_options ? std::clamp(options_height_, 1.0F, std::max(1.0F, 0.85F * room)) : 0;
   const float padding = std::round(0.9F * screen.text_px);
   {
-    const gui::Scroll scroll("narration", {rect.x, rect.y, rect.w, room - options}, scene::Size{padding, padding / 2});
-    const course::Session& session = *frame.document.session();
-    if (const decltype(step_) step = {&session.lesson(), session.beat(), session.narrates()};
-        std::exchange(step_, step) != step) {
+    const gui::Scroll scroll("narration", {rect.x, rect.y, rect.w, room - options},
+                             scene::Size{padding, is_compact_ ? padding / 4 : padding / 2});
+    if (is_new) {
       ImGui::SetScrollY(0);
       frame.view.clock_s = 0;  // The scroll position applies in the next frame.
     }
+    const float top = ImGui::GetCursorScreenPos().y;
     view.draw_text();
+    const bool overflows = ImGui::GetCursorScreenPos().y - top + padding / 2 > room - options;
+    if (pins_options && overflows && !is_new && frame.ui.least_px > 0 && !std::exchange(is_compact_, true))
+      frame.view.clock_s = 0;
     if (view.has_options() && !pins_options) view.draw_options();
   }
   if (pins_options) {

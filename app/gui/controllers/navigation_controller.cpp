@@ -47,6 +47,7 @@ class NavigationController final : public Controller {
     if (view_.presenter.on()) return;
     if (std::exchange(view_.welcome, false)) view_.page = kHomePage;
     if (view_.page == Page::kNone && view_.below == kHomePage) view_.below = Page::kNone;
+    if (view_.narrow && view_.page == kHomePage) view_.course_open = false;  // It would cover the next page.
     const bool fits = course_fits(workspace_.size, view_.font_px);
     if (sidebar_fitted_ && !fits) view_.course_open = false;
     sidebar_fitted_ = fits;

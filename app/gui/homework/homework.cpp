@@ -4,7 +4,9 @@
 
 #include "course/assessment/answer_matching.h"
 #include "course/assessment/teaching_file.h"
+#include "gui/model/commands/navigation.h"
 #include "gui/model/commands/study.h"
+#include "gui/model/home.h"
 #include "gui/panels/panel.h"
 #include "gui/route/lesson_position.h"
 #include "gui/widgets/controls.h"
@@ -47,6 +49,13 @@ bool is_homework_file(const std::string& path) {
   return kind == course::FileKind::kAssignment || kind == course::FileKind::kHandIn;
 }
 
+std::pair<ButtonSpec, AnyCommand> home_button(const Frame& frame) {
+  if (frame.ui.least_px > 0 && does_homework(*frame.models) && frame.view.page == Page::kNone)
+    return {{.id = "homework/return", .text = frame.words("homework.title"), .on = true}, cmd::ShowHomework{}};
+  const cmd::ShowPage home = {kHomePage};
+  return {{.id = "top/home", .text = frame.words("home.title"), .tooltip = frame.key_of(home)}, home};
+}
+
 scene::Rect draw_homework_bar(const Frame& frame, scene::Rect rect) {
   const auto& homework = frame.model<Homework>();
   if (!homework.on_stage || frame.view.page != Page::kNone) return rect;
@@ -58,8 +67,9 @@ scene::Rect draw_homework_bar(const Frame& frame, scene::Rect rect) {
                            .text = frame.words("homework.return"),
                            .key = frame.key_of(cmd::Continue{}),
                            .on = true};
-  if (button(ui, back, line)) frame.ask(cmd::ShowHomework{});
-  line = {line.x + margin, line.bottom() + margin / 2, line.w - 2 * margin, ui.em(1.3F)};
+  const bool is_on_phone = ui.least_px > 0;  // The top bar has the button there.
+  if (!is_on_phone && button(ui, back, line)) frame.ask(cmd::ShowHomework{});
+  line = {line.x + margin, is_on_phone ? rect.y + 1 : line.bottom() + margin / 2, line.w - 2 * margin, ui.em(1.3F)};
 
   i18n::Key note = "homework.bar.lesson";
   if (!counts_as_homework(frame.document)) note = "homework.bar.not_counted";
@@ -68,7 +78,7 @@ scene::Rect draw_homework_bar(const Frame& frame, scene::Rect rect) {
   if (!homework.save_problem.empty()) note = "homework.bar.not_saved";
   const bool warns = note == "homework.bar.not_counted" || !homework.save_problem.empty();
   const Style style = warns ? Style{.level = Level::kSmall, .ink = {.role = scene::Role::kWarn}} : kSmallDim;
-  if (!homework.checkpoints.contains(item)) {
+  if (!homework.checkpoints.contains(item) && (!is_on_phone || warns || note == "homework.bar.challenge")) {
     for (const std::string& text : wrap_lines(ui, frame.word(note), style, line.w)) {
       ui.text(text, line, style);
       line.y += line.h;

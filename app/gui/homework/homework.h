@@ -4,15 +4,18 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "course/assessment/homework_store.h"
+#include "gui/model/command.h"
 #include "gui/model/document.h"
 #include "gui/model/models.h"
 #include "scene/scene.h"
 
 namespace lockstep::gui {
 
+struct ButtonSpec;
 struct Frame;
 
 /// Something that a teacher can put into an assignment.
@@ -56,6 +59,8 @@ bool counts_as_homework(const Document& document);
 bool homework_needs_answer(const Models& models, const Document& document);
 bool is_homework_file(const std::string& path);
 
+/// The top bar's Home button and its command. On a phone, it returns from a part of the homework to its page instead.
+std::pair<ButtonSpec, AnyCommand> home_button(const Frame& frame);
 /// Above the side panel's tabs while homework is on the stage. Returns the rest of `rect`.
 scene::Rect draw_homework_bar(const Frame& frame, scene::Rect rect);
 

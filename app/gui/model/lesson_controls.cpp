@@ -82,7 +82,7 @@ bool needs_tab(const Document& document, const View& view, Tab tab, i18n::Key na
 }
 
 bool keeps_narration(const Document& document, const View& view) {
-  return is_guided(document, view) && (view.tab == Tab::kCode || view.tab == Tab::kInspect);
+  return is_guided(document, view) && !view.narrow && (view.tab == Tab::kCode || view.tab == Tab::kInspect);
 }
 
 bool needs_variants(const Document& document, const View& view) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "gui/calm/calm_screen.h"
+#include "gui/homework/homework.h"
 #include "gui/model/commands/classroom.h"
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/export.h"
@@ -140,8 +141,7 @@ class TopBar final : public Panel {
 
   /// Returns its width.
   static float draw_home_button(const Frame& frame, const Rect& bar, float x) {
-    const cmd::ShowPage home = {kHomePage};
-    const ButtonSpec spec = {.id = "top/home", .text = frame.words("home.title"), .tooltip = frame.key_of(home)};
+    const auto [spec, home] = home_button(frame);
     const scene::Size size = button_size(frame.ui, spec);
     if (button(frame.ui, spec, placed(frame, bar, x, size))) frame.ask(home);
     return size.w;

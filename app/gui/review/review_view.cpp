@@ -9,6 +9,7 @@
 #include "gui/review/review_commands.h"
 #include "gui/widgets/choice_box.h"
 #include "gui/widgets/flow.h"
+#include "gui/widgets/keycap.h"
 #include "gui/widgets/page_keys.h"
 #include "gui/widgets/prose_view.h"
 
@@ -117,7 +118,7 @@ void ReviewView::select_with_arrows(const Frame& frame) {
 
 void ReviewView::draw_line_question(const Frame& frame, const AddButtons& add_buttons) {
   paragraph(frame.ui, frame.word("review.ask_line"), kStrongText);
-  paragraph(frame.ui, frame.word("review.select_line"), kDimText);
+  paragraph(frame.ui, frame.word(shows_shortcuts() ? "review.select_line" : "review.tap_line"), kDimText);
   gap(frame.ui, 0.6F);
   ButtonRow buttons(frame.ui, frame.presses);
   const bool selected = selected_line_ > 0;

@@ -21,6 +21,8 @@
 #include "gui/widgets/prose_view.h"
 #include "gui/widgets/scene_view.h"
 #include "storyboard/board.h"
+#include "storyboard/labels.h"
+#include "storyboard/overview.h"
 
 namespace lockstep::gui {
 namespace {
@@ -100,11 +102,17 @@ class ComparisonPanel final : public Panel {
     layout.stage.y += offset.y;
     const views::Look look = {&ui.fonts,  {layout.stage.w, layout.stage.h}, frame.stage_px, ui.language, false,
                               ui.least_px};
-    const scene::Scene stage =
-        frame.view.directed
-            ? views::flatten(storyboard::side_picture(*frame.document.lesson(), index, side.run->trace(),
-                                                      side.run->tape().position(), look))
-            : scene::compose_stage(compared_stage(side, frame.view, ui, layout.stage, frame.stage_px));
+    const trace::Trace& run = side.run->trace();
+    const int64_t at = side.run->tape().position();
+    scene::Scene stage;
+    if (frame.view.directed) {
+      stage = views::flatten(storyboard::side_picture(*frame.document.lesson(), index, run, at, look));
+    } else if (frame.view.overview) {
+      stage = views::flatten(storyboard::legible_picture({run, at, side.run->snapshot()},
+                                                         storyboard::overview_of(run, at, ui.language), look));
+    } else {
+      stage = scene::compose_stage(compared_stage(side, frame.view, ui, layout.stage, frame.stage_px));
+    }
     ImGui::PushClipRect(top_left(layout.stage), bottom_right(layout.stage), true);
     const SceneTouch touched = show_scene(frame.ui, id.c_str(), stage, {layout.stage.x, layout.stage.y});
     ImGui::PopClipRect();
@@ -147,6 +155,8 @@ float comparison_stage_px(const Models& models, const Document& document, const 
                           scene::Size window) {
   const auto& state = models.get<RouteState>();
   const scene::Rect stage = comparison_layout(ui, models, *document.lesson(), window, view).stage;
+  if (view.overview)
+    return views::fitting_px({}, {&ui.fonts, {stage.w, stage.h}, ui.px, ui.language, false, ui.least_px});
   if (view.directed)
     return storyboard::comparison_px(
         *document.lesson(),

@@ -84,11 +84,10 @@ class ChallengeTab final : public TabContent {
     const Attempt& attempt = *frame.document.attempt();
     const Ui& ui = frame.ui;
     const course::Challenge& challenge = attempt.challenge();
-    paragraph(ui, challenge.title.in(ui.chinese()), kStrongText);
-    paragraph(ui, frame.say("gui.challenge_level", {level_text(challenge.level)}), kSmallDim);
-    gap(ui, 0.6f);
-    draw_prose(ui, challenge.text.in(ui.chinese()));
-    gap(ui, 0.6f);
+    // A phone has room for the goal and the moves, so after the first move the story comes last.
+    const bool moves_first = ui.least_px > 0 && !attempt.moves().empty();
+    if (std::exchange(moves_, attempt.moves().size()) != attempt.moves().size() && ui.least_px > 0) ImGui::SetScrollY(0);
+    if (!moves_first) draw_story(frame, challenge);
     const bool breaks = explore::kind_of(challenge.goal) == explore::Kind::kAlways;
     flow(ui, {{.text = frame.words(breaks ? "gui.challenge_break" : "gui.challenge_bring") + " ", .style = kStrongText},
               {.text = goal_words(challenge, ui.language)}});
@@ -98,9 +97,23 @@ class ChallengeTab final : public TabContent {
     gap(ui, 0.8f);
     draw_buttons(frame, attempt, over);
     if (!over) draw_help(frame, attempt);
+    if (!moves_first) return;
+    gap(ui, 0.8f);
+    draw_story(frame, challenge);
   }
 
  private:
+  size_t moves_ = 0;  // in the last frame
+
+  static void draw_story(const Frame& frame, const course::Challenge& challenge) {
+    const Ui& ui = frame.ui;
+    paragraph(ui, challenge.title.in(ui.chinese()), kStrongText);
+    paragraph(ui, frame.say("gui.challenge_level", {level_text(challenge.level)}), kSmallDim);
+    gap(ui, 0.6f);
+    draw_prose(ui, challenge.text.in(ui.chinese()));
+    gap(ui, 0.6f);
+  }
+
   /// True if it is over.
   static bool draw_end(const Frame& frame, const Attempt& attempt) {
     const Ui& ui = frame.ui;

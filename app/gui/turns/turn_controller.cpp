@@ -163,11 +163,14 @@ class TurnController final : public Controller {
 
   void follow_lesson() {
     view_.directed = is_directed();
-    view_.calm = view_.directed && !view_.presenter.on() && view_.page == Page::kNone;
     // A fault on a real server cannot be undone.
     state_.can_return =
         !view_.directed && has_pictures() && !(tape().own_after() && document().world() == World::kLive);
     view_.overview = shows_overview();
+    // On a phone, a lesson without pictures of its own has the lesson screen too.
+    const bool is_plain_lesson = view_.overview && view_.narrow && document().segment() && view_.shown.id.empty() &&
+                                 view_.tab == Tab::kLesson && !storyboard::is_directed(*document().lesson());
+    view_.calm = (view_.directed || is_plain_lesson) && !view_.presenter.on() && view_.page == Page::kNone;
     state_.reduces_motion = reduces_motion();
     if (view_.overview) return overview_.follow(document(), view_.language, view_.playback.playing);
     if (!view_.directed) return forget();

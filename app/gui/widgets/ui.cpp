@@ -70,7 +70,7 @@ void Ui::line(ImDrawList& list, std::string_view text, scene::FontSize size, sce
   const ImVec2 to = list.GetClipRectMax();
   const scene::Rect sight = {from.x, from.y, to.x - from.x, to.y - from.y};
   // Letters fill the middle of a line.
-  const scene::Rect letters = {at.x, at.y + 0.25f * drawn.size, fonts.width(text, size), 0.55f * drawn.size};
+  const scene::Rect letters = {at.x, at.y + 0.25f * drawn.size, fonts.width(text.substr(0, text.find_last_not_of(' ') + 1), size), 0.55f * drawn.size};
   if (letters.bottom() <= sight.y || letters.y >= sight.bottom()) return;
   items.draw({.text = std::string(text),
               .rect = letters,

@@ -56,6 +56,21 @@ function mirrorAddress({ place, link = address.link ?? "" }) {
   offerTextVersion(link);
 }
 
+/** Asks the host first, since the teacher may have corrected the file. Without a network, the last copy is used. */
+async function downloadOrKept(url) {
+  const kept = await globalThis.caches?.open("lockstep-assignments").catch(() => null);
+  try {
+    const response = await fetch(url, { cache: "no-cache", signal: AbortSignal.timeout(ASSIGNMENT_WAIT_MS) });
+    const content = await response.blob();
+    if (response.ok) await kept?.put(url, new Response(content)).catch(() => {});
+    return { response, content };
+  } catch (error) {
+    const response = await kept?.match(url);
+    if (!response) throw error;
+    return { response, content: await response.blob() };
+  }
+}
+
 /** Copies an assignment from the page's own site into the file system. Returns its path, or throws the reason. */
 async function fetchAssignment(name) {
   const parts = name.split("/");
@@ -63,14 +78,9 @@ async function fetchAssignment(name) {
     throw translate(MESSAGE("web.link.homework_elsewhere"), name);
   }
   const url = parts.map(encodeURIComponent).join("/"); // Always a relative path.
-  let response, content;
-  try {
-    // The teacher may have corrected the file since the last visit.
-    response = await fetch(url, { cache: "no-cache", signal: AbortSignal.timeout(ASSIGNMENT_WAIT_MS) });
-    content = await response.blob();
-  } catch {
+  const { response, content } = await downloadOrKept(url).catch(() => {
     throw translate(MESSAGE("web.link.homework_offline"), name);
-  }
+  });
   if (!response.ok) throw translate(MESSAGE("web.link.homework_missing"), name, response.status);
   if (content.size > UPLOAD_MIB_MAX * 2 ** 20) throw translate(MESSAGE("web.file_too_large"), name, UPLOAD_MIB_MAX);
   const path = "/Links/homework/assignment.json";
