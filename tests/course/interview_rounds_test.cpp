@@ -1,6 +1,7 @@
 #include "course/study/interview_rounds.h"
 
 #include <algorithm>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -87,8 +88,6 @@ TEST_CASE("interview rounds: the review is an unseen one, and the design problem
   CHECK_THAT(asked, !Catch::Matchers::VectorContains(interview.card()->id));
 }
 
-}  // namespace lockstep::course
-
 TEST_CASE("interview rounds: a skipped fix is a miss, and the next interviews have other drills") {
   const Shelf& shelf = interview_material();
   const Review review = shelf.reviews.front().review.value_or(Review());
@@ -105,3 +104,5 @@ TEST_CASE("interview rounds: a skipped fix is a miss, and the next interviews ha
     progress.mock_interviews.insert(interview.state().record);
   }
 }
+
+}  // namespace lockstep::course

@@ -14,8 +14,9 @@ namespace {
 
 void check_phone_picture(const views::Picture& picture, const scene::TextMeasure& measure) {
   const Labels labels = labels_of(picture, measure);
-  CHECK(labels.clipped == std::vector<std::string>());
-  CHECK(labels.overlapping == std::vector<std::string>());
+  CAPTURE(labels.clipped, labels.overlapping);
+  CHECK(labels.clipped.empty());
+  CHECK(labels.overlapping.empty());
   if (!labels.texts.empty()) CHECK(labels.smallest_px >= 14);
 }
 

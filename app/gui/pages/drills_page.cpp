@@ -35,7 +35,8 @@ class DrillsPage final : public TabContent {
     if (!sitting_) return draw_list(frame);
     if (draw_drill_button(frame, walk_, {.id = "drill/all", .text = frame.words("gui.drill_all")})) {
       walk_.leave();
-      return leave();
+      leave();
+      return;
     }
     gap(frame.ui, 0.8F);
     sitting_->draw(frame);
@@ -66,10 +67,10 @@ class DrillsPage final : public TabContent {
     return walk_.step(frame.ui, row(frame.ui, spec));
   }
 
-  void begin(const Frame& frame, course::Drill drill) {
+  void begin(const Frame& frame, const course::Drill& drill) {
     const bool repeats = sitting_ && sitting_->diagnosis() && sitting_->drill().id == drill.id;
     const size_t last = repeats ? sitting_->fault() : SIZE_MAX;
-    leave();
+    const std::unique_ptr<DrillView> left = leave();  // `drill` may be its own.
     size_t fault = course::fault_drawn(drill, frame.view.chance, turns_[drill.id]);
     // The last fault may have been drawn before a restart, with another seed.
     if (fault == last) fault = course::fault_drawn(drill, frame.view.chance, ++turns_[drill.id]);
@@ -79,9 +80,9 @@ class DrillsPage final : public TabContent {
   }
 
   /// After a diagnosis, the drill has another fault the next time.
-  void leave() {
+  std::unique_ptr<DrillView> leave() {
     if (sitting_ && sitting_->diagnosis()) ++turns_[sitting_->drill().id];
-    sitting_.reset();
+    return std::move(sitting_);
   }
 
   Walk walk_;

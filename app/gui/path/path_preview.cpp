@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "course/lesson/reading.h"
+#include "course/lesson/route.h"
 #include "play/run.h"
 
 namespace lockstep::gui {

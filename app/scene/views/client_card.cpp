@@ -135,9 +135,9 @@ std::string card_subject(const Sheet& sheet, const std::string& client, const tr
 }
 
 /// On a phone, the mark replaces a word that is too wide for its card.
-std::string word_or_mark(const Sheet& sheet, std::string word, const std::string& mark, float room) {
+std::string word_or_mark(const Sheet& sheet, const std::string& word, const std::string& mark, float room) {
   const bool is_too_wide = sheet.look.least_px > 0 && sheet.width(word, sheet.small) > room;
-  return is_too_wide && !mark.empty() ? mark : std::move(word);
+  return is_too_wide && !mark.empty() ? mark : word;
 }
 
 }  // namespace

@@ -80,21 +80,21 @@ void add_writes(Sheet& sheet, const std::vector<ShownWrite>& writes, scene::Rect
       for (const std::string& line : {words_of(write), state_of(write)})
         rect.w = std::max(rect.w, sheet.width(line, sheet.small) + 0.4F * u);
     }
-    rect.x = is_beside ? database.x - 0.8F * u - rect.w : std::min(database.center().x - rect.w / 2, sheet.look.size.w - sheet.margin - rect.w);
+    rect.x = is_beside ? database.x - 0.8F * u - rect.w
+                       : std::min(database.center().x - rect.w / 2, sheet.look.size.w - sheet.margin - rect.w);
   }
   for (const ShownWrite& write : writes) {
     const scene::Ink hue = {Role::kIdentity, sheet.identity(write.client)};
     const bool is_last = &write == &writes.back();
     const std::string words = words_of(write);
- sheet.add(
+    sheet.add(
         kWriteSprite + (is_last ? "" : "/" + std::to_string(&write - writes.data())), rect, write.pointers,
         [&](scene::Canvas& canvas) {
           canvas.box(rect, 0.5F * u, ink_of(Role::kCard), {hue, 0.1F * u});
           const auto line = [&](float top) { return scene::Rect{rect.x, rect.y + top * u, rect.w, 1.35F * u}; };
           const scene::FontSize size = sheet.width(words, sheet.bold) < rect.w - 0.3F * u ? sheet.bold : sheet.small;
           canvas.text(line(is_alone ? 1.5F : 0.1F), words, centered(size));
-          canvas.text(line(is_alone ? 2.85F : 1.35F), state_of(write),
-                      centered(sheet.small, ink_of(write.role)));
+          canvas.text(line(is_alone ? 2.85F : 1.35F), state_of(write), centered(sheet.small, ink_of(write.role)));
           if (is_alone)
             canvas.text(line(0.15F), sheet.say("picture.write.from", write.client), centered(sheet.small, hue));
           if (is_beside) {
@@ -164,8 +164,10 @@ void add_database(Sheet& sheet, scene::Rect rect) {
     const bool checks = row->rule != scenario::RegisterRule::kNone;
     const std::string words = sheet.say(rule_words(row->rule));
     const bool is_strict = row->rule == scenario::RegisterRule::kGreater;
-    const std::string brief = checks ? sheet.say(is_strict ? "picture.rule.greater_brief" : "picture.rule.checks_brief") : words;
-    canvas.text({lid.x, lid.y + 1.6F * u, lid.w, 1.4F * u}, canvas.first_fitting({words, sheet.look.least_px > 0 ? brief : words}, sheet.small, lid.w),
+    const std::string brief =
+        checks ? sheet.say(is_strict ? "picture.rule.greater_brief" : "picture.rule.checks_brief") : words;
+    canvas.text({lid.x, lid.y + 1.6F * u, lid.w, 1.4F * u},
+                canvas.first_fitting({words, sheet.look.least_px > 0 ? brief : words}, sheet.small, lid.w),
                 centered(sheet.small, ink_of(checks ? Role::kOk : Role::kWarn)));
   });
   if (sheet.shown.has(pointer + "/token_max")) {
