@@ -123,7 +123,7 @@ class Journey(JourneyCase):
         user.click("interview/minutes/45")
         self.assertIn("Lesson 1.1", user.see("With 90 minutes a day").items["plan/L01"]["text"])
         self.assertFalse(any("lessons," in text for text in user.look().texts))
-        self.assertIn("due today: 0", user.output("progress"))
+        self.assertIn("due today: 0", user.output("progress --lang en"))
         user.press("Enter")
         while not user.settle().shows("lesson/go-on"):
             user.press("1", "Enter")

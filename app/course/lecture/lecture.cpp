@@ -75,8 +75,11 @@ scenario::Result<Part> with_text_slide(Part part, const nlohmann::json& value, c
   part.shows_homework = value.value("homework", false);
   if (!value.contains("text") && !part.shows_homework) return part;
   const i18n::Text text = value.contains("text") ? text_in_any_language(value.at("text")) : i18n::Text();
-  const std::vector<scenario::Problem> problems = course::markup_problems(text, place.at("text"));
-  if (!problems.empty()) return problems;
+  const nlohmann::json languages = value.value("text", nlohmann::json::object());
+  for (const auto& [language, markdown] : languages.items()) {
+    if (const auto wrong = course::markup_problem(markdown.get<std::string>()))
+      return place.at("text").at(language).problem(*wrong);
+  }
   // Drive scripts of earlier versions expect a plan to begin with its first lesson.
   if (!course::uses_released_course()) part.text = text;
   return part;
