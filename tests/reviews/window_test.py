@@ -83,7 +83,7 @@ class Everything(WindowCase):
             see("Design problem", "overselling inventory"), keys("enter"), click("mock/skip"),
             see("You answered aloud."),
             keys("1", "2", "3", "4", "enter"),
-            see("3 of 4 statements, self-assessed", "0 of 1 correct", "4 of 4 statements", "mock/lesson/2/*Lesson"),
+            see("3 of 4 statements, self-assessed", "0 of 2 correct", "4 of 4 statements", "mock/lesson/2/*Lesson"),
             not_see("mock/lesson/3/*Lesson"), LEGIBLE, click("mock/lesson/1/L04"), see("lesson/next"),
             keys("i"), see("Interview report"))
         self.assertEqual({"Q01": {"2026-03-02": "some"}, "Q50": {"2026-03-02": "all"}}, progress["cards"])
