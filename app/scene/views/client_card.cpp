@@ -134,10 +134,24 @@ std::string card_subject(const Sheet& sheet, const std::string& client, const tr
   return std::string(zk::name_in(locks[std::min(static_cast<size_t>(row.locks_held), locks.size() - 1)]));
 }
 
+std::string narrow_mark(const Sheet& sheet, const CardWords& words) {
+  if (words.brief == "picture.client.working_brief") return sheet.say("picture.client.busy");
+  return words.brief == "picture.client.unsure_brief" ? "?" : "";
+}
+
 /// On a phone, the mark replaces a word that is too wide for its card.
 std::string word_or_mark(const Sheet& sheet, const std::string& word, const std::string& mark, float room) {
   const bool is_too_wide = sheet.look.least_px > 0 && sheet.width(word, sheet.small) > room;
   return is_too_wide && !mark.empty() ? mark : word;
+}
+
+/// On a phone, a word that is too wide for its `line` goes below the card. Neighbors use different rows there.
+scene::Rect place_of_word(const Sheet& sheet, const std::string& word, scene::Rect card, scene::Rect line) {
+  const float wide = sheet.width(word, sheet.small);
+  if (sheet.look.least_px <= 0 || wide <= line.w) return line;
+  const auto row = static_cast<float>(static_cast<int>(card.center().x / (card.w / 0.92F)) % 2);
+  const float x = std::max(0.0F, std::min(card.center().x - wide / 2, sheet.look.size.w - wide));
+  return {x, card.bottom() + 1.3F * sheet.u * row, wide, line.h};
 }
 
 }  // namespace
@@ -171,9 +185,10 @@ void add_card(Sheet& sheet, const std::string& client, scene::Rect rect) {
         canvas.box(rect, 0.55F * u, fill,
                    {frame, (believes || is_woken ? 0.14F : 0.07F) * u,
                     runs ? scene::LineStyle::kSolid : scene::LineStyle::kDashed});
-        const float half_name = std::max(0.9F * u, sheet.width(client, sheet.bold) / 2 + 0.35F * u);
+        const std::string name = word_or_mark(sheet, client, client.substr(0, 2), rect.w - 0.7F * u);
+        const float half_name = std::max(0.9F * u, sheet.width(name, sheet.bold) / 2 + 0.35F * u);
         const float name_x = roomy ? rect.x + 0.6F * u + half_name : rect.center().x;
-        draw_name(sheet, canvas, {name_x, rect.y + 1.4F * u}, client);
+        draw_name(sheet, canvas, {name_x, rect.y + 1.4F * u}, client, name);
         const float inset = sheet.look.least_px > 0 ? -0.05F * u : 0.1F * u;
         const scene::Rect line = {rect.x + inset, rect.y + 2.6F * u, rect.w - 2 * inset, 1.5F * u};
         const scene::Point lock = roomy ? scene::Point{rect.right() - 1.2F * u, rect.y + 1.4F * u} : line.center();
@@ -194,11 +209,9 @@ void add_card(Sheet& sheet, const std::string& client, scene::Rect rect) {
         if (believes && (roomy || runs)) draw_lock(canvas, lock, 1.3F * u, frame);
         // In a long queue, waiting is what nearly everyone does.
         const bool says_nothing = rect.w < 5 * u && words.full == "picture.client.waiting";
-        if (!roomy && runs && !believes && !says_nothing && !words.brief.empty())
-          canvas.text(line,
-                      word_or_mark(sheet, sheet.say(words.brief, needed),
-                                   row->belief == trace::Belief::kSuspended ? "?" : "", line.w),
-                      centered(sheet.small, ink_of(text)));
+        if (roomy || !runs || believes || says_nothing || words.brief.empty()) return;
+        const std::string word = word_or_mark(sheet, sheet.say(words.brief, needed), narrow_mark(sheet, words), line.w);
+        canvas.text(place_of_word(sheet, word, rect, line), word, centered(sheet.small, ink_of(text)));
       });
 }
 

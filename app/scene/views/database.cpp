@@ -69,7 +69,11 @@ void add_writes(Sheet& sheet, const std::vector<ShownWrite>& writes, scene::Rect
     rect = {std::max(0.0F, database.x - 11.5F * u), database.center().y - stack / 2,
             std::min(rect.w, database.x - 0.8F * u), high};
   const auto words_of = [&](const ShownWrite& write) {
-    return write_words(sheet.moment.run, sheet.shown, write.client, write.data, sheet.look.language);
+    std::string words = write_words(sheet.moment.run, sheet.shown, write.client, write.data, sheet.look.language);
+    const bool is_too_wide =
+        sheet.look.least_px > 0 && !is_beside && sheet.width(words, sheet.small) > database.w + 1.2F * u;
+    if (is_too_wide) words.erase(0, words.find_first_of("+-0123456789"));  // the verb
+    return words;
   };
   const auto state_of = [&](const ShownWrite& write) {
     return (is_alone ? "" : write.client + ": ") + sheet.say(write.state);
@@ -78,10 +82,10 @@ void add_writes(Sheet& sheet, const std::vector<ShownWrite>& writes, scene::Rect
     rect.w = database.w;
     for (const ShownWrite& write : writes) {
       for (const std::string& line : {words_of(write), state_of(write)})
-        rect.w = std::max(rect.w, sheet.width(line, sheet.small) + 0.4F * u);
+        rect.w = std::max(rect.w, sheet.width(line, sheet.small) + 0.2F * u);
     }
     rect.x = is_beside ? database.x - 0.8F * u - rect.w
-                       : std::min(database.center().x - rect.w / 2, sheet.look.size.w - sheet.margin - rect.w);
+                       : std::min(database.center().x - rect.w / 2, sheet.look.size.w - rect.w);
   }
   for (const ShownWrite& write : writes) {
     const scene::Ink hue = {Role::kIdentity, sheet.identity(write.client)};
@@ -174,9 +178,13 @@ void add_database(Sheet& sheet, scene::Rect rect) {
     const std::string words =
         sheet.say(row->token_max < 0 ? "picture.no_token" : "picture.highest_token", row->token_max);
     const bool fits = sheet.width(words, sheet.bold) <= rect.w + 2 * u;
-    sheet.label("highest token", {rect.x - u, rect.bottom() + 0.2F * u, rect.w + 2 * u, 1.5F * u},
-                fits ? words : sheet.say("picture.highest_brief", row->token_max),
-                centered(fits ? sheet.bold : sheet.small), {pointer + "/token_max"});
+    const std::string shown = fits ? words : sheet.say("picture.highest_brief", row->token_max);
+    scene::Rect line = {rect.x - u, rect.bottom() + 0.2F * u, rect.w + 2 * u, 1.5F * u};
+    if (sheet.look.least_px > 0) {
+      line.w = sheet.width(shown, fits ? sheet.bold : sheet.small);
+      line.x = std::min(rect.center().x - line.w / 2, sheet.look.size.w - line.w);
+    }
+    sheet.label("highest token", line, shown, centered(fits ? sheet.bold : sheet.small), {pointer + "/token_max"});
   }
   if (sheet.shown.view != Kind::kCode) add_writes(sheet, shown_writes(sheet), rect);
 }

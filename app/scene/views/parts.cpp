@@ -114,12 +114,14 @@ void draw_lock(scene::Canvas& canvas, scene::Point center, float size, scene::In
   canvas.box({center.x - 0.42F * size, center.y - 0.1F * size, 0.84F * size, 0.62F * size}, 0.12F * size, ink);
 }
 
-void draw_name(const Sheet& sheet, scene::Canvas& canvas, scene::Point center, const std::string& client) {
+void draw_name(const Sheet& sheet, scene::Canvas& canvas, scene::Point center, const std::string& client,
+               const std::string& abridged) {
+  const std::string& name = abridged.empty() ? client : abridged;
   const float high = 1.8F * sheet.u;
-  const float wide = std::max(high, sheet.width(client, sheet.bold) + 0.7F * sheet.u);
+  const float wide = std::max(high, sheet.width(name, sheet.bold) + 0.7F * sheet.u);
   const scene::Rect rect = {center.x - wide / 2, center.y - high / 2, wide, high};
   canvas.box(rect, high / 2, {Role::kIdentity, sheet.identity(client)});
-  canvas.text(rect, client, centered(sheet.bold, {Role::kOnIdentity, sheet.identity(client)}));
+  canvas.text(rect, name, centered(sheet.bold, {Role::kOnIdentity, sheet.identity(client)}));
 }
 
 scene::Rect draw_pill(const Sheet& sheet, scene::Canvas& canvas, scene::Point center, const std::string& text,
@@ -158,7 +160,7 @@ void add_node(Sheet& sheet, const QueueNode& node, scene::Rect rect) {
                            : node.holds                  ? "picture.node.holder"
                                                          : "picture.node.of";
     const std::string words = sheet.say(role, node.client);
-    const bool may_abridge = sheet.look.least_px > 0 && role == i18n::Key("picture.node.of");
+    const bool may_abridge = sheet.look.least_px > 0 && !node.deleted;
     canvas.text({rect.x, rect.y + 1.65F * u, rect.w, 1.4F * u},
                 canvas.first_fitting({words, may_abridge ? node.client : words}, sheet.small, rect.w),
                 centered(sheet.small, node.holds ? ink_of(Role::kText) : frame));

@@ -47,7 +47,8 @@ bool was_woken(const Sheet& sheet, const std::string& client);
 
 void draw_lock(scene::Canvas& canvas, scene::Point center, float size, scene::Ink ink);
 /// A disc with the client's id.
-void draw_name(const Sheet& sheet, scene::Canvas& canvas, scene::Point center, const std::string& client);
+void draw_name(const Sheet& sheet, scene::Canvas& canvas, scene::Point center, const std::string& client,
+               const std::string& abridged = {});
 /// One line of text on a rounded plate; returns the plate.
 scene::Rect draw_pill(const Sheet& sheet, scene::Canvas& canvas, scene::Point center, const std::string& text,
                       scene::Ink frame);

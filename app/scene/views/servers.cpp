@@ -54,7 +54,7 @@ class ServerCard {
   }
   void line(const std::string& text, Role role = Role::kText) {
     for (const std::string& words : scene::wrap_lines(canvas_.measure(), text, sheet_.small, rect_.w - 2 * padding_))
-      canvas_.text(next(1.2F), words, centered(sheet_.small, ink_of(role)));
+      canvas_.text(next(std::max(1.2F, 1.05F * sheet_.small.px / u_)), words, centered(sheet_.small, ink_of(role)));
   }
 
   i18n::Key role_words() const {
@@ -211,7 +211,7 @@ void add_servers(Sheet& sheet, scene::Rect box) {
   std::vector<std::string> all = {"/servers"};
   if (sheet.shown.has("/keys") && model.by_redis) all.emplace_back("/keys");
   sheet.add(kZooKeeperSprite, box, std::move(all), [](scene::Canvas&) {});
-  const float members_em = sheet.shown.has_any("/servers/") ? 7.7F : 5.0F;
+  const float members_em = sheet.shown.has_any("/servers/") ? (sheet.look.least_px > 0 ? 9.0F : 7.7F) : 5.0F;
   const float high = std::min(box.h, (model.servers.size() == 1 ? 5.9F : model.by_redis ? 9.0F : members_em) * u);
   box.h = std::min(box.h, high + 1.3F * u);
   for (size_t place = 0; place < model.servers.size(); ++place) {

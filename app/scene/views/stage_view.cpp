@@ -200,6 +200,7 @@ class StageView {
     const trace::ZnodeRow* row = trace::find(snapshot_.znodes, node.path);
     if (client == nullptr || row == nullptr || client->token != row->stat.czxid) return;
     if (!shown_.has("/clients/" + node.client + "/token") || shown_.has("/sessions/" + row->owner)) return;
+    if (sheet_.look.least_px > 0) above = above.inset(-u_);
     sheet_.label("czxid/" + node.client, sheet_.row(above.x, above.w, 16.1F, 1.5F),
                  "czxid " + std::to_string(client->token), centered(sheet_.small));
   }
@@ -241,6 +242,7 @@ class StageView {
       const Rect node = node_rects_[static_cast<size_t>(own - nodes_.begin())].inset(-0.65F * u_);
       rect = {node.x, rect.y, node.w, rect.h};
     }
+    if (sheet_.look.least_px > 0) rect = {rect.x - 0.3F * u_, rect.y, rect.w + 0.6F * u_, rect.h};
     // It needs its client's name if another client's node is above it.
     bool is_displaced = false;
     for (size_t i = 0; i < nodes_.size() && !shown_.has_lock_grid; ++i)
