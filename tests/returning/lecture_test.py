@@ -42,8 +42,12 @@ class Teacher(Desktop):
         self.press("g", BACK, "Home", *["ArrowDown"] * (part - 1), NEXT, "Home", *["ArrowDown"] * (step - 1), "Enter")
         return self.see(f"Lesson step {step} of")
 
+    def wait_for_controls(self, shown):
+        wait_until("the teacher's controls", lambda: ("Overview" in [one["text"] for one in self.look().lines]) == shown)
+
     def slide(self):
         """Returns all that the audience reads but the clock, and the clock's minutes."""
+        self.wait_for_controls(shown=False)  # They appear for a few seconds at each start.
         screen = self.settle()
         texts = [screen.title, *screen.texts]
         return [CLOCK.sub("", text) for text in texts], int(CLOCK.search(" ".join(texts))[1])
@@ -153,9 +157,9 @@ class WholeLecture(LectureCase):
         in_place = {round(item["y"]): item["text"] for name, item in result.items.items() if "caption/option" in name}
         bars = [result.items[f"vote/bar/{number}"] for number in (1, 2, 3)]
         self.assertEqual([(in_place[round(bar["y"])], bar["text"]) for bar in bars], list(zip(options, "102")))
-        wait_until("the controls to disappear", lambda: "Overview" not in [one["text"] for one in teacher.look().lines])
+        teacher.wait_for_controls(shown=False)
         teacher.xdotool("mousemove", 300, 200)
-        wait_until("the controls to return", lambda: "Overview" in [one["text"] for one in teacher.look().lines])
+        teacher.wait_for_controls(shown=True)
         self.assertTrue(teacher.turn("q").shows("vote/export"))
 
         teacher.press("g", NEXT, "End", "Enter")
