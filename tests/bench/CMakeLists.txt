@@ -39,9 +39,12 @@ if(TARGET lockstep_contenders)
   target_link_libraries(bench_grade PRIVATE bench_shared lockstep_grade)
 endif()
 
-add_custom_target(bench_classroom)  # a script that runs the program
-add_dependencies(bench_classroom lockstep)
-add_custom_target(bench_voting)  # likewise
+if(LOCKSTEP_WITH_CLASSROOM)
+  add_executable(bench_classroom bench_classroom.cpp)
+  target_link_libraries(bench_classroom PRIVATE lockstep_house lockstep_httplib Threads::Threads)
+  add_dependencies(bench_classroom lockstep)
+endif()
+add_custom_target(bench_voting)  # a script that runs the program
 add_dependencies(bench_voting lockstep)
 
 add_custom_target(bench_build)  # a script that builds in a temporary folder

@@ -2,7 +2,8 @@
 
 Every phone long-polls its screen as the page does. A class has three phases:
 
-1. All phones join the queue at the same moment, several times (bursts).
+1. All phones join the queue at the same moment, several times (bursts). Before each, a bare HTTP server
+   gets a burst of the same size.
 2. Each leaves or rejoins the queue at random times, every 10 seconds on average.
 3. More bursts, in which one of the phones is the real page in headless Chromium.
 
@@ -12,7 +13,9 @@ client needs a ZooKeeper session. The page's times end with the frame that first
 
 import argparse
 import math
+import os
 import random
+import subprocess
 import sys
 import tempfile
 import time
@@ -20,7 +23,7 @@ from collections import defaultdict
 from contextlib import closing
 from pathlib import Path
 
-from hosted_class import HostedClass, Phone
+from hosted_class import HostedClass, Phone, Room
 from phone_crowd import Crowd, PollingPhone, press_at_once, wait_for_presses
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "web"))
@@ -30,11 +33,12 @@ SIZES = (10, 95)
 BURST_PRESSES = 190  # in each class, so that both sizes have as many samples
 MEAN_PAUSE_SECONDS = 10
 PRELOADS_PER_SECOND = 20
-RATIO_BUDGET = 3
+RATIO_BUDGET = 3  # against the bare server, with 95 phones
+BARE_SERVER = Path(os.environ["LOCKSTEP_BINARY"]).parent / "tests/bench/bench_classroom"
 ROWS = {
-    "page/sending": "All at once: the page acknowledges the press",
-    "page/received": "All at once: the page shows the server's confirmation",
     "burst/reply": "All at once: HTTP reply",
+    "bare/reply": "All at once: HTTP reply of the bare server",
+    "page/received": "All at once: the page shows the server's confirmation",
     "burst/screen": "All at once: updated screen",
     "burst/queue": "All at once: place in the queue",
     "single/reply": "At random times: HTTP reply",
@@ -45,13 +49,12 @@ ROWS = {
 PRESS_AND_TIME = """
 const moment = arguments[0], status = document.getElementById('press-status');
 window.timed = new Promise(done => setTimeout(() => {
-  const start = performance.now(), latencies = {};
+  const start = performance.now();
   const onFrame = () => {
     const text = status.textContent;
     setTimeout(() => {  // after the frame is painted
       const seconds = (performance.now() - start) / 1000;
-      if (text) latencies.sending ??= seconds;
-      if (text && text !== words.en.pressSending) done([text === words.en.pressReceived, latencies, seconds]);
+      if (text && text !== words.en.pressSending) done([text === words.en.pressReceived, seconds]);
     });
     if (!text || text === words.en.pressSending) requestAnimationFrame(onFrame);
   };
@@ -78,9 +81,28 @@ def wait_in_lobby(crowd, size):
     crowd.run_until(time.time() + 0.5 + size / PRELOADS_PER_SECOND)
 
 
-def run_bursts(crowd, phones, samples):
+def start_bare_server(room):
+    server = room.enter_context(subprocess.Popen([BARE_SERVER], stdout=subprocess.PIPE, encoding="utf-8"))
+    room.callback(server.terminate)
+    return room.enter_context(closing(Crowd(Room(f"http://127.0.0.1:{int(server.stdout.readline())}"))))
+
+
+def run_bare_burst(bare, phones, samples):
+    sent, replies = {}, samples["bare/reply"]
+    expected = len(replies) + len(phones)
+    presses = {phone: bare.prepare("press", {"key": phone.key, "action": "q"},
+                                   lambda _, arrival, phone=phone: replies.append(arrival - sent[phone]))
+               for phone in phones}
+    for phone, press in presses.items():
+        sent[phone] = time.time()
+        press()
+    bare.wait_for("the bare server's replies", lambda: len(replies) == expected)
+
+
+def run_bursts(crowd, bare, phones, samples):
     for _ in range(math.ceil(BURST_PRESSES / len(phones))):
         wait_in_lobby(crowd, len(phones))
+        run_bare_burst(bare, phones, samples)
         record(samples, "burst", press_at_once(crowd, phones))
         samples["burst/spread"].append(phones[-1].pressed_at - phones[0].pressed_at)
         press_at_once(crowd, phones)
@@ -114,9 +136,9 @@ def run_page_bursts(crowd, others, bursts, generator, samples):
             moment = time.time() + generator.uniform(0.2, 0.25)  # at any point of a frame
             page.driver.execute_script(PRESS_AND_TIME, moment)
             press_at_once(crowd, others, moment)
-            received, latencies, seconds = page.evaluate("timed")
+            received, seconds = page.evaluate("timed")
             assert received, "the page's press failed"
-            record(samples, "page", [{**latencies, "received": seconds}])
+            record(samples, "page", [{"received": seconds}])
             page.wait("document.querySelector('#queue .own')")
             page.evaluate("document.querySelector('[data-action=r]').click()")
             press_at_once(crowd, others)
@@ -134,7 +156,7 @@ def run_class(size, repeat, options, samples):
         before = listen_overflows()
         crowd = room.enter_context(closing(Crowd(room)))
         phones = [PollingPhone(crowd, f"phone{number}") for number in range(size)]
-        run_bursts(crowd, phones, samples)
+        run_bursts(crowd, start_bare_server(room), phones, samples)
         run_single_presses(crowd, phones, options.seconds, generator, samples)
         if options.page_bursts:
             room.request("press", {"key": phones.pop().key, "action": "x"})
@@ -161,16 +183,17 @@ def main():
             print(f"class of {size}, repeat {repeat + 1} of {options.repeats}", file=sys.stderr, flush=True)
             overflows += run_class(size, repeat, options, samples[size])
 
-    print("| p95 (median) in ms |", *(f"{size} phones |" for size in SIZES), "Ratio | Samples |")
-    print("| --- " + "| ---: " * 4 + "|")
+    print("| p95 (median) in ms |", *(f"{size} phones |" for size in SIZES), "Samples |")
+    print("| --- " + "| ---: " * 3 + "|")
     for key, title in ROWS.items():
         small, large = columns = [samples[size][key] for size in SIZES]
         if small:
             cells = (f"{percentile_ms(one, 0.95):.1f} ({percentile_ms(one, 0.5):.1f}) |" for one in columns)
-            ratio = percentile_ms(large, 0.95) / percentile_ms(small, 0.95)
-            print(f"| {title} |", *cells, f"{ratio:.1f} | {len(small)}, {len(large)} |")
-    print(f"\nListen queue overflows: {overflows}")
-    print(f"Budget: no overflows; ratios of at most {RATIO_BUDGET}, except for the queue when all press at once.")
+            print(f"| {title} |", *cells, f"{len(small)}, {len(large)} |")
+    ours, bare = (percentile_ms(samples[SIZES[-1]][key], 0.95) for key in ("burst/reply", "bare/reply"))
+    print(f"\np95 of the reply against the bare server, with {SIZES[-1]} phones: {ours / bare:.1f}x",
+          f"(budget: {RATIO_BUDGET}x)")
+    print(f"Listen queue overflows: {overflows} (budget: 0)")
 
 
 if __name__ == "__main__":
