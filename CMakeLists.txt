@@ -190,7 +190,7 @@ target_link_libraries(lockstep PRIVATE lockstep_main)
 if(LOCKSTEP_SANITIZED)
   target_sources(lockstep PRIVATE cmake/keep_loaded.cpp)
 elseif(WIN32)  # See packaging/windows/make_zip.
-  target_sources(lockstep PRIVATE packaging/windows/lockstep.rc)
+  include(packaging/windows/resources.cmake)
 else()
   add_subdirectory(packaging)
 endif()

@@ -41,5 +41,6 @@ set(CPACK_DEBIAN_PACKAGE_DEPENDS "fonts-noto-cjk, fonts-dejavu-core, libgl1, lib
 if(LOCKSTEP_WITH_LIVE)
   string(APPEND CPACK_DEBIAN_PACKAGE_DEPENDS ", libzookeeper-java, default-jre-headless, redis-tools")
 endif()
-set(CPACK_DEBIAN_PACKAGE_SUGGESTS "default-jdk-headless, libcurator-recipes-java, python3-kazoo, ffmpeg")
+set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "default-jdk-headless, libcurator-recipes-java")
+set(CPACK_DEBIAN_PACKAGE_SUGGESTS "python3-kazoo, ffmpeg")
 include(CPack)

@@ -1,4 +1,4 @@
-"""Packs a release build with its libraries, fonts, Java runtime and servers into a portable archive."""
+"""Packs a release build with its libraries, fonts, Java, servers and browser version into a portable archive."""
 
 import argparse
 import os
@@ -13,11 +13,9 @@ from pathlib import Path
 PACKAGING = Path(__file__).resolve().parents[1]
 sys.path.insert(0, str(PACKAGING))
 from debian_licenses import copy_licenses, package_of  # noqa: E402
+from java_modules import JAVA_MODULES, UNUSED_JAVA_FILES  # noqa: E402
 
 JDK = Path("/usr/lib/jvm/default-java")
-# Log4j 1 uses java.beans, which is in java.desktop. The server reports its open files through jdk.management.
-JAVA_MODULES = ("java.base,java.desktop,java.logging,java.management,java.naming,java.security.jgss,"
-                "java.security.sasl,jdk.charsets,jdk.management,jdk.unsupported")
 # The server under another name; see docs/dev/architecture.md.
 REDIS_SERVER = Path("/usr/bin/redis-check-rdb")
 SYSTEM_LIBRARIES = re.compile(
@@ -66,12 +64,15 @@ def bundle_libraries(binary: Path, lib: Path) -> list[Path]:
 def bundle_java(folder: Path) -> None:
     # The native libraries of java.desktop draw and play sound, and need system libraries that may be missing.
     run(JDK / "bin/jlink", "--add-modules", JAVA_MODULES, "--strip-java-debug-attributes", "--no-header-files",
-        "--no-man-pages", "--exclude-files=/java.desktop/lib/*.so", "--output", folder)
+        "--no-man-pages", f"--exclude-files=/java.desktop/lib/*.so,{UNUSED_JAVA_FILES}", "--output", folder)
+    run(folder / "bin/java", "-Xshare:dump")  # `grade` starts hundreds of JVMs, which load these classes faster.
 
 
 def assemble(build: Path, top: Path) -> None:
     run("cmake", "--install", build, "--strip", "--prefix", top)
     (top / "lockstep").symlink_to("bin/lockstep")
+    shutil.copy(PACKAGING.parent / "build-web/lockstep.html", top / "share/lockstep-course")
+    (top / "lockstep.html").symlink_to("share/lockstep-course/lockstep.html")
     runtime = top / "share/lockstep-course/runtime"
     (runtime / "bin").mkdir(parents=True)
     redis = Path(shutil.copy(REDIS_SERVER, runtime / "bin/redis-server"))

@@ -1,12 +1,11 @@
-"""Reduces the Windows JDK from fetch_jdk to a runtime for the ZooKeeper server."""
+"""Reduces the Windows JDK from fetch_jdk to what the ZooKeeper server and `grade` need."""
 
 import re
 import subprocess
 from pathlib import Path
 
-# Log4j 1 uses java.beans, which is in java.desktop. The server reports its open files through jdk.management.
-MODULES = ("java.base,java.desktop,java.logging,java.management,java.naming,java.security.jgss,java.security.sasl,"
-           "jdk.charsets,jdk.management,jdk.unsupported")
+from java_modules import JAVA_MODULES, UNUSED_JAVA_FILES
+
 # Windows 10 has the Universal C runtime. It lacks vcruntime140.dll and vcruntime140_1.dll, which are in java.base.
 UNUSED_FILES = ("/java.desktop/lib/*.dll,/java.base/lib/api-ms-*,/java.base/lib/ucrtbase.dll,"
                 "/java.base/lib/msvcp140.dll,/java.base/lib/jvm.lib,/*/bin/javaw.exe,/*/bin/k*.exe")
@@ -29,7 +28,7 @@ def use_utf8_code_page(launcher: Path) -> None:
 def make_runtime(jdk: Path, folder: Path) -> None:
     # The zip compresses better than jlink does, and uncompressed classes load faster.
     subprocess.run([jdk / "host/lib/jvm/bin/jlink", "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC",
-                    "--module-path", jdk / "win-64/Library/lib/jvm/jmods", "--add-modules", MODULES,
+                    "--module-path", jdk / "win-64/Library/lib/jvm/jmods", "--add-modules", JAVA_MODULES,
                     "--strip-java-debug-attributes", "--no-header-files", "--no-man-pages",
-                    f"--exclude-files={UNUSED_FILES}", "--output", folder], check=True)
+                    f"--exclude-files={UNUSED_FILES},{UNUSED_JAVA_FILES}", "--output", folder], check=True)
     use_utf8_code_page(folder / "bin/java.exe")

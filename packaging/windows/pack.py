@@ -1,4 +1,4 @@
-"""Packs lockstep.exe with the course, a Java runtime, ZooKeeper, fonts and licenses into the Windows zip."""
+"""Packs lockstep.exe with the course, the browser version, Java, ZooKeeper, fonts and licenses into the Windows zip."""
 
 import argparse
 import re
@@ -9,12 +9,11 @@ import tempfile
 import zipfile
 from pathlib import Path
 
-from java_runtime import make_runtime
-
 PACKAGING = Path(__file__).resolve().parents[1]
 ROOT = PACKAGING.parent
 sys.path.insert(0, str(PACKAGING))
 from debian_licenses import COMMON_LICENSES, copy_licenses  # noqa: E402
+from java_runtime import make_runtime  # noqa: E402
 
 # The compiler's runtime libraries, and the generated OpenGL loader.
 COMPILED_IN = ["gcc-mingw-w64-base", "mingw-w64-common", "python3-glad"]
@@ -44,7 +43,7 @@ def copy_course(top: Path) -> None:
     """The layout follows the checkout, so that the manual's links work."""
     for folder in ("assets", "docs", "lessons", "recipes/examples", "compat/course-0.2.0"):
         shutil.copytree(ROOT / folder, top / folder, ignore=shutil.ignore_patterns("i18n", "__pycache__"))
-    for file in ("README.md", "README.zh-CN.md", "CONTRIBUTING.md", "LICENSE"):
+    for file in ("README.md", "README.zh-CN.md", "CONTRIBUTING.md", "LICENSE", "build-web/lockstep.html"):
         shutil.copy(ROOT / file, top)
 
 
