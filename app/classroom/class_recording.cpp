@@ -9,6 +9,7 @@
 #include "i18n/messages.h"
 #include "live/system/environment.h"
 #include "platform/output.h"
+#include "platform/shared_file.h"
 
 namespace lockstep::live {
 namespace {
@@ -31,7 +32,7 @@ std::optional<scenario::Problem> ClassRecording::open(const std::string& path, c
   if (is_interrupted_recording(path)) {
     const std::string backup = scenario::free_name(path);
     std::error_code error;
-    std::filesystem::rename(path, backup, error);
+    platform::rename_file(path, backup, error);
     if (error) return environment(path, i18n::diagnostic("classroom.recording_not_moved", error.message()));
     if (on_warning_) on_warning_(environment(path, i18n::diagnostic("classroom.recording_moved", backup)));
   }

@@ -6,6 +6,7 @@
 namespace lockstep {
 
 void declare_generate(cli::Command& command) {
+  command.needs_course = false;
   auto& write = command.make<decltype(&cli::write_man_page)>();
   command
       .choice("KIND", write, {{"man", cli::write_man_page}, {"bash", cli::write_bash_completion}}, "cli.generate.kind")

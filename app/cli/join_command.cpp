@@ -192,6 +192,7 @@ int lockstep::join_command(const JoinCommand&) { return complain({missing_part("
 #endif
 
 void lockstep::declare_join(cli::Command& command) {
+  command.needs_course = false;
   command.describe("cli.join.summary", "cli.join.footer");
   auto& options = command.make<JoinCommand>();
   command.argument("CONNECT", options.connect, "cli.join.connect").required();

@@ -169,6 +169,7 @@ int lockstep::servers_command(const ServersCommand&) { return complain({missing_
 #endif
 
 void lockstep::declare_servers(cli::Command& command) {
+  command.needs_course = false;
   command.describe("cli.servers.summary", "cli.servers.footer");
   auto& options = command.make<ServersCommand>();
   command.number("--count", "N", options.count, cli::kServerCounts, "cli.servers.count");

@@ -11,6 +11,7 @@
 #include "platform/user.h"
 
 #if LOCKSTEP_WITH_CLASSROOM
+#include "classroom/phone_addresses.h"
 #include "classroom/voting/vote_session.h"
 #endif
 
@@ -47,7 +48,13 @@ int run_presentation(gui::GuiOptions window, const VoteArguments& arguments) {
   if (store != nullptr && !store->found()) static_cast<void>(store->save({.started = std::time(nullptr)}));
   std::cout << session.link() << '\n' << std::flush;
   for (const i18n::Text& warning : session.warnings()) print_notice(warning.in(i18n::diagnostic_language()));
-  if (session.is_private()) print_notice(i18n::diagnostic("cli.present.private"));
+  if (session.is_private()) {
+    const std::vector<live::PhoneAddress> addresses = live::phone_addresses();
+    print_notice(i18n::diagnostic("cli.present.private") +
+                 (addresses.empty()
+                      ? ""
+                      : i18n::diagnostic("cli.present.such_as", addresses.front().address, addresses.front().adapter)));
+  }
   print_notice(i18n::diagnostic("cli.present.saving", session.log_path()));
   window.voting = opened.value();
   const int code = run_window(std::move(window));

@@ -47,6 +47,7 @@ int votes_command([[maybe_unused]] const VotesCommand& command) {
 }  // namespace
 
 void declare_votes(cli::Command& command) {
+  command.needs_course = false;
   command.describe("cli.votes.summary", "cli.votes.footer");
   auto& options = command.make<VotesCommand>();
   command.argument("FILE", options.file, "cli.votes.file").required();

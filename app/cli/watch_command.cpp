@@ -351,6 +351,7 @@ int lockstep::watch_command(const WatchCommand&) { return complain({missing_part
 #endif
 
 void lockstep::declare_watch(cli::Command& command) {
+  command.needs_course = false;
   command.describe("cli.watch.summary", "cli.watch.footer");
   auto& options = command.make<WatchCommand>();
   command.argument("CONNECT", options.connect, "cli.watch.connect").required();

@@ -12,6 +12,7 @@
 namespace lockstep {
 
 void declare_client(cli::Command& command) {
+  command.needs_course = false;
 #if LOCKSTEP_WITH_LIVE
   command.trailing = &command.make<std::vector<std::string>>();
   command.run = [&] { return live::run_client(*command.trailing); };
@@ -21,6 +22,7 @@ void declare_client(cli::Command& command) {
 }
 
 void declare_resource(cli::Command& command) {
+  command.needs_course = false;
 #if LOCKSTEP_WITH_LIVE
   command.run = live::resource_main;
 #else
@@ -29,6 +31,7 @@ void declare_resource(cli::Command& command) {
 }
 
 void declare_joiner(cli::Command& command) {
+  command.needs_course = false;
 #if LOCKSTEP_WITH_CLASSROOM
   command.run = live::joiner_main;
 #else

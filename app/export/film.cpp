@@ -11,6 +11,7 @@
 #include "export/reel.h"
 #include "i18n/messages.h"
 #include "platform/output.h"
+#include "platform/shared_file.h"
 #include "scene/pace.h"
 
 namespace lockstep::picture {
@@ -115,7 +116,7 @@ class HalfWritten {
   const std::string& path() const { return part_; }
   std::optional<Problem> keep() const {
     std::error_code error;
-    std::filesystem::rename(part_, path_, error);
+    platform::rename_file(part_, path_, error);
     if (!error) return std::nullopt;
     return Problem{path_, "", i18n::diagnostic("error.file.write", i18n::translate_external(error.message())),
                    scenario::ProblemKind::kEnvironment};

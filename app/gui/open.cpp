@@ -15,6 +15,7 @@
 #include "gui/widgets/page_keys.h"
 #include "i18n/messages.h"
 #include "platform/output.h"
+#include "platform/setup_problem.h"
 
 namespace lockstep::gui {
 namespace {
@@ -24,7 +25,7 @@ constexpr int kSettleFrames = 3;
 /// A run on real servers is looked at this often.
 constexpr double kLiveSeconds = 1.0 / 30;
 
-int complain(const std::vector<scenario::Problem>& problems) {
+int complain(const std::vector<scenario::Problem>& problems, const std::string& page = {}) {
   int code = 2;
   std::string text;
   for (const scenario::Problem& problem : problems) {
@@ -32,7 +33,7 @@ int complain(const std::vector<scenario::Problem>& problems) {
     text += scenario::describe(problem) + "\n";
     if (problem.kind == scenario::ProblemKind::kEnvironment) code = 3;
   }
-  show_error_box(text);
+  show_error_box(text, page);
   return code;
 }
 
@@ -186,7 +187,7 @@ int window_main(const GuiOptions& options) {
   if (const auto problems = session.open(); !problems.empty()) return complain(problems);
   auto window = Window::open(
       {.title = app.title(), .size = options.size, .place = options.place, .fits_screen = true, .scales = true});
-  if (!window) return complain(window.problems());
+  if (!window) return complain(window.problems(), platform::bundled_page());
   run(session, *window.value(), options.ends);
   if (app.learner().is_kept()) return 0;
   const auto unkept = app.learner().keep();

@@ -8,6 +8,7 @@
 
 #include "i18n/messages.h"
 #include "platform/disk.h"
+#include "platform/shared_file.h"
 
 namespace lockstep::scenario {
 namespace {
@@ -61,7 +62,7 @@ class Part {
   /// Returns errno, or 0.
   int move() {
     std::error_code error;
-    fs::rename(part_, place_, error);
+    platform::rename_file(part_, place_, error);
     moved_ = !error;
     return error.default_error_condition().value();
   }

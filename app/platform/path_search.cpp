@@ -8,6 +8,12 @@
 namespace lockstep::platform {
 
 std::string find_on_path(const std::string& name) {
+  const std::vector<std::string> all = find_all_on_path(name);
+  return all.empty() ? "" : all.front();
+}
+
+std::vector<std::string> find_all_on_path(const std::string& name) {
+  std::vector<std::string> all;
   const char* path = std::getenv("PATH");
   std::istringstream folders(path != nullptr ? path : "/usr/bin:/bin");
   for (std::string candidate; std::getline(folders, candidate, kPathListSeparator);) {
@@ -16,9 +22,9 @@ std::string find_on_path(const std::string& name) {
     candidate.append("/").append(name);
     // Windows folders also hold shell scripts without an extension, which it cannot run.
     if (kIsWindows && !name.ends_with(".exe")) candidate += ".exe";
-    if (can_execute(candidate)) return candidate;
+    if (can_execute(candidate)) all.push_back(candidate);
   }
-  return "";
+  return all;
 }
 
 }  // namespace lockstep::platform

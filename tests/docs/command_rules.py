@@ -36,6 +36,7 @@ RULES = [
     Rule(r"lockstep grade my_lock.py", slow=True, exit_code=1, setup="lockstep grade --init python"),
     Rule(r"lockstep (book|compare|.*--backend live|draw lessons|record)", slow=True),
 
+    Rule(r"lockstep doctor", not_run="its result depends on the computer; see tests/machines"),
     Rule(r"lockstep explore .*--variant no-check", exit_code=1),
     Rule(r"lockstep votes", file="votes.jsonl", setup="""echo '{"lockstep_votes": 1}' > votes.jsonl"""),
     Rule(r"lockstep progress", file="exported.json"),

@@ -8,6 +8,7 @@
 #include "classroom/phone_server.h"
 #include "i18n/messages.h"
 #include "platform/output.h"
+#include "platform/shared_file.h"
 #include "scenario/reading.h"
 
 namespace lockstep::voting {
@@ -69,7 +70,7 @@ std::optional<SavedRoom> read_saved_room(const std::string& file, std::vector<i1
     if (auto room = restored_room(json::parse(text.value(), nullptr, false))) return room;
   }
   const std::string kept = scenario::free_name(file + ".damaged");
-  std::filesystem::rename(file, kept, error);
+  platform::rename_file(file, kept, error);
   warnings.push_back(i18n::both("vote.resume.damaged", error ? file : kept));
   return std::nullopt;
 }

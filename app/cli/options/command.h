@@ -64,6 +64,7 @@ class Command {
   std::deque<Option> options;
   std::vector<std::string>* trailing = nullptr;  ///< if set, receives the words after `--` unparsed
   LanguageHint language_hint = LanguageHint::kNever;
+  bool needs_course = true;  ///< it cannot run without the lessons and assets that come with the program
 
   void describe(const std::string& summary_key, const std::string& footer_key = {});
 

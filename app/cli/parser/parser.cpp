@@ -7,10 +7,13 @@
 
 #include "base/nearest.h"
 #include "base/problem.h"
+#include "cli/commands.h"
 #include "cli/options/help.h"
 #include "cli/options/language_hint.h"
 #include "cli/parser/parser.h"
+#include "gui/backend/error_box.h"
 #include "i18n/messages.h"
+#include "platform/setup_problem.h"
 
 namespace lockstep::cli {
 namespace {
@@ -128,13 +131,20 @@ int parse_and_run(Commands& commands, std::vector<std::string> words) {
     words.erase(dashes, words.end());
   }
   std::reverse(words.begin(), words.end());  // CLI11 consumes them from the back.
+  const auto incomplete = command.needs_course ? platform::missing_course_problem() : std::nullopt;
   try {
     app.parse(words);
   } catch (const CLI::CallForHelp&) {
     write_help(commands, command, std::cout);
     return 0;
   } catch (const CLI::ParseError& error) {
-    return error.get_exit_code() == 0 ? app.exit(error) : report_usage_error(app, error);
+    if (error.get_exit_code() == 0) return app.exit(error);
+    if (!incomplete) return report_usage_error(app, error);
+  }
+  if (incomplete) {
+    const int code = complain({*incomplete});
+    gui::show_error_box(incomplete->message);
+    return code;
   }
   for (Option& option : command.options) {
     const CLI::results_t& values = parser->get_option(option.name)->results();

@@ -12,6 +12,7 @@
 #include "i18n/messages.h"
 #include "platform/disk.h"
 #include "platform/output.h"
+#include "platform/shared_file.h"
 #include "recipes/fields.h"
 
 namespace lockstep::assessment {
@@ -84,7 +85,7 @@ std::optional<scenario::Problem> HomeworkStore::keep(HandIn& work) const {
   std::error_code error;
   if (saved || !std::filesystem::exists(file, error)) return save_hand_in(work, file);
   const std::string backup = scenario::free_name(file + ".damaged");
-  std::filesystem::rename(file, backup, error);
+  platform::rename_file(file, backup, error);
   if (error) return saved.problems().front();
   return save_hand_in(work, file)
       .value_or(scenario::Problem{file, "", i18n::diagnostic("homework.error.damaged", backup)});

@@ -8,6 +8,7 @@
 #include "course/lecture/lecture.h"
 #include "i18n/messages.h"
 #include "platform/output.h"
+#include "platform/shared_file.h"
 #include "scenario/reading.h"
 
 namespace lockstep::lecture {
@@ -93,7 +94,7 @@ void LectureStore::read() {
     found_ = saved_lecture_from(nlohmann::json::parse(text.value(), nullptr, false));
   if (found_) return;
   const std::string kept = scenario::free_name(file + ".damaged");
-  std::filesystem::rename(file, kept, error);
+  platform::rename_file(file, kept, error);
   warnings_.push_back(i18n::both("lecture.resume.damaged", error ? file : kept));
 }
 

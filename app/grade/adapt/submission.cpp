@@ -17,6 +17,7 @@
 #include "live/zookeeper/installation.h"
 #include "platform/data_folder.h"
 #include "platform/output.h"
+#include "platform/setup_problem.h"
 #include "platform/system.h"
 
 namespace lockstep::grade::adapt {
@@ -167,7 +168,7 @@ scenario::Result<live::CommandLine> Submission::build_java(const std::string& cl
   live::ExternalProgram compiler;
   if (auto problems = compiler.start(command); !problems.empty()) return problems;
   if (!await(compiler, "inspected"))
-    return build_unadapted(live::environment(input_, i18n::diagnostic("adapt.no_inspector")));
+    return build_unadapted(platform::setup_problem(input_, i18n::diagnostic("adapt.no_inspector")));
 
   const auto plan = select();
   const std::optional<size_t> broken = broken_file(plan);
@@ -246,13 +247,13 @@ scenario::Result<live::CommandLine> Submission::build_python() {
   if (!found) return found.problems();
   const std::string& python = found.value();
   if (!run({python, "-B", "-X", "utf8", adapter_file("python/lockstep_inspect.py"), work_, sources_.folder})) {
-    return build_unadapted(live::environment(input_, i18n::diagnostic("adapt.no_inspector")));
+    return build_unadapted(platform::setup_problem(input_, i18n::diagnostic("adapt.no_inspector")));
   }
   const auto plan = select();
   if (const std::optional<size_t> broken = broken_file(plan)) {
     constexpr const char* kShowSyntaxError =
         "import sys; sys.tracebacklimit = 0; compile(open(sys.argv[1], encoding='utf-8').read(), sys.argv[2], 'exec')";
-    run({python, "-I", "-c", kShowSyntaxError, work_ + "/source-" + std::to_string(*broken),
+    run({python, "-I", "-X", "utf8", "-c", kShowSyntaxError, work_ + "/source-" + std::to_string(*broken),
          inventory_.files[*broken].path});
     return compile_error();
   }

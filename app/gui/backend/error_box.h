@@ -5,8 +5,8 @@
 
 namespace lockstep::gui {
 
-/// On Windows, shows the text in a message box unless standard error reaches a terminal, file or pipe, and waits until
-/// it is closed. Does nothing elsewhere.
-void show_error_box(const std::string& text);
+/// Shows the text in a message box unless standard error is being read. If `page` names the browser version, the box
+/// offers to open it. Only Windows waits for the answer. Linux needs zenity, kdialog or xmessage.
+void show_error_box(const std::string& text, const std::string& page = {});
 
 }  // namespace lockstep::gui

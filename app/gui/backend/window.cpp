@@ -8,18 +8,18 @@
 
 #include <algorithm>
 #include <cstdlib>
-#include <string_view>
 
 #include "base/utf8.h"
+#include "gui/backend/graphics.h"
 #include "gui/backend/imgui_versions.h"
 #include "i18n/messages.h"
+#include "platform/setup_problem.h"
 #include "platform/system.h"
 
 namespace lockstep::gui {
 namespace {
 
 using scenario::Problem;
-using scenario::ProblemKind;
 
 Window& owner_of(GLFWwindow* window) { return *static_cast<Window*>(glfwGetWindowUserPointer(window)); }
 Input& input_of(GLFWwindow* window) { return owner_of(window).input(); }
@@ -89,20 +89,55 @@ void prefer_x11() {
 #endif
 }
 
-std::string last_error() {
+Graphics failure(Graphics::State state) {
   const char* text = nullptr;
   glfwGetError(&text);
-  return text == nullptr ? std::string() : " (" + std::string(text) + ")";
+  Graphics graphics = {state, text == nullptr ? "" : text};
+  glfwTerminate();
+  return graphics;
 }
 
-Problem no_display() {
-  return {.message = i18n::diagnostic("error.window.no_display", last_error()), .kind = ProblemKind::kEnvironment};
+Graphics start_glfw() {
+  glfwSetErrorCallback(nullptr);  // asked for by glfwGetError
+  prefer_x11();
+  if (!InputMethod::init_glfw()) {
+    const bool on_wayland = std::getenv("WAYLAND_DISPLAY") != nullptr;
+    return failure(on_wayland ? Graphics::State::kNoXwayland : Graphics::State::kNoDisplay);
+  }
+  glfwWindowHint(GLFW_CONTEXT_VERSION_MAJOR, 3);
+  glfwWindowHint(GLFW_CONTEXT_VERSION_MINOR, 3);
+  glfwWindowHint(GLFW_OPENGL_PROFILE, GLFW_OPENGL_CORE_PROFILE);
+  glfwWindowHint(GLFW_OPENGL_FORWARD_COMPAT, GLFW_TRUE);
+  glfwWindowHintString(GLFW_X11_CLASS_NAME, "lockstep");
+  glfwWindowHintString(GLFW_X11_INSTANCE_NAME, "lockstep");
+  glfwWindowHint(GLFW_AUTO_ICONIFY, GLFW_FALSE);  // A presentation stays up while another window has the focus.
+  glfwWindowHint(GLFW_VISIBLE, GLFW_FALSE);  // until it listens, so that no key is lost
+  return {};
 }
 
-Problem no_opengl() {
-  if (platform::kIsWindows)
-    return {.message = i18n::diagnostic("error.window.no_opengl_windows"), .kind = ProblemKind::kEnvironment};
-  return {.message = i18n::diagnostic("error.window.no_opengl", last_error()), .kind = ProblemKind::kEnvironment};
+/// nullptr if there is no OpenGL 3.3. glfwTerminate() destroys what is left.
+GLFWwindow* create_with_opengl(scene::Size size, const std::string& title) {
+  GLFWwindow* handle =
+      glfwCreateWindow(static_cast<int>(size.w), static_cast<int>(size.h), title.c_str(), nullptr, nullptr);
+  if (handle == nullptr) return nullptr;
+  glfwMakeContextCurrent(handle);
+  return gladLoadGL(glfwGetProcAddress) == 0 ? nullptr : handle;
+}
+
+std::string opengl_text(GLenum name) {
+  const auto* text = reinterpret_cast<const char*>(glGetString(name));
+  return text == nullptr ? "" : text;
+}
+
+Problem problem_of(const Graphics& graphics) {
+  const std::string detail = graphics.detail.empty() ? "" : " (" + graphics.detail + ")";
+  std::string message = graphics.state == Graphics::State::kNoDisplay ? i18n::diagnostic("error.window.no_display", detail)
+                        : graphics.state == Graphics::State::kNoXwayland ? i18n::diagnostic("error.window.no_xwayland", detail)
+                        : platform::kIsWindows ? i18n::diagnostic("error.window.no_opengl_windows")
+                                               : i18n::diagnostic("error.window.no_opengl", detail);
+  if (const std::string page = platform::bundled_page(); !page.empty())
+    message += i18n::diagnostic("error.window.browser_version", page);
+  return platform::setup_problem("", message);
 }
 
 scene::Rect place_of(GLFWmonitor* monitor) {
@@ -178,37 +213,25 @@ bool is_shown(scene::Point point) {
 
 }  // namespace
 
+Graphics probe_graphics() {
+  Graphics graphics = start_glfw();
+  if (graphics.state != Graphics::State::kWorks) return graphics;
+  if (create_with_opengl({64, 64}, "Lockstep") == nullptr) return failure(Graphics::State::kNoOpenGl);
+  graphics.detail = opengl_text(GL_VERSION) + ", " + opengl_text(GL_RENDERER);
+  glfwTerminate();
+  return graphics;
+}
+
 Window::Window(GLFWwindow* window) : window_(window) { glfwSetWindowUserPointer(window, this); }
 
 scenario::Result<std::unique_ptr<Window>> Window::open(const WindowOptions& options) {
-  glfwSetErrorCallback(nullptr);  // asked for by glfwGetError
-  prefer_x11();
-  if (!InputMethod::init_glfw()) return no_display();
-  glfwWindowHint(GLFW_CONTEXT_VERSION_MAJOR, 3);
-  glfwWindowHint(GLFW_CONTEXT_VERSION_MINOR, 3);
-  glfwWindowHint(GLFW_OPENGL_PROFILE, GLFW_OPENGL_CORE_PROFILE);
-  glfwWindowHint(GLFW_OPENGL_FORWARD_COMPAT, GLFW_TRUE);
-  glfwWindowHintString(GLFW_X11_CLASS_NAME, "lockstep");
-  glfwWindowHintString(GLFW_X11_INSTANCE_NAME, "lockstep");
-  glfwWindowHint(GLFW_AUTO_ICONIFY, GLFW_FALSE);  // A presentation stays up while another window has the focus.
-  glfwWindowHint(GLFW_VISIBLE, GLFW_FALSE);  // until it listens, so that no key is lost
+  if (const Graphics graphics = start_glfw(); graphics.state != Graphics::State::kWorks) return problem_of(graphics);
   GLFWmonitor* monitor = monitor_at(options.place.value_or(scene::Point{}));
   const float factor = options.scales ? coordinate_scale(monitor) : 1;
   scene::Size size = {options.size.w * factor, options.size.h * factor};
   if (options.fits_screen) size = fitting(size, monitor);
-  GLFWwindow* handle =
-      glfwCreateWindow(static_cast<int>(size.w), static_cast<int>(size.h), options.title.c_str(), nullptr, nullptr);
-  if (handle == nullptr) {
-    const Problem problem = no_opengl();
-    glfwTerminate();
-    return problem;
-  }
-  glfwMakeContextCurrent(handle);
-  if (gladLoadGL(glfwGetProcAddress) == 0) {
-    glfwDestroyWindow(handle);
-    glfwTerminate();
-    return no_opengl();
-  }
+  GLFWwindow* handle = create_with_opengl(size, options.title);
+  if (handle == nullptr) return problem_of(failure(Graphics::State::kNoOpenGl));
   // A script's frames must not wait for a screen.
   glfwSwapInterval(options.scripted ? 0 : 1);
   std::unique_ptr<Window> window(new Window(handle));
@@ -222,7 +245,7 @@ scenario::Result<std::unique_ptr<Window>> Window::open(const WindowOptions& opti
 }
 
 std::unique_ptr<Window> Window::open_beside(const std::string& title, scene::Size size) {
-  GLFWmonitor* monitor = monitor_other_than(glfwGetWindowMonitor(window_));
+  GLFWmonitor* monitor = monitor_other_than(fills_screen_ ? monitor_at(usual_.center()) : nullptr);
   size = fitting({size.w * scale(), size.h * scale()}, monitor);
   glfwWindowHint(GLFW_VISIBLE, GLFW_FALSE);
   GLFWwindow* handle =
@@ -298,16 +321,28 @@ void Window::resize(scene::Size size) {
   glfwSetWindowSize(window_, static_cast<int>(size.w), static_cast<int>(size.h));
 }
 
+/// On Windows, GLFW's full screen stays above all other windows, so Alt+Tab would show nothing. A borderless window
+/// covers the screen there.
 void Window::fill_screen(bool fills) {
-  if (fills == (glfwGetWindowMonitor(window_) != nullptr)) return;
-  const auto whole = [](float n) { return static_cast<int>(n); };
+  if (fills == fills_screen_) return;
+  const auto move_to = [this](const scene::Rect& rect, bool decorated) {
+    const auto whole = [](float n) { return static_cast<int>(n); };
+    glfwSetWindowAttrib(window_, GLFW_DECORATED, decorated ? GLFW_TRUE : GLFW_FALSE);
+    glfwSetWindowMonitor(window_, nullptr, whole(rect.x), whole(rect.y), whole(rect.w), whole(rect.h), GLFW_DONT_CARE);
+  };
   if (!fills) {
-    return glfwSetWindowMonitor(window_, nullptr, whole(usual_.x), whole(usual_.y), whole(usual_.w), whole(usual_.h),
-                                GLFW_DONT_CARE);
+    fills_screen_ = false;
+    move_to(usual_, true);
+    if (was_maximized_) glfwMaximizeWindow(window_);
+    return;
   }
+  was_maximized_ = platform::kIsWindows && glfwGetWindowAttrib(window_, GLFW_MAXIMIZED) == GLFW_TRUE;
+  if (was_maximized_) glfwRestoreWindow(window_);
   usual_ = {place().x, place().y, size().w, size().h};
-  GLFWmonitor* monitor = monitor_at({usual_.x + usual_.w / 2, usual_.y + usual_.h / 2});
+  GLFWmonitor* monitor = monitor_at(usual_.center());
   if (monitor == nullptr) return;
+  fills_screen_ = true;
+  if (platform::kIsWindows) return move_to(place_of(monitor), false);
   const GLFWvidmode* mode = glfwGetVideoMode(monitor);
   glfwSetWindowMonitor(window_, monitor, 0, 0, mode->width, mode->height, mode->refreshRate);
 }
@@ -404,8 +439,7 @@ void Window::paint(scene::Rgb background) {
 }
 
 bool Window::paints_in_software() const {
-  const auto* name = reinterpret_cast<const char*>(glGetString(GL_RENDERER));
-  const std::string_view renderer = name == nullptr ? "" : name;
+  const std::string renderer = opengl_text(GL_RENDERER);
   return renderer.starts_with("llvmpipe") || renderer.starts_with("softpipe");
 }
 

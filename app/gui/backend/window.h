@@ -97,6 +97,8 @@ class Window {
   mutable scene::Size size_ = {};  ///< the last values before it was minimized
   mutable scene::Point place_ = {};
   scene::Rect usual_ = {};  ///< where it goes back to
+  bool fills_screen_ = false;
+  bool was_maximized_ = false;  ///< before it filled the screen
   Input input_;
   std::shared_ptr<Keyboard> keyboard_ = std::make_shared<Keyboard>(input_);
   std::unique_ptr<InputMethod> input_method_;  ///< may be nullptr

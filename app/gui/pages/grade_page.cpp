@@ -13,6 +13,7 @@
 #include "grade/cases.h"
 #include "grade/passed_cases.h"
 #include "gui/exercise/exercise_view.h"
+#include "gui/exercise/tool_notice.h"
 #include "gui/model/commands/grade.h"
 #include "gui/model/commands/lesson.h"
 #include "gui/model/grading.h"
@@ -65,6 +66,7 @@ class GradePage final : public TabContent {
     draw_buttons(frame, grading, is_file || (is_folder && has_report), is_folder && !has_report);
     gap(ui, 0.6f);
     if (has_report) return draw_report(frame, grading);
+    tools_.draw(frame, is_file ? path_.text : "");
     if (is_file) return;
     if (const auto picked = files_.draw(ui, path_.text)) set_path(*picked);
   }
@@ -108,6 +110,7 @@ class GradePage final : public TabContent {
 
   void start(const Frame& frame, const grade::LockSelection& selection) {
     frame.ask(cmd::StartGrading{path_.text, selection, stage_});
+    tools_.forget();
     focus_ = 1;
     browsing_ = false;
   }
@@ -292,6 +295,7 @@ class GradePage final : public TabContent {
 
   const course::ExerciseStage* stage_;  // nullptr on the page that runs all cases
   Typed path_;
+  ToolNotice tools_;
   FileList files_{"grade/file", {".java", ".py"}};
   int focus_ = 0;  // 0 is the path, and the buttons follow.
   int buttons_ = 0;

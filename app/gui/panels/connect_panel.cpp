@@ -4,7 +4,9 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <optional>
 #include <string>
+#include <utility>
 
 #include "gui/model/commands/live.h"
 #include "gui/model/commands/navigation.h"
@@ -14,7 +16,7 @@
 #include "gui/widgets/pane.h"
 #include "gui/widgets/text_field.h"
 #include "i18n/messages.h"
-#include "platform/path_search.h"
+#include "live/run/missing_tools.h"
 #include "platform/system.h"
 #include "recipes/curator_plan.h"
 #include "scenario/curator_support.h"
@@ -28,7 +30,8 @@ class ConnectPanel final : public Panel {
   Place place() const override { return Place::kOver; }
 
   void draw(const Frame& frame, scene::Rect rect) override {
-    if (!frame.view.connect.open) return;
+    if (!frame.view.connect.open) return checked_in_.reset();
+    if (checked_in_ != frame.ui.language) check_tools(frame);
     const Ui& ui = frame.ui;
     const float wide = std::min(rect.w - ui.em(2), ui.em(40));
     const float top = std::round(rect.h / 9);
@@ -47,6 +50,25 @@ class ConnectPanel final : public Panel {
   /// Tab and the arrow keys move through these.
   enum Focus : uint8_t { kLocalServer, kAddress, kAuthFile, kCurator, kFocusCount };
 
+  static std::string why_missing([[maybe_unused]] live::Tool tool) {
+#if LOCKSTEP_WITH_LIVE
+    if (const auto problem = live::missing_tool(tool)) return problem->message;
+#endif
+    return "";
+  }
+
+  /// A local server that is missing is not preselected.
+  void check_tools(const Frame& frame) {
+    const bool redis = scenario::uses_redis(frame.document.own_scenario());
+    no_server_ = why_missing(redis ? live::Tool::kRedis : live::Tool::kZookeeper);
+    if (redis && platform::kIsWindows && !no_server_.empty()) no_server_ = frame.words("gui.connect_no_redis");
+    no_curator_ = offers_curator(frame.document) ? why_missing(live::Tool::kCurator) : "";
+    checked_in_ = frame.ui.language;
+    if (std::exchange(skipped_local_, false) && address_.text.empty()) focus_ = kLocalServer;
+    skipped_local_ = !no_server_.empty() && !external();
+    if (skipped_local_) focus_ = kAddress;
+  }
+
   void draw_form(const Frame& frame) {
     const Ui& ui = frame.ui;
     ConnectScreen& screen = frame.view.connect;
@@ -57,7 +79,8 @@ class ConnectPanel final : public Panel {
     const bool with_curator = offers_curator(frame.document);
     if (focus_ == kCurator && !with_curator) focus_ = kLocalServer;
     if (!screen.starting) move_focus(frame, with_curator ? kFocusCount : kCurator);
-    if (draw_choice(frame, "connect/local", "gui.connect_local", "gui.connect_local_note", focus_ == kLocalServer)) {
+    const i18n::Key local_note = no_server_.empty() ? "gui.connect_local_note" : "gui.connect_local_missing";
+    if (draw_choice(frame, "connect/local", "gui.connect_local", local_note, focus_ == kLocalServer)) {
       focus_ = kLocalServer;
     }
     const i18n::Key note = frame.document.is_course_file() ? "gui.connect_private_note" : "gui.connect_shared_note";
@@ -132,23 +155,17 @@ class ConnectPanel final : public Panel {
     ImGui::Dummy({1, rect.h});
   }
 
-  static bool lacks_local_redis() {
-    if constexpr (platform::kIsWindows) {
-      static const bool kLacking = platform::find_on_path("redis-server").empty();
-      return kLacking;
-    }
-    return false;
-  }
-
   /// Returns false if the lesson cannot run on the selected servers.
   bool draw_limits(const Frame& frame) const {
     if (const auto why = focus_ == kCurator ? scenario::why_not_curator(frame.document.own_scenario()) : std::nullopt) {
       draw_message(frame.ui, "connect/unsupported", why->in(frame.ui.language), scene::Role::kWarn);
       return false;
     }
-    if (!external() && scenario::uses_redis(frame.document.own_scenario()) && lacks_local_redis()) {
-      draw_message(frame.ui, "connect/unsupported", frame.words("gui.connect_no_redis"), scene::Role::kWarn);
-      return false;
+    if (const std::string& missing = no_server_.empty() && focus_ == kCurator ? no_curator_ : no_server_;
+        !missing.empty()) {
+      draw_message(frame.ui, external() ? "connect/no-local" : "connect/unsupported", missing,
+                   external() ? scene::Role::kTextDim : scene::Role::kWarn);
+      if (!external()) return false;
     }
     const course::Lesson* lesson = frame.document.lesson();
     if (lesson == nullptr) return true;
@@ -183,6 +200,10 @@ class ConnectPanel final : public Panel {
   Typed address_;
   Typed auth_file_;
   float height_ = 0;
+  std::optional<i18n::Language> checked_in_;  ///< the language of the next two; empty while the screen is closed
+  std::string no_server_;                     ///< why no local server can start; empty if one can
+  std::string no_curator_;
+  bool skipped_local_ = false;  ///< `focus_` is not the user's choice
 };
 
 }  // namespace

@@ -6,6 +6,7 @@
 #include "base/paths.h"
 #include "i18n/messages.h"
 #include "platform/output.h"
+#include "platform/shared_file.h"
 #include "scenario/reading.h"
 
 namespace lockstep::gui::resume {
@@ -40,7 +41,7 @@ scenario::Result<nlohmann::json> ResumeFile::read() {
   const std::string backup =
       scenario::free_name(base::path_text(std::filesystem::path(path_).replace_extension(".unread.json")));
   std::error_code error;
-  std::filesystem::rename(path_, backup, error);
+  platform::rename_file(path_, backup, error);
   if (!error) problem.message += i18n::diagnostic("error.progress.backed_up", backup);
   return problem;
 }

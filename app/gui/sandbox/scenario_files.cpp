@@ -14,6 +14,7 @@
 #include "course/lesson/single_language.h"
 #include "i18n/messages.h"
 #include "platform/output.h"
+#include "platform/shared_file.h"
 #include "platform/user.h"
 #include "scenario/reading.h"
 
@@ -133,7 +134,7 @@ scenario::Result<std::string> rename_own_file(const std::string& path, const std
     if (const auto problem = write_scenario_file({path, content})) return *problem;
   }
   std::error_code error;
-  fs::rename(path, target, error);
+  platform::rename_file(path, target, error);
   if (error) return file_system_problem(target, error);
   return target;
 }

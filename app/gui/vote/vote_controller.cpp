@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "classroom/classroom.h"
+#include "classroom/phone_addresses.h"
 #include "classroom/voting/vote_session.h"
 #include "course/lesson/quiz.h"
 #include "course/lesson/released_course.h"
@@ -53,17 +54,25 @@ class VoteController final : public Controller {
     if (options.voting != nullptr) use(options.voting);
   }
 
+  void update(double seconds) override { running_s_ += seconds; }
+
   void before_draw() override {
     follow_slide();
     hide_panel_on_new_slide();
     Presenter& presenter = view_.presenter;
     const voting::Tally& tally = status_.tally;
+    status_.is_silent = awaits_first_phone() && running_s_ >= kSilentSeconds;
     status_.has_buttons = panel_ == PanelState::kRequested;
     presenter.vote_panel = shows_panel();
     presenter.vote_on_question = status_.phase != VotePhase::kNotStarted && step_on_slide().has_value();
     presenter.has_voters = is_running();
     presenter.votes.clear();
     if (status_.on_question && !tally.open) presenter.votes = tally.rounds;
+  }
+
+  std::optional<double> wake_after() const override {
+    if (!awaits_first_phone() || status_.is_silent) return std::nullopt;
+    return std::max(0.0, kSilentSeconds - running_s_);
   }
 
   std::optional<double> poll_seconds() const override {
@@ -79,6 +88,10 @@ class VoteController final : public Controller {
     kRequested,  ///< by the teacher, for this slide
     kHidden,     ///< by the teacher, until the next vote
   };
+
+  static constexpr double kSilentSeconds = 45;
+
+  bool awaits_first_phone() const { return is_running() && !status_.is_private && status_.tally.participants == 0; }
 
   bool shows_panel() const {
     if (panel_ == PanelState::kDuringVotes) return is_running() && status_.can_vote && status_.tally.open;
@@ -107,6 +120,7 @@ class VoteController final : public Controller {
     questions_ = room().question_numbers();
     file_.clear();
     save_has_failed_ = false;
+    running_s_ = 0;
     for (const i18n::Text& warning : voting_->warnings()) workspace_.run(cmd::WarnTeacher{warning});
     status_ = {};
     status_.phase = VotePhase::kRunning;
@@ -121,9 +135,14 @@ class VoteController final : public Controller {
     panel_ = shown ? PanelState::kRequested : PanelState::kHidden;
     if (status_.phase == VotePhase::kConfirmingEnd) status_.phase = VotePhase::kRunning;
     if (status_.phase != VotePhase::kNotStarted) return;
-    status_.addresses = offers_network_ ? live::own_ipv4_addresses() : std::vector<std::string>();
-    std::erase_if(status_.addresses, [](const std::string& address) { return address.starts_with("127."); });
-    status_.addresses.emplace_back("127.0.0.1");
+    auto offered = offers_network_ ? live::phone_addresses() : std::vector<live::PhoneAddress>();
+    offered.push_back({"127.0.0.1", ""});
+    status_.addresses.clear();
+    status_.adapters.clear();
+    for (const live::PhoneAddress& one : offered) {
+      status_.addresses.push_back(one.address);
+      status_.adapters.push_back(one.adapter);
+    }
     status_.address = 0;
   }
 
@@ -320,6 +339,7 @@ class VoteController final : public Controller {
   std::string shown_key_;                    ///< of the last question that was on a slide
   std::string saved_;                        ///< as VoteOptions::saved
   bool save_has_failed_ = false;
+  double running_s_ = 0;  ///< since voting started
 };
 
 }  // namespace

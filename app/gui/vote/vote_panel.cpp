@@ -13,6 +13,7 @@
 #include "gui/widgets/button_row.h"
 #include "gui/widgets/flow.h"
 #include "gui/widgets/pane.h"
+#include "platform/system.h"
 
 namespace lockstep::gui {
 namespace {
@@ -43,7 +44,9 @@ class VoteView {
       case VotePhase::kEnded: return draw_ended();
       case VotePhase::kRunning: break;
     }
-    const float note = status_.unsaved || status_.is_private ? ui_.line_height() : 0;
+    const float note = ui_.line_height() * (status_.unsaved || status_.is_private ? 1.0f
+                                            : status_.is_silent                   ? 4.0f
+                                                                                  : 0.0f);
     const float buttons = status_.has_buttons ? ui_.em(status_.can_vote ? 2.6f : 4.8f) : 0;
     const float footer = frame_.ui.line_height() + note + ui_.em(0.8f) + buttons;
     // In a wide panel, the count and the buttons are at the right.
@@ -67,6 +70,9 @@ class VoteView {
       paragraph(ui_, frame_.word("vote.unsaved"), {.level = Level::kSmall, .ink = {.role = scene::Role::kDanger}});
     } else if (status_.is_private) {
       paragraph(ui_, frame_.word("vote.private"), kSmallDim);
+    } else if (status_.is_silent) {
+      paragraph(ui_, platform::kIsWindows ? frame_.word("vote.silent_windows") : frame_.word("vote.silent"),
+                {.level = Level::kSmall, .ink = {.role = scene::Role::kWarn}});
     }
     if (status_.has_buttons) draw_buttons();
   }
@@ -91,6 +97,7 @@ class VoteView {
       const bool is_next = i != status_.address && i == (status_.address + 1) % status_.addresses.size();
       if (row(ui_, {.id = "vote/address/" + address,
                     .text = address.starts_with("127.") ? frame_.words("vote.this_computer") : address,
+                    .note = status_.adapters[i],
                     .on = i == status_.address,
                     .key = is_next ? frame_.key_of(cmd::NextVoteAddress{}) : ""}))
         frame_.ask(cmd::SelectVoteAddress{i});

@@ -20,9 +20,11 @@ enum class VotePhase : uint8_t { kNotStarted, kRunning, kConfirmingEnd, kEnded }
 struct VoteStatus {
   VotePhase phase = VotePhase::kNotStarted;
   std::vector<std::string> addresses;  ///< at which voting can start
+  std::vector<std::string> adapters;   ///< their names
   size_t address = 0;                  ///< the selected one
   std::string link;
   bool is_private = false;  ///< only this machine can join
+  bool is_silent = false;   ///< phones could have joined for a while, and none has
   bool unsaved = false;     ///< the log cannot be written
   voting::Tally tally;
   bool on_question = false;  ///< the slide shows the question of `tally`

@@ -32,15 +32,11 @@ Problem lacking(const std::string& place, const std::string& what) {
 }
 
 /// Debian has the server in redis-tools under another name: it is what it is called.
-std::string server_program(const std::string& folder) {
-  std::string program = program_on_path("redis-server");
-  if (program.empty()) program = bundled_file("bin/redis-server");
-  if (!program.empty()) return program;
-  const std::string other = program_on_path("redis-check-rdb");
-  program = folder + "/redis-server";
-  if (other.empty()) return "";
+std::string server_program(const std::string& found, const std::string& folder) {
+  if (std::filesystem::path(found).stem() == "redis-server") return found;
+  const std::string program = folder + "/redis-server";
   std::error_code error;
-  std::filesystem::create_symlink(other, program, error);
+  std::filesystem::create_symlink(found, program, error);
   return !error || error == std::errc::file_exists ? program : "";
 }
 
@@ -236,11 +232,10 @@ std::string RedisEnsemble::version(size_t index) { return identify(*nodes_[index
 
 /// Empty, or why it did not start.
 std::string RedisEnsemble::launch(Node& node) {
-  const std::string program = server_program(options_.folder);
-  if (program.empty()) {
-    return platform::kIsWindows ? i18n::diagnostic("error.windows.no_redis")
-                                : i18n::diagnostic("error.redis.not_installed");
-  }
+  const auto found = find_redis_server();
+  if (!found) return found.problems().front().message;
+  const std::string program = server_program(found.value(), options_.folder);
+  if (program.empty()) return i18n::diagnostic("error.redis.not_installed");
   const std::string port = std::to_string(node.address.port);
   auto process =
       Process::start({.arguments = {program, "--port", port, "--bind", "127.0.0.1", "--dir", options_.folder,

@@ -39,6 +39,8 @@ void start_sockets();
 /// These two return a non-blocking socket that children do not inherit, or -1.
 int open_socket(int family);
 int accept_socket(int listener);
+/// Call before connect(). Windows retries a refused connection for two seconds; this turns that off for loopback.
+void prepare_to_connect(int socket, const sockaddr& peer);
 void set_blocking(int socket);
 void close_descriptor(int descriptor);
 

@@ -8,6 +8,7 @@
 
 #include "live/system/descriptor_io.h"
 #include "live/system/monotonic.h"
+#include "live/system/native_socket.h"
 #include "live/system/one_thread_asio.h"
 #include "platform/system.h"
 
@@ -159,6 +160,9 @@ class Relay::Passage : public std::enable_shared_from_this<Passage> {
   void onward(size_t index) {
     if (closed_) return;
     ends_[1] = tcp::socket(state_->io);
+    ErrorCode not_opened;  // async_connect() then reports the same error.
+    ends_[1].open(endpoints_[index].protocol(), not_opened);
+    if (!not_opened) native::prepare_to_connect(static_cast<int>(ends_[1].native_handle()), *endpoints_[index].data());
     const bool has_next = index + 1 < endpoints_.size();
     const auto deadline = has_next ? connect_deadline() : nullptr;
     ends_[1].async_connect(endpoints_[index], [self = shared_from_this(), index, deadline](ErrorCode error) {

@@ -14,6 +14,7 @@ namespace {
 Descriptor connect_one(const addrinfo& info, TimeUs until, int& error) {
   Descriptor made(native::open_socket(info.ai_family));
   const auto socket = static_cast<native::Socket>(made.get());
+  if (made.ok()) native::prepare_to_connect(made.get(), *info.ai_addr);
   if (!made.ok() || connect(socket, info.ai_addr, static_cast<socklen_t>(info.ai_addrlen)) != 0) {
     error = native::last_error();
     if (!made.ok() || !native::is_pending(error)) return Descriptor();

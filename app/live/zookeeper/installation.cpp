@@ -7,9 +7,9 @@
 
 #include "i18n/messages.h"
 #include "live/system/child_locale.h"
-#include "live/system/environment.h"
 #include "live/system/process.h"
 #include "platform/data_folder.h"
+#include "platform/setup_problem.h"
 #include "platform/system.h"
 
 namespace lockstep::live {
@@ -35,8 +35,8 @@ scenario::Result<std::string> debian_classes(const std::string& folder) {
   for (const char* jar : {"zookeeper.jar", "slf4j-log4j12.jar", "log4j-1.2.jar"}) {
     const std::string path = folder + "/" + jar;
     if (!platform::can_read(path)) {
-      return environment(path, platform::kIsWindows ? i18n::diagnostic("error.windows.incomplete")
-                                                    : i18n::diagnostic("error.zookeeper.jar_missing"));
+      return platform::setup_problem(path, platform::kIsWindows ? i18n::diagnostic("error.windows.incomplete")
+                                                                : i18n::diagnostic("error.zookeeper.jar_missing"));
     }
     classes = join_class_path({classes, path});
   }
@@ -50,9 +50,9 @@ std::string jar_folder() {
 
 scenario::Result<std::string> checked_java(const std::string& java) {
   if (platform::can_execute(java)) return java;
-  return environment(java.empty() ? "java" : java, platform::kIsWindows
-                                                       ? i18n::diagnostic("error.windows.incomplete")
-                                                       : i18n::diagnostic("error.zookeeper.java_missing"));
+  return platform::setup_problem(java.empty() ? "java" : java, platform::kIsWindows
+                                                                   ? i18n::diagnostic("error.windows.incomplete")
+                                                                   : i18n::diagnostic("error.zookeeper.java_missing"));
 }
 
 }  // namespace
@@ -73,7 +73,16 @@ scenario::Result<std::string> find_users_java() {
   if (home.empty()) return checked_java(program_on_path("java"));
   std::string java = program_file(home + "/bin/java");
   if (platform::can_execute(java)) return java;
-  return environment("JAVA_HOME", i18n::diagnostic("error.zookeeper.java_home", java));
+  return platform::setup_problem("JAVA_HOME", i18n::diagnostic("error.zookeeper.java_home", java));
+}
+
+scenario::Result<std::string> find_redis_server() {
+  for (const std::string& program :
+       {program_on_path("redis-server"), bundled_file("bin/redis-server"), program_on_path("redis-check-rdb")}) {
+    if (!program.empty()) return program;
+  }
+  if (!platform::kIsWindows) return platform::setup_problem("", i18n::diagnostic("error.redis.not_installed"));
+  return scenario::Problem{"", "", i18n::diagnostic("error.windows.no_redis"), scenario::ProblemKind::kEnvironment};
 }
 
 std::string packaged_jar(const std::string& name) { return jar_folder() + "/" + name + ".jar"; }
@@ -97,7 +106,7 @@ scenario::Result<std::string> find_zookeeper_classes(const std::string& jars) {
   }
   if (has_zookeeper_jar(home + "/lib") || has_zookeeper_jar(home))
     return join_class_path({home + "/*", home + "/lib/*"});
-  return environment("ZOOKEEPER_HOME", i18n::diagnostic("error.zookeeper.home", home));
+  return platform::setup_problem("ZOOKEEPER_HOME", i18n::diagnostic("error.zookeeper.home", home));
 }
 
 bool fits_class_path(const std::string& folder) {

@@ -1,4 +1,4 @@
-// Finds Java and the ZooKeeper server's jars.
+// Finds Java, the ZooKeeper server's jars and the Redis server.
 #pragma once
 
 #include <string>
@@ -16,6 +16,9 @@ scenario::Result<std::string> find_java(const std::string& preferred);
 
 /// The Java launcher in JAVA_HOME, else the one on PATH.
 scenario::Result<std::string> find_users_java();
+
+/// redis-server, or else Debian's redis-check-rdb, which is the server when it is started under that name.
+scenario::Result<std::string> find_redis_server();
 
 /// A bundled jar, or else Debian's, by its unversioned name. It need not exist.
 std::string packaged_jar(const std::string& name);

@@ -2,11 +2,12 @@
 
 #include <chrono>
 #include <condition_variable>
-#include <fstream>
 #include <mutex>
+#include <sstream>
 #include <thread>
 
 #include "live/zookeeper/servers.h"
+#include "platform/shared_file.h"
 
 namespace lockstep::live {
 namespace {
@@ -17,7 +18,8 @@ constexpr TimeUs kPatience = 500 * kMillisecond;
 /// A server writes it down a moment before or after it begins to serve, so it is read anew each time.
 int32_t epoch_in(const std::string& log_folder) {
   int32_t epoch = 0;
-  std::ifstream(log_folder + "/currentEpoch", std::ios::binary) >> epoch;
+  constexpr size_t kDigitsMax = 20;
+  std::istringstream(platform::read_shared_file(log_folder + "/currentEpoch", 0, kDigitsMax)) >> epoch;
   return epoch;
 }
 

@@ -16,6 +16,7 @@
 #include "live/system/server_log.h"
 #include "live/zookeeper/greeting.h"
 #include "live/zookeeper/installation.h"
+#include "platform/setup_problem.h"
 #include "platform/system.h"
 
 namespace lockstep::live {
@@ -160,6 +161,8 @@ std::vector<Problem> Servers::write_folder(const ServersOptions& options, size_t
   if (options.session_min_us > 0) config << "minSessionTimeout=" << options.session_min_us / kMillisecond << "\n";
   if (options.count > 1) config << ensemble_as_seen_by(index);
   write_file(server.folder + "/zoo.cfg", config.str());
+  // ZooKeeper looks up this computer's name at startup. With a hosts file, Java never asks a name server.
+  write_file(server.folder + "/hosts", "127.0.0.1 localhost\n");
   write_file(server.folder + "/data/myid", std::to_string(index + 1) + "\n");
   write_file(server.folder + "/log4j.properties",
              "log4j.rootLogger=WARN, out\nlog4j.appender.out=org.apache.log4j.ConsoleAppender\n"
@@ -198,7 +201,8 @@ std::vector<Problem> Servers::launch_one(Server& server) {
   std::vector<std::string> arguments = {java_};
   arguments.insert(arguments.end(), java_options_.begin(), java_options_.end());
   arguments.insert(arguments.end(),
-                   {"-Dlog4j.configuration=" + file_url(server.folder + "/log4j.properties"),
+                   {"-Djdk.net.hosts.file=" + server.folder + "/hosts",
+                    "-Dlog4j.configuration=" + file_url(server.folder + "/log4j.properties"),
                     "-Dlogback.configurationFile=" + file_url(server.folder + "/logback.xml"), "-cp", classes_,
                     "org.apache.zookeeper.server.quorum.QuorumPeerMain", server.folder + "/zoo.cfg"});
   auto process = Process::start({.arguments = arguments, .output_file = server.folder + "/log"});
@@ -213,8 +217,8 @@ std::vector<Problem> Servers::wait_until_serving(const ServersOptions& options) 
     while (!serves(server.client, server.folder)) {
       for (Server& any : servers_) {  // This one may be waiting for a quorum.
         if (any.process.poll() != ProcessChange::kEnded) continue;
-        return {environment(any.folder, i18n::diagnostic("error.zookeeper.startup", any.process.ending(),
-                                                         quote_server_log(any.folder + "/log")))};
+        return {platform::setup_problem(any.folder, i18n::diagnostic("error.zookeeper.startup", any.process.ending(),
+                                                                     quote_server_log(any.folder + "/log")))};
       }
       if (is_disk_nearly_full(server.folder)) {
         if (const auto full = disk_space_problem(options.folder)) return {*full};
@@ -223,9 +227,9 @@ std::vector<Problem> Servers::wait_until_serving(const ServersOptions& options) 
         return {environment(to_text(server.client), i18n::diagnostic("error.zookeeper.startup_stopped"))};
       }
       if (monotonic_us() >= until) {
-        return {environment(to_text(server.client),
-                            i18n::diagnostic("error.zookeeper.startup_timeout", options.patience_us / kSecond,
-                                             quote_server_log(server.folder + "/log")))};
+        return {platform::setup_problem(to_text(server.client),
+                                        i18n::diagnostic("error.zookeeper.startup_timeout", options.patience_us / kSecond,
+                                                         quote_server_log(server.folder + "/log")))};
       }
       sleep_us(20000);
     }

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
-#include <fstream>
 
 #include "i18n/messages.h"
 #include "live/zookeeper/jute.h"
+#include "platform/shared_file.h"
 
 namespace lockstep::live {
 namespace {
@@ -231,9 +231,8 @@ void TxnLog::note(zk::Zxid zxid) {
 }
 
 bool TxnLog::check_file_header(std::vector<Problem>& problems) {
-  std::string bytes(kFileHeaderBytes, '\0');
-  std::ifstream file(file_, std::ios::binary);
-  if (!file.read(bytes.data(), static_cast<std::streamsize>(bytes.size()))) return false;
+  const std::string bytes = platform::read_shared_file(file_, 0, kFileHeaderBytes);
+  if (bytes.size() < kFileHeaderBytes) return false;
   JuteReader in(bytes);
   const int32_t magic = in.i32();
   const int32_t version = in.i32();
@@ -248,18 +247,16 @@ bool TxnLog::check_file_header(std::vector<Problem>& problems) {
 }
 
 bool TxnLog::read_record(Txn& txn, std::vector<Problem>& problems) {
-  std::ifstream file(file_, std::ios::binary);
-  std::string head(kRecordHeaderBytes, '\0');
-  file.seekg(static_cast<std::streamoff>(offset_));
-  if (!file.read(head.data(), static_cast<std::streamsize>(head.size()))) return false;
+  const std::string head = platform::read_shared_file(file_, offset_, kRecordHeaderBytes);
+  if (head.size() < kRecordHeaderBytes) return false;
   JuteReader in(head);
   const auto checksum = static_cast<uint64_t>(in.i64());
   const auto length = static_cast<uint32_t>(in.i32());
   if (length == 0 || length > kRecordBytesMax) return false;
   std::error_code error;
   if (std::filesystem::file_size(file_, error) <= offset_ + kRecordHeaderBytes + length) return false;
-  std::string body(length + 1, '\0');
-  if (!file.read(body.data(), static_cast<std::streamsize>(body.size()))) return false;
+  std::string body = platform::read_shared_file(file_, offset_ + kRecordHeaderBytes, length + 1);
+  if (body.size() <= length) return false;
   if (body.back() != kRecordEnd) return false;
   body.pop_back();
   if (adler32(body) != checksum) return false;

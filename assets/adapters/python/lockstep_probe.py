@@ -4,16 +4,20 @@ See app/grade/adapt/README.md for the format.
 """
 
 import os
+import socket
 import sys
 import threading
 import time
 import traceback
+import weakref
+from contextlib import suppress
 from pathlib import Path
 from types import FrameType
 from typing import Any, Iterable, Optional
 
 CONNECT = os.environ.get("LOCKSTEP_CONNECT", "127.0.0.1:2")  # Unset only for the check at the end of this file.
 RELAY = (CONNECT.split(":")[0], int(CONNECT.split(":")[1]))
+FREE_LOOPBACK_PORTS = (("127.0.0.1", 0), ("::1", 0))
 DUMP_INTERVAL_SECONDS = 0.5
 FRAMES_MAX = 40
 CAUSES_MAX = 10
@@ -85,8 +89,24 @@ def redirect_kazoo(probe: Optional[Probe]) -> None:
 
 def refuse_other_connections() -> None:
     """Stops libraries other than kazoo, which cannot be redirected."""
+    listeners: list[weakref.ref[socket.socket]] = []
+
+    def is_own(address: tuple[Any, ...]) -> bool:
+        """On Windows, socketpair() connects to a listener of the same process, on a port that the system chose."""
+        for listener in listeners:
+            with suppress(OSError):  # It is closed, or not bound yet.
+                if (one := listener()) and one.getsockname()[:2] == address:
+                    return True
+        return False
+
     def audit(event: str, arguments: tuple[Any, ...]) -> None:
-        if event == "socket.connect" and isinstance(arguments[1], tuple) and arguments[1][:2] != RELAY:
+        if event not in ("socket.bind", "socket.connect") or not isinstance(arguments[1], tuple):
+            return
+        one, address = arguments[0], arguments[1][:2]
+        if event == "socket.bind":
+            if isinstance(one, socket.socket) and one.type == socket.SOCK_STREAM and address in FREE_LOOPBACK_PORTS:
+                listeners.append(weakref.ref(one))
+        elif address != RELAY and not is_own(address):
             raise ConnectionRefusedError(f"Lockstep lets a lock connect only to its test server, not to {arguments[1]}")
 
     sys.addaudithook(audit)

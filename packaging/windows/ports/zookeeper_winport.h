@@ -14,9 +14,11 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "quick_refusal.h"
 #include "winconfig.h"
 
 #define close closesocket
+#define connect(socket, peer, size) (refuse_quickly_on_loopback(socket, peer), connect(socket, peer, size))
 #define localtime_r(time, result) localtime_s(result, time)
 #define drand48() ((double)rand() / RAND_MAX)
 #define Win32WSACleanup WSACleanup

@@ -1,8 +1,12 @@
 #include "gui/backend/error_box.h"
 
 #include <array>
+#include <filesystem>
 
+#include "i18n/messages.h"
 #include "platform/windows/win32.h"
+// After windows.h.
+#include <shellapi.h>
 
 namespace lockstep::gui {
 namespace {
@@ -19,9 +23,16 @@ bool standard_error_is_read() {
 
 }  // namespace
 
-void show_error_box(const std::string& text) {
+void show_error_box(const std::string& text, const std::string& page) {
   if (standard_error_is_read()) return;
-  MessageBoxW(nullptr, platform::to_utf16(text).c_str(), L"Lockstep", MB_OK | MB_ICONERROR | MB_SETFOREGROUND);
+  const std::string shown = page.empty() ? text : text + "\n" + i18n::diagnostic("error.window.open_page");
+  const UINT style = (page.empty() ? MB_OK : MB_YESNO) | MB_ICONERROR | MB_SETFOREGROUND;
+  if (MessageBoxW(nullptr, platform::to_utf16(shown).c_str(), L"Lockstep", style) != IDYES) return;
+  const std::filesystem::path file = std::filesystem::path(platform::to_utf16(page)).make_preferred();
+  // The program exits next, so the call must finish its work first.
+  SHELLEXECUTEINFOW request = {
+      .cbSize = sizeof request, .fMask = SEE_MASK_NOASYNC, .lpFile = file.c_str(), .nShow = SW_SHOWNORMAL};
+  ShellExecuteExW(&request);
 }
 
 }  // namespace lockstep::gui

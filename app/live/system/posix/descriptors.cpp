@@ -17,6 +17,8 @@ int native::open_socket(int family) { return socket(family, SOCK_STREAM | SOCK_C
 
 int native::accept_socket(int listener) { return accept4(listener, nullptr, nullptr, SOCK_CLOEXEC | SOCK_NONBLOCK); }
 
+void native::prepare_to_connect(int /*socket*/, const sockaddr& /*peer*/) {}
+
 void native::set_blocking(int socket) { fcntl(socket, F_SETFL, fcntl(socket, F_GETFL) & ~O_NONBLOCK); }
 
 void native::close_descriptor(int descriptor) { close(descriptor); }

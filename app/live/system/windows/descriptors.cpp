@@ -3,6 +3,7 @@
 #include <array>
 
 #include "live/system/windows/pumps.h"
+#include "live/system/windows/quick_refusal.h"
 #include "platform/windows/process_start.h"
 // After windows.h.
 #include <timeapi.h>
@@ -44,6 +45,10 @@ int native::open_socket(int family) {
 
 int native::accept_socket(int listener) {
   return as_descriptor(accept(static_cast<SOCKET>(listener), nullptr, nullptr));
+}
+
+void native::prepare_to_connect(int socket, const sockaddr& peer) {
+  refuse_quickly_on_loopback(static_cast<SOCKET>(socket), &peer);
 }
 
 void native::set_blocking(int socket) {

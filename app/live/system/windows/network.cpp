@@ -1,22 +1,35 @@
 #include "live/system/network.h"
 
-#include <array>
-
 #include "live/system/native_socket.h"
-#include "live/system/sockets.h"
+#include "platform/windows/win32.h"
+// After winsock2.h.
+#include <iphlpapi.h>
 
 namespace lockstep::live {
 
-std::vector<InterfaceAddress> interface_addresses() {
-  const Descriptor any(native::open_socket(AF_INET));
-  std::array<INTERFACE_INFO, 64> found = {};
-  DWORD bytes = 0;
-  WSAIoctl(static_cast<SOCKET>(any.get()), SIO_GET_INTERFACE_LIST, nullptr, 0, found.data(), sizeof found, &bytes,
-           nullptr, nullptr);
-  std::vector<InterfaceAddress> all;
-  for (const INTERFACE_INFO& one : std::span(found.data(), bytes / sizeof(INTERFACE_INFO))) {
-    if ((one.iiFlags & IFF_UP) == 0) continue;
-    all.push_back({ntohl(one.iiAddress.AddressIn.sin_addr.s_addr), ntohl(one.iiNetmask.AddressIn.sin_addr.s_addr)});
+std::vector<NetworkAdapter> network_adapters() {
+  constexpr ULONG kFlags =
+      GAA_FLAG_INCLUDE_GATEWAYS | GAA_FLAG_SKIP_ANYCAST | GAA_FLAG_SKIP_MULTICAST | GAA_FLAG_SKIP_DNS_SERVER;
+  std::vector<IP_ADAPTER_ADDRESSES> buffer;
+  ULONG bytes = 0;
+  ULONG result = ERROR_BUFFER_OVERFLOW;
+  while (result == ERROR_BUFFER_OVERFLOW) {
+    buffer.resize(bytes / sizeof(IP_ADAPTER_ADDRESSES) + 1);
+    bytes = static_cast<ULONG>(buffer.size() * sizeof(IP_ADAPTER_ADDRESSES));
+    result = GetAdaptersAddresses(AF_INET, kFlags, nullptr, buffer.data(), &bytes);
+  }
+  std::vector<NetworkAdapter> all;
+  if (result != NO_ERROR) return all;
+  for (const IP_ADAPTER_ADDRESSES* adapter = buffer.data(); adapter != nullptr; adapter = adapter->Next) {
+    if (adapter->OperStatus != IfOperStatusUp) continue;
+    for (const auto* one = adapter->FirstUnicastAddress; one != nullptr; one = one->Next) {
+      ULONG mask = 0;
+      ConvertLengthToIpv4Mask(one->OnLinkPrefixLength, &mask);
+      const auto* address = reinterpret_cast<const sockaddr_in*>(one->Address.lpSockaddr);
+      all.push_back({{ntohl(address->sin_addr.s_addr), ntohl(mask)},
+                     platform::to_utf8(adapter->FriendlyName),
+                     adapter->FirstGatewayAddress != nullptr});
+    }
   }
   return all;
 }

@@ -1,0 +1,74 @@
+#include "cli/doctor/private_paths.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <filesystem>
+#include <utility>
+#include <vector>
+
+#include "platform/data_folder.h"
+#include "platform/system.h"
+
+#if LOCKSTEP_WITH_LIVE
+#include "live/external/jdk.h"
+#include "live/system/child_locale.h"
+#endif
+
+namespace lockstep::doctor {
+namespace {
+
+struct NamedFolder {
+  std::string path;
+  std::string name;
+};
+
+std::string with_forward_slashes(std::string text) {
+  if (platform::kIsWindows) std::replace(text.begin(), text.end(), '\\', '/');
+  return text;
+}
+
+/// Adds every spelling that a message may use.
+void add_folder(std::vector<NamedFolder>& all, const std::string& folder, const std::string& name) {
+  std::error_code error;
+  std::vector<std::string> spellings = {folder, std::filesystem::weakly_canonical(folder, error).string()};
+#if LOCKSTEP_WITH_LIVE
+  spellings.push_back(live::path_for_java(folder));
+#endif
+  for (const std::string& spelling : spellings) {
+    std::string path = with_forward_slashes(spelling);
+    while (path.ends_with('/')) path.pop_back();
+    if (path.find('/') != std::string::npos) all.push_back({std::move(path), name});
+  }
+}
+
+std::vector<NamedFolder> private_folders() {
+  std::vector<NamedFolder> all;
+  add_folder(all, platform::data_folder(), "LOCKSTEP");
+  for (const std::string variable :
+       {"HOME", "USERPROFILE", "APPDATA", "XDG_DATA_HOME", "TMPDIR", "TEMP", "TMP", "JAVA_HOME", "ZOOKEEPER_HOME"}) {
+    const char* value = std::getenv(variable.c_str());
+    const std::string name = platform::kIsWindows ? "%" + variable + "%" : variable == "HOME" ? "~" : "$" + variable;
+    if (value != nullptr && *value != '\0') add_folder(all, value, name);
+  }
+#if LOCKSTEP_WITH_LIVE
+  if (const auto jdk = live::find_jdk(); jdk && !jdk.value().is_bundled)
+    add_folder(all, std::filesystem::path(jdk.value().java).parent_path().parent_path().string(), "JDK");
+#endif
+  std::stable_sort(all.begin(), all.end(),
+                   [](const NamedFolder& a, const NamedFolder& b) { return a.path.size() > b.path.size(); });
+  return all;
+}
+
+}  // namespace
+
+std::string without_private_paths(std::string text) {
+  static const std::vector<NamedFolder> kFolders = private_folders();
+  text = with_forward_slashes(std::move(text));
+  for (const auto& [path, name] : kFolders) {
+    for (size_t at = text.find(path); at != std::string::npos; at = text.find(path, at + name.size()))
+      text.replace(at, path.size(), name);
+  }
+  return text;
+}
+
+}  // namespace lockstep::doctor
