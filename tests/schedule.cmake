@@ -33,7 +33,7 @@ function(lockstep_schedule names tagged_live)
     "^packaging/archive"
     "^reports/on (a )?real server"
     "^reviews/listings on real servers"
-    "^windows/(Desktop|Grade|Lessons|Servers|Smoke)")
+    "^windows/(Desktop|Download|Grade|Lessons|Servers|Smoke)")
   foreach(name IN LISTS unassigned)
     list(FIND tagged_live "${name}" index)
     if(index EQUAL -1)

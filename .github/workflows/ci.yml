@@ -1,4 +1,4 @@
-# Tests every push. A tag vVERSION also publishes the downloads and the site; see docs/dev/releasing.md.
+# Tests every push, on Linux and Windows. A tag vVERSION also publishes the downloads and the site; see docs/dev/releasing.md.
 name: CI
 
 on: [push, pull_request]
@@ -28,9 +28,48 @@ jobs:
           persist-credentials: false
       - run: .ci/run
 
+  zip:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    permissions:
+      contents: read
+    container: *debian
+    steps:
+      - *install_git
+      - *checkout
+      - &install_micromamba
+        name: Install micromamba, which downloads Java for Windows
+        uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
+      - run: packaging/windows/make_zip dist
+      - uses: actions/upload-artifact@v7
+        with:
+          name: windows-zip
+          path: dist/*.zip
+          if-no-files-found: error
+
+  windows:
+    needs: zip
+    runs-on: windows-latest
+    timeout-minutes: 30
+    permissions:
+      contents: read
+    steps:
+      - *checkout
+      - uses: actions/download-artifact@v8
+        with:
+          name: windows-zip
+          path: dist
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.12"
+      - run: python -m pip install kazoo
+      - run: python tests/windows/check_download.py (Get-Item dist/*.zip).FullName
+
   package:
     if: github.ref_type == 'tag' && startsWith(github.ref_name, 'v')
-    needs: test
+    needs: [test, windows]
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     permissions:
@@ -41,10 +80,7 @@ jobs:
       - *checkout
       - name: Compare the tag with the version in CMakeLists.txt
         run: grep -F "project(lockstep VERSION ${GITHUB_REF_NAME#v} " CMakeLists.txt
-      - name: Install micromamba, which downloads Java for Windows
-        uses: mamba-org/setup-micromamba@v3
-        with:
-          init-shell: none
+      - *install_micromamba
       - run: packaging/release
       - name: Run the Linux archive on a bare Debian 13
         run: |

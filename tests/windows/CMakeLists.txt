@@ -6,7 +6,7 @@ endif()
 lockstep_python_test(windows/Smoke smoke_test.py)
 lockstep_python_test(windows/Course course_test.py)
 lockstep_python_test(windows/Desktop desktop_test.py)
-foreach(part Servers Lessons Grade)
+foreach(part Servers Lessons Grade Download)
   lockstep_python_test(windows/${part} live_test.py ${part})
 endforeach()
 

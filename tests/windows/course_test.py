@@ -87,7 +87,7 @@ class Course(WindowsCase):
             {"click": "top/take"}, {"click": "take/mp4"}, {"expect_on_screen": "export a .gif instead"},
             {"click": "top/world"}, {"expect_not_on_screen": "take/mp4"},
             {"expect_on_screen": "includes no Redis server"}, {"expect_disabled": "connect/start"},
-            {"click": "connect/external"}, {"type": "127.0.0.1:6379"}, {"expect_enabled": "connect/start"}))
+            {"type": "127.0.0.1:6379"}, {"expect_enabled": "connect/start"}))
 
     def test_progress_is_in_the_application_data_folder(self):
         shutil.copy(ROOT / "tests/compat/saved/progress.json", self.folder / "旧 进度.json")

@@ -3,12 +3,13 @@
 import os
 import pty
 import re
+import shutil
 import signal
 import subprocess
 import sys
 from contextlib import suppress
 
-from wine import ROOT, TIMEOUT_SECONDS, WindowsCase, main
+from wine import ROOT, TIMEOUT_SECONDS, WindowsCase, main, start, windows_path
 
 sys.path.insert(0, str(ROOT / "tests/compat"))
 from program import wait_for  # noqa: E402
@@ -26,6 +27,53 @@ class Desktop(WindowsCase):
             wait_for(f"one window of {name}", lambda: [title in shown for shown in self.window_titles()] == [True])
             self.installed.control("wine", "taskkill", "/f", "/im", name)
             wait_for("the window to close", lambda: not self.window_titles())
+
+    def tool(self, *command):
+        return subprocess.run(command, env=self.environment, capture_output=True, encoding="utf-8").stdout.strip()
+
+    def test_the_program_alone_says_to_unpack_the_zip(self):
+        self.program[1] = windows_path(shutil.copy(self.installed.top / "lockstep.exe", self.folder))
+        result = self.run_windows("--lang", "en")
+        self.checked(result, 3)
+        self.assertIn("unpack the whole zip", result.stderr.decode())
+        self.installed.control("wine", "start", self.program[1])
+        wait_for("the message box", lambda: "Lockstep" in self.window_titles())
+        self.installed.control("wine", "taskkill", "/f", "/im", "lockstep.exe")
+        wait_for("the box to close", lambda: not self.window_titles())
+
+    def test_without_opengl_the_page_is_named(self):
+        self.environment.update(MESA_GL_VERSION_OVERRIDE="2.1")
+        result = self.run_windows("--lang", "en")
+        self.checked(result, 3)
+        self.assertRegex(result.stderr.decode(), r"OpenGL 3\.3.*open Z:/.*/lockstep\.html")
+
+    def test_presenter_mode_covers_the_screen_and_is_not_topmost(self):
+        start(self.addCleanup, "openbox --sm-disable --startup echo".split(), env=self.environment).stdout.readline()
+        self.addCleanup(wait_for, "the program to end", lambda: not self.installed.running_programs())
+        self.start_windows("present", "L18", "--lang", "en", "--size", "1000x600")
+
+        def window_of(size):
+            window = self.tool("xdotool", "search", "--onlyvisible", "--name", " - Lockstep")
+            return window and size in self.tool("xdotool", "getwindowgeometry", window) and window
+        window = wait_for("the full screen", lambda: window_of("1920x1200"))
+        self.assertNotIn("ABOVE", self.tool("xprop", "-id", window, "_NET_WM_STATE"))
+        wait_for("the focus", lambda: self.tool("xdotool", "getwindowfocus") == window)
+        self.tool("xdotool", "key", "Escape")
+        wait_for("the previous size", lambda: window_of("1000x600"))
+
+    def test_saving_waits_for_a_program_that_has_the_file_open(self):
+        """A virus scanner does that. Here cmd reads the file until the new version is ready to replace it."""
+        file = self.folder / "cards.md"
+        file.write_text("old")
+        with subprocess.Popen(["wine", "cmd", "/c", "(echo open& set /p line=<&3) 3<&0 <cards.md"], cwd=self.folder,
+                              env=self.environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as reader:
+            reader.stdout.readline()
+            self.checked(self.run_windows("cards", "--out", "cards.md"), 3)
+            self.assertEqual(file.read_text(), "old")
+            writer = self.start_windows("cards", "--out", "cards.md")
+            wait_for("the new version", (self.folder / "cards.md.part").exists)
+        self.assertEqual(writer.wait(TIMEOUT_SECONDS), 0)
+        self.assertNotEqual(file.read_text(encoding="utf-8"), "old")
 
     def terminal_text(self, *arguments, code):
         """Runs the program as the only one in its console."""

@@ -1,7 +1,8 @@
-"""Real processes and servers on Windows. Arguments: Servers, Lessons or Grade."""
+"""Real processes and servers on Windows. Arguments: Servers, Lessons, Grade or Download."""
 
 import json
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -9,7 +10,7 @@ from pathlib import Path
 
 from kazoo.client import KazooClient
 
-from wine import ROOT, TIMEOUT_SECONDS, WindowsCase, main, start, windows_path
+from wine import ROOT, TIMEOUT_SECONDS, ZIP, WindowsCase, main, start, windows_path
 
 sys.path[:0] = [str(ROOT / "tests" / name) for name in ("classroom", "compat", "grade", "support")]
 from grade_test import ALL_PASS, NAIVE, ONE_SHOT, verdicts  # noqa: E402
@@ -17,9 +18,27 @@ from hosted_class import Phone, Room  # noqa: E402
 from program import free_port, read_json, wait_for  # noqa: E402
 from sampling import sample  # noqa: E402
 
-JDK = Path(os.environ.get("LOCKSTEP_WINDOWS_JDK", ROOT / "build-windows/jdk/win-64/Library/lib/jvm"))
 REDIS_LESSONS = ("L27", "L36")
 LIVE = ("--backend", "live", "--lang", "en")
+
+
+def from_conda(name, *arguments):
+    """Installs packages for Windows beside the zip, once."""
+    folder = ZIP.parent / "test-tools" / name
+    if not (folder / "complete").exists():
+        shutil.rmtree(folder, ignore_errors=True)
+        subprocess.run(["micromamba", "create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge",
+                        "--platform", "win-64", "--prefix", folder, *arguments], check=True)
+        (folder / "complete").touch()
+    return folder
+
+
+def windows_python():
+    python = from_conda("python", "python=3.11", "kazoo")
+    if (python / "lib").exists():  # micromamba puts pure Python packages where Linux has them.
+        (python / "lib/python3.11/site-packages/kazoo").rename(python / "Lib/site-packages/kazoo")
+        shutil.rmtree(python / "lib")
+    return python
 
 
 class Servers(WindowsCase):
@@ -99,6 +118,28 @@ class Servers(WindowsCase):
         program.wait(TIMEOUT_SECONDS)
         wait_for("the children to end", lambda: not running())
 
+    def test_no_connection_to_loopback_waits_for_retries(self):
+        """Wine is refused at once anyway, so this reads its log of calls: the relays', the C client's and our own."""
+        (self.folder / "one.json").write_text(json.dumps({"clients": [{"id": "A"}]}))
+        self.environment["WINEDEBUG"] = "-all,+pid,trace+winsock"
+        log = self.checked_log("play", "one.json", *LIVE, "--connect", self.start_zookeeper())
+        prepared, connections = set(), 0
+        for process, call, socket, rest in re.findall(r"^(\w+):.*winsock:(WSAIoctl|connect) (?:socket )?(\w+), (.*)", log,
+                                                      re.MULTILINE):
+            key = process, int(socket, 16)
+            if call == "connect":
+                self.assertIn(key, prepared, rest)
+                prepared.remove(key)
+                connections += 1
+            elif re.search(r"IOC_VENDOR, 17\)|SIO_TCP_INITIAL_RTO", rest):
+                prepared.add(key)
+        self.assertGreater(connections, 5)
+
+    def checked_log(self, *arguments):
+        result = self.run_windows(*arguments)
+        self.checked(result, 0)
+        return result.stderr.decode(errors="replace")
+
     def test_cleanup_gives_up_on_a_file_in_use(self):
         folder = self.folder / "lockstep-run"
         (folder / "zk1").mkdir(parents=True)
@@ -132,7 +173,6 @@ class Grade(WindowsCase):
     """The expected verdicts are the ones that tests/grade verifies on Linux."""
 
     def grade(self, name, code):
-        self.environment["JAVA_HOME"] = windows_path(JDK)
         shutil.copy(self.installed.top / "recipes/examples" / name, self.folder)
         # Wine does not report threads that wait for a CPU, so parallel cases would use up each other's time limits.
         report = self.windows("grade", name, "--jobs", "1", "--format", "json", code=code, timeout=1500)
@@ -143,17 +183,29 @@ class Grade(WindowsCase):
                 [("NaiveLock.java", 1, NAIVE), ("FairLock.java", 0, ALL_PASS), ("kazoo_lock.py", 0, ONE_SHOT)], 1):
             with self.subTest(name):
                 if name.endswith(".py"):
-                    self.install_python()
+                    self.environment["WINEPATH"] = windows_path(windows_python())
                 self.assertEqual(expected, self.grade(name, code))
 
-    def install_python(self):
-        python = self.folder / "python"
-        subprocess.run(["micromamba", "create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge",
-                        "--platform", "win-64", "--prefix", python, "python=3.11", "kazoo"], check=True)
-        # micromamba puts pure Python packages where Linux has them.
-        (python / "lib/python3.11/site-packages/kazoo").rename(python / "Lib/site-packages/kazoo")
-        shutil.rmtree(python / "lib")
-        self.environment["WINEPATH"] = windows_path(python)
+    def test_a_newer_jdk_is_used_after_jdk_8_and_prints_chinese(self):
+        """From JDK 19 on, System.out has the system's code page unless stdout.encoding is set."""
+        source = (ROOT / "tests/grade/adapt/NodeLock.java").read_text(encoding="utf-8").replace(
+            "void lock() throws Exception {",
+            'void lock() throws Exception { System.out.println(List.of("加锁失败").getFirst()); zk.getData("/none", false, null);')
+        (self.folder / "NodeLock.java").write_text(source, encoding="utf-8")
+        old, new = (from_conda(f"jdk-{version}", f"openjdk={version}", "--no-deps") / "Library" for version in (8, 21))
+        self.environment["JAVA_HOME"] = windows_path(next(old.rglob("javac.exe")).parents[1])
+        command = ("grade", "NodeLock.java", "--case", "hand-off", "--lang", "en")
+        self.assertIn("getFirst", self.run_windows(*command).stderr.decode())  # The included JDK lacks it.
+        self.environment["WINEPATH"] = windows_path(new / "lib/jvm/bin")
+        result = self.run_windows(*command)
+        self.assertIn("加锁失败", (result.stdout + result.stderr).decode())
+        self.assertIn("NoNode", (result.stdout + result.stderr).decode())
+
+
+class Download(WindowsCase):
+    def test_the_script_of_the_windows_job(self):
+        self.program = ["wine", windows_path(windows_python() / "python.exe")]
+        self.windows("-B", windows_path(ROOT / "tests/windows/check_download.py"), windows_path(ZIP), timeout=3000)
 
 
 if __name__ == "__main__":

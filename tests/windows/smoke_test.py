@@ -27,7 +27,7 @@ class Smoke(WindowsCase):
             names = archive.namelist()
         self.assertEqual(len(names), len({name.lower() for name in names}), "names differ only in case")
         self.assertEqual([], [name for name in names if re.search(r'[<>:"\\|?*]', name)])
-        for name in ("LICENSE", "docs/windows.md", "recipes/examples/FairLock.java", "runtime/licenses/README.txt",
+        for name in ("LICENSE", "lockstep.html", "docs/windows.md", "recipes/examples/FairLock.java", "runtime/licenses/README.txt",
                      "runtime/java/legal/java.base/LICENSE", "runtime/fonts/NotoSansCJK-Regular.ttc"):
             self.assertTrue((self.installed.top / name).is_file(), name)
 
@@ -37,6 +37,15 @@ class Smoke(WindowsCase):
         needed = imports(self.installed.top / "lockstep.exe").union(*(imports(file) - bundled for file in java))
         self.assertIn("kernel32.dll", needed)
         self.assertEqual([], [name for name in needed if not SYSTEM_DLLS.fullmatch(name)])
+
+    def test_icon_and_version(self):
+        resources = subprocess.check_output(["x86_64-w64-mingw32-windres", "-O", "rc", "-i",
+                                             self.installed.top / "lockstep.exe"], text=True)
+        self.assertRegex(resources, r'"GLFW_ICON" ICON')
+        self.assertIn(f'"ProductVersion", "{ZIP.name.split("-")[1]}"', resources)
+
+    def test_compiles_java_without_a_jdk(self):
+        self.assertRegex(self.run_windows("doctor", "--lang", "en").stdout.decode(), r"the included JDK \d+ compiled")
 
     def test_png_export(self):
         self.windows("draw", "L18", "--at", "8.5s", "--size", "960x540", "--lang", "zh", "--out", "舞台 图.png")
