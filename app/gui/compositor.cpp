@@ -69,7 +69,7 @@ Commands Compositor::draw(const Input& input, const std::vector<BindingGroup>& k
   view.narrow = view.portrait && workspace_.size.w < ui.em(kTwoColumnsEm);
   if (!course::uses_released_course()) ui.least_px = view.least_px();
   Layout layout = view.calm ? arrange_calm(ui) : arrange(ui);
-  if (ui.least_px > 0 && view.course_open) layout.course.w = workspace_.size.w;
+  if (ui.on_phone() && view.course_open) layout.course.w = workspace_.size.w;
   stage_px_ = view.directed || view.overview ? picture_px(ui, layout) : whole_stage_px(ui, layout);
   if (view.page_has_pictures()) stage_px_ = FigureView::picture_px(ui);
   view.stage_scrolls = ui.px > natural_font_px(view, workspace_.size);
@@ -88,7 +88,7 @@ Commands Compositor::draw(const Input& input, const std::vector<BindingGroup>& k
     if ((paired || compares) && panel->place() != Place::kOver) continue;
     if (panel->place() == Place::kTimeline && layout.timeline.h <= 0) continue;
     if (view.calm && (panel->place() == Place::kActions || panel->place() == Place::kTransport)) continue;
-    if (ui.least_px > 0 && is_covered_on_phone(panel->place(), view)) continue;
+    if (ui.on_phone() && is_covered_on_phone(panel->place(), view)) continue;
     if (is_shown(*panel, view)) panel->draw(frame, layout.at(panel->place()));
   }
   const std::string term = terms_.take_clicked();
@@ -180,7 +180,7 @@ Layout Compositor::arrange(const Ui& ui) const {
   input.votes_below = view.votes_below_picture();
   input.text_slide = view.presents_text_slide();
   input.portrait = view.portrait;
-  input.has_transport = ui.least_px <= 0 || !view.overview;
+  input.has_transport = !ui.on_phone() || !view.overview;
   input.side_share = view.panels.side_share;
   input.timeline_open = shows_timeline(document, view);
   input.side_is_split = keeps_narration(document, view);

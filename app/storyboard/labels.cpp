@@ -56,7 +56,7 @@ void reserve_width(views::Shown& shown, const trace::Trace& run, int64_t positio
 }
 
 views::Picture legible_picture(const std::function<views::Picture(const views::Look&)>& draw, views::Look look) {
-  if (look.least_px <= 0) return draw(look);
+  if (!look.on_phone()) return draw(look);
   constexpr int kLayouts = 7;
   constexpr int kSizes = 7;
   const float step = look.least_px / 14;

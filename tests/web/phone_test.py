@@ -98,6 +98,8 @@ class Course(PhoneCase):
         self.assertIn("comparison/right", self.items())
 
     def test_a_checkpoint(self):
+        # The clock seeds the questions.
+        self.page.send("Page.addScriptToEvaluateOnNewDocument", source="Date.now = () => 1772409600000")
         self.page.load("page=checkpoint&item=02-zookeeper-basics&lang=en", self.url)
         for number in range(1, 7):
             if number == 4:

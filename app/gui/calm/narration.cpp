@@ -191,7 +191,7 @@ void Narration::draw(const gui::Frame& frame, scene::Rect rect) {
   const course::Session& session = *frame.document.session();
   const decltype(step_) step = {&session.lesson(), session.beat(), session.narrates()};
   const bool is_new = std::exchange(step_, step) != step;
-  is_compact_ = is_compact_ && !is_new && frame.ui.least_px > 0;
+  is_compact_ = is_compact_ && !is_new && frame.ui.on_phone();
   const NarrationView view(frame, is_compact_ ? frame.ui.px : screen.text_px);
   // On a phone the text scrolls, and the question and its options stay above the buttons.
   const bool pins_options = frame.view.portrait && view.has_options();
@@ -208,7 +208,7 @@ void Narration::draw(const gui::Frame& frame, scene::Rect rect) {
     const float top = ImGui::GetCursorScreenPos().y;
     view.draw_text();
     const bool overflows = ImGui::GetCursorScreenPos().y - top + padding / 2 > room - options;
-    if (pins_options && overflows && !is_new && frame.ui.least_px > 0 && !std::exchange(is_compact_, true))
+    if (pins_options && overflows && !is_new && frame.ui.on_phone() && !std::exchange(is_compact_, true))
       frame.view.clock_s = 0;
     if (view.has_options() && !pins_options) view.draw_options();
   }

@@ -50,7 +50,7 @@ bool is_homework_file(const std::string& path) {
 }
 
 std::pair<ButtonSpec, AnyCommand> home_button(const Frame& frame) {
-  if (frame.ui.least_px > 0 && does_homework(*frame.models) && frame.view.page == Page::kNone)
+  if (frame.ui.on_phone() && does_homework(*frame.models) && frame.view.page == Page::kNone)
     return {{.id = "homework/return", .text = frame.words("homework.title"), .on = true}, cmd::ShowHomework{}};
   const cmd::ShowPage home = {kHomePage};
   return {{.id = "top/home", .text = frame.words("home.title"), .tooltip = frame.key_of(home)}, home};
@@ -67,7 +67,7 @@ scene::Rect draw_homework_bar(const Frame& frame, scene::Rect rect) {
                            .text = frame.words("homework.return"),
                            .key = frame.key_of(cmd::Continue{}),
                            .on = true};
-  const bool is_on_phone = ui.least_px > 0;  // The top bar has the button there.
+  const bool is_on_phone = ui.on_phone();  // The top bar has the button there.
   if (!is_on_phone && button(ui, back, line)) frame.ask(cmd::ShowHomework{});
   line = {line.x + margin, is_on_phone ? rect.y + 1 : line.bottom() + margin / 2, line.w - 2 * margin, ui.em(1.3F)};
 

@@ -111,7 +111,7 @@ class CoursePanel final : public Panel {
   void activate(const Frame& frame, const ContentsRow& item) {
     if (item.commands.empty()) toggle(frame, item);
     frame.commands.insert(frame.commands.end(), item.commands.begin(), item.commands.end());
-    if (frame.ui.least_px > 0 && !item.commands.empty()) frame.view.course_open = false;  // It covers a phone's screen.
+    if (frame.ui.on_phone() && !item.commands.empty()) frame.view.course_open = false;  // It covers a phone's screen.
   }
 
   void toggle(const Frame& frame, const ContentsRow& item) {

@@ -64,7 +64,7 @@ class PagePanel final : public Panel {
  private:
   /// Long lines are hard to read: what is wider than some forty characters is margin.
   static float margin_of(const Ui& ui, float wide, float ems) {
-    return std::max(ui.em(ui.least_px > 0 ? 0.7f : 1.4f), std::round((wide - ui.em(ems)) / 2));
+    return std::max(ui.em(ui.on_phone() ? 0.7f : 1.4f), std::round((wide - ui.em(ems)) / 2));
   }
 
   void draw_head(const Frame& frame, const Rect& head) const {

@@ -85,8 +85,8 @@ class ChallengeTab final : public TabContent {
     const Ui& ui = frame.ui;
     const course::Challenge& challenge = attempt.challenge();
     // A phone has room for the goal and the moves, so after the first move the story comes last.
-    const bool moves_first = ui.least_px > 0 && !attempt.moves().empty();
-    if (std::exchange(moves_, attempt.moves().size()) != attempt.moves().size() && ui.least_px > 0) ImGui::SetScrollY(0);
+    const bool moves_first = ui.on_phone() && !attempt.moves().empty();
+    if (std::exchange(moves_, attempt.moves().size()) != attempt.moves().size() && ui.on_phone()) ImGui::SetScrollY(0);
     if (!moves_first) draw_story(frame, challenge);
     const bool breaks = explore::kind_of(challenge.goal) == explore::Kind::kAlways;
     flow(ui, {{.text = frame.words(breaks ? "gui.challenge_break" : "gui.challenge_bring") + " ", .style = kStrongText},

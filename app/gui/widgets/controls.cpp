@@ -162,7 +162,7 @@ bool row(const Ui& ui, const RowSpec& spec) {
   const float right = rect.right() - ui.em(0.8f) - keycap_width(ui, spec.key);
   const float room = right - left - (note > 0 ? note + ui.em(0.6f) : 0);
   // A phone has no tooltips, and a finger needs a higher row.
-  const bool is_on_phone = ui.least_px > 0;
+  const bool is_on_phone = ui.on_phone();
   const std::vector<std::string> lines =
       is_on_phone ? wrap_lines(ui, spec.text, spec.style, std::max(room, ui.em(4))) : std::vector{spec.text};
   const float line_height = is_on_phone ? ui.em(1.4f) : rect.h;

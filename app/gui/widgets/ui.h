@@ -43,6 +43,7 @@ class Ui {
   const course::LessonNumbers* numbers = nullptr;  ///< nullptr: lessons are shown by id
   float least_px = 0;  ///< on a phone: small text has this size too, as has the text in pictures
 
+  bool on_phone() const { return least_px > 0; }
   bool chinese() const { return language == trace::Language::kZh; }
   /// What the learner sees for a lesson id: its number, or the id if it has none.
   std::string lesson_label(const std::string& id) const;

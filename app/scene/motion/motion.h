@@ -10,7 +10,6 @@
 namespace lockstep::motion {
 
 constexpr int32_t kStepMsMax = 8000;
-constexpr int32_t kKeyEventMsMin = 800;
 /// How long it takes one picture to turn into another.
 constexpr int32_t kFadeMs = 400;
 

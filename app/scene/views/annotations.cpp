@@ -80,7 +80,7 @@ scene::Rect place_beside(const Sheet& sheet, const Sprite& owner, scene::Size si
     }
   }
   const scene::Rect first_choice = at(middle.x, near.bottom());
-  return sheet.look.least_px > 0 ? nearest_vacant(sheet, first_choice) : first_choice;
+  return sheet.look.on_phone() ? nearest_vacant(sheet, first_choice) : first_choice;
 }
 
 void add_note(Sheet& sheet, const Note& note, const std::function<scene::Rect(scene::Size)>& place) {
@@ -90,7 +90,7 @@ void add_note(Sheet& sheet, const Note& note, const std::function<scene::Rect(sc
   const float u = sheet.u;
   const float room = sheet.look.size.w - 2 * sheet.margin - u;
   const std::vector<std::string> lines =
-      sheet.look.least_px > 0 ? scene::wrap_lines(*sheet.look.measure, words, sheet.small, room) : std::vector{words};
+      sheet.look.on_phone() ? scene::wrap_lines(*sheet.look.measure, words, sheet.small, room) : std::vector{words};
   float wide = 0;
   for (const std::string& line : lines) wide = std::max(wide, sheet.width(line, sheet.small));
   const scene::Rect rect = place({wide + u, 1.4F * u * static_cast<float>(lines.size())});
@@ -128,7 +128,7 @@ class Footer {
 
  private:
   void make_room(scene::Size size) {
-    if (sheet_.look.least_px > 0 && left_ > sheet_.margin && left_ + size.w > sheet_.look.size.w) {
+    if (sheet_.look.on_phone() && left_ > sheet_.margin && left_ + size.w > sheet_.look.size.w) {
       left_ = sheet_.margin;
       top_em_ = sheet_.footer_bottom_em;
     }

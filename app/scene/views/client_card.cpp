@@ -141,14 +141,14 @@ std::string narrow_mark(const Sheet& sheet, const CardWords& words) {
 
 /// On a phone, the mark replaces a word that is too wide for its card.
 std::string word_or_mark(const Sheet& sheet, const std::string& word, const std::string& mark, float room) {
-  const bool is_too_wide = sheet.look.least_px > 0 && sheet.width(word, sheet.small) > room;
+  const bool is_too_wide = sheet.look.on_phone() && sheet.width(word, sheet.small) > room;
   return is_too_wide && !mark.empty() ? mark : word;
 }
 
 /// On a phone, a word that is too wide for its `line` goes below the card. Neighbors use different rows there.
 scene::Rect place_of_word(const Sheet& sheet, const std::string& word, scene::Rect card, scene::Rect line) {
   const float wide = sheet.width(word, sheet.small);
-  if (sheet.look.least_px <= 0 || wide <= line.w) return line;
+  if (!sheet.look.on_phone() || wide <= line.w) return line;
   const auto row = static_cast<float>(static_cast<int>(card.center().x / (card.w / 0.92F)) % 2);
   const float x = std::max(0.0F, std::min(card.center().x - wide / 2, sheet.look.size.w - wide));
   return {x, card.bottom() + 1.3F * sheet.u * row, wide, line.h};
@@ -189,7 +189,7 @@ void add_card(Sheet& sheet, const std::string& client, scene::Rect rect) {
         const float half_name = std::max(0.9F * u, sheet.width(name, sheet.bold) / 2 + 0.35F * u);
         const float name_x = roomy ? rect.x + 0.6F * u + half_name : rect.center().x;
         draw_name(sheet, canvas, {name_x, rect.y + 1.4F * u}, client, name);
-        const float inset = sheet.look.least_px > 0 ? -0.05F * u : 0.1F * u;
+        const float inset = sheet.look.on_phone() ? -0.05F * u : 0.1F * u;
         const scene::Rect line = {rect.x + inset, rect.y + 2.6F * u, rect.w - 2 * inset, 1.5F * u};
         const scene::Point lock = roomy ? scene::Point{rect.right() - 1.2F * u, rect.y + 1.4F * u} : line.center();
         if (roomy && !words.full.empty()) {

@@ -36,12 +36,12 @@ class CodeView {
     const Shown& shown = sheet_.shown;
     const float wide = std::min(sheet_.look.size.w - 2 * sheet_.margin, 46 * u_);
     const float left = (sheet_.look.size.w - wide) / 2;
-    const float em = sheet_.look.least_px > 0 ? sheet_.mono.px / 0.86F : u_;
+    const float em = sheet_.look.on_phone() ? sheet_.mono.px / 0.86F : u_;
     const float main = std::max(9.0F, code_lane_em(shown, false)) * em;
     const float event = code_lane_em(shown, true) * em;
     const float gap = 0.6F * u_;
     std::vector<std::string> others = shown_clients(sheet_);
-    if (event == 0 && !(sheet_.look.least_px > 0 && has_line_labels()) && wide >= main + gap + kCodeCardEm * u_) {
+    if (event == 0 && !(sheet_.look.on_phone() && has_line_labels()) && wide >= main + gap + kCodeCardEm * u_) {
       const float card =
           has_line_labels() ? kCodeCardEm * u_ : std::clamp(wide - main - 6 * u_, kCodeCardEm * u_, 13 * u_);
       draw_client(client_, sheet_.row(left, card, 0, kCardEm));
@@ -142,7 +142,7 @@ class CodeView {
   /// On a phone, a long line goes on in another row, and a note or button that does not fit beside it gets one too.
   std::vector<std::string> rows_of(size_t number, float room) const {
     std::vector<std::string> rows = {sheet_.shown.code[number - 1].text};
-    if (sheet_.look.least_px <= 0) return rows;
+    if (!sheet_.look.on_phone()) return rows;
     const size_t indent = std::min(rows.front().find_first_not_of(' '), rows.front().size());
     const auto columns = static_cast<size_t>(room / sheet_.width("m", sheet_.mono));
     while (rows.back().size() > columns && sheet_.width(rows.back(), sheet_.mono) > room) {

@@ -71,14 +71,14 @@ void add_writes(Sheet& sheet, const std::vector<ShownWrite>& writes, scene::Rect
   const auto words_of = [&](const ShownWrite& write) {
     std::string words = write_words(sheet.moment.run, sheet.shown, write.client, write.data, sheet.look.language);
     const bool is_too_wide =
-        sheet.look.least_px > 0 && !is_beside && sheet.width(words, sheet.small) > database.w + 1.2F * u;
+        sheet.look.on_phone() && !is_beside && sheet.width(words, sheet.small) > database.w + 1.2F * u;
     if (is_too_wide) words.erase(0, words.find_first_of("+-0123456789"));  // the verb
     return words;
   };
   const auto state_of = [&](const ShownWrite& write) {
     return (is_alone ? "" : write.client + ": ") + sheet.say(write.state);
   };
-  if (sheet.look.least_px > 0) {  // As wide as its text.
+  if (sheet.look.on_phone()) {  // As wide as its text.
     rect.w = database.w;
     for (const ShownWrite& write : writes) {
       for (const std::string& line : {words_of(write), state_of(write)})
@@ -171,7 +171,7 @@ void add_database(Sheet& sheet, scene::Rect rect) {
     const std::string brief =
         checks ? sheet.say(is_strict ? "picture.rule.greater_brief" : "picture.rule.checks_brief") : words;
     canvas.text({lid.x, lid.y + 1.6F * u, lid.w, 1.4F * u},
-                canvas.first_fitting({words, sheet.look.least_px > 0 ? brief : words}, sheet.small, lid.w),
+                canvas.first_fitting({words, sheet.look.on_phone() ? brief : words}, sheet.small, lid.w),
                 centered(sheet.small, ink_of(checks ? Role::kOk : Role::kWarn)));
   });
   if (sheet.shown.has(pointer + "/token_max")) {
@@ -180,7 +180,7 @@ void add_database(Sheet& sheet, scene::Rect rect) {
     const bool fits = sheet.width(words, sheet.bold) <= rect.w + 2 * u;
     const std::string shown = fits ? words : sheet.say("picture.highest_brief", row->token_max);
     scene::Rect line = {rect.x - u, rect.bottom() + 0.2F * u, rect.w + 2 * u, 1.5F * u};
-    if (sheet.look.least_px > 0) {
+    if (sheet.look.on_phone()) {
       line.w = sheet.width(shown, fits ? sheet.bold : sheet.small);
       line.x = std::min(rect.center().x - line.w / 2, sheet.look.size.w - line.w);
     }

@@ -160,7 +160,7 @@ void add_node(Sheet& sheet, const QueueNode& node, scene::Rect rect) {
                            : node.holds                  ? "picture.node.holder"
                                                          : "picture.node.of";
     const std::string words = sheet.say(role, node.client);
-    const bool may_abridge = sheet.look.least_px > 0 && !node.deleted;
+    const bool may_abridge = sheet.look.on_phone() && !node.deleted;
     canvas.text({rect.x, rect.y + 1.65F * u, rect.w, 1.4F * u},
                 canvas.first_fitting({words, may_abridge ? node.client : words}, sheet.small, rect.w),
                 centered(sheet.small, node.holds ? ink_of(Role::kText) : frame));

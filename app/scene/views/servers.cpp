@@ -37,7 +37,7 @@ class ServerCard {
     if (shows("/zxid")) {
       const std::string zxid = scene::short_zxid(row_.logged);
       const std::string words = sheet_.say("picture.server.last_zxid", zxid);
-      line(sheet_.look.least_px > 0 && sheet_.width(words, sheet_.small) > rect_.w ? "zxid " + zxid : words);
+      line(sheet_.look.on_phone() && sheet_.width(words, sheet_.small) > rect_.w ? "zxid " + zxid : words);
     }
     if (sheet_.shown.has("/keys") && row_.process != trace::Process::kCrashed) draw_key();
     if (runs) draw_faults();
@@ -175,7 +175,7 @@ class ServerCard {
   const trace::ServerRow& row_;
   const Rect rect_;
   const float u_;
-  const float padding_ = sheet_.look.least_px > 0 ? -0.04F * rect_.w : 0.2F * u_;
+  const float padding_ = sheet_.look.on_phone() ? -0.04F * rect_.w : 0.2F * u_;
   float y_;
 };
 
@@ -211,7 +211,7 @@ void add_servers(Sheet& sheet, scene::Rect box) {
   std::vector<std::string> all = {"/servers"};
   if (sheet.shown.has("/keys") && model.by_redis) all.emplace_back("/keys");
   sheet.add(kZooKeeperSprite, box, std::move(all), [](scene::Canvas&) {});
-  const float members_em = sheet.shown.has_any("/servers/") ? (sheet.look.least_px > 0 ? 9.0F : 7.7F) : 5.0F;
+  const float members_em = sheet.shown.has_any("/servers/") ? (sheet.look.on_phone() ? 9.0F : 7.7F) : 5.0F;
   const float high = std::min(box.h, (model.servers.size() == 1 ? 5.9F : model.by_redis ? 9.0F : members_em) * u);
   box.h = std::min(box.h, high + 1.3F * u);
   for (size_t place = 0; place < model.servers.size(); ++place) {

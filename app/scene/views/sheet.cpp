@@ -47,7 +47,7 @@ Sheet::Sheet(const Moment& at, const Shown& things, const Look& how)
       shown(things),
       look(how),
       u(how.px),
-      margin(how.least_px > 0 ? 0.2F * u : u),
+      margin(how.on_phone() ? 0.2F * u : u),
       small{scene::Font::kSans, std::max(0.86F * u, how.least_px)},
       body{scene::Font::kSans, std::max(u, how.least_px)},
       bold{scene::Font::kBold, body.px},
@@ -73,7 +73,7 @@ void Sheet::label(std::string id, scene::Rect rect, const std::string& text, con
 
 void Sheet::caption(const std::string& text) {
   if (text.empty() || !look.captioned) return;
-  const scene::FontSize size = {scene::Font::kSans, look.least_px > 0 ? body.px : 1.12F * u};
+  const scene::FontSize size = {scene::Font::kSans, look.on_phone() ? body.px : 1.12F * u};
   const scene::Rect rect = row(margin, look.size.w - 2 * margin, std::max(21.7F, footer_bottom_em + 0.1F), 3.2F);
   add("caption", rect, {}, [&](scene::Canvas& canvas) {
     scene::Rect line = {rect.x, rect.y, rect.w, 1.6F * u};

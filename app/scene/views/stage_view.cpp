@@ -26,7 +26,7 @@ class StageView {
         top_em_(top_em),
         nodes_(shown_queue(sheet)) {
     const auto columns = static_cast<float>(std::max<size_t>(1, shown_.cast.size()));
-    const bool is_phone = sheet.look.least_px > 0;
+    const bool is_phone = sheet.look.on_phone();
     // A phone has no room to keep the database's place free in the steps that do not show it.
     const bool uses_column = !is_phone || shown_.has_any("/resources/") || shown_.has_any("/tasks");
     const float database = shown_.has_database && !shown_.database_is_alone && uses_column ? kDatabaseEm * u_ : 0;
@@ -54,7 +54,7 @@ class StageView {
       add_chip(sheet_, client, card_of(client));
     }
     const float wide = (kDatabaseEm - 1.5F) * u_;
-    const float writes = (sheet_.look.least_px > 0 ? 14.0F : 12.2F) * u_;
+    const float writes = (sheet_.look.on_phone() ? 14.0F : 12.2F) * u_;
     const float x = shown_.database_is_alone
                         ? std::max(box_.center().x - wide / 2, shown_.has_any("/tasks") ? 0 : writes)
                         : box_.right() + u_;
@@ -80,7 +80,7 @@ class StageView {
     for (const QueueNode& node : nodes_)
       columns.push_back(std::max(column_of(node.client), columns.empty() ? 0 : columns.back() + 1));
     const bool fits = columns.empty() || columns.back() < shown_.cast.size();
-    const float margin = std::clamp((sheet_.look.least_px > 0 ? 0.1F : 0.16F) * pitch_, 0.5F * u_, 0.95F * u_);
+    const float margin = std::clamp((sheet_.look.on_phone() ? 0.1F : 0.16F) * pitch_, 0.5F * u_, 0.95F * u_);
     const float pitch = std::min(pitch_, box_.w / static_cast<float>(std::max<size_t>(1, nodes_.size())));
     for (size_t i = 0; i < nodes_.size(); ++i) {
       const float x = left_ + pitch * static_cast<float>(fits ? columns[i] : i);
@@ -200,7 +200,7 @@ class StageView {
     const trace::ZnodeRow* row = trace::find(snapshot_.znodes, node.path);
     if (client == nullptr || row == nullptr || client->token != row->stat.czxid) return;
     if (!shown_.has("/clients/" + node.client + "/token") || shown_.has("/sessions/" + row->owner)) return;
-    if (sheet_.look.least_px > 0) above = above.inset(-u_);
+    if (sheet_.look.on_phone()) above = above.inset(-u_);
     sheet_.label("czxid/" + node.client, sheet_.row(above.x, above.w, 16.1F, 1.5F),
                  "czxid " + std::to_string(client->token), centered(sheet_.small));
   }
@@ -242,7 +242,7 @@ class StageView {
       const Rect node = node_rects_[static_cast<size_t>(own - nodes_.begin())].inset(-0.65F * u_);
       rect = {node.x, rect.y, node.w, rect.h};
     }
-    if (sheet_.look.least_px > 0) rect = {rect.x - 0.3F * u_, rect.y, rect.w + 0.6F * u_, rect.h};
+    if (sheet_.look.on_phone()) rect = {rect.x - 0.3F * u_, rect.y, rect.w + 0.6F * u_, rect.h};
     // It needs its client's name if another client's node is above it.
     bool is_displaced = false;
     for (size_t i = 0; i < nodes_.size() && !shown_.has_lock_grid; ++i)

@@ -335,7 +335,7 @@ class TimelineView {
   float pitch_em_ = 0;
   const float top_em_;
   // On a phone, the label of a session's expiry needs a row of its own.
-  const float lanes_em_ = top_em_ + (sheet_.look.least_px > 0 && sheet_.shown.has_any("/sessions/") ? 2.9F : 1.8F);
+  const float lanes_em_ = top_em_ + (sheet_.look.on_phone() && sheet_.shown.has_any("/sessions/") ? 2.9F : 1.8F);
   const TimeUs end_us_;
   const TimeUs now_us_;
   const float left_;

@@ -86,6 +86,7 @@ struct Look {
   bool captioned = true;  ///< keeps room for a caption
   float least_px = 0;     ///< on a phone: no text is smaller, even if `px` is, and the margins are narrow
 
+  bool on_phone() const { return least_px > 0; }
   bool operator==(const Look&) const = default;
 };
 
