@@ -9,7 +9,7 @@ import subprocess
 import sys
 from contextlib import suppress
 
-from wine import ROOT, TIMEOUT_SECONDS, WindowsCase, main, start, windows_path
+from wine import ROOT, TIMEOUT_SECONDS, WindowsCase, main, start, windows_path, windows_python
 
 sys.path.insert(0, str(ROOT / "tests/compat"))
 from program import wait_for  # noqa: E402
@@ -50,7 +50,7 @@ class Desktop(WindowsCase):
     def test_presenter_mode_covers_the_screen_and_is_not_topmost(self):
         start(self.addCleanup, "openbox --sm-disable --startup echo".split(), env=self.environment).stdout.readline()
         self.addCleanup(wait_for, "the program to end", lambda: not self.installed.running_programs())
-        self.start_windows("present", "L18", "--lang", "en", "--size", "1000x600")
+        self.start_windows("present", "L18", "--lang", "en")
 
         def window_of(size):
             window = self.tool("xdotool", "search", "--onlyvisible", "--name", " - Lockstep")
@@ -59,13 +59,14 @@ class Desktop(WindowsCase):
         self.assertNotIn("ABOVE", self.tool("xprop", "-id", window, "_NET_WM_STATE"))
         wait_for("the focus", lambda: self.tool("xdotool", "getwindowfocus") == window)
         self.tool("xdotool", "key", "Escape")
-        wait_for("the previous size", lambda: window_of("1000x600"))
+        wait_for("the previous size", lambda: window_of("1440x900"))
 
     def test_saving_waits_for_a_program_that_has_the_file_open(self):
-        """A virus scanner does that. Here cmd reads the file until the new version is ready to replace it."""
+        """A virus scanner does that. Here Python reads the file until the new version is ready to replace it."""
         file = self.folder / "cards.md"
         file.write_text("old")
-        with subprocess.Popen(["wine", "cmd", "/c", "(echo open& set /p line=<&3) 3<&0 <cards.md"], cwd=self.folder,
+        with subprocess.Popen(["wine", windows_path(windows_python() / "python.exe"), "-uc",
+                               "import sys; file = open('cards.md'); print(); sys.stdin.read()"], cwd=self.folder,
                               env=self.environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as reader:
             reader.stdout.readline()
             self.checked(self.run_windows("cards", "--out", "cards.md"), 3)

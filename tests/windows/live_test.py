@@ -10,7 +10,7 @@ from pathlib import Path
 
 from kazoo.client import KazooClient
 
-from wine import ROOT, TIMEOUT_SECONDS, ZIP, WindowsCase, main, start, windows_path
+from wine import ROOT, TIMEOUT_SECONDS, ZIP, WindowsCase, from_conda, main, start, windows_path, windows_python
 
 sys.path[:0] = [str(ROOT / "tests" / name) for name in ("classroom", "compat", "grade", "support")]
 from grade_test import ALL_PASS, NAIVE, ONE_SHOT, verdicts  # noqa: E402
@@ -20,25 +20,6 @@ from sampling import sample  # noqa: E402
 
 REDIS_LESSONS = ("L27", "L36")
 LIVE = ("--backend", "live", "--lang", "en")
-
-
-def from_conda(name, *arguments):
-    """Installs packages for Windows beside the zip, once."""
-    folder = ZIP.parent / "test-tools" / name
-    if not (folder / "complete").exists():
-        shutil.rmtree(folder, ignore_errors=True)
-        subprocess.run(["micromamba", "create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge",
-                        "--platform", "win-64", "--prefix", folder, *arguments], check=True)
-        (folder / "complete").touch()
-    return folder
-
-
-def windows_python():
-    python = from_conda("python", "python=3.11", "kazoo")
-    if (python / "lib").exists():  # micromamba puts pure Python packages where Linux has them.
-        (python / "lib/python3.11/site-packages/kazoo").rename(python / "Lib/site-packages/kazoo")
-        shutil.rmtree(python / "lib")
-    return python
 
 
 class Servers(WindowsCase):
@@ -124,7 +105,7 @@ class Servers(WindowsCase):
         self.environment["WINEDEBUG"] = "-all,+pid,trace+winsock"
         log = self.checked_log("play", "one.json", *LIVE, "--connect", self.start_zookeeper())
         prepared, connections = set(), 0
-        for process, call, socket, rest in re.findall(r"^(\w+):.*winsock:(WSAIoctl|connect) (?:socket )?(\w+), (.*)", log,
+        for process, call, socket, rest in re.findall(r"^(\w+):.*winsock:(WSAIoctl|connect) (?:socket )?((?:0x)?[\da-f]+), (.*)", log,
                                                       re.MULTILINE):
             key = process, int(socket, 16)
             if call == "connect":
@@ -192,11 +173,14 @@ class Grade(WindowsCase):
             "void lock() throws Exception {",
             'void lock() throws Exception { System.out.println(List.of("加锁失败").getFirst()); zk.getData("/none", false, null);')
         (self.folder / "NodeLock.java").write_text(source, encoding="utf-8")
-        old, new = (from_conda(f"jdk-{version}", f"openjdk={version}", "--no-deps") / "Library" for version in (8, 21))
-        self.environment["JAVA_HOME"] = windows_path(next(old.rglob("javac.exe")).parents[1])
+        old = self.folder / "jdk-8"  # A stand-in, whose programs cannot run.
+        (old / "bin").mkdir(parents=True)
+        for name in ("bin/java.exe", "bin/javac.exe", "release"):
+            (old / name).write_text('JAVA_VERSION="1.8.0_402"')
+        self.environment["JAVA_HOME"] = windows_path(old)
         command = ("grade", "NodeLock.java", "--case", "hand-off", "--lang", "en")
         self.assertIn("getFirst", self.run_windows(*command).stderr.decode())  # The included JDK lacks it.
-        self.environment["WINEPATH"] = windows_path(new / "lib/jvm/bin")
+        self.environment["WINEPATH"] = windows_path(from_conda("jdk-21", "openjdk=21", "--no-deps") / "Library/lib/jvm/bin")
         result = self.run_windows(*command)
         self.assertIn("加锁失败", (result.stdout + result.stderr).decode())
         self.assertIn("NoNode", (result.stdout + result.stderr).decode())

@@ -7,6 +7,7 @@ code page is Western. $LOCKSTEP_BINARY is the Linux program, for the tests that 
 import functools
 import json
 import os
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -41,6 +42,25 @@ def start(on_exit, command, **options):
     return process
 
 
+def from_conda(name, *arguments):
+    """Installs packages for Windows beside the zip, once."""
+    folder = ZIP.parent / "test-tools" / name
+    if not (folder / "complete").exists():
+        shutil.rmtree(folder, ignore_errors=True)
+        subprocess.run(["micromamba", "create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge",
+                        "--platform", "win-64", "--prefix", folder, *arguments], check=True)
+        (folder / "complete").touch()
+    return folder
+
+
+def windows_python():
+    python = from_conda("python", "python=3.11", "kazoo")
+    if (python / "lib").exists():  # micromamba puts pure Python packages where Linux has them.
+        (python / "lib/python3.11/site-packages/kazoo").rename(python / "Lib/site-packages/kazoo")
+        shutil.rmtree(python / "lib")
+    return python
+
+
 class Installation:
     """Lasts until the test module ends."""
 
@@ -57,8 +77,8 @@ class Installation:
             "PATH": os.environ["PATH"], "HOME": str(self.folder), "USER": USER, "LC_ALL": "C.UTF-8",
             "DISPLAY": ":" + display.stdout.readline().strip(), "LP_NUM_THREADS": "1",
             "WINEPREFIX": str(self.folder / "wine"), "WINEDEBUG": "-all",
-            # Wine would offer to download Mono and Gecko, and add desktop menus.
-            "WINEDLLOVERRIDES": "mscoree,mshtml,winemenubuilder.exe="}
+            # Wine would offer to download Mono and Gecko, add desktop menus, and wait in its debugger after a crash.
+            "WINEDLLOVERRIDES": "mscoree,mshtml,winemenubuilder.exe,winedbg.exe="}
         unittest.addModuleCleanup(self.stop_wine)
         self.start_wine()
 

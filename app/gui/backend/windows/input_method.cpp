@@ -65,7 +65,11 @@ class WindowsInputMethod final : public InputMethod {
 
 }  // namespace
 
-bool InputMethod::init_glfw() { return glfwInit() == GLFW_TRUE; }
+bool InputMethod::init_glfw() {
+  // glfwTerminate() would unload this library, in which Wine still runs a thread.
+  LoadLibraryExW(L"xinput1_4.dll", nullptr, LOAD_LIBRARY_SEARCH_SYSTEM32);
+  return glfwInit() == GLFW_TRUE;
+}
 
 // NOLINTNEXTLINE(performance-unnecessary-value-param): the X11 version keeps the listener.
 std::unique_ptr<InputMethod> InputMethod::open(GLFWwindow* window, Listener /*listener*/) {
