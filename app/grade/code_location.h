@@ -16,7 +16,7 @@ namespace lockstep::grade {
 
 /// The client that a finding is about, as far as locating the finding needs it.
 struct Suspect {
-  enum class Doing : uint8_t { kNothing, kClaiming, kDeleting, kCreating, kWaiting, kOther, kLeaking };
+  enum class Doing : uint8_t { kNothing, kClaiming, kDeleting, kCreating, kWaiting, kOther, kLeaking, kGivingUp };
 
   Doing doing = Doing::kNothing;
   int port = 0;  ///< of its relay

@@ -99,6 +99,7 @@ std::optional<Finding> find_orphan(const Testbed& bed, const Contender& owner, c
                    .event = {client.id()}};
   found.blames_create = owner.confirmed.count(orphan) == 0 || (!client.node().empty() && orphan != client.node());
   if (found.blames_create) return with_fix(found, "grade.fix.find_node", "L15");
+  if (client.claim().told_to_release && !owner.disconnected) return with_fix(found, "grade.fix.release", "L03");
   if (client.claim().told_to_release) return with_fix(found, "grade.fix.retry_delete", "L15");
   return with_fix(found, "grade.fix.clean_up", "L14");
 }

@@ -16,6 +16,7 @@ inline Suspect suspect_of(const Contender& one, const Finding& found) {
     if (found.event.kind == trace::EventKind::kAcquired) return failed ? kClaiming : kNothing;
     if (client.stopped()) return kCreating;  // Its node has outlived it.
     if (found.blames_create) return kLeaking;
+    if (client.claim().gave_up) return kGivingUp;
     return failed && !client.finished() && !client.claim().holds ? kWaiting : kOther;
   };
   return {doing(), one.relay->port()};

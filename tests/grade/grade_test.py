@@ -216,6 +216,30 @@ class Usage(GradeTest):
             self.expect(2, "already exists", "--init", language)
             self.expect(2, "class (", name)
 
+    def test_an_unfinished_unlock_is_named(self):
+        for language, name, unfinished, body in (
+                ("java", "MyLock.java", 'throw new UnsupportedOperationException("lock() is not implemented");',
+                 'while (zk.exists("/lock", false) != null) Thread.sleep(200); '
+                 'zk.create("/lock", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL); return -1;'),
+                ("python", "my_lock.py", 'raise NotImplementedError("lock() is not implemented")',
+                 '[__import__("time").sleep(0.2) for _ in iter(lambda: self.zk.exists("/lock"), None)]; '
+                 'self.zk.create("/lock", ephemeral=True)')):
+            self.expect(0, name, "--init", language)
+            source = (self.folder / name).read_text()
+            (self.folder / name).write_text(source.replace(unfinished, body))
+            line = source[:source.index("unlock() is not")].count("\n") + 1
+            report = json.loads(self.run_grade(name, "--case", "hand-off", "--format", "json").stdout)
+            self.assertIn("delete the node that you created", report["cases"][0]["fix"], report)
+            location = report["cases"][0]["locations"][0]
+            self.assertEqual((location["kind"], location["frames"][0]["line"]), ("exception", line), report)
+
+    def test_a_compile_error_names_the_jdk_and_a_full_width_character(self):
+        self.expect(0, "MyLock.java", "--init", "java")
+        source = (self.folder / "MyLock.java").read_text()
+        (self.folder / "MyLock.java").write_text(source.replace('implemented");', 'implemented")；'), encoding="utf-8")
+        self.assertRegex(self.run_grade("MyLock.java").stderr,
+                         r"(?s)JDK \d+ was used.*MyLock.java:\d+: full-width character '；'; type ';' instead")
+
     def test_missing_tools_name_their_package(self):
         self.expect(3, "apt-get install default-jdk-headless", EXAMPLES / "FairLock.java", JAVA_HOME=str(self.folder))
         (self.folder / "kazoo.py").write_text("raise ImportError")

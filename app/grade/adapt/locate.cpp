@@ -4,6 +4,8 @@
 #include <cstdlib>
 #include <fstream>
 
+#include "grade/adapt/printed_exception.h"
+
 namespace lockstep::grade::adapt {
 namespace {
 
@@ -107,7 +109,10 @@ std::vector<SourceLocation> locate_in_log(const Inventory& inventory, const std:
       add(Kind::kRequest, last.request);
       break;
     case Suspect::Doing::kOther:
+    case Suspect::Doing::kGivingUp:
       add(Kind::kException, last.exception);
+      if (locations.empty() && result.suspect.doing == Suspect::Doing::kGivingUp)
+        add(Kind::kException, printed_exception(inventory, result.output));
       if (locations.empty()) add(Kind::kRequest, last.request);
       break;
   }

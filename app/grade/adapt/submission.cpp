@@ -114,7 +114,7 @@ std::string Submission::shown(std::string text) const {
 scenario::Problem Submission::compile_error() {
   // An adapter that still has marked lines is Lockstep's draft.
   does_not_compile_ = marked_lines(adapter_).empty();
-  return {input_, "", i18n::diagnostic("toolchain.compile_error")};
+  return live::Toolchain::compile_problem(input_, sources_.java);
 }
 
 Words Submission::guesses(bool connected) const {

@@ -455,12 +455,27 @@ public final class Prepare {
       }
       for (Diagnostic<? extends JavaFileObject> error : errors.subList(0, Math.min(errors.size(), 5))) {
         JavaFileObject file = error.getSource();
-        String place = file == null ? "" : file.getName() + ":" + error.getLineNumber() + ": ";
-        System.err.println(place + error.getMessage(null));
+        String place = file == null ? "" : nameOf(file) + ":" + error.getLineNumber() + ": ";
+        System.err.println(place + explain(error));
         if (file instanceof Source && error.getLineNumber() > 0) {
           ((Source) file).original.lines().skip(error.getLineNumber() - 1).limit(1).forEach(System.err::println);
         }
       }
+    }
+
+    static String nameOf(JavaFileObject file) {
+      return (file instanceof Source ? ((Source) file).path.toString() : file.getName()).replace(File.separatorChar, '/');
+    }
+
+    /** The compiler prints only the code of a full-width character, which a Chinese input method types by mistake. */
+    static String explain(Diagnostic<? extends JavaFileObject> error) {
+      if (error.getCode().equals("compiler.err.illegal.char") && error.getSource() instanceof Source) {
+        char typed = ((Source) error.getSource()).text.charAt((int) error.getPosition());
+        if (typed >= '\uFF01' && typed <= '\uFF5E') {
+          return "full-width character '" + typed + "'; type '" + (char) (typed - '\uFF01' + '!') + "' instead";
+        }
+      }
+      return error.getMessage(null);
     }
 
     static boolean isUsed(Removable missing) {

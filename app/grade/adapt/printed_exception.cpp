@@ -1,0 +1,56 @@
+#include "grade/adapt/printed_exception.h"
+
+#include <filesystem>
+#include <regex>
+
+namespace lockstep::grade::adapt {
+namespace {
+
+/// "IllegalStateException" from "java.lang.IllegalStateException: closed"; empty for other lines.
+std::string exception_named_in(const std::string& line) {
+  static const std::regex kHeading(R"(^(?:Caused by: )?(?:\w+[.$])*(\w*(?:Exception|Error))(?::|$))");
+  std::smatch found;
+  return std::regex_search(line, found, kHeading) ? found.str(1) : "";
+}
+
+/// The heading comes first, and then the innermost frame.
+Words printed_by_java(const Words& output) {
+  static const std::regex kFrame(R"(^ *at (\S+)\.([^.(]+)\([^:]+:(\d+)\))");
+  Words record;
+  std::smatch frame;
+  for (const std::string& line : output) {
+    if (const std::string name = exception_named_in(line); !name.empty()) record = {"exception", name};
+    if (!record.empty() && std::regex_search(line, frame, kFrame))
+      record.insert(record.end(), {frame.str(1), frame.str(3), frame.str(2)});
+  }
+  return record;
+}
+
+/// The innermost frame comes last, and then the heading. The output's paths are escaped, so only names are compared.
+Words printed_by_python(const Inventory& inventory, const Words& output) {
+  static const std::regex kFrame(R"re(([^/\\"]+)", line (\d+), in (\S+)$)re");
+  Words frames;
+  Words record;
+  std::smatch frame;
+  for (const std::string& line : output) {
+    if (line.starts_with("Traceback ")) frames.clear();
+    if (std::regex_search(line, frame, kFrame)) {
+      for (const SourceFile& file : inventory.files) {
+        if (std::filesystem::path(file.path).filename().string() == frame.str(1))
+          frames.insert(frames.begin(), {file.path, frame.str(2), frame.str(3)});
+      }
+    } else if (const std::string name = exception_named_in(line); !name.empty() && !frames.empty()) {
+      record = {"exception", name};
+      record.insert(record.end(), frames.begin(), frames.end());
+    }
+  }
+  return record;
+}
+
+}  // namespace
+
+Words printed_exception(const Inventory& inventory, const Words& output) {
+  return inventory.java ? printed_by_java(output) : printed_by_python(inventory, output);
+}
+
+}  // namespace lockstep::grade::adapt
