@@ -29,8 +29,8 @@ OPEN = """((link, counter) => {
   const problem = app.follow(link, false);
   drawFrame();
   const address = app.status().link;
-  return {problem, address, moments: app.moments(), counted: app.shows(`Lesson step ${counter}`),
-          back: bookPage(new URLSearchParams(address))};
+  return {problem, address, moments: app.moments(), back: bookPage(new URLSearchParams(address)),
+          counted: app.shows(link.includes("at=comparison") ? "comparison/left" : `Lesson step ${counter}`)};
 })(...arguments)"""
 
 

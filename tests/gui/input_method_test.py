@@ -99,7 +99,7 @@ class InputMethod(SandboxCase):
         self.assertIsNone(self.candidates())
 
     def test_candidates_follow_the_text_cursor_and_can_be_clicked(self):
-        steps = [{"language": "en"}, {"desktop": TIMEOUT_SECONDS}, {"where": "top/keys"}]
+        steps = [{"language": "en"}, {"desktop": TIMEOUT_SECONDS}, {"where": "top/home"}]
         for item in "search/field", "search/field*中华人民共和国", "search/field*中华人民共和国你":
             steps += [{"wait_until": {"on_screen": item}}, {"where": "search/field"}]
         (self.program.home / "type.json").write_text(json.dumps({"version": 3, "steps": steps}), encoding="utf-8")

@@ -84,7 +84,7 @@ class Course(WindowsCase):
     def test_window_says_what_is_left_out(self):
         self.windows("drive", self.script(
             {"language": "en"}, {"open": "lessons/L27-redis.json"}, {"interactive": 1},
-            {"click": "top/take"}, {"click": "take/mp4"}, {"expect_on_screen": "export a .gif instead"},
+            {"key": "e"}, {"click": "take/mp4"}, {"expect_on_screen": "export a .gif instead"},
             {"click": "top/world"}, {"expect_not_on_screen": "take/mp4"},
             {"expect_on_screen": "includes no Redis server"}, {"expect_disabled": "connect/start"},
             {"type": "127.0.0.1:6379"}, {"expect_enabled": "connect/start"}))
