@@ -32,6 +32,7 @@ void declare_present(cli::Command& command) {
   command.run = [&] {
     if (const auto problem = assessment::site_problem(options.site); problem && !options.site.empty())
       return complain({*problem});
+    options.language = with_saved_settings(command, options).language;
     const uint64_t checkpoint_seed = seed.value_or(lecture::kDefaultCheckpointSeed);
     const auto playlist = lecture::expand_playlist(options.presents, checkpoint_seed);
     if (!playlist) return complain(playlist.problems());

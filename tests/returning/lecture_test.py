@@ -274,6 +274,12 @@ class Changes(LectureCase):
         teacher.close_window()
         self.assertEqual(list(teacher.home.glob(".local/share/lockstep/lectures/*.json")), [])
 
+    def test_the_saved_language(self):
+        self.teacher.launch("open L08 --lang en")
+        self.teacher.close_window()
+        self.teacher.launch("present L08")
+        self.assertTrue(self.teacher.settle().shows("Lesson step 1 of"))
+
     def test_a_vote_after_f5(self):
         teacher = self.teacher
         teacher.launch("open L08 --lang en")

@@ -34,7 +34,7 @@ using i18n::diagnostic;
 /// A message says what is wrong, and after a semicolon what to do. The report has its own remedies.
 std::string fault_of(const scenario::Problem& problem) {
   const std::string& text = problem.message;
-  return text.substr(0, std::min({text.find("; "), text.find("；"), text.find(diagnostic("error.see_doctor"))}));
+  return text.substr(0, std::min(text.find(diagnostic("doctor.semicolon")), text.find(diagnostic("error.see_doctor"))));
 }
 
 /// For a part that every download includes.
@@ -88,7 +88,7 @@ Finding check_data_folder() {
 
 #if LOCKSTEP_WITH_LIVE
 Finding no_temporary_folder(const scenario::Problem& problem) {
-  return {fault_of(problem), diagnostic("doctor.remedy.folder", "TMPDIR")};
+  return {diagnostic("doctor.temporary", fault_of(problem)), diagnostic("doctor.remedy.folder", "TMPDIR")};
 }
 
 Finding missing_server_part(const scenario::Problem& problem) {
@@ -101,11 +101,10 @@ Finding missing_server_part(const scenario::Problem& problem) {
 
 Finding check_java() {
   const auto jdk = live::find_jdk();
-  if (!jdk) {
-    const auto java = live::find_users_java();
-    if (!java && java.problems().front().file == "JAVA_HOME") return missing_server_part(java.problems().front());
-    return {fault_of(jdk.problems().front()), reinstall_or("default-jdk-headless")};
-  }
+  const auto java = live::find_users_java();
+  const bool wrong_home = !java && java.problems().front().file == "JAVA_HOME";
+  if (!jdk && wrong_home) return missing_server_part(java.problems().front());
+  if (!jdk) return {fault_of(jdk.problems().front()), reinstall_or("default-jdk-headless")};
   if (const auto jars = live::Toolchain::class_path(false); !jars) return missing_server_part(jars.problems().front());
   const auto folder = live::Folder::make();
   if (!folder) return no_temporary_folder(folder.problems().front());
@@ -115,8 +114,10 @@ Finding check_java() {
   live::Toolchain toolchain(folder.value().path(), never);
   const auto built = toolchain.build(platform::data_folder() + "/recipes/examples/NaiveLock.java");
   const int version = jdk.value().version;
+  
+  if (built && !jdk.value().is_bundled) return {diagnostic("doctor.java.own", version)};
   if (built)
-    return {jdk.value().is_bundled ? diagnostic("doctor.java.bundled", version) : diagnostic("doctor.java.own", version)};
+    return {diagnostic("doctor.java.bundled", version) + (wrong_home ? diagnostic("doctor.java.wrong_home") : "")};
   const std::string why = toolchain.output().empty() ? fault_of(built.problems().front()) : toolchain.output().front();
   return {diagnostic("doctor.java.fails", version, why), diagnostic("doctor.remedy.report")};
 }

@@ -10,14 +10,14 @@
 namespace lockstep::gui {
 namespace {
 
-/// $1 is the text, and $2 the page or empty.
+/// $1 is the text, and $2 the page or empty. xmessage shows only Latin letters and does not wrap, so it gets $3.
 constexpr const char* kErrorBoxScript = R"(
 kind=error kde_kind=error buttons=OK:1
 if [ "$2" ]; then kind=question kde_kind=yesno buttons=Yes:0,No:1; fi
 {
   if command -v zenity; then zenity "--$kind" --title=Lockstep --width=480 --no-markup "--text=$1"
   elif command -v kdialog; then kdialog --title Lockstep "--$kde_kind=$1"
-  else printf '%s\n' "$1" | fold -s -w 80 | xmessage -center -title Lockstep -buttons "$buttons" -file -
+  else xmessage -center -title Lockstep -buttons "$buttons" "$3"
   fi && [ "$2" ] && xdg-open "$2"
 } &)";
 
@@ -31,8 +31,12 @@ bool standard_error_is_read() {
 
 void show_error_box(const std::string& text, const std::string& page) {
   if (standard_error_is_read() || !platform::has_display()) return;
-  platform::run_shell_script(kErrorBoxScript,
-                             {page.empty() ? text : text + "\n" + i18n::diagnostic("error.window.open_page"), page});
+  const auto with_question = [&](const std::string& message, i18n::Language language) {
+    return page.empty() ? message : message + "\n" + i18n::tr(language, "error.window.open_page");
+  };
+  const std::string plain = i18n::tr(i18n::Language::kEn, "error.window.see_terminal");
+  platform::run_shell_script(kErrorBoxScript, {with_question(text, i18n::diagnostic_language()), page,
+                                               with_question(plain, i18n::Language::kEn)});
 }
 
 }  // namespace lockstep::gui

@@ -82,7 +82,7 @@ class GradeController final : public Controller {
     if (std::filesystem::exists(file, error)) return notify("exercise.starter_kept", file.string());
     const auto written = grade::write_starter(language, file.parent_path().string());
     if (!written) return report(written.problems().front());
-    notify("exercise.starter_written", written.value());
+    notify("exercise.starter_written", base::path_text(written.value()));
   }
 #endif
 

@@ -188,7 +188,7 @@ bool row(const Ui& ui, const RowSpec& spec) {
     line.y += line.h;
   }
   if (lines.size() > 1 && ui.items.listening() && visible_part(rect).w > 0) ui.items.say(spec.text);
-  if (note > 0) ui.text(spec.note, {right - note, rect.y, note + 1, rect.h}, kSmallDim);
+  if (note > 0) ui.text(spec.note, {right - note - (spec.key.empty() ? 0 : ui.em(0.4f)), rect.y, note + 1, rect.h}, kSmallDim);
   if (touched.hovered) tooltip(ui, spec.tooltip);
   return touched.clicked;
 }
