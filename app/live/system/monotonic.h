@@ -23,6 +23,10 @@ inline TimeUs wall_clock_us() { return clock_us(CLOCK_REALTIME); }
 inline void sleep_us(TimeUs duration_us) { std::this_thread::sleep_for(std::chrono::microseconds(duration_us)); }
 
 /// What to add to a wall clock's time to get CLOCK_MONOTONIC's, as of now.
-inline TimeUs monotonic_minus_wall_us() { return monotonic_us() - wall_clock_us(); }
+inline TimeUs monotonic_minus_wall_us() {
+  // In this order, a delay between the two readings makes a converted time late, and never earlier than its cause.
+  const TimeUs wall = wall_clock_us();
+  return monotonic_us() - wall;
+}
 
 }  // namespace lockstep::live
