@@ -38,6 +38,12 @@ Scroll::Scroll(const char* id, scene::Rect rect, scene::Size padding) {
   ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {padding.w, padding.h});
   begin_padded_child(id, {rect.w, rect.h}, ImGuiWindowFlags_NoNav);
   ImGui::PopStyleVar();
+  // The scrollbar goes into the padding. If it narrowed the text, text that just fits could keep the scrollbar of an
+  // earlier frame, by wrapping into more lines.
+  ImGuiWindow& window = *ImGui::GetCurrentWindow();
+  if (window.ScrollbarSizes.x >= padding.w) return;
+  window.ContentRegionRect.Max.x += window.ScrollbarSizes.x;
+  window.WorkRect.Max.x += window.ScrollbarSizes.x;
 }
 
 Scroll::~Scroll() {
