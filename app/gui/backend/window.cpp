@@ -101,7 +101,8 @@ Graphics start_glfw() {
   glfwSetErrorCallback(nullptr);  // asked for by glfwGetError
   prefer_x11();
   if (!InputMethod::init_glfw()) {
-    const bool on_wayland = std::getenv("WAYLAND_DISPLAY") != nullptr;
+    const char* wayland = std::getenv("WAYLAND_DISPLAY");
+    const bool on_wayland = wayland != nullptr && *wayland != '\0';
     return failure(on_wayland ? Graphics::State::kNoXwayland : Graphics::State::kNoDisplay);
   }
   glfwWindowHint(GLFW_CONTEXT_VERSION_MAJOR, 3);

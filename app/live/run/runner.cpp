@@ -236,7 +236,7 @@ void Runner::check_disk_space() {
   run_.failed = true;
   const std::lock_guard lock(run_.outbox.mutex);
   std::vector<Problem>& problems = run_.outbox.problems;
-  std::erase_if(problems, [&](const Problem& one) { return one.message.ends_with(full->message); });
+  std::erase_if(problems, [&](const Problem& one) { return one.message.find(full->message) != std::string::npos; });
   problems.insert(problems.begin(), *full);
 }
 
