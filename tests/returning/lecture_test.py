@@ -43,12 +43,15 @@ class Teacher(Desktop):
         return self.see(f"Lesson step {step} of")
 
     def wait_for_controls(self, shown):
-        wait_until("the teacher's controls", lambda: ("Overview" in [one["text"] for one in self.look().lines]) == shown)
+        """Returns the screen. The teacher's buttons appear for a few seconds at each start."""
+        def screen_if_so():
+            screen = self.settle()
+            return ("Keys" in [line["text"] for line in screen.lines]) == shown and screen
+        return wait_until("the teacher's controls", screen_if_so)
 
     def slide(self):
         """Returns all that the audience reads but the clock, and the clock's minutes."""
-        self.wait_for_controls(shown=False)  # They appear for a few seconds at each start.
-        screen = self.settle()
+        screen = self.wait_for_controls(shown=False)
         texts = [screen.title, *screen.texts]
         return [CLOCK.sub("", text) for text in texts], int(CLOCK.search(" ".join(texts))[1])
 
