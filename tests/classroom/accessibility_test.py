@@ -61,7 +61,7 @@ class VotingPage(unittest.TestCase):
         ann.wait("document.querySelector('.option') !== null")
         self.audit(ann, "open vote", "other")
         right = other.ballot()["options"].index(RIGHT_ANSWER)
-        ann.wait("document.body.innerText.includes(arguments[0])", RIGHT_ANSWER)  # English replaces the Chinese options.
+        ann.wait("document.body.innerText.includes(arguments[0])", RIGHT_ANSWER)  # English replaces the options.
         self.click(ann, f".option:nth-child({right + 1})")
         bo.wait("document.querySelector('.option') !== null")
         self.click(bo, f".option:not(:nth-child({right + 1}))")

@@ -15,8 +15,8 @@ sys.path[:0] = [str(ROOT / "tests" / name) for name in ("compat", "returning")]
 from desktop import Desktop  # noqa: E402
 from program import TIMEOUT_SECONDS, Program, wait_for  # noqa: E402
 
-JAVA = Path(shutil.which("java")).resolve()
-JAVA_VERSION = int(re.search(r'JAVA_VERSION="(\d+)', (JAVA.parents[1] / "release").read_text())[1])
+JAVA = Path(str(shutil.which("java"))).resolve()
+JAVA_VERSION = int(re.findall(r'JAVA_VERSION="(\d+)', (JAVA.parents[1] / "release").read_text())[0])
 INSTALLED = Path(os.environ["LOCKSTEP_BINARY"]).resolve().parent / "packaging/lockstep"  # It knows no checkout.
 PERSONAL = "张三 private"
 

@@ -49,7 +49,7 @@ class Download(unittest.TestCase):
 
     def test_doctor(self):
         report = self.lockstep("doctor", codes=(0, 3))
-        print(report)
+        print(report.encode("ascii", "backslashreplace").decode())
         problems = [line for line in report.splitlines() if line.startswith("[PROBLEM]")]
         self.assertEqual([line for line in problems if "OpenGL" not in line], [])  # A runner has no graphics card.
         self.assertRegex(report, r"the included JDK \d+ compiled")
@@ -70,5 +70,4 @@ if __name__ == "__main__":
     if len(sys.argv) < 2:
         sys.exit(__doc__)
     ZIP = sys.argv.pop(1)
-    sys.stdout.reconfigure(errors="backslashreplace")
     unittest.main(verbosity=2)

@@ -6,7 +6,6 @@ import re
 import shutil
 import subprocess
 import sys
-from pathlib import Path
 
 from kazoo.client import KazooClient
 
@@ -105,8 +104,8 @@ class Servers(WindowsCase):
         self.environment["WINEDEBUG"] = "-all,+pid,trace+winsock"
         log = self.checked_log("play", "one.json", *LIVE, "--connect", self.start_zookeeper())
         prepared, connections = set(), 0
-        for process, call, socket, rest in re.findall(r"^(\w+):.*winsock:(WSAIoctl|connect) (?:socket )?((?:0x)?[\da-f]+), (.*)", log,
-                                                      re.MULTILINE):
+        calls = re.findall(r"(?m)^(\w+):.*winsock:(WSAIoctl|connect) (?:socket )?((?:0x)?[\da-f]+), (.*)", log)
+        for process, call, socket, rest in calls:
             key = process, int(socket, 16)
             if call == "connect":
                 self.assertIn(key, prepared, rest)
@@ -168,10 +167,12 @@ class Grade(WindowsCase):
                 self.assertEqual(expected, self.grade(name, code))
 
     def test_a_newer_jdk_is_used_after_jdk_8_and_prints_chinese(self):
-        """From JDK 19 on, System.out has the system's code page unless stdout.encoding is set."""
+        """From JDK 19 on, System.out has the system's code page unless stdout.encoding is set.
+
+        The lock fails before it connects, because JDK 21 crashes under Wine 8 when ZooKeeper's client starts.
+        """
         source = (ROOT / "tests/grade/adapt/NodeLock.java").read_text(encoding="utf-8").replace(
-            "void lock() throws Exception {",
-            'void lock() throws Exception { System.out.println(List.of("加锁失败").getFirst()); zk.getData("/none", false, null);')
+            "path = lockPath;", 'System.out.println(List.of("开始加锁").getFirst()); throw new Error("加锁失败");')
         (self.folder / "NodeLock.java").write_text(source, encoding="utf-8")
         old = self.folder / "jdk-8"  # A stand-in, whose programs cannot run.
         (old / "bin").mkdir(parents=True)
@@ -180,10 +181,10 @@ class Grade(WindowsCase):
         self.environment["JAVA_HOME"] = windows_path(old)
         command = ("grade", "NodeLock.java", "--case", "hand-off", "--lang", "en")
         self.assertIn("getFirst", self.run_windows(*command).stderr.decode())  # The included JDK lacks it.
-        self.environment["WINEPATH"] = windows_path(from_conda("jdk-21", "openjdk=21", "--no-deps") / "Library/lib/jvm/bin")
-        result = self.run_windows(*command)
-        self.assertIn("加锁失败", (result.stdout + result.stderr).decode())
-        self.assertIn("NoNode", (result.stdout + result.stderr).decode())
+        newer = from_conda("jdk-21", "openjdk=21", "--no-deps")
+        self.environment["WINEPATH"] = windows_path(newer / "Library/lib/jvm/bin")
+        errors = self.run_windows(*command).stderr.decode()
+        self.assertEqual([text for text in ("开始加锁", "加锁失败") if text not in errors], [], errors)
 
 
 class Download(WindowsCase):

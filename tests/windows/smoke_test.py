@@ -27,8 +27,9 @@ class Smoke(WindowsCase):
             names = archive.namelist()
         self.assertEqual(len(names), len({name.lower() for name in names}), "names differ only in case")
         self.assertEqual([], [name for name in names if re.search(r'[<>:"\\|?*]', name)])
-        for name in ("LICENSE", "lockstep.html", "docs/windows.md", "recipes/examples/FairLock.java", "runtime/licenses/README.txt",
-                     "runtime/java/legal/java.base/LICENSE", "runtime/fonts/NotoSansCJK-Regular.ttc"):
+        for name in ("LICENSE", "lockstep.html", "docs/windows.md", "recipes/examples/FairLock.java",
+                     "runtime/licenses/README.txt", "runtime/java/legal/java.base/LICENSE",
+                     "runtime/fonts/NotoSansCJK-Regular.ttc"):
             self.assertTrue((self.installed.top / name).is_file(), name)
 
     def test_needs_only_dlls_of_windows(self):
@@ -41,7 +42,7 @@ class Smoke(WindowsCase):
     def test_icon_and_version(self):
         resources = subprocess.check_output(["x86_64-w64-mingw32-windres", "-O", "rc", "-i",
                                              self.installed.top / "lockstep.exe"], text=True)
-        self.assertRegex(resources, r'"GLFW_ICON" ICON')
+        self.assertTrue(re.search(r'"GLFW_ICON" (ICON|14) ', resources), "no icon")
         self.assertIn(f'"ProductVersion", "{ZIP.name.split("-")[1]}"', resources)
 
     def test_compiles_java_without_a_jdk(self):

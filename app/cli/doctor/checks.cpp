@@ -44,7 +44,8 @@ std::string reinstall_or(const std::string& package) {
 }
 
 Finding check_course() {
-  if (platform::missing_course_problem()) return {diagnostic("doctor.course.missing"), diagnostic("doctor.remedy.unpack")};
+  if (platform::missing_course_problem())
+    return {diagnostic("doctor.course.missing"), diagnostic("doctor.remedy.unpack")};
   return {diagnostic("doctor.course.found")};
 }
 
@@ -58,9 +59,9 @@ Finding check_window() {
     case gui::Graphics::State::kNoXwayland:
       return {diagnostic("doctor.window.no_xwayland", detail), diagnostic("doctor.remedy.install", "xwayland")};
     case gui::Graphics::State::kNoOpenGl:
-      return {diagnostic("doctor.window.no_opengl", detail), platform::kIsWindows
-                                                                 ? diagnostic("doctor.remedy.driver")
-                                                                 : diagnostic("doctor.remedy.install", "libgl1 libgl1-mesa-dri")};
+      return {diagnostic("doctor.window.no_opengl", detail),
+              platform::kIsWindows ? diagnostic("doctor.remedy.driver")
+                                   : diagnostic("doctor.remedy.install", "libgl1 libgl1-mesa-dri")};
   }
   return {graphics.detail};
 }
@@ -114,7 +115,7 @@ Finding check_java() {
   live::Toolchain toolchain(folder.value().path(), never);
   const auto built = toolchain.build(platform::data_folder() + "/recipes/examples/NaiveLock.java");
   const int version = jdk.value().version;
-  
+
   if (built && !jdk.value().is_bundled) return {diagnostic("doctor.java.own", version)};
   if (built)
     return {diagnostic("doctor.java.bundled", version) + (wrong_home ? diagnostic("doctor.java.wrong_home") : "")};
@@ -141,8 +142,8 @@ Finding check_redis() {
 Finding check_python() {
   const std::atomic<bool> never = false;
   const auto python = live::Toolchain("", never).find_python(false);
-  const std::string install = platform::kIsWindows ? diagnostic("doctor.remedy.python")
-                                                   : diagnostic("doctor.remedy.install", "python3-kazoo");
+  const std::string install =
+      platform::kIsWindows ? diagnostic("doctor.remedy.python") : diagnostic("doctor.remedy.install", "python3-kazoo");
   const auto ask = [&](const std::string& code) {
     const std::vector<std::string> lines =
         live::output_of({python.value(), "-B", "-c", "import sys; sys.path = list(filter(None, sys.path)); " + code});
@@ -154,7 +155,8 @@ Finding check_python() {
     return {diagnostic("doctor.python.old", version), diagnostic("doctor.remedy.python")};
   const std::string kazoo = ask("import kazoo.version; print(kazoo.version.__version__)");
   if (!kazoo.empty()) return {diagnostic("doctor.python.found", version, kazoo)};
-  return {diagnostic("doctor.python.no_kazoo", version), platform::kIsWindows ? diagnostic("doctor.remedy.pip") : install};
+  return {diagnostic("doctor.python.no_kazoo", version),
+          platform::kIsWindows ? diagnostic("doctor.remedy.pip") : install};
 }
 #endif
 
@@ -169,7 +171,8 @@ Finding check_phones() {
 }  // namespace
 
 std::vector<Check> checks() {
-  std::vector<Check> all = {{"doctor.course", check_course}, {"doctor.window", check_window}, {"doctor.data", check_data_folder}};
+  std::vector<Check> all = {
+      {"doctor.course", check_course}, {"doctor.window", check_window}, {"doctor.data", check_data_folder}};
   if (platform::missing_course_problem()) return all;  // The rest would fail for the same reason.
   all.push_back({"doctor.fonts", check_fonts});
 #if LOCKSTEP_WITH_LIVE

@@ -38,7 +38,8 @@ std::vector<NetworkAdapter> network_adapters() {
   if (getifaddrs(&first) != 0) return all;
   for (const ifaddrs* one = first; one != nullptr; one = one->ifa_next) {
     if (!one->ifa_addr || one->ifa_addr->sa_family != AF_INET || !one->ifa_netmask) continue;
-    all.push_back({{number_of(one->ifa_addr), number_of(one->ifa_netmask)}, one->ifa_name, routed.contains(one->ifa_name)});
+    all.push_back(
+        {{number_of(one->ifa_addr), number_of(one->ifa_netmask)}, one->ifa_name, routed.contains(one->ifa_name)});
   }
   freeifaddrs(first);
   return all;
