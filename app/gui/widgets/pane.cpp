@@ -1,5 +1,7 @@
 #include "gui/widgets/pane.h"
 
+#include <algorithm>
+
 #include "gui/backend/imgui_versions.h"
 #include "gui/backend/pane_fill.h"
 
@@ -44,6 +46,10 @@ Scroll::Scroll(const char* id, scene::Rect rect, scene::Size padding) {
   if (window.ScrollbarSizes.x >= padding.w) return;
   window.ContentRegionRect.Max.x += window.ScrollbarSizes.x;
   window.WorkRect.Max.x += window.ScrollbarSizes.x;
+  // Dear ImGui clips half the padding before the scrollbar, which would now cut off the text.
+  window.InnerClipRect.Max.x = std::min(window.InnerRect.Max.x, window.OuterRectClipped.Max.x);
+  ImGui::PopClipRect();
+  ImGui::PushClipRect(window.InnerClipRect.Min, window.InnerClipRect.Max, true);
 }
 
 Scroll::~Scroll() {
