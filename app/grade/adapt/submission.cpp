@@ -1,10 +1,8 @@
 #include "grade/adapt/submission.h"
 
 #include <algorithm>
-#include <chrono>
 #include <filesystem>
 #include <ostream>
-#include <thread>
 
 #include "grade/adapt/adapter_source.h"
 #include "grade/adapt/libraries.h"
@@ -13,7 +11,6 @@
 #include "i18n/messages.h"
 #include "live/system/child_locale.h"
 #include "live/system/environment.h"
-#include "live/system/monotonic.h"
 #include "live/zookeeper/installation.h"
 #include "platform/data_folder.h"
 #include "platform/output.h"
@@ -326,11 +323,7 @@ std::string Submission::resource_folders(size_t file) const {
 }
 
 bool Submission::await(live::ExternalProgram& tool, const std::string& line) {
-  const TimeUs until = live::monotonic_us() + kToolPatience;
-  while (tool.running() && !tool.flooded() && !cancel_ && live::monotonic_us() < until) {
-    std::this_thread::sleep_for(std::chrono::milliseconds(10));
-    if (contains(tool.poll(), line)) return true;
-  }
+  if (tool.wait(kToolPatience, cancel_, line)) return true;
   const bool succeeded = line.empty() && tool.succeeded();
   output_ = succeeded ? Words() : tool.output();
   std::erase(output_, "inspected");
