@@ -3,8 +3,8 @@
 # Folders named "posix" are compiled for neither.
 function(lockstep_select_platform list)
   string(JOIN "|" desktop_only app/cli/ gui/automation/ gui/open.cpp backend/window.cpp backend/keyboard.cpp
-         backend/error_box.cpp _fontconfig.cpp _x11.cpp model/taking.cpp platform/terminal.cpp platform/interruption.cpp
-         app/archive/ assessment/gradebook assessment/hand_in_folder.cpp)
+         backend/graphics.cpp backend/error_box.cpp _fontconfig.cpp _x11.cpp model/taking.cpp platform/terminal.cpp
+         platform/interruption.cpp app/archive/ assessment/gradebook assessment/hand_in_folder.cpp)
   if(EMSCRIPTEN)
     set(other_platforms "windows|posix")
   elseif(WIN32)

@@ -7,19 +7,14 @@
 #include <GLFW/glfw3.h>
 
 #include <algorithm>
-#include <cstdlib>
 
 #include "base/utf8.h"
 #include "gui/backend/graphics.h"
 #include "gui/backend/imgui_versions.h"
-#include "i18n/messages.h"
-#include "platform/setup_problem.h"
 #include "platform/system.h"
 
 namespace lockstep::gui {
 namespace {
-
-using scenario::Problem;
 
 Window& owner_of(GLFWwindow* window) { return *static_cast<Window*>(glfwGetWindowUserPointer(window)); }
 Input& input_of(GLFWwindow* window) { return owner_of(window).input(); }
@@ -78,67 +73,6 @@ void listen_to_desktop(GLFWwindow* window) {
   glfwSetScrollCallback(window, [](GLFWwindow* w, double x, double y) {
     input_of(w).wheel({static_cast<float>(x), static_cast<float>(y)});
   });
-}
-
-/// GLFW 3.4 tries Wayland first, which ignores DISPLAY, cannot position windows and prints an error where it is absent.
-void prefer_x11() {
-#ifdef GLFW_PLATFORM_X11
-  const bool only_wayland = std::getenv("DISPLAY") == nullptr && std::getenv("WAYLAND_DISPLAY") != nullptr;
-  if (!only_wayland && glfwPlatformSupported(GLFW_PLATFORM_X11) == GLFW_TRUE)
-    glfwInitHint(GLFW_PLATFORM, GLFW_PLATFORM_X11);
-#endif
-}
-
-Graphics failure(Graphics::State state) {
-  const char* text = nullptr;
-  glfwGetError(&text);
-  Graphics graphics = {state, text == nullptr ? "" : text};
-  glfwTerminate();
-  return graphics;
-}
-
-Graphics start_glfw() {
-  glfwSetErrorCallback(nullptr);  // asked for by glfwGetError
-  prefer_x11();
-  if (!InputMethod::init_glfw()) {
-    const char* wayland = std::getenv("WAYLAND_DISPLAY");
-    const bool on_wayland = wayland != nullptr && *wayland != '\0';
-    return failure(on_wayland ? Graphics::State::kNoXwayland : Graphics::State::kNoDisplay);
-  }
-  glfwWindowHint(GLFW_CONTEXT_VERSION_MAJOR, 3);
-  glfwWindowHint(GLFW_CONTEXT_VERSION_MINOR, 3);
-  glfwWindowHint(GLFW_OPENGL_PROFILE, GLFW_OPENGL_CORE_PROFILE);
-  glfwWindowHint(GLFW_OPENGL_FORWARD_COMPAT, GLFW_TRUE);
-  glfwWindowHintString(GLFW_X11_CLASS_NAME, "lockstep");
-  glfwWindowHintString(GLFW_X11_INSTANCE_NAME, "lockstep");
-  glfwWindowHint(GLFW_AUTO_ICONIFY, GLFW_FALSE);  // A presentation stays up while another window has the focus.
-  glfwWindowHint(GLFW_VISIBLE, GLFW_FALSE);  // until it listens, so that no key is lost
-  return {};
-}
-
-/// nullptr if there is no OpenGL 3.3. glfwTerminate() destroys what is left.
-GLFWwindow* create_with_opengl(scene::Size size, const std::string& title) {
-  GLFWwindow* handle =
-      glfwCreateWindow(static_cast<int>(size.w), static_cast<int>(size.h), title.c_str(), nullptr, nullptr);
-  if (handle == nullptr) return nullptr;
-  glfwMakeContextCurrent(handle);
-  return gladLoadGL(glfwGetProcAddress) == 0 ? nullptr : handle;
-}
-
-std::string opengl_text(GLenum name) {
-  const auto* text = reinterpret_cast<const char*>(glGetString(name));
-  return text == nullptr ? "" : text;
-}
-
-Problem problem_of(const Graphics& graphics) {
-  const std::string detail = graphics.detail.empty() ? "" : " (" + graphics.detail + ")";
-  std::string message = graphics.state == Graphics::State::kNoDisplay ? i18n::diagnostic("error.window.no_display", detail)
-                        : graphics.state == Graphics::State::kNoXwayland ? i18n::diagnostic("error.window.no_xwayland", detail)
-                        : platform::kIsWindows ? i18n::diagnostic("error.window.no_opengl_windows")
-                                               : i18n::diagnostic("error.window.no_opengl", detail);
-  if (const std::string page = platform::bundled_page(); !page.empty())
-    message += i18n::diagnostic("error.window.browser_version", page);
-  return platform::setup_problem("", message);
 }
 
 scene::Rect place_of(GLFWmonitor* monitor) {
@@ -214,25 +148,17 @@ bool is_shown(scene::Point point) {
 
 }  // namespace
 
-Graphics probe_graphics() {
-  Graphics graphics = start_glfw();
-  if (graphics.state != Graphics::State::kWorks) return graphics;
-  if (create_with_opengl({64, 64}, "Lockstep") == nullptr) return failure(Graphics::State::kNoOpenGl);
-  graphics.detail = opengl_text(GL_VERSION) + ", " + opengl_text(GL_RENDERER);
-  glfwTerminate();
-  return graphics;
-}
-
 Window::Window(GLFWwindow* window) : window_(window) { glfwSetWindowUserPointer(window, this); }
 
 scenario::Result<std::unique_ptr<Window>> Window::open(const WindowOptions& options) {
-  if (const Graphics graphics = start_glfw(); graphics.state != Graphics::State::kWorks) return problem_of(graphics);
+  if (const auto problem = start_graphics()) return *problem;
   GLFWmonitor* monitor = monitor_at(options.place.value_or(scene::Point{}));
   const float factor = options.scales ? coordinate_scale(monitor) : 1;
   scene::Size size = {options.size.w * factor, options.size.h * factor};
   if (options.fits_screen) size = fitting(size, monitor);
-  GLFWwindow* handle = create_with_opengl(size, options.title);
-  if (handle == nullptr) return problem_of(failure(Graphics::State::kNoOpenGl));
+  const auto created = create_opengl_window(size, options.title);
+  if (!created) return created.problems();
+  GLFWwindow* handle = created.value();
   // A script's frames must not wait for a screen.
   glfwSwapInterval(options.scripted ? 0 : 1);
   std::unique_ptr<Window> window(new Window(handle));
