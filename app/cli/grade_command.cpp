@@ -16,6 +16,7 @@
 #include "grade/starter.h"
 #include "live/system/ending_signals.h"
 #include "live/system/monotonic.h"
+#include "platform/data_folder.h"
 #include "platform/terminal.h"
 #endif
 
@@ -107,7 +108,8 @@ int grade_command(GradeCommand command) {
   if (!command.starter.empty()) {
     const auto written = grade::write_starter(command.starter, command.run.out);
     if (!written) return complain(written.problems());
-    std::cout << i18n::tr(command.language, "grade.starter_written", written.value()) << "\n";
+    std::cout << i18n::tr(command.language, "grade.starter_written", written.value(), platform::program_command())
+              << "\n";
     return kExitDone;
   }
   if (command.run.out.empty()) command.run.out = "lockstep-grade";

@@ -21,6 +21,7 @@
 #include "gui/model/catalog.h"
 #include "gui/resume/resume_file.h"
 #include "i18n/messages.h"
+#include "platform/data_folder.h"
 #include "platform/user.h"
 #include "scenario/reading.h"
 
@@ -141,7 +142,7 @@ int reset(course::ProgressFile& file, trace::Language language) {
   if (const auto problem = gui::resume::forget_place(resume_file())) return complain({*problem});
   const std::string& name = kept.value();
   print_notice(name.empty() ? i18n::tr(language, "cli.progress.nothing_to_reset")
-                            : i18n::tr(language, "cli.progress.was_reset", name));
+                            : i18n::tr(language, "cli.progress.was_reset", name, platform::program_command()));
   return kExitDone;
 }
 

@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "i18n/messages.h"
+#include "platform/data_folder.h"
 #include "platform/system.h"
 
 namespace lockstep::grade {
@@ -45,8 +46,8 @@ void add_finding(const CaseResult& result, Language language, std::string& text)
     for (const std::string& line : lines_of(location, language)) add(line);
   }
   if (!result.fix.en.empty()) add(tr(language, "grade.usual_fix", result.fix));
-  add(tr(language, "grade.lesson_command", result.lesson));
-  add(tr(language, "grade.trace_command", shell_word(result.trace)));
+  add(tr(language, "grade.lesson_command", result.lesson, platform::program_command()));
+  add(tr(language, "grade.trace_command", shell_word(result.trace), platform::program_command()));
   if (!result.output.empty()) add(tr(language, "grade.output_of", result.client));
   for (const std::string& line : result.output) add("| " + line);
 }

@@ -20,4 +20,10 @@ std::string data_folder() {
   return kSourceFolder[0] == '\0' ? base::path_text(installed) : kSourceFolder;
 }
 
+std::string program_command() {
+  std::error_code error;
+  if (!std::filesystem::equivalent(std::filesystem::path(program_path()).parent_path(), ".", error)) return "lockstep";
+  return kIsWindows ? ".\\lockstep.exe" : "./lockstep";
+}
+
 }  // namespace lockstep::platform

@@ -7,7 +7,12 @@
 namespace lockstep::platform {
 
 scenario::Problem setup_problem(const std::string& place, const std::string& message) {
-  return {place, "", message + i18n::diagnostic("error.see_doctor"), scenario::ProblemKind::kEnvironment};
+  return {place, "", message + i18n::diagnostic("error.see_doctor", program_command()),
+          scenario::ProblemKind::kEnvironment};
+}
+
+std::string without_doctor_hint(const std::string& message) {
+  return message.substr(0, message.find(setup_problem("", "").message));
 }
 
 std::optional<scenario::Problem> missing_course_problem() {

@@ -11,6 +11,9 @@ namespace lockstep::platform {
 /// An environment problem whose message ends by pointing to `lockstep doctor`.
 scenario::Problem setup_problem(const std::string& place, const std::string& message);
 
+/// The message of a setup_problem() without that ending.
+std::string without_doctor_hint(const std::string& message);
+
 /// A problem if the program has been separated from its course, as when it is opened inside the zip.
 std::optional<scenario::Problem> missing_course_problem();
 

@@ -121,6 +121,17 @@ class Downloads(SetupCase):
         self.assertIn("unpack the whole download", self.doctor(3)["Course"])
         self.assertIn("Usage", self.program.output("play --help"))
 
+    def test_a_suggested_command_runs_where_the_user_is(self):
+        top = self.unpack("assets", "lessons", "compat", "recipes")
+        self.assertIn("run: lockstep grade ", self.program.output("grade --init java --lang en"))
+        self.use_path()
+        command = "./lockstep grade --init java --lang en"
+        for expected in ("./lockstep grade ", "./lockstep doctor"):
+            result = subprocess.run(command.split(), cwd=top, env=self.program.environment, text=True,
+                                    stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=TIMEOUT_SECONDS)
+            self.assertIn(expected, result.stdout)
+            command = result.stdout.split("run: ")[-1] + " --lang en"
+
     def test_without_opengl_a_message_box_offers_the_page(self):
         page = self.unpack("assets", "lessons", "compat") / "lockstep.html"
         page.touch()
@@ -137,6 +148,12 @@ class Downloads(SetupCase):
         wait_for("the page", lambda: opened.exists() and opened.read_text() == f"{page}\n")
         self.assertEqual(code, 3)
         self.assertRegex((self.folder / "asked").read_text(), r"(?s)--question.*OpenGL 3\.3.*browser version now\?")
+        (self.tools / "zenity").rename(self.tools / "xmessage")
+        subprocess.call([self.program.binary, "--lang", "zh"], env=self.program.environment,
+                        stderr=subprocess.DEVNULL, timeout=TIMEOUT_SECONDS)
+        wait_for("xmessage", lambda: "Yes:0" in (self.folder / "asked").read_text())
+        wait_for("its text", lambda: "browser version now?" in (self.folder / "asked").read_text())
+        self.assertTrue((self.folder / "asked").read_text().isascii(), "xmessage has only Latin letters")
 
     def test_wayland_without_xwayland(self):
         self.program.environment["WAYLAND_DISPLAY"] = "wayland-9"
@@ -164,6 +181,9 @@ class Compilers(SetupCase):
         self.use_path(self.java("1.8.0_402"))
         self.program.environment["JAVA_HOME"] = str(self.java("11.0.2").parent)
         self.assertIn(f"OK the included JDK {JAVA_VERSION} compiled", self.doctor(3)["Java compiler"])
+        self.program.environment["JAVA_HOME"] = str(self.tools)
+        self.assertIn("JAVA_HOME was ignored", self.doctor(3)["Java compiler"])
+        del self.program.environment["JAVA_HOME"]
         self.use_path(self.java("1.8.0_402"), self.java(f"{JAVA_VERSION + 4}.0.1"))
         self.assertIn(f"OK your JDK {JAVA_VERSION + 4} compiled", self.doctor(3)["Java compiler"])
 
@@ -254,6 +274,10 @@ class Network(SetupCase):
 
 if __name__ == "__main__":
     if sys.argv[1:] == ["Network"]:
-        os.execvp("unshare", ["unshare", "-rnu", "sh", "-c", Network.SETUP, "-", sys.executable, "-B", __file__, "-v",
-                              "Network"])
+        # Root needs no user namespace, and cannot have one in a chroot.
+        isolated = ["unshare", "-nu" if os.geteuid() == 0 else "-rnu", "sh", "-c", Network.SETUP, "-"]
+        if subprocess.run([*isolated, "true"]).returncode != 0:
+            print("TEST_SKIPPED: machines/setup/Network needs network namespaces and iproute2")
+            sys.exit()
+        os.execvp("unshare", [*isolated, sys.executable, "-B", __file__, "-v", "Network"])
     unittest.main()

@@ -1,6 +1,5 @@
 #include "cli/doctor/checks.h"
 
-#include <algorithm>
 #include <atomic>
 #include <filesystem>
 #include <ostream>
@@ -33,8 +32,8 @@ using i18n::diagnostic;
 
 /// A message says what is wrong, and after a semicolon what to do. The report has its own remedies.
 std::string fault_of(const scenario::Problem& problem) {
-  const std::string& text = problem.message;
-  return text.substr(0, std::min(text.find(diagnostic("doctor.semicolon")), text.find(diagnostic("error.see_doctor"))));
+  const std::string text = platform::without_doctor_hint(problem.message);
+  return text.substr(0, text.find(diagnostic("doctor.semicolon")));
 }
 
 /// For a part that every download includes.
@@ -129,8 +128,8 @@ Finding check_zookeeper() {
   if (!folder) return no_temporary_folder(folder.problems().front());
   const auto servers = live::Servers::start({.folder = folder.value().path()});
   if (servers) return {diagnostic("doctor.zookeeper.started", live::zookeeper_version(servers.value().address(0)))};
-  const std::string& why = servers.problems().front().message;  // It quotes the server's log after the semicolon.
-  return {why.substr(0, why.find(diagnostic("error.see_doctor"))), diagnostic("doctor.remedy.report")};
+  // The message quotes the server's log after the semicolon.
+  return {platform::without_doctor_hint(servers.problems().front().message), diagnostic("doctor.remedy.report")};
 }
 
 Finding check_redis() {

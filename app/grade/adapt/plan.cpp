@@ -10,6 +10,7 @@
 #include "grade/adapt/tokens.h"
 #include "grade/code_location.h"
 #include "i18n/messages.h"
+#include "platform/data_folder.h"
 
 namespace lockstep::grade::adapt {
 namespace {
@@ -148,9 +149,9 @@ class Planner {
     std::vector<Backend> used;
     for (const Class* type : classes) used.push_back(backend(type->file));
     const auto has = [&](Backend one) { return std::find(used.begin(), used.end(), one) != used.end(); };
-    if (!has(Backend::kZookeeper) && has(Backend::kRedis)) return {input_, "", diagnostic("adapt.redis_lock", "L27")};
+    if (!has(Backend::kZookeeper) && has(Backend::kRedis)) return {input_, "", diagnostic("adapt.redis_lock", "L27", platform::program_command())};
     if (!has(Backend::kZookeeper) && has(Backend::kDatabase))
-      return {input_, "", diagnostic("adapt.database_lock", "L25")};
+      return {input_, "", diagnostic("adapt.database_lock", "L25", platform::program_command())};
     Classes likely = where(classes, [&](const Class& type) { return uses_zookeeper(type); });
     prefer(likely, [](const Class& type) { return !contains(type.flags, "module"); });
     prefer(likely, [](const Class& type) { return contains_any(words_of(type.simple_name()), {"lock", "mutex"}); });

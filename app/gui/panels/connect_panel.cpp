@@ -50,9 +50,9 @@ class ConnectPanel final : public Panel {
   /// Tab and the arrow keys move through these.
   enum Focus : uint8_t { kLocalServer, kAddress, kAuthFile, kCurator, kFocusCount };
 
-  static std::string why_missing([[maybe_unused]] live::Tool tool) {
+  static std::string why_no_curator() {
 #if LOCKSTEP_WITH_LIVE
-    if (const auto problem = live::missing_tool(tool)) return problem->message;
+    if (const auto problem = live::missing_tool(live::Tool::kCurator)) return problem->message;
 #endif
     return "";
   }
@@ -60,9 +60,9 @@ class ConnectPanel final : public Panel {
   /// A local server that is missing is not preselected.
   void check_tools(const Frame& frame) {
     const bool redis = scenario::uses_redis(frame.document.own_scenario());
-    no_server_ = why_missing(redis ? live::Tool::kRedis : live::Tool::kZookeeper);
+    no_server_ = missing_local_server(frame.document).value_or(scenario::Problem{}).message;
     if (redis && platform::kIsWindows && !no_server_.empty()) no_server_ = frame.words("gui.connect_no_redis");
-    no_curator_ = offers_curator(frame.document) ? why_missing(live::Tool::kCurator) : "";
+    no_curator_ = offers_curator(frame.document) ? why_no_curator() : "";
     checked_in_ = frame.ui.language;
     if (std::exchange(skipped_local_, false) && address_.text.empty()) focus_ = kLocalServer;
     skipped_local_ = !no_server_.empty() && !external();
@@ -83,7 +83,9 @@ class ConnectPanel final : public Panel {
     if (draw_choice(frame, "connect/local", "gui.connect_local", local_note, focus_ == kLocalServer)) {
       focus_ = kLocalServer;
     }
-    const i18n::Key note = frame.document.is_course_file() ? "gui.connect_private_note" : "gui.connect_shared_note";
+    const i18n::Key private_note = redis ? "gui.connect_private_keys_note" : "gui.connect_private_note";
+    const i18n::Key shared_note = redis ? "gui.connect_shared_keys_note" : "gui.connect_shared_note";
+    const i18n::Key note = frame.document.is_course_file() ? private_note : shared_note;
     if (draw_choice(frame, "connect/external", "gui.connect_external", note, external())) focus_ = kAddress;
     if (external()) {
       draw_field(frame, {.id = "connect/address", .hint = redis ? "redis://host:6379" : "zk1:2181,zk2:2181/chroot"},
