@@ -7,6 +7,7 @@
 #include "grade/case_pool.h"
 #include "i18n/messages.h"
 #include "live/system/folder.h"
+#include "platform/data_folder.h"
 #include "platform/system.h"
 
 namespace lockstep::grade {
@@ -85,7 +86,7 @@ scenario::Result<live::CommandLine> GradeRun::build(adapt::Submission& submissio
 void GradeRun::write_adapter(const adapt::Submission& submission) {
   AdapterFile adapter = submission.write_adapter(options_.out);
   if (adapter.path.empty()) return;
-  adapter.command = "lockstep grade " + shell_word(adapter.path);
+  adapter.command = platform::program_command() + " grade " + shell_word(adapter.path);
   for (const std::string& id : options_.cases) adapter.command += " --case " + shell_word(id);
   if (!options_.class_path.empty()) adapter.command += " --classpath " + shell_word(options_.class_path);
   const std::lock_guard lock(mutex_);

@@ -22,8 +22,8 @@ std::string data_folder() {
 
 std::string program_command() {
   std::error_code error;
-  if (!std::filesystem::equivalent(std::filesystem::path(program_path()).parent_path(), ".", error)) return "lockstep";
-  return kIsWindows ? ".\\lockstep.exe" : "./lockstep";
+  const std::string here = kIsWindows ? ".\\lockstep.exe" : "./lockstep";
+  return std::filesystem::equivalent(program_path(), here, error) ? here : "lockstep";
 }
 
 }  // namespace lockstep::platform

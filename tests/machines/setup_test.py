@@ -124,6 +124,9 @@ class Downloads(SetupCase):
     def test_a_suggested_command_runs_where_the_user_is(self):
         top = self.unpack("assets", "lessons", "compat", "recipes")
         self.assertIn("run: lockstep grade ", self.program.output("grade --init java --lang en"))
+        (top / "bin").mkdir()
+        self.program.binary.rename(top / "bin/lockstep")
+        (top / "lockstep").symlink_to("bin/lockstep")  # As in the Linux archive.
         self.use_path()
         command = "./lockstep grade --init java --lang en"
         for expected in ("./lockstep grade ", "./lockstep doctor"):
