@@ -40,7 +40,7 @@ class Page(HTMLParser):
 
     def handle_data(self, data):
         self.text += data
-        if ("details", "reveal") not in self.open:
+        if not {("details", "reveal"), ("details", "spoiler")} & set(self.open):
             self.unasked += data
 
     def values(self, tag, name):
@@ -126,6 +126,14 @@ class Export(BookTest):
             self.assertNotRegex(page.unasked, "Answer: |答案：")
             self.assertEqual(len(page.values("div", "data-answer")), page.values("details", "class").count("reveal"))
         self.assertIn("Answer: ", self.page("en/lessons/L18.html").text)
+        path = self.page("en/chapters/00-quick-path.html")
+        self.assertIn("watches only its predecessor", path.text)
+        self.assertIn("The herd effect", path.unasked)
+        self.assertNotIn("predecessor", path.unasked)
+
+    def test_only_a_step_with_a_slider_speaks_of_it(self):
+        for name, count in ("L03", 0), ("L18", 1):
+            self.assertEqual(count, self.page(f"en/lessons/{name}.html").text.count("The sliders move"), name)
 
     def test_figures_are_described(self):
         for page in self.pages.values():

@@ -1,5 +1,6 @@
 // A chapter, and the example programs that it links to.
 #include <algorithm>
+#include <utility>
 
 #include "course/assessment/checkpoint.h"
 #include "course/catalog/example.h"
@@ -22,12 +23,14 @@ class ChapterPage {
 
   std::optional<scenario::Problem> write() {
     begin_search_entry("", "");
+    Html introduction;
     Html html;
     ListNesting lists;
     bool quoted = false;
     for (const Block& block : chapter_.blocks(page_.chinese())) {
       if (block.quoted != quoted) html += lists.close() + Html::raw(quoted ? "</blockquote>" : "<blockquote>");
       quoted = block.quoted;
+      if (block.kind == Block::Kind::kHeading && headings_ == 0) introduction = std::exchange(html, {});
       const bool explained = links_to_app_;
       const Html content = block_html(block);
       if (!explained && links_to_app_ && page_.edition().options.app_missing) {
@@ -41,11 +44,15 @@ class ChapterPage {
         page_.edition().search_entries.back().text += page_.edition().material.numbers.replace_ids(block.text()) + " ";
     }
     html += lists.close() + Html::raw(quoted ? "</blockquote>" : "");
-    html += checkpoint();
-    const Html outline =
-        disclosure("outline", page_.tr("book.in_this_chapter"), element("ul", {{"class", "rows"}}, outline_));
-    page_.finish(chapter_.is_quick_path() ? "chapter path" : "chapter", page_.title_of(chapter_),
-                 outline + html + next_chapter());
+    const Html ending = checkpoint() + next_chapter();
+    if (chapter_.is_quick_path()) {
+      page_.finish("chapter path", page_.title_of(chapter_),
+                   introduction + lesson_list() + disclosure("spoiler", page_.tr("path.show_summary"), html) + ending);
+    } else {
+      const Html outline =
+          disclosure("outline", page_.tr("book.in_this_chapter"), element("ul", {{"class", "rows"}}, outline_));
+      page_.finish("chapter", page_.title_of(chapter_), outline + introduction + html + ending);
+    }
     return problem_;
   }
 
@@ -54,6 +61,15 @@ class ChapterPage {
     page_.edition().search_entries.push_back({page_.path() + fragment, page_.tr("book.kind.chapter"),
                                               page_.title_of(chapter_) + (heading.empty() ? "" : " · " + heading),
                                               heading.empty() ? chapter_.title.in(!page_.chinese()) : "", ""});
+  }
+
+  Html lesson_list() const {
+    Html rows;
+    for (const std::string& id : chapter_.lessons) {
+      if (const BookLesson* entry = page_.edition().material.find(id))
+        rows += element("li", link(page_.href(lesson_path(*entry)), page_.title_of(*entry)));
+    }
+    return element("ul", {{"class", "rows"}}, rows);
   }
 
   Html block_html(const Block& block) {

@@ -198,6 +198,7 @@ class LessonPage {
   Html slider_choices(size_t index, Moment moment) const {
     const views::Look any = {&page_.edition().measure, {860, 520}, 19, page_.language()};
     const auto samples = board().samples(index, any);
+    if (samples.empty()) return {};
     moment.always_narrow = true;  // They are in the narration's column.
     Html choices = element("p", page_.tr("book.slider_choices"));
     for (size_t sample = 0; sample < samples.size(); ++sample) {
