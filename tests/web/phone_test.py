@@ -80,6 +80,15 @@ class PhoneCase(unittest.TestCase):
 
 
 class Course(PhoneCase):
+    def test_the_path_leaves_a_lessons_room_to_its_text(self):
+        self.page.load("page=chapter&item=00-quick-path&lang=en", self.url)
+        self.tap("path/continue")
+        self.assertIn("chapter/back", self.items())
+        self.go_on(until=["Give up waiting"])
+        self.assertNotIn("chapter/back", self.items())
+        lines = json.loads(self.page.evaluate("app.screen()"))["lines"]
+        self.assertTrue(any(line["whole"] and "A has finished its work. Release the lock." in line["text"] for line in lines))
+
     def test_a_lesson_from_the_contents(self):
         self.page.load("lesson=L03&lang=zh", self.url)
         self.tap("top/course")

@@ -20,6 +20,10 @@
 namespace lockstep::calm {
 namespace {
 
+bool is_at_start(const gui::Document& document) {
+  return document.session()->at_first() && document.segment() == size_t{0};
+}
+
 /// Draws the parts of the narration. Hints keep the window's usual text size.
 class NarrationView {
   using Role = scene::Role;
@@ -74,8 +78,7 @@ class NarrationView {
 
   void draw_buttons() const {
     const bool ends = session_.at_last() && !gui::route_goes_on(frame_.document) && !awaits_learner();
-    const bool at_start = session_.at_first() && frame_.document.segment() == size_t{0};
-    draw_navigation(frame_, {.id = "lesson/back", .enabled = !at_start}, gui::cmd::PreviousStep{},
+    draw_navigation(frame_, {.id = "lesson/back", .enabled = !is_at_start(frame_.document)}, gui::cmd::PreviousStep{},
                     {.id = ends ? "lesson/go-on" : "lesson/next", .text = continue_words(ends)});
   }
 
@@ -187,8 +190,11 @@ void Narration::draw(const gui::Frame& frame, scene::Rect rect) {
   const auto& screen = frame.model<storyboard::Screen>();
   const gui::Pane pane(frame.ui, {.id = "side", .rect = rect});
   gui::draw_edge(frame.ui, rect, frame.view.portrait ? gui::Edge::kTop : gui::Edge::kLeft);
-  rect = gui::draw_homework_bar(frame, gui::draw_review_return(frame, gui::draw_chapter_return(frame, rect)));
   const course::Session& session = *frame.document.session();
+  // In the middle of a lesson, a phone needs the room for the text.
+  if (!frame.ui.on_phone() || is_at_start(frame.document) || frame.document.at_lesson_end())
+    rect = gui::draw_chapter_return(frame, rect);
+  rect = gui::draw_homework_bar(frame, gui::draw_review_return(frame, rect));
   const decltype(step_) step = {&session.lesson(), session.beat(), session.narrates()};
   const bool is_new = std::exchange(step_, step) != step;
   is_compact_ = is_compact_ && !is_new && frame.ui.on_phone();
@@ -208,7 +214,7 @@ void Narration::draw(const gui::Frame& frame, scene::Rect rect) {
     const float top = ImGui::GetCursorScreenPos().y;
     view.draw_text();
     const bool overflows = ImGui::GetCursorScreenPos().y - top + padding / 2 > room - options;
-    if (pins_options && overflows && !is_new && frame.ui.on_phone() && !std::exchange(is_compact_, true))
+    if (frame.view.portrait && overflows && !is_new && frame.ui.on_phone() && !std::exchange(is_compact_, true))
       frame.view.clock_s = 0;
     if (view.has_options() && !pins_options) view.draw_options();
   }
