@@ -87,7 +87,8 @@ class Course(PhoneCase):
         self.go_on(until=["Give up waiting"])
         self.assertNotIn("chapter/back", self.items())
         lines = json.loads(self.page.evaluate("app.screen()"))["lines"]
-        self.assertTrue(any(line["whole"] and "A has finished its work. Release the lock." in line["text"] for line in lines))
+        whole = " ".join(line["text"] for line in lines if line["whole"])
+        self.assertIn("A has finished its work. Release the lock.", whole)
 
     def test_a_lesson_from_the_contents(self):
         self.page.load("lesson=L03&lang=zh", self.url)

@@ -149,7 +149,8 @@ class Planner {
     std::vector<Backend> used;
     for (const Class* type : classes) used.push_back(backend(type->file));
     const auto has = [&](Backend one) { return std::find(used.begin(), used.end(), one) != used.end(); };
-    if (!has(Backend::kZookeeper) && has(Backend::kRedis)) return {input_, "", diagnostic("adapt.redis_lock", "L27", platform::program_command())};
+    if (!has(Backend::kZookeeper) && has(Backend::kRedis))
+      return {input_, "", diagnostic("adapt.redis_lock", "L27", platform::program_command())};
     if (!has(Backend::kZookeeper) && has(Backend::kDatabase))
       return {input_, "", diagnostic("adapt.database_lock", "L25", platform::program_command())};
     Classes likely = where(classes, [&](const Class& type) { return uses_zookeeper(type); });
