@@ -7,6 +7,8 @@ import re
 from dataclasses import dataclass
 from typing import Callable
 
+from desktop import wait_for
+
 SEED = int(os.environ.get("LOCKSTEP_SEED", "1"))
 # The same day, a day later, a year later, and with the clock set back by a day and by fifty years.
 CLOCKS = (0, 1, 365, -1, -18250)
@@ -49,7 +51,9 @@ def enter_checkpoint(user, rng):
     go_home(user)
     user.click(rng.choice([name for name in user.look().enabled("home/0") if name < "home/07"]))
     user.press("k")
-    user.see("checkpoint/submit")
+    # A long question pushes its buttons below the edge of this small window.
+    fields = ("checkpoint/option/", "checkpoint/number")
+    wait_for("a question", lambda: any(name.startswith(fields) for name in user.look().items))
 
 
 def enter_review(user, rng):
