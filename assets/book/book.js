@@ -59,12 +59,22 @@ function showProgress() {
 }
 
 function setUpChapter() {
-  const headings = all("main > [id^=section-]");
+  const headings = all("main [id^=section-]");
+  const isPassed = (heading) =>
+    !heading.closest("details:not([open])") && heading.getBoundingClientRect().top < innerHeight / 3;
   let remembered = null;
   addEventListener("scroll", () => {
-    const anchor = headings.findLast((heading) => heading.getBoundingClientRect().top < innerHeight / 3)?.id ?? "";
+    const anchor = headings.findLast(isPassed)?.id ?? "";
     if (anchor !== remembered) rememberPlace((remembered = anchor));
   }, { passive: true });
+
+  // Not every browser unfolds the section that a link points to.
+  const target = headings.find((heading) => location.hash === `#${heading.id}`);
+  const folded = target?.closest("details:not([open])");
+  if (folded) {
+    folded.open = true;
+    target.scrollIntoView();
+  }
 }
 
 /** A term opens its definition below its paragraph. */

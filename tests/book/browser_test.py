@@ -355,6 +355,22 @@ class Chromium(Reading, BrowserTest):
         self.expect_step(1)
         self.assertFalse(self.of("a[rel=next]", "href").endswith("L04.html"))
 
+    def test_a_section_of_the_folded_summary_is_remembered_and_unfolded(self):
+        def scroll_to(selector, anchor):
+            self.of(selector, "scrollIntoView()")
+            self.browser.wait("Object.values(localStorage).some((value) => value.includes(arguments[0]))",
+                              f'"anchor":"{anchor}"')
+
+        self.open("en/chapters/00-quick-path.html")
+        scroll_to("#checkpoint", "")
+        self.tap(".spoiler summary")
+        self.expect(".spoiler[open]")
+        scroll_to("#section-2", "section-2")
+        self.come_back("zh/index.html")
+        self.tap("#resume")
+        self.expect(".spoiler[open] #section-2:target")
+        self.browser.wait("Math.abs(document.querySelector(':target').getBoundingClientRect().top) < innerHeight / 3")
+
     def test_a_damaged_memory_is_ignored(self):
         self.open("en/lessons/L18.html")
         self.tap("#next")

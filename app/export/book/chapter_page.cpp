@@ -46,8 +46,9 @@ class ChapterPage {
     html += lists.close() + Html::raw(quoted ? "</blockquote>" : "");
     const Html ending = checkpoint() + next_chapter();
     if (chapter_.is_quick_path()) {
+      const Html summary = disclosure("spoiler", page_.tr("path.show_summary"), html);
       page_.finish("chapter path", page_.title_of(chapter_),
-                   introduction + lesson_list() + disclosure("spoiler", page_.tr("path.show_summary"), html) + ending);
+                   introduction + lesson_list(page_, chapter_) + summary + ending);
     } else {
       const Html outline =
           disclosure("outline", page_.tr("book.in_this_chapter"), element("ul", {{"class", "rows"}}, outline_));
@@ -61,15 +62,6 @@ class ChapterPage {
     page_.edition().search_entries.push_back({page_.path() + fragment, page_.tr("book.kind.chapter"),
                                               page_.title_of(chapter_) + (heading.empty() ? "" : " · " + heading),
                                               heading.empty() ? chapter_.title.in(!page_.chinese()) : "", ""});
-  }
-
-  Html lesson_list() const {
-    Html rows;
-    for (const std::string& id : chapter_.lessons) {
-      if (const BookLesson* entry = page_.edition().material.find(id))
-        rows += element("li", link(page_.href(lesson_path(*entry)), page_.title_of(*entry)));
-    }
-    return element("ul", {{"class", "rows"}}, rows);
   }
 
   Html block_html(const Block& block) {

@@ -51,6 +51,16 @@ Html glossary_entry(const Page& page, const course::Entry& entry) {
 
 }  // namespace
 
+Html lesson_list(const Page& page, const course::Chapter& chapter) {
+  Html rows;
+  for (const std::string& id : chapter.lessons) {
+    if (const BookLesson* entry = page.edition().material.find(id))
+      rows += lesson_row(page, *entry, chapter.is_optional(id));
+  }
+  if (rows.empty()) return {};
+  return element("ul", {{"class", chapter.is_quick_path() ? "rows path" : "rows"}}, rows) + "\n";
+}
+
 void add_contents_page(Edition& edition) {
   const Page page(edition, "index.html");
   const Html resume = element(
@@ -59,15 +69,8 @@ void add_contents_page(Edition& edition) {
       {});
   Html html = element("ul", {{"class", "rows"}, {"hidden", ""}}, element("li", resume)) +
               element("p", page.tr("book.introduction")) + unlisted_lessons(page, true);
-  for (const course::Chapter& chapter : edition.material.shelf.chapters) {
-    Html rows;
-    for (const std::string& id : chapter.lessons) {
-      if (const BookLesson* entry = edition.material.find(id))
-        rows += lesson_row(page, *entry, chapter.is_optional(id));
-    }
-    html += element("h2", link(page.href(chapter_path(chapter)), page.title_of(chapter)));
-    if (!rows.empty()) html += element("ul", {{"class", chapter.is_quick_path() ? "rows path" : "rows"}}, rows) + "\n";
-  }
+  for (const course::Chapter& chapter : edition.material.shelf.chapters)
+    html += element("h2", link(page.href(chapter_path(chapter)), page.title_of(chapter))) + lesson_list(page, chapter);
   html += unlisted_lessons(page, false);
   if (!edition.options.app_missing) html += element("p", link(page.app_href(""), page.tr("book.experiment")));
   page.finish("contents", page.tr("book.subtitle"), html);

@@ -7,6 +7,9 @@
 
 namespace lockstep::book {
 
+/// Links to the chapter's lessons, with their durations.
+Html lesson_list(const Page& page, const course::Chapter& chapter);
+
 /// `index` is the lesson's place in Material::lessons.
 [[nodiscard]] std::optional<scenario::Problem> add_lesson_page(Edition& edition, size_t index);
 /// Also adds the example programs that the chapter links to.
