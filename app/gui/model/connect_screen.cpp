@@ -5,22 +5,29 @@
 #include "live/run/missing_tools.h"
 
 namespace lockstep::gui {
+namespace {
 
-std::optional<scenario::Problem> missing_local_server([[maybe_unused]] const Document& document) {
+std::string missing([[maybe_unused]] live::Tool tool) {
 #if LOCKSTEP_WITH_LIVE
-  // Released drive scripts press Start, and then expect the error.
-  if (!course::uses_released_course())
-    return live::missing_tool(scenario::uses_redis(document.own_scenario()) ? live::Tool::kRedis
-                                                                            : live::Tool::kZookeeper);
+  if (course::uses_released_course()) return "";  // Released drive scripts press Start, and then expect the error.
+  if (const auto problem = live::missing_tool(tool)) return problem->message;
 #endif
-  return std::nullopt;
+  return "";
 }
+
+}  // namespace
+
+std::string why_no_local_server(const Document& document) {
+  return missing(scenario::uses_redis(document.own_scenario()) ? live::Tool::kRedis : live::Tool::kZookeeper);
+}
+
+std::string why_no_curator() { return missing(live::Tool::kCurator); }
 
 void ConnectScreen::start(Document& document, bool interactive) {
   *this = {.open = true, .target = target};
   const course::Lesson* lesson = document.lesson();
   if (interactive && lesson != nullptr && course::why_not_live(*lesson, document.variant(), target.servers())) return;
-  if (interactive && target.address.empty() && missing_local_server(document)) return;  // The screen names it.
+  if (interactive && target.address.empty() && !why_no_local_server(document).empty()) return;  // The screen says why.
   if (const auto problem = document.play_live(target, interactive)) {
     error = scenario::describe(*problem);
     return;

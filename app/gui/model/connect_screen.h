@@ -1,18 +1,17 @@
 // The state of the Connect screen. It stays open while a live run starts, and shows the error if that fails.
 #pragma once
 
-#include <optional>
 #include <string>
 
-#include "base/problem.h"
 #include "gui/model/live_target.h"
 
 namespace lockstep::gui {
 
 class Document;
 
-/// Why the server that the document needs cannot start on this computer.
-std::optional<scenario::Problem> missing_local_server(const Document& document);
+/// Why the document's server, or Curator, cannot start on this computer. Empty if it can.
+std::string why_no_local_server(const Document& document);
+std::string why_no_curator();
 
 struct ConnectScreen {
   bool open = false;

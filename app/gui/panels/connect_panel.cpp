@@ -16,7 +16,6 @@
 #include "gui/widgets/pane.h"
 #include "gui/widgets/text_field.h"
 #include "i18n/messages.h"
-#include "live/run/missing_tools.h"
 #include "platform/system.h"
 #include "recipes/curator_plan.h"
 #include "scenario/curator_support.h"
@@ -50,17 +49,10 @@ class ConnectPanel final : public Panel {
   /// Tab and the arrow keys move through these.
   enum Focus : uint8_t { kLocalServer, kAddress, kAuthFile, kCurator, kFocusCount };
 
-  static std::string why_no_curator() {
-#if LOCKSTEP_WITH_LIVE
-    if (const auto problem = live::missing_tool(live::Tool::kCurator)) return problem->message;
-#endif
-    return "";
-  }
-
   /// A local server that is missing is not preselected.
   void check_tools(const Frame& frame) {
     const bool redis = scenario::uses_redis(frame.document.own_scenario());
-    no_server_ = missing_local_server(frame.document).value_or(scenario::Problem{}).message;
+    no_server_ = why_no_local_server(frame.document);
     if (redis && platform::kIsWindows && !no_server_.empty()) no_server_ = frame.words("gui.connect_no_redis");
     no_curator_ = offers_curator(frame.document) ? why_no_curator() : "";
     checked_in_ = frame.ui.language;
