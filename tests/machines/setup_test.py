@@ -123,7 +123,9 @@ class Downloads(SetupCase):
 
     def test_a_suggested_command_runs_where_the_user_is(self):
         top = self.unpack("assets", "lessons", "compat", "recipes")
-        self.assertIn("run: lockstep grade ", self.program.output("grade --init java --lang en"))
+        command = self.program.output("grade --init java --lang en").split("run: ")[1]
+        self.assertEqual("lockstep grade MyLock.java --chapter 3\n", command)
+        self.assertIn(command, (self.program.home / "MyLock.java").read_text(), "the starter suggests another command")
         (top / "bin").mkdir()
         self.program.binary.rename(top / "bin/lockstep")
         (top / "lockstep").symlink_to("bin/lockstep")  # As in the Linux archive.
@@ -222,8 +224,9 @@ class Window(SetupCase):
         super().setUp()
         self.program.start_display()
 
-    def drive(self, *steps):
-        (self.program.home / "steps.json").write_text(json.dumps({"version": 3, "steps": [{"language": "en"}, *steps]}))
+    def drive(self, *steps, version=3):
+        script = {"version": version, "steps": [{"language": "en"}, *steps]}
+        (self.program.home / "steps.json").write_text(json.dumps(script))
         self.program.output("drive steps.json")
 
     def test_a_missing_server_or_compiler_is_named_before_the_start(self):
@@ -235,6 +238,14 @@ class Window(SetupCase):
                    {"expect_not_on_screen": "connect/address"}, {"expect_enabled": "connect/start"},
                    {"click": "connect/curator"}, {"expect_on_screen": "Java 17 was found, but it has no compiler"},
                    {"expect_disabled": "connect/start"}, {"expect_legible": True})
+
+    def test_a_released_script_can_press_start_without_the_tool(self):
+        self.use_path(self.java("17.0.2", compiler=False))
+        for lesson, choice, error in (("L27-redis", "local", "redis-tools"), ("L26-curator-mutex", "curator", "JDK")):
+            self.drive({"open": f"lessons/{lesson}.json"}, {"interactive": 1}, {"click": "top/world"},
+                       {"click": f"connect/{choice}"}, {"expect_enabled": "connect/start"}, {"click": "connect/start"},
+                       {"wait_until": {"on_screen": "connect/error", "frames": 100000}}, {"expect_on_screen": error},
+                       version=2)
 
     def test_a_missing_tool_is_named_before_grading(self):
         self.use_path(self.java("17.0.2", compiler=False))

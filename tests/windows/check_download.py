@@ -54,6 +54,7 @@ class Download(unittest.TestCase):
         self.assertEqual([line for line in problems if "OpenGL" not in line], [])  # A runner has no graphics card.
         self.assertRegex(report, r"the included JDK \d+ compiled")
         self.assertIn("with kazoo", report)
+        self.assertRegex(report, r"progress is saved in %\w+%\\[^/\n]+\n")
         self.assertNotRegex(report, r"\b[A-Za-z]:[/\\]")
 
     def test_gc_pause_live(self):

@@ -73,7 +73,7 @@ Finding check_fonts() {
 }
 
 Finding check_data_folder() {
-  const std::string folder = user_folder();
+  const std::string folder = std::filesystem::path(user_folder()).make_preferred().string();
   const std::string remedy = diagnostic("doctor.remedy.folder", "XDG_DATA_HOME");
   if (folder.empty()) return {diagnostic("doctor.data.unknown"), remedy};
   std::error_code error;

@@ -63,9 +63,8 @@ std::vector<NamedFolder> private_folders() {
 
 std::string without_private_paths(std::string text) {
   static const std::vector<NamedFolder> kFolders = private_folders();
-  text = with_forward_slashes(std::move(text));
   for (const auto& [path, name] : kFolders) {
-    for (size_t at = text.find(path); at != std::string::npos; at = text.find(path, at + name.size()))
+    for (size_t at = 0; (at = with_forward_slashes(text).find(path, at)) != std::string::npos; at += name.size())
       text.replace(at, path.size(), name);
   }
   return text;
