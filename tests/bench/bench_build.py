@@ -1,4 +1,4 @@
-"""Builds version 0.1.0 and the working tree from scratch, and compares the CPU time. Needs the Git history."""
+"""Builds version 0.2.0 and the working tree from scratch, and compares the CPU time. Needs the Git history."""
 
 import resource
 import subprocess
@@ -6,7 +6,7 @@ import tempfile
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-RELEASE = "80f963f"
+RELEASE = "aa98f138"
 
 
 def cpu_seconds(*command):
@@ -21,6 +21,10 @@ def configure(source, folder):
     return cpu_seconds("cmake", "-S", source, "-B", folder, "--preset", "release", "-DCMAKE_CXX_COMPILER_LAUNCHER=env")
 
 
+def build_app(source, folder):
+    return configure(source, folder) + cpu_seconds("ninja", "-C", folder, "lockstep", "lockstep_installed")
+
+
 def print_row(name, released, current):
     print(f"| {name} | {released:.0f} | {current:.0f} | {current / released:.2f} |", flush=True)
 
@@ -31,9 +35,8 @@ def main():
         source.mkdir()
         archive = subprocess.check_output(["git", "-C", ROOT, "archive", RELEASE])
         subprocess.run(["tar", "-x", "-C", source], input=archive, check=True)
-        print("| CPU-seconds | 0.1.0 | Current | Ratio |\n| --- | ---: | ---: | ---: |")
-        print_row("App", configure(source, released) + cpu_seconds("ninja", "-C", released, "lockstep"),
-                  configure(ROOT, current) + cpu_seconds("ninja", "-C", current, "lockstep", "lockstep_installed"))
+        print("| CPU-seconds | 0.2.0 | Current | Ratio |\n| --- | ---: | ---: | ---: |")
+        print_row("App", build_app(source, released), build_app(ROOT, current))
         print_row("Tests, after the app", cpu_seconds("ninja", "-C", released), cpu_seconds("ninja", "-C", current))
 
 
