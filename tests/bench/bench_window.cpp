@@ -8,7 +8,9 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include <nlohmann/json.hpp>
@@ -16,6 +18,7 @@
 #include "bench/measure.h"
 #include "bench/queues.h"
 #include "course/catalog/ids.h"
+#include "course/lesson/route.h"
 #include "gui/application.h"
 #include "gui/backend/window.h"
 #include "gui/model/commands/playback.h"
@@ -37,7 +40,7 @@ struct View {
   uint32_t clients = 0;
   bool unfolded = false;
   const char* lesson = nullptr;
-  size_t step = 0;     ///< of the lesson's script, from 0
+  const char* step = nullptr;
   bool drags = false;  ///< the step's slider moves in every frame; otherwise the step's motion plays
 };
 constexpr View kViews[] = {{0},
@@ -46,10 +49,10 @@ constexpr View kViews[] = {{0},
                            {100, true},
                            {1'000},
                            {1'000, true},
-                           {.lesson = "L18", .step = 3},
-                           {.lesson = "L18", .step = 8, .drags = true},
-                           {.lesson = "L08", .step = 2},
-                           {.lesson = "L08", .step = 8, .drags = true}};
+                           {.lesson = "L18", .step = "session-expired"},
+                           {.lesson = "L18", .step = "pause-length", .drags = true},
+                           {.lesson = "L08", .step = "all-wake"},
+                           {.lesson = "L08", .step = "more-waiters", .drags = true}};
 
 /// How many times over a frame's triangles cover the window: what drawing in software pays for.
 double screens_drawn() {
@@ -71,6 +74,16 @@ double screens_drawn() {
     }
   }
   return area / (data.DisplaySize.x * data.DisplaySize.y);
+}
+
+std::optional<size_t> number_of_step(const course::Route& route, std::string_view id) {
+  for (size_t segment = 0; segment < route.segments.size(); ++segment) {
+    const std::vector<course::Beat>& steps = route.segments[segment].steps;
+    for (size_t step = 0; step < steps.size(); ++step) {
+      if (steps[step].id == id) return course::step_number(route, {segment, step});
+    }
+  }
+  return std::nullopt;
 }
 
 /// CPU milliseconds a frame.
@@ -117,11 +130,12 @@ class Bench {
  private:
   bool look_at_lesson(const View& view) {
     if (!app_.open(course::built_in_file(view.lesson)).empty()) return false;
-    app_.perform(gui::cmd::ShowRouteStep{view.step});
+    const std::optional<size_t> number = number_of_step(app_.document().lesson()->route, view.step);
+    app_.perform(gui::cmd::ShowRouteStep{number.value_or(0)});
     frame();
     const script::Turn* turn = storyboard::turn_of(app_.document().session()->shown());
-    if (!app_.view().calm || (view.drags && (turn == nullptr || turn->vary.sliders.empty()))) {
-      std::fprintf(stderr, "bench_window: step %zu of %s is not the one to measure\n", view.step, view.lesson);
+    if (!number || !app_.view().calm || (view.drags && (turn == nullptr || turn->vary.sliders.empty()))) {
+      std::fprintf(stderr, "bench_window: step %s of %s is not the one to measure\n", view.step, view.lesson);
       return false;
     }
     if (view.drags) slider_positions_ = static_cast<int64_t>(turn->vary.sliders.front().positions());
