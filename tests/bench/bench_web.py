@@ -23,10 +23,10 @@ def fresh_browser():
         yield browser
 
 
-def first_frame_ms(url):
+def times_ms(url, *marks):
     with fresh_browser() as browser:
         browser.driver.get(url)
-        return browser.wait("performance.getEntriesByName('first frame')[0]?.startTime")
+        return [browser.wait("performance.getEntriesByName(arguments[0])[0]?.startTime", mark) for mark in marks]
 
 
 def course_characters():
@@ -35,12 +35,14 @@ def course_characters():
 
 
 def start_rows():
-    urls = [PAGE.as_uri(), f"{PAGE.with_stem('bare_fonts').as_uri()}#{course_characters()}",
-            PAGE.with_stem("bare").as_uri()]
-    ours, *others = map(median, zip(*([first_frame_ms(url) for url in urls] for _ in range(REPEATS))))
+    bare_fonts = f"{PAGE.with_stem('bare_fonts').as_uri()}#{course_characters()}"
+    samples = [times_ms(PAGE.as_uri(), "first frame", "ready") + times_ms(bare_fonts, "first frame")
+               + times_ms(PAGE.with_stem("bare").as_uri(), "first frame") for _ in range(REPEATS)]
+    ours, ready, *others = map(median, zip(*samples))
     for fonts, bare in zip(("the same fonts", "its built-in Latin font"), others):
         yield (f"First frame against bare Dear ImGui with {fonts}",
                f"{ours / bare:.1f}x ({ours:.0f} ms, {bare:.0f} ms)", "3x")
+    yield "The whole home page, ready for input", f"{ready:.0f} ms", ""
 
 
 def simulator_row(native_program):

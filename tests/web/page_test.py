@@ -60,6 +60,7 @@ class Smoke(PageCase):
         page.resize(800, 600)
         page.load("lang=zh")
         self.see("home/continue")
+        self.see("home/picture")  # The first frame leaves it out.
         self.assertEqual(page.evaluate("app.illegible()"), "")
         page.follow("lesson=L18&route=1&lang=en")
         page.press(*"]]]]", "Enter")

@@ -115,6 +115,8 @@ struct View {
   std::shared_ptr<live::ClassRun> class_run = {};  ///< a class plays one run
   bool class_waits = false;                        ///< something else is shown meanwhile
   bool welcome = false;                            ///< the next frame opens the home page
+  /// The browser draws a frame before it opens a lesson. What needs a lesson is left out of it.
+  bool is_starting = false;
   /// A person is at the window: options are shuffled, claims are hidden while a prediction is open, and a live lesson
   /// starts from the Connect screen and waits for the reader. Off in drive scripts unless they turn it on.
   bool interactive = false;

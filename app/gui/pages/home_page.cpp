@@ -50,6 +50,7 @@ class HomePage final : public TabContent {
       std::swap(next.primary, shortcuts.front().primary);
     }
     draw_welcome(frame, path, next);
+    if (frame.view.is_starting && has_preview(frame, path)) return;  // The picture would push the rest down.
     draw_tiles(frame, shortcuts, 4);
     heading(ui, frame.words("gui.chapters") + "  ·  " + progress_text(frame, rows, nullptr));
     draw_tiles(frame, chapter_tiles(frame, rows), 2);
@@ -97,9 +98,14 @@ class HomePage final : public TabContent {
     ImGui::Dummy({1, 1});
   }
 
+  static bool has_preview(const Frame& frame, const course::QuickPath& path) {
+    return frame.view.follows_routes && path.suggested && !course::uses_released_course();
+  }
+
   /// nullptr if there is none to show.
   const scene::Scene* preview(const Frame& frame, const course::QuickPath& path, float width) {
-    if (!frame.view.follows_routes || !path.suggested || course::uses_released_course()) return nullptr;
+    if (!has_preview(frame, path)) return nullptr;
+    if (frame.view.is_starting) return &no_picture_;
     const scene::Scene& picture = preview_.scene(frame, course::built_in_file(path.lessons.back().id), width);
     return picture.shapes.empty() ? nullptr : &picture;
   }
@@ -263,6 +269,7 @@ class HomePage final : public TabContent {
   }
 
   PathPreview preview_;
+  scene::Scene no_picture_;  // keeps the picture's column free
   Walk walk_;
   bool activated_ = false;  // in this frame
 };

@@ -6,6 +6,7 @@
 
 #include "course/lesson/reading.h"
 #include "course/lesson/route.h"
+#include "gui/bundled/trusted_reading.h"
 #include "play/run.h"
 
 namespace lockstep::gui {
@@ -13,7 +14,8 @@ namespace lockstep::gui {
 const scene::Scene& PathPreview::scene(const Frame& frame, const std::string& lesson_file, float width) {
   if (!script_) {
     script_.emplace();
-    if (auto lesson = course::load_lesson(lesson_file); lesson && storyboard::is_directed(lesson.value())) {
+    auto lesson = read_trusted([&] { return course::load_lesson(lesson_file); });
+    if (lesson && storyboard::is_directed(lesson.value())) {
       lesson_ = std::make_shared<const course::Lesson>(std::move(lesson.value()));
       const scenario::Scenario& played = course::scenario_of(*lesson_, lesson_->route.segments.front().variant);
       script_ = course::compile_segment(lesson_, 0, play::play_to_end(played));

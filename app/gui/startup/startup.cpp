@@ -46,10 +46,12 @@ void Startup::preview_home() {
   app_.open_empty_run();
   app_.start_for_user();
   app_.view().page = kHomePage;
+  app_.view().is_starting = true;
 }
 
 void Startup::begin(const Display& display) {
   View& view = app_.view();
+  view.is_starting = false;
   app_.learner().keep();  // It may rename a damaged file, which only a window can report.
   const scene::Size unscaled = {display.size.w / display.scale, display.size.h / display.scale};
   const float font_px = options_.font_px > 0 ? options_.font_px : font_for(unscaled);

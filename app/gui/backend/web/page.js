@@ -63,7 +63,10 @@ async function previewHome(starting) {
 
 function drawFrame() {
   const wait = paint(app);
-  if (++loop.frames === 1) setTimeout(readAhead);
+  if (++loop.frames === 1) {
+    performance.mark("ready");
+    setTimeout(readAhead);
+  }
   mirrorStatus(app.status());
   if (wait === 0) requestFrame();
   if (wait > 0 && !loop.requested) loop.timer = setTimeout(requestFrame, wait * 1000);
