@@ -24,7 +24,6 @@ from hosted_class import TIMEOUT_SECONDS, wait_until
 from hosted_vote import HostedVote, Voter
 
 WIDTH, HEIGHT = 1366, 768
-PANEL_LEFT = round(0.76 * WIDTH)
 FLOOD_CONNECTIONS = 32
 CASES = ((10, False), (200, False), (200, True))
 
@@ -45,10 +44,10 @@ class Slide:
 
     def row(self, y):
         start = self.start + y * self.stride
-        return memoryview(self.memory[start + 4 * PANEL_LEFT:start + 4 * WIDTH]).cast("I").tolist()
+        return memoryview(self.memory[start:start + 4 * WIDTH]).cast("I").tolist()
 
-    def still_panel(self):
-        """The voting panel, once it has been drawn and has stopped changing."""
+    def still_screen(self):
+        """The screen, once it has been drawn and has stopped changing."""
         before = None
         while (rows := [self.row(y) for y in range(HEIGHT)]) != before or len(set(itertools.chain(*rows))) < 10:
             before = rows
@@ -94,13 +93,13 @@ class Lecture:
         self.voters = [Voter(room, f"phone{number}") for number in range(size)]
         self.rounds = 0
         self.flooder = None
-        self.slide.still_panel()
+        self.slide.still_screen()
         self.slide.press("Right", "Right")  # plays to the first question, and jumps there
-        self.slide.still_panel()
+        self.slide.still_screen()
         self.open_round()
-        empty = self.slide.still_panel()
+        empty = self.slide.still_screen()
         self.vote()
-        self.slide.find_bar(empty, wait_until("the votes", lambda: (now := self.slide.still_panel()) != empty and now))
+        self.slide.find_bar(empty, wait_until("the votes", lambda: (now := self.slide.still_screen()) != empty and now))
 
     def toggle_round(self, is_open):
         self.slide.press("o")
