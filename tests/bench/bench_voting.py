@@ -55,8 +55,12 @@ class Slide:
         return rows
 
     def find_bar(self, empty, full):
-        """The progress bar is the row that differs most between no votes and all votes."""
-        changed = [[x for x, (one, other) in enumerate(zip(*rows)) if one != other] for rows in zip(empty, full)]
+        """The progress bar is the longest unbroken line that differs between no votes and all votes."""
+        def longest_change(one, other):
+            runs = itertools.groupby(range(WIDTH), lambda x: one[x] != other[x])
+            return max((list(run) for differs, run in runs if differs), key=len, default=[])
+
+        changed = list(map(longest_change, empty, full))
         self.y = max(range(HEIGHT), key=lambda y: len(changed[y]))
         self.columns, self.empty, self.full = changed[self.y], empty[self.y], full[self.y]
         assert len(self.columns) > 250, "the progress bar was not found"
