@@ -72,6 +72,7 @@ class SetupCase(unittest.TestCase):
 class Doctor(SetupCase):
     def test_a_complete_computer(self):
         self.program.start_display()
+        self.program.environment.update(TEMP="/lockstep", TMP="/share")  # Only the names match the data folder's.
         report = self.doctor(0)
         self.assertRegex(report["OpenGL"], r"^OK [34]\.\d.*llvmpipe")
         self.assertIn("OK progress is saved in ~/.local/share/lockstep", report["Data folder"])

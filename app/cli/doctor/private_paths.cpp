@@ -59,13 +59,23 @@ std::vector<NamedFolder> private_folders() {
   return all;
 }
 
+/// A top-level folder such as /tmp is not part of /var/tmp or /tmpfs. A deeper one is hidden wherever it occurs.
+bool is_other_folder(const std::string& text, size_t at, const std::string& path) {
+  const auto is_in_name = [](char c) {
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '_' || c == '~';
+  };
+  if (path.rfind('/') != 0) return false;
+  return (at > 0 && is_in_name(text[at - 1])) || is_in_name(text[at + path.size()]);
+}
+
 }  // namespace
 
 std::string without_private_paths(std::string text) {
   static const std::vector<NamedFolder> kFolders = private_folders();
   for (const auto& [path, name] : kFolders) {
-    for (size_t at = 0; (at = with_forward_slashes(text).find(path, at)) != std::string::npos; at += name.size())
-      text.replace(at, path.size(), name);
+    for (size_t at = 0; (at = with_forward_slashes(text).find(path, at)) != std::string::npos; ++at) {
+      if (!is_other_folder(text, at, path)) text.replace(at, path.size(), name);
+    }
   }
   return text;
 }
