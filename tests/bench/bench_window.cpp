@@ -10,7 +10,6 @@
 #include <fstream>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include <nlohmann/json.hpp>
@@ -18,7 +17,7 @@
 #include "bench/measure.h"
 #include "bench/queues.h"
 #include "course/catalog/ids.h"
-#include "course/lesson/route.h"
+#include "course/lesson/places.h"
 #include "gui/application.h"
 #include "gui/backend/window.h"
 #include "gui/model/commands/playback.h"
@@ -76,16 +75,6 @@ double screens_drawn() {
   return area / (data.DisplaySize.x * data.DisplaySize.y);
 }
 
-std::optional<size_t> number_of_step(const course::Route& route, std::string_view id) {
-  for (size_t segment = 0; segment < route.segments.size(); ++segment) {
-    const std::vector<course::Beat>& steps = route.segments[segment].steps;
-    for (size_t step = 0; step < steps.size(); ++step) {
-      if (steps[step].id == id) return course::step_number(route, {segment, step});
-    }
-  }
-  return std::nullopt;
-}
-
 /// CPU milliseconds a frame.
 struct Cost {
   std::vector<double> deciding;  ///< up to the list of triangles
@@ -130,7 +119,8 @@ class Bench {
  private:
   bool look_at_lesson(const View& view) {
     if (!app_.open(course::built_in_file(view.lesson)).empty()) return false;
-    const std::optional<size_t> number = number_of_step(app_.document().lesson()->route, view.step);
+    const course::Lesson& lesson = *app_.document().lesson();
+    const std::optional<size_t> number = course::find_step(lesson, course::script_steps(lesson), view.step);
     app_.perform(gui::cmd::ShowRouteStep{number.value_or(0)});
     frame();
     const script::Turn* turn = storyboard::turn_of(app_.document().session()->shown());

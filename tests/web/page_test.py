@@ -58,9 +58,10 @@ class Smoke(PageCase):
     def test_a_lesson_runs_as_on_the_desktop(self):
         page = self.page
         page.resize(800, 600)
+        page.load()
+        self.see("home/picture")  # Without a link, an early first frame leaves it out.
         page.load("lang=zh")
         self.see("home/continue")
-        self.see("home/picture")  # The first frame leaves it out.
         self.assertEqual(page.evaluate("app.illegible()"), "")
         page.follow("lesson=L18&route=1&lang=en")
         page.press(*"]]]]", "Enter")
