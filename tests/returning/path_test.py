@@ -109,6 +109,22 @@ class Simulated(QuickPath):
         self.user.click("path/summary")
         self.user.see("The queue")
 
+    def test_the_pages_name_the_step_at_which_a_lesson_continues(self):
+        user = self.user
+        user.launch("--lang en")
+        self.open_first_lesson()
+        while not user.settle().shows("Lesson step 8 of"):
+            user.press("Enter")
+        self.assertEqual(user.close_window(), 0)
+        user.launch(days=1)
+        user.see("Lesson step 8 of")
+        user.press("ctrl+h")
+        self.assertIn("Lesson 3.2, step 8", user.see("home/continue").items["home/continue"]["text"])
+        user.click("home/continue")
+        self.assertIn("Continue at step 8", user.see("path/next/L03").items["path/L03"]["text"])
+        user.click("path/continue")
+        user.see("Lesson step 8 of")
+
     def test_keys_try_another_action_and_move_a_slider(self):
         user = self.user
         user.launch("open L18 --lang en")

@@ -11,6 +11,7 @@
 #include "gui/model/commands/study.h"
 #include "gui/pages/chapter_navigation.h"
 #include "gui/pages/pages.h"
+#include "gui/path/path_view.h"
 #include "gui/path/up_next.h"
 
 namespace lockstep::gui {
@@ -58,7 +59,7 @@ std::string entry_tooltip(const Frame& frame, const CourseEntry& entry, course::
     const course::LessonMark mark = course::mark_in(lesson, entry.keys);
     add(frame.say(completion == course::Completion::kPassed ? "gui.lesson_passed" : "gui.lesson_viewed",
                   {std::to_string(mark.right), std::to_string(mark.questions)}));
-  } else if (const int32_t step = course::step_reached(progress, entry.id); step > 0) {
+  } else if (const int32_t step = step_to_continue(frame, entry.id); step > 0) {
     add(i18n::tr(frame.ui.language, lesson.place.version > 0 ? "path.at_step" : "gui.studied_parts", step));
   }
   return text;

@@ -1,6 +1,8 @@
 #include "gui/path/path_view.h"
 
+#include "course/assessment/mastery.h"
 #include "course/lesson/released_course.h"
+#include "course/study/lesson_marks.h"
 #include "gui/checkpoint/checkpoint_commands.h"
 #include "gui/model/commands/study.h"
 #include "gui/path/path_commands.h"
@@ -63,7 +65,7 @@ class PathView {
 
   std::string note_for(const course::PathLesson& lesson, const CourseEntry& entry) const {
     if (lesson.state == State::kSkipped) return frame_.words("path.skipped");
-    const int32_t step = course::step_reached(frame_.learner.progress(), lesson.id);
+    const int32_t step = step_to_continue(frame_, lesson.id);
     if (lesson.state == State::kAhead && step > 0) return i18n::tr(ui_.language, "path.at_step", step);
     return i18n::tr(ui_.language, "gui.minutes", entry.minutes);
   }
@@ -147,6 +149,15 @@ bool hides_path_summary(const Frame& frame) {
 std::string start_lesson_text(const Frame& frame, const std::string& lesson) {
   const bool started = course::is_started(frame.learner.progress(), lesson);
   return frame.say(started ? "path.continue_lesson" : "path.start_lesson", {frame.ui.lesson_label(lesson)});
+}
+
+int32_t step_to_continue(const Frame& frame, const std::string& lesson) {
+  const course::Progress& progress = frame.learner.progress();
+  const int32_t saved = course::step_reached(progress, lesson);
+  const size_t at = course::index_of(frame.course, lesson);
+  if (saved == 0 || at == frame.course.size() || !frame.course[at].keys.has_ids) return saved;
+  // The saved number counts the steps that the lesson had in version 0.2.0.
+  return course::in_current_positions(progress.lessons.at(lesson), frame.course[at].keys).place.step + 1;
 }
 
 std::string path_status(const Frame& frame, const course::QuickPath& path) {
