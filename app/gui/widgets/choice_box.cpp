@@ -39,8 +39,8 @@ bool choice_box(const Ui& ui, const ChoiceSpec& spec) {
   for (const FlowRun& run : spec.text) text += run.text;
   const Touched touched = touch(ui, {.id = spec.id, .rect = box, .text = text, .enabled = spec.enabled});
   const bool hover = touched.hovered && spec.enabled;
-  const Role role = hover && spec.role == Role::kLine ? Role::kAccent : spec.role;
-  if (role != Role::kLine) {
+  const Role role = hover && spec.role == Role::kLine ? Role::kTextDim : spec.role;
+  if (spec.role != Role::kLine) {
     list.AddRectFilled(top_left(box), bottom_right(box), ui.color(scene::Ink{.role = role, .opacity = 0.12f}),
                        ui.em(0.35f));
   }
