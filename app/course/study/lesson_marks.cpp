@@ -5,6 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "course/study/path.h"
+
 namespace lockstep::course {
 namespace {
 
@@ -60,12 +62,12 @@ LessonMark score_by_position(const LessonProgress& progress, const Positions& po
 LessonPlace current_place(const LessonProgress& saved, const LessonKeys& keys) {
   LessonPlace place = saved.place;
   const Positions& current = keys.current;
-  if (const auto found = position_in(place.on_route ? current.route : current.beats, place.id)) {
+  if (const auto found = position_in(place.on_route ? current.route : current.beats, place.id); found && keys.has_ids) {
     place.step = *found;
     return place;
   }
-  if (keys.released == nullptr) return place;
   if (place.version == 0 && !saved.finished) place.step = std::max(0, saved.parts - 1);  // saved by version 0.1.0
+  if (keys.released == nullptr) return place;
   const IdList& before = place.on_route ? keys.released->route : keys.released->beats;
   place.on_route = place.on_route || (place.variant.empty() && counts_route(current));
   place.step = nearest_position(before, place.step, place.on_route ? current.route : current.beats).value_or(0);
@@ -73,6 +75,7 @@ LessonPlace current_place(const LessonProgress& saved, const LessonKeys& keys) {
 }
 
 LessonPlace saved_place(LessonPlace place, const LessonKeys& keys) {
+  if (!keys.has_ids) return place;
   const IdList& steps = place.on_route ? keys.current.route : keys.current.beats;
   if (static_cast<size_t>(place.step) < steps.size()) place.id = steps[static_cast<size_t>(place.step)].step;
   if (keys.released == nullptr) return place;
@@ -92,9 +95,9 @@ LessonKeys keys_of_lesson(const Lesson& lesson) {
 }
 
 LessonProgress in_current_positions(const LessonProgress& saved, const LessonKeys& keys) {
-  if (!keys.has_ids) return saved;
   LessonProgress now = saved;
   now.place = current_place(saved, keys);
+  if (!keys.has_ids) return now;
   now.predictions.clear();
   now.parts = now.route_steps = 0;
   if (keys.released != nullptr) {
@@ -119,6 +122,7 @@ LessonProgress in_current_positions(const LessonProgress& saved, const LessonKey
 
 LessonProgress for_saving(const LessonProgress& current, const LessonProgress& saved, const LessonKeys& keys) {
   LessonProgress next = current;
+  next.place = current.place.version > saved.place.version ? saved_place(current.place, keys) : saved.place;
   if (keys.has_ids) {
     const IdList& steps = script_of(keys.current);
     const auto count = static_cast<size_t>(studied_steps(current, keys.current));
@@ -126,7 +130,6 @@ LessonProgress for_saving(const LessonProgress& current, const LessonProgress& s
     each_question(keys.current, [&](int32_t key, const StepIds& ids) {
       if (current.predictions.contains(key)) next.answers[ids.question] |= current.predictions.at(key);
     });
-    next.place = current.place.version > saved.place.version ? saved_place(current.place, keys) : saved.place;
     next.predictions = saved.predictions;
   }
   if (keys.released != nullptr) {
@@ -143,6 +146,30 @@ LessonProgress for_saving(const LessonProgress& current, const LessonProgress& s
   next.passed =
       mark_in(saved, keys).completion == Completion::kPassed || mark_in(next, keys).completion == Completion::kPassed;
   return next;
+}
+
+bool stays_at_last_step(const LessonProgress& progress, bool has_ids) {
+  return !progress.finished && has_ids && progress.place.id.empty();
+}
+
+int32_t step_to_continue(const Progress& progress, const std::string& lesson, const LessonKeys& keys) {
+  if (!is_started(progress, lesson) || is_finished(progress, lesson)) return 0;
+  if (uses_released_course()) return step_reached(progress, lesson);
+  const LessonProgress now = in_current_positions(progress.lessons.at(lesson), keys);
+  const LessonPlace& place = now.place;
+  const IdList& steps = place.on_route ? keys.current.route : keys.current.beats;
+  if (steps.empty() || !place.variant.empty()) return 0;
+  int32_t count = 0;
+  int32_t reached = 1;
+  std::optional<int32_t> skipped;
+  for (size_t i = 0; i < steps.size(); ++i) {
+    if (!place.on_route && !steps[i].in_base_run) continue;
+    ++count;
+    if (i <= static_cast<size_t>(place.step)) reached = count;
+    const int32_t key = place.on_route ? route_question_key(i) : static_cast<int32_t>(i);
+    if (!skipped && !steps[i].question.empty() && !now.predictions.contains(key)) skipped = count;
+  }
+  return reached < count || stays_at_last_step(now, keys.has_ids) ? reached : skipped.value_or(1);
 }
 
 LessonMark mark_in(const LessonProgress& saved, const LessonKeys& keys) {

@@ -24,6 +24,13 @@ LessonProgress in_current_positions(const LessonProgress& saved, const LessonKey
 /// The inverse: `saved` with what `current` adds to it.
 LessonProgress for_saving(const LessonProgress& current, const LessonProgress& saved, const LessonKeys& keys);
 
+/// A lesson that was left at its last step opens at the first skipped question, or else at its start. The exception is
+/// a place that was saved without a step id: it may have become the last step only when the lesson was rewritten.
+bool stays_at_last_step(const LessonProgress& progress, bool has_ids);
+/// The step at which the lesson opens again, as its counter numbers it. 0 if it is not in progress, was left in a
+/// variant, or `keys` are not loaded yet.
+int32_t step_to_continue(const Progress& progress, const std::string& lesson, const LessonKeys& keys);
+
 struct LessonMark {
   Completion completion = Completion::kStarted;
   size_t right = 0;

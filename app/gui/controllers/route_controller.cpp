@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "course/lesson/route.h"
+#include "course/study/lesson_marks.h"
 #include "gui/controllers/controller.h"
 #include "gui/controllers/signals.h"
 #include "gui/gui.h"
@@ -97,7 +98,8 @@ class RouteController final : public Controller {
     document().stop_for_verdicts();
     const bool presenting = std::exchange(starts_presenting_, false) || view_.presenter.on();
     bool resumed = !presenting && go_to_saved_place();
-    if (resumed && document().at_lesson_end()) resumed = !progress().finished && answer_skipped();
+    if (resumed && document().at_lesson_end() && !course::stays_at_last_step(progress(), lesson().format > 1))
+      resumed = !progress().finished && answer_skipped();
     if (!resumed) show_script_step(0);
     stays_live_ = target && target->address.empty() && document().segment();
     if (!stays_live_) return;
@@ -107,9 +109,7 @@ class RouteController final : public Controller {
 
   /// False if there is none, or the lesson no longer has it.
   bool go_to_saved_place() {
-    const course::LessonProgress saved = progress();
-    course::LessonPlace place = saved.place;
-    if (place.version == 0 && !saved.finished) place.step = std::max(0, saved.parts - 1);  // saved by version 0.1.0
+    const course::LessonPlace place = progress().place;
     const auto step = static_cast<size_t>(place.step);
     if (step == 0 || (!place.on_route && step >= lesson().beats.size())) return false;
     const std::optional<size_t> variant = course::variant_named(lesson(), place.variant);

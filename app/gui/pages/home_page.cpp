@@ -8,6 +8,7 @@
 #include "course/catalog/ids.h"
 #include "course/lesson/released_course.h"
 #include "course/review/review_catalog.h"
+#include "course/study/lesson_marks.h"
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/navigation.h"
 #include "gui/model/commands/study.h"
@@ -124,19 +125,15 @@ class HomePage final : public TabContent {
     const course::Progress& progress = frame.learner.progress();
     const bool started = path.chapter != nullptr ? !path.suggested : !progress.lessons.empty();
     const auto& up_next = frame.model<UpNext>();
-    const int32_t step = step_to_continue(frame, up_next.next.id);
     std::string text = next.title;
-    if (up_next.chapter == nullptr && step > 0 && !course::is_finished(progress, up_next.next.id))
-      text += "  ·  " + i18n::tr(frame.ui.language, "path.at_step", step);
-    if (up_next.chapter != nullptr && up_next.chapter == path.chapter) text += "  ·  " + place_on_path(frame, path);
+    const size_t at = course::index_of(frame.course, up_next.next.id);
+    if (up_next.chapter == nullptr && at < frame.course.size()) {
+      if (const int32_t step = course::step_to_continue(progress, up_next.next.id, frame.course[at].keys); step > 0)
+        text +=
+            "  ·  " + i18n::tr(frame.ui.language, course::uses_released_course() ? "path.at_step" : "home.step", step);
+    }
+    if (up_next.chapter != nullptr && up_next.chapter == path.chapter) text += "  ·  " + path_status(frame, path);
     return {"home/continue", frame.words(started ? "home.continue" : "home.start"), text, next.commands, true};
-  }
-
-  /// Names the lesson that the learner is in the middle of, if there is one.
-  static std::string place_on_path(const Frame& frame, const course::QuickPath& path) {
-    const int32_t step = path.next() != nullptr ? step_to_continue(frame, path.next()->id) : 0;
-    if (step == 0) return path_status(frame, path);
-    return i18n::tr(frame.ui.language, "path.in_lesson", frame.ui.lesson_label(path.next()->id), step);
   }
 
   static std::vector<Tile> shortcut_tiles(const Frame& frame, const course::QuickPath& path) {

@@ -11,7 +11,6 @@
 #include "gui/model/commands/study.h"
 #include "gui/pages/chapter_navigation.h"
 #include "gui/pages/pages.h"
-#include "gui/path/path_view.h"
 #include "gui/path/up_next.h"
 
 namespace lockstep::gui {
@@ -59,8 +58,9 @@ std::string entry_tooltip(const Frame& frame, const CourseEntry& entry, course::
     const course::LessonMark mark = course::mark_in(lesson, entry.keys);
     add(frame.say(completion == course::Completion::kPassed ? "gui.lesson_passed" : "gui.lesson_viewed",
                   {std::to_string(mark.right), std::to_string(mark.questions)}));
-  } else if (const int32_t step = step_to_continue(frame, entry.id); step > 0) {
-    add(i18n::tr(frame.ui.language, lesson.place.version > 0 ? "path.at_step" : "gui.studied_parts", step));
+  } else if (const int32_t step = course::step_to_continue(progress, entry.id, entry.keys); step > 0) {
+    const bool counts_steps = lesson.place.version == 0 && course::uses_released_course();
+    add(i18n::tr(frame.ui.language, counts_steps ? "gui.studied_parts" : "path.at_step", step));
   }
   return text;
 }

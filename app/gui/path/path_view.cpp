@@ -29,10 +29,11 @@ class PathView {
     const size_t skipped = path_.count(State::kSkipped);
     if (ended) {
       write(frame_.words(skipped == 0 ? "path.complete" : "path.ended"), kTitleText);
-      write(skipped == 0 ? frame_.words("path.learned") : i18n::tr(ui_.language, "path.left", skipped), kBodyText);
+      if (skipped == 0) write(frame_.words("path.learned"), kBodyText);
     } else {
       write(path_status(frame_, path_), kStrongText);
     }
+    if (skipped > 0) write(i18n::tr(ui_.language, "path.left", skipped), kBodyText);
     line_.y += ui_.em(0.4F);
     for (const course::PathLesson& lesson : path_.lessons) draw_lesson(lesson, ended);
     line_.y += ui_.em(0.6F);
@@ -65,8 +66,8 @@ class PathView {
 
   std::string note_for(const course::PathLesson& lesson, const CourseEntry& entry) const {
     if (lesson.state == State::kSkipped) return frame_.words("path.skipped");
-    const int32_t step = step_to_continue(frame_, lesson.id);
-    if (lesson.state == State::kAhead && step > 0) return i18n::tr(ui_.language, "path.at_step", step);
+    const int32_t step = course::step_to_continue(frame_.learner.progress(), lesson.id, entry.keys);
+    if (step > 0) return i18n::tr(ui_.language, "path.at_step", step);
     return i18n::tr(ui_.language, "gui.minutes", entry.minutes);
   }
 
@@ -107,7 +108,7 @@ class PathView {
       draw_icon(list, Icon::kPlay, box.inset(ui_.em(0.5F)), ui_.color(Role::kAccent));
       publish("path/next/");
     } else {
-      list.AddCircle(vec(box.center()), ui_.em(0.3F), ui_.color(Role::kTextDim), 20, 0.11F * ui_.px);
+      list.AddCircleFilled(vec(box.center()), ui_.em(0.12F), ui_.color(Role::kTextDim));  // A ring means "viewed".
     }
   }
 
@@ -151,18 +152,10 @@ std::string start_lesson_text(const Frame& frame, const std::string& lesson) {
   return frame.say(started ? "path.continue_lesson" : "path.start_lesson", {frame.ui.lesson_label(lesson)});
 }
 
-int32_t step_to_continue(const Frame& frame, const std::string& lesson) {
-  const course::Progress& progress = frame.learner.progress();
-  const int32_t saved = course::step_reached(progress, lesson);
-  const size_t at = course::index_of(frame.course, lesson);
-  if (saved == 0 || at == frame.course.size() || !frame.course[at].keys.has_ids) return saved;
-  // The saved number counts the steps that the lesson had in version 0.2.0.
-  return course::in_current_positions(progress.lessons.at(lesson), frame.course[at].keys).place.step + 1;
-}
-
 std::string path_status(const Frame& frame, const course::QuickPath& path) {
   const size_t finished = path.count(course::PathLesson::State::kFinished);
-  if (finished > 0) return i18n::tr(frame.ui.language, "path.progress", finished, path.lessons.size());
+  const bool has_skipped = path.count(course::PathLesson::State::kSkipped) > 0 && !course::uses_released_course();
+  if (finished > 0 || has_skipped) return i18n::tr(frame.ui.language, "path.progress", finished, path.lessons.size());
   int32_t minutes = 0;
   for (const CourseEntry& entry : frame.course) minutes += path.has(entry.id) ? entry.minutes : 0;
   return i18n::tr(frame.ui.language, "path.length", path.lessons.size(), minutes);

@@ -1,7 +1,6 @@
 // The top of the 30-minute path's page: its lessons with their ticks, the button that goes on, and the ending.
 #pragma once
 
-#include <cstdint>
 #include <string>
 
 #include "course/study/quick_path.h"
@@ -17,10 +16,7 @@ bool hides_path_summary(const Frame& frame);
 /// "Start lesson 3.2" or "Continue lesson 3.2".
 std::string start_lesson_text(const Frame& frame, const std::string& lesson);
 
-/// The step at which the lesson opens again, as its counter numbers it; 0 if it is not started.
-int32_t step_to_continue(const Frame& frame, const std::string& lesson);
-
-/// "4 lessons, 27 min" before the first is finished, then "1 of 4 lessons finished".
+/// "4 lessons, 27 min" before the first is finished or skipped, then "1 of 4 lessons finished".
 std::string path_status(const Frame& frame, const course::QuickPath& path);
 
 }  // namespace lockstep::gui

@@ -22,6 +22,17 @@ const course::Chapter* unread_chapter(const View& view, const course::Shelf& she
   return view.reading.visited.count(chapter->id) + progress.chapters.count(chapter->id) == 0 ? chapter : nullptr;
 }
 
+/// The unfinished lesson of the path that was studied last, unless the learner has gone past it; empty if there is none.
+std::string path_lesson_in_progress(const course::QuickPath& path, const course::Progress& progress) {
+  std::string last;
+  if (course::uses_released_course()) return last;
+  for (const course::PathLesson& lesson : path.lessons) {
+    if (!path.is_ahead(lesson.id) || !course::is_started(progress, lesson.id)) continue;
+    if (last.empty() || progress.lessons.at(lesson.id).turn > progress.lessons.at(last).turn) last = lesson.id;
+  }
+  return last;
+}
+
 UpNext checkpoint_up_next(const course::CheckpointStep& step) {
   return step.lesson.empty() ? UpNext{.checkpoint = step.chapter} : UpNext{.next = next_lesson(step.lesson)};
 }
@@ -73,6 +84,8 @@ UpNext find_up_next(const View& view, const Document& document, const course::Sh
   UpNext result;
   if (path.following) {
     if (path.has(open) && !ended) return {.next = next_lesson(open)};
+    if (const std::string id = path_lesson_in_progress(path, progress); view.page == Page::kHome && !id.empty())
+      return {.next = next_lesson(id), .path = UpNext::PathChange::kJoin};
     // A look at another lesson keeps the learner on the path. Finishing one and going on from it does not.
     if (!ended || path.has(open) || !course::is_finished(progress, open)) return {.chapter = path.chapter};
     result.path = UpNext::PathChange::kLeave;

@@ -1,0 +1,78 @@
+"""Continue opens the step that the home page names, whichever release saved the progress."""
+
+import json
+import re
+import unittest
+
+from desktop import Desktop
+from program import SAVED, SAVED_6832928, read_json
+
+
+class Continue(unittest.TestCase):
+    def setUp(self):
+        self.user = self.enterContext(Desktop())
+        self.data = self.user.home / ".local/share/lockstep"
+        self.data.mkdir(parents=True)
+
+    def save(self, progress):
+        (self.data / "progress.json").write_text(json.dumps(progress), encoding="utf-8")
+
+    def expect_continue(self, lesson, step):
+        text = self.user.see("Step ").items["home/continue"]["text"]
+        self.assertRegex(text, rf"^Continue {re.escape(lesson)} .* Step {step}$")
+        self.user.click("home/continue")
+        self.assertEqual(self.step(), step)
+
+    def step(self):
+        self.user.see("Lesson step ")
+        return int(re.search(r"Lesson step (\d+) of", "\n".join(self.user.settle().texts))[1])
+
+    def start_on_the_home_page(self):
+        """Only the progress is left, as after an import on another computer."""
+        progress = read_json(self.data / "progress.json")
+        self.user.close()
+        self.setUp()
+        self.save(progress)
+        self.user.launch("--lang en", days=1)
+
+    def test_progress_of_80f963f(self):
+        self.save(read_json(SAVED / "progress.json"))
+        self.user.launch("--lang en")
+        self.expect_continue("6.1", 15)
+
+    def test_progress_of_6832928_goes_on_from_its_step(self):
+        self.save(read_json(SAVED_6832928 / "progress.json"))
+        self.user.launch("--lang en")
+        self.expect_continue("6.5", 3)
+        while self.step() == 3:
+            self.user.press("Enter")
+        self.start_on_the_home_page()
+        self.expect_continue("6.5", 4)
+
+    def test_a_users_lesson_without_step_ids(self):
+        self.user.launch("open lesson.json --lang en")
+        while self.step() < 3:
+            self.user.press("Enter")
+        self.user.kill()
+        progress = read_json(self.data / "progress.json")
+        [key] = progress["lessons"]
+        progress["lessons"][key] = {"parts": 2, "turn": 1}  # Version 0.1.0 saved no place.
+        for file in self.data.glob("*.json"):
+            file.unlink()
+        self.save(progress)
+        self.user.launch("open lesson.json --lang en")
+        self.assertEqual(self.step(), 2)
+
+    def test_a_lesson_left_at_its_end_continues_at_the_first_skipped_question(self):
+        self.user.launch("open L18 --lang en")
+        skipped = []
+        while not (screen := self.user.settle()).shows("comparison/left"):
+            if screen.enabled("lesson/option/"):
+                skipped.append(self.step())
+            self.user.press("Enter")
+        self.start_on_the_home_page()
+        self.expect_continue("6.1", skipped[0])
+
+
+if __name__ == "__main__":
+    unittest.main()
