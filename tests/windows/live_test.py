@@ -189,6 +189,7 @@ class Grade(WindowsCase):
 
 class Download(WindowsCase):
     def test_the_script_of_the_windows_job(self):
+        self.report_windows_10(build=19041)  # version 2004
         self.program = ["wine", windows_path(windows_python() / "python.exe")]
         self.windows("-B", windows_path(ROOT / "tests/windows/check_download.py"), windows_path(ZIP), timeout=3000)
 

@@ -45,8 +45,11 @@ class Smoke(WindowsCase):
         self.assertTrue(re.search(r'"GLFW_ICON" (ICON|14) ', resources), "no icon")
         self.assertIn(f'"ProductVersion", "{ZIP.name.split("-")[1]}"', resources)
 
-    def test_compiles_java_without_a_jdk(self):
-        self.assertRegex(self.run_windows("doctor", "--lang", "en").stdout.decode(), r"the included JDK \d+ compiled")
+    def test_doctor_compiles_java_without_a_jdk_and_names_an_old_windows(self):
+        self.report_windows_10(build=18363)  # version 1909
+        report = self.windows("doctor", "--lang", "en", code=3).decode()
+        self.assertRegex(report, r"the included JDK \d+ compiled")
+        self.assertRegex(report, r"\[PROBLEM\] +System: .*version 2004.*\n +Remedy: update Windows")
 
     def test_png_export(self):
         self.windows("draw", "L18", "--at", "8.5s", "--size", "960x540", "--lang", "zh", "--out", "舞台 图.png")

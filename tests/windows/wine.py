@@ -119,6 +119,14 @@ class WindowsCase(unittest.TestCase):
         self.folder = Path(tempfile.mkdtemp(prefix="工作 目录", dir=self.installed.folder))
         self.environment = dict(self.installed.environment)
 
+    def report_windows_10(self, build):
+        """Until the test ends, Wine reports this build in place of its default, Windows 7."""
+        self.addCleanup(self.installed.control, "wine", "winecfg", "-v", "win7")
+        self.installed.control("wine", "winecfg", "-v", "win10")
+        for name in ("CurrentBuild", "CurrentBuildNumber"):
+            self.installed.control("wine", "reg", "add", r"HKLM\Software\Microsoft\Windows NT\CurrentVersion",
+                                   "/v", name, "/d", str(build), "/f")
+
     def run_windows(self, *arguments, timeout=TIMEOUT_SECONDS):
         return subprocess.run([*self.program, *arguments], cwd=self.folder, env=self.environment,
                               stdin=subprocess.DEVNULL, capture_output=True, timeout=timeout)

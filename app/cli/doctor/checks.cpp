@@ -10,6 +10,7 @@
 #include "platform/output.h"
 #include "platform/setup_problem.h"
 #include "platform/system.h"
+#include "platform/system_name.h"
 #include "platform/user.h"
 
 #if LOCKSTEP_WITH_LIVE
@@ -41,6 +42,8 @@ std::string reinstall_or(const std::string& package) {
   const bool is_download = platform::kIsWindows || platform::can_read(platform::data_folder() + "/runtime");
   return is_download ? diagnostic("doctor.remedy.unpack") : diagnostic("doctor.remedy.install", package);
 }
+
+Finding old_windows() { return {diagnostic("doctor.system.old"), diagnostic("doctor.remedy.update_windows")}; }
 
 Finding check_course() {
   if (platform::missing_course_problem())
@@ -172,6 +175,7 @@ Finding check_phones() {
 std::vector<Check> checks() {
   std::vector<Check> all = {
       {"doctor.course", check_course}, {"doctor.window", check_window}, {"doctor.data", check_data_folder}};
+  if (platform::is_unsupported_windows()) all.insert(all.begin(), {"doctor.system", old_windows});
   if (platform::missing_course_problem()) return all;  // The rest would fail for the same reason.
   all.push_back({"doctor.fonts", check_fonts});
 #if LOCKSTEP_WITH_LIVE

@@ -15,4 +15,6 @@ std::string system_name() {
   return "Linux";
 }
 
+bool is_unsupported_windows() { return false; }
+
 }  // namespace lockstep::platform
