@@ -17,7 +17,10 @@
 #include "live/system/ending_signals.h"
 #include "live/system/monotonic.h"
 #include "platform/data_folder.h"
+#include "platform/path_search.h"
+#include "platform/system.h"
 #include "platform/terminal.h"
+#include "platform/user.h"
 #endif
 
 namespace lockstep {
@@ -60,6 +63,25 @@ class SearchMeter {
   size_t width_ = 0;
 };
 
+/// What starts this program in the user's terminal: its whole path, unless it is in the working folder or on PATH.
+std::string typed_program() {
+  const std::string command = platform::program_command();
+  std::filesystem::path path = platform::program_path();
+  std::error_code error;
+  const bool works = command != "lockstep" || std::filesystem::equivalent(path, platform::find_on_path(command), error);
+  return works || path.empty() ? command : grade::shell_word(path.make_preferred().string());
+}
+
+int init_starter(const GradeCommand& command) {
+  const auto written = grade::write_starter(command.starter, command.run.out);
+  if (!written) return complain(written.problems());
+  std::string next = typed_program() + " grade " + grade::shell_word(written.value()) + " --chapter 3";
+  if (command.language != locale_language())
+    next += command.language == i18n::Language::kEn ? " --lang en" : " --lang zh";
+  std::cout << i18n::tr(command.language, "grade.starter_written", written.value(), next) << "\n";
+  return kExitDone;
+}
+
 /// Prints each result as it arrives. Returns the signal that interrupted the run, or 0.
 int follow_grading(const GradeCommand& command, grade::Report& report) {
   live::EndingSignals signals;
@@ -80,7 +102,9 @@ int follow_grading(const GradeCommand& command, grade::Report& report) {
       const grade::CaseResult& result = report.cases[printed];
       meter.clear();
       if (command.format == GradeFormat::kText) {
-        std::cout << grade::to_text(result, command.language) << std::flush;
+        const std::string text = grade::case_text(result, command.language, typed_program());
+        std::cout << (grade::shares_next_reason(report, printed) ? text.substr(0, text.find('\n') + 1) : text)
+                  << std::flush;
       } else if (terminal::is_terminal(terminal::Stream::kError)) {
         std::cerr << grade::label_of(result.verdict, command.language) << "  " << result.id << "\n";
       }
@@ -105,13 +129,7 @@ int grade_command(GradeCommand command) {
       return complain({{"--chapter", "", i18n::diagnostic("cli.grade.chapter_conflict")}});
     command.run.cases = command.stage->cases;
   }
-  if (!command.starter.empty()) {
-    const auto written = grade::write_starter(command.starter, command.run.out);
-    if (!written) return complain(written.problems());
-    std::cout << i18n::tr(command.language, "grade.starter_written", written.value(), platform::program_command())
-              << "\n";
-    return kExitDone;
-  }
+  if (!command.starter.empty()) return init_starter(command);
   if (command.run.out.empty()) command.run.out = "lockstep-grade";
   if (!command.batch.empty()) return cli::grade_batch(command.batch, command.run, command.format, command.language);
   if (selection.class_name == grade::kAllClasses) {

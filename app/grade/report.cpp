@@ -8,7 +8,6 @@
 #include <nlohmann/json.hpp>
 
 #include "i18n/messages.h"
-#include "platform/data_folder.h"
 #include "platform/system.h"
 
 namespace lockstep::grade {
@@ -37,7 +36,7 @@ std::vector<std::string> notes_of(const Report& report, Language language) {
   return lines;
 }
 
-void add_finding(const CaseResult& result, Language language, std::string& text) {
+void add_finding(const CaseResult& result, Language language, const std::string& program, std::string& text) {
   const auto add = [&](const std::string& line) { text.append("      ").append(line).append("\n"); };
   add(result.why.in(language));
   if (result.verdict == Verdict::kSkipped) return;
@@ -46,8 +45,8 @@ void add_finding(const CaseResult& result, Language language, std::string& text)
     for (const std::string& line : lines_of(location, language)) add(line);
   }
   if (!result.fix.en.empty()) add(tr(language, "grade.usual_fix", result.fix));
-  add(tr(language, "grade.lesson_command", result.lesson, platform::program_command()));
-  add(tr(language, "grade.trace_command", shell_word(result.trace), platform::program_command()));
+  add(tr(language, "grade.lesson_command", result.lesson, program));
+  add(tr(language, "grade.trace_command", shell_word(result.trace), program));
   if (!result.output.empty()) add(tr(language, "grade.output_of", result.client));
   for (const std::string& line : result.output) add("| " + line);
 }
@@ -163,12 +162,20 @@ std::vector<std::string> summary_of(const Report& report, Language language) {
   return lines;
 }
 
-std::string to_text(const CaseResult& result, Language language) {
+bool shares_next_reason(const Report& report, size_t index) {
+  const std::vector<CaseResult>& cases = report.cases;
+  return index + 1 < cases.size() && cases[index].verdict == Verdict::kSkipped &&
+         cases[index].why == cases[index + 1].why;
+}
+
+std::string to_text(const CaseResult& result, Language language) { return case_text(result, language, "lockstep"); }
+
+std::string case_text(const CaseResult& result, Language language, const std::string& program) {
   std::string text = fmt::format("{}  {}", label_of(result.verdict, language), result.id);
   if (result.orders > 0) text += "  " + tr(language, "grade.orders", *result.orders);
   text += "\n";
-  if (result.verdict != Verdict::kPass) add_finding(result, language, text);
-  for (const CaseResult& other : result.other_failures) add_finding(other, language, text.append("\n"));
+  if (result.verdict != Verdict::kPass) add_finding(result, language, program, text);
+  for (const CaseResult& other : result.other_failures) add_finding(other, language, program, text.append("\n"));
   return text;
 }
 

@@ -79,6 +79,11 @@ std::vector<std::string> closing_lines(const Report& report, i18n::Language lang
 /// Quoted for the system's shell if necessary.
 std::string shell_word(const std::string& path);
 
+/// True if this case and the next were skipped for the same reason, which then follows only the last of them.
+bool shares_next_reason(const Report& report, size_t index);
+/// Its suggested commands begin with `program`.
+std::string case_text(const CaseResult& result, i18n::Language language, const std::string& program);
+/// For reports that are read on other computers.
 std::string to_text(const CaseResult& result, i18n::Language language);
 std::string to_json(const Report& report, i18n::Language language);
 std::string to_junit(const Report& report, i18n::Language language);

@@ -1,4 +1,4 @@
-// Opens web pages in the user's browser.
+// Opens web pages in the user's browser, and folders in the file manager.
 #pragma once
 
 #include <string>
@@ -10,5 +10,8 @@ inline bool is_web_address(const std::string& url) { return url.starts_with("htt
 
 /// Does not wait for the browser. False if `url` is not a web address or no browser can be started.
 bool open_in_browser(const std::string& url);
+
+/// Desktop only. False unless `path` is the absolute path of a folder, because opening a file could run it.
+bool open_folder(const std::string& path);
 
 }  // namespace lockstep::platform

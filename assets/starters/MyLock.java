@@ -5,6 +5,8 @@ import org.apache.zookeeper.data.Stat;
 
 /** Fill in lock() and unlock(), then run: lockstep grade MyLock.java --chapter 3
  *
+ * Or press Run on the exercise's page. If lockstep is not on PATH, type its path.
+ * Add --lang en or --lang zh to choose the language.
  * Chapters 4, 5 and 6 are the later stages. Omit --chapter to test without a stage.
  *
  * The client calls that you need:

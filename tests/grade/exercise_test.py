@@ -111,6 +111,12 @@ class Command(ExerciseTest):
         self.assertEqual(self.saved(),
                          {CHAPTERS[0]: {"cases": 5, "passed": True}, CHAPTERS[1]: {"cases": 0, "passed": False}})
 
+    def test_skipped_cases_share_their_reason(self):
+        self.program.output("grade --init python")
+        text = self.program.run("grade my_lock.py --chapter 3").stdout
+        self.assertRegex(text, r"\n(SKIP  \S+\n){4} +Not run; fix the failure in hand-off first")
+        self.assertIn(f"Lesson: {self.program.binary} open L", text.replace("'", ""))
+
     def test_results_are_merged_and_shown(self):
         for count in (7, 9, 8):
             shown = self.import_results({CHAPTERS[1]: {"cases": count, "passed": False}}).stdout
@@ -139,6 +145,18 @@ class Window(ExerciseTest):
         self.drive({"key": "ctrl+h"}, see("exercise passed"), {"click": f"home/{CHAPTERS[1]}"}, {"key": "x"},
                    see("grade/path*my_lock.py"), {"click": "exercise/python"}, see("was not changed"))
         self.assertEqual(file.read_text(), "# mine")
+
+    def test_a_button_opens_the_folder_of_the_starter(self):
+        self.program.start_display()
+        self.program.environment.update(PATH=str(self.home), LP_NUM_THREADS="1")
+        steps = [*chapter_end(1), {"key": "x"}, {"click": "exercise/python"}, {"click": "exercise/folder"}]
+        self.drive(*steps, see("No file manager"))
+        opener, opened = self.home / "xdg-open", self.home / "opened"
+        opener.write_text('#!/bin/sh\necho "$@" > "$HOME/opened"\n')
+        opener.chmod(0o755)
+        self.drive(*steps, see("in your file manager"))
+        [folder] = self.home.rglob("lockstep-exercise")
+        program.wait_for("the folder", lambda: opened.exists() and opened.read_text() == f"{folder}\n")
 
 
 class WindowRun(ExerciseTest):

@@ -3,6 +3,7 @@
 import json
 import os
 import re
+import shlex
 import shutil
 import subprocess
 import sys
@@ -124,8 +125,15 @@ class Downloads(SetupCase):
 
     def test_a_suggested_command_runs_where_the_user_is(self):
         top = self.unpack("assets", "lessons", "compat", "recipes")
-        command = self.program.output("grade --init java --lang en").split("run: ")[1]
-        self.assertEqual("lockstep grade MyLock.java --chapter 3\n", command)
+
+        def suggested(options):
+            return shlex.split(self.program.output(f"grade --init java {options}").split("run: ")[1])
+
+        self.assertEqual(suggested("--lang en --out a&b"),
+                         [str(self.program.binary), "grade", "a&b/MyLock.java", "--chapter", "3", "--lang", "en"])
+        self.program.environment.update(PATH=str(top), LANG="en_US.UTF-8")
+        command = " ".join(suggested(""))
+        self.assertEqual("lockstep grade MyLock.java --chapter 3", command)
         self.assertIn(command, (self.program.home / "MyLock.java").read_text(), "the starter suggests another command")
         (top / "bin").mkdir()
         self.program.binary.rename(top / "bin/lockstep")

@@ -16,6 +16,7 @@
 #include "gui/model/commands/grade.h"
 #include "gui/model/grading.h"
 #include "gui/resume/saved_json.h"
+#include "platform/browser.h"
 #include "platform/user.h"
 
 namespace lockstep::gui {
@@ -41,6 +42,7 @@ class GradeController final : public Controller {
       view_.saved["grading"] = nullptr;  // The run overwrites that report's traces.
     });
     on<cmd::CreateStarter>([this](const auto& command) { create_starter(command.language); });
+    on<cmd::OpenFolderOf>([this](const auto& command) { open_folder_of(command.file); });
     on<cmd::CancelGrading>([this] {
       if (run_) run_->cancel();
     });
@@ -83,6 +85,12 @@ class GradeController final : public Controller {
     const auto written = grade::write_starter(language, file.parent_path().string());
     if (!written) return report(written.problems().front());
     notify("exercise.starter_written", base::path_text(written.value()));
+  }
+
+  void open_folder_of(const std::string& file) {
+    std::error_code error;
+    const std::string folder = std::filesystem::absolute(file, error).parent_path().make_preferred().string();
+    notify(platform::open_folder(folder) ? "exercise.folder_opened" : "exercise.no_file_manager", folder);
   }
 #endif
 

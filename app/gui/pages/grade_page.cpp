@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "base/paths.h"
+#include "course/lesson/released_course.h"
 #include "grade/cases.h"
 #include "grade/passed_cases.h"
 #include "gui/exercise/exercise_view.h"
@@ -150,7 +151,7 @@ class GradePage final : public TabContent {
     if (add_button(buttons, {.id = "grade/browse", .text = frame.words("grade.page.browse"), .enabled = picked})) {
       set_path(std::filesystem::path(path_.text).remove_filename().string());
     }
-    if (stage_ != nullptr) return draw_starter_buttons(frame, buttons);
+    if (stage_ != nullptr) return draw_starter_buttons(frame, buttons, picked);
     if (add_button(buttons, {.id = "grade/naive", .text = frame.words("grade.page.naive")})) {
       set_path(platform::data_folder() + "/recipes/examples/NaiveLock.java");
     }
@@ -159,7 +160,7 @@ class GradePage final : public TabContent {
     }
   }
 
-  void draw_starter_buttons(const Frame& frame, ButtonRow& buttons) {
+  void draw_starter_buttons(const Frame& frame, ButtonRow& buttons, bool picked) {
     const auto add = [&](const std::string& language, i18n::Key label) {
       if (!add_button(buttons, {.id = "exercise/" + language, .text = frame.words(label)})) return;
       frame.ask(cmd::CreateStarter{language});
@@ -168,6 +169,9 @@ class GradePage final : public TabContent {
     };
     add("java", "exercise.start_java");
     add("python", "exercise.start_python");
+    if (course::uses_released_course()) return;  // Its scripts count the presses of Tab.
+    if (add_button(buttons, {.id = "exercise/folder", .text = frame.words("exercise.open_folder"), .enabled = picked}))
+      frame.ask(cmd::OpenFolderOf{path_.text});
   }
 
   static void draw_stage_verdict(const Ui& ui, const course::ExerciseStage& stage, const grade::Report& report) {
@@ -208,7 +212,7 @@ class GradePage final : public TabContent {
     }
     if (!report.adaptation.notes.empty()) gap(ui, 0.4f);
     for (const i18n::Text& note : report.adaptation.notes) paragraph(ui, note.in(ui.language), kSmallDim);
-    for (size_t i = 0; i < done; ++i) draw_case(frame, report.cases[i], i);
+    for (size_t i = 0; i < done; ++i) draw_case(frame, report, i);
   }
 
   void draw_adapter(const Frame& frame, const grade::AdapterFile& adapter) {
@@ -249,18 +253,19 @@ class GradePage final : public TabContent {
     ImGui::Dummy(size);
   }
 
-  void draw_case(const Frame& frame, const grade::CaseResult& result, size_t index) {
+  void draw_case(const Frame& frame, const grade::Report& report, size_t index) {
+    const grade::CaseResult& result = report.cases[index];
     constexpr std::array kVerdictRoles = {scene::Role::kOk, scene::Role::kWarn, scene::Role::kDanger,
                                           scene::Role::kTextDim};
     const Ui& ui = frame.ui;
     const Style verdict = {.font = scene::Font::kBold,
                            .ink = {.role = kVerdictRoles[static_cast<size_t>(result.verdict)]}};
-    gap(ui, 0.7f);
+    if (index == 0 || !grade::shares_next_reason(report, index - 1)) gap(ui, 0.7f);
     flow(ui, {{.text = grade::label_of(result.verdict, ui.language) + "  ", .style = verdict},
               {.text = result.id, .style = kStrongText},
               {.text = result.orders > 0 ? "  " + i18n::tr(ui.language, "grade.orders", *result.orders) : "",
                .style = kDimText}});
-    draw_finding(frame, result, {index, 0});
+    if (!grade::shares_next_reason(report, index)) draw_finding(frame, result, {index, 0});
     for (size_t other = 0; other < result.other_failures.size(); ++other) {
       gap(ui, 0.7f);
       draw_finding(frame, result.other_failures[other], {index, other + 1});

@@ -20,6 +20,10 @@ struct StartGrading {
 struct CreateStarter {
   std::string language;
 };
+/// Shows the folder that contains the file in the system's file manager.
+struct OpenFolderOf {
+  std::string file;
+};
 struct CancelGrading {};
 struct ShowGradedCase {
   size_t index = 0;
