@@ -139,7 +139,11 @@ class FreeTypeGlyphLoader final : public GlyphLoader {
       FT_Face sized = face_at_size(face, narrow ? face.number_en : face.number, source.px);
       if (sized == nullptr || FT_Load_Char(sized, code, FT_LOAD_NO_BITMAP | FT_LOAD_TARGET_LIGHT) != 0) continue;
       if (face.embolden) FT_GlyphSlot_Embolden(sized->glyph);
-      if (FT_Render_Glyph(sized->glyph, FT_RENDER_MODE_NORMAL) == 0) return image_of(*sized->glyph);
+      if (FT_Render_Glyph(sized->glyph, FT_RENDER_MODE_NORMAL) != 0) continue;
+      GlyphImage image = image_of(*sized->glyph);
+      // Chinese fonts center the ellipsis vertically. In English it stands on the baseline.
+      if (source.english && code == U'…') image.top = std::min(image.top, image.height);
+      return image;
     }
     if (unavailable_.contains(code)) return std::nullopt;
     const Face& first = source.faces->front();
