@@ -309,6 +309,19 @@ TEST_CASE("an answer counts after its options were reordered and then put back")
   CHECK(match_answers(work, questions).added.empty());
 }
 
+TEST_CASE("without a saved place, a rewritten lesson opens at its start and no step counts as studied") {
+  const auto files = lesson_files(std::filesystem::path(built_in_file("L03")).parent_path().string()).value();
+  REQUIRE_FALSE(files.empty());
+  for (const std::string& file : files) {
+    INFO(file);
+    const LessonKeys keys = keys_of_lesson(load_lesson(file).value());
+    const LessonProgress fresh = in_current_positions({}, keys);
+    CHECK(fresh.place.step == 0);
+    CHECK(studied_steps(fresh, keys.current) == 0);
+    CHECK(in_current_positions({.parts = 5, .finished = 1}, keys).place.step == 0);
+  }
+}
+
 TEST_CASE("a checkpoint attempt keeps its questions when templates are added") {
   const std::string chapter = "03-fair-lock";
   std::vector<QuestionTemplate> templates = load_templates(chapter).value();

@@ -109,7 +109,7 @@ class Journey(JourneyCase):
         enter, home = {"key": "enter"}, {"key": "ctrl+h"}
         self.drive(home, enter, enter, enter, enter, {"expect_on_screen": "Lesson step 2 of"},
                    {"drop": "week.json"}, {"type": "Anna"}, enter, enter, {"expect_on_screen": "homework/return"},
-                   home, enter, enter, {"expect_not_on_screen": "homework/return"},
+                   home, enter, {"expect_not_on_screen": "homework/return"},
                    {"expect_on_screen": "Lesson step 2 of"})
         studied = self.user.results()["progress.json"]
         self.drive({"present": ["lessons/L03-five-steps.json"]}, *[{"key": "1"}, enter] * 12)

@@ -70,6 +70,7 @@ LessonPlace current_place(const LessonProgress& saved, const LessonKeys& keys) {
   if (keys.released == nullptr) return place;
   const IdList& before = place.on_route ? keys.released->route : keys.released->beats;
   place.on_route = place.on_route || (place.variant.empty() && counts_route(current));
+  if (place.step == 0) return place;  // A lesson may have gained steps before its former first one.
   place.step = nearest_position(before, place.step, place.on_route ? current.route : current.beats).value_or(0);
   return place;
 }
