@@ -1,5 +1,6 @@
 #include "classroom/joiner.h"
 
+#include <csignal>
 #include <cstdio>
 #include <random>
 #include <utility>
@@ -143,10 +144,11 @@ void Joiner::watch_own_node() {
 
 /// The stay is over, and so is its session: the node goes with it.
 void Joiner::part(Parting parting) {
-  session_.forget();
   lock_.reset();
   watched_.clear();
   state_ = {.parting = parting, .error = std::move(state_.error)};
+  tell();  // Before the node is deleted, or this client would briefly be shown as a stale holder.
+  session_.forget();
 }
 
 void Joiner::tell() {
@@ -157,6 +159,9 @@ void Joiner::tell() {
 }
 
 int joiner_main() {
+#ifdef SIGPIPE
+  std::signal(SIGPIPE, SIG_IGN);  // The session must be closed even if nobody reads the last report.
+#endif
   JoinerOrder begin;
   if (!from_line(first_line(), begin) || begin.verb != JoinerVerb::kBegin) {
     std::fprintf(stderr,

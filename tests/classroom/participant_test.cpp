@@ -1,6 +1,8 @@
 // Joining a queue that one shares with others, on a real server: what each is told, whatever becomes of him.
 #include "classroom/participant.h"
 
+#include <sys/socket.h>
+
 #include <deque>
 
 #include "classroom/classroom.h"
@@ -49,11 +51,14 @@ class Company {
       return condition();
     });
   }
+  /// Afterwards, everything that the others reported before `one` reached the place has been read too.
   bool until_place(const Participant& one, size_t place) {
-    return until([&] {
+    const bool reached = until([&] {
       const Participation now = one.now();
       return now.place == place && now.believes_to_hold() == (place == 1);
     });
+    for (Participant& other : all) other.work();
+    return reached;
   }
 
  private:
@@ -72,6 +77,13 @@ std::string said_to(const Participant& one) {
   std::string all = page.headline + " " + page.belief + " " + page.truth;
   for (const std::string& note : page.notes) all += " " + note;
   return all;
+}
+
+/// Asks the server, since a participant's view of the queue lags behind.
+size_t count_nodes(ZookeeperSession& observer, const std::string& path) {
+  zk::Reply reply;
+  REQUIRE(call(observer, {.op = zk::Op::kGetChildren, .path = path}, 10 * kSecond, reply));
+  return reply.children.size();
 }
 
 }  // namespace
@@ -139,6 +151,51 @@ TEST_CASE("thirty in one queue all get their turn in order", "[live]") {
     joined.all[i].let_go();
   }
   CHECK(joined.until([&] { return joined.all.front().now().queue.empty(); }));
+}
+
+TEST_CASE("a participant reports a release before the node is deleted", "[live]") {
+  constexpr int kRounds = 100;
+  Company joined(false);
+  ZookeeperSession observer({.connect = joined.invitation.connect});
+  REQUIRE(observer.open().empty());
+  Participant& anna = joined.add("Anna");
+  for (int round = 0; round < kRounds; ++round) {
+    CAPTURE(round);
+    anna.queue();
+    REQUIRE(joined.until([&] { return anna.now().believes_to_hold(); }));
+    anna.let_go();
+    // Poll without sleeping, to see the first state in which the node is gone.
+    const TimeUs deadline = monotonic_us() + 20 * kSecond;
+    while (count_nodes(observer, joined.invitation.path) != 0) REQUIRE(monotonic_us() < deadline);
+    anna.work();
+    REQUIRE_FALSE(anna.now().believes_to_hold());
+  }
+}
+
+TEST_CASE("a participant's process closes its session when nobody reads its last report", "[live]") {
+  Company joined(false);
+  const Invitation& queue = joined.invitation;
+  ZookeeperSession observer({.connect = queue.connect});
+  REQUIRE(observer.open().empty());
+  auto started = Process::start({.arguments = {LOCKSTEP_BINARY, "joiner"}});
+  REQUIRE(started);
+  Process& joiner = started.value();
+  joiner.write_line(
+      to_line(JoinerOrder{.verb = JoinerVerb::kBegin, .connect = queue.connect, .path = queue.path, .name = "Anna"}));
+  joiner.write_line(to_line(JoinerOrder{.verb = JoinerVerb::kQueue}));
+  LineBuffer lines;
+  REQUIRE(soon([&] {
+    lines.read_from(joiner.channel());
+    std::string line;
+    JoinerReport report;
+    return lines.take(line) && from_line(line, report) && report.belief == trace::Belief::kHolding;
+  }));
+  REQUIRE(count_nodes(observer, queue.path) == 1);
+
+  REQUIRE(shutdown(joiner.channel(), SHUT_RD) == 0);
+  joiner.write_line(to_line(JoinerOrder{.verb = JoinerVerb::kLetGo}));
+  REQUIRE(soon([&] { return count_nodes(observer, queue.path) == 0; }));
+  CHECK(joiner.poll() != ProcessChange::kEnded);  // So the node was released, and did not expire.
 }
 
 TEST_CASE("whoever is thrown out, refused or called like another is told so", "[live]") {
