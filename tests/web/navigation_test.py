@@ -266,6 +266,17 @@ class Chromium(Navigation, unittest.TestCase):
         self.page.press("Tab", "g")
         self.expect("page=glossary&lang=en", "page/close")
 
+    def test_the_offer_is_not_cut_off_on_a_phone(self):
+        page = self.page
+        page.resize(*PHONE, touch=True)
+        for language in "en", "zh":
+            page.load(f"lesson=L18&lang={language}")
+            page.press("Tab")
+            self.assertTrue(page.evaluate("document.activeElement === offerLink"))
+            for element in "offer", "offer.firstChild":
+                self.assertEqual(page.evaluate(f"[{element}.scrollWidth, {element}.scrollHeight]"),
+                                 page.evaluate(f"[{element}.clientWidth, {element}.clientHeight]"))
+
 
 class Firefox(Navigation, unittest.TestCase):
     browser = FirefoxPage
