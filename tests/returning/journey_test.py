@@ -45,9 +45,9 @@ class Journey(JourneyCase):
         self.advance_to("comparison/play")
         page(user, "o", "drill/D01")
         user.click("drill/D01")
-        covered = user.look().texts.count("Correct")  # The lesson below the page has a result too.
         user.press("1")
-        diagnosed = user.see("drill/fault/1").texts.count("Correct") - covered
+        mark = user.see("drill/fault/1").items["drill/fault/1"]["text"][-1]
+        diagnosed = {"✓": 1, "✗": 0}[mark]  # The seed decides which fault the drill has.
 
         go_home(user)
         user.open_file(user.home / "week.json")
