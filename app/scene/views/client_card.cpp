@@ -116,6 +116,16 @@ CardWords in_role(CardWords words, const recipes::Traits& traits) {
   return words;
 }
 
+/// Elsewhere only crowded cards are narrow, and they leave out these passing states. On a phone most cards are narrow.
+CardWords for_screen(CardWords words, const Look& look) {
+  if (!look.on_phone()) return words;
+  if (words.full == "picture.client.asking") words.brief = "picture.client.needs_brief";
+  if (words.full == "picture.client.candidate") words.brief = "picture.client.candidate_brief";
+  if (words.full == "picture.client.idle") words.brief = "picture.client.idle_brief";
+  if (words.full == "picture.client.reading") words.brief = "picture.client.reading_brief";
+  return words;
+}
+
 i18n::Key stopped_word(trace::Process process) {
   if (process == trace::Process::kPaused) return "picture.paused";
   if (process == trace::Process::kHung) return "picture.hung";
@@ -164,7 +174,8 @@ void add_card(Sheet& sheet, const std::string& client, scene::Rect rect) {
   const bool believes = shows_lock(sheet, *row) && !is_giving_up(sheet, client, *row);
   const bool is_wrong =
       trace::danger_of(sheet.moment.snapshot, sheet.moment.run.lock_path(), client) == trace::Danger::kDangerous;
-  const CardWords words = in_role(card_words(sheet, client, *row), traits_in(sheet.moment.run, client));
+  const CardWords words =
+      for_screen(in_role(card_words(sheet, client, *row), traits_in(sheet.moment.run, client)), sheet.look);
   const std::string needed = card_subject(sheet, client, *row);
   const bool is_woken = words.full == "picture.client.woken";
   const bool roomy = rect.w >= 7.5F * u;
