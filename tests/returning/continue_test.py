@@ -73,6 +73,29 @@ class Continue(unittest.TestCase):
         self.start_on_the_home_page()
         self.expect_continue("6.1", skipped[0])
 
+    def continue_at_the_first_verdict(self, option):
+        """Answers, goes on to the verdict, and returns to it a day later. Returns the screen before and after."""
+        self.user.launch("open L18 --lang en")
+        while not (screen := self.user.settle()).shows("lesson/verdict"):
+            if screen.enabled("lesson/option/") and option:
+                self.user.click(option, screen)
+            self.user.press("Enter")
+        step = self.step()
+        self.start_on_the_home_page()
+        self.expect_continue("6.1", step)
+        return screen, self.user.see("lesson/verdict")
+
+    def test_a_verdict_remembers_only_a_correct_answer(self):
+        correct = []
+        for option in None, "lesson/option/1", "lesson/option/2":
+            with self.subTest(option):
+                before, after = self.continue_at_the_first_verdict(option)
+                correct.append(before.shows("Correct."))
+                self.assertEqual(after.shows("You answered this correctly before."), correct[-1])
+            self.user.close()
+            self.setUp()
+        self.assertEqual(correct, [False, False, True])
+
 
 if __name__ == "__main__":
     unittest.main()

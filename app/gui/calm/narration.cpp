@@ -8,6 +8,7 @@
 #include "gui/homework/homework.h"
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/lesson.h"
+#include "gui/model/learner.h"
 #include "gui/pages/chapter_navigation.h"
 #include "gui/review/review_stage.h"
 #include "gui/route/lesson_position.h"
@@ -103,6 +104,16 @@ class NarrationView {
     return ends ? frame_.words("gui.go_on") : gui::continue_text(frame_);
   }
 
+  /// Progress records whether a question was ever answered correctly, but not which option was chosen.
+  bool was_answered_correctly(size_t step) const {
+    const gui::Document& document = frame_.document;
+    if (!gui::follows_script(document) || document.tape().own_after()) return false;
+    const course::LessonProgress progress = frame_.learner.progress_of(*document.lesson());
+    const size_t first = gui::saved_step(document) - session_.beat();
+    const auto found = progress.predictions.find(gui::question_key(document, first + step));
+    return found != progress.predictions.end() && found->second;
+  }
+
   /// A wrong guess is normal, so it is not shown as an error.
   void draw_verdict(size_t step) const {
     const std::optional<course::Prediction>& question = session_.lesson().beats[step].predict;
@@ -114,6 +125,8 @@ class NarrationView {
     if (quiz.chosen && !is_right)
       gui::paragraph(ui_, frame_.say("route.your_answer", {question->options[*quiz.chosen].text.in(ui_.chinese())}),
                      gui::kDimText);
+    if (!quiz.chosen && was_answered_correctly(step))
+      gui::paragraph(ui_, frame_.word("route.answered_before"), gui::kDimText);
     const i18n::Key lead = is_right ? "turn.correct" : quiz.chosen ? "turn.not_quite" : "gui.answer_is";
     gui::flow(ui_, {{.text = frame_.words(lead), .style = {.font = scene::Font::kBold, .ink = {.role = role}}},
                     {.text = quiz.right ? question->options[*quiz.right].text.in(ui_.chinese()) : ""}});
