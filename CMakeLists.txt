@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.22)
-project(lockstep VERSION 0.3.0 LANGUAGES C CXX)
+project(lockstep VERSION 0.4.0 LANGUAGES C CXX)
 
 option(LOCKSTEP_TESTS "Build the tests, if Catch2 is there" ON)
 option(LOCKSTEP_WERROR "Treat compiler warnings as errors (CI does)" OFF)
@@ -150,6 +150,9 @@ set(inline_more $<$<CXX_COMPILER_ID:GNU>:--param=inline-unit-growth=100> $<$<CXX
 lockstep_optimize("-O3;${inline_more}" recipes trace sim play)
 lockstep_optimize(-O2 explore scene)
 lockstep_optimize(-O1 scenario)
+
+lockstep_split(gui "panels|tabs|pages|calm|path" "model|backend|widgets|automation|bundled|startup"
+               "sandbox|homework|checkpoint|interview|review|resume")
 
 lockstep_uses(recipes lockstep_utfcpp)
 lockstep_uses(base lockstep_utfcpp)

@@ -1,8 +1,8 @@
 # Builds one library, lockstep_NAME, for each layer in app/layers.txt.
 
-# Most compile time goes into headers and the templates in them. Each layer is therefore one translation unit, so
-# file-local names must be unique within a layer. nlohmann/json.hpp is not precompiled: GCC would instantiate its
-# parser again in every unit that uses the precompiled header.
+# Most compile time goes into headers and the templates in them. Each layer is therefore one translation unit, or a few
+# (lockstep_split), so file-local names must be unique within a layer. nlohmann/json.hpp is not precompiled: GCC would
+# instantiate its parser again in every unit that uses the precompiled header.
 # -DCMAKE_UNITY_BUILD=OFF compiles each file separately.
 if(NOT DEFINED CMAKE_UNITY_BUILD)
   set(CMAKE_UNITY_BUILD ON)
@@ -43,6 +43,21 @@ function(lockstep_add_layer name)
   target_link_libraries(lockstep_${name} PUBLIC lockstep_house ${dependencies})
   target_precompile_headers(lockstep_${name} REUSE_FROM lockstep_headers)
   set_target_properties(lockstep_${name} PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
+endfunction()
+
+# lockstep_split(NAME FOLDERS...): compiles a large layer in several units, so that an edit recompiles only one.
+# Each FOLDERS, such as "pages|tabs", is a unit, and the remaining files are another. Every unit parses the headers
+# again, which lengthens a cold build. `tests/bench/run build` measures both.
+function(lockstep_split name)
+  set_target_properties(lockstep_${name} PROPERTIES UNITY_BUILD_MODE GROUP)
+  get_target_property(sources lockstep_${name} SOURCES)
+  set_source_files_properties(${sources} PROPERTIES UNITY_GROUP rest)
+  foreach(folders IN LISTS ARGN)
+    set(members ${sources})
+    list(FILTER members INCLUDE REGEX "/app/${name}/(${folders})/")
+    string(REGEX MATCH "^[a-z_]+" unit "${folders}")
+    set_source_files_properties(${members} PROPERTIES UNITY_GROUP ${unit})
+  endforeach()
 endfunction()
 
 # lockstep_uses(NAME LIBRARY...): third-party libraries that are private to a layer.

@@ -59,11 +59,6 @@ GLFWwindow* create_with_opengl(scene::Size size, const std::string& title) {
   return gladLoadGL(glfwGetProcAddress) == 0 ? nullptr : handle;
 }
 
-std::string opengl_text(GLenum name) {
-  const auto* text = reinterpret_cast<const char*>(glGetString(name));
-  return text == nullptr ? "" : text;
-}
-
 scenario::Problem problem_of(const Graphics& graphics) {
   const std::string detail = graphics.detail.empty() ? "" : " (" + graphics.detail + ")";
   std::string message =
@@ -77,6 +72,11 @@ scenario::Problem problem_of(const Graphics& graphics) {
 }
 
 }  // namespace
+
+std::string opengl_text(uint32_t name) {
+  const auto* text = reinterpret_cast<const char*>(glGetString(name));
+  return text == nullptr ? "" : text;
+}
 
 std::optional<scenario::Problem> start_graphics() {
   const Graphics graphics = start_glfw();

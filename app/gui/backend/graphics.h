@@ -18,6 +18,9 @@ struct Graphics {
   std::string detail = {};  ///< the OpenGL version and renderer, or GLFW's error
 };
 
+/// glGetString() in the current context; empty on failure.
+std::string opengl_text(uint32_t name);
+
 /// Initializes GLFW for windows with OpenGL 3.3.
 std::optional<scenario::Problem> start_graphics();
 
