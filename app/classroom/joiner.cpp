@@ -159,9 +159,6 @@ void Joiner::tell() {
 }
 
 int joiner_main() {
-#ifdef SIGPIPE
-  std::signal(SIGPIPE, SIG_IGN);  // The session must be closed even if nobody reads the last report.
-#endif
   JoinerOrder begin;
   if (!from_line(first_line(), begin) || begin.verb != JoinerVerb::kBegin) {
     std::fprintf(stderr,

@@ -141,7 +141,8 @@ TEST_CASE("a reader that has seen enough ends it quietly") {
       start.ignore_sigpipe = ignored;
       const Outcome ended = run(start);
       CHECK(ended.err.empty());
-      CHECK((ended.signal == SIGPIPE || ended.code == 0));
+      CHECK(ended.signal == 0);
+      CHECK(ended.code == 0);
     }
   }
 }

@@ -119,6 +119,21 @@ TEST_CASE("a Redis scenario waits for an existing lock and leaves its counter al
   CHECK(server.contents() == "/stock:token 41 -1");
 }
 
+TEST_CASE("a run survives Redis closing its connections, and removes its keys") {
+  TempFolder files;
+  UserRedis server;
+  server.ask({"SET", "other", "1"});
+  const std::string file = files.write(R"({"lock_path": "/stock", "clients": [
+      {"id": "A", "recipe": "redis_lock", "options": {"token": "with_grant"}, "job": {"work_ms": 3000}}]})");
+  Command run = play_file(file, {"--redis", server.address(), "--format", "json"});
+  wait_until([&] { return server.ask({"EXISTS", "/stock"}).integer == 1; });
+  // Each round needs a new connection of the run.
+  for (int round = 0; round < 5; ++round)
+    wait_until([&] { return run.ended() || server.ask({"CLIENT", "KILL", "TYPE", "normal"}).integer > 0; });
+  CHECK_THAT(run.finish(), Contains(R"("lane":"A","kind":"released")"));
+  CHECK(server.contents() == "other 1 -1");
+}
+
 TEST_CASE("an unconditional DEL cannot release another application's Redis lock") {
   TempFolder files;
   UserRedis server;

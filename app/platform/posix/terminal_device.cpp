@@ -3,6 +3,7 @@
 #include <termios.h>
 #include <unistd.h>
 
+#include <csignal>
 #include <cstdlib>
 
 #include "platform/terminal.h"
@@ -40,7 +41,12 @@ void hold_standard_descriptors() {
   }
 }
 
-void prepare_standard_streams() { hold_standard_descriptors(); }
+void prepare_standard_streams() {
+  hold_standard_descriptors();
+  // A write to a closed pipe or socket must fail with EPIPE, also inside a library, so that cleanup still runs.
+  // Unlike SIG_IGN, a handler is not inherited by the programs that Lockstep starts.
+  std::signal(SIGPIPE, [](int /*signal*/) {});
+}
 
 void close_own_console() {}
 
