@@ -23,12 +23,15 @@
 namespace lockstep::classroom {
 namespace {
 
+using httplib::ContentReader;
 using httplib::Request;
 using httplib::Response;
 using nlohmann::json;
 
 constexpr TimeUs kLongPollUs = 8 * kSecond;
 constexpr size_t kRequestBytesMax = 4096;
+/// For a connection, which carries one request. httplib would buffer headers and chunk sizes of any length.
+constexpr size_t kConnectionBytesMax = 64U << 10;
 /// Threads that long polls and delayed refusals cannot occupy.
 constexpr size_t kFreeThreads = 20;
 /// A refusal is delayed, which slows a flood down at no cost in CPU time.
@@ -74,6 +77,34 @@ void send_invalid_link(Response& response) {
 void send_reply(Response& response, const PhoneReply& reply) {
   response.status = reply.status;
   response.set_content(reply.json, "application/json");
+}
+
+/// Stops as soon as the decoded body is too large, and then sets the refusal. httplib's own limit covers only
+/// Content-Length, and not a chunked or compressed body.
+std::optional<std::string> read_body(const Request& request, const ContentReader& reader, Response& response) {
+  if (request.is_multipart_form_data()) {
+    send_reply(response, refusal(415, "not_json"));
+    return std::nullopt;
+  }
+  std::string body;
+  bool too_large = false;
+  const bool complete = reader([&](const char* bytes, size_t count) {
+    too_large = body.size() + count > kRequestBytesMax;
+    if (!too_large) body.append(bytes, count);
+    return !too_large;
+  });
+  if (too_large) send_reply(response, refusal(413, "too_large"));
+  return complete ? std::optional(body) : std::nullopt;
+}
+
+/// Runs before httplib reads a body, which it would buffer whole for a method that has no handler.
+httplib::Server::HandlerResponse screen_request(const Request& request, Response& response) {
+  const_cast<Request&>(request).ranges.clear();  // Each range in the header would get a copy of the reply.
+  const bool reads = request.method == "GET" || request.method == "HEAD";
+  if (request.method == "POST" || (reads && !request.has_header("Content-Encoding")))
+    return httplib::Server::HandlerResponse::Unhandled;
+  send_invalid_link(response);
+  return httplib::Server::HandlerResponse::Handled;
 }
 
 }  // namespace
@@ -147,6 +178,7 @@ void PhoneServer::State::serve(const std::string& word, size_t participants_max)
   server.new_task_queue = [threads] { return new RequestThreads(threads); };
   server.set_tcp_nodelay(true);
   server.set_payload_max_length(kRequestBytesMax);
+  server.set_pre_routing_handler(screen_request);
   server.set_keep_alive_max_count(1);  // An idle connection would keep a thread.
   server.set_default_headers({{"Cache-Control", "no-store"},
                               {"X-Content-Type-Options", "nosniff"},
@@ -170,8 +202,10 @@ void PhoneServer::State::serve(const std::string& word, size_t participants_max)
     if (response.status == 404 && response.body.empty()) send_invalid_link(response);
   });
   const auto post = [&](const char* route, PhoneReply (PhoneActivity::*handler)(const json&)) {
-    server.Post(root + route, [this, handler](const Request& request, Response& response) {
-      json body = json::parse(request.body, nullptr, false);
+    server.Post(root + route, [this, handler](const Request& request, Response& response, const ContentReader& reader) {
+      const std::optional<std::string> text = read_body(request, reader, response);
+      if (!text) return;
+      json body = json::parse(*text, nullptr, false);
       if (!body.is_object()) body = json::object();
       if (!admits(string_member(body, "key"))) return refuse_flood(response);
       send_reply(response, (activity.get()->*handler)(body));
@@ -180,6 +214,9 @@ void PhoneServer::State::serve(const std::string& word, size_t participants_max)
   post("/vote", &PhoneActivity::vote);
   post("/press", &PhoneActivity::press);
   post("/take", &PhoneActivity::take);
+  server.Post(R"([\s\S]*)", [](const Request& request, Response& response, const ContentReader& reader) {
+    if (read_body(request, reader, response)) send_invalid_link(response);
+  });
 }
 
 /// Requests without a valid key share no limit: one sender could use it up and keep the others from joining.
@@ -234,7 +271,7 @@ scenario::Result<std::unique_ptr<PhoneServer>> PhoneServer::open(std::unique_ptr
   live::RelayOptions front = {.host = options.address, .port = options.port, .connections_max = 2000};
   front.route = [&state, http_port](std::string& bytes) -> live::Route {
     if (bytes.front() == '{') return state.activity->route_guest(bytes);
-    return {live::Route::State::kKnown, {.port = http_port}};
+    return {live::Route::State::kKnown, {.port = http_port}, kConnectionBytesMax};
   };
   front.on_connections = [&state](int count) {
     state.last_connection_us = live::monotonic_us();

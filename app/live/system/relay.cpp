@@ -131,6 +131,7 @@ class Relay::Passage : public std::enable_shared_from_this<Passage> {
       if (error || self->closed_) return self->close();
       self->first_.append(self->pumps_[0].bytes.data(), count);
       const Route route = self->state_->options.route(self->first_);
+      self->forth_bytes_left_ = route.forth_bytes_max;
       if (route.state == Route::State::kKnown) return self->go_to(route.upstream);
       const bool waits = route.state == Route::State::kUnclear && self->first_.size() < kFirstBytesMax;
       waits ? self->ask_for_route() : self->close();
@@ -236,6 +237,10 @@ class Relay::Passage : public std::enable_shared_from_this<Passage> {
   void send_on(Direction direction) {
     Pump& pump = pumps_[static_cast<size_t>(direction)];
     if (pump.end) return close();  // An end of file passes like bytes, when it can.
+    if (direction == Direction::kForth) {
+      if (pump.count > forth_bytes_left_) return close();
+      forth_bytes_left_ -= pump.count;
+    }
     if (inspect_ && !inspect_(direction, pump.bytes.data(), pump.count)) return close();
     notify(RelayStage::kForwarded, direction);
     asio::async_write(target(direction), asio::buffer(pump.bytes.data(), pump.count),
@@ -256,6 +261,7 @@ class Relay::Passage : public std::enable_shared_from_this<Passage> {
   RelayObserver observer_;
   std::string first_;     // what goes on before what is read next
   std::string greeting_;  // while it is not whole
+  uint64_t forth_bytes_left_ = UINT64_MAX;
   bool greeted_ = false;
   TimeUs refused_since_us_ = 0;
   bool only_delayed_ = false;

@@ -35,6 +35,7 @@ struct Route {
   enum class State : uint8_t { kUnclear, kRefused, kKnown };
   State state = State::kUnclear;  ///< kUnclear: more has to come
   Address upstream = {};
+  uint64_t forth_bytes_max = UINT64_MAX;  ///< the connection is closed when its client sends more
 };
 
 struct RelayOptions {
