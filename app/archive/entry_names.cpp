@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <sstream>
 
+#include "archive/tool_files.h"
 #include "base/paths.h"
 #include "base/printable.h"
 #include "base/utf8.h"
@@ -23,7 +24,7 @@ std::string visible_file_path(std::string name) {
   std::string path;
   for (std::string part; std::getline(parts, part, '/');) {
     if (part.empty() || part == "." || part == "..") continue;
-    if (part.starts_with('.') || part == "__MACOSX") return {};
+    if (is_tool_file(part)) return {};
     path.append(path.empty() ? "" : "/").append(base::valid_file_name(part));
   }
   return path;

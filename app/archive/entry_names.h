@@ -8,7 +8,7 @@
 
 namespace lockstep::archive {
 
-/// By entry index: a relative UTF-8 path without "..". Empty for folders, hidden files and __MACOSX.
+/// By entry index: a relative UTF-8 path without "..". Empty for folders, and for what is_tool_file() names.
 std::vector<std::string> entry_names(zip_t* zip);
 
 }  // namespace lockstep::archive

@@ -68,9 +68,9 @@ class ZipReader {
 
   /// Counts the whole zip against the limits before anything is unpacked, so a limit never cuts a zip short.
   scenario::Result<std::vector<Entry>> reserve_entries(zip_t* zip, const std::string& name) {
-    const int64_t count = zip_get_num_entries(zip, 0);
-    if (count > entries_left_) return problem(name, i18n::diagnostic("error.zip.too_many_entries", kZipEntriesMax));
     const std::vector<std::string> names = entry_names(zip);
+    const int64_t count = std::ssize(names) - std::count(names.begin(), names.end(), "");
+    if (count > entries_left_) return problem(name, i18n::diagnostic("error.zip.too_many_entries", kZipEntriesMax));
     const std::string prefix = name.empty() ? "" : name + "/";
     std::vector<Entry> entries;
     uint64_t bytes = 0;

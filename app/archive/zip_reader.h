@@ -17,7 +17,7 @@ struct ZipFile {
 
 bool has_zip_extension(std::string_view name);
 
-/// Includes the files of nested zips, but not hidden files or __MACOSX. A file that is damaged or larger than
+/// Includes the files of nested zips, but not those of tools, such as .git. A file that is damaged or larger than
 /// `file_bytes_max`, or a nested zip that cannot be read, has a problem as its content. Sorted by name.
 scenario::Result<std::vector<ZipFile>> read_zip(const std::string& path, uint64_t file_bytes_max);
 

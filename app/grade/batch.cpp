@@ -8,6 +8,7 @@
 #include <tuple>
 #include <utility>
 
+#include "archive/tool_files.h"
 #include "archive/zip_reader.h"
 #include "grade/case_pool.h"
 #include "grade/zipped_input.h"
@@ -29,6 +30,8 @@ struct Entry {
 
 /// An archive that Lockstep cannot read is still somebody's work, so it gets a row that says so.
 bool is_submission(const Entry& entry) {
+  const bool named_like_settings = entry.name[0] == '.' && std::islower(static_cast<unsigned char>(entry.name[1])) != 0;
+  if (named_like_settings) return false;
   std::string extension = std::filesystem::path(entry.name).extension().string();
   for (char& c : extension) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
   const std::set<std::string> known = {".java", ".py", ".zip", ".rar", ".7z", ".tar", ".gz", ".tgz", ".jar"};
@@ -41,7 +44,7 @@ scenario::Result<std::set<Entry>> entries_in_folder(const std::string& folder, c
   for (std::filesystem::directory_iterator entry(folder, error), end; entry != end; entry.increment(error)) {
     const std::string name = entry->path().filename().string();
     std::error_code ignored;
-    if (name.starts_with('.') || name == "__MACOSX" || name == "__pycache__") continue;
+    if (archive::is_tool_file(name)) continue;
     if (!std::filesystem::equivalent(entry->path(), out, ignored)) entries.insert({name, entry->is_directory(ignored)});
   }
   if (!error) return entries;

@@ -59,6 +59,19 @@ class ZippedHandIns(TeachingCase):
                        "__MACOSX/week/._a.json": "x", "__MACOSX/b.zip": "x", "week/.DS_Store": "x"})
         self.assertEqual(self.grade(data), ({"Ann": "week/a.json", "Ben": "b.ZIP/work.txt"}, ""))
 
+    def test_skipped_entries_do_not_use_up_the_limit(self):
+        history = {f".git/objects/{number}": "" for number in range(300)}
+        names = [f"Student {number}" for number in range(40)]
+        data = zipped({f"{name}.zip": zipped({"work.json": hand_in(name), **history}) for name in names})
+        self.assertEqual(self.grade(data), ({name: f"{name}.zip/work.json" for name in names}, ""))
+
+    def test_a_leading_dot_hides_no_work(self):
+        data = zipped({".NET class/a.json": hand_in("Ann"), ".b.json": hand_in("Ben"), ".idea/c.json": "{}"})
+        expected = ({"Ann": ".NET class/a.json", "Ben": ".b.json"}, "")
+        self.assertEqual(self.grade(data), expected)
+        zipfile.ZipFile(io.BytesIO(data)).extractall(self.home / "unpacked")
+        self.assertEqual(self.grade(data, "unpacked"), expected)
+
     def test_zipped_plain_and_renamed_hand_ins_mix(self):
         (self.home / "in/ann.json").write_bytes(hand_in("Ann"))
         (self.home / "in/ben.zip").write_bytes(hand_in("Ben"))
@@ -68,7 +81,8 @@ class ZippedHandIns(TeachingCase):
     def test_name_encodings(self):
         # In GBK, 郑伟 is also valid UTF-8, and the second byte of 玕 is a backslash.
         chinese = ["作业/李雷.json", "郑伟.json", "王玕.json"]
-        for encoding, names in (("gbk", chinese), ("utf-8", chinese), ("cp437", ["José.json"])):
+        for encoding, names in (("gbk", chinese), ("utf-8", chinese), ("cp437", ["José.json"]),
+                                ("gb18030", [*chinese, "刘䶮.json", "𠮷田.json"])):
             with self.subTest(encoding):
                 data = zipped({"韩梅.json": hand_in("韩梅.json"), **{one.encode(encoding): hand_in(one) for one in names}})
                 self.assertEqual(self.grade(data), ({name: name for name in ["韩梅.json", *names]}, ""))
@@ -98,7 +112,7 @@ class ZippedHandIns(TeachingCase):
             return zipped({"a.json": hand_in("Ann"), **files})
 
         good = beside_ann({"b.json": hand_in("Ben")})
-        half = zipped({"note.txt": "", **{f"{i}/": "" for i in range(5000)}})
+        half = zipped({f"{i}.txt": "" for i in range(5000)})
         for data, message in (
                 *((with_last_entry(good, *change), "b.json: this file is damaged")
                   for change in ((CHECKSUM, 1), (SIZE, 0), (SIZE, 5), (SIZE, 5000))),

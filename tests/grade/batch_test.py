@@ -104,6 +104,13 @@ class Batch(GradeTest):
         self.assertEqual({name: row[0] for name, row in rows.items()}, {"li": "", "many": "", "wu": "0"})
         self.assertRegex(rows["many"][1], "10,?000")
 
+    def test_repositories_and_a_leading_dot_lose_no_student(self):
+        history = {f".git/objects/{number}": "" for number in range(4000)}
+        files = {f".NET class/{name}.zip": zipped({"lock.py": "class (", **history}) for name in ("li", "wu", "xu")}
+        (self.folder / "export.zip").write_bytes(zipped({**files, ".backup/li.py": ""}))
+        self.assertIn("Ignored .backup", self.run_grade("--batch", "export.zip").stderr)
+        self.assertEqual({row[0]: row[1] for row in self.scores()[1:]}, {"li": "0", "wu": "0", "xu": "0"})
+
     def test_a_missing_tool_is_not_a_score_of_zero(self):
         self.submit({"Wu.java": "class Wu { void lock() {} void unlock() {} }"})
         self.assertEqual(self.run_grade("--batch", "class", JAVA_HOME=str(self.folder)).returncode, 3)

@@ -105,7 +105,7 @@ scenario::Result<HandIn> parse_hand_in(const std::string& text, const std::strin
   return hand_in;
 }
 
-std::optional<scenario::Problem> save_hand_in(const HandIn& hand_in, const std::string& path) {
+std::string hand_in_json(const HandIn& hand_in, int indent) {
   nlohmann::json root = {{"lockstep_hand_in", 1},
                          {"assignment", hand_in.assignment},
                          {"student", hand_in.student},
@@ -114,7 +114,11 @@ std::optional<scenario::Problem> save_hand_in(const HandIn& hand_in, const std::
     root["items"][id] = item_work_to_json(work);
     if (!work.named.empty()) root["lockstep_hand_in"] = 2;
   }
-  return scenario::write_lasting_file(path, [&](std::ostream& out) { out << root.dump(2) << "\n"; });
+  return root.dump(indent);
+}
+
+std::optional<scenario::Problem> save_hand_in(const HandIn& hand_in, const std::string& path) {
+  return scenario::write_lasting_file(path, [&](std::ostream& out) { out << hand_in_json(hand_in, 2) << "\n"; });
 }
 
 HandIn combined(HandIn earlier, const HandIn& later) {

@@ -61,6 +61,8 @@ std::string student_key(const std::string& name);
 
 scenario::Result<HandIn> load_hand_in(const std::string& path);
 scenario::Result<HandIn> parse_hand_in(const std::string& text, const std::string& path);
+/// With an `indent` of -1, it is one line.
+std::string hand_in_json(const HandIn& hand_in, int indent);
 [[nodiscard]] std::optional<scenario::Problem> save_hand_in(const HandIn& hand_in, const std::string& path);
 
 /// The work of both. Answers and finished challenges in `earlier` stay as they are.

@@ -4,9 +4,12 @@
 #include <filesystem>
 #include <map>
 
+#include "archive/tool_files.h"
 #include "archive/zip_reader.h"
 #include "base/paths.h"
+#include "course/assessment/hand_in_text.h"
 #include "i18n/messages.h"
+#include "scenario/reading.h"
 
 namespace lockstep::assessment {
 namespace {
@@ -17,7 +20,7 @@ std::optional<scenario::Problem> list_hand_in_files(const std::filesystem::path&
                                                     std::vector<scenario::Problem>& problems) {
   std::error_code error;
   for (std::filesystem::directory_iterator at(folder, error), end; !error && at != end; at.increment(error)) {
-    if (at->path().filename().string().starts_with('.')) continue;
+    if (archive::is_tool_file(at->path().filename().string())) continue;
     std::error_code ignored;
     if (at->is_symlink(ignored) || !at->is_directory(ignored)) {
       files.push_back(base::path_text(at->path()));
@@ -32,26 +35,25 @@ std::optional<scenario::Problem> list_hand_in_files(const std::filesystem::path&
 
 constexpr uintmax_t kHandInBytesMax = 4U << 20;
 
-struct FoundHandIn {
-  std::string file;
-  scenario::Result<HandIn> work;
-};
-
 scenario::Problem not_a_hand_in(const std::string& file) {
   return {file, "", i18n::diagnostic("gradebook.not_a_hand_in")};
 }
 
-/// A detailed error helps only with a file that is named like a hand-in.
-FoundHandIn found_hand_in(const std::string& file, scenario::Result<HandIn> work) {
-  if (!work && !file.ends_with(".json")) return {file, not_a_hand_in(file)};
-  return {file, std::move(work)};
+/// One saved hand-in, any number of pasted ones, or a problem. Never empty.
+std::vector<FoundHandIn> hand_ins_in_file(const std::string& file, const scenario::Result<std::string>& content) {
+  if (!content) return {{file, content.problems()}};
+  auto saved = parse_hand_in(content.value(), file);
+  if (saved) return {{file, std::move(saved)}};
+  if (auto pasted = find_pasted_hand_ins(content.value(), file); !pasted.empty()) return pasted;
+  // A detailed error helps only with a file that is named like a hand-in.
+  return {{file, file.ends_with(".json") ? saved.problems().front() : not_a_hand_in(file)}};
 }
 
-FoundHandIn plain_hand_in(const std::string& file) {
+scenario::Result<std::string> read_hand_in_file(const std::string& file) {
   std::error_code error;
   if (!std::filesystem::is_regular_file(file, error) || std::filesystem::file_size(file, error) > kHandInBytesMax)
-    return {file, not_a_hand_in(file)};
-  return found_hand_in(file, load_hand_in(file));
+    return not_a_hand_in(file);
+  return scenario::read_file(file);
 }
 
 bool is_zip_file(const std::string& path) {
@@ -64,11 +66,23 @@ scenario::Result<std::vector<FoundHandIn>> hand_ins_in_zip(const std::string& zi
   if (!files) return files.problems();
   std::vector<FoundHandIn> found;
   for (const archive::ZipFile& zipped : files.value()) {
-    const std::string file = zip + "/" + zipped.name;
-    found.push_back(zipped.content ? found_hand_in(file, parse_hand_in(zipped.content.value(), file))
-                                   : FoundHandIn{file, zipped.content.problems()});
+    const std::vector<FoundHandIn> more = hand_ins_in_file(zip + "/" + zipped.name, zipped.content);
+    found.insert(found.end(), more.begin(), more.end());
   }
   return found;
+}
+
+/// Fails if the file is no readable zip, and has only a problem to report.
+scenario::Result<std::vector<FoundHandIn>> hand_ins_in_zip_or_file(const std::string& file) {
+  std::vector<scenario::Problem> zip_problems;
+  if (is_zip_file(file)) {
+    auto zipped = hand_ins_in_zip(file);
+    if (zipped) return zipped;
+    zip_problems = zipped.problems();  // A student may only have renamed the hand-in, to get it past an upload form.
+  }
+  std::vector<FoundHandIn> found = hand_ins_in_file(file, read_hand_in_file(file));
+  if (found.size() > 1 || found.front().work) return found;
+  return zip_problems.empty() ? found.front().work.problems() : zip_problems;
 }
 
 scenario::Result<std::vector<FoundHandIn>> hand_ins_in_folder(const std::string& folder,
@@ -78,14 +92,9 @@ scenario::Result<std::vector<FoundHandIn>> hand_ins_in_folder(const std::string&
   std::sort(files.begin(), files.end());
   std::vector<FoundHandIn> found;
   for (const std::string& file : files) {
-    // A student may only have renamed the hand-in to .zip, to get it past an upload form.
-    if (FoundHandIn plain = plain_hand_in(file); plain.work || !is_zip_file(file)) {
-      found.push_back(std::move(plain));
-    } else if (const auto zipped = hand_ins_in_zip(file)) {
-      found.insert(found.end(), zipped.value().begin(), zipped.value().end());
-    } else {
-      found.push_back({file, zipped.problems()});
-    }
+    const auto more = hand_ins_in_zip_or_file(file);
+    if (more) found.insert(found.end(), more.value().begin(), more.value().end());
+    if (!more) found.push_back({file, more.problems()});
   }
   return found;
 }
@@ -118,7 +127,9 @@ void add_work(CollectedWork& known, const HandIn& work) {
 scenario::Result<HandInFolder> collect_hand_ins(const std::string& assignment, const std::string& folder,
                                                 const FoldName& fold) {
   HandInFolder result;
-  const auto found = is_zip_file(folder) ? hand_ins_in_zip(folder) : hand_ins_in_folder(folder, result.problems);
+  std::error_code error;
+  const bool is_file = std::filesystem::is_regular_file(folder, error);
+  const auto found = is_file ? hand_ins_in_zip_or_file(folder) : hand_ins_in_folder(folder, result.problems);
   if (!found) return found.problems();
   std::map<std::string, std::vector<CollectedWork>> by_student;
   for (const auto& [file, loaded] : found.value()) {
@@ -132,7 +143,9 @@ scenario::Result<HandInFolder> collect_hand_ins(const std::string& assignment, c
           {file, "", i18n::diagnostic("gradebook.other_assignment", work.student, work.assignment)});
       continue;
     }
-    const std::string name = base::path_text(std::filesystem::path(file).lexically_relative(folder));
+    const std::filesystem::path path = file;
+    const bool is_argument = is_file && !file.starts_with(folder + "/");
+    const std::string name = base::path_text(is_argument ? path.filename() : path.lexically_relative(folder));
     std::vector<CollectedWork>& known = by_student[student_key(fold ? fold(work.student) : work.student)];
     const auto same = std::find_if(known.begin(), known.end(), [&](const CollectedWork& one) {
       return !contradict(one.work, with_same_seeds(one, work));
