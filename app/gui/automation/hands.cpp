@@ -1,7 +1,9 @@
 #include "gui/automation/hands.h"
 
 #include <imgui.h>
+#include <imgui_internal.h>
 
+#include <algorithm>
 #include <functional>
 #include <string_view>
 #include <utility>
@@ -115,8 +117,36 @@ void Hands::reveal(const std::string& pattern) {
   settle();
 }
 
+void Hands::scroll_into_view(const std::string& pattern) {
+  const auto is_in_view = [&] {
+    const Item* item = app_.items().find_like(pattern);
+    return item != nullptr && item->rect.w > 0 && item->rect.h > 0;
+  };
+  if (is_in_view()) return;
+  // Pages and lists do not lay out what is out of view, so the item's position is unknown. The front pane is last.
+  const ImVector<ImGuiWindow*> panes = GImGui->Windows;
+  for (int i = panes.size(); i-- > 0;) {
+    ImGuiWindow* const pane = panes[i];
+    if (!pane->Active || !pane->ScrollbarY) continue;
+    const auto scroll_to = [&](float y) {
+      ImGui::SetScrollY(pane, y);
+      settle();
+    };
+    const float before = pane->Scroll.y;
+    const float step = std::max(app_.view().font_px, pane->InnerRect.GetHeight() / 2);
+    for (float y = 0; y < pane->ScrollMax.y + step; y += step) {
+      scroll_to(y);
+      if (!is_in_view()) continue;
+      // Away from the edge, where only a sliver of it may show.
+      return scroll_to(pane->Scroll.y + app_.items().find_like(pattern)->rect.center().y - pane->InnerRect.GetCenter().y);
+    }
+    scroll_to(before);
+  }
+}
+
 std::string Hands::point_at(const std::string& pattern) {
   reveal(pattern);
+  scroll_into_view(pattern);
   const Item* item = app_.items().find_like(pattern);
   if (item == nullptr) return "there is no item \"" + pattern + "\"; similar ids: " + similar(pattern);
   const std::string id = item->id;
