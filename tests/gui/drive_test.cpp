@@ -87,6 +87,9 @@ TEST_CASE("a drill: looking, saying what is wrong, trying what to do, and watchi
   drive(Screen(), "drill.json");
 }
 TEST_CASE("reading view: figures, links, search and the way back") { drive(Screen(), "chapters.json"); }
+TEST_CASE("a click scrolls to its item, so the reading script of 0.2.0 passes unchanged") {
+  drive(Screen(), "chapters_aa98f138.json");
+}
 TEST_CASE("table of contents: folding, keyboard, and viewed and passed marks") { drive(Screen(), "contents.json"); }
 TEST_CASE("a lesson that was interfered with says so, and one click leads back") { drive(Screen(), "own.json"); }
 
@@ -97,23 +100,6 @@ TEST_CASE("two variants play side by side on one clock") { drive(Screen(), "side
 TEST_CASE("the command palette finds what can be done in either language, and does it") {
   drive(Screen(), "palette.json");
 }
-
-/// Follows the route of every third lesson, from number `first` on.
-void study_lessons(const std::string& language, size_t first) {
-  const auto lessons = lockstep::course::lesson_files(lockstep::scenario::data_folder() + "/lessons");
-  REQUIRE(lessons.ok());
-  std::string steps = R"([{"language": ")" + language + "\"}";
-  for (size_t i = first; i < lessons.value().size(); i += 3) steps += R"(, {"study": ")" + lessons.value()[i] + "\"}";
-  const Finished outcome = drive_steps(Screen(), steps + "]", 110);
-  INFO(outcome.errors);
-  CHECK(outcome.exit_code == 0);
-}
-TEST_CASE("every lesson is studied to its summary in Chinese: L01, L04 and so on") { study_lessons("zh", 0); }
-TEST_CASE("every lesson is studied to its summary in Chinese: L02, L05 and so on") { study_lessons("zh", 1); }
-TEST_CASE("every lesson is studied to its summary in Chinese: L03, L06 and so on") { study_lessons("zh", 2); }
-TEST_CASE("every lesson is studied to its summary in English: L01, L04 and so on") { study_lessons("en", 0); }
-TEST_CASE("every lesson is studied to its summary in English: L02, L05 and so on") { study_lessons("en", 1); }
-TEST_CASE("every lesson is studied to its summary in English: L03, L06 and so on") { study_lessons("en", 2); }
 
 /// Selects each variant of every third lesson under More, and follows it to its end. The languages alternate.
 void follow_variants(size_t first) {

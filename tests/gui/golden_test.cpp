@@ -1,7 +1,6 @@
-// Twenty pictures of the window beside those that somebody has looked at and found good. Single pixels may differ: of both
-// the small picture is compared, and a few of its points may be another colour.
+// Compares pictures of the window with the reference pictures in golden/, at full size.
 //
-//   tests/gui/golden/run             shows what is different, side by side
+//   tests/gui/golden/run             shows what is different
 //   tests/gui/golden/run --accept    what is seen now is what is wanted
 #include <stb_image.h>
 #include <stb_image_write.h>
@@ -11,8 +10,10 @@
 #include <cmath>
 #include <cstdlib>
 #include <filesystem>
+#include <map>
 #include <vector>
 
+#include "open_lesson.h"
 #include "scenario/reading.h"
 #include "screen.h"
 #include "support/catch.h"
@@ -22,9 +23,11 @@ namespace fs = std::filesystem;
 
 namespace {
 
-constexpr int kSmaller = 4;   // Each point of the small picture stands for so many pixels, in both directions.
-constexpr int kNoticed = 28;  // A channel that differs by more is seen at once.
-constexpr double kMostNoticed = 0.004;  // of all points
+// Library versions smooth and round text differently, so an edge may move by a pixel and a color may vary a little.
+// The limit applies to each small tile, because one digit is a tiny share of a whole picture.
+constexpr int kChannelTolerance = 28;
+constexpr int kTileSide = 16;
+constexpr int kChangedPixelsPerTileMax = 3;
 
 struct Picture {
   int wide = 0;
@@ -42,45 +45,66 @@ Picture read_picture(const std::string& file) {
   return picture;
 }
 
-Picture small(const Picture& large) {
-  Picture picture = {large.wide / kSmaller, large.high / kSmaller, {}};
-  for (int y = 0; y < picture.high; ++y) {
-    for (int x = 0; x < 3 * picture.wide; ++x) {
-      int sum = 0;
-      for (int i = 0; i < kSmaller * kSmaller; ++i) {
-        const int row = y * kSmaller + i / kSmaller;
-        const int column = x / 3 * kSmaller + i % kSmaller;
-        sum += large.rgb[static_cast<size_t>(3 * (row * large.wide + column) + x % 3)];
-      }
-      picture.rgb.push_back(static_cast<uint8_t>(sum / (kSmaller * kSmaller)));
-    }
-  }
-  return picture;
-}
-
 void write_picture(const std::string& file, const Picture& picture) {
+  stbi_write_force_png_filter = 0;  // the smallest files for flat colors
   REQUIRE(stbi_write_png(file.c_str(), picture.wide, picture.high, 3, picture.rgb.data(), 3 * picture.wide) != 0);
 }
 
-/// Which points differ, as a picture: what is wanted, what is seen, and the differences in white.
-Picture side_by_side(const Picture& wanted, const Picture& seen, double& noticed) {
-  Picture picture = {3 * wanted.wide, wanted.high, std::vector<uint8_t>(9 * wanted.rgb.size() / 3, 0)};
-  size_t different = 0;
-  for (int y = 0; y < wanted.high; ++y) {
-    for (int x = 0; x < wanted.wide; ++x) {
-      const auto at = static_cast<size_t>(3 * (y * wanted.wide + x));
-      int most = 0;
-      for (size_t c = 0; c < 3; ++c) most = std::max(most, std::abs(wanted.rgb[at + c] - seen.rgb[at + c]));
-      if (most > kNoticed) ++different;
-      const auto there = [&](int part) { return static_cast<size_t>(3 * (y * picture.wide + part * wanted.wide + x)); };
-      for (size_t c = 0; c < 3; ++c) {
-        picture.rgb[there(0) + c] = wanted.rgb[at + c];
-        picture.rgb[there(1) + c] = seen.rgb[at + c];
-        picture.rgb[there(2) + c] = most > kNoticed ? 255 : 0;
-      }
+size_t offset_of(const Picture& picture, int x, int y) {
+  return static_cast<size_t>(3 * (std::clamp(y, 0, picture.high - 1) * picture.wide + std::clamp(x, 0, picture.wide - 1)));
+}
+
+/// True if the pixel of `one` is outside the range of colors that `other` has within one pixel of it.
+bool is_missing_from(const Picture& other, const Picture& one, int x, int y) {
+  const size_t at = offset_of(one, x, y);
+  for (size_t channel = 0; channel < 3; ++channel) {
+    const int value = one.rgb[at + channel];
+    if (value == other.rgb[at + channel]) continue;
+    int least = 255;
+    int most = 0;
+    for (int i = 0; i < 9; ++i) {
+      const int near = other.rgb[offset_of(other, x + i % 3 - 1, y + i / 3 - 1) + channel];
+      least = std::min(least, near);
+      most = std::max(most, near);
+    }
+    if (value < least - kChannelTolerance || value > most + kChannelTolerance) return true;
+  }
+  return false;
+}
+
+struct PictureDifference {
+  bool fails = false;
+  Picture changed;  ///< white on black
+};
+
+PictureDifference compare_pictures(const Picture& wanted, const Picture& seen) {
+  REQUIRE(wanted.wide == seen.wide);
+  REQUIRE(wanted.high == seen.high);
+  PictureDifference difference = {.changed = {seen.wide, seen.high, std::vector<uint8_t>(seen.rgb.size())}};
+  std::map<std::pair<int, int>, int> by_tile;
+  for (int y = 0; y < seen.high; ++y) {
+    for (int x = 0; x < seen.wide; ++x) {
+      if (!is_missing_from(wanted, seen, x, y) && !is_missing_from(seen, wanted, x, y)) continue;
+      std::fill_n(&difference.changed.rgb[offset_of(seen, x, y)], 3, 255);
+      if (++by_tile[{x / kTileSide, y / kTileSide}] > kChangedPixelsPerTileMax) difference.fails = true;
     }
   }
-  noticed = 3 * static_cast<double>(different) / static_cast<double>(wanted.rgb.size());
+  return difference;
+}
+
+Picture stacked(Picture top, const Picture& bottom) {
+  top.high += bottom.high;
+  top.rgb.insert(top.rgb.end(), bottom.rgb.begin(), bottom.rgb.end());
+  return top;
+}
+
+/// Fills the rectangle with the color to the right of it.
+Picture erased(Picture picture, const lockstep::scene::Rect& rect) {
+  const int right = static_cast<int>(rect.right());
+  for (int y = static_cast<int>(rect.y); y <= static_cast<int>(rect.bottom()); ++y) {
+    for (int x = static_cast<int>(rect.x); x <= right; ++x)
+      std::copy_n(&picture.rgb[offset_of(picture, right + 1, y)], 3, &picture.rgb[offset_of(picture, x, y)]);
+  }
   return picture;
 }
 
@@ -109,23 +133,44 @@ TEST_CASE("the window looks as somebody has found it good") {
   REQUIRE(outcome.exit_code == 0);
   const char* accepts = std::getenv("LOCKSTEP_ACCEPT");  // tests/gui/golden/run says so
   const char* shows = std::getenv("LOCKSTEP_SHOW");      // and where to leave what differs
-  size_t pictures = 0;
   for (const auto& entry : fs::directory_iterator(here)) {
     const std::string name = entry.path().filename().string();
-    const Picture seen = small(read_picture(entry.path().string()));
-    ++pictures;
+    const Picture seen = read_picture(entry.path().string());
+    const Picture wanted = read_picture(golden + "/" + name);
     if (accepts != nullptr) {
-      write_picture(golden + "/" + name, seen);
+      if (seen.rgb != wanted.rgb) write_picture(golden + "/" + name, seen);
       continue;
     }
-    const Picture wanted = read_picture(golden + "/" + name);
     INFO(name << "; tests/gui/golden/run shows the difference");
-    REQUIRE(wanted.wide == seen.wide);
-    REQUIRE(wanted.high == seen.high);
-    double noticed = 0;
-    const Picture both = side_by_side(wanted, seen, noticed);
-    CHECK(noticed <= kMostNoticed);
-    if (shows != nullptr && noticed > kMostNoticed) write_picture(std::string(shows) + "/" + name, both);
+    const PictureDifference difference = compare_pictures(wanted, seen);
+    CHECK_FALSE(difference.fails);
+    if (shows != nullptr && difference.fails)
+      write_picture(std::string(shows) + "/" + name, stacked(stacked(wanted, seen), difference.changed));
   }
-  CHECK(pictures == 20);
+  for (const auto& entry : fs::directory_iterator(golden)) {
+    INFO("scenes.json does not take " << entry.path());
+    if (entry.path().extension() == ".png") CHECK(fs::exists(here / entry.path().filename()));
+  }
+}
+
+TEST_CASE("erasing one number, or only its last digit, fails a reference picture") {
+  const std::string root = lockstep::scenario::data_folder();
+  const Screen screen;
+  const auto window = open_window(screen);
+  OpenLesson lesson(root + "/lessons/L18-gc-pause.json", lockstep::i18n::Language::kZh, *window);
+  while (lesson.advance()) continue;
+  const auto& pixels = lesson.hands.pixels();
+  const Picture seen = {pixels.width, pixels.height, pixels.rgb};
+  const Picture wanted = read_picture(root + "/tests/gui/golden/02-lesson-ends.png");
+  REQUIRE_FALSE(compare_pictures(wanted, seen).fails);
+  int numbers = 0;
+  for (const auto& line : lesson.app.items().lines()) {
+    if (line.text.empty() || line.text.back() < '0' || line.text.back() > '9') continue;
+    INFO(line.text);
+    ++numbers;
+    const float digit = line.px / 2;
+    CHECK(compare_pictures(wanted, erased(seen, line.rect)).fails);
+    CHECK(compare_pictures(wanted, erased(seen, {line.rect.right() - digit, line.rect.y, digit, line.rect.h})).fails);
+  }
+  CHECK(numbers >= 2);  // the stock in each run
 }
