@@ -106,6 +106,9 @@ if(LOCKSTEP_WITH_CLASSROOM)  # a class's page is asked as phones ask it
     lockstep_python_test("classroom/${case}" classroom/recovery_test.py ${case})
   endforeach()
   lockstep_python_test(classroom/voting classroom/voting_test.py Voting)
+  if(NOT LOCKSTEP_SANITIZED)  # It measures memory, which ASan does not reuse.
+    lockstep_python_test("classroom/large requests" classroom/large_requests_test.py)
+  endif()
   lockstep_python_test("classroom/full class" classroom/voting_test.py FullClass)
   lockstep_python_test("classroom/a phone votes in a browser" classroom/phone_page_test.py -k test_voting)
   lockstep_python_test("classroom/phone page" classroom/phone_page_test.py)
@@ -200,6 +203,7 @@ lockstep_python_test("gui/window manager, layouts and scale" gui/openbox_test.py
 lockstep_python_test("gui/checkpoints" gui/checkpoint_test.py -k right_answers -k command)
 lockstep_python_test("gui/checkpoints across restarts" gui/checkpoint_test.py -k restart)
 set_tests_properties("gui/checkpoints across restarts" PROPERTIES LABELS slow)
+lockstep_python_test("gui/4K has the proportions of 1080p" gui/large_screen_test.py)
 lockstep_python_test("gui/web links" gui/links_test.py)
 lockstep_python_test("gui/progress transfer" gui/progress_transfer_test.py)
 foreach(part Course Details)

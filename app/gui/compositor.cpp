@@ -17,6 +17,7 @@
 #include "gui/panels/stage_input.h"
 #include "gui/panels/timeline_tools.h"
 #include "gui/route/route_comparison.h"
+#include "gui/scaling/scaling.h"
 #include "gui/side_by_side/side_by_side.h"
 #include "gui/turns/turn_state.h"
 #include "gui/widgets/controls.h"
@@ -98,8 +99,9 @@ Commands Compositor::draw(const Input& input, const std::vector<BindingGroup>& k
 
 void Compositor::draw_notes(scene::Size size, const std::vector<BindingGroup>& keys) {
   const View& view = workspace_.view;
-  Ui ui = {notes_items_, workspace_.fonts, scene::palette_of(view.theme), view.language,
-           presenter_small_px(view.font_px)};
+  constexpr float kNotesWidthEm = 25;  // The notes can be on a far smaller screen than the slides.
+  const float px = std::min(presenter_small_px(view.font_px), std::max(kFontPxMin, size.w / kNotesWidthEm));
+  Ui ui = {notes_items_, workspace_.fonts, scene::palette_of(view.theme), view.language, px};
   if (view.follows_routes) ui.numbers = &workspace_.catalog.numbers;
   apply_theme(ui);
   notes_items_.begin_frame();
@@ -117,12 +119,13 @@ float Compositor::whole_stage_px(const Ui& ui, const Layout& layout) {
   const scene::Rect natural =
       natural_px == ui.px ? layout.stage : arrange({items_, ui.fonts, ui.palette, ui.language, natural_px}).stage;
   const float px = scaled_stage_px(*workspace_.document, view, ui.fonts, {natural.w, natural.h}, natural_px);
-  return std::min(view.stage_zoom * px, kFontPxMax);
+  return std::min(view.stage_zoom * px, scaling::fitted_px_max(view, workspace_.size));
 }
 
 float Compositor::picture_px(const Ui& ui, const Layout& layout) const {
-  const float most = std::min(
-      workspace_.view.calm ? screen_.picture_px : (workspace_.view.overview ? 1.5F : 1.2F) * ui.px, kFontPxMax);
+  const float most =
+      std::min(workspace_.view.calm ? screen_.picture_px : (workspace_.view.overview ? 1.5F : 1.2F) * ui.px,
+               scaling::fitted_px_max(workspace_.view, workspace_.size));
   return views::fitting_px(workspace_.models.get<turns::TurnState>().display.shown(),
                            {&ui.fonts,
                             {layout.stage.w, layout.stage.h},

@@ -10,6 +10,7 @@
 #include "gui/backend/file_watch.h"
 #include "gui/backend/window.h"
 #include "gui/gui.h"
+#include "gui/scaling/scaling.h"
 #include "gui/startup/screen_report.h"
 #include "gui/startup/startup.h"
 #include "gui/widgets/page_keys.h"
@@ -33,7 +34,11 @@ int complain(const std::vector<scenario::Problem>& problems, const std::string& 
     text += scenario::describe(problem) + "\n";
     if (problem.kind == scenario::ProblemKind::kEnvironment) code = 3;
   }
-  show_error_box(text, page);
+  if (problems.front().file.empty()) {
+    show_error_box(text, page);
+  } else {
+    show_file_error_box(text, problems.front().file);
+  }
   return code;
 }
 
@@ -140,8 +145,7 @@ class ScreenReporter {
 void run(startup::Startup& session, Window& window, const std::function<bool()>& ends) {
   using Moment = startup::Startup::Moment;
   App& app = session.app();
-  const float scale = window.scale();
-  const auto display = [&] { return startup::Display{window.size(), scale, window.place()}; };
+  const auto display = [&] { return startup::Display{window.size(), window.scale(), window.place()}; };
   session.begin(display());
   Ending ending(ends);
   double last = window.now();
@@ -164,6 +168,7 @@ void run(startup::Startup& session, Window& window, const std::function<bool()>&
     last = now;
     if (!busy) settling = kSettleFrames;  // something woke us: perhaps the window was uncovered or resized
     --settling;
+    scaling::set_pixel_scale(app.view(), window.scale());  // It may have moved to another monitor.
     draw_frame(app, window, seconds);
     reporter.note_keys(window.input());
     window.fill_screen(app.view().presenter.on());  // First, so that the notes open above it or on another monitor.

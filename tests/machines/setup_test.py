@@ -169,6 +169,21 @@ class Downloads(SetupCase):
         wait_for("its text", lambda: "browser version now?" in (self.folder / "asked").read_text())
         self.assertTrue((self.folder / "asked").read_text().isascii(), "xmessage has only Latin letters")
 
+    def test_the_box_names_a_file_that_cannot_be_opened(self):
+        self.program.start_display()
+        self.use_path()
+        asked = self.folder / "asked"
+        for tool in ("xmessage", "kdialog", "zenity"):  # Each is preferred to those before it.
+            self.script(self.tools / tool, 'echo "$0 $*" > "$HOME/asked"')
+            for language in ("en", "zh"):
+                asked.write_text("")
+                code = subprocess.call([self.program.binary, "open", "no-such-file", "--lang", language],
+                                       env=self.program.environment, stderr=subprocess.DEVNULL, timeout=TIMEOUT_SECONDS)
+                text = wait_for(tool, asked.read_text)
+                self.assertEqual(code, 2)
+                self.assertRegex(text, f"{tool} .*no-such-file")
+                self.assertNotRegex(text, "doctor|window")
+
     def test_wayland_without_xwayland(self):
         self.program.environment["WAYLAND_DISPLAY"] = "wayland-9"
         self.assertIn("Install XWayland", self.program.run("--lang en").stderr)

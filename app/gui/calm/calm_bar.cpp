@@ -35,7 +35,8 @@ void draw_progress(const gui::Frame& frame, scene::Rect rect) {
 
 storyboard::Screen screen_of(const gui::View& view, scene::Size window, float sidebar) {
   const float scale = view.portrait ? view.pixel_scale : 1;
-  const float usual_px = scale * std::clamp(std::round(std::min(window.w / 90, window.h / 56) / scale), 14.0F, 24.0F);
+  const float fitting_px = scale * std::round(std::min(window.w / 90, window.h / 56) / scale);
+  const float usual_px = std::max(14 * scale, std::min(fitting_px, 24 * view.pixel_scale));
   return storyboard::screen_of({sidebar, 0, window.w - sidebar, window.h}, view.portrait, view.font_px - usual_px,
                                scale);
 }

@@ -6,7 +6,7 @@
 #include "gui/controllers/controller.h"
 #include "gui/controllers/signals.h"
 #include "gui/model/commands/classroom.h"
-#include "gui/model/limits.h"
+#include "gui/scaling/scaling.h"
 
 #if LOCKSTEP_WITH_CLASSROOM
 #include "classroom/joined.h"
@@ -22,7 +22,7 @@ class ClassroomController final : public Controller {
       constexpr float kFontScale = 1.5f;  // The Join screen has little on it and is read at a glance.
       view_.joined = command.participant;
       view_.welcome = false;
-      view_.font_px = std::min(kFontPxMax, std::round(view_.font_px * kFontScale));
+      view_.font_px = scaling::clamp_font_px(view_, std::round(view_.font_px * kFontScale));
     });
 #if LOCKSTEP_WITH_CLASSROOM
     on<cmd::TeachClass>([this](const auto& command) {

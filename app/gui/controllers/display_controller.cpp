@@ -8,6 +8,7 @@
 #include "gui/model/lesson_controls.h"
 #include "gui/model/limits.h"
 #include "gui/model/time_range.h"
+#include "gui/scaling/scaling.h"
 
 namespace lockstep::gui {
 namespace {
@@ -53,7 +54,11 @@ class DisplayController final : public Controller {
   }
 
  private:
-  void resize_font(float by) { view_.font_px = std::clamp(view_.font_px + by, kFontPxMin, kFontPxMax); }
+  void resize_font(float by) {
+    const float px = view_.font_px + by;
+    view_.font_px = view_.presenter.on() ? std::clamp(px, kFontPxMin, scaling::fitted_px_max(view_, workspace_.size))
+                                         : scaling::clamp_font_px(view_, px);
+  }
 
   void zoom_stage(int32_t steps) {
     const float factor = std::pow(1.5f, static_cast<float>(steps));

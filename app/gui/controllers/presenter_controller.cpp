@@ -16,7 +16,6 @@
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/presenter.h"
-#include "gui/model/limits.h"
 #include "gui/route/lesson_position.h"
 #include "gui/route/route_commands.h"
 #include "gui/route/route_comparison.h"
@@ -120,7 +119,7 @@ class PresenterController final : public Controller {
   void fit_font() {
     fitted_size_ = workspace_.size;
     const float fitting = std::round(std::min(fitted_size_.h / 34, fitted_size_.w / 60));
-    view_.font_px = std::clamp(fitting, view_.presenter.font_px(), kFontPxMax);
+    view_.font_px = std::max(fitting, view_.presenter.font_px());
   }
 
   /// A finished lesson starts again. Otherwise the presentation continues here, without answers seen further on.

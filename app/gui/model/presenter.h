@@ -30,6 +30,7 @@ class Presenter {
   void begin(float font_px);
   float end();
   float font_px() const { return font_px_; }
+  void set_font_px(float px) { font_px_ = px; }
 
   /// Takes notice of where the story is: once a frame.
   void follow(const course::Session* session);

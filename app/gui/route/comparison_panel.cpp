@@ -8,13 +8,13 @@
 #include "gui/model/commands/presenter.h"
 #include "gui/model/commands/study.h"
 #include "gui/model/home.h"
-#include "gui/model/limits.h"
 #include "gui/panels/stage_input.h"
 #include "gui/route/comparison_layout.h"
 #include "gui/route/lesson_position.h"
 #include "gui/route/route_commands.h"
 #include "gui/route/route_comparison.h"
 #include "gui/route/route_view.h"
+#include "gui/scaling/scaling.h"
 #include "gui/side_by_side/pair_commands.h"
 #include "gui/widgets/button_row.h"
 #include "gui/widgets/pane.h"
@@ -158,10 +158,14 @@ float comparison_stage_px(const Models& models, const Document& document, const 
   if (view.overview)
     return views::fitting_px({}, {&ui.fonts, {stage.w, stage.h}, ui.px, ui.language, false, ui.least_px});
   if (view.directed)
-    return storyboard::comparison_px(
-        *document.lesson(),
-        {&ui.fonts, {stage.w, stage.h}, std::min(1.6F * ui.px, kFontPxMax), ui.language, false, ui.least_px},
-        view.presenter.on());
+    return storyboard::comparison_px(*document.lesson(),
+                                     {&ui.fonts,
+                                      {stage.w, stage.h},
+                                      std::min(1.6F * ui.px, scaling::fitted_px_max(view, window)),
+                                      ui.language,
+                                      false,
+                                      ui.least_px},
+                                     view.presenter.on());
   constexpr float kStageWidthEm = 50;  // Larger text is cut off on the cards.
   float px = std::max(12.0F, std::floor(stage.w / kStageWidthEm));
   for (const ComparedSide& side : *state.comparison)

@@ -9,6 +9,7 @@
 #include "gui/model/commands/presenter.h"
 #include "gui/model/current_settings.h"
 #include "gui/model/home.h"
+#include "gui/scaling/scaling.h"
 #include "i18n/messages.h"
 
 namespace lockstep::gui::startup {
@@ -55,8 +56,8 @@ void Startup::begin(const Display& display) {
   app_.learner().keep();  // It may rename a damaged file, which only a window can report.
   const scene::Size unscaled = {display.size.w / display.scale, display.size.h / display.scale};
   const float font_px = options_.font_px > 0 ? options_.font_px : font_for(unscaled);
-  view.font_px = std::clamp(font_px * display.scale, kFontPxMin, kFontPxMax);
   view.pixel_scale = display.scale;
+  view.font_px = scaling::clamp_font_px(view, font_px * display.scale);
   view.chance = options_.seed;
   if (options_.version_1_layout) return;
   i18n::set_diagnostic_language(view.language);  // From here on, errors appear in the window.

@@ -291,7 +291,7 @@ StageLayout heights_of(const StageInput& input) {
   if (scenario::has_own_locks(input.scenario)) layout.lock_rows = scenario::locks_of(input.scenario).size();
   layout.truth_collapsed = !input.unfolded && !uses_servers(input.scenario);
   layout.server_tracks = input.snapshot.servers.size() < 2 || has_independent_servers(input.scenario) ? 0 : 2;
-  for (float font = std::clamp(input.font_px, kSmallest, 64.0f);; font *= 0.96f) {
+  for (float font = std::clamp(input.font_px, kSmallest, 160.0f);; font *= 0.96f) {
     layout.sizes = sizes_of(input.measure, font);
     layout.card_identity_h = live ? layout.sizes.small_h : 0;
     if (fit_density(input, layout) || input.keeps_font || font <= kSmallest) break;

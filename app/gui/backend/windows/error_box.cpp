@@ -35,4 +35,6 @@ void show_error_box(const std::string& text, const std::string& page) {
   ShellExecuteExW(&request);
 }
 
+void show_file_error_box(const std::string& text, const std::string& /*file*/) { show_error_box(text); }
+
 }  // namespace lockstep::gui
