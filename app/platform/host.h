@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 
 #include "i18n/messages.h"
 
@@ -24,6 +25,15 @@ struct Host {
   i18n::Key export_unavailable;
   i18n::Key export_destination;
   i18n::Key working_folder;
+
+  /// A file that is saved here is only offered to the browser, which may block it without a sign. Empty on the desktop.
+  std::string_view download_folder = {};
+  /// Other ways to send a hand-in. They report their own results. nullptr: saving a file is reliable.
+  void (*copy_hand_in)(const std::string& text) = nullptr;
+  void (*share_hand_in)(const std::string& file_name, const std::string& text) = nullptr;
+  i18n::Key storage_warning = {};  ///< says that saved work may be cleared; empty on the desktop
+
+  bool downloads(std::string_view path) const { return !download_folder.empty() && path.starts_with(download_folder); }
 };
 
 const Host& host();

@@ -55,6 +55,7 @@ target_link_options(lockstep PRIVATE -sEXPORTED_RUNTIME_METHODS=FS,ENV -Wl,--com
 lockstep_page(lockstep SCRIPTS_FIRST FONTS ${fonts} DATA ${course} ${data}
               SCRIPTS ${backend}/compiler.js ${backend}/messages.js ${root}/app/platform/web/files.js
                       ${backend}/input.js ${backend}/touch.js ${backend}/history.js ${backend}/text_version.js
+                      ${backend}/host_field.js ${backend}/sharing.js ${backend}/context_loss.js
                       ${backend}/system_glyphs.js ${backend}/presenter.js ${backend}/offline.js ${backend}/page.js)
 
 set(hosted_files lockstep-worker.js lockstep.webmanifest lockstep-icon-180.png lockstep-icon-192.png

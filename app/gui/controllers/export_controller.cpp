@@ -8,6 +8,7 @@
 #include "base/paths.h"
 #include "gui/backend/host_exporter.h"
 #include "gui/controllers/controller.h"
+#include "gui/controllers/saved_message.h"
 #include "gui/model/commands/export.h"
 #include "gui/model/exporter.h"
 #include "gui/model/time_range.h"
@@ -39,8 +40,7 @@ class ExportController final : public Controller {
     if (!outcome) return;
     if (outcome->problem) return report(*outcome->problem);
     if (outcome->stopped) return notify("gui.taking_stopped");
-    const std::filesystem::path path = outcome->path;
-    notify("gui.taken", path.filename().string(), path.parent_path().string());
+    workspace_.notice(saved_message(view_.language, outcome->path));
   }
 
   std::optional<double> wake_after() const override {

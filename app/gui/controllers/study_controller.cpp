@@ -10,6 +10,7 @@
 #include "course/study/quick_path.h"
 #include "gui/checkpoint/checkpoint_commands.h"
 #include "gui/controllers/controller.h"
+#include "gui/controllers/saved_message.h"
 #include "gui/controllers/signals.h"
 #include "gui/gui.h"
 #include "gui/homework/homework.h"
@@ -194,7 +195,7 @@ class StudyController final : public Controller {
     const std::string folder = picture::folder_of(picture::Place::kDocuments);
     const std::filesystem::path path = scenario::free_name(folder + "/lockstep-progress.json");
     if (const auto problem = course::save_progress(learner_.progress(), path.string())) return report(*problem);
-    notify("gui.taken", path.filename().string(), folder);
+    workspace_.notice(saved_message(view_.language, path));
   }
 
   Learner learner_;

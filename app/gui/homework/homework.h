@@ -42,7 +42,8 @@ struct Homework {
 
   std::string message;  ///< the result of the last action
   bool failed = false;
-  std::string save_problem;  ///< set until a save succeeds
+  std::string save_problem;        ///< set until a save succeeds
+  bool handed_in_as_text = false;  ///< the last hand-in was copied or shared, and `handed_in` is empty
 
   /// Requires `work`. Its `answers` are those to the item's current questions.
   assessment::ItemWork work_on(size_t item) const;
@@ -88,6 +89,9 @@ struct ExplainHomeworkQuestion {
   size_t index = 0;
 };
 struct HandInHomework {};
+/// These two need the functions of platform::Host.
+struct CopyHandIn {};
+struct ShareHandIn {};
 struct NewAssignment {};
 struct SaveAssignment {
   std::string title;

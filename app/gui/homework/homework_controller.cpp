@@ -7,8 +7,10 @@
 #include "base/printable.h"
 #include "base/utf8.h"
 #include "course/assessment/answer_matching.h"
+#include "course/assessment/hand_in_text.h"
 #include "course/assessment/teaching_file.h"
 #include "gui/controllers/controller.h"
+#include "gui/controllers/saved_message.h"
 #include "gui/controllers/signals.h"
 #include "gui/gui.h"
 #include "gui/homework/homework.h"
@@ -18,20 +20,26 @@
 #include "gui/model/commands/presenter.h"
 #include "gui/resume/saved_json.h"
 #include "gui/route/lesson_position.h"
+#include "platform/host.h"
 #include "platform/output.h"
 #include "platform/places.h"
 
 namespace lockstep::gui {
 namespace {
 
-/// A free path in the user's documents, with a name that every system accepts.
-std::string homework_output_path(const std::string& prefix, const std::string& text) {
+std::string portable_file_name(const std::string& text) {
   constexpr size_t kNameBytesMax = 120;
   std::string name = base::printable(text);
   name.resize(floor_character_boundary(name, std::min(name.size(), kNameBytesMax)));
   for (char& c : name) {
     if (std::string_view(" /\\:*?\"<>|").find(c) != std::string_view::npos) c = '-';
   }
+  return name;
+}
+
+/// A free path in the user's documents.
+std::string homework_output_path(const std::string& prefix, const std::string& text) {
+  const std::string name = portable_file_name(text);
   return scenario::free_name(picture::folder_of(picture::Place::kDocuments) + "/" + prefix + name + ".json");
 }
 
@@ -59,6 +67,10 @@ class HomeworkController final : public Controller {
       if (state_.open_checkpoint) explain(*state_.open_checkpoint, command.index);
     });
     on<cmd::HandInHomework>([this] { hand_in(); });
+    on<cmd::CopyHandIn>([this] { platform::host().copy_hand_in(hand_in_as_text()); });
+    on<cmd::ShareHandIn>([this] {
+      platform::host().share_hand_in("hand-in-" + portable_file_name(work().student) + ".txt", hand_in_as_text());
+    });
     on<cmd::NewAssignment>([this] { show_form(); });
     on<cmd::SaveAssignment>([this](const auto& command) { save_assignment(command.title, command.picks); });
     on<cmd::DocumentReplaced>([this] { state_.on_stage.reset(); });
@@ -82,6 +94,7 @@ class HomeworkController final : public Controller {
     if (state_.work) part["student"] = work().student;
     if (!state_.handed_in.empty())
       part.update({{"handed_in", state_.handed_in}, {"outdated", state_.hand_in_outdated}});
+    if (state_.handed_in_as_text) part.update({{"as_text", true}, {"outdated", state_.hand_in_outdated}});
     if (state_.open_checkpoint) part["checkpoint"] = assignment().items[*state_.open_checkpoint].id;
     if (!state_.on_stage) return;
     screen["homework"] = {{"assignment", assignment().id},
@@ -122,11 +135,6 @@ class HomeworkController final : public Controller {
     state_.failed = true;
   }
 
-  void report_file(i18n::Key message, const std::filesystem::path& path) {
-    state_.message = i18n::tr(view_.language, message, path.filename().string(), path.parent_path().string());
-    state_.failed = false;
-  }
-
   /// Reopens the assignment of the last session, unless the user has opened another. This waits until it is needed,
   /// because it computes the questions of all its checkpoints.
   void continue_saved() {
@@ -142,6 +150,7 @@ class HomeworkController final : public Controller {
       if (!state_.assignment || assignment().id != id || state_.work || !saved.contains("student")) return;
       start_as(saved.at("student").get<std::string>());
       state_.handed_in = saved.value("handed_in", "");
+      state_.handed_in_as_text = saved.value("as_text", false);
       state_.hand_in_outdated = saved.value("outdated", false);
       const size_t item = course::index_of(assignment().items, saved.value("checkpoint", ""));
       if (state_.checkpoints.contains(item)) state_.open_checkpoint = item;
@@ -332,7 +341,16 @@ class HomeworkController final : public Controller {
     if (const auto problem = assessment::save_hand_in(work(), path)) return fail(*problem);
     state_.message.clear();
     state_.handed_in = path;
+    state_.handed_in_as_text = state_.hand_in_outdated = false;
+  }
+
+  std::string hand_in_as_text() {
+    save();
+    state_.message.clear();
+    state_.handed_in.clear();
+    state_.handed_in_as_text = true;
     state_.hand_in_outdated = false;
+    return assessment::hand_in_text(work());
   }
 
   void save_assignment(const std::string& title, const std::vector<std::string>& picks) {
@@ -341,7 +359,9 @@ class HomeworkController final : public Controller {
     const std::string path = homework_output_path("assignment-", title);
     const auto problem = scenario::write_file(path, [&](std::ostream& out) { out << made.value().source; });
     if (problem) return fail(*problem);
-    report_file("homework.created", path);
+    state_.message = i18n::tr(view_.language, "homework.created", saved_message(view_.language, path),
+                              std::filesystem::path(path).filename().string());
+    state_.failed = false;
   }
 
   Homework state_;

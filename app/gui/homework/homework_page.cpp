@@ -16,6 +16,7 @@
 #include "gui/widgets/page_keys.h"
 #include "gui/widgets/text_field.h"
 #include "gui/widgets/walk.h"
+#include "platform/host.h"
 
 namespace lockstep::gui {
 namespace {
@@ -90,24 +91,30 @@ class HomeworkPage final : public TabContent {
     ImGui::Dummy({1, rect.h + frame.ui.em(0.6F)});
   }
 
+  static void draw_message(const Frame& frame, const std::string& text, scene::Role role) {
+    gap(frame.ui, 0.5F);
+    paragraph(frame.ui, text, {.ink = {.role = role}});
+  }
+
   static void draw_messages(const Frame& frame, const Homework& homework) {
-    const auto say = [&](const std::string& text, scene::Role role) {
-      gap(frame.ui, 0.5F);
-      paragraph(frame.ui, text, {.ink = {.role = role}});
-    };
-    if (!homework.message.empty()) say(homework.message, homework.failed ? scene::Role::kDanger : scene::Role::kOk);
+    if (!homework.message.empty())
+      draw_message(frame, homework.message, homework.failed ? scene::Role::kDanger : scene::Role::kOk);
     if (!homework.save_problem.empty())
-      say(frame.say("homework.not_saved", {homework.save_problem}), scene::Role::kWarn);
+      draw_message(frame, frame.say("homework.not_saved", {homework.save_problem}), scene::Role::kWarn);
   }
 
   static void draw_hand_in(const Frame& frame, const Homework& homework) {
+    const bool downloaded = platform::host().downloads(homework.handed_in);
+    if (homework.hand_in_outdated && (downloaded || homework.handed_in_as_text))
+      return draw_message(frame, frame.words("homework.send_again"), scene::Role::kWarn);
     if (homework.handed_in.empty()) return;
     const std::filesystem::path file = homework.handed_in;
-    const bool outdated = homework.hand_in_outdated;
-    const i18n::Key message = outdated ? i18n::Key("homework.hand_in_outdated") : i18n::Key("homework.handed_in");
-    gap(frame.ui, 0.5F);
-    paragraph(frame.ui, frame.say(message, {file.filename().string(), file.parent_path().string()}),
-              {.ink = {.role = outdated ? scene::Role::kWarn : scene::Role::kOk}});
+    const std::string name = file.filename().string();
+    const std::string folder = file.parent_path().string();
+    if (downloaded) return draw_message(frame, frame.say("homework.download_requested", {name}), scene::Role::kText);
+    if (homework.hand_in_outdated)
+      return draw_message(frame, frame.say("homework.hand_in_outdated", {name, folder}), scene::Role::kWarn);
+    draw_message(frame, frame.say("homework.handed_in", {name, folder}), scene::Role::kOk);
   }
 
   void draw_assignments(const Frame& frame, const Homework& homework) {
@@ -204,11 +211,17 @@ class HomeworkPage final : public TabContent {
       add_button(frame, buttons,
                  {.id = "homework/hand-in", .text = frame.words("homework.hand_in"), .primary = next == count},
                  cmd::HandInHomework{});
+      if (platform::host().share_hand_in != nullptr)
+        add_button(frame, buttons, {.id = "homework/share", .text = frame.words("homework.share")}, cmd::ShareHandIn{});
+      if (platform::host().copy_hand_in != nullptr)
+        add_button(frame, buttons, {.id = "homework/copy", .text = frame.words("homework.copy")}, cmd::CopyHandIn{});
       add_button(frame, buttons, {.id = "homework/back", .text = frame.words("homework.leave")},
                  cmd::LeaveHomeworkView{});
     }
     draw_hand_in(frame, homework);
     draw_messages(frame, homework);
+    if (next < count && !platform::host().storage_warning.empty())
+      draw_message(frame, frame.words(platform::host().storage_warning), scene::Role::kTextDim);
     for (size_t i = 0; i < count; ++i)
       draw_changed_questions(frame, assignment.items[i], work.work_on(assignment.items[i].id), homework.questions[i]);
     heading(ui, frame.word("homework.contents"));

@@ -10,6 +10,7 @@
 #include "course/lesson/file_kind.h"
 #include "course/study/progress_file.h"
 #include "gui/controllers/controller.h"
+#include "gui/controllers/saved_message.h"
 #include "gui/homework/homework.h"
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/playback.h"
@@ -251,7 +252,11 @@ class FileController final : public Controller {
     workspace_.run(cmd::SandboxFileChanged{});
     if (status_.unsaved) return show_form_message();  // Injected faults could not be recorded.
     close_dialogs();
-    notify("sandbox.saved_to", file.path);
+    if (platform::host().downloads(file.path)) {
+      workspace_.notice(saved_message(view_.language, file.path));
+    } else {
+      notify("sandbox.saved_to", file.path);
+    }
     next();
   }
 

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "base/utf8.h"
+#include "gui/backend/host_field.h"
 #include "gui/backend/imgui_versions.h"
 #include "gui/backend/stand_ins.h"
 #include "gui/widgets/controls.h"
@@ -151,7 +152,26 @@ void edit_in(const FieldSpec& spec, const Rect& box, Encoding encoding, bool mov
   window.Flags = flags;
 }
 
+/// False if the host has no control for the field.
+bool draw_host_input(const Ui& ui, const FieldSpec& spec, const Rect& box, Typed& typed) {
+  const auto edited = edit_in_host({.id = spec.id,
+                                    .text = typed.text,
+                                    .hint = spec.hint,
+                                    .selected = typed.anchor.has_value(),
+                                    .rect = visible_part(box),
+                                    .px = ui.font(kBodyText).px,
+                                    .color = ui.palette.color(kBodyText.ink)});
+  if (!edited) return false;
+  if (*edited != typed.text) typed = {*edited, edited->size()};
+  request_text_input();
+  ImGui::SetCursorScreenPos(top_left(box));
+  ImGui::Dummy({box.w, box.h});
+  ui.items.add({.id = spec.id, .rect = visible_part(box), .text = typed.text});
+  return true;
+}
+
 void draw_input(const Ui& ui, const FieldSpec& spec, const Rect& box, Typed& typed) {
+  if (spec.active && draw_host_input(ui, spec, box, typed)) return;
   push_font(ui.fonts.for_text(typed.text, ui.font(kBodyText)).font);
   ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, {1, std::floor((box.h - ImGui::GetFontSize()) / 2)});
   ImGui::PushStyleColor(ImGuiCol_FrameBg, IM_COL32_BLACK_TRANS);

@@ -10,6 +10,7 @@ const ERRNO = { EACCES: 2, ENOSPC: 51 }; // as WASI numbers them
 
 const storedFiles = new Map(); // path -> the text that this tab last read from or wrote to localStorage
 let reportedStorageError = null;
+let requestedPersistence = false;
 
 function reportStorageError(error) {
   const full = error.name === "QuotaExceededError";
@@ -36,6 +37,14 @@ function loadStoredFiles() {
   }
 }
 
+/** A browser may clear storage that is not persistent. Firefox asks the user, so this waits until there is work. */
+function requestPersistence(path) {
+  const isWork = /\/(homework\/.+\/(?!assignment)|scenarios\/|progress\.json)/.test(path);
+  if (requestedPersistence || !isWork || navigator.userActivation?.hasBeenActive === false) return;
+  requestedPersistence = true;
+  navigator.storage?.persist?.().catch(() => {}); // The homework page warns in either case.
+}
+
 function storeFile(path, text) {
   try {
     localStorage.setItem(STORAGE_PREFIX + path, text);
@@ -43,6 +52,7 @@ function storeFile(path, text) {
     throw new program.FS.ErrnoError(reportStorageError(error));
   }
   storedFiles.set(path, text);
+  requestPersistence(path);
 }
 
 function removeStoredFile(path) {

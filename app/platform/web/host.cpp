@@ -15,6 +15,12 @@ bool browser_prefers_reduced_motion() {
   return kQuery["matches"].as<bool>();
 }
 
+void copy_in_browser(const std::string& text) { emscripten::val::global("copyHandIn")(text); }
+
+void share_in_browser(const std::string& file_name, const std::string& text) {
+  emscripten::val::global("shareHandIn")(file_name, text);
+}
+
 }  // namespace
 
 const Host& host() {
@@ -28,7 +34,11 @@ const Host& host() {
                                     .needs_desktop = "web.needs_desktop",
                                     .export_unavailable = "web.export_unavailable",
                                     .export_destination = "web.export_destination",
-                                    .working_folder = "web.downloads"};
+                                    .working_folder = "web.downloads",
+                                    .download_folder = "/Downloads/",
+                                    .copy_hand_in = copy_in_browser,
+                                    .share_hand_in = share_in_browser,
+                                    .storage_warning = "web.storage_warning"};
   return kBrowser;
 }
 

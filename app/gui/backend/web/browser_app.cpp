@@ -2,7 +2,6 @@
 #include <emscripten/bind.h>
 #include <imgui_internal.h>
 
-#include <algorithm>
 #include <chrono>
 #include <stdexcept>
 #include <utility>
@@ -12,6 +11,7 @@
 #include "gui/backend/web/canvas.h"
 #include "gui/backend/web/link.h"
 #include "gui/model/commands/presenter.h"
+#include "gui/scaling/scaling.h"
 #include "gui/startup/screen_report.h"
 #include "gui/startup/startup.h"
 #include "gui/startup/user_options.h"
@@ -49,9 +49,8 @@ class BrowserApp {
   /// `scale`: canvas pixels per CSS pixel.
   void resize(float width, float height, float scale) {
     size_ = {width, height};
-    if (app_.view().presenter.on()) return;  // It fits the font to the size.
-    app_.view().font_px = std::clamp(app_.view().font_px * scale / scale_, kFontPxMin, kFontPxMax);
-    app_.view().pixel_scale = scale_ = scale;
+    scale_ = scale;
+    scaling::set_pixel_scale(app_.view(), scale);
   }
 
   /// Returns the seconds until the next frame is due; negative: not before the next input.
@@ -171,6 +170,7 @@ class BrowserApp {
 
 EMSCRIPTEN_BINDINGS(app) {
   emscripten::function("openCanvas", &open_canvas);
+  emscripten::function("reopenCanvas", &reopen_canvas);
   emscripten::class_<BrowserApp>("App")
       .constructor<float, float>()
       .function("previewHome", &BrowserApp::preview_home)

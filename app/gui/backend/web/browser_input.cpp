@@ -46,6 +46,7 @@ void BrowserInput::paste(const std::string& text) {
 EMSCRIPTEN_BINDINGS(input) {
   emscripten::class_<BrowserInput>("Input")
       .constructor()
+      .function("pending", &BrowserInput::pending)
       .function("move", &BrowserInput::move)
       .function("leave", &BrowserInput::leave)
       .function("button", &BrowserInput::button)

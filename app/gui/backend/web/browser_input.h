@@ -13,6 +13,7 @@ class BrowserInput {
   BrowserInput& operator=(const BrowserInput&) = delete;
 
   Input& events() { return events_; }
+  bool pending() const { return events_.pending(); }
 
   void move(float x, float y) { events_.mouse_at({x, y}); }
   void leave() { events_.mouse_left(); }

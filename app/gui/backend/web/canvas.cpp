@@ -45,20 +45,33 @@ emscripten::val render_to_image(ImDrawData* data, const scene::Palette& palette)
   return image;
 }
 
-}  // namespace
-
-bool open_canvas() {
+EMSCRIPTEN_WEBGL_CONTEXT_HANDLE create_canvas_context() {
   EmscriptenWebGLContextAttributes attributes;
   emscripten_webgl_init_context_attributes(&attributes);
   attributes.majorVersion = 2;
   attributes.alpha = attributes.depth = attributes.antialias = attributes.enableExtensionsByDefault = EM_FALSE;
-  const EMSCRIPTEN_WEBGL_CONTEXT_HANDLE context = emscripten_webgl_create_context("#canvas", &attributes);
+  return emscripten_webgl_create_context("#canvas", &attributes);
+}
+
+}  // namespace
+
+bool open_canvas() {
+  const EMSCRIPTEN_WEBGL_CONTEXT_HANDLE context = create_canvas_context();
   if (context <= 0) return false;
   emscripten_webgl_make_context_current(context);
   ImGui::CreateContext();
   ImGui::GetIO().IniFilename = nullptr;
   ImGui::GetIO().ConfigInputTextCursorBlink = false;  // An idle page draws nothing.
   return ImGui_ImplOpenGL3_Init();
+}
+
+bool reopen_canvas() {
+  const EMSCRIPTEN_WEBGL_CONTEXT_HANDLE context = create_canvas_context();
+  if (context <= 0) return false;
+  ImGui_ImplOpenGL3_Shutdown();  // Destroying only its objects would leave it with the old buffers' sizes.
+  emscripten_webgl_destroy_context(emscripten_webgl_get_current_context());
+  emscripten_webgl_make_context_current(context);
+  return ImGui_ImplOpenGL3_Init() && ImGui_ImplOpenGL3_CreateDeviceObjects();
 }
 
 void begin_canvas_frame(scene::Size size, double seconds, bool fonts_changed) {

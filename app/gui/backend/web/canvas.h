@@ -13,6 +13,8 @@ namespace lockstep::gui {
 
 /// Creates the main Dear ImGui context on the page's canvas. False if the browser has no WebGL 2.
 [[nodiscard]] bool open_canvas();
+/// Continues on a canvas that has replaced one whose context was lost. False if it gets no context.
+[[nodiscard]] bool reopen_canvas();
 void begin_canvas_frame(scene::Size size, double seconds, bool fonts_changed);
 /// Draws what ImGui::Render() has produced.
 void paint_canvas(const scene::Palette& palette);

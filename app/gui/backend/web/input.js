@@ -41,11 +41,13 @@ function listenToPointer() {
     }
     held = event.buttons;
   };
-  for (const type of ["pointerdown", "pointermove", "pointerup", "pointercancel"]) listen(canvas, type, sendPointer);
   listen(canvas, "pointerdown", (event) => {
     canvas.setPointerCapture(event.pointerId);
-    keyboard.focus();
+    // Losing the focus commits the word that is being composed, which must arrive before the click.
+    if (keyboard.value) keyboard.blur();
+    if (field.hidden) keyboard.focus();
   });
+  for (const type of ["pointerdown", "pointermove", "pointerup", "pointercancel"]) listen(canvas, type, sendPointer);
   listen(canvas, "pointerleave", (event) => isFinger(event) || input.leave());
   for (const type of ["mousedown", "contextmenu"]) listen(canvas, type, (event) => event.preventDefault());
   listen(canvas, "wheel", (event) => {
@@ -67,7 +69,7 @@ function keyName({ key, code }) {
  * goes to it. Tab leads on to the application, and so does any key that the offer has no use for.
  */
 function movesPageFocus(event) {
-  if (event.view !== window || event.target === keyboard) return false;
+  if (event.view !== window || event.target === keyboard || event.target === field) return false;
   const onControl = event.target !== document.body;
   if (["Tab", "Shift"].includes(event.key) || (onControl && ["Enter", " "].includes(event.key))) return true;
   if (!["Control", "Alt", "Meta", "Insert", "CapsLock"].includes(event.key)) keyboard.focus();
@@ -76,8 +78,8 @@ function movesPageFocus(event) {
 
 function sendKey(event) {
   const IME_KEY_CODE = 229;
-  if (event.isComposing || event.keyCode === IME_KEY_CODE || document.getElementById("licenses").open) return;
-  if (movesPageFocus(event)) return;
+  if (event.isComposing || event.keyCode === IME_KEY_CODE || document.querySelector("dialog[open]")) return;
+  if (movesPageFocus(event) || editsField(event)) return;
   sendModifiers(event);
   if (event.key === "Escape" && shownMessage) return hideMessage();
   const printable = [...event.key].length === 1;
@@ -106,6 +108,7 @@ function listenToKeyboard() {
   listen(keyboard, "compositionend", commit);
   listen(keyboard, "input", (event) => event.isComposing || commit());
   listen(window, "paste", (event) => {
+    if (event.target === field) return;
     event.preventDefault();
     input.paste(event.clipboardData.getData("text").replace(/[\r\n]+$/, "").replace(/\r?\n/g, " "));
   });
@@ -113,25 +116,13 @@ function listenToKeyboard() {
 
 /** Outside text fields the input method is off, so that letters remain shortcuts. */
 function placeInputMethod({ typing, caretX, caretY }) {
-  keyboard.readOnly = !typing;
-  if (!typing) return;
+  const readOnly = !typing || !field.hidden;
+  // An on-screen keyboard opens only if an editable field gains the focus.
+  if (keyboard.readOnly && !readOnly) keyboard.blur();
+  keyboard.readOnly = readOnly;
+  if (readOnly) return;
   Object.assign(keyboard.style, { left: `${caretX}px`, top: `${caretY + canvas.offsetTop}px` });
   keyboard.focus();
-}
-
-async function copyText(text) {
-  try {
-    await navigator.clipboard.writeText(text);
-  } catch {
-    // Pages served over plain HTTP have only the older interface.
-    const fill = (event) => {
-      event.clipboardData.setData("text/plain", text);
-      event.preventDefault();
-    };
-    document.addEventListener("copy", fill);
-    if (!document.execCommand("copy")) showMessage(MESSAGE("web.clipboard_blocked"));
-    document.removeEventListener("copy", fill);
-  }
 }
 
 function listenToFiles() {

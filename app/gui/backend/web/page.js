@@ -1,11 +1,11 @@
 // Starts the application and draws a frame whenever one is due.
 
-const canvas = document.getElementById("canvas");
+let canvas = document.getElementById("canvas");
 let app = null; // browser_app.cpp
 let input = null; // browser_input.h
 const loop = { requested: false, timer: null, stopped: false, lastTime: null, frames: 0 };
 
-/** Canvas pixels per CSS pixel. Beyond 2, text would exceed the largest font size. */
+/** Canvas pixels per CSS pixel. More than 2 would cost much memory and drawing time for little gain. */
 function pixelRatio() {
   return Math.min(devicePixelRatio, 2);
 }
@@ -33,12 +33,28 @@ function requestFrame() {
   loop.requested = true;
   requestAnimationFrame(() => {
     loop.requested = false;
-    try {
-      drawFrame();
-    } catch (error) {
-      stopWithError(error);
-    }
+    tryFrame();
   });
+}
+
+/** Returns whether it could draw. */
+function tryFrame() {
+  if (loop.stopped || contextLost) return false;
+  try {
+    drawFrame();
+  } catch (error) {
+    stopWithError(error);
+  }
+  return !loop.stopped;
+}
+
+/**
+ * Handles the queued input at once, and draws its result. iOS opens the keyboard, the clipboard and the share sheet
+ * only inside the handler of a tap.
+ */
+function handleInputNow() {
+  while (input.pending() && tryFrame());
+  tryFrame();
 }
 
 /** Returns what App.frame() does. */
@@ -69,6 +85,7 @@ function drawFrame() {
   }
   mirrorStatus(app.status());
   if (wait === 0) requestFrame();
+  clearTimeout(loop.timer);
   if (wait > 0 && !loop.requested) loop.timer = setTimeout(requestFrame, wait * 1000);
 }
 
@@ -91,6 +108,7 @@ function mirrorStatus(status) {
     offerTextVersion(address.link ?? "");
   }
   mirrorAddress(status);
+  placeField();
   placeInputMethod(status);
   updatePresenter(status);
 }
@@ -101,12 +119,21 @@ function watchPixelRatio() {
   requestFrame();
 }
 
+function listenToCanvas() {
+  listenToPointer();
+  listenToFingers();
+  listen(canvas, "click", () => wasPresenting && enterFullScreen());
+  new ResizeObserver(requestFrame).observe(canvas);
+  requestFrame();
+}
+
 async function start() {
   updateTexts();
   listenToOffer();
   if (!globalThis.WebAssembly?.Tag || !globalThis.DecompressionStream) return reportUnsupported();
   await loadProgram({ preRun: [({ ENV }) => Object.assign(ENV, { HOME, LANG: navigator.language })] }, startInParallel);
   if (!program.openCanvas()) return reportUnsupported();
+  watchContext();
   mountFiles();
   input = new program.Input();
   const starting = new program.App(innerWidth, innerHeight);
@@ -114,16 +141,15 @@ async function start() {
   starting.resume();
   app = starting;
   followLink(false);
-  listenToPointer();
+  listenToCanvas();
   listenToTouch();
+  listenToField();
   listenToKeyboard();
   listenToFiles();
   listenToPresenter();
   listenToHistory();
-  new ResizeObserver(requestFrame).observe(canvas);
   addEventListener("pagehide", () => app.saveSettings());
   addEventListener("beforeunload", (event) => app.status().unsaved && event.preventDefault());
-  canvas.addEventListener("webglcontextlost", (event) => stopWithError(event.type));
   watchPixelRatio();
 }
 

@@ -47,6 +47,5 @@ function updatePresenter({ presenting, notes }) {
 function listenToPresenter() {
   // The browser keeps the Esc that ends full screen to itself. Opening a pop-up ends full screen too.
   listen(document, "fullscreenchange", () => document.fullscreenElement || notesWindow || app.stopPresenting());
-  listen(canvas, "click", () => wasPresenting && enterFullScreen());
   addEventListener("pagehide", () => notesWindow?.close());
 }

@@ -6,6 +6,7 @@ const FLING_DECAY_MS = 325;
 const FLING_SPEED_MIN = 0.05; // canvas pixels per millisecond
 
 const touchOnly = matchMedia("(hover: none) and (pointer: coarse)");
+let touched = false; // A tablet with a trackpad is not touch-only, and still has an on-screen keyboard.
 let swipe = null;
 let finger = null; // the touch in progress
 let fling = null; // the scrolling that goes on after a swipe
@@ -21,6 +22,7 @@ function beginTouch(event) {
   // A touch that stops a fling is not a tap.
   finger = { start: point, recent: [point], gesture: null, mayTap: fling === null };
   fling = null;
+  touched = true;
 }
 
 function moveTouch(event) {
@@ -53,7 +55,8 @@ function endTouch(event) {
   const lifted = event.type === "pointerup";
   finger = null;
   if (gesture === "scroll" && lifted) startFling(recent, event.timeStamp);
-  if (gesture === null && lifted && mayTap) {
+  const taps = gesture === null && lifted && mayTap;
+  if (taps) {
     input.move(start.x, start.y);
     input.button(0, true);
     input.button(0, false);
@@ -61,6 +64,7 @@ function endTouch(event) {
   // Nothing stays hovered, and a drag ends away from everything, so that it clicks nothing.
   input.leave();
   if (gesture === "drag") input.button(0, false);
+  if (taps) handleInputNow();
 }
 
 /** Call before each frame. */
@@ -78,6 +82,9 @@ function listenToTouch() {
   swipe = new program.Swipe();
   input.touchOnly(touchOnly.matches);
   listen(touchOnly, "change", () => input.touchOnly(touchOnly.matches));
+}
+
+function listenToFingers() {
   const handlers = { pointerdown: beginTouch, pointermove: moveTouch, pointerup: endTouch, pointercancel: endTouch };
   for (const [type, handler] of Object.entries(handlers)) {
     listen(canvas, type, (event) => {

@@ -1,0 +1,54 @@
+// Takes text out of the page. If the browser refuses, a dialog shows the text, which the user can always select.
+
+function showText(message, text) {
+  const dialog = document.getElementById("copy");
+  dialog.querySelector("p").textContent = translate(message);
+  const area = Object.assign(dialog.querySelector("textarea"), { value: text });
+  if (!dialog.open) dialog.showModal();
+  area.focus();
+  area.select();
+  area.scrollTop = 0;
+}
+
+/** Pages served over plain HTTP have only this older interface. */
+function copyByCommand(text) {
+  let filled = false;
+  const fill = (event) => {
+    event.clipboardData.setData("text/plain", text);
+    event.preventDefault();
+    filled = true;
+  };
+  document.addEventListener("copy", fill);
+  const allowed = document.execCommand("copy");
+  document.removeEventListener("copy", fill);
+  return allowed && filled;
+}
+
+/** Resolves to whether the text is on the clipboard. */
+async function copyText(text) {
+  try {
+    await navigator.clipboard.writeText(text);
+    return true;
+  } catch {
+    if (copyByCommand(text)) return true;
+    showText(MESSAGE("web.clipboard_blocked"), text);
+    return false;
+  }
+}
+
+async function copyHandIn(text) {
+  hideMessage();
+  if (await copyText(text)) showMessage(MESSAGE("web.hand_in_copied"));
+}
+
+/** The file is plain text, because browsers refuse to share JSON. */
+async function shareHandIn(name, text) {
+  hideMessage();
+  const files = [new File([text], name, { type: "text/plain" })];
+  try {
+    await navigator.share(navigator.canShare?.({ files }) ? { files } : { text });
+  } catch (error) {
+    const canceled = error.name === "AbortError";
+    if (!canceled) showText(MESSAGE("web.sharing_blocked"), text);
+  }
+}
