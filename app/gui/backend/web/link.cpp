@@ -247,17 +247,39 @@ class LinkOpener {
   std::vector<AnyCommand> to_step_;  // lead from the opened lesson to the link's step
 };
 
+/// Returns a message if the language is unknown.
+std::string set_linked_language(App& app, const std::string& name) {
+  trace::Language& language = app.view().language;
+  const std::string code = in_capitals(name);
+  if (code != "EN" && code != "ZH") return i18n::tr(language, "web.link.language", name);
+  language = code == "EN" ? trace::Language::kEn : trace::Language::kZh;
+  i18n::set_diagnostic_language(language);
+  return {};
+}
+
 }  // namespace
+
+std::string follow_link(App& app, const std::string& fragment) {
+  if (fragment.empty()) return {};
+  const LinkFields fields = fields_of(fragment);
+  if (fields.empty()) return i18n::tr(app.view().language, "web.link.format", fragment);
+  if (fields.size() == 1 && fields.contains("lang")) return set_linked_language(app, fields.at("lang"));
+  Addresses addresses;
+  return follow_link(app, addresses, fragment, false);
+}
+
+std::string link_to(const App& app) {
+  if (!app.document().file().starts_with(scenario::data_folder() + "/")) return {};
+  const std::string fragment = Addresses().of_screen(app).fragment.value_or("");
+  return fragment.starts_with("lesson=") ? fragment : "";
+}
 
 std::string follow_link(App& app, Addresses& addresses, const std::string& fragment, bool revisit,
                         const std::string& download) {
   LinkFields fields = fields_of(fragment);
-  trace::Language& language = app.view().language;
+  const trace::Language& language = app.view().language;
   if (const auto field = fields.extract("lang"); field && !revisit) {
-    const std::string code = in_capitals(field.mapped());
-    if (code != "EN" && code != "ZH") return i18n::tr(language, "web.link.language", field.mapped());
-    language = code == "EN" ? trace::Language::kEn : trace::Language::kZh;
-    i18n::set_diagnostic_language(language);
+    if (std::string problem = set_linked_language(app, field.mapped()); !problem.empty()) return problem;
   }
   LinkOpener opener(app, fields);
   if (fields.empty()) {
