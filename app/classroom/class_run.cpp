@@ -54,10 +54,10 @@ scenario::Result<std::unique_ptr<ClassRun>> ClassRun::open(const ClassOptions& o
   if (!door) return door.problems();
   run->door_ = std::move(door.value());
   LiveOptions live = {.servers = options.servers, .program = options.program, .seats = run->seats_};
-  live.on_trace = [recording = &run->recording_](const trace::Trace& grown) { recording->append(grown); };
+  live.on_trace = [recording = run->recording_](const trace::Trace& grown) { recording->append(grown); };
   run->run_ = std::make_unique<LiveRun>(run->scenario_, std::move(live));
   if (options.recording.empty()) return run;
-  if (auto problem = run->recording_.open(options.recording, run->run_->trace(), options.on_warning)) return *problem;
+  if (auto problem = run->recording_->open(options.recording, run->run_->trace(), options.on_warning)) return *problem;
   return run;
 }
 

@@ -44,7 +44,7 @@ class ClassRun {
   scenario::Scenario scenario_;
   std::string network_;
   std::shared_ptr<Seats> seats_;
-  ClassRecording recording_;
+  std::shared_ptr<ClassRecording> recording_ = std::make_shared<ClassRecording>();  // shared with the run's thread
   std::unique_ptr<LiveRun> run_;
   std::unique_ptr<WebDoor> door_;  // Closed first: it asks the seats.
 };
