@@ -1,6 +1,7 @@
 // The gui::Word interface of version 0.1.0, backed by the message catalogs.
 #pragma once
 
+#include "gui/model/label_key.h"
 #include "word_enum.h"
 
 namespace lockstep::gui {
@@ -75,5 +76,8 @@ LOCKSTEP_WORD_ENUM("gui", uint16_t,
   kCannotRunLive, kClaimSkippedLive, kNotVerifiedLive, kClaimsHidden, kLiveStarting, kLiveLesson, kYourPrediction,
   kLiveFailed, kEndReached, kMoreOf)
 // clang-format on
+
+/// A key that 0.1.0 did not have gets a value after kWords_, which word() and say() accept.
+inline LabelKey::operator Word() const { return static_cast<Word>(compat::word_index(word_rows(), *this)); }
 
 }  // namespace lockstep::gui

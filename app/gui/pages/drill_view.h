@@ -13,8 +13,12 @@ namespace lockstep::gui {
 
 class DrillView : public TabContent {
  public:
-  virtual const course::Drill& drill() const = 0;
-  virtual size_t fault() const = 0;
+  /// These two have defaults because subclasses written against 0.2.0 do not implement them.
+  virtual const course::Drill& drill() const {
+    static const course::Drill kNone{};
+    return kNone;
+  }
+  virtual size_t fault() const { return 0; }
   /// The fault that the learner has named.
   virtual std::optional<size_t> diagnosis() const = 0;
 };
