@@ -84,7 +84,7 @@ class Journey(HandInCase):
             self.lose_context()
             self.tap("lesson/next")
         self.go_on(until=["comparison/left"])
-        self.tap("homework/return", "homework/hand-in")
+        self.tap("lesson/go-on", "homework/hand-in")
         self.assertTrue(page.shows("If no file appears"))
         self.assertNotIn("saved", " ".join(json.loads(page.evaluate("app.screen()"))["texts"]).lower())
 
