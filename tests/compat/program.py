@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import shutil
 import socket
 import subprocess
@@ -14,6 +15,7 @@ HERE = Path(__file__).resolve().parent
 SAVED = HERE / "saved"  # by 80f963f
 SAVED_6832928 = HERE / "saved-6832928"
 SAVED_AA98F138 = HERE / "saved-aa98f138"
+SAVED_19706C9A = HERE / "saved-19706c9a"
 TIMEOUT_SECONDS = 120
 
 
@@ -43,6 +45,7 @@ class Program(ExitStack):
     def __init__(self, saved=SAVED):
         super().__init__()
         self.saved = saved
+        self.timeout_seconds = TIMEOUT_SECONDS
         self.binary = Path(os.environ["LOCKSTEP_BINARY"]).resolve()
         beside = self.binary.parent
         self.data = next(folder for folder in (beside, beside.parent, HERE.parents[1]) if (folder / "assets").is_dir())
@@ -56,7 +59,7 @@ class Program(ExitStack):
 
     def run(self, arguments, stdin=""):
         return subprocess.run([self.binary, *arguments.split()], cwd=self.home, env=self.environment, input=stdin,
-                              capture_output=True, encoding="utf-8", timeout=TIMEOUT_SECONDS)
+                              capture_output=True, encoding="utf-8", timeout=self.timeout_seconds)
 
     def output(self, arguments, code=0):
         result = self.run(arguments)
@@ -75,6 +78,22 @@ class Program(ExitStack):
     def start_display(self):
         server = self.start("-displayfd 1 -screen 0 1920x1200x24 -nolisten tcp -noreset", executable="Xvfb")
         self.environment["DISPLAY"] = ":" + server.stdout.readline().strip()
+
+    def start_blank_display(self):
+        """For tests that read no pixels, which Mesa then need not compute."""
+        self.environment.update(LP_NUM_THREADS="0", LP_NO_RAST="1")
+        self.start_display()
+
+    def drive_steps(self, steps, progress):
+        """Runs a version 3 script, and returns the progress that it saved."""
+        (self.home / "steps.json").write_text(json.dumps({"version": 3, "steps": steps}), encoding="utf-8")
+        result = self.run(f"drive steps.json --progress {progress}")
+        if failed := re.search(r"#/steps/(\d+)", result.stderr):
+            done = steps[:int(failed[1]) + 1]
+            start = max((index for index, step in enumerate(done) if "open" in step), default=0)
+            raise AssertionError(f"{result.stderr}after {json.dumps(done[start:])}")
+        assert result.returncode == 0, f"drive: exit code {result.returncode}\n{result.stderr}"
+        return read_json(self.home / progress)
 
     def install(self, name, folder):
         """Copies a saved file into a folder below the home folder."""

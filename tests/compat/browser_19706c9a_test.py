@@ -1,0 +1,68 @@
+"""The browser storage and links of release 19706c9a open the same places in build-web/lockstep.html."""
+
+import json
+import sys
+import unittest
+from urllib.parse import parse_qsl
+
+from program import HERE, read_json
+from saved_19706c9a_test import PLACES, Release19706c9a
+
+sys.path.append(str(HERE.parent / "web"))
+from browser import PAGE, LockstepPage  # noqa: E402
+
+# Frames are slow, and only a page needs one to find its item.
+OPEN = "[app.follow(arguments[0], false), (arguments[1] && drawFrame(), app.status().link), app.moments()]"
+
+
+class BrowserCase(Release19706c9a):
+    def setUp(self):
+        super().setUp()
+        self.page = LockstepPage(self.program.home, log_requests=False)
+        self.addCleanup(self.page.close)
+
+
+class Storage(BrowserCase):
+    def test_each_activity_opens_where_it_was_left(self):
+        blank = self.program.home / "blank.html"  # Local files share one storage.
+        blank.touch()
+        for name, item in PLACES.items():
+            with self.subTest(name):
+                saved = read_json(self.saved / f"browser/{name}.json")
+                self.page.go(blank.as_uri())
+                self.page.evaluate("localStorage.clear(), void Object.assign(localStorage, arguments[0])",
+                                   saved["storage"])
+                self.page.go(f"{PAGE.as_uri()}#{saved['fragment']}")
+                self.page.wait("app !== null || loop.stopped")  # Unlike load(), this lets a run keep playing.
+                self.page.evaluate("app.items(), requestFrame()")
+                self.page.wait("arguments[0] in app.items() || !loop.requested", item)
+                self.assertIn(item, list(self.page.items()))
+                self.assertEqual("", self.page.banner())
+                self.page.go(blank.as_uri())  # The page saves its actual state when it is left.
+                stored = self.page.evaluate("{...localStorage}")
+                for key, text in saved["storage"].items():
+                    content = json.loads(text)
+                    if key.endswith("window.json"):
+                        content = {setting: content[setting] for setting in ("language", "theme")}
+                    self.assert_work_kept(key, content, json.loads(stored[key]))
+
+
+class Links(BrowserCase):
+    def test_every_link_opens_its_page_run_and_step(self):
+        self.page.resize(640, 400)
+        self.page.load("lang=en")
+        for line in self.saved_text("links.txt").splitlines():
+            link, runs, *redirect = line.split()
+            with self.subTest(link[:80]):
+                problem, address, moments = self.page.evaluate(OPEN, link, runs == "-")
+                self.assertEqual("", problem)
+                fields = dict(parse_qsl(redirect[0] if redirect else link))
+                fields.pop("step", None)  # Off the route, a run may gain steps. `at` names the step.
+                self.assert_kept(fields, dict(parse_qsl(address)))
+                if runs != "-":
+                    self.assertEqual(runs.split(","), [moment.rpartition("/")[0] for moment in moments.split()])
+        self.assertEqual([], self.page.errors())
+
+
+if __name__ == "__main__":
+    unittest.main()
