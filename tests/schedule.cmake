@@ -26,7 +26,7 @@ function(lockstep_schedule names tagged_live)
   # Other real-time tests.
   lockstep_assign(RESOURCE_GROUPS timers:2
     "^(classroom|conformance|examples|live|machines|peers|redis|safety|watch)/"
-    "^compat/(classroom|grade|watch)$"
+    "^compat/(classroom|doctor|grade|grade_search|watch)$"
     "^docs/slow commands"
     "^grade/(CorrectLocks|CuratorWindow)"
     "^gui/(input method|sandbox/Live|window manager)"

@@ -15,9 +15,9 @@ lockstep_python_test("compat/saved files of 19706c9a" saved_19706c9a_test.py Com
 lockstep_python_test("compat/browser storage and links of 19706c9a" browser_19706c9a_test.py)
 set_tests_properties("compat/browser storage and links of 19706c9a" PROPERTIES LABELS slow TIMEOUT 900)
 
-set(parts options exit_codes formats teaching course_ids)
+set(parts options exit_codes formats teaching publishing course_ids)
 if(LOCKSTEP_WITH_LIVE)
-  list(APPEND parts watch grade grade_class)
+  list(APPEND parts watch grade grade_class grade_search doctor)
   lockstep_python_test("compat/saved exercise of 19706c9a" saved_19706c9a_test.py Exercise)
 else()
   lockstep_skip_suites(compat/live NEEDS "the live packages in app/packages")
@@ -32,6 +32,9 @@ endif()
 foreach(part IN LISTS parts)
   lockstep_python_test("compat/${part}" interface_test.py ${part})
 endforeach()
+if(LOCKSTEP_WITH_LIVE)
+  set_tests_properties(compat/grade_search PROPERTIES LABELS slow)
+endif()
 
 # Nothing else includes the forwarding headers and adapters in compat/, so compile them here.
 if(TARGET tests_compat)

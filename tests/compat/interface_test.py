@@ -17,10 +17,11 @@ from http.client import HTTPConnection
 from urllib.parse import urlsplit
 from xml.etree import ElementTree
 
-from program import HERE, SAVED, SAVED_AA98F138, TIMEOUT_SECONDS, Program, free_port, json_lines, read_json, wait_for
+from program import (HERE, SAVED, SAVED_19706C9A, SAVED_AA98F138, TIMEOUT_SECONDS, Program, free_port, json_lines,
+                     read_json, wait_for)
 
 COMMANDS = """list play check explore grade draft compare draw record progress cards watch join servers open present
-drive checkpoint book votes lecture assignment gradebook generate"""
+drive checkpoint book votes lecture assignment gradebook generate doctor"""
 INVOCATIONS = """\
 --version
 --no-such-option
@@ -120,6 +121,19 @@ generate ruby
 progress --import progress-learner.json
 progress --import lesson.json
 progress --reset --export -"""
+PUBLISHING_INVOCATIONS = """\
+draw L18 --at step:update-lost --variant no-check --out a.svg
+draw L18 --at step:missing --out a.svg
+draw L18 --storyboard --handout --out board
+draw L18 --storyboard --at 3 --out board
+assignment L19 --title Week --out week.json --site https://example.org/lockstep.html
+assignment L19 --title Week --site https://example.org/lockstep.html
+assignment L19 --title Week --out week.json --site nowhere
+present seminar.json --fresh --site https://example.org/lockstep.html
+present seminar.json --site nowhere
+play checkpoint:06-fencing@0.2.0/7/1/answer --brief
+gradebook week5.json hand-ins.zip --out marks.csv
+doctor --no-such-option"""
 
 
 def members(label, value):
@@ -208,10 +222,32 @@ def teaching(program):
         yield f"checkpoint question {question['run']}"  # A seed draws other questions when a chapter gains some.
     assignment = json.loads(program.output("assignment L18 C04 checkpoint:6 lesson.json --title Week"))
     yield f"assignment /id = {assignment['id']}"  # Hand-ins name their assignment by this id.
-    yield from (line for line in members("assignment ", assignment) if "/own_lesson/" not in line)
+    yield from (line for line in members("assignment ", assignment) if not re.search("/(own_lesson|content)/", line))
     yield from (f"assignment item {kind}" for item in assignment["items"] for kind in item)
     program.output("gradebook assignment.json hand-ins")
     yield from columns("gradebook", (program.home / "gradebook-2.csv").read_text(encoding="utf-8"))
+
+
+def publishing(program):
+    """Storyboards, homework links and assignments that contain their lessons. There is no display here."""
+    shutil.make_archive(program.home / "hand-ins", "zip", program.home / "hand-ins")
+    yield from exit_codes_of(program, PUBLISHING_INVOCATIONS)
+    yield program.output("assignment L19 --title Week --out week.json --site https://example.org/lockstep.html").strip()
+    program.output("draw L18 --storyboard --size 640x480 --out board")
+    board = read_json(program.home / "board/storyboard.json")
+    yield from members("storyboard ", board)
+    for stop in board["stops"]:
+        assert (program.home / "board" / stop["image"]).is_file(), stop["image"]
+        yield from (f"storyboard {key} = {stop[key]}" for key in ("id", "turn"))
+    released = json.loads(program.output("checkpoint 6 --released --seed 7 --answers --format json"))
+    yield from (f"released {one['run']}: {one['id']} {one['answer']}" for one in released["questions"])
+    assignment = json.loads(program.output("assignment L19 C04 checkpoint:6 --title Week"))
+    yield from (f"assignment /content/{name}" for name in assignment["content"])
+    program.output("progress --import candidate/progress.json")
+    progress = json.loads(program.output("progress --export -"))
+    yield from members("progress /lessons/L01", progress["lessons"]["L01"])
+    for name in ("checkpoints", "drills", "mock_interviews"):
+        yield from members(f"progress /{name}", progress[name])
 
 
 def course_ids(program):
@@ -268,6 +304,31 @@ def grade_class(program):
     report = json.loads(program.output("grade --chapter 3 --format json -- false", code=1))
     yield from (f"chapter 3 case {case['id']}" for case in report["cases"])
     yield from members("progress /exercise", json.loads(program.output("progress --export -"))["exercise"])
+
+
+def grade_search(program):
+    """The search cases, every class of one file, and a submission that cannot be scored."""
+    shutil.copy(HERE.parent / "grade/mutants.py", program.home)
+    search = "grade mutants.py --class CreateErrorIsSuccess --case search-loss --format json"
+    report = json.loads(program.output(search, code=1))
+    yield from (line for line in members("report ", report) if not re.search(r"/(output|other_failures)/\*", line))
+    shutil.copy(HERE.parent / "grade/adapt/queue_lock.py", program.home)
+    yield from exit_codes_of(program, "grade queue_lock.py --class all --case hand-off --out all")
+    yield from columns("--class all: scores.csv", (program.home / "all/scores.csv").read_text(encoding="utf-8"))
+    (program.home / "class").mkdir()
+    (program.home / "class/unscored.py").write_text(
+        "import absent_library\n" + (program.home / "queue_lock.py").read_text(encoding="utf-8"), encoding="utf-8")
+    yield from exit_codes_of(program, "grade --batch class --case hand-off --format gradescope --out out")
+    yield from members("unscored results.json ", read_json(program.home / "out/reports/unscored/results.json"))
+    yield from exit_codes_of(program, "grade --batch class --case hand-off --format junit --out xml")
+    for element in ElementTree.parse(program.home / "xml/reports/unscored/report.xml").iter():
+        yield f"unscored report.xml {element.tag}"
+
+
+def doctor(program):
+    yield f"doctor without a display: {program.run('doctor').returncode}"
+    program.start_display()
+    yield from exit_codes_of(program, "doctor --lang zh")
 
 
 def watch(program):
@@ -407,14 +468,15 @@ def voting(program):
 
 def main():
     parts = {part.__name__: part for part in (options, exit_codes, formats, teaching, course_ids, grade, grade_class,
-                                              watch, classroom, voting)}
+                                              watch, classroom, voting, publishing, grade_search, doctor)}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("part", choices=parts)
     parser.add_argument("--record", action="store_true", help="add the new facts to the list")
     arguments = parser.parse_args()
     path = HERE / "interface" / f"{arguments.part}.txt"
     expected = set(path.read_text(encoding="utf-8").splitlines())
-    with Program(SAVED_AA98F138 if arguments.part in ("teaching", "voting") else SAVED) as program:
+    saved = {"teaching": SAVED_AA98F138, "voting": SAVED_AA98F138, "publishing": SAVED_19706C9A}
+    with Program(saved.get(arguments.part, SAVED)) as program:
         observed = set(parts[arguments.part](program))
     if expected - observed:
         print("Removed or changed:", *sorted(expected - observed), sep="\n  ")
