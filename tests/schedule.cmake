@@ -50,7 +50,7 @@ function(lockstep_schedule names tagged_live)
                            "^grade/(Matrix|Repeats|exercise/.*(Stages|Run))" "^packaging/archive" "^windows/Course")
   lockstep_assign(COST 150 "^gui/the same path runs on real servers" "^returning/")
   lockstep_assign(COST 50 "^book/Chromium" "^chaos/on real servers" "^classroom/thirty visitors"
-                          "^conformance/the simulat")
+                          "^compat/lesson stops in the window" "^conformance/the simulat")
   lockstep_assign(COST 30 "^docs/commands" "^explore/caching steps"
                           "^grade/(AdaptedLocks|BadPrograms|Batch|Search|TaughtBugs|Verdicts)"
                           "^gui/whatever is clicked")

@@ -15,6 +15,9 @@ lockstep_python_test("compat/saved files of 19706c9a" saved_19706c9a_test.py Com
 lockstep_python_test("compat/browser storage and links of 19706c9a" browser_19706c9a_test.py)
 set_tests_properties("compat/browser storage and links of 19706c9a" PROPERTIES LABELS slow TIMEOUT 900)
 
+lockstep_python_test("compat/lesson stops in the window" pinned_stops_test.py Window)
+lockstep_python_test("compat/lesson stops and answers in scripts" pinned_stops_test.py Script Questions)
+
 set(parts options exit_codes formats teaching publishing course_ids)
 if(LOCKSTEP_WITH_LIVE)
   list(APPEND parts watch grade grade_class grade_search doctor)
