@@ -27,6 +27,7 @@ function(lockstep_schedule names tagged_live)
   lockstep_assign(RESOURCE_GROUPS timers:2
     "^(classroom|conformance|examples|live|machines|peers|redis|safety|watch)/"
     "^compat/(classroom|doctor|grade|grade_search|watch)$"
+    "^compat/drive scripts on real servers"
     "^docs/slow commands"
     "^grade/(CorrectLocks|CuratorWindow)"
     "^gui/(input method|sandbox/Live|window manager)"
@@ -50,7 +51,7 @@ function(lockstep_schedule names tagged_live)
                            "^grade/(Matrix|Repeats|exercise/.*(Stages|Run))" "^packaging/archive" "^windows/Course")
   lockstep_assign(COST 150 "^gui/the same path runs on real servers" "^returning/")
   lockstep_assign(COST 50 "^book/Chromium" "^chaos/on real servers" "^classroom/thirty visitors"
-                          "^compat/lesson stops in the window" "^conformance/the simulat")
+                          "^compat/(drive scripts|lesson stops in the window)" "^conformance/the simulat")
   lockstep_assign(COST 30 "^docs/commands" "^explore/caching steps"
                           "^grade/(AdaptedLocks|BadPrograms|Batch|Search|TaughtBugs|Verdicts)"
                           "^gui/whatever is clicked")

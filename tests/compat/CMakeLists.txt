@@ -18,6 +18,18 @@ set_tests_properties("compat/browser storage and links of 19706c9a" PROPERTIES L
 lockstep_python_test("compat/lesson stops in the window" pinned_stops_test.py Window)
 lockstep_python_test("compat/lesson stops and answers in scripts" pinned_stops_test.py Script Questions)
 
+lockstep_python_test("compat/pinned files are unchanged" pinned_files_test.py)
+if(LOCKSTEP_WITH_LIVE AND LOCKSTEP_WITH_CLASSROOM AND LOCKSTEP_WITH_EXPORT)
+  foreach(release aa98f138 19706c9a)
+    lockstep_python_test("compat/drive scripts of ${release}" pinned_drives_test.py Drives.test_${release})
+  endforeach()
+  lockstep_python_test("compat/drive scripts on real servers" pinned_drives_test.py Drives.test_real_servers)
+  set_tests_properties("compat/drive scripts of aa98f138" "compat/drive scripts on real servers"
+                       PROPERTIES LABELS slow TIMEOUT 900)
+else()
+  lockstep_skip_suites(compat/drives NEEDS "the live, classroom and export packages in app/packages")
+endif()
+
 set(parts options exit_codes formats teaching publishing course_ids)
 if(LOCKSTEP_WITH_LIVE)
   list(APPEND parts watch grade grade_class grade_search doctor)
