@@ -9,35 +9,13 @@ namespace lockstep::archive {
 
 /// True for a file or folder that can be skipped without a message. A leading dot is not enough: ".NET class" is work.
 inline bool is_tool_file(std::string_view name) {
-  constexpr auto kNames = std::to_array<std::string_view>({"__MACOSX",
-                                                           "__pycache__",
-                                                           ".DS_Store",
-                                                           ".Spotlight-V100",
-                                                           ".TemporaryItems",
-                                                           ".fseventsd",
-                                                           ".directory",
-                                                           ".cache",
-                                                           ".hg",
-                                                           ".svn",
-                                                           ".idea",
-                                                           ".vs",
-                                                           ".vscode",
-                                                           ".history",
-                                                           ".settings",
-                                                           ".metadata",
-                                                           ".classpath",
-                                                           ".project",
-                                                           ".gradle",
-                                                           ".mvn",
-                                                           ".m2",
-                                                           ".env",
-                                                           ".venv",
-                                                           ".conda",
-                                                           ".tox",
-                                                           ".mypy_cache",
-                                                           ".pytest_cache",
-                                                           ".ruff_cache",
-                                                           ".ipynb_checkpoints"});
+  // clang-format off
+  constexpr auto kNames = std::to_array<std::string_view>({
+      "__MACOSX", ".DS_Store", ".Spotlight-V100", ".TemporaryItems", ".fseventsd", ".directory", "Thumbs.db",
+      ".hg", ".svn", ".idea", ".vs", ".vscode", ".history", ".settings", ".metadata", ".classpath", ".project",
+      ".cache", ".gradle", ".mvn", ".m2", ".env", ".venv", ".conda", ".tox",
+      "__pycache__", ".mypy_cache", ".pytest_cache", ".ruff_cache", ".ipynb_checkpoints"});
+  // clang-format on
   return name.starts_with("._") || name.starts_with(".git") || name.starts_with(".Trash") ||
          name.starts_with(".~lock.") || std::find(kNames.begin(), kNames.end(), name) != kNames.end();
 }

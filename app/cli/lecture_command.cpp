@@ -1,5 +1,6 @@
 // `lockstep lecture`: lists the lecture plans, or prints the speaker notes of one.
 #include "cli/lecture_command.h"
+#include "course/assessment/homework_link.h"
 
 #include <filesystem>
 
@@ -102,7 +103,12 @@ std::vector<std::string> own_lesson_faults(const assessment::Assignment& assignm
 
 scenario::Result<assessment::Assignment> load_named_assignment(const std::string& word) {
   const std::string file = lecture::find_plan(word);
-  if (file.empty()) return assessment::load_assignment(word);
+  if (file.empty()) {
+    const std::string built_in = assessment::built_in_assignment(word);
+    std::error_code error;
+    return assessment::load_assignment(built_in.empty() || std::filesystem::is_regular_file(word, error) ? word
+                                                                                                         : built_in);
+  }
   const auto plan = lecture::load_plan(file);
   if (!plan) return plan.problems();
   if (plan.value().assignment.empty()) return bad_argument(word, i18n::diagnostic("cli.assignment.plan_has_none"));

@@ -45,8 +45,9 @@ bool is_shown(const Panel& panel, const View& view) {
 }
 
 /// A phone shows one thing at a time: the course's contents, a page, or the run.
-bool is_covered_on_phone(Place place, const View& view) {
-  if (place == Place::kTop || place == Place::kOver) return false;
+bool is_covered_on_phone(const Panel& panel, const View& view) {
+  const Place place = panel.place();
+  if (place == Place::kTop || place == Place::kOver || std::string_view(panel.id()) == "notice") return false;
   if (view.course_open && view.page != kHomePage) return place != Place::kCourse;
   if (view.page != Page::kNone) return place != Place::kPage && place != Place::kCourse;
   return place == Place::kTransport && view.overview;
@@ -89,7 +90,7 @@ Commands Compositor::draw(const Input& input, const std::vector<BindingGroup>& k
     if ((paired || compares) && panel->place() != Place::kOver) continue;
     if (panel->place() == Place::kTimeline && layout.timeline.h <= 0) continue;
     if (view.calm && (panel->place() == Place::kActions || panel->place() == Place::kTransport)) continue;
-    if (ui.on_phone() && is_covered_on_phone(panel->place(), view)) continue;
+    if (ui.on_phone() && is_covered_on_phone(*panel, view)) continue;
     if (is_shown(*panel, view)) panel->draw(frame, layout.at(panel->place()));
   }
   const std::string term = terms_.take_clicked();

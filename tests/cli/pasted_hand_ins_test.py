@@ -67,6 +67,12 @@ class PastedHandIns(TeachingCase):
     def test_a_file_without_a_hand_in_is_an_error_as_the_argument(self):
         (self.home / "notes.txt").write_text("See you next week")
         self.assertIn("notes.txt: this is not a hand-in", self.complaint("gradebook week.json notes.txt"))
+        (self.home / "long.txt").write_text(as_text("Ann").ljust(5 << 20))
+        self.assertIn("size limit of 4 MiB", self.complaint("gradebook week.json long.txt"))
+
+    def test_built_in_homework_has_the_name_from_its_link(self):
+        self.assertEqual(self.program.output("gradebook homework-45 in --out -"),
+                         self.program.output("gradebook lecture-45 in --out -"))
 
 
 if __name__ == "__main__":

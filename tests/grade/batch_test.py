@@ -106,7 +106,8 @@ class Batch(GradeTest):
 
     def test_repositories_and_a_leading_dot_lose_no_student(self):
         history = {f".git/objects/{number}": "" for number in range(4000)}
-        files = {f".NET class/{name}.zip": zipped({"lock.py": "class (", **history}) for name in ("li", "wu", "xu")}
+        files = {f".NET class/{name}.zip": zipped({"lock.py": "class (", **history}) for name in ("li", "wu")}
+        files[".NET class/xu.zip"] = zipped({".homework/lock.py": "class (", **history})
         (self.folder / "export.zip").write_bytes(zipped({**files, ".backup/li.py": ""}))
         self.assertIn("Ignored .backup", self.run_grade("--batch", "export.zip").stderr)
         self.assertEqual({row[0]: row[1] for row in self.scores()[1:]}, {"li": "0", "wu": "0", "xu": "0"})

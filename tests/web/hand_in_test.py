@@ -94,6 +94,8 @@ class Journey(HandInCase):
         self.assertEqual([row[name] for name in ("student", "points", "max_points", "unattempted", "note")],
                          ["Test Student", "1", "2", "0", ""])
         self.assertEqual(list(page.downloads.iterdir()), [])
+        self.tap("homework/item/L08")
+        self.assertEqual(page.banner(), "")
 
 
 class Details(HandInCase):
@@ -120,6 +122,35 @@ class Details(HandInCase):
         self.tap("homework/return")
         self.assertTrue(self.page.shows("You have done more"))
 
+    def test_a_shared_file_restores_the_work_and_a_bad_file_says_why(self):
+        self.start()
+        self.tap("homework/item/L08")
+        self.go_on(until=["lesson/verdict"])
+        self.spy("navigator", "share", "async () => {}")
+        self.tap("homework/return", "homework/share")
+        text = self.page.evaluate("calls[0].values[0].text")
+        self.page.go("about:blank")
+        self.page.send("Storage.clearDataForOrigin", origin=self.host.url, storageTypes="local_storage")
+        self.open_link()
+        self.assertNotIn("homework/student/1", self.items())
+        for number, (content, expected) in enumerate((("{bad", "invalid JSON"), (text * 2, "several hand-ins"),
+                                                      (text[:-30], "get a new copy"), (text, "1 of 2 answered"))):
+            file = self.site / f"{number}.txt"
+            file.write_text(content)
+            self.page.upload(file)
+            self.page.wait("JSON.parse(app.screen()).lines.map(({ text }) => text.trim()).join(' ')"
+                           ".includes(arguments[0])", expected)
+
+    def test_the_keyboard_can_edit_an_interview_answer(self):
+        self.page.load("page=interview&lang=en", self.url)
+        self.tap("interview/mock", "mock/begin", "mock/answer")
+        self.type("A\nfencing x")
+        self.page.evaluate("document.execCommand('delete')")
+        self.compose("token")
+        self.assertEqual(self.items()["mock/answer"]["text"], "A\nfencing token")
+        self.tap("mock/said")
+        self.assertEqual(self.page.evaluate("document.activeElement.value"), "")
+
     def test_without_sharing_and_a_clipboard_the_text_is_shown(self):
         self.start()
         self.page.evaluate("navigator.share = navigator.clipboard.writeText = undefined")
@@ -128,6 +159,7 @@ class Details(HandInCase):
             self.tap(button)
             text = self.page.wait("document.querySelector('dialog[open] textarea')?.value")
             self.assertEqual((self.row(text)["student"], self.page.banner()), ("Ann", ""))
+            self.assertEqual(self.page.evaluate("getSelection().toString()").strip(), text.strip())
             self.page.driver.find_element("css selector", "dialog[open] button").click()
 
     def test_a_field_gets_the_focus_inside_the_tap_and_the_keyboard_can_edit_it(self):

@@ -59,6 +59,7 @@ std::string student_name(const std::string& typed);
 /// The same for two names that differ only in spaces and in the case of ASCII letters.
 std::string student_key(const std::string& name);
 
+/// The file has the hand-in as JSON, or as hand_in_text() gives it.
 scenario::Result<HandIn> load_hand_in(const std::string& path);
 scenario::Result<HandIn> parse_hand_in(const std::string& text, const std::string& path);
 /// With an `indent` of -1, it is one line.

@@ -51,8 +51,9 @@ std::vector<FoundHandIn> hand_ins_in_file(const std::string& file, const scenari
 
 scenario::Result<std::string> read_hand_in_file(const std::string& file) {
   std::error_code error;
-  if (!std::filesystem::is_regular_file(file, error) || std::filesystem::file_size(file, error) > kHandInBytesMax)
-    return not_a_hand_in(file);
+  if (!std::filesystem::is_regular_file(file, error)) return not_a_hand_in(file);
+  if (std::filesystem::file_size(file, error) > kHandInBytesMax)
+    return scenario::Problem{file, "", i18n::diagnostic("error.file.too_large", kHandInBytesMax >> 20)};
   return scenario::read_file(file);
 }
 

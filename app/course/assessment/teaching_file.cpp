@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
+#include "course/assessment/hand_in_text.h"
 #include "i18n/messages.h"
 #include "scenario/reading.h"
 #include "scenario/schema.h"
@@ -63,7 +64,8 @@ course::FileKind kind_of_file(const std::string& path) {
   const auto bytes = scenario::read_file(path);
   if (!bytes) return course::FileKind::kOther;
   const auto content = scenario::parse_json(bytes.value(), path);
-  return content ? course::kind_of(content.value()) : course::FileKind::kOther;
+  if (content) return course::kind_of(content.value());
+  return find_pasted_hand_ins(bytes.value(), path).empty() ? course::FileKind::kOther : course::FileKind::kHandIn;
 }
 
 i18n::Text text_in_any_language(const nlohmann::json& text) {

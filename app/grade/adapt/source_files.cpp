@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "archive/tool_files.h"
 #include "i18n/messages.h"
 #include "platform/system.h"
 
@@ -26,9 +27,28 @@ bool is_left_out(const fs::path& path) {
   std::error_code error;
   const std::string name = path.filename().string();
   const fs::path parent = path.parent_path();
-  return name.starts_with('.') || contains({"__MACOSX", "node_modules", "site-packages"}, name) ||
+  return archive::is_tool_file(name) || contains({"node_modules", "site-packages"}, name) ||
          (name == "test" && parent.filename() == "src" && fs::exists(parent / "main", error)) ||
          (name == "target" && fs::exists(parent / "pom.xml", error)) || fs::exists(path / "pyvenv.cfg", error);
+}
+
+/// The Java files, or else the Python files. It stops once there are too many.
+SourceFiles sources_below(const fs::path& folder, bool with_hidden) {
+  Words java;
+  Words python;
+  std::error_code error;
+  for (fs::recursive_directory_iterator entry(folder, fs::directory_options::skip_permission_denied, error), end;
+       entry != end; entry.increment(error)) {
+    const fs::path extension = entry->path().extension();
+    if (is_left_out(entry->path()) || (!with_hidden && entry->path().filename().string().starts_with('.'))) {
+      entry.disable_recursion_pending();
+    } else if ((extension == ".java" || extension == ".py") && is_usable_source(entry->path())) {
+      Words& paths = extension == ".java" ? java : python;
+      paths.push_back(entry->path().string());
+      if (paths.size() > kSourceFilesMax) return {.paths = paths};
+    }
+  }
+  return {.java = !java.empty(), .is_folder = true, .folder = folder.string(), .paths = java.empty() ? python : java};
 }
 
 }  // namespace
@@ -43,22 +63,10 @@ scenario::Result<SourceFiles> find_source_files(const std::string& input) {
     if (!is_usable_source(path)) return problem(i18n::diagnostic("toolchain.unreadable"));
     return SourceFiles{.java = java, .folder = path.parent_path().string(), .paths = {path.string()}};
   }
-  Words java;
-  Words python;
-  for (fs::recursive_directory_iterator entry(path, fs::directory_options::skip_permission_denied, error), end;
-       entry != end; entry.increment(error)) {
-    const fs::path extension = entry->path().extension();
-    if (is_left_out(entry->path())) {
-      entry.disable_recursion_pending();
-    } else if ((extension == ".java" || extension == ".py") && is_usable_source(entry->path())) {
-      (extension == ".java" ? java : python).push_back(entry->path().string());
-    }
-    if (java.size() + python.size() > kSourceFilesMax)
-      return problem(i18n::diagnostic("adapt.too_many_files", kSourceFilesMax));
-  }
-  SourceFiles found = {
-      .java = !java.empty(), .is_folder = true, .folder = path.string(), .paths = java.empty() ? python : java};
+  SourceFiles found = sources_below(path, /*with_hidden=*/false);
+  if (found.paths.empty()) found = sources_below(path, /*with_hidden=*/true);
   if (found.paths.empty()) return problem(i18n::diagnostic("adapt.no_sources"));
+  if (found.paths.size() > kSourceFilesMax) return problem(i18n::diagnostic("adapt.too_many_files", kSourceFilesMax));
   std::sort(found.paths.begin(), found.paths.end());
   return found;
 }

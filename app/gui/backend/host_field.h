@@ -9,7 +9,7 @@
 
 namespace lockstep::gui {
 
-/// The active single-line field, as it would be drawn in this frame.
+/// The active field, as it would be drawn in this frame.
 struct HostField {
   std::string id;
   std::string text;
@@ -18,6 +18,8 @@ struct HostField {
   scene::Rect rect;       ///< the visible part, in window pixels
   float px = 0;
   scene::Rgb color;
+  bool multiline = false;
+  bool numeric = false;
 };
 
 /// Shows the control for this frame, and returns its text. nullopt: there is none, and the caller edits the text.

@@ -105,7 +105,8 @@ std::optional<course::CheckpointAnswer> CheckpointInput::draw_number(const Frame
   const FieldSpec field = {.id = "checkpoint/number",
                            .active = !view.searching && !view.help && !view.contents.focused && !view.taking,
                            .searches = false,
-                           .fresh = view.sought.fresh};
+                           .fresh = view.sought.fresh,
+                           .numeric = true};
   text_field(ui, field, rect, typed_);
   ImGui::SetCursorScreenPos({at.x, rect.bottom()});
   const size_t first = typed_.text.find_first_not_of(' ');

@@ -5,6 +5,7 @@
 #include "gui/model/commands/navigation.h"
 #include "gui/panels/panel.h"
 #include "gui/widgets/controls.h"
+#include "gui/widgets/flow.h"
 #include "gui/widgets/keycap.h"
 #include "gui/widgets/pane.h"
 
@@ -101,9 +102,16 @@ class NoticePanel final : public Panel {
     if (frame.view.notice.empty() || frame.view.taking) return;  // That panel tells it itself.
     const Ui& ui = frame.ui;
     const float wide = std::min(rect.w - ui.em(1), ui.width(frame.view.notice, kBodyText) + ui.em(2.4f));
-    const Rect box = {std::round(rect.center().x - wide / 2), rect.y + ui.em(0.15f), wide, ui.em(1.9f)};
+    // A phone has no tooltip to show the rest of a cut line.
+    const std::vector<std::string> lines =
+        ui.on_phone() ? wrap_lines(ui, frame.view.notice, kBodyText, wide - ui.em(1)) : std::vector{frame.view.notice};
+    Rect line = {std::round(rect.center().x - wide / 2), rect.y + ui.em(0.15f), wide, ui.em(1.9f)};
+    const Rect box = {line.x, line.y, wide, line.h + (static_cast<float>(lines.size()) - 1) * ui.line_height()};
     const Pane pane(ui, {.id = "notice", .rect = box, .role = scene::Role::kWarnWash, .over = true});
-    ui.text(frame.view.notice, box.inset(ui.em(0.2f)), kBodyText, scene::Align::kCenter);
+    for (const std::string& text : lines) {
+      ui.text(text, line.inset(ui.em(0.2f)), kBodyText, scene::Align::kCenter);
+      line.y += ui.line_height();
+    }
     if (ImGui::IsWindowHovered()) tooltip(ui, frame.view.notice);
   }
 };

@@ -118,6 +118,11 @@ void text_area(const Ui& ui, const std::vector<KeyPress>& presses, const FieldSp
   const scene::Rect inner = {at.x + padding, at.y + padding, ImGui::GetContentRegionAvail().x - 2 * padding, 0};
 
   const WrappedText before(ui, typed.text, kBodyText, inner);
+  const scene::Rect hosted = {inner.x, inner.y, inner.w, std::max(before.height(), kLinesMin * ui.line_height())};
+  if (draw_host_input(ui, spec, hosted, /*multiline=*/true, typed)) {
+    draw_field_box(ui, hosted.inset(-padding), spec.active, /*searches=*/false);
+    return ImGui::SetCursorScreenPos({at.x, hosted.bottom() + padding});
+  }
   const scene::Rect old_caret = before.caret(typed.cursor);
   bool moved = false;
   for (const KeyPress& press : presses) {

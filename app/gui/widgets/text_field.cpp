@@ -152,26 +152,8 @@ void edit_in(const FieldSpec& spec, const Rect& box, Encoding encoding, bool mov
   window.Flags = flags;
 }
 
-/// False if the host has no control for the field.
-bool draw_host_input(const Ui& ui, const FieldSpec& spec, const Rect& box, Typed& typed) {
-  const auto edited = edit_in_host({.id = spec.id,
-                                    .text = typed.text,
-                                    .hint = spec.hint,
-                                    .selected = typed.anchor.has_value(),
-                                    .rect = visible_part(box),
-                                    .px = ui.font(kBodyText).px,
-                                    .color = ui.palette.color(kBodyText.ink)});
-  if (!edited) return false;
-  if (*edited != typed.text) typed = {*edited, edited->size()};
-  request_text_input();
-  ImGui::SetCursorScreenPos(top_left(box));
-  ImGui::Dummy({box.w, box.h});
-  ui.items.add({.id = spec.id, .rect = visible_part(box), .text = typed.text});
-  return true;
-}
-
 void draw_input(const Ui& ui, const FieldSpec& spec, const Rect& box, Typed& typed) {
-  if (spec.active && draw_host_input(ui, spec, box, typed)) return;
+  if (draw_host_input(ui, spec, box, /*multiline=*/false, typed)) return;
   push_font(ui.fonts.for_text(typed.text, ui.font(kBodyText)).font);
   ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, {1, std::floor((box.h - ImGui::GetFontSize()) / 2)});
   ImGui::PushStyleColor(ImGuiCol_FrameBg, IM_COL32_BLACK_TRANS);
@@ -206,6 +188,26 @@ void draw_field_box(const Ui& ui, const Rect& rect, bool active, bool searches) 
   const float icon = ui.em(1);
   draw_icon(list, Icon::kSearch, {rect.x + ui.em(0.6f), rect.center().y - icon / 2, icon, icon},
             ui.color(Role::kTextDim));
+}
+
+bool draw_host_input(const Ui& ui, const FieldSpec& spec, const Rect& box, bool multiline, Typed& typed) {
+  if (!spec.active) return false;
+  const auto edited = edit_in_host({.id = spec.id,
+                                    .text = typed.text,
+                                    .hint = spec.hint,
+                                    .selected = typed.anchor.has_value(),
+                                    .rect = visible_part(box),
+                                    .px = ui.font(kBodyText).px,
+                                    .color = ui.palette.color(kBodyText.ink),
+                                    .multiline = multiline,
+                                    .numeric = spec.numeric});
+  if (!edited) return false;
+  if (*edited != typed.text) typed = {*edited, edited->size()};
+  request_text_input();
+  ImGui::SetCursorScreenPos(top_left(box));
+  ImGui::Dummy({box.w, box.h});
+  ui.items.add({.id = spec.id, .rect = visible_part(box), .text = typed.text});
+  return true;
 }
 
 void edit_unseen(const Ui& ui, const FieldSpec& spec, const Rect& caret, bool moved, Typed& typed) {

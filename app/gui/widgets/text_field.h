@@ -25,6 +25,7 @@ struct FieldSpec {
   bool active = true;     ///< what is typed goes here: for one field at a time
   bool searches = true;   ///< has the sign of it
   bool fresh = false;     ///< a key has opened it in this frame, which is not typed
+  bool numeric = false;   ///< an on-screen keyboard shows digits
 };
 
 /// True if the text has changed. The caller decides which field is active, and handles Enter, Escape and Tab.
@@ -32,6 +33,8 @@ bool text_field(const Ui& ui, const FieldSpec& spec, scene::Rect rect, Typed& ty
 
 // For text_area().
 void draw_field_box(const Ui& ui, const scene::Rect& rect, bool active, bool searches);
+/// Lets the host draw and edit an active field (host_field.h). False if the caller must.
+bool draw_host_input(const Ui& ui, const FieldSpec& spec, const scene::Rect& box, bool multiline, Typed& typed);
 /// Applies the keyboard, the clipboard and the input method to text that the caller draws. `moved`: the caller has
 /// set the cursor in this frame.
 void edit_unseen(const Ui& ui, const FieldSpec& spec, const scene::Rect& caret, bool moved, Typed& typed);

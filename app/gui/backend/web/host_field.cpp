@@ -12,6 +12,8 @@ std::optional<std::string> edit_in_host(const HostField& field) {
   drawn.set("text", field.text);
   drawn.set("hint", field.hint);
   drawn.set("selected", field.selected);
+  drawn.set("multiline", field.multiline);
+  drawn.set("numeric", field.numeric);
   drawn.set("x", field.rect.x);
   drawn.set("y", field.rect.y);
   drawn.set("width", field.rect.w);

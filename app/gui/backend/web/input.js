@@ -116,11 +116,8 @@ function listenToKeyboard() {
 
 /** Outside text fields the input method is off, so that letters remain shortcuts. */
 function placeInputMethod({ typing, caretX, caretY }) {
-  const readOnly = !typing || !field.hidden;
-  // An on-screen keyboard opens only if an editable field gains the focus.
-  if (keyboard.readOnly && !readOnly) keyboard.blur();
-  keyboard.readOnly = readOnly;
-  if (readOnly) return;
+  keyboard.readOnly = !typing || !field.hidden;
+  if (keyboard.readOnly) return;
   Object.assign(keyboard.style, { left: `${caretX}px`, top: `${caretY + canvas.offsetTop}px` });
   keyboard.focus();
 }

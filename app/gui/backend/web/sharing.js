@@ -1,8 +1,8 @@
 // Takes text out of the page. If the browser refuses, a dialog shows the text, which the user can always select.
 
-function showText(message, text) {
+function showText(text) {
   const dialog = document.getElementById("copy");
-  dialog.querySelector("p").textContent = translate(message);
+  dialog.querySelector("p").textContent = translate(MESSAGE("web.clipboard_blocked"));
   const area = Object.assign(dialog.querySelector("textarea"), { value: text });
   if (!dialog.open) dialog.showModal();
   area.focus();
@@ -31,24 +31,24 @@ async function copyText(text) {
     return true;
   } catch {
     if (copyByCommand(text)) return true;
-    showText(MESSAGE("web.clipboard_blocked"), text);
+    showText(text);
     return false;
   }
 }
 
-async function copyHandIn(text) {
-  hideMessage();
-  if (await copyText(text)) showMessage(MESSAGE("web.hand_in_copied"));
+async function copyHandIn(text, confirmation = MESSAGE("web.hand_in_copied")) {
+  if (!(await copyText(text))) return;
+  showMessage(confirmation);
+  canvas.addEventListener("pointerdown", () => shownMessage?.[0] === confirmation && hideMessage(), { once: true });
 }
 
 /** The file is plain text, because browsers refuse to share JSON. */
 async function shareHandIn(name, text) {
-  hideMessage();
   const files = [new File([text], name, { type: "text/plain" })];
   try {
     await navigator.share(navigator.canShare?.({ files }) ? { files } : { text });
   } catch (error) {
     const canceled = error.name === "AbortError";
-    if (!canceled) showText(MESSAGE("web.sharing_blocked"), text);
+    if (!canceled) await copyHandIn(text, MESSAGE("web.sharing_blocked"));
   }
 }

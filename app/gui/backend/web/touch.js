@@ -85,6 +85,8 @@ function listenToTouch() {
 }
 
 function listenToFingers() {
+  // The click that follows a tap would land in a dialog that the tap has opened.
+  listen(canvas, "touchend", (event) => document.querySelector("dialog[open]") && event.preventDefault());
   const handlers = { pointerdown: beginTouch, pointermove: moveTouch, pointerup: endTouch, pointercancel: endTouch };
   for (const [type, handler] of Object.entries(handlers)) {
     listen(canvas, type, (event) => {
