@@ -77,7 +77,7 @@ LOCKSTEP_WORD_ENUM("gui", uint16_t,
   kLiveFailed, kEndReached, kMoreOf)
 // clang-format on
 
-/// A key that 0.1.0 did not have gets a value after kWords_, which word() and say() accept.
+/// A key that 0.1.0 did not have gets a value beyond the enumerators, which word() and say() accept.
 inline LabelKey::operator Word() const { return static_cast<Word>(compat::word_index(word_rows(), *this)); }
 
 }  // namespace lockstep::gui

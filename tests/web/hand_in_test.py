@@ -84,7 +84,7 @@ class Journey(HandInCase):
             self.lose_context()
             self.tap("lesson/next")
         self.go_on(until=["comparison/left"])
-        self.tap("lesson/go-on", "homework/hand-in")
+        self.tap("comparison/after", "lesson/go-on", "homework/hand-in")
         self.assertTrue(page.shows("If no file appears"))
         self.assertNotIn("saved", " ".join(json.loads(page.evaluate("app.screen()"))["texts"]).lower())
 
@@ -143,7 +143,7 @@ class Details(HandInCase):
 
     def test_the_keyboard_can_edit_an_interview_answer(self):
         self.page.load("page=interview&lang=en", self.url)
-        self.tap("interview/mock", "mock/begin", "mock/answer")
+        self.tap("interview/mock", "mock/start", "mock/answer")
         self.type("A\nfencing x")
         self.page.evaluate("document.execCommand('delete')")
         self.compose("token")
