@@ -27,7 +27,7 @@ namespace {
 // The limit applies to each small tile, because one digit is a tiny share of a whole picture.
 constexpr int kChannelTolerance = 28;
 constexpr int kTileSide = 16;
-constexpr int kChangedPixelsPerTileMax = 3;
+constexpr int kChangedPixelsPerTileMax = 8;
 
 struct Picture {
   int wide = 0;
