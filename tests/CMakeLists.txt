@@ -91,6 +91,10 @@ lockstep_isolate(sim handle_test.cpp redis_test.cpp tree_test.cpp)
 target_link_libraries(tests_explore PRIVATE lockstep_play)  # counterexamples are replayed
 if(TARGET tests_gui)  # the window's parts are tested with Dear ImGui itself
   target_link_libraries(tests_gui PRIVATE lockstep_imgui lockstep_stb lockstep_glad lockstep_glfw)
+  if(LOCKSTEP_SANITIZED)  # Some tests open the window in their own process.
+    target_sources(tests_gui PRIVATE ${CMAKE_SOURCE_DIR}/cmake/keep_loaded.cpp)
+    set_source_files_properties(${CMAKE_SOURCE_DIR}/cmake/keep_loaded.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+  endif()
 endif()
 if(TARGET tests_export)  # so are handouts, by what Pango makes of them
   find_package(ZLIB REQUIRED)  # comes with Cairo
