@@ -5,18 +5,14 @@
 #include <vector>
 
 #include "explore/model.h"
+#include "storyboard/move_words.h"
 #include "trace/formats/text.h"
 
 namespace lockstep::gui {
 
-/// The intervention as a trace tells it, without the word before it.
-std::string words_of(const scenario::Intervention& intervention, trace::Language language);
-
+using storyboard::words_of;
 /// "Pause × 1, Cut × 2"; "nothing".
 std::string words_of(const std::vector<scenario::AllowedFault>& faults, trace::Language language);
-
-/// A move that is not a line of a client's code: "A's session expires".
-std::string words_of(const scenario::Scenario& scenario, const explore::Move& move, trace::Language language);
 
 /// A story in one line, lines that somebody runs one after the other taken together: "A goes on (3) → pause A → ...".
 std::string line_of(const explore::Model& model, const std::vector<explore::Move>& story, trace::Language language);

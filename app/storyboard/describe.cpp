@@ -1,0 +1,96 @@
+#include "storyboard/describe.h"
+
+#include "i18n/messages.h"
+#include "storyboard/kinds.h"
+
+namespace lockstep::storyboard {
+
+std::optional<size_t> Question::find(OptionState state) const {
+  for (size_t place = 0; place < options.size(); ++place) {
+    if (options[place].state == state) return place;
+  }
+  return std::nullopt;
+}
+
+Stop describe(const Place& place, const Reader& reader) {
+  return std::visit([&](const auto& one) { return stop_at(one, reader); }, place);
+}
+
+Outcome judge(const std::string& given, bool is_right, std::string answer, i18n::Language language) {
+  Outcome outcome = {.answer = std::move(answer)};
+  if (is_right) {
+    outcome.judgment = Judgment::kRight;
+    outcome.lead = i18n::tr(language, "turn.correct");
+  } else if (given.empty()) {
+    outcome.judgment = Judgment::kUnanswered;
+    outcome.lead = i18n::tr(language, "gui.answer_is");
+  } else {
+    outcome.judgment = Judgment::kWrong;
+    outcome.lead = i18n::tr(language, "turn.not_quite");
+    outcome.given = i18n::tr(language, "route.your_answer", given);
+  }
+  return outcome;
+}
+
+OptionState state_of(size_t option, std::optional<size_t> chosen, std::optional<size_t> right) {
+  if (option == right) return OptionState::kRight;
+  if (option != chosen) return OptionState::kPlain;
+  return right ? OptionState::kWrong : OptionState::kChosen;
+}
+
+AtStep place_of(const course::Lesson& lesson, const course::Script& script, size_t stop) {
+  const course::ScriptStop& here = script.stops[stop];
+  const course::ScriptStep& step = script.steps[here.step];
+  const auto is_in_run = [&](size_t other) { return script.steps[script.stops[other].step].run == step.run; };
+  AtStep place = {.lesson = &lesson,
+                  .segment = step.place.segment,
+                  .run = &script.runs[step.run].trace,
+                  .at = here.at,
+                  .current = {&step.beat, step.place.step},
+                  .number = here.step + 1,
+                  .total = script.steps.size() + (script.comparison.empty() ? 0 : 1),
+                  .narrates = here.narrates,
+                  .starts_run = stop == 0 || !is_in_run(stop - 1),
+                  .ends_run = stop + 1 == script.stops.size() || !is_in_run(stop + 1)};
+  place.from = place.starts_run ? here.at : script.stops[stop - 1].at;
+  if (here.verdict) {
+    const course::ScriptStep& asked = script.steps[*here.verdict];
+    place.judged = Asked{&asked.beat, asked.place.step, {std::nullopt, asked.answer, asked.right}};
+  }
+  return place;
+}
+
+AtComparison comparison_of(const course::Lesson& lesson, const course::Script& script) {
+  AtComparison place = {.lesson = &lesson, .total = script.steps.size() + 1};
+  for (size_t side = 0; side < place.sides.size(); ++side)
+    place.sides[side] = {&script.runs[script.comparison[side].run].trace, script.comparison[side].at};
+  return place;
+}
+
+Asked asked_at(const course::Session& session, size_t step) {
+  const course::Beat& beat = session.lesson().beats[step];
+  return {&beat, step, beat.predict ? session.quiz(step) : course::Quiz()};
+}
+
+AtStep place_of(const course::Lesson& lesson, std::optional<size_t> segment, const course::Session& session,
+                const trace::Trace& run, int64_t position) {
+  const auto [from, to] = session.stop_span();
+  AtStep place = {.lesson = &lesson,
+                  .segment = segment,
+                  .run = &run,
+                  .from = to == position ? from : position,
+                  .at = position,
+                  .current = asked_at(session, session.beat()),
+                  .narrates = session.narrates(),
+                  .starts_run = session.at_first(),
+                  .ends_run = session.at_last(),
+                  .has_moved = to != position};
+  if (const std::optional<size_t> step = session.verdict()) place.judged = asked_at(session, *step);
+  for (size_t step = 0; step < session.beat() && !place.ends_run; ++step) {
+    const Asked asked = asked_at(session, step);
+    if (asked.quiz.chosen && !asked.quiz.answer) place.earlier.push_back(asked);
+  }
+  return place;
+}
+
+}  // namespace lockstep::storyboard

@@ -1,0 +1,203 @@
+// Describes the steps of a lesson, and its comparison.
+#include <algorithm>
+#include <memory>
+
+#include "course/assessment/checkpoint_lesson.h"
+#include "course/lesson/route.h"
+#include "course/lesson/sweep.h"
+#include "course/review/review_questions.h"
+#include "i18n/messages.h"
+#include "scene/motion/motion.h"
+#include "storyboard/kinds.h"
+#include "storyboard/labels.h"
+#include "storyboard/shown.h"
+#include "storyboard/stills.h"
+
+namespace lockstep::storyboard {
+namespace {
+
+std::optional<Question> question_of(const Asked& asked, const Reader& reader, bool reveals) {
+  const std::optional<course::Prediction>& prediction = asked.step->predict;
+  if (!prediction) return std::nullopt;
+  Question question = {.ask = prediction->ask.in(reader.language), .is_open = !asked.quiz.answer, .step = asked.index};
+  for (const size_t option : course::option_order(*prediction, reader.seed)) {
+    question.options.push_back({option, prediction->options[option].text.in(reader.language),
+                                state_of(option, asked.quiz.chosen, reveals ? asked.quiz.right : std::nullopt)});
+  }
+  return question;
+}
+
+Outcome outcome_of(const Asked& asked, const Reader& reader) {
+  Outcome outcome;
+  const std::optional<course::Prediction>& prediction = asked.step->predict;
+  if (!prediction) return outcome;
+  const course::Quiz& quiz = asked.quiz;
+  const std::string given = quiz.chosen ? prediction->options[*quiz.chosen].text.in(reader.language) : "";
+  if (quiz.answer) {
+    const std::string answer = quiz.right ? prediction->options[*quiz.right].text.in(reader.language)
+                                          : course::value_words(prediction->at, quiz.answer->value, reader.language);
+    outcome = judge(given, quiz.chosen && quiz.chosen == quiz.right, answer, reader.language);
+    if (asked.explains) outcome.why = course::feedback(*prediction, quiz.right, reader.language == i18n::Language::kZh);
+    outcome.known_at = quiz.answer->at;
+    outcome.decided_by = quiz.answer->event.value_or(quiz.answer->at);
+  } else if (quiz.chosen) {
+    outcome.given = i18n::tr(reader.language, "route.your_answer", given);
+  }
+  outcome.question = question_of(asked, reader, true).value_or(Question());
+  return outcome;
+}
+
+/// The step's turn, unless it is over or the run has been moved away from it.
+const script::Turn* open_turn_at(const AtStep& place) {
+  const script::Turn* turn = place.narrates && !place.has_moved ? turn_of(*place.current.step) : nullptr;
+  const bool is_over = turn != nullptr && turn->kind == script::TurnKind::kPick && place.current.quiz.answer;
+  return is_over ? nullptr : turn;
+}
+
+Still directed_still(const AtStep& place, const Reader& reader, const script::Direction& direction,
+                     const script::Turn* offered) {
+  views::Shown shown = shown_of(*place.lesson, place.segment.value_or(0), direction, reader.language);
+  if (const script::Turn* turn = open_turn_at(place); turn != nullptr && turn->kind == script::TurnKind::kVary) {
+    const auto experiment = std::make_shared<const script::Experiment>(turn->vary);
+    return {shown, [experiment, shown, most = count_max(*experiment)](const views::Look& look) {
+              return experiment_picture(*experiment, most, shown, look);
+            }};
+  }
+  if (offered != nullptr) {
+    shown.controls = controls_of(*offered, place.current.quiz.chosen, reader.language);
+    const std::optional<course::Prediction>& prediction = place.current.step->predict;
+    if (prediction && offered->kind == script::TurnKind::kPick)
+      shown.control_order = course::option_order(*prediction, reader.seed);
+  }
+  if (place.has_moved || !place.narrates) shown.hide_results();
+  reserve_width(shown, *place.run, place.at, reader.language);
+  return still_of(*place.run, place.at, shown,
+                  motion::direct(*place.run, place.from, place.at, shown, reader.language).caption());
+}
+
+Figure figure_at(const AtStep& place, const Reader& reader, const script::Turn* offered) {
+  const std::optional<script::Direction>& direction = place.current.step->direction;
+  if (!direction || !place.segment || !is_directed(*place.lesson))
+    return {[place, reader] { return automatic_still(*place.run, place.at, reader.language); }};
+  Figure figure = {[=, directed = &*direction] { return directed_still(place, reader, *directed, offered); }};
+  if (const script::Turn* turn = open_turn_at(place); turn != nullptr && turn->kind == script::TurnKind::kVary)
+    figure.vary = &turn->vary;
+  return figure;
+}
+
+Listing listing_at(const AtStep& place, const course::Review& review, const Reader& reader) {
+  const auto is_revealed = [&](size_t question) {
+    if (!place.judged || place.judged->index != question) return place.current.index > question;
+    return reader.audience != Audience::kClass || place.part != Part::kQuestion;
+  };
+  if (review.has_bug() && is_revealed(course::kFixQuestion)) return {course::listing_lines(review, review.right_fix)};
+  Listing listing = {course::listing_lines(review)};
+  const bool is_found = is_revealed(course::kLineQuestion);
+  for (const size_t line : is_found ? review.faulty_lines : review.suspects)
+    listing.marks[line] = is_found ? LineMark::kBug : LineMark::kSelected;
+  return listing;
+}
+
+/// Says where the stop is in its lesson, and what follows.
+Stop located_stop(const AtStep& place, i18n::Language language) {
+  const course::Lesson& lesson = *place.lesson;
+  const std::vector<course::Segment>& segments = lesson.route.segments;
+  Stop stop = {.id = place.narrates || !place.judged ? place.current.step->id : place.judged->step->id + "-result",
+               .title = lesson.title.in(language),
+               .number = place.number,
+               .total = place.total,
+               .position = i18n::tr(language, "gui.beat", place.number, place.total),
+               .is_first = place.starts_run && place.segment.value_or(0) == 0};
+  if (const auto question = course::parse_question_address(lesson.file)) {
+    stop.number = question->index + 1;
+    stop.total = course::kQuestionsPerCheckpoint;
+    stop.position = i18n::tr(language, "course.checkpoint.position", stop.number, stop.total);
+  }
+  if (place.segment && segments.size() > 1)
+    stop.headline =
+        i18n::tr(language, "route.run", *place.segment + 1, segments.size(), segments[*place.segment].title);
+  if (!place.ends_run) {
+    stop.onward = i18n::tr(language, "gui.next");
+  } else if (place.segment && *place.segment + 1 < segments.size()) {
+    stop.onward = segments[*place.segment + 1].action.in(language);
+  } else if (place.segment && !lesson.route.compare.empty()) {
+    stop.onward = i18n::tr(language, "route.compare");
+  } else {
+    stop.onward = i18n::tr(language, "gui.go_on");
+    stop.is_last = true;
+  }
+  return stop;
+}
+
+void add_narration(const AtStep& place, const Reader& reader, Stop& stop) {
+  stop.text = place.current.step->text.in(reader.language);
+  stop.question = question_of(place.current, reader, reader.audience == Audience::kLearner);
+  if (reader.audience == Audience::kPaper || !place.offers_turn || !place.segment) return;
+  stop.turn = is_directed(*place.lesson) ? open_turn_at(place) : nullptr;
+  if (stop.turn != nullptr) stop.prompt = stop.turn->prompt.in(reader.language);
+}
+
+void add_slide(const AtStep& place, const Reader& reader, Stop& stop) {
+  stop.headline.clear();
+  if (place.part == Part::kSummary) {
+    stop.summary = place.lesson->summary.in(reader.language);
+  } else if (place.part == Part::kText || !place.judged) {
+    const size_t segment = place.segment.value_or(0);
+    if (place.starts_run)
+      stop.headline = segment == 0 ? stop.title : place.lesson->route.segments[segment].title.in(reader.language);
+    add_narration(place, reader, stop);
+  } else {
+    stop.question = question_of(*place.judged, reader, place.part == Part::kAnswer);
+    if (place.part == Part::kAnswer) stop.remark = outcome_of(*place.judged, reader).why;
+  }
+}
+
+}  // namespace
+
+Stop stop_at(const AtStep& place, const Reader& reader) {
+  Stop stop = located_stop(place, reader.language);
+  if (reader.audience == Audience::kClass) {
+    add_slide(place, reader, stop);
+  } else {
+    if (place.judged) stop.outcome = outcome_of(*place.judged, reader);
+    if (place.narrates) add_narration(place, reader, stop);
+    if (stop.is_last) stop.summary = place.lesson->summary.in(reader.language);
+    for (const Asked& asked : place.earlier) stop.earlier.push_back(outcome_of(asked, reader));
+  }
+  const std::optional<course::Review>& review = place.lesson->review;
+  if (review && place.segment == course::kListingSegment) {
+    stop.listing = listing_at(place, *review, reader);
+  } else {
+    stop.figures.push_back(figure_at(place, reader, stop.turn));
+  }
+  return stop;
+}
+
+Stop stop_at(const AtComparison& place, const Reader& reader) {
+  const course::Lesson& lesson = *place.lesson;
+  const i18n::Language language = reader.language;
+  Stop stop = {.id = std::string(course::kComparisonId),
+               .title = lesson.title.in(language),
+               .number = place.total,
+               .total = place.total,
+               .position = i18n::tr(language, "gui.beat", place.total, place.total),
+               .summary = lesson.summary.in(language),
+               .onward = lesson.review ? i18n::tr(language, "review.back") : i18n::tr(language, "gui.go_on"),
+               .is_last = true};
+  for (const AtComparison::Side& side : place.sides) {
+    const course::ComparedRun& compared = lesson.route.compare[stop.figures.size()];
+    const auto still = [&lesson, &compared, side, language] {
+      if (!is_directed(lesson)) return automatic_still(*side.run, side.at, language);
+      views::Shown shown = shown_of(lesson, compared, language);
+      reserve_width(shown, *side.run, side.at, language);
+      return still_of(*side.run, side.at, shown);
+    };
+    std::string title = lesson.route.segments[compared.segment].title.in(language);
+    if (place.sides[0].is_live || place.sides[1].is_live)
+      title += "  ·  " + (side.is_live ? i18n::tr(language, "route.live") : i18n::tr(language, "gui.simulated"));
+    stop.figures.push_back({still, title, course::with_values(compared.text, *side.run, side.at).in(language)});
+  }
+  return stop;
+}
+
+}  // namespace lockstep::storyboard

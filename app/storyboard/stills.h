@@ -1,0 +1,15 @@
+// The pictures of stops. Each refers to its run, which must outlive it.
+#pragma once
+
+#include "course/drills/challenge.h"
+#include "storyboard/stop.h"
+
+namespace lockstep::storyboard {
+
+Still still_of(const trace::Trace& run, int64_t position, views::Shown shown, std::string caption = {});
+
+/// For a moment that no step directs. Its caption does not depend on how the run got there.
+Still automatic_still(const trace::Trace& run, int64_t position, i18n::Language language,
+                      const course::Challenge* challenge = nullptr);
+
+}  // namespace lockstep::storyboard

@@ -1,0 +1,106 @@
+// What one stop says and shows. describe() makes it, and every screen and export only lays it out.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "course/review/review.h"
+#include "course/script/direction.h"
+#include "scene/views/view.h"
+
+namespace lockstep::storyboard {
+
+enum class OptionState : uint8_t { kPlain, kChosen, kRight, kWrong };
+
+struct Option {
+  size_t index = 0;  ///< in the file, or among a challenge's moves
+  std::string text;  ///< plain text
+  OptionState state = OptionState::kPlain;
+  std::string group = {};  ///< the title of the group that it begins
+};
+
+/// Never reveals its answer before the reader may know it.
+struct Question {
+  std::string ask;                   ///< plain text
+  std::vector<Option> options = {};  ///< in the order in which they are shown and numbered
+  bool is_open = true;               ///< it can still be answered
+  std::string hint = {};             ///< how to answer
+  size_t step = 0;                   ///< of its run
+
+  /// The position of the first option in this state.
+  std::optional<size_t> find(OptionState state) const;
+};
+
+enum class Judgment : uint8_t { kPending, kUnanswered, kRight, kWrong };
+
+/// The verdict on a question, with its reason. While it is pending, only `question` and `given` are set.
+struct Outcome {
+  Judgment judgment = Judgment::kPending;
+  Question question = {};
+  std::string given = {};                ///< "You answered: ...", unless that was right
+  std::string lead = {};                 ///< "Correct: ", before the answer
+  std::string answer = {};               ///< plain text
+  std::string why = {};                  ///< Markdown
+  int64_t known_at = trace::kNoEvent;    ///< the event after which the answer is read
+  int64_t decided_by = trace::kNoEvent;  ///< the event that decided it
+};
+
+/// A picture that can be drawn at any size.
+struct Still {
+  views::Shown shown;
+  std::function<views::Picture(const views::Look&)> draw;
+};
+
+/// Refers to the lesson and the run that were described, which must outlive it and its still.
+struct Figure {
+  /// Chooses what to draw, which costs more than the rest of a description. Keep the result.
+  std::function<Still()> still;
+  std::string title = {};              ///< of a comparison's side
+  std::string conclusion = {};         ///< likewise
+  const script::Vary* vary = nullptr;  ///< its sliders, which the still shows at their start
+
+  /// Says what the still draws, and nothing else.
+  std::string alternative_text(i18n::Language language) const;
+};
+
+enum class LineMark : uint8_t { kSelected, kWrong, kBug };
+
+/// The code of a review, which takes the picture's place.
+struct Listing {
+  std::vector<course::ListingLine> lines;
+  std::map<size_t, LineMark> marks = {};  ///< by line number
+  OptionState fix = OptionState::kRight;  ///< of the lines that are added
+  bool is_selectable = false;
+};
+
+/// All texts are in the reader's language. The members are in reading order, and those that do not apply are empty.
+struct Stop {
+  std::string id = {};     ///< unique in its lesson, checkpoint, review or challenge
+  std::string title = {};  ///< of that
+  size_t number = 0;       ///< from 1 to `total`
+  size_t total = 0;
+  std::string position = {};  ///< "Lesson step 2 of 9"
+  std::string headline = {};  ///< names the run
+
+  std::string situation = {};        ///< Markdown: what the picture starts from
+  std::vector<Figure> figures = {};  ///< one, or the two sides of a comparison
+  std::optional<Listing> listing = {};
+
+  std::optional<Outcome> outcome = {};
+  std::string text = {};               ///< Markdown
+  std::string prompt = {};             ///< what the reader is to do in the picture
+  const script::Turn* turn = nullptr;  ///< that `prompt` belongs to
+  std::vector<Outcome> earlier = {};   ///< of other questions, for Details
+  std::optional<Question> question = {};
+  std::string remark = {};   ///< Markdown: explains the selected option, or gives a hint
+  std::string summary = {};  ///< Markdown
+
+  std::string onward = {};  ///< the label of Continue
+  bool is_first = false;
+  bool is_last = false;  ///< Continue leaves the lesson
+};
+
+}  // namespace lockstep::storyboard
