@@ -107,7 +107,14 @@ void add_note(Sheet& sheet, const Note& note, const std::function<scene::Rect(sc
 /// The row of notes and results below the picture. On a phone, what does not fit begins another row.
 class Footer {
  public:
-  explicit Footer(Sheet& sheet) : sheet_(sheet), left_(sheet.margin) {}
+  explicit Footer(Sheet& sheet) : sheet_(sheet), left_(sheet.margin) {
+    if (!sheet.look.on_phone()) return;
+    for (const Sprite& sprite : sheet.picture.sprites) {
+      if (sprite.is_solid() || sprite.id == kZooKeeperSprite)
+        top_em_ = std::max(top_em_, (sprite.rect.bottom() - sheet.y(0)) / sheet.u + 0.2F);
+    }
+    sheet.footer_bottom_em = top_em_;
+  }
 
   scene::Rect place_note(scene::Size size) {
     make_room(size);

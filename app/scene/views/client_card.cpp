@@ -116,9 +116,11 @@ CardWords in_role(CardWords words, const recipes::Traits& traits) {
   return words;
 }
 
-/// Elsewhere only crowded cards are narrow, and they leave out these passing states. On a phone most cards are narrow.
-CardWords for_screen(CardWords words, const Look& look) {
-  if (!look.on_phone()) return words;
+/// Elsewhere only crowded cards are narrow, and they leave out these passing states. On a phone most cards are narrow,
+/// so only those that are too narrow for any word leave them out.
+CardWords for_screen(CardWords words, const Look& look, float card_width) {
+  constexpr float kWordEm = 3;
+  if (!look.on_phone() || card_width < kWordEm * look.least_px) return words;
   if (words.full == "picture.client.asking") words.brief = "picture.client.needs_brief";
   if (words.full == "picture.client.candidate") words.brief = "picture.client.candidate_brief";
   if (words.full == "picture.client.idle") words.brief = "picture.client.idle_brief";
@@ -164,6 +166,14 @@ scene::Rect place_of_word(const Sheet& sheet, const std::string& word, scene::Re
   return {x, card.bottom() + 1.3F * sheet.u * row, wide, line.h};
 }
 
+/// In a very low picture, a wide card has its words between its name and its lock.
+bool fits_name_row(const Sheet& sheet, const std::string& words, float room) {
+  constexpr float kLeastRoomEm = 8;  // With less, neighbors would differ too often.
+  constexpr float kVeryLowEm = 15;
+  if (sheet.look.size.h >= kVeryLowEm * sheet.look.least_px) return false;
+  return room >= std::max(kLeastRoomEm * sheet.u, sheet.width(words, sheet.bold) + 0.4F * sheet.u);
+}
+
 }  // namespace
 
 void add_card(Sheet& sheet, const std::string& client, scene::Rect rect) {
@@ -175,7 +185,7 @@ void add_card(Sheet& sheet, const std::string& client, scene::Rect rect) {
   const bool is_wrong =
       trace::danger_of(sheet.moment.snapshot, sheet.moment.run.lock_path(), client) == trace::Danger::kDangerous;
   const CardWords words =
-      for_screen(in_role(card_words(sheet, client, *row), traits_in(sheet.moment.run, client)), sheet.look);
+      for_screen(in_role(card_words(sheet, client, *row), traits_in(sheet.moment.run, client)), sheet.look, rect.w);
   const std::string needed = card_subject(sheet, client, *row);
   const bool is_woken = words.full == "picture.client.woken";
   const bool roomy = rect.w >= 7.5F * u;
@@ -206,7 +216,11 @@ void add_card(Sheet& sheet, const std::string& client, scene::Rect rect) {
         if (roomy && !words.full.empty()) {
           const bool fits = sheet.width(sheet.say(words.full, needed), sheet.bold) <= line.w - 0.2F * u;
           const bool fits_small = sheet.width(sheet.say(words.full, needed), sheet.small) <= line.w;
-          canvas.text(line, sheet.say(fits_small || words.brief.empty() ? words.full : words.brief, needed),
+          const scene::Rect between = {name_x + half_name, lock.y - line.h / 2, lock.x - 0.6F * u - name_x - half_name,
+                                       line.h};
+          const bool is_one_row = stopped.empty() && fits_name_row(sheet, sheet.say(words.full, needed), between.w);
+          canvas.text(is_one_row ? between : line,
+                      sheet.say(fits_small || words.brief.empty() ? words.full : words.brief, needed),
                       centered(fits ? sheet.bold : sheet.small, ink_of(text)));
         }
         if (!stopped.empty()) {

@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "scene/line_breaks.h"
 #include "scene/stage/message_label.h"
 #include "scene/stage/stage_call_site.h"
 #include "scene/stage/stage_history.h"
@@ -45,8 +44,7 @@ class ClientDetails {
 
   void add_lines(const std::string& text, Role role) {
     if (text.empty()) return;
-    for (std::string& line : scene::wrap_lines(*sheet_.look.measure, text, sheet_.small, room_))
-      lines.push_back({std::move(line), role});
+    for (std::string& line : sheet_.wrapped(text, room_)) lines.push_back({std::move(line), role});
   }
   void add(const std::string& pointer, const std::string& text, Role role = Role::kText) {
     if (text.empty()) return;
@@ -74,7 +72,8 @@ class ClientDetails {
     if (shows("/works")) add(own_ + "/works", job_words());
     if (shows("/token") && row_.token >= 0) {
       const bool is_version = traits_in(sheet_.moment.run, client_).follows;
-      add(own_ + "/token", sheet_.say(is_version ? "scene.version" : "picture.token", std::to_string(row_.token)));
+      add(own_ + "/token",
+          sheet_.say(is_version ? "scene.version" : "picture.token", brief_token(row_.token, sheet_.look)));
     }
     if (pointers.size() == 2 && lines.size() == 2) {
       const std::string both = lines[0].text + " · " + lines[1].text;
@@ -231,16 +230,17 @@ float add_chip(Sheet& sheet, const std::string& client, scene::Rect card) {
   const float u = sheet.u;
   const ClientDetails details(sheet, client, *row, card.w - 0.2F * u);
   if (details.lines.empty()) return card.bottom();
+  const float line_em = sheet.line_em(1.2F);
   float wide = 0;
   for (const auto& line : details.lines) wide = std::max(wide, sheet.width(line.text, sheet.small));
-  wide = std::min(wide + u, card.w + 0.5F * u);
+  wide = std::clamp(card.w + 0.5F * u, wide + 0.3F * u, wide + u);
   const scene::Rect rect = {std::max(0.0F, std::min(card.center().x - wide / 2, sheet.look.size.w - wide)),
                             card.bottom() + 0.4F * u, wide,
-                            (0.4F + 1.2F * static_cast<float>(details.lines.size())) * u};
+                            (0.4F + line_em * static_cast<float>(details.lines.size())) * u};
   sheet.add("chip/client/" + client, rect, details.pointers, [&](scene::Canvas& canvas) {
     canvas.box(rect, 0.6F * u, ink_of(scene::Role::kCard),
                {{scene::Role::kIdentity, sheet.identity(client)}, 0.07F * u});
-    scene::Rect at = {rect.x, rect.y + 0.2F * u, rect.w, 1.2F * u};
+    scene::Rect at = {rect.x, rect.y + 0.2F * u, rect.w, line_em * u};
     for (const auto& line : details.lines) {
       canvas.text(at, line.text, centered(sheet.small, ink_of(line.role)));
       if (line.timer >= 0) {

@@ -13,6 +13,8 @@ namespace lockstep::views {
 namespace {
 
 constexpr float kCodeCardEm = 9;
+constexpr float kNarrowestChipEm = 8;
+constexpr float kWidestChipEm = 11;
 
 /// The width of a thread's lane, in multiples of the text size; 0 if it has no lines.
 float code_lane_em(const Shown& shown, bool event_thread) {
@@ -52,7 +54,7 @@ class CodeView {
       draw_lane(false, {left, 0}, first, "picture.thread.main");
       draw_lane(true, {left + first + gap, 0}, wide - first - gap, "picture.thread.event");
     } else {
-      line_em_ = event > 0 ? 1.15F : 1.3F;
+      line_em_ = sheet_.line_em(event > 0 ? 1.15F : 1.3F);
       draw_lane(false, {left, 0}, wide, event > 0 ? "picture.thread.main" : "picture.code.of");
       if (event > 0) draw_lane(true, {left, bottom_em_ + 0.2F}, wide, "picture.thread.event");
     }
@@ -63,6 +65,13 @@ class CodeView {
   void draw_client(const std::string& client, Rect card) {
     add_card(sheet_, client, cards_[client] = card);
     add_chip(sheet_, client, card);
+  }
+
+  /// With its chip in the `room` at the right of its card. Returns how much of that it has used.
+  float draw_client_in_row(const std::string& client, Rect card, float room) {
+    add_card(sheet_, client, cards_[client] = card);
+    const Rect above_chip = {card.right() + 0.6F * u_, card.y - 0.4F * u_, room - 0.6F * u_, 0};
+    return add_chip(sheet_, client, above_chip) > above_chip.y ? room : 0;
   }
 
   /// The other clients, the lock and the database, from left to right.
@@ -78,10 +87,19 @@ class CodeView {
     const float lock = has_lock ? std::max(8.0F, 6 * static_cast<float>(shown_queue(sheet_).size())) * u_ : 0;
     const float pitch = std::clamp((row.w - lock) / static_cast<float>(std::max<size_t>(1, clients.size())), 5 * u_,
                                    (kCodeCardEm + 0.6F) * u_);
+    const float spare = row.w - lock - pitch;
+    const bool has_chip_beside =
+        sheet_.is_low() && clients.size() == 1 && spare >= kNarrowestChipEm * u_ && !shown.has_watch(clients.front());
     for (const std::string& client : clients) {
-      draw_client(client, {row.x, row.y, pitch - 0.6F * u_, kCardEm * u_});
-      row.x += pitch;
-      row.w -= pitch;
+      const Rect card = {row.x, row.y, pitch - 0.6F * u_, kCardEm * u_};
+      float taken = pitch;
+      if (has_chip_beside) {
+        taken += draw_client_in_row(client, card, std::min(spare, kWidestChipEm * u_));
+      } else {
+        draw_client(client, card);
+      }
+      row.x += taken;
+      row.w -= taken;
     }
     if (has_lock) shown.has("/servers") ? add_servers(sheet_, row) : draw_queue(row);
   }
@@ -101,13 +119,23 @@ class CodeView {
     return line.lines.empty() ? !line.when.empty() : std::count(line.lines.begin(), line.lines.end(), row_.line) > 0;
   }
 
+  /// A low picture saves a row by putting a lane's heading at the right of its first line.
+  bool fits_beside_first_line(const std::string& heading, const std::vector<CodeLine>& code, float wide) const {
+    constexpr float kPaddingEm = 3.2F;
+    if (!sheet_.is_low() || heading.empty() || code.empty() || has_line_labels()) return false;
+    if (is_current(code.front()) && row_.process != trace::Process::kRunning) return false;  // It has a label.
+    return sheet_.width(code.front().text, sheet_.mono) + sheet_.width(heading, sheet_.bold) + kPaddingEm * u_ <= wide;
+  }
+
   /// `corner.y` is in multiples of the text size.
   void draw_lane(bool event_thread, scene::Point corner, float wide, i18n::Key title) {
     const float x = corner.x;
     std::vector<CodeLine> code = sheet_.shown.code;
     std::erase_if(code, [&](const CodeLine& line) { return line.on_event_thread != event_thread; });
     const std::string id = event_thread ? "event thread" : "code";
-    const float top_em = corner.y + (title.empty() ? 0.4F : 0.4F + line_em_);
+    const std::string heading = title.empty() ? "" : sheet_.say(title, client_);
+    const bool shares_row = fits_beside_first_line(heading, code, wide);
+    const float top_em = corner.y + (title.empty() || shares_row ? 0.4F : 0.4F + line_em_);
     std::vector<size_t> numbers;
     std::vector<float> tops = {top_em};
     for (size_t number = 1; number <= sheet_.shown.code.size(); ++number) {
@@ -119,9 +147,8 @@ class CodeView {
     bottom_em_ = std::max(bottom_em_, corner.y + panel.h / u_);
     sheet_.add("band/" + id, panel, {}, [&](scene::Canvas& canvas) {
       canvas.box(panel, 0.55F * u_, ink_of(Role::kPanel), {{Role::kIdentity, sheet_.identity(client_)}, 0.07F * u_});
-      if (!title.empty())
-        canvas.text(sheet_.row(x + 0.7F * u_, wide - u_, corner.y + 0.3F, line_em_), sheet_.say(title, client_),
-                    {sheet_.bold});
+      if (!shares_row)
+        canvas.text(sheet_.row(x + 0.7F * u_, wide - u_, corner.y + 0.3F, line_em_), heading, {sheet_.bold});
     });
     const auto rect_of = [&](size_t index) {
       return sheet_.row(x + 0.4F * u_, wide - 0.8F * u_, tops[index], tops[index + 1] - tops[index]);
@@ -137,6 +164,9 @@ class CodeView {
     if (here != code.end()) draw_marker(id + "/current", *here, rect_of(current));
     for (size_t index = 0; index < numbers.size(); ++index)
       draw_line(id + "/" + std::to_string(index + 1), numbers[index], rect_of(index));
+    if (shares_row)
+      sheet_.label("band/" + id + "/title", sheet_.row(x, wide - 0.8F * u_, top_em, line_em_), heading,
+                   {sheet_.bold, {Role::kIdentity, sheet_.identity(client_)}, scene::Align::kRight});
   }
 
   /// On a phone, a long line goes on in another row, and a note or button that does not fit beside it gets one too.

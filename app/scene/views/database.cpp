@@ -1,5 +1,7 @@
 #include "scene/views/database.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <utility>
 #include <vector>
@@ -11,6 +13,8 @@ namespace {
 
 using scene::Role;
 
+constexpr float kFullDatabaseEm = 7;  // a lower one has less padding
+
 bool shows_tokens(const Shown& shown) { return shown.has_any("/", "/token") || shown.has_any("/", "/token_max"); }
 
 struct ShownWrite {
@@ -20,6 +24,11 @@ struct ShownWrite {
   i18n::Key state;
   Role role = Role::kTextDim;
 };
+
+i18n::Key brief_write_state(i18n::Key state) {
+  if (state == "picture.write.stale") return "picture.write.stale_brief";
+  return state == "picture.write.delayed" ? "picture.write.delayed_brief" : state;
+}
 
 /// The shown rows of the ledger, and then a write on each shown link.
 std::vector<ShownWrite> shown_writes(const Sheet& sheet) {
@@ -57,10 +66,10 @@ std::vector<ShownWrite> shown_writes(const Sheet& sheet) {
   return writes;
 }
 
-/// Above the database, the oldest on top. One write has three lines, and each of several has two.
+/// Above the database, the oldest on top. A single write has three lines unless the picture is low, others two.
 void add_writes(Sheet& sheet, const std::vector<ShownWrite>& writes, scene::Rect database) {
   const float u = sheet.u;
-  const bool is_alone = writes.size() == 1;
+  const bool is_alone = writes.size() == 1 && !sheet.is_low();
   const float high = (is_alone ? 4.4F : 2.8F) * u;
   const bool is_beside = sheet.shown.database_is_alone;
   const float stack = (high + 0.3F * u) * static_cast<float>(writes.size());
@@ -68,24 +77,29 @@ void add_writes(Sheet& sheet, const std::vector<ShownWrite>& writes, scene::Rect
   if (is_beside)
     rect = {std::max(0.0F, database.x - 11.5F * u), database.center().y - stack / 2,
             std::min(rect.w, database.x - 0.8F * u), high};
+  const auto is_too_wide = [&](const std::string& line) {
+    return sheet.look.on_phone() && !is_beside && sheet.width(line, sheet.small) > database.w + u;
+  };
   const auto words_of = [&](const ShownWrite& write) {
     std::string words = write_words(sheet.moment.run, sheet.shown, write.client, write.data, sheet.look.language);
-    const bool is_too_wide =
-        sheet.look.on_phone() && !is_beside && sheet.width(words, sheet.small) > database.w + 1.2F * u;
-    if (is_too_wide) words.erase(0, words.find_first_of("+-0123456789"));  // the verb
+    if (const std::string token = std::to_string(write.data.token); words.ends_with(token))
+      words.replace(words.size() - token.size(), token.size(), brief_token(write.data.token, sheet.look));
+    if (is_too_wide(words)) words.erase(0, words.find_first_of("+-0123456789"));  // the verb
     return words;
   };
   const auto state_of = [&](const ShownWrite& write) {
-    return (is_alone ? "" : write.client + ": ") + sheet.say(write.state);
+    const std::string whose = is_alone ? "" : write.client + ": ";
+    const bool is_brief = is_too_wide(whose + sheet.say(write.state));
+    return whose + sheet.say(is_brief ? brief_write_state(write.state) : write.state);
   };
   if (sheet.look.on_phone()) {  // As wide as its text.
     rect.w = database.w;
     for (const ShownWrite& write : writes) {
       for (const std::string& line : {words_of(write), state_of(write)})
-        rect.w = std::max(rect.w, sheet.width(line, sheet.small) + 0.2F * u);
+        rect.w = std::max(rect.w, sheet.width(line, sheet.small) + 0.5F * u);
     }
     rect.x = is_beside ? database.x - 0.8F * u - rect.w
-                       : std::min(database.center().x - rect.w / 2, sheet.look.size.w - rect.w);
+                       : std::min(database.center().x - rect.w / 2, sheet.look.size.w - rect.w - 0.1F * u);
   }
   for (const ShownWrite& write : writes) {
     const scene::Ink hue = {Role::kIdentity, sheet.identity(write.client)};
@@ -111,12 +125,40 @@ void add_writes(Sheet& sheet, const std::vector<ShownWrite>& writes, scene::Rect
   }
 }
 
+/// The value in large digits, below its label, or beside it if the picture is low.
+void draw_stored_value(const Sheet& sheet, scene::Canvas& canvas, scene::Rect rect, const std::string& label,
+                       const std::string& value, Role role) {
+  const float u = sheet.u;
+  auto [label_em, value_em] = rect.h < kFullDatabaseEm * u ? std::pair(1.9F, 2.8F) : std::pair(2.5F, 3.9F);
+  if (sheet.shown.has_any("/resources/", "/rule")) label_em = 3.25F, value_em = 4.2F;
+  scene::Rect label_rect = {rect.x, rect.y + label_em * u, rect.w, 1.4F * u};
+  scene::Rect value_rect = {rect.x, rect.y + value_em * u, rect.w, 3.2F * u};
+  const float label_width = sheet.width(label, sheet.small);
+  const float value_width = sheet.width(value, sheet.large);
+  const float gap = (rect.w - label_width - value_width) / 3;
+  if (sheet.is_low() && !label.empty() && gap >= 0.2F * u) {
+    label_rect = {rect.x + gap, value_rect.y - 0.6F * u, label_width, value_rect.h};
+    value_rect = {label_rect.right() + gap, label_rect.y, value_width, value_rect.h};
+  }
+  canvas.text(value_rect, value, centered(sheet.large, ink_of(role)));
+  canvas.text(label_rect, label, centered(sheet.small, ink_of(Role::kTextDim)));
+}
+
 i18n::Key rule_words(scenario::RegisterRule rule) {
   if (rule == scenario::RegisterRule::kNone) return "picture.rule.none";
   return rule == scenario::RegisterRule::kGreater ? "picture.rule.greater" : "picture.rule.checks";
 }
 
 }  // namespace
+
+std::string brief_token(int64_t token, const Look& look) {
+  constexpr size_t kLongestDigits = 16;
+  std::string text = std::to_string(token);
+  if (!look.on_phone() || text.size() <= kLongestDigits) return text;
+  text = fmt::format("{:.2e}", static_cast<double>(token));
+  std::erase(text, '+');
+  return text;
+}
 
 std::string write_words(const trace::Trace& run, const Shown& shown, const std::string& client,
                         const trace::EventData& write, i18n::Language language) {
@@ -135,7 +177,7 @@ void add_database(Sheet& sheet, scene::Rect rect) {
   const trace::ResourceRow* row = trace::find(sheet.moment.snapshot.resources, spec.id);
   if (row == nullptr || !sheet.shown.has(pointer)) return;
   const float u = sheet.u;
-  const bool is_low = rect.h < 7 * u;
+  const bool is_low = rect.h < kFullDatabaseEm * u;
   const bool has_rule = sheet.shown.has(pointer + "/rule");
   // Any other resource, such as a cache or a device, goes by its label.
   const bool is_database = spec.id == "db";
@@ -150,20 +192,8 @@ void add_database(Sheet& sheet, scene::Rect rect) {
     canvas.box(lid, 1.1F * u, ink_of(Role::kCard), frame);
     canvas.text({lid.x, lid.y, lid.w, 2.0F * u}, is_database ? sheet.say("picture.database") : label,
                 centered(sheet.bold, ink_of(Role::kTextDim)));
-    canvas.text({rect.x,
-                 rect.y + (has_rule ? 4.2F
-                           : is_low ? 2.8F
-                                    : 3.9F) *
-                              u,
-                 rect.w, 3.2F * u},
-                std::to_string(row->value), centered(sheet.large, ink_of(is_wrong ? Role::kDanger : Role::kText)));
-    canvas.text({rect.x,
-                 rect.y + (has_rule ? 3.25F
-                           : is_low ? 1.9F
-                                    : 2.5F) *
-                              u,
-                 rect.w, 1.4F * u},
-                is_database ? label : "", centered(sheet.small, ink_of(Role::kTextDim)));
+    draw_stored_value(sheet, canvas, rect, is_database ? label : "", std::to_string(row->value),
+                      is_wrong ? Role::kDanger : Role::kText);
     if (!has_rule) return;
     const bool checks = row->rule != scenario::RegisterRule::kNone;
     const std::string words = sheet.say(rule_words(row->rule));
@@ -175,10 +205,11 @@ void add_database(Sheet& sheet, scene::Rect rect) {
                 centered(sheet.small, ink_of(checks ? Role::kOk : Role::kWarn)));
   });
   if (sheet.shown.has(pointer + "/token_max")) {
-    const std::string words =
-        sheet.say(row->token_max < 0 ? "picture.no_token" : "picture.highest_token", row->token_max);
+    const std::string words = sheet.say(row->token_max < 0 ? "picture.no_token" : "picture.highest_token",
+                                        brief_token(row->token_max, sheet.look));
     const bool fits = sheet.width(words, sheet.bold) <= rect.w + 2 * u;
-    const std::string shown = fits ? words : sheet.say("picture.highest_brief", row->token_max);
+    const std::string shown =
+        fits ? words : sheet.say("picture.highest_brief", brief_token(row->token_max, sheet.look));
     scene::Rect line = {rect.x - u, rect.bottom() + 0.2F * u, rect.w + 2 * u, 1.5F * u};
     if (sheet.look.on_phone()) {
       line.w = sheet.width(shown, fits ? sheet.bold : sheet.small);

@@ -12,6 +12,8 @@ constexpr const char* kWriteSprite = "write";
 
 /// Takes what a message is.
 inline bool is_write(std::string_view what) { return what == "write" || what == "add"; }
+/// In a tight layout, a random 64-bit token is "1.22e18", which still shows which of two is higher.
+std::string brief_token(int64_t token, const Look& look);
 /// "write 60" or "-30", with the token if the step shows tokens.
 std::string write_words(const trace::Trace& run, const Shown& shown, const std::string& client,
                         const trace::EventData& write, i18n::Language language);

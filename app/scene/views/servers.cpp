@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "scene/line_breaks.h"
 #include "scene/views/parts.h"
 
 namespace lockstep::views {
@@ -53,8 +52,8 @@ class ServerCard {
     return Rect{row.x + overhang, row.y, row.w - 2 * overhang, row.h}.inset(inset_em * u_);
   }
   void line(const std::string& text, Role role = Role::kText) {
-    for (const std::string& words : scene::wrap_lines(canvas_.measure(), text, sheet_.small, rect_.w - 2 * padding_))
-      canvas_.text(next(std::max(1.2F, 1.05F * sheet_.small.px / u_)), words, centered(sheet_.small, ink_of(role)));
+    for (const std::string& words : sheet_.wrapped(text, rect_.w - 2 * padding_))
+      canvas_.text(next(sheet_.line_em(1.2F)), words, centered(sheet_.small, ink_of(role)));
   }
 
   i18n::Key role_words() const {
@@ -81,7 +80,9 @@ class ServerCard {
     const std::string both = words.empty() ? name : name + " · " + words;
     const bool fits = rect_.w > 9 * u_ && sheet_.width(both, sheet_.bold) <= rect_.w - 0.6F * u_;
     canvas_.text(next(1.5F), fits ? both : name, centered(sheet_.bold, ink_of(role)));
-    if (!fits && !words.empty()) line(words, role);
+    if (fits || words.empty()) return;
+    const bool is_too_wide = sheet_.look.on_phone() && sheet_.width(words, sheet_.small) > rect_.w - 2 * padding_;
+    line(is_too_wide && row_.process == trace::Process::kCrashed ? "✗" : words, role);
   }
 
   void draw_key() {

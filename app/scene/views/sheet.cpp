@@ -22,6 +22,20 @@ void dim_shape(scene::Shape& shape) {
              shape);
 }
 
+/// Splits a path or an identifier before each slash and camel-case hump, and after each hyphen.
+std::vector<std::string> parts_of_name(const std::string& name) {
+  constexpr size_t kLongestPart = 14;
+  std::vector<std::string> parts(1);
+  char before = ' ';
+  for (const char c : name) {
+    const bool is_hump = before >= 'a' && before <= 'z' && c >= 'A' && c <= 'Z';
+    const bool is_overlong = parts.back().size() >= kLongestPart && c > ' ' && c <= '~';
+    if (parts.back().size() > 1 && (c == '/' || before == '-' || is_hump || is_overlong)) parts.emplace_back();
+    parts.back() += before = c;
+  }
+  return parts;
+}
+
 }  // namespace
 
 WholeStage::WholeStage(const Moment& moment, const Look& look)
@@ -48,7 +62,7 @@ Sheet::Sheet(const Moment& at, const Shown& things, const Look& how)
       look(how),
       u(how.px),
       margin(how.on_phone() ? 0.2F * u : u),
-      small{scene::Font::kSans, std::max(0.86F * u, how.least_px)},
+      small{scene::Font::kSans, std::max(kSmallScale * u, how.least_px)},
       body{scene::Font::kSans, std::max(u, how.least_px)},
       bold{scene::Font::kBold, body.px},
       mono{scene::Font::kMono, small.px},
@@ -69,6 +83,36 @@ void Sheet::add(std::string id, scene::Rect rect, std::vector<std::string> point
 void Sheet::label(std::string id, scene::Rect rect, const std::string& text, const scene::TextStyle& style,
                   std::vector<std::string> pointers) {
   add(std::move(id), rect, std::move(pointers), [&](scene::Canvas& canvas) { canvas.text(rect, text, style); });
+}
+
+float Sheet::line_em(float usual_em) const {
+  constexpr float kLeastLeading = 1.05F;
+  return std::max(usual_em, kLeastLeading * small.px / u);
+}
+
+bool Sheet::is_low() const {
+  constexpr float kLowEm = 20;
+  return look.size.h < kLowEm * look.least_px;
+}
+
+std::vector<std::string> Sheet::wrapped(const std::string& text, float room) const {
+  if (!look.on_phone()) return scene::wrap_lines(*look.measure, text, small, room);
+  const auto trimmed = [](const std::string& line) { return line.substr(0, line.find_last_not_of(' ') + 1); };
+  const auto fits = [&](const std::string& line) { return width(trimmed(line), small) <= room; };
+  std::vector<std::string> words = scene::breakable_pieces(text);
+  if (words.size() > 2 && words.back().size() <= 2 && fits(words[words.size() - 2] + words.back())) {
+    words[words.size() - 2] += words.back();
+    words.pop_back();
+  }
+  std::vector<std::string> lines(1);
+  for (const std::string& word : words) {
+    for (const std::string& part : fits(word) ? std::vector{word} : parts_of_name(word)) {
+      if (!lines.back().empty() && !fits(lines.back() + part)) lines.emplace_back();
+      lines.back() += part;
+    }
+  }
+  std::transform(lines.begin(), lines.end(), lines.begin(), trimmed);
+  return lines;
 }
 
 void Sheet::caption(const std::string& text) {

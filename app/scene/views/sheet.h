@@ -44,6 +44,13 @@ class Sheet {
   scene::Rect row(float x, float width, float top, float height) const { return {x, y(top), width, height * u}; }
   float y(float em) const { return top_ + em * u; }
   float width(std::string_view text, scene::FontSize size) const { return look.measure->width(text, size); }
+  /// Whether a tight layout has so little height that things go side by side rather than above each other.
+  bool is_low() const;
+  /// The distance between lines of small text: `usual_em`, or more if the text has outgrown the layout.
+  float line_em(float usual_em) const;
+  /// Lines of small text. In a tight layout, an ordinary word stays whole even if it is wider than `room`, and a unit
+  /// does not stand alone on the last line.
+  std::vector<std::string> wrapped(const std::string& text, float room) const;
   template <class... Arguments>
   std::string say(i18n::Key key, const Arguments&... arguments) const {
     return i18n::tr(look.language, key, arguments...);
@@ -77,6 +84,8 @@ class Sheet {
 
 /// The size of `Sheet::large` beside the text size.
 constexpr float kLargeScale = 2.4F;
+/// Likewise of `Sheet::small`, unless Look::least_px is larger.
+constexpr float kSmallScale = 0.86F;
 
 inline scene::Ink ink_of(scene::Role role) { return {.role = role}; }
 inline scene::TextStyle centered(scene::FontSize size, scene::Ink ink = {}) {

@@ -44,10 +44,15 @@ void draw_findings(const Sheet& sheet, scene::Canvas& canvas, const Slider& slid
   }
 }
 
+/// The same in every tight layout, so that a track keeps its length while it is dragged.
+float side_margin(const Sheet& sheet) { return sheet.look.on_phone() ? 1.2F * sheet.look.least_px : 2 * sheet.u; }
+
 void add_slider(Sheet& sheet, const Slider& slider, size_t index) {
   const float u = sheet.u;
-  const scene::Rect rect = sheet.row(2 * u, sheet.look.size.w - 4 * u, 5 * static_cast<float>(index), 4.4F);
-  const scene::Rect track = {rect.x, rect.y + 2.2F * u, rect.w, 0.55F * u};
+  const float side = side_margin(sheet);
+  const float pitch_em = sheet.is_low() ? 4.4F : 5.0F;
+  const scene::Rect rect = sheet.row(side, sheet.look.size.w - 2 * side, pitch_em * static_cast<float>(index), 4.4F);
+  const scene::Rect track = {rect.x, rect.y + (sheet.is_low() ? 1.9F : 2.2F) * u, rect.w, 0.55F * u};
   const float share =
       static_cast<float>(slider.position) / static_cast<float>(std::max<size_t>(2, slider.findings.size()) - 1);
   sheet.add("slider/" + std::to_string(index + 1), rect, {}, [&](scene::Canvas& canvas) {
@@ -63,7 +68,8 @@ void add_slider(Sheet& sheet, const Slider& slider, size_t index) {
 void add_count_bar(Sheet& sheet, const SliderView& view, size_t index, float top_em) {
   const float u = sheet.u;
   const CountBar& bar = view.bars[index];
-  const scene::Rect rect = sheet.row(2 * u, sheet.look.size.w - 4 * u, top_em + 6 * static_cast<float>(index), 5);
+  const float side = side_margin(sheet);
+  const scene::Rect rect = sheet.row(side, sheet.look.size.w - 2 * side, top_em + 6 * static_cast<float>(index), 5);
   const float room = rect.w - sheet.width(std::to_string(view.count_max), sheet.large) - u;
   const float wide = std::max(0.2F * u, room * static_cast<float>(bar.count) / static_cast<float>(view.count_max));
   const bool is_larger =

@@ -36,6 +36,7 @@ class StageView {
     left_ = (sheet.look.size.w + names - columns * pitch_ - database) / 2;
     const float lowered = top_em > 0 && is_phone && !shown_.has_any("/sessions/") ? 1 : 0;
     box_ = sheet.row(left_ - names, names + columns * pitch_, (top_em > 0 ? 11.4F : 10.2F) + lowered, 9 - lowered);
+    if (is_phone && top_em == 0 && !shown_.has_lock_grid) make_room_for_chips();
     place_nodes();
   }
 
@@ -72,6 +73,17 @@ class StageView {
 
   Rect card_of(const std::string& client) const {
     return cell(column_of(client), top_em_, kCardEm, std::max(0.04F * pitch_, pitch_ / 2 - 7 * u_));
+  }
+
+  /// Lowers the box if a chip would cover it or the label of a wire.
+  void make_room_for_chips() {
+    constexpr float kWireLabelEm = 1.8F;
+    constexpr float kGapEm = 0.1F;
+    Sheet trial(sheet_.moment, shown_, sheet_.look);
+    for (const std::string& client : shown_clients(sheet_)) {
+      const bool has_label = shown_.has_any("/links/") && !wired_server(client).empty();
+      box_.y = std::max(box_.y, add_chip(trial, client, card_of(client)) + (has_label ? kWireLabelEm : kGapEm) * u_);
+    }
   }
 
   /// A node is below its client as long as that keeps the queue in order.
@@ -201,8 +213,9 @@ class StageView {
     if (client == nullptr || row == nullptr || client->token != row->stat.czxid) return;
     if (!shown_.has("/clients/" + node.client + "/token") || shown_.has("/sessions/" + row->owner)) return;
     if (sheet_.look.on_phone()) above = above.inset(-u_);
-    sheet_.label("czxid/" + node.client, sheet_.row(above.x, above.w, 16.1F, 1.5F),
-                 "czxid " + std::to_string(client->token), centered(sheet_.small));
+    Rect line = sheet_.row(above.x, above.w, 16.1F, 1.5F);
+    if (sheet_.look.on_phone()) line.y = box_.y + 5.9F * u_;
+    sheet_.label("czxid/" + node.client, line, "czxid " + std::to_string(client->token), centered(sheet_.small));
   }
 
   /// At the right of the title. Returns where they begin.
@@ -242,7 +255,7 @@ class StageView {
       const Rect node = node_rects_[static_cast<size_t>(own - nodes_.begin())].inset(-0.65F * u_);
       rect = {node.x, rect.y, node.w, rect.h};
     }
-    if (sheet_.look.on_phone()) rect = {rect.x - 0.3F * u_, rect.y, rect.w + 0.6F * u_, rect.h};
+    if (sheet_.look.on_phone()) rect = {std::max(0.0F, rect.x - 0.3F * u_), rect.y, rect.w + 0.6F * u_, rect.h};
     // It needs its client's name if another client's node is above it.
     bool is_displaced = false;
     for (size_t i = 0; i < nodes_.size() && !shown_.has_lock_grid; ++i)

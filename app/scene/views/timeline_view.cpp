@@ -79,7 +79,8 @@ class TimelineView {
     const Rect all = lane_rect(row, 0, end_us_);
     TimeUs step_us = kSecond;
     for (int turn = 0; end_us_ / step_us > 5; ++turn) step_us = turn % 3 == 1 ? step_us * 5 / 2 : step_us * 2;
-    const float y = all.y + (sheet_.shown.has_any("/resources/") ? 0.6F : -0.3F) * u_;
+    float y = all.y + (sheet_.shown.has_any("/resources/") ? 0.6F : -0.3F) * u_;
+    if (sheet_.look.on_phone()) y = std::max(y, all.bottom() + (0.2F - pitch_em_) * u_);  // below the last lane
     sheet_.add("band/time", all, {"/time_us"}, [&](scene::Canvas& canvas) {
       canvas.line({all.x, y}, {all.right(), y}, {ink_of(Role::kTextDim), 0.06F * u_});
       for (TimeUs time_us = 0; time_us <= end_us_; time_us += step_us) {

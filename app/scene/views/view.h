@@ -84,8 +84,9 @@ struct Look {
   float px = 20;
   i18n::Language language = i18n::Language::kZh;
   bool captioned = true;  ///< keeps room for a caption
-  float least_px = 0;     ///< on a phone: no text is smaller, even if `px` is, and the margins are narrow
+  float least_px = 0;     ///< makes the layout tight: no text is smaller, even if `px` is, and margins are narrow
 
+  /// Whether the layout is tight, as it also is on a crowded slide.
   bool on_phone() const { return least_px > 0; }
   bool operator==(const Look&) const = default;
 };
