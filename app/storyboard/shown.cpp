@@ -182,6 +182,7 @@ views::Picture experiment_picture(const script::Experiment& experiment, int64_t 
   const auto draw = [&](const views::Look& how) {
     return views::compose_sliders({run, run.size() - 1, end}, varied, how, view);
   };
+  if (look.on_phone()) return draw(look);  // The caller tries narrower layouts.
   varied.least_em = needed_width_em(draw, look.language);
   views::Look fitted = look;
   if (varied.least_em * look.px > look.size.w) fitted.px = views::fitting_px(varied, look);
