@@ -1,0 +1,326 @@
+#include "storyboard/alternative_text.h"
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+#include <span>
+#include <variant>
+
+#include "i18n/messages.h"
+#include "storyboard/labels.h"
+#include "storyboard/stop.h"
+
+namespace lockstep::storyboard {
+namespace {
+
+/// Makes text so narrow that each label fits on one line of its box.
+class CondensedMeasure final : public scene::TextMeasure {
+ public:
+  float width(std::string_view text, scene::FontSize size) const override { return usual_.width(text, size) / 4; }
+  float height(scene::FontSize size) const override { return usual_.height(size); }
+
+ private:
+  EstimatedMeasure usual_;
+};
+
+/// Turns each sprite into a sentence or two. A sprite's id says what it is: "client/A", "band/watch/B".
+class PictureNarrator {
+  using Sprite = views::Sprite;
+  using Words = std::vector<std::string>;
+
+ public:
+  PictureNarrator(const views::Picture& picture, i18n::Language language) : picture_(picture), language_(language) {}
+
+  std::string narrate() {
+    struct Kind {
+      std::string_view prefix;
+      void (PictureNarrator::*add)(const Drawn&);
+    };
+    // In reading order. A sprite belongs to the first kind that matches.
+    static constexpr Kind kKinds[] = {{"slider/", &PictureNarrator::add_slider},
+                                      {"caption", &PictureNarrator::add_caption},
+                                      {"lane/", &PictureNarrator::add_lane},
+                                      {"client/", &PictureNarrator::add_client},
+                                      {"chip/client/", &PictureNarrator::add_details},
+                                      {"session/", &PictureNarrator::add_session},
+                                      {"band/links/", &PictureNarrator::add_link},
+                                      {"server/", &PictureNarrator::add_card},
+                                      {"znode/", &PictureNarrator::add_znode},
+                                      {"czxid/", &PictureNarrator::add_details},
+                                      {"band/watch/", &PictureNarrator::add_watch},
+                                      {"band/zookeeper", &PictureNarrator::add_zookeeper},
+                                      {"band/code", &PictureNarrator::add_code},
+                                      {"band/event thread", &PictureNarrator::add_code},
+                                      {"resource/", &PictureNarrator::add_resource},
+                                      {"write", &PictureNarrator::add_write},
+                                      {"tasks/", &PictureNarrator::add_card},
+                                      {"count/", &PictureNarrator::add_count},
+                                      {"note/", &PictureNarrator::add_note},
+                                      {"turn/", &PictureNarrator::add_button},
+                                      {"damage", &PictureNarrator::add_result},
+                                      {"benefit", &PictureNarrator::add_result},
+                                      {"", &PictureNarrator::add_label}};
+    for (const Kind& kind : kKinds) {
+      for (const Sprite& sprite : picture_.sprites) {
+        const auto matches = [&](const Kind& one) { return sprite.id.starts_with(one.prefix); };
+        if (sprite.shapes.empty() || std::find_if(std::begin(kKinds), std::end(kKinds), matches) != &kind) continue;
+        (this->*kind.add)({&sprite, sprite.id.substr(kind.prefix.size()), words_of(sprite)});
+      }
+    }
+    return text_;
+  }
+
+ private:
+  struct Drawn {
+    const Sprite* sprite = nullptr;
+    std::string name;  ///< its id without the kind
+    Words words;
+
+    std::span<const std::string> words_from(size_t first) const {
+      return std::span(words).subspan(std::min(first, words.size()));
+    }
+  };
+
+  static Words words_of(const Sprite& sprite) {
+    Words words;
+    for (const scene::Shape& shape : sprite.shapes) {
+      const auto* text = std::get_if<scene::Text>(&shape);
+      if (text == nullptr) continue;
+      const std::string& whole = text->whole.empty() ? text->text : text->whole;
+      if (const size_t start = whole.find_first_not_of(' '); start != std::string::npos)
+        words.push_back(whole.substr(start));
+    }
+    return words;
+  }
+
+  static std::string joined(std::span<const std::string> words, const std::string& separator) {
+    std::string all;
+    for (const std::string& word : words) all.append(all.empty() ? "" : separator).append(word);
+    return all;
+  }
+
+  template <class... Arguments>
+  std::string tr(i18n::Key key, const Arguments&... arguments) const {
+    return i18n::tr(language_, key, arguments...);
+  }
+  std::string listed(std::span<const std::string> words) const { return joined(words, tr("common.comma")); }
+  std::string space() const { return language_ == i18n::Language::kZh ? "" : " "; }
+
+  void say(const std::string& sentence) {
+    if (sentence.empty()) return;
+    text_ += (text_.empty() ? "" : space()) + sentence;
+    if (!sentence.ends_with(tr("common.period"))) text_ += tr("common.period");
+  }
+
+  void add_slider(const Drawn& slider) {
+    if (!slider.words.empty()) say(tr("alt.slider", slider.words.front()));
+  }
+
+  void add_caption(const Drawn& caption) { say(joined(caption.words, space())); }
+
+  /// A lane has a bar in its client's colour wherever the client holds the lock.
+  void add_timeline() {
+    Words clients;
+    std::multimap<float, std::string> holds;
+    for (const Sprite& lane : picture_.sprites) {
+      const std::string client = lane.id.substr(lane.id.rfind('/') + 1);
+      if (lane.id != "lane/" + client) continue;
+      clients.push_back(client);
+      float last_x = lane.rect.x - 1;
+      for (const scene::Shape& shape : lane.shapes) {
+        const auto* bar = std::get_if<scene::Box>(&shape);
+        if (bar == nullptr || bar->fill.role != scene::Role::kIdentity || bar->rect.x <= last_x) continue;
+        last_x = bar->rect.x;
+        holds.emplace(last_x, client);
+      }
+    }
+    say(tr("alt.timeline", joined(clients, tr("common.list_separator"))));
+    Words holders;
+    for (const auto& [x, client] : holds) holders.push_back(client);
+    if (!holders.empty()) say(tr("alt.timeline.holders", joined(holders, tr("alt.then"))));
+  }
+
+  void add_lane(const Drawn& lane) {
+    if (lane.sprite == first_of("lane/")) add_timeline();
+    const std::string client = lane.name.substr(0, lane.name.find('/'));
+    std::multimap<float, std::string> by_time;
+    for (const scene::Shape& shape : lane.sprite->shapes) {
+      const auto* text = std::get_if<scene::Text>(&shape);
+      if (text != nullptr && text->rect.center().x >= lane.sprite->rect.x) by_time.emplace(text->rect.x, text->text);
+    }
+    Words states;
+    for (const auto& [x, state] : by_time) states.push_back(state);
+    if (!states.empty()) say(tr("alt.timeline.lane", client, joined(states, tr("alt.then"))));
+  }
+
+  /// Its card has its name, what it says, and in a dashed frame why it does not run.
+  void add_client(const Drawn& client) {
+    const auto* card = std::get_if<scene::Box>(&client.sprite->shapes.front());
+    std::span<const std::string> words = client.words_from(1);
+    if (words.empty()) say(tr("alt.client", client.name));
+    const bool is_stopped = !words.empty() && card != nullptr && card->stroke.style == scene::LineStyle::kDashed;
+    if (is_stopped) words = words.first(words.size() - 1);
+    const bool is_wrong = card != nullptr && card->fill.role == scene::Role::kDangerWash;
+    const std::string name = is_stopped ? tr("common.with_note", client.name, client.words.back()) : client.name;
+    if (!words.empty()) {
+      say(tr(is_wrong ? i18n::Key("alt.client.wrong") : i18n::Key("alt.client.says"), name, listed(words)));
+    } else if (is_stopped) {
+      say(tr("alt.client.stopped", client.name, client.words.back()));
+    }
+  }
+
+  void add_details(const Drawn& details) {
+    if (!details.words.empty()) say(tr("alt.details", details.name, listed(details.words)));
+  }
+
+  void add_session(const Drawn& session) {
+    if (is_timeline()) return say(listed(session.words));
+    add_details({session.sprite, session.name.substr(0, session.name.find('#')), session.words});
+  }
+
+  void add_link(const Drawn& link) {
+    const size_t arrow = link.name.find('>');
+    const std::string client = link.name.substr(0, arrow);
+    const std::string server = link.name.substr(arrow + 1);
+    if (!link.words.empty()) {
+      say(tr("alt.link.fault", client, listed(link.words)));
+    } else if (picture_.find("server/" + server) != nullptr) {
+      say(tr("alt.link", client, server));
+    }
+  }
+
+  void add_card(const Drawn& card) {
+    if (card.words.size() < 2) return add_label(card);
+    say(tr("alt.card", card.words.front(), listed(card.words_from(1))));
+  }
+
+  /// With its parent, if that is drawn, and the fields beside it.
+  void add_znode(const Drawn& node) {
+    if (node.words.empty()) return;
+    if (const std::string lock = lock_of(*node.sprite); !lock.empty())
+      return say(tr("alt.znode.lock", lock, listed(node.words)));
+    Words details(node.words.begin() + 1, node.words.end());
+    for (const Sprite& field : picture_.sprites) {
+      if (field.id.starts_with("field" + views::pointer_of_znode(node.name) + "/"))
+        details.push_back(listed(words_of(field)));
+    }
+    const std::string name = details.empty() ? node.words[0] : tr("common.with_note", node.words[0], listed(details));
+    const std::string folder = node.name.substr(0, node.name.rfind('/'));
+    say(picture_.find("znode/" + folder) != nullptr ? tr("alt.znode.child", folder, name) : tr("alt.znode", name));
+  }
+
+  /// The label of the znode that is nearest to the tip of an arrow.
+  std::string znode_at(scene::Point tip) const {
+    std::map<float, std::string> by_distance;
+    for (const Sprite& node : picture_.sprites) {
+      const Words words = node.id.starts_with("znode/") ? words_of(node) : Words();
+      if (words.empty()) continue;
+      const float across = std::max({0.0F, node.rect.x - tip.x, tip.x - node.rect.right()});
+      const float down = std::max({0.0F, node.rect.y - tip.y, tip.y - node.rect.bottom()});
+      const std::string lock = lock_of(node);
+      by_distance[std::hypot(across, down)] = lock.empty() ? words[0] : tr("alt.znode.in", lock);
+    }
+    return by_distance.empty() ? "" : by_distance.begin()->second;
+  }
+
+  void add_watch(const Drawn& watch) {
+    const scene::Shape& arrow = watch.sprite->shapes.front();
+    std::string target;
+    if (const auto* path = std::get_if<scene::Path>(&arrow)) target = znode_at(path->points.back());
+    if (const auto* line = std::get_if<scene::Line>(&arrow)) target = znode_at(line->to);
+    if (!target.empty()) say(tr("book.figure.watches", watch.name.substr(0, watch.name.find('/')), target));
+  }
+
+  void add_zookeeper(const Drawn& /*frame*/) {
+    if (first_of("znode/") == nullptr) say(tr("alt.zookeeper.empty"));
+  }
+
+  void add_code(const Drawn& panel) {
+    if (!panel.name.empty()) return;  // The background of changed lines.
+    const std::string prefix = panel.sprite->id.substr(panel.sprite->id.find('/') + 1) + "/";
+    const Sprite* marker = picture_.find(prefix + "current");
+    Words lines;
+    std::string current;
+    for (const Sprite& line : picture_.sprites) {
+      if (!line.id.starts_with(prefix) || &line == marker) continue;
+      lines.push_back(joined(words_of(line), " "));
+      if (marker != nullptr && marker->rect == line.rect) current = lines.back();
+    }
+    const std::string code = joined(lines, " ");
+    say(panel.words.empty() ? tr("alt.code", code) : tr("alt.code.thread", panel.words.front(), code));
+    if (!current.empty()) say(tr("alt.code.current", current));
+  }
+
+  void add_resource(const Drawn& resource) {
+    if (resource.words.size() < 2) return add_label(resource);
+    const Words& words = resource.words;
+    if (is_timeline()) return say(tr("alt.timeline.values", words[0], joined(resource.words_from(1), tr("alt.then"))));
+    const std::string details = listed(resource.words_from(2));
+    say(tr("alt.resource", words[0], details.empty() ? words[1] : tr("common.with_note", words[1], details)));
+  }
+
+  void add_write(const Drawn& write) { say(tr("alt.write", listed(write.words))); }
+  void add_count(const Drawn& bar) { say(joined(bar.words, tr("common.colon"))); }
+  void add_button(const Drawn& button) { say(tr("alt.button", listed(button.words))); }
+  void add_result(const Drawn& result) { say(tr("alt.result", joined(result.words, space()))); }
+
+  /// Its id begins with the pointer of the thing that it is attached to.
+  void add_note(const Drawn& note) {
+    std::string subject;
+    size_t longest = 0;
+    for (const Sprite& other : picture_.sprites) {
+      const Words words = other.id.starts_with("note/") ? Words() : words_of(other);
+      for (const std::string& pointer : other.pointers) {
+        if (words.empty() || pointer.size() <= longest || !note.name.starts_with(pointer)) continue;
+        longest = pointer.size();
+        subject = pointer.starts_with("/code/") ? words.back() : words.front();
+      }
+    }
+    const std::string text = joined(note.words, space());
+    say(subject.empty() ? tr("alt.note", text) : tr("alt.note.on", subject, text));
+  }
+
+  void add_label(const Drawn& label) {
+    // These belong to a znode, a watch, the timeline or the code, which have their own sentences.
+    for (const char* part : {"field/", "band/lock/", "band/legend", "band/time", "code/", "event thread/"}) {
+      if (label.sprite->id.starts_with(part)) return;
+    }
+    if (!label.words.empty()) say(tr("alt.label", listed(label.words)));
+  }
+
+  const Sprite* first_of(std::string_view kind) const {
+    const auto found = std::find_if(picture_.sprites.begin(), picture_.sprites.end(),
+                                    [&](const Sprite& one) { return one.id.starts_with(kind); });
+    return found == picture_.sprites.end() ? nullptr : &*found;
+  }
+  bool is_timeline() const { return first_of("lane/") != nullptr; }
+  /// The name of the znode's row in a grid of locks; empty if it is in none.
+  std::string lock_of(const Sprite& node) const {
+    const std::string path = node.id.substr(node.id.find('/') + 1);
+    const Sprite* row = picture_.find("band/lock" + path.substr(0, path.rfind('/')));
+    return row == nullptr ? "" : listed(words_of(*row));
+  }
+
+  const views::Picture& picture_;
+  const i18n::Language language_;
+  std::string text_;
+};
+
+}  // namespace
+
+std::string alternative_text(const views::Picture& picture, i18n::Language language) {
+  return PictureNarrator(picture, language).narrate();
+}
+
+std::string alternative_text(const std::function<views::Picture(const views::Look&)>& draw, i18n::Language language) {
+  constexpr float kPx = 20;
+  constexpr float kWidthEm = 120;
+  const CondensedMeasure measure;
+  return alternative_text(draw({&measure, {kWidthEm * kPx, views::height_em(true) * kPx}, kPx, language}), language);
+}
+
+std::string Figure::alternative_text(i18n::Language language) const {
+  return storyboard::alternative_text(still().draw, language);
+}
+
+}  // namespace lockstep::storyboard
