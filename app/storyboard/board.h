@@ -1,4 +1,5 @@
 // The picture and the motion of every stop of a directed lesson, from its simulated runs.
+// These are shorthands for describe().
 #pragma once
 
 #include <cstddef>
@@ -9,6 +10,7 @@
 
 #include "course/lesson/script.h"
 #include "scene/motion/player.h"
+#include "storyboard/describe.h"
 #include "storyboard/shown.h"
 
 namespace lockstep::storyboard {
@@ -24,6 +26,7 @@ class Board {
   i18n::Language language() const { return language_; }
 
   // These take an index into Script::stops.
+  Stop described(size_t stop, Audience audience = Audience::kLearner) const;
   const course::ScriptStep& step(size_t stop) const { return script_.steps[script_.stops[stop].step]; }
   const trace::Trace& run(size_t stop) const { return script_.runs[step(stop).run].trace; }
   /// False while a code review shows its listing.
@@ -45,6 +48,8 @@ class Board {
   views::Picture side(size_t index, views::Look look) const;
 
  private:
+  Still still(size_t stop, bool with_controls) const;
+
   const course::Lesson& lesson_;
   const course::Script& script_;
   i18n::Language language_;
