@@ -1,5 +1,4 @@
-// The stage in words, for readers who cannot see it. It is made from the same model as the picture, so it shows and
-// hides the same things.
+// Lays out storyboard::stage_text().
 #pragma once
 
 #include <string>
