@@ -1,6 +1,7 @@
 #include "export/handout_content.h"
 
 #include <algorithm>
+#include <map>
 #include <sstream>
 #include <utility>
 
@@ -10,7 +11,6 @@
 #include "course/catalog/lesson_numbers.h"
 #include "course/lesson/letters.h"
 #include "course/lesson/prose.h"
-#include "course/lesson/quiz.h"
 #include "course/lesson/script.h"
 #include "i18n/messages.h"
 #include "storyboard/board.h"
@@ -20,6 +20,7 @@ namespace {
 
 using course::Lesson;
 using course::ScriptStep;
+using storyboard::Stop;
 using trace::Language;
 
 /// As Pango's markup, which is XML.
@@ -55,6 +56,10 @@ std::vector<Paragraph> prose_of(const std::string& markdown) {
   return paragraphs;
 }
 
+Paragraph code_line(const std::string& text, int32_t number) {
+  return {.markup = escaped(text), .mark = Mark::kNumber, .number = number, .code = true, .above = 0};
+}
+
 /// On paper, the printed programs take the place of the Code tab.
 std::string without_code_tab(std::string text, Language language) {
   const std::string listing = i18n::tr(language, "handout.listing");
@@ -76,8 +81,12 @@ class Writer {
         key_(course::progress_key(lesson->id, lesson->file)),
         checkpoint_(course::parse_question_address(lesson->file)),
         script_(course::compile_script(lesson)) {
-    for (size_t step = 0; step < script_.steps.size(); ++step) {
-      if (script_.steps[step].beat.predict) questions_.push_back(step);
+    for (size_t index = 0; index < script_.stops.size(); ++index) {
+      const course::ScriptStop& stop = script_.stops[index];
+      stops_.push_back(described(storyboard::place_of(lesson_, script_, index)));
+      if (stop.narrates) told_at_[stop.step] = index;
+      if (stop.verdict) judged_at_[*stop.verdict] = index;
+      if (stops_.back().question) questions_.push_back(stop.step);
     }
   }
 
@@ -97,14 +106,14 @@ class Writer {
   std::vector<Part> answers() const {
     std::vector<Part> parts;
     for (size_t question = 0; question < questions_.size(); ++question) {
-      const ScriptStep& step = script_.steps[questions_[question]];
+      const storyboard::Outcome outcome = outcome_of(questions_[question]);
       Part part = {question == 0 ? label_of(key_) + "  " + in(lesson_.title) : "", {}};
       const std::string number = checkpoint_ ? "" : "<b>" + say("handout.prediction", question + 1) + "</b>  ";
-      part.paragraphs.push_back({.markup = number + escaped(in(step.beat.predict->ask)), .above = 0.4f});
-      for (const Paragraph& option : options_of(step, true)) {
+      part.paragraphs.push_back({.markup = number + escaped(printed(outcome.question.ask)), .above = 0.4f});
+      for (const Paragraph& option : options_of(outcome.question, true)) {
         if (option.mark == Mark::kTicked) part.paragraphs.push_back(option);
       }
-      for (const Paragraph& paragraph : explanation(step)) part.paragraphs.push_back(paragraph);
+      for (const Paragraph& paragraph : prose_of(printed(outcome.why))) part.paragraphs.push_back(paragraph);
       parts.push_back(std::move(part));
     }
     return parts;
@@ -117,6 +126,16 @@ class Writer {
   }
   std::string printed(const std::string& text) const { return numbers_.replace_ids(without_code_tab(text, language_)); }
   std::string in(const scenario::Text& text) const { return printed(text.in(language_)); }
+
+  Stop described(const storyboard::Place& place) const {
+    return storyboard::describe(place, {language_, storyboard::Audience::kPaper});
+  }
+  const Stop& told(size_t step) const { return stops_[told_at_.at(step)]; }
+  /// Has only the question if the run never answers it.
+  storyboard::Outcome outcome_of(size_t step) const {
+    if (!judged_at_.contains(step)) return {.question = *told(step).question};
+    return *stops_[judged_at_.at(step)].outcome;
+  }
 
   /// "6.1" for a lesson of the course, otherwise its id.
   std::string label_of(const std::string& key) const {
@@ -137,19 +156,17 @@ class Writer {
   Content question_page(size_t question) const {
     const size_t first = first_step_for(question);
     const size_t last = questions_[question];
-    const ScriptStep& step = script_.steps[last];
+    const storyboard::Outcome outcome = outcome_of(last);
     Content page = page_at(first, last);
-    Part part = {checkpoint_
-                     ? say("course.checkpoint.position", checkpoint_->index + 1, course::kQuestionsPerCheckpoint)
-                     : say("handout.prediction_of", question + 1, questions_.size()),
-                 options_of(step, options_.answers)};
-    part.paragraphs.insert(part.paragraphs.begin(), {.markup = "<b>" + escaped(in(step.beat.predict->ask)) + "</b>"});
+    Part part = {checkpoint_ ? told(last).position : say("handout.prediction_of", question + 1, questions_.size()),
+                 options_of(outcome.question, options_.answers)};
+    part.paragraphs.insert(part.paragraphs.begin(), {.markup = "<b>" + escaped(printed(outcome.question.ask)) + "</b>"});
     if (!options_.answers)
       part.paragraphs.push_back({.markup = say("handout.reason"), .above = 0.5f, .answered = true});
     page.parts.push_back(std::move(part));
-    if (options_.answers) page.parts.push_back({"", explanation(step)});
-    if (lesson_.review && step.run == 0) {
-      page.parts.push_back(reviewed_code(*lesson_.review));
+    if (options_.answers) page.parts.push_back({"", prose_of(printed(outcome.why))});
+    if (told(last).listing) {
+      page.parts.push_back(reviewed_code(*told(last).listing));
     } else {
       add_programs(page, first, last);
     }
@@ -192,20 +209,16 @@ class Writer {
     const ScriptStep& step = script_.steps[last];
     Content page = head();
     page.story = story(first, last);
-    page.has_picture = !lesson_.review || step.run != 0;
+    page.has_picture = !told(last).figures.empty();
     page.run = script_.runs[step.run].trace;
     page.moment = options_.answers && step.answer ? step.answer->at : step.at;
     page.hidden = scene::hidden_parts(step.beat.stage_hide);
     page.focus = page.moment == step.at ? step.beat.focus : "";
     if (page.has_picture && storyboard::is_directed(lesson_)) {
-      const storyboard::Board board(lesson_, script_, language_);
-      for (size_t stop = 0; stop < script_.stops.size(); ++stop) {
-        const course::ScriptStop& one = script_.stops[stop];
-        if (options_.answers && step.answer ? one.verdict != last : !one.narrates || one.step != last) continue;
-        page.shown = board.shown(stop, false);
-        page.moment = one.at;
-        page.caption = board.motion(stop).caption();
-      }
+      const size_t stop = options_.answers && judged_at_.contains(last) ? judged_at_.at(last) : told_at_.at(last);
+      page.shown = stops_[stop].figures.front().still().shown;
+      page.moment = script_.stops[stop].at;
+      page.caption = storyboard::Board(lesson_, script_, language_).motion(stop).caption();
       return page;
     }
     page.caption = say("handout.at_start");
@@ -234,17 +247,17 @@ class Writer {
       const ScriptStep& step = script_.steps[i];
       const bool titled = i == first || step.run != script_.steps[i - 1].run;
       std::string heading = titled ? in(script_.runs[step.run].title) : "";
-      for (const Paragraph& paragraph : prose_of(in(step.beat.text)))
+      for (const Paragraph& paragraph : prose_of(printed(told(i).text)))
         parts.push_back({std::exchange(heading, ""), {paragraph}});
     }
     return parts;
   }
 
-  std::vector<Paragraph> options_of(const ScriptStep& step, bool ticks) const {
+  std::vector<Paragraph> options_of(const storyboard::Question& question, bool ticks) const {
     std::vector<Paragraph> options;
-    for (const size_t index : course::option_order(*step.beat.predict, course::kPresentedSeed)) {
-      const bool right = ticks && step.right == index;
-      const std::string text = escaped(in(step.beat.predict->options[index].text));
+    for (const storyboard::Option& option : question.options) {
+      const bool right = ticks && option.state == storyboard::OptionState::kRight;
+      const std::string text = escaped(printed(option.text));
       options.push_back({.markup = right ? "<b>" + text + "</b>" : text,
                          .mark = right ? Mark::kTicked : Mark::kBox,
                          .number = static_cast<int32_t>(options.size() + 1),
@@ -253,23 +266,16 @@ class Writer {
     return options;
   }
 
-  std::vector<Paragraph> explanation(const ScriptStep& step) const {
-    return prose_of(printed(course::feedback(*step.beat.predict, step.right, language_ == Language::kZh)));
-  }
-
   /// Whether the question or its step names the client, or an earlier step on the page points to its program.
   bool refers_to(const std::string& client, size_t first, size_t last) const {
-    const course::Beat& asking = script_.steps[last].beat;
-    if (!asking.predict) return false;
-    if (names_id(asking.text, client) || names_id(asking.predict->ask, client)) return true;
-    for (const course::Option& option : asking.predict->options) {
-      if (names_id(option.text, client)) return true;
-    }
+    const Stop& asking = told(last);
+    if (!asking.question) return false;
+    std::string words = asking.text + " " + asking.question->ask;
+    for (const storyboard::Option& option : asking.question->options) words += " " + option.text;
     for (size_t i = first; i < last; ++i) {
-      const std::string& text = script_.steps[i].beat.text.in(language_);
-      if (without_code_tab(text, language_) != text && names_id({text, text}, client)) return true;
+      if (without_code_tab(told(i).text, language_) != told(i).text) words += " " + told(i).text;
     }
-    return false;
+    return names_id({words, words}, client);
   }
 
   /// Clients with the same program share its listing. If the question names no client, the first one's is printed.
@@ -290,32 +296,28 @@ class Writer {
     if (programs.empty()) add(played.clients.front());
     for (const auto& [clients, listing] : programs) {
       Part part = {say("handout.program", clients), {}};
-      for (const recipes::ListingLine& line : listing) {
-        part.paragraphs.push_back(
-            {.markup = escaped(line.pseudo), .mark = Mark::kNumber, .number = line.number, .code = true, .above = 0});
-      }
+      for (const recipes::ListingLine& line : listing) part.paragraphs.push_back(code_line(line.pseudo, line.number));
       page.parts.push_back(std::move(part));
     }
   }
 
-  Part reviewed_code(const course::Review& review) const {
+  Part reviewed_code(const storyboard::Listing& listing) const {
     Part part = {say("review.listing"), {}};
-    int32_t number = 0;
-    for (const std::string& line : review.code)
-      part.paragraphs.push_back(
-          {.markup = escaped(line), .mark = Mark::kNumber, .number = ++number, .code = true, .above = 0});
+    for (const course::ListingLine& line : listing.lines)
+      part.paragraphs.push_back(code_line(line.text, static_cast<int32_t>(line.number)));
     return part;
   }
 
   /// The route's comparison, or else the claims about the lesson's own run.
   Part results() const {
     Part part = {say("handout.what_run_shows"), {}};
-    for (const course::ScriptSide& side : script_.comparison) {
-      part.paragraphs.push_back(
-          {.markup = "<b>" + escaped(in(script_.runs[side.run].title)) + "</b>\n" + escaped(in(side.outcome)),
-           .mark = Mark::kHolds});
+    if (script_.comparison.size() == 2) {
+      for (const storyboard::Figure& side : described(storyboard::comparison_of(lesson_, script_)).figures) {
+        const std::string title = "<b>" + escaped(printed(side.title)) + "</b>\n";
+        part.paragraphs.push_back({.markup = title + escaped(printed(side.conclusion)), .mark = Mark::kHolds});
+      }
+      return part;
     }
-    if (!part.paragraphs.empty()) return part;
     for (const course::Claim& claim : lesson_.claims)
       part.paragraphs.push_back({.markup = escaped(in(claim.text)), .mark = Mark::kHolds});
     return part;
@@ -328,7 +330,10 @@ class Writer {
   std::string key_;  // differs from the id in a user's lesson that reuses a built-in one
   std::optional<course::QuestionAddress> checkpoint_;
   course::Script script_;
-  std::vector<size_t> questions_;  // the steps that ask
+  std::vector<Stop> stops_;
+  std::map<size_t, size_t> told_at_;    // the stop that narrates each step
+  std::map<size_t, size_t> judged_at_;  // the stop that judges its question
+  std::vector<size_t> questions_;       // the steps that ask
 };
 
 }  // namespace

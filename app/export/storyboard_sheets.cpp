@@ -9,7 +9,6 @@
 
 #include "base/paths.h"
 #include "course/lesson/prose.h"
-#include "course/lesson/quiz.h"
 #include "export/draw.h"
 #include "export/pango_measure.h"
 #include "i18n/messages.h"
@@ -17,6 +16,7 @@
 #include "scene/canvas.h"
 #include "scene/line_breaks.h"
 #include "storyboard/board.h"
+#include "storyboard/fit.h"
 #include "storyboard/labels.h"
 #include "storyboard/screen.h"
 
@@ -62,7 +62,6 @@ class StoryboardWriter {
 
   std::optional<scenario::Problem> write() {
     for (size_t stop = 0; stop < board_.script().stops.size(); ++stop) {
-      if (!board_.has_picture(stop)) continue;
       if (auto problem = write_stop(stop)) return problem;
     }
     if (auto problem = write_comparison()) return problem;
@@ -72,17 +71,10 @@ class StoryboardWriter {
   }
 
  private:
-  const std::string& in(const i18n::Text& text) const { return text.in(options_.language); }
-
-  views::Look look(scene::Size size) const {
-    const bool is_phone = screen_.picture.w == options_.size.w && options_.size.w < 560;
-    return {&measure_, size, screen_.picture_px, options_.language, true, is_phone ? 14.0F : 0};
-  }
-
-  Json turn_name(size_t stop) const {
-    if (const script::Turn* turn = board_.turn(stop))
-      return turn->kind == script::TurnKind::kAct ? "act" : turn->kind == script::TurnKind::kPick ? "pick" : "vary";
-    return board_.script().stops[stop].narrates && board_.step(stop).beat.predict ? Json("predict") : Json();
+  static Json turn_name(const storyboard::Stop& stop) {
+    if (stop.turn == nullptr) return stop.question ? Json("predict") : Json();
+    if (stop.turn->kind == script::TurnKind::kAct) return "act";
+    return stop.turn->kind == script::TurnKind::kPick ? "pick" : "vary";
   }
 
   std::optional<scenario::Problem> add(Json entry, const scene::Scene& image,
@@ -100,45 +92,41 @@ class StoryboardWriter {
     return draw(image, scene::palette_of(options_.theme), base::path_text(folder_ / name));
   }
 
-  void write_narration(size_t stop, TextColumn& column) const {
-    const course::ScriptStop& one = board_.script().stops[stop];
-    if (const course::ScriptStep* asked = one.verdict ? &board_.script().steps[*one.verdict] : nullptr;
-        asked != nullptr && asked->beat.predict)
-      column.write(course::feedback(*asked->beat.predict, asked->right, options_.language == i18n::Language::kZh),
-                   scene::Font::kSans, Role::kTextDim);
-    if (!one.narrates) return;
-    const course::Beat& beat = board_.step(stop).beat;
-    column.write(in(beat.text));
-    const script::Turn* turn = board_.turn(stop);
-    if (turn != nullptr)
-      column.write(i18n::tr(options_.language, "turn.yours") + in(turn->prompt), scene::Font::kBold, Role::kWarn);
-    if (!beat.predict) return;
-    column.write(in(beat.predict->ask), scene::Font::kBold);
-    for (const size_t option : course::option_order(*beat.predict, course::kPresentedSeed))
-      column.write("- " + in(beat.predict->options[option].text));
+  void write_narration(const storyboard::Stop& stop, TextColumn column) const {
+    if (stop.outcome) column.write(stop.outcome->why, scene::Font::kSans, Role::kTextDim);
+    column.write(stop.text);
+    if (stop.turn != nullptr)
+      column.write(i18n::tr(options_.language, "turn.yours") + stop.prompt, scene::Font::kBold, Role::kWarn);
+    if (!stop.question) return;
+    column.write(stop.question->ask, scene::Font::kBold);
+    for (const storyboard::Option& option : stop.question->options) column.write("- " + option.text);
   }
 
-  std::optional<scenario::Problem> write_stop(size_t stop) {
+  std::optional<scenario::Problem> write_stop(size_t index) {
+    const storyboard::Stop stop = board_.described(index);
+    if (stop.figures.empty()) return std::nullopt;
     scene::Canvas canvas(options_.size, measure_);
     const float px = screen_.text_px;
     canvas.box(screen_.bar, 0, {.role = Role::kPanel});
-    canvas.text({px, 0, screen_.bar.w - 2 * px, screen_.bar.h}, in(board_.lesson().title), {{scene::Font::kBold, px}});
+    canvas.text({px, 0, screen_.bar.w - 2 * px, screen_.bar.h}, stop.title, {{scene::Font::kBold, px}});
     canvas.box(screen_.side, 0, {.role = Role::kPanel});
-    TextColumn column(canvas, screen_.side, px);
-    write_narration(stop, column);
+    write_narration(stop, {canvas, screen_.side, px});
     scene::Scene image = canvas.take();
-    const views::Picture picture = board_.picture(stop, look({screen_.picture.w, screen_.picture.h}), true);
+    const scene::Size size = {screen_.picture.w, screen_.picture.h};
+    const storyboard::Room room = {
+        .measure = &measure_, .size = size, .px = screen_.picture_px, .language = options_.language};
+    const views::Picture picture = storyboard::fit_picture(stop.figures.front().still(), room).picture;
     scene::append(image, views::flatten(picture), {screen_.picture.x, screen_.picture.y});
 
-    const motion::Motion motion = board_.motion(stop);
+    const motion::Motion motion = board_.motion(index);
     Json keys = Json::array();
     for (const motion::Shot& shot : motion.shots) {
       if (shot.continues) keys.back()["ms"] = keys.back()["ms"].get<int32_t>() + shot.ms;
       if (!shot.continues && !shot.caption.empty()) keys.push_back({{"caption", shot.caption}, {"ms", shot.ms}});
     }
     const bool moves = motion.shots.front().position != motion.shots.back().position;
-    return add({{"id", board_.id(stop)},
-                {"view", board_.direction(stop).view},
+    return add({{"id", stop.id},
+                {"view", board_.direction(index).view},
                 {"turn", turn_name(stop)},
                 {"play_ms", moves ? motion.ms() : motion::kFadeMs},
                 {"key_events", keys}},
@@ -147,21 +135,22 @@ class StoryboardWriter {
 
   std::optional<scenario::Problem> write_comparison() {
     if (board_.script().comparison.empty()) return std::nullopt;
+    const storyboard::Stop stop =
+        describe(storyboard::comparison_of(board_.lesson(), board_.script()), {options_.language});
     const scene::Size half = {options_.size.w / 2, 0.7F * options_.size.h};
     const float top = 0.14F * options_.size.h;
     scene::Canvas canvas(options_.size, measure_);
     std::vector<views::Picture> sides;
-    for (const course::ScriptSide& side : board_.script().comparison) {
+    for (const storyboard::Figure& side : stop.figures) {
       TextColumn(canvas, {half.w * static_cast<float>(sides.size()), 0, half.w, top}, screen_.text_px)
-          .write(in(board_.script().runs[side.run].title) + "\n\n" + in(side.outcome), scene::Font::kBold);
+          .write(side.title + "\n\n" + side.conclusion, scene::Font::kBold);
       sides.push_back(board_.side(sides.size(), {&measure_, half, screen_.picture_px, options_.language}));
     }
-    TextColumn(canvas, {0, top + half.h, options_.size.w, 0}, 0.7F * screen_.text_px)
-        .write(in(board_.lesson().summary));
+    TextColumn(canvas, {0, top + half.h, options_.size.w, 0}, 0.7F * screen_.text_px).write(stop.summary);
     scene::Scene image = canvas.take();
     scene::append(image, views::flatten(sides[0]), {0, top});
     scene::append(image, views::flatten(sides[1]), {half.w, top});
-    return add({{"id", course::kComparisonId},
+    return add({{"id", stop.id},
                 {"view", storyboard::direction_of(board_.lesson(), board_.lesson().route.compare[0]).view},
                 {"turn", nullptr},
                 {"play_ms", 0},
