@@ -131,7 +131,8 @@ function setUpLesson() {
   function save() {
     saved.step = steps[current].id;
     saved.finished ||= current === steps.length - 1;
-    saved.answers = Object.fromEntries(all("input:checked").map((input) => [input.closest(".step").id, input.value]));
+    const chosen = all("fieldset :checked");
+    saved.answers = Object.fromEntries(chosen.map((input) => [input.closest(".step").id, input.value]));
     memory.set(pageName(location), saved);
     rememberPlace(saved.step);
   }
@@ -142,12 +143,12 @@ function setUpLesson() {
     const ended = left === steps.length - 1;
     const index = Math.max(location.hash ? addressed() : ended ? 0 : left, 0);
     if (ended && index !== left) return index;
-    for (const input of all("input")) input.checked ||= saved.answers?.[input.closest(".step").id] === input.value;
+    for (const input of all("fieldset input")) input.checked ||= saved.answers?.[input.closest(".step").id] === input.value;
     for (const step of steps.slice(0, left + 1)) all(".verdict", step).forEach(judge);
     return index;
   }
 
-  const openQuestion = () => (one("input:checked", steps[current]) ? null : one("fieldset:enabled", steps[current]));
+  const openQuestion = () => (one("fieldset :checked", steps[current]) ? null : one("fieldset:enabled", steps[current]));
 
   function judge(verdict) {
     const name = verdict.dataset.question;
@@ -164,12 +165,12 @@ function setUpLesson() {
     back.setAttribute("aria-disabled", current === 0);
     skip.hidden = !openQuestion();
     if (openQuestion()) next.textContent = words.choose;
-    else next.textContent = following ? following.dataset.action || words.next : words.finish;
+    else next.textContent = following ? steps[current].dataset.onward || words.next : words.finish;
   }
 
-  /** The controls can hide the end of a step, such as its last option, without cutting through any text. */
+  /** The controls can hide the end of a step, such as its picture, without cutting through any text. */
   function markHiddenText() {
-    const last = all(".narration, fieldset, .verdict", steps[current]).map((part) => part.getBoundingClientRect().bottom);
+    const last = all(".narration, figure", steps[current]).map((part) => part.getBoundingClientRect().bottom);
     controls.classList.toggle("covers", Math.max(...last) > controls.getBoundingClientRect().top + 8);
   }
 
@@ -221,7 +222,7 @@ function setUpLesson() {
       const wanted = `${fields.has("at") ? `at:${fields.get("at")}` : fields.get(number)}/${fields.get("variant") ?? ""}`;
       return steps.find((step) => step.dataset.steps?.split(" ").includes(wanted));
     };
-    const question = fields.has("verdict") ? match("verdict")?.querySelector("input") : null;
+    const question = fields.has("verdict") ? match("verdict")?.querySelector("fieldset input") : null;
     const verdict = question && one(`[data-question="${question.name}"]`)?.closest(".step");
     return steps.indexOf(verdict ?? match("step") ?? document.getElementById(location.hash.slice(1))?.closest(".step"));
   }
@@ -239,7 +240,7 @@ function setUpLesson() {
     const usesArrows = event.target.matches("input, [role=group]");
     if (event.key === "Enter" && event.target.matches("input")) {
       event.target.checked = true;
-      go(current + 1);
+      proceed();
     } else if (event.key === "Enter" && event.target === document.body) proceed();
     else if (event.key === "ArrowRight" && !usesArrows && steps[current + 1]) proceed();
     else if (event.key === "ArrowLeft" && !usesArrows) go(current - 1);

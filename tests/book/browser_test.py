@@ -20,7 +20,7 @@ PHONE, TABLET, LAPTOP = (390, 664), (768, 1024), (1366, 768)
 WALK = """(async () => {
   const views = [];
   for (const step of document.querySelectorAll(".step")) {
-    const images = [...step.querySelectorAll("figure img")];
+    const images = [...step.querySelectorAll("figure img")].filter((image) => image.offsetWidth);
     await Promise.all(images.map((image) => image.decode()));
     const controls = document.querySelector(".controls").getBoundingClientRect();
     views.push({
@@ -34,6 +34,25 @@ WALK = """(async () => {
   }
   return views;
 })()"""
+# Measures each question of these pages in the open one, below the page's header and title.
+QUESTIONS = """((pages) => pages.flatMap((html) => {
+  const main = new DOMParser().parseFromString(html, "text/html").querySelector("main");
+  document.querySelector("h1").replaceWith(main.querySelector("h1"));
+  return [...main.querySelectorAll(".step:has(fieldset)")].map((step) => {
+    step.querySelectorAll("picture").forEach((picture) => picture.remove());
+    document.querySelector(".current").replaceWith(step);
+    step.classList.add("current");
+    scrollTo(0, 0);
+    const box = (selector) => document.querySelector(selector).getBoundingClientRect();
+    const least = (selector, measure) => Math.min(...[...step.querySelectorAll(selector)].map(measure));
+    return {
+      name: `${document.querySelector("h1").textContent}, ${step.id}`,
+      room: Math.min(box(".controls").top, box(".current figure").top) - box(".current fieldset").bottom,
+      target: least("fieldset label", (label) => label.offsetHeight),
+      text: least("h2, .narration :not(input)", (part) => parseFloat(getComputedStyle(part).fontSize)),
+    };
+  });
+}))(arguments[0])"""
 # After a load, the browser may still scroll to the fragment or to the old position. This waits until it has stopped.
 KEEP_IN_VIEW = """((target) => {
   window.isInView = false;
@@ -176,7 +195,7 @@ class Reading(NoErrors):
     def test_answers_are_judged_and_announced(self):
         for test, judgment in ("[value='{}']", "Correct."), (":not([value='{}'])", "Incorrect. You answered: "):
             step = self.open_question()
-            self.assertNotIn("Answer:", self.of("body", "innerText"))
+            self.assertNotIn("Result:", self.of("body", "innerText"))
             self.tap(".current input" + test.format(self.of(".verdict", "dataset.answer")))
             self.expect("#skip[hidden]")
             self.continue_to_verdict(step)
@@ -189,7 +208,7 @@ class Reading(NoErrors):
         self.tap("#skip")
         self.expect_step(step + 1)
         self.continue_to_verdict(step + 1)
-        self.assertIn("Answer: ", self.of(".current .verdict", "innerText"))
+        self.assertIn("Result: ", self.of(".current .verdict", "innerText"))
         self.assertEqual("", self.of(".current .judgment", "textContent"))
 
     def test_enter_alone_finishes_a_lesson(self):
@@ -387,9 +406,36 @@ class Chromium(Reading, BrowserTest):
         self.open("en/lessons/L18.html")
         self.assertEqual("", self.of("html", "className"))
         self.assertIn(self.of("legend", "textContent"), self.of("body", "innerText"))
-        self.assertNotIn("Answer:", self.of("body", "innerText"))
+        self.assertNotIn("Result:", self.of("body", "innerText"))
         self.browser.driver.find_element("css selector", ".reveal > summary").send_keys(Keys.RETURN)
-        self.assertEqual(1, self.of("body", "innerText").count("Answer:"))
+        self.assertEqual(1, self.of("body", "innerText").count("Result:"))
+
+    def test_every_question_fits_a_phone_above_its_picture(self):
+        for language in "en", "zh":
+            self.open(f"{language}/lessons/L18.html")
+            pages = [(self.book / f"{language}/lessons/{name}.html").read_text("utf-8") for name in self.lessons]
+            questions = self.browser.evaluate(QUESTIONS, pages)
+            self.assertGreater(len(questions), len(self.lessons))
+            self.assertEqual([], [one for one in questions if one["room"] < 0 or one["target"] < 44 or one["text"] < 14])
+
+    def test_a_slider_switches_its_picture_also_without_scripts(self):
+        def shown():
+            return self.browser.evaluate("""[...document.querySelectorAll('.slider img')]
+                .filter((image) => image.offsetWidth).map((image) => image.alt).join()""")
+
+        self.addCleanup(self.browser.send, "Emulation.setScriptExecutionDisabled", value=False)
+        for disabled in False, True:
+            self.browser.send("Emulation.setScriptExecutionDisabled", value=disabled)
+            self.open("en/lessons/L18.html#at-pause-length")
+            self.browser.evaluate("document.querySelectorAll('.reveal').forEach((gate) => gate.open = true)")
+            self.assertIn("A is paused for: 3 s", shown())
+            self.assertGreaterEqual(self.of(".slider label", "offsetHeight"), 44)
+            self.of(".slider label:last-of-type", "click()")
+            self.assertRegex(shown(), "paused for: 16 s.*timeout: 12 s.*only 30 items are left")
+            self.assertNotIn("A is paused for: 3 s", shown())
+            self.of(".slider :checked", "focus()")
+            self.type(Keys.ARROW_LEFT)
+            self.assertRegex(shown(), "paused for: 16 s.*timeout: 6 s")
 
     def test_a_lesson_loads_only_the_figures_that_it_needs(self):
         self.browser.requests()
@@ -445,7 +491,7 @@ class Accessibility(BrowserTest):
                 self.expect("#skip[hidden]")
                 self.continue_to_verdict(step)
                 self.audit("verdict")
-            for part in ".comparison", ".summary":
+            for part in ".comparison", ".summary", "figure:has(.slider)":
                 self.open(f"{language}/lessons/L18.html#{self.of(part, 'parentNode.id')}")
                 self.audit(part)
 

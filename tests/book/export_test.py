@@ -123,26 +123,42 @@ class Export(BookTest):
 
     def test_answers_are_folded_away(self):
         for page in self.pages.values():
-            self.assertNotRegex(page.unasked, "Answer: |答案：")
+            if page.path.parent.name == "lessons":
+                self.assertNotRegex(page.unasked, "Result: |运行结果：")
             self.assertEqual(len(page.values("div", "data-answer")), page.values("details", "class").count("reveal"))
-        self.assertIn("Answer: ", self.page("en/lessons/L18.html").text)
+        self.assertIn("Result: ", self.page("en/lessons/L18.html").text)
         path = self.page("en/chapters/00-quick-path.html")
         self.assertIn("watches only its predecessor", path.text)
         self.assertIn("The herd effect", path.unasked)
         self.assertNotIn("predecessor", path.unasked)
 
-    def test_only_a_step_with_a_slider_speaks_of_it(self):
+    def test_only_a_step_with_a_slider_has_positions(self):
         for name, count in ("L03", 0), ("L18", 1):
-            self.assertEqual(count, self.page(f"en/lessons/{name}.html").text.count("The sliders move"), name)
+            self.assertEqual(count, self.page(f"en/lessons/{name}.html").values("div", "class").count("slider"), name)
+        for page in self.pages.values():
+            sliders = page.values("div", "class").count("slider")
+            self.assertEqual(sliders, len(page.values("input", "checked")), page.path)
 
     def test_figures_are_described(self):
         for page in self.pages.values():
-            descriptions = page.values("details", "class").count("description")
-            descriptions += page.values("details", "class").count("choice")  # Each is named after its slider's value.
-            self.assertEqual(descriptions, len([alt for alt in page.values("img", "alt") if alt]), page.path)
-            self.assertEqual(descriptions, len(page.values("img", "src")), page.path)
-        self.assertIn("A: stock = 60, token 6, stale write accepted", self.page("en/lessons/L18.html").text)
-        self.assertIn("T2: 2 bills", self.page("en/lessons/L31.html").text)
+            described = [alt for alt in page.values("img", "alt") if alt]
+            self.assertEqual(len(described), len(page.values("img", "src")), page.path)
+        for name, words in ("L18", "stale, but accepted"), ("L31", "T2: 2 bills"):
+            self.assertIn(words, " ".join(self.page(f"en/lessons/{name}.html").values("img", "alt")))
+        self.assertIn("A: <b>& = 60, token 6", self.page("en/lessons/M01.html").text)
+
+    def test_alternative_text_names_the_clients_that_are_drawn(self):
+        """In Chinese, where "A" is never an article."""
+        def clients_in(text):
+            return set(re.findall(r"\b[A-Z]\d*\b", text, re.ASCII))
+
+        lessons = [self.book / f"zh/lessons/{name}.html" for name in self.lessons]
+        for page in map(self.pages.get, [*lessons, *self.book.glob("zh/chapters/*")]):
+            for (_, before), (tag, image) in zip(page.elements, page.elements[1:]):
+                if tag == "img":
+                    texts = ElementTree.parse(page.resolve(before.get("srcset", image["src"]))).iter(SVG + "text")
+                    drawn = clients_in(" ".join(text.text or "" for text in texts))
+                    self.assertEqual(drawn, clients_in(image["alt"]), f"{page.path}: {image['alt']}")
 
     def test_every_released_step_keeps_its_anchor(self):
         for name, released in read_json(self.program.frozen / "positions.json").items():
@@ -159,7 +175,7 @@ class Export(BookTest):
             steps = [step for segment in lesson["segments"] for step in segment["steps"]]
             steps += ["comparison"] * ("compare" in lesson)
             self.assertEqual(set(enumerate(steps, 1)), {(int(link["route"]), link["at"]) for link in links}, name)
-            counters = re.findall(r"Step (\d+) of (\d+)", self.page(f"en/lessons/{name}.html").text)
+            counters = re.findall(r"Lesson step (\d+) of (\d+)", self.page(f"en/lessons/{name}.html").text)
             self.assertEqual({(link["route"], str(len(steps))) for link in links}, set(counters), name)
         self.assertIn({"lesson": "L03", "step": "6", "at": "watch-chain", "lang": "en"},
                       self.page("en/chapters/00-quick-path.html").app_links())
@@ -184,7 +200,7 @@ class Export(BookTest):
             self.assertIn({"page": "checkpoint", "item": path.stem, "lang": "zh"}, self.pages[path].app_links())
 
     def test_a_change_at_this_moment_has_no_duration(self):
-        self.assertIn("Just paused", self.page("en/chapters/03-fair-lock.html").text)
+        self.assertIn("Just paused", self.page("en/lessons/M01.html").text)
         for page in self.pages.values():
             self.assertNotRegex(page.text, r"(Paused for|Hung for|Resumed|Crashed) 0(\.0)? ms", page.path)
 

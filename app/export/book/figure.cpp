@@ -11,16 +11,20 @@
 #include "export/svg.h"
 #include "recipes/fields.h"
 #include "scene/stage/stage_narrow.h"
+#include "storyboard/alternative_text.h"
+#include "storyboard/fit.h"
 #include "storyboard/labels.h"
+#include "storyboard/slider_positions.h"
 
 namespace lockstep::book {
 namespace {
 
-// At these sizes the smallest text has 11 px on a phone of 390 px, and from kWideScreen on in the wide layout.
+// At these sizes the whole stage's smallest text has 11 px on a phone of 390 px, and from kWideScreen on.
 constexpr float kNarrowWidth = 390;
 constexpr float kNarrowFont = 12.8F;
 constexpr scene::Size kWideSize = {860, 520};
 constexpr float kWideFont = 15;
+constexpr float kPhoneTextPx = 14;                         // of a directed picture
 constexpr const char* kWideScreen = "(min-width: 740px)";  // as in book.css
 
 struct StageImage {
@@ -49,10 +53,10 @@ StageImage add_image(const Page& page, scene::Scene stage, const std::string& fo
 std::string pixels(float length) { return std::to_string(std::lround(length)); }
 
 Html stage_html(const Page& page, const Moment& moment, scene::StageInput input, const std::string& alt) {
-  const bool always_narrow = moment.always_narrow;
   const auto directed = [&](float width, float px) {
     constexpr float kTextPxMin = 11;
     views::Look look = {&input.measure, {width, views::height_em(true) * px}, px, input.language};
+    if (width == kNarrowWidth) look.least_px = kPhoneTextPx;
     const views::Picture picture = moment.picture(look);
     const float smallest_px = storyboard::labels_of(picture, input.measure).smallest_px;
     if (smallest_px == 0 || smallest_px >= kTextPxMin) return views::flatten(picture);
@@ -65,7 +69,7 @@ Html stage_html(const Page& page, const Moment& moment, scene::StageInput input,
       add_image(page, moment.picture ? directed(kNarrowWidth, 13) : scene::compose_narrow_stage(input), input.focus);
   Html sources;
   float wide_zoom = 1;
-  if (!always_narrow) {
+  if (!moment.always_narrow) {
     input.size = kWideSize;
     input.font_px = kWideFont;
     const StageImage wide =
@@ -81,7 +85,7 @@ Html stage_html(const Page& page, const Moment& moment, scene::StageInput input,
                       {"width", pixels(narrow.size.w)},
                       {"height", pixels(narrow.size.h)},
                       {"alt", alt}};
-  const std::string css_class = always_narrow ? "stage narrow" : "stage";
+  const std::string css_class = moment.always_narrow ? "stage narrow" : "stage";
   const float zoom = narrow.size.w / kNarrowWidth;
   if (zoom <= 1 && wide_zoom <= 1)
     return element("div", {{"class", css_class}}, element("picture", sources + tag("img", image)));
@@ -158,6 +162,12 @@ Html app_link(const Page& page, const Moment& moment) {
                         element("p", element("a", target, page.tr("book.try_app"))));
 }
 
+std::function<views::Picture(const views::Look&)> fitted(storyboard::Still still) {
+  return [still = std::move(still)](const views::Look& look) {
+    return fit_picture(still, {look.measure, look.size, look.px, kPhoneTextPx, look.language}).picture;
+  };
+}
+
 }  // namespace
 
 Figure figure_of(const Page& page, const Moment& moment) {
@@ -176,14 +186,37 @@ Figure figure_of(const Page& page, const Moment& moment) {
                                    .focus = moment.focus,
                                    .history = &run,
                                    .keeps_font = true};
-  const Description description = describe_stage(input);
+  const Description description = moment.picture
+                                      ? Description{storyboard::alternative_text(moment.picture, page.language()), {}}
+                                      : describe_stage(input);
+  Html tools = code_html(page, input) + app_link(page, moment);
+  if (!moment.picture) tools = disclosure("description", page.tr("book.description"), description.full) + tools;
   const course::Lesson& lesson = *moment.entry.lesson;
   const std::string name =
       fmt::format("{}/{}/{}", lesson.id, moment.variant ? lesson.variants[*moment.variant].id : "", moment.event);
   return {stage_html(page, moment, input, description.brief),
-          element("div", {{"class", "tools"}, {"data-moment", name}},
-                  disclosure("description", page.tr("book.description"), description.full) + code_html(page, input) +
-                      app_link(page, moment))};
+          element("div", {{"class", "tools"}, {"data-moment", name}}, tools)};
+}
+
+Figure figure_of(const Page& page, Moment moment, const storyboard::Figure& figure, const std::string& name) {
+  const std::vector<storyboard::SliderPosition> positions = slider_choices(figure, page.language());
+  if (positions.empty()) {
+    moment.picture = fitted(figure.still());
+    return figure_of(page, moment);
+  }
+  Figure whole = {element("p", {{"id", name}}, positions.front().label), {}};
+  for (size_t index = 0; index < positions.size(); ++index) {
+    moment.picture = fitted(positions[index].still);
+    const Figure one = figure_of(page, moment);
+    const std::string id = fmt::format("{}_{}", name, index + 1);
+    Attributes radio = {{"type", "radio"}, {"name", name}, {"id", id}};
+    if (positions[index].is_start) radio.emplace_back("checked", "");
+    // book.css shows only the picture that follows the checked button.
+    whole.image += tag("input", radio) + element("label", {{"for", id}}, positions[index].value) + one.image;
+    whole.tools = one.tools;
+  }
+  return {element("div", {{"class", "slider"}, {"role", "group"}, {"aria-labelledby", name}}, whole.image),
+          whole.tools};
 }
 
 Html captioned_figure(const Page& page, const Moment& moment, const Html& caption) {

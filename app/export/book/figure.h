@@ -8,6 +8,7 @@
 #include "export/book/page.h"
 #include "scene/hidden_parts.h"
 #include "scene/views/view.h"
+#include "storyboard/stop.h"
 
 namespace lockstep::book {
 
@@ -30,6 +31,8 @@ struct Figure {
 
 /// Also adds the image files.
 Figure figure_of(const Page& page, const Moment& moment);
+/// Draws a stop's figure, with a switch between a few positions if it has sliders. `name` is unique on the page.
+Figure figure_of(const Page& page, Moment moment, const storyboard::Figure& figure, const std::string& name);
 /// A complete figure element.
 Html captioned_figure(const Page& page, const Moment& moment, const Html& caption);
 

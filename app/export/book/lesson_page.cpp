@@ -5,13 +5,12 @@
 #include <utility>
 
 #include "base/utf8.h"
-#include "course/lesson/quiz.h"
 #include "course/lesson/step_links.h"
-#include "course/lesson/sweep.h"
 #include "export/book/figure.h"
 #include "export/book/pages.h"
 #include "scenario/reading.h"
-#include "storyboard/board.h"
+#include "storyboard/describe.h"
+#include "storyboard/shown.h"
 
 namespace lockstep::book {
 namespace {
@@ -47,7 +46,7 @@ class LessonPage {
     for (const i18n::Text& objective : lesson_.objectives) objectives += page_.text(objective) + " · ";
     add_to_search("", objectives + course::plain_text(page_.text(lesson_.summary)));
     for (size_t stop = 0; stop < script_.stops.size(); ++stop) add_stop(stop);
-    add_ending();
+    if (!script_.comparison.empty()) add_comparison();
     add_numbered_anchors();
     match_steps_off_route();
     if (entry_.own && (entry_.encoded.empty() || page_.edition().options.app_missing)) {
@@ -62,11 +61,10 @@ class LessonPage {
  private:
   struct Step {
     std::string anchor;
-    size_t number = 0;  ///< as the app counts: a verdict has that of the step before it, and the summary has none
-    std::string run;    ///< the title of its segment
+    std::string title;
     Html content;
+    std::string onward = {};  ///< the label of Continue
     bool asks = false;
-    std::string action = {};             ///< replaces "Continue" on the button that leads here
     const course::Beat* beat = nullptr;  ///< that it narrates
     std::optional<size_t> variant = {};
     int64_t event = trace::kNoEvent;
@@ -78,9 +76,6 @@ class LessonPage {
   /// An id keeps its step when the lesson is edited. Format 1 has only numbers.
   std::string anchor(std::string_view id, size_t number) const {
     return lesson_.format == 1 ? fmt::format("step-{}", number) : fmt::format("at-{}", id);
-  }
-  static std::string question_name(const course::ScriptStep& step) {
-    return fmt::format("q{}-{}", step.run, step.place.step);
   }
 
   void add_to_search(const std::string& fragment, std::string text) const {
@@ -192,67 +187,65 @@ class LessonPage {
       end->other_anchors.push_back(fmt::format("step-{}", route.size() + 1));
   }
 
-  storyboard::Board board() const { return {lesson_, script_, page_.language()}; }
+  storyboard::Stop described(const storyboard::Place& place) const {
+    return storyboard::describe(place, {page_.language(), storyboard::Audience::kPaper});
+  }
+  std::string numbered(const std::string& text) const { return page_.edition().material.numbers.replace_ids(text); }
 
-  /// A slider becomes a few of its positions, each of which the reader can open.
-  Html slider_choices(size_t index, Moment moment) const {
-    const views::Look any = {&page_.edition().measure, {860, 520}, 19, page_.language()};
-    const auto samples = board().samples(index, any);
-    if (samples.empty()) return {};
-    moment.always_narrow = true;  // They are in the narration's column.
-    Html choices = element("p", page_.tr("book.slider_choices"));
-    for (size_t sample = 0; sample < samples.size(); ++sample) {
-      moment.picture = [&](const views::Look& look) { return board().samples(index, look)[sample].second; };
-      const std::string words = scene::text_in(views::flatten(samples[sample].second), "caption");
-      choices += disclosure("choice", samples[sample].first, figure_of(page_, moment).image + element("p", words));
-    }
-    return choices;
+  /// A lesson without directions shows the whole stage. A listing has no picture to describe.
+  Figure figure_at(const storyboard::Stop& stop, size_t index, Moment moment) const {
+    if (stop.listing) moment.picture = [](const views::Look&) { return views::Picture(); };
+    if (stop.figures.empty() || !storyboard::is_directed(lesson_)) return figure_of(page_, moment);
+    return figure_of(page_, moment, stop.figures[index], "slider-" + stop.id);
+  }
+
+  /// The summary follows the last stop as a step of its own.
+  void add_step(const storyboard::Stop& stop, Step step) {
+    steps_.push_back(std::move(step));
+    if (!stop.is_last) return;
+    const Html summary = in_lesson_language(page_.prose(stop.summary, true)) + onward_links();
+    steps_.push_back(
+        {"summary", page_.tr("handout.summary"), element("div", {{"class", "narration summary"}}, summary)});
   }
 
   void add_stop(size_t index) {
-    const course::ScriptStop& stop = script_.stops[index];
-    const course::ScriptStep& shown = script_.steps[stop.step];
-    const course::ScriptRun& run = script_.runs[shown.run];
-    const course::Beat& beat = shown.beat;
+    const storyboard::AtStep place = storyboard::place_of(lesson_, script_, index);
+    const storyboard::Stop stop = described(place);
+    const course::ScriptStep& shown = script_.steps[script_.stops[index].step];
     course::LinkedStep linked = {{shown.place}};
-    Step step;
-    step.number = stop.narrates ? ++count_ : count_;
-    Html narration;
-    if (stop.verdict) {
-      const course::ScriptStep& asked = script_.steps[*stop.verdict];
-      if (!stop.narrates) {
-        step.anchor = lesson_.format == 1 ? fmt::format("verdict-{}", course::linked_number(lesson_, asked.place))
-                                          : "verdict-at-" + beat.id;
-        linked.verdict = asked.place.step;
-      }
-      step.judged = &asked.beat;
-      narration += verdict(asked);
+    Step step = {.anchor = anchor(stop.id, stop.number),
+                 .title = stop.position + (stop.headline.empty() ? "" : " · " + numbered(stop.headline)),
+                 .onward = stop.is_last ? "" : numbered(stop.onward),
+                 .asks = stop.question && shown.answer,
+                 .variant = shown.place.variant,
+                 .event = place.at,
+                 .judged = place.judged ? place.judged->step : nullptr};
+    if (place.narrates) {
+      step.beat = &shown.beat;
+      add_to_search("#" + step.anchor, course::plain_text(numbered(stop.text)));
+    } else if (place.judged) {
+      const size_t number = course::linked_number(lesson_, {place.segment, step.variant, place.judged->index});
+      step.anchor = lesson_.format == 1 ? fmt::format("verdict-{}", number) : "verdict-at-" + shown.beat.id;
+      linked.verdict = place.judged->index;
     }
-    if (stop.narrates) {
-      step.anchor = anchor(beat.id, step.number);
-      step.beat = &beat;
-      step.variant = run.variant;
-      step.event = stop.at;
-      narration += page_.prose(beat.text.in(page_.language()), true);
-      add_to_search("#" + step.anchor, course::plain_text(page_.text(beat.text)));
-      step.asks = beat.predict && shown.answer;
-      if (step.asks) narration += question(*beat.predict, question_name(shown));
-    }
-    Moment moment = {
-        entry_, run.variant, stop.at, stop.focus, scene::hidden_parts(beat.stage_hide), app_fields(linked)};
-    if (storyboard::is_directed(lesson_) && board().has_picture(index)) {
-      narration += slider_choices(index, moment);
-      moment.picture = [&](const views::Look& look) { return board().picture(index, look, false); };
-    }
-    const Figure figure = figure_of(page_, moment);
-    step.content = element("figure", figure.image) +
-                   element("div", {{"class", "narration"}}, in_lesson_language(narration)) + figure.tools;
+    Html narration = (stop.outcome ? verdict(*stop.outcome, shown.run) : Html()) + page_.prose(stop.text, true);
+    if (stop.question && step.asks) narration += question(*stop.question, shown.run);
+    const scene::HiddenParts hidden = scene::hidden_parts(shown.beat.stage_hide);
+    const Figure figure =
+        figure_at(stop, 0, {entry_, step.variant, place.at, script_.stops[index].focus, hidden, app_fields(linked)});
+    step.content = element("div", {{"class", "narration"}}, in_lesson_language(narration)) +
+                   element("figure", stop.listing ? listing(*stop.listing) : figure.image) + figure.tools;
     if (steps_.empty()) step.content += objectives();
-    if (script_.runs.size() > 1) {
-      step.run = page_.tr("route.run", shown.run + 1, script_.runs.size(), page_.text(run.title));
-      if (stop.narrates && shown.place.step == 0) step.action = page_.text(run.action);
+    add_step(stop, std::move(step));
+  }
+
+  Html listing(const storyboard::Listing& code) const {
+    std::string text;
+    for (const course::ListingLine& line : code.lines) {
+      const char* mark = line.change == course::ListingLine::Change::kRemoved ? "-" : " ";
+      text += (line.number == 0 ? "  + " : fmt::format("{:2}{} ", line.number, mark)) + line.text + "\n";
     }
-    steps_.push_back(std::move(step));
+    return page_.code_block(text, "java");
   }
 
   Html objectives() const {
@@ -269,58 +262,45 @@ class LessonPage {
     return disclosure("objectives", page_.tr("book.objectives"), in_lesson_language(element("ul", items)) + earlier);
   }
 
-  Html question(const course::Prediction& predict, const std::string& name) const {
+  static std::string question_name(const storyboard::Question& asked, size_t run) {
+    return fmt::format("q{}-{}", run, asked.step);
+  }
+
+  Html question(const storyboard::Question& asked, size_t run) const {
+    const std::string name = question_name(asked, run);
     Html options;
-    for (const size_t option : course::option_order(predict, 0)) {
-      const Html input = tag("input", {{"type", "radio"}, {"name", name}, {"value", std::to_string(option)}});
-      options += element("label", input + element("span", page_.text(predict.options[option].text)));
+    for (const storyboard::Option& option : asked.options) {
+      const Html input = tag("input", {{"type", "radio"}, {"name", name}, {"value", std::to_string(option.index)}});
+      options += element("label", input + element("span", numbered(option.text)));
     }
-    return element("fieldset", element("legend", page_.text(predict.ask)) + options);
+    return element("fieldset", element("legend", numbered(asked.ask)) + options);
   }
 
-  Html verdict(const course::ScriptStep& asked) const {
-    const course::Prediction& predict = *asked.beat.predict;
-    const scenario::Value value = asked.answer.value_or(course::Answer()).value;
-    const std::optional<size_t> right = asked.right;
-    const std::string answer =
-        right ? page_.text(predict.options[*right].text) : course::value_words(predict.at, value, page_.language());
-    return element("div",
-                   {{"class", "verdict"},
-                    {"data-question", question_name(asked)},
-                    {"data-answer", right ? std::to_string(*right) : ""}},
-                   element("p", {{"class", "judgment"}}, {}) +
-                       element("p", {{"class", "asked"}}, page_.text(predict.ask)) +
-                       element("p", element("strong", page_.tr("book.answer", answer))) +
-                       page_.prose(course::feedback(predict, right, page_.chinese())));
+  Html verdict(const storyboard::Outcome& outcome, size_t run) const {
+    const storyboard::Question& asked = outcome.question;
+    const std::optional<size_t> right = asked.find(storyboard::OptionState::kRight);
+    const std::string answer = right ? std::to_string(asked.options[*right].index) : "";
+    return element("div", {{"class", "verdict"}, {"data-question", question_name(asked, run)}, {"data-answer", answer}},
+                   element("p", {{"class", "judgment"}}, {}) + element("p", {{"class", "asked"}}, numbered(asked.ask)) +
+                       element("p", element("strong", outcome.lead + numbered(outcome.answer))) +
+                       page_.prose(outcome.why));
   }
 
-  void add_ending() {
+  void add_comparison() {
+    const storyboard::Stop stop = described(storyboard::comparison_of(lesson_, script_));
+    const std::string fields = app_fields({.comparison = true});
     Html sides;
-    for (const course::ScriptSide& side : script_.comparison) {
-      const course::ScriptRun& run = script_.runs[side.run];
-      Moment moment = {entry_,
-                       run.variant,
-                       side.at,
-                       side.focus,
-                       scene::hidden_parts(side.stage_hide),
-                       app_fields({.comparison = true}),
-                       true};
-      if (storyboard::is_directed(lesson_))
-        moment.picture = [&](const views::Look& look) { return board().side(sides.empty() ? 0 : 1, look); };
-      const Figure figure = figure_of(page_, moment);
-      const Html caption = element("strong", page_.text(run.title)) + " " + page_.text(side.outcome);
+    for (size_t index = 0; index < stop.figures.size(); ++index) {
+      const course::ScriptSide& side = script_.comparison[index];
+      const scene::HiddenParts hidden = scene::hidden_parts(side.stage_hide);
+      const Moment moment = {entry_, script_.runs[side.run].variant, side.at, side.focus, hidden, fields, true};
+      const Figure figure = figure_at(stop, index, moment);
+      const Html caption =
+          element("strong", numbered(stop.figures[index].title)) + " " + numbered(stop.figures[index].conclusion);
       sides += element("div", element("figure", element("figcaption", caption) + figure.image) + figure.tools);
     }
-    if (!sides.empty()) {
-      const std::string title = page_.tr("route.compare");
-      ++count_;
-      steps_.push_back({anchor(course::kComparisonId, count_), count_, title,
-                        element("div", {{"class", "comparison"}}, sides), false, title});
-    }
-    steps_.push_back(
-        {"summary", 0, page_.tr("handout.summary"),
-         element("div", {{"class", "narration summary"}},
-                 in_lesson_language(page_.prose(lesson_.summary.in(page_.language()), true)) + onward_links())});
+    add_step(stop, {anchor(stop.id, stop.number), stop.position + " · " + page_.tr("route.compare"),
+                    element("div", {{"class", "comparison"}}, sides)});
   }
 
   /// To the path's next lesson, or after the last to its checkpoint. For a reader on the path, book.js makes it the next page.
@@ -360,14 +340,12 @@ class LessonPage {
     for (size_t index = steps_.size(); index-- > 0;) {
       const Step& step = steps_[index];
       if (step.asks) rest = disclosure("reveal", page_.tr("book.reveal"), rest);
-      const std::string counter = step.number == 0 ? "" : page_.tr("book.step", step.number, count_);
-      const std::string title = counter + (counter.empty() || step.run.empty() ? "" : " · ") + step.run;
       Attributes attributes = {{"class", "step"}, {"id", step.anchor}};
       if (!step.off_route.empty()) attributes.emplace_back("data-steps", step.off_route);
-      if (!step.action.empty()) attributes.emplace_back("data-action", step.action);
+      if (!step.onward.empty()) attributes.emplace_back("data-onward", step.onward);
       Html anchors;
       for (const std::string& id : step.other_anchors) anchors += element("span", {{"id", id}}, {});
-      rest = element("section", attributes, element("h2", anchors + Html(title)) + step.content) + "\n" + rest;
+      rest = element("section", attributes, element("h2", anchors + Html(step.title)) + step.content) + "\n" + rest;
     }
     return rest;
   }
@@ -394,7 +372,6 @@ class LessonPage {
   const course::Script& script_;
   const Page page_;
   std::vector<Step> steps_;
-  size_t count_ = 0;  // of the numbered steps
 };
 
 }  // namespace
