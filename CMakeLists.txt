@@ -151,8 +151,8 @@ lockstep_optimize("-O3;${inline_more}" recipes trace sim play)
 lockstep_optimize(-O2 explore scene)
 lockstep_optimize(-O1 scenario)
 
-lockstep_split(gui "panels|tabs|pages|calm|path" "model|backend|widgets|automation|bundled|startup"
-               "sandbox|homework|checkpoint|interview|review|resume")
+lockstep_split(gui "panels|tabs|pages|path" "model|backend|widgets|automation|bundled|startup"
+               "sandbox|homework|checkpoint|interview|review|resume" "stop|layout|screen")
 
 lockstep_uses(recipes lockstep_utfcpp)
 lockstep_uses(base lockstep_utfcpp)

@@ -95,8 +95,7 @@ class StoryboardWriter {
   void write_narration(const storyboard::Stop& stop, TextColumn column) const {
     if (stop.outcome) column.write(stop.outcome->why, scene::Font::kSans, Role::kTextDim);
     column.write(stop.text);
-    if (stop.turn != nullptr)
-      column.write(i18n::tr(options_.language, "turn.yours") + stop.prompt, scene::Font::kBold, Role::kWarn);
+    if (stop.turn != nullptr) column.write(stop.prompt, scene::Font::kBold, Role::kWarn);
     if (!stop.question) return;
     column.write(stop.question->ask, scene::Font::kBold);
     for (const storyboard::Option& option : stop.question->options) column.write("- " + option.text);

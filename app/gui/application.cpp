@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "gui/bundled/trusted_reading.h"
+#include "gui/controllers/signals.h"
 #include "gui/model/commands/classroom.h"
 #include "gui/model/commands/lesson.h"
 #include "gui/model/home.h"
@@ -23,7 +24,9 @@
 
 namespace lockstep::gui {
 
-float font_for(scene::Size size) { return std::clamp(std::round(std::min(size.w / 90, size.h / 56)), 14.0f, 24.0f); }
+float font_for(scene::Size size) {
+  return std::clamp(std::round(std::min(size.w / 90, size.h / 56)), 14.0f, kFontPxMax);
+}
 
 App::App(const GuiOptions& options) : fonts_(find_font_files(), make_glyph_loader()) {
   view().language = options.language;
@@ -82,15 +85,7 @@ void App::after_loading() {
 
 bool App::prepare(ImFontAtlas& atlas) {
   if (view().interactive) i18n::set_diagnostic_language(view().language);
-  fonts_.choose(
-      {.px = view().font_px,
-       .stage_px = compositor_.stage_font_px(),
-       .language = view().language,
-       .detail_px = view().presenter.on() ? presenter_small_px(view().font_px) : compositor_.narration_px(),
-       .large_numbers = view().directed || view().overview || view().page == kHomePage || view().page_has_pictures(),
-       .question_px =
-           view().presents_picture() || view().presents_text_slide() ? presenter_question_px(view().font_px) : 0,
-       .least_px = view().least_px()});
+  fonts_.choose(compositor_.fonts());
   return fonts_.refresh(atlas);
 }
 
@@ -110,12 +105,15 @@ void App::frame(const Input& input, scene::Size size, double seconds) {
   };
   Commands by_key = commands_of(bindings(), presses);
   std::erase_if(by_key, [&](const AnyCommand& command) { return !key_is_active(command, view()); });
+  const auto advances = [](const AnyCommand& command) { return command.is<cmd::NextStep>(); };
+  const bool scrolls = view().has_text_below && std::erase_if(by_key, advances) > 0;
   for (const AnyCommand& command : by_key)
     perform_for_user(turns::with_turn_keys(workspace_.models.get<turns::TurnState>(), command));
   if (!input.dropped().empty()) perform_for_user(cmd::DropFile{input.dropped()});
   document().refresh();
   for (const auto& controller : controllers_) controller->before_draw();
-  for (const AnyCommand& command : compositor_.draw(input, bindings(), seconds)) perform_for_user(command);
+  workspace_.run(cmd::ChooseScreen{});
+  for (const AnyCommand& command : compositor_.draw(input, bindings(), seconds, scrolls)) perform_for_user(command);
   document().refresh();
   for (const auto& controller : controllers_) controller->after_frame(seconds);
 }

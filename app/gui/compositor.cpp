@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "course/lesson/released_course.h"
-#include "gui/calm/calm_screen.h"
 #include "gui/lecture/text_slide_panel.h"
 #include "gui/model/commands/navigation.h"
 #include "gui/model/home.h"
@@ -27,75 +25,119 @@
 namespace lockstep::gui {
 namespace {
 
+using screen::Kind;
+
 constexpr double kTooltipSeconds = 0.45;
 
-bool is_shown(const Panel& panel, const View& view) {
-  if (view.joined != nullptr && std::string_view(panel.id()) != "join") return false;
-  if (std::string_view(panel.id()) == "notice") return true;
-  if (view.presenter.overview) return std::string_view(panel.id()) == "overview";
-  const Place place = panel.place();
-  if (place == Place::kVote) return view.presenter.on() && view.presenter.vote_panel;
-  if (view.presents_text_slide())
-    return place == Place::kTextSlide || (place == Place::kOver && std::string_view(panel.id()) != "comparison");
-  if (place == Place::kTextSlide) return false;
-  if (view.page == kHomePage) return place == Place::kTop || place == Place::kPage || place == Place::kOver;
-  if (!view.presenter.on()) return place != Place::kCaption;
-  if (place == Place::kTimeline) return view.presenter.timeline;
-  return place == Place::kStage || place == Place::kLive || place == Place::kCaption || place == Place::kOver;
+/// Without Switches::one_screen, the run's items stay on the screen behind a page.
+bool shows_details(const View& view) {
+  const bool is_behind_page = view.screen.kind == Kind::kPage && view.page != kHomePage && !view.narrow;
+  return view.screen.kind == Kind::kDetails || (is_behind_page && !switches().one_screen);
 }
 
-/// A phone shows one thing at a time: the course's contents, a page, or the run.
+bool is_shown(const Panel& panel, const View& view) {
+  const std::string_view id = panel.id();
+  const Place place = panel.place();
+  const screen::State& state = view.screen;
+  if (state.kind == Kind::kJoin) return id == "join";
+  if (id == "notice") return true;
+  if (state.kind == Kind::kLectureOverview) return id == "overview";
+  const bool shows_run =
+      state.subject == screen::Subject::kRun && state.kind != Kind::kTwoRuns && state.kind != Kind::kTextSlide;
+  const bool is_page = state.subject == screen::Subject::kPage && state.kind != Kind::kTwoRuns;
+  const bool in_details = shows_details(view);
+  switch (place) {
+    case Place::kOver: return true;
+    case Place::kTop: return in_details || state.kind == Kind::kPage || (is_page && !switches().one_screen);
+    case Place::kCourse: return !view.presenter.on() && state.kind != Kind::kTwoRuns && view.page != kHomePage;
+    case Place::kPage: return is_page;
+    case Place::kLive: return shows_run;
+    case Place::kVote:
+      return view.presenter.on() && view.presenter.vote_panel && (shows_run || state.kind == Kind::kTextSlide);
+    case Place::kTextSlide: return state.kind == Kind::kTextSlide;
+    case Place::kCaption: return state.kind == Kind::kDetailsSlide;
+    case Place::kStage: return in_details || state.kind == Kind::kDetailsSlide;
+    case Place::kTimeline: return in_details || (state.kind == Kind::kDetailsSlide && view.presenter.timeline);
+    default: return in_details;
+  }
+}
+
+/// A phone shows the course's contents in place of everything else.
 bool is_covered_on_phone(const Panel& panel, const View& view) {
   const Place place = panel.place();
   if (place == Place::kTop || place == Place::kOver || std::string_view(panel.id()) == "notice") return false;
-  if (view.course_open && view.page != kHomePage) return place != Place::kCourse;
-  if (view.page != Page::kNone) return place != Place::kPage && place != Place::kCourse;
-  return place == Place::kTransport && view.overview;
+  if (place == Place::kPage && view.screen.shows_stop()) return false;  // It draws the toolbar.
+  return view.course_open && view.page != kHomePage && place != Place::kCourse;
 }
+
+bool has_type_scale(const View& view) { return view.screen.shows_stop() || view.screen.kind == Kind::kPage; }
 
 }  // namespace
 
-Commands Compositor::draw(const Input& input, const std::vector<BindingGroup>& keys, double seconds) {
-  View& view = workspace_.view;
+Fonts::Choice Compositor::fonts() const {
+  const View& view = workspace_.view;
+  const layout::TypeScale scale = layout::type_scale(view, workspace_.size);
+  const bool is_scaled = has_type_scale(view) && switches().scales_text && view.interactive;
+  Fonts::Choice choice = {.px = is_scaled ? scale.reading : view.font_px,
+                          .stage_px = stage_px_,
+                          .language = view.language,
+                          .large_numbers = view.screen.has_sprites() || has_type_scale(view),
+                          .least_px = switches().pictures ? view.least_px() : 0};
+  if (view.screen.shows_stop() || view.screen.kind == Kind::kTextSlide) choice.question_px = scale.question;
+  if (view.screen.shows_stop()) choice.floor_px = std::min(scale.least, choice.px);
+  if (view.screen.shows_stop()) choice.detail_px = scale.reading;
+  if (view.presenter.on()) choice.detail_px = presenter_small_px(view.font_px);
+  return choice;
+}
+
+Commands Compositor::draw(const Input& input, const std::vector<BindingGroup>& keys, double seconds, bool scrolls) {
+  const View& view = workspace_.view;
   still_s_ = input.mouse() == mouse_ ? still_s_ + seconds : 0;
   mouse_ = input.mouse();
   items_.begin_frame();
   const bool tooltips = still_s_ >= kTooltipSeconds && !view.presenter.on();
   Terms* const terms = view.presenter.on() ? nullptr : &terms_;
-  Ui ui = {items_, workspace_.fonts, scene::palette_of(view.theme), view.language, view.font_px, tooltips, terms};
+  const Fonts::Choice sizes = fonts();
+  const layout::TypeScale scale = layout::type_scale(view, workspace_.size);
+  Ui ui = {items_, workspace_.fonts, scene::palette_of(view.theme), view.language, sizes.px, tooltips, terms};
   if (view.follows_routes) ui.numbers = &workspace_.catalog.numbers;
+  ui.least_px = sizes.least_px;
+  if (has_type_scale(view) && switches().scales_text) ui.touch_px = scale.touch;
   apply_theme(ui);
-  if (!view.presenter.on())
-    workspace_.size.h -= draw_progress_warning(ui, workspace_.models.get<Learner>(), workspace_.size);
-  view.portrait = view.interactive && !view.presenter.on() && is_portrait(workspace_.size);
-  view.narrow = view.portrait && workspace_.size.w < ui.em(kTwoColumnsEm);
-  if (!course::uses_released_course()) ui.least_px = view.least_px();
-  Layout layout = view.calm ? arrange_calm(ui) : arrange(ui);
-  if (ui.on_phone() && view.course_open) layout.course.w = workspace_.size.w;
-  stage_px_ = view.directed || view.overview ? picture_px(ui, layout) : whole_stage_px(ui, layout);
-  if (view.page_has_pictures()) stage_px_ = FigureView::picture_px(ui);
-  view.stage_scrolls = ui.px > natural_font_px(view, workspace_.size);
-  view.clock_s = -1;
-  const bool paired = pair_is_open(workspace_.models);
-  if (paired) stage_px_ = pair_stage_px(workspace_.models, view, ui, workspace_.size);
-  const bool compares = comparison_is_open(workspace_.models) && !view.presents_text_slide();
-  if (view.presents_text_slide()) stage_px_ = slide_title_px(ui.px);
-  if (compares) stage_px_ = comparison_stage_px(workspace_.models, *workspace_.document, view, ui, workspace_.size);
+  scene::Size size = workspace_.size;
+  if (!view.presenter.on()) size.h -= draw_progress_warning(ui, workspace_.models.get<Learner>(), size);
+  Layout layout = arrange(ui, size);
+  if (ui.on_phone() && view.course_open) layout.course.w = size.w;
+  stage_px_ = picture_px(ui, layout);
+  stop_.begin(scale, layout, scrolls);
 
   Commands commands;
   Frame frame = frame_for(ui, keys, commands);
   frame.presses = input.presses();
   frame.mouse = input.mouse();
-  for (const auto& panel : panels_) {
-    if ((paired || compares) && panel->place() != Place::kOver) continue;
-    if (panel->place() == Place::kTimeline && layout.timeline.h <= 0) continue;
-    if (view.calm && (panel->place() == Place::kActions || panel->place() == Place::kTransport)) continue;
-    if (ui.on_phone() && is_covered_on_phone(*panel, view)) continue;
-    if (is_shown(*panel, view)) panel->draw(frame, layout.at(panel->place()));
+  if (view.screen.shows_stop() && view.screen.subject != screen::Subject::kPage) {
+    ui.floor_px = sizes.floor_px;
+    stop_.draw(frame, stop::content_of_run(frame));
+    ui.floor_px = 0;
+    layout.live = stop_.panes().live;
+    layout.vote = stop_.panes().vote;
   }
+  for (const auto& panel : panels_) {
+    const scene::Rect rect = layout.at(panel->place());
+    if (rect.h <= 0 && (panel->place() == Place::kTimeline || panel->place() == Place::kTransport)) continue;
+    if (is_shown(*panel, view) && !(ui.on_phone() && is_covered_on_phone(*panel, view))) panel->draw(frame, rect);
+  }
+  stage_px_ = view.screen.shows_stop() ? picture_px(ui, layout) : stage_px_;
   const std::string term = terms_.take_clicked();
   if (!term.empty()) frame.ask(cmd::ShowPage{Page::kGlossary, term});
+  apply_changes();
   return commands;
+}
+
+void Compositor::apply_changes() {
+  workspace_.view.clock_s = -1;
+  workspace_.view.has_text_below = false;
+  for (const auto& change : std::exchange(changes_, {})) change(workspace_.view);
 }
 
 void Compositor::draw_notes(scene::Size size, const std::vector<BindingGroup>& keys) {
@@ -118,47 +160,46 @@ float Compositor::whole_stage_px(const Ui& ui, const Layout& layout) {
   const View& view = workspace_.view;
   const float natural_px = natural_font_px(view, workspace_.size);
   const scene::Rect natural =
-      natural_px == ui.px ? layout.stage : arrange({items_, ui.fonts, ui.palette, ui.language, natural_px}).stage;
+      natural_px == ui.px
+          ? layout.stage
+          : arrange({items_, ui.fonts, ui.palette, ui.language, natural_px}, {layout.over.w, layout.over.h}).stage;
   const float px = scaled_stage_px(*workspace_.document, view, ui.fonts, {natural.w, natural.h}, natural_px);
   return std::min(view.stage_zoom * px, scaling::fitted_px_max(view, workspace_.size));
 }
 
-float Compositor::picture_px(const Ui& ui, const Layout& layout) const {
-  const float most =
-      std::min(workspace_.view.calm ? screen_.picture_px : (workspace_.view.overview ? 1.5F : 1.2F) * ui.px,
-               scaling::fitted_px_max(workspace_.view, workspace_.size));
-  return views::fitting_px(workspace_.models.get<turns::TurnState>().display.shown(),
-                           {&ui.fonts,
-                            {layout.stage.w, layout.stage.h},
-                            most,
-                            ui.language,
-                            !workspace_.view.votes_below_picture(),
-                            ui.least_px});
+float Compositor::picture_px(const Ui& ui, const Layout& layout) {
+  const View& view = workspace_.view;
+  const screen::State& state = view.screen;
+  if (state.kind == Kind::kTextSlide) return slide_title_px(ui.px);
+  if (state.kind == Kind::kTwoRuns) return pair_stage_px(workspace_.models, view, ui, workspace_.size);
+  if (state.kind == Kind::kPage && view.page_has_pictures()) return FigureView::picture_px(ui);
+  if (state.kind == Kind::kPage && !shows_details(view)) return ui.px;
+  if (state.subject == screen::Subject::kComparison && !state.has_sprites())
+    return comparison_stage_px(workspace_.models, *workspace_.document, view, ui, workspace_.size);
+  if (state.shows_stop()) return stop_.picture_px();
+  if (!state.has_sprites()) return whole_stage_px(ui, layout);
+  const float most = std::min(1.5F * ui.px, scaling::fitted_px_max(view, workspace_.size));
+  return storyboard::usual_px(workspace_.models.get<turns::TurnState>().display.shown(),
+                              {&ui.fonts, {layout.stage.w, layout.stage.h}, most, ui.least_px, ui.language});
 }
 
-Layout Compositor::arrange_calm(const Ui& ui) {
+Layout Compositor::arrange(const Ui& ui, scene::Size size) const {
   const View& view = workspace_.view;
-  const scene::Size size = workspace_.size;
-  Layout layout = layout_of({.size = size,
-                             .px = ui.px,
-                             .course_open = view.course_open,
-                             .live = workspace_.document->world() == World::kLive,
-                             .portrait = view.portrait});
-  screen_ = calm::screen_of(view, size, layout.course.w);
-  const scene::Rect& picture = screen_.picture;
-  layout.top = {0, 0, size.w, screen_.bar.h};
-  layout.course = {0, picture.y, layout.course.w, size.h - picture.y};
-  layout.live = {picture.x, picture.y, picture.w, std::min(layout.live.h, picture.h / 2)};
-  layout.stage = {picture.x, layout.live.bottom(), picture.w, picture.h - layout.live.h};
-  layout.side = screen_.side;
-  layout.timeline = {};
+  if (!has_type_scale(view) || shows_details(view)) return arrange_details(ui, size);
+  const bool shows_run = view.screen.subject == screen::Subject::kRun;
+  const bool is_live = shows_run && workspace_.document->world() == World::kLive;
+  if (!view.presenter.on()) return layout::usual_panes(ui, view, size, is_live);
+  LayoutInput slide = {.size = size, .px = ui.px, .presents = true, .live = is_live, .caption_beside = true};
+  slide.presents_vote = shows_run && view.presenter.vote_panel;
+  slide.votes_below = view.votes_below_picture();
+  Layout layout = layout_of(slide);
+  layout.side = layout.caption;
   return layout;
 }
 
-Layout Compositor::arrange(const Ui& ui) const {
+Layout Compositor::arrange_details(const Ui& ui, scene::Size size) const {
   const View& view = workspace_.view;
   const Document& document = *workspace_.document;
-  const scene::Size size = workspace_.size;
   const std::vector<std::string>& possible = workspace_.models.get<PossibleInterventions>().names;
   const TimeRange range = shown_range(view.range, document, view.playback.now_us);
   const float timeline = scene::timeline_height({.trace = document.trace(),
@@ -180,11 +221,9 @@ Layout Compositor::arrange(const Ui& ui) const {
                        .live = document.world() == World::kLive && !view.shows_class()};
   input.presents_timeline = view.presenter.timeline;
   input.presents_vote = view.presenter.vote_panel;
-  input.caption_beside = view.presents_picture();
-  input.votes_below = view.votes_below_picture();
   input.text_slide = view.presents_text_slide();
   input.portrait = view.portrait;
-  input.has_transport = !ui.on_phone() || !view.overview;
+  input.has_transport = !ui.on_phone() || !view.screen.has_sprites();
   input.side_share = view.panels.side_share;
   input.timeline_open = shows_timeline(document, view);
   input.side_is_split = keeps_narration(document, view);
@@ -201,11 +240,10 @@ Layout Compositor::arrange(const Ui& ui) const {
     input.timeline_tools = tools_height(ui, layout.timeline.w);
     layout = layout_of(input);
   }
-  if (view.page == kHomePage) layout.page = {0, layout.page.y, size.w, layout.page.h};
   return layout;
 }
 
-Frame Compositor::frame_for(const Ui& ui, const std::vector<BindingGroup>& keys, Commands& commands) const {
+Frame Compositor::frame_for(const Ui& ui, const std::vector<BindingGroup>& keys, Commands& commands) {
   const Models& models = workspace_.models;
   return {.ui = ui,
           .document = *workspace_.document,
@@ -223,7 +261,8 @@ Frame Compositor::frame_for(const Ui& ui, const std::vector<BindingGroup>& keys,
           .presses = {},
           .mouse = {-1, -1},
           .stage_px = stage_px_,
-          .models = &models};
+          .models = &models,
+          .changes = &changes_};
 }
 
 }  // namespace lockstep::gui

@@ -16,6 +16,7 @@ namespace lockstep::storyboard {
 enum class Audience : uint8_t {
   kLearner,  ///< answers, and sees each verdict as soon as the run has it
   kClass,    ///< sees one part of a stop at a time, and an answer only on its own slide
+  kSpeaker,  ///< reads the notes, which give the reason before the answer is known
   kPaper,    ///< cannot act, so pictures have no buttons and there is no prompt
 };
 

@@ -24,6 +24,8 @@ std::optional<Question> question_of(const Asked& asked, const Reader& reader, bo
     question.options.push_back({option, prediction->options[option].text.in(reader.language),
                                 state_of(option, asked.quiz.chosen, reveals ? asked.quiz.right : std::nullopt)});
   }
+  if (reader.audience == Audience::kLearner && asked.quiz.answer && !asked.quiz.chosen)
+    question.hint = i18n::tr(reader.language, "route.already_shown");
   return question;
 }
 
@@ -98,6 +100,13 @@ Listing listing_at(const AtStep& place, const course::Review& review, const Read
   return listing;
 }
 
+void name_suspects(const course::Review& review, i18n::Language language, Question& question) {
+  for (Option& option : question.options) {
+    if (question.step == course::kLineQuestion && option.index < review.suspects.size())
+      option.brief = i18n::tr(language, "review.line", review.suspects[option.index]);
+  }
+}
+
 /// Says where the stop is in its lesson, and what follows.
 Stop located_stop(const AtStep& place, i18n::Language language) {
   const course::Lesson& lesson = *place.lesson;
@@ -112,9 +121,12 @@ Stop located_stop(const AtStep& place, i18n::Language language) {
     stop.number = question->index + 1;
     stop.total = course::kQuestionsPerCheckpoint;
     stop.position = i18n::tr(language, "course.checkpoint.position", stop.number, stop.total);
+    // The first step has the scenario, and then the question as its last paragraph.
+    const std::string& asked = lesson.beats.front().text.in(language);
+    if (place.current.index > 0) stop.situation = asked.substr(0, asked.rfind("\n\n"));
   }
   if (place.segment && segments.size() > 1)
-    stop.headline =
+    stop.run_title =
         i18n::tr(language, "route.run", *place.segment + 1, segments.size(), segments[*place.segment].title);
   if (!place.ends_run) {
     stop.onward = i18n::tr(language, "gui.next");
@@ -134,11 +146,11 @@ void add_narration(const AtStep& place, const Reader& reader, Stop& stop) {
   stop.question = question_of(place.current, reader, reader.audience == Audience::kLearner);
   if (reader.audience == Audience::kPaper || !place.offers_turn || !place.segment) return;
   stop.turn = is_directed(*place.lesson) ? open_turn_at(place) : nullptr;
-  if (stop.turn != nullptr) stop.prompt = stop.turn->prompt.in(reader.language);
+  if (stop.turn != nullptr)
+    stop.prompt = i18n::tr(reader.language, "turn.yours") + stop.turn->prompt.in(reader.language);
 }
 
 void add_slide(const AtStep& place, const Reader& reader, Stop& stop) {
-  stop.headline.clear();
   if (place.part == Part::kSummary) {
     stop.summary = place.lesson->summary.in(reader.language);
   } else if (place.part == Part::kText || !place.judged) {
@@ -152,12 +164,24 @@ void add_slide(const AtStep& place, const Reader& reader, Stop& stop) {
   }
 }
 
+void add_speaker_notes(const AtStep& place, const Reader& reader, Stop& stop) {
+  stop.text = place.current.step->text.in(reader.language);
+  stop.summary = place.lesson->summary.in(reader.language);
+  const bool revisits = place.part == Part::kQuestion || place.part == Part::kAnswer;
+  const Asked& asked = revisits && place.judged ? *place.judged : place.current;
+  if (const std::optional<course::Prediction>& prediction = asked.step->predict)
+    stop.outcome.emplace(outcome_of(asked, reader)).why =
+        course::feedback(*prediction, asked.quiz.right, reader.language == i18n::Language::kZh);
+}
+
 }  // namespace
 
 Stop stop_at(const AtStep& place, const Reader& reader) {
   Stop stop = located_stop(place, reader.language);
   if (reader.audience == Audience::kClass) {
     add_slide(place, reader, stop);
+  } else if (reader.audience == Audience::kSpeaker) {
+    add_speaker_notes(place, reader, stop);
   } else {
     if (place.judged) stop.outcome = outcome_of(*place.judged, reader);
     if (place.narrates) add_narration(place, reader, stop);
@@ -167,6 +191,7 @@ Stop stop_at(const AtStep& place, const Reader& reader) {
   const std::optional<course::Review>& review = place.lesson->review;
   if (review && place.segment == course::kListingSegment) {
     stop.listing = listing_at(place, *review, reader);
+    if (stop.question) name_suspects(*review, reader.language, *stop.question);
   } else {
     stop.figures.push_back(figure_at(place, reader, stop.turn));
   }

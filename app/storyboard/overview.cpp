@@ -5,6 +5,7 @@
 
 #include "i18n/messages.h"
 #include "scene/views/parts.h"
+#include "storyboard/fit.h"
 #include "storyboard/labels.h"
 #include "storyboard/shown.h"
 
@@ -162,9 +163,8 @@ views::Picture figure_picture(const course::Lesson& lesson, std::optional<size_t
     }
   }
   reserve_width(shown, moment.run, moment.position, look.language);
-  look.captioned = false;
-  look.px = views::fitting_px(shown, look);
-  return legible_picture(moment, shown, look);
+  const Still still = {shown, [&](const views::Look& how) { return views::compose(moment, shown, how); }};
+  return fit_picture(still, {look.measure, look.size, look.px, look.least_px, look.language, false}).picture;
 }
 
 }  // namespace lockstep::storyboard

@@ -20,6 +20,7 @@ struct Option {
   std::string text;  ///< plain text
   OptionState state = OptionState::kPlain;
   std::string group = {};  ///< the title of the group that it begins
+  std::string brief = {};  ///< replaces `text` beside the listing, which has the rest
 };
 
 /// Never reveals its answer before the reader may know it.
@@ -82,8 +83,9 @@ struct Stop {
   std::string title = {};  ///< of that
   size_t number = 0;       ///< from 1 to `total`
   size_t total = 0;
-  std::string position = {};  ///< "Lesson step 2 of 9"
-  std::string headline = {};  ///< names the run
+  std::string position = {};   ///< "Lesson step 2 of 9"
+  std::string run_title = {};  ///< "Run 2 of 3: ...", if the lesson has several
+  std::string headline = {};
 
   std::string situation = {};        ///< Markdown: what the picture starts from
   std::vector<Figure> figures = {};  ///< one, or the two sides of a comparison

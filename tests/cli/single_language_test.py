@@ -77,7 +77,7 @@ class Window(SingleLanguageTest):
                       {"key": "f5"}, *seen, {"key": "escape"}]
         self.program.environment.update(LP_NUM_THREADS="1")
         self.program.start_display()
-        self.program.output("drive " + self.save({"version": 3, "steps": steps}))
+        self.program.output("drive " + self.save({"version": 4, "steps": steps}))
 
 
 if __name__ == "__main__":

@@ -86,7 +86,7 @@ class ExerciseTest(unittest.TestCase):
             self.program.environment.update(LP_NUM_THREADS="1")
             self.program.start_display()
         setup = [{"size": [1366, 768]}, {"language": "en"}, {"interactive": 1}]
-        (self.home / "script.json").write_text(json.dumps({"version": 3, "steps": [*setup, *steps]}))
+        (self.home / "script.json").write_text(json.dumps({"version": 4, "steps": [*setup, *steps]}))
         self.program.output("drive script.json --progress .local/share/lockstep/progress.json")
 
 

@@ -32,7 +32,7 @@ class Checkpoint(SandboxCase):
     def take(self, *parts):
         """Opens the checkpoint from the chapter in a new window. Returns what is saved about it."""
         start = [{"language": "en"}, {"open": "lessons/L18-gc-pause.json"}, *keys("y", "k")]
-        script = {"version": 3, "steps": [*start, *(step for part in parts for step in part)]}
+        script = {"version": 4, "steps": [*start, *(step for part in parts for step in part)]}
         (self.program.home / "take.json").write_text(json.dumps(script), encoding="utf-8")
         self.program.output("drive take.json --progress progress.json")
         return read_json(self.file)["checkpoints"][CHAPTER]

@@ -19,7 +19,7 @@ TEST_CASE("a teacher begins a round, freezes the holder, asks everybody, and com
     "clients": [{"id": "A", "session_timeout_ms": 3000, "job": {"work_ms": 700, "changes": [1, 1, 1, 1, 1, 1, 1, 1, 1, 1]}}],
     "resource": {"id": "db", "rule": "none", "initial": 0}})";
   const std::string script = folder.value().path() + "/script.json";
-  std::ofstream(script, std::ios::binary) << R"({"version": 3, "steps": [{"language": "en"},
+  std::ofstream(script, std::ios::binary) << R"({"version": 4, "steps": [{"language": "en"},
     {"class": [")" + scenario + R"(", "Anna", "Ben", "李雷"]},
     {"expect_on_screen": "3 participants"}, {"expect_on_screen": "Scan the code or open the link to join"},
     {"wait_until": {"at": "/servers/zk1/serving", "is": true}},

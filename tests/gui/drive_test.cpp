@@ -25,7 +25,7 @@ Finished drive_steps(const Screen& screen, const std::string& steps, int seconds
   char name[] = "/tmp/lockstep-drive-XXXXXX";
   const int file = mkstemp(name);
   REQUIRE(file >= 0);
-  std::ofstream(name, std::ios::binary) << R"({"version": 3, "steps": )" << steps << "}";
+  std::ofstream(name, std::ios::binary) << R"({"version": 4, "steps": )" << steps << "}";
   const Finished outcome = screen.run({LOCKSTEP_BINARY, "drive", name}, seconds);
   remove(name);
   return outcome;

@@ -43,7 +43,7 @@ class HomeworkCase(SandboxCase):
 
     def drive(self, *parts):
         steps = [{"language": "en"}, *(step for part in parts for step in part)]
-        (self.home / "script.json").write_text(json.dumps({"version": 3, "steps": steps}), encoding="utf-8")
+        (self.home / "script.json").write_text(json.dumps({"version": 4, "steps": steps}), encoding="utf-8")
         self.program.output(f"drive script.json --progress {self.progress}")
 
     def assign(self, items):

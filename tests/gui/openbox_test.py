@@ -51,7 +51,7 @@ class WindowManagerTest(unittest.TestCase):
         steps = [{"language": "en"}, *setup, {"desktop": TIMEOUT_SECONDS}, {"where": "top/keys"}]
         for _, item in stages:
             steps += [{"wait_until": {"on_screen": item}}, {"where": item}]
-        (self.program.home / "keys.json").write_text(json.dumps({"version": 3, "steps": steps}), encoding="utf-8")
+        (self.program.home / "keys.json").write_text(json.dumps({"version": 4, "steps": steps}), encoding="utf-8")
         script = self.program.start("drive keys.json")
         self.assertTrue(script.stdout.readline())
         self.focused("Lockstep")

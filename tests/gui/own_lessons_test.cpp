@@ -61,7 +61,7 @@ TEST_CASE("what was interfered with, and what the explorer has found, is kept as
 TEST_CASE("a lesson that is edited is read again where it was, a mistake is told with its place, and changes nothing") {
   const Folder folder;
   folder.write("M01.json", lesson_saying("原来的讲解"));
-  folder.write("drive.json", R"({"version": 3, "steps": [
+  folder.write("drive.json", R"({"version": 4, "steps": [
       {"open": ")" + folder.file("M01.json") +
                                  R"("},
       {"key": "enter"}, {"wait_until": {"on_screen": "原来的讲解"}}, {"expect_on_screen": "步骤 2 / 4"},

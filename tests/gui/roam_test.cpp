@@ -25,7 +25,7 @@ void roam(uint64_t seed, int steps, int seconds) {
   REQUIRE(mkdtemp(folder) != nullptr);
   const std::string home = folder;
   const std::string script = home + "/roam.json";
-  std::ofstream(script) << R"({"version": 3, "steps": [{"language": ")" << (seed % 2 == 0 ? "zh" : "en")
+  std::ofstream(script) << R"({"version": 4, "steps": [{"language": ")" << (seed % 2 == 0 ? "zh" : "en")
                         << R"("}, {"open": "lessons/L18-gc-pause.json"}, )" << kStarts[seed % kStarts.size()]
                         << R"(, {"roam": [)" << seed << ", " << steps << "]}]}";
   const Screen screen;

@@ -83,7 +83,7 @@ class Journey(JourneyCase):
         self.assertEqual(len(json.loads(user.output("progress --export -"))["drills"]["D01"]), 1)
 
     def drive(self, *steps):
-        script = {"version": 3, "steps": [{"language": "en"}, *steps]}
+        script = {"version": 4, "steps": [{"language": "en"}, *steps]}
         (self.user.home / "script.json").write_text(json.dumps(script))
         self.user.output(f"drive script.json --progress {self.data}/progress.json")
 
@@ -242,7 +242,7 @@ class Starts(JourneyCase):
         lesson = {"open": "lessons/L18-gc-pause.json"}
         steps = [{"study": "lessons/L18-gc-pause.json"}, {"expect_on_screen": "comparison/play"}, *opened,
                  lesson, {"key": "shift+c"}, *opened, lesson, {"key": "f5"}, *opened]
-        (self.user.home / "script.json").write_text(json.dumps({"version": 3, "steps": steps}))
+        (self.user.home / "script.json").write_text(json.dumps({"version": 4, "steps": steps}))
         self.user.output("drive script.json")
 
 

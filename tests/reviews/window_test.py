@@ -40,7 +40,7 @@ class WindowCase(unittest.TestCase):
     def drive(self, *parts, language="en"):
         """Returns the saved progress."""
         steps = [{"language": language}, {"open": "lessons/L18-gc-pause.json"}, *sum(parts, [])]
-        (self.program.home / "script.json").write_text(json.dumps({"version": 3, "steps": steps}), encoding="utf-8")
+        (self.program.home / "script.json").write_text(json.dumps({"version": 4, "steps": steps}), encoding="utf-8")
         self.program.output("drive script.json --progress learned.json")
         saved = self.program.home / "learned.json"
         return read_json(saved) if saved.exists() else {}

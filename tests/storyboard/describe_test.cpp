@@ -52,7 +52,8 @@ Texts options_of(const Stop& stop) {
 
 /// Everything that a reader gets, apart from the step's number.
 Texts contents_of(const Stop& stop) {
-  Texts all = {stop.id, stop.title, stop.headline, stop.text, stop.prompt, stop.remark, stop.summary, stop.onward};
+  Texts all = {stop.id,     stop.title,  stop.run_title, stop.headline, stop.text,
+               stop.prompt, stop.remark, stop.summary,   stop.onward};
   all.push_back(fmt::format("{} {}", stop.is_first, stop.is_last));
   if (stop.outcome) all.push_back(stop.outcome->given + stop.outcome->lead + stop.outcome->answer + stop.outcome->why);
   for (const storyboard::Option& option : stop.question.value_or(storyboard::Question()).options)
@@ -65,7 +66,7 @@ TEST_CASE("a stop says where it is and what follows") {
   const Stop first = describe(in_gc_pause("start"), {});
   CHECK(first.title == "A long GC pause");
   CHECK(first.position == "Lesson step 1 of 16");
-  check_says(first.headline, {"Only the lock protects the stock"});
+  check_says(first.run_title, {"Only the lock protects the stock"});
   check_says(first.text, {"The stock starts at 100."});
   CHECK(first.is_first);
   CHECK(first.onward == "Continue");
@@ -87,7 +88,7 @@ TEST_CASE("a stop has no prompt or buttons on paper") {
   for (const Audience audience : {Audience::kLearner, Audience::kClass, Audience::kPaper}) {
     const Stop stop = describe(in_gc_pause("first-write"), {.audience = audience});
     const bool acts = audience != Audience::kPaper;
-    CHECK(stop.prompt == (acts ? "you are the garbage collector. Pause A before it writes." : ""));
+    CHECK(stop.prompt == (acts ? "Your turn: you are the garbage collector. Pause A before it writes." : ""));
     CHECK(stop.figures.at(0).still().shown.controls.size() == (acts ? 2U : 0U));
   }
 }

@@ -116,8 +116,7 @@ Lesson question_lesson(const CheckpointQuestion& question, const QuestionAddress
   if (address.explains) {
     lesson.beats[0].text = {question.setup.zh + "\n\n" + question.ask.zh, question.setup.en + "\n\n" + question.ask.en};
     const Text answer = i18n::both("course.checkpoint.answer", answer_text(question, question.answer));
-    lesson.beats[1].text =
-        i18n::both("course.checkpoint.explanation", question.ask, answer, question.why, question.setup);
+    lesson.beats[1].text = i18n::both("course.checkpoint.explanation", question.ask, answer, question.why);
     lesson.beats[1].moment = question.deciding;
   } else {
     lesson.beats[0].text = question.setup;

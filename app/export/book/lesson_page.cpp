@@ -214,7 +214,7 @@ class LessonPage {
     const course::ScriptStep& shown = script_.steps[script_.stops[index].step];
     course::LinkedStep linked = {{shown.place}};
     Step step = {.anchor = anchor(stop.id, stop.number),
-                 .title = stop.position + (stop.headline.empty() ? "" : " · " + numbered(stop.headline)),
+                 .title = stop.position + (stop.run_title.empty() ? "" : " · " + numbered(stop.run_title)),
                  .onward = stop.is_last ? "" : numbered(stop.onward),
                  .asks = stop.question && shown.answer,
                  .variant = shown.place.variant,

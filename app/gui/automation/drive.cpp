@@ -10,11 +10,11 @@
 #include <fmt/format.h>
 
 #include "course/lecture/playlist.h"
-#include "course/lesson/released_course.h"
 #include "gui/application.h"
 #include "gui/automation/drive_script.h"
 #include "gui/automation/hands.h"
 #include "gui/automation/roam.h"
+#include "gui/automation/script_versions.h"
 #include "gui/automation/student.h"
 #include "gui/backend/window.h"
 #include "gui/gui.h"
@@ -36,8 +36,6 @@
 namespace lockstep::gui {
 namespace {
 
-constexpr scene::Size kSize = {1280, 800};
-constexpr scene::Size kLaptopSize = {1366, 768};
 /// 2026-03-02, a Monday, unless the script says another.
 constexpr course::Day kDay = 20514;
 
@@ -379,13 +377,10 @@ int report_script_problems(const std::vector<scenario::Problem>& problems) {
 int drive_main(const DriveOptions& options) {
   const auto script = read_script(options.script);
   if (!script) return report_script_problems(script.problems());
-  const bool as_user = script.value().version >= 2;
-  std::optional<course::ReleasedCourse> released;
-  if (script.value().version < 3) released.emplace();
-  const scene::Size size = as_user ? kLaptopSize : kSize;
+  const automation::ScriptVersion version(script.value().version);
+  const scene::Size size = automation::ScriptVersion::window_size();
   course::Day day = kDay;
-  startup::Startup session(
-      {.size = size, .progress = options.progress, .today = [&] { return day; }, .version_1_layout = !as_user});
+  startup::Startup session({.size = size, .progress = options.progress, .today = [&] { return day; }});
   App& app = session.app();
   app.items().listen();
   if (const auto problems = session.open(); !problems.empty()) return report_script_problems(problems);

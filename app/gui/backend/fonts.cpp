@@ -103,8 +103,13 @@ void Fonts::build(ImFontAtlas& atlas) {
   }
   if (choice_.question_px > 0) {
     for (const Font font : {Font::kSans, Font::kBold}) add(atlas, {font, choice_.question_px}, codes);
+    add(atlas, {Font::kMono, 0.86f * choice_.question_px}, codes);
+    add(atlas, {Font::kBold, 0.86f * choice_.question_px}, codes);
   }
   if (choice_.least_px > 0) add(atlas, {Font::kMono, choice_.least_px}, codes);
+  if (choice_.floor_px > 0) {
+    for (const Font font : {Font::kSans, Font::kBold, Font::kMono}) add(atlas, {font, choice_.floor_px}, codes);
+  }
   if (choice_.large_numbers) {
     add(atlas, {Font::kBold, views::kLargeScale * choice_.stage_px},
         {' ', '-', '0', '1', '2', '3', '4', '5', '6', '7', '8', '9'});

@@ -33,6 +33,7 @@ class Fonts final : public scene::TextMeasure {
     bool large_numbers = false;  ///< for the stage
     float question_px = 0;       ///< of a presented question; 0: none
     float least_px = 0;          ///< as in Ui
+    float floor_px = 0;          ///< likewise
 
     bool operator==(const Choice&) const = default;
   };

@@ -10,6 +10,7 @@
 #include "course/lesson/released_course.h"
 #include "course/review/review_catalog.h"
 #include "gui/bundled/trusted_reading.h"
+#include "gui/model/switches.h"
 #include "scenario/reading.h"
 #include "scenario/unchecked_reading.h"
 
@@ -111,9 +112,8 @@ void CourseLoader::plan() {
     }
   }
   for (const std::string& file : course::review_files(bundled_folder())) {
-    // A further review would change which one a released drive script gets in its mock interview.
-    if (!course::uses_released_course() || !course::released_file(file).empty())
-      add(kReviews, add_bundled_review, file);
+    // A further review would change which one a mock interview draws.
+    if (switches().full_practice || course::file_in_use(file) != file) add(kReviews, add_bundled_review, file);
   }
   tasks_[kCardsAndChapters].emplace_back([&catalog] { return add_chapter_texts(catalog); });
   tasks_[kRest].emplace_back([&catalog] {

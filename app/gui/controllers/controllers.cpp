@@ -31,6 +31,7 @@ ControllerFactory resume_controller;
 ControllerFactory review_controller;
 ControllerFactory route_controller;
 ControllerFactory sandbox_controller;
+ControllerFactory screen_controller;
 ControllerFactory study_controller;
 ControllerFactory turn_controller;
 ControllerFactory vote_controller;
@@ -54,6 +55,7 @@ std::vector<std::unique_ptr<Controller>> all_controllers(Workspace& workspace, c
   add(presenter_controller);
   add(resume_controller);  // after the presentation has begun
   add(overview_controller);
+  add(screen_controller);    // before the controller that draws its picture
   add(turn_controller);      // decides who plays to the next stop
   add(playback_controller);  // after the controllers that start playback
 #if LOCKSTEP_WITH_CLASSROOM

@@ -8,6 +8,7 @@
 #include "gui/model/commands/presenter.h"
 #include "gui/model/home.h"
 #include "gui/model/layout.h"
+#include "gui/panels/panel.h"
 #include "platform/host.h"
 
 namespace lockstep::gui {
@@ -55,7 +56,10 @@ class NavigationController final : public Controller {
 
   /// Until the user opens or closes it, the sidebar accompanies pages and leaves the room to the stage otherwise.
   void before_draw() override {
-    if (view_.interactive && !sidebar_chosen_) view_.course_open = sidebar_fitted_ && view_.page != Page::kNone;
+    if (!view_.interactive || sidebar_chosen_) return;
+    view_.course_open = sidebar_fitted_ && view_.page != Page::kNone;
+    if (view_.course_open && switches().one_screen)
+      view_.course_open = !workspace_.models.get<PageContents>().at(view_.page)->shows_stop(workspace_.models);
   }
 
   std::optional<double> wake_after() const override {

@@ -7,7 +7,6 @@
 #include <utility>
 #include <vector>
 
-#include "course/lesson/released_course.h"
 #include "gui/controllers/controller.h"
 #include "gui/controllers/signals.h"
 #include "gui/gui.h"
@@ -80,7 +79,7 @@ class PresenterController final : public Controller {
     if (ImGui::IsMousePosValid(&pointer) && (pointer.x != pointer_.x || pointer.y != pointer_.y))
       controls_s_ = kControlsSeconds;
     pointer_ = pointer;
-    view_.presenter.shows_controls = controls_s_ > 0 || !view_.interactive || course::uses_released_course();
+    view_.presenter.shows_controls = controls_s_ > 0 || !view_.interactive || !switches().quiet_slides;
   }
 
   void follow_lesson() {
@@ -171,7 +170,7 @@ class PresenterController final : public Controller {
   bool back_to_previous_file() {
     const auto here = std::find(files_.begin(), files_.end(), document().file());
     if (here == files_.end() || here == files_.begin() || !slides_.is_on_first_slide()) return false;
-    if (course::uses_released_course() || !workspace_.try_open(*(here - 1))) return false;
+    if (!switches().quiet_slides || !workspace_.try_open(*(here - 1))) return false;
     slides_.show_end_of_lesson();
     return true;
   }

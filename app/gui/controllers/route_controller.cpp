@@ -13,7 +13,6 @@
 #include "gui/model/commands/navigation.h"
 #include "gui/model/commands/study.h"
 #include "gui/model/learner.h"
-#include "gui/route/comparison_layout.h"
 #include "gui/route/lesson_position.h"
 #include "gui/route/route_commands.h"
 #include "gui/route/route_comparison.h"

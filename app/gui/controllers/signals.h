@@ -18,5 +18,7 @@ struct Navigated {
 };
 /// Plays the run to the lesson's next step, ignoring slides.
 struct PlayToNextStep {};
+/// Comes after every controller's before_draw(), when nothing changes any more until the frame is drawn.
+struct ChooseScreen {};
 
 }  // namespace lockstep::gui::cmd

@@ -9,6 +9,7 @@
 #include "gui/model/home.h"
 #include "gui/panels/panel.h"
 #include "gui/route/lesson_position.h"
+#include "gui/stop/toolbar.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/flow.h"
 
@@ -57,34 +58,14 @@ std::pair<ButtonSpec, AnyCommand> home_button(const Frame& frame) {
 }
 
 scene::Rect draw_homework_bar(const Frame& frame, scene::Rect rect) {
-  const auto& homework = frame.model<Homework>();
-  if (!homework.on_stage || frame.view.page != Page::kNone) return rect;
   const Ui& ui = frame.ui;
-  const size_t item = *homework.on_stage;
-  const float margin = ui.em(0.5F);
-  scene::Rect line = {rect.x + margin, rect.y + margin, rect.w - 2 * margin, ui.row_height()};
-  const ButtonSpec back = {.id = "homework/return",
-                           .text = frame.words("homework.return"),
-                           .key = frame.key_of(cmd::Continue{}),
-                           .on = true};
-  const bool is_on_phone = ui.on_phone();  // The top bar has the button there.
-  if (!is_on_phone && button(ui, back, line)) frame.ask(cmd::ShowHomework{});
-  line = {line.x + margin, is_on_phone ? rect.y + 1 : line.bottom() + margin / 2, line.w - 2 * margin, ui.em(1.3F)};
-
-  i18n::Key note = "homework.bar.lesson";
-  if (!counts_as_homework(frame.document)) note = "homework.bar.not_counted";
-  if (frame.document.attempt() != nullptr) note = "homework.bar.challenge";
-  if (homework.is_finished(item)) note = "homework.bar.finished";
-  if (!homework.save_problem.empty()) note = "homework.bar.not_saved";
-  const bool warns = note == "homework.bar.not_counted" || !homework.save_problem.empty();
-  const Style style = warns ? Style{.level = Level::kSmall, .ink = {.role = scene::Role::kWarn}} : kSmallDim;
-  if (!homework.checkpoints.contains(item) && (!is_on_phone || warns || note == "homework.bar.challenge")) {
-    for (const std::string& text : wrap_lines(ui, frame.word(note), style, line.w)) {
-      ui.text(text, line, style);
-      line.y += line.h;
-    }
-  }
-  return {rect.x, line.y, rect.w, rect.bottom() - line.y};
+  if (!ui.on_phone()) rect = stop::draw_exit(frame, "homework/return", rect);  // The top bar has the button there.
+  const stop::Block note = stop::homework_note(frame);
+  if (note.runs.front().text.empty() || (note.is_optional && ui.on_phone())) return rect;
+  ImGui::SetCursorScreenPos({rect.x + ui.em(1), rect.y + ui.em(0.2F)});
+  flow(ui, note.runs, {.width = rect.w - ui.em(2)});
+  const float top = ImGui::GetCursorScreenPos().y;
+  return {rect.x, top, rect.w, rect.bottom() - top};
 }
 
 }  // namespace lockstep::gui

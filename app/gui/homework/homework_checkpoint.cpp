@@ -1,15 +1,13 @@
 #include "gui/homework/homework_checkpoint.h"
 
 #include "gui/resume/saved_json.h"
-#include "gui/widgets/button_row.h"
-#include "gui/widgets/page_keys.h"
+#include "gui/stop/stop_view.h"
 
 namespace lockstep::gui {
 
 void HomeworkCheckpointView::show(size_t index) {
   shown_ = index;
   input_ = {};
-  ImGui::SetScrollY(0);
 }
 
 nlohmann::json HomeworkCheckpointView::save() const {
@@ -27,27 +25,32 @@ void HomeworkCheckpointView::draw(const Frame& frame, const Homework& homework, 
   const auto answers = homework.work_on(item).answers;
   if (!shown_ || *shown_ >= count) show(answers.size() < count ? answers.size() : 0);
   const size_t index = shown_.value_or(0);
-  const course::CheckpointQuestion& question = checkpoint.questions[index];
-  const auto given = answers.find(index + 1);
-  const bool answered = given != answers.end();
-  const bool goes_on = answered && index + 1 < count;
-  scroll_with_keys(frame.ui, frame.presses);
-  draw_checkpoint_question(frame, checkpoint, index, &picture_);
-  if (answered) {
-    draw_checkpoint_verdict(frame, question, given->second);
-  } else {
-    if (const auto answer = input_.draw(frame, question)) frame.ask(cmd::AnswerHomeworkQuestion{index, *answer});
-    gap(frame.ui, 0.9F);
+  storyboard::AtCheckpoint place = {&checkpoint.questions[index], index, count};
+  if (const auto given = answers.find(index + 1); given != answers.end()) place.given = given->second;
+  stop::Content content = input_.content(frame, place, [&](const auto& answer) {
+    frame.ask(cmd::AnswerHomeworkQuestion{index, answer});
+  });
+  content.text.push_back(
+      stop::note(homework.message, false, homework.failed ? scene::Role::kDanger : scene::Role::kOk));
+  if (!homework.save_problem.empty())
+    content.text.push_back(
+        stop::note(frame.say("homework.not_saved", {homework.save_problem}), false, scene::Role::kWarn));
+  const std::string leave = frame.words("homework.return");
+  if (place.given) {
+    content.back = stop::asks(frame, {"checkpoint/run", frame.words("checkpoint.show_run")},
+                              cmd::ExplainHomeworkQuestion{index}, "r");
+    content.next = {{.id = "checkpoint/next", .text = frame.words("checkpoint.next"), .primary = true},
+                    [&] { show(index + 1); },
+                    "enter"};
   }
-  ButtonRow buttons(frame.ui, frame.presses);
-  if (goes_on &&
-      buttons.add({.id = "checkpoint/next", .text = frame.words("checkpoint.next"), .primary = true}, "enter"))
-    show(index + 1);
-  const ButtonSpec back = {
-      .id = "homework/return", .text = frame.words("homework.return"), .primary = answered && !goes_on};
-  if (buttons.add(back, back.primary ? "enter" : "f2")) frame.ask(cmd::LeaveHomeworkView{});
-  if (answered && buttons.add({.id = "checkpoint/run", .text = frame.words("checkpoint.show_run")}, "r"))
-    frame.ask(cmd::ExplainHomeworkQuestion{index});
+  if (place.given && index + 1 == count) {
+    content.next =
+        stop::asks(frame, {.id = "homework/return", .text = leave, .primary = true}, cmd::LeaveHomeworkView{}, "enter");
+  } else {
+    const ButtonSpec exit = {.id = "homework/return", .text = leave, .icon = Icon::kFold, .on = true};
+    content.exits.push_back(stop::asks(frame, exit, cmd::LeaveHomeworkView{}, "f2"));
+  }
+  stop::show(frame, content);
 }
 
 }  // namespace lockstep::gui

@@ -3,7 +3,7 @@
 
 #include <optional>
 
-#include "gui/checkpoint/question_view.h"
+#include "gui/checkpoint/answer_form.h"
 #include "gui/homework/homework.h"
 
 namespace lockstep::gui {
@@ -20,8 +20,7 @@ class HomeworkCheckpointView {
   void show(size_t index);
 
   std::optional<size_t> shown_;
-  CheckpointInput input_;
-  QuestionPicture picture_;
+  checkpoint::AnswerForm input_;
 };
 
 }  // namespace lockstep::gui

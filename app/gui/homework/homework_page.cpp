@@ -34,18 +34,20 @@ class HomeworkPage final : public TabContent {
     checkpoint_.restore(saved.at("checkpoint"));
   }
 
+  bool shows_stop(const Models& models) const override {
+    return models.get<Homework>().open_checkpoint && models.get<Homework>().choices.empty();
+  }
+
   void draw(const Frame& frame) override {
     const auto& homework = frame.model<Homework>();
+    if (homework.open_checkpoint && shows_stop(*frame.models))
+      return checkpoint_.draw(frame, homework, *homework.open_checkpoint);
     Frame own = frame;
     if (ImGui::IsWindowAppearing()) own.presses.clear();  // The key that opened the page is not for it.
     walk_.begin(own.presses);
     on_enter_.reset();
     activated_ = false;
     gap(frame.ui, 0.8F);
-    if (homework.open_checkpoint && homework.choices.empty()) {
-      draw_messages(own, homework);
-      return checkpoint_.draw(own, homework, *homework.open_checkpoint);
-    }
     checkpoint_.close();
     if (!homework.choices.empty()) {
       draw_form(own, homework);

@@ -4,7 +4,6 @@
 #include <cmath>
 #include <utility>
 
-#include "course/lesson/released_course.h"
 #include "gui/pages/card_view.h"
 #include "gui/resume/saved_json.h"
 #include "gui/widgets/flow.h"
@@ -52,7 +51,7 @@ bool AnswerView::draw(const Frame& frame, const course::Card& card, const course
 void AnswerView::draw_typing(const Frame& frame, const course::Card& card, const AddButtons& add_buttons) {
   const Ui& ui = frame.ui;
   const View& view = frame.view;
-  const size_t follow_ups = course::uses_released_course() ? 0 : card.points.size();
+  const size_t follow_ups = switches().full_practice ? card.points.size() : 0;
   const size_t number = std::min(answers_.size(), follow_ups);
   if (number > 0) {
     paragraph(ui, i18n::tr(ui.language, "interview.follow_up", number, follow_ups), kHeadingText);

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "course/lesson/released_course.h"
 #include "gui/model/commands/lesson.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/flow.h"
@@ -96,7 +95,7 @@ void draw_interview_report(const Frame& frame, const course::InterviewRounds& in
   const std::vector<course::ReportItem> items = interview.report();
   paragraph(frame.ui, frame.word("interview.report"), kTitleText);
   paragraph(frame.ui, frame.word("interview.report_about"), kDimText);
-  if (!course::uses_released_course()) draw_earlier_scores(frame, interview.state().record);
+  if (switches().full_practice) draw_earlier_scores(frame, interview.state().record);
   for (const Round round : {Round::kQuestions, Round::kReview, Round::kProblem}) {
     heading(frame.ui, round_title(frame, interview, round) + "  ·  " + round_score(frame, items, round));
     for (size_t i = 0; i < items.size(); ++i) {

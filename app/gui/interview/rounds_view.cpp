@@ -10,6 +10,7 @@
 #include "gui/model/commands/study.h"
 #include "gui/pages/card_view.h"
 #include "gui/resume/saved_json.h"
+#include "gui/stop/stop_view.h"
 #include "gui/widgets/page_keys.h"
 
 namespace lockstep::gui {
@@ -55,14 +56,13 @@ nlohmann::json RoundsView::save() const {
 }
 
 std::optional<float> RoundsView::width_em() const {
-  if (interview_.round() == course::Round::kReview) return kReviewWidthEm;
   constexpr float kTwoAnswersEm = 64;
   return interview_.card() != nullptr ? std::optional(kTwoAnswersEm) : std::nullopt;
 }
 
 bool RoundsView::draw(const Frame& frame, PracticeView& practice) {
   if (interview_.round() == course::Round::kReport) return draw_report(frame, practice);
-  draw_clock(frame);
+  if (!shows_review()) draw_clock(frame);
   if (const course::Card* card = interview_.card()) {
     draw_card(frame, *card);
   } else if (interview_.round() == course::Round::kReview) {
@@ -81,19 +81,22 @@ void RoundsView::begin_next() {
   ImGui::SetScrollY(0);
 }
 
-void RoundsView::draw_clock(const Frame& frame) {
-  const Ui& ui = frame.ui;
+std::string RoundsView::tick(const Frame& frame) {
   interview_.pass(std::llround(static_cast<double>(ImGui::GetIO().DeltaTime) * static_cast<double>(kSecond)));
   const TimeUs left = interview_.left();
-  if (left > 0) frame.view.clock_s = static_cast<double>(left % kSecond + 1) / static_cast<double>(kSecond);
+  if (left > 0) frame.redraw_in(static_cast<double>(left % kSecond + 1) / static_cast<double>(kSecond));
+  const std::string clock = fmt::format("{}:{:02}", left / kSecond / 60, left / kSecond % 60);
+  return left > 0 ? frame.say("gui.mock_left", {clock}) : frame.words("interview.time_up");
+}
+
+void RoundsView::draw_clock(const Frame& frame) {
+  const Ui& ui = frame.ui;
   const ImVec2 at = ImGui::GetCursorScreenPos();
   const scene::Rect line = {at.x, at.y, ImGui::GetContentRegionAvail().x, ui.line_height()};
   ui.text(round_title(frame, interview_, interview_.round()), line, kHeadingText);
   Style style = kSmallDim;
-  if (left == 0) style.ink.role = scene::Role::kWarn;
-  const std::string clock = fmt::format("{}:{:02}", left / kSecond / 60, left / kSecond % 60);
-  ui.text(left > 0 ? frame.say("gui.mock_left", {clock}) : frame.words("interview.time_up"), line, style,
-          scene::Align::kRight);
+  if (interview_.left() == 0) style.ink.role = scene::Role::kWarn;
+  ui.text(tick(frame), line, style, scene::Align::kRight);
   ImGui::Dummy({1, line.h});
   gap(ui, 0.4F);
 }
@@ -128,7 +131,12 @@ void RoundsView::draw_review(const Frame& frame) {
   const course::Lesson& lesson = *interview_.review();
   if (!lesson.review) return interview_.next_round();
   ReviewView& view = review_ ? *review_ : review_.emplace(lesson, *lesson.review);
-  view.draw(frame, [&](ButtonRow& buttons) { add_leave_buttons(frame, buttons, true); });
+  stop::Content content = view.content(frame);
+  content.text.front() = stop::note(round_title(frame, interview_, interview_.round()) + "  ·  " + tick(frame));
+  content.back = {{"mock/round", frame.words("interview.next_round")}, [this] { leave_ = Leave::kRound; }, "n"};
+  const ButtonSpec end = {"mock/stop", frame.words("gui.mock_stop")};
+  content.text.push_back(stop::buttons({{end, [this] { leave_ = Leave::kInterview; }, "shift+delete"}}));
+  stop::show(frame, content);
   interview_.set_review_answers(view.answers());
 }
 

@@ -100,7 +100,7 @@ void draw_lecture_notes(const Frame& frame) {
   // A question comes back for its answer, and its notes come with it.
   const Presenter& presenter = frame.view.presenter;
   const bool is_verdict = !compares && (presenter.slide() == Slide::kQuestion || presenter.slide() == Slide::kAnswer);
-  if (on_route && is_verdict) step -= document.session()->beat() - presenter.asked();
+  if (on_route && is_verdict) step -= shown_place(document).step - presenter.asked();
   const bool at_end = compares || (document.at_lesson_end() && !route_goes_on(document));
   const auto& plan = frame.model<lecture::Plan>();
   const auto lines = presenter.text_slide

@@ -41,7 +41,7 @@ class TextSlidePanel final : public Panel {
     const float height = ImGui::GetCursorScreenPos().y - top;
     const bool shrinks = height > room.h && shrunk_ < 2;
     shrunk_ += shrinks ? 1 : 0;
-    if (std::exchange(height_, height) != height || shrinks) frame.view.clock_s = 0;
+    if (std::exchange(height_, height) != height || shrinks) frame.redraw_in(0);
   }
 
  private:

@@ -11,9 +11,9 @@
 #include "course/drills/incident.h"
 #include "course/errors/known_errors.h"
 #include "course/lesson/reading.h"
-#include "course/lesson/released_course.h"
 #include "course/review/review_catalog.h"
 #include "course/study/completion.h"
+#include "gui/model/switches.h"
 #include "scenario/reading.h"
 
 namespace lockstep::gui {
@@ -116,7 +116,7 @@ course::Course Catalog::outline(bool core_first) const {
     ordered.reviews.push_back({.id = lesson.id, .minutes = lesson.minutes});
     if (lesson.review) ordered.reviews.back().builds_on = lesson.review->lessons;
   }
-  ordered.has_durations = core_first && !course::uses_released_course();
+  ordered.has_durations = core_first && switches().guided_path;
   return ordered;
 }
 

@@ -1,7 +1,7 @@
 #include "gui/model/connect_screen.h"
 
-#include "course/lesson/released_course.h"
 #include "gui/model/document.h"
+#include "gui/model/switches.h"
 #include "live/run/missing_tools.h"
 
 namespace lockstep::gui {
@@ -9,7 +9,7 @@ namespace {
 
 std::string missing([[maybe_unused]] live::Tool tool) {
 #if LOCKSTEP_WITH_LIVE
-  if (course::uses_released_course()) return "";  // Released drive scripts press Start, and then expect the error.
+  if (!switches().checks_tools) return "";  // Released drive scripts press Start, and then expect the error.
   if (const auto problem = live::missing_tool(tool)) return problem->message;
 #endif
   return "";

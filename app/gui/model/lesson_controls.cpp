@@ -96,7 +96,8 @@ bool needs_variants(const Document& document, const View& view) {
 bool shows_timeline(const Document& document, const View& view) {
   if (view.tools.open) return true;
   if (view.timeline_open) return *view.timeline_open;
-  if (view.narrow || view.calm || view.overview) return false;
+  if (view.narrow || view.screen.kind == screen::Kind::kStop || view.screen.picture == screen::Picture::kAutomatic)
+    return false;
   // A challenge is about the order of events.
   return shows_all_controls(document, view) || document.lesson() == nullptr || lesson_needs_timeline(document);
 }

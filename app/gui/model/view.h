@@ -19,6 +19,8 @@
 #include "gui/model/playback.h"
 #include "gui/model/presenter.h"
 #include "gui/model/reading_state.h"
+#include "gui/model/switches.h"
+#include "gui/screen/state.h"
 #include "scene/palette.h"
 #include "scene/scene.h"
 #include "scene/timeline/timeline.h"
@@ -142,18 +144,22 @@ struct View {
   bool narrow = false;    ///< portrait, and as narrow as a phone
   /// The parts of the resume file. A feature reads its part when it is first needed, and from then on keeps it current.
   nlohmann::json saved = nlohmann::json::object();
-  bool overview = false;    ///< the stage shows a picture of a challenge's or checkpoint's run (turns/)
-  bool directed = false;    ///< the stage shows the lesson step's own picture (turns/)
-  bool calm = false;        ///< and the rest of the window is the lesson screen (calm/)
+  // Kept up to date for programs written against 0.3.0. Read `screen` instead.
+  bool overview = false;
+  bool directed = false;
+  bool calm = false;
   double fade_left_ms = 0;  ///< until that picture has replaced the one before
   bool picture_moves = false;
   float pixel_scale = 1;  ///< window pixels per pixel of a screen with the usual density
+  screen::State screen = {};
+  scene::Size font_fits = {};    ///< the window size, at the usual density, for which `font_px` was chosen
+  bool has_text_below = false;  ///< the stop's text can scroll further, which Continue does before it advances
 
   bool chinese() const { return language == trace::Language::kZh; }
   bool shows_class() const { return class_run != nullptr && !class_waits; }
   /// A projector is limited by its height, so a step's picture gets all of it, and the slide goes beside it.
   bool page_has_pictures() const { return follows_routes && (page == Page::kChapter || page == Page::kCheckpoint); }
-  bool presents_picture() const { return directed && presenter.on() && !presenter.timeline; }
+  bool presents_picture() const { return screen.kind == screen::Kind::kSlide; }
   /// See Ui::least_px.
   float least_px() const { return narrow ? std::min(font_px, 14 * pixel_scale) : 0; }
   bool presents_text_slide() const { return presenter.on() && presenter.text_slide.has_value(); }

@@ -7,26 +7,24 @@
 #include "gui/model/commands/navigation.h"
 #include "gui/path/path_commands.h"
 #include "gui/route/route_commands.h"
+#include "gui/stop/toolbar.h"
 #include "gui/widgets/controls.h"
 #include "i18n/messages.h"
 #include "platform/browser.h"
 
 namespace lockstep::gui {
-namespace {
 
 const course::Chapter* linking_chapter(const View& view, const Document& document, const course::Shelf& shelf) {
   if (!view.reading.followed_link || view.reading.document != document.id()) return nullptr;
   return course::find_chapter(shelf.chapters, view.reading.chapter);
 }
 
-}  // namespace
-
 AnyCommand open_chapter(const std::string& id) { return cmd::ShowPage{Page::kChapter, id}; }
 
 const course::Chapter* select_chapter(const Frame& frame) {
   const auto& chapters = frame.shelf.chapters;
   if (chapters.empty()) return nullptr;
-  ReadingState& reading = frame.view.reading;
+  ReadingState reading = frame.view.reading;
   const Sought& sought = frame.view.sought;
   std::string id = reading.document == frame.document.id() ? reading.chapter : frame.document.id();
   if (sought.fresh) id = sought.id.substr(0, sought.id.find('#'));
@@ -36,6 +34,7 @@ const course::Chapter* select_chapter(const Frame& frame) {
   reading.chapter = chapter->id;
   reading.document = frame.document.id();
   reading.visited.insert(chapter->id);
+  frame.change([reading](View& next) { next.reading = reading; });
   return chapter;
 }
 
@@ -55,8 +54,8 @@ void follow_link(const Frame& frame, const course::Chapter& chapter, const std::
       if (frame.view.follows_routes && chapter.is_quick_path() && !to_moment &&
           std::count(chapter.lessons.begin(), chapter.lessons.end(), link.id) > 0)
         return frame.ask(cmd::OpenPathLesson{link.id});
-      frame.view.reading.document = link.id;
-      frame.view.reading.followed_link = true;
+      frame.change([id = link.id](View& next) { next.reading.document = id; });
+      frame.change([](View& next) { next.reading.followed_link = true; });
       frame.ask(cmd::Open{frame.course[entry].file});
       if (link.step > 0) return frame.ask(cmd::GoToReleasedStep{link.variant, link.step - 1});
       if (to_moment) frame.ask(cmd::GoToNamedStep{link.variant, link.at});
@@ -99,20 +98,7 @@ const course::Chapter* chapter_up_next(const View& view, const Document& documen
 }
 
 scene::Rect draw_chapter_return(const Frame& frame, scene::Rect rect) {
-  const course::Chapter* chapter = linking_chapter(frame.view, frame.document, frame.shelf);
-  if (chapter == nullptr || frame.view.page != Page::kNone) return rect;
-  const Ui& ui = frame.ui;
-  const ButtonSpec back = {.id = "chapter/back",
-                           .text = frame.words("gui.back_to_chapter"),
-                           .key = "Y",
-                           .tooltip = chapter->title.in(ui.chinese()),
-                           .icon = Icon::kFold,
-                           .on = true};
-  const float margin = ui.em(0.5F);
-  if (button(ui, back, {rect.x + margin, rect.y + margin, rect.w - 2 * margin, ui.row_height()}))
-    frame.ask(open_chapter(chapter->id));
-  const float height = margin + ui.row_height();
-  return {rect.x, rect.y + height, rect.w, rect.h - height};
+  return stop::draw_exit(frame, "chapter/back", rect);
 }
 
 }  // namespace lockstep::gui

@@ -22,4 +22,7 @@ const course::Chapter* chapter_up_next(const View& view, const Document& documen
 /// If a chapter opened the document, draws a button back to it at the top of `rect`. Returns the rest of `rect`.
 scene::Rect draw_chapter_return(const Frame& frame, scene::Rect rect);
 
+/// The chapter whose link opened the document; nullptr if none did.
+const course::Chapter* linking_chapter(const View& view, const Document& document, const course::Shelf& shelf);
+
 }  // namespace lockstep::gui

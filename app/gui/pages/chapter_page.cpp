@@ -24,7 +24,7 @@ class ChapterPage final : public TabContent {
  public:
   void draw(const Frame& frame) override {
     const Ui& ui = frame.ui;
-    const course::Chapter* chapter = course::find_chapter(frame.shelf.chapters, frame.view.reading.chapter);
+    const course::Chapter* chapter = select_chapter(frame);
     gap(ui, 0.6F);
     if (chapter == nullptr) return paragraph(ui, frame.word("gui.no_chapters"), kDimText);
     prepare(frame, *chapter);
@@ -111,7 +111,7 @@ class ChapterPage final : public TabContent {
     rect.w = std::min(rect.w, button_size(frame.ui, spec).w);
     if (!button(frame.ui, spec, rect)) return;
     wants_summary_ = true;
-    frame.view.clock_s = 0;
+    frame.redraw_in(0);
   }
 
   /// The block at which the chapter was left, in this window or in an earlier one.
@@ -125,9 +125,10 @@ class ChapterPage final : public TabContent {
   }
 
   void note_position(const Frame& frame) const {
-    if (scroll_to_ != kNone) frame.view.clock_s = 0;  // The scroll position applies in the next frame.
+    if (scroll_to_ != kNone) frame.redraw_in(0);  // The scroll position applies in the next frame.
     const size_t block = scroll_to_ != kNone ? scroll_to_ : first_visible_;
-    if (block < blocks_.size()) frame.view.reading.blocks[chapter_->id] = static_cast<int32_t>(block);
+    if (block < blocks_.size())
+      frame.change([id = chapter_->id, block](View& next) { next.reading.blocks[id] = static_cast<int32_t>(block); });
   }
 
   void load(const Frame& frame, const course::Chapter& chapter) {

@@ -8,7 +8,6 @@
 #include <span>
 
 #include "course/drills/incident.h"
-#include "course/lesson/released_course.h"
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/study.h"
 #include "gui/pages/drill_view.h"
@@ -38,7 +37,7 @@ constexpr std::array kReadoutWords = {"gui.read_queue", "gui.read_servers", "gui
 
 /// Drive scripts of version 0.2.0 count the readouts, and had no log.
 std::span<const Readout> offered_readouts() {
-  return std::span(course::kReadouts).first(course::kReadouts.size() - (course::uses_released_course() ? 1 : 0));
+  return std::span(course::kReadouts).first(course::kReadouts.size() - (switches().full_practice ? 0 : 1));
 }
 
 i18n::Key word_of(Readout readout) { return kReadoutWords[static_cast<size_t>(readout)]; }
@@ -297,7 +296,7 @@ class Sitting {
     ImGui::Indent(ui.em(1.2f));
     const std::vector<std::string>& hidden = drill().remedies[remedy].hides;
     const bool hides = effect == Effect::kBetter && std::count(hidden.begin(), hidden.end(), incident_.fault().id) > 0;
-    const bool was_harmed = incident_.effect(alone_, alone_) == Effect::kHarm && !course::uses_released_course();
+    const bool was_harmed = incident_.effect(alone_, alone_) == Effect::kHarm && switches().full_practice;
     const i18n::Key verdict = effect == Effect::kHarm && was_harmed ? "gui.effect_still_harm" : word_of(effect);
     paragraph(ui, frame.word(hides ? i18n::Key("gui.effect_hides") : verdict),
               {.font = scene::Font::kBold, .ink = {.role = hides ? Role::kWarn : role_of(effect)}});

@@ -10,7 +10,6 @@
 #include <vector>
 
 #include "base/paths.h"
-#include "course/lesson/released_course.h"
 #include "grade/cases.h"
 #include "grade/passed_cases.h"
 #include "gui/exercise/exercise_view.h"
@@ -169,7 +168,7 @@ class GradePage final : public TabContent {
     };
     add("java", "exercise.start_java");
     add("python", "exercise.start_python");
-    if (course::uses_released_course()) return;  // Its scripts count the presses of Tab.
+    if (!switches().checks_tools) return;  // Its scripts count the presses of Tab.
     if (add_button(buttons, {.id = "exercise/folder", .text = frame.words("exercise.open_folder"), .enabled = picked}))
       frame.ask(cmd::OpenFolderOf{path_.text});
   }

@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "course/catalog/ids.h"
-#include "course/lesson/released_course.h"
 #include "course/review/review_catalog.h"
 #include "course/study/lesson_marks.h"
 #include "gui/model/commands/display.h"
@@ -100,7 +99,7 @@ class HomePage final : public TabContent {
   }
 
   static bool has_preview(const Frame& frame, const course::QuickPath& path) {
-    return frame.view.follows_routes && path.suggested && !course::uses_released_course();
+    return frame.view.follows_routes && path.suggested && switches().guided_path;
   }
 
   /// nullptr if there is none to show.
@@ -129,8 +128,7 @@ class HomePage final : public TabContent {
     const size_t at = course::index_of(frame.course, up_next.next.id);
     if (up_next.chapter == nullptr && at < frame.course.size()) {
       if (const int32_t step = course::step_to_continue(progress, up_next.next.id, frame.course[at].keys); step > 0)
-        text +=
-            "  ·  " + i18n::tr(frame.ui.language, course::uses_released_course() ? "path.at_step" : "home.step", step);
+        text += "  ·  " + i18n::tr(frame.ui.language, switches().guided_path ? "home.step" : "path.at_step", step);
     }
     if (up_next.chapter != nullptr && up_next.chapter == path.chapter) text += "  ·  " + path_status(frame, path);
     return {"home/continue", frame.words(started ? "home.continue" : "home.start"), text, next.commands, true};

@@ -47,6 +47,8 @@ class InterviewPage final : public TabContent {
  public:
   std::optional<float> width_em() const override { return mock_.rounds() ? mock_.rounds()->width_em() : std::nullopt; }
 
+  bool shows_stop(const Models&) const override { return mock_.rounds() != nullptr && mock_.rounds()->shows_review(); }
+
   nlohmann::json save() const override {
     return {{"section", section_}, {"practice", practice_.save()}, {"mock", mock_.save()}};
   }
@@ -59,9 +61,10 @@ class InterviewPage final : public TabContent {
 
   void draw(const Frame& frame) override {
     if (mock_.rounds() == nullptr) scroll_with_keys(frame.ui, frame.presses);
-    gap(frame.ui, 1);
-    if (std::exchange(frame.view.practise, false) && !mock_.running()) begin_today(frame);
-    if (std::exchange(frame.view.sought.fresh, false) && !mock_.running()) practice_.begin({frame.view.sought.id});
+    if (!shows_stop(*frame.models)) gap(frame.ui, 1);
+    frame.change([](View& next) { next.practise = false; });
+    if (frame.view.practise && !mock_.running()) begin_today(frame);
+    if (frame.view.sought.fresh && !mock_.running()) practice_.begin({frame.view.sought.id});
     if (practice_.running()) return practice_.draw(frame);
     if (const float back = std::exchange(scroll_, 0.0f); back > 0) ImGui::SetScrollY(back);
     if (mock_.running()) return mock_.draw(frame, practice_);

@@ -5,7 +5,6 @@
 
 #include <fmt/format.h>
 
-#include "course/lesson/released_course.h"
 #include "gui/model/commands/study.h"
 #include "gui/pages/card_view.h"
 #include "gui/resume/saved_json.h"
@@ -138,7 +137,7 @@ void MockView::begin(const Frame& frame) {
   const TimeUs time = minutes_ * 60 * kSecond;
   if (frame.view.follows_routes) {
     const course::InterviewSetup setup = {chosen, time, problem_, frame.view.chance + started_++,
-                                          frame.learner.today(), !course::uses_released_course()};
+                                          frame.learner.today(), switches().full_practice};
     rounds_.emplace(course::InterviewRounds(frame.shelf, frame.learner.progress(), setup));
   } else {
     interview_.emplace(course::interview_cards(frame.shelf.topics, chosen, frame.learner.progress()), time);
@@ -171,7 +170,7 @@ void MockView::draw_clock(const Frame& frame) {
   const TimeUs answer = interview_->current().answer_time;
   const TimeUs left = interview_->left();
   const TimeUs next = std::min(kSecond - answer % kSecond, left % kSecond + 1);
-  frame.view.clock_s = static_cast<double>(next) / static_cast<double>(kSecond);
+  frame.redraw_in(static_cast<double>(next) / static_cast<double>(kSecond));
   const ImVec2 at = ImGui::GetCursorScreenPos();
   const scene::Rect line = {at.x, at.y, ImGui::GetContentRegionAvail().x, ui.row_height()};
   Style style = kTitleText;

@@ -41,7 +41,7 @@ class ConnectPanel final : public Panel {
     const float start = ImGui::GetCursorScreenPos().y;
     draw_form(frame);
     const float needed = std::round(ImGui::GetCursorScreenPos().y - start + ui.em(3.8f));
-    if (needed != height_) frame.view.clock_s = 0;  // Draw again at the new height.
+    if (needed != height_) frame.redraw_in(0);  // Draw again at the new height.
     height_ = needed;
   }
 
@@ -63,7 +63,7 @@ class ConnectPanel final : public Panel {
 
   void draw_form(const Frame& frame) {
     const Ui& ui = frame.ui;
-    ConnectScreen& screen = frame.view.connect;
+    const ConnectScreen& screen = frame.view.connect;
     const bool redis = scenario::uses_redis(frame.document.own_scenario());
     paragraph(ui, frame.say("gui.connect_title", {redis ? "Redis" : "ZooKeeper"}), kTitleText);
     paragraph(ui, frame.word("gui.connect_intro"), kDimText);
@@ -98,8 +98,9 @@ class ConnectPanel final : public Panel {
     const ButtonSpec start = {
         .id = "connect/start", .text = frame.words("gui.connect_start"), .enabled = ready, .primary = ready};
     if (buttons.add(start, "enter") && !ImGui::IsWindowAppearing()) {
-      screen.target =
+      const LiveTarget target =
           external() ? LiveTarget{address_.text, auth_file_.text} : LiveTarget{.curator = focus_ == kCurator};
+      frame.change([target](View& next) { next.connect.target = target; });
       frame.ask(cmd::StartLive{});
     }
     if (buttons.add({.id = "connect/cancel", .text = frame.words("gui.connect_cancel"), .key = "Esc"})) {
@@ -144,7 +145,7 @@ class ConnectPanel final : public Panel {
     if (ImGui::IsMouseClicked(0) && rect.contains(frame.mouse)) focus_ = field;
     spec.active = focus_ == field && !frame.view.connect.starting;
     spec.searches = false;
-    if (text_field(frame.ui, spec, rect, typed)) frame.view.connect.error.clear();
+    if (text_field(frame.ui, spec, rect, typed)) frame.change([](View& next) { next.connect.error.clear(); });
     ImGui::SetCursorScreenPos(at);
     ImGui::Dummy({1, rect.h});
   }

@@ -59,7 +59,7 @@ std::string entry_tooltip(const Frame& frame, const CourseEntry& entry, course::
     add(frame.say(completion == course::Completion::kPassed ? "gui.lesson_passed" : "gui.lesson_viewed",
                   {std::to_string(mark.right), std::to_string(mark.questions)}));
   } else if (const int32_t step = course::step_to_continue(progress, entry.id, entry.keys); step > 0) {
-    const bool counts_steps = lesson.place.version == 0 && course::uses_released_course();
+    const bool counts_steps = lesson.place.version == 0 && !switches().guided_path;
     add(i18n::tr(frame.ui.language, counts_steps ? "gui.studied_parts" : "path.at_step", step));
   }
   return text;

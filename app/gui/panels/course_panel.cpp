@@ -22,9 +22,9 @@ class CoursePanel final : public Panel {
   Place place() const override { return Place::kCourse; }
 
   void draw(const Frame& frame, scene::Rect rect) override {
-    View& view = frame.view;
+    const View& view = frame.view;
     if (rect.w <= 0 || view.searching || view.help || view.taking || ImGui::IsMouseClicked(0))
-      view.contents.focused = false;
+      frame.change([](View& next) { next.contents.focused = false; });
     if (rect.w <= 0) return;
     const Ui& ui = frame.ui;
     std::vector<ContentsRow> rows = contents_rows(frame);
@@ -80,9 +80,9 @@ class CoursePanel final : public Panel {
     if (resized) layouts_.clear();
     const auto current = std::find_if(rows.begin(), rows.end(), [](const ContentsRow& one) { return one.current; });
     if (current == rows.end() || (current->id == current_ && !resized)) return;
-    frame.view.contents.reveal = current->id;
+    reveal_ = current->id;
     if (std::exchange(current_, current->id) == current->id) return;
-    frame.view.contents.focused = false;
+    frame.change([](View& next) { next.contents.focused = false; });
     if (current->kind == Kind::kPage) return;
     current_section_ = current->section;
     if (!is_expanded(frame, *current)) expanded_.erase(current_section_);
@@ -105,13 +105,13 @@ class CoursePanel final : public Panel {
       if (!rows[at].commands.empty()) frame.ask(cmd::FocusContents{});
       activate(frame, rows[at]);
     }
-    if (std::exchange(cursor_, rows[at].id) != rows[at].id) frame.view.contents.reveal = cursor_;
+    if (std::exchange(cursor_, rows[at].id) != rows[at].id) reveal_ = cursor_;
   }
 
   void activate(const Frame& frame, const ContentsRow& item) {
     if (item.commands.empty()) toggle(frame, item);
     frame.commands.insert(frame.commands.end(), item.commands.begin(), item.commands.end());
-    if (frame.ui.on_phone() && !item.commands.empty()) frame.view.course_open = false;  // It covers a phone's screen.
+    if (frame.ui.on_phone() && !item.commands.empty()) frame.change([](View& next) { next.course_open = false; });  // It covers a phone's screen.
   }
 
   void toggle(const Frame& frame, const ContentsRow& item) {
@@ -120,7 +120,8 @@ class CoursePanel final : public Panel {
 
   void draw_list(const Frame& frame, std::span<const ContentsRow> rows, scene::Rect rect) {
     const Scroll scroll("course list", rect, 0);
-    const std::string reveal = std::exchange(frame.view.contents.reveal, {});
+    const std::string reveal = reveal_.empty() ? frame.view.contents.reveal : std::exchange(reveal_, {});
+    frame.change([](View& next) { next.contents.reveal.clear(); });
     const ImVec2 start = ImGui::GetCursorScreenPos();
     float y = start.y + frame.ui.em(0.3F);
     for (const ContentsRow& item : rows) {
@@ -128,7 +129,7 @@ class CoursePanel final : public Panel {
       draw_row(frame, item, {start.x, y});
       if (item.id == reveal && (y < rect.y || y + height > rect.bottom())) {
         ImGui::SetScrollY(std::floor(y - start.y - (rect.h - height) / 2));  // ImGui versions round differently.
-        frame.view.clock_s = 0;  // The scroll position applies in the next frame.
+        frame.redraw_in(0);  // The scroll position applies in the next frame.
       }
       y += height;
     }
@@ -241,6 +242,7 @@ class CoursePanel final : public Panel {
   std::map<std::string, bool> expanded_;  // sections that the user expanded or collapsed
   std::string current_;                   // item id of what is open
   std::string current_section_;
+  std::string reveal_;  // the row to scroll to
   std::string cursor_;  // item id of the row with the keyboard focus
   std::map<std::string, RowLayout> layouts_;
   scene::Rect rect_;

@@ -29,7 +29,7 @@ namespace lockstep::gui {
 struct Frame {
   const Ui& ui;
   const Document& document;
-  View& view;  ///< a panel may change how things are looked at, in what is its own only
+  View& view;  ///< only to be read: see change()
   const Exploration& exploration;
   const Foresight& foresight;
   Commands& commands;
@@ -44,6 +44,7 @@ struct Frame {
   scene::Point mouse;
   float stage_px = 16;  ///< of the stage's text, as it is zoomed
   const Models* models = nullptr;
+  std::vector<std::function<void(View&)>>* changes = nullptr;
 
   /// State that a controller has published.
   template <class T>
@@ -57,6 +58,10 @@ struct Frame {
   }
   /// Queues a command, which runs after all panels are drawn.
   void ask(AnyCommand command) const { commands.push_back(std::move(command)); }
+  /// Queues a change to the panel's own part of the view. It applies after all panels are drawn, before the commands.
+  void change(std::function<void(View&)> apply) const;
+  /// Asks for another frame, even if nothing happens until then.
+  void redraw_in(double seconds) const;
   /// The key of a command as people read it; empty if it has none.
   std::string key_of(const AnyCommand& command) const;
 
@@ -83,6 +88,8 @@ class TabContent {
   virtual void draw(const Frame& frame) = 0;
   /// Of a page that needs another width than it is registered with.
   virtual std::optional<float> width_em() const { return std::nullopt; }
+  /// True while a page shows a question with stop::show(), in place of its heading and its scrolling column.
+  virtual bool shows_stop(const Models& /*models*/) const { return false; }
   /// What a page needs to look the same after a restart. Saved state refers to the course by id.
   virtual nlohmann::json save() const { return nlohmann::json::object(); }
   /// Called before the page is first drawn. The course may have changed, and `saved` may hold anything.
@@ -92,6 +99,9 @@ class TabContent {
 #define LOCKSTEP_TAB(enumerator, number, factory, ...) std::unique_ptr<TabContent> factory();
 #include "gui/tabs/tab_list.inc"
 #undef LOCKSTEP_TAB
+/// Published by the screen controller.
+using PageContents = std::map<Page, std::unique_ptr<TabContent>>;
+
 std::unique_ptr<TabContent> challenge_tab();  // in the place of the lesson's, while a challenge is open
 std::unique_ptr<TabContent> class_tab();      // likewise, while a class takes part
 

@@ -2,7 +2,6 @@
 #include "gui/lecture/resume.h"
 #include "gui/lecture/text_slide_panel.h"
 #include "gui/panels/panel.h"
-#include "gui/route/route_comparison.h"
 #include "gui/sandbox/sandbox_ui.h"
 #include "gui/side_by_side/side_by_side.h"
 #include "gui/vote/vote_status.h"
@@ -27,7 +26,6 @@ std::vector<std::unique_ptr<Panel>> all_panels() {
   panels.push_back(page_panel());
   panels.push_back(connect_panel());
   panels.push_back(join_panel());
-  panels.push_back(comparison_panel());
   panels.push_back(pair_panel());
   panels.push_back(resume_banner());
   panels.push_back(overview_panel());
@@ -38,6 +36,15 @@ std::vector<std::unique_ptr<Panel>> all_panels() {
   panels.push_back(curtain_panel());
   panels.push_back(file_dialog_panel());
   return panels;
+}
+
+void Frame::change(std::function<void(View&)> apply) const {
+  if (changes == nullptr) return apply(view);
+  changes->push_back(std::move(apply));
+}
+
+void Frame::redraw_in(double seconds) const {
+  change([seconds](View& next) { next.clock_s = next.clock_s < 0 ? seconds : std::min(next.clock_s, seconds); });
 }
 
 std::string Frame::key_of(const AnyCommand& command) const {

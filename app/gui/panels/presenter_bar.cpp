@@ -6,7 +6,6 @@
 #include <ctime>
 
 #include "course/lecture/lecture.h"
-#include "course/lesson/released_course.h"
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/faults.h"
 #include "gui/model/commands/lesson.h"
@@ -14,7 +13,9 @@
 #include "gui/model/commands/presenter.h"
 #include "gui/model/interventions.h"
 #include "gui/route/lesson_position.h"
-#include "gui/route/route_view.h"
+#include "gui/route/route_commands.h"
+#include "gui/screen/places.h"
+#include "gui/side_by_side/pair_commands.h"
 #include "gui/vote/vote_commands.h"
 #include "gui/vote/vote_status.h"
 #include "gui/widgets/controls.h"
@@ -32,7 +33,7 @@ std::string presenter_clock(const Frame& frame) {
   if (frame.ui.items.listening()) return text;
   const std::time_t now = std::time(nullptr);
   const double next_change = 60 - std::max(std::fmod(elapsed, 60), static_cast<double>(now % 60));
-  if (frame.view.clock_s < 0 || frame.view.clock_s > next_change) frame.view.clock_s = next_change;
+  frame.redraw_in(next_change);
   std::array<char, 8> time_of_day = {};
   std::strftime(time_of_day.data(), time_of_day.size(), "%H:%M", std::localtime(&now));
   return text + "  ·  " + time_of_day.data();
@@ -44,9 +45,10 @@ std::string presented_step(const Frame& frame) {
   if (const auto part = frame.view.presenter.text_slide)
     return frame.model<lecture::Plan>().parts.at(*part).title.in(frame.ui.language);
   const Document& document = frame.document;
-  const course::Session* session = document.session();
-  if (session == nullptr)
+  if (!document.has_steps())
     return i18n::tr(frame.ui.language, "gui.step", document.tape().position() + 1, document.trace().size());
+  if (const size_t total = step_counter(document).total; frame.view.screen.subject == screen::Subject::kComparison)
+    return i18n::tr(frame.ui.language, "gui.beat", total, total);
   return step_text(document, frame.ui.language);
 }
 
@@ -56,7 +58,9 @@ void draw_presenter_bar(const Frame& frame, scene::Rect rect) {
   const bool has_lesson = !frame.view.presenter.text_slide;
   const std::string status = (has_lesson ? presented_step(frame) + "  ·  " : "") + presenter_clock(frame);
   const bool shown = frame.view.presenter.shows_controls || rect.contains(frame.mouse);
-  ui.text(status, rect, kSmallDim);
+  ui.floor_px = 0;  // The buttons are for the teacher, and the status is for the class too.
+  const Ui& status_ui = switches().scales_text && !shown ? frame.ui : ui;
+  status_ui.text(status, rect, kSmallDim);
   const float left = rect.x + ui.width(status, kSmallDim) + ui.em(1);
   float right = rect.right();
   const auto add = [&](ButtonSpec spec, const AnyCommand& command) {
@@ -70,12 +74,18 @@ void draw_presenter_bar(const Frame& frame, scene::Rect rect) {
     if (shown ? button(ui, spec, place) : touch(ui, {spec.id, place, spec.text, spec.enabled}).clicked)
       frame.ask(command);
   };
+  if (has_lesson && frame.view.screen.subject == screen::Subject::kComparison) {
+    add({.id = "presenter/overview", .text = frame.words("overview.title")}, cmd::ToggleOverview{});
+    add({.id = "comparison/play", .text = frame.words("route.play_both")}, cmd::OpenPair{});
+    return add({.id = "comparison/back", .text = frame.words("gui.previous")}, cmd::CloseComparison{});
+  }
   const bool fencing = other_rule({frame.document.snapshot(), frame.document.scenario(), frame.possible}) == "none";
 #if LOCKSTEP_WITH_CLASSROOM
-  if (const auto vote = vote_button(frame); vote && !course::uses_released_course()) add(*vote, cmd::Vote{});
+  if (const auto vote = vote_button(frame); vote && switches().quiet_slides) add(*vote, cmd::Vote{});
 #endif
   if (has_lesson && route_goes_on(frame.document))
-    add({.id = "presenter/next", .text = continue_text(frame), .on = true}, cmd::NextStep{});
+    add({.id = "presenter/next", .text = screen::shown_stop(frame.document, frame.view).onward, .on = true},
+        cmd::NextStep{});
   add({.id = "presenter/keys", .text = frame.words("presenter.keys")}, cmd::ToggleHelp{});
   if (has_lesson) {
     add({.id = "presenter/fencing",

@@ -235,7 +235,7 @@ class SearchPanel final : public Panel {
   static void close_by_click(const Frame& frame, const Rect& box) {
     const scene::Point mouse = frame.mouse;
     const bool beside = mouse.y > box.y && (mouse.y > box.bottom() || mouse.x < box.x || mouse.x > box.right());
-    if (beside && ImGui::IsMouseClicked(0)) frame.view.searching = false;
+    if (beside && ImGui::IsMouseClicked(0)) frame.change([](View& next) { next.searching = false; });
   }
 
   /// The keys that move through the list.
@@ -393,12 +393,12 @@ class SearchPanel final : public Panel {
   void open(const Frame& frame, size_t number) {
     const FoundRow row = rows_[std::min(number, rows_.size() - 1)];
     if (row.kind == FoundRow::Kind::kAction) {
-      frame.view.searching = false;
+      frame.change([](View& next) { next.searching = false; });
       frame.ask(actions_[row.number].command);
       return;
     }
     if (row.kind == FoundRow::Kind::kFile) {
-      frame.view.searching = false;
+      frame.change([](View& next) { next.searching = false; });
       return frame.ask(cmd::Open{files_[row.number]});
     }
     if (row.kind == FoundRow::Kind::kMore) {
@@ -409,7 +409,7 @@ class SearchPanel final : public Panel {
       all_errors_ = true;
       return list_rows();
     }
-    frame.view.searching = false;
+    frame.change([](View& next) { next.searching = false; });
     if (row.kind == FoundRow::Kind::kError) return frame.ask(cmd::ShowMoment{errors_[row.number].id});
     if (row.kind == FoundRow::Kind::kDrill) return frame.ask(cmd::ShowPage{Page::kDrills, drills_[row.number].id});
     open_hit(frame, hits_[row.number]);

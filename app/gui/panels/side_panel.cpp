@@ -8,7 +8,6 @@
 #include <utility>
 #include <vector>
 
-#include "gui/calm/calm_screen.h"
 #include "gui/homework/homework.h"
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/navigation.h"
@@ -16,8 +15,8 @@
 #include "gui/pages/chapter_navigation.h"
 #include "gui/panels/panel.h"
 #include "gui/review/review_stage.h"
-#include "gui/route/lesson_position.h"
 #include "gui/sandbox/sandbox_ui.h"
+#include "gui/screen/places.h"
 #include "gui/tabs/tabs.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/pane.h"
@@ -30,7 +29,6 @@ namespace {
 using scene::Rect;
 
 using Tabs = std::span<const TabSpec>;
-using ShownStep = std::tuple<std::string, size_t, bool>;
 
 class SidePanel final : public Panel {
  public:
@@ -42,7 +40,6 @@ class SidePanel final : public Panel {
   Place place() const override { return Place::kSide; }
 
   void draw(const Frame& frame, Rect rect) override {
-    if (frame.view.calm) return narration_.draw(frame, rect);
     const Pane pane(frame.ui, {.id = "side", .rect = rect});
     draw_edge(frame.ui, rect, frame.view.portrait ? Edge::kTop : Edge::kLeft);
     if (frame.view.interactive && !frame.view.portrait) rect = draw_width_splitter(frame, rect);
@@ -72,7 +69,7 @@ class SidePanel final : public Panel {
   static Rect draw_width_splitter(const Frame& frame, Rect rect) {
     const float grip = frame.ui.em(kSplitterEm);
     if (const auto x = splitter(frame.ui, "side/width", {rect.x, rect.y, grip, rect.h}))
-      frame.view.panels.side_share = std::clamp(rect.right() - *x, 1.0f, rect.right()) / rect.right();
+      frame.change([share = std::clamp(rect.right() - *x, 1.0f, rect.right()) / rect.right()](View& next) { next.panels.side_share = share; });
     return {rect.x + grip, rect.y, rect.w - grip, rect.h};
   }
 
@@ -80,7 +77,9 @@ class SidePanel final : public Panel {
   static float draw_more(const Frame& frame, Rect rect) {
     if (!is_guided(frame.document, frame.view)) return 0;
     const Ui& ui = frame.ui;
-    const ButtonSpec spec = {.id = "tab/more",
+    const bool has_switch = frame.view.screen.can_leave_details && switches().one_screen;
+    if (has_switch && frame.view.show_everything) return 0;
+    const ButtonSpec spec = {.id = has_switch ? "tab/all" : "tab/more",
                              .text = frame.words(frame.view.show_everything ? "side.less" : "side.more"),
                              .tooltip = frame.words("side.more_tip"),
                              .tight = true};
@@ -93,8 +92,7 @@ class SidePanel final : public Panel {
   /// The narration's share of `body` until the user drags the splitter. A prediction needs room for its answers.
   static float default_share(const Frame& frame, Rect body, bool beside) {
     constexpr float kShare = 0.45f;
-    const course::Session* session = frame.document.session();
-    if (beside || session == nullptr || !session->shown().predict) return kShare;
+    if (beside || !frame.document.has_steps() || !screen::shown_stop(frame.document, frame.view).question) return kShare;
     return std::clamp(frame.ui.em(36) / body.h, kShare, kNarrationShareMax);
   }
 
@@ -105,11 +103,12 @@ class SidePanel final : public Panel {
       return beside ? Rect{body.x + from, body.y, to - from, body.h} : Rect{body.x, body.y + from, body.w, to - from};
     };
     const float length = beside ? body.w : body.h;
-    float& share = frame.view.panels.narration_share;
+    float share = frame.view.panels.narration_share;
     const float split = std::round((share > 0 ? share : default_share(frame, body, beside)) * length);
     const float rest = split + frame.ui.em(kSplitterEm);
     if (const auto to = splitter(frame.ui, "side/split", slice(split, rest)))
       share = std::clamp((*to - (beside ? body.x : body.y)) / length, kNarrationShareMin, kNarrationShareMax);
+    frame.change([share](View& next) { next.panels.narration_share = share; });
     draw_content(frame, Tab::kLesson, slice(0, split));
     return slice(rest, length);
   }
@@ -123,12 +122,10 @@ class SidePanel final : public Panel {
   }
 
   void rewind_on_new_step(const Frame& frame) {
-    const course::Session* session = frame.document.session();
-    ShownStep step = {frame.document.id(), 0, true};
-    if (session != nullptr) step = {frame.document.id(), saved_step(frame.document), session->narrates()};
+    const std::string step = frame.document.id() + screen::shown_stop(frame.document, frame.view).id;
     if (std::exchange(step_, step) == step) return;
     ImGui::SetScrollY(0);
-    frame.view.clock_s = 0;  // The scroll position applies in the next frame.
+    frame.redraw_in(0);  // The scroll position applies in the next frame.
   }
 
   /// The first tab is about what one is doing.
@@ -191,8 +188,7 @@ class SidePanel final : public Panel {
   std::unique_ptr<TabContent> challenge_ = challenge_tab();
   std::unique_ptr<TabContent> class_ = class_tab();
   std::unique_ptr<TabContent> sandbox_ = sandbox_tab();
-  calm::Narration narration_;
-  ShownStep step_;  // the document and step whose narration was drawn last
+  std::string step_;  // the document and step whose narration was drawn last
 };
 
 }  // namespace

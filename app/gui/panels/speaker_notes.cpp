@@ -4,10 +4,10 @@
 
 #include <fmt/format.h>
 
-#include "course/lesson/quiz.h"
 #include "gui/lecture/lecture_notes.h"
 #include "gui/panels/presenter_bar.h"
 #include "gui/route/lesson_position.h"
+#include "gui/screen/places.h"
 #include "gui/vote/vote_status.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/flow.h"
@@ -18,32 +18,32 @@ namespace lockstep::gui {
 namespace {
 
 /// What was asked, with the answer if the run has shown it, and with its reason in any case.
-void draw_question(const Frame& frame, const course::Session& session, size_t beat) {
+void draw_question(const Frame& frame, const storyboard::Outcome& outcome) {
   const Ui& ui = frame.ui;
-  const course::Prediction& predict = *session.lesson().beats[beat].predict;
-  const course::Quiz quiz = session.quiz(beat);
   heading(ui, frame.word("gui.predict"));
-  paragraph(ui, predict.ask.in(ui.chinese()), kStrongText);
-  if (quiz.right) {
-    paragraph(ui, "✓ " + predict.options[*quiz.right].text.in(ui.chinese()), {.ink = {.role = scene::Role::kOk}});
-  }
+  paragraph(ui, outcome.question.ask, kStrongText);
+  if (!outcome.answer.empty()) paragraph(ui, "✓ " + outcome.answer, {.ink = {.role = scene::Role::kOk}});
   gap(ui, 0.4f);
-  draw_aside(ui, course::feedback(predict, quiz.right, ui.chinese()), scene::Role::kAccent);
+  draw_aside(ui, outcome.why, scene::Role::kAccent);
 }
 
-void draw_next(const Frame& frame, const course::Session& session) {
-  const auto& beats = session.lesson().beats;
-  for (size_t beat = session.beat() + 1; beat < beats.size(); ++beat) {
-    if (!is_told(session.lesson(), beats[beat], session.variant())) continue;
+storyboard::Stop notes_on(const Frame& frame, const storyboard::AtStep& place) {
+  return storyboard::describe(place, {frame.ui.language, storyboard::Audience::kSpeaker});
+}
+
+void draw_next(const Frame& frame, storyboard::AtStep place) {
+  for (const storyboard::AtStep& step : screen::steps_of_run(frame.document, frame.view)) {
+    if (step.current.index <= place.current.index) continue;
     heading(frame.ui, frame.word("gui.notes_next"));
-    return draw_prose(frame.ui, beats[beat].text.in(frame.ui.chinese()), scene::Role::kTextDim);
+    return draw_prose(frame.ui, notes_on(frame, step).text, scene::Role::kTextDim);
   }
   if (const course::Segment* next = next_segment(frame.document)) {
     heading(frame.ui, frame.words("gui.notes_next") + "  ·  " + next->action.in(frame.ui.chinese()));
-    return draw_prose(frame.ui, next->steps.front().text.in(frame.ui.chinese()), scene::Role::kTextDim);
+    place.current = {&next->steps.front()};
+    return draw_prose(frame.ui, notes_on(frame, place).text, scene::Role::kTextDim);
   }
   heading(frame.ui, frame.word("gui.summary"));
-  draw_prose(frame.ui, session.lesson().summary.in(frame.ui.chinese()), scene::Role::kTextDim);
+  draw_prose(frame.ui, notes_on(frame, place).summary, scene::Role::kTextDim);
 }
 
 /// Interview questions that this lesson answers are those that a hall asks, too.
@@ -68,7 +68,6 @@ void draw_speaker_notes(const Frame& frame, scene::Rect rect) {
   const Pane pane(ui, {.id = "speaker notes", .rect = rect});
   const Scroll scroll("speaker notes text", rect, ui.em(1.4f));
   const Presenter& presenter = frame.view.presenter;
-  const course::Session* session = frame.document.session();
   const auto seconds = static_cast<int64_t>(presenter.seconds);
   const std::string clock = fmt::format("{}:{:02}", seconds / 60, seconds % 60);
   paragraph(ui, clock + "   " + (presenter.text_slide ? presented_step(frame) : frame.document.title(ui.chinese())), kTitleText);
@@ -77,15 +76,15 @@ void draw_speaker_notes(const Frame& frame, scene::Rect rect) {
   if (const std::string votes = vote_summary(frame); !votes.empty()) paragraph(ui, votes, kDimText);
 #endif
   gap(ui, 0.6f);
-  if (session == nullptr) return;
+  if (!frame.document.has_steps()) return;
   draw_lecture_notes(frame);
   if (presenter.text_slide) return;
-  draw_prose(ui, session->shown().text.in(ui.chinese()));
-  const bool asked_before = presenter.slide() == Slide::kQuestion || presenter.slide() == Slide::kAnswer;
-  if (asked_before) draw_question(frame, *session, presenter.asked());
-  if (!asked_before && session->shown().predict) draw_question(frame, *session, session->beat());
-  draw_next(frame, *session);
-  draw_what_is_asked(frame, session->lesson().id);
+  const storyboard::AtStep place = screen::step_place(frame.document, frame.view);
+  const storyboard::Stop notes = notes_on(frame, place);
+  draw_prose(ui, notes.text);
+  if (notes.outcome) draw_question(frame, *notes.outcome);
+  draw_next(frame, place);
+  draw_what_is_asked(frame, place.lesson->id);
 }
 
 }  // namespace lockstep::gui

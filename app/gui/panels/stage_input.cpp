@@ -26,20 +26,20 @@ class ScaledMeasure final : public scene::TextMeasure {
 };
 
 std::string step_focus(const Document& document, const Playback& playback) {
-  if (document.session() == nullptr) return {};
-  return playback.until && document.stops_for_verdicts() ? playback.focus : document.session()->focus();
+  if (!document.has_steps()) return {};
+  return playback.until && document.stops_for_verdicts() ? playback.focus : document.step_focus();
 }
 
 }  // namespace
 
 bool step_hides_parts(const Document& document, const View& view) {
   if (view.follows_routes && document.tape().own_after()) return false;  // A fault may involve any detail.
-  return view.interactive && document.session() != nullptr && !document.session()->shown().stage_hide.empty();
+  return view.interactive && document.has_steps() && !document.stage_hide().empty();
 }
 
 scene::HiddenParts hidden_parts(const Document& document, const View& view) {
   if (view.show_everything || !step_hides_parts(document, view)) return {};
-  return scene::hidden_parts(document.session()->shown().stage_hide);
+  return scene::hidden_parts(document.stage_hide());
 }
 
 scene::StageInput stage_input(const Document& document, const View& view, const scene::TextMeasure& measure,

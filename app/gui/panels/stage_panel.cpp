@@ -106,11 +106,11 @@ float menu_width(const Frame& frame, const std::string& region) {
 }
 
 void draw_menu(const Frame& frame) {
-  OpenMenu& menu = frame.view.menu;
+  const OpenMenu& menu = frame.view.menu;
   if (menu.region.empty()) return;
   if (menu.fresh) {
     ImGui::OpenPopup("stage menu");
-    menu.fresh = false;
+    frame.change([](View& next) { next.menu.fresh = false; });
   }
   ImGui::SetNextWindowPos(vec(menu.at), ImGuiCond_Appearing);
   ImGui::SetNextWindowSize({menu_width(frame, menu.region), 0});
@@ -127,7 +127,7 @@ void draw_menu(const Frame& frame) {
     extend_content_to_cursor();
     ImGui::EndPopup();
   } else {
-    menu.region.clear();
+    frame.change([](View& next) { next.menu.region.clear(); });
   }
   ImGui::PopStyleVar();
 }
@@ -138,7 +138,7 @@ class StagePanel final : public Panel {
   Place place() const override { return Place::kStage; }
 
   void draw(const Frame& frame, scene::Rect rect) override {
-    if (frame.view.directed || frame.view.overview) return picture_.draw(frame, rect);
+    if (frame.view.screen.has_sprites()) return picture_.draw(frame, rect);
     if (shows_listing(frame.document)) return draw_listing_stage(frame, rect);
     const scene::Size size = {rect.w * frame.view.stage_zoom, rect.h * frame.view.stage_zoom};
     scene::StageInput input = stage_input(frame.document, frame.view, frame.ui.fonts, size, frame.stage_px);
@@ -167,8 +167,8 @@ class StagePanel final : public Panel {
     const SceneTouch touch = show_scene(frame.ui, "stage scene", scene_, {rect.x - corner.x, rect.y - corner.y});
     if (layered) list.ChannelsMerge();
     if (touch.held) camera_.move(-ImGui::GetIO().MouseDelta.x, -ImGui::GetIO().MouseDelta.y);
-    react(frame, touch);
     draw_menu(frame);
+    react(frame, touch);
   }
 
  private:
@@ -210,8 +210,8 @@ class StagePanel final : public Panel {
     if (io.KeyCtrl && io.MouseWheel != 0) {
       const float zoom = std::clamp(zoom_ * std::pow(1.2f, io.MouseWheel), 1.0f, kStageZoomMax);
       camera_.zoom(zoom_, zoom, {frame.mouse.x - rect.x, frame.mouse.y - rect.y});
-      zoom_ = frame.view.stage_zoom = zoom;
-      return;
+      zoom_ = zoom;
+      return frame.change([zoom](View& next) { next.stage_zoom = zoom; });
     }
     const bool upright = scene_.size.h > rect.h;  // An unfolded stage is only wider: there the wheel moves it sideways.
     const float by = -io.MouseWheel * frame.ui.em(4);
@@ -227,7 +227,7 @@ class StagePanel final : public Panel {
       frame.ask(cmd::ShowTab{Tab::kWhy});
     }
     if (touch.clicked && region.rfind("folded/", 0) == 0) frame.ask(cmd::ToggleUnfold{});
-    if (touch.menu) frame.view.menu = {.region = region, .at = frame.mouse, .fresh = true};
+    if (touch.menu) frame.change([menu = OpenMenu{region, frame.mouse, true}](View& next) { next.menu = menu; });
     if (touch.hovered && !touch.held && frame.view.menu.region.empty()) tooltip(frame.ui, touch.region->tooltip);
   }
 

@@ -124,7 +124,7 @@ class TakePanel final : public Panel {
   /// A click beside it closes it; above it stands the button that does so, too.
   static void close_by_click(const Frame& frame, const Rect& box) {
     const bool beside = frame.mouse.y > box.y && !box.contains(frame.mouse);
-    if (beside && ImGui::IsMouseClicked(0)) frame.view.taking = false;
+    if (beside && ImGui::IsMouseClicked(0)) frame.change([](View& next) { next.taking = false; });
   }
 
   float high_ = 0;  // of what is in it, as the last frame has shown

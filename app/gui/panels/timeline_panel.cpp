@@ -140,7 +140,7 @@ class TimelinePanel final : public Panel {
     const float dx = ImGui::GetIO().MouseDelta.x;
     if (drag_ == Drag::kPan && dx != 0 && axis.right > axis.left) {
       const double us = static_cast<double>(axis.to_us - axis.from_us) / static_cast<double>(axis.right - axis.left);
-      frame.view.range = panned({false, axis.from_us, axis.to_us}, trace::within_horizon(-dx * us));
+      frame.change([range = panned({false, axis.from_us, axis.to_us}, trace::within_horizon(-dx * us))](View& next) { next.range = range; });
     }
     if (touch.clicked) click(frame, touch, axis);
     if (!touch.hovered || touch.held || touch.region == nullptr) return;
@@ -153,9 +153,10 @@ class TimelinePanel final : public Panel {
     if (is(touch, "mark/")) {
       frame.ask(cmd::Seek{std::stoll(touch.region->id.substr(5))});
     } else if (is(touch, "lane/")) {
-      std::set<std::string, std::less<>>& out = frame.view.tools.left_out.lanes;
+      std::set<std::string, std::less<>> out = frame.view.tools.left_out.lanes;
       const std::string lane = touch.region->id.substr(5);
       if (out.erase(lane) == 0) out.insert(lane);
+      frame.change([out](View& next) { next.tools.left_out.lanes = out; });
     } else if (is(touch, "bookmark/")) {
       frame.ask(cmd::Seek{std::stoll(touch.region->id.substr(9))});
     } else if (touch.at.x >= axis.left) {
@@ -168,12 +169,13 @@ class TimelinePanel final : public Panel {
     const ImGuiIO& io = ImGui::GetIO();
     const TimeRange shown = {false, axis.from_us, axis.to_us};
     if (io.MouseWheel != 0 && !io.KeyShift) {
-      frame.view.range = zoomed(shown, axis.time_of(touch.at.x), io.MouseWheel > 0 ? 0.8 : 1.25);
+      frame.change([range = zoomed(shown, axis.time_of(touch.at.x), io.MouseWheel > 0 ? 0.8 : 1.25)](View& next) { next.range = range; });
     }
     const float sideways = io.MouseWheelH + (io.KeyShift ? io.MouseWheel : 0);
     if (sideways != 0) {
-      frame.view.range =
+      const TimeRange range =
           panned(shown, trace::within_horizon(-0.1 * sideways * static_cast<double>(shown.to_us - shown.from_us)));
+      frame.change([range](View& next) { next.range = range; });
     }
   }
 

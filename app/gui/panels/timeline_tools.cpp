@@ -111,21 +111,23 @@ std::string count_text(const Frame& frame, std::span<const int64_t> found) {
 /// Whether what is typed goes into the field: until one clicks elsewhere or presses Escape, and not while something lies
 /// over the timeline.
 bool takes_typing(const Frame& frame, const Rect& field) {
-  TimelineTools& tools = frame.view.tools;
-  if (ImGui::IsMouseClicked(0)) tools.typing = field.contains(frame.mouse);
-  for (const KeyPress& press : frame.presses) tools.typing = tools.typing && press.key != GLFW_KEY_ESCAPE;
+  bool typing = ImGui::IsMouseClicked(0) ? field.contains(frame.mouse) : frame.view.tools.typing;
+  for (const KeyPress& press : frame.presses) typing = typing && press.key != GLFW_KEY_ESCAPE;
+  frame.change([typing](View& next) { next.tools.typing = typing; });
   const bool covered = frame.view.searching || frame.view.help || frame.view.page != Page::kNone;
-  return tools.typing && !covered;
+  return typing && !covered;
 }
 
 void draw_search(const Frame& frame, const ToolPlaces& at, Typed& typed) {
-  TimelineTools& tools = frame.view.tools;
+  const TimelineTools& tools = frame.view.tools;
   const bool active = takes_typing(frame, at.field);
   const FieldSpec field = {.id = "events/field",
                            .hint = frame.words("gui.find_hint"),
                            .active = active,
-                           .fresh = std::exchange(tools.fresh, false)};
-  if (text_field(frame.ui, field, at.field, typed)) tools.search.look_for(typed.text);
+                           .fresh = tools.fresh};
+  frame.change([](View& next) { next.tools.fresh = false; });
+  if (text_field(frame.ui, field, at.field, typed))
+    frame.change([text = typed.text](View& next) { next.tools.search.look_for(text); });
   const std::span<const int64_t> found = found_until(tools.search, last_told(frame.document));
   for (const KeyPress& press : frame.presses) {
     if (active && press.key == GLFW_KEY_ENTER) go_to_found(frame, found, !press.shift);
@@ -141,7 +143,7 @@ void draw_search(const Frame& frame, const ToolPlaces& at, Typed& typed) {
 }
 
 void draw_layers(const Frame& frame, const ToolPlaces& at) {
-  std::set<Layer>& out = frame.view.tools.left_out.layers;
+  std::set<Layer> out = frame.view.tools.left_out.layers;
   for (size_t i = 0; i < kLayers.size(); ++i) {
     ButtonSpec spec = layer_button(frame.ui, kLayers[i]);
     spec.tooltip = frame.words("gui.layer_tip");
@@ -149,6 +151,7 @@ void draw_layers(const Frame& frame, const ToolPlaces& at) {
     if (!button(frame.ui, spec, at.layers[i])) continue;
     if (spec.on) out.insert(kLayers[i].layer);
     if (!spec.on) out.erase(kLayers[i].layer);
+    frame.change([out](View& next) { next.tools.left_out.layers = out; });
   }
 }
 

@@ -2,7 +2,6 @@
 // and fencing.
 #include <algorithm>
 
-#include "gui/calm/calm_screen.h"
 #include "gui/homework/homework.h"
 #include "gui/model/commands/classroom.h"
 #include "gui/model/commands/display.h"
@@ -16,8 +15,8 @@
 #include "gui/panels/stage_input.h"
 #include "gui/path/titles.h"
 #include "gui/sandbox/sandbox_commands.h"
+#include "gui/stop/toolbar.h"
 #include "gui/turns/turn_commands.h"
-#include "gui/turns/turn_state.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/pane.h"
 #include "i18n/messages.h"
@@ -100,11 +99,7 @@ std::vector<BarButton> right_buttons(const Frame& frame) {
       {{.id = "top/smaller", .tooltip = frame.words("gui.smaller"), .icon = Icon::kMinus}, cmd::FontSmaller{}},
       {{.id = "top/larger", .tooltip = frame.words("gui.larger"), .icon = Icon::kPlus}, cmd::FontLarger{}},
       {{.id = "top/keys", .text = "?", .tooltip = frame.words("gui.keys_tip")}, cmd::ToggleHelp{}},
-      {{.id = "top/picture",
-        .text = frame.words("turn.return"),
-        .tooltip = frame.words("turn.return_tip"),
-        .on = true},
-       cmd::ReturnToPicture{}},
+      {stop::details_switch(frame), cmd::ReturnToPicture{}},
   };
 }
 
@@ -114,7 +109,6 @@ class TopBar final : public Panel {
   Place place() const override { return Place::kTop; }
 
   void draw(const Frame& frame, Rect rect) override {
-    if (frame.view.calm) return calm::draw_bar(frame, rect);
     const Pane pane(frame.ui, {.id = "top", .rect = rect});
     draw_edge(frame.ui, rect, Edge::kBottom);
     const float right = draw_right(frame, rect);
@@ -133,7 +127,7 @@ class TopBar final : public Panel {
                            command.is<cmd::FontLarger>() || command.is<cmd::ToggleHelp>();
     if (frame.view.narrow && secondary) return false;
     if (command.is<cmd::ReturnToPicture>())
-      return !covered && !frame.view.narrow && frame.model<turns::TurnState>().can_return;
+      return !covered && frame.view.screen.can_leave_details && (!frame.view.narrow || switches().one_screen);
     if (command.is<cmd::ToggleFencing>()) return !covered && !hidden_parts(frame.document, frame.view).tokens;
     if (command.is<cmd::ToggleExportPanel>()) return !covered || frame.taking.is_under_way();
     return !covered || !command.is<cmd::ToggleLive>();
@@ -141,7 +135,8 @@ class TopBar final : public Panel {
 
   /// Returns its width.
   static float draw_home_button(const Frame& frame, const Rect& bar, float x) {
-    const auto [spec, home] = home_button(frame);
+    auto [spec, home] = home_button(frame);
+    spec.frame = false;
     const scene::Size size = button_size(frame.ui, spec);
     if (button(frame.ui, spec, placed(frame, bar, x, size))) frame.ask(home);
     return size.w;
@@ -152,8 +147,9 @@ class TopBar final : public Panel {
     const Ui& ui = frame.ui;
     std::vector<BarButton> buttons = right_buttons(frame);
     std::erase_if(buttons, [&](const BarButton& one) { return !is_needed(frame, one.command); });
-    if (frame.view.narrow) {
-      for (BarButton& one : buttons) one.spec.key = {};
+    for (BarButton& one : buttons) {
+      if (frame.view.narrow) one.spec.key = {};
+      one.spec.frame = false;
     }
     float x = bar.right() - ui.em(0.8f);
     for (auto it = buttons.rbegin(); it != buttons.rend(); ++it) {
@@ -189,8 +185,8 @@ class TopBar final : public Panel {
     if (frame.view.follows_routes && frame.view.page != Page::kNone) {
       if (!frame.view.narrow) write(page_title(frame.view, frame.shelf.chapters), {}, 1.1f);
     } else {
-      write(document_label(frame.document, frame.learner, ui.numbers), kDimText, 0.6f);
       if (frame.view.narrow) return;
+      write(document_label(frame.document, frame.learner, ui.numbers), kDimText, 0.6f);
       write(frame.document.title(ui.chinese()), {}, 1.1f);
     }
     for (const BarButton& one : left_buttons(frame)) {

@@ -1,7 +1,6 @@
 #include "gui/path/path_view.h"
 
 #include "course/assessment/mastery.h"
-#include "course/lesson/released_course.h"
 #include "course/study/lesson_marks.h"
 #include "gui/checkpoint/checkpoint_commands.h"
 #include "gui/model/commands/study.h"
@@ -143,7 +142,7 @@ class PathView {
 void draw_quick_path(const Frame& frame, scene::Rect column) { PathView(frame, column).draw(); }
 
 bool hides_path_summary(const Frame& frame) {
-  return frame.view.follows_routes && !course::uses_released_course() &&
+  return frame.view.follows_routes && switches().guided_path &&
          course::quick_path_of(frame.shelf.chapters, frame.learner.progress()).next() != nullptr;
 }
 
@@ -154,7 +153,7 @@ std::string start_lesson_text(const Frame& frame, const std::string& lesson) {
 
 std::string path_status(const Frame& frame, const course::QuickPath& path) {
   const size_t finished = path.count(course::PathLesson::State::kFinished);
-  const bool has_skipped = path.count(course::PathLesson::State::kSkipped) > 0 && !course::uses_released_course();
+  const bool has_skipped = path.count(course::PathLesson::State::kSkipped) > 0 && switches().guided_path;
   if (finished > 0 || has_skipped) return i18n::tr(frame.ui.language, "path.progress", finished, path.lessons.size());
   int32_t minutes = 0;
   for (const CourseEntry& entry : frame.course) minutes += path.has(entry.id) ? entry.minutes : 0;

@@ -5,7 +5,6 @@
 
 #include "course/assessment/checkpoint_lesson.h"
 #include "course/assessment/mastery.h"
-#include "course/lesson/released_course.h"
 #include "gui/pages/chapter_navigation.h"
 
 namespace lockstep::gui {
@@ -25,7 +24,7 @@ const course::Chapter* unread_chapter(const View& view, const course::Shelf& she
 /// The unfinished lesson of the path that was studied last, unless the learner has gone past it; empty if there is none.
 std::string path_lesson_in_progress(const course::QuickPath& path, const course::Progress& progress) {
   std::string last;
-  if (course::uses_released_course()) return last;
+  if (!switches().guided_path) return last;
   for (const course::PathLesson& lesson : path.lessons) {
     if (!path.is_ahead(lesson.id) || !course::is_started(progress, lesson.id)) continue;
     if (last.empty() || progress.lessons.at(lesson.id).turn > progress.lessons.at(last).turn) last = lesson.id;
@@ -44,7 +43,7 @@ bool shows_lesson_end(const View& view, const Document& document) {
 }
 
 bool path_checkpoint_is_due(const course::QuickPath& path, const course::Progress& progress) {
-  return path.chapter != nullptr && path.next() == nullptr && !course::uses_released_course() &&
+  return path.chapter != nullptr && path.next() == nullptr && switches().guided_path &&
          course::checkpoint_progress_of(progress, path.chapter->id).best_percent < 0;
 }
 
@@ -72,8 +71,8 @@ UpNext find_up_next(const View& view, const Document& document, const course::Sh
     if (path.next() == nullptr) return course_start(shelf, learner, outline);
     return {.next = next_lesson(path.next()->id), .path = UpNext::PathChange::kJoin};
   }
-  const bool moves_on = !course::uses_released_course() &&
-                        (view.page == Page::kCheckpoint || learner.next().kind != course::Next::Kind::kCards);
+  const bool moves_on =
+      switches().guided_path && (view.page == Page::kCheckpoint || learner.next().kind != course::Next::Kind::kCards);
   if (const std::string id = course::lesson_after_mastery(progress, shelf.chapters); moves_on && !id.empty())
     return {.next = next_lesson(id), .chapter = unread_chapter(view, shelf, progress, next_lesson(id))};
   if (const auto step = course::step_after_attempt(progress); !step.chapter.empty()) return checkpoint_up_next(step);

@@ -7,10 +7,11 @@
 
 #include "course/review/review.h"
 #include "gui/widgets/ui.h"
+#include "storyboard/stop.h"
 
 namespace lockstep::gui {
 
-enum class LineMark : uint8_t { kSelected, kWrong, kBug };
+using LineMark = storyboard::LineMark;
 
 struct ListingSpec {
   std::span<const course::ListingLine> lines;
@@ -28,5 +29,10 @@ scene::Size listing_size(const Ui& ui, std::span<const course::ListingLine> line
 
 /// Draws at Dear ImGui's cursor and moves it below. Returns the number of the line that was clicked.
 std::optional<size_t> draw_listing(const Ui& ui, const ListingSpec& spec);
+
+struct Frame;
+/// The same in the middle of `rect`, which is a window that scrolls, with the largest text that fits.
+std::optional<size_t> draw_fitted_listing(const Frame& frame, const storyboard::Listing& listing, scene::Rect rect,
+                                          size_t scroll_to = 0);
 
 }  // namespace lockstep::gui

@@ -8,7 +8,7 @@ namespace lockstep::gui {
 bool is_review(const Document& document);
 /// True during the review's questions.
 bool shows_listing(const Document& document);
-/// As large as fits, in one column or two. Requires shows_listing().
+/// For Details. Requires shows_listing().
 void draw_listing_stage(const Frame& frame, scene::Rect rect);
 
 /// Draws a button at the top of `rect` during a review's runs. Returns the rest of `rect`.

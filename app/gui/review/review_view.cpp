@@ -7,19 +7,25 @@
 #include "gui/resume/saved_json.h"
 #include "gui/review/listing_view.h"
 #include "gui/review/review_commands.h"
-#include "gui/widgets/choice_box.h"
+#include "gui/stop/stop_view.h"
 #include "gui/widgets/flow.h"
 #include "gui/widgets/keycap.h"
 #include "gui/widgets/page_keys.h"
-#include "gui/widgets/prose_view.h"
+#include "storyboard/describe.h"
 
 namespace lockstep::gui {
 namespace {
 
-void draw_review_verdict(const Frame& frame, bool right, const std::string& detail) {
-  const Style style = {.font = scene::Font::kBold, .ink = {.role = right ? scene::Role::kOk : scene::Role::kDanger}};
-  flow(frame.ui, {{.text = frame.words(right ? "gui.right" : "gui.wrong"), .style = style}, {.text = "  " + detail}});
-  gap(frame.ui, 0.3F);
+/// The number of the line that should be in view; 0 if there is none.
+size_t line_in_question(const storyboard::Listing& listing) {
+  size_t before = 1;
+  for (const course::ListingLine& line : listing.lines) {
+    if (line.change != course::ListingLine::Change::kNone) return std::max(before, line.number);
+    const auto mark = listing.marks.find(line.number);
+    if (mark != listing.marks.end() && mark->second != LineMark::kWrong) return line.number;
+    before = line.number;
+  }
+  return 0;
 }
 
 }  // namespace
@@ -42,67 +48,34 @@ void ReviewView::restore(const nlohmann::json& saved) {
   shown_fix_ = resume::index_at(saved, "selected_fix", review_.fixes.size());
 }
 
-void ReviewView::draw(const Frame& page_frame, const AddButtons& add_buttons) {
-  Frame frame = page_frame;
-  if (ImGui::IsWindowAppearing())
-    frame.presses.clear();  // The Enter that leads back here must not start the runs again.
-  const Ui& ui = frame.ui;
-  if (answers_.line) {
-    scroll_with_keys(ui, frame.presses);
-  } else {
-    scroll_with_page_keys(ui, frame.presses);
-  }
-  const float room = ImGui::GetContentRegionAvail().x;
-  const float listing_width = std::min(room, ui.em(39));
-  const bool beside = room >= listing_width + ui.em(22);
-  const auto draw_task = [&] {
-    flow(ui, {{.text = id_ + "  " + title_.in(ui.chinese()), .style = kTitleText},
-              {.text = "  " + review_.library, .style = kSmallDim}});
-    gap(ui, 0.3F);
-    if (!answers_.line) draw_prose(ui, review_.task.in(ui.chinese()));
-    gap(ui, 0.4F);
+stop::Content ReviewView::content(const Frame& frame) {
+  if (!answers_.line) select_with_arrows(frame);
+  storyboard::Stop shown =
+      storyboard::describe(storyboard::AtReview{&review_, answers_, selected_line_, shown_fix_}, {frame.ui.language});
+  shown.title = title_.in(frame.ui.language);
+  stop::Content content = stop::content_of(shown, [this](stop::Control& option, size_t fix, size_t /*place*/) {
+    option.key = option.spec.key;
+    option.spec.id = "review/fix/" + std::to_string(fix + 1);
+    option.run = [this, fix] { shown_fix_ = fix; };
+  });
+  content.label = id_;
+  content.exhibits.front().draw = [this, listing = shown.listing.value_or(storyboard::Listing())](const Frame& now,
+                                                                                                  scene::Rect rect) {
+    const size_t line = std::max<size_t>(line_in_question(listing), 1);
+    const size_t scroll_to = std::exchange(followed_line_, line) == line ? 0 : line;
+    selected_line_ = draw_fitted_listing(now, listing, rect, scroll_to).value_or(selected_line_);
   };
-  if (!beside) draw_task();
-  const float top = ImGui::GetCursorPosY();
-  draw_code(frame, listing_width);
-  const float bottom = ImGui::GetCursorPosY();
-  const float indent = listing_width + ui.em(1.4F);
-  if (beside) {
-    ImGui::SetCursorPosY(top);
-    ImGui::Indent(indent);
-    draw_task();
-  } else {
-    gap(ui, 0.8F);
-  }
-  if (answers_.line) {
-    draw_line_verdict(frame, *answers_.line);
-    if (review_.has_bug()) draw_fixes(frame);
-    draw_buttons(frame, add_buttons);
-  } else {
-    draw_line_question(frame, add_buttons);
-  }
-  if (beside) ImGui::Unindent(indent);
-  ImGui::SetCursorPosY(std::max(bottom, ImGui::GetCursorPosY()));
+  add_buttons(frame, shown.onward, content);
+  return content;
 }
 
-void ReviewView::draw_code(const Frame& frame, float width) {
-  const std::vector<course::ListingLine> lines = course::listing_lines(review_, shown_fix_);
-  ListingSpec spec = {.lines = lines, .width = width, .selectable = !answers_.line};
-  if (!answers_.line) {
-    const size_t before = selected_line_;
-    select_with_arrows(frame);
-    if (selected_line_ != before) spec.scroll_to = selected_line_;
-    spec.marks[selected_line_] = LineMark::kSelected;
-  } else if (!shown_fix_) {
-    spec.marks[*answers_.line] = LineMark::kWrong;
-    mark_bug(review_, spec);
-  }
-  if (!answers_.fix) {
-    spec.added = scene::Role::kAccent;
-  } else if (shown_fix_ != review_.right_fix) {
-    spec.added = scene::Role::kWarn;
-  }
-  selected_line_ = draw_listing(frame.ui, spec).value_or(selected_line_);
+void ReviewView::draw(const Frame& page_frame, const AddButtons& add_buttons) {
+  stop::Content all = content(page_frame);
+  all.text.emplace_back().field = [&](const Ui& ui, scene::Rect /*rect*/) {
+    ButtonRow row(ui, page_frame.presses);
+    add_buttons(row);
+  };
+  stop::show(page_frame, all);
 }
 
 void ReviewView::select_with_arrows(const Frame& frame) {
@@ -116,65 +89,30 @@ void ReviewView::select_with_arrows(const Frame& frame) {
   }
 }
 
-void ReviewView::draw_line_question(const Frame& frame, const AddButtons& add_buttons) {
-  paragraph(frame.ui, frame.word("review.ask_line"), kStrongText);
-  paragraph(frame.ui, frame.word(shows_shortcuts() ? "review.select_line" : "review.tap_line"), kDimText);
-  gap(frame.ui, 0.6F);
-  ButtonRow buttons(frame.ui, frame.presses);
-  const bool selected = selected_line_ > 0;
-  const std::string mark =
-      selected ? frame.say("review.mark_line", {std::to_string(selected_line_)}) : frame.words("review.mark");
-  if (buttons.add({.id = "review/mark", .text = mark, .enabled = selected, .primary = selected}, "enter"))
-    answers_.line = selected_line_;
-  if (buttons.add({.id = "review/no-bug", .text = frame.words("review.no_bug")}, "0")) answers_.line = course::kNoBug;
-  add_buttons(buttons);
-  if (answers_.line)
-    frame.ask(cmd::RecordReview{frame.learner.key_of(id_, file_), review_.is_right_line(*answers_.line)});
-}
-
-void ReviewView::draw_line_verdict(const Frame& frame, size_t line) const {
-  const bool chinese = frame.ui.chinese();
-  draw_review_verdict(frame, review_.is_right_line(line), course::bug_location(review_).in(chinese));
-  draw_prose(frame.ui, review_.why.in(chinese));
-  gap(frame.ui, 0.6F);
-}
-
-void ReviewView::draw_fixes(const Frame& frame) {
-  const Ui& ui = frame.ui;
-  flow(ui, {{.text = frame.words("review.ask_fix"), .style = kStrongText},
-            {.text = "  " + frame.words("review.select_fix"), .style = kSmallDim}});
-  gap(ui, 0.4F);
-  for (size_t i = 0; i < review_.fixes.size(); ++i) {
-    const std::string number = std::to_string(i + 1);
-    ChoiceSpec spec = {
-        .id = "review/fix/" + number, .key = number, .text = runs_of(review_.fixes[i].text.in(ui.chinese()))};
-    if (shown_fix_ == i) spec.role = scene::Role::kAccent;
-    if (answers_.fix && (i == review_.right_fix || i == answers_.fix)) {
-      spec.role = i == review_.right_fix ? scene::Role::kOk : scene::Role::kDanger;
-      spec.text.push_back({.text = i == review_.right_fix ? " ✓" : " ✗"});
-    }
-    if (choice_box(ui, spec) || was_pressed(frame.presses, number)) shown_fix_ = i;
-    if (!answers_.fix || shown_fix_ != i) continue;
-    draw_aside(ui, review_.fixes[i].why.in(ui.chinese()),
-               i == review_.right_fix ? scene::Role::kOk : scene::Role::kDanger);
-    gap(ui, 0.6F);
+void ReviewView::add_buttons(const Frame& frame, const std::string& onward, stop::Content& content) {
+  const std::string key = frame.learner.key_of(id_, file_);
+  const auto next = [&](const char* id, bool is_ready, std::function<void()> run) {
+    content.next = {{.id = id, .text = onward, .enabled = is_ready, .primary = is_ready}, std::move(run), "enter"};
+  };
+  const auto mark = [this, &frame, key](size_t line) {
+    answers_.line = line;
+    followed_line_ = 0;
+    frame.ask(cmd::RecordReview{key, review_.is_right_line(line)});
+  };
+  if (!answers_.line) {
+    content.text.push_back(stop::note(frame.words(shows_shortcuts() ? "review.select_line" : "review.tap_line")));
+    const stop::Control no_bug = {
+        {"review/no-bug", frame.words("review.no_bug"), "0"}, [mark] { mark(course::kNoBug); }, "0"};
+    content.text.push_back({.size = layout::Size::kQuestion, .options = {no_bug}});
+    next("review/mark", selected_line_ > 0, [this, mark] { mark(selected_line_); });
+  } else if (is_complete()) {
+    next("review/watch", true, [this, &frame] { frame.ask(cmd::WatchReview{file_}); });
+  } else {
+    next("review/apply", shown_fix_.has_value(), [this, &frame, key] {
+      answers_.fix = shown_fix_;
+      frame.ask(cmd::RecordReview{key, {}, answers_.fix == review_.right_fix});
+    });
   }
-}
-
-void ReviewView::draw_buttons(const Frame& frame, const AddButtons& add_buttons) {
-  ButtonRow buttons(frame.ui, frame.presses);
-  const bool selected = shown_fix_.has_value();
-  if (is_complete()) {
-    const i18n::Key watch = review_.has_bug() ? i18n::Key("review.watch") : i18n::Key("gui.show_on_stage");
-    if (buttons.add({.id = "review/watch", .text = frame.words(watch), .primary = true}, "enter"))
-      frame.ask(cmd::WatchReview{file_});
-  } else if (buttons.add(
-                 {.id = "review/apply", .text = frame.words("review.apply"), .enabled = selected, .primary = selected},
-                 "enter")) {
-    answers_.fix = shown_fix_;
-    frame.ask(cmd::RecordReview{frame.learner.key_of(id_, file_), {}, answers_.fix == review_.right_fix});
-  }
-  add_buttons(buttons);
 }
 
 }  // namespace lockstep::gui

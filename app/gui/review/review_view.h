@@ -6,6 +6,7 @@
 
 #include "course/lesson/lesson.h"
 #include "gui/panels/panel.h"
+#include "gui/stop/content.h"
 #include "gui/widgets/button_row.h"
 
 namespace lockstep::gui {
@@ -27,16 +28,14 @@ class ReviewView {
   nlohmann::json save() const;
   void restore(const nlohmann::json& saved);
 
-  /// Also scrolls the page. `add_buttons` adds the caller's buttons after this view's own.
+  /// The caller adds its own controls, and shows it.
+  stop::Content content(const Frame& frame);
+  /// Shows content() with a row of the caller's buttons.
   void draw(const Frame& page_frame, const AddButtons& add_buttons);
 
  private:
-  void draw_code(const Frame& frame, float width);
   void select_with_arrows(const Frame& frame);
-  void draw_line_question(const Frame& frame, const AddButtons& add_buttons);
-  void draw_line_verdict(const Frame& frame, size_t line) const;
-  void draw_fixes(const Frame& frame);
-  void draw_buttons(const Frame& frame, const AddButtons& add_buttons);
+  void add_buttons(const Frame& frame, const std::string& onward, stop::Content& content);
 
   std::string id_;
   std::string file_;
@@ -45,6 +44,7 @@ class ReviewView {
   course::ReviewAnswers answers_;
   size_t selected_line_ = 0;
   std::optional<size_t> shown_fix_;  // as a diff in the listing
+  size_t followed_line_ = 0;         // that the listing last scrolled to
 };
 
 }  // namespace lockstep::gui

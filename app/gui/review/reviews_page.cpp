@@ -6,6 +6,7 @@
 #include "gui/model/commands/lesson.h"
 #include "gui/review/review_stage.h"
 #include "gui/review/review_view.h"
+#include "gui/stop/stop_view.h"
 #include "gui/widgets/flow.h"
 #include "gui/widgets/page_keys.h"
 #include "gui/widgets/walk.h"
@@ -15,7 +16,7 @@ namespace {
 
 class ReviewsPage final : public TabContent {
  public:
-  std::optional<float> width_em() const override { return open_ ? std::optional(kReviewWidthEm) : std::nullopt; }
+  bool shows_stop(const Models& /*models*/) const override { return open_.has_value(); }
 
   nlohmann::json save() const override { return open_ ? open_->save() : nlohmann::json::object(); }
 
@@ -25,16 +26,15 @@ class ReviewsPage final : public TabContent {
   }
 
   void draw(const Frame& frame) override {
-    gap(frame.ui, 0.8F);
     if (frame.view.sought.overview) open_.reset();
-    if (frame.view.sought.fresh) {
+    if (frame.view.sought.fresh || frame.view.sought.overview) {
       open_sought(frame);  // The key that led here is not an answer.
     } else if (open_) {
       draw_review(frame, *open_);
     } else {
       draw_list(frame);
     }
-    frame.view.page_items[Page::kReviews] = open_ ? open_->id() : "";
+    frame.change([id = open_ ? open_->id() : ""](View& next) { next.page_items[Page::kReviews] = id; });
   }
 
  private:
@@ -46,14 +46,14 @@ class ReviewsPage final : public TabContent {
   }
 
   void open_sought(const Frame& frame) {
-    frame.view.clock_s = 0;
-    if (const course::Lesson* lesson = find_review(frame, frame.view.sought.id)) open(*lesson);
+    frame.redraw_in(0);
+    const course::Lesson* lesson = find_review(frame, frame.view.sought.id);
+    if (lesson != nullptr && frame.view.sought.fresh) open(*lesson);
   }
 
   void open(const course::Lesson& lesson) {
     if (lesson.review) open_.emplace(lesson, *lesson.review);
     walk_.leave();
-    ImGui::SetScrollY(0);
   }
 
   /// The first unfinished review after `id`, wrapping around.
@@ -67,27 +67,23 @@ class ReviewsPage final : public TabContent {
     return nullptr;
   }
 
-  static void add_lesson_button(const Frame& frame, ButtonRow& buttons, const std::string& id) {
-    const size_t index = course::index_of(frame.course, id);
-    if (index == frame.course.size()) return;
-    const CourseEntry& entry = frame.course[index];
-    const std::string text =
-        frame.say("review.lesson", {frame.ui.lesson_label(id), entry.title.in(frame.ui.chinese())});
-    if (buttons.add({.id = "review/lesson", .text = text}, "k")) frame.ask(cmd::Open{entry.file});
-  }
-
   void draw_review(const Frame& frame, ReviewView& view) {
     const course::Lesson* next = nullptr;
     bool leave = false;
-    view.draw(frame, [&](ButtonRow& buttons) {
-      if (view.is_complete()) {
-        const course::Lesson* unfinished = next_unfinished(frame, view.id());
-        if (unfinished != nullptr && buttons.add({.id = "review/next", .text = frame.words("review.next")}, "n"))
-          next = unfinished;
-        add_lesson_button(frame, buttons, view.review().lessons.front());
-      }
-      leave = buttons.add({.id = "review/all", .text = frame.words("review.all")}, "backspace");
-    });
+    stop::Content content = view.content(frame);
+    const ButtonSpec all = {.id = "review/all", .text = frame.words("review.all"), .icon = Icon::kFold, .on = true};
+    content.exits.push_back({all, [&] { leave = true; }, "backspace"});
+    if (const course::Lesson* unfinished = next_unfinished(frame, view.id());
+        unfinished != nullptr && view.is_complete())
+      content.back = {{"review/next", frame.words("review.next")}, [&next, unfinished] { next = unfinished; }, "n"};
+    if (const size_t index = course::index_of(frame.course, view.review().lessons.front());
+        index < frame.course.size() && view.is_complete()) {
+      const CourseEntry& entry = frame.course[index];
+      const std::string text =
+          frame.say("review.lesson", {frame.ui.lesson_label(entry.id), entry.title.in(frame.ui.chinese())});
+      content.text.push_back(stop::buttons({stop::asks(frame, {"review/lesson", text}, cmd::Open{entry.file}, "k")}));
+    }
+    stop::show(frame, content);
     if (next != nullptr) open(*next);
     if (leave) open_.reset();
   }
@@ -105,6 +101,7 @@ class ReviewsPage final : public TabContent {
   void draw_list(const Frame& frame) {
     const Ui& ui = frame.ui;
     const std::vector<course::Lesson>& reviews = frame.shelf.reviews;
+    gap(ui, 0.8F);
     walk_.begin(frame.presses);
     paragraph(ui, frame.word("review.about"), kDimText);
     heading(ui, i18n::tr(ui.language, "review.progress", course::passed_reviews(frame.learner.progress(), reviews),

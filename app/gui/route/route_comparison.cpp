@@ -11,6 +11,7 @@
 #include "gui/route/route_commands.h"
 #include "gui/side_by_side/pair_commands.h"
 #include "gui/side_by_side/side_by_side.h"
+#include "gui/stop/stop_view.h"
 
 namespace lockstep::gui {
 namespace {
@@ -38,7 +39,24 @@ std::vector<BindingGroup> make_comparison_keys(bool presenting) {
   return {lesson, pair_keys(presenting).back()};  // The last group has the display keys.
 }
 
+class ComparisonPanel final : public Panel {
+ public:
+  const char* id() const override { return "comparison"; }
+  Place place() const override { return Place::kOver; }
+  void draw(const Frame& frame, scene::Rect /*rect*/) override {
+    if (comparison_is_open(*frame.models)) stop::show(frame, stop::comparison_content(frame));
+  }
+};
+
 }  // namespace
+
+std::unique_ptr<Panel> comparison_panel() { return std::make_unique<ComparisonPanel>(); }
+
+float comparison_stage_px(const Models& /*models*/, const Document& /*document*/, const View& view, const Ui& /*ui*/,
+                          scene::Size window) {
+  constexpr float kStageWidthEm = 50;  // Larger text is cut off on the cards.
+  return std::max(12.0F, std::floor((shows_one_side(view) ? window.w : window.w / 2) / kStageWidthEm));
+}
 
 std::optional<ComparedSide> compared_side(const course::Lesson& lesson, const course::ComparedRun& side,
                                           Tape* recorded) {

@@ -33,10 +33,12 @@ std::optional<ComparedSide> compared_side(const course::Lesson& lesson, const co
                                           Tape* recorded);
 
 bool comparison_is_open(const Models& models);
+inline bool shows_one_side(const View& view) { return view.narrow && switches().pictures; }
 const std::vector<BindingGroup>& comparison_keys(bool presenting);
-/// The font size that both stages share. Requires comparison_is_open().
+/// The font size that both whole stages share in Details. Requires comparison_is_open().
 float comparison_stage_px(const Models& models, const Document& document, const View& view, const Ui& ui,
                           scene::Size window);
+/// For programs that compose their own window.
 std::unique_ptr<Panel> comparison_panel();
 
 }  // namespace lockstep::gui

@@ -51,7 +51,7 @@ class FileDialogPanel final : public Panel {
     gap(ui, 0.6F);
     draw_buttons(frame, dialog);
     const float needed = std::round(ImGui::GetCursorScreenPos().y - start + ui.em(3));
-    if (std::exchange(height_, needed) != needed) frame.view.clock_s = 0;
+    if (std::exchange(height_, needed) != needed) frame.redraw_in(0);
   }
 
  private:

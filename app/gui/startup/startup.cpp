@@ -4,6 +4,7 @@
 #include <cmath>
 #include <utility>
 
+#include "gui/automation/script_versions.h"
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/live.h"
 #include "gui/model/commands/presenter.h"
@@ -58,8 +59,9 @@ void Startup::begin(const Display& display) {
   const float font_px = options_.font_px > 0 ? options_.font_px : font_for(unscaled);
   view.pixel_scale = display.scale;
   view.font_px = scaling::clamp_font_px(view, font_px * display.scale);
+  if (options_.font_px <= 0) view.font_fits = unscaled;
   view.chance = options_.seed;
-  if (options_.version_1_layout) return;
+  if (!automation::starts_as_user(options_)) return;
   i18n::set_diagnostic_language(view.language);  // From here on, errors appear in the window.
   app_.start_for_user();
   if (options_.part > 0 || !options_.variant.empty())

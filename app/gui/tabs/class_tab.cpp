@@ -1,4 +1,5 @@
 // What a teacher needs while a class plays one run: the way in, the round, everybody by name, and questions to all.
+#include "gui/model/commands/display.h"
 #include "gui/model/commands/faults.h"
 #include "gui/panels/panel.h"
 
@@ -157,7 +158,7 @@ class ClassTab final : public TabContent {
     for (const std::string& client : clients_) {
       const bool chosen = client == frame.view.chosen;
       if (row(ui, {.id = "class/" + client, .text = client, .note = state_of(frame, client), .on = chosen}))
-        frame.view.chosen = client;
+        frame.ask(cmd::SelectClient{client});
       if (chosen) draw_actions(frame, seats, client);
     }
   }

@@ -10,6 +10,7 @@
 #include "gui/model/commands/display.h"
 #include "gui/model/grading.h"
 #include "gui/panels/panel.h"
+#include "gui/route/lesson_position.h"
 #include "gui/widgets/code_block.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/flow.h"
@@ -158,8 +159,7 @@ void draw_line(const Frame& frame, const CodeLine& line) {
   const float wide = ImGui::GetContentRegionAvail().x;
   const float gutter = gutter_of(frame);
   const float number = ui.em(1.9f);
-  const course::Session* session = frame.document.session();
-  const bool spoils = frame.view.interactive && session != nullptr && session->has_open_question();
+  const bool spoils = frame.view.interactive && frame.document.has_steps() && frame.document.has_open_question();
   const bool marked = line.text.mistake && !spoils;
   const auto lines = wrapped(ui, line.text.pseudo, wide - gutter - number);
   const Rect box = {at.x, at.y, wide, static_cast<float>(lines.size()) * ui.em(1.4f) + ui.em(0.4f)};
@@ -268,10 +268,10 @@ bool differs_from_java(const Program& program) {
 
 /// The Java that the lesson's pictures have last shown in this run, without the lines that a fix removes.
 void draw_lesson_code(const Frame& frame) {
-  const course::Session* session = frame.document.session();
-  if (session == nullptr || !frame.document.segment()) return;
-  for (size_t step = session->beat() + 1; step-- > 0;) {
-    const std::optional<script::Direction>& direction = session->lesson().beats[step].direction;
+  const std::optional<size_t> segment = frame.document.segment();
+  if (!segment) return;
+  for (size_t step = shown_place(frame.document).step + 1; step-- > 0;) {
+    const auto& direction = frame.document.lesson()->route.segments[*segment].steps[step].direction;
     if (!direction || direction->source.empty()) continue;
     std::string client;  // The code view follows the first one.
     for (const std::string& pointer : direction->show) {

@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "course/lesson/sweep.h"
+#include "course/study/lesson_marks.h"
 #include "gui/model/commands/faults.h"
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/navigation.h"
@@ -11,13 +12,14 @@
 #include "gui/model/commands/study.h"
 #include "gui/model/lesson_controls.h"
 #include "gui/model/grading.h"
+#include "gui/route/route_commands.h"
+#include "gui/screen/places.h"
+#include "gui/stop/content.h"
 #include "gui/widgets/user_source.h"
 #include "gui/panels/panel.h"
 #include "gui/route/lesson_position.h"
-#include "gui/route/route_view.h"
 #include "gui/sandbox/sandbox_ui.h"
 #include "gui/side_by_side/pair_commands.h"
-#include "gui/tabs/prediction_view.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/flow.h"
 #include "gui/widgets/prose_view.h"
@@ -28,40 +30,30 @@ namespace {
 
 using scene::Role;
 
-void draw_steps(const Frame& frame, const course::Session& session) {
-  const Ui& ui = frame.ui;
-  const Document& document = frame.document;
-  const bool ends = session.at_last() && !route_goes_on(document);
-  gap(ui, 0.9f);
-  {
-    ButtonRow buttons(ui, {});
-    const auto add = [&](const ButtonSpec& spec, const AnyCommand& command) {
-      if (buttons.add(spec)) frame.ask(command);
-    };
-    const bool enter_goes_on = ends && frame.view.follows_routes;
-    if (!enter_goes_on) {
-      add({.id = "lesson/next", .text = continue_text(frame), .key = "Enter", .enabled = !ends,
-           .primary = !ends && !session.asks()}, cmd::NextStep{});
-    }
-    const bool at_start = session.at_first() && document.segment().value_or(0) == 0;
-    add({.id = "lesson/back", .text = frame.words("gui.previous"), .enabled = !at_start}, cmd::PreviousStep{});
-    if (ends) {
-      add({.id = "lesson/go-on", .text = frame.words("gui.go_on"),
-           .key = enter_goes_on ? "Enter" : frame.key_of(cmd::Continue{}), .primary = true}, cmd::Continue{});
-    }
-    if (enter_goes_on) add_skipped_button(frame, buttons);
-  }
-  gap(ui, 0.2f);
-  if (frame.view.playback.until) paragraph(ui, frame.word("gui.play_there"), kSmallDim);
-  if (frame.view.playback.waiting) paragraph(ui, frame.word("gui.live_waiting"), kSmallDim);
+void draw_link(const Frame& frame, const char* id, const std::string& text, const AnyCommand& command) {
+  if (!flow(frame.ui, {{.text = text, .style = {.ink = {.role = Role::kAccent}}, .link = id}}).empty()) frame.ask(command);
 }
 
-void draw_claims(const Frame& frame, const course::Session& session) {
+void draw_steps(const Frame& frame, const stop::Content& content, bool ends) {
+  std::vector<stop::Control> buttons = {*content.next, *content.back};
+  if (ends && !frame.view.follows_routes) {
+    buttons[0].spec.key = frame.key_of(cmd::Continue{});
+    buttons[0] = stop::asks(frame, buttons[0].spec, cmd::Continue{});
+    buttons.push_back({{.id = "lesson/next", .text = frame.words("gui.next"), .enabled = false}, {}});
+  }
+  gap(frame.ui, 0.9f);
+  stop::draw_plain(frame, {stop::buttons(buttons)});
+  gap(frame.ui, 0.2f);
+  if (frame.view.playback.until) paragraph(frame.ui, frame.word("gui.play_there"), kSmallDim);
+  if (frame.view.playback.waiting) paragraph(frame.ui, frame.word("gui.live_waiting"), kSmallDim);
+}
+
+void draw_claims(const Frame& frame) {
   const Ui& ui = frame.ui;
-  const auto& claims = session.lesson().claims;
+  const auto& claims = frame.document.lesson()->claims;
   if (claims.empty()) return;
   heading(ui, frame.words("gui.claims") + "  ·  " + frame.words("gui.claims_note"));
-  if (frame.view.interactive && (session.has_open_question() || next_segment(frame.document) != nullptr))
+  if (frame.view.interactive && (frame.document.has_open_question() || next_segment(frame.document) != nullptr))
     return paragraph(ui, frame.word("gui.claims_hidden"), kDimText);
   bool pending = false;
   for (size_t i = 0; i < claims.size(); ++i) {
@@ -72,7 +64,7 @@ void draw_claims(const Frame& frame, const course::Session& session) {
            {.indent = ui.em(1.3f), .marker = "·"});
       continue;
     }
-    const course::Finding finding = session.claim(i);
+    const course::Finding finding = frame.document.finding(i);
     const bool holds = finding.verdict == course::Verdict::kHolds;
     const bool broken = finding.verdict == course::Verdict::kBroken;
     const Role role = holds ? Role::kOk : broken ? Role::kDanger : Role::kTextDim;
@@ -139,31 +131,20 @@ void draw_own_note(const Frame& frame) {
   ImGui::Indent(ui.em(1));
   paragraph(ui, frame.say("gui.own_run", {std::to_string(first)}));
   gap(ui, 0.4f);
-  const std::vector<ButtonSpec> buttons = {{.id = "lesson/as-it-was", .text = frame.words("gui.back_to_lesson")},
-                                           keep_button(frame)};
-  const ImVec2 start = ImGui::GetCursorScreenPos();
-  const float right = start.x + ImGui::GetContentRegionAvail().x;
-  ImVec2 place = start;
-  float bottom = place.y;
-  for (const ButtonSpec& spec : buttons) {
-    const scene::Size size = button_size(ui, spec);
-    if (place.x > start.x && place.x + size.w > right) place = {start.x, bottom + ui.em(0.5f)};
-    if (button(ui, spec, {place.x, place.y, size.w, size.h}))
-      frame.ask(spec.id == "lesson/keep" ? AnyCommand(cmd::SaveDraft{}) : cmd::UndoAll{});
-    place.x += size.w + ui.em(0.5f);
-    bottom = place.y + size.h;
-  }
-  ImGui::SetCursorScreenPos({start.x, bottom});
+  const ButtonSpec restore = {.id = "lesson/as-it-was", .text = frame.words("gui.back_to_lesson")};
+  stop::draw_plain(frame, {stop::buttons({stop::asks(frame, restore, cmd::UndoAll{}),
+                                          stop::asks(frame, keep_button(frame), cmd::SaveDraft{})})});
   ImGui::Unindent(ui.em(1));
   ImGui::GetWindowDrawList()->AddRectFilled(at, {at.x + ui.em(0.2f), ImGui::GetCursorScreenPos().y},
                                             ui.color(Role::kWarn));
   gap(ui, 1);
 }
 
-void draw_variants(const Frame& frame, const course::Session& session) {
-  const auto& variants = session.lesson().variants;
+void draw_variants(const Frame& frame, const std::optional<storyboard::Question>& question) {
+  const auto& variants = frame.document.lesson()->variants;
   if (variants.empty()) return;
-  if (frame.view.interactive && session.asks()) return;  // Their titles hint at the answer.
+  const bool asks = question && question->is_open && !question->find(storyboard::OptionState::kChosen);
+  if (frame.view.interactive && asks) return;  // Their titles hint at the answer.
   heading(frame.ui, frame.words("gui.variants") + "  ·  " + frame.words("gui.variants_note"));
   const auto choice = [&](const std::string& id, const std::string& text, std::optional<size_t> number, bool on) {
     if (row(frame.ui, {.id = "variant/" + id, .text = text, .tooltip = text, .on = on})) {
@@ -172,9 +153,9 @@ void draw_variants(const Frame& frame, const course::Session& session) {
   };
   const bool own = is_own(frame.document);
   choice("base", base_run_title(*frame.document.lesson()).in(frame.ui.chinese()), std::nullopt,
-         !own && !session.variant());
+         !own && !frame.document.variant());
   for (size_t i = 0; i < variants.size(); ++i) {
-    choice(variants[i].id, variants[i].title.in(frame.ui.chinese()), i, !own && session.variant() == i);
+    choice(variants[i].id, variants[i].title.in(frame.ui.chinese()), i, !own && frame.document.variant() == i);
   }
   const RowSpec compare = {.id = "pair/open",
                            .text = frame.words("pair.open"),
@@ -202,26 +183,54 @@ void draw_preparation(const Frame& frame, const course::Lesson& lesson) {
   if (entry < frame.course.size()) frame.ask(cmd::Open{frame.course[entry].file});
 }
 
-void draw_story(const Frame& frame, const course::Session& session) {
+/// Off the route: the run's name, and a way back.
+void draw_way_back(const Frame& frame, const course::Lesson& lesson) {
+  if (!frame.view.follows_routes || follows_script(frame.document)) return;
+  const std::optional<size_t> variant = frame.document.variant();
+  paragraph(frame.ui, (variant ? lesson.variants[*variant].title : base_run_title(lesson)).in(frame.ui.chinese()), kHeadingText);
+  const int32_t studied = course::studied_steps(frame.learner.progress_of(lesson), course::positions_of(lesson));
+  draw_link(frame, "lesson/route", frame.words("route.back"), cmd::ShowRouteStep{static_cast<size_t>(std::max(0, studied - 1))});
+}
+
+void draw_deciding_event(const Frame& frame, const storyboard::Outcome& outcome) {
+  if (outcome.decided_by < 0) return;
+  const std::string text = frame.words("gui.decided_by") + "#" + std::to_string(outcome.decided_by + 1);
+  draw_link(frame, "lesson/decided", text, cmd::Seek{outcome.decided_by});
+}
+
+void draw_story(const Frame& frame, const course::Lesson& lesson, storyboard::Stop shown) {
   const Ui& ui = frame.ui;
-  const auto& lesson = session.lesson();
-  draw_step_heading(frame);
-  gap(ui, 0.3f);
-  if (session.verdict()) draw_verdict(frame, session);
-  if (session.narrates()) draw_prose(ui, session.shown().text.in(ui.chinese()));
-  const bool begins = session.at_first() && frame.document.segment().value_or(0) == 0;
-  if (begins && !lesson.objectives.empty()) {
+  const Document& document = frame.document;
+  draw_way_back(frame, lesson);
+  // After a seek, the stage may show the opposite of the answer.
+  const int64_t known = shown.outcome ? shown.outcome->known_at : trace::kNoEvent;
+  if (known >= 0 && document.trace().time_at(known) < document.snapshot().time_us && !frame.view.playback.until) {
+    const cmd::Seek back = {shown.text.empty() ? known : document.step_position()};
+    draw_link(frame, "lesson/result", frame.words("route.show_verdict"), back);
+    shown.outcome.reset();
+  }
+  if (shown.outcome) shown.headline = shown.outcome->question.ask;
+  const stop::Content content = stop::lesson_content(frame, shown);
+  stop::draw_plain(frame, content.text);
+  if (!shown.situation.empty()) gap(ui, 0.6f);
+  stop::draw_plain(frame, content.exhibits.front().heading);
+  if (shown.outcome) draw_deciding_event(frame, *shown.outcome);
+  for (const storyboard::Outcome& outcome : shown.earlier) {
+    heading(ui, frame.word("gui.your_prediction"));
+    stop::Blocks blocks = {stop::note(outcome.question.ask)};
+    stop::add_outcome(blocks, outcome);
+    if (outcome.judgment == storyboard::Judgment::kPending) blocks.push_back(stop::note(frame.words("gui.not_yet_known")));
+    stop::draw_plain(frame, blocks);
+    draw_deciding_event(frame, outcome);
+  }
+  if (shown.is_first && !lesson.objectives.empty()) {
     heading(ui, frame.word("gui.objectives"));
     for (const scenario::Text& objective : lesson.objectives) {
       flow(ui, {{.text = objective.in(ui.chinese())}}, {.indent = ui.em(1.2f), .marker = "•"});
     }
   }
-  if (begins && lesson.minutes > 0) draw_preparation(frame, lesson);
-  if (session.narrates()) draw_predictions(frame, session);
-  if (session.at_last() && !route_goes_on(frame.document)) {
-    heading(ui, frame.word("gui.summary"));
-    draw_prose(ui, lesson.summary.in(ui.chinese()));
-  }
+  if (shown.is_first && lesson.minutes > 0) draw_preparation(frame, lesson);
+  draw_steps(frame, content, shown.is_last);
 }
 
 /// A table of two columns: an input, and what came out of its run.
@@ -254,46 +263,39 @@ void draw_shown(const Frame& frame) {
   const Page page = frame.view.shown.page;
   if (page == Page::kNone) return gap(ui, 0.7f);
   const ButtonSpec back = {.id = "page/back", .text = frame.say("gui.back_to_page", {frame.word(name_of(page))})};
-  const ImVec2 at = ImGui::GetCursorScreenPos();
-  const scene::Size size = button_size(ui, back);
-  if (button(ui, back, {at.x, at.y, size.w, size.h})) frame.ask(cmd::ShowPage{page});
-  ImGui::SetCursorScreenPos({at.x, at.y + size.h});
+  if (ButtonRow(ui, {}).add(back)) frame.ask(cmd::ShowPage{page});
   gap(ui, 1.2f);
 }
 
 class LessonTab final : public TabContent {
  public:
   void draw(const Frame& frame) override {
-    const course::Session* session = frame.document.session();
-    if (session == nullptr && !frame.view.shown.id.empty()) {
+    if (!frame.document.has_steps() && !frame.view.shown.id.empty()) {
       draw_shown(frame);
       return draw_source_excerpts(frame.ui, frame.model<GradedSource>().locations, 4);
     }
-    if (session == nullptr) {
+    if (!frame.document.has_steps()) {
       const World world = frame.document.world();
       const i18n::Key why = world == World::kLive       ? "gui.live_lesson"
                             : world == World::kExplored ? "gui.explored_story"
                                                         : "gui.no_lesson";
       paragraph(frame.ui, frame.word(why), kDimText);
       gap(frame.ui, 0.8f);
-      const ButtonSpec keep = keep_button(frame);
-      const ImVec2 at = ImGui::GetCursorScreenPos();
-      const scene::Size size = button_size(frame.ui, keep);
-      if (world != World::kLive && button(frame.ui, keep, {at.x, at.y, size.w, size.h})) frame.ask(cmd::SaveDraft{});
+      if (world != World::kLive && ButtonRow(frame.ui, {}).add(keep_button(frame))) frame.ask(cmd::SaveDraft{});
       return draw_edit_in_sandbox(frame);
     }
     draw_file_problems(frame);
     draw_shown(frame);
     draw_own_note(frame);
-    draw_story(frame, *session);
-    draw_steps(frame, *session);
+    const storyboard::Stop shown = screen::shown_stop(frame.document, frame.view);
+    draw_story(frame, *frame.document.lesson(), shown);
     if (needs_variants(frame.document, frame.view)) {
       // Claims describe the lesson's own scenario to its end, and a route seldom stops there.
-      if (!frame.document.segment() || shows_all_faults(frame.document, frame.view)) draw_claims(frame, *session);
+      if (!frame.document.segment() || shows_all_faults(frame.document, frame.view)) draw_claims(frame);
       const bool variants_first = frame.view.follows_routes;  // The comparison's button leads to them.
-      if (variants_first) draw_variants(frame, *session);
-      if (frame.document.at_lesson_end()) draw_sweeps(frame, session->lesson());
-      if (!variants_first) draw_variants(frame, *session);
+      if (variants_first) draw_variants(frame, shown.question);
+      if (frame.document.at_lesson_end()) draw_sweeps(frame, *frame.document.lesson());
+      if (!variants_first) draw_variants(frame, shown.question);
     }
     draw_edit_in_sandbox(frame);
   }

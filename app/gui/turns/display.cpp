@@ -2,13 +2,12 @@
 
 #include <utility>
 
-#include "storyboard/labels.h"
+#include "storyboard/stills.h"
 
 namespace lockstep::turns {
 
-void Display::show(Still still, views::Shown shown) {
+void Display::show(storyboard::Still still) {
   still_ = std::move(still);
-  shown_ = std::move(shown);
   if (!playing_) before_ = drawn_;
   composed_.reset();
 }
@@ -31,24 +30,48 @@ double Display::advance(double ms) {
   return playing_->motion.ms() - playing_->ms;
 }
 
-const scene::Scene& Display::scene(const views::Look& look, int font_generation, double fade_left_ms,
-                                   bool stills) const {
-  if (look != look_ || font_generation != font_generation_) {
-    look_ = look;
+std::vector<std::string> Display::captions() const {
+  std::vector<std::string> captions;
+  if (!playing_) return captions;
+  double end_ms = 0;
+  for (const motion::Shot& shot : playing_->motion.shots) {
+    end_ms += shot.ms;
+    if (end_ms <= playing_->ms && !shot.caption.empty() && !shot.continues) captions.push_back(shot.caption);
+  }
+  return captions;
+}
+
+const storyboard::Fitted& Display::fitted(const storyboard::Room& room, int font_generation) const {
+  if (room != room_ || font_generation != font_generation_) {
+    room_ = room;
     font_generation_ = font_generation;
     composed_.reset();
     player_.reset();
   }
+  if (composed_) return *composed_;
+  is_at_rest_ = false;
+  return composed_.emplace(still_.draw ? storyboard::fit_picture(still_, room) : storyboard::Fitted());
+}
+
+const scene::Scene& Display::scene_in(const storyboard::Room& room, int font_generation, double fade_left_ms,
+                                      bool stills) const {
+  const views::Picture& still = fitted(room, font_generation).picture;
   const bool rests = !playing_ && (fade_left_ms <= 0 || stills);
-  if (rests && is_at_rest_ && composed_) return scene_;
-  is_at_rest_ = rests;
-  if (playing_) {
-    if (!player_) player_.emplace(*playing_->run, playing_->motion, playing_->shown, look, before_);
+  if (std::exchange(is_at_rest_, rests) && rests) return scene_;
+  if (playing_ && !player_) {
+    storyboard::Room whole = room;
+    whole.may_crop = false;
+    const storyboard::Still goal =
+        storyboard::still_of(*playing_->run, playing_->motion.shots.back().position, playing_->shown);
+    player_.emplace(*playing_->run, playing_->motion, playing_->shown, storyboard::fit_picture(goal, whole).look,
+                    before_);
+  }
+  if (playing_ && player_) {
     drawn_ = player_->at(playing_->ms, stills);
   } else {
-    if (!composed_) composed_ = storyboard::legible_picture(still_, look);
-    const auto share = static_cast<float>(1 - fade_left_ms / motion::kFadeMs);
-    drawn_ = rests ? *composed_ : views::blend(before_, *composed_, motion::eased(share));
+    drawn_ = rests
+                 ? still
+                 : views::blend(before_, still, motion::eased(static_cast<float>(1 - fade_left_ms / motion::kFadeMs)));
   }
   return scene_ = views::flatten(drawn_);
 }

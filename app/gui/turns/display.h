@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "scene/motion/player.h"
+#include "storyboard/fit.h"
 
 namespace lockstep::turns {
 
@@ -13,7 +14,8 @@ class Display {
   using Still = std::function<views::Picture(const views::Look&)>;
 
   /// Also remembers the picture to fade from.
-  void show(Still still, views::Shown shown);
+  void show(storyboard::Still still);
+  void show(Still still, views::Shown shown) { show({std::move(shown), std::move(still)}); }
   /// Replaces the still until stop(). `run` must live that long.
   void play(const trace::Trace& run, motion::Motion motion, views::Shown shown);
   void stop();
@@ -23,9 +25,18 @@ class Display {
   /// Returns the time left, which is negative after the end.
   double advance(double ms);
 
-  const views::Shown& shown() const { return playing_ ? playing_->shown : shown_; }
+  const views::Shown& shown() const { return playing_ ? playing_->shown : still_.shown; }
+  /// Those of the motion so far.
+  std::vector<std::string> captions() const;
+  /// The still, as it fits into this room.
+  const storyboard::Fitted& fitted(const storyboard::Room& room, int font_generation) const;
   /// `fade_left_ms` is 0 once the still is fully shown. `font_generation` changes when the fonts do.
-  const scene::Scene& scene(const views::Look& look, int font_generation, double fade_left_ms, bool stills) const;
+  const scene::Scene& scene_in(const storyboard::Room& room, int font_generation, double fade_left_ms,
+                               bool stills) const;
+  const scene::Scene& scene(const views::Look& look, int font_generation, double fade_left_ms, bool stills) const {
+    return scene_in({look.measure, look.size, look.px, look.least_px, look.language, look.captioned}, font_generation,
+                    fade_left_ms, stills);
+  }
 
  private:
   struct Playing {
@@ -35,14 +46,13 @@ class Display {
     double ms = 0;
   };
 
-  Still still_;
-  views::Shown shown_;
+  storyboard::Still still_;
   std::optional<Playing> playing_;
   views::Picture before_;  // what the fade or the motion starts from
 
-  mutable views::Look look_;
+  mutable storyboard::Room room_;
   mutable int font_generation_ = 0;
-  mutable std::optional<views::Picture> composed_;
+  mutable std::optional<storyboard::Fitted> composed_;
   mutable std::optional<motion::Player> player_;
   mutable views::Picture drawn_;
   mutable scene::Scene scene_;

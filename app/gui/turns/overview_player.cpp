@@ -2,8 +2,7 @@
 
 #include <algorithm>
 
-#include "scene/motion/key_events.h"
-#include "storyboard/overview.h"
+#include "storyboard/stills.h"
 
 namespace lockstep::turns {
 
@@ -16,17 +15,10 @@ void OverviewPlayer::follow(const gui::Document& document, i18n::Language langua
   key_ = key;
   display_.stop();
   run_ = document.trace();
-  shown_ = storyboard::overview_of(run_, to, language,
-                                   document.attempt() == nullptr ? nullptr : &document.attempt()->challenge());
+  display_.show(storyboard::automatic_still(
+      run_, to, language, document.attempt() == nullptr ? nullptr : &document.attempt()->challenge()));
+  shown_ = display_.shown();
   motion_ = motion::direct(run_, from, to, shown_, language);
-  // The still's caption does not depend on how the run got here, so it is the same after a restart.
-  const std::vector<motion::KeyEvent> events = motion::shown_events(run_, trace::kNoEvent, to, shown_);
-  const std::string caption = events.empty() ? "" : motion::caption_of(events.back(), shown_, language);
-  display_.show(
-      [this, to, caption](const views::Look& look) {
-        return views::compose({run_, to, run_.snapshot(to)}, shown_, look, caption);
-      },
-      shown_);
   if (has_moved) replay();
 }
 

@@ -11,6 +11,11 @@
 namespace lockstep::turns {
 namespace {
 
+/// A finger needs more room than the picture gives a button.
+scene::Rect touch_area(const gui::Ui& ui, scene::Rect rect) {
+  return rect.inset(std::min(0.0F, (rect.h - ui.touch_px) / 2));
+}
+
 /// The button at this region, or the only button of a pick that belongs to the node there.
 std::optional<size_t> control_at(const gui::Frame& frame, const script::Turn& turn, const std::string& region) {
   std::optional<size_t> found;
@@ -28,22 +33,29 @@ std::optional<size_t> control_at(const gui::Frame& frame, const script::Turn& tu
 }  // namespace
 
 void PictureView::draw(const gui::Frame& frame, scene::Rect rect) {
+  const gui::Ui& ui = frame.ui;
+  const gui::Pane pane(ui, {.id = "stage", .rect = rect, .role = scene::Role::kBackground});
+  draw_in(frame, {&ui.fonts, {rect.w, rect.h}, frame.stage_px, ui.least_px, ui.language}, {rect.x, rect.y});
+}
+
+void PictureView::draw_in(const gui::Frame& frame, const storyboard::Room& room, scene::Point at) {
   const auto& state = frame.model<TurnState>();
   const gui::Ui& ui = frame.ui;
-  const views::Look look = {
-      &ui.fonts, {rect.w, rect.h}, frame.stage_px, ui.language, !frame.view.votes_below_picture(), ui.least_px};
   const scene::Scene& picture =
-      state.display.scene(look, ui.fonts.generation(), frame.view.fade_left_ms, state.reduces_motion);
-  const gui::Pane pane(ui, {.id = "stage", .rect = rect, .role = scene::Role::kBackground});
-  const gui::SceneTouch touch = gui::show_scene(ui, "stage scene", picture, {rect.x, rect.y});
+      state.display.scene_in(room, ui.fonts.generation(), frame.view.fade_left_ms, state.reduces_motion);
+  const gui::SceneTouch touch = gui::show_scene(ui, "stage scene", picture, at);
   drag(frame, picture, touch);
-  if (state.turn == nullptr || state.is_trying || touch.region == nullptr) return;
-  const std::optional<size_t> control = control_at(frame, *state.turn, touch.region->id);
+  if (state.turn == nullptr || state.is_trying || !touch.hovered) return;
+  const scene::Region* region = touch.region;
+  for (const scene::Region& one : picture.regions) {
+    const bool misses = region == nullptr || !region->id.starts_with("turn/");
+    if (misses && one.id.starts_with("turn/") && touch_area(ui, one.rect).contains(touch.at)) region = &one;
+  }
+  const std::optional<size_t> control = region == nullptr ? std::nullopt : control_at(frame, *state.turn, region->id);
   if (!control) return;
-  const scene::Rect area = touch.region->rect.inset(-0.2F * look.px);
-  ImGui::GetWindowDrawList()->AddRect({rect.x + area.x, rect.y + area.y},
-                                      {rect.x + area.right(), rect.y + area.bottom()}, ui.color(scene::Role::kText),
-                                      0.6F * look.px, 0, 2);
+  const scene::Rect area = region->rect.inset(-0.2F * frame.stage_px);
+  ImGui::GetWindowDrawList()->AddRect({at.x + area.x, at.y + area.y}, {at.x + area.right(), at.y + area.bottom()},
+                                      ui.color(scene::Role::kText), 0.6F * frame.stage_px, 0, 2);
   if (touch.clicked) frame.ask(gui::cmd::PressControl{*control});
 }
 
@@ -55,7 +67,7 @@ void PictureView::drag(const gui::Frame& frame, const scene::Scene& picture, con
     if (track == nullptr) continue;
     const scene::Rect grip = {track->rect.x - frame.stage_px, track->rect.y, track->rect.w + 2 * frame.stage_px,
                               track->rect.h};
-    if (touch.pressed && grip.contains(touch.at)) dragged_ = slider;
+    if (touch.pressed && touch_area(frame.ui, grip).contains(touch.at)) dragged_ = slider;
     if (dragged_ != slider) continue;
     const float share = std::clamp((touch.at.x - track->rect.x) / track->rect.w, 0.0F, 1.0F);
     const auto last = static_cast<float>(experiment->vary().sliders[slider].positions() - 1);

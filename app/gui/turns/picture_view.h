@@ -6,12 +6,16 @@
 
 #include "gui/panels/panel.h"
 #include "gui/widgets/scene_view.h"
+#include "storyboard/fit.h"
 
 namespace lockstep::turns {
 
 class PictureView {
  public:
+  /// In a pane of its own, in Details.
   void draw(const gui::Frame& frame, scene::Rect rect);
+  /// In the current pane.
+  void draw_in(const gui::Frame& frame, const storyboard::Room& room, scene::Point at);
 
  private:
   void drag(const gui::Frame& frame, const scene::Scene& picture, const gui::SceneTouch& touch);

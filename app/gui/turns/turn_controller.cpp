@@ -6,19 +6,15 @@
 #include <utility>
 #include <vector>
 
-#include "course/assessment/checkpoint_lesson.h"
 #include "course/lesson/quiz.h"
-#include "course/lesson/released_course.h"
 #include "course/lesson/script.h"
 #include "gui/controllers/controller.h"
 #include "gui/controllers/signals.h"
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/faults.h"
 #include "gui/model/commands/lesson.h"
-#include "gui/review/review_stage.h"
 #include "gui/route/route_commands.h"
-#include "gui/route/route_comparison.h"
-#include "gui/side_by_side/side_by_side.h"
+#include "gui/screen/places.h"
 #include "gui/turns/overview_player.h"
 #include "gui/turns/turn_commands.h"
 #include "gui/turns/turn_state.h"
@@ -37,11 +33,8 @@ class TurnController final : public Controller {
     on<cmd::DocumentReplaced>([this] {
       forget();
       state_.display.clear();
-      if (!view_.interactive || document().lesson() == nullptr || !storyboard::is_directed(*document().lesson()))
-        return;
-      view_.show_everything = false;  // Its turns need its pictures, whatever was opened beside the last lesson.
-      view_.stage_zoom = 1;
     });
+    on<cmd::ChooseScreen>([this] { follow_lesson(); });
     on<cmd::PressControl>([this](const auto& command) { press(command.index); });
     on<cmd::MoveSlider>([this](const auto& command) {
       sweep_ms_.reset();
@@ -74,10 +67,9 @@ class TurnController final : public Controller {
     workspace_.after_seek();
   }
 
-  void before_draw() override { follow_lesson(); }
   void after_frame(double /*seconds*/) override { view_.picture_moves = busy(); }
   bool busy() const override {
-    return (view_.directed || view_.overview) && (state_.display.is_playing() || sweep_ms_ || view_.fade_left_ms > 0);
+    return view_.screen.has_sprites() && (state_.display.is_playing() || sweep_ms_ || view_.fade_left_ms > 0);
   }
 
  private:
@@ -94,23 +86,8 @@ class TurnController final : public Controller {
   }
   const course::Session& session() const { return *document().session(); }
 
-  bool has_pictures() const {
-    if (workspace_.document == nullptr || !view_.interactive || !document().segment() || view_.shows_class())
-      return false;
-    if (shows_listing(document())) return false;
-    return view_.shown.id.empty() && view_.file_problems.empty() && storyboard::is_directed(*document().lesson());
-  }
-
-  bool shows_overview() const {
-    if (workspace_.document == nullptr || !view_.interactive || course::uses_released_course()) return false;
-    const bool is_checkpoint =
-        document().lesson() != nullptr && document().lesson()->file.starts_with(course::kCheckpointScheme);
-    // The whole stage's text is too small for a phone.
-    const bool is_on_phone = view_.narrow && (document().lesson() != nullptr || !view_.shown.id.empty()) &&
-                             !is_directed() && !shows_listing(document());
-    return (is_checkpoint || is_on_phone || document().attempt() != nullptr) && !view_.show_everything &&
-           view_.stage_zoom == 1 && view_.page == Page::kNone;
-  }
+  bool is_directed() const { return view_.screen.picture == screen::Picture::kDirected; }
+  bool is_automatic() const { return view_.screen.picture == screen::Picture::kAutomatic; }
 
   void return_to_picture() {
     view_.show_everything = false;
@@ -118,21 +95,14 @@ class TurnController final : public Controller {
     view_.tab = Tab::kLesson;
     if (view_.tools.open) workspace_.run(cmd::ToggleTimeline{});  // This closes its tools.
     view_.timeline_open.reset();
+    if (!document().has_steps()) return;
     if (tape().own_after()) workspace_.run(cmd::UndoAll{});
     if (session().stop_span().second != tape().position()) workspace_.run(cmd::SkipToStep{session().beat()});
   }
 
-  /// Whatever the learner opens beside the lesson brings back the whole stage.
-  bool is_directed() const {
-    if (!has_pictures()) return false;
-    const bool wants_more = view_.show_everything || view_.stage_zoom != 1 || tape().own_after();
-    const bool has_panel = view_.tab != Tab::kLesson || view_.timeline_open.value_or(false) || view_.tools.open;
-    return !wants_more && (view_.presenter.on() || !has_panel);
-  }
-
   /// False once the learner has asked for a step after the act, or has left the lesson's screen.
   bool awaits_live_act() const {
-    if (!view_.directed) return false;
+    if (!is_directed()) return false;
     const size_t wanted = view_.playback.skip_to.value_or(session().beat() + (view_.playback.waiting ? 1 : 0));
     return wanted <= storyboard::live_act_of(*document().lesson(), document().segment().value_or(0));
   }
@@ -147,6 +117,7 @@ class TurnController final : public Controller {
   void forget() {
     end_motion(false);
     overview_.forget();
+    state_.display.show({});  // The last still refers to a run that may be gone.
     stop_.reset();
     sweep_ms_.reset();
     state_.turn = nullptr;
@@ -162,40 +133,25 @@ class TurnController final : public Controller {
   }
 
   void follow_lesson() {
-    view_.directed = is_directed();
-    // A fault on a real server cannot be undone.
-    state_.can_return =
-        !view_.directed && has_pictures() && !(tape().own_after() && document().world() == World::kLive);
-    view_.overview = shows_overview();
-    // On a phone, a lesson without pictures of its own has the lesson screen too.
-    const bool is_plain_lesson = view_.overview && view_.narrow && document().segment() && view_.shown.id.empty() &&
-                                 view_.tab == Tab::kLesson && !storyboard::is_directed(*document().lesson());
-    view_.calm = (view_.directed || is_plain_lesson) && !view_.presenter.on() && view_.page == Page::kNone;
+    state_.can_return = view_.screen.can_leave_details;
     state_.reduces_motion = reduces_motion();
-    if (view_.overview) return overview_.follow(document(), view_.language, view_.playback.playing);
-    if (!view_.directed) return forget();
+    if (is_automatic()) return overview_.follow(document(), view_.language, view_.playback.playing);
+    if (!is_directed()) return forget();
     const StopKey stop = {&tape(),          &session().lesson(),  document().past(),
                           session().beat(), session().narrates(), tape().position()};
     const bool has_arrived = goal_ && goal_ != view_.playback.until;
-    if (has_arrived || stop != stop_) end_motion(!has_arrived && !view_.playback.playing);
+    if (has_arrived || stop != stop_) end_motion((!has_arrived || view_.portrait) && !view_.playback.playing);
     if (std::exchange(stop_, stop) != stop) begin_stop();
     if (const auto saved = std::exchange(saved_sliders_, {}); state_.experiment && !saved.empty()) {
       state_.experiment->restore(saved);
       state_.has_varied = true;
       look_.reset();
     }
-    const std::optional<size_t> chosen =
-        session().shown().predict ? session().quiz(session().beat()).chosen : std::nullopt;
-    if (const LookKey look = {view_.language, chosen, offers_turn(), view_.quiz_seed()};
-        std::exchange(look_, look) != look)
-      show_still(chosen);
+    const storyboard::AtStep place = screen::step_place(document(), view_);
+    const bool offers_turn = place.offers_turn && (!view_.presenter.on() || place.part == storyboard::Part::kText);
+    const LookKey look = {view_.language, place.current.quiz.chosen, offers_turn, view_.quiz_seed()};
+    if (std::exchange(look_, look) != look) show_still(storyboard::describe(place, screen::reader_of(view_)));
     if (view_.playback.until && !goal_) begin_motion(*view_.playback.until);
-  }
-
-  /// False while something other than the step's narration is being shown.
-  bool offers_turn() const {
-    if (comparison_is_open(workspace_.models) || pair_is_open(workspace_.models)) return false;
-    return !view_.presenter.on() || (view_.presenter.slide() == Slide::kText && !view_.presenter.blank);
   }
 
   void begin_stop() {
@@ -203,48 +159,19 @@ class TurnController final : public Controller {
     state_.experiment.reset();
     state_.has_varied = false;
     sweep_ms_.reset();
-    const script::Turn* turn = open_turn();
-    if (turn == nullptr || turn->kind != script::TurnKind::kVary) return;
-    count_max_ = storyboard::count_max(state_.experiment.emplace(turn->vary));
+    const script::Vary* vary = screen::shown_stop(document(), view_).figures.front().vary;
+    if (vary != nullptr) count_max_ = storyboard::count_max(state_.experiment.emplace(*vary));
   }
 
-  /// The step's turn, unless the run has been moved away from it.
-  const script::Turn* open_turn() const {
-    const script::Turn* turn = session().narrates() ? storyboard::turn_of(session().shown()) : nullptr;
-    if (turn == nullptr || session().stop_span().second != tape().position()) return nullptr;
-    return turn->kind == script::TurnKind::kPick && session().quiz(session().beat()).answer ? nullptr : turn;
-  }
-
-  motion::Motion motion_to_here(const views::Shown& shown) const {
-    const auto [from, to] = session().stop_span();
-    return motion::direct(tape().trace(), to == tape().position() ? from : tape().position(), tape().position(), shown,
-                          view_.language);
-  }
-
-  void show_still(std::optional<size_t> chosen) {
-    views::Shown shown = shown_of(session().beat());
-    const script::Turn* turn = offers_turn() && !goal_ ? open_turn() : nullptr;
-    if (turn != nullptr) turn_ = *turn;
-    state_.turn = turn != nullptr ? &turn_ : nullptr;
-    state_.asks = session().shown().predict.has_value();
-    if (state_.experiment) {
-      return state_.display.show(
-          [this, shown](const views::Look& look) {
-            return storyboard::experiment_picture(*state_.experiment, count_max_, shown, look);
-          },
-          shown);
-    }
-    if (state_.turn != nullptr) shown.controls = storyboard::controls_of(*state_.turn, chosen, view_.language);
-    if (const auto& question = session().shown().predict;
-        question && state_.turn != nullptr && turn_.kind == script::TurnKind::kPick)
-      shown.control_order = course::option_order(*question, view_.quiz_seed());
-    if (session().stop_span().second != tape().position() || !session().narrates()) shown.hide_results();
-    storyboard::reserve_width(shown, tape().trace(), tape().position(), view_.language);
-    state_.display.show(
-        [this, shown, caption = motion_to_here(shown).caption()](const views::Look& look) {
-          return views::compose({tape().trace(), tape().position(), tape().snapshot()}, shown, look, caption);
-        },
-        shown);
+  void show_still(const storyboard::Stop& stop) {
+    if (stop.turn != nullptr) turn_ = *stop.turn;
+    state_.turn = stop.turn != nullptr ? &turn_ : nullptr;
+    state_.asks = stop.question.has_value();
+    if (!state_.experiment) return state_.display.show(stop.figures.front().still());
+    const views::Shown shown = shown_of(session().beat());
+    state_.display.show({shown, [this, shown](const views::Look& look) {
+                           return storyboard::experiment_picture(*state_.experiment, count_max_, shown, look);
+                         }});
   }
 
   void begin_motion(int64_t goal) {
@@ -259,11 +186,12 @@ class TurnController final : public Controller {
   }
 
   void replay() {
-    if (view_.overview) return overview_.replay();
-    if (!view_.directed || goal_ || state_.experiment) return;
+    if (is_automatic()) return overview_.replay();
+    if (!is_directed() || goal_ || state_.experiment) return;
     views::Shown shown = shown_of(session().beat());
     shown.least_em = state_.display.shown().least_em;
-    motion::Motion motion = motion_to_here(shown);
+    const storyboard::AtStep place = screen::step_place(document(), view_);
+    motion::Motion motion = motion::direct(tape().trace(), place.from, place.at, shown, view_.language);
     state_.display.play(tape().trace(), std::move(motion), std::move(shown));
   }
 
@@ -325,7 +253,7 @@ class TurnController final : public Controller {
   }
 
   bool take_continue() {
-    if (!view_.directed) return false;
+    if (!is_directed()) return false;
     if (state_.is_trying) {
       end_motion(true);
       return true;

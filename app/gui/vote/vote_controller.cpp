@@ -10,8 +10,6 @@
 #include "classroom/classroom.h"
 #include "classroom/phone_addresses.h"
 #include "classroom/voting/vote_session.h"
-#include "course/lesson/quiz.h"
-#include "course/lesson/released_course.h"
 #include "gui/controllers/controller.h"
 #include "gui/gui.h"
 #include "gui/lecture/lecture_notes.h"
@@ -20,6 +18,7 @@
 #include "gui/model/commands/presenter.h"
 #include "gui/route/lesson_position.h"
 #include "gui/route/route_comparison.h"
+#include "gui/screen/places.h"
 #include "gui/side_by_side/side_by_side.h"
 #include "gui/vote/vote_commands.h"
 #include "gui/vote/vote_status.h"
@@ -64,7 +63,7 @@ class VoteController final : public Controller {
     status_.is_silent = awaits_first_phone() && running_s_ >= kSilentSeconds;
     status_.has_buttons = panel_ == PanelState::kRequested;
     presenter.vote_panel = shows_panel();
-    presenter.vote_on_question = status_.phase != VotePhase::kNotStarted && step_on_slide().has_value();
+    presenter.vote_on_question = status_.phase != VotePhase::kNotStarted && question_on_slide().has_value();
     presenter.has_voters = is_running();
     presenter.votes.clear();
     if (status_.on_question && !tally.open) presenter.votes = tally.rounds;
@@ -99,13 +98,12 @@ class VoteController final : public Controller {
   }
 
   /// Drive scripts of earlier versions keep the panel.
-  static PanelState usual(PanelState state) { return course::uses_released_course() ? PanelState::kRequested : state; }
+  static PanelState usual(PanelState state) { return switches().quiet_slides ? state : PanelState::kRequested; }
 
   void hide_panel_on_new_slide() {
     if (!view_.presenter.on()) return;
-    const course::Session* session = document().session();
-    const SlideKey slide = {document().file(), view_.presenter.text_slide, session == nullptr ? 0 : session->beat(),
-                            view_.playback.playing};
+    const SlideKey slide = {document().file(), view_.presenter.text_slide,
+                            document().has_steps() ? shown_place(document()).step : 0, view_.playback.playing};
     const bool is_new = slide_.has_value() && slide_ != slide;
     slide_ = slide;
     if (is_new && status_.phase != VotePhase::kNotStarted && panel_ != PanelState::kHidden)
@@ -204,59 +202,51 @@ class VoteController final : public Controller {
     return true;
   }
 
-  /// The step whose question is on the slide, if there is one.
-  std::optional<size_t> step_on_slide() const {
-    const course::Session* session = document().session();
-    if (session == nullptr || view_.playback.playing || view_.playback.waiting) return {};
+  /// As on the slide, also while the teacher has left presenter mode.
+  std::optional<storyboard::Question> question_on_slide(i18n::Language language = i18n::Language::kEn) const {
+    if (!document().has_steps() || view_.playback.playing || view_.playback.waiting) return {};
     if (view_.presenter.text_slide || comparison_is_open(workspace_.models) || pair_is_open(workspace_.models))
       return {};
-    const Slide slide = view_.presenter.slide();
-    if (slide == Slide::kQuestion || slide == Slide::kAnswer) return view_.presenter.asked();
-    return slide == Slide::kText && session->shown().predict ? std::optional(session->beat()) : std::nullopt;
+    const auto seed = view_.interactive ? std::optional(course::kPresentedSeed) : std::nullopt;
+    return storyboard::describe(screen::step_place(document(), view_), {language, storyboard::Audience::kClass, seed})
+        .question;
   }
 
-  const course::Prediction* prediction_at(size_t step) const {
-    const std::optional<course::Prediction>& prediction = document().session()->lesson().beats[step].predict;
-    return prediction ? &*prediction : nullptr;
-  }
-
-  /// As on the slide, also while the teacher has left presenter mode.
-  std::vector<size_t> order_at(size_t step) const {
-    return course::option_order(*prediction_at(step),
-                                view_.interactive ? std::optional(course::kPresentedSeed) : std::nullopt);
+  /// The slide's question as the phones get it.
+  voting::Question phone_question() const {
+    const auto english = question_on_slide().value_or(storyboard::Question());
+    const auto chinese = question_on_slide(i18n::Language::kZh).value_or(storyboard::Question());
+    voting::Question question = {document().id(), {chinese.ask, english.ask}, {}, {}};
+    for (size_t i = 0; i < english.options.size(); ++i)
+      question.options.push_back({chinese.options[i].text, english.options[i].text});
+    question.id = key_of(question, english.step);
+    return question;
   }
 
   /// Changes when the question or its options are edited, but not when it moves to another step.
-  std::string key_at(size_t step) const {
-    const course::Prediction& prediction = *prediction_at(step);
+  std::string key_of(const voting::Question& question, size_t step) const {
     const bool on_route = document().segment().has_value();
     const course::Lesson& lesson = *document().lesson();
     const course::StepPlace place = shown_place(document(), step);
     const std::vector<course::StepPlace> steps = course::steps_around(lesson, place);
     const auto asks_same = [&](const course::StepPlace& one) {
       const std::optional<course::Prediction>& other = course::step_at(lesson, one).predict;
-      return other && other->ask == prediction.ask;
+      return other && other->ask == question.ask;
     };
     const auto repeats = std::count_if(steps.begin(), std::find(steps.begin(), steps.end(), place), asks_same);
     const std::optional<size_t> variant = document().variant();
     std::string text =
         fmt::format("{}\n{} {} {}\n{}{}", file_name_, on_route, repeats,
-                    variant ? document().lesson()->variants[*variant].id : "", prediction.ask.en, prediction.ask.zh);
-    for (const size_t option : order_at(step))
-      text += "\n" + prediction.options[option].text.en + prediction.options[option].text.zh;
+                    variant ? document().lesson()->variants[*variant].id : "", question.ask.en, question.ask.zh);
+    for (const i18n::Text& option : question.options) text += "\n" + option.en + option.zh;
     return lecture::digest_of(text);
   }
 
   /// Requires status_.can_vote.
   void open_round() {
-    const size_t step = document().session()->beat();
-    const auto [entry, is_new] = questions_.try_emplace(key_at(step));
-    if (is_new) {
-      const course::Prediction& prediction = *prediction_at(step);
-      voting::Question question = {document().id(), prediction.ask, {}, entry->first};
-      for (const size_t option : order_at(step)) question.options.push_back(prediction.options[option].text);
-      entry->second = room().add(std::move(question), view_.language);
-    }
+    const voting::Question question = phone_question();
+    const auto [entry, is_new] = questions_.try_emplace(question.id);
+    if (is_new) entry->second = room().add(question, view_.language);
     room().show(entry->second);
     room().open_round();
   }
@@ -270,8 +260,8 @@ class VoteController final : public Controller {
       file_ = document().file();
       file_name_ = lecture::stable_file_name(file_);
     }
-    const std::optional<size_t> step = step_on_slide();
-    if (step && (view_.presenter.on() || has_open_vote(*step))) follow_question(*step);
+    const std::optional<storyboard::Question> question = question_on_slide();
+    if (question && (view_.presenter.on() || has_open_vote())) follow_question(*question);
     if (!status_.can_vote) room().close_round();
     status_.tally = room().tally();
     if (const auto problem = room().save_problem(); problem && !std::exchange(save_has_failed_, true))
@@ -285,32 +275,25 @@ class VoteController final : public Controller {
   }
 
   /// Outside presenter mode, a vote stays open while the window stays on its question.
-  bool has_open_vote(size_t step) const {
-    return voting_->room().tally().open && view_.presenter.slide() == Slide::kText && key_at(step) == shown_key_;
+  bool has_open_vote() const {
+    return voting_->room().tally().open && view_.presenter.slide() == Slide::kText && phone_question().id == shown_key_;
   }
 
-  void follow_question(size_t step) {
-    const course::Session& session = *document().session();
-    const course::Quiz quiz = session.quiz(step);
-    const std::string& key = shown_key_ = key_at(step);
+  void follow_question(const storyboard::Question& question) {
+    const std::string& key = shown_key_ = phone_question().id;
     // A lesson that starts over asks its questions anew.
-    if (!quiz.answer && questions_.contains(key) && room().is_revealed(questions_[key])) questions_.erase(key);
+    if (question.is_open && questions_.contains(key) && room().is_revealed(questions_[key])) questions_.erase(key);
     const auto found = questions_.find(key);
     const bool was_asked = found != questions_.end();
     room().show(was_asked ? std::optional(found->second) : std::nullopt);
-    if (was_asked && view_.presenter.slide() == Slide::kAnswer) room().reveal(place_of(step, quiz.right));
+    if (was_asked && view_.presenter.slide() == Slide::kAnswer)
+      room().reveal(question.find(storyboard::OptionState::kRight));
     // An answer that is read at the question's own moment is not on the screen until its slide is.
-    const bool run_has_answered = quiz.answer && quiz.answer->at > session.beat_at(step).value_or(trace::kNoEvent);
+    const std::optional<course::Answer> answer = screen::step_place(document(), view_).current.quiz.answer;
+    const bool run_has_answered = answer && answer->at > document().step_position();
     status_.on_question = true;
     status_.can_vote = view_.presenter.slide() == Slide::kText && !run_has_answered &&
                        !(was_asked && room().is_revealed(found->second));
-  }
-
-  /// The position of an option on the slide.
-  std::optional<size_t> place_of(size_t step, std::optional<size_t> option) const {
-    if (!option) return std::nullopt;
-    const std::vector<size_t> order = order_at(step);
-    return static_cast<size_t>(std::find(order.begin(), order.end(), *option) - order.begin());
   }
 
   void export_csv(bool anonymous) {

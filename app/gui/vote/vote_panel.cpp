@@ -5,7 +5,6 @@
 #include <numeric>
 #include <optional>
 
-#include "course/lesson/released_course.h"
 #include "gui/panels/panel.h"
 #include "gui/vote/qr_view.h"
 #include "gui/vote/vote_commands.h"
@@ -54,7 +53,7 @@ class VoteView {
     const float height =
         is_wide ? room_.h
                 : std::clamp(room_.h - footer, ui_.em(4), std::max(ui_.em(4), room_.w + 2 * frame_.ui.line_height()));
-    const float column = std::round(0.43f * room_.w);
+    const float column = std::round((status_.has_buttons ? 0.43f : 0.36f) * room_.w);
     const scene::Rect beside = {room_.right() - column, room_.y, column, room_.h};
     if (is_wide) room_.w -= column + ui_.em(0.8f);
     if (frame_.view.presents_text_slide()) room_.y += std::round(std::max(0.0f, room_.h - height - footer) / 2);
@@ -126,7 +125,7 @@ class VoteView {
 
   void draw_invitation(const live::QrCode& code, float height) const {
     const bool link_is_beside = frame_.view.votes_below_picture();
-    const Ui& ui = frame_.view.presents_text_slide() ? frame_.ui : ui_;
+    const Ui& ui = frame_.view.screen.kind == screen::Kind::kDetailsSlide ? ui_ : frame_.ui;
     const float indent = link_is_beside ? qr_side(code, height) : 0;
     std::vector<std::string> lines = {status_.link};
     const size_t slash = status_.link.rfind('/');
@@ -155,11 +154,11 @@ class VoteView {
 
   /// Drive scripts of earlier versions find the vote's button and the result's heading here.
   void draw_buttons() const {
-    const bool is_released = course::uses_released_course();
-    if (const size_t rounds = frame_.view.presenter.votes.size(); is_released && rounds > 0)
+    const bool is_permanent = !switches().quiet_slides;
+    if (const size_t rounds = frame_.view.presenter.votes.size(); is_permanent && rounds > 0)
       paragraph(ui_, frame_.word(rounds > 1 ? "vote.result_compared" : "vote.result"), kSmallDim);
     ButtonRow buttons(ui_, {});
-    if (const auto vote = vote_button(frame_); vote && is_released) return add(buttons, *vote, cmd::Vote{});
+    if (const auto vote = vote_button(frame_); vote && is_permanent) return add(buttons, *vote, cmd::Vote{});
     add_exports(buttons);
     add(buttons, {.id = "vote/end", .text = frame_.words("vote.end"), .tight = true}, cmd::EndVoting{});
   }
@@ -201,7 +200,7 @@ std::string vote_summary(const Frame& frame) {
     return i18n::tr(frame.ui.language, "vote.joined", tally.participants);
   const std::string count =
       i18n::tr(frame.ui.language, "gui.class_voted", vote_total(tally.rounds.back()), tally.participants);
-  const bool repeats = tally.rounds.size() > 1 && !course::uses_released_course();
+  const bool repeats = tally.rounds.size() > 1 && switches().quiet_slides;
   return repeats ? i18n::tr(frame.ui.language, "vote.round", tally.rounds.size(), count) : count;
 }
 

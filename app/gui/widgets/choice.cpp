@@ -17,15 +17,11 @@ scene::Role frame_of(ChoiceLook look) {
 
 }  // namespace
 
-bool choice(const Ui& ui, const AnswerSpec& spec) {
+bool choice(const Ui& ui, const AnswerSpec& spec) { return choice_box(ui, box_of(spec)); }
+
+ChoiceSpec box_of(const AnswerSpec& spec) {
   const char* mark = spec.look == ChoiceLook::kRight ? " ✓" : spec.look == ChoiceLook::kWrong ? " ✗" : "";
-  return choice_box(ui, {.id = spec.id,
-                         .key = spec.marker,
-                         .text = {{.text = spec.text + mark}},
-                         .role = frame_of(spec.look),
-                         .enabled = spec.enabled,
-                         .compact = spec.compact,
- .votes = spec.votes});
+  return {spec.id, spec.marker, {{.text = spec.text + mark}}, frame_of(spec.look), spec.enabled, spec.compact, spec.votes};
 }
 
 }  // namespace lockstep::gui

@@ -19,6 +19,7 @@ struct AnswerSpec {
   std::optional<VoteShare> votes = {};
 };
 
+ChoiceSpec box_of(const AnswerSpec& spec);
 /// A choice_box() that looks accordingly; true if clicked.
 bool choice(const Ui& ui, const AnswerSpec& spec);
 

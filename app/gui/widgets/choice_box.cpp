@@ -15,40 +15,52 @@ void draw_vote_bars(const Ui& ui, const VoteShare& votes, scene::Rect box, scene
   if (votes.before.value_or(0) > 0)
     list.AddRectFilled({box.x, box.bottom() - ui.em(0.2f)}, {box.x + votes.before.value_or(0) * box.w, box.bottom()},
                        ui.color(scene::Role::kTextDim), ui.em(0.1f));
+  const float wide = ui.width(votes.count, kHeadingText) + ui.em(0.6f);
+  const scene::Rect badge = {box.right() - wide - ui.em(0.2f), box.center().y - ui.em(0.55f), wide, ui.em(1.1f)};
+  list.AddRectFilled(top_left(badge), bottom_right(badge), ui.color(scene::Role::kText), badge.h / 2);
+  ui.text(votes.count, badge, {scene::Font::kBold, Level::kSmall, {.role = scene::Role::kBackground}}, scene::Align::kCenter);
   if (ui.items.listening()) ui.items.add({.id = votes.id, .rect = visible_part(box), .text = votes.count});
+}
+
+FlowOptions choice_text_place(const Ui& ui, const ChoiceSpec& spec, float width) {
+  const float count = spec.votes ? ui.width(spec.votes->count, kHeadingText) + ui.em(0.8f) : 0;
+  return {.indent = ui.em(spec.compact ? 1.5f : 1.9f), .marker = spec.key, .width = width - ui.em(0.3f) - count};
 }
 
 }  // namespace
 
+float choice_height(const Ui& ui, const ChoiceSpec& spec, float width) {
+  const FlowOptions place = choice_text_place(ui, spec, width);
+  const float padding = ui.em(spec.compact ? 0.15f : 0.45f);
+  return std::max(ui.touch_px, flow_height(ui, spec.text, place.width - place.indent) + 2 * padding);
+}
+
 bool choice_box(const Ui& ui, const ChoiceSpec& spec) {
-  using scene::Role;
-  ImDrawList& list = *ImGui::GetWindowDrawList();
   const ImVec2 at = ImGui::GetCursorScreenPos();
   const float wide = ImGui::GetContentRegionAvail().x;
-  const float pad = ui.em(spec.compact ? 0.1f : 0.45f);
-  // The text decides the height, and is drawn over the box: two layers of one list.
-  list.ChannelsSplit(2);
-  list.ChannelsSetCurrent(1);
-  ImGui::SetCursorScreenPos({at.x, at.y + pad});
-  const float count = spec.votes ? ui.width(spec.votes->count, kStrongText) + ui.em(0.4f) : 0;
-  flow(ui, spec.text, {.indent = ui.em(spec.votes ? 1.4f : 2.1f), .marker = spec.key, .marker_style = spec.votes ? kBodyText : kDimText, .width = wide - pad - count});
-  const scene::Rect box = {at.x, at.y, wide, ImGui::GetCursorScreenPos().y + pad - at.y};
-  if (spec.votes) ui.text(spec.votes->count, {box.right() - count, box.y, count, box.h}, kStrongText);
-  list.ChannelsSetCurrent(0);
+  const bool clicked = choice_box(ui, spec, {at.x, at.y, wide, choice_height(ui, spec, wide)});
+  gap(ui, spec.compact ? 0.2f : 0.45f);
+  return clicked;
+}
+
+bool choice_box(const Ui& ui, const ChoiceSpec& spec, scene::Rect box) {
+  using scene::Role;
+  ImDrawList& list = *ImGui::GetWindowDrawList();
   std::string text;
   for (const FlowRun& run : spec.text) text += run.text;
   const Touched touched = touch(ui, {.id = spec.id, .rect = box, .text = text, .enabled = spec.enabled});
-  const bool hover = touched.hovered && spec.enabled;
-  const Role role = hover && spec.role == Role::kLine ? Role::kTextDim : spec.role;
-  if (spec.role != Role::kLine) {
-    list.AddRectFilled(top_left(box), bottom_right(box), ui.color(scene::Ink{.role = role, .opacity = 0.12f}),
-                       ui.em(0.35f));
-  }
+  const bool is_plain = spec.role == Role::kLine;
+  Role edge = spec.role;
+  if (is_plain && spec.enabled) edge = touched.hovered ? Role::kText : Role::kTextDim;
+  const scene::Ink fill = is_plain ? scene::Ink{.role = Role::kCard} : scene::Ink{.role = edge, .opacity = 0.12f};
+  list.AddRectFilled(top_left(box), bottom_right(box), ui.color(fill), ui.em(0.35f));
   if (spec.votes) draw_vote_bars(ui, *spec.votes, box, spec.role);
-  list.AddRect(top_left(box), bottom_right(box), ui.color(role), ui.em(0.35f));
-  list.ChannelsMerge();
-  ImGui::SetCursorScreenPos({at.x, box.bottom()});
-  gap(ui, spec.compact ? 0.2f : 0.45f);
+  list.AddRect(top_left(box), bottom_right(box), ui.color(edge), ui.em(0.35f));
+  const FlowOptions place = choice_text_place(ui, spec, box.w);
+  const float height = flow_height(ui, spec.text, place.width - place.indent);
+  ImGui::SetCursorScreenPos({box.x, std::round(box.center().y - height / 2)});
+  flow(ui, spec.text, place);
+  ImGui::SetCursorScreenPos({box.x, box.bottom()});
   return touched.clicked;
 }
 

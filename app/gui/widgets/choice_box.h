@@ -29,5 +29,7 @@ struct ChoiceSpec {
 
 /// As wide as the window; true if it was clicked.
 bool choice_box(const Ui& ui, const ChoiceSpec& spec);
+bool choice_box(const Ui& ui, const ChoiceSpec& spec, scene::Rect box);
+float choice_height(const Ui& ui, const ChoiceSpec& spec, float width);
 
 }  // namespace lockstep::gui

@@ -48,6 +48,21 @@ float key_width(const Ui& ui, const std::string& key) {
   return key.empty() || !shows_shortcuts() ? 0 : keycap_width(ui, key) + ui.em(0.15f);
 }
 
+float icon_width(const Ui& ui, Icon icon) {
+  if (icon == Icon::kSwitchOff || icon == Icon::kSwitchOn) return ui.em(1.8f);
+  return icon == Icon::kNone ? 0 : ui.em(1.0f);
+}
+
+/// A label that is too long for one line, in smaller text.
+void draw_wrapped_label(const Ui& ui, const std::string& text, Rect rect, Style style) {
+  style.level = Level::kSmall;
+  const std::vector<std::string> lines = wrap_lines(ui, text, style, rect.w - ui.em(0.4f));
+  const float height = 1.2f * ui.font(style).px;
+  Rect line = {rect.x, rect.center().y - height * static_cast<float>(lines.size()) / 2, rect.w, height};
+  for (auto part = lines.begin(); part != lines.end(); ++part, line.y += height)
+    ui.text(*part, line, style, scene::Align::kCenter);
+}
+
 void triangle(ImDrawList& list, scene::Point tip, ImVec2 by, ImU32 color) {
   const ImVec2 a(tip.x - by.x, tip.y - by.y);
   const ImVec2 b(tip.x - by.x, tip.y + by.y);
@@ -116,10 +131,10 @@ Touched touch(const Ui& ui, const TouchSpec& spec) {
 
 scene::Size button_size(const Ui& ui, const ButtonSpec& spec) {
   float w = ui.em(spec.tight ? 0.9f : spec.frame ? 1.3f : 1.0f);
-  if (spec.icon != Icon::kNone) w += ui.em(1.0f);
+  w += icon_width(ui, spec.icon);
   if (spec.icon != Icon::kNone && !spec.text.empty()) w += ui.em(0.4f);
   w += ui.width(spec.text, label_style(spec)) + key_width(ui, spec.key);
-  return {std::ceil(w), ui.row_height()};
+  return {std::max(std::ceil(w), ui.touch_px), ui.row_height()};
 }
 
 bool button(const Ui& ui, const ButtonSpec& spec, Rect rect) {
@@ -137,10 +152,15 @@ bool button(const Ui& ui, const ButtonSpec& spec, Rect rect) {
   Style label = label_style(spec);
   label.ink = looks.text;
   const float text_width = ui.width(spec.text, label);
-  const float icon = spec.icon == Icon::kNone ? 0 : ui.em(1.0f);
+  const float icon = icon_width(ui, spec.icon);
   const float between = icon > 0 && !spec.text.empty() ? ui.em(0.4f) : 0;
   const float key = key_width(ui, spec.key);
   const float content = icon + between + text_width + key;
+  if (touched.hovered) tooltip(ui, spec.tooltip);
+  if (icon == 0 && content + ui.em(0.6f) > rect.w && rect.h >= ui.em(2.3f)) {
+    draw_wrapped_label(ui, spec.text, rect, label);
+    return touched.clicked;
+  }
   float x = rect.x + std::max(ui.em(0.3f), (rect.w - content) / 2);
   if (icon > 0) {
     draw_icon(list, spec.icon, {x, rect.center().y - icon / 2, icon, icon}, ui.color(looks.text));
@@ -150,7 +170,6 @@ bool button(const Ui& ui, const ButtonSpec& spec, Rect rect) {
   ui.text(spec.text, {x, rect.y, std::max(room, std::min(text_width, rect.right() - x)), rect.h}, label);
   draw_keycap(ui, spec.key, {x + text_width + ui.em(0.35f), rect.y, key, rect.h}, scene::Align::kLeft,
               {.role = spec.primary ? Role::kBackground : Role::kTextDim, .opacity = spec.enabled ? 1 : 0.5f});
-  if (touched.hovered) tooltip(ui, spec.tooltip);
   return touched.clicked;
 }
 
@@ -158,6 +177,12 @@ bool row(const Ui& ui, const RowSpec& spec) {
   const ImVec2 at = ImGui::GetCursorScreenPos();
   Rect rect = {at.x, at.y, ImGui::GetContentRegionAvail().x, ui.row_height()};
   const float left = rect.x + ui.em(1.0f) + spec.indent;
+  // On a phone, a long note goes after the text.
+  if (ui.on_phone() && !spec.note.empty() && ui.width(spec.note, kSmallDim) > rect.w / 2) {
+    RowSpec joined = spec;
+    joined.text += "  ·  " + std::exchange(joined.note, {});
+    return row(ui, joined);
+  }
   const float note = spec.note.empty() ? 0 : ui.width(spec.note, kSmallDim);
   const float right = rect.right() - ui.em(0.8f) - keycap_width(ui, spec.key);
   const float room = right - left - (note > 0 ? note + ui.em(0.6f) : 0);
@@ -167,7 +192,7 @@ bool row(const Ui& ui, const RowSpec& spec) {
       is_on_phone ? wrap_lines(ui, spec.text, spec.style, std::max(room, ui.em(4))) : std::vector{spec.text};
   const float line_height = is_on_phone ? ui.em(1.4f) : rect.h;
   const float text_height = line_height * static_cast<float>(lines.size());
-  if (is_on_phone) rect.h = text_height + ui.em(1);
+  if (is_on_phone) rect.h = std::max(text_height + ui.em(1), ui.touch_px);
   const Touched touched = touch(
       ui,
       {.id = spec.id, .rect = rect, .text = spec.text, .enabled = spec.enabled, .explained = !spec.tooltip.empty()});
@@ -243,6 +268,10 @@ void draw_icon(ImDrawList& list, Icon icon, Rect box, ImU32 color) {
       triangle(list, {c.x - 0.15f * r, c.y}, {1.1f * r, 0.8f * r}, color);
       return triangle(list, {c.x + 0.15f * r, c.y}, {-1.1f * r, 0.8f * r}, color);
     case Icon::kUnfold: return triangle(list, {c.x + 0.6f * r, c.y}, {1.2f * r, r}, color);
+    case Icon::kSwitchOff:
+    case Icon::kSwitchOn:
+      list.AddRect({box.x, c.y - 0.8f * r}, {box.right(), c.y + 0.8f * r}, color, r, 0, 0.5f * thin);
+      return list.AddCircleFilled({c.x + (icon == Icon::kSwitchOn ? 0.6f : -0.6f) * r, c.y}, 0.5f * r, color);
     case Icon::kTheme: return draw_contrast(list, c, r, color);
     case Icon::kPlus: bar(list, c, {thin, r}, color); [[fallthrough]];
     case Icon::kMinus: return bar(list, c, {r, thin}, color);

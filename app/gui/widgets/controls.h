@@ -47,7 +47,9 @@ enum class Icon : uint8_t {
   kSearch,
   kTake,
   kCompress,
-  kDropDown
+  kDropDown,
+  kSwitchOff,
+  kSwitchOn
 };
 
 struct ButtonSpec {

@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "course/catalog/opening.h"
-#include "course/lesson/released_course.h"
+#include "gui/model/switches.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/flow.h"
 #include "gui/widgets/painter.h"
@@ -21,7 +21,7 @@ FigureView::FigureView(const course::Chapter& chapter, const std::string& target
 
 float FigureView::height(const Ui& ui, float width) {
   // The released course has no pictures, and the whole stage needs more room.
-  return std::clamp(std::round(0.75F * width), ui.em(12), ui.em(course::uses_released_course() ? 37 : 29.5F));
+  return std::clamp(std::round(0.75F * width), ui.em(12), ui.em(switches().pictures ? 29.5F : 37));
 }
 
 void FigureView::load() {

@@ -30,14 +30,20 @@ std::string shown_text(const Ui& ui, const FlowRun& run) {
   return run.style.font == scene::Font::kMono ? run.text : ui.with_lesson_numbers(run.text);
 }
 
-std::vector<Piece> pieces_of(const Ui& ui, const std::vector<FlowRun>& runs) {
+/// A word that is wider than `width` is split.
+std::vector<Piece> pieces_of(const Ui& ui, const std::vector<FlowRun>& runs, float width = FLT_MAX) {
   std::vector<Piece> pieces;
   for (size_t run = 0; run < runs.size(); ++run) {
     bool glued = run > 0 && ends_open(runs, run);
     for (std::string& text : breakable_pieces(shown_text(ui, runs[run]))) {
       Piece piece = {.text = std::move(text), .run = run, .glued = glued};
       piece.width = ui.width(piece.text, runs[run].style);
-      pieces.push_back(std::move(piece));
+      if (piece.width <= width + ui.em(0.3f)) {
+        pieces.push_back(std::move(piece));
+      } else {
+        for (const std::string& part : wrap_lines(ui, piece.text, runs[run].style, std::max(ui.em(2), width)))
+          pieces.push_back({.text = part, .run = run, .width = ui.width(part, runs[run].style)});
+      }
       glued = false;
     }
   }
@@ -113,10 +119,15 @@ std::vector<std::string> wrap_lines(const Ui& ui, std::string_view text, Style s
   return scene::wrap_lines(ui.fonts, text, ui.font(style), width);
 }
 
+float flow_height(const Ui& ui, const std::vector<FlowRun>& runs, float width) {
+  std::vector<Piece> pieces = pieces_of(ui, runs, width);
+  return ui.line_height() * static_cast<float>(break_lines(ui, runs, pieces, std::max(ui.em(2), width)));
+}
+
 std::string flow(const Ui& ui, const std::vector<FlowRun>& runs, const FlowOptions& options) {
   const ImVec2 at = ImGui::GetCursorScreenPos();
   const float room = (options.width > 0 ? options.width : ImGui::GetContentRegionAvail().x);
-  std::vector<Piece> pieces = pieces_of(ui, runs);
+  std::vector<Piece> pieces = pieces_of(ui, runs, room - options.indent);
   const int32_t lines = break_lines(ui, runs, pieces, std::max(ui.em(2), room - options.indent));
   const float high = ui.line_height();
   std::string clicked;

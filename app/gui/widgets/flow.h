@@ -36,6 +36,9 @@ std::string flow(const Ui& ui, const std::vector<FlowRun>& runs, const FlowOptio
 /// The same for one style.
 void paragraph(const Ui& ui, std::string_view text, Style style = {}, const FlowOptions& options = {});
 
+/// The height that flow() takes for lines of this width.
+float flow_height(const Ui& ui, const std::vector<FlowRun>& runs, float width);
+
 /// The least and the most width that a paragraph can use.
 struct FlowExtent {
   float longest_word = 0;

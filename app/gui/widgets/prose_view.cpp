@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "course/lesson/prose.h"
+#include "gui/widgets/code_block.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/terms.h"
 
@@ -18,44 +19,48 @@ FlowRun run_of(const course::Span& span, scene::Role role) {
   return run;
 }
 
-void draw_code_block(const Ui& ui, const std::string& text) {
+float lay_out_code(const Ui& ui, const std::string& text, float width, bool draws) {
   const ImVec2 at = ImGui::GetCursorScreenPos();
-  const float wide = ImGui::GetContentRegionAvail().x;
-  float lines = 0;
-  for (size_t from = 0; from < text.size(); ++lines) from = std::min(text.find('\n', from), text.size()) + 1;
-  const float high = lines * ui.line_height() + ui.em(0.8f);
-  ImGui::GetWindowDrawList()->AddRectFilled({at.x, at.y}, {at.x + wide, at.y + high}, ui.color(scene::Role::kCard),
-                                            ui.em(0.3f));
-  float y = at.y + ui.em(0.4f);
-  for (size_t from = 0; from < text.size(); y += ui.line_height()) {
-    const size_t to = std::min(text.find('\n', from), text.size());
-    ui.text(std::string_view(text).substr(from, to - from),
-            {at.x + ui.em(0.7f), y, wide - ui.em(1.2f), ui.line_height()}, kCodeText);
-    from = to + 1;
-  }
-  ImGui::Dummy({wide, high});
+  scene::Rect line = {at.x + ui.em(0.7f), at.y + ui.em(0.4f), width - ui.em(1.2f), ui.line_height()};
+  const std::vector<CodeRow> rows = code_rows(ui, {.code = text, .language = ""}, line.w);
+  const float height = static_cast<float>(rows.size()) * line.h + ui.em(0.8f);
+  if (!draws) return height;
+  ImGui::GetWindowDrawList()->AddRectFilled(at, {at.x + width, at.y + height}, ui.color(scene::Role::kCard), ui.em(0.3f));
+  for (auto row = rows.begin(); row != rows.end(); ++row, line.y += line.h) draw_code_row(ui, *row, line);
+  ImGui::Dummy({width, height});
+  return height;
 }
 
-void draw_paragraphs(const Ui& ui, const std::vector<course::Paragraph>& paragraphs, scene::Role role) {
+/// Draws them at the cursor, or else returns their height.
+float lay_out_paragraphs(const Ui& ui, const std::string& markdown, scene::Role role, float width, bool draws) {
+  const auto unmarked = ui.terms == nullptr ? course::paragraphs_of(markdown) : std::vector<course::Paragraph>();
+  float height = 0;
   bool first = true;
-  for (const course::Paragraph& part : paragraphs) {
-    if (!first) gap(ui, part.marker.empty() ? 0.5f : 0.2f);
-    first = false;
+  for (const course::Paragraph& part : ui.terms == nullptr ? unmarked : ui.terms->read(markdown, ui.chinese())) {
+    const float space = std::exchange(first, false) ? 0 : ui.em(part.marker.empty() ? 0.5f : 0.2f);
+    if (draws && space > 0) ImGui::Dummy({1, space});
+    height += space;
     if (part.code_block) {
-      draw_code_block(ui, part.spans.empty() ? std::string() : part.spans.front().text);
+      height += lay_out_code(ui, part.spans.empty() ? std::string() : part.spans.front().text, width, draws);
       continue;
     }
     std::vector<FlowRun> runs;
     for (const course::Span& span : part.spans) runs.push_back(run_of(span, role));
-    flow(ui, runs, {.indent = ui.em(1.3f) * static_cast<float>(part.depth), .marker = part.marker});
+    const float indent = ui.em(1.3f) * static_cast<float>(part.depth);
+    if (draws) flow(ui, runs, {.indent = indent, .marker = part.marker});
+    if (!draws) height += flow_height(ui, runs, width - indent);
   }
+  return height;
 }
 
 }  // namespace
 
 void draw_prose(const Ui& ui, const std::string& markdown, scene::Role role) {
-  if (ui.terms != nullptr) return draw_paragraphs(ui, ui.terms->read(markdown, ui.chinese()), role);
-  draw_paragraphs(ui, course::paragraphs_of(markdown), role);
+  lay_out_paragraphs(ui, markdown, role, ImGui::GetContentRegionAvail().x, true);
+}
+
+float prose_height(const Ui& ui, const std::string& markdown, float width) {
+  return lay_out_paragraphs(ui, markdown, scene::Role::kText, width, false);
 }
 
 FlowRun styled_run(const course::Span& span, Style style) {

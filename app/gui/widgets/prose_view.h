@@ -13,6 +13,8 @@ namespace lockstep::gui {
 /// plain text.
 void draw_prose(const Ui& ui, const std::string& markdown, scene::Role role = scene::Role::kText);
 
+/// The height that draw_prose() takes in a window of this width.
+float prose_height(const Ui& ui, const std::string& markdown, float width);
 /// A span of a text whose plain parts have this style.
 FlowRun styled_run(const course::Span& span, Style style);
 /// A text of one paragraph as runs, for what draws it in its own way.

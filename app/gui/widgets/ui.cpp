@@ -29,7 +29,7 @@ std::string Ui::with_lesson_numbers(std::string text) const {
 
 scene::FontSize Ui::font(Style style) const {
   switch (style.level) {
-    case Level::kSmall: return {style.font, std::max(0.86f * px, least_px)};
+    case Level::kSmall: return {style.font, std::max({0.86f * px, least_px, floor_px})};
     case Level::kBody: return {style.font, px};
     case Level::kTitle: return {style.font, 1.12f * px};
   }

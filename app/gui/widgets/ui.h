@@ -4,6 +4,7 @@
 
 #include <imgui.h>
 
+#include <algorithm>
 #include <cmath>
 #include <string>
 #include <string_view>
@@ -42,6 +43,9 @@ class Ui {
   Terms* terms = nullptr;  ///< marks the glossary's words in prose; nullptr: they are not marked
   const course::LessonNumbers* numbers = nullptr;  ///< nullptr: lessons are shown by id
   float least_px = 0;  ///< on a phone: small text has this size too, as has the text in pictures
+  float floor_px = 0;  ///< no text is smaller
+  float touch_px = 0;  ///< nothing that can be pressed is smaller
+  float leading = 1.6f;
 
   bool on_phone() const { return least_px > 0; }
   bool chinese() const { return language == trace::Language::kZh; }
@@ -51,8 +55,8 @@ class Ui {
   std::string with_lesson_numbers(std::string text) const;
   /// Sizes and gaps come as multiples of the font's size, in whole pixels.
   float em(float n) const { return std::round(n * px); }
-  float line_height() const { return em(1.6f); }  ///< of running text
-  float row_height() const { return em(1.9f); }   ///< of a row that can be clicked
+  float line_height() const { return em(leading); }  ///< of running text
+  float row_height() const { return std::max(em(1.9f), touch_px); }  ///< of a row that can be clicked
   scene::FontSize font(Style style) const;
   ImU32 color(scene::Ink ink) const;
   ImU32 color(scene::Role role) const { return color(scene::Ink{.role = role}); }

@@ -82,7 +82,11 @@ class ServerCard {
     canvas_.text(next(1.5F), fits ? both : name, centered(sheet_.bold, ink_of(role)));
     if (fits || words.empty()) return;
     const bool is_too_wide = sheet_.look.on_phone() && sheet_.width(words, sheet_.small) > rect_.w - 2 * padding_;
-    line(is_too_wide && row_.process == trace::Process::kCrashed ? "✗" : words, role);
+    if (!is_too_wide) return line(words, role);
+    if (row_.process == trace::Process::kCrashed) return line("✗", role);
+    constexpr size_t kAbbreviatedLetters = 3;
+    const bool is_one_latin_word = std::all_of(words.begin(), words.end(), [](char c) { return c >= 'A' && c <= 'z'; });
+    line(is_one_latin_word && model_.servers.size() >= 5 ? words.substr(0, kAbbreviatedLetters) + "." : words, role);
   }
 
   void draw_key() {
@@ -195,7 +199,9 @@ void add_partition_side(Sheet& sheet, const scene::SideView& side, scene::Rect r
   if (!sheet.shown.has("/quorum") || side.label.empty()) return;
   const scene::Rect line = {rect.x, rect.bottom() - 1.2F * u, rect.w, 1.4F * u};
   sheet.add("band/quorum/" + std::to_string(side.first), line, {"/quorum"}, [&](scene::Canvas& canvas) {
-    canvas.text(line, canvas.first_fitting({side.label, side.brief_label}, sheet.small, line.w - 0.4F * u),
+    canvas.text(line,
+                canvas.first_fitting({side.label, side.brief_label, side.has_quorum ? "✓" : "✗"}, sheet.small,
+                                     line.w - 0.4F * u),
                 centered(sheet.small, ink_of(side.has_quorum ? Role::kOk : Role::kDanger)));
   });
 }
@@ -212,7 +218,8 @@ void add_servers(Sheet& sheet, scene::Rect box) {
   std::vector<std::string> all = {"/servers"};
   if (sheet.shown.has("/keys") && model.by_redis) all.emplace_back("/keys");
   sheet.add(kZooKeeperSprite, box, std::move(all), [](scene::Canvas&) {});
-  const float members_em = sheet.shown.has_any("/servers/") ? (sheet.look.on_phone() ? 9.0F : 7.7F) : 5.0F;
+  const float detailed_em = sheet.look.on_phone() && !sheet.shown.has("/quorum") ? 9.0F : 7.7F;
+  const float members_em = sheet.shown.has_any("/servers/") ? detailed_em : 5.0F;
   const float high = std::min(box.h, (model.servers.size() == 1 ? 5.9F : model.by_redis ? 9.0F : members_em) * u);
   box.h = std::min(box.h, high + 1.3F * u);
   for (size_t place = 0; place < model.servers.size(); ++place) {

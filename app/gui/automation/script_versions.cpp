@@ -1,0 +1,47 @@
+#include "gui/automation/script_versions.h"
+
+#include <array>
+
+namespace lockstep::automation {
+namespace {
+
+struct VersionRow {
+  bool has_released_course = false;
+  scene::Size window;
+  gui::Switches switches;
+};
+
+// clang-format off
+constexpr std::array<VersionRow, kLatestVersion> kVersionRows = {{
+    //                           starts   pictures quiet   guided  full      checks  one     scales
+    //       0.2.0  window       as user           slides  path    practice  tools   screen  text
+    /* 1 */ {true,  {1280, 800}, {false,  false,   false,  false,  false,    false,  false,  false}},
+    /* 2 */ {true,  {1366, 768}, {true,   false,   false,  false,  false,    false,  false,  false}},
+    /* 3 */ {false, {1366, 768}, {true,   true,    true,   true,   true,     true,   false,  false}},
+    /* 4 */ {false, {1366, 768}, {}},
+}};
+// clang-format on
+
+const VersionRow*& selected_row() {
+  static const VersionRow* row = &kVersionRows.back();
+  return row;
+}
+
+}  // namespace
+
+ScriptVersion::ScriptVersion(int32_t version) {
+  selected_row() = &kVersionRows.at(static_cast<size_t>(version - 1));
+  if (selected_row()->has_released_course) course_.emplace();
+}
+
+ScriptVersion::~ScriptVersion() { selected_row() = &kVersionRows.back(); }
+
+scene::Size ScriptVersion::window_size() { return selected_row()->window; }
+
+bool starts_as_user(const gui::GuiOptions& options) {
+  return gui::switches().starts_as_user && !options.version_1_layout;
+}
+
+}  // namespace lockstep::automation
+
+const lockstep::gui::Switches& lockstep::gui::switches() { return automation::selected_row()->switches; }

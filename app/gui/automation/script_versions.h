@@ -1,0 +1,31 @@
+// What a drive script's version selects: its course, its window size and its switches.
+#pragma once
+
+#include <optional>
+
+#include "course/lesson/released_course.h"
+#include "gui/gui.h"
+#include "gui/model/switches.h"
+
+namespace lockstep::automation {
+
+inline constexpr int32_t kLatestVersion = 4;
+
+/// While one exists, the window behaves as scripts of this version expect. Only one may exist at a time.
+class ScriptVersion {
+ public:
+  explicit ScriptVersion(int32_t version);
+  ScriptVersion(const ScriptVersion&) = delete;
+  ScriptVersion& operator=(const ScriptVersion&) = delete;
+  ~ScriptVersion();
+
+  static scene::Size window_size();
+
+ private:
+  std::optional<course::ReleasedCourse> course_;
+};
+
+/// Programs written against 0.3.0 select version 1 through their options.
+bool starts_as_user(const gui::GuiOptions& options);
+
+}  // namespace lockstep::automation

@@ -1,0 +1,20 @@
+// The behavior that drive scripts of earlier versions switch off. Users get all of it.
+#pragma once
+
+namespace lockstep::gui {
+
+struct Switches {
+  bool starts_as_user = true;  ///< sets View::interactive and View::follows_routes, and restores the saved screen
+  bool pictures = true;        ///< automatic pictures, and the layout for phones
+  bool quiet_slides = true;    ///< the teacher's buttons and the vote panel hide, and Back crosses lessons
+  bool guided_path = true;     ///< the 30-minute path leads on to its checkpoint, and the course shows durations
+  bool full_practice = true;   ///< follow-up questions, earlier scores, and all readouts of a drill
+  bool checks_tools = true;    ///< a missing server or compiler is reported before Start
+  bool one_screen = true;      ///< every activity has the lesson's screen, and Continue scrolls before it advances
+  bool scales_text = true;     ///< pages have the reading size, and text follows the window's size
+};
+
+/// Defined in automation/script_versions.cpp.
+const Switches& switches();
+
+}  // namespace lockstep::gui

@@ -1,0 +1,36 @@
+// Which screen the window shows. Only the screen controller sets it, before each frame is drawn.
+#pragma once
+
+#include <cstdint>
+
+namespace lockstep::screen {
+
+enum class Kind : uint8_t {
+  kStop,     ///< the toolbar, the picture, the text and Continue
+  kSlide,    ///< a stop for a class
+  kDetails,  ///< the stage, the timeline and the tabs
+  kDetailsSlide,
+  kPage,
+  kTextSlide,
+  kLectureOverview,
+  kTwoRuns,
+  kJoin,
+};
+
+/// Whose stop it is.
+enum class Subject : uint8_t { kRun, kComparison, kPage };
+
+/// How the open run is drawn.
+enum class Picture : uint8_t { kWholeStage, kDirected, kAutomatic, kListing };
+
+struct State {
+  Kind kind = Kind::kDetails;
+  Subject subject = Subject::kRun;
+  Picture picture = Picture::kWholeStage;
+  bool can_leave_details = false;
+
+  bool shows_stop() const { return kind == Kind::kStop || kind == Kind::kSlide; }
+  bool has_sprites() const { return picture == Picture::kDirected || picture == Picture::kAutomatic; }
+};
+
+}  // namespace lockstep::screen

@@ -1,0 +1,140 @@
+// The controls of a lesson's step, for a learner or on a slide.
+#include <numeric>
+
+#include "gui/homework/homework.h"
+#include "gui/model/commands/display.h"
+#include "gui/model/commands/lesson.h"
+#include "gui/route/lesson_position.h"
+#include "gui/route/route_commands.h"
+#include "gui/route/route_comparison.h"
+#include "gui/stop/content.h"
+#include "gui/turns/turn_state.h"
+
+namespace lockstep::stop {
+namespace {
+
+std::optional<gui::VoteShare> vote_share(const std::vector<std::vector<size_t>>& rounds, size_t place) {
+  if (rounds.empty() || place >= rounds.back().size()) return std::nullopt;
+  const auto share = [&](const std::vector<size_t>& counts) {
+    const size_t total = std::accumulate(counts.begin(), counts.end(), size_t{0});
+    return static_cast<float>(counts.at(place)) / static_cast<float>(std::max<size_t>(total, 1));
+  };
+  gui::VoteShare result = {"vote/bar/" + std::to_string(place + 1), std::to_string(rounds.back()[place]),
+                           share(rounds.back())};
+  if (rounds.size() < 2) return result;
+  result.count.insert(0, std::to_string(rounds[rounds.size() - 2].at(place)) + " → ");
+  result.before = share(rounds[rounds.size() - 2]);
+  return result;
+}
+
+/// In place of the step's text: the choice just made, and the latest captions.
+void show_motion(const gui::Frame& frame, const storyboard::Stop& stop, Blocks& text) {
+  const auto& state = frame.model<turns::TurnState>();
+  text.resize(kPositionBlocks);
+  if (state.is_trying) text.push_back(strong(frame.words("turn.trying"), layout::Size::kNarration));
+  if (state.is_trying && frame.document.world() == gui::World::kLive)
+    text.push_back(note(frame.words("gui.simulated")));
+  if (const auto chosen = stop.question ? stop.question->find(storyboard::OptionState::kChosen) : std::nullopt;
+      chosen && stop.question)
+    text.push_back({.runs = {{frame.say("route.your_answer", {stop.question->options[*chosen].text})}}});
+  const std::vector<std::string> captions = state.display.captions();
+  const size_t most = frame.view.portrait ? 1 : 6;
+  for (size_t i = captions.size() - std::min(most, captions.size()); i < captions.size(); ++i)
+    text.push_back({.runs = {{captions[i], gui::kDimText}}});
+}
+
+void add_turn_notes(const gui::Frame& frame, const script::Turn& turn, Blocks& text) {
+  const bool is_live = frame.document.world() == gui::World::kLive;
+  if (is_live && turn.kind == script::TurnKind::kVary) text.push_back(note(frame.words("turn.slider_simulated")));
+  if (is_live && turn.kind == script::TurnKind::kAct) {
+    const bool waits = frame.document.tape().holds_script() && turn.choices.front().live;
+    text.push_back(note(frame.words(waits ? "turn.live_act" : "turn.live_recorded")));
+  }
+  const std::vector<std::string>& tried = frame.model<turns::TurnState>().tried;
+  if (!tried.empty()) text.push_back(note(frame.words("turn.tried")));
+  for (const std::string& caption : tried) text.push_back({.size = layout::Size::kSmall, .runs = {{caption}}});
+}
+
+/// Progress records whether a question was ever answered correctly, but not which option was chosen.
+bool was_answered_correctly(const gui::Frame& frame, size_t step) {
+  const gui::Document& document = frame.document;
+  if (!gui::follows_script(document) || document.tape().own_after()) return false;
+  const course::LessonProgress progress = frame.learner.progress_of(*document.lesson());
+  const size_t first = gui::saved_step(document) - gui::shown_place(document).step;
+  const auto found = progress.predictions.find(gui::question_key(document, first + step));
+  return found != progress.predictions.end() && found->second;
+}
+
+void add_learner_notes(const gui::Frame& frame, const storyboard::Stop& stop, Blocks& text) {
+  if (!stop.summary.empty() && stop.situation.empty())
+    text.insert(text.end() - 1, note(frame.words("gui.summary"), true));
+  if (stop.outcome && stop.outcome->judgment == storyboard::Judgment::kUnanswered &&
+      was_answered_correctly(frame, stop.outcome->question.step))
+    text.insert(text.begin() + kPositionBlocks, note(frame.words("route.answered_before"), true));
+  if (const auto& why = frame.model<gui::RouteState>().why_simulated)
+    text.insert(text.begin() + kPositionBlocks,
+                note(frame.say("route.simulated_because", {why->in(frame.ui.language)})));
+  if (stop.turn != nullptr) add_turn_notes(frame, *stop.turn, text);
+  if (gui::homework_needs_answer(*frame.models, frame.document))
+    text.push_back(note(frame.words("homework.answer_first"), true));
+  if (!frame.document.at_lesson_end()) return;
+  text.push_back(buttons(skipped_buttons(frame)));
+  if (frame.document.lesson()->variants.empty() || !frame.view.screen.shows_stop()) return;
+  const gui::ButtonSpec variants = {.id = "lesson/variants", .text = frame.words("turn.variants")};
+  text.push_back(buttons({asks(frame, variants, gui::cmd::ToggleShowEverything{})}, true));
+}
+
+/// Continue is quiet while the learner has something to do or to watch.
+gui::ButtonSpec continue_button(const gui::Frame& frame, const storyboard::Stop& stop, bool is_moving) {
+  const auto quiet = [&](i18n::Key label) { return gui::ButtonSpec{"lesson/next", frame.words(label), "Enter"}; };
+  const auto& state = frame.model<turns::TurnState>();
+  if (frame.view.playback.waiting) return quiet("turn.waiting");
+  if (is_moving) return quiet("turn.skip");
+  if (gui::homework_needs_answer(*frame.models, frame.document)) return quiet("homework.choose");
+  if (stop.turn != nullptr && (stop.turn->kind == script::TurnKind::kAct || (state.experiment && !state.has_varied)))
+    return quiet("turn.do_it");
+  if (stop.question && stop.question->is_open && !stop.is_last &&
+      !stop.question->find(storyboard::OptionState::kChosen))
+    return quiet("turn.skip_question");
+  return {.id = stop.is_last ? "lesson/go-on" : "lesson/next", .text = stop.onward, .key = "Enter", .primary = true};
+}
+
+}  // namespace
+
+std::vector<Control> skipped_buttons(const gui::Frame& frame) {
+  const course::LessonProgress progress = frame.learner.progress_of(*frame.document.lesson());
+  const size_t count = gui::skipped_questions(frame.document, progress).size();
+  if (count == 0 || progress.finished || frame.document.lesson()->review || gui::does_homework(*frame.models))
+    return {};
+  const std::string text = i18n::tr(frame.ui.language, "route.answer_skipped", count);
+  const std::string tip = frame.words("route.answer_skipped_tip");
+  return {asks(frame, {.id = "lesson/skipped", .text = text, .tooltip = tip, .on = true}, gui::cmd::AnswerSkipped{})};
+}
+
+Content lesson_content(const gui::Frame& frame, const storyboard::Stop& stop) {
+  const gui::Presenter& presenter = frame.view.presenter;
+  Content content = content_of(stop, [&](Control& option, size_t index, size_t place) {
+    option.spec.id = (presenter.on() ? "caption/option/" : "lesson/option/") + std::to_string(index + 1);
+    option.run = [&queue = frame.commands, place] { queue.emplace_back(gui::cmd::Answer{place}); };
+    if (presenter.on()) option.votes = vote_share(presenter.votes, place);
+  });
+  content.exhibits.front().follows_run = true;
+  const bool is_moving =
+      frame.view.screen.shows_stop() && (frame.view.playback.until || frame.model<turns::TurnState>().is_trying);
+  if (is_moving) show_motion(frame, stop, content.text);
+  if (presenter.on()) {
+    content.id += std::to_string(static_cast<int>(presenter.slide()));
+    content.text.erase(content.text.begin(),
+                       content.text.begin() + kPositionBlocks);  // The presenter's bar has the position.
+    if (stop.question && stop.remark.empty() && !presenter.votes.empty() && gui::switches().quiet_slides)
+      content.text.push_back(note(frame.words(presenter.votes.size() > 1 ? "vote.result_compared" : "vote.result")));
+    return content;
+  }
+  if (!is_moving) add_learner_notes(frame, stop, content.text);
+  const gui::ButtonSpec back = {.id = "lesson/back", .text = frame.words("gui.previous"), .enabled = !stop.is_first};
+  content.back = asks(frame, back, gui::cmd::PreviousStep{});
+  content.next = asks(frame, continue_button(frame, stop, is_moving), gui::cmd::NextStep{});
+  return content;
+}
+
+}  // namespace lockstep::stop

@@ -1,0 +1,19 @@
+// The toolbar of every stop, and the ways back from the open run.
+#pragma once
+
+#include "gui/stop/content.h"
+
+namespace lockstep::stop {
+
+void draw_toolbar(const gui::Frame& frame, const Content& content, scene::Rect rect);
+/// It is at the right end of the toolbar, and at the same place in Details.
+gui::ButtonSpec details_switch(const gui::Frame& frame);
+
+/// To the homework, the review, the page or the chapter that opened the run.
+std::vector<Control> exits_of_run(const gui::Frame& frame);
+/// For Details: draws the exit with this id at the top of `rect`, if the run has it. Returns the rest of `rect`.
+scene::Rect draw_exit(const gui::Frame& frame, std::string_view id, scene::Rect rect);
+/// Says whether the learner's work counts as homework. Empty without homework.
+Block homework_note(const gui::Frame& frame);
+
+}  // namespace lockstep::stop

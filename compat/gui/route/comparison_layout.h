@@ -1,0 +1,35 @@
+// Where layout::arrange() puts the parts of a comparison.
+#pragma once
+
+#include "gui/route/route_comparison.h"
+#include "gui/stop/stop_view.h"
+
+namespace lockstep::gui {
+
+struct ComparisonLayout {
+  Ui ui;
+  Ui outcome_ui;
+  Ui summary_ui;
+  Style outcome_style = kTitleText;
+  scene::Rect heading = {};
+  scene::Rect stage = {};
+  scene::Rect summary = {};
+  scene::Rect buttons = {};
+  scene::Point offset = {};
+  scene::Rect tabs = {};
+};
+
+inline ComparisonLayout comparison_layout(const Ui& ui, const Models& /*models*/, const course::Lesson& lesson,
+                                          scene::Size window, const View& view) {
+  const stop::Blocks summary = {{.markdown = lesson.summary.in(ui.language)}};
+  const stop::Blocks heading = {stop::note(" "), stop::strong(lesson.route.compare.at(0).text.in(ui.language))};
+  const layout::Arrangement placed =
+      layout::arrange(ui, layout::type_scale(view, window), layout::usual_panes(ui, view, window, false),
+                      {&summary, {&heading, &heading}});
+  const scene::Rect both = placed.panes.stage;
+  const scene::Rect top = {both.x, both.y, both.w / 2, placed.heading};
+  const scene::Rect stage = {top.x, top.bottom(), top.w, both.h - top.h};
+  return {ui, ui, ui, kStrongText, top, stage, placed.text, placed.next, {top.w, 0}};
+}
+
+}  // namespace lockstep::gui
