@@ -67,6 +67,24 @@ WORDS = [
      "no exceptions here: outcomes are values"),
 ]
 
+# (rule, pattern of the paths that it covers, pattern over their code, what to do instead)
+PLACES = [
+    ("session", r"app/export/|app/classroom/voting/|app/gui/(?:stop|layout|tabs|panels|vote|widgets|checkpoint)/"
+     r"|app/gui/.*_(?:view|panel|page|notes|stage)\.",
+     r"\bSession\b|\bsession\(\)|\boption_order\(|\bfeedback\(",
+     "lay out what storyboard::describe() returns"),
+    ("release", r"app/gui/(?!automation/)",
+     r"\buses_released_course\b|\bScriptVersion\b|\bkLatestVersion\b|(?:\.|->)version_1_layout\b|\bLOCKSTEP_VERSION\b",
+     "read a named switch of gui/model/switches.h"),
+    ("screen", r"app/gui/(?!screen/screen_controller)",
+     r"\bview(?:_|\(\))?\.(?:calm|directed|overview)\b|\.screen(?:\.\w+)? =[^=]",
+     "read View::screen, which only the screen controller sets"),
+    ("view", r"app/gui/",
+     r"\bframe_?\.view\.[\w.]+(?:\[[^]]*\])?(?: [-+*|]?=[^=]|\.(?:clear|reset|erase|insert|push_back|emplace)\()"
+     r"|exchange\(frame_?\.view\b|(?m:^) *(?!const\b)\w[^=;(\n]*& \w+ = frame_?\.view\b",
+     "drawing only reads the view: queue a command, or use Frame::change()"),
+]
+
 SOURCE = re.compile(r"\.(?:cpp|h)$")
 TEST_NAME = re.compile(r'\bTEST_CASE\("((?:\\.|[^"\\])*)"')
 VAGUE_NAME = re.compile(r"(?:^|_)(?:utils?|helpers?|manager|common|misc)(?:_|\.|$)")
@@ -120,6 +138,9 @@ def check_includes(path, folder, code):
 
 
 def check_words(path, folder, code):
+    for rule, paths, pattern, instead in PLACES:
+        for match in re.finditer(pattern, code) if re.match(paths, path) else ():
+            yield code.count("\n", 0, match.start()) + 1, rule, instead
     for rule, folders, pattern, instead in WORDS:
         if folder not in folders:
             continue

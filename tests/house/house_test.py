@@ -36,7 +36,7 @@ class HouseTest(unittest.TestCase):
                          sorted(folders))
 
     def test_has_a_fault_for_each_rule(self):
-        rules = {rule for rule, *_ in house.WORDS}
+        rules = {rule for rule, *_ in house.WORDS + house.PLACES}
         rules |= {"machine", "name", "folder", "include", "layer", "foreign", "readme",
                   "testname", "system"}
         self.assertEqual({rule for _, _, rule in self.found}, rules)
