@@ -1,0 +1,91 @@
+// The application as a user gets it, without a display: frames are laid out with the real fonts, but not painted.
+#pragma once
+
+#include <imgui.h>
+
+#include <memory>
+
+#include "gui/startup/startup.h"
+#include "support/catch.h"
+
+namespace lockstep::layout_test {
+
+class Headless {
+ public:
+  Headless(scene::Size window, i18n::Language language)
+      : size(window), startup_({.language = language, .size = window}) {
+    ImGui::GetIO().IniFilename = nullptr;
+    app().items().listen();
+    REQUIRE(startup_.open().empty());
+    startup_.begin({size});
+    app().load_course();
+    settle();
+  }
+
+  gui::App& app() { return startup_.app(); }
+  const gui::Items& items() { return app().items(); }
+
+  /// True if it has rebuilt the fonts.
+  bool frame() {
+    constexpr float kSeconds = 1.0F / 60;
+    ImGuiIO& io = ImGui::GetIO();
+    const bool has_new_fonts = app().prepare(*io.Fonts);
+    io.DisplaySize = {size.w, size.h};
+    io.DeltaTime = kSeconds;
+    input_.next_frame(io);
+    app().view().fade_left_ms = 0;
+    ImGui::NewFrame();
+    app().frame(input_, size, kSeconds);
+    ImGui::EndFrame();
+    return has_new_fonts;
+  }
+
+  /// Until the fonts are those that the screen asks for.
+  void settle() {
+    constexpr int kFramesMax = 10;
+    frame();
+    for (int frames = 0; frame() || input_.pending() || app().view().clock_s == 0; ++frames)
+      REQUIRE(frames < kFramesMax);
+  }
+
+  void perform(const gui::AnyCommand& command) {
+    app().perform(command);
+    settle();
+  }
+
+  void open(const std::string& file) {
+    REQUIRE(app().open(file).empty());
+    settle();
+  }
+
+  void press(const std::string& key) {
+    gui::KeyPress press;
+    REQUIRE(gui::key_named(key, press));
+    input_.key(press, true);
+    input_.key(press, false);
+    frame();
+    settle();
+  }
+
+  void click(const std::string& id) {
+    INFO(id);
+    REQUIRE(items().on_screen(id));
+    input_.mouse_at(items().find_like(id)->rect.center());
+    frame();
+    for (const bool is_down : {true, false}) {
+      input_.mouse_button(gui::MouseButton::kLeft, is_down);
+      frame();
+    }
+    input_.mouse_left();
+    settle();
+  }
+
+  scene::Size size;
+
+ private:
+  std::unique_ptr<ImGuiContext, void (*)(ImGuiContext*)> context_{ImGui::CreateContext(), ImGui::DestroyContext};
+  gui::startup::Startup startup_;
+  gui::Input input_;
+};
+
+}  // namespace lockstep::layout_test

@@ -1,0 +1,93 @@
+// What the shared screen does: Details, scrolling, resizing, and the switches of old drive scripts.
+#include "course/catalog/ids.h"
+#include "gui/automation/script_versions.h"
+#include "gui/model/commands/display.h"
+#include "gui/route/route_commands.h"
+#include "gui/screen/places.h"
+#include "headless.h"
+#include "inspection.h"
+
+namespace lockstep::layout_test {
+namespace {
+
+storyboard::Stop stop_in(Headless& window) { return screen::shown_stop(window.app().document(), window.app().view()); }
+
+TEST_CASE("the Details switch leads there and back in lessons and challenges") {
+  for (const Sizes& sizes : {kPhone, kLaptop}) {
+    Headless window(sizes.window, i18n::Language::kEn);
+    for (const char* id : {"L18", "C04"}) {
+      window.open(course::built_in_file(id));
+      for (const screen::Kind kind : {screen::Kind::kDetails, screen::Kind::kStop}) {
+        window.click("tab/more");
+        CHECK(window.app().view().screen.kind == kind);
+        CHECK(window.app().view().calm == (kind == screen::Kind::kStop));
+        CHECK(window.items().find("tab/more")->text == "Details");
+      }
+    }
+  }
+}
+
+TEST_CASE("a verdict reads the same in Details") {
+  Headless window(kLaptop.window, i18n::Language::kEn);
+  window.open(course::built_in_file("L18"));
+  window.perform(gui::cmd::ShowRouteStep{2});
+  window.click("lesson/option/*Neither");
+  for (int presses = 0; presses < 4; ++presses) window.press("enter");
+  CHECK(window.items().on_screen("The right answer: Both A and B"));
+  window.click("tab/more");
+  CHECK(window.items().on_screen("The right answer: Both A and B"));
+  CHECK_FALSE(window.items().on_screen("Incorrect"));
+}
+
+TEST_CASE("Continue scrolls to the end of a long text before it advances") {
+  Headless window(kPhone.window, i18n::Language::kEn);
+  window.open(course::built_in_file("L18"));
+  window.app().view().font_px = 34;
+  window.perform(gui::cmd::ShowRouteStep{2});
+  CHECK_FALSE(faults_of_stop(window.items(), kPhone).empty());
+  const bool by_key = GENERATE(true, false);
+  const auto go_on = [&] { by_key ? window.press("enter") : window.click("lesson/next"); };
+  int presses = 0;
+  for (; window.items().on_screen("Scroll down"); ++presses) {
+    REQUIRE(presses < 5);
+    go_on();
+    CHECK_FALSE(window.app().view().playback.until);
+  }
+  CHECK(presses > 0);
+  CHECK(window.items().on_screen(stop_in(window).question.value_or(storyboard::Question()).options.at(2).text));
+  go_on();
+  CHECK(window.app().view().playback.until);
+}
+
+TEST_CASE("a picture without room is one tap away") {
+  Headless window({390, 400}, i18n::Language::kEn);
+  window.open(course::built_in_file("L18"));
+  window.perform(gui::cmd::ShowRouteStep{2});
+  CHECK(faults_of_stop(window.items(), kPhone) == Faults());
+  window.click("stop/picture");
+  CHECK(window.items().on_screen("client/A"));
+  CHECK(faults_of_stop(window.items(), kPhone) == Faults());
+  window.click("stop/text");
+  CHECK(window.items().on_screen("lesson/option/1"));
+}
+
+TEST_CASE("text grows with the window, and stays as much larger as the user has made it") {
+  Headless window(kLaptop.window, i18n::Language::kEn);
+  window.open(course::built_in_file("L18"));
+  window.perform(gui::cmd::FontLarger{});
+  for (const Sizes& sizes : {kLaptop, kFullHd, kLaptop}) {
+    window.size = sizes.window;
+    window.settle();
+    CHECK(size_of(window.items(), stop_in(window).text) == sizes.narration + 2);
+  }
+}
+
+TEST_CASE("a script of version 3 finds a challenge's tabs and playback bar") {
+  const automation::ScriptVersion version(3);
+  Headless window(kLaptop.window, i18n::Language::kEn);
+  window.open(course::built_in_file("C04"));
+  for (const char* id : {"tab/code", "transport/play", "top/search", "move/0"}) CHECK(window.items().on_screen(id));
+}
+
+}  // namespace
+}  // namespace lockstep::layout_test

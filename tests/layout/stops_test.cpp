@@ -1,0 +1,246 @@
+// Every stop of the course, at every size and in both languages. LOCKSTEP_ONLY=L18 limits it to the matching files.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <cstdlib>
+#include <filesystem>
+#include <set>
+
+#include "course/assessment/checkpoint_lesson.h"
+#include "gui/checkpoint/checkpoint_commands.h"
+#include "gui/controllers/signals.h"
+#include "gui/homework/homework.h"
+#include "gui/model/commands/challenge.h"
+#include "gui/model/commands/lesson.h"
+#include "gui/model/commands/presenter.h"
+#include "gui/route/route_commands.h"
+#include "gui/screen/places.h"
+#include "gui/turns/turn_commands.h"
+#include "gui/turns/turn_state.h"
+#include "headless.h"
+#include "inspection.h"
+#include "platform/data_folder.h"
+
+namespace lockstep::layout_test {
+namespace {
+
+namespace cmd = gui::cmd;
+
+constexpr int kCheckpointAttempts = 3;
+
+bool is_selected(const std::string& name) {
+  const char* const only = std::getenv("LOCKSTEP_ONLY");
+  return only == nullptr || name.find(only) != std::string::npos;
+}
+
+std::set<std::string> files_in(const std::string& folder) {
+  std::set<std::string> files;
+  for (const auto& entry : std::filesystem::recursive_directory_iterator(platform::data_folder() + "/lessons")) {
+    const std::string file = entry.path().string();
+    if (entry.path().parent_path().filename() == folder && file.ends_with(".json") && is_selected(file))
+      files.insert(file);
+  }
+  return files;
+}
+
+/// Takes the course in one window, and inspects each stop.
+class Tour {
+ public:
+  Tour(const Sizes& sizes, i18n::Language language) : sizes_(sizes), window_(sizes.window, language) {}
+
+  void learn() {
+    for (const std::string& file : files_in("lessons")) {
+      window_.open(file);
+      lesson();
+    }
+    for (const std::string& file : files_in("reviews")) review(file);
+    for (const std::string& file : files_in("challenges")) challenge(file);
+    for (const std::string& chapter : course::checkpoint_chapters()) {
+      for (int attempt = 0; attempt < kCheckpointAttempts && is_selected(chapter); ++attempt) checkpoint(chapter);
+    }
+    for (const std::string& file : files_in("lectures")) {
+      if (gui::is_homework_file(file)) homework(file);
+    }
+    report();
+  }
+
+  void present() {
+    window_.perform(cmd::TogglePresenter{});
+    while (app_.view().presenter.shows_controls) window_.frame();
+    std::set<std::string> files = files_in("lessons");
+    files.merge(files_in("reviews"));
+    for (const std::string& chapter : course::checkpoint_chapters()) {
+      for (size_t index = 0; index < course::kQuestionsPerCheckpoint && is_selected(chapter); ++index)
+        files.insert(course::address_text({chapter, 1, index, false}));
+    }
+    for (const std::string& file : files) {
+      window_.open(file);
+      lesson();
+    }
+    report();
+  }
+
+ private:
+  void report() const {
+    constexpr int kStopsMin = 900;
+    if (is_selected("")) CHECK(stops_ > kStopsMin);
+    if (!folded_.empty())
+      WARN(fmt::format("{} of {} pictures are behind a button: {}", folded_.size(), stops_, fmt::join(folded_, ", ")));
+  }
+
+  void finish_motion() {
+    // NOLINTNEXTLINE(cppcoreguidelines-pro-type-const-cast)
+    const_cast<turns::TurnState&>(app_.models().get<turns::TurnState>()).display.stop();
+    window_.settle();
+  }
+
+  void inspect(const std::string& name, const std::string& premise = {}, const std::string& conclusion = {}) {
+    ++stops_;
+    const gui::Items& items = window_.items();
+    Faults faults = faults_of_stop(items, sizes_);
+    if (!app_.view().screen.shows_stop()) faults.emplace_back("it has another screen");
+    if (!premise.empty() && size_of(items, premise) < sizes_.narration) faults.emplace_back("its text is too small");
+    if (!conclusion.empty() && size_of(items, conclusion) < sizes_.option)
+      faults.emplace_back("its conclusion is too small");
+    for (const char* id : {"lesson/next", "lesson/go-on", "checkpoint/submit", "checkpoint/next", "review/mark",
+                           "review/watch", "challenge/next"}) {
+      const gui::Item* item = items.find(id);
+      if (item != nullptr && std::exchange(continue_, item->rect).value_or(item->rect) != item->rect)
+        faults.emplace_back("Continue has moved");
+    }
+    if (app_.view().has_text_below) faults.emplace_back("Continue would scroll");
+    if (items.on_screen("stop/picture")) {
+      folded_.push_back(name);
+      window_.click("stop/picture");
+      for (const std::string& fault : faults_of_stop(items, sizes_)) faults.push_back(fault);
+      window_.click("stop/text");
+    }
+    if (!faults.empty())
+      FAIL_CHECK(fmt::format("{} ({}): {}", name, app_.view().chinese() ? "zh" : "en", fmt::join(faults, "; ")));
+  }
+
+  /// Chooses the longest option, which makes the longest verdict if it is wrong.
+  void answer(const storyboard::Question& question) {
+    const auto longest =
+        std::max_element(question.options.begin(), question.options.end(),
+                         [](const auto& one, const auto& other) { return one.text.size() < other.text.size(); });
+    app_.perform(cmd::Answer{static_cast<size_t>(longest - question.options.begin())});
+  }
+
+  void lesson() {
+    constexpr int kStopsMax = 100;
+    const bool presents = app_.view().presenter.on();
+    const std::string name = app_.document().id() + (gui::does_homework(app_.models()) ? " homework " : " ");
+    for (int count = 0; app_.view().screen.subject != screen::Subject::kComparison; ++count) {
+      REQUIRE(count < kStopsMax);
+      if (app_.view().screen.picture == screen::Picture::kAutomatic) finish_motion();
+      const storyboard::Stop stop = screen::shown_stop(app_.document(), app_.view());
+      inspect(name + stop.id, stop.text, stop.summary);
+      if (!stop.summary.empty()) return;
+      if (stop.question) answer(*stop.question);
+      if (stop.turn != nullptr && stop.turn->kind == script::TurnKind::kVary) {
+        window_.perform(cmd::MoveSlider{0, static_cast<int64_t>(stop.turn->vary.sliders.front().positions() - 1)});
+        inspect(name + stop.id + " varied");
+      }
+      app_.perform(presents ? gui::AnyCommand(cmd::NextSlide{}) : cmd::PlayToNextStep{});
+      if (app_.view().playback.until) app_.perform(cmd::PlayToNextStep{});
+      window_.settle();
+    }
+    if (app_.view().narrow) {
+      inspect(name + "before");
+      window_.perform(cmd::ShowComparedSide{1});
+    }
+    inspect(name + "comparison", {}, app_.document().lesson()->summary.in(app_.view().language));
+  }
+
+  void review(const std::string& file) {
+    window_.open(file);
+    const std::string name = app_.document().id();
+    const course::Review review = app_.document().lesson()->review.value_or(course::Review());
+    inspect(name + " line", review.task.in(app_.view().language));
+    window_.press("0");
+    inspect(name + " verdict", review.why.in(app_.view().language));
+    for (size_t fix = 0; fix < review.fixes.size(); ++fix) {
+      window_.press(std::to_string(fix + 1));
+      if (fix == 0) window_.press("enter");
+      inspect(name + " fix", review.fixes[fix].why.in(app_.view().language));
+    }
+    window_.press("enter");
+    REQUIRE(app_.view().page == gui::Page::kNone);
+    lesson();
+  }
+
+  /// Along its shortest solution.
+  void challenge(const std::string& file) {
+    window_.open(file);
+    course::Attempt& attempt = *app_.document().attempt();
+    while (attempt.thinks()) window_.frame();
+    inspect(app_.document().id() + " start", attempt.challenge().text.in(app_.view().language));
+    for (const explore::Move& move : std::vector(attempt.from_start().moves)) {
+      const auto choice =
+          std::find(attempt.choices().begin(), attempt.choices().end(), move) - attempt.choices().begin();
+      window_.perform(cmd::MakeMove{static_cast<size_t>(choice)});
+      app_.view().playback.playing = false;
+      finish_motion();
+      finish_motion();  // A solution goes on to its consequences.
+      inspect(fmt::format("{} move {}", app_.document().id(), attempt.moves().size()));
+    }
+    if (attempt.moves().empty()) window_.perform(cmd::DeclareImpossible{});
+    inspect(app_.document().id() + " end", attempt.challenge().after.in(app_.view().language));
+  }
+
+  void checkpoint(const std::string& chapter) {
+    window_.perform(cmd::OpenCheckpoint{chapter, true});
+    const course::Checkpoint& drawn = app_.models().get<gui::CheckpointState>().checkpoint;
+    for (size_t index = 0; index < drawn.questions.size(); ++index) {
+      const std::string name = chapter + " " + drawn.questions[index].id;
+      inspect(name, drawn.questions[index].setup.in(app_.view().language));
+      window_.perform(cmd::AnswerCheckpoint{});
+      finish_motion();
+      inspect(name + " run", drawn.questions[index].why.in(app_.view().language));
+      window_.perform(cmd::ShowCheckpointQuestion{index});
+      inspect(name + " verdict", drawn.questions[index].why.in(app_.view().language));
+      window_.perform(cmd::ShowCheckpointQuestion{index + 1});
+    }
+  }
+
+  /// The shipped assignments ask lessons of 0.2.0.
+  void homework(const std::string& file) {
+    window_.open(file);
+    window_.perform(cmd::StartHomework{"Student"});
+    const auto& state = app_.models().get<gui::Homework>();
+    REQUIRE(!state.questions.empty());
+    for (size_t item = 0; item < state.questions.size(); ++item) {
+      window_.perform(cmd::OpenHomeworkItem{item});
+      if (app_.view().page == gui::Page::kNone && app_.document().has_steps()) {
+        lesson();
+      } else {
+        inspect(fmt::format("homework item {}", item + 1));
+      }
+    }
+  }
+
+  Sizes sizes_;
+  Headless window_;
+  gui::App& app_ = window_.app();
+  std::optional<scene::Rect> continue_;
+  std::vector<std::string> folded_;
+  int stops_ = 0;
+};
+
+void learn_at(const Sizes& sizes) {
+  for (const i18n::Language language : {i18n::Language::kEn, i18n::Language::kZh}) Tour(sizes, language).learn();
+}
+
+TEST_CASE("every stop fits 390x664") { learn_at(kPhone); }
+TEST_CASE("every stop fits 1280x720") { learn_at(kSmallLaptop); }
+TEST_CASE("every stop fits 1366x768") { learn_at(kLaptop); }
+TEST_CASE("every stop fits 1920x1080") { learn_at(kFullHd); }
+TEST_CASE("every stop fits 3840x2160") { learn_at(kUltraHd); }
+
+TEST_CASE("every stop fits a slide of 1280x720") {
+  for (const i18n::Language language : {i18n::Language::kEn, i18n::Language::kZh}) Tour(kSlide, language).present();
+}
+
+}  // namespace
+}  // namespace lockstep::layout_test
