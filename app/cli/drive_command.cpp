@@ -11,7 +11,9 @@ namespace lockstep {
 void declare_drive(cli::Command& command) {
   command.describe("cli.drive.summary");
   auto& options = command.make<gui::DriveOptions>();
-  command.footer = [] { return i18n::diagnostic("cli.drive.footer", R"({"steps": [STEP, ...]})", gui::drive_steps()); };
+  command.footer = [] {
+    return i18n::diagnostic("cli.drive.footer", R"({"version": 4, "steps": [STEP, ...]})", gui::drive_steps());
+  };
   command.argument("SCRIPT", options.script, "cli.drive.script").required();
   command.text("--progress", "FILE", options.progress, "cli.drive.progress");
   add_message_language(command);

@@ -61,6 +61,7 @@ struct GuiOptions {
   bool version_1_layout = false;  ///< only for drive scripts of version 1
   std::shared_ptr<lockstep::lecture::LectureStore> saved_lecture = {};  ///< resumes and saves what is presented
   std::string site = {};  ///< the address of a hosted lockstep.html, for the link on a lecture's homework slide
+  scene::Size font_fits = {};  ///< the window size for which `font_px` was chosen; empty: `size`
 };
 
 /// The font size that suits a window of this size.

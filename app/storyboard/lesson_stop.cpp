@@ -80,7 +80,9 @@ Still directed_still(const AtStep& place, const Reader& reader, const script::Di
 Figure figure_at(const AtStep& place, const Reader& reader, const script::Turn* offered) {
   const std::optional<script::Direction>& direction = place.current.step->direction;
   if (!direction || !place.segment || !is_directed(*place.lesson))
-    return {[place, reader] { return automatic_still(*place.run, place.at, reader.language); }};
+    return {[place, reader] {
+      return automatic_still(*place.run, place.at, reader.language, nullptr, place.current.step->stage_hide);
+    }};
   Figure figure = {[=, directed = &*direction] { return directed_still(place, reader, *directed, offered); }};
   if (const script::Turn* turn = open_turn_at(place); turn != nullptr && turn->kind == script::TurnKind::kVary)
     figure.vary = &turn->vary;

@@ -1,9 +1,24 @@
 #include "storyboard/stills.h"
 
+#include "scene/hidden_parts.h"
 #include "scene/motion/key_events.h"
 #include "storyboard/overview.h"
 
 namespace lockstep::storyboard {
+namespace {
+
+bool is_hidden_part(const std::string& pointer, const scene::HiddenParts& hidden) {
+  const bool is_token = pointer.ends_with("/token") || pointer.ends_with("/token_max") || pointer.ends_with("/rule");
+  if (pointer.starts_with("/resources/") || pointer.starts_with("/ledger/"))
+    return hidden.database || (is_token && hidden.tokens);
+  if (pointer.starts_with("/sessions/")) return hidden.servers || hidden.sessions;
+  if (pointer.ends_with("/waits_for")) return hidden.servers || hidden.watches;
+  if (pointer.ends_with("/zxid")) return hidden.servers || hidden.zxids;
+  if (pointer.ends_with("/node") || pointer.starts_with("/znodes") || pointer == "/servers") return hidden.servers;
+  return is_token && hidden.tokens;
+}
+
+}  // namespace
 
 Still still_of(const trace::Trace& run, int64_t position, views::Shown shown, std::string caption) {
   auto draw = [&run, position, shown, snapshot = run.snapshot(position),
@@ -14,8 +29,11 @@ Still still_of(const trace::Trace& run, int64_t position, views::Shown shown, st
 }
 
 Still automatic_still(const trace::Trace& run, int64_t position, i18n::Language language,
-                      const course::Challenge* challenge) {
-  const views::Shown shown = overview_of(run, position, language, challenge);
+                      const course::Challenge* challenge, const std::vector<std::string>& stage_hide) {
+  views::Shown shown = overview_of(run, position, language, challenge);
+  const scene::HiddenParts hidden = scene::hidden_parts(stage_hide);
+  std::erase_if(shown.pointers, [&](const std::string& pointer) { return is_hidden_part(pointer, hidden); });
+  if (hidden.database) shown.damage.clear();
   const std::vector<motion::KeyEvent> events = motion::shown_events(run, trace::kNoEvent, position, shown);
   return still_of(run, position, shown, events.empty() ? "" : motion::caption_of(events.back(), shown, language));
 }

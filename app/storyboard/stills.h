@@ -10,6 +10,6 @@ Still still_of(const trace::Trace& run, int64_t position, views::Shown shown, st
 
 /// For a moment that no step directs. Its caption does not depend on how the run got there.
 Still automatic_still(const trace::Trace& run, int64_t position, i18n::Language language,
-                      const course::Challenge* challenge = nullptr);
+                      const course::Challenge* challenge = nullptr, const std::vector<std::string>& stage_hide = {});
 
 }  // namespace lockstep::storyboard

@@ -182,6 +182,7 @@ class RouteController final : public Controller {
     if (!left || !right) return;
     state_.comparison = {{std::move(*left), std::move(*right)}};
     state_.shown_side = 0;
+    state_.generation = ++comparisons_;
     view_.page = view_.below = Page::kNone;  // A code review opens on its page.
   }
 
@@ -219,6 +220,7 @@ class RouteController final : public Controller {
 
   RouteState state_;
   RouteRuns runs_;
+  uint64_t comparisons_ = 0;
   const course::Lesson* lesson_ = nullptr;  ///< that `runs_` and `state_` belong to
   const Tape* tape_ = nullptr;              ///< that was shown in the last frame
   bool starts_presenting_;

@@ -59,8 +59,11 @@ stop::Content ReviewView::content(const Frame& frame) {
     option.run = [this, fix] { shown_fix_ = fix; };
   });
   content.label = id_;
+  // On a phone, the explanation of the bug gives way to that of the fix.
+  for (stop::Block& block : content.text) block.is_optional |= block.bar && answers_.fix && frame.view.narrow;
   content.exhibits.front().draw = [this, listing = shown.listing.value_or(storyboard::Listing())](const Frame& now,
                                                                                                   scene::Rect rect) {
+    if (answers_.line) scroll_with_keys(now.ui, now.presses);
     const size_t line = std::max<size_t>(line_in_question(listing), 1);
     const size_t scroll_to = std::exchange(followed_line_, line) == line ? 0 : line;
     selected_line_ = draw_fitted_listing(now, listing, rect, scroll_to).value_or(selected_line_);

@@ -25,6 +25,7 @@ struct RouteState {
   std::optional<std::array<ComparedSide, 2>> comparison;
   std::optional<scenario::Text> why_simulated;  ///< of the segment that is shown, if the route runs live
   size_t shown_side = 0;                        ///< where there is room for only one
+  uint64_t generation = 0;                      ///< differs for each comparison that is made
 };
 
 /// `recorded`: the segment's run, or nullptr. Unless that is a live run which has the moment, the side is simulated.

@@ -20,7 +20,7 @@ class ScreenController final : public gui::Controller {
   ScreenController(gui::Workspace& workspace, const gui::GuiOptions& options) : Controller(workspace) {
     for (const gui::PageSpec& spec : gui::all_pages()) pages_[spec.page] = spec.make();
     workspace.models.publish(pages_);
-    view_.font_fits = options.size;
+    view_.font_fits = options.font_px > 0 && options.font_fits.w > 0 ? options.font_fits : options.size;
     on<gui::cmd::ChooseScreen>([this] { choose(); });
     on<gui::cmd::DocumentReplaced>([this] {
       const bool is_guided = document().lesson() != nullptr || document().attempt() != nullptr;

@@ -59,7 +59,7 @@ void Startup::begin(const Display& display) {
   const float font_px = options_.font_px > 0 ? options_.font_px : font_for(unscaled);
   view.pixel_scale = display.scale;
   view.font_px = scaling::clamp_font_px(view, font_px * display.scale);
-  if (options_.font_px <= 0) view.font_fits = unscaled;
+  view.font_fits = options_.font_px > 0 && options_.font_fits.w > 0 ? options_.font_fits : unscaled;
   view.chance = options_.seed;
   if (!automation::starts_as_user(options_)) return;
   i18n::set_diagnostic_language(view.language);  // From here on, errors appear in the window.

@@ -54,6 +54,7 @@ Content comparison_content(const gui::Frame& frame) {
   }
   const storyboard::Stop stop = storyboard::describe(place, screen::reader_of(frame.view));
   Content content = content_of(stop);
+  content.id += std::to_string(state.generation);  // The stills refer to the sides' runs.
   if (gui::switches().one_screen || frame.view.presenter.on()) content.text.erase(content.text.begin());
   content.text.front().is_optional = false;
   for (size_t i = 0; i < place.sides.size(); ++i) {

@@ -1,6 +1,7 @@
 // The controls of a lesson's step, for a learner or on a slide.
 #include <numeric>
 
+#include "course/assessment/checkpoint_lesson.h"
 #include "gui/homework/homework.h"
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/lesson.h"
@@ -77,6 +78,9 @@ void add_learner_notes(const gui::Frame& frame, const storyboard::Stop& stop, Bl
   if (stop.turn != nullptr) add_turn_notes(frame, *stop.turn, text);
   if (gui::homework_needs_answer(*frame.models, frame.document))
     text.push_back(note(frame.words("homework.answer_first"), true));
+  const bool is_checkpoint = frame.document.file().starts_with(course::kCheckpointScheme);
+  if (frame.view.screen.shows_stop() && frame.view.screen.picture == screen::Picture::kAutomatic && !is_checkpoint)
+    text.push_back(note(frame.words("stop.see_details"), true));
   if (!frame.document.at_lesson_end()) return;
   text.push_back(buttons(skipped_buttons(frame)));
   if (frame.document.lesson()->variants.empty() || !frame.view.screen.shows_stop()) return;
@@ -90,7 +94,7 @@ gui::ButtonSpec continue_button(const gui::Frame& frame, const storyboard::Stop&
   const auto& state = frame.model<turns::TurnState>();
   if (frame.view.playback.waiting) return quiet("turn.waiting");
   if (is_moving) return quiet("turn.skip");
-  if (gui::homework_needs_answer(*frame.models, frame.document)) return quiet("homework.choose");
+  if (gui::homework_needs_answer(*frame.models, frame.document) && !stop.is_last) return quiet("homework.choose");
   if (stop.turn != nullptr && (stop.turn->kind == script::TurnKind::kAct || (state.experiment && !state.has_varied)))
     return quiet("turn.do_it");
   if (stop.question && stop.question->is_open && !stop.is_last &&

@@ -57,12 +57,13 @@ void StopView::draw(const gui::Frame& frame, Content content) {
   was_drawn_ = true;
   content.id += view.chinese() ? "zh" : "en";
   is_new_ = std::exchange(id_, content.id) != content.id;
-  is_enlarged_ = is_enlarged_ && !is_new_ && view.narrow;
+  is_enlarged_ = is_enlarged_ && !is_new_ && view.narrow && !std::exchange(scrolls_, false);
   if (is_enlarged_) {
     content.exhibits.front().heading.clear();
     content.text.clear();
     content.next = {{.id = "stop/text", .text = frame.words("stop.show_text"), .primary = true},
-                    [this] { is_enlarged_ = false; }};
+                    [this] { is_enlarged_ = false; },
+                    is_page ? "enter" : ""};
   }
   for (Block& block : content.exhibits.front().heading) block.is_optional = block.is_optional && view.portrait;
   arrange(frame, content);
@@ -77,7 +78,7 @@ void StopView::draw(const gui::Frame& frame, Content content) {
   }
   scrolls_ = false;
   draw_buttons(frame, content);
-  frame.change([below = has_text_below_](gui::View& next) { next.has_text_below = below; });
+  frame.change([below = has_text_below_ || is_enlarged_](gui::View& next) { next.has_text_below = below; });
 }
 
 void StopView::arrange(const gui::Frame& frame, const Content& content) {
@@ -121,17 +122,19 @@ void StopView::draw_exhibits(const gui::Frame& frame, const Content& content) {
 }
 
 void StopView::draw_picture(const gui::Frame& frame, const Exhibit& exhibit, size_t index, scene::Rect rect) {
-  constexpr float kListingEm = 8;  // at least
+  constexpr float kListingEm = 8;   // A lower listing is of no use.
+  constexpr float kPictureEm = 19;  // More height does not make a picture legible.
   const gui::Ui& ui = frame.ui;
   const turns::Display& display = exhibit.follows_run ? frame.model<turns::TurnState>().display : stills_.at(index);
   const bool captioned = exhibit.follows_run && !frame.view.votes_below_picture();
   const storyboard::Room room = {&ui.fonts, {rect.w, rect.h}, scale_.picture, scale_.least, ui.language, captioned};
   if (index == 0 && !exhibit.draw) picture_px_ = storyboard::usual_px(display.shown(), room);
-  const bool may_fold = ui.on_phone() && gui::switches().one_screen && !is_enlarged_ &&
-                        !(exhibit.follows_run && frame.model<turns::TurnState>().experiment);
-  if (may_fold &&
-      (exhibit.draw ? rect.h < ui.em(kListingEm)
-                    : !display.fitted(room, ui.fonts.generation()).is_legible && !frame.view.playback.until)) {
+  // Sliders stay, so that they do not vanish while they are dragged.
+  const bool is_in_use =
+      exhibit.follows_run && (frame.model<turns::TurnState>().experiment || frame.view.playback.until);
+  const bool is_low = ui.on_phone() && rect.h < ui.em(exhibit.draw ? kListingEm : kPictureEm);
+  const bool may_fold = is_low && gui::switches().one_screen && !is_enlarged_ && !is_in_use;
+  if (may_fold && (exhibit.draw || !display.fitted(room, ui.fonts.generation()).is_legible)) {
     const gui::ButtonSpec spec = {"stop/picture", frame.words(exhibit.still ? "stop.show_picture" : "stop.show_code")};
     is_enlarged_ = gui::button(ui, spec, rect.inset(std::floor(arrangement_.padding.h / 2)));
   } else if (exhibit.draw) {
@@ -147,9 +150,9 @@ void StopView::draw_picture(const gui::Frame& frame, const Exhibit& exhibit, siz
 
 void StopView::follow_scroll(const gui::Frame& frame, bool continue_scrolls) {
   constexpr float kPageShare = 0.8F;
-  if (frame.view.screen.subject == screen::Subject::kPage) gui::scroll_with_page_keys(frame.ui, frame.presses);
+  if (!continue_scrolls) return gui::scroll_with_page_keys(frame.ui, frame.presses);
+  if (frame.view.screen.subject == screen::Subject::kPage) gui::scroll_with_keys(frame.ui, frame.presses);
   if (is_new_ || scrolls_) frame.redraw_in(0);  // The scroll position applies in the next frame.
-  if (!continue_scrolls) return;
   if (is_new_) ImGui::SetScrollY(0);
   const float hidden = ImGui::GetCursorScreenPos().y - ImGui::GetWindowPos().y - ImGui::GetWindowHeight();
   if (hidden <= 1 || !gui::switches().one_screen) return;

@@ -22,6 +22,7 @@
 #include "scene/motion/key_events.h"
 #include "storyboard/labels.h"
 #include "storyboard/shown.h"
+#include "storyboard/stills.h"
 
 namespace lockstep::gui {
 namespace {
@@ -86,8 +87,12 @@ class TurnController final : public Controller {
   }
   const course::Session& session() const { return *document().session(); }
 
-  bool is_directed() const { return view_.screen.picture == screen::Picture::kDirected; }
-  bool is_automatic() const { return view_.screen.picture == screen::Picture::kAutomatic; }
+  /// The run moves from stop to stop, each with its own picture or an automatic one.
+  bool is_directed() const {
+    if (view_.screen.picture != screen::Picture::kAutomatic) return view_.screen.picture == screen::Picture::kDirected;
+    return switches().one_screen && document().has_steps() && view_.screen.shows_stop();
+  }
+  bool is_automatic() const { return view_.screen.picture == screen::Picture::kAutomatic && !is_directed(); }
 
   void return_to_picture() {
     view_.show_everything = false;
@@ -108,10 +113,12 @@ class TurnController final : public Controller {
   }
 
   views::Shown shown_of(size_t step) const {
-    const std::optional<script::Direction>& direction = session().lesson().beats[step].direction;
-    return direction ? storyboard::shown_of(*document().lesson(), document().segment().value_or(0), *direction,
-                                            view_.language)
-                     : views::Shown();
+    const course::Beat& beat = session().lesson().beats[step];
+    if (beat.direction && view_.screen.picture == screen::Picture::kDirected)
+      return storyboard::shown_of(*document().lesson(), document().segment().value_or(0), *beat.direction,
+                                  view_.language);
+    const int64_t position = view_.playback.until.value_or(tape().position());
+    return storyboard::automatic_still(tape().trace(), position, view_.language, nullptr, beat.stage_hide).shown;
   }
 
   void forget() {
@@ -135,6 +142,7 @@ class TurnController final : public Controller {
   void follow_lesson() {
     state_.can_return = view_.screen.can_leave_details;
     state_.reduces_motion = reduces_motion();
+    if (std::exchange(was_automatic_, is_automatic()) != is_automatic()) forget();
     if (is_automatic()) return overview_.follow(document(), view_.language, view_.playback.playing);
     if (!is_directed()) return forget();
     const StopKey stop = {&tape(),          &session().lesson(),  document().past(),
@@ -276,6 +284,7 @@ class TurnController final : public Controller {
   std::optional<int64_t> goal_;  // of the motion to the next stop, while the run waits at this one
   std::optional<double> sweep_ms_;
   std::vector<std::vector<size_t>> saved_sliders_;  // until the restored step is shown
+  bool was_automatic_ = false;
   int64_t count_max_ = 1;
   trace::Trace trial_;
 };

@@ -192,6 +192,7 @@ void add_partition_side(Sheet& sheet, const scene::SideView& side, scene::Rect r
     sheet.add("band/partition/" + std::to_string(side.first), rect, {}, [&](scene::Canvas& canvas) {
       canvas.line({rect.x, rect.y - 0.3F * u}, {rect.x, rect.bottom()},
                   {ink_of(Role::kDanger), 0.2F * u, scene::LineStyle::kDashed});
+      if (sheet.look.on_phone() && sheet.shown.has_any("/sessions/")) return;  // The clients' chips need the row.
       canvas.text({rect.x - 3 * u, rect.y - 1.6F * u, 6 * u, 1.2F * u}, sheet.say("picture.partition"),
                   centered(sheet.small, ink_of(Role::kDanger)));
     });
