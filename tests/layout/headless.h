@@ -13,7 +13,8 @@ namespace lockstep::layout_test {
 class Headless {
  public:
   Headless(scene::Size window, i18n::Language language)
-      : size(window), startup_({.language = language, .size = window}) {
+      : Headless(gui::GuiOptions{.language = language, .size = window}) {}
+  explicit Headless(const gui::GuiOptions& options) : size(options.size), startup_(options) {
     ImGui::GetIO().IniFilename = nullptr;
     app().items().listen();
     REQUIRE(startup_.open().empty());
@@ -26,7 +27,7 @@ class Headless {
   const gui::Items& items() { return app().items(); }
 
   /// True if it has rebuilt the fonts.
-  bool frame() {
+  bool frame(const std::function<void()>& draw_more = {}) {
     constexpr float kSeconds = 1.0F / 60;
     ImGuiIO& io = ImGui::GetIO();
     const bool has_new_fonts = app().prepare(*io.Fonts);
@@ -36,6 +37,7 @@ class Headless {
     app().view().fade_left_ms = 0;
     ImGui::NewFrame();
     app().frame(input_, size, kSeconds);
+    if (draw_more) draw_more();
     ImGui::EndFrame();
     return has_new_fonts;
   }

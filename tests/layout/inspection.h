@@ -20,6 +20,7 @@ struct Sizes {
 };
 
 inline constexpr Sizes kPhone = {{390, 664}, 14, 14, 14, 14, 44};
+inline constexpr Sizes kPhoneWithBar = {{390, 620}, 14, 14, 14, 14, 44};
 inline constexpr Sizes kSmallLaptop = {{1280, 720}, 14, 18, 20, 20};
 inline constexpr Sizes kLaptop = {{1366, 768}, 14, 18, 20, 20};
 inline constexpr Sizes kFullHd = {{1920, 1080}, 19.5F, 25, 28, 28};

@@ -6,6 +6,7 @@
 #include "gui/screen/places.h"
 #include "headless.h"
 #include "inspection.h"
+#include "storyboard/stills.h"
 
 namespace lockstep::layout_test {
 namespace {
@@ -67,7 +68,8 @@ TEST_CASE("a picture without room is one tap away") {
   window.click("stop/picture");
   CHECK(window.items().on_screen("client/A"));
   CHECK(faults_of_stop(window.items(), kPhone) == Faults());
-  window.click("stop/text");
+  GENERATE(true, false) ? window.click("stop/text") : window.press("enter");
+  CHECK_FALSE(window.app().view().playback.until);
   CHECK(window.items().on_screen("lesson/option/1"));
 }
 
@@ -80,6 +82,25 @@ TEST_CASE("text grows with the window, and stays as much larger as the user has 
     window.settle();
     CHECK(size_of(window.items(), stop_in(window).text) == sizes.narration + 2);
   }
+}
+
+TEST_CASE("a font size that was saved in a larger window does not enlarge the text") {
+  Headless window({.font_px = gui::font_for(kFullHd.window), .size = kLaptop.window, .font_fits = kFullHd.window});
+  window.open(course::built_in_file("L18"));
+  CHECK(size_of(window.items(), stop_in(window).text) == kLaptop.narration);
+}
+
+TEST_CASE("an automatic picture arrives with its text, and leaves out what the step hides") {
+  Headless window(kLaptop.window, i18n::Language::kEn);
+  window.open(course::released_file(course::built_in_file("L21")));
+  window.press("enter");
+  window.press("enter");
+  CHECK(window.items().on_screen("client/A*I hold the lock"));
+  const trace::Trace& run = window.app().document().trace();
+  const int64_t at = window.app().document().tape().position();
+  CHECK(storyboard::automatic_still(run, at, i18n::Language::kEn).shown.has_any("/resources/"));
+  CHECK_FALSE(
+      storyboard::automatic_still(run, at, i18n::Language::kEn, nullptr, {"database"}).shown.has_any("/resources/"));
 }
 
 TEST_CASE("a script of version 3 finds a challenge's tabs and playback bar") {

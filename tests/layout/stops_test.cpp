@@ -133,7 +133,6 @@ class Tour {
     const std::string name = app_.document().id() + (gui::does_homework(app_.models()) ? " homework " : " ");
     for (int count = 0; app_.view().screen.subject != screen::Subject::kComparison; ++count) {
       REQUIRE(count < kStopsMax);
-      if (app_.view().screen.picture == screen::Picture::kAutomatic) finish_motion();
       const storyboard::Stop stop = screen::shown_stop(app_.document(), app_.view());
       inspect(name + stop.id, stop.text, stop.summary);
       if (!stop.summary.empty()) return;
@@ -141,6 +140,7 @@ class Tour {
       if (stop.turn != nullptr && stop.turn->kind == script::TurnKind::kVary) {
         window_.perform(cmd::MoveSlider{0, static_cast<int64_t>(stop.turn->vary.sliders.front().positions() - 1)});
         inspect(name + stop.id + " varied");
+        if (!stop.turn->vary.outcomes.empty()) CHECK(window_.items().on_screen("caption"));
       }
       app_.perform(presents ? gui::AnyCommand(cmd::NextSlide{}) : cmd::PlayToNextStep{});
       if (app_.view().playback.until) app_.perform(cmd::PlayToNextStep{});
@@ -196,7 +196,6 @@ class Tour {
       const std::string name = chapter + " " + drawn.questions[index].id;
       inspect(name, drawn.questions[index].setup.in(app_.view().language));
       window_.perform(cmd::AnswerCheckpoint{});
-      finish_motion();
       inspect(name + " run", drawn.questions[index].why.in(app_.view().language));
       window_.perform(cmd::ShowCheckpointQuestion{index});
       inspect(name + " verdict", drawn.questions[index].why.in(app_.view().language));
@@ -233,6 +232,7 @@ void learn_at(const Sizes& sizes) {
 }
 
 TEST_CASE("every stop fits 390x664") { learn_at(kPhone); }
+TEST_CASE("every stop fits a phone below the book's bar") { learn_at(kPhoneWithBar); }
 TEST_CASE("every stop fits 1280x720") { learn_at(kSmallLaptop); }
 TEST_CASE("every stop fits 1366x768") { learn_at(kLaptop); }
 TEST_CASE("every stop fits 1920x1080") { learn_at(kFullHd); }

@@ -85,7 +85,7 @@ class Course(PhoneCase):
         self.tap("path/continue")
         self.assertIn("chapter/back", self.items())
         self.go_on(until=["Give up waiting"])
-        self.assertNotIn("chapter/back", self.items())
+        self.assertLess(self.items()["chapter/back"]["y"], 44 * RATIO)  # in the toolbar
         lines = json.loads(self.page.evaluate("app.screen()"))["lines"]
         whole = " ".join(line["text"] for line in lines if line["whole"])
         self.assertIn("A has finished its work. Release the lock.", whole)
@@ -116,7 +116,7 @@ class Course(PhoneCase):
                 self.page.reload()
             self.assertTrue(self.page.shows(f"Question {number} of 6"))
             self.answer_checkpoint_question()
-            if self.page.shows("Back to: Checkpoint"):  # A miss opens the run that explains it.
+            if self.page.shows("page/back"):  # A miss opens the run that explains it.
                 self.tap("page/back")
             self.tap("checkpoint/next")
         self.assertTrue(self.page.shows(" of 6 "))
@@ -135,6 +135,48 @@ class Course(PhoneCase):
         progress = json.loads(self.page.evaluate("localStorage[arguments[0]]", PROGRESS))
         self.assertEqual(len(progress["cards"]), 1)
         self.assertIn("card/open", self.items())
+
+
+class SameLayout(PhoneCase):
+    SAMPLES = {"lesson=L18": ("L18-gc-pause", ["lesson/next", "lesson/back", "tab/more", "client/A", "resource/db"]),
+               "lesson=C04": ("challenges/C04", ["move/0", "move/3", "challenge/deny", "challenge/hint"]),
+               "page=reviews&item=R03": ("reviews/R03", ["review/line/1", "review/no-bug", "review/mark"])}
+
+    def setUp(self):
+        super().setUp()
+        (self.site / "book").mkdir()
+        shutil.copy(ROOT / "assets/book/book.css", self.site / "book")
+
+    def load(self, fragment):
+        self.page.load(fragment, self.url)
+        self.page.wait("document.body.classList.contains('offering')")
+
+    def test_below_the_books_bar_things_are_where_the_window_has_them(self):
+        self.page.resize(390, 664)
+        program = self.enterContext(Program())
+        program.start_display()
+        for fragment, (name, ids) in self.SAMPLES.items():
+            (file,) = (ROOT / "lessons").glob(name + "*.json")
+            steps = [{"size": [390, 620]}, {"language": "en"}, {"open": str(file)}, {"frames": 3},
+                     *({"where": item} for item in ["top/course", *ids])]
+            (program.home / "where.json").write_text(json.dumps({"version": 4, "steps": steps}))
+            (_, left, top), *rows = (line.split() for line in program.output("drive where.json").splitlines())
+            self.load(fragment + "&lang=en")
+            self.page.items()
+            self.page.settle()
+            items = json.loads(self.page.evaluate("app.screen()"))["items"]
+            self.assertEqual(len(rows), len(ids))
+            for item, x, y in rows:
+                for axis, distance in (("x", int(x) - int(left)), ("y", int(y) - int(top))):
+                    self.assertAlmostEqual(items[item][axis] - items["top/course"][axis], distance, delta=2, msg=item)
+
+    def test_homework_needs_no_scrolling_below_the_books_bar(self):
+        self.load("homework=homework-45&lang=en")
+        self.tap("homework/name")
+        self.type("Bo")
+        self.tap("homework/start", "homework/item/L19")
+        self.assertEqual(self.go_on(until=["comparison/left", "Scroll down"]), 2)
+        self.assertGreaterEqual(self.items()["lesson/go-on"]["height"], 44 * RATIO)
 
 
 class HomeworkLink(PhoneCase):
