@@ -72,7 +72,7 @@ void read_pages(const Sizes& sizes, i18n::Language language) {
   for (const course::Drill& drill : shelf.drills) read(gui::Page::kDrills, drill.id);
   for (const course::Topic& topic : shelf.topics) {
     read(gui::Page::kInterview, topic.cards.front().id);
-    window.press("space");
+    window.click("card/open");
     read_page(window, sizes, topic.cards.front().id + " answer");
   }
 }

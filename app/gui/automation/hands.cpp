@@ -186,6 +186,7 @@ void Hands::turn_wheel(float steps) {
 bool Hands::resize(scene::Size size) {
   window_.resize(size);
   for (int i = 0; i < 100 && !(window_.size() == size); ++i) window_.listen(0.02);
+  window_.swap();  // A software renderer resizes its buffer only now.
   settle();
   return window_.size() == size;
 }
