@@ -94,6 +94,7 @@ class WindowManagerTest(unittest.TestCase):
         self.program.start("open C01 --lang en --size 1200x600 --font 14")
         window = self.focused("C01 ")
         self.wait_for_setting("width", 1200)
+        self.keys("shift+u")  # Only Details has panels to resize.
         # Each key changes a setting, which shows that the window has handled the mouse event before it.
         self.tool("xdotool", "mousemove", "--window", window, "603", "300", "key", "t")
         self.wait_for_setting("theme", "light")

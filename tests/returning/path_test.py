@@ -175,7 +175,7 @@ class Simulated(QuickPath):
         user.click("tab/more")
         user.press("k")
         user.see("Restore the original run")
-        user.click("top/picture")
+        user.click("tab/more")
         screen = user.settle()
         self.assertEqual(screen.items["turn/1"]["text"], "Pause A")
         self.assertFalse(screen.shows("transport/play"))

@@ -65,7 +65,7 @@ class Everything(WindowCase):
     def test_presenting_asks_before_it_tells(self):
         progress = self.drive(
             [{"open": "lessons/reviews/R03-nightly-report.json"}], keys("f5"),
-            see("class ReportJob {", "caption/option/4*Line 14: jedis.del(KEY);"), LEGIBLE, keys("1"),
+            see("class ReportJob {", "jedis.del(KEY);", "caption/option/4*Line 14"), LEGIBLE, keys("1"),
             keys("enter"), [{"wait_until": {"at": "/time_us", "min": 1, "frames": 300}}, {"frames": 10}],
             not_see("may have expired"), keys("enter"),
             see("may have expired", "caption/option/4*✓", "caption/option/1*✗"),
