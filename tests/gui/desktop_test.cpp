@@ -64,6 +64,7 @@ TEST_CASE("real mouse and keys: one action of each panel, and a text", "[live]")
 
   const Spot course = next_spot(window);
   click(screen, course);
+  click(screen, next_spot(window));  // tab/more
   click(screen, next_spot(window));  // transport/jump
   click(screen, next_spot(window));  // client/B
   click(screen, next_spot(window));  // action/cut
