@@ -121,10 +121,16 @@ class IdTest(CommandTest):
         self.program.start_display()
         before = read_json(SAVED / "progress.json")["lessons"]
         steps = [{"open": f"{OWN_LESSONS}/lesson.json"}] + [{"key": "enter"}] * 2
-        self.program.output(f"drive {self.save({'steps': steps})} --progress progress.json")
+        self.program.output(f"drive {self.save({'version': 4, 'steps': steps})} --progress progress.json")
         after = read_json(self.program.home / "progress.json")["lessons"]
         self.assertGreater(after.pop("L18@lesson")["parts"], 0)
         self.assertEqual(before, after)
+
+
+class DriveVersionTest(CommandTest):
+    def test_a_script_of_a_later_version_is_refused(self):
+        script = self.save({"version": 5, "steps": [{"key": "enter"}]})
+        self.assertEqual(f"lockstep drive: {script}#/version: expected 1, 2, 3 or 4\n", self.error(f"drive {script}"))
 
 
 class ClaimsTest(CommandTest):

@@ -259,7 +259,7 @@ class DriveTest(GradeTest):
     def drive(self, *steps):
         script = self.folder / "script.json"
         setup = [{"size": [1366, 768]}, {"language": "en"}, {"interactive": 1}]
-        script.write_text(json.dumps({"steps": [*setup, *steps]}))
+        script.write_text(json.dumps({"version": 4, "steps": [*setup, *steps]}))
         result = subprocess.run(["xvfb-run", "-a", "-s", "-screen 0 1920x1200x24", GRADE[0], "drive", script],
                                 cwd=self.folder, env={**os.environ, "XDG_DATA_HOME": str(self.folder)},
                                 capture_output=True, encoding="utf-8", timeout=850)
@@ -281,7 +281,7 @@ class Window(DriveTest):
             {"click": "grade/trace/hand-off"},
             {"expect": {"at": "/clients/A/belief", "is": "holding"}},
             {"expect": {"at": "/clients/B/belief", "is": "holding"}},
-            {"click": "page/back"}, {"click": "grade/lesson/hand-off"}, {"expect_on_screen": "L03"},
+            {"click": "page/back"}, {"click": "grade/lesson/hand-off"}, {"expect_on_screen": "A lock in five steps"},
             {"click": "page/9"}, {"click": "grade/run"}, {"expect_on_screen": "Running case 1 of 21"})
 
 

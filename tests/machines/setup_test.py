@@ -248,7 +248,7 @@ class Window(SetupCase):
         super().setUp()
         self.program.start_display()
 
-    def drive(self, *steps, version=3):
+    def drive(self, *steps, version=4):
         script = {"version": version, "steps": [{"language": "en"}, *steps]}
         (self.program.home / "steps.json").write_text(json.dumps(script))
         self.program.output("drive steps.json")
