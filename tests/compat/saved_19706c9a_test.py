@@ -95,17 +95,18 @@ class WindowCase(Release19706c9a):
         for file in self.data.rglob("*.json*"):
             file.write_bytes(file.read_bytes().replace(b"$HOME", bytes(self.user.home)))
 
-    def assert_restored(self, folder, item):
+    def assert_restored(self, folder, item, scroll=False):
         """The window saves its actual state before it reports its screen, so lost work shows in the files."""
         self.install(folder)
         saved = {file: read_json(file) for file in self.data.rglob("*.json")}
         self.user.launch("open --lang en")
         try:
             screen = self.user.look()
+            items = self.user.scroll_to(item).items if scroll else screen.items
         finally:
             self.user.kill()
         self.assertEqual("", screen.notice)
-        self.assertIn(item, list(screen.items))
+        self.assertIn(item, list(items))
         for file, content in saved.items():
             self.assert_work_kept(file.name, content, read_json(file))
 
@@ -130,7 +131,7 @@ class Window(WindowCase):
 class Exercise(WindowCase):
     def test_it_opens_with_its_report(self):
         self.program.output("grade --init python --out lockstep-exercise")
-        self.assert_restored("places/exercise", "grade/trace/hand-off")
+        self.assert_restored("places/exercise", "grade/trace/hand-off", scroll=True)
 
 
 class Votes(Release19706c9a):

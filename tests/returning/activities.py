@@ -90,6 +90,7 @@ def enter_cards(user, _):
 
 def enter_exercise(user, _):
     go_home(user)
+    user.scroll_to("home/03-fair-lock")
     user.click("home/03-fair-lock")
     user.press("x")
     user.click("exercise/python")

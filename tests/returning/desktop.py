@@ -15,6 +15,7 @@ from program import TIMEOUT_SECONDS, Program, wait_for  # noqa: E402
 # Keys have the names that browsers use.
 X_KEYS = {"Enter": "Return", "Backspace": "BackSpace", "PageUp": "Prior", "PageDown": "Next", "ArrowUp": "Up",
           "ArrowDown": "Down", "ArrowLeft": "Left", "ArrowRight": "Right", " ": "space"}
+WHEEL_DOWN = 5  # X11 reports the wheel as mouse buttons.
 
 
 @functools.cache
@@ -129,6 +130,19 @@ class Desktop(Program, User):
         self.xdotool("mousemove", "--window", self.window, round(item["x"]), round(item["y"]), "click", 1)
         self.look()  # The window asks where the pointer is when it handles the click.
         self.xdotool("mousemove", 0, 0)  # Otherwise a tooltip may appear.
+
+    def scroll_to(self, name):
+        """Turns the mouse wheel over the page until the item is on the screen. Fails at the end of the page."""
+        screen = self.look()
+        while name not in screen.items:
+            size = dict(line.split("=") for line in self.xdotool("getwindowgeometry", "--shell", self.window).split())
+            middle = int(size["WIDTH"]) // 2, int(size["HEIGHT"]) // 2
+            self.xdotool("mousemove", "--window", self.window, *middle, "click", WHEEL_DOWN)
+            self.look()  # The wheel scrolls whatever is under the pointer when the window handles it.
+            self.xdotool("mousemove", 0, 0)
+            before, screen = screen, self.look()
+            assert screen.lines != before.lines, f"{name} is not on the page: {list(screen.items)} {screen.texts}"
+        return screen
 
     def freeze(self):
         return self.look("shift+F12")

@@ -145,10 +145,12 @@ class Journey(JourneyCase):
         user.launch("open --lang en")
         page(user, "i", "interview/mock")
         user.click("interview/mock")
-        for keys, item in ((["Enter"], "mock/said"), (["Enter"], "Follow-up 1 of 4"), (["Enter"] * 4, "mock/ticked"),
-                           (["1", "Enter"], "mock/said")):
+        for keys, item in ((["Enter"], "mock/said"), (["Enter"], "Follow-up 1 of 4"), (["Enter"] * 4, "Model answer")):
             user.press(*keys)
             user.see(item)
+        user.scroll_to("mock/ticked")
+        user.press("1", "Enter")
+        user.see("mock/said")
         user.click("mock/stop")
         report = user.see("Interview report")
         user.press("Backspace")
