@@ -168,7 +168,8 @@ class WindowRun(ExerciseTest):
             self.program.output("progress --reset")
             self.drive(*chapter_end(1), {"key": "x"}, {"click": f"exercise/{language}"}, {"key": "enter"},
                        see("Running case 1 of 5"), until("this run did not pass"), until("passed 0 of 5 cases"),
-                       {"click": "grade/trace/hand-off"}, {"click": "page/back"}, see("this run did not pass"))
+                       {"scroll": ["grade/run", -5]}, {"click": "grade/trace/hand-off"}, {"click": "page/back"},
+                       {"scroll": ["grade/trace/hand-off", 60]}, see("this run did not pass"))
             next(self.home.rglob(f"lockstep-exercise/{name}")).write_text(solution(language, 1))
             self.drive(*chapter_end(1), {"key": "x"}, {"key": "enter"}, until("grade/run*Run again"),
                        see("Stage 2 is at the end of chapter 4"), {"key": "escape"}, see("Stage 1 of 4: passed"))
