@@ -86,11 +86,8 @@ class HomeworkPage final : public TabContent {
     const View& view = frame.view;
     const bool covered = view.searching || view.help || view.taking || view.contents.focused || view.connect.open;
     gap(frame.ui, 0.4F);
-    const ImVec2 at = ImGui::GetCursorScreenPos();
-    const scene::Rect rect = {at.x, at.y, ImGui::GetContentRegionAvail().x, frame.ui.em(2.2F)};
-    text_field(frame.ui, {.id = id, .hint = frame.words(hint), .active = !covered, .searches = false}, rect, typed);
-    ImGui::SetCursorScreenPos(at);
-    ImGui::Dummy({1, rect.h + frame.ui.em(0.6F)});
+    form_field(frame.ui, {.id = id, .hint = frame.words(hint), .active = !covered}, typed);
+    gap(frame.ui, 0.6F);
   }
 
   static void draw_message(const Frame& frame, const std::string& text, scene::Role role) {

@@ -59,11 +59,10 @@ void draw_earlier_scores(const Frame& frame, const course::InterviewRecord& curr
   }
   if (shown.size() == 1) return;
   const auto draw_cells = [&](const std::vector<std::string>& cells, Style style) {
-    const ImVec2 at = ImGui::GetCursorScreenPos();
-    const float width = std::min(ui.em(9), ImGui::GetContentRegionAvail().x / static_cast<float>(cells.size()));
+    const scene::Rect line = take_row(ui.line_height());
+    const float width = std::min(ui.em(9), line.w / static_cast<float>(cells.size()));
     for (size_t i = 0; i < cells.size(); ++i)
-      ui.text(cells[i], {at.x + static_cast<float>(i) * width, at.y, width, ui.line_height()}, style);
-    ImGui::Dummy({1, ui.line_height()});
+      ui.text(cells[i], {line.x + static_cast<float>(i) * width, line.y, width, line.h}, style);
   };
   heading(ui, frame.word("interview.compared"));
   draw_cells(

@@ -91,13 +91,11 @@ std::string RoundsView::tick(const Frame& frame) {
 
 void RoundsView::draw_clock(const Frame& frame) {
   const Ui& ui = frame.ui;
-  const ImVec2 at = ImGui::GetCursorScreenPos();
-  const scene::Rect line = {at.x, at.y, ImGui::GetContentRegionAvail().x, ui.line_height()};
+  const scene::Rect line = take_row(ui.line_height());
   ui.text(round_title(frame, interview_, interview_.round()), line, kHeadingText);
   Style style = kSmallDim;
   if (interview_.left() == 0) style.ink.role = scene::Role::kWarn;
   ui.text(tick(frame), line, style, scene::Align::kRight);
-  ImGui::Dummy({1, line.h});
   gap(ui, 0.4F);
 }
 

@@ -239,8 +239,7 @@ class ChapterPage final : public TabContent {
     if (index == scroll_to_ || (focused && std::exchange(focus_moved_, false) && visible.h < rect.h))
       ImGui::SetScrollY(index == 0 ? 0 : ImGui::GetScrollY() + rect.y - top);
     if (index == found_ && placed.block.kind != Kind::kFigure) {
-      ImGui::GetWindowDrawList()->AddRectFilled({rect.x - ui.em(0.7F), rect.y}, {rect.x - ui.em(0.5F), rect.bottom()},
-                                                ui.color(scene::Role::kAccent));
+      ui.fill({rect.x - ui.em(0.7F), rect.y, ui.em(0.7F) - ui.em(0.5F), rect.h}, {scene::Role::kAccent});
     }
   }
 

@@ -13,6 +13,7 @@
 #include "gui/pages/drill_view.h"
 #include "gui/panels/panel.h"
 #include "gui/resume/saved_json.h"
+#include "gui/widgets/button_row.h"
 #include "gui/widgets/choice.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/flow.h"
@@ -92,12 +93,11 @@ void draw_results(const Frame& frame, TimeUs watched, const std::vector<Column>&
   const float wide = ImGui::GetContentRegionAvail().x;
   const float each = std::min(ui.em(8), 0.2f * wide);
   const auto draw_line = [&](std::string_view name, Style name_style, auto&& cell) {
-    const ImVec2 at = ImGui::GetCursorScreenPos();
+    const Rect at = take_row(ui.line_height());
     const float names = wide - each * static_cast<float>(columns.size());
     ui.text(name, {at.x, at.y, names, ui.line_height()}, name_style);
     for (size_t i = 0; i < columns.size(); ++i)
       cell(columns[i], Rect{at.x + names + static_cast<float>(i) * each, at.y, each, ui.line_height()});
-    ImGui::Dummy({wide, ui.line_height()});
   };
   draw_line(frame.say("gui.result_for", {std::to_string(watched / kSecond)}), kSmallDim,
             [&](const Column& column, const Rect& rect) {
@@ -368,12 +368,8 @@ class SingleDrill final : public DrillView {
 }  // namespace
 
 bool draw_drill_button(const Frame& frame, Walk& walk, const ButtonSpec& spec) {
-  const ImVec2 at = ImGui::GetCursorScreenPos();
-  const scene::Size size = button_size(frame.ui, spec);
-  const bool clicked = walk.step(frame.ui, button(frame.ui, spec, {at.x, at.y, size.w, size.h}));
-  ImGui::SetCursorScreenPos(at);
-  ImGui::Dummy({size.w, size.h});
-  return clicked;
+  ButtonRow buttons(frame.ui, {});
+  return walk.step(frame.ui, buttons.add(spec));
 }
 
 std::unique_ptr<DrillView> drill_view(const course::Drill& drill, size_t fault, Walk* walk) {

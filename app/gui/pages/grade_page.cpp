@@ -117,18 +117,11 @@ class GradePage final : public TabContent {
 
   void draw_path(const Frame& frame, const Grading& grading) {
     const View& view = frame.view;
-    const ImVec2 at = ImGui::GetCursorScreenPos();
-    const scene::Rect rect = {at.x, at.y, ImGui::GetContentRegionAvail().x, frame.ui.em(2.2f)};
-    if (ImGui::IsMouseClicked(0) && rect.contains(frame.mouse)) focus_ = 0;
+    if (ImGui::IsMouseClicked(0) && cursor_row(frame.ui.em(kFieldEm)).contains(frame.mouse)) focus_ = 0;
     const bool covered = view.searching || view.help || view.taking || view.contents.focused || view.connect.open;
-    text_field(frame.ui,
-               {.id = "grade/path",
-                .hint = frame.words("grade.page.hint"),
-                .active = focus_ == 0 && !grading.running && !covered,
-                .searches = false},
-               rect, path_);
-    ImGui::SetCursorScreenPos(at);
-    ImGui::Dummy({1, rect.h + frame.ui.em(0.5f)});
+    const bool active = focus_ == 0 && !grading.running && !covered;
+    form_field(frame.ui, {.id = "grade/path", .hint = frame.words("grade.page.hint"), .active = active}, path_);
+    gap(frame.ui, 0.5f);
   }
 
   /// Enter does not run a folder that is only being browsed.
@@ -244,12 +237,9 @@ class GradePage final : public TabContent {
   }
 
   static void draw_progress(const Ui& ui, float share) {
-    const ImVec2 at = ImGui::GetCursorScreenPos();
-    const ImVec2 size = {ImGui::GetContentRegionAvail().x, ui.em(0.3f)};
-    ImDrawList& list = *ImGui::GetWindowDrawList();
-    list.AddRectFilled(at, {at.x + size.x, at.y + size.y}, ui.color(scene::Role::kLine));
-    list.AddRectFilled(at, {at.x + size.x * share, at.y + size.y}, ui.color(scene::Role::kAccent));
-    ImGui::Dummy(size);
+    const scene::Rect bar = take_row(ui.em(0.3f));
+    ui.fill(bar, {scene::Role::kLine});
+    ui.fill({bar.x, bar.y, bar.w * share, bar.h}, {scene::Role::kAccent});
   }
 
   void draw_case(const Frame& frame, const grade::Report& report, size_t index) {

@@ -257,8 +257,7 @@ class HomePage final : public TabContent {
         ui, {.id = tile.id, .rect = box, .text = tile.title + " " + tile.text, .enabled = !tile.commands.empty()});
     const float opacity = (tile.primary ? 0.16F : 0) + (touched.hovered ? 0.08F : 0);
     ImDrawList& list = *ImGui::GetWindowDrawList();
-    list.AddRectFilled(top_left(box), bottom_right(box), ui.color({.role = scene::Role::kAccent, .opacity = opacity}),
-                       ui.em(0.35F));
+    ui.fill(box, {.role = scene::Role::kAccent, .opacity = opacity}, ui.em(0.35F));
     list.AddRect(top_left(box), bottom_right(box), ui.color(opacity > 0 ? scene::Role::kAccent : scene::Role::kLine),
                  ui.em(0.35F));
     if (walk_.step(ui, touched.clicked)) activate(frame, tile);

@@ -171,8 +171,7 @@ void MockView::draw_clock(const Frame& frame) {
   const TimeUs left = interview_->left();
   const TimeUs next = std::min(kSecond - answer % kSecond, left % kSecond + 1);
   frame.redraw_in(static_cast<double>(next) / static_cast<double>(kSecond));
-  const ImVec2 at = ImGui::GetCursorScreenPos();
-  const scene::Rect line = {at.x, at.y, ImGui::GetContentRegionAvail().x, ui.row_height()};
+  const scene::Rect line = take_row(ui.row_height());
   Style style = kTitleText;
   if (answer >= kAnswerMost) style.ink.role = scene::Role::kWarn;
   ui.text(clock_text(answer), line, style);
@@ -180,7 +179,6 @@ void MockView::draw_clock(const Frame& frame) {
   if (left == 0) style.ink.role = scene::Role::kWarn;
   ui.text(left > 0 ? frame.say("gui.mock_left", {clock_text(left)}) : frame.words("gui.mock_time_up"), line, style,
           scene::Align::kRight);
-  ImGui::Dummy({1, line.h});
   gap(ui, 0.5f);
 }
 

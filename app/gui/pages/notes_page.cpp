@@ -2,6 +2,7 @@
 #include "gui/model/commands/lesson.h"
 #include "gui/panels/landing.h"
 #include "gui/panels/panel.h"
+#include "gui/widgets/button_row.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/flow.h"
 #include "gui/widgets/prose_view.h"
@@ -22,10 +23,7 @@ void draw_claim(const Frame& frame, const course::NoteClaim& claim) {
                            .text = frame.words("gui.show_me") + "  " + frame.ui.lesson_label(claim.show.lesson),
                            .tooltip = claim.show.text.in(ui.chinese()),
                            .icon = Icon::kPlay};
-  const ImVec2 at = ImGui::GetCursorScreenPos();
-  const scene::Size size = button_size(ui, show);
-  if (button(ui, show, {at.x, at.y, size.w, size.h})) frame.ask(cmd::ShowMoment{claim.id});
-  ImGui::SetCursorScreenPos({at.x, at.y + size.h});
+  if (ButtonRow(ui, {}).add(show)) frame.ask(cmd::ShowMoment{claim.id});
 }
 
 class NotesPage final : public TabContent {

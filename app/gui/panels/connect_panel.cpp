@@ -140,14 +140,9 @@ class ConnectPanel final : public Panel {
   void draw_field(const Frame& frame, FieldSpec spec, i18n::Key label, Focus field, Typed& typed) {
     gap(frame.ui, 0.3f);
     paragraph(frame.ui, frame.word(label), kSmallDim);
-    const ImVec2 at = ImGui::GetCursorScreenPos();
-    const scene::Rect rect = {at.x, at.y, ImGui::GetContentRegionAvail().x, frame.ui.em(2.2f)};
-    if (ImGui::IsMouseClicked(0) && rect.contains(frame.mouse)) focus_ = field;
+    if (ImGui::IsMouseClicked(0) && cursor_row(frame.ui.em(kFieldEm)).contains(frame.mouse)) focus_ = field;
     spec.active = focus_ == field && !frame.view.connect.starting;
-    spec.searches = false;
-    if (text_field(frame.ui, spec, rect, typed)) frame.change([](View& next) { next.connect.error.clear(); });
-    ImGui::SetCursorScreenPos(at);
-    ImGui::Dummy({1, rect.h});
+    if (form_field(frame.ui, spec, typed)) frame.change([](View& next) { next.connect.error.clear(); });
   }
 
   /// Returns false if the lesson cannot run on the selected servers.
@@ -185,9 +180,9 @@ class ConnectPanel final : public Panel {
 
   static void draw_message(const Ui& ui, const std::string& id, const std::string& text, scene::Role role) {
     gap(ui, 0.5f);
-    const ImVec2 at = ImGui::GetCursorScreenPos();
+    scene::Rect rect = cursor_row(0);
     paragraph(ui, text, {.ink = {.role = role}});
-    const scene::Rect rect = {at.x, at.y, ImGui::GetContentRegionAvail().x, ImGui::GetCursorScreenPos().y - at.y};
+    rect.h = ImGui::GetCursorScreenPos().y - rect.y;
     if (ui.items.listening()) ui.items.add({.id = id, .rect = visible_part(rect), .text = text});
   }
 

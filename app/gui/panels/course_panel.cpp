@@ -171,10 +171,9 @@ class CoursePanel final : public Panel {
                                        .enabled = item.kind == Kind::kSection || !item.commands.empty()});
     ImDrawList& list = *ImGui::GetWindowDrawList();
     const ImU32 accent = ui.color(Role::kAccent);
-    const ImU32 wash = ui.color({.role = Role::kAccent, .opacity = item.current ? 0.16F : 0.08F});
-    if (item.current || touched.hovered) list.AddRectFilled(top_left(rect), bottom_right(rect), wash);
-    if (folded.hovered) list.AddRectFilled(top_left(rect), {rect.x + fold, rect.bottom()}, wash);
-    if (item.current) list.AddRectFilled(top_left(rect), {rect.x + ui.em(0.2F), rect.bottom()}, accent);
+    ui.highlight(rect, item.current, touched.hovered);
+    if (folded.hovered) ui.highlight({rect.x, rect.y, fold, rect.h}, item.current, true);
+    if (item.current) ui.fill({rect.x, rect.y, ui.em(0.2F), rect.h}, {Role::kAccent});
     const scene::Rect ring = visible_part(rect).inset(1);
     if (item.id == cursor_ && ring.h > 0) list.AddRect(top_left(ring), bottom_right(ring), accent, ui.em(0.3F), 0, 2.0F);
     draw_texts(frame, item, shape, rect);

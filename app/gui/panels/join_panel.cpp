@@ -17,7 +17,6 @@ namespace lockstep::gui {
 #if LOCKSTEP_WITH_CLASSROOM
 namespace {
 
-using live::JoinMood;
 using scene::Rect;
 using scene::Role;
 
@@ -64,14 +63,12 @@ class JoinPanel final : public Panel {
   /// In a field of its own, as wide as the page.
   static void draw_headline(const Ui& ui, const live::JoinPage& page) {
     const MoodLook look = kMoods[static_cast<size_t>(page.mood)];
-    const ImVec2 from = ImGui::GetCursorScreenPos();
-    const Rect box = {from.x, from.y, ImGui::GetContentRegionAvail().x, ui.em(4.4f)};
-    ImDrawList& list = *ImGui::GetWindowDrawList();
-    list.AddRectFilled(top_left(box), bottom_right(box), ui.color(look.wash), ui.em(0.5f));
-    list.AddRectFilled(top_left(box), {box.x + ui.em(0.4f), box.bottom()}, ui.color(look.bar), ui.em(0.2f));
-    ImGui::SetCursorScreenPos({from.x + ui.em(1.2f), from.y + ui.em(1.3f)});
+    const Rect box = cursor_row(ui.em(4.4f));
+    ui.fill(box, {look.wash}, ui.em(0.5f));
+    ui.fill({box.x, box.y, ui.em(0.4f), box.h}, {look.bar}, ui.em(0.2f));
+    ImGui::SetCursorScreenPos({box.x + ui.em(1.2f), box.y + ui.em(1.3f)});
     paragraph(ui, page.headline, kTitleText, {.width = box.w - ui.em(2)});
-    ImGui::SetCursorScreenPos({from.x, std::max(box.bottom(), ImGui::GetCursorScreenPos().y)});
+    ImGui::SetCursorScreenPos({box.x, std::max(box.bottom(), ImGui::GetCursorScreenPos().y)});
   }
 
   static void draw_side(const Frame& frame, i18n::Key who, const std::string& text) {

@@ -12,8 +12,7 @@ Landing::Landing(const Frame& frame, const std::string& id)
 Landing::~Landing() {
   if (!here_) return;
   const float x = from_.x - ui_.em(0.9f);
-  ImGui::GetWindowDrawList()->AddRectFilled({x, from_.y}, {x + ui_.em(0.2f), ImGui::GetCursorScreenPos().y},
-                                            ui_.color(scene::Role::kAccent));
+  ui_.fill({x, from_.y, ui_.em(0.2f), ImGui::GetCursorScreenPos().y - from_.y}, {scene::Role::kAccent});
 }
 
 }  // namespace lockstep::gui

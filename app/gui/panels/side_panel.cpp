@@ -179,9 +179,7 @@ class SidePanel final : public Panel {
     const scene::Role role = on || touched.hovered ? scene::Role::kText : scene::Role::kTextDim;
     ui.text(name, {rect.x + 1, rect.y, rect.w - 2, rect.h}, {.level = level, .ink = {.role = role}},
             scene::Align::kCenter);
-    if (!on) return;
-    ImGui::GetWindowDrawList()->AddRectFilled({rect.x, rect.bottom() - ui.em(0.16f)}, bottom_right(rect),
-                                              ui.color(scene::Role::kAccent));
+    if (on) ui.fill({rect.x, rect.bottom() - ui.em(0.16f), rect.w, ui.em(0.16f)}, {scene::Role::kAccent});
   }
 
   std::map<Tab, std::unique_ptr<TabContent>> contents_;

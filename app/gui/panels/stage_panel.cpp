@@ -117,11 +117,9 @@ void draw_menu(const Frame& frame) {
   ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {0, frame.ui.em(0.4f)});
   const bool open = ImGui::BeginPopup("stage menu", ImGuiWindowFlags_NoMove);
   if (open) {
-    const ImVec2 at = ImGui::GetCursorScreenPos();
-    const float wide = ImGui::GetContentRegionAvail().x;
-    ImGui::Dummy({wide, frame.ui.row_height()});
+    const scene::Rect title = take_row(frame.ui.row_height());
     frame.ui.text(menu.region.substr(menu.region.find('/') + 1),
-                  {at.x + frame.ui.em(1), at.y, wide - frame.ui.em(1.5f), frame.ui.row_height()}, kSmallDim);
+                  {title.x + frame.ui.em(1), title.y, title.w - frame.ui.em(1.5f), title.h}, kSmallDim);
     menu_rows(frame, menu.region);
     if (menu.closing) ImGui::CloseCurrentPopup();
     extend_content_to_cursor();
@@ -191,8 +189,7 @@ class StagePanel final : public Panel {
 
   void draw_scrollbars(const Ui& ui, scene::Rect rect) {
     const auto is_dragged = [&](const char* id, scene::Rect thumb) {
-      ImGui::GetWindowDrawList()->AddRectFilled(top_left(thumb), bottom_right(thumb), ui.color(scene::Role::kTextDim),
-                                                ui.em(0.2f));
+      ui.fill(thumb, {scene::Role::kTextDim}, ui.em(0.2f));
       return touch(ui, {.id = id, .rect = thumb}).held;
     };
     const float thick = ui.em(0.35f);

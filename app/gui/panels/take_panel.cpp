@@ -89,10 +89,7 @@ class TakePanel final : public Panel {
                    const TakeButton (&buttons)[N]) {
     const Ui& ui = frame.ui;
     if (&buttons[0] != &kOfMoment[0]) gap(ui, 0.9f);
-    const ImVec2 at = ImGui::GetCursorScreenPos();
-    const float wide = ImGui::GetContentRegionAvail().x;
-    ImGui::Dummy({wide, ui.line_height()});
-    ui.text(title, {at.x, at.y, wide, ui.line_height()}, kHeadingText);
+    ui.text(title, take_row(ui.line_height()), kHeadingText);
     if (!note.empty()) paragraph(ui, note, kSmallDim);
     gap(ui, 0.3f);
     ButtonRow row(frame.ui, frame.presses);

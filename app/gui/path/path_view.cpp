@@ -80,10 +80,7 @@ class PathView {
     const scene::Rect rect = {line_.x, line_.y, line_.w, ui_.row_height()};
     const Touched touched = touch(ui_, {.id = "path/" + lesson.id, .rect = rect, .text = title + " " + note});
     if (touched.clicked) frame_.ask(cmd::OpenPathLesson{lesson.id});
-    if (is_next || touched.hovered) {
-      const scene::Ink wash = {.role = Role::kAccent, .opacity = is_next ? 0.16F : 0.08F};
-      ImGui::GetWindowDrawList()->AddRectFilled(top_left(rect), bottom_right(rect), ui_.color(wash), ui_.em(0.3F));
-    }
+    ui_.highlight(rect, is_next, touched.hovered, ui_.em(0.3F));
     const float indent = ui_.em(2);
     const float note_width = ui_.width(note, kSmallDim) + ui_.em(0.8F);
     draw_mark(lesson, {rect.x, rect.y, indent, rect.h});

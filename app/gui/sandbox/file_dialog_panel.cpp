@@ -36,9 +36,8 @@ class FileDialogPanel final : public Panel {
                              std::min(rect.h - top - ui.em(1), std::max(height_, ui.em(6)))};
     const Pane pane(ui, {.id = "dialog", .rect = rect, .role = scene::Role::kBackground, .over = true});
     ImDrawList& list = *ImGui::GetWindowDrawList();
-    list.AddRectFilled(top_left(rect), bottom_right(rect),
-                       ui.color({.role = scene::Role::kBackground, .opacity = 0.7F}));
-    list.AddRectFilled(top_left(box), bottom_right(box), ui.color(scene::Role::kCard), ui.em(0.6F));
+    ui.fill(rect, {.role = scene::Role::kBackground, .opacity = 0.7F});
+    ui.fill(box, {scene::Role::kCard}, ui.em(0.6F));
     list.AddRect(top_left(box), bottom_right(box), ui.color(scene::Role::kLine), ui.em(0.6F));
 
     const Scroll scroll("dialog content", box, ui.em(1.4F));
@@ -79,8 +78,7 @@ class FileDialogPanel final : public Panel {
     }
     gap(ui, 0.4F);
     paragraph(ui, folder_, kSmallDim);
-    const ImVec2 at = ImGui::GetCursorScreenPos();
-    const Scroll scroll("dialog files", {at.x, at.y, ImGui::GetContentRegionAvail().x, height}, 0);
+    const Scroll scroll("dialog files", cursor_row(height), 0);
     const auto clicked = files_.draw(ui, filters_ ? typed_path() : folder_);
     if (!clicked) return;
     const bool keeps_name = clicked->ends_with('/') && !filters_;
@@ -89,12 +87,7 @@ class FileDialogPanel final : public Panel {
 
   void draw_name(const Frame& frame) {
     gap(frame.ui, 0.4F);
-    const ImVec2 at = ImGui::GetCursorScreenPos();
-    const scene::Rect rect = {at.x, at.y, ImGui::GetContentRegionAvail().x, frame.ui.em(2.2F)};
-    const FieldSpec spec = {.id = "dialog/name", .hint = frame.words("sandbox.file_name"), .searches = false};
-    if (text_field(frame.ui, spec, rect, name_)) filters_ = true;
-    ImGui::SetCursorScreenPos(at);
-    ImGui::Dummy({1, rect.h});
+    if (form_field(frame.ui, {.id = "dialog/name", .hint = frame.words("sandbox.file_name")}, name_)) filters_ = true;
   }
 
   void draw_buttons(const Frame& frame, const FileDialog& dialog) {

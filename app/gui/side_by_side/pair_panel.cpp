@@ -43,10 +43,6 @@ ColumnLayout column_layout(const Ui& ui, scene::Size window, size_t side) {
   return {{x, 0, width, bar}, {x, bar, width, stage}, {x, bar + stage, width, caption}};
 }
 
-void fill_rect(const Ui& ui, Rect rect, Role role) {
-  ImGui::GetWindowDrawList()->AddRectFilled(top_left(rect), bottom_right(rect), ui.color(role));
-}
-
 /// Draws a button at one end of `bar` and takes its width from it.
 void bar_button(const Frame& frame, const Ui& ui, Rect& bar, ButtonSpec spec, const AnyCommand& command,
                 Edge end = Edge::kLeft) {
@@ -68,7 +64,7 @@ void bar_text(const Ui& ui, Rect bar, const std::string& text, Style style) {
 }
 
 void draw_column_header(const Frame& frame, const Ui& ui, const RunPair& pair, size_t side, Rect bar) {
-  fill_rect(ui, bar, Role::kPanel);
+  ui.fill(bar, {Role::kPanel});
   const std::string id = side == 0 ? "pair/left" : "pair/right";
   const std::string tip = frame.words(side == 0 ? "pair.change_left" : "pair.change_right");
   bar_button(frame, ui, bar, {.id = id + "/previous", .tooltip = tip, .icon = Icon::kBack},
@@ -122,7 +118,7 @@ std::string latest_event_text(const Document& run, trace::Language language) {
 void draw_column_caption(const Frame& frame, const Ui& ui, const RunPair& pair, size_t side, Rect rect) {
   const auto& difference = pair.difference();
   const bool differs = difference && difference->time_us == pair.now_us();
-  fill_rect(ui, rect, differs ? Role::kWarnWash : Role::kPanel);
+  ui.fill(rect, {differs ? Role::kWarnWash : Role::kPanel});
   draw_edge(ui, rect, Edge::kTop);
   const Scroll scroll(side == 0 ? "left caption" : "right caption", rect, scene::Size{ui.em(0.8F), ui.em(0.3F)});
   const trace::Counters& counters = pair.run(side).snapshot().counters;
@@ -143,16 +139,16 @@ void draw_pair_scrubber(const Frame& frame, const Ui& ui, const RunPair& pair, R
   const float us_per_px = static_cast<float>(std::max<TimeUs>(1, pair.end_us())) / track.w;
   const auto x_of = [&](TimeUs time_us) { return std::round(track.x + static_cast<float>(time_us) / us_per_px); };
   const float tick = ui.em(0.5F);
-  fill_rect(ui, track, Role::kLine);
+  ui.fill(track, {Role::kLine});
   for (size_t side = 0; side < 2; ++side) {
     for (const TimeUs time_us : pair.key_times(side))
-      fill_rect(ui, {x_of(time_us), side == 0 ? track.y - tick : track.bottom(), 1, tick}, Role::kTextDim);
+      ui.fill({x_of(time_us), side == 0 ? track.y - tick : track.bottom(), 1, tick}, {Role::kTextDim});
   }
   ImDrawList& list = *ImGui::GetWindowDrawList();
   auto pointed_us = static_cast<TimeUs>(std::clamp(frame.mouse.x - track.x, 0.0F, bar.w) * us_per_px);
   if (const auto& difference = pair.difference()) {
     const float x = x_of(difference->time_us);
-    fill_rect(ui, {x - 1, track.y - 2 * tick, 2, 4 * tick}, Role::kWarn);
+    ui.fill({x - 1, track.y - 2 * tick, 2, 4 * tick}, {Role::kWarn});
     list.AddTriangleFilled({x - tick, track.y - 2 * tick}, {x + tick, track.y - 2 * tick}, {x, track.y - tick},
                            ui.color(Role::kWarn));
     if (std::abs(frame.mouse.x - x) <= tick) pointed_us = difference->time_us;
@@ -226,7 +222,7 @@ class PairPanel final : public Panel {
     const float bar = ui.em(kBarEm);
     const Rect footer = {0, rect.h - 2 * bar, rect.w, 2 * bar};
     draw_edge(ui, {0, 0, std::floor(rect.w / 2), footer.y}, Edge::kRight);
-    fill_rect(ui, footer, Role::kPanel);
+    ui.fill(footer, {Role::kPanel});
     draw_edge(ui, footer, Edge::kTop);
     draw_pair_scrubber(frame, ui, *state.pair, {0, footer.y, rect.w, bar});
     draw_pair_transport(frame, ui, *state.pair, {0, footer.y + bar, rect.w, bar});

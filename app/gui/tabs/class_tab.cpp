@@ -52,9 +52,8 @@ class ClassTab final : public TabContent {
   void draw_door(const Ui& ui, const std::string& link) {
     if (link != link_) code_ = live::qr_code(link_ = link);
     const float size = qr_side(code_, std::min(ImGui::GetContentRegionAvail().x, ui.em(kCodeSize)));
-    const ImVec2 at = ImGui::GetCursorScreenPos();
-    draw_qr_code(ui, code_, {at.x, at.y}, size);
-    ImGui::Dummy({size, size});
+    const Rect place = take_row(size);
+    draw_qr_code(ui, code_, {place.x, place.y}, size);
     gap(ui, 0.5f);
     paragraph(ui, link, {.font = scene::Font::kBold});
     paragraph(ui, "lockstep join " + link + " --name " + std::string(i18n::message(ui.language, "gui.class_your_name")),
@@ -139,15 +138,11 @@ class ClassTab final : public TabContent {
   }
 
   static void draw_bar(const Ui& ui, size_t count, size_t all, bool right) {
-    const ImVec2 at = ImGui::GetCursorScreenPos();
-    const float room = ImGui::GetContentRegionAvail().x - ui.em(1.3f);
-    const float wide = all == 0 ? 0 : room * static_cast<float>(count) / static_cast<float>(all);
-    const ImVec2 from = {at.x + ui.em(1.3f), at.y};
-    ImDrawList& list = *ImGui::GetWindowDrawList();
-    list.AddRectFilled(from, {from.x + room, from.y + ui.em(0.3f)}, ui.color(Role::kLine), ui.em(0.15f));
-    list.AddRectFilled(from, {from.x + wide, from.y + ui.em(0.3f)}, ui.color(right ? Role::kOk : Role::kTextDim),
-                       ui.em(0.15f));
-    ImGui::Dummy({1, ui.em(0.7f)});
+    const Rect line = take_row(ui.em(0.7f));
+    Rect bar = {line.x + ui.em(1.3f), line.y, line.w - ui.em(1.3f), ui.em(0.3f)};
+    ui.fill(bar, {Role::kLine}, ui.em(0.15f));
+    bar.w = all == 0 ? 0 : bar.w * static_cast<float>(count) / static_cast<float>(all);
+    ui.fill(bar, {right ? Role::kOk : Role::kTextDim}, ui.em(0.15f));
   }
 
   // ---- Everybody -------------------------------------------------------------------------------------

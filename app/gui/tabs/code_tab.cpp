@@ -155,22 +155,18 @@ bool chosen_stands(const Frame& frame, const CodeLine& line) {
 
 void draw_line(const Frame& frame, const CodeLine& line) {
   const Ui& ui = frame.ui;
-  const ImVec2 at = ImGui::GetCursorScreenPos();
   const float wide = ImGui::GetContentRegionAvail().x;
   const float gutter = gutter_of(frame);
   const float number = ui.em(1.9f);
   const bool spoils = frame.view.interactive && frame.document.has_steps() && frame.document.has_open_question();
   const bool marked = line.text.mistake && !spoils;
   const auto lines = wrapped(ui, line.text.pseudo, wide - gutter - number);
-  const Rect box = {at.x, at.y, wide, static_cast<float>(lines.size()) * ui.em(1.4f) + ui.em(0.4f)};
-  ImDrawList& list = *ImGui::GetWindowDrawList();
-  if (marked) list.AddRectFilled(top_left(box), bottom_right(box), ui.color(Role::kDangerWash), ui.em(0.2f));
+  const Rect box = take_row(static_cast<float>(lines.size()) * ui.em(1.4f) + ui.em(0.4f));
+  if (marked) ui.fill(box, {Role::kDangerWash}, ui.em(0.2f));
   if (!line.standers.empty()) {
     const int32_t identity =
         chosen_stands(frame, line) ? frame.document.number_of(frame.view.chosen) : line.standers.front().number;
-    list.AddRectFilled(top_left(box), bottom_right(box),
-                       ui.color(scene::Ink{.role = Role::kIdentity, .identity = identity, .opacity = 0.13f}),
-                       ui.em(0.2f));
+    ui.fill(box, {.role = Role::kIdentity, .identity = identity, .opacity = 0.13f}, ui.em(0.2f));
   }
   draw_standers(frame, line.standers, {box.x, box.y, gutter - ui.em(0.4f), ui.em(1.8f)});
   Style dim = kCodeText;
@@ -183,8 +179,6 @@ void draw_line(const Frame& frame, const CodeLine& line) {
             line.text.id.empty() ? dim : kCodeText);
     y += ui.em(1.4f);
   }
-  ImGui::SetCursorScreenPos(at);
-  ImGui::Dummy({wide, box.h});
   if (marked) {
     const std::string text = "▲ " + frame.words("gui.mistake");
     paragraph(ui, text, {.level = Level::kSmall, .ink = {.role = Role::kDanger}}, {.indent = gutter + number});
@@ -311,10 +305,8 @@ class CodeTab final : public TabContent {
     selected_line_ = line;
     if (!frame.view.java && !frame.view.interactive) return draw_programs(frame);
     // The switch stays in view while the code scrolls.
-    const ImVec2 at = ImGui::GetCursorScreenPos();
-    const ImVec2 room = ImGui::GetContentRegionAvail();
-    const float height = std::max(room.y - frame.ui.em(1.1f), frame.ui.em(4));
-    const Scroll scroll(frame.view.java ? "java" : "pseudocode", {at.x, at.y, room.x, height}, 0.0f);
+    const float height = std::max(ImGui::GetContentRegionAvail().y - frame.ui.em(1.1f), frame.ui.em(4));
+    const Scroll scroll(frame.view.java ? "java" : "pseudocode", cursor_row(height), 0.0f);
     draw_programs(frame);
   }
 

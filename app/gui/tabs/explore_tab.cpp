@@ -9,6 +9,7 @@
 #include "gui/model/commands/playback.h"
 #include "gui/model/move_words.h"
 #include "gui/panels/panel.h"
+#include "gui/widgets/button_row.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/flow.h"
 #include "i18n/messages.h"
@@ -83,36 +84,23 @@ class ExploreTab final : public TabContent {
     draw_faults(frame);
     gap(ui, 0.8f);
     const bool runs = frame.exploration.running();
-    if (place_button(ui, {.id = "explore/start",
-                          .text = frame.words(runs ? "gui.explore_stop" : "gui.explore_start"),
-                          .primary = !runs})) {
-      frame.ask(cmd::ToggleExploration{});
-    }
+    const ButtonSpec start = {
+        .id = "explore/start", .text = frame.words(runs ? "gui.explore_stop" : "gui.explore_start"), .primary = !runs};
+    if (ButtonRow(ui, {}).add(start)) frame.ask(cmd::ToggleExploration{});
     gap(ui, 0.8f);
     if (frame.exploration.search() != nullptr) draw_verdict(frame, *frame.exploration.search());
   }
 
  private:
-  static bool place_button(const Ui& ui, const ButtonSpec& spec) {
-    const ImVec2 at = ImGui::GetCursorScreenPos();
-    const scene::Size size = button_size(ui, spec);
-    const bool clicked = button(ui, spec, {at.x, at.y, size.w, size.h});
-    ImGui::SetCursorScreenPos({at.x, at.y + size.h});
-    return clicked;
-  }
-
   static void draw_way_back(const Frame& frame) {
     paragraph(frame.ui, frame.word("gui.explored_story"), kStrongText);
     gap(frame.ui, 0.4f);
-    if (place_button(frame.ui, {.id = "explore/back", .text = frame.words("gui.back_to_run"), .primary = true})) {
-      frame.ask(cmd::BackToRun{});
-    }
+    const ButtonSpec back = {.id = "explore/back", .text = frame.words("gui.back_to_run"), .primary = true};
+    if (ButtonRow(frame.ui, {}).add(back)) frame.ask(cmd::BackToRun{});
     gap(frame.ui, 0.4f);
-    if (place_button(frame.ui, {.id = "explore/keep",
-                                .text = frame.words("gui.keep_draft"),
-                                .tooltip = frame.words("gui.keep_draft_tip")})) {
-      frame.ask(cmd::SaveDraft{});
-    }
+    const ButtonSpec keep = {
+        .id = "explore/keep", .text = frame.words("gui.keep_draft"), .tooltip = frame.words("gui.keep_draft_tip")};
+    if (ButtonRow(frame.ui, {}).add(keep)) frame.ask(cmd::SaveDraft{});
     gap(frame.ui, 0.8f);
     draw_moves(frame);
   }
@@ -161,8 +149,7 @@ class ExploreTab final : public TabContent {
     const Ui& ui = frame.ui;
     const std::vector<uint64_t>& worlds = search.worlds_by_depth();
     const auto most = static_cast<float>(*std::max_element(worlds.begin(), worlds.end()));
-    const ImVec2 at = ImGui::GetCursorScreenPos();
-    const scene::Rect map{at.x, at.y, ImGui::GetContentRegionAvail().x, ui.em(4.5f)};
+    const scene::Rect map = cursor_row(ui.em(4.5f));
     const float step = map.w / static_cast<float>(worlds.size());
     ImDrawList& list = *ImGui::GetWindowDrawList();
     bool breaks = false;
@@ -182,7 +169,7 @@ class ExploreTab final : public TabContent {
       if (touched.hovered) tooltip(ui, text);
     }
     list.AddLine({map.x, map.bottom()}, {map.right(), map.bottom()}, ui.color(Role::kLine));
-    ImGui::SetCursorScreenPos({at.x, map.bottom()});
+    ImGui::SetCursorScreenPos({map.x, map.bottom()});
     gap(ui, 0.2f);
     paragraph(ui, frame.words("gui.explore_map") + (breaks ? " " + frame.words("gui.explore_map_red") : ""), kSmallDim);
   }

@@ -24,15 +24,10 @@ constexpr Style kDangerText = {.font = scene::Font::kBold, .ink = {.role = scene
 /// A row of a list with small buttons at its end.
 class NamedRow {
  public:
-  NamedRow(const Ui& ui, const RowSpec& spec) : ui_(ui), spec_(spec) {
-    const ImVec2 at = ImGui::GetCursorScreenPos();
-    rect_ = {at.x, at.y, ImGui::GetContentRegionAvail().x, ui.row_height()};
+  NamedRow(const Ui& ui, const RowSpec& spec) : ui_(ui), spec_(spec), rect_(cursor_row(ui.row_height())) {
     right_ = rect_.right();
-    if (!spec.on) return;
-    ImDrawList& list = *ImGui::GetWindowDrawList();
-    list.AddRectFilled(top_left(rect_), bottom_right(rect_),
-                       ui.color({.role = scene::Role::kAccent, .opacity = 0.16f}));
-    list.AddRectFilled(top_left(rect_), {rect_.x + ui.em(0.2f), rect_.bottom()}, ui.color(scene::Role::kAccent));
+    ui.highlight(rect_, spec.on, false);
+    if (spec.on) ui.fill({rect_.x, rect_.y, ui.em(0.2f), rect_.h}, {scene::Role::kAccent});
   }
 
   /// The last one first; true if clicked.
@@ -46,9 +41,7 @@ class NamedRow {
   bool draw() const {
     const Rect rect = {rect_.x, rect_.y, right_ - rect_.x, rect_.h};
     const Touched touched = touch(ui_, {.id = spec_.id, .rect = rect, .text = spec_.text});
-    if (touched.hovered && !spec_.on)
-      ImGui::GetWindowDrawList()->AddRectFilled(top_left(rect), bottom_right(rect),
-                                                ui_.color({.role = scene::Role::kAccent, .opacity = 0.08f}));
+    ui_.highlight(rect, false, touched.hovered && !spec_.on);
     const float left = rect.x + ui_.em(0.8f) + spec_.indent;
     ui_.text(spec_.text, {left, rect.y, right_ - left - ui_.em(0.2f), rect.h}, spec_.style);
     if (touched.hovered) tooltip(ui_, spec_.tooltip);
@@ -100,8 +93,7 @@ class HistoryTab final : public TabContent {
   template <class Rename>
   bool draw_naming(const Frame& frame, const std::string& id, Rename command) {
     if (naming_ != id) return false;
-    const ImVec2 at = ImGui::GetCursorScreenPos();
-    const Rect rect = {at.x, at.y, ImGui::GetContentRegionAvail().x, frame.ui.row_height()};
+    const Rect rect = cursor_row(frame.ui.row_height());
     text_field(frame.ui, {.id = id + "/field", .hint = frame.words("gui.name_hint"), .searches = false}, rect, typed_);
     ImGui::SetCursorScreenPos({rect.x, rect.bottom()});
     bool keeps = ImGui::IsMouseClicked(0) && !rect.contains(frame.mouse);

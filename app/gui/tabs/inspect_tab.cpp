@@ -19,14 +19,10 @@ std::string zxid_text(int64_t zxid) { return trace::hex_text(zxid); }
 
 /// A name at the left, a value at the right of it; small.
 void field(const Ui& ui, std::string_view name, std::string_view value, float indent) {
-  const ImVec2 at = ImGui::GetCursorScreenPos();
-  const float wide = ImGui::GetContentRegionAvail().x;
-  const float high = ui.em(1.35f);
+  const scene::Rect line = take_row(ui.em(1.35f));
   const float column = indent + ui.em(7.5f);
-  ui.text(name, {at.x + indent, at.y, column - indent, high}, kSmallDim);
-  Style style = kCodeText;
-  ui.text(value, {at.x + column, at.y, wide - column, high}, style);
-  ImGui::Dummy({wide, high});
+  ui.text(name, {line.x + indent, line.y, column - indent, line.h}, kSmallDim);
+  ui.text(value, {line.x + column, line.y, line.w - column, line.h}, kCodeText);
 }
 
 struct Cell {
@@ -36,16 +32,13 @@ struct Cell {
 
 /// Cells side by side, each with its share of the width.
 void cells(const Ui& ui, const std::vector<Cell>& row, const std::vector<float>& shares) {
-  const ImVec2 at = ImGui::GetCursorScreenPos();
-  const float wide = ImGui::GetContentRegionAvail().x;
-  const float high = ui.line_height();
-  float x = at.x;
+  const scene::Rect line = take_row(ui.line_height());
+  float x = line.x;
   for (size_t i = 0; i < row.size(); ++i) {
-    const float room = wide * shares[i];
-    ui.text(row[i].text, {x, at.y, room - ui.em(0.4f), high}, row[i].style);
+    const float room = line.w * shares[i];
+    ui.text(row[i].text, {x, line.y, room - ui.em(0.4f), line.h}, row[i].style);
     x += room;
   }
-  ImGui::Dummy({wide, high});
 }
 
 void head(const Ui& ui, const std::vector<std::string>& names, const std::vector<float>& shares) {

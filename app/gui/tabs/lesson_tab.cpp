@@ -108,18 +108,15 @@ void draw_file_problems(const Frame& frame) {
   if (problems.empty()) return;
   constexpr size_t kShown = 3;  // The first ones mostly cause the others.
   const Ui& ui = frame.ui;
-  const ImVec2 at = ImGui::GetCursorScreenPos();
-  ImGui::Indent(ui.em(1));
-  paragraph(ui, frame.word("gui.file_broken"), {.font = scene::Font::kBold, .ink = {.role = Role::kDanger}});
-  for (size_t i = 0; i < std::min(kShown, problems.size()); ++i) {
-    gap(ui, 0.4f);
-    paragraph(ui, problems[i]);
-  }
-  if (problems.size() > kShown)
-    paragraph(ui, frame.say("gui.more_of", {std::to_string(problems.size() - kShown)}), kDimText);
-  ImGui::Unindent(ui.em(1));
-  ImGui::GetWindowDrawList()->AddRectFilled(at, {at.x + ui.em(0.2f), ImGui::GetCursorScreenPos().y},
-                                            ui.color(Role::kDanger));
+  draw_beside_bar(ui, Role::kDanger, [&] {
+    paragraph(ui, frame.word("gui.file_broken"), {.font = scene::Font::kBold, .ink = {.role = Role::kDanger}});
+    for (size_t i = 0; i < std::min(kShown, problems.size()); ++i) {
+      gap(ui, 0.4f);
+      paragraph(ui, problems[i]);
+    }
+    if (problems.size() > kShown)
+      paragraph(ui, frame.say("gui.more_of", {std::to_string(problems.size() - kShown)}), kDimText);
+  });
   gap(ui, 1);
 }
 
@@ -127,16 +124,13 @@ void draw_own_note(const Frame& frame) {
   if (!is_own(frame.document)) return;
   const Ui& ui = frame.ui;
   const int64_t first = *frame.document.tape().own_after() + 2;  // steps count from 1
-  const ImVec2 at = ImGui::GetCursorScreenPos();
-  ImGui::Indent(ui.em(1));
-  paragraph(ui, frame.say("gui.own_run", {std::to_string(first)}));
-  gap(ui, 0.4f);
-  const ButtonSpec restore = {.id = "lesson/as-it-was", .text = frame.words("gui.back_to_lesson")};
-  stop::draw_plain(frame, {stop::buttons({stop::asks(frame, restore, cmd::UndoAll{}),
-                                          stop::asks(frame, keep_button(frame), cmd::SaveDraft{})})});
-  ImGui::Unindent(ui.em(1));
-  ImGui::GetWindowDrawList()->AddRectFilled(at, {at.x + ui.em(0.2f), ImGui::GetCursorScreenPos().y},
-                                            ui.color(Role::kWarn));
+  draw_beside_bar(ui, Role::kWarn, [&] {
+    paragraph(ui, frame.say("gui.own_run", {std::to_string(first)}));
+    gap(ui, 0.4f);
+    const ButtonSpec restore = {.id = "lesson/as-it-was", .text = frame.words("gui.back_to_lesson")};
+    stop::draw_plain(frame, {stop::buttons({stop::asks(frame, restore, cmd::UndoAll{}),
+                                            stop::asks(frame, keep_button(frame), cmd::SaveDraft{})})});
+  });
   gap(ui, 1);
 }
 

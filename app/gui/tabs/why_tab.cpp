@@ -85,14 +85,13 @@ class WhyTab final : public TabContent {
   void draw_client(const Frame& frame, const WhyClient& client) {
     const Ui& ui = frame.ui;
     gap(ui, 0.4f);
-    const ImVec2 at = ImGui::GetCursorScreenPos();
+    const scene::Rect at = take_row(ui.em(2.1f));
     const float r = ui.em(0.75f);
     const float disc = disc_width(ui, r, client.client);
     draw_disc(ui, {at.x + disc / 2, at.y + ui.em(0.95f)}, r, frame.document.number_of(client.client), client.client,
               true);
     ui.text(frame.say("gui.why_client", {client.client}), {at.x + disc + ui.em(0.6f), at.y, ui.em(20), ui.em(1.9f)},
             kStrongText);
-    ImGui::Dummy({1, ui.em(2.1f)});
     draw_reasons(frame, client.state);
     if (!client.wakes.empty()) heading(ui, frame.word("gui.wakes"));
     draw_reasons(frame, client.wakes);

@@ -23,9 +23,8 @@ size_t vote_total(const std::vector<size_t>& counts) {
 
 void draw_share(const Ui& ui, const scene::Rect& rect, size_t part, size_t whole, scene::Role role) {
   const float share = whole == 0 ? 0 : static_cast<float>(part) / static_cast<float>(whole);
-  ImDrawList& list = *ImGui::GetWindowDrawList();
-  list.AddRectFilled(top_left(rect), bottom_right(rect), ui.color(scene::Role::kLine));
-  list.AddRectFilled(top_left(rect), {rect.x + std::round(share * rect.w), rect.bottom()}, ui.color(role));
+  ui.fill(rect, {scene::Role::kLine});
+  ui.fill({rect.x, rect.y, std::round(share * rect.w), rect.h}, {role});
 }
 
 /// Draws one frame of the panel. Its cursor starts at the top of `room`.

@@ -13,8 +13,7 @@ namespace {
 
 class BlockPainter {
  public:
-  BlockPainter(const Ui& ui, const BlockSpec& spec)
-      : ui_(ui), spec_(spec), block_(spec.block), list_(*ImGui::GetWindowDrawList()) {}
+  BlockPainter(const Ui& ui, const BlockSpec& spec) : ui_(ui), spec_(spec), block_(spec.block) {}
 
   std::string draw() {
     using Kind = course::Block::Kind;
@@ -35,8 +34,7 @@ class BlockPainter {
       case Kind::kTable: bottom = table(at, width); break;
       case Kind::kRule: bottom = rule(at, width); break;
     }
-    if (block_.quoted)
-      list_.AddRectFilled(vec(spec_.at), {spec_.at.x + ui_.em(0.2F), bottom}, ui_.color(scene::Role::kAccent));
+    if (block_.quoted) ui_.fill({spec_.at.x, at.y, ui_.em(0.2F), bottom - at.y}, {scene::Role::kAccent});
     ImGui::SetCursorScreenPos(vec(spec_.at));
     ImGui::Dummy({1, bottom - at.y});
     return clicked_;
@@ -68,7 +66,7 @@ class BlockPainter {
   }
 
   float rule(scene::Point at, float width) {
-    list_.AddRectFilled(vec(at), {at.x + width, at.y + 1}, ui_.color(scene::Role::kLine));
+    ui_.fill({at.x, at.y, width, 1}, {scene::Role::kLine});
     return at.y + 1;
   }
 
@@ -117,8 +115,7 @@ class BlockPainter {
         cell.x += widths[i];
       }
       y = rule({at.x, y + padding.h}, width);
-      if (first == 0)
-        list_.AddRectFilled(vec(at), {at.x + width, y}, ui_.color({.role = scene::Role::kTextDim, .opacity = 0.1F}));
+      if (first == 0) ui_.fill({at.x, at.y, width, y - at.y}, {.role = scene::Role::kTextDim, .opacity = 0.1F});
     }
     return y;
   }
@@ -136,7 +133,6 @@ class BlockPainter {
   const Ui& ui_;
   const BlockSpec& spec_;
   const course::Block& block_;
-  ImDrawList& list_;
   std::string clicked_;
 };
 

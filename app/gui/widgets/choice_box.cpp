@@ -7,17 +7,14 @@ namespace {
 
 /// The bar lies behind the text, and the previous round's along the lower edge.
 void draw_vote_bars(const Ui& ui, const VoteShare& votes, scene::Rect box, scene::Role role) {
-  ImDrawList& list = *ImGui::GetWindowDrawList();
   const scene::Role color = role == scene::Role::kLine ? scene::Role::kAccent : role;
   if (votes.share > 0)
-    list.AddRectFilled(top_left(box), {box.x + votes.share * box.w, box.bottom()},
-                       ui.color(scene::Ink{.role = color, .opacity = 0.4f}), ui.em(0.35f));
-  if (votes.before.value_or(0) > 0)
-    list.AddRectFilled({box.x, box.bottom() - ui.em(0.2f)}, {box.x + votes.before.value_or(0) * box.w, box.bottom()},
-                       ui.color(scene::Role::kTextDim), ui.em(0.1f));
+    ui.fill({box.x, box.y, votes.share * box.w, box.h}, {.role = color, .opacity = 0.4f}, ui.em(0.35f));
+  if (const float before = votes.before.value_or(0); before > 0)
+    ui.fill({box.x, box.bottom() - ui.em(0.2f), before * box.w, ui.em(0.2f)}, {scene::Role::kTextDim}, ui.em(0.1f));
   const float wide = ui.width(votes.count, kHeadingText) + ui.em(0.6f);
   const scene::Rect badge = {box.right() - wide - ui.em(0.2f), box.center().y - ui.em(0.55f), wide, ui.em(1.1f)};
-  list.AddRectFilled(top_left(badge), bottom_right(badge), ui.color(scene::Role::kText), badge.h / 2);
+  ui.fill(badge, {scene::Role::kText}, badge.h / 2);
   ui.text(votes.count, badge, {scene::Font::kBold, Level::kSmall, {.role = scene::Role::kBackground}}, scene::Align::kCenter);
   if (ui.items.listening()) ui.items.add({.id = votes.id, .rect = visible_part(box), .text = votes.count});
 }
@@ -36,9 +33,8 @@ float choice_height(const Ui& ui, const ChoiceSpec& spec, float width) {
 }
 
 bool choice_box(const Ui& ui, const ChoiceSpec& spec) {
-  const ImVec2 at = ImGui::GetCursorScreenPos();
   const float wide = ImGui::GetContentRegionAvail().x;
-  const bool clicked = choice_box(ui, spec, {at.x, at.y, wide, choice_height(ui, spec, wide)});
+  const bool clicked = choice_box(ui, spec, cursor_row(choice_height(ui, spec, wide)));
   gap(ui, spec.compact ? 0.2f : 0.45f);
   return clicked;
 }

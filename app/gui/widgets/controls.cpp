@@ -144,9 +144,7 @@ bool button(const Ui& ui, const ButtonSpec& spec, Rect rect) {
   const Looks looks = looks_of(spec, touched);
   ImDrawList& list = *ImGui::GetWindowDrawList();
   const float radius = std::min(rect.h / 2, ui.em(0.4f));
-  if (looks.fill.opacity > 0) {
-    list.AddRectFilled(top_left(rect), bottom_right(rect), ui.color(looks.fill), radius);
-  }
+  ui.fill(rect, looks.fill, radius);
   if (spec.frame) list.AddRect(top_left(rect), bottom_right(rect), ui.color(looks.line), radius);
 
   Style label = label_style(spec);
@@ -174,8 +172,7 @@ bool button(const Ui& ui, const ButtonSpec& spec, Rect rect) {
 }
 
 bool row(const Ui& ui, const RowSpec& spec) {
-  const ImVec2 at = ImGui::GetCursorScreenPos();
-  Rect rect = {at.x, at.y, ImGui::GetContentRegionAvail().x, ui.row_height()};
+  Rect rect = cursor_row(ui.row_height());
   const float left = rect.x + ui.em(1.0f) + spec.indent;
   // On a phone, a long note goes after the text.
   if (ui.on_phone() && !spec.note.empty() && ui.width(spec.note, kSmallDim) > rect.w / 2) {
@@ -196,14 +193,8 @@ bool row(const Ui& ui, const RowSpec& spec) {
   const Touched touched = touch(
       ui,
       {.id = spec.id, .rect = rect, .text = spec.text, .enabled = spec.enabled, .explained = !spec.tooltip.empty()});
-  ImDrawList& list = *ImGui::GetWindowDrawList();
-  if (spec.on || (touched.hovered && spec.enabled)) {
-    const Ink wash = {.role = Role::kAccent, .opacity = spec.on ? 0.16f : 0.08f};
-    list.AddRectFilled(top_left(rect), bottom_right(rect), ui.color(wash));
-  }
-  if (spec.on) {
-    list.AddRectFilled(top_left(rect), {rect.x + ui.em(0.2f), rect.bottom()}, ui.color(Role::kAccent));
-  }
+  ui.highlight(rect, spec.on, touched.hovered && spec.enabled);
+  if (spec.on) ui.fill({rect.x, rect.y, ui.em(0.2f), rect.h}, {Role::kAccent});
   Style style = spec.style;
   if (!spec.enabled) style.ink = {.role = Role::kTextDim, .opacity = 0.6f};
   draw_keycap(ui, spec.key, {right, rect.y, 0, rect.h});

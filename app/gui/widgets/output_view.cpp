@@ -25,7 +25,6 @@ std::vector<std::string> fitted_lines(std::string line, size_t wide) {
 }  // namespace
 
 void draw_output(const Ui& ui, const std::string& text) {
-  const ImVec2 at = ImGui::GetCursorScreenPos();
   const float wide = ImGui::GetContentRegionAvail().x;
   const float pad = ui.em(0.7f);
   const auto characters = static_cast<size_t>(std::max(20.0f, (wide - 2 * pad) / ui.width("0", kCodeText)));
@@ -36,18 +35,15 @@ void draw_output(const Ui& ui, const std::string& text) {
     from = to + 1;
   }
   const float line_high = ui.em(1.35f);
-  const scene::Rect box = {at.x, at.y, wide, line_high * static_cast<float>(lines.size()) + 2 * pad};
-  ImGui::GetWindowDrawList()->AddRectFilled(top_left(box), bottom_right(box), ui.color(scene::Role::kCard),
-                                            ui.em(0.35f));
-  float y = at.y + pad;
+  const scene::Rect box = take_row(line_high * static_cast<float>(lines.size()) + 2 * pad);
+  ui.fill(box, {scene::Role::kCard}, ui.em(0.35f));
+  float y = box.y + pad;
   for (const std::string& line : lines) {
     Style style = kCodeText;
     if (line.rfind("$ ", 0) == 0) style.ink.role = scene::Role::kAccent;
-    ui.text(line, {at.x + pad, y, wide - pad, line_high}, style);
+    ui.text(line, {box.x + pad, y, wide - pad, line_high}, style);
     y += line_high;
   }
-  ImGui::SetCursorScreenPos(at);
-  ImGui::Dummy({wide, box.h});
 }
 
 }  // namespace lockstep::gui

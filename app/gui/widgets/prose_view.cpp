@@ -79,9 +79,13 @@ std::vector<FlowRun> runs_of(const std::string& markdown, Style style) {
 }
 
 void draw_aside(const Ui& ui, const std::string& markdown, scene::Role bar) {
+  draw_beside_bar(ui, bar, [&] { draw_prose(ui, markdown); });
+}
+
+void draw_beside_bar(const Ui& ui, scene::Role bar, const std::function<void()>& draw) {
   const ImVec2 at = ImGui::GetCursorScreenPos();
   ImGui::Indent(ui.em(1));
-  draw_prose(ui, markdown);
+  draw();
   ImGui::Unindent(ui.em(1));
   const float bottom = ImGui::GetCursorScreenPos().y;
   ImGui::GetWindowDrawList()->AddRectFilled({at.x, at.y}, {at.x + ui.em(0.2f), bottom}, ui.color(bar));

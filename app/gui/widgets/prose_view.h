@@ -1,6 +1,7 @@
 // A lesson's prose as running text.
 #pragma once
 
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -21,5 +22,7 @@ FlowRun styled_run(const course::Span& span, Style style);
 std::vector<FlowRun> runs_of(const std::string& markdown, Style style = {});
 /// The same with a bar of this colour at its left: what explains something, or is somebody's own words.
 void draw_aside(const Ui& ui, const std::string& markdown, scene::Role bar);
+/// The same bar beside whatever `draw` draws.
+void draw_beside_bar(const Ui& ui, scene::Role bar, const std::function<void()>& draw);
 
 }  // namespace lockstep::gui

@@ -14,11 +14,9 @@ std::optional<float> splitter(const Ui& ui, const std::string& id, scene::Rect r
   const scene::Point center = rect.center();
   const float half_w = ui.em(upright ? 0.1F : 1.3F);
   const float half_h = ui.em(upright ? 1.3F : 0.1F);
-  ImDrawList& list = *ImGui::GetWindowDrawList();
-  if (active)
-    list.AddRectFilled(top_left(rect), bottom_right(rect), ui.color({.role = scene::Role::kAccent, .opacity = 0.2F}));
-  list.AddRectFilled({center.x - half_w, center.y - half_h}, {center.x + half_w, center.y + half_h},
-                     ui.color(active ? scene::Role::kAccent : scene::Role::kTextDim));
+  if (active) ui.fill(rect, {.role = scene::Role::kAccent, .opacity = 0.2F});
+  ui.fill({center.x - half_w, center.y - half_h, 2 * half_w, 2 * half_h},
+          {active ? scene::Role::kAccent : scene::Role::kTextDim});
   if (touched.hovered && !touched.held) tooltip(ui, i18n::tr(ui.language, "side.resize"));
   if (!touched.held || !ImGui::IsMousePosValid() || !ImGui::IsMouseDragging(0, 1)) return std::nullopt;
   const ImVec2 mouse = ImGui::GetMousePos();

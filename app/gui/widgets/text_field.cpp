@@ -231,4 +231,13 @@ bool text_field(const Ui& ui, const FieldSpec& spec, Rect rect, Typed& typed) {
   return typed.text != was;
 }
 
+bool form_field(const Ui& ui, FieldSpec spec, Typed& typed) {
+  const scene::Rect rect = cursor_row(ui.em(kFieldEm));
+  spec.searches = false;
+  const bool changed = text_field(ui, spec, rect, typed);
+  ImGui::SetCursorScreenPos(top_left(rect));
+  take_row(rect.h);
+  return changed;
+}
+
 }  // namespace lockstep::gui

@@ -31,6 +31,10 @@ struct FieldSpec {
 /// True if the text has changed. The caller decides which field is active, and handles Enter, Escape and Tab.
 bool text_field(const Ui& ui, const FieldSpec& spec, scene::Rect rect, Typed& typed);
 
+constexpr float kFieldEm = 2.2f;  ///< the usual height
+/// A field of a form: in a row of its own at the cursor, without the search icon.
+bool form_field(const Ui& ui, FieldSpec spec, Typed& typed);
+
 // For text_area().
 void draw_field_box(const Ui& ui, const scene::Rect& rect, bool active, bool searches);
 /// Lets the host draw and edit an active field (host_field.h). False if the caller must.

@@ -41,6 +41,14 @@ ImU32 Ui::color(scene::Ink ink) const {
   return IM_COL32(rgb.r, rgb.g, rgb.b, static_cast<uint8_t>(std::lround(ink.opacity * 255)));
 }
 
+void Ui::fill(const scene::Rect& rect, scene::Ink ink, float radius) const {
+  ImGui::GetWindowDrawList()->AddRectFilled(top_left(rect), bottom_right(rect), color(ink), radius);
+}
+
+void Ui::highlight(const scene::Rect& rect, bool selected, bool hovered, float radius) const {
+  if (selected || hovered) fill(rect, {.role = scene::Role::kAccent, .opacity = selected ? 0.16f : 0.08f}, radius);
+}
+
 void Ui::text(std::string_view whole, scene::Rect box, Style style, scene::Align align, ImDrawList* list) const {
   if (whole.empty()) return;
   const scene::FontSize size = font(style);
@@ -80,6 +88,17 @@ void Ui::line(ImDrawList& list, std::string_view text, scene::FontSize size, sce
               .missing = fonts.missing(text, size),
               .layer = &list,
               .px = size.px});
+}
+
+scene::Rect cursor_row(float height) {
+  const ImVec2 at = ImGui::GetCursorScreenPos();
+  return {at.x, at.y, ImGui::GetContentRegionAvail().x, height};
+}
+
+scene::Rect take_row(float height) {
+  const scene::Rect rect = cursor_row(height);
+  ImGui::Dummy({rect.w, rect.h});
+  return rect;
 }
 
 scene::Rect visible_part(const scene::Rect& rect) {

@@ -60,6 +60,9 @@ class Ui {
   scene::FontSize font(Style style) const;
   ImU32 color(scene::Ink ink) const;
   ImU32 color(scene::Role role) const { return color(scene::Ink{.role = role}); }
+  void fill(const scene::Rect& rect, scene::Ink ink, float radius = 0) const;
+  /// The background of a row that is selected or under the mouse.
+  void highlight(const scene::Rect& rect, bool selected, bool hovered, float radius = 0) const;
   float width(std::string_view text, Style style) const { return fonts.width(text, font(style)); }
 
   /// One line of text in `box`, centred vertically, cut with "…" if it must be; on `list`, else the
@@ -86,5 +89,9 @@ inline ImVec2 top_left(const scene::Rect& r) { return {r.x, r.y}; }
 inline ImVec2 bottom_right(const scene::Rect& r) { return {r.right(), r.bottom()}; }
 /// The part of `rect` that the current window shows.
 scene::Rect visible_part(const scene::Rect& rect);
+/// The rectangle at Dear ImGui's cursor that is as wide as the window.
+scene::Rect cursor_row(float height);
+/// The same, and moves the cursor below it.
+scene::Rect take_row(float height);
 
 }  // namespace lockstep::gui

@@ -51,9 +51,8 @@ void draw_source_listing(const Ui& ui, const std::vector<grade::SourceLocation>&
   paragraph(ui, grade::heading_of(location, ui.language), kStrongText);
   draw_callers(ui, location);
   gap(ui, 0.4f);
-  const ImVec2 at = ImGui::GetCursorScreenPos();
-  const ImVec2 room = ImGui::GetContentRegionAvail();
-  const Scroll scroll("user source", {at.x, at.y, room.x, std::max(room.y - ui.em(1.1f), ui.em(4))}, 0.0f);
+  const float height = std::max(ImGui::GetContentRegionAvail().y - ui.em(1.1f), ui.em(4));
+  const Scroll scroll("user source", cursor_row(height), 0.0f);
   const float marked_y = draw_user_lines(ui, location, static_cast<int>(location.listing.size()));
   if (reveal) ImGui::SetScrollFromPosY(marked_y - ImGui::GetWindowPos().y, 0.6f);
 }
