@@ -33,34 +33,19 @@ constexpr size_t kOfErrors = 2;
 
 /// One row of the list: a kind's name, something that was found, or how many more there are.
 struct FoundRow {
-  enum class Kind : uint8_t {
-    kHeading,
-    kHit,
-    kMore,
-    kErrors,
-    kError,
-    kMoreErrors,
-    kDrills,
-    kDrill,
-    kActions,
-    kAction,
-    kFiles,
-    kFile
-  };  ///< kActions: their heading; kFiles, kErrors and kDrills, too
+  enum class Kind : uint8_t { kHeading, kHit, kMore, kError, kMoreErrors, kDrill, kAction, kFile };
 
   Kind kind = Kind::kHit;
   Source source = Source::kLesson;
   size_t number = 0;  ///< of the hit or action, or how many more
   std::vector<std::string> lines = {};  ///< below the title of an error or a drill
+  i18n::Key title = {};                 ///< of a heading that is not a source's
 
   float height(const Ui& ui) const {
     return ui.em(kind == Kind::kHit ? 3.2f : can_choose() ? 1.9f : 2.1f) +
            ui.em(1.3f) * static_cast<float>(lines.size());
   }
-  bool can_choose() const {
-    return kind != Kind::kHeading && kind != Kind::kActions && kind != Kind::kFiles && kind != Kind::kErrors &&
-           kind != Kind::kDrills;
-  }
+  bool can_choose() const { return kind != Kind::kHeading; }
 };
 
 std::string source_name(const Frame& frame, Source source) {
@@ -180,7 +165,7 @@ class SearchPanel final : public Panel {
   void list_errors() {
     if (errors_.empty()) return;
     const size_t shown = all_errors_ || errors_.size() <= kOfErrors + 1 ? errors_.size() : kOfErrors;
-    std::vector<FoundRow> group = {{.kind = FoundRow::Kind::kErrors}};
+    std::vector<FoundRow> group = {{.kind = FoundRow::Kind::kHeading, .title = "known_errors.title"}};
     for (size_t i = 0; i < shown; ++i) group.push_back({.kind = FoundRow::Kind::kError, .number = i});
     if (shown < errors_.size()) group.push_back({.kind = FoundRow::Kind::kMoreErrors, .number = errors_.size() - shown});
     insert_group(group, errors_.front().exact);
@@ -188,7 +173,7 @@ class SearchPanel final : public Panel {
 
   void list_drills() {
     if (drills_.empty()) return;
-    std::vector<FoundRow> group = {{.kind = FoundRow::Kind::kDrills}};
+    std::vector<FoundRow> group = {{.kind = FoundRow::Kind::kHeading, .title = "gui.drills"}};
     for (size_t i = 0; i < drills_.size(); ++i)
       group.push_back({.kind = FoundRow::Kind::kDrill, .number = i, .lines = {drills_[i].text}});
     insert_group(group, drills_.front().exact);
@@ -216,10 +201,10 @@ class SearchPanel final : public Panel {
     }
     list_errors();
     list_drills();
-    if (!files_.empty()) rows_.push_back({.kind = FoundRow::Kind::kFiles});
+    if (!files_.empty()) rows_.push_back({.kind = FoundRow::Kind::kHeading, .title = "gui.recent_files"});
     for (size_t i = 0; i < files_.size(); ++i) rows_.push_back({.kind = FoundRow::Kind::kFile, .number = i});
     const auto before_actions = std::ssize(rows_);
-    if (!actions_.empty()) rows_.push_back({.kind = FoundRow::Kind::kActions});
+    if (!actions_.empty()) rows_.push_back({.kind = FoundRow::Kind::kHeading, .title = "gui.commands"});
     for (size_t i = 0; i < actions_.size(); ++i) rows_.push_back({.kind = FoundRow::Kind::kAction, .number = i});
     if (actions_first_) std::rotate(rows_.begin(), rows_.begin() + before_actions, rows_.end());
   }
@@ -272,24 +257,16 @@ class SearchPanel final : public Panel {
   void draw_row(const Frame& frame, size_t number) {
     const Ui& ui = frame.ui;
     const FoundRow row = rows_[number];
-    const ImVec2 at = ImGui::GetCursorScreenPos();
-    const Rect rect = {at.x, at.y, ImGui::GetContentRegionAvail().x, row.height(ui)};
+    const Rect rect = cursor_row(row.height(ui));
     if (!row.can_choose()) {
-      ui.text(heading_of(frame, row), {rect.x + ui.em(1.1f), rect.y + ui.em(0.4f), rect.w, rect.h - ui.em(0.4f)},
-              kHeadingText);
+      const std::string title = row.title.empty() ? source_name(frame, row.source) : frame.words(row.title);
+      ui.text(title, {rect.x + ui.em(1.1f), rect.y + ui.em(0.4f), rect.w, rect.h - ui.em(0.4f)}, kHeadingText);
     } else {
       draw_choice(frame, number, rect);
+      if (std::exchange(clicked_, false)) open(frame, number);
     }
-    ImGui::SetCursorScreenPos(at);
+    ImGui::SetCursorScreenPos(top_left(rect));
     ImGui::Dummy({rect.w, rect.h});
-  }
-
-  static std::string heading_of(const Frame& frame, const FoundRow& row) {
-    if (row.kind == FoundRow::Kind::kActions) return frame.words("gui.commands");
-    if (row.kind == FoundRow::Kind::kFiles) return frame.words("gui.recent_files");
-    if (row.kind == FoundRow::Kind::kErrors) return frame.words("known_errors.title");
-    if (row.kind == FoundRow::Kind::kDrills) return frame.words("gui.drills");
-    return source_name(frame, row.source);
   }
 
   /// Its name, and the folder behind it.
@@ -297,19 +274,16 @@ class SearchPanel final : public Panel {
     const Ui& ui = frame.ui;
     const std::filesystem::path file = files_[rows_[number].number];
     const std::string name = file.filename().string();
-    const Touched touched = touch(ui, {.id = "file/" + name, .rect = rect, .text = name});
-    mark(ui, number, rect, touched.hovered);
+    touch_row(ui, number, {.id = "file/" + name, .rect = rect, .text = name});
     const float left = rect.x + ui.em(1.1f);
     const float wide = std::min(ui.width(name, kBodyText) + ui.em(0.8f), rect.w - ui.em(2));
     ui.text(name, {left, rect.y, wide, rect.h}, kBodyText);
     ui.text(file.parent_path().string(), {left + wide, rect.y, rect.w - wide - ui.em(2), rect.h}, kSmallDim);
-    if (touched.clicked) open(frame, number);
   }
 
   void draw_symptom(const Frame& frame, size_t number, const course::SymptomHit& hit, const Rect& rect) {
     const Ui& ui = frame.ui;
-    const Touched touched = touch(ui, {.id = "found/" + hit.id, .rect = rect, .text = hit.title});
-    mark(ui, number, rect, touched.hovered);
+    touch_row(ui, number, {.id = "found/" + hit.id, .rect = rect, .text = hit.title});
     Rect line = {rect.x + ui.em(1.1f), rect.y + ui.em(0.2f), rect.w - ui.em(2), ui.em(1.5f)};
     const float label = ui.width(hit.label, kSmallDim) + ui.em(0.6f);
     ui.text(hit.label, {line.x, line.y, label, line.h}, kSmallDim);
@@ -319,7 +293,6 @@ class SearchPanel final : public Panel {
       line = {line.x, line.bottom(), line.w, ui.em(1.3f)};
       ui.text(text, line, kSmallDim);
     }
-    if (touched.clicked) open(frame, number);
   }
 
   void draw_choice(const Frame& frame, size_t number, const Rect& rect) {
@@ -335,19 +308,16 @@ class SearchPanel final : public Panel {
         row.kind == FoundRow::Kind::kMoreErrors ? "errors" : std::to_string(static_cast<int>(row.source));
     const std::string id = is_hit ? "found/" + hits_[row.number].id : "more/" + group;
     const std::string text = is_hit ? hits_[row.number].title.in(ui.chinese()) : more;
-    const Touched touched = touch(ui, {.id = id, .rect = rect, .text = text});
-    mark(ui, number, rect, touched.hovered);
+    touch_row(ui, number, {.id = id, .rect = rect, .text = text});
     if (is_hit) draw_hit(ui, hits_[row.number], rect);
     if (!is_hit) ui.text(more, {rect.x + ui.em(1.1f), rect.y, rect.w, rect.h}, kSmallDim);
-    if (touched.clicked) open(frame, number);
   }
 
-  void mark(const Ui& ui, size_t number, const Rect& rect, bool hovered) {
-    if (number == chosen_ || hovered) {
-      const scene::Ink wash = {.role = scene::Role::kAccent, .opacity = number == chosen_ ? 0.16f : 0.08f};
-      ImGui::GetWindowDrawList()->AddRectFilled(top_left(rect), bottom_right(rect), ui.color(wash));
-    }
-    if (number == chosen_ && follow_) keep_in_sight(rect);
+  void touch_row(const Ui& ui, size_t number, const TouchSpec& spec) {
+    const Touched touched = touch(ui, spec);
+    clicked_ = touched.clicked;
+    ui.highlight(spec.rect, number == chosen_, touched.hovered);
+    if (number == chosen_ && follow_) keep_in_sight(spec.rect);
   }
 
   void draw_action(const Frame& frame, size_t number, const Rect& rect) {
@@ -355,12 +325,10 @@ class SearchPanel final : public Panel {
     const NamedAction& action = actions_[rows_[number].number];
     std::string name = frame.words(action.what);
     if (action.command.is<cmd::ClientAction>()) name += "  " + frame.view.chosen;  // It is done to the chosen client.
-    const Touched touched = touch(ui, {.id = "do/" + std::to_string(rows_[number].number), .rect = rect, .text = name});
-    mark(ui, number, rect, touched.hovered);
+    touch_row(ui, number, {.id = "do/" + std::to_string(rows_[number].number), .rect = rect, .text = name});
     const float key = keycap_width(ui, action.key) + ui.em(1.1f);
     draw_found(ui, words_, name, {rect.x + ui.em(1.1f), rect.y, rect.w - ui.em(1.6f) - key, rect.h}, kBodyText);
     draw_keycap(ui, action.key, {rect.right() - key, rect.y, key, rect.h});
-    if (touched.clicked) open(frame, number);
   }
 
   void draw_hit(const Ui& ui, const Hit& hit, const Rect& rect) const {
@@ -392,15 +360,6 @@ class SearchPanel final : public Panel {
 
   void open(const Frame& frame, size_t number) {
     const FoundRow row = rows_[std::min(number, rows_.size() - 1)];
-    if (row.kind == FoundRow::Kind::kAction) {
-      frame.change([](View& next) { next.searching = false; });
-      frame.ask(actions_[row.number].command);
-      return;
-    }
-    if (row.kind == FoundRow::Kind::kFile) {
-      frame.change([](View& next) { next.searching = false; });
-      return frame.ask(cmd::Open{files_[row.number]});
-    }
     if (row.kind == FoundRow::Kind::kMore) {
       all_of_ = row.source;
       return list_rows();
@@ -410,6 +369,8 @@ class SearchPanel final : public Panel {
       return list_rows();
     }
     frame.change([](View& next) { next.searching = false; });
+    if (row.kind == FoundRow::Kind::kAction) return frame.ask(actions_[row.number].command);
+    if (row.kind == FoundRow::Kind::kFile) return frame.ask(cmd::Open{files_[row.number]});
     if (row.kind == FoundRow::Kind::kError) return frame.ask(cmd::ShowMoment{errors_[row.number].id});
     if (row.kind == FoundRow::Kind::kDrill) return frame.ask(cmd::ShowPage{Page::kDrills, drills_[row.number].id});
     open_hit(frame, hits_[row.number]);
@@ -441,6 +402,7 @@ class SearchPanel final : public Panel {
   std::vector<FoundRow> rows_;
   Source all_of_ = Source::kSources_;  ///< of this kind all are shown
   size_t chosen_ = 0;
+  bool clicked_ = false;  ///< the row that is being drawn
   bool follow_ = false;  ///< the chosen row is to come into sight
 };
 
