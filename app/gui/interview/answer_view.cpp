@@ -93,10 +93,7 @@ void AnswerView::finish_answer(bool was_last) {
 /// Each statement answers one follow-up, which stands above it with what the learner typed.
 void AnswerView::draw_statements(const Frame& frame, const course::Card& card) {
   const Ui& ui = frame.ui;
-  std::vector<std::string> labels;
-  labels.reserve(card.points.size());
-  for (const course::Point& point : card.points) labels.push_back(point.text.in(ui.chinese()));
-  draw_checklist(frame, labels, said_, [&](size_t point) {
+  draw_points(frame, card, said_, [&](size_t point) {
     if (point + 1 >= answers_.size()) return;
     flow(ui, runs_of(card.points[point].probe.in(ui.chinese()), kSmallDim));
     if (answers_[point + 1].empty()) return;

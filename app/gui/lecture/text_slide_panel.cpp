@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <tuple>
 #include <utility>
 
 #include "course/lecture/lecture.h"
@@ -45,15 +46,7 @@ class TextSlidePanel final : public Panel {
   }
 
  private:
-  struct Fitted {
-    size_t part = 0;
-    float width = 0;
-    float height = 0;
-    float px = 0;
-    i18n::Language language = i18n::Language::kEn;
-
-    bool operator==(const Fitted&) const = default;
-  };
+  using Fitted = std::tuple<size_t, float, float, float, i18n::Language>;  // part, width, height, font size
 
   void draw_content(const Frame& frame, const lecture::Part& part) const {
     Ui ui = frame.ui;

@@ -1,3 +1,5 @@
+#include <tuple>
+
 #include "gui/model/tape.h"
 
 namespace lockstep::gui {
@@ -54,16 +56,10 @@ class RunTape final : public Tape {
   play::Run* run() override { return &run_; }
 
  private:
-  struct Asked {
-    int32_t branch = -1;
-    int64_t position = trace::kNoEvent;
-    int64_t events = 0;
-
-    bool operator==(const Asked&) const = default;
-  };
+  using Asked = std::tuple<int32_t, int64_t, int64_t>;  // branch, position, events
 
   play::Run run_;
-  Asked asked_;
+  std::optional<Asked> asked_;
   std::vector<std::string> possible_;
 };
 

@@ -107,9 +107,7 @@ class Reasoner {
     if (row.inputs > 0) why.wakes.push_back({say("gui.wake_inputs", {std::to_string(row.inputs)})});
     if (row.connection == trace::Connection::kConnecting) why.wakes.push_back({say("gui.wake_reattach")});
     for (const auto& [number, message] : input_.snapshot.messages) {
-      const std::string to = ">" + id;
-      const bool for_it =
-          message.link.size() > to.size() && message.link.compare(message.link.size() - to.size(), to.size(), to) == 0;
+      const bool for_it = message.link.ends_with(">" + id);
       if (for_it && message.what != "ping" && message.what != "pong" &&
           (message.what != "FIN" || row.connection == trace::Connection::kConnected))
         why.wakes.push_back({message.link + ": " + message.what});

@@ -19,10 +19,11 @@ void draw_question(const Frame& frame, const course::Card& card, const std::stri
   gap(ui, 0.9f);
 }
 
-void draw_points(const Frame& frame, const course::Card& card, std::vector<bool>& said) {
+void draw_points(const Frame& frame, const course::Card& card, std::vector<bool>& said,
+                 const std::function<void(size_t)>& draw_above) {
   std::vector<std::string> labels;
   for (const course::Point& point : card.points) labels.push_back(point.text.in(frame.ui.chinese()));
-  draw_checklist(frame, labels, said);
+  draw_checklist(frame, labels, said, draw_above);
 }
 
 void draw_checklist(const Frame& frame, const std::vector<std::string>& labels, std::vector<bool>& said,

@@ -13,7 +13,8 @@ namespace lockstep::gui {
 void draw_question(const Frame& frame, const course::Card& card, const std::string& place);
 
 /// The points of a good answer, to be ticked off by mouse or by their numbers.
-void draw_points(const Frame& frame, const course::Card& card, std::vector<bool>& said);
+void draw_points(const Frame& frame, const course::Card& card, std::vector<bool>& said,
+                 const std::function<void(size_t)>& draw_above = {});
 /// The same checklist with a label of the caller's choice for each point, and optionally something above it.
 void draw_checklist(const Frame& frame, const std::vector<std::string>& labels, std::vector<bool>& said,
                     const std::function<void(size_t)>& draw_above = {});

@@ -123,17 +123,19 @@ struct Tried {
   bool possible = true;
 };
 
-class Sitting {
+class Sitting final : public DrillView {
  public:
-  Sitting(const course::Drill& drill, size_t fault, Walk& walk)
-      : walk_(walk), incident_(drill, fault), before_(incident_.before()), alone_(incident_.after(std::nullopt)) {}
+  Sitting(const course::Drill& drill, size_t fault, Walk* walk)
+      : walk_(walk != nullptr ? *walk : own_walk_),
+        incident_(drill, fault),
+        before_(incident_.before()),
+        alone_(incident_.after(std::nullopt)) {}
 
-  const course::Drill& drill() const { return incident_.drill(); }
-  size_t fault() const { return incident_.fault_number(); }
-  /// What was said to be wrong; nullopt: nothing yet.
-  const std::optional<size_t>& diagnosis() const { return diagnosis_; }
+  const course::Drill& drill() const override { return incident_.drill(); }
+  size_t fault() const override { return incident_.fault_number(); }
+  std::optional<size_t> diagnosis() const override { return diagnosis_; }
 
-  nlohmann::json save() const {
+  nlohmann::json save() const override {
     nlohmann::json saved = {{"drill", drill().id}, {"fault", incident_.fault().id}};
     if (diagnosis_) saved["diagnosis"] = drill().faults[*diagnosis_].id;
     for (const Readout readout : open_) saved["open"].push_back(name_of(readout));
@@ -142,7 +144,7 @@ class Sitting {
     return saved;
   }
 
-  void restore(const nlohmann::json& saved) {
+  void restore(const Frame& /*frame*/, const nlohmann::json& saved) override {
     for (const auto& [key, readouts] : {std::pair("open", &open_), std::pair("looked", &looked_)}) {
       const std::vector<std::string> names = resume::strings_at(saved, key);
       for (const Readout readout : course::kReadouts) {
@@ -159,7 +161,8 @@ class Sitting {
     }
   }
 
-  void draw(const Frame& frame) {
+  void draw(const Frame& frame) override {
+    if (&walk_ == &own_walk_) walk_.begin(frame.presses);
     const Ui& ui = frame.ui;
     paragraph(ui, drill().id + "  " + drill().title.in(ui.chinese()), kTitleText);
     gap(ui, 0.6f);
@@ -331,6 +334,7 @@ class Sitting {
       frame.ask(cmd::ShowMoment{name});
   }
 
+  Walk own_walk_;  // used unless the page shares its own
   Walk& walk_;
   course::Incident incident_;
   Stretch before_;
@@ -344,27 +348,6 @@ class Sitting {
   std::map<size_t, Tried> tried_;
 };
 
-class SingleDrill final : public DrillView {
- public:
-  SingleDrill(const course::Drill& drill, size_t fault, Walk* walk)
- : shares_walk_(walk != nullptr), sitting_(drill, fault, shares_walk_ ? *walk : walk_) {}
-
-  const course::Drill& drill() const override { return sitting_.drill(); }
-  size_t fault() const override { return sitting_.fault(); }
-  std::optional<size_t> diagnosis() const override { return sitting_.diagnosis(); }
-  nlohmann::json save() const override { return sitting_.save(); }
-  void restore(const Frame& /*frame*/, const nlohmann::json& saved) override { sitting_.restore(saved); }
-  void draw(const Frame& frame) override {
-    if (!shares_walk_) walk_.begin(frame.presses);
-    sitting_.draw(frame);
-  }
-
- private:
-  Walk walk_;
-  bool shares_walk_;
-  Sitting sitting_;
-};
-
 }  // namespace
 
 bool draw_drill_button(const Frame& frame, Walk& walk, const ButtonSpec& spec) {
@@ -373,7 +356,7 @@ bool draw_drill_button(const Frame& frame, Walk& walk, const ButtonSpec& spec) {
 }
 
 std::unique_ptr<DrillView> drill_view(const course::Drill& drill, size_t fault, Walk* walk) {
-  return std::make_unique<SingleDrill>(drill, fault, walk);
+  return std::make_unique<Sitting>(drill, fault, walk);
 }
 
 }  // namespace lockstep::gui

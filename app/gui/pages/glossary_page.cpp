@@ -19,14 +19,6 @@ namespace {
 using course::Entry;
 using scene::Rect;
 
-/// What decides how high entries are.
-struct EntryLook {
-  float wide = 0;
-  float px = 0;
-
-  bool operator==(const EntryLook&) const = default;
-};
-
 class GlossaryPage final : public TabContent {
  public:
   void draw(const Frame& frame) override {
@@ -73,9 +65,8 @@ class GlossaryPage final : public TabContent {
     const Ui& ui = frame.ui;
     const Scroll scroll("glossary list", rect, scene::Size{margin, 0});
     if (changed) ImGui::SetScrollY(0);
-    const EntryLook look = {ImGui::GetContentRegionAvail().x, ui.px};
-    if (!(look == look_)) heights_.clear();
-    look_ = look;
+    const std::pair look(ImGui::GetContentRegionAvail().x, ui.px);
+    if (std::exchange(look_, look) != look) heights_.clear();
     heights_.resize(shown_.size(), 0);
     if (shown_.empty()) paragraph(ui, frame.word("gui.nothing_found"), kDimText);
     char letter = 0;
@@ -121,15 +112,13 @@ class GlossaryPage final : public TabContent {
       runs.push_back({.text = "    ", .style = kSmallDim});
     }
     const std::string clicked = flow(frame.ui, runs);
-    for (const CourseEntry& lesson : frame.course) {
-      if (clicked == "see/" + entry.id + "/" + lesson.id) frame.ask(cmd::Open{lesson.file});
-    }
+    if (!clicked.empty()) frame.open_lesson(clicked.substr(clicked.rfind('/') + 1));
   }
 
   Typed typed_;
   std::string chosen_for_;  ///< the language, and what was typed, for which `shown_` was chosen
   std::vector<const Entry*> shown_;
-  EntryLook look_;
+  std::pair<float, float> look_;  ///< the width and the font size, which decide how high entries are
   std::vector<float> heights_;
 };
 

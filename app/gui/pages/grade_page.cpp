@@ -273,11 +273,9 @@ class GradePage final : public TabContent {
     gap(ui, 0.2f);
     ButtonRow buttons(ui, frame.presses);
     if (add_button(buttons, {.id = "grade/trace/" + id, .text = frame.words("grade.page.open_trace")})) frame.ask(show);
-    const auto lesson = std::find_if(frame.course.begin(), frame.course.end(),
-                                     [&](const CourseEntry& entry) { return entry.id == result.lesson; });
-    if (lesson == frame.course.end()) return;
+    if (course::index_of(frame.course, result.lesson) == frame.course.size()) return;
     const std::string text = frame.say("grade.page.open_lesson", {frame.ui.lesson_label(result.lesson)});
-    if (add_button(buttons, {.id = "grade/lesson/" + id, .text = text})) frame.ask(cmd::Open{lesson->file});
+    if (add_button(buttons, {.id = "grade/lesson/" + id, .text = text})) frame.open_lesson(result.lesson);
   }
 
   static void draw_lines(const Ui& ui, const std::vector<std::string>& lines) {

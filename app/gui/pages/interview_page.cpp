@@ -22,17 +22,8 @@ namespace lockstep::gui {
 namespace {
 
 enum class Section : uint8_t { kToday, kAll, kMock };
+constexpr size_t kSections = static_cast<size_t>(Section::kMock) + 1;
 
-struct SectionName {
-  Section section = Section::kToday;
-  i18n::Key name = "gui.cards_today";
-  const char* id = "";
-};
-constexpr std::array kSections = {
-    SectionName{Section::kToday, "gui.section_today", "interview/today"},
-    SectionName{Section::kAll, "gui.section_all", "interview/all"},
-    SectionName{Section::kMock, "gui.section_mock", "interview/mock"},
-};
 /// From today to an interview, for whoever has not set its day yet.
 constexpr course::Day kUsualDays[] = {3, 7, 14, 30};
 
@@ -54,7 +45,7 @@ class InterviewPage final : public TabContent {
   }
 
   void restore(const Frame& frame, const nlohmann::json& saved) override {
-    section_ = kSections[resume::index_at(saved, "section", kSections.size()).value_or(0)].section;
+    section_ = static_cast<Section>(resume::index_at(saved, "section", kSections).value_or(0));
     resume::read_part(saved, "practice", [&](const nlohmann::json& part) { practice_.restore(part); });
     resume::read_part(saved, "mock", [&](const nlohmann::json& part) { mock_.restore(frame, part); });
   }
@@ -80,9 +71,12 @@ class InterviewPage final : public TabContent {
  private:
   void draw_sections(const Frame& frame) {
     ButtonRow row(frame.ui, frame.presses);
-    for (const SectionName& one : kSections) {
-      if (row.add({.id = one.id, .text = frame.words(one.name), .on = section_ == one.section})) section_ = one.section;
-    }
+    const auto add = [&](const char* id, i18n::Key name, Section section) {
+      if (row.add({.id = id, .text = frame.words(name), .on = section_ == section})) section_ = section;
+    };
+    add("interview/today", "gui.section_today", Section::kToday);
+    add("interview/all", "gui.section_all", Section::kAll);
+    add("interview/mock", "gui.section_mock", Section::kMock);
   }
 
   void begin_today(const Frame& frame) { practice_.begin(frame.learner.cards_today().cards); }
@@ -196,9 +190,7 @@ class InterviewPage final : public TabContent {
     }
     const std::string clicked = flow(ui, lessons, {.indent = ui.em(21)});
     ImGui::SetCursorScreenPos({at.x, std::max(at.y + high, ImGui::GetCursorScreenPos().y)});
-    for (const CourseEntry& entry : frame.course) {
-      if (!clicked.empty() && clicked == "plan/" + entry.id) frame.ask(cmd::Open{entry.file});
-    }
+    if (!clicked.empty()) frame.open_lesson(clicked.substr(clicked.find('/') + 1));
   }
 
   // ---- All -------------------------------------------------------------------------------------

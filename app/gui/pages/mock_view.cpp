@@ -75,10 +75,7 @@ void MockView::draw_setup(const Frame& frame) {
     for (const course::Topic& topic : topics) {
       const bool on = left_out_.count(topic.id) == 0;
       if (!row.add({.id = "mock/topic/" + topic.id, .text = topic.title.in(ui.chinese()), .on = on})) continue;
-      if (on)
-        left_out_.insert(topic.id);
-      else
-        left_out_.erase(topic.id);
+      if (left_out_.erase(topic.id) == 0) left_out_.insert(topic.id);
     }
   }
   heading(ui, frame.word("gui.mock_minutes"));

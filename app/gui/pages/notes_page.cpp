@@ -51,13 +51,10 @@ class NotesPage final : public TabContent {
       const course::NoteSection& section = note.sections[i];
       std::string lessons;
       for (const std::string& id : section.lessons) lessons += (lessons.empty() ? "" : "  ") + id;
-      if (!row(frame.ui, {.id = "section/" + note.id + "/" + std::to_string(i),
-                          .text = section.title.in(frame.ui.chinese()),
-                          .note = frame.ui.with_lesson_numbers(lessons)}))
-        continue;
-      for (const CourseEntry& entry : frame.course) {
-        if (entry.id == section.lessons.front()) frame.ask(cmd::Open{entry.file});
-      }
+      const RowSpec spec = {.id = "section/" + note.id + "/" + std::to_string(i),
+                            .text = section.title.in(frame.ui.chinese()),
+                            .note = frame.ui.with_lesson_numbers(lessons)};
+      if (row(frame.ui, spec)) frame.open_lesson(section.lessons.front());
     }
   }
 };

@@ -60,6 +60,8 @@ struct Frame {
   void ask(AnyCommand command) const { commands.push_back(std::move(command)); }
   /// Queues a change to the panel's own part of the view. It applies after all panels are drawn, before the commands.
   void change(std::function<void(View&)> apply) const;
+  /// Opens the lesson or challenge with this id, if the course has it.
+  void open_lesson(const std::string& id, size_t step = 0) const;
   /// Asks for another frame, even if nothing happens until then.
   void redraw_in(double seconds) const;
   /// The key of a command as people read it; empty if it has none.

@@ -1,6 +1,7 @@
 #include "gui/lecture/overview.h"
 #include "gui/lecture/resume.h"
 #include "gui/lecture/text_slide_panel.h"
+#include "gui/model/commands/lesson.h"
 #include "gui/panels/panel.h"
 #include "gui/sandbox/sandbox_ui.h"
 #include "gui/side_by_side/side_by_side.h"
@@ -41,6 +42,10 @@ std::vector<std::unique_ptr<Panel>> all_panels() {
 void Frame::change(std::function<void(View&)> apply) const {
   if (changes == nullptr) return apply(view);
   changes->push_back(std::move(apply));
+}
+
+void Frame::open_lesson(const std::string& id, size_t step) const {
+  if (const size_t at = course::index_of(course, id); at < course.size()) ask(cmd::Open{course[at].file, step});
 }
 
 void Frame::redraw_in(double seconds) const {

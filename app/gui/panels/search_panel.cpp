@@ -383,9 +383,7 @@ class SearchPanel final : public Panel {
     if (hit.source == Source::kReview) turn_to(Page::kReviews);
     if (hit.source == Source::kClaim) turn_to(Page::kNotes);
     if (hit.source == Source::kChapter) frame.ask(open_chapter(hit.id + "#" + std::to_string(hit.beat)));
-    for (const CourseEntry& entry : frame.course) {
-      if (entry.id == hit.id) frame.ask(cmd::Open{entry.file, hit.beat});
-    }
+    frame.open_lesson(hit.id, hit.beat);
   }
 
   Typed typed_;

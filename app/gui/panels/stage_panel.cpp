@@ -73,28 +73,25 @@ OfferInput offers_input(const Frame& frame) {
   return {frame.document.snapshot(), frame.document.scenario(), frame.possible};
 }
 
-void menu_row(const Frame& frame, const Offer& offer) {
-  const RowSpec spec = {.id = "menu/" + offer.id,
-                        .text = text_of(offer, frame.ui.language),
-                        .enabled = offer.possible,
-                        .key = frame.key_of(cmd::ClientAction{offer.key})};
+void menu_row(const Frame& frame, const RowSpec& spec, const AnyCommand& command) {
   if (!row(frame.ui, spec)) return;
-  frame.ask(cmd::Intervene{offer.name});
+  frame.ask(command);
   ImGui::CloseCurrentPopup();
 }
 
 /// The rows of the menu for a region, and what they are headed with.
 void menu_rows(const Frame& frame, const std::string& region) {
   const std::string client = client_of_region(frame.document.snapshot(), region);
-  for (const Offer& offer : offers_for_region(offers_input(frame), region)) menu_row(frame, offer);
-  if (!client.empty() && row(frame.ui, {.id = "menu/choose", .text = frame.words("gui.focus")})) {
-    frame.ask(cmd::SelectClient{client});
-    ImGui::CloseCurrentPopup();
+  for (const Offer& offer : offers_for_region(offers_input(frame), region)) {
+    const RowSpec spec = {.id = "menu/" + offer.id,
+                          .text = text_of(offer, frame.ui.language),
+                          .enabled = offer.possible,
+                          .key = frame.key_of(cmd::ClientAction{offer.key})};
+    menu_row(frame, spec, cmd::Intervene{offer.name});
   }
-  if (row(frame.ui, {.id = "menu/inspect", .text = frame.words("gui.show_inspect")})) {
-    frame.ask(cmd::ShowTab{Tab::kInspect});
-    ImGui::CloseCurrentPopup();
-  }
+  if (!client.empty())
+    menu_row(frame, {.id = "menu/choose", .text = frame.words("gui.focus")}, cmd::SelectClient{client});
+  menu_row(frame, {.id = "menu/inspect", .text = frame.words("gui.show_inspect")}, cmd::ShowTab{Tab::kInspect});
 }
 
 float menu_width(const Frame& frame, const std::string& region) {

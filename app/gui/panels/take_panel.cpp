@@ -84,9 +84,8 @@ class TakePanel final : public Panel {
     draw_foot(frame);
   }
 
-  template <size_t N>
   static void part(const Frame& frame, const std::string& title, const std::string& note,
-                   const TakeButton (&buttons)[N]) {
+                   std::span<const TakeButton> buttons) {
     const Ui& ui = frame.ui;
     if (&buttons[0] != &kOfMoment[0]) gap(ui, 0.9f);
     ui.text(title, take_row(ui.line_height()), kHeadingText);

@@ -1,6 +1,7 @@
 // The timeline: dragging the scrubber or the axis moves the position, a click on a mark or a bookmark goes to its event,
 // one on a lane's name hides or shows the lane; dragging the diagram pans, the wheel zooms round the mouse.
 #include <algorithm>
+#include <tuple>
 
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/playback.h"
@@ -17,25 +18,13 @@
 namespace lockstep::gui {
 namespace {
 
-struct TimelineKey {
-  const Document* document = nullptr;
-  uint64_t revision = 0;
-  TimeUs now_us = 0;
-  TimeUs from_us = 0;
-  TimeUs to_us = 0;
-  scene::Size size = {};
-  float px = 0;
-  trace::Language language = trace::Language::kZh;
-  std::string chosen = {};
-  bool hides_future = false;
-  scene::LeftOut left_out = {};
-  std::vector<scene::Flag> flags = {};
-  uint64_t found = 0;  ///< EventSearch::revision()
-  bool compress_idle = false;
-  scene::HiddenParts hidden = {};
-
-  bool operator==(const TimelineKey&) const = default;
-};
+/// What the composed timeline depends on.
+auto timeline_key(const Frame& frame, const scene::TimelineInput& input) {
+  return std::tuple(&frame.document, frame.document.revision(), frame.view.tools.search.revision(), input.at_us,
+                    input.from_us, input.to_us, input.size, input.font_px, input.language, input.chosen,
+                    input.hides_future, input.left_out, input.flags, input.compress_idle, input.hidden);
+}
+using TimelineKey = std::invoke_result_t<decltype(timeline_key), Frame, scene::TimelineInput>;
 
 class TimelinePanel final : public Panel {
  public:
@@ -66,7 +55,8 @@ class TimelinePanel final : public Panel {
                                         .found = found_until(tools.search, last),
                                         .compress_idle = tools.compress_idle,
                                         .hidden = hidden_parts(frame.document, frame.view)};
-    compose(frame, input);
+    const TimelineKey key = timeline_key(frame, input);
+    if (std::exchange(key_, key) != key) scene_ = scene::compose_timeline(input);
     const Pane pane(frame.ui, {.id = "timeline", .rect = whole, .role = scene::Role::kBackground});
     if (!tools.open) typed_ = {};
     if (tools.open) draw_tools(frame, {whole.x, whole.y, whole.w, above}, typed_);
@@ -80,26 +70,6 @@ class TimelinePanel final : public Panel {
 
  private:
   enum class Drag : uint8_t { kNone, kScrub, kPan };
-
-  void compose(const Frame& frame, const scene::TimelineInput& input) {
-    const TimelineKey key = {&frame.document,
-                             frame.document.revision(),
-                             input.at_us,
-                             input.from_us,
-                             input.to_us,
-                             input.size,
-                             input.font_px,
-                             input.language,
-                             input.chosen,
-                             input.hides_future,
-                             input.left_out,
-                             input.flags,
-                             frame.view.tools.search.revision(),
-                             input.compress_idle,
-                             input.hidden};
-    if (!(key == key_)) scene_ = scene::compose_timeline(input);
-    key_ = key;
-  }
 
   /// In the corner below the lanes' names, where the scene has nothing.
   /// Beside the axis, below the lanes' names.

@@ -35,31 +35,6 @@ ButtonSpec layer_button(const Ui& ui, const LayerName& layer) {
   return {.id = layer.id, .text = std::string(i18n::message(ui.language, layer.name)), .tight = true};
 }
 
-/// Side by side, and below each other where there is no more room.
-class ToolRow {
- public:
-  ToolRow(const Ui& ui, const Rect& rect) : ui_(ui), rect_(rect), x_(rect.x), y_(rect.y) {}
-
-  Rect next(float wide, float before) {
-    if (x_ > rect_.x && x_ + before + wide > rect_.right()) {
-      x_ = rect_.x;
-      y_ += ui_.em(2.2f);
-    } else if (x_ > rect_.x) {
-      x_ += before;
-    }
-    const Rect place = {x_, y_, std::min(wide, rect_.w), ui_.row_height()};
-    x_ += wide;
-    return place;
-  }
-  float bottom() const { return y_ + ui_.em(2.2f); }
-
- private:
-  const Ui& ui_;
-  Rect rect_;
-  float x_;
-  float y_;
-};
-
 /// Where everything lies.
 struct ToolPlaces {
   Rect field;
@@ -71,18 +46,28 @@ struct ToolPlaces {
 };
 
 ToolPlaces places_in(const Ui& ui, const Rect& rect) {
-  ToolRow places(ui, {rect.x + ui.em(0.6f), rect.y + ui.em(0.35f), rect.w - ui.em(1.2f), rect.h});
+  const float left = rect.x + ui.em(0.6f);
+  const float room = rect.w - ui.em(1.2f);
+  scene::Point pen = {left, rect.y + ui.em(0.35f)};
+  // Side by side, and below each other where there is no more room.
+  const auto place = [&](float wide, float space) {
+    if (pen.x > left && pen.x + space + wide > left + room) pen = {left, pen.y + ui.em(2.2f)};
+    if (pen.x > left) pen.x += space;
+    const Rect placed = {pen.x, pen.y, std::min(wide, room), ui.row_height()};
+    pen.x += wide;
+    return placed;
+  };
   ToolPlaces at;
-  at.field = places.next(std::clamp(0.26f * rect.w, ui.em(9), ui.em(16)), 0);
-  at.previous = places.next(ui.em(1.8f), ui.em(0.3f));
-  at.next = places.next(ui.em(1.8f), ui.em(0.1f));
-  at.count = places.next(ui.em(5.2f), ui.em(0.3f));
+  at.field = place(std::clamp(0.26f * rect.w, ui.em(9), ui.em(16)), 0);
+  at.previous = place(ui.em(1.8f), ui.em(0.3f));
+  at.next = place(ui.em(1.8f), ui.em(0.1f));
+  at.count = place(ui.em(5.2f), ui.em(0.3f));
   float before = ui.em(0.6f);
   for (size_t i = 0; i < kLayers.size(); ++i) {
-    at.layers[i] = places.next(button_size(ui, layer_button(ui, kLayers[i])).w, before);
+    at.layers[i] = place(button_size(ui, layer_button(ui, kLayers[i])).w, before);
     before = ui.em(0.3f);
   }
-  at.bottom = places.bottom();
+  at.bottom = pen.y + ui.em(2.2f);
   return at;
 }
 

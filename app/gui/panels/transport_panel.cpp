@@ -22,23 +22,6 @@ std::string speed_text(int32_t speed) {
   return "×" + std::to_string(1 << std::max(0, speed));
 }
 
-struct TransportButton {
-  const char* id = "";
-  Icon icon = Icon::kPlay;
-  AnyCommand command;
-  i18n::Key what = "gui.play";
-};
-
-std::vector<TransportButton> step_buttons() {
-  return {
-      {"transport/jump_back", Icon::kLastMark, cmd::JumpBack{}, "gui.jump_back"},
-      {"transport/step_back", Icon::kBack, cmd::StepBack{}, "gui.step_back"},
-      {"transport/play", Icon::kPlay, cmd::PlayPause{}, "gui.play"},
-      {"transport/step", Icon::kForward, cmd::StepForward{}, "gui.step_forward"},
-      {"transport/jump", Icon::kNextMark, cmd::JumpForward{}, "gui.jump_forward"},
-  };
-}
-
 class TransportPanel final : public Panel {
  public:
   const char* id() const override { return "transport"; }
@@ -63,19 +46,21 @@ class TransportPanel final : public Panel {
   }
 
   static float draw_steps(const Frame& frame, const Rect& bar, float x) {
-    for (const TransportButton& one : step_buttons()) {
-      const bool play = one.command.is<cmd::PlayPause>();
-      const bool playing = frame.view.playback.playing;
-      const std::string key = frame.key_of(one.command);
-      const std::string what = frame.words(play && playing ? "gui.pause_playing" : one.what);
-      x = put(frame, bar, x,
-              {.id = one.id,
-               .tooltip = what + "  " + key,
-               .icon = play && playing ? Icon::kPause : one.icon,
-               .on = play && playing,
-               .primary = play && !playing},
-              one.command);
-    }
+    const bool playing = frame.view.playback.playing;
+    const auto add = [&](const char* id, Icon icon, i18n::Key what, const AnyCommand& command) {
+      const ButtonSpec spec = {.id = id,
+                               .tooltip = frame.words(what) + "  " + frame.key_of(command),
+                               .icon = icon,
+                               .on = icon == Icon::kPause,
+                               .primary = icon == Icon::kPlay};
+      x = put(frame, bar, x, spec, command);
+    };
+    add("transport/jump_back", Icon::kLastMark, "gui.jump_back", cmd::JumpBack{});
+    add("transport/step_back", Icon::kBack, "gui.step_back", cmd::StepBack{});
+    add("transport/play", playing ? Icon::kPause : Icon::kPlay, playing ? "gui.pause_playing" : "gui.play",
+        cmd::PlayPause{});
+    add("transport/step", Icon::kForward, "gui.step_forward", cmd::StepForward{});
+    add("transport/jump", Icon::kNextMark, "gui.jump_forward", cmd::JumpForward{});
     return x;
   }
 

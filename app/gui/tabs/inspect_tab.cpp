@@ -100,8 +100,7 @@ class InspectTab final : public TabContent {
     std::sort(tree.begin(), tree.end(), [](const auto* a, const auto* b) { return stands_before(a->first, b->first); });
     for (const auto* entry : tree) {
       const auto& [path, node] = *entry;
-      int depth = -1;
-      for (const char c : path) depth += c == '/' ? 1 : 0;
+      const int depth = static_cast<int>(std::count(path.begin(), path.end(), '/')) - 1;
       const size_t slash = path.rfind('/');
       const std::string name = path == "/" ? path : trace::short_name(path.substr(slash + 1));
       const std::string owner =
@@ -112,7 +111,7 @@ class InspectTab final : public TabContent {
                    .text = (open ? "- " : "+ ") + name,
                    .note = owner,
                    .tooltip = path,
-                   .style = {.font = scene::Font::kMono, .level = Level::kSmall},
+                   .style = kCodeText,
                    .indent = indent})) {
         if (open) open_.erase(path);
         if (!open) open_.insert(path);
@@ -161,7 +160,7 @@ class InspectTab final : public TabContent {
       cells(ui,
             {{watch.session},
              {std::string(trace::name_of(watch.table))},
-             {trace::short_name(watch.path), {.font = scene::Font::kMono, .level = Level::kSmall}},
+             {trace::short_name(watch.path), kCodeText},
              {several ? watch.server : ""}},
             shares);
     }
@@ -201,15 +200,14 @@ class InspectTab final : public TabContent {
       const std::string state(up ? trace::name_of(server.role) : trace::name_of(server.process));
       const Role role = !up || !server.serving ? Role::kWarn : Role::kText;
       const Role applied = server.zxid < committed ? Role::kWarn : Role::kText;
-      const Style mono = {.font = scene::Font::kMono, .level = Level::kSmall};
-      Style behind = mono;
+      Style behind = kCodeText;
       behind.ink = {.role = applied};
       cells(ui,
             {{id},
              {state, {.level = Level::kSmall, .ink = {.role = role}}},
              {std::to_string(server.epoch)},
              {zxid_text(server.zxid), behind},
-             {zxid_text(server.logged), mono}},
+             {zxid_text(server.logged), kCodeText}},
             shares);
     }
   }

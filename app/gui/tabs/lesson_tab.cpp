@@ -172,9 +172,7 @@ void draw_preparation(const Frame& frame, const course::Lesson& lesson) {
     runs.push_back({.text = id + title, .style = {.ink = {.role = Role::kAccent}}, .link = "builds-on/" + id});
   }
   const std::string link = flow(ui, runs);
-  if (link.empty()) return;
-  const size_t entry = course::index_of(frame.course, link.substr(link.find('/') + 1));
-  if (entry < frame.course.size()) frame.ask(cmd::Open{frame.course[entry].file});
+  if (!link.empty()) frame.open_lesson(link.substr(link.find('/') + 1));
 }
 
 /// Off the route: the run's name, and a way back.

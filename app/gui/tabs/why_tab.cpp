@@ -1,4 +1,6 @@
 // Why: reasons as sentences, each with the event that it can be checked against.
+#include <tuple>
+
 #include "gui/model/commands/playback.h"
 #include "gui/model/move_words.h"
 #include "gui/model/why.h"
@@ -115,15 +117,7 @@ class WhyTab final : public TabContent {
     }
   }
 
-  struct Key {
-    const Document* document = nullptr;
-    uint64_t revision = 0;
-    trace::Language language = trace::Language::kZh;
-    std::string chosen;
-
-    bool operator==(const Key&) const = default;
-  };
-
+  using Key = std::tuple<const Document*, uint64_t, trace::Language, std::string>;
   Key key_;
   Why why_;
   int32_t links_ = 0;

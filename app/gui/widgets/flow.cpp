@@ -80,16 +80,8 @@ int32_t break_lines(const Ui& ui, const std::vector<FlowRun>& runs, std::vector<
 }
 
 /// Pieces of one run on one line are drawn at once.
-struct Span {
-  std::string text;
-  size_t run = 0;
-  float x = 0;
-  float width = 0;
-  int32_t line = 0;
-};
-
-std::vector<Span> stretches_of(const std::vector<Piece>& pieces) {
-  std::vector<Span> stretches;
+std::vector<Piece> stretches_of(const std::vector<Piece>& pieces) {
+  std::vector<Piece> stretches;
   for (const Piece& piece : pieces) {
     if (stretches.empty() || stretches.back().run != piece.run || stretches.back().line != piece.line) {
       stretches.push_back({.run = piece.run, .x = piece.x, .line = piece.line});
@@ -135,7 +127,7 @@ std::string flow(const Ui& ui, const std::vector<FlowRun>& runs, const FlowOptio
   if (!options.marker.empty()) {
     ui.text(options.marker, {at.x + options.indent - ui.em(1.1f), at.y, ui.em(1.1f), high}, options.marker_style);
   }
-  for (const Span& stretch : stretches_of(pieces)) {
+  for (const Piece& stretch : stretches_of(pieces)) {
     const FlowRun& run = runs[stretch.run];
     const scene::Rect rect = {at.x + options.indent + stretch.x, at.y + static_cast<float>(stretch.line) * high,
                               stretch.width, high};

@@ -2,25 +2,19 @@
 
 #include <algorithm>
 
+#include "gui/widgets/page_keys.h"
+
 namespace lockstep::gui {
-namespace {
-
-bool is_key(const KeyPress& press, std::string_view name) {
-  KeyPress named;
-  return key_named(name, named) && press == named;
-}
-
-}  // namespace
 
 void Walk::begin(const std::vector<KeyPress>& presses) {
   const int32_t last = number_ - 1;
   number_ = 0;
   moved_ = enters_ = false;
   for (const KeyPress& press : presses) {
-    const int32_t by = is_key(press, "down") ? 1 : is_key(press, "up") ? -1 : 0;
+    const int32_t by = was_pressed({press}, "down") ? 1 : was_pressed({press}, "up") ? -1 : 0;
     if (by != 0) at_ = std::clamp(at_ + by, 0, std::max(0, last));
     moved_ = moved_ || by != 0;
-    enters_ = enters_ || is_key(press, "enter");
+    enters_ = enters_ || was_pressed({press}, "enter");
   }
 }
 
