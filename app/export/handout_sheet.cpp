@@ -266,9 +266,7 @@ class Setter {
 
   /// Parts in their order, down the left column and then the right.
   struct Columns {
-    size_t begin = 0;
     size_t split = 0;
-    size_t end = 0;
     float left = 0;
     float right = 0;
 
@@ -276,17 +274,18 @@ class Setter {
   };
 
   /// As low as they can be.
-  Columns balanced(const std::vector<Part>& parts, size_t begin, size_t end) {
+  Columns balanced(const std::vector<Part>& parts) {
+    const size_t end = parts.size();
     std::vector<float> heights;
-    for (size_t i = begin; i < end; ++i) heights.push_back(height_of(parts[i]));
+    for (const Part& part : parts) heights.push_back(height_of(part));
     const auto column = [&](size_t from, size_t to) {
       float height = 0;
-      for (size_t i = from; i < to; ++i) height += heights[i - begin] + (i > from ? gap_before(parts[i]) : 0);
+      for (size_t i = from; i < to; ++i) height += heights[i] + (i > from ? gap_before(parts[i]) : 0);
       return height;
     };
-    Columns best{begin, end, end, column(begin, end), 0};
-    for (size_t split = begin + 1; split <= end; ++split) {
-      const Columns columns = {begin, split, end, column(begin, split), column(split, end)};
+    Columns best{end, column(0, end), 0};
+    for (size_t split = 1; split <= end; ++split) {
+      const Columns columns = {split, column(0, split), column(split, end)};
       if (columns.height() < best.height()) best = columns;
     }
     return best;
@@ -294,14 +293,14 @@ class Setter {
 
   float set_story(float top) {
     if (content_.story.empty()) return top;
-    const Columns columns = balanced(content_.story, 0, content_.story.size());
+    const Columns columns = balanced(content_.story);
     set_both(content_.story, columns, top, columns.height());
     return top + columns.height() + 0.8f * size_;
   }
 
   /// What is left of the page is room to write.
   bool set_columns(float top) {
-    const Columns columns = balanced(content_.parts, 0, content_.parts.size());
+    const Columns columns = balanced(content_.parts);
     const float room = kSheet.h - kSheetMargin - top;
     if (columns.height() > room) return false;
     set_both(content_.parts, columns, top, room);
@@ -309,8 +308,8 @@ class Setter {
   }
 
   void set_both(const std::vector<Part>& parts, const Columns& columns, float top, float room) {
-    set_column(parts, columns.begin, columns.split, {kSheetMargin, top}, room - columns.left);
-    set_column(parts, columns.split, columns.end, {kSheetMargin + kColumn + kGutter, top}, room - columns.right);
+    set_column(parts, 0, columns.split, {kSheetMargin, top}, room - columns.left);
+    set_column(parts, columns.split, parts.size(), {kSheetMargin + kColumn + kGutter, top}, room - columns.right);
   }
 
   void set_column(const std::vector<Part>& parts, size_t from, size_t to, Point at, float spare) {

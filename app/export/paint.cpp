@@ -24,13 +24,8 @@ class Painter {
     pango_layout_context_changed(layout_.get());
   }
 
-  void draw(const scene::Shape& shape) {
-    std::visit(
-        overloaded{[&](const scene::Box& box) { draw_box(box); },
-                   [&](const scene::Circle& circle) { draw_circle(circle); },
-                   [&](const scene::Line& line) { draw_line(line); }, [&](const scene::Path& path) { draw_path(path); },
-                   [&](const scene::Text& text) { draw_text(text); }},
-        shape);
+  void draw_shape(const scene::Shape& shape) {
+    std::visit([this](const auto& one) { draw(one); }, shape);
   }
 
  private:
@@ -72,7 +67,7 @@ class Painter {
     cairo_new_path(cairo_);
   }
 
-  void draw_box(const scene::Box& box) {
+  void draw(const scene::Box& box) {
     const Rect& r = box.rect;
     cairo_new_path(cairo_);
     if (box.radius <= 0) {
@@ -88,7 +83,7 @@ class Painter {
     finish(box.fill, box.stroke);
   }
 
-  void draw_circle(const scene::Circle& circle) {
+  void draw(const scene::Circle& circle) {
     cairo_new_path(cairo_);
     cairo_arc(cairo_, circle.center.x, circle.center.y, circle.radius, 0, 2 * kHalfTurn);
     finish(circle.fill, circle.stroke);
@@ -113,12 +108,8 @@ class Painter {
     return {tip.x - unit.x * 0.9f * length, tip.y - unit.y * 0.9f * length};
   }
 
-  void draw_line(const scene::Line& line) {
-    const Point end = draw_head(line.to, line.from, line.arrow, line.stroke.ink);
-    cairo_new_path(cairo_);
-    cairo_move_to(cairo_, line.from.x, line.from.y);
-    cairo_line_to(cairo_, end.x, end.y);
-    finish({.opacity = 0}, line.stroke);
+  void draw(const scene::Line& line) {
+    draw(scene::Path{.points = {line.from, line.to}, .stroke = line.stroke, .arrow = line.arrow});
   }
 
   /// A corner rounded by a curve that begins and ends `radius` before and behind it.
@@ -134,7 +125,7 @@ class Painter {
     cairo_curve_to(cairo_, at.x, at.y, at.x, at.y, to.x, to.y);
   }
 
-  void draw_path(const scene::Path& path) {
+  void draw(const scene::Path& path) {
     const auto& p = path.points;
     if (p.size() < 2) return;
     const Point end = draw_head(p.back(), p[p.size() - 2], path.arrow, path.stroke.ink);
@@ -151,7 +142,7 @@ class Painter {
     finish({.opacity = 0}, path.stroke);
   }
 
-  void draw_text(const scene::Text& text) {
+  void draw(const scene::Text& text) {
     fill(layout_.get(), text.text, text.size);
     PangoRectangle logical;
     pango_layout_get_extents(layout_.get(), nullptr, &logical);
@@ -166,7 +157,7 @@ class Painter {
     pango_cairo_show_layout(cairo_, layout_.get());
     if (!text.struck) return;
     const float middle = y + height * 0.54f;
-    draw_line({{x, middle}, {x + width, middle}, {text.ink, std::max(1.0f, 0.07f * text.size.px)}});
+    draw(scene::Line{{x, middle}, {x + width, middle}, {text.ink, std::max(1.0f, 0.07f * text.size.px)}});
   }
 
   cairo_t* cairo_;
@@ -178,7 +169,7 @@ class Painter {
 
 void paint(cairo_t* cairo, const scene::Scene& scene, const scene::Palette& palette) {
   Painter painter(cairo, palette);
-  for (const scene::Shape& shape : scene.shapes) painter.draw(shape);
+  for (const scene::Shape& shape : scene.shapes) painter.draw_shape(shape);
 }
 
 }  // namespace lockstep::picture

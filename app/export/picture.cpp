@@ -27,11 +27,6 @@ struct Heading {
   float font_px = 14;
 };
 
-std::string step_text(const Heading& heading) {
-  return i18n::tr(heading.options.language, "scene.step", std::to_string(heading.index + 1),
-                  std::to_string(heading.trace.size()));
-}
-
 /// Title at the left, the event in words after it, time and step at the right.
 Scene heading_of(const Heading& heading, const scene::TextMeasure& measure) {
   const float u = heading.font_px;
@@ -42,7 +37,8 @@ Scene heading_of(const Heading& heading, const scene::TextMeasure& measure) {
   canvas.line({0, all.h}, {all.w, all.h}, {{.role = Role::kLine}, 0.08f * u});
   const scene::FontSize bold = {Font::kBold, 1.05f * u};
   const scene::FontSize small = {Font::kSans, 0.9f * u};
-  const std::string right = trace::time_text(heading.time_us) + "   " + step_text(heading);
+  const std::string step = i18n::tr(heading.options.language, "scene.step", heading.index + 1, heading.trace.size());
+  const std::string right = trace::time_text(heading.time_us) + "   " + step;
   const float right_w = std::min(canvas.width(right, small), 0.4f * all.w);
   canvas.text({all.w - 1.2f * u - right_w, 0, right_w, all.h}, right,
               {.size = small, .ink = {.role = Role::kTextDim}, .align = scene::Align::kRight});

@@ -44,10 +44,7 @@ class SvgWriter {
   std::string out;
 
   void shape(const scene::Shape& shape) {
-    std::visit(overloaded{[&](const scene::Box& box) { draw(box); }, [&](const scene::Circle& circle) { draw(circle); },
-                          [&](const scene::Line& line) { draw(line); }, [&](const scene::Path& path) { draw(path); },
-                          [&](const scene::Text& text) { draw(text); }},
-               shape);
+    std::visit([this](const auto& one) { draw(one); }, shape);
   }
 
   std::string color(scene::Ink ink) {
@@ -133,12 +130,7 @@ class SvgWriter {
   }
 
   void draw(const scene::Line& line) {
-    const Point end = head(line.to, line.from, line.arrow, line.stroke.ink);
-    out += "<path";
-    attribute("d", "M" + at(line.from) + " L" + at(end));
-    attribute("fill", "none");
-    stroke(line.stroke);
-    out += "/>\n";
+    draw(scene::Path{.points = {line.from, line.to}, .stroke = line.stroke, .arrow = line.arrow});
   }
 
   void draw(const scene::Path& path) {
