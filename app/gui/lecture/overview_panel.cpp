@@ -16,12 +16,9 @@
 namespace lockstep::gui {
 namespace {
 
-class OverviewPanel final : public Panel {
+class OverviewPanel {
  public:
-  const char* id() const override { return "overview"; }
-  Place place() const override { return Place::kOver; }
-
-  void draw(const Frame& frame, scene::Rect rect) override {
+  void draw(const Frame& frame, scene::Rect rect) {
     const bool was_open = std::exchange(is_open_, frame.view.presenter.overview);
     if (!is_open_) return;
     const auto& overview = frame.model<Overview>();
@@ -156,6 +153,6 @@ class OverviewPanel final : public Panel {
 
 }  // namespace
 
-std::unique_ptr<Panel> overview_panel() { return std::make_unique<OverviewPanel>(); }
+std::unique_ptr<Panel> overview_panel() { return make_panel<OverviewPanel>("overview", Place::kOver); }
 
 }  // namespace lockstep::gui

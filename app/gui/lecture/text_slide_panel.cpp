@@ -18,12 +18,9 @@
 namespace lockstep::gui {
 namespace {
 
-class TextSlidePanel final : public Panel {
+class TextSlidePanel {
  public:
-  const char* id() const override { return "text slide"; }
-  Place place() const override { return Place::kTextSlide; }
-
-  void draw(const Frame& frame, scene::Rect rect) override {
+  void draw(const Frame& frame, scene::Rect rect) {
     const size_t index = frame.view.presenter.text_slide.value_or(0);
     const lecture::Part& part = frame.model<lecture::Plan>().parts.at(index);
     const Ui& ui = frame.ui;
@@ -103,6 +100,6 @@ class TextSlidePanel final : public Panel {
 
 float slide_title_px(float px) { return std::round(2.1F * px); }
 
-std::unique_ptr<Panel> text_slide_panel() { return std::make_unique<TextSlidePanel>(); }
+std::unique_ptr<Panel> text_slide_panel() { return make_panel<TextSlidePanel>("text slide", Place::kTextSlide); }
 
 }  // namespace lockstep::gui

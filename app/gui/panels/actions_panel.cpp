@@ -31,12 +31,9 @@ float before_buttons(const Ui& ui, const std::string& client) {
   return disc_width(ui, ui.em(kDiscRadius), client) + ui.em(1.4f);
 }
 
-class ActionsPanel final : public Panel {
+class ActionsPanel {
  public:
-  const char* id() const override { return "actions"; }
-  Place place() const override { return Place::kActions; }
-
-  void draw(const Frame& frame, Rect rect) override {
+  void draw(const Frame& frame, Rect rect) {
     if (rect.h <= 0) return;
     const Pane pane(frame.ui, {.id = "actions", .rect = rect});
     draw_edge(frame.ui, rect, Edge::kTop);
@@ -121,6 +118,6 @@ float room_for_actions(const Ui& ui, float pane_width, const std::string& client
   return pane_width - before_buttons(ui, client) - ui.em(0.5f);
 }
 
-std::unique_ptr<Panel> actions_panel() { return std::make_unique<ActionsPanel>(); }
+std::unique_ptr<Panel> actions_panel() { return make_panel<ActionsPanel>("actions", Place::kActions); }
 
 }  // namespace lockstep::gui

@@ -43,12 +43,9 @@ class CaptionColumns {
 };
 
 /// Keeps one height for a whole lesson, so that the stage stays still. Long slides use smaller text.
-class CaptionPanel final : public Panel {
+class CaptionPanel {
  public:
-  const char* id() const override { return "caption"; }
-  Place place() const override { return Place::kCaption; }
-
-  void draw(const Frame& frame, Rect rect) override {
+  void draw(const Frame& frame, Rect rect) {
     const Ui& ui = frame.ui;
     const Pane pane(ui, {.id = "caption", .rect = rect});
     draw_edge(ui, rect, Edge::kTop);
@@ -99,26 +96,20 @@ class CaptionPanel final : public Panel {
 };
 
 /// Darkness over the window: all of it, or all but the place round the mouse.
-class CurtainPanel final : public Panel {
- public:
-  const char* id() const override { return "curtain"; }
-  Place place() const override { return Place::kOver; }
-
-  void draw(const Frame& frame, Rect rect) override {
-    const Presenter& presenter = frame.view.presenter;
-    if (!presenter.on()) return;
-    ImDrawList& list = *ImGui::GetForegroundDrawList();
-    if (presenter.blank) return list.AddRectFilled(top_left(rect), bottom_right(rect), IM_COL32_BLACK);
-    if (!presenter.spotlight || !rect.contains(frame.mouse)) return;
-    const float radius = frame.ui.em(7);
-    const float beyond = rect.w + rect.h;  // A ring so wide covers all that is round it.
-    list.AddCircle(vec(frame.mouse), radius + beyond / 2, IM_COL32(0, 0, 0, 150), 96, beyond);
-  }
-};
+void draw_curtain_panel(const Frame& frame, Rect rect) {
+  const Presenter& presenter = frame.view.presenter;
+  if (!presenter.on()) return;
+  ImDrawList& list = *ImGui::GetForegroundDrawList();
+  if (presenter.blank) return list.AddRectFilled(top_left(rect), bottom_right(rect), IM_COL32_BLACK);
+  if (!presenter.spotlight || !rect.contains(frame.mouse)) return;
+  const float radius = frame.ui.em(7);
+  const float beyond = rect.w + rect.h;  // A ring so wide covers all that is round it.
+  list.AddCircle(vec(frame.mouse), radius + beyond / 2, IM_COL32(0, 0, 0, 150), 96, beyond);
+}
 
 }  // namespace
 
-std::unique_ptr<Panel> caption_panel() { return std::make_unique<CaptionPanel>(); }
-std::unique_ptr<Panel> curtain_panel() { return std::make_unique<CurtainPanel>(); }
+std::unique_ptr<Panel> caption_panel() { return make_panel<CaptionPanel>("caption", Place::kCaption); }
+std::unique_ptr<Panel> curtain_panel() { return make_panel("curtain", Place::kOver, draw_curtain_panel); }
 
 }  // namespace lockstep::gui

@@ -23,12 +23,9 @@
 namespace lockstep::gui {
 namespace {
 
-class ConnectPanel final : public Panel {
+class ConnectPanel {
  public:
-  const char* id() const override { return "connect"; }
-  Place place() const override { return Place::kOver; }
-
-  void draw(const Frame& frame, scene::Rect rect) override {
+  void draw(const Frame& frame, scene::Rect rect) {
     if (!frame.view.connect.open) return checked_in_.reset();
     if (checked_in_ != frame.ui.language) check_tools(frame);
     const Ui& ui = frame.ui;
@@ -198,6 +195,6 @@ class ConnectPanel final : public Panel {
 
 }  // namespace
 
-std::unique_ptr<Panel> connect_panel() { return std::make_unique<ConnectPanel>(); }
+std::unique_ptr<Panel> connect_panel() { return make_panel<ConnectPanel>("connect", Place::kOver); }
 
 }  // namespace lockstep::gui

@@ -16,12 +16,9 @@
 namespace lockstep::gui {
 namespace {
 
-class CoursePanel final : public Panel {
+class CoursePanel {
  public:
-  const char* id() const override { return "course"; }
-  Place place() const override { return Place::kCourse; }
-
-  void draw(const Frame& frame, scene::Rect rect) override {
+  void draw(const Frame& frame, scene::Rect rect) {
     const View& view = frame.view;
     if (rect.w <= 0 || view.searching || view.help || view.taking || ImGui::IsMouseClicked(0))
       frame.change([](View& next) { next.contents.focused = false; });
@@ -251,6 +248,6 @@ class CoursePanel final : public Panel {
 
 }  // namespace
 
-std::unique_ptr<Panel> course_panel() { return std::make_unique<CoursePanel>(); }
+std::unique_ptr<Panel> course_panel() { return make_panel<CoursePanel>("course", Place::kCourse); }
 
 }  // namespace lockstep::gui

@@ -30,12 +30,9 @@ constexpr MoodLook kMoods[] = {{Role::kCard, Role::kLine},     {Role::kCard, Rol
                                {Role::kOkWash, Role::kOk},     {Role::kWarnWash, Role::kWarn},
                                {Role::kWarnWash, Role::kWarn}, {Role::kDangerWash, Role::kDanger}};
 
-class JoinPanel final : public Panel {
+class JoinPanel {
  public:
-  const char* id() const override { return "join"; }
-  Place place() const override { return Place::kOver; }
-
-  void draw(const Frame& frame, Rect rect) override {
+  void draw(const Frame& frame, Rect rect) {
     if (frame.view.joined == nullptr) return;
     const Ui& ui = frame.ui;
     live::Joined& joined = *frame.view.joined;
@@ -122,20 +119,9 @@ class JoinPanel final : public Panel {
 
 }  // namespace
 
-std::unique_ptr<Panel> join_panel() { return std::make_unique<JoinPanel>(); }
+std::unique_ptr<Panel> join_panel() { return make_panel<JoinPanel>("join", Place::kOver); }
 #else
-namespace {
-
-class NoJoinPanel final : public Panel {
- public:
-  const char* id() const override { return "join"; }
-  Place place() const override { return Place::kOver; }
-  void draw(const Frame&, scene::Rect) override {}
-};
-
-}  // namespace
-
-std::unique_ptr<Panel> join_panel() { return std::make_unique<NoJoinPanel>(); }
+std::unique_ptr<Panel> join_panel() { return make_panel("join", Place::kOver, [](const Frame&, scene::Rect) {}); }
 #endif
 
 }  // namespace lockstep::gui

@@ -14,12 +14,9 @@ namespace {
 
 using scene::Rect;
 
-class KeysPanel final : public Panel {
+class KeysPanel {
  public:
-  const char* id() const override { return "keys"; }
-  Place place() const override { return Place::kOver; }
-
-  void draw(const Frame& frame, Rect rect) override {
+  void draw(const Frame& frame, Rect rect) {
     if (!frame.view.help) return;
     const Ui& ui = frame.ui;
     const float wide = std::min(rect.w - ui.em(2), ui.em(54));
@@ -93,32 +90,26 @@ class KeysPanel final : public Panel {
 };
 
 /// A message above the clients, where nothing happens, that goes away by itself.
-class NoticePanel final : public Panel {
- public:
-  const char* id() const override { return "notice"; }
-  Place place() const override { return Place::kStage; }
-
-  void draw(const Frame& frame, Rect rect) override {
-    if (frame.view.notice.empty() || frame.view.taking) return;  // That panel tells it itself.
-    const Ui& ui = frame.ui;
-    const float wide = std::min(rect.w - ui.em(1), ui.width(frame.view.notice, kBodyText) + ui.em(2.4f));
-    // A phone has no tooltip to show the rest of a cut line.
-    const std::vector<std::string> lines =
-        ui.on_phone() ? wrap_lines(ui, frame.view.notice, kBodyText, wide - ui.em(1)) : std::vector{frame.view.notice};
-    Rect line = {std::round(rect.center().x - wide / 2), rect.y + ui.em(0.15f), wide, ui.em(1.9f)};
-    const Rect box = {line.x, line.y, wide, line.h + (static_cast<float>(lines.size()) - 1) * ui.line_height()};
-    const Pane pane(ui, {.id = "notice", .rect = box, .role = scene::Role::kWarnWash, .over = true});
-    for (const std::string& text : lines) {
-      ui.text(text, line.inset(ui.em(0.2f)), kBodyText, scene::Align::kCenter);
-      line.y += ui.line_height();
-    }
-    if (ImGui::IsWindowHovered()) tooltip(ui, frame.view.notice);
+void draw_notice_panel(const Frame& frame, Rect rect) {
+  if (frame.view.notice.empty() || frame.view.taking) return;  // That panel tells it itself.
+  const Ui& ui = frame.ui;
+  const float wide = std::min(rect.w - ui.em(1), ui.width(frame.view.notice, kBodyText) + ui.em(2.4f));
+  // A phone has no tooltip to show the rest of a cut line.
+  const std::vector<std::string> lines =
+      ui.on_phone() ? wrap_lines(ui, frame.view.notice, kBodyText, wide - ui.em(1)) : std::vector{frame.view.notice};
+  Rect line = {std::round(rect.center().x - wide / 2), rect.y + ui.em(0.15f), wide, ui.em(1.9f)};
+  const Rect box = {line.x, line.y, wide, line.h + (static_cast<float>(lines.size()) - 1) * ui.line_height()};
+  const Pane pane(ui, {.id = "notice", .rect = box, .role = scene::Role::kWarnWash, .over = true});
+  for (const std::string& text : lines) {
+    ui.text(text, line.inset(ui.em(0.2f)), kBodyText, scene::Align::kCenter);
+    line.y += ui.line_height();
   }
-};
+  if (ImGui::IsWindowHovered()) tooltip(ui, frame.view.notice);
+}
 
 }  // namespace
 
-std::unique_ptr<Panel> keys_panel() { return std::make_unique<KeysPanel>(); }
-std::unique_ptr<Panel> notice_panel() { return std::make_unique<NoticePanel>(); }
+std::unique_ptr<Panel> keys_panel() { return make_panel<KeysPanel>("keys", Place::kOver); }
+std::unique_ptr<Panel> notice_panel() { return make_panel("notice", Place::kStage, draw_notice_panel); }
 
 }  // namespace lockstep::gui

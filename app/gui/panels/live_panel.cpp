@@ -11,12 +11,9 @@
 namespace lockstep::gui {
 namespace {
 
-class LivePanel final : public Panel {
+class LivePanel {
  public:
-  const char* id() const override { return "live"; }
-  Place place() const override { return Place::kLive; }
-
-  void draw(const Frame& frame, scene::Rect rect) override {
+  void draw(const Frame& frame, scene::Rect rect) {
     const std::optional<LiveStatus> status = frame.document.tape().live_status();
     if (!status || rect.h <= 0) return;
     const Ui& ui = frame.ui;
@@ -82,6 +79,6 @@ class LivePanel final : public Panel {
 
 }  // namespace
 
-std::unique_ptr<Panel> live_panel() { return std::make_unique<LivePanel>(); }
+std::unique_ptr<Panel> live_panel() { return make_panel<LivePanel>("live", Place::kLive); }
 
 }  // namespace lockstep::gui

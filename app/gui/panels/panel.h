@@ -1,6 +1,7 @@
 // A panel: one part of the window. Panels are listed in panels.cpp and know nothing of each other.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -79,6 +80,14 @@ class Panel {
   virtual Place place() const = 0;
   virtual void draw(const Frame& frame, scene::Rect rect) = 0;
 };
+
+/// A panel that a function draws.
+std::unique_ptr<Panel> make_panel(const char* id, Place place, std::function<void(const Frame&, scene::Rect)> draw);
+/// A panel that owns a `Content` and calls its draw().
+template <class Content>
+std::unique_ptr<Panel> make_panel(const char* id, Place place) {
+  return make_panel(id, place, std::bind_front(&Content::draw, std::make_shared<Content>()));
+}
 
 /// Every panel, in the order in which they are drawn.
 std::vector<std::unique_ptr<Panel>> all_panels();

@@ -8,6 +8,28 @@
 #include "gui/vote/vote_status.h"
 
 namespace lockstep::gui {
+namespace {
+
+class FunctionPanel final : public Panel {
+ public:
+  using Draw = std::function<void(const Frame&, scene::Rect)>;
+  FunctionPanel(const char* id, Place place, Draw draw) : id_(id), place_(place), draw_(std::move(draw)) {}
+
+  const char* id() const override { return id_; }
+  Place place() const override { return place_; }
+  void draw(const Frame& frame, scene::Rect rect) override { draw_(frame, rect); }
+
+ private:
+  const char* id_;
+  Place place_;
+  Draw draw_;
+};
+
+}  // namespace
+
+std::unique_ptr<Panel> make_panel(const char* id, Place place, FunctionPanel::Draw draw) {
+  return std::make_unique<FunctionPanel>(id, place, std::move(draw));
+}
 
 std::vector<std::unique_ptr<Panel>> all_panels() {
   std::vector<std::unique_ptr<Panel>> panels;

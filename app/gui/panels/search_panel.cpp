@@ -87,12 +87,9 @@ void draw_found(const Ui& ui, const std::vector<std::string>& words, const std::
   draw(text.size(), style);
 }
 
-class SearchPanel final : public Panel {
+class SearchPanel {
  public:
-  const char* id() const override { return "search"; }
-  Place place() const override { return Place::kOver; }
-
-  void draw(const Frame& frame, Rect rect) override {
+  void draw(const Frame& frame, Rect rect) {
     if (!frame.view.searching) {
       typed_ = {};
       found_for_.clear();
@@ -406,6 +403,6 @@ class SearchPanel final : public Panel {
 
 }  // namespace
 
-std::unique_ptr<Panel> search_panel() { return std::make_unique<SearchPanel>(); }
+std::unique_ptr<Panel> search_panel() { return make_panel<SearchPanel>("search", Place::kOver); }
 
 }  // namespace lockstep::gui

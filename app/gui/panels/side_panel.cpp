@@ -30,16 +30,13 @@ using scene::Rect;
 
 using Tabs = std::span<const TabSpec>;
 
-class SidePanel final : public Panel {
+class SidePanel {
  public:
   SidePanel() {
     for (const TabSpec& spec : all_tabs()) contents_[spec.tab] = spec.make();
   }
 
-  const char* id() const override { return "side"; }
-  Place place() const override { return Place::kSide; }
-
-  void draw(const Frame& frame, Rect rect) override {
+  void draw(const Frame& frame, Rect rect) {
     const Pane pane(frame.ui, {.id = "side", .rect = rect});
     draw_edge(frame.ui, rect, frame.view.portrait ? Edge::kTop : Edge::kLeft);
     if (frame.view.interactive && !frame.view.portrait) rect = draw_width_splitter(frame, rect);
@@ -191,6 +188,6 @@ class SidePanel final : public Panel {
 
 }  // namespace
 
-std::unique_ptr<Panel> side_panel() { return std::make_unique<SidePanel>(); }
+std::unique_ptr<Panel> side_panel() { return make_panel<SidePanel>("side", Place::kSide); }
 
 }  // namespace lockstep::gui

@@ -127,12 +127,9 @@ void draw_menu(const Frame& frame) {
   ImGui::PopStyleVar();
 }
 
-class StagePanel final : public Panel {
+class StagePanel {
  public:
-  const char* id() const override { return "stage"; }
-  Place place() const override { return Place::kStage; }
-
-  void draw(const Frame& frame, scene::Rect rect) override {
+  void draw(const Frame& frame, scene::Rect rect) {
     if (frame.view.screen.has_sprites()) return picture_.draw(frame, rect);
     if (shows_listing(frame.document)) return draw_listing_stage(frame, rect);
     const scene::Size size = {rect.w * frame.view.stage_zoom, rect.h * frame.view.stage_zoom};
@@ -236,6 +233,6 @@ class StagePanel final : public Panel {
 
 }  // namespace
 
-std::unique_ptr<Panel> stage_panel() { return std::make_unique<StagePanel>(); }
+std::unique_ptr<Panel> stage_panel() { return make_panel<StagePanel>("stage", Place::kStage); }
 
 }  // namespace lockstep::gui

@@ -45,12 +45,9 @@ constexpr TakeButton kOfRun[] = {
     {Take::kTrace, "take/trace", "j", "JSON", {}, "gui.take_trace_tip"},
 };
 
-class TakePanel final : public Panel {
+class TakePanel {
  public:
-  const char* id() const override { return "take"; }
-  Place place() const override { return Place::kOver; }
-
-  void draw(const Frame& frame, Rect rect) override {
+  void draw(const Frame& frame, Rect rect) {
     if (!frame.view.taking) return;
     const Ui& ui = frame.ui;
     const float wide = std::min(rect.w - ui.em(1), ui.em(32));
@@ -128,6 +125,6 @@ class TakePanel final : public Panel {
 
 }  // namespace
 
-std::unique_ptr<Panel> take_panel() { return std::make_unique<TakePanel>(); }
+std::unique_ptr<Panel> take_panel() { return make_panel<TakePanel>("take", Place::kOver); }
 
 }  // namespace lockstep::gui

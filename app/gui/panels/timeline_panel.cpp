@@ -26,12 +26,9 @@ auto timeline_key(const Frame& frame, const scene::TimelineInput& input) {
 }
 using TimelineKey = std::invoke_result_t<decltype(timeline_key), Frame, scene::TimelineInput>;
 
-class TimelinePanel final : public Panel {
+class TimelinePanel {
  public:
-  const char* id() const override { return "timeline"; }
-  Place place() const override { return Place::kTimeline; }
-
-  void draw(const Frame& frame, scene::Rect whole) override {
+  void draw(const Frame& frame, scene::Rect whole) {
     const TimelineTools& tools = frame.view.tools;
     const float above = tools.open ? std::min(tools_height(frame.ui, whole.w), whole.h / 2) : 0;
     const scene::Rect rect = {whole.x, whole.y + above, whole.w, whole.h - above};
@@ -157,6 +154,6 @@ class TimelinePanel final : public Panel {
 
 }  // namespace
 
-std::unique_ptr<Panel> timeline_panel() { return std::make_unique<TimelinePanel>(); }
+std::unique_ptr<Panel> timeline_panel() { return make_panel<TimelinePanel>("timeline", Place::kTimeline); }
 
 }  // namespace lockstep::gui

@@ -22,12 +22,9 @@ std::string speed_text(int32_t speed) {
   return "×" + std::to_string(1 << std::max(0, speed));
 }
 
-class TransportPanel final : public Panel {
+class TransportPanel {
  public:
-  const char* id() const override { return "transport"; }
-  Place place() const override { return Place::kTransport; }
-
-  void draw(const Frame& frame, Rect rect) override {
+  void draw(const Frame& frame, Rect rect) {
     const Pane pane(frame.ui, {.id = "transport", .rect = rect});
     draw_edge(frame.ui, rect, Edge::kTop);
     float x = draw_steps(frame, rect, rect.x + frame.ui.em(0.8f));
@@ -147,6 +144,6 @@ class TransportPanel final : public Panel {
 
 }  // namespace
 
-std::unique_ptr<Panel> transport_panel() { return std::make_unique<TransportPanel>(); }
+std::unique_ptr<Panel> transport_panel() { return make_panel<TransportPanel>("transport", Place::kTransport); }
 
 }  // namespace lockstep::gui

@@ -39,18 +39,13 @@ std::vector<BindingGroup> make_comparison_keys(bool presenting) {
   return {lesson, pair_keys(presenting).back()};  // The last group has the display keys.
 }
 
-class ComparisonPanel final : public Panel {
- public:
-  const char* id() const override { return "comparison"; }
-  Place place() const override { return Place::kOver; }
-  void draw(const Frame& frame, scene::Rect /*rect*/) override {
-    if (comparison_is_open(*frame.models)) stop::show(frame, stop::comparison_content(frame));
-  }
-};
+void draw_comparison_panel(const Frame& frame, scene::Rect /*rect*/) {
+  if (comparison_is_open(*frame.models)) stop::show(frame, stop::comparison_content(frame));
+}
 
 }  // namespace
 
-std::unique_ptr<Panel> comparison_panel() { return std::make_unique<ComparisonPanel>(); }
+std::unique_ptr<Panel> comparison_panel() { return make_panel("comparison", Place::kOver, draw_comparison_panel); }
 
 float comparison_stage_px(const Models& /*models*/, const Document& /*document*/, const View& view, const Ui& /*ui*/,
                           scene::Size window) {

@@ -19,12 +19,9 @@
 namespace lockstep::gui {
 namespace {
 
-class FileDialogPanel final : public Panel {
+class FileDialogPanel {
  public:
-  const char* id() const override { return "dialog"; }
-  Place place() const override { return Place::kOver; }
-
-  void draw(const Frame& frame, scene::Rect rect) override {
+  void draw(const Frame& frame, scene::Rect rect) {
     const FileDialogs& dialogs = frame.model<FileDialogs>();
     if (dialogs.stack.empty()) return;
     const FileDialog& dialog = dialogs.stack.back();
@@ -123,6 +120,6 @@ class FileDialogPanel final : public Panel {
 
 }  // namespace
 
-std::unique_ptr<Panel> file_dialog_panel() { return std::make_unique<FileDialogPanel>(); }
+std::unique_ptr<Panel> file_dialog_panel() { return make_panel<FileDialogPanel>("dialog", Place::kOver); }
 
 }  // namespace lockstep::gui

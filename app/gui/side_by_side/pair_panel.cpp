@@ -202,32 +202,26 @@ void draw_prediction_warning(const Frame& frame, Rect rect) {
   add("pair/reveal", "pair.reveal", cmd::RevealPair{});
 }
 
-class PairPanel final : public Panel {
- public:
-  const char* id() const override { return "pair"; }
-  Place place() const override { return Place::kOver; }
-
-  void draw(const Frame& frame, Rect rect) override {
-    const auto& state = frame.model<PairState>();
-    if (!state.pair) return;
-    const Pane pane(frame.ui, {.id = "pair", .rect = rect, .role = Role::kBackground});
-    if (state.concealed) return draw_prediction_warning(frame, rect);
-    const Ui ui = pair_ui(frame.ui, frame.view);
-    for (size_t side = 0; side < 2; ++side) {
-      const ColumnLayout column = column_layout(ui, {rect.w, rect.h}, side);
-      draw_column_stage(frame, *state.pair, side, column.stage);
-      draw_column_header(frame, ui, *state.pair, side, column.header);
-      draw_column_caption(frame, ui, *state.pair, side, column.caption);
-    }
-    const float bar = ui.em(kBarEm);
-    const Rect footer = {0, rect.h - 2 * bar, rect.w, 2 * bar};
-    draw_edge(ui, {0, 0, std::floor(rect.w / 2), footer.y}, Edge::kRight);
-    ui.fill(footer, {Role::kPanel});
-    draw_edge(ui, footer, Edge::kTop);
-    draw_pair_scrubber(frame, ui, *state.pair, {0, footer.y, rect.w, bar});
-    draw_pair_transport(frame, ui, *state.pair, {0, footer.y + bar, rect.w, bar});
+void draw_pair_panel(const Frame& frame, Rect rect) {
+  const auto& state = frame.model<PairState>();
+  if (!state.pair) return;
+  const Pane pane(frame.ui, {.id = "pair", .rect = rect, .role = Role::kBackground});
+  if (state.concealed) return draw_prediction_warning(frame, rect);
+  const Ui ui = pair_ui(frame.ui, frame.view);
+  for (size_t side = 0; side < 2; ++side) {
+    const ColumnLayout column = column_layout(ui, {rect.w, rect.h}, side);
+    draw_column_stage(frame, *state.pair, side, column.stage);
+    draw_column_header(frame, ui, *state.pair, side, column.header);
+    draw_column_caption(frame, ui, *state.pair, side, column.caption);
   }
-};
+  const float bar = ui.em(kBarEm);
+  const Rect footer = {0, rect.h - 2 * bar, rect.w, 2 * bar};
+  draw_edge(ui, {0, 0, std::floor(rect.w / 2), footer.y}, Edge::kRight);
+  ui.fill(footer, {Role::kPanel});
+  draw_edge(ui, footer, Edge::kTop);
+  draw_pair_scrubber(frame, ui, *state.pair, {0, footer.y, rect.w, bar});
+  draw_pair_transport(frame, ui, *state.pair, {0, footer.y + bar, rect.w, bar});
+}
 
 }  // namespace
 
@@ -241,6 +235,6 @@ float pair_stage_px(const Models& models, const View& view, const Ui& ui, scene:
   return std::min({fitting(0), fitting(1), std::max(12.0F, std::floor(stage.w / kStageWidthEm))});
 }
 
-std::unique_ptr<Panel> pair_panel() { return std::make_unique<PairPanel>(); }
+std::unique_ptr<Panel> pair_panel() { return make_panel("pair", Place::kOver, draw_pair_panel); }
 
 }  // namespace lockstep::gui

@@ -168,12 +168,9 @@ class VoteView {
   scene::Rect room_;
 };
 
-class VotePanel final : public Panel {
+class VotePanel {
  public:
-  const char* id() const override { return "vote"; }
-  Place place() const override { return Place::kVote; }
-
-  void draw(const Frame& frame, scene::Rect rect) override {
+  void draw(const Frame& frame, scene::Rect rect) {
     const std::string& link = frame.model<VoteStatus>().link;
     if (link != link_) code_ = live::qr_code(link_ = link);
     const Pane pane(frame.ui, {.id = "vote", .rect = rect});
@@ -211,7 +208,7 @@ std::optional<ButtonSpec> vote_button(const Frame& frame) {
   return ButtonSpec{.id = "vote/open", .text = frame.words("vote.open"), .primary = true};
 }
 
-std::unique_ptr<Panel> vote_panel() { return std::make_unique<VotePanel>(); }
+std::unique_ptr<Panel> vote_panel() { return make_panel<VotePanel>("vote", Place::kVote); }
 
 }  // namespace lockstep::gui
 #endif
