@@ -32,14 +32,6 @@ Result<std::string> text_of(const json& value, const Member& place) {
   return value.get<std::string>();
 }
 
-/// Calls `make` with the text.
-template <class Make>
-Result<Step> with_text(const json& value, const Member& place, Make make) {
-  const Result<std::string> text = text_of(value, place);
-  if (!text) return text.problems();
-  return Step(make(text.value()));
-}
-
 Result<Step> read_key(const json& value, const Member& place) {
   KeyPress press;
   if (!value.is_string() || !key_named(value.get<std::string>(), press)) {
@@ -172,18 +164,6 @@ Result<Step> read_day(const json& value, const Member& place) {
   return Step(DayStep{*day});
 }
 
-Result<Step> read_join(const json& value, const Member& place) {
-  JoinStep step;
-  std::string* texts[] = {&step.connect, &step.path, &step.name, &step.auth_file};
-  if (!value.is_array() || value.size() != std::size(texts)) return place.expected("[CONNECT, PATH, NAME, AUTH_FILE]");
-  for (size_t i = 0; i < std::size(texts); ++i) {
-    const Result<std::string> text = text_of(value[i], place.at(std::to_string(i)));
-    if (!text) return text.problems();
-    *texts[i] = text.value();
-  }
-  return Step(step);
-}
-
 /// A list of at least one string.
 Result<std::vector<std::string>> texts_of(const json& value, const Member& place, const char* expected) {
   if (!value.is_array() || value.empty()) return place.expected(expected);
@@ -194,6 +174,15 @@ Result<std::vector<std::string>> texts_of(const json& value, const Member& place
     texts.push_back(text.value());
   }
   return texts;
+}
+
+Result<Step> read_join(const json& value, const Member& place) {
+  constexpr const char* kExpected = "[CONNECT, PATH, NAME, AUTH_FILE]";
+  if (value.size() != 4) return place.expected(kExpected);
+  const auto read = texts_of(value, place, kExpected);
+  if (!read) return read.problems();
+  const std::vector<std::string>& texts = read.value();
+  return Step(JoinStep{.connect = texts[0], .path = texts[1], .name = texts[2], .auth_file = texts[3]});
 }
 
 Result<Step> read_class(const json& value, const Member& place) {
@@ -227,10 +216,19 @@ Result<Step> read_font(const json& value, const Member& place) {
   return Step(LookStep{.font_px = value.get<float>()});
 }
 
-using Reader = std::function<Result<Step>(const json&, const Member&)>;
+/// A step whose first member is the text, followed by `kMore`.
+template <class TextStep, auto... kMore>
+Result<Step> read_text(const json& value, const Member& place) {
+  const Result<std::string> text = text_of(value, place);
+  if (!text) return text.problems();
+  return Step(TextStep{text.value(), kMore...});
+}
 
-Reader text_reader(Step (*make)(std::string)) {
-  return [make](const json& value, const Member& place) { return with_text(value, place, make); };
+template <MouseAct kAct>
+Result<Step> read_mouse(const json& value, const Member& place) {
+  const Result<std::string> id = text_of(value, place);
+  if (!id) return id.problems();
+  return Step(MouseStep{kAct, id.value()});
 }
 
 /// A step that a script may hold.
@@ -238,29 +236,21 @@ struct StepKind {
   const char* name;
   const char* value;  ///< as it is written
   const char* what;
-  Reader read;
+  Result<Step> (*read)(const json&, const Member&);
 };
 
 /// All of them: for reading, for complaints and for the help.
 const std::vector<StepKind>& step_kinds() {
   static const std::vector<StepKind> kinds = {
       {"open", "FILE", "Open a file, relative to the working directory or else Lockstep's directory",
-       text_reader([](std::string text) { return Step(OpenStep{text}); })},
-      {"drop", "FILE", "Drop a file onto the window",
-       text_reader([](std::string text) { return Step(DropStep{text}); })},
+       read_text<OpenStep>},
+      {"drop", "FILE", "Drop a file onto the window", read_text<DropStep>},
       {"key", "\"shift+right\"", "Press a key: space, ctrl+z, p, ?, ...", read_key},
-      {"type", "\"token\"", "Type into the active text field, or send the letters as key presses",
-       text_reader([](std::string text) { return Step(TypeStep{text}); })},
+      {"type", "\"token\"", "Type into the active text field, or send the letters as key presses", read_text<TypeStep>},
       {"click", "ID", "Click a visible item; \"message/*70\" matches the first message containing 70",
-       text_reader([](std::string text) {
-         return Step(MouseStep{MouseAct::kClick, text});
-       })},
-      {"context", "ID", "Right-click an item", text_reader([](std::string text) {
-         return Step(MouseStep{MouseAct::kContext, text});
-       })},
-      {"hover", "ID", "Move the mouse over an item", text_reader([](std::string text) {
-         return Step(MouseStep{MouseAct::kHover, text});
-       })},
+       read_mouse<MouseAct::kClick>},
+      {"context", "ID", "Right-click an item", read_mouse<MouseAct::kContext>},
+      {"hover", "ID", "Move the mouse over an item", read_mouse<MouseAct::kHover>},
       {"drag", "[ID, DX, DY]", "Drag an item by the given number of pixels", read_drag},
       {"scroll", "[ID, STEPS]", "Scroll the mouse wheel over an item", read_scroll},
       {"frames", "N", "Advance N frames of 1/60 s each", read_frames},
@@ -268,19 +258,10 @@ const std::vector<StepKind>& step_kinds() {
        "Wait for a condition or {\"on_screen\": WORDS}; \"frames\" sets the limit (default: 3000)", read_wait},
       {"expect", "CONDITION", "Check a condition, such as {\"at\": \"/clients/A/process\", \"is\": \"paused\"}",
        read_expect},
-      {"expect_on_screen", "WORDS", "Check that this text or item id is visible", text_reader([](std::string text) {
-         return Step(ScreenStep{text, true});
-       })},
-      {"expect_not_on_screen", "WORDS", "Check that this text or item id is not visible",
-       text_reader([](std::string text) {
-         return Step(ScreenStep{text, false});
-       })},
-      {"expect_enabled", "ID", "Check that an item is enabled", text_reader([](std::string text) {
-         return Step(EnabledStep{text, true});
-       })},
-      {"expect_disabled", "ID", "Check that an item is disabled", text_reader([](std::string text) {
-         return Step(EnabledStep{text, false});
-       })},
+      {"expect_on_screen", "WORDS", "Check that this text or item id is visible", read_text<ScreenStep, true>},
+      {"expect_not_on_screen", "WORDS", "Check that this text or item id is not visible", read_text<ScreenStep, false>},
+      {"expect_enabled", "ID", "Check that an item is enabled", read_text<EnabledStep, true>},
+      {"expect_disabled", "ID", "Check that an item is disabled", read_text<EnabledStep, false>},
       {"expect_legible", "true", "Check that no visible text is cut off, covered or missing glyphs", read_legible},
       {"study", "FILE",
        "Play a lesson and answer its questions, checking that each step changes the screen and is legible; [FILE, "
@@ -295,15 +276,13 @@ const std::vector<StepKind>& step_kinds() {
       {"join", "[CONNECT, PATH, NAME, AUTH_FILE]", "Join a queue, like `lockstep join`", read_join},
       {"present", "[FILE, ...]", "Present these files in order, like `lockstep present`", read_present},
       {"vote", "\"votes.jsonl\"", "Start voting on loopback, print the link, and save the votes in this file",
-       text_reader([](std::string text) { return Step(VoteStep{text}); })},
+       read_text<VoteStep>},
       {"roam", "[SEED, N]", "Perform N random clicks, key presses, drags and resizes", read_roam},
       {"expect_pixel", "{\"at\": [X, Y], \"near\": COLOR, \"tolerance\": 12}",
        "Check a pixel, or any pixel of \"item\": ID; COLOR is a role (danger_fill) or #rrggbb", read_pixel},
       {"desktop", "SECONDS", "Accept real mouse and keyboard input, with this timeout for each wait", read_desktop},
-      {"where", "ID", "Print the screen position of an item's center as \"ID x y\"",
-       text_reader([](std::string text) { return Step(WhereStep{text}); })},
-      {"picture", "\"out.png\"", "Save a screenshot of the window",
-       text_reader([](std::string text) { return Step(PictureStep{text}); })},
+      {"where", "ID", "Print the screen position of an item's center as \"ID x y\"", read_text<WhereStep>},
+      {"picture", "\"out.png\"", "Save a screenshot of the window", read_text<PictureStep>},
       {"size", "[W, H]", "Resize the window", read_size},
       {"day", "\"2026-03-02\"", "Set the date used for learning progress (default: 2026-03-02)", read_day},
       {"language", "\"zh\"", "Set the language: \"zh\" or \"en\"", read_language},
@@ -374,18 +353,9 @@ bool color_named(const std::string& name, const scene::Palette& palette, scene::
     return true;
   }
   if (name.size() != 7 || name[0] != '#') return false;
-  const auto digit = [&](size_t i) -> int {
-    const auto found = std::string_view("0123456789abcdef").find(name[i]);
-    return found == std::string_view::npos ? -1 : static_cast<int>(found);
-  };
-  int parts[3] = {};
-  for (size_t i = 0; i < 3; ++i) {
-    const int high = digit(1 + 2 * i);
-    const int low = digit(2 + 2 * i);
-    if (high < 0 || low < 0) return false;
-    parts[i] = 16 * high + low;
-  }
-  color = {static_cast<uint8_t>(parts[0]), static_cast<uint8_t>(parts[1]), static_cast<uint8_t>(parts[2])};
+  if (name.find_first_not_of("0123456789abcdef", 1) != std::string::npos) return false;
+  const auto channel = [&](size_t at) { return static_cast<uint8_t>(std::stoi(name.substr(at, 2), nullptr, 16)); };
+  color = {channel(1), channel(3), channel(5)};
   return true;
 }
 
