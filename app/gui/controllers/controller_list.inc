@@ -1,0 +1,34 @@
+// The controllers, in the order in which their hooks are called. Each is defined in the file of the same name.
+LOCKSTEP_CONTROLLER(navigation_controller)
+LOCKSTEP_CONTROLLER(sandbox_controller)  // before the controllers that replace the run
+LOCKSTEP_CONTROLLER(file_controller)
+LOCKSTEP_CONTROLLER(recovery_controller)
+LOCKSTEP_CONTROLLER(authoring_controller)
+LOCKSTEP_CONTROLLER(export_controller)
+LOCKSTEP_CONTROLLER(classroom_controller)
+LOCKSTEP_CONTROLLER(display_controller)
+LOCKSTEP_CONTROLLER(route_controller)  // prepares the route before a live run starts
+LOCKSTEP_CONTROLLER(live_controller)   // before the controllers that read new events
+LOCKSTEP_CONTROLLER(analysis_controller)
+LOCKSTEP_CONTROLLER(challenge_controller)
+LOCKSTEP_CONTROLLER(lesson_controller)
+LOCKSTEP_CONTROLLER(presenter_controller)
+LOCKSTEP_CONTROLLER(resume_controller)  // after the presentation has begun
+LOCKSTEP_CONTROLLER(overview_controller)
+LOCKSTEP_CONTROLLER(screen_controller)    // before the controller that draws its picture
+LOCKSTEP_CONTROLLER(turn_controller)      // decides who plays to the next stop
+LOCKSTEP_CONTROLLER(playback_controller)  // after the controllers that start playback
+#if LOCKSTEP_WITH_CLASSROOM
+LOCKSTEP_CONTROLLER(vote_controller)  // after the presenter has chosen the slide
+#endif
+LOCKSTEP_CONTROLLER(fault_controller)
+LOCKSTEP_CONTROLLER(grade_controller)
+LOCKSTEP_CONTROLLER(history_controller)
+LOCKSTEP_CONTROLLER(homework_controller)
+LOCKSTEP_CONTROLLER(lecture_controller)
+LOCKSTEP_CONTROLLER(pair_controller)
+LOCKSTEP_CONTROLLER(moment_controller)
+LOCKSTEP_CONTROLLER(checkpoint_controller)
+LOCKSTEP_CONTROLLER(review_controller)
+LOCKSTEP_CONTROLLER(study_controller)
+LOCKSTEP_CONTROLLER(reading_controller)
