@@ -1,7 +1,6 @@
 #include "export/handout_sheet.h"
 
 #include <algorithm>
-#include <cmath>
 #include <iterator>
 #include <string>
 #include <utility>

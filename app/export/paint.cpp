@@ -5,7 +5,6 @@
 
 #include "export/bundled_fonts.h"
 #include "export/fonts.h"
-#include "recipes/fields.h"
 
 namespace lockstep::picture {
 namespace {

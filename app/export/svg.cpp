@@ -8,7 +8,6 @@
 #include <fmt/format.h>
 
 #include "base/printable.h"
-#include "recipes/fields.h"
 
 namespace lockstep::picture {
 namespace {

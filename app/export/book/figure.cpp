@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "course/catalog/pseudocode.h"
-#include "course/lesson/route.h"
 #include "course/lesson/step_links.h"
 #include "export/book/description.h"
 #include "export/svg.h"

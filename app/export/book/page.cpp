@@ -1,6 +1,5 @@
 #include "export/book/page.h"
 
-#include <algorithm>
 #include <utility>
 
 #include "course/catalog/highlight.h"

@@ -3,7 +3,6 @@
 #include <nlohmann/json.hpp>
 
 #include <array>
-#include <functional>
 #include <optional>
 
 #include "gui/gui.h"

@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "course/authoring/own_lessons.h"
-#include "course/lesson/reading.h"
 #include "gui/backend/file_watch.h"
 #include "gui/controllers/controller.h"
 #include "gui/controllers/signals.h"

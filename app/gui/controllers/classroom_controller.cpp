@@ -1,5 +1,4 @@
 // The teacher's and the participant's windows.
-#include <algorithm>
 #include <cmath>
 #include <utility>
 

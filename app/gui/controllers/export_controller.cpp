@@ -3,7 +3,6 @@
 #include <filesystem>
 #include <ostream>
 #include <string>
-#include <utility>
 
 #include "base/paths.h"
 #include "gui/backend/host_exporter.h"

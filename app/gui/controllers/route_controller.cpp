@@ -4,13 +4,11 @@
 #include <utility>
 #include <vector>
 
-#include "course/lesson/route.h"
 #include "course/study/lesson_marks.h"
 #include "gui/controllers/controller.h"
 #include "gui/controllers/signals.h"
 #include "gui/gui.h"
 #include "gui/model/commands/live.h"
-#include "gui/model/commands/navigation.h"
 #include "gui/model/commands/study.h"
 #include "gui/model/learner.h"
 #include "gui/route/lesson_position.h"

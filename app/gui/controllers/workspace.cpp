@@ -8,7 +8,6 @@
 
 #include "base/paths.h"
 #include "course/assessment/checkpoint_lesson.h"
-#include "course/authoring/own_lessons.h"
 #include "gui/controllers/signals.h"
 #include "gui/homework/homework.h"
 #include "gui/model/remembered.h"

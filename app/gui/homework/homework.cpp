@@ -5,7 +5,6 @@
 #include "course/assessment/answer_matching.h"
 #include "course/assessment/teaching_file.h"
 #include "gui/model/commands/navigation.h"
-#include "gui/model/commands/study.h"
 #include "gui/model/home.h"
 #include "gui/panels/panel.h"
 #include "gui/route/lesson_position.h"

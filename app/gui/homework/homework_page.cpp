@@ -1,5 +1,4 @@
 // The homework page: the list of assignments, the form for a new one, and a student's work on one.
-#include <algorithm>
 #include <filesystem>
 #include <set>
 #include <utility>

@@ -8,7 +8,6 @@
 #include "gui/lecture/overview.h"
 #include "gui/lecture/resume.h"
 #include "gui/lecture/slide_position.h"
-#include "gui/model/commands/lesson.h"
 #include "gui/model/commands/playback.h"
 #include "gui/model/commands/presenter.h"
 #include "gui/path/titles.h"

@@ -1,11 +1,8 @@
 #include "gui/lecture/text_slides.h"
 
-#include <vector>
-
 #include "gui/model/commands/presenter.h"
 #include "gui/route/lesson_position.h"
 #include "gui/route/route_commands.h"
-#include "gui/route/route_comparison.h"
 
 namespace lockstep::gui {
 namespace {

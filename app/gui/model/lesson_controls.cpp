@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <string>
 
-#include "scene/stage/stage.h"
-
 namespace lockstep::gui {
 namespace {
 

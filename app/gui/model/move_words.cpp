@@ -1,10 +1,7 @@
 #include "gui/model/move_words.h"
 
-#include "trace/formats/sentences.h"
-
 #include <utility>
 
-#include "explore/slow_requests.h"
 #include "i18n/messages.h"
 #include "trace/formats/text.h"
 

@@ -8,7 +8,6 @@
 #include "gui/path/path_commands.h"
 #include "gui/route/route_commands.h"
 #include "gui/stop/toolbar.h"
-#include "gui/widgets/controls.h"
 #include "i18n/messages.h"
 #include "platform/browser.h"
 

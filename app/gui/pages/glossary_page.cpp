@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cctype>
 
-#include "gui/model/commands/lesson.h"
 #include "gui/panels/landing.h"
 #include "gui/panels/panel.h"
 #include "gui/widgets/controls.h"

@@ -3,7 +3,6 @@
 #if LOCKSTEP_WITH_LIVE
 #include <GLFW/glfw3.h>
 
-#include <algorithm>
 #include <array>
 #include <filesystem>
 #include <string>
@@ -15,10 +14,8 @@
 #include "gui/exercise/exercise_view.h"
 #include "gui/exercise/tool_notice.h"
 #include "gui/model/commands/grade.h"
-#include "gui/model/commands/lesson.h"
 #include "gui/model/grading.h"
 #include "gui/panels/panel.h"
-#include "gui/resume/saved_json.h"
 #include "gui/widgets/button_row.h"
 #include "gui/widgets/file_list.h"
 #include "gui/widgets/flow.h"

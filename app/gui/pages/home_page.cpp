@@ -11,7 +11,6 @@
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/navigation.h"
 #include "gui/model/commands/study.h"
-#include "gui/model/home.h"
 #include "gui/pages/chapter_navigation.h"
 #include "gui/panels/contents.h"
 #include "gui/panels/panel.h"

@@ -1,11 +1,9 @@
 // Interview questions: today's, all of them by topic, a mock interview, and the days until the real one.
 #include <algorithm>
-#include <array>
 #include <utility>
 
 #include "course/study/cards_text.h"
 #include "gui/interview/plan_view.h"
-#include "gui/model/commands/lesson.h"
 #include "gui/model/commands/study.h"
 #include "gui/pages/mock_view.h"
 #include "gui/pages/practice_view.h"

@@ -7,7 +7,6 @@
 
 #include "gui/model/commands/study.h"
 #include "gui/pages/card_view.h"
-#include "gui/resume/saved_json.h"
 #include "gui/widgets/button_row.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/flow.h"

@@ -1,5 +1,3 @@
-#include <algorithm>
-
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/faults.h"
 #include "gui/model/lesson_controls.h"

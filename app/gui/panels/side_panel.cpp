@@ -2,9 +2,7 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
-#include <optional>
 #include <span>
-#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -21,7 +19,6 @@
 #include "gui/widgets/controls.h"
 #include "gui/widgets/pane.h"
 #include "gui/widgets/splitter.h"
-#include "i18n/messages.h"
 
 namespace lockstep::gui {
 namespace {

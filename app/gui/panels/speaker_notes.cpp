@@ -1,7 +1,5 @@
 #include "gui/panels/speaker_notes.h"
 
-#include <cmath>
-
 #include <fmt/format.h>
 
 #include "gui/lecture/lecture_notes.h"

@@ -1,6 +1,5 @@
 // What can be taken along from here: a small panel below its button.
 #include <algorithm>
-#include <vector>
 
 #include "gui/model/commands/export.h"
 #include "gui/model/exporter.h"

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <array>
-#include <utility>
 
 #include "gui/model/commands/playback.h"
 #include "gui/model/time_range.h"

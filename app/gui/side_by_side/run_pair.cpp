@@ -5,7 +5,6 @@
 #include <iterator>
 
 #include "gui/route/lesson_position.h"
-#include "i18n/messages.h"
 #include "scene/pace.h"
 
 namespace lockstep::gui {

@@ -8,7 +8,6 @@
 #include "course/catalog/highlight.h"
 #include "gui/widgets/controls.h"
 #include "i18n/messages.h"
-#include "scenario/scenario.h"
 
 namespace lockstep::gui {
 namespace {

@@ -1,7 +1,5 @@
 #include "gui/widgets/prose_view.h"
 
-#include <algorithm>
-
 #include "course/lesson/prose.h"
 #include "gui/widgets/code_block.h"
 #include "gui/widgets/controls.h"
