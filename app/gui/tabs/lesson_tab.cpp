@@ -15,6 +15,7 @@
 #include "gui/route/route_commands.h"
 #include "gui/screen/places.h"
 #include "gui/stop/content.h"
+#include "gui/widgets/button_row.h"
 #include "gui/widgets/user_source.h"
 #include "gui/panels/panel.h"
 #include "gui/route/lesson_position.h"
