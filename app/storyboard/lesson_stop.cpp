@@ -81,7 +81,7 @@ Figure figure_at(const AtStep& place, const Reader& reader, const script::Turn* 
   const std::optional<script::Direction>& direction = place.current.step->direction;
   if (!direction || !place.segment || !is_directed(*place.lesson))
     return {[place, reader] {
-      return automatic_still(*place.run, place.at, reader.language, nullptr, place.current.step->stage_hide);
+      return automatic_still(*place.run, place.at, reader.language, nullptr, *place.current.step);
     }};
   Figure figure = {[=, directed = &*direction] { return directed_still(place, reader, *directed, offered); }};
   if (const script::Turn* turn = open_turn_at(place); turn != nullptr && turn->kind == script::TurnKind::kVary)

@@ -29,9 +29,13 @@ Still still_of(const trace::Trace& run, int64_t position, views::Shown shown, st
 }
 
 Still automatic_still(const trace::Trace& run, int64_t position, i18n::Language language,
-                      const course::Challenge* challenge, const std::vector<std::string>& stage_hide) {
+                      const course::Challenge* challenge, const course::Beat& step) {
   views::Shown shown = overview_of(run, position, language, challenge);
-  const scene::HiddenParts hidden = scene::hidden_parts(stage_hide);
+  constexpr size_t kClientsWithChips = 3;
+  if (step.text.en.find("token") != std::string::npos && shown.cast.size() <= kClientsWithChips) {
+    for (const std::string& client : shown.cast) shown.pointers.push_back("/clients/" + client + "/token");
+  }
+  const scene::HiddenParts hidden = scene::hidden_parts(step.stage_hide);
   std::erase_if(shown.pointers, [&](const std::string& pointer) { return is_hidden_part(pointer, hidden); });
   if (hidden.database) shown.damage.clear();
   const std::vector<motion::KeyEvent> events = motion::shown_events(run, trace::kNoEvent, position, shown);

@@ -96,11 +96,12 @@ TEST_CASE("an automatic picture arrives with its text, and leaves out what the s
   window.press("enter");
   window.press("enter");
   CHECK(window.items().on_screen("client/A*I hold the lock"));
+  course::Beat hiding;
+  hiding.stage_hide = {"database"};
   const trace::Trace& run = window.app().document().trace();
   const int64_t at = window.app().document().tape().position();
   CHECK(storyboard::automatic_still(run, at, i18n::Language::kEn).shown.has_any("/resources/"));
-  CHECK_FALSE(
-      storyboard::automatic_still(run, at, i18n::Language::kEn, nullptr, {"database"}).shown.has_any("/resources/"));
+  CHECK_FALSE(storyboard::automatic_still(run, at, i18n::Language::kEn, nullptr, hiding).shown.has_any("/resources/"));
 }
 
 TEST_CASE("a script of version 3 finds a challenge's tabs and playback bar") {

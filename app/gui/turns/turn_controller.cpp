@@ -118,7 +118,7 @@ class TurnController final : public Controller {
       return storyboard::shown_of(*document().lesson(), document().segment().value_or(0), *beat.direction,
                                   view_.language);
     const int64_t position = view_.playback.until.value_or(tape().position());
-    return storyboard::automatic_still(tape().trace(), position, view_.language, nullptr, beat.stage_hide).shown;
+    return storyboard::automatic_still(tape().trace(), position, view_.language, nullptr, beat).shown;
   }
 
   void forget() {
