@@ -25,39 +25,37 @@
 namespace lockstep::gui {
 namespace {
 
-using screen::Kind;
-
 constexpr double kTooltipSeconds = 0.45;
 
 /// Without Switches::one_screen, the run's items stay on the screen behind a page.
 bool shows_details(const View& view) {
-  const bool is_behind_page = view.screen.kind == Kind::kPage && view.page != kHomePage && !view.narrow;
-  return view.screen.kind == Kind::kDetails || (is_behind_page && !switches().one_screen);
+  const bool is_behind_page = view.screen.kind == screen::Kind::kPage && view.page != kHomePage && !view.narrow;
+  return view.screen.kind == screen::Kind::kDetails || (is_behind_page && !switches().one_screen);
 }
 
 bool is_shown(const Panel& panel, const View& view) {
   const std::string_view id = panel.id();
   const Place place = panel.place();
   const screen::State& state = view.screen;
-  if (state.kind == Kind::kJoin) return id == "join";
+  if (state.kind == screen::Kind::kJoin) return id == "join";
   if (id == "notice") return true;
-  if (state.kind == Kind::kLectureOverview) return id == "overview";
-  const bool shows_run =
-      state.subject == screen::Subject::kRun && state.kind != Kind::kTwoRuns && state.kind != Kind::kTextSlide;
-  const bool is_page = state.subject == screen::Subject::kPage && state.kind != Kind::kTwoRuns;
+  if (state.kind == screen::Kind::kLectureOverview) return id == "overview";
+  const bool shows_run = state.subject == screen::Subject::kRun && state.kind != screen::Kind::kTwoRuns &&
+                         state.kind != screen::Kind::kTextSlide;
+  const bool is_page = state.subject == screen::Subject::kPage && state.kind != screen::Kind::kTwoRuns;
   const bool in_details = shows_details(view);
   switch (place) {
     case Place::kOver: return true;
-    case Place::kTop: return in_details || state.kind == Kind::kPage || (is_page && !switches().one_screen);
-    case Place::kCourse: return !view.presenter.on() && state.kind != Kind::kTwoRuns && view.page != kHomePage;
+    case Place::kTop: return in_details || state.kind == screen::Kind::kPage || (is_page && !switches().one_screen);
+    case Place::kCourse: return !view.presenter.on() && state.kind != screen::Kind::kTwoRuns && view.page != kHomePage;
     case Place::kPage: return is_page;
     case Place::kLive: return shows_run;
     case Place::kVote:
-      return view.presenter.on() && view.presenter.vote_panel && (shows_run || state.kind == Kind::kTextSlide);
-    case Place::kTextSlide: return state.kind == Kind::kTextSlide;
-    case Place::kCaption: return state.kind == Kind::kDetailsSlide;
-    case Place::kStage: return in_details || state.kind == Kind::kDetailsSlide;
-    case Place::kTimeline: return in_details || (state.kind == Kind::kDetailsSlide && view.presenter.timeline);
+      return view.presenter.on() && view.presenter.vote_panel && (shows_run || state.kind == screen::Kind::kTextSlide);
+    case Place::kTextSlide: return state.kind == screen::Kind::kTextSlide;
+    case Place::kCaption: return state.kind == screen::Kind::kDetailsSlide;
+    case Place::kStage: return in_details || state.kind == screen::Kind::kDetailsSlide;
+    case Place::kTimeline: return in_details || (state.kind == screen::Kind::kDetailsSlide && view.presenter.timeline);
     default: return in_details;
   }
 }
@@ -70,7 +68,7 @@ bool is_covered_on_phone(const Panel& panel, const View& view) {
   return view.course_open && view.page != kHomePage && place != Place::kCourse;
 }
 
-bool has_type_scale(const View& view) { return view.screen.shows_stop() || view.screen.kind == Kind::kPage; }
+bool has_type_scale(const View& view) { return view.screen.shows_stop() || view.screen.kind == screen::Kind::kPage; }
 
 }  // namespace
 
@@ -83,7 +81,7 @@ Fonts::Choice Compositor::fonts() const {
                           .language = view.language,
                           .large_numbers = view.screen.has_sprites() || has_type_scale(view),
                           .least_px = switches().pictures ? view.least_px() : 0};
-  if (view.screen.shows_stop() || view.screen.kind == Kind::kTextSlide) choice.question_px = scale.question;
+  if (view.screen.shows_stop() || view.screen.kind == screen::Kind::kTextSlide) choice.question_px = scale.question;
   if (view.screen.shows_stop()) choice.floor_px = std::min(scale.least, choice.px);
   if (view.screen.shows_stop()) choice.detail_px = scale.reading;
   if (view.presenter.on()) choice.detail_px = presenter_small_px(view.font_px);
@@ -170,10 +168,10 @@ float Compositor::whole_stage_px(const Ui& ui, const Layout& layout) {
 float Compositor::picture_px(const Ui& ui, const Layout& layout) {
   const View& view = workspace_.view;
   const screen::State& state = view.screen;
-  if (state.kind == Kind::kTextSlide) return slide_title_px(ui.px);
-  if (state.kind == Kind::kTwoRuns) return pair_stage_px(workspace_.models, view, ui, workspace_.size);
-  if (state.kind == Kind::kPage && view.page_has_pictures()) return FigureView::picture_px(ui);
-  if (state.kind == Kind::kPage && !shows_details(view)) return ui.px;
+  if (state.kind == screen::Kind::kTextSlide) return slide_title_px(ui.px);
+  if (state.kind == screen::Kind::kTwoRuns) return pair_stage_px(workspace_.models, view, ui, workspace_.size);
+  if (state.kind == screen::Kind::kPage && view.page_has_pictures()) return FigureView::picture_px(ui);
+  if (state.kind == screen::Kind::kPage && !shows_details(view)) return ui.px;
   if (state.subject == screen::Subject::kComparison && !state.has_sprites())
     return comparison_stage_px(workspace_.models, *workspace_.document, view, ui, workspace_.size);
   if (state.shows_stop()) return stop_.picture_px();

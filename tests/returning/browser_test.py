@@ -40,6 +40,17 @@ class Visitor(User):
         self.page.click(name, settle=False)
         self.page.send("Input.dispatchMouseEvent", type="mouseMoved", x=0, y=0)
 
+    def scroll_to(self, name):
+        screen = self.look()
+        while name not in screen.items:
+            self.page.send("Input.dispatchMouseEvent", type="mouseMoved", x=SIZE[0] // 2, y=SIZE[1] // 2)
+            self.look()
+            self.page.send("Input.dispatchMouseEvent", type="mouseWheel", x=SIZE[0] // 2, y=SIZE[1] // 2,
+                           deltaX=0, deltaY=120)
+            before, screen = screen, self.look()
+            assert screen.lines != before.lines, f"{name} is not on the page: {list(screen.items)}"
+        return screen
+
     def open_file(self, path):
         self.page.drop(path)
 

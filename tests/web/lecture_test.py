@@ -190,7 +190,7 @@ class Homework(PageCase):
                     picks = [next(option for option in options if option != picks[0])]
                 page.press(*(str(options.index(pick) + 1) for pick in picks))
             page.press("Enter")
-            self.assertTrue(page.shows("Incorrect" if position in wrong else "Correct"), question)
+            self.assertTrue(page.shows("The right answer" if position in wrong else "Correct"), question)
         page.click("homework/return")
 
     def hand_in(self, name):

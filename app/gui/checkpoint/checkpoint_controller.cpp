@@ -88,7 +88,7 @@ class CheckpointController final : public Controller {
     workspace_.run(cmd::GoToStep{"", 1});
     const course::CheckpointQuestion& question = checkpoint.questions[state_.shown];
     const scenario::Text given = course::answer_text(question, answers[state_.shown]);
-    scenario::Text verdict = i18n::both("checkpoint.wrong_answer", given);
+    scenario::Text verdict = i18n::both("route.your_answer", given);
     if (given.en.empty()) verdict = i18n::both("checkpoint.no_answer");
     if (course::is_correct(question, answers[state_.shown])) verdict = i18n::both("gui.right");
     view_.shown = {address, Page::kCheckpoint, i18n::both("checkpoint.at_deciding_event", verdict)};

@@ -8,7 +8,7 @@
 #include "gui/model/home.h"
 #include "gui/panels/panel.h"
 #include "gui/route/lesson_position.h"
-#include "gui/stop/toolbar.h"
+#include "gui/stop/exits.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/flow.h"
 
@@ -50,7 +50,7 @@ bool is_homework_file(const std::string& path) {
 }
 
 std::pair<ButtonSpec, AnyCommand> home_button(const Frame& frame) {
-  if (frame.ui.on_phone() && does_homework(*frame.models) && frame.view.page == Page::kNone)
+  if (frame.ui.on_phone() && does_homework(*frame.models) && frame.view.screen.kind == screen::Kind::kDetails)
     return {{.id = "homework/return", .text = frame.words("homework.title"), .on = true}, cmd::ShowHomework{}};
   const cmd::ShowPage home = {kHomePage};
   return {{.id = "top/home", .text = frame.words("home.title"), .tooltip = frame.key_of(home)}, home};

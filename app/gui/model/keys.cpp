@@ -82,7 +82,7 @@ std::vector<Binding> for_looking() {
           on("y", cmd::ShowPage{Page::kChapter}, "gui.read_chapter"),
           on("j", cmd::ToggleJava{}, "gui.java"),
           on("u", cmd::ToggleUnfold{}, "gui.unfold"),
-          on("shift+u", cmd::ToggleShowEverything{}, "stage.show_everything"),
+          on("shift+u", cmd::ToggleShowEverything{}, "stop.details"),
           on("z", cmd::ZoomStage{1}, "gui.stage_closer"),
           on("shift+z", cmd::ZoomStage{-1}, "gui.stage_away"),
           on("ctrl+0", cmd::ZoomStage{0}, "gui.stage_all"),

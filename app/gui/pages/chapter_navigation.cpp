@@ -7,7 +7,7 @@
 #include "gui/model/commands/navigation.h"
 #include "gui/path/path_commands.h"
 #include "gui/route/route_commands.h"
-#include "gui/stop/toolbar.h"
+#include "gui/stop/exits.h"
 #include "i18n/messages.h"
 #include "platform/browser.h"
 

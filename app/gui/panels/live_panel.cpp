@@ -2,10 +2,9 @@
 #include <cmath>
 #include <string>
 
+#include "gui/layout/bar.h"
 #include "gui/model/commands/live.h"
 #include "gui/model/commands/playback.h"
-#include "gui/panels/panel.h"
-#include "gui/widgets/controls.h"
 #include "gui/widgets/pane.h"
 
 namespace lockstep::gui {
@@ -21,22 +20,16 @@ class LivePanel {
     draw_edge(ui, rect, Edge::kBottom);
 
     const bool behind = frame.document.tape().position() + 1 < status->events;
-    float right = rect.right() - ui.em(0.5f);
-    const auto add_button = [&](const ButtonSpec& spec, const AnyCommand& command) {
-      const scene::Size size = button_size(ui, spec);
-      right -= size.w;
-      if (button(ui, spec, {right, std::round(rect.center().y - size.h / 2), size.w, size.h})) frame.ask(command);
-      right -= ui.em(0.4f);
-    };
+    layout::Bar bar(frame, ui, rect);
     if (!frame.view.presenter.on()) {
-      add_button({.id = "live/connect", .text = frame.words("gui.run_again"), .tight = true}, cmd::ShowConnect{});
-      add_button({.id = "live/latest", .text = frame.words("gui.jump_to_latest"), .enabled = behind, .tight = true},
-                 cmd::ToEnd{});
+      const ButtonSpec latest = {.id = "live/latest", .text = frame.words("gui.jump_to_latest"), .enabled = behind};
+      bar.add(layout::Bar::kRight, {"live/connect", frame.words("gui.run_again")}, cmd::ShowConnect{});
+      bar.add(layout::Bar::kRight, latest, cmd::ToEnd{});
     }
 
     const float left = rect.x + ui.em(0.8f);
     const float high = std::floor((rect.h - ui.em(0.3f)) / 2);
-    const scene::Rect first = {left, rect.y + ui.em(0.15f), right - left, high};
+    const scene::Rect first = {left, rect.y + ui.em(0.15f), bar.rest().right() - left, high};
     draw_line(ui, progress_line(frame, *status, behind), first);
     if (status->servers.empty()) return;
     std::string servers = status->servers;

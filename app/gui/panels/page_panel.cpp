@@ -19,16 +19,13 @@ namespace {
 
 using scene::Rect;
 
-class PagePanel final : public Panel {
+class PagePanel {
  public:
   PagePanel() {
     for (const PageSpec& spec : all_pages()) pages_[spec.page] = {spec.width_em};
   }
 
-  const char* id() const override { return "page"; }
-  Place place() const override { return Place::kPage; }
-
-  void draw(const Frame& frame, Rect rect) override {
+  void draw(const Frame& frame, Rect rect) {
     const Page page = frame.view.page;
     if (page == Page::kNone) return;
     Entry& entry = pages_.at(page);
@@ -114,6 +111,6 @@ class PagePanel final : public Panel {
 
 }  // namespace
 
-std::unique_ptr<Panel> page_panel() { return std::make_unique<PagePanel>(); }
+std::unique_ptr<Panel> page_panel() { return make_panel<PagePanel>("page", Place::kPage); }
 
 }  // namespace lockstep::gui

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "gui/homework/homework.h"
+#include "gui/layout/bar.h"
 #include "gui/model/commands/classroom.h"
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/export.h"
@@ -11,20 +12,18 @@
 #include "gui/model/commands/navigation.h"
 #include "gui/model/home.h"
 #include "gui/model/interventions.h"
-#include "gui/panels/panel.h"
 #include "gui/panels/stage_input.h"
+#include "gui/panels/top_bar.h"
 #include "gui/path/titles.h"
 #include "gui/sandbox/sandbox_commands.h"
-#include "gui/stop/toolbar.h"
 #include "gui/turns/turn_commands.h"
-#include "gui/widgets/controls.h"
 #include "gui/widgets/pane.h"
 #include "i18n/messages.h"
 
 namespace lockstep::gui {
 namespace {
 
-using scene::Rect;
+using layout::Bar;
 
 std::string step_text(const Frame& frame) {
   const int64_t position = frame.document.tape().position();
@@ -47,161 +46,121 @@ bool run_is_covered(const View& view) {
   return view.page == kHomePage || (view.interactive && view.page != Page::kNone);
 }
 
-/// A button and what it asks for.
-struct BarButton {
-  ButtonSpec spec;
-  AnyCommand command;
-};
-
-std::vector<BarButton> left_buttons(const Frame& frame) {
-  std::vector<BarButton> buttons;
-  const World world = frame.document.world();
-  const bool is_class = frame.view.class_run != nullptr && !frame.view.class_waits;
-  buttons.push_back({{.id = "top/world",
-                      .text = frame.words(world_word(world)),
-                      .tooltip = frame.words("gui.world_tip"),
-                      .enabled = !is_class && (world == World::kSimulated || world == World::kLive),
-                      .on = world == World::kLive},
-                     cmd::ToggleLive{}});
-  if (frame.view.class_waits)
-    buttons.push_back(
-        {{.id = "top/class", .text = frame.words("gui.class_back"), .primary = true}, cmd::ReturnToClass{}});
-  if (const auto& sandbox = frame.model<SandboxStatus>(); sandbox.unsaved && !sandbox.shown)
-    buttons.push_back({{.id = "top/sandbox", .text = frame.words("sandbox.return")}, cmd::OpenSandbox{}});
-  return buttons;
+/// One dash for each step.
+void draw_progress(const Ui& ui, const stop::Content& content, scene::Rect rect) {
+  const auto total = static_cast<float>(std::max<size_t>(content.total, 1));
+  const float pitch = std::min(ui.em(1.4F), std::max(0.0F, rect.w) / total);
+  const float half = ui.em(0.18F);
+  for (size_t step = 0; step < content.total; ++step) {
+    const float x = rect.center().x + pitch * (static_cast<float>(step) - total / 2);
+    ImGui::GetWindowDrawList()->AddRectFilled(
+        {x, rect.center().y - half}, {x + 0.8F * pitch, rect.center().y + half},
+        ui.color(step < content.number ? scene::Role::kAccent : scene::Role::kLine), half);
+  }
 }
 
-std::vector<BarButton> right_buttons(const Frame& frame) {
-  const bool checks = other_rule({frame.document.snapshot(), frame.document.scenario(), frame.possible}) == "none";
-  return {
-      {{.id = "top/search", .key = "/", .tooltip = frame.words("gui.search_hint"), .icon = Icon::kSearch},
-       cmd::ToggleSearch{}},
-      {{.id = "top/take",
-        .text = frame.taking.is_under_way() ? std::to_string(frame.taking.share()) + " %" : "",
-        .key = "E",
-        .tooltip = frame.words("gui.take_tip"),
-        .icon = Icon::kTake,
-        .on = frame.view.taking},
-       cmd::ToggleExportPanel{}},
-      {{.id = "top/fencing",
-        .text = frame.words(checks ? "gui.fencing_on" : "gui.fencing_off"),
-        .key = "F",
-        .tooltip = frame.words("gui.fencing_tip"),
-        .enabled = frame.document.attempt() == nullptr,  // A challenge has the rule that it has.
-        .on = checks},
-       cmd::ToggleFencing{}},
-      {{.id = "top/language",
-        .text = frame.words("gui.language_button"),
-        .key = "L",
-        .tooltip = frame.words("gui.language_tip")},
-       cmd::ToggleLanguage{}},
-      {{.id = "top/theme", .tooltip = frame.words("gui.theme_tip"), .icon = Icon::kTheme}, cmd::ToggleTheme{}},
-      {{.id = "top/smaller", .tooltip = frame.words("gui.smaller"), .icon = Icon::kMinus}, cmd::FontSmaller{}},
-      {{.id = "top/larger", .tooltip = frame.words("gui.larger"), .icon = Icon::kPlus}, cmd::FontLarger{}},
-      {{.id = "top/keys", .text = "?", .tooltip = frame.words("gui.keys_tip")}, cmd::ToggleHelp{}},
-      {stop::details_switch(frame), cmd::ReturnToPicture{}},
+ButtonSpec flat(ButtonSpec spec) {
+  spec.frame = false;
+  return spec;
+}
+
+void add_details_switch(const Frame& frame, Bar& bar) {
+  const bool has_run = frame.view.screen.subject != screen::Subject::kPage;
+  const bool is_on = has_run && frame.view.screen.can_leave_details;
+  const ButtonSpec spec = {.id = is_on && !switches().one_screen ? "top/picture" : "tab/more",
+                           .text = frame.words("stop.details"),
+                           .tooltip = frame.words(is_on ? "turn.return_tip" : "stop.details_tip"),
+                           .icon = is_on ? Icon::kSwitchOn : Icon::kSwitchOff,
+                           .enabled = has_run,
+                           .on = is_on};
+  bar.add(Bar::kRight, flat(spec), is_on ? AnyCommand(cmd::ReturnToPicture{}) : cmd::ToggleShowEverything{});
+}
+
+/// A stop leaves these to their keys.
+void add_tools(const Frame& frame, Bar& bar) {
+  const auto add = [&](ButtonSpec spec, i18n::Key tip, const AnyCommand& command) {
+    spec.tooltip = frame.words(tip);
+    bar.add(Bar::kRight, flat(spec), command);
   };
+  if (!frame.view.narrow) {
+    add({.id = "top/keys", .text = "?"}, "gui.keys_tip", cmd::ToggleHelp{});
+    add({.id = "top/larger", .icon = Icon::kPlus}, "gui.larger", cmd::FontLarger{});
+    add({.id = "top/smaller", .icon = Icon::kMinus}, "gui.smaller", cmd::FontSmaller{});
+  }
+  add({.id = "top/theme", .icon = Icon::kTheme}, "gui.theme_tip", cmd::ToggleTheme{});
+  add({.id = "top/search", .icon = Icon::kSearch}, "gui.search_hint", cmd::ToggleSearch{});
+  const std::string share = frame.taking.is_under_way() ? std::to_string(frame.taking.share()) + " %" : "";
+  const ButtonSpec take = {.id = "top/take", .text = share, .icon = Icon::kTake, .on = frame.view.taking};
+  if (!run_is_covered(frame.view) || !share.empty()) add(take, "gui.take_tip", cmd::ToggleExportPanel{});
+  if (frame.view.narrow || run_is_covered(frame.view) || hidden_parts(frame.document, frame.view).tokens) return;
+  ButtonSpec fencing = {.id = "top/fencing", .key = "F"};
+  fencing.on = other_rule({frame.document.snapshot(), frame.document.scenario(), frame.possible}) == "none";
+  fencing.text = frame.words(fencing.on ? "gui.fencing_on" : "gui.fencing_off");
+  fencing.enabled = frame.document.attempt() == nullptr;  // A challenge has the rule that it has.
+  add(fencing, "gui.fencing_tip", cmd::ToggleFencing{});
 }
 
-class TopBar final : public Panel {
- public:
-  const char* id() const override { return "top"; }
-  Place place() const override { return Place::kTop; }
+/// Where the run is played, and the ways to what waits behind it.
+void add_run_buttons(const Frame& frame, Bar& bar, bool has_world) {
+  if (frame.view.class_waits)
+    bar.add(Bar::kRight, {.id = "top/class", .text = frame.words("gui.class_back"), .on = true}, cmd::ReturnToClass{});
+  if (frame.view.narrow) return;
+  const World world = frame.document.world();
+  ButtonSpec live = {"top/world", frame.words(world_word(world)), "", frame.words("gui.world_tip")};
+  live.on = world == World::kLive;
+  live.enabled = !frame.view.shows_class() && (world == World::kSimulated || live.on);
+  if (has_world && !run_is_covered(frame.view)) bar.add(Bar::kRight, flat(live), cmd::ToggleLive{});
+  if (const auto& sandbox = frame.model<SandboxStatus>(); sandbox.unsaved && !sandbox.shown)
+    bar.add(Bar::kRight, flat({"top/sandbox", frame.words("sandbox.return")}), cmd::OpenSandbox{});
+}
 
-  void draw(const Frame& frame, Rect rect) override {
-    const Pane pane(frame.ui, {.id = "top", .rect = rect});
-    draw_edge(frame.ui, rect, Edge::kBottom);
-    const float right = draw_right(frame, rect);
-    draw_left(frame, {rect.x, rect.y, right - rect.x, rect.h});
+/// A phone has room for the first exit, as an arrow.
+void add_stop(const Frame& frame, Bar& bar, const stop::Content& content) {
+  add_run_buttons(frame, bar, frame.document.has_steps() && frame.view.shown.id.empty());
+  for (stop::Control exit : content.exits) {
+    if (frame.view.narrow) exit.spec.tooltip = std::exchange(exit.spec.text, {});
+    if (bar.add(frame.view.narrow ? Bar::kLeft : Bar::kRight, flat(exit.spec))) exit.run();
+    if (frame.view.narrow) break;
   }
+  bar.say(content.label, kStrongText);
+  if (!frame.view.narrow) bar.say(content.title, kStrongText, "top/title");
+  draw_progress(frame.ui, content, bar.rest());
+}
 
- private:
-  static Rect placed(const Frame& frame, const Rect& bar, float x, scene::Size size) {
-    static_cast<void>(frame);
-    return {x, std::round(bar.y + (bar.h - size.h) / 2), size.w, size.h};
-  }
-
-  static bool is_needed(const Frame& frame, const AnyCommand& command) {
-    const bool covered = run_is_covered(frame.view);
-    const bool secondary = command.is<cmd::ToggleFencing>() || command.is<cmd::FontSmaller>() ||
-                           command.is<cmd::FontLarger>() || command.is<cmd::ToggleHelp>();
-    if (frame.view.narrow && secondary) return false;
-    if (command.is<cmd::ReturnToPicture>())
-      return !covered && frame.view.screen.can_leave_details && (!frame.view.narrow || switches().one_screen);
-    if (command.is<cmd::ToggleFencing>()) return !covered && !hidden_parts(frame.document, frame.view).tokens;
-    if (command.is<cmd::ToggleExportPanel>()) return !covered || frame.taking.is_under_way();
-    return !covered || !command.is<cmd::ToggleLive>();
-  }
-
-  /// Returns its width.
-  static float draw_home_button(const Frame& frame, const Rect& bar, float x) {
-    auto [spec, home] = home_button(frame);
-    spec.frame = false;
-    const scene::Size size = button_size(frame.ui, spec);
-    if (button(frame.ui, spec, placed(frame, bar, x, size))) frame.ask(home);
-    return size.w;
-  }
-
-  /// Returns where the free room to the left of the buttons ends.
-  static float draw_right(const Frame& frame, const Rect& bar) {
-    const Ui& ui = frame.ui;
-    std::vector<BarButton> buttons = right_buttons(frame);
-    std::erase_if(buttons, [&](const BarButton& one) { return !is_needed(frame, one.command); });
-    for (BarButton& one : buttons) {
-      if (frame.view.narrow) one.spec.key = {};
-      one.spec.frame = false;
-    }
-    float x = bar.right() - ui.em(0.8f);
-    for (auto it = buttons.rbegin(); it != buttons.rend(); ++it) {
-      const scene::Size size = button_size(ui, it->spec);
-      x -= size.w;
-      if (button(ui, it->spec, placed(frame, bar, x, size))) frame.ask(it->command);
-      x -= ui.em(0.4f);
-    }
-    return x;
-  }
-
-  static void draw_left(const Frame& frame, const Rect& bar) {
-    const Ui& ui = frame.ui;
-    float x = bar.x + ui.em(0.6f);
-    if (frame.view.page == kHomePage) return ui.text("Lockstep", {x + ui.em(0.6f), bar.y, ui.em(6), bar.h}, kTitleText);
-    const ButtonSpec fold = {
-        .id = "top/course", .tooltip = frame.words("gui.course_tip"), .icon = Icon::kMenu, .frame = false};
-    const scene::Size fold_size = button_size(ui, fold);
-    if (button(ui, fold, placed(frame, bar, x, fold_size))) frame.ask(cmd::ToggleSidebar{});
-    x += fold_size.w + ui.em(0.4f);
-    const auto write = [&](const std::string& text, Style style, float after) {
-      const float room = bar.right() - x;
-      const float wide = std::min(ui.width(text, style) + 1, room);
-      if (text.empty() || room < ui.em(1.5f)) return;
-      ui.text(text, {x, bar.y, wide, bar.h}, style);
-      x += wide + ui.em(after);
-    };
-    if (frame.view.interactive) {
-      x += draw_home_button(frame, bar, x) + ui.em(1.1f);
-    } else {
-      write("Lockstep", kTitleText, 1.1f);
-    }
-    if (frame.view.follows_routes && frame.view.page != Page::kNone) {
-      if (!frame.view.narrow) write(page_title(frame.view, frame.shelf.chapters), {}, 1.1f);
-    } else {
-      if (frame.view.narrow) return;
-      write(document_label(frame.document, frame.learner, ui.numbers), kDimText, 0.6f);
-      write(frame.document.title(ui.chinese()), {}, 1.1f);
-    }
-    for (const BarButton& one : left_buttons(frame)) {
-      if (!is_needed(frame, one.command)) continue;
-      const scene::Size size = button_size(ui, one.spec);
-      if (x + size.w > bar.right()) return;
-      if (button(ui, one.spec, placed(frame, bar, x, size))) frame.ask(one.command);
-      x += size.w + ui.em(0.8f);
-    }
-    if (!run_is_covered(frame.view) && !frame.view.portrait) write(step_text(frame), kDimText, 0);
-  }
-};
+void add_title(const Frame& frame, Bar& bar) {
+  if (frame.view.follows_routes && frame.view.page != Page::kNone)
+    return bar.say(frame.view.narrow ? "" : page_title(frame.view, frame.shelf.chapters), kStrongText, "top/title");
+  bar.say(document_label(frame.document, frame.learner, frame.ui.numbers), kStrongText);
+  if (!frame.view.narrow) bar.say(frame.document.title(frame.ui.chinese()), kStrongText, "top/title");
+  if (!run_is_covered(frame.view) && !frame.view.portrait) bar.say(step_text(frame), kDimText);
+}
 
 }  // namespace
 
-std::unique_ptr<Panel> top_bar() { return std::make_unique<TopBar>(); }
+void draw_top_bar(const Frame& frame, const stop::Content* content, scene::Rect rect) {
+  const View& view = frame.view;
+  const Pane pane(frame.ui, {.id = "top", .rect = rect});
+  draw_edge(frame.ui, rect, Edge::kBottom);
+  Bar bar(frame, frame.ui, rect);
+  const ButtonSpec contents = {.id = "top/course", .tooltip = frame.words("gui.course_tip"), .icon = Icon::kMenu};
+  if (view.page != kHomePage) bar.add(Bar::kLeft, flat(contents), cmd::ToggleSidebar{});
+  if (const auto [home, go_home] = home_button(frame); view.page != kHomePage && view.interactive) {
+    bar.add(Bar::kLeft, flat(home), go_home);
+  } else {
+    bar.say("Lockstep", kTitleText);
+  }
+  if (content != nullptr || (view.screen.can_leave_details && !run_is_covered(view))) add_details_switch(frame, bar);
+  const ButtonSpec language = {"top/language", frame.words("gui.language_button"), "", frame.words("gui.language_tip")};
+  bar.add(Bar::kRight, flat(language), cmd::ToggleLanguage{});
+  if (content != nullptr) return add_stop(frame, bar, *content);
+  add_tools(frame, bar);
+  if (view.page == kHomePage) return;
+  add_run_buttons(frame, bar, true);
+  add_title(frame, bar);
+}
+
+std::unique_ptr<Panel> top_bar() {
+  return make_panel("top", Place::kTop, [](const Frame& frame, scene::Rect rect) { draw_top_bar(frame, nullptr, rect); });
+}
 
 }  // namespace lockstep::gui

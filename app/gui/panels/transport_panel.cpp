@@ -1,20 +1,19 @@
 // The strip between stage and timeline: playing, stepping, speed; what has just happened, in words.
 #include <algorithm>
 
+#include "gui/layout/bar.h"
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/faults.h"
 #include "gui/model/commands/playback.h"
 #include "gui/model/lesson_controls.h"
-#include "gui/panels/panel.h"
 #include "gui/panels/stage_input.h"
-#include "gui/widgets/controls.h"
 #include "gui/widgets/pane.h"
 #include "i18n/messages.h"
 
 namespace lockstep::gui {
 namespace {
 
-using scene::Rect;
+using layout::Bar;
 
 std::string speed_text(int32_t speed) {
   if (speed == -2) return "×¼";
@@ -22,128 +21,61 @@ std::string speed_text(int32_t speed) {
   return "×" + std::to_string(1 << std::max(0, speed));
 }
 
-class TransportPanel {
- public:
-  void draw(const Frame& frame, Rect rect) {
-    const Pane pane(frame.ui, {.id = "transport", .rect = rect});
-    draw_edge(frame.ui, rect, Edge::kTop);
-    float x = draw_steps(frame, rect, rect.x + frame.ui.em(0.8f));
-    x = draw_speed(frame, rect, x + frame.ui.em(0.5f));
-    if (frame.view.interactive) rect.w -= draw_timeline_switch(frame, rect, x);
-    const float right = draw_whole(frame, rect, x + frame.ui.em(0.4f));
-    draw_event(frame, {x + frame.ui.em(0.6f), rect.y, right - x - frame.ui.em(1.2f), rect.h});
-  }
+void add_playback_buttons(const Frame& frame, Bar& bar) {
+  const Playback& playback = frame.view.playback;
+  const auto add = [&](const char* id, Icon icon, i18n::Key what, const AnyCommand& command, bool enabled = true) {
+    const ButtonSpec spec = {.id = id,
+                             .tooltip = frame.words(what),
+                             .icon = icon,
+                             .enabled = enabled,
+                             .on = icon == Icon::kPause,
+                             .primary = icon == Icon::kPlay};
+    bar.add(Bar::kLeft, spec, command);
+  };
+  add("transport/jump_back", Icon::kLastMark, "gui.jump_back", cmd::JumpBack{});
+  add("transport/step_back", Icon::kBack, "gui.step_back", cmd::StepBack{});
+  add("transport/play", playback.playing ? Icon::kPause : Icon::kPlay, playback.playing ? "gui.pause_playing" : "gui.play",
+      cmd::PlayPause{});
+  add("transport/step", Icon::kForward, "gui.step_forward", cmd::StepForward{});
+  add("transport/jump", Icon::kNextMark, "gui.jump_forward", cmd::JumpForward{});
+  add("transport/slower", Icon::kMinus, "gui.slower", cmd::Slower{}, playback.speed > kSlowest);
+  bar.say(speed_text(playback.speed), kBodyText);
+  add("transport/faster", Icon::kPlus, "gui.faster", cmd::Faster{}, playback.speed < kFastest);
+}
 
- private:
-  static float put(const Frame& frame, const Rect& bar, float x, const ButtonSpec& spec, const AnyCommand& command) {
-    const scene::Size size = button_size(frame.ui, spec);
-    const Rect at = {x, std::round(bar.y + (bar.h - size.h) / 2), size.w, size.h};
-    if (button(frame.ui, spec, at)) frame.ask(command);
-    return x + size.w + frame.ui.em(0.25f);
-  }
+/// What is done to the whole, at the right.
+void add_run_actions(const Frame& frame, Bar& bar) {
+  const auto add = [&](ButtonSpec spec, i18n::Key text, i18n::Key tip, const AnyCommand& command) {
+    spec.text = frame.words(text);
+    spec.tooltip = frame.words(tip);
+    spec.tight = true;
+    if (bar.rest().w < frame.ui.em(20)) spec.key.clear();
+    bar.add(Bar::kRight, spec, command);
+  };
+  const ButtonSpec timeline = {.id = "transport/timeline", .on = shows_timeline(frame.document, frame.view)};
+  const ButtonSpec undo = {.id = "action/undo", .key = "Ctrl+Z", .enabled = frame.document.tape().can_undo()};
+  const ButtonSpec client = {.id = "action/add", .key = "N", .enabled = frame.document.world() == World::kSimulated};
+  const bool shows_all = shows_all_faults(frame.document, frame.view);
+  if (frame.view.interactive) add(timeline, "presenter.timeline", "timeline.toggle", cmd::ToggleTimeline{});
+  if (shows_all || undo.enabled) add(undo, "gui.undo", "gui.undo_tip", cmd::Undo{});
+  if (shows_all) add(client, "gui.add_client", "gui.add_tip", cmd::AddClient{});
+}
 
-  static float draw_steps(const Frame& frame, const Rect& bar, float x) {
-    const bool playing = frame.view.playback.playing;
-    const auto add = [&](const char* id, Icon icon, i18n::Key what, const AnyCommand& command) {
-      const ButtonSpec spec = {.id = id,
-                               .tooltip = frame.words(what) + "  " + frame.key_of(command),
-                               .icon = icon,
-                               .on = icon == Icon::kPause,
-                               .primary = icon == Icon::kPlay};
-      x = put(frame, bar, x, spec, command);
-    };
-    add("transport/jump_back", Icon::kLastMark, "gui.jump_back", cmd::JumpBack{});
-    add("transport/step_back", Icon::kBack, "gui.step_back", cmd::StepBack{});
-    add("transport/play", playing ? Icon::kPause : Icon::kPlay, playing ? "gui.pause_playing" : "gui.play",
-        cmd::PlayPause{});
-    add("transport/step", Icon::kForward, "gui.step_forward", cmd::StepForward{});
-    add("transport/jump", Icon::kNextMark, "gui.jump_forward", cmd::JumpForward{});
-    return x;
-  }
-
-  static float draw_speed(const Frame& frame, const Rect& bar, float x) {
-    const Ui& ui = frame.ui;
-    const int32_t speed = frame.view.playback.speed;
-    x = put(frame, bar, x,
-            {.id = "transport/slower",
-             .tooltip = frame.words("gui.slower") + "  [",
-             .icon = Icon::kMinus,
-             .enabled = speed > kSlowest,
-             .frame = false},
-            cmd::Slower{});
-    const float wide = ui.em(2.5f);
-    ui.text(speed_text(speed), {x, bar.y, wide, bar.h}, kBodyText, scene::Align::kCenter);
-    return put(frame, bar, x + wide,
-               {.id = "transport/faster",
-                .tooltip = frame.words("gui.faster") + "  ]",
-                .icon = Icon::kPlus,
-                .enabled = speed < kFastest,
-                .frame = false},
-               cmd::Faster{});
-  }
-
-  /// At the right end, if it fits after `left`. Returns the width that it takes.
-  static float draw_timeline_switch(const Frame& frame, const Rect& bar, float left) {
-    const ButtonSpec spec = {.id = "transport/timeline",
-                             .text = frame.words("presenter.timeline"),
-                             .tooltip = frame.words("timeline.toggle") + "  " + frame.key_of(cmd::ToggleTimeline{}),
-                             .on = shows_timeline(frame.document, frame.view),
-                             .tight = true};
-    const float width = button_size(frame.ui, spec).w + frame.ui.em(0.3f);
-    const float x = bar.right() - frame.ui.em(0.5f) - width;
-    if (x < left) return 0;
-    put(frame, bar, x, spec, cmd::ToggleTimeline{});
-    return width;
-  }
-
-  /// What is done to the whole, at the right, as far as there is room behind `left`; returns where the room
-  /// before it ends.
-  static float draw_whole(const Frame& frame, const Rect& bar, float left) {
-    const Ui& ui = frame.ui;
-    const bool simulated = frame.document.world() == World::kSimulated;
-    ButtonSpec buttons[] = {{.id = "action/undo",
-                             .text = frame.words("gui.undo"),
-                             .key = "Ctrl+Z",
-                             .tooltip = frame.words("gui.undo_tip"),
-                             .enabled = frame.document.tape().can_undo(),
-                             .tight = true},
-                            {.id = "action/add",
-                             .text = frame.words("gui.add_client"),
-                             .key = "N",
-                             .tooltip = frame.words("gui.add_tip"),
-                             .enabled = simulated,
-                             .tight = true}};
-    const AnyCommand commands[] = {cmd::Undo{}, cmd::AddClient{}};
-    const bool tight = bar.right() - left < ui.em(22);
-    float x = bar.right() - ui.em(0.5f);
-    for (size_t i = 0; i < 2; ++i) {
-      if (!shows_all_faults(frame.document, frame.view) && (i == 1 || !buttons[i].enabled)) continue;
-      if (tight) buttons[i].key.clear();
-      const float wide = button_size(ui, buttons[i]).w + ui.em(0.3f);
-      if (x - wide < left) return x;
-      x -= wide;
-      static_cast<void>(put(frame, bar, x, buttons[i], commands[i]));
-    }
-    return x;
-  }
-
-  static void draw_event(const Frame& frame, Rect rect) {
-    const auto& event = frame.document.event();
-    if (!event || rect.w < frame.ui.em(4)) return;
-    const std::string time = trace::time_text(event->time_us);
-    const float wide = frame.ui.width(time, kDimText) + frame.ui.em(0.7f);
-    frame.ui.text(time, {rect.x, rect.y, wide, rect.h}, kDimText);
-    const std::string sentence = scene::visible_sentence(*event, hidden_parts(frame.document, frame.view), frame.ui.language);
-    const Rect rest = {rect.x + wide, rect.y, rect.w - wide, rect.h};
-    const Touched touched =
-        touch(frame.ui, {.id = "transport/event", .rect = rest, .text = sentence, .explained = true});
-    frame.ui.text(sentence, rest, kBodyText);
-    if (touched.hovered) tooltip(frame.ui, sentence);
-  }
-};
+void draw_transport(const Frame& frame, scene::Rect rect) {
+  const Pane pane(frame.ui, {.id = "transport", .rect = rect});
+  draw_edge(frame.ui, rect, Edge::kTop);
+  Bar bar(frame, frame.ui, rect);
+  add_playback_buttons(frame, bar);
+  add_run_actions(frame, bar);
+  const auto& event = frame.document.event();
+  if (!event) return;
+  const scene::HiddenParts hidden = hidden_parts(frame.document, frame.view);
+  bar.say(trace::time_text(event->time_us), kDimText);
+  bar.say(scene::visible_sentence(*event, hidden, frame.ui.language), kBodyText, "transport/event");
+}
 
 }  // namespace
 
-std::unique_ptr<Panel> transport_panel() { return make_panel<TransportPanel>("transport", Place::kTransport); }
+std::unique_ptr<Panel> transport_panel() { return make_panel("transport", Place::kTransport, draw_transport); }
 
 }  // namespace lockstep::gui

@@ -3,7 +3,7 @@
 #include "course/review/review_questions.h"
 #include "gui/review/listing_view.h"
 #include "gui/screen/places.h"
-#include "gui/stop/toolbar.h"
+#include "gui/stop/exits.h"
 #include "gui/widgets/pane.h"
 
 namespace lockstep::gui {

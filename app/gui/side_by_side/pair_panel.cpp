@@ -3,6 +3,7 @@
 #include <cmath>
 #include <string>
 
+#include "gui/layout/bar.h"
 #include "gui/model/commands/navigation.h"
 #include "gui/panels/stage_input.h"
 #include "gui/side_by_side/run_pair.h"
@@ -17,6 +18,7 @@
 namespace lockstep::gui {
 namespace {
 
+using layout::Bar;
 using scene::Rect;
 using scene::Role;
 
@@ -43,34 +45,15 @@ ColumnLayout column_layout(const Ui& ui, scene::Size window, size_t side) {
   return {{x, 0, width, bar}, {x, bar, width, stage}, {x, bar + stage, width, caption}};
 }
 
-/// Draws a button at one end of `bar` and takes its width from it.
-void bar_button(const Frame& frame, const Ui& ui, Rect& bar, ButtonSpec spec, const AnyCommand& command,
-                Edge end = Edge::kLeft) {
-  if (spec.text.empty()) {
-    spec.tooltip += "  " + frame.key_of(command);
-  } else {
-    spec.key = frame.key_of(command);
-  }
-  const scene::Size size = button_size(ui, spec);
-  const float used = size.w + ui.em(0.4F);
-  const float x = end == Edge::kLeft ? bar.x + ui.em(0.4F) : bar.right() - used;
-  if (button(ui, spec, {x, std::round(bar.y + (bar.h - size.h) / 2), size.w, size.h})) frame.ask(command);
-  if (end == Edge::kLeft) bar.x += used;
-  bar.w -= used;
-}
-
-void bar_text(const Ui& ui, Rect bar, const std::string& text, Style style) {
-  ui.text(text, {bar.x + ui.em(0.8F), bar.y, std::max(0.0F, bar.w - ui.em(1.2F)), bar.h}, style);
-}
-
-void draw_column_header(const Frame& frame, const Ui& ui, const RunPair& pair, size_t side, Rect bar) {
-  ui.fill(bar, {Role::kPanel});
+void draw_column_header(const Frame& frame, const Ui& ui, const RunPair& pair, size_t side, Rect rect) {
+  ui.fill(rect, {Role::kPanel});
+  Bar bar(frame, ui, rect);
   const std::string id = side == 0 ? "pair/left" : "pair/right";
   const std::string tip = frame.words(side == 0 ? "pair.change_left" : "pair.change_right");
-  bar_button(frame, ui, bar, {.id = id + "/previous", .tooltip = tip, .icon = Icon::kBack},
-             cmd::CyclePairVariant{side, false});
-  bar_button(frame, ui, bar, {.id = id + "/next", .tooltip = tip, .icon = Icon::kForward}, cmd::CyclePairVariant{side});
-  bar_text(ui, bar, pair.run(side).title(ui.chinese()), kStrongText);
+  bar.add(Bar::kLeft, {.id = id + "/previous", .tooltip = tip, .icon = Icon::kBack},
+          cmd::CyclePairVariant{side, false});
+  bar.add(Bar::kLeft, {.id = id + "/next", .tooltip = tip, .icon = Icon::kForward}, cmd::CyclePairVariant{side});
+  bar.say(pair.run(side).title(ui.chinese()), kStrongText, id + "/title");
 }
 
 void draw_column_stage(const Frame& frame, const RunPair& pair, size_t side, Rect rect) {
@@ -158,11 +141,11 @@ void draw_pair_scrubber(const Frame& frame, const Ui& ui, const RunPair& pair, R
   if (touched.held || touched.clicked) frame.ask(cmd::SeekPair{pointed_us});
 }
 
-void draw_pair_transport(const Frame& frame, const Ui& ui, const RunPair& pair, Rect bar) {
+void draw_pair_transport(const Frame& frame, const Ui& ui, const RunPair& pair, Rect rect) {
+  Bar bar(frame, ui, rect);
   using Move = cmd::MovePair;
   const auto add = [&](const char* id, Icon icon, i18n::Key tip, const AnyCommand& command) {
-    bar_button(frame, ui, bar, {.id = id, .tooltip = frame.words(tip), .icon = icon, .primary = icon == Icon::kPlay},
-               command);
+    bar.add(Bar::kLeft, {.id = id, .tooltip = frame.words(tip), .icon = icon, .primary = icon == Icon::kPlay}, command);
   };
   add("pair/jump_back", Icon::kLastMark, "gui.jump_back", Move{Move::kKeyEvent, false});
   add("pair/step_back", Icon::kBack, "gui.step_back", Move{Move::kEvent, false});
@@ -170,17 +153,16 @@ void draw_pair_transport(const Frame& frame, const Ui& ui, const RunPair& pair, 
       cmd::PlayPair{});
   add("pair/step", Icon::kForward, "gui.step_forward", Move{Move::kEvent, true});
   add("pair/jump", Icon::kNextMark, "gui.jump_forward", Move{Move::kKeyEvent, true});
-  bar_button(frame, ui, bar, {.id = "pair/close", .text = frame.words("pair.close")}, cmd::ClosePair{}, Edge::kRight);
-  bar_button(frame, ui, bar, {.id = "pair/keys", .text = frame.words("pair.keys")}, cmd::ToggleHelp{}, Edge::kRight);
+  bar.add(Bar::kRight, {.id = "pair/close", .text = frame.words("pair.close"), .key = "Esc"}, cmd::ClosePair{});
+  bar.add(Bar::kRight, {.id = "pair/keys", .text = frame.words("pair.keys")}, cmd::ToggleHelp{});
   const auto& difference = pair.difference();
   const std::string label = difference ? frame.say("pair.difference_at", {trace::time_text(difference->time_us)})
                                        : frame.words("pair.no_difference");
-  bar_button(frame, ui, bar, {.id = "pair/difference", .text = label, .enabled = difference.has_value()},
-             Move{Move::kDifference}, Edge::kRight);
-  bar_text(ui, bar,
-           i18n::tr(ui.language, "pair.clock", trace::time_text(pair.now_us()),
-                    fmt::format("{:g}", std::exp2(frame.view.playback.speed)), ui.lesson_label(frame.document.id())),
-           kBodyText);
+  bar.add(Bar::kRight, {.id = "pair/difference", .text = label, .enabled = difference.has_value()},
+          Move{Move::kDifference});
+  bar.say(i18n::tr(ui.language, "pair.clock", trace::time_text(pair.now_us()),
+                   fmt::format("{:g}", std::exp2(frame.view.playback.speed)), ui.lesson_label(frame.document.id())),
+          kBodyText, "pair/clock");
 }
 
 void draw_prediction_warning(const Frame& frame, Rect rect) {

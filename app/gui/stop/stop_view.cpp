@@ -4,9 +4,10 @@
 
 #include "gui/model/commands/navigation.h"
 #include "gui/panels/presenter_bar.h"
+#include "gui/panels/top_bar.h"
 #include "gui/path/titles.h"
 #include "gui/screen/places.h"
-#include "gui/stop/toolbar.h"
+#include "gui/stop/exits.h"
 #include "gui/turns/turn_state.h"
 #include "gui/widgets/page_keys.h"
 #include "gui/widgets/pane.h"
@@ -51,7 +52,7 @@ void StopView::draw(const gui::Frame& frame, Content content) {
   } else if (is_page && !gui::switches().one_screen) {
     content.text.push_back(buttons(std::exchange(content.exits, {})));
   } else {
-    draw_toolbar(frame, content, usual_.top);
+    gui::draw_top_bar(frame, &content, usual_.top);
   }
   if (frame.ui.on_phone() && view.course_open) return;  // The sidebar covers the rest.
   was_drawn_ = true;

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "gui/model/commands/lesson.h"
+#include "gui/panels/top_bar.h"
 #include "gui/stop/stop_view.h"
-#include "gui/stop/toolbar.h"
 #include "gui/widgets/pane.h"
 #include "storyboard/screen.h"
 
@@ -17,7 +17,8 @@ inline storyboard::Screen screen_of(const gui::View& view, scene::Size window, f
 }
 
 inline void draw_bar(const gui::Frame& frame, scene::Rect rect) {
-  stop::draw_toolbar(frame, stop::content_of_run(frame), rect);
+  const stop::Content content = stop::content_of_run(frame);
+  gui::draw_top_bar(frame, &content, rect);
 }
 
 inline void draw_navigation(const gui::Frame& frame, gui::ButtonSpec back, const gui::AnyCommand& go_back,

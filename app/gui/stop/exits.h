@@ -1,13 +1,9 @@
-// The toolbar of every stop, and the ways back from the open run.
+// The ways back from the open run.
 #pragma once
 
 #include "gui/stop/content.h"
 
 namespace lockstep::stop {
-
-void draw_toolbar(const gui::Frame& frame, const Content& content, scene::Rect rect);
-/// It is at the right end of the toolbar, and at the same place in Details.
-gui::ButtonSpec details_switch(const gui::Frame& frame);
 
 /// To the homework, the review, the page or the chapter that opened the run.
 std::vector<Control> exits_of_run(const gui::Frame& frame);
