@@ -5,13 +5,13 @@
 #include <sstream>
 #include <utility>
 
-#include "base/printable.h"
 #include "course/assessment/checkpoint_lesson.h"
 #include "course/catalog/ids.h"
 #include "course/catalog/lesson_numbers.h"
 #include "course/lesson/letters.h"
 #include "course/lesson/prose.h"
 #include "course/lesson/script.h"
+#include "export/book/html.h"
 #include "i18n/messages.h"
 #include "storyboard/board.h"
 
@@ -24,18 +24,7 @@ using storyboard::Stop;
 using trace::Language;
 
 /// As Pango's markup, which is XML.
-std::string escaped(const std::string& text) {
-  std::string safe;
-  for (const char c : base::printable(text, "\t\n")) {
-    if (c == '&')
-      safe += "&amp;";
-    else if (c == '<')
-      safe += "&lt;";
-    else
-      safe += c;
-  }
-  return safe;
-}
+std::string escaped(const std::string& text) { return book::Html(text).markup(); }
 
 std::string marked(const course::Span& span) {
   std::string text = escaped(span.text);

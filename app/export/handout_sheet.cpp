@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "base/printable.h"
+#include "export/book/html.h"
 #include "export/pango_measure.h"
 #include "scene/stage/stage.h"
 
@@ -29,12 +29,7 @@ constexpr float kWritingLine = 21;
 constexpr int kWritingLinesMost = 4;
 
 std::string bold(const std::string& markup) { return "<b>" + markup + "</b>"; }
-std::string plain(const std::string& text) {
-  char* escaped = g_markup_escape_text(base::printable(text, "\t\n").c_str(), -1);
-  const std::string markup = escaped;
-  g_free(escaped);
-  return markup;
-}
+std::string plain(const std::string& text) { return book::Html(text).markup(); }
 
 class Setter {
  public:

@@ -8,6 +8,7 @@
 #include <fmt/format.h>
 
 #include "base/printable.h"
+#include "export/book/html.h"
 
 namespace lockstep::picture {
 namespace {
@@ -17,20 +18,6 @@ using scene::Point;
 /// With at most two decimals, whatever the locale.
 std::string number(float value) {
   return fmt::format("{}", static_cast<double>(std::lround(value * 100)) / 100);
-}
-
-std::string xml_escaped(std::string_view text) {
-  std::string safe;
-  for (const char c : base::printable(text)) {
-    switch (c) {
-      case '&': safe += "&amp;"; break;
-      case '<': safe += "&lt;"; break;
-      case '>': safe += "&gt;"; break;
-      case '"': safe += "&quot;"; break;
-      default: safe += c;
-    }
-  }
-  return safe;
 }
 
 std::string hex_color(scene::Rgb rgb) { return fmt::format("#{:02x}{:02x}{:02x}", rgb.r, rgb.g, rgb.b); }
@@ -169,7 +156,7 @@ class SvgWriter {
     if (text.size.font == scene::Font::kBold) attribute("font-weight", "bold");
     if (text.struck) attribute("text-decoration", "line-through");
     fill(text.ink);
-    out += ">" + xml_escaped(text.text) + "</text>\n";
+    out += ">" + book::Html(base::printable(text.text)).markup() + "</text>\n";
   }
 
   const scene::Palette* palette_;

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "course/lesson/prose.h"
 #include "course/study/cards_text.h"
 #include "gui/interview/plan_view.h"
 #include "gui/model/commands/study.h"
@@ -13,7 +14,6 @@
 #include "gui/widgets/controls.h"
 #include "gui/widgets/flow.h"
 #include "gui/widgets/page_keys.h"
-#include "gui/widgets/prose_view.h"
 #include "i18n/messages.h"
 
 namespace lockstep::gui {
@@ -24,13 +24,6 @@ constexpr size_t kSections = static_cast<size_t>(Section::kMock) + 1;
 
 /// From today to an interview, for whoever has not set its day yet.
 constexpr course::Day kUsualDays[] = {3, 7, 14, 30};
-
-/// A text without its markup, for one line.
-std::string plain_text(const std::string& markdown) {
-  std::string text;
-  for (const FlowRun& run : runs_of(markdown)) text += run.text;
-  return text;
-}
 
 class InterviewPage final : public TabContent {
  public:
@@ -202,7 +195,7 @@ class InterviewPage final : public TabContent {
       heading(ui, topic.title.in(ui.chinese()) + "  ·  " +
                       frame.say("gui.cards_tried", {std::to_string(known), std::to_string(topic.cards.size())}));
       for (const course::Card& card : topic.cards) {
-        const std::string ask = plain_text(card.ask.in(ui.chinese()));
+        const std::string ask = course::plain_text(card.ask.in(ui.chinese()));
         if (row(ui, {.id = "question/" + card.id,
                      .text = card.id + "  " + ask,
                      .note = due_text(frame, card.id),
