@@ -91,26 +91,12 @@ void Hands::type(const std::string& text) {
   settle();
 }
 
-void Hands::scroll_form_to(const std::string& id) {
-  constexpr int kWheelStepsMax = 100;
-  const Item* form = app_.items().find("form/fields");
-  if (form == nullptr) return;
-  window_.input().mouse_at(form->rect.center());
-  frames(2);
-  turn_wheel(kWheelStepsMax);
-  for (int step = 0; step < kWheelStepsMax; ++step) {
-    const Item* item = app_.items().find(id);
-    if (item == nullptr || item->rect.h >= app_.view().font_px) return;
-    turn_wheel(-1);
-  }
-}
-
 void Hands::reveal(const std::string& pattern) {
   const std::string id = pattern.substr(0, pattern.find('*'));
   const Item* item = app_.items().find(id);
   if (item == nullptr || item->rect.h >= app_.view().font_px) return;
   const std::string kind = id.substr(0, id.find('/'));
-  if (kind == "sandbox") return scroll_form_to(id);
+  if (kind == "sandbox") return scroll_into_view(id);
   const bool is_mark = kind == "done" || kind == "begun" || kind == "viewed" || kind == "passed";
   if (!is_mark && kind != "course" && kind != "chapter" && kind != "page" && kind != "next") return;
   app_.view().contents.reveal = is_mark ? "course" + id.substr(kind.size()) : id;
@@ -122,6 +108,7 @@ void Hands::scroll_into_view(const std::string& pattern) {
     const Item* item = app_.items().find_like(pattern);
     return item != nullptr && item->rect.w > 0 && item->rect.h > 0;
   };
+  if (!is_in_view()) settle();  // A pane gets its scrollbar one frame after its content.
   if (is_in_view()) return;
   // Pages and lists do not lay out what is out of view, so the item's position is unknown. The front pane is last.
   const ImVector<ImGuiWindow*> panes = GImGui->Windows;

@@ -43,8 +43,6 @@ class Hands {
   std::string similar(const std::string& id) const;
 
  private:
-  /// Scrolls the sandbox's form, so that scripts do not depend on the order of its fields.
-  void scroll_form_to(const std::string& id);
   /// Pages through whatever scrolls until the item shows. If it never does, everything is back where it was.
   void scroll_into_view(const std::string& pattern);
   bool is_in_real_time();
