@@ -36,11 +36,8 @@ void draw_resume_banner(const Frame& frame, scene::Rect rect) {
   const float height = ui.row_height() + static_cast<float>(lines.size() - 1) * ui.line_height() + 2 * margin;
   const scene::Rect box = {rect.x + margin, rect.y + margin, width, height};
   const Pane pane(ui, {.id = "resume", .rect = box, .role = scene::Role::kWarnWash, .over = true});
-  float y = box.y + margin;
-  for (const std::string& line : lines) {
-    ui.text(line, {box.x + 2 * margin, y, text_width + margin, ui.row_height()}, kBodyText);
-    y += ui.line_height();
-  }
+  const float top = box.y + margin + (ui.row_height() - ui.line_height()) / 2;
+  draw_text_lines(ui, lines, {box.x + 2 * margin, top, text_width + margin, ui.line_height()}, kBodyText);
   ImGui::SetCursorScreenPos({box.right() - margin - buttons, box.y + margin});
   ButtonRow row(ui, frame.presses);
   if (row.add(dismiss, "y")) frame.ask(cmd::DismissLectureBanner{});

@@ -239,10 +239,7 @@ class HomePage final : public TabContent {
     if (!tile.commands.empty()) key = tile.primary ? "Enter" : frame.key_of(tile.commands.front());
     draw_keycap(ui, key, line, scene::Align::kRight);
     const auto write = [&](const std::string& text, Style style, float width) {
-      for (const std::string& part : wrap_lines(ui, text, style, width)) {
-        ui.text(part, line, style);
-        line.y += line.h;
-      }
+      line.y = draw_text_lines(ui, wrap_lines(ui, text, style, width), line, style);
     };
     write(tile.title, tile.primary ? kTitleText : kStrongText,
           line.w - (key.empty() ? 0 : ui.width(key, {}) + ui.em(1)));

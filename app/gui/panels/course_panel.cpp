@@ -182,15 +182,12 @@ class CoursePanel {
 
   static void draw_texts(const Frame& frame, const ContentsRow& item, const RowLayout& shape, scene::Rect rect) {
     const Ui& ui = frame.ui;
-    scene::Rect line = {rect.x + shape.line.x, rect.y + shape.line.y, shape.line.w, shape.line.h};
+    const scene::Rect line = {rect.x + shape.line.x, rect.y + shape.line.y, shape.line.w, shape.line.h};
     scene::Rect label = {rect.x + ui.em(1.6F), line.y, rect.w - ui.em(2.2F), line.h};
     if (item.kind == Kind::kNext) label.y -= line.h;
     ui.text(item.kind == Kind::kNext ? frame.word("gui.go_on") : item.label, label, kSmallDim);
     draw_keycap(ui, item.key, label, scene::Align::kRight);
-    for (const std::string& text : shape.lines) {
-      ui.text(text, line, shape.style);
-      line.y += line.h;
-    }
+    draw_text_lines(ui, shape.lines, line, shape.style);
   }
 
   void draw_symbol(const Frame& frame, const ContentsRow& item, scene::Rect box) const {

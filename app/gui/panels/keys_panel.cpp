@@ -94,17 +94,13 @@ void draw_notice_panel(const Frame& frame, Rect rect) {
   if (frame.view.notice.empty() || frame.view.taking) return;  // That panel tells it itself.
   const Ui& ui = frame.ui;
   const float wide = std::min(rect.w - ui.em(1), ui.width(frame.view.notice, kBodyText) + ui.em(2.4f));
-  // A phone has no tooltip to show the rest of a cut line.
-  const std::vector<std::string> lines =
-      ui.on_phone() ? wrap_lines(ui, frame.view.notice, kBodyText, wide - ui.em(1)) : std::vector{frame.view.notice};
-  Rect line = {std::round(rect.center().x - wide / 2), rect.y + ui.em(0.15f), wide, ui.em(1.9f)};
-  const Rect box = {line.x, line.y, wide, line.h + (static_cast<float>(lines.size()) - 1) * ui.line_height()};
+  const std::vector<std::string> lines = wrap_lines(ui, frame.view.notice, kBodyText, wide - ui.em(1));
+  const float padding = ui.em(0.15f);
+  const float high = static_cast<float>(lines.size()) * ui.line_height() + 2 * padding;
+  const Rect box = {std::round(rect.center().x - wide / 2), rect.y + padding, wide, high};
   const Pane pane(ui, {.id = "notice", .rect = box, .role = scene::Role::kWarnWash, .over = true});
-  for (const std::string& text : lines) {
-    ui.text(text, line.inset(ui.em(0.2f)), kBodyText, scene::Align::kCenter);
-    line.y += ui.line_height();
-  }
-  if (ImGui::IsWindowHovered()) tooltip(ui, frame.view.notice);
+  draw_text_lines(ui, lines, {box.x, box.y + padding, wide, ui.line_height()}, kBodyText, scene::Align::kCenter);
+  if (ui.items.listening()) ui.items.say(frame.view.notice);
 }
 
 }  // namespace

@@ -45,11 +45,7 @@ float draw_progress_warning(const Ui& ui, const Learner& learner, scene::Size wi
   const scene::Rect bar = {0, window.h - height, window.w, height};
   const Pane pane(ui, {.id = "progress-warning", .rect = bar, .role = scene::Role::kWarnWash});
   draw_edge(ui, bar, Edge::kTop);
-  scene::Rect row = {margin, bar.y + padding, width, ui.line_height()};
-  for (const std::string& line : lines) {
-    ui.text(line, row, kBodyText);
-    row.y += row.h;
-  }
+  draw_text_lines(ui, lines, {margin, bar.y + padding, width, ui.line_height()}, kBodyText);
   return height;
 }
 

@@ -65,10 +65,7 @@ void draw_summary_lines(const Frame& frame, float width, Walk& walk) {
   for (const SummaryLine& line : frame.model<RunResult>().summary()) {
     const ImVec2 at = ImGui::GetCursorScreenPos();
     scene::Rect box = {at.x + (line.is_item ? ui.em(kItemIndentEm) : 0), at.y, width, ui.em(kSummaryLineEm)};
-    for (const std::string& part : wrap_summary_line(ui, line, width)) {
-      ui.text(part, box, summary_style(line));
-      box.y += box.h;
-    }
+    box.y = draw_text_lines(ui, wrap_summary_line(ui, line, width), box, summary_style(line));
     ui.items.say(line.text);
     ImGui::Dummy({ImGui::GetContentRegionAvail().x, box.y - at.y});
     walk.step(ui, false);  // so that the arrow keys scroll a long summary

@@ -135,11 +135,9 @@ class VoteView {
     const float side = link_is_beside ? indent : qr_side(code, std::min(room_.w, height - link_height));
     draw_qr_code(ui_, code, {link_is_beside ? room_.x : std::round(room_.center().x - side / 2), room_.y}, side);
     touch(ui_, {.id = "vote/code", .rect = {room_.x, room_.y, room_.w, side}, .text = status_.link});
-    float y = room_.y + (link_is_beside ? std::round((side - link_height) / 2) : side);
-    for (const std::string& line : lines) {
-      ui.text(line, {room_.x + indent, y, room_.w - indent, line_height}, kStrongText, scene::Align::kCenter);
-      y += line_height;
-    }
+    const float y = room_.y + (link_is_beside ? std::round((side - link_height) / 2) : side);
+    draw_text_lines(ui, lines, {room_.x + indent, y, room_.w - indent, line_height}, kStrongText,
+                    scene::Align::kCenter);
   }
 
   void draw_count() const {

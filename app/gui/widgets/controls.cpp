@@ -1,7 +1,6 @@
 #include "gui/widgets/controls.h"
 #include "gui/backend/imgui_versions.h"
 #include "gui/widgets/flow.h"
-#include "gui/widgets/flow.h"
 #include "gui/widgets/keycap.h"
 
 #include <algorithm>
@@ -58,9 +57,8 @@ void draw_wrapped_label(const Ui& ui, const std::string& text, Rect rect, Style 
   style.level = Level::kSmall;
   const std::vector<std::string> lines = wrap_lines(ui, text, style, rect.w - ui.em(0.4f));
   const float height = 1.2f * ui.font(style).px;
-  Rect line = {rect.x, rect.center().y - height * static_cast<float>(lines.size()) / 2, rect.w, height};
-  for (auto part = lines.begin(); part != lines.end(); ++part, line.y += height)
-    ui.text(*part, line, style, scene::Align::kCenter);
+  const Rect line = {rect.x, rect.center().y - height * static_cast<float>(lines.size()) / 2, rect.w, height};
+  draw_text_lines(ui, lines, line, style, scene::Align::kCenter);
 }
 
 void triangle(ImDrawList& list, scene::Point tip, ImVec2 by, ImU32 color) {
@@ -198,11 +196,7 @@ bool row(const Ui& ui, const RowSpec& spec) {
   Style style = spec.style;
   if (!spec.enabled) style.ink = {.role = Role::kTextDim, .opacity = 0.6f};
   draw_keycap(ui, spec.key, {right, rect.y, 0, rect.h});
-  Rect line = {left, rect.center().y - text_height / 2, room, line_height};
-  for (const std::string& text : lines) {
-    ui.text(text, line, style);
-    line.y += line.h;
-  }
+  draw_text_lines(ui, lines, {left, rect.center().y - text_height / 2, room, line_height}, style);
   if (lines.size() > 1 && ui.items.listening() && visible_part(rect).w > 0) ui.items.say(spec.text);
   if (note > 0) ui.text(spec.note, {right - note - (spec.key.empty() ? 0 : ui.em(0.4f)), rect.y, note + 1, rect.h}, kSmallDim);
   if (touched.hovered) tooltip(ui, spec.tooltip);

@@ -111,6 +111,15 @@ std::vector<std::string> wrap_lines(const Ui& ui, std::string_view text, Style s
   return scene::wrap_lines(ui.fonts, text, ui.font(style), width);
 }
 
+float draw_text_lines(const Ui& ui, const std::vector<std::string>& lines, scene::Rect box, Style style,
+                      scene::Align align) {
+  for (const std::string& line : lines) {
+    ui.text(line, box, style, align);
+    box.y += box.h;
+  }
+  return box.y;
+}
+
 float flow_height(const Ui& ui, const std::vector<FlowRun>& runs, float width) {
   std::vector<Piece> pieces = pieces_of(ui, runs, width);
   return ui.line_height() * static_cast<float>(break_lines(ui, runs, pieces, std::max(ui.em(2), width)));

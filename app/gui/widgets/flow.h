@@ -48,6 +48,9 @@ FlowExtent flow_extent(const Ui& ui, const std::vector<FlowRun>& runs);
 
 /// Breaks text into at least one line. A word that is wider than `width` is split.
 std::vector<std::string> wrap_lines(const Ui& ui, std::string_view text, Style style, float width);
+/// Draws the first line in `box`, and each other one below it. Returns where they end.
+float draw_text_lines(const Ui& ui, const std::vector<std::string>& lines, scene::Rect box, Style style,
+                      scene::Align align = scene::Align::kLeft);
 
 /// The pieces between which a line may break, in order.
 std::vector<std::string> breakable_pieces(std::string_view text);
