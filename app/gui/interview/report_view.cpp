@@ -58,25 +58,21 @@ void draw_earlier_scores(const Frame& frame, const course::InterviewRecord& curr
     if (record->number < current.number) shown.push_back(&*record);
   }
   if (shown.size() == 1) return;
-  const auto draw_cells = [&](const std::vector<std::string>& cells, Style style) {
-    const scene::Rect line = take_row(ui.line_height());
-    const float width = std::min(ui.em(9), line.w / static_cast<float>(cells.size()));
-    for (size_t i = 0; i < cells.size(); ++i)
-      ui.text(cells[i], {line.x + static_cast<float>(i) * width, line.y, width, line.h}, style);
-  };
+  const std::vector<float> shares(4, 0.25F);
   heading(ui, frame.word("interview.compared"));
-  draw_cells(
-      {"", frame.words("interview.questions"), frame.words("interview.review"), frame.words("interview.last_round")},
-      kSmallDim);
+  table_head(
+      ui, shares,
+      {"", frame.words("interview.questions"), frame.words("interview.review"), frame.words("interview.last_round")});
   for (const course::InterviewRecord* record : shown) {
     const std::vector<course::ReportItem> items = course::interview_report(frame.shelf, *record);
-    std::vector<std::string> cells = {record == &current ? frame.words("interview.this_one")
-                                                         : course::date_of(record->day)};
+    const Style style = record == &current ? kStrongText : kBodyText;
+    const std::string name = record == &current ? frame.words("interview.this_one") : course::date_of(record->day);
+    std::vector<TableCell> cells = {{name, style}};
     for (const Round round : {Round::kQuestions, Round::kReview, Round::kProblem}) {
       const course::InterviewScore score = course::score_of(items, round);
-      cells.push_back(score.points == 0 ? "–" : std::to_string(score.percent()) + "%");
+      cells.push_back({score.points == 0 ? "–" : std::to_string(score.percent()) + "%", style});
     }
-    draw_cells(cells, record == &current ? kStrongText : kBodyText);
+    table_row(ui, shares, cells);
   }
 }
 

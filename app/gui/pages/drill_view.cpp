@@ -77,41 +77,26 @@ constexpr std::array kResultRows = {ResultRow{"gui.result_grants", &Stretch::gra
                                     ResultRow{"gui.result_expired", &Stretch::expired},
                                     ResultRow{"gui.result_events", &Stretch::watch_events}};
 
-struct Column {
-  i18n::Key name;
-  Stretch stretch;
-};
-
 bool is_harm(const ResultRow& row, const Stretch& stretch) {
   if (row.count == &Stretch::stale_writes) return stretch.stale_writes > 0;
   return row.count == &Stretch::writers && stretch.writers > 1 && !stretch.checked;
 }
 
-/// Numbers side by side, each in a column of its own.
-void draw_results(const Frame& frame, TimeUs watched, const std::vector<Column>& columns) {
-  const Ui& ui = frame.ui;
-  const float wide = ImGui::GetContentRegionAvail().x;
-  const float each = std::min(ui.em(8), 0.2f * wide);
-  const auto draw_line = [&](std::string_view name, Style name_style, auto&& cell) {
-    const Rect at = take_row(ui.line_height());
-    const float names = wide - each * static_cast<float>(columns.size());
-    ui.text(name, {at.x, at.y, names, ui.line_height()}, name_style);
-    for (size_t i = 0; i < columns.size(); ++i)
-      cell(columns[i], Rect{at.x + names + static_cast<float>(i) * each, at.y, each, ui.line_height()});
-  };
-  draw_line(frame.say("gui.result_for", {std::to_string(watched / kSecond)}), kSmallDim,
-            [&](const Column& column, const Rect& rect) {
-              ui.text(frame.word(column.name), rect, kSmallDim, scene::Align::kRight);
-            });
+/// A column each for before the call, for doing nothing, and for the remedy if one was tried.
+void draw_results(const Frame& frame, TimeUs watched, const std::vector<Stretch>& columns) {
+  constexpr Style kHarm = {.font = scene::Font::kBold, .ink = {.role = Role::kDanger}};
+  std::vector<float> shares = {0.46f, 0.18f, 0.18f, 0.18f};
+  shares.resize(1 + columns.size());
+  table_head(frame.ui, shares,
+             {frame.say("gui.result_for", {std::to_string(watched / kSecond)}), frame.words("gui.result_before"),
+              frame.words("gui.result_alone"), frame.words("gui.result_done")});
   for (const ResultRow& row : kResultRows) {
-    const bool any =
-        std::any_of(columns.begin(), columns.end(), [&](const Column& one) { return one.stretch.*row.count != 0; });
+    const bool any = std::any_of(columns.begin(), columns.end(), [&](const Stretch& one) { return one.*row.count != 0; });
     if (!any && !row.always) continue;
-    draw_line(frame.word(row.name), kBodyText, [&](const Column& column, const Rect& rect) {
-      Style style = kBodyText;
-      if (is_harm(row, column.stretch)) style = {.font = scene::Font::kBold, .ink = {.role = Role::kDanger}};
-      ui.text(std::to_string(column.stretch.*row.count), rect, style, scene::Align::kRight);
-    });
+    std::vector<TableCell> cells = {{frame.words(row.name)}};
+    for (const Stretch& column : columns)
+      cells.push_back({std::to_string(column.*row.count), is_harm(row, column) ? kHarm : kBodyText});
+    table_row(frame.ui, shares, cells);
   }
 }
 
@@ -288,8 +273,7 @@ class Sitting final : public DrillView {
       gap(ui, 0.45f);
       if (tried_.count(i) > 0) draw_outcome(frame, i);
     }
-    if (tried_.empty())
-      draw_results(frame, drill().watch_us, {{"gui.result_before", before_}, {"gui.result_alone", alone_}});
+    if (tried_.empty()) draw_results(frame, drill().watch_us, {before_, alone_});
   }
 
   void draw_outcome(const Frame& frame, size_t remedy) {
@@ -304,8 +288,7 @@ class Sitting final : public DrillView {
     paragraph(ui, frame.word(hides ? i18n::Key("gui.effect_hides") : verdict),
               {.font = scene::Font::kBold, .ink = {.role = hides ? Role::kWarn : role_of(effect)}});
     if (!possible) paragraph(ui, frame.word("gui.drill_nothing"), kDimText);
-    draw_results(frame, drill().watch_us,
-                 {{"gui.result_before", before_}, {"gui.result_alone", alone_}, {"gui.result_done", after}});
+    draw_results(frame, drill().watch_us, {before_, alone_, after});
     gap(ui, 0.5f);
     draw_prose(ui, drill().remedies[remedy].after.in(ui.chinese()));
     gap(ui, 0.5f);

@@ -163,24 +163,17 @@ class InterviewPage final : public TabContent {
   }
 
   static void draw_planned(const Frame& frame, const course::PlannedDay& day) {
-    const Ui& ui = frame.ui;
-    const ImVec2 at = ImGui::GetCursorScreenPos();
-    const float high = ui.line_height();
-    const Style style = day.day == frame.learner.today() ? kStrongText : kBodyText;
-    ui.text(day_text(frame, day.day), {at.x, at.y, ui.em(8), high}, style);
-    const auto count = [&](i18n::Key what, int32_t number, float x) {
-      if (number > 0)
-        ui.text(frame.say(what, {std::to_string(number)}), {at.x + ui.em(x), at.y, ui.em(6.5f), high}, kDimText);
+    std::vector<FlowRun> runs = {{day_text(frame, day.day), day.day == frame.learner.today() ? kStrongText : kBodyText}};
+    const auto count = [&](i18n::Key what, int32_t number) {
+      if (number > 0) runs.push_back({"  ·  " + frame.say(what, {std::to_string(number)}), kDimText});
     };
-    count("gui.plan_fresh", day.fresh, 8.5f);
-    count("gui.plan_repeated", day.repeated, 14);
-    std::vector<FlowRun> lessons;
+    count("gui.plan_fresh", day.fresh);
+    count("gui.plan_repeated", day.repeated);
     for (const std::string& id : day.lessons) {
-      lessons.push_back({.text = id, .style = {.ink = {.role = scene::Role::kAccent}}, .link = "plan/" + id});
-      lessons.push_back({.text = "  "});
+      runs.push_back({.text = "  "});
+      runs.push_back({.text = id, .style = {.ink = {.role = scene::Role::kAccent}}, .link = "plan/" + id});
     }
-    const std::string clicked = flow(ui, lessons, {.indent = ui.em(21)});
-    ImGui::SetCursorScreenPos({at.x, std::max(at.y + high, ImGui::GetCursorScreenPos().y)});
+    const std::string clicked = flow(frame.ui, runs);
     if (!clicked.empty()) frame.open_lesson(clicked.substr(clicked.find('/') + 1));
   }
 

@@ -57,17 +57,7 @@ class NamedRow {
 };
 
 /// Two texts side by side, each broken into lines.
-void draw_pair(const Ui& ui, const std::array<std::vector<FlowRun>, 2>& texts) {
-  const ImVec2 at = ImGui::GetCursorScreenPos();
-  const float half = std::floor(ImGui::GetContentRegionAvail().x / 2);
-  float bottom = at.y;
-  for (size_t i = 0; i < 2; ++i) {
-    ImGui::SetCursorScreenPos({at.x + static_cast<float>(i) * half, at.y});
-    if (!texts[i].empty()) flow(ui, texts[i], {.width = half - ui.em(0.8f)});
-    bottom = std::max(bottom, ImGui::GetCursorScreenPos().y);
-  }
-  ImGui::SetCursorScreenPos({at.x, bottom});
-}
+void draw_pair(const Ui& ui, const std::vector<TableCell>& cells) { table_row(ui, {0.5f, 0.5f}, cells); }
 
 class HistoryTab final : public TabContent {
  public:
@@ -142,11 +132,8 @@ class HistoryTab final : public TabContent {
   static void draw_comparison(const Frame& frame, const Comparison& both) {
     const Ui& ui = frame.ui;
     heading(ui, frame.word("gui.comparison"));
-    const auto name = [&](size_t i) {
-      return std::vector<FlowRun>{
-          {.text = frame.document.branch_name(both.branches[i], ui.language), .style = kStrongText}};
-    };
-    draw_pair(ui, {name(0), name(1)});
+    const auto name = [&](size_t i) { return frame.document.branch_name(both.branches[i], ui.language); };
+    draw_pair(ui, {{name(0), kStrongText}, {name(1), kStrongText}});
     if (both.parted_us < 0) return paragraph(ui, frame.word("gui.same_histories"), kDimText);
     gap(ui, 0.4f);
     paragraph(ui, frame.say("gui.parted_at", {trace::time_text(both.parted_us)}), kSmallDim);
@@ -158,7 +145,7 @@ class HistoryTab final : public TabContent {
       paragraph(ui, frame.word(what), kSmallDim);
       const auto cell = [&](size_t i) {
         const bool bad = bad_if_more && values[i] != "0";
-        return std::vector<FlowRun>{{.text = values[i], .style = bad ? kDangerText : kBodyText}};
+        return TableCell{values[i], bad ? kDangerText : kBodyText};
       };
       draw_pair(ui, {cell(0), cell(1)});
     };
@@ -175,11 +162,10 @@ class HistoryTab final : public TabContent {
 
   /// What comes first in each, and not in the other.
   static void draw_own(const Frame& frame, const Comparison& both) {
-    const auto cell = [&](size_t side, size_t i) -> std::vector<FlowRun> {
+    const auto cell = [&](size_t side, size_t i) -> TableCell {
       const std::vector<trace::Event>& own = both.outcomes[side].own;
       if (i >= own.size()) return {};
-      return {{.text = trace::time_text(own[i].time_us) + "  ", .style = kSmallDim},
-              {.text = trace::sentence(own[i], frame.ui.language)}};
+      return {trace::time_text(own[i].time_us) + "  ", kSmallDim, {{trace::sentence(own[i], frame.ui.language)}}};
     };
     const size_t rows = std::max(both.outcomes[0].own.size(), both.outcomes[1].own.size());
     for (size_t i = 0; i < rows; ++i) draw_pair(frame.ui, {cell(0, i), cell(1, i)});
@@ -191,15 +177,14 @@ class HistoryTab final : public TabContent {
     if (both.same_grants > 0)
       title = frame.say("common.with_note", {title, frame.say("gui.same_grants", {std::to_string(both.same_grants)})});
     paragraph(ui, title, kSmallDim);
-    const auto cell = [&](size_t side, size_t i) -> std::vector<FlowRun> {
+    const auto cell = [&](size_t side, size_t i) -> TableCell {
       const std::vector<Grant>& grants = both.outcomes[side].grants;
       if (i >= grants.size()) {
         if (i > both.same_grants) return {};
-        return {{.text = frame.words("gui.nobody"), .style = kDimText}};
+        return {frame.words("gui.nobody"), kDimText};
       }
       const scene::Ink hue = {.role = scene::Role::kIdentity, .identity = frame.document.number_of(grants[i].client)};
-      return {{.text = grants[i].client + "  ", .style = {.font = scene::Font::kBold, .ink = hue}},
-              {.text = trace::time_text(grants[i].time_us)}};
+      return {grants[i].client + "  ", {.font = scene::Font::kBold, .ink = hue}, {{trace::time_text(grants[i].time_us)}}};
     };
     const size_t rows = std::max(both.outcomes[0].grants.size(), both.outcomes[1].grants.size());
     const size_t end = std::min(rows, both.same_grants + kGrantsShown);

@@ -25,27 +25,7 @@ void field(const Ui& ui, std::string_view name, std::string_view value, float in
   ui.text(value, {line.x + column, line.y, line.w - column, line.h}, kCodeText);
 }
 
-struct Cell {
-  std::string text;
-  Style style = {.level = Level::kSmall};
-};
-
-/// Cells side by side, each with its share of the width.
-void cells(const Ui& ui, const std::vector<Cell>& row, const std::vector<float>& shares) {
-  const scene::Rect line = take_row(ui.line_height());
-  float x = line.x;
-  for (size_t i = 0; i < row.size(); ++i) {
-    const float room = line.w * shares[i];
-    ui.text(row[i].text, {x, line.y, room - ui.em(0.4f), line.h}, row[i].style);
-    x += room;
-  }
-}
-
-void head(const Ui& ui, const std::vector<std::string>& names, const std::vector<float>& shares) {
-  std::vector<Cell> row;
-  for (const std::string& name : names) row.push_back({name, kSmallDim});
-  cells(ui, row, shares);
-}
+Style small_text(Role role = Role::kText) { return {.level = Level::kSmall, .ink = {.role = role}}; }
 
 /// What each line of a Stat says, in ZooKeeper's own words.
 void draw_stat(const Ui& ui, const trace::ZnodeRow& node, float indent) {
@@ -125,22 +105,19 @@ class InspectTab final : public TabContent {
     heading(ui, frame.word("gui.sessions"));
     const bool several = frame.document.snapshot().servers.size() > 1;
     const std::vector<float> shares = several ? std::vector<float>{0.11f, 0.41f, 0.155f, 0.165f, 0.16f}
-                                              : std::vector<float>{0.13f, 0.43f, 0.2f, 0.24f, 0};
-    head(ui,
-         {"id", "sessionId", frame.words("gui.state"), frame.words("gui.expires"),
-          several ? frame.words("gui.server") : ""},
-         shares);
+                                              : std::vector<float>{0.13f, 0.43f, 0.2f, 0.24f};
+    table_head(ui, shares,
+               {"id", "sessionId", frame.words("gui.state"), frame.words("gui.expires"), frame.words("gui.server")});
     for (const auto& [id, session] : frame.document.snapshot().sessions) {
       const bool live = session.life == trace::SessionLife::kLive;
       const Style style = {.level = Level::kSmall, .ink = {.role = live ? Role::kText : Role::kTextDim}};
       const std::string state(trace::name_of(session.life));
-      cells(ui,
-            {{id, style},
-             {zxid_text(session.session_id), {.font = scene::Font::kMono, .level = Level::kSmall, .ink = style.ink}},
-             {state, {.level = Level::kSmall, .ink = {.role = live ? Role::kOk : Role::kDanger}}},
-             {session.expires_us < 0 ? "-" : trace::time_text(session.expires_us), style},
-             {several ? session.server : "", style}},
-            shares);
+      table_row(ui, shares,
+                {{id, style},
+                 {zxid_text(session.session_id), {.font = scene::Font::kMono, .level = Level::kSmall, .ink = style.ink}},
+                 {state, small_text(live ? Role::kOk : Role::kDanger)},
+                 {session.expires_us < 0 ? "-" : trace::time_text(session.expires_us), style},
+                 {session.server, style}});
     }
   }
 
@@ -149,20 +126,17 @@ class InspectTab final : public TabContent {
     heading(ui, frame.word("gui.watches"));
     const bool several = frame.document.snapshot().servers.size() > 1;
     const std::vector<float> shares =
-        several ? std::vector<float>{0.18f, 0.2f, 0.47f, 0.15f} : std::vector<float>{0.2f, 0.22f, 0.58f, 0};
+        several ? std::vector<float>{0.18f, 0.2f, 0.47f, 0.15f} : std::vector<float>{0.2f, 0.22f, 0.58f};
     const auto& watches = frame.document.snapshot().watches;
     if (watches.empty()) return paragraph(ui, frame.word("gui.none"), kSmallDim);
-    head(ui,
-         {frame.words("gui.watcher"), frame.words("gui.kind"), frame.words("gui.path"),
-          several ? frame.words("gui.server") : ""},
-         shares);
+    table_head(ui, shares,
+               {frame.words("gui.watcher"), frame.words("gui.kind"), frame.words("gui.path"), frame.words("gui.server")});
     for (const auto& [id, watch] : watches) {
-      cells(ui,
-            {{watch.session},
-             {std::string(trace::name_of(watch.table))},
-             {trace::short_name(watch.path), kCodeText},
-             {several ? watch.server : ""}},
-            shares);
+      table_row(ui, shares,
+                {{watch.session, small_text()},
+                 {std::string(trace::name_of(watch.table)), small_text()},
+                 {trace::short_name(watch.path), kCodeText},
+                 {watch.server, small_text()}});
     }
   }
 
@@ -170,7 +144,7 @@ class InspectTab final : public TabContent {
     const Ui& ui = frame.ui;
     heading(ui, frame.word("gui.links"));
     const std::vector<float> shares = {0.35f, 0.3f, 0.35f};
-    head(ui, {frame.words("gui.path"), frame.words("gui.state"), frame.words("gui.messages")}, shares);
+    table_head(ui, shares, {frame.words("gui.path"), frame.words("gui.state"), frame.words("gui.messages")});
     std::map<std::string, int> flying;
     for (const auto& [id, message] : frame.document.snapshot().messages) ++flying[message.link];
     int quiet = 0;
@@ -181,9 +155,8 @@ class InspectTab final : public TabContent {
       }
       const i18n::Key state = link.cut ? "gui.cut_link_state" : link.held ? "gui.held" : "gui.open_link";
       const Role role = link.cut ? Role::kDanger : link.held ? Role::kWarn : Role::kTextDim;
-      cells(ui,
-            {{id}, {frame.words(state), {.level = Level::kSmall, .ink = {.role = role}}}, {std::to_string(flying[id])}},
-            shares);
+      table_row(ui, shares,
+                {{id, small_text()}, {frame.words(state), small_text(role)}, {std::to_string(flying[id]), small_text()}});
     }
     if (quiet > 0) paragraph(ui, frame.say("gui.quiet_links", {std::to_string(quiet)}), kSmallDim);
   }
@@ -193,7 +166,7 @@ class InspectTab final : public TabContent {
     const Ui& ui = frame.ui;
     heading(ui, frame.word("gui.servers"));
     const std::vector<float> shares = {0.11f, 0.21f, 0.16f, 0.26f, 0.26f};
-    head(ui, {"id", frame.words("gui.state"), "epoch", frame.words("gui.applied"), frame.words("gui.logged")}, shares);
+    table_head(ui, shares, {"id", frame.words("gui.state"), "epoch", frame.words("gui.applied"), frame.words("gui.logged")});
     const zk::Zxid committed = trace::committed_in(frame.document.snapshot());
     for (const auto& [id, server] : frame.document.snapshot().servers) {
       const bool up = server.process == trace::Process::kRunning;
@@ -202,13 +175,12 @@ class InspectTab final : public TabContent {
       const Role applied = server.zxid < committed ? Role::kWarn : Role::kText;
       Style behind = kCodeText;
       behind.ink = {.role = applied};
-      cells(ui,
-            {{id},
-             {state, {.level = Level::kSmall, .ink = {.role = role}}},
-             {std::to_string(server.epoch)},
-             {zxid_text(server.zxid), behind},
-             {zxid_text(server.logged), kCodeText}},
-            shares);
+      table_row(ui, shares,
+                {{id, small_text()},
+                 {state, small_text(role)},
+                 {std::to_string(server.epoch), small_text()},
+                 {zxid_text(server.zxid), behind},
+                 {zxid_text(server.logged), kCodeText}});
     }
   }
 

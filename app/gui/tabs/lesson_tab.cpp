@@ -1,7 +1,6 @@
 // The lesson: the part of the story that the stage shows, the question before what comes next, the claims as they
 // stand now, and the variants that break them.
 #include <algorithm>
-#include <cmath>
 
 #include "course/lesson/sweep.h"
 #include "course/study/lesson_marks.h"
@@ -229,18 +228,12 @@ void draw_story(const Frame& frame, const course::Lesson& lesson, storyboard::St
 /// A table of two columns: an input, and what came out of its run.
 void draw_sweep(const Frame& frame, const course::SweepRow& sweep) {
   const Ui& ui = frame.ui;
-  const float wide = ImGui::GetContentRegionAvail().x;
-  const float left = std::round(0.62f * wide);
   paragraph(ui, sweep.text.in(ui.chinese()), kStrongText);
   gap(ui, 0.3f);
   for (size_t i = 0; i < sweep.titles.size(); ++i) {
-    const ImVec2 at = ImGui::GetCursorScreenPos();
-    ImGui::GetWindowDrawList()->AddLine(at, {at.x + wide, at.y}, ui.color(Role::kLine));
-    paragraph(ui, sweep.titles[i].in(ui.chinese()), {}, {.indent = ui.em(0.4f), .width = left});
-    const float bottom = ImGui::GetCursorScreenPos().y;
-    ImGui::SetCursorScreenPos({at.x + left + ui.em(0.6f), at.y});
-    paragraph(ui, course::value_words(sweep.at, sweep.found[i], ui.language), kStrongText);
-    ImGui::SetCursorScreenPos({at.x, std::max(bottom, ImGui::GetCursorScreenPos().y)});
+    ui.fill(cursor_row(1), {Role::kLine});
+    const std::string value = course::value_words(sweep.at, sweep.found[i], ui.language);
+    table_row(ui, {0.65f, 0.35f}, {{sweep.titles[i].in(ui.chinese())}, {value, kStrongText}});
   }
   gap(ui, 0.9f);
 }

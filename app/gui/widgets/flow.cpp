@@ -168,4 +168,31 @@ void paragraph(const Ui& ui, std::string_view text, Style style, const FlowOptio
   flow(ui, {{.text = std::string(text), .style = style}}, options);
 }
 
+void table_row(const Ui& ui, const std::vector<float>& shares, const std::vector<TableCell>& cells) {
+  const scene::Rect line = take_row(ui.line_height());
+  float x = line.x;
+  float bottom = line.bottom();
+  for (size_t i = 0; i < std::min(cells.size(), shares.size()); ++i) {
+    const TableCell& cell = cells[i];
+    const scene::Rect box = {std::round(x), line.y, shares[i] * line.w - ui.em(0.4f), line.h};
+    x += shares[i] * line.w;
+    if (cell.rest.empty() && ui.width(cell.text, cell.style) <= box.w) {
+      ui.text(cell.text, box, cell.style);  // Cheaper than flow(), for tables with a row per client.
+      continue;
+    }
+    std::vector<FlowRun> runs = cell.rest;
+    runs.insert(runs.begin(), FlowRun{cell.text, cell.style});
+    ImGui::SetCursorScreenPos(top_left(box));
+    flow(ui, runs, {.width = box.w});
+    bottom = std::max(bottom, ImGui::GetCursorScreenPos().y);
+  }
+  ImGui::SetCursorScreenPos({line.x, bottom});
+}
+
+void table_head(const Ui& ui, const std::vector<float>& shares, const std::vector<std::string>& names) {
+  std::vector<TableCell> cells;
+  for (const std::string& name : names) cells.push_back({name, kSmallDim});
+  table_row(ui, shares, cells);
+}
+
 }  // namespace lockstep::gui

@@ -36,6 +36,16 @@ std::string flow(const Ui& ui, const std::vector<FlowRun>& runs, const FlowOptio
 /// The same for one style.
 void paragraph(const Ui& ui, std::string_view text, Style style = {}, const FlowOptions& options = {});
 
+/// The text in one column of a table's row.
+struct TableCell {
+  std::string text;
+  Style style = {};
+  std::vector<FlowRun> rest = {};  ///< follows `text`
+};
+/// Cells side by side at the cursor. Each wraps within its share of the width, and is left out if it has no share.
+void table_row(const Ui& ui, const std::vector<float>& shares, const std::vector<TableCell>& cells);
+void table_head(const Ui& ui, const std::vector<float>& shares, const std::vector<std::string>& names);
+
 /// The height that flow() takes for lines of this width.
 float flow_height(const Ui& ui, const std::vector<FlowRun>& runs, float width);
 
