@@ -1,7 +1,5 @@
 // The branches of history, two of them held against each other, and the moments that somebody has marked. Each of these
 // has a name that can be changed.
-#include <GLFW/glfw3.h>
-
 #include <algorithm>
 #include <array>
 
@@ -10,6 +8,7 @@
 #include "gui/panels/panel.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/flow.h"
+#include "gui/widgets/page_keys.h"
 #include "gui/widgets/text_field.h"
 #include "i18n/messages.h"
 
@@ -21,40 +20,16 @@ using scene::Rect;
 constexpr size_t kGrantsShown = 6;
 constexpr Style kDangerText = {.font = scene::Font::kBold, .ink = {.role = scene::Role::kDanger}};
 
-/// A row of a list with small buttons at its end.
-class NamedRow {
- public:
-  NamedRow(const Ui& ui, const RowSpec& spec) : ui_(ui), spec_(spec), rect_(cursor_row(ui.row_height())) {
-    right_ = rect_.right();
-    ui.highlight(rect_, spec.on, false);
-    if (spec.on) ui.fill({rect_.x, rect_.y, ui.em(0.2f), rect_.h}, {scene::Role::kAccent});
-  }
-
-  /// The last one first; true if clicked.
-  bool add(const std::string& what, const std::string& text) {
-    const ButtonSpec spec = {.id = spec_.id + "/" + what, .text = text, .frame = false, .tight = true};
-    right_ -= button_size(ui_, spec).w;
-    return button(ui_, spec, {right_, rect_.y, button_size(ui_, spec).w, rect_.h});
-  }
-
-  /// The row itself, once its buttons are there; true if clicked.
-  bool draw() const {
-    const Rect rect = {rect_.x, rect_.y, right_ - rect_.x, rect_.h};
-    const Touched touched = touch(ui_, {.id = spec_.id, .rect = rect, .text = spec_.text});
-    ui_.highlight(rect, false, touched.hovered && !spec_.on);
-    const float left = rect.x + ui_.em(0.8f) + spec_.indent;
-    ui_.text(spec_.text, {left, rect.y, right_ - left - ui_.em(0.2f), rect.h}, spec_.style);
-    if (touched.hovered) tooltip(ui_, spec_.tooltip);
-    ImGui::SetCursorScreenPos({rect_.x, rect_.bottom()});
-    return touched.clicked;
-  }
-
- private:
-  const Ui& ui_;
-  const RowSpec& spec_;
-  Rect rect_;
-  float right_ = 0;
-};
+/// A small button at the end of the row that is drawn next, the last one first. True if it was clicked.
+bool add_row_button(const Frame& frame, RowSpec& owner, const std::string& id, i18n::Key label) {
+  const ButtonSpec spec = {.id = owner.id + "/" + id, .text = frame.words(label), .frame = false, .tight = true};
+  const Rect line = cursor_row(frame.ui.row_height());
+  const float width = button_size(frame.ui, spec).w;
+  owner.margin += width;
+  const bool clicked = button(frame.ui, spec, {line.right() - owner.margin, line.y, width, line.h});
+  ImGui::SetCursorScreenPos(top_left(line));
+  return clicked;
+}
 
 /// Two texts side by side, each broken into lines.
 void draw_pair(const Ui& ui, const std::vector<TableCell>& cells) { table_row(ui, {0.5f, 0.5f}, cells); }
@@ -86,15 +61,10 @@ class HistoryTab final : public TabContent {
     const Rect rect = cursor_row(frame.ui.row_height());
     text_field(frame.ui, {.id = id + "/field", .hint = frame.words("gui.name_hint"), .searches = false}, rect, typed_);
     ImGui::SetCursorScreenPos({rect.x, rect.bottom()});
-    bool keeps = ImGui::IsMouseClicked(0) && !rect.contains(frame.mouse);
-    bool ends = keeps;
-    for (const KeyPress& press : frame.presses) {
-      keeps = keeps || press.key == GLFW_KEY_ENTER;
-      ends = ends || keeps || press.key == GLFW_KEY_ESCAPE;
-    }
+    const bool keeps = was_pressed(frame.presses, "enter") || (ImGui::IsMouseClicked(0) && !rect.contains(frame.mouse));
     command.name = typed_.text;
     if (keeps) frame.ask(command);
-    if (ends) naming_.clear();
+    if (keeps || was_pressed(frame.presses, "escape")) naming_.clear();
     return true;
   }
 
@@ -116,15 +86,14 @@ class HistoryTab final : public TabContent {
     const play::Branch& shown = frame.document.tape().branches()[static_cast<size_t>(branch)];
     const std::string left =
         shown.parent < 0 ? "" : "\n" + frame.say("gui.left_at", {std::to_string(shown.forked_after + 1)});
-    const RowSpec spec = {.id = id,
-                          .text = name,
-                          .tooltip = name + left,
-                          .on = branch == frame.document.tape().branch(),
-                          .indent = frame.ui.em(static_cast<float>(depth))};
-    NamedRow row(frame.ui, spec);
-    if (row.add("name", frame.words("gui.rename"))) begin_naming(id, name);
-    if (!spec.on && row.add("compare", frame.words("gui.compare"))) frame.ask(cmd::CompareBranch{branch});
-    if (row.draw()) frame.ask(cmd::SwitchBranch{branch});
+    RowSpec spec = {.id = id,
+                    .text = name,
+                    .tooltip = name + left,
+                    .on = branch == frame.document.tape().branch(),
+                    .indent = frame.ui.em(static_cast<float>(depth))};
+    if (add_row_button(frame, spec, "name", "gui.rename")) begin_naming(id, name);
+    if (!spec.on && add_row_button(frame, spec, "compare", "gui.compare")) frame.ask(cmd::CompareBranch{branch});
+    if (row(frame.ui, spec)) frame.ask(cmd::SwitchBranch{branch});
   }
 
   // ---- Two of them -------------------------------------------------------------------------------
@@ -216,14 +185,13 @@ class HistoryTab final : public TabContent {
     const std::string time = trace::time_text(at_start ? 0 : trace.time_at(bookmark.event));
     const std::string what =
         at_start ? frame.words("gui.start") : trace::sentence(trace.event(bookmark.event), frame.ui.language);
-    const RowSpec spec = {.id = id,
-                          .text = time + "  " + (bookmark.name.empty() ? what : bookmark.name),
-                          .tooltip = time + "\n" + what,
-                          .on = bookmark.event == frame.document.tape().position()};
-    NamedRow row(frame.ui, spec);
-    if (row.add("remove", frame.words("gui.remove"))) frame.ask(cmd::RemoveBookmark{bookmark.event});
-    if (row.add("name", frame.words("gui.rename"))) begin_naming(id, bookmark.name);
-    if (row.draw()) frame.ask(cmd::Seek{bookmark.event});
+    RowSpec spec = {.id = id,
+                    .text = time + "  " + (bookmark.name.empty() ? what : bookmark.name),
+                    .tooltip = time + "\n" + what,
+                    .on = bookmark.event == frame.document.tape().position()};
+    if (add_row_button(frame, spec, "remove", "gui.remove")) frame.ask(cmd::RemoveBookmark{bookmark.event});
+    if (add_row_button(frame, spec, "name", "gui.rename")) begin_naming(id, bookmark.name);
+    if (row(frame.ui, spec)) frame.ask(cmd::Seek{bookmark.event});
   }
 
   std::string naming_;  ///< id of the row that gets a name; empty: none does

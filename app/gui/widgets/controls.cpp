@@ -171,6 +171,7 @@ bool button(const Ui& ui, const ButtonSpec& spec, Rect rect) {
 
 bool row(const Ui& ui, const RowSpec& spec) {
   Rect rect = cursor_row(ui.row_height());
+  rect.w -= spec.margin;
   const float left = rect.x + ui.em(1.0f) + spec.indent;
   // On a phone, a long note goes after the text.
   if (ui.on_phone() && !spec.note.empty() && ui.width(spec.note, kSmallDim) > rect.w / 2) {

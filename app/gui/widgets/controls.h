@@ -80,6 +80,7 @@ struct RowSpec {
   Style style = {};
   float indent = 0;
   std::string key = {};  ///< a keycap at the right
+  float margin = 0;      ///< stays free at the right, for buttons
 };
 /// A line of a list, as wide as the window; true if clicked.
 bool row(const Ui& ui, const RowSpec& spec);
