@@ -11,6 +11,7 @@
 #include "gui/model/grading.h"
 #include "gui/panels/panel.h"
 #include "gui/route/lesson_position.h"
+#include "gui/widgets/button_row.h"
 #include "gui/widgets/code_block.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/flow.h"
@@ -132,22 +133,6 @@ float gutter_of(const Frame& frame) {
   return frame.ui.em(wide ? 6.0f : 3.4f);
 }
 
-/// Code breaks at spaces; what goes on stands further in.
-std::vector<std::string> wrapped(const Ui& ui, const std::string& code, float width) {
-  const size_t text = std::min(code.find_first_not_of(' '), code.size());
-  const std::string inset(text + 4, ' ');
-  std::vector<std::string> lines = {code.substr(0, text)};
-  for (size_t at = text; at < code.size();) {
-    const size_t end = std::min(code.find(' ', at), code.size() - 1) + 1;
-    const std::string word = code.substr(at, end - at);
-    const bool fresh = lines.back().find_first_not_of(' ') == std::string::npos;
-    if (!fresh && ui.width(lines.back() + word, kCodeText) > width) lines.push_back(inset);
-    lines.back() += word;
-    at = end;
-  }
-  return lines;
-}
-
 bool chosen_stands(const Frame& frame, const CodeLine& line) {
   return std::any_of(line.standers.begin(), line.standers.end(),
                      [&](const Stander& s) { return s.client == frame.view.chosen; });
@@ -160,7 +145,7 @@ void draw_line(const Frame& frame, const CodeLine& line) {
   const float number = ui.em(1.9f);
   const bool spoils = frame.view.interactive && frame.document.has_steps() && frame.document.has_open_question();
   const bool marked = line.text.mistake && !spoils;
-  const auto lines = wrapped(ui, line.text.pseudo, wide - gutter - number);
+  const auto lines = code_rows(ui, {.code = line.text.pseudo}, wide - gutter - number);
   const Rect box = take_row(static_cast<float>(lines.size()) * ui.em(1.4f) + ui.em(0.4f));
   if (marked) ui.fill(box, {Role::kDangerWash}, ui.em(0.2f));
   if (!line.standers.empty()) {
@@ -174,9 +159,9 @@ void draw_line(const Frame& frame, const CodeLine& line) {
   ui.text(std::to_string(line.text.number), {box.x + gutter, box.y, ui.em(1.4f), ui.em(1.8f)}, dim,
           scene::Align::kRight);
   float y = box.y + ui.em(0.2f);
-  for (const std::string& text : lines) {
-    ui.text(text, {box.x + gutter + number, y, wide - gutter - number, ui.em(1.4f)},
-            line.text.id.empty() ? dim : kCodeText);
+  for (CodeRow part : lines) {
+    if (line.text.id.empty() && !part.spans.empty()) part.spans.front().kind = course::CodeKind::kComment;
+    draw_code_row(ui, part, {box.x + gutter + number, y, wide - gutter - number, ui.em(1.4f)});
     y += ui.em(1.4f);
   }
   if (marked) {
@@ -186,17 +171,11 @@ void draw_line(const Frame& frame, const CodeLine& line) {
 }
 
 void draw_switch(const Frame& frame) {
-  const Ui& ui = frame.ui;
-  const ImVec2 at = ImGui::GetCursorScreenPos();
+  ButtonRow buttons(frame.ui, {});
   const ButtonSpec pseudo = {.id = "code/pseudo", .text = frame.words("gui.pseudo"), .on = !frame.view.java};
   const ButtonSpec java = {.id = "code/java", .text = frame.words("gui.java"), .key = "J", .on = frame.view.java};
-  const scene::Size first = button_size(ui, pseudo);
-  const scene::Size second = button_size(ui, java);
-  if (button(ui, pseudo, {at.x, at.y, first.w, first.h}) && frame.view.java) frame.ask(cmd::ToggleJava{});
-  if (button(ui, java, {at.x + first.w + ui.em(0.4f), at.y, second.w, second.h}) && !frame.view.java)
-    frame.ask(cmd::ToggleJava{});
-  ImGui::SetCursorScreenPos({at.x, at.y + first.h});
-  gap(ui, 0.6f);
+  if (buttons.add(pseudo) && frame.view.java) frame.ask(cmd::ToggleJava{});
+  if (buttons.add(java) && !frame.view.java) frame.ask(cmd::ToggleJava{});
 }
 
 /// Those who stand at no line, and why.
@@ -289,6 +268,7 @@ class CodeTab final : public TabContent {
   void draw(const Frame& frame) override {
     if (is_graded(frame.document.trace())) return draw_graded(frame);
     draw_switch(frame);
+    gap(frame.ui, 0.6f);
     if (document_ != &frame.document || revision_ != frame.document.revision()) programs_ = programs_of(frame.document);
     document_ = &frame.document;
     revision_ = frame.document.revision();

@@ -65,9 +65,10 @@ std::vector<CodeRow> code_rows(const Ui& ui, const CodeBlockSpec& spec, float wi
   const float space = ui.width(" ", kCodeText);
   std::vector<CodeRow> rows;
   int index = -1;
-  for (const course::CodeLine& line : course::highlight(spec.code, spec.language)) {
+  for (course::CodeLine& line : course::highlight(spec.code, spec.language)) {
     ++index;
     const std::string text = code_text(line);
+    if (spec.language == "console" && text.starts_with("$ ")) line = {{text, course::CodeKind::kKeyword}};
     const size_t first = text.find_first_not_of(' ');
     if (first == std::string::npos) rows.push_back({{}, 0, index});
     for (size_t at = first; at != std::string::npos;) {
