@@ -2,7 +2,6 @@
 #include <GLFW/glfw3.h>
 
 #include <algorithm>
-#include <cmath>
 #include <map>
 #include <optional>
 #include <string>
@@ -11,9 +10,9 @@
 #include "gui/model/commands/live.h"
 #include "gui/model/commands/navigation.h"
 #include "gui/panels/panel.h"
+#include "gui/stop/content.h"
 #include "gui/widgets/button_row.h"
 #include "gui/widgets/choice_box.h"
-#include "gui/widgets/pane.h"
 #include "gui/widgets/text_field.h"
 #include "i18n/messages.h"
 #include "platform/system.h"
@@ -28,18 +27,7 @@ class ConnectPanel {
   void draw(const Frame& frame, scene::Rect rect) {
     if (!frame.view.connect.open) return checked_in_.reset();
     if (checked_in_ != frame.ui.language) check_tools(frame);
-    const Ui& ui = frame.ui;
-    const float wide = std::min(rect.w - ui.em(2), ui.em(40));
-    const float top = std::round(rect.h / 9);
-    const float high = std::min(rect.h - top - ui.em(1), std::max(height_, ui.em(12)));
-    const scene::Rect box = {std::round(rect.center().x - wide / 2), top, wide, high};
-    const Pane pane(ui, {.id = "connect", .rect = box, .role = scene::Role::kCard, .over = true});
-    const Scroll scroll("connect form", box, ui.em(1.6f));
-    const float start = ImGui::GetCursorScreenPos().y;
-    draw_form(frame);
-    const float needed = std::round(ImGui::GetCursorScreenPos().y - start + ui.em(3.8f));
-    if (needed != height_) frame.redraw_in(0);  // Draw again at the new height.
-    height_ = needed;
+    draw_dialog(frame, {"connect", {0, 0.1F * rect.h, rect.w, 0.9F * rect.h}}, [&] { draw_form(frame); });
   }
 
  private:
@@ -86,8 +74,9 @@ class ConnectPanel {
       focus_ = kCurator;
     }
     const bool supported = draw_limits(frame);
-    if (screen.starting) draw_message(ui, "connect/progress", frame.words("gui.live_starting"), scene::Role::kAccent);
-    if (!screen.error.empty()) draw_message(ui, "connect/error", screen.error, scene::Role::kDanger);
+    if (screen.starting)
+      draw_message(frame, "connect/progress", frame.words("gui.live_starting"), scene::Role::kAccent);
+    if (!screen.error.empty()) draw_message(frame, "connect/error", screen.error, scene::Role::kDanger);
     gap(ui, 0.8f);
 
     const bool ready = supported && !screen.starting && (!external() || !address_.text.empty());
@@ -145,12 +134,12 @@ class ConnectPanel {
   /// Returns false if the lesson cannot run on the selected servers.
   bool draw_limits(const Frame& frame) const {
     if (const auto why = focus_ == kCurator ? scenario::why_not_curator(frame.document.own_scenario()) : std::nullopt) {
-      draw_message(frame.ui, "connect/unsupported", why->in(frame.ui.language), scene::Role::kWarn);
+      draw_message(frame, "connect/unsupported", why->in(frame.ui.language), scene::Role::kWarn);
       return false;
     }
     if (const std::string& missing = no_server_.empty() && focus_ == kCurator ? no_curator_ : no_server_;
         !missing.empty()) {
-      draw_message(frame.ui, external() ? "connect/no-local" : "connect/unsupported", missing,
+      draw_message(frame, external() ? "connect/no-local" : "connect/unsupported", missing,
                    external() ? scene::Role::kTextDim : scene::Role::kWarn);
       if (!external()) return false;
     }
@@ -159,7 +148,7 @@ class ConnectPanel {
     const Ui& ui = frame.ui;
     const auto servers = external() ? course::LiveServers::kExternal : course::LiveServers::kLocal;
     if (const auto why = course::why_not_live(*lesson, frame.document.variant(), servers)) {
-      draw_message(ui, "connect/unsupported", frame.say("gui.cannot_run_live", {why->in(ui.chinese())}),
+      draw_message(frame, "connect/unsupported", frame.say("gui.cannot_run_live", {why->in(ui.chinese())}),
                    scene::Role::kWarn);
       return false;
     }
@@ -169,24 +158,20 @@ class ConnectPanel {
     }
     for (const auto& [why, count] : skipped) {
       const std::string total = std::to_string(lesson->claims.size());
-      draw_message(ui, "connect/skipped", frame.say("gui.claim_skipped_live", {std::to_string(count), total, why}),
+      draw_message(frame, "connect/skipped", frame.say("gui.claim_skipped_live", {std::to_string(count), total, why}),
                    scene::Role::kTextDim);
     }
     return true;
   }
 
-  static void draw_message(const Ui& ui, const std::string& id, const std::string& text, scene::Role role) {
-    gap(ui, 0.5f);
-    scene::Rect rect = cursor_row(0);
-    paragraph(ui, text, {.ink = {.role = role}});
-    rect.h = ImGui::GetCursorScreenPos().y - rect.y;
-    if (ui.items.listening()) ui.items.add({.id = id, .rect = visible_part(rect), .text = text});
+  static void draw_message(const Frame& frame, const std::string& id, const std::string& text, scene::Role role) {
+    gap(frame.ui, 0.5f);
+    stop::draw_plain(frame, {{.runs = {{text, {.ink = {.role = role}}}}, .id = id}});
   }
 
   Focus focus_ = kLocalServer;
   Typed address_;
   Typed auth_file_;
-  float height_ = 0;
   std::optional<i18n::Language> checked_in_;  ///< the language of the next two; empty while the screen is closed
   std::string no_server_;                     ///< why no local server can start; empty if one can
   std::string no_curator_;

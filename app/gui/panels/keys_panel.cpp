@@ -14,80 +14,46 @@ namespace {
 
 using scene::Rect;
 
-class KeysPanel {
- public:
-  void draw(const Frame& frame, Rect rect) {
-    if (!frame.view.help) return;
-    const Ui& ui = frame.ui;
-    const float wide = std::min(rect.w - ui.em(2), ui.em(54));
-    const float high = std::min(rect.h - ui.em(2), ui.em(4.2f) + column_height(frame));
-    const Rect box = {std::round(rect.x + (rect.w - wide) / 2), std::round(rect.y + (rect.h - high) / 2), wide, high};
-    const Pane pane(ui, {.id = "keys", .rect = box, .role = scene::Role::kCard, .over = true});
-    ui.text(frame.word("gui.keys"), {box.x + ui.em(1.4f), box.y + ui.em(0.5f), wide / 2, ui.em(2)}, kTitleText);
-    draw_close(frame, box);
-    const float top = ui.em(2.8f);
-    const Scroll scroll("keys list", {box.x, box.y + top, box.w, box.h - top - ui.em(0.6f)}, 0);
-    draw_columns(frame, box);
+void draw_key_group(const Frame& frame, const BindingGroup& group, float width) {
+  const Ui& ui = frame.ui;
+  heading(ui, frame.word(group.title));
+  for (const Binding& binding : group.bindings) {
+    // The answers' keys share one row.
+    const bool answer = binding.command.is<cmd::Answer>();
+    if (answer && binding.command.as<cmd::Answer>().option > 0) continue;
+    draw_listed_keycap(ui, shown_name(binding.press) + (answer ? " … 5" : ""), cursor_row(ui.line_height()));
+    std::string what = frame.words(binding.what);
+    if (binding.command.is<cmd::ShowTab>()) what = frame.words("gui.show_tab") + ": " + what;
+    paragraph(ui, what, kBodyText, {.indent = ui.em(7), .width = width});
   }
+}
 
- private:
-  static float group_height(const Ui& ui, const BindingGroup& group) {
-    return ui.em(2.2f) + static_cast<float>(group.bindings.size()) * ui.line_height();
+/// The longest group has the right column for itself, if there is room for two.
+void draw_key_list(const Frame& frame) {
+  const Ui& ui = frame.ui;
+  const Rect title = cursor_row(ui.row_height());
+  ui.text(frame.word("gui.keys"), title, kTitleText);
+  const ButtonSpec close = {.id = "keys/close", .text = "×", .tooltip = "Esc", .frame = false};
+  if (button(ui, close, {title.right() - title.h, title.y, title.h, title.h})) frame.ask(cmd::Close{});
+  const bool has_columns = title.w >= ui.em(40);
+  const float width = has_columns ? std::floor(title.w / 2) : title.w;
+  const auto longest = std::max_element(
+      frame.keys.begin(), frame.keys.end(),
+      [](const BindingGroup& one, const BindingGroup& other) { return one.bindings.size() < other.bindings.size(); });
+  for (const BindingGroup& group : frame.keys) {
+    if (&group != &*longest) draw_key_group(frame, group, width - ui.em(1));
   }
+  const float bottom = ImGui::GetCursorPosY();
+  if (has_columns) ImGui::SetCursorScreenPos({title.x + width, title.bottom()});
+  ImGui::BeginGroup();
+  draw_key_group(frame, *longest, width - ui.em(1));
+  ImGui::EndGroup();
+  ImGui::SetCursorPosY(std::max(bottom, ImGui::GetCursorPosY()));
+}
 
-  /// The longest group has the right column for itself.
-  static size_t column_of(const Frame& frame, size_t group) {
-    const auto longest = std::max_element(
-        frame.keys.begin(), frame.keys.end(),
-        [](const BindingGroup& one, const BindingGroup& other) { return one.bindings.size() < other.bindings.size(); });
-    return &frame.keys[group] == &*longest ? 1 : 0;
-  }
-
-  static float column_height(const Frame& frame) {
-    float high[2] = {0, 0};
-    for (size_t i = 0; i < frame.keys.size(); ++i) high[column_of(frame, i)] += group_height(frame.ui, frame.keys[i]);
-    return std::max(high[0], high[1]);
-  }
-
-  static void draw_close(const Frame& frame, const Rect& box) {
-    const ButtonSpec spec = {.id = "keys/close", .text = "×", .tooltip = "Esc", .frame = false};
-    const scene::Size size = button_size(frame.ui, spec);
-    if (button(frame.ui, spec, {box.right() - size.w - frame.ui.em(0.6f), box.y + frame.ui.em(0.5f), size.w, size.h})) {
-      frame.ask(cmd::Close{});
-    }
-  }
-
-  static void draw_columns(const Frame& frame, const Rect& box) {
-    const ImVec2 start = ImGui::GetCursorScreenPos();
-    const float column = (box.w - frame.ui.em(2.8f)) / 2;
-    float y[2] = {start.y, start.y};
-    for (size_t i = 0; i < frame.keys.size(); ++i) {
-      const size_t at = column_of(frame, i);
-      const float x = box.x + frame.ui.em(1.4f) + static_cast<float>(at) * column;
-      y[at] = draw_group(frame, frame.keys[i], {x, y[at], column - frame.ui.em(1), 0});
-    }
-    ImGui::SetCursorScreenPos({start.x, std::max(y[0], y[1])});
-    ImGui::Dummy({1, 1});
-  }
-
-  static float draw_group(const Frame& frame, const BindingGroup& group, Rect at) {
-    const Ui& ui = frame.ui;
-    ui.text(frame.word(group.title), {at.x, at.y + ui.em(0.6f), at.w, ui.line_height()}, kHeadingText);
-    float y = at.y + ui.em(2.2f);
-    const float key = ui.em(7);
-    for (const Binding& binding : group.bindings) {
-      // The answers' keys share one row.
-      const bool answer = binding.command.is<cmd::Answer>();
-      if (answer && binding.command.as<cmd::Answer>().option > 0) continue;
-      draw_listed_keycap(ui, shown_name(binding.press) + (answer ? " … 5" : ""), {at.x, y, key, ui.line_height()});
-      std::string what = frame.words(binding.what);
-      if (binding.command.is<cmd::ShowTab>()) what = frame.words("gui.show_tab") + ": " + what;
-      ui.text(what, {at.x + key, y, at.w - key, ui.line_height()}, kBodyText);
-      y += ui.line_height();
-    }
-    return y;
-  }
-};
+void draw_keys_panel(const Frame& frame, Rect rect) {
+  if (frame.view.help) draw_dialog(frame, {.id = "keys", .room = rect, .width_em = 54}, [&] { draw_key_list(frame); });
+}
 
 /// A message above the clients, where nothing happens, that goes away by itself.
 void draw_notice_panel(const Frame& frame, Rect rect) {
@@ -105,7 +71,7 @@ void draw_notice_panel(const Frame& frame, Rect rect) {
 
 }  // namespace
 
-std::unique_ptr<Panel> keys_panel() { return make_panel<KeysPanel>("keys", Place::kOver); }
+std::unique_ptr<Panel> keys_panel() { return make_panel("keys", Place::kOver, draw_keys_panel); }
 std::unique_ptr<Panel> notice_panel() { return make_panel("notice", Place::kStage, draw_notice_panel); }
 
 }  // namespace lockstep::gui

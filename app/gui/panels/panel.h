@@ -89,6 +89,16 @@ std::unique_ptr<Panel> make_panel(const char* id, Place place) {
   return make_panel(id, place, std::bind_front(&Content::draw, std::make_shared<Content>()));
 }
 
+/// A card over the window, at the top center of `room`. It is as high as its content, which scrolls if it must.
+struct DialogSpec {
+  const char* id = "";
+  scene::Rect room;
+  float width_em = 40;
+  bool is_modal = false;  ///< dims the window and takes its clicks
+};
+/// Returns the card's rectangle.
+scene::Rect draw_dialog(const Frame& frame, const DialogSpec& spec, const std::function<void()>& draw_content);
+
 /// Every panel, in the order in which they are drawn.
 std::vector<std::unique_ptr<Panel>> all_panels();
 

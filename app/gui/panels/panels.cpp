@@ -6,6 +6,7 @@
 #include "gui/sandbox/sandbox_ui.h"
 #include "gui/side_by_side/side_by_side.h"
 #include "gui/vote/vote_status.h"
+#include "gui/widgets/pane.h"
 
 namespace lockstep::gui {
 namespace {
@@ -29,6 +30,25 @@ class FunctionPanel final : public Panel {
 
 std::unique_ptr<Panel> make_panel(const char* id, Place place, FunctionPanel::Draw draw) {
   return std::make_unique<FunctionPanel>(id, place, std::move(draw));
+}
+
+scene::Rect draw_dialog(const Frame& frame, const DialogSpec& spec, const std::function<void()>& draw_content) {
+  const Ui& ui = frame.ui;
+  float& height = *ImGui::GetStateStorage()->GetFloatRef(ImGui::GetID(spec.id), ui.em(12));  // in the last frame
+  const scene::Rect room = spec.room.inset(ui.em(0.5f));
+  const float width = std::min(room.w, ui.em(spec.width_em));
+  const scene::Rect box = {std::round(room.center().x - width / 2), std::round(room.y), width, std::min(room.h, height)};
+  const scene::Rect window = {0, 0, ImGui::GetIO().DisplaySize.x, ImGui::GetIO().DisplaySize.y};
+  const Pane pane(ui, {.id = spec.id, .rect = spec.is_modal ? window : box, .role = scene::Role::kBackground, .over = true});
+  if (spec.is_modal) ui.fill(window, {.role = scene::Role::kBackground, .opacity = 0.7f});
+  ui.fill(box.inset(1), {scene::Role::kLine}, ui.em(0.6f));
+  ui.fill(box.inset(2), {scene::Role::kCard}, ui.em(0.6f) - 1);
+  const float padding = ui.em(1.2f);
+  const Scroll scroll("content", box, padding);
+  draw_content();
+  const float needed = std::ceil(ImGui::GetCursorPosY() + padding);
+  if (std::exchange(height, needed) != needed) frame.redraw_in(0);
+  return box;
 }
 
 std::vector<std::unique_ptr<Panel>> all_panels() {

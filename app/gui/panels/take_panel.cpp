@@ -7,7 +7,6 @@
 #include "gui/widgets/button_row.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/flow.h"
-#include "gui/widgets/pane.h"
 #include "i18n/messages.h"
 #include "platform/host.h"
 
@@ -49,16 +48,9 @@ class TakePanel {
   void draw(const Frame& frame, Rect rect) {
     if (!frame.view.taking) return;
     const Ui& ui = frame.ui;
-    const float wide = std::min(rect.w - ui.em(1), ui.em(32));
-    const float top = rect.y + ui.em(3.1f);
-    const float high = std::min(high_ > 0 ? high_ : ui.em(20), rect.bottom() - ui.em(0.5f) - top);
-    const Rect box = {rect.right() - wide - ui.em(0.5f), top, wide, high};
-    const Pane pane(ui, {.id = "take", .rect = box, .role = scene::Role::kCard, .over = true});
-    const Scroll scroll("take list", box.inset(1), ui.em(1));
-    const float from = ImGui::GetCursorPosY();
-    draw_parts(frame);
-    high_ = ImGui::GetCursorPosY() - from + ui.em(2) + 2;
-    close_by_click(frame, box);
+    const float wide = std::min(rect.w, ui.em(33));
+    const Rect room = {rect.right() - wide, rect.y + ui.em(2.6f), wide, rect.h - ui.em(2.6f)};
+    close_by_click(frame, draw_dialog(frame, {"take", room}, [&] { draw_parts(frame); }));
   }
 
  private:
@@ -118,8 +110,6 @@ class TakePanel {
     const bool beside = frame.mouse.y > box.y && !box.contains(frame.mouse);
     if (beside && ImGui::IsMouseClicked(0)) frame.change([](View& next) { next.taking = false; });
   }
-
-  float high_ = 0;  // of what is in it, as the last frame has shown
 };
 
 }  // namespace

@@ -27,27 +27,15 @@ class FileDialogPanel {
     const FileDialog& dialog = dialogs.stack.back();
     if (std::exchange(revision_, dialogs.revision) != dialogs.revision) select(dialog.input);
     const Ui& ui = frame.ui;
-    const float width = std::min(rect.w - ui.em(2), ui.em(40));
-    const float top = std::round(rect.h / 9);
-    const scene::Rect box = {std::round(rect.center().x - width / 2), top, width,
-                             std::min(rect.h - top - ui.em(1), std::max(height_, ui.em(6)))};
-    const Pane pane(ui, {.id = "dialog", .rect = rect, .role = scene::Role::kBackground, .over = true});
-    ImDrawList& list = *ImGui::GetWindowDrawList();
-    ui.fill(rect, {.role = scene::Role::kBackground, .opacity = 0.7F});
-    ui.fill(box, {scene::Role::kCard}, ui.em(0.6F));
-    list.AddRect(top_left(box), bottom_right(box), ui.color(scene::Role::kLine), ui.em(0.6F));
-
-    const Scroll scroll("dialog content", box, ui.em(1.4F));
-    const float start = ImGui::GetCursorScreenPos().y;
-    paragraph(ui, dialog.title, kTitleText);
-    gap(ui, 0.6F);
-    if (dialog.kind == FileDialog::Kind::kPath) draw_folder(frame, std::min(ui.em(16), std::round(rect.h / 3)));
-    if (dialog.kind != FileDialog::Kind::kQuestion) draw_name(frame);
-    if (!dialog.error.empty()) paragraph(ui, dialog.error, {.ink = {.role = scene::Role::kDanger}});
-    gap(ui, 0.6F);
-    draw_buttons(frame, dialog);
-    const float needed = std::round(ImGui::GetCursorScreenPos().y - start + ui.em(3));
-    if (std::exchange(height_, needed) != needed) frame.redraw_in(0);
+    draw_dialog(frame, {.id = "dialog", .room = {0, 0.1F * rect.h, rect.w, 0.9F * rect.h}, .is_modal = true}, [&] {
+      paragraph(ui, dialog.title, kTitleText);
+      gap(ui, 0.6F);
+      if (dialog.kind == FileDialog::Kind::kPath) draw_folder(frame, std::min(ui.em(16), std::round(rect.h / 3)));
+      if (dialog.kind != FileDialog::Kind::kQuestion) draw_name(frame);
+      if (!dialog.error.empty()) paragraph(ui, dialog.error, {.ink = {.role = scene::Role::kDanger}});
+      gap(ui, 0.6F);
+      draw_buttons(frame, dialog);
+    });
   }
 
  private:
@@ -115,7 +103,6 @@ class FileDialogPanel {
   Typed name_;
   bool filters_ = false;  ///< the user has typed, so only matching files are listed
   uint64_t revision_ = 0;
-  float height_ = 0;
 };
 
 }  // namespace
