@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <set>
 
 #include "course/errors/symptom_search.h"
 #include "gui/model/action_list.h"
@@ -33,20 +34,32 @@ constexpr size_t kOfErrors = 2;
 
 /// One row of the list: a kind's name, something that was found, or how many more there are.
 struct FoundRow {
-  enum class Kind : uint8_t { kHeading, kHit, kMore, kError, kMoreErrors, kDrill, kAction, kFile };
+  std::string id = {};     ///< empty for a heading
+  std::string label = {};  ///< before the title
+  std::string title = {};
+  Style style = kStrongText;
+  std::string note = {};  ///< after the title
+  std::string key = {};
+  std::string excerpt = {};  ///< one line below the title
+  std::string cause = {};    ///< of an error: as many lines as it needs
+  bool marks_words = true;   ///< those that were typed
+  std::function<void(const Frame&)> open = {};  ///< empty if it shows the rest of its group
 
-  Kind kind = Kind::kHit;
-  Source source = Source::kLesson;
-  size_t number = 0;  ///< of the hit or action, or how many more
-  std::vector<std::string> lines = {};  ///< below the title of an error or a drill
-  i18n::Key title = {};                 ///< of a heading that is not a source's
-
-  float height(const Ui& ui) const {
-    return ui.em(kind == Kind::kHit ? 3.2f : can_choose() ? 1.9f : 2.1f) +
-           ui.em(1.3f) * static_cast<float>(lines.size());
+  /// Leaves room for the margins and the scroll bar.
+  std::vector<std::string> cause_lines(const Ui& ui, float panel_width) const {
+    return cause.empty() ? std::vector<std::string>() : wrap_lines(ui, cause, kSmallDim, panel_width - ui.em(3.5f));
   }
-  bool can_choose() const { return kind != Kind::kHeading; }
+  float height(const Ui& ui, float panel_width) const {
+    const size_t lines = excerpt.empty() ? cause_lines(ui, panel_width).size() : 1;
+    return ui.em(can_choose() ? 1.9f : 2.1f) + ui.em(1.3f) * static_cast<float>(lines);
+  }
+  bool can_choose() const { return !id.empty(); }
 };
+using FoundRows = std::vector<FoundRow>;
+
+auto asking(AnyCommand command) {
+  return [command = std::move(command)](const Frame& frame) { frame.ask(command); };
+}
 
 std::string source_name(const Frame& frame, Source source) {
   switch (source) {
@@ -100,17 +113,13 @@ class SearchPanel {
     const float head = ui.em(3.6f);
     const float foot = ui.em(1.9f);
     const float wide = std::min(rect.w - ui.em(2), ui.em(46));
-    wrap_causes(ui, wide);
     const float top = rect.y + ui.em(3.2f);
-    const float high = std::min(rect.bottom() - ui.em(1) - top, head + list_height(ui) + foot);
+    const float high = std::min(rect.bottom() - ui.em(1) - top, head + list_height(ui, wide - 2) + foot);
     const Rect box = {std::round(rect.x + (rect.w - wide) / 2), top, wide, high};
     const Pane pane(ui, {.id = "search", .rect = box, .role = scene::Role::kCard, .over = true});
     const Rect field = {box.x + ui.em(0.7f), box.y + ui.em(0.7f), box.w - ui.em(1.4f), ui.em(2.2f)};
     const i18n::Key hint = frame.view.commanding ? "gui.command_hint" : "gui.search_hint";
-    if (text_field(frame.ui, {.id = "search/field", .hint = frame.words(hint)}, field, typed_)) {
-      find(frame);
-      wrap_causes(ui, wide);
-    }
+    if (text_field(frame.ui, {.id = "search/field", .hint = frame.words(hint)}, field, typed_)) find(frame);
     listen(frame);
     draw_list(frame, {box.x + 1, box.y + head, box.w - 2, box.h - head - foot});
     close_by_click(frame, box);
@@ -127,89 +136,121 @@ class SearchPanel {
     if (wanted == found_for_) return;
     found_for_ = wanted;
     words_ = course::typed_words(typed_.text);
-    hits_ = frame.index.find(typed_.text, frame.ui.chinese());
-    if (commanding) std::erase_if(hits_, [&](const Hit& hit) { return !matches_by_name(frame.ui, hit, words_); });
-    find_symptoms(frame);
-    actions_first_ = commanding;
-    actions_ = named_actions(frame.keys);
-    std::erase_if(actions_, [&](const NamedAction& action) { return !is_meant(action, words_); });
-    if (words_.empty() && !commanding) actions_.clear();
-    files_ = words_.empty() && !commanding ? frame.view.recent : std::vector<std::string>();
-    all_of_ = Source::kSources_;
-    list_rows();
+    expanded_.clear();
+    list_rows(frame);
     chosen_ = 1;  // below the first heading
     follow_ = true;
   }
 
-  void find_symptoms(const Frame& frame) {
-    drills_ = course::find_drills(frame.shelf.drills, typed_.text, frame.ui.chinese());
-    errors_.clear();
-    all_errors_ = false;
-    if (words_.empty()) return;
-    const auto& known = course::known_errors();
-    problem_ = known ? "" : scenario::describe(known.problems().front());
-    if (known) errors_ = course::find_errors(known.value(), typed_.text, frame.ui.chinese());
-    if (frame.view.commanding) std::erase_if(errors_, [](const course::SymptomHit& hit) { return !hit.exact; });
+  void list_rows(const Frame& frame) {
+    rows_.clear();
+    list_hits(frame);
+    if (!words_.empty()) list_errors(frame);
+    list_drills(frame);
+    if (words_.empty() && !frame.view.commanding) return list_files(frame);
+    list_actions(frame);
   }
 
-  /// A group with an exact hit goes first. Any other follows the first group, where it is still in view.
-  void insert_group(const std::vector<FoundRow>& group, bool exact) {
-    const auto is_heading = [](const FoundRow& row) { return !row.can_choose(); };
-    const auto at = exact || rows_.empty() ? rows_.begin() : std::find_if(rows_.begin() + 1, rows_.end(), is_heading);
+  void insert_group(FoundRows::iterator at, const std::string& title, FoundRows group) {
+    if (!group.empty()) group.insert(group.begin(), {.title = title, .style = kHeadingText, .marks_words = false});
     rows_.insert(at, group.begin(), group.end());
   }
 
-  void list_errors() {
-    if (errors_.empty()) return;
-    const size_t shown = all_errors_ || errors_.size() <= kOfErrors + 1 ? errors_.size() : kOfErrors;
-    std::vector<FoundRow> group = {{.kind = FoundRow::Kind::kHeading, .title = "known_errors.title"}};
-    for (size_t i = 0; i < shown; ++i) group.push_back({.kind = FoundRow::Kind::kError, .number = i});
-    if (shown < errors_.size()) group.push_back({.kind = FoundRow::Kind::kMoreErrors, .number = errors_.size() - shown});
-    insert_group(group, errors_.front().exact);
+  /// A group with an exact hit goes first. Any other follows the first group, where it is still in view.
+  FoundRows::iterator place_for(const std::vector<course::SymptomHit>& hits) {
+    if (rows_.empty() || hits.empty() || hits.front().exact) return rows_.begin();
+    return std::find_if(rows_.begin() + 1, rows_.end(), [](const FoundRow& row) { return !row.can_choose(); });
   }
 
-  void list_drills() {
-    if (drills_.empty()) return;
-    std::vector<FoundRow> group = {{.kind = FoundRow::Kind::kHeading, .title = "gui.drills"}};
-    for (size_t i = 0; i < drills_.size(); ++i)
-      group.push_back({.kind = FoundRow::Kind::kDrill, .number = i, .lines = {drills_[i].text}});
-    insert_group(group, drills_.front().exact);
+  /// Replaces all but the first `shown` rows with the row `id`, until the user has chosen that one.
+  void shorten(const Frame& frame, FoundRows& group, size_t shown, const std::string& id) const {
+    if (group.size() <= shown + 1 || expanded_.contains(id)) return;
+    const std::string more = frame.say("gui.more_of", {std::to_string(group.size() - shown)});
+    group.resize(shown);
+    group.push_back({.id = id, .title = more, .style = kSmallDim, .marks_words = false});
   }
 
-  /// Leaves room for the margins and the scroll bar.
-  void wrap_causes(const Ui& ui, float panel_width) {
-    for (FoundRow& row : rows_) {
-      if (row.kind == FoundRow::Kind::kError)
-        row.lines = wrap_lines(ui, errors_[row.number].text, kSmallDim, panel_width - ui.em(3.5f));
+  void list_hits(const Frame& frame) {
+    std::vector<Hit> hits = frame.index.find(typed_.text, frame.ui.chinese());
+    if (frame.view.commanding)
+      std::erase_if(hits, [&](const Hit& hit) { return !matches_by_name(frame.ui, hit, words_); });
+    for (auto hit = hits.begin(); hit != hits.end();) {
+      const Source source = hit->source;
+      FoundRows group;
+      for (; hit != hits.end() && hit->source == source; ++hit) group.push_back(hit_row(frame.ui, *hit));
+      shorten(frame, group, kOfEach, "more/" + std::to_string(static_cast<int>(source)));
+      insert_group(rows_.end(), source_name(frame, source), group);
     }
   }
 
-  void list_rows() {
-    rows_.clear();
-    for (size_t from = 0; from < hits_.size();) {
-      const Source source = hits_[from].source;
-      size_t to = from;
-      while (to < hits_.size() && hits_[to].source == source) ++to;
-      const size_t shown = source == all_of_ || to - from == kOfEach + 1 ? to : std::min(to, from + kOfEach);
-      rows_.push_back({FoundRow::Kind::kHeading, source});
-      for (size_t i = from; i < shown; ++i) rows_.push_back({FoundRow::Kind::kHit, source, i});
-      if (shown < to) rows_.push_back({FoundRow::Kind::kMore, source, to - shown});
-      from = to;
-    }
-    list_errors();
-    list_drills();
-    if (!files_.empty()) rows_.push_back({.kind = FoundRow::Kind::kHeading, .title = "gui.recent_files"});
-    for (size_t i = 0; i < files_.size(); ++i) rows_.push_back({.kind = FoundRow::Kind::kFile, .number = i});
-    const auto before_actions = std::ssize(rows_);
-    if (!actions_.empty()) rows_.push_back({.kind = FoundRow::Kind::kHeading, .title = "gui.commands"});
-    for (size_t i = 0; i < actions_.size(); ++i) rows_.push_back({.kind = FoundRow::Kind::kAction, .number = i});
-    if (actions_first_) std::rotate(rows_.begin(), rows_.begin() + before_actions, rows_.end());
+  /// Lessons and the like go by their numbers; an entry by its word in the other language, too.
+  static FoundRow hit_row(const Ui& ui, const Hit& hit) {
+    const bool entry = hit.source == Source::kEntry;
+    return {.id = "found/" + hit.id,
+            .label = entry ? "" : ui.lesson_label(hit.id),
+            .title = hit.title.in(ui.chinese()),
+            .note = entry && hit.title.zh != hit.title.en ? hit.title.in(!ui.chinese()) : "",
+            .excerpt = ui.with_lesson_numbers(hit.line),
+            .open = [hit](const Frame& frame) { open_hit(frame, hit); }};
   }
 
-  float list_height(const Ui& ui) const {
+  static FoundRow symptom_row(const course::SymptomHit& hit, const AnyCommand& command) {
+    return {.id = "found/" + hit.id,
+            .label = hit.label,
+            .title = hit.title,
+            .marks_words = !hit.exact,
+            .open = asking(command)};
+  }
+
+  void list_errors(const Frame& frame) {
+    const auto& known = course::known_errors();
+    problem_ = known ? "" : scenario::describe(known.problems().front());
+    if (!known) return;
+    auto hits = course::find_errors(known.value(), typed_.text, frame.ui.chinese());
+    if (frame.view.commanding) std::erase_if(hits, [](const course::SymptomHit& hit) { return !hit.exact; });
+    FoundRows group;
+    for (const course::SymptomHit& hit : hits)
+      group.emplace_back(symptom_row(hit, cmd::ShowMoment{hit.id})).cause = hit.text;
+    shorten(frame, group, kOfErrors, "more/errors");
+    insert_group(place_for(hits), frame.words("known_errors.title"), group);
+  }
+
+  void list_drills(const Frame& frame) {
+    const auto hits = course::find_drills(frame.shelf.drills, typed_.text, frame.ui.chinese());
+    FoundRows group;
+    for (const course::SymptomHit& hit : hits)
+      group.emplace_back(symptom_row(hit, cmd::ShowPage{Page::kDrills, hit.id})).excerpt = hit.text;
+    insert_group(place_for(hits), frame.words("gui.drills"), group);
+  }
+
+  /// Those that were opened lately: each one's name, and the folder behind it.
+  void list_files(const Frame& frame) {
+    FoundRows group;
+    for (const std::string& file : frame.view.recent) {
+      const std::string name = std::filesystem::path(file).filename().string();
+      const std::string folder = std::filesystem::path(file).parent_path().string();
+      group.push_back(
+          {.id = "file/" + name, .title = name, .style = {}, .note = folder, .open = asking(cmd::Open{file})});
+    }
+    insert_group(rows_.end(), frame.words("gui.recent_files"), group);
+  }
+
+  void list_actions(const Frame& frame) {
+    FoundRows group;
+    for (const NamedAction& action : named_actions(frame.keys)) {
+      if (!is_meant(action, words_)) continue;
+      std::string name = frame.words(action.what);
+      if (action.command.is<cmd::ClientAction>()) name += "  " + frame.view.chosen;  // It is done to the chosen client.
+      const std::string id = "do/" + std::to_string(group.size());
+      group.push_back({.id = id, .title = name, .style = {}, .key = action.key, .open = asking(action.command)});
+    }
+    insert_group(frame.view.commanding ? rows_.begin() : rows_.end(), frame.words("gui.commands"), group);
+  }
+
+  float list_height(const Ui& ui, float width) const {
     if (words_.empty() && rows_.empty()) return 0;
     float high = rows_.empty() ? ui.em(2) : ui.em(0.4f);
-    for (const FoundRow& row : rows_) high += row.height(ui);
+    for (const FoundRow& row : rows_) high += row.height(ui, width);
     return high;
   }
 
@@ -253,97 +294,28 @@ class SearchPanel {
 
   void draw_row(const Frame& frame, size_t number) {
     const Ui& ui = frame.ui;
-    const FoundRow row = rows_[number];
-    const Rect rect = cursor_row(row.height(ui));
-    if (!row.can_choose()) {
-      const std::string title = row.title.empty() ? source_name(frame, row.source) : frame.words(row.title);
-      ui.text(title, {rect.x + ui.em(1.1f), rect.y + ui.em(0.4f), rect.w, rect.h - ui.em(0.4f)}, kHeadingText);
-    } else {
-      draw_choice(frame, number, rect);
-      if (std::exchange(clicked_, false)) open(frame, number);
+    const FoundRow& row = rows_[number];
+    const Rect rect = take_row(row.height(ui, ImGui::GetWindowWidth()));
+    const Touched touched = row.can_choose() ? touch(ui, {.id = row.id, .rect = rect, .text = row.title}) : Touched();
+    ui.highlight(rect, number == chosen_, touched.hovered);
+    if (number == chosen_ && follow_) keep_in_sight(rect);
+    const float top = rect.y + ui.em(row.can_choose() ? 0.2f : 0.5f);
+    draw_texts(ui, row, {rect.x + ui.em(1.1f), top, rect.w - ui.em(2), ui.em(1.5f)});
+    if (touched.clicked) open(frame, number);
+  }
+
+  void draw_texts(const Ui& ui, const FoundRow& row, Rect line) const {
+    const std::vector<std::string> words = row.marks_words ? words_ : std::vector<std::string>();
+    const Rect below = {line.x, line.bottom(), line.w, ui.em(1.3f)};
+    draw_keycap(ui, row.key, line, scene::Align::kRight);
+    line.w -= keycap_width(ui, row.key);
+    for (const auto& [text, style] : {std::pair(row.label, kSmallDim), {row.title, row.style}, {row.note, kSmallDim}}) {
+      draw_found(ui, words, text, line, style);
+      const float taken = text.empty() ? 0 : ui.width(text, style) + ui.em(0.6f);
+      line = {line.x + taken, line.y, line.w - taken, line.h};
     }
-    ImGui::SetCursorScreenPos(top_left(rect));
-    ImGui::Dummy({rect.w, rect.h});
-  }
-
-  /// Its name, and the folder behind it.
-  void draw_file(const Frame& frame, size_t number, const Rect& rect) {
-    const Ui& ui = frame.ui;
-    const std::filesystem::path file = files_[rows_[number].number];
-    const std::string name = file.filename().string();
-    touch_row(ui, number, {.id = "file/" + name, .rect = rect, .text = name});
-    const float left = rect.x + ui.em(1.1f);
-    const float wide = std::min(ui.width(name, kBodyText) + ui.em(0.8f), rect.w - ui.em(2));
-    ui.text(name, {left, rect.y, wide, rect.h}, kBodyText);
-    ui.text(file.parent_path().string(), {left + wide, rect.y, rect.w - wide - ui.em(2), rect.h}, kSmallDim);
-  }
-
-  void draw_symptom(const Frame& frame, size_t number, const course::SymptomHit& hit, const Rect& rect) {
-    const Ui& ui = frame.ui;
-    touch_row(ui, number, {.id = "found/" + hit.id, .rect = rect, .text = hit.title});
-    Rect line = {rect.x + ui.em(1.1f), rect.y + ui.em(0.2f), rect.w - ui.em(2), ui.em(1.5f)};
-    const float label = ui.width(hit.label, kSmallDim) + ui.em(0.6f);
-    ui.text(hit.label, {line.x, line.y, label, line.h}, kSmallDim);
-    draw_found(ui, hit.exact ? std::vector<std::string>() : words_, hit.title,
-               {line.x + label, line.y, line.w - label, line.h}, kStrongText);
-    for (const std::string& text : rows_[number].lines) {
-      line = {line.x, line.bottom(), line.w, ui.em(1.3f)};
-      ui.text(text, line, kSmallDim);
-    }
-  }
-
-  void draw_choice(const Frame& frame, size_t number, const Rect& rect) {
-    const Ui& ui = frame.ui;
-    const FoundRow row = rows_[number];
-    if (row.kind == FoundRow::Kind::kAction) return draw_action(frame, number, rect);
-    if (row.kind == FoundRow::Kind::kFile) return draw_file(frame, number, rect);
-    if (row.kind == FoundRow::Kind::kError) return draw_symptom(frame, number, errors_[row.number], rect);
-    if (row.kind == FoundRow::Kind::kDrill) return draw_symptom(frame, number, drills_[row.number], rect);
-    const bool is_hit = row.kind == FoundRow::Kind::kHit;
-    const std::string more = is_hit ? "" : frame.say("gui.more_of", {std::to_string(row.number)});
-    const std::string group =
-        row.kind == FoundRow::Kind::kMoreErrors ? "errors" : std::to_string(static_cast<int>(row.source));
-    const std::string id = is_hit ? "found/" + hits_[row.number].id : "more/" + group;
-    const std::string text = is_hit ? hits_[row.number].title.in(ui.chinese()) : more;
-    touch_row(ui, number, {.id = id, .rect = rect, .text = text});
-    if (is_hit) draw_hit(ui, hits_[row.number], rect);
-    if (!is_hit) ui.text(more, {rect.x + ui.em(1.1f), rect.y, rect.w, rect.h}, kSmallDim);
-  }
-
-  void touch_row(const Ui& ui, size_t number, const TouchSpec& spec) {
-    const Touched touched = touch(ui, spec);
-    clicked_ = touched.clicked;
-    ui.highlight(spec.rect, number == chosen_, touched.hovered);
-    if (number == chosen_ && follow_) keep_in_sight(spec.rect);
-  }
-
-  void draw_action(const Frame& frame, size_t number, const Rect& rect) {
-    const Ui& ui = frame.ui;
-    const NamedAction& action = actions_[rows_[number].number];
-    std::string name = frame.words(action.what);
-    if (action.command.is<cmd::ClientAction>()) name += "  " + frame.view.chosen;  // It is done to the chosen client.
-    touch_row(ui, number, {.id = "do/" + std::to_string(rows_[number].number), .rect = rect, .text = name});
-    const float key = keycap_width(ui, action.key) + ui.em(1.1f);
-    draw_found(ui, words_, name, {rect.x + ui.em(1.1f), rect.y, rect.w - ui.em(1.6f) - key, rect.h}, kBodyText);
-    draw_keycap(ui, action.key, {rect.right() - key, rect.y, key, rect.h});
-  }
-
-  void draw_hit(const Ui& ui, const Hit& hit, const Rect& rect) const {
-    const float left = rect.x + ui.em(1.1f);
-    const float room = rect.w - ui.em(2);
-    const float y = rect.y + ui.em(0.2f);
-    // Lessons and the like go by their numbers; an entry by its word in the other language, too.
-    const bool entry = hit.source == Source::kEntry;
-    const bool same = hit.title.zh == hit.title.en;
-    const std::string beside = !entry ? ui.lesson_label(hit.id) : same ? "" : hit.title.in(!ui.chinese());
-    const std::string& title = hit.title.in(ui.chinese());
-    const float wide = ui.width(entry ? title : beside, entry ? kStrongText : kSmallDim) + ui.em(0.6f);
-    const Rect first = {left, y, std::min(wide, room), ui.em(1.5f)};
-    const Rect second = {left + wide, y, room - wide, ui.em(1.5f)};
-    draw_found(ui, words_, title, entry ? first : second, kStrongText);
-    draw_found(ui, words_, beside, entry ? second : first, kSmallDim);
-    const std::string line = ui.with_lesson_numbers(hit.line);
-    draw_found(ui, words_, line, {left, y + ui.em(1.45f), room, ui.em(1.3f)}, kSmallDim);
+    draw_found(ui, words, row.excerpt, below, kSmallDim);
+    draw_text_lines(ui, row.cause_lines(ui, ImGui::GetWindowWidth()), below, kSmallDim);
   }
 
   /// Scrolls as far as it needs.
@@ -357,20 +329,12 @@ class SearchPanel {
 
   void open(const Frame& frame, size_t number) {
     const FoundRow row = rows_[std::min(number, rows_.size() - 1)];
-    if (row.kind == FoundRow::Kind::kMore) {
-      all_of_ = row.source;
-      return list_rows();
-    }
-    if (row.kind == FoundRow::Kind::kMoreErrors) {
-      all_errors_ = true;
-      return list_rows();
+    if (!row.open) {
+      expanded_.insert(row.id);
+      return list_rows(frame);
     }
     frame.change([](View& next) { next.searching = false; });
-    if (row.kind == FoundRow::Kind::kAction) return frame.ask(actions_[row.number].command);
-    if (row.kind == FoundRow::Kind::kFile) return frame.ask(cmd::Open{files_[row.number]});
-    if (row.kind == FoundRow::Kind::kError) return frame.ask(cmd::ShowMoment{errors_[row.number].id});
-    if (row.kind == FoundRow::Kind::kDrill) return frame.ask(cmd::ShowPage{Page::kDrills, drills_[row.number].id});
-    open_hit(frame, hits_[row.number]);
+    row.open(frame);
   }
 
   static void open_hit(const Frame& frame, const Hit& hit) {
@@ -386,18 +350,10 @@ class SearchPanel {
   Typed typed_;
   std::string found_for_;  ///< the language, and what was typed, for which the rest was found
   std::vector<std::string> words_;
-  std::vector<Hit> hits_;
-  std::vector<course::SymptomHit> errors_;
-  std::vector<course::SymptomHit> drills_;
-  bool all_errors_ = false;
   std::string problem_;  ///< why the known errors cannot be read
-  bool actions_first_ = false;
-  std::vector<NamedAction> actions_;
-  std::vector<std::string> files_;  ///< that were opened lately, as long as nothing is typed
-  std::vector<FoundRow> rows_;
-  Source all_of_ = Source::kSources_;  ///< of this kind all are shown
+  FoundRows rows_;
+  std::set<std::string> expanded_;  ///< ids of the "more" rows that were chosen
   size_t chosen_ = 0;
-  bool clicked_ = false;  ///< the row that is being drawn
   bool follow_ = false;  ///< the chosen row is to come into sight
 };
 
