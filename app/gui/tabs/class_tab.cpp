@@ -8,7 +8,6 @@
 #include <utility>
 
 #include "classroom/class_run.h"
-#include "classroom/qr_code.h"
 #include "gui/vote/qr_view.h"
 #include "gui/widgets/button_row.h"
 #include "gui/widgets/flow.h"
@@ -50,10 +49,10 @@ class ClassTab final : public TabContent {
  private:
   // ---- The way in ------------------------------------------------------------------------------------
   void draw_door(const Ui& ui, const std::string& link) {
-    if (link != link_) code_ = live::qr_code(link_ = link);
-    const float size = qr_side(code_, std::min(ImGui::GetContentRegionAvail().x, ui.em(kCodeSize)));
+    const live::QrCode& code = qr_code_of(link);
+    const float size = qr_side(code, std::min(ImGui::GetContentRegionAvail().x, ui.em(kCodeSize)));
     const Rect place = take_row(size);
-    draw_qr_code(ui, code_, {place.x, place.y}, size);
+    draw_qr_code(ui, code, {place.x, place.y}, size);
     gap(ui, 0.5f);
     paragraph(ui, link, {.font = scene::Font::kBold});
     paragraph(ui, "lockstep join " + link + " --name " + std::string(i18n::message(ui.language, "gui.class_your_name")),
@@ -203,8 +202,6 @@ class ClassTab final : public TabContent {
 
   bool open_ = true;
   bool ends_ = false;  // The teacher has yet to say that it is meant so.
-  std::string link_;
-  live::QrCode code_;
   std::vector<std::string> clients_;  // as they are now; the host is first
   trace::Truth truth_;
 };

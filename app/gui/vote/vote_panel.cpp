@@ -166,23 +166,14 @@ class VoteView {
   scene::Rect room_;
 };
 
-class VotePanel {
- public:
-  void draw(const Frame& frame, scene::Rect rect) {
-    const std::string& link = frame.model<VoteStatus>().link;
-    if (link != link_) code_ = live::qr_code(link_ = link);
-    const Pane pane(frame.ui, {.id = "vote", .rect = rect});
-    draw_edge(frame.ui, rect, Edge::kLeft);
-    if (rect.y > 0) draw_edge(frame.ui, rect, Edge::kTop);
-    const scene::Rect room = rect.inset(frame.ui.em(frame.view.votes_below_picture() ? 0.3f : 0.5f));
-    const Scroll scroll("vote content", room, 0);
-    VoteView(frame, room).draw(code_);
-  }
-
- private:
-  std::string link_;
-  live::QrCode code_;
-};
+void draw_vote_panel(const Frame& frame, scene::Rect rect) {
+  const Pane pane(frame.ui, {.id = "vote", .rect = rect});
+  draw_edge(frame.ui, rect, Edge::kLeft);
+  if (rect.y > 0) draw_edge(frame.ui, rect, Edge::kTop);
+  const scene::Rect room = rect.inset(frame.ui.em(frame.view.votes_below_picture() ? 0.3f : 0.5f));
+  const Scroll scroll("vote content", room, 0);
+  VoteView(frame, room).draw(qr_code_of(frame.model<VoteStatus>().link));
+}
 
 }  // namespace
 
@@ -206,7 +197,7 @@ std::optional<ButtonSpec> vote_button(const Frame& frame) {
   return ButtonSpec{.id = "vote/open", .text = frame.words("vote.open"), .primary = true};
 }
 
-std::unique_ptr<Panel> vote_panel() { return make_panel<VotePanel>("vote", Place::kVote); }
+std::unique_ptr<Panel> vote_panel() { return make_panel("vote", Place::kVote, draw_vote_panel); }
 
 }  // namespace lockstep::gui
 #endif
