@@ -193,7 +193,7 @@ class GradePage final : public TabContent {
         paragraph(ui, i18n::tr(ui.language, "grade.search_progress", search.done, search.total), kDimText);
       const float known = static_cast<float>(done) / static_cast<float>(cases.size());
       const float searched = search.total == 0 ? 0 : static_cast<float>(search.done) / static_cast<float>(search.total);
-      draw_progress(ui, cases.back().search == grade::Disturbance::kNone ? known : (known + searched) / 2);
+      progress_bar(ui, cases.back().search == grade::Disturbance::kNone ? known : (known + searched) / 2);
     } else {
       if (grading.stage != nullptr) draw_stage_verdict(ui, *grading.stage, report);
       const std::vector<std::string> lines = grade::summary_of(report, ui.language);
@@ -231,12 +231,6 @@ class GradePage final : public TabContent {
     for (const grade::Candidate& one : candidates) {
       if (add_button(buttons, {.id = "grade/choose/" + one.name, .text = one.name})) start(frame, one.selection);
     }
-  }
-
-  static void draw_progress(const Ui& ui, float share) {
-    const scene::Rect bar = take_row(ui.em(0.3f));
-    ui.fill(bar, {scene::Role::kLine});
-    ui.fill({bar.x, bar.y, bar.w * share, bar.h}, {scene::Role::kAccent});
   }
 
   void draw_case(const Frame& frame, const grade::Report& report, size_t index) {

@@ -10,6 +10,7 @@
 #include "classroom/class_run.h"
 #include "gui/vote/qr_view.h"
 #include "gui/widgets/button_row.h"
+#include "gui/widgets/choice.h"
 #include "gui/widgets/flow.h"
 #include "i18n/messages.h"
 #endif
@@ -21,7 +22,6 @@ namespace {
 
 using live::JoinAction;
 using scene::Rect;
-using scene::Role;
 
 /// So much of it is shown at most, in ems: a hall reads it from afar.
 constexpr float kCodeSize = 16;
@@ -118,14 +118,13 @@ class ClassTab final : public TabContent {
     const std::vector<std::string> options = ballot.options(ui.language);
     const std::vector<size_t> counts = ballot.counts();
     for (size_t i = 0; i < options.size(); ++i) {
-      const bool right = ballot.answer() == i;
+      const std::string id = "class/option/" + std::to_string(i + 1);
+      AnswerSpec option = {.id = id, .text = options[i], .enabled = false, .compact = true};
+      if (ballot.answer() == i) option.look = ChoiceLook::kRight;
+      const float share = static_cast<float>(counts[i]) / std::max(1.0f, static_cast<float>(ballot.votes()));
       // Who sees how others vote, votes like them.
-      const std::string count = ballot.is_open() ? "" : "  " + std::to_string(counts[i]);
-      flow(ui,
-           {{options[i], right ? Style{.font = scene::Font::kBold, .ink = {.role = Role::kOk}} : kBodyText},
-            {count, kDimText}},
-           {.indent = ui.em(1.3f), .marker = right ? "✓" : "·"});
-      if (!ballot.is_open()) draw_bar(ui, counts[i], ballot.votes(), right);
+      if (!ballot.is_open()) option.votes = {id + "/votes", std::to_string(counts[i]), share};
+      choice(ui, option);
     }
     gap(ui, 0.3f);
     const std::string people = std::to_string(clients_.size() - 1);
@@ -134,14 +133,6 @@ class ClassTab final : public TabContent {
     if (ballot.is_open() && buttons.add({.id = "class/close-vote", .text = frame.words("vote.close"), .tight = true}))
       seats.close_ballot();
     if (buttons.add({.id = "class/withdraw", .text = frame.words("gui.class_withdraw"), .tight = true})) seats.ask({});
-  }
-
-  static void draw_bar(const Ui& ui, size_t count, size_t all, bool right) {
-    const Rect line = take_row(ui.em(0.7f));
-    Rect bar = {line.x + ui.em(1.3f), line.y, line.w - ui.em(1.3f), ui.em(0.3f)};
-    ui.fill(bar, {Role::kLine}, ui.em(0.15f));
-    bar.w = all == 0 ? 0 : bar.w * static_cast<float>(count) / static_cast<float>(all);
-    ui.fill(bar, {right ? Role::kOk : Role::kTextDim}, ui.em(0.15f));
   }
 
   // ---- Everybody -------------------------------------------------------------------------------------

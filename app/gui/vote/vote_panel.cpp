@@ -21,12 +21,6 @@ size_t vote_total(const std::vector<size_t>& counts) {
   return std::accumulate(counts.begin(), counts.end(), size_t{0});
 }
 
-void draw_share(const Ui& ui, const scene::Rect& rect, size_t part, size_t whole, scene::Role role) {
-  const float share = whole == 0 ? 0 : static_cast<float>(part) / static_cast<float>(whole);
-  ui.fill(rect, {scene::Role::kLine});
-  ui.fill({rect.x, rect.y, std::round(share * rect.w), rect.h}, {role});
-}
-
 /// Draws one frame of the panel. Its cursor starts at the top of `room`.
 class VoteView {
  public:
@@ -143,10 +137,10 @@ class VoteView {
   void draw_count() const {
     const voting::Tally& tally = status_.tally;
     paragraph(frame_.ui, vote_summary(frame_), kStrongText);
-    const scene::Rect progress = {room_.x, ImGui::GetCursorScreenPos().y, room_.w, ui_.em(0.4f)};
-    if (tally.open)
-      draw_share(ui_, progress, vote_total(tally.rounds.back()), tally.participants, scene::Role::kAccent);
-    gap(ui_, 0.8f);
+    if (!tally.open) return gap(ui_, 0.8f);
+    const auto votes = static_cast<float>(vote_total(tally.rounds.back()));
+    progress_bar(ui_, votes / std::max(1.0f, static_cast<float>(tally.participants)));
+    gap(ui_, 0.4f);
   }
 
   /// Drive scripts of earlier versions find the vote's button and the result's heading here.

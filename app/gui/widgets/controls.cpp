@@ -295,6 +295,12 @@ void draw_disc(const Ui& ui, scene::Point center, float radius, int32_t identity
   ui.text(letter, {from.x, from.y, 2 * half, 2 * radius}, style, scene::Align::kCenter);
 }
 
+void progress_bar(const Ui& ui, float share) {
+  const Rect line = take_row(ui.em(0.4f));
+  ui.fill(line, {Role::kLine});
+  ui.fill({line.x, line.y, std::round(share * line.w), line.h}, {Role::kAccent});
+}
+
 void heading(const Ui& ui, std::string_view text) {
   gap(ui, 0.9f);
   paragraph(ui, text, kHeadingText);

@@ -93,6 +93,8 @@ void draw_icon(ImDrawList& list, Icon icon, scene::Rect box, ImU32 color);
 float disc_width(const Ui& ui, float radius, std::string_view letter);
 void draw_disc(const Ui& ui, scene::Point center, float radius, int32_t identity, std::string_view letter, bool filled);
 
+/// As wide as the window, and filled to `share`, from 0 to 1.
+void progress_bar(const Ui& ui, float share);
 /// A heading with room above; for the parts of a panel.
 void heading(const Ui& ui, std::string_view text);
 /// Room, in ems.
