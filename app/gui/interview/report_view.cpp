@@ -22,21 +22,6 @@ void draw_report_lesson(const Frame& frame, Walk& walk, const std::string& id_pr
   if (walk.step(ui, row(ui, spec))) frame.ask(cmd::Open{entry.file});
 }
 
-void draw_report_item(const Frame& frame, Walk& walk, const course::ReportItem& item, size_t number) {
-  const Ui& ui = frame.ui;
-  const bool complete = item.missed.empty();
-  gap(ui, 0.4F);
-  flow(ui, runs_of(item.subject.in(ui.chinese())),
-       {.indent = ui.em(1.3F),
-        .marker = complete ? "✓" : "✗",
-        .marker_style = {.ink = {.role = complete ? scene::Role::kOk : scene::Role::kWarn}}});
-  if (complete) return;
-  for (const course::Text& missed : item.missed)
-    flow(ui, runs_of(missed.in(ui.chinese()), kDimText), {.indent = ui.em(2.6F), .marker = "–"});
-  for (const std::string& lesson : item.lessons)
-    draw_report_lesson(frame, walk, "mock/lesson/" + std::to_string(number) + "/", lesson);
-}
-
 std::string round_score(const Frame& frame, const std::vector<course::ReportItem>& items, course::Round round) {
   const course::InterviewScore score = course::score_of(items, round);
   if (score.points == 0) return frame.words("interview.not_answered");
@@ -85,6 +70,17 @@ std::string round_title(const Frame& frame, const course::InterviewRounds& inter
   return frame.say("interview.round", {std::to_string(static_cast<int>(round) + 1), frame.word(name)});
 }
 
+void draw_missed_points(const Ui& ui, const course::Text& subject, const std::vector<course::Text>& points) {
+  const bool complete = points.empty();
+  gap(ui, 0.4F);
+  flow(ui, runs_of(subject.in(ui.chinese())),
+       {.indent = ui.em(1.3F),
+        .marker = complete ? "✓" : "✗",
+        .marker_style = {.ink = {.role = complete ? scene::Role::kOk : scene::Role::kWarn}}});
+  for (const course::Text& missed : points)
+    flow(ui, runs_of(missed.in(ui.chinese()), kDimText), {.indent = ui.em(2.6F), .marker = "–"});
+}
+
 void draw_interview_report(const Frame& frame, const course::InterviewRounds& interview, Walk& walk) {
   using course::Round;
   const std::vector<course::ReportItem> items = interview.report();
@@ -94,7 +90,11 @@ void draw_interview_report(const Frame& frame, const course::InterviewRounds& in
   for (const Round round : {Round::kQuestions, Round::kReview, Round::kProblem}) {
     heading(frame.ui, round_title(frame, interview, round) + "  ·  " + round_score(frame, items, round));
     for (size_t i = 0; i < items.size(); ++i) {
-      if (items[i].round == round) draw_report_item(frame, walk, items[i], i + 1);
+      if (items[i].round != round) continue;
+      draw_missed_points(frame.ui, items[i].subject, items[i].missed);
+      if (items[i].missed.empty()) continue;
+      for (const std::string& lesson : items[i].lessons)
+        draw_report_lesson(frame, walk, "mock/lesson/" + std::to_string(i + 1) + "/", lesson);
     }
   }
 }

@@ -12,6 +12,9 @@ namespace lockstep::gui {
 /// "Round 2 of 3 · Code review"
 std::string round_title(const Frame& frame, const course::InterviewRounds& interview, course::Round round);
 
+/// A question with what was left out of its answer. All texts are Markdown.
+void draw_missed_points(const Ui& ui, const course::Text& subject, const std::vector<course::Text>& points);
+
 void draw_interview_report(const Frame& frame, const course::InterviewRounds& interview, Walk& walk);
 
 }  // namespace lockstep::gui

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "gui/interview/report_view.h"
 #include "gui/model/commands/study.h"
 #include "gui/pages/card_view.h"
 #include "gui/widgets/button_row.h"
@@ -26,23 +27,15 @@ std::string clock_text(TimeUs time) { return fmt::format("{}:{:02}", time / kSec
 
 /// A question with what was left out of its answer.
 void draw_result(const Frame& frame, const course::Asked& asked) {
-  const Ui& ui = frame.ui;
   const course::Card& card = *course::find_card(frame.shelf.topics, asked.card);
-  const std::optional<size_t> missing = asked.missing();
-  const scene::Role role = missing ? scene::Role::kWarn : scene::Role::kOk;
-  gap(ui, 0.4f);
-  flow(ui, runs_of(card.ask.in(ui.chinese())),
-       {.indent = ui.em(1.3f),
-        .marker = missing ? "·" : "✓",
-        .marker_style = {.font = scene::Font::kBold, .ink = {.role = role}}});
+  std::vector<course::Text> missed;
   for (size_t i = 0; i < asked.said.size(); ++i) {
     if (asked.said[i]) continue;
-    std::vector<FlowRun> text = runs_of(card.points[i].text.in(ui.chinese()), kDimText);
+    missed.push_back(card.points[i].text);
     if (i == asked.follow_up_point() && asked.recovered)
-      text.push_back({.text = "  " + frame.words("gui.mock_recovered"),
-                      .style = {.level = Level::kSmall, .ink = {.role = scene::Role::kOk}}});
-    flow(ui, text, {.indent = ui.em(2.6f), .marker = "–"});
+      missed.back() = i18n::both("common.with_note", missed.back(), i18n::both("gui.mock_recovered"));
   }
+  draw_missed_points(frame.ui, card.ask, missed);
 }
 
 }  // namespace
