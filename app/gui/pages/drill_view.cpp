@@ -11,8 +11,8 @@
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/study.h"
 #include "gui/pages/drill_view.h"
-#include "gui/panels/panel.h"
 #include "gui/resume/saved_json.h"
+#include "gui/stop/content.h"
 #include "gui/widgets/button_row.h"
 #include "gui/widgets/choice.h"
 #include "gui/widgets/controls.h"
@@ -22,6 +22,7 @@
 #include "gui/widgets/prose_view.h"
 #include "gui/widgets/walk.h"
 #include "i18n/messages.h"
+#include "storyboard/kinds.h"
 
 namespace lockstep::gui {
 namespace {
@@ -214,17 +215,18 @@ class Sitting final : public DrillView {
         news.drills[drill().id][incident_.fault().id] = i == fault();
         frame.ask(cmd::ImportProgress{news});
       }
-      gap(frame.ui, 0.45f);
     }
   }
 
   void draw_truth(const Frame& frame) {
     const Ui& ui = frame.ui;
-    const bool right = *diagnosis_ == fault();
-    const Role role = right ? Role::kOk : Role::kDanger;
-    paragraph(ui, frame.word(right ? "gui.right" : "gui.wrong"), {.font = scene::Font::kBold, .ink = {.role = role}});
-    gap(ui, 0.3f);
-    draw_aside(ui, incident_.fault().truth.in(ui.chinese()), role);
+    const auto text = [&](size_t index) { return drill().faults[index].diagnosis.in(ui.language); };
+    auto outcome = storyboard::judge(text(*diagnosis_), *diagnosis_ == fault(), text(fault()), ui.language);
+    outcome.given.clear();  // It is marked right above.
+    outcome.why = incident_.fault().truth.in(ui.language);
+    stop::Blocks verdict;
+    stop::add_outcome(verdict, outcome);
+    stop::draw_plain(frame, verdict);
     gap(ui, 0.6f);
     flow(ui, {{.text = trace::time_text(decided_.time_us) + "  ", .style = kDimText},
               {.text = trace::sentence(decided_, ui.language)}});
@@ -270,7 +272,6 @@ class Sitting final : public DrillView {
                                .text = remedy.text.in(ui.chinese()),
                                .look = tried_.count(i) > 0 ? ChoiceLook::kChosen : ChoiceLook::kPlain};
       if (walk_.step(ui, choice(ui, spec)) && tried_.erase(i) == 0) try_remedy(i);
-      gap(ui, 0.45f);
       if (tried_.count(i) > 0) draw_outcome(frame, i);
     }
     if (tried_.empty()) draw_results(frame, drill().watch_us, {before_, alone_});
