@@ -98,6 +98,8 @@ struct DialogSpec {
 };
 /// Returns the card's rectangle.
 scene::Rect draw_dialog(const Frame& frame, const DialogSpec& spec, const std::function<void()>& draw_content);
+/// A click beside a card closes it. Above it is the button that does so, too.
+bool was_clicked_beside(const Frame& frame, const scene::Rect& card);
 
 /// Every panel, in the order in which they are drawn.
 std::vector<std::unique_ptr<Panel>> all_panels();

@@ -51,6 +51,10 @@ scene::Rect draw_dialog(const Frame& frame, const DialogSpec& spec, const std::f
   return box;
 }
 
+bool was_clicked_beside(const Frame& frame, const scene::Rect& card) {
+  return ImGui::IsMouseClicked(0) && frame.mouse.y > card.y && !card.contains(frame.mouse);
+}
+
 std::vector<std::unique_ptr<Panel>> all_panels() {
   std::vector<std::unique_ptr<Panel>> panels;
   panels.push_back(top_bar());

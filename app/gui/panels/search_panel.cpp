@@ -1,6 +1,7 @@
 // The search over everything: one field, and below it what the whole course has, by kind, best first, and what can be done.
 // As the command palette it lists the commands first (all, if nothing is typed), then what matches by id or title.
 #include <GLFW/glfw3.h>
+#include <imgui_internal.h>
 
 #include <algorithm>
 #include <filesystem>
@@ -122,7 +123,7 @@ class SearchPanel {
     if (text_field(frame.ui, {.id = "search/field", .hint = frame.words(hint)}, field, typed_)) find(frame);
     listen(frame);
     draw_list(frame, {box.x + 1, box.y + head, box.w - 2, box.h - head - foot});
-    close_by_click(frame, box);
+    if (was_clicked_beside(frame, box)) frame.change([](View& next) { next.searching = false; });
     const Rect footer = {field.x + ui.em(0.4f), box.bottom() - foot, field.w, foot};
     if (!problem_.empty()) ui.text(problem_, footer, kSmallDim);
     if (problem_.empty() && shows_shortcuts()) ui.text(frame.word("gui.search_keys"), footer, kSmallDim);
@@ -149,6 +150,7 @@ class SearchPanel {
     list_drills(frame);
     if (words_.empty() && !frame.view.commanding) return list_files(frame);
     list_actions(frame);
+    if (rows_.empty()) rows_ = {{.title = frame.words("gui.nothing_found"), .style = kDimText, .marks_words = false}};
   }
 
   void insert_group(FoundRows::iterator at, const std::string& title, FoundRows group) {
@@ -248,17 +250,9 @@ class SearchPanel {
   }
 
   float list_height(const Ui& ui, float width) const {
-    if (words_.empty() && rows_.empty()) return 0;
-    float high = rows_.empty() ? ui.em(2) : ui.em(0.4f);
+    float high = rows_.empty() ? 0 : ui.em(0.4f);
     for (const FoundRow& row : rows_) high += row.height(ui, width);
     return high;
-  }
-
-  /// A click beside it closes it; above it stands the button that does so, too.
-  static void close_by_click(const Frame& frame, const Rect& box) {
-    const scene::Point mouse = frame.mouse;
-    const bool beside = mouse.y > box.y && (mouse.y > box.bottom() || mouse.x < box.x || mouse.x > box.right());
-    if (beside && ImGui::IsMouseClicked(0)) frame.change([](View& next) { next.searching = false; });
   }
 
   /// The keys that move through the list.
@@ -283,12 +277,8 @@ class SearchPanel {
   }
 
   void draw_list(const Frame& frame, const Rect& rect) {
-    const Ui& ui = frame.ui;
-    if ((words_.empty() && rows_.empty()) || rect.h <= 0) return;
+    if (rows_.empty() || rect.h <= 0) return;
     const Scroll scroll("search list", rect, 0);
-    if (rows_.empty())
-      ui.text(frame.word("gui.nothing_found"), {rect.x + ui.em(1.1f), rect.y, rect.w - ui.em(2), ui.em(1.9f)},
-              kDimText);
     for (size_t i = 0; i < rows_.size(); ++i) draw_row(frame, i);
   }
 
@@ -298,7 +288,7 @@ class SearchPanel {
     const Rect rect = take_row(row.height(ui, ImGui::GetWindowWidth()));
     const Touched touched = row.can_choose() ? touch(ui, {.id = row.id, .rect = rect, .text = row.title}) : Touched();
     ui.highlight(rect, number == chosen_, touched.hovered);
-    if (number == chosen_ && follow_) keep_in_sight(rect);
+    if (number == chosen_ && std::exchange(follow_, false)) ImGui::ScrollToItem(ImGuiScrollFlags_KeepVisibleEdgeY);
     const float top = rect.y + ui.em(row.can_choose() ? 0.2f : 0.5f);
     draw_texts(ui, row, {rect.x + ui.em(1.1f), top, rect.w - ui.em(2), ui.em(1.5f)});
     if (touched.clicked) open(frame, number);
@@ -316,15 +306,6 @@ class SearchPanel {
     }
     draw_found(ui, words, row.excerpt, below, kSmallDim);
     draw_text_lines(ui, row.cause_lines(ui, ImGui::GetWindowWidth()), below, kSmallDim);
-  }
-
-  /// Scrolls as far as it needs.
-  void keep_in_sight(const Rect& rect) {
-    follow_ = false;
-    const float top = ImGui::GetWindowPos().y;
-    const float bottom = top + ImGui::GetWindowHeight();
-    if (rect.y < top) ImGui::SetScrollY(ImGui::GetScrollY() + rect.y - top);
-    if (rect.bottom() > bottom) ImGui::SetScrollY(ImGui::GetScrollY() + rect.bottom() - bottom);
   }
 
   void open(const Frame& frame, size_t number) {

@@ -50,7 +50,8 @@ class TakePanel {
     const Ui& ui = frame.ui;
     const float wide = std::min(rect.w, ui.em(33));
     const Rect room = {rect.right() - wide, rect.y + ui.em(2.6f), wide, rect.h - ui.em(2.6f)};
-    close_by_click(frame, draw_dialog(frame, {"take", room}, [&] { draw_parts(frame); }));
+    const Rect card = draw_dialog(frame, {"take", room}, [&] { draw_parts(frame); });
+    if (was_clicked_beside(frame, card)) frame.change([](View& next) { next.taking = false; });
   }
 
  private:
@@ -103,12 +104,6 @@ class TakePanel {
     }
     if (!frame.view.notice.empty()) return paragraph(ui, frame.view.notice, kBodyText);
     paragraph(ui, frame.words(platform::host().export_destination), kSmallDim);
-  }
-
-  /// A click beside it closes it; above it stands the button that does so, too.
-  static void close_by_click(const Frame& frame, const Rect& box) {
-    const bool beside = frame.mouse.y > box.y && !box.contains(frame.mouse);
-    if (beside && ImGui::IsMouseClicked(0)) frame.change([](View& next) { next.taking = false; });
   }
 };
 
