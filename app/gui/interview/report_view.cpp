@@ -10,18 +10,6 @@
 namespace lockstep::gui {
 namespace {
 
-void draw_report_lesson(const Frame& frame, Walk& walk, const std::string& id_prefix, const std::string& lesson) {
-  const Ui& ui = frame.ui;
-  const size_t index = course::index_of(frame.course, lesson);
-  if (index == frame.course.size()) return;
-  const CourseEntry& entry = frame.course[index];
-  const RowSpec spec = {.id = id_prefix + lesson,
-                        .text = frame.say("review.lesson", {ui.lesson_label(lesson), entry.title.in(ui.chinese())}),
-                        .style = {.ink = {.role = scene::Role::kAccent}},
-                        .indent = ui.em(1.6F)};
-  if (walk.step(ui, row(ui, spec))) frame.ask(cmd::Open{entry.file});
-}
-
 std::string round_score(const Frame& frame, const std::vector<course::ReportItem>& items, course::Round round) {
   const course::InterviewScore score = course::score_of(items, round);
   if (score.points == 0) return frame.words("interview.not_answered");
@@ -70,6 +58,18 @@ std::string round_title(const Frame& frame, const course::InterviewRounds& inter
   return frame.say("interview.round", {std::to_string(static_cast<int>(round) + 1), frame.word(name)});
 }
 
+void draw_lesson_row(const Frame& frame, Walk& walk, const std::string& id_prefix, const std::string& lesson) {
+  const Ui& ui = frame.ui;
+  const size_t index = course::index_of(frame.course, lesson);
+  if (index == frame.course.size()) return;
+  const CourseEntry& entry = frame.course[index];
+  const RowSpec spec = {.id = id_prefix + lesson,
+                        .text = frame.say("review.lesson", {ui.lesson_label(lesson), entry.title.in(ui.chinese())}),
+                        .style = {.ink = {.role = scene::Role::kAccent}},
+                        .indent = ui.em(1.6F)};
+  if (walk.step(ui, row(ui, spec))) frame.ask(cmd::Open{entry.file});
+}
+
 void draw_missed_points(const Ui& ui, const course::Text& subject, const std::vector<course::Text>& points) {
   const bool complete = points.empty();
   gap(ui, 0.4F);
@@ -94,7 +94,7 @@ void draw_interview_report(const Frame& frame, const course::InterviewRounds& in
       draw_missed_points(frame.ui, items[i].subject, items[i].missed);
       if (items[i].missed.empty()) continue;
       for (const std::string& lesson : items[i].lessons)
-        draw_report_lesson(frame, walk, "mock/lesson/" + std::to_string(i + 1) + "/", lesson);
+        draw_lesson_row(frame, walk, "mock/lesson/" + std::to_string(i + 1) + "/", lesson);
     }
   }
 }

@@ -8,6 +8,7 @@
 #include <span>
 
 #include "course/drills/incident.h"
+#include "gui/interview/report_view.h"
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/study.h"
 #include "gui/pages/drill_view.h"
@@ -300,13 +301,7 @@ class Sitting final : public DrillView {
 
   void draw_lessons(const Frame& frame) {
     heading(frame.ui, frame.word("gui.drill_lessons"));
-    for (const CourseEntry& entry : frame.course) {
-      const auto& lessons = drill().lessons;
-      if (std::find(lessons.begin(), lessons.end(), entry.id) == lessons.end()) continue;
-      const RowSpec spec = {.id = "drill/lesson/" + entry.id,
-                            .text = frame.ui.lesson_label(entry.id) + "  " + entry.title.in(frame.ui.chinese())};
-      if (walk_.step(frame.ui, row(frame.ui, spec))) frame.ask(cmd::Open{entry.file});
-    }
+    for (const std::string& lesson : drill().lessons) draw_lesson_row(frame, walk_, "drill/lesson/", lesson);
   }
 
   void draw_show(const Frame& frame, std::optional<size_t> remedy) {
