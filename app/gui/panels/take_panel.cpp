@@ -43,72 +43,67 @@ constexpr TakeButton kOfRun[] = {
     {Take::kTrace, "take/trace", "j", "JSON", {}, "gui.take_trace_tip"},
 };
 
-class TakePanel {
- public:
-  void draw(const Frame& frame, Rect rect) {
-    if (!frame.view.taking) return;
-    const Ui& ui = frame.ui;
-    const float wide = std::min(rect.w, ui.em(33));
-    const Rect room = {rect.right() - wide, rect.y + ui.em(2.6f), wide, rect.h - ui.em(2.6f)};
-    const Rect card = draw_dialog(frame, {"take", room}, [&] { draw_parts(frame); });
-    if (was_clicked_beside(frame, card)) frame.change([](View& next) { next.taking = false; });
+void draw_export_group(const Frame& frame, const std::string& title, const std::string& note,
+                       std::span<const TakeButton> buttons) {
+  const Ui& ui = frame.ui;
+  if (&buttons[0] != &kOfMoment[0]) gap(ui, 0.9f);
+  ui.text(title, take_row(ui.line_height()), kHeadingText);
+  if (!note.empty()) paragraph(ui, note, kSmallDim);
+  gap(ui, 0.3f);
+  ButtonRow row(frame.ui, frame.presses);
+  for (const TakeButton& one : buttons) {
+    const bool copies = one.what == Take::kCommand || one.what == Take::kText;
+    const bool supported = frame.model<Exporter>().supports(one.what);
+    const ButtonSpec spec = {.id = one.id,
+                             .text = *one.text != '\0' ? one.text : frame.words(one.word),
+                             .tooltip = frame.words(one.tip),
+                             .enabled = supported && (copies || !frame.taking.is_under_way())};
+    if (row.add(spec, one.key)) frame.ask(cmd::Export{one.what});
   }
+}
 
- private:
-  static void draw_parts(const Frame& frame) {
-    const trace::Trace& trace = frame.document.trace();
-    const trace::Span span = span_taken(frame.view, frame.document);
-    const auto time_at = [&](int64_t index) { return trace::time_text(index < 0 ? 0 : trace.time_at(index)); };
-    part(frame, frame.say("gui.take_moment", {trace::time_text(frame.view.playback.now_us)}), {}, kOfMoment);
-    const bool is_all = span.last == trace::Span().last;
-    part(frame,
-         is_all ? frame.words("gui.take_from_start")
-                : frame.say("gui.take_span", {time_at(span.first), time_at(span.last)}),
-         frame.words("gui.take_span_note"), kOfSpan);
-    part(frame, frame.words("gui.take_run"), {}, kOfRun);
-    if (!frame.model<Exporter>().supports(Take::kSvg)) {
-      gap(frame.ui, 0.7f);
-      paragraph(frame.ui, frame.words(platform::host().export_unavailable), kSmallDim);
-    }
-    draw_foot(frame);
-  }
-
-  static void part(const Frame& frame, const std::string& title, const std::string& note,
-                   std::span<const TakeButton> buttons) {
-    const Ui& ui = frame.ui;
-    if (&buttons[0] != &kOfMoment[0]) gap(ui, 0.9f);
-    ui.text(title, take_row(ui.line_height()), kHeadingText);
-    if (!note.empty()) paragraph(ui, note, kSmallDim);
-    gap(ui, 0.3f);
+/// How far it is; else what has become of the last thing; else where files go.
+void draw_export_status(const Frame& frame) {
+  const Ui& ui = frame.ui;
+  gap(ui, 0.7f);
+  if (frame.taking.is_under_way()) {
     ButtonRow row(frame.ui, frame.presses);
-    for (const TakeButton& one : buttons) {
-      const bool copies = one.what == Take::kCommand || one.what == Take::kText;
-      const bool supported = frame.model<Exporter>().supports(one.what);
-      const ButtonSpec spec = {.id = one.id,
-                               .text = *one.text != '\0' ? one.text : frame.words(one.word),
-                               .tooltip = frame.words(one.tip),
-                               .enabled = supported && (copies || !frame.taking.is_under_way())};
-      if (row.add(spec, one.key)) frame.ask(cmd::Export{one.what});
-    }
+    if (row.add({.id = "take/stop", .text = frame.words("gui.stop_taking")})) frame.ask(cmd::CancelExport{});
+    row.say(frame.say("gui.taking_now", {std::to_string(frame.taking.share())}), kDimText);
+    return;
   }
+  if (!frame.view.notice.empty()) return paragraph(ui, frame.view.notice, kBodyText);
+  paragraph(ui, frame.words(platform::host().export_destination), kSmallDim);
+}
 
-  /// How far it is; else what has become of the last thing; else where files go.
-  static void draw_foot(const Frame& frame) {
-    const Ui& ui = frame.ui;
-    gap(ui, 0.7f);
-    if (frame.taking.is_under_way()) {
-      ButtonRow row(frame.ui, frame.presses);
-      if (row.add({.id = "take/stop", .text = frame.words("gui.stop_taking")})) frame.ask(cmd::CancelExport{});
-      row.say(frame.say("gui.taking_now", {std::to_string(frame.taking.share())}), kDimText);
-      return;
-    }
-    if (!frame.view.notice.empty()) return paragraph(ui, frame.view.notice, kBodyText);
-    paragraph(ui, frame.words(platform::host().export_destination), kSmallDim);
+void draw_export_groups(const Frame& frame) {
+  const trace::Trace& trace = frame.document.trace();
+  const trace::Span span = span_taken(frame.view, frame.document);
+  const auto time_at = [&](int64_t index) { return trace::time_text(index < 0 ? 0 : trace.time_at(index)); };
+  draw_export_group(frame, frame.say("gui.take_moment", {trace::time_text(frame.view.playback.now_us)}), {}, kOfMoment);
+  const bool is_all = span.last == trace::Span().last;
+  const std::string title = is_all ? frame.words("gui.take_from_start")
+                                   : frame.say("gui.take_span", {time_at(span.first), time_at(span.last)});
+  draw_export_group(frame, title, frame.words("gui.take_span_note"), kOfSpan);
+  draw_export_group(frame, frame.words("gui.take_run"), {}, kOfRun);
+  if (!frame.model<Exporter>().supports(Take::kSvg)) {
+    gap(frame.ui, 0.7f);
+    paragraph(frame.ui, frame.words(platform::host().export_unavailable), kSmallDim);
   }
-};
+  draw_export_status(frame);
+}
+
+void draw_export_panel(const Frame& frame, Rect rect) {
+  if (!frame.view.taking) return;
+  const Ui& ui = frame.ui;
+  const float wide = std::min(rect.w, ui.em(33));
+  const Rect room = {rect.right() - wide, rect.y + ui.em(2.6f), wide, rect.h - ui.em(2.6f)};
+  const Rect card = draw_dialog(frame, {"take", room}, [&] { draw_export_groups(frame); });
+  if (was_clicked_beside(frame, card)) frame.change([](View& next) { next.taking = false; });
+}
 
 }  // namespace
 
-std::unique_ptr<Panel> take_panel() { return make_panel<TakePanel>("take", Place::kOver); }
+std::unique_ptr<Panel> take_panel() { return make_panel("take", Place::kOver, draw_export_panel); }
 
 }  // namespace lockstep::gui
