@@ -1,5 +1,6 @@
 // Everything as text: the moment, and the last things that happened. For whoever cannot see colours, or wants to copy.
 #include <algorithm>
+#include <sstream>
 
 #include "gui/model/commands/playback.h"
 #include "gui/panels/panel.h"
@@ -17,11 +18,8 @@ class TranscriptTab final : public TabContent {
     heading(frame.ui, frame.word("gui.now"));
     const std::string text =
         trace::transcript(frame.document.snapshot(), frame.document.trace().lock_path(), frame.ui.language);
-    for (size_t from = 0; from < text.size();) {
-      const size_t to = std::min(text.find('\n', from), text.size());
-      draw_text_line(frame, text.substr(from, to - from));
-      from = to + 1;
-    }
+    std::istringstream lines(text);
+    for (std::string line; std::getline(lines, line);) draw_text_line(frame, line);
     heading(frame.ui, frame.word("gui.events"));
     draw_events(frame);
   }

@@ -4,6 +4,7 @@
 #include "gui/widgets/keycap.h"
 
 #include <algorithm>
+#include <sstream>
 
 namespace lockstep::gui {
 namespace {
@@ -208,15 +209,12 @@ void tooltip(const Ui& ui, const std::string& text) {
   if (text.empty() || !ui.rested || ImGui::IsMouseDown(0)) return;
   ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {ui.em(0.6f), ui.em(0.4f)});
   ImGui::BeginTooltip();
-  size_t from = 0;
-  while (from <= text.size()) {
-    const size_t to = std::min(text.find('\n', from), text.size());
-    const std::string_view line = std::string_view(text).substr(from, to - from);
+  std::istringstream lines(text);
+  for (std::string line; std::getline(lines, line);) {
     const float wide = std::ceil(ui.width(line, kBodyText)) + 1;
     const ImVec2 at = ImGui::GetCursorScreenPos();
     ImGui::Dummy({wide, ui.line_height()});
     ui.text(line, {at.x, at.y, wide, ui.line_height()}, kBodyText);
-    from = to + 1;
   }
   extend_content_to_cursor();
   ImGui::EndTooltip();
