@@ -11,8 +11,6 @@ Stop stop_at(const AtCheckpoint& place, const Reader& reader);
 Stop stop_at(const AtReview& place, const Reader& reader);
 Stop stop_at(const AtChallenge& place, const Reader& reader);
 
-/// Words every verdict alike. `given` is empty if the question was skipped.
-Outcome judge(const std::string& given, bool is_right, std::string answer, i18n::Language language);
 OptionState state_of(size_t option, std::optional<size_t> chosen, std::optional<size_t> right);
 
 }  // namespace lockstep::storyboard

@@ -61,7 +61,7 @@ class Smoke(PageCase):
         page.load()
         self.see("home/picture")  # Without a link, an early first frame leaves it out.
         page.load("lang=zh")
-        self.see("home/continue")
+        self.see("home/quick-path")
         self.assertEqual(page.evaluate("app.illegible()"), "")
         page.follow("lesson=L18&route=1&lang=en")
         page.press(*"]]]]", "Enter")

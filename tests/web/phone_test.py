@@ -42,11 +42,11 @@ class PhoneCase(unittest.TestCase):
 
     def find(self, prefix):
         """Swipes down the page, and then up, to an enabled item."""
-        for distance in [-300] * 8 + [300] * 8:
+        for distance in [-250] * 10 + [250] * 10:
             for name, item in self.items().items():
                 if name.startswith(prefix) and item["enabled"]:
                     return name
-            self.page.swipe({"x": 6, "y": 560 if distance < 0 else 200}, 0, distance)
+            self.page.swipe({"x": 6, "y": 320 if distance < 0 else 200}, 0, distance)
         self.fail(f"{prefix} cannot be reached: {list(self.items())}")
 
     def tap(self, *prefixes):
@@ -87,7 +87,7 @@ class Course(PhoneCase):
         self.go_on(until=["Give up waiting"])
         self.assertLess(self.items()["chapter/back"]["y"], 44 * RATIO)  # in the toolbar
         lines = json.loads(self.page.evaluate("app.screen()"))["lines"]
-        whole = " ".join(line["text"] for line in lines if line["whole"])
+        whole = " ".join(line["text"].strip() for line in lines if line["whole"])
         self.assertIn("A has finished its work. Release the lock.", whole)
 
     def test_a_lesson_from_the_contents(self):

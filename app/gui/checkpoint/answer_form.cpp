@@ -25,6 +25,7 @@ stop::Content AnswerForm::content(const gui::Frame& frame, storyboard::AtCheckpo
   };
   stop::Content content = stop::content_of(shown, kind == course::QuestionKind::kOrder ? nullptr : bind);
   if (!shown.question) return content;
+  content.text.front().is_optional = false;  // The question's number.
   if (kind == course::QuestionKind::kNumber) add_number_field(frame, content.text);
   if (kind == course::QuestionKind::kOrder) content.text.push_back(order_buttons(frame, *shown.question));
   content.text.push_back(stop::note(frame.words("checkpoint.first_answer"), true));

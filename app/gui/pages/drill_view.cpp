@@ -23,7 +23,7 @@
 #include "gui/widgets/prose_view.h"
 #include "gui/widgets/walk.h"
 #include "i18n/messages.h"
-#include "storyboard/kinds.h"
+#include "storyboard/describe.h"
 
 namespace lockstep::gui {
 namespace {
