@@ -1,11 +1,13 @@
 // What the shared screen does: Details, scrolling, resizing, and the switches of old drive scripts.
 #include "course/catalog/ids.h"
 #include "gui/automation/script_versions.h"
+#include "gui/homework/homework.h"
 #include "gui/model/commands/display.h"
 #include "gui/route/route_commands.h"
 #include "gui/screen/places.h"
 #include "headless.h"
 #include "inspection.h"
+#include "platform/data_folder.h"
 #include "storyboard/stills.h"
 
 namespace lockstep::layout_test {
@@ -25,6 +27,34 @@ TEST_CASE("the Details switch leads there and back in lessons and challenges") {
         CHECK(window.items().find("tab/more")->text == "Details");
       }
     }
+  }
+}
+
+TEST_CASE("leaving Details by its key returns to the step's turn") {
+  Headless window(kLaptop.window, i18n::Language::kEn);
+  window.open(course::built_in_file("L18"));
+  for (const char* key : {"shift+u", "end", "shift+u"}) window.press(key);
+  CHECK(window.items().on_screen("slider/1"));
+}
+
+TEST_CASE("a challenge stays legible on a phone while a move is played") {
+  Headless window(kPhone.window, i18n::Language::kEn);
+  window.open(course::built_in_file("C12"));
+  window.press("1");
+  for (int frames = 0; frames < 30; ++frames) window.frame();
+  REQUIRE(window.app().view().picture_moves);
+  CHECK(faults_of_stop(window.items(), kPhone) == Faults());
+}
+
+TEST_CASE("homework says that a second answer does not count") {
+  Headless window(kLaptop.window, i18n::Language::kEn);
+  window.open(platform::data_folder() + "/lessons/lectures/homework-45.json");
+  window.perform(gui::cmd::StartHomework{"Student"});
+  window.perform(gui::cmd::OpenHomeworkItem{0});
+  for (const bool is_again : {false, true}) {
+    window.perform(gui::cmd::ShowRouteStep{2});
+    CHECK(window.items().on_screen("only that one counts") == is_again);
+    for (const char* key : {"1", "enter", "enter"}) window.press(key);
   }
 }
 

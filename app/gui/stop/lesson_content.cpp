@@ -78,6 +78,11 @@ void add_learner_notes(const gui::Frame& frame, const storyboard::Stop& stop, Bl
   if (stop.turn != nullptr) add_turn_notes(frame, *stop.turn, text);
   if (gui::homework_needs_answer(*frame.models, frame.document))
     text.push_back(note(frame.words("homework.answer_first"), true));
+  const bool asks_homework = stop.question && stop.question->is_open && gui::does_homework(*frame.models) &&
+                             gui::counts_as_homework(frame.document);
+  if (asks_homework && stop.question &&
+      !frame.model<gui::Homework>().open_question(frame.document, stop.question->step))
+    text.push_back(note(frame.words("homework.bar.answered"), false, scene::Role::kWarn));
   const bool is_checkpoint = frame.document.file().starts_with(course::kCheckpointScheme);
   if (frame.view.screen.shows_stop() && frame.view.screen.picture == screen::Picture::kAutomatic && !is_checkpoint)
     text.push_back(note(frame.words("stop.see_details"), true));

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "course/assessment/checkpoint_lesson.h"
 #include "gui/model/commands/navigation.h"
 #include "gui/panels/presenter_bar.h"
 #include "gui/panels/top_bar.h"
@@ -24,7 +25,8 @@ Content content_of_run(const gui::Frame& frame) {
     content = challenge_content(frame);
   }
   if (frame.view.presenter.on()) return content;
-  if (frame.view.shown.id.empty()) content.label = gui::document_label(frame.document, frame.learner, frame.ui.numbers);
+  if (!frame.document.file().starts_with(course::kCheckpointScheme))
+    content.label = gui::document_label(frame.document, frame.learner, frame.ui.numbers);
   content.exits = exits_of_run(frame);
   content.text.insert(content.text.begin(),
                       {.markdown = frame.view.shown.text.in(frame.ui.language), .bar = scene::Role::kAccent});
@@ -172,7 +174,7 @@ void StopView::draw_buttons(const gui::Frame& frame, const Content& content) {
   }
   if (content.back) {
     gui::ButtonSpec back = content.back->spec;
-    back.tooltip = content.back->button().key;
+    if (!content.back->key.empty()) back.tooltip = back.text + "  " + content.back->button().key;
     if (gui::button(ui, back, arrangement_.back) || is_pressed(*content.back)) content.back->run();
   }
   if (!content.next) return;

@@ -12,8 +12,8 @@ void Display::show(storyboard::Still still) {
   composed_.reset();
 }
 
-void Display::play(const trace::Trace& run, motion::Motion motion, views::Shown shown) {
-  playing_ = {&run, std::move(motion), std::move(shown)};
+void Display::play(const trace::Trace& run, motion::Motion motion, views::Shown shown, bool ends_at_still) {
+  playing_ = {&run, std::move(motion), std::move(shown), ends_at_still};
   before_ = drawn_;
   player_.reset();
 }
@@ -63,12 +63,14 @@ const scene::Scene& Display::scene_in(const storyboard::Room& room, int font_gen
     whole.may_crop = false;
     const storyboard::Still goal =
         storyboard::still_of(*playing_->run, playing_->motion.shots.back().position, playing_->shown);
-    player_.emplace(*playing_->run, playing_->motion, playing_->shown, storyboard::fit_picture(goal, whole).look,
-                    before_);
+    const storyboard::Fitted fit = storyboard::fit_picture(goal, whole);
+    is_player_legible_ = fit.is_legible;
+    player_.emplace(*playing_->run, playing_->motion, playing_->shown, fit.look, before_);
   }
-  if (playing_ && player_) {
+  if (playing_ && player_ && (is_player_legible_ || !playing_->ends_at_still)) {
     drawn_ = player_->at(playing_->ms, stills);
   } else {
+    if (playing_) fade_left_ms = stills ? 0 : std::max(0.0, motion::kFadeMs - playing_->ms);
     drawn_ = rests
                  ? still
                  : views::blend(before_, still, motion::eased(static_cast<float>(1 - fade_left_ms / motion::kFadeMs)));

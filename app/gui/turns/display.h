@@ -16,8 +16,9 @@ class Display {
   /// Also remembers the picture to fade from.
   void show(storyboard::Still still);
   void show(Still still, views::Shown shown) { show({std::move(shown), std::move(still)}); }
-  /// Replaces the still until stop(). `run` must live that long.
-  void play(const trace::Trace& run, motion::Motion motion, views::Shown shown);
+  /// Replaces the still until stop(). `run` must live that long. A motion that `ends_at_still` becomes a fade
+  /// where only the cropped still is legible.
+  void play(const trace::Trace& run, motion::Motion motion, views::Shown shown, bool ends_at_still = false);
   void stop();
   /// The next picture does not fade in from the last.
   void clear() { before_ = drawn_ = {}; }
@@ -43,6 +44,7 @@ class Display {
     const trace::Trace* run;
     motion::Motion motion;
     views::Shown shown;
+    bool ends_at_still = false;
     double ms = 0;
   };
 
@@ -56,6 +58,7 @@ class Display {
   mutable std::optional<motion::Player> player_;
   mutable views::Picture drawn_;
   mutable scene::Scene scene_;
+  mutable bool is_player_legible_ = true;
   mutable bool is_at_rest_ = false;  // `scene_` is the still
 };
 

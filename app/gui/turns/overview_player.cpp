@@ -22,7 +22,7 @@ void OverviewPlayer::follow(const gui::Document& document, i18n::Language langua
   if (has_moved) replay();
 }
 
-void OverviewPlayer::replay() { display_.play(run_, motion_, shown_); }
+void OverviewPlayer::replay() { display_.play(run_, motion_, shown_, true); }
 
 void OverviewPlayer::forget() { key_.reset(); }
 

@@ -44,6 +44,10 @@ class TurnController final : public Controller {
     on<cmd::RestoreSliders>([this](const auto& command) { saved_sliders_ = command.history; });
     on<cmd::OfferContinue>([this](const auto& command) { command.taken = take_continue(); });
     on<cmd::ReturnToPicture>([this] { return_to_picture(); });
+    on<cmd::ToggleShowEverything>([this] {
+      const bool leaves = !view_.show_everything && view_.screen.can_leave_details && switches().one_screen;
+      if (leaves && document().has_steps() && !tape().own_after()) return_to_stop();
+    });
     on<cmd::ReplayMotion>([this] { replay(); });
     on<cmd::ToggleReducedMotion>([this] {
       view_.saved[kReducedMotion] = !reduces_motion();
@@ -102,6 +106,10 @@ class TurnController final : public Controller {
     view_.timeline_open.reset();
     if (!document().has_steps()) return;
     if (tape().own_after()) workspace_.run(cmd::UndoAll{});
+    return_to_stop();
+  }
+
+  void return_to_stop() {
     if (session().stop_span().second != tape().position()) workspace_.run(cmd::SkipToStep{session().beat()});
   }
 
