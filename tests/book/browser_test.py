@@ -416,7 +416,8 @@ class Chromium(Reading, BrowserTest):
             pages = [(self.book / f"{language}/lessons/{name}.html").read_text("utf-8") for name in self.lessons]
             questions = self.browser.evaluate(QUESTIONS, pages)
             self.assertGreater(len(questions), len(self.lessons))
-            self.assertEqual([], [one for one in questions if one["room"] < 0 or one["target"] < 44 or one["text"] < 14])
+            unusable = [one for one in questions if one["room"] < 0 or one["target"] < 44 or one["text"] < 14]
+            self.assertEqual([], unusable)
 
     def test_a_slider_switches_its_picture_also_without_scripts(self):
         def shown():

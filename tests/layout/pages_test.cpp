@@ -51,7 +51,7 @@ void take_mock_interview(Headless& window, const Sizes& sizes) {
   window.settle();
   window.click("mock/round");
   CHECK(window.items().on_screen("review/no-bug"));
-  CHECK(faults_of_stop(window.items(), sizes) == Faults());
+  CHECK_THAT(faults_of_stop(window.items(), sizes), Catch::Equals(Faults()));
   window.click("mock/stop");
   read_page(window, sizes, "mock report");
   window.press("backspace");

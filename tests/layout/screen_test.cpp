@@ -43,7 +43,7 @@ TEST_CASE("a challenge stays legible on a phone while a move is played") {
   window.press("1");
   for (int frames = 0; frames < 30; ++frames) window.frame();
   REQUIRE(window.app().view().picture_moves);
-  CHECK(faults_of_stop(window.items(), kPhone) == Faults());
+  CHECK_THAT(faults_of_stop(window.items(), kPhone), Catch::Equals(Faults()));
 }
 
 TEST_CASE("homework says that a second answer does not count") {
@@ -94,10 +94,10 @@ TEST_CASE("a picture without room is one tap away") {
   Headless window({390, 400}, i18n::Language::kEn);
   window.open(course::built_in_file("L18"));
   window.perform(gui::cmd::ShowRouteStep{2});
-  CHECK(faults_of_stop(window.items(), kPhone) == Faults());
+  CHECK_THAT(faults_of_stop(window.items(), kPhone), Catch::Equals(Faults()));
   window.click("stop/picture");
   CHECK(window.items().on_screen("client/A"));
-  CHECK(faults_of_stop(window.items(), kPhone) == Faults());
+  CHECK_THAT(faults_of_stop(window.items(), kPhone), Catch::Equals(Faults()));
   GENERATE(true, false) ? window.click("stop/text") : window.press("enter");
   CHECK_FALSE(window.app().view().playback.until);
   CHECK(window.items().on_screen("lesson/option/1"));
