@@ -44,9 +44,10 @@ class PageCase(unittest.TestCase):
         self.page.wait("app.shows(arguments[0])", text)
 
     def show_home_footer(self):
-        if "home/continue" not in self.page.items():
+        first_buttons = {"home/continue", "home/quick-path"}
+        if first_buttons.isdisjoint(self.page.items()):
             self.page.press("ctrl+h")
-        self.page.scroll("home/continue", 2000)
+        self.page.scroll(min(first_buttons.intersection(self.page.items())), 3000)
 
     def export_progress(self):
         self.show_home_footer()
