@@ -1,5 +1,6 @@
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeoutException;
 import org.apache.zookeeper.ZooKeeper;
 
@@ -47,6 +48,7 @@ final class LostWakeUp extends QueueClient {
     while (true) {
       String prev = findPredecessor();
       if (prev == null) return;  // acquired
+      latch = new CountDownLatch(1);
       if (!watch(prev)) continue;
       latch.await();
     }

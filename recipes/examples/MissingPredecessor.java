@@ -1,3 +1,4 @@
+import java.util.concurrent.CountDownLatch;
 import org.apache.zookeeper.ZooKeeper;
 
 /** L09: the predecessor is deleted between the list and the watch. */
@@ -12,6 +13,7 @@ final class MissingPredecessor extends QueueClient {
     while (true) {
       String prev = findPredecessor();
       if (prev == null) return;  // acquired
+      latch = new CountDownLatch(1);
       watch(prev);  // false on NoNode
       latch.await();
     }
@@ -24,6 +26,7 @@ final class MissingPredecessor extends QueueClient {
     while (true) {
       String prev = findPredecessor();
       if (prev == null) return;  // acquired
+      latch = new CountDownLatch(1);
       if (!watch(prev)) return;
       latch.await();
     }
@@ -36,6 +39,7 @@ final class MissingPredecessor extends QueueClient {
     while (true) {
       String prev = findPredecessor();
       if (prev == null) return;  // acquired
+      latch = new CountDownLatch(1);
       if (!watch(prev)) continue;
       latch.await();
     }

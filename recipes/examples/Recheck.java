@@ -1,3 +1,4 @@
+import java.util.concurrent.CountDownLatch;
 import org.apache.zookeeper.ZooKeeper;
 
 /** L10: a notification does not mean that the client holds the lock. */
@@ -12,6 +13,7 @@ final class Recheck extends QueueClient {
     while (true) {
       String prev = findPredecessor();
       if (prev == null) return;  // acquired
+      latch = new CountDownLatch(1);
       if (!watch(prev)) continue;
       latch.await();
       return;  // assumes it is first
@@ -25,6 +27,7 @@ final class Recheck extends QueueClient {
     while (true) {
       String prev = findPredecessor();
       if (prev == null) return;  // acquired
+      latch = new CountDownLatch(1);
       if (!watch(prev)) continue;
       latch.await();
     }

@@ -1,3 +1,4 @@
+import java.util.concurrent.CountDownLatch;
 import org.apache.zookeeper.ZooKeeper;
 
 /** L12: the three waiting bugs of NaiveLock.java, fixed one at a time. */
@@ -53,6 +54,7 @@ final class ThreeFixes extends QueueClient {
     while (true) {
       String prev = findPredecessor();
       if (prev == null) return;  // acquired
+      latch = new CountDownLatch(1);
       if (!watch(prev)) continue;
       latch.await();
     }
