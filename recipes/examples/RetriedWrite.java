@@ -1,4 +1,3 @@
-import java.security.SecureRandom;
 import java.util.concurrent.TimeoutException;
 
 /** L24: the holder retries a write whose reply was lost. */
@@ -21,10 +20,10 @@ final class RetriedWrite {
     // endregion
   }
 
-  /** Fix: every attempt carries the same request ID. */
-  void sell(long token) {
+  /** Fix: the ID comes from the order, so it survives retries and restarts. */
+  void sell(long orderId, long token) {
     // region request-id
-    long requestId = newRequestId();
+    String requestId = "deduct-" + orderId;
     while (true) {
       try {
         db.deduct(30, token, requestId);
@@ -32,9 +31,5 @@ final class RetriedWrite {
       } catch (TimeoutException e) { /* retry */ }
     }
     // endregion
-  }
-
-  private static long newRequestId() {
-    return new SecureRandom().nextLong();
   }
 }

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeoutException;
 /** An in-memory stand-in for the database in the lessons' listings. */
 class StockDatabase {
   private final boolean checksTokens;
-  private final Set<Long> requestIds = new HashSet<>();
+  private final Set<String> requestIds = new HashSet<>();
   private int stock = 100;
   private long maxToken;
 
@@ -48,7 +48,7 @@ class StockDatabase {
   }
 
   /** Stores the ID atomically with the update, and skips a known request. */
-  synchronized void deduct(int sold, long token, long requestId)
+  synchronized void deduct(int sold, long token, String requestId)
       throws TimeoutException {
     if (!requestIds.contains(requestId)) write(stock - sold, token);
     requestIds.add(requestId);

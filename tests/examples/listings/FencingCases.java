@@ -28,7 +28,7 @@ class FencingCases {
     Listings.run("L22-no-claim", s -> lateWrite(s, ClaimFirst::sellWithoutClaim));
     Listings.run("L22-claim", s -> lateWrite(s, ClaimFirst::sell));
     Listings.run("L24-no-request-id", s -> lostReply(s, RetriedWrite::sellWithoutRequestId));
-    Listings.run("L24-request-id", s -> lostReply(s, RetriedWrite::sell));
+    Listings.run("L24-request-id", s -> lostReply(s, (client, token) -> client.sell(17, token)));
   }
 
   private static long token(QueueClient client) throws Exception {
