@@ -59,7 +59,7 @@ public final class FairLock implements Watcher, AutoCloseable {
         createPath(dir);
       } catch (KeeperException.ConnectionLossException e) {
         // region find
-        // The create may have succeeded. Look for our UUID before retrying.
+        // The create may have succeeded. Look for our GUID before retrying.
         node = retry(() -> findOwnNode(stat));
         // endregion
       }
