@@ -16,6 +16,7 @@
 #include "scene/canvas.h"
 #include "scene/line_breaks.h"
 #include "storyboard/board.h"
+#include "storyboard/choices.h"
 #include "storyboard/fit.h"
 #include "storyboard/labels.h"
 #include "storyboard/screen.h"
@@ -63,6 +64,7 @@ class StoryboardWriter {
   std::optional<scenario::Problem> write() {
     for (size_t stop = 0; stop < board_.script().stops.size(); ++stop) {
       if (auto problem = write_stop(stop)) return problem;
+      if (auto problem = write_choices(stop)) return problem;
     }
     if (auto problem = write_comparison()) return problem;
     const Json all = {{"lesson", board_.lesson().id}, {"stops", stops_}};
@@ -96,14 +98,20 @@ class StoryboardWriter {
     if (stop.outcome) column.write(stop.outcome->why, scene::Font::kSans, Role::kTextDim);
     column.write(stop.text);
     if (stop.turn != nullptr) column.write(stop.prompt, scene::Font::kBold, Role::kWarn);
-    if (!stop.question) return;
-    column.write(stop.question->ask, scene::Font::kBold);
-    for (const storyboard::Option& option : stop.question->options) column.write("- " + option.text);
+    if (stop.question) column.write(stop.question->ask, scene::Font::kBold);
+    for (const storyboard::Option& option : stop.question ? stop.question->options : stop.actions) {
+      const bool is_chosen = option.state == storyboard::OptionState::kChosen;
+      column.write("- " + option.text, is_chosen ? scene::Font::kBold : scene::Font::kSans,
+                   is_chosen || !stop.consequence ? Role::kText : Role::kTextDim);
+    }
+    if (!stop.consequence) return;
+    column.write(stop.consequence->headline, scene::Font::kBold, stop.consequence->role());
+    column.write(stop.consequence->text);
+    column.write(stop.consequence->note, scene::Font::kSans, Role::kTextDim);
   }
 
-  std::optional<scenario::Problem> write_stop(size_t index) {
-    const storyboard::Stop stop = board_.described(index);
-    if (stop.figures.empty()) return std::nullopt;
+  /// The whole screen, and the picture in it.
+  std::pair<scene::Scene, views::Picture> sheet_of(const storyboard::Stop& stop) const {
     scene::Canvas canvas(options_.size, measure_);
     const float px = screen_.text_px;
     canvas.box(screen_.bar, 0, {.role = Role::kPanel});
@@ -116,7 +124,29 @@ class StoryboardWriter {
         .measure = &measure_, .size = size, .px = screen_.picture_px, .language = options_.language};
     const views::Picture picture = storyboard::fit_picture(stop.figures.front().still(), room).picture;
     scene::append(image, views::flatten(picture), {screen_.picture.x, screen_.picture.y});
+    return {std::move(image), picture};
+  }
 
+  /// Adds them to the stop that was written last.
+  std::optional<scenario::Problem> write_choices(size_t index) {
+    for (const auto& place : with_each_option(storyboard::place_of(board_.lesson(), board_.script(), index))) {
+      const storyboard::Stop stop = describe(place, {options_.language});
+      if (!stop.consequence) continue;
+      const std::string name = fmt::format("{:02}-{}.png", stops_.size(), place.tried->option + 1);
+      stops_.back()["choices"].push_back({{"label", option_label(place, options_.language)},
+                                          {"image", name},
+                                          {"outcome", stop.consequence->headline},
+                                          {"harms", stop.consequence->tone == storyboard::Tone::kHarmful}});
+      if (auto problem = draw(sheet_of(stop).first, scene::palette_of(options_.theme), base::path_text(folder_ / name)))
+        return problem;
+    }
+    return std::nullopt;
+  }
+
+  std::optional<scenario::Problem> write_stop(size_t index) {
+    const storyboard::Stop stop = board_.described(index);
+    if (stop.figures.empty()) return std::nullopt;
+    const auto [image, picture] = sheet_of(stop);
     const motion::Motion motion = board_.motion(index);
     Json keys = Json::array();
     for (const motion::Shot& shot : motion.shots) {

@@ -265,6 +265,11 @@ void check_rule(const Scenario& scenario, const Intervention& intervention, cons
     problems.push_back(
         place.problem(i18n::diagnostic("error.scenario.unknown_resource", intervention.target, scenario.resource.id)));
   }
+  if (intervention.action == Action::kForce) {
+    if (intervention.argument != "accept" && intervention.argument != "reject")
+      problems.push_back(place.problem(i18n::diagnostic("error.scenario.verdict", intervention.argument)));
+    return;
+  }
   RegisterRule rule = {};
   if (value_of(kRules, intervention.argument, rule)) return;
   problems.push_back(place.problem(i18n::diagnostic("error.scenario.rule", intervention.argument)));

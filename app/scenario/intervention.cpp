@@ -34,6 +34,7 @@ constexpr std::array kVerbs = {
     Verb{Action::kPromote, "promote", TargetKind::kServer},
     Verb{Action::kJump, "jump", TargetKind::kServer},
     Verb{Action::kAddClient, "add", TargetKind::kNewClient},
+    Verb{Action::kForce, "force", TargetKind::kResource},
 };
 
 const Verb& verb_of(Action action) {
@@ -78,7 +79,7 @@ std::optional<Intervention> intervention_named(const std::string& text) {
     const size_t space = rest.find(' ');
     intervention.target = rest.substr(0, space);
     if (space != std::string::npos) intervention.argument = rest.substr(space + 1);
-    const bool takes_argument = verb.action == Action::kSetRule || verb.action == Action::kJump;
+    const bool takes_argument = verb.target == TargetKind::kResource || verb.action == Action::kJump;
     if (intervention.target.empty() || takes_argument == intervention.argument.empty()) return {};
     if (intervention.argument.find(' ') != std::string::npos) return {};
     return intervention;

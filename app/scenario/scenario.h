@@ -96,6 +96,7 @@ enum class Action : uint8_t {
   kPromote,    ///< a replica becomes the master, as Sentinel does it
   kJump,       ///< a Redis server's wall clock jumps, by `argument` milliseconds; below 0: back
   kAddClient,  ///< the target is the new client's id; it is like the last one of the scenario
+  kForce,      ///< the resource must "accept" or "reject" its next write, whatever its rule
 };
 
 /// What an action is done to.

@@ -248,6 +248,7 @@ void change_process(World& world, Action action, uint32_t client, Effects& fx) {
     case Action::kLetGo:
     case Action::kDeliver:
     case Action::kSetRule:
+    case Action::kForce:
     case Action::kPromote:
     case Action::kJump:
     case Action::kAddClient: return;
@@ -261,6 +262,10 @@ bool is_possible(const World& world, const Intervention& intervention) {
   if (intervention.action == Action::kAddClient) {
     return client_named(world, target) == kNobody && scenario::is_valid_id(target) &&
            world.processes.size() < static_cast<size_t>(scenario::kClientsMax);
+  }
+  if (intervention.action == Action::kForce) {
+    return target == world.scenario->resource.id &&
+           (intervention.argument == "accept" || intervention.argument == "reject");
   }
   if (intervention.action == Action::kSetRule) {
     scenario::RegisterRule rule = scenario::RegisterRule::kNone;
@@ -332,6 +337,10 @@ void change(World& world, const Intervention& intervention, Effects& fx) {
   const Action action = intervention.action;
   const uint32_t server = server_named(world, intervention.target);
   if (action == Action::kAddClient) return add_client(world, intervention.target, fx);
+  if (action == Action::kForce) {
+    world.resource->forced = intervention.argument == "accept" ? ForcedVerdict::kAccept : ForcedVerdict::kReject;
+    return fx.touch_resource();
+  }
   if (action == Action::kSetRule) {
     (void)trace::from_name(intervention.argument, world.resource->rule);  // is_possible() has looked
     return fx.touch_resource();

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "recipes/machine.h"
@@ -26,6 +27,9 @@ struct LastRequest {
   }
 };
 
+/// What the action "force" has decided about the next write.
+enum class ForcedVerdict : uint8_t { kNone, kAccept, kReject };
+
 struct Register {
   scenario::RegisterRule rule = scenario::RegisterRule::kNone;
   int64_t value = 0;
@@ -37,6 +41,7 @@ struct Register {
   std::vector<uint8_t> unseen;        // by client: the value has changed since it looked; empty: nobody adds for itself
   /// With several locks: the highest token of each. `token_max` is that of the latest request's lock.
   std::map<std::string, int64_t> lock_tokens = {};
+  ForcedVerdict forced = ForcedVerdict::kNone;
 
   bool operator==(const Register&) const = default;
 
@@ -51,13 +56,16 @@ struct Register {
     visit("requests", self.requests);
     visit("unseen", self.unseen);
     visit("lock_tokens", self.lock_tokens);
+    visit("forced", self.forced);
   }
 };
 
 /// Judges a write and, if it is accepted, does it.
 inline bool judge(Register& row, const recipes::SendToResource& write) {
   const int64_t token = write.token;
-  switch (row.rule) {
+  const ForcedVerdict forced = std::exchange(row.forced, ForcedVerdict::kNone);
+  if (forced == ForcedVerdict::kReject) return false;
+  switch (forced == ForcedVerdict::kAccept ? scenario::RegisterRule::kNone : row.rule) {
     case scenario::RegisterRule::kNone: break;
     case scenario::RegisterRule::kGreater:
       if (token <= row.token_max) return false;

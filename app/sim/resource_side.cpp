@@ -90,7 +90,7 @@ void arrive_at_resource(World& world, uint32_t client, const Packet& packet, int
   const Lane lane{LaneKind::kResource, 0};
   int64_t judged_event = cause;
   const bool repeated = !write.read_only && is_repeated(row, client, packet.incarnation, write.serial);
-  if (repeated && row.knows_requests) {
+  if (repeated && row.knows_requests && row.forced == ForcedVerdict::kNone) {
     answer.from_resource.accepted = true;
     judged_event = fx.emit(lane, trace::EventKind::kResourceRead, cause, [&](trace::EventData& data) {
       data.what = "known";

@@ -12,6 +12,11 @@ std::optional<size_t> Question::find(OptionState state) const {
   return std::nullopt;
 }
 
+scene::Role Consequence::role() const {
+  if (tone == Tone::kHarmful) return scene::Role::kDanger;
+  return tone == Tone::kGood ? scene::Role::kOk : scene::Role::kText;
+}
+
 Stop describe(const Place& place, const Reader& reader) {
   return std::visit([&](const auto& one) { return stop_at(one, reader); }, place);
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <array>
+#include <memory>
 #include <variant>
 
 #include "course/assessment/checkpoint.h"
@@ -9,6 +10,7 @@
 #include "course/lesson/quiz.h"
 #include "course/lesson/script.h"
 #include "course/lesson/session.h"
+#include "course/script/branch.h"
 #include "storyboard/stop.h"
 
 namespace lockstep::storyboard {
@@ -37,6 +39,13 @@ struct Asked {
   bool explains = true;  ///< its reason has not been given at an earlier stop
 };
 
+/// An option of a step's turn, played to its outcome. See choices.h.
+struct Tried {
+  std::string step;  ///< its id
+  size_t option = 0;
+  script::Branch branch;
+};
+
 /// A stop of a lesson, in a simulated, live or altered run.
 struct AtStep {
   const course::Lesson* lesson = nullptr;
@@ -52,9 +61,10 @@ struct AtStep {
   bool narrates = true;  ///< false if it only judges a question
   bool starts_run = false;
   bool ends_run = false;
-  bool has_moved = false;   ///< the reader has moved the run away from the stop
-  bool offers_turn = true;  ///< false while the picture is covered or in motion
-  Part part = Part::kText;  ///< for a class
+  bool has_moved = false;                   ///< the reader has moved the run away from the stop
+  bool offers_turn = true;                  ///< false while the picture is covered or in motion
+  Part part = Part::kText;                  ///< for a class
+  std::shared_ptr<const Tried> tried = {};  ///< replaces the step's picture and narration
 };
 
 struct AtComparison {

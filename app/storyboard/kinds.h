@@ -11,6 +11,9 @@ Stop stop_at(const AtCheckpoint& place, const Reader& reader);
 Stop stop_at(const AtReview& place, const Reader& reader);
 Stop stop_at(const AtChallenge& place, const Reader& reader);
 
+/// Adds the options of the step's turn, and the outcome of the one that is being tried.
+void add_choices(const AtStep& place, const Reader& reader, Stop& stop);
+
 OptionState state_of(size_t option, std::optional<size_t> chosen, std::optional<size_t> right);
 
 }  // namespace lockstep::storyboard

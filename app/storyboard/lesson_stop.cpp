@@ -52,8 +52,8 @@ Outcome outcome_of(const Asked& asked, const Reader& reader) {
 /// The step's turn, unless it is over or the run has been moved away from it.
 const script::Turn* open_turn_at(const AtStep& place) {
   const script::Turn* turn = place.narrates && !place.has_moved ? turn_of(*place.current.step) : nullptr;
-  const bool is_over = turn != nullptr && turn->kind == script::TurnKind::kPick && place.current.quiz.answer;
-  return is_over ? nullptr : turn;
+  const bool predicts = turn != nullptr && turn->kind == script::TurnKind::kPick && !turn->has_outcomes();
+  return predicts && place.current.quiz.answer ? nullptr : turn;
 }
 
 Still directed_still(const AtStep& place, const Reader& reader, const script::Direction& direction,
@@ -68,7 +68,7 @@ Still directed_still(const AtStep& place, const Reader& reader, const script::Di
   if (offered != nullptr) {
     shown.controls = controls_of(*offered, place.current.quiz.chosen, reader.language);
     const std::optional<course::Prediction>& prediction = place.current.step->predict;
-    if (prediction && offered->kind == script::TurnKind::kPick)
+    if (prediction && !shown.controls.empty() && offered->kind == script::TurnKind::kPick)
       shown.control_order = course::option_order(*prediction, reader.seed);
   }
   if (place.has_moved || !place.narrates) shown.hide_results();
@@ -196,6 +196,7 @@ Stop stop_at(const AtStep& place, const Reader& reader) {
     if (stop.question) name_suspects(*review, reader.language, *stop.question);
   } else {
     stop.figures.push_back(figure_at(place, reader, stop.turn));
+    add_choices(place, reader, stop);
   }
   return stop;
 }

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 #include <memory>
 #include <set>
 #include <string>
@@ -12,6 +13,8 @@
 #include "i18n/messages.h"
 #include "scene/views/sheet.h"
 #include "storyboard/board.h"
+#include "storyboard/choice_rules.h"
+#include "storyboard/choices.h"
 #include "storyboard/labels.h"
 #include "storyboard/screen.h"
 #include "trace/conditions.h"
@@ -66,7 +69,7 @@ class PictureCheck {
       check_names(stop, picture);
       check_numbers(stop, picture);
       if (beat.predict) check_question(stop, *beat.predict, picture);
-      if (board_.turn(stop) != nullptr) check_turn(stop, *board_.turn(stop));
+      if (board_.turn(stop) != nullptr) check_turn(stop, *board_.turn(stop), look);
     }
     std::sort(counts.begin(), counts.end());
     place_ = {lesson_.file, "/steps"};
@@ -78,11 +81,14 @@ class PictureCheck {
  private:
   template <class... Arguments>
   void complain(i18n::Key key, const Arguments&... arguments) {
-    const scenario::Problem problem = place_.problem(i18n::diagnostic(key, arguments...));
+    add(place_.problem(i18n::diagnostic(key, arguments...)));
+  }
+
+  void add(scenario::Problem problem) {
     const auto is_same = [&](const auto& other) {
       return other.pointer == problem.pointer && other.message == problem.message;
     };
-    if (std::none_of(problems_.begin(), problems_.end(), is_same)) problems_.push_back(problem);
+    if (std::none_of(problems_.begin(), problems_.end(), is_same)) problems_.push_back(std::move(problem));
   }
 
   scenario::Value value_at(size_t stop, const std::string& pointer) const {
@@ -180,13 +186,31 @@ class PictureCheck {
       complain("error.picture.gives_away", question.at);
   }
 
-  void check_turn(size_t stop, const script::Turn& turn) {
-    for (const script::Choice& choice : turn.choices) {
-      if (choice.action.empty()) continue;
-      const auto tried = script::try_choice(board_.run(stop).header().scenario, board_.script().stops[stop].at, choice);
-      if (!tried) complain("error.picture.turn", tried.problems().front().message);
+  void check_outcomes(size_t stop, views::Look look) {
+    for (scenario::Problem& problem : check_choices(board_, stop)) add(std::move(problem));
+    const float largest_px = look.px;
+    std::map<std::vector<std::string>, bool> harms;  // by what the picture takes from the run
+    for (const AtStep& place : with_each_option(place_of(lesson_, board_.script(), stop))) {
+      const script::Branch& branch = place.tried->branch;
+      if (!branch.outcome || !branch.outcome->picture) continue;
+      place_ = option_in_file(place, place.tried->option);
+      Still still = describe(place, {look.language}).figures.front().still();
+      look.px = largest_px;
+      look.px = views::fitting_px(still.shown, look);
+      const views::Picture picture = legible_picture(still.draw, look);
+      check_labels(picture);
+      check_drawn(still.shown, picture);
+      if (branch.outcome->harms && still.shown.damage.empty()) complain("error.choice.no_damage");
+      still.shown.hide_results();
+      const Labels labels =
+          labels_of(views::compose({branch.run, branch.end(), branch.run.last()}, still.shown, look), measure_);
+      if (harms.try_emplace(labels.texts, branch.outcome->harms).first->second != branch.outcome->harms)
+        complain("error.choice.same_picture");
     }
-    if (turn.kind != script::TurnKind::kVary) return;
+  }
+
+  void check_turn(size_t stop, const script::Turn& turn, const views::Look& look) {
+    if (turn.kind != script::TurnKind::kVary) return check_outcomes(stop, look);
     script::Experiment experiment(turn.vary);
     for (size_t slider = 0; slider < turn.vary.sliders.size(); ++slider) {
       for (const size_t position : {turn.vary.sliders[slider].positions() - 1, size_t{0}}) {
@@ -194,6 +218,8 @@ class PictureCheck {
         const script::Trial& trial = experiment.current();
         if (!trial.problems.empty()) return complain("error.picture.turn", scenario::describe(trial.problems.front()));
         if (!trial.outcome && turn.vary.count.empty()) complain("error.picture.no_outcome");
+        if (trial.outcome && !turn.vary.outcomes[*trial.outcome].until.empty() && !trial.shown_at)
+          complain("error.picture.no_moment");
       }
     }
   }

@@ -84,6 +84,12 @@ std::optional<size_t> live_act_of(const course::Lesson& lesson, size_t segment) 
 
 views::Shown shown_of(const course::Lesson& lesson, size_t segment, const script::Direction& direction,
                       i18n::Language language) {
+  return shown_in(course::scenario_of(lesson, lesson.route.segments[segment].variant), lesson, segment, direction,
+                  language);
+}
+
+views::Shown shown_in(const scenario::Scenario& played, const course::Lesson& lesson, size_t segment,
+                      const script::Direction& direction, i18n::Language language) {
   views::Shown shown = things_of(direction, language);
   shown.resource_label = lesson.scenario.resource.label.in(language);
   views::Shown whole = {.pointers = shown.pointers};
@@ -95,7 +101,7 @@ views::Shown shown_of(const course::Lesson& lesson, size_t segment, const script
     before = &*step.direction;
     for (const std::string& pointer : pointers_of(*step.direction)) whole.pointers.push_back(pointer);
   }
-  assign_places(shown, whole, course::scenario_of(lesson, lesson.route.segments[segment].variant));
+  assign_places(shown, whole, played);
   return shown;
 }
 
@@ -113,8 +119,8 @@ std::vector<views::Control> controls_of(const script::Turn& turn, std::optional<
                                         i18n::Language language) {
   std::vector<views::Control> controls;
   for (const script::Choice& choice : turn.choices) {
-    const bool emphasized = turn.kind == script::TurnKind::kAct ? controls.empty() : chosen == controls.size();
-    controls.push_back({choice.on, choice.label.in(language), emphasized});
+    const bool emphasized = turn.kind == script::TurnKind::kAct || !chosen || chosen == controls.size();
+    if (!choice.on.empty()) controls.push_back({choice.on, choice.label.in(language), emphasized});
   }
   return controls;
 }
@@ -173,14 +179,15 @@ views::Picture experiment_picture(const script::Experiment& experiment, int64_t 
   view.end_us = run.header().scenario.time_max_us;
   if (trial.outcome)
     view.caption = course::with_values(vary.outcomes[*trial.outcome].text, run, run.size() - 1).in(look.language);
-  trace::Snapshot end = run.last();
-  if (shown.view == views::Kind::kTimeline) end.time_us = view.end_us;
+  const int64_t position = trial.shown_at.value_or(run.size() - 1);
+  trace::Snapshot end = trial.shown_at ? run.snapshot(position) : run.last();
+  if (shown.view == views::Kind::kTimeline && !trial.shown_at) end.time_us = view.end_us;
   views::Shown varied = shown;  // A slider may change who takes part.
   varied.cast.clear();
   varied.harms = trial.outcome && vary.outcomes[*trial.outcome].harms;
   assign_places(varied, shown, run.header().scenario);
   const auto draw = [&](const views::Look& how) {
-    return views::compose_sliders({run, run.size() - 1, end}, varied, how, view);
+    return views::compose_sliders({run, position, end}, varied, how, view);
   };
   if (look.on_phone()) return draw(look);  // The caller tries narrower layouts.
   varied.least_em = needed_width_em(draw, look.language);

@@ -24,6 +24,9 @@ std::optional<size_t> live_act_of(const course::Lesson& lesson, size_t segment);
 /// Without controls. `direction` belongs to a step of the segment.
 views::Shown shown_of(const course::Lesson& lesson, size_t segment, const script::Direction& direction,
                       i18n::Language language);
+/// The same for a branch of the segment, which may have other clients.
+views::Shown shown_in(const scenario::Scenario& played, const course::Lesson& lesson, size_t segment,
+                      const script::Direction& direction, i18n::Language language);
 /// Things have the same place on both sides of the comparison.
 views::Shown shown_of(const course::Lesson& lesson, const course::ComparedRun& side, i18n::Language language);
 /// The buttons of an act or a pick. `chosen` is the option that the learner has picked.

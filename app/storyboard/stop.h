@@ -21,6 +21,7 @@ struct Option {
   OptionState state = OptionState::kPlain;
   std::string group = {};  ///< the title of the group that it begins
   std::string brief = {};  ///< replaces `text` beside the listing, which has the rest
+  std::string tag = {};    ///< "your choice" or "try it", while an outcome is shown
 };
 
 /// Never reveals its answer before the reader may know it.
@@ -47,6 +48,19 @@ struct Outcome {
   std::string why = {};                  ///< Markdown
   int64_t known_at = trace::kNoEvent;    ///< the event after which the answer is read
   int64_t decided_by = trace::kNoEvent;  ///< the event that decided it
+};
+
+enum class Tone : uint8_t { kNeutral, kGood, kHarmful };
+
+/// What an option has led to.
+struct Consequence {
+  std::string headline;   ///< plain text
+  std::string text = {};  ///< Markdown
+  Tone tone = Tone::kNeutral;
+  std::string note = {};  ///< says that its run is not the one that was on screen
+
+  /// The headline's color.
+  scene::Role role() const;
 };
 
 /// A picture that can be drawn at any size.
@@ -97,6 +111,8 @@ struct Stop {
   const script::Turn* turn = nullptr;  ///< that `prompt` belongs to
   std::vector<Outcome> earlier = {};   ///< of other questions, for Details
   std::optional<Question> question = {};
+  std::vector<Option> actions = {};  ///< the options of an act; those of a pick are its question's
+  std::optional<Consequence> consequence = {};
   std::string remark = {};   ///< Markdown: explains the selected option, or gives a hint
   std::string summary = {};  ///< Markdown
 

@@ -54,6 +54,7 @@ struct Prediction {
   std::optional<Text> same_because;      ///< why the answer is the same in every variant
   std::optional<scenario::Value> given_answer = {};  ///< of a question about a listing; it replaces the value at `at`
   std::string id = {};                               ///< unique among the lesson's questions
+  std::vector<size_t> shown_order = {};              ///< of a pick's options, which are not shuffled
 
   /// Ignores the id, which in format 1 depends on the step that asks.
   bool operator==(const Prediction& other) const {

@@ -36,6 +36,8 @@ std::optional<Text> limit_of_any_server(const scenario::Scenario& scenario) {
   if (any_action(scenario, [](const auto& action) { return action.action == scenario::Action::kJump; })) {
     return i18n::both("live_limit.clock_jump");
   }
+  if (any_action(scenario, [](const auto& action) { return action.action == scenario::Action::kForce; }))
+    return i18n::both("live_limit.force");
   if (std::any_of(scenario.clients.begin(), scenario.clients.end(),
                   [](const auto& client) { return client.forgets_watches; })) {
     return i18n::both("live_limit.lost_watches");

@@ -11,6 +11,7 @@ std::vector<size_t> option_order(const Prediction& prediction, std::optional<uin
   std::vector<size_t> order(prediction.options.size());
   std::iota(order.begin(), order.end(), size_t{0});
   if (!seed || prediction.given_answer) return order;  // A listing's lines stay in order.
+  if (prediction.shown_order.size() == order.size()) return prediction.shown_order;
   const uint64_t question = hash_combine(*seed, hash_of(prediction.ask.en));
   for (size_t count = order.size(); count > 1; --count) {
     std::swap(order[count - 1], order[hash_combine(question, count) % count]);

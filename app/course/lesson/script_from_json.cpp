@@ -35,7 +35,7 @@ class ScriptReader {
     fill_segments();
     if (root_.contains("compare")) read_comparison(root_.at("compare"), file_.at("compare"));
     const StepPlace first = script_steps(lesson_).front();
-    if (step_at(lesson_, first).moment != Moment{}) {
+    if (!first.segment && step_at(lesson_, first).moment != Moment{}) {
       complain(step_in_file(lesson_, index_of(lesson_.beats, step_at(lesson_, first).id)),
                i18n::diagnostic("error.lesson.first_step_condition"));
     }

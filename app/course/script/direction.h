@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -13,14 +14,38 @@ namespace lockstep::script {
 
 using scenario::Text;
 
-/// A button in the picture, on the thing at `on`.
+struct Direction;
+
+/// What an option can lead to. Its branch holds at the first event after which an outcome's conditions are true.
+struct ChoiceOutcome {
+  std::vector<scenario::Condition> when;
+  Text label;  ///< with {/pointer} placeholders, as `text`
+  Text text;
+  bool harms = false;
+  bool at_end = false;                            ///< the conditions are tested only at the end of the branch
+  std::shared_ptr<const Direction> picture = {};  ///< nullptr in an explanation
+
+  bool operator==(const ChoiceOutcome& other) const;
+};
+
+/// An option of an act or a pick.
 struct Choice {
   Text label;
-  std::string on;
-  std::string action = {};  ///< of an act other than the first: what happens instead of the script
-  TimeUs span_us = 0;       ///< how long its run is shown
+  std::string on;           ///< the thing that has its button; empty: it is only listed beside the picture
+  std::string action = {};  ///< what is done at the step
+  TimeUs span_us = 0;       ///< how long its run is shown, at most
   bool live = false;        ///< on real servers, the scenario's first step waits for this button
+  std::vector<std::string> more_actions = {};
+  bool keeps_script = false;                       ///< the scenario's remaining faults follow the actions
+  std::optional<scenario::Scenario> patched = {};  ///< replaces the step's scenario
+  std::vector<scenario::Condition> from = {};      ///< where a new run is shown from; empty: the step's time
+  std::vector<ChoiceOutcome> outcomes = {};
+  std::optional<ChoiceOutcome> explanation = {};  ///< of an option that cannot be simulated
 
+  /// Whether it leaves the lesson's own run.
+  bool branches() const { return !action.empty() || patched; }
+  /// Whether choosing it shows an outcome, instead of continuing the lesson.
+  bool has_outcome() const { return branches() || !outcomes.empty() || explanation; }
   bool operator==(const Choice&) const = default;
 };
 
@@ -61,6 +86,7 @@ struct Outcome {
   Text label;
   Text text;  ///< with {/pointer} placeholders
   bool harms = false;
+  std::vector<scenario::Condition> until = {};  ///< the moment that is shown; empty: the end
 
   bool operator==(const Outcome&) const = default;
 };
@@ -82,6 +108,8 @@ struct Turn {
   std::vector<Choice> choices = {};  ///< of a pick: one for each option of the step's question
   Vary vary = {};
 
+  /// False for sliders, for a single button that only continues, and for a pick that is a prediction.
+  bool has_outcomes() const;
   bool operator==(const Turn&) const = default;
 };
 

@@ -2,34 +2,33 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <numeric>
 #include <sstream>
 #include <utility>
 
 #include "course/lesson/patch.h"
 #include "course/lesson/reading.h"
 #include "course/lesson/route.h"
+#include "course/script/choices_from_json.h"
+#include "course/script/step_part_reader.h"
 #include "i18n/messages.h"
 #include "scenario/checks.h"
-#include "scenario/held_script.h"
 #include "scenario/reading.h"
 
 namespace lockstep::script {
 namespace {
 
-class DirectionReader {
-  using Json = nlohmann::json;
-  using Place = scenario::Place;
-
+class DirectionReader : StepPartReader {
  public:
   DirectionReader(const scenario::Scenario& played, const Json& lesson)
-      : played_(played), lesson_(lesson), base_(lesson.at("scenario")) {}
+      : StepPartReader(played), lesson_(lesson), base_(lesson.at("scenario")) {}
 
   std::vector<scenario::Problem> read(const Json& step, const Place& place, course::Beat& beat) {
     if (!step.contains("show")) {
       for (const char* key : {"view", "context", "damage", "benefit", "code", "source", "notes", "turn"}) {
         if (step.contains(key)) complain(place.at(key), i18n::diagnostic("error.direction.needs_show"));
       }
-      return problems_;
+      return problems();
     }
     direction_ = {step.value("view", "stage"), pointers(step, "show", place), pointers(step, "context", place)};
     if (step.contains("damage")) direction_.damage = scenario::text_from_json(step.at("damage"));
@@ -43,51 +42,12 @@ class DirectionReader {
     direction_.source = step.value("source", "");
     each(step, "notes", place, [&](const Json& note, const Place& at) { read_note(note, at); });
     if (step.contains("id")) read_numbers(beat.text, place.at("text"));
-    if (step.contains("turn")) read_turn(step.at("turn"), place.at("turn"), beat);
+    if (step.contains("turn")) read_turn(step, place.at("turn"), beat);
     beat.direction = std::move(direction_);
-    return problems_;
+    return problems();
   }
 
  private:
-  void complain(const Place& place, std::string message) { problems_.push_back(place.problem(std::move(message))); }
-  void complain(const std::vector<scenario::Problem>& more) {
-    problems_.insert(problems_.end(), more.begin(), more.end());
-  }
-
-  template <class Read>
-  static void each(const Json& object, const char* key, const Place& place, const Read& read) {
-    if (!object.contains(key)) return;
-    for (size_t i = 0; i < object.at(key).size(); ++i) read(object.at(key)[i], place.at(key).at(i));
-  }
-
-  std::string pointer(const std::string& text, const Place& place) {
-    complain(course::check_pointer(played_, text, place));
-    return text;
-  }
-
-  /// Also accepts what pictures work out from the run, and no snapshot stores.
-  std::string shown_pointer(const std::string& text, const Place& place) {
-    constexpr std::pair<std::string_view, std::string_view> kDerived[] = {
-        {"/clients/", "/reply"}, {"/clients/", "/messages"}, {"/clients/", "/command"}, {"/clients/", "/list"},
-        {"/clients/", "/guid"},  {"/clients/", "/data"},     {"/znodes/", "/counter"}};
-    const bool is_derived = std::any_of(std::begin(kDerived), std::end(kDerived), [&](const auto& one) {
-      return text.starts_with(one.first) && text.ends_with(one.second);
-    });
-    if (text != "/quorum" && !text.starts_with("/code/"))
-      pointer(is_derived ? text.substr(0, text.rfind('/')) : text, place);
-    return text;
-  }
-
-  std::vector<scenario::Condition> conditions(const Json& object, const Place& place) {
-    std::vector<scenario::Condition> all;
-    each(object, "when", place, [&](const Json& one, const Place& at) {
-      const auto condition = scenario::condition_from_json(one, at.file, at.pointer);
-      complain(condition ? course::check_condition(played_, condition.value(), at) : condition.problems());
-      if (condition) all.push_back(condition.value());
-    });
-    return all;
-  }
-
   void read_note(const Json& value, const Place& place) {
     Note note = {value.value("on", ""), scenario::text_from_json(value.at("text"))};
     if (!note.on.empty()) shown_pointer(note.on, place.at("on"));
@@ -129,7 +89,7 @@ class DirectionReader {
       return complain(place.at("line"), i18n::diagnostic("error.direction.event_line"));
     if (code.notifies) return;
     for (const std::string& shown : direction_.show) {
-      for (const scenario::ClientSpec& client : played_.clients) {
+      for (const scenario::ClientSpec& client : played().clients) {
         if (shown == "/clients/" + client.id) return read_line_ids(value.at("line").get<std::string>(), client, place);
       }
     }
@@ -140,45 +100,37 @@ class DirectionReader {
     scenario::Step at_line;
     at_line.client = client.id;
     for (std::istringstream words(ids); words >> at_line.at_line;) {
-      complain(scenario::check_line(played_, at_line, place));
-      for (const recipes::ListingLine& line : recipes::listing(scenario::recipe_of(played_, client))) {
+      complain(scenario::check_line(played(), at_line, place));
+      for (const recipes::ListingLine& line : recipes::listing(scenario::recipe_of(played(), client))) {
         if (line.id == at_line.at_line) direction_.code.back().lines.push_back(line.number);
       }
     }
   }
 
-  void read_turn(const Json& value, const Place& place, const course::Beat& beat) {
+  void read_turn(const Json& step, const Place& place, course::Beat& beat) {
+    const Json& value = step.at("turn");
     if (value.count("act") + value.count("pick") + value.count("vary") != 1)
       return complain(place, i18n::diagnostic("error.direction.turn"));
-    Turn turn = {value.contains("act")    ? TurnKind::kAct
-                 : value.contains("pick") ? TurnKind::kPick
-                                          : TurnKind::kVary,
-                 scenario::text_from_json(value.at("prompt"))};
-    each(value, turn.kind == TurnKind::kAct ? "act" : "pick", place, [&](const Json& choice, const Place& at) {
-      const bool needs_action = turn.kind == TurnKind::kAct && !turn.choices.empty();
-      turn.choices.push_back(choice_of(choice, at, needs_action));
-      if (turn.choices.back().live && (turn.kind != TurnKind::kAct || needs_action || !can_hold_script(played_)))
-        complain(at.at("live"), i18n::diagnostic("error.direction.live"));
-    });
-    if (turn.kind == TurnKind::kPick && (!beat.predict || beat.predict->options.size() != turn.choices.size()))
-      complain(place.at("pick"), i18n::diagnostic("error.direction.pick"));
-    if (turn.kind == TurnKind::kVary) turn.vary = vary_of(value.at("vary"), place.at("vary"));
+    Turn turn = {TurnKind::kVary, scenario::text_from_json(value.at("prompt"))};
+    if (value.contains("vary")) {
+      turn.vary = vary_of(value.at("vary"), place.at("vary"));
+    } else {
+      complain(read_choices(step, place, played(), lesson_, turn));
+    }
+    if (turn.kind == TurnKind::kPick) order_options(turn, place, beat.predict);
     direction_.turn = std::move(turn);
   }
 
-  Choice choice_of(const Json& value, const Place& place, bool needs_action) {
-    constexpr int64_t kUsualSpanMs = 12'000;
-    Choice choice = {scenario::text_from_json(value.at("label")),
-                     shown_pointer(value.at("on").get<std::string>(), place.at("on")), value.value("do", ""),
-                     value.value("for_ms", kUsualSpanMs) * kMillisecond, value.value("live", false)};
-    if (needs_action == choice.action.empty()) complain(place, i18n::diagnostic("error.direction.act"));
-    if (choice.action.empty()) return choice;
-    if (const auto action = scenario::intervention_named(choice.action)) {
-      complain(scenario::check_intervention(played_, *action, place.at("do")));
-    } else {
-      complain(place.at("do"), i18n::diagnostic("error.lesson.action", choice.action));
-    }
-    return choice;
+  /// Sorts them by label, so that Accept and Reject keep their places when they recur.
+  void order_options(const Turn& pick, const Place& place, std::optional<course::Prediction>& question) {
+    if (!question || question->options.size() != pick.choices.size())
+      return complain(place.at("pick"), i18n::diagnostic("error.direction.pick"));
+    std::vector<size_t>& order = question->shown_order;
+    order.resize(pick.choices.size());
+    std::iota(order.begin(), order.end(), size_t{0});
+    std::stable_sort(order.begin(), order.end(), [&](size_t one, size_t other) {
+      return pick.choices[one].label.en < pick.choices[other].label.en;
+    });
   }
 
   Vary vary_of(const Json& value, const Place& place) {
@@ -233,16 +185,15 @@ class DirectionReader {
 
   Outcome outcome_of(const Json& value, const Place& place) {
     Outcome outcome = {conditions(value, place), scenario::text_from_json(value.at("label")),
-                       scenario::text_from_json(value.at("text")), value.value("harms", false)};
+                       scenario::text_from_json(value.at("text")), value.value("harms", false),
+                       conditions(value, place, "until")};
     for (const std::string& placeholder : course::placeholders_in(outcome.text)) pointer(placeholder, place.at("text"));
     return outcome;
   }
 
-  const scenario::Scenario& played_;
   const Json& lesson_;
   const Json& base_;
   Direction direction_;
-  std::vector<scenario::Problem> problems_;
 };
 
 }  // namespace

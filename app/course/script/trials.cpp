@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "course/lesson/patch.h"
+#include "course/script/branch.h"
 #include "play/run.h"
 #include "scenario/reading.h"
 #include "trace/conditions.h"
@@ -12,25 +13,11 @@
 namespace lockstep::script {
 
 scenario::Result<trace::Trace> try_choice(const scenario::Scenario& scenario, int64_t position, const Choice& choice) {
-  play::Run scripted(scenario);
-  scripted.seek(position);
-  size_t faults = 0;
-  for (int64_t index = 0; index <= position; ++index)
-    faults += scripted.trace().kind_at(index) == trace::EventKind::kIntervened ? 1 : 0;
-  scenario::Scenario shortened = scenario;
-  auto pending = shortened.steps.begin();
-  for (; pending != shortened.steps.end() && pending->actions.size() <= faults; ++pending)
-    faults -= pending->actions.size();
-  shortened.steps.erase(pending, shortened.steps.end());
-
-  play::Run run(std::move(shortened));
-  run.seek(position);
-  const TimeUs end_us = run.snapshot().time_us + choice.span_us;
-  if (const auto problem = run.intervene(choice.action)) return *problem;
-  run.simulate_until(end_us);
-  trace::Trace result = run.trace();
-  result.truncate(std::max(run.position(), result.index_at(end_us)));
-  return result;
+  Choice whole = choice;
+  whole.outcomes.clear();
+  scenario::Result<Branch> branch = play_choice(scenario, position, whole);
+  if (!branch) return branch.problems();
+  return std::move(branch.value().run);
 }
 
 Experiment::Experiment(Vary vary) : vary_(std::move(vary)) {
@@ -106,6 +93,8 @@ Trial Experiment::trial_at(const std::vector<size_t>& positions) const {
   for (size_t i = 0; i < vary_.outcomes.size() && !trial.outcome; ++i) {
     if (std::all_of(vary_.outcomes[i].when.begin(), vary_.outcomes[i].when.end(), holds)) trial.outcome = i;
   }
+  if (trial.outcome && !vary_.outcomes[*trial.outcome].until.empty())
+    trial.shown_at = first_moment(first, vary_.outcomes[*trial.outcome].until);
   return trial;
 }
 

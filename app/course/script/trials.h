@@ -21,6 +21,7 @@ struct Trial {
   std::vector<trace::Trace> runs = {};
   std::optional<size_t> outcome = {};  ///< of the first run
   std::vector<scenario::Problem> problems = {};
+  std::optional<int64_t> shown_at = {};  ///< in the first run; nullopt: its end
 };
 
 /// The sliders of a turn, and every position that has been tried.

@@ -252,6 +252,7 @@ FaultInjector::Change FaultInjector::change_of(const Intervention& intervention)
     case Action::kExpire:
     case Action::kPromote:
     case Action::kJump:
+    case Action::kForce:
     case Action::kDeliver: return {};
   }
   return {};

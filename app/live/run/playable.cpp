@@ -84,6 +84,8 @@ std::optional<Problem> unplayable(const scenario::Scenario& scenario, const Live
     for (const scenario::Intervention& action : scenario.steps[i].actions) {
       if (action.action == scenario::Action::kJump)
         return problem("/steps/" + std::to_string(i) + "/do", i18n::diagnostic("error.live.clock_jump"));
+      if (action.action == scenario::Action::kForce)
+        return problem("/steps/" + std::to_string(i) + "/do", i18n::diagnostic("error.live.force"));
     }
   }
   for (size_t i = 0; i < scenario.clients.size(); ++i) {

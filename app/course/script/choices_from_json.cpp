@@ -1,0 +1,135 @@
+#include "course/script/choices_from_json.h"
+
+#include "course/lesson/patch.h"
+#include "course/lesson/route.h"
+#include "course/script/step_part_reader.h"
+#include "i18n/messages.h"
+#include "scenario/checks.h"
+#include "scenario/held_script.h"
+
+namespace lockstep::script {
+namespace {
+
+class ChoiceReader : public StepPartReader {
+ public:
+  ChoiceReader(const Json& step, const scenario::Scenario& played, const Json& lesson)
+      : StepPartReader(played), step_(step), lesson_(lesson) {}
+
+  void read(const Place& place, Turn& turn) {
+    const bool is_act = step_.at("turn").contains("act");
+    turn.kind = is_act ? TurnKind::kAct : TurnKind::kPick;
+    bool has_own_line = false;
+    each(step_.at("turn"), is_act ? "act" : "pick", place, [&](const Json& value, const Place& at) {
+      const Choice& choice = turn.choices.emplace_back(choice_of(value, at, is_act));
+      const bool branches = value.contains("do") || value.contains("patch");
+      if (is_act && !branches && !choice.explanation && std::exchange(has_own_line, true))
+        complain(at, i18n::diagnostic("error.direction.act"));
+      if (choice.explanation && (branches || !choice.outcomes.empty()))
+        complain(at.at("explanation"), i18n::diagnostic("error.choice.explanation"));
+      if (!branches && !choice.from.empty()) complain(at.at("from"), i18n::diagnostic("error.choice.from_alone"));
+      if (choice.on.empty() != turn.choices.front().on.empty()) complain(at, i18n::diagnostic("error.choice.on"));
+      if (choice.live && (!is_act || branches || turn.choices.size() > 1 || !can_hold_script(played())))
+        complain(at.at("live"), i18n::diagnostic("error.direction.live"));
+    });
+  }
+
+ private:
+  Choice choice_of(const Json& value, const Place& place, bool is_act) {
+    constexpr int64_t kUsualSpanMs = 12'000;
+    Choice choice = {.label = scenario::text_from_json(value.at("label")),
+                     .on = value.value("on", ""),
+                     .span_us = value.value("for_ms", kUsualSpanMs) * kMillisecond,
+                     .live = value.value("live", false),
+                     .keeps_script = value.value("keep_script", !is_act)};
+    if (value.contains("on")) shown_pointer(choice.on, place.at("on"));
+    if (value.contains("patch")) choice.patched = patched(value.at("patch"), place.at("patch"));
+    if (value.contains("patch") && !choice.patched) return choice;
+    ChoiceReader branch(step_, choice.patched ? *choice.patched : played(), lesson_);
+    branch.read_branch(value, place, choice);
+    complain(branch.problems());
+    return choice;
+  }
+
+  /// The scenario of the step's segment. Its variant's patch has been checked.
+  Json segment_scenario(const Place& place) const {
+    Json scenario = lesson_.at("scenario");
+    each(lesson_, "segments", place, [&](const Json& segment, const Place&) {
+      if (std::count(segment.at("steps").begin(), segment.at("steps").end(), step_.at("id")) == 0) return;
+      each(lesson_, "variants", place, [&](const Json& variant, const Place&) {
+        if (variant.at("id") == segment.value("variant", ""))
+          course::apply_patches(variant.at("patch"), scenario, place);
+      });
+    });
+    return scenario;
+  }
+
+  std::optional<scenario::Scenario> patched(const Json& patch, const Place& place) {
+    if (patch.empty()) return played();
+    Json scenario = segment_scenario(place);
+    const std::vector<scenario::Problem> wrong = course::apply_patches(patch, scenario, place);
+    complain(wrong);
+    if (!wrong.empty()) return std::nullopt;
+    scenario::Result<scenario::Scenario> read = course::patched_scenario(scenario, place);
+    if (read) return std::move(read.value());
+    complain(read.problems());
+    return std::nullopt;
+  }
+
+  void read_branch(const Json& value, const Place& place, Choice& choice) {
+    for (const Json& one : value.value("do", Json::array())) {  // A string iterates as a list of itself.
+      const auto name = one.get<std::string>();
+      (choice.action.empty() ? choice.action : choice.more_actions.emplace_back()) = name;
+      if (const auto action = scenario::intervention_named(name)) {
+        complain(scenario::check_intervention(played(), *action, place.at("do")));
+      } else {
+        complain(place.at("do"), i18n::diagnostic("error.lesson.action", name));
+      }
+    }
+    choice.from = conditions(value, place, "from");
+    each(value, "outcomes", place, [&](const Json& one, const Place& at) {
+      choice.outcomes.push_back(outcome_of(one, at));
+      choice.outcomes.back().picture = picture_of(one, at);
+    });
+    if (value.contains("explanation"))
+      choice.explanation = outcome_of(value.at("explanation"), place.at("explanation"));
+  }
+
+  Text text_with_values(const Json& value, const Place& place) {
+    Text text = scenario::text_from_json(value);
+    for (const std::string& placeholder : course::placeholders_in(text)) pointer(placeholder, place);
+    return text;
+  }
+
+  ChoiceOutcome outcome_of(const Json& value, const Place& place) {
+    return {conditions(value, place), text_with_values(value.at("label"), place.at("label")),
+            text_with_values(value.at("text"), place.at("text")), value.value("harms", false),
+            value.value("at_end", !value.contains("when"))};
+  }
+
+  /// Without a "show" list of its own, an outcome draws what its step draws.
+  std::shared_ptr<const Direction> picture_of(Json outcome, const Place& place) {
+    if (!outcome.contains("show")) {
+      for (const char* key : {"view", "show", "context", "code", "source"}) {
+        if (step_.contains(key)) outcome.emplace(key, step_.at(key));
+      }
+    }
+    course::Beat read;
+    complain(read_direction(outcome, place, played(), lesson_, read));
+    return std::make_shared<const Direction>(std::move(read.direction).value_or(Direction()));
+  }
+
+  const Json& step_;
+  const Json& lesson_;
+};
+
+}  // namespace
+
+std::vector<scenario::Problem> read_choices(const nlohmann::json& step, const scenario::Place& place,
+                                            const scenario::Scenario& played, const nlohmann::json& lesson,
+                                            Turn& turn) {
+  ChoiceReader reader(step, played, lesson);
+  reader.read(place, turn);
+  return reader.problems();
+}
+
+}  // namespace lockstep::script

@@ -1,0 +1,18 @@
+#include "course/script/direction.h"
+
+#include <algorithm>
+#include <tuple>
+
+namespace lockstep::script {
+
+bool ChoiceOutcome::operator==(const ChoiceOutcome& other) const {
+  const bool same_picture = picture && other.picture ? *picture == *other.picture : picture == other.picture;
+  return same_picture && std::tie(when, label, text, harms, at_end) ==
+                             std::tie(other.when, other.label, other.text, other.harms, other.at_end);
+}
+
+bool Turn::has_outcomes() const {
+  return std::any_of(choices.begin(), choices.end(), [](const Choice& choice) { return choice.has_outcome(); });
+}
+
+}  // namespace lockstep::script

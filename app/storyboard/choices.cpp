@@ -1,0 +1,186 @@
+#include "storyboard/choices.h"
+
+#include "course/lesson/route.h"
+#include "i18n/messages.h"
+#include "scene/motion/key_events.h"
+#include "storyboard/kinds.h"
+#include "storyboard/labels.h"
+#include "storyboard/shown.h"
+#include "storyboard/stills.h"
+#include "trace/facts.h"
+#include "trace/summary/summary.h"
+
+namespace lockstep::storyboard {
+namespace {
+
+bool is_simulated(const AtStep& place) { return place.run->header().source == trace::Source::kSimulated; }
+
+const script::Choice& tried_choice(const AtStep& place) { return played_turn(place)->choices[place.tried->option]; }
+
+/// The worst thing that the branch adds to its run; empty if it does no harm.
+std::string harm_in(const script::Branch& branch, const trace::Summary& summary, i18n::Language language) {
+  for (const trace::LostUpdate& lost : summary.incidents.lost_updates) {
+    if (lost.write.index > branch.from)
+      return i18n::tr(language, "choice.lost_update", lost.write.data.peer, lost.overwritten);
+  }
+  for (const trace::Event& write : summary.stale_writes) {
+    if (write.index > branch.from && write.kind == trace::EventKind::kWriteAccepted)
+      return i18n::tr(language, "choice.stale_write", write.data.peer);
+  }
+  const trace::Snapshot start = branch.run.snapshot(branch.from);
+  const trace::Facts before = trace::facts_of(start, branch.run.lock_path());
+  const trace::Facts after = trace::facts_of(branch.run.last(), branch.run.lock_path());
+  if (after.counters.writes_repeated > before.counters.writes_repeated ||
+      after.tasks_overbilled > before.tasks_overbilled)
+    return i18n::tr(language, "choice.repeated");
+  for (const auto& [path, lock] : summary.locks) {
+    for (const trace::Overlap& overlap : lock.holder_overlaps) {
+      if (overlap.period.from_us >= start.time_us || !overlap.period.to_us)
+        return i18n::tr(language, "choice.two_holders");
+    }
+  }
+  return after.deadlocked > 0 ? i18n::tr(language, "choice.deadlock") : "";
+}
+
+/// For an option whose author gave no outcome that holds.
+Consequence summarized(const script::Branch& branch, TimeUs span_us, i18n::Language language) {
+  const trace::Summary summary = trace::summarize(branch.run);
+  Consequence result = {harm_in(branch, summary, language),
+                        motion::waiters_caption(branch.run, {.pointers = {"/clients"}}, span_us, language)};
+  if (!result.headline.empty()) {
+    result.tone = Tone::kHarmful;
+    return result;
+  }
+  for (const auto& [path, lock] : summary.locks) {
+    for (const trace::Holding& holding : lock.holdings) {
+      if (!holding.period.to_us) result.headline = i18n::tr(language, "choice.holder", holding.client);
+    }
+  }
+  if (result.headline.empty()) result.headline = i18n::tr(language, "choice.nothing_found");
+  return result;
+}
+
+Consequence consequence_at(const AtStep& place, i18n::Language language) {
+  const script::Branch& branch = place.tried->branch;
+  const script::Choice& choice = tried_choice(place);
+  Consequence result;
+  if (const std::optional<script::ChoiceOutcome>& outcome = branch.outcome) {
+    result = {outcome->label.in(language), outcome->text.in(language)};
+    if (outcome->picture && !outcome->picture->benefit.in(language).empty()) result.tone = Tone::kGood;
+    if (outcome->harms) result.tone = Tone::kHarmful;
+  }
+  if (!choice.from.empty()) result.note = i18n::tr(language, "choice.new_run");
+  if (!is_simulated(place)) result.note = i18n::tr(language, "choice.simulated");
+  if (choice.explanation) result.note = i18n::tr(language, "choice.not_played");
+  return result;
+}
+
+/// Fills in the run's values once, since a stop is described in every frame.
+script::ChoiceOutcome worded_outcome(const script::Branch& branch, const script::Choice& choice) {
+  if (!branch.outcome) {
+    const Consequence zh = summarized(branch, choice.span_us, i18n::Language::kZh);
+    const Consequence en = summarized(branch, choice.span_us, i18n::Language::kEn);
+    return {{}, {zh.headline, en.headline}, {zh.text, en.text}, en.tone == Tone::kHarmful};
+  }
+  script::ChoiceOutcome outcome = *branch.outcome;
+  outcome.label = course::with_values(outcome.label, branch.run, branch.end());
+  outcome.text = course::with_values(outcome.text, branch.run, branch.end());
+  return outcome;
+}
+
+Still outcome_still(const AtStep& place, i18n::Language language) {
+  const script::Branch& branch = place.tried->branch;
+  const views::Shown shown = outcome_shown(place, language);
+  Still still = still_of(branch.run, branch.end(), shown, outcome_motion(place, shown, language).caption());
+  still.draw = [owner = place.tried, draw = std::move(still.draw)](const views::Look& look) { return draw(look); };
+  return still;
+}
+
+void mark_tried(const AtStep& place, const Reader& reader, std::vector<Option>& options) {
+  const bool is_pick = played_turn(place)->kind == script::TurnKind::kPick;
+  const std::optional<size_t> own = is_pick ? place.current.quiz.chosen : place.tried->option;
+  for (Option& option : options) {
+    const bool is_shown = option.index == place.tried->option;
+    option.state = is_shown ? OptionState::kChosen : OptionState::kPlain;
+    if (reader.audience != Audience::kLearner) continue;
+    if (!is_shown) option.tag = i18n::tr(reader.language, "choice.try");
+    if (option.index == own) option.tag = i18n::tr(reader.language, "choice.yours");
+  }
+}
+
+}  // namespace
+
+const script::Turn* played_turn(const AtStep& place) {
+  const script::Turn* turn = place.narrates && place.segment ? turn_of(*place.current.step) : nullptr;
+  return turn != nullptr && turn->has_outcomes() && is_directed(*place.lesson) ? turn : nullptr;
+}
+
+scenario::Result<AtStep> with_option(AtStep place, size_t option) {
+  const size_t segment = place.segment.value_or(0);
+  const scenario::Scenario& played = course::scenario_of(*place.lesson, place.lesson->route.segments[segment].variant);
+  int64_t position = place.at;
+  if (!is_simulated(place)) {
+    const course::Script simulated = course::compile_segment(std::make_shared<const course::Lesson>(*place.lesson),
+                                                             segment, play::play_to_end(played));
+    if (simulated.problem) return *simulated.problem;
+    position = simulated.steps[place.current.index].at;
+  }
+  const script::Choice& choice = played_turn(place)->choices[option];
+  scenario::Result<script::Branch> branch = script::play_choice(played, position, choice);
+  if (!branch) return branch.problems();
+  branch.value().outcome = worded_outcome(branch.value(), choice);
+  place.tried = std::make_shared<const Tried>(Tried{place.current.step->id, option, std::move(branch.value())});
+  return place;
+}
+
+std::vector<AtStep> with_each_option(const AtStep& place) {
+  std::vector<AtStep> places;
+  const script::Turn* turn = played_turn(place);
+  for (size_t option = 0; turn != nullptr && option < turn->choices.size(); ++option) {
+    if (!turn->choices[option].has_outcome()) continue;
+    if (auto tried = with_option(place, option)) places.push_back(std::move(tried.value()));
+  }
+  return places;
+}
+
+views::Shown outcome_shown(const AtStep& place, i18n::Language language) {
+  const script::Branch& branch = place.tried->branch;
+  const script::Direction* own = branch.outcome ? branch.outcome->picture.get() : nullptr;
+  views::Shown shown =
+      shown_in(branch.run.header().scenario, *place.lesson, place.segment.value_or(0),
+               own != nullptr ? *own : place.current.step->direction.value_or(script::Direction()), language);
+  if (own == nullptr) shown.hide_results();
+  reserve_width(shown, branch.run, branch.end(), language);
+  return shown;
+}
+
+motion::Motion outcome_motion(const AtStep& place, const views::Shown& shown, i18n::Language language) {
+  const script::Branch& branch = place.tried->branch;
+  return motion::direct(branch.run, branch.from, branch.end(), shown, language);
+}
+
+std::string option_label(const AtStep& place, i18n::Language language) {
+  const std::optional<course::Prediction>& question = place.current.step->predict;
+  const bool is_pick = played_turn(place)->kind == script::TurnKind::kPick;
+  return (question && is_pick ? question->options[place.tried->option].text : tried_choice(place).label).in(language);
+}
+
+void add_choices(const AtStep& place, const Reader& reader, Stop& stop) {
+  const script::Turn* turn = place.tried ? played_turn(place) : stop.turn;
+  if (turn == nullptr || reader.audience == Audience::kSpeaker) return;
+  const bool is_act = turn->kind == script::TurnKind::kAct;
+  if (is_act && place.tried) stop.question.reset();
+  if (is_act && (turn->choices.front().on.empty() || (turn->has_outcomes() && !stop.question))) {
+    for (const script::Choice& choice : turn->choices)
+      stop.actions.push_back({stop.actions.size(), choice.label.in(reader.language)});
+  }
+  if (!place.tried) return;
+  mark_tried(place, reader, stop.question ? stop.question->options : stop.actions);
+  if (stop.question) stop.question->hint.clear();
+  stop.headline = stop.text = stop.summary = "";
+  stop.outcome.reset();
+  stop.consequence = consequence_at(place, reader.language);
+  stop.figures = {{[place, language = reader.language] { return outcome_still(place, language); }}};
+}
+
+}  // namespace lockstep::storyboard
