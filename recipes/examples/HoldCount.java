@@ -33,14 +33,17 @@ final class HoldCount {
 
   /** Fix: pauses on SUSPENDED and stops on LOST. Writes still need a token. */
   void runWithListener(Runnable work) throws Exception {
-    ConnectionStateListener listener = (source, next) -> stateChanged(next);
+    ConnectionStateListener listener = (c, next) -> stateChanged(next);
     var connection = client.getConnectionStateListenable();
     try {
       // region listener
       connection.addListener(listener);
       mutex.acquire();  // hold count 1
       try {
-        if (sessionLost()) return;
+        synchronized (this) {
+          while (state == SUSPENDED) wait();
+          if (state == LOST) return;
+        }
         mutex.acquire();  // hold count 2
         try { work.run(); }
         finally { mutex.release(); }
@@ -56,11 +59,6 @@ final class HoldCount {
     // A new session does not bring the lock back.
     if (state != LOST) state = next;
     notifyAll();
-  }
-
-  private synchronized boolean sessionLost() throws InterruptedException {
-    while (state == SUSPENDED) wait();
-    return state == LOST;
   }
   // endregion
 }
