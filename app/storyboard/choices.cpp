@@ -1,6 +1,7 @@
 #include "storyboard/choices.h"
 
 #include "course/lesson/route.h"
+#include "course/review/review_questions.h"
 #include "i18n/messages.h"
 #include "scene/motion/key_events.h"
 #include "storyboard/kinds.h"
@@ -141,6 +142,14 @@ std::vector<AtStep> with_each_option(const AtStep& place) {
     if (auto tried = with_option(place, option)) places.push_back(std::move(tried.value()));
   }
   return places;
+}
+
+bool plays_fixes(const course::Lesson& lesson) {
+  if (!lesson.review || !is_directed(lesson)) return false;
+  const script::Turn* turn = turn_of(lesson.route.segments[course::kListingSegment + 1].steps.front());
+  const auto is_fix = [](const script::Choice& choice) { return choice.patched || choice.explanation; };
+  return turn != nullptr && turn->choices.size() == lesson.review->fixes.size() &&
+         std::all_of(turn->choices.begin(), turn->choices.end(), is_fix);
 }
 
 views::Shown outcome_shown(const AtStep& place, i18n::Language language) {

@@ -14,6 +14,9 @@ scenario::Result<AtStep> with_option(AtStep place, size_t option);
 /// That for each option that has an outcome and can be played, in the file's order.
 std::vector<AtStep> with_each_option(const AtStep& place);
 
+/// Whether the first step of a code review's run has one patched or explained option for each fix.
+bool plays_fixes(const course::Lesson& lesson);
+
 // These require `place.tried`.
 views::Shown outcome_shown(const AtStep& place, i18n::Language language);
 motion::Motion outcome_motion(const AtStep& place, const views::Shown& shown, i18n::Language language);

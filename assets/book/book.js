@@ -103,6 +103,56 @@ function showFocus(within) {
   }
 }
 
+/** Shows one option's outcome at a time. Opening one makes the answer to the step's question final. */
+function setUpChoices(choices, openOption, onChange) {
+  const step = choices.closest(".step");
+  const figure = one("figure", step);
+  const picture = figure.firstElementChild;
+  const options = all("details", choices);
+  const question = choices.matches(".answers") ? one("fieldset", step) : null;
+
+  function show(option) {
+    for (const other of options) other.open = other === option;
+    figure.replaceChildren(option ? one(".stage", option).cloneNode(true) : picture);
+    if (!option || !question) return;
+    question.disabled = true;
+    question.classList.add("played");
+    choices.classList.add("offered");
+  }
+
+  function choose(option) {
+    show(option);
+    onChange(option?.dataset.option ?? "");
+    if (!option) return;
+    one("summary", option).focus({ preventScroll: true });
+    figure.scrollIntoView({ block: "nearest" });
+    one("#announcement").replaceChildren(...all("p", option).map((part) => create("p", part.textContent)));
+  }
+
+  const optionNamed = (value) => options.find((option) => option.dataset.option === value);
+  for (const option of options) {
+    one("summary", option).onclick = (event) => {
+      event.preventDefault();
+      choose(option.open ? null : option);
+    };
+  }
+  // Arrow keys also click radio buttons, and must only move among them.
+  for (const label of question ? all("label", question) : []) {
+    const input = one("input", label);
+    label.onclick = label.onkeydown = (event) => {
+      if (event.type === "click" ? event.detail === 0 : !["Enter", " "].includes(event.key)) return;
+      if (!optionNamed(input.value)) return;
+      if (event.key) event.preventDefault();
+      event.stopPropagation();
+      if (!question.disabled) input.checked = true;
+      choose(optionNamed(input.value));
+    };
+  }
+  if (openOption === undefined) return;
+  show(options[0]); // The answer stays final if its outcome was closed again.
+  show(optionNamed(openOption));
+}
+
 function setUpLesson() {
   const steps = all(".step");
   const controls = one(".controls");
@@ -142,7 +192,10 @@ function setUpLesson() {
     const left = steps.findIndex((step) => step.id === saved.step);
     const ended = left === steps.length - 1;
     const index = Math.max(location.hash ? addressed() : ended ? 0 : left, 0);
-    if (ended && index !== left) return index;
+    if (ended && index !== left) {
+      delete saved.outcomes;
+      return index;
+    }
     for (const input of all("fieldset input")) input.checked ||= saved.answers?.[input.closest(".step").id] === input.value;
     for (const step of steps.slice(0, left + 1)) all(".verdict", step).forEach(judge);
     return index;
@@ -199,7 +252,7 @@ function setUpLesson() {
     if (losesFocus) next.focus({ preventScroll: true });
     history.replaceState(null, "", `#${step.id}`);
     step.scrollIntoView();
-    const spoken = all("h2, figcaption, .narration p, legend", step).map((part) => create("p", part.textContent));
+    const spoken = all("h2, figcaption, .narration p:not(details p, .answers p), legend", step).map((part) => create("p", part.textContent));
     one("#announcement").replaceChildren(...spoken);
   }
 
@@ -248,6 +301,14 @@ function setUpLesson() {
     event.preventDefault();
   });
   show(restore());
+  for (const choices of all(".choices")) {
+    const id = choices.closest(".step").id;
+    setUpChoices(choices, saved.outcomes?.[id], (option) => {
+      saved.outcomes = { ...saved.outcomes, [id]: option };
+      updateControls();
+      save();
+    });
+  }
 }
 
 function setUpCards() {

@@ -41,6 +41,7 @@ struct View {
   const char* lesson = nullptr;
   const char* step = nullptr;
   bool drags = false;  ///< the step's slider moves in every frame; otherwise the step's motion plays
+  bool chooses = false;  ///< instead, another option's outcome is simulated and shown in every frame
 };
 constexpr View kViews[] = {{0},
                            {3},
@@ -51,7 +52,9 @@ constexpr View kViews[] = {{0},
                            {.lesson = "L18", .step = "session-expired"},
                            {.lesson = "L18", .step = "pause-length", .drags = true},
                            {.lesson = "L08", .step = "all-wake"},
-                           {.lesson = "L08", .step = "more-waiters", .drags = true}};
+                           {.lesson = "L08", .step = "more-waiters", .drags = true},
+                           {.lesson = "L18", .step = "same-stale-write", .chooses = true},
+                           {.lesson = "L04", .step = "session-closed", .chooses = true}};
 
 /// How many times over a frame's triangles cover the window: what drawing in software pays for.
 double screens_drawn() {
@@ -129,6 +132,7 @@ class Bench {
       return false;
     }
     if (view.drags) slider_positions_ = static_cast<int64_t>(turn->vary.sliders.front().positions());
+    if (view.chooses && (turn == nullptr || !turn->has_outcomes())) return false;
     if (!view.drags) app_.perform(gui::cmd::ReplayMotion{});
     return true;
   }
@@ -137,6 +141,7 @@ class Bench {
     window_.listen(0);
     const double start = cpu_seconds();
     if (slider_positions_ > 0) app_.perform(gui::cmd::MoveSlider{0, ++frames_ % slider_positions_});
+    if (chooses_) app_.perform(gui::cmd::OpenOutcome{static_cast<size_t>(++frames_ % 2), true});
     const bool fonts_changed = app_.prepare(*ImGui::GetIO().Fonts);
     window_.begin_frame(app_.fonts(), fonts_changed, kFrameSeconds);
     if (demo_) {
@@ -154,12 +159,14 @@ class Bench {
   gui::Window& window_;
   std::filesystem::path folder_;
   bool demo_ = false;
+  bool chooses_ = false;
   double deciding_ = 0;
   int64_t slider_positions_ = 0;  // 0: nothing is dragged
   int64_t frames_ = 0;
 };
 
 std::string name_of(const View& view) {
+  if (view.chooses) return std::string(view.lesson) + ", opening an outcome";
   if (view.lesson != nullptr) return std::string(view.lesson) + (view.drags ? ", dragging a slider" : ", in motion");
   if (view.clients == 0) return "Dear ImGui's demo window";
   const std::string folded = view.unfolded ? ", unfolded" : view.clients > 3 ? ", folded" : "";

@@ -54,7 +54,7 @@ class Links(BookTest):
         super().setUpClass()
         cls.page = LockstepPage(cls.program.home / "browser")
         cls.addClassCleanup(cls.page.close)
-        cls.page.resize(900, 560)
+        cls.page.resize(1100, 760)
 
     def tearDown(self):
         self.assertEqual([], self.page.errors())

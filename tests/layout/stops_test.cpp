@@ -127,6 +127,16 @@ class Tour {
     app_.perform(cmd::Answer{static_cast<size_t>(longest - question.options.begin())});
   }
 
+  void try_options(const std::string& name, const script::Turn& turn) {
+    for (size_t option = 0; option < turn.choices.size() && turn.has_outcomes(); ++option) {
+      window_.perform(cmd::OpenOutcome{option});
+      const auto outcome =
+          screen::shown_stop(app_.document(), app_.view()).consequence.value_or(storyboard::Consequence());
+      CHECK(window_.items().on_screen("lesson/outcome"));
+      inspect(fmt::format("{} option {}", name, option + 1), outcome.text, outcome.headline);
+    }
+  }
+
   void lesson() {
     constexpr int kStopsMax = 100;
     const bool presents = app_.view().presenter.on();
@@ -135,8 +145,9 @@ class Tour {
       REQUIRE(count < kStopsMax);
       const storyboard::Stop stop = screen::shown_stop(app_.document(), app_.view());
       inspect(name + stop.id, stop.text, stop.summary);
-      if (!stop.summary.empty()) return;
       if (stop.question) answer(*stop.question);
+      if (stop.turn != nullptr) try_options(name + stop.id, *stop.turn);
+      if (!stop.summary.empty()) return;
       if (stop.turn != nullptr && stop.turn->kind == script::TurnKind::kVary) {
         window_.perform(cmd::MoveSlider{0, static_cast<int64_t>(stop.turn->vary.sliders.front().positions() - 1)});
         inspect(name + stop.id + " varied");
@@ -167,6 +178,7 @@ class Tour {
     }
     window_.press("enter");
     REQUIRE(app_.view().page == gui::Page::kNone);
+    if (app_.view().tried) window_.perform(cmd::PreviousStep{});  // A wrong fix is played at once.
     lesson();
   }
 

@@ -63,6 +63,8 @@ class QuickPath(unittest.TestCase):
             if screen.shows("home/quick-path") or screen.shows("path/continue"):
                 user.click("home/quick-path" if screen.shows("home/quick-path") else "path/continue")
                 done.clear()
+            elif screen.shows("lesson/outcome"):
+                go_on(screen)
             elif screen.shows("slider/1") and here not in done:
                 self.drag("slider/1", 300)
                 used.add("vary")
@@ -134,11 +136,11 @@ class Simulated(QuickPath):
         user.press("Enter")
         user.settle()
         user.press("2")
-        if user.freeze().shows("Here is what would happen"):
-            user.press("Enter")
-        screen = user.settle()
-        for text in ("In your last try:", "B is paused", "Lesson step 2 of"):
-            self.assertTrue(screen.shows(text), text)
+        outcome = user.see("lesson/outcome").items["lesson/outcome"]["text"]
+        self.assertEqual(user.close_window(), 0)
+        user.launch()
+        self.assertEqual(user.see("lesson/outcome").items["lesson/outcome"]["text"], outcome)
+        user.see("Lesson step 2 of")
         while not user.settle().shows("slider/1"):
             user.press("Enter")
         user.press("Right", "Right", "Up")

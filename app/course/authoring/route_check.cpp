@@ -81,6 +81,8 @@ class SegmentCheck {
   void check_question(size_t step) {
     const std::optional<Answer>& answer = steps_[step]->answer;
     if (!answer) return complain(step, i18n::diagnostic("error.check.answer_undetermined"));
+    const std::optional<Prediction>& question = steps_[step]->beat.predict;
+    if (question && question->given_answer) return;  // No run shows the answer about a listing.
     if (answer->at == steps_[step]->at) complain(step, i18n::diagnostic("error.check.answer_known"));
     if (!steps_[step]->right)
       complain(step, i18n::diagnostic("error.check.answer_not_listed", trace::to_text(answer->value)));
@@ -125,7 +127,8 @@ std::vector<scenario::Problem> check_script(const Lesson& lesson, const Script& 
     const std::optional<size_t> variant = script.runs[index].variant;
     const trace::Trace& run = script.runs[index].trace;
     runs.emplace(variant, &run);
-    TimeUs latest_start_us = runs.size() == 1 ? kAnyTime : 0;
+    const bool is_opening = index <= (lesson.review ? 1U : 0U);  // The learner has seen no other run yet.
+    TimeUs latest_start_us = runs.size() == 1 || is_opening ? kAnyTime : 0;
     for (const auto& [other, earlier] : runs) {
       if (other == variant) continue;
       const std::optional<FirstDifference> difference = first_key_difference(*earlier, run);

@@ -30,6 +30,7 @@ nlohmann::json saved_lecture_json(const SavedLecture& lecture) {
   if (slide.verdict) root["verdict"] = course::mark_to_json(*slide.verdict);
   if (!slide.sliders.empty()) root["sliders"] = slide.sliders;
   if (!slide.text_slide.empty()) root["text_slide"] = slide.text_slide;
+  if (slide.outcome) root["outcome"] = *slide.outcome;
   if (slide.chosen) root["chosen"] = *slide.chosen;
   return root;
 }
@@ -51,6 +52,7 @@ std::optional<SavedLecture> saved_lecture_from(const nlohmann::json& root) {
     if (root.contains("verdict")) lecture.slide.verdict = course::mark_from_json(root.at("verdict"));
     if (root.contains("sliders")) root.at("sliders").get_to(lecture.slide.sliders);
     lecture.slide.text_slide = root.value("text_slide", "");
+    if (root.contains("outcome")) lecture.slide.outcome = root.at("outcome").get<size_t>();
     if (root.contains("chosen")) lecture.slide.chosen = root.at("chosen").get<size_t>();
     const auto is_time = [](int64_t seconds) { return seconds >= 0 && seconds < kYear3000; };
     if (!is_time(lecture.started) || !is_time(lecture.elapsed)) return std::nullopt;

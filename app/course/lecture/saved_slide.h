@@ -33,6 +33,7 @@ struct SavedSlide {
   std::string client = {};                        ///< the selected one
   std::vector<std::vector<size_t>> sliders = {};  ///< as script::Experiment::history()
   std::string text_slide = {};                    ///< that covers the lesson, as Plan::name_of()
+  std::optional<size_t> outcome = {};             ///< the option whose outcome is open
 
   bool operator==(const SavedSlide&) const = default;
 };

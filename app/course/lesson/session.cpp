@@ -164,7 +164,7 @@ bool Session::go_to(size_t beat, Playhead& run) {
 
 bool Session::at_last() const {
   if (!stops_for_verdicts_) return !told_after(beat_);
-  if (!evidence_.whole()) return !told_after(beat_) && !has_open_question();
+  if (!evidence_.whole() && (told_after(beat_) || has_open_question())) return false;
   return current_stop() == stops_.end() || current_stop() + 1 == stops_.end();
 }
 
@@ -227,6 +227,12 @@ bool Session::choose(size_t beat, size_t option) {
   if (!predict || option >= predict->options.size() || revealed_[beat]) return false;
   chosen_[beat] = option;
   return true;
+}
+
+void Session::reveal(size_t beat, Playhead& run) {
+  while (!evidence_.answer(beat) && run.grow()) follow(run);
+  follow(run);
+  if (evidence_.answer(beat)) revealed_[beat] = evidence_.answer(beat);
 }
 
 Quiz Session::quiz(size_t beat) const {

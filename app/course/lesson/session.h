@@ -84,6 +84,8 @@ class Session {
   // ---- Predictions -----------------------------------------------------------------------------
   /// Chooses an option of the beat's prediction. False, and nothing changes, once the answer is out.
   bool choose(size_t beat, size_t option);
+  /// Makes the answer known without moving the run, so that the chosen option is final. A live run may not have it yet.
+  void reveal(size_t beat, Playhead& run);
   /// Requires a beat with a prediction.
   Quiz quiz(size_t beat) const;
   /// True if this earlier step's answer is known, and the current step is the first that can show it.

@@ -1,4 +1,4 @@
-// What a lesson step shows, and what the learner does in it. See "Pictures" and "Turns" in docs/directing-lessons.md.
+// What a lesson step shows, and what the learner does in it. See docs/directing-lessons.md.
 #pragma once
 
 #include <cstdint>

@@ -7,6 +7,7 @@
 #include "base/utf8.h"
 #include "course/lesson/step_links.h"
 #include "export/book/figure.h"
+#include "export/book/outcomes.h"
 #include "export/book/pages.h"
 #include "scenario/reading.h"
 #include "storyboard/describe.h"
@@ -231,8 +232,9 @@ class LessonPage {
     Html narration = (stop.outcome ? verdict(*stop.outcome, shown.run) : Html()) + page_.prose(stop.text, true);
     if (stop.question && step.asks) narration += question(*stop.question, shown.run);
     const scene::HiddenParts hidden = scene::hidden_parts(shown.beat.stage_hide);
-    const Figure figure =
-        figure_at(stop, 0, {entry_, step.variant, place.at, script_.stops[index].focus, hidden, app_fields(linked)});
+    const Moment moment = {entry_, step.variant, place.at, script_.stops[index].focus, hidden, app_fields(linked)};
+    const Figure figure = figure_at(stop, 0, moment);
+    narration += outcomes_of(page_, moment, place);
     step.content = element("div", {{"class", "narration"}}, in_lesson_language(narration)) +
                    element("figure", stop.listing ? listing(*stop.listing) : figure.image) + figure.tools;
     if (steps_.empty()) step.content += objectives();

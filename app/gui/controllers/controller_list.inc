@@ -16,6 +16,7 @@ LOCKSTEP_CONTROLLER(presenter_controller)
 LOCKSTEP_CONTROLLER(resume_controller)  // after the presentation has begun
 LOCKSTEP_CONTROLLER(overview_controller)
 LOCKSTEP_CONTROLLER(screen_controller)    // before the controller that draws its picture
+LOCKSTEP_CONTROLLER(choice_controller)    // before the controller that draws the outcome
 LOCKSTEP_CONTROLLER(turn_controller)      // decides who plays to the next stop
 LOCKSTEP_CONTROLLER(playback_controller)  // after the controllers that start playback
 #if LOCKSTEP_WITH_CLASSROOM

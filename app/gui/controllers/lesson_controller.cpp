@@ -196,6 +196,7 @@ class LessonController final : public Controller {
     course::Session* session = document().session();
     if (session == nullptr) return;
     view_.playback.playing = view_.playback.waiting = false;
+    if (std::exchange(view_.tried, nullptr)) return;  // Back closes an outcome first.
     bool handled = false;
     if (view_.presenter.on()) workspace_.run(cmd::PreviousPart{handled});
     if (handled || (view_.presenter.on() && view_.presenter.back())) return;

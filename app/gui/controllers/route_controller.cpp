@@ -60,7 +60,8 @@ class RouteController final : public Controller {
     if (!segment) return;
     state_.why_simulated = runs_.why_simulated(lesson(), *segment);
     // A segment begins at its first step also after a switch between simulated and live.
-    if (std::exchange(tape_, &tape()) != &tape() && tape().position() == trace::kNoEvent && *segment > 0)
+    if (std::exchange(tape_, &tape()) != &tape() && tape().position() == trace::kNoEvent &&
+        (*segment > 0 || lesson().route.segments.front().steps.front().moment != course::Moment()))
       workspace_.run(cmd::SkipToStep{0});
     runs_.record_ahead(document());
   }

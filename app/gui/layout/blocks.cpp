@@ -53,7 +53,10 @@ class BlockSetter {
 
   gui::ChoiceSpec box_of(const Control& option) const {
     const gui::ButtonSpec& spec = option.spec;
-    return gui::box_of({spec.id, spec.key, spec.text, option.look, spec.enabled, is_tight_, option.votes});
+    gui::ChoiceSpec box =
+        gui::box_of({spec.id, spec.key, spec.text, option.look, spec.enabled, is_tight_, option.votes});
+    if (!pairs_options_) box.tag = option.tag;
+    return box;
   }
 
   ControlRects option_rects(size_t columns) const {
@@ -150,7 +153,7 @@ std::string signature_of(const Blocks& blocks) {
     text += "\n" + block.markdown;
     for (const gui::FlowRun& run : block.runs) text += run.text;
     for (const Control& control : block.options.empty() ? block.buttons : block.options)
-      text += control.spec.text + std::to_string(static_cast<int>(control.look)) +
+      text += control.spec.text + control.tag + std::to_string(static_cast<int>(control.look)) +
               (control.votes ? control.votes->count : "");
   }
   return text;

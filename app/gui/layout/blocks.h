@@ -17,6 +17,7 @@ struct Control {
   std::string key = {};  ///< also runs it; as gui::key_named() reads it
   gui::ChoiceLook look = gui::ChoiceLook::kPlain;
   std::optional<gui::VoteShare> votes = {};
+  std::string tag = {};  ///< left out where options are paired
 
   /// `spec`, with the name of `key`.
   gui::ButtonSpec button() const;

@@ -13,6 +13,7 @@
 #include "gui/route/route_comparison.h"
 #include "gui/turns/turn_commands.h"
 #include "gui/turns/turn_state.h"
+#include "storyboard/describe.h"
 
 namespace lockstep::gui {
 namespace {
@@ -45,6 +46,7 @@ lecture::SavedSlide current_slide(const Workspace& workspace, const std::string&
   const bool compares = workspace.models.get<RouteState>().comparison.has_value();
   slide.shows = compares ? kComparisonSlide : kSlideNames.at(static_cast<size_t>(workspace.view.presenter.slide()));
   slide.sliders = workspace.models.get<turns::TurnState>().slider_history();
+  if (workspace.view.tried) slide.outcome = workspace.view.tried->option;
   const size_t question = verdict.value_or(session->beat());
   if (session->lesson().beats[question].predict) {
     slide.chosen = session->quiz(question).chosen;
@@ -70,6 +72,7 @@ void show_slide(Workspace& workspace, const lecture::SavedSlide& slide) {
   if (verdict && document.session()->verdict() != verdict) workspace.run(cmd::SkipToVerdict{*verdict});
   if (document.number_of(slide.client) >= 0) workspace.run(cmd::SelectClient{slide.client});
   workspace.run(cmd::RestoreSliders{slide.sliders});
+  if (slide.outcome) workspace.run(cmd::OpenOutcome{*slide.outcome});
   const auto name = std::find(kSlideNames.begin(), kSlideNames.end(), slide.shows);
   if (name != kSlideNames.end()) workspace.run(cmd::ShowSlide{static_cast<Slide>(name - kSlideNames.begin())});
 }

@@ -12,6 +12,7 @@ struct Switches {
   bool checks_tools = true;    ///< a missing server or compiler is reported before Start
   bool one_screen = true;      ///< every activity has the lesson's screen, and Continue scrolls before it advances
   bool scales_text = true;     ///< pages have the reading size, and text follows the window's size
+  bool holds_outcomes = true;  ///< every option is played, and its outcome stays until Continue
 };
 
 /// Defined in automation/script_versions.cpp.

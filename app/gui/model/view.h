@@ -26,6 +26,10 @@
 #include "scene/timeline/timeline.h"
 #include "trace/formats/text.h"
 
+namespace lockstep::storyboard {
+struct Tried;
+}  // namespace lockstep::storyboard
+
 namespace lockstep::live {
 class ClassRun;
 class Joined;
@@ -154,6 +158,7 @@ struct View {
   screen::State screen = {};
   scene::Size font_fits = {};    ///< the window size, at the usual density, for which `font_px` was chosen
   bool has_text_below = false;  ///< the stop's text can scroll further, which Continue does before it advances
+  std::shared_ptr<const storyboard::Tried> tried = {};  ///< the option whose outcome is open
 
   bool chinese() const { return language == trace::Language::kZh; }
   bool shows_class() const { return class_run != nullptr && !class_waits; }

@@ -190,7 +190,7 @@ class InterviewPage final : public TabContent {
       for (const course::Card& card : topic.cards) {
         const std::string ask = course::plain_text(card.ask.in(ui.chinese()));
         if (row(ui, {.id = "question/" + card.id,
-                     .text = card.id + "  " + ask,
+                     .text = ask,
                      .note = due_text(frame, card.id),
                      .tooltip = ask}))
           begin_one(card.id);

@@ -188,8 +188,9 @@ class SearchPanel {
   /// Lessons and the like go by their numbers; an entry by its word in the other language, too.
   static FoundRow hit_row(const Ui& ui, const Hit& hit) {
     const bool entry = hit.source == Source::kEntry;
+    const bool is_numbered = !entry && hit.source != Source::kCard && hit.source != Source::kChapter;
     return {.id = "found/" + hit.id,
-            .label = entry ? "" : ui.lesson_label(hit.id),
+            .label = is_numbered ? ui.lesson_label(hit.id) : "",
             .title = hit.title.in(ui.chinese()),
             .note = entry && hit.title.zh != hit.title.en ? hit.title.in(!ui.chinese()) : "",
             .excerpt = ui.with_lesson_numbers(hit.line),

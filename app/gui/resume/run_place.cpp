@@ -10,6 +10,7 @@
 #include "gui/route/route_comparison.h"
 #include "gui/turns/turn_commands.h"
 #include "gui/turns/turn_state.h"
+#include "storyboard/describe.h"
 
 namespace lockstep::gui::resume {
 namespace {
@@ -47,6 +48,7 @@ nlohmann::json save_session(const Workspace& workspace, const course::Session& s
     place["sliders"] = sliders;
   // The lesson's own simulated run is restored. Answers about another run must not be judged by it.
   if (document.world() != World::kSimulated || document.tape().own_after()) return place;
+  if (workspace.view.tried) place["outcome"] = workspace.view.tried->option;
   for (size_t step = 0; step < session.lesson().beats.size(); ++step) {
     if (!session.lesson().beats[step].predict) continue;
     const course::Quiz quiz = session.quiz(step);
@@ -93,6 +95,9 @@ void restore_session(Workspace& workspace, const nlohmann::json& place) {
   if (place.contains("event")) workspace.run(cmd::SkipToEvent{place.at("event").get<int64_t>()});
   if (place.contains("sliders"))
     workspace.run(cmd::RestoreSliders{place.at("sliders").get<std::vector<std::vector<size_t>>>()});
+  const bool is_same_step = marked_step(document, course::mark_from_json(place.at("step"))).has_value();
+  if (const auto option = index_at(place, "outcome", SIZE_MAX); option && is_same_step)
+    workspace.run(cmd::OpenOutcome{*option});
   if (place.contains("comparison") && route_goes_on(document) && next_segment(document) == nullptr)
     workspace.run(cmd::AdvanceRoute{});
   workspace.run(cmd::ShowComparedSide{index_at(place, "side", 2).value_or(0)});

@@ -19,6 +19,10 @@ namespace cmd {
 struct WatchReview {
   std::string file;
 };
+/// After WatchReview: plays this fix, if the run's first step has an option for each.
+struct PlayFix {
+  size_t fix = 0;
+};
 /// Only the first answer to each question is saved.
 struct RecordReview {
   std::string key;  ///< course::progress_key()

@@ -10,6 +10,8 @@
 #include "gui/review/review_commands.h"
 #include "gui/review/review_stage.h"
 #include "gui/route/route_commands.h"
+#include "gui/turns/turn_commands.h"
+#include "storyboard/choices.h"
 
 namespace lockstep::gui {
 namespace {
@@ -26,6 +28,10 @@ class ReviewController final : public Controller {
     on<cmd::ShowRouteStep>([this] { uncover_stage(); });
     on<cmd::GoToStep>([this] { uncover_stage(); });
     on<cmd::WatchReview>([this](const auto& command) { watch(command.file); });
+    on<cmd::PlayFix>([this](const auto& command) {
+      if (is_review(document()) && switches().holds_outcomes && storyboard::plays_fixes(*document().lesson()))
+        workspace_.run(cmd::OpenOutcome{command.fix, true});
+    });
     on<cmd::RecordReview>([this](const auto& command) { record(command); });
   }
 

@@ -109,7 +109,10 @@ void ReviewView::add_buttons(const Frame& frame, const std::string& onward, stop
     content.text.push_back({.size = layout::Size::kQuestion, .options = {no_bug}});
     next("review/mark", selected_line_ > 0, [this, mark] { mark(selected_line_); });
   } else if (is_complete()) {
-    next("review/watch", true, [this, &frame] { frame.ask(cmd::WatchReview{file_}); });
+    next("review/watch", true, [this, &frame] {
+      frame.ask(cmd::WatchReview{file_});
+      if (shown_fix_ && shown_fix_ != review_.right_fix) frame.ask(cmd::PlayFix{*shown_fix_});
+    });
   } else {
     next("review/apply", shown_fix_.has_value(), [this, &frame, key] {
       answers_.fix = shown_fix_;

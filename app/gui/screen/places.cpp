@@ -1,6 +1,7 @@
 #include "gui/screen/places.h"
 
 #include "gui/route/lesson_position.h"
+#include "storyboard/choices.h"
 
 namespace lockstep::screen {
 namespace {
@@ -47,6 +48,11 @@ storyboard::AtStep step_place(const gui::Document& document, const gui::View& vi
     place.part = slide == gui::Slide::kAnswer ? storyboard::Part::kAnswer : storyboard::Part::kQuestion;
     if (view.presenter.on() && view.presenter.asked() < session.beat())
       place.judged = storyboard::asked_at(session, view.presenter.asked());
+  }
+  const bool shows_turn = place.offers_turn && (!view.presenter.on() || place.part == storyboard::Part::kText);
+  if (view.tried && shows_turn && !place.has_moved && view.tried->step == place.current.step->id) {
+    const script::Turn* turn = storyboard::played_turn(place);  // The file may have been reloaded.
+    if (turn != nullptr && view.tried->option < turn->choices.size()) place.tried = view.tried;
   }
   return place;
 }

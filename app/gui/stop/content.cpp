@@ -22,8 +22,16 @@ void add_options(Blocks& blocks, const storyboard::Question& question, const Bin
     control.spec.key = place < kNumberKeys ? std::to_string(place + 1) : "";
     control.spec.enabled = question.is_open;
     control.look = option_look(option.state);
+    control.tag = option.tag;
     bind(control, option.index, place);
   }
+}
+
+void add_consequence(Blocks& blocks, const storyboard::Consequence& consequence) {
+  const gui::Style style = {.font = scene::Font::kBold, .ink = {.role = consequence.role()}};
+  blocks.push_back({.size = layout::Size::kQuestion, .runs = {{consequence.headline, style}}, .id = "lesson/outcome"});
+  blocks.push_back({.markdown = consequence.text});
+  blocks.push_back(note(consequence.note));
 }
 
 }  // namespace
@@ -57,7 +65,7 @@ void add_outcome(Blocks& blocks, const storyboard::Outcome& outcome) {
   blocks.push_back({.markdown = outcome.why, .bar = role});
 }
 
-Content content_of(const storyboard::Stop& stop, const BindOption& bind) {
+Content content_of(const storyboard::Stop& stop, const BindOption& bind, const BindOption& bind_action) {
   Content content = {
       .id = stop.title + stop.id + stop.situation, .title = stop.title, .number = stop.number, .total = stop.total};
   for (const storyboard::Figure& figure : stop.figures)
@@ -76,12 +84,17 @@ Content content_of(const storyboard::Stop& stop, const BindOption& bind) {
   text.push_back(strong(stop.headline));
   if (stop.outcome) add_outcome(text, *stop.outcome);
   text.push_back({.markdown = stop.text});
-  text.push_back({.runs = {{stop.prompt, {.font = scene::Font::kBold, .ink = {.role = scene::Role::kWarn}}}}});
+  const gui::Style urgent = {.font = scene::Font::kBold, .ink = {.role = scene::Role::kWarn}};
+  text.push_back({.runs = {{stop.prompt, stop.consequence ? gui::kDimText : urgent}},
+                  .is_optional = stop.consequence && stop.question});
+  if (bind_action) add_options(text, {"", stop.actions}, bind_action);
   if (stop.question) {
-    text.push_back(strong(stop.question->ask));
+    text.push_back(stop.consequence ? Block{.runs = {{stop.question->ask, gui::kDimText}}}
+                                    : strong(stop.question->ask));
     text.push_back(note(stop.question->hint, static_cast<bool>(bind)));
     if (bind) add_options(text, *stop.question, bind);
   }
+  if (stop.consequence) add_consequence(text, *stop.consequence);
   text.push_back({.markdown = stop.remark});
   text.push_back({.size = layout::Size::kQuestion, .markdown = stop.summary, .bar = scene::Role::kTextDim});
   return content;

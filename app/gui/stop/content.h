@@ -40,7 +40,7 @@ using BindOption = std::function<void(Control& control, size_t index, size_t pla
 inline constexpr int kPositionBlocks = 2;
 
 /// Everything that the stop describes, in reading order. Without `bind`, the caller adds the options.
-Content content_of(const storyboard::Stop& stop, const BindOption& bind = {});
+Content content_of(const storyboard::Stop& stop, const BindOption& bind = {}, const BindOption& bind_action = {});
 void add_outcome(Blocks& blocks, const storyboard::Outcome& outcome);
 
 Block note(std::string text, bool is_optional = false, scene::Role role = scene::Role::kTextDim);

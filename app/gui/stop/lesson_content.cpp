@@ -9,10 +9,14 @@
 #include "gui/route/route_commands.h"
 #include "gui/route/route_comparison.h"
 #include "gui/stop/content.h"
+#include "gui/turns/turn_commands.h"
 #include "gui/turns/turn_state.h"
 
 namespace lockstep::stop {
 namespace {
+
+constexpr size_t kCaptionsMax = 6;
+constexpr size_t kOutcomeCaptionsMax = 3;  // They share the panel with the options.
 
 std::optional<gui::VoteShare> vote_share(const std::vector<std::vector<size_t>>& rounds, size_t place) {
   if (rounds.empty() || place >= rounds.back().size()) return std::nullopt;
@@ -28,32 +32,58 @@ std::optional<gui::VoteShare> vote_share(const std::vector<std::vector<size_t>>&
   return result;
 }
 
-/// In place of the step's text: the choice just made, and the latest captions.
-void show_motion(const gui::Frame& frame, const storyboard::Stop& stop, Blocks& text) {
-  const auto& state = frame.model<turns::TurnState>();
-  text.resize(kPositionBlocks);
-  if (state.is_trying) text.push_back(strong(frame.words("turn.trying"), layout::Size::kNarration));
-  if (state.is_trying && frame.document.world() == gui::World::kLive)
-    text.push_back(note(frame.words("gui.simulated")));
-  if (const auto chosen = stop.question ? stop.question->find(storyboard::OptionState::kChosen) : std::nullopt;
-      chosen && stop.question)
-    text.push_back({.runs = {{frame.say("route.your_answer", {stop.question->options[*chosen].text})}}});
-  const std::vector<std::string> captions = state.display.captions();
-  const size_t most = frame.view.portrait ? 1 : 6;
+void add_captions(const gui::Frame& frame, size_t most, Blocks& text) {
+  const std::vector<std::string> captions = frame.model<turns::TurnState>().display.captions();
+  if (frame.view.portrait) most = 1;
   for (size_t i = captions.size() - std::min(most, captions.size()); i < captions.size(); ++i)
     text.push_back({.runs = {{captions[i], gui::kDimText}}});
+}
+
+/// Heads the panel during the motion to the next stop: the choice just made, if there was one.
+std::string motion_heading(const gui::Frame& frame, const storyboard::Stop& stop) {
+  const auto& state = frame.model<turns::TurnState>();
+  const std::string& taken = state.taken.in(frame.ui.language);
+  if (state.returns) return taken.empty() ? frame.words("turn.returns") : frame.say("turn.returns_with", {taken});
+  if (!taken.empty()) return taken;
+  const auto chosen = stop.question ? stop.question->find(storyboard::OptionState::kChosen) : std::nullopt;
+  if (chosen && stop.question) return frame.say("route.your_answer", {stop.question->options[*chosen].text});
+  return frame.words("turn.happening");
+}
+
+/// The stop with its options bound. An outcome is named only when its motion has ended.
+Content with_options(const gui::Frame& frame, storyboard::Stop stop) {
+  const gui::Presenter& presenter = frame.view.presenter;
+  const auto bind_press = [&](Control& option, size_t index) {
+    option.spec.enabled = true;
+    option.run = [&queue = frame.commands, index] { queue.emplace_back(gui::cmd::PressControl{index}); };
+    if (!stop.consequence && option.look == gui::ChoiceLook::kPlain) option.look = gui::ChoiceLook::kOffered;
+  };
+  const auto bind_answer = [&](Control& option, size_t index, size_t place) {
+    option.spec.id = (presenter.on() ? "caption/option/" : "lesson/option/") + std::to_string(index + 1);
+    option.run = [&queue = frame.commands, place] { queue.emplace_back(gui::cmd::Answer{place}); };
+    if (turns::plays_answers(stop.turn)) bind_press(option, index);
+    if (presenter.on()) option.votes = vote_share(presenter.votes, place);
+  };
+  const auto bind_action = [&](Control& option, size_t index, size_t /*place*/) {
+    option.spec.id = "lesson/action/" + std::to_string(index + 1);
+    if (stop.question) option.spec.key.clear();  // The number keys answer that.
+    bind_press(option, index);
+  };
+  if (stop.consequence && frame.model<turns::TurnState>().is_trying)
+    stop.consequence->headline = stop.consequence->text = "";
+  // A phone has no room to list the buttons of its picture again.
+  if (frame.view.narrow && !stop.consequence && !stop.actions.empty() && !stop.turn->choices.front().on.empty())
+    stop.actions.clear();
+  return content_of(stop, bind_answer, bind_action);
 }
 
 void add_turn_notes(const gui::Frame& frame, const script::Turn& turn, Blocks& text) {
   const bool is_live = frame.document.world() == gui::World::kLive;
   if (is_live && turn.kind == script::TurnKind::kVary) text.push_back(note(frame.words("turn.slider_simulated")));
-  if (is_live && turn.kind == script::TurnKind::kAct) {
+  if (is_live && turn.kind == script::TurnKind::kAct && !turn.choices.front().branches()) {
     const bool waits = frame.document.tape().holds_script() && turn.choices.front().live;
     text.push_back(note(frame.words(waits ? "turn.live_act" : "turn.live_recorded")));
   }
-  const std::vector<std::string>& tried = frame.model<turns::TurnState>().tried;
-  if (!tried.empty()) text.push_back(note(frame.words("turn.tried")));
-  for (const std::string& caption : tried) text.push_back({.size = layout::Size::kSmall, .runs = {{caption}}});
 }
 
 /// Progress records whether a question was ever answered correctly, but not which option was chosen.
@@ -95,17 +125,27 @@ void add_learner_notes(const gui::Frame& frame, const storyboard::Stop& stop, Bl
 
 /// Continue is quiet while the learner has something to do or to watch.
 gui::ButtonSpec continue_button(const gui::Frame& frame, const storyboard::Stop& stop, bool is_moving) {
-  const auto quiet = [&](i18n::Key label) { return gui::ButtonSpec{"lesson/next", frame.words(label), "Enter"}; };
+  const auto quiet = [&](i18n::Key label) {
+    return gui::ButtonSpec{.id = "lesson/next", .text = frame.words(label), .key = "Enter", .frame = false};
+  };
   const auto& state = frame.model<turns::TurnState>();
   if (frame.view.playback.waiting) return quiet("turn.waiting");
   if (is_moving) return quiet("turn.skip");
+  gui::ButtonSpec onward = {
+      .id = stop.is_last ? "lesson/go-on" : "lesson/next", .text = stop.onward, .key = "Enter", .primary = true};
+  if (stop.consequence) return onward;
+  if (stop.turn != nullptr && stop.turn->kind == script::TurnKind::kAct && !turns::own_option(*stop.turn)) {
+    onward.primary = onward.frame = false;
+    if (!stop.is_last) onward.text = frame.words("turn.skip");  // The next run's name could give the answer away.
+    return onward;
+  }
   if (gui::homework_needs_answer(*frame.models, frame.document) && !stop.is_last) return quiet("homework.choose");
   if (stop.turn != nullptr && (stop.turn->kind == script::TurnKind::kAct || (state.experiment && !state.has_varied)))
     return quiet("turn.do_it");
   if (stop.question && stop.question->is_open && !stop.is_last &&
       !stop.question->find(storyboard::OptionState::kChosen))
     return quiet("turn.skip_question");
-  return {.id = stop.is_last ? "lesson/go-on" : "lesson/next", .text = stop.onward, .key = "Enter", .primary = true};
+  return onward;
 }
 
 }  // namespace
@@ -122,15 +162,16 @@ std::vector<Control> skipped_buttons(const gui::Frame& frame) {
 
 Content lesson_content(const gui::Frame& frame, const storyboard::Stop& stop) {
   const gui::Presenter& presenter = frame.view.presenter;
-  Content content = content_of(stop, [&](Control& option, size_t index, size_t place) {
-    option.spec.id = (presenter.on() ? "caption/option/" : "lesson/option/") + std::to_string(index + 1);
-    option.run = [&queue = frame.commands, place] { queue.emplace_back(gui::cmd::Answer{place}); };
-    if (presenter.on()) option.votes = vote_share(presenter.votes, place);
-  });
+  Content content = with_options(frame, stop);
   content.exhibits.front().follows_run = true;
-  const bool is_moving =
-      frame.view.screen.shows_stop() && (frame.view.playback.until || frame.model<turns::TurnState>().is_trying);
-  if (is_moving) show_motion(frame, stop, content.text);
+  const bool is_trying = frame.model<turns::TurnState>().is_trying;
+  const bool is_moving = is_trying || (frame.view.screen.shows_stop() && frame.view.playback.until);
+  if (is_moving && !is_trying) {
+    content.text.resize(kPositionBlocks);
+    content.text.push_back(strong(motion_heading(frame, stop), layout::Size::kNarration));
+  }
+  if (is_moving) add_captions(frame, is_trying ? kOutcomeCaptionsMax : kCaptionsMax, content.text);
+  if (stop.consequence) content.id += stop.consequence->headline;
   if (presenter.on()) {
     content.id += std::to_string(static_cast<int>(presenter.slide()));
     content.text.erase(content.text.begin(),
@@ -139,8 +180,9 @@ Content lesson_content(const gui::Frame& frame, const storyboard::Stop& stop) {
       content.text.push_back(note(frame.words(presenter.votes.size() > 1 ? "vote.result_compared" : "vote.result")));
     return content;
   }
-  if (!is_moving) add_learner_notes(frame, stop, content.text);
-  const gui::ButtonSpec back = {.id = "lesson/back", .text = frame.words("gui.previous"), .enabled = !stop.is_first};
+  if (!is_moving && !stop.consequence) add_learner_notes(frame, stop, content.text);
+  const gui::ButtonSpec back = {
+      .id = "lesson/back", .text = frame.words("gui.previous"), .enabled = !stop.is_first || stop.consequence};
   content.back = asks(frame, back, gui::cmd::PreviousStep{});
   content.next = asks(frame, continue_button(frame, stop, is_moving), gui::cmd::NextStep{});
   return content;

@@ -133,8 +133,8 @@ void StopView::draw_picture(const gui::Frame& frame, const Exhibit& exhibit, siz
   const storyboard::Room room = {&ui.fonts, {rect.w, rect.h}, scale_.picture, scale_.least, ui.language, captioned};
   if (index == 0 && !exhibit.draw) picture_px_ = storyboard::usual_px(display.shown(), room);
   // Sliders stay, so that they do not vanish while they are dragged.
-  const bool is_in_use =
-      exhibit.follows_run && (frame.model<turns::TurnState>().experiment || frame.view.playback.until);
+  const auto& turn = frame.model<turns::TurnState>();
+  const bool is_in_use = exhibit.follows_run && (turn.experiment || turn.is_trying || frame.view.playback.until);
   const bool is_low = ui.on_phone() && rect.h < ui.em(exhibit.draw ? kListingEm : kPictureEm);
   const bool may_fold = is_low && gui::switches().one_screen && !is_enlarged_ && !is_in_use;
   if (may_fold && (exhibit.draw || !display.fitted(room, ui.fonts.generation()).is_legible)) {

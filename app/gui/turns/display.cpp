@@ -33,10 +33,12 @@ double Display::advance(double ms) {
 std::vector<std::string> Display::captions() const {
   std::vector<std::string> captions;
   if (!playing_) return captions;
+  constexpr double kRestShare = 0.2;  // of a shot, after its effect has appeared
   double end_ms = 0;
   for (const motion::Shot& shot : playing_->motion.shots) {
     end_ms += shot.ms;
-    if (end_ms <= playing_->ms && !shot.caption.empty() && !shot.continues) captions.push_back(shot.caption);
+    if (end_ms - kRestShare * shot.ms <= playing_->ms && !shot.caption.empty() && !shot.continues)
+      captions.push_back(shot.caption);
   }
   return captions;
 }

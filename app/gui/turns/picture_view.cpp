@@ -45,7 +45,7 @@ void PictureView::draw_in(const gui::Frame& frame, const storyboard::Room& room,
       state.display.scene_in(room, ui.fonts.generation(), frame.view.fade_left_ms, state.reduces_motion);
   const gui::SceneTouch touch = gui::show_scene(ui, "stage scene", picture, at);
   drag(frame, picture, touch);
-  if (state.turn == nullptr || state.is_trying || !touch.hovered) return;
+  if (state.turn == nullptr || frame.view.tried || !touch.hovered) return;
   const scene::Region* region = touch.region;
   for (const scene::Region& one : picture.regions) {
     const bool misses = region == nullptr || !region->id.starts_with("turn/");

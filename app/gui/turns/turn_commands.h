@@ -9,9 +9,14 @@
 
 namespace lockstep::gui::cmd {
 
-/// Presses a button of an act or a pick. The first button of an act continues the lesson.
+/// Presses a button of an act or a pick. One without an outcome continues the lesson.
 struct PressControl {
   size_t index = 0;
+};
+/// Opens the outcome of an option of the shown step, without answering its question.
+struct OpenOutcome {
+  size_t option = 0;
+  bool plays = false;  ///< its motion comes first
 };
 struct MoveSlider {
   size_t slider = 0;

@@ -1,4 +1,4 @@
-// Shows a directed lesson's pictures, plays the motion between its stops, and carries out the learner's turns.
+// Shows a directed lesson's pictures, plays the motion between its stops and to outcomes, and moves sliders.
 #include <algorithm>
 #include <cmath>
 #include <optional>
@@ -6,8 +6,6 @@
 #include <utility>
 #include <vector>
 
-#include "course/lesson/quiz.h"
-#include "course/lesson/script.h"
 #include "gui/controllers/controller.h"
 #include "gui/controllers/signals.h"
 #include "gui/model/commands/display.h"
@@ -19,7 +17,7 @@
 #include "gui/turns/turn_commands.h"
 #include "gui/turns/turn_state.h"
 #include "platform/host.h"
-#include "scene/motion/key_events.h"
+#include "storyboard/choices.h"
 #include "storyboard/labels.h"
 #include "storyboard/shown.h"
 #include "storyboard/stills.h"
@@ -36,7 +34,7 @@ class TurnController final : public Controller {
       state_.display.clear();
     });
     on<cmd::ChooseScreen>([this] { follow_lesson(); });
-    on<cmd::PressControl>([this](const auto& command) { press(command.index); });
+    on<cmd::OpenOutcome>([this](const auto& command) { plays_outcome_ = command.plays; });
     on<cmd::MoveSlider>([this](const auto& command) {
       sweep_ms_.reset();
       move_slider(command.slider, command.position);
@@ -65,7 +63,8 @@ class TurnController final : public Controller {
     if (sweep_ms_) sweep(ms);
     if (!was_playing || !state_.display.is_playing()) return;
     constexpr double kTrialRestMs = 2000;
-    if (state_.display.advance(ms) > (state_.is_trying ? -kTrialRestMs : 0)) return;
+    if (state_.display.advance(ms) > (state_.is_trying && !switches().holds_outcomes ? -kTrialRestMs : 0)) return;
+    if (state_.is_trying) return finish_outcome_motion();
     if (!goal_) return end_motion(true);
     view_.playback.playing = false;
     tape().seek(*goal_);
@@ -164,9 +163,12 @@ class TurnController final : public Controller {
       look_.reset();
     }
     const storyboard::AtStep place = screen::step_place(document(), view_);
+    if (place.tried != tried_) end_motion(true);
+    tried_ = place.tried;
     const bool offers_turn = place.offers_turn && (!view_.presenter.on() || place.part == storyboard::Part::kText);
     const LookKey look = {view_.language, place.current.quiz.chosen, offers_turn, view_.quiz_seed()};
     if (std::exchange(look_, look) != look) show_still(storyboard::describe(place, screen::reader_of(view_)));
+    if (tried_ && std::exchange(plays_outcome_, false)) play_outcome(place);
     if (view_.playback.until && !goal_) begin_motion(*view_.playback.until);
   }
 
@@ -183,6 +185,10 @@ class TurnController final : public Controller {
     if (stop.turn != nullptr) turn_ = *stop.turn;
     state_.turn = stop.turn != nullptr ? &turn_ : nullptr;
     state_.asks = stop.question.has_value();
+    state_.numbered.clear();
+    if (stop.question && turns::plays_answers(stop.turn)) {
+      for (const storyboard::Option& option : stop.question->options) state_.numbered.push_back(option.index);
+    }
     if (!state_.experiment) return state_.display.show(stop.figures.front().still());
     const views::Shown shown = shown_of(session().beat());
     state_.display.show({shown, [this, shown](const views::Look& look) {
@@ -190,10 +196,19 @@ class TurnController final : public Controller {
                          }});
   }
 
+  /// What an outcome has already shown of the lesson's own line is not played again.
   void begin_motion(int64_t goal) {
+    const bool names_option = state_.turn != nullptr && (turn_.kind == script::TurnKind::kAct || tried_);
+    const std::optional<size_t> own = names_option ? turns::own_option(turn_) : std::nullopt;
+    const bool has_begun = tried_ && tried_->option == own;
+    state_.taken = own ? turn_.choices[*own].label : i18n::Text();
+    state_.returns = tried_ && !has_begun;
+    const int64_t from = has_begun ? std::min(goal, tried_->branch.end()) : tape().position();
+    state_.display.stop();
+    view_.tried = tried_ = nullptr;
     views::Shown shown = shown_of(view_.playback.until_step);
     storyboard::reserve_width(shown, tape().trace(), goal, view_.language);
-    motion::Motion motion = motion::direct(tape().trace(), tape().position(), goal, shown, view_.language);
+    motion::Motion motion = motion::direct(tape().trace(), from, goal, shown, view_.language);
     state_.display.play(tape().trace(), std::move(motion), std::move(shown));
     state_.turn = nullptr;
     state_.is_trying = false;
@@ -204,6 +219,8 @@ class TurnController final : public Controller {
   void replay() {
     if (is_automatic()) return overview_.replay();
     if (!is_directed() || goal_ || state_.experiment) return;
+    plays_outcome_ = tried_ != nullptr;
+    if (plays_outcome_) return;
     views::Shown shown = shown_of(session().beat());
     shown.least_em = state_.display.shown().least_em;
     const storyboard::AtStep place = screen::step_place(document(), view_);
@@ -211,41 +228,23 @@ class TurnController final : public Controller {
     state_.display.play(tape().trace(), std::move(motion), std::move(shown));
   }
 
-  void press(size_t index) {
-    if (state_.turn == nullptr || state_.is_trying || index >= state_.turn->choices.size()) return;
-    const script::Choice& choice = state_.turn->choices[index];
-    if (!choice.action.empty()) return try_choice(choice);
-    if (const std::optional<course::Prediction>& question = session().shown().predict;
-        question && state_.turn->kind == script::TurnKind::kPick) {
-      const std::vector<size_t> order = course::option_order(*question, view_.quiz_seed());
-      workspace_.run(cmd::Answer{static_cast<size_t>(std::find(order.begin(), order.end(), index) - order.begin())});
-      if (view_.presenter.on()) return;  // The class may still vote.
-    }
-    workspace_.run(cmd::NextStep{});
-  }
-
-  /// Starts from the step's place in the simulated run, also in a live lesson.
-  void try_choice(const script::Choice& choice) {
-    const course::Script simulated =
-        course::compile_segment(std::make_shared<const course::Lesson>(*document().lesson()),
-                                document().segment().value_or(0), play::play_to_end(session().scenario()));
-    if (session().beat() >= simulated.steps.size()) return;
-    const int64_t from = simulated.steps[session().beat()].at;
-    scenario::Result<trace::Trace> run = script::try_choice(session().scenario(), from, choice);
-    if (!run) return report(run.problems().front());
+  void play_outcome(const storyboard::AtStep& place) {
+    const script::Branch& branch = place.tried->branch;
+    if (branch.from == branch.end()) return;
     state_.display.stop();
-    trial_ = std::move(run.value());
-    views::Shown shown = shown_of(session().beat());
-    shown.hide_results();
-    motion::Motion motion = motion::direct(trial_, from, trial_.size() - 1, shown, view_.language);
+    views::Shown shown = state_.display.shown();
+    motion::Motion motion = storyboard::outcome_motion(place, shown, view_.language);
     state_.tried.clear();
     for (const motion::Shot& shot : motion.shots) {
       if (!shot.caption.empty() && !shot.continues) state_.tried.push_back(shot.caption);
     }
-    if (std::string rest = motion::waiters_caption(trial_, shown, choice.span_us, view_.language); !rest.empty())
-      state_.tried.push_back(std::move(rest));
-    state_.display.play(trial_, std::move(motion), std::move(shown));
+    state_.display.play(branch.run, std::move(motion), std::move(shown));
     state_.is_trying = true;
+  }
+
+  void finish_outcome_motion() {
+    if (!switches().holds_outcomes) view_.tried.reset();
+    end_motion(true);
   }
 
   void move_slider(size_t slider, int64_t position) {
@@ -270,8 +269,8 @@ class TurnController final : public Controller {
 
   bool take_continue() {
     if (!is_directed()) return false;
-    if (state_.is_trying) {
-      end_motion(true);
+    if (state_.is_trying && view_.tried) {
+      finish_outcome_motion();
       return true;
     }
     if (state_.turn == nullptr || !state_.experiment || (state_.has_varied && !sweep_ms_)) return false;
@@ -294,7 +293,8 @@ class TurnController final : public Controller {
   std::vector<std::vector<size_t>> saved_sliders_;  // until the restored step is shown
   bool was_automatic_ = false;
   int64_t count_max_ = 1;
-  trace::Trace trial_;
+  std::shared_ptr<const storyboard::Tried> tried_;  // on screen; it owns the run of its motion
+  bool plays_outcome_ = false;
 };
 
 }  // namespace

@@ -9,6 +9,7 @@ scene::Role frame_of(ChoiceLook look) {
   switch (look) {
     case ChoiceLook::kPlain: return scene::Role::kLine;
     case ChoiceLook::kChosen: return scene::Role::kAccent;
+    case ChoiceLook::kOffered: return scene::Role::kWarn;
     case ChoiceLook::kRight: return scene::Role::kOk;
     case ChoiceLook::kWrong: return scene::Role::kDanger;
   }

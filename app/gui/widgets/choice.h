@@ -7,7 +7,7 @@
 
 namespace lockstep::gui {
 
-enum class ChoiceLook : uint8_t { kPlain, kChosen, kRight, kWrong };
+enum class ChoiceLook : uint8_t { kPlain, kChosen, kRight, kWrong, kOffered };
 
 struct AnswerSpec {
   std::string id;

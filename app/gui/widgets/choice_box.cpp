@@ -21,7 +21,8 @@ void draw_vote_bars(const Ui& ui, const VoteShare& votes, scene::Rect box, scene
 
 FlowOptions choice_text_place(const Ui& ui, const ChoiceSpec& spec, float width) {
   const float count = spec.votes ? ui.width(spec.votes->count, kHeadingText) + ui.em(0.8f) : 0;
-  return {.indent = ui.em(spec.compact ? 1.5f : 1.9f), .marker = spec.key, .width = width - ui.em(0.3f) - count};
+  const float tag = spec.tag.empty() ? 0 : ui.width(spec.tag, kSmallDim) + ui.em(0.6f);
+  return {.indent = ui.em(spec.compact ? 1.5f : 1.9f), .marker = spec.key, .width = width - ui.em(0.3f) - count - tag};
 }
 
 }  // namespace
@@ -56,6 +57,8 @@ bool choice_box(const Ui& ui, const ChoiceSpec& spec, scene::Rect box) {
   const float height = flow_height(ui, spec.text, place.width - place.indent);
   ImGui::SetCursorScreenPos({box.x, std::round(box.center().y - height / 2)});
   flow(ui, spec.text, place);
+  if (!spec.tag.empty())
+    ui.text(spec.tag, {box.x, box.y, box.w - ui.em(0.5f), box.h}, kSmallDim, scene::Align::kRight);
   ImGui::SetCursorScreenPos({box.x, box.bottom()});
   return touched.clicked;
 }

@@ -25,6 +25,7 @@ struct ChoiceSpec {
   bool enabled = true;
   bool compact = false;  ///< less padding, for one of many
   std::optional<VoteShare> votes = {};
+  std::string tag = {};  ///< a few small words at the right edge
 };
 
 /// As wide as the window; true if it was clicked.

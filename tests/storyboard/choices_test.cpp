@@ -1,0 +1,170 @@
+// "Choices" in docs/directing-lessons.md: its example, its rules, and the decisions of the course.
+#include "storyboard/choices.h"
+
+#include <set>
+
+#include "course/catalog/chapter.h"
+#include "course/lesson/quiz.h"
+#include "storyboard/directed_lessons.h"
+#include "storyboard/rules.h"
+
+namespace lockstep::storyboard_tests {
+namespace {
+
+using storyboard::Tone;
+
+nlohmann::json manual_example() {
+  const std::string page = scenario::read_file(scenario::data_folder() + "/docs/directing-lessons.md").value();
+  const size_t begin = page.find('{');
+  return nlohmann::json::parse(page.substr(begin, page.find("```", begin) - begin));
+}
+
+std::vector<storyboard::AtStep> options_at(const Staged& staged, size_t stop) {
+  return with_each_option(storyboard::place_of(staged.lesson, staged.script, stop));
+}
+
+storyboard::Consequence result_of(const storyboard::AtStep& option) {
+  return describe(option, {}).consequence.value_or(storyboard::Consequence());
+}
+
+std::string choice_faults(const nlohmann::json& value) {
+  const auto lesson = course::lesson_from_json(value, "lesson.json");
+  std::string all;
+  for (const auto& problem :
+       lesson ? storyboard::check_pictures(lesson.value(), storyboard::EstimatedMeasure()) : lesson.problems())
+    all += scenario::describe(problem) + "\n";
+  return all;
+}
+
+/// Whether the learner can reach both harm and safety in a simulated run from this stop.
+bool is_decision(const Staged& staged, size_t stop) {
+  std::set<bool> harms;
+  const script::Turn& turn = *staged.board.turn(stop);
+  for (const storyboard::AtStep& option : options_at(staged, stop)) {
+    if (!turn.choices[option.tried->option].explanation) harms.insert(result_of(option).tone == Tone::kHarmful);
+  }
+  if (turn.vary.outcomes.empty()) return harms.size() == 2;
+  script::Experiment experiment(turn.vary);
+  for (size_t position = 0; position < turn.vary.sliders.front().positions(); ++position) {
+    experiment.move(0, static_cast<int64_t>(position));
+    harms.insert(turn.vary.outcomes.at(experiment.current().outcome.value_or(SIZE_MAX)).harms);
+  }
+  return harms.size() == 2;
+}
+
+}  // namespace
+
+TEST_CASE("the manual's example has a harmful outcome and a safe one") {
+  CHECK(choice_faults(manual_example()).empty());
+  const Staged staged(manual_example());
+  const auto options = options_at(staged, 0);
+  REQUIRE(options.size() == 2);
+  CHECK(result_of(options[0]).tone == Tone::kGood);
+  CHECK(result_of(options[1]).tone == Tone::kHarmful);
+  CHECK(options[0].tried->branch.run.last().counters.believers == 1);
+  CHECK(options[1].tried->branch.run.last().counters.believers == 2);
+}
+
+TEST_CASE("an option without an outcome gets a sentence from its run") {
+  nlohmann::json lesson = manual_example();
+  for (nlohmann::json& option : lesson["steps"][0]["turn"]["act"]) option.erase("outcomes");
+  const Staged staged(lesson);
+  const auto options = options_at(staged, 0);
+  CHECK(result_of(options.at(0)).tone == Tone::kNeutral);
+  CHECK(result_of(options.at(0)).headline == "B holds the lock at the end.");
+  CHECK(result_of(options.at(1)).tone == Tone::kHarmful);
+  CHECK(result_of(options.at(1)).headline == "Too many clients think they hold the lock.");
+  CHECK_THAT(choice_faults(lesson), Catch::Contains("/steps/0/turn/act/1: this option has no"));
+}
+
+TEST_CASE("each rule about options names the option that breaks it") {
+  const auto [change, fault] = GENERATE(table<std::string, std::string>({
+      {R"({"for_ms": 100})", "none of this option's outcomes holds within 100 ms"},
+      {R"({"do": ["pause A", "resume B"]})", "cannot be run"},
+      {R"({"do": "force db maybe"})", "is not a verdict"},
+      {R"({"on": "/clients/A"})", "to all buttons of the turn"},
+      {R"({"patch": [{"op": "remove", "path": "/nothing"}]})", "/patch/0"},
+      {R"({"from": [{"at": "/facts/believers", "is": 9}]})", "never hold"},
+      {R"({"explanation": {"label": {"en": "No"}, "text": {"en": "No"}}})", "cannot be played"},
+      {R"({"outcomes": [{"label": {"en": "Bad"}, "text": {"en": "Bad"}, "harms": true}]})", "what it costs"},
+  }));
+  nlohmann::json lesson = manual_example();
+  lesson["steps"][0]["turn"]["act"][1].merge_patch(nlohmann::json::parse(change));
+  CHECK_THAT(choice_faults(lesson), Catch::Contains("/steps/0/turn/act/1") && Catch::Contains(fault));
+}
+
+TEST_CASE("words alone do not make a harmful picture differ from a safe one") {
+  nlohmann::json lesson = manual_example();
+  nlohmann::json& options = lesson["steps"][0]["turn"]["act"];
+  options[1]["do"] = options[0]["do"];
+  options[1]["outcomes"][0]["when"] = options[0]["outcomes"][0]["when"];
+  CHECK_THAT(choice_faults(lesson), Catch::Contains("end in the same picture"));
+}
+
+TEST_CASE("a wrong pick must branch, a role must be played, and no outcome passes a question") {
+  nlohmann::json lesson = lesson_json("L18-gc-pause");
+  nlohmann::json& pick = step_in(lesson, "same-stale-write")["turn"]["pick"];
+  pick[0].erase("do");
+  step_in(lesson, "first-write")["turn"]["act"][0]["outcomes"][0]["when"] = {{{"at", "/facts/believers"}, {"is", 2}}};
+  CHECK_THAT(choice_faults(lesson),
+             Catch::Contains("played as the right one") && Catch::Contains("still to be answered"));
+  for (nlohmann::json& option : pick) option.erase("outcomes");
+  CHECK_THAT(choice_faults(lesson), Catch::Contains("word it as a prediction"));
+}
+
+TEST_CASE("the database does what the learner decides, for one write") {
+  const Staged staged(lesson_json("L18-gc-pause"));
+  const auto stock = [&](const char* step, size_t option) {
+    return options_at(staged, staged.stop(step)).at(option).tried->branch.run.last().resources.at("db").value;
+  };
+  CHECK(stock("b-write-arrives", 0) == 40);
+  CHECK(stock("b-write-arrives", 1) == 70);
+  CHECK(stock("same-stale-write", 0) == 60);
+  CHECK(stock("same-stale-write", 1) == 40);
+  play::Run run(staged.lesson.scenario);
+  REQUIRE_FALSE(run.intervene("force db accept"));  // A's first write uses it up.
+  run.simulate_to_end();
+  CHECK(run.trace().last().counters.stale_writes_refused == 1);
+  for (uint64_t seed = 0; seed < 8; ++seed) {
+    for (const char* step : {"b-write-arrives", "same-stale-write"}) {
+      const auto question = staged.board.step(staged.stop(step)).beat.predict.value_or(course::Prediction());
+      CHECK(course::option_order(question, seed) == std::vector<size_t>{0, 1});
+    }
+  }
+}
+
+TEST_CASE("every core lesson has a real decision, and at most ten acts have one button") {
+  const std::string folder = scenario::data_folder() + "/lessons";
+  std::vector<scenario::Problem> problems;
+  const auto chapters = course::load_chapter_outlines(folder, problems);
+  const std::vector<std::string> files = course::lesson_files(folder).value();
+  size_t single_buttons = 0;
+  for (const std::string& file : files) {
+    INFO(file);
+    const Staged staged(nlohmann::json::parse(scenario::read_file(file).value()));
+    bool is_met = course::find_chapter(chapters, staged.lesson.id)->is_optional(staged.lesson.id);
+    for (size_t stop = 0; stop < staged.script.stops.size(); ++stop) {
+      if (staged.board.turn(stop) == nullptr) continue;
+      single_buttons += staged.board.turn(stop)->choices.size() == 1 ? 1 : 0;
+      is_met = is_met || is_decision(staged, stop);
+    }
+    CHECK(is_met);
+  }
+  CHECK(single_buttons <= 10);
+}
+
+TEST_CASE("of a review's fixes, only the right one does no harm") {
+  const std::vector<std::string> files = course::lesson_files(scenario::data_folder() + "/lessons/reviews").value();
+  for (const std::string& file : files) {
+    INFO(file);
+    const Staged staged(nlohmann::json::parse(scenario::read_file(file).value()));
+    const course::Review review = staged.lesson.review.value_or(course::Review());
+    if (!review.has_bug()) continue;
+    REQUIRE(storyboard::plays_fixes(staged.lesson));
+    const auto fixes = options_at(staged, staged.stop(staged.lesson.route.segments[1].steps.front().id));
+    for (size_t fix = 0; fix < review.fixes.size(); ++fix)
+      CHECK(result_of(fixes.at(fix)).tone == (fix == review.right_fix ? Tone::kGood : Tone::kHarmful));
+  }
+}
+
+}  // namespace lockstep::storyboard_tests
