@@ -136,12 +136,12 @@ function setUpChoices(choices, openOption, onChange) {
       choose(option.open ? null : option);
     };
   }
-  // Arrow keys also click radio buttons, and must only move among them.
+  // Arrow keys also click radio buttons, and must only move among them. Enter alone goes on, as at any question.
   for (const label of question ? all("label", question) : []) {
     const input = one("input", label);
     label.onclick = label.onkeydown = (event) => {
-      if (event.type === "click" ? event.detail === 0 : !["Enter", " "].includes(event.key)) return;
-      if (!optionNamed(input.value)) return;
+      const confirms = event.key === " " || (event.key === "Enter" && input.checked);
+      if (!(event.key ? confirms : event.detail > 0) || !optionNamed(input.value)) return;
       if (event.key) event.preventDefault();
       event.stopPropagation();
       if (!question.disabled) input.checked = true;

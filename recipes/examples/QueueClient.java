@@ -55,9 +55,8 @@ class QueueClient {
     return i == 0 ? null : dir + "/" + names[i - 1];
   }
 
-  /** Makes a new latch and sets a watch. Returns false on NoNode. */
+  /** Sets a watch that opens the latch. Returns false on NoNode. */
   boolean watch(String path) throws Exception {
-    latch = new CountDownLatch(1);
     try {
       zk.getData(path, watcher, null);
       return true;
@@ -72,6 +71,7 @@ class QueueClient {
     while (true) {
       String prev = findPredecessor();
       if (prev == null) return true;
+      latch = new CountDownLatch(1);
       if (!watch(prev)) continue;
       long left = unit.toNanos(time) - (System.nanoTime() - start);
       if (!latch.await(left, NANOSECONDS)) return false;

@@ -203,6 +203,20 @@ class Reading(NoErrors):
             self.assertIn(judgment, self.of("[role=status]", "textContent"))
             self.assertTrue(self.of("fieldset", "disabled"))
 
+    def test_each_option_opens_its_outcome_and_the_first_counts(self):
+        self.open("en/lessons/L18.html#at-same-stale-write")
+        self.assertNotIn("sale is gone", self.of("body", "innerText"))
+        self.tap(".current label:has([value='0']) span")
+        self.expect(".current details[open] .harmful")
+        self.assertIn("only 30 are really left", self.of(".current figure img", "alt"))
+        self.tap(".current [data-option='1'] summary")
+        self.expect(".current details[open] .good")
+        self.come_back("en/lessons/L18.html")
+        self.expect(".current details[open] .good")
+        self.assertNotIn("only 30 are really left", self.of(".current figure img", "alt"))
+        self.tap("#next")
+        self.expect(".current .verdict.wrong")
+
     def test_a_skipped_question_is_explained_but_not_judged(self):
         step = self.open_question()
         self.tap("#skip")

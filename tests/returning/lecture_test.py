@@ -283,6 +283,20 @@ class Changes(LectureCase):
         self.teacher.launch("present L08")
         self.assertTrue(self.teacher.settle().shows("Lesson step 1 of"))
 
+    def test_the_voted_option_is_played_and_survives_a_kill(self):
+        teacher = self.teacher
+        ann = Voter(Room(teacher.present("L18 --vote")), "Ann")
+        teacher.jump(1, 14)
+        teacher.turn(NEXT)
+        self.assertIsNone(ann.vote(0))
+        teacher.turn("1")
+        teacher.see("B's sale is gone")
+        teacher.kill()
+        teacher.present("L18 --vote")
+        teacher.see("B's sale is gone")
+        self.assertFalse(ann.ballot()["open"])
+        self.assertEqual(["Accept the write"], [row["option_text"] for row in teacher.votes(teacher.logs()[0])])
+
     def test_a_vote_after_f5(self):
         teacher = self.teacher
         teacher.launch("open L08 --lang en")

@@ -80,6 +80,7 @@ class QuickPath(unittest.TestCase):
         self.assertEqual(used, {"act", "pick", "vary"})
         self.assertEqual(self.finished(), LESSONS)
         self.assertEqual(any("acts on the real process" in text for text in seen), live)
+        self.assertEqual(any("This outcome is simulated" in text for text in seen), live)
         user.click("path/continue")
         user.see("Question 1")
 

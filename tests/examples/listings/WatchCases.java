@@ -58,7 +58,8 @@ class WatchCases {
   private static String settle(Task task, QueueClient client, Session zk) throws Exception {
     zk.deliverEvents();
     // A thread whose latch has just opened still looks as if it were waiting.
-    return task.outcome(() -> client.latch != null && client.latch.getCount() > 0 && task.waitsIn(client.getClass()));
+    return task.outcome(() -> (client.latch == null || client.latch.getCount() > 0)
+        && task.waitsIn(client.getClass()));
   }
 
   /** The setting changes again while the client reports its first value. */
