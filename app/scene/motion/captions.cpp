@@ -41,8 +41,10 @@ i18n::Key caption_key(const KeyEvent& key, const views::Shown& shown) {
     case Happening::kWrite:
       if (event.kind == trace::EventKind::kWriteAccepted && event.data.what.ends_with(trace::kAgain))
         return "motion.accept_again";
-      if (event.kind == trace::EventKind::kWriteAccepted && event.data.what == "add")
-        return event.data.value < 0 ? "motion.deduct" : "motion.accept_change";
+      if (event.kind == trace::EventKind::kWriteAccepted && event.data.what == "add") {
+        if (event.data.value < 0) return "motion.deduct";
+        return shown.resource_label.empty() ? "motion.accept_change_plainly" : "motion.accept_change";
+      }
       if (event.lane != "db")
         return event.kind == trace::EventKind::kWriteAccepted ? "motion.accept_elsewhere" : "motion.reject_elsewhere";
       return event.kind == trace::EventKind::kWriteAccepted ? i18n::Key("motion.accept") : i18n::Key("motion.reject");
@@ -71,6 +73,7 @@ std::string subject_of(const KeyEvent& key, const views::Shown& shown, i18n::Lan
 std::string object_of(const KeyEvent& key, const views::Shown& shown, i18n::Language language) {
   const trace::Event& event = key.events.back();
   if (key.words == "motion.server.logs") return scene::short_zxid(event.data.zxid);
+  if (caption_key(key, shown) == "motion.accept_change") return shown.resource_label;
   return party_name(key.what == Happening::kRead || key.what == Happening::kWrite ? event.lane : event.data.peer, shown,
                     language);
 }

@@ -67,6 +67,7 @@ bool shows_fault(const EventScan& scan, const scenario::Intervention& fault, con
 void classify_fault(EventScan& scan, trace::Event event) {
   const std::optional<scenario::Intervention> fault = scenario::intervention_named(event.data.what);
   if (!fault || !event.data.error.empty()) return;
+  if (event.data.what.starts_with("force ")) return;  // The write that it decides is the key event.
   const FaultTarget target = fault_target(scan.now(), *fault);
   if (!shows_fault(scan, *fault, target)) return;
   event.data.peer = target.peer;

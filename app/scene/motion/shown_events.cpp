@@ -3,6 +3,7 @@
 #include <set>
 #include <utility>
 
+#include "scene/judged_writes.h"
 #include "scene/motion/event_scan.h"
 #include "scene/views/database.h"
 #include "scene/views/parts.h"
@@ -31,8 +32,10 @@ bool is_in_flight_at(const EventScan& scan, const trace::Event& sent, int64_t po
   return scan.run.snapshot(position).messages.count(std::to_string(sent.data.message)) > 0;
 }
 
-/// Empty unless the network has held the write up.
-i18n::Key late_write_words(const trace::Trace& run, const trace::Event& write) {
+/// Empty unless the user has decided the write, or the network has held it up.
+i18n::Key unusual_write_words(const trace::Trace& run, const trace::Event& write) {
+  if (scene::is_forced(run, write.index))
+    return write.kind == EventKind::kWriteAccepted ? "motion.forced_accept" : "motion.forced_reject";
   int64_t sent = write.cause;
   while (sent != trace::kNoEvent && run.kind_at(sent) != EventKind::kSent) sent = run.event(sent).cause;
   if (sent == trace::kNoEvent || write.time_us - run.time_at(sent) < kSecond / 2) return {};
@@ -96,7 +99,7 @@ void classify(EventScan& scan, const trace::Event& event, int64_t to) {
                                              : "motion.claim_rejected");
     case EventKind::kWriteAccepted:
     case EventKind::kWriteRefused:
-      if (has_database) scan.add(Happening::kWrite, event, data.peer, late_write_words(scan.run, event));
+      if (has_database) scan.add(Happening::kWrite, event, data.peer, unusual_write_words(scan.run, event));
       return;
     case EventKind::kIntervened: return classify_fault(scan, event);
     default: return;

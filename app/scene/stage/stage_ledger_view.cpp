@@ -5,6 +5,7 @@
 
 #include "recipes/traits.h"
 #include "scenario/locks.h"
+#include "scene/judged_writes.h"
 #include "scene/span_text.h"
 #include "scene/stage/stage_ledger_reads.h"
 #include "scene/stage/stage_resources.h"
@@ -48,7 +49,8 @@ void add_guard(const StageInput& input, const trace::ResourceRow& resource, Writ
   view.rule = i18n::tr(language, scenario::has_own_locks(input.scenario) ? "scene.rule_per_lock" : "scene.rule", rule);
 }
 
-void add_verdict(const StageInput& input, const trace::LedgerRow& row, WriteGuard guard, LedgerLine& line) {
+void add_verdict(const StageInput& input, int64_t number, const trace::LedgerRow& row, WriteGuard guard,
+                 LedgerLine& line) {
   const trace::Language language = input.language;
   const std::string token = trace::token_text(row.token);
   const bool versions = guard == WriteGuard::kVersion;
@@ -56,6 +58,8 @@ void add_verdict(const StageInput& input, const trace::LedgerRow& row, WriteGuar
     line.verdict = i18n::message(language, "scene.accepted_again");
   } else if (row.accepted) {
     line.verdict = i18n::message(language, row.stale ? "scene.accepted_stale" : "scene.accepted");
+  } else if (input.history != nullptr && is_forced(*input.history, verdict_event(*input.history, number))) {
+    line.verdict = i18n::message(language, "picture.write.forced_reject");
   } else if (input.hidden.tokens) {
     line.verdict = i18n::message(language, "scene.rejected");
   } else if (row.token < 0) {
@@ -165,7 +169,7 @@ void add_writes(const StageInput& input, const Census& census, WriteGuard guard,
                        .stale = row.stale || row.repeated,
                        .emphasised = just_written && std::next(entry) == ledger.end(),
                        .focused = focused_row(input, "/ledger/") == entry->first};
-    add_verdict(input, row, guard, line);
+    add_verdict(input, write.number, row, guard, line);
     // A trace does not record request IDs, so each client's requests are numbered from its first.
     if (input.scenario.resource.knows_requests && view.earlier == 0) {
       write.request_id = row.client + "-" + std::to_string(++requests[row.client]);

@@ -121,19 +121,28 @@ class Footer {
     return {std::exchange(left_, left_ + size.w + 0.6F * sheet_.u), sheet_.y(top_em_ + 0.1F), size.w, size.h};
   }
 
-  /// Below the database if there is one, and right of the notes.
-  void add_result(const char* id, const std::string& text, scene::Role role) {
+  /// The damage and the benefit: below the database if there is one, and right of the notes.
+  void add_results() {
+    const Shown& shown = sheet_.shown;
+    add_result("damage", shown.damage, scene::Role::kDanger,
+               shown.benefit.empty() ? 0 : sheet_.width(shown.benefit, sheet_.bold) + sheet_.u);
+    add_result("benefit", shown.benefit, scene::Role::kOk, 0);
+  }
+
+ private:
+  /// Leaves `reserved` free at its right.
+  void add_result(const char* id, const std::string& text, scene::Role role, float reserved) {
     if (text.empty()) return;
     const Sprite* database = sheet_.picture.find("resource/" + sheet_.scenario().resource.id);
     const float right = sheet_.look.size.w - sheet_.margin;
     const float wide = std::min(right - sheet_.margin, sheet_.width(text, sheet_.bold));
     make_room({wide, 1.4F * sheet_.u});
     const float middle = database != nullptr ? database->rect.center().x : sheet_.look.size.w / 2;
-    const float x = std::max(left_, std::min(middle - wide / 2, right - wide));
+    const float x = std::max(left_, std::min(middle - (wide + reserved) / 2, right - wide - reserved));
     sheet_.label(id, sheet_.row(x, wide, top_em_, 1.6F), text, {sheet_.bold, ink_of(role)});
+    left_ = x + wide + sheet_.u;
   }
 
- private:
   void make_room(scene::Size size) {
     if (sheet_.look.on_phone() && left_ > sheet_.margin && left_ + size.w > sheet_.look.size.w) {
       left_ = sheet_.margin;
@@ -173,8 +182,7 @@ void add_notes(Sheet& sheet) {
   for (const Note& note : sheet.shown.notes) {
     if (note.on.empty()) add_note(sheet, note, [&](scene::Size size) { return footer.place_note(size); });
   }
-  footer.add_result("damage", sheet.shown.damage, scene::Role::kDanger);
-  footer.add_result("benefit", sheet.shown.benefit, scene::Role::kOk);
+  footer.add_results();
   for (const Note& note : sheet.shown.notes) {
     const Sprite* owner = sprite_showing(sheet, note.on);
     if (owner != nullptr && !(owner->id.starts_with("client/") && note.on == owner->pointers.front()))
@@ -201,12 +209,15 @@ void add_controls(Sheet& sheet) {
     const bool follows = std::exchange(last_on, control.on) == control.on && sheet.shown.view == Kind::kTree;
     const float high =
         control.on.starts_with("/code/") ? std::min(owner->rect.h, kCodeLineEm * u) - 0.1F * u : 2.1F * u;
-    const scene::Rect rect = place_beside(sheet, follows ? sheet.picture.sprites.back() : *owner,
-                                          {sheet.width(control.label, sheet.bold) + 1.4F * u, high});
+    float wide = 0;
+    for (const Control& other : controls) {
+      if (other.on == control.on) wide = std::max(wide, sheet.width(other.label, sheet.bold));
+    }
+    const scene::Rect rect =
+        place_beside(sheet, follows ? sheet.picture.sprites.back() : *owner, {wide + 1.4F * u, high});
     sheet.add("turn/" + std::to_string(index + 1), rect, {}, [&](scene::Canvas& canvas) {
-      canvas.box(rect, 0.45F * u, ink_of(control.emphasized ? Role::kWarn : Role::kCard),
-                 {ink_of(Role::kWarn), 0.08F * u});
-      canvas.text(rect, control.label, centered(sheet.bold, ink_of(control.emphasized ? Role::kCard : Role::kWarn)));
+      canvas.box(rect, 0.45F * u, ink_of(Role::kWarn));
+      canvas.text(rect, control.label, centered(sheet.bold, ink_of(Role::kCard)));
     });
   }
 }

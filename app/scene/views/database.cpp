@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "scene/judged_writes.h"
 #include "scene/views/parts.h"
 
 namespace lockstep::views {
@@ -27,14 +28,28 @@ struct ShownWrite {
 
 i18n::Key brief_write_state(i18n::Key state) {
   if (state == "picture.write.stale") return "picture.write.stale_brief";
+  if (state == "picture.write.stale_read") return "picture.write.stale_read_brief";
+  if (state == "picture.write.never_held") return "picture.write.never_held_brief";
   return state == "picture.write.delayed" ? "picture.write.delayed_brief" : state;
+}
+
+i18n::Key stale_write_state(scene::Staleness staleness) {
+  switch (staleness) {
+    case scene::Staleness::kNeverHeld: return "picture.write.never_held";
+    case scene::Staleness::kReleasedEarly: return "picture.write.released_early";
+    case scene::Staleness::kStaleRead: return "picture.write.stale_read";
+    case scene::Staleness::kLostLock: break;
+  }
+  return "picture.write.stale";
 }
 
 /// The shown rows of the ledger, and then a write on each shown link.
 std::vector<ShownWrite> shown_writes(const Sheet& sheet) {
   const trace::Snapshot& snapshot = sheet.moment.snapshot;
   std::vector<ShownWrite> writes;
+  int64_t count = 0;
   for (const auto& [number, row] : snapshot.ledger) {
+    ++count;
     const std::string pointer = "/ledger/" + number;
     if (!sheet.shown.has(pointer)) continue;
     ShownWrite write = {
@@ -45,10 +60,15 @@ std::vector<ShownWrite> shown_writes(const Sheet& sheet) {
     const bool has_culprit = counts.stale_writes_accepted + counts.writes_repeated + counts.writes_refused > 0;
     const bool is_damage = sheet.shown.damages(pointer) && sheet.shown.damages("/resources/" + row.resource);
     if (is_damage && !has_culprit && number == std::to_string(snapshot.ledger.size())) write.role = Role::kDanger;
+    const int64_t verdict = scene::verdict_event(sheet.moment.run, count);
     if (row.stale && traits_in(sheet.moment.run, row.client).contends)
-      write.state = "picture.write.stale", write.role = Role::kDanger;
+      write.state = stale_write_state(scene::staleness_of(sheet.moment.run, verdict)), write.role = Role::kDanger;
     if (row.repeated) write.state = "picture.write.repeated", write.role = Role::kDanger;
     if (!row.accepted) write.state = "picture.write.rejected", write.role = Role::kWarn;
+    if (scene::is_forced(sheet.moment.run, verdict)) {
+      write.state = row.accepted ? "picture.write.forced_accept" : "picture.write.forced_reject";
+      if (sheet.shown.damages(pointer)) write.role = Role::kDanger;
+    }
     if (shows_tokens(sheet.shown)) write.pointers.push_back(pointer + "/token");
     writes.push_back(std::move(write));
   }
@@ -195,8 +215,11 @@ void add_database(Sheet& sheet, scene::Rect rect) {
     draw_stored_value(sheet, canvas, rect, is_database ? label : "", std::to_string(row->value),
                       is_wrong ? Role::kDanger : Role::kText);
     if (!has_rule) return;
-    const bool checks = row->rule != scenario::RegisterRule::kNone;
-    const std::string words = sheet.say(rule_words(row->rule));
+    const trace::Trace& run = sheet.moment.run;
+    const bool is_overruled =
+        scene::is_forced(run, scene::verdict_event(run, std::ssize(sheet.moment.snapshot.ledger)));
+    const bool checks = row->rule != scenario::RegisterRule::kNone && !is_overruled;
+    const std::string words = sheet.say(is_overruled ? "picture.rule.overruled" : rule_words(row->rule));
     const bool is_strict = row->rule == scenario::RegisterRule::kGreater;
     const std::string brief =
         checks ? sheet.say(is_strict ? "picture.rule.greater_brief" : "picture.rule.checks_brief") : words;
