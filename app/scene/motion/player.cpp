@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "scene/views/database.h"
 #include "scene/views/parts.h"
 
 namespace lockstep::motion {
@@ -24,9 +25,13 @@ scene::Point port_of(const views::Sprite& own, const views::Sprite& other) {
 
 float part_between(float share, float from, float to) { return std::clamp((share - from) / (to - from), 0.0F, 1.0F); }
 
-void replace_caption(views::Picture& picture, const views::Picture& source) {
-  std::erase_if(picture.sprites, [](const views::Sprite& sprite) { return sprite.id == "caption"; });
-  if (const views::Sprite* caption = source.find("caption")) picture.sprites.push_back(*caption);
+/// The sprite of the flight's write, if that is waiting in front of the database already.
+const views::Sprite* waiting_write(const views::Picture& picture, const Flight& flight) {
+  if (!flight.to.starts_with("resource/") || !flight.reply.empty()) return nullptr;
+  const auto found = std::find_if(picture.sprites.begin(), picture.sprites.end(), [&](const views::Sprite& one) {
+    return one.id.starts_with(views::kWriteSprite) && one.pointers.front().starts_with("/links/" + flight.client + ">");
+  });
+  return found == picture.sprites.end() ? nullptr : &*found;
 }
 
 }  // namespace
@@ -47,6 +52,12 @@ Player::Player(const trace::Trace& run, Motion motion, views::Shown shown, const
   for (const auto& [id, session] : motion_.shots.back().after.sessions) {
     if (shown_.has("/sessions/" + id) && session.life != trace::SessionLife::kLive)
       passing_.pointers.push_back("/clients/" + session.client + "/node");
+  }
+  // Nor can it name a write that was on its way, which must go on from where it is.
+  for (const auto& [number, message] : motion_.shots.front().after.messages) {
+    const bool arrives = motion_.shots.back().after.messages.count(number) == 0;
+    if (arrives && views::is_write(message.what) && shown_.view != views::Kind::kTimeline)
+      passing_.pointers.push_back("/links/" + message.link);
   }
 }
 
@@ -79,18 +90,18 @@ views::Picture Player::with_flights(size_t shot, float share) const {
   const views::Moment moment = {*run_, now.position, now.after};
   views::Sheet sheet(moment, passing_, look_);
   sheet.picture = before;
-  replace_caption(sheet.picture, after);
   const auto sprite = [&](const std::string& id) {
     return before.find(id) != nullptr ? before.find(id) : after.find(id);
   };
   for (const Flight& flight : now.flights) {
-    const views::Sprite* from = sprite(flight.from);
+    const views::Sprite* waiting = waiting_write(before, flight);
+    const views::Sprite* from = waiting != nullptr ? waiting : sprite(flight.from);
     const views::Sprite* to = sprite(flight.to);
     if (from == nullptr || to == nullptr) continue;
     const bool returns = !flight.reply.empty() && share > 0.5F;
     const float way = eased(flight.reply.empty() ? share : returns ? 2 - 2 * share : 2 * share);
     const scene::Point start = port_of(*from, *to);
-    const scene::Point end = port_of(*to, *from);
+    const scene::Point end = waiting != nullptr ? to->rect.center() : port_of(*to, *from);
     const scene::Point at = {start.x + (end.x - start.x) * way, start.y + (end.y - start.y) * way};
     const scene::Ink hue = {scene::Role::kIdentity, sheet.identity(flight.client)};
     const float radius = 0.5F * sheet.u;
@@ -113,11 +124,10 @@ views::Picture Player::at(double ms, bool stills) const {
   if (now.caption.empty())
     return views::blend(shot == 0 && previous_ ? *previous_ : picture_after(shot - 1), after, eased(share));
   if (now.counts_down) return countdown(shot, share);
-  const float arrival = now.flights.empty() ? 0 : 0.6F;
+  const float arrival = now.flights.empty() ? 0 : 0.55F;
   if (share < arrival) return with_flights(shot, share / arrival);
-  views::Picture before = now.flights.empty() ? picture_after(shot - 1) : with_flights(shot, 1);
-  replace_caption(before, after);
-  return views::blend(before, after, eased(part_between(share, arrival, now.flights.empty() ? 0.5F : 0.85F)));
+  const views::Picture before = now.flights.empty() ? picture_after(shot - 1) : with_flights(shot, 1);
+  return views::blend(before, after, eased(part_between(share, arrival, now.flights.empty() ? 0.4F : 0.75F)));
 }
 
 }  // namespace lockstep::motion

@@ -7,6 +7,7 @@
 
 #include "scene/line_breaks.h"
 #include "scene/views/parts.h"
+#include "scene/views/routing.h"
 #include "trace/conditions.h"
 
 namespace lockstep::views {
@@ -21,10 +22,25 @@ const Sprite* sprite_showing(const Sheet& sheet, const std::string& pointer) {
   return found == sheet.picture.sprites.end() ? nullptr : &*found;
 }
 
-/// Whether a plate there would cover no text, card or other plate.
+/// A connector does not count, because it can go around.
+bool has_line_through(const Sheet& sheet, const Sprite& sprite, const scene::Rect& rect) {
+  const auto is_own = [&](const Connector& one) { return one.sprite == sprite.id; };
+  const auto enters = [&](scene::Point from, scene::Point to) { return passes_through(from, to, rect); };
+  const auto is_crossing = [&](const scene::Shape& shape) {
+    if (const auto* line = std::get_if<scene::Line>(&shape)) return enters(line->from, line->to);
+    const auto* path = std::get_if<scene::Path>(&shape);
+    return path != nullptr &&
+           std::adjacent_find(path->points.begin(), path->points.end(), enters) != path->points.end();
+  };
+  return std::any_of(sprite.shapes.begin(), sprite.shapes.end(), is_crossing) &&
+         std::none_of(sheet.connectors.begin(), sheet.connectors.end(), is_own);
+}
+
+/// Whether a plate there would cover no text, line, card or other plate.
 bool is_vacant(const Sheet& sheet, const scene::Rect& rect) {
   if (rect.y < sheet.y(-0.1F) || rect.bottom() > sheet.y(kFooterEm + 1.9F)) return false;
   return std::none_of(sheet.picture.sprites.begin(), sheet.picture.sprites.end(), [&](const Sprite& sprite) {
+    if (has_line_through(sheet, sprite, rect)) return true;
     if (sprite.is_solid()) return intersects(rect, sprite.rect);
     return std::any_of(sprite.shapes.begin(), sprite.shapes.end(), [&](const scene::Shape& shape) {
       const auto* text = std::get_if<scene::Text>(&shape);
@@ -80,7 +96,7 @@ scene::Rect place_beside(const Sheet& sheet, const Sprite& owner, scene::Size si
     }
   }
   const scene::Rect first_choice = at(middle.x, near.bottom());
-  return sheet.look.on_phone() ? nearest_vacant(sheet, first_choice) : first_choice;
+  return nearest_vacant(sheet, first_choice);
 }
 
 void add_note(Sheet& sheet, const Note& note, const std::function<scene::Rect(scene::Size)>& place) {

@@ -214,8 +214,8 @@ void add_card(Sheet& sheet, const std::string& client, scene::Rect rect) {
         const scene::Rect line = {rect.x + inset, rect.y + 2.6F * u, rect.w - 2 * inset, 1.5F * u};
         const scene::Point lock = roomy ? scene::Point{rect.right() - 1.2F * u, rect.y + 1.4F * u} : line.center();
         if (roomy && !words.full.empty()) {
-          const bool fits = sheet.width(sheet.say(words.full, needed), sheet.bold) <= line.w - 0.2F * u;
-          const bool fits_small = sheet.width(sheet.say(words.full, needed), sheet.small) <= line.w;
+          const bool fits = sheet.width(sheet.say(words.full, needed), sheet.bold) <= rect.w - 0.7F * u;
+          const bool fits_small = sheet.width(sheet.say(words.full, needed), sheet.small) <= rect.w - 0.4F * u;
           const scene::Rect between = {name_x + half_name, lock.y - line.h / 2, lock.x - 0.6F * u - name_x - half_name,
                                        line.h};
           const bool is_one_row = stopped.empty() && fits_name_row(sheet, sheet.say(words.full, needed), between.w);

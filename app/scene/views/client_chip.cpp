@@ -119,6 +119,44 @@ class ClientDetails {
             .outcome = reply.status == "Ok" ? scene::RequestOutcome::kApplied : scene::RequestOutcome::kRejected};
   }
 
+  /// A command that is too wide breaks between the operations of a multi, and before its result.
+  void add_command(const std::string& pointer, std::string text, Role role = Role::kText) {
+    if (text.empty()) return;
+    pointers.push_back(pointer);
+    if (sheet_.width(text, sheet_.small) <= room_) return add_lines(text, role);
+    const bool is_multi = text.find("; ") != std::string::npos;
+    for (size_t at = text.find("; "); at != std::string::npos; at = text.find("; ")) {
+      add_lines(text.substr(0, at + 1), role);
+      text.erase(0, at + 2);
+    }
+    const size_t arrow = text.find(" → ");
+    if (arrow == std::string::npos) return add_lines(text, role);
+    const std::string command = text.substr(0, arrow);
+    const std::string result = (is_multi ? "multi " : "") + text.substr(arrow + 1);
+    const auto rows = [&](const std::string& words) { return sheet_.wrapped(words, room_).size(); };
+    if (!is_multi && rows(command) + rows(result) > rows(text)) return add_lines(text, role);
+    add_lines(command, role);
+    add_lines(result, role);
+  }
+
+  /// A long reply to `ls` with a few lock nodes, one on each line in the server's order. False for any other reply.
+  bool add_children(const std::string& reply) {
+    constexpr int kCommasMax = 2;
+    size_t at = reply.find('[');
+    if (!reply.starts_with("ls ") || at == std::string::npos || !reply.ends_with(']')) return false;
+    if (sheet_.width(reply, sheet_.small) <= 2.5F * room_ || std::count(reply.begin(), reply.end(), ',') > kCommasMax)
+      return false;
+    add(own_ + "/reply", "ls →");
+    while (at + 2 < reply.size()) {
+      const size_t begin = reply.find_first_not_of(' ', at + 1);
+      at = reply.find_first_of(",]", begin);
+      const std::string path = "/" + reply.substr(begin, at - begin);
+      const std::string guid = scene::short_guid(path);
+      add_lines((guid.empty() ? "" : guid + "-") + abridged_name(path), Role::kText);
+    }
+    return true;
+  }
+
   void add_reply() {
     const scene::RequestLine line = last_request();
     const auto fitting = [&](const std::string& full, const std::string& brief, float rows) {
@@ -127,7 +165,11 @@ class ClientDetails {
     const Role role = line.outcome == scene::RequestOutcome::kHarmful    ? Role::kDanger
                       : line.outcome == scene::RequestOutcome::kRejected ? Role::kWarn
                                                                          : Role::kText;
-    if (line.result.empty()) return add(own_ + "/reply", fitting(line.request, line.brief_request, 2.5F), role);
+    if (line.result.empty()) {
+      if (!add_children(line.request))
+        add_command(own_ + "/reply", fitting(line.request, line.brief_request, 2.5F), role);
+      return;
+    }
     add(own_ + "/reply", fitting(line.request, line.brief_request, 1));
     add_lines("→ " + fitting(line.result, line.brief_result, 0.9F), role);
   }
@@ -155,9 +197,9 @@ class ClientDetails {
     if (shows("/reply")) add_reply();
     const std::span<const std::string> commands = traits_in(sheet_.moment.run, client_).commands;
     if (shows("/command") && row_.line >= 1 && row_.line <= std::ssize(commands)) {
-      add(own_ + "/command",
-          sheet_.say(scene::has_sent_command(input(), member()) ? "scene.note_sent" : "scene.note_next",
-                     commands[static_cast<size_t>(row_.line - 1)]));
+      add_command(own_ + "/command",
+                  sheet_.say(scene::has_sent_command(input(), member()) ? "scene.note_sent" : "scene.note_next",
+                             commands[static_cast<size_t>(row_.line - 1)]));
     }
     const auto listed = shows("/list") ? scene::snapshot_last_listed(input(), member()) : std::nullopt;
     if (!listed) return;

@@ -74,17 +74,26 @@ class CodeView {
     return add_chip(sheet_, client, above_chip) > above_chip.y ? room : 0;
   }
 
+  /// In its column of the stage, if that leaves `needed` free at its left. Returns its left edge.
+  float draw_database(Rect row, float needed) {
+    const bool has_rule = sheet_.shown.has_any("/resources/", "/rule");
+    const float wide = (has_rule ? 9.0F : 8.0F) * u_;
+    float x = row.right() - wide;
+    if (!sheet_.look.on_phone())
+      x = std::min(x, std::max(database_place(sheet_).center().x - wide / 2, row.x + needed + 0.6F * u_));
+    add_database(sheet_, {x, row.y, wide, has_rule ? 7.4F * u_ : row.h});
+    return x;
+  }
+
   /// The other clients, the lock and the database, from left to right.
   void draw_below(const std::vector<std::string>& clients, Rect row) {
     const Shown& shown = sheet_.shown;
-    if (shown.has("/resources/" + sheet_.scenario().resource.id)) {
-      const bool has_rule = shown.has_any("/resources/", "/rule");
-      const float wide = (has_rule ? 9.0F : 8.0F) * u_;
-      row.w -= wide + 0.6F * u_;
-      add_database(sheet_, {row.right() + 0.6F * u_, row.y, wide, has_rule ? 7.4F * u_ : row.h});
-    }
     const bool has_lock = shown.has_any("/znodes") || shown.has("/servers") || shown.has_any("/clients/", "/node");
     const float lock = has_lock ? std::max(8.0F, 6 * static_cast<float>(shown_queue(sheet_).size())) * u_ : 0;
+    if (shown.has("/resources/" + sheet_.scenario().resource.id)) {
+      const size_t cards = std::max(clients.size() + 1, shown.cast.size()) - 1;
+      row.w = draw_database(row, lock + (kCodeCardEm + 0.6F) * u_ * static_cast<float>(cards)) - 0.6F * u_ - row.x;
+    }
     const float pitch = std::clamp((row.w - lock) / static_cast<float>(std::max<size_t>(1, clients.size())), 5 * u_,
                                    (kCodeCardEm + 0.6F) * u_);
     const float spare = row.w - lock - pitch;

@@ -8,6 +8,7 @@
 
 #include "scene/judged_writes.h"
 #include "scene/views/parts.h"
+#include "trace/facts.h"
 
 namespace lockstep::views {
 namespace {
@@ -98,7 +99,7 @@ void add_writes(Sheet& sheet, const std::vector<ShownWrite>& writes, scene::Rect
     rect = {std::max(0.0F, database.x - 11.5F * u), database.center().y - stack / 2,
             std::min(rect.w, database.x - 0.8F * u), high};
   const auto is_too_wide = [&](const std::string& line) {
-    return sheet.look.on_phone() && !is_beside && sheet.width(line, sheet.small) > database.w + u;
+    return sheet.look.on_phone() && !is_beside && sheet.width(line, sheet.small) > database.w + 0.7F * u;
   };
   const auto words_of = [&](const ShownWrite& write) {
     std::string words = write_words(sheet.moment.run, sheet.shown, write.client, write.data, sheet.look.language);
@@ -116,7 +117,7 @@ void add_writes(Sheet& sheet, const std::vector<ShownWrite>& writes, scene::Rect
     rect.w = database.w;
     for (const ShownWrite& write : writes) {
       for (const std::string& line : {words_of(write), state_of(write)})
-        rect.w = std::max(rect.w, sheet.width(line, sheet.small) + 0.5F * u);
+        rect.w = std::max(rect.w, sheet.width(line, sheet.small) + 0.8F * u);
     }
     rect.x = is_beside ? database.x - 0.8F * u - rect.w
                        : std::min(database.center().x - rect.w / 2, sheet.look.size.w - rect.w - 0.1F * u);
@@ -130,7 +131,7 @@ void add_writes(Sheet& sheet, const std::vector<ShownWrite>& writes, scene::Rect
         [&](scene::Canvas& canvas) {
           canvas.box(rect, 0.5F * u, ink_of(Role::kCard), {hue, 0.1F * u});
           const auto line = [&](float top) { return scene::Rect{rect.x, rect.y + top * u, rect.w, 1.35F * u}; };
-          const scene::FontSize size = sheet.width(words, sheet.bold) < rect.w - 0.3F * u ? sheet.bold : sheet.small;
+          const scene::FontSize size = sheet.width(words, sheet.bold) < rect.w - 0.6F * u ? sheet.bold : sheet.small;
           canvas.text(line(is_alone ? 1.5F : 0.1F), words, centered(size));
           canvas.text(line(is_alone ? 2.85F : 1.35F), state_of(write), centered(sheet.small, ink_of(write.role)));
           if (is_alone)
@@ -169,6 +170,16 @@ i18n::Key rule_words(scenario::RegisterRule rule) {
   return rule == scenario::RegisterRule::kGreater ? "picture.rule.greater" : "picture.rule.checks";
 }
 
+void draw_cylinder(const Sheet& sheet, scene::Canvas& canvas, scene::Rect rect, float lid_height,
+                   const std::string& name, bool is_wrong) {
+  const float u = sheet.u;
+  const float radius = (sheet.look.on_phone() ? 0.6F : 1.1F) * u;  // There its text reaches into the corners.
+  const scene::Stroke frame = {ink_of(is_wrong ? Role::kDanger : Role::kLine), 0.08F * u};
+  canvas.box(rect, radius, ink_of(is_wrong ? Role::kDangerWash : Role::kPanel), frame);
+  canvas.box({rect.x, rect.y, rect.w, lid_height}, radius, ink_of(Role::kCard), frame);
+  canvas.text({rect.x, rect.y, rect.w, 2.0F * u}, name, centered(sheet.bold, ink_of(Role::kTextDim)));
+}
+
 }  // namespace
 
 std::string brief_token(int64_t token, const Look& look) {
@@ -205,13 +216,9 @@ void add_database(Sheet& sheet, scene::Rect rect) {
   std::vector<std::string> pointers = {pointer, pointer + "/value"};
   if (has_rule) pointers.push_back(pointer + "/rule");
   sheet.add("resource/" + spec.id, rect, std::move(pointers), [&](scene::Canvas& canvas) {
-    const bool is_wrong = sheet.shown.damages(pointer);
-    const scene::Stroke frame = {ink_of(is_wrong ? Role::kDanger : Role::kLine), 0.08F * u};
-    canvas.box(rect, 1.1F * u, ink_of(is_wrong ? Role::kDangerWash : Role::kPanel), frame);
+    const bool is_wrong = sheet.shown.damages(pointer) && !sheet.shown.has("/facts/workers");
     const scene::Rect lid = {rect.x, rect.y, rect.w, (has_rule ? 3.2F : is_low ? 1.9F : 2.2F) * u};
-    canvas.box(lid, 1.1F * u, ink_of(Role::kCard), frame);
-    canvas.text({lid.x, lid.y, lid.w, 2.0F * u}, is_database ? sheet.say("picture.database") : label,
-                centered(sheet.bold, ink_of(Role::kTextDim)));
+    draw_cylinder(sheet, canvas, rect, lid.h, is_database ? sheet.say("picture.database") : label, is_wrong);
     draw_stored_value(sheet, canvas, rect, is_database ? label : "", std::to_string(row->value),
                       is_wrong ? Role::kDanger : Role::kText);
     if (!has_rule) return;
@@ -221,10 +228,11 @@ void add_database(Sheet& sheet, scene::Rect rect) {
     const bool checks = row->rule != scenario::RegisterRule::kNone && !is_overruled;
     const std::string words = sheet.say(is_overruled ? "picture.rule.overruled" : rule_words(row->rule));
     const bool is_strict = row->rule == scenario::RegisterRule::kGreater;
-    const std::string brief =
-        checks ? sheet.say(is_strict ? "picture.rule.greater_brief" : "picture.rule.checks_brief") : words;
+    const std::string brief = checks ? sheet.say(is_strict ? "picture.rule.greater_brief" : "picture.rule.checks_brief")
+                              : is_overruled ? words
+                                             : sheet.say("picture.rule.none_brief");
     canvas.text({lid.x, lid.y + 1.6F * u, lid.w, 1.4F * u},
-                canvas.first_fitting({words, sheet.look.on_phone() ? brief : words}, sheet.small, lid.w),
+                canvas.first_fitting({words, sheet.look.on_phone() ? brief : words}, sheet.small, lid.w - 0.6F * u),
                 centered(sheet.small, ink_of(checks ? Role::kOk : Role::kWarn)));
   });
   if (sheet.shown.has(pointer + "/token_max")) {
@@ -241,6 +249,27 @@ void add_database(Sheet& sheet, scene::Rect rect) {
     sheet.label("highest token", line, shown, centered(fits ? sheet.bold : sheet.small), {pointer + "/token_max"});
   }
   if (sheet.shown.view != Kind::kCode) add_writes(sheet, shown_writes(sheet), rect);
+}
+
+void add_queried_database(Sheet& sheet, scene::Rect rect) {
+  const bool is_wrong = sheet.shown.damages("/facts/workers");
+  const int64_t queries = trace::facts_of(sheet.moment.snapshot, sheet.moment.run.lock_path()).workers;
+  sheet.add("resource/queried", rect, {"/facts/workers"}, [&](scene::Canvas& canvas) {
+    draw_cylinder(sheet, canvas, rect, 2.2F * sheet.u, sheet.say("picture.database"), is_wrong);
+    draw_stored_value(sheet, canvas, rect, sheet.say("picture.queries"), std::to_string(queries),
+                      is_wrong ? Role::kDanger : Role::kText);
+  });
+  for (const auto& [client, row] : sheet.moment.snapshot.clients) {
+    const Sprite* card = sheet.picture.find("client/" + client);
+    if (card == nullptr || !row.works || row.process == trace::Process::kCrashed) continue;
+    const scene::Point from = {card->rect.center().x, card->rect.bottom()};
+    const scene::Point to = {std::clamp(from.x, rect.x + 0.2F * rect.w, rect.x + 0.8F * rect.w), rect.y};
+    const scene::Stroke stroke = {{Role::kIdentity, sheet.identity(client)}, 0.11F * sheet.u};
+    sheet.connectors.push_back({"band/query/" + client, client, rect});
+    sheet.add("band/query/" + client, rect, {}, [&](scene::Canvas& canvas) {
+      canvas.path({from, to}, stroke, 0.4F * sheet.u, 0.55F * sheet.u);
+    });
+  }
 }
 
 }  // namespace lockstep::views

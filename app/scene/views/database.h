@@ -19,5 +19,7 @@ std::string write_words(const trace::Trace& run, const Shown& shown, const std::
                         const trace::EventData& write, i18n::Language language);
 /// Draws what the step shows of it, which may be nothing.
 void add_database(Sheet& sheet, scene::Rect rect);
+/// The database behind a cache, which each working client is querying.
+void add_queried_database(Sheet& sheet, scene::Rect rect);
 
 }  // namespace lockstep::views

@@ -155,10 +155,11 @@ void add_node(Sheet& sheet, const QueueNode& node, scene::Rect rect) {
     style.struck = node.deleted;
     canvas.text(has_owner_line ? scene::Rect{rect.x, rect.y + 0.25F * u, rect.w, 1.4F * u} : rect, fitting, style);
     if (!has_owner_line) return;
-    const i18n::Key role = node.deleted                  ? "picture.node.deleted"
-                           : node.holds && node.is_first ? "picture.node.first"
-                           : node.holds                  ? "picture.node.holder"
-                                                         : "picture.node.of";
+    const bool says_first = node.is_first && (node.holds || sheet.shown.has(pointer + "/place"));
+    const i18n::Key role = node.deleted ? "picture.node.deleted"
+                           : says_first ? "picture.node.first"
+                           : node.holds ? "picture.node.holder"
+                                        : "picture.node.of";
     const std::string words = sheet.say(role, node.client);
     const bool may_abridge = sheet.look.on_phone() && !node.deleted;
     canvas.text({rect.x, rect.y + 1.65F * u, rect.w, 1.4F * u},

@@ -48,7 +48,7 @@ class ServerCard {
   Rect next(float em) { return {rect_.x + padding_, std::exchange(y_, y_ + em * u_), rect_.w - 2 * padding_, em * u_}; }
   /// On a phone, a row of text is a little wider than the card.
   Rect plate_in(Rect row, float inset_em) const {
-    const float overhang = std::max(0.0F, rect_.x - row.x);
+    const float overhang = std::max(0.0F, rect_.x + (rect_.w > 6 * u_ ? 0.2F * u_ : 0) - row.x);
     return Rect{row.x + overhang, row.y, row.w - 2 * overhang, row.h}.inset(inset_em * u_);
   }
   void line(const std::string& text, Role role = Role::kText) {
@@ -140,21 +140,36 @@ class ServerCard {
     }
   }
 
+  /// The newest of the log. The entry that created a shown node replaces the oldest of them.
+  std::vector<const scene::LogEntry*> listed_entries(size_t count) const {
+    std::vector<const scene::LogEntry*> entries;
+    for (const scene::LogEntry& entry : model_.log) entries.push_back(&entry);
+    while (entries.size() > count) {
+      const scene::LogEntry& oldest = *entries.front();
+      const bool stays = oldest.operation == "create" && sheet_.shown.has("/clients/" + oldest.client + "/node") &&
+                         sheet_.moment.snapshot.znodes.count(oldest.path) > 0 &&
+                         zk::parent_of(oldest.path) == sheet_.moment.run.lock_path();
+      entries.erase(entries.begin() + (stays ? 1 : 0));
+    }
+    return entries;
+  }
+
   /// The newest entries, at the same height on every server.
   void draw_log() {
     constexpr size_t kEntries = 3;
     constexpr i18n::Key kStates[] = {"", "picture.log.proposed", "picture.log.committed", "picture.log.discarded"};
     constexpr Role kRoles[] = {Role::kLine, Role::kWarn, Role::kOk, Role::kDanger};
-    y_ = rect_.bottom() - (1.45F * kEntries + 0.2F) * u_;
-    for (size_t index = model_.log.size() - std::min(kEntries, model_.log.size()); index < model_.log.size(); ++index) {
-      const scene::LogEntry& entry = model_.log[index];
+    y_ = rect_.bottom() - (1.45F * kEntries + (sheet_.look.on_phone() ? 0.35F : 0.2F)) * u_;
+    const std::vector<const scene::LogEntry*> entries = listed_entries(kEntries);
+    for (size_t index = 0; index < entries.size(); ++index) {
+      const scene::LogEntry& entry = *entries[index];
       const scene::EntryState state = entry.states[place_];
       const Rect plate = plate_in(next(1.45F), 0.08F);
       const scene::Ink ink = ink_of(kRoles[static_cast<size_t>(state)]);
       canvas_.box(plate, 0.3F * u_, ink_of(state == scene::EntryState::kMissing ? Role::kPanel : Role::kCard),
                   {ink, 0.07F * u_,
                    state == scene::EntryState::kCommitted ? scene::LineStyle::kSolid : scene::LineStyle::kDashed});
-      if (state == scene::EntryState::kMissing && index + kEntries == model_.log.size() && row_.logged < entry.zxid)
+      if (state == scene::EntryState::kMissing && index + kEntries == entries.size() && row_.logged < entry.zxid)
         canvas_.text(plate, sheet_.say("picture.log.ends", scene::short_zxid(row_.logged)),
                      centered(sheet_.small, ink_of(Role::kTextDim)));
       if (state == scene::EntryState::kMissing) continue;
@@ -166,9 +181,10 @@ class ServerCard {
       const std::string full =
           zxid + " " + sheet_.say(what, entry.client, entry.operation).append(" ·").append(outcome);
       const std::string brief = zxid + outcome;
-      canvas_.text(plate,
-                   canvas_.first_fitting({entry.client.empty() ? brief : full, brief, zxid}, sheet_.small, plate.w),
-                   centered(sheet_.small, ink));
+      canvas_.text(
+          plate,
+          canvas_.first_fitting({entry.client.empty() ? brief : full, brief, zxid}, sheet_.small, plate.w - 0.3F * u_),
+          centered(sheet_.small, ink));
     }
   }
 

@@ -28,6 +28,13 @@ struct WholeStage {
   scene::StageModel model;
 };
 
+/// A line from a client's card to `target`. It is the first shape of its sprite, and a path.
+struct Connector {
+  std::string sprite;
+  std::string client;
+  scene::Rect target;
+};
+
 class Sheet {
  public:
   Sheet(const Moment& moment, const Shown& shown, const Look& look);
@@ -76,6 +83,7 @@ class Sheet {
   const scene::FontSize large;  ///< for numbers only
   Picture picture;
   float footer_bottom_em = 0;  ///< the caption goes below it
+  std::vector<Connector> connectors;
 
  private:
   float top_;
@@ -97,7 +105,10 @@ std::string seconds_text(TimeUs span_us, i18n::Language language);
 // Each is defined in the file of its name.
 /// The clients begin at `top_em`. Also draws the servers view.
 void draw_stage_view(Sheet& sheet, float top_em);
+/// Where the stage has the database, whether or not the step shows it.
+scene::Rect database_place(Sheet& sheet);
 void draw_tree_view(Sheet& sheet);
+void draw_tree_view(Sheet& sheet, float top_em);
 void draw_code_view(Sheet& sheet);
 /// The width that the code view needs, in multiples of the text size.
 float code_width_em(const Shown& shown);

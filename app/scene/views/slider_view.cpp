@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "scene/views/annotations.h"
+#include "scene/views/routing.h"
 
 namespace lockstep::views {
 namespace {
@@ -11,7 +12,8 @@ namespace {
 using scene::Role;
 
 /// Colours each stretch of positions with one finding, and names the longest stretch of each finding.
-void draw_findings(const Sheet& sheet, scene::Canvas& canvas, const Slider& slider, scene::Rect track) {
+void draw_findings(const Sheet& sheet, scene::Canvas& canvas, const Slider& slider, scene::Rect track,
+                   bool with_names) {
   struct Stretch {
     Finding finding;
     scene::Rect rect;
@@ -38,9 +40,41 @@ void draw_findings(const Sheet& sheet, scene::Canvas& canvas, const Slider& slid
     });
     const float wide = sheet.width(stretch.finding.label, sheet.small);
     const float x = std::max(free_x, std::min(stretch.rect.center().x - wide / 2, track.right() - wide));
-    if (!is_longest || x + wide > track.right() + 1) continue;
+    if (!with_names || !is_longest || x + wide > track.right() + 1) continue;
     canvas.text({x, track.bottom() + 0.55F * sheet.u, wide, 1.3F * sheet.u}, stretch.finding.label, {sheet.small, ink});
     free_x = x + wide + 0.8F * sheet.u;
+  }
+}
+
+/// The name of each position, in up to two lines below it. Empty if they do not fit.
+std::vector<scene::Text> case_labels(const Sheet& sheet, const Slider& slider, scene::Rect track) {
+  if (slider.cases.size() < 2) return {};
+  const float room = track.w / static_cast<float>(slider.cases.size());
+  std::vector<scene::Text> labels;
+  for (size_t position = 0; position < slider.cases.size(); ++position) {
+    const std::string& name = slider.cases[position];
+    const std::vector<std::string> lines = sheet.wrapped(name, room - 0.8F * sheet.u);
+    if (lines.size() > (sheet.look.on_phone() ? 1 : 2)) return {};
+    const float x = track.x + track.w * static_cast<float>(position) / static_cast<float>(slider.cases.size() - 1);
+    const float left = track.x + room * static_cast<float>(position);
+    float y = track.bottom() + 0.45F * sheet.u;
+    for (const std::string& line : lines) {
+      const float wide = sheet.width(line, sheet.small);
+      if (wide > room) return {};
+      scene::Text& label = labels.emplace_back();
+      label.rect = {std::max(left, std::min(x - wide / 2, left + room - wide)), y, wide, sheet.u};
+      label.text = line;
+      label.ink = ink_of(position == slider.position ? Role::kText : Role::kTextDim);
+      y += sheet.u;
+    }
+  }
+  return labels;
+}
+
+void draw_case_ticks(const Sheet& sheet, scene::Canvas& canvas, size_t count, scene::Rect track) {
+  for (size_t position = 0; position < count && count > 1; ++position) {
+    const float x = track.x + track.w * static_cast<float>(position) / static_cast<float>(count - 1);
+    canvas.circle({x, track.center().y}, 0.35F * sheet.u, ink_of(Role::kTextDim));
   }
 }
 
@@ -52,14 +86,22 @@ void add_slider(Sheet& sheet, const Slider& slider, size_t index) {
   const float side = side_margin(sheet);
   const float pitch_em = sheet.is_low() ? 4.4F : 5.0F;
   const scene::Rect rect = sheet.row(side, sheet.look.size.w - 2 * side, pitch_em * static_cast<float>(index), 4.4F);
-  const scene::Rect track = {rect.x, rect.y + (sheet.is_low() ? 1.9F : 2.2F) * u, rect.w, 0.55F * u};
+  const scene::Rect track = {rect.x, rect.y + (sheet.is_low() || !slider.cases.empty() ? 1.9F : 2.2F) * u, rect.w,
+                             0.55F * u};
   const float share =
       static_cast<float>(slider.position) / static_cast<float>(std::max<size_t>(2, slider.findings.size()) - 1);
   sheet.add("slider/" + std::to_string(index + 1), rect, {}, [&](scene::Canvas& canvas) {
-    canvas.text({rect.x, rect.y, rect.w, 1.5F * u}, sheet.say("picture.slider", slider.label, slider.value),
-                {sheet.bold});
+    const std::vector<scene::Text> names = case_labels(sheet, slider, track);
+    const scene::Rect title = {rect.x, rect.y - (names.empty() ? 0 : 0.3F * u), rect.w, 1.5F * u};
+    const float taken = canvas.text(title, sheet.say("picture.slider", slider.label, slider.value), {sheet.bold});
     canvas.box(track, track.h / 2, ink_of(Role::kLine));
-    draw_findings(sheet, canvas, slider, track);
+    draw_findings(sheet, canvas, slider, track, names.empty());
+    const std::optional<Finding> found = names.empty() ? std::nullopt : slider.findings[slider.position];
+    if (found && taken + u + sheet.width(found->label, sheet.bold) <= title.w)
+      canvas.text(title, found->label,
+                  {sheet.bold, ink_of(found->harms ? Role::kDanger : Role::kOk), scene::Align::kRight});
+    for (const scene::Text& name : names) canvas.text(name.rect, name.text, {sheet.small, name.ink});
+    draw_case_ticks(sheet, canvas, slider.cases.size(), track);
     canvas.circle({track.x + track.w * share, track.center().y}, 0.7F * u, ink_of(Role::kWarn),
                   {ink_of(Role::kBackground), 0.12F * u});
   });
@@ -83,6 +125,12 @@ void add_count_bar(Sheet& sheet, const SliderView& view, size_t index, float top
   });
 }
 
+void draw_selected_run(Sheet& sheet, float top_em, TimeUs end_us) {
+  if (sheet.shown.view == Kind::kTimeline) return draw_timeline_view(sheet, top_em, end_us);
+  if (sheet.shown.view == Kind::kTree) return draw_tree_view(sheet, top_em + 0.2F);
+  draw_stage_view(sheet, top_em - 0.4F);
+}
+
 }  // namespace
 
 Picture compose_sliders(const Moment& moment, const Shown& shown, const Look& look, const SliderView& view) {
@@ -90,10 +138,9 @@ Picture compose_sliders(const Moment& moment, const Shown& shown, const Look& lo
   for (size_t index = 0; index < view.sliders.size(); ++index) add_slider(sheet, view.sliders[index], index);
   const float top_em = 5 * static_cast<float>(view.sliders.size()) + 0.3F;
   for (size_t index = 0; index < view.bars.size(); ++index) add_count_bar(sheet, view, index, top_em + 1);
-  if (view.bars.empty())
-    shown.view == Kind::kTimeline ? draw_timeline_view(sheet, top_em, view.end_us)
-                                  : draw_stage_view(sheet, top_em - 0.4F);
+  if (view.bars.empty()) draw_selected_run(sheet, top_em, view.end_us);
   add_notes(sheet);
+  route_connectors(sheet);
   sheet.caption(view.caption);
   return std::move(sheet.picture);
 }

@@ -25,6 +25,7 @@ struct Slider {
   std::string value;
   size_t position = 0;
   std::vector<std::optional<Finding>> findings;  ///< by position; nullopt: not tried
+  std::vector<std::string> cases = {};           ///< the name of each position; empty if they are numbers
 };
 
 struct CountBar {

@@ -54,13 +54,20 @@ class StageView {
       add_card(sheet_, client, card_of(client));
       add_chip(sheet_, client, card_of(client));
     }
+    const Rect database = database_rect();
+    add_database(sheet_, database);
+    add_tasks(sheet_, sheet_.row(database.x - 0.5F * u_, database.w + u_, 10.2F, 9));
+    if (shown_.has("/facts/workers") && shown_.view == Kind::kStage && !shows_zookeeper())
+      add_queried_database(sheet_, {box_.center().x - 5.5F * u_, box_.y, 11 * u_, database.h});
+  }
+
+  Rect database_rect() const {
     const float wide = (kDatabaseEm - 1.5F) * u_;
     const float writes = (sheet_.look.on_phone() ? 14.0F : 12.2F) * u_;
     const float x = shown_.database_is_alone
                         ? std::max(box_.center().x - wide / 2, shown_.has_any("/tasks") ? 0 : writes)
                         : box_.right() + u_;
-    add_database(sheet_, sheet_.row(x, wide, 10.2F, 7.4F));
-    add_tasks(sheet_, sheet_.row(x - 0.5F * u_, wide + u_, 10.2F, 9));
+    return sheet_.row(x, wide, 10.2F, 7.4F);
   }
 
  private:
@@ -103,7 +110,7 @@ class StageView {
   bool shows_zookeeper() const {
     return std::any_of(shown_.pointers.begin(), shown_.pointers.end(), [](const std::string& pointer) {
       return pointer.starts_with("/znodes") || pointer == "/watches" || pointer.ends_with("/node") ||
-             pointer.starts_with("/sessions/") || pointer.starts_with("/facts/");
+             pointer.starts_with("/sessions/") || (pointer.starts_with("/facts/") && pointer != "/facts/workers");
     });
   }
 
@@ -138,24 +145,30 @@ class StageView {
     const Rect card = card_of(client);
     const scene::Point from = {card.center().x, card.bottom()};
     scene::Point to = {from.x, box_.y};
+    Rect target = box_;
     if (const Sprite* own = sheet_.picture.find("server/" + server)) {
+      target = own->rect;
       to.x = std::clamp(from.x, own->rect.x + 0.3F * own->rect.w, own->rect.x + 0.7F * own->rect.w);
       pointers.push_back("/clients/" + client + "/server");
     }
     sheet_.add("band" + pointers.front(), {from.x - u_, from.y, 2 * u_, to.y - from.y}, pointers,
                [&](scene::Canvas& canvas) {
                  if (faulty == nullptr)
-                   return canvas.line(from, to, {{Role::kIdentity, sheet_.identity(client)}, 0.1F * u_});
+                   return canvas.path({from, to}, {{Role::kIdentity, sheet_.identity(client)}, 0.1F * u_}, 0.4F * u_);
                  const scene::Ink ink = ink_of(faulty->cut ? Role::kDanger : Role::kWarn);
-                 canvas.line(from, to, {ink, 0.1F * u_, scene::LineStyle::kDotted});
                  const std::string words = sheet_.say(link_fault(snapshot_, *faulty));
                  const float wide = sheet_.width(words, sheet_.small) + 0.6F * u_;
                  const Rect plate = {to.x + 0.17F * (from.x - to.x) - wide / 2, to.y - 1.55F * u_, wide, 1.25F * u_};
+                 const scene::Stroke dotted = {ink, 0.1F * u_, scene::LineStyle::kDotted};
+                 canvas.path({from, {plate.center().x, plate.y}}, dotted, 0.4F * u_);
+                 canvas.path({{plate.center().x, plate.bottom()}, to}, dotted, 0);
+                 target = plate;
                  canvas.box(plate, 0.3F * u_, ink_of(Role::kBackground), {ink, 0.07F * u_});
                  canvas.text(plate, words, centered(sheet_.small, ink));
                  if (faulty->cut && top_em_ == 0)
                    canvas.cross({from.x + 0.2F * (to.x - from.x), from.y + 1.2F * u_}, 1.1F * u_, {ink, 0.18F * u_});
                });
+    sheet_.connectors.push_back({"band" + pointers.front(), client, target});
   }
 
   void draw_zookeeper() {
@@ -298,5 +311,7 @@ class StageView {
 }  // namespace
 
 void draw_stage_view(Sheet& sheet, float top_em) { StageView(sheet, top_em).draw(); }
+
+scene::Rect database_place(Sheet& sheet) { return StageView(sheet, 0).database_rect(); }
 
 }  // namespace lockstep::views

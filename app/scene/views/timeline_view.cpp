@@ -1,6 +1,8 @@
 // One lane of bars for each shown client, and the database's value over time.
 #include <algorithm>
+#include <cmath>
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -91,12 +93,61 @@ class TimelineView {
     });
   }
 
+  /// Where the lines of expiries, and of writes from the lanes above, cross a lane.
+  std::vector<float> crossings(size_t lane) const {
+    std::vector<float> xs;
+    for (const auto& [id, session] : sheet_.moment.snapshot.sessions) {
+      if (session.life == trace::SessionLife::kExpired && sheet_.shown.has("/sessions/" + id))
+        xs.push_back(x_of(session.expires_us));
+    }
+    for (const auto& [number, row] : sheet_.moment.snapshot.ledger) {
+      if (sheet_.shown.has("/resources/" + row.resource) && lowest_lane(row.client) < lane)
+        xs.push_back(x_of(row.time_us));
+    }
+    return xs;
+  }
+
+  /// `label`, moved as little as possible to where no line crosses it, between `left` and `right`.
+  std::optional<Rect> uncrossed(size_t lane, Rect label, float left, float right) const {
+    const float gap = 0.2F * u_;
+    std::vector<float> walls = crossings(lane);
+    std::erase_if(walls, [&](float x) { return x < left - gap || x > right + gap; });
+    walls.insert(walls.end(), {left - gap, right + gap});
+    std::sort(walls.begin(), walls.end());
+    std::optional<Rect> best;
+    for (size_t i = 1; i < walls.size() && left < right; ++i) {
+      const float first = walls[i - 1] + gap;
+      const float last = walls[i] - gap - label.w;
+      if (last < first) continue;
+      const float x = std::clamp(label.x, first, last);
+      if (!best || std::abs(x - label.x) < std::abs(best->x - label.x)) best = Rect{x, label.y, label.w, label.h};
+    }
+    return best;
+  }
+
+  /// In the bar, or else above it if it warns. `free_x` is where the last label above the lane has ended.
+  void label_state(scene::Canvas& canvas, size_t lane, Rect bar, const std::string& words, bool warns,
+                   float& free_x) const {
+    const float wide = sheet_.width(words, sheet_.small);
+    const float x = bar.center().x - wide / 2;
+    if (const std::optional<Rect> inside = uncrossed(lane, {x, bar.y, wide, bar.h}, bar.x, bar.right())) {
+      canvas.text(*inside, words, centered(sheet_.small));
+      return;
+    }
+    const std::optional<Rect> above = uncrossed(lane, {x, bar.y - u_, wide, 0.9F * u_}, std::max(free_x, bar.x - wide),
+                                                std::min(bar.right() + wide, sheet_.look.size.w));
+    if (!warns || !above) return;
+    canvas.text(*above, words, centered(sheet_.small, ink_of(Role::kWarn)));
+    free_x = above->right() + 0.5F * u_;
+  }
+
   /// An outlined bar for each stretch in which `words_of` says the same of the client, unless that is nothing.
   void draw_states(scene::Canvas& canvas, size_t lane,
                    const std::function<std::string(const trace::ClientRow&)>& words_of) const {
     trace::Cursor cursor(sheet_.moment.run);
     std::string words;
     TimeUs since_us = 0;
+    float free_x = left_;
     const auto change = [&](std::string next, TimeUs time_us) {
       if (next == words) return;
       const Rect bar = lane_rect(lane, since_us, time_us).inset(0.05F * u_);
@@ -104,7 +155,7 @@ class TimelineView {
         const bool warns = fields_[lane] == "/connection" && words != sheet_.say("picture.connection.connected");
         canvas.box(bar, 0.3F * u_, ink_of(warns ? Role::kWarnWash : Role::kCard),
                    {{warns ? Role::kWarn : Role::kIdentity, sheet_.identity(clients_[lane])}, 0.06F * u_});
-        if (sheet_.width(words, sheet_.small) < bar.w) canvas.text(bar, words, centered(sheet_.small));
+        label_state(canvas, lane, bar, words, warns, free_x);
       }
       words = std::move(next);
       since_us = time_us;
@@ -249,9 +300,12 @@ class TimelineView {
                  {ink_of(Role::kWarn), 0.08F * u_});
       const std::string words = sheet_.say(name);
       const float wide = sheet_.width(words, sheet_.small);
-      const bool fits = wide + 1.6F * u_ < bar.w;
-      canvas.text({bar.x + (fits ? 1.3F * u_ : 0), fits ? bar.y : bar.y - 1.45F * u_, wide, fits ? bar.h : 1.2F * u_},
-                  words, {sheet_.small, ink_of(Role::kWarn)});
+      const Rect above = {bar.x, bar.y - 1.45F * u_, wide, 1.2F * u_};
+      std::optional<Rect> place =
+          uncrossed(lane, {bar.x, bar.y, wide, bar.h}, bar.x + 1.3F * u_, bar.right() - 0.3F * u_);
+      if (!place)
+        place = uncrossed(lane, above, bar.x - wide - u_, std::min(bar.right() + wide + u_, sheet_.look.size.w));
+      canvas.text(place.value_or(above), words, {sheet_.small, ink_of(Role::kWarn)});
     });
   }
 

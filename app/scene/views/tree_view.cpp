@@ -58,14 +58,14 @@ void add_tree(Sheet& sheet, scene::Rect box) {
   const std::vector<QueueNode> queue = shown_queue(sheet);
   const std::vector<std::string> paths = tree_paths(sheet, queue);
   const auto count = static_cast<float>(paths.size());
-  const bool is_roomy = 2.4F * count + 1.3F * static_cast<float>(queue.size()) <= 16.8F;
-  float top = 2.4F;
+  const bool is_roomy = 2.4F * count + 1.3F * static_cast<float>(queue.size()) <= box.h / u - 2.39F;
+  float top = (box.y - sheet.y(0)) / u + 2.4F;
   for (const std::string& path : paths) {
     const auto depth = static_cast<float>(std::count(path.begin(), path.end(), '/') - 1);
     const auto node = std::find_if(queue.begin(), queue.end(), [&](const QueueNode& one) { return one.path == path; });
     const std::string name = (depth == 0 ? "/" : "") + trace::short_name(path);
     const bool is_queued = node != queue.end();
-    const float high = is_roomy && is_queued ? 3.3F : std::min(2.0F, 16.6F / count - 0.4F);
+    const float high = is_roomy && is_queued ? 3.3F : std::min(2.0F, (box.h / u - 2.6F) / count - 0.4F);
     const scene::Rect rect =
         sheet.row(box.x + (0.7F + 1.5F * depth) * u,
                   std::max(is_queued ? 6 * u : 0, sheet.width(name, sheet.mono) + 1.2F * u), top, high);
@@ -91,12 +91,14 @@ void add_tree(Sheet& sheet, scene::Rect box) {
 
 }  // namespace
 
-void draw_tree_view(Sheet& sheet) {
+void draw_tree_view(Sheet& sheet) { draw_tree_view(sheet, 0); }
+
+void draw_tree_view(Sheet& sheet, float top_em) {
   const float u = sheet.u;
   const std::vector<std::string> clients = shown_clients(sheet);
   const float wide = std::min(sheet.look.size.w - 2 * sheet.margin, 40 * u);
   const float card = sheet.shown.cast.empty() ? 0 : std::clamp(wide - 23 * u, 8 * u, 14 * u);
-  const scene::Rect box = sheet.row((sheet.look.size.w - wide) / 2, wide - 1.1F * card, 0, 19.2F);
+  const scene::Rect box = sheet.row((sheet.look.size.w - wide) / 2, wide - 1.1F * card, top_em, 19.2F - top_em);
   add_zookeeper(sheet, box, {"/znodes"});
   add_tree(sheet, box);
 

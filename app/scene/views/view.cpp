@@ -7,6 +7,7 @@
 #include "scene/locks/lock_grid.h"
 #include "scene/views/annotations.h"
 #include "scene/views/parts.h"
+#include "scene/views/routing.h"
 #include "scene/views/sheet.h"
 
 namespace lockstep::views {
@@ -67,6 +68,7 @@ Picture compose(const Moment& moment, const Shown& shown, const Look& look, cons
   }
   add_notes(sheet);
   add_controls(sheet);
+  route_connectors(sheet);
   sheet.caption(caption);
   return std::move(sheet.picture);
 }

@@ -8,6 +8,8 @@
 namespace lockstep::views {
 namespace {
 
+constexpr const char* kFiredWatchSprite = "band/fired watch";
+
 void add_named_znode(Sheet& sheet, const std::string& path, scene::Rect rect) {
   using scene::Role;
   const float u = sheet.u;
@@ -43,13 +45,18 @@ std::vector<scene::Point> way_along_queue(scene::Rect source, scene::Rect target
   return {{source.center().x, source.bottom()}, {source.center().x, depth}, {x, depth}, {x, target.bottom()}};
 }
 
+/// A node with the fields that the tree has at its right.
+scene::Rect with_fields(const Sheet& sheet, scene::Rect node) {
+  for (const Sprite& field : sheet.picture.sprites) {
+    if (field.id.starts_with("field/") && node.contains({node.x, field.rect.center().y}))
+      node.w = field.rect.right() - node.x;
+  }
+  return node;
+}
+
 std::vector<scene::Point> way_from_card(const Sheet& sheet, scene::Rect card, scene::Rect target) {
   const float u = sheet.u;
   if (sheet.shown.view == Kind::kTree) {
-    for (const Sprite& field : sheet.picture.sprites) {
-      if (field.id.starts_with("field/") && target.contains({target.x, field.rect.center().y}))
-        target.w = field.rect.right() - target.x;
-    }
     return {{card.x, card.center().y}, {card.x - 2 * u, target.center().y}, {target.right(), target.center().y}};
   }
   if (card.bottom() > target.y) return {{card.right(), card.center().y}, {target.x, target.center().y}};
@@ -57,6 +64,31 @@ std::vector<scene::Point> way_from_card(const Sheet& sheet, scene::Rect card, sc
   const float end =
       target.w > 14 * u ? x : target.center().x + 0.7F * target.w * (x - target.center().x) / sheet.look.size.w;
   return {{x, card.bottom()}, {x, std::max(card.bottom() + 0.1F * u, target.y - 4.5F * u)}, {end, target.y}};
+}
+
+/// Below a slider, no motion shows a watch firing. So the tree keeps the last one, dashed.
+bool add_fired_watch(Sheet& sheet, const std::function<scene::Rect(const std::string&)>& card_of) {
+  if (sheet.shown.view != Kind::kTree || sheet.picture.find("slider/1") == nullptr) return false;
+  const trace::EventData fired = sheet.last_event(trace::EventKind::kWatchFired, [](const auto&) { return true; }).data;
+  const Sprite* node = sheet.picture.find("znode/" + fired.path);
+  if (node == nullptr || !sheet.shown.has_client(fired.peer) || !sheet.shown.has_watch(fired.peer)) return false;
+  const scene::Rect target = with_fields(sheet, node->rect);
+  sheet.connectors.push_back({kFiredWatchSprite, fired.peer, target});
+  sheet.add(kFiredWatchSprite, target, {"/clients/" + fired.peer + "/waits_for"}, [&](scene::Canvas& canvas) {
+    canvas.path(way_from_card(sheet, card_of(fired.peer), target),
+                {ink_of(scene::Role::kWarn), 0.11F * sheet.u, scene::LineStyle::kDashed}, 0.4F * sheet.u,
+                0.55F * sheet.u);
+  });
+  return true;
+}
+
+/// Below a slider, the tree also says what kind its only watch is.
+i18n::Key watch_legend_words(const Sheet& sheet) {
+  if (sheet.picture.find(kFiredWatchSprite) != nullptr) return "picture.watch.fired";
+  const auto& watches = sheet.moment.snapshot.watches;
+  if (sheet.shown.view != Kind::kTree || watches.size() != 1 || sheet.picture.find("slider/1") == nullptr)
+    return "picture.watch";
+  return watches.begin()->second.table == trace::WatchTable::kData ? "picture.watch.data" : "picture.watch.children";
 }
 
 }  // namespace
@@ -118,22 +150,24 @@ bool add_watches(Sheet& sheet, const std::vector<QueueNode>& queue,
     }
     const scene::Rect source = from == queue.end() ? card_of(client) : sheet.picture.find("znode/" + from->path)->rect;
     const float share = static_cast<float>(from - to - 1) / static_cast<float>(std::max<size_t>(4, queue.size()) - 1);
-    const std::vector<scene::Point> way = from == queue.end() ? way_from_card(sheet, source, target->rect)
-                                                              : way_along_queue(source, target->rect, share, u);
+    const std::vector<scene::Point> way = from == queue.end()
+                                              ? way_from_card(sheet, source, with_fields(sheet, target->rect))
+                                              : way_along_queue(source, target->rect, share, u);
     std::string id = "band/watch/" + client;
     if (sheet.picture.find(id) != nullptr) id += watch.path;
+    if (from == queue.end()) sheet.connectors.push_back({id, client, with_fields(sheet, target->rect)});
     sheet.add(id, source, {"/clients/" + client + "/waits_for"}, [&](scene::Canvas& canvas) {
       canvas.path(way, {{scene::Role::kIdentity, sheet.identity(client)}, 0.11F * u}, 0.4F * u, 0.55F * u);
     });
     has_any = true;
   }
   if (has_all) sheet.add("band/watches", {}, {"/watches"}, [](scene::Canvas&) {});
-  return has_any;
+  return has_any || add_fired_watch(sheet, card_of);
 }
 
 void add_watch_legend(Sheet& sheet, scene::Rect box, float right) {
   const float u = sheet.u;
-  const std::string words = sheet.say("picture.watch");
+  const std::string words = sheet.say(watch_legend_words(sheet));
   const scene::Rect rect = {box.x + 7.4F * sheet.bold.px, box.y + 0.3F * u, sheet.width(words, sheet.small) + 1.8F * u,
                             1.6F * u};
   if (rect.right() > right) return;

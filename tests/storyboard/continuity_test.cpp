@@ -1,0 +1,145 @@
+// Whether the eye can follow the built-in lessons: see "Motion" in docs/directing-lessons.md.
+#include <algorithm>
+#include <cmath>
+#include <functional>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "course/catalog/opening.h"
+#include "scene/views/routing.h"
+#include "storyboard/directed_lessons.h"
+
+namespace lockstep::storyboard_tests {
+namespace {
+
+void for_each_course_stop(const std::function<void(const Staged&, size_t)>& check) {
+  const std::vector<std::string> files = course::lesson_files(scenario::data_folder() + "/lessons").value();
+  for (const std::string& file : files) {
+    const Staged staged(nlohmann::json::parse(scenario::read_file(file).value()));
+    for (size_t stop = 0; stop < staged.script.stops.size(); ++stop) {
+      INFO(staged.lesson.id << " " << stop + 1 << " " << staged.board.id(stop));
+      check(staged, stop);
+    }
+  }
+}
+
+/// Calls `check` with each shot that has messages, and its pictures as they leave and at its end.
+void for_each_flight(
+    const Staged& staged, size_t stop,
+    const std::function<void(const motion::Shot&, const views::Picture&, const views::Picture&)>& check) {
+  const motion::Motion motion = staged.board.motion(stop);
+  const motion::Player player(staged.board.run(stop), motion, staged.board.shown(stop, false), staged.look,
+                              std::nullopt);
+  double ms = 0;
+  for (const motion::Shot& shot : motion.shots) {
+    if (!shot.flights.empty()) check(shot, player.at(ms + 1), player.at(ms + shot.ms - 1));
+    ms += shot.ms;
+  }
+}
+
+bool follows_in_run(const Staged& staged, size_t stop) {
+  return stop > 0 && staged.board.step(stop - 1).run == staged.board.step(stop).run;
+}
+
+bool line_enters(const scene::Shape& shape, const scene::Rect& rect) {
+  const auto enters = [&](scene::Point from, scene::Point to) { return views::passes_through(from, to, rect); };
+  if (const auto* line = std::get_if<scene::Line>(&shape)) return enters(line->from, line->to);
+  const auto* path = std::get_if<scene::Path>(&shape);
+  return path != nullptr && std::adjacent_find(path->points.begin(), path->points.end(), enters) != path->points.end();
+}
+
+void check_lines_avoid(const views::Picture& picture, const views::Sprite& owner, const scene::Rect& label) {
+  for (const views::Sprite& sprite : picture.sprites) {
+    const auto enters = [&](const scene::Shape& shape) { return line_enters(shape, label); };
+    if (&sprite != &owner && std::any_of(sprite.shapes.begin(), sprite.shapes.end(), enters))
+      FAIL_CHECK(sprite.id << " passes behind " << owner.id);
+  }
+}
+
+void check_lines(const views::Picture& picture, const scene::TextMeasure& measure) {
+  for (const views::Sprite& owner : picture.sprites) {
+    if (owner.is_solid()) check_lines_avoid(picture, owner, owner.rect.inset(1));
+    for (const scene::Shape& shape : owner.shapes) {
+      const auto* text = std::get_if<scene::Text>(&shape);
+      if (text != nullptr && !owner.is_solid()) check_lines_avoid(picture, owner, views::ink_rect(*text, measure));
+    }
+  }
+}
+
+}  // namespace
+
+TEST_CASE("no line passes behind a label", "[continuity]") {
+  for_each_course_stop([](const Staged& staged, size_t stop) {
+    check_lines(staged.board.picture(stop, staged.look, true), staged.measure);
+    for (const auto& sample : staged.board.samples(stop, staged.look)) check_lines(sample.second, staged.measure);
+    for (size_t side = 0; stop == 0 && side < staged.script.comparison.size(); ++side) {
+      INFO("comparison");
+      check_lines(staged.board.side(side, staged.look), staged.measure);
+    }
+  });
+}
+
+TEST_CASE("a caption appears once its messages have arrived", "[continuity]") {
+  for_each_course_stop([](const Staged& staged, size_t stop) {
+    const std::vector<motion::Shot> shots = staged.board.motion(stop).shots;
+    for_each_flight(staged, stop, [&](const motion::Shot& shot, const auto& leaving, const auto& arrived) {
+      const auto says_same = [&](const motion::Shot& other) { return other.caption == shot.caption; };
+      if (std::count_if(shots.begin(), shots.end(), says_same) == 1)
+        CHECK(scene::text_in(views::flatten(leaving), "caption") != shot.caption);
+      CHECK(scene::text_in(views::flatten(arrived), "caption") == shot.caption);
+    });
+  });
+}
+
+TEST_CASE("nothing jumps back in order to be played", "[continuity]") {
+  int waiting_writes = 0;
+  for_each_course_stop([&](const Staged& staged, size_t stop) {
+    const std::vector<motion::Shot> shots = staged.board.motion(stop).shots;
+    CHECK(std::is_sorted(shots.begin(), shots.end(),
+                         [](const auto& one, const auto& other) { return one.position < other.position; }));
+    if (!follows_in_run(staged, stop)) return;
+    CHECK(shots.front().position == staged.script.stops[stop - 1].at);
+    const views::Picture before = staged.board.picture(stop - 1, staged.look, false);
+    const views::Sprite* waiting = before.find("write");
+    for_each_flight(staged, stop, [&](const motion::Shot& shot, const views::Picture& leaving, const auto&) {
+      const motion::Flight& flight = shot.flights.front();
+      if (waiting == nullptr || !flight.to.starts_with("resource/") ||
+          !waiting->pointers.front().starts_with("/links/" + flight.client + ">"))
+        return;
+      waiting = nullptr;
+      ++waiting_writes;
+      const views::Sprite* message = leaving.find("message/" + flight.client);
+      const views::Sprite* card = leaving.find("client/" + flight.client);
+      if (message != nullptr && card != nullptr) CHECK_FALSE(views::intersects(message->rect, card->rect));
+    });
+  });
+  CHECK(waiting_writes >= 2);
+}
+
+TEST_CASE("clients keep their place on the stage, and the database also when code appears", "[continuity]") {
+  for_each_course_stop([](const Staged& staged, size_t stop) {
+    if (!follows_in_run(staged, stop)) return;
+    std::vector<views::Picture> pictures;
+    bool has_code = false;
+    for (const size_t one : {stop - 1, stop}) {
+      const views::Shown shown = staged.board.shown(one, true);
+      if (shown.view == views::Kind::kTree || shown.view == views::Kind::kTimeline) return;
+      has_code = has_code || shown.view == views::Kind::kCode;
+      if (has_code && shown.database_is_alone && shown.cast.size() > 2) return;  // The clients need its place.
+      const trace::Trace& run = staged.board.run(one);
+      const int64_t at = staged.script.stops[one].at;
+      pictures.push_back(views::compose({run, at, run.snapshot(at)}, shown, staged.look));
+    }
+    for (const views::Sprite& sprite : pictures[0].sprites) {
+      const views::Sprite* next = pictures[1].find(sprite.id);
+      if (next == nullptr) continue;
+      INFO(sprite.id);
+      if (sprite.id.starts_with("client/") && !has_code) CHECK(next->rect == sprite.rect);
+      if (sprite.id.starts_with("resource/"))
+        CHECK(std::abs(next->rect.center().x - sprite.rect.center().x) < 1.5F * staged.look.px);
+    }
+  });
+}
+
+}  // namespace lockstep::storyboard_tests
