@@ -44,8 +44,9 @@ void classify_belief(EventScan& scan, trace::Event event, const trace::ClientRow
   if (waits(before) && !waits(now) && is_timing_out(scan, event))
     scan.add(Happening::kFault, event, event.lane, "motion.time_out");
   if (now.locks_held > before.locks_held) {
+    const std::vector<std::string_view> locks = trace::locks_of(now, scan.run.lock_path());
     event.data.what = recipes::kOneOfSeveral;
-    event.data.path = trace::current_lock_of(now, scan.run.lock_path());
+    event.data.path = locks[std::min(static_cast<size_t>(now.locks_held), locks.size()) - 1];
   }
   if ((holds || now.locks_held > before.locks_held) && before.belief != trace::Belief::kSuspended)
     scan.add(Happening::kAcquire, event, event.lane, acquire_words(scan, event.lane));

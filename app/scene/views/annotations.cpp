@@ -96,7 +96,7 @@ scene::Rect place_beside(const Sheet& sheet, const Sprite& owner, scene::Size si
     }
   }
   const scene::Rect first_choice = at(middle.x, near.bottom());
-  return nearest_vacant(sheet, first_choice);
+  return sheet.look.on_phone() ? nearest_vacant(sheet, first_choice) : first_choice;
 }
 
 void add_note(Sheet& sheet, const Note& note, const std::function<scene::Rect(scene::Size)>& place) {
@@ -232,8 +232,9 @@ void add_controls(Sheet& sheet) {
     const scene::Rect rect =
         place_beside(sheet, follows ? sheet.picture.sprites.back() : *owner, {wide + 1.4F * u, high});
     sheet.add("turn/" + std::to_string(index + 1), rect, {}, [&](scene::Canvas& canvas) {
-      canvas.box(rect, 0.45F * u, ink_of(Role::kWarn));
-      canvas.text(rect, control.label, centered(sheet.bold, ink_of(Role::kCard)));
+      canvas.box(rect, 0.45F * u, ink_of(control.emphasized ? Role::kWarn : Role::kCard),
+                 {ink_of(Role::kWarn), 0.08F * u});
+      canvas.text(rect, control.label, centered(sheet.bold, ink_of(control.emphasized ? Role::kCard : Role::kWarn)));
     });
   }
 }

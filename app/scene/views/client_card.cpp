@@ -106,6 +106,7 @@ CardWords card_words(const Sheet& sheet, const std::string& client, const trace:
 CardWords in_role(CardWords words, const recipes::Traits& traits) {
   if (traits.is_console) return {"picture.client.console", "picture.client.console_brief"};
   if (traits.counts_permits && words.full == "picture.client.holding") return {"picture.client.permit", {}};
+  if (traits.counts_permits && words.full == "picture.client.asking") return {"picture.client.asking_permit", {}};
   if (traits.follows && (words.full == "picture.client.asking" || words.full == "picture.client.woken"))
     return {"picture.client.reading", {}};
   if (!traits.elects) return words;
@@ -121,7 +122,8 @@ CardWords in_role(CardWords words, const recipes::Traits& traits) {
 CardWords for_screen(CardWords words, const Look& look, float card_width) {
   constexpr float kWordEm = 3;
   if (!look.on_phone() || card_width < kWordEm * look.least_px) return words;
-  if (words.full == "picture.client.asking") words.brief = "picture.client.needs_brief";
+  if (words.full == "picture.client.asking" || words.full == "picture.client.asking_permit")
+    words.brief = "picture.client.needs_brief";
   if (words.full == "picture.client.candidate") words.brief = "picture.client.candidate_brief";
   if (words.full == "picture.client.idle") words.brief = "picture.client.idle_brief";
   if (words.full == "picture.client.reading") words.brief = "picture.client.reading_brief";

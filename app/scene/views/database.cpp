@@ -215,16 +215,18 @@ void add_database(Sheet& sheet, scene::Rect rect) {
   const std::string& label = spec.label.in(sheet.look.language);
   std::vector<std::string> pointers = {pointer, pointer + "/value"};
   if (has_rule) pointers.push_back(pointer + "/rule");
+  const auto& ledger = sheet.moment.snapshot.ledger;
+  const bool is_overruled =
+      scene::is_forced(sheet.moment.run, scene::verdict_event(sheet.moment.run, std::ssize(ledger)));
+  // The value is right if the damage is a write that the user has rejected, or the load behind a cache.
+  const bool is_intact = (is_overruled && !ledger.rbegin()->second.accepted) || sheet.shown.has("/facts/workers");
   sheet.add("resource/" + spec.id, rect, std::move(pointers), [&](scene::Canvas& canvas) {
-    const bool is_wrong = sheet.shown.damages(pointer) && !sheet.shown.has("/facts/workers");
+    const bool is_wrong = sheet.shown.damages(pointer) && !is_intact;
     const scene::Rect lid = {rect.x, rect.y, rect.w, (has_rule ? 3.2F : is_low ? 1.9F : 2.2F) * u};
     draw_cylinder(sheet, canvas, rect, lid.h, is_database ? sheet.say("picture.database") : label, is_wrong);
     draw_stored_value(sheet, canvas, rect, is_database ? label : "", std::to_string(row->value),
                       is_wrong ? Role::kDanger : Role::kText);
     if (!has_rule) return;
-    const trace::Trace& run = sheet.moment.run;
-    const bool is_overruled =
-        scene::is_forced(run, scene::verdict_event(run, std::ssize(sheet.moment.snapshot.ledger)));
     const bool checks = row->rule != scenario::RegisterRule::kNone && !is_overruled;
     const std::string words = sheet.say(is_overruled ? "picture.rule.overruled" : rule_words(row->rule));
     const bool is_strict = row->rule == scenario::RegisterRule::kGreater;

@@ -125,9 +125,9 @@ class ConnectorRouter {
 
   /// A line must not graze the edge that it starts or ends on.
   static bool leaves_steeply(const Waypoint& port, Point to, float length) {
-    constexpr float kLeastSine = 0.2F;
+    const float least_sine = port.outward.x == 0 ? 0.2F : 0.6F;
     return port.outward == Point() ||
-           (to.x - port.at.x) * port.outward.x + (to.y - port.at.y) * port.outward.y >= kLeastSine * length;
+           (to.x - port.at.x) * port.outward.x + (to.y - port.at.y) * port.outward.y >= least_sine * length;
   }
 
   void relax(const Waypoint& from, Waypoint& to) const {

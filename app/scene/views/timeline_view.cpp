@@ -244,8 +244,11 @@ class TimelineView {
           each_span(completes, lets_go, [&](const trace::Event& first, TimeUs to_us) {
             const Rect bar = lane_rect(lane, first.time_us, to_us);
             canvas.box(bar, 0.3F * u_, hue);
-            if (bar.w > 1.3F * u_ || (first.time_us == now_us_ && is_first))
+            if (bar.w > 1.3F * u_ || (first.time_us == now_us_ && is_first)) {
               locks.push_back({bar.x, bar.y, 1.3F * u_, bar.h});
+            } else if (is_first) {  // A plate would make the hold look longer.
+              draw_lock(canvas, {bar.right() + 0.6F * u_, bar.center().y}, 0.9F * u_, hue);
+            }
             is_first = false;
           });
           draw_faults(canvas, lane, "pause " + client, "resume " + client, "picture.paused");
@@ -295,12 +298,13 @@ class TimelineView {
       return is(end)(event) || (fields_[lane].empty() && event.data.what == "crash " + client);
     };
     each_span(begins, ends, [&](const trace::Event& first, TimeUs to_us) {
-      const Rect bar = lane_rect(lane, first.time_us, to_us).inset(0.15F * u_);
+      Rect bar = lane_rect(lane, first.time_us, to_us).inset(0.15F * u_);
+      bar = {bar.x, bar.y + 0.15F * u_, bar.w, bar.h - 0.3F * u_};  // A hold stays visible behind it.
       canvas.box({bar.x, bar.y, std::max(bar.w, 0.2F * u_), bar.h}, 0.3F * u_, ink_of(Role::kWarnWash),
                  {ink_of(Role::kWarn), 0.08F * u_});
       const std::string words = sheet_.say(name);
       const float wide = sheet_.width(words, sheet_.small);
-      const Rect above = {bar.x, bar.y - 1.45F * u_, wide, 1.2F * u_};
+      const Rect above = {bar.x, bar.y - 1.3F * u_, wide, u_};
       std::optional<Rect> place =
           uncrossed(lane, {bar.x, bar.y, wide, bar.h}, bar.x + 1.3F * u_, bar.right() - 0.3F * u_);
       if (!place)
@@ -313,7 +317,8 @@ class TimelineView {
     const std::string words = sheet_.say("picture.session.expires", session.client);
     const float x = x_of(session.expires_us);
     const float wide = sheet_.width(words, sheet_.small);
-    const Rect rect = sheet_.row(std::min(x - wide / 2, sheet_.look.size.w - wide - 0.5F * u_), wide, top_em_, 1.3F);
+    const Rect rect =
+        sheet_.row(std::min(x - wide / 2, sheet_.look.size.w - wide - 0.5F * u_), wide, top_em_ - 0.3F, 1.2F);
     sheet_.add("session/" + id, rect, {"/sessions/" + id}, [&](scene::Canvas& canvas) {
       if (session.life != trace::SessionLife::kExpired) return;
       canvas.line({x, rect.bottom()}, {x, lane_rect(clients_.size(), 0, 0).y - 0.6F * u_},
