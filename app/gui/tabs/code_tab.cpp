@@ -9,6 +9,7 @@
 #include "course/catalog/pseudocode.h"
 #include "gui/model/commands/display.h"
 #include "gui/model/grading.h"
+#include "gui/model/switches.h"
 #include "gui/panels/panel.h"
 #include "gui/route/lesson_position.h"
 #include "gui/widgets/button_row.h"
@@ -20,6 +21,7 @@
 #include "i18n/messages.h"
 #include "recipes/behavior.h"
 #include "scene/stage/stage_focus.h"
+#include "storyboard/shown.h"
 
 namespace lockstep::gui {
 namespace {
@@ -170,14 +172,6 @@ void draw_line(const Frame& frame, const CodeLine& line) {
   }
 }
 
-void draw_switch(const Frame& frame) {
-  ButtonRow buttons(frame.ui, {});
-  const ButtonSpec pseudo = {.id = "code/pseudo", .text = frame.words("gui.pseudo"), .on = !frame.view.java};
-  const ButtonSpec java = {.id = "code/java", .text = frame.words("gui.java"), .key = "J", .on = frame.view.java};
-  if (buttons.add(pseudo) && frame.view.java) frame.ask(cmd::ToggleJava{});
-  if (buttons.add(java) && !frame.view.java) frame.ask(cmd::ToggleJava{});
-}
-
 /// Those who stand at no line, and why.
 void draw_nowhere(const Frame& frame, const std::vector<Stander>& standers, i18n::Key why) {
   if (standers.empty()) return;
@@ -239,36 +233,59 @@ bool differs_from_java(const Program& program) {
          std::any_of(program.options.begin(), program.options.end(), varies);
 }
 
-/// The Java that the lesson's pictures have last shown in this run, without the lines that a fix removes.
-void draw_lesson_code(const Frame& frame) {
-  const std::optional<size_t> segment = frame.document.segment();
-  if (!segment) return;
-  for (size_t step = shown_place(frame.document).step + 1; step-- > 0;) {
-    const auto& direction = frame.document.lesson()->route.segments[*segment].steps[step].direction;
-    if (!direction || direction->source.empty()) continue;
-    std::string client;  // The code view follows the first one.
-    for (const std::string& pointer : direction->show) {
-      if (client.empty()) client = scene::focused_client(pointer);
-    }
-    paragraph(frame.ui, frame.say("gui.code.from_lesson", {direction->source, client}), kSmallDim);
-    for (const char* thread : {"main", "event"}) {
-      std::string code;
-      for (const script::CodeLine& line : direction->code) {
-        if (line.thread == thread && line.diff != "removed") code += line.java + "\n";
-      }
-      if (!code.empty()) code_block(frame.ui, {.code = code, .language = "java"});
-      gap(frame.ui, 0.4f);
-    }
-    return;
+/// Java that a picture of the lesson shows.
+struct LessonQuote {
+  const script::Direction* direction = nullptr;
+  bool is_ahead = false;  ///< its step is still to come, so its fix is a secret
+};
+
+/// The last one in this run up to the shown step, or else the next.
+LessonQuote lesson_quote(const Document& document) {
+  const std::optional<size_t> segment = document.segment();
+  if (!segment) return {};
+  const std::vector<course::Beat>& steps = document.lesson()->route.segments[*segment].steps;
+  const size_t shown = shown_place(document).step;
+  LessonQuote quote;
+  for (size_t step = 0; step < steps.size() && (step <= shown || quote.direction == nullptr); ++step) {
+    const auto& direction = steps[step].direction;
+    if (direction && !direction->source.empty()) quote = {&*direction, step > shown};
   }
+  return quote;
+}
+
+void draw_quote(const Frame& frame, const LessonQuote& quote) {
+  std::string client;  // The code view follows the first one.
+  for (const std::string& pointer : quote.direction->show) {
+    if (client.empty()) client = scene::focused_client(pointer);
+  }
+  paragraph(frame.ui, frame.say("gui.code.from_lesson", {quote.direction->source, client}), kSmallDim);
+  for (const char* thread : {"main", "event"}) {
+    std::string code;
+    for (const script::CodeLine& line : quote.direction->code) {
+      if (line.thread == thread && line.diff != (quote.is_ahead ? "added" : "removed")) code += line.java + "\n";
+    }
+    if (!code.empty()) code_block(frame.ui, {.code = code, .language = "java"});
+    gap(frame.ui, 0.4f);
+  }
+}
+
+/// The example that a directed lesson quotes, or else that of its first client. Empty if there is none.
+std::string lesson_example(const Document& document) {
+  if (!switches().one_screen || !document.segment() || !storyboard::is_directed(*document.lesson())) return {};
+  if (const LessonQuote quote = lesson_quote(document); quote.direction != nullptr) return quote.direction->source;
+  const auto& clients = document.scenario().clients;
+  return clients.empty() ? "" : std::string(course::java_example_for(recipes::name_of(clients.front().options)));
 }
 
 class CodeTab final : public TabContent {
  public:
   void draw(const Frame& frame) override {
     if (is_graded(frame.document.trace())) return draw_graded(frame);
-    draw_switch(frame);
+    const std::string file = lesson_example(frame.document);
+    const bool shows_lesson = !file.empty() && !frame.view.java && !wants_pseudocode_;
+    draw_switch(frame, !file.empty(), shows_lesson);
     gap(frame.ui, 0.6f);
+    if (shows_lesson) return draw_lesson(frame, file);
     if (document_ != &frame.document || revision_ != frame.document.revision()) programs_ = programs_of(frame.document);
     document_ = &frame.document;
     revision_ = frame.document.revision();
@@ -284,14 +301,49 @@ class CodeTab final : public TabContent {
     drawn_frame_ = ImGui::GetFrameCount();
     selected_line_ = line;
     if (!frame.view.java && !frame.view.interactive) return draw_programs(frame);
-    // The switch stays in view while the code scrolls.
-    const float height = std::max(ImGui::GetContentRegionAvail().y - frame.ui.em(1.1f), frame.ui.em(4));
-    const Scroll scroll(frame.view.java ? "java" : "pseudocode", cursor_row(height), 0.0f);
+    const Scroll scroll(frame.view.java ? "java" : "pseudocode", below_switch(frame), 0.0f);
     draw_programs(frame);
   }
 
  private:
   using ListingView = std::tuple<bool, bool, std::string, float, float>;  // Java, whole file, client, width, height
+
+  /// The switch stays in view while the code scrolls.
+  static Rect below_switch(const Frame& frame) {
+    return cursor_row(std::max(ImGui::GetContentRegionAvail().y - frame.ui.em(1.1f), frame.ui.em(4)));
+  }
+
+  void draw_switch(const Frame& frame, bool has_lesson, bool shows_lesson) {
+    ButtonRow buttons(frame.ui, {});
+    const bool is_java = frame.view.java;
+    const auto leave_java = [&](bool for_pseudocode) {
+      wants_pseudocode_ = for_pseudocode;
+      if (is_java) frame.ask(cmd::ToggleJava{});
+    };
+    if (has_lesson && buttons.add({.id = "code/lesson", .text = frame.words("gui.code.lesson"), .on = shows_lesson}))
+      leave_java(false);
+    if (buttons.add({.id = "code/pseudo", .text = frame.words("gui.pseudo"), .on = !is_java && !shows_lesson}))
+      leave_java(true);
+    if (buttons.add({.id = "code/java", .text = frame.words("gui.java"), .key = "J", .on = is_java}) && !is_java)
+      frame.ask(cmd::ToggleJava{});
+  }
+
+  const scenario::Result<course::Example>& example_in(std::string_view file) {
+    const auto known = examples_.find(file);
+    return (known != examples_.end() ? known : examples_.emplace(file, course::read_example(file)).first)->second;
+  }
+
+  /// The quoted lines, and below them their whole file.
+  void draw_lesson(const Frame& frame, const std::string& file) {
+    const Scroll scroll("lesson code", below_switch(frame), 0.0f);
+    if (const LessonQuote quote = lesson_quote(frame.document); quote.direction != nullptr) {
+      draw_quote(frame, quote);
+    } else {
+      paragraph(frame.ui, frame.words("gui.code.no_quote"), kSmallDim);
+    }
+    if (const scenario::Result<course::Example>& example = example_in(file))
+      code_block(frame.ui, {.code = example.value().code, .language = "java", .copy_id = "code/copy/lesson", .title = file});
+  }
 
   void draw_graded(const Frame& frame) {
     const std::vector<grade::SourceLocation>& locations = frame.model<GradedSource>().locations;
@@ -304,7 +356,8 @@ class CodeTab final : public TabContent {
   }
 
   void draw_programs(const Frame& frame) {
-    if (frame.view.java) draw_lesson_code(frame);
+    const LessonQuote quote = frame.view.java ? lesson_quote(frame.document) : LessonQuote();
+    if (quote.direction != nullptr && !quote.is_ahead) draw_quote(frame, quote);
     for (size_t i = 0; i < programs_.size(); ++i) {
       const Program& program = programs_[i];
       if (frame.view.interactive && programs_.size() > 1) draw_owners(frame, program);
@@ -330,8 +383,7 @@ class CodeTab final : public TabContent {
       paragraph(ui, frame.words("gui.code.no_java"), kSmallDim);
       return false;
     }
-    if (!examples_.contains(file)) examples_.emplace(file, course::read_example(file));
-    const scenario::Result<course::Example>& example = examples_.at(file);
+    const scenario::Result<course::Example>& example = example_in(file);
     if (!example) {
       paragraph(ui, scenario::describe(example.problems().front()), kSmallDim);
       return false;
@@ -352,8 +404,9 @@ class CodeTab final : public TabContent {
     return true;
   }
 
-  std::map<std::string_view, scenario::Result<course::Example>> examples_;
+  std::map<std::string, scenario::Result<course::Example>, std::less<>> examples_;
   std::string graded_file_;
+  bool wants_pseudocode_ = false;  // rather than the lesson's own code
   bool whole_file_ = false;
   bool follow_ = false;  // scroll to the selected client's line in this frame
   bool just_opened_ = false;
