@@ -8,6 +8,7 @@
 
 #include "course/catalog/opening.h"
 #include "scene/views/routing.h"
+#include "storyboard/choices.h"
 #include "storyboard/directed_lessons.h"
 
 namespace lockstep::storyboard_tests {
@@ -73,6 +74,13 @@ TEST_CASE("no line passes behind a label", "[continuity]") {
   for_each_course_stop([](const Staged& staged, size_t stop) {
     check_lines(staged.board.picture(stop, staged.look, true), staged.measure);
     for (const auto& sample : staged.board.samples(stop, staged.look)) check_lines(sample.second, staged.measure);
+    for (const auto& place : storyboard::with_each_option(storyboard::place_of(staged.lesson, staged.script, stop))) {
+      INFO(storyboard::option_label(place, staged.look.language));
+      const storyboard::Still still = storyboard::describe(place, {staged.look.language}).figures.front().still();
+      views::Look look = staged.look;
+      look.px = views::fitting_px(still.shown, look);
+      check_lines(still.draw(look), staged.measure);
+    }
     for (size_t side = 0; stop == 0 && side < staged.script.comparison.size(); ++side) {
       INFO("comparison");
       check_lines(staged.board.side(side, staged.look), staged.measure);
@@ -115,6 +123,18 @@ TEST_CASE("nothing jumps back in order to be played", "[continuity]") {
     });
   });
   CHECK(waiting_writes >= 2);
+}
+
+TEST_CASE("a node stays in the picture until the run deletes it", "[continuity]") {
+  const Staged staged(lesson_json("L18-gc-pause"));
+  const size_t stop = staged.stop("first-write");
+  const auto place = storyboard::with_option(storyboard::place_of(staged.lesson, staged.script, stop), 1).value();
+  const views::Shown shown = storyboard::outcome_shown(place, staged.look.language);
+  const motion::Motion motion = storyboard::outcome_motion(place, shown, staged.look.language);
+  const motion::Player player(place.tried->branch.run, motion, shown, staged.look,
+                              staged.board.picture(stop, staged.look, true));
+  CHECK(player.at(motion::kFadeMs + 1).draws("/clients/A/node"));
+  CHECK_FALSE(player.at(motion.ms()).draws("/clients/A/node"));
 }
 
 TEST_CASE("clients keep their place on the stage, and the database also when code appears", "[continuity]") {

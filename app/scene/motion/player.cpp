@@ -34,6 +34,32 @@ const views::Sprite* waiting_write(const views::Picture& picture, const Flight& 
   return found == picture.sprites.end() ? nullptr : &*found;
 }
 
+/// A step cannot name a node, watch or write in flight that is gone at its stop, but each must be seen to go.
+void show_until_gone(views::Shown& shown, const trace::Snapshot& start, const trace::Snapshot& end,
+                     const std::optional<views::Picture>& previous) {
+  if (shown.view == views::Kind::kTimeline) return;
+  const auto was_drawn = [&](const std::string& pointer) { return previous && previous->draws(pointer); };
+  const bool has_queue = shown.has_any("/clients/", "/node");
+  for (const auto& [client, row] : start.clients) {
+    const std::string node = "/clients/" + client + "/node";
+    const bool goes = start.znodes.count(row.node) > 0 && end.znodes.count(row.node) == 0;
+    if (goes && shown.has_client(client) && (has_queue || (shown.view == views::Kind::kStage && was_drawn(node))))
+      shown.pointers.push_back(node);
+  }
+  for (const auto& [id, watch] : start.watches) {
+    const std::string pointer = "/clients/" + views::client_of(watch.session) + "/waits_for";
+    if (end.watches.count(id) == 0 && was_drawn(pointer)) shown.pointers.push_back(pointer);
+  }
+  for (const auto& [id, session] : end.sessions) {
+    if (shown.has("/sessions/" + id) && session.life != trace::SessionLife::kLive)
+      shown.pointers.push_back("/clients/" + session.client + "/node");
+  }
+  for (const auto& [number, message] : start.messages) {
+    if (views::is_write(message.what) && end.messages.count(number) == 0)
+      shown.pointers.push_back("/links/" + message.link);
+  }
+}
+
 }  // namespace
 
 float eased(float share) { return share * share * (3 - 2 * share); }
@@ -48,17 +74,7 @@ Player::Player(const trace::Trace& run, Motion motion, views::Shown shown, const
       previous_(std::move(previous)) {
   passing_.hide_results();
   passing_.controls.clear();
-  // A step cannot name a node that is gone at its stop, but the node must be seen to go with its session.
-  for (const auto& [id, session] : motion_.shots.back().after.sessions) {
-    if (shown_.has("/sessions/" + id) && session.life != trace::SessionLife::kLive)
-      passing_.pointers.push_back("/clients/" + session.client + "/node");
-  }
-  // Nor can it name a write that was on its way, which must go on from where it is.
-  for (const auto& [number, message] : motion_.shots.front().after.messages) {
-    const bool arrives = motion_.shots.back().after.messages.count(number) == 0;
-    if (arrives && views::is_write(message.what) && shown_.view != views::Kind::kTimeline)
-      passing_.pointers.push_back("/links/" + message.link);
-  }
+  show_until_gone(passing_, motion_.shots.front().after, motion_.shots.back().after, previous_);
 }
 
 const views::Picture& Player::picture_after(size_t shot) const {

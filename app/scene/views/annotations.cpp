@@ -149,7 +149,8 @@ class Footer {
   /// Leaves `reserved` free at its right.
   void add_result(const char* id, const std::string& text, scene::Role role, float reserved) {
     if (text.empty()) return;
-    const Sprite* database = sheet_.picture.find("resource/" + sheet_.scenario().resource.id);
+    const Sprite* database = sheet_.picture.find("resource/queried");
+    if (database == nullptr) database = sheet_.picture.find("resource/" + sheet_.scenario().resource.id);
     const float right = sheet_.look.size.w - sheet_.margin;
     const float wide = std::min(right - sheet_.margin, sheet_.width(text, sheet_.bold));
     make_room({wide, 1.4F * sheet_.u});

@@ -81,7 +81,7 @@ std::vector<QueueNode> shown_queue(const Sheet& sheet) {
   }
   if (sheet.shown.view == Kind::kTree && nodes.empty()) {  // There a node stays, struck out, until the next change.
     const trace::EventData last = sheet.last_event(trace::EventKind::kCommitted, [](const auto&) { return true; }).data;
-    if (last.what == "delete" && last.path.starts_with(parent))
+    if (last.what == "delete" && last.path.starts_with(parent) && sheet.shown.has_client(last.peer))
       nodes.push_back({last.path, creator(last.path), false, true});
   }
   const bool is_handing_over = !nodes.empty();

@@ -46,6 +46,17 @@ void draw_findings(const Sheet& sheet, scene::Canvas& canvas, const Slider& slid
   }
 }
 
+/// A name that is too wide breaks at its comma if it can.
+std::vector<std::string> case_lines(const Sheet& sheet, const std::string& name, float room) {
+  const auto fits = [&](const std::string& line) { return sheet.width(line, sheet.small) <= room; };
+  const std::string comma = sheet.say("picture.slider.comma");
+  if (const size_t at = name.find(comma); at != std::string::npos && !fits(name)) {
+    std::vector<std::string> halves = {name.substr(0, at), name.substr(at + comma.size())};
+    if (fits(halves[0]) && fits(halves[1])) return halves;
+  }
+  return sheet.wrapped(name, room);
+}
+
 /// The name of each position, in up to two lines below it. Empty if they do not fit.
 std::vector<scene::Text> case_labels(const Sheet& sheet, const Slider& slider, scene::Rect track) {
   if (slider.cases.size() < 2) return {};
@@ -53,7 +64,7 @@ std::vector<scene::Text> case_labels(const Sheet& sheet, const Slider& slider, s
   std::vector<scene::Text> labels;
   for (size_t position = 0; position < slider.cases.size(); ++position) {
     const std::string& name = slider.cases[position];
-    const std::vector<std::string> lines = sheet.wrapped(name, room - 0.8F * sheet.u);
+    const std::vector<std::string> lines = case_lines(sheet, name, room - 0.8F * sheet.u);
     if (lines.size() > (sheet.look.on_phone() ? 1 : 2)) return {};
     const float x = track.x + track.w * static_cast<float>(position) / static_cast<float>(slider.cases.size() - 1);
     const float left = track.x + room * static_cast<float>(position);
@@ -86,13 +97,13 @@ void add_slider(Sheet& sheet, const Slider& slider, size_t index) {
   const float side = side_margin(sheet);
   const float pitch_em = sheet.is_low() ? 4.4F : 5.0F;
   const scene::Rect rect = sheet.row(side, sheet.look.size.w - 2 * side, pitch_em * static_cast<float>(index), 4.4F);
-  const scene::Rect track = {rect.x, rect.y + (sheet.is_low() || !slider.cases.empty() ? 1.9F : 2.2F) * u, rect.w,
-                             0.55F * u};
+  const float lift_em = slider.cases.empty() || sheet.look.on_phone() ? 0 : 0.55F;  // for a second line of names
+  const scene::Rect track = {rect.x, rect.y + (sheet.is_low() ? 1.9F : 2.2F - lift_em) * u, rect.w, 0.55F * u};
   const float share =
       static_cast<float>(slider.position) / static_cast<float>(std::max<size_t>(2, slider.findings.size()) - 1);
   sheet.add("slider/" + std::to_string(index + 1), rect, {}, [&](scene::Canvas& canvas) {
     const std::vector<scene::Text> names = case_labels(sheet, slider, track);
-    const scene::Rect title = {rect.x, rect.y - (names.empty() ? 0 : 0.3F * u), rect.w, 1.5F * u};
+    const scene::Rect title = {rect.x, rect.y - lift_em * u, rect.w, 1.5F * u};
     const float taken = canvas.text(title, sheet.say("picture.slider", slider.label, slider.value), {sheet.bold});
     canvas.box(track, track.h / 2, ink_of(Role::kLine));
     draw_findings(sheet, canvas, slider, track, names.empty());

@@ -206,6 +206,22 @@ class TimelineView {
     }
   }
 
+  /// After the wait that the client has ended with, which may be too short for a label of its own.
+  void label_giving_up(scene::Canvas& canvas, size_t lane) const {
+    const trace::ClientRow* row = trace::find(sheet_.moment.snapshot.clients, clients_[lane]);
+    if (row == nullptr || row->belief != trace::Belief::kTimedOut || row->process == trace::Process::kCrashed) return;
+    const trace::Event end = sheet_.last_event(EventKind::kTimedOut,
+                                               [&](const trace::Event& event) { return event.lane == clients_[lane]; });
+    if (end.index == trace::kNoEvent) return;
+    const std::string words = sheet_.say("picture.client.gave_up_brief");
+    const Rect rest = lane_rect(lane, end.time_us, end_us_).inset(0.3F * u_);
+    const Rect label = {rest.x, rest.y, sheet_.width(words, sheet_.small) + 0.2F * u_, rest.h};
+    if (const std::optional<Rect> place = uncrossed(lane, label, rest.x, rest.right())) {
+      canvas.box(*place, 0, ink_of(Role::kBackground));
+      canvas.text(*place, words, centered(sheet_.small, ink_of(Role::kTextDim)));
+    }
+  }
+
   void draw_lane(size_t lane) {
     const std::string& client = clients_[lane];
     const Rect all = lane_rect(lane, 0, end_us_);
@@ -218,6 +234,7 @@ class TimelineView {
           const bool with_waits = sheet_.shown.has("/clients/" + client + "/waits_for");
           if (with_waits || traits_in(sheet_.moment.run, client).follows)
             draw_states(canvas, lane, [&](const trace::ClientRow& row) { return idle_words(row, with_waits); });
+          if (with_waits) label_giving_up(canvas, lane);
           const auto is = [&](EventKind kind) {
             return [&client, kind](const trace::Event& event) { return event.kind == kind && event.lane == client; };
           };

@@ -1,0 +1,79 @@
+// Whether labels and captions say what really happened.
+#include <string>
+
+#include "course/catalog/ids.h"
+#include "scene/views/slider_view.h"
+#include "storyboard/choices.h"
+#include "storyboard/directed_lessons.h"
+
+namespace lockstep::storyboard_tests {
+namespace {
+
+Staged staged_by_id(const char* id) {
+  return Staged(nlohmann::json::parse(scenario::read_file(course::built_in_file(id)).value()));
+}
+
+std::string joined_labels(const Staged& staged, const views::Picture& picture) {
+  std::string all = "|";
+  for (const std::string& label : storyboard::labels_of(picture, staged.measure).texts) all += label + "|";
+  return all;
+}
+
+/// Of every stop and outcome.
+std::string lesson_labels(const char* id) {
+  const Staged staged = staged_by_id(id);
+  std::string all;
+  for (size_t stop = 0; stop < staged.script.stops.size(); ++stop) {
+    all += joined_labels(staged, staged.board.picture(stop, staged.look, false));
+    for (const auto& place : storyboard::with_each_option(storyboard::place_of(staged.lesson, staged.script, stop))) {
+      const storyboard::Stop outcome = storyboard::describe(place, {staged.look.language});
+      all += joined_labels(staged, outcome.figures.front().still().draw(staged.look));
+    }
+  }
+  return all;
+}
+
+}  // namespace
+
+TEST_CASE("a forced verdict is the user's, and not the rule's") {
+  const std::string labels = lesson_labels("L18");
+  for (const char* words : {"|you accepted it|", "|you rejected it|", "You accept A's write", "You reject B's write"})
+    CHECK_THAT(labels, Catch::Contains(words));
+  CHECK_THAT(labels, !Catch::Contains("force"));
+}
+
+TEST_CASE("only the write of a client that has lost the lock is called stale") {
+  const auto stale = Catch::Contains("stale, but accepted");
+  CHECK_THAT(lesson_labels("L18"), stale);
+  CHECK_THAT(lesson_labels("L45"), Catch::Contains("B: from a stale read") && !stale);
+  CHECK_THAT(lesson_labels("L46"), Catch::Contains("B: without the lock") && !stale);
+}
+
+TEST_CASE("a multi breaks between its operations, and an increase names its value") {
+  CHECK_THAT(lesson_labels("L25"), Catch::Contains("|set /site 2|multi → NoNode|"));
+  CHECK_THAT(lesson_labels("L49"), Catch::Contains("B's write raises \"paid today\" by 100"));
+}
+
+TEST_CASE("every view draws damage and benefit without a database") {
+  using views::Kind;
+  const Staged staged = staged_by_id("L04");
+  const trace::Trace& run = staged.board.run(0);
+  for (const Kind view : {Kind::kStage, Kind::kTree, Kind::kCode, Kind::kTimeline, Kind::kServers}) {
+    const views::Shown shown = {
+        .view = view, .pointers = {"/clients/A"}, .cast = {"A"}, .damage = "bad", .benefit = "good"};
+    const views::Picture picture = views::compose({run, run.size() - 1, run.last()}, shown, staged.look);
+    CHECK_THAT(joined_labels(staged, picture), Catch::Contains("|bad|good|"));
+    CHECK(storyboard::labels_of(picture, staged.measure).overlapping.empty());
+  }
+}
+
+TEST_CASE("a slider names its cases") {
+  const Staged staged = staged_by_id("L04");
+  const trace::Trace none;
+  views::SliderView view;
+  view.sliders.push_back({"When", "early", 0, {std::nullopt, std::nullopt}, {"early", "late"}});
+  CHECK(joined_labels(staged, views::compose_sliders({none, trace::kNoEvent, none.last()}, {}, staged.look, view)) ==
+        "|When: early|early|late|");
+}
+
+}  // namespace lockstep::storyboard_tests
