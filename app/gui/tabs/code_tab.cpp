@@ -338,6 +338,7 @@ class CodeTab final : public TabContent {
     const Scroll scroll("lesson code", below_switch(frame), 0.0f);
     if (const LessonQuote quote = lesson_quote(frame.document); quote.direction != nullptr) {
       draw_quote(frame, quote);
+      if (frame.document.has_open_question()) return;  // The file explains the bug and its fix.
     } else {
       paragraph(frame.ui, frame.words("gui.code.no_quote"), kSmallDim);
     }

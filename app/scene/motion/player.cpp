@@ -121,10 +121,16 @@ views::Picture Player::with_flights(size_t shot, float share) const {
     const scene::Point at = {start.x + (end.x - start.x) * way, start.y + (end.y - start.y) * way};
     const scene::Ink hue = {scene::Role::kIdentity, sheet.identity(flight.client)};
     const float radius = 0.5F * sheet.u;
+    const std::string& label = returns ? flight.reply : flight.label;
+    const views::Sprite* listing = before.find("band/code");
+    const float wide = sheet.width(label, sheet.small) + sheet.u;
+    const bool covers_code =
+        listing != nullptr && views::intersects(listing->rect, {at.x - wide / 2, at.y - radius, wide, 2 * radius});
     sheet.add("message/" + (flight.to.starts_with("server/") ? flight.to : flight.client),
               {at.x - radius, at.y - radius, 2 * radius, 2 * radius}, {}, [&](scene::Canvas& canvas) {
-                if (now.flights.size() > kLabelledMax) return canvas.circle(at, radius, hue);
-                views::draw_pill(sheet, canvas, at, returns ? flight.reply : flight.label, hue);
+                if (now.flights.size() > kLabelledMax || (covers_code && look_.on_phone()))
+                  return canvas.circle(at, radius, hue);
+                views::draw_pill(sheet, canvas, at, label, hue);
               });
   }
   return std::move(sheet.picture);

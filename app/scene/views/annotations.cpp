@@ -226,9 +226,9 @@ void add_controls(Sheet& sheet) {
     const bool follows = std::exchange(last_on, control.on) == control.on && sheet.shown.view == Kind::kTree;
     const float high =
         control.on.starts_with("/code/") ? std::min(owner->rect.h, kCodeLineEm * u) - 0.1F * u : 2.1F * u;
-    float wide = 0;
+    float wide = sheet.width(control.label, sheet.bold);
     for (const Control& other : controls) {
-      if (other.on == control.on) wide = std::max(wide, sheet.width(other.label, sheet.bold));
+      if (other.on == control.on && !sheet.look.on_phone()) wide = std::max(wide, sheet.width(other.label, sheet.bold));
     }
     const scene::Rect rect =
         place_beside(sheet, follows ? sheet.picture.sprites.back() : *owner, {wide + 1.4F * u, high});

@@ -139,24 +139,6 @@ class ClientDetails {
     add_lines(result, role);
   }
 
-  /// A long reply to `ls` with a few lock nodes, one on each line in the server's order. False for any other reply.
-  bool add_children(const std::string& reply) {
-    constexpr int kCommasMax = 2;
-    size_t at = reply.find('[');
-    if (!reply.starts_with("ls ") || at == std::string::npos || !reply.ends_with(']')) return false;
-    if (sheet_.width(reply, sheet_.small) <= 2.5F * room_ || std::count(reply.begin(), reply.end(), ',') > kCommasMax)
-      return false;
-    add(own_ + "/reply", "ls →");
-    while (at + 2 < reply.size()) {
-      const size_t begin = reply.find_first_not_of(' ', at + 1);
-      at = reply.find_first_of(",]", begin);
-      const std::string path = "/" + reply.substr(begin, at - begin);
-      const std::string guid = scene::short_guid(path);
-      add_lines((guid.empty() ? "" : guid + "-") + abridged_name(path), Role::kText);
-    }
-    return true;
-  }
-
   void add_reply() {
     const scene::RequestLine line = last_request();
     const auto fitting = [&](const std::string& full, const std::string& brief, float rows) {
@@ -165,11 +147,7 @@ class ClientDetails {
     const Role role = line.outcome == scene::RequestOutcome::kHarmful    ? Role::kDanger
                       : line.outcome == scene::RequestOutcome::kRejected ? Role::kWarn
                                                                          : Role::kText;
-    if (line.result.empty()) {
-      if (!add_children(line.request))
-        add_command(own_ + "/reply", fitting(line.request, line.brief_request, 2.5F), role);
-      return;
-    }
+    if (line.result.empty()) return add_command(own_ + "/reply", fitting(line.request, line.brief_request, 2.5F), role);
     add(own_ + "/reply", fitting(line.request, line.brief_request, 1));
     add_lines("→ " + fitting(line.result, line.brief_result, 0.9F), role);
   }

@@ -159,12 +159,13 @@ class ServerCard {
     constexpr size_t kEntries = 3;
     constexpr i18n::Key kStates[] = {"", "picture.log.proposed", "picture.log.committed", "picture.log.discarded"};
     constexpr Role kRoles[] = {Role::kLine, Role::kWarn, Role::kOk, Role::kDanger};
-    y_ = rect_.bottom() - (1.45F * kEntries + (sheet_.look.on_phone() ? 0.35F : 0.2F)) * u_;
+    const float row_em = rect_.h > 8 * u_ ? 1.55F : 1.45F;
+    y_ = rect_.bottom() - (row_em * kEntries + (sheet_.look.on_phone() ? 0.35F : 0.2F)) * u_;
     const std::vector<const scene::LogEntry*> entries = listed_entries(kEntries);
     for (size_t index = 0; index < entries.size(); ++index) {
       const scene::LogEntry& entry = *entries[index];
       const scene::EntryState state = entry.states[place_];
-      const Rect plate = plate_in(next(1.45F), 0.08F);
+      const Rect plate = plate_in(next(row_em), 0.08F);
       const scene::Ink ink = ink_of(kRoles[static_cast<size_t>(state)]);
       canvas_.box(plate, 0.3F * u_, ink_of(state == scene::EntryState::kMissing ? Role::kPanel : Role::kCard),
                   {ink, 0.07F * u_,

@@ -290,9 +290,10 @@ class StageView {
                  canvas.box(bar, bar.h / 2, ink_of(Role::kLine));
                  canvas.box({bar.x, bar.y, bar.w * share, bar.h}, bar.h / 2,
                             {Role::kIdentity, sheet_.identity(session.client)});
-                 canvas.text({rect.x, rect.y + 0.8F * u_, rect.w, 1.4F * u_},
-                             canvas.first_fitting({words, middle, lives ? timeout : middle}, sheet_.small, rect.w),
-                             centered(sheet_.small, ink_of(is_expired ? Role::kDanger : Role::kTextDim)));
+                 canvas.text(
+                     {rect.x, rect.y + 0.8F * u_, rect.w, 1.4F * u_},
+                     canvas.first_fitting({words, middle, lives ? timeout : middle}, sheet_.small, rect.w - 0.6F * u_),
+                     centered(sheet_.small, ink_of(is_expired ? Role::kDanger : Role::kTextDim)));
                });
   }
 

@@ -4,6 +4,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <variant>
 #include <vector>
 
 #include "scene/views/parts.h"
@@ -277,6 +278,19 @@ class TimelineView {
             draw_lock(canvas, plate.center(), u_, {Role::kOnIdentity, hue.identity});
           }
         });
+    erase_covered_labels(sheet_.picture.sprites.back().shapes);
+  }
+
+  /// A fault's bar may lie on the label of a wait.
+  static void erase_covered_labels(std::vector<scene::Shape>& shapes) {
+    for (auto shape = shapes.begin(); shape != shapes.end();) {
+      const auto* text = std::get_if<scene::Text>(&*shape);
+      const auto covers = [&](const scene::Shape& later) {
+        const auto* box = std::get_if<scene::Box>(&later);
+        return box != nullptr && box->fill.role == Role::kWarnWash && box->rect.contains(text->rect.center());
+      };
+      shape = text != nullptr && std::any_of(shape, shapes.end(), covers) ? shapes.erase(shape) : shape + 1;
+    }
   }
 
   /// The time from a client's first lock until it has them all.
@@ -316,7 +330,8 @@ class TimelineView {
     };
     each_span(begins, ends, [&](const trace::Event& first, TimeUs to_us) {
       Rect bar = lane_rect(lane, first.time_us, to_us).inset(0.15F * u_);
-      bar = {bar.x, bar.y + 0.15F * u_, bar.w, bar.h - 0.3F * u_};  // A hold stays visible behind it.
+      const float high = std::min(bar.h, 1.4F * sheet_.small.px);  // A hold stays visible behind it.
+      bar = {bar.x, bar.center().y - high / 2, bar.w, high};
       canvas.box({bar.x, bar.y, std::max(bar.w, 0.2F * u_), bar.h}, 0.3F * u_, ink_of(Role::kWarnWash),
                  {ink_of(Role::kWarn), 0.08F * u_});
       const std::string words = sheet_.say(name);
