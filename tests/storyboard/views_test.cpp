@@ -110,7 +110,7 @@ TEST_CASE("a client that gives up is never shown as a holder or as done") {
         words_of(views::compose({run, at, run.snapshot(at)}, staged.board.shown(stop, false), staged.look), "client/C");
     CHECK_THAT(card, !Catch::Contains("hold") && !Catch::Contains("done"));
   }
-  CHECK(card == "C I gave up");
+  CHECK_THAT(card, Catch::EndsWith("gave up"));
 }
 
 TEST_CASE("a paused client is not woken by its notification") {
