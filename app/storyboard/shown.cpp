@@ -159,6 +159,7 @@ views::Picture experiment_picture(const script::Experiment& experiment, int64_t 
     const size_t position = experiment.positions()[index];
     view.sliders.push_back(
         {slider.label.in(look.language), slider_words(slider, position, look.language), position, {}});
+    for (const auto& one : slider.cases) view.sliders.back().cases.push_back(one.title.in(look.language));
     view.sliders.back().findings.resize(slider.positions());
     for (size_t at = 0; at < slider.positions() && index == 0; ++at) {
       if (const std::optional<size_t> outcome = experiment.found(index, at))

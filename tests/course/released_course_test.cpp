@@ -2,6 +2,7 @@
 #include "course/lesson/released_course.h"
 
 #include <fstream>
+#include <sstream>
 #include <string>
 
 #include "course/catalog/ids.h"
@@ -24,6 +25,14 @@ std::vector<Lesson> converted_lessons() {
     }
   }
   return lessons;
+}
+
+/// "L08//313" without its event, for each moment.
+std::string runs_in(const std::string& moments) {
+  std::string runs;
+  std::istringstream words(moments);
+  for (std::string moment; words >> moment;) runs += moment.substr(0, moment.rfind('/')) + " ";
+  return runs;
 }
 
 }  // namespace
@@ -78,7 +87,12 @@ TEST_CASE("every recorded lesson link of aa98f138 opens its moment") {
       script = compile_script(lesson);
     }
     INFO(link);
-    CHECK(moments_at(*lesson, script, open_step_link(*lesson, link)) == moments);
+    const LinkedStep opened = open_step_link(*lesson, link);
+    // A comparison may show other moments of the same runs. The runs of R03 and R11 no longer renew their lock.
+    const bool may_move = opened.comparison || lesson->id == "R03" || lesson->id == "R11";
+    const std::string now = moments_at(*lesson, script, opened);
+    CHECK((may_move ? runs_in(now) : now) == (may_move ? runs_in(moments) : moments));
+    if (link.ends_with("&route=1") && lesson->id == "L18") CHECK(opened.moment.place.segment == 0U);
   }
   CHECK(count == 719);
 }

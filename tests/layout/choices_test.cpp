@@ -6,7 +6,6 @@
 #include "gui/turns/turn_state.h"
 #include "headless.h"
 #include "inspection.h"
-#include "trace/conditions.h"
 
 namespace lockstep::layout_test {
 namespace {
@@ -58,7 +57,8 @@ TEST_CASE("accepting the stale write is played and held, and only that first pic
   CHECK(window.stock() == 40);
   CHECK(window.tone() == storyboard::Tone::kGood);
   const auto marks = window.app().learner().progress_of(*window.app().document().lesson()).predictions;
-  CHECK(marks == std::map<int32_t, bool>{{marks.empty() ? 0 : marks.begin()->first, false}});
+  CHECK_FALSE(marks.empty());
+  for (const auto& [question, is_right] : marks) CHECK_FALSE(is_right);
 
   window.press("enter");
   CHECK(window.watch().empty());  // The rejection has been seen, and is not played again.

@@ -15,7 +15,7 @@ bool has_prefix(const std::string& id, std::initializer_list<std::string_view> p
 }
 
 bool is_option(const std::string& id) {
-  return has_prefix(id, {"lesson/option/", "caption/option/", "review/fix/", "move/"});
+  return has_prefix(id, {"lesson/option/", "lesson/action/", "caption/option/", "review/fix/", "move/"});
 }
 
 bool is_control(const std::string& id) {

@@ -88,7 +88,7 @@ TEST_CASE("a stop has no prompt or buttons on paper") {
   for (const Audience audience : {Audience::kLearner, Audience::kClass, Audience::kPaper}) {
     const Stop stop = describe(in_gc_pause("first-write"), {.audience = audience});
     const bool acts = audience != Audience::kPaper;
-    CHECK(stop.prompt == (acts ? "Your turn: you are the garbage collector. Pause A before it writes." : ""));
+    CHECK(stop.prompt == (acts ? "Your turn: you are the garbage collector. Which client do you pause?" : ""));
     CHECK(stop.figures.at(0).still().shown.controls.size() == (acts ? 2U : 0U));
   }
 }

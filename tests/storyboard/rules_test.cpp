@@ -57,7 +57,7 @@ TEST_CASE("rule 1: everything that a step shows is drawn, whole and large enough
 
 TEST_CASE("rule 2: the names and numbers in the text are those in the picture") {
   CHECK_THAT(faults_with("start", "/text", both("C waits.")), Contains("the text names C"));
-  CHECK_THAT(faults_with("start", "/text", both("See lock-0000000000.")), Contains("the text names lock-0000000000"));
+  CHECK_THAT(faults_with("start", "/text", both("See lock-0000000007.")), Contains("the text names lock-0000000007"));
   CHECK_THAT(faults_with("start", "/text", both("The stock is 100.")), Contains("{/resources/db/value=100}"));
   CHECK_THAT(faults_with("start", "/text", both("The stock is {/resources/db/value=99}.")),
              Contains("in the run it is 100"));
@@ -100,7 +100,8 @@ TEST_CASE("a line of code that can never be the current one is reported at its p
 TEST_CASE("a turn that cannot work is reported at its place") {
   CHECK_THAT(faults_with("first-write", "/turn/act/1/do", "pause Z"), Contains("/turn/act/1/do"));
   CHECK_THAT(faults_with("first-write", "/turn/act/1/do", "resume B"), Contains("cannot be run"));
-  CHECK_THAT(faults_with("first-write", "/turn/act/0/do", "pause B"), Contains("continues the script"));
+  CHECK_THAT(faults_with("first-write", "/turn/act/1", {{"label", both("Wait")}, {"on", "/clients/B"}}),
+             Contains("continues the script"));
   CHECK_THAT(faults_with("first-write", "/turn/act/1/live", true), Contains("only the first button"));
   CHECK_THAT(faults_with("pause-length", "/turn/vary/sliders/0/to", 0), Contains("must be below"));
   CHECK_THAT(faults_with("pause-length", "/turn/vary/sliders/0/path", "/nothing/here"), Contains("cannot be run"));

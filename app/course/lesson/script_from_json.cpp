@@ -35,7 +35,8 @@ class ScriptReader {
     fill_segments();
     if (root_.contains("compare")) read_comparison(root_.at("compare"), file_.at("compare"));
     const StepPlace first = script_steps(lesson_).front();
-    if (!first.segment && step_at(lesson_, first).moment != Moment{}) {
+    const Moment& opening = step_at(lesson_, first).moment;
+    if (first.segment ? opening.at_end : opening != Moment{}) {
       complain(step_in_file(lesson_, index_of(lesson_.beats, step_at(lesson_, first).id)),
                i18n::diagnostic("error.lesson.first_step_condition"));
     }

@@ -116,6 +116,10 @@ class StepLinkReader {
         const ScriptStep& step = now.steps[stop.step];
         const bool judges = stop.verdict && stop.at == event && (has_verdict_ || !stop.narrates);
         const std::tuple rank = {stop.at, judges == has_verdict_, step.beat.id == id};
+        if (!best && stop.at > event && step.place.step == 0 && step.beat.id == id) {  // The run now opens later.
+          best = {{step.place, event}};
+          best_rank = {event, false, false};
+        }
         if (stop.at > event || !(stop.narrates || judges) || (best && rank <= best_rank)) continue;
         best_rank = rank;
         best = {{step.place, stop.at == event ? std::nullopt : std::optional(event)},

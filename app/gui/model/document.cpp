@@ -8,6 +8,7 @@
 #include "course/lesson/script.h"
 #include "gui/model/branches.h"
 #include "gui/model/paced_tape.h"
+#include "gui/model/switches.h"
 #include "i18n/messages.h"
 #include "play/counterexample/story.h"
 #include "storyboard/shown.h"
@@ -189,7 +190,13 @@ LessonRun Document::play_segment(size_t segment, LessonRun run) {
 
 void Document::begin_session(std::optional<size_t> variant) {
   const bool as_written = !stops_for_verdicts_ && !segment_;  // in a version 1 drive script
-  const auto told = as_written ? lesson_ : course::steps_shown(lesson_, segment_, variant);
+  auto told = as_written ? lesson_ : course::steps_shown(lesson_, segment_, variant);
+  if (!switches().opens_at_work && lesson_->format > 1 && told->beats.front().id == lesson_->beats.front().id &&
+      course::is_built_in_lesson(lesson_->file)) {
+    const auto from_start = std::make_shared<course::Lesson>(*told);
+    from_start->beats.front().moment = {};
+    told = from_start;
+  }
   session_.emplace(told, variant, stops_for_verdicts_);
 }
 

@@ -13,6 +13,7 @@ struct Switches {
   bool one_screen = true;      ///< every activity has the lesson's screen, and Continue scrolls before it advances
   bool scales_text = true;     ///< pages have the reading size, and text follows the window's size
   bool holds_outcomes = true;  ///< every option is played, and its outcome stays until Continue
+  bool opens_at_work = true;   ///< a lesson's first step may come after the start of its run
 };
 
 /// Defined in automation/script_versions.cpp.

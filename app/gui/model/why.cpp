@@ -4,6 +4,7 @@
 
 #include "i18n/messages.h"
 #include "recipes/shelf.h"
+#include "scene/judged_writes.h"
 #include "trace/locks.h"
 #include "trace/formats/text.h"
 
@@ -199,6 +200,10 @@ class Reasoner {
   WhyWrite refused(const std::string& number, const trace::LedgerRow& row) const {
     WhyWrite why = {.title = say("gui.why_refused", {number})};
     const int64_t at = judged(number);
+    if (at != trace::kNoEvent && scene::is_forced(input_.trace, at)) {
+      why.reasons.push_back({say("gui.why_forced", {}), at});
+      return why;
+    }
     why.reasons.push_back(
         {say("gui.why_refused_token", {trace::token_text(row.token), trace::token_text(row.token_max_before)}), at,
          Tone::kDanger});

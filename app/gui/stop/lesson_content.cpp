@@ -65,7 +65,8 @@ Content with_options(const gui::Frame& frame, storyboard::Stop stop) {
     if (presenter.on()) option.votes = vote_share(presenter.votes, place);
   };
   const auto bind_action = [&](Control& option, size_t index, size_t /*place*/) {
-    option.spec.id = "lesson/action/" + std::to_string(index + 1);
+    option.spec.id = (stop.turn != nullptr && stop.turn->choices[index].on.empty() ? "turn/" : "lesson/action/") +
+                     std::to_string(index + 1);
     if (stop.question) option.spec.key.clear();  // The number keys answer that.
     bind_press(option, index);
   };
