@@ -1,6 +1,7 @@
 // Describes a checkpoint's question, and its verdict.
 #include <memory>
 
+#include "course/assessment/checkpoint_lesson.h"
 #include "course/assessment/checkpoint_report.h"
 #include "i18n/messages.h"
 #include "play/run.h"
@@ -11,9 +12,9 @@ namespace lockstep::storyboard {
 namespace {
 
 /// It owns its run.
-Still situation_still(const scenario::Scenario& played, int64_t position, i18n::Language language) {
-  const auto run = std::make_shared<const trace::Trace>(play::play_to_end(played));
-  Still still = automatic_still(*run, position, language);
+Still situation_still(const course::CheckpointQuestion& asked, int64_t position, i18n::Language language) {
+  const auto run = std::make_shared<const trace::Trace>(play::play_to_end(asked.scenario));
+  Still still = automatic_still(*run, position, language, nullptr, course::situation_step(asked));
   still.draw = [run, draw = still.draw](const views::Look& look) { return draw(look); };
   return still;
 }
@@ -31,8 +32,7 @@ Stop stop_at(const AtCheckpoint& place, const Reader& reader) {
                .situation = asked.setup.in(language),
                .onward = i18n::tr(language, "checkpoint.submit")};
   if (asked.pictured)
-    stop.figures.push_back(
-        {[&asked, at = *asked.pictured, language] { return situation_still(asked.scenario, at, language); }});
+    stop.figures.push_back({[&asked, at = *asked.pictured, language] { return situation_still(asked, at, language); }});
   Question question = {.ask = asked.ask.in(language), .is_open = !place.given};
   if (place.given) {
     Outcome outcome =

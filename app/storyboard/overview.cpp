@@ -30,8 +30,12 @@ class OverviewMaker {
     choose_view();
     if (challenge == nullptr || is_about_writes(challenge->goal)) add_resource();
     const size_t room = shown_.view == views::Kind::kTree ? 3 : has_resource_ ? 8 : 10;
-    for (size_t index = 0; index < std::min(room, played_.clients.size()); ++index)
-      add_client(played_.clients[index], challenge != nullptr);
+    std::vector<scenario::ClientSpec> clients = played_.clients;
+    // Nothing has happened yet to a client whose watch is still set, so a full tree leaves it out first.
+    if (shown_.view == views::Kind::kTree && clients.size() > room)
+      std::stable_partition(clients.begin(), clients.end(), [&](const auto& client) { return !has_watch(client.id); });
+    for (size_t index = 0; index < std::min(room, clients.size()); ++index)
+      add_client(clients[index], challenge != nullptr);
     if (played_.clients.size() > room)
       shown_.notes.push_back({"", i18n::tr(language, "picture.more_clients", played_.clients.size() - room), true});
     shown_.resource_label = played_.resource.label.in(language);
@@ -48,6 +52,10 @@ class OverviewMaker {
 
  private:
   void add(const std::string& pointer) { shown_.pointers.push_back(pointer); }
+  bool has_watch(const std::string& client) const {
+    return std::any_of(snapshot_.watches.begin(), snapshot_.watches.end(),
+                       [&](const auto& entry) { return entry.second.session.starts_with(client + "#"); });
+  }
   size_t count_with(bool recipes::Traits::*trait) const {
     return static_cast<size_t>(std::count_if(played_.clients.begin(), played_.clients.end(), [&](const auto& client) {
       return recipes::traits_of(client.options).*trait;
@@ -102,21 +110,27 @@ class OverviewMaker {
     bool has_fault = row.stops > 0;
     for (const auto& [id, link] : snapshot_.links) {
       if ((link.from != client && link.to != client) || !(link.cut || link.held)) continue;
+      // A tree has a line of text for each link, and both directions would read the same.
+      if (shown_.view == views::Kind::kTree && shown_.has("/links/" + link.to + ">" + link.from)) continue;
       if (played_.servers.size() < 2 || link.from == played_.resource.id) add("/links/" + id);
       has_fault = has_fault || link.from == row.server || link.to == row.server;
     }
     const trace::SessionRow* session =
         trace::find(snapshot_.sessions, row.session.empty() ? client + "#1" : row.session);
-    if (session != nullptr && (has_fault || session->life == trace::SessionLife::kExpired))
+    const bool is_all_there_is = played_.clients.size() == 1 && !has_resource_ && shown_.view == views::Kind::kStage;
+    if (session != nullptr && (has_fault || is_all_there_is || session->life == trace::SessionLife::kExpired))
       add("/sessions/" + (row.session.empty() ? client + "#1" : row.session));
   }
 
   void add_client(const scenario::ClientSpec& client, bool messages) {
     const std::string own = "/clients/" + client.id;
     const recipes::Traits traits = recipes::traits_of(client.options);
-    shown_.pointers.insert(shown_.pointers.end(), {own, own + "/waits_for"});
-    if (count_with(&recipes::Traits::contends) > 0) add(own + "/node");
     const trace::ClientRow* row = trace::find(snapshot_.clients, client.id);
+    add(own);
+    // The watch that a client leaves behind would look as if it were still waiting.
+    if (row == nullptr || (row->belief != trace::Belief::kTimedOut && row->belief != trace::Belief::kCancelled))
+      add(own + "/waits_for");
+    if (count_with(&recipes::Traits::contends) > 0) add(own + "/node");
     if (row == nullptr || played_.clients.size() > 5) return;
     add_faults(client.id, *row);
     if (row->process == trace::Process::kCrashed) return;

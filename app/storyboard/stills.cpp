@@ -38,6 +38,13 @@ Still automatic_still(const trace::Trace& run, int64_t position, i18n::Language 
   const scene::HiddenParts hidden = scene::hidden_parts(step.stage_hide);
   std::erase_if(shown.pointers, [&](const std::string& pointer) { return is_hidden_part(pointer, hidden); });
   if (hidden.database) shown.damage.clear();
+  // A step that only labels its picture, as a checkpoint's question does, has that label as its caption.
+  if (step.direction && step.direction->show.empty() && !step.direction->notes.empty()) {
+    for (const std::string& part : step.direction->gives_away)
+      std::erase_if(shown.pointers,
+                    [&](const std::string& pointer) { return pointer.find(part) != std::string::npos; });
+    return still_of(run, position, shown, step.direction->notes.front().text.in(language));
+  }
   const std::vector<motion::KeyEvent> events = motion::shown_events(run, trace::kNoEvent, position, shown);
   return still_of(run, position, shown, events.empty() ? "" : motion::caption_of(events.back(), shown, language));
 }

@@ -10,10 +10,13 @@
 
 #include <nlohmann/json.hpp>
 
+#include "course/assessment/assignment.h"
 #include "course/assessment/checkpoint_lesson.h"
+#include "course/assessment/mastery.h"
 #include "course/assessment/question_solver.h"
 #include "course/assessment/question_template.h"
 #include "course/catalog/chapter.h"
+#include "course/lecture/saved_slide.h"
 #include "course/lesson/prose.h"
 #include "course/lesson/session.h"
 #include "scenario/reading.h"
@@ -210,7 +213,8 @@ TEST_CASE("checkpoints: a chapter has at least ten templates, and each has more 
     for (const QuestionTemplate& source : templates) {
       INFO(source.id);
       CHECK(ids.insert(source.id).second);
-      CHECK(++kinds[source.body.at("kind").get<std::string>()] < kQuestionsPerCheckpoint);
+      size_t& of_kind = kinds[source.body.at("kind").get<std::string>()];
+      if (!source.body.contains("optional")) CHECK(++of_kind < kQuestionsPerCheckpoint);
       // The cases of one seed have the same names and numbers, so only the situation can change the answer.
       const size_t cases = source.body.at("vary").value("case", nlohmann::json::array()).size();
       std::set<CheckpointAnswer> answers;
@@ -241,6 +245,50 @@ TEST_CASE("checkpoints: every chapter has one, on lessons that have been taught 
     }
   }
   CHECK(ids == checkpoint_chapters());
+}
+
+TEST_CASE("checkpoints: at most one of six questions needs an optional lesson") {
+  std::vector<scenario::Problem> problems;
+  const std::vector<Chapter> chapters = load_chapters(scenario::data_folder() + "/lessons", problems);
+  for (const Chapter& chapter : chapters) {
+    const std::vector<QuestionTemplate> templates = load_templates(chapter.id).value();
+    for (uint64_t seed = 0; seed < 100; ++seed) {
+      INFO(chapter.id << ", seed " << seed);
+      const auto is_optional = [&](const QuestionTemplate* source) {
+        const auto lesson = fill_template(*source, seed, 0).at("lesson").get<std::string>();
+        return std::any_of(chapters.begin(), chapters.end(),
+                           [&](const Chapter& one) { return one.is_optional(lesson); });
+      };
+      const std::vector<const QuestionTemplate*> selected = select_templates(templates, seed);
+      CHECK(selected.size() == kQuestionsPerCheckpoint);
+      CHECK(std::count_if(selected.begin(), selected.end(), is_optional) <= 1);
+    }
+  }
+}
+
+TEST_CASE("checkpoints: attempts and hand-ins of 0.3.0 keep their questions and answers") {
+  // By chapter, from the ids and answers that `lockstep checkpoint` printed with the templates of 0.3.0.
+  const std::vector<std::string> digests = {"0ad0e4e120e6", "f676951dd79f", "96409a63cc7c", "86125030fdb8",
+                                            "1a9fb2bfa6d9", "0e38c43e1a9b", "fd38494c0ad2", "0ff5d8cb0c6c",
+                                            "4044fcfe97f9", "d4150ef338e0", "2f1e1ebffa0b"};
+  for (size_t number = 0; number < digests.size(); ++number) {
+    const std::string chapter = checkpoint_chapters().at(number);
+    INFO(chapter);
+    const std::vector<QuestionTemplate> templates = load_earlier_templates(chapter).value();
+    const auto remade = assessment::make_assignment("Week", {"checkpoint:" + chapter}).value();
+    std::string drawn;
+    for (uint64_t seed = 0; seed < 12; ++seed) {
+      const Checkpoint earlier = make_checkpoint(chapter, seed, templates, {}).value();
+      for (const CheckpointQuestion& one : earlier.questions)
+        drawn += one.id + checkpoint_answer_to_json(one.answer).dump();
+      if (seed > 0) continue;
+      CHECK(checkpoint_of_attempt(chapter, start_attempt({}, earlier).checkpoints.at(chapter).latest).value() ==
+            earlier);
+      const std::string digest = assessment::digest_of(assessment::checkpoint_questions(earlier));
+      CHECK(assessment::answered_checkpoint(remade.items.front(), seed, digest).value() == earlier);
+    }
+    CHECK(lecture::digest_of(drawn) == digests[number]);
+  }
 }
 
 TEST_CASE("checkpoints: over many seeds each question has one right answer, and no fixed guess passes 5%", "[slow]") {

@@ -4,6 +4,8 @@
 #include <sstream>
 
 #include "course/assessment/checkpoint_lesson.h"
+#include "course/assessment/question_solver.h"
+#include "course/assessment/question_template.h"
 #include "course/catalog/chapter.h"
 #include "course/catalog/example.h"
 #include "course/catalog/opening.h"
@@ -57,6 +59,31 @@ void check_overview(const trace::Trace& run, int64_t from, int64_t to, const cou
     CHECK(labels.overlapping.empty());
     CHECK(labels.smallest_px >= 16);
     CHECK(labels.texts.size() <= 40);
+  }
+}
+
+void check_checkpoint_pictures(const std::string& chapter, const course::CheckpointQuestion& question) {
+  const course::Script script = course::compile_script(
+      std::make_shared<const course::Lesson>(course::explanation_lesson({chapter, 1, {question}}, 0)));
+  REQUIRE(script.stops.size() == 2);
+  check_overview(script.runs.front().trace, script.stops.front().at, script.stops.back().at);
+  if (!question.pictured) {
+    // These two ask for a diagnosis, which any picture would give away.
+    CHECK((question.scenario.steps.empty() || question.id == "read-metrics" || question.id == "find-holder-2"));
+    return;
+  }
+  CHECK(*question.pictured == script.stops.front().at);
+  CHECK(*question.pictured < script.stops.back().at);
+  check_overview(script.runs.front().trace, trace::kNoEvent, *question.pictured);
+  const storyboard::EstimatedMeasure measure;
+  for (const i18n::Language language : {i18n::Language::kEn, i18n::Language::kZh}) {
+    const storyboard::Still still = describe(storyboard::AtCheckpoint{&question}, {language}).figures.at(0).still();
+    views::Look look = {&measure, {915, 600}, 22, language};
+    look.px = views::fitting_px(still.shown, look);
+    CHECK_FALSE(question.label.in(language).empty());
+    CHECK(still.shown.damage.empty());
+    CHECK_FALSE(still.shown.has("/quorum"));
+    CHECK(storyboard::labels_of(still.draw(look), measure).clipped.empty());
   }
 }
 
@@ -141,17 +168,13 @@ TEST_CASE("a lesson's code is quoted from a runnable example, before and after i
 
 TEST_CASE("the pictures of checkpoint questions and of their runs keep the rules") {
   for (const std::string& chapter : course::checkpoint_chapters()) {
-    for (uint64_t seed = 1; seed <= 8; ++seed) {
-      const course::Checkpoint checkpoint = course::make_checkpoint(chapter, seed).value();
-      for (size_t index = 0; index < checkpoint.questions.size(); ++index) {
-        const course::CheckpointQuestion& question = checkpoint.questions[index];
-        INFO(chapter << "/" << seed << "/" << index + 1 << " " << question.id);
-        const course::Script script = course::compile_script(
-            std::make_shared<const course::Lesson>(course::explanation_lesson(checkpoint, index)));
-        check_overview(script.runs.front().trace, trace::kNoEvent, script.stops.back().at);
-        if (!question.pictured) continue;
-        CHECK(*question.pictured < script.stops.back().at);
-        check_overview(script.runs.front().trace, trace::kNoEvent, *question.pictured);
+    const std::vector<course::QuestionTemplate> templates = course::load_templates(chapter).value();
+    for (const course::QuestionTemplate& source : templates) {
+      for (size_t index = 0; index < source.body.at("vary").value("case", nlohmann::json(0)).size(); ++index) {
+        INFO(chapter << " " << source.id << ", case " << index);
+        const auto question = course::solve_template(source, 1, index);
+        REQUIRE(question.ok());
+        check_checkpoint_pictures(chapter, question.value());
       }
     }
   }

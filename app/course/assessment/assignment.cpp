@@ -109,8 +109,11 @@ nlohmann::json item_with_ids(nlohmann::json entry) {
 /// Requires JSON that fits the schema. `names`: by item, what errors call it instead of its place in the file.
 scenario::Result<Assignment> assignment_from_json(const nlohmann::json& root, const std::string& file,
                                                   const std::vector<std::string>& names = {}) {
-  Assignment assignment = {
-      root.at("id").get<std::string>(), text_in_any_language(root.at("title")), {}, root.dump(2) + "\n"};
+  Assignment assignment = {root.at("id").get<std::string>(),
+                           text_in_any_language(root.at("title")),
+                           {},
+                           root.dump(2) + "\n",
+                           root.value("replaces", "")};
   std::optional<course::ReleasedCourse> released;
   if (root.at("lockstep_assignment") == 1) released.emplace();
   const nlohmann::json content = root.value("content", nlohmann::json::object());
@@ -210,6 +213,17 @@ scenario::Result<Assignment> make_assignment(const std::string& title, const std
 scenario::Result<course::Checkpoint> checkpoint_for(const AssignmentItem& item, uint64_t seed) {
   if (item.templates == nullptr) return course::make_checkpoint(item.chapter(), seed);
   return course::make_checkpoint(item.chapter(), seed, *item.templates, {});
+}
+
+scenario::Result<course::Checkpoint> answered_checkpoint(const AssignmentItem& item, uint64_t seed,
+                                                         const std::string& digest) {
+  const auto fits = [&](const auto& made) { return made && digest_of(checkpoint_questions(made.value())) == digest; };
+  auto assigned = checkpoint_for(item, seed);
+  if (digest.empty() || fits(assigned)) return assigned;
+  const auto templates = course::load_earlier_templates(item.chapter());
+  if (!templates) return assigned;
+  const auto earlier = course::make_checkpoint(item.chapter(), seed, templates.value(), {});
+  return fits(earlier) ? earlier : assigned;
 }
 
 uint64_t checkpoint_seed(const Assignment& assignment, const std::string& student) {

@@ -35,7 +35,8 @@ struct Assignment {
   std::string id;
   i18n::Text title;
   std::vector<AssignmentItem> items;
-  std::string source;  ///< the content of its file
+  std::string source;         ///< the content of its file
+  std::string replaces = {};  ///< a built-in assignment with the same items, whose hand-ins are scored too
 };
 
 scenario::Result<Assignment> load_assignment(const std::string& path);
@@ -46,6 +47,10 @@ scenario::Result<Assignment> make_assignment(const std::string& title, const std
 
 /// The questions of a checkpoint item for one student.
 scenario::Result<course::Checkpoint> checkpoint_for(const AssignmentItem& item, uint64_t seed);
+/// The same, unless `digest` shows that the student has answered those of version 0.3.0. An assignment that is made again
+/// keeps its id, but gets today's templates.
+scenario::Result<course::Checkpoint> answered_checkpoint(const AssignmentItem& item, uint64_t seed,
+                                                         const std::string& digest);
 /// The seed of a student's checkpoint questions. It depends only on the assignment's id and student_key().
 uint64_t checkpoint_seed(const Assignment& assignment, const std::string& student);
 

@@ -57,6 +57,8 @@ struct CheckpointQuestion {
   int64_t unit = 1;                      ///< a numeric answer is the value divided by this
   Moment deciding;                       ///< the event that decides the answer
   std::optional<int64_t> pictured = {};  ///< the event whose picture is shown with the question
+  Moment picture = {};                   ///< selects that event
+  Text label = {};                       ///< names the fault in that picture
 
   bool operator==(const CheckpointQuestion&) const = default;
 };

@@ -113,13 +113,13 @@ Lesson question_lesson(const CheckpointQuestion& question, const QuestionAddress
   lesson.scenario = question.scenario;
   lesson.simulated_only = i18n::both("course.checkpoint.simulated_only");
   lesson.beats.resize(address.explains ? 2 : 1);
+  lesson.beats[0] = situation_step(question);
   if (address.explains) {
     lesson.beats[0].text = {question.setup.zh + "\n\n" + question.ask.zh, question.setup.en + "\n\n" + question.ask.en};
     const Text answer = i18n::both("course.checkpoint.answer", answer_text(question, question.answer));
     lesson.beats[1].text = i18n::both("course.checkpoint.explanation", question.ask, answer, question.why);
     lesson.beats[1].moment = question.deciding;
   } else {
-    lesson.beats[0].text = question.setup;
     lesson.beats[0].predict = question_as_prediction(question, address);
   }
   name_steps_by_position(lesson);
@@ -127,6 +127,20 @@ Lesson question_lesson(const CheckpointQuestion& question, const QuestionAddress
 }
 
 }  // namespace
+
+Beat situation_step(const CheckpointQuestion& question) {
+  Beat step;
+  step.text = question.setup;
+  if (question.label.en.empty()) return step;
+  step.moment = question.picture;
+  script::Direction& picture = step.direction.emplace();
+  picture.notes = {{"", question.label}};
+  // The learner is to work these out. A session shows its negotiated timeout, and watches can be counted.
+  picture.gives_away = {"/quorum", "/sessions/", "/facts/watch_events"};
+  if (question.at == "/facts/watch_events" || question.at == "/facts/holders")
+    picture.gives_away.emplace_back("/waits_for");
+  return step;
+}
 
 std::string address_text(const QuestionAddress& address) {
   return fmt::format("{}{}/{}/{}{}", kCheckpointScheme, address.chapter, address.seed, address.index + 1,

@@ -27,6 +27,8 @@ std::optional<QuestionAddress> parse_question_address(const std::string& text);
 scenario::Result<std::vector<std::string>> with_checkpoint_questions(const std::vector<std::string>& files,
                                                                      uint64_t seed);
 
+/// The setup, at the moment of its labelled picture if it has one.
+Beat situation_step(const CheckpointQuestion& question);
 /// A question is one step with a multiple-choice prediction. An explanation has the question as its first step, and the
 /// answer at the deciding event as its second.
 scenario::Result<Lesson> checkpoint_lesson(const std::string& address);

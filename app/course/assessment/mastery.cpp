@@ -65,7 +65,17 @@ Progress start_attempt(const Progress& progress, const Checkpoint& checkpoint) {
 scenario::Result<Checkpoint> checkpoint_of_attempt(const std::string& chapter, const CheckpointAttempt& attempt) {
   std::optional<ReleasedCourse> released;
   if (attempt.topics.empty()) released.emplace();
-  const auto templates = load_templates(chapter);
+  auto templates = load_templates(chapter);
+  const auto is_gone = [&](const std::string& id) {
+    return index_of(templates.value(), id) == templates.value().size();
+  };
+  if (templates && std::any_of(attempt.topics.begin(), attempt.topics.end(), is_gone)) {
+    const auto earlier = load_earlier_templates(chapter);
+    if (!earlier) return earlier.problems();
+    for (const QuestionTemplate& one : earlier.value()) {
+      if (is_gone(one.id)) templates.value().push_back(one);
+    }
+  }
   if (!templates) return templates.problems();
   return make_checkpoint(chapter, attempt.seed, templates.value(), attempt.topics);
 }

@@ -187,8 +187,11 @@ CheckpointQuestion solve_filled(const json& filled, uint64_t seed) {
   question.moment = template_moment(filled, "until");
   question.deciding = template_moment(filled, "deciding");
   play_question(question);
-  if (filled.contains("picture"))
-    question.pictured = pictured_event(question.scenario, template_moment(filled, "picture"));
+  if (filled.contains("picture")) {
+    question.picture = template_moment(filled, "picture");
+    question.pictured = pictured_event(question.scenario, question.picture);
+  }
+  if (filled.contains("label")) question.label = scenario::text_from_json(filled.at("label"));
   question.answer = answer_from_run(question);
   if (question.kind != QuestionKind::kPossible) return question;
   // The scripted run is what the learner sees, so it must show what the explorer finds.

@@ -164,11 +164,37 @@ Result<std::vector<QuestionTemplate>> load_templates(const std::string& chapter)
   return templates;
 }
 
+Result<std::vector<QuestionTemplate>> load_earlier_templates(const std::string& chapter) {
+  const std::string path = checkpoints_folder() + "/earlier.json";
+  const Result<json> file = read_template_file(path);
+  if (!file) return file.problems();
+  const Result<std::vector<QuestionTemplate>> current = load_templates(chapter);
+  if (!current) return current.problems();
+  std::vector<QuestionTemplate> templates;
+  try {
+    for (const json& id : file.value().at("chapters").at(chapter)) {
+      QuestionTemplate one = current.value().at(index_of(current.value(), id.get<std::string>()));
+      one.body.erase("optional");
+      one.body.merge_patch(file.value().at("patches").value(one.id, json::object()));
+      one.body.at("id").get_to(one.id);
+      templates.push_back(std::move(one));
+    }
+  } catch (const std::exception& error) {
+    return scenario::Problem{path, "", i18n::diagnostic("error.checkpoint.template", error.what())};
+  }
+  return templates;
+}
+
 std::vector<const QuestionTemplate*> select_templates(const std::vector<QuestionTemplate>& all, uint64_t seed) {
   std::vector<const QuestionTemplate*> selected;
   selected.reserve(all.size());
   for (const QuestionTemplate& one : all) selected.push_back(&one);
   shuffle_by_seed(selected, seed);
+  const auto is_optional = [](const QuestionTemplate* one) {
+    return one->body.contains("optional") && one->body.at("optional") == true;
+  };
+  if (const auto first = std::find_if(selected.begin(), selected.end(), is_optional); first != selected.end())
+    selected.erase(std::remove_if(first + 1, selected.end(), is_optional), selected.end());
   selected.resize(std::min(selected.size(), kQuestionsPerCheckpoint));
   return selected;
 }

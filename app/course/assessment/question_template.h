@@ -26,8 +26,10 @@ struct QuestionTemplate {
 std::string checkpoints_folder();
 /// `chapter` is an id.
 scenario::Result<std::vector<QuestionTemplate>> load_templates(const std::string& chapter);
+/// The chapter's templates as version 0.3.0 drew and scored them, for work that it saved.
+scenario::Result<std::vector<QuestionTemplate>> load_earlier_templates(const std::string& chapter);
 
-/// The templates that a checkpoint asks, in order.
+/// The templates that a checkpoint asks, in order. At most one of them is marked "optional".
 std::vector<const QuestionTemplate*> select_templates(const std::vector<QuestionTemplate>& all, uint64_t seed);
 
 /// The body with every placeholder replaced, and with "clients" as the sorted list of their names. `alternative` is added to

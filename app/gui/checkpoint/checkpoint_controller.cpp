@@ -40,6 +40,10 @@ class CheckpointController final : public Controller {
     resume::read_part(screen, "checkpoint", [&](const nlohmann::json& saved) {
       open(saved.at("chapter").get<std::string>(), false);
       if (!state_.checkpoint.questions.empty()) show(saved.value("question", state_.shown));
+      // The run was reopened by its address, which names another question if an earlier version drew this attempt.
+      const course::Checkpoint& checkpoint = state_.checkpoint;
+      if (document().file() == course::address_text({checkpoint.chapter, checkpoint.seed, state_.shown, true}))
+        show_run();
     });
   }
 
