@@ -66,6 +66,12 @@ class Commands(Release19706c9a):
     def test_hand_ins_keep_their_scores(self):
         self.assert_same_table("gradebook.csv", "gradebook week5.json hand-ins --out -")
 
+    def test_hand_ins_keep_their_scores_if_the_assignment_is_made_from_todays_course(self):
+        assignment = read_json(self.saved / "week5.json")
+        del assignment["content"]
+        (self.program.home / "today.json").write_text(json.dumps(assignment), encoding="utf-8")
+        self.assert_same_table("gradebook.csv", "gradebook today.json hand-ins --out -")
+
     def test_a_teachers_files_pass_their_checks_and_keep_their_notes(self):
         self.program.output("check M01-blocked-holder.json seminar.json week5.json")
         printed = self.program.output("lecture seminar.json")

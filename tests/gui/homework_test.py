@@ -4,6 +4,7 @@ import csv
 import json
 import shutil
 import unittest
+from pathlib import Path
 
 from sandbox_test import SandboxCase, enter, keys, not_see, read_json, see
 
@@ -49,10 +50,10 @@ class HomeworkCase(SandboxCase):
     def assign(self, items):
         self.program.output(f"assignment {items} --title Week --out week.json")
 
-    def gradebook(self):
+    def gradebook(self, assignment="week.json"):
         for file in self.home.glob("hand-in-*.json"):
             shutil.move(file, self.home / "in")
-        report = self.program.output("gradebook week.json in --out marks.csv")
+        report = self.program.output(f"gradebook {assignment} in --out marks.csv")
         with open(self.home / "marks.csv", encoding="utf-8-sig", newline="") as file:
             return {row["student"]: row for row in csv.DictReader(file)}, report
 
@@ -90,6 +91,32 @@ class Course(HomeworkCase):
         copied = {**read_json(self.home / "in/hand-in-张三.json"), "student": "Dee"}
         (self.home / "in/copied.json").write_text(json.dumps(copied), encoding="utf-8")
         self.assertIn("other questions", self.gradebook()[0]["Dee"]["note"])
+
+    def test_a_lecture_scores_its_homework_and_the_one_that_it_replaces(self):
+        self.program.output("assignment lecture-45 --out week.json")
+        self.drive(start("Newcomer"), press("homework/item/checkpoint:00-quick-path"), keys("ctrl+enter"),
+                   press("homework/return", "homework/item/C04", "challenge/deny", "homework/return"),
+                   press("homework/hand-in"))
+        self.assertEqual(read_json(self.home / "hand-in-Newcomer.json")["assignment"], "homework-45-v2")
+        new = self.gradebook("lecture-45")[0]
+        self.assertEqual(new["Newcomer"]["note"], "")
+        shutil.copytree(Path(__file__).parents[1] / "compat/saved-aa98f138/hand-ins", self.home / "in/old")
+        old = self.gradebook("homework-45")[0]
+        self.assertEqual(len(old), 3)
+        for row in old.values():
+            row["note"] = "scored by the questions of the earlier assignment homework-45"
+        self.assertEqual(self.gradebook("lecture-45")[0], {**old, **new})
+
+    def test_a_jump_to_the_end_stops_at_the_first_open_question(self):
+        self.assign("L08")
+        asked = [{"expect_enabled": "lesson/option/1"}, {"expect": {"at": "/facts/watch_events", "max": 7}}]
+        self.drive(start("Anna"), keys("enter"), press("tab/more"), keys("end"), asked, keys("end"), asked,
+                   see("step 2 of"), press("lesson/option/1"), keys("enter"), until("lesson/verdict"),
+                   keys("end"), asked, see("step 4 of"),
+                   # A question that has been shown can still be skipped, and then scores nothing.
+                   keys("end", "w"), press("homework/hand-in"))
+        self.assertEqual(read_json(self.home / "hand-in-Anna.json")["items"]["L08"]["answers"],
+                         [{"question": 2, "answer": 1}, {"question": 4, "answer": None}])
 
 
 class Details(HomeworkCase):

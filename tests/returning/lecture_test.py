@@ -173,7 +173,7 @@ class WholeLecture(LectureCase):
         teacher.see("Not by the lock alone")
         self.assertTrue(teacher.turn("y", BACK).shows("comparison/left"))
         homework = teacher.turn(NEXT, NEXT)
-        self.assertEqual(homework.items["slide/code"]["text"], f"{site}#homework=homework-45")
+        self.assertEqual(homework.items["slide/code"]["text"], f"{site}#homework=homework-45-v2")
         self.assertTrue(homework.shows("Challenge C04"))
         teacher.close_window()
         self.assertEqual(list(teacher.home.glob(".local/share/lockstep/lectures/*.json")), [])
@@ -194,7 +194,7 @@ class WholeLecture(LectureCase):
                 self.assertEqual((screen.illegible, [line for line in lines if not line["whole"]]), ("", []))
                 self.assertGreaterEqual(min(line["px"] for line in lines), 24, screen.texts)
                 teacher.press("l")
-        self.assertTrue(screen.shows("homework-90.json"))
+        self.assertTrue(screen.shows("homework-90-v2.json"))
 
 
 class PhoneInABrowser(LectureCase):

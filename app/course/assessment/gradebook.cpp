@@ -9,6 +9,7 @@
 #include "base/printable.h"
 #include "course/assessment/answer_matching.h"
 #include "course/assessment/hand_in_folder.h"
+#include "course/assessment/homework_link.h"
 #include "i18n/messages.h"
 
 namespace lockstep::assessment {
@@ -16,7 +17,8 @@ namespace {
 
 class HandInScorer {
  public:
-  HandInScorer(const Assignment& assignment, const std::string& folder) : assignment_(assignment), folder_(folder) {}
+  HandInScorer(Assignment assignment, const std::string& folder)
+      : assignment_(std::move(assignment)), folder_(folder) {}
 
   GradebookRow score(const CollectedWork& collected, std::vector<scenario::Problem>& problems) {
     const HandIn& hand_in = collected.work;
@@ -50,15 +52,14 @@ class HandInScorer {
     return row;
   }
 
-  std::vector<MissedQuestion> most_missed() const {
-    std::vector<MissedQuestion> missed;
+  /// Keeps the most missed first.
+  void add_missed(std::vector<MissedQuestion>& missed) const {
     for (const auto& [key, tally] : tallies_) {
       if (tally.totals.missed > 0) missed.push_back(tally.totals);
     }
     std::stable_sort(missed.begin(), missed.end(), [](const MissedQuestion& one, const MissedQuestion& other) {
       return std::pair(-one.missed, one.asked) < std::pair(-other.missed, other.asked);
     });
-    return missed;
   }
 
  private:
@@ -103,7 +104,7 @@ class HandInScorer {
     const AssignmentItem& item = assignment_.items[index];
     if (item.kind == ItemKind::kLesson) return score_answers(index, item.questions, work);
     if (item.kind == ItemKind::kChallenge) return score_challenge(index, work);
-    const auto checkpoint = checkpoint_for(item, seed);
+    const auto checkpoint = answered_checkpoint(item, seed, work.questions);
     if (checkpoint) return score_answers(index, checkpoint_questions(checkpoint.value()), work);
     problems.push_back(checkpoint.problems().front());
     return {};
@@ -127,7 +128,7 @@ class HandInScorer {
     return {solved ? 1 : 0, 1};
   }
 
-  const Assignment& assignment_;
+  Assignment assignment_;
   std::filesystem::path folder_;
   std::vector<i18n::Text> changed_;                                   // in the item that was scored last
   std::vector<i18n::Text> added_;                                     // likewise
@@ -135,17 +136,43 @@ class HandInScorer {
   std::map<std::tuple<size_t, size_t, std::string>, Tally> tallies_;  // by item, step and topic
 };
 
+/// It shares the gradebook's columns, so it must have the same items.
+scenario::Result<Assignment> replaced_assignment(const Assignment& assignment) {
+  const scenario::Problem unfit = {assignment.id, "/replaces",
+                                   i18n::diagnostic("homework.error.replaces", assignment.replaces)};
+  const std::string file = built_in_assignment(assignment.replaces);
+  if (file.empty()) return unfit;
+  auto replaced = load_assignment(file);
+  const auto is_same = [](const AssignmentItem& one, const AssignmentItem& other) { return one.id == other.id; };
+  if (replaced && !std::equal(assignment.items.begin(), assignment.items.end(), replaced.value().items.begin(),
+                              replaced.value().items.end(), is_same))
+    return unfit;
+  return replaced;
+}
+
 }  // namespace
 
 scenario::Result<Gradebook> make_gradebook(const Assignment& assignment, const std::string& folder,
                                            const FoldName& fold) {
-  const auto found = collect_hand_ins(assignment.id, folder, fold);
+  const auto found = collect_hand_ins_for(
+      {assignment.id, assignment.replaces.empty() ? assignment.id : assignment.replaces}, folder, fold);
   if (!found) return found.problems();
   Gradebook book = {{}, {}, found.value().problems};
-  HandInScorer scorer(assignment, folder);
-  for (const CollectedWork& collected : found.value().collected)
-    book.rows.push_back(scorer.score(collected, book.problems));
-  book.missed = scorer.most_missed();
+  std::map<std::string, HandInScorer> scorers;  // by assignment
+  for (const CollectedWork& collected : found.value().collected) {
+    const std::string& id = collected.work.assignment;
+    if (scorers.contains(id)) continue;
+    auto assigned = id == assignment.id ? scenario::Result<Assignment>(assignment) : replaced_assignment(assignment);
+    if (!assigned) return assigned.problems();
+    scorers.try_emplace(id, std::move(assigned.value()), folder);
+  }
+  for (const CollectedWork& collected : found.value().collected) {
+    const std::string& id = collected.work.assignment;
+    book.rows.push_back(scorers.at(id).score(collected, book.problems));
+    if (scorers.size() > 1 && id != assignment.id)
+      book.rows.back().notes.push_back(i18n::diagnostic("gradebook.note.replaced", id));
+  }
+  for (const auto& [id, scorer] : scorers) scorer.add_missed(book.missed);
   return book;
 }
 

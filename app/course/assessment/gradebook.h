@@ -42,7 +42,7 @@ struct Gradebook {
   std::vector<scenario::Problem> problems;  ///< damaged, duplicate and unrelated files
 };
 
-/// Includes subfolders and zips. `folder` can be a zip too. Fails only if it cannot be read.
+/// Includes subfolders and zips. `folder` can be a zip too. Fails if it, or the replaced assignment, cannot be read.
 scenario::Result<Gradebook> make_gradebook(const Assignment& assignment, const std::string& folder,
                                            const FoldName& fold = {});
 

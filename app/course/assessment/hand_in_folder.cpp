@@ -127,19 +127,24 @@ void add_work(CollectedWork& known, const HandIn& work) {
 
 scenario::Result<HandInFolder> collect_hand_ins(const std::string& assignment, const std::string& folder,
                                                 const FoldName& fold) {
+  return collect_hand_ins_for({assignment}, folder, fold);
+}
+
+scenario::Result<HandInFolder> collect_hand_ins_for(const std::set<std::string>& assignments, const std::string& folder,
+                                                    const FoldName& fold) {
   HandInFolder result;
   std::error_code error;
   const bool is_file = std::filesystem::is_regular_file(folder, error);
   const auto found = is_file ? hand_ins_in_zip_or_file(folder) : hand_ins_in_folder(folder, result.problems);
   if (!found) return found.problems();
-  std::map<std::string, std::vector<CollectedWork>> by_student;
+  std::map<std::pair<std::string, std::string>, std::vector<CollectedWork>> by_student;
   for (const auto& [file, loaded] : found.value()) {
     if (!loaded) {
       result.problems.push_back(loaded.problems().front());
       continue;
     }
     const HandIn& work = loaded.value();
-    if (work.assignment != assignment) {
+    if (!assignments.contains(work.assignment)) {
       result.problems.push_back(
           {file, "", i18n::diagnostic("gradebook.other_assignment", work.student, work.assignment)});
       continue;
@@ -147,7 +152,8 @@ scenario::Result<HandInFolder> collect_hand_ins(const std::string& assignment, c
     const std::filesystem::path path = file;
     const bool is_argument = is_file && !file.starts_with(folder + "/");
     const std::string name = base::path_text(is_argument ? path.filename() : path.lexically_relative(folder));
-    std::vector<CollectedWork>& known = by_student[student_key(fold ? fold(work.student) : work.student)];
+    std::vector<CollectedWork>& known =
+        by_student[{student_key(fold ? fold(work.student) : work.student), work.assignment}];
     const auto same = std::find_if(known.begin(), known.end(), [&](const CollectedWork& one) {
       return !contradict(one.work, with_same_seeds(one, work));
     });

@@ -15,6 +15,7 @@ LOCKSTEP_CONTROLLER(lesson_controller)
 LOCKSTEP_CONTROLLER(presenter_controller)
 LOCKSTEP_CONTROLLER(resume_controller)  // after the presentation has begun
 LOCKSTEP_CONTROLLER(overview_controller)
+LOCKSTEP_CONTROLLER(homework_controller)  // may take back a jump before it is drawn
 LOCKSTEP_CONTROLLER(screen_controller)    // before the controller that draws its picture
 LOCKSTEP_CONTROLLER(choice_controller)    // before the controller that draws the outcome
 LOCKSTEP_CONTROLLER(turn_controller)      // decides who plays to the next stop
@@ -25,7 +26,6 @@ LOCKSTEP_CONTROLLER(vote_controller)  // after the presenter has chosen the slid
 LOCKSTEP_CONTROLLER(fault_controller)
 LOCKSTEP_CONTROLLER(grade_controller)
 LOCKSTEP_CONTROLLER(history_controller)
-LOCKSTEP_CONTROLLER(homework_controller)
 LOCKSTEP_CONTROLLER(lecture_controller)
 LOCKSTEP_CONTROLLER(pair_controller)
 LOCKSTEP_CONTROLLER(moment_controller)

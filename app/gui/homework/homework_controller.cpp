@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <ostream>
+#include <set>
 #include <utility>
 
 #include "base/printable.h"
@@ -78,6 +79,7 @@ class HomeworkController final : public Controller {
   }
 
   void before_draw() override {
+    return_to_open_question();
     const bool shown = view_.page == Page::kHomework;
     if (!std::exchange(page_shown_, shown) && shown) {
       continue_saved();
@@ -118,6 +120,7 @@ class HomeworkController final : public Controller {
   }
 
   void after_frame(double /*seconds*/) override {
+    return_to_open_question();
     if (!state_.on_stage || state_.is_finished(*state_.on_stage)) return;
     if (document().attempt() != nullptr) record_moves(*state_.on_stage, *document().attempt());
     if (document().session() != nullptr) record_predictions(*state_.on_stage, *document().session());
@@ -235,10 +238,12 @@ class HomeworkController final : public Controller {
   void start(assessment::HandIn begun) {
     Homework next = {.assignment = assignment()};
     const uint64_t seed = assessment::checkpoint_seed(assignment(), begun.student);
+    const auto problem = store_.keep(begun);  // Adds the work that was saved before.
+    next.save_problem = problem ? scenario::describe(*problem) : "";
     for (const assessment::AssignmentItem& item : assignment().items) {
       next.questions.push_back(item.questions);
       if (item.kind != assessment::ItemKind::kCheckpoint) continue;
-      const auto checkpoint = assessment::checkpoint_for(item, seed);
+      const auto checkpoint = assessment::answered_checkpoint(item, seed, begun.work_on(item.id).questions);
       if (!checkpoint) return fail(checkpoint.problems().front());
       next.questions.back() = assessment::checkpoint_questions(checkpoint.value());
       next.checkpoints[next.questions.size() - 1] = checkpoint.value();
@@ -246,7 +251,7 @@ class HomeworkController final : public Controller {
     next.work = std::move(begun);
     clear_stage();
     state_ = std::move(next);
-    save();
+    state_.hand_in_outdated = true;
   }
 
   void save() {
@@ -304,7 +309,36 @@ class HomeworkController final : public Controller {
     save();
   }
 
-  /// A prediction can be changed until the run reveals its answer. A question that was never shown stays open.
+  /// True if the lesson is beyond this open question, and record_predictions() would leave it open.
+  bool has_jumped_over(const course::StepPlace& question, size_t number) const {
+    const course::StepPlace here = shown_place(document());
+    if (question.segment != here.segment) return question.segment < here.segment;
+    const course::Quiz quiz = document().session()->quiz(question.step);
+    return quiz.answer && !quiz.chosen && !pending_.contains(number);
+  }
+
+  /// Takes back a jump, such as End in Details, before it can show an answer that would still earn marks.
+  void return_to_open_question() {
+    if (!state_.on_stage || !counts_as_homework(document())) return;
+    const size_t item = *state_.on_stage;
+    const auto& lesson = assignment().items[item].lesson;
+    if (lesson == nullptr) return;
+    std::set<size_t> open;
+    for (const assessment::ScoredQuestion& question : state_.questions[item]) open.insert(question.number);
+    for (const auto& [number, answer] : state_.work_on(item).answers) open.erase(number);
+    std::optional<course::StepPlace> first;
+    for (const course::StepPlace& place : course::script_steps(*lesson)) {
+      const size_t number = assessment::question_number(*lesson, place);
+      if (!open.contains(number)) continue;
+      if (!first) first = place;
+      if (!has_jumped_over(place, number)) continue;
+      pending_ = {{*open.begin(), {}}};
+      workspace_.run(go_to(*lesson, *first));
+      return notify("homework.answer_first");
+    }
+  }
+
+  /// A prediction can be changed until the run reveals its answer.
   void record_predictions(size_t item, const course::Session& session) {
     for (size_t step = 0; step < session.lesson().beats.size(); ++step) {
       const std::optional<size_t> number = state_.open_question(document(), step);
