@@ -103,6 +103,7 @@ struct DrawCommand {
   scene::Theme theme = scene::Theme::kDark;
   trace::Language language = trace::Language::kZh;
   bool storyboard = false;  ///< `out` is then a folder
+  std::optional<uint64_t> seed = {};  ///< of a checkpoint's storyboard
 };
 int draw_command(const DrawCommand& command);
 

@@ -2,11 +2,13 @@
 #include "cli/command_line.h"
 #include "cli/commands.h"
 #include "cli/shared_options.h"
+#include "course/assessment/checkpoint_lesson.h"
 #include "i18n/messages.h"
 
 #if LOCKSTEP_WITH_EXPORT
 #include "cli/playing.h"
 #include "cli/subject.h"
+#include "course/lecture/playlist.h"
 #include "course/lesson/places.h"
 #include "export/draw.h"
 #include "export/pango_measure.h"
@@ -23,11 +25,21 @@ using scenario::Result;
 
 namespace {
 
+int checkpoint_storyboard_command(const DrawCommand& command) {
+  const auto checkpoint = course::make_checkpoint(command.file.substr(course::kCheckpointScheme.size()),
+                                                  command.seed.value_or(lecture::kDefaultCheckpointSeed));
+  if (!checkpoint) return complain(checkpoint.problems());
+  const auto problem = picture::write_checkpoint_storyboard(
+      checkpoint.value(), {command.size, command.theme, command.language}, command.out);
+  return problem ? complain({*problem}) : kExitDone;
+}
+
 int storyboard_command(const DrawCommand& command) {
   for (const auto& [name, value] :
        {std::pair("--at", command.at), {"--variant", command.variant}, {"--client", command.chosen}}) {
     if (!value.empty()) return complain({bad_argument(name, i18n::diagnostic("cli.draw.not_with_storyboard"))});
   }
+  if (command.file.starts_with(course::kCheckpointScheme)) return checkpoint_storyboard_command(command);
   const Result<course::Opened> opened = course::open_file(command.file);
   if (!opened) return complain(opened.problems());
   const auto& lesson = opened.value().lesson;
@@ -94,7 +106,7 @@ void lockstep::declare_draw(cli::Command& command) {
   bool& handout = command.make<bool>();
   bool& answers = command.make<bool>();
   bool& answer_sheet = command.make<bool>();
-  auto& seed = command.make<std::optional<uint64_t>>();
+  auto& seed = options.seed;
   add_input(command, files, "cli.option.input").required();
   command.text("--out", "PICTURE", options.out, "cli.draw.out").required();
   command.text("--at", "MOMENT", options.at, "cli.draw.at");
@@ -116,7 +128,8 @@ void lockstep::declare_draw(cli::Command& command) {
     if (handout && options.storyboard)
       return complain({bad_argument("--handout", i18n::diagnostic("cli.draw.not_with_storyboard"))});
     if (handout) return handout_command({files, options.out, answers, options.language, answer_sheet, seed});
-    if (seed) return complain({bad_argument("--seed", i18n::diagnostic("cli.draw.needs_handout"))});
+    if (seed && !(options.storyboard && files.front().starts_with(course::kCheckpointScheme)))
+      return complain({bad_argument("--seed", i18n::diagnostic("cli.draw.needs_checkpoint"))});
     if (answer_sheet) return complain({bad_argument("--answer-sheet", i18n::diagnostic("cli.draw.needs_handout"))});
     if (answers) return complain({bad_argument("--answers", i18n::diagnostic("cli.draw.needs_handout"))});
     if (files.size() > 1) return complain({bad_argument(files[1], i18n::diagnostic("cli.draw.one_file"))});

@@ -8,6 +8,7 @@
 #include <ostream>
 
 #include "base/paths.h"
+#include "course/assessment/checkpoint_lesson.h"
 #include "course/lesson/prose.h"
 #include "export/draw.h"
 #include "export/pango_measure.h"
@@ -54,25 +55,65 @@ class StoryboardWriter {
   using Role = scene::Role;
 
  public:
-  StoryboardWriter(const storyboard::Board& board, const StoryboardOptions& options, const std::string& folder)
-      : board_(board),
-        options_(options),
+  StoryboardWriter(const StoryboardOptions& options, const std::string& folder)
+      : options_(options),
         folder_(folder),
         screen_(
             storyboard::screen_of({0, 0, options.size.w, options.size.h}, options.size.h > 1.15F * options.size.w)) {}
 
-  std::optional<scenario::Problem> write() {
-    for (size_t stop = 0; stop < board_.script().stops.size(); ++stop) {
-      if (auto problem = write_stop(stop)) return problem;
-      if (auto problem = write_choices(stop)) return problem;
+  std::optional<scenario::Problem> write(const storyboard::Board& board) {
+    if (auto problem = make_folder()) return problem;
+    for (size_t stop = 0; stop < board.script().stops.size(); ++stop) {
+      if (auto problem = write_stop(board, stop)) return problem;
+      if (auto problem = write_choices(board, stop)) return problem;
     }
-    if (auto problem = write_comparison()) return problem;
-    const Json all = {{"lesson", board_.lesson().id}, {"stops", stops_}};
+    if (auto problem = write_comparison(board)) return problem;
+    return write_index(board.lesson().id);
+  }
+
+  std::optional<scenario::Problem> write(const course::Checkpoint& checkpoint) {
+    if (auto problem = make_folder()) return problem;
+    for (size_t index = 0; index < checkpoint.questions.size(); ++index) {
+      const storyboard::Stop question =
+          describe(storyboard::AtCheckpoint{&checkpoint.questions[index], index}, {options_.language});
+      const Json view = question.figures.empty() ? Json() : view_name(question.figures.front().still().shown);
+      if (auto problem = add_stop(question, view, {})) return problem;
+
+      const auto lesson = std::make_shared<const course::Lesson>(course::explanation_lesson(checkpoint, index));
+      const course::Script script = course::compile_script(lesson);
+      if (script.problem) return script.problem;
+      const storyboard::AtStep place = storyboard::place_of(*lesson, script, script.stops.size() - 1);
+      storyboard::Stop run = describe(place, {options_.language});
+      run.id = question.id + "-run";
+      run.situation.clear();
+      const views::Shown shown = run.figures.front().still().shown;
+      const motion::Motion motion = motion::direct(*place.run, place.from, place.at, shown, options_.language);
+      if (auto problem = add_stop(run, view_name(shown), motion)) return problem;
+    }
+    return write_index(std::string(course::kCheckpointScheme) + checkpoint.chapter);
+  }
+
+ private:
+  /// Of an automatic picture.
+  static Json view_name(const views::Shown& shown) {
+    if (shown.view == views::Kind::kServers) return "servers";
+    return shown.view == views::Kind::kTree ? "tree" : "stage";
+  }
+
+  std::optional<scenario::Problem> make_folder() const {
+    std::error_code error;
+    std::filesystem::create_directories(folder_, error);
+    if (!error) return std::nullopt;
+    return scenario::Problem{base::path_text(folder_), "",
+                             i18n::diagnostic("error.file.write", i18n::translate_external(error.message()))};
+  }
+
+  std::optional<scenario::Problem> write_index(const std::string& id) const {
+    const Json all = {{"lesson", id}, {"stops", stops_}};
     return scenario::write_file(base::path_text(folder_ / "storyboard.json"),
                                 [&](std::ostream& out) { out << all.dump(2) << "\n"; });
   }
 
- private:
   static Json turn_name(const storyboard::Stop& stop) {
     if (stop.turn == nullptr) return stop.question ? Json("predict") : Json();
     if (stop.turn->kind == script::TurnKind::kAct) return "act";
@@ -95,6 +136,7 @@ class StoryboardWriter {
   }
 
   void write_narration(const storyboard::Stop& stop, TextColumn column) const {
+    column.write(stop.situation);
     if (stop.outcome) column.write(stop.outcome->why, scene::Font::kSans, Role::kTextDim);
     column.write(stop.text);
     if (stop.turn != nullptr) column.write(stop.prompt, scene::Font::kBold, Role::kWarn);
@@ -119,6 +161,7 @@ class StoryboardWriter {
     canvas.box(screen_.side, 0, {.role = Role::kPanel});
     write_narration(stop, {canvas, screen_.side, px});
     scene::Scene image = canvas.take();
+    if (stop.figures.empty()) return {std::move(image), views::Picture()};
     const scene::Size size = {screen_.picture.w, screen_.picture.h};
     const storyboard::Room room = {
         .measure = &measure_, .size = size, .px = screen_.picture_px, .language = options_.language};
@@ -128,8 +171,8 @@ class StoryboardWriter {
   }
 
   /// Adds them to the stop that was written last.
-  std::optional<scenario::Problem> write_choices(size_t index) {
-    for (const auto& place : with_each_option(storyboard::place_of(board_.lesson(), board_.script(), index))) {
+  std::optional<scenario::Problem> write_choices(const storyboard::Board& board, size_t index) {
+    for (const auto& place : with_each_option(storyboard::place_of(board.lesson(), board.script(), index))) {
       const storyboard::Stop stop = describe(place, {options_.language});
       if (!stop.consequence) continue;
       const std::string name = fmt::format("{:02}-{}.png", stops_.size(), place.tried->option + 1);
@@ -143,29 +186,33 @@ class StoryboardWriter {
     return std::nullopt;
   }
 
-  std::optional<scenario::Problem> write_stop(size_t index) {
-    const storyboard::Stop stop = board_.described(index);
+  std::optional<scenario::Problem> write_stop(const storyboard::Board& board, size_t index) {
+    const storyboard::Stop stop = board.described(index);
     if (stop.figures.empty()) return std::nullopt;
+    return add_stop(stop, board.direction(index).view, board.motion(index));
+  }
+
+  std::optional<scenario::Problem> add_stop(const storyboard::Stop& stop, const Json& view,
+                                            const motion::Motion& motion) {
     const auto [image, picture] = sheet_of(stop);
-    const motion::Motion motion = board_.motion(index);
     Json keys = Json::array();
     for (const motion::Shot& shot : motion.shots) {
       if (shot.continues) keys.back()["ms"] = keys.back()["ms"].get<int32_t>() + shot.ms;
       if (!shot.continues && !shot.caption.empty()) keys.push_back({{"caption", shot.caption}, {"ms", shot.ms}});
     }
-    const bool moves = motion.shots.front().position != motion.shots.back().position;
+    const bool moves = !motion.shots.empty() && motion.shots.front().position != motion.shots.back().position;
     return add({{"id", stop.id},
-                {"view", board_.direction(index).view},
+                {"view", view},
                 {"turn", turn_name(stop)},
                 {"play_ms", moves ? motion.ms() : motion::kFadeMs},
                 {"key_events", keys}},
                image, {picture});
   }
 
-  std::optional<scenario::Problem> write_comparison() {
-    if (board_.script().comparison.empty()) return std::nullopt;
+  std::optional<scenario::Problem> write_comparison(const storyboard::Board& board) {
+    if (board.script().comparison.empty()) return std::nullopt;
     const storyboard::Stop stop =
-        describe(storyboard::comparison_of(board_.lesson(), board_.script()), {options_.language});
+        describe(storyboard::comparison_of(board.lesson(), board.script()), {options_.language});
     const scene::Size half = {options_.size.w / 2, 0.7F * options_.size.h};
     const float top = 0.14F * options_.size.h;
     scene::Canvas canvas(options_.size, measure_);
@@ -173,21 +220,20 @@ class StoryboardWriter {
     for (const storyboard::Figure& side : stop.figures) {
       TextColumn(canvas, {half.w * static_cast<float>(sides.size()), 0, half.w, top}, screen_.text_px)
           .write(side.title + "\n\n" + side.conclusion, scene::Font::kBold);
-      sides.push_back(board_.side(sides.size(), {&measure_, half, screen_.picture_px, options_.language}));
+      sides.push_back(board.side(sides.size(), {&measure_, half, screen_.picture_px, options_.language}));
     }
     TextColumn(canvas, {0, top + half.h, options_.size.w, 0}, 0.7F * screen_.text_px).write(stop.summary);
     scene::Scene image = canvas.take();
     scene::append(image, views::flatten(sides[0]), {0, top});
     scene::append(image, views::flatten(sides[1]), {half.w, top});
     return add({{"id", stop.id},
-                {"view", storyboard::direction_of(board_.lesson(), board_.lesson().route.compare[0]).view},
+                {"view", storyboard::direction_of(board.lesson(), board.lesson().route.compare[0]).view},
                 {"turn", nullptr},
                 {"play_ms", 0},
                 {"key_events", Json::array()}},
                image, sides);
   }
 
-  const storyboard::Board& board_;
   const StoryboardOptions& options_;
   const std::filesystem::path folder_;
   const storyboard::Screen screen_;
@@ -201,13 +247,13 @@ std::optional<scenario::Problem> write_storyboard(const course::Lesson& lesson, 
                                                   const std::string& folder) {
   const course::Script script = course::compile_script(std::make_shared<const course::Lesson>(lesson));
   if (script.problem) return script.problem;
-  std::error_code error;
-  std::filesystem::create_directories(folder, error);
-  if (error) {
-    return scenario::Problem{folder, "",
-                             i18n::diagnostic("error.file.write", i18n::translate_external(error.message()))};
-  }
-  return StoryboardWriter(storyboard::Board(lesson, script, options.language), options, folder).write();
+  return StoryboardWriter(options, folder).write(storyboard::Board(lesson, script, options.language));
+}
+
+std::optional<scenario::Problem> write_checkpoint_storyboard(const course::Checkpoint& checkpoint,
+                                                             const StoryboardOptions& options,
+                                                             const std::string& folder) {
+  return StoryboardWriter(options, folder).write(checkpoint);
 }
 
 }  // namespace lockstep::picture

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "base/problem.h"
+#include "course/assessment/checkpoint.h"
 #include "course/lesson/lesson.h"
 #include "scene/scene.h"
 
@@ -20,5 +21,9 @@ struct StoryboardOptions {
 [[nodiscard]] std::optional<scenario::Problem> write_storyboard(const course::Lesson& lesson,
                                                                 const StoryboardOptions& options,
                                                                 const std::string& folder);
+/// Each question, followed by its run at the deciding moment.
+[[nodiscard]] std::optional<scenario::Problem> write_checkpoint_storyboard(const course::Checkpoint& checkpoint,
+                                                                           const StoryboardOptions& options,
+                                                                           const std::string& folder);
 
 }  // namespace lockstep::picture

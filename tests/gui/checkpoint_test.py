@@ -59,6 +59,16 @@ class Checkpoint(SandboxCase):
             self.assertEqual(self.before[member], after[member])
         self.assertRegex(self.program.output("progress --import progress.json"), f"Mastered +{CHAPTER}")
 
+    def test_draw_command_shows_each_question_and_its_run(self):
+        self.program.output(f"draw checkpoint:6 --seed {SEED} --storyboard --out board")
+        stops = read_json(self.program.home / "board/storyboard.json")["stops"]
+        self.assertEqual([question["id"] + end for question in self.questions for end in ("", "-run")],
+                         [stop["id"] for stop in stops])
+        for stop in stops:
+            self.assertTrue(stop["labels"] and (self.program.home / "board" / stop["image"]).is_file(), stop)
+        for subject in ("checkpoint:11", "L18 --seed 1"):
+            self.assertEqual(2, self.program.run(f"draw {subject} --storyboard --out board").returncode, subject)
+
     def test_command_prints_answers_only_on_request_and_rejects_unknown_chapters(self):
         for question in json.loads(self.program.output("checkpoint fencing --format json"))["questions"]:
             self.assertEqual({"id", "kind", "lesson", "setup", "ask", "options"}, set(question))
