@@ -140,7 +140,8 @@ class OverviewMaker {
     if (client.job.sum == recipes::Sum::kByClient) add(own + "/works");
     if (row->hold_count > 1) add(own + "/hold_count");
     if (row->call_site != trace::CallSite::kNone) add(own + "/call_site");
-    const bool has_room = shown_.view != views::Kind::kTree || played_.clients.size() < 3 || client.id == last_active_;
+    const bool has_room = shown_.view != views::Kind::kTree || played_.clients.size() < 3 ||
+                          (client.id == last_active_ && snapshot_.counters.sessions_expired == 0);
     if ((traits.is_console || traits.follows) && has_room) add(own + "/reply");
   }
 

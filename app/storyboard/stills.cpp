@@ -1,8 +1,11 @@
 #include "storyboard/stills.h"
 
+#include <algorithm>
+
 #include "scene/hidden_parts.h"
 #include "scene/motion/key_events.h"
 #include "storyboard/overview.h"
+#include "trace/conditions.h"
 
 namespace lockstep::storyboard {
 namespace {
@@ -16,6 +19,18 @@ bool is_hidden_part(const std::string& pointer, const scene::HiddenParts& hidden
   if (pointer.ends_with("/zxid")) return hidden.servers || hidden.zxids;
   if (pointer.ends_with("/node") || pointer.starts_with("/znodes") || pointer == "/servers") return hidden.servers;
   return is_token && hidden.tokens;
+}
+
+/// A checkpoint's question only labels its picture. The label is true at the event that reaches the step, and not later.
+bool is_labelled_at(const course::Beat& step, const trace::Trace& run, int64_t position) {
+  if (!step.direction || !step.direction->show.empty() || step.direction->notes.empty()) return false;
+  trace::Cursor cursor(run);
+  const auto holds = [&](const auto& condition) { return trace::holds(condition, cursor.snapshot(), run.lock_path()); };
+  for (int64_t index = 0; index <= position; ++index) {
+    cursor.seek(index);
+    if (std::all_of(step.moment.until.begin(), step.moment.until.end(), holds)) return index == position;
+  }
+  return false;
 }
 
 }  // namespace
@@ -38,8 +53,7 @@ Still automatic_still(const trace::Trace& run, int64_t position, i18n::Language 
   const scene::HiddenParts hidden = scene::hidden_parts(step.stage_hide);
   std::erase_if(shown.pointers, [&](const std::string& pointer) { return is_hidden_part(pointer, hidden); });
   if (hidden.database) shown.damage.clear();
-  // A step that only labels its picture, as a checkpoint's question does, has that label as its caption.
-  if (step.direction && step.direction->show.empty() && !step.direction->notes.empty()) {
+  if (step.direction && is_labelled_at(step, run, position)) {
     for (const std::string& part : step.direction->gives_away)
       std::erase_if(shown.pointers,
                     [&](const std::string& pointer) { return pointer.find(part) != std::string::npos; });

@@ -59,6 +59,12 @@ class Checkpoint(SandboxCase):
             self.assertEqual(self.before[member], after[member])
         self.assertRegex(self.program.output("progress --import progress.json"), f"Mastered +{CHAPTER}")
 
+    def test_a_picture_names_its_fault(self):
+        progress = read_json(self.file)
+        progress["checkpoints"][CHAPTER]["topics"][0] = "claim-first"
+        self.file.write_text(json.dumps(progress), encoding="utf-8")
+        self.take(see("its write is still in the network"))
+
     def test_draw_command_shows_each_question_and_its_run(self):
         self.program.output(f"draw checkpoint:6 --seed {SEED} --storyboard --out board")
         stops = read_json(self.program.home / "board/storyboard.json")["stops"]

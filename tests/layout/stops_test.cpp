@@ -215,7 +215,6 @@ class Tour {
     }
   }
 
-  /// The shipped assignments ask lessons of 0.2.0.
   void homework(const std::string& file) {
     window_.open(file);
     window_.perform(cmd::StartHomework{"Student"});

@@ -310,11 +310,12 @@ class HomeworkController final : public Controller {
   }
 
   /// True if the lesson is beyond this open question, and record_predictions() would leave it open.
-  bool has_jumped_over(const course::StepPlace& question, size_t number) const {
+  bool has_jumped_over(const course::StepPlace& question) const {
     const course::StepPlace here = shown_place(document());
     if (question.segment != here.segment) return question.segment < here.segment;
     const course::Quiz quiz = document().session()->quiz(question.step);
-    return quiz.answer && !quiz.chosen && !pending_.contains(number);
+    return quiz.answer && !quiz.chosen &&
+           !pending_.contains(assessment::question_number(*document().lesson(), question));
   }
 
   /// Takes back a jump, such as End in Details, before it can show an answer that would still earn marks.
@@ -326,16 +327,18 @@ class HomeworkController final : public Controller {
     std::set<size_t> open;
     for (const assessment::ScoredQuestion& question : state_.questions[item]) open.insert(question.number);
     for (const auto& [number, answer] : state_.work_on(item).answers) open.erase(number);
-    std::optional<course::StepPlace> first;
-    for (const course::StepPlace& place : course::script_steps(*lesson)) {
-      const size_t number = assessment::question_number(*lesson, place);
-      if (!open.contains(number)) continue;
-      if (!first) first = place;
-      if (!has_jumped_over(place, number)) continue;
-      pending_ = {{*open.begin(), {}}};
-      workspace_.run(go_to(*lesson, *first));
-      return notify("homework.answer_first");
+    const std::vector<course::StepPlace> steps = course::script_steps(*lesson);
+    const auto is_open = [&](const auto& step) { return open.contains(assessment::question_number(*lesson, step)); };
+    if (std::none_of(steps.begin(), steps.end(),
+                     [&](const auto& step) { return is_open(step) && has_jumped_over(step); }))
+      return;
+    for (const auto& [number, answer] : pending_) {
+      if (answer != course::CheckpointAnswer() && open.erase(number) > 0) record_answer(item, number, answer);
     }
+    if (open.empty()) return;
+    pending_ = {{*open.begin(), {}}};
+    workspace_.run(go_to(*lesson, *std::find_if(steps.begin(), steps.end(), is_open)));
+    notify("homework.answer_first");
   }
 
   /// A prediction can be changed until the run reveals its answer.

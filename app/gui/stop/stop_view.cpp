@@ -129,7 +129,8 @@ void StopView::draw_picture(const gui::Frame& frame, const Exhibit& exhibit, siz
   constexpr float kPictureEm = 19;  // More height does not make a picture legible.
   const gui::Ui& ui = frame.ui;
   const turns::Display& display = exhibit.follows_run ? frame.model<turns::TurnState>().display : stills_.at(index);
-  const bool captioned = exhibit.follows_run && !frame.view.votes_below_picture();
+  const bool captioned =
+      exhibit.follows_run ? !frame.view.votes_below_picture() : frame.view.screen.subject == screen::Subject::kPage;
   const storyboard::Room room = {&ui.fonts, {rect.w, rect.h}, scale_.picture, scale_.least, ui.language, captioned};
   if (index == 0 && !exhibit.draw) picture_px_ = storyboard::usual_px(display.shown(), room);
   // Sliders stay, so that they do not vanish while they are dragged.
