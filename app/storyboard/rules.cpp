@@ -201,6 +201,7 @@ class PictureCheck {
       check_labels(picture);
       check_drawn(still.shown, picture);
       if (branch.outcome->harms && still.shown.damage.empty()) complain("error.choice.no_damage");
+      if (played_turn(place)->choices[place.tried->option].explanation) continue;
       still.shown.hide_results();
       const Labels labels =
           labels_of(views::compose({branch.run, branch.end(), branch.run.last()}, still.shown, look), measure_);

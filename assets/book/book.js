@@ -232,7 +232,7 @@ function setUpLesson() {
     current = index;
     steps[current].classList.add("current");
     all(".verdict", steps[current]).forEach(judge);
-    for (const step of steps.slice(current, current + 2)) all("img", step).forEach((image) => (image.loading = "eager"));
+    for (const step of steps.slice(current, current + 2)) all("figure img", step).forEach((image) => (image.loading = "eager"));
     showFocus(steps[current]);
     updateControls();
     requestAnimationFrame(markHiddenText);

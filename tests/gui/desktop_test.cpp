@@ -43,7 +43,7 @@ void drag_left(const Screen& screen, const Spot& spot) {
   REQUIRE(spot.x > 0);
   std::vector<std::string> command = moved(spot);
   command.insert(command.end(), {"sleep", "0.15", "mousedown", "1", "sleep", "0.1"});
-  for (int i = 0; i < 10; ++i) command.insert(command.end(), {"mousemove_relative", "--", "-40", "0", "sleep", "0.05"});
+  for (int i = 0; i < 10; ++i) command.insert(command.end(), {"mousemove_relative", "--", "-80", "0", "sleep", "0.05"});
   command.insert(command.end(), {"mouseup", "1"});
   CHECK(screen.run(command, 10).exit_code == 0);
 }

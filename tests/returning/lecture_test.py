@@ -145,7 +145,7 @@ class WholeLecture(LectureCase):
         teacher.press("k")  # The lesson behind the slide takes no faults.
         example = teacher.turn(NEXT)
         self.assertTrue(example.shows("The last ticket is sold twice") and not example.shows("vote/code"))
-        self.assertTrue(teacher.turn(NEXT).shows("Send the orders"))
+        self.assertTrue(teacher.turn(NEXT).shows("sells 20 + 10"))
         self.assertTrue(teacher.turn(BACK).shows("The last ticket is sold twice"))
 
         teacher.jump(5, 1)

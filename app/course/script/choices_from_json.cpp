@@ -86,10 +86,8 @@ class ChoiceReader : public StepPartReader {
       }
     }
     choice.from = conditions(value, place, "from");
-    each(value, "outcomes", place, [&](const Json& one, const Place& at) {
-      choice.outcomes.push_back(outcome_of(one, at));
-      choice.outcomes.back().picture = picture_of(one, at);
-    });
+    each(value, "outcomes", place,
+         [&](const Json& one, const Place& at) { choice.outcomes.push_back(outcome_of(one, at)); });
     if (value.contains("explanation"))
       choice.explanation = outcome_of(value.at("explanation"), place.at("explanation"));
   }
@@ -101,9 +99,12 @@ class ChoiceReader : public StepPartReader {
   }
 
   ChoiceOutcome outcome_of(const Json& value, const Place& place) {
-    return {conditions(value, place), text_with_values(value.at("label"), place.at("label")),
-            text_with_values(value.at("text"), place.at("text")), value.value("harms", false),
-            value.value("at_end", !value.contains("when"))};
+    return {conditions(value, place),
+            text_with_values(value.at("label"), place.at("label")),
+            text_with_values(value.at("text"), place.at("text")),
+            value.value("harms", false),
+            value.value("at_end", !value.contains("when")),
+            picture_of(value, place)};
   }
 
   /// Without a "show" list of its own, an outcome draws what its step draws.

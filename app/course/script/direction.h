@@ -23,7 +23,7 @@ struct ChoiceOutcome {
   Text text;
   bool harms = false;
   bool at_end = false;                            ///< the conditions are tested only at the end of the branch
-  std::shared_ptr<const Direction> picture = {};  ///< nullptr in an explanation
+  std::shared_ptr<const Direction> picture = {};  ///< nullptr in an automatic outcome
 
   bool operator==(const ChoiceOutcome& other) const;
 };

@@ -41,6 +41,7 @@ class ChoiceController final : public Controller {
   void press(size_t index) {
     const script::Turn* turn = workspace_.models.get<turns::TurnState>().turn;
     if (turn == nullptr || index >= turn->choices.size() || !document().has_steps()) return;
+    if (view_.tried && view_.tried->option == index) return;
     const bool is_pick = turn->kind == script::TurnKind::kPick;
     const bool opens = opens_outcome(*turn, index);
     if (is_pick && !view_.tried) answer(index, opens);

@@ -20,6 +20,20 @@ bool is_timing_out(const EventScan& scan, const trace::Event& event) {
   return false;
 }
 
+/// Whether the client had this many locks already, and had only suspended them while it was disconnected.
+bool regains_locks(const EventScan& scan, const trace::Event& event, const trace::ClientRow& now) {
+  for (int64_t index = event.index - 1; index >= 0; --index) {
+    if (scan.run.lane_at(index) != event.lane) continue;
+    const EventKind kind = scan.run.kind_at(index);
+    if (kind == EventKind::kReleased || kind == EventKind::kTimedOut) return false;
+    if (kind != EventKind::kDisconnected) continue;
+    const trace::Snapshot before = scan.run.snapshot(scan.run.index_at(scan.run.time_at(index) - 1));
+    const trace::ClientRow* row = trace::find(before.clients, event.lane);
+    return row != nullptr && row->session == now.session && row->locks_held >= now.locks_held;
+  }
+  return false;
+}
+
 i18n::Key acquire_words(const EventScan& scan, const std::string& client) {
   const trace::Truth truth = trace::truth_for(trace::truth_of(scan.now(), scan.run.lock_path()), scan.row_of(client));
   const recipes::Traits traits = views::traits_in(scan.run, client);
@@ -48,7 +62,8 @@ void classify_belief(EventScan& scan, trace::Event event, const trace::ClientRow
     event.data.what = recipes::kOneOfSeveral;
     event.data.path = locks[std::min(static_cast<size_t>(now.locks_held), locks.size()) - 1];
   }
-  if ((holds || now.locks_held > before.locks_held) && before.belief != trace::Belief::kSuspended)
+  const bool has_more = now.locks_held > before.locks_held && !regains_locks(scan, event, now);
+  if ((holds || has_more) && before.belief != trace::Belief::kSuspended)
     scan.add(Happening::kAcquire, event, event.lane, acquire_words(scan, event.lane));
   if (now.belief == before.belief) return;
   if (now.belief == trace::Belief::kReleasing && now.call_site == trace::CallSite::kUncommitted)

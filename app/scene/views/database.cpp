@@ -60,7 +60,8 @@ std::vector<ShownWrite> shown_writes(const Sheet& sheet) {
     const trace::Counters& counts = snapshot.counters;
     const bool has_culprit = counts.stale_writes_accepted + counts.writes_repeated + counts.writes_refused > 0;
     const bool is_damage = sheet.shown.damages(pointer) && sheet.shown.damages("/resources/" + row.resource);
-    if (is_damage && !has_culprit && number == std::to_string(snapshot.ledger.size())) write.role = Role::kDanger;
+    if (is_damage && (!has_culprit || row.stale) && number == std::to_string(snapshot.ledger.size()))
+      write.role = Role::kDanger;
     const int64_t verdict = scene::verdict_event(sheet.moment.run, count);
     if (row.stale && traits_in(sheet.moment.run, row.client).contends)
       write.state = stale_write_state(scene::staleness_of(sheet.moment.run, verdict)), write.role = Role::kDanger;
@@ -218,8 +219,11 @@ void add_database(Sheet& sheet, scene::Rect rect) {
   const auto& ledger = sheet.moment.snapshot.ledger;
   const bool is_overruled =
       scene::is_forced(sheet.moment.run, scene::verdict_event(sheet.moment.run, std::ssize(ledger)));
-  // The value is right if the damage is a write that the user has rejected, or the load behind a cache.
-  const bool is_intact = (is_overruled && !ledger.rbegin()->second.accepted) || sheet.shown.has("/facts/workers");
+  // The value is right if the damage is a write that is rejected or still to come, or the load behind a cache.
+  const trace::Counters& counts = sheet.moment.snapshot.counters;
+  const bool is_unwritten = is_database && (ledger.empty() || !ledger.rbegin()->second.accepted);
+  const bool is_intact =
+      (is_unwritten && counts.stale_writes_accepted + counts.writes_repeated == 0) || sheet.shown.has("/facts/workers");
   sheet.add("resource/" + spec.id, rect, std::move(pointers), [&](scene::Canvas& canvas) {
     const bool is_wrong = sheet.shown.damages(pointer) && !is_intact;
     const scene::Rect lid = {rect.x, rect.y, rect.w, (has_rule ? 3.2F : is_low ? 1.9F : 2.2F) * u};

@@ -90,8 +90,10 @@ std::vector<QueueNode> shown_queue(const Sheet& sheet) {
     const std::string client = owner.empty() ? creator(parent + name) : client_of(owner);
     const trace::ClientRow* row = trace::find(snapshot.clients, client);
     // The label waits for the client's own conclusion, which is a key event of its own.
-    const bool knows = row != nullptr && row->belief != trace::Belief::kWaiting &&
-                       row->belief != trace::Belief::kAcquiring && !recipes::owns_nothing(row->belief) &&
+    const bool is_waiting =
+        row == nullptr || ((row->belief == trace::Belief::kWaiting || row->belief == trace::Belief::kAcquiring) &&
+                           row->call_site != trace::CallSite::kSecondAcquire);
+    const bool knows = !is_waiting && !recipes::owns_nothing(row->belief) &&
                        trace::place_of(truth, client) == &name - truth.queue.data();
     nodes.push_back({parent + name, client, knows && trace::holds_in(truth, client), false,
                      name == truth.queue.front() && truth.holders.size() < 2 && !node_number(name).empty()});

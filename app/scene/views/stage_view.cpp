@@ -98,7 +98,11 @@ class StageView {
     std::vector<size_t> columns;
     for (const QueueNode& node : nodes_)
       columns.push_back(std::max(column_of(node.client), columns.empty() ? 0 : columns.back() + 1));
-    const bool fits = columns.empty() || columns.back() < shown_.cast.size();
+    const auto is_left_of = [&](const QueueNode& one, const QueueNode& other) {
+      return column_of(one.client) < column_of(other.client);
+    };
+    const bool fits = std::is_sorted(nodes_.begin(), nodes_.end(), is_left_of) &&
+                      (columns.empty() || columns.back() < shown_.cast.size());
     const float margin = std::clamp((sheet_.look.on_phone() ? 0.1F : 0.16F) * pitch_, 0.5F * u_, 0.95F * u_);
     const float pitch = std::min(pitch_, box_.w / static_cast<float>(std::max<size_t>(1, nodes_.size())));
     for (size_t i = 0; i < nodes_.size(); ++i) {
@@ -259,6 +263,14 @@ class StageView {
   }
 
   /// The time until the server expires the session, unless it hears from the client.
+  bool heartbeats_arrive(const std::string& session, const std::string& client) const {
+    const trace::ClientRow* row = trace::find(snapshot_.clients, client);
+    if (row == nullptr || row->session != session || row->connection != trace::Connection::kConnected) return false;
+    const trace::LinkRow* link = trace::find(snapshot_.links, client + ">" + row->server);
+    return (row->process == trace::Process::kRunning || row->process == trace::Process::kHung) && link != nullptr &&
+           !link->cut && !link->held;
+  }
+
   void draw_session(const std::string& id, const trace::SessionRow& session) {
     Rect rect = cell(column_of(session.client), 0, 2.3F, 0.3F * u_);
     rect.y = box_.y + (shown_.has_lock_grid ? 0.5F : 6.1F) * u_;
@@ -276,7 +288,10 @@ class StageView {
           is_displaced || (nodes_[i].client != session.client && rect.contains({node_rects_[i].center().x, rect.y}));
     const std::string whose = is_displaced ? session.client + ": " : "";
     const bool lives = session.life == trace::SessionLife::kLive;
-    const float share = time_left(session, snapshot_.time_us);
+    // Between two heartbeats, a draining timer would read as a session that is about to expire.
+    const bool is_steady =
+        lives && !shown_.has("/sessions/" + id + "/heard_us") && heartbeats_arrive(id, session.client);
+    const float share = is_steady ? 1 : time_left(session, snapshot_.time_us);
     const bool is_expired = session.life == trace::SessionLife::kExpired;
     const i18n::Key ended = is_expired ? "picture.session.expired" : "picture.session.closed";
     const std::string timeout = seconds_text(session.timeout_us, sheet_.look.language);

@@ -389,11 +389,9 @@ class TimelineView {
       writes.back().stale = row.repeated || (row.stale && traits_in(sheet_.moment.run, row.client).contends);
       if (row.adds) writes.back().value += before;
     }
-    // Red means damage. If no write was stale or repeated, the last value stands for it.
+    // Red means damage: the stale or repeated writes, and the value that remains.
     const bool harms = sheet_.shown.damages("/resources/" + spec.id);
-    const bool has_culprit = std::any_of(writes.begin(), writes.end(), [](const auto& write) { return write.stale; });
-    for (trace::LedgerRow& write : writes)
-      write.stale = harms && (has_culprit ? write.stale : &write == &writes.back());
+    for (trace::LedgerRow& write : writes) write.stale = harms && (write.stale || &write == &writes.back());
     sheet_.add("resource/" + spec.id, all, {"/resources/" + spec.id}, [&](scene::Canvas& canvas) {
       draw_rejections(canvas, all);
       canvas.text({0.3F * u_, all.y, left_ - 0.6F * u_, all.h}, spec.label.in(sheet_.look.language),
