@@ -158,6 +158,8 @@ views::Shown outcome_shown(const AtStep& place, i18n::Language language) {
   views::Shown shown =
       shown_in(branch.run.header().scenario, *place.lesson, place.segment.value_or(0),
                own != nullptr ? *own : place.current.step->direction.value_or(script::Direction()), language);
+  shown.spares_data =
+      branch.run.last().counters.writes_accepted == branch.run.snapshot(branch.from).counters.writes_accepted;
   if (own == nullptr) shown.hide_results();
   reserve_width(shown, branch.run, branch.end(), language);
   return shown;

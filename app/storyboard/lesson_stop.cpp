@@ -73,6 +73,9 @@ Still directed_still(const AtStep& place, const Reader& reader, const script::Di
   }
   if (place.has_moved || !place.narrates) shown.hide_results();
   reserve_width(shown, *place.run, place.at, reader.language);
+  // What a client did last could read as what it should do next.
+  if (offered != nullptr && offered->kind == script::TurnKind::kPick && offered->has_outcomes())
+    return still_of(*place.run, place.at, shown);
   return still_of(*place.run, place.at, shown,
                   motion::direct(*place.run, place.from, place.at, shown, reader.language).caption());
 }

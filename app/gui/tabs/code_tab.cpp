@@ -342,8 +342,12 @@ class CodeTab final : public TabContent {
     } else {
       paragraph(frame.ui, frame.words("gui.code.no_quote"), kSmallDim);
     }
-    if (const scenario::Result<course::Example>& example = example_in(file))
-      code_block(frame.ui, {.code = example.value().code, .language = "java", .copy_id = "code/copy/lesson", .title = file});
+    const scenario::Result<course::Example>& example = example_in(file);
+    if (!example) return;
+    std::string code = example.value().code;
+    if (const size_t last = code.rfind("\nimport "); last != std::string::npos)  // They would fill the tab.
+      code.erase(0, code.find_first_not_of('\n', code.find('\n', last + 1)));
+    code_block(frame.ui, {.code = code, .language = "java", .title = file});
   }
 
   void draw_graded(const Frame& frame) {

@@ -242,7 +242,7 @@ class CodeView {
           {box.x + 0.6F * u_ + pitch * static_cast<float>(index), box.y + 2.1F * u_, pitch - 1.2F * u_, 3.3F * u_});
     }
     if (nodes.empty()) add_named_znodes(sheet_, {box.x, box.y + 2 * u_, box.w, 3.6F * u_});
-    if (add_watches(sheet_, nodes, [this](const std::string& client) { return cards_[client]; }))
+    if (add_watches(sheet_, nodes, [this](const std::string& client) { return cards_[client]; }) && !nodes.empty())
       add_watch_legend(sheet_, box, box.right());
   }
 

@@ -59,7 +59,8 @@ std::vector<ShownWrite> shown_writes(const Sheet& sheet) {
     write.data.value = row.value;
     const trace::Counters& counts = snapshot.counters;
     const bool has_culprit = counts.stale_writes_accepted + counts.writes_repeated + counts.writes_refused > 0;
-    const bool is_damage = sheet.shown.damages(pointer) && sheet.shown.damages("/resources/" + row.resource);
+    const bool is_damage =
+        !sheet.shown.spares_data && sheet.shown.damages(pointer) && sheet.shown.damages("/resources/" + row.resource);
     if (is_damage && (!has_culprit || row.stale) && number == std::to_string(snapshot.ledger.size()))
       write.role = Role::kDanger;
     const int64_t verdict = scene::verdict_event(sheet.moment.run, count);
@@ -221,7 +222,8 @@ void add_database(Sheet& sheet, scene::Rect rect) {
       scene::is_forced(sheet.moment.run, scene::verdict_event(sheet.moment.run, std::ssize(ledger)));
   // The value is right if the damage is a write that is rejected or still to come, or the load behind a cache.
   const trace::Counters& counts = sheet.moment.snapshot.counters;
-  const bool is_unwritten = is_database && (ledger.empty() || !ledger.rbegin()->second.accepted);
+  const bool is_unwritten =
+      is_database && (sheet.shown.spares_data || ledger.empty() || !ledger.rbegin()->second.accepted);
   const bool is_intact =
       (is_unwritten && counts.stale_writes_accepted + counts.writes_repeated == 0) || sheet.shown.has("/facts/workers");
   sheet.add("resource/" + spec.id, rect, std::move(pointers), [&](scene::Canvas& canvas) {

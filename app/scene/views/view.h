@@ -60,6 +60,7 @@ struct Shown {
   float least_em = 0;                      ///< the width that its labels need, in multiples of the text size
   bool harms = false;                      ///< a slider's outcome is bad
   std::vector<Note> notes = {};
+  bool spares_data = false;  ///< the damage is not to what the database has accepted
 
   /// They are true only at the step's own moment.
   void hide_results();
