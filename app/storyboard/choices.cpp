@@ -70,6 +70,12 @@ Consequence consequence_at(const AtStep& place, i18n::Language language) {
     if (outcome->picture && !outcome->picture->benefit.in(language).empty()) result.tone = Tone::kGood;
     if (outcome->harms) result.tone = Tone::kHarmful;
   }
+  const course::Quiz& quiz = place.current.quiz;
+  if (played_turn(place)->kind == script::TurnKind::kPick && quiz.right && quiz.chosen == place.tried->option) {
+    const bool is_right = quiz.chosen == quiz.right;
+    if (is_right && result.tone == Tone::kHarmful) result.mark = i18n::tr(language, "choice.still_right");
+    if (!is_right && result.tone != Tone::kHarmful) result.mark = i18n::tr(language, "choice.still_wrong");
+  }
   if (!choice.from.empty()) result.note = i18n::tr(language, "choice.new_run");
   if (!is_simulated(place)) result.note = i18n::tr(language, "choice.simulated");
   if (choice.explanation) result.note = i18n::tr(language, "choice.not_played");
@@ -189,6 +195,7 @@ void add_choices(const AtStep& place, const Reader& reader, Stop& stop) {
   mark_tried(place, reader, stop.question ? stop.question->options : stop.actions);
   if (stop.question) stop.question->hint.clear();
   stop.headline = stop.text = stop.summary = "";
+  if (tried_choice(place).patched) stop.run_title.clear();
   stop.outcome.reset();
   stop.consequence = consequence_at(place, reader.language);
   stop.figures = {{[place, language = reader.language] { return outcome_still(place, language); }}};

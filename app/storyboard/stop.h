@@ -58,6 +58,7 @@ struct Consequence {
   std::string text = {};  ///< Markdown
   Tone tone = Tone::kNeutral;
   std::string note = {};  ///< says that its run is not the one that was on screen
+  std::string mark = {};  ///< how the learner's answer is marked, if the tone suggests the opposite
 
   /// The headline's color.
   scene::Role role() const;

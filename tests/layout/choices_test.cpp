@@ -82,6 +82,29 @@ TEST_CASE("Back closes an outcome, and Continue says that the lesson takes its o
   CHECK(window.app().document().snapshot().clients.at("B").process == trace::Process::kRunning);
 }
 
+TEST_CASE("Details says that it does not show the outcome, and the arrow keys leave it as Back and Continue do") {
+  Chooser window("L18");
+  window.perform(gui::cmd::ShowRouteStep{1});
+  for (const char* key : {"2", "enter", "shift+u"}) window.press(key);
+  CHECK(window.items().on_screen("own run"));
+  window.press("shift+u");
+  CHECK(window.items().on_screen("lesson/outcome"));
+  window.press("left");
+  CHECK(window.items().on_screen("turn/2"));
+  for (const char* key : {"2", "enter", "right"}) window.press(key);
+  window.watch();
+  CHECK(window.stop().id == "a-paused");
+}
+
+TEST_CASE("a safe outcome of a wrong answer says that the answer is wrong") {
+  Chooser window("L22");
+  window.perform(gui::cmd::ShowRouteStep{2});
+  window.click("lesson/option/1");
+  window.watch();
+  CHECK(window.tone() != storyboard::Tone::kHarmful);
+  CHECK(window.items().on_screen("Your answer is incorrect"));
+}
+
 TEST_CASE("the side panel says something from the first frame of a motion") {
   Chooser window("L18");
   window.press("enter");

@@ -31,6 +31,7 @@ void add_consequence(Blocks& blocks, const storyboard::Consequence& consequence)
   const gui::Style style = {.font = scene::Font::kBold, .ink = {.role = consequence.role()}};
   blocks.push_back({.size = layout::Size::kQuestion, .runs = {{consequence.headline, style}}, .id = "lesson/outcome"});
   blocks.push_back({.markdown = consequence.text});
+  blocks.push_back(note(consequence.mark, false, scene::Role::kAccent));
   blocks.push_back(note(consequence.note));
 }
 

@@ -71,7 +71,7 @@ Content with_options(const gui::Frame& frame, storyboard::Stop stop) {
     bind_press(option, index);
   };
   if (stop.consequence && frame.model<turns::TurnState>().is_trying)
-    stop.consequence->headline = stop.consequence->text = "";
+    stop.consequence = storyboard::Consequence{.headline = "", .note = stop.consequence->note};
   // A phone has no room to list the buttons of its picture again.
   if (frame.view.narrow && !stop.consequence && !stop.actions.empty() && !stop.turn->choices.front().on.empty())
     stop.actions.clear();
@@ -106,6 +106,8 @@ void add_learner_notes(const gui::Frame& frame, const storyboard::Stop& stop, Bl
   if (const auto& why = frame.model<gui::RouteState>().why_simulated)
     text.insert(text.begin() + kPositionBlocks,
                 note(frame.say("route.simulated_because", {why->in(frame.ui.language)})));
+  if (frame.view.tried)
+    text.insert(text.begin() + kPositionBlocks, note(frame.words("choice.own_run"), false, scene::Role::kWarn));
   if (stop.turn != nullptr) add_turn_notes(frame, *stop.turn, text);
   if (gui::homework_needs_answer(*frame.models, frame.document))
     text.push_back(note(frame.words("homework.answer_first"), true));

@@ -185,6 +185,7 @@ class TurnController final : public Controller {
     if (stop.turn != nullptr) turn_ = *stop.turn;
     state_.turn = stop.turn != nullptr ? &turn_ : nullptr;
     state_.asks = stop.question.has_value();
+    state_.shows_outcome = stop.consequence.has_value() && switches().holds_outcomes;
     state_.numbered.clear();
     if (stop.question && turns::plays_answers(stop.turn)) {
       for (const storyboard::Option& option : stop.question->options) state_.numbered.push_back(option.index);

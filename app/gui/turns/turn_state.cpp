@@ -27,6 +27,8 @@ gui::AnyCommand with_turn_keys(const TurnState& state, const gui::AnyCommand& co
     return cmd::PressControl{command.as<cmd::Answer>().option};
   if (command.is<cmd::Answer>() && command.as<cmd::Answer>().option < state.numbered.size())
     return cmd::PressControl{state.numbered[command.as<cmd::Answer>().option]};
+  if (state.shows_outcome && command.is<cmd::StepForward>()) return cmd::NextStep{};
+  if (state.shows_outcome && command.is<cmd::StepBack>()) return cmd::PreviousStep{};
   if (!state.experiment) return command;
   const std::vector<size_t>& positions = state.experiment->positions();
   const auto moved = [&](size_t slider, int64_t by) {

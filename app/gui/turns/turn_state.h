@@ -24,6 +24,7 @@ struct TurnState {
   std::vector<size_t> numbered = {};  ///< the options of a played pick, in the order of their keys
   i18n::Text taken = {};              ///< the option that the motion to the next stop plays
   bool returns = false;               ///< that motion follows the outcome of another option
+  bool shows_outcome = false;
 
   /// What to save of the sliders; empty unless one has moved.
   std::vector<std::vector<size_t>> slider_history() const {
@@ -36,7 +37,7 @@ std::optional<size_t> own_option(const script::Turn& turn);
 /// Whether answering the question of this turn, which may be nullptr, plays the answer.
 bool plays_answers(const script::Turn* turn);
 
-/// During a turn, the arrow keys move sliders, and the number keys press the buttons of an act.
+/// During a turn, the arrow keys move sliders or leave an outcome, and the number keys press the buttons of an act.
 gui::AnyCommand with_turn_keys(const TurnState& state, const gui::AnyCommand& command);
 
 }  // namespace lockstep::turns
