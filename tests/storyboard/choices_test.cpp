@@ -133,6 +133,30 @@ TEST_CASE("the database does what the learner decides, for one write") {
   }
 }
 
+TEST_CASE("an outcome claims no lock that was never lost, and no damage to data that it did not write") {
+  const Staged locks(lesson_json("L50-two-locks"));
+  const storyboard::AtStep restart = options_at(locks, locks.stop("deadlock")).at(1);
+  constexpr i18n::Language kEnglish = i18n::Language::kEn;
+  for (const motion::Shot& shot : outcome_motion(restart, outcome_shown(restart, kEnglish), kEnglish).shots)
+    CHECK_THAT(shot.caption, !Catch::Contains("is first for"));
+  const Staged tokens(lesson_json("L20-equal-tokens"));
+  const auto verdicts = options_at(tokens, tokens.stop("first-write"));
+  CHECK_FALSE(outcome_shown(verdicts.at(0), kEnglish).spares_data);
+  CHECK(outcome_shown(verdicts.at(2), kEnglish).spares_data);
+}
+
+TEST_CASE("a node does not move backward when another leaves the queue") {
+  const Staged staged(lesson_json("L13-fairness"));
+  const auto left_edge = [&](const char* step) {
+    const views::Picture picture = staged.board.picture(staged.stop(step), staged.look, false);
+    const auto node = std::find_if(picture.sprites.begin(), picture.sprites.end(),
+                                   [](const views::Sprite& one) { return one.id.ends_with("lock-0000000001"); });
+    REQUIRE(node != picture.sprites.end());
+    return node->rect.x;
+  };
+  CHECK(left_edge("d-leaves") <= left_edge("b-queued-last"));
+}
+
 TEST_CASE("every core lesson has a real decision, and at most ten acts have one button") {
   const std::string folder = scenario::data_folder() + "/lessons";
   std::vector<scenario::Problem> problems;
