@@ -94,6 +94,7 @@ class Bench {
   bool look_at(const View& view) {
     app_.view().interactive = app_.view().follows_routes = view.lesson != nullptr;
     chooses_ = view.chooses;
+    app_.view().saved["reduced_motion"] = chooses_;  // The first frame of a fade would draw almost nothing.
     if (view.lesson != nullptr) return look_at_lesson(view);
     demo_ = view.clients == 0;
     if (demo_) return true;

@@ -138,7 +138,7 @@ TEST_CASE("an outcome claims no lock that was never lost, and no damage to data 
   const storyboard::AtStep restart = options_at(locks, locks.stop("deadlock")).at(1);
   constexpr i18n::Language kEnglish = i18n::Language::kEn;
   for (const motion::Shot& shot : outcome_motion(restart, outcome_shown(restart, kEnglish), kEnglish).shots)
-    CHECK_THAT(shot.caption, !Catch::Contains("is first for"));
+    CHECK_THAT(shot.caption, !Catch::Contains("holds that lock"));
   const Staged tokens(lesson_json("L20-equal-tokens"));
   const auto verdicts = options_at(tokens, tokens.stop("first-write"));
   CHECK_FALSE(outcome_shown(verdicts.at(0), kEnglish).spares_data);

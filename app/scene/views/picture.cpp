@@ -46,7 +46,8 @@ Shape moved_towards(Shape shape, const Shape& goal, float share) {
 /// Text is gone at half opacity, so that an old and a new label are never seen on top of each other.
 void add_faded(Sprite& sprite, Shape shape, float opacity) {
   if (std::holds_alternative<scene::Text>(shape)) opacity = 2 * opacity - 1;
-  if (opacity <= 0) return;
+  constexpr float kInvisible = 0.02F;  // Such shapes would pile up when one fade interrupts another.
+  if (opacity < kInvisible) return;
   std::visit(overloaded{[&](scene::Text& text) { text.ink.opacity *= opacity; },
                         [&](auto& other) {
                           other.stroke.ink.opacity *= opacity;
