@@ -53,7 +53,7 @@ class Window(WindowCase):
             keys("up", "up", "up", "up", "enter"), see("Correct", "The bug is on line 14."),
             keys("1"), see("owner.equals(jedis.get(KEY))"), not_see("are two commands"),
             keys("enter"), see("are two commands"),
-            keys("enter"), see("As written", "review/back"), click("review/back"),
+            keys("enter"), see("your choice", "review/back"), click("review/back"),
             keys("n", "0"), see("Correct", "This listing has no bug."),
             keys("backspace"), see("1 of 16 passed"), click("review/R03"), keys("0", "2", "enter"))
         right, wrong = ({"day": "2026-03-02", "right": value} for value in (True, False))

@@ -63,6 +63,9 @@ class PhoneCase(unittest.TestCase):
             items = self.items()
             if any(self.page.shows(one) for one in until):
                 return answered
+            if "lesson/outcome" in items or self.page.shows("your choice"):
+                self.page.tap("lesson/next")
+                continue
             asks = items.get("lesson/option/1", {}).get("enabled")
             if asks:
                 answered += 1

@@ -10,6 +10,7 @@
 namespace lockstep::gui {
 
 std::string Student::read() {
+  if (!wait_for_live_run()) return "the live run did not reach its first step";
   const course::Session& session = *app_.document().session();
   const bool asks = app_.view().follows_routes ? session.asks() : session.shown().predict.has_value();
   // The answer varies with the stop, so that both verdicts occur.
