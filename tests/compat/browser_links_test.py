@@ -29,7 +29,11 @@ class Links(unittest.TestCase):
         self.assertEqual(("", self.moments[first]), (self.page.banner(), self.page.evaluate("app.moments()")))
         for link, moments in self.moments.items():
             with self.subTest(link):
-                self.assertEqual(["", moments], self.page.evaluate(OPEN, link))
+                problem, shown = self.page.evaluate(OPEN, link)
+                # As in released_course_test.cpp: comparisons and the corrected runs keep their runs, not their events.
+                if " " in moments or moments.startswith(("R03/", "R11/")):
+                    moments, shown = ([one.rpartition("/")[0] for one in both.split()] for both in (moments, shown))
+                self.assertEqual(("", moments), (problem, shown))
         self.assertEqual([], self.page.errors())
 
 

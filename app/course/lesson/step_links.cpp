@@ -117,7 +117,7 @@ class StepLinkReader {
         const bool judges = stop.verdict && stop.at == event && (has_verdict_ || !stop.narrates);
         const std::tuple rank = {stop.at, judges == has_verdict_, step.beat.id == id};
         if (!best && stop.at > event && step.place.step == 0 && step.beat.id == id) {  // The run now opens later.
-          best = {{step.place, event}};
+          best = LinkedStep{{step.place, event}};
           best_rank = {event, false, false};
         }
         if (stop.at > event || !(stop.narrates || judges) || (best && rank <= best_rank)) continue;
