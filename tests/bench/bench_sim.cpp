@@ -1,13 +1,17 @@
 // bench_sim [EVENTS] [REPEATS]: what an event of the simulator costs, by the number of clients.
 #include <cstdio>
 #include <cstdlib>
+#include <sstream>
 #include <vector>
 
 #include "bench/measure.h"
 #include "bench/queues.h"
 #include "platform/large_pages.h"
 #include "play/history.h"
+#include "play/run.h"
 #include "play/scheduler.h"
+#include "scenario/reading.h"
+#include "trace/summary/summary_text.h"
 
 namespace lockstep::bench {
 namespace {
@@ -99,6 +103,41 @@ void run(int64_t events, int repeats) {
   table.print();
 }
 
+/// What `play --brief` spends on an event. Half of the clients take each list of locks.
+double brief_cost(int clients, const std::vector<std::vector<std::string>>& orders) {
+  nlohmann::json source = {{"time_max_ms", 20'000}};
+  for (const auto& locks : orders) {
+    nlohmann::json group = {{"ids", {{"prefix", source.contains("clients") ? "Q" : "P"}, {"count", clients / 2}, {"start_every_ms", 5}}}};
+    if (!locks.empty()) group.update({{"recipe", "multi_lock"}, {"options", {{"locks", locks}, {"gap_ms", 100}}}});
+    source["clients"].push_back(group);
+  }
+  const scenario::Scenario scenario = scenario::scenario_from_json(source, "bench", "").value();
+  const double begin = cpu_seconds();
+  const trace::Trace trace = play::play_to_end(scenario);
+  std::ostringstream out;
+  trace::write_key_events(trace, i18n::Language::kEn, out);
+  trace::write_summary(trace, "", i18n::Language::kEn, out);
+  return (cpu_seconds() - begin) / static_cast<double>(trace.size());
+}
+
+void run_two_locks(int repeats) {
+  Table table({"Two locks: cost per event of a summarized run, as a ratio to one lock", "build/tests/bench/bench_sim"},
+              {"clients", "in the same order", "in opposite orders"});
+  const std::vector<std::string> up = {"/l/0", "/l/1"};
+  const std::vector<std::string> down = {"/l/1", "/l/0"};
+  for (const int clients : {200, 800, 3200}) {
+    std::vector<double> same;
+    std::vector<double> opposite;
+    for (int repeat = 0; repeat < repeats; ++repeat) {
+      const double one = brief_cost(clients, std::vector<std::vector<std::string>>(2));
+      same.push_back(brief_cost(clients, {up, up}) / one);
+      opposite.push_back(brief_cost(clients, {up, down}) / one);
+    }
+    table.add({in_figures(int64_t{clients}), in_figures(median(same)), in_figures(median(opposite))});
+  }
+  table.print();
+}
+
 }  // namespace
 }  // namespace lockstep::bench
 
@@ -111,4 +150,5 @@ int main(int count, char** arguments) {
     return 2;
   }
   lockstep::bench::run(events, repeats);
+  lockstep::bench::run_two_locks(repeats);
 }

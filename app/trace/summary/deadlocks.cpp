@@ -7,45 +7,54 @@
 namespace lockstep::trace {
 namespace {
 
-/// Tells when the cycles may have changed, so that the queues need not be walked after every event.
-/// Waits lead toward the head of a queue. A cycle therefore needs a suspect: a waiter that has another node, or that
-/// waits for a later one.
+/// Who waits for whom. It tells when the cycles may have changed, so that the queues need not be walked after every event.
 class CycleWatch {
  public:
-  bool is_changed_by(std::string_view table, const std::string& id, const Snapshot& now) {
-    if (table == "clients") return read_client(id, now);
-    if (table != "znodes") return false;
-    if (const ZnodeRow* node = find(now.znodes, id)) {
-      if (owners_.emplace(id, node->owner).second) ++nodes_[node->owner];
-      return false;
-    }
-    if (const auto gone = owners_.extract(id)) --nodes_[gone.mapped()];
-    return !suspects_.empty();
+  void touch(std::string_view table, const std::string& id) {
+    if (table == "clients") unread_.insert(id);
+    if (table != "znodes") return;
+    if (auto watchers = watchers_.extract(id)) unread_.merge(watchers.mapped());
+  }
+
+  bool is_idle() const { return unread_.empty(); }
+
+  bool has_changed(const Snapshot& now) {
+    bool changed = false;
+    for (const std::string& id : std::exchange(unread_, {})) changed = read_client(id, now) || changed;
+    return changed;
   }
 
  private:
   bool read_client(const std::string& id, const Snapshot& now) {
     const ClientRow* row = find(now.clients, id);
     const std::string ahead = row == nullptr || row->process == Process::kCrashed ? "" : path_ahead(*row);
-    const std::string before = std::exchange(waits_[id], ahead);
-    if (before == ahead) return false;
-    --waiters_[before];
-    ++waiters_[ahead];
-    const bool had_suspects = !suspects_.empty();
-    suspects_.erase(id);
-    if (row == nullptr || ahead.empty()) return had_suspects;
-    int32_t own = 0;
-    int32_t other = 0;
-    const bool looks_back = zk::sequence_of(row->node, own) && zk::sequence_of(ahead, other) && other > own;
-    if (looks_back || nodes_[row->session] > 1) return suspects_.insert(id).second;
-    return had_suspects && (!before.empty() || waiters_[row->node] > 0);
+    const ZnodeRow* node = find(now.znodes, ahead);
+    const SessionRow* session = node == nullptr ? nullptr : find(now.sessions, node->owner);
+    if (!ahead.empty()) watchers_[ahead].insert(id);
+    const std::string owner = session == nullptr ? "" : session->client;
+    if (owner == waits_for_[id]) return false;
+    const bool was_in_cycle = is_in_cycle(id);
+    waiters_[std::exchange(waits_for_[id], owner)].erase(id);
+    waiters_[owner].insert(id);
+    return was_in_cycle || is_in_cycle(id);
   }
 
-  std::map<std::string, std::string> owners_;  // sessions by znode
-  std::map<std::string, int32_t> nodes_;       // by session
-  std::map<std::string, std::string> waits_;   // znodes by client
-  std::map<std::string, int32_t> waiters_;     // by znode
-  std::set<std::string> suspects_;
+  /// Walks in both directions at once, which is quick at either end of a long queue.
+  bool is_in_cycle(const std::string& id) {
+    std::vector<std::string> behind = {id};
+    for (std::string ahead = waits_for_[id]; !ahead.empty() && !behind.empty(); ahead = waits_for_[ahead]) {
+      if (ahead == id) return true;
+      const std::set<std::string>& next = waiters_[behind.back()];
+      behind.pop_back();
+      behind.insert(behind.end(), next.begin(), next.end());
+    }
+    return false;
+  }
+
+  std::set<std::string> unread_;
+  std::map<std::string, std::string> waits_for_;           // a client, or ""
+  std::map<std::string, std::set<std::string>> waiters_;   // by client
+  std::map<std::string, std::set<std::string>> watchers_;  // by znode
 };
 
 }  // namespace
@@ -58,12 +67,11 @@ std::vector<Deadlock> deadlocks_in(const Trace& trace, Language language) {
   Snapshot::each_table(cursor.snapshot(), [&](const char* name, const auto&) { tables.emplace_back(name); });
   CycleWatch watch;
   std::string current;
-  bool changed = false;
   for (int64_t index = 0; index < trace.size(); ++index) {
+    for (const RowRef& row : trace.touched(index)) watch.touch(tables[row.table], std::string(row.id));
+    if (!trace.ends_moment(index) || watch.is_idle()) continue;
     cursor.seek(index);
-    for (const RowRef& row : trace.touched(index))
-      changed = watch.is_changed_by(tables[row.table], std::string(row.id), cursor.snapshot()) || changed;
-    if (!trace.ends_moment(index) || !std::exchange(changed, false)) continue;
+    if (!watch.has_changed(cursor.snapshot())) continue;
     std::string text = deadlock_text(cursor.snapshot(), language);
     if (text == current) continue;
     if (!current.empty()) all.back().period.to_us = trace.time_at(index);

@@ -13,8 +13,10 @@ HolderTracker::HolderTracker(std::string path, const Snapshot& now) : path_(std:
 
 void HolderTracker::update_node(std::string_view path, const Snapshot& now) {
   std::pair<int32_t, std::string> key(0, zk::name_in(path));
-  if (!zk::sequence_of(key.second, key.first) || zk::parent_of(path) != path_) return;
-  if (const ZnodeRow* node = find(now.znodes, path)) {
+  if (path == "/" || zk::parent_of(path) != path_) return;
+  if (!zk::sequence_of(key.second, key.first)) {
+    had_plain_node_ = true;
+  } else if (const ZnodeRow* node = find(now.znodes, path)) {
     queue_[key] = node->owner;
   } else {
     queue_.erase(key);
@@ -22,7 +24,8 @@ void HolderTracker::update_node(std::string_view path, const Snapshot& now) {
 }
 
 std::vector<std::string> HolderTracker::holders_at(const Snapshot& now) const {
-  if (queue_.empty()) return truth_of(now, path_).holders;  // Redis and single-node locks.
+  // Single-node and Redis locks.
+  if (queue_.empty() && (had_plain_node_ || !now.keys.empty())) return truth_of(now, path_).holders;
   const ZnodeRow* parent = find(now.znodes, path_);
   const int32_t permits = parent == nullptr ? 1 : recipes::permits_in(parent->data);
   std::vector<std::string> holders;

@@ -29,6 +29,7 @@ class HolderTracker {
   std::vector<std::string> holders_at(const Snapshot& now) const;
 
   std::string path_;
+  bool had_plain_node_ = false;                                   // a child without a sequence number
   std::map<std::pair<int32_t, std::string>, std::string> queue_;  // sessions by sequence number and node name
   std::map<std::string, size_t> open_;                            // indexes into holdings_, by client
   std::vector<Holding> holdings_;
