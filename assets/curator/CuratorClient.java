@@ -123,6 +123,13 @@ public final class CuratorClient extends StandardLockInternalsDriver {
       case "reenter":
         mutex.acquire();
         return "done";
+      case "extra":
+        try {
+          mutex.release();
+        } catch (IllegalMonitorStateException e) {
+          return "threw";
+        }
+        throw new IllegalStateException("release() succeeded without the lock");
       case "leave":
         mutex.release();
         return "done";

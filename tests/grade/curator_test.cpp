@@ -40,6 +40,17 @@ TEST_CASE("the Curator lesson's variants hold for real Curator clients", "[live]
   for (size_t variant = 0; variant < 3; ++variant) verify_with_curator("L26-curator-mutex.json", variant);
 }
 
+TEST_CASE("an extra release throws in real Curator, and the next client gets the lock", "[live]") {
+  if (!std::filesystem::exists("/usr/share/java/curator-recipes.jar")) SKIP_TEST("needs libcurator-recipes-java");
+  const scenario::Scenario played = {.servers = {{"zk1"}},
+                                     .clients = {{.id = "A", .options = recipes::ReentrantMutexOptions{.releases = 3}},
+                                                 {.id = "B", .options = recipes::ReentrantMutexOptions{}}}};
+  const auto run = live::play_live(played, {.program = LOCKSTEP_BINARY, .curator = true});
+  if (!run) FAIL(scenario::describe(run.problems().front()));
+  CHECK(run.value().last().clients.at("A").call_site == trace::CallSite::kReleaseThrew);
+  CHECK(run.value().last().clients.at("B").belief == trace::Belief::kReleased);
+}
+
 TEST_CASE("Curator does not stand in for a buggy lock or stop inside acquire") {
   scenario::Scenario played = {.clients = {{.id = "A"}}};
   CHECK_FALSE(scenario::why_not_curator(played).has_value());

@@ -45,6 +45,10 @@ void CuratorApplication::next_line(TimeUs now, recipes::Outputs& out) {
     case Phase::kWork: return job_.next_line(job_plan_, now, state_.token, out);
     case Phase::kLeave:
       if (++releases_ == acquires_) return begin_release();
+      if (releases_ > acquires_) {
+        phase_ = Phase::kReleasing;
+        return curator_.send("extra");
+      }
       if (releases_ == plan_.releases) phase_ = Phase::kEnded;
       return curator_.call("leave");
     case Phase::kRelease: phase_ = Phase::kReleasing; return curator_.send("release");
@@ -65,6 +69,10 @@ void CuratorApplication::on_answer(const std::string& answer, recipes::Outputs& 
     state_.token = std::strtoll(argument.c_str(), nullptr, 10);
     notify(Belief::kHolding, NoticeKind::kAcquired, out);
     enter();
+  } else if (answer == "threw") {
+    phase_ = Phase::kEnded;
+    state_.call_site = trace::CallSite::kReleaseThrew;
+    notify(Belief::kFailed, NoticeKind::kFailed, out, recipes::kNotOwner);
   } else if (answer == "timeout" || answer == "cancelled" || answer == "released") {
     phase_ = Phase::kEnded;
     state_.node.clear();
@@ -79,6 +87,7 @@ void CuratorApplication::on_answer(const std::string& answer, recipes::Outputs& 
       notify(Belief::kReleased, NoticeKind::kLost, out, release_failure_);
     }
     if (lost ? plan_.requeues : ++state_.rounds_done < plan_.rounds) begin_round();
+    if (plan_.reentrant && releases_ == acquires_ && releases_ < plan_.releases) phase_ = Phase::kLeave;
   }
 }
 
