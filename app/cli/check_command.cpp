@@ -106,6 +106,7 @@ void add_picture_problems(course::LessonReport& report) {
 int check_command(const CheckCommand& command) {
   Result<std::vector<std::string>> files = lessons_of(command.files, command.backend != Backend::kLive);
   if (!files) return complain(files.problems());
+  i18n::set_diagnostic_language(command.language);  // The problems in these files are part of the results.
   if (command.backend == Backend::kLive) {
     return live_check_command({command.files, command.language, command.jobs.value_or(1), command.out}, files.value());
   }

@@ -162,7 +162,7 @@ void write_workers(const trace::Snapshot& end, trace::Language language, std::os
 }
 
 /// Reports progress in place on a terminal, and otherwise as a line every few seconds.
-void run(explore::Search& search) {
+void run(explore::Search& search, i18n::Language language) {
   const bool shows = terminal::is_terminal(terminal::Stream::kError);
   constexpr auto kLineInterval = std::chrono::seconds(2);
   auto reported = std::chrono::steady_clock::now();
@@ -172,10 +172,10 @@ void run(explore::Search& search) {
     reported = now;
     const explore::Progress progress = search.progress();
     std::cerr << (shows ? "\r" : "")
-              << i18n::diagnostic("cli.explore.progress", progress.explored, progress.worlds, progress.depth,
+              << i18n::tr(language, "cli.explore.progress", progress.explored, progress.worlds, progress.depth,
                                   progress.bytes >> 20);
     if (const auto expected = search.worlds_expected())
-      std::cerr << i18n::diagnostic("cli.explore.estimate", *expected);
+      std::cerr << i18n::tr(language, "cli.explore.estimate", *expected);
     std::cerr << (shows ? "\033[K" : "\n") << std::flush;
   }
   if (shows) std::cerr << "\r\033[K";
@@ -199,7 +199,7 @@ int explore_within(const ExploreCommand& command, bool bounds_lesson) {
     std::cerr << i18n::tr(command.language, "cli.explore.threads_used", search.threads_used(), command.limits.threads)
               << "\n";
   }
-  run(search);
+  run(search, command.language);
   const std::vector<Finding> findings = search.findings();
   const Finding* breach = shortest_breach(findings);
   const trace::Language language = command.language;

@@ -2,6 +2,7 @@
 #include "cli/command_line.h"
 #include "cli/commands.h"
 #include "cli/options/help.h"
+#include "i18n/hints.h"
 
 namespace lockstep {
 
@@ -13,6 +14,7 @@ void declare_generate(cli::Command& command) {
       .required();
   command.language(command.make<i18n::Language>(), cli::LanguageHint::kNever);
   command.run = [&] {
+    i18n::set_program_name("lockstep");  // These files are for an installed copy.
     cli::Commands commands;
     declare_commands(commands);
     const auto problems = put_out({}, [&](std::ostream& out) { write(commands, out); });

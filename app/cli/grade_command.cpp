@@ -19,8 +19,6 @@
 #include "live/system/ending_signals.h"
 #include "live/system/monotonic.h"
 #include "platform/data_folder.h"
-#include "platform/path_search.h"
-#include "platform/system.h"
 #include "platform/terminal.h"
 #include "platform/user.h"
 #endif
@@ -72,19 +70,10 @@ class SearchMeter {
   size_t width_ = 0;
 };
 
-/// What starts this program in the user's terminal: its whole path, unless it is in the working folder or on PATH.
-std::string typed_program() {
-  const std::string command = platform::program_command();
-  std::filesystem::path path = platform::program_path();
-  std::error_code error;
-  const bool works = command != "lockstep" || std::filesystem::equivalent(path, platform::find_on_path(command), error);
-  return works || path.empty() ? command : grade::shell_word(path.make_preferred().string());
-}
-
 int init_starter(const GradeCommand& command) {
   const auto written = grade::write_starter(command.starter, command.run.out);
   if (!written) return complain(written.problems());
-  std::string next = typed_program() + " grade " + grade::shell_word(written.value()) + " --chapter 3";
+  std::string next = platform::program_command() + " grade " + grade::shell_word(written.value()) + " --chapter 3";
   if (command.language != locale_language())
     next += command.language == i18n::Language::kEn ? " --lang en" : " --lang zh";
   std::cout << i18n::tr(command.language, "grade.starter_written", written.value(), next) << "\n";
@@ -112,7 +101,7 @@ int follow_grading(const GradeCommand& command, grade::Report& report) {
       const grade::CaseResult& result = report.cases[printed];
       meter.clear();
       if (prints_cases) {
-        const std::string text = grade::case_text(result, command.language, typed_program());
+        const std::string text = grade::case_text(result, command.language, platform::program_command());
         std::cout << (grade::shares_next_reason(report, printed) ? text.substr(0, text.find('\n') + 1) : text)
                   << std::flush;
       } else {
@@ -127,9 +116,10 @@ int follow_grading(const GradeCommand& command, grade::Report& report) {
 
 /// The details of each case, with the program's output, go to a file.
 void write_report(const GradeCommand& command, const grade::Report& report, std::ostream& out) {
-  out << (command.verbose ? "\n" : "") << diagnosis::brief_text(report, command.language, typed_program());
-  for (const i18n::Text& note : report.adaptation.notes)
-    out << note.in(command.language) << (&note == &report.adaptation.notes.back() ? "\n" : "  ");
+  out << (command.verbose ? "\n" : "") << diagnosis::brief_text(report, command.language, platform::program_command());
+  for (const i18n::Text& note : report.adaptation.notes) {
+    if (!command.verbose) out << note.in(command.language) << (&note == &report.adaptation.notes.back() ? "\n" : "  ");
+  }
   const std::string path = (std::filesystem::path(command.run.out) / "grade-details.txt").string();
   const auto problems =
       put_out(path, [&](std::ostream& file) { file << grade::student_text(report, command.language); });
@@ -166,11 +156,12 @@ int grade_command(GradeCommand command) {
   }
   if (!report.problems.empty()) {
     for (const i18n::Text& note : report.adaptation.notes) {
-      if (command.format == GradeFormat::kText && !command.verbose) std::cout << note.in(command.language) << "\n";
+      if (command.format == GradeFormat::kText && !command.verbose)
+        std::cout << note.in(i18n::diagnostic_language()) << "\n";
     }
     const int code = complain(report.problems);
     for (const std::string& line : report.compiler_output) std::cerr << line << "\n";
-    for (const std::string& line : grade::adapter_lines(report, command.language)) std::cerr << line << "\n";
+    for (const std::string& line : grade::adapter_lines(report, i18n::diagnostic_language())) std::cerr << line << "\n";
     if (command.format == GradeFormat::kJunit) std::cout << grade::to_junit(report, command.language);
     return code;
   }

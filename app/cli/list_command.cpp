@@ -5,6 +5,8 @@
 #include "cli/commands.h"
 #include "course/catalog/ids.h"
 #include "course/catalog/lesson_numbers.h"
+#include "i18n/messages.h"
+#include "platform/terminal.h"
 #include "scenario/reading.h"
 
 namespace lockstep {
@@ -15,13 +17,29 @@ struct ListCommand {
   trace::Language language = trace::Language::kZh;
 };
 
+i18n::Key heading_of(const course::Listed& entry) {
+  if (!entry.built_in) return "cli.list.own";
+  switch (entry.id.front()) {
+    case 'C': return "course.group.challenges";
+    case 'D': return "gui.drills";
+    case 'R': return "review.title";
+    default: return "cli.list.lessons";
+  }
+}
+
 int list_command(const ListCommand& command) {
   std::vector<scenario::Problem> unreadable;
   course::LessonNumbers numbers;
   if (!command.ids_only)
     numbers = course::LessonNumbers(course::load_chapters(scenario::data_folder() + "/lessons", unreadable));
+  // Scripts read one entry per line.
+  const bool has_headings = !command.ids_only && terminal::is_terminal(terminal::Stream::kOutput);
+  i18n::Key heading;
   const auto problems = put_out({}, [&](std::ostream& out) {
     for (const course::Listed& entry : course::list_course(unreadable)) {
+      if (has_headings && heading != heading_of(entry))
+        out << (heading.empty() ? "" : "\n") << i18n::tr(command.language, heading_of(entry)) << "\n";
+      heading = heading_of(entry);
       out << entry.id;
       if (const std::string number = numbers.of(entry.id); entry.built_in && !number.empty()) out << "  " << number;
       if (!command.ids_only) out << "  " << entry.title.in(command.language);

@@ -47,9 +47,9 @@ Result<trace::Trace> play_for_real(const scenario::Scenario& scenario, const cou
   options.connect = target.connect;
   options.redis = target.redis;
   if (terminal::is_terminal(terminal::Stream::kError)) {
-    options.on_event = [](const trace::Trace& trace, int64_t index) {
+    options.on_event = [&](const trace::Trace& trace, int64_t index) {
       std::cerr << "\r" << trace::time_text(trace.time_at(index)) << "  "
-                << i18n::diagnostic("cli.play.event_count", index + 1) << " " << std::flush;
+                << i18n::tr(command.language, "cli.play.event_count", index + 1) << " " << std::flush;
     };
   }
   Result<trace::Trace> played = live::play_live(scenario, options);

@@ -10,6 +10,7 @@
 #include "grade/diagnosis/causes.h"
 #include "i18n/messages.h"
 #include "platform/system.h"
+#include "platform/typed_command.h"
 
 namespace lockstep::grade {
 namespace {
@@ -99,13 +100,7 @@ std::string problem_suite(const Report& report, Language language) {
 
 }  // namespace
 
-std::string shell_word(const std::string& path) {
-  if (platform::kIsWindows) return path.find_first_of(" &()^;,") == std::string::npos ? path : '"' + path + '"';
-  if (path.find_first_of(" \t\n'\"\\$`&|;<>()*?[]{}#~!") == std::string::npos) return path;
-  std::string word = "'";
-  for (const char c : path) word += c == '\'' ? std::string("'\\''") : std::string(1, c);
-  return word + "'";
-}
+std::string shell_word(const std::string& path) { return platform::shell_word(path); }
 
 bool lacks_tools(const Report& report) {
   return std::any_of(report.problems.begin(), report.problems.end(), [](const scenario::Problem& problem) {

@@ -9,6 +9,7 @@
 #include "gui/model/commands/classroom.h"
 #include "gui/model/commands/lesson.h"
 #include "gui/model/home.h"
+#include "gui/model/switches.h"
 #include "gui/path/titles.h"
 #include "gui/resume/resume_file.h"
 #include "gui/resume/screen.h"
@@ -19,6 +20,7 @@
 #include "gui/side_by_side/side_by_side.h"
 #include "gui/turns/turn_state.h"
 #include "gui/widgets/text_field.h"
+#include "i18n/hints.h"
 #include "i18n/messages.h"
 #include "platform/host.h"
 #include "scenario/reading.h"
@@ -86,6 +88,7 @@ void App::after_loading() {
 
 bool App::prepare(ImFontAtlas& atlas) {
   if (view().interactive) i18n::set_diagnostic_language(view().language);
+  if (view().interactive && switches().one_screen) i18n::use_window_hints();
   fonts_.choose(compositor_.fonts());
   return fonts_.refresh(atlas);
 }

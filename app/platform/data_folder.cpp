@@ -4,6 +4,7 @@
 #include <system_error>
 
 #include "base/paths.h"
+#include "i18n/hints.h"
 #include "platform/system.h"
 
 namespace lockstep::platform {
@@ -20,10 +21,6 @@ std::string data_folder() {
   return kSourceFolder[0] == '\0' ? base::path_text(installed) : kSourceFolder;
 }
 
-std::string program_command() {
-  std::error_code error;
-  const std::string here = kIsWindows ? ".\\lockstep.exe" : "./lockstep";
-  return std::filesystem::equivalent(program_path(), here, error) ? here : "lockstep";
-}
+std::string program_command() { return i18n::program_name(); }
 
 }  // namespace lockstep::platform

@@ -124,7 +124,7 @@ TEST_CASE("a file of another kind is refused by name") {
   CHECK(complaint(run({"check", trace}), 2) == trace + ": this is a trace; expected a lesson");
   CHECK(complaint(run({"check", scenario}), 2) ==
         scenario + ": this is a scenario; expected a lesson, or a scenario with \"claims\"");
-  CHECK_THAT(complaint(run({"play", script}), 2), Contains("is a script for `lockstep drive`; expected a lesson"));
+  CHECK_THAT(complaint(run({"play", script}), 2), Contains("lockstep drive`; expected a lesson"));
   CHECK_THAT(complaint(run({"drive", kLesson}), 2), Contains(kLesson));
   for (const char* other : {"[]", "7", "\"text\"", "null", "{}", R"({"openapi": "3.0", "paths": {}, "info": {}})"}) {
     INFO(other);

@@ -23,6 +23,13 @@ class LanguageHint(CommandTest):
         for arguments in "list", "cards", "progress", "check L18", "explore L18 --format json":
             self.assertEqual(1, self.run_with(arguments).stderr.count("--lang en"), arguments)
 
+    def test_check_reports_problems_in_the_language_of_its_results(self):
+        (self.program.home / "broken.json").write_text("{")
+        chinese = self.run_with("check L18 broken.json --lang zh").stderr.splitlines()
+        *messages, hint = self.run_with("check L18 broken.json").stderr.splitlines()
+        self.assertEqual(chinese, messages)
+        self.assertIn("choose one with --lang en", hint)
+
     def test_no_hint_if_a_language_was_chosen(self):
         for option, locale in ("--lang zh", "C"), ("--lang=en", "C"), ("", "zh_CN.UTF-8"), ("", "de_DE.UTF-8"):
             self.assertEqual("", self.run_with(f"play L18 --brief {option}", LANG=locale).stderr)

@@ -1,6 +1,8 @@
 """Input as teachers type it: lesson numbers in place of ids, and full-width punctuation in JSON."""
 
+import os
 import re
+import subprocess
 import unittest
 
 from teaching_test import TeachingCase, read_json
@@ -16,6 +18,15 @@ class LessonNumbers(TeachingCase):
         ids, numbers = zip(*re.findall(r"^(L\d\d)  (\d+\.\d+)  ", self.program.output("list"), re.MULTILINE))
         self.program.output(f"assignment {' '.join(numbers)} --title All --out all.json")
         self.assertEqual(read_json(self.home / "all.json")["items"], [{"lesson": one} for one in ids])
+
+    def test_the_list_has_headings_only_on_a_terminal(self):
+        screen, terminal = os.openpty()
+        self.addCleanup(os.close, terminal)
+        with open(screen) as lines, subprocess.Popen([self.program.binary, "list"], stdout=terminal,
+                                                     env=self.program.environment):
+            entries = self.program.output("list").splitlines(keepends=True)
+            headings = [line.split()[0] for line in iter(lines.readline, entries[-1]) if line not in ("\n", *entries)]
+        self.assertEqual(headings, ["Lessons", "Challenges", "Drills", "Code"])
 
     def test_a_file_takes_precedence(self):
         self.assertEqual(self.program.output("play 1.1 --brief"), self.program.output("play L01 --brief"))

@@ -63,7 +63,7 @@ TEST_CASE("a misspelt command or option is answered with the one that was meant"
   CHECK_THAT(usage_complaint({"play", "--frobnicate"}),
              Contains("--frobnicate: unknown option; available options: --"));
   CHECK_THAT(usage_complaint({"check", "--sede=3"}),
-             Contains("--sede: unknown option") && Contains("see lockstep check --help"));
+             Contains("--sede: unknown option") && Contains("lockstep check --help"));
 }
 
 TEST_CASE("an option counts before the command as it does behind it") {

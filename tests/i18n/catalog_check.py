@@ -189,6 +189,7 @@ class Checker:
         self.check_schemas()
         self.check_form_labels()
         self.check_released_words()
+        self.used |= {f"{key}.in_window" for key in self.used}
         self.findings.update(f"unused key {key}" for key in self.keys - self.used if not key.startswith("system."))
         return sorted(self.findings)
 

@@ -110,7 +110,7 @@ class Doctor(SetupCase):
     def test_errors_point_to_it(self):
         self.use_path()
         for command in ("play L18 --backend live", "play L27 --backend live", "open L18"):
-            self.assertIn("run `lockstep doctor`", self.program.run(f"{command} --lang en").stderr)
+            self.assertIn(f"run `{self.program.binary} doctor`", self.program.run(f"{command} --lang en").stderr)
 
 
 class Downloads(SetupCase):
@@ -145,6 +145,14 @@ class Downloads(SetupCase):
                                     stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=TIMEOUT_SECONDS)
             self.assertIn(expected, result.stdout)
             command = result.stdout.split("run: ")[-1] + " --lang en"
+
+    def test_hints_use_the_name_by_which_it_was_started(self):
+        (self.program.home / "my {0}").symlink_to(self.program.binary)
+        for arguments, hint in (("play L99", "`'./my {0}' list`"), ("check --sede", "'./my {0}' check --help"),
+                                ("play --help", "Try: './my {0}' play L18"), ("generate man", "Try: lockstep play")):
+            result = subprocess.run(["./my {0}", *arguments.split()], cwd=self.program.home, text=True,
+                                    env=self.program.environment, capture_output=True, timeout=TIMEOUT_SECONDS)
+            self.assertIn(hint, result.stdout + result.stderr)
 
     def test_without_opengl_a_message_box_offers_the_page(self):
         page = self.unpack("assets", "lessons", "compat") / "lockstep.html"

@@ -25,7 +25,7 @@ bool needs_language_hint(const Command& command) {
 
 void print_language_hint() {
   std::cout.flush();
-  std::cerr << "lockstep: " << i18n::diagnostic("cli.language_hint") << "\n";
+  std::cerr << "lockstep: " << i18n::tr(i18n::Language::kEn, "cli.language_hint") << "\n";
 }
 
 }  // namespace
@@ -34,7 +34,7 @@ int run_with_language_hint(const Command& command) {
   const LanguageHint when = needs_language_hint(command) ? command.language_hint : LanguageHint::kNever;
   if (when == LanguageHint::kAtStart) print_language_hint();
   const int code = command.run();
-  const bool has_results = code == 0 || code == 1;
+  const bool has_results = code == 0 || code == 1 || i18n::diagnostic_language() == i18n::Language::kZh;
   if (when == LanguageHint::kAfterResults && has_results) print_language_hint();
   return code;
 }

@@ -12,6 +12,7 @@
 #include "cli/options/language_hint.h"
 #include "cli/parser/parser.h"
 #include "gui/backend/error_box.h"
+#include "i18n/hints.h"
 #include "i18n/messages.h"
 #include "platform/setup_problem.h"
 
@@ -107,8 +108,9 @@ int report_usage_error(const CLI::App& app, const CLI::ParseError& error) {
   const CLI::App& command = selected.empty() ? app : *selected.back();
   const std::string name = selected.empty() ? app.get_name() : app.get_name() + " " + command.get_name();
   const std::string reason = explain(command, error);
-  const std::string message = i18n::diagnostic(
-      reason.ends_with('?') ? "cli.usage.see_help_after_question" : "cli.usage.see_help", reason, name);
+  const std::string message =
+      i18n::diagnostic(reason.ends_with('?') ? "cli.usage.see_help_after_question" : "cli.usage.see_help", reason,
+                       i18n::program_name() + name.substr(app.get_name().size()));
   std::cerr << scenario::describe({name, "", message}) << "\n";
   return 2;
 }

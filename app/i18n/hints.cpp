@@ -1,0 +1,46 @@
+#include "i18n/hints.h"
+
+#include <atomic>
+
+namespace lockstep::i18n {
+namespace {
+
+constexpr std::string_view kInstalledName = "lockstep";
+
+struct Usage {
+  std::string name{kInstalledName};
+  std::atomic<bool> in_window = false;
+};
+
+Usage& usage() {
+  static Usage one;
+  return one;
+}
+
+bool is_read_on_other_computers(Key key) {
+  return key == "cli.servers.invitation" || key == "course.checkpoint.see_run" || key == "web.text_version_missing";
+}
+
+}  // namespace
+
+const std::string& program_name() { return usage().name; }
+
+void set_program_name(std::string name) { usage().name = std::move(name); }
+
+void use_window_hints() { usage().in_window = true; }
+
+std::string adjusted_hint(Language language, Key key, std::string_view pattern) {
+  if (usage().in_window && pattern.find(" --") != std::string_view::npos) {
+    const std::string other = std::string(key) + ".in_window";
+    if (message(language, other) != other) return std::string(message(language, other));
+  }
+  std::string text;
+  for (size_t at = 0; (at = pattern.find("lockstep ")) != std::string_view::npos && !is_read_on_other_computers(key);) {
+    text += pattern.substr(0, at);
+    for (const char letter : program_name()) text.append(letter == '{' || letter == '}' ? 2 : 1, letter);
+    pattern.remove_prefix(at + kInstalledName.size());
+  }
+  return text.empty() ? text : text.append(pattern);
+}
+
+}  // namespace lockstep::i18n
