@@ -3,6 +3,7 @@
 #include "gui/automation/script_versions.h"
 #include "gui/homework/homework.h"
 #include "gui/model/commands/display.h"
+#include "gui/model/commands/navigation.h"
 #include "gui/route/route_commands.h"
 #include "gui/screen/places.h"
 #include "headless.h"
@@ -68,6 +69,30 @@ TEST_CASE("a verdict reads the same in Details") {
   window.click("tab/more");
   CHECK(window.items().on_screen("The right answer: Both A and B"));
   CHECK_FALSE(window.items().on_screen("Incorrect"));
+}
+
+TEST_CASE("F5 at a verdict shows the answer instead of asking again") {
+  Headless window(kLaptop.window, i18n::Language::kEn);
+  window.open(course::built_in_file("L18"));
+  window.perform(gui::cmd::ShowRouteStep{2});
+  window.click("lesson/option/*Neither");
+  for (int presses = 0; presses < 4; ++presses) window.press("enter");
+  window.press("f5");
+  CHECK(window.app().view().presenter.slide() == gui::Slide::kAnswer);
+}
+
+TEST_CASE("an error in the window names a control instead of a flag") {
+  const Headless window(kLaptop.window, i18n::Language::kEn);
+  CHECK_THAT(i18n::diagnostic("error.redis.password_required"), Catch::EndsWith("the credentials file"));
+}
+
+TEST_CASE("a card plays its mistake in the sandbox") {
+  Headless window(kFullHd.window, i18n::Language::kEn);
+  window.perform(gui::cmd::ShowPage{gui::Page::kInterview, "Q78"});
+  window.click("card/open");
+  window.click("card/mistake");
+  CHECK(window.app().view().page == gui::Page::kNone);
+  CHECK(window.app().document().own_scenario().name == "setnx-expire");
 }
 
 TEST_CASE("Continue scrolls to the end of a long text before it advances") {

@@ -117,6 +117,7 @@ class PresenterController final : public Controller {
     if (returns) return workspace_.run(cmd::ShowSlide{slide});
     if (view_.interactive) hide_answers();
     if (is_first) slides_.show_opening();
+    if (switches().one_screen) workspace_.run(cmd::ShowSlide{Slide::kAnswer});  // A verdict was already on the screen.
   }
 
   void fit_font() {
