@@ -60,6 +60,10 @@ class WindowManagerTest(unittest.TestCase):
             self.assertTrue(script.stdout.readline(), f"{keys} did not show {item}")
         self.assertEqual(script.wait(TIMEOUT_SECONDS), 0)
 
+    def test_the_window_has_an_icon(self):
+        self.program.start("--lang en")
+        self.assertRegex(self.tool("xprop", "-id", self.focused("Lockstep"), "32c", "_NET_WM_ICON"), r"= 64, 64, ")
+
     def test_speaker_notes_leave_the_presentation_on_screen(self):
         self.program.start("present --lang en L18")
         slides = self.focused("6.1 ")

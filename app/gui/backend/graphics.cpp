@@ -5,11 +5,13 @@
 #include <GLFW/glfw3.h>
 
 #include <cstdlib>
+#include <vector>
 
 #include "gui/backend/input_method.h"
 #include "i18n/messages.h"
 #include "platform/setup_problem.h"
 #include "platform/system.h"
+#include "scenario/reading.h"
 
 namespace lockstep::gui {
 namespace {
@@ -50,11 +52,22 @@ Graphics start_glfw() {
   return {};
 }
 
+/// The file is made by `rsvg-convert packaging/lockstep.svg | convert - -depth 8 assets/icon.rgba`.
+void set_window_icon(GLFWwindow* handle) {
+  constexpr size_t kSide = 64;
+  const auto file = scenario::read_file(scenario::data_folder() + "/assets/icon.rgba");
+  if (!file || file.value().size() != 4 * kSide * kSide) return;
+  std::vector<unsigned char> pixels(file.value().begin(), file.value().end());
+  const GLFWimage image = {kSide, kSide, pixels.data()};
+  glfwSetWindowIcon(handle, 1, &image);
+}
+
 /// nullptr if there is no OpenGL 3.3. glfwTerminate() destroys what is left.
 GLFWwindow* create_with_opengl(scene::Size size, const std::string& title) {
   GLFWwindow* handle =
       glfwCreateWindow(static_cast<int>(size.w), static_cast<int>(size.h), title.c_str(), nullptr, nullptr);
   if (handle == nullptr) return nullptr;
+  if (!platform::kIsWindows) set_window_icon(handle);  // Windows takes it from the program's resources.
   glfwMakeContextCurrent(handle);
   return gladLoadGL(glfwGetProcAddress) == 0 ? nullptr : handle;
 }
