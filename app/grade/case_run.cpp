@@ -258,7 +258,9 @@ class CaseRun {
     if (finding_ && finding_->verdict == Verdict::kSkipped) return;
     const auto stays = [&](const std::string& node) { return bed_.truth().has(node); };
     std::string_view what;
-    if (std::any_of(one.confirmed.begin(), one.confirmed.end(), stays)) what = "grade.found.threads_leak";
+    const bool still_holds = client.has_note("second");
+    if (std::any_of(one.confirmed.begin(), one.confirmed.end(), stays) != still_holds)
+      what = still_holds ? "grade.found.threads_closed" : "grade.found.threads_leak";
     if (!client.finished()) what = "grade.found.threads_stuck";
     if (client.has_note("overlap")) what = "grade.found.threads_overlap";
     if (what.empty()) return;
@@ -267,7 +269,7 @@ class CaseRun {
                        .what = i18n::both("grade.two_sentences", i18n::both(what),
                                           i18n::both(must_share ? "grade.fact.shared" : "grade.fact.unshared")),
                        .event = {client.id()},
-                       .fix = "grade.fix.threads",
+                       .fix = still_holds ? "grade.fix.reuse" : "grade.fix.threads",
                        .blames_create = true};
   }
 

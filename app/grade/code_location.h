@@ -19,8 +19,8 @@ struct Suspect {
   enum class Doing : uint8_t { kNothing, kClaiming, kDeleting, kCreating, kWaiting, kOther, kLeaking, kGivingUp };
 
   Doing doing = Doing::kNothing;
-  int port = 0;               ///< of its relay
-  bool was_answered = false;  ///< its last request was
+  int port = 0;  ///< of its relay
+  bool stayed_connected = false;
 };
 
 struct SourceFrame {

@@ -18,6 +18,7 @@ namespace {
 std::vector<std::string> evidence_of(const CaseResult& failure) {
   std::vector<std::string> lines;
   for (const SourceLocation& location : failure.locations) {
+    if (location.kind == SourceLocation::Kind::kChange) continue;
     for (std::string& line : lines_of(location, i18n::diagnostic_language())) lines.push_back(std::move(line));
   }
   for (const std::string& line : failure.output) {

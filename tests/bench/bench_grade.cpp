@@ -1,5 +1,5 @@
 // bench_grade [SUBMISSIONS]: the 17 cases of version 0.2.0 on the Java example, beside the first eleven run one after
-// another, the default run with the search, and a batch. LOCKSTEP_BASELINE may name that version's program, to run it too.
+// another, the default run with the search, and a batch. LOCKSTEP_BASELINE may name a released program, to run it too.
 #include <sys/resource.h>
 #include <unistd.h>
 

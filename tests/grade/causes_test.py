@@ -20,6 +20,8 @@ class Kazoo:
     def __init__(self, zk, path): self.mutex = zk.Lock(path)
     def lock(self): self.mutex.acquire()
     def unlock(self): self.mutex.release()
+class Raising(Kazoo):
+    def lock(self): raise ValueError("no such order")
 class Counting(Kazoo):
     def lock(self): self.mutex.is_acquired or self.mutex.acquire()
 """
@@ -32,11 +34,16 @@ class Causes(GradeTest):
             r"if \(zk.exists.*\n.*\n", 'CompletableFuture<Object> done = new CompletableFuture<>();'
             'zk.addWatch(path + "/" + ahead, done::complete, AddWatchMode.PERSISTENT); {done.get(9, TimeUnit.MINUTES);',
             source))
-        bean, parked, curator = self.reports([
+        (self.folder / "Closing.java").write_text(
+            source.replace("while (", "if (").replace("-1);", "-1);\n    zk.close();"))
+        closing, bean, parked, curator = self.reports([
+            [*only("two-threads", "paused-holder"), "Closing.java"],
             [*NEW, BEAN], [*only("vanished-predecessor", "wait-timeout"), "Parked.java"],
             [*NEW, EXAMPLES / "CuratorLock.java"]])
         self.assertEqual([(one["result"], one["cause"], one["line"]["code"][:10]) for one in bean["causes"]],
                          [("fail", "timeout", "gone.await"), ("fail", "threads", "node = zk.")], bean)
+        self.assertEqual([(one["result"], one["cause"], one["line"]["code"]) for one in closing["causes"]],
+                         [("fail", "reuse", "zk.close();"), ("warn", "token", "return;")], closing)
         self.assertEqual(set(verdicts(curator).values()), {"pass"}, curator)
         for case, reason in zip(parked["cases"], ("uses addWatch", "cannot shorten"), strict=True):
             self.assertEqual(case["result"], "skipped", case)
@@ -49,6 +56,7 @@ class Causes(GradeTest):
             five = pool.submit(self.run_grade, "locks.py", "--class", "Five", *only(
                 "missing-parent", "middle-waiter-dies", "lost-create-reply", "lost-delete", "lost-read",
                 "waiter-expires"))
+            raising = pool.submit(self.run_grade, "locks.py", "--class", "Raising", *only("hand-off"))
             named, kazoo, counting = self.reports([*cases, "locks.py", "--class", name] for name, cases in (
                 ("Named", only("hand-off")), ("Kazoo", NEW), ("Counting", only("two-threads"))))
         self.assertEqual(verdicts(named), {"hand-off": "pass"}, named)
@@ -56,6 +64,8 @@ class Causes(GradeTest):
         self.assertNotIn("fail", verdicts(kazoo).values(), kazoo)
         self.assertEqual(verdicts(counting), {"two-threads": "warn"})
         self.assertIn("Both threads held the lock", counting["cases"][0]["why"])
+
+        self.assertIn("ValueError: no such order", raising.result().stdout)
 
         text = five.result().stdout
         self.assertEqual(re.findall(r"(?m)^(\d)\. FAIL", text), list("12345"), text)

@@ -155,10 +155,10 @@ std::vector<SourceLocation> locate_in_log(const Inventory& inventory, const std:
       if (locations.empty()) add(Kind::kRequest, last.request);
       break;
   }
-  const bool has_timed_out = result.cause == "clean_up" && result.suspect.was_answered;
+  const bool has_timed_out = result.cause == "clean_up" && result.suspect.stayed_connected;
   if (last.exception.empty() && result.suspect.doing == Suspect::Doing::kGivingUp)
     last.exception = printed_exception(inventory, result.output);
-  if (!locations.empty())
+  if (!locations.empty() || result.cause == "token")
     add(Kind::kChange, narrowed(inventory, deciding_record(last, result), has_timed_out ? "timeout" : result.cause));
   return locations;
 }

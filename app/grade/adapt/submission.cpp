@@ -343,7 +343,7 @@ bool Submission::run(const live::CommandLine& command) {
 }
 
 std::vector<SourceLocation> Submission::locate(const CaseResult& result) const {
-  if (result.suspect.doing == Suspect::Doing::kNothing) return {};
+  if (result.client.empty()) return {};
   auto locations = locate_in_log(inventory_, work_ + "/probes/" + std::to_string(result.suspect.port), result);
   for (SourceLocation& location : locations) {
     for (SourceFrame& frame : location.frames) frame.file = shown(frame.file);

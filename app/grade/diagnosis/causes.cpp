@@ -42,11 +42,22 @@ void add_once(std::vector<std::string>& words, const std::string& word) {
   if (!word.empty() && !grade::adapt::contains(words, word)) words.push_back(word);
 }
 
+/// With its message, if the program printed it.
+std::string exception_text(const CaseResult& result, const std::string& type) {
+  const auto line = std::find_if(result.output.rbegin(), result.output.rend(),
+                                 [&](const std::string& one) { return one.find(type + ":") != std::string::npos; });
+  return line == result.output.rend() ? type : *line;
+}
+
 std::string entry_text(const Cause& cause, i18n::Language language, const std::string& program) {
   const CaseResult& found = *cause.finding;
   std::vector<std::string> lines = {grade::label_of(found.verdict, language) + "  " + found.why.in(language)};
   if (!found.locations.empty()) lines.push_back(place_in(found) + ":  " + found.locations.back().frames.front().code);
   if (!found.fix.en.empty()) lines.push_back(i18n::tr(language, "grade.usual_fix", found.fix));
+  for (const grade::SourceLocation& at : found.locations) {
+    if (found.fix.en.empty() && at.kind == grade::SourceLocation::Kind::kException)
+      lines.push_back(exception_text(found, at.detail));
+  }
   lines.push_back(cause.extent(language));
   lines.push_back(i18n::tr(language, "grade.lesson_command", cause.lesson, program) + "    " +
                   i18n::tr(language, "grade.trace_command", grade::shell_word(found.trace), program));

@@ -79,7 +79,8 @@ public final class Runner {
     }
     String token = token();
     inside = true;
-    Thread second = System.getenv("LOCKSTEP_THREADS") != null && step("reusable") != null ? startSecondThread() : null;
+    boolean canShare = step("reusable") != null || (isShared() && step("lock") != null);
+    Thread second = System.getenv("LOCKSTEP_THREADS") != null && canShare ? startSecondThread() : null;
     say("acquired" + token);
     if (!await("release")) {
       return false;
@@ -91,6 +92,10 @@ public final class Runner {
     }
     say("released");
     return true;
+  }
+
+  private boolean isShared() {
+    return lock instanceof java.util.concurrent.locks.Lock || step("bean") != null;
   }
 
   /** Locks and unlocks the same object. The lock may refuse, by returning false or throwing. */
@@ -105,7 +110,7 @@ public final class Runner {
     other.curator = curator;
     other.zkClient = zkClient;
     say("note threads");
-    if (lock instanceof java.util.concurrent.locks.Lock || step("bean") != null) {
+    if (isShared()) {
       say("note shared");
     }
     Thread thread = new Thread(() -> {
@@ -115,6 +120,8 @@ public final class Runner {
         }
         if (inside) {
           say("note overlap");
+        } else if (step("reusable") == null) {
+          say("note second");
         } else {
           other.call(step("unlock"));
         }
