@@ -4,6 +4,8 @@
 #include <sstream>
 #include <vector>
 
+#include <nlohmann/json.hpp>
+
 #include "bench/measure.h"
 #include "bench/queues.h"
 #include "platform/large_pages.h"
