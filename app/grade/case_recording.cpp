@@ -73,7 +73,11 @@ trace::Trace CaseRecording::finish(const DecidingEvent& deciding) {
   trace::Trace finished(std::move(header), cursor.snapshot());
   for (int64_t index = 0; index < trace_.size(); ++index) {
     trace::Event event = trace_.event(index);
-    if (event.kind == trace::EventKind::kEnded) event.cause = find(deciding);
+    if (event.kind == trace::EventKind::kEnded) {
+      event.cause = find(deciding);
+      event.data.peer = deciding.client;
+      event.data.error = deciding.cause;
+    }
     cursor.seek(index);
     finished.append(std::move(event), cursor.snapshot());
   }

@@ -16,6 +16,7 @@ constexpr const char* kServerId = "zk1";
 struct DecidingEvent {
   std::string client = {};
   std::optional<trace::EventKind> kind = {};
+  std::string cause = {};  ///< as in CaseResult
 };
 
 class CaseRecording {

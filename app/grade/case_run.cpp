@@ -277,7 +277,7 @@ class CaseRun {
     for (const std::string& line : one.client.program().output()) {
       if (line.ends_with(": lock() is not implemented")) return "grade.fix.start";  // The starters throw this.
     }
-    return found.fix.value_or(found.verdict == Verdict::kWarn ? test_.fix : diagnosis::fix_for_stop(one));
+    return found.fix.value_or(found.verdict == Verdict::kWarn ? test_.fix : diagnosis::fix_for_stop(bed_, one));
   }
 
   void check_released(const Contender& one) {
@@ -367,6 +367,8 @@ class CaseRun {
       result.why = i18n::both("grade.two_sentences", situation_.value_or(i18n::both("grade.fault.none")), found.what);
       const std::string_view fix = fix_for(found, bed_[result.client.front()]);
       result.cause = fix.substr(fix.rfind('.') + 1);
+      found.event.cause = result.cause;
+      if (result.cause == "start") result.why = i18n::both("grade.found.starter");
       if (!fix.empty()) result.fix = i18n::both(fix);
       if (test_.search != Disturbance::kNone && !found.lesson.empty()) result.lesson = found.lesson;
       result.output = bed_[result.client.front()].client.program().output();

@@ -7,6 +7,7 @@
 #include "storyboard/kinds.h"
 #include "storyboard/overview.h"
 #include "storyboard/run_log.h"
+#include "trace/summary/lock_bugs.h"
 
 namespace lockstep::storyboard {
 namespace {
@@ -41,8 +42,9 @@ constexpr HarmWords kHarmWords[] = {
     {"harm.hung_holder", "harm.hung_holder.caption", "harm.hung_holder.why", "L17"},
     {"harm.blocked_holder", "harm.blocked_holder.caption", "harm.blocked_holder.why", "L35"},
     {"harm.no_server", "harm.no_server.caption", "harm.no_server.why", "L29"},
+    {"harm.graded", "harm.graded.caption", "harm.graded.why", "L03"},
 };
-static_assert(std::size(kHarmWords) == static_cast<size_t>(HarmKind::kNoServer) + 1);
+static_assert(std::size(kHarmWords) == static_cast<size_t>(HarmKind::kGraded) + 1);
 
 bool frees_early(const scenario::ClientSpec& client) {
   return std::visit(
@@ -56,6 +58,8 @@ bool frees_early(const scenario::ClientSpec& client) {
 
 HarmWords harm_words(const trace::Trace& run, const trace::Harm& harm) {
   HarmWords words = kHarmWords[static_cast<size_t>(harm.kind)];
+  if (const trace::LockBug* bug = trace::find_lock_bug(harm.other); bug != nullptr && harm.kind == HarmKind::kGraded)
+    return {words.label, bug->caption, bug->fix, bug->lesson};
   const recipes::Traits traits = views::traits_in(run, harm.clients.front());
   const scenario::Scenario& played = run.header().scenario;
   const trace::EventData data = run.event(harm.event).data;
@@ -97,10 +101,10 @@ Consequence consequence_at(const RunLog& log, const Mark& mark, i18n::Language l
   }
   const trace::Harm& harm = log.harms()[mark.harm];
   const HarmWords words = harm_words(log.run(), harm);
-  return {.headline = i18n::tr(language, words.label),
-          .text = harm_text(log.run(), harm, words.why, language),
-          .tone = Tone::kHarmful,
-          .lesson = words.lesson};
+  std::string text = harm_text(log.run(), harm, words.why, language);
+  if (harm.kind == HarmKind::kGraded && trace::find_lock_bug(harm.other) != nullptr)
+    text = i18n::tr(language, "grade.usual_fix", text);
+  return {.headline = i18n::tr(language, words.label), .text = text, .tone = Tone::kHarmful, .lesson = words.lesson};
 }
 
 motion::KeyEvent marked_event(const trace::Trace& run, const trace::Event& event) {

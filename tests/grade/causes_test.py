@@ -21,7 +21,7 @@ class Kazoo:
     def lock(self): self.mutex.acquire()
     def unlock(self): self.mutex.release()
 class Raising(Kazoo):
-    def lock(self): raise ValueError("no such order")
+    def lock(self): self.mutex.acquire(); int("order")
 class Counting(Kazoo):
     def lock(self): self.mutex.is_acquired or self.mutex.acquire()
 """
@@ -65,7 +65,8 @@ class Causes(GradeTest):
         self.assertEqual(verdicts(counting), {"two-threads": "warn"})
         self.assertIn("Both threads held the lock", counting["cases"][0]["why"])
 
-        self.assertIn("ValueError: no such order", raising.result().stdout)
+        self.assertIn("ValueError: invalid literal", raising.result().stdout)
+        self.assertNotIn("Usual fix", raising.result().stdout)
 
         text = five.result().stdout
         self.assertEqual(re.findall(r"(?m)^(\d)\. FAIL", text), list("12345"), text)

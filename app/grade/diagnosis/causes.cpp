@@ -7,6 +7,7 @@
 
 #include "grade/adapt/inventory.h"
 #include "i18n/messages.h"
+#include "trace/summary/lock_bugs.h"
 
 namespace lockstep::diagnosis {
 namespace {
@@ -14,20 +15,6 @@ namespace {
 using grade::CaseResult;
 using grade::Verdict;
 using grade::adapt::join;
-
-/// With their lessons: first what breaks every use, then what makes two holders, then what blocks the lock.
-constexpr std::pair<std::string_view, std::string_view> kKnownCauses[] = {
-    {"start", "L03"},    {"queue", "L03"},     {"create_once", "L03"}, {"sort", "L03"},         {"timeout", "L14"},
-    {"recheck", "L10"},  {"reset", "L16"},     {"error", "L17"},       {"own_check", "L17"},    {"unique_tag", "L15"},
-    {"own_node", "L16"}, {"threads", "L26"},   {"release", "L03"},     {"ephemeral", "L04"},    {"vanished", "L09"},
-    {"early", "L11"},    {"find_node", "L15"}, {"clean_up", "L14"},    {"retry_delete", "L15"}, {"reconnect", "L17"},
-    {"expired", "L17"},  {"parent", "L12"},    {"token", "L21"},       {"predecessor", "L08"},  {"watch", "L07"},
-    {"reuse", "L16"}};
-
-const auto* known_cause(const CaseResult& result) {
-  return std::find_if(std::begin(kKnownCauses), std::end(kKnownCauses),
-                      [&](const auto& one) { return one.first == result.cause; });
-}
 
 std::string place_in(const CaseResult& result) {
   return result.locations.empty() ? "" : grade::place_of(result.locations.back().frames.front());
@@ -42,22 +29,12 @@ void add_once(std::vector<std::string>& words, const std::string& word) {
   if (!word.empty() && !grade::adapt::contains(words, word)) words.push_back(word);
 }
 
-/// With its message, if the program printed it.
-std::string exception_text(const CaseResult& result, const std::string& type) {
-  const auto line = std::find_if(result.output.rbegin(), result.output.rend(),
-                                 [&](const std::string& one) { return one.find(type + ":") != std::string::npos; });
-  return line == result.output.rend() ? type : *line;
-}
-
 std::string entry_text(const Cause& cause, i18n::Language language, const std::string& program) {
   const CaseResult& found = *cause.finding;
   std::vector<std::string> lines = {grade::label_of(found.verdict, language) + "  " + found.why.in(language)};
   if (!found.locations.empty()) lines.push_back(place_in(found) + ":  " + found.locations.back().frames.front().code);
+  if (!cause.exception().empty()) lines.push_back(cause.exception());
   if (!found.fix.en.empty()) lines.push_back(i18n::tr(language, "grade.usual_fix", found.fix));
-  for (const grade::SourceLocation& at : found.locations) {
-    if (found.fix.en.empty() && at.kind == grade::SourceLocation::Kind::kException)
-      lines.push_back(exception_text(found, at.detail));
-  }
   lines.push_back(cause.extent(language));
   lines.push_back(i18n::tr(language, "grade.lesson_command", cause.lesson, program) + "    " +
                   i18n::tr(language, "grade.trace_command", grade::shell_word(found.trace), program));
@@ -73,6 +50,18 @@ std::string Cause::extent(i18n::Language language) const {
                   join(others, ", "));
 }
 
+std::string Cause::exception() const {
+  for (const grade::SourceLocation& at : finding->locations) {
+    if (at.kind != grade::SourceLocation::Kind::kException || at.detail.starts_with("ConnectionLoss") ||
+        finding->cause == "start")
+      continue;
+    const auto has_message = [&](const std::string& line) { return line.find(at.detail + ":") != std::string::npos; };
+    const auto line = std::find_if(finding->output.rbegin(), finding->output.rend(), has_message);
+    return line == finding->output.rend() ? at.detail : line->substr(line->find(at.detail + ":"));
+  }
+  return {};
+}
+
 std::vector<Cause> causes_of(const grade::Report& report) {
   std::vector<Cause> causes;
   for (size_t index = 0; index < report.cases.size(); ++index) {
@@ -84,15 +73,17 @@ std::vector<Cause> causes_of(const grade::Report& report) {
       if (cause == causes.end()) cause = causes.emplace(cause);
       if (cause->finding == nullptr || (found.verdict == Verdict::kFail && cause->finding->verdict != Verdict::kFail)) {
         std::tie(cause->finding, cause->index, cause->failure) = std::tuple(&found, index, failure);
-        cause->lesson = known_cause(found) == std::end(kKnownCauses) ? found.lesson : known_cause(found)->second;
+        const trace::LockBug* bug = trace::find_lock_bug(found.cause);
+        cause->lesson = bug == nullptr ? found.lesson : bug->lesson;
       }
       add_once(cause->cases, own.id);
       add_once(cause->places, place_in(found));
     }
   }
   const auto rank = [](const Cause& cause) {
+    const trace::LockBug* bug = trace::find_lock_bug(cause.finding->cause);
     return std::tuple(cause.finding->verdict != Verdict::kFail, cause.finding->id != "hand-off",
-                      known_cause(*cause.finding));
+                      bug == nullptr ? std::end(trace::kLockBugs) : bug);
   };
   std::stable_sort(causes.begin(), causes.end(),
                    [&](const Cause& one, const Cause& other) { return rank(one) < rank(other); });

@@ -19,6 +19,8 @@ struct Cause {
 
   /// "Cases: ...", and the other lines that have the same cause.
   std::string extent(i18n::Language language) const;
+  /// What the lock threw, with its message. Empty if it threw nothing, or only what the finding already says.
+  std::string exception() const;
 };
 
 /// The worst comes first.

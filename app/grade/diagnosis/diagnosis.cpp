@@ -37,7 +37,7 @@ Reason reason_for_claim(const grade::Testbed& bed, const Contender& one, const C
   const bool has_waited = seen.has_watched && one.client.claim().acquired_us - seen.last_us >= kShortestWaitUs;
   if (has_waited || bed.polls(one) || one.client.has_note("timed-wait"))
     return {"grade.fact.timeout", "grade.fix.timeout"};
-  if (seen.result != "ok") return {"grade.fact.failed", fix_for_stop(one)};
+  if (seen.result != "ok") return {"grade.fact.failed", fix_for_stop(bed, one)};
   if (one.disconnected || one.client.traffic().notifications > 0) return {};
   if (seen.is_second_use) return {"grade.fact.no_wait", "grade.fix.reset"};
   return {"grade.fact.no_wait", "grade.fix.queue"};
@@ -92,7 +92,7 @@ grade::Finding explain_overlap(const grade::Testbed& bed, const Contender& first
   return {.what = what, .event = {id, trace::EventKind::kAcquired}, .fix = reason.fix};
 }
 
-std::string_view fix_for_stop(const Contender& one) {
+std::string_view fix_for_stop(const grade::Testbed& bed, const Contender& one) {
   const Evidence& seen = one.evidence;
   if (one.client.claim().acquired || seen.last == Last::kNothing) return {};
   if (one.expired && one.disconnected && !one.client.finished()) return "grade.fix.expired";
@@ -102,7 +102,8 @@ std::string_view fix_for_stop(const Contender& one) {
   if (missed_predecessor(one)) return "grade.fix.vanished";
   if (seen.result == "NoNode" || (seen.result == "NodeExists" && !seen.request.creates_lock_node))
     return "grade.fix.parent";
-  return !seen.has_watched && one.history.has_tried() && !one.disconnected ? "grade.fix.queue" : "";
+  const bool had_to_wait = one.history.has_tried() && bed.contenders().size() > 1;
+  return had_to_wait && !seen.has_watched && !one.disconnected ? "grade.fix.queue" : "";
 }
 
 }  // namespace lockstep::diagnosis

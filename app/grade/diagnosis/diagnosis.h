@@ -9,7 +9,7 @@ namespace lockstep::diagnosis {
 grade::Finding explain_overlap(const grade::Testbed& bed, const grade::Contender& first,
                                const grade::Contender& second);
 /// The fix for a client that is stuck or has given up; empty if the facts fit no known cause.
-std::string_view fix_for_stop(const grade::Contender& one);
+std::string_view fix_for_stop(const grade::Testbed& bed, const grade::Contender& one);
 /// Its create was never answered, and it went on with this node of another client, which has the same prefix.
 bool has_adopted(const grade::Contender& one, const std::string& node);
 /// Its last request found that the node that it wanted to watch was gone.

@@ -105,8 +105,10 @@ class GradeController final : public Controller {
     const trace::Trace& recorded = tape().trace();
     if (recorded.empty()) return;
     if (!switches().plays_freely) view_.tab = source_.locations.empty() ? Tab::kTranscript : Tab::kCode;
-    const int64_t deciding = recorded.event(recorded.size() - 1).cause;
-    tape().seek(deciding);
+    const trace::Event ending = recorded.event(recorded.size() - 1);
+    const int64_t deciding = ending.cause;
+    // The picture shows the finding at the end, when its consequence is complete.
+    tape().seek(switches().groups_findings && !ending.data.peer.empty() ? ending.index : deciding);
     workspace_.after_seek();
     if (deciding != trace::kNoEvent) workspace_.select_client(recorded.lane_at(deciding));
   }

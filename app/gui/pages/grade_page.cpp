@@ -285,10 +285,15 @@ class GradePage final : public TabContent {
       gap(ui, 0.9F);
       flow(ui, {{.text = std::to_string(++number) + ". " + grade::label_of(found.verdict, ui.language) + "  ",
                  .style = {.font = scene::Font::kBold, .ink = {.role = role}}},
-                {.text = found.fix.in(ui.language), .style = kStrongText}});
+                {.text = found.fix.en.empty() ? "" : i18n::tr(ui.language, "grade.usual_fix", found.fix),
+                 .style = kStrongText}});
       paragraph(ui, found.why.in(ui.language));
       if (!found.locations.empty()) draw_source_excerpts(ui, {found.locations.back()}, 0);
-      if (found.fix.en.empty()) draw_lines(ui, found.output);
+      if (!cause.exception().empty()) {
+        draw_lines(ui, {cause.exception()});
+      } else if (found.fix.en.empty()) {
+        draw_lines(ui, found.output);
+      }
       paragraph(ui, cause.extent(ui.language), kDimText);
       draw_links(frame, found, cause.lesson, {cause.index, cause.failure});
     }

@@ -35,6 +35,11 @@ void HarmFinder::read(int64_t index) {
         {HarmKind::kForeignDelete, {deletes.back().deletion.data.peer}, deletes.back().owner, 0, index, index + 1});
   if (kind == EventKind::kWriteAccepted || kind == EventKind::kWriteRefused || kind == EventKind::kTaskChanged)
     read_write(run_.event(index));
+  if (kind != EventKind::kEnded) return;
+  const EventData ending = run_.event(index).data;
+  if (ending.peer.empty()) return;
+  finish();
+  harms_.push_back({HarmKind::kGraded, {ending.peer}, ending.error, 0, index});
 }
 
 void HarmFinder::finish() {

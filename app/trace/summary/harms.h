@@ -31,6 +31,7 @@ enum class HarmKind : uint8_t {
   kHungHolder,
   kBlockedHolder,  ///< it waits for the database
   kNoServer,
+  kGraded,  ///< what `lockstep grade` found; `other` names a LockBug
 };
 
 struct Harm {
