@@ -220,6 +220,14 @@ void Unfolding::give_up_connection(uint32_t client) {
 }
 
 void Unfolding::expire(uint32_t session) {
+  const uint32_t client = world_.sessions[session].client;
+  const sim::Process& process = world_.processes[client];
+  sim::Link& replies = world_.links[sim::link_from_server(world_, client, 0)];
+  // By now a running library has abandoned the handshake whose reply is held.
+  if (replies.held && sim::io_runs(process) && process.library.state == sim::LibraryState::kHandshake &&
+      process.library.session == world_.sessions[session].id) {
+    replies.queue = {};
+  }
   world_.servers.front().tracker[session].expires_us = 0;
   apply({.mover = Mover::kExpire, .index = sim::expiry_number(world_, 0, session)});
   settle();

@@ -211,6 +211,10 @@ bool ZooKeeperTeller::times_out_early(uint32_t client) const {
 bool ZooKeeperTeller::stays_in_flight(uint32_t index) const {
   const sim::Link& link = world().links[index];
   if (link.kind == sim::LinkKind::kServerServer) return false;
+  // The explorer's client has learned of its expiry, so what is in flight there belongs to a later connection.
+  if (link.kind == sim::LinkKind::kClientServer && link.to_client &&
+      story().processes[link.client].library.state == LibraryState::kExpired)
+    return false;
   const auto messages = std::count_if(link.queue.begin(), link.queue.end(), [](const sim::InFlight& message) {
     return message.packet->kind != sim::PacketKind::kPing && message.packet->kind != sim::PacketKind::kPong;
   });
