@@ -36,7 +36,8 @@ class Causes(GradeTest):
             source))
         (self.folder / "Closing.java").write_text(
             source.replace("while (", "if (").replace("-1);", "-1);\n    zk.close();"))
-        closing, bean, parked, curator = self.reports([
+        naive, closing, bean, parked, curator = self.reports([
+            [*only("lost-delete"), EXAMPLES / "NaiveLock.java"],
             [*only("two-threads", "paused-holder"), "Closing.java"],
             [*NEW, BEAN], [*only("vanished-predecessor", "wait-timeout"), "Parked.java"],
             [*NEW, EXAMPLES / "CuratorLock.java"]])
@@ -44,6 +45,7 @@ class Causes(GradeTest):
                          [("fail", "timeout", "gone.await"), ("fail", "threads", "node = zk.")], bean)
         self.assertEqual([(one["result"], one["cause"], one["line"]["code"]) for one in closing["causes"]],
                          [("fail", "reuse", "zk.close();"), ("warn", "token", "return;")], closing)
+        self.assertIn("zk.delete", naive["causes"][0]["line"]["code"])
         self.assertEqual(set(verdicts(curator).values()), {"pass"}, curator)
         for case, reason in zip(parked["cases"], ("uses addWatch", "cannot shorten"), strict=True):
             self.assertEqual(case["result"], "skipped", case)
