@@ -176,7 +176,7 @@ class AdaptWindow(DriveTest):
             shown("grade/choose/eager.Eager"), {"click": "grade/choose/eager.Eager"}, shown("grade/trace/hand-off"),
             {"click": "grade/cancel"}, shown("grade/run*Run again"), {"expect_on_screen": "eager.py:4"},
             {"click": "grade/trace/hand-off"}, shown("light/1*Two think they hold the lock"),
-            {"expect_on_screen": "grade/line"}, shown("B does not wait for its turn"), {"key": "shift+u"},
+            {"expect_on_screen": "grade/line"}, {"expect_on_screen": "B does not pass this case"}, {"key": "shift+u"},
             {"expect_on_screen": "zk.exists('/eager')"}, {"expect_legible": True},
             {"open": str(self.folder / "lockstep/grade/hand-off.jsonl")}, {"key": "f3"},
             {"expect_on_screen": "def unlock(self)"}, {"expect_legible": True})

@@ -91,7 +91,7 @@ class ExerciseTest(unittest.TestCase):
 
 
 def chapter_end(stage):
-    return [{"key": "ctrl+h"}, {"click": f"home/{CHAPTERS[stage - 1]}"}, *TO_END]
+    return [{"key": "ctrl+h"}, {"click": f"home/{CHAPTERS[stage - 1]}"}, {"click": "home/read"}, *TO_END]
 
 
 def see(text):
@@ -137,12 +137,12 @@ class Window(ExerciseTest):
     def test_the_chapter_shows_the_result_and_leads_to_a_starter(self):
         self.import_results({CHAPTERS[0]: {"cases": 5, "passed": True}})
         self.drive(*chapter_end(1), see("Stage 1 of 4: passed"), {"key": "right"}, *TO_END,
-                   see("Stage 2 of 4: not run yet"), {"key": "x"}, {"expect_disabled": "grade/run"},
+                   see("Stage 2 of 4: not run yet"), {"key": "x"}, see("grade/path*MyLock.java"),
                    {"click": "exercise/python"}, {"expect_legible": True})
-        [file] = self.home.rglob("lockstep-exercise/*")
+        [file] = self.home.rglob("lockstep-exercise/*.py")
         self.assertEqual(file.read_text(), (ROOT / "assets/starters/my_lock.py").read_text())
         file.write_text("# mine")
-        self.drive({"key": "ctrl+h"}, see("exercise passed"), {"click": f"home/{CHAPTERS[1]}"}, {"key": "x"},
+        self.drive(*chapter_end(1), see("Stage 1 of 4: passed"), *chapter_end(2), {"key": "x"},
                    see("grade/path*my_lock.py"), {"click": "exercise/python"}, see("was not changed"))
         self.assertEqual(file.read_text(), "# mine")
 

@@ -101,7 +101,8 @@ class GradeTest(unittest.TestCase):
                 [case] = report["cases"]
                 self.assertEqual(case["result"], verdict, case)
                 self.assertRegex(case["why"], reason)
-                self.assertTrue(case["fix"] or verdict == "warn", case)
+                # GivesUpWhenWoken checks the queue again and cleans up, so no known cause fits.
+                self.assertTrue(case["fix"] or verdict == "warn" or program == "GivesUpWhenWoken", case)
                 self.assertTrue(list((HERE.parents[1] / "lessons").glob(case["lesson"] + "-*.json")))
                 events = events_of(case)
                 self.assertEqual(events[-1]["cause"], case["event"])
@@ -283,6 +284,7 @@ class Window(DriveTest):
             {"click": "grade/trace/hand-off"},
             {"expect": {"at": "/clients/A/belief", "is": "holding"}},
             {"expect": {"at": "/clients/B/belief", "is": "holding"}},
+            {"expect_on_screen": "B does not wait for its turn"}, {"expect_on_screen": "Usual fix: Create an"},
             {"expect_legible": True}, {"click": "page/back"}, {"click": "grade/lesson/hand-off"},
             {"expect_on_screen": "A lock in five steps"},
             {"click": "page/9"}, {"click": "grade/run"}, {"expect_on_screen": "Running case 1 of 23"})
@@ -321,7 +323,8 @@ class Matrix(GradeTest):
         for recipe in sampling.sample(("mutex", "semaphore", "write-lock", "latch"), 1):
             with self.subTest(recipe):
                 report = self.report([HERE / "CuratorRecipe.java"], RECIPE=recipe)
-                expected = {**(ONE_SHOT if recipe == "latch" else UNTIMED), "paused-holder": "warn"}
+                expected = {**(ONE_SHOT if recipe == "latch" else UNTIMED), "paused-holder": "warn",
+                            "two-threads": "skipped"}  # The program has no lock class.
                 self.assertEqual(verdicts(report), expected, json.dumps(report, indent=1))
 
     def test_giving_up_is_not_always_a_clean_timeout(self):

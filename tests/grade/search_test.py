@@ -37,7 +37,7 @@ ERROR_HANDLING = [
     ("DeleteErrorIgnored", "search-loss", r"\(delete .*A left the orphaned node", "zk.delete"),
     ("DeleteErrorDeletesFirst", "search-loss", "A deleted .* which belonged to B", "zk.delete"),
     ("ExpiryAtWatchIsSuccess", "search-expiry", r"\(exists .*B claimed the lock while A", "zk.exists"),
-    ("SingleNodeErrorIsSuccess", "search-loss", r"\(create .*C claimed the lock while B", "zk.create"),
+    ("SingleNodeErrorIsSuccess", "search-loss", r"\(create .*B claimed the lock without a", "zk.create"),
 ]
 MISLEADING = [
     ("EntersAfterWaiting", "wait-timeout", "B claimed the lock while A", "zk.exists"),
