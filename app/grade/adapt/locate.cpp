@@ -100,7 +100,7 @@ Words deciding_record(const ProbeLog& log, const CaseResult& result) {
   if (contains({"own_node", "retry_delete"}, cause) && !log.remove.empty()) return log.remove;
   if (contains({"timeout", "recheck", "vanished", "early", "sort", "own_check"}, cause)) return log.read;
   if (cause == "token") return log.token.empty() ? log.create : log.token;
-  const bool has_crashed = result.suspect.doing == Suspect::Doing::kOther && !log.exception.empty();
+  const bool has_crashed = result.suspect.doing == Suspect::Doing::kOther;
   if (cause == "error" && !has_crashed) return log.read;
   if (cause == "reuse" && !log.close.empty()) return log.close;
   const bool waits = result.suspect.doing == Suspect::Doing::kWaiting && !log.threads.empty();
