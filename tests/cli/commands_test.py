@@ -216,7 +216,7 @@ class VerdictTest(CommandTest):
         self.assertIn("then A, B wait forever", self.program.output(f"explore {name}", 1))
 
     def test_a_suggestion_ends_its_sentence(self):
-        self.assertIn("did you mean --brief? See lockstep play --help", self.error("play L18 --breif"))
+        self.assertIn(f"did you mean --brief? See {self.program.binary} play --help", self.error("play L18 --breif"))
 
     def test_a_truncated_trace_says_which_events_are_used(self):
         lines = self.program.output("play L18 --format json").splitlines(keepends=True)

@@ -73,7 +73,7 @@ TEST_CASE("progress is summed up, taken along, added to another's and begun anew
 
   const Outcome reset = run({"progress", "--reset"});
   CHECK(reset.code == 0);
-  CHECK_THAT(reset.err, Contains("restore it with lockstep progress --import"));
+  CHECK_THAT(reset.err, Contains("lockstep progress --import"));
   CHECK_THAT(run({"progress"}).out, Contains("0 of " + lessons() + " finished"));
   const std::string kept = scratch.path("data/lockstep/progress.before-reset.json");
   CHECK_THAT(run({"progress", "--import", kept}).out, Contains("1 of " + lessons() + " finished"));

@@ -79,7 +79,7 @@ TEST_CASE("an option counts before the command as it does behind it") {
 
 TEST_CASE("what is missing or too much is named") {
   CHECK_THAT(usage_complaint({"play"}),
-             Contains("FILE is missing: Lesson, scenario or trace file") && Contains("see lockstep play --help"));
+             Contains("FILE is missing: Lesson, scenario or trace file") && Contains("lockstep play --help"));
   CHECK_THAT(usage_complaint({"draw", kLesson}), Contains("--out is missing") && Contains(".png, .svg or .pdf"));
   CHECK_THAT(usage_complaint({"drive"}), Contains("SCRIPT is missing"));
   CHECK_THAT(usage_complaint({"play", kLesson, "again.json"}), Contains("again.json: unexpected argument"));

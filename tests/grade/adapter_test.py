@@ -43,7 +43,7 @@ class Adapters(AdaptTest):
         self.assertNotIn("score", json.loads(result.stdout))
         self.assertNotIn("FAIL", result.stdout + result.stderr)
         self.message = result.stderr
-        arguments = shlex.split(re.search("Then run: lockstep grade (.*)", result.stderr)[1])
+        arguments = shlex.split(re.search("Then run: .*?lockstep grade (.*)", result.stderr)[1])
         return self.folder / arguments[0], arguments
 
     def test_a_wrong_guess_in_java(self):
