@@ -27,7 +27,7 @@ namespace {
 void draw_exercise_status(const Frame& frame, const course::ExerciseStage& stage, const FlowOptions& options) {
   const course::Progress& progress = frame.learner.progress();
   const bool passed = course::is_passed(progress, stage);
-  const Style style = {.font = scene::Font::kBold, .ink = {.role = passed ? scene::Role::kOk : scene::Role::kText}};
+  const Style style = strong_text(passed ? scene::Role::kOk : scene::Role::kText);
   paragraph(frame.ui, (passed ? "✓ " : "") + course::exercise_status(progress, stage, frame.ui.language), style,
             options);
 }
@@ -104,7 +104,7 @@ void draw_exercise_box(const Frame& frame, const std::string& chapter, scene::Re
   paragraph(ui, frame.word("exercise.needs_desktop"), kBodyText, options);
 #endif
   box.h = ImGui::GetCursorScreenPos().y + ui.em(0.8F) - box.y;
-  ImGui::GetWindowDrawList()->AddRect(top_left(box), bottom_right(box), ui.color(scene::Role::kLine), ui.em(0.5F));
+  ui.outline(box, scene::Role::kLine, ui.em(0.5F));
   ImGui::SetCursorScreenPos(top_left(box));
   ImGui::Dummy({1, box.h});
 }

@@ -108,8 +108,7 @@ void ChapterLine::draw_chapters(const gui::Frame& frame, Links& links) {
     if (has_titles && index < kShortTitles.size())
       ui.text(frame.word(kShortTitles.at(index)),
               {cell.x - ui.em(0.3F), circle.bottom(), cell.w + ui.em(0.6F), ui.em(1.5F)},
-              {.level = gui::Level::kSmall, .ink = {chapter.id == selected_ ? Role::kText : Role::kTextDim}},
-              scene::Align::kCenter);
+              gui::small_text(chapter.id == selected_ ? Role::kText : Role::kTextDim), scene::Align::kCenter);
     Link link = {"home/" + chapter.id, chapter.title.in(ui.language), mark.is_finished() ? "✓" : "", {}};
     if (!gui::switches().follows_line) link.commands = {gui::open_chapter(chapter.id)};
     if (links.area(link, cell)) {
@@ -128,7 +127,7 @@ void ChapterLine::draw_stops(const gui::Frame& frame, const course::Chapter& cha
   if (!chapter.is_quick_path()) title = i18n::tr(ui.language, "home.read_chapter", chapter.number, title);
   const size_t optional = chapter.is_quick_path() ? 0 : chapter.lessons.size() - chapter.core_lessons;
   scene::Rect line = gui::cursor_row(0);
-  flow(ui, {{title, {.font = scene::Font::kBold, .ink = {Role::kAccent}}},
+  flow(ui, {{title, gui::strong_text(Role::kAccent)},
             {optional > 0 ? "  ·  " + i18n::tr(ui.language, "home.optional", optional) : "", gui::kDimText}});
   line.h = std::max(ImGui::GetCursorScreenPos().y - line.y, ui.row_height());
   links.area({"home/read", title, "", {gui::open_chapter(chapter.id)}}, line);
@@ -157,9 +156,7 @@ void ChapterLine::draw_stop(const gui::Frame& frame, const gui::ContentsRow& row
   const scene::Rect picture = {inner.x, inner.y, inner.w, ui.em(kThumbnailEm)};
   ui.fill(box, {Role::kCard}, ui.em(0.6F));
   ui.fill(picture, {Role::kBackground}, ui.em(0.3F));
-  if (row.is_next)
-    ImGui::GetWindowDrawList()->AddRect(gui::top_left(box), gui::bottom_right(box), ui.color(Role::kAccent),
-                                        ui.em(0.6F), 0, ui.em(0.1F));
+  if (row.is_next) ui.outline(box, Role::kAccent, ui.em(0.6F), ui.em(0.1F));
   if (row.entry != nullptr) {
     thumbnails_.draw(frame, row.entry->file, picture.inset(ui.em(0.3F)));
   } else {

@@ -70,9 +70,7 @@ void Links::tiles(std::span<const Link> links, float room) {
       const Link& link = links[i];
       if (link.primary && !link.filled)
         ui.fill(cell(i), {.role = scene::Role::kAccent, .opacity = 0.16F}, ui.em(0.35F));
-      ImGui::GetWindowDrawList()->AddRect(gui::top_left(cell(i)), gui::bottom_right(cell(i)),
-                                          ui.color(link.primary ? scene::Role::kAccent : scene::Role::kLine),
-                                          ui.em(0.35F));
+      ui.outline(cell(i), link.primary ? scene::Role::kAccent : scene::Role::kLine, ui.em(0.35F));
       area(link, cell(i));
     }
     go_below(ui, row);

@@ -63,7 +63,7 @@ float draw_today(const gui::Frame& frame, scene::Rect box, Links& links) {
   scene::Point at = {box.x, box.y};
   float bottom = box.y;
   const auto add = [&](const Link& link, scene::Role role) {
-    const gui::Style style = {.level = gui::Level::kSmall, .ink = {role}};
+    const gui::Style style = gui::small_text(role);
     const std::vector<std::string> lines = wrap_lines(ui, link.title, style, width - ui.em(2));
     const float text_height = ui.em(1.2F) * static_cast<float>(lines.size());
     const scene::Rect cell = {at.x, at.y, width, std::max(text_height + ui.em(0.3F), ui.touch_px)};

@@ -93,8 +93,7 @@ void RoundsView::draw_clock(const Frame& frame) {
   const Ui& ui = frame.ui;
   const scene::Rect line = take_row(ui.line_height());
   ui.text(round_title(frame, interview_, interview_.round()), line, kHeadingText);
-  Style style = kSmallDim;
-  if (interview_.left() == 0) style.ink.role = scene::Role::kWarn;
+  const Style style = small_text(interview_.left() == 0 ? scene::Role::kWarn : scene::Role::kTextDim);
   ui.text(tick(frame), line, style, scene::Align::kRight);
   gap(ui, 0.4F);
 }

@@ -86,7 +86,7 @@ bool is_harm(const ResultRow& row, const Stretch& stretch) {
 
 /// A column each for before the call, for doing nothing, and for the remedy if one was tried.
 void draw_results(const Frame& frame, TimeUs watched, const std::vector<Stretch>& columns) {
-  constexpr Style kHarm = {.font = scene::Font::kBold, .ink = {.role = Role::kDanger}};
+  constexpr Style kHarm = strong_text(Role::kDanger);
   std::vector<float> shares = {0.46f, 0.18f, 0.18f, 0.18f};
   shares.resize(1 + columns.size());
   table_head(frame.ui, shares,
@@ -303,7 +303,7 @@ class Sitting final : public DrillView {
     const bool was_harmed = incident_.effect(alone_, alone_) == Effect::kHarm && switches().full_practice;
     const i18n::Key verdict = effect == Effect::kHarm && was_harmed ? "gui.effect_still_harm" : word_of(effect);
     paragraph(ui, frame.word(hides ? i18n::Key("gui.effect_hides") : verdict),
-              {.font = scene::Font::kBold, .ink = {.role = hides ? Role::kWarn : role_of(effect)}});
+              strong_text(hides ? Role::kWarn : role_of(effect)));
     if (!possible) paragraph(ui, frame.word("gui.drill_nothing"), kDimText);
     draw_results(frame, drill().watch_us, {before_, alone_, after});
     gap(ui, 0.5f);

@@ -106,7 +106,7 @@ class GlossaryPage final : public TabContent {
     for (const CourseEntry& lesson : frame.course) {
       if (std::find(entry.lessons.begin(), entry.lessons.end(), lesson.id) == entry.lessons.end()) continue;
       runs.push_back({.text = frame.ui.lesson_label(lesson.id) + " " + lesson.title.in(frame.ui.chinese()),
-                      .style = {.level = Level::kSmall, .ink = {.role = scene::Role::kAccent}},
+                      .style = small_text(scene::Role::kAccent),
                       .link = "see/" + entry.id + "/" + lesson.id});
       runs.push_back({.text = "    ", .style = kSmallDim});
     }

@@ -187,7 +187,7 @@ class GradePage final : public TabContent {
     const std::vector<std::string> passed = grade::passed_cases(report);
     const scene::Role role = course::open_cases(stage, passed).empty() ? scene::Role::kOk : scene::Role::kDanger;
     const std::vector<std::string> lines = course::exercise_verdict(stage, passed, ui.language);
-    paragraph(ui, lines.front(), {.font = scene::Font::kBold, .ink = {.role = role}});
+    paragraph(ui, lines.front(), strong_text(role));
     paragraph(ui, lines.back());
     gap(ui, 0.5f);
   }
@@ -261,8 +261,7 @@ class GradePage final : public TabContent {
     constexpr std::array kVerdictRoles = {scene::Role::kOk, scene::Role::kWarn, scene::Role::kDanger,
                                           scene::Role::kTextDim};
     const Ui& ui = frame.ui;
-    const Style verdict = {.font = scene::Font::kBold,
-                           .ink = {.role = kVerdictRoles[static_cast<size_t>(result.verdict)]}};
+    const Style verdict = strong_text(kVerdictRoles[static_cast<size_t>(result.verdict)]);
     if (index == 0 || !grade::shares_next_reason(report, index - 1)) gap(ui, 0.7f);
     flow(ui, {{.text = grade::label_of(result.verdict, ui.language) + "  ", .style = verdict},
               {.text = result.id, .style = kStrongText},
@@ -284,7 +283,7 @@ class GradePage final : public TabContent {
       const scene::Role role = found.verdict == grade::Verdict::kFail ? scene::Role::kDanger : scene::Role::kWarn;
       gap(ui, 0.9F);
       flow(ui, {{.text = std::to_string(++number) + ". " + grade::label_of(found.verdict, ui.language) + "  ",
-                 .style = {.font = scene::Font::kBold, .ink = {.role = role}}},
+                 .style = strong_text(role)},
                 {.text = found.fix.en.empty() ? "" : i18n::tr(ui.language, "grade.usual_fix", found.fix),
                  .style = kStrongText}});
       paragraph(ui, found.why.in(ui.language));

@@ -164,8 +164,7 @@ void MockView::draw_clock(const Frame& frame) {
   Style style = kTitleText;
   if (answer >= kAnswerMost) style.ink.role = scene::Role::kWarn;
   ui.text(clock_text(answer), line, style);
-  style = kSmallDim;
-  if (left == 0) style.ink.role = scene::Role::kWarn;
+  style = small_text(left == 0 ? scene::Role::kWarn : scene::Role::kTextDim);
   ui.text(left > 0 ? frame.say("gui.mock_left", {clock_text(left)}) : frame.words("gui.mock_time_up"), line, style,
           scene::Align::kRight);
   gap(ui, 0.5f);

@@ -171,13 +171,11 @@ class CoursePanel {
                                        .rect = {rect.x + fold, rect.y, rect.w - fold, rect.h},
                                        .text = item.label.empty() ? item.title : item.label + "  " + item.title,
                                        .enabled = item.kind == Kind::kSection || !item.commands.empty()});
-    ImDrawList& list = *ImGui::GetWindowDrawList();
-    const ImU32 accent = ui.color(Role::kAccent);
     ui.highlight(rect, item.current, touched.hovered);
     if (folded.hovered) ui.highlight({rect.x, rect.y, fold, rect.h}, item.current, true);
     if (item.current) ui.fill({rect.x, rect.y, ui.em(0.2F), rect.h}, {Role::kAccent});
     const scene::Rect ring = visible_part(rect).inset(1);
-    if (item.id == cursor_ && ring.h > 0) list.AddRect(top_left(ring), bottom_right(ring), accent, ui.em(0.3F), 0, 2.0F);
+    if (item.id == cursor_ && ring.h > 0) ui.outline(ring, Role::kAccent, ui.em(0.3F), 2.0F);
     draw_texts(frame, item, shape, rect);
     draw_symbol(frame, item, {rect.x + ui.em(0.4F), rect.y + shape.line.y, ui.em(1), shape.line.h});
     const scene::Rect end = {rect.right() - ui.em(1.65F), rect.y + shape.line.y, ui.em(1), shape.line.h};

@@ -78,8 +78,7 @@ class JoinPanel {
     std::vector<FlowRun> runs;
     for (const live::Neighbour& one : queue) {
       if (!runs.empty()) runs.push_back({"  <  ", kDimText});
-      const Style own = {.font = scene::Font::kBold, .ink = {.role = Role::kAccent}};
-      runs.push_back({one.name, one.own ? own : kBodyText});
+      runs.push_back({one.name, one.own ? strong_text(Role::kAccent) : kBodyText});
     }
     if (!runs.empty()) flow(ui, runs);
   }

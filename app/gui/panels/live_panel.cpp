@@ -65,7 +65,7 @@ class LivePanel {
   static void draw_line(const Ui& ui, const StatusLine& line, scene::Rect rect) {
     if (rect.w < ui.em(2)) return;
     const Touched touched = touch(ui, {.id = line.id, .rect = rect, .text = line.text, .explained = true});
-    ui.text(line.text, rect, {.level = Level::kSmall, .ink = {.role = line.role}});
+    ui.text(line.text, rect, small_text(line.role));
     if (touched.hovered) tooltip(ui, line.text);
   }
 };

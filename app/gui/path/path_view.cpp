@@ -44,7 +44,7 @@ class PathView {
     if (ended) write(frame_.words(checkpoint_is_due() ? "path.checkpoint_next" : "path.course_next"), kBodyText);
     draw_buttons();
     box_.h = ImGui::GetCursorScreenPos().y + ui_.em(0.8F) - box_.y;
-    ImGui::GetWindowDrawList()->AddRect(top_left(box_), bottom_right(box_), ui_.color(Role::kLine), ui_.em(0.5F));
+    ui_.outline(box_, Role::kLine, ui_.em(0.5F));
     ImGui::SetCursorScreenPos(top_left(box_));
     ImGui::Dummy({1, box_.h});
   }

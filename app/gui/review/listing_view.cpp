@@ -36,8 +36,7 @@ float listing_gutter(const Ui& ui) { return ui.width("> 00 ", kCodeText); }
 
 /// A sign and the line's number.
 void draw_listing_gutter(const Ui& ui, size_t number, const LineLook& look, scene::Rect box) {
-  Style style = kCodeText;
-  style.ink.role = look.role;
+  const Style style = code_style(look.role);
   box.w -= ui.width(" ", style);
   ui.text(look.sign, box, style);
   if (number > 0) ui.text(std::to_string(number), box, style, scene::Align::kRight);
@@ -81,7 +80,7 @@ std::optional<size_t> draw_listing(const Ui& ui, const ListingSpec& spec) {
   const scene::Rect frame = {at.x, at.y, spec.width, std::accumulate(heights.begin(), heights.end(), 2 * padding)};
   ImDrawList& list = *ImGui::GetWindowDrawList();
   list.AddRectFilled(top_left(frame), bottom_right(frame), ui.color(scene::Role::kCard), ui.em(0.3F));
-  list.AddRect(top_left(frame), bottom_right(frame), ui.color(scene::Role::kLine), ui.em(0.3F));
+  ui.outline(frame, scene::Role::kLine, ui.em(0.3F));
 
   std::optional<size_t> clicked;
   auto next = rows.begin();

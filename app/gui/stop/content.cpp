@@ -28,7 +28,7 @@ void add_options(Blocks& blocks, const storyboard::Question& question, const Bin
 }
 
 void add_consequence(Blocks& blocks, const storyboard::Consequence& consequence) {
-  const gui::Style style = {.font = scene::Font::kBold, .ink = {.role = consequence.role()}};
+  const gui::Style style = gui::strong_text(consequence.role());
   blocks.push_back({.size = layout::Size::kQuestion, .runs = {{consequence.headline, style}}, .id = "lesson/outcome"});
   blocks.push_back({.markdown = consequence.text});
   blocks.push_back(note(consequence.mark, false, scene::Role::kAccent));
@@ -38,8 +38,7 @@ void add_consequence(Blocks& blocks, const storyboard::Consequence& consequence)
 }  // namespace
 
 Block note(std::string text, bool is_optional, scene::Role role) {
-  const gui::Style style = {.level = gui::Level::kSmall, .ink = {.role = role}};
-  return {.size = layout::Size::kSmall, .runs = {{std::move(text), style}}, .is_optional = is_optional};
+  return {.size = layout::Size::kSmall, .runs = {{std::move(text), gui::small_text(role)}}, .is_optional = is_optional};
 }
 
 Block strong(std::string text, layout::Size size) {
@@ -61,8 +60,7 @@ Control asks(const gui::Frame& frame, gui::ButtonSpec spec, gui::AnyCommand comm
 void add_outcome(Blocks& blocks, const storyboard::Outcome& outcome) {
   const scene::Role role = outcome.judgment == storyboard::Judgment::kRight ? scene::Role::kOk : scene::Role::kAccent;
   blocks.push_back({.runs = {{outcome.given, gui::kDimText}}});
-  blocks.push_back({.runs = {{outcome.lead, {.font = scene::Font::kBold, .ink = {.role = role}}}, {outcome.answer}},
-                    .id = "lesson/verdict"});
+  blocks.push_back({.runs = {{outcome.lead, gui::strong_text(role)}, {outcome.answer}}, .id = "lesson/verdict"});
   blocks.push_back({.markdown = outcome.why, .bar = role});
 }
 
@@ -85,7 +83,7 @@ Content content_of(const storyboard::Stop& stop, const BindOption& bind, const B
   text.push_back(strong(stop.headline));
   if (stop.outcome) add_outcome(text, *stop.outcome);
   text.push_back({.markdown = stop.text});
-  const gui::Style urgent = {.font = scene::Font::kBold, .ink = {.role = scene::Role::kWarn}};
+  const gui::Style urgent = gui::strong_text(scene::Role::kWarn);
   text.push_back({.runs = {{stop.prompt, stop.consequence ? gui::kDimText : urgent}},
                   .is_optional = stop.consequence && stop.question});
   if (bind_action) add_options(text, {"", stop.actions}, bind_action);

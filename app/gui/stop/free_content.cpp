@@ -137,8 +137,7 @@ void add_situation(const gui::Frame& frame, const free_play::State& state, Block
                              .tooltip = frame.key_of(cmd::OpenPair{})},
                             cmd::ToggleBothRuns{}));
   } else if (consequence) {
-    text.push_back({.runs = {{consequence->headline, {.font = scene::Font::kBold, .ink = {consequence->role()}}}},
-                    .id = "free/outcome"});
+    text.push_back({.runs = {{consequence->headline, gui::strong_text(consequence->role())}}, .id = "free/outcome"});
   }
   if (consequence) {
     text.push_back(reading_line(consequence->text));

@@ -156,10 +156,8 @@ void draw_line(const Frame& frame, const CodeLine& line) {
     ui.fill(box, {.role = Role::kIdentity, .identity = identity, .opacity = 0.13f}, ui.em(0.2f));
   }
   draw_standers(frame, line.standers, {box.x, box.y, gutter - ui.em(0.4f), ui.em(1.8f)});
-  Style dim = kCodeText;
-  dim.ink.role = Role::kTextDim;
-  ui.text(std::to_string(line.text.number), {box.x + gutter, box.y, ui.em(1.4f), ui.em(1.8f)}, dim,
-          scene::Align::kRight);
+  ui.text(std::to_string(line.text.number), {box.x + gutter, box.y, ui.em(1.4f), ui.em(1.8f)},
+          code_style(Role::kTextDim), scene::Align::kRight);
   float y = box.y + ui.em(0.2f);
   for (CodeRow part : lines) {
     if (line.text.id.empty() && !part.spans.empty()) part.spans.front().kind = course::CodeKind::kComment;
@@ -168,7 +166,7 @@ void draw_line(const Frame& frame, const CodeLine& line) {
   }
   if (marked) {
     const std::string text = "▲ " + frame.words("gui.mistake");
-    paragraph(ui, text, {.level = Level::kSmall, .ink = {.role = Role::kDanger}}, {.indent = gutter + number});
+    paragraph(ui, text, small_text(Role::kDanger), {.indent = gutter + number});
   }
 }
 
@@ -396,10 +394,9 @@ class CodeTab final : public TabContent {
     code_header(ui, {.code = example.value().code, .copy_id = "code/copy/" + id, .title = file});
     const RowSpec toggle = {.id = "code/file/" + id,
                             .text = frame.words(whole_file_ ? "gui.code.show_steps" : "gui.code.show_file"),
-                            .style = {.level = Level::kSmall, .ink = {.role = Role::kAccent}}};
+                            .style = small_text(Role::kAccent)};
     if (row(ui, toggle)) whole_file_ = !whole_file_;
-    if (differs_from_java(program))
-      paragraph(ui, frame.words("gui.code.java_differs"), {.level = Level::kSmall, .ink = {.role = Role::kWarn}});
+    if (differs_from_java(program)) paragraph(ui, frame.words("gui.code.java_differs"), small_text(Role::kWarn));
     gap(ui, 0.4f);
     if (whole_file_) {
       code_block(ui, {.code = example.value().code, .language = "java"});

@@ -238,7 +238,7 @@ class ExploreTab final : public TabContent {
     const bool applies = finding.found || is_applicable(finding.property, frame.exploration.scope().scenario);
     const Look look = applies ? look_of(finding, complete) : Look{"explore.not_applicable", Role::kTextDim};
     gap(ui, 0.6f);
-    flow(ui, {{.text = frame.words(look.word), .style = {.font = scene::Font::kBold, .ink = {.role = look.role}}},
+    flow(ui, {{.text = frame.words(look.word), .style = strong_text(look.role)},
               {.text = "  " + verdict_line(finding, frame.exploration.scenario(), ui.language)}});
     if (!finding.found) return;
     if (frame.exploration.is_unconfirmed(finding.property)) paragraph(ui, frame.word("explore.not_replayed"));

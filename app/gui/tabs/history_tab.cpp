@@ -18,7 +18,7 @@ namespace {
 using scene::Rect;
 
 constexpr size_t kGrantsShown = 6;
-constexpr Style kDangerText = {.font = scene::Font::kBold, .ink = {.role = scene::Role::kDanger}};
+constexpr Style kDangerText = strong_text(scene::Role::kDanger);
 
 /// A small button at the end of the row that is drawn next, the last one first. True if it was clicked.
 bool add_row_button(const Frame& frame, RowSpec& owner, const std::string& id, i18n::Key label) {

@@ -25,8 +25,6 @@ void field(const Ui& ui, std::string_view name, std::string_view value, float in
   ui.text(value, {line.x + column, line.y, line.w - column, line.h}, kCodeText);
 }
 
-Style small_text(Role role = Role::kText) { return {.level = Level::kSmall, .ink = {.role = role}}; }
-
 /// What each line of a Stat says, in ZooKeeper's own words.
 void draw_stat(const Ui& ui, const trace::ZnodeRow& node, float indent) {
   const zk::Stat& stat = node.stat;
@@ -110,11 +108,11 @@ class InspectTab final : public TabContent {
                {"id", "sessionId", frame.words("gui.state"), frame.words("gui.expires"), frame.words("gui.server")});
     for (const auto& [id, session] : frame.document.snapshot().sessions) {
       const bool live = session.life == trace::SessionLife::kLive;
-      const Style style = {.level = Level::kSmall, .ink = {.role = live ? Role::kText : Role::kTextDim}};
+      const Style style = small_text(live ? Role::kText : Role::kTextDim);
       const std::string state(trace::name_of(session.life));
       table_row(ui, shares,
                 {{id, style},
-                 {zxid_text(session.session_id), {.font = scene::Font::kMono, .level = Level::kSmall, .ink = style.ink}},
+                 {zxid_text(session.session_id), code_style(style.ink.role)},
                  {state, small_text(live ? Role::kOk : Role::kDanger)},
                  {session.expires_us < 0 ? "-" : trace::time_text(session.expires_us), style},
                  {session.server, style}});
@@ -173,13 +171,11 @@ class InspectTab final : public TabContent {
       const std::string state(up ? trace::name_of(server.role) : trace::name_of(server.process));
       const Role role = !up || !server.serving ? Role::kWarn : Role::kText;
       const Role applied = server.zxid < committed ? Role::kWarn : Role::kText;
-      Style behind = kCodeText;
-      behind.ink = {.role = applied};
       table_row(ui, shares,
                 {{id, small_text()},
                  {state, small_text(role)},
                  {std::to_string(server.epoch), small_text()},
-                 {zxid_text(server.zxid), behind},
+                 {zxid_text(server.zxid), code_style(applied)},
                  {zxid_text(server.logged), kCodeText}});
     }
   }

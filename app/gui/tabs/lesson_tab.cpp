@@ -70,14 +70,13 @@ void draw_claims(const Frame& frame) {
     const Role role = holds ? Role::kOk : broken ? Role::kDanger : Role::kTextDim;
     const i18n::Key verdict = holds ? "gui.holds" : broken ? "gui.broken" : "gui.open";
     const char* mark = holds ? "✓" : broken ? "✗" : "·";
-    std::vector<FlowRun> runs = {
-        {.text = claims[i].text.in(ui.chinese()) + "  ",
-         .style = {.ink = {.role = broken ? Role::kDanger : Role::kText}}},
-        {.text = frame.words(verdict), .style = {.level = Level::kSmall, .ink = {.role = role}}}};
+    std::vector<FlowRun> runs = {{.text = claims[i].text.in(ui.chinese()) + "  ",
+                                  .style = {.ink = {.role = broken ? Role::kDanger : Role::kText}}},
+                                 {.text = frame.words(verdict), .style = small_text(role)}};
     if (finding.at && *finding.at >= 0) {
       runs.push_back({.text = " ", .style = kSmallDim});
       runs.push_back({.text = "#" + std::to_string(*finding.at + 1),
-                      .style = {.level = Level::kSmall, .ink = {.role = Role::kAccent}},
+                      .style = small_text(Role::kAccent),
                       .link = "claim/" + claims[i].id});
     }
     const FlowOptions hanging = {.indent = ui.em(1.3f), .marker = mark, .marker_style = {.ink = {.role = role}}};
@@ -109,7 +108,7 @@ void draw_file_problems(const Frame& frame) {
   constexpr size_t kShown = 3;  // The first ones mostly cause the others.
   const Ui& ui = frame.ui;
   draw_beside_bar(ui, Role::kDanger, [&] {
-    paragraph(ui, frame.word("gui.file_broken"), {.font = scene::Font::kBold, .ink = {.role = Role::kDanger}});
+    paragraph(ui, frame.word("gui.file_broken"), strong_text(Role::kDanger));
     for (size_t i = 0; i < std::min(kShown, problems.size()); ++i) {
       gap(ui, 0.4f);
       paragraph(ui, problems[i]);

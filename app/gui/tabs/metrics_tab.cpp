@@ -96,7 +96,7 @@ class MetricsTab final : public TabContent {
     for (const course::Sign& sign : frame.shelf.signs.all) {
       const std::string id = "sign/" + sign.id;
       const std::string link = flow(ui, {{.text = std::string(row_of(sign.first).name.in(ui.language)),
-                                          .style = {.font = scene::Font::kBold, .ink = {.role = scene::Role::kAccent}},
+                                          .style = strong_text(scene::Role::kAccent),
                                           .link = id},
                                          {.text = "  " + sign.incident.in(ui.chinese()), .link = {}}});
       if (!link.empty()) frame.ask(cmd::ShowMoment{id});

@@ -36,12 +36,11 @@ class TranscriptTab final : public TabContent {
     for (int64_t index = last; index >= 0 && index > last - kEventsShown; --index) {
       const trace::Event event = frame.document.trace().event(index);
       const std::string number = "#" + std::to_string(index + 1);
-      const std::string link =
-          flow(frame.ui, {{.text = number,
-                           .style = {.level = Level::kSmall, .ink = {.role = scene::Role::kAccent}},
-                           .link = "event/" + std::to_string(index + 1)},
-                          {.text = "  " + trace::time_text(event.time_us) + "  ", .style = kSmallDim},
-                          {.text = trace::sentence(frame.document.trace(), event.index, frame.ui.language)}});
+      const std::string link = flow(
+          frame.ui,
+          {{.text = number, .style = small_text(scene::Role::kAccent), .link = "event/" + std::to_string(index + 1)},
+           {.text = "  " + trace::time_text(event.time_us) + "  ", .style = kSmallDim},
+           {.text = trace::sentence(frame.document.trace(), event.index, frame.ui.language)}});
       if (!link.empty()) frame.ask(cmd::Seek{index});
     }
   }

@@ -109,7 +109,7 @@ class WhyTab final : public TabContent {
       if (reason.event != trace::kNoEvent) {
         runs.push_back({.text = " "});
         runs.push_back({.text = "#" + std::to_string(reason.event + 1),
-                        .style = {.level = Level::kSmall, .ink = {.role = Role::kAccent}},
+                        .style = small_text(Role::kAccent),
                         .link = "why/" + std::to_string(++links_)});
       }
       if (!flow(frame.ui, runs).empty()) frame.ask(cmd::Seek{reason.event});

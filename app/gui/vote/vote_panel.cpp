@@ -59,12 +59,12 @@ class VoteView {
     }
     draw_count();
     if (status_.unsaved) {
-      paragraph(ui_, frame_.word("vote.unsaved"), {.level = Level::kSmall, .ink = {.role = scene::Role::kDanger}});
+      paragraph(ui_, frame_.word("vote.unsaved"), small_text(scene::Role::kDanger));
     } else if (status_.is_private) {
       paragraph(ui_, frame_.word("vote.private"), kSmallDim);
     } else if (status_.is_silent) {
       paragraph(ui_, platform::kIsWindows ? frame_.word("vote.silent_windows") : frame_.word("vote.silent"),
-                {.level = Level::kSmall, .ink = {.role = scene::Role::kWarn}});
+                small_text(scene::Role::kWarn));
     }
     if (status_.has_buttons) draw_buttons();
   }

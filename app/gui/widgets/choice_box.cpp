@@ -52,7 +52,7 @@ bool choice_box(const Ui& ui, const ChoiceSpec& spec, scene::Rect box) {
   const scene::Ink fill = is_plain ? scene::Ink{.role = Role::kCard} : scene::Ink{.role = edge, .opacity = 0.12f};
   list.AddRectFilled(top_left(box), bottom_right(box), ui.color(fill), ui.em(0.35f));
   if (spec.votes) draw_vote_bars(ui, *spec.votes, box, spec.role);
-  list.AddRect(top_left(box), bottom_right(box), ui.color(edge), ui.em(0.35f));
+  ui.outline(box, edge, ui.em(0.35f));
   const FlowOptions place = choice_text_place(ui, spec, box.w);
   const float height = flow_height(ui, spec.text, place.width - place.indent);
   ImGui::SetCursorScreenPos({box.x, std::round(box.center().y - height / 2)});

@@ -85,8 +85,7 @@ void draw_code_row(const Ui& ui, const CodeRow& row, scene::Rect box) {
   if (visible_part(box).h <= 0) return;
   box.x += row.indent;
   for (const course::CodeSpan& span : row.spans) {
-    Style style = kCodeText;
-    style.ink.role = code_role(span.kind);
+    const Style style = code_style(code_role(span.kind));
     ui.text(span.text, box, style);
     box.x += ui.width(span.text, style);
   }
@@ -126,7 +125,7 @@ float numbered_code_block(const Ui& ui, const CodeBlockSpec& spec, int first, in
   const scene::Rect box = {left, top, width, static_cast<float>(rows.size()) * line.h + 2 * padding};
   ImDrawList& list = *ImGui::GetWindowDrawList();
   list.AddRectFilled(top_left(box), bottom_right(box), ui.color(scene::Role::kCard), ui.em(0.3F));
-  list.AddRect(top_left(box), bottom_right(box), ui.color(scene::Role::kLine), ui.em(0.3F));
+  ui.outline(box, scene::Role::kLine, ui.em(0.3F));
   float marked_y = top;
   int numbered = -1;
   for (const CodeRow& code_row : rows) {
@@ -136,8 +135,7 @@ float numbered_code_block(const Ui& ui, const CodeBlockSpec& spec, int first, in
       marked_y = line.y;
     }
     if (first > 0 && std::exchange(numbered, code_row.line) != code_row.line && visible_part(line).h > 0) {
-      Style style = kCodeText;
-      style.ink.role = is_marked ? scene::Role::kDanger : scene::Role::kTextDim;
+      const Style style = code_style(is_marked ? scene::Role::kDanger : scene::Role::kTextDim);
       ui.text((is_marked ? "> " : "") + std::to_string(first + code_row.line),
               {left + padding, line.y, gutter - ui.width(" ", style), line.h}, style, scene::Align::kRight);
     }

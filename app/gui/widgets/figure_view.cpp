@@ -85,11 +85,9 @@ bool FigureView::draw(const Ui& ui, scene::Rect rect, bool focused) {
   draw_stage(ui, scene::Rect{rect.x, rect.y, rect.w, rect.h - bar.h}.inset(ui.em(0.25F)), touched.hovered);
   list.AddRectFilled({rect.x, bar.y}, {rect.right(), bar.y + 1}, ui.color(Role::kLine));
   ui.text(i18n::tr(ui.language, "gui.figure", number_, ui.lesson_label(link_.id)), bar, kHeadingText);
-  ui.text(i18n::message(ui.language, "gui.open_moment"), bar, {.level = Level::kSmall, .ink = {.role = Role::kAccent}},
-          scene::Align::kRight);
+  ui.text(i18n::message(ui.language, "gui.open_moment"), bar, small_text(Role::kAccent), scene::Align::kRight);
   const bool active = focused || touched.hovered;
-  list.AddRect(top_left(rect), bottom_right(rect), ui.color(active ? Role::kAccent : Role::kLine), radius, 0,
-               active ? 2.0F : 1.0F);
+  ui.outline(rect, active ? Role::kAccent : Role::kLine, radius, active ? 2.0F : 1.0F);
   return touched.clicked;
 }
 

@@ -8,15 +8,6 @@
 namespace lockstep::gui {
 namespace {
 
-FlowRun run_of(const course::Span& span, scene::Role role) {
-  FlowRun run = {.text = span.text, .style = {.ink = {.role = role}}, .entry = span.entry};
-  if (span.strong) run.style.font = scene::Font::kBold;
-  // Chinese has no italics; emphasis is the accent's colour in both languages.
-  if (span.emphasis) run.style.ink.role = scene::Role::kAccent;
-  if (span.code) run.style = {.font = scene::Font::kMono, .level = Level::kSmall, .ink = {.role = scene::Role::kText}};
-  return run;
-}
-
 float lay_out_code(const Ui& ui, const std::string& text, float width, bool draws) {
   const ImVec2 at = ImGui::GetCursorScreenPos();
   scene::Rect line = {at.x + ui.em(0.7f), at.y + ui.em(0.4f), width - ui.em(1.2f), ui.line_height()};
@@ -43,7 +34,7 @@ float lay_out_paragraphs(const Ui& ui, const std::string& markdown, scene::Role 
       continue;
     }
     std::vector<FlowRun> runs;
-    for (const course::Span& span : part.spans) runs.push_back(run_of(span, role));
+    for (const course::Span& span : part.spans) runs.push_back(styled_run(span, {.ink = {role}}));
     const float indent = ui.em(1.3f) * static_cast<float>(part.depth);
     if (draws) flow(ui, runs, {.indent = indent, .marker = part.marker});
     if (!draws) height += flow_height(ui, runs, width - indent);
@@ -62,9 +53,11 @@ float prose_height(const Ui& ui, const std::string& markdown, float width) {
 }
 
 FlowRun styled_run(const course::Span& span, Style style) {
-  FlowRun run = run_of(span, style.ink.role);
-  if (!span.code) run.style.level = style.level;
-  if (!span.code && !span.strong) run.style.font = style.font;
+  FlowRun run = {.text = span.text, .style = {style.font, style.level, {style.ink.role}}, .entry = span.entry};
+  if (span.strong) run.style.font = scene::Font::kBold;
+  // Chinese has no italics; emphasis is the accent's colour in both languages.
+  if (span.emphasis) run.style.ink.role = scene::Role::kAccent;
+  if (span.code) run.style = kCodeText;
   return run;
 }
 

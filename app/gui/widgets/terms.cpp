@@ -16,9 +16,8 @@ using scene::Role;
 
 void draw_dots(const Ui& ui, const Rect& rect, float y) {
   const float size = std::max(1.0f, ui.em(0.08f));
-  ImDrawList& list = *ImGui::GetWindowDrawList();
   for (float x = rect.x; x + size <= rect.right(); x += 3 * size) {
-    list.AddRectFilled({x, y}, {x + size, y + size}, ui.color({.role = Role::kTextDim, .opacity = 0.75f}));
+    ui.fill({x, y, size, size}, {.role = Role::kTextDim, .opacity = 0.75f});
   }
 }
 

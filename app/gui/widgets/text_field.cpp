@@ -183,7 +183,7 @@ bool is_typing(const KeyPress& press) {
 void draw_field_box(const Ui& ui, const Rect& rect, bool active, bool searches) {
   ImDrawList& list = *ImGui::GetWindowDrawList();
   list.AddRectFilled(top_left(rect), bottom_right(rect), ui.color(Role::kBackground), ui.em(0.4f));
-  list.AddRect(top_left(rect), bottom_right(rect), ui.color(active ? Role::kAccent : Role::kLine), ui.em(0.4f));
+  ui.outline(rect, active ? Role::kAccent : Role::kLine, ui.em(0.4f));
   if (!searches) return;
   const float icon = ui.em(1);
   draw_icon(list, Icon::kSearch, {rect.x + ui.em(0.6f), rect.center().y - icon / 2, icon, icon},

@@ -49,6 +49,10 @@ void Ui::fill(const scene::Rect& rect, scene::Ink ink, float radius) const {
   list.AddRectFilled(top_left(rect), bottom_right(rect), color(ink), radius);
 }
 
+void Ui::outline(const scene::Rect& rect, scene::Role role, float radius, float thickness) const {
+  ImGui::GetWindowDrawList()->AddRect(top_left(rect), bottom_right(rect), color(role), radius, 0, thickness);
+}
+
 void Ui::highlight(const scene::Rect& rect, bool selected, bool hovered, float radius) const {
   if (selected || hovered) fill(rect, {.role = scene::Role::kAccent, .opacity = selected ? 0.16f : 0.08f}, radius);
 }

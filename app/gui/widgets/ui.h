@@ -61,6 +61,7 @@ class Ui {
   ImU32 color(scene::Ink ink) const;
   ImU32 color(scene::Role role) const { return color(scene::Ink{.role = role}); }
   void fill(const scene::Rect& rect, scene::Ink ink, float radius = 0) const;
+  void outline(const scene::Rect& rect, scene::Role role, float radius, float thickness = 1) const;
   /// The background of a row that is selected or under the mouse.
   void highlight(const scene::Rect& rect, bool selected, bool hovered, float radius = 0) const;
   float width(std::string_view text, Style style) const { return fonts.width(text, font(style)); }
@@ -83,6 +84,9 @@ constexpr Style kHeadingText = {
     .font = scene::Font::kBold, .level = Level::kSmall, .ink = {.role = scene::Role::kTextDim}};
 constexpr Style kTitleText = {.font = scene::Font::kBold, .level = Level::kTitle};
 constexpr Style kCodeText = {.font = scene::Font::kMono, .level = Level::kSmall};
+constexpr Style small_text(scene::Role role = scene::Role::kText) { return {.level = Level::kSmall, .ink = {role}}; }
+constexpr Style strong_text(scene::Role role) { return {.font = scene::Font::kBold, .ink = {role}}; }
+constexpr Style code_style(scene::Role role) { return {kCodeText.font, kCodeText.level, {role}}; }
 
 inline ImVec2 vec(scene::Point p) { return {p.x, p.y}; }
 inline ImVec2 top_left(const scene::Rect& r) { return {r.x, r.y}; }
