@@ -54,11 +54,10 @@ std::optional<course::CheckpointAnswer> AnswerForm::answer(course::QuestionKind 
 }
 
 void AnswerForm::add_number_field(const gui::Frame& frame, stop::Blocks& text) {
-  const gui::View& view = frame.view;
   const gui::FieldSpec field = {.id = "checkpoint/number",
-                                .active = !view.searching && !view.help && !view.contents.focused && !view.taking,
+                                .active = !frame.is_page_covered(),
                                 .searches = false,
-                                .fresh = view.sought.fresh,
+                                .fresh = frame.view.sought.fresh,
                                 .numeric = true};
   text.emplace_back().field = [this, field](const gui::Ui& ui, scene::Rect rect) {
     gui::text_field(ui, field, rect, typed_);

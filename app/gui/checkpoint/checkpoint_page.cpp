@@ -93,11 +93,10 @@ class CheckpointPage final : public TabContent {
     if (!attempt.missed.empty()) text.push_back(stop::note(frame.words("checkpoint.weak_topics")));
     text.push_back(stop::buttons({}));
     for (const std::string& id : attempt.missed) {
-      const size_t entry = course::index_of(frame.course, id);
-      if (entry == frame.course.size()) continue;
-      const ButtonSpec lesson = {"checkpoint/lesson/" + id,
-                                 ui.lesson_label(id) + " " + frame.course[entry].title.in(ui.language)};
-      text.back().buttons.push_back(stop::asks(frame, lesson, cmd::Open{frame.course[entry].file}));
+      const CourseEntry* entry = frame.find_entry(id);
+      if (entry == nullptr) continue;
+      const ButtonSpec lesson = {"checkpoint/lesson/" + id, ui.lesson_label(id) + " " + entry->title.in(ui.language)};
+      text.back().buttons.push_back(stop::asks(frame, lesson, cmd::Open{entry->file}));
     }
     const bool retry_is_next = frame.model<UpNext>().checkpoint == checkpoint.chapter;
     const ButtonSpec retry = {

@@ -97,10 +97,10 @@ Link continue_link(const gui::Frame& frame, const course::QuickPath& path) {
   std::string text = up_next_title(frame, next);
   if (next.chapter != nullptr && !next.chapter->is_quick_path())
     text = i18n::tr(frame.ui.language, "gui.chapter_title", next.chapter->number, text);
-  const size_t at = course::index_of(frame.course, next.next.id);
-  if (next.chapter == nullptr && at < frame.course.size()) {
+  const gui::CourseEntry* lesson = frame.find_entry(next.next.id);
+  if (next.chapter == nullptr && lesson != nullptr) {
     if (!next.planned && course::is_finished(progress, next.next.id)) text = frame.say("plan.again", {text});
-    if (const int32_t step = course::step_to_continue(progress, next.next.id, frame.course[at].keys); step > 0)
+    if (const int32_t step = course::step_to_continue(progress, next.next.id, lesson->keys); step > 0)
       text += "  ·  " + i18n::tr(frame.ui.language, gui::switches().guided_path ? "home.step" : "path.at_step", step);
   }
   return {"home/continue",

@@ -82,8 +82,7 @@ class HomeworkPage final : public TabContent {
   }
 
   static void draw_field(const Frame& frame, const char* id, i18n::Key hint, Typed& typed) {
-    const View& view = frame.view;
-    const bool covered = view.searching || view.help || view.taking || view.contents.focused || view.connect.open;
+    const bool covered = frame.is_page_covered() || frame.view.connect.open;
     gap(frame.ui, 0.4F);
     form_field(frame.ui, {.id = id, .hint = frame.words(hint), .active = !covered}, typed);
     gap(frame.ui, 0.6F);

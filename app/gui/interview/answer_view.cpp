@@ -50,7 +50,6 @@ bool AnswerView::draw(const Frame& frame, const course::Card& card, const course
 
 void AnswerView::draw_typing(const Frame& frame, const course::Card& card, const AddButtons& add_buttons) {
   const Ui& ui = frame.ui;
-  const View& view = frame.view;
   const size_t follow_ups = switches().full_practice ? card.points.size() : 0;
   const size_t number = std::min(answers_.size(), follow_ups);
   if (number > 0) {
@@ -60,7 +59,7 @@ void AnswerView::draw_typing(const Frame& frame, const course::Card& card, const
   }
   const FieldSpec field = {.id = "mock/answer",
                            .hint = frame.words("interview.hint"),
-                           .active = !view.searching && !view.help && !view.taking && !view.contents.focused,
+                           .active = !frame.is_page_covered(),
                            .fresh = std::exchange(fresh_, false)};
   text_area(ui, frame.presses, field, typed_);
   gap(ui, 0.3F);

@@ -35,13 +35,12 @@ PlanItem plan_item(const Frame& frame, const PlanEntry& entry) {
     const course::Lesson& review = frame.shelf.reviews[index];
     return {entry.id, frame.say("plan.review", {review.title.in(ui.chinese())}), review.file};
   }
-  const size_t index = course::index_of(frame.course, entry.id);
-  if (index == frame.course.size()) return {entry.id, entry.id};
-  const CourseEntry& lesson = frame.course[index];
-  const std::string title = ui.lesson_label(entry.id) + "  " + lesson.title.in(ui.chinese());
+  const CourseEntry* lesson = frame.find_entry(entry.id);
+  if (lesson == nullptr) return {entry.id, entry.id};
+  const std::string title = ui.lesson_label(entry.id) + "  " + lesson->title.in(ui.chinese());
   if (entry.done && !course::is_finished(frame.learner.progress(), entry.id))
-    return {entry.id, frame.say("plan.skipped", {title}), lesson.file};
-  return {entry.id, entry.again ? frame.say("plan.again", {title}) : title, lesson.file};
+    return {entry.id, frame.say("plan.skipped", {title}), lesson->file};
+  return {entry.id, entry.again ? frame.say("plan.again", {title}) : title, lesson->file};
 }
 
 void draw_minutes_choice(const Frame& frame) {

@@ -61,14 +61,13 @@ std::string round_title(const Frame& frame, const course::InterviewRounds& inter
 
 void draw_lesson_row(const Frame& frame, Walk& walk, const std::string& id_prefix, const std::string& lesson) {
   const Ui& ui = frame.ui;
-  const size_t index = course::index_of(frame.course, lesson);
-  if (index == frame.course.size()) return;
-  const CourseEntry& entry = frame.course[index];
+  const CourseEntry* entry = frame.find_entry(lesson);
+  if (entry == nullptr) return;
   const RowSpec spec = {.id = id_prefix + lesson,
-                        .text = frame.say("review.lesson", {ui.lesson_label(lesson), entry.title.in(ui.chinese())}),
+                        .text = frame.say("review.lesson", {ui.lesson_label(lesson), entry->title.in(ui.chinese())}),
                         .style = {.ink = {.role = scene::Role::kAccent}},
                         .indent = ui.em(1.6F)};
-  if (walk.step(ui, row(ui, spec))) frame.ask(cmd::Open{entry.file});
+  if (walk.step(ui, row(ui, spec))) frame.ask(cmd::Open{entry->file});
 }
 
 void draw_missed_points(const Ui& ui, const course::Text& subject, const std::vector<course::Text>& points) {

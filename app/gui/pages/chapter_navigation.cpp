@@ -47,15 +47,15 @@ void follow_link(const Frame& frame, const course::Chapter& chapter, const std::
   switch (link.kind) {
     case Kind::kLesson:
     case Kind::kChallenge: {
-      const size_t entry = course::index_of(frame.course, link.id);
-      if (entry == frame.course.size()) return notify("gui.broken_link", target);
+      const CourseEntry* entry = frame.find_entry(link.id);
+      if (entry == nullptr) return notify("gui.broken_link", target);
       const bool to_moment = link.names_step() || !link.variant.empty();
       if (frame.view.follows_routes && chapter.is_quick_path() && !to_moment &&
           std::count(chapter.lessons.begin(), chapter.lessons.end(), link.id) > 0)
         return frame.ask(cmd::OpenPathLesson{link.id});
       frame.change([id = link.id](View& next) { next.reading.document = id; });
       frame.change([](View& next) { next.reading.followed_link = true; });
-      frame.ask(cmd::Open{frame.course[entry].file});
+      frame.ask(cmd::Open{entry->file});
       if (link.step > 0) return frame.ask(cmd::GoToReleasedStep{link.variant, link.step - 1});
       if (to_moment) frame.ask(cmd::GoToNamedStep{link.variant, link.at});
       return;

@@ -257,9 +257,8 @@ class ChapterPage final : public TabContent {
       spec.at.y = rect.bottom() + ui.em(0.5F);
     }
     const std::string clicked = draw_block(ui, spec);
-    const size_t lesson = course::index_of(frame.course, blocks_[index].lesson);
-    if (lesson < frame.course.size())
-      draw_progress_mark(ui, {column.x, column.y, ui.em(1), ui.line_height()}, mark_of(frame, frame.course[lesson]));
+    if (const CourseEntry* lesson = frame.find_entry(blocks_[index].lesson))
+      draw_progress_mark(ui, {column.x, column.y, ui.em(1), ui.line_height()}, mark_of(frame, *lesson));
     if (!clicked.empty()) follow_link(frame, *chapter_, clicked);
     ImGui::PopID();
   }

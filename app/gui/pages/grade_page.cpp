@@ -120,9 +120,8 @@ class GradePage final : public TabContent {
   }
 
   void draw_path(const Frame& frame, const Grading& grading) {
-    const View& view = frame.view;
     if (ImGui::IsMouseClicked(0) && cursor_row(frame.ui.em(kFieldEm)).contains(frame.mouse)) focus_ = 0;
-    const bool covered = view.searching || view.help || view.taking || view.contents.focused || view.connect.open;
+    const bool covered = frame.is_page_covered() || frame.view.connect.open;
     const bool active = focus_ == 0 && !grading.running && !covered;
     form_field(frame.ui, {.id = "grade/path", .hint = frame.words("grade.page.hint"), .active = active}, path_);
     gap(frame.ui, 0.5f);
@@ -316,7 +315,7 @@ class GradePage final : public TabContent {
     gap(ui, 0.2f);
     ButtonRow buttons(ui, frame.presses);
     if (add_button(buttons, {.id = "grade/trace/" + id, .text = frame.words("grade.page.open_trace")})) frame.ask(show);
-    if (course::index_of(frame.course, lesson) == frame.course.size()) return;
+    if (frame.find_entry(lesson) == nullptr) return;
     const std::string text = frame.say("grade.page.open_lesson", {frame.ui.lesson_label(lesson)});
     if (add_button(buttons, {.id = "grade/lesson/" + id, .text = text})) frame.open_lesson(lesson);
   }

@@ -137,10 +137,8 @@ std::string up_next_title(const Frame& frame, const UpNext& up_next) {
   if (up_next.chapter != nullptr) return up_next.chapter->title.in(frame.ui.chinese());
   if (next.kind == course::Next::Kind::kCards) return frame.say("gui.cards_today", {std::to_string(next.cards)});
   if (up_next.planned) return plan_entry_title(frame, *up_next.planned);
-  const size_t at = course::index_of(frame.course, next.id);
-  return at < frame.course.size()
-             ? frame.ui.lesson_label(next.id) + "  " + frame.course[at].title.in(frame.ui.chinese())
-             : "";
+  const CourseEntry* entry = frame.find_entry(next.id);
+  return entry != nullptr ? frame.ui.lesson_label(next.id) + "  " + entry->title.in(frame.ui.chinese()) : "";
 }
 
 std::vector<ContentsRow> contents_rows(const Frame& frame) {

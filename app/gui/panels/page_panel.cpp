@@ -41,8 +41,7 @@ class PagePanel {
     // A restored page may need another screen than this frame has.
     if (content.shows_stop(*frame.models) != frame.view.screen.shows_stop()) return frame.redraw_in(0);
     Frame own = frame;
-    if (frame.view.searching || frame.view.help) own.presses.clear();  // They are for what lies over the page.
-    if (frame.view.contents.focused || frame.view.taking) own.presses.clear();
+    if (frame.is_page_covered()) own.presses.clear();  // They are for what lies over the page.
     const bool has_opened = std::exchange(entry.drawn_in, ImGui::GetFrameCount()) + 1 != ImGui::GetFrameCount();
     if (frame.view.screen.shows_stop()) {
       if (has_opened) own.presses.clear();  // The key that opened it is not an answer.

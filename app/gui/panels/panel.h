@@ -61,6 +61,10 @@ struct Frame {
   void ask(AnyCommand command) const { commands.push_back(std::move(command)); }
   /// Queues a change to the panel's own part of the view. It applies after all panels are drawn, before the commands.
   void change(std::function<void(View&)> apply) const;
+  /// The lesson or challenge with this id; nullptr if the course has none.
+  const CourseEntry* find_entry(const std::string& id) const;
+  /// True if a dialog or the table of contents takes the keyboard from the page.
+  bool is_page_covered() const { return view.searching || view.help || view.taking || view.contents.focused; }
   /// Opens the lesson or challenge with this id, if the course has it.
   void open_lesson(const std::string& id, size_t step = 0) const;
   /// Asks for another frame, even if nothing happens until then.

@@ -92,8 +92,13 @@ void Frame::change(std::function<void(View&)> apply) const {
   changes->push_back(std::move(apply));
 }
 
+const CourseEntry* Frame::find_entry(const std::string& id) const {
+  const size_t at = course::index_of(course, id);
+  return at < course.size() ? &course[at] : nullptr;
+}
+
 void Frame::open_lesson(const std::string& id, size_t step) const {
-  if (const size_t at = course::index_of(course, id); at < course.size()) ask(cmd::Open{course[at].file, step});
+  if (const CourseEntry* entry = find_entry(id)) ask(cmd::Open{entry->file, step});
 }
 
 void Frame::redraw_in(double seconds) const {

@@ -72,12 +72,11 @@ class PathView {
   }
 
   void draw_lesson(const course::PathLesson& lesson, bool with_takeaway) {
-    const size_t at = course::index_of(frame_.course, lesson.id);
-    if (at == frame_.course.size()) return;
-    const CourseEntry& entry = frame_.course[at];
-    const std::string title = ui_.lesson_label(entry.id) + "  " + entry.title.in(ui_.chinese());
+    const CourseEntry* entry = frame_.find_entry(lesson.id);
+    if (entry == nullptr) return;
+    const std::string title = ui_.lesson_label(entry->id) + "  " + entry->title.in(ui_.chinese());
     const bool is_next = &lesson == path_.next();
-    const std::string note = (is_next ? frame_.words("gui.go_on") + "  ·  " : "") + note_for(lesson, entry);
+    const std::string note = (is_next ? frame_.words("gui.go_on") + "  ·  " : "") + note_for(lesson, *entry);
     const scene::Rect rect = {line_.x, line_.y, line_.w, ui_.row_height()};
     const Touched touched = touch(ui_, {.id = "path/" + lesson.id, .rect = rect, .text = title + " " + note});
     if (touched.clicked) frame_.ask(cmd::OpenPathLesson{lesson.id});
@@ -85,7 +84,7 @@ class PathView {
     const float indent = ui_.em(2);
     const float note_width = ui_.width(note, kSmallDim) + ui_.em(0.8F);
     const scene::Rect mark = {rect.x + ui_.em(0.5F), rect.y, ui_.em(1), rect.h};
-    draw_progress_mark(ui_, mark, mark_of(frame_, entry));
+    draw_progress_mark(ui_, mark, mark_of(frame_, *entry));
     if (is_next || lesson.state == State::kFinished)
       ui_.items.add({.id = (is_next ? "path/next/" : "path/done/") + lesson.id, .rect = visible_part(mark)});
     ui_.text(title, {rect.x + indent, rect.y, rect.w - indent - note_width, rect.h}, is_next ? kStrongText : kBodyText);

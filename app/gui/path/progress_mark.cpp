@@ -27,8 +27,8 @@ ProgressMark mark_of(const Frame& frame, const course::Chapter& chapter) {
 }
 
 ProgressMark mark_of(const Frame& frame, const course::PlanEntry& entry) {
-  const size_t lesson = course::index_of(frame.course, entry.id);
-  if (lesson < frame.course.size() && (entry.done || !entry.again)) return mark_of(frame, frame.course[lesson]);
+  const CourseEntry* lesson = frame.find_entry(entry.id);
+  if (lesson != nullptr && (entry.done || !entry.again)) return mark_of(frame, *lesson);
   return {entry.done ? course::Completion::kPassed : course::Completion::kNew, frame.model<UpNext>().planned == entry};
 }
 

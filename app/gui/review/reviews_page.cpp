@@ -80,12 +80,10 @@ class ReviewsPage final : public TabContent {
       content.back = {{"review/next", frame.words("review.next")}, [&next, unfinished] { next = unfinished; }, "n"};
     if (view.is_complete() && switches().follows_line && course::index_of(planned, view.id()) < planned.size())
       content.back = stop::asks(frame, {"review/up-next", frame.words("gui.go_on")}, cmd::Continue{}, "n");
-    if (const size_t index = course::index_of(frame.course, view.review().lessons.front());
-        index < frame.course.size() && view.is_complete()) {
-      const CourseEntry& entry = frame.course[index];
+    if (const auto* entry = frame.find_entry(view.review().lessons.front()); entry != nullptr && view.is_complete()) {
       const std::string text =
-          frame.say("review.lesson", {frame.ui.lesson_label(entry.id), entry.title.in(frame.ui.chinese())});
-      content.text.push_back(stop::buttons({stop::asks(frame, {"review/lesson", text}, cmd::Open{entry.file}, "k")}));
+          frame.say("review.lesson", {frame.ui.lesson_label(entry->id), entry->title.in(frame.ui.chinese())});
+      content.text.push_back(stop::buttons({stop::asks(frame, {"review/lesson", text}, cmd::Open{entry->file}, "k")}));
     }
     stop::show(frame, content);
     if (next != nullptr) open(*next);

@@ -168,9 +168,9 @@ void add_sandbox_controls(const gui::Frame& frame, Content& content) {
         content.text.push_back(strong(one.question.in(frame.ui.language), layout::Size::kSmall));
     }
   }
-  const size_t lesson = course::index_of(frame.course, free_play::lesson_of(frame.document.own_scenario()));
-  if (lesson == frame.course.size()) return;
-  content.title = frame.say("sandbox.named_title", {frame.course[lesson].title.in(frame.ui.language)});
+  const gui::CourseEntry* lesson = frame.find_entry(free_play::lesson_of(frame.document.own_scenario()));
+  if (lesson == nullptr) return;
+  content.title = frame.say("sandbox.named_title", {lesson->title.in(frame.ui.language)});
   content.exits.push_back(
       asks(frame, {.id = "free/course", .text = frame.words("free.course"), .icon = gui::Icon::kFold, .on = true},
            cmd::Continue{}));

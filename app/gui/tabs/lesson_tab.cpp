@@ -165,8 +165,8 @@ void draw_preparation(const Frame& frame, const course::Lesson& lesson) {
   if (!lesson.builds_on.empty()) runs.push_back({.text = "  ·  " + frame.words("gui.builds_on"), .style = kDimText});
   for (size_t i = 0; i < lesson.builds_on.size(); ++i) {
     const std::string& id = lesson.builds_on[i];
-    const size_t entry = course::index_of(frame.course, id);
-    const std::string title = entry < frame.course.size() ? " " + frame.course[entry].title.in(ui.chinese()) : "";
+    const CourseEntry* entry = frame.find_entry(id);
+    const std::string title = entry != nullptr ? " " + entry->title.in(ui.chinese()) : "";
     if (i > 0) runs.push_back({.text = "  ·  ", .style = kDimText});
     runs.push_back({.text = id + title, .style = {.ink = {.role = Role::kAccent}}, .link = "builds-on/" + id});
   }
