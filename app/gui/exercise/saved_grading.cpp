@@ -1,8 +1,6 @@
 #if LOCKSTEP_WITH_LIVE
 #include "gui/exercise/saved_grading.h"
 
-#include <algorithm>
-
 #include "grade/cases.h"
 #include "gui/resume/saved_json.h"
 

@@ -6,7 +6,6 @@
 #include <utility>
 #include <vector>
 
-#include "course/catalog/ids.h"
 #include "gui/checkpoint/checkpoint_entry.h"
 #include "gui/exercise/exercise_view.h"
 #include "gui/pages/chapter_navigation.h"

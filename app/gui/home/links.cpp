@@ -49,7 +49,7 @@ void Links::run(const Link& link) {
 bool Links::area(const Link& link, scene::Rect box) {
   const gui::Ui& ui = frame_.ui;
   const gui::Touched touched = touch(ui, {.id = link.id, .rect = box, .text = link.title + " " + link.text});
-  if (touched.hovered) ui.fill(box, {.role = scene::Role::kAccent, .opacity = 0.08F}, ui.em(0.35F));
+  ui.highlight(box, false, touched.hovered, ui.em(0.35F));
   if (!walk_.step(ui, touched.clicked)) return false;
   run(link);
   return true;
@@ -68,8 +68,7 @@ void Links::tiles(std::span<const Link> links, float room) {
     for (size_t i = 0; i < columns; ++i) row.h = std::max(row.h, draw_tile_text(frame_, links[i], cell(i)));
     for (size_t i = 0; i < columns; ++i) {
       const Link& link = links[i];
-      if (link.primary && !link.filled)
-        ui.fill(cell(i), {.role = scene::Role::kAccent, .opacity = 0.16F}, ui.em(0.35F));
+      ui.highlight(cell(i), link.primary && !link.filled, false, ui.em(0.35F));
       ui.outline(cell(i), link.primary ? scene::Role::kAccent : scene::Role::kLine, ui.em(0.35F));
       area(link, cell(i));
     }

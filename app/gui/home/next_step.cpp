@@ -4,7 +4,6 @@
 #include <cmath>
 #include <vector>
 
-#include "course/catalog/ids.h"
 #include "course/study/lesson_marks.h"
 #include "gui/interview/plan_view.h"
 #include "gui/model/commands/navigation.h"

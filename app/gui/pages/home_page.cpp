@@ -49,7 +49,7 @@ class HomePage final : public TabContent {
       next.primary = true;
       others.front().text = course_length(frame);
       draw_welcome(frame, path, next, links);
-      if (frame.view.is_starting && has_preview(frame, path)) return;  // The picture would push the rest down.
+      if (frame.view.is_starting && switches().guided_path) return;  // The picture would push the rest down.
     } else {
       gap(ui, 0.9F);
       if (!switches().follows_line) draw_languages(frame);
@@ -122,13 +122,9 @@ class HomePage final : public TabContent {
     frame.redraw_in(0);
   }
 
-  static bool has_preview(const Frame& frame, const course::QuickPath& path) {
-    return frame.view.follows_routes && path.suggested && switches().guided_path;
-  }
-
   /// nullptr if there is none to show.
   const scene::Scene* preview(const Frame& frame, const course::QuickPath& path, float width) {
-    if (!has_preview(frame, path)) return nullptr;
+    if (!switches().guided_path) return nullptr;
     if (frame.view.is_starting) return &no_picture_;
     const scene::Scene& picture = preview_.scene(frame, course::built_in_file(path.lessons.back().id), width);
     return picture.shapes.empty() ? nullptr : &picture;

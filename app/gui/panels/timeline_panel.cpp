@@ -100,6 +100,10 @@ class TimelinePanel {
     return touch.region != nullptr && touch.region->id.rfind(prefix, 0) == 0;
   }
 
+  static void show_range(const Frame& frame, TimeRange range) {
+    frame.change([range](View& next) { next.range = range; });
+  }
+
   void scrub(const Frame& frame, const SceneTouch& touch, const scene::TimeAxis& axis) {
     if (touch.pressed) drag_ = is(touch, "timeline/") ? Drag::kScrub : Drag::kPan;
     if (!touch.held) drag_ = Drag::kNone;
@@ -107,7 +111,7 @@ class TimelinePanel {
     const float dx = ImGui::GetIO().MouseDelta.x;
     if (drag_ == Drag::kPan && dx != 0 && axis.right > axis.left) {
       const double us = static_cast<double>(axis.to_us - axis.from_us) / static_cast<double>(axis.right - axis.left);
-      frame.change([range = panned({false, axis.from_us, axis.to_us}, trace::within_horizon(-dx * us))](View& next) { next.range = range; });
+      show_range(frame, panned({false, axis.from_us, axis.to_us}, trace::within_horizon(-dx * us)));
     }
     if (touch.clicked) click(frame, touch, axis);
     if (!touch.hovered || touch.held || touch.region == nullptr) return;
@@ -117,15 +121,13 @@ class TimelinePanel {
   }
 
   void click(const Frame& frame, const SceneTouch& touch, const scene::TimeAxis& axis) {
-    if (is(touch, "mark/")) {
-      frame.ask(cmd::Seek{std::stoll(touch.region->id.substr(5))});
+    if (is(touch, "mark/") || is(touch, "bookmark/")) {
+      frame.ask(cmd::Seek{std::stoll(touch.region->id.substr(touch.region->id.find('/') + 1))});
     } else if (is(touch, "lane/")) {
       std::set<std::string, std::less<>> out = frame.view.tools.left_out.lanes;
       const std::string lane = touch.region->id.substr(5);
       if (out.erase(lane) == 0) out.insert(lane);
       frame.change([out](View& next) { next.tools.left_out.lanes = out; });
-    } else if (is(touch, "bookmark/")) {
-      frame.ask(cmd::Seek{std::stoll(touch.region->id.substr(9))});
     } else if (touch.at.x >= axis.left) {
       frame.ask(cmd::SeekTime{axis.time_of(touch.at.x)});
     }
@@ -136,13 +138,12 @@ class TimelinePanel {
     const ImGuiIO& io = ImGui::GetIO();
     const TimeRange shown = {false, axis.from_us, axis.to_us};
     if (io.MouseWheel != 0 && !io.KeyShift) {
-      frame.change([range = zoomed(shown, axis.time_of(touch.at.x), io.MouseWheel > 0 ? 0.8 : 1.25)](View& next) { next.range = range; });
+      show_range(frame, zoomed(shown, axis.time_of(touch.at.x), io.MouseWheel > 0 ? 0.8 : 1.25));
     }
     const float sideways = io.MouseWheelH + (io.KeyShift ? io.MouseWheel : 0);
     if (sideways != 0) {
-      const TimeRange range =
-          panned(shown, trace::within_horizon(-0.1 * sideways * static_cast<double>(shown.to_us - shown.from_us)));
-      frame.change([range](View& next) { next.range = range; });
+      show_range(frame, panned(shown, trace::within_horizon(-0.1 * sideways *
+                                                            static_cast<double>(shown.to_us - shown.from_us))));
     }
   }
 

@@ -104,7 +104,7 @@ void PathPreview::show_part(i18n::Language language, bool stills) {
 
 void PathPreview::compose(const views::Look& look) {
   scene_ = {};
-  if (lesson_ == nullptr || !script_) return;
+  if (lesson_ == nullptr) return;
   const storyboard::Board board(*lesson_, *script_, look.language);
   for (size_t stop = 0; stop < script_->stops.size() && scene_.shapes.empty(); ++stop) {
     const script::Turn* turn = board.turn(stop);

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <numbers>
 
-#include "course/catalog/ids.h"
 #include "course/study/course_line.h"
 #include "course/study/lesson_marks.h"
 #include "gui/path/up_next.h"

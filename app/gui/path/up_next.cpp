@@ -5,7 +5,6 @@
 
 #include "course/assessment/checkpoint_lesson.h"
 #include "course/assessment/mastery.h"
-#include "course/catalog/ids.h"
 #include "gui/exercise/exercise_view.h"
 #include "gui/pages/chapter_navigation.h"
 

@@ -2,13 +2,11 @@
 
 #include <algorithm>
 #include <utility>
-#include <vector>
 
 #include "gui/resume/saved_json.h"
 #include "gui/review/listing_view.h"
 #include "gui/review/review_commands.h"
 #include "gui/stop/stop_view.h"
-#include "gui/widgets/flow.h"
 #include "gui/widgets/keycap.h"
 #include "gui/widgets/page_keys.h"
 #include "storyboard/describe.h"

@@ -1,6 +1,5 @@
 // The list of code reviews, and the one that is being done.
 #include <optional>
-#include <utility>
 
 #include "course/review/review_catalog.h"
 #include "gui/model/commands/lesson.h"

@@ -1,12 +1,10 @@
 // The text and the controls of a run that has no script.
-#include <algorithm>
 #include <utility>
 
 #include "course/catalog/ids.h"
 #include "gui/model/commands/explore.h"
 #include "gui/model/commands/faults.h"
 #include "gui/model/commands/lesson.h"
-#include "gui/model/commands/navigation.h"
 #include "gui/model/commands/playback.h"
 #include "gui/model/commands/study.h"
 #include "gui/model/grading.h"

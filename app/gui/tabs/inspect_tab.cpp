@@ -14,8 +14,7 @@ namespace lockstep::gui {
 namespace {
 
 using scene::Role;
-
-std::string zxid_text(int64_t zxid) { return trace::hex_text(zxid); }
+using trace::hex_text;
 
 /// A name at the left, a value at the right of it; small.
 void field(const Ui& ui, std::string_view name, std::string_view value, float indent) {
@@ -28,15 +27,15 @@ void field(const Ui& ui, std::string_view name, std::string_view value, float in
 /// What each line of a Stat says, in ZooKeeper's own words.
 void draw_stat(const Ui& ui, const trace::ZnodeRow& node, float indent) {
   const zk::Stat& stat = node.stat;
-  field(ui, "czxid", trace::token_text(stat.czxid) + " (" + zxid_text(stat.czxid) + ")", indent);
-  field(ui, "mzxid", zxid_text(stat.mzxid), indent);
-  field(ui, "pzxid", zxid_text(stat.pzxid), indent);
+  field(ui, "czxid", trace::token_text(stat.czxid) + " (" + hex_text(stat.czxid) + ")", indent);
+  field(ui, "mzxid", hex_text(stat.mzxid), indent);
+  field(ui, "pzxid", hex_text(stat.pzxid), indent);
   field(ui, "ctime", trace::time_text(trace::from_milliseconds(stat.ctime)), indent);
   field(ui, "mtime", trace::time_text(trace::from_milliseconds(stat.mtime)), indent);
   field(ui, "version", std::to_string(stat.version), indent);
   field(ui, "cversion", std::to_string(stat.cversion), indent);
   field(ui, "aversion", std::to_string(stat.aversion), indent);
-  field(ui, "ephemeralOwner", stat.ephemeral_owner == 0 ? "0x0" : zxid_text(stat.ephemeral_owner), indent);
+  field(ui, "ephemeralOwner", stat.ephemeral_owner == 0 ? "0x0" : hex_text(stat.ephemeral_owner), indent);
   field(ui, "dataLength", std::to_string(stat.data_length), indent);
   field(ui, "numChildren", std::to_string(stat.num_children), indent);
   if (!node.data.empty()) field(ui, "data", node.data, indent);
@@ -112,7 +111,7 @@ class InspectTab final : public TabContent {
       const std::string state(trace::name_of(session.life));
       table_row(ui, shares,
                 {{id, style},
-                 {zxid_text(session.session_id), code_style(style.ink.role)},
+                 {hex_text(session.session_id), code_style(style.ink.role)},
                  {state, small_text(live ? Role::kOk : Role::kDanger)},
                  {session.expires_us < 0 ? "-" : trace::time_text(session.expires_us), style},
                  {session.server, style}});
@@ -175,8 +174,8 @@ class InspectTab final : public TabContent {
                 {{id, small_text()},
                  {state, small_text(role)},
                  {std::to_string(server.epoch), small_text()},
-                 {zxid_text(server.zxid), code_style(applied)},
-                 {zxid_text(server.logged), kCodeText}});
+                 {hex_text(server.zxid), code_style(applied)},
+                 {hex_text(server.logged), kCodeText}});
     }
   }
 
@@ -186,7 +185,7 @@ class InspectTab final : public TabContent {
     if (now.servers.size() == 1) {
       heading(ui, frame.word("gui.servers"));
       for (const auto& [id, server] : now.servers) {
-        field(ui, id, std::string(trace::name_of(server.role)) + "  zxid " + zxid_text(server.zxid), 0);
+        field(ui, id, std::string(trace::name_of(server.role)) + "  zxid " + hex_text(server.zxid), 0);
       }
     }
     heading(ui, frame.word("gui.resource"));

@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "gui/widgets/code_block.h"
-#include "gui/widgets/controls.h"
 #include "gui/widgets/prose_view.h"
 
 namespace lockstep::gui {
