@@ -8,7 +8,6 @@
 #include "gui/controllers/signals.h"
 #include "gui/model/commands/classroom.h"
 #include "gui/model/commands/lesson.h"
-#include "gui/model/home.h"
 #include "gui/model/switches.h"
 #include "gui/path/titles.h"
 #include "gui/resume/resume_file.h"

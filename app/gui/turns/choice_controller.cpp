@@ -1,5 +1,4 @@
 // Carries out the learner's choices in acts and picks, and owns the outcome that is open.
-#include <algorithm>
 #include <tuple>
 
 #include "gui/controllers/controller.h"

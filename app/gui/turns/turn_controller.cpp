@@ -10,7 +10,6 @@
 #include "gui/controllers/signals.h"
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/faults.h"
-#include "gui/model/commands/lesson.h"
 #include "gui/route/route_commands.h"
 #include "gui/screen/places.h"
 #include "gui/turns/overview_player.h"

@@ -3,11 +3,7 @@
 
 #include "gui/controllers/controller.h"
 #include "gui/controllers/signals.h"
-#include "gui/model/commands/explore.h"
-#include "gui/model/commands/faults.h"
-#include "gui/model/commands/lesson.h"
 #include "gui/model/commands/navigation.h"
-#include "gui/model/commands/playback.h"
 #include "gui/sandbox/free_play/state.h"
 #include "gui/side_by_side/pair_commands.h"
 #include "recipes/traits.h"

@@ -3,10 +3,7 @@
 #include <array>
 
 #include "gui/layout/bar.h"
-#include "gui/model/commands/explore.h"
 #include "gui/model/commands/faults.h"
-#include "gui/model/commands/lesson.h"
-#include "gui/model/commands/navigation.h"
 #include "gui/model/commands/playback.h"
 #include "gui/sandbox/free_play/state.h"
 #include "gui/stop/stop_view.h"
