@@ -33,7 +33,7 @@ class FaultController final : public Controller {
   void before_draw() override {
     const bool covered =
         view_.help || view_.searching || view_.taking || view_.page != Page::kNone || !view_.menu.region.empty();
-    if (is_free() && !covered) return;  // Its menus ask for themselves.
+    if (view_.screen.is_free() && !covered) return;  // Its menus ask for themselves.
     if (!view_.playback.playing || covered || (view_.interactive && refresh_is_due())) refresh();
   }
 
@@ -62,8 +62,6 @@ class FaultController final : public Controller {
 
   OfferInput offer_input() const { return {document().snapshot(), document().scenario(), tape().possible()}; }
 
-  bool is_free() const { return view_.screen.picture == screen::Picture::kFree; }
-
   void pause_before_write(const std::string& client) {
     inject([&] { return tape().pause_before_write(client); });
     if (tape().runs_by_itself()) notify("free.will_pause", client);
@@ -71,21 +69,23 @@ class FaultController final : public Controller {
 
   void intervene(const std::string& name) {
     // A script cannot repeat a fault between the events of one moment.
-    if (is_free() && document().world() == World::kSimulated) tape().seek_time(view_.playback.now_us);
+    if (view_.screen.is_free() && document().world() == World::kSimulated) tape().seek_time(view_.playback.now_us);
     inject([&] { return tape().intervene(name, view_.playback.now_us); });
   }
 
   void inject(const std::function<std::optional<scenario::Problem>()>& fault) {
     document().forget_comparison();
     const size_t branches = tape().branches().size();
-    const bool reports_branch = !is_free() || tape().can_undo();  // After a replay, the run is ahead of the learner.
+    const bool reports_branch =
+        !view_.screen.is_free() || tape().can_undo();  // After a replay, the run is ahead of the learner.
     if (const auto problem = fault()) return report(*problem);
-    if (is_free() && !tape().runs_by_itself()) view_.playback.playing = true;
+    if (view_.screen.is_free() && !tape().runs_by_itself()) view_.playback.playing = true;
     refreshed_for_ = {};
     const std::optional<int64_t> until = view_.playback.until;
     workspace_.after_seek();
     if (tape().branches().size() == branches) view_.playback.until = until;
-    if (tape().branches().size() > branches && reports_branch) notify(is_free() ? "free.forked" : "gui.forked");
+    if (tape().branches().size() > branches && reports_branch)
+      notify(view_.screen.is_free() ? "free.forked" : "gui.forked");
   }
 
   void act_on_client(const std::string& key) {
@@ -93,7 +93,7 @@ class FaultController final : public Controller {
     if (view_.chosen.empty()) return notify("gui.choose_first");
     for (const Offer& offer : offers_for_client(offer_input(), view_.chosen)) {
       if (offer.key != key) continue;
-      if (offer.possible && offer.id == "pause" && is_free() &&
+      if (offer.possible && offer.id == "pause" && view_.screen.is_free() &&
           play::prepares_write(tape().trace(), tape().snapshot(), view_.chosen))
         return pause_before_write(view_.chosen);
       if (offer.possible) return intervene(offer.name);

@@ -64,7 +64,7 @@ class PlaybackController final : public Controller {
 
   void update(double seconds) override {
     constexpr double kFrameSecondsMax = 0.1;  // A slow frame must not make the run jump.
-    if (!view_.playback.playing || view_.playback.directed || view_.screen.picture == screen::Picture::kFree) return;
+    if (!view_.playback.playing || view_.playback.directed || view_.screen.is_free()) return;
     view_.playback.advance(tape(), std::min(seconds, kFrameSecondsMax), [this] {
       if (in_sandbox()) return pauses_for_fault();
       course::Session* session = document().session();
@@ -89,9 +89,7 @@ class PlaybackController final : public Controller {
 
  private:
   /// In its Details.
-  bool in_sandbox() const {
-    return workspace_.models.get<SandboxStatus>().shown && view_.screen.picture != screen::Picture::kFree;
-  }
+  bool in_sandbox() const { return workspace_.models.get<SandboxStatus>().shown && !view_.screen.is_free(); }
 
   bool pauses_for_fault() {
     waits_for_fault_ = result_.becomes_idle(document());
@@ -127,8 +125,7 @@ class PlaybackController final : public Controller {
       return stop_here();
     }
     // A sandbox that plays on would use up all its time.
-    const bool grows = view_.screen.picture != screen::Picture::kFree ||
-                       tape().scenario().time_max_us <= scenario::Scenario().time_max_us;
+    const bool grows = !view_.screen.is_free() || tape().scenario().time_max_us <= scenario::Scenario().time_max_us;
     while (grows && !tape().ended() && tape().grow()) continue;
     tape().follow_latest();
     const std::string reason = trace::words_of(tape().ending(), view_.language);

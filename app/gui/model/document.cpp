@@ -278,6 +278,12 @@ void Document::go_where(const Document& before) {
   refresh();
 }
 
+scenario::Scenario Document::scenario_with_current_rule() const {
+  scenario::Scenario played = scenario_;
+  if (const auto* row = trace::find(snapshot().resources, played.resource.id)) played.resource.rule = row->rule;
+  return played;
+}
+
 std::vector<std::string> Document::joined() const {
   const auto& clients = scenario().clients;
   std::vector<std::string> ids;

@@ -130,6 +130,8 @@ class Document {
   const std::vector<int64_t>& told_at() const { return told_at_; }
   /// What is played, whatever is shown just now.
   const scenario::Scenario& own_scenario() const { return scenario_; }
+  /// The same, with the rule that the database has at the run's position.
+  scenario::Scenario scenario_with_current_rule() const;
 
   /// Shows the part of the story, and the variant, that another reading of the same lesson has shown.
   void go_where(const Document& before);

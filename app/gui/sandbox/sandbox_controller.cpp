@@ -56,7 +56,7 @@ class SandboxController final : public Controller {
     });
     on<cmd::ToggleTemplates>([this] {
       sandbox_.choosing_template =
-          view_.screen.picture != screen::Picture::kFree && (!sandbox_.choosing_template || view_.tab != Tab::kLesson);
+          !view_.screen.is_free() && (!sandbox_.choosing_template || view_.tab != Tab::kLesson);
       view_.tab = Tab::kLesson;
     });
     on<cmd::Close>([this] { sandbox_.choosing_template = false; });
@@ -265,15 +265,11 @@ class SandboxController final : public Controller {
     const auto scripted = source_with_faults(played);
     const bool is_from_file = !sandbox_.saved.path.empty() &&
                               sandbox_.saved.content.value("steps", json()) == sandbox_.source.value("steps", json());
-    if (!sandbox_.scenario.steps.empty() && (is_from_file || view_.screen.picture != screen::Picture::kFree))
+    if (!sandbox_.scenario.steps.empty() && (is_from_file || !view_.screen.is_free()))
       set_message(i18n::tr(view_.language, "sandbox.script_rewritten"));
     const auto problem = scripted ? accept(scripted.value()) : scripted.problems().front();
     if (problem) set_message(i18n::tr(view_.language, "sandbox.faults_not_kept", problem->message));
     return !problem;
-  }
-
-  void flush_faults() {
-    if (status_.shown && record_faults(document())) restart_in_place();
   }
 
   void restart_in_place() {
@@ -285,7 +281,7 @@ class SandboxController final : public Controller {
 
   void flush() {
     apply_entry();
-    flush_faults();
+    if (status_.shown && record_faults(document())) restart_in_place();
     update_status();
   }
 
@@ -320,8 +316,7 @@ class SandboxController final : public Controller {
   }
 
   void undo() {
-    if (view_.screen.picture == screen::Picture::kFree && document().world() != World::kSimulated)
-      return notify("gui.nothing_to_undo");
+    if (view_.screen.is_free() && document().world() != World::kSimulated) return notify("gui.nothing_to_undo");
     if (has_injected_faults(document()) || sandbox_.history.empty()) return workspace_.run(cmd::Undo{});
     json source = std::move(sandbox_.history.back());
     sandbox_.history.pop_back();

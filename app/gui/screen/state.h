@@ -30,6 +30,7 @@ struct State {
   bool can_leave_details = false;
 
   bool shows_stop() const { return kind == Kind::kStop || kind == Kind::kSlide; }
+  bool is_free() const { return picture == Picture::kFree; }
   bool has_sprites() const { return picture != Picture::kWholeStage && picture != Picture::kListing; }
 };
 

@@ -60,8 +60,7 @@ class PairController final : public Controller {
 
   void open() {
     const course::Lesson* lesson = document().lesson();
-    if (lesson == nullptr && view_.screen.picture == screen::Picture::kFree)
-      return;  // Free play compares its own runs.
+    if (lesson == nullptr && view_.screen.is_free()) return;  // Free play compares its own runs.
     if (lesson == nullptr || lesson->variants.empty()) return notify("pair.no_variants");
     lesson_ = *lesson;
     state_.pair = std::make_unique<RunPair>(lesson_, selection());

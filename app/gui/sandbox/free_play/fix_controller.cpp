@@ -59,7 +59,7 @@ class FixController final : public gui::Controller {
   /// A result stays until the learner acts, or another run is shown.
   void before_draw() override {
     if (tape().can_undo() || document().past() != past_) forget();
-    if (busy() && view_.screen.picture != screen::Picture::kFree) state_.breaker.reset();
+    if (busy() && !view_.screen.is_free()) state_.breaker.reset();
   }
 
   bool busy() const override { return state_.breaker && state_.breaker->is_running(); }
@@ -75,10 +75,7 @@ class FixController final : public gui::Controller {
   void search() {
     workspace_.run(cmd::FlushSandbox{});
     forget();
-    scenario::Scenario played = document().own_scenario();
-    if (const auto* row = trace::find(tape().snapshot().resources, played.resource.id))
-      played.resource.rule = row->rule;
-    state_.breaker.emplace(played);
+    state_.breaker.emplace(document().scenario_with_current_rule());
     view_.playback.playing = false;
     past_ = document().past();
   }

@@ -26,13 +26,11 @@ class MenuController final : public gui::Controller {
     on<cmd::ClientAction>([this] { open({}); });
     on<cmd::NextClient>([this] { open_next(true); });
     on<cmd::PreviousClient>([this] { open_next(false); });
-    on<cmd::ToggleTemplates>([this] { open(is_free() ? "free/templates" : ""); });
+    on<cmd::ToggleTemplates>([this] { open(view_.screen.is_free() ? "free/templates" : ""); });
     on<cmd::DocumentReplaced>([this] { menu_ = {}, was_playing_ = false; });
   }
 
  private:
-  bool is_free() const { return view_.screen.picture == screen::Picture::kFree; }
-
   void open(const std::string& thing) {
     if (thing.starts_with("client/")) workspace_.select_client(thing.substr(thing.find('/') + 1));
     menu_ = thing.empty() ? Menu() : menu_of(workspace_, thing);
@@ -43,7 +41,7 @@ class MenuController final : public gui::Controller {
   }
 
   void open_next(bool forward) {
-    if (!is_free()) return;
+    if (!view_.screen.is_free()) return;
     std::vector<std::string> things;
     for (const char* kind : {"client/", "server/", "resource/", "light/", "free/"}) {
       for (const auto& [thing, rect] : anchors_.rects) {
@@ -66,13 +64,12 @@ class MenuController final : public gui::Controller {
 bool has_menu(const gui::Models& models) { return !models.get<Menu>().thing.empty(); }
 
 bool takes_key(const gui::Models& models, const gui::View& view, const gui::AnyCommand& command) {
-  const bool is_free = view.screen.picture == screen::Picture::kFree;
-  if (is_free && models.get<State>().shows_both)
+  if (view.screen.is_free() && models.get<State>().shows_both)
     return command.scope() == gui::KeyScope::kStage && !command.is<cmd::OpenPair>();
   if (has_menu(models))
     return !command.is<cmd::Close>() && !command.is<cmd::NextClient>() && !command.is<cmd::PreviousClient>() &&
            !command.is<cmd::ClientAction>();
-  return is_free && (command.is<cmd::NextStep>() || command.is<cmd::Answer>());
+  return view.screen.is_free() && (command.is<cmd::NextStep>() || command.is<cmd::Answer>());
 }
 
 }  // namespace lockstep::free_play

@@ -72,12 +72,13 @@ class MenuMaker {
     add(std::move(id), text, cmd::Intervene{action}, why_not(action));
   }
 
+  void act(const std::string& verb, const std::string& id, i18n::Key text) { add_action(verb, text, verb + " " + id); }
+
   void add_client(const std::string& id) {
     const trace::ClientRow& row = now_.clients.at(id);
-    const auto act = [&](const std::string& verb, i18n::Key text) { add_action(verb, text, verb + " " + id); };
     menu_.title = say("free.client", id);
     if (row.process == trace::Process::kCrashed) {
-      act("restart", "gui.restart_client");
+      act("restart", id, "gui.restart_client");
     } else {
       // The picture of a live run is a moment behind, so its holder may have just released the lock.
       const bool writes_again = is_live_ && row.process == trace::Process::kRunning && row.rounds_done > 0 &&
@@ -87,13 +88,13 @@ class MenuMaker {
       if (play::prepares_write(document_.trace(), now_, id)) {
         add("pause", "free.pause_at_write", cmd::PauseBeforeWrite{id}, why_not("pause " + id));
       } else {
-        row.process == trace::Process::kPaused ? act("resume", "gui.resume") : act("pause", "gui.pause");
+        row.process == trace::Process::kPaused ? act("resume", id, "gui.resume") : act("pause", id, "gui.pause");
       }
-      if (row.process == trace::Process::kHung) act("free", "gui.free");
-      if (row.process == trace::Process::kRunning) act("hang", "free.hang");
-      act("crash", "gui.crash");
-      if (can("release " + id)) act("release", "free.release");
-      if (can("cancel " + id)) act("cancel", "free.cancel");
+      if (row.process == trace::Process::kHung) act("free", id, "gui.free");
+      if (row.process == trace::Process::kRunning) act("hang", id, "free.hang");
+      act("crash", id, "gui.crash");
+      if (can("release " + id)) act("release", id, "free.release");
+      if (can("cancel " + id)) act("cancel", id, "free.cancel");
     }
     add_links(id, row.server.empty() ? document_.scenario().servers.front().id : row.server);
     const auto remove = [id](nlohmann::json& source, const scenario::Scenario& current) {
@@ -126,12 +127,12 @@ class MenuMaker {
 
   void add_server(const std::string& id) {
     const trace::Process process = now_.servers.at(id).process;
-    const auto act = [&](const std::string& verb, i18n::Key text) { add_action(verb, text, verb + " " + id); };
-    process == trace::Process::kCrashed ? act("restart", "gui.restart_server") : act("crash", "gui.crash_server");
-    if (process == trace::Process::kRunning) act("pause", "gui.pause_server");
-    if (process == trace::Process::kPaused) act("resume", "gui.resume_server");
-    if (can("partition " + id) && now_.servers.size() > 1) act("partition", "free.cut");
-    if (can("promote " + id)) act("promote", "free.promote");
+    process == trace::Process::kCrashed ? act("restart", id, "gui.restart_server")
+                                        : act("crash", id, "gui.crash_server");
+    if (process == trace::Process::kRunning) act("pause", id, "gui.pause_server");
+    if (process == trace::Process::kPaused) act("resume", id, "gui.resume_server");
+    if (can("partition " + id) && now_.servers.size() > 1) act("partition", id, "free.cut");
+    if (can("promote " + id)) act("promote", id, "free.promote");
     if (now_.servers.at(id).role == trace::ServerRole::kReplica) {
       const std::string link = now_.servers.at(id).leader + ">" + id;
       can("let go " + link) ? add_action("replicate", "free.replicate", "let go " + link)
@@ -154,14 +155,8 @@ class MenuMaker {
     add_action("off", "free.fencing_off", rule + " none");
   }
 
-  std::vector<Setting> settings() const {
-    scenario::Scenario played = document_.own_scenario();
-    if (const auto* row = trace::find(now_.resources, played.resource.id)) played.resource.rule = row->rule;
-    return settings_of(played);
-  }
-
   void add_settings(const std::string& only = {}) {
-    for (const Setting& setting : settings()) {
+    for (const Setting& setting : settings_of(document_.scenario_with_current_rule())) {
       if (!only.empty() && setting.id != only) continue;
       std::string value;
       for (const Choice& choice : setting.choices) {
@@ -176,7 +171,7 @@ class MenuMaker {
   }
 
   void add_choices(const std::string& id) {
-    for (const Setting& setting : settings()) {
+    for (const Setting& setting : settings_of(document_.scenario_with_current_rule())) {
       if (setting.id != id) continue;
       menu_.title = setting.text.in(language_);
       menu_.text = say(document_.world() == gui::World::kExplored ? "free.searches_again" : "free.replays");

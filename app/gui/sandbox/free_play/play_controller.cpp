@@ -39,7 +39,8 @@ class PlayController final : public gui::Controller {
     });
     on<cmd::SwitchWorld>([this] { switch_world(); });
     on<cmd::PlayPause>([this] {
-      if (!is_free() || view_.playback.playing || !tape().ended() || tape().position() + 1 < tape().trace().size())
+      if (!view_.screen.is_free() || view_.playback.playing || !tape().ended() ||
+          tape().position() + 1 < tape().trace().size())
         return;
       tape().seek(trace::kNoEvent);
       workspace_.after_seek();
@@ -55,7 +56,7 @@ class PlayController final : public gui::Controller {
   void update(double seconds) override {
     constexpr double kFrameSecondsMax = 0.1;  // A slow frame must not make the run jump.
     follow();
-    if (is_free()) state_.player.advance(tape(), view_.playback, std::min(seconds, kFrameSecondsMax));
+    if (view_.screen.is_free()) state_.player.advance(tape(), view_.playback, std::min(seconds, kFrameSecondsMax));
   }
 
   void after_frame(double /*seconds*/) override {
@@ -85,7 +86,6 @@ class PlayController final : public gui::Controller {
   const gui::Sandbox& sandbox() const { return workspace_.models.get<gui::Sandbox>(); }
   bool in_sandbox() const { return workspace_.models.get<gui::SandboxStatus>().shown; }
   bool in_own_run() const { return in_sandbox() && document().world() == gui::World::kSimulated; }
-  bool is_free() const { return view_.screen.picture == screen::Picture::kFree; }
 
   void follow() {
     if (view_.screen.subject == screen::Subject::kPage) {
@@ -94,7 +94,7 @@ class PlayController final : public gui::Controller {
     }
     const bool is_new = std::exchange(is_new_, false);
     const bool plays_on = std::exchange(plays_on_, false);
-    if (!is_free()) return state_.player.forget();
+    if (!view_.screen.is_free()) return state_.player.forget();
     const bool has_place = document().has_steps() || !view_.shown.id.empty();  // A link or a page has chosen it.
     if (is_new && tape().position() == trace::kNoEvent && !has_place && !tape().runs_by_itself()) begin();
     view_.playback.playing = (view_.playback.playing || plays_on) && !state_.shows_both;
