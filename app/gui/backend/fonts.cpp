@@ -132,7 +132,6 @@ void Fonts::add(ImFontAtlas& atlas, scene::FontSize size, std::vector<ImWchar> m
     if (taken.empty()) return;
     std::erase_if(missing, has);
     ranges_.push_back(ranges_of(taken));
-    if (built.font == nullptr) built.line_per_em = face.line_per_em;
     built.font = add_face_to_atlas(atlas, face, number, size.px, ranges_.back().data(), built.font != nullptr);
   };
   for (const Face& face : faces_of(size.font)) {

@@ -74,7 +74,6 @@ class Fonts final : public scene::TextMeasure {
   struct Built {
     scene::Font family = scene::Font::kSans;
     float px = 0;
-    float line_per_em = 1.2f;
     ImFont* font = nullptr;
   };
 

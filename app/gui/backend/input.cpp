@@ -12,6 +12,7 @@
 #include <utility>
 
 #include "base/utf8.h"
+#include "course/lesson/letters.h"
 #include "gui/backend/imgui_versions.h"
 #include "gui/backend/stand_ins.h"
 
@@ -46,12 +47,6 @@ constexpr std::array kNames = {
     KeyName{"comma", GLFW_KEY_COMMA, ","},
     KeyName{"period", GLFW_KEY_PERIOD, "."},
 };
-
-std::string lower_case(std::string_view text) {
-  std::string lower(text);
-  std::transform(lower.begin(), lower.end(), lower.begin(), [](unsigned char c) { return std::tolower(c); });
-  return lower;
-}
 
 bool take_prefix(std::string_view& text, std::string_view prefix) {
   if (text.substr(0, prefix.size()) != prefix) return false;
@@ -120,7 +115,7 @@ bool is_text(const KeyPress& press) { return press.key < GLFW_KEY_ESCAPE && !pre
 bool is_editing_key(const KeyPress& press) { return imgui_key(press.key) && !is_text(press) && !press.alt; }
 
 bool key_named(std::string_view written, KeyPress& press) {
-  const std::string lower = lower_case(written);
+  const std::string lower = course::lowered(std::string(written));
   std::string_view name = lower;
   KeyPress result;
   for (bool more = true; more;) {
@@ -132,7 +127,7 @@ bool key_named(std::string_view written, KeyPress& press) {
   result.key = function_key(name);
   if (name.size() == 1) result.key = single_key(name[0]);
   for (const KeyName& known : kNames) {
-    if (known.name == name || lower_case(known.shown) == name) result.key = known.key;
+    if (known.name == name || course::lowered(std::string(known.shown)) == name) result.key = known.key;
   }
   if (result.key == 0) {
     if (name.size() != 1 || std::ispunct(static_cast<unsigned char>(name[0])) == 0) return false;

@@ -100,12 +100,9 @@ class LessonController final : public Controller {
   void show_step_of(const std::string& variant, size_t step) {
     const course::Lesson* lesson = document().lesson();
     if (lesson == nullptr) return;
-    const size_t number = course::index_of(lesson->variants, variant);
-    if (number < lesson->variants.size()) {
-      document().play_variant(number);
-    } else if (view_.follows_routes) {
-      document().play_variant(std::nullopt);  // The lesson may have opened on its route or at a later step.
-    }
+    const std::optional<size_t> number = course::variant_named(*lesson, variant);
+    // The lesson may have opened on its route or at a later step.
+    if (number || view_.follows_routes) document().play_variant(number);
     skip_to(step);
   }
 

@@ -4,6 +4,7 @@
 
 #include "course/drills/incident.h"
 #include "course/errors/known_errors.h"
+#include "course/lesson/places.h"
 #include "gui/controllers/controller.h"
 #include "gui/model/commands/lesson.h"
 
@@ -76,13 +77,12 @@ class MomentController final : public Controller {
     const CourseEntry* entry = workspace_.catalog.find(lesson);
     if (entry == nullptr) notify("gui.no_such_lesson", lesson);
     if (entry == nullptr || !workspace_.try_open(entry->file)) return false;
-    const auto& variants = document().lesson()->variants;
-    const size_t index = course::index_of(variants, variant);
-    if (!variant.empty() && index >= variants.size()) {
+    const std::optional<size_t> index = course::variant_named(*document().lesson(), variant);
+    if (!variant.empty() && !index) {
       notify("gui.no_such_lesson", lesson + "/" + variant);
       return false;
     }
-    document().play_variant(variant.empty() ? std::nullopt : std::optional(index));
+    document().play_variant(index);
     while (!tape().ended() && tape().grow()) continue;
     return true;
   }

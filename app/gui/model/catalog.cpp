@@ -52,9 +52,7 @@ std::vector<CourseEntry> read_own_lessons() {
       entry.minutes = lesson.value().minutes;
       entry.note_questions(lesson.value());
     } else {
-      const std::string name = std::filesystem::path(file).stem().string();
-      entry.id = name;
-      entry.title = {"", ""};
+      entry.id = std::filesystem::path(file).stem().string();
     }
     entries.push_back(std::move(entry));
   }

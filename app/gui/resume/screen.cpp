@@ -124,9 +124,8 @@ void reopen_document(Workspace& workspace, const nlohmann::json& screen) {
 }
 
 void restore_place(Workspace& workspace, const nlohmann::json& screen) {
-  bool has_document = false;
-  if (screen.is_object() && is_reopened(workspace, screen)) {
-    has_document = true;
+  const bool has_document = screen.is_object() && is_reopened(workspace, screen);
+  if (has_document) {
     read_part(screen, "place", [&](const nlohmann::json& place) { restore_run_place(workspace, place); });
     read_part(screen, "shown", [&](const nlohmann::json& shown) {
       workspace.view.shown = {shown.value("id", ""), page_at(shown, "page"), text_at(shown, "text")};
