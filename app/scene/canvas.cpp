@@ -6,17 +6,14 @@ namespace lockstep::scene {
 
 Canvas::Canvas(Size size, const TextMeasure& measure) : measure_(&measure) { scene_.size = size; }
 
-void Canvas::begin(std::string id, Rect rect, std::string tooltip, bool floats) {
-  scene_.regions.push_back({std::move(id), rect, std::move(tooltip), region_, floats});
+void Canvas::open(std::string id, Rect rect, std::string tooltip) {
+  scene_.regions.push_back({std::move(id), rect, std::move(tooltip), region_});
   region_ = static_cast<int32_t>(scene_.regions.size()) - 1;
 }
 
-void Canvas::open(std::string id, Rect rect, std::string tooltip) {
-  begin(std::move(id), rect, std::move(tooltip), false);
-}
-
 void Canvas::open_floating(std::string id, Rect rect, std::string tooltip) {
-  begin(std::move(id), rect, std::move(tooltip), true);
+  open(std::move(id), rect, std::move(tooltip));
+  scene_.regions.back().floats = true;
 }
 
 void Canvas::close() { region_ = scene_.regions[static_cast<size_t>(region_)].parent; }

@@ -55,8 +55,6 @@ class Canvas {
   Scene take() { return std::move(scene_); }
 
  private:
-  void begin(std::string id, Rect rect, std::string tooltip, bool floats);
-
   Scene scene_;
   const TextMeasure* measure_;
   int32_t region_ = -1;

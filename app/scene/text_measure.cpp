@@ -59,15 +59,10 @@ std::string beginning_of(const TextMeasure& measure, std::string_view text, Font
   std::string best(kEllipsis);
   while (fits + 1 < too_many) {
     const size_t middle = fits + (too_many - fits) / 2;
-    const size_t cut = floor_character_boundary(text, middle);
+    size_t cut = floor_character_boundary(text, middle);
     if (cut <= fits) {  // the character at `fits` reaches over the middle: only its end is left to try
-      const size_t next = ceil_character_boundary(text, middle + 1);
-      if (next >= too_many) break;
-      std::string longer = std::string(text.substr(0, next)).append(kEllipsis);
-      if (measure.width(longer, size) > width_max) break;
-      fits = next;
-      best = std::move(longer);
-      continue;
+      cut = ceil_character_boundary(text, middle + 1);
+      if (cut >= too_many) break;
     }
     std::string candidate = std::string(text.substr(0, cut)).append(kEllipsis);
     if (measure.width(candidate, size) <= width_max) {

@@ -3,8 +3,6 @@
 
 #include "scene/motion/key_events.h"
 #include "scene/views/sheet.h"
-#include "trace/formats/sentences.h"
-#include "trace/locks.h"
 
 namespace lockstep::motion {
 namespace {

@@ -54,13 +54,10 @@ class Director {
     const auto request = [&](i18n::Key label) {
       return Flight{card, views::kZooKeeperSprite, i18n::tr(language_, label), client};
     };
-    const auto with_reply = [](Flight flight, std::string reply) {
-      flight.reply = std::move(reply);
-      return flight;
-    };
     switch (what) {
       case Happening::kList:
-        return with_reply(request("motion.message.list"), i18n::tr(language_, "motion.message.names"));
+        return {card, views::kZooKeeperSprite, i18n::tr(language_, "motion.message.list"), client,
+                i18n::tr(language_, "motion.message.names")};
       case Happening::kHeartbeat: return request("motion.message.heartbeat");
       case Happening::kCreate:
         if (event.kind == trace::EventKind::kFailedRequest)

@@ -45,8 +45,7 @@ void classify_notification(EventScan& scan, const trace::Event& event) {
       belief == trace::Belief::kWaiting || belief == trace::Belief::kAcquiring || recipes::owns_nothing(belief);
   if (!cares || !(scan.shown.has_watch(client) || (scan.shown.has_client(client) && scan.shown.has_node(client))))
     return;
-  const trace::LinkRow* link = trace::find(scan.now().links, event.lane + ">" + client);
-  if (link != nullptr && (link->cut || link->held))
+  if (scene::is_blocked(scan.now(), event.lane, client))
     return scan.add(Happening::kChange, event, client, "motion.notify_blocked");
   scan.add(Happening::kNotify, event, client);
 }

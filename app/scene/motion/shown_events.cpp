@@ -1,5 +1,4 @@
 // Finds the events of a step that its picture shows.
-#include <algorithm>
 #include <set>
 #include <utility>
 

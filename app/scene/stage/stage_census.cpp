@@ -18,10 +18,7 @@ std::vector<Member> members_in_table_order(const trace::Snapshot& snapshot, std:
   members.reserve(snapshot.clients.size());
   for (const auto& [id, row] : snapshot.clients) {
     by_id.emplace_back(id, members.size());
-    Member member;
-    member.id = id;
-    member.row = &row;
-    members.push_back(member);
+    members.push_back({.id = id, .row = &row});
   }
   return members;
 }
@@ -124,6 +121,16 @@ bool has_independent_servers(const scenario::Scenario& scenario) {
   return std::all_of(scenario.servers.begin(), scenario.servers.end(),
                      [](const auto& server) { return server.replica_of.empty(); }) &&
          scenario::uses_redis(scenario);
+}
+
+bool any_client(const scenario::Scenario& scenario, bool recipes::Traits::*trait) {
+  return std::any_of(scenario.clients.begin(), scenario.clients.end(),
+                     [&](const auto& client) { return recipes::traits_of(client.options).*trait; });
+}
+
+bool is_blocked(const trace::Snapshot& snapshot, const std::string& from, const std::string& to) {
+  const trace::LinkRow* link = trace::find(snapshot.links, from + ">" + to);
+  return link != nullptr && (link->cut || link->held);
 }
 
 }  // namespace lockstep::scene

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "recipes/behavior.h"
+#include "recipes/traits.h"
 #include "scene/stage/stage.h"
 #include "trace/facts.h"
 
@@ -58,5 +59,9 @@ std::string earlier_session(const trace::Snapshot& snapshot, const Member& membe
 
 /// Redlock's masters never talk to each other.
 bool has_independent_servers(const scenario::Scenario& scenario);
+/// Whether the recipe of any client has this trait.
+bool any_client(const scenario::Scenario& scenario, bool recipes::Traits::*trait);
+/// Whether the link is cut or held.
+bool is_blocked(const trace::Snapshot& snapshot, const std::string& from, const std::string& to);
 
 }  // namespace lockstep::scene

@@ -1,7 +1,5 @@
 #include "scene/stage/stage_data_node.h"
 
-#include <algorithm>
-
 #include "i18n/messages.h"
 #include "recipes/traits.h"
 #include "scene/stage/stage_history.h"
@@ -27,9 +25,7 @@ void quote_followed_data(const StageInput& input, const Member& member, ClientVi
 void add_data_node(const StageInput& input, const Census& census, StageModel& model) {
   const trace::ZnodeRow* node = trace::find(input.snapshot.znodes, input.scenario.lock_path);
   if (node == nullptr || node->data.empty()) return;
-  const auto& clients = input.scenario.clients;
-  const auto is_follower = [](const scenario::ClientSpec& spec) { return recipes::traits_of(spec.options).follows; };
-  if (std::none_of(clients.begin(), clients.end(), is_follower)) return;
+  if (!any_client(input.scenario, &recipes::Traits::follows)) return;
   model.data = node->data;
   model.data_version = i18n::tr(input.language, "scene.version", std::to_string(node->stat.version));
   for (ColumnView& column : model.columns) {
@@ -40,7 +36,8 @@ void add_data_node(const StageInput& input, const Census& census, StageModel& mo
     NodeView& own = column.client.nodes.front();
     if (own.kind != NodeView::Kind::kNone) continue;
     own.note.clear();
-    if (is_follower(*member->spec) && !input.hidden.watches) own.note = i18n::message(input.language, "scene.no_watch");
+    if (recipes::traits_of(member->spec->options).follows && !input.hidden.watches)
+      own.note = i18n::message(input.language, "scene.no_watch");
   }
 }
 

@@ -88,11 +88,7 @@ void add_clients(const StageInput& input, const Census& census, StageModel& mode
 
 /// Whether proposals get from one server to the other, and the answers back.
 bool is_reached(const StageInput& input, const std::string& from, const std::string& to) {
-  const auto open = [&](const std::string& id) {
-    const trace::LinkRow* link = trace::find(input.snapshot.links, id);
-    return link == nullptr || (!link->cut && !link->held);
-  };
-  return from == to || (open(from + ">" + to) && open(to + ">" + from));
+  return from == to || (!is_blocked(input.snapshot, from, to) && !is_blocked(input.snapshot, to, from));
 }
 
 /// On how many votes a leader can count just now, its own among them: whoever follows it, runs, and is reached. It may

@@ -1,6 +1,4 @@
 // Enlarges the stage's text to fill the room that it has.
-#include <algorithm>
-
 #include "scene/stage/stage_layout.h"
 
 namespace lockstep::scene {

@@ -1,9 +1,9 @@
 #include "scene/stage/stage_history.h"
 
 #include <algorithm>
-#include <variant>
 
 #include "recipes/traits.h"
+#include "scene/stage/stage_resources.h"
 #include "scene/stage/stage_views.h"
 #include "scene/timeline/spans.h"
 #include "trace/summary/incidents.h"
@@ -13,10 +13,7 @@ namespace {
 
 /// The number of events up to the moment shown; 0 in large runs, which are not searched, to keep frames cheap.
 int64_t searchable_events(const StageInput& input) {
-  if (input.history == nullptr || input.snapshot.clients.size() > kUnfoldedClientsMax) return 0;
-  const int64_t position =
-      input.event != nullptr ? input.event->index : input.history->index_at(input.snapshot.time_us);
-  return std::min(position + 1, input.history->size());
+  return input.snapshot.clients.size() > kUnfoldedClientsMax ? 0 : recent_events(input).end;
 }
 
 /// Walks backwards through a bounded number of one client's events, or of all events if `client` is empty.

@@ -252,7 +252,9 @@ void draw_collapsed_ledger(Canvas& canvas, const Band& band) {
   canvas.close();
 }
 
-void draw_resource(Canvas& canvas, const Band& band, Rect panel) {
+}  // namespace
+
+void draw_resource_table(Canvas& canvas, const Band& band, Rect panel) {
   const Sizes& s = band.layout.sizes;
   const LedgerView& ledger = band.model.ledger;
   const bool tasks = !ledger.provider.id.empty();
@@ -279,10 +281,6 @@ void draw_resource(Canvas& canvas, const Band& band, Rect panel) {
   draw_table(canvas, band, table);
 }
 
-}  // namespace
-
-void draw_resource_table(Canvas& canvas, const Band& band, Rect panel) { draw_resource(canvas, band, panel); }
-
 void draw_ledger(Canvas& canvas, const Band& band) {
   if (band.layout.ledger_collapsed) return draw_collapsed_ledger(canvas, band);
   const float u = band.layout.sizes.u;
@@ -300,7 +298,7 @@ void draw_ledger(Canvas& canvas, const Band& band) {
     panel.w = all.right() - panel.x;
     draw_request_log(canvas, band, ledger.znode_writes, {all.x, all.y, panel.x - 0.6f * u - all.x, all.h});
   }
-  draw_resource(canvas, band, panel);
+  draw_resource_table(canvas, band, panel);
   canvas.close();
 }
 

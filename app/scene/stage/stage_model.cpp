@@ -252,9 +252,7 @@ std::string directory_note(const StageInput& input, const Census& census) {
   if (truth.by_redis) return {};
   const trace::ZnodeRow* node = trace::find(input.snapshot.znodes, input.scenario.lock_path);
   if (node == nullptr) return std::string(i18n::message(input.language, "scene.no_directory"));
-  const bool counts = std::any_of(input.scenario.clients.begin(), input.scenario.clients.end(), [](const auto& client) {
-    return recipes::traits_of(client.options).counts_permits;
-  });
+  const bool counts = any_client(input.scenario, &recipes::Traits::counts_permits);
   if (!counts && !node->data.empty())
     return i18n::tr(input.language, "scene.data_version", node->data, std::to_string(node->stat.version));
   std::string note;

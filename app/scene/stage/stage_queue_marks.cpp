@@ -12,6 +12,11 @@
 namespace lockstep::scene {
 namespace {
 
+bool has_watch(const trace::Snapshot& snapshot, const trace::ClientRow& client) {
+  return std::any_of(snapshot.watches.begin(), snapshot.watches.end(),
+                     [&](const auto& watch) { return watch.second.session == client.session; });
+}
+
 bool expects_message(const trace::Snapshot& snapshot, std::string_view client) {
   return std::any_of(snapshot.messages.begin(), snapshot.messages.end(), [&](const auto& entry) {
     const trace::MessageRow& message = entry.second;
@@ -29,9 +34,7 @@ bool is_stuck_in(const trace::Snapshot& snapshot, std::string_view client) {
                      row->unread == 0 && row->inputs == 0 && !row->at_line && !row->works;
   const trace::SessionRow* session = trace::find(snapshot.sessions, row->session);
   if (!rests || session == nullptr || session->life != trace::SessionLife::kLive) return false;
-  const bool watches = std::any_of(snapshot.watches.begin(), snapshot.watches.end(),
-                                   [&](const auto& watch) { return watch.second.session == row->session; });
-  return !watches && !expects_message(snapshot, client);
+  return !has_watch(snapshot, *row) && !expects_message(snapshot, client);
 }
 
 /// Within a moment, what will wake a client may not have been sent yet. The end of the moment therefore has to agree.
@@ -89,8 +92,7 @@ void mark_validation(const StageInput& input, const Member& member, ClientView& 
                    i18n::tr(input.language, "scene.note_validates_briefly")};
   }
   // The read sets the watch, so on a single server a client that waits with a watch has read the current value.
-  const bool watches = std::any_of(input.snapshot.watches.begin(), input.snapshot.watches.end(),
-                                   [&](const auto& watch) { return watch.second.session == row.session; });
+  const bool watches = has_watch(input.snapshot, row);
   const bool waits =
       row.line > 0 && recipes::line_id(scenario::recipe_of(input.scenario, *member.spec), row.line) == "wait";
   const bool has_read = watches && waits && behavior.watches_with_read && input.snapshot.servers.size() == 1;
@@ -146,13 +148,10 @@ Wake wake_of(const StageInput& input, const Member& member, const ClientView& cl
   }
   if (const std::optional<TimeUs> sent_us = notification_sent_us(input.snapshot, client)) {
     constexpr TimeUs kDelayedAfter = 250 * kMillisecond;
-    const trace::LinkRow* link = trace::find(input.snapshot.links, client.server + ">" + client.id);
-    const bool blocked = link != nullptr && (link->cut || link->held);
+    const bool blocked = is_blocked(input.snapshot, client.server, client.id);
     return blocked || between(*sent_us, now_of(input)) > kDelayedAfter ? Wake::kNone : Wake::kWaking;
   }
-  const bool watches = std::any_of(input.snapshot.watches.begin(), input.snapshot.watches.end(),
-                                   [&](const auto& watch) { return watch.second.session == row.session; });
-  if (watches) return client.holds ? Wake::kNone : Wake::kWaitingAgain;
+  if (has_watch(input.snapshot, row)) return client.holds ? Wake::kNone : Wake::kWaitingAgain;
   const bool blocked_without_watch =
       member.spec != nullptr && row.unread == 0 && row.inputs == 0 &&
       recipes::line_id(scenario::recipe_of(input.scenario, *member.spec), row.line) == "wait";

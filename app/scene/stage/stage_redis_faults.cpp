@@ -1,5 +1,4 @@
 // The faults that a Redis server's card shows: a clock jump, and blocked links to clients.
-#include <algorithm>
 #include <charconv>
 #include <cstdlib>
 #include <map>

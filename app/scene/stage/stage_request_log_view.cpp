@@ -10,16 +10,12 @@ namespace {
 
 constexpr size_t kLogLinesMax = 24;
 
-RequestLine line_for(const Census& census, const trace::Event& event) {
-  return {.id = std::to_string(event.index),
-          .who = event.data.peer,
-          .number = hue_number(census, event.data.peer),
-          .subject = event.data.path};
-}
-
 /// `bills` is the number of bills for the task just after the event.
 RequestLine provider_line(trace::Language language, const Census& census, const trace::Event& event, int32_t bills) {
-  RequestLine line = line_for(census, event);
+  RequestLine line = {.id = std::to_string(event.index),
+                      .who = event.data.peer,
+                      .number = hue_number(census, event.data.peer),
+                      .subject = event.data.path};
   const std::string& what = event.data.what;
   line.request = i18n::tr(language, what == "find" ? "scene.ask_billed" : "scene.ask_bill", line.subject);
   if (what == "find") {

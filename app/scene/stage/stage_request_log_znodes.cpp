@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <map>
 #include <utility>
-#include <variant>
 
 #include "recipes/plan.h"
 #include "recipes/traits.h"
@@ -33,11 +32,6 @@ void add_rejection(const StageInput& input, const std::string& error, const std:
   if (reason.empty()) return;
   line.brief_result = reason;
   line.result = i18n::tr(language, "scene.rejected_with_error", reason, error);
-}
-
-bool has_followers(const scenario::Scenario& scenario) {
-  return std::any_of(scenario.clients.begin(), scenario.clients.end(),
-                     [](const auto& client) { return recipes::traits_of(client.options).follows; });
 }
 
 /// What is known of a client when it writes.
@@ -147,7 +141,8 @@ ZnodeChange describe_edit(const StageInput& input, const recipes::Behavior& beha
 RequestLog znode_write_log(const StageInput& input, const Census& census) {
   constexpr size_t kWritesMax = 24;
   constexpr size_t kEditsMax = 6;  // Each one costs a snapshot.
-  if (input.history == nullptr || input.snapshot.clients.size() > kUnfoldedClientsMax || !has_followers(input.scenario))
+  if (input.history == nullptr || input.snapshot.clients.size() > kUnfoldedClientsMax ||
+      !any_client(input.scenario, &recipes::Traits::follows))
     return {};
   const trace::Language language = input.language;
   RequestLog log = {.id = "znode-writes",

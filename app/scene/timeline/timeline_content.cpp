@@ -10,6 +10,7 @@
 #include "recipes/traits.h"
 #include "scene/span_text.h"
 #include "scene/stage/stage_bands.h"
+#include "scene/stage/stage_census.h"
 #include "scene/timeline/spans.h"
 #include "scene/timeline/timeline_cuts.h"
 
@@ -32,13 +33,6 @@ TimeUs end_of(const Plot& plot, TimeUs to_us) {
 
 // ---- Spans -------------------------------------------------------------------------------------
 
-/// Whether what is held here is leadership.
-bool is_election(const scenario::Scenario& scenario) {
-  return std::any_of(scenario.clients.begin(), scenario.clients.end(), [](const scenario::ClientSpec& client) {
-    return recipes::traits_of(client.options).elects;
-  });
-}
-
 /// Who holds, and what: the lock, a share of it, permits, or the lead.
 std::string owners_label(const Plot& plot, const Span& span) {
   const trace::Language language = plot.input.language;
@@ -50,7 +44,7 @@ std::string owners_label(const Plot& plot, const Span& span) {
   }
   if (plot.input.trace.has_own_locks() && span.owners.size() > 1)
     return i18n::tr(language, "scene.span_own_locks", names);
-  if (is_election(scenario)) return i18n::tr(language, "scene.span_leader_is", names);
+  if (any_client(scenario, &recipes::Traits::elects)) return i18n::tr(language, "scene.span_leader_is", names);
   if (recipes::permits_in(scenario.lock_data) > 1) return i18n::tr(language, "scene.span_permits", names);
   return i18n::tr(language, span.owners.size() > 1 ? "scene.span_shared" : "scene.span_owned", names);
 }
@@ -58,7 +52,7 @@ std::string owners_label(const Plot& plot, const Span& span) {
 std::string span_label(const Plot& plot, const Span& span, TimeUs end_us) {
   const trace::Language language = plot.input.language;
   const std::string lasted = span_text(between(span.from_us, end_us), language);
-  const bool elects = is_election(plot.input.trace.header().scenario);
+  const bool elects = any_client(plot.input.trace.header().scenario, &recipes::Traits::elects);
   switch (span.kind) {
     case SpanKind::kPaused: return i18n::tr(language, "scene.paused", lasted);
     case SpanKind::kHung: return i18n::tr(language, "scene.hung", lasted);

@@ -54,7 +54,6 @@ void TimelineIndex::begin(const trace::Trace& trace) {
   permits_ = recipes::permits_in(scenario.lock_data);
   has_lock_ = scenario::has_lock(scenario);
   uses_redis_ = scenario::uses_redis(scenario);
-  truth_lane_ = 0;
   // A path, so that it is nobody's id.
   if (scenario.servers.size() > 1) lane_of("/" + std::string(trace.has_own_locks() ? "locks" : zk::name_in(scenario.lock_path)));
   for (const scenario::ServerSpec& server : scenario.servers) lane_of(server.id);
@@ -133,7 +132,7 @@ void TimelineIndex::take_message(const Event& event) {
     in_flight_[number] = flights_.size();
     if (!flight.ping) note_activity(event.time_us);
     flights_.push_back(flight);
-    raise(flight_ends_, flights_.size() - 1, kForEver);
+    open_row(flight_ends_, flights_.size() - 1);
     return;
   }
   const auto found = in_flight_.find(number);
@@ -294,7 +293,7 @@ uint32_t TimelineIndex::lane_of(const std::string& id) {
 
 int64_t TimelineIndex::open_span(Span span) {
   spans_.push_back(span);
-  raise(span_ends_, spans_.size() - 1, kForEver);
+  open_row(span_ends_, spans_.size() - 1);
   return static_cast<int64_t>(spans_.size()) - 1;
 }
 
@@ -307,19 +306,16 @@ void TimelineIndex::close_span(int64_t& span, TimeUs time_us) {
 
 // ---- Finding -----------------------------------------------------------------------------------
 
-void TimelineIndex::raise(std::vector<Block>& blocks, size_t row, TimeUs end_us) {
+void TimelineIndex::open_row(std::vector<Block>& blocks, size_t row) {
   const size_t block = row / kBlockRows;
   if (block == blocks.size()) blocks.push_back({});
-  if (end_us == kForEver) {
-    ++blocks[block].open;
-  } else {
-    blocks[block].end_us = std::max(blocks[block].end_us, end_us);
-  }
+  ++blocks[block].open;
 }
 
 void TimelineIndex::settle(std::vector<Block>& blocks, size_t row, TimeUs end_us) {
-  --blocks[row / kBlockRows].open;
-  raise(blocks, row, end_us);
+  Block& block = blocks[row / kBlockRows];
+  --block.open;
+  block.end_us = std::max(block.end_us, end_us);
 }
 
 size_t TimelineIndex::first_row(const std::vector<Block>& blocks, TimeUs from_us) {

@@ -122,9 +122,8 @@ class TimelineIndex {
     uint32_t open = 0;
   };
   static constexpr size_t kBlockRows = 256;
-  static constexpr TimeUs kForEver = INT64_MAX;
 
-  static void raise(std::vector<Block>& blocks, size_t row, TimeUs end_us);
+  static void open_row(std::vector<Block>& blocks, size_t row);
   static void settle(std::vector<Block>& blocks, size_t row, TimeUs end_us);
   static size_t first_row(const std::vector<Block>& blocks, TimeUs from_us);
 

@@ -44,7 +44,7 @@ void TimelineIndex::open_cut(NetworkCut cut) {
   if (cut.links.empty()) return;
   const auto row = static_cast<int32_t>(cuts_.size());
   for (const auto& link : cut.links) cut_links_[link] = row;
-  raise(cut_ends_, cuts_.size(), kForEver);
+  open_row(cut_ends_, cuts_.size());
   cuts_.push_back(std::move(cut));
   for (const auto& [number, index] : in_flight_) {
     Flight& flight = flights_[index];

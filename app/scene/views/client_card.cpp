@@ -37,16 +37,11 @@ bool shows_lock(const Sheet& sheet, const trace::ClientRow& row) {
   return row.process != trace::Process::kCrashed && (row.belief == trace::Belief::kHolding || is_releasing);
 }
 
-bool is_cut_off(const Sheet& sheet, const std::string& client, const trace::ClientRow& row) {
-  const trace::LinkRow* link = trace::find(sheet.moment.snapshot.links, row.server + ">" + client);
-  return link != nullptr && (link->cut || link->held);
-}
-
 /// Its notification is held up in the network, or has come and gone without an effect.
 bool sleeps_on(const Sheet& sheet, const std::string& client, const trace::ClientRow& row) {
   const Moment& at = sheet.moment;
   if (row.belief != trace::Belief::kWaiting || row.unread + row.inputs > 0 || row.at_line) return false;
-  return is_cut_off(sheet, client, row) ||
+  return scene::is_blocked(at.snapshot, row.server, client) ||
          (at.run.ends_moment(at.position) && trace::facts_of(at.snapshot, at.run.lock_path()).stuck_waiters > 0);
 }
 
@@ -70,7 +65,7 @@ CardWords card_words(const Sheet& sheet, const std::string& client, const trace:
   if (has_several && row.belief == Belief::kAcquiring) return {"picture.client.needs", "picture.client.needs_brief"};
   if (row.belief == Belief::kSuspended && row.connection == trace::Connection::kExpired)
     return {"picture.client.lost", "picture.client.lost_brief"};
-  if (row.belief == Belief::kReleasing && is_cut_off(sheet, client, row))
+  if (row.belief == Belief::kReleasing && scene::is_blocked(sheet.moment.snapshot, row.server, client))
     return {"picture.client.releasing", "scene.state_leaving"};
   if (shows_lock(sheet, row)) return {"picture.client.holding", {}};
   switch (row.belief) {

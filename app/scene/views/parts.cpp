@@ -5,7 +5,6 @@
 
 #include "scene/stage/stage_queue_marks.h"
 #include "trace/formats/text.h"
-#include "trace/locks.h"
 
 namespace lockstep::views {
 namespace {
