@@ -4,6 +4,7 @@
 
 #include <ostream>
 
+#include "course/lesson/letters.h"
 #include "export/paint.h"
 #include "export/pango_measure.h"
 #include "export/surface.h"
@@ -48,9 +49,7 @@ Surface image_of(const scene::Scene& scene) {
 
 std::string lowercase_ending(const std::string& path) {
   const size_t dot = path.find_last_of("./\\");
-  std::string ending = dot == std::string::npos || path[dot] != '.' ? "" : path.substr(dot);
-  for (char& c : ending) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  return ending;
+  return dot == std::string::npos || path[dot] != '.' ? "" : course::lowered(path.substr(dot));
 }
 
 }  // namespace
@@ -115,9 +114,7 @@ std::optional<Problem> draw(const scene::Scene& scene, const scene::Palette& pal
     problem.file = path;
     return problem;
   }
-  return scenario::write_file(path, [&](std::ostream& out) {
-    out.write(bytes.value().data(), static_cast<std::streamsize>(bytes.value().size()));
-  });
+  return scenario::write_file(path, [&](std::ostream& out) { out << bytes.value(); });
 }
 
 }  // namespace lockstep::picture

@@ -6,6 +6,7 @@
 #include <system_error>
 #include <vector>
 
+#include "course/lesson/letters.h"
 #include "export/draw.h"
 #include "export/pango_measure.h"
 #include "export/reel.h"
@@ -60,8 +61,7 @@ std::vector<Moment> moments_of(const Clip& clip, double speed, int fps) {
 enum class FilmFormat : uint8_t { kGif, kMp4 };
 
 Result<FilmFormat> film_format_of(const std::string& path) {
-  std::string ending = std::filesystem::path(path).extension().string();
-  for (char& c : ending) c = c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
+  const std::string ending = course::lowered(std::filesystem::path(path).extension().string());
   if (ending == ".gif") return FilmFormat::kGif;
   if (ending == ".mp4") return FilmFormat::kMp4;
   return Problem{.file = path, .message = i18n::diagnostic("error.export.animation_extension")};

@@ -1,5 +1,4 @@
 // Describes the steps of a lesson, and its comparison.
-#include <algorithm>
 #include <memory>
 
 #include "course/assessment/checkpoint_lesson.h"

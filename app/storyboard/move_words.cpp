@@ -5,7 +5,6 @@
 
 #include "explore/slow_requests.h"
 #include "i18n/messages.h"
-#include "trace/formats/sentences.h"
 #include "trace/formats/text.h"
 
 namespace lockstep::storyboard {

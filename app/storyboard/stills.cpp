@@ -1,12 +1,9 @@
 #include "storyboard/stills.h"
 
-#include <algorithm>
-
 #include "course/script/branch.h"
 #include "scene/hidden_parts.h"
 #include "scene/motion/key_events.h"
 #include "storyboard/overview.h"
-#include "trace/conditions.h"
 
 namespace lockstep::storyboard {
 namespace {

@@ -191,8 +191,7 @@ Figure figure_of(const Page& page, const Moment& moment) {
   Html tools = code_html(page, input) + app_link(page, moment);
   if (!moment.picture) tools = disclosure("description", page.tr("book.description"), description.full) + tools;
   const course::Lesson& lesson = *moment.entry.lesson;
-  const std::string name =
-      fmt::format("{}/{}/{}", lesson.id, moment.variant ? lesson.variants[*moment.variant].id : "", moment.event);
+  const std::string name = fmt::format("{}/{}/{}", lesson.id, course::variant_id(lesson, moment.variant), moment.event);
   return {stage_html(page, moment, input, description.brief),
           element("div", {{"class", "tools"}, {"data-moment", name}}, tools)};
 }
