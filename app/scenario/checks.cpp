@@ -19,18 +19,6 @@ constexpr size_t kServersMax = 7;
 /// Two ids of 32 four-byte characters, and a separator.
 constexpr size_t kLinkBytesMax = 257;
 
-std::vector<std::string> client_ids(const Scenario& scenario) {
-  std::vector<std::string> ids;
-  for (const ClientSpec& client : scenario.clients) ids.push_back(client.id);
-  return ids;
-}
-
-std::vector<std::string> server_ids(const Scenario& scenario) {
-  std::vector<std::string> ids;
-  for (const ServerSpec& server : scenario.servers) ids.push_back(server.id);
-  return ids;
-}
-
 const ClientSpec* client_named(const Scenario& scenario, const std::string& id) {
   for (const ClientSpec& client : scenario.clients) {
     if (client.id == id) return &client;
@@ -179,7 +167,7 @@ void check_server_action(const Scenario& scenario, const Intervention& intervent
     problems.push_back(place.problem(i18n::diagnostic("error.scenario.redis_only", name_of(intervention))));
   } else if (!is_server(scenario, intervention.target)) {
     problems.push_back(place.problem(
-        i18n::diagnostic("error.scenario.unknown_server", intervention.target, some_of(server_ids(scenario)))));
+        i18n::diagnostic("error.scenario.unknown_server", intervention.target, some_of(ids_of(scenario.servers)))));
   }
   constexpr size_t kDigitsMax = 9;
   const std::string& by = intervention.argument;
@@ -197,7 +185,7 @@ void check_first_servers(const Draft& draft, std::vector<Problem>& problems) {
     const std::string& server = draft.scenario.clients[i].server;
     if (server.empty() || is_server(draft.scenario, server)) continue;
     problems.push_back(draft.client_places[i].whole.at("server").problem(
-        i18n::diagnostic("error.scenario.unknown_server", server, some_of(server_ids(draft.scenario)))));
+        i18n::diagnostic("error.scenario.unknown_server", server, some_of(ids_of(draft.scenario.servers)))));
   }
 }
 
@@ -210,7 +198,7 @@ bool is_client_or_say(const Scenario& scenario, const std::string& id, const Pla
                       std::vector<Problem>& problems) {
   if (client_named(scenario, id) != nullptr) return true;
   problems.push_back(
-      place.problem(i18n::diagnostic("error.scenario.unknown_client", id, some_of(client_ids(scenario)))));
+      place.problem(i18n::diagnostic("error.scenario.unknown_client", id, some_of(ids_of(scenario.clients)))));
   return false;
 }
 
@@ -218,8 +206,8 @@ bool is_client_or_say(const Scenario& scenario, const std::string& id, const Pla
 void check_process(const Scenario& scenario, const std::string& id, const Place& place,
                    std::vector<Problem>& problems) {
   if (client_named(scenario, id) != nullptr || is_server(scenario, id)) return;
-  problems.push_back(place.problem(i18n::diagnostic("error.scenario.unknown_process", id, some_of(client_ids(scenario)),
-                                                    some_of(server_ids(scenario)))));
+  problems.push_back(place.problem(i18n::diagnostic(
+      "error.scenario.unknown_process", id, some_of(ids_of(scenario.clients)), some_of(ids_of(scenario.servers)))));
 }
 
 void check_group(const Scenario& scenario, const std::string& group, const Place& place,
@@ -290,13 +278,9 @@ void check_steps(const Draft& draft, std::vector<Problem>& problems) {
   for (size_t i = 0; i < draft.scenario.steps.size(); ++i) {
     const Step& step = draft.scenario.steps[i];
     const Place place = draft.place.at("steps").at(i);
-    for (Problem& problem : check_line(draft.scenario, step, place.at("at_line"))) {
-      problems.push_back(std::move(problem));
-    }
+    append_problems(problems, check_line(draft.scenario, step, place.at("at_line")));
     for (size_t k = 0; k < step.actions.size(); ++k) {
-      for (Problem& problem : check_intervention(draft.scenario, step.actions[k], place.at("do").at(k))) {
-        problems.push_back(std::move(problem));
-      }
+      append_problems(problems, check_intervention(draft.scenario, step.actions[k], place.at("do").at(k)));
     }
   }
 }
@@ -320,8 +304,7 @@ std::vector<Problem> check_line(const Scenario& scenario, const Step& step, cons
   if (!is_client_or_say(scenario, step.client, place.at("client"), problems)) return problems;
   const recipes::Recipe recipe = recipe_of(scenario, *client_named(scenario, step.client));
   if (recipes::line_named(recipe, step.at_line) != 0) return problems;
-  std::vector<std::string> lines;
-  for (const recipes::ListingLine& line : recipes::listing(recipe)) lines.push_back(line.id);
+  const std::vector<std::string> lines = ids_of(recipes::listing(recipe));
   problems.push_back(place.at("line").problem(
       i18n::diagnostic("error.scenario.unknown_line", step.client, step.at_line, one_of(lines))));
   return problems;

@@ -19,14 +19,6 @@ bool is_pointer(const std::string& text) {
   return true;
 }
 
-std::optional<Value> operand_of(const json& value) {
-  if (value.is_null()) return Value{};
-  if (value.is_boolean()) return Value{value.get<bool>()};
-  if (value.is_number_integer()) return Value{value.get<int64_t>()};
-  if (value.is_string()) return Value{value.get<std::string>()};
-  return {};
-}
-
 json json_of(const Value& value) {
   return std::visit(
       overloaded{[](std::monostate) { return json(nullptr); }, [](const auto& plain) { return json(plain); }}, value);
@@ -56,6 +48,14 @@ bool fits(const Value& operand, Test test) {
 }
 
 }  // namespace
+
+std::optional<Value> operand_of(const json& value) {
+  if (value.is_null()) return Value{};
+  if (value.is_boolean()) return Value{value.get<bool>()};
+  if (value.is_number_integer()) return Value{value.get<int64_t>()};
+  if (value.is_string()) return Value{value.get<std::string>()};
+  return {};
+}
 
 Result<Condition> condition_from_json(const json& value, const std::string& file, const std::string& pointer) {
   const Place place{file, pointer};

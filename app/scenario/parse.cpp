@@ -170,4 +170,10 @@ Result<json> parse_json(const std::string& text, const std::string& file) {
   return Problem{file, "", explain({.text = text, .taken = taken, .said = builder.said()})};
 }
 
+Result<json> read_json_file(const std::string& path, const std::string& name) {
+  const Result<std::string> text = read_file(path);
+  if (!text) return text.problems();
+  return parse_json(text.value(), name.empty() ? path : name);
+}
+
 }  // namespace lockstep::scenario

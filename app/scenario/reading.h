@@ -18,6 +18,10 @@ constexpr size_t kJsonBytesMax = 32u << 20;  ///< of one JSON value: a file, or 
 constexpr int kJsonDepthMax = 64;
 constexpr int kClientsMax = 10000;
 
+inline void append_problems(std::vector<Problem>& problems, const std::vector<Problem>& more) {
+  problems.insert(problems.end(), more.begin(), more.end());
+}
+
 /// A file to read (binary mode), or why it cannot be read (missing, a directory, no permission).
 Result<std::ifstream> open_input(const std::string& path);
 /// What is left to read of it, unless that is too much.
@@ -28,6 +32,8 @@ Result<std::string> read_file(const std::string& path);
 /// Parses JSON: UTF-8 checked, size and depth bounded, duplicate keys and control characters refused;
 /// errors name line and column.
 Result<nlohmann::json> parse_json(const std::string& text, const std::string& file);
+/// Reads and parses a file. Syntax errors call it `name`, if that is given.
+Result<nlohmann::json> read_json_file(const std::string& path, const std::string& name = {});
 
 /// Reads a scenario out of `json`, whose place in `file` is `pointer` ("" or "/scenario"). Checked against
 /// assets/scenario.schema.json first, then for what a schema cannot say (unique ids, lines that exist).
@@ -45,7 +51,10 @@ nlohmann::json faults_to_json(const std::vector<AllowedFault>& faults);
 
 /// A text in both languages; requires that a schema has let it through.
 Text text_from_json(const nlohmann::json& json);
+nlohmann::json text_to_json(const Text& text);
 
+/// nullopt unless the JSON is null, a Boolean, an integer or a string.
+std::optional<Value> operand_of(const nlohmann::json& value);
 Result<Condition> condition_from_json(const nlohmann::json& json, const std::string& file, const std::string& pointer);
 nlohmann::json condition_to_json(const Condition& condition);
 

@@ -128,6 +128,15 @@ inline constexpr std::string_view kAllLinks = "all";
 /// in 安娜.
 bool is_valid_id(std::string_view id);
 
+/// The ids of a list of clients, servers, variants or the like, in order.
+template <class T>
+std::vector<std::string> ids_of(const std::vector<T>& list) {
+  std::vector<std::string> ids;
+  ids.reserve(list.size());
+  for (const T& one : list) ids.push_back(one.id);
+  return ids;
+}
+
 /// One step of the script. Steps happen in order: a step is waited for only once the ones before it
 /// have happened. Its trigger is all of: the conditions hold; if `at_line` is set, client `client` is
 /// about to run that line for the `visit`-th time; and then `after_us` has passed.

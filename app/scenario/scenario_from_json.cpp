@@ -57,7 +57,7 @@ std::vector<Problem> check_all_options(const json& value, const Place& place) {
     if (!recipes::recipe_named(recipe) || good.count(chosen) > 0) continue;
     const auto found = check_options(chosen.second, recipe, place.at("clients").at(i).at("options"));
     if (found.empty()) good.insert(std::move(chosen));
-    problems.insert(problems.end(), found.begin(), found.end());
+    append_problems(problems, found);
   }
   return problems;
 }
@@ -168,7 +168,7 @@ std::vector<Problem> read_step(const json& object, const Place& place, Step& ste
     if (condition) {
       step.when.push_back(condition.value());
     } else {
-      problems.insert(problems.end(), condition.problems().begin(), condition.problems().end());
+      append_problems(problems, condition.problems());
     }
   }
   if (object.contains("at_line")) {
@@ -273,7 +273,7 @@ Result<Scenario> scenario_from_json(const json& value, const std::string& file, 
   if (!pointer.empty() && value.contains("claims")) {
     problems.push_back(place.at("claims").problem(i18n::diagnostic("scenario.nested_claims")));
   }
-  for (Problem& problem : check_all_options(value, place)) problems.push_back(std::move(problem));
+  append_problems(problems, check_all_options(value, place));
   if (!problems.empty()) return problems;
 
   Draft draft{.place = place};
@@ -299,24 +299,18 @@ Result<Scenario> scenario_from_json(const json& value, const std::string& file, 
   const json steps = value.value("steps", json::array());
   for (size_t i = 0; i < steps.size(); ++i) {
     Step step;
-    for (Problem& problem : read_step(steps.at(i), place.at("steps").at(i), step)) {
-      problems.push_back(std::move(problem));
-    }
+    append_problems(problems, read_step(steps.at(i), place.at("steps").at(i), step));
     scenario.steps.push_back(std::move(step));
   }
   if (value.contains("faults")) {
-    for (Problem& problem : read_faults(value.at("faults"), place.at("faults"), scenario.faults)) {
-      problems.push_back(std::move(problem));
-    }
+    append_problems(problems, read_faults(value.at("faults"), place.at("faults"), scenario.faults));
   }
   if (problems.empty()) name_default_server(value, scenario);
   if (problems.empty()) problems = check(draft);
   for (const AllowedFault& fault : scenario.faults) {
     if (fault.target.empty() || scenario.clients.empty()) continue;  // of anybody
     const Intervention what{fault.action, fault.target, fault.argument};
-    for (Problem& problem : check_intervention(scenario, what, place.at("faults").at(name_of(what)))) {
-      problems.push_back(std::move(problem));
-    }
+    append_problems(problems, check_intervention(scenario, what, place.at("faults").at(name_of(what))));
   }
   if (!problems.empty()) return each_once(problems);
   return std::move(scenario);

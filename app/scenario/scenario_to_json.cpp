@@ -66,7 +66,7 @@ json resource_json(const ResourceSpec& resource) {
                  {"bills_keys_once", resource.bills_keys_once},
                  {"knows_requests", resource.knows_requests}};
   const bool labelled = !resource.label.zh.empty() && !resource.label.en.empty();
-  if (labelled) object["label"] = {{"zh", resource.label.zh}, {"en", resource.label.en}};
+  if (labelled) object["label"] = text_to_json(resource.label);
   return object;
 }
 
@@ -84,6 +84,8 @@ json step_json(const Step& step) {
 }
 
 }  // namespace
+
+json text_to_json(const Text& text) { return {{"zh", text.zh}, {"en", text.en}}; }
 
 json faults_to_json(const std::vector<AllowedFault>& faults) {
   json object = json::object();

@@ -43,10 +43,7 @@ void drop_conditions(json& schema) {
 /// Loads a schema file and every file that it refers to.
 std::vector<Problem> load(const std::string& name, Documents& documents) {
   if (documents.count(name) > 0) return {};
-  const std::string path = data_folder() + "/assets/" + name;
-  const Result<std::string> text = read_file(path);
-  if (!text) return text.problems();
-  const Result<json> parsed = parse_json(text.value(), path);
+  const Result<json> parsed = read_json_file(data_folder() + "/assets/" + name);
   if (!parsed) return parsed.problems();
   json& document = documents.emplace(name, parsed.value()).first->second;
   drop_conditions(document);
@@ -254,8 +251,7 @@ std::vector<Problem> explain_all(const valijson::ValidationResults& results, con
     // What is wrong within an object that may stand there is told at its own place.
     const bool alternative = at->is_object() && node.schema->contains("anyOf");
     const json& schema = *(alternative ? alternative_for_objects(node, documents) : node).schema;
-    for (Problem& problem : alternative ? explain_object(*at, schema, there) : explain(*at, schema, there))
-      problems.push_back(std::move(problem));
+    append_problems(problems, alternative ? explain_object(*at, schema, there) : explain(*at, schema, there));
   }
   return problems;
 }

@@ -152,9 +152,7 @@ scenario::Result<nlohmann::json> entry_for_pick(const std::string& pick, nlohman
   if (challenge && is_built_in(challenge->id)) return nlohmann::json{{"challenge", challenge->id}};
   const auto& lesson = opened.value().lesson;
   if (!lesson) return scenario::Problem{pick, "", i18n::diagnostic("homework.error.not_assignable")};
-  const auto bytes = scenario::read_file(course::file_in_use(pick));
-  if (!bytes) return bytes.problems();
-  const auto content = scenario::parse_json(bytes.value(), pick);
+  const auto content = scenario::read_json_file(course::file_in_use(pick), pick);
   if (!content) return content.problems();
   if (!is_built_in(lesson->id)) return nlohmann::json{{"own_lesson", content.value()}};
   embedded[lesson->id] = content.value();

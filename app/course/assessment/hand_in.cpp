@@ -43,7 +43,7 @@ nlohmann::json item_work_to_json(const ItemWork& work) {
   for (const NamedAnswer& named : work.named) {
     value["named_answers"].push_back({{"id", named.id},
                                       {"version", named.version},
-                                      {"ask", {{"zh", named.ask.zh}, {"en", named.ask.en}}},
+                                      {"ask", scenario::text_to_json(named.ask)},
                                       {"answer", course::checkpoint_answer_to_json(named.answer)}});
   }
   if (!work.offered.empty()) value["offered"] = work.offered;

@@ -56,9 +56,8 @@ Progress start_attempt(const Progress& progress, const Checkpoint& checkpoint) {
   change.checkpoints[checkpoint.chapter].latest = {.number = latest_attempt(progress).second + 1,
                                                    .seed = checkpoint.seed,
                                                    .questions = checkpoint.questions.size(),
-                                                   .lesson_turn = latest_lesson(progress).second};
-  for (const CheckpointQuestion& question : checkpoint.questions)
-    change.checkpoints[checkpoint.chapter].latest.topics.push_back(question.id);
+                                                   .lesson_turn = latest_lesson(progress).second,
+                                                   .topics = scenario::ids_of(checkpoint.questions)};
   return change;
 }
 

@@ -116,11 +116,7 @@ class TemplateFiller {
   std::vector<std::string> clients_;
 };
 
-Result<json> read_template_file(const std::string& path) {
-  const Result<std::string> bytes = scenario::read_file(file_in_use(path));
-  if (!bytes) return bytes.problems();
-  return scenario::parse_json(bytes.value(), path);
-}
+Result<json> read_template_file(const std::string& path) { return scenario::read_json_file(file_in_use(path), path); }
 
 Result<QuestionTemplate> borrowed_template(const json& entry, const scenario::Place& place) {
   const Result<std::vector<QuestionTemplate>> others = load_templates(entry.at("from").get<std::string>());

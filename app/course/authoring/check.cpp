@@ -11,6 +11,7 @@
 #include "course/lesson/scenario_claims.h"
 #include "i18n/messages.h"
 #include "play/run.h"
+#include "scenario/reading.h"
 #include "trace/conditions.h"
 
 namespace lockstep::course {
@@ -45,10 +46,7 @@ class Checker {
     }
     for (size_t i = 0; i < lesson_->sweeps.size(); ++i) check_sweep(i);
     for (scenario::Problem& problem : check_script(*lesson_, script_, base_run)) {
-      const auto is_same = [&](const auto& other) {
-        return other.pointer == problem.pointer && other.message == problem.message;
-      };
-      if (std::none_of(report_.problems.begin(), report_.problems.end(), is_same))
+      if (std::find(report_.problems.begin(), report_.problems.end(), problem) == report_.problems.end())
         report_.problems.push_back(std::move(problem));
     }
     return std::move(report_);
@@ -73,7 +71,7 @@ class Checker {
     base_.read(played, true);
     // Outside a segment the window moves a late verdict up. Only format 1 with a route has treated that as an error.
     auto& late = lesson_->route.segments.empty() || lesson_->format > 1 ? report_.warnings : report_.problems;
-    for (scenario::Problem& problem : check_verdicts(*lesson_, base_, played)) late.push_back(std::move(problem));
+    append_problems(late, check_verdicts(*lesson_, base_, played));
     if (on_scenario && is_plain_scenario(*lesson_)) on_scenario(*lesson_, played, ending);
     return played;
   }
@@ -229,8 +227,7 @@ CourseReport check_all(const std::vector<std::string>& files, const ScenarioObse
   std::string lessons;
   for (const std::string& file : files) {
     if (is_on_shelf(file)) {
-      const std::vector<scenario::Problem> problems = add_file(file, shelf);
-      report.unreadable.insert(report.unreadable.end(), problems.begin(), problems.end());
+      append_problems(report.unreadable, add_file(file, shelf));
       lessons = lessons_beside(file);
       continue;
     }
@@ -239,7 +236,7 @@ CourseReport check_all(const std::vector<std::string>& files, const ScenarioObse
       (is_plain_scenario(lesson.value()) ? report.scenarios : report.lessons)
           .push_back(Checker(lesson.value()).check(on_scenario));
     } else {
-      report.unreadable.insert(report.unreadable.end(), lesson.problems().begin(), lesson.problems().end());
+      append_problems(report.unreadable, lesson.problems());
     }
   }
   for (const Drill& drill : shelf.drills) report.drills.push_back(check_drill(drill));

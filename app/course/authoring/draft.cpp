@@ -20,8 +20,6 @@ using scenario::Problem;
 using scenario::Result;
 using scenario::Scenario;
 
-json json_of(const Text& text) { return {{"zh", text.zh}, {"en", text.en}}; }
-
 /// What differs from `usual`; members that `usual` has not stay.
 json differing(const json& value, const json& usual) {
   if (!value.is_object() || !usual.is_object()) return value;
@@ -98,15 +96,15 @@ Result<json> draft_of(const trace::Trace& story, const DraftHead& head) {
   const DraftClaims seen = draft_claims(run, plain);
   json draft = {{kLessonFormatKey, kLessonFormat},
                 {"id", head.id},
-                {"title", json_of(title_of(story, head))},
+                {"title", scenario::text_to_json(title_of(story, head))},
                 {"group", head.group},
                 {"minutes", 5},
-                {"objectives", {json_of(to_write("draft.hint.objective"))}},
+                {"objectives", {scenario::text_to_json(to_write("draft.hint.objective"))}},
                 {"scenario", plain},
                 {"steps", draft_beats(run, ending)},
                 {"claims", seen.claims},
                 {"variants", seen.variants},
-                {"summary", json_of(to_write("draft.hint.summary"))}};
+                {"summary", scenario::text_to_json(to_write("draft.hint.summary"))}};
   if (head.group == kOwnGroup) draft.erase("group");
   for (const std::string& id : head.builds_on) {
     if (id < head.id && !file_of_lesson(id, head.id).empty()) draft["builds_on"].push_back(id);

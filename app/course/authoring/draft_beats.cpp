@@ -13,6 +13,7 @@ namespace lockstep::course {
 namespace {
 
 using nlohmann::json;
+using scenario::text_to_json;
 using trace::Event;
 using trace::EventKind;
 using trace::Language;
@@ -60,8 +61,6 @@ std::string sentence_of(const Event& event, Language language) {
   return text + i18n::tr(language, "common.period");
 }
 
-json text_json(const Text& text) { return {{"zh", text.zh}, {"en", text.en}}; }
-
 /// What the event is about, for the stage to point at.
 std::string focus_of(const Event& event, const trace::Snapshot& now) {
   const std::string lane = scenario::pointer_step(event.lane);
@@ -101,13 +100,13 @@ json first_beat(const trace::Trace& run) {
   const std::string count = std::to_string(run.header().scenario.clients.size());
   const Text ask = to_write("draft.hint.introduction");
   const Text names = {names_of(run, Language::kZh), names_of(run, Language::kEn)};
-  return {{"id", "start"}, {"text", text_json(i18n::both("draft.first_step", count, names, ask))}};
+  return {{"id", "start"}, {"text", text_to_json(i18n::both("draft.first_step", count, names, ask))}};
 }
 
 json last_beat(const trace::Ending& ending) {
   const Text ask = to_write("draft.hint.variant");
   const Text reason = {trace::words_of(ending, Language::kZh), trace::words_of(ending, Language::kEn)};
-  return {{"id", "end"}, {"text", text_json(i18n::both("draft.last_step", reason, ask))}, {"at_end", true}};
+  return {{"id", "end"}, {"text", text_to_json(i18n::both("draft.last_step", reason, ask))}, {"at_end", true}};
 }
 
 }  // namespace
@@ -120,8 +119,8 @@ json draft_beats(const trace::Trace& run, const trace::Ending& ending) {
     const std::vector<scenario::Condition> until = play::cue(run, from, index);
     if (until.empty()) continue;
     const Event event = run.event(index);
-    json beat = {{"text", text_json({sentence_of(event, Language::kZh) + ask.zh,
-                                     sentence_of(event, Language::kEn) + " " + ask.en})}};
+    json beat = {{"text", text_to_json({sentence_of(event, Language::kZh) + ask.zh,
+                                        sentence_of(event, Language::kEn) + " " + ask.en})}};
     beat["id"] = step_id_for(event, beats);
     const std::string focus = focus_of(event, run.snapshot(index));
     if (!focus.empty()) beat["focus"] = focus;

@@ -222,7 +222,7 @@ std::vector<size_t> worth_claiming(const std::vector<bool>& seen, const std::vec
 json claim_json(const Claim& claim) {
   json written = scenario::condition_to_json(claim.condition);
   written["id"] = claim.id;
-  written["text"] = {{"zh", claim.text.zh}, {"en", claim.text.en}};
+  written["text"] = scenario::text_to_json(claim.text);
   written["when"] = claim.when == When::kEnd ? "end" : "sometimes";
   return written;
 }
@@ -234,7 +234,7 @@ json variant_json(const Difference& difference, const std::vector<Claim>& claims
   }
   const Change& change = difference.change;
   return {{"id", change.id},
-          {"title", {{"zh", change.title.zh}, {"en", change.title.en}}},
+          {"title", scenario::text_to_json(change.title)},
           {"patch", change.patch},
           {"breaks", breaks}};
 }

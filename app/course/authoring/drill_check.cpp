@@ -16,7 +16,7 @@ class DrillChecker {
     for (size_t i = 0; i < drill.faults.size(); ++i) incidents_.emplace_back(drill, i);
     report_.id = drill.id;
     report_.title = drill.title;
-    for (const Remedy& remedy : drill.remedies) report_.remedies.push_back(remedy.id);
+    report_.remedies = scenario::ids_of(drill.remedies);
   }
 
   DrillReport check() {

@@ -53,9 +53,7 @@ scenario::Result<Figure> run_to_step(const Opened& opened, const std::string& va
 scenario::Result<Figure> run_to_step_named(const Opened& opened, const std::string& variant, const std::string& id) {
   if (opened.lesson == nullptr) return has_no_steps(opened);
   if (const std::optional<size_t> step = beat_named(*opened.lesson, id)) return figure_at(opened, variant, *step, id);
-  std::vector<std::string> known;
-  known.reserve(opened.lesson->beats.size());
-  for (const Beat& step : opened.lesson->beats) known.push_back(step.id);
+  const std::vector<std::string> known = scenario::ids_of(opened.lesson->beats);
   return scenario::Problem{opened.file, "", i18n::diagnostic("error.script.unknown_step", id, scenario::one_of(known))};
 }
 

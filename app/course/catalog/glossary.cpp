@@ -67,7 +67,7 @@ scenario::Result<Glossary> glossary_from_json(const nlohmann::json& value, const
                 .lessons = one.at("lessons").get<std::vector<std::string>>()};
     if (entry.pinyin.empty() && !is_in_letters(entry.zh.front()))
       problems.push_back(at.problem(i18n::diagnostic("error.course.missing_pinyin", entry.zh.front())));
-    for (Problem& problem : markup_problems(entry.text, at.at("text"))) problems.push_back(std::move(problem));
+    append_problems(problems, markup_problems(entry.text, at.at("text")));
     for (const bool chinese : {true, false}) {
       for (const std::string& word : entry.words(chinese)) {
         const auto [owner, is_new] = owners.emplace(lowered(word), entry.id);

@@ -27,9 +27,7 @@ std::vector<std::string> built_in_files(std::vector<scenario::Problem>& problems
 
 /// Reads only the id and title: it is faster, and a lesson with an error elsewhere can still be named.
 scenario::Result<Listed> read_listed(const std::string& file, bool built_in) {
-  const auto bytes = scenario::read_file(file);
-  if (!bytes) return bytes.problems();
-  const auto parsed = scenario::parse_json(bytes.value(), file);
+  const auto parsed = scenario::read_json_file(file);
   if (!parsed) return parsed.problems();
   const nlohmann::json& root = parsed.value();
   const auto text_at = [&](const char* path) {

@@ -14,22 +14,16 @@ using nlohmann::json;
 using scenario::Place;
 using scenario::Problem;
 
-Text note_text(const json& value, const Place& place, std::vector<Problem>& problems) {
-  Text text = scenario::text_from_json(value);
-  for (Problem& problem : markup_problems(text, place)) problems.push_back(std::move(problem));
-  return text;
-}
-
 NoteClaim note_claim(const json& value, const Place& place, std::vector<Problem>& problems) {
   NoteClaim claim;
   claim.id = value.at("id").get<std::string>();
-  claim.says = note_text(value.at("says"), place.at("says"), problems);
-  claim.happens = note_text(value.at("happens"), place.at("happens"), problems);
+  claim.says = prose_from_json(value.at("says"), place.at("says"), problems);
+  claim.happens = prose_from_json(value.at("happens"), place.at("happens"), problems);
   const scenario::Result<Showing> show = showing_from_json(value.at("show"), place.at("show"));
   if (show)
     claim.show = show.value();
   else
-    problems.insert(problems.end(), show.problems().begin(), show.problems().end());
+    append_problems(problems, show.problems());
   return claim;
 }
 

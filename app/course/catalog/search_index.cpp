@@ -222,9 +222,7 @@ void SearchIndex::add(const Shelf& shelf) {
 }
 
 nlohmann::json SearchIndex::read_asset(const std::string& name) const {
-  const std::string file = scenario::data_folder() + "/assets/" + name;
-  const auto text = scenario::read_file(file);
-  const auto parsed = text ? scenario::parse_json(text.value(), file) : text.problems();
+  const auto parsed = scenario::read_json_file(scenario::data_folder() + "/assets/" + name);
   if (!parsed) problems_ = parsed.problems();
   return parsed ? parsed.value() : nlohmann::json::object();
 }
@@ -256,10 +254,9 @@ void SearchIndex::add_errors_and_scenarios() const {
 }
 
 SearchIndex index_course(std::vector<scenario::Problem>& problems) {
-  const auto report = [&](const auto& more) { problems.insert(problems.end(), more.begin(), more.end()); };
   const std::string folder = scenario::data_folder() + "/lessons";
   Shelf shelf;
-  for (const std::string& file : shelf_files(folder)) report(add_file(file, shelf));
+  for (const std::string& file : shelf_files(folder)) append_problems(problems, add_file(file, shelf));
   shelf.chapters = load_chapters(folder, problems);
   shelf.reviews = load_reviews(folder, problems);
   const LessonNumbers numbers(shelf.chapters);
@@ -269,7 +266,7 @@ SearchIndex index_course(std::vector<scenario::Problem>& problems) {
     const auto files = lesson_files(part);
     for (const std::string& file : files ? files.value() : std::vector<std::string>()) {
       if (const auto opened = open_file(file); !opened) {
-        report(opened.problems());
+        append_problems(problems, opened.problems());
       } else if (opened.value().challenge) {
         index.add(*opened.value().challenge);
       } else if (const auto& lesson = opened.value().lesson) {

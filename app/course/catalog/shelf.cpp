@@ -50,19 +50,16 @@ ByRun showings_of(const Shelf& shelf) {
 }
 
 void check_pointers_of(const Named& named, const scenario::Scenario& scenario, std::vector<Problem>& problems) {
-  const auto add = [&](const std::vector<Problem>& wrong) {
-    problems.insert(problems.end(), wrong.begin(), wrong.end());
-  };
   for (size_t i = 0; i < named.showing->until.size(); ++i)
-    add(check_condition(scenario, named.showing->until[i], named.place.at("until").at(i)));
-  if (!named.showing->focus.empty()) add(check_pointer(scenario, named.showing->focus, named.place.at("focus")));
+    append_problems(problems, check_condition(scenario, named.showing->until[i], named.place.at("until").at(i)));
+  if (!named.showing->focus.empty())
+    append_problems(problems, check_pointer(scenario, named.showing->focus, named.place.at("focus")));
 }
 
 void check_run(const std::vector<Named>& asked, const Lesson& lesson, std::vector<Problem>& problems) {
   const scenario::Scenario* scenario = scenario_of(*asked.front().showing, lesson);
   if (scenario == nullptr) {
-    std::vector<std::string> known;
-    for (const Variant& variant : lesson.variants) known.push_back(variant.id);
+    const std::vector<std::string> known = scenario::ids_of(lesson.variants);
     for (const Named& named : asked)
       problems.push_back(named.place.at("variant").problem(
           i18n::diagnostic("error.course.demo_variant", lesson.id, named.showing->variant, scenario::one_of(known))));
@@ -187,9 +184,7 @@ std::string lessons_beside(const std::string& path) {
 }
 
 std::vector<Problem> add_file(const std::string& path, Shelf& shelf) {
-  const Result<std::string> text = scenario::read_file(file_in_use(path));
-  if (!text) return text.problems();
-  const Result<nlohmann::json> json = scenario::parse_json(text.value(), path);
+  const Result<nlohmann::json> json = scenario::read_json_file(file_in_use(path), path);
   if (!json) return json.problems();
   const FileKind kind = kind_of(json.value());
   if (kind == FileKind::kNote) return add_to(shelf.notes, note_from_json(json.value(), path));

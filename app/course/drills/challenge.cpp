@@ -15,10 +15,8 @@ scenario::Result<Challenge> challenge_from_json(const nlohmann::json& value, con
   const scenario::Place place{file, ""};
   std::vector<scenario::Problem> problems = scenario::check_against_schema(value, "challenge.schema.json", place);
   if (!problems.empty()) return problems;
-  for (const char* key : {"text", "after"}) {
-    for (scenario::Problem& problem : markup_problems(scenario::text_from_json(value.at(key)), place.at(key)))
-      problems.push_back(std::move(problem));
-  }
+  const scenario::Text text = prose_from_json(value.at("text"), place.at("text"), problems);
+  const scenario::Text after = prose_from_json(value.at("after"), place.at("after"), problems);
   if (!problems.empty()) return problems;
   auto scenario =
       scenario::scenario_from_json(scenario::with_legacy_server_name(value).at("scenario"), file, "/scenario");
@@ -29,8 +27,8 @@ scenario::Result<Challenge> challenge_from_json(const nlohmann::json& value, con
                       .id = value.at("id").get<std::string>(),
                       .title = scenario::text_from_json(value.at("title")),
                       .level = value.at("level").get<int32_t>(),
-                      .text = scenario::text_from_json(value.at("text")),
-                      .after = scenario::text_from_json(value.at("after")),
+                      .text = text,
+                      .after = after,
                       .scenario = std::move(scenario.value())};
   const auto goal = value.at("goal").get<std::string>();
   for (const explore::PropertyRow& row : explore::kProperties) {

@@ -50,8 +50,7 @@ Result<Sign> sign_from_json(const nlohmann::json& value, const nlohmann::json& q
     problems.push_back(
         place.at("first").problem(i18n::diagnostic("error.drill.unknown_metric", first, scenario::one_of(known))));
   nlohmann::json patched = quiet;
-  const std::vector<Problem> wrong = apply_patches(value.at("patch"), patched, place.at("patch"));
-  problems.insert(problems.end(), wrong.begin(), wrong.end());
+  append_problems(problems, apply_patches(value.at("patch"), patched, place.at("patch")));
   if (!problems.empty()) return problems;
   Result<scenario::Scenario> scenario = patched_scenario(patched, place.at("patch"));
   if (!scenario) return scenario.problems();
@@ -93,7 +92,7 @@ Result<Signs> signs_from_json(const nlohmann::json& value, const std::string& fi
   for (size_t i = 0; i < value.at("signs").size(); ++i) {
     Result<Sign> sign = sign_from_json(value.at("signs").at(i), value.at("scenario"), place.at("signs").at(i));
     if (!sign) {
-      problems.insert(problems.end(), sign.problems().begin(), sign.problems().end());
+      append_problems(problems, sign.problems());
     } else if (index_of(signs.all, sign.value().id) < signs.all.size()) {
       problems.push_back(
           place.at("signs").at(i).at("id").problem(i18n::diagnostic("error.course.duplicate_id", sign.value().id)));

@@ -13,13 +13,6 @@
 namespace lockstep::course {
 namespace {
 
-i18n::Text read_error_prose(const nlohmann::json& value, const scenario::Place& place,
-                            std::vector<scenario::Problem>& problems) {
-  i18n::Text text = scenario::text_from_json(value);
-  for (scenario::Problem& problem : markup_problems(text, place)) problems.push_back(std::move(problem));
-  return text;
-}
-
 ErrorRun read_error_run(const nlohmann::json& value, const scenario::Place& place,
                         std::vector<scenario::Problem>& problems) {
   ErrorRun run;
@@ -32,10 +25,9 @@ ErrorRun read_error_run(const nlohmann::json& value, const scenario::Place& plac
   run.event.data.error = event.value("error", "");
   if (const auto kind = event.at("kind").get<std::string>(); !trace::from_name(kind, run.event.kind))
     problems.push_back(place.at("event").at("kind").problem(i18n::diagnostic("error.course.event_kind", kind)));
-  run.text = read_error_prose(value.at("text"), place.at("text"), problems);
+  run.text = prose_from_json(value.at("text"), place.at("text"), problems);
   if (value.value("cause_only", false)) {
-    run.text = {i18n::tr(i18n::Language::kZh, "known_errors.cause_only", run.text.zh),
-                i18n::tr(i18n::Language::kEn, "known_errors.cause_only", run.text.en)};
+    run.text = i18n::both("known_errors.cause_only", run.text);
   }
   return run;
 }
@@ -49,7 +41,7 @@ KnownError read_known_error(const nlohmann::json& value, const scenario::Place& 
                               message.at("source").get<std::string>(),
                               message.at("signatures").get<std::vector<std::string>>()});
   }
-  error.cause = read_error_prose(value.at("cause"), place.at("cause"), problems);
+  error.cause = prose_from_json(value.at("cause"), place.at("cause"), problems);
   error.run = read_error_run(value.at("run"), place.at("run"), problems);
   return error;
 }

@@ -10,6 +10,7 @@
 
 #include "course/catalog/lesson_reference.h"
 #include "course/lesson/places.h"
+#include "course/lesson/prose.h"
 #include "course/lesson/released_course.h"
 #include "course/lesson/route_from_json.h"
 #include "course/lesson/script_from_json.h"
@@ -24,12 +25,7 @@ const nlohmann::json& outline_list(const nlohmann::json& root, const char* key) 
   return root.contains(key) ? root.at(key) : kEmpty;
 }
 
-Text outline_text(const nlohmann::json& value) {
-  Text text = scenario::text_from_json(value);
-  std::erase(text.zh, '`');
-  std::erase(text.en, '`');
-  return text;
-}
+Text outline_text(const nlohmann::json& value) { return without_backticks(scenario::text_from_json(value)); }
 
 Beat outline_step(const nlohmann::json& value) {
   Beat step;
@@ -89,9 +85,7 @@ std::optional<Lesson> load_heading(const std::string& path) {
 }
 
 scenario::Result<Lesson> load_outline(const std::string& path) {
-  const auto bytes = scenario::read_file(file_in_use(path));
-  if (!bytes) return bytes.problems();
-  auto parsed = scenario::parse_json(bytes.value(), path);
+  auto parsed = scenario::read_json_file(file_in_use(path), path);
   if (!parsed) return parsed.problems();
   nlohmann::json& root = parsed.value();
   Lesson lesson;

@@ -28,16 +28,13 @@ struct Rows {
 
 /// Rows that a run has from its start. Clients that a step adds are among them.
 std::vector<Rows> rows_of(const Scenario& scenario) {
-  Rows clients{"clients", {}};
-  for (const scenario::ClientSpec& client : scenario.clients) clients.ids.push_back(client.id);
+  Rows clients{"clients", ids_of(scenario.clients)};
   for (const scenario::Step& step : scenario.steps) {
     for (const scenario::Intervention& action : step.actions) {
       if (action.action == scenario::Action::kAddClient) clients.ids.push_back(action.target);
     }
   }
-  Rows servers{"servers", {}};
-  for (const scenario::ServerSpec& server : scenario.servers) servers.ids.push_back(server.id);
-  return {clients, servers, {"resources", {scenario.resource.id}}};
+  return {clients, {"servers", ids_of(scenario.servers)}, {"resources", {scenario.resource.id}}};
 }
 
 }  // namespace

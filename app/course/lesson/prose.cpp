@@ -8,6 +8,7 @@
 #include "base/utf8.h"
 #include "course/lesson/letters.h"
 #include "i18n/messages.h"
+#include "scenario/reading.h"
 
 namespace lockstep::course {
 namespace {
@@ -163,6 +164,12 @@ std::string plain_text(const std::string& markdown) {
   return plain;
 }
 
+scenario::Text without_backticks(scenario::Text text) {
+  std::erase(text.zh, '`');
+  std::erase(text.en, '`');
+  return text;
+}
+
 std::optional<std::string> markup_problem(const std::string& markdown) {
   const Building building = build(markdown);
   if (!building.unknown.empty()) return i18n::diagnostic("error.markup.unsupported", building.unknown);
@@ -187,6 +194,13 @@ std::vector<scenario::Problem> markup_problems(const scenario::Text& text, const
   if (contains_chinese(text.en))
     problems.push_back(place.at("en").problem(i18n::diagnostic("error.markup.not_english")));
   return problems;
+}
+
+scenario::Text prose_from_json(const nlohmann::json& value, const scenario::Place& place,
+                               std::vector<scenario::Problem>& problems) {
+  scenario::Text text = scenario::text_from_json(value);
+  append_problems(problems, markup_problems(text, place));
+  return text;
 }
 
 }  // namespace lockstep::course

@@ -8,6 +8,8 @@
 #include <string>
 #include <vector>
 
+#include <nlohmann/json_fwd.hpp>
+
 #include "base/place.h"
 #include "base/problem.h"
 #include "scenario/scenario.h"
@@ -40,10 +42,15 @@ struct Paragraph {
 std::vector<Paragraph> paragraphs_of(const std::string& markdown);
 /// What it says, without markup and on one line.
 std::string plain_text(const std::string& markdown);
+/// For a text that is shown without formatting.
+scenario::Text without_backticks(scenario::Text text);
 
 /// What is wrong with the markup, as a sentence; nullopt if it is all understood.
 std::optional<std::string> markup_problem(const std::string& markdown);
 /// The same of a text in both languages, whose place is known.
 std::vector<scenario::Problem> markup_problems(const scenario::Text& text, const scenario::Place& place);
+/// Reads such a text, and adds the problems of its markup to `problems`.
+scenario::Text prose_from_json(const nlohmann::json& value, const scenario::Place& place,
+                               std::vector<scenario::Problem>& problems);
 
 }  // namespace lockstep::course

@@ -149,8 +149,7 @@ ComparedRun compared_run_from_json(const nlohmann::json& value, const scenario::
   if (has_condition(value)) side.moment = step.moment;
   side.direction = step.direction;
   for (const std::string& pointer : placeholders_in(side.text)) {
-    for (scenario::Problem& problem : check_pointer(played, pointer, place.at("text")))
-      problems.push_back(std::move(problem));
+    append_problems(problems, check_pointer(played, pointer, place.at("text")));
   }
   return side;
 }

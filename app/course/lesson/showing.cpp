@@ -23,7 +23,7 @@ scenario::Result<Showing> showing_from_json(const nlohmann::json& json, const sc
     if (condition)
       showing.until.push_back(condition.value());
     else
-      problems.insert(problems.end(), condition.problems().begin(), condition.problems().end());
+      append_problems(problems, condition.problems());
   }
   if (!problems.empty()) return problems;
   return showing;

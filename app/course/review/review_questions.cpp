@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "course/lesson/prose.h"
 #include "course/lesson/route.h"
 #include "i18n/messages.h"
 #include "play/run.h"
@@ -52,10 +53,7 @@ Prediction fix_question(const Review& review, Moment moment) {
   Prediction question =
       listing_question(i18n::both("review.ask_fix"), review.fixes[review.right_fix].why, std::move(moment));
   for (size_t i = 0; i < review.fixes.size(); ++i) {
-    Text text = review.fixes[i].text;
-    std::erase(text.zh, '`');
-    std::erase(text.en, '`');
-    question.options.push_back({std::move(text), "fix-" + std::to_string(i + 1)});
+    question.options.push_back({without_backticks(review.fixes[i].text), "fix-" + std::to_string(i + 1)});
   }
   question.given_answer = question.options[review.right_fix].value;
   return question;

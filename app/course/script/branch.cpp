@@ -1,7 +1,6 @@
 #include "course/script/branch.h"
 
 #include <algorithm>
-#include <utility>
 
 #include "i18n/messages.h"
 #include "play/run.h"

@@ -49,10 +49,8 @@ class CardReader {
 
  private:
   Text text(const json& value, const Place& place) {
-    Text read = scenario::text_from_json(value);
-    if (scenario::UncheckedReading::is_active()) return read;
-    for (Problem& problem : markup_problems(read, place)) problems_.push_back(std::move(problem));
-    return read;
+    if (scenario::UncheckedReading::is_active()) return scenario::text_from_json(value);
+    return prose_from_json(value, place, problems_);
   }
 
   void check_length(const std::string& text, const Length& length, const Place& place) {
@@ -102,7 +100,7 @@ class CardReader {
   Showing showing(const json& card, const Place& place) {
     const scenario::Result<Showing> show = showing_from_json(card.at("show"), place.at("show"));
     if (show) return show.value();
-    problems_.insert(problems_.end(), show.problems().begin(), show.problems().end());
+    append_problems(problems_, show.problems());
     return {};
   }
 

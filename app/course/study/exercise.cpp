@@ -1,7 +1,5 @@
 #include "course/study/exercise.h"
 
-#include <algorithm>
-
 #include "i18n/messages.h"
 
 namespace lockstep::course {

@@ -14,10 +14,7 @@ namespace {
 
 /// The design problem that was never asked, or longest ago.
 const Card* pick_design_problem(const Shelf& shelf, const Progress& progress) {
-  std::vector<std::string> topics;
-  topics.reserve(shelf.topics.size());
-  for (const Topic& topic : shelf.topics) topics.push_back(topic.id);
-  for (const std::string& id : interview_cards(shelf.topics, topics, progress)) {
+  for (const std::string& id : interview_cards(shelf.topics, scenario::ids_of(shelf.topics), progress)) {
     if (const Card* card = find_card(shelf.topics, id); card->design_problem) return card;
   }
   return nullptr;
@@ -109,9 +106,7 @@ ReportItem review_report(const Text& title, const Review& review, const ReviewAn
   ReportItem item = {Round::kReview, title, {}, review.lessons, {}, asks_fix ? 2U : 1U};
   if (!review.is_right_line(answers.line.value_or(kNoBug))) item.missed.push_back(review.why);
   if (asks_fix && answers.fix != review.right_fix) {
-    const Text& fix = review.fixes[review.right_fix].text;
-    item.missed.push_back({i18n::tr(i18n::Language::kZh, "interview.right_fix", fix.zh),
-                           i18n::tr(i18n::Language::kEn, "interview.right_fix", fix.en)});
+    item.missed.push_back(i18n::both("interview.right_fix", review.fixes[review.right_fix].text));
   }
   return item;
 }
