@@ -5,9 +5,8 @@
 #include <nlohmann/json.hpp>
 
 #include "course/catalog/lesson_reference.h"
+#include "course/lesson/json_reader.h"
 #include "course/lesson/patch.h"
-#include "course/lesson/prose.h"
-#include "course/lesson/reading.h"
 #include "i18n/messages.h"
 #include "scenario/checks.h"
 #include "scenario/reading.h"
@@ -17,7 +16,6 @@ namespace lockstep::course {
 namespace {
 
 using nlohmann::json;
-using scenario::Place;
 using scenario::Problem;
 using scenario::Result;
 using scenario::Scenario;
@@ -28,7 +26,7 @@ void replace_all(std::string& text, const std::string& what, const std::string& 
 }
 
 /// Reads one drill, collecting every complaint. The schema has let the JSON through.
-class DrillReader {
+class DrillReader : JsonReader {
  public:
   DrillReader(const json& root, const std::string& file)
       : root_(scenario::with_legacy_server_name(root)), place_{file, ""} {}
@@ -48,16 +46,6 @@ class DrillReader {
   }
 
  private:
-  void complain(const std::vector<Problem>& problems) {
-    problems_.insert(problems_.end(), problems.begin(), problems.end());
-  }
-
-  Text prose(const json& value, const Place& place) {
-    Text text = scenario::text_from_json(value);
-    complain(markup_problems(text, place));
-    return text;
-  }
-
   /// A run goes on for as long as somebody watches it.
   Scenario scenario_of(Result<Scenario> read) {
     if (!read) return complain(read.problems()), Scenario{};
@@ -86,14 +74,6 @@ class DrillReader {
     }
   }
 
-  template <class T>
-  std::string new_id(const json& value, const std::vector<T>& list, const Place& place) {
-    const auto id = value.at("id").get<std::string>();
-    if (index_of(list, id) < list.size())
-      complain({place.at("id").problem(i18n::diagnostic("error.course.duplicate_id", id))});
-    return id;
-  }
-
   void read_fault(const json& value, const Place& place) {
     Fault fault;
     fault.id = new_id(value, drill_.faults, place);
@@ -109,12 +89,7 @@ class DrillReader {
       if (clue && value.at("clues").at(i).contains("why"))
         fault.clues.back().why = prose(value.at("clues").at(i).at("why"), place.at("clues").at(i).at("why"));
     }
-    for (size_t i = 0; i < value.at("decided").size(); ++i) {
-      const Place at = place.at("decided").at(i);
-      const auto read = scenario::condition_from_json(value.at("decided").at(i), at.file, at.pointer);
-      complain(read ? check_condition(fault.scenario, read.value(), at) : read.problems());
-      if (read) fault.decided.push_back(read.value());
-    }
+    fault.decided = read_conditions(fault.scenario, value, "decided", place);
     patched_.push_back(std::move(patched));
     drill_.faults.push_back(std::move(fault));
   }
@@ -176,7 +151,6 @@ class DrillReader {
   Place place_;
   Drill drill_;
   std::vector<json> patched_;  // the scenario of each fault
-  std::vector<Problem> problems_;
 };
 
 }  // namespace

@@ -6,7 +6,7 @@
 
 #include "course/catalog/lesson_reference.h"
 #include "course/catalog/opening.h"
-#include "course/lesson/patch.h"
+#include "course/lesson/json_reader.h"
 #include "course/lesson/places.h"
 #include "course/lesson/prose.h"
 #include "course/lesson/reading.h"
@@ -26,7 +26,6 @@ namespace lockstep::course {
 namespace {
 
 using nlohmann::json;
-using scenario::Condition;
 using scenario::Place;
 using scenario::Problem;
 using scenario::Result;
@@ -35,10 +34,10 @@ using scenario::Scenario;
 constexpr int32_t kUsualMinutes = 5;
 
 /// Reads one lesson, collecting every complaint. The schema has let the JSON through: types are right.
-class Reader {
+class Reader : JsonReader {
  public:
   Reader(const json& root, const Place& place, std::optional<trace::Language> only_language = {})
-      : root_(root), place_(place) {
+      : JsonReader(only_language), root_(root), place_(place) {
     lesson_.only_language = only_language;
   }
 
@@ -46,12 +45,12 @@ class Reader {
     read_head();
     if (auto base = scenario_of(root_.at("scenario"), place_.at("scenario"))) lesson_.scenario = *base;
     if (!problems_.empty()) return problems_;  // Everything below names parts of the scenario.
-    each("beats", [&](const json& beat, const Place& at) { read_beat(beat, at); });
-    each("claims", [&](const json& claim, const Place& at) { read_claim(claim, at); });
-    each("variants", [&](const json& variant, const Place& at) { read_variant(variant, at); });
+    each(root_, "beats", place_, [&](const json& beat, const Place& at) { read_beat(beat, at); });
+    each(root_, "claims", place_, [&](const json& claim, const Place& at) { read_claim(claim, at); });
+    each(root_, "variants", place_, [&](const json& variant, const Place& at) { read_variant(variant, at); });
     check_only_in();
     if (problems_.empty() && lesson_.format > 1) read_script();
-    each("sweeps", [&](const json& sweep, const Place& at) { read_sweep(sweep, at); });
+    each(root_, "sweeps", place_, [&](const json& sweep, const Place& at) { read_sweep(sweep, at); });
     if (problems_.empty() && root_.contains("route")) read_route();
     fold_interventions(lesson_.scenario);
     for (Variant& variant : lesson_.variants) fold_interventions(variant.scenario);
@@ -65,24 +64,13 @@ class Reader {
     lesson_.file = place_.file;
     lesson_.id = std::filesystem::path(place_.file).stem().string();
     if (auto base = scenario_of(root_, place_)) lesson_.scenario = std::move(*base);
-    if (problems_.empty()) each("claims", [&](const json& claim, const Place& at) { read_claim(claim, at); });
+    if (problems_.empty())
+      each(root_, "claims", place_, [&](const json& claim, const Place& at) { read_claim(claim, at); });
     if (!problems_.empty()) return problems_;
     return std::move(lesson_);
   }
 
  private:
-  void complain(const Place& place, std::string message) { problems_.push_back(place.problem(std::move(message))); }
-  void complain(const std::vector<Problem>& problems) {
-    problems_.insert(problems_.end(), problems.begin(), problems.end());
-  }
-
-  template <class F>
-  void each(const char* key, F&& f) {
-    if (!root_.contains(key)) return;
-    const json& list = root_.at(key);
-    for (size_t i = 0; i < list.size(); ++i) f(list.at(i), place_.at(key).at(i));
-  }
-
   void read_head() {
     lesson_.file = place_.file;
     lesson_.id = root_.at("id").get<std::string>();
@@ -93,7 +81,8 @@ class Reader {
     lesson_.summary = prose(root_.at("summary"), place_.at("summary"));
     lesson_.simulated_only = simulated_only(root_, place_);
     lesson_.builds_on = referenced_ids(root_.value("builds_on", std::vector<std::string>{}));
-    each("objectives", [&](const json& text, const Place& at) { lesson_.objectives.push_back(unmarked(text, at)); });
+    each(root_, "objectives", place_,
+         [&](const json& text, const Place& at) { lesson_.objectives.push_back(unmarked(text, at)); });
   }
 
   std::optional<Text> simulated_only(const json& value, const Place& place) {
@@ -101,20 +90,8 @@ class Reader {
     return unmarked(value.at("simulated_only"), place.at("simulated_only"));
   }
 
-  /// A text with markup.
-  Text prose(const json& value, const Place& place) {
-    Text text = scenario::text_from_json(value);
-    const std::vector<Problem> wrong = markup_problems(text, place);
-    complain(lesson_.only_language ? without_copies(*lesson_.only_language, wrong) : wrong);
-    return text;
-  }
   /// A text that is shown as it stands, where code needs no marks.
-  Text unmarked(const json& value, const Place& place) {
-    Text text = prose(value, place);
-    std::erase(text.zh, '`');
-    std::erase(text.en, '`');
-    return text;
-  }
+  Text unmarked(const json& value, const Place& place) { return without_backticks(prose(value, place)); }
 
   std::optional<Scenario> scenario_of(const json& value, const Place& place) {
     const Result<Scenario> read = scenario::scenario_from_json(value, place.file, place.pointer);
@@ -134,28 +111,9 @@ class Reader {
     return text;
   }
 
-  std::optional<Condition> condition(const json& value, const Place& place) {
-    const Result<Condition> read = scenario::condition_from_json(value, place.file, place.pointer);
-    if (!read) {
-      complain(read.problems());
-      return {};
-    }
-    complain(check_condition(*subject_, read.value(), place));
-    return read.value();
-  }
-
-  std::vector<Condition> conditions(const json& object, const Place& place) {
-    std::vector<Condition> read;
-    const json list = object.value("until", json::array());
-    for (size_t i = 0; i < list.size(); ++i) {
-      if (auto one = condition(list.at(i), place.at("until").at(i))) read.push_back(std::move(*one));
-    }
-    return read;
-  }
-
   Moment moment_of(const json& beat, const Place& place) {
     Moment moment;
-    moment.until = conditions(beat, place);
+    moment.until = read_conditions(*subject_, beat, "until", place);
     moment.at_end = beat.value("at_end", false);
     if (beat.contains("at_line")) {
       scenario::Step line;
@@ -221,8 +179,7 @@ class Reader {
   }
 
   void check_only_in() {
-    std::vector<std::string> known;
-    for (const Variant& variant : lesson_.variants) known.push_back(variant.id);
+    const std::vector<std::string> known = scenario::ids_of(lesson_.variants);
     for (size_t i = 0; i < lesson_.beats.size(); ++i) {
       const std::vector<std::string>& ids = lesson_.beats[i].only_in;
       for (size_t k = 0; k < ids.size(); ++k) {
@@ -275,7 +232,7 @@ class Reader {
     }
     const json& answer = value.at("answer");
     prediction.at = pointer(answer.at("at"), place.at("answer").at("at"));
-    prediction.moment.until = conditions(answer, place.at("answer"));
+    prediction.moment.until = read_conditions(*subject_, answer, "until", place.at("answer"));
     prediction.moment.at_end = prediction.moment.until.empty();
     if (value.contains("same_because"))
       prediction.same_because = prose(value.at("same_because"), place.at("same_because"));
@@ -290,19 +247,7 @@ class Reader {
     return prediction;
   }
 
-  static scenario::Value operand(const json& value) {
-    if (value.is_boolean()) return value.get<bool>();
-    if (value.is_number_integer()) return value.get<int64_t>();
-    if (value.is_string()) return value.get<std::string>();
-    return {};
-  }
-
-  template <class T>
-  std::string new_id(const json& value, const std::vector<T>& list, const Place& place) {
-    const auto id = value.at("id").get<std::string>();
-    if (index_of(list, id) < list.size()) complain(place.at("id"), i18n::diagnostic("error.course.duplicate_id", id));
-    return id;
-  }
+  static scenario::Value operand(const json& value) { return scenario::operand_of(value).value_or(scenario::Value{}); }
 
   void read_claim(const json& value, const Place& place) {
     Claim claim;
@@ -313,7 +258,7 @@ class Reader {
     claim.when = when == "always" ? When::kAlways : when == "sometimes" ? When::kSometimes : When::kEnd;
     json test = value;
     for (const char* key : {"id", "text", "when", "simulated_only"}) test.erase(key);
-    if (const auto read = condition(test, place)) claim.condition = *read;
+    if (const auto read = read_condition(*subject_, test, place)) claim.condition = read.value();
     lesson_.claims.push_back(std::move(claim));
   }
 
@@ -328,8 +273,7 @@ class Reader {
       const auto id = breaks.at(i).get<std::string>();
       variant.breaks.push_back(id);
       if (index_of(lesson_.claims, id) < lesson_.claims.size()) continue;
-      std::vector<std::string> known;
-      for (const Claim& claim : lesson_.claims) known.push_back(claim.id);
+      const std::vector<std::string> known = scenario::ids_of(lesson_.claims);
       complain(place.at("breaks").at(i), i18n::diagnostic("error.lesson.unknown_claim", id, scenario::one_of(known)));
     }
     lesson_.variants.push_back(std::move(variant));
@@ -337,15 +281,7 @@ class Reader {
 
   /// The lesson's scenario with the JSON Patch of a variant or a case applied.
   std::optional<Scenario> patched_scenario(const json& value, const Place& place) {
-    json patched = root_.at("scenario");
-    const std::vector<Problem> wrong = apply_patches(value.at("patch"), patched, place.at("patch"));
-    complain(wrong);
-    if (!wrong.empty()) return {};
-    if (lesson_.only_language) copy_language(*lesson_.only_language, patched);
-    const Result<Scenario> read = course::patched_scenario(patched, place.at("patch"));
-    if (read) return read.value();
-    complain(read.problems());
-    return {};
+    return read_patch(root_.at("scenario"), value.at("patch"), place.at("patch"));
   }
 
   void read_sweep(const json& value, const Place& place) {
@@ -390,7 +326,6 @@ class Reader {
   Lesson lesson_;
   const Scenario* subject_ = &lesson_.scenario;               // whose clients and servers pointers may name
   std::vector<std::vector<scenario::Intervention>> actions_;  // of each beat
-  std::vector<Problem> problems_;
 };
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include <string>
 #include <utility>
 
+#include "course/lesson/json_reader.h"
 #include "course/lesson/reading.h"
 #include "course/lesson/route.h"
 #include "i18n/messages.h"
@@ -18,10 +19,7 @@ bool has_condition(const nlohmann::json& step) {
   return step.contains("until") || step.contains("at_line") || step.contains("at_end");
 }
 
-class RouteReader {
-  using Json = nlohmann::json;
-  using Place = scenario::Place;
-
+class RouteReader : JsonReader {
  public:
   RouteReader(const Json& root, const Lesson& lesson, const StepReader& read_step)
       : root_(root), lesson_(lesson), read_step_(read_step) {}
@@ -43,8 +41,6 @@ class RouteReader {
   }
 
  private:
-  void complain(const Place& place, std::string message) { problems_.push_back(place.problem(std::move(message))); }
-
   /// The index for a number that counts from 1.
   std::optional<size_t> index_in(const Json& number, size_t count, const Place& place) {
     if (number.is_number() && number >= 1 && number <= count) return number.get<size_t>() - 1;
@@ -72,9 +68,7 @@ class RouteReader {
   }
 
   void complain_of_variant(const std::string& id, const Place& place) {
-    std::vector<std::string> known;
-    known.reserve(lesson_.variants.size());
-    for (const Variant& variant : lesson_.variants) known.push_back(variant.id);
+    const std::vector<std::string> known = scenario::ids_of(lesson_.variants);
     complain(place, i18n::diagnostic("error.lesson.unknown_variant", id, scenario::one_of(known)));
   }
 
@@ -134,7 +128,6 @@ class RouteReader {
   const StepReader& read_step_;
   Route route_;
   bool first_ = true;
-  std::vector<scenario::Problem> problems_;
 };
 
 }  // namespace

@@ -7,6 +7,7 @@
 #include <string>
 #include <utility>
 
+#include "course/lesson/json_reader.h"
 #include "course/lesson/places.h"
 #include "course/lesson/route.h"
 #include "i18n/messages.h"
@@ -16,9 +17,7 @@
 namespace lockstep::course {
 namespace {
 
-class ScriptReader {
-  using Json = nlohmann::json;
-  using Place = scenario::Place;
+class ScriptReader : JsonReader {
   using Indexes = std::vector<size_t>;
 
  public:
@@ -27,7 +26,7 @@ class ScriptReader {
 
   std::vector<scenario::Problem> read() {
     read_ids();
-    for (size_t i = 0; i < list("segments").size(); ++i) read_segment(list("segments")[i], file_.at("segments").at(i));
+    each(root_, "segments", file_, [&](const Json& segment, const Place& at) { read_segment(segment, at); });
     if (problems_.empty()) assign_steps_to_runs();
     if (!problems_.empty()) return problems_;
     for (size_t step = 0; step < ids_.size(); ++step) read_step(step);
@@ -46,13 +45,6 @@ class ScriptReader {
  private:
   static constexpr const char* kBaseName = "base";
   static constexpr const char* kRepeatKey = "repeat_question";
-
-  const Json& list(const char* key) const {
-    static const Json kEmpty = Json::array();
-    return root_.contains(key) ? root_.at(key) : kEmpty;
-  }
-
-  void complain(const Place& place, std::string message) { problems_.push_back(place.problem(std::move(message))); }
 
   /// nullopt, with a problem, if `name` is not among `known`.
   std::optional<size_t> look_up(const Json& name, const std::vector<std::string>& known, i18n::Key error,
@@ -98,9 +90,7 @@ class ScriptReader {
   void read_segment(const Json& value, const Place& place) {
     Segment segment;
     if (value.contains("variant")) {
-      std::vector<std::string> known;
-      known.reserve(lesson_.variants.size());
-      for (const Variant& variant : lesson_.variants) known.push_back(variant.id);
+      const std::vector<std::string> known = scenario::ids_of(lesson_.variants);
       segment.variant = look_up(value.at("variant"), known, "error.lesson.unknown_variant", place.at("variant"));
       if (!segment.variant) return;
     }
@@ -217,7 +207,6 @@ class ScriptReader {
   std::vector<std::string> segment_ids_;
   std::map<size_t, std::optional<size_t>> scripted_;  // by step: the variant of its segment
   std::vector<std::vector<std::string>> runs_;        // by step, as Beat::only_in
-  std::vector<scenario::Problem> problems_;
 };
 
 }  // namespace

@@ -7,20 +7,16 @@
 
 #include "base/place.h"
 #include "course/catalog/lesson_reference.h"
-#include "course/lesson/prose.h"
-#include "course/lesson/single_language.h"
+#include "course/lesson/json_reader.h"
 #include "i18n/messages.h"
-#include "scenario/reading.h"
 
 namespace lockstep::course {
 namespace {
 
-class ReviewReader {
-  using Json = nlohmann::json;
-  using Place = scenario::Place;
-
+class ReviewReader : JsonReader {
  public:
-  explicit ReviewReader(const Lesson& lesson) : lesson_(lesson), place_{lesson.file, "/review"} {}
+  explicit ReviewReader(const Lesson& lesson)
+      : JsonReader(lesson.only_language), lesson_(lesson), place_{lesson.file, "/review"} {}
 
   scenario::Result<Review> read(const Json& value) {
     review_.library = value.at("library").get<std::string>();
@@ -38,16 +34,6 @@ class ReviewReader {
   }
 
  private:
-  void complain(const Place& place, std::string message) { problems_.push_back(place.problem(std::move(message))); }
-
-  Text prose(const Json& value, const Place& place) {
-    Text text = scenario::text_from_json(value);
-    std::vector<scenario::Problem> found = markup_problems(text, place);
-    if (lesson_.only_language) found = without_copies(*lesson_.only_language, found);
-    problems_.insert(problems_.end(), found.begin(), found.end());
-    return text;
-  }
-
   std::vector<size_t> line_numbers(const Json& value, const char* key) {
     auto lines = value.value(key, std::vector<size_t>{});
     std::set<size_t> seen;
@@ -108,7 +94,6 @@ class ReviewReader {
   const Lesson& lesson_;
   Place place_;
   Review review_;
-  std::vector<scenario::Problem> problems_;
 };
 
 }  // namespace

@@ -65,14 +65,7 @@ class ChoiceReader : public StepPartReader {
 
   std::optional<scenario::Scenario> patched(const Json& patch, const Place& place) {
     if (patch.empty()) return played();
-    Json scenario = segment_scenario(place);
-    const std::vector<scenario::Problem> wrong = course::apply_patches(patch, scenario, place);
-    complain(wrong);
-    if (!wrong.empty()) return std::nullopt;
-    scenario::Result<scenario::Scenario> read = course::patched_scenario(scenario, place);
-    if (read) return std::move(read.value());
-    complain(read.problems());
-    return std::nullopt;
+    return read_patch(segment_scenario(place), patch, place);
   }
 
   void read_branch(const Json& value, const Place& place, Choice& choice) {

@@ -2,35 +2,19 @@
 #pragma once
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 #include <utility>
 
-#include "course/lesson/reading.h"
-#include "scenario/reading.h"
+#include "course/lesson/json_reader.h"
 
 namespace lockstep::script {
 
 /// Checks pointers and conditions against one scenario, which must outlive it, and collects the problems.
-class StepPartReader {
+class StepPartReader : protected course::JsonReader {
  public:
-  using Json = nlohmann::json;
-  using Place = scenario::Place;
-
   explicit StepPartReader(const scenario::Scenario& played) : played_(played) {}
 
   const scenario::Scenario& played() const { return played_; }
   const std::vector<scenario::Problem>& problems() const { return problems_; }
-
-  void complain(const Place& place, std::string message) { problems_.push_back(place.problem(std::move(message))); }
-  void complain(const std::vector<scenario::Problem>& more) {
-    problems_.insert(problems_.end(), more.begin(), more.end());
-  }
-
-  template <class Read>
-  static void each(const Json& object, const char* key, const Place& place, const Read& read) {
-    if (!object.contains(key)) return;
-    for (size_t i = 0; i < object.at(key).size(); ++i) read(object.at(key)[i], place.at(key).at(i));
-  }
 
   std::string pointer(const std::string& text, const Place& place) {
     complain(course::check_pointer(played_, text, place));
@@ -51,18 +35,11 @@ class StepPartReader {
   }
 
   std::vector<scenario::Condition> conditions(const Json& object, const Place& place, const char* key = "when") {
-    std::vector<scenario::Condition> all;
-    each(object, key, place, [&](const Json& one, const Place& at) {
-      const auto condition = scenario::condition_from_json(one, at.file, at.pointer);
-      complain(condition ? course::check_condition(played_, condition.value(), at) : condition.problems());
-      if (condition) all.push_back(condition.value());
-    });
-    return all;
+    return read_conditions(played_, object, key, place);
   }
 
  private:
   const scenario::Scenario& played_;
-  std::vector<scenario::Problem> problems_;
 };
 
 }  // namespace lockstep::script
