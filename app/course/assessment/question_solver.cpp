@@ -8,6 +8,7 @@
 
 #include "course/lesson/evidence.h"
 #include "course/lesson/reading.h"
+#include "course/script/branch.h"
 #include "explore/search.h"
 #include "i18n/messages.h"
 #include "play/run.h"
@@ -117,13 +118,7 @@ void play_question(CheckpointQuestion& question) {
 }
 
 int64_t pictured_event(const scenario::Scenario& played, const Moment& moment) {
-  const trace::Trace run = play::play_to_end(played);
-  trace::Cursor cursor(run);
-  const auto holds = [&](const auto& condition) { return trace::holds(condition, cursor.snapshot(), run.lock_path()); };
-  for (int64_t index = 0; index < run.size(); ++index) {
-    cursor.seek(index);
-    if (std::all_of(moment.until.begin(), moment.until.end(), holds)) return index;
-  }
+  if (const auto index = script::first_moment(play::play_to_end(played), moment.until)) return *index;
   throw TemplateError(i18n::diagnostic("error.checkpoint.never_reached", "picture"));
 }
 

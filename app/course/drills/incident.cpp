@@ -4,8 +4,8 @@
 #include <set>
 #include <sstream>
 
+#include "course/script/branch.h"
 #include "recipes/fields.h"
-#include "trace/conditions.h"
 #include "trace/facts.h"
 
 namespace lockstep::course {
@@ -201,20 +201,13 @@ bool Incident::can_do(size_t remedy) const {
 }
 
 std::optional<int64_t> Incident::decided_at() const {
-  trace::Cursor cursor(trace());
-  for (int64_t index = 0; index <= run_.position(); ++index) {
-    cursor.seek(index);
-    const bool all = std::all_of(fault().decided.begin(), fault().decided.end(), [&](const auto& condition) {
-      return trace::holds(condition, cursor.snapshot(), trace().lock_path());
-    });
-    if (!all) continue;
-    // Of what happens at once, that which a person would name.
-    for (int64_t same = index; same < trace().size() && trace().time_at(same) == trace().time_at(index); ++same) {
-      if (trace::is_mark(trace().kind_at(same))) return same;
-    }
-    return index;
+  const std::optional<int64_t> index = script::first_moment(trace(), fault().decided);
+  if (!index || *index > run_.position()) return std::nullopt;
+  // Of what happens at once, that which a person would name.
+  for (int64_t same = *index; same < trace().size() && trace().time_at(same) == trace().time_at(*index); ++same) {
+    if (trace::is_mark(trace().kind_at(same))) return same;
   }
-  return std::nullopt;
+  return index;
 }
 
 Stretch Incident::before() const {

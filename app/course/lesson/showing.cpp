@@ -1,12 +1,10 @@
 #include "course/lesson/showing.h"
 
-#include <algorithm>
-
 #include <nlohmann/json.hpp>
 
 #include "course/lesson/prose.h"
+#include "course/script/branch.h"
 #include "scenario/reading.h"
-#include "trace/conditions.h"
 
 namespace lockstep::course {
 
@@ -36,15 +34,7 @@ const scenario::Scenario* scenario_of(const Showing& showing, const Lesson& less
 }
 
 std::optional<int64_t> find(const Showing& showing, const trace::Trace& trace) {
-  trace::Cursor cursor(trace);
-  const auto holds = [&](const scenario::Condition& condition) {
-    return trace::holds(condition, cursor.snapshot(), trace.lock_path());
-  };
-  for (int64_t index = 0; index < trace.size(); ++index) {
-    cursor.seek(index);
-    if (std::all_of(showing.until.begin(), showing.until.end(), holds)) return index;
-  }
-  return {};
+  return script::first_moment(trace, showing.until);
 }
 
 }  // namespace lockstep::course
