@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "course/assessment/mastery.h"
-#include "course/catalog/ids.h"
 
 namespace lockstep::course {
 namespace {
@@ -386,17 +385,14 @@ std::vector<PlanEntry> entries_of(Day today, const Course& course, const Progres
                                   const std::vector<Topic>& topics) {
   const Progress morning = at_start_of(today, progress);
   std::vector<PlanEntry> entries = DayPlanner(today, course, morning, topics).fill();
-  size_t interviews = progress.mock_interviews.size() - morning.mock_interviews.size();
+  const bool had_interview = progress.mock_interviews.size() > morning.mock_interviews.size();
   const auto answered = [&](const std::string& card) { return is_answered_on(today, progress, card); };
   for (PlanEntry& entry : entries) {
     switch (entry.kind) {
       case EntryKind::kLesson: entry.done = last_ended(progress, entry.id) == today; break;
       case EntryKind::kCards: entry.done = std::all_of(entry.cards.begin(), entry.cards.end(), answered); break;
       case EntryKind::kReview: entry.done = progress.reviews.contains(entry.id); break;
-      case EntryKind::kMockInterview:
-        entry.done = interviews > 0;
-        interviews -= entry.done ? 1 : 0;
-        break;
+      case EntryKind::kMockInterview: entry.done = had_interview; break;
     }
   }
   return entries;
@@ -431,7 +427,8 @@ Next next_in_plan(Day today, const Course& course, const Progress& progress, con
     if (entry.done) continue;
     if (entry.kind == EntryKind::kLesson) return {.kind = Next::Kind::kLesson, .id = entry.id};
     if (entry.kind != EntryKind::kCards) continue;
-    const size_t cards = planned_cards(today, course, progress, topics).cards.size();
+    const auto is_open = [&](const std::string& card) { return !is_answered_on(today, progress, card); };
+    const auto cards = std::count_if(entry.cards.begin(), entry.cards.end(), is_open);
     return {.kind = Next::Kind::kCards, .cards = static_cast<int32_t>(cards)};
   }
   Stops later = DayPlanner(today, course, progress, topics).lessons();
