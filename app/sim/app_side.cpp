@@ -3,51 +3,13 @@
 
 #include "recipes/deadlines.h"
 #include "sim/effects.h"
+#include "trace/names.h"
 
 namespace lockstep::sim {
 namespace {
 
 using trace::EventData;
 using trace::EventKind;
-
-std::string what_of(const recipes::Input& input) {
-  return std::visit(
-      overloaded{
-          [](const recipes::Start&) -> std::string { return "start"; },
-          [](const recipes::ReplyArrived& arrived) -> std::string {
-            return "reply " + std::string(zk::name_of(arrived.reply.error));
-          },
-          [](const recipes::WatchFired& fired) -> std::string { return std::string(zk::name_of(fired.type)); },
-          [](const recipes::SessionChanged& change) -> std::string { return std::string(zk::name_of(change.state)); },
-          [](const recipes::DeadlinePassed& passed) -> std::string { return std::string(recipes::name_of(passed.id)); },
-          [](const recipes::NextLine&) -> std::string { return "next line"; },
-          [](const recipes::Command& command) -> std::string {
-            return command.kind == recipes::CommandKind::kRelease ? "release" : "cancel";
-          },
-          [](const recipes::ResourceReplied& reply) -> std::string { return std::string(recipes::name_of(reply)); },
-          [](const recipes::TaskReplied& replied) -> std::string {
-            if (!replied.reply.key.empty()) return "task " + replied.reply.key;
-            return replied.reply.done ? "yes" : "no";
-          },
-          [](const recipes::RedisReplied& replied) -> std::string { return "reply " + text_of(replied.reply); },
-      },
-      input);
-}
-
-EventKind kind_of(recipes::NoticeKind kind) {
-  switch (kind) {
-    case recipes::NoticeKind::kAcquired: return EventKind::kAcquired;
-    case recipes::NoticeKind::kSuspended: return EventKind::kSuspended;
-    case recipes::NoticeKind::kConfirmed: return EventKind::kConfirmed;
-    case recipes::NoticeKind::kLost: return EventKind::kLost;
-    case recipes::NoticeKind::kReleased: return EventKind::kReleased;
-    case recipes::NoticeKind::kTimedOut: return EventKind::kTimedOut;
-    case recipes::NoticeKind::kCancelled: return EventKind::kCancelled;
-    case recipes::NoticeKind::kFailed: return EventKind::kFailed;
-    case recipes::NoticeKind::kAdopted: return EventKind::kAdopted;
-  }
-  return EventKind::kFailed;
-}
 
 void set_deadline(std::vector<Deadline>& deadlines, const Deadline& deadline) {
   const auto same =
@@ -80,7 +42,7 @@ void send_to_resource(World& world, uint32_t client, const recipes::SendToResour
 }
 
 void announce(World& world, uint32_t client, const recipes::Notice& notice, int64_t cause, Effects& fx) {
-  fx.emit({LaneKind::kClient, client}, kind_of(notice.kind), cause, [&](EventData& data) {
+  fx.emit({LaneKind::kClient, client}, trace::event_kind_of(notice.kind), cause, [&](EventData& data) {
     data.what = notice.detail;
     data.token = notice.token;
     data.path = notice.lock.empty() ? recipes::node(world.processes[client].recipe) : notice.lock;
@@ -160,7 +122,7 @@ void run_input(World& world, uint32_t client, Effects& fx) {
   prepare(world, client, outputs, fx);
   fx.touch_client(client);
   const int64_t taken = fx.emit({LaneKind::kClient, client}, EventKind::kInput, queued.cause, [&](EventData& data) {
-    data.what = what_of(queued.input);
+    data.what = trace::input_name(queued.input);
     if (const auto* fired = std::get_if<recipes::WatchFired>(&queued.input)) data.path = fired->path;
     if (const auto* arrived = std::get_if<recipes::ReplyArrived>(&queued.input)) {
       data.zxid = zk::newest_change(arrived->reply.stat);

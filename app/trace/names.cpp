@@ -122,6 +122,58 @@ std::string_view name_of(Source source) {
   return "unknown";
 }
 
+std::string_view role_label(ServerRole role) {
+  switch (role) {
+    case ServerRole::kLooking: return "LOOKING";
+    case ServerRole::kFollowing: return "FOLLOWING";
+    case ServerRole::kLeading: return "LEADING";
+    case ServerRole::kObserving: return "OBSERVING";
+    case ServerRole::kStandalone: return "standalone";
+    case ServerRole::kMaster: return "master";
+    case ServerRole::kReplica: return "replica";
+  }
+  return {};
+}
+
+std::string input_name(const recipes::Input& input) {
+  return std::visit(
+      overloaded{
+          [](const recipes::Start&) -> std::string { return "start"; },
+          [](const recipes::ReplyArrived& arrived) -> std::string {
+            return "reply " + std::string(zk::name_of(arrived.reply.error));
+          },
+          [](const recipes::WatchFired& fired) -> std::string { return std::string(zk::name_of(fired.type)); },
+          [](const recipes::SessionChanged& change) -> std::string { return std::string(zk::name_of(change.state)); },
+          [](const recipes::DeadlinePassed& passed) -> std::string { return std::string(recipes::name_of(passed.id)); },
+          [](const recipes::NextLine&) -> std::string { return "next line"; },
+          [](const recipes::Command& command) -> std::string {
+            return command.kind == recipes::CommandKind::kRelease ? "release" : "cancel";
+          },
+          [](const recipes::ResourceReplied& reply) -> std::string { return std::string(recipes::name_of(reply)); },
+          [](const recipes::TaskReplied& replied) -> std::string {
+            if (!replied.reply.key.empty()) return "task " + replied.reply.key;
+            return replied.reply.done ? "yes" : "no";
+          },
+          [](const recipes::RedisReplied& replied) -> std::string { return "reply " + text_of(replied.reply); },
+      },
+      input);
+}
+
+EventKind event_kind_of(recipes::NoticeKind kind) {
+  switch (kind) {
+    case recipes::NoticeKind::kAcquired: return EventKind::kAcquired;
+    case recipes::NoticeKind::kSuspended: return EventKind::kSuspended;
+    case recipes::NoticeKind::kConfirmed: return EventKind::kConfirmed;
+    case recipes::NoticeKind::kLost: return EventKind::kLost;
+    case recipes::NoticeKind::kReleased: return EventKind::kReleased;
+    case recipes::NoticeKind::kTimedOut: return EventKind::kTimedOut;
+    case recipes::NoticeKind::kCancelled: return EventKind::kCancelled;
+    case recipes::NoticeKind::kFailed: return EventKind::kFailed;
+    case recipes::NoticeKind::kAdopted: return EventKind::kAdopted;
+  }
+  return EventKind::kFailed;
+}
+
 template <class E>
 bool from_name(std::string_view name, E& value) {
   bool found = false;

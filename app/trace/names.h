@@ -32,4 +32,10 @@ std::string names_of() {
   return names;
 }
 
+/// The server's own name for its role, such as "LEADING" or "replica". It is not translated.
+std::string_view role_label(ServerRole role);
+/// The `what` of the event in which a client takes this input.
+std::string input_name(const recipes::Input& input);
+EventKind event_kind_of(recipes::NoticeKind kind);
+
 }  // namespace lockstep::trace

@@ -3,18 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "trace/names.h"
+
 namespace lockstep::live {
-
-namespace {
-
-/// ZooKeeper's own words for roles are in capitals.
-std::string upper(std::string_view word) {
-  std::string text;
-  for (const char c : word) text += c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
-  return text;
-}
-
-}  // namespace
 
 bool ServerGroup::start(const std::string& folder) {
   std::vector<bool> observers;
@@ -101,11 +92,9 @@ void ServerGroup::poll_server(size_t index) {
                                    [&](const trace::ServerRow& one) { return leads(one) && one.epoch > row.epoch; });
   if (leads(row) && newest) run_.recorder->set_leader(ids_[index]);
   if (row.role == before.role || row.process == trace::Process::kCrashed) return;
-  const bool redis = trace::is_redis(row.role);
   run_.recorder->see(run_.now(), Noted{.kind = trace::EventKind::kRoleChanged,
                                        .lane = ids_[index],
-                                       .data = {.what = redis ? std::string(trace::name_of(row.role))
-                                                              : upper(trace::name_of(row.role)),
+                                       .data = {.what = std::string(trace::role_label(row.role)),
                                                 .peer = leads(row) ? "" : row.leader}});
 }
 

@@ -2,26 +2,12 @@
 
 #include <algorithm>
 
+#include "trace/names.h"
+
 namespace lockstep::live {
 namespace {
 
-trace::EventKind kind_of(recipes::NoticeKind kind) {
-  switch (kind) {
-    case recipes::NoticeKind::kAcquired: return trace::EventKind::kAcquired;
-    case recipes::NoticeKind::kSuspended: return trace::EventKind::kSuspended;
-    case recipes::NoticeKind::kConfirmed: return trace::EventKind::kConfirmed;
-    case recipes::NoticeKind::kLost: return trace::EventKind::kLost;
-    case recipes::NoticeKind::kReleased: return trace::EventKind::kReleased;
-    case recipes::NoticeKind::kTimedOut: return trace::EventKind::kTimedOut;
-    case recipes::NoticeKind::kCancelled: return trace::EventKind::kCancelled;
-    case recipes::NoticeKind::kFailed: return trace::EventKind::kFailed;
-    case recipes::NoticeKind::kAdopted: return trace::EventKind::kAdopted;
-  }
-  return trace::EventKind::kFailed;
-}
-
 void describe_reply(const zk::Reply& reply, const zk::Request& request, ClientReport& report) {
-  report.data.what = "reply " + std::string(zk::name_of(reply.error));
   report.data.path = request.path;
   report.data.zxid = zk::newest_change(reply.stat);
   if (reply.error != zk::Error::kOk && reply.error != zk::Error::kNoNode) return;
@@ -63,39 +49,21 @@ void describe_reply(const zk::Reply& reply, const zk::Request& request, ClientRe
 }  // namespace
 
 void describe_input(const recipes::Input& input, const zk::Request& request, ClientReport& report) {
-  std::visit(overloaded{
-                 [&](const recipes::Start&) { report.data.what = "start"; },
-                 [&](const recipes::ReplyArrived& arrived) { describe_reply(arrived.reply, request, report); },
-                 [&](const recipes::WatchFired& fired) {
-                   report.data.what = zk::name_of(fired.type);
-                   report.data.path = fired.path;
-                   if (fired.type == zk::WatchEventType::kNodeDeleted) {
-                     report.needs_absent = fired.path;
-                   } else {
-                     report.needs_change = fired.path;
-                   }
-                 },
-                 [&](const recipes::SessionChanged& change) { report.data.what = zk::name_of(change.state); },
-                 [&](const recipes::DeadlinePassed& passed) { report.data.what = recipes::name_of(passed.id); },
-                 [&](const recipes::NextLine&) { report.data.what = "next line"; },
-                 [&](const recipes::Command& command) {
-                   report.data.what = command.kind == recipes::CommandKind::kRelease ? "release" : "cancel";
-                 },
-                 [&](const recipes::ResourceReplied& reply) {
-                   report.data.what = recipes::name_of(reply);
-                   report.data.value = reply.value;
-                 },
-                 [&](const recipes::TaskReplied& replied) {
-                   const tasks::Reply& reply = replied.reply;
-                   report.data.what = !reply.key.empty() ? "task " + reply.key : reply.done ? "yes" : "no";
-                 },
-                 [&](const recipes::RedisReplied& replied) { report.data.what = "reply " + text_of(replied.reply); },
-             },
-             input);
+  report.data.what = trace::input_name(input);
+  if (const auto* arrived = std::get_if<recipes::ReplyArrived>(&input)) describe_reply(arrived->reply, request, report);
+  if (const auto* reply = std::get_if<recipes::ResourceReplied>(&input)) report.data.value = reply->value;
+  if (const auto* fired = std::get_if<recipes::WatchFired>(&input)) {
+    report.data.path = fired->path;
+    if (fired->type == zk::WatchEventType::kNodeDeleted) {
+      report.needs_absent = fired->path;
+    } else {
+      report.needs_change = fired->path;
+    }
+  }
 }
 
 ClientReport report_of(const recipes::Notice& notice, const recipes::Recipe& recipe) {
-  ClientReport report = {.event = kind_of(notice.kind)};
+  ClientReport report = {.event = trace::event_kind_of(notice.kind)};
   report.data.what = notice.detail;
   report.data.token = notice.token;
   report.data.path = recipes::node(recipe);
