@@ -1,5 +1,6 @@
 #include "trace/conditions.h"
 
+#include <span>
 #include <type_traits>
 #include <vector>
 
@@ -35,14 +36,7 @@ bool tokens_of(std::string_view pointer, std::vector<std::string>& tokens) {
 }
 
 /// The tokens that are left to follow.
-struct Rest {
-  const std::string* begin = nullptr;
-  const std::string* end = nullptr;
-
-  bool empty() const { return begin == end; }
-  const std::string& front() const { return *begin; }
-  Rest behind() const { return {begin + 1, end}; }
-};
+using Rest = std::span<const std::string>;
 
 // ---- Values ------------------------------------------------------------------------------------
 
@@ -55,7 +49,7 @@ Value value_in(const T& described, Rest rest) {
   if (rest.empty()) return true;
   Value value;
   T::each_field(described, [&](const char* name, const auto& field) {
-    if (rest.front() == name) value = value_of(field, rest.behind());
+    if (rest.front() == name) value = value_of(field, rest.subspan(1));
   });
   return value;
 }
@@ -81,8 +75,8 @@ Value client_value(const Snapshot& snapshot, std::string_view lock_path, Rest re
   const std::string& id = rest.front();
   const ClientRow* client = find(snapshot.clients, id);
   if (!client) return {};
-  const Rest field = rest.behind();
-  if (field.begin + 1 == field.end) {
+  const Rest field = rest.subspan(1);
+  if (field.size() == 1) {
     if (field.front() == "danger") return std::string(name_of(danger_of(snapshot, lock_path, id)));
     if (field.front() == "place") return place_of(truth_for(truth_of(snapshot, lock_path), *client), id);
   }
@@ -93,10 +87,10 @@ Value table_value(const Snapshot& snapshot, Rest rest) {
   Value value;
   Snapshot::each_table(snapshot, [&](const char* name, const auto& table) {
     if (rest.front() != name) return;
-    if (rest.behind().empty()) {
+    if (rest.size() == 1) {
       value = true;
-    } else if (const auto* row = find(table, rest.behind().front())) {
-      value = value_in(*row, rest.behind().behind());
+    } else if (const auto* row = find(table, rest[1])) {
+      value = value_in(*row, rest.subspan(2));
     }
   });
   return value;
@@ -106,7 +100,7 @@ Value table_value(const Snapshot& snapshot, Rest rest) {
 
 std::string pointer_to(Rest all, const std::string* end) {
   std::string pointer;
-  for (const std::string* token = all.begin; token != end; ++token) pointer += "/" + *token;
+  for (const std::string* token = all.data(); token != end; ++token) pointer += "/" + *token;
   return pointer;
 }
 
@@ -122,7 +116,7 @@ std::vector<std::string> fields_of() {
 
 /// Says that `rest.front()` is none of `names`; false, to be returned.
 bool refuse(Rest all, Rest rest, const std::vector<std::string>& names, std::string& why) {
-  const std::string place = pointer_to(all, rest.begin);
+  const std::string place = pointer_to(all, rest.data());
   std::string known;
   for (size_t i = 0; i < names.size(); ++i) known += (i ? ", " : "") + names[i];
   why = place.empty() ? i18n::diagnostic("error.condition.unknown_root_field", rest.front(), known)
@@ -140,25 +134,25 @@ bool known_in(Rest all, Rest rest, std::string& why) {
     if (rest.front() != name) return;
     found = true;
     if constexpr (Described<const F>) {
-      known = known_in<F>(all, rest.behind(), why);
+      known = known_in<F>(all, rest.subspan(1), why);
     } else {
-      known = rest.behind().empty();
+      known = rest.size() == 1;
     }
   });
   const bool derived = std::is_same_v<T, ClientRow> && (rest.front() == "danger" || rest.front() == "place");
   if (!found && !derived) return refuse(all, rest, fields_of<T>(), why);
-  if (derived) known = rest.behind().empty();
+  if (derived) known = rest.size() == 1;
   if (!known && why.empty()) {
-    why = i18n::diagnostic("error.condition.scalar", pointer_to(all, rest.begin + 1));
+    why = i18n::diagnostic("error.condition.scalar", pointer_to(all, rest.data() + 1));
   }
   return known;
 }
 
 bool known_in_snapshot(Rest all, std::string& why) {
   if (all.empty()) return true;
-  if (all.front() == "facts") return known_in<Facts>(all, all.behind(), why);
+  if (all.front() == "facts") return known_in<Facts>(all, all.subspan(1), why);
   if (all.front() == "time_us") {
-    if (all.behind().empty()) return true;
+    if (all.size() == 1) return true;
     why = i18n::diagnostic("error.condition.time_is_scalar");
     return false;
   }
@@ -171,7 +165,7 @@ bool known_in_snapshot(Rest all, std::string& why) {
     if (all.front() != name) return;
     found = true;
     // The second token is an id: any may come to be.
-    if (!all.behind().empty()) known = known_in<Row>(all, all.behind().behind(), why);
+    if (all.size() > 1) known = known_in<Row>(all, all.subspan(2), why);
   });
   return found ? known : refuse(all, all, names, why);
 }
@@ -191,7 +185,7 @@ std::vector<std::string> words_in(Rest rest) {
   T::each_field(value, [&]<class F>(const char* name, const F&) {
     if (rest.front() != name) return;
     if constexpr (Described<const F>) {
-      words = words_in<F>(rest.behind());
+      words = words_in<F>(rest.subspan(1));
     } else if constexpr (std::is_enum_v<F>) {
       words = words_of<F>();
     }
@@ -205,11 +199,11 @@ Value value_at(const Snapshot& snapshot, std::string_view lock_path, std::string
   std::vector<std::string> tokens;
   if (!tokens_of(pointer, tokens)) return {};
   if (tokens.empty()) return true;
-  const Rest rest{tokens.data(), tokens.data() + tokens.size()};
-  if (rest.front() == "time_us") return rest.behind().empty() ? Value(snapshot.time_us) : Value();
-  if (rest.front() == "facts") return value_in(facts_of(snapshot, lock_path), rest.behind());
-  if (rest.front() == "clients" && !rest.behind().empty()) {
-    return client_value(snapshot, lock_path, rest.behind());
+  const Rest rest(tokens);
+  if (rest.front() == "time_us") return rest.size() == 1 ? Value(snapshot.time_us) : Value();
+  if (rest.front() == "facts") return value_in(facts_of(snapshot, lock_path), rest.subspan(1));
+  if (rest.front() == "clients" && rest.size() > 1) {
+    return client_value(snapshot, lock_path, rest.subspan(1));
   }
   return table_value(snapshot, rest);
 }
@@ -221,7 +215,7 @@ bool known_pointer(std::string_view pointer, std::string& why) {
     why = i18n::diagnostic("error.condition.pointer_syntax");
     return false;
   }
-  return known_in_snapshot({tokens.data(), tokens.data() + tokens.size()}, why);
+  return known_in_snapshot(tokens, why);
 }
 
 std::vector<std::string> words_at(std::string_view pointer) {
@@ -231,7 +225,7 @@ std::vector<std::string> words_at(std::string_view pointer) {
   std::vector<std::string> words;
   const Snapshot none;
   Snapshot::each_table(none, [&]<class Row>(const char* name, const Table<Row>&) {
-    if (tokens[0] == name) words = words_in<Row>({tokens.data() + 2, tokens.data() + tokens.size()});
+    if (tokens[0] == name) words = words_in<Row>(Rest(tokens).subspan(2));
   });
   return words;
 }

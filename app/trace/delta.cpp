@@ -38,13 +38,9 @@ void put_table(Snapshot& snapshot, Table<Row>& table, const Table<Row>& after, P
 }  // namespace
 
 void put_all(Snapshot& snapshot, const Snapshot& after, Packer& delta) {
-  for (uint8_t number = 0; number < kTables; ++number) {
-    with_table(snapshot, number, [&]<class Row>(Table<Row>& table) {
-      with_table(after, number, [&]<class Other>(const Table<Other>& wanted) {
-        if constexpr (std::is_same_v<Row, Other>) put_table(snapshot, table, wanted, delta);
-      });
-    });
-  }
+  Snapshot::each_table(snapshot, [&]<class Row>(const char*, Table<Row>& table) {
+    put_table(snapshot, table, after.*kTableOf<Row>, delta);
+  });
 }
 
 void apply_delta(Snapshot& snapshot, Unpacker& delta) {

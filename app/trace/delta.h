@@ -8,6 +8,7 @@
 #pragma once
 
 #include <string_view>
+#include <tuple>
 #include <vector>
 
 #include "trace/facts.h"
@@ -42,6 +43,12 @@ inline constexpr uint8_t kTableNumber<KeyRow> = 9;
 template <>
 inline constexpr uint8_t kTableNumber<TaskRow> = 10;
 constexpr uint8_t kTables = 11;
+
+/// The member of Snapshot that holds rows of this type.
+template <class Row>
+constexpr Table<Row> Snapshot::*kTableOf = std::get<kTableNumber<Row>>(std::make_tuple(
+    &Snapshot::clients, &Snapshot::znodes, &Snapshot::sessions, &Snapshot::watches, &Snapshot::servers,
+    &Snapshot::links, &Snapshot::messages, &Snapshot::resources, &Snapshot::ledger, &Snapshot::keys, &Snapshot::tasks));
 
 /// Calls `visit(table)` with the table of that number.
 template <class S, class Visit>

@@ -27,9 +27,7 @@ constexpr int64_t kEventsMax = 20'000'000;
 /// The members of an object, by name: all that it may have.
 void refuse_others(const json& object, const std::vector<std::string>& known, LineReader& reader) {
   for (const auto& [name, member] : object.items()) {
-    bool found = false;
-    for (const std::string& other : known) found = found || other == name;
-    if (!found) {
+    if (std::find(known.begin(), known.end(), name) == known.end()) {
       return reader.refuse(Spot{}.at(name),
                            i18n::diagnostic("error.trace.unknown_line_field", scenario::one_of(known)));
     }

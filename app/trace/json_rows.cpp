@@ -1,5 +1,6 @@
 #include "trace/json_rows.h"
 
+#include <algorithm>
 #include <limits>
 #include <vector>
 
@@ -74,8 +75,7 @@ void read_struct(const json& value, const Spot& spot, T& described, LineReader& 
   });
   if (taken == value.size() || reader.failed()) return;
   for (const auto& [name, member] : value.items()) {
-    bool known = is_derived<T>(name);
-    for (const std::string& other : names) known = known || other == name;
+    const bool known = is_derived<T>(name) || std::find(names.begin(), names.end(), name) != names.end();
     if (!known) return refuse_unknown(name, spot, names, reader);
   }
 }
@@ -92,22 +92,6 @@ void read_row(const json& value, const Spot& spot, Table<Row> Snapshot::*table, 
   Row row = old ? *old : Row{};
   read_struct(value, spot, row, reader);
   if (!reader.failed()) writer.put(table, spot.step, row);
-}
-
-/// Calls `visit(name, member)` for each table, so that a writer can be told which is meant.
-template <class Visit>
-void each_table_member(Visit&& visit) {
-  visit("clients", &Snapshot::clients);
-  visit("znodes", &Snapshot::znodes);
-  visit("sessions", &Snapshot::sessions);
-  visit("watches", &Snapshot::watches);
-  visit("servers", &Snapshot::servers);
-  visit("links", &Snapshot::links);
-  visit("messages", &Snapshot::messages);
-  visit("resources", &Snapshot::resources);
-  visit("ledger", &Snapshot::ledger);
-  visit("keys", &Snapshot::keys);
-  visit("tasks", &Snapshot::tasks);
 }
 
 std::string pointer_of(const Spot& spot) {
@@ -157,21 +141,19 @@ void LineReader::read_rows(const json& value, const Spot& spot, const Snapshot& 
   if (!is_object(value, spot)) return;
   std::vector<std::string> names = {"time_us", "facts"};
   size_t taken = value.count("time_us") + value.count("facts");
-  each_table_member([&]<class Row>(const char* name, Table<Row> Snapshot::*table) {
+  Snapshot::each_table(last, [&]<class Row>(const char* name, const Table<Row>&) {
     names.emplace_back(name);
     const auto rows = value.find(name);
     const Spot below = spot.at(name);
     if (rows == value.end() || failed() || !is_object(*rows, below)) return;
     ++taken;
     for (const auto& [id, row] : rows->items()) {
-      if (!failed()) read_row(row, below.at(id), table, last, writer, *this);
+      if (!failed()) read_row(row, below.at(id), kTableOf<Row>, last, writer, *this);
     }
   });
   if (failed() || taken == value.size()) return;
   for (const auto& [name, member] : value.items()) {
-    bool known = false;
-    for (const std::string& other : names) known = known || other == name;
-    if (!known) return refuse_unknown(name, spot, names, *this);
+    if (std::find(names.begin(), names.end(), name) == names.end()) return refuse_unknown(name, spot, names, *this);
   }
 }
 

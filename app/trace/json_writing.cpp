@@ -120,20 +120,15 @@ Json row_patch(const Row* before, const Row* after) {
   return before ? changes_to_json(*before, *after) : struct_to_json(*after, kAllFields);
 }
 
-Json standing_patch(const Standing* before, const Standing& after) {
-  return before ? changes_to_json(*before, after) : struct_to_json(after, kAllFields);
-}
-
 /// Patches by row for one table, in the order of the ids.
 using Patches = std::map<std::string, Json, ShorterFirst>;
 
 void patch_standings(const Moment& before, const Moment& after, Patches& patches) {
   for (const auto& [id, standing] : after.derived.standings) {
-    const auto old = before.derived.standings.find(id);
-    const Standing* known = old == before.derived.standings.end() ? nullptr : &old->second;
+    const Standing* known = find(before.derived.standings, id);
     if (known && *known == standing) continue;
     Json& patch = patches.try_emplace(id, Json::object()).first->second;
-    append_members(patch, standing_patch(known, standing));
+    append_members(patch, row_patch(known, &standing));
   }
 }
 
@@ -141,23 +136,17 @@ void patch_standings(const Moment& before, const Moment& after, Patches& patches
 Json delta_to_json(const Moment& before, const Moment& after, const std::vector<RowRef>& touched) {
   Json delta = Json::object();
   if (before.snapshot.time_us != after.snapshot.time_us) add(delta, "time_us", after.snapshot.time_us);
-  uint8_t number = 0;
   Snapshot::each_table(after.snapshot, [&]<class Row>(const char* name, const Table<Row>& table) {
     Patches patches;
     for (const RowRef& row : touched) {
-      if (row.table != number) continue;
-      with_table(before.snapshot, number, [&]<class Other>(const Table<Other>& old) {
-        if constexpr (std::is_same_v<Row, Other>) {
-          const Row* was = find(old, row.id);
-          const Row* is = find(table, row.id);
-          // Put and taken back within one event: nothing to tell.
-          if (was == is || (was && is && *was == *is)) return;
-          patches.emplace(row.id, row_patch(was, is));
-        }
-      });
+      if (row.table != kTableNumber<Row>) continue;
+      const Row* was = find(before.snapshot.*kTableOf<Row>, row.id);
+      const Row* is = find(table, row.id);
+      // Put and taken back within one event: nothing to tell.
+      if (was == is || (was && is && *was == *is)) continue;
+      patches.emplace(row.id, row_patch(was, is));
     }
-    if (number == kTableNumber<ClientRow>) patch_standings(before, after, patches);
-    ++number;
+    if (std::is_same_v<Row, ClientRow>) patch_standings(before, after, patches);
     if (patches.empty()) return;
     Json rows = Json::object();
     for (auto& [id, patch] : patches) add(rows, id, std::move(patch));
@@ -171,25 +160,6 @@ Json delta_to_json(const Moment& before, const Moment& after, const std::vector<
 void write_line(const Json& line, std::ostream& out) {
   // Data of foreign nodes need not be UTF-8; JSON must be.
   out << line.dump(-1, ' ', false, Json::error_handler_t::replace) << '\n';
-}
-
-Json snapshot_json(const Snapshot& snapshot, const Derived& derived) {
-  Json whole = Json::object();
-  add(whole, "time_us", snapshot.time_us);
-  Snapshot::each_table(snapshot, [&]<class Row>(const char* name, const Table<Row>& table) {
-    Json rows = Json::object();
-    for (const auto& [id, row] : table) {
-      Json object = struct_to_json(row, kAllFields);
-      if constexpr (std::is_same_v<Row, ClientRow>) {
-        append_members(object, struct_to_json(derived.standings.at(id), kAllFields));
-      }
-      add(rows, id, std::move(object));
-    }
-    add(whole, name, std::move(rows));
-  });
-  add(whole, "facts", struct_to_json(derived.facts, kAllFields));
-  if (!has_own_locks(snapshot)) whole["facts"].erase("deadlocked");
-  return whole;
 }
 
 Json header_line(const Trace& trace) {
@@ -206,7 +176,23 @@ Json header_line(const Trace& trace) {
 }  // namespace
 
 nlohmann::ordered_json snapshot_to_json(const Snapshot& snapshot, std::string_view lock_path) {
-  return snapshot_json(snapshot, Derived(snapshot, lock_path));
+  const Derived derived(snapshot, lock_path);
+  Json whole = Json::object();
+  add(whole, "time_us", snapshot.time_us);
+  Snapshot::each_table(snapshot, [&]<class Row>(const char* name, const Table<Row>& table) {
+    Json rows = Json::object();
+    for (const auto& [id, row] : table) {
+      Json object = struct_to_json(row, kAllFields);
+      if constexpr (std::is_same_v<Row, ClientRow>) {
+        append_members(object, struct_to_json(derived.standings.at(id), kAllFields));
+      }
+      add(rows, id, std::move(object));
+    }
+    add(whole, name, std::move(rows));
+  });
+  add(whole, "facts", struct_to_json(derived.facts, kAllFields));
+  if (!has_own_locks(snapshot)) whole["facts"].erase("deadlocked");
+  return whole;
 }
 
 nlohmann::ordered_json event_to_json(const Event& event) {

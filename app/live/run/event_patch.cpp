@@ -1,24 +1,17 @@
 #include "live/run/event_patch.h"
 
 #include <string>
-#include <tuple>
 
 #include "trace/delta.h"
 
 namespace lockstep::live {
 namespace {
 
-constexpr std::tuple kSnapshotTables = {
-    &trace::Snapshot::clients, &trace::Snapshot::znodes, &trace::Snapshot::sessions, &trace::Snapshot::watches,
-    &trace::Snapshot::servers, &trace::Snapshot::links,  &trace::Snapshot::messages, &trace::Snapshot::resources,
-    &trace::Snapshot::ledger,  &trace::Snapshot::keys,   &trace::Snapshot::tasks};
-
 template <class Row>
 std::function<void(trace::Writer&)> row_change(const trace::Table<Row>& rows, const std::string& id) {
-  static constexpr auto kTable = std::get<trace::kTableNumber<Row>>(kSnapshotTables);
   const Row* found = trace::find(rows, id);
-  if (found == nullptr) return [id](trace::Writer& writer) { writer.erase(kTable, id); };
-  return [id, row = *found](trace::Writer& writer) { writer.put(kTable, id, row); };
+  if (found == nullptr) return [id](trace::Writer& writer) { writer.erase(trace::kTableOf<Row>, id); };
+  return [id, row = *found](trace::Writer& writer) { writer.put(trace::kTableOf<Row>, id, row); };
 }
 
 }  // namespace
