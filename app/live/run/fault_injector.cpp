@@ -21,7 +21,36 @@ bool changes_link(Action action, bool cut, bool held) {
   }
 }
 
+/// `links` is a Relay with a Direction, or ServerLinks with two server indexes. False if nothing changes.
+template <class Links, class... Which>
+bool apply_to_link(Action action, Links& links, Which... which) {
+  if (!changes_link(action, links.cut(which...), links.held(which...))) return false;
+  switch (action) {
+    case Action::kCut:
+    case Action::kHeal: links.set_cut(which..., action == Action::kCut); return true;
+    case Action::kHold:
+    case Action::kLetGo: links.set_held(which..., action == Action::kHold); return true;
+    case Action::kDeliver: return links.deliver(which...);
+    default: return false;  // done to something else
+  }
+}
+
 }  // namespace
+
+/// One direction of a link.
+struct FaultInjector::Link {
+  trace::LinkRow row;
+  std::string client;  // empty between servers
+  std::string peer;    // a server or the resource
+  std::function<bool(Action)> apply;
+
+  /// "A>zk1" is one direction, "A-zk1" both.
+  bool is_named(const std::string& target) const {
+    if (target == row.from + ">" + row.to) return true;
+    if (!client.empty()) return target == client + "-" + peer;
+    return target == row.from + "-" + row.to || target == row.to + "-" + row.from;
+  }
+};
 
 void FaultInjector::inject(const Intervention& intervention) {
   ClientProcess* client = clients_.find(intervention.target);
@@ -36,13 +65,13 @@ void FaultInjector::inject(const Intervention& intervention) {
     done = servers_.apply(*server, intervention.action);
     if (done && intervention.action == Action::kPromote) clients_.announce_masters();
   } else if (intervention.action == Action::kHeal && intervention.target == scenario::kAllLinks) {
-    done = heal_all();
+    done = do_to_links(Action::kHeal, [](const Link&) { return true; });
   } else if (intervention.action == Action::kSetRule) {
     done = set_rule(intervention, at);
   } else if (intervention.action == Action::kAddClient) {
     done = add_client_like_last(intervention.target);
   } else {
-    done = do_to_links(intervention);
+    done = do_to_links(intervention.action, [&](const Link& link) { return link.is_named(intervention.target); });
   }
   Noted noted = {.lane = lane_of(intervention), .data = {.what = scenario::name_of(intervention)}};
   if (done) {
@@ -98,98 +127,41 @@ bool FaultInjector::partition(const std::string& group) {
   const auto in_group = [&](const std::string& id) {
     return std::find(members.begin(), members.end(), id) != members.end();
   };
-  bool done = false;
-  for (const auto& client : clients_.all()) {
-    for (const Way& way : client->ways()) {
-      if (!servers_.index_of(way.to) || in_group(client->id()) == in_group(way.to)) continue;
-      for (const Direction direction : {Direction::kForth, Direction::kBack}) {
-        done = do_to_way(way, direction, Action::kCut) || done;
-      }
-    }
-  }
-  for (size_t from = 0; from < servers_.ids().size(); ++from) {
-    for (size_t to = 0; to < servers_.ids().size(); ++to) {
-      if (in_group(servers_.ids()[from]) != in_group(servers_.ids()[to])) {
-        done = do_to_server_link(from, to, Action::kCut) || done;
-      }
-    }
-  }
-  return done;
+  return do_to_links(Action::kCut, [&](const Link& link) {
+    return servers_.index_of(link.peer) && in_group(link.row.from) != in_group(link.row.to);
+  });
 }
 
-bool FaultInjector::heal_all() {
-  bool done = false;
+std::vector<FaultInjector::Link> FaultInjector::all_links() const {
+  std::vector<Link> all;
   for (const auto& client : clients_.all()) {
     for (const Way& way : client->ways()) {
       for (const Direction direction : {Direction::kForth, Direction::kBack}) {
-        done = do_to_way(way, direction, Action::kHeal) || done;
+        trace::LinkRow row = {client->id(), way.to, way.relay->cut(direction), way.relay->held(direction)};
+        if (direction == Direction::kBack) std::swap(row.from, row.to);
+        const auto apply = [&way, direction](Action action) { return apply_to_link(action, *way.relay, direction); };
+        all.push_back({row, client->id(), way.to, apply});
       }
     }
   }
-  for (size_t from = 0; from < servers_.ids().size(); ++from) {
-    for (size_t to = 0; to < servers_.ids().size(); ++to) done = do_to_server_link(from, to, Action::kHeal) || done;
-  }
-  return done;
-}
-
-bool FaultInjector::do_to_server_links(const Intervention& intervention) {
-  bool done = false;
-  for (size_t from = 0; from < servers_.ids().size(); ++from) {
-    for (size_t to = 0; to < servers_.ids().size(); ++to) {
-      for (const std::string& name :
-           {servers_.ids()[from] + ">" + servers_.ids()[to], servers_.ids()[from] + "-" + servers_.ids()[to],
-            servers_.ids()[to] + "-" + servers_.ids()[from]}) {
-        if (name != intervention.target) continue;
-        done = do_to_server_link(from, to, intervention.action) || done;
-        break;
-      }
-    }
-  }
-  return done;
-}
-
-bool FaultInjector::do_to_server_link(size_t from, size_t to, Action action) {
   ServerLinks* links = servers_.ensemble().links();
-  if (!links || from == to) return false;
-  if (!changes_link(action, links->cut(from, to), links->held(from, to))) return false;
-  switch (action) {
-    case Action::kCut:
-    case Action::kHeal: links->set_cut(from, to, action == Action::kCut); return true;
-    case Action::kHold:
-    case Action::kLetGo: links->set_held(from, to, action == Action::kHold); return true;
-    case Action::kDeliver: return links->deliver(from, to);
-    default: return false;  // done to something else
-  }
-}
-
-/// "A>zk1" is one direction, "A-zk1" both.
-bool FaultInjector::do_to_links(const Intervention& intervention) {
-  const std::string& target = intervention.target;
-  bool done = do_to_server_links(intervention);
-  for (const auto& client : clients_.all()) {
-    for (const Way& way : client->ways()) {
-      const bool both = target == client->id() + "-" + way.to;
-      if (both || target == client->id() + ">" + way.to) {
-        done = do_to_way(way, Direction::kForth, intervention.action) || done;
-      }
-      if (both || target == way.to + ">" + client->id()) {
-        done = do_to_way(way, Direction::kBack, intervention.action) || done;
-      }
+  const std::vector<std::string>& ids = servers_.ids();
+  for (size_t from = 0; links && from < ids.size(); ++from) {
+    for (size_t to = 0; to < ids.size(); ++to) {
+      if (from == to) continue;
+      const auto apply = [links, from, to](Action action) { return apply_to_link(action, *links, from, to); };
+      all.push_back({{ids[from], ids[to], links->cut(from, to), links->held(from, to)}, "", ids[to], apply});
     }
   }
-  return done;
+  return all;
 }
 
-bool FaultInjector::do_to_way(const Way& way, Direction direction, Action action) {
-  if (!changes_link(action, way.relay->cut(direction), way.relay->held(direction))) return false;
-  switch (action) {
-    case Action::kCut:
-    case Action::kHeal: way.relay->set_cut(direction, action == Action::kCut); return true;
-    case Action::kHold:
-    case Action::kLetGo: way.relay->set_held(direction, action == Action::kHold); return true;
-    case Action::kDeliver: return way.relay->deliver(direction);
-    default: return false;  // done to something else
+bool FaultInjector::do_to_links(Action action, const std::function<bool(const Link&)>& selected) {
+  bool done = false;
+  for (const Link& link : all_links()) {
+    if (selected(link)) done = link.apply(action) || done;
   }
+  return done;
 }
 
 bool FaultInjector::set_rule(const Intervention& intervention, TimeUs& at) {
@@ -218,13 +190,8 @@ std::string FaultInjector::lane_of(const Intervention& intervention) {
   for (const std::string& server : servers_.ids()) {
     if (target.starts_with(server + ">") || target.starts_with(server + "-")) return server;
   }
-  for (const auto& client : clients_.all()) {
-    for (const Way& way : client->ways()) {
-      for (const std::string& name :
-           {client->id() + ">" + way.to, client->id() + "-" + way.to, way.to + ">" + client->id()}) {
-        if (name == target) return client->id();
-      }
-    }
+  for (const Link& link : all_links()) {
+    if (link.is_named(target)) return link.client;
   }
   return run_.scenario.resource.id;
 }
@@ -276,28 +243,7 @@ FaultInjector::Change FaultInjector::change_of(const Intervention& intervention)
 /// The links' rows follow the relays as they are now.
 FaultInjector::Change FaultInjector::change_of_links() const {
   std::vector<trace::LinkRow> rows;
-  for (const auto& client : clients_.all()) {
-    for (const Way& way : client->ways()) {
-      rows.push_back({.from = client->id(),
-                      .to = way.to,
-                      .cut = way.relay->cut(Direction::kForth),
-                      .held = way.relay->held(Direction::kForth)});
-      rows.push_back({.from = way.to,
-                      .to = client->id(),
-                      .cut = way.relay->cut(Direction::kBack),
-                      .held = way.relay->held(Direction::kBack)});
-    }
-  }
-  ServerLinks* links = servers_.ensemble().links();
-  for (size_t from = 0; links && from < servers_.ids().size(); ++from) {
-    for (size_t to = 0; to < servers_.ids().size(); ++to) {
-      if (from == to) continue;
-      rows.push_back({.from = servers_.ids()[from],
-                      .to = servers_.ids()[to],
-                      .cut = links->cut(from, to),
-                      .held = links->held(from, to)});
-    }
-  }
+  for (const Link& link : all_links()) rows.push_back(link.row);
   return [rows = std::move(rows)](trace::Snapshot& snapshot) {
     for (const trace::LinkRow& row : rows) snapshot.links[row.from + ">" + row.to] = row;
   };

@@ -22,15 +22,14 @@ class FaultInjector {
 
  private:
   using Change = std::function<void(trace::Snapshot&)>;
+  struct Link;
+  std::vector<Link> all_links() const;
   bool is_hung(const std::string& client) const;
   bool do_to_client(ClientProcess& client, scenario::Action action);
-  bool do_to_links(const scenario::Intervention& intervention);
-  bool do_to_server_links(const scenario::Intervention& intervention);
-  bool do_to_server_link(size_t from, size_t to, scenario::Action action);
+  /// Applies the action to each selected link. False if that changes none.
+  bool do_to_links(scenario::Action action, const std::function<bool(const Link&)>& selected);
   bool partition(const std::string& group);
-  bool heal_all();
   bool expire(ClientProcess& client);
-  bool do_to_way(const Way& way, Direction direction, scenario::Action action);
   /// `at` becomes the time since when the rule is in force.
   bool set_rule(const scenario::Intervention& intervention, TimeUs& at);
   bool add_client_like_last(const std::string& id);
