@@ -3,7 +3,6 @@
 #include <set>
 #include <utility>
 
-#include "recipes/paths.h"
 #include "watch/deadlocks.h"
 
 namespace lockstep::watch {

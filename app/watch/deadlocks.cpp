@@ -1,7 +1,6 @@
 #include "watch/deadlocks.h"
 
 #include <algorithm>
-#include <utility>
 
 namespace lockstep::watch {
 namespace {

@@ -6,7 +6,6 @@
 #include <utility>
 #include <vector>
 
-#include "recipes/paths.h"
 #include "recipes/queue.h"
 #include "watch/lock_directory.h"
 

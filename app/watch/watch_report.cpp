@@ -1,4 +1,3 @@
-#if LOCKSTEP_WITH_LIVE
 #include "watch/watch_report.h"
 
 #include <algorithm>
@@ -258,4 +257,3 @@ json json_of(const live::LockWatch& watch, Language language) {
 }
 
 }  // namespace lockstep
-#endif

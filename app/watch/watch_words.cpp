@@ -1,4 +1,3 @@
-#if LOCKSTEP_WITH_LIVE
 #include "watch/watch_words.h"
 
 #include <algorithm>
@@ -203,4 +202,3 @@ std::string not_told_text(const live::ServerWords& words, Language language) {
 }
 
 }  // namespace lockstep
-#endif

@@ -8,6 +8,7 @@
 #include "live/redis/redis_connection.h"
 #include "live/redis/redis_guard.h"
 #include "live/system/credentials.h"
+#include "live/system/environment.h"
 #include "live/system/monotonic.h"
 #include "live/system/peer_address.h"
 #include "live/system/process.h"
@@ -21,15 +22,10 @@ namespace lockstep::live {
 namespace {
 
 using scenario::Problem;
-using scenario::ProblemKind;
 
 constexpr TimeUs kRedisStartPatience = 20 * kSecond;
 constexpr TimeUs kRedisAskPatience = kSecond;
 constexpr TimeUs kRedisSampleInterval = 5 * kMillisecond;
-
-Problem lacking(const std::string& place, const std::string& what) {
-  return {place, "", what, ProblemKind::kEnvironment};
-}
 
 /// Debian has the server in redis-tools under another name: it is what it is called.
 std::string server_program(const std::string& found, const std::string& folder) {
@@ -173,11 +169,11 @@ std::vector<Problem> RedisEnsemble::start() {
     masters_.push_back(i);
   }
   if (nodes_.size() > 1) links_ = std::make_unique<ServerLinks>(peers);
-  if (links_ && !links_->ok()) return {lacking("127.0.0.1", i18n::diagnostic("error.live.local_port"))};
+  if (links_ && !links_->ok()) return {environment("127.0.0.1", i18n::diagnostic("error.live.local_port"))};
   for (Node& node : nodes_) {
     node.group = nodes_[node.follows].group;
     const std::string trouble = launch(node);
-    if (!trouble.empty()) return {lacking("redis-server", trouble)};
+    if (!trouble.empty()) return {environment("redis-server", trouble)};
   }
   for (Node& node : nodes_) follow(node);
   return {};
@@ -191,7 +187,7 @@ std::vector<Problem> RedisEnsemble::start_foreign() {
     Node node = {.address = servers[i], .group = i, .follows = i, .login = parsed.value().logins[i]};
     node.control = std::make_unique<RedisConnection>(node.address, options_.patience_us, node.login);
     const std::string error = check_master(*node.control);
-    if (!error.empty()) return {lacking(to_text(node.address), error)};
+    if (!error.empty()) return {environment(to_text(node.address), error)};
     masters_.push_back(i);
     reached_.push_back(peer_address(node.control->descriptor()).value_or(node.address));
     nodes_.push_back(std::move(node));
@@ -210,8 +206,8 @@ std::vector<Problem> RedisEnsemble::prepare(const std::string& path, const std::
     // There is nothing to remove yet. This checks that the server will allow it later.
     const std::string error = own() ? "" : remove_run_keys(*node.control, guard_, path);
     if (error.empty()) continue;
-    return {lacking(to_text(node.address), i18n::diagnostic("error.redis.keys_unusable", guard_.lock_key(path),
-                                                            guard_.counter_key(path), error))};
+    return {environment(to_text(node.address), i18n::diagnostic("error.redis.keys_unusable", guard_.lock_key(path),
+                                                                guard_.counter_key(path), error))};
   }
   key_ = path;
   return {};
@@ -223,8 +219,9 @@ void RedisEnsemble::leave() {
     RedisConnection connection(node.address, options_.patience_us, node.login);
     const std::string error = remove_run_keys(connection, guard_, key_);
     if (error.empty()) continue;
-    leftovers_.push_back(lacking(to_text(node.address), i18n::diagnostic("error.redis.cleanup", guard_.lock_key(key_),
-                                                                         guard_.counter_key(key_), error)));
+    leftovers_.push_back(
+        environment(to_text(node.address),
+                    i18n::diagnostic("error.redis.cleanup", guard_.lock_key(key_), guard_.counter_key(key_), error)));
   }
 }
 
@@ -297,7 +294,7 @@ bool RedisEnsemble::do_to_server(size_t index, scenario::Action action) {
     case scenario::Action::kRestart:
       if (state != trace::Process::kCrashed) return false;
       if (const std::string error = launch(node); !error.empty()) {
-        failed_restarts_.push_back(lacking(to_text(node.address), error));
+        failed_restarts_.push_back(environment(to_text(node.address), error));
         return false;
       }
       state = trace::Process::kRunning;
@@ -344,8 +341,8 @@ std::vector<Problem> RedisEnsemble::poll(std::vector<SeenTxn>&) {
   for (Node& node : nodes_) {
     if (!own() || node.process.poll() != ProcessChange::kEnded || node.row.process == trace::Process::kCrashed)
       continue;
-    return {lacking(to_text(node.address),
-                    i18n::diagnostic("error.redis.exited", node.process.ending(), quote_server_log(log_of(node))))};
+    return {environment(to_text(node.address),
+                        i18n::diagnostic("error.redis.exited", node.process.ending(), quote_server_log(log_of(node))))};
   }
   if (monotonic_us() - sampled_us_ < kRedisSampleInterval) return {};
   for (size_t i = 0; i < nodes_.size(); ++i) sample(nodes_[i], i);

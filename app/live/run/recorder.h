@@ -236,7 +236,6 @@ class Recorder {
   std::map<std::string, std::vector<trace::WatchRow>> parked_watches_;  // of clients without a connection
   std::map<zk::SessionId, std::string> sessions_;                       // their rows
   std::map<std::string, int> session_counts_;                           // by client
-  std::map<zk::Zxid, int64_t> commits_;                                 // their events
   std::map<std::string, int64_t> deletions_;                            // by path, their events
   std::map<std::string, int64_t> creations_;
   std::map<std::string, int64_t> changes_;      // of the node's data, or of its children

@@ -73,11 +73,7 @@ class Relay::Passage : public std::enable_shared_from_this<Passage> {
   void gates_changed() {
     if (!begun_) begin();
     for (const Direction direction : {Direction::kForth, Direction::kBack}) {
-      Pump& pump = pumps_[static_cast<size_t>(direction)];
-      if (pump.waits && state_->gate(direction).open()) {
-        pump.waits = false;
-        pass(direction);
-      }
+      if (state_->gate(direction).open()) deliver(direction);
     }
   }
 

@@ -13,7 +13,6 @@ namespace lockstep::live {
 namespace {
 
 using scenario::Problem;
-using scenario::ProblemKind;
 
 constexpr TimeUs kSampleInterval = 20 * kMillisecond;
 constexpr TimeUs kSessionTimeout = 10 * kSecond;
@@ -158,8 +157,7 @@ std::vector<Problem> ForeignEnsemble::prepare(const std::string& path, const std
     problems = poll(there);
     if (!problems.empty()) return problems;
     seen_once = seen_once || sampling_;
-    timespec moment = {0, 1000000};
-    nanosleep(&moment, nullptr);
+    sleep_us(kMillisecond);
   }
   for (const SeenTxn& seen : there) truth.apply(seen.txn);
   return {};
@@ -186,16 +184,14 @@ std::vector<Problem> ForeignEnsemble::check_alive() {
   const TimeUs now = monotonic_us();
   if (answered_us_ == 0) answered_us_ = now;
   if (now - answered_us_ < kSilenceMax) return {};
-  std::string all;
   for (const Address& address : addresses_) {
     if (check_is_zookeeper(address, kAskPatience).empty()) {
       answered_us_ = monotonic_us();
       return {};
     }
-    all += (all.empty() ? "" : ",") + to_text(address);
   }
-  return {{all, "", i18n::diagnostic("error.zookeeper.silent", (monotonic_us() - answered_us_) / kSecond),
-           ProblemKind::kEnvironment}};
+  return {environment(address_list(addresses_),
+                      i18n::diagnostic("error.zookeeper.silent", (monotonic_us() - answered_us_) / kSecond))};
 }
 
 void ForeignEnsemble::take_news(std::vector<SeenTxn>& out) {

@@ -30,7 +30,6 @@ bool receive(int descriptor, size_t bytes_max, TimeUs until, std::string& bytes)
 }
 
 constexpr int32_t kTimeoutMs = 4000;
-constexpr int32_t kCloseSession = -11;
 constexpr int32_t kPasswordBytes = 16;
 /// Of a ConnectResponse with its length; a 41st only comes to those who asked with a 45th.
 constexpr size_t kAnswerBytes = 40;
@@ -58,20 +57,14 @@ std::string handshake(const SessionKey& key) {
 }
 
 /// A header without a body: xid and type.
-std::string closing() {
-  std::string bytes;
-  put(bytes, int32_t{8});
-  put(bytes, int32_t{1});
-  put(bytes, kCloseSession);
-  return bytes;
-}
+std::string closing() { return encode_buffer(request_header(1, OpCode::kCloseSession)); }
 
 /// AuthPacket with its header and length; empty without credentials.
 std::string digest_login(const std::string& credentials) {
   constexpr int32_t kAuthXid = -4;
   if (credentials.empty()) return "";
-  return encode_buffer(encode_int(kAuthXid) + encode_int(static_cast<int32_t>(OpCode::kAuth)) + encode_int(0) +
-                       encode_buffer("digest") + encode_buffer(credentials));
+  return encode_buffer(request_header(kAuthXid, OpCode::kAuth) + encode_int(0) + encode_buffer("digest") +
+                       encode_buffer(credentials));
 }
 
 /// ConnectResponse: 36 or 37 bytes (3.4 added a flag), protocolVersion 0.

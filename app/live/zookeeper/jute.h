@@ -23,14 +23,9 @@ class JuteReader {
 
   /// A string or a buffer.
   std::string text() {
-    const int32_t length = i32();
-    if (length <= 0) return "";
-    if (static_cast<size_t>(length) > bytes_.size() - at_) {
-      ok_ = false;
-      return "";
-    }
-    at_ += static_cast<size_t>(length);
-    return bytes_.substr(at_ - static_cast<size_t>(length), static_cast<size_t>(length));
+    const auto length = static_cast<size_t>(count());
+    at_ += length;
+    return bytes_.substr(at_ - length, length);
   }
 
   /// The number of a vector's elements; never more than there are bytes left.

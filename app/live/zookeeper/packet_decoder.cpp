@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "live/zookeeper/jute.h"
+#include "live/zookeeper/zookeeper_request.h"
 
 namespace lockstep::live {
 namespace {
@@ -21,11 +22,7 @@ DecodedPacket malformed_request() {
 /// Reads the rest of a CreateRequest. Flags 1 to 3 are ephemeral, sequential and both.
 bool is_ephemeral_or_sequential(JuteReader& in) {
   in.text();  // data
-  for (int32_t acls = in.count(); acls > 0 && in.ok(); --acls) {
-    in.i32();   // permissions
-    in.text();  // scheme
-    in.text();  // id
-  }
+  decode_acl(in);
   const int32_t flags = in.i32();
   return flags >= 1 && flags <= 3;
 }

@@ -37,7 +37,7 @@ class Asking {
     ServerWords::Server& told = words_.servers[index_];
     told.sessions = ask("cons", answer);
     if (told.sessions) take_cons(answer, index_, words_);
-    if (silent_ || !ask("wchs", answer)) return;
+    if (answer.empty() || !ask("wchs", answer)) return;
     if (number_behind(answer, "Total watches:") > kWatchesMax) return miss("wchp", NotTold::Why::kTooMuch);
     told.watches = ask("wchp", answer);
     if (told.watches) take_wchp(answer, words_);
@@ -47,8 +47,7 @@ class Asking {
   bool ask(const std::string& word, std::string& answer) {
     answer = four_letter_word(server_, word, patience_us_);
     words_.bytes += answer.size();
-    silent_ = answer.empty();
-    if (silent_) {
+    if (answer.empty()) {
       miss(word, NotTold::Why::kNoAnswer);
       return false;
     }
@@ -63,7 +62,6 @@ class Asking {
   size_t index_;
   TimeUs patience_us_;
   ServerWords& words_;
-  bool silent_ = false;
 };
 
 /// How many servers the ensemble has; one more than `known` if it does not tell.

@@ -6,6 +6,7 @@
 
 #include "i18n/messages.h"
 #include "live/zookeeper/jute.h"
+#include "live/zookeeper/zookeeper_request.h"
 #include "platform/shared_file.h"
 
 namespace lockstep::live {
@@ -45,20 +46,11 @@ uint32_t adler32(const std::string& bytes) {
   return (b << 16) | a;
 }
 
-void skip_acl(JuteReader& in) {
-  const int32_t entries = in.count();
-  for (int32_t i = 0; i < entries && in.ok(); ++i) {
-    in.i32();
-    in.text();
-    in.text();
-  }
-}
-
 void read_create(JuteReader& in, int32_t op, Txn& txn) {
   txn.kind = TxnKind::kCreate;
   txn.path = in.text();
   txn.data = in.text();
-  skip_acl(in);
+  decode_acl(in);
   if (op == kOpCreate || op == kOpCreate2) txn.ephemeral = in.boolean();
   txn.parent_cversion = in.i32();
   if (op == kOpCreateTtl) in.i64();

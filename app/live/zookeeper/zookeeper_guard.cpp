@@ -52,10 +52,6 @@ bool send_packet(const Descriptor& socket, const std::string& packet) {
   return send_all(socket.get(), encode_buffer(packet), kGuardTimeout);
 }
 
-std::string request_header(int32_t xid, OpCode code) {
-  return encode_int(xid) + encode_int(static_cast<int32_t>(code));
-}
-
 /// Whether the run could still delete its children of a znode with this ACL, using the credentials of its clients.
 bool allows_cleanup(const std::vector<zk::Acl>& acl, bool has_children) {
   bool needs_delete = has_children;

@@ -1,7 +1,5 @@
 #include "live/zookeeper/zookeeper_request.h"
 
-#include <utility>
-
 #include "live/zookeeper/jute.h"
 
 namespace lockstep::live {
@@ -14,12 +12,6 @@ constexpr int32_t kFlagEphemeralSequential = 3;
 constexpr int32_t kFlagSequentialTtl = 6;
 /// The type of every result of a failed multi.
 constexpr int32_t kErrorResult = -1;
-
-std::vector<zk::Acl> decode_acl(JuteReader& in) {
-  std::vector<zk::Acl> acl;
-  for (int32_t left = in.count(); left > 0 && in.ok(); --left) acl.push_back({in.i32(), {in.text(), in.text()}});
-  return acl;
-}
 
 bool decode_write(OpCode code, JuteReader& in, std::vector<DecodedWrite>& writes) {
   DecodedWrite& write = writes.emplace_back();
@@ -150,6 +142,12 @@ zk::Stat decode_stat(JuteReader& in) {
           .pzxid = in.i64()};
 }
 
+std::vector<zk::Acl> decode_acl(JuteReader& in) {
+  std::vector<zk::Acl> acl;
+  for (int32_t left = in.count(); left > 0 && in.ok(); --left) acl.push_back({in.i32(), {in.text(), in.text()}});
+  return acl;
+}
+
 std::string encode_int(int32_t number) {
   std::string bytes;
   for (int shift = 24; shift >= 0; shift -= 8) bytes += static_cast<char>(static_cast<uint32_t>(number) >> shift);
@@ -157,5 +155,9 @@ std::string encode_int(int32_t number) {
 }
 
 std::string encode_buffer(const std::string& bytes) { return encode_int(static_cast<int32_t>(bytes.size())) + bytes; }
+
+std::string request_header(int32_t xid, OpCode code) {
+  return encode_int(xid) + encode_int(static_cast<int32_t>(code));
+}
 
 }  // namespace lockstep::live

@@ -74,8 +74,10 @@ DecodedReply decode_reply(const std::string& packet, const DecodedRequest& reque
 std::string encode_int(int32_t number);
 /// `bytes` with a length prefix: a string, a buffer or a whole packet.
 std::string encode_buffer(const std::string& bytes);
+std::string request_header(int32_t xid, OpCode code);
 
 class JuteReader;
 zk::Stat decode_stat(JuteReader& in);
+std::vector<zk::Acl> decode_acl(JuteReader& in);
 
 }  // namespace lockstep::live
