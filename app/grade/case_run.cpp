@@ -76,7 +76,7 @@ class CaseRun {
       case Verb::kAwaitTimeout: return await_timeout(bed_[step.clients[0]]);
       case Verb::kCheckReleased: return check_released(bed_[step.clients[0]]);
       case Verb::kOutlastWaits: return outlast_waits(bed_[step.clients[0]]);
-      case Verb::kCheckThreads: return check_threads(bed_[step.clients[0]]);
+      case Verb::kCheckThreads: return run_second_thread(bed_[step.clients[0]]);
       case Verb::kRecord: bed_[step.clients[0]].recorded.emplace_back(); return;
       case Verb::kAwaitSessionEnd:
         return await(step.clients, [&](const Contender& one) { return !bed_.has_session(one); });
@@ -240,8 +240,7 @@ class CaseRun {
       passed_ = {.verdict = Verdict::kPass, .what = i18n::both("grade.pass.still_waiting"), .skip = Skip::kLongerWait};
   }
 
-  /// Some correct locks are meant for one thread, so a finding is a failure only if the class promises more.
-  void check_threads(const Contender& one) {
+  void run_second_thread(const Contender& one) {
     const live::ExternalClient& client = one.client;
     if (!client.has_note("threads")) {
       finding_ = skipped("grade.skip.no_threads");
@@ -256,21 +255,7 @@ class CaseRun {
       await_released(client.id());
     }
     if (finding_ && finding_->verdict == Verdict::kSkipped) return;
-    const auto stays = [&](const std::string& node) { return bed_.truth().has(node); };
-    std::string_view what;
-    const bool still_holds = client.has_note("second");
-    if (std::any_of(one.confirmed.begin(), one.confirmed.end(), stays) != still_holds)
-      what = still_holds ? "grade.found.threads_closed" : "grade.found.threads_leak";
-    if (!client.finished()) what = "grade.found.threads_stuck";
-    if (client.has_note("overlap")) what = "grade.found.threads_overlap";
-    if (what.empty()) return;
-    const bool must_share = client.has_note("shared");
-    finding_ = Finding{.verdict = must_share ? Verdict::kFail : Verdict::kWarn,
-                       .what = i18n::both("grade.two_sentences", i18n::both(what),
-                                          i18n::both(must_share ? "grade.fact.shared" : "grade.fact.unshared")),
-                       .event = {client.id()},
-                       .fix = still_holds ? "grade.fix.reuse" : "grade.fix.threads",
-                       .blames_create = true};
+    if (auto found = check_threads(bed_, one)) finding_ = std::move(found);
   }
 
   std::string_view fix_for(const Finding& found, const Contender& one) const {

@@ -269,4 +269,23 @@ std::optional<Finding> check_wake_ups(const Testbed& bed, std::string_view waite
   return Finding{Verdict::kWarn, both("grade.found.herd", woken.size()), {woken.back(), EventKind::kWatchFired}};
 }
 
+std::optional<Finding> check_threads(const Testbed& bed, const Contender& one) {
+  const live::ExternalClient& client = one.client;
+  const auto stays = [&](const std::string& node) { return bed.truth().has(node); };
+  std::string_view what;
+  const bool still_holds = client.has_note("second");
+  if (std::any_of(one.confirmed.begin(), one.confirmed.end(), stays) != still_holds)
+    what = still_holds ? "grade.found.threads_closed" : "grade.found.threads_leak";
+  if (!client.finished()) what = "grade.found.threads_stuck";
+  if (client.has_note("overlap")) what = "grade.found.threads_overlap";
+  if (what.empty()) return std::nullopt;
+  const bool must_share = client.has_note("shared");
+  return Finding{
+      .verdict = must_share ? Verdict::kFail : Verdict::kWarn,
+      .what = both("grade.two_sentences", both(what), both(must_share ? "grade.fact.shared" : "grade.fact.unshared")),
+      .event = {client.id()},
+      .fix = still_holds ? "grade.fix.reuse" : "grade.fix.threads",
+      .blames_create = true};
+}
+
 }  // namespace lockstep::grade

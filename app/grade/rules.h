@@ -43,5 +43,7 @@ std::optional<Finding> check_tokens(const Contender& old_holder, const Contender
 std::optional<Finding> check_token_order(const Testbed& bed);
 /// Counts only the wake-ups that the previous holder caused.
 std::optional<Finding> check_wake_ups(const Testbed& bed, std::string_view waiters);
+/// Some correct locks are meant for one thread, so a finding is a failure only if the class promises more.
+std::optional<Finding> check_threads(const Testbed& bed, const Contender& one);
 
 }  // namespace lockstep::grade
