@@ -138,6 +138,11 @@ bool has_zip_extension(std::string_view name) {
                     [](char lower, char any) { return lower == std::tolower(static_cast<unsigned char>(any)); });
 }
 
+bool is_zip_file(const std::string& path) {
+  std::error_code error;
+  return has_zip_extension(path) && std::filesystem::is_regular_file(path, error);
+}
+
 scenario::Result<std::vector<ZipFile>> read_zip(const std::string& path, uint64_t file_bytes_max) {
   return ZipReader(path, file_bytes_max).read();
 }

@@ -16,6 +16,7 @@ struct ZipFile {
 };
 
 bool has_zip_extension(std::string_view name);
+bool is_zip_file(const std::string& path);
 
 /// Includes the files of nested zips, but not those of tools, such as .git. A file that is damaged or larger than
 /// `file_bytes_max`, or a nested zip that cannot be read, has a problem as its content. Sorted by name.

@@ -9,7 +9,6 @@
 
 #include "grade/diagnosis/causes.h"
 #include "i18n/messages.h"
-#include "platform/system.h"
 #include "platform/typed_command.h"
 
 namespace lockstep::grade {

@@ -3,7 +3,6 @@
 #include <filesystem>
 #include <ostream>
 
-#include "archive/zip_reader.h"
 #include "i18n/messages.h"
 #include "platform/output.h"
 
@@ -13,11 +12,6 @@ namespace {
 constexpr uint64_t kZippedFileBytesMax = 4 << 20;
 
 }  // namespace
-
-bool is_zip_file(const std::string& path) {
-  std::error_code error;
-  return archive::has_zip_extension(path) && std::filesystem::is_regular_file(path, error);
-}
 
 scenario::Result<std::vector<std::string>> list_zip(const std::string& path) {
   const auto files = archive::read_zip(path, kZippedFileBytesMax);

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "archive/zip_reader.h"
 #include "base/problem.h"
 
 namespace lockstep::grade {
@@ -14,6 +15,6 @@ scenario::Result<std::string> unpack_input(const std::string& path, const std::s
 /// The relative paths of all files in the zip and in its nested zips.
 scenario::Result<std::vector<std::string>> list_zip(const std::string& path);
 
-bool is_zip_file(const std::string& path);
+using archive::is_zip_file;
 
 }  // namespace lockstep::grade

@@ -402,9 +402,7 @@ std::string adapted_sources(const std::string& text) {
 
 bool passes_placeholder(const std::string& marked_line) {
   const std::string code = marked_line.substr(0, marked_line.find(kCheckMark));
-  const Words placeholders = {"=None,", "=None)", "(null,", "(null)", " null,", " null)"};
-  return std::any_of(placeholders.begin(), placeholders.end(),
-                     [&](const std::string& one) { return code.find(one) != std::string::npos; });
+  return has_any(code, {"=None,", "=None)", "(null,", "(null)", " null,", " null)"});
 }
 
 Words marked_lines(const std::string& text) {
@@ -412,9 +410,7 @@ Words marked_lines(const std::string& text) {
   const Words lines = split(text, '\n');
   for (size_t index = 0; index < lines.size(); ++index) {
     const std::string& line = lines[index];
-    if (line.find("//" + std::string(kCheckMark)) == std::string::npos &&
-        line.find("#" + std::string(kCheckMark)) == std::string::npos)
-      continue;
+    if (!has_any(line, {"//" + std::string(kCheckMark), "#" + std::string(kCheckMark)})) continue;
     const size_t start = line.find_first_not_of(' ');
     marked.push_back(fmt::format("{}: {}", index + 1, shown_code(line.substr(start, line.find('\r') - start))));
   }

@@ -162,15 +162,11 @@ bool ArgumentChooser::fills_template(const std::string& name, bool by_position) 
   for (const size_t at : uses) {
     placeholders.push_back("/{self." + tokens_[at] + "}");
     for (size_t distance = 2; by_position && distance <= 6; ++distance) {
-      const std::string& text = before(at, distance);
-      if (text.find("/%s") != std::string::npos || text.find("/{}") != std::string::npos) return true;
+      if (has_any(before(at, distance), {"/%s", "/{}"})) return true;
     }
   }
-  return std::any_of(tokens_.begin(), tokens_.end(), [&](const std::string& token) {
-    return token[0] == '"' &&
-           std::any_of(placeholders.begin(), placeholders.end(),
-                       [&](const std::string& placeholder) { return token.find(placeholder) != std::string::npos; });
-  });
+  return std::any_of(tokens_.begin(), tokens_.end(),
+                     [&](const std::string& token) { return token[0] == '"' && has_any(token, placeholders); });
 }
 
 bool ArgumentChooser::uses_default_watcher() const {

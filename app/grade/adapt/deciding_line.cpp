@@ -16,11 +16,6 @@ std::string code_of(const std::string& line) {
                                                          : code.substr(0, std::min(code.find("//"), code.find('#')));
 }
 
-bool has_any(const std::string& code, const Words& parts) {
-  return std::any_of(parts.begin(), parts.end(),
-                     [&](const auto& part) { return code.find(part) != std::string::npos; });
-}
-
 /// The line that declares the frame's function, or else the frame's own.
 size_t function_start(const StackLine& frame) {
   for (size_t index = frame.index; index-- > 0;) {

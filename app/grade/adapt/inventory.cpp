@@ -32,6 +32,11 @@ std::vector<size_t> Inventory::closure(size_t file) const {
   return found;
 }
 
+bool Inventory::reaches(size_t file, size_t other) const {
+  const std::vector<size_t> all = closure(file);
+  return std::find(all.begin(), all.end(), other) != all.end();
+}
+
 bool Inventory::mentions(size_t file, std::string_view text) const {
   const std::vector<size_t> all = closure(file);
   return std::any_of(all.begin(), all.end(),
@@ -105,6 +110,11 @@ bool contains(const Words& words, std::string_view word) {
 
 bool contains_any(const Words& words, const Words& wanted) {
   return std::find_first_of(words.begin(), words.end(), wanted.begin(), wanted.end()) != words.end();
+}
+
+bool has_any(const std::string& text, const Words& parts) {
+  return std::any_of(parts.begin(), parts.end(),
+                     [&](const auto& part) { return text.find(part) != std::string::npos; });
 }
 
 Words words_of(std::string_view identifier) {

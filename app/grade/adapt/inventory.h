@@ -53,6 +53,8 @@ struct Inventory {
 
   /// The file, followed by those that it uses directly or indirectly.
   std::vector<size_t> closure(size_t file) const;
+  /// Whether `other` is in the closure.
+  bool reaches(size_t file, size_t other) const;
   /// Whether the text occurs in the closure.
   bool mentions(size_t file, std::string_view text) const;
 };
@@ -67,6 +69,8 @@ Words split(std::string_view text, char separator);
 std::string join(const Words& words, std::string_view separator);
 bool contains(const Words& words, std::string_view word);
 bool contains_any(const Words& words, const Words& wanted);
+/// Whether any of the parts occurs in the text.
+bool has_any(const std::string& text, const Words& parts);
 /// "tryZKLock" and "try_zk_lock" both give "try", "zk" and "lock".
 Words words_of(std::string_view identifier);
 

@@ -135,9 +135,8 @@ class CallPlanner {
 
   /// The user's class of this name among those that this class uses; nullptr if there is none.
   const Class* own_class(const std::string& name) const {
-    const std::vector<size_t> visible = inventory_.closure(type_.file);
     const auto found = std::find_if(inventory_.classes.begin(), inventory_.classes.end(), [&](const Class& other) {
-      return other.simple_name() == name && std::count(visible.begin(), visible.end(), other.file) > 0;
+      return other.simple_name() == name && inventory_.reaches(type_.file, other.file);
     });
     return !java_ || found == inventory_.classes.end() ? nullptr : &*found;
   }
@@ -398,8 +397,7 @@ Words PlanStep::guesses() const {
 bool supplies_connection(const std::string& steps) {
   const Words signs = {"=ZooKeeper",         "=CuratorFramework", "=unstarted",        "=ZkClient",
                        "=InterProcessMutex", "=KazooClient",      "=$LOCKSTEP_CONNECT"};
-  return std::any_of(signs.begin(), signs.end(),
-                     [&](const std::string& sign) { return steps.find(sign) != std::string::npos; });
+  return has_any(steps, signs);
 }
 
 LockCalls draft_calls(const Inventory& inventory, const Class& type, const std::string& lock,

@@ -91,7 +91,6 @@ std::vector<Method> library_methods(const std::string& base, bool java) {
 }  // namespace
 
 std::vector<Method> methods_of(const Inventory& inventory, const Class& type) {
-  const std::vector<size_t> visible = inventory.closure(type.file);
   std::vector<Method> methods = type.methods;
   const auto inherit = [&](const std::vector<Method>& inherited) {
     for (const Method& method : inherited) {
@@ -109,7 +108,7 @@ std::vector<Method> methods_of(const Inventory& inventory, const Class& type) {
     for (const std::string& name : lineage[next]->bases) {
       const auto base = std::find_if(inventory.classes.begin(), inventory.classes.end(), [&](const Class& other) {
         return other.simple_name() == name && !contains(other.flags, "module") &&
-               std::find(visible.begin(), visible.end(), other.file) != visible.end() &&
+               inventory.reaches(type.file, other.file) &&
                std::find(lineage.begin(), lineage.end(), &other) == lineage.end();
       });
       inherit(base == inventory.classes.end() ? library_methods(name, inventory.java) : base->methods);

@@ -73,9 +73,8 @@ class Planner {
   const std::optional<Plan>& draft() const { return draft_; }
 
   std::optional<Plan> plan_inner_class(const Plan& program) {
-    const std::vector<size_t> used = inventory_.closure(program.file);
     Classes locks = where(eligible_classes(), [&](const Class& type) {
-      return is_lock(type) && std::find(used.begin(), used.end(), type.file) != used.end();
+      return is_lock(type) && inventory_.reaches(program.file, type.file);
     });
     prefer(locks, [](const Class& type) { return !contains(type.flags, "module"); });
     leave_out_parts(locks);
@@ -127,11 +126,10 @@ class Planner {
   void leave_out_parts(Classes& locks) const {
     const Classes all = locks;
     const auto is_part_of = [&](const Class& type, const Class& other) {
-      const std::vector<size_t> used = inventory_.closure(other.file);
       const bool is_hidden = inventory_.java ? !contains(type.flags, "public") : type.simple_name().starts_with('_');
       return contains(other.bases, type.simple_name()) ||
              (is_hidden && (!inventory_.java || contains(other.flags, "public")) &&
-              std::count(used.begin(), used.end(), type.file) > 0);
+              inventory_.reaches(other.file, type.file));
     };
     prefer(locks, [&](const Class& type) {
       return std::none_of(all.begin(), all.end(),

@@ -32,11 +32,8 @@ void append_tokens(std::string_view text, bool java, Words& tokens) {
 }
 
 bool has_name_with(const Words& tokens, const Words& parts) {
-  return std::any_of(tokens.begin(), tokens.end(), [&](const std::string& token) {
-    return token[0] != '"' && std::any_of(parts.begin(), parts.end(), [&](const std::string& part) {
-             return token.find(part) != std::string::npos;
-           });
-  });
+  return std::any_of(tokens.begin(), tokens.end(),
+                     [&](const std::string& token) { return token[0] != '"' && has_any(token, parts); });
 }
 
 }  // namespace

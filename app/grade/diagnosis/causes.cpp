@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "grade/adapt/inventory.h"
+#include "grade/passed_cases.h"
 #include "i18n/messages.h"
 #include "trace/summary/lock_bugs.h"
 
@@ -96,10 +97,7 @@ std::string brief_text(const grade::Report& report, i18n::Language language, con
   for (const Cause& cause : causes_of(report))
     text += fmt::format("{}. {}", ++number, entry_text(cause, language, program));
   if (number > 0) text = i18n::tr(language, "grade.cause.title") + "\n" + text + "\n";
-  std::vector<std::string> ids;
-  for (const CaseResult& result : report.cases) {
-    if (result.verdict == Verdict::kPass) ids.push_back(result.id);
-  }
+  std::vector<std::string> ids = grade::passed_cases(report);
   if (!ids.empty())
     text += fmt::format("{}  {}\n", grade::label_of(Verdict::kPass, language), join(std::exchange(ids, {}), ", "));
   for (size_t index = 0; index < report.cases.size(); ++index) {
