@@ -1,7 +1,6 @@
 #include "classroom/class_recording.h"
 
 #include <cerrno>
-#include <filesystem>
 #include <nlohmann/json.hpp>
 #include <system_error>
 #include <utility>

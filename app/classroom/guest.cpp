@@ -10,6 +10,7 @@
 
 #include "classroom/guest_host.h"
 #include "classroom/join_json.h"
+#include "classroom/phone_server.h"
 #include "i18n/messages.h"
 #include "live/system/descriptor_io.h"
 #include "live/system/environment.h"
@@ -45,8 +46,7 @@ scenario::Result<ClassLink> link_of(const std::string& text) {
 }
 
 std::string text_of(const httplib::Result& answer, const char* member) {
-  const json body = answer ? json::parse(answer->body, nullptr, false) : json();
-  return body.is_object() && body.contains(member) && body[member].is_string() ? body[member].get<std::string>() : "";
+  return answer ? classroom::string_member(json::parse(answer->body, nullptr, false), member) : "";
 }
 
 Problem no_seat(const ClassLink& link, const std::string& name, const httplib::Result& answer) {

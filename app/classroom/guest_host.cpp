@@ -18,15 +18,11 @@ constexpr TimeUs kGuestCloseTimeout = 2 * kSecond;
 
 }  // namespace
 
-struct GuestHost::Network {
-  asio::io_context io;
-};
-
 GuestHost::GuestHost(Descriptor connection, Address door, std::string key, std::string program)
     : connection_(std::move(connection)),
       door_(std::move(door)),
       key_(std::move(key)),
-      network_(std::make_unique<Network>()),
+      io_(std::make_unique<asio::io_context>()),
       process_(own_workplace(std::move(program))) {}
 
 GuestHost::~GuestHost() = default;
@@ -34,8 +30,8 @@ GuestHost::~GuestHost() = default;
 void GuestHost::run(const std::atomic<bool>& quits) {
   ask_time();
   while (!quits && hear_run()) {
-    network_->io.restart();
-    network_->io.run_for(kRound);
+    io_->restart();
+    io_->run_for(kRound);
     hear_process();
   }
   // Its session is closed, if that can be: the ways are still open.
@@ -43,8 +39,8 @@ void GuestHost::run(const std::atomic<bool>& quits) {
   process_->signal(kSignalContinue);
   const TimeUs until = monotonic_us() + kGuestCloseTimeout;
   while (process_->running() && monotonic_us() < until) {
-    network_->io.restart();
-    network_->io.run_for(kRound);
+    io_->restart();
+    io_->run_for(kRound);
     process_->poll();
   }
   process_->stop(0);
@@ -94,8 +90,7 @@ std::string GuestHost::way_to(const std::string& addresses) {
   const auto there = addresses_of(addresses, "class");
   if (!there) return here;
   for (const Address& one : there.value()) {
-    ways_.emplace_back(network_->io,
-                       RelayOptions{.upstream = door_, .preface = to_line(GuestLine{key_, one.port}) + "\n"});
+    ways_.emplace_back(*io_, RelayOptions{.upstream = door_, .preface = to_line(GuestLine{key_, one.port}) + "\n"});
     here += (here.empty() ? "" : ",") + to_text(Address{.port = ways_.back().port()});
   }
   return here;

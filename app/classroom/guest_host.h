@@ -37,8 +37,7 @@ class GuestHost {
   Address door_;
   std::string key_;
   LineBuffer lines_;
-  struct Network;  // asio's context
-  std::unique_ptr<Network> network_;
+  std::unique_ptr<asio::io_context> io_;
   std::vector<Relay> ways_;
   std::unique_ptr<Workplace> process_;
   TimeUs asked_us_ = 0;  // when the time was asked for, by our clock

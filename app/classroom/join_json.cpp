@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 #include <string_view>
 
+#include "classroom/phone_server.h"
 #include "live/system/client_name.h"
 
 namespace lockstep::live {
@@ -30,8 +31,7 @@ json ballot_to_json(const BallotPage& ballot) {
 }
 
 std::string text_in(const json& object, const char* member) {
-  const auto found = object.find(member);
-  return found != object.end() && found->is_string() ? printable_with_names(found->get<std::string>(), kCharactersMax) : "";
+  return printable_with_names(classroom::string_member(object, member), kCharactersMax);
 }
 
 bool is_true(const json& object, const char* member) {

@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "classroom/join_json.h"
-#include "classroom/phone_server.h"
 #include "live/system/monotonic.h"
 
 namespace lockstep::live {
@@ -90,13 +89,6 @@ class QueueActivity final : public classroom::PhoneActivity {
 
 }  // namespace
 
-struct WebDoor::State {
-  std::unique_ptr<classroom::PhoneServer> server;
-};
-
-WebDoor::WebDoor() : state_(std::make_unique<State>()) {}
-WebDoor::~WebDoor() = default;
-
 scenario::Result<std::unique_ptr<WebDoor>> WebDoor::open(std::shared_ptr<Seats> seats, const std::string& address,
                                                          uint16_t port) {
   auto server =
@@ -104,8 +96,7 @@ scenario::Result<std::unique_ptr<WebDoor>> WebDoor::open(std::shared_ptr<Seats> 
                                    {.address = address, .port = port, .mode = "queue", .participants_max = kSeatsMax});
   if (!server) return server.problems();
   std::unique_ptr<WebDoor> door(new WebDoor);
-  door->link_ = server.value()->link();
-  door->state_->server = std::move(server.value());
+  door->server_ = std::move(server.value());
   return door;
 }
 

@@ -18,6 +18,7 @@
 #include <string>
 
 #include "base/problem.h"
+#include "classroom/phone_server.h"
 #include "classroom/seats.h"
 
 namespace lockstep::live {
@@ -27,17 +28,15 @@ class WebDoor {
   /// Listens at `address`, an address of this machine, in threads of its own.
   static scenario::Result<std::unique_ptr<WebDoor>> open(std::shared_ptr<Seats> seats, const std::string& address,
                                                          uint16_t port);
-  ~WebDoor();
+  ~WebDoor() = default;
 
   /// "http://192.168.1.5:8080/k7fq3m"
-  const std::string& link() const { return link_; }
+  const std::string& link() const { return server_->link(); }
 
  private:
-  struct State;
-  WebDoor();
+  WebDoor() = default;
 
-  std::string link_;
-  std::unique_ptr<State> state_;
+  std::unique_ptr<classroom::PhoneServer> server_;
 };
 
 }  // namespace lockstep::live
