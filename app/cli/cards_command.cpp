@@ -9,10 +9,9 @@ namespace lockstep {
 int cards_command(const CardsCommand& command) {
   const scenario::Result<std::vector<course::Topic>> topics = read_topics();
   if (!topics) return complain(topics.problems());
-  const auto problems = put_out(command.out, [&](std::ostream& out) {
+  return exit_code_for(put_out(command.out, [&](std::ostream& out) {
     course::write_cards(topics.value(), command.format, command.language == trace::Language::kZh, out);
-  });
-  return problems.empty() ? kExitDone : complain(problems);
+  }));
 }
 
 void declare_cards(cli::Command& command) {

@@ -4,7 +4,6 @@
 #include "cli/command_line.h"
 #include "cli/commands.h"
 #include "cli/shared_options.h"
-#include "cli/subject.h"
 #include "course/assessment/checkpoint_report.h"
 #include "course/lesson/released_course.h"
 
@@ -31,14 +30,13 @@ scenario::Result<course::Checkpoint> requested_checkpoint(const CheckpointComman
 int checkpoint_command(const CheckpointCommand& command) {
   const scenario::Result<course::Checkpoint> checkpoint = requested_checkpoint(command);
   if (!checkpoint) return complain(checkpoint.problems());
-  const auto problems = put_out("", [&](std::ostream& out) {
+  return exit_code_for(put_out("", [&](std::ostream& out) {
     if (command.format == Output::kJson) {
       out << course::checkpoint_to_json(checkpoint.value(), command.answers, command.language).dump(2) << '\n';
     } else {
       course::write_checkpoint(checkpoint.value(), command.answers, command.language, out);
     }
-  });
-  return problems.empty() ? kExitDone : complain(problems);
+  }));
 }
 
 }  // namespace

@@ -45,6 +45,9 @@ int complain(const std::vector<Problem>& problems) {
   return code;
 }
 
+int exit_code_for(const std::vector<Problem>& problems) { return problems.empty() ? kExitDone : complain(problems); }
+int exit_code_for(const std::optional<Problem>& problem) { return problem ? complain({*problem}) : kExitDone; }
+
 void print_notice(const std::string& text) { std::cerr << "lockstep: " << text << "\n"; }
 
 Problem missing_part(const std::string& what, Part part) {

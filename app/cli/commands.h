@@ -197,6 +197,9 @@ std::vector<scenario::Problem> put_out(const std::string& path, const std::funct
 
 /// Prints problems to stderr, and gives the exit code that they call for.
 int complain(const std::vector<scenario::Problem>& problems);
+/// Like complain(), but returns kExitDone if there is no problem.
+int exit_code_for(const std::vector<scenario::Problem>& problems);
+int exit_code_for(const std::optional<scenario::Problem>& problem);
 
 /// Prints "lockstep: TEXT" to stderr.
 void print_notice(const std::string& text);

@@ -14,7 +14,6 @@
 namespace lockstep {
 namespace {
 
-using scenario::Problem;
 using scenario::Result;
 
 /// A recording of a live run: one that the file holds, or one that is made now.

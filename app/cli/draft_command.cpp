@@ -53,8 +53,7 @@ int draft_command(const DraftCommand& command) {
   head.id = id_in(command.out);
   const Result<nlohmann::json> draft = course::draft_of(story.value(), head);
   if (!draft) return about_file(draft.problems());
-  const auto problems = put_out(command.out, [&](std::ostream& out) { out << course::written(draft.value()); });
-  return problems.empty() ? kExitDone : complain(problems);
+  return exit_code_for(put_out(command.out, [&](std::ostream& out) { out << course::written(draft.value()); }));
 }
 
 void declare_draft(cli::Command& command) {

@@ -21,7 +21,6 @@
 
 namespace lockstep {
 
-using scenario::Problem;
 using scenario::Result;
 
 namespace {
@@ -30,9 +29,8 @@ int checkpoint_storyboard_command(const DrawCommand& command) {
   const auto checkpoint = course::make_checkpoint(command.file.substr(course::kCheckpointScheme.size()),
                                                   command.seed.value_or(lecture::kDefaultCheckpointSeed));
   if (!checkpoint) return complain(checkpoint.problems());
-  const auto problem = picture::write_checkpoint_storyboard(
-      checkpoint.value(), {command.size, command.theme, command.language}, command.out);
-  return problem ? complain({*problem}) : kExitDone;
+  return exit_code_for(picture::write_checkpoint_storyboard(
+      checkpoint.value(), {command.size, command.theme, command.language}, command.out));
 }
 
 int storyboard_command(const DrawCommand& command) {
@@ -51,14 +49,13 @@ int storyboard_command(const DrawCommand& command) {
     if (!run) return complain(run.problems());
     if (!storyboard::fits_picture(run.value()))
       return complain({{command.file, "", i18n::diagnostic("cli.no_picture")}});
-    const auto problem =
-        picture::write_run_storyboard(run.value(), {command.size, command.theme, command.language}, command.out);
-    return problem ? complain({*problem}) : kExitDone;
+    return exit_code_for(
+        picture::write_run_storyboard(run.value(), {command.size, command.theme, command.language}, command.out));
   }
   if (lesson == nullptr || !storyboard::is_directed(*lesson))
     return complain({{command.file, "", i18n::diagnostic("cli.draw.needs_pictures")}});
-  const auto problem = picture::write_storyboard(*lesson, {command.size, command.theme, command.language}, command.out);
-  return problem ? complain({*problem}) : kExitDone;
+  return exit_code_for(
+      picture::write_storyboard(*lesson, {command.size, command.theme, command.language}, command.out));
 }
 
 }  // namespace
@@ -102,8 +99,7 @@ int draw_command(const DrawCommand& command) {
   const scene::Scene scene = command.at.starts_with("step:") && storyboard::is_directed(*lesson)
                                  ? step_picture()
                                  : picture::picture_of(trace.value(), index.value(), measure, options);
-  const std::optional<Problem> problem = picture::draw(scene, scene::palette_of(command.theme), command.out);
-  return problem ? complain({*problem}) : kExitDone;
+  return exit_code_for(picture::draw(scene, scene::palette_of(command.theme), command.out));
 }
 
 }  // namespace lockstep

@@ -17,8 +17,7 @@ void declare_generate(cli::Command& command) {
     i18n::set_program_name("lockstep");  // These files are for an installed copy.
     cli::Commands commands;
     declare_commands(commands);
-    const auto problems = put_out({}, [&](std::ostream& out) { write(commands, out); });
-    return problems.empty() ? kExitDone : complain(problems);
+    return exit_code_for(put_out({}, [&](std::ostream& out) { write(commands, out); }));
   };
 }
 

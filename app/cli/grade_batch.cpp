@@ -107,8 +107,7 @@ int grade_students(const std::vector<grade::Student>& students, const grade::Gra
 int write_gradescope(const grade::Report& report, const std::string& out, i18n::Language language) {
   const std::string json = grade::to_gradescope(report, language);
   if (const auto problem = save_report(std::filesystem::path(out) / "results.json", json)) return complain({*problem});
-  const auto problems = put_out("", [&](std::ostream& stream) { stream << json; });
-  return problems.empty() ? kExitDone : complain(problems);
+  return exit_code_for(put_out("", [&](std::ostream& stream) { stream << json; }));
 }
 
 }  // namespace lockstep::cli

@@ -35,18 +35,18 @@ int gradebook_command(const GradebookCommand& command) {
   }
   // The teacher may have added marks to an earlier table.
   const std::string path = command.out.empty() ? scenario::free_name("gradebook.csv") : command.out;
-  auto problems = put_out(path, [&](std::ostream& out) { out << gradebook_csv(assignment.value(), book.value()); });
+  const auto problems =
+      put_out(path, [&](std::ostream& out) { out << gradebook_csv(assignment.value(), book.value()); });
   if (!problems.empty()) return complain(problems);
   const std::string missed = most_missed_text(assignment.value(), book.value(), command.language);
   if (path == kStandardStream) {
     std::cerr << missed;
     return kExitDone;
   }
-  problems = put_out("", [&](std::ostream& out) {
+  return exit_code_for(put_out("", [&](std::ostream& out) {
     out << i18n::tr(command.language, "gradebook.written", book.value().rows.size(), path) << "\n"
         << lesson_columns_text(assignment.value(), command.language) << missed;
-  });
-  return problems.empty() ? kExitDone : complain(problems);
+  }));
 }
 
 }  // namespace

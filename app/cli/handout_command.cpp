@@ -116,8 +116,7 @@ int handout_command(const HandoutCommand& command) {
                                                                         .answer_sheet = command.answer_sheet,
                                                                         .lecture_votes = votes});
   if (!pdf) return complain(pdf.problems());
-  const auto problem = scenario::write_file(command.out, [&](std::ostream& out) { out << pdf.value(); });
-  return problem ? complain({*problem}) : kExitDone;
+  return exit_code_for(scenario::write_file(command.out, [&](std::ostream& out) { out << pdf.value(); }));
 }
 
 }  // namespace lockstep

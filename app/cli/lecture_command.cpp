@@ -57,8 +57,7 @@ scenario::Result<std::string> plan_notes(const LectureCommand& command) {
 int lecture_command(const LectureCommand& command) {
   const auto text = command.plan.empty() ? plan_list(command.language) : plan_notes(command);
   if (!text) return complain(text.problems());
-  const auto problems = put_out(command.out, [&](std::ostream& out) { out << text.value(); });
-  return problems.empty() ? kExitDone : complain(problems);
+  return exit_code_for(put_out(command.out, [&](std::ostream& out) { out << text.value(); }));
 }
 
 void check_plan_file(const std::string& file, i18n::Language language, TeachingFileReport& report) {

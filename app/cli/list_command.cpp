@@ -48,7 +48,7 @@ int list_command(const ListCommand& command) {
     }
   });
   if (!problems.empty()) return complain(problems);
-  return unreadable.empty() ? kExitDone : complain(unreadable);
+  return exit_code_for(unreadable);
 }
 
 }  // namespace

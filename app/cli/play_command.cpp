@@ -18,7 +18,6 @@
 namespace lockstep {
 namespace {
 
-using scenario::Problem;
 using scenario::Result;
 
 /// The part of a run that a diagram is to show.
@@ -69,7 +68,7 @@ int play_in_language(PlayCommand command, bool language_chosen) {
   if (!trace) return complain(trace.problems());
   const Result<trace::Span> span = span_of(trace.value(), command);
   if (!span) return complain(span.problems());
-  const std::vector<Problem> problems = put_out(command.out, [&](std::ostream& out) {
+  return exit_code_for(put_out(command.out, [&](std::ostream& out) {
     switch (command.format) {
       case Output::kText:
         (command.brief ? trace::write_key_events : trace::write_text)(trace.value(), command.language, out);
@@ -84,8 +83,7 @@ int play_in_language(PlayCommand command, bool language_chosen) {
         trace::write_metrics_csv(trace.value(), command.every_ms.value_or(0) * kMillisecond, out);
         return;
     }
-  });
-  return problems.empty() ? kExitDone : complain(problems);
+  }));
 }
 
 }  // namespace

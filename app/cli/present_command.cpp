@@ -5,7 +5,6 @@
 #include "cli/command_line.h"
 #include "cli/commands.h"
 #include "cli/shared_options.h"
-#include "cli/subject.h"
 #include "cli/vote_options.h"
 #include "cli/window.h"
 #include "course/assessment/homework_link.h"

@@ -12,7 +12,6 @@
 #include "course/drills/challenge.h"
 #include "course/lesson/reading.h"
 #include "course/review/review_catalog.h"
-#include "course/study/cards_text.h"
 #include "course/study/exercise.h"
 #include "course/study/lesson_marks.h"
 #include "course/study/path.h"
@@ -159,8 +158,7 @@ int progress_command(const ProgressCommand& command) {
   if (const auto problem = file.read()) return complain({*problem});
   if (!command.export_to.empty()) {
     const std::string text = course::progress_to_json(file.progress()).dump(1) + "\n";
-    const auto problems = put_out(command.export_to, [&](std::ostream& out) { out << text; });
-    return problems.empty() ? kExitDone : complain(problems);
+    return exit_code_for(put_out(command.export_to, [&](std::ostream& out) { out << text; }));
   }
   if (!command.import_from.empty()) {
     const Result<Progress> other = course::load_progress(command.import_from);
@@ -169,9 +167,8 @@ int progress_command(const ProgressCommand& command) {
   }
   const Result<std::vector<course::Topic>> topics = read_topics();
   if (!topics) return complain(topics.problems());
-  const auto problems =
-      put_out({}, [&](std::ostream& out) { write_summary(file.progress(), topics.value(), language, out); });
-  return problems.empty() ? kExitDone : complain(problems);
+  return exit_code_for(
+      put_out({}, [&](std::ostream& out) { write_summary(file.progress(), topics.value(), language, out); }));
 }
 
 void declare_progress(cli::Command& command) {

@@ -70,13 +70,9 @@ int record_command(const RecordCommand& command) {
   if (const auto stranger = unknown_client(trace.value(), command.chosen)) return complain({*stranger});
   if (terminal::is_terminal(terminal::Stream::kError)) film.go_on = tell_progress;
   const RemovedOnInterruption half_written(scenario::part_of(command.out));
-  if (command.storyboard) {
-    const std::optional<Problem> problem = picture::record_stops(trace.value(), film, command.out);
-    return problem ? complain({*problem}) : kExitDone;
-  }
-  const std::optional<Problem> problem = command.route ? picture::record_route(*lesson, film, command.out)
-                                                       : picture::record(trace.value(), film, command.out);
-  return problem ? complain({*problem}) : kExitDone;
+  if (command.storyboard) return exit_code_for(picture::record_stops(trace.value(), film, command.out));
+  if (command.route) return exit_code_for(picture::record_route(*lesson, film, command.out));
+  return exit_code_for(picture::record(trace.value(), film, command.out));
 }
 
 }  // namespace lockstep

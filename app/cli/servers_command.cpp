@@ -76,19 +76,14 @@ class Keeping {
   Keeping(live::ClassRun& run, const ServersCommand& command) : run_(run), command_(command) {}
 
   /// Once; after that there is nothing more to keep.
-  std::vector<scenario::Problem> keep() {
-    if (command_.out.empty() || std::exchange(kept_, true)) return {};
+  void keep() {
+    if (command_.out.empty() || std::exchange(kept_, true)) return;
     run_.run().poll();
-    auto problems = put_out(command_.out, [&](std::ostream& out) { trace::write_json_lines(run_.run().trace(), out); });
-    if (problems.empty() && command_.out != "-")
+    problems_ = put_out(command_.out, [&](std::ostream& out) { trace::write_json_lines(run_.run().trace(), out); });
+    if (problems_.empty() && command_.out != "-")
       std::cerr << i18n::tr(command_.language, "cli.servers.saved", command_.out) << "\n";
-    return problems;
   }
-  void keep_if_over() {
-    if (!run_.run().finished()) return;
-    for (auto& problem : keep()) problems_.push_back(std::move(problem));
-  }
-  std::vector<scenario::Problem>& problems() { return problems_; }
+  const std::vector<scenario::Problem>& problems() const { return problems_; }
 
  private:
   live::ClassRun& run_;
@@ -119,7 +114,7 @@ int class_command(const ServersCommand& command) {
   if (command.stage) {
     const auto ends = [&] {
       run->run().poll();  // Events would pile up while the window shows something else.
-      keeping.keep_if_over();
+      if (run->run().finished()) keeping.keep();
       if (run->run().finished()) run->seats().close();
       return signals.arrived() != 0;
     };
@@ -129,8 +124,8 @@ int class_command(const ServersCommand& command) {
     run_class(*run, signals, command.language);
   }
   auto problems = run->run().problems();
-  for (auto& problem : keeping.keep()) keeping.problems().push_back(std::move(problem));
-  for (auto& problem : keeping.problems()) problems.push_back(std::move(problem));
+  keeping.keep();
+  problems.insert(problems.end(), keeping.problems().begin(), keeping.problems().end());
   return problems.empty() ? code : complain(problems);
 }
 
@@ -143,8 +138,7 @@ int servers_command(const ServersCommand& command) {
     std::cout << (invitation ? invitation->connect : connect) << std::endl;
     if (invitation) std::cerr << "\n" << invitation_text(connect, *invitation, command.language) << std::flush;
   };
-  const auto problems = live::run_servers({.count = command.count, .bind = command.bind}, tell);
-  return problems.empty() ? kExitDone : complain(problems);
+  return exit_code_for(live::run_servers({.count = command.count, .bind = command.bind}, tell));
 }
 
 }  // namespace lockstep
@@ -158,11 +152,10 @@ int lockstep::servers_command(const ServersCommand& command) {
   if (command.web || command.stage || !command.bind.empty())
     return complain({missing_part("servers", Part::kClassroom)});
   if (!command.out.empty()) return complain({bad_argument("--out", i18n::diagnostic("cli.servers.needs_class"))});
-  const auto problems = live::run_local_servers(command.count, [](const live::Servers& servers) {
+  return exit_code_for(live::run_local_servers(command.count, [](const live::Servers& servers) {
     std::cout << servers.connect_string() << std::endl;
     return std::vector<scenario::Problem>();
-  });
-  return problems.empty() ? kExitDone : complain(problems);
+  }));
 }
 #else
 int lockstep::servers_command(const ServersCommand&) { return complain({missing_part("servers", Part::kLive)}); }

@@ -36,9 +36,8 @@ int votes_command([[maybe_unused]] const VotesCommand& command) {
   const std::string csv =
       voting::votes_csv(records.value(), command.anonymous ? voting::CsvNames::kAnonymous : voting::CsvNames::kNamed);
   const bool to_file = !command.out.empty() && command.out != "-";
-  const auto problems =
-      put_out(command.out, [&](std::ostream& out) { out << (to_file ? voting::kByteOrderMark : "") << csv; });
-  return problems.empty() ? kExitDone : complain(problems);
+  return exit_code_for(
+      put_out(command.out, [&](std::ostream& out) { out << (to_file ? voting::kByteOrderMark : "") << csv; }));
 #else
   return complain({missing_part("votes", Part::kClassroom)});
 #endif

@@ -242,8 +242,7 @@ int tell_tree(const live::LockWatchOptions& options, const WatchCommand& command
                                    {"unrecognized", tree.unrecognized}};
     text = report.dump(2, ' ', true, nlohmann::json::error_handler_t::replace) + "\n";
   }
-  const auto problems = put_out({}, [&](std::ostream& out) { out << text; });
-  return problems.empty() ? kExitDone : complain(problems);
+  return exit_code_for(put_out({}, [&](std::ostream& out) { out << text; }));
 }
 
 /// Keeps what is seen of the first directory, if somebody wants that.
@@ -277,7 +276,7 @@ class Keeper {
 
 /// The exit code of a single look.
 int once(const live::LockWatch& watch, Display& display) {
-  if (!display.show_once()) return display.problems().empty() ? kExitDone : complain(display.problems());
+  if (!display.show_once()) return exit_code_for(display.problems());
   for (size_t i = 0; i < watch.size(); ++i) {
     if (watch.directory(i).presence == live::Presence::kForbidden) return kExitEnvironment;
   }
@@ -321,7 +320,7 @@ int look(const live::LockWatchOptions& options, const WatchCommand& command, int
         watch.complete() || watch.link() != live::LinkState::kConnected || live::monotonic_us() - changed_us > kSecond;
     const bool shows = !command.once && settled && (display.in_place() || (complete && changed));
     if (shows) changed = false;
-    if (shows && !display.show()) return display.problems().empty() ? kExitDone : complain(display.problems());
+    if (shows && !display.show()) return exit_code_for(display.problems());
     wait_for_news(watch, signals);
   }
   return end(kExitDone);
