@@ -16,6 +16,7 @@
 #include "classroom/qr_code.h"
 #include "gui/gui.h"
 #include "live/system/client_name.h"
+#include "live/system/descriptor_io.h"
 #include "live/system/ending_signals.h"
 #include "platform/output.h"
 #include "platform/terminal.h"
@@ -146,7 +147,6 @@ int servers_command(const ServersCommand& command) {
 #include <iostream>
 
 #include "live/run/local_servers.h"
-#include "live/system/descriptor_io.h"
 
 int lockstep::servers_command(const ServersCommand& command) {
   if (command.web || command.stage || !command.bind.empty())
