@@ -185,7 +185,7 @@ int BuggyCaller::line() const {
   if (!is_in_own_code()) return phase_ == Phase::kLeaked ? 0 : line_of(current());
   std::string_view id = job_.runs() || phase_ == Phase::kWork ? "work" : "release";
   if (job_.step() == JobStep::kCheck || job_.step() == JobStep::kChecking) id = "check";
-  if (job_.step() == JobStep::kWrite || job_.step() == JobStep::kWriting) id = "write";
+  if (job_.is_writing()) id = "write";
   int number = 1;
   while (!line_id(number).empty() && line_id(number) != id) ++number;
   return number;

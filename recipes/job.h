@@ -60,6 +60,8 @@ class Job {
   /// Whether it has really begun: who claims first does nothing before that.
   bool works() const { return runs() && has_claimed_; }
   bool ready() const;
+  /// Whether it is about to send a write, or waits for the reply to one.
+  bool is_writing() const { return step_ == JobStep::kWrite || step_ == JobStep::kWriting; }
   /// Whether the next line sends the plan's last write for the first time.
   bool is_at_last_write(const JobPlan& plan) const {
     return step_ == JobStep::kWrite && !resends_ && next_write_ + 1 == plan.writes.size();

@@ -153,8 +153,7 @@ void LeaderElection::on_resource(const ResourceReplied& reply, TimeUs now, Outpu
 
 LeaderElectionLine LeaderElection::line() const {
   if (!election_.ready() && job_.runs()) {
-    const bool writes = job_.step() == JobStep::kWrite || job_.step() == JobStep::kWriting;
-    return writes ? LeaderElectionLine::kWrite : LeaderElectionLine::kWork;
+    return job_.is_writing() ? LeaderElectionLine::kWrite : LeaderElectionLine::kWork;
   }
   switch (election_.line()) {
     case FairLockLine::kNone: return LeaderElectionLine::kNone;

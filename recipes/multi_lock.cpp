@@ -184,7 +184,7 @@ int MultiLock::line() const {
   if (const uint32_t lock = ready_lock(); lock != kNoLock) return static_cast<int>(locks_[lock].line());
   if (phase_ == Phase::kGap || phase_ == Phase::kNext) return kMultiNextLine;
   if (phase_ != Phase::kHeld) return static_cast<int>(locks_[current_].line());
-  return job_.step() == JobStep::kWrite || job_.step() == JobStep::kWriting ? kMultiWriteLine : kMultiWorkLine;
+  return job_.is_writing() ? kMultiWriteLine : kMultiWorkLine;
 }
 
 std::string_view MultiLock::line_id(int number) {

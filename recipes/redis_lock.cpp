@@ -351,8 +351,7 @@ RedisLockLine RedisLock::line() const {
     case State::kRelease: return RedisLockLine::kRelease;
     case State::kHeld: break;
   }
-  const bool writes = job_.step() == JobStep::kWrite || job_.step() == JobStep::kWriting;
-  return writes ? RedisLockLine::kWrite : RedisLockLine::kWork;
+  return job_.is_writing() ? RedisLockLine::kWrite : RedisLockLine::kWork;
 }
 
 Belief RedisLock::belief() const {

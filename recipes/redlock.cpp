@@ -225,8 +225,7 @@ RedlockLine Redlock::line() const {
     case State::kReleasing: return RedlockLine::kRelease;
     case State::kHeld: break;
   }
-  const bool writes = job_.step() == JobStep::kWrite || job_.step() == JobStep::kWriting;
-  return writes ? RedlockLine::kWrite : RedlockLine::kWork;
+  return job_.is_writing() ? RedlockLine::kWrite : RedlockLine::kWork;
 }
 
 std::string_view Redlock::line_id(int number) {

@@ -207,10 +207,7 @@ ReentrantMutexLine ReentrantMutex::line() const {
       case Phase::kReenter: return ReentrantMutexLine::kReenter;
       case Phase::kWork:
       case Phase::kCommit:
-      case Phase::kUnlockedWork: {
-        const bool writes = job_.step() == JobStep::kWrite || job_.step() == JobStep::kWriting;
-        return writes ? ReentrantMutexLine::kWrite : ReentrantMutexLine::kWork;
-      }
+      case Phase::kUnlockedWork: return job_.is_writing() ? ReentrantMutexLine::kWrite : ReentrantMutexLine::kWork;
       case Phase::kLeave:
       case Phase::kUnlockedLeave: return ReentrantMutexLine::kLeave;
       case Phase::kReleaseFailed:

@@ -232,13 +232,12 @@ void SingleNodeLock::finish_round(TimeUs now, Outputs& out) {
 }
 
 SingleNodeLockLine SingleNodeLock::line() const {
-  const bool writing = job_.step() == JobStep::kWrite || job_.step() == JobStep::kWriting;
   switch (state_) {
     case State::kParent:
     case State::kCreate: return SingleNodeLockLine::kCreate;
     case State::kWatch: return SingleNodeLockLine::kWatch;
     case State::kWait: return SingleNodeLockLine::kWait;
-    case State::kHeld: return writing ? SingleNodeLockLine::kWrite : SingleNodeLockLine::kWork;
+    case State::kHeld: return job_.is_writing() ? SingleNodeLockLine::kWrite : SingleNodeLockLine::kWork;
     case State::kRelease: return SingleNodeLockLine::kRelease;
     case State::kSync:
     case State::kVerify: return SingleNodeLockLine::kVerify;
