@@ -43,12 +43,8 @@ bool changes_data(EventKind kind) {
 }
 
 const Observation* Matcher::next_input(const Heads& heads, const std::string& client) const {
-  const auto all = lanes_.find(client);
-  if (all == lanes_.end()) return nullptr;
-  const auto made = heads.find(client);
-  for (size_t place = made == heads.end() ? 0 : made->second; place < all->second.size(); ++place) {
-    const Observation& next = observations_[all->second[place]];
-    if (next.kind == EventKind::kInput) return &next;
+  for (size_t i = 0; const Observation* next = head(heads, client, i); ++i) {
+    if (next->kind == EventKind::kInput) return next;
   }
   return nullptr;
 }
@@ -95,17 +91,14 @@ void Matcher::serve_read(State& state, uint32_t client) const {
 }
 
 bool Matcher::serve_older_reads_of(State& state, uint32_t client, zk::Zxid commit, TimeUs time_us) const {
-  const auto all = lanes_.find(state.world.scenario->clients[client].id);
-  if (all == lanes_.end()) return true;
-  const auto made = state.heads.find(all->first);
+  const std::string& id = state.world.scenario->clients[client].id;
   size_t replies = 0;
-  for (size_t place = made == state.heads.end() ? 0 : made->second; place < all->second.size(); ++place) {
-    const Observation& next = observations_[all->second[place]];
+  for (size_t i = 0; const Observation* next = head(state.heads, id, i); ++i) {
     const bool sent = replies < state.world.processes[client].library.outstanding.size();
-    if (!sent && next.time_us > time_us + kLagMax) return true;
-    if (!next.is_reply()) continue;
+    if (!sent && next->time_us > time_us + kLagMax) return true;
+    if (!next->is_reply()) continue;
     ++replies;
-    if (next.zxid == 0 || next.zxid >= commit) continue;
+    if (next->zxid == 0 || next->zxid >= commit) continue;
     if (!sent) return false;  // A read: a write that comes has a newer zxid.
     serve_read(state, client);
   }
@@ -197,17 +190,14 @@ void Matcher::serve_first(State& state, const std::vector<uint32_t>& readers, ui
 }
 
 size_t Matcher::older_read_after(const State& state, uint32_t client, const Observation& commit) const {
-  const auto all = lanes_.find(state.world.scenario->clients[client].id);
-  if (all == lanes_.end()) return SIZE_MAX;
-  const auto made = state.heads.find(all->first);
+  const std::string& id = state.world.scenario->clients[client].id;
   const size_t sent = state.world.processes[client].library.outstanding.size();
   size_t replies = 0;
   size_t before = SIZE_MAX;
-  for (size_t place = made == state.heads.end() ? 0 : made->second; place < all->second.size(); ++place) {
-    const Observation& next = observations_[all->second[place]];
-    if (next.is_reply() && replies++ >= sent && next.zxid != 0 && next.zxid < commit.zxid) return before;
-    if (next.time_us > commit.time_us + kLagMax) return SIZE_MAX;
-    before = all->second[place];
+  for (size_t i = 0; const Observation* next = head(state.heads, id, i); ++i) {
+    if (next->is_reply() && replies++ >= sent && next->zxid != 0 && next->zxid < commit.zxid) return before;
+    if (next->time_us > commit.time_us + kLagMax) return SIZE_MAX;
+    before = static_cast<size_t>(next - observations_.data());
   }
   return SIZE_MAX;
 }
