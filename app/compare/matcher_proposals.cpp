@@ -13,7 +13,7 @@ using trace::EventKind;
 
 bool is_open(const sim::World& world, uint32_t from, uint32_t to) {
   const sim::Link& link = world.links[sim::link_between(world, from, to)];
-  return !link.cut && !link.held && world.servers[to].process == trace::Process::kRunning;
+  return !link.is_blocked() && world.servers[to].process == trace::Process::kRunning;
 }
 
 /// Whether what this leader proposes now can be committed.

@@ -75,10 +75,9 @@ std::vector<Disruption> disruptions_of(const scenario::Scenario& scenario, const
 
 bool has_idle_connection(const sim::World& world, uint32_t client) {
   const sim::Library& library = world.processes[client].library;
-  const auto is_idle = [](const sim::Link& link) { return link.queue.empty() && !link.cut && !link.held; };
   return library.state == sim::LibraryState::kConnected && library.socket.empty() &&
-         is_idle(world.links[sim::link_to_server(world, client, 0)]) &&
-         is_idle(world.links[sim::link_from_server(world, client, 0)]) &&
+         world.links[sim::link_to_server(world, client, 0)].is_idle() &&
+         world.links[sim::link_from_server(world, client, 0)].is_idle() &&
          world.servers.front().process == trace::Process::kRunning;
 }
 

@@ -11,12 +11,6 @@ namespace {
 using recipes::DeadlineId;
 using recipes::RedisLockLine;
 
-bool waits(const sim::Process& process) {
-  return std::any_of(process.redis.begin(), process.redis.end(), [](const sim::RedisLine& line) { return line.waits; });
-}
-
-bool is_open(const sim::Link& link) { return !link.cut && !link.held; }
-
 /// The server that it asks.
 uint32_t server_of(const sim::World& world, uint32_t client) {
   const sim::RedisLine& line = world.processes[client].redis.front();
@@ -25,7 +19,7 @@ uint32_t server_of(const sim::World& world, uint32_t client) {
 
 bool gets_answers(const sim::World& world, uint32_t client) {
   return reaches_server(world, client) &&
-         is_open(world.links[sim::link_from_server(world, client, server_of(world, client))]);
+         !world.links[sim::link_from_server(world, client, server_of(world, client))].is_blocked();
 }
 
 /// Whether it has a line to run, which takes no time worth speaking of.
@@ -97,7 +91,7 @@ bool may_be_late(const sim::World& world, uint32_t client) {
 
 bool reaches_server(const sim::World& world, uint32_t client) {
   const uint32_t server = server_of(world, client);
-  return is_open(world.links[sim::link_to_server(world, client, server)]) &&
+  return !world.links[sim::link_to_server(world, client, server)].is_blocked() &&
          world.servers[server].process == trace::Process::kRunning;
 }
 
@@ -121,6 +115,15 @@ const sim::Deadline* deadline_of(const sim::Process& process, DeadlineId id) {
   const auto found = std::find_if(process.deadlines.begin(), process.deadlines.end(),
                                   [&](const sim::Deadline& deadline) { return deadline.id == id; });
   return found == process.deadlines.end() ? nullptr : &*found;
+}
+
+const sim::Deadline& earliest_deadline(const sim::Process& process) {
+  return *std::min_element(process.deadlines.begin(), process.deadlines.end(),
+                           [](const auto& one, const auto& other) { return one.at_us < other.at_us; });
+}
+
+bool awaits_redis(const sim::Process& process) {
+  return std::any_of(process.redis.begin(), process.redis.end(), [](const sim::RedisLine& line) { return line.waits; });
 }
 
 std::optional<uint32_t> holder_at(const sim::World& world, uint32_t server) {
@@ -180,9 +183,10 @@ bool can_run_out(const sim::World& world, uint32_t client, uint32_t server) {
            end_of_key(world, client) <= due_of(process, DeadlineId::kWorkDone);
   }
   switch (static_cast<RedisLockLine>(recipes::line(process.recipe))) {
-    case RedisLockLine::kSet: return !waits(process) || patience_of(world, client) >= ttl_of(world, client);
+    case RedisLockLine::kSet: return !awaits_redis(process) || patience_of(world, client) >= ttl_of(world, client);
     case RedisLockLine::kFind: return !reaches_server(world, client);
-    case RedisLockLine::kRelease: return !is_busy(world, client) && (!waits(process) || may_be_late(world, client));
+    case RedisLockLine::kRelease:
+      return !is_busy(world, client) && (!awaits_redis(process) || may_be_late(world, client));
     default: return true;
   }
 }
@@ -217,7 +221,7 @@ bool is_told_late(const sim::World& world, const sim::Link& link) {
     return fault.action == scenario::Action::kPromote;
   });
   const sim::PacketKind kind = link.queue.front().packet->kind;
-  return (fails_over || !is_open(link)) &&
+  return (fails_over || link.is_blocked()) &&
          (kind == sim::PacketKind::kRedisChanges || kind == sim::PacketKind::kRedisCopy);
 }
 

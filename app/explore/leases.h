@@ -26,6 +26,11 @@ TimeUs ttl_of(const sim::World& world, uint32_t client);
 
 /// Null: it has none of this kind before it.
 const sim::Deadline* deadline_of(const sim::Process& process, recipes::DeadlineId id);
+/// Requires that it has one.
+const sim::Deadline& earliest_deadline(const sim::Process& process);
+
+/// Whether it waits for the reply of a Redis server.
+bool awaits_redis(const sim::Process& process);
 
 /// Whose key the server has; nullopt: the lock is free there.
 std::optional<uint32_t> holder_at(const sim::World& world, uint32_t server);

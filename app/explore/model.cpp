@@ -63,8 +63,6 @@ std::string target_for(const scenario::Scenario& scenario, Action action, const 
   return client;
 }
 
-bool is_blocked(const sim::Link& link) { return link.cut || link.held; }
-
 /// Whether the server that keeps this session hears nothing of its client. A client that runs and is connected is heard:
 /// if its link is cut, it gives the connection up after two thirds of the time that the server waits.
 bool is_silent(const sim::World& world, const sim::Session& session) {
@@ -72,11 +70,11 @@ bool is_silent(const sim::World& world, const sim::Session& session) {
   const sim::Library& library = process.library;
   if (!sim::io_runs(process) || library.session != session.id) return true;
   if (library.state == sim::LibraryState::kConnected) return false;
-  const bool tries = library.state == sim::LibraryState::kConnecting || library.state == sim::LibraryState::kHandshake;
+  const bool tries = library.is_connecting();
   // Without replies, the Java library waits a whole timeout for each attempt, and the C library only two thirds.
   const bool tries_too_rarely = world.scenario->clients[session.client].profile == scenario::Profile::kJava &&
-                                is_blocked(world.links[sim::link_from_server(world, session.client, 0)]);
-  return !tries || tries_too_rarely || is_blocked(world.links[sim::link_to_server(world, session.client, 0)]) ||
+                                world.links[sim::link_from_server(world, session.client, 0)].is_blocked();
+  return !tries || tries_too_rarely || world.links[sim::link_to_server(world, session.client, 0)].is_blocked() ||
          world.servers.front().process == trace::Process::kPaused;
 }
 
@@ -290,12 +288,10 @@ bool Model::is_possible(const sim::World& world, const Move& move) const {
 bool Model::can_time_out(const sim::World& world, uint32_t client) const {
   const sim::Process& process = world.processes[client];
   if (!sim::io_runs(process) || !process.library.socket.empty()) return false;
-  const sim::LibraryState state = process.library.state;
-  if (state == sim::LibraryState::kConnecting || state == sim::LibraryState::kHandshake)
-    return scenario_.clients[client].local_expiry && process.library.session != 0;
-  return state == sim::LibraryState::kConnected &&
-         (is_blocked(world.links[sim::link_from_server(world, client, 0)]) ||
-          is_blocked(world.links[sim::link_to_server(world, client, 0)]) ||
+  if (process.library.is_connecting()) return scenario_.clients[client].local_expiry && process.library.session != 0;
+  return process.library.state == sim::LibraryState::kConnected &&
+         (world.links[sim::link_from_server(world, client, 0)].is_blocked() ||
+          world.links[sim::link_to_server(world, client, 0)].is_blocked() ||
           (pauses_server_ && world.servers.front().process == trace::Process::kPaused));
 }
 

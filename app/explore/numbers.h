@@ -158,6 +158,17 @@ class Forgetting {
   bool keeps_changes_;
 };
 
+/// Sets every integer of one class to the same value.
+struct FieldSetter {
+  Stands stands = Stands::kUnclassified;
+  int64_t value = 0;
+
+  template <class Integer>
+  void number(StateField member, Integer& number) const {
+    if (member.stands == stands) number = static_cast<Integer>(value);
+  }
+};
+
 /// Gives a session another place among all.
 class SessionMoving {
  public:

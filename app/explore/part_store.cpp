@@ -11,15 +11,6 @@
 namespace lockstep::explore {
 namespace {
 
-/// Forgets the token of a grant that is over: it is shown, and never used again.
-class TokenForgetting {
- public:
-  template <class Integer>
-  void number(StateField member, Integer& number) {
-    if (member.stands == Stands::kToken) number = static_cast<Integer>(-1);
-  }
-};
-
 bool needs_token(recipes::Belief belief) {
   using recipes::Belief;
   return belief == Belief::kHolding || belief == Belief::kSuspended || belief == Belief::kReleasing ||
@@ -29,14 +20,14 @@ bool needs_token(recipes::Belief belief) {
 /// The client still has to be told something, and will be.
 bool is_told(const ClientPart& part) {
   return std::any_of(part.links.begin(), part.links.end(), [](const sim::Link& link) {
-    return link.to_client && !link.queue.empty() && !link.cut && !link.held;
+    return link.to_client && !link.queue.empty() && !link.is_blocked();
   });
 }
 
 bool is_connecting(const ClientPart& part) {
   const auto connects = [](const sim::InFlight& message) { return message.packet->kind == sim::PacketKind::kConnect; };
   return std::any_of(part.links.begin(), part.links.end(), [&](const sim::Link& link) {
-    return !link.cut && !link.held && std::any_of(link.queue.begin(), link.queue.end(), connects);
+    return !link.is_blocked() && std::any_of(link.queue.begin(), link.queue.end(), connects);
   });
 }
 
@@ -132,7 +123,8 @@ uint32_t PartStore::keep(uint32_t slot, sim::World& world, uint32_t before) {
     return before;
   }
   if (!numbering_.keeps_shown) recipes::forget_what_is_shown(process.recipe);
-  TokenForgetting forgetting;
+  // Forgets the token of a grant that is over: it is shown, and never used again.
+  FieldSetter forgetting{Stands::kToken, -1};
   const recipes::Belief belief = recipes::belief(process.recipe);
   const scenario::ClientSpec& spec = world.scenario->clients[client];
   const bool may_claim = spec.job.claim_first && recipes::traits_of(spec.options).elects;  // Its job can start early.

@@ -6,6 +6,7 @@
 
 #include "explore/disruption.h"
 #include "explore/task_leases.h"
+#include "recipes/behavior.h"
 #include "recipes/redis_lease.h"
 #include "recipes/traits.h"
 #include "sim/effects.h"
@@ -35,15 +36,6 @@ bool may_pause_any_client(const scenario::Scenario& scenario) {
   });
 }
 
-bool has_acquire_timeout(const scenario::ClientSpec& client) {
-  return std::visit(
-      [](const auto& options) {
-        if constexpr (requires { options.acquire_timeout_us; }) return options.acquire_timeout_us > 0;
-        return false;
-      },
-      client.options);
-}
-
 }  // namespace
 
 bool has_slow_database(const scenario::Scenario& scenario) {
@@ -70,7 +62,7 @@ std::vector<uint32_t> slow_links_of(const scenario::Scenario& scenario, const sc
   const bool is_told_to_stop = allows_any(scenario, {Action::kRelease, Action::kCancel});
   std::vector<uint32_t> links;
   if (!scenario::uses_redis(scenario) && mishandles_disconnects(client) &&
-      (is_told_to_stop || has_acquire_timeout(client))) {
+      (is_told_to_stop || recipes::behavior_of(client.options).acquire_timeout_us > 0)) {
     links.push_back(kLinkToServer);
   }
   // For a client that only watches data, a pause before the write has the same effect as a slow write.
@@ -90,7 +82,7 @@ uint32_t index_of_link(const sim::World& world, uint32_t client, uint32_t link) 
 bool sends_next(const sim::World& world, uint32_t client, uint32_t link) {
   const sim::Link& outbound = world.links[index_of_link(world, client, link)];
   if (sim::due_of(world, sim::Mover::kLine, client) == sim::kNever) return false;
-  if (outbound.cut || outbound.held || !outbound.queue.empty()) return false;
+  if (!outbound.is_idle()) return false;
   recipes::Recipe recipe = world.processes[client].recipe;
   recipes::Outputs outputs;
   recipes::handle(recipe, recipes::NextLine{}, 0, outputs);

@@ -34,20 +34,12 @@ class ClockReset {
   TimeUs now_;
 };
 
-class NoWorkTime {
- public:
-  template <class Integer>
-  void number(StateField member, Integer& number) {
-    if (member.stands == Stands::kWorkTime) number = 0;
-  }
-};
-
 /// Work takes no time where the clock stands still, and who is at it is done.
 void end_work(sim::Process& process) {
   for (sim::Deadline& deadline : process.deadlines) {
     if (deadline.id == recipes::DeadlineId::kWorkDone) deadline.at_us = 0;
   }
-  NoWorkTime no_time;
+  FieldSetter no_time{Stands::kWorkTime, 0};
   walk("recipe", process.recipe, no_time);
 }
 

@@ -4,6 +4,7 @@
 
 #include "explore/leases.h"
 #include "explore/numbers.h"
+#include "recipes/behavior.h"
 #include "recipes/traits.h"
 #include "sim/effects.h"
 #include "sim/ensemble.h"
@@ -31,15 +32,6 @@ struct Ageing {
   void number(StateField member, Integer& number) const {
     if (member.stands == Stands::kLeaseStart) number -= static_cast<Integer>(by_us);
     if (member.stands == Stands::kKeyExpiry) number -= static_cast<Integer>(by_us / kMillisecond);
-  }
-};
-
-struct TokenSetting {
-  int64_t token = 0;
-
-  template <class Integer>
-  void number(StateField member, Integer& number) const {
-    if (member.stands == Stands::kToken) number = static_cast<Integer>(token);
   }
 };
 
@@ -133,14 +125,10 @@ void Unfolding::pass(uint32_t client, recipes::DeadlineId deadline) {
 void Unfolding::stamp_clock_token(uint32_t client) {
   const recipes::RecipeOptions& options = world_.scenario->clients[client].options;
   if (recipes::traits_of(options).token != recipes::TokenSource::kClock) return;
-  const auto skew = [](const auto& chosen) -> TimeUs {
-    if constexpr (requires { chosen.clock_ahead_us; }) return chosen.clock_ahead_us;
-    return 0;
-  };
   recipes::Recipe& recipe = world_.processes[client].recipe;
-  const int64_t reading = std::visit(skew, options) / kMillisecond;
+  const int64_t reading = recipes::behavior_of(options).clock_ahead_us / kMillisecond;
   if (recipes::belief(recipe) != recipes::Belief::kHolding || recipes::token(recipe) != reading) return;
-  TokenSetting setting{reading + ++world_.servers.front().explorer.clock_reads};
+  FieldSetter setting{Stands::kToken, reading + ++world_.servers.front().explorer.clock_reads};
   walk("recipe", recipe, setting);
 }
 
@@ -182,10 +170,8 @@ void Unfolding::hear(uint32_t client) {
 
 void Unfolding::pass_deadline(uint32_t client) {
   meet(client);
-  const std::vector<sim::Deadline>& deadlines = world_.processes[client].deadlines;
-  const auto earliest = std::min_element(deadlines.begin(), deadlines.end(),
-                                         [](const auto& one, const auto& other) { return one.at_us < other.at_us; });
-  const sim::Deadline next = sim::has_redis(world_) ? *next_deadline(world_, client) : *earliest;
+  const sim::Process& process = world_.processes[client];
+  const sim::Deadline next = sim::has_redis(world_) ? *next_deadline(world_, client) : earliest_deadline(process);
   pass(client, next.id);
   if (sim::has_redis(world_) && next.id == recipes::DeadlineId::kAcquireTimeout) let_pass(next.at_us);
   if (sim::has_redis(world_) && next.id == recipes::DeadlineId::kWorkDone) use_up_lease(client, next.at_us);

@@ -24,9 +24,6 @@ bool may_restart(const scenario::Scenario& scenario) {
   });
 }
 
-/// Nothing is under way there, and nothing would stop it.
-bool is_free(const sim::Link& link) { return link.queue.empty() && !link.cut && !link.held; }
-
 bool has_nodes(const sim::World& world, uint32_t client) {
   const sim::DataTree& tree = world.servers.front().database.tree;
   return std::any_of(world.sessions.begin(), world.sessions.end(), [&](const sim::Session& session) {
@@ -45,7 +42,7 @@ bool has_ended(const sim::World& world, uint32_t client) {
 bool may_be_behind(const sim::World& world, uint32_t client) {
   const sim::Process& process = world.processes[client];
   return process.library.state != sim::LibraryState::kConnected || !process.library.socket.empty() ||
-         !process.inputs.empty() || !is_free(world.links[sim::link_from_server(world, client, 0)]);
+         !process.inputs.empty() || !world.links[sim::link_from_server(world, client, 0)].is_idle();
 }
 
 /// Its session has ended, and once it hears that it could only end, too: it has ended now.
@@ -88,8 +85,8 @@ bool Unfolding::has_left_lock_behind(uint32_t client) const {
 /// Who is done with everything makes no difference to anybody: it goes home, its session ends, and nothing can happen to it
 /// any more. Unless somebody may restart it, or the resource has still to hear from it.
 bool Unfolding::retire(uint32_t client) {
-  const bool is_done_there = is_free(world_.links[sim::link_to_resource(world_, client)]) &&
-                             is_free(world_.links[sim::link_from_resource(world_, client)]);
+  const bool is_done_there = world_.links[sim::link_to_resource(world_, client)].is_idle() &&
+                             world_.links[sim::link_from_resource(world_, client)].is_idle();
   if (!is_done_there || may_restart(*world_.scenario)) return false;
   if (!ends_unheard(world_, client) && !has_ended(world_, client)) return false;
   sim::Server& server = world_.servers.front();
@@ -178,7 +175,7 @@ void Unfolding::settle_numbers(uint32_t client) {
   }
   if (library.state != sim::LibraryState::kConnected) return;
   // No heartbeat brings a newer zxid over a blocked link. The old one decides which watches fire after a reconnect.
-  if (!asks_for_changes_ || is_free(world_.links[sim::link_from_server(world_, client, 0)])) library.last_zxid = 0;
+  if (!asks_for_changes_ || world_.links[sim::link_from_server(world_, client, 0)].is_idle()) library.last_zxid = 0;
   if (library.connection == 1) return;
   sim::ServerConnection& connection = world_.servers.front().connections[client];
   if (connection.number == library.connection) library.connection = connection.number = 1;

@@ -68,10 +68,7 @@ Scheduler::Known& Scheduler::known(sim::Mover mover, uint32_t index) {
 }
 
 void Scheduler::look(const sim::World& world, sim::Mover mover, uint32_t index) {
-  look(world, mover, index, known(mover, index));
-}
-
-void Scheduler::look(const sim::World& world, sim::Mover mover, uint32_t index, Known& known) {
+  Known& known = this->known(mover, index);
   known.due_us = sim::due_of(world, mover, index);
   if (known.due_us < known.entry_us) enter(known, mover, index);
 }

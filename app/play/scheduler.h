@@ -65,7 +65,6 @@ class Scheduler {
     TimeUs entry_us = sim::kNever;  // its entry in the heap; others of it are stale
   };
   Known& known(sim::Mover mover, uint32_t index);
-  void look(const sim::World& world, sim::Mover mover, uint32_t index, Known& known);
   void enter(Known& known, sim::Mover mover, uint32_t index);
 
   Heap heap_;

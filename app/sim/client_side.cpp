@@ -377,9 +377,7 @@ void close_handle(World& world, uint32_t client, int64_t cause, Effects& fx) {
   if (connected) transmit(world, client, {.kind = PacketKind::kClose}, cause, fx);
   library.state = LibraryState::kClosed;
   library.socket.clear();
-  library.data_watches.clear();
-  library.exist_watches.clear();
-  library.children_watches.clear();
+  forget_watches(library);
   schedule_steps(world, client);
   fx.touch_client(client);
 }

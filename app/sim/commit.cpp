@@ -69,12 +69,6 @@ int64_t tell_applied(uint32_t server, const Txn& txn, const std::vector<Done>& c
   });
 }
 
-/// The session's connection here, if it is attached to this server.
-bool is_attached(const Server& server, uint32_t client, uint32_t session) {
-  const ServerConnection& connection = server.connections[client];
-  return connection.open && connection.established && connection.session == session;
-}
-
 }  // namespace
 
 int64_t write_to_log(World& world, uint32_t server, const Shared<Txn>& txn, int64_t cause, Effects& fx) {
@@ -116,7 +110,7 @@ void apply_txn(World& world, uint32_t server, const Txn& txn, int64_t cause, Eff
   for (const Done& change : changes) fire_for(world, server, change, applied, fx);
   if (txn.kind == TxnKind::kCloseSession) {
     const uint32_t client = world.sessions[txn.session].client;
-    if (is_attached(world.servers[server], client, txn.session)) {
+    if (world.servers[server].connections[client].has_session(txn.session)) {
       close_connection(world, server, client, true, applied, fx);
     }
   }

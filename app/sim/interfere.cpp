@@ -16,25 +16,16 @@ using ProcessState = trace::Process;
 
 constexpr uint32_t kNobody = UINT32_MAX;
 
-uint32_t client_named(const World& world, const std::string& id) {
-  const auto& clients = world.scenario->clients;
-  for (uint32_t i = 0; i < clients.size(); ++i) {
-    if (clients[i].id == id) return i;
+template <class Spec>
+uint32_t index_named(const std::vector<Spec>& specs, const std::string& id) {
+  for (uint32_t i = 0; i < specs.size(); ++i) {
+    if (specs[i].id == id) return i;
   }
   return kNobody;
 }
 
-uint32_t server_named(const World& world, const std::string& id) {
-  const auto& servers = world.scenario->servers;
-  for (uint32_t i = 0; i < servers.size(); ++i) {
-    if (servers[i].id == id) return i;
-  }
-  return kNobody;
-}
-
-bool has_connection(const Library& library) {
-  return library.state == LibraryState::kConnected || library.state == LibraryState::kHandshake;
-}
+uint32_t client_named(const World& world, const std::string& id) { return index_named(world.scenario->clients, id); }
+uint32_t server_named(const World& world, const std::string& id) { return index_named(world.scenario->servers, id); }
 
 /// True if the link leads out of a group of servers and clients, or into it.
 bool crosses(const World& world, const Link& link, const std::vector<std::string>& group) {
@@ -172,7 +163,7 @@ void change_link(World& world, Action action, uint32_t index, Effects& fx) {
   const bool cuts = action == Action::kCut || action == Action::kPartition;
   if (cuts || action == Action::kHeal) link.cut = cuts;
   if (action == Action::kHold || action == Action::kLetGo) link.held = action == Action::kHold;
-  if (!link.cut && !link.held) {  // What waited goes on from where it was kept.
+  if (!link.is_blocked()) {  // What waited goes on from where it was kept.
     for (InFlight& message : link.queue) {
       message.due_us = std::max(message.due_us, world.now_us + latency_of(*world.scenario, link).min_us);
       fx.touch_message(index, message.number);
@@ -403,7 +394,7 @@ void interfere(World& world, const Intervention& intervention, Effects& fx) {
   const int64_t done = tell();
   if (action == Action::kDeliver) return deliver(world, links_of(world, intervention).front(), done, fx);
   if (server != kNobody) return follow_server(world, action, server, member, done, fx);
-  if (client != kNobody) follow_client(world, action, client, has_connection(before), before.server, done, fx);
+  if (client != kNobody) follow_client(world, action, client, before.has_connection(), before.server, done, fx);
 }
 
 }  // namespace lockstep::sim

@@ -83,6 +83,9 @@ struct Library {
   std::set<std::string> exist_watches;
   std::set<std::string> children_watches;
 
+  bool has_connection() const { return state == LibraryState::kHandshake || state == LibraryState::kConnected; }
+  bool is_connecting() const { return state == LibraryState::kConnecting || state == LibraryState::kHandshake; }
+
   bool operator==(const Library&) const = default;
 
   template <class Self, class Visit>

@@ -148,6 +148,10 @@ struct Link {
   uint32_t sent = 0;  // messages ever sent, the ordinal for latencies
   Fifo<InFlight> queue;
 
+  bool is_blocked() const { return cut || held; }
+  /// No message is in flight, and none would be stopped.
+  bool is_idle() const { return queue.empty() && !is_blocked(); }
+
   bool operator==(const Link&) const = default;
 
   template <class Self, class Visit>

@@ -104,7 +104,7 @@ int32_t server_of(const World& world, uint32_t index) {
   uint32_t newest = 0;
   for (uint32_t server = 0; server < world.servers.size(); ++server) {
     const ServerConnection& connection = world.servers[server].connections[client];
-    if (!connection.open || !connection.established || connection.session != index) continue;
+    if (!connection.has_session(index)) continue;
     if (connection.number < newest) continue;
     newest = connection.number;
     found = static_cast<int32_t>(server);

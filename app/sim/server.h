@@ -79,6 +79,8 @@ struct ServerConnection {
   Ids ids;                   // of which the client has given proof, on this connection
   Fifo<Packet> waiting;      // in an ensemble: what the leader has not answered yet, and what came after that
 
+  bool has_session(uint32_t index) const { return open && established && session == index; }
+
   bool operator==(const ServerConnection&) const = default;
 
   template <class Self, class Visit>

@@ -392,7 +392,7 @@ void close_by_second_handle(World& world, uint32_t session, int64_t cause, Effec
   const uint32_t client = world.sessions[session].client;
   const ServerConnection& connection = connection_of(world, at, client);
   // Attaching closes the first handle's connection to the same server, so that it hears no event of what follows.
-  if (connection.open && connection.established && connection.session == session) {
+  if (connection.has_session(session)) {
     close_connection(world, at, client, true, cause, fx);
   }
   close_session(world, at, session, false, cause, fx);

@@ -117,8 +117,7 @@ bool is_stale(const World& world, const Link& link, const Packet& packet) {
   }
   if (link.to_client) {
     const Library& library = world.processes[link.client].library;
-    const bool open = library.state == LibraryState::kHandshake || library.state == LibraryState::kConnected;
-    return !open || packet.connection != library.connection;
+    return !library.has_connection() || packet.connection != library.connection;
   }
   const ServerConnection& connection = world.servers[link.server].connections[link.client];
   if (world.servers[link.server].process == ProcessState::kCrashed) return true;
@@ -181,7 +180,7 @@ TimeUs deadline_of(const Process& process) {
 }
 
 TimeUs due_of_link(const World& world, const Link& link) {
-  if (link.cut || link.held || link.queue.empty()) return kNever;
+  if (link.is_blocked() || link.queue.empty()) return kNever;
   const bool to_server = link.kind != LinkKind::kClientResource && !link.to_client;
   if (to_server && world.servers[link.server].process == ProcessState::kPaused) return kNever;
   return link.queue.front().due_us;

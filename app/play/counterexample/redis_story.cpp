@@ -9,13 +9,10 @@
 namespace lockstep::play {
 namespace {
 
+using explore::awaits_redis;
 using explore::MoveKind;
 using recipes::DeadlineId;
 using sim::Mover;
-
-bool waits_for_answer(const sim::Process& process) {
-  return std::any_of(process.redis.begin(), process.redis.end(), [](const sim::RedisLine& line) { return line.waits; });
-}
 
 bool is_able(const sim::World& world, uint32_t client) {
   return sim::due_of(world, Mover::kLine, client) != sim::kNever;
@@ -52,7 +49,7 @@ bool RedisTeller::is_chosen_by_nobody(const sim::Enabled& one) const {
   switch (one.choice.mover) {
     case Mover::kInput: return true;
     case Mover::kDeliver: return !is_told_later(index);
-    case Mover::kIo: return !waits_for_answer(story().processes[index]) && is_quiet(index);
+    case Mover::kIo: return !awaits_redis(story().processes[index]) && is_quiet(index);
     case Mover::kLine: return is_about_to_extend(world().processes[index]);
     case Mover::kDeadline: return comes_by_itself(index);
     case Mover::kServer: return has_run_out(index);
@@ -65,10 +62,7 @@ bool RedisTeller::is_chosen_by_nobody(const sim::Enabled& one) const {
 /// The client's next deadline, unless the story has still to come to it. A watchdog asks all the time; what it would learn
 /// is another thing.
 bool RedisTeller::comes_by_itself(uint32_t client) const {
-  const std::vector<sim::Deadline>& deadlines = world().processes[client].deadlines;
-  const DeadlineId next = std::min_element(deadlines.begin(), deadlines.end(), [](const auto& one, const auto& other) {
-                            return one.at_us < other.at_us;
-                          })->id;
+  const DeadlineId next = explore::earliest_deadline(world().processes[client]).id;
   const bool is_over = explore::deadline_of(story().processes[client], next) == nullptr;
   if (is_over) return is_quiet(client);  // What it waits for may be why.
   return next == DeadlineId::kExtend && !explore::is_behind_time(story().processes[client]) &&
@@ -117,7 +111,7 @@ bool RedisTeller::is_behind(uint32_t client) const {
   const bool has_to_answer = !here.inputs.empty() || (is_able(world(), client) && is_about_to_extend(here));
   return has_to_answer || recipes::belief(here.recipe) != recipes::belief(there.recipe) ||
          recipes::ended(here.recipe) != recipes::ended(there.recipe) ||
-         (waits_for_answer(here) && !waits_for_answer(there)) || is_able(world(), client) != is_able(story(), client);
+         (awaits_redis(here) && !awaits_redis(there)) || is_able(world(), client) != is_able(story(), client);
 }
 
 bool RedisTeller::is_busy() const {

@@ -18,18 +18,9 @@ using scenario::Action;
 using sim::LibraryState;
 using sim::Mover;
 
-recipes::DeadlineId earliest_deadline(const sim::Process& process) {
-  const auto is_earlier = [](const sim::Deadline& one, const sim::Deadline& other) { return one.at_us < other.at_us; };
-  return std::min_element(process.deadlines.begin(), process.deadlines.end(), is_earlier)->id;
-}
-
-bool is_reconnecting(const sim::Library& library) {
-  return library.state == LibraryState::kConnecting || library.state == LibraryState::kHandshake;
-}
-
 /// Whether the client cannot exchange messages with the explorer's one server.
 bool is_cut_off(const sim::World& story, uint32_t client) {
-  const auto blocks = [&](uint32_t link) { return story.links[link].cut || story.links[link].held; };
+  const auto blocks = [&](uint32_t link) { return story.links[link].is_blocked(); };
   return blocks(sim::link_to_server(story, client, 0)) || blocks(sim::link_from_server(story, client, 0)) ||
          story.servers.front().process == trace::Process::kPaused;
 }
@@ -60,11 +51,11 @@ bool ZooKeeperTeller::make(const explore::Move& move) {
 
 /// The simulator fires a client's timers in order, so this one may have fired ahead of an earlier transition.
 bool ZooKeeperTeller::pass_deadline(uint32_t client) {
-  const recipes::DeadlineId id = earliest_deadline(story().processes[client]);
+  const recipes::DeadlineId id = explore::earliest_deadline(story().processes[client]).id;
   const auto is_pending = [&] { return explore::deadline_of(world().processes[client], id) != nullptr; };
   while (is_pending()) {
     if (go_on(sim::due_of(world(), Mover::kDeadline, client))) continue;
-    const bool is_next = earliest_deadline(world().processes[client]) == id;
+    const bool is_next = explore::earliest_deadline(world().processes[client]).id == id;
     if (!force({.mover = Mover::kDeadline, .index = client})) return false;
     if (is_next) break;
   }
@@ -72,9 +63,9 @@ bool ZooKeeperTeller::pass_deadline(uint32_t client) {
 }
 
 bool ZooKeeperTeller::time_out(uint32_t client) {
-  const bool expires = is_reconnecting(story().processes[client].library);
+  const bool expires = story().processes[client].library.is_connecting();
   const sim::Library& library = world().processes[client].library;
-  const auto waits = [&] { return expires ? is_reconnecting(library) : library.state == LibraryState::kConnected; };
+  const auto waits = [&] { return expires ? library.is_connecting() : library.state == LibraryState::kConnected; };
   timing_out_ = client;
   while (waits() && go_on(sim::kNever)) continue;
   timing_out_.reset();
@@ -144,7 +135,7 @@ bool ZooKeeperTeller::move_session(uint32_t client) {
   }
   const sim::Library& library = world().processes[client].library;
   const auto deliver = [&](uint32_t link) { return force({.mover = Mover::kDeliver, .index = link}); };
-  while (is_reconnecting(library)) {
+  while (library.is_connecting()) {
     if (!deliver(sim::link_to_server(world(), client, library.server)) &&
         !deliver(sim::link_from_server(world(), client, library.server)) && !go_on(sim::kNever)) {
       return false;
@@ -198,8 +189,8 @@ bool ZooKeeperTeller::times_out_early(uint32_t client) const {
   const sim::Library& expected = story().processes[client].library;
   if (timing_out_ == client || !library.socket.empty()) return false;
   const TimeUs at_us = std::max(world().now_us, sim::due_of(world(), Mover::kIo, client));
-  if (is_reconnecting(library)) {
-    return is_reconnecting(expected) && at_us >= sim::local_expiry_time(library, sim::habits_of(world(), client));
+  if (library.is_connecting()) {
+    return expected.is_connecting() && at_us >= sim::local_expiry_time(library, sim::habits_of(world(), client));
   }
   const bool awaits_reply = !world().links[sim::link_to_server(world(), client, library.server)].queue.empty() ||
                             !world().links[sim::link_from_server(world(), client, library.server)].queue.empty();
