@@ -4,6 +4,7 @@
 #include "recipes/bug.h"
 #include "sim/ensemble.h"
 #include "sim/resolve.h"
+#include "trace/names.h"
 
 namespace lockstep::sim {
 namespace {
@@ -11,19 +12,6 @@ namespace {
 using trace::EventData;
 using trace::EventKind;
 using trace::ServerRole;
-
-std::string_view word_of(ServerRole role) {
-  switch (role) {
-    case ServerRole::kLooking: return "LOOKING";
-    case ServerRole::kFollowing: return "FOLLOWING";
-    case ServerRole::kLeading: return "LEADING";
-    case ServerRole::kObserving: return "OBSERVING";
-    case ServerRole::kStandalone: return "standalone";
-    case ServerRole::kMaster:
-    case ServerRole::kReplica: break;  // Redis's, which tell of themselves
-  }
-  return {};
-}
 
 bool is_running(const World& world, uint32_t server) {
   return world.servers[server].process == trace::Process::kRunning;
@@ -73,7 +61,7 @@ int64_t tell_role(World& world, uint32_t server, int64_t cause, Effects& fx) {
   fx.touch_server(server);
   const ServerRole role = role_of(world, server);
   return fx.emit({LaneKind::kServer, server}, EventKind::kRoleChanged, cause, [&](EventData& data) {
-    data.what = word_of(role);
+    data.what = trace::role_label(role);
     if (member_of(world, server).learning) data.peer = server_id(world, member_of(world, server).learning->leader);
   });
 }

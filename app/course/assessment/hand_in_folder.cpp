@@ -57,11 +57,6 @@ scenario::Result<std::string> read_hand_in_file(const std::string& file) {
   return scenario::read_file(file);
 }
 
-bool is_zip_file(const std::string& path) {
-  std::error_code error;
-  return archive::has_zip_extension(path) && std::filesystem::is_regular_file(path, error);
-}
-
 scenario::Result<std::vector<FoundHandIn>> hand_ins_in_zip(const std::string& zip) {
   const auto files = archive::read_zip(zip, kHandInBytesMax);
   if (!files) return files.problems();
@@ -76,7 +71,7 @@ scenario::Result<std::vector<FoundHandIn>> hand_ins_in_zip(const std::string& zi
 /// Fails if the file is no readable zip, and has only a problem to report.
 scenario::Result<std::vector<FoundHandIn>> hand_ins_in_zip_or_file(const std::string& file) {
   std::vector<scenario::Problem> zip_problems;
-  if (is_zip_file(file)) {
+  if (archive::is_zip_file(file)) {
     auto zipped = hand_ins_in_zip(file);
     if (zipped) return zipped;
     zip_problems = zipped.problems();  // A student may only have renamed the hand-in, to get it past an upload form.

@@ -8,28 +8,15 @@
 #include "scene/stage/stage_views.h"
 #include "scene/timeline/spans.h"
 #include "trace/formats/text.h"
+#include "trace/names.h"
 
 namespace lockstep::scene {
 namespace {
 
-/// ZooKeeper's own names, in both languages.
-std::string_view state_name(trace::ServerRole role) {
-  switch (role) {
-    case trace::ServerRole::kLooking: return "LOOKING";
-    case trace::ServerRole::kFollowing: return "FOLLOWING";
-    case trace::ServerRole::kLeading: return "LEADING";
-    case trace::ServerRole::kObserving: return "OBSERVING";
-    case trace::ServerRole::kStandalone: return "standalone";
-    case trace::ServerRole::kMaster: return "master";
-    case trace::ServerRole::kReplica: return "replica";
-  }
-  return {};
-}
-
 std::string title_of(const StageInput& input, const trace::ServerRow& server) {
   if (server.process == trace::Process::kCrashed)
     return std::string(i18n::message(input.language, "scene.server_down"));
-  std::string title(state_name(server.role));
+  std::string title(trace::role_label(server.role));
   if (server.process == trace::Process::kPaused) add_part(title, i18n::message(input.language, "scene.server_paused"));
   if (!server.vote.empty()) {
     add_part(title, i18n::tr(input.language, "scene.votes_for", server.vote));
@@ -257,7 +244,7 @@ void add_ensemble(const StageInput& input, const Census& census, StageModel& mod
     const trace::ServerRow& row = *trace::find(input.snapshot.servers, view.id);
     view.role = row.role;
     view.title = title_of(input, row);
-    view.brief_title = row.process == trace::Process::kCrashed ? view.title : std::string(state_name(row.role));
+    view.brief_title = row.process == trace::Process::kCrashed ? view.title : std::string(trace::role_label(row.role));
     view.briefest_title = i18n::message(
         input.language, row.process == trace::Process::kCrashed ? "scene.server_down" : role_word(row.role));
     if (shows_logs(input))

@@ -265,7 +265,6 @@ class StageView {
            });
   }
 
-  /// The time until the server expires the session, unless it hears from the client.
   bool heartbeats_arrive(const std::string& session, const std::string& client) const {
     const trace::ClientRow* row = trace::find(snapshot_.clients, client);
     if (row == nullptr || row->session != session || row->connection != trace::Connection::kConnected) return false;
@@ -290,6 +289,7 @@ class StageView {
     return static_cast<size_t>(place_of(client) - columns.begin());
   }
 
+  /// The time until the server expires the session, unless it hears from the client.
   void draw_session(const std::string& id, const trace::SessionRow& session) {
     const size_t column = timer_column(session.client);
     Rect rect = cell(column, 0, 2.3F, 0.3F * u_);
