@@ -58,7 +58,9 @@ void Redlock::on_reply(const redis::Reply& reply, TimeUs now, Outputs& out) {
       out.push_back(SetDeadline{DeadlineId::kRetry, now + options_.retry_us + more});
       return;
     }
-    case State::kReleasing: return finish_round(out);
+    case State::kReleasing:
+      finish_round(out);
+      return on_start(now, out);  // The next round, if there is one.
     default: return;
   }
 }
@@ -191,8 +193,7 @@ void Redlock::finish_round(Outputs& out) {
   granted_ = refused_ = 0;
   if (++rounds_done_ >= options_.rounds) return;
   outcome_ = Belief::kIdle;
-  ++attempt_;
-  state_ = State::kSet;
+  state_ = State::kIdle;
 }
 
 std::string Redlock::value() const { return guid_of(setting_.guid_seed, attempt_); }
