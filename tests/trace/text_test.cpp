@@ -5,6 +5,7 @@
 
 #include "random_trace.h"
 #include "support/catch.h"
+#include "trace/formats/sentences.h"
 #include "trace/formats/ending.h"
 
 using namespace lockstep;
@@ -83,6 +84,12 @@ TEST_CASE("every kind of event has a sentence of its own in each language, with 
     }
   });
   REQUIRE(kinds == static_cast<size_t>(EventKind::kEnded) + 1);
+}
+
+TEST_CASE("no sentence is hidden by an earlier one that starts with the same word") {
+  for (const SentenceForm& form : sentence_forms()) {
+    CHECK(form_of({.kind = form.kind, .data = {.what = std::string(form.what)}}).en == form.en);
+  }
 }
 
 TEST_CASE("why a run has ended is said in the reader's language") {
