@@ -426,6 +426,8 @@ TEST_CASE("why: a waiter without a connection is woken by its library, which con
 
 TEST_CASE("why: at no moment of a right lock's run does anybody wait for ever") {
   play::Run run(three_clients());
+  REQUIRE(run.step_forward());
+  REQUIRE_FALSE(run.intervene("add D"));
   do {
     const Why why = why_of({.trace = run.trace(),
                             .snapshot = run.snapshot(),

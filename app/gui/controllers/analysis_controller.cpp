@@ -53,7 +53,7 @@ class AnalysisController final : public Controller {
   /// Explores the open scenario with the resource's current rule and the clients added during the run.
   /// While a counterexample is shown, its search is kept.
   void follow_scenario() {
-    if (!document().told().empty()) return;
+    if (document().world() == World::kExplored && !document().told().empty()) return;
     const scenario::Scenario& own = document().own_scenario();
     const trace::Trace& run = document().trace();
     const auto* resource = run.empty() ? nullptr : trace::find(run.last().resources, own.resource.id);

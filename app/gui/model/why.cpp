@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "i18n/messages.h"
+#include "play/fault_script.h"
 #include "recipes/shelf.h"
 #include "scene/judged_writes.h"
 #include "trace/locks.h"
@@ -138,10 +139,8 @@ class Reasoner {
   /// It has nothing to do until somebody wakes it.
   bool sleeps(const std::string& id, const trace::ClientRow& row) const {
     const scenario::Scenario& scenario = input_.trace.header().scenario;
-    for (const scenario::ClientSpec& client : scenario.clients) {
-      if (client.id == id) return recipes::line_named(scenario::recipe_of(scenario, client), "wait") == row.line;
-    }
-    return true;
+    return scenario.clients.empty() ||
+           recipes::line_named(scenario::recipe_of(scenario, play::spec_of(scenario, id)), "wait") == row.line;
   }
 
   void tell_watch(const trace::WatchRow& watch, WhyClient& why) const {
