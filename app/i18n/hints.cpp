@@ -9,6 +9,7 @@ constexpr std::string_view kInstalledName = "lockstep";
 
 struct Usage {
   std::string name{kInstalledName};
+  bool has_name = false;
   std::atomic<bool> in_window = false;
 };
 
@@ -25,7 +26,12 @@ bool is_read_on_other_computers(Key key) {
 
 const std::string& program_name() { return usage().name; }
 
-void set_program_name(std::string name) { usage().name = std::move(name); }
+void set_program_name(std::string name) {
+  usage().name = std::move(name);
+  usage().has_name = true;
+}
+
+bool has_program_name() { return usage().has_name; }
 
 void use_window_hints() { usage().in_window = true; }
 

@@ -11,6 +11,7 @@ namespace lockstep::i18n {
 const std::string& program_name();
 /// Call this before any thread starts.
 void set_program_name(std::string name);
+bool has_program_name();
 /// From now on, a message that names a flag is replaced by "KEY.in_window", which names the window's controls.
 void use_window_hints();
 

@@ -21,6 +21,12 @@ std::string data_folder() {
   return kSourceFolder[0] == '\0' ? base::path_text(installed) : kSourceFolder;
 }
 
-std::string program_command() { return i18n::program_name(); }
+std::string program_command() {
+  // A program with its own main() sets no name.
+  const std::string here = kIsWindows ? ".\\lockstep.exe" : "./lockstep";
+  std::error_code error;
+  return !i18n::has_program_name() && std::filesystem::equivalent(program_path(), here, error) ? here
+                                                                                               : i18n::program_name();
+}
 
 }  // namespace lockstep::platform

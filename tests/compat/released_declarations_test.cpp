@@ -1,4 +1,5 @@
 // The behavior of released declarations that the program itself no longer uses. tests/headers checks their signatures.
+#include <filesystem>
 #include <map>
 
 #include "explore/numbers.h"
@@ -9,6 +10,9 @@
 #include "gui/pages/drill_view.h"
 #include "gui/panel.h"
 #include "live/class_run.h"
+#include "live/system/folder.h"
+#include "platform/data_folder.h"
+#include "platform/system.h"
 #include "scene/lesson_run.h"
 #include "scene/stage/stage_history.h"
 #include "scene/stage_views.h"
@@ -114,6 +118,18 @@ TEST_CASE("the explorer walks a value with a visitor that takes names") {
   explore::walk_names("name", names, visitor);
   CHECK(visitor.sums == std::map<std::string, int64_t>{{"list", 3}, {"table", 4}});
   CHECK(*names.begin() == "lock-name");
+}
+
+TEST_CASE("program_command names the program in the working folder, without Lockstep's main") {
+  namespace fs = std::filesystem;
+  const auto folder = live::Folder::make();
+  REQUIRE(folder);
+  const fs::path before = fs::current_path();
+  fs::current_path(folder.value().path());
+  CHECK(platform::program_command() == "lockstep");
+  fs::create_symlink(platform::program_path(), "lockstep");
+  CHECK(platform::program_command() == "./lockstep");
+  fs::current_path(before);
 }
 
 template <class... Visitors>
