@@ -30,7 +30,7 @@ class GlossaryPage final : public TabContent {
     const FieldSpec spec = {
         .id = "glossary/field",
         .hint = frame.say("gui.glossary_hint", {std::to_string(frame.shelf.glossary.entries.size())}),
-        .active = !frame.view.searching && !frame.view.help};
+        .active = !frame.is_page_covered()};
     const bool changed = text_field(frame.ui, spec, field, typed_);
     choose(frame);
     // The field stays while the list scrolls.
