@@ -99,7 +99,7 @@ std::string to_line(const ClientOrder& order, const scenario::Scenario& scenario
 bool from_line(const std::string& line, ClientReport& report) {
   return parsed(line, report) && report.kind <= ReportKind::kTrouble && report.event <= trace::EventKind::kEnded &&
          report.state.belief <= trace::Belief::kUntold && report.then <= AtBreak::kWait &&
-         report.watch_table <= trace::WatchTable::kChildren;
+         report.watch_table <= trace::WatchTable::kChildren && report.state.call_site <= trace::CallSite::kFreedEarly;
 }
 bool from_line(const std::string& line, GuestLine& wanted) { return parsed(line, wanted); }
 bool from_line(const std::string& line, WriteRequest& request) { return parsed(line, request); }
