@@ -3,7 +3,8 @@
 # The parsers of the live and classroom layers, so that the rest of those layers need not be compiled.
 set(parsers classroom/doorkeeper live/system/address live/system/sockets live/zookeeper/election_greeting
             live/zookeeper/packet_decoder live/zookeeper/truth live/zookeeper/txnlog live/zookeeper/zookeeper_request
-            live/zookeeper/greeting live/zookeeper/zookeeper_guard)
+            live/zookeeper/greeting live/zookeeper/zookeeper_guard live/system/descriptor_io
+            live/system/posix/descriptors)
 list(TRANSFORM parsers REPLACE ".+" "${CMAKE_SOURCE_DIR}/app/\\0.cpp")
 add_library(live_parsers STATIC ${parsers})
 add_library(fuzzer_support STATIC bounded_run.cpp json_mutator.cpp)
