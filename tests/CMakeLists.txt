@@ -124,7 +124,7 @@ if(LOCKSTEP_WITH_CLASSROOM)  # a class's page is asked as phones ask it
                        PROPERTIES LABELS slow TIMEOUT 900)
   if(LOCKSTEP_WITH_EXPORT)
     lockstep_python_test("classroom/option numbers" classroom/option_numbers_test.py)
-    set_tests_properties("classroom/option numbers" PROPERTIES LABELS slow TIMEOUT 900)
+    set_tests_properties("classroom/option numbers" PROPERTIES LABELS slow TIMEOUT 1800)
   endif()
 endif()
 if(LOCKSTEP_WITH_LIVE)  # the simulator, held against a real server

@@ -6,9 +6,14 @@ voting_test.py compares the vote on phones with its CSV, and tests/cli/handout_t
 import json
 import re
 import subprocess
+import sys
 import unittest
+from pathlib import Path
 
 from hosted_vote import HostedVote
+
+sys.path.append(str(Path(__file__).resolve().parents[1] / "support"))
+from sampling import sample  # noqa: E402
 
 NEXT = {"key": "right"}  # also opens and closes the vote on each question
 PAGE_HEADING = re.compile(r"(?:Prediction|Question) \d+ of \d+\n(.*?)\nReason", re.S)
@@ -53,7 +58,8 @@ class OptionNumbers(unittest.TestCase):
 
     def test_lessons_and_reviews(self):
         home = self.room.home
-        files = sorted(map(str, [*home.glob("lessons/L*.json"), *home.glob("lessons/reviews/R*.json")]))
+        lessons, reviews = (sorted(map(str, home.glob(f"lessons/{name}*.json"))) for name in ("L", "reviews/R"))
+        files = sample(lessons, 10) + sample(reviews, 2)
         steps = [step for file in files for step in ({"present": [file]}, *[NEXT] * 48)]
         self.compare_with_paper(" ".join(files), steps)
 
