@@ -29,7 +29,7 @@ VOTES = {
     ("L18", "same-stale-write"): (14, 3, "Reject the write"),
 }
 CHECKPOINT = "checkpoint:00-quick-path"
-RIGHT = {"L19": ["Only B will", "It will be 85"], "L22": ["The database will accept it", "The stock will be 90"]}
+RIGHT = {"L19": ["Only B:", "85:"], "L22": ["Accept the write", "The stock will be 90"]}
 # A acquires the lock, loses it during a pause, and writes before B does.
 C04_MOVES = ["A line", "A line", "A line", "A is paused", "expire", "A resumes", "A line", "A line"]
 
@@ -135,7 +135,7 @@ class Homework(PageCase):
         empty = {"lockstep_hand_in": 1, "assignment": read_json(self.assignment)["id"], "student": name, "items": {}}
         (self.teacher.home / "empty/hand-in.json").write_text(json.dumps(empty), encoding="utf-8")
         seed = self.gradebook("empty")[0][name]["seed"]
-        command = f"checkpoint 00-quick-path --released --seed {seed} --answers --format json"
+        command = f"checkpoint 00-quick-path --seed {seed} --answers --format json"
         return json.loads(self.teacher.output(command))["questions"]
 
     def type(self, text):
@@ -216,7 +216,7 @@ class Homework(PageCase):
         self.hand_in("Anna")
 
         self.start("Ben")
-        self.do_lesson("L19", ["Both will"])
+        self.do_lesson("L19", ["Both:"])
         self.do_checkpoint(questions["Ben"][:2], wrong=[0])
         page.reload()
         self.see("1 of 2 answered")
@@ -228,7 +228,7 @@ class Homework(PageCase):
         self.hand_in("Ben")
 
         self.start("张三")
-        self.do_lesson("L19", ["Both will"])
+        self.do_lesson("L19", ["Both:"])
         for item in ("homework/item/C04", "challenge/deny", "homework/return"):
             page.click(item)
         self.do_checkpoint(questions["张三"][:4], wrong=[1, 3])
@@ -241,7 +241,7 @@ class Homework(PageCase):
                          {"Anna": [2, 2, 1, 6, 11, 11, 0], "Ben": [1, 0, 0, 5, 6, 11, 1],
                           "张三": [0, 0, 0, 2, 2, 11, 0]})
         self.assertIn("6.5 (L19), step 3: 2 of 3 missed", report)
-        self.assertIn("Most common mistake: Both will, since A still assumes that it is the holder (2)", report)
+        self.assertIn("Most common mistake: Both: A has not noticed anything (2)", report)
 
 
 if __name__ == "__main__":

@@ -18,6 +18,16 @@ from firefox import FirefoxPage
 
 PHONE = (390, 664)
 TABLET = (768, 1024)
+# The width of a wide button's label, from a screenshot and the button's center. The fill is the color above the label.
+LABEL_WIDTH = """(async (png, center) => {
+  const image = await createImageBitmap(new Blob([Uint8Array.from(atob(png), (letter) => letter.charCodeAt(0))]));
+  const context = new OffscreenCanvas(innerWidth, innerHeight).getContext("2d");
+  context.drawImage(image, 0, 0, innerWidth, innerHeight);
+  const row = (dy) => new Uint32Array(context.getImageData(center.x - 100, center.y + dy, 200, 1).data.buffer);
+  const fill = row(-15)[0];
+  const isInk = (color) => color !== fill;
+  return row(0).findLastIndex(isInk) - row(0).findIndex(isInk);
+})(...arguments)"""
 
 
 def scenario_fragment(text):
@@ -87,7 +97,10 @@ class Navigation:
             item = {"chapter": "06-fencing", "checkpoint": "06-fencing", "example": example}.get(name)
             link = f"page={name}" + (f"&item={item}" if item else "")
             page.follow(link)
-            self.expect("" if name == "home" else f"{link}&lang=en", "page/close")
+            if name == "home":
+                self.expect("", "home/continue")
+            else:
+                self.expect(f"{link}&lang=en", "page/close")
             titles.add(page.evaluate("document.title"))
         self.assertEqual(len(titles), len(names))
         for link, item in (("page=glossary&item=acl&lang=zh", "ACL"),
@@ -235,14 +248,14 @@ class Chromium(Navigation, unittest.TestCase):
         page.wait("app.shows('home/07-idempotency') && fling === null")
 
     def test_a_touch_screen_has_no_shortcuts_on_its_buttons(self):
-        """A button is centered on its text and its shortcut, so it moves left without the shortcut."""
         page = self.page
-        centers = []
+        widths = []
         for touch in False, True:
             page.resize(*PHONE, touch=touch)
-            page.load("lesson=L18&step=2&at=first-write&lang=en")
-            centers.append(page.position("lesson/next")["x"])
-        self.assertLess(centers[1], centers[0] - 10)
+            page.load("lesson=L18&route=1&lang=en")
+            png = base64.b64encode(page.screenshot()).decode()
+            widths.append(page.evaluate(LABEL_WIDTH, png, page.position("lesson/next")))
+        self.assertTrue(20 < widths[1] < widths[0] - 20, widths)
 
     def test_back_returns_to_a_checkpoint_and_its_result_fits_a_phone(self):
         page = self.page

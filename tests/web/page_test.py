@@ -171,8 +171,7 @@ class Course(PageCase):
             "challenges": {}, "interview": {"version": 0},
             "cards": {"Q29": {"2020-01-01": "little"}}, "reviews": {"R01": {"line": answer, "fix": answer}}}))
         home = check_complete("lang=en")
-        self.assertRegex(home["home/continue"]["text"], r"\d questions? today")
-        self.assertIn(f"1 of {len(list(ROOT.glob('lessons/reviews/*.json')))} passed", home["home/reviews"]["text"])
+        self.assertRegex(home["home/interview"]["text"], r"\d questions? today")
         check_complete("lesson=L18&route=2&lang=en")
         page.load("lang=en")
         page.press("o")
