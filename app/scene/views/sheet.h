@@ -107,7 +107,8 @@ std::string seconds_text(TimeUs span_us, i18n::Language language);
 void draw_stage_view(Sheet& sheet, float top_em);
 /// Where the stage has the database, whether or not the step shows it.
 scene::Rect database_place(Sheet& sheet);
-void draw_tree_view(Sheet& sheet, float top_em = 0);
+void draw_tree_view(Sheet& sheet);
+void draw_tree_view(Sheet& sheet, float top_em);
 void draw_code_view(Sheet& sheet);
 /// The width that the code view needs, in multiples of the text size.
 float code_width_em(const Shown& shown);

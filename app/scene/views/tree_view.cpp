@@ -91,6 +91,8 @@ void add_tree(Sheet& sheet, scene::Rect box) {
 
 }  // namespace
 
+void draw_tree_view(Sheet& sheet) { draw_tree_view(sheet, 0); }
+
 void draw_tree_view(Sheet& sheet, float top_em) {
   const float u = sheet.u;
   const std::vector<std::string> clients = shown_clients(sheet);
