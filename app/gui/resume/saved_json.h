@@ -10,6 +10,7 @@
 
 #include "gui/widgets/text_field.h"
 #include "i18n/language.h"
+#include "scenario/reading.h"
 
 namespace lockstep::gui::resume {
 
@@ -47,7 +48,7 @@ inline Typed typed_at(const nlohmann::json& object, const char* name) {
   return {text, text.size()};
 }
 
-inline nlohmann::json text_to_json(const i18n::Text& text) { return {{"zh", text.zh}, {"en", text.en}}; }
+using scenario::text_to_json;
 
 inline i18n::Text text_at(const nlohmann::json& object, const char* name) {
   return {object.at(name).at("zh").get<std::string>(), object.at(name).at("en").get<std::string>()};
