@@ -76,17 +76,17 @@ class Everything(WindowCase):
         progress = self.drive(
             keys("i"), click("interview/mock"), keys("2", "enter"), see("Round 1 of 3", "I answered aloud"),
             not_see("Model answer"), write("*Four* kinds"), keys("enter"), write("in all"), keys("enter", "enter"),
-            see("Follow-up 1 of 4"), not_see("Model answer"), write("ephemeral"), keys("ctrl+enter"),
-            see("Follow-up 2 of 4"), keys("enter", "enter"), see("Follow-up 4 of 4"), keys("enter"),
-            see("*Four* kinds", "in all", "Model answer", "ephemeral", "point/1*There are four basic types"), LEGIBLE,
+            see("Follow-up 1 of 5"), not_see("Model answer"), write("ephemeral"), keys("ctrl+enter"),
+            see("Follow-up 2 of 5"), keys("enter", "enter", "enter"), see("Follow-up 5 of 5"), keys("enter"),
+            see("*Four* kinds", "in all", "Model answer", "ephemeral", "point/1*Each client creates"), LEGIBLE,
             keys("1", "2", "3", "n"), see("Round 2 of 3"), click("review/line/1"), keys("enter", "n"),
             see("Design problem", "overselling inventory"), keys("enter"), click("mock/skip"),
             see("You answered aloud."),
             keys("1", "2", "3", "4", "enter"),
-            see("3 of 4 statements, self-assessed", "0 of 2 correct", "4 of 4 statements", "mock/lesson/2/*Lesson"),
-            not_see("mock/lesson/3/*Lesson"), LEGIBLE, click("mock/lesson/1/L04"), see("lesson/next"),
+            see("3 of 5 statements, self-assessed", "0 of 2 correct", "4 of 4 statements", "mock/lesson/2/*Lesson"),
+            not_see("mock/lesson/3/*Lesson"), LEGIBLE, click("mock/lesson/1/L03"), see("lesson/next"),
             keys("i"), see("Interview report"))
-        self.assertEqual({"Q01": {"2026-03-02": "some"}, "Q50": {"2026-03-02": "all"}}, progress["cards"])
+        self.assertEqual({"Q17": {"2026-03-02": "some"}, "Q50": {"2026-03-02": "all"}}, progress["cards"])
         self.assertEqual([False], [review["line"]["right"] for review in progress["reviews"].values()])
 
     def test_an_answer_wraps_and_can_be_edited_anywhere(self):
@@ -105,7 +105,7 @@ class Everything(WindowCase):
 
         self.drive(
             keys("i"), click("interview/mock"), interview("1"), see("Interview report"), not_see("Compared with"),
-            keys("backspace"), interview("1", "2", "3"), see("Compared with earlier interviews", "25%", "75%"), LEGIBLE)
+            keys("backspace"), interview("1", "2", "3"), see("Compared with earlier interviews", "20%", "60%"), LEGIBLE)
 
     def test_every_review_is_legible_on_its_page_and_presented(self):
         for language in "en", "zh":
@@ -120,7 +120,8 @@ class Everything(WindowCase):
     def test_an_incident_as_the_last_round(self):
         self.drive(
             keys("i"), click("interview/mock", "mock/start", "mock/round", "mock/round"), see("Incident"),
-            keys("1", "n"), see("Questions  ·  not answered", "of 1 correct"), keys("backspace"), see("mock/start"))
+            keys("1", "n"), see("Questions  ·  no self-assessment", "of 1 correct"),
+            keys("backspace"), see("mock/start"))
 
     def test_a_chapter_leads_to_its_reviews_and_back(self):
         self.drive(keys("y", "end", "pageup"), click("link/*Publishing a price"), see("class PriceLock"),
