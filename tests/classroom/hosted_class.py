@@ -5,11 +5,15 @@ import os
 import resource
 import socket
 import subprocess
+import sys
 import tempfile
 import time
 from contextlib import ExitStack
 from pathlib import Path
 from urllib.parse import urlsplit
+
+sys.path.append(str(Path(__file__).resolve().parents[1] / "support"))
+from ports import free_port  # noqa: E402
 
 TIMEOUT_SECONDS = 120
 
@@ -43,8 +47,7 @@ class HostedClass(ExitStack):
         return process
 
     def open(self, scenario=None):
-        with socket.create_server(("127.0.0.1", 0)) as free:
-            self.port = free.getsockname()[1]
+        self.port = free_port()
         options = ["--web", str(self.port), "--out", str(self.recording)]
         if scenario:
             (self.home / "scenario.json").write_text(json.dumps(scenario))

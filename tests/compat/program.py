@@ -4,12 +4,15 @@ import json
 import os
 import re
 import shutil
-import socket
 import subprocess
+import sys
 import tempfile
 import time
 from contextlib import ExitStack
 from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[1] / "support"))
+from ports import free_port  # noqa: E402, F401
 
 HERE = Path(__file__).resolve().parent
 SAVED = HERE / "saved"  # by 80f963f
@@ -25,11 +28,6 @@ def read_json(path):
 
 def json_lines(text):
     return [json.loads(line) for line in text.splitlines()]
-
-
-def free_port():
-    with socket.create_server(("127.0.0.1", 0)) as listener:
-        return listener.getsockname()[1]
 
 
 def wait_for(description, condition):

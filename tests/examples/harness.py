@@ -17,6 +17,9 @@ from pathlib import Path
 
 from kazoo.client import KazooClient  # type: ignore
 
+sys.path.append(str(Path(__file__).resolve().parents[1] / "support"))
+from ports import free_port  # noqa: E402
+
 EXAMPLES = Path(__file__).resolve().parents[2] / "recipes" / "examples"
 CALL_SITES = EXAMPLES / "CallSites.java"  # Also needs Spring and H2.
 JARS = ["zookeeper", "slf4j-nop", "guava",
@@ -56,8 +59,7 @@ class Server:
             "-cp", CLASSPATH, "-d", self.folder,
             *set(EXAMPLES.glob("*.java")) - {CALL_SITES},
             *Path(__file__).parent.glob("*.java"), *sources])
-        with socket.create_server((HOST, 0)) as probe:
-            self.port = probe.getsockname()[1]
+        self.port = free_port()
         config = Path(self.folder, "zoo.cfg")
         config.write_text(
             f"dataDir={self.folder}\nclientPortAddress={HOST}\n"

@@ -9,13 +9,12 @@ import pwd
 import re
 import shutil
 import signal
-import socket
 import subprocess
 import tempfile
 import unittest
 from pathlib import Path
 
-from harness import EXAMPLES, HOST, TIMEOUT, running, wait_until
+from harness import EXAMPLES, HOST, TIMEOUT, free_port, running, wait_until
 
 SERVERS = EXAMPLES.parents[1] / "build" / "servers"
 
@@ -26,11 +25,6 @@ def unpacked(pattern):
         print(f"TEST_SKIPPED: needs {SERVERS / pattern}, which tests/run --all unpacks")
         raise unittest.SkipTest(pattern)
     return found[-1]
-
-
-def free_ports(count):
-    with contextlib.ExitStack() as stack:
-        return [stack.enter_context(socket.create_server((HOST, 0))).getsockname()[1] for _ in range(count)]
 
 
 def region(name, file="advisory_lock.sql"):
@@ -88,7 +82,7 @@ class Etcd(ServerTest):
     def setUp(self):
         super().setUp()
         etcd = unpacked("etcd-server/usr/bin/etcd")
-        clients, peers = (f"http://{HOST}:{port}" for port in free_ports(2))
+        clients, peers = (f"http://{HOST}:{free_port()}" for _ in range(2))
         self.environment.update(ETCDCTL_ENDPOINTS=clients, WORK="true")
         self.start_server(
             [etcd, "--data-dir=data", f"--listen-client-urls={clients}", f"--advertise-client-urls={clients}",
@@ -139,7 +133,7 @@ class PostgreSql(ServerTest):
             shutil.copytree(SERVERS / "postgresql", self.folder / "postgresql", symlinks=True,
                             ignore=shutil.ignore_patterns("bitcode", "locale"))
             programs = self.folder / programs.relative_to(SERVERS)
-        [port] = free_ports(1)
+        port = free_port()
         password = os.urandom(16).hex()
         (self.folder / "password").write_text(password)
         (self.folder / "password").chmod(0o644)  # The folder is private.

@@ -2,12 +2,15 @@
 
 import json
 import shutil
-import socket
 import subprocess
+import sys
 import tempfile
 import time
 import unittest
 from pathlib import Path
+
+sys.path.append(str(Path(__file__).resolve().parents[1] / "support"))
+from ports import free_port  # noqa: E402
 
 HERE = Path(__file__).resolve().parent
 REVIEWS = {lesson["id"]: lesson["review"]
@@ -113,8 +116,7 @@ class RealServers(unittest.TestCase):
     maxDiff = None
 
     def start_redis(self, folder):
-        with socket.create_server((HOST, 0)) as probe:
-            port = str(probe.getsockname()[1])
+        port = str(free_port())
         # Debian's redis-tools ships the server under another name.
         server = self.enterContext(subprocess.Popen(
             ["redis-server", "--bind", HOST, "--port", port, "--save", ""],
