@@ -146,6 +146,9 @@ TEST_CASE("L18 live: predictions are answered, and SQLite rejects the stale writ
           "[live][slow]") {
   drive(Screen(), "live_lesson.json");
 }
+TEST_CASE("leaving a live lesson returns to the earlier step, also in a later segment", "[live]") {
+  drive(Screen(), "leave_live.json");
+}
 TEST_CASE("the Connect screen reports a bad address and an unsupported lesson, and can be cancelled") {
   drive(Screen(), "connect.json");
 }

@@ -1,13 +1,9 @@
 // Starts, polls and stops runs on real servers.
 #include <optional>
 
-#include <nlohmann/json.hpp>
-
 #include "gui/controllers/controller.h"
 #include "gui/controllers/signals.h"
 #include "gui/model/commands/live.h"
-#include "gui/model/switches.h"
-#include "gui/resume/run_place.h"
 #include "platform/host.h"
 
 namespace lockstep::gui {
@@ -26,7 +22,6 @@ class LiveController final : public Controller {
     on<cmd::DocumentReplaced>([this] {
       view_.connect = {.target = view_.connect.target};
       view_.connect.target.curator = false;
-      left_.reset();
     });
   }
 
@@ -42,18 +37,14 @@ class LiveController final : public Controller {
       }
     }
     if (has_news) view_.playback.settle(tape());
-    return_to_step();
   }
 
   bool busy() const override { return tape().runs_by_itself(); }
 
  private:
   void start() {
-    if (switches().one_screen && document().world() == World::kSimulated && document().session() != nullptr)
-      left_ = resume::save_run_place(workspace_);
     view_.shown = {};
     view_.connect.start(document(), view_.interactive);
-    if (document().world() != World::kLive) left_.reset();
     workspace_.after_new_run();
   }
 
@@ -65,18 +56,7 @@ class LiveController final : public Controller {
     if (document().world() != World::kLive) return;
     document().play_simulated();
     workspace_.after_new_run();
-    return_to_step();
   }
-
-  /// After a live run was left, was cancelled or could not start.
-  void return_to_step() {
-    if (!left_ || document().world() != World::kSimulated) return;
-    const nlohmann::json place = std::move(*left_);
-    left_.reset();
-    resume::restore_run_place(workspace_, place);
-  }
-
-  std::optional<nlohmann::json> left_;  // the place in the simulated lesson
 };
 
 }  // namespace

@@ -4,6 +4,8 @@
 #include <utility>
 #include <vector>
 
+#include <nlohmann/json.hpp>
+
 #include "course/study/lesson_marks.h"
 #include "gui/controllers/controller.h"
 #include "gui/controllers/signals.h"
@@ -11,6 +13,8 @@
 #include "gui/model/commands/live.h"
 #include "gui/model/commands/study.h"
 #include "gui/model/learner.h"
+#include "gui/model/switches.h"
+#include "gui/resume/run_place.h"
 #include "gui/route/lesson_position.h"
 #include "gui/route/route_commands.h"
 #include "gui/route/route_comparison.h"
@@ -57,6 +61,9 @@ class RouteController final : public Controller {
     const bool live = document().world() == World::kLive;
     if (live || !segment || !runs_.why_simulated(lesson(), *segment))
       runs_.run_on(live ? std::optional(view_.connect.target) : std::nullopt);
+    // The live run was left, was cancelled or could not start.
+    if (!place_before_live_.is_null() && !runs_.target() && document().world() == World::kSimulated)
+      return resume::restore_run_place(workspace_, std::exchange(place_before_live_, nullptr));
     if (!segment) return;
     state_.why_simulated = runs_.why_simulated(lesson(), *segment);
     // A segment begins at its first step also after a switch between simulated and live.
@@ -87,6 +94,7 @@ class RouteController final : public Controller {
   }
 
   void open_lesson() {
+    place_before_live_ = nullptr;
     forget_runs();
     lesson_ = document().lesson();
     if (!view_.follows_routes || document().session() == nullptr) return;
@@ -210,6 +218,8 @@ class RouteController final : public Controller {
 
   /// A live run begins the route again, unless its first segment cannot run there.
   void before_live_run() {
+    if (switches().one_screen && !runs_.target() && document().session() != nullptr)
+      place_before_live_ = resume::save_run_place(workspace_);
     forget_runs();
     tape_ = nullptr;
     if (document().segment().value_or(0) == 0) return;
@@ -219,6 +229,7 @@ class RouteController final : public Controller {
 
   RouteState state_;
   RouteRuns runs_;
+  nlohmann::json place_before_live_;
   uint64_t comparisons_ = 0;
   const course::Lesson* lesson_ = nullptr;  ///< that `runs_` and `state_` belong to
   const Tape* tape_ = nullptr;              ///< that was shown in the last frame
