@@ -16,8 +16,6 @@ namespace {
 
 using Problems = std::vector<scenario::Problem>;
 
-void add_problems(Problems& all, const Problems& more) { all.insert(all.end(), more.begin(), more.end()); }
-
 void add_tellings(BookLesson& entry) {
   for (const course::ScriptRun& run : entry.script.runs) {
     const auto segment = entry.lesson->route.segments.empty() ? std::nullopt : std::optional(entry.tellings.size());
@@ -42,11 +40,11 @@ void add_lessons(const std::string& path, bool own, std::vector<BookLesson>& les
   std::error_code error;
   const scenario::Result<std::vector<std::string>> files =
       std::filesystem::is_directory(path, error) ? course::lesson_files(path) : std::vector<std::string>{path};
-  if (!files) return add_problems(problems, files.problems());
+  if (!files) return scenario::append_problems(problems, files.problems());
   for (const std::string& file : files.value()) {
     scenario::Result<course::Lesson> loaded = course::load_lesson(file);
     if (!loaded) {
-      add_problems(problems, loaded.problems());
+      scenario::append_problems(problems, loaded.problems());
       continue;
     }
     course::Lesson& lesson = loaded.value();
@@ -114,7 +112,7 @@ scenario::Result<Material> load_material(const std::vector<std::string>& own_les
   for (const char* part : {course::kInterviewFolder, course::kGlossaryFolder, course::kDrillsFolder}) {
     const auto files = course::lesson_files(folder + "/" + part);
     if (!files) return files.problems();
-    for (const std::string& file : files.value()) add_problems(problems, course::add_file(file, material.shelf));
+    for (const std::string& file : files.value()) scenario::append_problems(problems, course::add_file(file, material.shelf));
   }
   add_lessons(folder, false, material.lessons, problems);
   sort_by_chapters(material);
@@ -128,7 +126,7 @@ scenario::Result<Material> load_material(const std::vector<std::string>& own_les
     named.id = entry.name;
     material.index.add(named);
   }
-  add_problems(problems, material.index.prepare());
+  scenario::append_problems(problems, material.index.prepare());
   if (!problems.empty()) return problems;
   return material;
 }
