@@ -17,7 +17,7 @@ using nlohmann::json;
 constexpr std::string_view kPlayPrefix = "play-on-";
 
 /// An empty object if there is no such member.
-const json& member_of(const json& object, const std::string& name) {
+const json& member_of(const json& object, std::string_view name) {
   static const json none = json::object();
   return object.contains(name) ? object.at(name) : none;
 }
@@ -37,7 +37,7 @@ bool is_part_of(const json& patch, const json& whole) {
 }
 
 bool is_changed_by(const json& change, const json& client) {
-  return change.contains("only") ? client.value("id", "") == change.at("only")
+  return change.contains("only") ? change.at("only") == json(client.value("id", ""))
                                  : client.value("recipe", "") != "console";
 }
 
