@@ -117,7 +117,8 @@ class PresenterController final : public Controller {
     if (returns) return workspace_.run(cmd::ShowSlide{slide});
     if (view_.interactive) hide_answers();
     if (is_first) slides_.show_opening();
-    if (switches().one_screen) workspace_.run(cmd::ShowSlide{Slide::kAnswer});  // A verdict was already on the screen.
+    // A verdict or an outcome was already on the screen.
+    if (switches().one_screen) workspace_.run(cmd::ShowSlide{view_.tried ? Slide::kText : Slide::kAnswer});
   }
 
   void fit_font() {
@@ -138,7 +139,7 @@ class PresenterController final : public Controller {
     }
     const std::vector<course::Beat>& steps = session->lesson().beats;
     for (size_t step = 0; step < steps.size(); ++step) {
-      if (!steps[step].predict) continue;
+      if (!steps[step].predict || (step == session->beat() && view_.tried)) continue;
       const course::Quiz quiz = session->quiz(step);
       const bool answer_ahead = quiz.answer && quiz.answer->at > tape().position();
       if (answer_ahead || (quiz.chosen && step > session->beat())) return document().reset_predictions();
