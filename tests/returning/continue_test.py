@@ -35,6 +35,17 @@ class Continue(unittest.TestCase):
         self.save(progress)
         self.user.launch("--lang en", days=1)
 
+    def test_closing_a_live_lesson_keeps_the_earlier_step(self):
+        self.user.launch("open L18 --lang en")
+        while self.step() < 3:
+            self.user.press("Enter")
+        self.user.click("top/world")
+        self.user.click("connect/start")
+        self.assertTrue(self.user.see("live/behind").shows("Lesson step 1 of"))
+        self.assertEqual(self.user.close_window(), 0)
+        self.user.launch("--lang en")
+        self.assertEqual(self.step(), 3)
+
     def test_progress_of_80f963f(self):
         self.save(read_json(SAVED / "progress.json"))
         self.user.launch("--lang en")

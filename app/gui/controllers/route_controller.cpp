@@ -4,8 +4,6 @@
 #include <utility>
 #include <vector>
 
-#include <nlohmann/json.hpp>
-
 #include "course/study/lesson_marks.h"
 #include "gui/controllers/controller.h"
 #include "gui/controllers/signals.h"
@@ -28,6 +26,7 @@ class RouteController final : public Controller {
   RouteController(Workspace& workspace, const GuiOptions& options)
       : Controller(workspace), starts_presenting_(!options.presents.empty()) {
     workspace.models.publish(state_);
+    workspace.models.publish(before_live_);
     on<cmd::DocumentReplaced>([this] { open_lesson(); });
     on<cmd::ResumeLesson>([this] { open_lesson(); });
     on<cmd::ShowRouteStep>([this](const auto& command) {
@@ -62,8 +61,8 @@ class RouteController final : public Controller {
     if (live || !segment || !runs_.why_simulated(lesson(), *segment))
       runs_.run_on(live ? std::optional(view_.connect.target) : std::nullopt);
     // The live run was left, was cancelled or could not start.
-    if (!place_before_live_.is_null() && !runs_.target() && document().world() == World::kSimulated)
-      return resume::restore_run_place(workspace_, std::exchange(place_before_live_, nullptr));
+    if (before_live_.place && !runs_.target() && document().world() == World::kSimulated)
+      return resume::restore_run_place(workspace_, *std::exchange(before_live_.place, std::nullopt));
     if (!segment) return;
     state_.why_simulated = runs_.why_simulated(lesson(), *segment);
     // A segment begins at its first step also after a switch between simulated and live.
@@ -94,7 +93,7 @@ class RouteController final : public Controller {
   }
 
   void open_lesson() {
-    place_before_live_ = nullptr;
+    before_live_ = {};
     forget_runs();
     lesson_ = document().lesson();
     if (!view_.follows_routes || document().session() == nullptr) return;
@@ -219,7 +218,7 @@ class RouteController final : public Controller {
   /// A live run begins the route again, unless its first segment cannot run there.
   void before_live_run() {
     if (switches().one_screen && !runs_.target() && document().session() != nullptr)
-      place_before_live_ = resume::save_run_place(workspace_);
+      before_live_ = {resume::save_run_place(workspace_), step_counter(document()).number};
     forget_runs();
     tape_ = nullptr;
     if (document().segment().value_or(0) == 0) return;
@@ -229,7 +228,7 @@ class RouteController final : public Controller {
 
   RouteState state_;
   RouteRuns runs_;
-  nlohmann::json place_before_live_;
+  resume::BeforeLive before_live_;
   uint64_t comparisons_ = 0;
   const course::Lesson* lesson_ = nullptr;  ///< that `runs_` and `state_` belong to
   const Tape* tape_ = nullptr;              ///< that was shown in the last frame

@@ -1,13 +1,19 @@
 // The place in the open lesson or challenge, with the answers and moves that led there.
 #pragma once
 
-#include <nlohmann/json_fwd.hpp>
+#include <nlohmann/json.hpp>
 #include <optional>
 
 #include "course/lesson/places.h"
 #include "gui/controllers/workspace.h"
 
 namespace lockstep::gui::resume {
+
+/// Where the simulated lesson was left for a live run, which begins at its first step.
+struct BeforeLive {
+  std::optional<nlohmann::json> place;
+  size_t step_number = 0;
+};
 
 /// Starts the marked step's run with all its questions open, and returns that step of the session, or the nearest.
 size_t restart_marked_run(Workspace& workspace, const course::StepMark& mark);

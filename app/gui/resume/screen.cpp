@@ -14,6 +14,7 @@
 #include "gui/resume/saved_json.h"
 #include "gui/review/review_commands.h"
 #include "gui/review/review_stage.h"
+#include "gui/route/lesson_position.h"
 #include "gui/sandbox/sandbox_commands.h"
 #include "gui/sandbox/scenario_files.h"
 #include "gui/tabs/tabs.h"
@@ -95,7 +96,10 @@ nlohmann::json save_screen(const Workspace& workspace) {
   const std::string address = document_address(document);
   if (!address.empty()) {
     if (!does_homework(workspace.models)) screen["document"] = address;
-    screen["place"] = save_run_place(workspace);
+    const auto& before_live = workspace.models.get<BeforeLive>();
+    const bool was_further =
+        before_live.place && document.session() != nullptr && before_live.step_number >= step_counter(document).number;
+    screen["place"] = was_further ? *before_live.place : save_run_place(workspace);
   } else if (!view.shown.id.empty() && workspace.catalog.has_moment(view.shown.id)) {
     screen["moment"] = view.shown.id;
   }
