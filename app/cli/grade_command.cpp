@@ -121,8 +121,9 @@ void write_report(const GradeCommand& command, const grade::Report& report, std:
     if (!command.verbose) out << note.in(command.language) << (&note == &report.adaptation.notes.back() ? "\n" : "  ");
   }
   const std::string path = (std::filesystem::path(command.run.out) / "grade-details.txt").string();
-  const auto problems =
-      put_out(path, [&](std::ostream& file) { file << grade::student_text(report, command.language); });
+  const auto problems = put_out(path, [&](std::ostream& file) {
+    file << grade::detailed_text(report, command.language, platform::program_command());
+  });
   if (problems.empty()) out << i18n::tr(command.language, "grade.details", path) << "\n";
   if (!problems.empty()) complain(problems);
 }

@@ -1,4 +1,5 @@
 #include "cli/live_check_command.h"
+#include "i18n/hints.h"
 #include "i18n/messages.h"
 
 #if LOCKSTEP_WITH_LIVE
@@ -68,7 +69,7 @@ class LiveChecker {
     print("\n" + i18n::tr(command_.language, "cli.check.live_totals", totals(lessons), totals(variants)));
     const std::string stalled = stalled_lessons();
     if (!stalled.empty())
-      print(i18n::tr(command_.language, "cli.check.rerun", "lockstep check --backend live" + stalled));
+      print(i18n::tr(command_.language, "cli.check.rerun", i18n::program_name() + " check --backend live" + stalled));
     if (!errors_.empty()) return complain(errors_);
     if (std::count(lessons.begin(), lessons.end(), RunStatus::kFailed) > 0) return kExitFailed;
     return stalled.empty() ? kExitDone : kExitEnvironment;

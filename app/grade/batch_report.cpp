@@ -44,10 +44,14 @@ std::string to_csv(const std::vector<StudentResult>& results, const std::vector<
 }
 
 std::string student_text(const Report& report, i18n::Language language) {
+  return detailed_text(report, language, "lockstep");
+}
+
+std::string detailed_text(const Report& report, i18n::Language language, const std::string& program) {
   std::string text;
-  if (!diagnosis::causes_of(report).empty()) text = diagnosis::brief_text(report, language, "lockstep") + "\n";
+  if (!diagnosis::causes_of(report).empty()) text = diagnosis::brief_text(report, language, program) + "\n";
   for (const i18n::Text& note : report.adaptation.notes) text.append(note.in(language)).append("\n");
-  for (const CaseResult& result : report.cases) text += to_text(result, language);
+  for (const CaseResult& result : report.cases) text += case_text(result, language, program);
   if (!text.empty()) text += "\n";
   for (const std::string& line : closing_lines(report, language)) text.append(line).append("\n");
   return text;

@@ -14,6 +14,8 @@ std::string to_csv(const std::vector<StudentResult>& results, const std::vector<
 
 /// Like the output for a single program, but it also covers a run that could not be completed.
 std::string student_text(const Report& report, i18n::Language language);
+/// The same, with `program` in the suggested commands.
+std::string detailed_text(const Report& report, i18n::Language language, const std::string& program);
 /// to_json() with the members `student`, `score` and `error`.
 std::string student_json(const StudentResult& result, i18n::Language language);
 

@@ -76,7 +76,10 @@ class Causes(GradeTest):
         self.assertLessEqual(len(text.splitlines()), 40)
         self.assertNotIn("noise", text)
         self.assertNotIn("Passing", text)
-        self.assertIn("noise", (self.folder / "lockstep-grade" / "grade-details.txt").read_text())
+        details = (self.folder / "lockstep-grade" / "grade-details.txt").read_text()
+        self.assertIn("noise", details)
+        self.assertIn("/lockstep open ", details)
+        self.assertNotIn(" lockstep open ", details)
 
 
 if __name__ == "__main__":

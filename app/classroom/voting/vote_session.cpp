@@ -56,7 +56,7 @@ std::string default_log_path(const std::string& folder) {
   const std::filesystem::path votes =
       folder.empty() ? std::filesystem::temp_directory_path(error) : std::filesystem::path(folder) / "votes";
   std::filesystem::create_directories(votes, error);
-  return (votes / (dated_votes_name() + ".jsonl")).string();
+  return (votes / (dated_votes_name() + ".jsonl")).generic_string();
 }
 
 scenario::Result<std::shared_ptr<VoteSession>> VoteSession::open(const VoteOptions& options) {

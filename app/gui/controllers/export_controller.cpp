@@ -12,6 +12,7 @@
 #include "gui/model/exporter.h"
 #include "gui/model/time_range.h"
 #include "gui/panels/stage_input.h"
+#include "i18n/hints.h"
 #include "i18n/messages.h"
 #include "platform/host.h"
 #include "platform/output.h"
@@ -122,7 +123,7 @@ class ExportController final : public Controller {
       variant = " --variant " + document().lesson()->variants[*document().variant()].id;
     }
     const std::string chosen = view_.chosen.empty() ? "" : " --client " + shell_word(view_.chosen);
-    const std::string line = "lockstep draw " + shell_word(file) + variant + " --at " +
+    const std::string line = i18n::program_name() + " draw " + shell_word(file) + variant + " --at " +
                              std::to_string(tape().position() + 1) + chosen + " --lang " +
                              (view_.chinese() ? "zh" : "en") + " --out moment.png";
     copy(line, line);

@@ -166,7 +166,7 @@ scenario::Result<std::unique_ptr<Tape>> live_tape(const scenario::Scenario& scen
     (redis ? options.redis : options.connect) = target.address;
     // "-" would read standard input and block the window.
     const auto credentials = live::credentials_in(target.auth_file == "-" ? "./-" : target.auth_file, kind);
-    if (!credentials) return credentials.problems();
+    if (!credentials) return scenario::Problem{target.auth_file, "", credentials.problems().front().message};
     options.credentials = credentials.value();
   }
   auto run = std::make_shared<live::LiveRun>(scenario, options);
