@@ -162,8 +162,14 @@ class CaseRun {
 
   /// Runs until these clients (empty: all) meet the condition, or until there is a finding.
   void await(std::string_view clients, const Condition& condition) {
+    std::string connected;
     for (TimeUs since = bed_.now(); !over();) {
       advance();
+      for (const Contender& one : bed_.contenders()) {
+        if (connected.find(one.client.id()) != std::string::npos || !bed_.has_session(one)) continue;
+        connected += one.client.id();
+        since = bed_.now();  // A slow start must not use up the time for locking.
+      }
       const Contender* late = first_where([&](const Contender& one) {
         return (clients.empty() || clients.find(one.client.id()) != std::string_view::npos) && !condition(one);
       });

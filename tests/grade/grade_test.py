@@ -157,6 +157,17 @@ class Verdicts(GradeTest):
 
 
 class CorrectLocks(GradeTest):
+    def test_a_slow_start_leaves_the_whole_time_for_locking(self):
+        source = (EXAMPLES / "kazoo_lock.py").read_text().replace("    client.start(timeout=30)\n", """
+    delay = 0 if os.path.exists("started") else 6
+    open("started", "w").close()
+    threading.Event().wait(delay)
+    client.start(timeout=30)
+    threading.Event().wait(delay)
+""")
+        self.expect_verdicts([(only("hand-off") + python(source), {"hand-off": "pass"})])
+        self.assertTrue((self.folder / "started").exists())
+
     def test_unusual_but_correct_locks_pass(self):
         with ThreadPoolExecutor() as pool:
             semaphore = pool.submit(self.report, only("herd") + [HERE / "CuratorRecipe.java"], RECIPE="semaphore")
@@ -241,7 +252,9 @@ class Usage(GradeTest):
         source = (self.folder / "MyLock.java").read_text()
         (self.folder / "MyLock.java").write_text(source.replace('implemented");', 'implemented")；'), encoding="utf-8")
         self.assertRegex(self.run_grade("MyLock.java").stderr,
-                         r"(?s)JDK \d+ was used.*MyLock.java:\d+: full-width character '；'; type ';' instead")
+                         r"(?s)JDK \d+ was used.*MyLock.java:\d+: ； is a full-width .* ASCII character ;")
+        chinese = subprocess.run([*GRADE[:-1], "zh", "MyLock.java"], cwd=self.folder, capture_output=True)
+        self.assertIn("此处的 ； 是全角字符", chinese.stderr.decode())
 
     def test_missing_tools_name_their_package(self):
         self.expect(3, "apt-get install default-jdk-headless", EXAMPLES / "FairLock.java", JAVA_HOME=str(self.folder))

@@ -22,6 +22,15 @@ namespace {
 
 constexpr TimeUs kToolPatience = 180 * kSecond;
 
+/// Prepare.java ends such an error with a mark, the ASCII character, and the character that was typed.
+void explain_full_width(std::string& line) {
+  constexpr std::string_view kMark = "lockstep-full-width ";
+  const size_t at = line.find(kMark);
+  if (at == std::string::npos || line.ends_with(kMark)) return;
+  const std::string characters = line.substr(at + kMark.size());
+  line.replace(at, line.size(), i18n::diagnostic("error.json.full_width", characters.substr(1), characters.front()));
+}
+
 std::string adapter_file(const std::string& name) {
   return live::path_for_java(platform::data_folder()) + "/assets/adapters/" + name;
 }
@@ -332,6 +341,7 @@ bool Submission::await(live::ExternalProgram& tool, const std::string& line) {
   const bool succeeded = line.empty() && tool.succeeded();
   output_ = succeeded ? Words() : tool.output();
   std::erase(output_, "inspected");
+  std::for_each(output_.begin(), output_.end(), explain_full_width);
   return succeeded;
 }
 

@@ -534,7 +534,7 @@ public final class Prepare {
       if (error.getCode().equals("compiler.err.illegal.char") && error.getSource() instanceof Source) {
         char typed = ((Source) error.getSource()).text.charAt((int) error.getPosition());
         if (typed >= '\uFF01' && typed <= '\uFF5E') {
-          return "full-width character '" + typed + "'; type '" + (char) (typed - '\uFF01' + '!') + "' instead";
+          return "lockstep-full-width " + (char) (typed - '\uFF01' + '!') + typed; // Lockstep translates this.
         }
       }
       return error.getMessage(null);
