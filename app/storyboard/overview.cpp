@@ -70,9 +70,12 @@ class OverviewMaker {
   /// What a client has read in an earlier round would mislead.
   bool shows_read(const scenario::ClientSpec& client) const {
     if (client.job.sum != recipes::Sum::kByClient) return false;
-    for (int64_t index = position_; is_steady_ && index >= 0; --index) {
+    // A client holds the lock from the line of code before its kAcquired event.
+    for (int64_t index = position_ + (run_.ends_moment(position_) ? 0 : 1); is_steady_ && index >= 0; --index) {
       if (run_.kind_at(index) == trace::EventKind::kAcquired && run_.lane_at(index) == client.id) return false;
-      if (run_.kind_at(index) == trace::EventKind::kResourceRead && run_.event(index).data.peer == client.id) break;
+      if (index <= position_ && run_.kind_at(index) == trace::EventKind::kResourceRead &&
+          run_.event(index).data.peer == client.id)
+        break;
     }
     return true;
   }

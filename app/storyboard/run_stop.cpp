@@ -170,8 +170,13 @@ std::vector<Happened> history_at(const RunLog& log, int64_t position, i18n::Lang
     const Mark& mark = marks[index];
     if (index + kRecent >= marks.size() || is_notable(index) || is_notable(index + 1) || is_notable(index - 1) ||
         is_notable(index - 2)) {
-      lines.insert(lines.begin(), {views::seconds_text(log.run().time_at(mark.event), language),
-                                   mark_caption(log, mark, language), mark.role()});
+      // A second holder is noticed one event before its grant, which is the cause.
+      const bool follows_grant = mark.kind == MarkKind::kHarm && index + 1 < marks.size() &&
+                                 marks[index + 1].event == mark.event + 1 &&
+                                 log.run().kind_at(mark.event + 1) == trace::EventKind::kAcquired;
+      lines.insert(lines.begin() + (follows_grant ? 1 : 0),
+                   {views::seconds_text(log.run().time_at(mark.event), language), mark_caption(log, mark, language),
+                    mark.role()});
     } else if (lines.front().time != kGap) {
       lines.insert(lines.begin(), {kGap, ""});
     }

@@ -140,6 +140,22 @@ TEST_CASE("every harm of a generated run is drawn and captioned, and no other") 
   CHECK(seen.size() >= 12);
 }
 
+TEST_CASE("a second holder shows no read of its earlier turn, and its grant is listed before the conflict") {
+  play::Run run(scenario::scenario_from_json(free_play::shop_scenario(), "", "").value());
+  run.seek_time(7 * kSecond);  // A's second turn
+  REQUIRE_FALSE(run.intervene("pause A"));
+  run.seek_time(20 * kSecond);
+  const storyboard::RunLog log(run.trace());
+  REQUIRE(log.harms().at(0).kind == HarmKind::kTwoHolders);
+  const int64_t at = log.harms().front().event;
+  const auto shown = storyboard::run_still(log, at, run.trace().snapshot(at), "", i18n::Language::kEn).shown;
+  CHECK(shown.has("/clients/A/works"));
+  CHECK_FALSE(shown.has("/clients/B/works"));
+  const auto history = storyboard::describe(storyboard::AtRun{&log, at + 1}, {i18n::Language::kEn}).history;
+  CHECK(history.at(history.size() - 2).text == "B gets the lock");
+  CHECK(history.back().text == "A and B each think they hold the lock");
+}
+
 TEST_CASE("recorded faults repeat the run") {
   for (uint64_t seed = 0; seed < 60; ++seed) {
     std::mt19937_64 bits(seed);

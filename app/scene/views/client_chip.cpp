@@ -192,6 +192,7 @@ class ClientDetails {
   void add_server_state() {
     const trace::Snapshot& snapshot = sheet_.moment.snapshot;
     const Kind view = sheet_.shown.view;
+    std::string last_fault;
     for (const auto& [id, link] : snapshot.links) {
       if (!sheet_.shown.has("/links/" + id) || (link.from != client_ && link.to != client_) || !(link.cut || link.held))
         continue;
@@ -199,7 +200,10 @@ class ClientDetails {
                             !snapshot.resources.count(link.from);
       const bool names_peer = sheet_.shown.is_steady && link.cut && snapshot.servers.size() > 1;
       const i18n::Key words = names_peer ? "picture.link.cut_from" : link_fault(snapshot, link);
-      if (!has_wire) add("/links/" + id, sheet_.say(words, link.from == client_ ? link.to : link.from), Role::kWarn);
+      if (has_wire) continue;
+      const std::string text = sheet_.say(words, link.from == client_ ? link.to : link.from);
+      pointers.push_back("/links/" + id);
+      if (std::exchange(last_fault, text) != text) add_lines(text, Role::kWarn);
     }
     if (view == Kind::kStage) return;
     for (const QueueNode& node : view == Kind::kServers ? shown_queue(sheet_) : std::vector<QueueNode>()) {
