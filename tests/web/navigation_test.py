@@ -222,7 +222,8 @@ class Navigation:
             page.tap("top/language")
             self.assertEqual(page.evaluate("offerLink.href"), f"{folder}/book/zh/lessons/L18.html#at-start")
             for link, target in (("page=chapter&item=06-fencing", "chapters/06-fencing"), ("page=interview", "cards"),
-                                 ("page=glossary", "glossary"), ("lesson=C01", "index")):
+                                 ("page=glossary", "glossary"), ("moment=error/no-node", "errors/no-node"),
+                                 ("lesson=C01", "index")):
                 page.follow(link)
                 self.assertEqual(page.evaluate("offerLink.href"), f"{folder}/book/zh/{target}.html")
                 self.assertTrue((site / f"book/zh/{target}.html").exists())

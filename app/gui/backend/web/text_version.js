@@ -21,12 +21,13 @@ function bookStep(fields) {
 function bookPage(fields) {
   const lesson = fields.get("lesson")?.toUpperCase() ?? "";
   const ownLesson = fields.get("book") ?? "";
-  const card = fields.get("moment") ?? "";
+  const moment = fields.get("moment") ?? "";
   const page = fields.get("page");
   const item = encodeURIComponent(fields.get("item") ?? "");
   if (/^L\d+$/.test(lesson)) return `lessons/${lesson}.html${bookStep(fields)}`;
   if (/^[\w-]+$/.test(ownLesson)) return `lessons/${ownLesson}.html${bookStep(fields)}`;
-  if (/^Q\d+$/.test(card)) return `cards/${card}.html`;
+  if (/^Q\d+$/.test(moment)) return `cards/${moment}.html`;
+  if (/^error\/[\w-]+$/.test(moment)) return `${moment.replace("error", "errors")}.html`;
   if (page === "chapter" && item) return `chapters/${item}.html`;
   if (page === "checkpoint" && item) return `chapters/${item}.html#checkpoint`;
   return new Map([["interview", "cards.html"], ["glossary", "glossary.html"]]).get(page) ?? "index.html";
