@@ -53,6 +53,14 @@ class Links(unittest.TestCase):
         if found := "\n".join(problems(ROOT)):
             self.fail("\n" + found)
 
+    def test_the_manual_links_only_to_what_the_downloads_have(self):
+        shipped = ("assets", "docs", "lessons", "recipes/examples", "README", "CONTRIBUTING.md", "LICENSE")
+        for path in ROOT.glob("docs/**/*.md"):
+            for url in map(urlsplit, Page(path).links()):
+                if url.path and not url.scheme:
+                    target = (path.parent / url.path).resolve().relative_to(ROOT).as_posix()
+                    self.assertTrue(target.startswith(shipped), f"{path} links to {target}; name the path instead")
+
     def test_each_kind_of_problem_is_found(self):
         with tempfile.TemporaryDirectory() as folder:
             root = Path(folder)
