@@ -223,7 +223,7 @@ class Reading(NoErrors):
         self.tap("#skip")
         self.expect_step(step + 1)
         self.continue_to_verdict(step + 1)
-        self.assertIn("Result: ", self.of(".current .verdict", "innerText"))
+        self.assertIn("The right answer: ", self.of(".current .verdict", "innerText"))
         self.assertEqual("", self.of(".current .judgment", "textContent"))
 
     def test_enter_alone_finishes_a_lesson(self):

@@ -124,9 +124,9 @@ class Export(BookTest):
     def test_answers_are_folded_away(self):
         for page in self.pages.values():
             if page.path.parent.name == "lessons":
-                self.assertNotRegex(page.unasked, "Result: |运行结果：")
+                self.assertNotRegex(page.unasked, "The right answer: |正确答案：")
             self.assertEqual(len(page.values("div", "data-answer")), page.values("details", "class").count("reveal"))
-        self.assertIn("Result: ", self.page("en/lessons/L18.html").text)
+        self.assertIn("The right answer: ", self.page("en/lessons/L18.html").text)
         path = self.page("en/chapters/00-quick-path.html")
         self.assertIn("watches only its predecessor", path.text)
         self.assertIn("The herd effect", path.unasked)

@@ -283,7 +283,7 @@ class LessonPage {
     const std::string answer = right ? std::to_string(asked.options[*right].index) : "";
     return element("div", {{"class", "verdict"}, {"data-question", question_name(asked, run)}, {"data-answer", answer}},
                    element("p", {{"class", "judgment"}}, {}) + element("p", {{"class", "asked"}}, numbered(asked.ask)) +
-                       element("p", element("strong", outcome.lead + numbered(outcome.answer))) +
+                       element("p", element("strong", page_.tr("turn.not_quite") + numbered(outcome.answer))) +
                        page_.prose(outcome.why));
   }
 

@@ -112,7 +112,8 @@ scenario::Result<Material> load_material(const std::vector<std::string>& own_les
   for (const char* part : {course::kInterviewFolder, course::kGlossaryFolder, course::kDrillsFolder}) {
     const auto files = course::lesson_files(folder + "/" + part);
     if (!files) return files.problems();
-    for (const std::string& file : files.value()) scenario::append_problems(problems, course::add_file(file, material.shelf));
+    for (const std::string& file : files.value())
+      scenario::append_problems(problems, course::add_file(file, material.shelf));
   }
   add_lessons(folder, false, material.lessons, problems);
   sort_by_chapters(material);

@@ -178,7 +178,7 @@ class SearchPanel {
           is_best ? hit + std::min(kBestMatches, hits.end() - hit)
                   : std::stable_partition(hit, hits.end(), [&](const Hit& one) { return one.source == source; });
       FoundRows group;
-      for (; hit != end; ++hit) group.push_back(hit_row(frame, *hit, is_best));
+      for (; hit != end; ++hit) group.push_back(hit_row(frame, *hit, is_best && !frame.view.narrow));
       if (!is_best && source == Source::kError) shorten(frame, group, kOfErrors, "more/errors");
       if (!is_best && source != Source::kError)
         shorten(frame, group, kOfEach, "more/" + std::to_string(static_cast<int>(source)));
