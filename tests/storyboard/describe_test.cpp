@@ -75,13 +75,14 @@ TEST_CASE("a stop says where it is and what follows") {
   CHECK(describe(in_gc_pause("write-rejected"), {}).summary.empty());
 
   nlohmann::json file = lesson_json("L18-gc-pause");
-  CHECK(describe(in_gc_pause("a-paused"), {Language::kZh}).text == step_in(file, "a-paused")["text"]["zh"]);
+  CHECK(describe(in_gc_pause("a-paused"), {Language::kZh}).text ==
+        step_in(file, "a-paused")["text"]["zh"].get<std::string>());
   file.erase("compare");
   const Staged uncompared(file);
   const Stop last = describe(place_in(uncompared, "write-rejected"), {});
   CHECK(last.is_last);
   CHECK(last.total == 15);
-  CHECK(last.summary == file["summary"]["en"]);
+  CHECK(last.summary == file["summary"]["en"].get<std::string>());
 }
 
 TEST_CASE("a stop has no prompt or buttons on paper") {
@@ -273,7 +274,7 @@ TEST_CASE("a challenge's stop offers the moves, and explains itself when it is w
   const play::Run run(attempt.challenge().scenario);
   const storyboard::AtChallenge place = {&attempt, &run.trace()};
   const Stop open = describe(place, {});
-  CHECK(open.situation == file["text"]["en"]);
+  CHECK(open.situation == file["text"]["en"].get<std::string>());
   CHECK(options_of(open).size() == attempt.choices().size());
   CHECK(open.remark.empty());
   CHECK_FALSE(open.outcome);
@@ -288,7 +289,7 @@ TEST_CASE("a challenge's stop offers the moves, and explains itself when it is w
   const Stop won = describe(place, {});
   CHECK(won.is_last);
   CHECK_FALSE(won.question);
-  CHECK(present(won.outcome).why == file["after"]["en"]);
+  CHECK(present(won.outcome).why == file["after"]["en"].get<std::string>());
 }
 
 TEST_CASE("alternative text says what a stop draws") {
