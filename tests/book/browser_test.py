@@ -196,7 +196,7 @@ class Reading(NoErrors):
     def test_answers_are_judged_and_announced(self):
         for test, judgment in ("[value='{}']", "Correct."), (":not([value='{}'])", "Incorrect. You answered: "):
             step = self.open_question()
-            self.assertNotIn("Result:", self.of("body", "innerText"))
+            self.assertNotIn("The right answer:", self.of("body", "innerText"))
             self.tap(".current input" + test.format(self.of(".verdict", "dataset.answer")))
             self.expect("#skip[hidden]")
             self.continue_to_verdict(step)
@@ -444,9 +444,9 @@ class Chromium(Reading, BrowserTest):
         self.open("en/lessons/L18.html")
         self.assertEqual("", self.of("html", "className"))
         self.assertIn(self.of("legend", "textContent"), self.of("body", "innerText"))
-        self.assertNotIn("Result:", self.of("body", "innerText"))
+        self.assertNotIn("The right answer:", self.of("body", "innerText"))
         self.browser.driver.find_element("css selector", ".reveal > summary").send_keys(Keys.RETURN)
-        self.assertEqual(1, self.of("body", "innerText").count("Result:"))
+        self.assertEqual(1, self.of("body", "innerText").count("The right answer:"))
 
     def test_every_question_fits_a_phone_above_its_picture(self):
         for language in "en", "zh":

@@ -124,7 +124,7 @@ class Stalls(BackgroundTest):
         self.assertRegex(output(), r"no verdict. The machine stalled for \d+ s")
         self.assertIn("0 passed, 0 failed, 0 skipped, 1 without a verdict", output())
         rerun = shlex.split(output().partition("run again: ")[2])
-        self.assertEqual(rerun, ["lockstep", "check", "--backend", "live", str(file)])
+        self.assertEqual(rerun, [os.environ["LOCKSTEP_BINARY"], "check", "--backend", "live", str(file)])
 
     def test_injected_pauses_are_not_a_stall(self):
         steps = [{"when": [{"at": "/clients/A/belief", "is": "holding"}], "do": ["pause A", "pause r1"]},
