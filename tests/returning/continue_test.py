@@ -1,4 +1,4 @@
-"""Continue opens the step that the home page names, whichever release saved the progress."""
+"""The learner continues from the saved progress, whichever release or command saved it."""
 
 import json
 import re
@@ -45,6 +45,16 @@ class Continue(unittest.TestCase):
         self.assertEqual(self.user.close_window(), 0)
         self.user.launch("--lang en")
         self.assertEqual(self.step(), 3)
+
+    def test_the_exercise_shows_a_result_from_the_terminal(self):
+        self.user.launch("--lang en")
+        self.user.scroll_to("home/read")
+        self.user.click("home/03-fair-lock")
+        self.user.click("home/read")
+        self.user.output("grade --init python")
+        self.user.output("grade my_lock.py --chapter 3", code=1)
+        self.user.press("x")
+        self.assertTrue(self.user.see("Stage 1 of").shows("your best run passed 0 of 5"))
 
     def test_progress_of_80f963f(self):
         self.save(read_json(SAVED / "progress.json"))

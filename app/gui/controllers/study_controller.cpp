@@ -66,6 +66,9 @@ class StudyController final : public Controller {
                               course::chapter_completion(*chapter, learner_.progress()) == course::Completion::kViewed;
       open(is_studied && !is_taken && !learner_.has_study_plan() ? UpNext{.checkpoint = command.chapter} : up_next());
     });
+    on<cmd::ShowPage>([this](const auto& command) {
+      if (command.page == kExercisePage) learner_.keep();  // The lock may have been graded in a terminal.
+    });
     on<cmd::ExportRevisionSheet>([this] { export_revision_sheet(); });
     on<cmd::RecordRecall>([this](const auto& command) { learner_.answered(command.card, command.recall); });
     on<cmd::SetInterviewDay>([this](const auto& command) { learner_.set_interview(command.day); });
