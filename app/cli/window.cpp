@@ -1,6 +1,7 @@
 #include "cli/window.h"
 
 #include "cli/shared_options.h"
+#include "gui/model/remembered.h"
 #include "gui/startup/user_options.h"
 #include "platform/interruption.h"
 #include "platform/terminal.h"
@@ -29,6 +30,8 @@ gui::GuiOptions with_saved_settings(const cli::Command& command, const gui::GuiO
     saved.size = window.size;
     saved.place.reset();
   }
+  // What is printed before the window opens is in the window's language too.
+  if (!saved.safe && gui::read_remembered(saved.remembers)) i18n::set_diagnostic_language(saved.language);
   return saved;
 }
 

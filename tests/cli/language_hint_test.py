@@ -30,6 +30,15 @@ class LanguageHint(CommandTest):
         self.assertEqual(chinese, messages)
         self.assertIn("choose one with --lang en", hint)
 
+    def test_present_prints_in_the_saved_language_of_its_window(self):
+        settings = self.program.home / ".config/lockstep/window.json"
+        settings.parent.mkdir(parents=True)
+        settings.write_text('{"language": "zh"}')
+        command = "present L18 --out -"
+        chinese, english = (self.run_with(f"{command} --lang {language}").stderr for language in ("zh", "en"))
+        self.assertNotEqual(chinese, english)
+        self.assertEqual(chinese, self.run_with(command, LANG="en_US.UTF-8").stderr)
+
     def test_no_hint_if_a_language_was_chosen(self):
         for option, locale in ("--lang zh", "C"), ("--lang=en", "C"), ("", "zh_CN.UTF-8"), ("", "de_DE.UTF-8"):
             self.assertEqual("", self.run_with(f"play L18 --brief {option}", LANG=locale).stderr)
