@@ -286,6 +286,8 @@ function setUpLesson() {
   addEventListener("change", updateControls);
   addEventListener("change", save);
   for (const name of ["scroll", "resize"]) addEventListener(name, markHiddenText, { passive: true });
+  const sizes = new ResizeObserver(markHiddenText); // A panel closes, or a picture loads.
+  all(".narration, figure").forEach((part) => sizes.observe(part));
   addEventListener("pageshow", () => show(current)); // The browser may have restored answers.
   addEventListener("hashchange", () => go(location.hash ? addressed() : 0));
   addEventListener("keydown", (event) => {

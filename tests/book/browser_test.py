@@ -379,6 +379,12 @@ class Layout(EveryPage, BrowserTest):
 
 
 class Chromium(Reading, BrowserTest):
+    def test_the_scroll_hint_follows_the_height_of_the_step(self):
+        self.open("en/lessons/L18.html", TABLET)
+        for height, controls in ("200vh", ".controls.covers"), ("0", ".controls:not(.covers)"):
+            self.browser.evaluate("document.querySelector('.current figure').style.height = arguments[0]", height)
+            self.expect(controls)
+
     def finish_lesson(self, lesson, following):
         wait_for(lambda: f"lessons/{lesson}.html" in self.browser.url(), lesson)
         self.expect(".current")
