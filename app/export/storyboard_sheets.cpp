@@ -151,8 +151,7 @@ class StoryboardWriter {
 
   void write_narration(const storyboard::Stop& stop, TextColumn column) const {
     for (const storyboard::Light& light : stop.lights)
-      column.write((light.is_red() ? "✗ " : "✓ ") + light.text, scene::Font::kSans,
-                   light.is_red() ? Role::kDanger : Role::kOk);
+      column.write(light.sign() + (" " + light.text), scene::Font::kSans, light.role());
     column.write(stop.situation);
     if (stop.outcome) column.write(stop.outcome->why, scene::Font::kSans, Role::kTextDim);
     column.write(stop.text);

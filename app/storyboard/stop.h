@@ -99,8 +99,17 @@ struct Light {
   int64_t event = trace::kNoEvent;  ///< that has turned it red
   std::string why = {};
   std::string lesson = {};  ///< the id of the one that explains it
+  bool is_checked = true;   ///< false if the run has nothing that the promise is about
 
   bool is_red() const { return event != trace::kNoEvent; }
+  const char* sign() const {
+    if (is_red()) return "✗";
+    return is_checked ? "✓" : "-";
+  }
+  scene::Role role() const {
+    if (is_red()) return scene::Role::kDanger;
+    return is_checked ? scene::Role::kOk : scene::Role::kTextDim;
+  }
 };
 
 /// A line of "What happened".

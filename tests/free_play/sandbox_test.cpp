@@ -272,6 +272,28 @@ TEST_CASE("the search plays a counterexample until the lock is fixed, and then s
   CHECK(player.sees("free/search*2 clients lock once, in every order"));
 }
 
+TEST_CASE("a light turns red as soon as the picture has changed") {
+  Player player;
+  player.press("ctrl+b");
+  player.choose("client/A", {"pause"});
+  const free_play::RunPlayer& run = player.state().player;
+  REQUIRE(player.play_until([&] { return !run.log().harms().empty(); }));
+  int frames = 0;
+  for (; frames < 120 && !run.stop().lights.front().is_red(); ++frames) player.frame();
+  CHECK(frames > 0);
+  CHECK(frames <= 30);  // The picture takes 440 ms.
+}
+
+TEST_CASE("a run without a database has no green light for its data, and no hint about a database") {
+  Player player;
+  player.open(course::built_in_file("L04"));
+  player.perform(gui::cmd::OpenActions{"lesson/variants"});
+  player.click("menu/long-gap");
+  player.await("light/2*No data is checked");
+  CHECK(player.state().player.stop().lights.at(1).role() == scene::Role::kTextDim);
+  CHECK(player.sees("Click a client or a server."));
+}
+
 TEST_CASE("each template has a counterexample whose harm is shown") {
   for (const gui::sandbox::Template& one : gui::sandbox::templates().value()) {
     INFO(one.name);

@@ -110,7 +110,8 @@ std::string run_status(const gui::Frame& frame, const free_play::State& state) {
     return frame.words(tape.ending().kind == trace::EndKind::kTimeUp ? "free.time_up" : "gui.live_finished");
   if (state.player.is_idle()) return frame.words("free.idle");
   const bool can_act = frame.document.world() == gui::World::kSimulated || tape.runs_by_itself();
-  return can_act && !state.player.stop().consequence && !state.before && !state.breaker ? frame.words("free.hint") : "";
+  if (!can_act || state.player.stop().consequence || state.before || state.breaker) return {};
+  return frame.words(state.player.display().shown().has_any("/resources/") ? "free.hint" : "free.hint_no_database");
 }
 
 void add_situation(const gui::Frame& frame, const free_play::State& state, Blocks& text) {

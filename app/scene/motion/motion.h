@@ -32,6 +32,9 @@ struct Shot {
   std::vector<Flight> flights = {};
   bool counts_down = false;  ///< time passes evenly instead
   bool continues = false;    ///< belongs to the key event of the shot before
+
+  /// The share of `ms` after which the picture shows `after`, unless it counts down or has no caption.
+  float settled_share() const { return flights.empty() ? 0.4F : 0.75F; }
 };
 
 struct Motion {

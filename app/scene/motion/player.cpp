@@ -153,7 +153,7 @@ views::Picture Player::at(double ms, bool stills) const {
   const float arrival = now.flights.empty() ? 0 : 0.55F;
   if (share < arrival) return with_flights(shot, share / arrival);
   const views::Picture before = now.flights.empty() ? picture_after(shot - 1) : with_flights(shot, 1);
-  return views::blend(before, after, eased(part_between(share, arrival, now.flights.empty() ? 0.4F : 0.75F)));
+  return views::blend(before, after, eased(part_between(share, arrival, now.settled_share())));
 }
 
 }  // namespace lockstep::motion

@@ -58,12 +58,11 @@ void RunPlayer::follow(gui::Document& document, TimeUs now_us, i18n::Language la
 
 void RunPlayer::advance(gui::Tape& tape, gui::Playback& playback, double seconds) {
   constexpr TimeUs kTimerStepUs = 100 * kMillisecond;
-  constexpr double kSettleMs = 200;  // before the end of a shot, its effect has appeared
   const double ms = 1000 * seconds * std::exp2(playback.speed);
   fade_left_ms_ = std::max(0.0, fade_left_ms_ - ms);
   if (display_.is_playing()) {
     const double left_ms = display_.advance(ms);
-    if (left_ms <= kSettleMs && left_ms + ms > kSettleMs) describe();
+    if (left_ms <= settled_ms_ && left_ms + ms > settled_ms_) describe();
     if (left_ms <= 0) display_.stop();
     return;
   }
@@ -132,6 +131,7 @@ bool RunPlayer::play_key_event(const gui::Tape& tape) {
     if (is_upkeep && !caption_.empty()) shot.caption = caption_;
   }
   caption_ = shot.caption;
+  settled_ms_ = shot.counts_down ? 0 : shot.ms * (1.0 - shot.settled_share());
   quiet_us_ = 0;
   fade_left_ms_ = 0;
   show_still(tape, tape.snapshot().time_us);

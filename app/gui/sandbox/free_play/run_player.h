@@ -60,6 +60,7 @@ class RunPlayer {
   TimeUs drawn_us_ = 0;
   TimeUs quiet_us_ = 0;  // since the last key event
   double fade_left_ms_ = 0;
+  double settled_ms_ = 0;  // how long before its end the motion shows its result
 };
 
 }  // namespace lockstep::free_play

@@ -19,14 +19,14 @@ using layout::Bar;
 
 void draw_light(const gui::Frame& frame, const storyboard::Light& light, const std::string& id, scene::Rect rect) {
   const gui::Ui& ui = frame.ui;
-  const scene::Role role = light.is_red() ? scene::Role::kDanger : scene::Role::kOk;
+  const scene::Role role = light.role();
   const gui::Touched touched = gui::touch(ui, {id, rect, light.text, light.is_red()});
   if (touched.clicked) frame.ask(cmd::OpenActions{id});
   if (light.is_red()) frame.model<Anchors>().rects[id] = rect;
   ui.highlight(rect, false, touched.hovered && light.is_red(), ui.em(0.4F));
   const scene::Rect disc = {rect.x, std::round(rect.center().y - ui.em(0.6F)), ui.em(1.2F), ui.em(1.2F)};
   ui.fill(disc, {role}, disc.w / 2);
-  ui.text(light.is_red() ? "✗" : "✓", disc, {scene::Font::kBold, gui::Level::kSmall, {scene::Role::kBackground}},
+  ui.text(light.sign(), disc, {scene::Font::kBold, gui::Level::kSmall, {scene::Role::kBackground}},
           scene::Align::kCenter);
   const gui::Style style = {.ink = {light.is_red() ? role : scene::Role::kTextDim}};
   const float indent = ui.em(1.5F);
