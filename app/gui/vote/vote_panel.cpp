@@ -136,11 +136,12 @@ class VoteView {
 
   void draw_count() const {
     const voting::Tally& tally = status_.tally;
+    if (tally.open) {  // The bar comes first, because a large class's count wraps as it grows.
+      const auto votes = static_cast<float>(vote_total(tally.rounds.back()));
+      progress_bar(ui_, votes / std::max(1.0f, static_cast<float>(tally.participants)));
+    }
     paragraph(frame_.ui, vote_summary(frame_), kStrongText);
-    if (!tally.open) return gap(ui_, 0.8f);
-    const auto votes = static_cast<float>(vote_total(tally.rounds.back()));
-    progress_bar(ui_, votes / std::max(1.0f, static_cast<float>(tally.participants)));
-    gap(ui_, 0.4f);
+    gap(ui_, tally.open ? 0.4f : 0.8f);
   }
 
   /// Drive scripts of earlier versions find the vote's button and the result's heading here.
