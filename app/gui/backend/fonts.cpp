@@ -87,7 +87,7 @@ void Fonts::build(ImFontAtlas& atlas) {
   built_.clear();
   ranges_.clear();
   std::vector<ImWchar> codes;
-  for (size_t code = 1; code < kBasicPlane; ++code) {
+  for (size_t code = 1, end = loader_ == nullptr ? kBasicPlane : 0; code < end; ++code) {
     if (wanted_[code]) codes.push_back(static_cast<ImWchar>(code));
   }
   using scene::Font;

@@ -71,8 +71,10 @@ class FreeTypeGlyphLoader final : public GlyphLoader {
   ImFont* add_font(ImFontAtlas& atlas, const std::vector<Face>& faces, float px, i18n::Language language) override {
     static constexpr ImWchar kSpaceAndFallback[] = {' ', ' ', '?', '?', 0};
     const Face& face = faces.front();
-    ImFont* const font = add_face_to_atlas(atlas, face, face.number, px, kSpaceAndFallback, false);
-    added_[font] = {&faces, px, language == i18n::Language::kEn};
+    // Dear ImGui's builder opens the face again for each font, which is slow. It gets only the first font.
+    ImFont* const font =
+        added_.empty() ? add_face_to_atlas(atlas, face, face.number, px, kSpaceAndFallback, false) : IM_NEW(ImFont);
+    added_.emplace_back(font, Source{&faces, px, language == i18n::Language::kEn});
     return font;
   }
 
@@ -84,7 +86,7 @@ class FreeTypeGlyphLoader final : public GlyphLoader {
     const bool too_small = std::exchange(full_, false) && frame - built_in_frame_ <= kFewFrames;
     if (too_small) side_ = std::min(2 * side_, kSideMax);
     built_in_frame_ = frame;
-    fonts_ = std::exchange(added_, {});
+    fonts_ = {added_.begin(), added_.end()};
 
     const int side = side_ - 2 * atlas.TexGlyphPadding;
     atlas.TexDesiredWidth = side_;
@@ -93,6 +95,14 @@ class FreeTypeGlyphLoader final : public GlyphLoader {
     atlas.Build();
     const ImFontAtlasCustomRect& rect = *atlas.GetCustomRectByIndex(room);
     packer_ = RowPacker(rect.X, rect.Y, rect.Height);
+
+    // New glyphs go into these pixels until the window has made the next texture from them.
+    unsigned char* pixels = nullptr;
+    atlas.GetTexDataAsRGBA32(&pixels, nullptr, nullptr);
+    atlas.SetTexID(ImTextureID());
+    for (const auto& [font, source] : std::exchange(added_, {})) {
+      if (font != atlas.Fonts.front()) set_up(atlas, *font, source);
+    }
   }
 
   bool load(ImFont& font, std::string_view text) override {
@@ -129,6 +139,22 @@ class FreeTypeGlyphLoader final : public GlyphLoader {
       FT_Request_Size(open.face, &request);
     }
     return open.face;
+  }
+
+  /// Adds a font to a built atlas, which then owns it.
+  void set_up(ImFontAtlas& atlas, ImFont& font, const Source& source) {
+    font = *atlas.Fonts.front();
+    atlas.Fonts.push_back(&font);
+    const Face& face = source.faces->front();
+    FT_Face sized = face_at_size(face, face.number, source.px);
+    if (sized == nullptr) return;
+    font.FontSize = std::round(source.px * face.line_per_em);
+    font.Ascent = std::ceil(static_cast<float>(sized->size->metrics.ascender) / 64);
+    font.Descent = std::ceil(static_cast<float>(sized->size->metrics.descender) / 64);
+    font.Glyphs.clear();
+    font.IndexLookup.clear();
+    load(font, " ?");
+    font.BuildLookupTable();
   }
 
   /// From the first face that has the character, or else from the device's fonts.
@@ -198,7 +224,7 @@ class FreeTypeGlyphLoader final : public GlyphLoader {
 
   FT_Library library_ = nullptr;
   std::map<std::pair<const std::string*, int32_t>, OpenFace> faces_;  // by file and number
-  std::map<const ImFont*, Source> added_;                             // to the atlas that is being built
+  std::vector<std::pair<ImFont*, Source>> added_;                     // to the atlas that is being built
   std::map<const ImFont*, Source> fonts_;
   std::set<uint32_t> unavailable_;  // characters that no font has
   RowPacker packer_;
