@@ -36,6 +36,11 @@ bool Evidence::continues(const Trace& trace) const {
 }
 
 void Evidence::read(const Trace& trace, bool ended) {
+  std::optional<trace::Cursor> cursor;
+  read_with(cursor, trace, ended);
+}
+
+void Evidence::read_with(std::optional<trace::Cursor>& cursor, const Trace& trace, bool ended) {
   if (!continues(trace)) restart();
   const bool grown = next_ < trace.size() || next_ == trace::kNoEvent;
   if (!grown && ended == ended_) return;
@@ -44,10 +49,10 @@ void Evidence::read(const Trace& trace, bool ended) {
     lock_path_ = trace.lock_path();
     start_counting(trace.header().scenario);
   }
-  trace::Cursor cursor(trace);
+  if (!cursor) cursor.emplace(trace);
   for (; next_ < trace.size(); ++next_) {
-    cursor.seek(next_);
-    look(trace, next_, cursor.snapshot());
+    cursor->seek(next_);
+    look(trace, next_, cursor->snapshot());
   }
   if (!trace.empty()) last_event_ = trace.event(next_ - 1);
   if (ended) finish(trace);

@@ -52,6 +52,8 @@ class Evidence {
   /// Reads what is new in the trace; `ended` says that nothing more will come. A trace that is not a
   /// continuation of what was read (another branch) is read from its start.
   void read(const trace::Trace& trace, bool ended);
+  /// The same, with a cursor that the caller keeps while one trace grows. A new cursor starts at a keyframe.
+  void read_with(std::optional<trace::Cursor>& cursor, const trace::Trace& trace, bool ended);
   /// Forgets everything.
   void restart();
 

@@ -56,6 +56,15 @@ void Session::read(const trace::Trace& trace, bool ended, int64_t position) {
   if (stops_for_verdicts_) stops_ = stops_of(*lesson_, evidence_, trace);
 }
 
+void Session::grow_until(Playhead& run, const std::function<bool()>& is_enough) {
+  std::optional<trace::Cursor> cursor;
+  while (!is_enough() && run.grow()) {
+    evidence_.read_with(cursor, run.trace(), run.ended());
+    follow(run);
+  }
+  follow(run);
+}
+
 std::vector<LessonStop>::const_iterator Session::current_stop() const {
   return std::find_if(stops_.begin(), stops_.end(), [&](const LessonStop& stop) {
     return narrates_ ? stop.narrates && stop.beat == beat_ : stop.verdict == verdict_;
@@ -88,8 +97,7 @@ bool Session::next_stop(Playhead& run) {
     return stop.narrates || stop.at == trace::kNoEvent || events.time_at(events.size() - 1) > events.time_at(stop.at);
   };
   if (at_last()) return false;
-  while ((following() == stops_.end() || !is_settled(*following())) && run.grow()) follow(run);
-  follow(run);
+  grow_until(run, [&] { return following() != stops_.end() && is_settled(*following()); });
   if (following() != stops_.end()) return show(*following(), run);
   if (run.ended()) run.seek(run.trace().size() - 1);
   follow(run);
@@ -122,8 +130,7 @@ bool Session::next(Playhead& run) {
   const std::optional<size_t> wanted = told_after(beat_);
   if (!wanted) return false;
   // Not further than needed: what lies behind the beat is the learner's to interfere with.
-  while (!evidence_.beat_at(*wanted) && run.grow()) follow(run);
-  follow(run);
+  grow_until(run, [&] { return evidence_.beat_at(*wanted).has_value(); });
   for (size_t beat = *wanted; beat < lesson_->beats.size(); ++beat) {
     if (show(beat, run)) return true;
   }
@@ -155,8 +162,7 @@ bool Session::go_to(size_t beat, Playhead& run) {
   follow(run);
   beat = std::max(beat, first_);
   while (beat > first_ && !is_told(*lesson_, lesson_->beats[beat], variant_)) --beat;
-  while (!evidence_.beat_at(beat) && run.grow()) follow(run);
-  follow(run);
+  grow_until(run, [&] { return evidence_.beat_at(beat).has_value(); });
   if (!evidence_.beat_at(beat) && !run.ended()) return false;
   while (!show(beat, run) && beat > 0) --beat;
   return true;
@@ -230,8 +236,7 @@ bool Session::choose(size_t beat, size_t option) {
 }
 
 void Session::reveal(size_t beat, Playhead& run) {
-  while (!evidence_.answer(beat) && run.grow()) follow(run);
-  follow(run);
+  grow_until(run, [&] { return evidence_.answer(beat).has_value(); });
   if (evidence_.answer(beat)) revealed_[beat] = evidence_.answer(beat);
 }
 

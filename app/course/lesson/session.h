@@ -98,6 +98,7 @@ class Session {
   /// Goes to where the beat stands; false if the run does not reach it.
   bool show(size_t beat, Playhead& run);
   void read(const trace::Trace& trace, bool ended, int64_t position);
+  void grow_until(Playhead& run, const std::function<bool()>& is_enough);
   std::optional<size_t> told_after(size_t beat) const;
   /// The stop that is shown; the end of `stops_` if the run no longer has it.
   std::vector<LessonStop>::const_iterator current_stop() const;
