@@ -73,12 +73,12 @@ std::optional<UpNext> next_in_line(const course::Shelf& shelf, const Learner& le
   if (!switches().follows_line) return std::nullopt;
   if (auto begun = lesson_in_progress(outline, learner.progress()); begun && ended.empty()) return begun;
   if (learner.has_study_plan()) return next_of_today(learner, ended);
-  course::Progress progress = learner.progress();
+  course::Progress after;
   if (!ended.empty()) {
-    progress = course::merged(progress, course::make_current(progress, ended));
-    progress.lessons[ended].ended.insert(learner.today());
+    after = course::merged(learner.progress(), course::make_current(learner.progress(), ended));
+    after.lessons[ended].ended.insert(learner.today());
   }
-  const std::vector<course::LineStop> stops = stops_ahead(shelf, progress);
+  const std::vector<course::LineStop> stops = stops_ahead(shelf, ended.empty() ? learner.progress() : after);
   return stops.empty() ? std::nullopt : std::optional(up_next_at(stops.front()));
 }
 
