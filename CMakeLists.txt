@@ -148,9 +148,10 @@ endif()
 # A layer is one large unit, in which GCC stops inlining early unless it may grow.
 set(inline_more $<$<CXX_COMPILER_ID:GNU>:--param=inline-unit-growth=100> $<$<CXX_COMPILER_ID:GNU>:-fno-plt>)
 lockstep_optimize("-O3;${inline_more}" recipes trace sim play)
-lockstep_optimize(-O2 explore scene)
+lockstep_optimize(-O2 base explore scene)
 lockstep_optimize(-O1 scenario)
-set_source_files_properties(app/course/search/ranking.cpp PROPERTIES  # The rest of its layer has no speed budget.
+# These run far more than the rest of their layers.
+set_source_files_properties(app/course/search/ranking.cpp app/scenario/parse.cpp PROPERTIES
   COMPILE_OPTIONS $<$<CONFIG:Release>:-O2> SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
 
 lockstep_split(gui "panels|tabs|pages|path|home" "model|backend|widgets|automation|bundled|startup"
@@ -185,9 +186,11 @@ endif()
 target_link_libraries(lockstep_cli PUBLIC lockstep_cli11)
 add_library(lockstep_main OBJECT app/main.cpp)
 # The linker keeps the first copy of each template, so the optimized copies go first.
-target_link_libraries(lockstep_main INTERFACE $<TARGET_OBJECTS:lockstep_sim> $<TARGET_OBJECTS:lockstep_trace>
-                                              $<TARGET_OBJECTS:lockstep_explore> $<TARGET_OBJECTS:lockstep_scene>
-                                              $<TARGET_OBJECTS:lockstep_scenario>)
+add_library(lockstep_optimized INTERFACE)
+foreach(layer sim trace explore scene scenario)
+  target_link_libraries(lockstep_optimized INTERFACE $<TARGET_OBJECTS:lockstep_${layer}> lockstep_${layer})
+endforeach()
+target_link_libraries(lockstep_main INTERFACE lockstep_optimized)
 target_link_libraries(lockstep_main PUBLIC lockstep_cli)
 target_precompile_headers(lockstep_main REUSE_FROM lockstep_headers)
 add_executable(lockstep)

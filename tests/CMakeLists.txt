@@ -91,6 +91,9 @@ lockstep_isolate(sim handle_test.cpp redis_test.cpp tree_test.cpp)
 target_link_libraries(tests_explore PRIVATE lockstep_play)  # counterexamples are replayed
 lockstep_test_folder(layout "lockstep_gui;lockstep_imgui")
 lockstep_test_folder(free_play "lockstep_gui;lockstep_imgui")
+foreach(folder explore play course storyboard gui layout free_play)
+  target_link_libraries(tests_${folder} PRIVATE lockstep_optimized)
+endforeach()
 target_sources(tests_free_play PRIVATE layout/inspection.cpp)
 if(TARGET tests_gui)  # the window's parts are tested with Dear ImGui itself
   target_link_libraries(tests_gui PRIVATE lockstep_imgui lockstep_stb lockstep_glad lockstep_glfw)
