@@ -34,7 +34,7 @@ class Learner(Desktop):
         super().__init__("1024x600")
 
     def press(self, *chords):
-        """Splits at spaces, so that look() can send a key and its own request with one xdotool process."""
+        """Splits at spaces, so that look() can send a key and its own request together."""
         super().press(*" ".join(chords).split())
 
     def start_lessons(self):

@@ -1,5 +1,6 @@
 """A user at the real window: starts the program under a window manager, presses real keys, and reads the screen."""
 
+import ctypes
 import functools
 import json
 import os
@@ -21,6 +22,24 @@ WHEEL_DOWN = 5  # X11 reports the wheel as mouse buttons.
 @functools.cache
 def faketime_library():
     return subprocess.check_output(["faketime", "-m", "-f", "+0", "printenv", "LD_PRELOAD"], encoding="utf-8").strip()
+
+
+class Keyboard:
+    """Presses keys through xdotool's library, since a process for each key costs more than its frames."""
+
+    def __init__(self, display):
+        self.library = ctypes.CDLL("libxdo.so.3")
+        self.library.xdo_new.restype = ctypes.c_void_p
+        self.connection = ctypes.c_void_p(self.library.xdo_new(display.encode()))
+        assert self.connection, f"cannot open the display {display}"
+
+    def press(self, chord):
+        focused_window = ctypes.c_ulong(0)
+        delay_us = 10_000  # GLFW discards a repeated key press that has the same timestamp.
+        assert self.library.xdo_send_keysequence_window(self.connection, focused_window, chord.encode(), delay_us) == 0
+
+    def close(self):
+        self.library.xdo_free(self.connection)
 
 
 class Screen:
@@ -76,6 +95,8 @@ class Desktop(Program, User):
         server = self.start(f"-displayfd 1 -screen 0 {size}x24 -nolisten tcp -noreset", executable="Xvfb")
         self.environment["DISPLAY"] = ":" + server.stdout.readline().strip()
         self.start("--sm-disable --startup echo", executable="openbox").stdout.readline()
+        self.keyboard = Keyboard(self.environment["DISPLAY"])
+        self.callback(self.keyboard.close)
         self.report = self.home / "screen-report.json"
         self.environment["LOCKSTEP_SCREEN_FILE"] = str(self.report)
         self.seeds = random.Random(os.environ.get("LOCKSTEP_SEED", "1"))
@@ -92,8 +113,10 @@ class Desktop(Program, User):
         self.environment["LOCKSTEP_WINDOW_SEED"] = str(self.seeds.getrandbits(62))  # As for a user, each start differs.
         usual = self.environment
         if days:
+            # With libfaketime's "monotonic fix", timed waits in Java return at once, so its threads spin.
             self.environment = {**usual, "LD_PRELOAD": faketime_library(), "FAKETIME": f"{days:+}d",
-                                "FAKETIME_DONT_FAKE_MONOTONIC": "1", "NO_FAKE_STAT": "1"}
+                                "FAKETIME_DONT_FAKE_MONOTONIC": "1", "FAKETIME_FORCE_MONOTONIC_FIX": "0",
+                                "NO_FAKE_STAT": "1"}
         self.process = self.start(arguments)
         self.environment = usual
 
@@ -119,8 +142,8 @@ class Desktop(Program, User):
         return code
 
     def press(self, *chords):
-        names = ["+".join(X_KEYS.get(key, key) for key in chord.split("+")) for chord in chords]
-        self.xdotool("key", "--delay", 10, *names)  # GLFW discards a repeated key press that has the same timestamp.
+        for chord in chords:
+            self.keyboard.press("+".join(X_KEYS.get(key, key) for key in chord.split("+")))
 
     def type(self, text):
         self.xdotool("type", "--delay", 10, text)
