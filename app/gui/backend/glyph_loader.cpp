@@ -95,11 +95,6 @@ class FreeTypeGlyphLoader final : public GlyphLoader {
     atlas.Build();
     const ImFontAtlasCustomRect& rect = *atlas.GetCustomRectByIndex(room);
     packer_ = RowPacker(rect.X, rect.Y, rect.Height);
-
-    // New glyphs go into these pixels until the window has made the next texture from them.
-    unsigned char* pixels = nullptr;
-    atlas.GetTexDataAsRGBA32(&pixels, nullptr, nullptr);
-    atlas.SetTexID(ImTextureID());
     for (const auto& [font, source] : std::exchange(added_, {})) {
       if (font != atlas.Fonts.front()) set_up(atlas, *font, source);
     }
@@ -188,10 +183,17 @@ class FreeTypeGlyphLoader final : public GlyphLoader {
     const auto corner = packer_.place(width, height);
     full_ = full_ || !corner;
     if (!corner) return std::nullopt;
+    if (atlas.TexPixelsRGBA32 == nullptr) {  // The window has not made its texture yet.
+      for (ptrdiff_t y = 0; y < height; ++y) {
+        std::copy_n(image.coverage.begin() + y * width, width,
+                    atlas.TexPixelsAlpha8 + (corner->second + y) * atlas.TexWidth + corner->first);
+      }
+      return corner;
+    }
     pixels_.clear();
     for (const uint8_t coverage : image.coverage) pixels_.push_back(IM_COL32(255, 255, 255, coverage));
     // A second window makes its texture from the atlas's own copy.
-    for (ptrdiff_t y = 0; y < height && atlas.TexPixelsRGBA32 != nullptr; ++y) {
+    for (ptrdiff_t y = 0; y < height; ++y) {
       std::copy_n(pixels_.begin() + y * width, width,
                   atlas.TexPixelsRGBA32 + (corner->second + y) * atlas.TexWidth + corner->first);
     }
