@@ -62,6 +62,7 @@ class BookTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.program = cls.enterClassContext(Program())
+        cls.program.timeout_seconds = 900  # The export runs at low priority, beside the tests on real servers.
         home = cls.program.home
         cls.lessons = {lesson["id"]: lesson for lesson in map(read_json, (home / "lessons").glob("*.json"))}
         (home / "mine").mkdir()
