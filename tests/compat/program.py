@@ -69,6 +69,7 @@ class Program(ExitStack):
         process = self.enter_context(subprocess.Popen(
             [executable or self.binary, *arguments.split()], cwd=self.home, env=self.environment,
             stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, encoding="utf-8"))
+        self.callback(process.kill)  # Runs last, so that a hung process fails the test instead of blocking it.
         self.callback(process.wait, TIMEOUT_SECONDS)
         self.callback(process.terminate)
         return process

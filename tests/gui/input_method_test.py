@@ -76,7 +76,7 @@ class InputMethod(SandboxCase):
         saved = wait_for("the saved file", lambda: [file.name for file in self.folder.glob("*.json")
                                                     if file.name not in (*before, "autosave.json")])
         self.assertEqual([name + ".json"], saved)
-        self.wait_for_setting("recent", name)  # Settings are saved when the window is idle, so the field has closed.
+        self.wait_for_setting("recent", name)
 
     def test_keys_of_a_composition_reach_only_the_input_method(self):
         self.open_window()
@@ -123,6 +123,9 @@ class InputMethod(SandboxCase):
     def test_input_method_can_be_restarted(self):
         self.open_window()
         self.assert_saved_as("你好", "n i h a o space")
+        # A shortcut shows that the field has closed. Xlib would wait forever if fcitx5 exited during that request.
+        self.press("t")
+        self.wait_for_setting("theme", "light")
         self.fcitx.terminate()
         self.fcitx.wait(TIMEOUT_SECONDS)
         self.assert_saved_as("latin", "l a t i n")
