@@ -100,13 +100,12 @@ void CourseLoader::plan() {
       add(kLessonDetails, add_lesson_details, entry.file);
     }
   }
-  bool loads_schemas = false;
   for (const std::string& file : course::shelf_files(bundled_folder())) {
     const std::filesystem::path folder = std::filesystem::path(file).parent_path().filename();
-    if (folder == course::kDrillsFolder && !std::exchange(loads_schemas, true)) {
-      // One drill is validated, so that the schemas are ready when the user opens a lesson.
+    if (folder == course::kDrillsFolder) {
+      // Validated, so that the schemas are ready when the user opens a lesson.
       tasks_[kRest].emplace_back([&catalog, file] { return add_shelf_file(catalog, file); });
-    } else if (folder == course::kDrillsFolder || folder == course::kNotesFolder) {
+    } else if (folder == course::kNotesFolder) {
       add(kRest, add_shelf_file, file);
     } else {
       add(folder == course::kInterviewFolder ? kCardsAndChapters : kBesideLesson, add_shelf_file, file);
