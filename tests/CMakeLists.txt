@@ -25,9 +25,9 @@ add_library(tests_main OBJECT support/main.cpp)
 target_link_libraries(tests_main PUBLIC Catch2::Catch2)
 set_target_properties(tests_main PROPERTIES UNITY_BUILD OFF)
 
-# Under sanitizers all takes several times as long.
+# Under sanitizers, the layout tests take about ten times as long.
 if(LOCKSTEP_SANITIZED)
-  set(test_seconds 600)
+  set(test_seconds 1800)
 else()
   set(test_seconds 300)
 endif()
