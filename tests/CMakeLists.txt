@@ -25,7 +25,7 @@ add_library(tests_main OBJECT support/main.cpp)
 target_link_libraries(tests_main PUBLIC Catch2::Catch2)
 set_target_properties(tests_main PROPERTIES UNITY_BUILD OFF)
 
-# Under sanitizers, the layout tests take about ten times as long.
+# Under sanitizers all takes several times as long.
 if(LOCKSTEP_SANITIZED)
   set(test_seconds 1800)
 else()
