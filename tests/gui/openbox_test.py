@@ -64,6 +64,15 @@ class WindowManagerTest(unittest.TestCase):
         self.program.start("--lang en")
         self.assertRegex(self.tool("xprop", "-id", self.focused("Lockstep"), "32c", "_NET_WM_ICON"), r"= 64, 64, ")
 
+    def test_the_program_follows_a_resize_and_a_move(self):
+        self.program.start("open L18 --lang en")
+        window = self.focused("Lockstep")
+        for width, x in ((1000, 300), (1200, 100)):
+            self.tool("xdotool", "windowsize", window, str(width), "700")
+            self.wait_for_setting("width", width)
+            self.tool("xdotool", "windowmove", window, str(x), "100")
+            self.wait_for_setting("x", x)
+
     def test_speaker_notes_leave_the_presentation_on_screen(self):
         self.program.start("present --lang en L18")
         slides = self.focused("6.1 ")

@@ -7,6 +7,7 @@
 #include <GLFW/glfw3.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "base/utf8.h"
 #include "gui/backend/graphics.h"
@@ -148,7 +149,13 @@ bool is_shown(scene::Point point) {
 
 }  // namespace
 
-Window::Window(GLFWwindow* window) : window_(window) { glfwSetWindowUserPointer(window, this); }
+Window::Window(GLFWwindow* window) : window_(window) {
+  glfwSetWindowUserPointer(window, this);
+  const auto changed = [](GLFWwindow* w, int, int) { owner_of(w).geometry_changed_ = true; };
+  glfwSetWindowPosCallback(window, changed);
+  glfwSetWindowSizeCallback(window, changed);
+  glfwSetFramebufferSizeCallback(window, changed);
+}
 
 scenario::Result<std::unique_ptr<Window>> Window::open(const WindowOptions& options) {
   if (const auto problem = start_graphics()) return *problem;
@@ -246,6 +253,7 @@ double Window::now() const { return glfwGetTime(); }
 
 void Window::resize(scene::Size size) {
   glfwSetWindowSize(window_, static_cast<int>(size.w), static_cast<int>(size.h));
+  geometry_changed_ = true;
 }
 
 /// On Windows, GLFW's full screen stays above all other windows, so Alt+Tab would show nothing. A borderless window
@@ -274,21 +282,28 @@ void Window::fill_screen(bool fills) {
   glfwSetWindowMonitor(window_, monitor, 0, 0, mode->width, mode->height, mode->refreshRate);
 }
 
-scene::Size Window::size() const {
-  int w = 0;
-  int h = 0;
-  glfwGetWindowSize(window_, &w, &h);
+/// Each query is a round trip to the X server, so the results are kept until the window moves or is resized.
+void Window::update_geometry() const {
+  if (!std::exchange(geometry_changed_, false)) return;
+  int x = 0;
+  int y = 0;
   // On Windows, a minimized window has no size and is far off the screen.
-  if (w > 0 && h > 0) size_ = {static_cast<float>(w), static_cast<float>(h)};
+  glfwGetWindowSize(window_, &x, &y);
+  if (x > 0 && y > 0) size_ = {static_cast<float>(x), static_cast<float>(y)};
+  glfwGetWindowPos(window_, &x, &y);
+  if (!platform::kIsWindows || glfwGetWindowAttrib(window_, GLFW_ICONIFIED) == GLFW_FALSE)
+    place_ = {static_cast<float>(x), static_cast<float>(y)};
+  glfwGetFramebufferSize(window_, &x, &y);
+  framebuffer_ = {static_cast<float>(x), static_cast<float>(y)};
+}
+
+scene::Size Window::size() const {
+  update_geometry();
   return size_;
 }
 
 scene::Point Window::place() const {
-  int x = 0;
-  int y = 0;
-  glfwGetWindowPos(window_, &x, &y);
-  if (!platform::kIsWindows || glfwGetWindowAttrib(window_, GLFW_ICONIFIED) == GLFW_FALSE)
-    place_ = {static_cast<float>(x), static_cast<float>(y)};
+  update_geometry();
   return place_;
 }
 
@@ -307,11 +322,9 @@ float Window::scale() const {
   float x = 1;
   float y = 1;
   glfwGetWindowContentScale(window_, &x, &y);
-  int w = 0;
-  int h = 0;
-  glfwGetFramebufferSize(window_, &w, &h);
+  update_geometry();
   // Where the framebuffer is finer than the window's coordinates, Dear ImGui scales by itself.
-  return static_cast<float>(w) > size().w + 1 ? 1 : std::max(1.0f, y);
+  return framebuffer_.w > size_.w + 1 ? 1 : std::max(1.0f, y);
 }
 
 bool Window::focused() const { return glfwGetWindowAttrib(window_, GLFW_FOCUSED) == GLFW_TRUE; }
@@ -332,12 +345,9 @@ void Window::begin_frame(const Fonts& fonts, bool fonts_changed, double seconds)
   }
   follow_default_font_size();
   const scene::Size at = size();
-  int w = 0;
-  int h = 0;
-  glfwGetFramebufferSize(window_, &w, &h);
   io.DisplaySize = ImVec2(at.w, at.h);
-  if (at.w > 0 && at.h > 0 && w > 0 && h > 0) {
-    io.DisplayFramebufferScale = ImVec2(static_cast<float>(w) / at.w, static_cast<float>(h) / at.h);
+  if (at.w > 0 && at.h > 0 && framebuffer_.w > 0 && framebuffer_.h > 0) {
+    io.DisplayFramebufferScale = ImVec2(framebuffer_.w / at.w, framebuffer_.h / at.h);
   }
   io.DeltaTime = static_cast<float>(std::max(seconds, 1e-4));
   input_.next_frame(io);
@@ -355,10 +365,8 @@ void Window::end_frame() {
 }
 
 void Window::paint(scene::Rgb background) {
-  int w = 0;
-  int h = 0;
-  glfwGetFramebufferSize(window_, &w, &h);
-  glViewport(0, 0, w, h);
+  update_geometry();
+  glViewport(0, 0, static_cast<int>(framebuffer_.w), static_cast<int>(framebuffer_.h));
   glClearColor(static_cast<float>(background.r) / 255, static_cast<float>(background.g) / 255,
                static_cast<float>(background.b) / 255, 1);
   glClear(GL_COLOR_BUFFER_BIT);

@@ -90,6 +90,7 @@ class Window {
   explicit Window(GLFWwindow* window);
   void begin_context(ImFontAtlas* fonts);
   void make_current() const;
+  void update_geometry() const;
 
   GLFWwindow* window_ = nullptr;
   ImGuiContext* context_ = nullptr;
@@ -104,6 +105,8 @@ class Window {
   std::unique_ptr<InputMethod> input_method_;  ///< may be nullptr
   float caret_height_ = 0;
   std::string pasted_;
+  mutable scene::Size framebuffer_ = {};
+  mutable bool geometry_changed_ = true;
 };
 
 }  // namespace lockstep::gui
