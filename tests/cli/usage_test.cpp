@@ -24,7 +24,8 @@ TEST_CASE("every command explains itself, in words that can be typed") {
     INFO("lockstep " << command << " --help\n" << help.out);
     CHECK(help.code == 0);
     CHECK(help.err.empty());
-    CHECK_THAT(help.out, Contains("Usage: lockstep " + command));
+    CHECK_THAT(help.out,
+               Contains("Usage: ") && Contains("lockstep " + (command.empty() ? "[COMMAND]" : command) + " [OPTIONS]"));
     for (const char* internal : {"ENUM", "TEXT", "UINT", "INT:", "->"}) CHECK_THAT(help.out, !Contains(internal));
   }
   CHECK_THAT(run({"--help"}).out, Contains("play") && Contains("servers") && Contains("Exit codes"));

@@ -149,6 +149,7 @@ class Downloads(SetupCase):
     def test_hints_use_the_name_by_which_it_was_started(self):
         (self.program.home / "my {0}").symlink_to(self.program.binary)
         for arguments, hint in (("play L99", "`'./my {0}' list`"), ("check --sede", "'./my {0}' check --help"),
+                                ("play --help", "Usage: './my {0}' play "), ("generate man", ".B lockstep play "),
                                 ("play --help", "Try: './my {0}' play L18"), ("generate man", "Try: lockstep play")):
             result = subprocess.run(["./my {0}", *arguments.split()], cwd=self.program.home, text=True,
                                     env=self.program.environment, capture_output=True, timeout=TIMEOUT_SECONDS)

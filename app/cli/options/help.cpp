@@ -4,6 +4,7 @@
 #include <ostream>
 
 #include "cli/options/help.h"
+#include "i18n/hints.h"
 #include "i18n/messages.h"
 
 namespace lockstep::cli {
@@ -13,7 +14,7 @@ namespace {
 using Rows = std::vector<std::pair<std::string, std::string>>;
 
 std::string synopsis(const Command& command) {
-  std::string text = "lockstep " + (command.name.empty() ? "[COMMAND]" : command.name) + " [OPTIONS]";
+  std::string text = i18n::program_name() + " " + (command.name.empty() ? "[COMMAND]" : command.name) + " [OPTIONS]";
   for (const Option& option : command.options) {
     if (option.is_positional()) {
       const std::string name = option.name + (option.takes_many ? "..." : "");
