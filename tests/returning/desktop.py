@@ -1,7 +1,6 @@
 """A user at the real window: starts the program under a window manager, presses real keys, and reads the screen."""
 
 import ctypes
-import functools
 import json
 import os
 import random
@@ -19,9 +18,11 @@ X_KEYS = {"Enter": "Return", "Backspace": "BackSpace", "PageUp": "Prior", "PageD
 WHEEL_DOWN = 5  # X11 reports the wheel as mouse buttons.
 
 
-@functools.cache
 def faketime_library():
-    return subprocess.check_output(["faketime", "-m", "-f", "+0", "printenv", "LD_PRELOAD"], encoding="utf-8").strip()
+    """The `faketime` command could tell, but it fails if a killed process with its id has left a semaphore."""
+    found = sorted(Path("/usr/lib").glob("*/faketime/libfaketimeMT.so.1"))
+    assert found, "install the package faketime"
+    return str(found[-1])
 
 
 class Keyboard:
@@ -119,6 +120,8 @@ class Desktop(Program, User):
                                 "NO_FAKE_STAT": "1"}
         self.process = self.start(arguments)
         self.environment = usual
+        for name in ("faketime_shm", "sem.faketime_sem") if days else ():  # A killed process leaves these.
+            self.callback(Path(f"/dev/shm/{name}_{self.process.pid}").unlink, missing_ok=True)
 
         def focused():
             assert self.process.poll() is None, f"lockstep {arguments} ended with {self.process.returncode}"
