@@ -57,6 +57,33 @@ TEST_CASE("a pause loses a sale, and the same pause does no harm with fencing") 
   CHECK(player.app().document().id() == "L18");
 }
 
+TEST_CASE("Continue leads to Resume, which stays in place while the other client comes and goes") {
+  Player player(GENERATE(layout_test::kPhone, layout_test::kLaptop).window);
+  player.press("ctrl+b");
+  player.choose("client/A", {"pause"});
+  player.watch();
+  REQUIRE(player.sees("free/continue"));
+  player.click("free/continue");
+  player.await("free/resume");
+  const scene::Rect place = player.items().find("free/resume")->rect;
+  for (const bool has_conflict : {false, true}) {
+    REQUIRE(player.play_until([&] { return player.sees("free/outcome") == has_conflict; }));
+    REQUIRE(player.sees("free/resume"));
+    CHECK(player.items().find("free/resume")->rect == place);
+  }
+}
+
+TEST_CASE("choosing the current setting only closes the menu") {
+  Player player;
+  player.press("ctrl+b");
+  lose_a_sale(player);
+  const uint64_t run = player.app().document().past();
+  player.choose("resource/db", {"off"});
+  CHECK_FALSE(player.sees("menu/off"));
+  CHECK_FALSE(player.sees("free/before"));
+  CHECK(player.app().document().past() == run);
+}
+
 TEST_CASE("free play is legible at every size, and its picture keeps its room") {
   const auto language = GENERATE(i18n::Language::kEn, i18n::Language::kZh);
   for (const auto& sizes : {layout_test::kPhone, layout_test::kSmallLaptop, layout_test::kFullHd}) {

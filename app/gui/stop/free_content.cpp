@@ -82,7 +82,7 @@ void add_replay_result(const gui::Frame& frame, const free_play::State& state, B
 
 /// A pause does its harm only when it ends, so Resume is offered once another client has written. Until then, this
 /// returns a hint.
-std::string offer_resume(const gui::Frame& frame, std::vector<Control>& controls) {
+std::string offer_resume(const gui::Frame& frame, Blocks& text) {
   const gui::Document& document = frame.document;
   const trace::Snapshot& now = document.snapshot();
   const bool is_own = document.tape().own_after() || !frame.model<free_play::State>().goals.all.empty();
@@ -91,8 +91,8 @@ std::string offer_resume(const gui::Frame& frame, std::vector<Control>& controls
     if (row.process != trace::Process::kPaused || document.trace().last().clients.at(id).process != row.process)
       continue;
     if (!now.ledger.empty() && now.ledger.rbegin()->second.time_us > row.process_since_us) {
-      controls.push_back(asks(frame, {.id = "free/resume", .text = frame.say("free.resume", {id}), .on = true},
-                              cmd::Intervene{"resume " + id}));
+      text.push_back(buttons({asks(frame, {.id = "free/resume", .text = frame.say("free.resume", {id}), .on = true},
+                                   cmd::Intervene{"resume " + id})}));
       break;
     }
     // A lesson's goals say when to resume.
@@ -120,12 +120,13 @@ void add_situation(const gui::Frame& frame, const free_play::State& state, Block
   const bool is_over = tape.ended() && tape.position() + 1 == tape.trace().size();
   std::vector<Control> controls;
   if (!frame.view.playback.playing && !tape.runs_by_itself() && !free_play::has_menu(*frame.models) &&
-      !frame.view.narrow)
+      !(frame.view.narrow && state.before))
     controls.push_back(
         asks(frame, {.id = "free/continue", .text = frame.words(is_over ? "free.again" : "gui.next"), .on = true},
              cmd::PlayPause{}));
-  const std::string hint = offer_resume(frame, controls);
   const size_t first = text.size();
+  // The text below changes while the run plays, and would move the button away from the pointer.
+  const std::string hint = offer_resume(frame, text);
   if (state.breaker)
     text.push_back(reading_line(state.breaker->report(frame.ui.language), scene::Role::kAccent, "free/search"));
   if (state.before) {

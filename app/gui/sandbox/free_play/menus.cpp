@@ -179,8 +179,9 @@ class MenuMaker {
         const auto edit = [change = choice.change](nlohmann::json& source, const scenario::Scenario& current) {
           apply_change(source, current, *change);
         };
-        menu_.items.push_back(
-            {choice.id, choice.text.in(language_), cmd::ReplayWith{{edit}}, why_no_replay(), choice.is_on});
+        const auto command =
+            choice.is_on && !choice.toggles ? gui::AnyCommand(cmd::OpenActions{}) : cmd::ReplayWith{{edit}};
+        menu_.items.push_back({choice.id, choice.text.in(language_), command, why_no_replay(), choice.is_on});
       }
     }
   }

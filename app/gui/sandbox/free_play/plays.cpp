@@ -144,9 +144,10 @@ std::vector<Setting> settings_of(const scenario::Scenario& played) {
       settings.push_back({entry.value("id", ""), text_of(entry)});
       for (const json& choice : member_of(entry, "choices")) {
         const bool is_on = is_in_effect(choice.value("is", choice), values);
+        const bool toggles = choice.contains("off");
         if (applies(choice))
           settings.back().choices.push_back({choice.value("id", ""), text_of(choice), is_on,
-                                             is_on && choice.contains("off") ? &choice.at("off") : &choice});
+                                             is_on && toggles ? &choice.at("off") : &choice, toggles});
       }
     }
   }

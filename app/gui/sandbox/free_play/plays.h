@@ -26,6 +26,7 @@ struct Choice {
   i18n::Text text;
   bool is_on = false;
   const nlohmann::json* change = nullptr;  ///< of a bug that is on: what switches it off
+  bool toggles = false;
 };
 
 struct Setting {
