@@ -16,6 +16,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <tuple>
 #include <utility>
 
 #include "base/utf8.h"
@@ -105,7 +106,7 @@ class FreeTypeGlyphLoader final : public GlyphLoader {
       const uint32_t code = next_code(text, at);
       if (code < ' ' || code >= kBasicPlane || font.FindGlyphNoFallback(static_cast<ImWchar>(code)) != nullptr)
         continue;
-      if (const auto glyph = rasterize(fonts_.at(&font), code)) add_glyph(font, static_cast<ImWchar>(code), *glyph);
+      if (const auto& glyph = cached(fonts_.at(&font), code)) add_glyph(font, static_cast<ImWchar>(code), *glyph);
     }
     return !full_;
   }
@@ -150,6 +151,15 @@ class FreeTypeGlyphLoader final : public GlyphLoader {
     font.IndexLookup.clear();
     load(font, " ?");
     font.BuildLookupTable();
+  }
+
+  /// The atlas is emptied when it is full or a size changes, and most of its glyphs are then needed again.
+  const std::optional<GlyphImage>& cached(const Source& source, uint32_t code) {
+    constexpr size_t kImagesMax = 16384;
+    if (images_.size() >= kImagesMax) images_.clear();
+    const auto [entry, is_new] = images_.try_emplace({code, source.px, source.faces, source.english});
+    if (is_new) entry->second = rasterize(source, code);
+    return entry->second;
   }
 
   /// From the first face that has the character, or else from the device's fonts.
@@ -228,6 +238,7 @@ class FreeTypeGlyphLoader final : public GlyphLoader {
   std::map<std::pair<const std::string*, int32_t>, OpenFace> faces_;  // by file and number
   std::vector<std::pair<ImFont*, Source>> added_;                     // to the atlas that is being built
   std::map<const ImFont*, Source> fonts_;
+  std::map<std::tuple<uint32_t, float, const std::vector<Face>*, bool>, std::optional<GlyphImage>> images_;
   std::set<uint32_t> unavailable_;  // characters that no font has
   RowPacker packer_;
   std::vector<ImU32> pixels_;
