@@ -264,6 +264,7 @@ void Window::fill_screen(bool fills) {
     const auto whole = [](float n) { return static_cast<int>(n); };
     glfwSetWindowAttrib(window_, GLFW_DECORATED, decorated ? GLFW_TRUE : GLFW_FALSE);
     glfwSetWindowMonitor(window_, nullptr, whole(rect.x), whole(rect.y), whole(rect.w), whole(rect.h), GLFW_DONT_CARE);
+    geometry_changed_ = true;
   };
   if (!fills) {
     fills_screen_ = false;
@@ -280,6 +281,7 @@ void Window::fill_screen(bool fills) {
   if (platform::kIsWindows) return move_to(place_of(monitor), false);
   const GLFWvidmode* mode = glfwGetVideoMode(monitor);
   glfwSetWindowMonitor(window_, monitor, 0, 0, mode->width, mode->height, mode->refreshRate);
+  geometry_changed_ = true;
 }
 
 /// Each query is a round trip to the X server, so the results are kept until the window moves or is resized.
