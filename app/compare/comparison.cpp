@@ -34,17 +34,33 @@ std::string closed_by(const trace::Event& event) {
   return ends ? intervention->target : "";
 }
 
+std::optional<zk::SessionId> opened_session(const trace::Trace& recorded, const Observation& seen) {
+  if (seen.kind != trace::EventKind::kSessionOpened) return std::nullopt;
+  const trace::Snapshot after = recorded.snapshot(seen.event);
+  const trace::SessionRow* row = trace::find(after.sessions, seen.peer);
+  return row == nullptr ? std::nullopt : std::optional(row->session_id);
+}
+
 }  // namespace
 
 Matcher::Matcher(const trace::Trace& recorded)
     : start_(sim::initial_world(timeless(recorded))), observed_(*start_.scenario) {
   now_.world = start_;
+  std::map<zk::SessionId, size_t> unowned;  // indexes in observations_
   for (int64_t i = 0; i < recorded.size(); ++i) {
     if (const std::string lane = closed_by(recorded.event(i)); !lane.empty()) {
       closings_.push_back({std::min(recorded.event(i).time_us, trace::kTimeHorizon), lane});
     }
     auto seen = observation_of(recorded.event(i), observed_);
     if (!seen) continue;
+    // If the reply to a connect is late, the session is recorded twice: first without an owner, then as its client's.
+    if (const auto session = opened_session(recorded, *seen)) {
+      if (const auto first = unowned.extract(*session)) {
+        observations_[first.mapped()].peer = seen->peer;
+        continue;
+      }
+      if (Sessions::is_nobodys(seen->peer)) unowned[*session] = observations_.size();
+    }
     lanes_[seen->lane].push_back(observations_.size());
     observations_.push_back(std::move(*seen));
   }
