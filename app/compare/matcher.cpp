@@ -35,6 +35,8 @@ std::optional<Matcher::Step> Matcher::step_of(const State& state, const sim::Cho
   sim::apply(step.world, choice, &watcher);
   for (const Observation& seen : watcher.seen()) {
     const Observation* wanted = head(step.heads, seen.lane);
+    // A simulated restart is instant, but a recording can end before the real process has started.
+    if (wanted == nullptr && choice.intervention && seen.kind == EventKind::kStarted) continue;
     if (wanted == nullptr || !same(*wanted, seen, step.zxids, step.sessions)) {
       if (wanted != nullptr) note_parting(state, step.heads, *wanted);
       return std::nullopt;
