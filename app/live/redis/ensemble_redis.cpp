@@ -322,7 +322,9 @@ void RedisEnsemble::sample(Node& node, size_t index) {
   node.row.leader = "zk" + std::to_string(masters_[node.group] + 1);
   std::optional<SeenKey> key;
   Expiry expiry;
-  if (value.kind == redis::ReplyKind::kBulk) {
+  // The key can expire between GET and PTTL, which then returns -2.
+  const bool vanished = left.kind == redis::ReplyKind::kInteger && left.integer == -2;
+  if (value.kind == redis::ReplyKind::kBulk && !vanished) {
     key = SeenKey{.time_us = now, .server = index, .key = key_, .value = guard_.plain_value(value.text)};
     if (left.kind == redis::ReplyKind::kInteger && left.integer >= 0) {
       const TimeUs left_us = left.integer * kMillisecond;  // cut off to whole milliseconds of the server's time
