@@ -127,6 +127,7 @@ TEST_CASE("whatever state servers are in, nothing of them is left", "[live]") {
       usleep(5000);
     }
     UNSCOPED_INFO(told(run.trace()));
+    for (const scenario::Problem& problem : run.problems()) UNSCOPED_INFO(scenario::describe(problem));
     return false;
   };
   const auto process_is = [&](const char* server, trace::Process process) {
