@@ -1,6 +1,5 @@
 #include "browser.h"
 
-#include "live/system/sockets.h"
 #include "live/scenarios.h"
 #include "support/catch.h"
 
@@ -14,7 +13,7 @@ using nlohmann::json;
 Browser::Browser(int width, int height) {
   const std::string driver = live::program_on_path("chromedriver");
   if (driver.empty()) FAIL("no chromedriver: install the package chromium-driver");
-  const std::string port = std::to_string(live::free_ports(1).front());
+  const std::string port = std::to_string(ports_.numbers.front());
   auto started = live::Process::start({.arguments = {driver, "--port=" + port}, .output_file = "/dev/null"});
   REQUIRE(started);
   driver_ = std::move(started.value());

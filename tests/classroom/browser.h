@@ -9,6 +9,7 @@
 #include <string>
 
 #include "live/system/process.h"
+#include "live/system/sockets.h"
 
 namespace lockstep::live_tests {
 
@@ -36,6 +37,7 @@ class Browser {
                      const nlohmann::json& body = nlohmann::json::object());
   std::string element(const std::string& selector);
 
+  live::ReservedPorts ports_ = live::reserve_ports(1);
   live::Process driver_;
   std::unique_ptr<httplib::Client> client_;
   std::string session_;

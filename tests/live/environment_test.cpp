@@ -3,6 +3,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include <set>
 #include <thread>
 
 #include "live/system/folder.h"
@@ -37,12 +38,24 @@ live::LiveOptions connected_to(const std::string& connect) {
 }  // namespace
 
 TEST_CASE("a server that cannot be reached is named", "[live]") {
-  const uint16_t nobody = live::free_ports(1).front();
-  const std::string address = "127.0.0.1:" + std::to_string(nobody);
+  const live::ReservedPorts nobody = live::reserve_ports(1);
+  const std::string address = "127.0.0.1:" + std::to_string(nobody.numbers.front());
   const auto problem = problem_with(connected_to(address));
   CHECK(problem.kind == scenario::ProblemKind::kEnvironment);
   CHECK(problem.file == address);
   CHECK_THAT(problem.message, Contains("refused"));
+}
+
+TEST_CASE("a reserved port is not chosen again while no server listens on it") {
+  const live::ReservedPorts reserved = live::reserve_ports(200);
+  const std::set<uint16_t> numbers(reserved.numbers.begin(), reserved.numbers.end());
+  REQUIRE(numbers.size() == 200);
+  // Without the reservation, about 35 of these would be repeats.
+  size_t repeats = 0;
+  for (int round = 0; round < 10; ++round) {
+    for (const uint16_t port : live::free_ports(200)) repeats += numbers.count(port);
+  }
+  CHECK(repeats == 0);
 }
 
 TEST_CASE("a server that never answers is named", "[live]") {

@@ -49,7 +49,8 @@ scenario::Result<std::unique_ptr<RedisProcess>> RedisProcess::start(const std::s
   server->set_clock(1'700'000'000 * kSecond);
   std::string trouble;
   for (int attempt = 0; attempt < kAttempts; ++attempt) {
-    server->port_ = live::free_ports(1).front();
+    server->reserved_ = live::reserve_ports(1);
+    server->port_ = server->reserved_.numbers.front();
     trouble = server->launch();
     if (trouble.empty()) return server;
   }

@@ -10,6 +10,7 @@
 #include "base/problem.h"
 #include "live/redis/redis_connection.h"
 #include "live/system/process.h"
+#include "live/system/sockets.h"
 
 namespace lockstep::conformance {
 
@@ -37,6 +38,7 @@ class RedisProcess {
 
   std::string folder_;
   std::string name_;
+  live::ReservedPorts reserved_;
   uint16_t port_ = 0;
   int64_t* clock_ = nullptr;  // in a page that the server shares
   live::Process process_;

@@ -137,6 +137,7 @@ class RedisEnsemble : public Ensemble {
   void sample(Node& node, size_t index);
 
   RedisOptions options_;
+  ReservedPorts ports_;
   std::vector<Node> nodes_;
   std::vector<Address> reached_;
   std::vector<size_t> masters_;  // by group
@@ -152,16 +153,16 @@ class RedisEnsemble : public Ensemble {
 
 std::vector<Problem> RedisEnsemble::start() {
   if (!own()) return start_foreign();
-  const std::vector<uint16_t> ports = free_ports(static_cast<int>(options_.servers.size()));
+  ports_ = reserve_ports(static_cast<int>(options_.servers.size()));
   std::vector<PeerPorts> peers;
   for (size_t i = 0; i < options_.servers.size(); ++i) {
     const std::string& master = options_.servers[i].replica_of;
     const auto named = std::find_if(options_.servers.begin(), options_.servers.end(),
                                     [&](const scenario::ServerSpec& one) { return one.id == master; });
     nodes_.emplace_back();
-    nodes_[i].address.port = ports[i];
+    nodes_[i].address.port = ports_.numbers[i];
     nodes_[i].follows = master.empty() ? i : static_cast<size_t>(named - options_.servers.begin());
-    peers.push_back({.quorum = ports[i], .election = ports[i]});
+    peers.push_back({.quorum = ports_.numbers[i], .election = ports_.numbers[i]});
   }
   for (size_t i = 0; i < nodes_.size(); ++i) {
     if (nodes_[i].follows != i) continue;

@@ -84,21 +84,20 @@ Descriptor connect_to(const Address& address, TimeUs patience_us, std::string& w
 namespace {
 
 /// Port 0: whichever the system gives; `port` then tells.
-Descriptor listen_on(uint16_t& port) {
-  Descriptor listening(native::open_socket(AF_INET));
-  const auto socket = static_cast<native::Socket>(listening.get());
+Descriptor bind_to(uint16_t& port) {
+  Descriptor bound(native::open_socket(AF_INET));
+  const auto socket = static_cast<native::Socket>(bound.get());
   sockaddr_in here = {};
   here.sin_family = AF_INET;
   here.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
   here.sin_port = htons(port);
   socklen_t size = sizeof here;
-  if (bind(socket, reinterpret_cast<sockaddr*>(&here), size) != 0 || listen(socket, 128) != 0 ||
+  if (bind(socket, reinterpret_cast<sockaddr*>(&here), size) != 0 ||
       getsockname(socket, reinterpret_cast<sockaddr*>(&here), &size) != 0) {
     return Descriptor();
   }
-  native::set_blocking(listening.get());
   port = ntohs(here.sin_port);
-  return listening;
+  return bound;
 }
 
 // Linux gives outgoing connections ports from 32768 on, unless told otherwise.
@@ -108,22 +107,30 @@ constexpr int kPortAttempts = 1000;
 
 }  // namespace
 
-Descriptor listen_on_free_port(uint16_t& port) { return listen_on(port = 0); }
+Descriptor listen_on_free_port(uint16_t& port) {
+  Descriptor listening = bind_to(port = 0);
+  if (!listening.ok() || listen(static_cast<native::Socket>(listening.get()), 128) != 0) return Descriptor();
+  native::set_blocking(listening.get());
+  return listening;
+}
 
-std::vector<uint16_t> free_ports(int count) {
-  std::vector<uint16_t> ports;
-  std::vector<Descriptor> taken;  // All at once, so that they differ.
+ReservedPorts reserve_ports(int count) {
+  ReservedPorts ports;
   uint64_t drawn = mix64(static_cast<uint64_t>(monotonic_us()) ^ (static_cast<uint64_t>(platform::process_id()) << 32));
-  for (int i = 0; i < kPortAttempts && ports.size() < static_cast<size_t>(count); ++i) {
+  for (int i = 0; i < kPortAttempts && std::ssize(ports.numbers) < count; ++i) {
     drawn = mix64(drawn);
-    auto port = static_cast<uint16_t>(kLowestPort + drawn % (kPortsEnd - kLowestPort));
-    Descriptor listening = listen_on(port);
-    if (!listening.ok()) continue;
-    taken.push_back(std::move(listening));
-    ports.push_back(port);
+    // The server must bind the port itself, so each even port is reserved by holding the next odd one.
+    auto port = static_cast<uint16_t>((kLowestPort + drawn % (kPortsEnd - kLowestPort)) / 2 * 2);
+    auto next = static_cast<uint16_t>(port + 1);
+    Descriptor guard = bind_to(next);
+    if (!guard.ok() || !bind_to(port).ok()) continue;
+    ports.guards.push_back(std::move(guard));
+    ports.numbers.push_back(port);
   }
-  ports.resize(static_cast<size_t>(count));  // Zeros, as for a socket that there cannot be: too many files are open.
+  ports.numbers.resize(static_cast<size_t>(count));  // Zeros if too many files are open.
   return ports;
 }
+
+std::vector<uint16_t> free_ports(int count) { return reserve_ports(count).numbers; }
 
 }  // namespace lockstep::live

@@ -49,6 +49,13 @@ Descriptor listen_on_free_port(uint16_t& port);
 /// connection, which would be in the way of a server that starts later, or starts again.
 std::vector<uint16_t> free_ports(int count);
 
+/// Like free_ports(), but no Lockstep process chooses these again while this exists, even if their server is down.
+struct ReservedPorts {
+  std::vector<uint16_t> numbers;
+  std::vector<Descriptor> guards;
+};
+ReservedPorts reserve_ports(int count);
+
 /// The values of POLLIN and POLLOUT on Linux.
 constexpr short kReadable = 1;
 constexpr short kWritable = 4;

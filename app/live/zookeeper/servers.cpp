@@ -102,10 +102,10 @@ scenario::Result<Servers> Servers::start(const ServersOptions& options) {
 Servers::~Servers() { stop(); }
 
 void Servers::choose_ports(const ServersOptions& options) {
-  const std::vector<uint16_t> ports = free_ports(3 * options.count);
+  ports_ = reserve_ports(3 * options.count);
   std::vector<PeerPorts> peers;
   for (int i = 0; i < options.count; ++i) {
-    const auto port = [&](int which) { return ports[static_cast<size_t>(3 * i + which)]; };
+    const auto port = [&](int which) { return ports_.numbers[static_cast<size_t>(3 * i + which)]; };
     Server server;
     server.client.port = port(0);
     server.peers = {.quorum = port(1), .election = port(2)};

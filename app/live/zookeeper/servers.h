@@ -94,6 +94,7 @@ class Servers {
   std::string java_;
   std::string classes_;
   std::vector<std::string> java_options_;
+  ReservedPorts ports_;
   std::unique_ptr<ServerLinks> links_;
   std::vector<Server> servers_;
 };
