@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <memory>
+#include <mutex>
 #include <set>
 #include <utility>
 
@@ -290,6 +291,8 @@ std::vector<Problem> prepare(const std::string& file, const std::string& definit
 std::vector<Problem> check_against_schema(const json& value, const std::string& schema_file, const Place& place,
                                           const std::string& definition) {
   if (UncheckedReading::is_active()) return {};
+  static std::mutex caches;
+  const std::lock_guard lock(caches);
   // A lesson is checked some ten times, once for each of its variants: preparing takes far longer than checking.
   static std::map<std::pair<std::string, std::string>, std::unique_ptr<Prepared>> known;
   std::unique_ptr<Prepared>& prepared = known[{schema_file, definition}];
@@ -302,7 +305,7 @@ std::vector<Problem> check_against_schema(const json& value, const std::string& 
       if (!problems.empty()) return problems;
       prepared = std::move(fresh);
     }
-    valijson::Validator validator;
+    static valijson::Validator validator;  // It keeps the compiled regular expressions.
     if (validator.validate(prepared->schema, valijson::adapters::NlohmannJsonAdapter(value), &results)) return {};
     const Node root = resolve({&prepared->document, &prepared->document}, prepared->documents);
     problems = explain_all(results, value, root, prepared->documents, place);
