@@ -73,6 +73,18 @@ TEST_CASE("Continue leads to Resume, which stays in place while the other client
   }
 }
 
+TEST_CASE("Enter presses Continue and then Resume") {
+  Player player;
+  player.press("ctrl+b");
+  player.choose("client/A", {"pause"});
+  player.watch();
+  player.press("enter");
+  player.await("free/resume");
+  player.press("enter");
+  player.watch();
+  CHECK(player.sees("goal/reached/lost-sale"));
+}
+
 TEST_CASE("choosing the current setting only closes the menu") {
   Player player;
   player.press("ctrl+b");

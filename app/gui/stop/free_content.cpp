@@ -80,9 +80,14 @@ void add_replay_result(const gui::Frame& frame, const free_play::State& state, B
     text.push_back(note(i18n::tr(frame.ui.language, "free.missed", state.missed_faults), false, scene::Role::kWarn));
 }
 
-/// A pause does its harm only when it ends, so Resume is offered once another client has written. Until then, this
-/// returns a hint.
-std::string offer_resume(const gui::Frame& frame, Blocks& text) {
+struct ResumeOffer {
+  std::string client = {};
+  std::string hint = {};
+};
+
+/// A pause does its harm only when it ends, so Resume is offered once another client has written. Until then, there
+/// is a hint.
+ResumeOffer resume_offer(const gui::Frame& frame) {
   const gui::Document& document = frame.document;
   const trace::Snapshot& now = document.snapshot();
   const bool is_own = document.tape().own_after() || !frame.model<free_play::State>().goals.all.empty();
@@ -90,14 +95,10 @@ std::string offer_resume(const gui::Frame& frame, Blocks& text) {
   for (const auto& [id, row] : now.clients) {
     if (row.process != trace::Process::kPaused || document.trace().last().clients.at(id).process != row.process)
       continue;
-    if (!now.ledger.empty() && now.ledger.rbegin()->second.time_us > row.process_since_us) {
-      text.push_back(buttons({asks(frame, {.id = "free/resume", .text = frame.say("free.resume", {id}), .on = true},
-                                   cmd::Intervene{"resume " + id})}));
-      break;
-    }
+    if (!now.ledger.empty() && now.ledger.rbegin()->second.time_us > row.process_since_us) return {.client = id};
     // A lesson's goals say when to resume.
     if (row.works && row.at_line && now.counters.believers > 1 && free_play::lesson_of(document.scenario()).empty())
-      return frame.say("free.resume_later", {id});
+      return {.hint = frame.say("free.resume_later", {id})};
   }
   return {};
 }
@@ -126,7 +127,10 @@ void add_situation(const gui::Frame& frame, const free_play::State& state, Block
              cmd::PlayPause{}));
   const size_t first = text.size();
   // The text below changes while the run plays, and would move the button away from the pointer.
-  const std::string hint = offer_resume(frame, text);
+  const auto [paused, hint] = resume_offer(frame);
+  if (!paused.empty())
+    text.push_back(buttons({asks(frame, {.id = "free/resume", .text = frame.say("free.resume", {paused}), .on = true},
+                                 cmd::Intervene{"resume " + paused})}));
   if (state.breaker)
     text.push_back(reading_line(state.breaker->report(frame.ui.language), scene::Role::kAccent, "free/search"));
   if (state.before) {
@@ -205,6 +209,12 @@ void add_graded_line(const gui::Frame& frame, Blocks& text) {
 }
 
 }  // namespace
+
+gui::AnyCommand free_enter_command(const gui::Frame& frame) {
+  const std::string paused = resume_offer(frame).client;
+  const bool plays = frame.view.playback.playing || frame.document.tape().runs_by_itself();
+  return plays && !paused.empty() ? gui::AnyCommand(cmd::Intervene{"resume " + paused}) : cmd::PlayPause{};
+}
 
 Content free_content(const gui::Frame& frame) {
   const auto& state = frame.model<free_play::State>();

@@ -104,7 +104,7 @@ void draw_scrub_bar(const gui::Frame& frame, scene::Rect rect) {
                         !frame.model<gui::SandboxStatus>().dialog_open &&
                         gui::key_is_active(cmd::PlayPause{}, frame.view);
   bar.add(Bar::kLeft, play, cmd::PlayPause{});
-  if (has_keys && gui::was_pressed(frame.presses, "enter")) frame.ask(cmd::PlayPause{});
+  if (has_keys && gui::was_pressed(frame.presses, "enter")) frame.ask(stop::free_enter_command(frame));
   const bool in_sandbox = frame.model<gui::SandboxStatus>().shown;
   if (in_sandbox) {
     bar.add(Bar::kRight, {.id = "free/more", .text = frame.words("free.more")}, cmd::OpenActions{"free/more"});
