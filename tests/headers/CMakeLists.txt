@@ -11,6 +11,7 @@ if(no_libclang)
 endif()
 
 lockstep_python_test("headers/the check can fail" checker_test.py)
+set_tests_properties("headers/the check can fail" PROPERTIES LABELS slow)
 if(LOCKSTEP_WITH_CLASSROOM AND LOCKSTEP_WITH_EXPORT)
   lockstep_python_test(headers/linux released_test.py linux --libraries ${CMAKE_ARCHIVE_OUTPUT_DIRECTORY})
   lockstep_python_test(headers/windows released_test.py windows)

@@ -48,11 +48,17 @@ class Tour {
  public:
   Tour(const Sizes& sizes, i18n::Language language) : sizes_(sizes), window_(sizes.window, language) {}
 
-  void learn() {
+  void lessons(int stride) {
+    int index = 0;
     for (const std::string& file : files_in("lessons")) {
+      if (index++ % stride != 0) continue;
       window_.open(file);
       lesson();
     }
+  }
+
+  void learn() {
+    lessons(1);
     for (const std::string& file : files_in("reviews")) review(file);
     for (const std::string& file : files_in("challenges")) challenge(file);
     for (const std::string& chapter : course::checkpoint_chapters()) {
@@ -247,7 +253,12 @@ TEST_CASE("every stop fits a phone below the book's bar") { learn_at(kPhoneWithB
 TEST_CASE("every stop fits 1280x720") { learn_at(kSmallLaptop); }
 TEST_CASE("every stop fits 1366x768") { learn_at(kLaptop); }
 TEST_CASE("every stop fits 1920x1080") { learn_at(kFullHd); }
-TEST_CASE("every stop fits 3840x2160") { learn_at(kUltraHd); }
+// This is the layout of 1920x1080 at twice the scale, so the default suite checks only a few lessons.
+TEST_CASE("every stop fits 3840x2160", "[slow]") { learn_at(kUltraHd); }
+
+TEST_CASE("the stops of every tenth lesson fit 3840x2160") {
+  for (const i18n::Language language : {i18n::Language::kEn, i18n::Language::kZh}) Tour(kUltraHd, language).lessons(10);
+}
 
 TEST_CASE("every stop fits a slide of 1280x720") {
   for (const i18n::Language language : {i18n::Language::kEn, i18n::Language::kZh}) Tour(kSlide, language).present();
