@@ -35,11 +35,6 @@ bool fits_picture(const trace::Trace& run) {
          played.servers.size() <= kPictureServersMax;
 }
 
-Promise promise_of(trace::HarmKind kind) {
-  if (kind < trace::HarmKind::kLostUpdate) return Promise::kOneHolder;
-  return kind < trace::HarmKind::kDeadlock ? Promise::kRightData : Promise::kProgress;
-}
-
 scene::Role Mark::role() const {
   using scene::Role;
   constexpr Role kRoles[] = {Role::kTextDim, Role::kText, Role::kWarn, Role::kOk, Role::kDanger};
@@ -48,13 +43,13 @@ scene::Role Mark::role() const {
 
 void RunLog::extend(bool has_ended) {
   for (; events_ < run_.size(); ++events_) {
-    finder_.read(events_);
-    const bool is_damage =
-        !harms().empty() && harms().back().event == events_ && promise_of(harms().back().kind) == Promise::kRightData;
+    judge_.read(events_);
+    const bool is_damage = !harms().empty() && harms().back().event == events_ &&
+                           trace::invariant_of(harms().back().kind) == trace::Invariant::kData;
     if (const auto kind = mark_kind_of(run_, events_); kind && !is_damage) add({events_, *kind});
     add_harms();
   }
-  if (has_ended) finder_.finish();
+  if (has_ended) judge_.finish();
   add_harms();
 }
 
@@ -88,13 +83,14 @@ std::vector<int64_t> RunLog::stops() const {
 }
 
 int64_t RunLog::outcome() const {
-  constexpr int kWeights[] = {1, 4, 3};  // by promise
+  constexpr int kWeights[] = {1, 4, 3};  // by invariant
   constexpr int kFencedWeight = 2;
   std::pair<int, int64_t> worst = {0, trace::kNoEvent};
   for (const Mark& mark : marks_) {
     if (!mark.decides()) continue;
-    const int weight = mark.kind == MarkKind::kHarm ? kWeights[static_cast<size_t>(promise_of(harms()[mark.harm].kind))]
-                                                    : kFencedWeight;
+    const int weight = mark.kind == MarkKind::kHarm
+                           ? kWeights[static_cast<size_t>(trace::invariant_of(harms()[mark.harm].kind))]
+                           : kFencedWeight;
     worst = std::max(worst, {weight, mark.event});
   }
   return worst.second;

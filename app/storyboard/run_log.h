@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "storyboard/stop.h"
-#include "trace/summary/harms.h"
+#include "trace/summary/judge.h"
 
 namespace lockstep::storyboard {
 
@@ -42,13 +42,14 @@ struct Mark {
 class RunLog {
  public:
   /// `run` must outlive it. It may grow unless it `has_ended`.
-  explicit RunLog(const trace::Trace& run, bool has_ended = true) : run_(run), finder_(run) { extend(has_ended); }
+  explicit RunLog(const trace::Trace& run, bool has_ended = true) : run_(run), judge_(run) { extend(has_ended); }
 
   /// Reads the new events.
   void extend(bool has_ended);
 
   const trace::Trace& run() const { return run_; }
-  const std::vector<trace::Harm>& harms() const { return finder_.harms(); }
+  const trace::Judge& judge() const { return judge_; }
+  const std::vector<trace::Harm>& harms() const { return judge_.harms(); }
   /// In order, up to and including `position`.
   std::span<const Mark> marks(int64_t position = INT64_MAX) const;
   /// The last deciding moment of the most serious kind; kNoEvent if there is none.
@@ -61,20 +62,14 @@ class RunLog {
   void add_harms();
 
   const trace::Trace& run_;
-  trace::HarmFinder finder_;
+  trace::Judge judge_;
   std::vector<Mark> marks_;
   int64_t events_ = 0;
   size_t harms_ = 0;
   uint32_t seen_ = 0;  // since the last fault: a bit for kFenced, and one for each kind of harm
 };
 
-/// The three lights, in their order.
-enum class Promise : uint8_t { kOneHolder, kRightData, kProgress };
-Promise promise_of(trace::HarmKind kind);
-
 // run_stop.cpp
-/// "lost_update"
-std::string_view name_of(trace::HarmKind kind);
 /// Of the last mark up to `position`; empty if there is none.
 std::string caption_at(const RunLog& log, int64_t position, i18n::Language language);
 /// `now` is the snapshot at `position`, perhaps with a later time.

@@ -81,7 +81,7 @@ class Summarizer {
   }
 
  private:
-  friend class HarmFinder;
+  friend class Judge;
 
   /// Its holders according to the servers, to the clients, and to what the clients do.
   struct Lock {

@@ -5,6 +5,7 @@
 #include "course/script/branch.h"
 #include "gui/sandbox/free_play/plays.h"
 #include "scenario/reading.h"
+#include "storyboard/harm_words.h"
 #include "trace/conditions.h"
 
 namespace lockstep::free_play {

@@ -91,7 +91,7 @@ void compare_with_summary(const storyboard::RunLog& log) {
 
   bool is_stuck = false;
   for (const trace::Harm& harm : log.harms()) {
-    if (storyboard::promise_of(harm.kind) != storyboard::Promise::kProgress || !harm.lasts_at(run.size() - 1)) continue;
+    if (trace::invariant_of(harm.kind) != trace::Invariant::kProgress || !harm.lasts_at(run.size() - 1)) continue;
     is_stuck = true;
     CHECK((harm.kind == HarmKind::kNoLeader ? summary.locks.begin()->second.no_leader_since_us.has_value()
                                             : !summary.waiting_since.empty()));
@@ -119,7 +119,7 @@ void check_stop(const storyboard::RunLog& log, int64_t at, i18n::Language langua
   CHECK((fitted.picture.find("damage") != nullptr) == (mark.kind == storyboard::MarkKind::kHarm));
   if (mark.kind != storyboard::MarkKind::kHarm) return;
   const trace::Harm& harm = log.harms()[mark.harm];
-  CHECK(stop.lights.at(static_cast<size_t>(storyboard::promise_of(harm.kind))).event == at);
+  CHECK(stop.lights.at(static_cast<size_t>(trace::invariant_of(harm.kind))).event == at);
   for (const std::string& client : harm.clients) CHECK(fitted.picture.draws("/clients/" + client));
   if (harm.kind >= HarmKind::kLostUpdate && harm.kind <= HarmKind::kValidWriteRejected)
     CHECK(fitted.picture.draws("/ledger/" + std::to_string(now.ledger.size())));

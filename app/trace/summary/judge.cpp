@@ -1,4 +1,4 @@
-#include "trace/summary/harms.h"
+#include "trace/summary/judge.h"
 
 #include "trace/summary/summarizer.h"
 
@@ -8,9 +8,28 @@ bool precedes_grant(const Trace& run, int64_t index) {
   return index + 1 < run.size() && run.kind_at(index + 1) == EventKind::kAcquired;
 }
 
-HarmFinder::HarmFinder(const Trace& run) : run_(run), summarizer_(std::make_shared<Summarizer>(run)) {}
+Invariant invariant_of(HarmKind kind) {
+  if (kind < HarmKind::kLostUpdate) return Invariant::kExclusion;
+  return kind < HarmKind::kDeadlock ? Invariant::kData : Invariant::kProgress;
+}
 
-void HarmFinder::read(int64_t index) {
+Judge judge(const Trace& run) {
+  Judge judged(run);
+  for (int64_t index = 0; index < run.size(); ++index) judged.read(index);
+  judged.finish();
+  return judged;
+}
+
+Standing Judge::standing(Invariant invariant, int64_t position) const {
+  for (const Harm& harm : harms_) {
+    if (invariant_of(harm.kind) == invariant && harm.lasts_at(position)) return Standing::kViolated;
+  }
+  return Standing::kHolds;
+}
+
+Judge::Judge(const Trace& run) : run_(run), summarizer_(std::make_shared<Summarizer>(run)) {}
+
+void Judge::read(int64_t index) {
   constexpr TimeUs kCheckEveryUs = 250 * kMillisecond;
   const EventKind kind = run_.kind_at(index);
   const bool may_unblock = kind == EventKind::kIntervened || kind == EventKind::kAcquired;
@@ -30,11 +49,11 @@ void HarmFinder::read(int64_t index) {
   harms_.push_back({.kind = HarmKind::kGraded, .clients = {ending.peer}, .other = ending.error, .event = index});
 }
 
-void HarmFinder::finish() {
+void Judge::finish() {
   if (!run_.empty()) check_blockage(run_.size() - 1, true);
 }
 
-void HarmFinder::follow_overlaps(int64_t index) {
+void Judge::follow_overlaps(int64_t index) {
   for (const auto& [path, lock] : summarizer_->locks_) {
     std::optional<Harm> now;
     if (const Overlap* holders = lock.believers.open_overlap()) {
@@ -46,7 +65,7 @@ void HarmFinder::follow_overlaps(int64_t index) {
   }
 }
 
-void HarmFinder::follow(std::optional<size_t>& open, const std::optional<Harm>& now, int64_t index) {
+void Judge::follow(std::optional<size_t>& open, const std::optional<Harm>& now, int64_t index) {
   if (open && now && harms_[*open].kind == now->kind) return;
   if (open) harms_[*open].ends_at = index;
   open.reset();
@@ -56,7 +75,7 @@ void HarmFinder::follow(std::optional<size_t>& open, const std::optional<Harm>& 
   harms_.back().event = index;
 }
 
-void HarmFinder::read_incidents(int64_t index) {
+void Judge::read_incidents(int64_t index) {
   const Incidents& incidents = summarizer_->incidents_.found();
   for (const Starvation& one : incidents.starvations) {
     if (one.event == index) follow(starving_[one.client], Harm{HarmKind::kStarved, {one.client}}, index);
@@ -72,7 +91,7 @@ void HarmFinder::read_incidents(int64_t index) {
                     .ends_at = index + 1});
 }
 
-void HarmFinder::read_write(const Event& event) {
+void Judge::read_write(const Event& event) {
   const EventData& data = event.data;
   const auto add = [&](HarmKind kind, const std::string& other = {}, int64_t expected = 0) {
     harms_.push_back({kind, {data.peer}, other, expected, event.index});
@@ -94,14 +113,14 @@ void HarmFinder::read_write(const Event& event) {
 }
 
 /// What a session's expiry or an election could still clear counts only after the time for that has passed.
-TimeUs HarmFinder::patience_for(HarmKind blockage, bool has_ended) const {
+TimeUs Judge::patience_for(HarmKind blockage, bool has_ended) const {
   if (has_ended && blockage < HarmKind::kHungHolder) return 0;
   if (blockage < HarmKind::kAbandoned) return kSecond;
   const scenario::Scenario& played = run_.header().scenario;
   return played.clients.front().session_timeout_us + played.tick_us;
 }
 
-void HarmFinder::check_blockage(int64_t index, bool has_ended) {
+void Judge::check_blockage(int64_t index, bool has_ended) {
   checked_us_ = run_.time_at(index);
   std::optional<Harm> now = blockage_in(run_, summarizer_->now());
   if (!now && suspected_ && suspected_->kind == HarmKind::kNeverWoken) {
