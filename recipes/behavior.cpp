@@ -78,6 +78,29 @@ struct BehaviorOf {
   }
 };
 
+template <class Options>
+TimeUs idle_time_of(const Options& options) {
+  TimeUs idle_us = 0;
+  if constexpr (requires { options.retry_us; }) idle_us += 2 * options.retry_us;  // Redlock waits up to twice as long.
+  if constexpr (requires { options.gap_us; }) idle_us += options.gap_us;
+  if constexpr (requires { options.expire_gap_us; }) idle_us += options.expire_gap_us;
+  if constexpr (requires { options.stop_us; }) idle_us += options.stop_us;
+  if constexpr (requires { options.edit_us; }) idle_us += options.edit_us;
+  return idle_us;
+}
+
+template <class Options>
+void add_bugs(const Options& options, Behavior& behavior) {
+  if constexpr (requires { options.block_in_callback; }) behavior.blocks_in_callback = options.block_in_callback;
+  if constexpr (requires { options.watchdog_outlives_release; })
+    behavior.watchdog_outlives_release = options.watchdog_outlives_release;
+  if constexpr (requires { options.inner_release_frees; }) behavior.frees_early = options.inner_release_frees;
+  if constexpr (requires { options.caller; }) {
+    behavior.frees_early = options.caller.inner_release_frees;
+    behavior.releases_before_commit = options.caller.release_before_commit;
+  }
+}
+
 }  // namespace
 
 Behavior behavior_of(const RecipeOptions& options) {
@@ -88,6 +111,9 @@ Behavior behavior_of(const RecipeOptions& options) {
         if constexpr (requires { own.retry_after_timeout; }) behavior.retries = own.retry_after_timeout;
         if constexpr (requires { own.separate_expire; }) behavior.sets_ttl_later = own.separate_expire;
         if constexpr (requires { own.acquire_timeout_us; }) behavior.acquire_timeout_us = own.acquire_timeout_us;
+        if constexpr (requires { own.retry_for_us; }) behavior.retry_for_us = own.retry_for_us;
+        behavior.idle_us = idle_time_of(own);
+        add_bugs(own, behavior);
         return behavior;
       },
       options);

@@ -59,6 +59,13 @@ struct Behavior {
   int32_t rounds = 1;
   bool retries = false;  ///< after an acquire has timed out
   bool sets_ttl_later = false;
+
+  TimeUs retry_for_us = 0;  ///< how long it retries without a connection; 0: forever
+  TimeUs idle_us = 0;       ///< the longest that it waits by design between two steps, apart from its job
+  bool blocks_in_callback = false;
+  bool watchdog_outlives_release = false;
+  bool frees_early = false;  ///< see CallerBugs::inner_release_frees
+  bool releases_before_commit = false;
 };
 
 Behavior behavior_of(const RecipeOptions& options);

@@ -5,12 +5,12 @@
 #include <string_view>
 
 #include "storyboard/stop.h"
-#include "trace/summary/harms.h"
+#include "trace/summary/harm_words.h"
 
 namespace lockstep::storyboard {
 
-/// "lost_update"
-std::string_view name_of(trace::HarmKind kind);
+using trace::name_of;
+
 /// What happened, in one sentence.
 std::string harm_caption(const trace::Trace& run, const trace::Harm& harm, i18n::Language language);
 /// Its headline, its cause and the lesson about that cause.

@@ -3,27 +3,56 @@
 #include <algorithm>
 
 #include "i18n/messages.h"
-#include "storyboard/harm_words.h"
+#include "trace/summary/harm_words.h"
+#include "trace/summary/verdict_text.h"
 
 namespace lockstep::storyboard {
+namespace {
+
+using trace::Invariant;
+using trace::Standing;
+
+/// What a green or grey light says.
+i18n::Key plain_words(const RunLog& log, Invariant invariant, Standing standing, int64_t position) {
+  const bool holds = standing == Standing::kHolds;
+  switch (invariant) {
+    case Invariant::kExclusion: return holds ? "light.no_conflict" : "light.no_lock";
+    case Invariant::kData:
+      if (holds) return "light.data";
+      return trace::follows_znode(log.run()) ? "light.no_znode_data" : "light.no_data";
+    case Invariant::kProgress:
+      if (!holds) return "light.no_progress";
+      return log.judge().has_victim(position) ? "light.others_progress" : "light.progress";
+  }
+  return "";
+}
+
+Light light_at(const RunLog& log, Invariant invariant, int64_t position, i18n::Language language) {
+  const Standing standing = log.judge().standing(invariant, position);
+  const trace::Harm* finding = log.judge().finding(invariant, position);
+  if (finding == nullptr) return {i18n::tr(language, plain_words(log, invariant, standing, position)), standing};
+  const trace::HarmText text = trace::text_of(log.run(), *finding, language);
+  return {text.headline, standing, finding->event, i18n::tr(language, "light.why", text.caption, text.why),
+          text.lesson};
+}
+
+}  // namespace
+
+const char* Light::sign() const {
+  constexpr const char* kSigns[] = {"✓", "!", "✗", "-"};
+  return kSigns[static_cast<size_t>(standing)];
+}
+
+scene::Role Light::role() const {
+  using scene::Role;
+  constexpr Role kRoles[] = {Role::kOk, Role::kWarn, Role::kDanger, Role::kTextDim};
+  return kRoles[static_cast<size_t>(standing)];
+}
 
 std::vector<Light> lights_at(const RunLog& log, int64_t position, i18n::Language language) {
-  const scenario::Scenario& played = log.run().header().scenario;
-  const auto writes = [](const scenario::ClientSpec& client) { return !client.job.writes.empty(); };
-  const bool has_data =
-      !played.resource.tasks.empty() || std::any_of(played.clients.begin(), played.clients.end(), writes);
-  std::vector<Light> lights = {
-      {i18n::tr(language, "light.no_conflict")},
-      {.text = i18n::tr(language, has_data ? "light.data" : "light.no_data"), .is_checked = has_data},
-      {i18n::tr(language, "light.progress")}};
-  const std::span<const Mark> marks = log.marks(position);
-  for (auto mark = marks.rbegin(); mark != marks.rend(); ++mark) {
-    if (mark->kind != MarkKind::kHarm || !log.harms()[mark->harm].lasts_at(position)) continue;
-    Light& light = lights[static_cast<size_t>(trace::invariant_of(log.harms()[mark->harm].kind))];
-    if (light.is_red()) continue;
-    const Consequence harm = explain(log.run(), log.harms()[mark->harm], language);
-    light = {harm.headline, mark->event, harm.text, harm.lesson};
-  }
+  std::vector<Light> lights;
+  for (const Invariant invariant : {Invariant::kExclusion, Invariant::kData, Invariant::kProgress})
+    lights.push_back(light_at(log, invariant, position, language));
   return lights;
 }
 

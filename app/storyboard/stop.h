@@ -10,6 +10,7 @@
 #include "course/review/review.h"
 #include "course/script/direction.h"
 #include "scene/views/view.h"
+#include "trace/summary/judge.h"
 
 namespace lockstep::storyboard {
 
@@ -94,23 +95,19 @@ struct Listing {
   bool is_selectable = false;
 };
 
-/// Says whether one of a lock's promises holds.
+/// Says how one of the judge's invariants stands.
 struct Light {
   std::string text;
-  int64_t event = trace::kNoEvent;  ///< that has turned it red
+  trace::Standing standing = trace::Standing::kHolds;
+  int64_t event = trace::kNoEvent;  ///< that has turned it red or amber
   std::string why = {};
   std::string lesson = {};  ///< the id of the one that explains it
-  bool is_checked = true;   ///< false if the run has nothing that the promise is about
 
-  bool is_red() const { return event != trace::kNoEvent; }
-  const char* sign() const {
-    if (is_red()) return "✗";
-    return is_checked ? "✓" : "-";
-  }
-  scene::Role role() const {
-    if (is_red()) return scene::Role::kDanger;
-    return is_checked ? scene::Role::kOk : scene::Role::kTextDim;
-  }
+  bool is_red() const { return standing == trace::Standing::kViolated; }
+  /// It is red or amber, and says why.
+  bool has_finding() const { return event != trace::kNoEvent; }
+  const char* sign() const;
+  scene::Role role() const;
 };
 
 /// A line of "What happened".

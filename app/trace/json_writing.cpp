@@ -74,11 +74,11 @@ Json changes_to_json(const T& before, const T& after) {
 }
 
 /// What a client's row shows beyond its own fields.
-struct Standing {
+struct QueueStanding {
   Danger danger = Danger::kNone;
   int64_t place = -1;
 
-  bool operator==(const Standing&) const = default;
+  bool operator==(const QueueStanding&) const = default;
 
   template <class Self, class Visit>
   static void each_field(Self& self, Visit&& visit) {
@@ -90,14 +90,14 @@ struct Standing {
 /// Everything in a snapshot's JSON that follows from its rows.
 struct Derived {
   Facts facts;
-  std::map<std::string, Standing, ShorterFirst> standings;
+  std::map<std::string, QueueStanding, ShorterFirst> standings;
 
   Derived(const Snapshot& snapshot, std::string_view lock_path) {
     const Truth truth = truth_of(snapshot, lock_path);
     facts = facts_of(snapshot, truth);
     for (const auto& [id, client] : snapshot.clients) {
       standings.emplace_hint(standings.end(), id,
-                             Standing{.danger = danger_of(snapshot, truth, id), .place = place_of(truth_for(truth, client), id)});
+                             QueueStanding{.danger = danger_of(snapshot, truth, id), .place = place_of(truth_for(truth, client), id)});
     }
   }
 };
@@ -125,7 +125,7 @@ using Patches = std::map<std::string, Json, ShorterFirst>;
 
 void patch_standings(const Moment& before, const Moment& after, Patches& patches) {
   for (const auto& [id, standing] : after.derived.standings) {
-    const Standing* known = find(before.derived.standings, id);
+    const QueueStanding* known = find(before.derived.standings, id);
     if (known && *known == standing) continue;
     Json& patch = patches.try_emplace(id, Json::object()).first->second;
     append_members(patch, row_patch(known, &standing));

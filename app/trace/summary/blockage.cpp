@@ -1,116 +1,244 @@
-// Tells from one snapshot why the lock does not move on.
+#include "trace/summary/blockage.h"
+
 #include <algorithm>
 
-#include "recipes/traits.h"
 #include "trace/locks.h"
-#include "trace/summary/harms.h"
 #include "trace/wait_cycle.h"
 
 namespace lockstep::trace {
 namespace {
 
-template <class Test>
-std::vector<std::string> clients_that(const Snapshot& now, Test test) {
-  std::vector<std::string> ids;
-  for (const auto& [id, row] : now.clients) {
-    if (test(row)) ids.push_back(id);
-  }
-  return ids;
-}
+/// Tries each known cause on one situation.
+class BlockageFinder {
+ public:
+  explicit BlockageFinder(const Situation& situation)
+      : at_(situation), in_(situation.in), now_(situation.in.now()), states_(situation.states) {}
 
-bool has_dropped_out(const ClientRow& row) {
-  return row.process == Process::kCrashed || row.belief == Belief::kFailed || row.belief == Belief::kLost;
-}
-
-bool has_walked_away(const ClientRow& row) {
-  return row.call_site == CallSite::kNotReleased || row.call_site == CallSite::kOtherThread ||
-         row.belief == Belief::kReleased || row.belief == Belief::kTimedOut || row.belief == Belief::kCancelled ||
-         row.belief == Belief::kFailed;
-}
-
-bool awaits_database(const Snapshot& now, const std::string& client) {
-  return std::any_of(now.messages.begin(), now.messages.end(), [&](const auto& message) {
-    const LinkRow* link = find(now.links, message.second.link);
-    return link != nullptr && (link->held || link->cut) && (link->from == client || link->to == client) &&
-           now.resources.count(link->from) + now.resources.count(link->to) > 0;
-  });
-}
-
-bool lacks_servers(const Snapshot& now, const recipes::Traits& traits) {
-  const auto serves = [](const auto& entry) {
-    const ServerRow& server = entry.second;
-    return server.process == Process::kRunning && server.serving && server.role != ServerRole::kReplica;
-  };
-  const auto needed = traits.several_masters ? std::ssize(now.servers) / 2 + 1 : 1;
-  return !now.servers.empty() && std::count_if(now.servers.begin(), now.servers.end(), serves) < needed;
-}
-
-/// The client that will not delete its Redis key, which has no expiry time.
-std::optional<std::string> owner_of_lasting_key(const Snapshot& now, const std::string& lock_path) {
-  for (const auto& [id, key] : now.keys) {
-    const ClientRow* owner = find(now.clients, key.owner);
-    if (key.expires_us >= 0 || !id.ends_with(lock_path) || owner == nullptr) continue;
-    if (owner->process != Process::kRunning || owner->belief == Belief::kWaiting || has_walked_away(*owner))
-      return key.owner;
-  }
-  return std::nullopt;
-}
-
-std::vector<std::string> waiters_without_watch(const Snapshot& now) {
-  return clients_that(now, [&](const ClientRow& row) {
-    const auto is_own = [&](const auto& watch) { return watch.second.session == row.session; };
-    return row.belief == Belief::kWaiting && row.process == Process::kRunning &&
-           row.connection == Connection::kConnected && std::none_of(now.watches.begin(), now.watches.end(), is_own);
-  });
-}
-
-std::optional<Harm> blockage_by_holder(const Snapshot& now, const Truth& all, const std::vector<std::string>& waiters) {
-  for (const std::string& waiter : waiters) {
-    const Truth& lock = truth_for(all, now.clients.at(waiter));
-    const auto hung = std::count_if(lock.holders.begin(), lock.holders.end(), [&](const std::string& id) {
-      return now.clients.count(id) > 0 && now.clients.at(id).process == Process::kHung;
-    });
-    if (lock.permits > 1 && hung < lock.permits) continue;  // The other permits still go around.
-    std::vector<std::string> queued = waiters;
-    std::erase_if(queued, [&](const std::string& id) { return &truth_for(all, now.clients.at(id)) != &lock; });
-    for (const std::string& holder : lock.holders) {
-      const ClientRow* row = find(now.clients, holder);
-      if (row != nullptr && row->process == Process::kHung) return Harm{HarmKind::kHungHolder, queued, holder};
-      if (row == nullptr || row->process != Process::kRunning) continue;
-      if (row->call_site == CallSite::kSecondAcquire) return Harm{HarmKind::kWaitsForItself, {holder}};
-      if (row->works && awaits_database(now, holder)) return Harm{HarmKind::kBlockedHolder, queued, holder};
-      if (has_walked_away(*row)) return Harm{HarmKind::kAbandoned, queued, holder};
+  std::optional<Blockage> find_any() const {
+    using Search = std::optional<Blockage> (BlockageFinder::*)() const;
+    for (const Search search : {&BlockageFinder::lost_service, &BlockageFinder::lasting_key, &BlockageFinder::cycle,
+                                &BlockageFinder::stuck_waiter, &BlockageFinder::useless_holder,
+                                &BlockageFinder::no_leader, &BlockageFinder::unused_permit}) {
+      if (std::optional<Blockage> found = (this->*search)()) return found;
     }
+    if (at_.late.empty()) return std::nullopt;
+    return Blockage{
+        {HarmKind::kStalled, at_.late}, has_running_timer() ? Relief::kCertainlyDue : Relief::kExpiry, true};
   }
-  return std::nullopt;
-}
+
+ private:
+  const ClientRow& row_of(const std::string& id) const { return now_.clients.at(id); }
+
+  template <class Test>
+  std::vector<std::string> those(const std::vector<std::string>& clients, const Test& test) const {
+    std::vector<std::string> ids;
+    for (const std::string& id : clients) {
+      if (test(id, row_of(id))) ids.push_back(id);
+    }
+    return ids;
+  }
+
+  std::vector<std::string> waiting_for(const Truth& lock) const {
+    return those(at_.waiting,
+                 [&](const std::string&, const ClientRow& row) { return &truth_for(at_.truth, row) == &lock; });
+  }
+
+  /// A node or key that will go, because its owner has stopped refreshing it.
+  bool has_running_timer() const {
+    for (const auto& [path, node] : now_.znodes) {
+      const SessionRow* session = find(now_.sessions, node.owner);
+      const ClientRow* owner = session == nullptr ? nullptr : find(now_.clients, session->client);
+      if (owner == nullptr || session->expires_us < at_.now_us) continue;
+      if (owner->process == Process::kCrashed || owner->process == Process::kPaused) return true;
+    }
+    return std::any_of(now_.keys.begin(), now_.keys.end(), [&](const auto& entry) {
+      const KeyRow& key = entry.second;
+      const ServerRow* server = find(now_.servers, key.server);
+      return server != nullptr && server->role == ServerRole::kMaster && key.expires_us >= at_.now_us &&
+             at_.now_us - key.since_us > in_.plans.of(key.owner).behavior.lease_us / 2;
+    });
+  }
+
+  std::optional<Blockage> lost_service() const {
+    if (now_.servers.empty()) return std::nullopt;
+    int64_t voters = 0;
+    int64_t running = 0;
+    int64_t serving = 0;
+    for (const auto& [id, server] : now_.servers) {
+      if (server.role == ServerRole::kReplica || server.role == ServerRole::kObserving) continue;
+      ++voters;
+      if (server.process == Process::kRunning) ++running;
+      if (server.process == Process::kRunning && server.serving) ++serving;
+    }
+    const bool has_one_master = at_.truth.by_redis && !in_.plans.of({}).traits.several_masters;
+    const int64_t needed = has_one_master ? 1 : voters / 2 + 1;
+    if (running >= needed && serving > 0) return std::nullopt;
+    Harm harm = {HarmKind::kNoServer, those(at_.active, [&](const std::string& id, const ClientRow&) {
+                   const recipes::Traits& traits = in_.plans.of(id).traits;
+                   return traits.contends || traits.follows;
+                 })};
+    if (harm.clients.empty()) return std::nullopt;
+    if (now_.servers.size() > 1) harm.cause = Cause::kNoQuorum;
+    if (has_one_master) harm.cause = Cause::kNoMaster;
+    return Blockage{std::move(harm)};
+  }
+
+  /// A Redis key without an expiry time, which its owner will not delete.
+  std::optional<Blockage> lasting_key() const {
+    for (const auto& [id, key] : now_.keys) {
+      const ClientRow* owner = find(now_.clients, key.owner);
+      if (key.expires_us >= 0 || key.key != at_.truth.lock_path || owner == nullptr) continue;
+      if (!holds_in(at_.truth, key.owner)) continue;
+      const bool is_left = owner->process == Process::kCrashed || has_walked_away(*owner);
+      const bool is_in_the_way = states_.is_victim(key.owner, *owner) || owner->belief == Belief::kWaiting;
+      if (!is_left && (!is_in_the_way || at_.waiting.empty())) continue;
+      return Blockage{{HarmKind::kNeverExpires, or_else(at_.waiting, key.owner), key.owner}, Relief::kNone};
+    }
+    return std::nullopt;
+  }
+
+  static std::vector<std::string> or_else(const std::vector<std::string>& clients, const std::string& one) {
+    return clients.empty() ? std::vector{one} : clients;
+  }
+
+  std::optional<Blockage> cycle() const {
+    Harm harm = {HarmKind::kDeadlock};
+    for (const CircularWait& wait : circular_waits(now_)) {
+      // The expiry of its session may break the cycle.
+      const ClientRow& row = row_of(wait.client);
+      if (row.process == Process::kPaused || states_.is_cut_off(wait.client, row)) return std::nullopt;
+      harm.clients.push_back(wait.client);
+    }
+    if (harm.clients.empty()) return std::nullopt;
+    if (harm.clients.size() == 1) harm.kind = HarmKind::kWaitsForItself;
+    if (harm.clients.size() > 1 && !in_.run.has_own_locks()) harm.cause = Cause::kOneQueue;
+    return Blockage{std::move(harm), Relief::kNone, true};
+  }
+
+  /// A client that would not get the lock even if it were free.
+  std::optional<Blockage> stuck_waiter() const {
+    if (at_.truth.by_redis) return std::nullopt;
+    for (const HarmKind kind : {HarmKind::kBlockedCallback, HarmKind::kLostPlace, HarmKind::kNeverWoken}) {
+      std::vector<std::string> stuck =
+          those(at_.late, [&](const std::string& id, const ClientRow& row) { return waiter_fault(id, row) == kind; });
+      if (stuck.empty()) continue;
+      // A client looks again when it reconnects, or learns that its session has expired.
+      const bool may_reconnect = kind == HarmKind::kLostPlace || states_.has_server_fault();
+      return Blockage{{kind, std::move(stuck)}, may_reconnect ? Relief::kExpiry : Relief::kNone};
+    }
+    return std::nullopt;
+  }
+
+  std::optional<HarmKind> waiter_fault(const std::string& id, const ClientRow& row) const {
+    if (!is_queued(row)) return std::nullopt;
+    if (in_.plans.of(id).behavior.blocks_in_callback && row.inputs > 0) return HarmKind::kBlockedCallback;
+    if (row.belief != Belief::kWaiting) return std::nullopt;
+    if (!row.node.empty() && find(now_.znodes, row.node) == nullptr) return HarmKind::kLostPlace;
+    if (row.connection == Connection::kConnected && !states_.has_watch(row)) return HarmKind::kNeverWoken;
+    return std::nullopt;
+  }
+
+  std::optional<Blockage> useless_holder() const {
+    if (std::optional<Blockage> found = useless_holder_of(at_.truth)) return found;
+    for (const Truth& other : at_.truth.others) {
+      if (std::optional<Blockage> found = useless_holder_of(other)) return found;
+    }
+    return std::nullopt;
+  }
+
+  std::optional<Blockage> useless_holder_of(const Truth& lock) const {
+    const std::vector<std::string> waiters = waiting_for(lock);
+    for (const std::string& holder : lock.holders) {
+      const ClientRow* row = find(now_.clients, holder);
+      if (row == nullptr || !in_.plans.of(holder).traits.contends) continue;
+      if (std::optional<Blockage> found = left_behind(lock, holder, *row)) return found;
+      if (row->call_site == CallSite::kSecondAcquire && !states_.is_victim(holder, *row))
+        return Blockage{{HarmKind::kWaitsForItself, {holder}}, lock.by_redis ? Relief::kExpiry : Relief::kNone, true};
+    }
+    if (waiters.empty()) return std::nullopt;
+    for (const std::string& holder : lock.holders) {
+      const ClientRow* row = find(now_.clients, holder);
+      if (row == nullptr || !states_.is_victim(holder, *row)) continue;
+      return Blockage{behind_victim(holder, *row, waiters),
+                      has_running_timer() ? Relief::kCertainlyDue : Relief::kExpiry};
+    }
+    return std::nullopt;
+  }
+
+  Harm behind_victim(const std::string& holder, const ClientRow& row, const std::vector<std::string>& waiters) const {
+    Harm harm = {HarmKind::kAbsentHolder, waiters, holder};
+    if (row.process == Process::kPaused) {
+      harm.cause = Cause::kHolderPaused;
+    } else if (row.process == Process::kCrashed) {
+      harm.cause = Cause::kHolderCrashed;
+    } else if (row.process == Process::kHung) {
+      harm.kind = HarmKind::kHungHolder;
+    } else if (states_.is_cut_off(holder, row)) {
+      harm.cause = Cause::kHolderCutOff;
+    } else {
+      harm.kind = HarmKind::kBlockedHolder;
+    }
+    return harm;
+  }
+
+  /// The holder is alive and no longer uses the lock. That counts even if nobody waits.
+  std::optional<Blockage> left_behind(const Truth& lock, const std::string& holder, const ClientRow& row) const {
+    const bool keeps_alive = row.process == Process::kRunning || row.process == Process::kHung;
+    if (!keeps_alive || !has_walked_away(row) || states_.is_cut_off(holder, row)) return std::nullopt;
+    Harm harm = {HarmKind::kAbandoned, or_else(waiting_for(lock), holder), holder};
+    if (lock.by_redis) {
+      const bool meant_to_release = row.call_site != CallSite::kNotReleased && row.call_site != CallSite::kOtherThread;
+      if (meant_to_release && in_.plans.of(holder).behavior.watchdog_outlives_release)
+        harm.kind = HarmKind::kLeftoverWatchdog;
+      return Blockage{std::move(harm), has_running_timer() ? Relief::kCertainlyDue : Relief::kExpiry};
+    }
+    const bool is_kept = row.connection == Connection::kConnected && owns_node_in_session(lock, row);
+    return Blockage{std::move(harm), is_kept && !states_.has_server_fault() ? Relief::kNone : Relief::kExpiry};
+  }
+
+  bool owns_node_in_session(const Truth& lock, const ClientRow& row) const {
+    return std::any_of(now_.znodes.begin(), now_.znodes.end(), [&](const auto& node) {
+      return node.second.owner == row.session && zk::parent_of(node.first) == lock.lock_path;
+    });
+  }
+
+  /// No candidate is left, and at least one has dropped out rather than finished.
+  std::optional<Blockage> no_leader() const {
+    if (now_.counters.believers > 0 || !at_.active.empty()) return std::nullopt;
+    Harm harm = {HarmKind::kNoLeader};
+    for (const auto& [id, row] : now_.clients) {
+      const recipes::Traits& traits = in_.plans.of(id).traits;
+      if (!traits.elects || traits.needs_tasks) continue;
+      if (row.process == Process::kNotStarted) return std::nullopt;
+      const bool has_failed = row.belief == Belief::kFailed || row.belief == Belief::kLost;
+      if (has_failed || (row.process == Process::kCrashed && !has_walked_away(row))) harm.clients.push_back(id);
+    }
+    if (harm.clients.empty()) return std::nullopt;
+    return Blockage{std::move(harm), Relief::kNone};
+  }
+
+  std::optional<Blockage> unused_permit() const {
+    if (at_.truth.permits <= 1) return std::nullopt;
+    std::vector<std::string> asleep = those(at_.late, [&](const std::string& id, const ClientRow& row) {
+      return row.belief == Belief::kWaiting && holds_in(at_.truth, id);
+    });
+    if (asleep.empty()) return std::nullopt;
+    // The holder that it watches wakes it in the end, unless that one never releases.
+    const bool will_be_woken = std::any_of(at_.active.begin(), at_.active.end(), [&](const std::string& id) {
+      return row_of(id).belief == Belief::kHolding && !in_.plans.of(id).job.until_told;
+    });
+    return Blockage{{HarmKind::kUnusedPermit, std::move(asleep)},
+                    will_be_woken ? Relief::kCertainlyDue : Relief::kExpiry};
+  }
+
+  const Situation& at_;
+  const CheckInput& in_;
+  const Snapshot& now_;
+  const ClientStates& states_;
+};
 
 }  // namespace
 
-std::optional<Harm> blockage_in(const Trace& run, const Snapshot& now) {
-  const std::vector<scenario::ClientSpec>& specs = run.header().scenario.clients;
-  if (specs.empty()) return std::nullopt;
-  const std::vector<std::string> waiters = clients_that(now, [](const ClientRow& row) {
-    return row.process == Process::kRunning && (row.belief == Belief::kWaiting || row.belief == Belief::kAcquiring);
-  });
-  const recipes::Traits traits = recipes::traits_of(specs.front().options);
-  if (waiters.empty()) {
-    const std::vector<std::string> gone = clients_that(now, has_dropped_out);
-    if (!traits.elects || traits.needs_tasks || now.counters.believers > 0 || gone.empty()) return std::nullopt;
-    return Harm{HarmKind::kNoLeader, gone};
-  }
-  if (lacks_servers(now, traits)) return Harm{HarmKind::kNoServer, waiters};
-  if (const std::optional<std::string> owner = owner_of_lasting_key(now, run.lock_path()))
-    return Harm{HarmKind::kNeverExpires, waiters, *owner};
-
-  std::vector<std::string> cycle;
-  for (const CircularWait& wait : circular_waits(now)) cycle.push_back(wait.client);
-  if (!cycle.empty()) return Harm{cycle.size() > 1 ? HarmKind::kDeadlock : HarmKind::kWaitsForItself, cycle};
-
-  const std::vector<std::string> unwatched = waiters_without_watch(now);
-  const Truth truth = truth_of(now, run.lock_path());
-  if (!unwatched.empty() && facts_of(now, truth).stuck_waiters > 0) return Harm{HarmKind::kNeverWoken, unwatched};
-  return blockage_by_holder(now, truth, waiters);
-}
+std::optional<Blockage> blockage_in(const Situation& situation) { return BlockageFinder(situation).find_any(); }
 
 }  // namespace lockstep::trace

@@ -1,4 +1,4 @@
-// What has gone wrong in a run, and when. These are the findings of its summary, for a trace that may still grow.
+// What the judge can find in a run.
 #pragma once
 
 #include <optional>
@@ -16,17 +16,25 @@ enum class Invariant : uint8_t {
   kProgress,   ///< every client with work left can still get on, and no lock is left behind
 };
 
-/// Code compares these by their order: conflicts, damage to the data, and then what blocks the lock.
+/// Grouped by invariant, in their order. Each has a row in harm_words.cpp.
 enum class HarmKind : uint8_t {
   kTwoHolders,
   kTwoWorkers,
   kForeignDelete,
+  kFalseBelief,    ///< only a risk: a client thinks it holds a lock that it has lost
+  kFailedRelease,  ///< only a risk
+
   kLostUpdate,
-  kStaleWrite,
+  kStaleWrite,  ///< only a risk if it is a change that leaves the value right
   kRepeatedWrite,
   kValidWriteRejected,
   kBilledTwice,
   kNotBilled,
+  kLostZnodeUpdate,
+  kRepeatedZnodeUpdate,
+  kOverwrittenZnode,  ///< with data that is no amount
+  kInterruptedJob,    ///< only a risk
+
   kDeadlock,
   kWaitsForItself,
   kNeverWoken,
@@ -37,25 +45,89 @@ enum class HarmKind : uint8_t {
   kHungHolder,
   kBlockedHolder,  ///< it waits for the database
   kNoServer,
-  kGraded,  ///< what `lockstep grade` found; `other` names a LockBug
+  kAbsentHolder,  ///< it is paused, crashed or cut off
+  kBlockedCallback,
+  kLostPlace,  ///< a client waits, and its node is gone
+  kLeftoverWatchdog,
+  kUnusedPermit,
+  kGaveUp,   ///< only a risk: a client has ended with an error
+  kStalled,  ///< clients do not get on, for no known reason
+  kGraded,   ///< what `lockstep grade` found; `other` names a LockBug
 };
 
 Invariant invariant_of(HarmKind kind);
 
-/// One thing that has gone wrong.
+/// Why a harm came about, where its kind allows several reasons. Each has a row in harm_words.cpp.
+enum class Cause : uint8_t {
+  kUnknown,
+  // Of a conflict:
+  kSessionLost,
+  kLeaseLost,
+  kLockCode,
+  kSkippedRecheck,
+  kMissingPredecessor,
+  kIgnoredTimeout,
+  kFreedEarly,
+  // Of a wrong write:
+  kNoLock,
+  kSharedLock,  ///< both writers had a right to their locks
+  kReleasedBeforeCommit,
+  kNoCheck,
+  kCheckedInClient,
+  kNoToken,
+  kNoRedlockToken,
+  kTokenRepeated,
+  kTokenRepeatedByFailover,
+  kTokenOutOfOrder,
+  kTokenTooLate,
+  kBeforeNextHolder,  ///< it arrived before any request of a later holder
+  // Of a valid write that is rejected:
+  kEqualToken,
+  kNotRegistered,
+  kLowerToken,
+  // Of a blockage:
+  kNoQuorum,
+  kNoMaster,
+  kOneQueue,
+  kHolderPaused,
+  kHolderCrashed,
+  kHolderCutOff,
+};
+
+/// One finding: a violation of an invariant, or a risk to it.
 struct Harm {
   HarmKind kind = HarmKind::kTwoHolders;
-  std::vector<std::string> clients = {};  ///< those that overlap, write or wait
+  std::vector<std::string> clients = {};  ///< those that overlap, write or wait; never empty
   std::string other = {};                 ///< the client that is overwritten or in the way, or a task
-  int64_t expected = 0;                   ///< the value without a lost update
+  int64_t expected = 0;                   ///< what the value should be, counting every change since the start
   int64_t event = kNoEvent;
   int64_t ends_at = INT64_MAX;  ///< damage to the data never ends
+  Cause cause = Cause::kUnknown;
+  int64_t value = 0;  ///< after a wrong write
 
   bool lasts_at(int64_t position) const { return event <= position && position < ends_at; }
 };
 
-/// Why clients cannot get the lock at the end of this moment, other than that it is in use.
-std::optional<Harm> blockage_in(const Trace& run, const Snapshot& now);
+/// Findings in the order of their events. They are only appended, and given their ends.
+class Findings {
+ public:
+  /// The index of a finding that has lasted so far.
+  using Open = std::optional<size_t>;
+
+  const std::vector<Harm>& all() const { return all_; }
+  const Harm* get(const Open& open) const { return open ? &all_[*open] : nullptr; }
+
+  /// A finding that begins at event `index`.
+  size_t add(Harm harm, int64_t index);
+  void close(Open& open, int64_t index);
+  /// Ends `open` unless `now` is of its kind, and then opens `now`.
+  void follow(Open& open, const std::optional<Harm>& now, int64_t index);
+  /// The newest finding about this invariant that lasts at `position`; nullptr if there is none.
+  const Harm* at(Invariant invariant, int64_t position) const;
+
+ private:
+  std::vector<Harm> all_;
+};
 
 /// Whether the next event is a grant. A client counts as a holder from the line of code before its kAcquired event, so
 /// that is where its picture changes and a conflict begins.

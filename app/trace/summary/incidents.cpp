@@ -36,7 +36,8 @@ std::string full_path_for(std::string_view command, const Snapshot& now) {
   return {};
 }
 
-IncidentFinder::IncidentFinder(const Trace& trace) : trace_(trace) {
+IncidentFinder::IncidentFinder(const Trace& trace)
+    : trace_(trace), expected_value_(trace.header().scenario.resource.initial_value) {
   for (const scenario::ClientSpec& spec : trace.header().scenario.clients) {
     const recipes::Traits traits = recipes::traits_of(spec.options);
     newcomer_ = {.computes_writes = spec.job.sum == recipes::Sum::kByClient,
@@ -139,11 +140,15 @@ void IncidentFinder::read_value(const Event& event) {
 
 void IncidentFinder::read_write(const Event& event, const Snapshot& now) {
   Client& client = client_named(event.data.peer);
-  if (client.value_read && !resource_.last_writer.empty() && *client.value_read != resource_.value) {
-    found_.lost_updates.push_back({.write = event,
-                                   .overwritten = resource_.last_writer,
-                                   .expected = with_change(resource_.value, *client.value_read, event.data.value)});
+  if (client.value_read) {
+    expected_value_ = with_change(expected_value_, *client.value_read, event.data.value);
+  } else if (!event.data.what.starts_with("add")) {
+    expected_value_ = event.data.value;
+  } else if (!event.data.what.ends_with(kAgain)) {
+    expected_value_ = recipes::added(expected_value_, event.data.value);
   }
+  if (client.value_read && !resource_.last_writer.empty() && *client.value_read != resource_.value)
+    found_.lost_updates.push_back({.write = event, .overwritten = resource_.last_writer, .expected = expected_value_});
   if (client.value_read) client.value_read = event.data.value;  // A retry of this write changes nothing more.
   if (const ResourceRow* row = find(now.resources, event.lane)) resource_ = *row;
 }

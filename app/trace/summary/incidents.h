@@ -18,7 +18,7 @@ namespace lockstep::trace {
 struct LostUpdate {
   Event write;
   std::string overwritten;  ///< the previous writer
-  int64_t expected = 0;     ///< the value with both changes applied
+  int64_t expected = 0;     ///< the start plus every change so far
 };
 
 /// A job that stopped before it was finished.
@@ -74,6 +74,8 @@ class IncidentFinder {
   void read_row(int64_t index, std::string_view table, std::string_view id, const Snapshot& now);
 
   const Incidents& found() const { return found_; }
+  /// What the resource's value should be: the start, or the last value that was simply set, plus each change since.
+  int64_t expected_value() const { return expected_value_; }
   Incidents take_incidents() { return std::move(found_); }
 
  private:
@@ -109,6 +111,7 @@ class IncidentFinder {
   Client newcomer_;                                         // an added client copies the scenario's last one
   std::map<std::string, std::string, std::less<>> owners_;  // clients by ephemeral znode or Redis key
   ResourceRow resource_;                                    // after the last accepted write
+  int64_t expected_value_ = 0;
   Incidents found_;
 };
 

@@ -1,142 +1,129 @@
 #include "trace/summary/judge.h"
 
+#include "trace/summary/data_check.h"
+#include "trace/summary/exclusion_check.h"
+#include "trace/summary/progress_check.h"
 #include "trace/summary/summarizer.h"
 
 namespace lockstep::trace {
 
-bool precedes_grant(const Trace& run, int64_t index) {
-  return index + 1 < run.size() && run.kind_at(index + 1) == EventKind::kAcquired;
+/// The checks refer to the members before them, so this never moves.
+struct Judge::Checks {
+  explicit Checks(const Trace& trace)
+      : run(trace),
+        summarizer(trace),
+        plans(trace.header().scenario),
+        exclusion(input()),
+        data(input()),
+        progress(input()) {}
+
+  CheckInput input() { return {run, summarizer, plans, harms, risks}; }
+
+  /// Looking at every client costs time in proportion to their number, so a large run is looked at less often.
+  bool can_afford_look() const {
+    constexpr int64_t kClientsPerEvent = 8;
+    return (last_read - looked_after + 1) * kClientsPerEvent >= std::ssize(summarizer.now().clients);
+  }
+
+  /// Judges the snapshot after the last event, as it stands at `now_us`. Findings are dated at event `index`.
+  void look(Look kind, TimeUs now_us, int64_t index) {
+    const Truth truth = truth_of(summarizer.now(), run.lock_path());
+    exclusion.look(truth, index);
+    progress.look(truth, kind, now_us, index);
+    looked_after = last_read;
+    if (kind != Look::kWithinMoment) looked_us = now_us;
+  }
+
+  bool is_look_due(TimeUs now_us) const {
+    constexpr TimeUs kLookEveryUs = 250 * kMillisecond;
+    return now_us - looked_us >= kLookEveryUs;
+  }
+
+  const Trace& run;
+  Summarizer summarizer;
+  ClientPlans plans;
+  Findings harms;
+  Findings risks;
+  ExclusionCheck exclusion;
+  DataCheck data;
+  ProgressCheck progress;
+  int64_t last_read = kNoEvent;
+  int64_t looked_after = kNoEvent;
+  TimeUs looked_us = 0;
+  int64_t finished_after = kNoEvent;
+};
+
+Judge::Judge(const Trace& run) : checks_(std::make_unique<Checks>(run)) {}
+Judge::Judge(Judge&& other) noexcept = default;
+Judge& Judge::operator=(Judge&& other) noexcept = default;
+Judge::~Judge() = default;
+
+void Judge::read(int64_t index) {
+  Checks& checks = *checks_;
+  const Trace& run = checks.run;
+  const EventKind kind = run.kind_at(index);
+  const TimeUs now_us = run.time_at(index);
+  const bool is_fault = kind == EventKind::kIntervened;
+  if (run.ends_moment(index - 1) && checks.is_look_due(now_us) && checks.can_afford_look())
+    checks.look(is_fault ? Look::kWithinMoment : Look::kBetweenMoments, now_us, index);
+
+  checks.summarizer.read_event(index);
+  checks.last_read = index;
+  checks.exclusion.read(index);
+  checks.data.read(index);
+  checks.progress.read(index);
+  // A light changes with the event that the picture shows.
+  if (is_mark(kind) && (is_fault || checks.can_afford_look())) checks.look(Look::kWithinMoment, now_us, index);
+
+  if (kind != EventKind::kEnded) return;
+  const EventData ending = run.event(index).data;
+  if (ending.peer.empty()) return;
+  finish();
+  checks.harms.add({.kind = HarmKind::kGraded, .clients = {ending.peer}, .other = ending.error}, index);
 }
 
-Invariant invariant_of(HarmKind kind) {
-  if (kind < HarmKind::kLostUpdate) return Invariant::kExclusion;
-  return kind < HarmKind::kDeadlock ? Invariant::kData : Invariant::kProgress;
+void Judge::wait_until(TimeUs now_us) {
+  Checks& checks = *checks_;
+  if (checks.last_read != kNoEvent && checks.is_look_due(now_us))
+    checks.look(Look::kBetweenMoments, now_us, checks.last_read);
 }
+
+void Judge::finish() {
+  Checks& checks = *checks_;
+  if (std::exchange(checks.finished_after, checks.last_read) == checks.last_read) return;
+  checks.look(Look::kAtEnd, std::max(checks.looked_us, checks.summarizer.now().time_us), checks.last_read);
+}
+
+const std::vector<Harm>& Judge::harms() const { return checks_->harms.all(); }
+
+const std::vector<Harm>& Judge::risks() const { return checks_->risks.all(); }
+
+Standing Judge::standing(Invariant invariant, int64_t position) const {
+  const Checks& checks = *checks_;
+  if (checks.harms.at(invariant, position) != nullptr) return Standing::kViolated;
+  if (checks.risks.at(invariant, position) != nullptr) return Standing::kAtRisk;
+  switch (invariant) {
+    case Invariant::kExclusion: return checks.exclusion.applies() ? Standing::kHolds : Standing::kUnchecked;
+    case Invariant::kData: return checks.data.applies() ? Standing::kHolds : Standing::kUnchecked;
+    case Invariant::kProgress: return checks.progress.applies() ? Standing::kHolds : Standing::kUnchecked;
+  }
+  return Standing::kUnchecked;
+}
+
+const Harm* Judge::finding(Invariant invariant, int64_t position) const {
+  const Harm* harm = checks_->harms.at(invariant, position);
+  return harm != nullptr ? harm : checks_->risks.at(invariant, position);
+}
+
+bool Judge::has_victim(int64_t position) const { return checks_->progress.has_victim(position); }
+
+Summary Judge::take_summary() { return checks_->summarizer.take_summary(); }
 
 Judge judge(const Trace& run) {
   Judge judged(run);
   for (int64_t index = 0; index < run.size(); ++index) judged.read(index);
   judged.finish();
   return judged;
-}
-
-Standing Judge::standing(Invariant invariant, int64_t position) const {
-  for (const Harm& harm : harms_) {
-    if (invariant_of(harm.kind) == invariant && harm.lasts_at(position)) return Standing::kViolated;
-  }
-  return Standing::kHolds;
-}
-
-Judge::Judge(const Trace& run) : run_(run), summarizer_(std::make_shared<Summarizer>(run)) {}
-
-void Judge::read(int64_t index) {
-  constexpr TimeUs kCheckEveryUs = 250 * kMillisecond;
-  const EventKind kind = run_.kind_at(index);
-  const bool may_unblock = kind == EventKind::kIntervened || kind == EventKind::kAcquired;
-  if (!may_unblock && run_.ends_moment(index - 1) && run_.time_at(index) - checked_us_ >= kCheckEveryUs)
-    check_blockage(index, false);
-  summarizer_->read_event(index);
-  if (may_unblock && blockage_ && !blockage_in(run_, summarizer_->now())) check_blockage(index, false);
-
-  follow_overlaps(index);
-  read_incidents(index);
-  if (kind == EventKind::kWriteAccepted || kind == EventKind::kWriteRefused || kind == EventKind::kTaskChanged)
-    read_write(run_.event(index));
-  if (kind != EventKind::kEnded) return;
-  const EventData ending = run_.event(index).data;
-  if (ending.peer.empty()) return;
-  finish();
-  harms_.push_back({.kind = HarmKind::kGraded, .clients = {ending.peer}, .other = ending.error, .event = index});
-}
-
-void Judge::finish() {
-  if (!run_.empty()) check_blockage(run_.size() - 1, true);
-}
-
-void Judge::follow_overlaps(int64_t index) {
-  for (const auto& [path, lock] : summarizer_->locks_) {
-    std::optional<Harm> now;
-    if (const Overlap* holders = lock.believers.open_overlap()) {
-      now = Harm{HarmKind::kTwoHolders, {holders->clients.begin(), holders->clients.end()}};
-    } else if (const Overlap* workers = lock.workers.open_overlap()) {
-      now = Harm{HarmKind::kTwoWorkers, {workers->clients.begin(), workers->clients.end()}};
-    }
-    follow(overlaps_[path], now, index);
-  }
-}
-
-void Judge::follow(std::optional<size_t>& open, const std::optional<Harm>& now, int64_t index) {
-  if (open && now && harms_[*open].kind == now->kind) return;
-  if (open) harms_[*open].ends_at = index;
-  open.reset();
-  if (!now) return;
-  open = harms_.size();
-  harms_.push_back(*now);
-  harms_.back().event = index;
-}
-
-void Judge::read_incidents(int64_t index) {
-  const Incidents& incidents = summarizer_->incidents_.found();
-  for (const Starvation& one : incidents.starvations) {
-    if (one.event == index) follow(starving_[one.client], Harm{HarmKind::kStarved, {one.client}}, index);
-    if (one.ends_at == index) follow(starving_[one.client], std::nullopt, index);
-  }
-  if (incidents.foreign_deletes.empty()) return;
-  const ForeignDelete& last = incidents.foreign_deletes.back();
-  if (last.deletion.index != index) return;
-  harms_.push_back({.kind = HarmKind::kForeignDelete,
-                    .clients = {last.deletion.data.peer},
-                    .other = last.owner,
-                    .event = index,
-                    .ends_at = index + 1});
-}
-
-void Judge::read_write(const Event& event) {
-  const EventData& data = event.data;
-  const auto add = [&](HarmKind kind, const std::string& other = {}, int64_t expected = 0) {
-    harms_.push_back({kind, {data.peer}, other, expected, event.index});
-  };
-  const std::vector<LostUpdate>& lost = summarizer_->incidents_.found().lost_updates;
-  if (event.kind == EventKind::kTaskChanged) {
-    const TaskRow* task = find(summarizer_->now().tasks, data.path);
-    if (task != nullptr && data.what.starts_with("bill") && task->bills > 1) add(HarmKind::kBilledTwice, data.path);
-    if (task != nullptr && data.what == "finish" && task->bills == 0) add(HarmKind::kNotBilled, data.path);
-  } else if (event.kind == EventKind::kWriteRefused) {
-    if (!data.stale) add(HarmKind::kValidWriteRejected);
-  } else if (!lost.empty() && lost.back().write.index == event.index) {
-    add(HarmKind::kLostUpdate, lost.back().overwritten, lost.back().expected);
-  } else if (data.what.ends_with(kAgain)) {
-    add(HarmKind::kRepeatedWrite);
-  } else if (data.stale) {
-    add(HarmKind::kStaleWrite);
-  }
-}
-
-/// What a session's expiry or an election could still clear counts only after the time for that has passed.
-TimeUs Judge::patience_for(HarmKind blockage, bool has_ended) const {
-  if (has_ended && blockage < HarmKind::kHungHolder) return 0;
-  if (blockage < HarmKind::kAbandoned) return kSecond;
-  const scenario::Scenario& played = run_.header().scenario;
-  return played.clients.front().session_timeout_us + played.tick_us;
-}
-
-void Judge::check_blockage(int64_t index, bool has_ended) {
-  checked_us_ = run_.time_at(index);
-  std::optional<Harm> now = blockage_in(run_, summarizer_->now());
-  if (!now && suspected_ && suspected_->kind == HarmKind::kNeverWoken) {
-    // What has arrived for a client without a watch is only the reply to a heartbeat.
-    const ClientRow* row = find(summarizer_->now().clients, suspected_->clients.front());
-    if (row != nullptr && row->unread > 0 && row->belief == Belief::kWaiting && row->process == Process::kRunning)
-      now = suspected_;
-  }
-  if (now) {
-    if (!suspected_ || suspected_->kind != now->kind) suspected_us_ = checked_us_;
-    suspected_ = now;
-    if (checked_us_ - suspected_us_ < patience_for(now->kind, has_ended)) now.reset();
-  } else {
-    suspected_.reset();
-  }
-  follow(blockage_, now, index);
 }
 
 }  // namespace lockstep::trace

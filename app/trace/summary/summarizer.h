@@ -38,6 +38,13 @@ class OverlapTracker {
   }
 
   std::optional<TimeUs> empty_since_us() const { return empty_since_us_; }
+  /// How many are in the group now.
+  size_t size() const { return readers_.size() + writers_.size(); }
+  std::vector<std::string> members() const {
+    std::set<std::string, ShorterFirst> all = writers_;
+    all.insert(readers_.begin(), readers_.end());
+    return {all.begin(), all.end()};
+  }
   const Overlap* open_overlap() const { return is_open() ? &overlaps_.back() : nullptr; }
   std::vector<Overlap> take_overlaps() { return std::move(overlaps_); }
 
@@ -53,6 +60,14 @@ class OverlapTracker {
 /// Follows the holders, overlaps and incidents of each lock, up to the last event that it has read.
 class Summarizer {
  public:
+  /// Its holders according to the servers, to the clients, and to what the clients do.
+  struct Lock {
+    HolderTracker holders;
+    OverlapTracker believers = {};
+    OverlapTracker workers = {};
+    bool is_election = false;
+  };
+
   explicit Summarizer(const Trace& trace) : trace_(trace), cursor_(trace), incidents_(trace) {
     Snapshot::each_table(now(), [&](const char* name, const auto&) { tables_.emplace_back(name); });
     const scenario::Scenario& scenario = trace.header().scenario;
@@ -69,45 +84,17 @@ class Summarizer {
     update_locks();
   }
 
-  Summary run() {
-    for (int64_t index = 0; index < trace_.size(); ++index) read_event(index);
-    for (auto& [path, lock] : locks_) {
-      summary_.locks[path] = {lock.holders.take_holdings(), lock.believers.take_overlaps(),
-                              lock.workers.take_overlaps(),
-                              lock.is_election ? lock.believers.empty_since_us() : std::nullopt};
-    }
-    summary_.incidents = incidents_.take_incidents();
-    return std::move(summary_);
-  }
-
- private:
-  friend class Judge;
-
-  /// Its holders according to the servers, to the clients, and to what the clients do.
-  struct Lock {
-    HolderTracker holders;
-    OverlapTracker believers = {};
-    OverlapTracker workers = {};
-    bool is_election = false;
-  };
-  /// How a client uses its lock.
-  struct Client {
-    Lock* lock = nullptr;
-    bool queues = true;       // its znode shows which lock it uses, and how
-    bool works_alone = true;  // shard and task workers are meant to work at the same time
-    bool reads = false;
-  };
-
   const Snapshot& now() const { return cursor_.snapshot(); }
+  const std::map<std::string, Lock>& locks() const { return locks_; }
+  const IncidentFinder& incidents() const { return incidents_; }
+  /// The clients whose rows the last event has changed.
+  const std::vector<std::string>& changed_clients() const { return changed_clients_; }
 
-  Lock& lock_at(const std::string& path) {
-    const auto found = locks_.find(path);
-    return found != locks_.end() ? found->second : locks_.emplace(path, Lock{{path, now()}}).first->second;
-  }
-
+  /// Call for each event in order.
   void read_event(int64_t index) {
     for (auto& [path, lock] : locks_) lock.holders.expire_keys(now(), trace_.time_at(index));
     cursor_.seek(index);
+    changed_clients_.clear();
     incidents_.read_event(index, now());
     for (const RowRef& row : trace_.touched(index)) {
       update_row(tables_[row.table], row.id);
@@ -125,9 +112,41 @@ class Summarizer {
     if (trace_.header().source != Source::kSampled || trace_.ends_moment(index)) update_locks();
   }
 
+  Summary take_summary() {
+    for (auto& [path, lock] : locks_) {
+      LockSummary& found = summary_.locks[path];
+      found = {lock.holders.take_holdings(), lock.believers.take_overlaps(), lock.workers.take_overlaps()};
+      if (lock.is_election) found.no_leader_since_us = leaderless_since(found, lock.believers.empty_since_us());
+    }
+    summary_.incidents = incidents_.take_incidents();
+    return std::move(summary_);
+  }
+
+ private:
+  /// How a client uses its lock.
+  struct Client {
+    Lock* lock = nullptr;
+    bool queues = true;       // its znode shows which lock it uses, and how
+    bool works_alone = true;  // shard and task workers are meant to work at the same time
+    bool reads = false;
+  };
+
+  /// A leader that has lost its node does not lead, even if it learns that only later.
+  static std::optional<TimeUs> leaderless_since(const LockSummary& lock, std::optional<TimeUs> no_believer_since_us) {
+    if (lock.holdings.empty()) return no_believer_since_us;
+    const std::optional<TimeUs> no_holder_since_us = lock.holdings.back().period.to_us;
+    if (!no_holder_since_us) return no_believer_since_us;
+    return std::min(*no_holder_since_us, no_believer_since_us.value_or(INT64_MAX));
+  }
+
+  Lock& lock_at(const std::string& path) {
+    const auto found = locks_.find(path);
+    return found != locks_.end() ? found->second : locks_.emplace(path, Lock{{path, now()}}).first->second;
+  }
+
   void update_row(std::string_view table, std::string_view id) {
     if (table == "clients") {
-      update_client(std::string(id));
+      update_client(changed_clients_.emplace_back(id));
     } else if (table == "znodes") {
       for (auto& [path, lock] : locks_) lock.holders.update_node(id, now());
       holders_changed_ = true;
@@ -187,6 +206,7 @@ class Summarizer {
   std::vector<std::string_view> tables_;  // names by RowRef::table
   std::map<std::string, Lock> locks_;
   std::map<std::string, Client> clients_;
+  std::vector<std::string> changed_clients_;
   Client newcomer_;  // a client that is added during a run copies the scenario's last one
   bool counts_permits_ = false;
   bool holders_changed_ = false;

@@ -4,6 +4,10 @@
 
 namespace lockstep::trace {
 
-Summary summarize(const Trace& trace) { return Summarizer(trace).run(); }
+Summary summarize(const Trace& trace) {
+  Summarizer summarizer(trace);
+  for (int64_t index = 0; index < trace.size(); ++index) summarizer.read_event(index);
+  return summarizer.take_summary();
+}
 
 }  // namespace lockstep::trace

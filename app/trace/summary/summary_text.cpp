@@ -8,9 +8,12 @@
 #include "trace/facts.h"
 #include "trace/formats/text.h"
 #include "trace/summary/deadlocks.h"
-#include "trace/summary/harms.h"
+#include "trace/summary/harm_words.h"
+#include "trace/summary/judge.h"
+#include "trace/summary/masters.h"
 #include "trace/summary/summary.h"
 #include "trace/summary/summary_text.h"
+#include "trace/summary/verdict_text.h"
 #include "trace/wait_cycle.h"
 
 namespace lockstep::trace {
@@ -77,7 +80,7 @@ std::multimap<int64_t, std::string> incident_lines(const Trace& trace, Language 
 class SummaryWriter {
  public:
   SummaryWriter(const Trace& trace, Language language, std::ostream& out)
-      : trace_(trace), summary_(summarize(trace)), language_(language), out_(out) {}
+      : trace_(trace), judge_(judge(trace)), summary_(judge_.take_summary()), language_(language), out_(out) {}
 
   void write(const std::string& ending) {
     const bool only_znodes = has_only_znodes(trace_);
@@ -91,6 +94,7 @@ class SummaryWriter {
       if (has_lock ? !only_znodes : !lock.worker_overlaps.empty())
         write_overlaps(say("summary.worker_overlaps"), lock.worker_overlaps);
     }
+    write_masters();
     if (only_znodes) {
       line(say("summary.sampled"));
     } else {
@@ -98,6 +102,8 @@ class SummaryWriter {
       write_incidents();
       if (has_lock) write_waiters();
       if (trace_.header().source == Source::kSampled) line(say("summary.approximate"));
+      section(say("summary.verdicts"), verdict_lines(trace_, judge_, language_),
+              [](const std::string& text) { return text; });
     }
     line(say("summary.ended", time_text(trace_.last().time_us), ending));
   }
@@ -170,6 +176,20 @@ class SummaryWriter {
     line(say("summary.longest", during(longest.client, longest.period)));
   }
 
+  /// The holders above are those on the master that Sentinel names. A former master may have others.
+  void write_masters() {
+    const Masters masters = masters_in(trace_);
+    if (masters.overlaps.empty()) return;
+    for (const Overlap& overlap : masters.overlaps) {
+      const std::string names = client_names({overlap.clients.begin(), overlap.clients.end()}, language_);
+      line(say("summary.two_masters", during(names, overlap.period)));
+    }
+    for (const auto& [server, holdings] : masters.holdings) {
+      section(say("summary.master_holders", server), holdings,
+              [&](const Holding& holding) { return during(holding.client, holding.period); });
+    }
+  }
+
   void write_overlaps(const std::string& title, const std::vector<Overlap>& overlaps) {
     section(title, overlaps, [&](const Overlap& overlap) {
       std::string names;
@@ -192,9 +212,6 @@ class SummaryWriter {
                  time_text(event.time_us));
     });
     write_update_findings();
-    const auto follows = [](const auto& client) { return recipes::traits_of(client.options).follows; };
-    const auto& clients = trace_.header().scenario.clients;
-    if (std::any_of(clients.begin(), clients.end(), follows)) line(say("summary.znode_writes"));
     const Facts facts = facts_of(trace_.last(), trace_.lock_path());
     if (facts.counters.writes_repeated > 0) line(say("summary.repeated", facts.counters.writes_repeated));
     if (trace_.last().tasks.empty()) return;
@@ -267,17 +284,41 @@ class SummaryWriter {
   }
 
   void write_waiters() {
+    // A holder can be stuck too.
+    if (const Harm* blockage = final_blockage()) {
+      for (const std::string& id : blockage->clients) {
+        if (id != blockage->other && blockage->kind != HarmKind::kNoLeader)
+          summary_.waiting_since.try_emplace(id, trace_.time_at(blockage->event));
+      }
+    }
     std::vector<std::pair<std::string, TimeUs>> waiters(summary_.waiting_since.begin(), summary_.waiting_since.end());
     std::stable_sort(waiters.begin(), waiters.end(), [](const auto& a, const auto& b) { return a.second < b.second; });
     cycles_ = circular_waits(trace_.last());
     section(say("summary.waiters"), waiters, [&](const auto& waiter) {
-      return say("summary.waiter", waiter.first, time_text(waiter.second), waiting_reason(waiter.first));
+      return say("summary.waiter", waiter.first, time_text(waiter.second),
+                 waiting_reason(waiter.first) + stuck_mark(waiter.first));
     });
-    const std::optional<Harm> harm = trace_.last().keys.empty() ? std::nullopt : blockage_in(trace_, trace_.last());
-    if (harm && harm->kind == HarmKind::kNeverExpires) line(say("harm.never_expires.why", "", harm->other));
     for (const auto& [path, lock] : summary_.locks) {
       if (lock.no_leader_since_us) line(say("summary.no_leader", path, time_text(*lock.no_leader_since_us)));
     }
+  }
+
+  /// What keeps clients from getting on at the end, if that is a violation.
+  const Harm* final_blockage() const {
+    const int64_t end = trace_.size() - 1;
+    if (judge_.standing(Invariant::kProgress, end) != Standing::kViolated) return nullptr;
+    const Harm* harm = judge_.finding(Invariant::kProgress, end);
+    return harm->kind == HarmKind::kStarved || harm->kind == HarmKind::kGraded ? nullptr : harm;
+  }
+
+  std::string stuck_mark(const std::string& id) const {
+    const Harm* blockage = final_blockage();
+    if (blockage == nullptr || std::count(blockage->clients.begin(), blockage->clients.end(), id) == 0) return {};
+    if (blockage->kind == HarmKind::kNeverWoken) return say("summary.stuck");
+    // The reason for its wait names a cycle.
+    const bool is_in_cycle =
+        std::any_of(cycles_.begin(), cycles_.end(), [&](const auto& wait) { return wait.client == id; });
+    return is_in_cycle ? "" : say("summary.stuck_by", text_of(trace_, *blockage, language_).headline);
   }
 
   std::string waiting_reason(const std::string& id) const {
@@ -285,12 +326,6 @@ class SummaryWriter {
     const ClientRow& client = end.clients.at(id);
     if (client.process != Process::kRunning) return say("summary.paused");
     if (client.call_site == CallSite::kSecondAcquire && client.node.empty()) return say("summary.own_key");
-    const Snapshot alone = {.clients = {{id, client}},
-                            .watches = end.watches,
-                            .servers = end.servers,
-                            .links = end.links,
-                            .messages = end.messages};
-    if (facts_of(alone, trace_.lock_path()).stuck_waiters > 0) return say("summary.stuck");
     const ZnodeRow* ahead = find(end.znodes, path_ahead(client));
     const SessionRow* session = ahead == nullptr ? nullptr : find(end.sessions, ahead->owner);
     if (session == nullptr) return {};
@@ -312,6 +347,7 @@ class SummaryWriter {
   }
 
   const Trace& trace_;
+  Judge judge_;
   Summary summary_;
   std::vector<CircularWait> cycles_;  // at the end
   Language language_;

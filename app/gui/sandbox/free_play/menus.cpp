@@ -257,7 +257,7 @@ class MenuMaker {
   }
 
   void add_light(const storyboard::Light& light) {
-    if (!light.is_red()) return;
+    if (!light.has_finding()) return;
     menu_.title = light.text;
     menu_.text = light.why;
     add("moment", "free.show_moment", cmd::Seek{light.event});

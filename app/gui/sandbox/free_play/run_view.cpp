@@ -25,15 +25,16 @@ void draw_light(const gui::Frame& frame, const storyboard::Light& light, size_t 
   const MenuId menu = {.kind = MenuKind::kLight, .light = index};
   const gui::Ui& ui = frame.ui;
   const scene::Role role = light.role();
-  const gui::Touched touched = gui::touch(ui, {"light/" + std::to_string(index + 1), rect, light.text, light.is_red()});
+  const gui::Touched touched =
+      gui::touch(ui, {"light/" + std::to_string(index + 1), rect, light.text, light.has_finding()});
   if (touched.clicked) frame.ask(cmd::OpenActions{menu});
-  if (light.is_red()) frame.model<Anchors>().rects[menu] = rect;
-  ui.highlight(rect, false, touched.hovered && light.is_red(), ui.em(0.4F));
+  if (light.has_finding()) frame.model<Anchors>().rects[menu] = rect;
+  ui.highlight(rect, false, touched.hovered && light.has_finding(), ui.em(0.4F));
   const scene::Rect disc = {rect.x, std::round(rect.center().y - ui.em(kDiscEm / 2)), ui.em(kDiscEm), ui.em(kDiscEm)};
   ui.fill(disc, {role}, disc.w / 2);
   ui.text(light.sign(), disc, {scene::Font::kBold, gui::Level::kSmall, {scene::Role::kBackground}},
           scene::Align::kCenter);
-  const gui::Style style = {.ink = {light.is_red() ? role : scene::Role::kTextDim}};
+  const gui::Style style = {.ink = {light.has_finding() ? role : scene::Role::kTextDim}};
   const float indent = ui.em(kIndentEm);
   const std::vector<std::string> lines = gui::wrap_lines(ui, light.text, style, rect.w - indent - ui.em(0.3F));
   const float line = ui.em(kLineEm);

@@ -1,0 +1,51 @@
+#include "trace/summary/client_states.h"
+
+namespace lockstep::trace {
+
+bool is_queued(const ClientRow& row) { return row.belief == Belief::kWaiting || row.belief == Belief::kAcquiring; }
+
+bool has_walked_away(const ClientRow& row) {
+  return row.call_site == CallSite::kNotReleased || row.call_site == CallSite::kOtherThread ||
+         row.belief == Belief::kReleased || row.belief == Belief::kTimedOut || row.belief == Belief::kCancelled ||
+         row.belief == Belief::kFailed || (row.belief == Belief::kLost && row.line == 0);
+}
+
+ClientStates::ClientStates(const Snapshot& now) : now_(now) {
+  for (const auto& [id, server] : now.servers) {
+    if (server.process != Process::kRunning || !server.serving) has_server_fault_ = true;
+  }
+  for (const auto& [id, link] : now.links) {
+    if (!link.cut && !link.held) continue;
+    const bool from_server = now.servers.contains(link.from);
+    const bool to_server = now.servers.contains(link.to);
+    if (from_server && to_server) has_server_fault_ = true;
+    if (from_server == to_server) continue;
+    const std::string& client = from_server ? link.to : link.from;
+    broken_.emplace(client, from_server ? link.from : link.to);
+    with_broken_link_.insert(client);
+  }
+  for (const auto& [number, message] : now.messages) {
+    const LinkRow* link = find(now.links, message.link);
+    if (link == nullptr || (!link->cut && !link->held)) continue;
+    if (now.resources.contains(link->to)) awaiting_database_.insert(link->from);
+    if (now.resources.contains(link->from)) awaiting_database_.insert(link->to);
+  }
+  for (const auto& [id, watch] : now.watches) {
+    watching_.insert(watch.session);
+    if (find(now.znodes, watch.path) == nullptr) watching_unknown_.insert(watch.session);
+  }
+}
+
+bool ClientStates::is_cut_off(const std::string& id, const ClientRow& row) const {
+  if (!with_broken_link_.contains(id)) return false;
+  const ServerRow* server = find(now_.servers, row.server);
+  const bool has_one_connection =
+      server != nullptr && !is_redis(server->role) && row.connection == Connection::kConnected;
+  return !has_one_connection || broken_.contains({id, row.server});
+}
+
+bool ClientStates::is_victim(const std::string& id, const ClientRow& row) const {
+  return row.process != Process::kRunning || is_cut_off(id, row) || awaits_database(id);
+}
+
+}  // namespace lockstep::trace

@@ -1,0 +1,46 @@
+// What one snapshot says about each client's ability to get on.
+#pragma once
+
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "trace/snapshot.h"
+
+namespace lockstep::trace {
+
+/// It is trying to acquire a lock.
+bool is_queued(const ClientRow& row);
+/// It no longer uses its lock, whether or not it has released it.
+bool has_walked_away(const ClientRow& row);
+
+/// The connections and watches of one snapshot, which must outlive it.
+class ClientStates {
+ public:
+  explicit ClientStates(const Snapshot& now);
+
+  /// A cut or held link keeps it from the lock service.
+  bool is_cut_off(const std::string& id, const ClientRow& row) const;
+  /// A request to the database, or its reply, is on a cut or held link.
+  bool awaits_database(const std::string& id) const { return awaiting_database_.contains(id); }
+  /// A fault was done to the client itself and still lasts, so it is no surprise that it does not get on.
+  bool is_victim(const std::string& id, const ClientRow& row) const;
+  bool has_watch(const ClientRow& row) const { return watching_.contains(row.session); }
+  /// It watches a node that no client of the run has created.
+  bool watches_unknown_node(const ClientRow& row) const { return watching_unknown_.contains(row.session); }
+  /// A server is not running or not serving, or a link between two servers is cut or held.
+  bool has_server_fault() const { return has_server_fault_; }
+
+ private:
+  using Names = std::set<std::string_view>;
+
+  const Snapshot& now_;
+  std::set<std::pair<std::string_view, std::string_view>> broken_;  // client and server
+  Names with_broken_link_;
+  Names awaiting_database_;
+  Names watching_;          // sessions
+  Names watching_unknown_;  // sessions
+  bool has_server_fault_ = false;
+};
+
+}  // namespace lockstep::trace

@@ -1,0 +1,47 @@
+// Explains why the database accepted a wrong write, or rejected a valid one.
+#pragma once
+
+#include <map>
+#include <string>
+
+#include "trace/summary/check_input.h"
+
+namespace lockstep::trace {
+
+/// Follows the tokens that are granted, to tell a missing, repeated, unordered and late token apart.
+class WriteCauses {
+ public:
+  explicit WriteCauses(CheckInput input) : in_(input) {}
+
+  /// Call for each event in order.
+  void read(int64_t index);
+  /// Call for each accepted write, after asking for its cause.
+  void remember(const Event& write) { previous_ = write.data; }
+
+  /// `write` has overwritten the previous one.
+  Cause of_lost_update(const Event& write) const;
+  Cause of_stale(const Event& write) const;
+  Cause of_rejected(const Event& write) const;
+
+ private:
+  /// The first grant of one token.
+  struct Grant {
+    int64_t event = kNoEvent;
+    std::string client;
+    Cause repeated = Cause::kUnknown;  // why another client got the same token
+  };
+
+  void read_grant(const Event& grant);
+  /// `stale` had lost its lock. `other` is the write that it conflicts with, or only the newest token.
+  Cause why_not_fenced(const EventData& stale, const EventData& other, RegisterRule rule) const;
+  Cause fault_in_tokens(int64_t one, int64_t other) const;
+  RegisterRule rule_for(const Event& write) const;
+
+  CheckInput in_;
+  std::map<int64_t, Grant> grants_;  // by token
+  int64_t latest_token_ = -1;
+  bool has_failed_over_ = false;
+  EventData previous_;
+};
+
+}  // namespace lockstep::trace
