@@ -63,9 +63,7 @@ struct BehaviorOf {
             .poll_us = config.poll_us,
             .edits_config = true,
             .validates_number = !config.no_check && config.uses == Uses::kNumber,
-            .watches_with_read = !config.watch_apart,
-            .writes_any_version = config.any_version,
-            .changes = config.changes};
+            .watches_with_read = !config.watch_apart};
   }
   Behavior operator()(const RedisLockOptions& lock) const {
     return {.lease_us = lock.ttl_us, .sends_token = lock.token != RedisToken::kNone};
@@ -95,6 +93,9 @@ void add_bugs(const Options& options, Behavior& behavior) {
   if constexpr (requires { options.watchdog_outlives_release; })
     behavior.watchdog_outlives_release = options.watchdog_outlives_release;
   if constexpr (requires { options.inner_release_frees; }) behavior.frees_early = options.inner_release_frees;
+  if constexpr (requires { options.release_before_commit; })
+    behavior.releases_before_commit = options.release_before_commit;
+  if constexpr (requires { options.any_version; }) behavior.writes_any_version = options.any_version;
   if constexpr (requires { options.caller; }) {
     behavior.frees_early = options.caller.inner_release_frees;
     behavior.releases_before_commit = options.caller.release_before_commit;
@@ -112,6 +113,7 @@ Behavior behavior_of(const RecipeOptions& options) {
         if constexpr (requires { own.separate_expire; }) behavior.sets_ttl_later = own.separate_expire;
         if constexpr (requires { own.acquire_timeout_us; }) behavior.acquire_timeout_us = own.acquire_timeout_us;
         if constexpr (requires { own.retry_for_us; }) behavior.retry_for_us = own.retry_for_us;
+        if constexpr (requires { own.changes; }) behavior.changes = own.changes;
         behavior.idle_us = idle_time_of(own);
         add_bugs(own, behavior);
         return behavior;

@@ -22,8 +22,9 @@ class BlockageFinder {
       if (std::optional<Blockage> found = (this->*search)()) return found;
     }
     if (at_.late.empty()) return std::nullopt;
-    return Blockage{
-        {HarmKind::kStalled, at_.late}, has_running_timer() ? Relief::kCertainlyDue : Relief::kExpiry, true};
+    return Blockage{{.kind = HarmKind::kStalled, .clients = at_.late, .cause = cause_of_stall()},
+                    has_running_timer() ? Relief::kCertainlyDue : Relief::kExpiry,
+                    true};
   }
 
  private:
@@ -41,6 +42,20 @@ class BlockageFinder {
   std::vector<std::string> waiting_for(const Truth& lock) const {
     return those(at_.waiting,
                  [&](const std::string&, const ClientRow& row) { return &truth_for(at_.truth, row) == &lock; });
+  }
+
+  Cause cause_of_stall() const {
+    const std::string& id = at_.late.front();
+    const recipes::Traits& traits = in_.plans.of(id).traits;
+    const bool needs_server = traits.contends || traits.follows;
+    if (needs_server && !at_.truth.by_redis && row_of(id).connection != Connection::kConnected)
+      return Cause::kDisconnected;
+    for (const auto& [key, task] : now_.tasks) {
+      const ClientRow* worker = find(now_.clients, task.worker);
+      if (task.state == TaskState::kSucceeded || worker == nullptr) continue;
+      if (states_.is_victim(task.worker, *worker)) return Cause::kTaskLease;
+    }
+    return Cause::kUnknown;
   }
 
   /// A node or key that will go, because its owner has stopped refreshing it.
@@ -120,7 +135,7 @@ class BlockageFinder {
     if (at_.truth.by_redis) return std::nullopt;
     for (const HarmKind kind : {HarmKind::kBlockedCallback, HarmKind::kLostPlace, HarmKind::kNeverWoken}) {
       std::vector<std::string> stuck =
-          those(at_.late, [&](const std::string& id, const ClientRow& row) { return waiter_fault(id, row) == kind; });
+          those(at_.asleep, [&](const std::string& id, const ClientRow& row) { return waiter_fault(id, row) == kind; });
       if (stuck.empty()) continue;
       // A client looks again when it reconnects, or learns that its session has expired.
       const bool may_reconnect = kind == HarmKind::kLostPlace || states_.has_server_fault();
@@ -134,7 +149,7 @@ class BlockageFinder {
     if (in_.plans.of(id).behavior.blocks_in_callback && row.inputs > 0) return HarmKind::kBlockedCallback;
     if (row.belief != Belief::kWaiting) return std::nullopt;
     if (!row.node.empty() && find(now_.znodes, row.node) == nullptr) return HarmKind::kLostPlace;
-    if (row.connection == Connection::kConnected && !states_.has_watch(row)) return HarmKind::kNeverWoken;
+    if (row.connection == Connection::kConnected) return HarmKind::kNeverWoken;
     return std::nullopt;
   }
 

@@ -34,6 +34,7 @@ struct Situation {
   std::vector<std::string> active = {};   ///< the clients with work left, except a fault's victims
   std::vector<std::string> waiting = {};  ///< those of them that wait for a lock that nobody is really using
   std::vector<std::string> late = {};     ///< those of them that should have got on by now
+  std::vector<std::string> asleep = {};   ///< those of them that wait without a watch, and have stopped asking
   bool has_victim = false;                ///< with work left
 };
 

@@ -38,10 +38,23 @@ ClientStates::ClientStates(const Snapshot& now) : now_(now) {
 
 bool ClientStates::is_cut_off(const std::string& id, const ClientRow& row) const {
   if (!with_broken_link_.contains(id)) return false;
-  const ServerRow* server = find(now_.servers, row.server);
-  const bool has_one_connection =
-      server != nullptr && !is_redis(server->role) && row.connection == Connection::kConnected;
-  return !has_one_connection || broken_.contains({id, row.server});
+  const bool has_broken_connection = broken_.contains({id, row.server});
+  if (!is_redis(now_.servers.begin()->second.role))
+    return has_broken_connection || row.connection != Connection::kConnected;
+  int64_t masters = 0;
+  int64_t running = 0;
+  int64_t reachable = 0;
+  for (const auto& [name, server] : now_.servers) {
+    if (server.role != ServerRole::kMaster || server.leader != name) continue;
+    ++masters;
+    if (server.process == Process::kRunning) ++running;
+    if (server.process == Process::kRunning && !broken_.contains({id, name})) ++reachable;
+  }
+  return reachable < running && 2 * reachable <= masters;
+}
+
+bool ClientStates::is_watching(const ClientRow& row) const {
+  return row.belief == Belief::kWaiting && row.connection == Connection::kConnected && watching_.contains(row.session);
 }
 
 bool ClientStates::is_victim(const std::string& id, const ClientRow& row) const {

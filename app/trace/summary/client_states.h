@@ -25,7 +25,8 @@ class ClientStates {
   bool awaits_database(const std::string& id) const { return awaiting_database_.contains(id); }
   /// A fault was done to the client itself and still lasts, so it is no surprise that it does not get on.
   bool is_victim(const std::string& id, const ClientRow& row) const;
-  bool has_watch(const ClientRow& row) const { return watching_.contains(row.session); }
+  /// It waits, and the server has a watch for it.
+  bool is_watching(const ClientRow& row) const;
   /// It watches a node that no client of the run has created.
   bool watches_unknown_node(const ClientRow& row) const { return watching_unknown_.contains(row.session); }
   /// A server is not running or not serving, or a link between two servers is cut or held.

@@ -81,12 +81,16 @@ constexpr CauseWords kCauseWords[] = {
     {Cause::kTokenOutOfOrder, "harm.token_out_of_order.why", "L21"},
     {Cause::kTokenTooLate, "harm.token_too_late.why", "L22"},
     {Cause::kBeforeNextHolder, "harm.before_next_holder.why", "L22"},
+    {Cause::kOldVersion, "harm.old_version.why", "L34"},
+    {Cause::kUncheckedNode, "harm.unchecked_node.why", "L25"},
     {Cause::kEqualToken, "harm.equal_token.why", "L20"},
     {Cause::kNotRegistered, "harm.not_registered.why", "L22"},
     {Cause::kLowerToken, "harm.lower_token.why", "L21"},
     {Cause::kNoQuorum, "harm.no_majority.why", "L29"},
     {Cause::kNoMaster, "harm.no_master.why", "L27"},
     {Cause::kOneQueue, "harm.one_queue.why", "L15"},
+    {Cause::kDisconnected, "harm.disconnected.why", "L17"},
+    {Cause::kTaskLease, "harm.task_lease.why", "L38"},
     {Cause::kHolderPaused, "harm.holder_paused.why", "L18"},
     {Cause::kHolderCrashed, "harm.holder_crashed.why", "L04"},
     {Cause::kHolderCutOff, "harm.holder_cut_off.why", "L17"},
@@ -122,6 +126,9 @@ HarmWords words_for(const Trace& run, const Harm& harm) {
       break;
     case HarmKind::kLostUpdate:
       if (harm.expected < harm.value && played.resource.is_stock) words.label = "harm.lost_sale";
+      break;
+    case HarmKind::kStaleWrite:
+      if (harm.cause == Cause::kOldVersion) words.caption = "harm.old_version.caption";
       break;
     case HarmKind::kRepeatedWrite:
       if (harm.expected != harm.value) words.caption = "harm.repeated_change.caption";

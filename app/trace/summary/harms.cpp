@@ -1,5 +1,7 @@
 #include "trace/summary/harms.h"
 
+#include <map>
+
 namespace lockstep::trace {
 
 Invariant invariant_of(HarmKind kind) {
@@ -29,6 +31,21 @@ const Harm* Findings::at(Invariant invariant, int64_t position) const {
     if (harm->lasts_at(position) && invariant_of(harm->kind) == invariant) return &*harm;
   }
   return nullptr;
+}
+
+std::vector<Harm> episodes_of(const std::vector<Harm>& findings) {
+  std::vector<Harm> episodes;
+  std::map<HarmKind, size_t> latest;
+  for (const Harm& finding : findings) {
+    const auto known = latest.find(finding.kind);
+    if (known != latest.end() && episodes[known->second].ends_at == finding.event) {
+      episodes[known->second].ends_at = finding.ends_at;
+      continue;
+    }
+    latest[finding.kind] = episodes.size();
+    episodes.push_back(finding);
+  }
+  return episodes;
 }
 
 bool precedes_grant(const Trace& run, int64_t index) {

@@ -81,6 +81,8 @@ enum class Cause : uint8_t {
   kTokenOutOfOrder,
   kTokenTooLate,
   kBeforeNextHolder,  ///< it arrived before any request of a later holder
+  kOldVersion,        ///< of the data that the writer follows
+  kUncheckedNode,     ///< it set a znode's data after its lock node had gone
   // Of a valid write that is rejected:
   kEqualToken,
   kNotRegistered,
@@ -89,6 +91,8 @@ enum class Cause : uint8_t {
   kNoQuorum,
   kNoMaster,
   kOneQueue,
+  kDisconnected,
+  kTaskLease,
   kHolderPaused,
   kHolderCrashed,
   kHolderCutOff,
@@ -128,6 +132,9 @@ class Findings {
  private:
   std::vector<Harm> all_;
 };
+
+/// The findings with those joined that follow each other without a gap and differ only in their clients.
+std::vector<Harm> episodes_of(const std::vector<Harm>& findings);
 
 /// Whether the next event is a grant. A client counts as a holder from the line of code before its kAcquired event, so
 /// that is where its picture changes and a conflict begins.

@@ -71,9 +71,10 @@ void Judge::read(int64_t index) {
   checks.last_read = index;
   checks.exclusion.read(index);
   checks.data.read(index);
-  checks.progress.read(index);
+  const bool has_advanced = checks.progress.read(index);
   // A light changes with the event that the picture shows.
-  if (is_mark(kind) && (is_fault || checks.can_afford_look())) checks.look(Look::kWithinMoment, now_us, index);
+  if (is_fault || ((has_advanced || is_mark(kind)) && checks.can_afford_look()))
+    checks.look(Look::kWithinMoment, now_us, index);
 
   if (kind != EventKind::kEnded) return;
   const EventData ending = run.event(index).data;

@@ -43,6 +43,11 @@ Masters masters_in(const Trace& trace) {
     tracker.check(groups, now.time_us);
   }
   masters.overlaps = tracker.take_overlaps();
+  // A master that can be reached is demoted a message later.
+  constexpr TimeUs kDemotionUs = 100 * kMillisecond;
+  std::erase_if(masters.overlaps, [](const Overlap& overlap) {
+    return overlap.period.to_us && *overlap.period.to_us - overlap.period.from_us < kDemotionUs;
+  });
   return masters;
 }
 

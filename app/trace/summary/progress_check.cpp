@@ -7,6 +7,9 @@
 namespace lockstep::trace {
 namespace {
 
+/// A blockage of so few clients is reported again whenever they change, so that its caption names the right ones.
+constexpr size_t kListedClientsMax = 8;
+
 /// Generous counts of what the longest handover needs: a release, a semaphore's gate and the first read.
 TimeUs handover_time(const scenario::Scenario& played) {
   constexpr int64_t kSteps = 32;
@@ -36,16 +39,16 @@ ProgressCheck::ProgressCheck(CheckInput input) : in_(input) {
 
 bool ProgressCheck::applies() const { return in_.run.header().source != Source::kSampled && !in_.plans.all().empty(); }
 
-void ProgressCheck::read(int64_t index) {
+bool ProgressCheck::read(int64_t index) {
   const EventKind kind = in_.run.kind_at(index);
   const TimeUs now_us = in_.run.time_at(index);
-  read_clients(index);
+  const bool has_changed = read_clients(index);
   if (kind == EventKind::kTaskChanged) task_changed_us_ = now_us;
   if (kind == EventKind::kIntervened) disturbed_us_ = now_us;
   // A program of the user's own reports no lines, so its requests show that it is active.
   const bool is_request =
       kind == EventKind::kSent && in_.run.header().source == Source::kLive && in_.run.event(index).data.what != "ping";
-  if (kind == EventKind::kLine || is_request) clocks_[in_.run.lane_at(index)].acted_us = now_us;
+  if (kind == EventKind::kLine || is_request) clocks_[in_.run.lane_at(index)].alert_us = now_us;
 
   if (kind == EventKind::kAcquired || kind == EventKind::kStarted) {
     Clock& clock = clocks_[in_.run.lane_at(index)];
@@ -58,14 +61,17 @@ void ProgressCheck::read(int64_t index) {
     const std::string& client = starvations[starvations_].client;
     clocks_[client].starving = in_.harms.add({HarmKind::kStarved, {client}}, index);
   }
+  return has_changed;
 }
 
-void ProgressCheck::read_clients(int64_t index) {
+bool ProgressCheck::read_clients(int64_t index) {
+  bool has_changed = false;
   for (const std::string& id : in_.summarizer.changed_clients()) {
     const ClientRow* row = find(in_.now().clients, id);
     if (row == nullptr) continue;
     const Stage stage = {.process = row->process,
                          .belief = is_queued(*row) ? Belief::kWaiting : row->belief,
+                         .call_site = row->call_site,
                          .token = is_queued(*row) ? -1 : row->token,
                          .rounds_done = row->rounds_done,
                          .writes_sent = row->writes_sent,
@@ -76,8 +82,11 @@ void ProgressCheck::read_clients(int64_t index) {
     if (stage.belief == Belief::kFailed && clock.stage.belief != Belief::kFailed)
       in_.risks.follow(clock.gave_up, Harm{HarmKind::kGaveUp, {id}}, index);
     clock.stage = stage;
+    clock.alert_us = in_.run.time_at(index);
     clock.advanced_us = in_.run.time_at(index);
+    has_changed = true;
   }
+  return has_changed;
 }
 
 bool ProgressCheck::has_work_left(const std::string& id, const ClientRow& row) const {
@@ -119,8 +128,8 @@ bool ProgressCheck::is_at_work(const Situation& situation, const std::string& id
 bool ProgressCheck::will_notice_its_turn(const Situation& situation, const std::string& id) const {
   const ClientRow& row = in_.now().clients.at(id);
   const auto clock = clocks_.find(id);
-  if (clock != clocks_.end() && situation.now_us - clock->second.acted_us <= allowance_us_) return true;
-  return row.belief == Belief::kWaiting && row.connection == Connection::kConnected && situation.states.has_watch(row);
+  if (situation.states.is_watching(row)) return true;
+  return clock != clocks_.end() && situation.now_us - clock->second.alert_us <= allowance_us_;
 }
 
 /// Whether the lock will be passed on, or is held by right. `in_use` has the locks for which that is known already.
@@ -171,6 +180,7 @@ void ProgressCheck::measure(Situation& situation) {
     if (!has_work_left(id, row)) continue;
     if (situation.states.is_victim(id, row)) {
       clock.excused_us = situation.now_us;
+      clock.alert_us = situation.now_us;
       situation.has_victim = situation.has_victim || row.process != Process::kCrashed;
       continue;
     }
@@ -179,7 +189,9 @@ void ProgressCheck::measure(Situation& situation) {
     const Truth& lock = truth_for(situation.truth, row);
     TimeUs since_us = std::max(clock.advanced_us, plan.traits.needs_tasks ? task_changed_us_ : 0);
     if (is_queued(row) && plan.traits.contends) {
+      if (situation.states.is_watching(row)) clock.alert_us = situation.now_us;
       const bool will_notice = will_notice_its_turn(situation, id);
+      if (!will_notice) situation.asleep.push_back(id);
       const bool is_outside = in_.run.header().source == Source::kLive && situation.states.watches_unknown_node(row);
       const bool has_its_turn = lock.permits > 1 && holds_in(lock, id);
       if (!in_use.contains(&lock)) situation.waiting.push_back(id);
@@ -283,12 +295,15 @@ void ProgressCheck::look(const Truth& truth, Look kind, TimeUs now_us, int64_t i
 
   const Harm* open = in_.harms.get(harm_);
   const bool goes_on = open != nullptr && found && open->kind == found->kind && open->other == found->other;
-  if (goes_on) return;
-  const bool violates = blockage && is_violation(situation, *blockage, kind);
+  if (goes_on && (open->clients == found->clients || found->clients.size() > kListedClientsMax)) return;
+  const bool violates = goes_on || (blockage && is_violation(situation, *blockage, kind));
   // Between two of its steps, a client can hide a cause that is still there.
   if (open != nullptr && found_kind == HarmKind::kStalled && disturbed_us_ <= in_.run.time_at(open->event)) return;
   in_.harms.close(harm_, index);
   if (violates) harm_ = in_.harms.add(*found, index);
+  const Harm* risk = in_.risks.get(risk_);
+  if (risk != nullptr && found && (risk->other != found->other || risk->cause != found->cause))
+    in_.risks.close(risk_, index);
   in_.risks.follow(risk_, violates ? std::nullopt : found, index);
 }
 

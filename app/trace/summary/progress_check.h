@@ -26,8 +26,8 @@ class ProgressCheck {
 
   /// False for samples of a server, which do not say who is waiting.
   bool applies() const;
-  /// Call for each event in order.
-  void read(int64_t index);
+  /// Call for each event in order. True if a client has reached another stage.
+  bool read(int64_t index);
   void look(const Truth& truth, Look kind, TimeUs now_us, int64_t index);
   /// See Judge::has_victim().
   bool has_victim(int64_t position) const;
@@ -37,6 +37,7 @@ class ProgressCheck {
   struct Stage {
     Process process = Process::kNotStarted;
     Belief belief = Belief::kIdle;
+    CallSite call_site = CallSite::kNone;
     int64_t token = -1;
     int32_t rounds_done = 0;
     int32_t writes_sent = 0;
@@ -49,7 +50,7 @@ class ProgressCheck {
   struct Clock {
     Stage stage;
     TimeUs advanced_us = 0;  // its stage changed
-    TimeUs acted_us = 0;     // its application took a step
+    TimeUs alert_us = 0;     // its application took a step, or it had a watch
     TimeUs excused_us = 0;   // it was last seen waiting for a lock that is really in use
     TimeUs since_us = 0;     // from when it counts as not getting on, as of the last look
     Findings::Open starving;
@@ -62,7 +63,7 @@ class ProgressCheck {
   };
   using Locks = std::set<const Truth*>;
 
-  void read_clients(int64_t index);
+  bool read_clients(int64_t index);
   bool has_work_left(const std::string& id, const ClientRow& row) const;
   TimeUs allowance_of(const std::string& id, const ClientRow& row) const;
   bool is_at_work(const Situation& situation, const std::string& id) const;

@@ -288,7 +288,7 @@ class SummaryWriter {
     if (const Harm* blockage = final_blockage()) {
       for (const std::string& id : blockage->clients) {
         if (id != blockage->other && blockage->kind != HarmKind::kNoLeader)
-          summary_.waiting_since.try_emplace(id, trace_.time_at(blockage->event));
+          summary_.waiting_since.try_emplace(id, blocked_since(*blockage));
       }
     }
     std::vector<std::pair<std::string, TimeUs>> waiters(summary_.waiting_since.begin(), summary_.waiting_since.end());
@@ -309,6 +309,17 @@ class SummaryWriter {
     if (judge_.standing(Invariant::kProgress, end) != Standing::kViolated) return nullptr;
     const Harm* harm = judge_.finding(Invariant::kProgress, end);
     return harm->kind == HarmKind::kStarved || harm->kind == HarmKind::kGraded ? nullptr : harm;
+  }
+
+  /// A blockage is a risk before it is a violation.
+  TimeUs blocked_since(const Harm& blockage) const {
+    int64_t first = blockage.event;
+    for (const std::vector<Harm>* findings : {&judge_.harms(), &judge_.risks()}) {
+      for (const Harm& episode : episodes_of(*findings)) {
+        if (episode.kind == blockage.kind && episode.event < first && episode.ends_at >= first) first = episode.event;
+      }
+    }
+    return trace_.time_at(first);
   }
 
   std::string stuck_mark(const std::string& id) const {

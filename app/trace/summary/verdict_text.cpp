@@ -44,12 +44,15 @@ bool follows_znode(const Trace& run) {
 
 std::vector<std::string> verdict_lines(const Trace& run, const Judge& judged, Language language) {
   const int64_t end = run.size() - 1;
+  const std::vector<Harm> episodes = episodes_of(judged.harms());
   std::vector<std::string> lines;
   for (const InvariantWords& words : kInvariantWords) {
     const std::string name = i18n::tr(language, words.name);
     std::set<HarmKind> listed;
-    for (const Harm& harm : judged.harms()) {
-      if (invariant_of(harm.kind) == words.invariant && listed.insert(harm.kind).second)
+    for (const Harm& harm : episodes) {
+      if (invariant_of(harm.kind) != words.invariant) continue;
+      const bool comes_back = words.invariant != Invariant::kData && harm.lasts_at(end);
+      if (listed.insert(harm.kind).second || comes_back)
         lines.push_back(finding_line(run, name, harm, false, language));
     }
     const Standing standing = judged.standing(words.invariant, end);

@@ -9,7 +9,7 @@
 
 namespace lockstep::trace {
 
-/// For each invariant: its first violation of each kind, or else how it stands at the end.
+/// For each invariant: its first violation of each kind, and how it stands at the end.
 std::vector<std::string> verdict_lines(const Trace& run, const Judge& judged, Language language);
 
 /// Whether clients follow a znode's data, which explains a data verdict that is unchecked.

@@ -40,7 +40,7 @@ Cause WriteCauses::of_lost_update(const Event& write) const {
 }
 
 Cause WriteCauses::of_stale(const Event& write) const {
-  if (!in_.plans.of(write.data.peer).traits.contends) return Cause::kUnknown;
+  if (in_.plans.of(write.data.peer).traits.follows) return Cause::kOldVersion;
   EventData next_holder;
   next_holder.token = latest_token_;
   return why_not_fenced(write.data, next_holder, rule_for(write));

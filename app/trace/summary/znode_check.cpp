@@ -23,19 +23,38 @@ bool changes_by_amount(const ClientPlan& plan) {
 ZnodeCheck::ZnodeCheck(CheckInput input)
     : in_(input),
       has_editors_(in_.plans.any([](const ClientPlan& plan) { return !plan.changes.empty(); })),
+      has_consoles_(in_.plans.any([](const ClientPlan& plan) { return plan.traits.is_console; })),
       applies_(in_.plans.any(changes_by_amount)),
       value_(recipes::number_in(in_.scenario().lock_data)),
       expected_(value_) {}
 
 void ZnodeCheck::read(int64_t index) {
-  if (!has_editors_) return;
   const EventKind kind = in_.run.kind_at(index);
+  const bool changes_nodes =
+      kind == EventKind::kCommitted || kind == EventKind::kSessionExpired || kind == EventKind::kSessionClosed;
+  if (has_consoles_ && changes_nodes) follow_lock_nodes(in_.run.event(index));
+  if (!has_editors_) return;
   if (kind == EventKind::kStarted) edits_.erase(in_.run.lane_at(index));  // A new process makes its changes again.
   if (kind == EventKind::kLine) read_line(in_.run.event(index));
   if (kind != EventKind::kCommitted) return;
   const Event commit = in_.run.event(index);
   const ZnodeRow* node = find(in_.now().znodes, in_.run.lock_path());
   if (node != nullptr && node->stat.mzxid == commit.data.zxid) read_commit(commit, *node);
+}
+
+void ZnodeCheck::follow_lock_nodes(const Event& event) {
+  const EventData& data = event.data;
+  if (event.kind == EventKind::kCommitted && in_.plans.of(data.peer).traits.is_console) {
+    const auto own = lock_nodes_.find(data.peer);
+    const bool writes = data.what == zk::name_of(zk::Op::kSetData) || data.what == zk::name_of(zk::Op::kMulti);
+    if (writes && own != lock_nodes_.end() && own->second.is_gone)
+      in_.harms.add({.kind = HarmKind::kStaleWrite, .clients = {data.peer}, .cause = Cause::kUncheckedNode},
+                    event.index);
+    const ZnodeRow* node = data.what == zk::name_of(zk::Op::kCreate) ? find(in_.now().znodes, data.path) : nullptr;
+    if (node != nullptr && !node->owner.empty() && zk::parent_of(data.path) == in_.run.lock_path())
+      lock_nodes_[data.peer] = {data.path};
+  }
+  for (auto& [client, node] : lock_nodes_) node.is_gone = find(in_.now().znodes, node.path) == nullptr;
 }
 
 void ZnodeCheck::read_line(const Event& line) {

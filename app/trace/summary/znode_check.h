@@ -27,14 +27,23 @@ class ZnodeCheck {
     bool is_applied = false;
   };
 
+  /// The lock node that a console client has created by hand.
+  struct LockNode {
+    std::string path;
+    bool is_gone = false;
+  };
+
+  void follow_lock_nodes(const Event& event);
   void read_line(const Event& line);
   void read_commit(const Event& commit, const ZnodeRow& node);
 
   CheckInput in_;
   bool has_editors_ = false;
+  bool has_consoles_ = false;
   bool applies_ = false;
-  std::map<std::string, Edit> edits_;  // by client
-  std::optional<int64_t> value_;       // of the znode; unset while it holds no number
+  std::map<std::string, LockNode> lock_nodes_;  // by client
+  std::map<std::string, Edit> edits_;           // by client
+  std::optional<int64_t> value_;                // of the znode; unset while it holds no number
   std::optional<int64_t> expected_;
   std::string last_writer_;
 };
