@@ -46,6 +46,13 @@ TEST_CASE("each mistake with a followed node leaves a wrong number, and the righ
     CAPTURE(one.mistake.file);
     CHECK(number_at_end(kept_scenario("mistakes", one.mistake.file), one.at) == one.harmed);
     CHECK(number_at_end(repaired("mistakes", one.mistake), one.at) == one.right);
+    if (*one.at == '\0') {
+      check_reported("mistakes", one.mistake);
+      continue;
+    }
+    // The copy that a client uses is not checked, and the judge must not call it right.
+    const trace::Trace run = play::play_to_end(kept_scenario("mistakes", one.mistake.file));
+    CHECK(trace::judge(run).standing(trace::Invariant::kData, run.size() - 1) != trace::Standing::kHolds);
   }
 }
 
@@ -75,6 +82,7 @@ TEST_CASE("who takes a task over asks the provider first, or bills twice where t
     scenario::Scenario harmed = kept_scenario("mistakes", file);
     const trace::Snapshot twice = play::play_to_end(harmed).last();
     CHECK(trace::facts_of(twice, harmed.lock_path).tasks_overbilled == 1);
+    check_reported("mistakes", mistake);
     harmed.resource.bills_keys_once = true;
     for (const scenario::Scenario& scenario : {harmed, repaired("mistakes", mistake)}) {
       const trace::Facts facts = trace::facts_of(play::play_to_end(scenario).last(), scenario.lock_path);

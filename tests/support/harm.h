@@ -1,13 +1,16 @@
 // A scenario that does its harm with one mistake switched on, and none with the right recipe.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
+#include <set>
 #include <string>
 
 #include "play/run.h"
 #include "support/catch.h"
 #include "support/scenario_file.h"
 #include "trace/facts.h"
+#include "trace/summary/judge.h"
 #include "trace/trace.h"
 
 namespace lockstep {
@@ -66,6 +69,25 @@ inline bool is_harmed(const trace::Trace& trace, Harm harm) {
   return false;
 }
 
+/// The kinds of the judge's violations or, if it finds none, of the risks that remain at the end.
+inline std::set<trace::HarmKind> reported_kinds(const trace::Trace& run) {
+  const trace::Judge judge = trace::judge(run);
+  std::set<trace::HarmKind> kinds;
+  for (const trace::Harm& harm : judge.harms()) kinds.insert(harm.kind);
+  if (!kinds.empty()) return kinds;
+  for (const trace::Harm& risk : judge.risks()) {
+    if (risk.lasts_at(run.size() - 1)) kinds.insert(risk.kind);
+  }
+  return kinds;
+}
+
+/// The judge reports something with the mistake that it does not report without it.
+inline void check_reported(const std::string& folder, const Mistake& mistake) {
+  const std::set<trace::HarmKind> with = reported_kinds(play::play_to_end(kept_scenario(folder, mistake.file)));
+  const std::set<trace::HarmKind> without = reported_kinds(play::play_to_end(repaired(folder, mistake)));
+  CHECK_FALSE(std::includes(without.begin(), without.end(), with.begin(), with.end()));
+}
+
 /// Plays it both ways.
 inline void check_mistake(const std::string& folder, const Mistake& mistake) {
   CAPTURE(mistake.file);
@@ -74,6 +96,7 @@ inline void check_mistake(const std::string& folder, const Mistake& mistake) {
   for (const Harm harm : {mistake.harm, Harm::kStaleAccepted, Harm::kNeverServed, Harm::kNeverTold}) {
     CHECK_FALSE(is_harmed(right, harm));
   }
+  check_reported(folder, mistake);
 }
 
 }  // namespace lockstep

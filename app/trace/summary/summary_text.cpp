@@ -204,11 +204,14 @@ class SummaryWriter {
   }
 
   void write_effects() {
+    for (const Harm& harm : judge_.harms()) {
+      if (harm.cause == Cause::kUncheckedNode) summary_.stale_writes.push_back(trace_.event(harm.event));
+    }
     // Accepted writes do the damage, so they must not be cut off the list.
     std::stable_partition(summary_.stale_writes.begin(), summary_.stale_writes.end(),
-                          [](const Event& event) { return event.kind == EventKind::kWriteAccepted; });
+                          [](const Event& event) { return event.kind != EventKind::kWriteRefused; });
     section(say("summary.stale_writes"), summary_.stale_writes, [&](const Event& event) {
-      return say(event.kind == EventKind::kWriteAccepted ? "summary.accepted" : "summary.rejected", event.data.peer,
+      return say(event.kind != EventKind::kWriteRefused ? "summary.accepted" : "summary.rejected", event.data.peer,
                  time_text(event.time_us));
     });
     write_update_findings();

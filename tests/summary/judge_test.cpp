@@ -1,0 +1,177 @@
+// The judge's verdicts on runs whose right result is known. tests/oracles compares it with independent checks.
+#include "trace/summary/judge.h"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <sstream>
+
+#include "play/run.h"
+#include "scenario/reading.h"
+#include "support/catch.h"
+#include "support/scenario_file.h"
+#include "trace/summary/harm_words.h"
+#include "trace/summary/summary_text.h"
+
+namespace lockstep::judge_test {
+namespace {
+
+using Catch::Contains;
+using nlohmann::json;
+using trace::HarmKind;
+using trace::Invariant;
+using trace::Standing;
+
+json kept_case(const std::string& name) {
+  return json::parse(scenario::read_file(kept_file("summary/cases", name)).value());
+}
+
+trace::Trace played(const json& source) {
+  const auto read = scenario::scenario_from_json(source, "test", "");
+  if (!read) FAIL(scenario::describe(read.problems().front()));
+  return play::play_to_end(read.value());
+}
+
+/// A simulated run and its judge.
+class JudgedRun {
+ public:
+  explicit JudgedRun(const json& source) : run_(played(source)), judge_(trace::judge(run_)) {}
+
+  const trace::Judge& judge() const { return judge_; }
+  Standing at(Invariant invariant, TimeUs time_us) const { return judge_.standing(invariant, run_.index_at(time_us)); }
+  Standing at_end(Invariant invariant) const { return judge_.standing(invariant, run_.size() - 1); }
+
+  std::vector<trace::HarmText> harms(HarmKind kind) const { return texts_of(judge_.harms(), kind); }
+  std::vector<trace::HarmText> risks(HarmKind kind) const { return texts_of(judge_.risks(), kind); }
+
+  std::string summary() const {
+    std::ostringstream text;
+    trace::write_summary(run_, "", i18n::Language::kEn, text);
+    return text.str();
+  }
+
+ private:
+  std::vector<trace::HarmText> texts_of(const std::vector<trace::Harm>& findings, HarmKind kind) const {
+    std::vector<trace::HarmText> texts;
+    for (const trace::Harm& harm : findings) {
+      if (harm.kind == kind) texts.push_back(trace::text_of(run_, harm, i18n::Language::kEn));
+    }
+    return texts;
+  }
+
+  trace::Trace run_;
+  trace::Judge judge_;
+};
+
+/// A reads the stock, and is paused until B has taken the lock and read it too.
+json paused_shop(const char* rule, bool registers) {
+  json shop = json::parse(R"({
+    "clients": [{"id": "A", "job": {"changes": [-1]}}, {"id": "B", "start_ms": 100, "job": {"changes": [-3], "work_ms": 2000}}],
+    "steps": [{"at_line": {"client": "A", "line": "write"}, "do": ["pause A"]},
+              {"when": [{"at": "/clients/B/works", "is": true}], "after_ms": 500, "do": ["resume A"]}]})");
+  shop["resource"] = {{"initial", 100}, {"rule", rule}};
+  for (json& client : shop["clients"]) client["job"]["claim_first"] = registers;
+  return shop;
+}
+
+TEST_CASE("what a value should be counts every change since the start") {
+  CHECK_THAT(JudgedRun(kept_case("two-lost-updates")).harms(HarmKind::kLostUpdate).at(1).caption,
+             Contains("894 instead of 893"));
+  CHECK_THAT(JudgedRun(kept_case("three-unlocked-sales")).summary(), Contains("the value is 99 instead of 97"));
+}
+
+TEST_CASE("a lost quorum is a risk at once and then a violation, also without a waiter") {
+  const JudgedRun run(kept_case("no-quorum"));
+  CHECK(run.at(Invariant::kProgress, 3 * kSecond) == Standing::kHolds);
+  CHECK(run.at(Invariant::kProgress, 3200 * kMillisecond) == Standing::kAtRisk);
+  CHECK(run.at_end(Invariant::kProgress) == Standing::kViolated);
+  CHECK_THAT(run.summary(), Contains("B: since 3.125 s, STUCK"));
+}
+
+TEST_CASE("time that passes without an event turns a risk into a violation") {
+  const trace::Trace run = played(json::parse(R"({"clients": [{"id": "A", "job": {"work_ms": 2000}}],
+      "steps": [{"after_ms": 1000, "do": ["crash zk1"]}], "time_max_ms": 1500})"));
+  trace::Judge judge(run);
+  for (int64_t index = 0; index < run.size(); ++index) judge.read(index);
+  CHECK(judge.standing(Invariant::kProgress, run.size() - 1) == Standing::kAtRisk);
+  judge.wait_until(13 * kSecond);
+  CHECK(judge.standing(Invariant::kProgress, run.size() - 1) == Standing::kViolated);
+}
+
+TEST_CASE("a blockage is a violation once no timeout can end it, and ends with its cause") {
+  const JudgedRun held(kept_case("lost-create-reply"));
+  CHECK(held.at(Invariant::kProgress, 5 * kSecond) == Standing::kAtRisk);
+  CHECK(held.at(Invariant::kProgress, 20 * kSecond) == Standing::kViolated);
+  CHECK(held.at_end(Invariant::kProgress) == Standing::kHolds);
+  CHECK(JudgedRun(kept_case("middle-waiter")).at(Invariant::kProgress, 3 * kSecond) == Standing::kAtRisk);
+  CHECK(JudgedRun(kept_case("hang-hidden-by-other-timeout")).at(Invariant::kProgress, 12 * kSecond) ==
+        Standing::kViolated);
+}
+
+TEST_CASE("a waiter that will never get on is marked, with its cause") {
+  const JudgedRun callback(kept_case("stuck-callback"));
+  CHECK_THAT(callback.harms(HarmKind::kBlockedCallback).at(0).caption, Contains("B is blocked in its watch callback"));
+  CHECK_THAT(callback.summary(), Contains("STUCK"));
+  CHECK_THAT(JudgedRun(kept_case("stuck-expired-waiter")).summary(), Contains("STUCK: Waiting without a node"));
+  const json watchdog = json::parse(scenario::read_file(kept_file("mistakes", "redis-watchdog-outlives")).value());
+  CHECK_THAT(JudgedRun(watchdog).summary(), Contains("B: since 0.200 s, STUCK: The watchdog keeps the lock"));
+}
+
+TEST_CASE("a lock that is left behind stays a violation after its waiter has given up") {
+  const JudgedRun run(kept_case("leak-with-timed-waiter"));
+  CHECK(run.at_end(Invariant::kProgress) == Standing::kViolated);
+  CHECK(run.harms(HarmKind::kAbandoned).back().caption == "A has left the lock behind");
+  CHECK_THAT(run.summary(), Contains("that A has left behind"));
+}
+
+TEST_CASE("a missing, late or repeated token each has its own explanation and lesson") {
+  const trace::HarmText unchecked = JudgedRun(paused_shop("none", false)).harms(HarmKind::kLostUpdate).at(0);
+  CHECK_THAT(unchecked.why, Contains("check fencing tokens"));
+  CHECK(unchecked.lesson == "L18");
+  const trace::HarmText late = JudgedRun(paused_shop("greater_or_equal", false)).harms(HarmKind::kLostUpdate).at(0);
+  CHECK_THAT(late.why, Contains("Register the token"));
+  CHECK(late.lesson == "L22");
+  CHECK(JudgedRun(paused_shop("greater_or_equal", true)).at_end(Invariant::kData) == Standing::kHolds);
+
+  const trace::HarmText twice = JudgedRun(kept_case("redis-failover-lost-sale")).harms(HarmKind::kLostUpdate).at(0);
+  CHECK_THAT(twice.why, Contains("The failover issued token 1 twice") && !Contains("Register"));
+  const trace::HarmText none = JudgedRun(kept_case("redlock-fencing-on-no-token")).harms(HarmKind::kLostUpdate).at(0);
+  CHECK_THAT(none.why, Contains("Redlock issues no fencing token"));
+  CHECK(none.lesson == "L36");
+}
+
+TEST_CASE("a conflict says how many take part") {
+  const JudgedRun run(json::parse(R"({"clients": [
+      {"id": "A", "job": {"work_ms": 5000}},
+      {"id": "B", "start_ms": 100, "job": {"work_ms": 5000}, "options": {"acquire_timeout_ms": 500, "ignore_failed_acquire": true}},
+      {"id": "C", "start_ms": 200, "job": {"work_ms": 5000}, "options": {"acquire_timeout_ms": 900, "ignore_failed_acquire": true}}]})"));
+  const std::vector<trace::HarmText> conflicts = run.harms(HarmKind::kTwoHolders);
+  CHECK(conflicts.at(0).headline == "Two think they hold the lock");
+  CHECK(conflicts.at(1).headline == "3 think they hold the lock");
+}
+
+TEST_CASE("an interrupted job and a failed release are risks") {
+  const JudgedRun crash(json::parse(R"({"clients": [{"id": "A", "job": {"writes": [1], "work_ms": 2000}}],
+      "steps": [{"after_ms": 1000, "do": ["crash A"]}]})"));
+  CHECK(crash.at_end(Invariant::kData) == Standing::kAtRisk);
+  CHECK(crash.risks(HarmKind::kInterruptedJob).size() == 1);
+  CHECK(JudgedRun(kept_case("redis-release-refused")).risks(HarmKind::kFailedRelease).size() == 1);
+}
+
+TEST_CASE("atomic changes without a lock violate nothing, and exclusion is not checked") {
+  json shop = kept_case("three-unlocked-sales");
+  for (json& client : shop["clients"]) client["job"]["added_by"] = "resource";
+  const JudgedRun run(shop);
+  CHECK(run.judge().harms().empty());
+  CHECK(run.at_end(Invariant::kExclusion) == Standing::kUnchecked);
+  CHECK(run.at_end(Invariant::kData) == Standing::kHolds);
+}
+
+TEST_CASE("the summary dates a missing leader by its node, and lists each of two masters") {
+  CHECK_THAT(JudgedRun(kept_case("no-leader-since")).summary(), Contains("has led /locks/sku-1 since 8.000 s"));
+  const std::string summary = JudgedRun(kept_case("old-master-renews")).summary();
+  CHECK_THAT(summary, Contains("Two masters at once: r1 and r2: 1.000 s to the end"));
+  CHECK_THAT(summary, Contains("on r1, while it was a master:\n    A: 0.006 s to 20.032 s"));
+}
+
+}  // namespace
+}  // namespace lockstep::judge_test
