@@ -3,19 +3,13 @@
 #include <algorithm>
 
 #include "i18n/messages.h"
+#include "storyboard/mentions.h"
 
 namespace lockstep::storyboard {
 namespace {
 
 scenario::Place turn_in_file(const AtStep& place) {
   return course::step_in_file(*place.lesson, course::index_of(place.lesson->beats, place.current.step->id)).at("turn");
-}
-
-/// Whether the text gives the learner a role, which promises that the choice is played.
-bool assigns_role(const i18n::Text& text) {
-  const i18n::Text role = i18n::both("choice.role");
-  return text.en.find(role.en) != std::string::npos || text.en.find("You are") != std::string::npos ||
-         text.zh.find(role.zh) != std::string::npos;
 }
 
 /// Whether the lesson's own run, up to `end`, passes a later question or reveals an open one other than the pick's.
@@ -60,6 +54,7 @@ std::vector<scenario::Problem> check_choices(const Board& board, size_t stop) {
   std::vector<scenario::Problem> problems;
   if (!turn.has_outcomes()) {
     const std::optional<course::Prediction>& question = place.current.step->predict;
+    // A role promises that the choice is played.
     if (turn.kind == script::TurnKind::kPick && question && (assigns_role(turn.prompt) || assigns_role(question->ask)))
       problems.push_back(turn_in_file(place).problem(i18n::diagnostic("error.choice.role")));
     return problems;

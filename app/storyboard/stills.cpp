@@ -41,7 +41,7 @@ StopPicture automatic_still(const trace::Trace& run, int64_t position, i18n::Lan
   views::VisibleItems shown = overview_of(run, position, language, challenge);
   shown.asks = step.predict.has_value();
   constexpr size_t kClientsWithChips = 3;
-  if (mentions(step, "gui.mention.token") && shown.cast.size() <= kClientsWithChips) {
+  if (mentions(step, Mention::kToken) && shown.cast.size() <= kClientsWithChips) {
     for (const std::string& client : shown.cast) shown.pointers.push_back("/clients/" + client + "/token");
   }
   const scene::HiddenParts hidden = scene::hidden_parts(step.stage_hide);

@@ -44,7 +44,7 @@ bool lesson_needs_timeline(const Document& document) {
   const bool introduces_stage = scene::hidden_parts(lesson.beats.front().stage_hide).servers;
   return any_step(document, [&](const course::Beat& step) {
     const bool about_timing = step.focus.starts_with("/sessions/") || step.focus.starts_with("/links/");
-    return (about_timing && !introduces_stage) || storyboard::mentions(step, "gui.mention.timeline");
+    return (about_timing && !introduces_stage) || storyboard::mentions(step, storyboard::Mention::kTimeline);
   });
 }
 
@@ -57,14 +57,7 @@ bool is_guided(const Document& document, const View& view) {
 bool needs_tab(const Document& document, const View& view, Tab tab, i18n::Key name) {
   if (shows_all_controls(document, view) || tab == Tab::kLesson || tab == Tab::kCode || tab == view.tab) return true;
   if (document.lesson() == nullptr) return false;
-  const std::string title = i18n::tr(trace::Language::kEn, name);
-  const std::string plain = title + " tab";
-  const std::string emphasized = title + "* tab";
-  const std::string chinese = i18n::tr(trace::Language::kZh, name);
-  return any_step(document, [&](const course::Beat& step) {
-    if (step.text.en.find(chinese) != std::string::npos) return true;  // in a Chinese-only lesson
-    return step.text.en.find(plain) != std::string::npos || step.text.en.find(emphasized) != std::string::npos;
-  });
+  return any_step(document, [&](const course::Beat& step) { return storyboard::mentions_tab(step, name); });
 }
 
 bool keeps_narration(const Document& document, const View& view) {
@@ -76,7 +69,7 @@ bool needs_variants(const Document& document, const View& view) {
   if (session == nullptr) return false;
   if (document.segment()) return shows_all_faults(document, view) || document.at_lesson_end();
   return shows_all_faults(document, view) || !session->has_open_question() || session->at_last() ||
-         session->variant().has_value() || storyboard::mentions(session->shown(), "gui.mention.variant");
+         session->variant().has_value() || storyboard::mentions(session->shown(), storyboard::Mention::kVariant);
 }
 
 bool shows_timeline(const Document& document, const View& view) {

@@ -12,7 +12,7 @@ namespace lockstep::gui {
 /// True if a person is following a lesson or a challenge.
 bool is_guided(const Document& document, const View& view);
 
-/// Lesson, Code, the selected tab, and any that the lesson's English text refers to, as in "the Inspect tab".
+/// Lesson, Code, the selected tab, and any that the lesson's text refers to, as in "the Inspect tab".
 bool needs_tab(const Document& document, const View& view, Tab tab, i18n::Key name);
 
 /// True if the selected tab shares the side panel with the narration.
