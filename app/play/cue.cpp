@@ -110,8 +110,15 @@ class Signs {
       case Action::kLetGo: return of_link("held");
       case Action::kSetRule: return {{same_as_now(place_of("resources", done->target) + "/rule")}};
       case Action::kAddClient: return {{is(place_of("clients", done->target), true)}};
-      default: return {};
+      case Action::kRelease:
+      case Action::kCancel:
+      case Action::kExpire:
+      case Action::kDeliver:
+      case Action::kPromote:
+      case Action::kJump:
+      case Action::kForce: break;
     }
+    return {};
   }
 
   /// Any link that it has changed will do.

@@ -30,11 +30,27 @@ constexpr ThingSpelling kThingSpellings[] = {
     {ThingKind::kClientChip, "chip/client/"},
     {ThingKind::kLinkBand, "band/links/"},
     {ThingKind::kField, "field/", false},
-    {ThingKind::kNote, "note/"},
+    {ThingKind::kNote, "note/", false},
     {ThingKind::kTurnControl, "turn/"},
     {ThingKind::kSlider, "slider/"},
+    {ThingKind::kCount, "count/"},
+    {ThingKind::kCzxid, "czxid/"},
+    {ThingKind::kWatch, "band/watch/"},
+    {ThingKind::kLockRow, "band/lock", false},
+    {ThingKind::kTaskPanel, "tasks/"},
+    {ThingKind::kCodeLine, "code/"},
+    {ThingKind::kEventLine, "event thread/"},
+    {ThingKind::kCodePanel, "band/code"},
+    {ThingKind::kEventPanel, "band/event thread"},
+    {ThingKind::kZooKeeper, "band/zookeeper"},
+    {ThingKind::kWrite, "write"},
+    {ThingKind::kTimeAxis, "band/time"},
+    {ThingKind::kLegend, "band/legend"},
+    {ThingKind::kCaption, "caption"},
+    {ThingKind::kDamage, "damage"},
+    {ThingKind::kBenefit, "benefit"},
 };
-static_assert(std::size(kThingSpellings) == static_cast<size_t>(ThingKind::kSlider) + 1);
+static_assert(std::size(kThingSpellings) == static_cast<size_t>(ThingKind::kBenefit) + 1);
 
 const ThingSpelling& spelling_of(ThingKind kind) { return kThingSpellings[static_cast<size_t>(kind)]; }
 

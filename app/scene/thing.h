@@ -9,7 +9,7 @@ namespace lockstep::scene {
 
 /// Each kind has its own prefix in ids. The keyboard visits clients, servers and the resource in this order.
 enum class ThingKind : uint8_t {
-  kOther,  ///< anything that is only drawn, such as a band or a caption
+  kOther,  ///< anything that is only drawn, such as a band or an edge
   kClient,
   kServer,
   kResource,
@@ -28,19 +28,36 @@ enum class ThingKind : uint8_t {
   kNote,
   kTurnControl,
   kSlider,
+  kCount,      ///< a bar that a slider changes
+  kCzxid,      ///< the label below a client's node
+  kWatch,      ///< the arrow from a client
+  kLockRow,    ///< of a grid of locks; the id is the lock's path
+  kTaskPanel,  ///< the table of tasks, or the provider's bills
+  kCodeLine,   ///< of the main thread, or its marker
+  kEventLine,  ///< likewise of the event thread
+  // A picture has at most one of each of these, so their id is empty.
+  kCodePanel,
+  kEventPanel,
+  kZooKeeper,
+  kWrite,  ///< on its way to the resource
+  kTimeAxis,
+  kLegend,
+  kCaption,
+  kDamage,
+  kBenefit,
 };
 
 /// Something in a picture. "client/A/chip" is the part "chip" of the client "A".
 struct Thing {
   ThingKind kind = ThingKind::kOther;
   std::string id = {};    ///< of kOther: the whole text
-  std::string part = {};  ///< empty: all of it. Links, znodes and fields have no parts.
+  std::string part = {};  ///< empty: all of it. A kind whose ids may contain slashes has no parts.
 
   bool operator==(const Thing&) const = default;
 };
 
 /// The id of its region or sprite.
-std::string region_id(ThingKind kind, std::string_view id, std::string_view part = {});
+std::string region_id(ThingKind kind, std::string_view id = {}, std::string_view part = {});
 /// The reverse of region_id().
 Thing thing_of(std::string_view region);
 /// Whether the region is such a thing, or a part of one. Requires a kind other than kOther.

@@ -27,51 +27,57 @@ class CondensedMeasure final : public scene::TextMeasure {
   EstimatedMeasure usual_;
 };
 
-/// Turns each sprite into a sentence or two. A sprite's id says what it is: "client/A", "band/watch/B".
+/// Turns each sprite into a sentence or two.
 class PictureNarrator {
   using Sprite = views::Sprite;
+  using ThingKind = scene::ThingKind;
   using Words = std::vector<std::string>;
 
  public:
   PictureNarrator(const views::Picture& picture, i18n::Language language) : picture_(picture), language_(language) {}
 
   std::string narrate() {
-    /// The sprites whose ids have this prefix, and the method that describes one.
-    struct Kind {
-      std::string_view prefix;
+    /// A kind of sprite, and the method that describes one.
+    struct Reading {
+      ThingKind kind;
       void (PictureNarrator::*add)(const NamedSprite&);
     };
-    // In reading order. A sprite belongs to the first kind that matches.
-    static constexpr Kind kKinds[] = {{"slider/", &PictureNarrator::add_slider},
-                                      {"caption", &PictureNarrator::add_caption},
-                                      {"lane/", &PictureNarrator::add_lane},
-                                      {"client/", &PictureNarrator::add_client},
-                                      {"chip/client/", &PictureNarrator::add_details},
-                                      {"session/", &PictureNarrator::add_session},
-                                      {"band/links/", &PictureNarrator::add_link},
-                                      {"server/", &PictureNarrator::add_card},
-                                      {"znode/", &PictureNarrator::add_znode},
-                                      {"czxid/", &PictureNarrator::add_details},
-                                      {"band/watch/", &PictureNarrator::add_watch},
-                                      {"band/zookeeper", &PictureNarrator::add_zookeeper},
-                                      {"band/code", &PictureNarrator::add_code},
-                                      {"band/event thread", &PictureNarrator::add_code},
-                                      {"resource/", &PictureNarrator::add_resource},
-                                      {"write", &PictureNarrator::add_write},
-                                      {"tasks/", &PictureNarrator::add_card},
-                                      {"count/", &PictureNarrator::add_count},
-                                      {"note/", &PictureNarrator::add_note},
-                                      {"turn/", &PictureNarrator::add_button},
-                                      {"damage", &PictureNarrator::add_result},
-                                      {"benefit", &PictureNarrator::add_result},
-                                      {"", &PictureNarrator::add_label}};
-    for (const Kind& kind : kKinds) {
-      for (const Sprite& sprite : picture_.sprites) {
-        const auto matches = [&](const Kind& one) { return sprite.id.starts_with(one.prefix); };
-        if (sprite.shapes.empty() || std::find_if(std::begin(kKinds), std::end(kKinds), matches) != &kind) continue;
-        (this->*kind.add)({&sprite, sprite.id.substr(kind.prefix.size()), words_of(sprite)});
-      }
+    static constexpr Reading kReadingOrder[] = {
+        {ThingKind::kSlider, &PictureNarrator::add_slider},
+        {ThingKind::kCaption, &PictureNarrator::add_caption},
+        {ThingKind::kLane, &PictureNarrator::add_lane},
+        {ThingKind::kClient, &PictureNarrator::add_client},
+        {ThingKind::kClientChip, &PictureNarrator::add_details},
+        {ThingKind::kSession, &PictureNarrator::add_session},
+        {ThingKind::kLinkBand, &PictureNarrator::add_link},
+        {ThingKind::kServer, &PictureNarrator::add_card},
+        {ThingKind::kZnode, &PictureNarrator::add_znode},
+        {ThingKind::kCzxid, &PictureNarrator::add_details},
+        {ThingKind::kWatch, &PictureNarrator::add_watch},
+        {ThingKind::kZooKeeper, &PictureNarrator::add_zookeeper},
+        {ThingKind::kCodePanel, &PictureNarrator::add_code},
+        {ThingKind::kEventPanel, &PictureNarrator::add_code},
+        {ThingKind::kResource, &PictureNarrator::add_resource},
+        {ThingKind::kWrite, &PictureNarrator::add_write},
+        {ThingKind::kTaskPanel, &PictureNarrator::add_card},
+        {ThingKind::kCount, &PictureNarrator::add_count},
+        {ThingKind::kNote, &PictureNarrator::add_note},
+        {ThingKind::kTurnControl, &PictureNarrator::add_button},
+        {ThingKind::kDamage, &PictureNarrator::add_result},
+        {ThingKind::kBenefit, &PictureNarrator::add_result},
+    };
+    std::vector<NamedSprite> unread;
+    for (const Sprite& sprite : picture_.sprites) {
+      if (!sprite.shapes.empty()) unread.push_back({&sprite, scene::thing_of(sprite.id), words_of(sprite)});
     }
+    for (const Reading& reading : kReadingOrder) {
+      const auto is_of_kind = [&](const NamedSprite& one) { return one.thing.kind == reading.kind; };
+      for (const NamedSprite& sprite : unread) {
+        if (is_of_kind(sprite)) (this->*reading.add)(sprite);
+      }
+      std::erase_if(unread, is_of_kind);
+    }
+    for (const NamedSprite& sprite : unread) add_label(sprite);
     return text_;
   }
 
@@ -79,7 +85,7 @@ class PictureNarrator {
   /// A sprite whose kind is known, with the texts on it.
   struct NamedSprite {
     const Sprite* sprite = nullptr;
-    std::string name;  ///< its id without the kind
+    scene::Thing thing;
     Words words;
 
     std::span<const std::string> words_from(size_t first) const {
@@ -129,8 +135,9 @@ class PictureNarrator {
     Words clients;
     std::multimap<float, std::string> holds;
     for (const Sprite& lane : picture_.sprites) {
-      const std::string client = lane.id.substr(lane.id.rfind('/') + 1);
-      if (lane.id != scene::region_id(scene::ThingKind::kLane, client)) continue;
+      const scene::Thing thing = scene::thing_of(lane.id);
+      if (thing.kind != ThingKind::kLane || !thing.part.empty()) continue;
+      const std::string& client = thing.id;
       clients.push_back(client);
       float last_x = lane.rect.x - 1;
       for (const scene::Shape& shape : lane.shapes) {
@@ -147,8 +154,7 @@ class PictureNarrator {
   }
 
   void add_lane(const NamedSprite& lane) {
-    if (lane.sprite == first_of("lane/")) add_timeline();
-    const std::string client = lane.name.substr(0, lane.name.find('/'));
+    if (lane.sprite == first_of(ThingKind::kLane)) add_timeline();
     std::multimap<float, std::string> by_time;
     for (const scene::Shape& shape : lane.sprite->shapes) {
       const auto* text = std::get_if<scene::Text>(&shape);
@@ -156,41 +162,43 @@ class PictureNarrator {
     }
     Words states;
     for (const auto& [x, state] : by_time) states.push_back(state);
-    if (!states.empty()) say(tr("alt.timeline.lane", client, joined(states, tr("alt.then"))));
+    if (!states.empty()) say(tr("alt.timeline.lane", lane.thing.id, joined(states, tr("alt.then"))));
   }
 
   /// Its card has its name, what it says, and in a dashed frame why it does not run.
   void add_client(const NamedSprite& client) {
     const auto* card = std::get_if<scene::Box>(&client.sprite->shapes.front());
     std::span<const std::string> words = client.words_from(1);
-    if (words.empty()) say(tr("alt.client", client.name));
+    if (words.empty()) say(tr("alt.client", client.thing.id));
     const bool is_stopped = !words.empty() && card != nullptr && card->stroke.style == scene::LineStyle::kDashed;
     if (is_stopped) words = words.first(words.size() - 1);
     const bool is_wrong = card != nullptr && card->fill.role == scene::Role::kDangerWash;
-    const std::string name = is_stopped ? tr("common.with_note", client.name, client.words.back()) : client.name;
+    const std::string name =
+        is_stopped ? tr("common.with_note", client.thing.id, client.words.back()) : client.thing.id;
     if (!words.empty()) {
       say(tr(is_wrong ? i18n::Key("alt.client.wrong") : i18n::Key("alt.client.says"), name, listed(words)));
     } else if (is_stopped) {
-      say(tr("alt.client.stopped", client.name, client.words.back()));
+      say(tr("alt.client.stopped", client.thing.id, client.words.back()));
     }
   }
 
   void add_details(const NamedSprite& details) {
-    if (!details.words.empty()) say(tr("alt.details", details.name, listed(details.words)));
+    if (!details.words.empty()) say(tr("alt.details", details.thing.id, listed(details.words)));
   }
 
   void add_session(const NamedSprite& session) {
     if (is_timeline()) return say(listed(session.words));
-    add_details({session.sprite, session.name.substr(0, session.name.find('#')), session.words});
+    const std::string client = session.thing.id.substr(0, session.thing.id.find('#'));
+    add_details({session.sprite, {ThingKind::kClient, client}, session.words});
   }
 
   void add_link(const NamedSprite& link) {
-    const size_t arrow = link.name.find('>');
-    const std::string client = link.name.substr(0, arrow);
-    const std::string server = link.name.substr(arrow + 1);
+    const size_t arrow = link.thing.id.find('>');
+    const std::string client = link.thing.id.substr(0, arrow);
+    const std::string server = link.thing.id.substr(arrow + 1);
     if (!link.words.empty()) {
       say(tr("alt.link.fault", client, listed(link.words)));
-    } else if (picture_.find(scene::region_id(scene::ThingKind::kServer, server)) != nullptr) {
+    } else if (picture_.find(scene::region_id(ThingKind::kServer, server)) != nullptr) {
       say(tr("alt.link", client, server));
     }
   }
@@ -206,22 +214,22 @@ class PictureNarrator {
     if (const std::string lock = lock_of(*node.sprite); !lock.empty())
       return say(tr("alt.znode.lock", lock, listed(node.words)));
     Words details(node.words.begin() + 1, node.words.end());
+    const std::string fields =
+        scene::region_id(ThingKind::kField, views::pointer_of_znode(node.thing.id).substr(1)) + "/";
     for (const Sprite& field : picture_.sprites) {
-      if (field.id.starts_with("field" + views::pointer_of_znode(node.name) + "/"))
-        details.push_back(listed(words_of(field)));
+      if (field.id.starts_with(fields)) details.push_back(listed(words_of(field)));
     }
     const std::string name = details.empty() ? node.words[0] : tr("common.with_note", node.words[0], listed(details));
-    const std::string folder = node.name.substr(0, node.name.rfind('/'));
-    say(picture_.find(scene::region_id(scene::ThingKind::kZnode, folder)) != nullptr
-            ? tr("alt.znode.child", folder, name)
-            : tr("alt.znode", name));
+    const std::string folder = node.thing.id.substr(0, node.thing.id.rfind('/'));
+    say(picture_.find(scene::region_id(ThingKind::kZnode, folder)) != nullptr ? tr("alt.znode.child", folder, name)
+                                                                              : tr("alt.znode", name));
   }
 
   /// The label of the znode that is nearest to the tip of an arrow.
   std::string znode_at(scene::Point tip) const {
     std::map<float, std::string> by_distance;
     for (const Sprite& node : picture_.sprites) {
-      const Words words = scene::stands_for(node.id, scene::ThingKind::kZnode) ? words_of(node) : Words();
+      const Words words = scene::stands_for(node.id, ThingKind::kZnode) ? words_of(node) : Words();
       if (words.empty()) continue;
       const float across = std::max({0.0F, node.rect.x - tip.x, tip.x - node.rect.right()});
       const float down = std::max({0.0F, node.rect.y - tip.y, tip.y - node.rect.bottom()});
@@ -236,23 +244,24 @@ class PictureNarrator {
     std::string target;
     if (const auto* path = std::get_if<scene::Path>(&arrow)) target = znode_at(path->points.back());
     if (const auto* line = std::get_if<scene::Line>(&arrow)) target = znode_at(line->to);
-    if (!target.empty()) say(tr("book.figure.watches", watch.name.substr(0, watch.name.find('/')), target));
+    if (!target.empty()) say(tr("book.figure.watches", watch.thing.id, target));
   }
 
   void add_zookeeper(const NamedSprite& frame) {
     if (const std::string title = joined(words_of(*frame.sprite), " "); title != "ZooKeeper")
       say(tr("alt.zookeeper.stopped", title));
-    if (first_of("znode/") == nullptr) say(tr("alt.zookeeper.empty"));
+    if (first_of(ThingKind::kZnode) == nullptr) say(tr("alt.zookeeper.empty"));
   }
 
   void add_code(const NamedSprite& panel) {
-    if (!panel.name.empty()) return;  // The background of changed lines.
-    const std::string prefix = panel.sprite->id.substr(panel.sprite->id.find('/') + 1) + "/";
-    const Sprite* marker = picture_.find(prefix + "current");
+    if (!panel.thing.part.empty()) return;  // Its title, or the background of changed lines.
+    const ThingKind line_kind =
+        panel.thing.kind == ThingKind::kCodePanel ? ThingKind::kCodeLine : ThingKind::kEventLine;
+    const Sprite* marker = picture_.find(scene::region_id(line_kind, "current"));
     Words lines;
     std::string current;
     for (const Sprite& line : picture_.sprites) {
-      if (!line.id.starts_with(prefix) || &line == marker) continue;
+      if (!scene::stands_for(line.id, line_kind) || &line == marker) continue;
       lines.push_back(joined(words_of(line), " "));
       if (marker != nullptr && marker->rect == line.rect) current = lines.back();
     }
@@ -279,9 +288,9 @@ class PictureNarrator {
     std::string subject;
     size_t longest = 0;
     for (const Sprite& other : picture_.sprites) {
-      const Words words = scene::stands_for(other.id, scene::ThingKind::kNote) ? Words() : words_of(other);
+      const Words words = scene::stands_for(other.id, ThingKind::kNote) ? Words() : words_of(other);
       for (const std::string& pointer : other.pointers) {
-        if (words.empty() || pointer.size() <= longest || !note.name.starts_with(pointer)) continue;
+        if (words.empty() || pointer.size() <= longest || !note.thing.id.starts_with(pointer)) continue;
         longest = pointer.size();
         subject = pointer.starts_with("/code/") ? words.back() : words.front();
       }
@@ -292,22 +301,23 @@ class PictureNarrator {
 
   void add_label(const NamedSprite& label) {
     // These belong to a znode, a watch, the timeline or the code, which have their own sentences.
-    for (const char* part : {"field/", "band/lock/", "band/legend", "band/time", "code/", "event thread/"}) {
-      if (label.sprite->id.starts_with(part)) return;
+    for (const ThingKind part : {ThingKind::kField, ThingKind::kLockRow, ThingKind::kLegend, ThingKind::kTimeAxis,
+                                 ThingKind::kCodeLine, ThingKind::kEventLine}) {
+      if (label.thing.kind == part) return;
     }
     if (!label.words.empty()) say(tr("alt.label", listed(label.words)));
   }
 
-  const Sprite* first_of(std::string_view kind) const {
+  const Sprite* first_of(ThingKind kind) const {
     const auto found = std::find_if(picture_.sprites.begin(), picture_.sprites.end(),
-                                    [&](const Sprite& one) { return one.id.starts_with(kind); });
+                                    [&](const Sprite& one) { return scene::stands_for(one.id, kind); });
     return found == picture_.sprites.end() ? nullptr : &*found;
   }
-  bool is_timeline() const { return first_of("lane/") != nullptr; }
+  bool is_timeline() const { return first_of(ThingKind::kLane) != nullptr; }
   /// The name of the znode's row in a grid of locks; empty if it is in none.
   std::string lock_of(const Sprite& node) const {
-    const std::string path = node.id.substr(node.id.find('/') + 1);
-    const Sprite* row = picture_.find("band/lock" + path.substr(0, path.rfind('/')));
+    const std::string path = scene::thing_of(node.id).id;
+    const Sprite* row = picture_.find(scene::region_id(ThingKind::kLockRow, path.substr(0, path.rfind('/'))));
     return row == nullptr ? "" : listed(words_of(*row));
   }
 

@@ -56,7 +56,10 @@ std::optional<FittedPicture> fit_layout(const StopPicture& still, const Room& ro
   if (!room.may_crop) return std::nullopt;
   if (std::optional<FittedPicture> fitted = squeezed_into(room, picture, look)) return fitted;
   look.captioned = false;
-  if (std::erase_if(picture.sprites, [](const views::Sprite& one) { return one.id == "caption"; }) > 0) {
+  const auto is_caption = [](const views::Sprite& one) {
+    return scene::stands_for(one.id, scene::ThingKind::kCaption);
+  };
+  if (std::erase_if(picture.sprites, is_caption) > 0) {
     if (std::optional<FittedPicture> fitted = squeezed_into(room, picture, look)) return fitted;
   }
   std::optional<views::Picture> columns =

@@ -1,12 +1,14 @@
 #include "scene/thing.h"
 
+#include "scene/views/database.h"
+#include "scene/views/parts.h"
 #include "support/catch.h"
 
 namespace lockstep::scene {
 namespace {
 
 TEST_CASE("a thing of each kind is read back from its region's id") {
-  for (int number = 1; number <= static_cast<int>(ThingKind::kSlider); ++number) {
+  for (int number = 1; number <= static_cast<int>(ThingKind::kBenefit); ++number) {
     const auto kind = static_cast<ThingKind>(number);
     const std::string region = region_id(kind, "A");
     INFO(region);
@@ -21,6 +23,14 @@ TEST_CASE("a slash starts a thing's part, except in a path") {
   CHECK(thing_of("znode//locks/n-1") == Thing{ThingKind::kZnode, "/locks/n-1"});
   CHECK(thing_of("band/belief") == Thing{ThingKind::kOther, "band/belief"});
   CHECK_FALSE(stands_for("chip/client/A", ThingKind::kClient));
+}
+
+TEST_CASE("the sprites with fixed ids have their kinds") {
+  CHECK(views::kZooKeeperSprite == region_id(ThingKind::kZooKeeper));
+  CHECK(views::kWriteSprite == region_id(ThingKind::kWrite));
+  CHECK(stands_for(views::kTaskTableSprite, ThingKind::kTaskPanel));
+  CHECK(stands_for(views::kProviderSprite, ThingKind::kTaskPanel));
+  CHECK(thing_of("band/code/diff") == Thing{ThingKind::kCodePanel, "", "diff"});
 }
 
 }  // namespace

@@ -127,7 +127,7 @@ views::Picture Player::with_flights(size_t shot, float share) const {
     const scene::Ink hue = {scene::Role::kIdentity, sheet.identity(flight.client)};
     const float radius = 0.5F * sheet.u;
     const std::string& label = returns ? flight.reply : flight.label;
-    const views::Sprite* listing = before.find("band/code");
+    const views::Sprite* listing = before.find(scene::region_id(scene::ThingKind::kCodePanel));
     const float wide = sheet.width(label, sheet.small) + sheet.u;
     const bool covers_code =
         listing != nullptr && views::intersects(listing->rect, {at.x - wide / 2, at.y - radius, wide, 2 * radius});

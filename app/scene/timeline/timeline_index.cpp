@@ -163,14 +163,29 @@ void TimelineIndex::take_process(const Event& event) {
     close_span(state.process_span, event.time_us);
     state.process_span = open_span({.from_us = event.time_us, .lane = found->second, .kind = kind});
   };
-  if (action == Action::kPause) begin_span(SpanKind::kPaused);
-  if (action == Action::kHang) begin_span(SpanKind::kHung);
-  if (action == Action::kCrash) {
-    begin_span(SpanKind::kCrashed);
-    close_span(state.role_span, event.time_us);
-  }
-  if (action == Action::kResume || action == Action::kFree || action == Action::kRestart) {
-    close_span(state.process_span, event.time_us);
+  switch (action) {
+    case Action::kPause: return begin_span(SpanKind::kPaused);
+    case Action::kHang: return begin_span(SpanKind::kHung);
+    case Action::kCrash:
+      begin_span(SpanKind::kCrashed);
+      return close_span(state.role_span, event.time_us);
+    case Action::kResume:
+    case Action::kFree:
+    case Action::kRestart: return close_span(state.process_span, event.time_us);
+    case Action::kCut:
+    case Action::kHeal:
+    case Action::kPartition:
+    case Action::kHold:
+    case Action::kLetGo:
+    case Action::kRelease:
+    case Action::kCancel:
+    case Action::kSetRule:
+    case Action::kExpire:
+    case Action::kDeliver:
+    case Action::kPromote:
+    case Action::kJump:
+    case Action::kAddClient:
+    case Action::kForce: return;  // These leave the process as it is.
   }
 }
 

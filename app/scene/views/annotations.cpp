@@ -144,14 +144,14 @@ class Footer {
   /// The damage and the benefit: below the database if there is one, and right of the notes.
   void add_results() {
     const VisibleItems& shown = sheet_.shown;
-    add_result("damage", shown.damage, scene::Role::kDanger,
+    add_result(ThingKind::kDamage, shown.damage, scene::Role::kDanger,
                shown.benefit.empty() ? 0 : sheet_.width(shown.benefit, sheet_.bold) + sheet_.u);
-    add_result("benefit", shown.benefit, scene::Role::kOk, 0);
+    add_result(ThingKind::kBenefit, shown.benefit, scene::Role::kOk, 0);
   }
 
  private:
   /// Leaves `reserved` free at its right.
-  void add_result(const char* id, const std::string& text, scene::Role role, float reserved) {
+  void add_result(ThingKind kind, const std::string& text, scene::Role role, float reserved) {
     if (text.empty()) return;
     const Sprite* database = sheet_.picture.find("resource/queried");
     if (database == nullptr)
@@ -161,7 +161,7 @@ class Footer {
     make_room({wide, 1.4F * sheet_.u});
     const float middle = database != nullptr ? database->rect.center().x : sheet_.look.size.w / 2;
     const float x = std::max(left_, std::min(middle - (wide + reserved) / 2, right - wide - reserved));
-    sheet_.label(id, sheet_.row(x, wide, top_em_, 1.6F), text, {sheet_.bold, ink_of(role)});
+    sheet_.label(region_id(kind), sheet_.row(x, wide, top_em_, 1.6F), text, {sheet_.bold, ink_of(role)});
     left_ = x + wide + sheet_.u;
   }
 

@@ -147,7 +147,8 @@ class CodeView {
     const float x = corner.x;
     std::vector<CodeLine> code = sheet_.shown.code;
     std::erase_if(code, [&](const CodeLine& line) { return line.on_event_thread != event_thread; });
-    const std::string id = event_thread ? "event thread" : "code";
+    const ThingKind panel_kind = event_thread ? ThingKind::kEventPanel : ThingKind::kCodePanel;
+    const ThingKind line_kind = event_thread ? ThingKind::kEventLine : ThingKind::kCodeLine;
     const std::string heading = title.empty() ? "" : sheet_.say(title, client_);
     const bool shares_row = fits_beside_first_line(heading, code, wide);
     const float top_em = corner.y + (title.empty() || shares_row ? 0.4F : 0.4F + line_em_);
@@ -160,7 +161,7 @@ class CodeView {
     }
     const Rect panel = sheet_.row(x, wide, corner.y, tops.back() - corner.y + 0.3F);
     bottom_em_ = std::max(bottom_em_, corner.y + panel.h / u_);
-    sheet_.add("band/" + id, panel, {}, [&](scene::Canvas& canvas) {
+    sheet_.add(region_id(panel_kind), panel, {}, [&](scene::Canvas& canvas) {
       canvas.box(panel, 0.55F * u_, ink_of(Role::kPanel), {{Role::kIdentity, sheet_.identity(client_)}, 0.07F * u_});
       if (!shares_row)
         canvas.text(sheet_.row(x + 0.7F * u_, wide - u_, corner.y + 0.3F, line_em_), heading, {sheet_.bold});
@@ -168,7 +169,7 @@ class CodeView {
     const auto rect_of = [&](size_t index) {
       return sheet_.row(x + 0.4F * u_, wide - 0.8F * u_, tops[index], tops[index + 1] - tops[index]);
     };
-    sheet_.add("band/" + id + "/diff", panel, {}, [&](scene::Canvas& canvas) {
+    sheet_.add(region_id(panel_kind, {}, "diff"), panel, {}, [&](scene::Canvas& canvas) {
       for (size_t index = 0; index < code.size(); ++index) {
         if (code[index].diff != Diff::kSame)
           canvas.box(rect_of(index), 0, ink_of(code[index].diff == Diff::kAdded ? Role::kOkWash : Role::kDangerWash));
@@ -176,11 +177,11 @@ class CodeView {
     });
     const auto here = std::find_if(code.begin(), code.end(), [&](const CodeLine& line) { return is_current(line); });
     const auto current = static_cast<size_t>(here - code.begin());
-    if (here != code.end()) draw_marker(id + "/current", *here, rect_of(current));
+    if (here != code.end()) draw_marker(region_id(line_kind, "current"), *here, rect_of(current));
     for (size_t index = 0; index < numbers.size(); ++index)
-      draw_line(id + "/" + std::to_string(index + 1), numbers[index], rect_of(index));
+      draw_line(region_id(line_kind, std::to_string(index + 1)), numbers[index], rect_of(index));
     if (shares_row)
-      sheet_.label("band/" + id + "/title", sheet_.row(x, wide - 0.8F * u_, top_em, line_em_), heading,
+      sheet_.label(region_id(panel_kind, {}, "title"), sheet_.row(x, wide - 0.8F * u_, top_em, line_em_), heading,
                    {sheet_.bold, {Role::kIdentity, sheet_.identity(client_)}, scene::Align::kRight});
   }
 

@@ -112,9 +112,10 @@ bool intersects(const scene::Rect& one, const scene::Rect& other) {
 }
 
 bool Sprite::is_solid() const {
-  constexpr std::string_view kSolid[] = {"client/",   "chip/", "znode/", "field/", "server/",
-                                         "resource/", "write", "note/",  "turn/",  "tasks/"};
-  return std::any_of(std::begin(kSolid), std::end(kSolid), [&](std::string_view kind) { return id.starts_with(kind); });
+  constexpr ThingKind kSolid[] = {ThingKind::kClient,      ThingKind::kClientChip, ThingKind::kZnode, ThingKind::kField,
+                                  ThingKind::kServer,      ThingKind::kResource,   ThingKind::kWrite, ThingKind::kNote,
+                                  ThingKind::kTurnControl, ThingKind::kTaskPanel};
+  return std::any_of(std::begin(kSolid), std::end(kSolid), [&](ThingKind kind) { return stands_for(id, kind); });
 }
 
 const Sprite* Picture::find(std::string_view id) const {

@@ -20,7 +20,9 @@ class ConnectorRouter {
  public:
   ConnectorRouter(const Sheet& sheet, const Connector& connector) : sheet_(sheet), connector_(connector), u_(sheet.u) {
     for (const Sprite& sprite : sheet.picture.sprites) {
-      if (sprite.is_solid() || sprite.id == "band/code" || sprite.id == "band/event thread") {
+      const bool is_code =
+          sprite.id == region_id(ThingKind::kCodePanel) || sprite.id == region_id(ThingKind::kEventPanel);
+      if (sprite.is_solid() || is_code) {
         obstacles_.push_back(sprite.rect.inset(0.01F * u_));  // A line may end on its edge.
         continue;
       }

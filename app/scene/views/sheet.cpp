@@ -119,7 +119,7 @@ void Sheet::caption(const std::string& text) {
   if (text.empty() || !look.captioned) return;
   const scene::FontSize size = {scene::Font::kSans, look.on_phone() ? body.px : 1.12F * u};
   const scene::Rect rect = row(margin, look.size.w - 2 * margin, std::max(21.7F, footer_bottom_em + 0.1F), 3.2F);
-  add("caption", rect, {}, [&](scene::Canvas& canvas) {
+  add(region_id(ThingKind::kCaption), rect, {}, [&](scene::Canvas& canvas) {
     scene::Rect line = {rect.x, rect.y, rect.w, 1.6F * u};
     for (const std::string& words : scene::wrap_lines(*look.measure, text, size, rect.w)) {
       canvas.text(line, words, centered(size));

@@ -127,13 +127,14 @@ void add_count_bar(Sheet& sheet, const SliderView& view, size_t index, float top
   const float wide = std::max(0.2F * u, room * static_cast<float>(bar.count) / static_cast<float>(view.count_max));
   const bool is_larger =
       std::any_of(view.bars.begin(), view.bars.end(), [&](const CountBar& one) { return one.count < bar.count; });
-  sheet.add("count/" + std::to_string(index + 1), rect, sheet.shown.pointers, [&](scene::Canvas& canvas) {
-    const scene::Ink ink = ink_of(view.bars.size() == 1 ? Role::kAccent : is_larger ? Role::kDanger : Role::kOk);
-    canvas.text({rect.x, rect.y, rect.w, 1.5F * u}, bar.label, {sheet.body});
-    canvas.box({rect.x, rect.y + 2.1F * u, wide, 2.2F * u}, 0.3F * u, ink);
-    canvas.text({rect.x + wide + 0.6F * u, rect.y + 1.6F * u, rect.w - wide - 0.6F * u, 3.2F * u},
-                std::to_string(bar.count), {sheet.large, ink});
-  });
+  sheet.add(
+      region_id(ThingKind::kCount, std::to_string(index + 1)), rect, sheet.shown.pointers, [&](scene::Canvas& canvas) {
+        const scene::Ink ink = ink_of(view.bars.size() == 1 ? Role::kAccent : is_larger ? Role::kDanger : Role::kOk);
+        canvas.text({rect.x, rect.y, rect.w, 1.5F * u}, bar.label, {sheet.body});
+        canvas.box({rect.x, rect.y + 2.1F * u, wide, 2.2F * u}, 0.3F * u, ink);
+        canvas.text({rect.x + wide + 0.6F * u, rect.y + 1.6F * u, rect.w - wide - 0.6F * u, 3.2F * u},
+                    std::to_string(bar.count), {sheet.large, ink});
+      });
 }
 
 void draw_selected_run(Sheet& sheet, float top_em, TimeUs end_us) {

@@ -30,7 +30,7 @@ class Clearances {
       for (const scene::Shape& shape : sprite.shapes) std::visit([this](const auto& one) { add(one); }, shape);
       if (stands_for(sprite.id, ThingKind::kTurnControl)) keep(sprite.rect);
       if (stands_for(sprite.id, ThingKind::kSlider)) knob_y_ = sprite.rect.center().y;
-      if (sprite.id == "caption") add_level(sprite.rect, sprite.rect.y, kEdgeEm * u_);
+      if (stands_for(sprite.id, ThingKind::kCaption)) add_level(sprite.rect, sprite.rect.y, kEdgeEm * u_);
     }
     if (knob_y_) spans.push_back({top_, *knob_y_, *knob_y_ - top_});
     for (const Level& upper : levels_) {

@@ -219,13 +219,14 @@ class StageView {
                            sheet_.row(box_.x + 0.3F * u_, box_.w - 0.6F * u_, 12.9F, 6.2F), u_, column,
                            sheet_.look.least_px);
     for (const locks::Row& row : grid.rows())
-      sheet_.add("band/lock" + row.path, row.rect, {}, [&](scene::Canvas& canvas) { grid.draw_row(canvas, row); });
+      sheet_.add(region_id(ThingKind::kLockRow, row.path), row.rect, {},
+                 [&](scene::Canvas& canvas) { grid.draw_row(canvas, row); });
     for (const locks::Node& node : grid.nodes()) {
       const std::string client = "/clients/" + node.client;
       sheet_.add(region_id(ThingKind::kZnode, node.path), node.rect, {client + "/node", client + "/place"},
                  [&](scene::Canvas& canvas) { grid.draw_node(canvas, node, sheet_.look.language); });
       if (node.ahead.empty() || !shown_.has_watch(node.client)) continue;
-      sheet_.add("band/watch/" + node.client, node.rect, {client + "/waits_for"},
+      sheet_.add(region_id(ThingKind::kWatch, node.client), node.rect, {client + "/waits_for"},
                  [&](scene::Canvas& canvas) { grid.draw_wait(canvas, node, shown_.has("/facts/deadlocked")); });
     }
   }
@@ -239,7 +240,8 @@ class StageView {
     if (sheet_.look.on_phone()) above = above.inset(-u_);
     Rect line = sheet_.row(above.x, above.w, 16.1F, 1.5F);
     if (sheet_.look.on_phone()) line.y = box_.y + 5.9F * u_;
-    sheet_.label("czxid/" + node.client, line, "czxid " + std::to_string(client->token), centered(sheet_.small));
+    sheet_.label(region_id(ThingKind::kCzxid, node.client), line, "czxid " + std::to_string(client->token),
+                 centered(sheet_.small));
   }
 
   /// At the right of the title. Returns where they begin.

@@ -30,6 +30,49 @@ bool strikes_client(const scenario::Intervention& fault, const std::string& clie
   }
 }
 
+/// The label of the bar that lies on a client's lane from this action until its reverse. Empty if it has no bar.
+i18n::Key fault_bar_label(scenario::Action action) {
+  using scenario::Action;
+  switch (action) {
+    case Action::kPause: return "picture.paused";
+    case Action::kHang: return "picture.hung";
+    case Action::kCrash: return "picture.crashed";
+    case Action::kCut: return "picture.cut";
+    case Action::kPartition:  // counts as a cut
+    case Action::kHold:       // has a lane of its own
+    case Action::kResume:
+    case Action::kFree:
+    case Action::kRestart:
+    case Action::kHeal:
+    case Action::kLetGo:
+    case Action::kRelease:
+    case Action::kCancel:
+    case Action::kSetRule:
+    case Action::kExpire:
+    case Action::kDeliver:
+    case Action::kPromote:
+    case Action::kJump:
+    case Action::kAddClient:
+    case Action::kForce: break;
+  }
+  return {};
+}
+
+/// What a lane shows of its client. Those that the step shows follow the client's own, in this order.
+enum class LaneTopic : uint8_t { kClient, kJob, kConnection, kWrite };
+
+/// In the lane's id. Except for the write, it is also the member of the client's row.
+std::string_view lane_part(LaneTopic topic) {
+  switch (topic) {
+    case LaneTopic::kClient: break;
+    case LaneTopic::kJob: return "works";
+    case LaneTopic::kConnection: return "connection";
+    case LaneTopic::kWrite: return "write";
+  }
+  return {};
+}
+
+/// Draws the lanes from the events up to the sheet's moment.
 class TimelineView {
   using Action = scenario::Action;
   using Role = scene::Role;
@@ -47,10 +90,10 @@ class TimelineView {
             std::max(4.5F * u_, sheet.width(sheet.scenario().resource.label.in(sheet.look.language), sheet.bold) + u_)),
         width_(sheet.look.size.w - left_ - 1.5F * u_) {
     for (const std::string& client : shown_clients(sheet)) {
-      for (const char* field : {"", "/works", "/connection", kWriteLane}) {
-        if (*field != 0 && !sheet.shown.has(lane_pointer(client, field))) continue;
+      for (const LaneTopic topic : {LaneTopic::kClient, LaneTopic::kJob, LaneTopic::kConnection, LaneTopic::kWrite}) {
+        if (topic != LaneTopic::kClient && !sheet.shown.has(lane_pointer(client, topic))) continue;
         clients_.push_back(client);
-        fields_.emplace_back(field);
+        topics_.push_back(topic);
       }
     }
     const size_t rows = clients_.size() + (sheet.shown.has_any("/resources/") ? 1 : 0);
@@ -73,7 +116,7 @@ class TimelineView {
 
   void draw() {
     for (size_t lane = 0; lane < clients_.size(); ++lane) {
-      if (fields_[lane].empty()) {
+      if (topics_[lane] == LaneTopic::kClient) {
         draw_lane(lane);
       } else {
         draw_field_lane(lane);
@@ -86,11 +129,9 @@ class TimelineView {
   }
 
  private:
-  static constexpr const char* kWriteLane = "/write";
-
-  std::string lane_pointer(const std::string& client, const std::string& field) const {
-    return field == kWriteLane ? "/links/" + client + ">" + sheet_.scenario().resource.id
-                               : "/clients/" + client + field;
+  std::string lane_pointer(const std::string& client, LaneTopic topic) const {
+    if (topic == LaneTopic::kWrite) return "/links/" + scenario::one_way_link(client, sheet_.scenario().resource.id);
+    return "/clients/" + client + "/" + std::string(lane_part(topic));
   }
   float x_of(TimeUs time_us) const {
     return left_ + width_ * static_cast<float>(std::min(time_us, end_us_)) / static_cast<float>(end_us_);
@@ -106,7 +147,7 @@ class TimelineView {
     for (int turn = 0; end_us_ / step_us > 5; ++turn) step_us = turn % 3 == 1 ? step_us * 5 / 2 : step_us * 2;
     float y = all.y + (sheet_.shown.has_any("/resources/") ? 0.6F : -0.3F) * u_;
     if (sheet_.look.on_phone()) y = std::max(y, all.bottom() + (0.2F - pitch_em_) * u_);  // below the last lane
-    sheet_.add("band/time", all, {"/time_us"}, [&](scene::Canvas& canvas) {
+    sheet_.add(region_id(ThingKind::kTimeAxis), all, {"/time_us"}, [&](scene::Canvas& canvas) {
       canvas.line({all.x, y}, {all.right(), y}, {ink_of(Role::kTextDim), 0.06F * u_});
       for (TimeUs time_us = 0; time_us <= end_us_; time_us += step_us) {
         canvas.line({x_of(time_us), y - 0.25F * u_}, {x_of(time_us), y}, {ink_of(Role::kTextDim), 0.06F * u_});
@@ -175,7 +216,8 @@ class TimelineView {
       if (next == words) return;
       const Rect bar = lane_rect(lane, since_us, time_us).inset(0.05F * u_);
       if (!words.empty() && bar.w > 0) {
-        const bool warns = fields_[lane] == "/connection" && words != sheet_.say("picture.connection.connected");
+        const bool warns =
+            topics_[lane] == LaneTopic::kConnection && words != sheet_.say("picture.connection.connected");
         canvas.box(bar, 0.3F * u_, ink_of(warns ? Role::kWarnWash : Role::kCard),
                    {{warns ? Role::kWarn : Role::kIdentity, sheet_.identity(clients_[lane])}, 0.06F * u_});
         label_state(canvas, lane, bar, words, warns, free_x);
@@ -194,20 +236,19 @@ class TimelineView {
 
   /// Below the client's own lane: when its job runs or its write is delayed, or the state of its connection.
   void draw_field_lane(size_t lane) {
-    const std::string id = clients_[lane] + fields_[lane];
-    const bool is_job = fields_[lane] == "/works";
+    const std::string id = region_id(ThingKind::kLane, clients_[lane], lane_part(topics_[lane]));
+    const bool is_job = topics_[lane] == LaneTopic::kJob;
     const Rect all = lane_rect(lane, 0, end_us_);
-    sheet_.add(region_id(ThingKind::kLane, id), all, {lane_pointer(clients_[lane], fields_[lane])},
-               [&](scene::Canvas& canvas) {
-                 if (fields_[lane] == kWriteLane) return draw_faults(canvas, lane, Action::kHold, "picture.lane.write");
-                 canvas.text({0, all.y, left_, all.h},
-                             sheet_.say(is_job ? "picture.lane.job" : "picture.lane.state", clients_[lane]),
-                             centered(sheet_.small, ink_of(Role::kTextDim)));
-                 draw_states(canvas, lane, [&](const trace::ClientRow& row) {
-                   if (!is_job) return connection_words(row, sheet_.look.language);
-                   return row.works ? sheet_.say("picture.client.working_brief") : "";
-                 });
-               });
+    sheet_.add(id, all, {lane_pointer(clients_[lane], topics_[lane])}, [&](scene::Canvas& canvas) {
+      if (topics_[lane] == LaneTopic::kWrite) return draw_faults(canvas, lane, Action::kHold, "picture.lane.write");
+      canvas.text({0, all.y, left_, all.h},
+                  sheet_.say(is_job ? "picture.lane.job" : "picture.lane.state", clients_[lane]),
+                  centered(sheet_.small, ink_of(Role::kTextDim)));
+      draw_states(canvas, lane, [&](const trace::ClientRow& row) {
+        if (!is_job) return connection_words(row, sheet_.look.language);
+        return row.works ? sheet_.say("picture.client.working_brief") : "";
+      });
+    });
   }
 
   /// What a running client does while it does not hold the lock.
@@ -291,10 +332,10 @@ class TimelineView {
             }
             is_first = false;
           });
-          draw_faults(canvas, lane, Action::kPause, "picture.paused");
-          draw_faults(canvas, lane, Action::kHang, "picture.hung");
-          draw_faults(canvas, lane, Action::kCrash, "picture.crashed");
-          draw_faults(canvas, lane, Action::kCut, "picture.cut");
+          for (const scenario::ActionInfo& info : scenario::action_table()) {
+            const i18n::Key label = fault_bar_label(info.action);
+            if (!label.empty()) draw_faults(canvas, lane, info.action, label);
+          }
           for (const Rect& plate : locks) {  // Last, because a fault may begin right after the grant.
             canvas.box(plate, 0.3F * u_, hue);
             draw_lock(canvas, plate.center(), u_, {Role::kOnIdentity, hue.identity});
@@ -340,7 +381,7 @@ class TimelineView {
     const auto ends = [&](const trace::Event& event) {
       const auto fault = trace::fault_of(event);
       if (!fault) return false;
-      if (fault->action == Action::kCrash) return fields_[lane].empty() && fault->target == client;
+      if (fault->action == Action::kCrash) return topics_[lane] == LaneTopic::kClient && fault->target == client;
       if (fault->action != scenario::info_of(action).reverse) return false;
       return action == Action::kCut || strikes_client(*fault, client);
     };
@@ -437,7 +478,7 @@ class TimelineView {
   Sheet& sheet_;
   const float u_;
   std::vector<std::string> clients_;  // one for each lane
-  std::vector<std::string> fields_;   // of each lane; empty for the client's own
+  std::vector<LaneTopic> topics_;     // likewise
   float pitch_em_ = 0;
   const float top_em_;
   // On a phone, the label of a session's expiry needs a row of its own.

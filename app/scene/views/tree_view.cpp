@@ -16,7 +16,7 @@ void add_node_fields(Sheet& sheet, const std::string& path, scene::Rect node) {
     const scene::FontSize size = field.pointer.ends_with("/data") ? sheet.bold : sheet.small;
     const scene::Rect rect = {x, node.center().y - 0.8F * sheet.u, sheet.width(field.words, size) + sheet.u,
                               1.6F * sheet.u};
-    sheet.add("field" + field.pointer, rect, {field.pointer}, [&](scene::Canvas& canvas) {
+    sheet.add(region_id(ThingKind::kField, field.pointer.substr(1)), rect, {field.pointer}, [&](scene::Canvas& canvas) {
       canvas.box(rect, rect.h / 2, ink_of(scene::Role::kCard), {ink_of(scene::Role::kAccent), 0.07F * sheet.u});
       canvas.text(rect, field.words, centered(size));
     });

@@ -155,7 +155,7 @@ bool add_watches(Sheet& sheet, const std::vector<QueueNode>& queue,
     const std::vector<scene::Point> way = from == queue.end()
                                               ? way_from_card(sheet, source, with_fields(sheet, target->rect))
                                               : way_along_queue(source, target->rect, share, u);
-    std::string id = "band/watch/" + client;
+    std::string id = region_id(ThingKind::kWatch, client);
     if (sheet.picture.find(id) != nullptr) id += watch.path;
     if (from == queue.end()) sheet.connectors.push_back({id, client, with_fields(sheet, target->rect)});
     sheet.add(id, source, {"/clients/" + client + "/waits_for"}, [&](scene::Canvas& canvas) {
@@ -173,7 +173,7 @@ void add_watch_legend(Sheet& sheet, scene::Rect box, float right) {
   const scene::Rect rect = {box.x + 7.4F * sheet.bold.px, box.y + 0.3F * u, sheet.width(words, sheet.small) + 1.8F * u,
                             1.6F * u};
   if (rect.right() > right) return;
-  sheet.add("band/legend", rect, {}, [&](scene::Canvas& canvas) {
+  sheet.add(region_id(ThingKind::kLegend), rect, {}, [&](scene::Canvas& canvas) {
     const scene::Ink ink = ink_of(scene::Role::kTextDim);
     canvas.line({rect.x + 1.4F * u, rect.center().y}, {rect.x, rect.center().y}, {ink, 0.11F * u}, 0.55F * u);
     canvas.text({rect.x + 1.8F * u, rect.y, rect.w - 1.8F * u, rect.h}, words, {sheet.small, ink});
