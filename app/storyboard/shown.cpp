@@ -18,15 +18,24 @@ std::vector<std::string> pointers_of(const script::Direction& direction) {
   return pointers;
 }
 
+/// Parses the `view` of a lesson's step.
+views::Kind view_named(std::string_view name) {
+  constexpr std::pair<std::string_view, views::Kind> kViews[] = {{"tree", views::Kind::kTree},
+                                                                 {"code", views::Kind::kCode},
+                                                                 {"timeline", views::Kind::kTimeline},
+                                                                 {"servers", views::Kind::kServers}};
+  for (const auto& [word, kind] : kViews) {
+    if (word == name) return kind;
+  }
+  return views::Kind::kStage;
+}
+
 views::VisibleItems things_of(const script::Direction& direction, i18n::Language language) {
-  views::VisibleItems shown = {.pointers = pointers_of(direction),
+  views::VisibleItems shown = {.view = view_named(direction.view),
+                               .pointers = pointers_of(direction),
                                .dimmed = direction.context,
                                .damage = direction.damage.in(language),
                                .benefit = direction.benefit.in(language)};
-  if (direction.view == "tree") shown.view = views::Kind::kTree;
-  if (direction.view == "code") shown.view = views::Kind::kCode;
-  if (direction.view == "timeline") shown.view = views::Kind::kTimeline;
-  if (direction.view == "servers") shown.view = views::Kind::kServers;
   for (const script::Note& note : direction.notes)
     shown.notes.push_back({note.on, note.text.in(language), !course::placeholders_in(note.text).empty()});
   for (const script::CodeLine& line : direction.code) {

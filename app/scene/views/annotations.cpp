@@ -115,7 +115,7 @@ void add_note(Sheet& sheet, const Note& note, const std::function<scene::Rect(sc
   for (const std::string& line : lines) wide = std::max(wide, sheet.width(line, sheet.small));
   const scene::Rect rect = place({wide + u, 1.4F * u * static_cast<float>(lines.size())});
   sheet.add(region_id(ThingKind::kNote, note.on + note.text), rect, std::move(pointers), [&](scene::Canvas& canvas) {
-    canvas.box(rect, 0.7F * u, ink_of(scene::Role::kCard), {ink_of(scene::Role::kAccent), 0.07F * u});
+    canvas.box(rect, 0.7F * u, ink_of(scene::Role::kCard), {ink_of(scene::Role::kAccent), kOutlineEm * u});
     scene::Rect at = {rect.x, rect.y, rect.w, 1.4F * u};
     for (const std::string& line : lines) {
       canvas.text(at, line, centered(sheet.small));
@@ -238,8 +238,8 @@ void add_controls(Sheet& sheet) {
     const scene::Rect rect =
         place_beside(sheet, follows ? sheet.picture.sprites.back() : *owner, {wide + 1.4F * u, high});
     sheet.add(region_id(ThingKind::kTurnControl, std::to_string(index + 1)), rect, {}, [&](scene::Canvas& canvas) {
-      canvas.box(rect, 0.45F * u, ink_of(control.emphasized ? Role::kWarn : Role::kCard),
-                 {ink_of(Role::kWarn), 0.08F * u});
+      canvas.box(rect, kNodeRadiusEm * u, ink_of(control.emphasized ? Role::kWarn : Role::kCard),
+                 {ink_of(Role::kWarn), kStrongOutlineEm * u});
       canvas.text(rect, control.label, centered(sheet.bold, ink_of(control.emphasized ? Role::kCard : Role::kWarn)));
     });
   }

@@ -11,11 +11,73 @@ namespace {
 
 using scene::Role;
 
+/// What a card says of its client.
+enum class CardState : uint8_t {
+  kSilent,
+  kGaveUp,
+  kHoldingAll,
+  kNeedsNext,
+  kLost,
+  kReleasing,
+  kHolding,
+  kWoken,
+  kWaiting,
+  kAsking,
+  kUnsure,
+  kFailed,
+  kUsing,
+  kIdle,
+  kWorking,
+  kUnlocked,
+  kDone,
+  // The rest replace some of the above for particular recipes.
+  kConsole,
+  kPermit,
+  kAskingPermit,
+  kReading,
+  kLeading,
+  kCandidate,
+  kUnsureLeader,
+  kNotLeader,
+};
+
 /// A client's state in its own words, and a shorter form for a narrow card.
 struct CardWords {
   i18n::Key full = {};
   i18n::Key brief = {};
+  i18n::Key phone_brief = {};  ///< of a passing state, which has no `brief`
 };
+
+CardWords card_words(CardState state) {
+  switch (state) {
+    case CardState::kSilent: break;
+    case CardState::kGaveUp: return {"picture.client.gave_up", "picture.client.gave_up_brief"};
+    case CardState::kHoldingAll: return {"picture.client.holding_all", "picture.client.working_brief"};
+    case CardState::kNeedsNext: return {"picture.client.needs", "picture.client.needs_brief"};
+    case CardState::kLost: return {"picture.client.lost", "picture.client.lost_brief"};
+    case CardState::kReleasing: return {"picture.client.releasing", "scene.state_leaving"};
+    case CardState::kHolding: return {"picture.client.holding"};
+    case CardState::kWoken: return {"picture.client.woken", "picture.client.woken_brief"};
+    case CardState::kWaiting: return {"picture.client.waiting", "picture.client.waiting_brief"};
+    case CardState::kAsking: return {"picture.client.asking", {}, "picture.client.needs_brief"};
+    case CardState::kUnsure: return {"picture.client.unsure", "picture.client.unsure_brief"};
+    case CardState::kFailed: return {"picture.client.failed", "picture.client.failed_brief"};
+    case CardState::kUsing: return {"picture.client.using", "picture.client.using_brief"};
+    case CardState::kIdle: return {"picture.client.idle", {}, "picture.client.idle_brief"};
+    case CardState::kWorking: return {"picture.client.working", "picture.client.working_brief"};
+    case CardState::kUnlocked: return {"picture.client.unlocked", "picture.client.working_brief"};
+    case CardState::kDone: return {"picture.client.done", "picture.client.done_brief"};
+    case CardState::kConsole: return {"picture.client.console", "picture.client.console_brief"};
+    case CardState::kPermit: return {"picture.client.permit"};
+    case CardState::kAskingPermit: return {"picture.client.asking_permit", {}, "picture.client.needs_brief"};
+    case CardState::kReading: return {"picture.client.reading", {}, "picture.client.reading_brief"};
+    case CardState::kLeading: return {"picture.client.leading"};
+    case CardState::kCandidate: return {"picture.client.candidate", {}, "picture.client.candidate_brief"};
+    case CardState::kUnsureLeader: return {"picture.client.unsure_leader", "picture.client.unsure_brief"};
+    case CardState::kNotLeader: return {"picture.client.not_leader", "picture.client.lost_brief"};
+  }
+  return {};
+}
 
 /// It is deleting its node without having held the lock.
 bool is_giving_up(const Sheet& sheet, const std::string& client, const trace::ClientRow& row) {
@@ -55,73 +117,65 @@ bool is_idle_worker(const Sheet& sheet, const std::string& client) {
          std::none_of(snapshot.tasks.begin(), snapshot.tasks.end(), is_own);
 }
 
-CardWords card_words(const Sheet& sheet, const std::string& client, const trace::ClientRow& row) {
+CardState card_state(const Sheet& sheet, const std::string& client, const trace::ClientRow& row) {
   using trace::Belief;
-  if (row.process == trace::Process::kNotStarted || row.process == trace::Process::kCrashed) return {};
-  if (is_giving_up(sheet, client, row)) return {"picture.client.gave_up", "picture.client.gave_up_brief"};
+  if (row.process == trace::Process::kNotStarted || row.process == trace::Process::kCrashed) return CardState::kSilent;
+  if (is_giving_up(sheet, client, row)) return CardState::kGaveUp;
   const bool has_several = trace::locks_of(row, {}).size() > 1;
-  if (has_several && row.belief == Belief::kHolding)
-    return {"picture.client.holding_all", "picture.client.working_brief"};
-  if (has_several && row.belief == Belief::kAcquiring) return {"picture.client.needs", "picture.client.needs_brief"};
-  if (row.belief == Belief::kSuspended && row.connection == trace::Connection::kExpired)
-    return {"picture.client.lost", "picture.client.lost_brief"};
+  if (has_several && row.belief == Belief::kHolding) return CardState::kHoldingAll;
+  if (has_several && row.belief == Belief::kAcquiring) return CardState::kNeedsNext;
+  if (row.belief == Belief::kSuspended && row.connection == trace::Connection::kExpired) return CardState::kLost;
   if (row.belief == Belief::kReleasing && scene::is_blocked(sheet.moment.snapshot, row.server, client))
-    return {"picture.client.releasing", "scene.state_leaving"};
-  if (shows_lock(sheet, row)) return {"picture.client.holding", {}};
+    return CardState::kReleasing;
+  if (shows_lock(sheet, row)) return CardState::kHolding;
   switch (row.belief) {
     case Belief::kAcquiring:
     case Belief::kWaiting:
       if (row.process == trace::Process::kRunning && was_woken(sheet, client) && !sleeps_on(sheet, client, row))
-        return {"picture.client.woken", "picture.client.woken_brief"};
-      if (row.belief == Belief::kWaiting) return {"picture.client.waiting", "picture.client.waiting_brief"};
-      return {"picture.client.asking", {}};
-    case Belief::kSuspended: return {"picture.client.unsure", "picture.client.unsure_brief"};
-    case Belief::kLost: return {"picture.client.lost", "picture.client.lost_brief"};
+        return CardState::kWoken;
+      if (row.belief == Belief::kWaiting) return CardState::kWaiting;
+      return CardState::kAsking;
+    case Belief::kSuspended: return CardState::kUnsure;
+    case Belief::kLost: return CardState::kLost;
     case Belief::kTimedOut:
-    case Belief::kCancelled: return {"picture.client.gave_up", "picture.client.gave_up_brief"};
-    case Belief::kFailed: return {"picture.client.failed", "picture.client.failed_brief"};
-    case Belief::kFollowing: return {"picture.client.using", "picture.client.using_brief"};
-    case Belief::kWorking:
-      return is_idle_worker(sheet, client) ? CardWords{"picture.client.idle", {}}
-                                           : CardWords{"picture.client.working", "picture.client.working_brief"};
+    case Belief::kCancelled: return CardState::kGaveUp;
+    case Belief::kFailed: return CardState::kFailed;
+    case Belief::kFollowing: return CardState::kUsing;
+    case Belief::kWorking: return is_idle_worker(sheet, client) ? CardState::kIdle : CardState::kWorking;
     case Belief::kReleasing:
       if (row.at_line || row.process != trace::Process::kRunning || uses_redis(sheet.moment.snapshot))
-        return {"picture.client.releasing", "scene.state_leaving"};
+        return CardState::kReleasing;
       [[fallthrough]];
     case Belief::kReleased:
-      if (row.works || row.call_site == trace::CallSite::kUncommitted)
-        return {"picture.client.unlocked", "picture.client.working_brief"};
+      if (row.works || row.call_site == trace::CallSite::kUncommitted) return CardState::kUnlocked;
       [[fallthrough]];
-    case Belief::kDone: return {"picture.client.done", "picture.client.done_brief"};
-    default: return row.works ? CardWords{"picture.client.working", "picture.client.working_brief"} : CardWords{};
+    case Belief::kDone: return CardState::kDone;
+    default: return row.works ? CardState::kWorking : CardState::kSilent;
   }
 }
 
 /// A leader and the holder of a permit do not speak of a lock.
-CardWords in_role(CardWords words, const recipes::Traits& traits) {
-  if (traits.is_console) return {"picture.client.console", "picture.client.console_brief"};
-  if (traits.counts_permits && words.full == "picture.client.holding") return {"picture.client.permit", {}};
-  if (traits.counts_permits && words.full == "picture.client.asking") return {"picture.client.asking_permit", {}};
-  if (traits.follows && (words.full == "picture.client.asking" || words.full == "picture.client.woken"))
-    return {"picture.client.reading", {}};
-  if (!traits.elects) return words;
-  if (words.full == "picture.client.holding") words.full = "picture.client.leading";
-  if (words.full == "picture.client.asking") words.full = "picture.client.candidate";
-  if (words.full == "picture.client.unsure") words.full = "picture.client.unsure_leader";
-  if (words.full == "picture.client.lost") words.full = "picture.client.not_leader";
-  return words;
+CardState in_role(CardState state, const recipes::Traits& traits) {
+  if (traits.is_console) return CardState::kConsole;
+  if (traits.counts_permits && state == CardState::kHolding) return CardState::kPermit;
+  if (traits.counts_permits && state == CardState::kAsking) return CardState::kAskingPermit;
+  if (traits.follows && (state == CardState::kAsking || state == CardState::kWoken)) return CardState::kReading;
+  if (!traits.elects) return state;
+  switch (state) {
+    case CardState::kHolding: return CardState::kLeading;
+    case CardState::kAsking: return CardState::kCandidate;
+    case CardState::kUnsure: return CardState::kUnsureLeader;
+    case CardState::kLost: return CardState::kNotLeader;
+    default: return state;
+  }
 }
 
-/// Elsewhere only crowded cards are narrow, and they leave out these passing states. On a phone most cards are narrow,
+/// Elsewhere only crowded cards are narrow, and they leave out the passing states. On a phone most cards are narrow,
 /// so only those that are too narrow for any word leave them out.
 CardWords for_screen(CardWords words, const Look& look, float card_width) {
   constexpr float kWordEm = 3;
   if (!look.on_phone() || card_width < kWordEm * look.least_px) return words;
-  if (words.full == "picture.client.asking" || words.full == "picture.client.asking_permit")
-    words.brief = "picture.client.needs_brief";
-  if (words.full == "picture.client.candidate") words.brief = "picture.client.candidate_brief";
-  if (words.full == "picture.client.idle") words.brief = "picture.client.idle_brief";
-  if (words.full == "picture.client.reading") words.brief = "picture.client.reading_brief";
+  if (words.brief.empty()) words.brief = words.phone_brief;
   return words;
 }
 
@@ -143,9 +197,15 @@ std::string card_subject(const Sheet& sheet, const std::string& client, const tr
   return std::string(zk::name_in(locks[std::min(static_cast<size_t>(row.locks_held), locks.size() - 1)]));
 }
 
-std::string narrow_mark(const Sheet& sheet, const CardWords& words) {
-  if (words.brief == "picture.client.working_brief") return sheet.say("picture.client.busy");
-  return words.brief == "picture.client.unsure_brief" ? "?" : "";
+std::string narrow_mark(const Sheet& sheet, CardState state) {
+  switch (state) {
+    case CardState::kHoldingAll:
+    case CardState::kWorking:
+    case CardState::kUnlocked: return sheet.say("picture.client.busy");
+    case CardState::kUnsure:
+    case CardState::kUnsureLeader: return "?";
+    default: return "";
+  }
 }
 
 /// On a phone, the mark replaces a word that is too wide for its card.
@@ -181,10 +241,10 @@ void add_card(Sheet& sheet, const std::string& client, scene::Rect rect) {
   const bool believes = shows_lock(sheet, *row) && !is_giving_up(sheet, client, *row);
   const bool is_wrong =
       trace::danger_of(sheet.moment.snapshot, sheet.moment.run.lock_path(), client) == trace::Danger::kDangerous;
-  const CardWords words =
-      for_screen(in_role(card_words(sheet, client, *row), traits_in(sheet.moment.run, client)), sheet.look, rect.w);
+  const CardState state = in_role(card_state(sheet, client, *row), traits_in(sheet.moment.run, client));
+  const CardWords words = for_screen(card_words(state), sheet.look, rect.w);
   const std::string needed = card_subject(sheet, client, *row);
-  const bool is_woken = words.full == "picture.client.woken";
+  const bool is_woken = state == CardState::kWoken;
   const bool roomy = rect.w >= 7.5F * u;
   const i18n::Key stopped = stopped_word(row->process);
   const std::string pointer = "/clients/" + client;
@@ -208,8 +268,8 @@ void add_card(Sheet& sheet, const std::string& client, scene::Rect rect) {
   sheet.add(
       region_id(ThingKind::kClient, client), rect, {pointer, pointer + "/belief", pointer + "/process", "/clients"},
       [&](scene::Canvas& canvas) {
-        canvas.box(rect, 0.55F * u, fill,
-                   {frame, (believes || is_woken ? 0.14F : 0.07F) * u,
+        canvas.box(rect, kCardRadiusEm * u, fill,
+                   {frame, (believes || is_woken ? 2 * kOutlineEm : kOutlineEm) * u,
                     runs ? scene::LineStyle::kSolid : scene::LineStyle::kDashed});
         const std::string name = word_or_mark(sheet, client, client.substr(0, 2), rect.w - 0.7F * u);
         const float half_name = std::max(0.9F * u, sheet.width(name, sheet.bold) / 2 + 0.35F * u);
@@ -238,9 +298,9 @@ void add_card(Sheet& sheet, const std::string& client, scene::Rect rect) {
         }
         if (believes && (roomy || runs)) draw_lock(canvas, lock, 1.3F * u, frame);
         // In a long queue, waiting is what nearly everyone does.
-        const bool says_nothing = rect.w < 5 * u && words.full == "picture.client.waiting";
+        const bool says_nothing = rect.w < 5 * u && state == CardState::kWaiting;
         if (roomy || !runs || believes || says_nothing || words.brief.empty()) return;
-        const std::string word = word_or_mark(sheet, sheet.say(words.brief, needed), narrow_mark(sheet, words), line.w);
+        const std::string word = word_or_mark(sheet, sheet.say(words.brief, needed), narrow_mark(sheet, state), line.w);
         canvas.text(place_of_word(sheet, word, rect, line), word, centered(sheet.small, ink_of(text)));
       });
 }

@@ -265,8 +265,8 @@ float add_chip(Sheet& sheet, const std::string& client, scene::Rect card) {
                             card.bottom() + 0.4F * u, wide,
                             (0.4F + line_em * static_cast<float>(details.lines.size())) * u};
   sheet.add(region_id(ThingKind::kClientChip, client), rect, details.pointers, [&](scene::Canvas& canvas) {
-    canvas.box(rect, 0.6F * u, ink_of(scene::Role::kCard),
-               {{scene::Role::kIdentity, sheet.identity(client)}, 0.07F * u});
+    canvas.box(rect, kFrameRadiusEm * u, ink_of(scene::Role::kCard),
+               {{scene::Role::kIdentity, sheet.identity(client)}, kOutlineEm * u});
     scene::Rect at = {rect.x, rect.y + 0.2F * u, rect.w, line_em * u};
     for (const auto& line : details.lines) {
       canvas.text(at, line.text, centered(sheet.small, ink_of(line.role)));

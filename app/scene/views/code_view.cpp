@@ -162,7 +162,8 @@ class CodeView {
     const Rect panel = sheet_.row(x, wide, corner.y, tops.back() - corner.y + 0.3F);
     bottom_em_ = std::max(bottom_em_, corner.y + panel.h / u_);
     sheet_.add(region_id(panel_kind), panel, {}, [&](scene::Canvas& canvas) {
-      canvas.box(panel, 0.55F * u_, ink_of(Role::kPanel), {{Role::kIdentity, sheet_.identity(client_)}, 0.07F * u_});
+      canvas.box(panel, kCardRadiusEm * u_, ink_of(Role::kPanel),
+                 {{Role::kIdentity, sheet_.identity(client_)}, kOutlineEm * u_});
       if (!shares_row)
         canvas.text(sheet_.row(x + 0.7F * u_, wide - u_, corner.y + 0.3F, line_em_), heading, {sheet_.bold});
     });
@@ -215,8 +216,8 @@ class CodeView {
     const bool is_stopped =
         !line.on_event_thread && (row_.process == trace::Process::kPaused || row_.process == trace::Process::kHung);
     sheet_.add(id, rect, {"/clients/" + client_ + "/line"}, [&](scene::Canvas& canvas) {
-      canvas.box(rect, 0.3F * u_, ink_of(line.diff == Diff::kAdded ? Role::kOkWash : Role::kWarnWash),
-                 {ink_of(Role::kWarn), 0.07F * u_});
+      canvas.box(rect, kPlateRadiusEm * u_, ink_of(line.diff == Diff::kAdded ? Role::kOkWash : Role::kWarnWash),
+                 {ink_of(Role::kWarn), kOutlineEm * u_});
       const std::string words = sheet_.say("picture.code.stopped");
       const float wide = sheet_.width(words, sheet_.small) + 0.4F * u_;
       // The card says so too, if there is no room here.

@@ -132,7 +132,7 @@ scene::Rect draw_pill(const Sheet& sheet, scene::Canvas& canvas, scene::Point ce
   const float wide = sheet.width(text, sheet.small) + sheet.u;
   const float x = std::max(0.0F, std::min(center.x - wide / 2, sheet.look.size.w - wide));
   const scene::Rect rect = {x, center.y - 0.8F * sheet.u, wide, 1.6F * sheet.u};
-  canvas.box(rect, rect.h / 2, ink_of(Role::kCard), {frame, 0.07F * sheet.u});
+  canvas.box(rect, rect.h / 2, ink_of(Role::kCard), {frame, kOutlineEm * sheet.u});
   canvas.text(rect, text, centered(sheet.small));
   return rect;
 }
@@ -181,14 +181,14 @@ void add_zookeeper(Sheet& sheet, scene::Rect rect, std::vector<std::string> poin
   const scene::Rect title = {rect.x + 0.7F * u, rect.y + 0.3F * u, 6 * sheet.bold.px, 1.6F * u};
   sheet.add(kZooKeeperSprite, rect, std::move(pointers), [&](scene::Canvas& canvas) {
     if (process == trace::Process::kRunning) {
-      canvas.box(rect, 0.6F * u, ink_of(Role::kPanel), {ink_of(Role::kLine), 0.06F * u});
+      canvas.box(rect, kFrameRadiusEm * u, ink_of(Role::kPanel), {ink_of(Role::kLine), kHairlineEm * u});
       canvas.text(title, "ZooKeeper", {sheet.bold, ink_of(Role::kTextDim)});
       return;
     }
     const bool has_crashed = process == trace::Process::kCrashed;
     const scene::Ink ink = ink_of(has_crashed ? Role::kDanger : Role::kWarn);
-    canvas.box(rect, 0.6F * u, ink_of(has_crashed ? Role::kDangerWash : Role::kWarnWash),
-               {ink, 0.1F * u, scene::LineStyle::kDashed});
+    canvas.box(rect, kFrameRadiusEm * u, ink_of(has_crashed ? Role::kDangerWash : Role::kWarnWash),
+               {ink, kWireEm * u, scene::LineStyle::kDashed});
     canvas.text(title, "ZK " + sheet.say(has_crashed ? "picture.crashed" : "picture.paused"), {sheet.bold, ink});
   });
 }

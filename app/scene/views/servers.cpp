@@ -27,7 +27,7 @@ class ServerCard {
   void draw() {
     const bool runs = row_.process == trace::Process::kRunning;
     const bool leads = runs && row_.role == trace::ServerRole::kLeading;
-    canvas_.box(rect_, 0.55F * u_, ink_of(runs ? Role::kPanel : Role::kBackground),
+    canvas_.box(rect_, kCardRadiusEm * u_, ink_of(runs ? Role::kPanel : Role::kBackground),
                 {ink_of(leads ? Role::kAccent : Role::kTextDim), (leads ? 0.16F : 0.06F) * u_,
                  runs ? scene::LineStyle::kSolid : scene::LineStyle::kDashed});
     draw_title(!runs ? Role::kDanger : leads ? Role::kAccent : row_.serving ? Role::kText : Role::kWarn);
@@ -98,7 +98,7 @@ class ServerCard {
     }
     const scene::Ink hue = {Role::kIdentity, sheet_.identity(key->owner)};
     const Rect plate = plate_in(next(1.9F), 0.1F);
-    canvas_.box(plate, 0.4F * u_, {Role::kIdentityWash, hue.identity}, {hue, 0.1F * u_});
+    canvas_.box(plate, 0.4F * u_, {Role::kIdentityWash, hue.identity}, {hue, kWireEm * u_});
     const std::string whose = sheet_.say("picture.key.of", key->owner);
     canvas_.text(plate, canvas_.first_fitting({whose, key->owner}, sheet_.bold, plate.w), centered(sheet_.bold));
     if (key->expires_us < 0) return line(sheet_.say("picture.key.no_ttl"), Role::kWarn);
@@ -170,8 +170,8 @@ class ServerCard {
       const scene::EntryState state = entry.states[place_];
       const Rect plate = plate_in(next(row_em), 0.08F);
       const scene::Ink ink = ink_of(kRoles[static_cast<size_t>(state)]);
-      canvas_.box(plate, 0.3F * u_, ink_of(state == scene::EntryState::kMissing ? Role::kPanel : Role::kCard),
-                  {ink, 0.07F * u_,
+      canvas_.box(plate, kPlateRadiusEm * u_, ink_of(state == scene::EntryState::kMissing ? Role::kPanel : Role::kCard),
+                  {ink, kOutlineEm * u_,
                    state == scene::EntryState::kCommitted ? scene::LineStyle::kSolid : scene::LineStyle::kDashed});
       if (state == scene::EntryState::kMissing && index + kEntries == entries.size() && row_.logged < entry.zxid)
         canvas_.text(plate, sheet_.say("picture.log.ends", scene::short_zxid(row_.logged)),

@@ -95,6 +95,16 @@ constexpr float kLargeScale = 2.4F;
 /// Likewise of `Sheet::small`, unless Look::least_px is larger.
 constexpr float kSmallScale = 0.86F;
 
+// The strokes and corners that the views share, in multiples of the text size.
+constexpr float kHairlineEm = 0.06F;
+constexpr float kOutlineEm = 0.07F;
+constexpr float kStrongOutlineEm = 0.08F;
+constexpr float kWireEm = 0.1F;
+constexpr float kPlateRadiusEm = 0.3F;  ///< also of bars
+constexpr float kNodeRadiusEm = 0.45F;
+constexpr float kCardRadiusEm = 0.55F;
+constexpr float kFrameRadiusEm = 0.6F;  ///< around ZooKeeper and the tasks
+
 inline scene::Ink ink_of(scene::Role role) { return {.role = role}; }
 inline scene::TextStyle centered(scene::FontSize size, scene::Ink ink = {}) {
   return {size, ink, scene::Align::kCenter};

@@ -131,7 +131,7 @@ void add_count_bar(Sheet& sheet, const SliderView& view, size_t index, float top
       region_id(ThingKind::kCount, std::to_string(index + 1)), rect, sheet.shown.pointers, [&](scene::Canvas& canvas) {
         const scene::Ink ink = ink_of(view.bars.size() == 1 ? Role::kAccent : is_larger ? Role::kDanger : Role::kOk);
         canvas.text({rect.x, rect.y, rect.w, 1.5F * u}, bar.label, {sheet.body});
-        canvas.box({rect.x, rect.y + 2.1F * u, wide, 2.2F * u}, 0.3F * u, ink);
+        canvas.box({rect.x, rect.y + 2.1F * u, wide, 2.2F * u}, kPlateRadiusEm * u, ink);
         canvas.text({rect.x + wide + 0.6F * u, rect.y + 1.6F * u, rect.w - wide - 0.6F * u, 3.2F * u},
                     std::to_string(bar.count), {sheet.large, ink});
       });

@@ -159,26 +159,25 @@ class StageView {
       to.x = std::clamp(from.x, own->rect.x + 0.3F * own->rect.w, own->rect.x + 0.7F * own->rect.w);
       pointers.push_back("/clients/" + client + "/server");
     }
-    sheet_.add("band" + pointers.front(), {from.x - u_, from.y, 2 * u_, to.y - from.y}, pointers,
-               [&](scene::Canvas& canvas) {
-                 if (faulty == nullptr)
-                   return canvas.path({from, to}, {{Role::kIdentity, sheet_.identity(client)}, 0.1F * u_}, 0.4F * u_);
-                 const scene::Ink ink = ink_of(faulty->cut ? Role::kDanger : Role::kWarn);
-                 const scene::Stroke dotted = {ink, 0.1F * u_, scene::LineStyle::kDotted};
-                 // Several wires can meet at one server, so there the client's chip has the words.
-                 if (shown_.is_steady && shown_.view == Kind::kServers)
-                   return canvas.path({from, to}, dotted, 0.4F * u_);
-                 const std::string words = sheet_.say(link_fault(snapshot_, *faulty));
-                 const float wide = sheet_.width(words, sheet_.small) + 0.6F * u_;
-                 const Rect plate = {to.x + 0.17F * (from.x - to.x) - wide / 2, to.y - 1.55F * u_, wide, 1.25F * u_};
-                 canvas.path({from, {plate.center().x, plate.y}}, dotted, 0.4F * u_);
-                 canvas.path({{plate.center().x, plate.bottom()}, to}, dotted, 0);
-                 target = plate;
-                 canvas.box(plate, 0.3F * u_, ink_of(Role::kBackground), {ink, 0.07F * u_});
-                 canvas.text(plate, words, centered(sheet_.small, ink));
-                 if (faulty->cut && top_em_ == 0)
-                   canvas.cross({from.x + 0.2F * (to.x - from.x), from.y + 1.2F * u_}, 1.1F * u_, {ink, 0.18F * u_});
-               });
+    sheet_.add(
+        "band" + pointers.front(), {from.x - u_, from.y, 2 * u_, to.y - from.y}, pointers, [&](scene::Canvas& canvas) {
+          if (faulty == nullptr)
+            return canvas.path({from, to}, {{Role::kIdentity, sheet_.identity(client)}, kWireEm * u_}, 0.4F * u_);
+          const scene::Ink ink = ink_of(faulty->cut ? Role::kDanger : Role::kWarn);
+          const scene::Stroke dotted = {ink, kWireEm * u_, scene::LineStyle::kDotted};
+          // Several wires can meet at one server, so there the client's chip has the words.
+          if (shown_.is_steady && shown_.view == Kind::kServers) return canvas.path({from, to}, dotted, 0.4F * u_);
+          const std::string words = sheet_.say(link_fault(snapshot_, *faulty));
+          const float wide = sheet_.width(words, sheet_.small) + 0.6F * u_;
+          const Rect plate = {to.x + 0.17F * (from.x - to.x) - wide / 2, to.y - 1.55F * u_, wide, 1.25F * u_};
+          canvas.path({from, {plate.center().x, plate.y}}, dotted, 0.4F * u_);
+          canvas.path({{plate.center().x, plate.bottom()}, to}, dotted, 0);
+          target = plate;
+          canvas.box(plate, kPlateRadiusEm * u_, ink_of(Role::kBackground), {ink, kOutlineEm * u_});
+          canvas.text(plate, words, centered(sheet_.small, ink));
+          if (faulty->cut && top_em_ == 0)
+            canvas.cross({from.x + 0.2F * (to.x - from.x), from.y + 1.2F * u_}, 1.1F * u_, {ink, 0.18F * u_});
+        });
     sheet_.connectors.push_back({"band" + pointers.front(), client, target});
   }
 

@@ -19,7 +19,7 @@ void add_task_panel(Sheet& sheet, const char* id, i18n::Key title, scene::Rect r
   const float pitch = std::min(1.7F * u, (rect.h - 2.3F * u) / static_cast<float>(lines.size()));
   rect.h = 2.3F * u + pitch * static_cast<float>(lines.size());
   sheet.add(id, rect, std::move(pointers), [&](scene::Canvas& canvas) {
-    canvas.box(rect, 0.6F * u, ink_of(Role::kPanel), {ink_of(Role::kLine), 0.08F * u});
+    canvas.box(rect, kFrameRadiusEm * u, ink_of(Role::kPanel), {ink_of(Role::kLine), kStrongOutlineEm * u});
     canvas.text({rect.x, rect.y + 0.3F * u, rect.w, 1.6F * u}, sheet.say(title),
                 centered(sheet.bold, ink_of(Role::kTextDim)));
     scene::Rect at = {rect.x + 0.6F * u, rect.y + 2 * u, rect.w - 0.8F * u, pitch};

@@ -148,9 +148,9 @@ class TimelineView {
     float y = all.y + (sheet_.shown.has_any("/resources/") ? 0.6F : -0.3F) * u_;
     if (sheet_.look.on_phone()) y = std::max(y, all.bottom() + (0.2F - pitch_em_) * u_);  // below the last lane
     sheet_.add(region_id(ThingKind::kTimeAxis), all, {"/time_us"}, [&](scene::Canvas& canvas) {
-      canvas.line({all.x, y}, {all.right(), y}, {ink_of(Role::kTextDim), 0.06F * u_});
+      canvas.line({all.x, y}, {all.right(), y}, {ink_of(Role::kTextDim), kHairlineEm * u_});
       for (TimeUs time_us = 0; time_us <= end_us_; time_us += step_us) {
-        canvas.line({x_of(time_us), y - 0.25F * u_}, {x_of(time_us), y}, {ink_of(Role::kTextDim), 0.06F * u_});
+        canvas.line({x_of(time_us), y - 0.25F * u_}, {x_of(time_us), y}, {ink_of(Role::kTextDim), kHairlineEm * u_});
         canvas.text({x_of(time_us) - 2 * u_, y, 4 * u_, 1.2F * u_}, seconds_text(time_us, sheet_.look.language),
                     centered(sheet_.small, ink_of(Role::kTextDim)));
       }
@@ -218,8 +218,8 @@ class TimelineView {
       if (!words.empty() && bar.w > 0) {
         const bool warns =
             topics_[lane] == LaneTopic::kConnection && words != sheet_.say("picture.connection.connected");
-        canvas.box(bar, 0.3F * u_, ink_of(warns ? Role::kWarnWash : Role::kCard),
-                   {{warns ? Role::kWarn : Role::kIdentity, sheet_.identity(clients_[lane])}, 0.06F * u_});
+        canvas.box(bar, kPlateRadiusEm * u_, ink_of(warns ? Role::kWarnWash : Role::kCard),
+                   {{warns ? Role::kWarn : Role::kIdentity, sheet_.identity(clients_[lane])}, kHairlineEm * u_});
         label_state(canvas, lane, bar, words, warns, free_x);
       }
       words = std::move(next);
@@ -293,7 +293,8 @@ class TimelineView {
     sheet_.add(
         region_id(ThingKind::kLane, client), all,
         {"/clients/" + client, "/clients", "/clients/" + client + "/waits_for"}, [&](scene::Canvas& canvas) {
-          canvas.line({all.x, all.center().y}, {all.right(), all.center().y}, {ink_of(Role::kLine), 0.08F * u_});
+          canvas.line({all.x, all.center().y}, {all.right(), all.center().y},
+                      {ink_of(Role::kLine), kStrongOutlineEm * u_});
           draw_name(sheet_, canvas, {all.x - 2 * u_, all.center().y}, client);
           const bool with_waits = sheet_.shown.has("/clients/" + client + "/waits_for");
           if (with_waits || traits_in(sheet_.moment.run, client).follows)
@@ -324,7 +325,7 @@ class TimelineView {
                     [&](const trace::Event& first, TimeUs to_us) { draw_partial_hold(canvas, lane, first, to_us); });
           each_span(completes, lets_go, [&](const trace::Event& first, TimeUs to_us) {
             const Rect bar = lane_rect(lane, first.time_us, to_us);
-            canvas.box(bar, 0.3F * u_, hue);
+            canvas.box(bar, kPlateRadiusEm * u_, hue);
             if (bar.w > 1.3F * u_ || (first.time_us == now_us_ && is_first)) {
               locks.push_back({bar.x, bar.y, 1.3F * u_, bar.h});
             } else if (is_first) {  // A plate would make the hold look longer.
@@ -337,7 +338,7 @@ class TimelineView {
             if (!label.empty()) draw_faults(canvas, lane, info.action, label);
           }
           for (const Rect& plate : locks) {  // Last, because a fault may begin right after the grant.
-            canvas.box(plate, 0.3F * u_, hue);
+            canvas.box(plate, kPlateRadiusEm * u_, hue);
             draw_lock(canvas, plate.center(), u_, {Role::kOnIdentity, hue.identity});
           }
         });
@@ -363,8 +364,8 @@ class TimelineView {
                                                           [&](const auto& wait) { return wait.client == first.lane; });
     const int32_t identity = sheet_.identity(first.lane);
     const Rect bar = lane_rect(lane, first.time_us, to_us);
-    canvas.box(bar, 0.3F * u_, {is_stuck ? Role::kDangerWash : Role::kIdentityWash, identity},
-               {{is_stuck ? Role::kDanger : Role::kIdentity, identity}, 0.08F * u_});
+    canvas.box(bar, kPlateRadiusEm * u_, {is_stuck ? Role::kDangerWash : Role::kIdentityWash, identity},
+               {{is_stuck ? Role::kDanger : Role::kIdentity, identity}, kStrongOutlineEm * u_});
     const std::string words =
         sheet_.say(is_stuck ? "picture.partial_hold.stuck" : "picture.partial_hold", zk::name_in(first.data.path));
     if (sheet_.width(words, sheet_.small) < bar.w) canvas.text(bar, words, centered(sheet_.small));
@@ -389,8 +390,8 @@ class TimelineView {
       Rect bar = lane_rect(lane, first.time_us, to_us).inset(0.15F * u_);
       const float high = std::min(bar.h, 1.4F * sheet_.small.px);  // A hold stays visible behind it.
       bar = {bar.x, bar.center().y - high / 2, bar.w, high};
-      canvas.box({bar.x, bar.y, std::max(bar.w, 0.2F * u_), bar.h}, 0.3F * u_, ink_of(Role::kWarnWash),
-                 {ink_of(Role::kWarn), 0.08F * u_});
+      canvas.box({bar.x, bar.y, std::max(bar.w, 0.2F * u_), bar.h}, kPlateRadiusEm * u_, ink_of(Role::kWarnWash),
+                 {ink_of(Role::kWarn), kStrongOutlineEm * u_});
       const std::string words = sheet_.say(name);
       const float wide = sheet_.width(words, sheet_.small);
       const Rect above = {bar.x, bar.y - 1.3F * u_, wide, u_};
@@ -411,7 +412,7 @@ class TimelineView {
     sheet_.add(region_id(ThingKind::kSession, id), rect, {"/sessions/" + id}, [&](scene::Canvas& canvas) {
       if (session.life != trace::SessionLife::kExpired) return;
       canvas.line({x, rect.bottom()}, {x, lane_rect(clients_.size(), 0, 0).y - 0.6F * u_},
-                  {ink_of(Role::kText), 0.08F * u_, scene::LineStyle::kDashed});
+                  {ink_of(Role::kText), kStrongOutlineEm * u_, scene::LineStyle::kDashed});
       canvas.text(rect, words, centered(sheet_.small));
     });
   }
@@ -428,7 +429,7 @@ class TimelineView {
       if (row.accepted || lane == clients_.size()) continue;
       const scene::Point end = {x_of(row.time_us), strip.y - 0.45F * u_};
       canvas.line({end.x, lane_rect(lane, 0, 0).bottom()}, end,
-                  {ink_of(Role::kWarn), 0.1F * u_, scene::LineStyle::kDashed});
+                  {ink_of(Role::kWarn), kWireEm * u_, scene::LineStyle::kDashed});
       canvas.cross(end, 0.7F * u_, {ink_of(Role::kWarn), 0.16F * u_});
     }
   }
@@ -462,9 +463,9 @@ class TimelineView {
         const scene::Ink hue =
             write.stale ? ink_of(Role::kDanger) : scene::Ink{Role::kIdentity, sheet_.identity(write.client)};
         canvas.box(bar, 0.2F * u_, ink_of(write.stale ? Role::kDangerWash : Role::kCard),
-                   {i == 0 ? ink_of(Role::kLine) : hue, 0.07F * u_});
+                   {i == 0 ? ink_of(Role::kLine) : hue, kOutlineEm * u_});
         if (lane < clients_.size())
-          canvas.line({bar.x, lane_rect(lane, 0, 0).bottom()}, {bar.x, bar.y}, {hue, 0.1F * u_}, 0.5F * u_);
+          canvas.line({bar.x, lane_rect(lane, 0, 0).bottom()}, {bar.x, bar.y}, {hue, kWireEm * u_}, 0.5F * u_);
         const std::string value = std::to_string(write.value);
         const float wide = sheet_.width(value, sheet_.bold) + 0.3F * u_;
         const Rect below = {std::max(free_x, bar.center().x - wide / 2), bar.bottom(), wide, 1.4F * u_};

@@ -17,7 +17,7 @@ void add_node_fields(Sheet& sheet, const std::string& path, scene::Rect node) {
     const scene::Rect rect = {x, node.center().y - 0.8F * sheet.u, sheet.width(field.words, size) + sheet.u,
                               1.6F * sheet.u};
     sheet.add(region_id(ThingKind::kField, field.pointer.substr(1)), rect, {field.pointer}, [&](scene::Canvas& canvas) {
-      canvas.box(rect, rect.h / 2, ink_of(scene::Role::kCard), {ink_of(scene::Role::kAccent), 0.07F * sheet.u});
+      canvas.box(rect, rect.h / 2, ink_of(scene::Role::kCard), {ink_of(scene::Role::kAccent), kOutlineEm * sheet.u});
       canvas.text(rect, field.words, centered(size));
     });
     x = rect.right() + 0.4F * sheet.u;
@@ -72,15 +72,15 @@ void add_tree(Sheet& sheet, scene::Rect box) {
     if (const Sprite* parent = sheet.picture.find(region_id(ThingKind::kZnode, path.substr(0, path.rfind('/'))))) {
       const scene::Point from = {parent->rect.x + 0.7F * u, parent->rect.bottom()};
       sheet.add("band/edge" + path, rect, {}, [&](scene::Canvas& canvas) {
-        canvas.path({from, {from.x, rect.center().y}, {rect.x, rect.center().y}}, {ink_of(Role::kTextDim), 0.08F * u},
-                    0);
+        canvas.path({from, {from.x, rect.center().y}, {rect.x, rect.center().y}},
+                    {ink_of(Role::kTextDim), kStrongOutlineEm * u}, 0);
       });
     }
     if (is_queued) {
       add_node(sheet, *node, rect);
     } else {
       sheet.add(region_id(ThingKind::kZnode, path), rect, {pointer_of_znode(path)}, [&](scene::Canvas& canvas) {
-        canvas.box(rect, 0.45F * u, ink_of(Role::kCard), {ink_of(Role::kTextDim), 0.07F * u});
+        canvas.box(rect, kNodeRadiusEm * u, ink_of(Role::kCard), {ink_of(Role::kTextDim), kOutlineEm * u});
         canvas.text(rect, name, centered(sheet.mono));
       });
     }

@@ -28,7 +28,7 @@ void add_named_znode(Sheet& sheet, const std::string& path, scene::Rect rect) {
   const float wide = std::min(rect.w, is_low ? sheet.width(fields, sheet.small) + u : 13 * u);
   rect = {rect.center().x - wide / 2, rect.y, wide, rect.h};
   sheet.add(region_id(ThingKind::kZnode, path), rect, std::move(pointers), [&](scene::Canvas& canvas) {
-    canvas.box(rect, 0.45F * u, ink_of(Role::kCard), {ink_of(Role::kTextDim), 0.07F * u});
+    canvas.box(rect, kNodeRadiusEm * u, ink_of(Role::kCard), {ink_of(Role::kTextDim), kOutlineEm * u});
     if (is_low) return static_cast<void>(canvas.text(rect, fields, centered(sheet.small)));
     const bool is_large = rect.h > 5 * u && data.find_first_not_of("-0123456789") == std::string::npos;
     canvas.text({rect.x, rect.y + 0.05F * u, rect.w, 1.2F * u}, path, centered(sheet.mono));
