@@ -11,7 +11,7 @@
 namespace lockstep::grade {
 
 scenario::Result<std::string> write_starter(const std::string& language, const std::string& folder) {
-  const std::string name = language == "java" ? "MyLock.java" : "my_lock.py";
+  const std::string name = starter_file(language);
   const std::string source = platform::data_folder() + "/assets/starters/" + name;
   std::ifstream in(source, std::ios::binary);
   if (!in) return live::environment(source, i18n::diagnostic("grade.starter_missing"));

@@ -122,6 +122,7 @@ scene::Rect Layout::at(Place place) const {
     case Place::kTop: return top;
     case Place::kCourse: return course;
     case Place::kStage:
+    case Place::kNotice:
     case Place::kTextSlide: return stage;
     case Place::kActions: return actions;
     case Place::kTransport: return transport;
@@ -129,6 +130,8 @@ scene::Rect Layout::at(Place place) const {
     case Place::kSide: return side;
     case Place::kPage: return page;
     case Place::kCaption: return caption;
+    case Place::kJoin:
+    case Place::kOverview:
     case Place::kOver: return over;
     case Place::kLive: return live;
     case Place::kVote: return vote;

@@ -22,6 +22,9 @@ enum class Place : uint8_t {
   kLive,
   kVote,
   kTextSlide,
+  kNotice,    ///< over the stage
+  kJoin,      ///< the whole window, for a participant of a class
+  kOverview,  ///< the whole window, for a lecture's slides
 };
 
 struct LayoutInput {

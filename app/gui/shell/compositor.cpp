@@ -34,19 +34,22 @@ bool shows_details(const View& view) {
   return view.screen.kind == screen::Kind::kDetails || (is_behind_page && !switches().one_screen);
 }
 
+/// Such a panel decides by itself whether it has anything to draw.
+bool is_overlay(Place place) {
+  return place == Place::kOver || place == Place::kNotice || place == Place::kJoin || place == Place::kOverview;
+}
+
 bool is_shown(const Panel& panel, const View& view) {
-  const std::string_view id = panel.id();
   const Place place = panel.place();
   const screen::State& state = view.screen;
-  if (state.kind == screen::Kind::kJoin) return id == "join";
-  if (id == "notice") return true;
-  if (state.kind == screen::Kind::kLectureOverview) return id == "overview";
+  if (state.kind == screen::Kind::kJoin) return place == Place::kJoin;
+  if (state.kind == screen::Kind::kLectureOverview) return place == Place::kOverview || place == Place::kNotice;
+  if (is_overlay(place)) return true;
   const bool shows_run = state.subject == screen::Subject::kRun && state.kind != screen::Kind::kTwoRuns &&
                          state.kind != screen::Kind::kTextSlide;
   const bool is_page = state.subject == screen::Subject::kPage && state.kind != screen::Kind::kTwoRuns;
   const bool in_details = shows_details(view);
   switch (place) {
-    case Place::kOver: return true;
     case Place::kTop: return in_details || state.kind == screen::Kind::kPage || (is_page && !switches().one_screen);
     case Place::kCourse: return !view.presenter.on() && state.kind != screen::Kind::kTwoRuns && view.page != kHomePage;
     case Place::kPage: return is_page;
@@ -64,7 +67,7 @@ bool is_shown(const Panel& panel, const View& view) {
 /// A phone shows the course's contents in place of everything else.
 bool is_covered_on_phone(const Panel& panel, const View& view) {
   const Place place = panel.place();
-  if (place == Place::kTop || place == Place::kOver || std::string_view(panel.id()) == "notice") return false;
+  if (place == Place::kTop || is_overlay(place)) return false;
   if (place == Place::kPage && view.screen.shows_stop()) return false;  // It draws the toolbar.
   return view.course_open && view.page != kHomePage && place != Place::kCourse;
 }

@@ -25,10 +25,8 @@ ContentsRow up_next_row(const Frame& frame) {
                           .key = frame.key_of(cmd::Continue{}),
                           .commands = {cmd::Continue{}}};
   if (does_homework(*frame.models) && frame.view.page == Page::kNone) next_row.title = frame.words("homework.title");
-  if (next_row.title.empty()) {
-    next_row.title = frame.words("gui.all_done");
-    next_row.commands.clear();
-  }
+  if (next_row.title.empty()) next_row.commands.clear();
+  next_row.title = title_or_all_done(frame, next_row.title);
   return next_row;
 }
 

@@ -72,6 +72,6 @@ void draw_notice_panel(const Frame& frame, Rect rect) {
 }  // namespace
 
 std::unique_ptr<Panel> keys_panel() { return make_panel("keys", Place::kOver, draw_keys_panel); }
-std::unique_ptr<Panel> notice_panel() { return make_panel("notice", Place::kStage, draw_notice_panel); }
+std::unique_ptr<Panel> notice_panel() { return make_panel("notice", Place::kNotice, draw_notice_panel); }
 
 }  // namespace lockstep::gui

@@ -68,7 +68,7 @@ std::vector<CodeRow> code_rows(const Ui& ui, const CodeBlockSpec& spec, float wi
   for (course::CodeLine& line : course::highlight(spec.code, spec.language)) {
     ++index;
     const std::string text = code_text(line);
-    if (spec.language == "console" && text.starts_with("$ ")) line = {{text, course::CodeKind::kKeyword}};
+    if (spec.language == kConsoleLanguage && text.starts_with("$ ")) line = {{text, course::CodeKind::kKeyword}};
     const size_t first = text.find_first_not_of(' ');
     if (first == std::string::npos) rows.push_back({{}, 0, index});
     for (size_t at = first; at != std::string::npos;) {

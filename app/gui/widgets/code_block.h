@@ -10,9 +10,12 @@
 
 namespace lockstep::gui {
 
+/// Commands and their output.
+constexpr std::string_view kConsoleLanguage = "console";
+
 struct CodeBlockSpec {
   std::string_view code;
-  std::string_view language;    ///< as for course::highlight, or "console" for commands and their output
+  std::string_view language;    ///< as for course::highlight, or kConsoleLanguage
   std::string copy_id = {};     ///< item id of the Copy button; empty: no header row
   std::string_view title = {};  ///< shown beside the button
   float width = 0;              ///< 0: the rest of the window

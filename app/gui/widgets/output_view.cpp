@@ -16,7 +16,7 @@ void draw_output(const Ui& ui, const std::string& text) {
     if (tab != std::string::npos) line.replace(tab, 1, tab == 0 ? 4 : kValuesAt - std::min(kValuesAt - 2, tab), ' ');
     code += line + "\n";
   }
-  code_block(ui, {.code = code, .language = "console"});
+  code_block(ui, {.code = code, .language = kConsoleLanguage});
 }
 
 }  // namespace lockstep::gui

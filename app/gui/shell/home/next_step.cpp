@@ -112,7 +112,7 @@ Link continue_link(const gui::Frame& frame, const course::QuickPath& path) {
   }
   return {"home/continue",
           frame.words(started ? "home.continue" : "home.start"),
-          text.empty() ? frame.words("gui.all_done") : text,
+          title_or_all_done(frame, text),
           {gui::cmd::Continue{}}};
 }
 

@@ -4,6 +4,7 @@
 #include <system_error>
 
 #include "base/paths.h"
+#include "grade/starter.h"
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/navigation.h"
 #include "gui/study/chapters/chapter_navigation.h"
@@ -121,13 +122,14 @@ void draw_exercise_intro(const Frame& frame, const course::ExerciseStage& stage)
 
 std::string exercise_file(const std::string& language) {
   const std::filesystem::path documents = picture::folder_of(picture::Place::kDocuments);
-  return base::path_text(documents / "lockstep-exercise" / (language == "java" ? "MyLock.java" : "my_lock.py"));
+  return base::path_text(documents / "lockstep-exercise" / grade::starter_file(language));
 }
 
 std::string latest_exercise_file() {
   std::string latest;
   auto changed = std::filesystem::file_time_type::min();
-  for (const char* language : {"java", "python"}) {
+  for (const grade::StarterLanguage& starter : grade::kStarterLanguages) {
+    const std::string language(starter.name);
     std::error_code error;
     const auto time = std::filesystem::last_write_time(exercise_file(language), error);
     if (error || time <= changed) continue;

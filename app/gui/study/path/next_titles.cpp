@@ -43,9 +43,12 @@ std::string up_next_title(const Frame& frame, const UpNext& up_next) {
   return frame.ui.lesson_label(next.id) + "  " + entry->title.in(frame.ui.chinese());
 }
 
-std::string continue_title(const Frame& frame) {
-  const std::string title = up_next_title(frame, frame.model<UpNext>());
+std::string title_or_all_done(const Frame& frame, const std::string& title) {
   return title.empty() ? frame.words("gui.all_done") : title;
+}
+
+std::string continue_title(const Frame& frame) {
+  return title_or_all_done(frame, up_next_title(frame, frame.model<UpNext>()));
 }
 
 }  // namespace lockstep::gui

@@ -22,6 +22,8 @@ std::string plan_entry_title(const Frame& frame, const course::PlanEntry& entry)
 
 /// Empty if nothing is next.
 std::string up_next_title(const Frame& frame, const UpNext& up_next);
+/// The title, or if it is empty, that nothing is left to do.
+std::string title_or_all_done(const Frame& frame, const std::string& title);
 /// Of what cmd::Continue opens now. If nothing is next, it says so.
 std::string continue_title(const Frame& frame);
 

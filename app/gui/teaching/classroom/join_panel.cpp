@@ -118,9 +118,9 @@ class JoinPanel {
 
 }  // namespace
 
-std::unique_ptr<Panel> join_panel() { return make_panel<JoinPanel>("join", Place::kOver); }
+std::unique_ptr<Panel> join_panel() { return make_panel<JoinPanel>("join", Place::kJoin); }
 #else
-std::unique_ptr<Panel> join_panel() { return make_panel("join", Place::kOver, [](const Frame&, scene::Rect) {}); }
+std::unique_ptr<Panel> join_panel() { return make_panel("join", Place::kJoin, [](const Frame&, scene::Rect) {}); }
 #endif
 
 }  // namespace lockstep::gui

@@ -154,6 +154,6 @@ class OverviewPanel {
 
 }  // namespace
 
-std::unique_ptr<Panel> overview_panel() { return make_panel<OverviewPanel>("overview", Place::kOver); }
+std::unique_ptr<Panel> overview_panel() { return make_panel<OverviewPanel>("overview", Place::kOverview); }
 
 }  // namespace lockstep::gui
