@@ -72,7 +72,7 @@ std::vector<Action> actions_for(const Ui& ui, const OfferInput& input, const std
                         .tooltip = std::string(i18n::message(ui.language, offer.tip)),
                         .enabled = offer.possible,
                         .tight = true},
-                       cmd::Intervene{offer.name}});
+                       cmd::InjectFault{offer.fault}});
   }
   return actions;
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "gui/model/tape.h"
 #include "i18n/messages.h"
 #include "scenario/actions.h"
 #include "trace/faults.h"
@@ -14,11 +15,10 @@ using scene::ThingKind;
 using trace::Snapshot;
 
 Offer offer_of(const OfferInput& input, const scenario::Intervention& fault, i18n::Key what) {
-  const std::string name = scenario::name_of(fault);
-  return {.name = name,
+  return {.name = scenario::name_of(fault),
           .id = std::string(scenario::info_of(fault.action).word),
           .what = what,
-          .possible = std::find(input.possible.begin(), input.possible.end(), name) != input.possible.end(),
+          .possible = is_listed(input.possible, fault),
           .fault = fault};
 }
 
@@ -163,11 +163,14 @@ std::string owner_of(const Snapshot& snapshot, const scene::Thing& thing) {
 
 std::string other_rule(const OfferInput& input) { return fencing_switch(input).argument; }
 
-scenario::Intervention fencing_switch(const OfferInput& input) {
+bool has_fencing(const OfferInput& input) {
   const trace::ResourceRow* resource = trace::find(input.snapshot.resources, input.scenario.resource.id);
-  const bool checks = resource != nullptr && resource->rule != trace::RegisterRule::kNone;
+  return resource != nullptr && resource->rule != trace::RegisterRule::kNone;
+}
+
+scenario::Intervention fencing_switch(const OfferInput& input) {
   return trace::rule_change(input.scenario.resource.id,
-                            checks ? trace::RegisterRule::kNone : trace::RegisterRule::kGreaterOrEqual);
+                            has_fencing(input) ? trace::RegisterRule::kNone : trace::RegisterRule::kGreaterOrEqual);
 }
 
 }  // namespace lockstep::gui

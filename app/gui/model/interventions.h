@@ -44,6 +44,8 @@ std::vector<Offer> offers_for_region(const OfferInput& input, std::string_view r
 std::string owner_of(const trace::Snapshot& snapshot, const scene::Thing& thing);
 std::string client_of_region(const trace::Snapshot& snapshot, std::string_view region);
 
+/// Whether the resource checks tokens.
+bool has_fencing(const OfferInput& input);
 /// The rule that the fencing switch would set now: "none" or "greater_or_equal".
 std::string other_rule(const OfferInput& input);
 /// The action that sets it.

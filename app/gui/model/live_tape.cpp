@@ -78,11 +78,14 @@ class LiveTape final : public Tape {
   }
 
   const std::vector<std::string>& possible() override;
-  std::optional<scenario::Problem> intervene(const std::string& name, TimeUs) override {
-    const auto intervention = scenario::intervention_named(name);
-    if (!intervention || !begin_fault()) return not_running(name);
-    live_->intervene(*intervention);
+  std::optional<scenario::Problem> inject(const scenario::Intervention& fault, TimeUs) override {
+    if (!begin_fault()) return not_running(scenario::name_of(fault));
+    live_->intervene(fault);
     return std::nullopt;
+  }
+  std::optional<scenario::Problem> intervene(const std::string& name, TimeUs at_us) override {
+    const auto fault = scenario::intervention_named(name);
+    return fault ? inject(*fault, at_us) : not_running(name);
   }
   std::optional<scenario::Problem> pause_before_write(const std::string& client) override {
     if (!begin_fault()) return not_running(scenario::name_of({scenario::Action::kPause, client, {}}));

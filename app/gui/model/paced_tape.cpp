@@ -67,15 +67,14 @@ class PacedTape final : public Tape {
 
   /// A real run cannot be changed in the past.
   const std::vector<std::string>& possible() override { return at_latest() ? recording_->possible() : nothing_; }
+  std::optional<scenario::Problem> inject(const scenario::Intervention& fault, TimeUs at_us) override {
+    return after_fault(recording_->inject(fault, at_us));
+  }
   std::optional<scenario::Problem> intervene(const std::string& name, TimeUs at_us) override {
-    auto problem = recording_->intervene(name, at_us);
-    if (!problem) follow_latest();
-    return problem;
+    return after_fault(recording_->intervene(name, at_us));
   }
   std::optional<scenario::Problem> pause_before_write(const std::string& client) override {
-    auto problem = recording_->pause_before_write(client);
-    if (!problem) follow_latest();
-    return problem;
+    return after_fault(recording_->pause_before_write(client));
   }
   std::optional<int64_t> own_after() const override { return recording_->own_after(); }
 
@@ -83,6 +82,12 @@ class PacedTape final : public Tape {
   trace::Trace whole(int32_t /*branch*/) override { return recorded(); }
 
  private:
+  /// Moves to the present unless the fault was refused.
+  std::optional<scenario::Problem> after_fault(std::optional<scenario::Problem> problem) {
+    if (!problem) follow_latest();
+    return problem;
+  }
+
   const trace::Trace& recorded() const { return recording_->trace(); }
   bool at_latest() const { return position() + 1 == recorded().size(); }
 

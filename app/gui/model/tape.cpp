@@ -71,10 +71,11 @@ class RunTape final : public Tape {
 
 }  // namespace
 
-bool Tape::allows(const scenario::Intervention& fault) {
-  const std::vector<std::string>& names = possible();
-  return std::find(names.begin(), names.end(), scenario::name_of(fault)) != names.end();
+bool is_listed(const std::vector<std::string>& possible, const scenario::Intervention& fault) {
+  return std::find(possible.begin(), possible.end(), scenario::name_of(fault)) != possible.end();
 }
+
+bool Tape::allows(const scenario::Intervention& fault) { return is_listed(possible(), fault); }
 
 std::unique_ptr<Tape> tape_of(play::Run run) { return std::make_unique<RunTape>(std::move(run)); }
 

@@ -45,14 +45,16 @@ class Tape : public course::Playhead {
   virtual void seek_time(TimeUs time_us) = 0;
   virtual bool jump(bool forward) = 0;
 
-  /// Names of the interventions that are possible at the position.
-  virtual const std::vector<std::string>& possible() = 0;
-  [[nodiscard]] virtual std::optional<scenario::Problem> intervene(const std::string& name, TimeUs at_us) = 0;
-  /// The same two for a fault that is not text.
+  /// Whether the fault is possible at the position.
   bool allows(const scenario::Intervention& fault);
-  [[nodiscard]] std::optional<scenario::Problem> inject(const scenario::Intervention& fault, TimeUs at_us) {
+  /// A tape that takes faults only by name need not override this.
+  [[nodiscard]] virtual std::optional<scenario::Problem> inject(const scenario::Intervention& fault, TimeUs at_us) {
     return intervene(scenario::name_of(fault), at_us);
   }
+  /// The possible faults by name, as play::Run lists them. Look one up with is_listed().
+  virtual const std::vector<std::string>& possible() = 0;
+  /// inject(), for a fault that is given as text.
+  [[nodiscard]] virtual std::optional<scenario::Problem> intervene(const std::string& name, TimeUs at_us) = 0;
   /// As play::Run::own_after().
   virtual std::optional<int64_t> own_after() const { return std::nullopt; }
   virtual bool can_undo() const { return false; }
@@ -72,6 +74,9 @@ class Tape : public course::Playhead {
     return inject({scenario::Action::kPause, client, {}}, 0);
   }
 };
+
+/// Whether a result of Tape::possible() has this fault.
+bool is_listed(const std::vector<std::string>& possible, const scenario::Intervention& fault);
 
 /// A run in the simulator, or a recording.
 std::unique_ptr<Tape> tape_of(play::Run run);

@@ -95,7 +95,7 @@ void add_tools(const Frame& frame, Bar& bar) {
   if (!run_is_covered(frame.view) || !share.empty()) add(take, "gui.take_tip", cmd::ToggleExportPanel{});
   if (frame.view.narrow || run_is_covered(frame.view) || hidden_parts(frame.document, frame.view).tokens) return;
   ButtonSpec fencing = {.id = "top/fencing", .key = "F"};
-  fencing.on = other_rule({frame.document.snapshot(), frame.document.scenario(), frame.possible}) == "none";
+  fencing.on = has_fencing({frame.document.snapshot(), frame.document.scenario(), frame.possible});
   fencing.text = frame.words(fencing.on ? "gui.fencing_on" : "gui.fencing_off");
   fencing.enabled = frame.document.attempt() == nullptr;  // A challenge has the rule that it has.
   add(fencing, "gui.fencing_tip", cmd::ToggleFencing{});

@@ -81,7 +81,7 @@ void draw_presenter_bar(const Frame& frame, scene::Rect rect) {
     add({.id = "comparison/play", .text = frame.words("route.play_both")}, cmd::OpenPair{});
     return add({.id = "comparison/back", .text = frame.words("gui.previous")}, cmd::CloseComparison{});
   }
-  const bool fencing = other_rule({frame.document.snapshot(), frame.document.scenario(), frame.possible}) == "none";
+  const bool fencing = has_fencing({frame.document.snapshot(), frame.document.scenario(), frame.possible});
 #if LOCKSTEP_WITH_CLASSROOM
   if (const auto vote = vote_button(frame); vote && switches().quiet_slides) add(*vote, cmd::Vote{});
 #endif
