@@ -1,5 +1,6 @@
 // Interview questions: today's, all of them by topic, a mock interview, and the days until the real one.
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 #include "course/lesson/prose.h"
@@ -39,6 +40,10 @@ class InterviewPage final : public TabContent {
     section_ = static_cast<Section>(resume::index_at(saved, "section", kSections).value_or(0));
     resume::read_part(saved, "practice", [&](const nlohmann::json& part) { practice_.restore(part); });
     resume::read_part(saved, "mock", [&](const nlohmann::json& part) { mock_.restore(frame, part); });
+  }
+
+  void update(double seconds) override {
+    if (!practice_.running()) mock_.pass(std::llround(seconds * static_cast<double>(kSecond)));
   }
 
   void draw(const Frame& frame) override {

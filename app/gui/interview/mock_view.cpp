@@ -1,7 +1,6 @@
 #include "gui/interview/mock_view.h"
 
 #include <algorithm>
-#include <cmath>
 
 #include <fmt/format.h>
 
@@ -135,13 +134,20 @@ void MockView::begin(const Frame& frame) {
   ImGui::SetScrollY(0);
 }
 
+void MockView::pass(TimeUs time) {
+  if (rounds_) {
+    rounds_->pass(time);
+  } else if (interview_) {
+    interview_->pass(time);
+  }
+}
+
 void MockView::draw(const Frame& frame, PracticeView& practice) {
   if (rounds_) {
     if (!rounds_->draw(frame, practice)) rounds_.reset();
     return;
   }
   if (interview_->stage() == Stage::kOver) return draw_report(frame, practice);
-  interview_->pass(std::llround(static_cast<double>(ImGui::GetIO().DeltaTime) * static_cast<double>(kSecond)));
   draw_clock(frame);
   const course::Card* card = course::find_card(frame.shelf.topics, interview_->current().card);
   draw_question(frame, *card, frame.say("gui.question", {std::to_string(interview_->asked().size())}));

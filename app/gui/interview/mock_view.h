@@ -20,6 +20,8 @@ class MockView {
   bool running() const { return interview_ || rounds_; }
   /// nullptr before the start, and in the single round of version 1 drive scripts.
   const RoundsView* rounds() const { return rounds_ ? &*rounds_ : nullptr; }
+  /// Advances the clock of a running interview. Drawing only reads it.
+  void pass(TimeUs time);
   /// What is to be repeated afterwards is handed to `practice`.
   void draw(const Frame& frame, PracticeView& practice);
 

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cmath>
 #include <utility>
 
 #include "gui/interview/card_view.h"
@@ -81,8 +80,11 @@ void RoundsView::begin_next() {
   ImGui::SetScrollY(0);
 }
 
-std::string RoundsView::tick(const Frame& frame) {
-  interview_.pass(std::llround(static_cast<double>(ImGui::GetIO().DeltaTime) * static_cast<double>(kSecond)));
+void RoundsView::pass(TimeUs time) {
+  if (!shows_report()) interview_.pass(time);
+}
+
+std::string RoundsView::time_left_text(const Frame& frame) const {
   const TimeUs left = interview_.left();
   if (left > 0) frame.redraw_in(static_cast<double>(left % kSecond + 1) / static_cast<double>(kSecond));
   const std::string clock = fmt::format("{}:{:02}", left / kSecond / 60, left / kSecond % 60);
@@ -94,7 +96,7 @@ void RoundsView::draw_clock(const Frame& frame) {
   const scene::Rect line = take_row(ui.line_height());
   ui.text(round_title(frame, interview_, interview_.round()), line, kHeadingText);
   const Style style = small_text(interview_.left() == 0 ? scene::Role::kWarn : scene::Role::kTextDim);
-  ui.text(tick(frame), line, style, scene::Align::kRight);
+  ui.text(time_left_text(frame), line, style, scene::Align::kRight);
   gap(ui, 0.4F);
 }
 
@@ -129,7 +131,8 @@ void RoundsView::draw_review(const Frame& frame) {
   if (!lesson.review) return interview_.next_round();
   ReviewView& view = review_ ? *review_ : review_.emplace(lesson, *lesson.review);
   stop::Content content = view.content(frame);
-  content.text.front() = stop::note(round_title(frame, interview_, interview_.round()) + "  ·  " + tick(frame));
+  content.text.front() =
+      stop::note(round_title(frame, interview_, interview_.round()) + "  ·  " + time_left_text(frame));
   const stop::Control next_round = {.spec = {.id = "mock/round", .text = frame.words("interview.next_round")},
                                     .run = [this] { leave_ = Leave::kRound; },
                                     .key = "n"};

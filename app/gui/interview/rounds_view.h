@@ -22,6 +22,8 @@ class RoundsView {
   nlohmann::json save() const;
   std::optional<float> width_em() const;
   bool shows_review() const { return interview_.round() == course::Round::kReview; }
+  /// Advances the clock, until the report.
+  void pass(TimeUs time);
   /// Also scrolls the page. Returns false once the report is closed; cards to retry are handed to `practice`.
   bool draw(const Frame& frame, PracticeView& practice);
   bool shows_report() const { return interview_.round() == course::Round::kReport; }
@@ -29,8 +31,8 @@ class RoundsView {
  private:
   enum class Leave : uint8_t { kNo, kRound, kInterview };
 
-  /// Lets the time pass, and says how much is left.
-  std::string tick(const Frame& frame);
+  /// Also asks for a frame when the text changes.
+  std::string time_left_text(const Frame& frame) const;
   void draw_clock(const Frame& frame);
   void add_leave_buttons(const Frame& frame, ButtonRow& buttons, bool has_keys);
   void draw_card(const Frame& frame, const course::Card& card);

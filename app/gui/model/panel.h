@@ -113,6 +113,8 @@ class TabContent {
  public:
   virtual ~TabContent() = default;
   virtual void draw(const Frame& frame) = 0;
+  /// Called before each frame while a page is on the screen, with the time since the last one.
+  virtual void update(double /*seconds*/) {}
   /// Of a page that needs another width than it is registered with.
   virtual std::optional<float> width_em() const { return std::nullopt; }
   /// True while a page shows a question with stop::show(), in place of its heading and its scrolling column.

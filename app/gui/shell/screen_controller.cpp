@@ -3,6 +3,7 @@
 #include "gui/interview/review/review_stage.h"
 #include "gui/model/controller.h"
 #include "gui/model/gui.h"
+#include "gui/model/home.h"
 #include "gui/model/lesson_position.h"
 #include "gui/model/scaling.h"
 #include "gui/model/signals.h"
@@ -18,6 +19,7 @@ namespace lockstep::screen {
 namespace {
 
 /// Derives View::screen from the view and the document before each frame. No other code writes it.
+/// It also owns the pages, and lets time pass for the one that is shown.
 class ScreenController final : public gui::Controller {
  public:
   ScreenController(gui::Workspace& workspace, const gui::GuiOptions& options) : Controller(workspace) {
@@ -38,9 +40,20 @@ class ScreenController final : public gui::Controller {
     });
   }
 
-  void update(double /*seconds*/) override { choose(); }
+  void update(double seconds) override {
+    choose();
+    if (shows_page()) pages_.at(view_.page)->update(seconds);
+  }
 
  private:
+  bool shows_page() const {
+    const State& state = view_.screen;
+    if (state.subject != Subject::kPage) return false;
+    const bool is_phone = view_.narrow && gui::switches().pictures;
+    const bool is_behind_contents = is_phone && view_.course_open && view_.page != gui::kHomePage;
+    return state.kind == Kind::kStop || (state.kind == Kind::kPage && !is_behind_contents);
+  }
+
   void choose() {
     follow_window();
     State& state = view_.screen;
