@@ -4,6 +4,7 @@
 #include <chrono>
 #include <utility>
 
+#include "grade/operation.h"
 #include "i18n/messages.h"
 #include "live/run/packet_observer.h"
 #include "live/system/environment.h"
@@ -45,7 +46,7 @@ bool is_plain_path(const std::string& path) {
 
 bool uses_lock_parent(const live::DecodedPacket& packet) {
   const std::string parent = zk::parent_of(kLockPath);
-  if (packet.what == "getChildren") return packet.path == parent;
+  if (is_request_for(packet.what, {Operation::kGetChildren})) return packet.path == parent;
   return packet.creates_lock_node && packet.path.starts_with(parent + "/") &&
          packet.path.find('/', parent.size() + 1) == std::string::npos;
 }
@@ -158,7 +159,9 @@ bool Testbed::triggers(const Contender& one, const live::SeenPacket& seen) const
   switch (one.trap) {
     case Trap::kNone: return false;
     case Trap::kParentCreate: {
-      if (packet.what != "create" || packet.creates_lock_node || !packet.path.starts_with('/')) return false;
+      if (!is_request_for(packet.what, {Operation::kCreate}) || packet.creates_lock_node ||
+          !packet.path.starts_with('/'))
+        return false;
       const std::string parent = zk::parent_of(packet.path);
       return !truth().has(packet.path) && (parent == "/" || truth().has(parent));
     }
@@ -166,10 +169,10 @@ bool Testbed::triggers(const Contender& one, const live::SeenPacket& seen) const
     case Trap::kWatchReply: return seen.direction == Direction::kBack && waits_for_holder(one, packet);
     case Trap::kReadRequest:
       return one.history.has_tried() && !live::is_system_node(packet.path) &&
-             (packet.what == "getChildren" || packet.what == "exists" || packet.what == "getData");
-    case Trap::kCreateReply: return packet.what == "create ok" && packet.creates_lock_node;
-    case Trap::kDeleteRequest: return packet.what == "delete";
-    case Trap::kDeleteReply: return packet.what == "delete ok";
+             is_request_for(packet.what, {Operation::kGetChildren, Operation::kExists, Operation::kGetData});
+    case Trap::kCreateReply: return is_success_of(packet.what, Operation::kCreate) && packet.creates_lock_node;
+    case Trap::kDeleteRequest: return is_request_for(packet.what, {Operation::kDelete});
+    case Trap::kDeleteReply: return is_success_of(packet.what, Operation::kDelete);
     case Trap::kRequest: return one.target.occurrence < 0 && seen.direction == Direction::kForth;
     case Trap::kReply:
       return one.target.occurrence < 0 && is_call(packet) && packet.what.starts_with(one.target.operation + " ");
@@ -180,8 +183,9 @@ bool Testbed::triggers(const Contender& one, const live::SeenPacket& seen) const
 bool Testbed::waits_for_holder(const Contender& one, const live::DecodedPacket& packet) const {
   if (!packet.sets_watch || live::is_system_node(packet.path)) return false;
   // A data watch on the directory or on the client's own node does not wait for the holder.
-  return packet.what.starts_with("getChildren") || (truth().has(packet.path) && packet.path != one.client.node() &&
-                                                    truth().stat_of(packet.path).num_children == 0);
+  return operation_of(packet.what) == Operation::kGetChildren ||
+         (truth().has(packet.path) && packet.path != one.client.node() &&
+          truth().stat_of(packet.path).num_children == 0);
 }
 
 void Testbed::record_commit(Commit commit) {

@@ -1,5 +1,7 @@
 #include "grade/wait_history.h"
 
+#include "grade/operation.h"
+
 namespace lockstep::grade {
 
 void WaitHistory::observe(const live::SeenPacket& seen, const live::ClientTraffic& traffic, TimeUs now_us) {
@@ -22,7 +24,7 @@ void WaitHistory::observe(const live::SeenPacket& seen, const live::ClientTraffi
   if (seen.stage != live::RelayStage::kForwarded) return;
   if (packet.role == live::PacketRole::kWatchEvent) {
     woken_ = woken_ || !left_us_;
-    if (packet.what == "NodeDeleted") ignored_deletion_ = packet.path;
+    if (packet.what == zk::name_of(zk::WatchEventType::kNodeDeleted)) ignored_deletion_ = packet.path;
     return;
   }
   has_tried_ = has_tried_ || packet.creates_lock_node;
@@ -34,8 +36,8 @@ void WaitHistory::observe(const live::SeenPacket& seen, const live::ClientTraffi
 }
 
 void WaitHistory::observe_request(const live::DecodedPacket& packet, TimeUs now_us) {
-  if (packet.what == "setWatches") restored_watches_ = true;
-  if (packet.what == "delete" || packet.what == "closeSession") leave(now_us);
+  if (is_request_for(packet.what, {Operation::kSetWatches})) restored_watches_ = true;
+  if (is_request_for(packet.what, {Operation::kDelete, Operation::kCloseSession})) leave(now_us);
   if (packet.role != live::PacketRole::kCall) return;
   if (!first_request_us_) first_request_us_ = now_us;
   if (packet.creates_lock_node || packet.sets_watch) left_us_.reset();

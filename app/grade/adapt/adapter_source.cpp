@@ -31,9 +31,9 @@ class DraftSteps {
   DraftSteps(const Plan& draft, bool java) : draft_(draft), java_(java) {}
 
   /// nullptr if there is none.
-  const PlanStep* find(std::string_view kind) const {
+  const PlanStep* find(StepKind kind) const {
     const auto found =
-        std::find_if(draft_.calls.begin(), draft_.calls.end(), [&](const PlanStep& step) { return step.kind == kind; });
+        std::find_if(draft_.calls.begin(), draft_.calls.end(), [&](const PlanStep& step) { return step.is(kind); });
     return found == draft_.calls.end() ? nullptr : &*found;
   }
 
@@ -52,11 +52,11 @@ class DraftSteps {
 
   /// For a step that sets up an object. How a helper is made is a guess, and so is how the lock is, if nothing else is.
   std::string setup_comment(const PlanStep& step, bool is_helper) const {
-    const auto is_marked = [&](const PlanStep& one) { return one.kind == "begin" || !comment(one).empty(); };
-    const bool has_methods = find("lock") != nullptr || find("unlock") != nullptr;
+    const auto is_marked = [&](const PlanStep& one) { return one.is(StepKind::kBegin) || !comment(one).empty(); };
+    const bool has_methods = find(StepKind::kLock) != nullptr || find(StepKind::kUnlock) != nullptr;
     const bool is_guess =
         is_helper || (has_methods && std::none_of(draft_.calls.begin(), draft_.calls.end(), is_marked));
-    if (step.kind != "create" || !is_guess || !comment(step).empty()) return comment(step);
+    if (!step.is(StepKind::kCreate) || !is_guess || !comment(step).empty()) return comment(step);
     return mark(i18n::diagnostic("adapt.adapter.check_setup"));
   }
 
@@ -85,10 +85,10 @@ class JavaAdapter {
 
   std::string text() {
     const std::string type = name_of(draft_.type->name);
-    const bool has_object = steps_.find("create") != nullptr;
+    const bool has_object = steps_.find(StepKind::kCreate) != nullptr;
     const std::string setup = set_up();
     const std::string methods = lock_and_unlock();
-    if (client_.empty() && (needs_value_ || steps_.find("lock") == nullptr)) client_ = likely_client();
+    if (client_.empty() && (needs_value_ || steps_.find(StepKind::kLock) == nullptr)) client_ = likely_client();
     const std::string parameter = client_.empty() ? "" : imported(client_) + " client";
     std::string out = package_.empty() ? "" : "package " + package_ + ";\n\n";
     for (const std::string& line : imports_) out += line + "\n";
@@ -210,17 +210,17 @@ class JavaAdapter {
     std::string out;
     std::vector<std::pair<std::string, std::string>> objects = {{name_of(draft_.type->name), "lock"}};
     for (const PlanStep& step : draft_.calls) {
-      if (step.kind == "begin") objects.emplace_back(name_of(step.name), variable_of(step.name));
+      if (step.is(StepKind::kBegin)) objects.emplace_back(name_of(step.name), variable_of(step.name));
       const auto [type, object] = objects.back();
-      if (step.kind == "end") objects.pop_back();
+      if (step.is(StepKind::kEnd)) objects.pop_back();
       const std::string field = fmt::format("  private {} {};\n", type, object);
-      if (step.kind == "begin" && fields_.find(field) == std::string::npos) fields_ += field;
+      if (step.is(StepKind::kBegin) && fields_.find(field) == std::string::npos) fields_ += field;
       std::string code;
-      if (step.kind == "create") code = object + " = " + call(step, type, object);
-      if (step.kind == "call") code = call(step, type, object);
-      if (step.kind == "watch" && contains(draft_.type->bases, "Watcher") && object == "lock")
+      if (step.is(StepKind::kCreate)) code = object + " = " + call(step, type, object);
+      if (step.is(StepKind::kCall)) code = call(step, type, object);
+      if (step.is(StepKind::kWatch) && contains(draft_.type->bases, "Watcher") && object == "lock")
         code = "client.register(lock)";
-      if (step.kind == "set") {
+      if (step.is(StepKind::kSet)) {
         sets_fields_ = true;
         const auto& [parameter, argument] = step.arguments.front();
         code = fmt::format("set({}, {}, {})", object, quoted_text(step.name), value_of(parameter, argument));
@@ -246,13 +246,14 @@ class JavaAdapter {
                               : step.result == "long" || step.result == "int" ? "true"
                                                                               : "result != null";
     const std::string start = statement("var result = ", step) + keep_result;
-    if (step.kind != "lock" || steps_.find("repeat") == nullptr) return start + "    return " + holds + ";\n";
+    if (!step.is(StepKind::kLock) || steps_.find(StepKind::kRepeat) == nullptr)
+      return start + "    return " + holds + ";\n";
     return start + "    if (" + holds + ") return true;\n    Thread.sleep(200);\n    return lock();\n";
   }
 
   std::string lock_and_unlock() {
-    const PlanStep* lock = steps_.find("lock");
-    const PlanStep* unlock = steps_.find("unlock");
+    const PlanStep* lock = steps_.find(StepKind::kLock);
+    const PlanStep* unlock = steps_.find(StepKind::kUnlock);
     if (lock != nullptr && unlock == nullptr) return method("void lock(Runnable job)", statement("", *lock));
     if (unlock == nullptr) {
       const std::string missing = "    throw new UnsupportedOperationException();";
@@ -264,17 +265,17 @@ class JavaAdapter {
     std::string keep_result = takes_result ? statement("held = () -> ", *unlock) : "";
     if (takes_result) fields_ += "  private AutoCloseable held;\n";
     std::string queries;
-    if (const PlanStep* token = steps_.find("token")) {
+    if (const PlanStep* token = steps_.find(StepKind::kToken)) {
       queries = method("Object fencingToken()", statement("return ", *token));
     } else if (lock != nullptr && (lock->result == "long" || lock->result == "Long")) {
       fields_ += "  private Long token;\n";
       keep_result += "    token = result;\n";
       queries = method("Object fencingToken()", "    return token;\n");
     }
-    if (const PlanStep* timed = steps_.find("try"))
+    if (const PlanStep* timed = steps_.find(StepKind::kTry))
       queries += method("boolean tryLock(int seconds)", acquire(*timed, ""));
     return method("boolean lock()", lock == nullptr ? "    return true;\n" : acquire(*lock, keep_result)) +
-           method(steps_.find("reusable") == nullptr ? "void close()" : "void unlock()",
+           method(steps_.find(StepKind::kReusable) == nullptr ? "void close()" : "void unlock()",
                   takes_result ? "    held.close();\n" : statement("", *unlock)) +
            queries;
   }
@@ -299,38 +300,38 @@ class PythonAdapter {
 
   std::string text() const {
     const bool is_module = contains(draft_.type->flags, "module");
-    const PlanStep* lock = steps_.find("lock");
-    const PlanStep* unlock = steps_.find("unlock");
+    const PlanStep* lock = steps_.find(StepKind::kLock);
+    const PlanStep* unlock = steps_.find(StepKind::kUnlock);
     const std::string name = is_module ? (lock == nullptr ? "" : lock->name) : draft_.type->simple_name();
     std::string body = fmt::format(
         "\n\nclass {}:\n    def __init__(self, client: KazooClient):\n        self.client = client\n", kAdapterClass);
     if (is_module && lock != nullptr) body += "        self.inner = module\n";
     for (const PlanStep& step : draft_.calls) {
-      if (step.kind == "create") body += line("self.inner = ", step);
-      if (step.kind == "call") body += line("", step);
+      if (step.is(StepKind::kCreate)) body += line("self.inner = ", step);
+      if (step.is(StepKind::kCall)) body += line("", step);
     }
     body += "\n    def lock(self):\n";
     const std::string missing = "        raise NotImplementedError";
-    if (steps_.find("context") != nullptr) {
+    if (steps_.find(StepKind::kContext) != nullptr) {
       body += line("self.held = ", *lock) + "        self.held.__enter__()\n";
     } else if (lock != nullptr) {
       body += line("self.result = ", *lock) + "        return " +
-              (steps_.find("checked") != nullptr ? "self.result or False\n" : "self.result\n");
+              (steps_.find(StepKind::kChecked) != nullptr ? "self.result or False\n" : "self.result\n");
     } else {
       body += unlock != nullptr ? "        pass\n"
                                 : missing + steps_.mark(i18n::diagnostic("adapt.adapter.call_lock")) + "\n";
     }
-    body += (unlock != nullptr && steps_.find("reusable") == nullptr) ? "\n    def close(self):\n"
-                                                                      : "\n    def unlock(self):\n";
-    if (steps_.find("context") != nullptr) {
+    body += (unlock != nullptr && steps_.find(StepKind::kReusable) == nullptr) ? "\n    def close(self):\n"
+                                                                               : "\n    def unlock(self):\n";
+    if (steps_.find(StepKind::kContext) != nullptr) {
       body += "        self.held.__exit__(None, None, None)\n";
     } else {
       body += unlock != nullptr ? line("", *unlock)
                                 : missing + steps_.mark(i18n::diagnostic("adapt.adapter.call_unlock")) + "\n";
     }
-    if (const PlanStep* token = steps_.find("token"))
+    if (const PlanStep* token = steps_.find(StepKind::kToken))
       body += "\n    def fencing_token(self):\n" + line("return ", *token);
-    if (const PlanStep* timed = steps_.find("try"))
+    if (const PlanStep* timed = steps_.find(StepKind::kTry))
       body += "\n    def try_lock(self, seconds):\n" + line("return ", *timed);
     std::string head = body.find("os.environ") == std::string::npos ? "" : "import os\n";
     head += "from kazoo.client import KazooClient\n";

@@ -60,23 +60,23 @@ class CallPlanner {
     const Call creation = is_static ? Call{} : best_creation();
     for (const Call* call : {&lock, &unlock, &creation}) note_obstacle(*call);
 
-    if (creation.method != nullptr) calls_.setup.push_back(add("create", creation));
+    if (creation.method != nullptr) calls_.setup.push_back(add(StepKind::kCreate, creation));
     add_setup(creation, lock_name);
     const bool locks_itself =
         creation.method != nullptr && contains(calls_from({creation.method->name}, methods_), lock_name);
-    calls_.lock = locks_itself ? callee(creation) + "()" : add("lock", lock);
+    calls_.lock = locks_itself ? callee(creation) + "()" : add(StepKind::kLock, lock);
     const bool is_context = contains(lock.method->flags, "context");
     const bool is_around = contains(lock.method->flags, "around");
-    calls_.unlock = is_context ? "__exit__()" : is_around ? "return" : add("unlock", unlock);
-    if (is_context) add_flag("context");
+    calls_.unlock = is_context ? "__exit__()" : is_around ? "return" : add(StepKind::kUnlock, unlock);
+    if (is_context) add_flag(StepKind::kContext);
     const std::string& result = lock.method->result;
     const bool is_checked = !is_context && !is_around && (java_ ? result != "void" : result == "boolean");
-    if (is_checked) add_flag("checked");
+    if (is_checked) add_flag(StepKind::kChecked);
     const bool tries_once = tries && !lock.has(Role::kSetting) &&
                             !contains_any(calls_from({lock_name}, methods_), {".await", ".wait", "wait"});
-    if (is_checked && !locks_itself && (tries_once || !can_wait(lock_name))) add_flag("repeat");
+    if (is_checked && !locks_itself && (tries_once || !can_wait(lock_name))) add_flag(StepKind::kRepeat);
     const bool closes = contains_any(calls_from({unlock_name}, methods_), {".close", ".stop", ".closeQuietly"});
-    if (unlock_name != "close" && !closes && !locks_itself) add_flag("reusable");
+    if (unlock_name != "close" && !closes && !locks_itself) add_flag(StepKind::kReusable);
     add_queries(lock);
     if (!add_signal(creation, lock) && !locks_itself && !is_context) add_timed_lock(lock);
     return calls_;
@@ -87,7 +87,7 @@ class CallPlanner {
   LockCalls plan_object() {
     const Call creation = best_creation();
     note_obstacle(creation);
-    calls_.setup.push_back(add("create", creation));
+    calls_.setup.push_back(add(StepKind::kCreate, creation));
     add_setup(creation, {});
     return calls_;
   }
@@ -224,7 +224,7 @@ class CallPlanner {
     for (const Parameter& field : type_.injected_fields) {
       const Argument argument = argument_for(field);
       if (creation.method == nullptr || (contains(type_.flags, "settings") && creation.size() > 0)) continue;
-      add_step({"set", field.name, {{field, argument}}});
+      add_step({step_word(StepKind::kSet), field.name, {{field, argument}}});
       if (argument.role != Role::kUnknown) calls_.setup.push_back(field.name + " = " + shown_value(argument));
     }
     for (const Method& method : methods_) {
@@ -232,7 +232,7 @@ class CallPlanner {
       const Call call = bind(method);
       const bool wanted = call.has(Role::kClient) || call.has(Role::kAddress) || call.has(Role::kIdentity) ||
                           has_connected_helper(call);
-      if (wanted && can_call(method, creation)) calls_.setup.push_back(add("call", call));
+      if (wanted && can_call(method, creation)) calls_.setup.push_back(add(StepKind::kCall, call));
     }
     // Leaves out what the class calls by itself, including from another setup method.
     Words entries = {lock_name, std::string(kConstructor), "<fields>", "<super>"};
@@ -249,10 +249,10 @@ class CallPlanner {
       const Call call = bind(method);
       if (call.has(Role::kUnknown) || !can_call(method, creation)) continue;
       called.push_back(method.name);
-      calls_.setup.push_back(add("call", call));
+      calls_.setup.push_back(add(StepKind::kCall, call));
     }
     if (join(calls_.steps, " ").find("=ZooKeeper") != std::string::npos && chooser_.uses_default_watcher()) {
-      add_flag("watch");
+      add_flag(StepKind::kWatch);
     }
   }
 
@@ -267,9 +267,9 @@ class CallPlanner {
     for (const Method& method : methods_) {
       if (!method.parameters.empty() || contains(method.flags, "private")) continue;
       const std::string name = join(words_of(method.name), "");
-      if (contains({"token", "gettoken", "fencingtoken", "getfencingtoken"}, name)) add("token", {&method});
+      if (contains({"token", "gettoken", "fencingtoken", "getfencingtoken"}, name)) add(StepKind::kToken, {&method});
       // The shape of ZooKeeper's own WriteLock recipe.
-      if (name == "isowner" && has_listener && lock.method->result == "boolean") add("poll", {&method});
+      if (name == "isowner" && has_listener && lock.method->result == "boolean") add(StepKind::kPoll, {&method});
     }
   }
 
@@ -282,7 +282,7 @@ class CallPlanner {
         const Words words = words_of(method.name);
         const bool gets_lock = contains(words, "lock") && contains_any(words, {"get", "got"});
         if (!gets_lock && !contains_any(words, {"acquired", "acquire", "locked", "granted", "success"})) continue;
-        add_step({"signal", method.name});
+        add_step({step_word(StepKind::kSignal), method.name});
         return true;
       }
     }
@@ -317,13 +317,13 @@ class CallPlanner {
       } else {
         given->second = brief;
       }
-      add("try", call);
-      if (method.result != "void") add_flag("try-checked");
+      add(StepKind::kTry, call);
+      if (method.result != "void") add_flag(StepKind::kTryChecked);
       return;
     }
   }
 
-  void add_flag(const std::string& kind) { add_step({kind}); }
+  void add_flag(StepKind kind) { add_step({step_word(kind)}); }
 
   /// After the steps that make its helpers.
   void add_step(PlanStep step) {
@@ -342,15 +342,16 @@ class CallPlanner {
   void add_helper(const std::string& name) {
     if (contains(calls_.steps, "begin " + name)) return;
     const LockCalls& helper = helpers_.at(name);
-    add_step({"begin", name});
+    add_step({step_word(StepKind::kBegin), name});
     calls_.steps.insert(calls_.steps.end(), helper.steps.begin(), helper.steps.end());
     calls_.plan.insert(calls_.plan.end(), helper.plan.begin(), helper.plan.end());
-    add_flag("end");
+    add_flag(StepKind::kEnd);
   }
 
   /// Adds a step, and returns it as code.
-  std::string add(const std::string& kind, const Call& call) {
-    add_step({kind, call.method->name, call.arguments, contains(call.method->flags, "static"), call.method->result});
+  std::string add(StepKind kind, const Call& call) {
+    add_step({step_word(kind), call.method->name, call.arguments, contains(call.method->flags, "static"),
+              call.method->result});
     Words values;
     for (const auto& [parameter, argument] : call.arguments)
       values.push_back(parameter.name + "=" + shown_value(argument));
@@ -383,9 +384,32 @@ class CallPlanner {
 
 }  // namespace
 
+std::string step_word(StepKind kind) {
+  switch (kind) {
+    case StepKind::kCreate: return "create";
+    case StepKind::kSet: return "set";
+    case StepKind::kCall: return "call";
+    case StepKind::kBegin: return "begin";
+    case StepKind::kEnd: return "end";
+    case StepKind::kWatch: return "watch";
+    case StepKind::kLock: return "lock";
+    case StepKind::kUnlock: return "unlock";
+    case StepKind::kToken: return "token";
+    case StepKind::kPoll: return "poll";
+    case StepKind::kTry: return "try";
+    case StepKind::kRepeat: return "repeat";
+    case StepKind::kSignal: return "signal";
+    case StepKind::kChecked: return "checked";
+    case StepKind::kTryChecked: return "try-checked";
+    case StepKind::kContext: return "context";
+    case StepKind::kReusable: return "reusable";
+  }
+  return {};
+}
+
 Words PlanStep::guesses() const {
   Words guessed;
-  if (kind == "try") return guessed;
+  if (is(StepKind::kTry)) return guessed;
   for (const auto& [parameter, argument] : arguments) {
     const bool is_sure = argument.role == Role::kClient || argument.role == Role::kAddress ||
                          argument.role == Role::kPath || argument.value == "$result";

@@ -1,6 +1,7 @@
 // Works out the calls that create, lock and unlock an object of a lock class.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <utility>
@@ -12,14 +13,39 @@
 
 namespace lockstep::grade::adapt {
 
-/// A step of a plan; see README.md.
+/// What a step of a plan does; see README.md.
+enum class StepKind : uint8_t {
+  kCreate,
+  kSet,
+  kCall,
+  kBegin,
+  kEnd,
+  kWatch,
+  kLock,
+  kUnlock,
+  kToken,
+  kPoll,
+  kTry,
+  kRepeat,
+  kSignal,
+  kChecked,
+  kTryChecked,
+  kContext,
+  kReusable
+};
+
+/// As the runners read it.
+std::string step_word(StepKind kind);
+
+/// A step of a plan.
 struct PlanStep {
-  std::string kind;
+  std::string kind;  ///< a step_word()
   std::string name = {};
   std::vector<std::pair<Parameter, Argument>> arguments = {};
   bool is_static = false;
   std::string result = {};
 
+  bool is(StepKind wanted) const { return kind == step_word(wanted); }
   /// Its values that are not a client, an address or a path, as "NAME = VALUE".
   Words guesses() const;
 };

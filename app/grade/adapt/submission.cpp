@@ -230,8 +230,8 @@ live::CommandLine Submission::make_commands(const Plan& plan,
     inner_class_ = inner->adaptation.class_name;
   }
   const std::optional<Plan> timed = plan_inner_class(inventory_, input_, sources_.is_folder, plan, "try-lock");
-  if (timed &&
-      std::any_of(timed->calls.begin(), timed->calls.end(), [](const PlanStep& step) { return step.kind == "try"; })) {
+  if (timed && std::any_of(timed->calls.begin(), timed->calls.end(),
+                           [](const PlanStep& step) { return step.is(StepKind::kTry); })) {
     timed_command_ = command_of(*timed);
     inner_class_ = timed->adaptation.class_name;
   }

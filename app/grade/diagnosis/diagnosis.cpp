@@ -1,6 +1,7 @@
 #include "grade/diagnosis/diagnosis.h"
 
 #include "grade/adapter_notes.h"
+#include "grade/operation.h"
 #include "i18n/messages.h"
 
 namespace lockstep::diagnosis {
@@ -43,7 +44,8 @@ Reason reason_for_claim(const grade::Testbed& bed, const Contender& one, const C
   if (has_adopted(one, holder.client.node())) return {"grade.fact.adopted", "grade.fix.unique_tag"};
   if (missed_predecessor(one)) return {"grade.fact.vanished", "grade.fix.vanished"};
   if (one.expired && !bed.owns_lock_node(one)) return {"grade.fact.no_node", "grade.fix.own_check"};
-  if (seen.request.what == "getChildren" && sorts_first_by_name_only(one.client.node(), holder.client.node()))
+  if (grade::is_request_for(seen.request.what, {grade::Operation::kGetChildren}) &&
+      sorts_first_by_name_only(one.client.node(), holder.client.node()))
     return {"grade.fact.name_order", "grade.fix.sort"};
   const bool has_waited = seen.has_watched && one.client.claim().acquired_us - seen.last_us >= kShortestWaitUs;
   if (has_waited || bed.polls(one) || grade::has_note(one.client, grade::AdapterNote::kTimedWait))
@@ -59,13 +61,15 @@ Reason reason_for_claim(const grade::Testbed& bed, const Contender& one, const C
 void Evidence::observe(const live::SeenPacket& seen, const std::string& own_node, TimeUs now_us) {
   const live::DecodedPacket& packet = seen.packet;
   if (seen.stage == live::RelayStage::kClosed || live::is_system_node(packet.path)) return;
-  uses_add_watch = uses_add_watch || packet.what == "addWatch";
+  uses_add_watch = uses_add_watch || grade::is_request_for(packet.what, {grade::Operation::kAddWatch});
   const bool is_request = seen.direction == live::Direction::kForth;
   // A request counts once the client has sent it, and a reply once the client can receive it.
   const live::RelayStage counted_stage = is_request ? live::RelayStage::kRead : live::RelayStage::kForwarded;
   if (seen.stage != counted_stage) return;
   if (packet.role == live::PacketRole::kWatchEvent && last != Last::kUnanswered) last = Last::kNotification;
-  if (packet.role != live::PacketRole::kCall || packet.path.empty() || packet.what.starts_with("delete")) return;
+  if (packet.role != live::PacketRole::kCall || packet.path.empty() ||
+      grade::operation_of(packet.what) == grade::Operation::kDelete)
+    return;
   if (is_request) {
     if (packet.path == own_node && !packet.sets_watch && !packet.creates_lock_node) return;
     last = Last::kUnanswered;
@@ -87,7 +91,8 @@ bool has_adopted(const Contender& one, const std::string& node) {
 
 bool missed_predecessor(const Contender& one) {
   const Evidence& seen = one.evidence;
-  const bool reads_node = seen.request.what == "exists" || seen.request.what == "getData";
+  const bool reads_node =
+      grade::is_request_for(seen.request.what, {grade::Operation::kExists, grade::Operation::kGetData});
   return seen.last == Last::kReply && seen.result == Evidence::Result::kNoNode && reads_node && one.history.has_tried();
 }
 
