@@ -41,6 +41,9 @@ TEST_CASE("every intervention by button") { drive(Screen(), "by_button.json"); }
 TEST_CASE("every intervention by menu") { drive(Screen(), "by_menu.json"); }
 TEST_CASE("servers: crash, pause, cut and partition by menu") { drive(Screen(), "servers.json"); }
 TEST_CASE("time: playing, stepping, jumping, dragging") { drive(Screen(), "time.json"); }
+TEST_CASE("the sandbox's Run button plays from the start whether the run is playing or paused") {
+  drive(Screen(), "sandbox_run.json");
+}
 TEST_CASE("a lesson from its first part to its summary") { drive(Screen(), "lesson.json"); }
 TEST_CASE("only scripts before version 4 have the buttons that started a run") {
   const Screen screen;

@@ -385,6 +385,7 @@ TEST_CASE("verbs come in pairs: the one that makes sense is offered") {
   REQUIRE_FALSE(tape->intervene("pause A", 0));
   CHECK(pause_of().name == "resume A");
   const OfferInput input = {tape->snapshot(), tape->scenario(), tape->possible()};
+  CHECK(other_rule(input) == (has_fencing(input) ? "none" : "greater_or_equal"));
   CHECK(offers_for_region(input, "ledger/1").empty());
   CHECK(offers_for_region(input, "resource/db").size() == 4);  // the rules
   CHECK(offers_for_region(input, "link/A>zk1").size() == 3);
