@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "gui/interview/card_view.h"
+#include "gui/interview/interview_clock.h"
 #include "gui/interview/report_view.h"
 #include "gui/model/commands/study.h"
 #include "gui/widgets/button_row.h"
@@ -135,6 +136,7 @@ void MockView::begin(const Frame& frame) {
 }
 
 void MockView::pass(TimeUs time) {
+  is_paced_ = true;
   if (rounds_) {
     rounds_->pass(time);
   } else if (interview_) {
@@ -148,6 +150,7 @@ void MockView::draw(const Frame& frame, PracticeView& practice) {
     return;
   }
   if (interview_->stage() == Stage::kOver) return draw_report(frame, practice);
+  interview_->pass(unpassed_time(is_paced_));
   draw_clock(frame);
   const course::Card* card = course::find_card(frame.shelf.topics, interview_->current().card);
   draw_question(frame, *card, frame.say("gui.question", {std::to_string(interview_->asked().size())}));

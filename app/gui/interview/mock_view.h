@@ -20,7 +20,7 @@ class MockView {
   bool running() const { return interview_ || rounds_; }
   /// nullptr before the start, and in the single round of version 1 drive scripts.
   const RoundsView* rounds() const { return rounds_ ? &*rounds_ : nullptr; }
-  /// Advances the clock of a running interview. Drawing only reads it.
+  /// Advances the clock of a running interview. Until the first call, draw() does that.
   void pass(TimeUs time);
   /// What is to be repeated afterwards is handed to `practice`.
   void draw(const Frame& frame, PracticeView& practice);
@@ -54,6 +54,7 @@ class MockView {
   course::FinalProblem problem_ = course::FinalProblem::kIncident;
   uint64_t started_ = 0;  // interviews in this window
   std::optional<RoundsView> rounds_;
+  bool is_paced_ = false;  // pass() has been called
 };
 
 }  // namespace lockstep::gui

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "gui/interview/card_view.h"
+#include "gui/interview/interview_clock.h"
 #include "gui/interview/report_view.h"
 #include "gui/model/commands/study.h"
 #include "gui/model/saved_json.h"
@@ -61,6 +62,7 @@ std::optional<float> RoundsView::width_em() const {
 
 bool RoundsView::draw(const Frame& frame, PracticeView& practice) {
   if (interview_.round() == course::Round::kReport) return draw_report(frame, practice);
+  interview_.pass(unpassed_time(is_paced_));
   if (!shows_review()) draw_clock(frame);
   if (const course::Card* card = interview_.card()) {
     draw_card(frame, *card);
@@ -81,6 +83,7 @@ void RoundsView::begin_next() {
 }
 
 void RoundsView::pass(TimeUs time) {
+  is_paced_ = true;
   if (!shows_report()) interview_.pass(time);
 }
 
