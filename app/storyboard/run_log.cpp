@@ -2,8 +2,41 @@
 
 #include <algorithm>
 
+#include "scene/motion/event_scan.h"
+#include "scene/stage/stage_census.h"
+
 namespace lockstep::storyboard {
 namespace {
+
+/// Of a commit or a rejected request: whether a client has asked ZooKeeper to change a znode's data.
+bool writes_znode(const trace::EventData& data) {
+  return !data.peer.empty() && (data.what == zk::name_of(zk::Op::kSetData) || data.what == zk::name_of(zk::Op::kMulti));
+}
+
+/// The judge reports an interrupted job.
+bool is_plain_response(const trace::Trace& run, const trace::Event& event) {
+  const std::optional<motion::KeyEvent> response = motion::response_event(run, event);
+  return response && response->topic != motion::Topic::kEarlyStop;
+}
+
+/// The judge reports a failed release.
+bool is_plain_loss(const trace::EventData& data) {
+  return data.what != recipes::kReleaseRefused && data.what != recipes::kReleaseUnconfirmed;
+}
+
+/// As the picture counts it: whether a majority could elect a leader, even if it has not done so yet.
+bool has_quorum_at(const trace::Trace& run, int64_t position) {
+  const trace::Snapshot now = run.snapshot(position);
+  std::vector<std::string> running;
+  int64_t voters = 0;
+  for (const scenario::ServerSpec& spec : run.header().scenario.servers) {
+    if (spec.observer) continue;
+    ++voters;
+    const trace::ServerRow* row = trace::find(now.servers, spec.id);
+    if (row != nullptr && row->process == trace::Process::kRunning) running.push_back(spec.id);
+  }
+  return 2 * scene::most_votes(now, running) > voters;
+}
 
 std::optional<MarkKind> mark_kind_of(const trace::Trace& run, int64_t index) {
   using trace::EventKind;
@@ -14,6 +47,14 @@ std::optional<MarkKind> mark_kind_of(const trace::Trace& run, int64_t index) {
     case EventKind::kTaskChanged:
     case EventKind::kTimedOut:
     case EventKind::kWriteAccepted: return MarkKind::kRoutine;
+    case EventKind::kCommitted:
+      return writes_znode(run.event(index).data) ? std::optional(MarkKind::kRoutine) : std::nullopt;
+    case EventKind::kFailedRequest: return change_if(writes_znode(run.event(index).data));
+    case EventKind::kInput:
+    case EventKind::kCancelled: return change_if(is_plain_response(run, run.event(index)));
+    case EventKind::kLost: return change_if(is_plain_loss(run.event(index).data));
+    case EventKind::kReleased: return change_if(motion::unnoticed_release(run, run.event(index)).has_value());
+    case EventKind::kSuspended:
     case EventKind::kFailed:
     case EventKind::kConfirmed:
     case EventKind::kSessionExpired: return MarkKind::kChange;
@@ -47,10 +88,22 @@ void RunLog::extend(bool has_ended) {
     const bool is_damage = !harms().empty() && harms().back().event == events_ &&
                            trace::invariant_of(harms().back().kind) == trace::Invariant::kData;
     if (const auto kind = mark_kind_of(run_, events_); kind && !is_damage) add({events_, *kind});
+    add_quorum_change();
     add_harms();
   }
   if (has_ended) judge_.finish();
   add_harms();
+}
+
+void RunLog::add_quorum_change() {
+  const scenario::Scenario& played = run_.header().scenario;
+  const trace::EventKind kind = run_.kind_at(events_);
+  if (kind != trace::EventKind::kIntervened && kind != trace::EventKind::kServing) return;
+  if (played.servers.size() < 2 || scenario::uses_redis(played) || has_quorum_at(run_, events_) == has_quorum_) return;
+  has_quorum_ = !has_quorum_;
+  add({.event = events_,
+       .kind = MarkKind::kChange,
+       .quorum = has_quorum_ ? QuorumChange::kRegained : QuorumChange::kLost});
 }
 
 void RunLog::add_harms() {

@@ -19,18 +19,22 @@ bool fits_picture(const trace::Trace& run);
 /// From the least important to the most.
 enum class MarkKind : uint8_t {
   kRoutine,  ///< a grant or a write
-  kChange,   ///< an expiry or an election
+  kChange,   ///< such as an expiry, an election, or what a client does about a request
   kFault,
   kFenced,  ///< a stale write is rejected
   kHarm,
 };
 
+/// What an event means for a ZooKeeper ensemble.
+enum class QuorumChange : uint8_t { kNone, kLost, kRegained };
+
 /// An event that the log lists.
 struct Mark {
   int64_t event = trace::kNoEvent;
   MarkKind kind = MarkKind::kRoutine;
-  size_t harm = 0;       ///< of kHarm: its index
-  bool repeats = false;  ///< the same has happened since the last fault
+  size_t harm = 0;                            ///< of kHarm: its index
+  bool repeats = false;                       ///< the same has happened since the last fault
+  QuorumChange quorum = QuorumChange::kNone;  ///< if set, the mark reports this instead of its event
 
   bool is_notable() const { return kind != MarkKind::kRoutine && !repeats; }
   /// Playback stops there.
@@ -59,6 +63,7 @@ class RunLog {
 
  private:
   void add(Mark mark);
+  void add_quorum_change();
   void add_harms();
 
   const trace::Trace& run_;
@@ -67,9 +72,15 @@ class RunLog {
   int64_t events_ = 0;
   size_t harms_ = 0;
   uint32_t seen_ = 0;  // since the last fault: a bit for kFenced, and one for each kind of harm
+  bool has_quorum_ = true;
 };
 
 // run_stop.cpp
+/// The last mark up to `position`, except that a client's notice of its lost lock does not replace the write before it.
+/// Null if there is none.
+const Mark* pictured_mark(const RunLog& log, int64_t position);
+/// The harm or the rejected write that the stop at `position` explains; null if there is none.
+const Mark* explained_mark(const RunLog& log, int64_t position);
 /// Of the last mark up to `position`; empty if there is none.
 std::string caption_at(const RunLog& log, int64_t position, i18n::Language language);
 /// `now` is the snapshot at `position`, perhaps with a later time.

@@ -1,7 +1,9 @@
 // Describes a moment of a run that has no script: its picture, its three lights and what has happened.
 #include <algorithm>
+#include <utility>
 
 #include "i18n/messages.h"
+#include "scene/locks/lock_grid.h"
 #include "scene/motion/event_scan.h"
 #include "scene/views/parts.h"
 #include "storyboard/harm_words.h"
@@ -29,6 +31,21 @@ Consequence consequence_at(const RunLog& log, const Mark& mark, i18n::Language l
   return explain(log.run(), log.harms()[mark.harm], language);
 }
 
+motion::KeyEvent marked_grant(const trace::Trace& run, const trace::Event& event) {
+  const recipes::Traits traits = views::traits_in(run, event.lane);
+  motion::KeyEvent key = {motion::Happening::kAcquire, {event}, {event.lane}, "motion.acquire_plainly"};
+  if (traits.elects) key.words = "motion.leads";
+  if (traits.counts_permits) key.words = "motion.acquire_permit";
+  if (event.data.what == recipes::kOneOfSeveral) key.lock = locks::name_of(run.header().scenario, event.data.path);
+  return key;
+}
+
+/// Its caption names the error where others name the other party.
+motion::KeyEvent marked_rejection(trace::Event event) {
+  const std::string client = std::exchange(event.data.peer, event.data.error);
+  return {motion::Happening::kChange, {std::move(event)}, {client}, "motion.set_rejected"};
+}
+
 motion::KeyEvent marked_event(const trace::Trace& run, const trace::Event& event) {
   using motion::Happening;
   using trace::EventKind;
@@ -37,15 +54,20 @@ motion::KeyEvent marked_event(const trace::Trace& run, const trace::Event& event
   };
   switch (event.kind) {
     case EventKind::kIntervened: return motion::fault_event(run, event);
-    case EventKind::kAcquired:
-      if (views::traits_in(run, event.lane).counts_permits) return by(event.lane, "motion.acquire_permit");
-      return by(event.lane, views::traits_in(run, event.lane).elects ? "motion.leads" : "motion.acquire_plainly");
+    case EventKind::kInput:
+    case EventKind::kCancelled: return motion::response_event(run, event).value_or(by(event.lane, ""));
+    case EventKind::kAcquired: return marked_grant(run, event);
+    case EventKind::kSuspended: return by(event.lane, motion::suspension_words(run, event));
+    case EventKind::kLost: return by(event.lane, motion::loss_words(run, event));
+    case EventKind::kReleased: return motion::unnoticed_release(run, event).value_or(by(event.lane, ""));
+    case EventKind::kCommitted: return motion::znode_write(run.snapshot(event.index), event);
+    case EventKind::kFailedRequest: return marked_rejection(event);
     case EventKind::kWriteAccepted:
       return by(event.data.peer, event.data.what == "add" ? "" : "motion.writes", Happening::kWrite);
     case EventKind::kWriteRefused: return by(event.data.peer, "", Happening::kWrite);
     case EventKind::kSessionExpired: return by(event.data.peer, "motion.expire_plainly");
     case EventKind::kConfirmed: return by(event.lane, "motion.keeps");
-    case EventKind::kTimedOut: return by(event.lane, "motion.time_out");
+    case EventKind::kTimedOut: return by(event.lane, event.data.what == recipes::kTriedOnce ? "" : "motion.time_out");
     case EventKind::kRoleChanged: return by(event.lane, "motion.server.leads");
     case EventKind::kKeyChanged: return by(event.lane, "motion.key.expire");
     default: return by(event.lane, "");
@@ -55,6 +77,8 @@ motion::KeyEvent marked_event(const trace::Trace& run, const trace::Event& event
 std::string mark_caption(const RunLog& log, const Mark& mark, i18n::Language language) {
   const trace::Trace& run = log.run();
   if (mark.kind == MarkKind::kHarm) return harm_caption(run, log.harms()[mark.harm], language);
+  if (mark.quorum == QuorumChange::kLost) return i18n::tr(language, "motion.quorum_lost");
+  if (mark.quorum == QuorumChange::kRegained) return i18n::tr(language, "motion.quorum_regained");
   views::VisibleItems names;  // A single server is called ZooKeeper.
   names.servers = run.header().scenario.servers.size() - 1;
   return motion::caption_of(marked_event(run, run.event(mark.event)), names, language);
@@ -88,6 +112,25 @@ std::vector<HistoryLine> history_at(const RunLog& log, int64_t position, i18n::L
 
 }  // namespace
 
+const Mark* pictured_mark(const RunLog& log, int64_t position) {
+  const std::span<const Mark> marks = log.marks(position);
+  for (auto mark = marks.rbegin(); mark != marks.rend(); ++mark) {
+    const trace::EventKind kind = log.run().kind_at(mark->event);
+    const bool is_notice = kind == trace::EventKind::kSuspended || kind == trace::EventKind::kLost;
+    if (!is_notice || mark->kind == MarkKind::kHarm) return &*mark;
+  }
+  return nullptr;
+}
+
+const Mark* explained_mark(const RunLog& log, int64_t position) {
+  // It stays until the next fault, or until the harm has passed.
+  const std::span<const Mark> marks = log.marks(position);
+  for (auto mark = marks.rbegin(); mark != marks.rend() && mark->kind != MarkKind::kFault; ++mark) {
+    if (has_consequence(log, *mark, position)) return &*mark;
+  }
+  return nullptr;
+}
+
 std::string caption_at(const RunLog& log, int64_t position, i18n::Language language) {
   return log.marks(position).empty() ? "" : mark_caption(log, log.marks(position).back(), language);
 }
@@ -96,9 +139,9 @@ StopPicture run_still(const RunLog& log, int64_t position, trace::Snapshot now, 
                       i18n::Language language) {
   const trace::Trace& run = log.run();
   views::VisibleItems shown = steady_overview_of({run, position, now}, language);
-  const std::span<const Mark> marks = log.marks(position);
-  if (!marks.empty() && has_consequence(log, marks.back(), position)) {
-    const Mark& last = marks.back();
+  const Mark* pictured = pictured_mark(log, position);
+  if (pictured != nullptr && has_consequence(log, *pictured, position)) {
+    const Mark& last = *pictured;
     if (last.kind == MarkKind::kFenced) {
       shown.benefit = i18n::tr(language, "light.fenced");
     } else {
@@ -137,13 +180,7 @@ Stop stop_at(const AtRun& place, const Reader& reader) {
                .figures = {{still}},
                .lights = lights_at(log, place.at, language),
                .history = history_at(log, place.at, language)};
-  // It stays until the next fault, or until the harm has passed.
-  const std::span<const Mark> marks = log.marks(place.at);
-  for (auto mark = marks.rbegin(); mark != marks.rend() && mark->kind != MarkKind::kFault; ++mark) {
-    if (!has_consequence(log, *mark, place.at)) continue;
-    stop.consequence = consequence_at(log, *mark, language);
-    break;
-  }
+  if (const Mark* mark = explained_mark(log, place.at)) stop.consequence = consequence_at(log, *mark, language);
   return stop;
 }
 

@@ -25,6 +25,12 @@ std::string distinct_part(const std::string& path, const std::vector<std::string
 
 }  // namespace
 
+std::string name_of(const scenario::Scenario& scenario, std::string_view path) {
+  const std::vector<std::string> paths = scenario::locks_of(scenario);
+  const auto known = std::find(paths.begin(), paths.end(), path);
+  return known == paths.end() ? std::string(zk::name_in(path)) : distinct_part(*known, paths);
+}
+
 Grid::Grid(const trace::Snapshot& snapshot, const scenario::Scenario& scenario, Rect area, float text_px,
            const std::function<std::optional<Column>(const std::string&)>& column_of, float least_px)
     : u_(text_px), label_px_(std::max(0.86F * text_px, least_px)) {

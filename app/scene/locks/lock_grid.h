@@ -5,6 +5,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "i18n/language.h"
@@ -39,6 +40,9 @@ struct Row {
 
 /// The room that the locks' names take at the left, in multiples of the text size.
 constexpr float kNamesEm = 7;
+
+/// What pictures and captions call a lock: its path without the parents that all the scenario's locks have in common.
+std::string name_of(const scenario::Scenario& scenario, std::string_view path);
 
 class Grid {
  public:

@@ -9,6 +9,37 @@ namespace {
 
 constexpr size_t kNamedClientsMax = 3;
 
+/// Tells apart the writes that have a usual caption of their own.
+enum class WriteForm : uint8_t {
+  kOther,
+  kRepeated,
+  kDeduction,
+  kRaise,
+};
+
+WriteForm write_form(const KeyEvent& key) {
+  const trace::Event& event = key.events.back();
+  if (key.what != Happening::kWrite || !key.words.empty() || event.kind != trace::EventKind::kWriteAccepted)
+    return WriteForm::kOther;
+  if (event.data.what.ends_with(trace::kAgain)) return WriteForm::kRepeated;
+  if (event.data.what != "add") return WriteForm::kOther;
+  return event.data.value < 0 ? WriteForm::kDeduction : WriteForm::kRaise;
+}
+
+i18n::Key write_key(const KeyEvent& key, const views::VisibleItems& shown) {
+  switch (write_form(key)) {
+    case WriteForm::kRepeated: return "motion.accept_again";
+    case WriteForm::kDeduction: return "motion.deduct";
+    case WriteForm::kRaise:
+      return shown.resource_label.empty() ? "motion.accept_change_plainly" : "motion.accept_change";
+    case WriteForm::kOther: break;
+  }
+  const trace::Event& event = key.events.back();
+  const bool is_accepted = event.kind == trace::EventKind::kWriteAccepted;
+  if (event.lane != "db") return is_accepted ? "motion.accept_elsewhere" : "motion.reject_elsewhere";
+  return is_accepted ? i18n::Key("motion.accept") : i18n::Key("motion.reject");
+}
+
 /// Takes the clients' names, their number, the value, the other party and the node. Empty: the trace's own sentence.
 i18n::Key caption_key(const KeyEvent& key, const views::VisibleItems& shown) {
   const trace::Event& event = key.events.back();
@@ -31,16 +62,7 @@ i18n::Key caption_key(const KeyEvent& key, const views::VisibleItems& shown) {
     case Happening::kSend: return event.data.value < 0 ? "motion.send_request" : "motion.send";
     case Happening::kSessionEnd:
       return event.kind == trace::EventKind::kSessionExpired ? i18n::Key("motion.expire") : i18n::Key("motion.close");
-    case Happening::kWrite:
-      if (event.kind == trace::EventKind::kWriteAccepted && event.data.what.ends_with(trace::kAgain))
-        return "motion.accept_again";
-      if (event.kind == trace::EventKind::kWriteAccepted && event.data.what == "add") {
-        if (event.data.value < 0) return "motion.deduct";
-        return shown.resource_label.empty() ? "motion.accept_change_plainly" : "motion.accept_change";
-      }
-      if (event.lane != "db")
-        return event.kind == trace::EventKind::kWriteAccepted ? "motion.accept_elsewhere" : "motion.reject_elsewhere";
-      return event.kind == trace::EventKind::kWriteAccepted ? i18n::Key("motion.accept") : i18n::Key("motion.reject");
+    case Happening::kWrite: return write_key(key, shown);
     default: break;
   }
   return {};
@@ -66,7 +88,7 @@ std::string subject_of(const KeyEvent& key, const views::VisibleItems& shown, i1
 std::string object_of(const KeyEvent& key, const views::VisibleItems& shown, i18n::Language language) {
   const trace::Event& event = key.events.back();
   if (key.topic == Topic::kLogEntry) return scene::short_zxid(event.data.zxid);
-  if (caption_key(key, shown) == "motion.accept_change") return shown.resource_label;
+  if (write_form(key) == WriteForm::kRaise) return shown.resource_label;
   return party_name(key.what == Happening::kRead || key.what == Happening::kWrite ? event.lane : event.data.peer, shown,
                     language);
 }
@@ -113,15 +135,15 @@ std::string caption_of(const KeyEvent& key, const views::VisibleItems& shown, i1
     if (sentence.starts_with(speaker)) sentence.erase(0, speaker.size());
     return sentence;
   }
-  if (event.data.what == recipes::kOneOfSeveral)
-    return i18n::tr(language, "motion.acquire_named", key.clients.front(), zk::name_in(event.data.path));
-  if (key.what == Happening::kDelete && shown.has_lock_grid)
-    return i18n::tr(language, "motion.delete_named", key.clients.front(), zk::name_in(zk::parent_of(event.data.path)));
+  if (!key.lock.empty()) {
+    return i18n::tr(language, key.what == Happening::kDelete ? "motion.delete_named" : "motion.acquire_named",
+                    key.clients.front(), key.lock);
+  }
   const i18n::Key words = caption_key(key, shown);
   const std::string value = std::to_string(event.data.value);
   const std::string caption =
       i18n::tr(language, words, subject_of(key, shown, language), key.clients.size(),
-               words == "motion.deduct" ? value.substr(1) : value, object_of(key, shown, language),
+               write_form(key) == WriteForm::kDeduction ? value.substr(1) : value, object_of(key, shown, language),
                event.data.path.empty() ? "" : trace::short_name(event.data.path));
   return language == i18n::Language::kZh ? without_inner_spaces(caption) : caption;
 }

@@ -1,6 +1,7 @@
 // Key events in which a client's own state changes.
 #include <algorithm>
 
+#include "scene/locks/lock_grid.h"
 #include "scene/motion/event_scan.h"
 #include "scene/views/parts.h"
 #include "trace/locks.h"
@@ -44,48 +45,52 @@ i18n::Key acquire_words(const EventScan& scan, const trace::Truth& truth, const 
              : "";
 }
 
-void add_acquisition(EventScan& scan, const trace::Event& event) {
+void add_acquisition(EventScan& scan, const trace::Event& event, const std::string& lock) {
   const std::string& client = event.lane;
   const trace::Truth truth = trace::truth_for(trace::truth_of(scan.now(), scan.run.lock_path()), scan.row_of(client));
   if (trace::holds_in(truth, client)) {
-    scan.add(Happening::kAcquire, event, client, acquire_words(scan, truth, client));
+    scan.add({Happening::kAcquire, {event}, {client}, acquire_words(scan, truth, client), Topic::kOther, lock});
   } else {
-    scan.add(Happening::kAcquire, event, client, "motion.acquire_wrongly", Topic::kWrongGrant);
+    scan.add({Happening::kAcquire, {event}, {client}, "motion.acquire_wrongly", Topic::kWrongGrant, lock});
   }
+}
+
+/// The name of the lock that a client with several has just added to those it holds; otherwise empty.
+std::string added_lock(const EventScan& scan, const trace::ClientRow& before, const trace::ClientRow& now) {
+  if (now.locks_held <= before.locks_held) return {};
+  const std::vector<std::string_view> paths = trace::locks_of(now, scan.run.lock_path());
+  const std::string_view path = paths[std::min(static_cast<size_t>(now.locks_held), paths.size()) - 1];
+  return locks::name_of(scan.run.header().scenario, path);
+}
+
+/// A lesson's narration gives the reason. A run without a script has only its captions.
+i18n::Key shown_loss_words(const EventScan& scan, const trace::Event& event, const trace::ClientRow& now) {
+  if (scan.shown.is_steady || views::traits_in(scan.run, event.lane).elects) return loss_words(scan.run, event);
+  return now.connection == trace::Connection::kExpired ? "" : "motion.lose_by_guess";
 }
 
 }  // namespace
 
 /// A client's row changes one event before it reports the change, and a step may stop between the two.
-void classify_belief(EventScan& scan, trace::Event event, const trace::ClientRow& before) {
+void classify_belief(EventScan& scan, const trace::Event& event, const trace::ClientRow& before) {
   const trace::ClientRow now = scan.row_of(event.lane);
   const bool holds = now.belief == trace::Belief::kHolding && now.belief != before.belief;
-  const auto waits = [](const trace::ClientRow& row) {
-    return row.belief == trace::Belief::kWaiting || row.belief == trace::Belief::kAcquiring;
-  };
-  if (waits(before) && !waits(now) && is_timing_out(scan, event))
+  if (waits_for_lock(before) && !waits_for_lock(now) && is_timing_out(scan, event))
     scan.add(Happening::kFault, event, event.lane, "motion.time_out");
-  if (now.locks_held > before.locks_held) {
-    const std::vector<std::string_view> locks = trace::locks_of(now, scan.run.lock_path());
-    event.data.what = recipes::kOneOfSeveral;
-    event.data.path = locks[std::min(static_cast<size_t>(now.locks_held), locks.size()) - 1];
-  }
   const bool has_more = now.locks_held > before.locks_held && !regains_locks(scan, event, now);
-  if ((holds || has_more) && before.belief != trace::Belief::kSuspended) add_acquisition(scan, event);
+  if ((holds || has_more) && before.belief != trace::Belief::kSuspended)
+    add_acquisition(scan, event, added_lock(scan, before, now));
   if (now.belief == before.belief) return;
   if (now.belief == trace::Belief::kReleasing && now.call_site == trace::CallSite::kUncommitted)
     scan.add(Happening::kChange, event, event.lane, "motion.release_early");
   if (now.belief == trace::Belief::kLost)
-    scan.add(Happening::kLose, event, event.lane,
-             views::traits_in(scan.run, event.lane).elects   ? "motion.lose_leadership"
-             : now.connection == trace::Connection::kExpired ? ""
-                                                             : "motion.lose_by_guess");
+    scan.add(Happening::kLose, event, event.lane, shown_loss_words(scan, event, now));
   if (now.belief == trace::Belief::kWaiting && scan.shown.has_client(event.lane) &&
       (!scan.shown.has_watch(event.lane) || scan.shown.has("/keys")))
     scan.add(Happening::kDetail, event, event.lane, "motion.wait", Topic::kWaiting);
   if (now.belief == trace::Belief::kSuspended && now.connection != trace::Connection::kExpired &&
       !scan.shown.has_any("/tasks") && !scan.shown.has_any("/ledger"))
-    scan.add(Happening::kDetail, event, event.lane, "motion.suspend");
+    scan.add(Happening::kDetail, event, event.lane, suspension_words(scan.run, event));
   if (holds && before.belief == trace::Belief::kSuspended)
     scan.add(Happening::kChange, event, event.lane, "motion.confirm");
 }
@@ -128,6 +133,21 @@ void add_stuck_waiters(EventScan& scan, int64_t from, int64_t to) {
         std::none_of(now.watches.begin(), now.watches.end(), is_own))
       scan.add(Happening::kLose, scan.run.event(to), client.first, "motion.stuck", Topic::kStuck);
   }
+}
+
+std::optional<KeyEvent> unnoticed_release(const trace::Trace& run, trace::Event release) {
+  if (!views::traits_in(run, release.lane).counts_permits) return std::nullopt;
+  const trace::Snapshot now = run.snapshot(release.index);
+  const trace::Truth truth = trace::truth_of(now, run.lock_path());
+  for (const auto& [id, watch] : now.watches) {
+    const std::string client = views::client_of(watch.session);
+    const trace::ClientRow* row = trace::find(now.clients, client);
+    if (row == nullptr || row->belief != trace::Belief::kWaiting || !trace::holds_in(truth, client)) continue;
+    if (zk::name_in(watch.path) != row->waits_for || now.znodes.count(watch.path) == 0) continue;
+    release.data.peer = client;
+    return KeyEvent{Happening::kChange, {release}, {release.lane}, "motion.release_unnoticed"};
+  }
+  return std::nullopt;
 }
 
 }  // namespace lockstep::motion

@@ -4,6 +4,7 @@
 
 #include "scenario/actions.h"
 #include "scene/motion/event_scan.h"
+#include "scene/stage/stage_census.h"
 #include "scene/views/parts.h"
 #include "trace/faults.h"
 
@@ -27,14 +28,55 @@ FaultTarget fault_target(const trace::Snapshot& snapshot, const scenario::Interv
   return {fault.target};
 }
 
-i18n::Key fault_words(const trace::Trace& run, Action action, const FaultTarget& target) {
-  const bool has_redis = views::uses_redis(run.last());
-  const bool is_only_link = !has_redis && run.last().servers.size() == 1 && run.last().servers.count(target.peer) > 0;
-  if (action == Action::kCut && target.is_two_way) return is_only_link ? "motion.cut" : "motion.cut_link";
-  if (action == Action::kHeal && !target.peer.empty()) return is_only_link ? "motion.heal" : "motion.heal_link";
-  if (action == Action::kHang && has_redis) return "motion.hang_plainly";
-  if (action == Action::kRelease && views::traits_in(run, target.subject).elects) return "motion.step_down";
-  return scenario::info_of(action).caption;
+/// Whether it is a client's only link to the lock service.
+bool is_only_link(const trace::Snapshot& now, const FaultTarget& target) {
+  return now.servers.size() == 1 && now.servers.count(target.peer) > 0;
+}
+
+bool has_cut(const trace::Snapshot& now, const std::string& from, const std::string& to) {
+  const trace::LinkRow* link = trace::find(now.links, scenario::one_way_link(from, to));
+  return link != nullptr && link->cut;
+}
+
+bool sends_heartbeats(const trace::Snapshot& now, const std::string& client) {
+  const trace::ClientRow* row = trace::find(now.clients, client);
+  return row != nullptr && !views::uses_redis(now) && row->connection == trace::Connection::kConnected &&
+         !scene::is_blocked(now, client, row->server);
+}
+
+/// `now` is the state just after the fault.
+i18n::Key fault_words(const trace::Trace& run, const trace::Snapshot& now, const scenario::Intervention& fault,
+                      const FaultTarget& target) {
+  const bool isolates = is_only_link(now, target);
+  const i18n::Key isolation = views::uses_redis(now) ? i18n::Key("motion.cut_redis") : i18n::Key("motion.cut");
+  switch (fault.action) {
+    case Action::kCut:
+      if (target.is_two_way) return isolates ? isolation : i18n::Key("motion.cut_link");
+      break;
+    case Action::kHeal:
+      if (has_cut(now, target.peer, target.subject)) return "motion.heal_one_way";
+      if (!target.peer.empty()) return isolates ? i18n::Key("motion.heal") : i18n::Key("motion.heal_link");
+      break;
+    case Action::kLetGo:
+      if (has_cut(now, target.subject, target.peer)) return "motion.let_go_cut";
+      break;
+    case Action::kHang:
+      if (!sends_heartbeats(now, target.subject)) return "motion.hang_plainly";
+      break;
+    case Action::kRelease:
+      if (views::traits_in(run, target.subject).elects) return "motion.ask_step_down";
+      if (!views::traits_in(run, target.subject).contends) return "motion.ask_stop";
+      break;
+    case Action::kForce:
+      return fault.argument == "accept" ? i18n::Key("motion.ask_accept") : i18n::Key("motion.ask_reject");
+    default: break;
+  }
+  return scenario::info_of(fault.action).caption;
+}
+
+Topic fault_topic(Action action) {
+  if (action == Action::kRelease || action == Action::kCancel) return Topic::kRequest;
+  return action == Action::kHang ? Topic::kHang : Topic::kOther;
 }
 
 bool shows_fault(const EventScan& scan, const scenario::Intervention& fault, const FaultTarget& target) {
@@ -58,13 +100,14 @@ bool shows_fault(const EventScan& scan, const scenario::Intervention& fault, con
 KeyEvent fault_event(const trace::Trace& run, trace::Event event) {
   const auto fault = trace::fault_of(event);
   if (!fault) return {Happening::kDetail, {event}, {event.lane}};
-  const FaultTarget target = fault_target(run.last(), *fault);
+  const trace::Snapshot now = run.snapshot(event.index);
+  const FaultTarget target = fault_target(now, *fault);
   event.data.peer = target.peer;
   return {fault->action == Action::kRelease ? Happening::kDetail : Happening::kFault,
           {std::move(event)},
           {target.subject},
-          fault_words(run, fault->action, target),
-          fault->action == Action::kHang ? Topic::kHang : Topic::kOther};
+          fault_words(run, now, *fault, target),
+          fault_topic(fault->action)};
 }
 
 void classify_fault(EventScan& scan, trace::Event event) {

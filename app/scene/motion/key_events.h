@@ -46,6 +46,9 @@ enum class Topic : uint8_t {
   kKeyReplication,
   kRenewalRejected,
   kDeletionRejected,
+  kRequest,    ///< a client is asked to release the lock or to stop waiting
+  kResponse,   ///< what it does about that
+  kEarlyStop,  ///< a response that interrupts its job
 };
 
 /// Events of one kind that play as one.
@@ -55,6 +58,7 @@ struct KeyEvent {
   std::vector<std::string> clients;  ///< one for each event
   i18n::Key words = {};              ///< its caption, if that is not the usual one of `what`
   Topic topic = Topic::kOther;
+  std::string lock = {};  ///< where there are several: the name of the one that is granted or released
 };
 
 constexpr size_t kKeyEventsMax = 5;

@@ -1,6 +1,7 @@
 // Key events on ZooKeeper and Redis servers.
 #include <utility>
 
+#include "scene/locks/lock_grid.h"
 #include "scene/motion/event_scan.h"
 #include "scene/views/znodes.h"
 
@@ -8,15 +9,18 @@ namespace lockstep::motion {
 
 using trace::EventKind;
 
+KeyEvent znode_write(const trace::Snapshot& now, trace::Event commit) {
+  const std::string client = commit.data.peer;
+  const trace::ZnodeRow* node = commit.data.what == "setData" ? trace::find(now.znodes, commit.data.path) : nullptr;
+  if (node != nullptr) commit.data.peer = node->data;
+  return {Happening::kChange, {std::move(commit)}, {client}, node != nullptr ? "motion.set_value" : "motion.set_data"};
+}
+
 void classify_commit(EventScan& scan, const trace::Event& event) {
   const trace::EventData& data = event.data;
   const bool is_named = views::names_znode(scan.shown, data.path);
   if (data.what == "setData" || data.what == "multi") {
-    const trace::ZnodeRow* node = data.what == "setData" ? trace::find(scan.now().znodes, data.path) : nullptr;
-    trace::Event change = event;
-    if (node != nullptr) change.data.peer = node->data;
-    if (scan.shown.has_any("/znodes/"))
-      scan.add(Happening::kChange, change, data.peer, node != nullptr ? "motion.set_value" : "motion.set_data");
+    if (scan.shown.has_any("/znodes/")) scan.add(znode_write(scan.now(), event));
     return;
   }
   if ((data.what != "create" && data.what != "delete") || (!scan.shown.has_node(data.peer) && !is_named)) return;
@@ -32,10 +36,13 @@ void classify_commit(EventScan& scan, const trace::Event& event) {
   const bool is_own = node == nullptr || views::client_of(node->owner) == data.peer;
   trace::Event deletion = event;
   if (!is_own) deletion.data.peer = views::client_of(node->owner);
-  scan.add(Happening::kDelete, deletion, data.peer,
-           is_own                ? ""
-           : node->owner.empty() ? "motion.delete_path"
-                                 : "motion.delete_other");
+  KeyEvent key = {Happening::kDelete, {deletion}, {data.peer}};
+  if (!is_own) {
+    key.words = node->owner.empty() ? i18n::Key("motion.delete_path") : i18n::Key("motion.delete_other");
+  } else if (scan.shown.has_lock_grid) {
+    key.lock = locks::name_of(scan.run.header().scenario, zk::parent_of(data.path));
+  }
+  scan.add(std::move(key));
 }
 
 void classify_notification(EventScan& scan, const trace::Event& event) {

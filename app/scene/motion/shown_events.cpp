@@ -1,4 +1,5 @@
 // Finds the events of a step that its picture shows.
+#include <algorithm>
 #include <set>
 #include <utility>
 
@@ -102,6 +103,10 @@ void classify(EventScan& scan, const trace::Event& event, int64_t to) {
       if (has_database) scan.add(Happening::kWrite, event, data.peer, unusual_write_words(scan.run, event));
       return;
     case EventKind::kIntervened: return classify_fault(scan, event);
+    case EventKind::kInput:
+    case EventKind::kCancelled:
+      if (std::optional<KeyEvent> response = response_event(scan.run, event)) scan.add(std::move(*response));
+      return;
     default: return;
   }
 }
@@ -112,6 +117,17 @@ void add_new_watches(EventScan& scan, const trace::Event& event, const std::set<
     if (watches.count(id) == 0 && scan.shown.has_watch(client))
       scan.add(Happening::kWatch, event, client,
                views::traits_in(scan.run, client).contends ? "" : "motion.watch_data");
+  }
+}
+
+/// A request needs no caption of its own in a step that also shows the response.
+void drop_answered_requests(std::vector<KeyEvent>& keys) {
+  for (auto key = keys.begin(); key != keys.end();) {
+    const auto answers = [&](const KeyEvent& later) {
+      return (later.topic == Topic::kResponse || later.topic == Topic::kEarlyStop) && later.clients == key->clients;
+    };
+    const bool is_answered = key->topic == Topic::kRequest && std::any_of(key, keys.end(), answers);
+    key = is_answered ? keys.erase(key) : key + 1;
   }
 }
 
@@ -154,6 +170,7 @@ std::vector<KeyEvent> shown_events(const trace::Trace& run, int64_t from, int64_
     last_us = event.time_us;
   }
   if (to > from) add_stuck_waiters(scan, from, to);
+  drop_answered_requests(scan.found);
   return std::move(scan.found);
 }
 

@@ -133,4 +133,15 @@ bool is_blocked(const trace::Snapshot& snapshot, const std::string& from, const 
   return link != nullptr && (link->cut || link->held);
 }
 
+int64_t most_votes(const trace::Snapshot& snapshot, const std::vector<std::string>& running) {
+  int64_t votes = 0;
+  for (const std::string& candidate : running) {
+    const auto reached = [&](const std::string& other) {
+      return !is_blocked(snapshot, candidate, other) && !is_blocked(snapshot, other, candidate);
+    };
+    votes = std::max<int64_t>(votes, std::count_if(running.begin(), running.end(), reached));
+  }
+  return votes;
+}
+
 }  // namespace lockstep::scene

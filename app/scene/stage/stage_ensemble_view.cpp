@@ -140,11 +140,7 @@ void label_side(const StageInput& input, const StageModel& model, SideView& side
     const auto is_running = [&](const ServerView& server) { return server.id == spec.id && server.up; };
     if (std::any_of(members.begin(), members.end(), is_running)) running.push_back(spec.id);
   }
-  int64_t votes = 0;
-  for (const std::string& candidate : running) {
-    const auto reached = [&](const std::string& other) { return is_reached(input, candidate, other); };
-    votes = std::max<int64_t>(votes, std::count_if(running.begin(), running.end(), reached));
-  }
+  const int64_t votes = most_votes(input.snapshot, running);
   side.has_quorum = 2 * votes > voters;
   side.brief_label = i18n::message(input.language, side.has_quorum ? "scene.side_quorum" : "scene.side_no_quorum");
   side.label = i18n::tr(input.language, "scene.side_votes", side.brief_label, votes, voters, voters / 2 + 1);

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "recipes/traits.h"
+#include "scene/locks/lock_grid.h"
 #include "scene/stage/stage_history.h"
 #include "scene/views/parts.h"
 #include "trace/locks.h"
@@ -193,8 +194,8 @@ std::string card_subject(const Sheet& sheet, const std::string& client, const tr
         scene::followed_data(sheet.whole().input, *scene::member_named(sheet.whole().census, client));
     return data.empty() || data.size() > kQuotedMax ? sheet.say("scene.version", std::to_string(row.token)) : data;
   }
-  const std::vector<std::string_view> locks = trace::locks_of(row, sheet.moment.run.lock_path());
-  return std::string(zk::name_in(locks[std::min(static_cast<size_t>(row.locks_held), locks.size() - 1)]));
+  const std::vector<std::string_view> paths = trace::locks_of(row, sheet.moment.run.lock_path());
+  return locks::name_of(sheet.scenario(), paths[std::min(static_cast<size_t>(row.locks_held), paths.size() - 1)]);
 }
 
 std::string narrow_mark(const Sheet& sheet, CardState state) {

@@ -199,9 +199,10 @@ class ClientDetails {
       const bool has_wire = (view == Kind::kStage || (view == Kind::kServers && !sheet_.shown.is_steady)) &&
                             !snapshot.resources.count(link.from);
       const bool names_peer = sheet_.shown.is_steady && link.cut && snapshot.servers.size() > 1;
-      const i18n::Key words = names_peer ? "picture.link.cut_from" : link_fault(snapshot, link);
       if (has_wire) continue;
-      const std::string text = sheet_.say(words, link.from == client_ ? link.to : link.from);
+      const std::string text = names_peer
+                                   ? sheet_.say("picture.link.cut_from", link.from == client_ ? link.to : link.from)
+                                   : link_words(sheet_, link, room_);
       pointers.push_back("/links/" + id);
       if (std::exchange(last_fault, text) != text) add_lines(text, Role::kWarn);
     }
@@ -249,6 +250,38 @@ i18n::Key link_fault(const trace::Snapshot& snapshot, const trace::LinkRow& link
   const trace::LinkRow* back = trace::find(snapshot.links, link.to + ">" + link.from);
   if (back == nullptr || back->cut) return "picture.cut";
   return to_client ? "picture.link.replies_lost" : "picture.link.requests_lost";
+}
+
+std::string cut_words(const Sheet& sheet, const trace::Snapshot& snapshot, const std::string& client,
+                      std::string peer) {
+  const scenario::Scenario& played = sheet.scenario();
+  const auto writes = [](const scenario::ClientSpec& spec) { return !spec.job.writes.empty(); };
+  const bool uses_database =
+      !played.resource.tasks.empty() || std::any_of(played.clients.begin(), played.clients.end(), writes);
+  bool reaches_server = false;
+  bool reaches_database = false;
+  for (const auto& [id, link] : snapshot.links) {
+    if (link.from != client) continue;
+    if (link.cut && peer.empty()) peer = link.to;
+    if (link.cut) continue;
+    reaches_server = reaches_server || snapshot.servers.count(link.to) > 0;
+    reaches_database = reaches_database || (uses_database && link.to == played.resource.id);
+  }
+  if (reaches_server) return sheet.say("picture.link.cut_from", peer);
+  if (!reaches_database) return sheet.say("picture.cut");
+  return sheet.say("picture.link.cut_from_service", uses_redis(snapshot) ? "Redis" : "ZooKeeper");
+}
+
+std::string link_words(const Sheet& sheet, const trace::LinkRow& link, float room) {
+  const trace::Snapshot& snapshot = sheet.moment.snapshot;
+  const trace::LinkRow* back = trace::find(snapshot.links, link.to + ">" + link.from);
+  if (!link.cut || (back != nullptr && !back->cut)) return sheet.say(link_fault(snapshot, link));
+  const bool to_client = snapshot.clients.count(link.to) > 0;
+  const std::string words =
+      cut_words(sheet, snapshot, to_client ? link.to : link.from, to_client ? link.from : link.to);
+  const bool fits =
+      sheet.width(words, sheet.small) <= std::max(room, sheet.width(sheet.say("picture.cut"), sheet.small));
+  return fits ? words : sheet.say("picture.link.cut_brief");
 }
 
 float add_chip(Sheet& sheet, const std::string& client, scene::Rect card) {

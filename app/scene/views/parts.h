@@ -44,6 +44,10 @@ std::string connection_words(const trace::ClientRow& row, i18n::Language languag
 float time_left(const trace::SessionRow& session, TimeUs now_us);
 /// Of a link that is cut or held.
 i18n::Key link_fault(const trace::Snapshot& snapshot, const trace::LinkRow& link);
+/// The label of a client's link that is cut or held. It is shorter if `room` requires that.
+std::string link_words(const Sheet& sheet, const trace::LinkRow& link, float room);
+/// What the client cannot reach in this snapshot, in which its link to `peer` is cut. Empty: any of its links.
+std::string cut_words(const Sheet& sheet, const trace::Snapshot& snapshot, const std::string& client, std::string peer);
 /// True from a notification until the client sets another watch or releases the lock.
 bool was_woken(const Sheet& sheet, const std::string& client);
 

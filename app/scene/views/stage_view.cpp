@@ -167,7 +167,7 @@ class StageView {
           const scene::Stroke dotted = {ink, kWireEm * u_, scene::LineStyle::kDotted};
           // Several wires can meet at one server, so there the client's chip has the words.
           if (shown_.is_steady && shown_.view == Kind::kServers) return canvas.path({from, to}, dotted, 0.4F * u_);
-          const std::string words = sheet_.say(link_fault(snapshot_, *faulty));
+          const std::string words = link_words(sheet_, *faulty, pitch_ - u_);
           const float wide = sheet_.width(words, sheet_.small) + 0.6F * u_;
           const Rect plate = {to.x + 0.17F * (from.x - to.x) - wide / 2, to.y - 1.55F * u_, wide, 1.25F * u_};
           canvas.path({from, {plate.center().x, plate.y}}, dotted, 0.4F * u_);

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "scenario/actions.h"
+#include "scene/locks/lock_grid.h"
 #include "scene/views/parts.h"
 #include "trace/faults.h"
 #include "trace/locks.h"
@@ -366,8 +367,8 @@ class TimelineView {
     const Rect bar = lane_rect(lane, first.time_us, to_us);
     canvas.box(bar, kPlateRadiusEm * u_, {is_stuck ? Role::kDangerWash : Role::kIdentityWash, identity},
                {{is_stuck ? Role::kDanger : Role::kIdentity, identity}, kStrongOutlineEm * u_});
-    const std::string words =
-        sheet_.say(is_stuck ? "picture.partial_hold.stuck" : "picture.partial_hold", zk::name_in(first.data.path));
+    const std::string words = sheet_.say(is_stuck ? "picture.partial_hold.stuck" : "picture.partial_hold",
+                                         locks::name_of(sheet_.scenario(), first.data.path));
     if (sheet_.width(words, sheet_.small) < bar.w) canvas.text(bar, words, centered(sheet_.small));
   }
 
@@ -392,7 +393,9 @@ class TimelineView {
       bar = {bar.x, bar.center().y - high / 2, bar.w, high};
       canvas.box({bar.x, bar.y, std::max(bar.w, 0.2F * u_), bar.h}, kPlateRadiusEm * u_, ink_of(Role::kWarnWash),
                  {ink_of(Role::kWarn), kStrongOutlineEm * u_});
-      const std::string words = sheet_.say(name);
+      const std::string words = action == Action::kCut
+                                    ? cut_words(sheet_, sheet_.moment.run.snapshot(first.index), client, {})
+                                    : sheet_.say(name);
       const float wide = sheet_.width(words, sheet_.small);
       const Rect above = {bar.x, bar.y - 1.3F * u_, wide, u_};
       std::optional<Rect> place =

@@ -19,6 +19,11 @@ std::optional<trace::HarmKind> harm_named(const std::string& name) {
   return std::nullopt;
 }
 
+bool has_goal_for(const scenario::Scenario& played, trace::HarmKind kind) {
+  const std::vector<Goal> goals = goals_of(played);
+  return std::any_of(goals.begin(), goals.end(), [&](const Goal& goal) { return goal.harm == kind; });
+}
+
 bool conditions_hold(const Goal& goal, const trace::Trace& run, const trace::Snapshot& now) {
   return std::all_of(goal.when.begin(), goal.when.end(),
                      [&](const auto& one) { return trace::holds(one, now, run.lock_path()); });
@@ -69,6 +74,19 @@ std::vector<Goal> goals_of(const scenario::Scenario& played) {
     }
   }
   return goals;
+}
+
+void prefer_own_lesson(const storyboard::RunLog& log, int64_t position, storyboard::Stop& stop) {
+  const scenario::Scenario& played = log.run().header().scenario;
+  const std::string lesson = lesson_of(played);
+  if (lesson.empty()) return;
+  const storyboard::Mark* mark = storyboard::explained_mark(log, position);
+  const bool explains_harm = stop.consequence && mark != nullptr && mark->kind == storyboard::MarkKind::kHarm;
+  if (explains_harm && has_goal_for(played, log.harms()[mark->harm].kind)) stop.consequence->lesson = lesson;
+  for (const trace::Harm& harm : log.harms()) {
+    storyboard::Light& light = stop.lights[static_cast<size_t>(trace::invariant_of(harm.kind))];
+    if (light.event == harm.event && has_goal_for(played, harm.kind)) light.lesson = lesson;
+  }
 }
 
 }  // namespace lockstep::free_play

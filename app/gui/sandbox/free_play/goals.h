@@ -32,5 +32,7 @@ struct Goals {
 };
 
 std::vector<Goal> goals_of(const scenario::Scenario& played);
+/// In a run that continues a lesson, lets that lesson explain the harms that its goals ask for. `stop` is at `position`.
+void prefer_own_lesson(const storyboard::RunLog& log, int64_t position, storyboard::Stop& stop);
 
 }  // namespace lockstep::free_play

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "gui/sandbox/free_play/goals.h"
+
 namespace lockstep::free_play {
 namespace {
 
@@ -91,6 +93,12 @@ gui::Playback::Reaction RunPlayer::react_to_event(const gui::Tape& tape) {
   return decides() ? Reaction::kPause : Reaction::kEndFrame;
 }
 
+void RunPlayer::describe() {
+  described_ = position_;
+  stop_ = storyboard::describe(storyboard::AtRun{log_.get(), position_}, {language_});
+  prefer_own_lesson(*log_, position_, stop_);
+}
+
 bool RunPlayer::decides() const {
   const auto marks = log_->marks(position_);
   return !marks.empty() && marks.back().event == position_ && marks.back().decides();
@@ -108,8 +116,12 @@ bool RunPlayer::play_key_event(const gui::Tape& tape) {
   std::vector<motion::KeyEvent> keys = std::exchange(scan_->found, {});
   if (!is_detailed) std::erase_if(keys, is_chatter);
   const auto marks = log_->marks(position_).subspan(known);
-  const auto notable = std::find_if(marks.rbegin(), marks.rend(),
-                                    [](const auto& mark) { return mark.kind != storyboard::MarkKind::kRoutine; });
+  const auto last_from = [&](storyboard::MarkKind least) {
+    return std::find_if(marks.rbegin(), marks.rend(), [&](const auto& mark) { return mark.kind >= least; });
+  };
+  // A live run reports several events at once, and what follows a harm must not hide it.
+  const auto harm = last_from(storyboard::MarkKind::kHarm);
+  const auto notable = harm != marks.rend() ? harm : last_from(storyboard::MarkKind::kChange);
   const bool is_notable = notable != marks.rend();
   if (keys.empty() && !is_notable) {
     if (!marks.empty()) describe();

@@ -42,10 +42,7 @@ class RunPlayer {
   gui::Playback::Reaction react_to_event(const gui::Tape& tape);
   bool play_key_event(const gui::Tape& tape);
   void show_still(const gui::Tape& tape, TimeUs now_us);
-  void describe() {
-    described_ = position_;
-    stop_ = storyboard::describe(storyboard::AtRun{log_.get(), position_}, {language_});
-  }
+  void describe();
   bool decides() const;
 
   std::unique_ptr<storyboard::RunLog> log_;

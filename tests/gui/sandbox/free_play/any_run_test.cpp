@@ -116,7 +116,8 @@ void check_stop(const storyboard::RunLog& log, int64_t at, i18n::Language langua
   if (log.marks(at).empty()) return;
   const storyboard::Mark& mark = log.marks(at).back();
   CHECK(fitted.picture.find("caption") != nullptr);
-  CHECK((fitted.picture.find("damage") != nullptr) == (mark.kind == storyboard::MarkKind::kHarm));
+  if (&mark == storyboard::pictured_mark(log, at))
+    CHECK((fitted.picture.find("damage") != nullptr) == (mark.kind == storyboard::MarkKind::kHarm));
   if (mark.kind != storyboard::MarkKind::kHarm) return;
   const trace::Harm& harm = log.harms()[mark.harm];
   CHECK(stop.lights.at(static_cast<size_t>(trace::invariant_of(harm.kind))).event == at);

@@ -75,5 +75,24 @@ TEST_CASE("each core lesson offers goals that its actions reach, and that doing 
   }
 }
 
+TEST_CASE("the lesson that a run continues explains the harm that its goal asks for") {
+  const nlohmann::json lesson = gui::json_in_file(platform::data_folder() + "/lessons/L10-re-check-on-wake.json");
+  nlohmann::json source = free_play::play_scenario(lesson);
+  const auto explaining_lessons = [&] {
+    play::Run run(scenario::scenario_from_json(source, "", "").value());
+    run.seek_time(kSecond);
+    REQUIRE_FALSE(run.intervene("cancel B"));
+    run.seek_time(2 * kSecond);
+    const storyboard::RunLog log(run.trace());
+    const int64_t at = log.harms().at(0).event;
+    storyboard::Stop stop = storyboard::describe(storyboard::AtRun{&log, at}, {i18n::Language::kEn});
+    free_play::prefer_own_lesson(log, at, stop);
+    return std::vector{stop.consequence.value().lesson, stop.lights.at(0).lesson};
+  };
+  CHECK(explaining_lessons() == std::vector<std::string>{"L10", "L10"});
+  source["name"] = "play-on-L04";  // Its goal is a hung holder.
+  CHECK(explaining_lessons().front() != "L04");
+}
+
 }  // namespace
 }  // namespace lockstep::free_play_test
