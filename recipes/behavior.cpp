@@ -84,6 +84,7 @@ TimeUs idle_time_of(const Options& options) {
   if constexpr (requires { options.expire_gap_us; }) idle_us += options.expire_gap_us;
   if constexpr (requires { options.stop_us; }) idle_us += options.stop_us;
   if constexpr (requires { options.edit_us; }) idle_us += options.edit_us;
+  if constexpr (requires { options.rest_us; }) idle_us += options.rest_us;
   return idle_us;
 }
 

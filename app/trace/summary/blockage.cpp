@@ -21,9 +21,11 @@ class BlockageFinder {
                                 &BlockageFinder::no_leader, &BlockageFinder::unused_permit}) {
       if (std::optional<Blockage> found = (this->*search)()) return found;
     }
-    if (at_.late.empty()) return std::nullopt;
+    if (at_.late.empty()) return leftover_node();
+    const bool may_pass = has_running_timer() || std::any_of(at_.late.begin(), at_.late.end(),
+                                                             [&](const std::string& id) { return is_behind_job(id); });
     return Blockage{{.kind = HarmKind::kStalled, .clients = at_.late, .cause = cause_of_stall()},
-                    has_running_timer() ? Relief::kCertainlyDue : Relief::kExpiry,
+                    may_pass ? Relief::kCertainlyDue : Relief::kExpiry,
                     true};
   }
 
@@ -42,6 +44,25 @@ class BlockageFinder {
   std::vector<std::string> waiting_for(const Truth& lock) const {
     return those(at_.waiting,
                  [&](const std::string&, const ClientRow& row) { return &truth_for(at_.truth, row) == &lock; });
+  }
+
+  /// The node that the client watches belongs to a job that is running and will end.
+  bool is_behind_job(const std::string& id) const {
+    const ZnodeRow* node = find(now_.znodes, path_ahead(row_of(id)));
+    const SessionRow* session = node == nullptr ? nullptr : find(now_.sessions, node->owner);
+    const ClientRow* owner = session == nullptr ? nullptr : find(now_.clients, session->client);
+    return owner != nullptr && owner->works && !in_.plans.of(session->client).job.until_told &&
+           !states_.is_victim(session->client, *owner);
+  }
+
+  /// An abandoned node is only a risk until it has reached the front of its queue.
+  std::optional<Blockage> leftover_node() const {
+    for (const auto& [id, row] : now_.clients) {
+      const Truth& lock = truth_for(at_.truth, row);
+      if (place_of(lock, id) < 0 || !in_.plans.of(id).traits.contends) continue;
+      if (left_behind(lock, id, row)) return Blockage{{HarmKind::kAbandoned, {id}, id}, Relief::kCertainlyDue};
+    }
+    return std::nullopt;
   }
 
   Cause cause_of_stall() const {
@@ -75,26 +96,15 @@ class BlockageFinder {
   }
 
   std::optional<Blockage> lost_service() const {
-    if (now_.servers.empty()) return std::nullopt;
-    int64_t voters = 0;
-    int64_t running = 0;
-    int64_t serving = 0;
-    for (const auto& [id, server] : now_.servers) {
-      if (server.role == ServerRole::kReplica || server.role == ServerRole::kObserving) continue;
-      ++voters;
-      if (server.process == Process::kRunning) ++running;
-      if (server.process == Process::kRunning && server.serving) ++serving;
-    }
-    const bool has_one_master = at_.truth.by_redis && !in_.plans.of({}).traits.several_masters;
-    const int64_t needed = has_one_master ? 1 : voters / 2 + 1;
-    if (running >= needed && serving > 0) return std::nullopt;
+    if (states_.service() == Service::kUp) return std::nullopt;
     Harm harm = {HarmKind::kNoServer, those(at_.active, [&](const std::string& id, const ClientRow&) {
                    const recipes::Traits& traits = in_.plans.of(id).traits;
-                   return traits.contends || traits.follows;
+                   return traits.contends || traits.follows || traits.is_console;
                  })};
     if (harm.clients.empty()) return std::nullopt;
     if (now_.servers.size() > 1) harm.cause = Cause::kNoQuorum;
-    if (has_one_master) harm.cause = Cause::kNoMaster;
+    if (states_.service() == Service::kLeaderless) harm.cause = Cause::kNoneServing;
+    if (at_.truth.by_redis && !in_.plans.of({}).traits.several_masters) harm.cause = Cause::kNoMaster;
     return Blockage{std::move(harm)};
   }
 
@@ -168,7 +178,8 @@ class BlockageFinder {
       if (row == nullptr || !in_.plans.of(holder).traits.contends) continue;
       if (std::optional<Blockage> found = left_behind(lock, holder, *row)) return found;
       if (row->call_site == CallSite::kSecondAcquire && !states_.is_victim(holder, *row))
-        return Blockage{{HarmKind::kWaitsForItself, {holder}}, lock.by_redis ? Relief::kExpiry : Relief::kNone, true};
+        return Blockage{
+            {HarmKind::kWaitsForItself, {holder}, holder}, lock.by_redis ? Relief::kExpiry : Relief::kNone, true};
     }
     if (waiters.empty()) return std::nullopt;
     for (const std::string& holder : lock.holders) {
@@ -226,7 +237,8 @@ class BlockageFinder {
       if (!traits.elects || traits.needs_tasks) continue;
       if (row.process == Process::kNotStarted) return std::nullopt;
       const bool has_failed = row.belief == Belief::kFailed || row.belief == Belief::kLost;
-      if (has_failed || (row.process == Process::kCrashed && !has_walked_away(row))) harm.clients.push_back(id);
+      const bool has_crashed = traits.holds_until_closed && row.process == Process::kCrashed && !has_walked_away(row);
+      if (has_failed || has_crashed) harm.clients.push_back(id);
     }
     if (harm.clients.empty()) return std::nullopt;
     return Blockage{std::move(harm), Relief::kNone};

@@ -2,6 +2,26 @@
 
 namespace lockstep::trace {
 
+namespace {
+
+Service service_in(const Snapshot& now, bool needs_majority) {
+  if (now.servers.empty()) return Service::kUp;
+  int64_t voters = 0;
+  int64_t running = 0;
+  int64_t serving = 0;
+  for (const auto& [id, server] : now.servers) {
+    if (server.role == ServerRole::kReplica || server.role == ServerRole::kObserving) continue;
+    ++voters;
+    if (server.process == Process::kRunning) ++running;
+    if (server.process == Process::kRunning && server.serving) ++serving;
+  }
+  const bool has_one_master = is_redis(now.servers.begin()->second.role) && !needs_majority;
+  if (running < (has_one_master ? 1 : voters / 2 + 1)) return Service::kDown;
+  return serving > 0 ? Service::kUp : Service::kLeaderless;
+}
+
+}  // namespace
+
 bool is_queued(const ClientRow& row) { return row.belief == Belief::kWaiting || row.belief == Belief::kAcquiring; }
 
 bool has_walked_away(const ClientRow& row) {
@@ -10,9 +30,11 @@ bool has_walked_away(const ClientRow& row) {
          row.belief == Belief::kFailed || (row.belief == Belief::kLost && row.line == 0);
 }
 
-ClientStates::ClientStates(const Snapshot& now) : now_(now) {
+ClientStates::ClientStates(const Snapshot& now, bool needs_majority)
+    : now_(now), service_(service_in(now, needs_majority)) {
   for (const auto& [id, server] : now.servers) {
-    if (server.process != Process::kRunning || !server.serving) has_server_fault_ = true;
+    const bool serves = server.process == Process::kRunning && server.serving;
+    if (!serves && (server.process != Process::kCrashed || service_ != Service::kUp)) has_server_fault_ = true;
   }
   for (const auto& [id, link] : now.links) {
     if (!link.cut && !link.held) continue;
@@ -37,7 +59,7 @@ ClientStates::ClientStates(const Snapshot& now) : now_(now) {
 }
 
 bool ClientStates::is_cut_off(const std::string& id, const ClientRow& row) const {
-  if (!with_broken_link_.contains(id)) return false;
+  if (service_ != Service::kUp || !with_broken_link_.contains(id)) return false;
   const bool has_broken_connection = broken_.contains({id, row.server});
   if (!is_redis(now_.servers.begin()->second.role))
     return has_broken_connection || row.connection != Connection::kConnected;

@@ -14,12 +14,22 @@ bool is_queued(const ClientRow& row);
 /// It no longer uses its lock, whether or not it has released it.
 bool has_walked_away(const ClientRow& row);
 
+/// Whether the lock service as a whole can answer.
+enum class Service : uint8_t {
+  kUp,
+  kLeaderless,  ///< enough servers are running, but none is serving
+  kDown,
+};
+
 /// The connections and watches of one snapshot, which must outlive it.
 class ClientStates {
  public:
-  explicit ClientStates(const Snapshot& now);
+  /// With `needs_majority`, clients lock on a majority of independent Redis masters.
+  ClientStates(const Snapshot& now, bool needs_majority);
 
-  /// A cut or held link keeps it from the lock service.
+  Service service() const { return service_; }
+
+  /// A cut or held link keeps it from a lock service that is up.
   bool is_cut_off(const std::string& id, const ClientRow& row) const;
   /// A request to the database, or its reply, is on a cut or held link.
   bool awaits_database(const std::string& id) const { return awaiting_database_.contains(id); }
@@ -29,7 +39,7 @@ class ClientStates {
   bool is_watching(const ClientRow& row) const;
   /// It watches a node that no client of the run has created.
   bool watches_unknown_node(const ClientRow& row) const { return watching_unknown_.contains(row.session); }
-  /// A server is not running or not serving, or a link between two servers is cut or held.
+  /// An election may be under way or still to come. A minority that has crashed does not count.
   bool has_server_fault() const { return has_server_fault_; }
 
  private:
@@ -42,6 +52,7 @@ class ClientStates {
   Names watching_;          // sessions
   Names watching_unknown_;  // sessions
   bool has_server_fault_ = false;
+  Service service_ = Service::kUp;
 };
 
 }  // namespace lockstep::trace

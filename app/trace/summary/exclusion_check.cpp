@@ -51,11 +51,11 @@ void ExclusionCheck::look(const Truth& truth, int64_t index) {
 
 void ExclusionCheck::follow_overlap(const Summarizer::Lock& lock, Findings::Open& open, int64_t index) {
   const bool has_holders = lock.believers.open_overlap() != nullptr;
-  if (!has_holders && lock.workers.open_overlap() == nullptr) {
+  if (!has_holders && lock.users.open_overlap() == nullptr) {
     in_.harms.close(open, index);
     return;
   }
-  const OverlapTracker& group = has_holders ? lock.believers : lock.workers;
+  const OverlapTracker& group = has_holders ? lock.believers : lock.users;
   const HarmKind kind = has_holders ? HarmKind::kTwoHolders : HarmKind::kTwoWorkers;
   const Harm* known = in_.harms.get(open);
   const bool is_recounted = known != nullptr && known->clients.size() != group.size() &&

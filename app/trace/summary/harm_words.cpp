@@ -87,6 +87,7 @@ constexpr CauseWords kCauseWords[] = {
     {Cause::kNotRegistered, "harm.not_registered.why", "L22"},
     {Cause::kLowerToken, "harm.lower_token.why", "L21"},
     {Cause::kNoQuorum, "harm.no_majority.why", "L29"},
+    {Cause::kNoneServing, "harm.none_serving.why", "L29"},
     {Cause::kNoMaster, "harm.no_master.why", "L27"},
     {Cause::kOneQueue, "harm.one_queue.why", "L15"},
     {Cause::kDisconnected, "harm.disconnected.why", "L17"},

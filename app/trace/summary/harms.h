@@ -89,6 +89,7 @@ enum class Cause : uint8_t {
   kLowerToken,
   // Of a blockage:
   kNoQuorum,
+  kNoneServing,
   kNoMaster,
   kOneQueue,
   kDisconnected,

@@ -34,6 +34,11 @@ struct Judge::Checks {
     if (kind != Look::kWithinMoment) looked_us = now_us;
   }
 
+  bool applies(Invariant invariant) const {
+    if (invariant == Invariant::kExclusion) return exclusion.applies();
+    return invariant == Invariant::kData ? data.applies() : progress.applies();
+  }
+
   bool is_look_due(TimeUs now_us) const {
     constexpr TimeUs kLookEveryUs = 250 * kMillisecond;
     return now_us - looked_us >= kLookEveryUs;
@@ -102,18 +107,13 @@ const std::vector<Harm>& Judge::risks() const { return checks_->risks.all(); }
 Standing Judge::standing(Invariant invariant, int64_t position) const {
   const Checks& checks = *checks_;
   if (checks.harms.at(invariant, position) != nullptr) return Standing::kViolated;
-  if (checks.risks.at(invariant, position) != nullptr) return Standing::kAtRisk;
-  switch (invariant) {
-    case Invariant::kExclusion: return checks.exclusion.applies() ? Standing::kHolds : Standing::kUnchecked;
-    case Invariant::kData: return checks.data.applies() ? Standing::kHolds : Standing::kUnchecked;
-    case Invariant::kProgress: return checks.progress.applies() ? Standing::kHolds : Standing::kUnchecked;
-  }
-  return Standing::kUnchecked;
+  if (!checks.applies(invariant)) return Standing::kUnchecked;
+  return checks.risks.at(invariant, position) != nullptr ? Standing::kAtRisk : Standing::kHolds;
 }
 
 const Harm* Judge::finding(Invariant invariant, int64_t position) const {
-  const Harm* harm = checks_->harms.at(invariant, position);
-  return harm != nullptr ? harm : checks_->risks.at(invariant, position);
+  if (const Harm* harm = checks_->harms.at(invariant, position)) return harm;
+  return checks_->applies(invariant) ? checks_->risks.at(invariant, position) : nullptr;
 }
 
 bool Judge::has_victim(int64_t position) const { return checks_->progress.has_victim(position); }

@@ -26,6 +26,11 @@ bool holds_indefinitely(const ClientPlan& plan, const ClientRow& row) {
          (plan.job.until_told || (plan.traits.holds_until_closed && !row.works) || (row.pid != 0 && row.line == 0));
 }
 
+/// Other clients may be waiting by now.
+bool is_same_blockage(const Harm& one, const Harm& other) {
+  return one.kind == other.kind && one.other == other.other && one.cause == other.cause;
+}
+
 }  // namespace
 
 ProgressCheck::ProgressCheck(CheckInput input) : in_(input) {
@@ -76,6 +81,7 @@ bool ProgressCheck::read_clients(int64_t index) {
                          .rounds_done = row->rounds_done,
                          .writes_sent = row->writes_sent,
                          .locks_held = row->locks_held,
+                         .command = in_.plans.of(id).traits.is_console ? row->line : 0,
                          .works = row->works};
     Clock& clock = clocks_[id];
     if (stage == clock.stage) continue;
@@ -91,7 +97,7 @@ bool ProgressCheck::read_clients(int64_t index) {
 
 bool ProgressCheck::has_work_left(const std::string& id, const ClientRow& row) const {
   const ClientPlan& plan = in_.plans.of(id);
-  if (plan.traits.is_console || has_walked_away(row)) return false;
+  if (has_walked_away(row)) return false;
   switch (row.belief) {
     case Belief::kIdle:
     case Belief::kDone:
@@ -179,7 +185,7 @@ void ProgressCheck::measure(Situation& situation) {
     Clock& clock = clocks_[id];
     if (!has_work_left(id, row)) continue;
     if (situation.states.is_victim(id, row)) {
-      clock.excused_us = situation.now_us;
+      clock.victim_us = situation.now_us;
       clock.alert_us = situation.now_us;
       situation.has_victim = situation.has_victim || row.process != Process::kCrashed;
       continue;
@@ -265,7 +271,8 @@ bool ProgressCheck::is_violation(const Situation& situation, const Blockage& blo
     const TimeUs wait_us = std::max(shared_wait_us, time_to_give_up(id, false));
     if (is_cycle) return has_passed(blocked_us_, wait_us);
     const bool is_late = std::find(situation.late.begin(), situation.late.end(), id) != situation.late.end();
-    return is_late && has_passed(clocks_.at(id).since_us, wait_us);
+    const Clock& clock = clocks_.at(id);
+    return is_late && has_passed(std::max(clock.since_us, clock.victim_us), wait_us);
   });
 }
 
@@ -284,26 +291,26 @@ void ProgressCheck::look(const Truth& truth, Look kind, TimeUs now_us, int64_t i
   follow_holders(truth);
   for (const Truth& other : truth.others) follow_holders(other);
 
-  const ClientStates states(in_.now());
+  const ClientStates states(in_.now(), in_.plans.of({}).traits.several_masters);
   Situation situation = {.in = in_, .truth = truth, .states = states, .now_us = now_us};
   measure(situation);
   if (situation.has_victim != has_victim(index)) victim_changes_.push_back(index);
   const std::optional<Blockage> blockage = blockage_in(situation);
   const std::optional<Harm> found = blockage ? std::optional(blockage->harm) : std::nullopt;
-  const std::optional<HarmKind> found_kind = found ? std::optional(found->kind) : std::nullopt;
-  if (std::exchange(blocked_by_, found_kind) != found_kind) blocked_us_ = now_us;
+  if (!found || !blocked_by_ || !is_same_blockage(*blocked_by_, *found)) blocked_us_ = now_us;
+  blocked_by_ = found;
 
   const Harm* open = in_.harms.get(harm_);
-  const bool goes_on = open != nullptr && found && open->kind == found->kind && open->other == found->other;
+  const bool goes_on = open != nullptr && found && is_same_blockage(*open, *found);
   if (goes_on && (open->clients == found->clients || found->clients.size() > kListedClientsMax)) return;
   const bool violates = goes_on || (blockage && is_violation(situation, *blockage, kind));
   // Between two of its steps, a client can hide a cause that is still there.
-  if (open != nullptr && found_kind == HarmKind::kStalled && disturbed_us_ <= in_.run.time_at(open->event)) return;
+  if (open != nullptr && found && found->kind == HarmKind::kStalled && disturbed_us_ <= in_.run.time_at(open->event))
+    return;
   in_.harms.close(harm_, index);
   if (violates) harm_ = in_.harms.add(*found, index);
   const Harm* risk = in_.risks.get(risk_);
-  if (risk != nullptr && found && (risk->other != found->other || risk->cause != found->cause))
-    in_.risks.close(risk_, index);
+  if (risk != nullptr && found && !is_same_blockage(*risk, *found)) in_.risks.close(risk_, index);
   in_.risks.follow(risk_, violates ? std::nullopt : found, index);
 }
 

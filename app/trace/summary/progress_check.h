@@ -42,6 +42,7 @@ class ProgressCheck {
     int32_t rounds_done = 0;
     int32_t writes_sent = 0;
     int32_t locks_held = 0;
+    int32_t command = 0;  // of a console
     bool works = false;
 
     bool operator==(const Stage&) const = default;
@@ -52,6 +53,7 @@ class ProgressCheck {
     TimeUs advanced_us = 0;  // its stage changed
     TimeUs alert_us = 0;     // its application took a step, or it had a watch
     TimeUs excused_us = 0;   // it was last seen waiting for a lock that is really in use
+    TimeUs victim_us = 0;    // it was last seen paused or cut off
     TimeUs since_us = 0;     // from when it counts as not getting on, as of the last look
     Findings::Open starving;
     Findings::Open gave_up;
@@ -83,8 +85,8 @@ class ProgressCheck {
   TimeUs task_changed_us_ = 0;
   TimeUs disturbed_us_ = 0;  // the last fault or recovery
   size_t starvations_ = 0;
-  std::optional<HarmKind> blocked_by_;
-  TimeUs blocked_us_ = 0;                // since when there has been a blockage of that kind
+  std::optional<Harm> blocked_by_;
+  TimeUs blocked_us_ = 0;                // since when there has been that blockage
   std::vector<int64_t> victim_changes_;  // the events at which has_victim() changes
   Findings::Open harm_;
   Findings::Open risk_;

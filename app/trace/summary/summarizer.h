@@ -65,6 +65,7 @@ class Summarizer {
     HolderTracker holders;
     OverlapTracker believers = {};
     OverlapTracker workers = {};
+    OverlapTracker users = {};  ///< believers and workers together
     bool is_election = false;
   };
 
@@ -162,6 +163,7 @@ class Summarizer {
     Client& client = clients_.try_emplace(id, newcomer_).first->second;
     client.lock->believers.set(id, false, false);
     client.lock->workers.set(id, false, false);
+    client.lock->users.set(id, false, false);
     const ClientRow* row = find(now().clients, id);
     const bool alive = row != nullptr && row->process != Process::kCrashed;
     if (alive && (row->belief == Belief::kAcquiring || row->belief == Belief::kWaiting)) {
@@ -177,15 +179,20 @@ class Summarizer {
       client.lock = &lock_at(below ? trace_.lock_path() : zk::parent_of(row->node));
       client.reads = recipes::is_reader(zk::name_in(row->node));
     }
-    client.lock->believers.set(id, believes_to_hold(*row), client.reads);
-    client.lock->workers.set(id, row->works && client.works_alone, client.reads);
+    set_use(*client.lock, id, believes_to_hold(*row), row->works && client.works_alone, client.reads);
+  }
+
+  static void set_use(Lock& lock, const std::string& id, bool believes, bool works, bool reads) {
+    lock.believers.set(id, believes, reads);
+    lock.workers.set(id, works, reads);
+    lock.users.set(id, believes || works, reads);
   }
 
   void update_each_lock(const std::string& id, const ClientRow& row, bool works_alone) {
     const bool reads = !row.node.empty() && recipes::is_reader(zk::name_in(row.node));
     for (auto& [path, lock] : locks_) {
-      lock.believers.set(id, believes_to_hold(row, path, trace_.lock_path()), reads);
-      lock.workers.set(id, row.works && works_alone && takes_lock(row, path, trace_.lock_path()), reads);
+      set_use(lock, id, believes_to_hold(row, path, trace_.lock_path()),
+              row.works && works_alone && takes_lock(row, path, trace_.lock_path()), reads);
     }
   }
 
@@ -196,6 +203,7 @@ class Summarizer {
       const auto permits = static_cast<size_t>(semaphore == nullptr ? 1 : recipes::permits_in(semaphore->data));
       lock.believers.check(permits, now().time_us);
       lock.workers.check(permits, now().time_us);
+      lock.users.check(permits, now().time_us);
     }
     holders_changed_ = false;
   }
