@@ -24,6 +24,14 @@ bool is_plain_loss(const trace::EventData& data) {
   return data.what != recipes::kReleaseRefused && data.what != recipes::kReleaseUnconfirmed;
 }
 
+/// The other risks only color a light.
+bool is_logged(const trace::Trace& run, const trace::Harm& risk) {
+  using trace::HarmKind;
+  // A release that throws has a mark of its own.
+  if (risk.kind == HarmKind::kFailedRelease) return run.kind_at(risk.event) != trace::EventKind::kFailed;
+  return risk.kind == HarmKind::kInterruptedJob || risk.kind == HarmKind::kStaleWrite;
+}
+
 /// As the picture counts it: whether a majority could elect a leader, even if it has not done so yet.
 bool has_quorum_at(const trace::Trace& run, int64_t position) {
   const trace::Snapshot now = run.snapshot(position);
@@ -78,21 +86,19 @@ bool fits_picture(const trace::Trace& run) {
 
 scene::Role Mark::role() const {
   using scene::Role;
-  constexpr Role kRoles[] = {Role::kTextDim, Role::kText, Role::kWarn, Role::kOk, Role::kDanger};
+  constexpr Role kRoles[] = {Role::kTextDim, Role::kText, Role::kWarn, Role::kWarn, Role::kOk, Role::kDanger};
   return kRoles[static_cast<size_t>(kind)];
 }
 
 void RunLog::extend(bool has_ended) {
   for (; events_ < run_.size(); ++events_) {
     judge_.read(events_);
-    const bool is_damage = !harms().empty() && harms().back().event == events_ &&
-                           trace::invariant_of(harms().back().kind) == trace::Invariant::kData;
-    if (const auto kind = mark_kind_of(run_, events_); kind && !is_damage) add({events_, *kind});
+    if (const auto kind = mark_kind_of(run_, events_); kind && !is_reported_by_judge()) add({events_, *kind});
     add_quorum_change();
-    add_harms();
+    add_findings();
   }
   if (has_ended) judge_.finish();
-  add_harms();
+  add_findings();
 }
 
 void RunLog::add_quorum_change() {
@@ -106,14 +112,35 @@ void RunLog::add_quorum_change() {
        .quorum = has_quorum_ ? QuorumChange::kRegained : QuorumChange::kLost});
 }
 
-void RunLog::add_harms() {
+void RunLog::wait_until(TimeUs now_us) {
+  judge_.wait_until(now_us);
+  add_findings();
+}
+
+/// Whether a new finding says more about the current event than its own mark would.
+bool RunLog::is_reported_by_judge() const {
+  for (size_t index = harms_; index < harms().size(); ++index) {
+    if (trace::invariant_of(harms()[index].kind) == trace::Invariant::kData) return true;
+  }
+  for (size_t index = risks_; index < judge_.risks().size(); ++index) {
+    if (judge_.risks()[index].kind == trace::HarmKind::kStaleWrite) return true;
+  }
+  return false;
+}
+
+void RunLog::add_findings() {
+  for (; risks_ < judge_.risks().size(); ++risks_) {
+    const trace::Harm& risk = judge_.risks()[risks_];
+    if (is_logged(run_, risk)) add({risk.event, MarkKind::kRisk, risks_});
+  }
   for (; harms_ < harms().size(); ++harms_) add({harms()[harms_].event, MarkKind::kHarm, harms_});
 }
 
 void RunLog::add(Mark mark) {
   if (mark.kind == MarkKind::kFault) seen_ = 0;
   if (mark.kind >= MarkKind::kFenced) {
-    const uint32_t bit = mark.kind == MarkKind::kHarm ? 2U << static_cast<uint32_t>(harms()[mark.harm].kind) : 1U;
+    const uint64_t bit =
+        mark.kind == MarkKind::kHarm ? uint64_t{2} << static_cast<uint32_t>(harms()[mark.harm].kind) : 1;
     mark.repeats = (seen_ & bit) != 0;
     seen_ |= bit;
   }

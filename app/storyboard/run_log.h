@@ -20,6 +20,7 @@ bool fits_picture(const trace::Trace& run);
 enum class MarkKind : uint8_t {
   kRoutine,  ///< a grant or a write
   kChange,   ///< such as an expiry, an election, or what a client does about a request
+  kRisk,     ///< an interrupted job, a failed release, or a stale write that left the value right
   kFault,
   kFenced,  ///< a stale write is rejected
   kHarm,
@@ -32,7 +33,7 @@ enum class QuorumChange : uint8_t { kNone, kLost, kRegained };
 struct Mark {
   int64_t event = trace::kNoEvent;
   MarkKind kind = MarkKind::kRoutine;
-  size_t harm = 0;                            ///< of kHarm: its index
+  size_t harm = 0;                            ///< of kHarm and kRisk: its index among the judge's
   bool repeats = false;                       ///< the same has happened since the last fault
   QuorumChange quorum = QuorumChange::kNone;  ///< if set, the mark reports this instead of its event
 
@@ -50,6 +51,8 @@ class RunLog {
 
   /// Reads the new events.
   void extend(bool has_ended);
+  /// See trace::Judge::wait_until().
+  void wait_until(TimeUs now_us);
 
   const trace::Trace& run() const { return run_; }
   const trace::Judge& judge() const { return judge_; }
@@ -64,14 +67,16 @@ class RunLog {
  private:
   void add(Mark mark);
   void add_quorum_change();
-  void add_harms();
+  bool is_reported_by_judge() const;
+  void add_findings();
 
   const trace::Trace& run_;
   trace::Judge judge_;
   std::vector<Mark> marks_;
   int64_t events_ = 0;
   size_t harms_ = 0;
-  uint32_t seen_ = 0;  // since the last fault: a bit for kFenced, and one for each kind of harm
+  size_t risks_ = 0;
+  uint64_t seen_ = 0;  // since the last fault: a bit for kFenced, and one for each kind of harm
   bool has_quorum_ = true;
 };
 

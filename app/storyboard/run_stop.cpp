@@ -77,6 +77,7 @@ motion::KeyEvent marked_event(const trace::Trace& run, const trace::Event& event
 std::string mark_caption(const RunLog& log, const Mark& mark, i18n::Language language) {
   const trace::Trace& run = log.run();
   if (mark.kind == MarkKind::kHarm) return harm_caption(run, log.harms()[mark.harm], language);
+  if (mark.kind == MarkKind::kRisk) return harm_caption(run, log.judge().risks()[mark.harm], language);
   if (mark.quorum == QuorumChange::kLost) return i18n::tr(language, "motion.quorum_lost");
   if (mark.quorum == QuorumChange::kRegained) return i18n::tr(language, "motion.quorum_regained");
   views::VisibleItems names;  // A single server is called ZooKeeper.
@@ -117,7 +118,8 @@ const Mark* pictured_mark(const RunLog& log, int64_t position) {
   for (auto mark = marks.rbegin(); mark != marks.rend(); ++mark) {
     const trace::EventKind kind = log.run().kind_at(mark->event);
     const bool is_notice = kind == trace::EventKind::kSuspended || kind == trace::EventKind::kLost;
-    if (!is_notice || mark->kind == MarkKind::kHarm) return &*mark;
+    const bool is_aside = mark->kind == MarkKind::kRisk && kind != trace::EventKind::kWriteAccepted;
+    if ((!is_notice && !is_aside) || mark->kind == MarkKind::kHarm) return &*mark;
   }
   return nullptr;
 }
@@ -132,7 +134,12 @@ const Mark* explained_mark(const RunLog& log, int64_t position) {
 }
 
 std::string caption_at(const RunLog& log, int64_t position, i18n::Language language) {
-  return log.marks(position).empty() ? "" : mark_caption(log, log.marks(position).back(), language);
+  const std::span<const Mark> marks = log.marks(position);
+  if (marks.empty()) return "";
+  // A crash or a lost lock says more than the interrupted job that comes with it.
+  const bool is_side_effect =
+      marks.back().kind == MarkKind::kRisk && marks.size() > 1 && marks[marks.size() - 2].event == marks.back().event;
+  return mark_caption(log, marks[marks.size() - (is_side_effect ? 2 : 1)], language);
 }
 
 StopPicture run_still(const RunLog& log, int64_t position, trace::Snapshot now, std::string caption,
@@ -165,7 +172,11 @@ Consequence verdict_of(const RunLog& log, i18n::Language language) {
     verdict.headline =
         verdict.headline.empty() ? one.headline : i18n::tr(language, "light.then", verdict.headline, one.headline);
   }
-  if (verdict.headline.empty()) verdict.headline = i18n::tr(language, "light.no_harm");
+  if (!verdict.headline.empty()) return verdict;
+  // A blockage that may still end is no harm yet, and no reason for green either.
+  if (const trace::Harm* risk = log.judge().finding(trace::Invariant::kProgress, log.run().size() - 1))
+    return {.headline = explain(log.run(), *risk, language).headline};
+  verdict.headline = i18n::tr(language, "light.no_harm");
   return verdict;
 }
 

@@ -4,6 +4,7 @@
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/navigation.h"
 #include "gui/model/panel.h"
+#include "gui/sandbox/free_play/state.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/flow.h"
 #include "gui/widgets/keycap.h"
@@ -63,7 +64,8 @@ void draw_notice_panel(const Frame& frame, Rect rect) {
   const std::vector<std::string> lines = wrap_lines(ui, frame.view.notice, kBodyText, wide - ui.em(1));
   const float padding = ui.em(0.15f);
   const float high = static_cast<float>(lines.size()) * ui.line_height() + 2 * padding;
-  const Rect box = {std::round(rect.center().x - wide / 2), rect.y + padding, wide, high};
+  const float top = rect.y + (frame.view.screen.is_free() ? free_play::lights_height(ui) : 0);
+  const Rect box = {std::round(rect.center().x - wide / 2), top + padding, wide, high};
   const Pane pane(ui, {.id = "notice", .rect = box, .role = scene::Role::kWarnWash, .over = true});
   draw_text_lines(ui, lines, {box.x, box.y + padding, wide, ui.line_height()}, kBodyText, scene::Align::kCenter);
   if (ui.items.listening()) ui.items.say(frame.view.notice);

@@ -104,13 +104,6 @@ std::string without_inner_spaces(std::string text) {
 
 }  // namespace
 
-std::string client_names(const std::vector<std::string>& clients, i18n::Language language) {
-  if (clients.size() > kNamedClientsMax) return i18n::tr(language, "motion.clients", clients.size());
-  std::string names = clients.front();
-  for (size_t i = 1; i + 1 < clients.size(); ++i) names += i18n::tr(language, "common.list_separator") + clients[i];
-  return clients.size() == 1 ? names : i18n::tr(language, "motion.and", names, clients.back());
-}
-
 bool reads_token(const trace::Event& read, const views::VisibleItems& shown) {
   return !shown.is_steady && shown.has("/resources/" + read.lane + "/token_max") && read.data.token >= 0;
 }

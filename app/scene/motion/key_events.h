@@ -7,6 +7,7 @@
 
 #include "i18n/messages.h"
 #include "scene/views/view.h"
+#include "trace/summary/harm_words.h"
 
 namespace lockstep::motion {
 
@@ -72,8 +73,7 @@ bool reads_token(const trace::Event& read, const views::VisibleItems& shown);
 /// Which shown clients are still waiting when the run ends; empty if none is.
 std::string waiters_caption(const trace::Trace& run, const views::VisibleItems& shown, TimeUs after_us,
                             i18n::Language language);
-/// "A, B and C", or their number if there are more. Requires at least one.
-std::string client_names(const std::vector<std::string>& clients, i18n::Language language);
+using trace::client_names;
 std::string caption_of(const KeyEvent& key, const views::VisibleItems& shown, i18n::Language language);
 
 }  // namespace lockstep::motion

@@ -33,6 +33,10 @@ struct Shot {
   bool counts_down = false;  ///< time passes evenly instead
   bool continues = false;    ///< belongs to the key event of the shot before
 
+  /// The share of `ms` after which its messages have arrived.
+  float arrival_share() const { return flights.empty() ? 0 : 0.55F; }
+  /// The share of `ms` after which the picture shows more of `after` than of what was before.
+  float turning_share() const { return (arrival_share() + settled_share()) / 2; }
   /// The share of `ms` after which the picture shows `after`, unless it counts down or has no caption.
   float settled_share() const { return flights.empty() ? 0.4F : 0.75F; }
 };

@@ -152,7 +152,7 @@ views::Picture Player::at(double ms, bool stills) const {
   if (now.caption.empty())
     return views::blend(shot == 0 && previous_ ? *previous_ : picture_after(shot - 1), after, eased(share));
   if (now.counts_down) return countdown(shot, share);
-  const float arrival = now.flights.empty() ? 0 : 0.55F;
+  const float arrival = now.arrival_share();
   if (share < arrival) return with_flights(shot, share / arrival);
   const views::Picture before = now.flights.empty() ? picture_after(shot - 1) : with_flights(shot, 1);
   return views::blend(before, after, eased(part_between(share, arrival, now.settled_share())));

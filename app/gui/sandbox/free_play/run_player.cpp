@@ -64,7 +64,7 @@ void RunPlayer::advance(gui::Tape& tape, gui::Playback& playback, double seconds
   fade_left_ms_ = std::max(0.0, fade_left_ms_ - ms);
   if (display_.is_playing()) {
     const double left_ms = display_.advance(ms);
-    if (left_ms <= settled_ms_ && left_ms + ms > settled_ms_) describe();
+    if (left_ms <= turning_ms_ && left_ms + ms > turning_ms_) describe();
     if (left_ms <= 0) display_.stop();
     return;
   }
@@ -99,6 +99,16 @@ void RunPlayer::describe() {
   prefer_own_lesson(*log_, position_, stop_);
 }
 
+/// A risk can begin or end with an event that has no mark.
+bool RunPlayer::are_lights_outdated() const {
+  const trace::Judge& judge = log_->judge();
+  for (size_t index = 0; index < stop_.lights.size(); ++index) {
+    const trace::Harm* finding = judge.finding(static_cast<trace::Invariant>(index), position_);
+    if (stop_.lights[index].event != (finding != nullptr ? finding->event : trace::kNoEvent)) return true;
+  }
+  return judge.has_victim(position_) != judge.has_victim(described_);
+}
+
 bool RunPlayer::decides() const {
   const auto marks = log_->marks(position_);
   return !marks.empty() && marks.back().event == position_ && marks.back().decides();
@@ -124,7 +134,7 @@ bool RunPlayer::play_key_event(const gui::Tape& tape) {
   const auto notable = harm != marks.rend() ? harm : last_from(storyboard::MarkKind::kChange);
   const bool is_notable = notable != marks.rend();
   if (keys.empty() && !is_notable) {
-    if (!marks.empty()) describe();
+    if (!marks.empty() || are_lights_outdated()) describe();
     return false;
   }
   const bool has_caption = !keys.empty() && (!is_notable || notable->kind != storyboard::MarkKind::kHarm);
@@ -142,7 +152,7 @@ bool RunPlayer::play_key_event(const gui::Tape& tape) {
     if (is_upkeep && !caption_.empty()) shot.caption = caption_;
   }
   caption_ = shot.caption;
-  settled_ms_ = shot.counts_down ? 0 : shot.ms * (1.0 - shot.settled_share());
+  turning_ms_ = shot.counts_down ? 0 : shot.ms * (1.0 - shot.turning_share());
   quiet_us_ = 0;
   fade_left_ms_ = 0;
   show_still(tape, tape.snapshot().time_us);

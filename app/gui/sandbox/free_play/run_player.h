@@ -43,6 +43,7 @@ class RunPlayer {
   bool play_key_event(const gui::Tape& tape);
   void show_still(const gui::Tape& tape, TimeUs now_us);
   void describe();
+  bool are_lights_outdated() const;
   bool decides() const;
 
   std::unique_ptr<storyboard::RunLog> log_;
@@ -58,7 +59,7 @@ class RunPlayer {
   TimeUs drawn_us_ = 0;
   TimeUs quiet_us_ = 0;  // since the last key event
   double fade_left_ms_ = 0;
-  double settled_ms_ = 0;  // how long before its end the motion shows its result
+  double turning_ms_ = 0;  // how long before its end the motion shows its result
 };
 
 }  // namespace lockstep::free_play

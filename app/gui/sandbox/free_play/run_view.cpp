@@ -133,7 +133,10 @@ void draw_scrub_bar(const gui::Frame& frame, scene::Rect rect) {
             in_sandbox ? gui::AnyCommand(cmd::UndoInSandbox{}) : cmd::Undo{});
   }
   rect = {bar.rest().x, rect.y, std::max(1.0F, bar.rest().w - ui.em(kClockEm)), rect.h};
-  const TimeUs shown_us = frame.view.playback.now_us - (plays ? frame.view.playback.now_us % kSecond : 0);
+  // Whole seconds while it plays, but never less than the clock showed at the last event.
+  const TimeUs now_us = frame.view.playback.now_us;
+  const TimeUs shown_us =
+      plays ? std::max(now_us - now_us % kSecond, std::min(now_us, tape.snapshot().time_us)) : now_us;
   ui.text(views::seconds_text(shown_us, ui.language), {rect.right(), rect.y, ui.em(kClockEm), rect.h}, gui::kDimText,
           scene::Align::kCenter);
   draw_track(frame, rect);
@@ -141,10 +144,12 @@ void draw_scrub_bar(const gui::Frame& frame, scene::Rect rect) {
 
 }  // namespace
 
+float lights_height(const gui::Ui& ui) { return ui.em(ui.on_phone() ? 3.3F : 3); }
+
 float draw_run(const gui::Frame& frame, storyboard::Room room, scene::Rect rect) {
   const gui::Ui& ui = frame.ui;
   const RunPlayer& player = frame.model<State>().player;
-  const float row = ui.em(ui.on_phone() ? 3.3F : 3);
+  const float row = lights_height(ui);
   const float margin = ui.em(ui.on_phone() ? 0.3F : 1.2F);
   room.size.h = std::max(1.0F, rect.h - 2 * row);
   room.captioned = true;

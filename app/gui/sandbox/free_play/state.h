@@ -59,6 +59,8 @@ Menu menu_of(gui::Workspace& workspace, const MenuId& id);
 bool moves_thing(const course::Challenge& challenge, const explore::Move& move, const scene::Thing& thing);
 
 // run_view.cpp
+/// Of the row of lights, and of the scrub bar.
+float lights_height(const gui::Ui& ui);
 /// The lights, the picture and the scrub bar. Returns the picture's text size.
 float draw_run(const gui::Frame& frame, storyboard::Room room, scene::Rect rect);
 

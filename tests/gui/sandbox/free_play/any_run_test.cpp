@@ -1,4 +1,4 @@
-// Seeded scenarios with faults: their automatic stops keep the picture rules and agree with their summaries.
+// Seeded scenarios with faults: their automatic stops keep the picture rules and show each harm.
 #include <algorithm>
 
 #include "explore/random_scenario.h"
@@ -10,9 +10,6 @@
 #include "storyboard/labels.h"
 #include "storyboard/run_log.h"
 #include "support/catch.h"
-#include "trace/facts.h"
-#include "trace/summary/summary.h"
-#include "trace/wait_cycle.h"
 
 namespace lockstep::free_play_test {
 namespace {
@@ -57,46 +54,13 @@ std::optional<trace::Trace> random_run(uint64_t seed) {
   return run.trace();
 }
 
-void compare_with_summary(const storyboard::RunLog& log) {
-  const trace::Trace& run = log.run();
-  const trace::Summary summary = trace::summarize(run);
-  const auto times_of = [&](std::initializer_list<HarmKind> kinds) {
-    std::set<TimeUs> times;
-    for (const trace::Harm& harm : log.harms()) {
-      if (std::count(kinds.begin(), kinds.end(), harm.kind) > 0) times.insert(run.time_at(harm.event));
-    }
-    return times;
-  };
-  std::set<TimeUs> holders;
-  std::set<TimeUs> writes;
-  std::set<TimeUs> deletes;
-  bool has_workers = false;
-  for (const auto& [path, lock] : summary.locks) {
-    for (const trace::Overlap& overlap : lock.holder_overlaps) holders.insert(overlap.period.from_us);
-    has_workers = has_workers || !lock.worker_overlaps.empty();
-  }
-  CHECK(times_of({HarmKind::kTwoHolders}) == holders);
-  CHECK(times_of({HarmKind::kTwoHolders, HarmKind::kTwoWorkers}).empty() == (holders.empty() && !has_workers));
-  for (const auto& lost : summary.incidents.lost_updates) writes.insert(lost.write.time_us);
-  CHECK(times_of({HarmKind::kLostUpdate}) == writes);
-  for (const auto& [number, row] : run.last().ledger) {
-    if (row.accepted ? row.stale || row.repeated : !row.stale) writes.insert(row.time_us);
-  }
-  CHECK(times_of({HarmKind::kLostUpdate, HarmKind::kStaleWrite, HarmKind::kRepeatedWrite,
-                  HarmKind::kValidWriteRejected}) == writes);
-  for (const auto& one : summary.incidents.foreign_deletes) deletes.insert(one.deletion.time_us);
-  CHECK(times_of({HarmKind::kForeignDelete}) == deletes);
-  const trace::Facts facts = trace::facts_of(run.last(), run.lock_path());
-  CHECK(times_of({HarmKind::kBilledTwice}).empty() == (facts.tasks_overbilled == 0));
-
-  bool is_stuck = false;
-  for (const trace::Harm& harm : log.harms()) {
-    if (trace::invariant_of(harm.kind) != trace::Invariant::kProgress || !harm.lasts_at(run.size() - 1)) continue;
-    is_stuck = true;
-    CHECK((harm.kind == HarmKind::kNoLeader ? summary.locks.begin()->second.no_leader_since_us.has_value()
-                                            : !summary.waiting_since.empty()));
-  }
-  if (facts.stuck_waiters > 0 || !trace::circular_waits(run.last()).empty()) CHECK(is_stuck);
+/// Each harm is listed in the log. tests/oracles checks the harms themselves.
+void check_marks(const storyboard::RunLog& log) {
+  const auto marks = log.marks();
+  CHECK(std::is_sorted(marks.begin(), marks.end(),
+                       [](const auto& one, const auto& other) { return one.event < other.event; }));
+  const auto is_harm = [](const storyboard::Mark& mark) { return mark.kind == storyboard::MarkKind::kHarm; };
+  CHECK(std::count_if(marks.begin(), marks.end(), is_harm) == std::ssize(trace::judge(log.run()).harms()));
 }
 
 /// In the room that a 1366x768 window has for it.
@@ -122,7 +86,8 @@ void check_stop(const storyboard::RunLog& log, int64_t at, i18n::Language langua
   const trace::Harm& harm = log.harms()[mark.harm];
   CHECK(stop.lights.at(static_cast<size_t>(trace::invariant_of(harm.kind))).event == at);
   for (const std::string& client : harm.clients) CHECK(fitted.picture.draws("/clients/" + client));
-  if (harm.kind >= HarmKind::kLostUpdate && harm.kind <= HarmKind::kValidWriteRejected)
+  if (harm.kind >= HarmKind::kLostUpdate && harm.kind <= HarmKind::kValidWriteRejected &&
+      harm.cause != trace::Cause::kUncheckedNode)
     CHECK(fitted.picture.draws("/ledger/" + std::to_string(now.ledger.size())));
 }
 
@@ -134,7 +99,7 @@ TEST_CASE("every harm of a generated run is drawn and captioned, and no other") 
     if (!run || !storyboard::fits_picture(*run)) continue;
     INFO(recipes::name_of(run->header().scenario.clients.front().options));
     const storyboard::RunLog log(*run);
-    compare_with_summary(log);
+    check_marks(log);
     for (const int64_t at : log.stops()) check_stop(log, at, seed % 2 == 0 ? i18n::Language::kEn : i18n::Language::kZh);
     for (const trace::Harm& harm : log.harms()) seen.insert(harm.kind);
   }

@@ -320,7 +320,7 @@ TEST_CASE("a light turns red as soon as the picture has changed") {
   int frames = 0;
   for (; frames < 120 && !run.stop().lights.front().is_red(); ++frames) player.frame();
   CHECK(frames > 0);
-  CHECK(frames <= 30);  // The picture takes 440 ms.
+  CHECK(frames <= 15);  // The picture is halfway there after 220 ms.
 }
 
 TEST_CASE("a run without a database has no green light for its data, and no hint about a database") {
