@@ -354,9 +354,11 @@ function isTypoOf(typed, known) {
 
 const unitsIn = (text) => [...text.matchAll(UNIT)].map(({ 0: word, index }) => ({ key: stemOf(word), from: index, to: index + word.length }));
 
+const lettersIn = (text) => (text.match(UNIT) ?? []).join("").toLowerCase();
+
 function termsIn({ phrases }, text) {
   const units = unitsIn(text);
-  const adjoins = (next) => /^[\0-\x7f]?$/.test(text.slice(units[next - 1].to, units[next].from));
+  const adjoins = (next) => /^[\0-\x7f’]?$/.test(text.slice(units[next - 1].to, units[next].from));
   const terms = [];
   let looseEnd = -1;
   for (let first = 0, last = 0; first < units.length; first = ++last) {
@@ -418,12 +420,16 @@ function rank(index, query) {
     });
     if (!term.optional) ideal += worth;
   }
-  for (const [number, priority] of index.impacts[`=${(query.match(UNIT) ?? []).join("").toLowerCase()}`] ?? []) {
+  for (const [number, priority] of index.impacts[`=${lettersIn(query)}`] ?? []) {
     matches[number] = { number, score: Math.max(matches[number].score, priority * 1e8), complete: true };
   }
+  const named = index.systems.filter((system) => system.terms.some((key) => seen.has(key)));
+  const fitting = new Set(named.flatMap((system) => system.documents));
   for (const match of matches) {
     if (match.complete) match.score += ideal * index.weights.complete;
     match.weak = !match.complete && match.score < ideal * index.weights.strong;
+    const isOther = named.length > 0 && !fitting.has(match.number) && match.score < 1e8;
+    if (isOther) match.score = Math.floor((match.score * index.weights.other_system) / 100);
   }
   matches.sort((left, right) => right.score - left.score);
   return matches.filter((match, place) => match.score > 0 && (place < 20 || match.complete));
@@ -456,7 +462,13 @@ function search(index, typed) {
     hits.push({ ...error, id: index.documents.find((found) => found[1] === error.href)[0], weak: false });
   }
   const quotesError = hits.length > 0;
-  for (const { number, weak, complete } of rank(index, query)) {
+  const quoted = lettersIn(query);
+  const isSentence = new TextEncoder().encode(quoted).length >= 28;
+  const isQuoted = (number) =>
+    isSentence && index.places.get(index.documents[number][1])?.some(({ small }) => lettersIn(small).includes(quoted));
+  const ranked = rank(index, query);
+  const first = ranked.filter(({ number, score, complete }) => score >= 1e8 || (complete && isQuoted(number)));
+  for (const { number, weak, complete } of new Set([...first, ...ranked])) {
     const [id, href, kind, title, text] = index.documents[number];
     const isError = id.startsWith("error/");
     if (isError && quotesError) continue;

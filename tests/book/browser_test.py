@@ -336,6 +336,7 @@ class Reading(NoErrors):
                    for query in read_json(file)["queries"]]
         queries += [text[:length] for text in queries for length in (1, 4, 13)]
         queries += ["zookeper sesion expierd", "constructor", "6.1", "死锁", "HTTPLock aB2c", "锁😀é，" * 90 + "herd"]
+        queries += ["my workers don’t get the redis lock"]
         mine = self.program.home / "mine"
         expected = subprocess.run([self.program.binary.parent / "tests/search_order", "M01", mine / "a.json",
                                    "L18-2", mine / "b.json", "M02", mine / "c.json"],
@@ -346,6 +347,9 @@ class Reading(NoErrors):
                 (query) => search(searchIndex, query).hits.map((hit) => hit.id + (hit.weak ? "?" : "")))""")
             for query, line, ids in zip(queries, expected.stdout.splitlines(), found, strict=True):
                 self.assertEqual(line.split(), ids, query)
+
+    def test_search_finds_the_source_of_a_sentence_first(self):
+        self.assertIn("lessons/L04.html", self.search("en", "A client holds the lock until its node is deleted.")[0])
 
     def test_search_marks_weak_matches_and_links_to_existing_pages(self):
         self.search("en", "sourdough baguette herd")

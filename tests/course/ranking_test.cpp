@@ -3,6 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "course/catalog/search_index.h"
+#include "course/search/ranking.h"
 #include "scenario/reading.h"
 #include "support/catch.h"
 
@@ -25,6 +26,12 @@ bool is_among_first_three(const std::string& query, const std::string& id) {
   std::vector<course::Hit> hits = whole_index().ranked(query, false);
   hits.resize(3);
   return std::any_of(hits.begin(), hits.end(), [&](const course::Hit& hit) { return hit.id == id; });
+}
+
+std::string ids_found(const std::string& query) {
+  std::string ids;
+  for (const course::Hit& hit : whole_index().ranked(query, false)) ids += hit.id + " ";
+  return ids;
 }
 
 int count_answered(const std::string& name) {
@@ -58,6 +65,37 @@ TEST_CASE("search: missing words, CamelCase, mixed languages, synonyms and typos
   CHECK(is_among_first_three("CURATOR-205", "report/curator-205"));
   CHECK(is_among_first_three("work outlasts TTL", "template/redis-ttl"));
   CHECK(is_among_first_three("fencing quiz", "checkpoint/06-fencing"));
+}
+
+TEST_CASE("search: filler words and the kind of apostrophe do not change the result") {
+  const std::string plain = ids_found("redis lock not released");
+  CHECK(ids_found("I don't know why my Redis lock isn't released") == plain);
+  CHECK(ids_found("I’m not sure why my Redis locks aren’t released") == plain);
+  CHECK(ids_found("redis locks don’t release") == plain);
+}
+
+TEST_CASE("search: results about the system that the query names come first") {
+  for (const char* query : {"my workers don’t get the redis lock after the connection is lost",
+                            "redis session expired but clients don't notice"}) {
+    CAPTURE(query);
+    for (const char* zookeeper : {"report/curator-205", "Q22", "L05", "L15", "L17"})
+      CHECK_FALSE(is_among_first_three(query, zookeeper));
+  }
+  CHECK(is_among_first_three("zookeeper session expired but clients don't notice", "L17"));
+}
+
+TEST_CASE("search: excerpts are in the user's language") {
+  for (const char* query : {"why don't my redis waiters wake up", "Redis keys don't get deleted after a crash",
+                            "redis: clients don't get notified when the lock is released"}) {
+    for (const course::Hit& hit : whole_index().ranked(query, false)) {
+      CAPTURE(query, hit.line);
+      CHECK_FALSE(search::has_chinese(hit.line));
+    }
+  }
+}
+
+TEST_CASE("search: a sentence of the course finds its source first") {
+  CHECK(whole_index().ranked("A client holds the lock until its node is deleted.", false).at(0).id == "L04");
 }
 
 TEST_CASE("search: a match that lacks much of the query is weak") {

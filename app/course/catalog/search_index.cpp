@@ -32,6 +32,8 @@ namespace {
 constexpr size_t kBefore = 40;
 constexpr size_t kSentence = 90;
 constexpr size_t kExcerptMax = 300;
+/// A shorter query is a term rather than a sentence: about six English words, or ten Chinese characters.
+constexpr size_t kQuotedBytesMin = 28;
 
 /// By Source: the name of its weight, and its title.
 constexpr std::array<std::pair<const char*, i18n::Key>, static_cast<size_t>(Source::kSources_)> kSourceNames = {
@@ -325,8 +327,9 @@ const search::Ranking& SearchIndex::ranking() const {
   return *ranking_;
 }
 
-/// The excerpt comes from the line that has most of what the title lacks.
-Hit SearchIndex::Item::with_excerpt(const search::Matches& matches, bool chinese) const {
+/// The excerpt comes from the line that has most of what the title lacks. It is in the preferred language, unless a line
+/// in the query's language fits much better.
+Hit SearchIndex::Item::with_excerpt(const search::Matches& matches, bool chinese, bool typed_chinese) const {
   const auto match = [&](size_t line) {
     return matches.lines.empty() ? search::LineMatch() : matches.lines[first_line + line];
   };
@@ -335,6 +338,7 @@ Hit SearchIndex::Item::with_excerpt(const search::Matches& matches, bool chinese
   std::pair<int64_t, size_t> best = {0, 0};
   for (size_t i = 0; i < lines.size(); ++i) {
     if (best.first > 0 && match(i).terms == 0) continue;
+    if (lines[i].chinese != chinese && lines[i].chinese != typed_chinese) continue;
     int64_t score = 0;
     for (uint64_t bits = is_whole ? 0 : match(i).terms & ~named; bits != 0; bits &= bits - 1)
       score += matches.weights[static_cast<size_t>(std::countr_zero(bits))];
@@ -350,10 +354,19 @@ Hit SearchIndex::Item::with_excerpt(const search::Matches& matches, bool chinese
   return found;
 }
 
+bool SearchIndex::Item::is_quoted(const search::Matches& matches, const std::string& letters) const {
+  if (letters.size() < kQuotedBytesMin) return false;
+  for (size_t i = 0; i < lines.size(); ++i) {
+    const bool has_all = std::popcount(matches.lines[first_line + i].terms) == std::ssize(matches.weights);
+    if (has_all && search::letters_in(lines[i].text).find(letters) != std::string::npos) return true;
+  }
+  return false;
+}
+
 std::vector<Hit> SearchIndex::documents(bool chinese) const {
   prepare();
   std::vector<Hit> hits;
-  for (const Item& one : items_) hits.push_back(one.with_excerpt({}, chinese));
+  for (const Item& one : items_) hits.push_back(one.with_excerpt({}, chinese, chinese));
   return hits;
 }
 
@@ -365,11 +378,17 @@ std::vector<Hit> SearchIndex::ranked(const std::string& typed, bool chinese) con
     if (error.exact) hits.push_back({Source::kError, error.id, {error.title, error.title}, error.text});
   }
   const bool quotes_error = !hits.empty();
-  const search::Matches matches = ranking().rank(typed);
+  search::Matches matches = ranking().rank(typed);
+  const std::string letters = search::letters_in(typed.substr(0, search::kQueryBytesMax));
+  const bool typed_chinese = search::has_chinese(letters);
+  std::stable_partition(matches.documents.begin(), matches.documents.end(), [&](const search::Match& match) {
+    return match.score >= search::kNameScore ||
+           (match.is_complete && items_[match.document].is_quoted(matches, letters));
+  });
   for (const search::Match& match : matches.documents) {
     const bool is_error = items_[match.document].hit.source == Source::kError;
     if (is_error && quotes_error) continue;
-    Hit& hit = hits.emplace_back(items_[match.document].with_excerpt(matches, chinese));
+    Hit& hit = hits.emplace_back(items_[match.document].with_excerpt(matches, chinese, typed_chinese));
     hit.is_complete = match.is_complete;
     hit.is_weak = match.is_weak || (is_error && !match.is_complete);  // A similar message can have another cause.
     if (match.score >= search::kNameScore) hit.beat = 0;

@@ -41,7 +41,7 @@ struct Hit {
   Source source = Source::kLesson;
   std::string id;  ///< "L18", "token", "Q29"
   Text title;
-  std::string line;  ///< what stands round the place, in the language in which it was found
+  std::string line;  ///< what stands round the place, in the preferred language or that of the query
   size_t beat = 0;   ///< of a lesson: the part of its story that says it; of a chapter: the block
   bool is_weak = false;     ///< it lacks much of the query
   bool is_complete = true;  ///< it has every word of the query
@@ -64,7 +64,7 @@ class SearchIndex {
   /// Builds the index, which is otherwise left to the first search. Returns what could not be read.
   const std::vector<scenario::Problem>& prepare() const;
 
-  /// Best first, after the errors that the query quotes. `chinese`: the preferred language of the excerpts.
+  /// Best first, after the errors and sentences that the query quotes. `chinese`: the preferred language of excerpts.
   std::vector<Hit> ranked(const std::string& typed, bool chinese) const;
   /// Only complete matches of the sources before kError, those of one source together.
   std::vector<Hit> find(const std::string& typed, bool chinese) const;
@@ -89,7 +89,9 @@ class SearchIndex {
 
     void call(const std::string& name, bool chinese) { lines.push_back({name, chinese, 0, "title"}); }
     void say(const Text& text, size_t beat = 0, std::string_view field = "text");
-    Hit with_excerpt(const search::Matches& matches, bool chinese) const;
+    Hit with_excerpt(const search::Matches& matches, bool chinese, bool typed_chinese) const;
+    /// Whether a line contains the query word for word. `letters`: its search::letters_in().
+    bool is_quoted(const search::Matches& matches, const std::string& letters) const;
   };
 
   Item& item(Source source, const std::string& id, const Text& title) const;

@@ -19,6 +19,7 @@ constexpr size_t kQueryTermsMax = 64;
 constexpr size_t kTypoLettersMin = 5;
 constexpr size_t kPartialMatchesMax = 20;
 constexpr size_t kChineseCharacterBytes = 3;
+constexpr int64_t kWholePercent = 100;
 // These begin the keys that are not words.
 constexpr char kNamePrefix = '=';
 constexpr char kPairPrefix = '+';
@@ -57,11 +58,10 @@ std::vector<Term> units_in(std::string_view text) {
   return units;
 }
 
-std::string name_key(std::string_view name) {
-  std::string key(1, kNamePrefix);
-  for (const Term& unit : units_in(name)) key += name.substr(unit.from, unit.to - unit.from);
-  return lowered(key);
-}
+std::string name_key(std::string_view name) { return kNamePrefix + letters_in(name); }
+
+/// One space, hyphen or apostrophe may come between the words of a phrase.
+bool joins_words(std::string_view between) { return between.size() <= 1 || between == "’"; }
 
 /// Whether one letter is wrong, missing or extra, or two are swapped.
 bool is_typo_of(std::string_view one, std::string_view other) {
@@ -107,12 +107,27 @@ void keep_best_matches(std::vector<Match>& matches) {
 
 }  // namespace
 
+std::string letters_in(std::string_view text) {
+  std::string letters;
+  for (const Term& unit : units_in(text)) letters += text.substr(unit.from, unit.to - unit.from);
+  return lowered(letters);
+}
+
+bool has_chinese(std::string_view text) {
+  const std::vector<Term> units = units_in(text);
+  return std::any_of(units.begin(), units.end(), [](const Term& unit) { return is_chinese(unit.key); });
+}
+
 Ranking::Ranking(const nlohmann::json& settings, size_t documents)
     : weights_(settings.value("weights", nlohmann::json::object())), lengths_(documents) {
   for (const std::string& group : settings.value("ignored", std::vector<std::string>())) {
     for (const std::string& phrase : phrases_of_group(group)) phrases_[add_phrase(phrase)].clear();
   }
   for (const std::string& group : settings.value("synonyms", std::vector<std::string>())) add_synonyms(group);
+  for (const std::string& group : settings.value("systems", std::vector<std::string>())) {
+    System& system = systems_.emplace_back();
+    for (const Term& term : terms_in(group, false)) system.terms.push_back(term.key);
+  }
 }
 
 std::string Ranking::add_phrase(std::string_view phrase) {
@@ -136,12 +151,11 @@ void Ranking::add_synonyms(const std::string& group) {
   }
 }
 
-Ranking::Phrase Ranking::phrase_at(const std::vector<Term>& units, size_t first) const {
+Ranking::Phrase Ranking::phrase_at(std::string_view text, const std::vector<Term>& units, size_t first) const {
   Phrase longest;
   std::string key;
   for (size_t next = first; next < units.size(); ++next) {
-    // One space or hyphen may come between the words of a phrase.
-    if (next > first && units[next].from > units[next - 1].to + 1) break;
+    if (next > first && !joins_words(text.substr(units[next - 1].to, units[next].from - units[next - 1].to))) break;
     key += units[next].key;
     const auto found = phrases_.find(key);
     if (found == phrases_.end()) break;
@@ -172,7 +186,7 @@ std::vector<Term> Ranking::terms_in(std::string_view text, bool with_pairs) cons
   size_t loose_end = std::string::npos;  // of the last Chinese character outside a phrase
   for (size_t index = 0; index < units.size(); ++index) {
     const Term& unit = units[index];
-    if (const Phrase phrase = phrase_at(units, index); phrase.terms != nullptr) {
+    if (const Phrase phrase = phrase_at(text, units, index); phrase.terms != nullptr) {
       for (const std::string& term : *phrase.terms) terms.push_back({term, unit.from, units[phrase.last].to});
       index = phrase.last;
       continue;
@@ -227,6 +241,41 @@ void Ranking::finish(const std::vector<std::string>& kinds) {
     if (!key.starts_with(kPairPrefix)) spellings_.emplace_back(key, key);
   }
   std::sort(spellings_.begin(), spellings_.end());
+  assign_systems();
+}
+
+/// A document is about each system that it names at least half as prominently as any other. One that names no system
+/// is about the first, which the course assumes.
+void Ranking::assign_systems() {
+  std::vector<std::vector<int64_t>> impacts;  // by system and document
+  std::vector<int64_t> highest(lengths_.size());
+  for (const System& system : systems_) {
+    std::vector<int64_t>& own = impacts.emplace_back(lengths_.size());
+    for (const std::string& term : system.terms) {
+      for (const auto& [document, impact] : postings(term).impacts) {
+        own[document] = std::max(own[document], impact);
+        highest[document] = std::max(highest[document], impact);
+      }
+    }
+  }
+  for (size_t system = 0; system < systems_.size(); ++system) {
+    for (size_t document = 0; document < highest.size(); ++document) {
+      const bool is_about = highest[document] == 0 ? system == 0 : 2 * impacts[system][document] >= highest[document];
+      if (is_about) systems_[system].documents.push_back(document);
+    }
+  }
+}
+
+std::vector<bool> Ranking::fits_named_system(const std::set<std::string>& terms) const {
+  std::vector<bool> fits;
+  for (const System& system : systems_) {
+    const auto is_typed = [&](const std::string& term) { return terms.contains(term); };
+    if (std::none_of(system.terms.begin(), system.terms.end(), is_typed)) continue;
+    fits.resize(lengths_.size());
+    for (const size_t document : system.documents) fits[document] = true;
+  }
+  fits.resize(lengths_.size(), true);
+  return fits;
 }
 
 int64_t Ranking::weight(const std::string& name) const {
@@ -311,11 +360,14 @@ Matches Ranking::rank(std::string_view query) const {
   }
   const int64_t bonus = total_worth * weight("complete");
   const int64_t strong = total_worth * weight("strong");
+  const int64_t other_system = weight("other_system");
+  const std::vector<bool> fits = fits_named_system(seen);
   for (size_t i = 0; i < documents; ++i) {
     Match& match = found.documents[i];
     match.document = i;
     if (match.is_complete) match.score += bonus;
     match.is_weak = !match.is_complete && match.score < strong;
+    if (!fits[i] && match.score < kNameScore) match.score = match.score * other_system / kWholePercent;
   }
   keep_best_matches(found.documents);
   return found;
@@ -324,6 +376,9 @@ Matches Ranking::rank(std::string_view query) const {
 nlohmann::json Ranking::to_json() const {
   nlohmann::json all = {{"weights", weights_}, {"phrases", phrases_}};
   for (const auto& [key, one] : postings_) all["impacts"][key] = one.impacts;
+  all["systems"] = nlohmann::json::array();
+  for (const System& system : systems_)
+    all["systems"].push_back({{"terms", system.terms}, {"documents", system.documents}});
   return all;
 }
 

@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <nlohmann/json.hpp>
+#include <set>
 #include <string>
 #include <string_view>
 #include <unordered_map>
@@ -46,6 +47,10 @@ struct Matches {
   std::vector<int64_t> weights;  ///< by bit of LineMatch::terms
 };
 
+/// Only the letters, digits and Chinese characters, in lower case.
+std::string letters_in(std::string_view text);
+bool has_chinese(std::string_view text);
+
 /// An inverted index. Add the documents and call finish(); after that it does not change.
 class Ranking {
  public:
@@ -75,11 +80,21 @@ class Ranking {
     size_t last = 0;                                  ///< the index of its last unit
   };
 
+  /// A lock service that a query can name.
+  struct System {
+    std::vector<std::string> terms;      ///< that name it
+    std::vector<size_t> documents = {};  ///< that are about it, in order
+  };
+
   /// Adds the phrase and its beginnings to `phrases_`, without terms. Returns its key.
   std::string add_phrase(std::string_view phrase);
   void add_synonyms(const std::string& group);
-  Phrase phrase_at(const std::vector<Term>& units, size_t first) const;
+  Phrase phrase_at(std::string_view text, const std::vector<Term>& units, size_t first) const;
   void add_camel_case_words(std::string_view text, const std::vector<Term>& units, std::vector<Term>& terms) const;
+
+  void assign_systems();
+  /// For each document, whether it is about a system that these terms name. All true if they name none.
+  std::vector<bool> fits_named_system(const std::set<std::string>& terms) const;
 
   int64_t weight(const std::string& name) const;
   const Postings& postings(const std::string& key) const;
@@ -97,6 +112,7 @@ class Ranking {
   std::vector<std::pair<std::string, std::string>> spellings_;  ///< sorted, each with its term
   std::vector<int64_t> lengths_;
   uint32_t lines_ = 0;
+  std::vector<System> systems_;
 };
 
 }  // namespace lockstep::search
