@@ -83,6 +83,21 @@ TEST_CASE("a session belongs to the client that will hear of it", "[live]") {
   CHECK(now.clients.at("A").session == "A#1");
 }
 
+TEST_CASE("a client's row names its server until its session expires", "[live]") {
+  Fixture fixture;
+  const auto server = [&] { return fixture.recorder->snapshot().clients.at("A").server; };
+  fixture.recorder->connected("A", "zk1", true);
+  fixture.connect();
+  CHECK(server() == "zk1");
+  fixture.recorder->connected("A", "zk1", false);
+  fixture.says(2 * kSecond, EventKind::kDisconnected);
+  fixture.settled(3 * kSecond);
+  CHECK(server() == "zk1");
+  fixture.says(4 * kSecond, EventKind::kExpired);
+  fixture.settled(5 * kSecond);
+  CHECK(server().empty());
+}
+
 TEST_CASE("a client that hears of its session much later still has it", "[live]") {
   Fixture fixture;
   fixture.says(500, EventKind::kStarted);

@@ -2,6 +2,8 @@
 #include <string>
 #include <variant>
 
+#include "play/run.h"
+#include "scenario/reading.h"
 #include "scene/motion/key_events.h"
 #include "storyboard/directed_lessons.h"
 #include "storyboard/rules.h"
@@ -122,6 +124,26 @@ TEST_CASE("a paused client is not woken by its notification") {
         "B I'm waiting paused");
   CHECK(motion::waiters_caption(run, shown, 3 * kSecond, i18n::Language::kEn) ==
         "Still waiting for the lock after 3 s: B");
+}
+
+TEST_CASE("a waiter is not woken by a notification that was lost with its connection") {
+  const Staged staged(lesson_json("L18-gc-pause"));
+  const views::VisibleItems shown = staged.board.shown(staged.stop("first-write"), false);
+  const auto source = nlohmann::json::parse(R"({"name": "cut", "time_max_ms": 12000, "clients": [
+      {"id": "A", "job": {"work_ms": 1000}},
+      {"id": "B", "start_ms": 200, "session_timeout_ms": 4000, "options": {"after_expiry": "requeue"}}], "steps": [
+      {"when": [{"at": "/clients/B/belief", "is": "waiting"}], "after_ms": 300, "do": ["partition B"]},
+      {"after_ms": 8000, "do": ["heal all"]}]})");
+  const trace::Trace run = play::play_to_end(scenario::scenario_from_json(source, "cut", "").value());
+  int32_t fired = 0;
+  for (int64_t at = 0; at < run.size(); ++at) {
+    fired += run.kind_at(at) == trace::EventKind::kWatchFired ? 1 : 0;
+    if (fired == 0) continue;
+    CAPTURE(at);
+    CHECK_THAT(words_of(views::compose({run, at, run.snapshot(at)}, shown, staged.look), "client/B"),
+               !Catch::Contains("woken"));
+  }
+  CHECK(fired == 1);
 }
 
 }  // namespace lockstep::storyboard_tests

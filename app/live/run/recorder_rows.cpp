@@ -33,6 +33,7 @@ void change_row(const ClientReport& report, TimeUs now_us, trace::ClientRow& row
   if (report.event == EventKind::kConnected) row.connection = trace::Connection::kConnected;
   if (report.event == EventKind::kExpired) row.connection = trace::Connection::kExpired;
   if (report.op == kClosesSession) row.connection = trace::Connection::kClosed;
+  if (report.event == EventKind::kExpired || report.op == kClosesSession) row.server.clear();
   if (is_of_library(report.event)) return;  // The application has not looked yet.
   if (report.event == EventKind::kStarted) {
     row = {.process = trace::Process::kRunning,
@@ -98,6 +99,7 @@ void Recorder::record(ClientSaid said) {
     row.session = session;
     report.data.session = session;
     const std::string server = served_by_[said.client];
+    if (!server.empty()) row.server = server;  // It stays while the library tries to reconnect.
     if (!known || row.session == client_row(said.client).session) {
       cause = emit(known ? EventKind::kSessionReattached : EventKind::kSessionOpened, server.empty() ? leader_ : server,
                    {.peer = said.client, .session = session, .value = known ? 0 : report.timeout_us}, trace::kNoEvent);

@@ -46,6 +46,24 @@ std::string abridged_name(const std::string& path) {
                                              : name.substr(0, name.find_last_not_of("0123456789") + 1) + "…" + number;
 }
 
+namespace {
+
+/// The watch has fired at the event `fired`, but the client lost its connection before the notification arrived.
+bool is_notification_lost(const Moment& at, const std::string& client, int64_t fired) {
+  using trace::EventKind;
+  const trace::ClientRow* row = trace::find(at.snapshot.clients, client);
+  bool is_lost = row != nullptr && row->connection != trace::Connection::kConnected;
+  for (int64_t index = fired + 1; index <= at.position; ++index) {
+    const EventKind kind = at.run.kind_at(index);
+    if ((kind != EventKind::kArrived && kind != EventKind::kConnected) || at.run.lane_at(index) != client) continue;
+    if (kind == EventKind::kConnected) is_lost = true;
+    if (kind == EventKind::kArrived && at.run.event(index).data.what.starts_with("Node")) return false;
+  }
+  return is_lost;
+}
+
+}  // namespace
+
 bool was_woken(const Sheet& sheet, const std::string& client) {
   for (const auto& [id, watch] : sheet.moment.snapshot.watches) {
     if (client_of(watch.session) == client) return false;
@@ -54,7 +72,8 @@ bool was_woken(const Sheet& sheet, const std::string& client) {
     return sheet.last_event(kind, [&](const auto& event) { return event.data.peer == client || event.lane == client; })
         .index;
   };
-  return last(trace::EventKind::kWatchFired) > last(trace::EventKind::kReleased);
+  const int64_t fired = last(trace::EventKind::kWatchFired);
+  return fired > last(trace::EventKind::kReleased) && !is_notification_lost(sheet.moment, client, fired);
 }
 
 std::vector<std::string> shown_clients(const Sheet& sheet) {
