@@ -46,6 +46,7 @@ Result<trace::Trace> play_for_real(const scenario::Scenario& scenario, const cou
   options.servers = target.servers;
   options.connect = target.connect;
   options.redis = target.redis;
+  options.stops_on_stall = true;
   if (terminal::is_terminal(terminal::Stream::kError)) {
     options.on_event = [&](const trace::Trace& trace, int64_t index) {
       std::cerr << "\r" << trace::time_text(trace.time_at(index)) << "  "

@@ -59,12 +59,13 @@ class HostNames(MachineTest):
 
 
 class BackgroundTest(MachineTest):
-    def launch(self, name, *arguments):
+    def launch(self, name, *arguments, stderr=None):
         """Returns the process and a function that reads its output so far."""
         path = self.folder / name
         with path.open("w") as output:
             process = self.stack.enter_context(
-                subprocess.Popen([BINARY, *arguments, "--lang", "en"], stdout=output, env=self.environment))
+                subprocess.Popen([BINARY, *arguments, "--lang", "en"], stdout=output, stderr=stderr,
+                                 env=self.environment))
         self.stack.callback(process.kill)
         return process, path.read_text
 
@@ -103,23 +104,35 @@ class Stalls(BackgroundTest):
         claim = {"id": "one-worker", "when": "always", "at": "/facts/workers", "max": 1}
         return self.write("my run.json", json.dumps({**run, "claims": [claim]}))
 
-    def test_a_frozen_run_has_no_verdict(self):
+    def long_redis_run(self):
         self.replace_program("redis-server", f'#!/bin/bash\necho "$@" >~/redis\nexec -a redis-server {REDIS} "$@"\n')
-        file = self.with_claim(scenario(work_ms=30000, recipe="redis_lock"))
-        check, output = self.launch("output", "check", "--backend", "live", file)
+        return self.with_claim(scenario(work_ms=30000, recipe="redis_lock"))
 
+    def freeze_when_locked(self, process):
         def locked():
             port = re.search(r"--port (\d+) ", (self.folder / "redis").read_text())
             return port and ask(int(port[1]), b"EXISTS /queue\r\n") == b":1\r\n"
 
         wait_until(locked)
-        children = [int(pid) for path in Path(f"/proc/{check.pid}/task").glob("*/children")
+        children = [int(pid) for path in Path(f"/proc/{process.pid}/task").glob("*/children")
                     for pid in path.read_text().split()]
         with ExitStack() as frozen:
-            for pid in check.pid, *children:
+            for pid in process.pid, *children:
                 os.kill(pid, signal.SIGSTOP)
                 frozen.callback(os.kill, pid, signal.SIGCONT)
             time.sleep(STALL_MS / 1000)  # the fault itself
+
+    def test_play_reports_a_frozen_run(self):
+        play, output = self.launch("output", "play", "--backend", "live", self.long_redis_run(),
+                                   stderr=subprocess.STDOUT)
+        self.freeze_when_locked(play)
+        self.assertEqual(play.wait(TIMEOUT), 3, output())
+        self.assertRegex(output(), r"The machine stalled for \d+ s")
+
+    def test_a_frozen_run_has_no_verdict(self):
+        file = self.long_redis_run()
+        check, output = self.launch("output", "check", "--backend", "live", file)
+        self.freeze_when_locked(check)
         self.assertEqual(check.wait(TIMEOUT), 3, output())
         self.assertRegex(output(), r"no verdict. The machine stalled for \d+ s")
         self.assertIn("0 passed, 0 failed, 0 skipped, 1 without a verdict", output())

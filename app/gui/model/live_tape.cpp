@@ -132,6 +132,9 @@ std::optional<LiveStatus> LiveTape::live_status() const {
   if (used.curator) status.servers += "  ·  Curator";
   if (runs_by_itself()) {
     status.state = trace().empty() ? LiveState::kStarting : LiveState::kRunning;
+    if (position() + 1 == trace().size()) status.present_us = live_->recorded_until_us();
+    if (const TimeUs stall_us = live_->stall_us(); stall_us > 0 && live_->problems().empty())
+      status.stall_us = stall_us;
     return status;
   }
   const std::vector<scenario::Problem> problems = live_->problems();

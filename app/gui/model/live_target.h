@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 
 #include "course/lesson/live_limits.h"
@@ -32,6 +33,9 @@ struct LiveStatus {
   int64_t events = 0;             ///< recorded so far, shown or not
   TimeUs latest_us = 0;           ///< time of the last of them
   LiveStage stage = LiveStage::kServers;
+  /// The run's current time, which advances without events too. Set while the tape follows a run that is going on.
+  std::optional<TimeUs> present_us = {};
+  TimeUs stall_us = 0;  ///< the length of the machine's latest stall, if the run has continued after it
 };
 
 }  // namespace lockstep::gui

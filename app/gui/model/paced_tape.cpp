@@ -41,6 +41,7 @@ class PacedTape final : public Tape {
     return true;
   }
   void follow_latest() override {
+    recording_->follow_latest();
     seek(recorded().size() - 1);
     following_ = true;
   }
@@ -48,7 +49,11 @@ class PacedTape final : public Tape {
   std::vector<scenario::Problem> take_problems() override { return recording_->take_problems(); }
   bool holds_script() const override { return recording_->holds_script(); }
   void release_script() override { recording_->release_script(); }
-  std::optional<LiveStatus> live_status() const override { return recording_->live_status(); }
+  std::optional<LiveStatus> live_status() const override {
+    std::optional<LiveStatus> status = recording_->live_status();
+    if (status && !following_) status->present_us.reset();
+    return status;
+  }
 
   void seek(int64_t index) override {
     following_ = false;

@@ -1,5 +1,7 @@
 // Starts, polls and stops runs on real servers.
+#include <algorithm>
 #include <optional>
+#include <utility>
 
 #include "gui/model/commands/live.h"
 #include "gui/model/controller.h"
@@ -37,11 +39,30 @@ class LiveController final : public Controller {
       }
     }
     if (has_news) view_.playback.settle(tape());
+    if (const std::optional<LiveStatus> status = tape().live_status()) {
+      if (status->present_us) follow_clock(*status->present_us);
+      report_stall(status->stall_us);
+    }
   }
 
   bool busy() const override { return tape().runs_by_itself(); }
 
  private:
+  /// Moves in steps, because Details lays out its stage again for each new time.
+  void follow_clock(TimeUs present_us) {
+    constexpr TimeUs kClockStepUs = 100 * kMillisecond;
+    view_.playback.move_playhead(std::max(tape().snapshot().time_us, present_us - present_us % kClockStepUs));
+  }
+
+  /// The notice waits a few frames, because the frame that contains the stall would use up its time on the screen.
+  void report_stall(TimeUs stall_us) {
+    constexpr int32_t kStallNoticeFrames = 3;
+    if (std::exchange(stall_us_, stall_us) != stall_us) frames_to_notice_ = stall_us > 0 ? kStallNoticeFrames : 0;
+    if (frames_to_notice_ == 0) return;
+    --frames_to_notice_;
+    if (frames_to_notice_ == 0) notify("gui.live_stalled", stall_us / kSecond);
+  }
+
   void start() {
     view_.shown = {};
     view_.connect.start(document(), view_.interactive);
@@ -63,6 +84,9 @@ class LiveController final : public Controller {
     document().play_simulated();
     workspace_.after_new_run();
   }
+
+  TimeUs stall_us_ = 0;  // as last seen
+  int32_t frames_to_notice_ = 0;
 };
 
 }  // namespace

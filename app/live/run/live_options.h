@@ -78,6 +78,8 @@ struct LiveOptions {
   bool holds_script = false;
   /// The run continues while all clients are crashed, so that the user can restart one. See also Script::follow_clock().
   bool free_play = false;
+  /// For play_live: see LiveRun::stop_on_stall().
+  bool stops_on_stall = false;
 };
 
 enum class LivePhase { kNotStarted, kStarting, kPlaying, kStopping, kFinished };

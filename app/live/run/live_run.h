@@ -28,13 +28,15 @@ class LiveRun {
   /// Makes the run end with a problem if the machine stalls while it plays; see StallDetector. For runs whose result is
   /// compared with an expected one. Call it before start().
   void stop_on_stall();
-  /// The length of the stall that has ended the run, or 0.
+  /// The length of the latest stall, or 0. After stop_on_stall(), that stall has ended the run.
   TimeUs stall_us() const;
 
   void start();
   /// Appends what has happened since to trace(), and returns how many events that were.
   int64_t poll();
   const trace::Trace& trace() const;
+  /// The time that trace() covers. It advances with each poll(), also while no event happens.
+  TimeUs recorded_until_us() const;
   /// Interferes now: any intervention by hand, as the scenario's steps do.
   void intervene(const scenario::Intervention& intervention);
   /// Pauses the client just before its next write, or now if it is not going to write. A crash cancels the request.

@@ -20,6 +20,7 @@ struct LiveRun::State {
   Outbox outbox;
   std::thread thread;
   trace::Trace trace;
+  TimeUs recorded_until_us = 0;
 };
 
 LiveRun::LiveRun(scenario::Scenario scenario, LiveOptions options) : state_(std::make_unique<State>()) {
@@ -50,6 +51,7 @@ int64_t LiveRun::poll() {
   {
     const std::lock_guard lock(state_->outbox.mutex);
     recorded.swap(state_->outbox.recorded);
+    state_->recorded_until_us = state_->outbox.recorded_until_us;
   }
   for (const EventPatch& one : recorded) {
     if (state_->options.seats) trace::add_joined_client(one.event(), state_->trace);
@@ -60,6 +62,8 @@ int64_t LiveRun::poll() {
 }
 
 const trace::Trace& LiveRun::trace() const { return state_->trace; }
+
+TimeUs LiveRun::recorded_until_us() const { return state_->recorded_until_us; }
 
 void LiveRun::intervene(const scenario::Intervention& intervention) {
   const std::lock_guard lock(state_->outbox.mutex);
@@ -102,6 +106,7 @@ void LiveRun::stop() {
 scenario::Result<trace::Trace> play_live(const scenario::Scenario& scenario, const LiveOptions& options) {
   EndingSignals signals;
   LiveRun run(scenario, options);
+  if (options.stops_on_stall) run.stop_on_stall();
   run.start();
   int interrupted_by = 0;
   while (!run.finished()) {

@@ -31,6 +31,7 @@ struct Outbox {
   std::vector<scenario::Problem> problems;
   LiveServers servers;
   std::vector<std::string> pauses_before_write;  ///< client ids
+  TimeUs recorded_until_us = 0;                  ///< see LiveRun::recorded_until_us()
 };
 
 struct RunState {

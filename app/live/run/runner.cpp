@@ -93,7 +93,7 @@ bool Runner::start_parts() {
   }
   servers_.publish();
   align_with_tick();
-  if (run_.outbox.stops_on_stall) stalls_.emplace();
+  stalls_.emplace();
   run_.zero_us = monotonic_us();
   begin_recording(std::move(truth));
   return std::all_of(run_.scenario.clients.begin(), run_.scenario.clients.end(),
@@ -222,14 +222,20 @@ void Runner::listen() {
   if (is_disk_nearly_full(folder_.path())) check_disk_space();
 }
 
-/// Fails the run after a stall, which expires sessions and timers that the scenario did not mean to expire.
+/// Reports a stall, which expires sessions and timers that the scenario did not mean to expire. True if that has
+/// failed the run.
 bool Runner::check_stall() {
   const TimeUs stall_us = stalls_ ? stalls_->longest_us() : 0;
   if (stall_us == 0) return false;
-  stalls_.reset();
-  run_.outbox.stall_us = stall_us;
-  run_.fail({environment("", i18n::diagnostic("error.live.stalled", stall_us / kSecond))});
-  return true;
+  const bool stops = run_.outbox.stops_on_stall;
+  if (stops) {
+    stalls_.reset();
+    run_.fail({environment("", i18n::diagnostic("error.live.stalled", stall_us / kSecond))});
+  } else {
+    stalls_.emplace();
+  }
+  run_.outbox.stall_us = stall_us;  // After the problem, so that a reader can tell whether the run goes on.
+  return stops;
 }
 
 /// Fails the run if the disk is full. That comes first in the report, because it causes the other problems.
@@ -329,10 +335,12 @@ void Runner::publish() {
     published_->seek(published_->index() + 1);
     patches.emplace_back(recorded, *published_);
   }
-  if (patches.empty()) return;
-  if (run_.options.on_trace) run_.options.on_trace(recorded);
-  if (run_.hooks) run_.hooks->on_recorded(recorded);
+  if (!patches.empty()) {
+    if (run_.options.on_trace) run_.options.on_trace(recorded);
+    if (run_.hooks) run_.hooks->on_recorded(recorded);
+  }
   const std::lock_guard lock(run_.outbox.mutex);
+  run_.outbox.recorded_until_us = std::max({run_.outbox.recorded_until_us, told_us_, recorded.last().time_us});
   for (EventPatch& one : patches) run_.outbox.recorded.push_back(std::move(one));
 }
 

@@ -149,6 +149,9 @@ TEST_CASE("by mouse, a paused holder loses a sale in the sandbox until fencing i
 TEST_CASE("by mouse, a paused real process loses a sale in the sandbox until fencing is on", "[live]") {
   drive(Screen(), "free_play_live.json");
 }
+TEST_CASE("the clock of a live run keeps running after its only server has crashed", "[live]") {
+  drive(Screen(), "quiet_live.json");
+}
 TEST_CASE("a lesson on a real server, played in the window and scrubbed afterwards", "[live]") {
   drive(Screen(), "live.json");
 }
