@@ -44,10 +44,14 @@ void RunPlayer::follow(gui::Document& document, TimeUs now_us, i18n::Language la
     scan_ = std::make_unique<motion::EventScan>(motion::EventScan{tape.trace(), shown_, trace::Cursor(tape.trace())});
   }
   log_->extend(tape.ended());
+  const bool is_at_present = tape.runs_by_itself() && tape.position() + 1 == tape.trace().size();
+  const size_t harms = log_->harms().size();
+  if (is_at_present) log_->wait_until(now_us);
   const bool is_same = std::exchange(language_, language) == language && !is_new;
-  if (is_same && position_ == tape.position()) return;
-  const bool has_news = is_same && tape.runs_by_itself() && tape.position() + 1 == tape.trace().size() &&
-                        tape.position() - position_ < kNewsMax;
+  const bool is_shown = log_->harms().size() == harms && (display_.is_playing() || !are_lights_outdated());
+  if (is_same && position_ == tape.position() && is_shown) return;
+  const bool has_news =
+      is_same && is_at_present && tape.position() > position_ && tape.position() - position_ < kNewsMax;
   if (has_news && (display_.is_playing() || play_key_event(tape))) return;
   position_ = tape.position();
   if (!has_news) caption_ = storyboard::caption_at(*log_, position_, language);
