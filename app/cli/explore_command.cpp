@@ -49,7 +49,7 @@ std::string word_for(explore::Outcome outcome, trace::Language language) {
 void write_verdict(const explore::Search& search, const scenario::Scenario& explored, explore::Links links,
                    const std::vector<Finding>& findings, trace::Language language, bool bounds_lesson,
                    std::ostream& out) {
-  const std::string untried = explore::untried_steps(explored);
+  const explore::UntriedSteps untried = explore::untried_steps(explored);
   const explore::Progress progress = search.progress();
   const std::string worlds = std::to_string(progress.worlds);
   if (search.is_complete()) {
@@ -68,9 +68,8 @@ void write_verdict(const explore::Search& search, const scenario::Scenario& expl
   }
   if (allowed.empty()) allowed = i18n::tr(language, "cli.explore.no_faults");
   out << i18n::tr(language, "cli.explore.faults", allowed) << "\n";
-  if (!untried.empty()) {
-    out << i18n::tr(language, "cli.explore.untried", untried) << "\n";
-  }
+  if (!untried.not_allowed.empty()) out << i18n::tr(language, "cli.explore.untried", untried.not_allowed) << "\n";
+  if (!untried.not_modeled.empty()) out << i18n::tr(language, "cli.explore.unmodeled", untried.not_modeled) << "\n";
   std::string inapplicable;
   for (const Finding& finding : findings) {
     if (!finding.found && !is_applicable(finding.property, explored)) {
@@ -200,7 +199,7 @@ int explore_within(const ExploreCommand& command, bool bounds_lesson) {
               << "\n";
   }
   run(search, command.language);
-  const std::vector<Finding> findings = search.findings();
+  const std::vector<Finding> findings = play::playable_findings(search, scenario.value());
   const Finding* breach = shortest_breach(findings);
   const trace::Language language = command.language;
   const auto tell = [&](std::ostream& out) {

@@ -11,6 +11,7 @@
 #include "i18n/messages.h"
 #include "recipes/behavior.h"
 #include "recipes/traits.h"
+#include "scenario/actions.h"
 #include "scenario/locks.h"
 
 namespace lockstep::explore {
@@ -50,6 +51,17 @@ std::string clients_where(const scenario::Scenario& scenario, Predicate matches)
   return ids;
 }
 
+/// Whether a cut can strand a request of a client that would mishandle its loss. A single server still receives it when
+/// the link heals, whereas in an ensemble the session can move to another member first.
+bool relies_on_late_requests(const scenario::Scenario& scenario) {
+  const auto cuts = [](const scenario::AllowedFault& fault) {
+    return fault.at_most > 0 && (fault.action == Action::kCut || fault.action == Action::kPartition);
+  };
+  return !scenario::uses_redis(scenario) && !has_ensemble(scenario) &&
+         std::any_of(scenario.faults.begin(), scenario.faults.end(), cuts) &&
+         std::any_of(scenario.clients.begin(), scenario.clients.end(), mishandles_disconnects);
+}
+
 }  // namespace
 
 std::optional<i18n::Text> refusal_of(const scenario::Scenario& scenario, Links links) {
@@ -77,6 +89,8 @@ std::vector<Abstraction> abstractions_of(const scenario::Scenario& scenario, Lin
     return fault.at_most > 0 && fault.action == Action::kCrash && names_server(scenario, fault.target);
   });
   const Scope scope = scope_of(scenario);
+  const std::string& first_server = scenario.servers.front().id;
+  const std::string first_client = scenario.clients.empty() ? "A" : scenario.clients.front().id;
   const std::string lockless =
       clients_where(scope.scenario, [](const auto&, const auto& traits) { return !traits.contends; });
   const std::string followers =
@@ -95,19 +109,27 @@ std::vector<Abstraction> abstractions_of(const scenario::Scenario& scenario, Lin
   add(redis, "explore.abstraction.redis_leases");
   links = required_links(scenario, links);
   add(links == Links::kAtomic, "explore.abstraction.atomic_links");
-  add(links == Links::kFull, "explore.abstraction.full_links");
+  const scenario::Intervention delay =
+      has_ensemble(scenario)
+          ? scenario::Intervention{Action::kPartition, first_client, {}}
+          : scenario::Intervention{Action::kHold, scenario::one_way_link(first_client, first_server), {}};
+  add(links == Links::kFull, "explore.abstraction.full_links", scenario::name_of(delay));
+  add(relies_on_late_requests(scenario), "explore.abstraction.late_requests", first_server);
   const bool uses_database = !writers.empty() || !followers.empty() || !scenario.resource.tasks.empty();
   add(uses_database && !has_slow_database(scenario), "explore.abstraction.fast_database");
   add(!scenario.faults.empty(), "explore.abstraction.faults_end");
   const auto restarts = [&](const scenario::ServerSpec& server) { return always_restarts(scenario, server.id); };
   add(std::any_of(scenario.servers.begin(), scenario.servers.end(), restarts), "explore.abstraction.servers_restart");
+  const auto fails_over = [&](const scenario::ServerSpec& server) { return may_fail_over(scenario, server.id); };
+  add(std::any_of(scenario.servers.begin(), scenario.servers.end(), fails_over), "explore.abstraction.failover");
   add(std::any_of(scenario.clients.begin(), scenario.clients.end(),
                   [](const auto& client) { return recipes::behavior_of(client.options).retries; }),
       "explore.abstraction.no_starvation");
   add(has_slow_network(scenario), "explore.abstraction.fast_network");
   add(has_ensemble(scenario), "explore.abstraction.ensemble", scenario.servers.size());
   add(crashes && has_ensemble(scenario), "explore.abstraction.member_crash");
-  add(crashes && !has_ensemble(scenario), "explore.abstraction.server_crash");
+  add(crashes && !has_ensemble(scenario), "explore.abstraction.server_crash",
+      scenario::one_way_link(first_server, first_client));
   add(!clients_where(scope.scenario, [](const auto&, const auto& traits) { return traits.depends_on_guids; }).empty(),
       "explore.abstraction.fixed_guids", scenario.seed);
   add(has_clock_tokens(scenario), "explore.abstraction.clock_tokens");

@@ -45,6 +45,20 @@ bool always_restarts(const scenario::Scenario& scenario, const std::string& serv
   return has_id(scenario.servers, server) && crashes > 0 && restarts >= crashes;
 }
 
+bool may_fail_over(const scenario::Scenario& scenario, const std::string& replica) {
+  const auto allows = [&](scenario::Action action, const std::string& target) {
+    return std::any_of(scenario.faults.begin(), scenario.faults.end(), [&](const scenario::AllowedFault& fault) {
+      return fault.action == action && fault.target == target && fault.at_most > 0;
+    });
+  };
+  const bool has_mortal_master =
+      std::any_of(scenario.servers.begin(), scenario.servers.end(), [&](const scenario::ServerSpec& server) {
+        return server.id == replica && !server.replica_of.empty() &&
+               allows(scenario::Action::kCrash, server.replica_of);
+      });
+  return has_mortal_master && (allows(scenario::Action::kPromote, replica) || allows(scenario::Action::kPromote, ""));
+}
+
 bool is_fault_target(const scenario::Scenario& scenario, const std::string& client) {
   return std::any_of(scenario.faults.begin(), scenario.faults.end(), [&](const scenario::AllowedFault& fault) {
     return fault.target.find(client) != std::string::npos && lists(ids_in(scenario, fault.target), client);

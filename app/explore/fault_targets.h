@@ -22,4 +22,7 @@ std::vector<std::string> links_across(const scenario::Scenario& scenario, const 
 /// Whether this server can crash, and the scenario allows a restart after each crash. The search assumes that it comes.
 bool always_restarts(const scenario::Scenario& scenario, const std::string& server);
 
+/// Whether this Redis replica may be promoted, and its master may crash. The search assumes that the promotion follows.
+bool may_fail_over(const scenario::Scenario& scenario, const std::string& replica);
+
 }  // namespace lockstep::explore

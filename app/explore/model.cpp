@@ -94,6 +94,14 @@ bool holds(const sim::World& world, uint32_t client) {
   return sim::app_runs(process) && recipes::belief(process.recipe) == recipes::Belief::kHolding;
 }
 
+bool replaces_crashed_master(const sim::World& world, const Move& move) {
+  if (!move.intervention || move.intervention->action != Action::kPromote) return false;
+  const std::vector<std::string> ids = scenario::ids_of(world.scenario->servers);
+  const auto replica = static_cast<size_t>(std::find(ids.begin(), ids.end(), move.intervention->target) - ids.begin());
+  const uint32_t master = world.redis->masters[world.redis->nodes[replica].group];
+  return world.servers[master].process == trace::Process::kCrashed;
+}
+
 }  // namespace
 
 bool works_alone(const scenario::ClientSpec& client) {
@@ -348,6 +356,7 @@ void Model::intervene(Unfolding& unfolding, sim::World& world, const Move& move)
 
 uint32_t Model::make(sim::World& world, const Move& move) const {
   const bool takes_long = move.kind == MoveKind::kExpire || move.kind == MoveKind::kSilence;
+  const bool fails_over = replaces_crashed_master(world, move);
   Unfolding unfolding(world, takes_long ? Links::kAtomic : links_, forgets_);
   switch (move.kind) {
     case MoveKind::kRun: unfolding.run_line(move.client); break;
@@ -372,7 +381,7 @@ uint32_t Model::make(sim::World& world, const Move& move) const {
     case MoveKind::kSend: unfolding.send(move.client, index_of_link(world, move.client, move.link)); break;
     case MoveKind::kIntervene: intervene(unfolding, world, move); break;
   }
-  return unfolding.happened();
+  return fails_over ? unfolding.happened() | kFailedOver : unfolding.happened();
 }
 
 void forget_story(sim::World& world) {

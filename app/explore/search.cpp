@@ -231,7 +231,7 @@ void Search::take(const Successor& successor, const uint32_t* state) {
     ++by_depth_[depth];
     waiting_.push_back(successor.waiting);
   }
-  if (!is_certain_[successor.move]) return;
+  if (!is_certain_[successor.move] && (successor.told & kFailedOver) == 0) return;
   ways_on_.push_back(reached);
   if (uses_symmetry_) ways_places_.push_back(successor.places);
 }
@@ -281,8 +281,17 @@ bool Search::are_too_many(const State& state, uint32_t holders, const std::strin
 }
 
 void Search::note(Property property, uint32_t number, uint16_t move) {
-  std::optional<Moment>& decided = decided_[static_cast<size_t>(property)];
-  if (!decided) decided = Moment{number, move};
+  constexpr size_t kExamplesMax = 64;
+  std::vector<Moment>& decided = decided_[static_cast<size_t>(property)];
+  if (decided.size() < kExamplesMax) decided.push_back({number, move});
+}
+
+std::optional<std::vector<Move>> Search::example(Property property, size_t number) const {
+  const std::vector<Moment>& decided = decided_[static_cast<size_t>(property)];
+  if (number >= decided.size()) return std::nullopt;
+  std::vector<uint16_t> moves = moves_to(decided[number].number);
+  if (decided[number].move != kBefore) moves.push_back(decided[number].move);
+  return told(moves);
 }
 
 /// A client that waits has a way on if some world can be reached from here in which it waits no more.
@@ -348,11 +357,9 @@ std::vector<Finding> Search::findings() const {
     if (!is_leak && !is_asked(property, model_.scenario())) continue;
     if (property == Property::kWriteAccepted && (!saw_rejected_write_ || has_found(property))) continue;
     Finding finding{.property = property};
-    if (const auto& decided = decided_[static_cast<size_t>(property)]) {
+    if (std::optional<std::vector<Move>> shortest = example(property, 0)) {
       finding.found = true;
-      std::vector<uint16_t> moves = moves_to(decided->number);
-      if (decided->move != kBefore) moves.push_back(decided->move);
-      finding.story = told(moves);
+      finding.story = std::move(*shortest);
     }
     if (property == Property::kNobodyStuck && is_complete()) {
       if (const std::optional<Stuck> stuck = first_stuck()) {

@@ -93,9 +93,12 @@ class Search {
   /// number of moves to the next.
   std::optional<uint64_t> worlds_expected() const;
   /// Whether that has been found already. That somebody is stuck is seen in findings() only.
-  bool has_found(Property property) const { return decided_[static_cast<size_t>(property)].has_value(); }
+  bool has_found(Property property) const { return !decided_[static_cast<size_t>(property)].empty(); }
   /// One for each property. Who is stuck is known only once the search is complete.
   std::vector<Finding> findings() const;
+  /// The first examples of a property, shortest first; number 0 is the one in findings(). nullopt if no more were kept.
+  /// Those of kNobodyStuck are not kept.
+  std::optional<std::vector<Move>> example(Property property, size_t number) const;
   const Limits& limits() const { return limits_; }
   const Model& model() const { return model_; }
   /// What can happen first.
@@ -196,7 +199,7 @@ class Search {
   std::deque<uint32_t> ways_places_;  // with symmetry: which places the clients took on the way
   std::deque<uint64_t> ways_from_;    // by world: where its ones begin
   std::vector<uint64_t> by_depth_;
-  std::array<std::optional<Moment>, kPropertyCount> decided_;
+  std::array<std::vector<Moment>, kPropertyCount> decided_;  // by property: where its first examples end
   bool saw_rejected_write_ = false;
   uint32_t explored_ = 0;
   uint64_t moves_ = 0;

@@ -21,6 +21,7 @@ enum Happened : uint32_t {
   kAcceptedWrite = 1u << 5,
   kRejectedWrite = 1u << 6,
   kLockLeftBehind = 1u << 7,
+  kFailedOver = 1u << 8,  ///< a replica has replaced a crashed master, which is a recovery and no further fault
 };
 
 /// How long messages between a client and a ZooKeeper server, or the resource, are under way.

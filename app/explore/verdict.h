@@ -9,8 +9,12 @@
 
 namespace lockstep::explore {
 
-/// The faults in the scenario's steps that the search may not inject, as "crash A, cut B-zk1".
-std::string untried_steps(const scenario::Scenario& scenario);
+/// The faults in a scenario's steps that its search does not inject, as "crash A, cut B-zk1".
+struct UntriedSteps {
+  std::string not_allowed;  ///< listing them in "faults" would explore them
+  std::string not_modeled;  ///< they can only be played
+};
+UntriedSteps untried_steps(const scenario::Scenario& scenario);
 
 /// Each text completes "assuming that". There are none for a finding with an example.
 std::vector<Abstraction> conditions_of(const Finding& finding, const scenario::Scenario& scenario);

@@ -2,6 +2,7 @@
 #include <fstream>
 
 #include "explore/coverage.h"
+#include "explore/verdict.h"
 #include "explore/worlds_of.h"
 #include "play/counterexample/story.h"
 
@@ -40,6 +41,11 @@ std::string violations(const scenario::Scenario& scenario) {
     CHECK(play::replay(scenario, finding.story).faithful);
   }
   return names;
+}
+
+/// The line that says that no client waits forever.
+std::string progress_verdict(const scenario::Scenario& scenario) {
+  return explore::verdict_line({.property = explore::Property::kNobodyStuck}, scenario, i18n::Language::kEn);
 }
 
 }  // namespace
@@ -104,6 +110,63 @@ TEST_CASE("faults that are not modeled are refused by name") {
         explore::refusal_of(on_servers(3, nlohmann::json{{fault, 1}}.dump().c_str())).value_or(i18n::Text{});
     CHECK_THAT(refusal.en, Catch::Matchers::Contains(fault));
     CHECK_THAT(refusal.zh, Catch::Matchers::Contains(fault));
+  }
+}
+
+TEST_CASE("promoting a replica is a recovery once its master has crashed") {
+  scenario::Scenario failover = read_case("promotion-counts-as-fault");
+  CHECK(violations(failover).empty());
+  CHECK_THAT(progress_verdict(failover), Catch::Matchers::Contains("a replica replaces a crashed master"));
+  std::string assumptions;
+  for (const explore::Abstraction& one : explore::abstractions_of(failover)) assumptions += one.text.en + one.text.zh;
+  CHECK_THAT(assumptions, Catch::Matchers::Contains("cut r1>A") && !Catch::Matchers::Contains("zk1"));
+
+  failover.faults = {{.action = scenario::Action::kCrash, .target = "r1"}};
+  CHECK(violations(failover) == "nobody_stuck");
+  failover.faults = {{.action = scenario::Action::kCrash, .target = "r2"}, {.action = scenario::Action::kPromote}};
+  CHECK(violations(failover) == "nobody_stuck");
+}
+
+TEST_CASE("a verdict says that a cut loses no request, if a client would mishandle the loss") {
+  scenario::Scenario forgetful = read_case("cut-never-loses-delete");
+  const auto names_assumption = Catch::Matchers::Contains("a request sent during a cut still arrives");
+  CHECK(violations(forgetful).empty());
+  CHECK_THAT(progress_verdict(forgetful), names_assumption);
+  CHECK_THAT(progress_verdict(on_servers(1, R"({"cut": 1})")), !names_assumption);
+
+  // This is how the assumption says to lift it.
+  forgetful.faults = on_servers(1, R"({"crash zk1": 1, "restart zk1": 1})").faults;
+  CHECK(violations(forgetful) == "nobody_stuck");
+}
+
+TEST_CASE("a scripted fault is either not allowed or not modeled") {
+  using scenario::Action;
+  scenario::Scenario scripted = read_case("warning-names-refused-fault");
+  scripted.steps.push_back({.actions = {{Action::kCrash, "zk2", {}},
+                                        {Action::kRestart, "zk2", {}},
+                                        {Action::kAddClient, "C", {}},
+                                        {Action::kPause, "A", {}},
+                                        {Action::kResume, "A", {}},
+                                        {Action::kRelease, "A", {}},
+                                        {Action::kHeal, "all", {}}}});
+  const explore::UntriedSteps untried = explore::untried_steps(scripted);
+  CHECK(untried.not_allowed == "crash zk2, restart zk2");
+  CHECK(untried.not_modeled == "add C, partition zk1,A");
+}
+
+TEST_CASE("an example that the scenario's timing rules out gives way to one that replays") {
+  for (const char* name : {"unconfirmed-adopted-node", "unconfirmed-server-pause"}) {
+    const scenario::Scenario timed = read_case(name);
+    explore::Search search(timed);
+    finish(search);
+    const auto unconfirmed = [&](const std::vector<explore::Finding>& findings) {
+      return std::count_if(findings.begin(), findings.end(), [&](const explore::Finding& finding) {
+        return finding.found && !play::replay(timed, finding.story).faithful;
+      });
+    };
+    CAPTURE(name);
+    CHECK(unconfirmed(search.findings()) == 1);
+    CHECK(unconfirmed(play::playable_findings(search, timed)) == 0);
   }
 }
 

@@ -83,7 +83,8 @@ class MonitoredRun : private sim::Observer {
         const bool ends = std::set{Action::kResume, Action::kFree, Action::kHeal, Action::kLetGo}.contains(what.action);
         const bool restarts =
             what.action == Action::kRestart && explore::always_restarts(*world_.scenario, what.target);
-        if (ends || restarts || (what.action == Action::kRelease && round > 0 && awaits_release(what.target))) {
+        if (ends || restarts || is_failover(what) ||
+            (what.action == Action::kRelease && round > 0 && awaits_release(what.target))) {
           if (sim::is_possible(world_, what)) apply({.intervention = what});
         }
       }
@@ -122,6 +123,11 @@ class MonitoredRun : private sim::Observer {
 
   void note(bool happened, Property property) {
     if (happened && seen_.insert(property).second) log_.append("<").append(explore::name_of(property)).append("> ");
+  }
+
+  bool is_failover(const scenario::Intervention& what) const {
+    return what.action == scenario::Action::kPromote && explore::may_fail_over(*world_.scenario, what.target) &&
+           world_.servers[world_.redis->masters.front()].process == trace::Process::kCrashed;
   }
 
   bool is_locked() const {

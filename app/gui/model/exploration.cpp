@@ -62,7 +62,7 @@ void Exploration::stop() {
 
 void Exploration::end() {
   running_ = false;
-  findings_ = search_->findings();
+  findings_ = play::playable_findings(*search_, scenario_);
   unconfirmed_.clear();
   for (const explore::Finding& finding : findings_) {
     if (finding.found && !finding.holds() && !play::replay(scenario_, finding.story).faithful)

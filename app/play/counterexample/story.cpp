@@ -61,6 +61,18 @@ Replay replay(const scenario::Scenario& scenario, const std::vector<explore::Mov
   return ZooKeeperTeller(scenario, links).replay(story);
 }
 
+std::vector<explore::Finding> playable_findings(const explore::Search& search, const scenario::Scenario& scenario) {
+  std::vector<explore::Finding> findings = search.findings();
+  for (explore::Finding& finding : findings) {
+    for (size_t number = 0; auto story = search.example(finding.property, number); ++number) {
+      if (!replay(scenario, *story).faithful) continue;
+      finding.story = std::move(*story);
+      break;
+    }
+  }
+  return findings;
+}
+
 trace::Trace tell(const scenario::Scenario& scenario, const std::vector<explore::Move>& story,
                   std::vector<int64_t>* begins) {
   Replay replayed = replay(scenario, story);

@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "explore/model.h"
+#include "explore/search.h"
 #include "play/choice_log.h"
 #include "trace/trace.h"
 
@@ -25,5 +25,9 @@ struct Replay {
 
 /// Uses the whole ensemble if one of its members crashes, and else one server.
 Replay replay(const scenario::Scenario& scenario, const std::vector<explore::Move>& story);
+
+/// The search's findings. The search has no clock, so the scenario's timing can rule out its shortest example. That is
+/// then replaced by the next one that replays, if the search has kept one. `scenario` is the one that was explored.
+std::vector<explore::Finding> playable_findings(const explore::Search& search, const scenario::Scenario& scenario);
 
 }  // namespace lockstep::play
