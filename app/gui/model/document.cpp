@@ -240,9 +240,15 @@ void Document::leave_session() {
 }
 
 void Document::show_story(const scenario::Scenario& explored, const std::vector<explore::Move>& moves) {
+  std::vector<int64_t> begins;
+  show_scripted_story(play::tell(explored, moves, &begins));
   told_ = moves;
+  told_at_ = std::move(begins);
+}
+
+void Document::show_scripted_story(trace::Trace story) {
+  told_.clear();
   told_at_.clear();
-  trace::Trace story = play::tell(explored, moves, &told_at_);
   leave_session();
   take_up(tape_of(play::Run(std::move(story))));
   live_ = false;

@@ -130,6 +130,8 @@ class Document {
   void play_simulated();
   /// Shows what was found by exploring; play_simulated() leads back.
   void show_story(const scenario::Scenario& explored, const std::vector<explore::Move>& moves);
+  /// The same for a counterexample that a fault script has produced. It has no moves.
+  void show_scripted_story(trace::Trace story);
   /// Of such a story: its moves, and the first event of each.
   const std::vector<explore::Move>& told() const { return told_; }
   const std::vector<int64_t>& told_at() const { return told_at_; }

@@ -1,5 +1,6 @@
 // Tests a fix: replays the learner's faults with another setting, and searches for a counterexample.
 #include <algorithm>
+#include <chrono>
 
 #include "gui/model/commands/navigation.h"
 #include "gui/model/commands/pair_commands.h"
@@ -38,7 +39,11 @@ class FixController final : public gui::Controller {
     const auto toggle_both = [this] { state_.shows_both = !state_.shows_both && state_.before; };
     on<cmd::ToggleBothRuns>(toggle_both);
     on<cmd::OpenPair>(toggle_both);
-    on<cmd::Close>([this] { state_.shows_both = false; });
+    on<cmd::StopBreaking>([this] { cancel_search(); });
+    on<cmd::Close>([this] {
+      state_.shows_both = false;
+      cancel_search();
+    });
     on<cmd::DocumentReplaced>([this](const auto& command) {
       forget();
       if (replaced_) replaced_->document = std::move(command.previous);
@@ -47,11 +52,15 @@ class FixController final : public gui::Controller {
 
   void update(double /*seconds*/) override {
     if (!state_.breaker || !state_.breaker->is_running()) return;
-    state_.breaker->work();
-    const std::optional<explore::Finding>& found = state_.breaker->found();
-    if (!found) return;
+    search_on(*state_.breaker);
+    const play::Breach* found = state_.breaker->found();
+    if (found == nullptr) return;
     workspace_.run(cmd::OpenActions{});
-    document().show_story(state_.breaker->searched(), found->story);
+    if (found->trial.method == play::TrialMethod::kExplore) {
+      document().show_story(found->trial.scenario, found->finding.story);
+    } else {
+      document().show_scripted_story(found->run);
+    }
     workspace_.after_new_run();
     view_.playback.play();
     past_ = document().past();
@@ -73,10 +82,25 @@ class FixController final : public gui::Controller {
     state_.shows_both = false;
   }
 
+  /// The browser has no second thread, so the search takes a part of each frame.
+  void search_on(play::Breaker& breaker) {
+    constexpr std::chrono::milliseconds kTimeSlice(12);
+    constexpr std::chrono::milliseconds kHurryAfter(2500);  // of work, so that it ends within about five seconds
+    const auto begin = std::chrono::steady_clock::now();
+    while (breaker.advance() && std::chrono::steady_clock::now() < begin + kTimeSlice) continue;
+    searched_for_ += std::chrono::steady_clock::now() - begin;
+    if (searched_for_ > kHurryAfter) breaker.hurry();
+  }
+
+  void cancel_search() {
+    if (busy()) state_.breaker.reset();
+  }
+
   void search() {
     workspace_.run(cmd::FlushSandbox{});
     forget();
     state_.breaker.emplace(document().scenario_with_current_rule());
+    searched_for_ = {};
     view_.playback.pause();
     past_ = document().past();
   }
@@ -124,6 +148,7 @@ class FixController final : public gui::Controller {
   State& state_;
   std::unique_ptr<KeptRun> replaced_;  // while a setting is applied
   uint64_t past_ = 0;                  // Document::past() of the run that the results belong to
+  std::chrono::steady_clock::duration searched_for_ = {};
 };
 
 }  // namespace

@@ -135,8 +135,10 @@ void add_situation(const gui::Frame& frame, const free_play::State& state, Block
   if (!paused.empty())
     text.push_back(buttons({asks(frame, {.id = "free/resume", .text = frame.say("free.resume", {paused}), .on = true},
                                  resume_command(paused))}));
-  if (state.breaker)
-    text.push_back(reading_line(state.breaker->report(frame.ui.language), scene::Role::kAccent, "free/search"));
+  if (state.breaker) {
+    const std::string report = state.breaker->report(frame.ui.language, !state.player.log().harms().empty());
+    text.push_back(reading_line(report, scene::Role::kAccent, "free/search"));
+  }
   if (state.before) {
     add_replay_result(frame, state, text);
     controls.push_back(asks(frame,
@@ -225,7 +227,7 @@ Content free_content(const gui::Frame& frame) {
   if (state.shows_both && state.before) return both_runs_content(frame, state);
   const gui::Document& document = frame.document;
   const bool in_sandbox = frame.model<gui::SandboxStatus>().shown;
-  const bool is_counterexample = !document.told().empty() && document.world() == gui::World::kExplored;
+  const bool is_counterexample = (in_sandbox || !document.told().empty()) && document.world() == gui::World::kExplored;
   Content content = {
       .id = "free play", .title = document.title(frame.ui.chinese()), .exhibits = {{.draw_run = free_play::draw_run}}};
   content.next = asks(frame,
@@ -236,6 +238,8 @@ Content free_content(const gui::Frame& frame) {
   if (in_sandbox) add_sandbox_controls(frame, content);
   if (is_counterexample)
     content.next = asks(frame, {.id = "free/back", .text = frame.words("free.back")}, cmd::BackToRun{});
+  if (state.breaker && state.breaker->is_running())
+    content.next = asks(frame, {.id = "free/cancel-search", .text = frame.words("gui.cancel")}, cmd::StopBreaking{});
   if (document.has_steps() && frame.view.shown.id.empty()) add_variant(frame, content);
   add_graded_line(frame, content.text);
   // A phone shows only a few lines, so what is happening comes first.

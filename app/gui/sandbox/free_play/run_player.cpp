@@ -123,8 +123,8 @@ bool RunPlayer::play_key_event(const gui::Tape& tape) {
   constexpr int32_t kQuickMs = 450;
   constexpr int32_t kRoutineMs = 900;
   const trace::Trace& run = tape.trace();
-  const bool is_detailed =
-      run.header().source == trace::Source::kExplored || run.header().scenario.step.min_us >= 100 * kMillisecond;
+  const bool is_shortest = run.header().source == trace::Source::kExplored && run.header().scenario.steps.empty();
+  const bool is_detailed = is_shortest || run.header().scenario.step.min_us >= 100 * kMillisecond;
   const size_t known = log_->marks(position_).size();
   while (position_ < tape.position()) motion::scan_event(*scan_, run.event(++position_), tape.position());
   std::vector<motion::KeyEvent> keys = std::exchange(scan_->found, {});

@@ -6,10 +6,10 @@
 
 #include "gui/model/free_play.h"
 #include "gui/model/workspace.h"
-#include "gui/sandbox/free_play/breaker.h"
 #include "gui/sandbox/free_play/goals.h"
 #include "gui/sandbox/free_play/run_player.h"
 #include "gui/sandbox/sandbox.h"
+#include "play/breaker/breaker.h"
 
 namespace lockstep::free_play {
 
@@ -23,7 +23,7 @@ struct KeptRun {
 struct State {
   RunPlayer player;
   Goals goals;
-  std::optional<Breaker> breaker;
+  std::optional<play::Breaker> breaker;
   std::unique_ptr<KeptRun> before;  ///< the last change of a setting, until the learner acts again
   size_t missed_faults = 0;         ///< of that replay
   bool shows_both = false;
@@ -76,6 +76,8 @@ struct ReplayWith {
 struct ClearFaults {};
 /// Searches for a counterexample.
 struct BreakLock {};
+/// Cancels that search.
+struct StopBreaking {};
 /// Shows the runs before and after a change side by side, or stops showing them.
 struct ToggleBothRuns {};
 

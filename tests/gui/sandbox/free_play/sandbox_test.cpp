@@ -308,7 +308,35 @@ TEST_CASE("the search plays a counterexample until the lock is fixed, and then s
   player.await("light/2*The shop loses a sale");
   player.choose("free/change", {"fencing", "claim"});
   player.watch();
-  CHECK(player.sees("free/search*2 clients lock once, in every order"));
+  CHECK(player.sees("free/search*No counterexample to: mutual exclusion"));
+  CHECK(player.sees("free/search*3 clients lock once, in every order"));
+}
+
+TEST_CASE("the search can be canceled, and does not deny a harm that is on screen") {
+  Player player;
+  player.press("ctrl+b");
+  player.choose("free/change", {"fencing", "claim"});
+  player.choose("client/A", {"hang"});
+  player.await("free/outcome");
+  player.app().perform(gui::cmd::BreakLock{});
+  player.frame();
+  CHECK(player.sees("free/search*Searching"));
+  CHECK(player.sees("free/cancel-search"));
+  player.perform(gui::cmd::StopBreaking{});
+  CHECK_FALSE(player.state().breaker.has_value());
+  player.click("free/break");
+  player.await("free/search*Your run already shows a problem");
+}
+
+TEST_CASE("a counterexample from a fault script is played, and leads back to the learner's run") {
+  Player player;
+  player.press("ctrl+b");
+  player.choose("free/change", {"lock", "redlock"});
+  player.click("free/break");
+  player.await("free/search*a fixed script was played");
+  player.await("light/2*The shop loses a sale");
+  player.click("free/back");
+  CHECK(player.app().document().world() == gui::World::kSimulated);
 }
 
 TEST_CASE("a light turns red as soon as the picture has changed") {
