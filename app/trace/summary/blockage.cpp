@@ -46,13 +46,12 @@ class BlockageFinder {
                  [&](const std::string&, const ClientRow& row) { return &truth_for(at_.truth, row) == &lock; });
   }
 
-  /// The node that the client watches belongs to a job that is running and will end.
+  /// The node that the client watches belongs to a client that is using the lock, whether or not by right.
   bool is_behind_job(const std::string& id) const {
     const ZnodeRow* node = find(now_.znodes, path_ahead(row_of(id)));
     const SessionRow* session = node == nullptr ? nullptr : find(now_.sessions, node->owner);
     const ClientRow* owner = session == nullptr ? nullptr : find(now_.clients, session->client);
-    return owner != nullptr && owner->works && !in_.plans.of(session->client).job.until_told &&
-           !states_.is_victim(session->client, *owner);
+    return owner != nullptr && owner->belief == Belief::kHolding && !states_.is_victim(session->client, *owner);
   }
 
   /// An abandoned node is only a risk until it has reached the front of its queue.
@@ -173,6 +172,13 @@ class BlockageFinder {
 
   std::optional<Blockage> useless_holder_of(const Truth& lock) const {
     const std::vector<std::string> waiters = waiting_for(lock);
+    if (at_.active.empty()) {  // Whatever is ahead of such a node can only expire.
+      for (const auto& [id, row] : now_.clients) {
+        if (place_of(lock, id) < 0 || !in_.plans.of(id).traits.contends) continue;
+        std::optional<Blockage> found = left_behind(lock, id, row);
+        if (found && found->relief == Relief::kNone && !at_.has_victim) return found;
+      }
+    }
     for (const std::string& holder : lock.holders) {
       const ClientRow* row = find(now_.clients, holder);
       if (row == nullptr || !in_.plans.of(holder).traits.contends) continue;

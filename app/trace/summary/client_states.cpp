@@ -1,8 +1,33 @@
 #include "trace/summary/client_states.h"
 
+#include <algorithm>
+
 namespace lockstep::trace {
 
 namespace {
+
+bool is_running_voter(const ServerRow& server) {
+  return server.process == Process::kRunning && server.role != ServerRole::kReplica &&
+         server.role != ServerRole::kObserving;
+}
+
+/// The most running voters that one of them can exchange messages with, itself included.
+int64_t largest_following(const Snapshot& now) {
+  const auto is_open = [&](const std::string& from, const std::string& to) {
+    const LinkRow* link = find(now.links, from + ">" + to);
+    return link == nullptr || (!link->cut && !link->held);
+  };
+  int64_t largest = 0;
+  for (const auto& [id, server] : now.servers) {
+    if (!is_running_voter(server)) continue;
+    int64_t following = 0;
+    for (const auto& [other, row] : now.servers) {
+      if (is_running_voter(row) && is_open(id, other) && is_open(other, id)) ++following;
+    }
+    largest = std::max(largest, following);
+  }
+  return largest;
+}
 
 Service service_in(const Snapshot& now, bool needs_majority) {
   if (now.servers.empty()) return Service::kUp;
@@ -15,7 +40,9 @@ Service service_in(const Snapshot& now, bool needs_majority) {
     if (server.process == Process::kRunning) ++running;
     if (server.process == Process::kRunning && server.serving) ++serving;
   }
-  const bool has_one_master = is_redis(now.servers.begin()->second.role) && !needs_majority;
+  const bool by_redis = is_redis(now.servers.begin()->second.role);
+  const bool has_one_master = by_redis && !needs_majority;
+  if (!by_redis && voters > 1) running = largest_following(now);
   if (running < (has_one_master ? 1 : voters / 2 + 1)) return Service::kDown;
   return serving > 0 ? Service::kUp : Service::kLeaderless;
 }

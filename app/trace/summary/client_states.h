@@ -17,7 +17,7 @@ bool has_walked_away(const ClientRow& row);
 /// Whether the lock service as a whole can answer.
 enum class Service : uint8_t {
   kUp,
-  kLeaderless,  ///< enough servers are running, but none is serving
+  kLeaderless,  ///< enough servers are running and connected, but none is serving
   kDown,
 };
 

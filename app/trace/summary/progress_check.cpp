@@ -115,6 +115,11 @@ TimeUs ProgressCheck::allowance_of(const std::string& id, const ClientRow& row) 
   return allowance_us_ + (plan.traits.needs_tasks ? longest_work_us_ : plan.job.work_us) + plan.job.resend_us;
 }
 
+TimeUs ProgressCheck::last_advance(const ClientPlan& plan, const ClientRow& row, const Clock& clock) const {
+  // A job whose read was held up begins its work only afterward.
+  return std::max({clock.advanced_us, plan.traits.needs_tasks ? task_changed_us_ : 0, row.works ? clock.victim_us : 0});
+}
+
 /// Whether the client is getting on by itself, so that waiting for it is fine.
 bool ProgressCheck::is_at_work(const Situation& situation, const std::string& id) const {
   const ClientRow* row = find(in_.now().clients, id);
@@ -123,11 +128,10 @@ bool ProgressCheck::is_at_work(const Situation& situation, const std::string& id
   if (row == nullptr || clock == clocks_.end() || row->belief == Belief::kUntold) return true;  // an outside client
   if (row->process != Process::kRunning) return false;
   if (plan.traits.is_console) return true;
-  if (!has_work_left(id, *row) || situation.states.awaits_database(id)) return false;
+  if (!has_work_left(id, *row) || situation.states.is_victim(id, *row)) return false;
   if (row->belief == Belief::kWaiting || row->belief == Belief::kSuspended) return false;
   if (holds_indefinitely(plan, *row)) return true;
-  const TimeUs advanced_us = std::max(clock->second.advanced_us, plan.traits.needs_tasks ? task_changed_us_ : 0);
-  return situation.now_us - advanced_us <= allowance_of(id, *row);
+  return situation.now_us - last_advance(plan, *row, clock->second) <= allowance_of(id, *row);
 }
 
 /// Whether a queued client has a watch, or keeps asking.
@@ -193,7 +197,7 @@ void ProgressCheck::measure(Situation& situation) {
     situation.active.push_back(id);
     const ClientPlan& plan = in_.plans.of(id);
     const Truth& lock = truth_for(situation.truth, row);
-    TimeUs since_us = std::max(clock.advanced_us, plan.traits.needs_tasks ? task_changed_us_ : 0);
+    TimeUs since_us = last_advance(plan, row, clock);
     if (is_queued(row) && plan.traits.contends) {
       if (situation.states.is_watching(row)) clock.alert_us = situation.now_us;
       const bool will_notice = will_notice_its_turn(situation, id);
@@ -203,8 +207,9 @@ void ProgressCheck::measure(Situation& situation) {
       if (!in_use.contains(&lock)) situation.waiting.push_back(id);
       if (will_notice && (is_outside || (in_use.contains(&lock) && !has_its_turn))) clock.excused_us = situation.now_us;
       if (will_notice) since_us = std::max(since_us, handovers_[lock.lock_path].time_us);
-    } else if (holds_indefinitely(plan, row) || (is_queued(row) && situation.states.watches_unknown_node(row))) {
-      clock.excused_us = situation.now_us;  // The latter waits for a configuration that does not exist yet.
+    } else if (situation.states.service() == Service::kUp) {
+      const bool awaits_configuration = is_queued(row) && situation.states.watches_unknown_node(row);
+      if (holds_indefinitely(plan, row) || awaits_configuration) clock.excused_us = situation.now_us;
     }
     clock.since_us = std::max(since_us, clock.excused_us);
     if (situation.now_us - clock.since_us > allowance_of(id, row)) situation.late.push_back(id);
@@ -234,9 +239,8 @@ TimeUs ProgressCheck::expiry_time(const Situation& situation, const Blockage& bl
     for (const auto& [id, key] : now.keys) consider(key.owner);
     for (const auto& [id, task] : now.tasks) consider(task.worker);
   }
-  const auto runs = [](const auto& server) { return server.second.process == Process::kRunning; };
-  const bool has_majority = 2 * std::count_if(now.servers.begin(), now.servers.end(), runs) > std::ssize(now.servers);
-  const bool may_elect = !situation.truth.by_redis && has_majority && situation.states.has_server_fault();
+  const ClientStates& states = situation.states;
+  const bool may_elect = !situation.truth.by_redis && states.service() != Service::kDown && states.has_server_fault();
   return longest_us + (may_elect ? (played.init_limit + played.sync_limit) * played.tick_us : 0);
 }
 

@@ -68,6 +68,7 @@ class ProgressCheck {
   bool read_clients(int64_t index);
   bool has_work_left(const std::string& id, const ClientRow& row) const;
   TimeUs allowance_of(const std::string& id, const ClientRow& row) const;
+  TimeUs last_advance(const ClientPlan& plan, const ClientRow& row, const Clock& clock) const;
   bool is_at_work(const Situation& situation, const std::string& id) const;
   bool will_notice_its_turn(const Situation& situation, const std::string& id) const;
   bool is_in_use(const Situation& situation, const Truth& lock, const Locks& in_use) const;
