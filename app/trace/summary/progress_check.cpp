@@ -26,6 +26,10 @@ bool holds_indefinitely(const ClientPlan& plan, const ClientRow& row) {
          (plan.job.until_told || (plan.traits.holds_until_closed && !row.works) || (row.pid != 0 && row.line == 0));
 }
 
+bool names_same_clients(const Harm& known, const Harm& found) {
+  return known.clients == found.clients || found.clients.size() > kListedClientsMax;
+}
+
 /// Other clients may be waiting by now.
 bool is_same_blockage(const Harm& one, const Harm& other) {
   return one.kind == other.kind && one.other == other.other && one.cause == other.cause;
@@ -306,7 +310,7 @@ void ProgressCheck::look(const Truth& truth, Look kind, TimeUs now_us, int64_t i
 
   const Harm* open = in_.harms.get(harm_);
   const bool goes_on = open != nullptr && found && is_same_blockage(*open, *found);
-  if (goes_on && (open->clients == found->clients || found->clients.size() > kListedClientsMax)) return;
+  if (goes_on && names_same_clients(*open, *found)) return;
   const bool violates = goes_on || (blockage && is_violation(situation, *blockage, kind));
   // Between two of its steps, a client can hide a cause that is still there.
   if (open != nullptr && found && found->kind == HarmKind::kStalled && disturbed_us_ <= in_.run.time_at(open->event))
@@ -314,7 +318,8 @@ void ProgressCheck::look(const Truth& truth, Look kind, TimeUs now_us, int64_t i
   in_.harms.close(harm_, index);
   if (violates) harm_ = in_.harms.add(*found, index);
   const Harm* risk = in_.risks.get(risk_);
-  if (risk != nullptr && found && !is_same_blockage(*risk, *found)) in_.risks.close(risk_, index);
+  if (risk != nullptr && found && !(is_same_blockage(*risk, *found) && names_same_clients(*risk, *found)))
+    in_.risks.close(risk_, index);
   in_.risks.follow(risk_, violates ? std::nullopt : found, index);
 }
 
