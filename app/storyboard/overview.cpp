@@ -6,6 +6,7 @@
 #include "i18n/messages.h"
 #include "scenario/client_spec.h"
 #include "scenario/locks.h"
+#include "scene/stage/stage_views.h"
 #include "scene/views/database.h"
 #include "scene/views/parts.h"
 #include "storyboard/fit.h"
@@ -238,7 +239,10 @@ views::VisibleItems overview_of(const trace::Trace& run, int64_t position, i18n:
   views::VisibleItems shown = OverviewMaker({run, position, snapshot}, false).make(language, challenge);
   const EstimatedMeasure measure;
   const views::WholeStage whole({run, position, snapshot}, {&measure, {}, 0, language});
-  if (shown.has_database && whole.model.ledger.damage_is_latest) shown.damage = whole.model.ledger.damage;
+  scene::StageInput with_database = whole.input;
+  with_database.hidden.database = false;
+  const scene::LedgerView ledger = scene::ledger_view(with_database, whole.census);
+  if (shown.has_database && ledger.damage_is_latest) shown.damage = ledger.damage;
   reserve_width(shown, run, position, language);
   return shown;
 }

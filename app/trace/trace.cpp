@@ -163,6 +163,7 @@ void Trace::truncate(int64_t index) {
   const int64_t last = std::max(index, kNoEvent);
   last_ = snapshot(last);
   ++generation_;
+  judge_.kept.reset();
   keyframes_.truncate(last);
   next_keyframe_ = 0;
   records_.truncate(place_of(last + 1));

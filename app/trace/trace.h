@@ -8,6 +8,7 @@
 
 #include <cstdint>
 #include <deque>
+#include <memory>
 #include <string>
 #include <unordered_map>
 #include <utility>
@@ -32,6 +33,8 @@ struct Header {
 
   bool operator==(const Header&) const = default;
 };
+
+class KeptJudge;
 
 class Trace {
  public:
@@ -97,6 +100,7 @@ class Trace {
 
  private:
   friend class Cursor;
+  friend class KeptJudge;
   friend class Writer;
 
   struct Entry {
@@ -108,6 +112,19 @@ class Trace {
   struct Record {
     Unpacker delta;
     Unpacker event;
+  };
+  /// A judge refers to its own trace, so a trace that is copied, moved or assigned starts without one. See damage.h.
+  struct JudgeSlot {
+    JudgeSlot() = default;
+    JudgeSlot(const JudgeSlot& /*other*/) noexcept {}
+    JudgeSlot(JudgeSlot&& other) noexcept { other.kept.reset(); }
+    JudgeSlot& operator=(JudgeSlot /*other*/) noexcept {
+      kept.reset();
+      return *this;
+    }
+    ~JudgeSlot() = default;
+
+    std::shared_ptr<KeptJudge> kept;
   };
 
   /// Sets the event's index and adds it to `delta`, which is already applied to last_.
@@ -131,6 +148,7 @@ class Trace {
   uint64_t generation_ = 0;  // counts the times that rows of last_ may have moved
   Records::Place next_keyframe_ = 0;  // none is due before the records reach this far
   bool has_own_locks_ = false;
+  mutable JudgeSlot judge_;
 };
 
 /// A moving position in a trace. Stepping forwards folds one delta; seeking anywhere folds from the nearest

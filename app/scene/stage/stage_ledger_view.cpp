@@ -11,6 +11,7 @@
 #include "scene/stage/stage_resources.h"
 #include "scene/stage/stage_views.h"
 #include "scene/timeline/spans.h"
+#include "trace/damage.h"
 
 namespace lockstep::scene {
 namespace {
@@ -85,12 +86,12 @@ bool follows_in_order(const Census& census, const trace::LedgerRow& row, const t
   return traits.token == recipes::TokenSource::kCzxid && !traits.lease && before.token <= row.token;
 }
 
-/// What an accepted write has destroyed, given the accepted write before it (which may be null). Empty: nothing.
+/// What a harmful write has destroyed, given the accepted write before it (which may be null). Empty: nothing.
 std::string damage_of(const StageInput& input, const Census& census, const trace::LedgerRow& row,
                       const trace::LedgerRow* before, bool loses_update) {
   if (row.adds)
     return row.repeated ? i18n::tr(input.language, "scene.damage_twice", change_text(input, row.value)) : "";
-  if (before == nullptr || before->client == row.client || (!row.stale && !row.repeated && !loses_update)) return {};
+  if (before == nullptr || before->client == row.client) return {};
   const bool in_order = !row.repeated && follows_in_order(census, row, *before);
   if (!loses_update && (in_order || (!before->adds && before->value == row.value))) return {};
   return i18n::tr(input.language, "scene.damage_overwrote", row.client, before->client,
@@ -114,13 +115,12 @@ const ListedWrite* original_of(const std::vector<ListedWrite>& earlier, const tr
   return found == earlier.rend() ? nullptr : &*found;
 }
 
-/// Whether the client computed `write` from a value that it had read before another client's write, `before`.
-bool is_lost_update(const Census& census, const ResourceReads& reads, const ListedWrite& write,
-                    const ListedWrite& before) {
-  const std::string& client = write.row->client;
-  const Member* writer = member_named(census, client);
-  return before.row != nullptr && before.row->client != client && writer != nullptr && writer->spec != nullptr &&
-         writer->spec->job.sum == recipes::Sum::kByClient && has_not_read(reads, client, before.number, write.number);
+/// The judge's finding about a write. To keep frames cheap, a large run is judged only for a stale or repeated one.
+std::optional<trace::Harm> harm_of(const StageInput& input, const trace::LedgerRow& row) {
+  const bool is_large = input.snapshot.clients.size() > kUnfoldedClientsMax;
+  if (input.history == nullptr || input.hidden.database || (is_large && !row.stale && !row.repeated))
+    return std::nullopt;
+  return trace::damage_by(*input.history, row);
 }
 
 /// Marks a retry that was applied again, and a write that undoes its own holder's later writes.
@@ -177,15 +177,17 @@ void add_writes(const StageInput& input, const Census& census, WriteGuard guard,
       if (line.reason.empty()) line.reason = i18n::tr(input.language, "scene.request_id", write.request_id);
     }
     if (row.accepted) {
-      const bool loses_update = is_lost_update(census, reads, write, last_accepted);
+      const std::optional<trace::Harm> harm = harm_of(input, row);
+      const bool loses_update = harm && harm->kind == trace::HarmKind::kLostUpdate;
       if (loses_update && !line.stale) {
         line.stale = true;
         line.verdict = i18n::message(input.language, "scene.accepted_lost_update");
-        line.reason = i18n::tr(input.language, "scene.why_read_before", last_accepted.number);
+        if (last_accepted.row != nullptr)
+          line.reason = i18n::tr(input.language, "scene.why_read_before", last_accepted.number);
       }
       if (last_accepted.row != nullptr && guard != WriteGuard::kVersion)
         mark_repeat(input, earlier, row, *last_accepted.row, line);
-      std::string damage = damage_of(input, census, row, last_accepted.row, loses_update);
+      std::string damage = harm ? damage_of(input, census, row, last_accepted.row, loses_update) : "";
       view.damage_is_latest = !damage.empty();
       if (view.damage_is_latest) view.damage = std::move(damage);
       last_accepted = write;

@@ -7,6 +7,7 @@
 #include "recipes/traits.h"
 #include "scene/stage/stage_resources.h"
 #include "scene/stage/stage_views.h"
+#include "trace/damage.h"
 
 namespace lockstep::scene {
 namespace {
@@ -34,42 +35,23 @@ void add_rejection(const StageInput& input, const std::string& error, const std:
   line.result = i18n::tr(language, "scene.rejected_with_error", reason, error);
 }
 
-/// What is known of a client when it writes.
-struct ZnodeWriter {
-  std::string lock_node = {};  ///< the last one that it created
-  std::string session = {};    ///< the one that created that node
-  bool lost_lock = false;
-  size_t changes = 0;  ///< how many of its writes were accepted
-};
-
 struct ZnodeWrite {
   trace::Event event;
-  ZnodeWriter writer;
+  size_t changes = 0;  ///< how many of its client's earlier writes were accepted
 };
 
 /// The recent setData and multi requests, oldest first.
 std::vector<ZnodeWrite> recent_znode_writes(const StageInput& input, RecentEvents recent) {
   using trace::EventKind;
-  std::map<std::string, ZnodeWriter> writers;
+  std::map<std::string, size_t> changes;  // by client
   std::vector<ZnodeWrite> writes;
   for (int64_t i = recent.begin; i < recent.end; ++i) {
     const EventKind kind = input.history->kind_at(i);
-    const bool committed = kind == EventKind::kCommitted;
-    const bool ends_session = kind == EventKind::kSessionExpired || kind == EventKind::kSessionClosed;
-    if (!committed && !ends_session && kind != EventKind::kFailedRequest) continue;
+    if (kind != EventKind::kCommitted && kind != EventKind::kFailedRequest) continue;
     const trace::Event event = input.history->event(i);
-    const trace::EventData& data = event.data;
-    for (auto& [id, other] : writers) {
-      if (other.lock_node.empty()) continue;
-      const bool deleted = committed && data.what == "delete" && data.path == other.lock_node;
-      if (deleted || (ends_session && data.session == other.session)) other.lost_lock = true;
-    }
-    ZnodeWriter& writer = writers[data.peer];
-    if (committed && data.what == "create" && zk::parent_of(data.path) == input.scenario.lock_path)
-      writer = {.lock_node = data.path, .session = data.session, .changes = writer.changes};
-    if (data.what != "setData" && data.what != "multi") continue;
-    writes.push_back({event, writer});
-    writer.changes += committed ? 1 : 0;
+    if (event.data.what != "setData" && event.data.what != "multi") continue;
+    writes.push_back({event, changes[event.data.peer]});
+    if (kind == EventKind::kCommitted) ++changes[event.data.peer];
   }
   return writes;
 }
@@ -78,7 +60,6 @@ std::vector<ZnodeWrite> recent_znode_writes(const StageInput& input, RecentEvent
 struct ZnodeChange {
   std::string data = {};
   std::string checked = {};  ///< the path that it checks first
-  bool loses_update = false;
 };
 
 ZnodeChange describe_command(const StageInput& input, std::span<const std::string> commands, int64_t begin,
@@ -118,15 +99,13 @@ ZnodeChange describe_edit(const StageInput& input, const recipes::Behavior& beha
   if (editor == nullptr || node == nullptr || editor->token < 0) return {};
   int64_t version = editor->token;
   ZnodeChange change;
-  if (begin == 0 && write.writer.changes < behavior.changes.size())
-    change.data =
-        changed_data(behavior.changes[write.writer.changes], node->stat.version == version ? &node->data : nullptr);
+  if (begin == 0 && write.changes < behavior.changes.size())
+    change.data = changed_data(behavior.changes[write.changes], node->stat.version == version ? &node->data : nullptr);
   if (write.event.kind == trace::EventKind::kCommitted) {
     cursor.seek(write.event.index);
     node = trace::find(cursor.snapshot().znodes, input.scenario.lock_path);
     if (node == nullptr) return {};
     change.data = node->data;
-    change.loses_update = behavior.writes_any_version && node->stat.version > version + 1;
     version = node->stat.version - 1;
   }
   const std::string data = change.data.empty() ? "…" : change.data;
@@ -171,9 +150,9 @@ RequestLog znode_write_log(const StageInput& input, const Census& census) {
     if (event.kind == trace::EventKind::kFailedRequest) {
       add_rejection(input, event.data.error, change.checked, line);
     } else {
-      const bool stale = writes[i].writer.lost_lock;
       log.damage.clear();
-      if (stale || change.loses_update) {
+      if (const std::optional<trace::Harm> harm = trace::damage_at(*input.history, event.index)) {
+        const bool stale = harm->kind == trace::HarmKind::kStaleWrite;
         line.outcome = RequestOutcome::kHarmful;
         line.result = i18n::message(language, stale ? "scene.accepted_stale" : "scene.accepted_lost_update");
         line.brief_result = i18n::message(language, stale ? "scene.stale_write_briefly" : "scene.lost_update_briefly");

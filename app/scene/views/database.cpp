@@ -8,6 +8,7 @@
 
 #include "scene/judged_writes.h"
 #include "scene/views/parts.h"
+#include "trace/damage.h"
 #include "trace/facts.h"
 
 namespace lockstep::views {
@@ -59,21 +60,19 @@ std::vector<ShownWrite> shown_writes(const Sheet& sheet) {
         {pointer, pointer + "/accepted", pointer + "/value"}, row.client, {}, "picture.write.accepted", Role::kOk};
     write.data.token = row.token;
     write.data.value = row.value;
-    const trace::Counters& counts = snapshot.counters;
-    const bool has_culprit = counts.stale_writes_accepted + counts.writes_repeated + counts.writes_refused > 0;
-    const bool is_damage =
+    const bool shows_damage =
         !sheet.shown.spares_data && sheet.shown.damages(pointer) && sheet.shown.damages("/resources/" + row.resource);
-    if (is_damage && (!has_culprit || row.stale) && number == std::to_string(snapshot.ledger.size()))
+    const bool is_stale = row.stale && traits_in(sheet.moment.run, row.client).contends;
+    // A write that looks like any other turns red only once the picture is about its damage.
+    const bool is_noticed = is_stale || row.repeated || (shows_damage && count == std::ssize(snapshot.ledger));
+    if (is_noticed && trace::damage_by(sheet.moment.run, row)) {
       write.role = Role::kDanger;
+    } else if (is_stale || row.repeated) {
+      write.role = Role::kWarn;
+    }
     const int64_t verdict = scene::verdict_event(sheet.moment.run, count);
-    if (row.stale && traits_in(sheet.moment.run, row.client).contends) {
-      write.state = stale_write_state(scene::staleness_of(sheet.moment.run, verdict));
-      write.role = Role::kDanger;
-    }
-    if (row.repeated) {
-      write.state = "picture.write.repeated";
-      write.role = Role::kDanger;
-    }
+    if (is_stale) write.state = stale_write_state(scene::staleness_of(sheet.moment.run, verdict));
+    if (row.repeated) write.state = "picture.write.repeated";
     if (!row.accepted) {
       write.state = "picture.write.rejected";
       write.role = Role::kWarn;
@@ -235,13 +234,9 @@ void add_database(Sheet& sheet, scene::Rect rect) {
   const bool is_overruled =
       scene::is_forced(sheet.moment.run, scene::verdict_event(sheet.moment.run, std::ssize(ledger)));
   // The value is right if the damage is a write that is rejected or still to come, or the load behind a cache.
-  const trace::Counters& counts = sheet.moment.snapshot.counters;
-  const bool is_unwritten =
-      is_database && (sheet.shown.spares_data || ledger.empty() || !ledger.rbegin()->second.accepted);
-  const bool is_intact =
-      (is_unwritten && counts.stale_writes_accepted + counts.writes_repeated == 0) || sheet.shown.has("/facts/workers");
+  const bool is_wrong = sheet.shown.damages(pointer) && !sheet.shown.has("/facts/workers") &&
+                        trace::is_damaged(sheet.moment.run, sheet.moment.position);
   sheet.add(region_id(ThingKind::kResource, spec.id), rect, std::move(pointers), [&](scene::Canvas& canvas) {
-    const bool is_wrong = sheet.shown.damages(pointer) && !is_intact;
     const scene::Rect lid = {rect.x, rect.y, rect.w, (has_rule ? 3.2F : is_low ? 1.9F : 2.2F) * u};
     draw_cylinder(sheet, canvas, rect, lid.h, is_database ? sheet.say("picture.database") : label, is_wrong);
     draw_stored_value(sheet, canvas, rect, is_database ? label : "", std::to_string(row->value),

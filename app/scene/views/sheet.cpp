@@ -47,6 +47,7 @@ WholeStage::WholeStage(const Moment& moment, const Look& look)
             .chosen = {},
             .event = moment.position < 0 ? nullptr : &event,
             .unfolded = true,
+            .hidden = {.database = true},  // Pictures draw it themselves.
             .history = moment.position < 0 ? nullptr : &moment.run},
       census(scene::census_of(input.snapshot, input.scenario)),
       model(scene::model_of(input, {static_cast<float>(census.members.size() + 1), 1, 1})) {}

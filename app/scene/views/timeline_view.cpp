@@ -10,6 +10,7 @@
 #include "scenario/actions.h"
 #include "scene/locks/lock_grid.h"
 #include "scene/views/parts.h"
+#include "trace/damage.h"
 #include "trace/faults.h"
 #include "trace/locks.h"
 #include "trace/wait_cycle.h"
@@ -443,16 +444,16 @@ class TimelineView {
     const Rect all = lane_rect(clients_.size(), 0, end_us_);
     std::vector<trace::LedgerRow> writes(1);
     writes.front().value = spec.initial_value;
+    // Red means damage: the harmful writes, and the value that remains.
+    const bool harms = sheet_.shown.damages("/resources/" + spec.id);
     for (const auto& [number, row] : sheet_.moment.snapshot.ledger) {
       if (!row.accepted) continue;
       const int64_t before = writes.back().value;
       writes.push_back(row);
-      writes.back().stale = row.repeated || (row.stale && traits_in(sheet_.moment.run, row.client).contends);
+      writes.back().stale = harms && trace::damage_by(sheet_.moment.run, row);
       if (row.adds) writes.back().value += before;
     }
-    // Red means damage: the stale or repeated writes, and the value that remains.
-    const bool harms = sheet_.shown.damages("/resources/" + spec.id);
-    for (trace::LedgerRow& write : writes) write.stale = harms && (write.stale || &write == &writes.back());
+    writes.back().stale = harms && trace::is_damaged(sheet_.moment.run, sheet_.moment.position);
     sheet_.add(region_id(ThingKind::kResource, spec.id), all, {"/resources/" + spec.id}, [&](scene::Canvas& canvas) {
       draw_rejections(canvas, all);
       canvas.text({0.3F * u_, all.y, left_ - 0.6F * u_, all.h}, spec.label.in(sheet_.look.language),
