@@ -45,7 +45,7 @@ class DrillChecker {
   void check_quiet_day() {
     const trace::Trace trace = play::play_to_end(drill_.scenario);
     const Stretch day = stretch_of(trace, 0, drill_.call_us + drill_.watch_us);
-    if (day.grants == 0 || day.stale_writes > 0)
+    if (day.grants == 0 || day.damaged)
       complain(place().at("scenario"), i18n::diagnostic("error.drill.unhealthy_baseline"));
   }
 

@@ -7,6 +7,7 @@
 #include "course/script/branch.h"
 #include "recipes/fields.h"
 #include "trace/facts.h"
+#include "trace/summary/judge.h"
 
 namespace lockstep::course {
 namespace {
@@ -17,7 +18,23 @@ constexpr TimeUs kBeforeActing = 1 * kMillisecond;  // so that what is done come
 constexpr TimeUs kBeforeTyping = 2 * kMillisecond;
 constexpr TimeUs kBetweenCommands = 200 * kMillisecond;
 
-bool is_harmed(const Stretch& stretch) { return stretch.stale_writes > 0 || (stretch.writers > 1 && !stretch.checked); }
+bool is_harmed(const Stretch& stretch) { return stretch.damaged || stretch.has_unfenced_conflict(); }
+
+/// Adds what the judge finds after event `first`, up to `last`.
+void add_harms(const trace::Trace& trace, int64_t first, int64_t last, Stretch& stretch) {
+  trace::Judge judge(trace);
+  for (int64_t index = 0; index <= last; ++index) judge.read(index);
+  for (const trace::Harm& harm : judge.harms()) {
+    const trace::Invariant invariant = trace::invariant_of(harm.kind);
+    // A rejected write changes nothing. Nor is it a conflict if the operator deletes the node of a dead client.
+    if (invariant == trace::Invariant::kData && harm.event > first)
+      stretch.damaged |= trace.kind_at(harm.event) != trace::EventKind::kWriteRefused;
+    if (invariant == trace::Invariant::kExclusion && harm.ends_at > first) stretch.conflict |= harm.clients.size() > 1;
+  }
+  // A stale write that leaves the value right has still passed the database's check.
+  for (const trace::Harm& risk : judge.risks())
+    stretch.damaged |= risk.kind == trace::HarmKind::kStaleWrite && risk.event > first;
+}
 
 /// 1 if it has become better by more than chance, -1 if worse: hand-offs by a quarter, troubles by half.
 int gain(Measure measure, const Stretch& alone, const Stretch& after) {
@@ -97,6 +114,7 @@ Stretch stretch_of(const trace::Trace& trace, TimeUs from_us, TimeUs to_us) {
   stretch.checked = std::all_of(resources.begin(), resources.end(), [](const auto& resource) {
     return resource.second.rule != trace::RegisterRule::kNone;
   });
+  add_harms(trace, first, last, stretch);
   return stretch;
 }
 

@@ -37,14 +37,18 @@ struct Stretch {
   int64_t watch_events = 0;
   int64_t broken_off = 0;  ///< jobs that were getting on when an action stopped their process
   bool checked = false;    ///< the database looks at tokens, at its end
+  bool damaged = false;    ///< the judge has found an accepted write that is stale or harms the data
+  bool conflict = false;   ///< the judge has found too many clients under the lock
 
+  /// A conflict does harm only if several jobs run, and the database does not check tokens.
+  bool has_unfenced_conflict() const { return conflict && writers > 1 && !checked; }
   bool operator==(const Stretch&) const = default;
 };
 Stretch stretch_of(const trace::Trace& trace, TimeUs from_us, TimeUs to_us);
 
 /// What an action has come to, beside leaving things alone.
 enum class Effect : uint8_t {
-  kHarm,    ///< stale writes are accepted, or two work at once and the database takes what comes
+  kHarm,    ///< the data is damaged, or clients conflict and the database takes what comes
   kStands,  ///< nobody gets the lock
   kWorse,   ///< than leaving things alone, as all below
   kSame,

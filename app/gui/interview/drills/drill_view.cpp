@@ -80,8 +80,8 @@ constexpr std::array kResultRows = {ResultRow{"gui.result_grants", &Stretch::gra
                                     ResultRow{"gui.result_events", &Stretch::watch_events}};
 
 bool is_harm(const ResultRow& row, const Stretch& stretch) {
-  if (row.count == &Stretch::stale_writes) return stretch.stale_writes > 0;
-  return row.count == &Stretch::writers && stretch.writers > 1 && !stretch.checked;
+  if (row.count == &Stretch::stale_writes) return stretch.stale_writes > 0 && stretch.damaged;
+  return row.count == &Stretch::writers && stretch.has_unfenced_conflict();
 }
 
 /// A column each for before the call, for doing nothing, and for the remedy if one was tried.
