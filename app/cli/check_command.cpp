@@ -93,10 +93,16 @@ void warn_of_vacuous_claims(const course::Lesson& lesson, const trace::Trace& pl
     warn_of_mixed_types(claims[i].condition, played, scenario::Place{file, "/claims"}.at(i), language, warnings);
 }
 
-/// They fail a built-in lesson, and are warnings in a user's.
+bool is_built_in_review(const std::string& file) {
+  const std::filesystem::path folder = std::filesystem::absolute(file).lexically_normal().parent_path();
+  return folder.filename() == course::kReviewsFolder && course::is_built_in_lesson(folder.string());
+}
+
+/// They fail a built-in lesson or review, and are warnings in a user's.
 void add_picture_problems(course::LessonReport& report) {
   if (report.directed == nullptr) return;
-  auto& list = course::is_built_in_lesson(report.file) ? report.problems : report.warnings;
+  const bool is_built_in = course::is_built_in_lesson(report.file) || is_built_in_review(report.file);
+  auto& list = is_built_in ? report.problems : report.warnings;
   for (scenario::Problem& problem : storyboard::check_pictures(*report.directed, storyboard::EstimatedMeasure()))
     list.push_back(std::move(problem));
 }

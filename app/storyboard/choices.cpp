@@ -4,11 +4,12 @@
 #include "course/review/review_questions.h"
 #include "i18n/messages.h"
 #include "scene/motion/key_events.h"
+#include "storyboard/harm_words.h"
 #include "storyboard/kinds.h"
 #include "storyboard/labels.h"
+#include "storyboard/outcome_harms.h"
 #include "storyboard/shown.h"
 #include "storyboard/stills.h"
-#include "trace/facts.h"
 #include "trace/summary/summary.h"
 
 namespace lockstep::storyboard {
@@ -18,47 +19,33 @@ bool is_simulated(const AtStep& place) { return place.run->header().source == tr
 
 const script::Choice& tried_choice(const AtStep& place) { return played_turn(place)->choices[place.tried->option]; }
 
-/// The worst thing that the branch adds to its run; empty if it does no harm.
-std::string harm_in(const script::Branch& branch, const trace::Summary& summary, i18n::Language language) {
-  for (const trace::LostUpdate& lost : summary.incidents.lost_updates) {
-    if (lost.write.index > branch.from)
-      return i18n::tr(language, "choice.lost_update", lost.write.data.peer, lost.overwritten);
-  }
-  for (const trace::Event& write : summary.stale_writes) {
-    if (write.index > branch.from && write.kind == trace::EventKind::kWriteAccepted)
-      return i18n::tr(language, "choice.stale_write", write.data.peer);
-  }
-  const trace::Snapshot start = branch.run.snapshot(branch.from);
-  const trace::Facts before = trace::facts_of(start, branch.run.lock_path());
-  const trace::Facts after = trace::facts_of(branch.run.last(), branch.run.lock_path());
-  if (after.counters.writes_repeated > before.counters.writes_repeated ||
-      after.tasks_overbilled > before.tasks_overbilled)
-    return i18n::tr(language, "choice.repeated");
-  for (const auto& [path, lock] : summary.locks) {
-    for (const trace::Overlap& overlap : lock.holder_overlaps) {
-      if (overlap.period.from_us >= start.time_us || !overlap.period.to_us)
-        return i18n::tr(language, "choice.two_holders");
-    }
-  }
-  return after.deadlocked > 0 ? i18n::tr(language, "choice.deadlock") : "";
-}
-
 /// For an option whose author gave no outcome that holds.
-Consequence automatic_consequence(const script::Branch& branch, TimeUs span_us, i18n::Language language) {
+script::ChoiceOutcome automatic_outcome(const script::Branch& branch, TimeUs span_us) {
+  const auto waiters = [&](i18n::Language language) {
+    return motion::waiters_caption(branch.run, {.pointers = {"/clients"}}, span_us, language);
+  };
+  script::ChoiceOutcome outcome = {.when = {},
+                                   .label = i18n::both("choice.nothing_found"),
+                                   .text = {waiters(i18n::Language::kZh), waiters(i18n::Language::kEn)}};
   const trace::Summary summary = trace::summarize(branch.run);
-  Consequence result = {harm_in(branch, summary, language),
-                        motion::waiters_caption(branch.run, {.pointers = {"/clients"}}, span_us, language)};
-  if (!result.headline.empty()) {
-    result.tone = Tone::kHarmful;
-    return result;
-  }
   for (const auto& [path, lock] : summary.locks) {
     for (const trace::Holding& holding : lock.holdings) {
-      if (!holding.period.to_us) result.headline = i18n::tr(language, "choice.holder", holding.client);
+      if (!holding.period.to_us) outcome.label = i18n::both("choice.holder", holding.client);
     }
   }
-  if (result.headline.empty()) result.headline = i18n::tr(language, "choice.nothing_found");
-  return result;
+  return outcome;
+}
+
+/// The run decides: the harm replaces the outcome's headline, and the benefit in its picture.
+void overrule(script::ChoiceOutcome& outcome, const trace::Trace& run, const trace::Harm& harm) {
+  using i18n::Language;
+  outcome.harms = true;
+  outcome.label = {harm_sentence(run, harm, Language::kZh), harm_sentence(run, harm, Language::kEn)};
+  if (!outcome.picture) return;
+  script::Direction picture = *outcome.picture;
+  picture.benefit = {};
+  picture.damage = {explain(run, harm, Language::kZh).headline, explain(run, harm, Language::kEn).headline};
+  outcome.picture = std::make_shared<const script::Direction>(std::move(picture));
 }
 
 Consequence consequence_at(const AtStep& place, i18n::Language language) {
@@ -84,17 +71,13 @@ Consequence consequence_at(const AtStep& place, i18n::Language language) {
 
 /// Fills in the run's values once, since a stop is described in every frame.
 script::ChoiceOutcome worded_outcome(const script::Branch& branch, const script::Choice& choice) {
-  if (!branch.outcome) {
-    const Consequence zh = automatic_consequence(branch, choice.span_us, i18n::Language::kZh);
-    const Consequence en = automatic_consequence(branch, choice.span_us, i18n::Language::kEn);
-    return {.when = {},
-            .label = {zh.headline, en.headline},
-            .text = {zh.text, en.text},
-            .harms = en.tone == Tone::kHarmful};
+  script::ChoiceOutcome outcome = branch.outcome ? *branch.outcome : automatic_outcome(branch, choice.span_us);
+  if (branch.outcome) {
+    outcome.label = course::with_values(outcome.label, branch.run, branch.end());
+    outcome.text = course::with_values(outcome.text, branch.run, branch.end());
   }
-  script::ChoiceOutcome outcome = *branch.outcome;
-  outcome.label = course::with_values(outcome.label, branch.run, branch.end());
-  outcome.text = course::with_values(outcome.text, branch.run, branch.end());
+  const std::vector<trace::Harm> harms = undeclared_harms(branch);
+  if (!harms.empty()) overrule(outcome, branch.run, harms.front());
   return outcome;
 }
 

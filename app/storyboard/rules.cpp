@@ -22,6 +22,7 @@
 #include "storyboard/slider_positions.h"
 #include "storyboard/stills.h"
 #include "trace/conditions.h"
+#include "trace/damage.h"
 
 namespace lockstep::storyboard {
 namespace {
@@ -272,9 +273,8 @@ class PictureCheck {
       std::erase(texts.back(), shown.damage);
       std::erase(texts.back(), shown.benefit);
       const course::ScriptSide& moment = board_.script().comparison[index];
-      const trace::Counters counters = board_.script().runs[moment.run].trace.snapshot(moment.at).counters;
-      if (counters.stale_writes_accepted + counters.writes_repeated > 0 && shown.has_any("/resources/") &&
-          shown.damage.empty())
+      if (shown.has_any("/resources/") && shown.damage.empty() &&
+          trace::is_damaged(board_.script().runs[moment.run].trace, moment.at))
         complain("error.picture.no_damage");
     }
     place_ = {lesson_.file, "/compare"};
@@ -308,6 +308,11 @@ std::vector<scenario::Problem> check_pictures(const course::Lesson& lesson, cons
   if (!is_directed(lesson)) return problems;
   for (const i18n::Language language : {i18n::Language::kEn, i18n::Language::kZh})
     PictureCheck(Board(lesson, script, language), measure, problems).check();
+  const Board board(lesson, script, i18n::Language::kEn);
+  for (size_t stop = 0; stop < script.stops.size(); ++stop) {
+    if (!board.has_picture(stop) || board.turn(stop) == nullptr) continue;
+    for (scenario::Problem& problem : check_safe_outcomes(board, stop)) problems.push_back(std::move(problem));
+  }
   return problems;
 }
 

@@ -7,6 +7,7 @@
 #include "scenario/locks.h"
 #include "scene/views/sheet.h"
 #include "storyboard/labels.h"
+#include "storyboard/outcome_harms.h"
 #include "trace/conditions.h"
 
 namespace lockstep::storyboard {
@@ -57,6 +58,17 @@ void keep_repeated_notes(const script::Direction& direction, const script::Direc
 int64_t count_in(const trace::Trace& run, const std::string& pointer) {
   const scenario::Value value = trace::value_at(run.last(), run.lock_path(), pointer);
   return std::holds_alternative<int64_t>(value) ? std::get<int64_t>(value) : 0;
+}
+
+/// What has been found at this position of the first slider. The run decides whether it is harmful.
+std::optional<views::Finding> slider_finding(const script::Experiment& experiment, size_t position,
+                                             i18n::Language language) {
+  const script::Vary& vary = experiment.vary();
+  const std::optional<size_t> outcome = experiment.found(0, position);
+  if (!undeclared_harms(vary, outcome, experiment.harms_found(0, position)).empty())
+    return views::Finding{i18n::tr(language, "picture.slider.harmful"), true};
+  if (!outcome) return std::nullopt;
+  return views::Finding{vary.outcomes[*outcome].label.in(language), vary.outcomes[*outcome].harms};
 }
 
 }  // namespace
@@ -179,11 +191,8 @@ views::Picture experiment_picture(const script::Experiment& experiment, int64_t 
         {slider.label.in(look.language), slider_words(slider, position, look.language), position, {}});
     for (const auto& one : slider.cases) view.sliders.back().cases.push_back(one.title.in(look.language));
     view.sliders.back().findings.resize(slider.positions());
-    for (size_t at = 0; at < slider.positions() && index == 0; ++at) {
-      if (const std::optional<size_t> outcome = experiment.found(index, at))
-        view.sliders.back().findings[at] = {vary.outcomes[*outcome].label.in(look.language),
-                                            vary.outcomes[*outcome].harms};
-    }
+    for (size_t at = 0; at < slider.positions() && index == 0; ++at)
+      view.sliders.back().findings[at] = slider_finding(experiment, at, look.language);
   }
   if (trial.runs.empty()) {
     const trace::Trace none;
@@ -198,12 +207,14 @@ views::Picture experiment_picture(const script::Experiment& experiment, int64_t 
   view.end_us = run.header().scenario.time_max_us;
   if (trial.outcome)
     view.caption = course::with_values(vary.outcomes[*trial.outcome].text, run, run.size() - 1).in(look.language);
+  const std::vector<trace::Harm> undeclared = undeclared_harms(vary, trial.outcome, trial.harms);
+  if (!undeclared.empty()) view.caption = harm_sentence(run, undeclared.front(), look.language);
   const int64_t position = trial.shown_at.value_or(run.size() - 1);
   trace::Snapshot end = trial.shown_at ? run.snapshot(position) : run.last();
   if (shown.view == views::Kind::kTimeline && !trial.shown_at) end.time_us = view.end_us;
   views::VisibleItems varied = shown;  // A slider may change who takes part.
   varied.cast.clear();
-  varied.harms = trial.outcome && vary.outcomes[*trial.outcome].harms;
+  varied.harms = !undeclared.empty() || (trial.outcome && vary.outcomes[*trial.outcome].harms);
   assign_places(varied, shown, run.header().scenario);
   const auto draw = [&](const views::Look& how) {
     return views::compose_sliders({run, position, end}, varied, how, view);

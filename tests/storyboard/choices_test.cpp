@@ -7,6 +7,7 @@
 #include "course/lesson/quiz.h"
 #include "storyboard/directed_lessons.h"
 #include "storyboard/rules.h"
+#include "trace/damage.h"
 
 namespace lockstep::storyboard_tests {
 namespace {
@@ -73,8 +74,95 @@ TEST_CASE("an option without an outcome gets a sentence from its run") {
   CHECK(result_of(options.at(0)).tone == Tone::kNeutral);
   CHECK(result_of(options.at(0)).headline == "B holds the lock at the end.");
   CHECK(result_of(options.at(1)).tone == Tone::kHarmful);
-  CHECK(result_of(options.at(1)).headline == "Too many clients think they hold the lock.");
+  CHECK(result_of(options.at(1)).headline == "A and B each think they hold the lock.");
   CHECK_THAT(choice_faults(lesson), Catch::Contains("/steps/0/turn/act/1: this option has no"));
+}
+
+TEST_CASE("an outcome that is called safe is shown as its harm and reported, unless the lesson accepts that") {
+  nlohmann::json lesson = manual_example();
+  nlohmann::json& outcome = lesson["steps"][0]["turn"]["act"][1]["outcomes"][0];
+  outcome.erase("harms");
+  outcome.erase("damage");
+  outcome["benefit"] = {{"en", "safe"}};
+  const bool is_accepted = GENERATE(false, true);
+  outcome["accepts"] = {is_accepted ? "two_holders" : "lost_update"};
+  const Staged staged(lesson);
+  const storyboard::AtStep option = options_at(staged, 0).at(1);
+  const views::VisibleItems shown = outcome_shown(option, i18n::Language::kEn);
+  CHECK(result_of(option).tone == (is_accepted ? Tone::kGood : Tone::kHarmful));
+  CHECK(shown.benefit.empty() != is_accepted);
+  CHECK(shown.damage.empty() == is_accepted);
+  if (is_accepted) {
+    CHECK(choice_faults(lesson).empty());
+  } else {
+    CHECK_THAT(choice_faults(lesson), Catch::Contains("/steps/0/turn/act/1") && Catch::Contains("\"two_holders\""));
+  }
+}
+
+TEST_CASE("an option that leaves a client stuck is harmful") {
+  nlohmann::json lesson = manual_example();
+  lesson["steps"][0]["turn"]["act"][1]["do"] = "hang A";
+  const Staged staged(lesson);
+  const storyboard::Consequence result = result_of(options_at(staged, 0).at(1));
+  CHECK(result.tone == Tone::kHarmful);
+  CHECK_THAT(result.headline, Catch::Contains("A is hung"));
+}
+
+TEST_CASE("a harm from before the choice does not count against an option, unless a new run ends with it") {
+  nlohmann::json value = manual_example()["scenario"];
+  value["steps"] = nlohmann::json::parse(R"([{"after_ms": 1000, "do": ["pause A"]}])");
+  const scenario::Scenario paused = scenario::scenario_from_json(value, "scenario", "").value();
+  const trace::Trace run = play::play_to_end(paused);
+  const int64_t position = run.index_at(12 * kSecond);
+  REQUIRE(run.snapshot(position).counters.believers == 2);
+  script::Choice choice = {.label = {}, .on = {}, .action = "crash A", .span_us = kSecond};
+  CHECK(script::play_choice(paused, position, choice).value().harms.empty());
+  choice.patched = paused;
+  CHECK(script::play_choice(paused, position, choice).value().harms.empty());
+  choice.action.clear();
+  choice.from = {{.at = "/facts/believers", .test = scenario::Test::kIs, .operand = int64_t{2}}};
+  CHECK(script::play_choice(paused, position, choice).value().harms.at(0).kind == trace::HarmKind::kTwoHolders);
+}
+
+TEST_CASE("the run decides whether a slider's position is harmful") {
+  nlohmann::json lesson = manual_example();
+  lesson["scenario"]["time_max_ms"] = 20000;
+  lesson["scenario"]["steps"] = nlohmann::json::parse(R"([{"after_ms": 1000, "do": ["pause A"]},
+                                                          {"after_ms": 2000, "do": ["resume A"]}])");
+  nlohmann::json& turn = lesson["steps"][0]["turn"];
+  turn.erase("act");
+  turn["vary"] = nlohmann::json::parse(R"({
+    "sliders": [{"label": {"en": "Resume at"}, "path": "/steps/1/after_ms", "from": 2000, "to": 16000, "step": 14000}],
+    "outcomes": [{"label": {"en": "fine"}, "text": {"en": "Nothing goes wrong."}}]})");
+  const auto texts_at = [&](int64_t position) {
+    const Staged staged(lesson);
+    script::Experiment experiment(staged.board.turn(0)->vary);
+    experiment.move(0, position);
+    const views::Picture picture = storyboard::experiment_picture(experiment, 1, {}, staged.look);
+    return storyboard::labels_of(picture, staged.measure).texts;
+  };
+  using Catch::VectorContains;
+  CHECK_THAT(texts_at(0), !VectorContains(std::string("harmful")));
+  CHECK_THAT(texts_at(1), VectorContains(std::string("harmful")));
+  CHECK_THAT(choice_faults(lesson), Catch::Contains("/turn/vary/outcomes/0") && Catch::Contains("called safe"));
+  turn["vary"]["outcomes"][0]["accepts"] = {"two_holders", "two_workers"};
+  CHECK_THAT(texts_at(1), !VectorContains(std::string("harmful")));
+  CHECK_THAT(choice_faults(lesson), !Catch::Contains("called safe"));
+}
+
+TEST_CASE("the damage in a trace follows it when it is copied, cut and assigned") {
+  const Staged staged(lesson_json("L18-gc-pause"));
+  trace::Trace run = options_at(staged, staged.stop("same-stale-write")).at(0).tried->branch.run;
+  const trace::LedgerRow write = run.last().ledger.rbegin()->second;
+  const int64_t event = trace::damage_by(run, write).value_or(trace::Harm()).event;
+  REQUIRE(event != trace::kNoEvent);
+  CHECK_FALSE(trace::is_damaged(run, event - 1));
+  const trace::Trace copy = run;
+  run.truncate(event - 1);
+  CHECK_FALSE(trace::is_damaged(run, event));
+  CHECK(trace::is_damaged(copy, event));
+  run = copy;
+  CHECK(trace::is_damaged(run, event));
 }
 
 TEST_CASE("each rule about options names the option that breaks it") {

@@ -6,7 +6,7 @@
 
 #include "base/problem.h"
 #include "course/script/direction.h"
-#include "trace/trace.h"
+#include "trace/summary/harms.h"
 
 namespace lockstep::script {
 
@@ -15,6 +15,7 @@ struct Branch {
   trace::Trace run;
   int64_t from = trace::kNoEvent;             ///< where it is shown from
   std::optional<ChoiceOutcome> outcome = {};  ///< nullopt: none of the option's outcomes holds
+  std::vector<trace::Harm> harms = {};        ///< the judge's, without those that had happened before the choice
 
   int64_t end() const { return run.size() - 1; }
 };

@@ -104,7 +104,8 @@ class ChoiceReader : public StepPartReader {
             .text = text_with_values(value.at("text"), place.at("text")),
             .harms = value.value("harms", false),
             .at_end = value.value("at_end", !value.contains("when")),
-            .picture = picture_of(value, place)};
+            .picture = picture_of(value, place),
+            .accepts = value.value("accepts", std::vector<std::string>())};
   }
 
   /// Without a "show" list of its own, an outcome draws what its step draws.

@@ -24,6 +24,7 @@ struct ChoiceOutcome {
   bool harms = false;
   bool at_end = false;                            ///< the conditions are tested only at the end of the branch
   std::shared_ptr<const Direction> picture = {};  ///< nullptr in an automatic outcome
+  std::vector<std::string> accepts = {};          ///< the names of the harms that do not make it harmful
 
   bool operator==(const ChoiceOutcome& other) const;
 };
@@ -89,6 +90,7 @@ struct Outcome {
   Text text;  ///< with {/pointer} placeholders
   bool harms = false;
   std::vector<scenario::Condition> until = {};  ///< the moment that is shown; empty: the end
+  std::vector<std::string> accepts = {};        ///< the names of the harms that do not make it harmful
 
   bool operator==(const Outcome&) const = default;
 };

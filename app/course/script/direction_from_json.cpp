@@ -190,9 +190,12 @@ class DirectionReader : StepPartReader {
   }
 
   Outcome outcome_of(const Json& value, const Place& place) {
-    Outcome outcome = {conditions(value, place), scenario::text_from_json(value.at("label")),
-                       scenario::text_from_json(value.at("text")), value.value("harms", false),
-                       conditions(value, place, "until")};
+    Outcome outcome = {conditions(value, place),
+                       scenario::text_from_json(value.at("label")),
+                       scenario::text_from_json(value.at("text")),
+                       value.value("harms", false),
+                       conditions(value, place, "until"),
+                       value.value("accepts", std::vector<std::string>())};
     for (const std::string& placeholder : course::placeholders_in(outcome.text)) pointer(placeholder, place.at("text"));
     return outcome;
   }

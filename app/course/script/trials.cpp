@@ -10,6 +10,7 @@
 #include "scenario/plain_json.h"
 #include "scenario/reading.h"
 #include "trace/conditions.h"
+#include "trace/summary/judge.h"
 
 namespace lockstep::script {
 
@@ -24,8 +25,7 @@ scenario::Result<trace::Trace> try_choice(const scenario::Scenario& scenario, in
 Experiment::Experiment(Vary vary) : vary_(std::move(vary)) {
   for (const Slider& slider : vary_.sliders)
     positions_.push_back(static_cast<size_t>((slider.start - slider.from) / slider.step));
-  current_ = trial_at(positions_);
-  outcomes_[positions_] = current_.outcome;
+  try_positions();
 }
 
 void Experiment::move(size_t slider, int64_t position) {
@@ -35,16 +35,28 @@ void Experiment::move(size_t slider, int64_t position) {
   for (size_t& at = positions_[slider]; at != goal;) {
     at = at < goal ? at + 1 : at - 1;
     if (at != goal && (vary_.outcomes.empty() || outcomes_.contains(positions_))) continue;
-    current_ = trial_at(positions_);
-    outcomes_[positions_] = current_.outcome;
+    try_positions();
   }
 }
 
+void Experiment::try_positions() {
+  current_ = trial_at(positions_);
+  outcomes_[positions_] = {current_.outcome, current_.harms};
+}
+
 std::optional<size_t> Experiment::found(size_t slider, size_t position) const {
+  return finding_at(slider, position).outcome;
+}
+
+std::vector<trace::Harm> Experiment::harms_found(size_t slider, size_t position) const {
+  return finding_at(slider, position).harms;
+}
+
+Experiment::Finding Experiment::finding_at(size_t slider, size_t position) const {
   std::vector<size_t> positions = positions_;
   positions[slider] = position;
   const auto tried = outcomes_.find(positions);
-  return tried == outcomes_.end() ? std::nullopt : tried->second;
+  return tried == outcomes_.end() ? Finding() : tried->second;
 }
 
 std::vector<std::vector<size_t>> Experiment::history() const {
@@ -61,8 +73,7 @@ void Experiment::restore(const std::vector<std::vector<size_t>>& history) {
   for (const std::vector<size_t>& tried : history) {
     if (!std::equal(tried.begin(), tried.end(), vary_.sliders.begin(), vary_.sliders.end(), is_on_track)) continue;
     positions_ = tried;
-    current_ = trial_at(positions_);
-    outcomes_[positions_] = current_.outcome;
+    try_positions();
   }
 }
 
@@ -96,6 +107,7 @@ Trial Experiment::trial_at(const std::vector<size_t>& positions) const {
   }
   if (trial.outcome && !vary_.outcomes[*trial.outcome].until.empty())
     trial.shown_at = first_moment(first, vary_.outcomes[*trial.outcome].until);
+  if (vary_.count.empty() || !vary_.outcomes.empty()) trial.harms = trace::judge(first).harms();
   return trial;
 }
 
