@@ -3,7 +3,10 @@ import java.util.function.Consumer;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.ZooKeeper;
 
-/** L07: three ways to track a setting. Each runs until it is interrupted. */
+/**
+ * L07: three ways to track a setting. Each runs until it is interrupted or
+ * loses its connection. In production, use Curator's CuratorCache.
+ */
 final class ConfigWatch {
   private final ZooKeeper zk;
   private final String path;
@@ -24,7 +27,7 @@ final class ConfigWatch {
       var data = zk.getData(path, false, null);
       report(data);
       zk.exists(path, watcher);
-      awaitNotification();
+      changed.acquire();  // a Semaphore(0)
     }
     // endregion
   }
@@ -35,7 +38,7 @@ final class ConfigWatch {
     while (true) {
       var data = zk.getData(path, watcher, null);
       report(data);
-      awaitNotification();
+      changed.acquire();  // a Semaphore(0)
     }
     // endregion
   }
@@ -53,9 +56,5 @@ final class ConfigWatch {
 
   private void report(byte[] data) {
     board.accept(data);
-  }
-
-  private void awaitNotification() throws InterruptedException {
-    changed.acquire();
   }
 }

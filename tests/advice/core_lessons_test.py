@@ -173,6 +173,12 @@ class Nodes(AdviceTest):
         for path in "steps/delete-rejected/text", "summary":
             self.assert_says("L02", path, "never delete the", "不要删除")
 
+    def test_a_notification_is_kept_until_the_client_waits(self):
+        for step in "watch-with-read", "c-updates":
+            self.assertRegex("\n".join(code_of(find(lesson("L07"), f"steps/{step}"))),
+                             r"(?s)event -> changed\.release\(\).*changed\.acquire\(\).*Semaphore")
+        self.assert_says("L07", "steps/c-updates/text", "`CuratorCache`", "`CuratorCache`")
+
     def test_a_checked_node_name_is_never_reused(self):
         self.assert_says("L25", "summary", "never be reused", "不能重名")
 
