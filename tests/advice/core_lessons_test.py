@@ -188,6 +188,11 @@ class Nodes(AdviceTest):
         self.assert_says("L16", "steps/before-cleanup/text", "per thread", "按线程保存")
         self.assert_says("L17", "steps/a-suspends/text", "all of its jobs", "所有任务")
 
+    def test_no_read_is_promised_to_be_fresh(self):
+        for path in "steps/d-polls/predict/why", "steps/d-catches-up/text", "summary":
+            self.assert_says("L07", path, "eventually", "最终能")
+        self.assert_says("L43", "summary", "almost always", "几乎总能")
+
     def test_the_search_for_a_node_follows_a_sync(self):
         self.assert_says("L15", "steps/node-found/text", "`sync`", "`sync`")
 
