@@ -83,8 +83,12 @@ class QueueClient {
     awaitTurn(Long.MAX_VALUE, NANOSECONDS);
   }
 
-  /** Retries until the outcome is known. */
   void deleteOwnNode() throws Exception {
+    deleteWithRetry(node);
+  }
+
+  /** Retries until the outcome is known. */
+  void deleteWithRetry(String node) throws Exception {
     // region delete
     while (true) {
       try {

@@ -11,11 +11,11 @@ final class ReleaseOrder extends QueueClient {
   /** Bug: releases the lock while the write is in flight. */
   void saveWithoutWaiting(StockDatabase db, int left) throws Exception {
     // region too-early
-    acquire();
+    acquire();  // one lock object per thread
     try {
       db.writeAsync(left);
     } finally {
-      zk.delete(node, -1);
+      deleteWithRetry(node);
     }
     // endregion
   }
@@ -23,11 +23,11 @@ final class ReleaseOrder extends QueueClient {
   /** Fix: waits for the database's reply. */
   void save(StockDatabase db, int left) throws Exception {
     // region wait-for-reply
-    acquire();
+    acquire();  // one lock object per thread
     try {
       db.writeAsync(left).join();
     } finally {
-      zk.delete(node, -1);
+      deleteWithRetry(node);
     }
     // endregion
   }
@@ -50,7 +50,7 @@ final class ReleaseOrder extends QueueClient {
     // region delete-own
     node = create("lock-");
     if (!awaitTurn(1500, MILLISECONDS)) {
-      zk.delete(node, -1);
+      deleteWithRetry(node);
       return false;
     }
     return true;

@@ -182,6 +182,11 @@ class Nodes(AdviceTest):
     def test_a_checked_node_name_is_never_reused(self):
         self.assert_says("L25", "summary", "never be reused", "不能重名")
 
+    def test_a_release_survives_a_connection_loss(self):
+        for step in "wait-for-reply", "before-cleanup":
+            self.assertIn("deleteWithRetry(node);", code_of(find(lesson("L16"), f"steps/{step}")))
+        self.assertIn("per thread", code_of(find(lesson("L16"), "steps/wait-for-reply"))[0])
+
     def test_threads_do_not_share_the_state_of_an_attempt(self):
         self.assert_says("L12", "steps/all-fixed/text", "each thread its own node", "每个线程使用自己的节点")
         self.assert_says("L15", "steps/find-own-node/text", "a new GUID for each", "新的 GUID")
