@@ -179,6 +179,11 @@ class Screens(AdviceTest):
     def test_l45_says_when_the_delayed_update_is_sent(self):
         self.assert_says(step("L45", "commit-delay")["text"], {"en": "only at commit", "zh": "提交时才"})
 
+    def test_l40_locks_one_key_with_a_deadline_and_caches_a_missing_row(self):
+        self.assertRegex(listing("L40", "second-look"),
+                         r"(?s)dir\+key.*if \(!lock\.acquire\(\w+, SECONDS\)\).*ofNullable.*fallback")
+        self.assert_says(lesson("L40")["summary"], {"en": "empty results", "zh": "空结果"})
+
     def test_l51_explains_the_guard_of_its_helper(self):
         self.assert_says(step("L51", "etcd-txn")["text"], "`create_revision`", {"en": "revision 0", "zh": "当作 0"})
 

@@ -1,5 +1,7 @@
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -14,6 +16,10 @@ class CuratorCases {
     void run(HoldCount client, Runnable work) throws Exception;
   }
 
+  interface Load {
+    void run(CacheLoader loader, String key, Callable<Integer> query) throws Exception;
+  }
+
   static void start() {
     Runnable fails = () -> {
       throw new IllegalStateException();
@@ -21,8 +27,10 @@ class CuratorCases {
     Listings.run("L26-no-listener", s -> reenter(s, HoldCount::runWithoutListener, true));
     Listings.run("L26-listener", s -> reenter(s, HoldCount::runWithListener, true));
     Listings.run("L26-listener-no-fault", s -> reenter(s, HoldCount::runWithListener, false));
-    Listings.run("L40-one-check", s -> stampede(s, loader -> loader.loadWithoutRecheck("hot")));
-    Listings.run("L40-second-check", s -> stampede(s, loader -> loader.load("hot")));
+    Listings.run("L40-one-check", s -> stampede(s, CacheLoader::loadWithoutRecheck, 7));
+    Listings.run("L40-second-check", s -> stampede(s, CacheLoader::load, 7));
+    Listings.run("L40-missing-row", s -> stampede(s, CacheLoader::load, null));
+    Listings.run("L40-key-locked", CuratorCases::loadWhileLocked);
     Listings.run("L46-result-ignored", s -> whileLocked(s, shop -> shop.sellUnchecked(20)));
     Listings.run("L46-result-checked", s -> whileLocked(s, shop -> shop.trySell(20)));
     Listings.run("L46-lock-free", s -> order(s, "B", shop -> shop.trySell(20)));
@@ -63,20 +71,30 @@ class CuratorCases {
   }
 
   /** The first query does not finish until all three clients have missed the cache and queued. */
-  private static String stampede(Scene s, Scene.Method<CacheLoader> method) throws Exception {
-    var cache = new ConcurrentHashMap<String, Integer>();
+  private static String stampede(Scene s, Load load, Integer row) throws Exception {
+    var cache = new ConcurrentHashMap<String, Optional<Integer>>();
     var queries = new AtomicInteger();
     var tasks = new ArrayList<Task>();
+    String key = s.dir.substring(1);
     for (String name : List.of("A", "B", "C")) {
-      var loader = new CacheLoader(new InterProcessMutex(s.curator(name), s.dir), cache, () -> {
+      var loader = new CacheLoader(s.curator(name), "/", 120, cache);
+      tasks.add(new Task(() -> load.run(loader, key, () -> {
         if (queries.incrementAndGet() == 1) Task.waitUntil(() -> s.observer.getChildren(s.dir, false).size() == 3);
-        return 7;
-      });
-      tasks.add(new Task(() -> method.run(loader)));
+        return row;
+      })));
     }
     var outcomes = new ArrayList<String>();
     for (Task task : tasks) outcomes.add(task.join());
-    return outcomes + " " + s.queue() + ", queries " + queries + ", cached " + cache.get("hot");
+    return outcomes + " " + s.queue() + ", queries " + queries + ", cached " + cache.get(key);
+  }
+
+  /** A holds one key's lock for longer than B waits. */
+  private static String loadWhileLocked(Scene s) throws Exception {
+    new InterProcessMutex(s.curator("A"), s.dir + "/locked").acquire();
+    var cache = new ConcurrentHashMap<String, Optional<Integer>>();
+    var loader = new CacheLoader(s.curator("B"), s.dir + "/", 0, cache);
+    for (String key : List.of("locked", "free")) loader.load(key, () -> 7);
+    return "cached " + cache.keySet();
   }
 
   private static String whileLocked(Scene s, Scene.Method<OrderService> method) throws Exception {
