@@ -1,6 +1,7 @@
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.recipes.locks.InterProcessLock;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 
 /** L46 to L48: three ways to misuse an InterProcessMutex. */
@@ -67,12 +68,8 @@ final class OrderService {
     // endregion
   }
 
-  interface StockMethod {
-    void reserve(int count) throws Exception;
-  }
-
-  /** The outer method. It calls one of the next two. */
-  void order(StockMethod stock, int count) throws Exception {
+  /** Bug: the inner method cannot reach this method's lock object. */
+  void orderWithTwoLocks(Stock stock, int count) throws Exception {
     // region outer
     lock.acquire();  // outer method
     try { stock.reserve(count); }
@@ -80,23 +77,35 @@ final class OrderService {
     // endregion
   }
 
-  /** Bug: a new object queues behind the outer method's node. */
-  void reserveWithNewLock(int count) throws Exception {
-    // region new-object
-    var lock = new InterProcessMutex(zk, dir);
-    lock.acquire();  // inner method
-    try { deduct(count); }
+  /** Fix: passes its lock object to the inner method. */
+  void order(Stock stock, int count) throws Exception {
+    // region pass-lock
+    lock.acquire();  // outer method
+    try { stock.reserve(lock, count); }
     finally { lock.release(); }
     // endregion
   }
 
-  /** Fix: the shared object only raises its hold count. */
-  void reserve(int count) throws Exception {
-    // region shared-object
-    lock.acquire();  // inner method
-    try { deduct(count); }
-    finally { lock.release(); }
-    // endregion
+  /** The inner methods. */
+  final class Stock {
+    /** Bug: a new object queues behind the outer method's node. */
+    void reserve(int count) throws Exception {
+      // region new-object
+      var lock = new InterProcessMutex(zk, dir);
+      lock.acquire();  // inner method
+      try { deduct(count); }
+      finally { lock.release(); }
+      // endregion
+    }
+
+    /** Fix: the shared object only raises its hold count. */
+    void reserve(InterProcessLock lock, int count) throws Exception {
+      // region shared-object
+      lock.acquire();  // inner method
+      try { deduct(count); }
+      finally { lock.release(); }
+      // endregion
+    }
   }
 
   private void deduct(int count) {

@@ -173,6 +173,10 @@ class Screens(AdviceTest):
         for text in step("L45", "commit-inside-lock")["text"], lesson("L45")["summary"]:
             self.assert_says(text, {"en": "o transaction may be open", "zh": "不能有已开启的事务"})
 
+    def test_l48_shows_where_the_inner_method_gets_its_lock(self):
+        for step_id in "shared-object", "hold-count":
+            self.assertRegex(listing("L48", step_id), r"(?s)reserve\(lock, count\).*reserve\(InterProcessLock lock")
+
     def test_l36_finds_a_rejected_write_by_its_row_count(self):
         self.assert_says(outcome("L36", "write-rejected", 2)["text"], {"en": "row count", "zh": "行数"}, ROLL_BACK)
 

@@ -36,8 +36,8 @@ class CuratorCases {
     Listings.run("L46-lock-free", s -> order(s, "B", shop -> shop.trySell(20)));
     Listings.run("L47-no-finally", s -> order(s, "A", shop -> shop.sellWithoutFinally(30, fails)));
     Listings.run("L47-finally", s -> order(s, "A", shop -> shop.sell(30, fails)));
-    Listings.run("L48-new-object", s -> order(s, "A", shop -> shop.order(shop::reserveWithNewLock, 30)));
-    Listings.run("L48-shared-object", s -> order(s, "A", shop -> shop.order(shop::reserve, 30)));
+    Listings.run("L48-new-object", s -> order(s, "A", shop -> shop.orderWithTwoLocks(shop.new Stock(), 30)));
+    Listings.run("L48-shared-object", s -> order(s, "A", shop -> shop.order(shop.new Stock(), 30)));
   }
 
   /** With the fault, B loses its session between its two acquires, and C gets the lock. */
