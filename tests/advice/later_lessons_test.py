@@ -211,5 +211,15 @@ class Screens(AdviceTest):
                          {"en": "only if you are the holder", "zh": "只有持有者是自己"})
 
 
+class TimedAcquire(AdviceTest):
+    def test_the_timeout_does_not_cover_retries(self):
+        self.assert_says(step("L46", "start")["text"], {"en": "retries can take longer", "zh": "重试可能耗时更久"})
+
+    def test_a_safe_choice_keeps_the_timeout(self):
+        checked = outcome("L46", "release-throws", 3)
+        self.assertIn({"at": "/clients/B/belief", "is": "timed_out"}, checked["when"])
+        self.assertIn("benefit", checked)
+
+
 if __name__ == "__main__":
     unittest.main()
