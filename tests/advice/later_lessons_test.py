@@ -66,6 +66,18 @@ class AdviceTest(unittest.TestCase):
         return database
 
 
+class LeakedLock(AdviceTest):
+    def test_the_leaking_thread_and_a_lease_time_are_exceptions(self):
+        self.assert_says(step("L47", "waiters-time-out")["text"], {"en": "re-enters", "zh": "重入"}, "`leaseTime`")
+
+    def test_the_alert_does_not_rely_on_the_queue_length(self):
+        run = lesson("L47")["scenario"]
+        run["clients"][0]["options"]["releases"] = 0
+        self.assert_ends_with(run, {"/facts/queue_length": 1, "/clients/C/belief": "timed_out"})
+        for text in lesson("L47")["summary"], step("L32", "monitoring")["text"]:
+            self.assert_says(text, {"en": "first node's age", "zh": "队首节点的存在时长"})
+
+
 class ConditionalUpdate(AdviceTest):
     def test_the_statement_of_l36_does_not_oversell_where_a_bare_subtraction_does(self):
         self.assert_ends_with(scenario("decrement-below-zero"), {STOCK: -10})
