@@ -192,8 +192,13 @@ class Screens(AdviceTest):
     def test_l36_finds_a_rejected_write_by_its_row_count(self):
         self.assert_says(outcome("L36", "write-rejected", 2)["text"], {"en": "row count", "zh": "行数"}, ROLL_BACK)
 
-    def test_l45_says_when_the_delayed_update_is_sent(self):
-        self.assert_says(step("L45", "commit-delay")["text"], {"en": "only at commit", "zh": "提交时才"})
+    def test_l45_never_lets_a_write_overtake_the_row_lock_of_an_open_transaction(self):
+        slider, = step("L45", "commit-delay")["turn"]["vary"]["sliders"]
+        run = lesson("L45")["scenario"]
+        run["steps"][1]["after_ms"] = slider["to"]
+        for client in run["clients"]:
+            client["options"]["release_before_commit"] = True
+        self.assert_ends_with(run, {"/ledger/1/client": "A", STOCK: 80})
 
     def test_l40_locks_one_key_with_a_deadline_and_caches_a_missing_row(self):
         self.assertRegex(listing("L40", "second-look"),
