@@ -85,6 +85,9 @@ class Sessions(AdviceTest):
 
     def test_the_timeout_allows_for_the_age_of_the_last_heartbeat(self):
         self.assert_says("L05", "steps/trade-off/text", "1.5 times", "1.5 倍")
+        for path in "steps/timeout-choice/turn/vary/outcomes/1/text", "summary":
+            self.assert_says("L05", path, "1.5 times", "1.5 倍")
+        self.assert_says("D09", "remedies/longer-timeout/after", "about 20 seconds", "约 20 秒")
 
     def test_work_never_resumes_after_lost(self):
         self.assert_says("L17", "steps/ownership-checked/text", "never resume", "绝不能继续")
