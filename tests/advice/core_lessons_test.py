@@ -164,6 +164,9 @@ class Fencing(AdviceTest):
         self.assert_says("L20", "steps/allow-equal-tokens/text", column, column)
         self.assert_says("L21", "steps/use-czxid/text", "BIGINT", "BIGINT")
 
+    def test_an_exhausted_counter_can_break_exclusion(self):
+        self.assert_says("L21", "steps/sequence-exhausted/text", "mutual exclusion can fail", "互斥也可能失效")
+
     def test_a_new_token_source_needs_a_reset(self):
         self.assert_says("L21", "steps/stale-write-rejected/text", "reset the stored tokens", "重置已保存的 Token")
         self.assert_says("L34", "steps/stale-write-rejected/text", "Never recreate the node", "不要删除重建")
