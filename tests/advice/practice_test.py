@@ -56,6 +56,13 @@ class Drills(AdviceTest):
         for remedy in "stop-and-delete", "restart-all":
             self.assert_says("D01", f"remedies/{remedy}/after", "can still commit", "仍可能提交")
 
+    def test_clues_say_how_a_real_server_differs(self):
+        for name, clue in ("D01", "stuck/clues/1"), ("D01", "paused/clues/1"), ("D06", "by-hand/clues/0"):
+            self.assert_says(name, f"faults/{clue}/why", "monotonic clock", "单调时钟")
+        self.assert_says("D05", "faults/clients-cut/clues/1/why", "would report 1", "会显示 1")
+        for fault in lesson("D02")["faults"]:
+            self.assert_says("D02", f"faults/{fault['id']}/clues/0/why", "every server", "逐台")
+
     def test_switching_to_the_czxid_needs_a_reset(self):
         scenario = case("switch-token-source")
         self.assert_claims(scenario, ("end", "/facts/writes_refused", "is", 2),
