@@ -1,0 +1,31 @@
+"""Statements in the chapters, cards, glossary, known errors, checkpoints and manual keep their conditions."""
+
+import unittest
+
+from course import ROOT
+from reading_test import AdviceTest, card, cases, entry, template
+
+
+def term(identifier):
+    return entry("glossary/*.json", identifier)["text"]
+
+
+def error(identifier):
+    return entry("errors/*.json", identifier)
+
+
+def manual(name):
+    return " ".join((ROOT / "docs" / name).read_text(encoding="utf-8").split())
+
+
+class Conditions(AdviceTest):
+    """A pair has the English and the Chinese wording. A string is the same in both."""
+
+    def test_a_fair_lock_serves_one_thread_and_signals_on_every_event(self):
+        self.assert_chapter_says(3, ("serves one thread", "只能供一个线程"))
+        self.assert_chapter_says(4, ("its own `FairLock`", "自己的 `FairLock`"), ("on every event", "每个事件"))
+        self.assert_chapter_says(5, ("one thread per object", "只能供一个线程"))
+
+
+if __name__ == "__main__":
+    unittest.main()
