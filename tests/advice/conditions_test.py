@@ -26,6 +26,10 @@ class Conditions(AdviceTest):
         self.assert_chapter_says(4, ("its own `FairLock`", "自己的 `FairLock`"), ("on every event", "每个事件"))
         self.assert_chapter_says(5, ("one thread per object", "只能供一个线程"))
 
+    def test_reentry_raises_a_redisson_token(self):
+        self.assert_chapter_says(8, ("take the token once", "Token 只取一次"))
+        self.assert_says(card("Q32")["full"], ("raises the token on reentry", "重入时 Token 会递增"))
+
 
 if __name__ == "__main__":
     unittest.main()
