@@ -30,6 +30,11 @@ class Conditions(AdviceTest):
         self.assert_chapter_says(8, ("take the token once", "Token 只取一次"))
         self.assert_says(card("Q32")["full"], ("raises the token on reentry", "重入时 Token 会递增"))
 
+    def test_a_master_without_replicas_grants_the_lock_alone(self):
+        phrases = ("grants the lock alone", "独自授予锁"), "min-replicas-to-write"
+        self.assert_chapter_says(8, *phrases)
+        self.assert_says(card("Q64")["full"], *phrases)
+
 
 if __name__ == "__main__":
     unittest.main()
