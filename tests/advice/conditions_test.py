@@ -35,6 +35,13 @@ class Conditions(AdviceTest):
         self.assert_chapter_says(8, *phrases)
         self.assert_says(card("Q64")["full"], *phrases)
 
+    def test_the_timeout_is_one_and_a_half_pauses_plus_a_reconnect(self):
+        phrases = ("1.5 times", "1.5 倍"), ("to reconnect", "重连")
+        self.assert_chapter_says(5, *phrases)
+        self.assert_says(card("Q03")["brief"], *phrases)
+        self.assert_says(card("Q03")["full"], *phrases)
+        self.assert_says(template(5, "pause-survivors")["why"], ("two thirds", "三分之二"))
+
 
 if __name__ == "__main__":
     unittest.main()
