@@ -42,6 +42,12 @@ class Conditions(AdviceTest):
         self.assert_says(card("Q03")["full"], *phrases)
         self.assert_says(template(5, "pause-survivors")["why"], ("two thirds", "三分之二"))
 
+    def test_local_expiry_needs_every_connection_to_fail(self):
+        self.assert_chapter_says(5, ("no server accepts a connection", "没有任何服务器接受连接"))
+        for text in card("Q06")["brief"], card("Q06")["full"], card("Q29")["full"], term("expiry"):
+            self.assert_says(text, ("no server accepts a connection", "连不上任何服务器"))
+        self.assertIn("no server accepts a connection", manual("compatibility.md"))
+
 
 if __name__ == "__main__":
     unittest.main()
