@@ -48,6 +48,13 @@ class Conditions(AdviceTest):
             self.assert_says(text, ("no server accepts a connection", "连不上任何服务器"))
         self.assertIn("no server accepts a connection", manual("compatibility.md"))
 
+    def test_the_timeout_messages_depend_on_the_version(self):
+        silent, socket = error("server-silent"), error("socket-error")
+        self.assert_says(silent["cause"], "3.9.3", "connection timed out", ("closed for good", "永久关闭"))
+        self.assertIn("Client connection timed out", [one["text"].split(",")[0] for one in silent["messages"]])
+        self.assertIn("except it is a SessionExpiredException or SessionTimeoutException", socket["messages"][0]["text"])
+        self.assert_says(socket["cause"], "3.9.3", "SessionTimeoutException")
+
 
 if __name__ == "__main__":
     unittest.main()
