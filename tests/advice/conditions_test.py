@@ -55,6 +55,11 @@ class Conditions(AdviceTest):
         self.assertIn("except it is a SessionExpiredException or SessionTimeoutException", socket["messages"][0]["text"])
         self.assert_says(socket["cause"], "3.9.3", "SessionTimeoutException")
 
+    def test_an_overflow_can_give_two_holders(self):
+        remedy = ("stop the clients and recreate the parent", "停止客户端，重建父节点")
+        self.assert_chapter_says(2, ("two holders", "两个持有者"), remedy)
+        self.assert_says(card("Q08")["full"], ("two clients can hold the lock", "两个持有者"), remedy)
+
 
 if __name__ == "__main__":
     unittest.main()
