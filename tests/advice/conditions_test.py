@@ -60,6 +60,12 @@ class Conditions(AdviceTest):
         self.assert_chapter_says(2, ("two holders", "两个持有者"), remedy)
         self.assert_says(card("Q08")["full"], ("two clients can hold the lock", "两个持有者"), remedy)
 
+    def test_a_timed_acquire_and_a_leak_have_their_limits(self):
+        self.assert_chapter_says(8, ("only the wait in the queue", "只限制排队等待"),
+                                 ("even after its session has expired", "即使会话已经过期"))
+        self.assert_says(card("Q80")["brief"], ("without a lease time", "未指定 leaseTime"))
+        self.assert_says(card("Q80")["full"], ("even after the session expires", "即使会话过期"))
+
 
 if __name__ == "__main__":
     unittest.main()
