@@ -66,6 +66,12 @@ class Conditions(AdviceTest):
         self.assert_says(card("Q80")["brief"], ("without a lease time", "未指定 leaseTime"))
         self.assert_says(card("Q80")["full"], ("even after the session expires", "即使会话过期"))
 
+    def test_a_cache_lock_has_a_deadline_and_caches_empty_results(self):
+        phrases = ("empty results", "空结果"), ("fallback", "降级")
+        self.assert_chapter_says(10, *phrases)
+        self.assert_says(card("Q57")["full"], *phrases)
+        self.assert_says(term("cache-stampede"), ("for that key, with a timeout", "按 key 带超时"))
+
 
 if __name__ == "__main__":
     unittest.main()
