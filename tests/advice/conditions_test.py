@@ -72,6 +72,11 @@ class Conditions(AdviceTest):
         self.assert_says(card("Q57")["full"], *phrases)
         self.assert_says(term("cache-stampede"), ("for that key, with a timeout", "按 key 带超时"))
 
+    def test_no_read_is_strictly_fresh(self):
+        self.assert_says(template(9, "stale-read")["setup"], ("the leader does not change", "Leader 始终没有变化"))
+        self.assert_says(term("sync"), ("almost always", "几乎总"))
+        self.assert_chapter_says(2, ("eventually catches up", "最终"), "CuratorCache")
+
 
 if __name__ == "__main__":
     unittest.main()
