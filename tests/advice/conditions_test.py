@@ -77,6 +77,16 @@ class Conditions(AdviceTest):
         self.assert_says(term("sync"), ("almost always", "几乎总"))
         self.assert_chapter_says(2, ("eventually catches up", "最终"), "CuratorCache")
 
+    def test_the_runbooks_ask_every_server(self):
+        self.assert_chapter_says(10, ("ask every server", "逐台查询"), ("can overload", "可能压垮"))
+        self.assert_says(card("Q54")["full"], ("on every server", "每台服务器"))
+        self.assert_says(term("wchp"), ("can overload", "可能压垮"))
+
+    def test_a_waiting_owner_may_be_behind_its_own_node(self):
+        phrase = ("behind its own node, after a retried create or a nested acquire", "重试创建或嵌套加锁")
+        self.assert_chapter_says(10, phrase)
+        self.assert_says(card("Q54")["full"], phrase)
+
 
 if __name__ == "__main__":
     unittest.main()
