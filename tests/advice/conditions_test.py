@@ -87,6 +87,10 @@ class Conditions(AdviceTest):
         self.assert_chapter_says(10, phrase)
         self.assert_says(card("Q54")["full"], phrase)
 
+    def test_the_rightful_holder_can_be_rejected(self):
+        self.assert_chapter_says(10, ("rightful holder is rejected too", "合法的持有者也会被拒绝"))
+        self.assert_says(card("Q55")["full"], ("clocks", "时钟"), ("equal tokens", "相等的 Token"))
+
 
 if __name__ == "__main__":
     unittest.main()
