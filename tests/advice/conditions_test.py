@@ -91,6 +91,11 @@ class Conditions(AdviceTest):
         self.assert_chapter_says(10, ("rightful holder is rejected too", "合法的持有者也会被拒绝"))
         self.assert_says(card("Q55")["full"], ("clocks", "时钟"), ("equal tokens", "相等的 Token"))
 
+    def test_a_leak_is_found_by_age_and_timeouts(self):
+        self.assert_chapter_says(10, ("Alert on the age of the first node", "对队首节点的存在时长"))
+        self.assert_says(cases(10, "read-metrics")[0]["why"], ("first node's age", "队首节点的存在时长"))
+        self.assert_says(card("Q80")["full"], ("the holder's age", "当前持锁时长"))
+
 
 if __name__ == "__main__":
     unittest.main()
