@@ -96,6 +96,11 @@ class Conditions(AdviceTest):
         self.assert_says(cases(10, "read-metrics")[0]["why"], ("first node's age", "队首节点的存在时长"))
         self.assert_says(card("Q80")["full"], ("the holder's age", "当前持锁时长"))
 
+    def test_reports_are_cited_for_their_real_cause(self):
+        self.assert_chapter_says(5, ("namespace twice", "命名空间加了两次"))
+        self.assertNotIn("`find-unsynced` | CURATOR-264", manual("bug-reports.md"))
+        self.assertIn("issues/6510) | Derived", manual("bug-reports.md"))
+
 
 if __name__ == "__main__":
     unittest.main()
