@@ -59,7 +59,7 @@ TEST_CASE("whoever takes a lapsed Redis lock again never hears that somebody els
   const Mistake mistake = {"redis-taken-again", {}, R"([["/clients/0/options/refused_extend", "lose"]])"};
   CHECK(belief_of_first(kept_scenario("mistakes", mistake.file)) == trace::Belief::kReleased);
   CHECK(belief_of_first(repaired("mistakes", mistake)) == trace::Belief::kLost);
-  CHECK_FALSE(reported_kinds(play::play_to_end(kept_scenario("mistakes", mistake.file))).empty());
+  CHECK_FALSE(reported_in(play::play_to_end(kept_scenario("mistakes", mistake.file))).empty());
 }
 
 TEST_CASE("what no option of a Redis lock can prevent: a failover, a clock that jumps, a master that forgets") {
@@ -67,7 +67,7 @@ TEST_CASE("what no option of a Redis lock can prevent: a failover, a clock that 
     CAPTURE(file);
     const trace::Trace trace = play::play_to_end(kept_scenario("mistakes", file));
     CHECK(trace.last().counters.believers_max == 2);
-    CHECK(reported_kinds(trace).contains(trace::HarmKind::kTwoHolders));
+    CHECK(reported_in(trace).contains({trace::HarmKind::kTwoHolders, true}));
     CHECK(trace::facts_of(trace.last(), trace.lock_path()).dangerous == 1);
   }
 }

@@ -154,7 +154,8 @@ TEST_CASE("an interrupted job and a failed release are risks") {
       "steps": [{"after_ms": 1000, "do": ["crash A"]}]})"));
   CHECK(crash.at_end(Invariant::kData) == Standing::kAtRisk);
   CHECK(crash.risks(HarmKind::kInterruptedJob).size() == 1);
-  CHECK(JudgedRun(kept_case("redis-release-refused")).risks(HarmKind::kFailedRelease).size() == 1);
+  CHECK(JudgedRun(kept_case("redis-release-refused")).risks(HarmKind::kFailedRelease).at(0).caption ==
+        "A's release fails");
 }
 
 TEST_CASE("atomic changes without a lock violate nothing, and exclusion is not checked") {

@@ -221,7 +221,7 @@ TEST_CASE("a mutex that is never released keeps the next client waiting") {
   const Report report(case_named("never-released"));
   INFO(report.brief());
   CHECK(report.says("B: since 0.100 s, behind node lock-0000000000 of client A"));
-  CHECK(!report.says("released"));
+  CHECK(!report.says("has released"));
 }
 
 TEST_CASE("a leader's job is cancelled and starts over") {

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <set>
 #include <string>
+#include <utility>
 
 #include "play/run.h"
 #include "support/catch.h"
@@ -69,22 +70,25 @@ inline bool is_harmed(const trace::Trace& trace, Harm harm) {
   return false;
 }
 
-/// The kinds of the judge's violations or, if it finds none, of the risks that remain at the end.
-inline std::set<trace::HarmKind> reported_kinds(const trace::Trace& run) {
+/// A kind of finding, and whether it lasts to the end of its run.
+using Reported = std::set<std::pair<trace::HarmKind, bool>>;
+
+/// The judge's violations or, if it finds none, the risks that remain at the end.
+inline Reported reported_in(const trace::Trace& run) {
   const trace::Judge judge = trace::judge(run);
-  std::set<trace::HarmKind> kinds;
-  for (const trace::Harm& harm : judge.harms()) kinds.insert(harm.kind);
-  if (!kinds.empty()) return kinds;
+  Reported found;
+  for (const trace::Harm& harm : judge.harms()) found.emplace(harm.kind, harm.lasts_at(run.size() - 1));
+  if (!found.empty()) return found;
   for (const trace::Harm& risk : judge.risks()) {
-    if (risk.lasts_at(run.size() - 1)) kinds.insert(risk.kind);
+    if (risk.lasts_at(run.size() - 1)) found.emplace(risk.kind, true);
   }
-  return kinds;
+  return found;
 }
 
 /// The judge reports something with the mistake that it does not report without it.
 inline void check_reported(const std::string& folder, const Mistake& mistake) {
-  const std::set<trace::HarmKind> with = reported_kinds(play::play_to_end(kept_scenario(folder, mistake.file)));
-  const std::set<trace::HarmKind> without = reported_kinds(play::play_to_end(repaired(folder, mistake)));
+  const Reported with = reported_in(play::play_to_end(kept_scenario(folder, mistake.file)));
+  const Reported without = reported_in(play::play_to_end(repaired(folder, mistake)));
   CHECK_FALSE(std::includes(without.begin(), without.end(), with.begin(), with.end()));
 }
 
