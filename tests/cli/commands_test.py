@@ -66,7 +66,8 @@ class SummaryTest(CommandTest):
         self.assertIn("Longest hold: A: ", self.summary("D01 --variant stuck"))
 
     def test_znode_updates_are_reported_as_not_checked(self):
-        self.assertIn("znode data: not checked", self.summary("L25 --variant version"))
+        self.assertIn("Data: not checked (the znode's data", self.summary("L25 --variant version"))
+        self.assertIn("Data: VIOLATED", self.summary("L25 --variant plain"))
         self.assertNotIn("not checked", self.summary("L18"))
 
     def test_counterexample_names_a_leader_that_is_still_working(self):

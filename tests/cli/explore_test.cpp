@@ -74,7 +74,7 @@ TEST_CASE("explore names who waits for ever, and what the scenario's steps do th
 TEST_CASE("explore points to play for a scripted fault that it cannot model, and shows examples that replay") {
   const std::string cases = lockstep::scenario::data_folder() + "/tests/explore/cases/";
   CHECK_THAT(run({"explore", cases + "warning-names-refused-fault.json", "--lang", "en"}).out,
-             Contains("use lockstep play to run them: partition zk1,A") && !Contains("does not allow"));
+             Contains("lockstep play to run them: partition zk1,A") && !Contains("does not allow"));
   CHECK_THAT(run({"explore", cases + "unconfirmed-adopted-node.json", "--lang", "en"}).out,
              Contains("FAILS") && !Contains("Unconfirmed"));
 }

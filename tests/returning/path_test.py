@@ -210,7 +210,8 @@ class Simulated(QuickPath):
         stops = json.loads((self.user.home / "run/storyboard.json").read_text())["stops"]
         self.assertEqual([stop["caption"] for stop in stops if stop["harms"]],
                          ["A and B each think they hold the lock",
-                          "A writes without holding the lock, and the write is accepted"])
+                          "A writes without holding the lock, and the write is accepted",
+                          "A learns that its session has expired and its lock is gone"])
         self.user.output("record L18 --variant no-check --storyboard --out run.gif --size 640x400 --fps 2")
         self.assertEqual((self.user.home / "run.gif").read_bytes()[:6], b"GIF89a")
         (self.user.home / "many.json").write_text('{"clients": [{"ids": {"prefix": "W", "count": 7}}]}')

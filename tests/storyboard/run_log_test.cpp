@@ -152,7 +152,7 @@ TEST_CASE("log: a client says why it lost the lock, and that it noticed before i
       {"at_line": {"client": "A", "line": "write"}, "do": ["pause A"]},
       {"when": [{"at": "/facts/sessions_expired", "min": 1}], "do": ["resume A"]}])"));
   CHECK(has_line(paused, "A notices the lost connection first, and holds back its write"));
-  CHECK(has_line(paused, "A learns that its session has expired, and the lock with it"));
+  CHECK(has_line(paused, "A learns that its session has expired and its lock is gone"));
   CHECK(has_line(log_lines(after_actions(R"("expire A")")), "A is disconnected, and can no longer be sure"));
   CHECK(has_line(log_lines(shipped_run("mistakes/redis-no-watchdog")), "A's lease runs out, so it gives up the lock"));
 }

@@ -29,9 +29,18 @@ bool conditions_hold(const Goal& goal, const trace::Trace& run, const trace::Sna
                      [&](const auto& one) { return trace::holds(one, now, run.lock_path()); });
 }
 
+/// A stale write counts even if it has left the value right.
+bool has_stale_write(const Goal& goal, const storyboard::RunLog& log, int64_t position) {
+  const std::vector<trace::Harm>& risks = log.judge().risks();
+  return goal.harm == trace::HarmKind::kStaleWrite &&
+         std::any_of(risks.begin(), risks.end(),
+                     [&](const trace::Harm& risk) { return risk.kind == goal.harm && risk.event <= position; });
+}
+
 bool ever_reaches(const Goal& goal, const storyboard::RunLog& log) {
   if (!goal.harm) return script::first_moment(log.run(), goal.when).has_value();
-  return std::any_of(log.harms().begin(), log.harms().end(), [&](const auto& one) { return one.kind == goal.harm; });
+  return has_stale_write(goal, log, INT64_MAX) ||
+         std::any_of(log.harms().begin(), log.harms().end(), [&](const auto& one) { return one.kind == goal.harm; });
 }
 
 }  // namespace
@@ -43,7 +52,8 @@ void Goals::watch(const storyboard::RunLog& log, int64_t position, const trace::
     if (reached.contains(goal.id) || (!goal.after.empty() && !reached.contains(goal.after))) continue;
     if (!goal.cures.empty() && !(proves_cure && reached.contains(goal.cures))) continue;
     const auto is_its_harm = [&](const trace::Harm& harm) { return harm.lasts_at(position) && harm.kind == goal.harm; };
-    if ((!goal.harm || std::any_of(log.harms().begin(), log.harms().end(), is_its_harm)) &&
+    if ((!goal.harm || has_stale_write(goal, log, position) ||
+         std::any_of(log.harms().begin(), log.harms().end(), is_its_harm)) &&
         conditions_hold(goal, log.run(), now))
       reached.insert(goal.id);
   }
