@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "i18n/messages.h"
+#include "trace/formats/text.h"
 #include "trace/summary/summary_text.h"
 
 namespace lockstep::gui::sandbox {
@@ -73,7 +74,15 @@ void RunResult::update(Document& document, bool playing, trace::Language languag
   revision_.reset();
   if (playing) return;
   const std::string ending = ending_at_position(document, language);
-  if (!ending.empty()) summary_ = summary_lines(document.trace(), ending, language);
+  if (outlook_ && !ending.empty() && document.world() == World::kSimulated &&
+      play::is_idle(*document.tape().run(), *outlook_)) {
+    // A blockage is a violation only after its timeouts, which pass in the idle rest of the run.
+    summary_ = summary_lines(document.tape().run()->whole(), ending, language);
+    summary_.back().text =
+        i18n::tr(language, "summary.ended", trace::time_text(document.trace().last().time_us), ending);
+  } else if (!ending.empty()) {
+    summary_ = summary_lines(document.trace(), ending, language);
+  }
   revision_ = document.revision();
   language_ = language;
 }
