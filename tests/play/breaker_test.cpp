@@ -117,7 +117,8 @@ TEST_CASE("the search plays scripts for Redlock, and says so") {
 TEST_CASE("a search that finds nothing names its properties, its faults and what it has left out") {
   const Searched search(fenced_shop(R"({"servers": ["zk1", "zk2", "zk3"]})"));
   CHECK(search.found() == nullptr);
-  CHECK_THAT(search.text(), Contains("No counterexample to: mutual exclusion, data correctness, liveness") &&
+  CHECK_THAT(search.text(), Contains("No counterexample to: mutual exclusion once notifications have arrived, data") &&
+                                Contains("two clients can think they hold the lock") &&
                                 Contains("3 clients lock once") && Contains("a server restart") &&
                                 Contains("a lost quorum") && Contains("Not tried: other faults") &&
                                 !Contains("only in part"));

@@ -41,9 +41,11 @@ i18n::Key property_name(trace::Invariant invariant) {
   return {};
 }
 
-std::string checked_properties(const scenario::Scenario& played, i18n::Language language) {
+/// The explorer lets a client hold a wrong belief until it is notified, whereas the exclusion light does not.
+std::string checked_properties(const scenario::Scenario& played, bool is_explored, i18n::Language language) {
   Phrases properties(language);
-  if (scenario::has_lock(played)) properties.add(property_name(trace::Invariant::kExclusion));
+  if (scenario::has_lock(played))
+    properties.add(is_explored ? "breaker.property.notified_exclusion" : property_name(trace::Invariant::kExclusion));
   if (uses_database(played)) properties.add(property_name(trace::Invariant::kData));
   properties.add(property_name(trace::Invariant::kProgress));
   return properties.as_list();
@@ -95,7 +97,9 @@ std::string Breaker::describe_coverage(i18n::Language language, bool run_has_har
   if (std::any_of(played_.clients.begin(), played_.clients.end(), follows)) untried.add("breaker.untried.znode_data");
 
   Phrases text(language);
-  text.add(run_has_harm ? "breaker.found_no_other" : "breaker.found_none", checked_properties(played_, language));
+  text.add(run_has_harm ? "breaker.found_no_other" : "breaker.found_none",
+           checked_properties(played_, !explored.empty(), language));
+  if (!explored.empty() && scenario::has_lock(played_)) text.add("breaker.until_notified");
   if (!explored.empty()) text.add("breaker.explored", explored_clients, explored.as_list());
   text.add("breaker.played", scripts.as_list());
   if (has_fenced_overlap) text.add("breaker.fenced_overlap");
