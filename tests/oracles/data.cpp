@@ -47,6 +47,8 @@ void DataOracle::read(const trace::Event& event, const trace::Snapshot& now) {
   if (event.kind == Kind::kResourceRead && data.what != "known") reads_[data.peer].push_back(data.value);
   if (event.kind == Kind::kWriteAccepted) read_write(event, now);
   if (event.kind == Kind::kWriteRefused && !data.stale) expected_.raise(Truth::kDoubtful, "a valid write is rejected");
+  if (event.kind == Kind::kResourceRead && data.what == "claim refused")
+    expected_.raise(Truth::kDoubtful, "a token is rejected, perhaps the holder's");
   if (event.kind == Kind::kTaskChanged) read_task(now.tasks.at(data.path));
 }
 

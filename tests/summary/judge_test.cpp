@@ -139,6 +139,15 @@ TEST_CASE("a missing, late or repeated token each has its own explanation and le
   CHECK(none.lesson == "L36");
 }
 
+TEST_CASE("a shop whose holders are all rejected after a Redis restart is not green") {
+  json shop = kept_case("redis-failover-lost-sale");
+  shop["servers"] = {"r1"};
+  shop["steps"] = json::parse(R"([{"after_ms": 15000, "do": ["crash r1"]}, {"after_ms": 4000, "do": ["restart r1"]}])");
+  const JudgedRun run(shop);
+  CHECK_THAT(run.harms(HarmKind::kValidWriteRejected).at(0).why, Contains("can set the counter back"));
+  CHECK(run.at_end(Invariant::kProgress) == Standing::kAtRisk);
+}
+
 TEST_CASE("a conflict says how many take part") {
   const JudgedRun run(json::parse(R"({"clients": [
       {"id": "A", "job": {"work_ms": 5000}},

@@ -28,7 +28,7 @@ void add_harms(const trace::Trace& trace, int64_t first, int64_t last, Stretch& 
     const trace::Invariant invariant = trace::invariant_of(harm.kind);
     // A rejected write changes nothing. Nor is it a conflict if the operator deletes the node of a dead client.
     if (invariant == trace::Invariant::kData && harm.event > first)
-      stretch.damaged |= trace.kind_at(harm.event) != trace::EventKind::kWriteRefused;
+      stretch.damaged |= harm.kind != trace::HarmKind::kValidWriteRejected;
     if (invariant == trace::Invariant::kExclusion && harm.ends_at > first) stretch.conflict |= harm.clients.size() > 1;
   }
   // A stale write that leaves the value right has still passed the database's check.

@@ -1,5 +1,7 @@
 #include "trace/summary/data_check.h"
 
+#include "trace/locks.h"
+
 namespace lockstep::trace {
 
 DataCheck::DataCheck(CheckInput input) : in_(input), causes_(input), znode_(input) {
@@ -14,12 +16,23 @@ void DataCheck::read(int64_t index) {
   const EventKind kind = in_.run.kind_at(index);
   if (kind == EventKind::kWriteAccepted) read_accepted(in_.run.event(index));
   if (kind == EventKind::kTaskChanged) read_task(in_.run.event(index));
+  if (kind == EventKind::kResourceRead) read_registration(in_.run.event(index));
   if (kind != EventKind::kWriteRefused) return;
   const Event write = in_.run.event(index);
   if (write.data.stale) return;
   in_.harms.add(
       {.kind = HarmKind::kValidWriteRejected, .clients = {write.data.peer}, .cause = causes_.of_rejected(write)},
       index);
+}
+
+/// A holder whose token is rejected before it reads cannot write either.
+void DataCheck::read_registration(const Event& read) {
+  const ClientRow* row = find(in_.now().clients, read.data.peer);
+  if (read.data.what != "claim refused" || row == nullptr || row->token != read.data.token) return;
+  if (!holds_all(truth_of(in_.now(), in_.run.lock_path()), read.data.peer, *row)) return;
+  in_.harms.add(
+      {.kind = HarmKind::kValidWriteRejected, .clients = {read.data.peer}, .cause = causes_.of_rejected(read)},
+      read.index);
 }
 
 void DataCheck::read_accepted(const Event& write) {

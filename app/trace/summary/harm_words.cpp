@@ -62,8 +62,8 @@ struct CauseWords {
 };
 
 constexpr CauseWords kCauseWords[] = {
-    {Cause::kSessionLost, "", "L18"},
-    {Cause::kLeaseLost, "", "L27"},
+    {Cause::kSessionLost, "harm.session_lost.why", "L18"},
+    {Cause::kLeaseLost, "harm.lease_lost.why", "L27"},
     {Cause::kLockCode, "", "L03"},
     {Cause::kSkippedRecheck, "harm.skipped_recheck.why", "L10"},
     {Cause::kMissingPredecessor, "harm.missing_predecessor.why", "L09"},
@@ -103,6 +103,7 @@ void word_conflict(const Harm& harm, const recipes::Traits& traits, HarmWords& w
   if (harm.kind == HarmKind::kTwoWorkers) {
     if (!are_two) words.label = "harm.many_workers";
     if (traits.elects) words.lesson = "L30";
+    if (harm.cause == Cause::kSessionLost || harm.cause == Cause::kLeaseLost) words.why = "harm.two_workers.why";
     return;
   }
   if (!are_two) words.label = "harm.many_holders";
@@ -130,6 +131,16 @@ HarmWords words_for(const Trace& run, const Harm& harm) {
       break;
     case HarmKind::kStaleWrite:
       if (harm.cause == Cause::kOldVersion) words.caption = "harm.old_version.caption";
+      break;
+    case HarmKind::kValidWriteRejected:
+      if (run.kind_at(harm.event) == EventKind::kResourceRead)
+        words = {"harm.valid_token", "harm.valid_token.caption", words.why, words.lesson};
+      if (harm.cause == Cause::kLowerToken && scenario::uses_redis(played))
+        words = {words.label, words.caption, "harm.counter_lost.why", "L36"};
+      break;
+    case HarmKind::kGaveUp:
+      if (harm.cause == Cause::kLeaseLost)
+        words = {"harm.quit", "harm.quit.caption", "harm.gave_up.why", scenario::uses_redis(played) ? "L27" : "L17"};
       break;
     case HarmKind::kRepeatedWrite:
       if (harm.expected != harm.value) words.caption = "harm.repeated_change.caption";

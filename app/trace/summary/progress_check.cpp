@@ -86,11 +86,17 @@ bool ProgressCheck::read_clients(int64_t index) {
                          .writes_sent = row->writes_sent,
                          .locks_held = row->locks_held,
                          .command = in_.plans.of(id).traits.is_console ? row->line : 0,
-                         .works = row->works};
+                         .works = row->works,
+                         .has_ended = row->belief == Belief::kLost && row->line == 0};
     Clock& clock = clocks_[id];
     if (stage == clock.stage) continue;
     if (stage.belief == Belief::kFailed && clock.stage.belief != Belief::kFailed)
       in_.risks.follow(clock.gave_up, Harm{HarmKind::kGaveUp, {id}}, index);
+    const bool has_rounds_left = stage.rounds_done + 1 < in_.plans.of(id).behavior.rounds;
+    if (stage.belief == Belief::kLost && stage.has_ended && has_rounds_left && row->process == Process::kRunning)
+      in_.risks.follow(clock.gave_up, Harm{.kind = HarmKind::kGaveUp, .clients = {id}, .cause = Cause::kLeaseLost},
+                       index);
+    if (is_queued(*row)) in_.risks.close(clock.gave_up, index);
     clock.stage = stage;
     clock.alert_us = in_.run.time_at(index);
     clock.advanced_us = in_.run.time_at(index);

@@ -44,6 +44,7 @@ class ProgressCheck {
     int32_t locks_held = 0;
     int32_t command = 0;  // of a console
     bool works = false;
+    bool has_ended = false;  // after losing its lock
 
     bool operator==(const Stage&) const = default;
   };

@@ -87,7 +87,7 @@ void check_stop(const storyboard::RunLog& log, int64_t at, i18n::Language langua
   CHECK(stop.lights.at(static_cast<size_t>(trace::invariant_of(harm.kind))).event == at);
   for (const std::string& client : harm.clients) CHECK(fitted.picture.draws("/clients/" + client));
   if (harm.kind >= HarmKind::kLostUpdate && harm.kind <= HarmKind::kValidWriteRejected &&
-      harm.cause != trace::Cause::kUncheckedNode)
+      harm.cause != trace::Cause::kUncheckedNode && log.run().kind_at(at) != trace::EventKind::kResourceRead)
     CHECK(fitted.picture.draws("/ledger/" + std::to_string(now.ledger.size())));
 }
 
