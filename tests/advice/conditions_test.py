@@ -52,7 +52,8 @@ class Conditions(AdviceTest):
         silent, socket = error("server-silent"), error("socket-error")
         self.assert_says(silent["cause"], "3.9.3", "connection timed out", ("closed for good", "永久关闭"))
         self.assertIn("Client connection timed out", [one["text"].split(",")[0] for one in silent["messages"]])
-        self.assertIn("except it is a SessionExpiredException or SessionTimeoutException", socket["messages"][0]["text"])
+        self.assertIn("except it is a SessionExpiredException or SessionTimeoutException",
+                      socket["messages"][0]["text"])
         self.assert_says(socket["cause"], "3.9.3", "SessionTimeoutException")
 
     def test_an_overflow_can_give_two_holders(self):
