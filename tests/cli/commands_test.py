@@ -65,8 +65,8 @@ class SummaryTest(CommandTest):
     def test_long_list_of_holders_names_the_longest_hold(self):
         self.assertIn("Longest hold: A: ", self.summary("D01 --variant stuck"))
 
-    def test_znode_updates_are_reported_as_not_checked(self):
-        self.assertIn("Data: not checked (the znode's data", self.summary("L25 --variant version"))
+    def test_stale_znode_updates_are_reported(self):
+        self.assertIn("Data: VIOLATED", self.summary("L25 --variant version"))
         self.assertIn("Data: VIOLATED", self.summary("L25 --variant plain"))
         self.assertNotIn("not checked", self.summary("L18"))
 

@@ -13,15 +13,6 @@ std::optional<int64_t> amount_of(std::string_view change) {
   return change.starts_with('-') ? recipes::number_in(change) : std::nullopt;
 }
 
-/// Whether the client's last command checks a version or a node, which makes it safe without a lock.
-bool is_conditional(const std::vector<OperatorCommand>& commands, const std::string& client) {
-  const auto last = std::find_if(commands.rbegin(), commands.rend(),
-                                 [&](const OperatorCommand& one) { return one.event.lane == client; });
-  const std::optional<zk::Request> request = last == commands.rend() ? std::nullopt : recipes::request_of(last->text);
-  const auto checks = [](const zk::Request& op) { return op.version != -1 || op.op == zk::Op::kCheck; };
-  return request && (checks(*request) || std::any_of(request->ops.begin(), request->ops.end(), checks));
-}
-
 bool changes_by_amount(const ClientPlan& plan) {
   return std::any_of(plan.changes.begin(), plan.changes.end(),
                      [](const std::string& change) { return amount_of(change).has_value(); });
@@ -56,8 +47,7 @@ void ZnodeCheck::follow_lock_nodes(const Event& event) {
   if (event.kind == EventKind::kCommitted && in_.plans.of(data.peer).traits.is_console) {
     const auto own = lock_nodes_.find(data.peer);
     const bool writes = data.what == zk::name_of(zk::Op::kSetData) || data.what == zk::name_of(zk::Op::kMulti);
-    if (writes && own != lock_nodes_.end() && own->second.is_gone &&
-        !is_conditional(in_.incidents().commands, data.peer))
+    if (writes && own != lock_nodes_.end() && own->second.is_gone)
       in_.harms.add({.kind = HarmKind::kStaleWrite, .clients = {data.peer}, .cause = Cause::kUncheckedNode},
                     event.index);
     const ZnodeRow* node = data.what == zk::name_of(zk::Op::kCreate) ? find(in_.now().znodes, data.path) : nullptr;
