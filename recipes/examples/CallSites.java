@@ -27,7 +27,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * an in-memory H2 database. The program runs each bug and each fix, and prints
  * the result. Threads stand for the instances of a service.
  */
-public final class CallSites implements Shop {
+public final class CallSites implements TransactionalShop {
   private final CuratorFramework client;
   private final String path;
   private final InterProcessMutex mutex;
@@ -187,6 +187,22 @@ public final class CallSites implements Shop {
     // endregion
   }
 
+  // These two keep programs working that use the earlier form of this class.
+
+  /** Like sell(), but it joins a caller's transaction instead of rejecting it. */
+  void sellAndCommitFirst(int count) throws Exception {
+    mutex.acquire();
+    try {
+      transactions.execute(tx -> deduct(count));
+    } finally {
+      mutex.release();
+    }
+  }
+
+  void dailyJobOnce(String date) throws Exception {
+    dailyJobOnce("interest", date);
+  }
+
   private void runUnlessLocked(Runnable job) throws Exception {
     if (!mutex.acquire(0, TimeUnit.SECONDS)) {
       return;
@@ -230,7 +246,7 @@ public final class CallSites implements Shop {
   }
 
   private interface Sale {
-    void sell(Shop shop, int count) throws Exception;
+    void sell(TransactionalShop shop, int count) throws Exception;
   }
 
   /** Runs on a new thread. The result is "ok" or the exception's name. */
@@ -264,17 +280,17 @@ public final class CallSites implements Shop {
     work.call();
   }
 
-  private Shop proxy() {
+  private TransactionalShop proxy() {
     ProxyFactory proxy = new ProxyFactory(this);
     proxy.addAdvice(new TransactionInterceptor(
         transactions.getTransactionManager(),
         new AnnotationTransactionAttributeSource()));
-    return (Shop) proxy.getProxy(Shop.class.getClassLoader());
+    return (TransactionalShop) proxy.getProxy(Shop.class.getClassLoader());
   }
 
   /** A's commit stalls until B has read the stock or queued behind A. */
   private String withSlowCommit(Sale sale) throws Exception {
-    Shop shop = proxy();
+    TransactionalShop shop = proxy();
     FutureTask<Void> hasRead = new FutureTask<>(() -> null);
     FutureTask<Void> second = new FutureTask<>(() -> {
       sale.sell(shop, 20);
@@ -380,12 +396,14 @@ public final class CallSites implements Shop {
       show(zk, path, "schedule-fix",
           s -> s.twice(() -> s.payInterestOnce("2025-01-31")));
       if (args.length > 0 && args[0].equals("lessons")) {
+        show(zk, path, "commit-first",
+            s -> s.withSlowCommit((shop, n) -> s.sellAndCommitFirst(n)));
+        show(zk, path, "no-record", s -> s.twice(s::dailyJob));
+        show(zk, path, "with-record",
+            s -> s.twice(() -> s.dailyJobOnce("2025-01-31")));
         show(zk, path, "joined-bug", s -> s.withSlowCommit(
             (shop, count) -> shop.callInTransaction(() -> s.trySell(count))));
         show(zk, path, "joined-fix", CallSites::sellInCallersTransaction);
-        show(zk, path, "no-record", s -> s.twice(s::dailyJob));
-        show(zk, path, "with-record",
-            s -> s.twice(() -> s.dailyJobOnce("interest", "2025-01-31")));
         show(zk, path, "overtaken",
             s -> s.overtakenAfterCheck(
                 () -> s.dailyJobOnce("interest", "2025-01-31")));
@@ -399,6 +417,9 @@ interface Shop {
   void sellAndCommitLate(int count) throws Exception;
 
   void sell(int count) throws Exception;
+}
 
+/** Separate from Shop, so that other classes that implement Shop still compile. */
+interface TransactionalShop extends Shop {
   void callInTransaction(Callable<?> work) throws Exception;
 }

@@ -108,6 +108,29 @@ final class OrderService {
     }
   }
 
+  // These four keep programs working that use the earlier form of this class.
+
+  interface StockMethod {
+    void reserve(int count) throws Exception;
+  }
+
+  /** The outer method. It calls one of the next two. */
+  void order(StockMethod stock, int count) throws Exception {
+    lock.acquire();
+    try { stock.reserve(count); }
+    finally { lock.release(); }
+  }
+
+  /** Bug: a new object queues behind the outer method's node. */
+  void reserveWithNewLock(int count) throws Exception {
+    new Stock().reserve(count);
+  }
+
+  /** Fix: the shared object only raises its hold count. */
+  void reserve(int count) throws Exception {
+    new Stock().reserve(lock, count);
+  }
+
   private void deduct(int count) {
     db.write(db.read() - count);
   }

@@ -4,7 +4,7 @@ CREATE TABLE task (
   id    TEXT PRIMARY KEY,
   done  BOOLEAN NOT NULL DEFAULT false,
   owner TEXT,
-  lease TIMESTAMPTZ  -- When the claim expires. NULL until the first claim.
+  lease TIMESTAMPTZ DEFAULT '-infinity'  -- When the claim expires. NULL also means unclaimed.
 );
 INSERT INTO task (id) VALUES ('T1'), ('T2'), ('T3');
 

@@ -167,6 +167,14 @@ auth_file = users.txt
         self.sell_with_session_lock(30)
         self.assertEqual(self.stock(), "60")
 
+    def test_a_new_task_is_claimed_with_or_without_the_test_for_null(self):
+        claim = regions("claim_task.sql", "claim")
+        released = claim.replace("lease IS NULL OR ", "")
+        self.assertNotEqual(released, claim)
+        claims = self.sql("BEGIN;" + (EXAMPLES / "claim_task.sql").read_text() + released
+                          + "UPDATE task SET lease = NULL WHERE id = 'T3';" + claim + "ROLLBACK;")
+        self.assertEqual(claims.split(), ["T1", "T2", "T3"])
+
     def test_a_claim_skips_locked_rows_and_expires(self):
         claim = regions("claim_task.sql", "claim")
         # now() stands still in a transaction, so no lease expires between these claims.
