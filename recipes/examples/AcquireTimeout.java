@@ -12,10 +12,9 @@ final class AcquireTimeout extends QueueClient {
   boolean tryAcquireAndLeaveNode() throws Exception {
     // region leave-node
     node = create("lock-");
-    if (!awaitTurn(3, SECONDS)) {
-      return false;  // timed out
-    }
-    return true;
+    boolean held = false;
+    held = awaitTurn(3, SECONDS);
+    return held;  // false on a timeout
     // endregion
   }
 
@@ -29,7 +28,7 @@ final class AcquireTimeout extends QueueClient {
     } finally {
       if (!held) deleteOwnNode();
     }
-    return held;
+    return held;  // false on a timeout
     // endregion
   }
 }

@@ -57,9 +57,7 @@ public final class CallSites implements TransactionalShop {
     mutex.acquire();
     try {
       deduct(count);
-    } finally {
-      mutex.release();
-    }
+    } finally { mutex.release(); }
   }
 
   /** Fix: the transaction begins and commits while the lock is held. */
@@ -71,9 +69,7 @@ public final class CallSites implements TransactionalShop {
     mutex.acquire();
     try {
       transactions.execute(tx -> deduct(count));
-    } finally {
-      mutex.release();
-    }
+    } finally { mutex.release(); }
     // endregion
   }
   // endregion

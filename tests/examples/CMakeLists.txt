@@ -1,3 +1,5 @@
+lockstep_python_test("examples/diff marks" diff_marks_test.py)
+
 # Runs the programs in recipes/examples. The peers suite needs the same JDK, jars and kazoo.
 find_program(SQLITE3_SHELL sqlite3)
 find_program(REDIS_CLI redis-cli)
