@@ -6,7 +6,6 @@
 
 #include "i18n/messages.h"
 #include "storyboard/harm_words.h"
-#include "storyboard/mentions.h"
 #include "storyboard/outcome_harms.h"
 
 namespace lockstep::storyboard {
@@ -113,9 +112,8 @@ std::vector<scenario::Problem> check_choices(const Board& board, size_t stop) {
   const script::Turn& turn = *board.turn(stop);
   std::vector<scenario::Problem> problems;
   if (!turn.has_outcomes()) {
-    const std::optional<course::Prediction>& question = place.current.step->predict;
     // A role promises that the choice is played.
-    if (turn.kind == script::TurnKind::kPick && question && (assigns_role(turn.prompt) || assigns_role(question->ask)))
+    if (turn.kind == script::TurnKind::kPick && place.current.step->mentions.role)
       problems.push_back(turn_in_file(place).problem(i18n::diagnostic("error.choice.role")));
     return problems;
   }

@@ -3,7 +3,6 @@
 #include "course/script/branch.h"
 #include "scene/hidden_parts.h"
 #include "scene/motion/key_events.h"
-#include "storyboard/mentions.h"
 #include "storyboard/overview.h"
 
 namespace lockstep::storyboard {
@@ -41,7 +40,7 @@ StopPicture automatic_still(const trace::Trace& run, int64_t position, i18n::Lan
   views::VisibleItems shown = overview_of(run, position, language, challenge);
   shown.asks = step.predict.has_value();
   constexpr size_t kClientsWithChips = 3;
-  if (mentions(step, Mention::kToken) && shown.cast.size() <= kClientsWithChips) {
+  if (step.mentions.token && shown.cast.size() <= kClientsWithChips) {
     for (const std::string& client : shown.cast) shown.pointers.push_back("/clients/" + client + "/token");
   }
   const scene::HiddenParts hidden = scene::hidden_parts(step.stage_hide);

@@ -121,6 +121,7 @@ Lesson question_lesson(const CheckpointQuestion& question, const QuestionAddress
   } else {
     lesson.beats[0].predict = question_as_prediction(question, address);
   }
+  for (Beat& step : lesson.beats) step.mentions = parse_mentions(step);
   name_steps_by_position(lesson);
   return lesson;
 }
@@ -130,6 +131,7 @@ Lesson question_lesson(const CheckpointQuestion& question, const QuestionAddress
 Beat situation_step(const CheckpointQuestion& question) {
   Beat step;
   step.text = question.setup;
+  step.mentions = parse_mentions(step);
   if (question.label.en.empty()) return step;
   step.moment = question.picture;
   script::Direction& picture = step.direction.emplace();

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "base/place.h"
+#include "course/lesson/mentions.h"
 #include "course/review/review.h"
 #include "course/script/direction.h"
 #include "scenario/condition.h"
@@ -79,6 +80,7 @@ struct Beat {
   Text headline = {};                               ///< plain text that replaces `text` on a slide
   Text premise = {};                                ///< what that slide's question or turn relies on
   std::vector<script::StatedNumber> numbers = {};   ///< in its text, headline, premise and question
+  Mentions mentions = {};                           ///< parsed from its texts
 
   /// Ignores the id, as Prediction does.
   bool operator==(const Beat& other) const {

@@ -142,6 +142,7 @@ class Reader : JsonReader {
     beat.moment = moment_of(value, place);
     if (value.contains("predict")) beat.predict = prediction_of(value.at("predict"), place.at("predict"));
     complain(script::read_direction(value, place, *subject_, root_, beat));
+    beat.mentions = parse_mentions(beat);
     return beat;
   }
 

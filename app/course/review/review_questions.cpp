@@ -84,6 +84,7 @@ void add_review_questions(Lesson& lesson) {
     segment.sources.emplace_back();
     step.id = id;
     step.text = std::move(text);
+    step.mentions = parse_mentions(step);
     step.moment = moment;
     if (question == nullptr) return;
     moment = next_instant(run);

@@ -4,7 +4,6 @@
 #include <string>
 
 #include "scenario/actions.h"
-#include "storyboard/mentions.h"
 
 namespace lockstep::gui {
 namespace {
@@ -44,7 +43,7 @@ bool lesson_needs_timeline(const Document& document) {
   const bool introduces_stage = scene::hidden_parts(lesson.beats.front().stage_hide).servers;
   return any_step(document, [&](const course::Beat& step) {
     const bool about_timing = step.focus.starts_with("/sessions/") || step.focus.starts_with("/links/");
-    return (about_timing && !introduces_stage) || storyboard::mentions(step, storyboard::Mention::kTimeline);
+    return (about_timing && !introduces_stage) || step.mentions.timeline;
   });
 }
 
@@ -57,7 +56,7 @@ bool is_guided(const Document& document, const View& view) {
 bool needs_tab(const Document& document, const View& view, Tab tab, i18n::Key name) {
   if (shows_all_controls(document, view) || tab == Tab::kLesson || tab == Tab::kCode || tab == view.tab) return true;
   if (document.lesson() == nullptr) return false;
-  return any_step(document, [&](const course::Beat& step) { return storyboard::mentions_tab(step, name); });
+  return any_step(document, [&](const course::Beat& step) { return step.mentions.has_tab(name); });
 }
 
 bool keeps_narration(const Document& document, const View& view) {
@@ -69,7 +68,7 @@ bool needs_variants(const Document& document, const View& view) {
   if (session == nullptr) return false;
   if (document.segment()) return shows_all_faults(document, view) || document.at_lesson_end();
   return shows_all_faults(document, view) || !session->has_open_question() || session->at_last() ||
-         session->variant().has_value() || storyboard::mentions(session->shown(), storyboard::Mention::kVariant);
+         session->variant().has_value() || session->shown().mentions.variant;
 }
 
 bool shows_timeline(const Document& document, const View& view) {
