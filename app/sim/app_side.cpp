@@ -100,6 +100,7 @@ void start_process(World& world, uint32_t client, int64_t cause, Effects& fx) {
   process.since_us = world.now_us;
   ++process.incarnation;
   process.recipe = scenario::recipe_of(*world.scenario, spec, process.incarnation);
+  process.inputs = {};  // A database's reply may have arrived after the crash.
   process.next = {kNever, kNever, kNever};
   process.redis.resize(world.redis->masters.size());
   if (!has_redis(world)) open_session(world, client, cause, fx);
