@@ -160,7 +160,8 @@ class Outcome {
     }
     if (is_down_ && needs_service(spec)) {
       const bool awaits_database = row.works && is_blocked(end_, id, run_.header().scenario.resource.id);
-      return only_cleans_up(id, row) || awaits_database ? Truth::kDoubtful : Truth::kBroken;
+      const bool needs_no_lock = awaits_database && !scenario::contends(spec);
+      return only_cleans_up(id, row) || needs_no_lock ? Truth::kDoubtful : Truth::kBroken;
     }
     if (row.belief == Belief::kHolding && holds_for_ever(id) && !row.works) return Truth::kFine;
     const int ahead = users_ahead_of(id, row);

@@ -84,7 +84,8 @@ TEST_CASE("a lost quorum is a risk at once and then a violation, also without a 
   CHECK(run.at(Invariant::kProgress, 3 * kSecond) == Standing::kHolds);
   CHECK(run.at(Invariant::kProgress, 3200 * kMillisecond) == Standing::kAtRisk);
   CHECK(run.at_end(Invariant::kProgress) == Standing::kViolated);
-  CHECK_THAT(run.summary(), Contains("B: since 3.125 s, STUCK"));
+  CHECK_THAT(run.summary(), Contains("A: since 3.125 s, STUCK"));
+  CHECK_THAT(run.summary(), Contains("B: since 4.167 s, STUCK"));  // It works until it notices the disconnect.
 }
 
 TEST_CASE("time that passes without an event turns a risk into a violation") {
@@ -201,6 +202,54 @@ TEST_CASE("the key of a hung Redis client expires, and the explanation says that
       {"id": "A", "recipe": "redis_lock", "job": {"writes": [1], "work_ms": 1000}}, {"id": "B", "recipe": "redis_lock", "start_ms": 100}],
       "steps": [{"at_line": {"client": "A", "line": "write"}, "do": ["hang A"]}]})"));
   CHECK_THAT(run.harms(HarmKind::kTwoHolders).at(0).why, Contains("a hang also stops the renewals"));
+}
+
+TEST_CASE("a write without a Redis master says how its lock was lost") {
+  const JudgedRun run(json::parse(R"({"servers": [{"id": "r1"}], "time_max_ms": 9000, "clients": [
+      {"id": "A", "recipe": "redis_lock", "job": {"changes": [-1], "work_ms": 1000}}],
+      "steps": [{"after_ms": 500, "do": ["crash r1"]}]})"));
+  CHECK_THAT(run.risks(HarmKind::kStaleWrite).at(0).caption, Contains("was lost with the crashed master"));
+}
+
+TEST_CASE("a holder that works on without a server is stuck only once its work is done") {
+  const JudgedRun run(json::parse(R"({"time_max_ms": 60000, "clients": [
+      {"id": "A", "options": {"ignore_session_events": true}, "job": {"writes": [1], "work_ms": 5000}}],
+      "steps": [{"after_ms": 1000, "do": ["crash zk1"]}]})"));
+  CHECK_THAT(run.summary(), Contains("A: since 5."));
+}
+
+TEST_CASE("work that outlives its session is explained as such") {
+  const JudgedRun run(json::parse(R"({"time_max_ms": 30000, "clients": [
+      {"id": "A", "recipe": "leader_election", "options": {"stop_ms": 15000}, "job": {"work_ms": 60000}},
+      {"id": "B", "recipe": "leader_election", "start_ms": 100, "job": {"work_ms": 20000}}],
+      "steps": [{"after_ms": 1000, "do": ["partition A"]}]})"));
+  CHECK_THAT(run.harms(HarmKind::kTwoWorkers).at(0).why, Contains("has lost the lock, but its work goes on"));
+}
+
+TEST_CASE("with 150 clients, a lost server still turns the progress light amber at once and red later") {
+  json crowd = json::parse(R"({"time_max_ms": 60000, "steps": [{"after_ms": 1000, "do": ["crash zk1"]}]})");
+  for (int number = 0; number < 150; ++number)
+    crowd["clients"].push_back({{"id", "C" + std::to_string(number)}, {"job", {{"work_ms", 5000}}}});
+  const JudgedRun run(crowd);
+  CHECK(run.at(Invariant::kProgress, 1100 * kMillisecond) == Standing::kAtRisk);
+  CHECK(run.at(Invariant::kProgress, 30 * kSecond) == Standing::kViolated);
+}
+
+TEST_CASE("a restarted worker does not take the reply that was meant for its crashed process") {
+  const JudgedRun run(json::parse(R"({"resource": {"tasks": ["t1", "t2"]}, "resource_latency_ms": [100, 400],
+      "time_max_ms": 60000, "clients": [{"id": "A", "recipe": "task_worker", "options": {"lease_ms": 5000}}],
+      "steps": [{"after_ms": 40, "do": ["crash A"]}, {"after_ms": 9000, "do": ["restart A"]}]})"));
+  CHECK_THAT(run.summary(), Contains("Tasks: 0 unfinished"));
+  CHECK(run.judge().harms().empty());
+}
+
+TEST_CASE("the key events name each member of a partition, and a loss as the client's own conclusion") {
+  json shop = paused_shop("greater_or_equal", true);
+  shop["steps"].push_back({{"after_ms", 5000}, {"do", {"partition zk1,A"}}});
+  std::ostringstream text;
+  trace::write_key_events(played(shop), i18n::Language::kEn, text);
+  CHECK_THAT(text.str(), Contains("isolates zk1, A from"));
+  CHECK_THAT(text.str(), Contains("A concludes that it has lost the lock"));
 }
 
 TEST_CASE("the key events include a rejected registration") {

@@ -35,6 +35,14 @@ std::string link_ends_text(const std::string& link, Language language) {
                   link.substr(at + 1));
 }
 
+/// "zk1, A" for "zk1,A".
+std::string group_text(const std::string& group, Language language) {
+  std::string text;
+  for (const std::string& id : scenario::members_of(group))
+    text += (text.empty() ? "" : i18n::tr(language, "common.list_separator")) + id;
+  return text;
+}
+
 /// "token ≥ highest" for "db greater_or_equal".
 std::string rule_name(const std::string& target, Language language) {
   RegisterRule rule = RegisterRule::kNone;
@@ -58,6 +66,7 @@ std::optional<std::string> member(std::string_view name, const Event& event, con
   if (name == "what" && event.kind == EventKind::kLine && data.what == std::to_string(data.line)) return std::nullopt;
   if (name == "what") return unless_empty(data.what);
   if (name == "rest") return rest_of(event, form);
+  if (name == "group") return group_text(rest_of(event, form), language);
   if (name == "link") return link_ends_text(rest_of(event, form), language);
   if (name == "rule") return rule_name(rest_of(event, form), language);
   if (name == "path") return unless_empty(node_text(data.path));

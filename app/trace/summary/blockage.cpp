@@ -176,7 +176,7 @@ class BlockageFinder {
       for (const auto& [id, row] : now_.clients) {
         if (place_of(lock, id) < 0 || !in_.plans.of(id).traits.contends) continue;
         std::optional<Blockage> found = left_behind(lock, id, row);
-        if (found && found->relief == Relief::kNone && !at_.has_victim) return found;
+        if (found && found->relief == Relief::kNone) return found;
       }
     }
     for (const std::string& holder : lock.holders) {
@@ -237,7 +237,7 @@ class BlockageFinder {
   /// No candidate is left, and at least one has dropped out rather than finished.
   std::optional<Blockage> no_leader() const {
     const bool has_leader = now_.counters.believers > 0 && !at_.truth.holders.empty();
-    if (has_leader || !at_.active.empty()) return std::nullopt;
+    if (!at_.active.empty() || (has_leader && !is_absent(at_.truth.holders.front()))) return std::nullopt;
     Harm harm = {HarmKind::kNoLeader};
     std::vector<std::string> crashed;
     for (const auto& [id, row] : now_.clients) {
@@ -252,7 +252,13 @@ class BlockageFinder {
     // A leader may crash. The cause is the candidate that should have replaced it.
     if (harm.clients.empty()) harm.clients = std::move(crashed);
     if (harm.clients.empty()) return std::nullopt;
-    return Blockage{std::move(harm), Relief::kNone};
+    return Blockage{std::move(harm), has_leader ? Relief::kCertainlyDue : Relief::kNone};
+  }
+
+  /// It sends no heartbeats, so its session is running out.
+  bool is_absent(const std::string& id) const {
+    const ClientRow* row = find(now_.clients, id);
+    return row != nullptr && (row->process == Process::kPaused || states_.is_cut_off(id, *row));
   }
 
   std::optional<Blockage> unused_permit() const {

@@ -8,13 +8,20 @@ namespace lockstep::trace {
 
 namespace {
 
-Service service_in(const Snapshot& now, bool needs_majority) {
+/// Its role does not say so while it is looking for a leader.
+bool is_observer(const scenario::Scenario& played, const std::string& id) {
+  return std::any_of(played.servers.begin(), played.servers.end(),
+                     [&](const scenario::ServerSpec& spec) { return spec.id == id && spec.observer; });
+}
+
+Service service_in(const Snapshot& now, const scenario::Scenario& played, bool needs_majority) {
   if (now.servers.empty()) return Service::kUp;
   int64_t voters = 0;
   std::vector<std::string> running;
   int64_t serving = 0;
   for (const auto& [id, server] : now.servers) {
-    if (server.role == ServerRole::kReplica || server.role == ServerRole::kObserving) continue;
+    if (server.role == ServerRole::kReplica || server.role == ServerRole::kObserving || is_observer(played, id))
+      continue;
     ++voters;
     if (server.process == Process::kRunning) running.push_back(id);
     if (server.process == Process::kRunning && server.serving) ++serving;
@@ -36,8 +43,8 @@ bool has_walked_away(const ClientRow& row) {
          row.belief == Belief::kFailed || (row.belief == Belief::kLost && row.line == 0);
 }
 
-ClientStates::ClientStates(const Snapshot& now, bool needs_majority)
-    : now_(now), service_(service_in(now, needs_majority)) {
+ClientStates::ClientStates(const Snapshot& now, const scenario::Scenario& played, bool needs_majority)
+    : now_(now), service_(service_in(now, played, needs_majority)) {
   for (const auto& [id, server] : now.servers) {
     const bool serves = server.process == Process::kRunning && server.serving;
     if (!serves && (server.process != Process::kCrashed || service_ != Service::kUp)) has_server_fault_ = true;

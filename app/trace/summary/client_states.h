@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 
+#include "scenario/scenario.h"
 #include "trace/snapshot.h"
 
 namespace lockstep::trace {
@@ -25,7 +26,7 @@ enum class Service : uint8_t {
 class ClientStates {
  public:
   /// With `needs_majority`, clients lock on a majority of independent Redis masters.
-  ClientStates(const Snapshot& now, bool needs_majority);
+  ClientStates(const Snapshot& now, const scenario::Scenario& played, bool needs_majority);
 
   Service service() const { return service_; }
 

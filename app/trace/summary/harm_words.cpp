@@ -1,5 +1,7 @@
 #include "trace/summary/harm_words.h"
 
+#include <algorithm>
+
 #include "i18n/messages.h"
 #include "recipes/traits.h"
 #include "scenario/client_spec.h"
@@ -124,6 +126,16 @@ void word_conflict(const Harm& harm, const recipes::Traits& traits, HarmWords& w
   if (traits.counts_permits) words = {"harm.permits", words.caption, "harm.permits.why", "L33"};
 }
 
+bool has_lost_only_master(const Trace& run, const Harm& harm) {
+  const scenario::Scenario& played = run.header().scenario;
+  if (!scenario::uses_redis(played)) return false;
+  if (recipes::traits_of(scenario::spec_of(played, harm.clients.front()).options).several_masters) return false;
+  const Snapshot then = run.snapshot(harm.event);
+  return std::any_of(then.servers.begin(), then.servers.end(), [](const auto& entry) {
+    return entry.second.leader == entry.first && entry.second.process == Process::kCrashed;
+  });
+}
+
 HarmWords words_for(const Trace& run, const Harm& harm) {
   HarmWords words = kHarmWords[static_cast<size_t>(harm.kind)];
   for (const CauseWords& row : kCauseWords) {
@@ -142,6 +154,7 @@ HarmWords words_for(const Trace& run, const Harm& harm) {
       break;
     case HarmKind::kStaleWrite:
       if (harm.cause == Cause::kOldVersion) words.caption = "harm.old_version.caption";
+      if (has_lost_only_master(run, harm)) words.caption = "harm.stale_without_master.caption";
       break;
     case HarmKind::kValidWriteRejected:
       if (run.kind_at(harm.event) == EventKind::kResourceRead)

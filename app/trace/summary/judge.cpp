@@ -121,6 +121,8 @@ const Harm* Judge::finding(Invariant invariant, int64_t position) const {
 
 bool Judge::has_victim(int64_t position) const { return checks_->progress.has_victim(position); }
 
+TimeUs Judge::last_advance_of(const std::string& client) const { return checks_->progress.last_advance_of(client); }
+
 Summary Judge::take_summary() { return checks_->summarizer.take_summary(); }
 
 Judge judge(const Trace& run) {

@@ -47,6 +47,8 @@ class Judge {
 
   /// Whether a client is paused, hung or cut off at `position`. Progress is judged for the others only.
   bool has_victim(int64_t position) const;
+  /// When the client last got on, in the events that it has read.
+  TimeUs last_advance_of(const std::string& client) const;
 
   /// Of the events that it has read. It cannot read on afterward.
   Summary take_summary();

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "scenario/actions.h"
 #include "trace/faults.h"
 #include "trace/locks.h"
 
@@ -27,6 +28,11 @@ bool holds_indefinitely(const Trace& run, const ClientPlan& plan, const ClientRo
   if (run.header().source == Source::kExplored && (row.works || row.belief == Belief::kHolding)) return true;
   return row.belief == Belief::kHolding &&
          (plan.job.until_told || (plan.traits.holds_until_closed && !row.works) || (row.pid != 0 && row.line == 0));
+}
+
+/// Its watch callback blocks the thread that should take these inputs.
+bool ignores_inputs(const ClientPlan& plan, const ClientRow& row) {
+  return plan.behavior.blocks_in_callback && row.belief == Belief::kWaiting && row.inputs > 0;
 }
 
 bool names_same_clients(const Harm& known, const Harm& found) {
@@ -73,12 +79,20 @@ bool ProgressCheck::read(int64_t index) {
     const std::string& client = starvations[starvations_].client;
     clocks_[client].starving = in_.harms.add({HarmKind::kStarved, {client}}, index);
   }
-  return has_changed;
+  return has_changed || may_await_database(index);
+}
+
+/// Whether the event is a message to or from the database, which a broken link may keep from arriving.
+bool ProgressCheck::may_await_database(int64_t index) const {
+  if (!has_had_link_fault_ || in_.run.kind_at(index) != EventKind::kSent) return false;
+  const Event sent = in_.run.event(index);
+  return in_.now().resources.contains(sent.lane) || in_.now().resources.contains(sent.data.peer);
 }
 
 void ProgressCheck::read_fault(const Event& event) {
   disturbed_us_ = event.time_us;
   const std::optional<scenario::Intervention> fault = fault_of(event);
+  if (fault && scenario::info_of(fault->action).target == scenario::TargetKind::kLink) has_had_link_fault_ = true;
   if (fault && (fault->action == scenario::Action::kRelease || fault->action == scenario::Action::kCancel))
     clocks_[fault->target].was_told_to_stop = true;
 }
@@ -99,6 +113,10 @@ bool ProgressCheck::read_clients(int64_t index) {
                          .works = row->works,
                          .has_ended = row->belief == Belief::kLost && row->line == 0};
     Clock& clock = clocks_[id];
+    const bool is_deaf = ignores_inputs(in_.plans.of(id), *row);
+    const bool begins_to_wait = clock.waits_for != row->waits_for && !row->waits_for.empty();
+    clock.waits_for = row->waits_for;
+    has_changed = has_changed || is_deaf || begins_to_wait;
     if (stage == clock.stage) continue;
     if (stage.belief == Belief::kFailed && clock.stage.belief != Belief::kFailed)
       in_.risks.follow(clock.gave_up, Harm{HarmKind::kGaveUp, {id}}, index);
@@ -159,6 +177,7 @@ bool ProgressCheck::will_notice_its_turn(const Situation& situation, const std::
   const ClientRow& row = in_.now().clients.at(id);
   const auto clock = clocks_.find(id);
   if (situation.states.is_watching(row)) return true;
+  if (ignores_inputs(in_.plans.of(id), row)) return false;
   return clock != clocks_.end() && situation.now_us - clock->second.alert_us <= allowance_us_;
 }
 
@@ -209,14 +228,17 @@ void ProgressCheck::measure(Situation& situation) {
     Clock& clock = clocks_[id];
     if (row.belief == Belief::kCancelled && !clock.was_told_to_stop) situation.quitters.push_back(id);
     if (!has_work_left(id, row)) continue;
-    if (situation.states.is_victim(id, row)) {
+    const ClientPlan& plan = in_.plans.of(id);
+    // Without a lock service, it would not get on even if the database answered.
+    const bool lacks_service =
+        row.process == Process::kRunning && plan.traits.contends && situation.states.service() != Service::kUp;
+    if (situation.states.is_victim(id, row) && !lacks_service) {
       clock.victim_us = situation.now_us;
       clock.alert_us = situation.now_us;
       situation.has_victim = situation.has_victim || row.process != Process::kCrashed;
       continue;
     }
     situation.active.push_back(id);
-    const ClientPlan& plan = in_.plans.of(id);
     const Truth& lock = truth_for(situation.truth, row);
     TimeUs since_us = last_advance(plan, row, clock);
     if (is_queued(row) && plan.traits.contends) {
@@ -301,6 +323,11 @@ bool ProgressCheck::is_violation(const Situation& situation, const Blockage& blo
   });
 }
 
+TimeUs ProgressCheck::last_advance_of(const std::string& client) const {
+  const auto clock = clocks_.find(client);
+  return clock == clocks_.end() ? 0 : clock->second.advanced_us;
+}
+
 bool ProgressCheck::has_victim(int64_t position) const {
   const auto changes =
       std::upper_bound(victim_changes_.begin(), victim_changes_.end(), position) - victim_changes_.begin();
@@ -316,7 +343,7 @@ void ProgressCheck::look(const Truth& truth, Look kind, TimeUs now_us, int64_t i
   follow_holders(truth);
   for (const Truth& other : truth.others) follow_holders(other);
 
-  const ClientStates states(in_.now(), in_.plans.of({}).traits.several_masters);
+  const ClientStates states(in_.now(), in_.scenario(), in_.plans.of({}).traits.several_masters);
   Situation situation = {.in = in_, .truth = truth, .states = states, .now_us = now_us};
   measure(situation);
   if (situation.has_victim != has_victim(index)) victim_changes_.push_back(index);

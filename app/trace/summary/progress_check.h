@@ -26,11 +26,14 @@ class ProgressCheck {
 
   /// False for samples of a server, which do not say who is waiting.
   bool applies() const;
-  /// Call for each event in order. True if a client has reached another stage.
+  /// Call for each event in order. True if a client has reached another stage or has begun to wait for something,
+  /// after which the run may be quiet for a long time.
   bool read(int64_t index);
   void look(const Truth& truth, Look kind, TimeUs now_us, int64_t index);
   /// See Judge::has_victim().
   bool has_victim(int64_t position) const;
+  /// See Judge::last_advance_of().
+  TimeUs last_advance_of(const std::string& client) const;
 
  private:
   /// What changes when a client gets on. Asking again and waiting again change nothing.
@@ -56,6 +59,7 @@ class ProgressCheck {
     TimeUs excused_us = 0;   // it was last seen waiting for a lock that is really in use
     TimeUs victim_us = 0;    // it was last seen paused or cut off
     TimeUs since_us = 0;     // from when it counts as not getting on, as of the last look
+    std::string waits_for;
     bool was_told_to_stop = false;
     Findings::Open starving;
     Findings::Open gave_up;
@@ -69,6 +73,7 @@ class ProgressCheck {
 
   void read_fault(const Event& event);
   bool read_clients(int64_t index);
+  bool may_await_database(int64_t index) const;
   bool has_work_left(const std::string& id, const ClientRow& row) const;
   TimeUs allowance_of(const std::string& id, const ClientRow& row) const;
   TimeUs last_advance(const ClientPlan& plan, const ClientRow& row, const Clock& clock) const;
@@ -88,6 +93,7 @@ class ProgressCheck {
   std::map<std::string, Handover> handovers_;  // by lock
   TimeUs task_changed_us_ = 0;
   TimeUs disturbed_us_ = 0;  // the last fault or recovery
+  bool has_had_link_fault_ = false;
   size_t starvations_ = 0;
   std::optional<Harm> blocked_by_;
   TimeUs blocked_us_ = 0;                // since when there has been that blockage

@@ -291,7 +291,7 @@ class SummaryWriter {
     if (const Harm* blockage = final_blockage()) {
       for (const std::string& id : blockage->clients) {
         if (id != blockage->other && blockage->kind != HarmKind::kNoLeader)
-          summary_.waiting_since.try_emplace(id, blocked_since(*blockage));
+          summary_.waiting_since.try_emplace(id, std::max(blocked_since(*blockage), judge_.last_advance_of(id)));
       }
     }
     std::vector<std::pair<std::string, TimeUs>> waiters(summary_.waiting_since.begin(), summary_.waiting_since.end());
