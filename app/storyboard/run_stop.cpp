@@ -94,7 +94,11 @@ std::vector<HistoryLine> history_at(const RunLog& log, int64_t position, i18n::L
   constexpr size_t kRecent = 2;
   constexpr const char* kGap = "…";
   std::vector<HistoryLine> lines;
-  const std::span<const Mark> marks = log.marks(position);
+  // A conflict begins one event before the grant that causes it. The picture already shows both.
+  const std::span<const Mark> reached = log.marks(position);
+  const bool is_at_conflict = !reached.empty() && reached.back().event == position &&
+                              reached.back().kind == MarkKind::kHarm && trace::precedes_grant(log.run(), position);
+  const std::span<const Mark> marks = is_at_conflict ? log.marks(position + 1) : reached;
   const auto is_notable = [&](size_t index) { return index < marks.size() && marks[index].is_notable(); };
   for (size_t index = marks.size(); index-- > 0 && lines.size() < kLines;) {
     const Mark& mark = marks[index];
@@ -103,7 +107,7 @@ std::vector<HistoryLine> history_at(const RunLog& log, int64_t position, i18n::L
     if (is_recent || is_notable(index) || is_near_notable) {
       const HistoryLine line = {clock_text(log.run(), log.run().time_at(mark.event), language),
                                 mark_caption(log, mark, language), mark.role()};
-      // A conflict is listed after the grant that causes it, once that has been shown.
+      // A conflict is listed after the grant that causes it.
       const bool follows_grant = mark.kind == MarkKind::kHarm && trace::precedes_grant(log.run(), mark.event) &&
                                  index + 1 < marks.size() && marks[index + 1].event == mark.event + 1;
       lines.insert(lines.begin() + (follows_grant ? 1 : 0), line);

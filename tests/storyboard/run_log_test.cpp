@@ -180,6 +180,16 @@ TEST_CASE("log: the picture keeps a stale write's result while its sender finds 
   CHECK_FALSE(picture_at(log, loss->event).shown.damage.empty());
 }
 
+TEST_CASE("log: at a conflict, the grant that causes it is listed already") {
+  const trace::Trace run = after_actions(R"("pause A")");
+  const storyboard::RunLog log(run);
+  const int64_t conflict = log.harms().at(0).event;
+  const storyboard::Stop stop = storyboard::describe(storyboard::AtRun{&log, conflict}, {kLogLanguage});
+  REQUIRE(stop.history.size() >= 2);
+  CHECK(stop.history[stop.history.size() - 2].text == "B gets the lock");
+  CHECK(stop.history.back().role == scene::Role::kDanger);
+}
+
 TEST_CASE("log: a quorum is lost with the second of three servers, and returns with it") {
   const std::string servers = R"(["zk1", "zk2", "zk3"])";
   const Captions lines = log_lines(holder_and_waiter(R"([{"after_ms": 500, "do": ["crash zk1"]},

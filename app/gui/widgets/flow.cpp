@@ -47,6 +47,10 @@ std::vector<Piece> pieces_of(const Ui& ui, const std::vector<FlowRun>& runs, flo
       glued = false;
     }
   }
+  // The last line of a Chinese paragraph has at least two characters.
+  if (pieces.size() > 2 && character_at(pieces.back().text, 0).wide() &&
+      character_at(pieces[pieces.size() - 2].text, 0).wide())
+    pieces.back().glued = true;
   return pieces;
 }
 

@@ -91,7 +91,8 @@ void draw_menu(const gui::Frame& frame, scene::Rect window) {
   // A menu that opens from the picture leaves the text beside it visible.
   const scene::Rect picture = screen.panes().stage;
   const bool stays_in_picture = picture.contains(thing.center()) && box.w <= picture.w;
-  box.x = std::round(std::clamp(thing.x, 0.0F, (stays_in_picture ? picture.right() : window.w) - box.w));
+  const float right = stays_in_picture ? picture.right() : window.w - padding;
+  box.x = std::round(std::max(0.0F, std::min(thing.x, right - box.w)));
   const bool is_above = thing.bottom() + padding + box.h > window.h && thing.y > box.h + padding;
   box.y = std::round(is_above ? thing.y - padding - box.h : std::min(thing.bottom() + padding, window.h - box.h));
   if (ImGui::IsMouseClicked(0) && !box.contains(frame.mouse)) frame.ask(gui::cmd::OpenActions{});
