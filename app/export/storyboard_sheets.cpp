@@ -20,6 +20,7 @@
 #include "storyboard/choices.h"
 #include "storyboard/fit.h"
 #include "storyboard/labels.h"
+#include "storyboard/picture_parts.h"
 #include "storyboard/run_log.h"
 #include "storyboard/screen.h"
 
@@ -144,11 +145,12 @@ class StoryboardWriter {
     float smallest_px = screen_.picture_px;
     for (const views::Picture& picture : pictures) {
       const storyboard::Labels labels = storyboard::labels_of(picture, measure_);
-      count = std::max(count, labels.texts.size());
+      count = std::max(count, labels.count);
       if (!labels.texts.empty()) smallest_px = std::min(smallest_px, labels.smallest_px);
     }
     const std::string name = fmt::format("{:02}.png", stops_.size() + 1);
     entry.update({{"image", name}, {"labels", count}, {"smallest_text_px", static_cast<int>(smallest_px)}});
+    entry["parts"] = storyboard::parts_of(pictures.front());
     stops_.push_back(std::move(entry));
     return draw(image, scene::palette_of(options_.theme), base::path_text(folder_ / name));
   }

@@ -39,7 +39,10 @@ enum class ThingKind : uint8_t {
   kCodePanel,
   kEventPanel,
   kZooKeeper,
-  kWrite,  ///< on its way to the resource
+  kWrite,     ///< on its way to the resource
+  kWriteWay,  ///< the line from its sender
+  kFence,
+  kHistory,
   kTimeAxis,
   kLegend,
   kCaption,

@@ -59,6 +59,8 @@ class PictureNarrator {
         {ThingKind::kEventPanel, &PictureNarrator::add_code},
         {ThingKind::kResource, &PictureNarrator::add_resource},
         {ThingKind::kWrite, &PictureNarrator::add_write},
+        {ThingKind::kFence, &PictureNarrator::add_fence},
+        {ThingKind::kHistory, &PictureNarrator::add_history},
         {ThingKind::kTaskPanel, &PictureNarrator::add_card},
         {ThingKind::kCount, &PictureNarrator::add_count},
         {ThingKind::kNote, &PictureNarrator::add_note},
@@ -103,6 +105,14 @@ class PictureNarrator {
       if (start != std::string::npos) words.push_back(whole.substr(start));
     }
     return words;
+  }
+
+  /// The texts on a disc in a client's color.
+  static size_t count_badges(const Sprite& sprite) {
+    return static_cast<size_t>(std::count_if(sprite.shapes.begin(), sprite.shapes.end(), [](const scene::Shape& shape) {
+      const auto* text = std::get_if<scene::Text>(&shape);
+      return text != nullptr && text->ink.role == scene::Role::kOnIdentity;
+    }));
   }
 
   static std::string joined(std::span<const std::string> words, const std::string& separator) {
@@ -196,11 +206,14 @@ class PictureNarrator {
     const size_t arrow = link.thing.id.find('>');
     const std::string client = link.thing.id.substr(0, arrow);
     const std::string server = link.thing.id.substr(arrow + 1);
+    const scene::Stroke& line = std::get<scene::Path>(link.sprite->shapes.front()).stroke;
+    const bool is_open = line.ink.role == scene::Role::kIdentity;
     if (!link.words.empty()) {
       say(tr("alt.link.fault", client, listed(link.words)));
     } else if (picture_.find(scene::region_id(ThingKind::kServer, server)) != nullptr) {
-      say(tr("alt.link", client, server));
+      if (is_open) say(tr("alt.link", client, server));
     }
+    if (link.words.empty() && line.style == scene::LineStyle::kDashed) say(tr("alt.link.closed", client));
   }
 
   void add_card(const NamedSprite& card) {
@@ -214,6 +227,7 @@ class PictureNarrator {
     if (const std::string lock = lock_of(*node.sprite); !lock.empty())
       return say(tr("alt.znode.lock", lock, listed(node.words)));
     Words details(node.words.begin() + 1, node.words.end());
+    if (!details.empty() && count_badges(*node.sprite) > 0) details.front() = tr("picture.node.of", details.front());
     const std::string fields =
         scene::region_id(ThingKind::kField, views::pointer_of_znode(node.thing.id).substr(1)) + "/";
     for (const Sprite& field : picture_.sprites) {
@@ -276,6 +290,21 @@ class PictureNarrator {
     if (is_timeline()) return say(tr("alt.timeline.values", words[0], joined(resource.words_from(1), tr("alt.then"))));
     const std::string details = listed(resource.words_from(2));
     say(tr("alt.resource", words[0], details.empty() ? words[1] : tr("common.with_note", words[1], details)));
+  }
+
+  /// A comparison is two tokens and the sign between them.
+  void add_fence(const NamedSprite& fence) {
+    if (count_badges(*fence.sprite) == 2) {
+      say(tr("alt.fence.compares", fence.words[0], fence.words[1], fence.words[2]));
+    } else if (!fence.words.empty()) {
+      say(tr("alt.fence", listed(fence.words)));
+    }
+  }
+
+  /// Its first shape marks an overlap, if there is one.
+  void add_history(const NamedSprite& strip) {
+    const bool has_overlap = std::holds_alternative<scene::Box>(strip.sprite->shapes.front());
+    say(tr(has_overlap ? i18n::Key("alt.history.overlap") : i18n::Key("alt.history")));
   }
 
   void add_write(const NamedSprite& write) { say(tr("alt.write", listed(write.words))); }

@@ -19,6 +19,9 @@ Labels labels_of(const views::Picture& picture, const scene::TextMeasure& measur
       const scene::Rect rect = views::ink_rect(*text, measure);
       labels.smallest_px = taken.empty() ? text->size.px : std::min(labels.smallest_px, text->size.px);
       labels.texts.push_back(whole);
+      const bool is_badge =
+          text->ink.role == scene::Role::kOnIdentity && scene::stands_for(sprite.id, scene::ThingKind::kZnode);
+      if (!is_badge && !scene::stands_for(sprite.id, scene::ThingKind::kHistory)) ++labels.count;
       const bool is_inside =
           rect.x >= -1 && rect.y >= -1 && rect.right() <= picture.size.w + 1 && rect.bottom() <= picture.size.h + 1;
       if (!text->whole.empty() || !is_inside) labels.clipped.push_back(whole);

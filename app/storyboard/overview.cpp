@@ -12,6 +12,7 @@
 #include "storyboard/fit.h"
 #include "storyboard/labels.h"
 #include "storyboard/shown.h"
+#include "trace/damage.h"
 #include "trace/summary/harms.h"
 
 namespace lockstep::storyboard {
@@ -154,8 +155,10 @@ class OverviewMaker {
   /// The requests on their way to the resource, and in the remaining rows its latest writes.
   void add_writes() {
     constexpr int64_t kRows = 3;
-    constexpr int64_t kSteadyRows = 2;
-    int64_t free_rows = is_steady_ ? kSteadyRows : kRows;
+    // A harmful write is shown with the one that it has overwritten.
+    const trace::LedgerRow* last = trace::find(snapshot_.ledger, std::to_string(snapshot_.ledger.size()));
+    const int64_t steady_rows = last != nullptr && trace::damage_by(run_, *last) ? 2 : 1;
+    int64_t free_rows = is_steady_ ? steady_rows : kRows;
     for (const auto& [number, message] : snapshot_.messages) {
       if (!message.link.ends_with(">" + played_.resource.id)) continue;
       const trace::LinkRow* link = trace::find(snapshot_.links, message.link);
@@ -253,6 +256,8 @@ views::VisibleItems steady_overview_of(const views::Moment& moment, i18n::Langua
   constexpr float kMarginsEm = 2;
   views::VisibleItems shown = OverviewMaker(moment, true).make(language, nullptr);
   shown.is_steady = true;
+  shown.time_flows = true;
+  shown.has_history = shown.view != views::Kind::kTree && !shown.has_lock_grid && shown.has_any("/clients/", "/node");
   const float clients_em = kClientEm * static_cast<float>(shown.cast.size());
   const float servers_em = kServerEm * static_cast<float>(shown.servers);
   shown.least_em = kMarginsEm + views::kDatabaseEm + std::max(clients_em, servers_em);

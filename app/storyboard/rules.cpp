@@ -93,7 +93,7 @@ class PictureCheck {
   /// A picture as the window shows it, with its texts.
   struct CheckedPicture {
     views::Picture picture;
-    std::vector<std::string> labels;
+    Labels labels;
   };
 
   template <class... Arguments>
@@ -123,13 +123,13 @@ class PictureCheck {
     for (const Figure& figure : described.figures) {
       for (const SliderPosition& sample : slider_samples(figure, board_.language())) check_labels(sample.still, room_);
     }
-    if (!board_.script().stops[stop].narrates) return labels.size();
+    if (!board_.script().stops[stop].narrates) return labels.count;
     check_drawn(still.shown, picture);
     check_names(stop, picture);
     check_numbers(stop, picture);
     if (beat.predict) check_question(stop, *beat.predict, picture);
     if (described.turn != nullptr) check_turn(stop, *described.turn);
-    return labels.size();
+    return labels.count;
   }
 
   CheckedPicture check_labels(const StopPicture& still, const Room& room, float px_min = kStopTextPxMin) {
@@ -142,8 +142,8 @@ class PictureCheck {
       check_crowding(labels_of(still.draw(plain_look(still.shown, room)), measure_));
       complain("error.picture.small", static_cast<int>(labels.smallest_px), static_cast<int>(px_min));
     }
-    if (labels.texts.size() > kLabelsMax) complain("error.picture.labels", labels.texts.size(), kLabelsMax);
-    return {std::move(picture), std::move(labels.texts)};
+    if (labels.count > kLabelsMax) complain("error.picture.labels", labels.count, kLabelsMax);
+    return {std::move(picture), std::move(labels)};
   }
 
   void check_crowding(const Labels& labels) {
@@ -269,7 +269,7 @@ class PictureCheck {
       const views::VisibleItems& shown = still.shown;
       const auto [picture, labels] = check_labels(still, room, kSideTextPxMin);
       check_drawn(shown, picture);
-      texts.push_back(labels);
+      texts.push_back(labels.texts);
       std::erase(texts.back(), shown.damage);
       std::erase(texts.back(), shown.benefit);
       const course::ScriptSide& moment = board_.script().comparison[index];

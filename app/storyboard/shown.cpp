@@ -55,6 +55,24 @@ void keep_repeated_notes(const script::Direction& direction, const script::Direc
   }
 }
 
+/// Whether the run has a pause or a late write, or a fault under which a shown session runs down.
+bool is_about_timing(const scenario::Scenario& played, const views::VisibleItems& whole) {
+  using scenario::Action;
+  const auto contends = [](const scenario::ClientSpec& client) { return scenario::contends(client); };
+  if (!std::all_of(played.clients.begin(), played.clients.end(), contends)) return false;
+  if (whole.has("/servers") && !scenario::uses_redis(played)) return false;  // It is about the ensemble.
+  for (const scenario::Step& step : played.steps) {
+    for (const scenario::Intervention& fault : step.actions) {
+      const bool is_late_write = fault.action == Action::kHold && fault.target.ends_with(">" + played.resource.id);
+      const bool silences =
+          fault.action == Action::kCrash || fault.action == Action::kCut || fault.action == Action::kPartition;
+      if (silences && whole.has_any("/sessions/")) return true;
+      if ((fault.action == Action::kPause || is_late_write) && whole.has_any("/resources/")) return true;
+    }
+  }
+  return false;
+}
+
 int64_t count_in(const trace::Trace& run, const std::string& pointer) {
   const scenario::Value value = trace::value_at(run.last(), run.lock_path(), pointer);
   return std::holds_alternative<int64_t>(value) ? std::get<int64_t>(value) : 0;
@@ -126,12 +144,19 @@ views::VisibleItems shown_in(const scenario::Scenario& played, const course::Les
   for (const course::Beat& step : lesson.route.segments[segment].steps) {
     if (!step.direction) continue;
     const bool is_this_step = *step.direction == direction;
-    if (is_this_step && step.predict) shown.asks = true;
+    if (is_this_step && step.predict) {
+      shown.asks = true;
+      shown.withheld = direction.gives_away;
+      shown.withheld.push_back(step.predict->at);
+    }
     if (is_this_step && before != nullptr) keep_repeated_notes(direction, *before, shown);
     before = &*step.direction;
     for (const std::string& pointer : pointers_of(*step.direction)) whole.pointers.push_back(pointer);
   }
   assign_places(shown, whole, played);
+  // An option's own faults do not count, or the stage would move when it is played.
+  const scenario::Scenario& scripted = course::scenario_of(lesson, lesson.route.segments[segment].variant);
+  shown.has_history = is_about_timing(scripted, whole) && !shown.has_lock_grid;
   return shown;
 }
 
@@ -214,6 +239,7 @@ views::Picture experiment_picture(const script::Experiment& experiment, int64_t 
   if (shown.view == views::Kind::kTimeline && !trial.shown_at) end.time_us = view.end_us;
   views::VisibleItems varied = shown;  // A slider may change who takes part.
   varied.cast.clear();
+  varied.has_history = false;
   varied.harms = !undeclared.empty() || (trial.outcome && vary.outcomes[*trial.outcome].harms);
   assign_places(varied, shown, run.header().scenario);
   const auto draw = [&](const views::Look& how) {

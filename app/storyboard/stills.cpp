@@ -46,7 +46,10 @@ StopPicture automatic_still(const trace::Trace& run, int64_t position, i18n::Lan
   const scene::HiddenParts hidden = scene::hidden_parts(step.stage_hide);
   std::erase_if(shown.pointers, [&](const std::string& pointer) { return is_hidden_part(pointer, hidden); });
   if (hidden.database) shown.damage.clear();
+  if (hidden.watches) shown.withheld.emplace_back("/watches");
+  if (hidden.sessions) shown.withheld.emplace_back("/sessions/");
   if (step.direction && is_labelled_at(step, run, position)) {
+    shown.withheld = step.direction->gives_away;
     for (const std::string& part : step.direction->gives_away)
       std::erase_if(shown.pointers,
                     [&](const std::string& pointer) { return pointer.find(part) != std::string::npos; });

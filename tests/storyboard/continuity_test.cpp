@@ -58,6 +58,29 @@ void check_lines_avoid(const views::Picture& picture, const views::Sprite& owner
   }
 }
 
+void check_buttons(const views::Picture& picture) {
+  const views::Sprite* frame = picture.find("band/zookeeper");
+  if (frame == nullptr || frame->shapes.empty()) return;
+  for (const views::Sprite& button : picture.sprites) {
+    if (!button.id.starts_with("turn/") || !views::intersects(button.rect, frame->rect)) continue;
+    INFO(button.id);
+    CHECK(frame->rect.contains({button.rect.x, button.rect.y}));
+    CHECK(frame->rect.contains({button.rect.right(), button.rect.bottom()}));
+  }
+}
+
+/// Each waiter's watch is drawn or marked, if its node and the watched one are in the picture.
+void check_watches(const views::Picture& picture, const trace::Snapshot& now) {
+  for (const auto& [id, watch] : now.watches) {
+    const std::string client = now.sessions.at(watch.session).client;
+    const trace::ClientRow& row = now.clients.at(client);
+    if (row.belief != trace::Belief::kWaiting || picture.find("znode/" + watch.path) == nullptr) continue;
+    if (picture.find("znode/" + row.node) == nullptr) continue;
+    INFO(client);
+    CHECK((picture.find("band/watch/" + client) != nullptr || picture.find("band/hidden watch/" + client) != nullptr));
+  }
+}
+
 void check_lines(const views::Picture& picture, const scene::TextMeasure& measure) {
   for (const views::Sprite& owner : picture.sprites) {
     if (owner.is_solid()) check_lines_avoid(picture, owner, owner.rect.inset(1));
@@ -88,13 +111,22 @@ TEST_CASE("no line passes behind a label", "[continuity]") {
   });
 }
 
-TEST_CASE("a caption appears once its messages have arrived", "[continuity]") {
+TEST_CASE("no button lies across a border, and no watch is missing between two shown nodes", "[continuity]") {
   for_each_course_stop([](const Staged& staged, size_t stop) {
-    const std::vector<motion::Shot> shots = staged.board.motion(stop).shots;
+    const views::Picture picture = staged.board.picture(stop, staged.look, true);
+    check_buttons(picture);
+    if (picture.find("slider/1") == nullptr)
+      check_watches(picture, staged.board.run(stop).snapshot(staged.script.stops[stop].at));
+  });
+}
+
+TEST_CASE("a caption describes the message that is moving, and gives its result once it has arrived", "[continuity]") {
+  for_each_course_stop([](const Staged& staged, size_t stop) {
     for_each_flight(staged, stop, [&](const motion::Shot& shot, const auto& leaving, const auto& arrived) {
-      const auto says_same = [&](const motion::Shot& other) { return other.caption == shot.caption; };
-      if (std::count_if(shots.begin(), shots.end(), says_same) == 1)
-        CHECK(scene::text_in(views::flatten(leaving), "caption") != shot.caption);
+      const std::string caption = scene::text_in(views::flatten(leaving), "caption");
+      CHECK(caption == shot.flying_caption);
+      for (const char* result : {"accepts", "rejects", "holds the lock", "creates", "deletes", "fails"})
+        CHECK_THAT(caption, !Catch::Contains(result));
       CHECK(scene::text_in(views::flatten(arrived), "caption") == shot.caption);
     });
   });

@@ -58,7 +58,7 @@ void check_overview(const trace::Trace& run, int64_t from, int64_t to, const cou
     CHECK(labels.clipped.empty());
     CHECK(labels.overlapping.empty());
     CHECK(labels.smallest_px >= 16);
-    CHECK(labels.texts.size() <= 40);
+    CHECK(labels.count <= 40);
   }
 }
 

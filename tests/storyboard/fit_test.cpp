@@ -102,7 +102,8 @@ TEST_CASE("the fitting functions of 0.3.0 still work") {
 
 TEST_CASE("squeezing keeps the sprites, their columns and the size of buttons") {
   const Staged staged(lesson_json("L18-gc-pause"));
-  const views::Picture whole = figure_to_fit(staged, "database-checks").still().draw(staged.look);
+  views::Picture whole = figure_to_fit(staged, "database-checks").still().draw(staged.look);
+  std::erase_if(whole.sprites, [](const views::Sprite& one) { return one.id == "band/history"; });
   const views::Picture low = views::squeezed(whole, 0, staged.look.px, staged.measure);
   CHECK(low.size.h < 0.6F * whole.size.h);
   REQUIRE(low.sprites.size() == whole.sprites.size());

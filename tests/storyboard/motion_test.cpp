@@ -51,12 +51,14 @@ TEST_CASE("a silent session's timer runs down evenly") {
   const motion::Motion motion = staged.board.motion(stop);
   REQUIRE(motion.shots[1].counts_down);
   const motion::Player player = player_of(staged, stop);
-  const auto width_at = [&](double share) {
+  // The timer's arc has segments of equal length.
+  const auto length_at = [&](double share) {
     const views::Picture picture = player.at(motion.shots[0].ms + share * motion.shots[1].ms);
-    return std::get<scene::Box>(picture.find("session/A#1")->shapes[1]).rect.w;
+    const std::vector<scene::Point>& arc = std::get<scene::Path>(picture.find("session/A#1")->shapes[1]).points;
+    return std::hypot(arc[1].x - arc[0].x, arc[1].y - arc[0].y) * static_cast<float>(arc.size() - 1);
   };
-  CHECK(width_at(0.1) > width_at(0.5) + 20);
-  CHECK(std::abs(width_at(0.1) + width_at(0.9) - 2 * width_at(0.5)) < 1);
+  CHECK(length_at(0.1) > length_at(0.5) + 20);
+  CHECK(std::abs(length_at(0.1) + length_at(0.9) - 2 * length_at(0.5)) < 1);
 }
 
 TEST_CASE("between two pictures, things move or fade") {

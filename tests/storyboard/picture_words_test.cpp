@@ -38,7 +38,8 @@ std::string lesson_labels(const char* id) {
 
 TEST_CASE("a forced verdict is the user's, and not the rule's") {
   const std::string labels = lesson_labels("L18");
-  for (const char* words : {"|you accepted it|", "|you rejected it|", "You accept A's write", "You reject B's write"})
+  for (const char* words :
+       {"|A: you accepted it|", "|B: you rejected it|", "You accept A's write", "You reject B's write"})
     CHECK_THAT(labels, Catch::Contains(words));
   CHECK_THAT(labels, !Catch::Contains("force"));
 }

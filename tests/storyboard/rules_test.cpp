@@ -68,9 +68,10 @@ TEST_CASE("the lessons of the 30-minute path keep every picture rule and have at
 TEST_CASE("rule 1: everything that a step shows is drawn, whole and large enough") {
   CHECK_THAT(faults_with("start", "/show/-", "/ledger/1"), Contains("/ledger/1 cannot be drawn"));
   CHECK_THAT(faults_with("update-lost", "/damage", both(std::string(200, 'x'))), Contains("does not fit"));
-  CHECK_THAT(faults_with("first-write", "/turn/act/1/label",
-                         both("Pause B, although it is only waiting for the lock and nothing else")),
-             Contains("overlaps"));
+  json crowded = lesson_json("L18-gc-pause");
+  for (json& option : step_in(crowded, "first-write")["turn"]["act"])
+    option["label"] = both("Pause this client, although nothing else is going on at all at this moment");
+  CHECK_THAT(faults_of(crowded), Contains("overlaps"));
   json lesson = lesson_json("L08-herd");
   lesson["scenario"]["clients"].push_back({{"ids", {{"prefix", "E"}, {"count", 8}}}, {"start_ms", 60'000}});
   CHECK_THAT(faults_of(lesson), Contains("px high at 1366x768"));

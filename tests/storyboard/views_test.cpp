@@ -88,8 +88,8 @@ TEST_CASE("a token is shown with the czxid that it comes from") {
 
 TEST_CASE("the database says whether it checks tokens") {
   const Staged staged(lesson_json("L18-gc-pause"));
-  CHECK_THAT(words_of(picture_at(staged, "stock-wrong-again"), "resource/db"), Catch::Contains("no token check"));
-  CHECK_THAT(words_of(picture_at(staged, "write-rejected"), "resource/db"), Catch::Contains("rejects lower tokens"));
+  CHECK_THAT(words_of(picture_at(staged, "stock-wrong-again"), "band/fence"), Catch::Contains("no token check"));
+  CHECK(words_of(picture_at(staged, "write-rejected"), "band/fence") == "6 < 8 this write highest");
 }
 
 TEST_CASE("what a fix achieves appears at its stop, and not before the motion has shown it") {

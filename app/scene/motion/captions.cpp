@@ -141,4 +141,29 @@ std::string caption_of(const KeyEvent& key, const views::VisibleItems& shown, i1
   return language == i18n::Language::kZh ? without_inner_spaces(caption) : caption;
 }
 
+std::string flying_caption(const KeyEvent& key, const views::VisibleItems& shown, i18n::Language language) {
+  const trace::Event& event = key.events.back();
+  KeyEvent request = {key.what, key.events, key.clients, "motion.send_request"};
+  switch (key.what) {
+    case Happening::kList:
+    case Happening::kHeartbeat:
+    case Happening::kDetail:
+    case Happening::kRead:
+    case Happening::kNotify:
+    case Happening::kSend: return caption_of(key, shown, language);
+    case Happening::kServer: return i18n::tr(language, "motion.send_request", event.data.peer);
+    case Happening::kWatch: request.words = "motion.asks.watch"; break;
+    case Happening::kDelete: request.words = "motion.asks.delete"; break;
+    case Happening::kCreate:
+      if (event.kind == trace::EventKind::kCommitted) request.words = "motion.asks.create";
+      break;
+    case Happening::kWrite:
+      if (event.kind != trace::EventKind::kResourceRead) request.words = "motion.asks.write";
+      break;
+    default: break;
+  }
+  // Their number could answer the question of how many will be woken.
+  return key.clients.size() > kNamedClientsMax ? "" : caption_of(request, shown, language);
+}
+
 }  // namespace lockstep::motion

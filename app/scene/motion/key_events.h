@@ -75,5 +75,7 @@ std::string waiters_caption(const trace::Trace& run, const views::VisibleItems& 
                             i18n::Language language);
 using trace::client_names;
 std::string caption_of(const KeyEvent& key, const views::VisibleItems& shown, i18n::Language language);
+/// While its messages are on their way.
+std::string flying_caption(const KeyEvent& key, const views::VisibleItems& shown, i18n::Language language);
 
 }  // namespace lockstep::motion

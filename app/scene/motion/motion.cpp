@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "i18n/messages.h"
+#include "scene/motion/ensemble_messages.h"
 #include "scene/motion/key_events.h"
 #include "scene/thing.h"
 #include "scene/views/database.h"
@@ -50,8 +51,10 @@ class Director {
   Flight flight_of(Happening what, const trace::Event& event, const std::string& client) const {
     const std::string card = scene::region_id(scene::ThingKind::kClient, client);
     const std::string database = scene::region_id(scene::ThingKind::kResource, run_.header().scenario.resource.id);
+    const std::string node = event.data.path.empty() ? "" : scene::region_id(scene::ThingKind::kZnode, event.data.path);
     const auto request = [&](i18n::Key label) {
-      return Flight{card, views::kZooKeeperSprite, i18n::tr(language_, label), client};
+      const bool changes_node = what == Happening::kCreate || what == Happening::kDelete;
+      return Flight{card, views::kZooKeeperSprite, i18n::tr(language_, label), client, "", changes_node ? node : ""};
     };
     switch (what) {
       case Happening::kList:
@@ -65,7 +68,7 @@ class Director {
       case Happening::kWatch: return request("picture.watch");
       case Happening::kDelete: return request("motion.message.delete");
       case Happening::kNotify:
-        return {views::kZooKeeperSprite, card, i18n::tr(language_, "motion.message.notification"), client};
+        return {views::kZooKeeperSprite, card, i18n::tr(language_, "motion.message.notification"), client, "", node};
       case Happening::kRead:
         return {card, database, i18n::tr(language_, "motion.message.read"), client,
                 reads_token(event, shown_) ? i18n::tr(language_, "picture.token", event.data.token)
@@ -101,8 +104,11 @@ class Director {
             std::any_of(messages.begin(), messages.end(), [&](const auto& entry) {
               return views::is_write(entry.second.what) && entry.second.link == client + ">" + event.lane;
             });
-        return {waits ? views::kWriteSprite : card, database,
-                views::write_words(run_, shown_, client, event.data, language_), client};
+        return {.from = waits ? views::kWriteSprite : card,
+                .to = database,
+                .label = views::write_words(run_, shown_, client, event.data, language_),
+                .client = client,
+                .bounces = event.kind == trace::EventKind::kWriteRefused};
       }
       default: return {};
     }
@@ -130,6 +136,18 @@ class Director {
       row->line = run_.snapshot(request.index).clients.at(client).line;
   }
 
+  /// The votes or acknowledgements that have led to the key event, after the client's request.
+  void add_ensemble_messages(Shot& shot, const KeyEvent& key) const {
+    if (!shown_.has("/servers")) return;
+    const EnsembleMessages messages = ensemble_messages(run_, key, language_);
+    const bool follows = !shot.flights.empty();
+    for (Flight flight : messages.flights) {
+      flight.follows = follows;
+      shot.flights.push_back(std::move(flight));
+    }
+    if (!follows && !messages.flights.empty()) shot.flying_caption = messages.caption;
+  }
+
   void add_key_event(const std::vector<KeyEvent>& keys, size_t index) {
     const KeyEvent& key = keys[index];
     const int64_t position = key.events.back().index;
@@ -139,7 +157,11 @@ class Director {
       if (scene::stands_for(flight.from, scene::ThingKind::kClient)) reach_line_first(key.clients[i], key.events[i]);
       if (!flight.from.empty()) shot.flights.push_back(std::move(flight));
     }
-    if (!shot.flights.empty()) shot.ms = shot.flights.front().reply.empty() ? 1400 : 1800;
+    if (!shot.flights.empty()) shot.flying_caption = flying_caption(key, shown_, language_);
+    add_ensemble_messages(shot, key);
+    // A write goes around the lock service, and a notification along its watch.
+    const bool is_far = key.what == Happening::kWrite || key.what == Happening::kNotify;
+    if (!shot.flights.empty()) shot.ms = shot.flights.front().reply.empty() && !is_far ? 1400 : 1800;
     if (key.what == Happening::kSilence) {
       shot.after.time_us = key.events.back().time_us;
       shot.counts_down = true;
@@ -159,6 +181,7 @@ class Director {
       shots_.push_back({happened.index, run_.snapshot(happened.index), 900,
                         i18n::tr(language_, shown_.has_lock_grid ? "motion.hand_offs_each" : "motion.hand_offs"),
                         std::exchange(flights, {}), false, shots_.size() > 1});
+      shots_.back().flying_caption = shots_.back().caption;
     }
   }
 

@@ -21,6 +21,9 @@ struct Flight {
   std::string label;
   std::string client;
   std::string reply = {};  ///< if set, the message returns with this label
+  std::string node = {};   ///< the sprite of the znode at which it ends, or whose watch it comes from
+  bool bounces = false;    ///< off the database's gate
+  bool follows = false;    ///< it leaves once the other messages of its shot have arrived
 };
 
 /// Its messages fly first, and then the picture turns into that of `after`.
@@ -30,8 +33,9 @@ struct Shot {
   int32_t ms = kFadeMs;
   std::string caption = {};  ///< empty: set-up or idle time
   std::vector<Flight> flights = {};
-  bool counts_down = false;  ///< time passes evenly instead
-  bool continues = false;    ///< belongs to the key event of the shot before
+  bool counts_down = false;         ///< time passes evenly instead
+  bool continues = false;           ///< belongs to the key event of the shot before
+  std::string flying_caption = {};  ///< while its messages fly; it gives no result
 
   /// The share of `ms` after which its messages have arrived.
   float arrival_share() const { return flights.empty() ? 0 : 0.55F; }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "scene/motion/flight_ways.h"
 #include "scene/thing.h"
 #include "scene/views/database.h"
 #include "scene/views/parts.h"
@@ -10,30 +11,7 @@
 namespace lockstep::motion {
 namespace {
 
-/// The point of `rect` that is nearest to `to`.
-scene::Point nearest_point(const scene::Rect& rect, scene::Point to) {
-  return {std::clamp(to.x, rect.x, rect.right()), std::clamp(to.y, rect.y, rect.bottom())};
-}
-
-/// Where a message leaves or reaches `own`, on its way to or from `other`.
-scene::Point port_of(const views::Sprite& own, const views::Sprite& other) {
-  if (own.id == views::kZooKeeperSprite) return nearest_point(own.rect, other.rect.center());
-  const scene::Point center = own.rect.center();
-  if (other.rect.y >= own.rect.bottom()) return {center.x, own.rect.bottom()};
-  return other.rect.bottom() <= own.rect.y ? scene::Point{center.x, own.rect.y}
-                                           : nearest_point(own.rect, other.rect.center());
-}
-
 float part_between(float share, float from, float to) { return std::clamp((share - from) / (to - from), 0.0F, 1.0F); }
-
-/// The sprite of the flight's write, if that is waiting in front of the database already.
-const views::Sprite* waiting_write(const views::Picture& picture, const Flight& flight) {
-  if (!scene::stands_for(flight.to, scene::ThingKind::kResource) || !flight.reply.empty()) return nullptr;
-  const auto found = std::find_if(picture.sprites.begin(), picture.sprites.end(), [&](const views::Sprite& one) {
-    return one.id.starts_with(views::kWriteSprite) && one.pointers.front().starts_with("/links/" + flight.client + ">");
-  });
-  return found == picture.sprites.end() ? nullptr : &*found;
-}
 
 /// A step cannot name a node, watch or write in flight that is gone at its stop, but each must be seen to go.
 void show_until_gone(views::VisibleItems& shown, const trace::Snapshot& start, const trace::Snapshot& end,
@@ -59,6 +37,40 @@ void show_until_gone(views::VisibleItems& shown, const trace::Snapshot& start, c
     if (views::is_write(message.what) && end.messages.count(number) == 0)
       shown.pointers.push_back("/links/" + message.link);
   }
+}
+
+/// In the row in which `after` has its caption.
+void replace_caption(views::Sheet& sheet, const views::Picture& after, const std::string& text) {
+  const std::string id = scene::region_id(scene::ThingKind::kCaption);
+  std::erase_if(sheet.picture.sprites, [&](const views::Sprite& one) { return one.id == id; });
+  const views::Sprite* next = after.find(id);
+  if (next != nullptr) sheet.footer_bottom_em = (next->rect.y - sheet.y(0)) / sheet.u - 0.1F;
+  sheet.caption(text);
+}
+
+/// At `share` of its time. `count` messages fly together.
+void add_message(views::Sheet& sheet, const Flight& flight, const std::vector<scene::Point>& way, float share,
+                 std::ptrdiff_t count) {
+  constexpr std::ptrdiff_t kLabelledMax = 3;
+  if (way.empty()) return;
+  const bool returns = !flight.reply.empty() && share > 0.5F;
+  scene::Point at = point_on(way, eased(flight.reply.empty() ? share : returns ? 2 - 2 * share : 2 * share));
+  at.y = std::max(at.y, 0.85F * sheet.u);
+  const scene::Ink hue = flight.client.empty() ? views::ink_of(scene::Role::kAccent)
+                                               : scene::Ink{scene::Role::kIdentity, sheet.identity(flight.client)};
+  const float radius = 0.5F * sheet.u;
+  const std::string& label = returns ? flight.reply : flight.label;
+  const views::Sprite* listing = sheet.picture.find(scene::region_id(scene::ThingKind::kCodePanel));
+  const float wide = sheet.width(label, sheet.small) + sheet.u;
+  const bool covers_code =
+      listing != nullptr && views::intersects(listing->rect, {at.x - wide / 2, at.y - radius, wide, 2 * radius});
+  std::string name = scene::stands_for(flight.to, scene::ThingKind::kServer) ? flight.to : flight.client;
+  if (flight.client.empty()) name += "/" + flight.from;
+  sheet.add(scene::region_id(scene::ThingKind::kMessage, name), {at.x - radius, at.y - radius, 2 * radius, 2 * radius},
+            {}, [&](scene::Canvas& canvas) {
+              if (count > kLabelledMax || (covers_code && sheet.look.on_phone())) return canvas.circle(at, radius, hue);
+              views::draw_pill(sheet, canvas, at, label, hue);
+            });
 }
 
 }  // namespace
@@ -100,44 +112,31 @@ views::Picture Player::countdown(size_t shot, float share) const {
   const int64_t position = std::clamp(run_->index_at(time_us), before.position, now.position);
   trace::Snapshot snapshot = run_->snapshot(position);
   snapshot.time_us = time_us;
-  return views::compose({*run_, position, snapshot}, passing_, look_, now.caption);
+  views::VisibleItems flowing = passing_;
+  flowing.time_flows = true;
+  return views::compose({*run_, position, snapshot}, flowing, look_, now.caption);
 }
 
 views::Picture Player::with_flights(size_t shot, float share) const {
-  constexpr size_t kLabelledMax = 3;
   const Shot& now = motion_.shots[shot];
-  const views::Picture& before = picture_after(shot - 1);
   const views::Picture& after = picture_after(shot);
   const views::Moment moment = {*run_, now.position, now.after};
   views::Sheet sheet(moment, passing_, look_);
-  sheet.picture = before;
-  const auto sprite = [&](const std::string& id) {
-    return before.find(id) != nullptr ? before.find(id) : after.find(id);
-  };
+  sheet.picture = picture_after(shot - 1);
+  replace_caption(sheet, after, now.flying_caption);
+  const auto followers =
+      std::count_if(now.flights.begin(), now.flights.end(), [](const Flight& one) { return one.follows; });
+  const bool is_second_half = followers > 0 && share > 0.5F;
+  const auto flying = is_second_half ? followers : std::ssize(now.flights) - followers;
+  if (followers > 0) share = is_second_half ? 2 * share - 1 : 2 * share;
   for (const Flight& flight : now.flights) {
-    const views::Sprite* waiting = waiting_write(before, flight);
-    const views::Sprite* from = waiting != nullptr ? waiting : sprite(flight.from);
-    const views::Sprite* to = sprite(flight.to);
-    if (from == nullptr || to == nullptr) continue;
-    const bool returns = !flight.reply.empty() && share > 0.5F;
-    const float way = eased(flight.reply.empty() ? share : returns ? 2 - 2 * share : 2 * share);
-    const scene::Point start = port_of(*from, *to);
-    const scene::Point end = waiting != nullptr ? to->rect.center() : port_of(*to, *from);
-    const scene::Point at = {start.x + (end.x - start.x) * way, start.y + (end.y - start.y) * way};
-    const scene::Ink hue = {scene::Role::kIdentity, sheet.identity(flight.client)};
-    const float radius = 0.5F * sheet.u;
-    const std::string& label = returns ? flight.reply : flight.label;
-    const views::Sprite* listing = before.find(scene::region_id(scene::ThingKind::kCodePanel));
-    const float wide = sheet.width(label, sheet.small) + sheet.u;
-    const bool covers_code =
-        listing != nullptr && views::intersects(listing->rect, {at.x - wide / 2, at.y - radius, wide, 2 * radius});
-    sheet.add(scene::region_id(scene::ThingKind::kMessage,
-                               scene::stands_for(flight.to, scene::ThingKind::kServer) ? flight.to : flight.client),
-              {at.x - radius, at.y - radius, 2 * radius, 2 * radius}, {}, [&](scene::Canvas& canvas) {
-                if (now.flights.size() > kLabelledMax || (covers_code && look_.on_phone()))
-                  return canvas.circle(at, radius, hue);
-                views::draw_pill(sheet, canvas, at, label, hue);
-              });
+    if (flight.follows == is_second_half) add_message(sheet, flight, way_of(flight, sheet, after), share, flying);
+  }
+  // A watch that has fired becomes its notification.
+  for (const Flight& flight : now.flights) {
+    const std::string watch = scene::region_id(scene::ThingKind::kWatch, flight.client);
+    if (flight.from == views::kZooKeeperSprite && share > 0.5F)
+      std::erase_if(sheet.picture.sprites, [&](const views::Sprite& one) { return one.id == watch; });
   }
   return std::move(sheet.picture);
 }

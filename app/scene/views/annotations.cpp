@@ -2,10 +2,12 @@
 
 #include <algorithm>
 #include <cmath>
+#include <optional>
 #include <utility>
 #include <variant>
 
 #include "scene/line_breaks.h"
+#include "scene/views/connections.h"
 #include "scene/views/parts.h"
 #include "scene/views/routing.h"
 #include "trace/conditions.h"
@@ -36,12 +38,21 @@ bool has_line_through(const Sheet& sheet, const Sprite& sprite, const scene::Rec
          std::none_of(sheet.connectors.begin(), sheet.connectors.end(), is_own);
 }
 
+bool crosses_border(const scene::Rect& rect, const scene::Rect& frame) {
+  const bool is_inside = frame.contains({rect.x, rect.y}) && frame.contains({rect.right(), rect.bottom()});
+  return intersects(rect, frame) && !is_inside;
+}
+
 /// Whether a plate there would cover no text, line, card or other plate.
-bool is_vacant(const Sheet& sheet, const scene::Rect& rect) {
+bool is_vacant(const Sheet& sheet, const scene::Rect& rect, bool may_cover_connections = false) {
   if (rect.y < sheet.y(-0.1F) || rect.bottom() > sheet.y(kFooterEm + 1.9F)) return false;
   return std::none_of(sheet.picture.sprites.begin(), sheet.picture.sprites.end(), [&](const Sprite& sprite) {
-    if (has_line_through(sheet, sprite, rect)) return true;
+    const bool may_cover =
+        may_cover_connections && stands_for(sprite.id, ThingKind::kLinkBand) && sprite.shapes.size() == 1;
+    if (!may_cover && has_line_through(sheet, sprite, rect)) return true;
     if (sprite.is_solid()) return intersects(rect, sprite.rect);
+    if (sprite.id == kZooKeeperSprite && !sprite.shapes.empty() && crosses_border(rect, sprite.rect)) return true;
+    if (stands_for(sprite.id, ThingKind::kSession) && intersects(rect, sprite.rect)) return true;
     return std::any_of(sprite.shapes.begin(), sprite.shapes.end(), [&](const scene::Shape& shape) {
       const auto* text = std::get_if<scene::Text>(&shape);
       return text != nullptr && intersects(rect, ink_rect(*text, *sheet.look.measure));
@@ -69,6 +80,34 @@ scene::Rect nearest_vacant(const Sheet& sheet, const scene::Rect& wanted) {
   return best;
 }
 
+/// Between a client's card and its session, at the right of its connection, or else on it.
+std::optional<scene::Rect> place_beside_connection(const Sheet& sheet, const Sprite& owner, scene::Size size) {
+  constexpr int kSteps = 30;
+  const float u = sheet.u;
+  const scene::Thing thing = scene::thing_of(owner.id);
+  const bool is_own = thing.kind == ThingKind::kClient || thing.kind == ThingKind::kClientChip ||
+                      thing.kind == ThingKind::kLinkBand || thing.kind == ThingKind::kSession;
+  const std::string client = thing.id.substr(0, thing.id.find_first_of(">#"));
+  const Sprite* line = is_own ? connection_of(sheet.picture, client) : nullptr;
+  const Sprite* card = sheet.picture.find(region_id(ThingKind::kClient, client));
+  if (line == nullptr || card == nullptr || sheet.shown.view != Kind::kStage) return std::nullopt;
+  const float left = line->rect.center().x + 0.6F * u;
+  for (int step = 0; step < kSteps; ++step) {
+    const float y = card->rect.bottom() + (0.4F + 0.15F * static_cast<float>(step)) * u;
+    for (const float x : {std::max(left, card->rect.center().x - size.w / 2), left, card->rect.right() - size.w}) {
+      const scene::Rect rect = {x, y, size.w, size.h};
+      const bool fits = x >= left && rect.right() <= sheet.look.size.w && rect.bottom() <= line->rect.bottom() + u;
+      if (fits && is_vacant(sheet, rect.inset(-0.12F * u))) return rect;
+    }
+  }
+  const float x = std::max(0.3F * u, std::min(card->rect.x, sheet.look.size.w - size.w - 0.3F * u));
+  for (int step = 0; step < kSteps; ++step) {
+    const scene::Rect rect = {x, card->rect.bottom() + (0.4F + 0.15F * static_cast<float>(step)) * u, size.w, size.h};
+    if (rect.bottom() <= line->rect.bottom() && is_vacant(sheet, rect.inset(-0.12F * u), true)) return rect;
+  }
+  return std::nullopt;
+}
+
 /// The nearest vacant place in the directions that suit the view. If there is none, `check` reports the overlap.
 scene::Rect place_beside(const Sheet& sheet, const Sprite& owner, scene::Size size) {
   const float u = sheet.u;
@@ -79,6 +118,12 @@ scene::Rect place_beside(const Sheet& sheet, const Sprite& owner, scene::Size si
   const scene::Point middle = {near.center().x - size.w / 2, near.center().y - size.h / 2};
   if (!owner.pointers.empty() && owner.pointers.front().starts_with("/code/"))
     return at(near.right() - size.w, near.bottom() - (std::min(near.h, kCodeLineEm * u) + size.h) / 2);
+  if (const std::optional<scene::Rect> rect = place_beside_connection(sheet, owner, size)) return *rect;
+  // What belongs to ZooKeeper as a whole goes inside it.
+  for (int row = 0; row < 20 && owner.id == kZooKeeperSprite && sheet.shown.view == Kind::kStage; ++row) {
+    const scene::Rect rect = at(middle.x, near.y + (1.6F + 0.3F * static_cast<float>(row)) * u);
+    if (is_vacant(sheet, rect.inset(-0.15F * u))) return rect;
+  }
   for (int row = 0; row < 20 && stands_for(owner.id, ThingKind::kResource) && sheet.shown.database_is_alone; ++row) {
     const scene::Rect rect = at(near.right() + 0.6F * u, near.y + 0.4F * u * static_cast<float>(row));
     if (is_vacant(sheet, rect.inset(-0.15F * u))) return rect;
@@ -91,8 +136,13 @@ scene::Rect place_beside(const Sheet& sheet, const Sprite& owner, scene::Size si
     directions.insert(directions.begin(), above);
   if (stands_for(owner.id, ThingKind::kZnode) && sheet.shown.view == Kind::kTree)
     directions.insert(directions.begin(), right);
+  // A plate that is far from its thing would seem to belong to another.
+  const int steps =
+      stands_for(owner.id, ThingKind::kResource) || sheet.shown.view != Kind::kStage || sheet.shown.database_is_alone
+          ? 44
+          : 12;
   for (const scene::Point direction : directions) {
-    for (int gap = 0; gap < 44; ++gap) {
+    for (int gap = 0; gap < steps; ++gap) {
       const float away = 0.2F * u * static_cast<float>(gap + 2);
       const scene::Rect rect = at(middle.x + direction.x * ((near.w + size.w) / 2 + away),
                                   middle.y + direction.y * ((near.h + size.h) / 2 + away));
@@ -100,7 +150,7 @@ scene::Rect place_beside(const Sheet& sheet, const Sprite& owner, scene::Size si
     }
   }
   const scene::Rect first_choice = at(middle.x, near.bottom());
-  return sheet.look.on_phone() ? nearest_vacant(sheet, first_choice) : first_choice;
+  return nearest_vacant(sheet, first_choice);
 }
 
 void add_note(Sheet& sheet, const Note& note, const std::function<scene::Rect(scene::Size)>& place) {
@@ -114,6 +164,7 @@ void add_note(Sheet& sheet, const Note& note, const std::function<scene::Rect(sc
   float wide = 0;
   for (const std::string& line : lines) wide = std::max(wide, sheet.width(line, sheet.small));
   const scene::Rect rect = place({wide + u, 1.4F * u * static_cast<float>(lines.size())});
+  start_connections_below(sheet, rect);
   sheet.add(region_id(ThingKind::kNote, note.on + note.text), rect, std::move(pointers), [&](scene::Canvas& canvas) {
     canvas.box(rect, 0.7F * u, ink_of(scene::Role::kCard), {ink_of(scene::Role::kAccent), kOutlineEm * u});
     scene::Rect at = {rect.x, rect.y, rect.w, 1.4F * u};
@@ -237,6 +288,7 @@ void add_controls(Sheet& sheet) {
     }
     const scene::Rect rect =
         place_beside(sheet, follows ? sheet.picture.sprites.back() : *owner, {wide + 1.4F * u, high});
+    start_connections_below(sheet, rect);
     sheet.add(region_id(ThingKind::kTurnControl, std::to_string(index + 1)), rect, {}, [&](scene::Canvas& canvas) {
       canvas.box(rect, kNodeRadiusEm * u, ink_of(control.emphasized ? Role::kWarn : Role::kCard),
                  {ink_of(Role::kWarn), kStrongOutlineEm * u});

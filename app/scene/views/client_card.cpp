@@ -181,12 +181,6 @@ CardWords for_screen(CardWords words, const Look& look, float card_width) {
   return words;
 }
 
-i18n::Key stopped_word(trace::Process process) {
-  if (process == trace::Process::kPaused) return "picture.paused";
-  if (process == trace::Process::kHung) return "picture.hung";
-  return process == trace::Process::kCrashed ? "picture.crashed" : i18n::Key();
-}
-
 /// What the card's words are about: the data that a follower uses, or the next lock that a client needs.
 std::string card_subject(const Sheet& sheet, const std::string& client, const trace::ClientRow& row) {
   if (row.belief == trace::Belief::kFollowing) {
@@ -234,6 +228,12 @@ bool fits_name_row(const Sheet& sheet, const std::string& words, float room) {
 }
 
 }  // namespace
+
+i18n::Key stopped_word(trace::Process process) {
+  if (process == trace::Process::kPaused) return "picture.paused";
+  if (process == trace::Process::kHung) return "picture.hung";
+  return process == trace::Process::kCrashed ? "picture.crashed" : i18n::Key();
+}
 
 void add_card(Sheet& sheet, const std::string& client, scene::Rect rect) {
   const trace::ClientRow* row = trace::find(sheet.moment.snapshot.clients, client);

@@ -7,6 +7,7 @@
 #include "scene/stage/stage_history.h"
 #include "scene/stage/stage_queue_marks.h"
 #include "scene/views/annotations.h"
+#include "scene/views/connections.h"
 #include "scene/views/database.h"
 #include "scene/views/parts.h"
 
@@ -20,7 +21,6 @@ class ClientDetails {
   struct Line {
     std::string text;
     Role role = Role::kText;
-    float timer = -1;  ///< if not negative, a bar that is this full is drawn instead
   };
 
   ClientDetails(const Sheet& sheet, const std::string& client, const trace::ClientRow& row, float room)
@@ -208,7 +208,8 @@ class ClientDetails {
       if (std::exchange(last_fault, text) != text) add_lines(text, Role::kWarn);
     }
     if (view == Kind::kStage) return;
-    for (const QueueNode& node : view == Kind::kServers ? shown_queue(sheet_) : std::vector<QueueNode>()) {
+    const bool lists_node = view == Kind::kServers && !has_ensemble_queue(sheet_);
+    for (const QueueNode& node : lists_node ? shown_queue(sheet_) : std::vector<QueueNode>()) {
       if (node.client != client_ || node.deleted) continue;
       add(own_ + "/node",
           sheet_.say(node.is_first ? "picture.node.own_first" : "picture.node.own", abridged_name(node.path)));
@@ -218,11 +219,14 @@ class ClientDetails {
       if (session.client != client_ || !sheet_.shown.has(pointer)) continue;
       const bool is_expired = session.life == trace::SessionLife::kExpired;
       const i18n::Key ended = is_expired ? "picture.session.expired" : "picture.session.closed";
-      add(pointer, sheet_.say(session.life == trace::SessionLife::kLive ? "picture.session.alive" : ended),
-          is_expired ? Role::kDanger : Role::kText);
+      const std::string countdown = countdown_words(sheet_, session);
+      if (countdown.empty()) {
+        add(pointer, sheet_.say(session.life == trace::SessionLife::kLive ? "picture.session.alive" : ended),
+            is_expired ? Role::kDanger : Role::kText);
+      } else {
+        add(pointer, countdown, Role::kWarn);
+      }
       pointers.push_back(pointer + "/life");
-      if (view == Kind::kServers && session.life == trace::SessionLife::kLive && session.expires_us >= 0)
-        lines.push_back({"", Role::kText, time_left(session, snapshot.time_us)});
     }
   }
 
@@ -295,8 +299,10 @@ float add_chip(Sheet& sheet, const std::string& client, scene::Rect card) {
   float wide = 0;
   for (const auto& line : details.lines) wide = std::max(wide, sheet.width(line.text, sheet.small));
   wide = std::clamp(card.w + 0.5F * u, wide + 0.3F * u, wide + u);
-  const scene::Rect rect = {std::max(0.0F, std::min(card.center().x - wide / 2, sheet.look.size.w - wide)),
-                            card.bottom() + 0.4F * u, wide,
+  // On the stage, it hangs on the client's connection.
+  const bool hangs = sheet.shown.view == Kind::kStage && !sheet.shown.database_is_alone && card.w > wide;
+  const float x = hangs ? card.x : card.center().x - wide / 2;
+  const scene::Rect rect = {std::max(0.0F, std::min(x, sheet.look.size.w - wide)), card.bottom() + 0.4F * u, wide,
                             (0.4F + line_em * static_cast<float>(details.lines.size())) * u};
   sheet.add(region_id(ThingKind::kClientChip, client), rect, details.pointers, [&](scene::Canvas& canvas) {
     canvas.box(rect, kFrameRadiusEm * u, ink_of(scene::Role::kCard),
@@ -304,12 +310,6 @@ float add_chip(Sheet& sheet, const std::string& client, scene::Rect card) {
     scene::Rect at = {rect.x, rect.y + 0.2F * u, rect.w, line_em * u};
     for (const auto& line : details.lines) {
       canvas.text(at, line.text, centered(sheet.small, ink_of(line.role)));
-      if (line.timer >= 0) {
-        const scene::Rect bar = at.inset(0.35F * u);
-        canvas.box(bar, bar.h / 2, ink_of(scene::Role::kLine));
-        canvas.box({bar.x, bar.y, bar.w * line.timer, bar.h}, bar.h / 2,
-                   {scene::Role::kIdentity, sheet.identity(client)});
-      }
       at.y += at.h;
     }
   });

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "scene/views/database.h"
+#include "scene/views/fence.h"
 #include "scene/views/znodes.h"
 #include "trace/conditions.h"
 
@@ -76,12 +77,12 @@ class CodeView {
 
   /// In its column of the stage, if that leaves `needed` free at its left. Returns its left edge.
   float draw_database(Rect row, float needed) {
-    const bool has_rule = sheet_.shown.has_any("/resources/", "/rule");
-    const float wide = (has_rule ? 9.0F : 8.0F) * u_;
+    const float fence = fence_height(sheet_);
+    const float wide = (fence > 0 ? 9.0F : 8.0F) * u_;
     float x = row.right() - wide;
     if (!sheet_.look.on_phone())
       x = std::min(x, std::max(database_place(sheet_).center().x - wide / 2, row.x + needed + 0.6F * u_));
-    add_database(sheet_, {x, row.y, wide, has_rule ? 7.4F * u_ : row.h});
+    add_database(sheet_, {x, row.y, wide, row.h + std::max(0.0F, fence - 0.4F * u_)});
     return x;
   }
 
@@ -250,8 +251,7 @@ class CodeView {
           {box.x + 0.6F * u_ + pitch * static_cast<float>(index), box.y + 2.1F * u_, pitch - 1.2F * u_, 3.3F * u_});
     }
     if (nodes.empty()) add_named_znodes(sheet_, {box.x, box.y + 2 * u_, box.w, 3.6F * u_});
-    if (add_watches(sheet_, nodes, [this](const std::string& client) { return cards_[client]; }) && !nodes.empty())
-      add_watch_legend(sheet_, box, box.right());
+    add_watches(sheet_, nodes, [this](const std::string& client) { return cards_[client]; });
   }
 
   Sheet& sheet_;

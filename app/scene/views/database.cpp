@@ -3,11 +3,13 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <optional>
 #include <utility>
 #include <vector>
 
-#include "scene/judged_writes.h"
+#include "scene/views/fence.h"
 #include "scene/views/parts.h"
+#include "scene/views/writes.h"
 #include "trace/damage.h"
 #include "trace/facts.h"
 
@@ -16,185 +18,80 @@ namespace {
 
 using scene::Role;
 
-constexpr float kFullDatabaseEm = 7;  // a lower one has less padding
+/// What a database's card says.
+struct DatabaseContent {
+  std::string name;
+  std::string label;  ///< of its value
+  int64_t value = 0;
+  bool is_wrong = false;
+  std::optional<int64_t> right_value = {};
+};
+
+/// What the value would be without the harmful writes; nullopt if the judge's arithmetic cannot tell.
+std::optional<int64_t> right_value_of(const Sheet& sheet, int64_t value) {
+  const auto& ledger = sheet.moment.snapshot.ledger;
+  for (size_t number = ledger.size(); number > 0; --number) {
+    const trace::LedgerRow* row = trace::find(ledger, std::to_string(number));
+    const std::optional<trace::Harm> harm = row == nullptr ? std::nullopt : trace::damage_by(sheet.moment.run, *row);
+    if (!harm) continue;
+    const bool is_sum = scenario::spec_of(sheet.scenario(), row->client).job.sum != recipes::Sum::kNone;
+    if (!is_sum || harm->expected == harm->value) break;
+    return value + harm->expected - harm->value;  // Each later write has changed both by the same amount.
+  }
+  return std::nullopt;
+}
+
+/// In large digits. Its label is above it, or beside it if `area` is low.
+void draw_stored_value(const Sheet& sheet, scene::Canvas& canvas, scene::Rect area, const DatabaseContent& content) {
+  constexpr float kDigitsEm = 2.6F;
+  const float u = sheet.u;
+  const std::string value = std::to_string(content.value);
+  const float label_height = content.label.empty() ? 0 : sheet.line_em(1.2F) * u;
+  const float top = area.center().y - (label_height + kDigitsEm * u) / 2;
+  scene::Rect label = {area.x, top, area.w, label_height};
+  scene::Rect digits = {area.x, label.bottom(), area.w, kDigitsEm * u};
+  const float digits_width = sheet.width(value, sheet.large);
+  const std::string should = sheet.say("picture.should_be");
+  const std::string right = content.right_value ? std::to_string(*content.right_value) : "";
+  const float right_width = std::max(sheet.width(should, sheet.small), sheet.width(right, sheet.bold));
+  const bool has_right = content.right_value && digits_width + right_width + 0.7F * u <= area.w;
+  const float label_width = sheet.width(content.label, sheet.small);
+  const bool is_low = sheet.look.on_phone() || area.h < label_height + (kDigitsEm + 0.4F) * u;
+  if (has_right) {
+    digits.w = area.w - right_width - (area.w - right_width - digits_width) / 3;
+    if (label_width <= digits.w) label.w = digits.w;
+    if (is_low) digits.y = area.center().y - digits.h / 2;
+  } else if (const float gap = (area.w - label_width - digits_width) / 3; is_low && gap >= 0.2F * u) {
+    label = {area.x + gap, area.center().y - digits.h / 2, label_width, digits.h};
+    if (!content.label.empty()) digits = {label.right() + gap, label.y, digits_width, digits.h};
+  }
+  canvas.text(digits, value, centered(sheet.large, ink_of(content.is_wrong ? Role::kDanger : Role::kText)));
+  if (!has_right || !is_low) canvas.text(label, content.label, centered(sheet.small, ink_of(Role::kTextDim)));
+  if (!has_right) return;
+  const scene::Rect upper = {digits.right(), digits.y, right_width, digits.h / 2};
+  canvas.text(upper, should, centered(sheet.small, ink_of(Role::kTextDim)));
+  canvas.text({upper.x, upper.bottom(), upper.w, upper.h}, right, centered(sheet.bold));
+}
+
+/// Leaves `reserved` free at its top.
+void draw_database_card(const Sheet& sheet, scene::Canvas& canvas, scene::Rect rect, float reserved,
+                        const DatabaseContent& content) {
+  const float u = sheet.u;
+  canvas.box(rect, kFrameRadiusEm * u, ink_of(content.is_wrong ? Role::kDangerWash : Role::kPanel),
+             {ink_of(content.is_wrong ? Role::kDanger : Role::kLine), kOutlineEm * u});
+  const float inset = sheet.look.on_phone() ? 0.2F * u : 0.7F * u;
+  const scene::Rect name = {rect.x + inset, rect.bottom() - 1.7F * u, rect.w - inset, 1.6F * u};
+  const bool fits_bold = sheet.width(content.name, sheet.bold) <= name.w;
+  canvas.text(name, content.name, {fits_bold ? sheet.bold : sheet.small, ink_of(Role::kTextDim)});
+  const float top = rect.y + std::max(reserved, 0.3F * u);
+  draw_stored_value(sheet, canvas, {rect.x, top, rect.w, name.y + 0.15F * u - top}, content);
+}
+
+}  // namespace
 
 bool shows_tokens(const VisibleItems& shown) {
   return shown.has_any("/", "/token") || shown.has_any("/", "/token_max");
 }
-
-struct ShownWrite {
-  std::vector<std::string> pointers;
-  std::string client;
-  trace::EventData data;
-  i18n::Key state;
-  Role role = Role::kTextDim;
-};
-
-i18n::Key brief_write_state(i18n::Key state) {
-  if (state == "picture.write.stale") return "picture.write.stale_brief";
-  if (state == "picture.write.stale_read") return "picture.write.stale_read_brief";
-  if (state == "picture.write.never_held") return "picture.write.never_held_brief";
-  return state == "picture.write.delayed" ? "picture.write.delayed_brief" : state;
-}
-
-i18n::Key stale_write_state(scene::Staleness staleness) {
-  switch (staleness) {
-    case scene::Staleness::kNeverHeld: return "picture.write.never_held";
-    case scene::Staleness::kReleasedEarly: return "picture.write.released_early";
-    case scene::Staleness::kStaleRead: return "picture.write.stale_read";
-    case scene::Staleness::kLostLock: break;
-  }
-  return "picture.write.stale";
-}
-
-/// The shown rows of the ledger, and then a write on each shown link.
-std::vector<ShownWrite> shown_writes(const Sheet& sheet) {
-  const trace::Snapshot& snapshot = sheet.moment.snapshot;
-  std::vector<ShownWrite> writes;
-  int64_t count = 0;
-  for (const auto& [number, row] : snapshot.ledger) {
-    ++count;
-    const std::string pointer = "/ledger/" + number;
-    if (!sheet.shown.has(pointer)) continue;
-    ShownWrite write = {
-        {pointer, pointer + "/accepted", pointer + "/value"}, row.client, {}, "picture.write.accepted", Role::kOk};
-    write.data.token = row.token;
-    write.data.value = row.value;
-    const bool shows_damage =
-        !sheet.shown.spares_data && sheet.shown.damages(pointer) && sheet.shown.damages("/resources/" + row.resource);
-    const bool is_stale = row.stale && traits_in(sheet.moment.run, row.client).contends;
-    // A write that looks like any other turns red only once the picture is about its damage.
-    const bool is_noticed = is_stale || row.repeated || (shows_damage && count == std::ssize(snapshot.ledger));
-    if (is_noticed && trace::damage_by(sheet.moment.run, row)) {
-      write.role = Role::kDanger;
-    } else if (is_stale || row.repeated) {
-      write.role = Role::kWarn;
-    }
-    const int64_t verdict = scene::verdict_event(sheet.moment.run, count);
-    if (is_stale) write.state = stale_write_state(scene::staleness_of(sheet.moment.run, verdict));
-    if (row.repeated) write.state = "picture.write.repeated";
-    if (!row.accepted) {
-      write.state = "picture.write.rejected";
-      write.role = Role::kWarn;
-    }
-    if (scene::is_forced(sheet.moment.run, verdict)) {
-      write.state = row.accepted ? "picture.write.forced_accept" : "picture.write.forced_reject";
-      if (sheet.shown.damages(pointer)) write.role = Role::kDanger;
-    }
-    if (shows_tokens(sheet.shown)) write.pointers.push_back(pointer + "/token");
-    writes.push_back(std::move(write));
-  }
-  for (const auto& [number, message] : snapshot.messages) {
-    const trace::LinkRow* link = trace::find(snapshot.links, message.link);
-    if (link == nullptr || !is_write(message.what) || !sheet.shown.has("/links/" + message.link)) continue;
-    ShownWrite write = {{"/links/" + message.link},
-                        link->from,
-                        {},
-                        link->held || link->cut ? "picture.write.delayed" : "picture.write.arriving"};
-    write.data.token = message.token;
-    write.data.value = message.value;
-    writes.push_back(std::move(write));
-  }
-  return writes;
-}
-
-/// Above the database, the oldest on top. A single write has three lines unless the picture is low, others two.
-void add_writes(Sheet& sheet, const std::vector<ShownWrite>& writes, scene::Rect database) {
-  const float u = sheet.u;
-  const bool is_alone = writes.size() == 1 && !sheet.is_low();
-  const float high = (is_alone ? 4.4F : 2.8F) * u;
-  const bool is_beside = sheet.shown.database_is_alone;
-  const float stack = (high + 0.3F * u) * static_cast<float>(writes.size());
-  scene::Rect rect = {database.x - 0.7F * u, database.y - 0.3F * u - stack, database.w + 1.7F * u, high};
-  if (is_beside)
-    rect = {std::max(0.0F, database.x - 11.5F * u), database.center().y - stack / 2,
-            std::min(rect.w, database.x - 0.8F * u), high};
-  const auto is_too_wide = [&](const std::string& line) {
-    return sheet.look.on_phone() && !is_beside && sheet.width(line, sheet.small) > database.w + 0.7F * u;
-  };
-  const auto words_of = [&](const ShownWrite& write) {
-    std::string words = write_words(sheet.moment.run, sheet.shown, write.client, write.data, sheet.look.language);
-    if (const std::string token = std::to_string(write.data.token); words.ends_with(token))
-      words.replace(words.size() - token.size(), token.size(), brief_token(write.data.token, sheet.look));
-    if (is_too_wide(words)) words.erase(0, words.find_first_of("+-0123456789"));  // the verb
-    return words;
-  };
-  const auto state_of = [&](const ShownWrite& write) {
-    const std::string whose = is_alone ? "" : write.client + ": ";
-    const bool is_brief = is_too_wide(whose + sheet.say(write.state));
-    return whose + sheet.say(is_brief ? brief_write_state(write.state) : write.state);
-  };
-  if (sheet.look.on_phone()) {  // As wide as its text.
-    rect.w = database.w;
-    for (const ShownWrite& write : writes) {
-      for (const std::string& line : {words_of(write), state_of(write)})
-        rect.w = std::max(rect.w, sheet.width(line, sheet.small) + 0.8F * u);
-    }
-    rect.x = is_beside ? database.x - 0.8F * u - rect.w
-                       : std::min(database.center().x - rect.w / 2, sheet.look.size.w - rect.w - 0.1F * u);
-  }
-  for (const ShownWrite& write : writes) {
-    const scene::Ink hue = {Role::kIdentity, sheet.identity(write.client)};
-    const bool is_last = &write == &writes.back();
-    const std::string words = words_of(write);
-    sheet.add(
-        kWriteSprite + (is_last ? "" : "/" + std::to_string(&write - writes.data())), rect, write.pointers,
-        [&](scene::Canvas& canvas) {
-          canvas.box(rect, 0.5F * u, ink_of(Role::kCard), {hue, 0.1F * u});
-          const auto line = [&](float top) { return scene::Rect{rect.x, rect.y + top * u, rect.w, 1.35F * u}; };
-          const scene::FontSize size = sheet.width(words, sheet.bold) < rect.w - 0.6F * u ? sheet.bold : sheet.small;
-          canvas.text(line(is_alone ? 1.5F : 0.1F), words, centered(size));
-          canvas.text(line(is_alone ? 2.85F : 1.35F), state_of(write), centered(sheet.small, ink_of(write.role)));
-          if (is_alone)
-            canvas.text(line(0.15F), sheet.say("picture.write.from", write.client), centered(sheet.small, hue));
-          if (is_beside) {
-            canvas.line({rect.right(), rect.center().y}, {database.x, rect.center().y}, {hue, 0.11F * u}, 0.5F * u);
-          } else if (is_last) {
-            canvas.line({rect.center().x, rect.bottom()}, {rect.center().x, database.y}, {hue, 0.11F * u}, 0.5F * u);
-          }
-        });
-    rect.y += high + 0.3F * u;
-  }
-}
-
-/// The value in large digits, below its label, or beside it if the picture is low.
-void draw_stored_value(const Sheet& sheet, scene::Canvas& canvas, scene::Rect rect, const std::string& label,
-                       const std::string& value, Role role) {
-  const float u = sheet.u;
-  auto [label_em, value_em] = rect.h < kFullDatabaseEm * u ? std::pair(1.9F, 2.8F) : std::pair(2.5F, 3.9F);
-  if (sheet.shown.has_any("/resources/", "/rule")) {
-    label_em = 3.25F;
-    value_em = 4.2F;
-  }
-  scene::Rect label_rect = {rect.x, rect.y + label_em * u, rect.w, 1.4F * u};
-  scene::Rect value_rect = {rect.x, rect.y + value_em * u, rect.w, 3.2F * u};
-  const float label_width = sheet.width(label, sheet.small);
-  const float value_width = sheet.width(value, sheet.large);
-  const float gap = (rect.w - label_width - value_width) / 3;
-  if (sheet.is_low() && !label.empty() && gap >= 0.2F * u) {
-    label_rect = {rect.x + gap, value_rect.y - 0.6F * u, label_width, value_rect.h};
-    value_rect = {label_rect.right() + gap, label_rect.y, value_width, value_rect.h};
-  }
-  canvas.text(value_rect, value, centered(sheet.large, ink_of(role)));
-  canvas.text(label_rect, label, centered(sheet.small, ink_of(Role::kTextDim)));
-}
-
-i18n::Key rule_words(scenario::RegisterRule rule) {
-  if (rule == scenario::RegisterRule::kNone) return "picture.rule.none";
-  return rule == scenario::RegisterRule::kGreater ? "picture.rule.greater" : "picture.rule.checks";
-}
-
-void draw_cylinder(const Sheet& sheet, scene::Canvas& canvas, scene::Rect rect, float lid_height,
-                   const std::string& name, bool is_wrong) {
-  const float u = sheet.u;
-  const float radius = (sheet.look.on_phone() ? 0.6F : 1.1F) * u;  // There its text reaches into the corners.
-  const scene::Stroke frame = {ink_of(is_wrong ? Role::kDanger : Role::kLine), 0.08F * u};
-  canvas.box(rect, radius, ink_of(is_wrong ? Role::kDangerWash : Role::kPanel), frame);
-  canvas.box({rect.x, rect.y, rect.w, lid_height}, radius, ink_of(Role::kCard), frame);
-  canvas.text({rect.x, rect.y, rect.w, 2.0F * u}, name, centered(sheet.bold, ink_of(Role::kTextDim)));
-}
-
-}  // namespace
 
 std::string brief_token(int64_t token, const Look& look) {
   constexpr size_t kLongestDigits = 16;
@@ -203,6 +100,16 @@ std::string brief_token(int64_t token, const Look& look) {
   text = fmt::format("{:.2e}", static_cast<double>(token));
   std::erase(text, '+');
   return text;
+}
+
+std::string abridged_token(int64_t token, int64_t other) {
+  constexpr size_t kKeptDigits = 3;
+  const std::string text = std::to_string(token);
+  const std::string compared = std::to_string(other);
+  if (text.size() != compared.size() || text.size() <= kKeptDigits + 1) return text;
+  const auto shared =
+      static_cast<size_t>(std::mismatch(text.begin(), text.end(), compared.begin()).first - text.begin());
+  return shared == 0 ? text : "…" + text.substr(std::min(shared, text.size() - kKeptDigits));
 }
 
 std::string write_words(const trace::Trace& run, const VisibleItems& shown, const std::string& client,
@@ -222,59 +129,26 @@ void add_database(Sheet& sheet, scene::Rect rect) {
   const std::string pointer = "/resources/" + spec.id;
   const trace::ResourceRow* row = trace::find(sheet.moment.snapshot.resources, spec.id);
   if (row == nullptr || !sheet.shown.has(pointer)) return;
-  const float u = sheet.u;
-  const bool is_low = rect.h < kFullDatabaseEm * u;
-  const bool has_rule = sheet.shown.has(pointer + "/rule");
-  // Any other resource, such as a cache or a device, goes by its label.
-  const bool is_database = spec.id == "db";
   const std::string& label = spec.label.in(sheet.look.language);
-  std::vector<std::string> pointers = {pointer, pointer + "/value"};
-  if (has_rule) pointers.push_back(pointer + "/rule");
-  const auto& ledger = sheet.moment.snapshot.ledger;
-  const bool is_overruled =
-      scene::is_forced(sheet.moment.run, scene::verdict_event(sheet.moment.run, std::ssize(ledger)));
+  // Any other resource, such as a cache or a device, goes by its label.
+  DatabaseContent content = {.name = label, .label = "", .value = row->value};
+  if (spec.id == "db") content = {sheet.say("picture.database"), label, row->value};
   // The value is right if the damage is a write that is rejected or still to come, or the load behind a cache.
-  const bool is_wrong = sheet.shown.damages(pointer) && !sheet.shown.has("/facts/workers") &&
-                        trace::is_damaged(sheet.moment.run, sheet.moment.position);
-  sheet.add(region_id(ThingKind::kResource, spec.id), rect, std::move(pointers), [&](scene::Canvas& canvas) {
-    const scene::Rect lid = {rect.x, rect.y, rect.w, (has_rule ? 3.2F : is_low ? 1.9F : 2.2F) * u};
-    draw_cylinder(sheet, canvas, rect, lid.h, is_database ? sheet.say("picture.database") : label, is_wrong);
-    draw_stored_value(sheet, canvas, rect, is_database ? label : "", std::to_string(row->value),
-                      is_wrong ? Role::kDanger : Role::kText);
-    if (!has_rule) return;
-    const bool checks = row->rule != scenario::RegisterRule::kNone && !is_overruled;
-    const std::string words = sheet.say(is_overruled ? "picture.rule.overruled" : rule_words(row->rule));
-    const bool is_strict = row->rule == scenario::RegisterRule::kGreater;
-    const std::string brief = checks ? sheet.say(is_strict ? "picture.rule.greater_brief" : "picture.rule.checks_brief")
-                              : is_overruled ? words
-                                             : sheet.say("picture.rule.none_brief");
-    canvas.text({lid.x, lid.y + 1.6F * u, lid.w, 1.4F * u},
-                canvas.first_fitting({words, sheet.look.on_phone() ? brief : words}, sheet.small, lid.w - 0.6F * u),
-                centered(sheet.small, ink_of(checks ? Role::kOk : Role::kWarn)));
-  });
-  if (sheet.shown.has(pointer + "/token_max")) {
-    const std::string words = sheet.say(row->token_max < 0 ? "picture.no_token" : "picture.highest_token",
-                                        brief_token(row->token_max, sheet.look));
-    const bool fits = sheet.width(words, sheet.bold) <= rect.w + 2 * u;
-    const std::string shown =
-        fits ? words : sheet.say("picture.highest_brief", brief_token(row->token_max, sheet.look));
-    scene::Rect line = {rect.x - u, rect.bottom() + 0.2F * u, rect.w + 2 * u, 1.5F * u};
-    if (sheet.look.on_phone()) {
-      line.w = sheet.width(shown, fits ? sheet.bold : sheet.small);
-      line.x = std::min(rect.center().x - line.w / 2, sheet.look.size.w - line.w);
-    }
-    sheet.label("highest token", line, shown, centered(fits ? sheet.bold : sheet.small), {pointer + "/token_max"});
-  }
-  if (sheet.shown.view != Kind::kCode) add_writes(sheet, shown_writes(sheet), rect);
+  content.is_wrong = (sheet.shown.is_steady || sheet.shown.damages(pointer)) && !sheet.shown.has("/facts/workers") &&
+                     trace::is_damaged(sheet.moment.run, sheet.moment.position);
+  if (content.is_wrong) content.right_value = right_value_of(sheet, row->value);
+  sheet.add(region_id(ThingKind::kResource, spec.id), rect, {pointer, pointer + "/value"},
+            [&](scene::Canvas& canvas) { draw_database_card(sheet, canvas, rect, fence_height(sheet), content); });
+  add_fence(sheet, rect, writes_at_gate(sheet));
+  if (sheet.shown.view != Kind::kCode) add_writes(sheet, rect);
 }
 
 void add_queried_database(Sheet& sheet, scene::Rect rect) {
   const bool is_wrong = sheet.shown.damages("/facts/workers");
   const int64_t queries = trace::facts_of(sheet.moment.snapshot, sheet.moment.run.lock_path()).workers;
   sheet.add("resource/queried", rect, {"/facts/workers"}, [&](scene::Canvas& canvas) {
-    draw_cylinder(sheet, canvas, rect, 2.2F * sheet.u, sheet.say("picture.database"), is_wrong);
-    draw_stored_value(sheet, canvas, rect, sheet.say("picture.queries"), std::to_string(queries),
-                      is_wrong ? Role::kDanger : Role::kText);
+    draw_database_card(sheet, canvas, rect, 0,
+                       {sheet.say("picture.database"), sheet.say("picture.queries"), queries, is_wrong});
   });
   for (const auto& [client, row] : sheet.moment.snapshot.clients) {
     const Sprite* card = sheet.picture.find(region_id(ThingKind::kClient, client));

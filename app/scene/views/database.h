@@ -1,4 +1,4 @@
-// The database on the stage: its value, its highest token, and writes on their way or judged.
+// The database on the stage: its value, with its fence and the writes in front of it.
 #pragma once
 
 #include <string>
@@ -7,13 +7,16 @@
 
 namespace lockstep::views {
 
-/// The sprite of the latest write above the database.
+/// The sprite of the write that is on its way to the database, or else of the latest one.
 constexpr const char* kWriteSprite = "write";
 
 /// Takes what a message is.
 inline bool is_write(std::string_view what) { return what == "write" || what == "add"; }
+bool shows_tokens(const VisibleItems& shown);
 /// In a tight layout, a random 64-bit token is "1.22e18", which still shows which of two is higher.
 std::string brief_token(int64_t token, const Look& look);
+/// Without the leading digits that it shares with `other`, if it is long.
+std::string abridged_token(int64_t token, int64_t other);
 /// "write 60" or "-30", with the token if the step shows tokens.
 std::string write_words(const trace::Trace& run, const VisibleItems& shown, const std::string& client,
                         const trace::EventData& write, i18n::Language language);

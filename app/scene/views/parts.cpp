@@ -1,6 +1,7 @@
 #include "scene/views/parts.h"
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 
 #include "scenario/client_spec.h"
@@ -62,6 +63,59 @@ bool is_notification_lost(const Moment& at, const std::string& client, int64_t f
   return is_lost;
 }
 
+/// The deleted nodes of the clients that still think they hold the lock, or do not know yet.
+std::vector<QueueNode> missed_nodes(const Sheet& sheet) {
+  const trace::Snapshot& snapshot = sheet.moment.snapshot;
+  const VisibleItems& shown = sheet.shown;
+  std::vector<QueueNode> nodes;
+  if (shown.view != Kind::kStage && shown.view != Kind::kServers) return nodes;
+  if (!shown.has("/znodes") && !shown.has_any("/clients/", "/node")) return nodes;
+  for (const auto& [client, row] : snapshot.clients) {
+    const bool relies = row.belief == trace::Belief::kHolding || row.belief == trace::Belief::kSuspended;
+    if (!relies || row.process == trace::Process::kCrashed || !shown.has_client(client)) continue;
+    if (node_number(row.node).empty() || snapshot.znodes.contains(row.node)) continue;
+    if (!shown.withholds("/clients/" + client + "/node"))
+      nodes.push_back({.path = row.node, .client = client, .deleted = true, .is_missed = true});
+  }
+  return nodes;
+}
+
+/// The owner's badge, and then `words` or a lock.
+void draw_owner(const Sheet& sheet, scene::Canvas& canvas, const QueueNode& node, scene::Rect line, std::string words) {
+  const float u = sheet.u;
+  const int32_t identity = sheet.identity(node.client);
+  const float badge = std::max(line.h, sheet.width(node.client, sheet.small) + 0.6F * u);
+  const float gap = 0.35F * u;
+  if (badge + gap + sheet.width(words, sheet.small) > line.w - 0.3F * u) words.clear();
+  const bool has_lock = node.holds && words.empty() && !node.has_detail && badge + 1.7F * u <= line.w;
+  float rest = has_lock ? gap + u : 0;
+  if (!words.empty()) rest = gap + sheet.width(words, sheet.small);
+  const float x = node.has_detail ? line.x + gap : line.center().x - (badge + rest) / 2;
+  const scene::Rect disc = {x, line.y, badge, line.h};
+  canvas.box(disc, line.h / 2, {Role::kIdentity, identity});
+  canvas.text(disc, node.client, centered(sheet.small, {Role::kOnIdentity, identity}));
+  canvas.text({disc.right() + gap, line.y, std::max(0.0F, rest - gap), line.h}, words,
+              {sheet.small, ink_of(node.deleted ? Role::kTextDim : Role::kText)});
+  if (has_lock) draw_lock(canvas, {disc.right() + gap + u / 2, line.center().y}, u, {Role::kIdentity, identity});
+}
+
+/// Its client has given up, and has left it in the queue.
+bool is_abandoned(const Sheet& sheet, const QueueNode& node) {
+  const trace::ClientRow* row = trace::find(sheet.moment.snapshot.clients, node.client);
+  if (row == nullptr || node.deleted || sheet.shown.asks) return false;
+  return row->belief == trace::Belief::kTimedOut || row->belief == trace::Belief::kCancelled ||
+         row->belief == trace::Belief::kFailed;
+}
+
+std::string node_role(const Sheet& sheet, const QueueNode& node) {
+  if (node.has_detail) return {};
+  if (node.deleted) return sheet.say("picture.node.deleted");
+  if (is_abandoned(sheet, node)) return sheet.say("picture.node.abandoned");
+  const bool names_place = sheet.shown.has("/clients/" + node.client + "/place");
+  if (node.is_first && (node.holds || names_place)) return sheet.say("picture.node.first");
+  return node.holds ? sheet.say("picture.node.holder") : "";
+}
+
 }  // namespace
 
 bool was_woken(const Sheet& sheet, const std::string& client) {
@@ -104,6 +158,11 @@ std::vector<QueueNode> shown_queue(const Sheet& sheet) {
     if (last.what == "delete" && last.path.starts_with(parent) && sheet.shown.has_client(last.peer))
       nodes.push_back({last.path, creator(last.path), false, true});
   }
+  for (QueueNode& node : missed_nodes(sheet)) {
+    const auto listed =
+        std::find_if(nodes.begin(), nodes.end(), [&](const auto& one) { return one.path == node.path; });
+    if (listed == nodes.end()) nodes.push_back(std::move(node));
+  }
   const bool is_handing_over = !nodes.empty();
   for (const std::string& name : truth.queue) {
     const std::string& owner = snapshot.znodes.at(parent + name).owner;
@@ -123,7 +182,17 @@ std::vector<QueueNode> shown_queue(const Sheet& sheet) {
       return trace::ShorterFirst()(node_number(one.path), node_number(other.path));
     });
   }
-  std::erase_if(nodes, [&](const QueueNode& node) { return !sheet.shown.has_node(node.client); });
+  // An ensemble has one committed queue, so a step cannot show only a part of it.
+  const bool is_whole = has_ensemble_queue(sheet);
+  const auto is_shown = [&](const QueueNode& node) {
+    return node.is_missed || sheet.shown.has_node(node.client) || (is_whole && sheet.shown.has_client(node.client));
+  };
+  size_t place = 0;
+  for (QueueNode& node : nodes) {
+    node.place = place;
+    if (is_shown(node) || sheet.shown.has_client(node.client)) ++place;
+  }
+  std::erase_if(nodes, std::not_fn(is_shown));
   return nodes;
 }
 
@@ -151,8 +220,8 @@ scene::Rect draw_pill(const Sheet& sheet, scene::Canvas& canvas, scene::Point ce
   const float wide = sheet.width(text, sheet.small) + sheet.u;
   const float x = std::max(0.0F, std::min(center.x - wide / 2, sheet.look.size.w - wide));
   const scene::Rect rect = {x, center.y - 0.8F * sheet.u, wide, 1.6F * sheet.u};
-  canvas.box(rect, rect.h / 2, ink_of(Role::kCard), {frame, kOutlineEm * sheet.u});
-  canvas.text(rect, text, centered(sheet.small));
+  canvas.box(rect, rect.h / 2, frame);
+  canvas.text(rect, text, centered(sheet.small, {Role::kOnIdentity, frame.identity}));
   return rect;
 }
 
@@ -161,32 +230,32 @@ void add_node(Sheet& sheet, const QueueNode& node, scene::Rect rect) {
   const int32_t identity = sheet.identity(node.client);
   const std::string pointer = "/clients/" + node.client;
   std::vector<std::string> pointers = {pointer + "/node", pointer + "/place", pointer_of_znode(node.path)};
+  if (!sheet.shown.has_node(node.client)) pointers.clear();
   sheet.add(region_id(ThingKind::kZnode, node.path), rect, std::move(pointers), [&](scene::Canvas& canvas) {
-    const scene::Ink frame = {Role::kIdentity, identity};
+    const scene::Ink frame = node.deleted ? ink_of(Role::kTextDim) : scene::Ink{Role::kIdentity, identity};
+    scene::Ink fill = node.holds ? scene::Ink{Role::kIdentityWash, identity} : ink_of(Role::kCard);
+    if (is_abandoned(sheet, node)) fill = ink_of(Role::kWarnWash);
     canvas.box(
-        rect, 0.45F * u, node.holds ? scene::Ink{Role::kIdentityWash, identity} : ink_of(Role::kCard),
+        rect, 0.45F * u, fill,
         {frame, (node.holds ? 0.14F : 0.07F) * u, node.deleted ? scene::LineStyle::kDashed : scene::LineStyle::kSolid});
     std::string guid = sheet.shown.has(pointer + "/guid") ? scene::short_guid(node.path) : "";
     if (!guid.empty()) guid += "-";
     const std::string name = guid + trace::short_name(node.path);
     const std::string number = guid + "#" + node_number(node.path);
     const std::string abridged = guid + abridged_name(node.path);
-    const std::string_view fitting = canvas.first_fitting({name, abridged, number}, sheet.mono, rect.w - 0.45F * u);
-    const bool has_owner_line = rect.h >= 3 * u && (rect.w >= 4.4F * u || sheet.shown.is_steady);
+    const bool has_owner_line = rect.h >= 3 * u;
+    scene::Rect line = has_owner_line ? scene::Rect{rect.x, rect.y + 0.2F * u, rect.w, 1.4F * u} : rect;
+    const float badge = sheet.line_em(1.35F) * u;
+    // A low node of an ensemble's queue has its owner beside its name.
+    const float beside = !has_owner_line && sheet.shown.view == Kind::kServers ? badge + 0.5F * u : 0;
+    line.w -= beside;
     scene::TextStyle style = centered(sheet.mono, ink_of(node.deleted ? Role::kTextDim : Role::kText));
     style.struck = node.deleted;
-    canvas.text(has_owner_line ? scene::Rect{rect.x, rect.y + 0.25F * u, rect.w, 1.4F * u} : rect, fitting, style);
-    if (!has_owner_line) return;
-    const bool says_first = node.is_first && (node.holds || sheet.shown.has(pointer + "/place"));
-    const i18n::Key role = node.deleted ? "picture.node.deleted"
-                           : says_first ? "picture.node.first"
-                           : node.holds ? "picture.node.holder"
-                                        : "picture.node.of";
-    const std::string words = sheet.say(role, node.client);
-    const bool may_abridge = (sheet.look.on_phone() && !node.deleted) || sheet.shown.is_steady;
-    canvas.text({rect.x, rect.y + 1.65F * u, rect.w, 1.4F * u},
-                canvas.first_fitting({words, may_abridge ? node.client : words}, sheet.small, rect.w),
-                centered(sheet.small, node.holds ? ink_of(Role::kText) : frame));
+    canvas.text(line, canvas.first_fitting({name, abridged, number}, sheet.mono, line.w - 0.45F * u), style);
+    if (has_owner_line)
+      draw_owner(sheet, canvas, node, {rect.x, rect.y + 1.65F * u, rect.w, badge}, node_role(sheet, node));
+    if (beside > 0)
+      draw_owner(sheet, canvas, node, {line.right() - 0.2F * u, rect.center().y - badge / 2, beside, badge}, "");
   });
 }
 
@@ -194,10 +263,24 @@ trace::Process only_server_process(const trace::Snapshot& snapshot) {
   return snapshot.servers.size() == 1 ? snapshot.servers.begin()->second.process : trace::Process::kRunning;
 }
 
+scene::Rect zookeeper_title(const Sheet& sheet, scene::Rect box) {
+  const float u = sheet.u;
+  const bool is_below = sheet.shown.view == Kind::kStage && !sheet.shown.has_lock_grid;
+  return {box.x + 0.7F * u, is_below ? box.bottom() - 1.7F * u : box.y + 0.3F * u, 6 * sheet.bold.px, 1.6F * u};
+}
+
+bool has_ensemble_queue(const Sheet& sheet) {
+  const VisibleItems& shown = sheet.shown;
+  if (shown.view != Kind::kServers || sheet.look.on_phone() || uses_redis(sheet.moment.snapshot)) return false;
+  const bool has_tall_servers = shown.has_any("/servers/", "/logged") || shown.has_any("/servers/", "/zxid") ||
+                                shown.has_any("/servers/", "/vote");
+  return !has_tall_servers && !shown.has_lock_grid && shown.has_any("/clients/", "/node");
+}
+
 void add_zookeeper(Sheet& sheet, scene::Rect rect, std::vector<std::string> pointers) {
   const float u = sheet.u;
   const trace::Process process = only_server_process(sheet.moment.snapshot);
-  const scene::Rect title = {rect.x + 0.7F * u, rect.y + 0.3F * u, 6 * sheet.bold.px, 1.6F * u};
+  const scene::Rect title = zookeeper_title(sheet, rect);
   sheet.add(kZooKeeperSprite, rect, std::move(pointers), [&](scene::Canvas& canvas) {
     if (process == trace::Process::kRunning) {
       canvas.box(rect, kFrameRadiusEm * u, ink_of(Role::kPanel), {ink_of(Role::kLine), kHairlineEm * u});

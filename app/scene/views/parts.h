@@ -23,6 +23,9 @@ struct QueueNode {
   bool holds = false;
   bool deleted = false;  ///< but a watch on it has not fired yet
   bool is_first = false;
+  size_t place = 0;         ///< among the nodes of the cast, whether or not they are shown
+  bool is_missed = false;   ///< it is deleted, and stays in the picture while its client relies on it
+  bool has_detail = false;  ///< another sprite follows its owner's badge
 };
 
 /// The nodes of the lock's queue that are shown, in its order.
@@ -36,6 +39,8 @@ recipes::Traits traits_in(const trace::Trace& run, const std::string& client);
 bool uses_redis(const trace::Snapshot& snapshot);
 /// kRunning for an ensemble, whose servers are drawn one by one.
 trace::Process only_server_process(const trace::Snapshot& snapshot);
+/// "paused" or the like; empty while the process runs.
+i18n::Key stopped_word(trace::Process process);
 /// "lock-…3"
 std::string abridged_name(const std::string& path);
 /// ZooKeeper's name of the state, such as "Disconnected"; empty before the first session and after the last.
@@ -55,7 +60,7 @@ void draw_lock(scene::Canvas& canvas, scene::Point center, float size, scene::In
 /// A disc with the client's id.
 void draw_name(const Sheet& sheet, scene::Canvas& canvas, scene::Point center, const std::string& client,
                const std::string& abridged = {});
-/// One line of text on a rounded plate; returns the plate.
+/// A message: one line of text on a filled, rounded plate. Returns the plate.
 scene::Rect draw_pill(const Sheet& sheet, scene::Canvas& canvas, scene::Point center, const std::string& text,
                       scene::Ink frame);
 
@@ -66,6 +71,10 @@ float add_chip(Sheet& sheet, const std::string& client, scene::Rect card);
 /// With a second line, for its owner, if `rect` is high enough.
 void add_node(Sheet& sheet, const QueueNode& node, scene::Rect rect);
 void add_zookeeper(Sheet& sheet, scene::Rect rect, std::vector<std::string> pointers);
+/// Where ZooKeeper's box has its title. On the stage, the sessions take its upper edge.
+scene::Rect zookeeper_title(const Sheet& sheet, scene::Rect box);
+/// Whether the servers view has room for the ensemble's queue below its servers.
+bool has_ensemble_queue(const Sheet& sheet);
 /// The shown servers side by side, with their roles, logs and keys.
 void add_servers(Sheet& sheet, scene::Rect box);
 /// The shown tasks, and what the provider has billed for them.

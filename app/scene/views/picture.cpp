@@ -83,6 +83,8 @@ bool differ_only_in_place(const Shape& one, const Shape& other) {
 }
 
 Sprite blended_sprite(const Sprite& from, const Sprite& to, float share) {
+  // Its shapes change their number with every event, and would flicker if they were paired.
+  if (stands_for(to.id, ThingKind::kHistory) && from.rect == to.rect) return share < 0.5F ? from : to;
   Sprite result = {to.id, between(from.rect, to.rect, share), to.pointers, {}};
   for (size_t i = 0; i < std::max(from.shapes.size(), to.shapes.size()); ++i) {
     const Shape* old = i < from.shapes.size() ? &from.shapes[i] : nullptr;

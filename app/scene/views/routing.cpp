@@ -183,8 +183,9 @@ void route_connectors(Sheet& sheet) {
     if (ConnectorRouter router(sheet, connector); !router.is_clear(way)) {
       if (std::vector<scene::Point> clear = router.find_way(taken); !clear.empty()) way = std::move(clear);
       // Its marks were on the old way.
-      std::erase_if(sprite.shapes,
-                    [](const scene::Shape& shape) { return std::holds_alternative<scene::Line>(shape); });
+      std::erase_if(sprite.shapes, [](const scene::Shape& shape) {
+        return !std::holds_alternative<scene::Path>(shape) && !std::holds_alternative<scene::Text>(shape);
+      });
     }
     taken.insert(taken.end(), way.begin(), way.end());
   }

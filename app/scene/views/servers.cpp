@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "scene/views/connections.h"
 #include "scene/views/parts.h"
 
 namespace lockstep::views {
@@ -101,19 +102,34 @@ class ServerCard {
     canvas_.box(plate, 0.4F * u_, {Role::kIdentityWash, hue.identity}, {hue, kWireEm * u_});
     const std::string whose = sheet_.say("picture.key.of", key->owner);
     canvas_.text(plate, canvas_.first_fitting({whose, key->owner}, sheet_.bold, plate.w), centered(sheet_.bold));
+    draw_value(key->value);
     if (key->expires_us < 0) return line(sheet_.say("picture.key.no_ttl"), Role::kWarn);
     // A replica keeps an expired key until its master deletes it.
     if (sheet_.shown.is_steady && key->expires_us < snapshot.time_us)
       return line(sheet_.say("scene.state_expired"), Role::kWarn);
     const TimeUs whole_us = std::max<TimeUs>(1, key->expires_us - key->since_us);
     const TimeUs left_us = std::clamp<TimeUs>(key->expires_us - snapshot.time_us, 0, whole_us);
-    Rect bar = plate_in(next(0.6F), 0.12F);
-    canvas_.box(bar, bar.h / 2, ink_of(Role::kLine));
-    bar.w *= static_cast<float>(left_us) / static_cast<float>(whole_us);
-    canvas_.box(bar, bar.h / 2, hue);
     const std::string left = seconds_text(std::max(left_us, kSecond / 10), sheet_.look.language);
     const std::string full = sheet_.say("picture.key.left", left);
-    line(std::string(canvas_.first_fitting({full, left}, sheet_.small, rect_.w - 0.4F * u_)));
+    const float timer = (2 * kTimerRadiusEm + 0.3F) * u_;
+    const std::string_view words = canvas_.first_fitting({full, left}, sheet_.small, rect_.w - timer - 0.4F * u_);
+    const float wide = sheet_.width(words, sheet_.small);
+    const Rect row = next(1.7F);
+    const bool fits_beside = timer + wide <= rect_.w - 0.2F * u_;
+    const float x = fits_beside ? row.center().x - (timer + wide) / 2 : row.center().x - kTimerRadiusEm * u_;
+    draw_timer(sheet_, canvas_, {x + kTimerRadiusEm * u_, row.center().y},
+               static_cast<float>(left_us) / static_cast<float>(whole_us), {hue, 0.22F * u_});
+    if (!fits_beside) return line(left);
+    canvas_.text({x + timer, row.y, wide, row.h}, words, {sheet_.small});
+  }
+
+  /// The beginning of a random value is enough to tell two apart.
+  void draw_value(std::string value) {
+    constexpr size_t kShownMax = 6;
+    if (sheet_.look.on_phone() || sheet_.shown.view == Kind::kCode) return;
+    if (value.size() > kShownMax) value = value.substr(0, kShownMax - 2) + "…";
+    const std::string words = sheet_.say("picture.key.value", value);
+    if (sheet_.width(words, sheet_.small) <= rect_.w - 2 * padding_) line(words, Role::kTextDim);
   }
 
   /// Those that no wire or partition line shows.
@@ -240,8 +256,12 @@ void add_servers(Sheet& sheet, scene::Rect box) {
   if (sheet.shown.has("/keys") && model.by_redis) all.emplace_back("/keys");
   sheet.add(kZooKeeperSprite, box, std::move(all), [](scene::Canvas&) {});
   const float detailed_em = sheet.look.on_phone() && !sheet.shown.has("/quorum") ? 9.0F : 7.7F;
-  const float members_em = sheet.shown.has_any("/servers/") ? detailed_em : 5.0F;
-  const float high = std::min(box.h, (model.servers.size() == 1 ? 5.9F : model.by_redis ? 9.0F : members_em) * u);
+  float members_em = sheet.shown.has_any("/servers/") ? detailed_em : 5.0F;
+  if (has_ensemble_queue(sheet)) members_em = 4.3F;
+  const float high = std::min(box.h, (model.servers.size() == 1 ? (sheet.look.on_phone() ? 5.9F : 6.9F)
+                                      : model.by_redis          ? 9.0F
+                                                                : members_em) *
+                                         u);
   box.h = std::min(box.h, high + 1.3F * u);
   for (size_t place = 0; place < model.servers.size(); ++place) {
     const scene::Rect rect = {box.x + pitch * (static_cast<float>(place) + 0.03F), box.y, 0.94F * pitch, high};

@@ -36,6 +36,11 @@ std::vector<std::string> parts_of_name(const std::string& name) {
   return parts;
 }
 
+float content_top(const VisibleItems& shown, const Look& look) {
+  const float height = (fits_history(shown, look) ? kHeightWithHistoryEm : height_em(look.captioned)) * look.px;
+  return std::round(std::max(0.0F, look.size.h - height) / 2 + 0.6F * look.px);
+}
+
 }  // namespace
 
 WholeStage::WholeStage(const Moment& moment, const Look& look)
@@ -69,7 +74,7 @@ Sheet::Sheet(const Moment& at, const VisibleItems& things, const Look& how)
       mono{scene::Font::kMono, small.px},
       large{scene::Font::kBold, kLargeScale * u},
       picture{how.size, {}},
-      top_(std::round(std::max(0.0F, how.size.h - height_em(how.captioned) * u) / 2 + 0.6F * u)) {}
+      top_(content_top(things, how)) {}
 
 void Sheet::add(std::string id, scene::Rect rect, std::vector<std::string> pointers,
                 const std::function<void(scene::Canvas&)>& draw) {

@@ -104,6 +104,13 @@ constexpr float kPlateRadiusEm = 0.3F;  ///< also of bars
 constexpr float kNodeRadiusEm = 0.45F;
 constexpr float kCardRadiusEm = 0.55F;
 constexpr float kFrameRadiusEm = 0.6F;  ///< around ZooKeeper and the tasks
+/// Of a part that comes with its thing, although the step does not name it.
+constexpr float kImplicitOpacity = 0.55F;
+
+// The history strip lies below the caption.
+constexpr float kHistoryTopEm = 24.8F;
+constexpr float kHistoryEm = 6.3F;
+constexpr float kHeightWithHistoryEm = 31.9F;
 
 inline scene::Ink ink_of(scene::Role role) { return {.role = role}; }
 inline scene::TextStyle centered(scene::FontSize size, scene::Ink ink = {}) {
@@ -120,6 +127,8 @@ scene::Rect database_place(Sheet& sheet);
 void draw_tree_view(Sheet& sheet);
 void draw_tree_view(Sheet& sheet, float top_em);
 void draw_code_view(Sheet& sheet);
+/// Only if the step has one and it fits.
+void add_history_strip(Sheet& sheet);
 /// The width that the code view needs, in multiples of the text size.
 float code_width_em(const VisibleItems& shown);
 /// Between these rows, from the start of the run to `end_us`.

@@ -93,6 +93,8 @@ class Clearances {
     spans.push_back({top, bottom, kWireEm * u_});
   }
   void add(const scene::Path& path) {
+    constexpr size_t kCornersMax = 8;
+    if (path.points.size() > kCornersMax) return;  // The arc of a timer lies on a circle, which keeps its size.
     for (size_t i = 1; i < path.points.size(); ++i) add(scene::Line{path.points[i - 1], path.points[i], path.stroke});
   }
 

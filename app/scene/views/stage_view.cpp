@@ -1,10 +1,11 @@
-// Clients in a row, each above its node in ZooKeeper's queue or above the servers, and the database beside them.
+// Clients in a row, each connected to ZooKeeper and its queue or to one of the servers, and the database beside them.
 #include <algorithm>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "scene/locks/lock_grid.h"
+#include "scene/views/connections.h"
 #include "scene/views/database.h"
 #include "scene/views/parts.h"
 #include "scene/views/znodes.h"
@@ -37,44 +38,48 @@ class StageView {
     const float lowered = top_em > 0 && is_phone && !shown_.has_any("/sessions/") ? 1 : 0;
     box_ = sheet.row(left_ - names, names + columns * pitch_, (top_em > 0 ? 11.4F : 10.2F) + lowered, 9 - lowered);
     if (is_phone && top_em == 0 && !shown_.has_lock_grid) make_room_for_chips();
+    if (has_ensemble_queue(sheet) && top_em == 0) box_.y -= kEnsembleLiftEm * u_;
     place_nodes();
   }
 
   void draw() {
     if (shown_.view == Kind::kServers) {
       add_servers(sheet_, box_);
+      if (has_ensemble_queue(sheet_)) draw_queue();
     } else if (shows_zookeeper()) {
       if (shown_.has_lock_grid) {
         draw_lock_grid();
       } else {
         draw_zookeeper();
       }
-      for (const auto& [id, session] : snapshot_.sessions) {
-        if (shown_.has("/sessions/" + id)) draw_session(id, session);
-      }
     }
-    for (const std::string& client : shown_clients(sheet_)) draw_wire(client);
+    const bool has_queue = has_ensemble_queue(sheet_) || (shown_.view == Kind::kStage && shows_zookeeper());
     for (const std::string& client : shown_clients(sheet_)) {
       add_card(sheet_, client, card_of(client));
       add_chip(sheet_, client, card_of(client));
     }
+    for (const std::string& client : shown_.cast) draw_connection(client);
+    if (has_queue && !shown_.has_lock_grid)
+      add_watches(sheet_, nodes_, [this](const std::string& client) { return card_of(client); });
     const Rect database = database_rect();
     add_database(sheet_, database);
     add_tasks(sheet_, sheet_.row(database.x - 0.5F * u_, database.w + u_, 10.2F, 9));
     if (shown_.has("/facts/workers") && shown_.view == Kind::kStage && !shows_zookeeper())
-      add_queried_database(sheet_, {box_.center().x - 5.5F * u_, box_.y, 11 * u_, database.h});
+      add_queried_database(sheet_, {box_.center().x - 5.5F * u_, box_.y, 11 * u_, 7.4F * u_});
   }
 
   Rect database_rect() const {
-    const float wide = (kDatabaseEm - 1.5F) * u_;
-    const float writes = (sheet_.look.on_phone() ? 14.0F : 12.2F) * u_;
+    const float wide = (kDatabaseEm - 1) * u_;
+    const float writes = (sheet_.look.on_phone() ? 14.6F : 12.8F) * u_;
     const float x = shown_.database_is_alone
                         ? std::max(box_.center().x - wide / 2, shown_.has_any("/tasks") ? 0 : writes)
                         : box_.right() + u_;
-    return sheet_.row(x, wide, 10.2F, 7.4F);
+    return sheet_.row(x, wide, 10.2F, 9);
   }
 
  private:
+  static constexpr float kEnsembleLiftEm = 0.2F;  // makes room for the queue below the servers
+
   size_t column_of(const std::string& client) const {
     return static_cast<size_t>(std::find(shown_.cast.begin(), shown_.cast.end(), client) - shown_.cast.begin());
   }
@@ -92,26 +97,25 @@ class StageView {
     constexpr float kGapEm = 0.1F;
     Sheet trial(sheet_.moment, shown_, sheet_.look);
     for (const std::string& client : shown_clients(sheet_)) {
-      const bool has_label = shown_.has_any("/links/") && !wired_server(client).empty();
+      const bool has_label = shown_.has_any("/links/") && !connected_server(sheet_, client).empty();
       box_.y = std::max(box_.y, add_chip(trial, client, card_of(client)) + (has_label ? kWireLabelEm : kGapEm) * u_);
     }
   }
 
-  /// A node is below its client as long as that keeps the queue in order.
+  /// In the queue's order and without gaps, from the column of the first shown client.
   void place_nodes() {
-    std::vector<size_t> columns;
-    for (const QueueNode& node : nodes_)
-      columns.push_back(std::max(column_of(node.client), columns.empty() ? 0 : columns.back() + 1));
-    const auto is_left_of = [&](const QueueNode& one, const QueueNode& other) {
-      return column_of(one.client) < column_of(other.client);
-    };
-    const bool fits = std::is_sorted(nodes_.begin(), nodes_.end(), is_left_of) &&
-                      (columns.empty() || columns.back() < shown_.cast.size());
-    const float margin = std::clamp((sheet_.look.on_phone() ? 0.1F : 0.16F) * pitch_, 0.5F * u_, 0.95F * u_);
-    const float pitch = std::min(pitch_, box_.w / static_cast<float>(std::max<size_t>(1, nodes_.size())));
-    for (size_t i = 0; i < nodes_.size(); ++i) {
-      const float x = left_ + pitch * static_cast<float>(fits ? columns[i] : i);
-      node_rects_.push_back({x + margin, box_.y + 2.3F * u_, pitch - 2 * margin, 3.3F * u_});
+    const size_t places = nodes_.empty() ? 0 : nodes_.back().place + 1;
+    const size_t spare = shown_.cast.size() - std::min(places, shown_.cast.size());
+    const std::vector<std::string> clients = shown_clients(sheet_);
+    const size_t first = clients.empty() ? 0 : std::min(spare, column_of(clients.front()));
+    const bool has_arcs = !sheet_.look.on_phone();
+    const float margin = std::clamp((has_arcs ? 0.07F : 0.1F) * pitch_, (has_arcs ? 0.3F : 0.5F) * u_, 0.95F * u_);
+    const float pitch = std::min(pitch_, box_.w / static_cast<float>(std::max<size_t>(1, places)));
+    Rect row = {0, box_.y + (has_arcs || is_parent_watched(sheet_) ? 4.0F : 2.3F) * u_, 0, 3.3F * u_};
+    if (shown_.view == Kind::kServers) row = {0, box_.y + 7.2F * u_, 0, 2.1F * u_};
+    for (const QueueNode& node : nodes_) {
+      const float x = left_ + pitch * static_cast<float>(first + node.place);
+      node_rects_.push_back({x + margin, row.y, pitch - 2 * margin, row.h});
     }
   }
 
@@ -122,88 +126,66 @@ class StageView {
     });
   }
 
-  /// The server that the step names a link to, or in the servers view the one that the client uses; empty: none.
-  std::string wired_server(const std::string& client) const {
-    for (const auto& [id, link] : snapshot_.links) {
-      const std::string& other = link.from == client ? link.to : link.from;
-      if (shown_.has("/links/" + id) && (link.from == client || link.to == client) &&
-          snapshot_.servers.count(other) > 0)
-        return other;
-    }
-    const trace::ClientRow* row = trace::find(snapshot_.clients, client);
-    if (row == nullptr || !shown_.has("/servers") ||
-        (snapshot_.servers.size() > 1 && scene::has_independent_servers(sheet_.scenario())))
-      return {};
-    return row->connection == trace::Connection::kConnected && row->process != trace::Process::kCrashed ? row->server
-                                                                                                        : "";
+  /// Straight down from the client's name. A link to the database is shown by the write that is on it instead.
+  void draw_connection(const std::string& client) {
+    if (shown_.view == Kind::kServers) return draw_connection_to_member(client);
+    const std::string server = connected_server(sheet_, client);
+    const bool names_link =
+        shown_.has("/links/" + client + ">" + server) || shown_.has("/links/" + server + ">" + client);
+    if (!shows_zookeeper() && !names_link) return;
+    const Rect card = card_of(client);
+    const Sprite* chip = sheet_.picture.find(region_id(ThingKind::kClientChip, client));
+    const float x = card.x + std::min(1.5F * u_, card.w / 2);
+    const float top = (chip != nullptr ? chip->rect : card).bottom();
+    const float next = std::min(x + pitch_ - (kTimerRadiusEm + 0.2F) * u_, box_.right() - 0.2F * u_);
+    add_connection(sheet_, client,
+                   {.from = {x, top},
+                    .to = {x, std::max(box_.y, top + (kTimerRadiusEm + 0.1F) * u_)},
+                    .label_room = next - x - (kTimerRadiusEm + 0.3F) * u_});
   }
 
-  /// A link to the database is shown by the write that is on it instead.
-  void draw_wire(const std::string& client) {
-    const std::string server = wired_server(client);
-    if (server.empty()) return;
-    std::vector<std::string> pointers;
-    const trace::LinkRow* faulty = nullptr;
-    const std::string ids[] = {client + ">" + server, server + ">" + client};
-    for (const std::string& id : ids) {
-      pointers.insert(pointers.end(), {"/links/" + id, "/links/" + id + "/cut"});
-      const trace::LinkRow* link = trace::find(snapshot_.links, id);
-      if (faulty == nullptr && link != nullptr && (link->cut || link->held)) faulty = link;
-    }
-    const Rect card = card_of(client);
-    const scene::Point from = {card.center().x, card.bottom()};
-    scene::Point to = {from.x, box_.y};
-    Rect target = box_;
-    if (const Sprite* own = sheet_.picture.find(region_id(ThingKind::kServer, server))) {
-      target = own->rect;
-      to.x = std::clamp(from.x, own->rect.x + 0.3F * own->rect.w, own->rect.x + 0.7F * own->rect.w);
-      pointers.push_back("/clients/" + client + "/server");
-    }
-    sheet_.add(
-        "band" + pointers.front(), {from.x - u_, from.y, 2 * u_, to.y - from.y}, pointers, [&](scene::Canvas& canvas) {
-          if (faulty == nullptr)
-            return canvas.path({from, to}, {{Role::kIdentity, sheet_.identity(client)}, kWireEm * u_}, 0.4F * u_);
-          const scene::Ink ink = ink_of(faulty->cut ? Role::kDanger : Role::kWarn);
-          const scene::Stroke dotted = {ink, kWireEm * u_, scene::LineStyle::kDotted};
-          // Several wires can meet at one server, so there the client's chip has the words.
-          if (shown_.is_steady && shown_.view == Kind::kServers) return canvas.path({from, to}, dotted, 0.4F * u_);
-          const std::string words = link_words(sheet_, *faulty, pitch_ - u_);
-          const float wide = sheet_.width(words, sheet_.small) + 0.6F * u_;
-          const Rect plate = {to.x + 0.17F * (from.x - to.x) - wide / 2, to.y - 1.55F * u_, wide, 1.25F * u_};
-          canvas.path({from, {plate.center().x, plate.y}}, dotted, 0.4F * u_);
-          canvas.path({{plate.center().x, plate.bottom()}, to}, dotted, 0);
-          target = plate;
-          canvas.box(plate, kPlateRadiusEm * u_, ink_of(Role::kBackground), {ink, kOutlineEm * u_});
-          canvas.text(plate, words, centered(sheet_.small, ink));
-          if (faulty->cut && top_em_ == 0)
-            canvas.cross({from.x + 0.2F * (to.x - from.x), from.y + 1.2F * u_}, 1.1F * u_, {ink, 0.18F * u_});
-        });
-    sheet_.connectors.push_back({"band" + pointers.front(), client, target});
+  /// The clients of one server share its upper edge, in their order.
+  void draw_connection_to_member(const std::string& client) {
+    const std::string server = connected_server(sheet_, client);
+    const Sprite* member = sheet_.picture.find(region_id(ThingKind::kServer, server));
+    if (member == nullptr || !shown_.has_client(client)) return;
+    std::vector<std::string> peers = shown_clients(sheet_);
+    std::erase_if(peers, [&](const std::string& other) { return connected_server(sheet_, other) != server; });
+    const auto rank = static_cast<float>(std::find(peers.begin(), peers.end(), client) - peers.begin());
+    const Rect own = member->rect;
+    const float x = own.x + own.w * (rank + 0.5F) / static_cast<float>(peers.size());
+    const float lift = shown_session(sheet_, client).empty() ? 0 : kTimerRadiusEm * u_;
+    const Sprite* chip = sheet_.picture.find(region_id(ThingKind::kClientChip, client));
+    const Rect above = chip != nullptr ? chip->rect : card_of(client);
+    add_connection(sheet_, client,
+                   {.from = {above.center().x, above.bottom()}, .to = {x, own.y - lift}, .server = own});
   }
 
   void draw_zookeeper() {
     add_zookeeper(sheet_, box_, {"/znodes"});
-    for (size_t i = 0; i < nodes_.size(); ++i) {
-      add_node(sheet_, nodes_[i], node_rects_[i]);
-      draw_token_source(nodes_[i], node_rects_[i]);
-    }
-    float right = draw_counters();
-    if (shown_.has("/znodes") || shown_.has_any("/clients/", "/node")) {
-      const size_t count = sheet_.picture.sprites.size();
-      add_named_znodes(sheet_, {box_.x + 6.6F * u_, box_.y + 0.35F * u_, right - box_.x - 6.6F * u_, 1.5F * u_});
-      if (sheet_.picture.sprites.size() > count) right = sheet_.picture.sprites[count].rect.x;
-    } else {
-      add_named_znodes(sheet_, {box_.x, box_.y + 2.3F * u_, box_.w, (shown_.has_any("/sessions/") ? 3.6F : 5.2F) * u_});
-    }
-    bool crosses_title = false;
-    const auto start_at_card = [&](const std::string& client) {
-      crosses_title = true;
-      return card_of(client);
-    };
-    if (!add_watches(sheet_, nodes_, start_at_card)) return;
-    if (!crosses_title) return add_watch_legend(sheet_, box_, right);
-    if (!shown_.has_any("/sessions/"))
-      add_watch_legend(sheet_, {box_.x - 6.9F * sheet_.bold.px, box_.bottom() - 1.9F * u_, 0, 0}, box_.right());
+    draw_queue();
+    const Rect title = zookeeper_title(sheet_, box_);
+    const float right = draw_counters(title);
+    if (!shown_.has("/znodes") && !shown_.has_any("/clients/", "/node"))
+      return add_named_znodes(sheet_, {box_.x, box_.y + 2.15F * u_, box_.w, box_.h - 3.9F * u_});
+    if (is_parent_watched(sheet_)) return add_named_znodes(sheet_, {box_.x, box_.y + 1.5F * u_, box_.w, 1.4F * u_});
+    add_named_znodes(sheet_, {title.right(), title.y + 0.05F * u_, right - title.right(), 1.4F * u_});
+  }
+
+  void draw_queue() {
+    for (size_t i = 0; i < nodes_.size(); ++i) draw_node(nodes_[i], node_rects_[i]);
+  }
+
+  void draw_node(QueueNode node, Rect rect) {
+    const trace::ClientRow* client = trace::find(snapshot_.clients, node.client);
+    const trace::ZnodeRow* row = trace::find(snapshot_.znodes, node.path);
+    const bool is_token = client != nullptr && row != nullptr && client->token == row->stat.czxid &&
+                          shown_.has("/clients/" + node.client + "/token");
+    const std::string czxid = is_token ? "czxid " + std::to_string(client->token) : "";
+    const Rect line = {rect.x + 1.8F * u_, rect.y + 1.65F * u_, rect.w - 1.9F * u_, sheet_.line_em(1.35F) * u_};
+    node.has_detail = is_token && rect.h >= 3 * u_ && sheet_.width(czxid, sheet_.small) <= line.w;
+    add_node(sheet_, node, rect);
+    if (node.has_detail) sheet_.label(region_id(ThingKind::kCzxid, node.client), line, czxid, centered(sheet_.small));
   }
 
   void draw_lock_grid() {
@@ -230,21 +212,8 @@ class StageView {
     }
   }
 
-  /// The czxid below a node, if that is its client's shown token and no session timer is in its place.
-  void draw_token_source(const QueueNode& node, Rect above) {
-    const trace::ClientRow* client = trace::find(snapshot_.clients, node.client);
-    const trace::ZnodeRow* row = trace::find(snapshot_.znodes, node.path);
-    if (client == nullptr || row == nullptr || client->token != row->stat.czxid) return;
-    if (!shown_.has("/clients/" + node.client + "/token") || shown_.has("/sessions/" + row->owner)) return;
-    if (sheet_.look.on_phone()) above = above.inset(-u_);
-    Rect line = sheet_.row(above.x, above.w, 16.1F, 1.5F);
-    if (sheet_.look.on_phone()) line.y = box_.y + 5.9F * u_;
-    sheet_.label(region_id(ThingKind::kCzxid, node.client), line, "czxid " + std::to_string(client->token),
-                 centered(sheet_.small));
-  }
-
   /// At the right of the title. Returns where they begin.
-  float draw_counters() {
+  float draw_counters(Rect title) {
     constexpr std::pair<std::string_view, i18n::Key> kCounters[] = {{"/facts/watch_events", "picture.notifications"},
                                                                     {"/facts/believers", "picture.believers"}};
     float right = box_.right() - 0.7F * u_;
@@ -254,89 +223,11 @@ class StageView {
           sheet_.say(key, std::get<int64_t>(trace::value_at(snapshot_, sheet_.moment.run.lock_path(), pointer)));
       const float wide = sheet_.width(words, sheet_.bold);
       right -= wide;
-      sheet_.label(std::string(pointer.substr(1)), {right, box_.y + 0.3F * u_, wide, 1.6F * u_}, words,
+      sheet_.label(std::string(pointer.substr(1)), {right, title.y, wide, title.h}, words,
                    {sheet_.bold, ink_of(Role::kWarn)}, {std::string(pointer)});
       right -= u_;
     }
     return right;
-  }
-
-  /// Only if each shown session has a node, because any other timer stays in its client's column.
-  bool timers_follow_nodes() const {
-    return !shown_.has_lock_grid &&
-           std::all_of(snapshot_.sessions.begin(), snapshot_.sessions.end(), [&](const auto& entry) {
-             const auto is_own = [&](const QueueNode& node) { return node.client == entry.second.client; };
-             return !shown_.has("/sessions/" + entry.first) || std::any_of(nodes_.begin(), nodes_.end(), is_own);
-           });
-  }
-
-  bool heartbeats_arrive(const std::string& session, const std::string& client) const {
-    const trace::ClientRow* row = trace::find(snapshot_.clients, client);
-    if (row == nullptr || row->session != session || row->connection != trace::Connection::kConnected) return false;
-    const trace::LinkRow* link = trace::find(snapshot_.links, client + ">" + row->server);
-    return (row->process == trace::Process::kRunning || row->process == trace::Process::kHung) && link != nullptr &&
-           !link->cut && !link->held;
-  }
-
-  /// In a queue that turns over, a timer stays below its node, and the others take the columns that are left.
-  size_t timer_column(const std::string& client) const {
-    if (!shown_.is_steady || shown_.has_lock_grid || nodes_.size() > shown_.cast.size()) return column_of(client);
-    std::vector<std::string> columns(shown_.cast.size());
-    const auto place_of = [&](const std::string& id) { return std::find(columns.begin(), columns.end(), id); };
-    for (size_t i = 0; i < nodes_.size(); ++i) {
-      const float column = std::clamp((node_rects_[i].center().x - left_) / std::max(1.0F, pitch_), 0.0F,
-                                      static_cast<float>(columns.size() - 1));
-      if (place_of(nodes_[i].client) == columns.end()) columns[static_cast<size_t>(column)] = nodes_[i].client;
-    }
-    for (const std::string& id : shown_.cast) {
-      if (place_of(id) == columns.end() && place_of("") != columns.end()) *place_of("") = id;
-    }
-    return static_cast<size_t>(place_of(client) - columns.begin());
-  }
-
-  /// The time until the server expires the session, unless it hears from the client.
-  void draw_session(const std::string& id, const trace::SessionRow& session) {
-    const size_t column = timer_column(session.client);
-    Rect rect = cell(column, 0, 2.3F, 0.3F * u_);
-    rect.y = box_.y + (shown_.has_lock_grid ? 0.5F : 6.1F) * u_;
-    const auto own = std::find_if(nodes_.begin(), nodes_.end(),
-                                  [&](const QueueNode& node) { return node.client == session.client; });
-    if (own != nodes_.end() && timers_follow_nodes()) {
-      const Rect node = node_rects_[static_cast<size_t>(own - nodes_.begin())].inset(-0.65F * u_);
-      rect = {node.x, rect.y, node.w, rect.h};
-    }
-    if (sheet_.look.on_phone()) rect = {std::max(0.0F, rect.x - 0.3F * u_), rect.y, rect.w + 0.6F * u_, rect.h};
-    // It needs its client's name if another client's node is above it.
-    bool is_displaced = own == nodes_.end() && column != column_of(session.client);
-    for (size_t i = 0; i < nodes_.size() && !shown_.has_lock_grid; ++i)
-      is_displaced =
-          is_displaced || (nodes_[i].client != session.client && rect.contains({node_rects_[i].center().x, rect.y}));
-    const std::string whose = is_displaced ? session.client + ": " : "";
-    const bool lives = session.life == trace::SessionLife::kLive;
-    // Between two heartbeats, a draining timer would read as a session that is about to expire.
-    const bool is_steady =
-        lives && !shown_.has("/sessions/" + id + "/heard_us") && heartbeats_arrive(id, session.client);
-    // A server that does not run expires no session.
-    const bool is_stopped = lives && only_server_process(snapshot_) != trace::Process::kRunning;
-    const float share = is_steady || is_stopped ? 1 : time_left(session, snapshot_.time_us);
-    const bool is_expired = session.life == trace::SessionLife::kExpired;
-    const i18n::Key ended = is_expired ? "picture.session.expired" : "picture.session.closed";
-    const std::string timeout = seconds_text(session.timeout_us, sheet_.look.language);
-    const std::string words = whose + (lives ? sheet_.say("picture.session.timeout", timeout) : sheet_.say(ended));
-    const std::string middle = whose + (lives ? sheet_.say("picture.session.brief", timeout)
-                                              : sheet_.say(is_expired ? "scene.state_expired" : "scene.state_closed"));
-    const std::string pointer = "/sessions/" + id;
-    sheet_.add(
-        region_id(ThingKind::kSession, id), rect,
-        {pointer, pointer + "/life", pointer + "/timeout_us", pointer + "/heard_us"}, [&](scene::Canvas& canvas) {
-          const Rect bar = {rect.x + 0.65F * u_, rect.y, rect.w - 1.3F * u_, 0.5F * u_};
-          canvas.box(bar, bar.h / 2, ink_of(Role::kLine));
-          canvas.box({bar.x, bar.y, bar.w * share, bar.h}, bar.h / 2,
-                     {is_stopped ? Role::kTextDim : Role::kIdentity, sheet_.identity(session.client)});
-          canvas.text({rect.x, rect.y + 0.8F * u_, rect.w, 1.4F * u_},
-                      canvas.first_fitting({words, middle, lives ? timeout : middle}, sheet_.small, rect.w - 0.6F * u_),
-                      centered(sheet_.small, ink_of(is_expired ? Role::kDanger : Role::kTextDim)));
-        });
   }
 
   Sheet& sheet_;

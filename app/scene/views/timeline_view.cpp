@@ -10,6 +10,7 @@
 #include "scenario/actions.h"
 #include "scene/locks/lock_grid.h"
 #include "scene/views/parts.h"
+#include "scene/views/time_axis.h"
 #include "trace/damage.h"
 #include "trace/faults.h"
 #include "trace/locks.h"
@@ -90,7 +91,7 @@ class TimelineView {
         now_us_(std::min(end_us_, sheet.moment.snapshot.time_us)),
         left_(
             std::max(4.5F * u_, sheet.width(sheet.scenario().resource.label.in(sheet.look.language), sheet.bold) + u_)),
-        width_(sheet.look.size.w - left_ - 1.5F * u_) {
+        scale_(TimeScale::even(0, end_us_, left_, sheet.look.size.w - left_ - 1.5F * u_)) {
     for (const std::string& client : shown_clients(sheet)) {
       for (const LaneTopic topic : {LaneTopic::kClient, LaneTopic::kJob, LaneTopic::kConnection, LaneTopic::kWrite}) {
         if (topic != LaneTopic::kClient && !sheet.shown.has(lane_pointer(client, topic))) continue;
@@ -135,9 +136,7 @@ class TimelineView {
     if (topic == LaneTopic::kWrite) return "/links/" + scenario::one_way_link(client, sheet_.scenario().resource.id);
     return "/clients/" + client + "/" + std::string(lane_part(topic));
   }
-  float x_of(TimeUs time_us) const {
-    return left_ + width_ * static_cast<float>(std::min(time_us, end_us_)) / static_cast<float>(end_us_);
-  }
+  float x_of(TimeUs time_us) const { return scale_.x_of(time_us); }
   Rect lane_rect(size_t lane, TimeUs from_us, TimeUs to_us) const {
     return sheet_.row(x_of(from_us), x_of(to_us) - x_of(from_us), lanes_em_ + pitch_em_ * static_cast<float>(lane),
                       1.8F);
@@ -145,18 +144,10 @@ class TimelineView {
 
   void draw_axis(size_t row) {
     const Rect all = lane_rect(row, 0, end_us_);
-    TimeUs step_us = kSecond;
-    for (int turn = 0; end_us_ / step_us > 5; ++turn) step_us = turn % 3 == 1 ? step_us * 5 / 2 : step_us * 2;
     float y = all.y + (sheet_.shown.has_any("/resources/") ? 0.6F : -0.3F) * u_;
     if (sheet_.look.on_phone()) y = std::max(y, all.bottom() + (0.2F - pitch_em_) * u_);  // below the last lane
-    sheet_.add(region_id(ThingKind::kTimeAxis), all, {"/time_us"}, [&](scene::Canvas& canvas) {
-      canvas.line({all.x, y}, {all.right(), y}, {ink_of(Role::kTextDim), kHairlineEm * u_});
-      for (TimeUs time_us = 0; time_us <= end_us_; time_us += step_us) {
-        canvas.line({x_of(time_us), y - 0.25F * u_}, {x_of(time_us), y}, {ink_of(Role::kTextDim), kHairlineEm * u_});
-        canvas.text({x_of(time_us) - 2 * u_, y, 4 * u_, 1.2F * u_}, seconds_text(time_us, sheet_.look.language),
-                    centered(sheet_.small, ink_of(Role::kTextDim)));
-      }
-    });
+    sheet_.add(region_id(ThingKind::kTimeAxis), all, {"/time_us"},
+               [&](scene::Canvas& canvas) { scale_.draw_axis(sheet_, canvas, y); });
   }
 
   /// Where the lines of expiries, and of writes from the lanes above, cross a lane.
@@ -491,7 +482,7 @@ class TimelineView {
   const TimeUs end_us_;
   const TimeUs now_us_;
   const float left_;
-  const float width_;
+  const TimeScale scale_;
   std::vector<trace::Event> marks_;
 };
 

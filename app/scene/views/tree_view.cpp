@@ -111,8 +111,9 @@ void draw_tree_view(Sheet& sheet, float top_em) {
     add_card(sheet, client, cards[client] = rect);
     free_y = add_chip(sheet, client, rect) + 0.5F * u;
   }
-  if (add_watches(sheet, {}, [&](const std::string& client) { return cards[client]; }))
-    add_watch_legend(sheet, box, box.right());
+  const bool has_watch = add_watches(sheet, {}, [&](const std::string& client) { return cards[client]; });
+  // A slider may change the kind of the watch.
+  if (has_watch && sheet.picture.find("slider/1") != nullptr) add_watch_legend(sheet, box, box.right());
 }
 
 }  // namespace lockstep::views

@@ -21,6 +21,12 @@ bool VisibleItems::has_any(std::string_view prefix, std::string_view suffix) con
                      [&](const std::string& one) { return one.starts_with(prefix) && one.ends_with(suffix); });
 }
 
+bool VisibleItems::withholds(std::string_view pointer) const {
+  return std::any_of(withheld.begin(), withheld.end(), [&](const std::string& one) {
+    return pointer.find(one) != std::string_view::npos || one.starts_with(std::string(pointer) + "/");
+  });
+}
+
 bool VisibleItems::damages(std::string_view pointer) const {
   return (harms || !damage.empty()) && std::count(dimmed.begin(), dimmed.end(), pointer) == 0;
 }
@@ -38,6 +44,10 @@ std::string pointer_of_znode(const std::string& path) {
 
 float height_em(bool captioned) { return captioned ? 26.0F : 22.0F; }
 
+bool fits_history(const VisibleItems& shown, const Look& look) {
+  return shown.has_history && look.captioned && !look.on_phone() && look.size.h >= kHeightWithHistoryEm * look.px;
+}
+
 float fitting_px(const VisibleItems& shown, const Look& look, bool tight) {
   const auto rounded = [](float px) { return std::max(4.0F, std::floor(2 * px) / 2); };
   if (look.on_phone()) return rounded(std::min({look.px, look.size.w / 30, look.size.h / height_em(look.captioned)}));
@@ -53,6 +63,11 @@ float fitting_px(const VisibleItems& shown, const Look& look, bool tight) {
                          (shown.has_lock_grid ? locks::kNamesEm : 0);
   const float px = std::min(
       {look.px, look.size.w / std::max({width_em, least_em, shown.least_em}), look.size.h / height_em(look.captioned)});
+  // Free play gives up some text size for its history strip.
+  constexpr float kLeastShareForHistory = 0.78F;
+  const float with_history = look.size.h / kHeightWithHistoryEm;
+  if (shown.is_steady && shown.has_history && look.captioned && with_history >= kLeastShareForHistory * look.px)
+    return rounded(std::min(px, with_history));
   return rounded(px);
 }
 
@@ -60,7 +75,10 @@ Picture compose(const Moment& moment, const VisibleItems& shown, const Look& loo
   Sheet sheet(moment, shown, look);
   switch (shown.view) {
     case Kind::kStage:
-    case Kind::kServers: draw_stage_view(sheet, 0); break;
+    case Kind::kServers:
+      draw_stage_view(sheet, 0);
+      add_history_strip(sheet);
+      break;
     case Kind::kTree: draw_tree_view(sheet); break;
     case Kind::kCode: draw_code_view(sheet); break;
     case Kind::kTimeline: draw_timeline_view(sheet, 1.5F, moment.snapshot.time_us + kSecond); break;

@@ -64,11 +64,16 @@ struct VisibleItems {
   bool spares_data = false;  ///< the damage is not to what the database has accepted
   bool is_steady = false;    ///< the run plays on: the queue is in any order, and any link may fail
   bool asks = false;         ///< a question is open, so no caption says what will happen
+  /// Pointers, or parts of pointers, that would give an answer away. Nothing is added for them unasked.
+  std::vector<std::string> withheld = {};
+  bool has_history = false;  ///< timing is the point, so the history strip is drawn where it fits
+  bool time_flows = false;   ///< the moment may lie between two events, so heartbeats are seen on their way
 
   /// They are true only at the step's own moment.
   void hide_results();
   bool has(std::string_view pointer) const;
   bool has_any(std::string_view prefix, std::string_view suffix = {}) const;
+  bool withholds(std::string_view pointer) const;
   /// Whether something has gone wrong, and this thing is more than context.
   bool damages(std::string_view pointer) const;
   bool has_client(const std::string& id) const { return has("/clients") || has("/clients/" + id); }
@@ -105,6 +110,8 @@ struct Moment {
 
 /// The height of a picture, in multiples of its text size.
 float height_em(bool captioned);
+/// Whether the picture has the height for its history strip. The height is kept free even while code is shown.
+bool fits_history(const VisibleItems& shown, const Look& look);
 /// The largest text size, up to `look.px`, at which the pictures of this cast fit.
 /// `tight` prefers large text to wide cards. This is only the first try of storyboard::fit_picture(): call that.
 float fitting_px(const VisibleItems& shown, const Look& look, bool tight = false);

@@ -19,8 +19,11 @@ std::vector<NodeField> shown_fields(const Sheet& sheet, const std::string& path)
 /// The named znodes that have no sprite yet, side by side. A low `row` has one line for each.
 void add_named_znodes(Sheet& sheet, scene::Rect row);
 
-/// An arrow for each shown watch: from its client's node if that is further back in `queue`, and else from the rectangle
-/// that `card_of` gives. Returns whether there is any.
+// Defined in watches.cpp.
+/// Whether a watch on the parent of the lock's nodes is shown.
+bool is_parent_watched(const Sheet& sheet);
+/// An arrow for each watch whose ends are shown: from its client's node in `queue`, or else from its session, or else
+/// from the rectangle that `card_of` gives. It is dim unless the step names it. Returns whether there is any.
 bool add_watches(Sheet& sheet, const std::vector<QueueNode>& queue,
                  const std::function<scene::Rect(const std::string&)>& card_of);
 /// After the title of ZooKeeper's `box`, if it ends before `right`.

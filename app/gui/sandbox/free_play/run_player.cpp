@@ -63,7 +63,7 @@ void RunPlayer::follow(gui::Document& document, TimeUs now_us, i18n::Language la
 }
 
 void RunPlayer::advance(gui::Tape& tape, gui::Playback& playback, double seconds) {
-  constexpr TimeUs kTimerStepUs = 100 * kMillisecond;
+  constexpr TimeUs kTimerStepUs = 40 * kMillisecond;
   const double ms = 1000 * playback.run_seconds(seconds);
   fade_left_ms_ = std::max(0.0, fade_left_ms_ - ms);
   if (display_.is_playing()) {
@@ -154,6 +154,7 @@ bool RunPlayer::play_key_event(const gui::Tape& tape) {
                            key.events.front().kind != trace::EventKind::kRoleChanged;
     shot.ms = is_upkeep ? kQuickMs : kRoutineMs;
     if (is_upkeep && !caption_.empty()) shot.caption = caption_;
+    if (is_upkeep) shot.flying_caption = shot.caption;
   }
   caption_ = shot.caption;
   turning_ms_ = shot.counts_down ? 0 : shot.ms * (1.0 - shot.turning_share());

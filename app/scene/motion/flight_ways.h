@@ -1,0 +1,17 @@
+// The way that a message takes through a picture: along the lines that are drawn for it.
+#pragma once
+
+#include <vector>
+
+#include "scene/motion/motion.h"
+#include "scene/views/sheet.h"
+
+namespace lockstep::motion {
+
+/// From its sender to its receiver in `sheet`'s picture, or in `after` if they appear only there. Empty if one of them
+/// is not shown.
+std::vector<scene::Point> way_of(const Flight& flight, const views::Sheet& sheet, const views::Picture& after);
+/// At `share` of its length.
+scene::Point point_on(const std::vector<scene::Point>& way, float share);
+
+}  // namespace lockstep::motion

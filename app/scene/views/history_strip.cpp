@@ -1,0 +1,268 @@
+// The compact timeline below the stage. It ends at the present.
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "scene/views/history.h"
+#include "scene/views/parts.h"
+#include "scene/views/time_axis.h"
+#include "trace/summary/harm_words.h"
+
+namespace lockstep::views {
+namespace {
+
+class HistoryStrip {
+  using Role = scene::Role;
+  using Rect = scene::Rect;
+
+ public:
+  HistoryStrip(const Sheet& sheet, scene::Canvas& canvas, Rect rect)
+      : sheet_(sheet),
+        canvas_(canvas),
+        rect_(rect),
+        u_(sheet.u),
+        history_(history_of(sheet.moment, shown_clients(sheet), first_time(sheet))),
+        has_values_(sheet.shown.has_any("/resources/")) {
+    choose_lanes();
+    const auto rows = static_cast<float>(lanes_.size() + (has_values_ ? 2 : 1));
+    pitch_ = std::min(1.5F * u_, (rect.h - kAxisEm * u_) / rows);
+    float names = sheet.width(service_name(), sheet.small);
+    if (has_values_) names = std::max(names, sheet.width(value_name(), sheet.small));
+    for (const std::string& client : lanes_) names = std::max(names, sheet.width(lane_name(client), sheet.small));
+    left_ = rect.x + names + 0.5F * u_;
+    scale_ = time_scale(rect.right() - left_ - kAfterNowEm * u_);
+  }
+
+  void draw() {
+    // In a lesson, timing becomes the point with the first fault.
+    if (!sheet_.shown.is_steady &&
+        std::none_of(lanes_.begin(), lanes_.end(), [&](const auto& one) { return has_fault(one); }))
+      return;
+    draw_overlaps();
+    for (size_t row = 0; row < lanes_.size(); ++row) draw_name(row, lane_name(lanes_[row]));
+    draw_name(lanes_.size(), service_name());
+    if (has_values_) draw_name(value_row(), value_name());
+    for (size_t row = 0; row < lanes_.size(); ++row) draw_lane(row);
+    draw_holders();
+    if (has_values_) draw_values();
+    if (has_values_) draw_writes();
+    const float bottom = row_rect(has_values_ ? value_row() : lanes_.size(), 0, 0).bottom() + 0.3F * u_;
+    scale_.draw_axis(sheet_, canvas_, bottom);
+    const float now = scale_.x_of(history_.now_us);
+    canvas_.line({now, rect_.y}, {now, bottom}, {ink_of(Role::kText), kOutlineEm * u_});
+  }
+
+ private:
+  static constexpr float kAxisEm = 1.3F;
+  static constexpr float kAfterNowEm = 2.4F;  // for the present value
+  static constexpr TimeUs kLeastSpanUs = 10 * kSecond;
+  static constexpr size_t kRowsMax = 5;
+  static constexpr int kLabelsMax = 12;
+
+  /// A run that plays on shows only its recent past, which also keeps a frame's cost constant.
+  static TimeUs first_time(const Sheet& sheet) {
+    constexpr TimeUs kSteadySpanUs = 25 * kSecond;
+    return sheet.shown.is_steady ? std::max<TimeUs>(0, sheet.moment.snapshot.time_us - kSteadySpanUs) : 0;
+  }
+
+  /// A lesson's pause may be a hundred times as long as the writes that matter.
+  TimeScale time_scale(float width) const {
+    if (sheet_.shown.is_steady)
+      return TimeScale::even(history_.from_us, std::max(kLeastSpanUs, history_.now_us), left_, width);
+    if (history_.writes.empty() || !has_values_)
+      return TimeScale::even(0, std::max(2 * kSecond, history_.now_us), left_, width);
+    std::vector<TimeUs> times = {history_.from_us, history_.now_us};
+    for (const auto& stretch : history_.holders) times.push_back(stretch.from_us);
+    for (const HistoryWrite& write : history_.writes) times.push_back(write.time_us);
+    for (const auto& [client, own] : history_.clients) {
+      for (const auto& stretch : own.faults) times.push_back(stretch.from_us);
+    }
+    return TimeScale::condensed(std::move(times), left_, width);
+  }
+
+  bool has_fault(const std::string& client) const {
+    const auto& faults = history_.clients.at(client).faults;
+    return std::any_of(faults.begin(), faults.end(), [](const auto& stretch) { return !stretch.state.empty(); });
+  }
+
+  /// If not all clients fit, those with a fault come first, and then those that have held the lock last.
+  void choose_lanes() {
+    const size_t room = kRowsMax - (has_values_ ? 2 : 1);
+    lanes_ = shown_clients(sheet_);
+    const auto interest = [&](const std::string& client) {
+      const ClientHistory& own = history_.clients.at(client);
+      TimeUs held_us = -1;
+      for (const auto& stretch : own.thoughts) held_us = stretch.state == Thought::kHolds ? stretch.to_us : held_us;
+      return std::pair(has_fault(client), held_us);
+    };
+    while (lanes_.size() > room) {
+      const auto least = std::min_element(lanes_.rbegin(), lanes_.rend(), [&](const auto& one, const auto& other) {
+        return interest(one) < interest(other);
+      });
+      lanes_.erase(std::next(least).base());
+    }
+  }
+
+  std::string lane_name(const std::string& client) const { return sheet_.say("picture.history.thinks", client); }
+  /// A lesson that does not show the lock service may be about another one.
+  std::string service_name() const {
+    if (sheet_.picture.find(kZooKeeperSprite) == nullptr) return sheet_.say("picture.node.holder");
+    return uses_redis(sheet_.moment.snapshot) ? "Redis" : "ZooKeeper";
+  }
+  std::string value_name() const {
+    const std::string& label = sheet_.scenario().resource.label.in(sheet_.look.language);
+    return label.empty() ? sheet_.say("picture.database") : label;
+  }
+  size_t value_row() const { return lanes_.size() + 1; }
+  size_t row_of(const std::string& client) const {
+    return static_cast<size_t>(std::find(lanes_.begin(), lanes_.end(), client) - lanes_.begin());
+  }
+
+  Rect row_rect(size_t row, TimeUs from_us, TimeUs to_us) const {
+    const float x = scale_.x_of(from_us);
+    const float high = std::min(pitch_ - 0.08F * u_, 1.15F * u_);
+    return {x, rect_.y + pitch_ * static_cast<float>(row), std::max(0.15F * u_, scale_.x_of(to_us) - x), high};
+  }
+
+  void draw_name(size_t row, const std::string& name) {
+    const Rect line = row_rect(row, 0, 0);
+    --labels_left_;
+    canvas_.text({rect_.x, line.y, left_ - rect_.x - 0.5F * u_, line.h}, name,
+                 {sheet_.small, ink_of(Role::kTextDim), scene::Align::kRight});
+  }
+
+  /// In the widest part of the bar that no write crosses, if it fits there.
+  void label_bar(size_t row, Rect bar, const std::string& words, scene::Ink ink, bool has_plate = false) {
+    std::vector<float> walls = {bar.x};
+    for (const HistoryWrite& write : history_.writes) {
+      const float x = scale_.x_of(write.time_us);
+      if (has_values_ && row_of(write.client) < row && row < value_row() && x > bar.x && x < bar.right())
+        walls.push_back(x);
+    }
+    walls.push_back(bar.right());
+    Rect widest = {};
+    for (size_t index = 1; index < walls.size(); ++index) {
+      if (walls[index] - walls[index - 1] > widest.w)
+        widest = {walls[index - 1], bar.y, walls[index] - walls[index - 1], bar.h};
+    }
+    if (labels_left_ <= 0 || sheet_.width(words, sheet_.small) + 0.4F * u_ > widest.w) return;
+    --labels_left_;
+    const float wide = sheet_.width(words, sheet_.small) + 0.4F * u_;
+    if (has_plate) canvas_.box({widest.center().x - wide / 2, bar.y, wide, bar.h}, 0.2F * u_, ink_of(Role::kWarnWash));
+    canvas_.text(widest, words, centered(sheet_.small, ink));
+  }
+
+  bool holds_at(const std::string& client, TimeUs time_us) const {
+    const auto& thoughts = history_.clients.at(client).thoughts;
+    return std::any_of(thoughts.begin(), thoughts.end(), [&](const auto& one) {
+      return one.state == Thought::kHolds && one.from_us <= time_us && time_us <= one.to_us;
+    });
+  }
+
+  void draw_overlaps() {
+    for (const auto& stretch : history_.overlaps) {
+      if (!stretch.state) continue;
+      std::vector<size_t> rows;
+      for (size_t row = 0; row < lanes_.size(); ++row) {
+        if (holds_at(lanes_[row], stretch.from_us)) rows.push_back(row);
+      }
+      if (rows.empty()) continue;
+      Rect area = row_rect(rows.front(), stretch.from_us, stretch.to_us);
+      area.h = row_rect(rows.back(), 0, 0).bottom() - area.y;
+      canvas_.box(area.inset(-0.2F * u_), 0.25F * u_, ink_of(Role::kDangerFill), {ink_of(Role::kDanger), kWireEm * u_});
+    }
+  }
+
+  void draw_lane(size_t row) {
+    const ClientHistory& own = history_.clients.at(lanes_[row]);
+    const scene::Ink hue = {Role::kIdentity, sheet_.identity(lanes_[row])};
+    for (const auto& stretch : own.thoughts) {
+      const Rect bar = row_rect(row, stretch.from_us, stretch.to_us);
+      if (stretch.state == Thought::kWaits) {
+        canvas_.line({bar.x, bar.center().y}, {bar.right(), bar.center().y},
+                     {hue, kWireEm * u_, scene::LineStyle::kDotted});
+      }
+      if (stretch.state != Thought::kHolds) continue;
+      canvas_.box(bar, 0.2F * u_, hue);
+      if (bar.w > 1.2F * u_)
+        draw_lock(canvas_, {bar.x + 0.6F * u_, bar.center().y}, 0.7F * u_, {Role::kOnIdentity, hue.identity});
+    }
+    for (const auto& stretch : own.faults) {
+      if (stretch.state.empty()) continue;
+      // It is not filled, so that what the client thinks stays visible.
+      const Rect bar = row_rect(row, stretch.from_us, stretch.to_us);
+      label_bar(row, bar, sheet_.say(stretch.state), ink_of(Role::kWarn), true);
+      canvas_.box(bar, 0.2F * u_, {Role::kWarn, 0, 0}, {ink_of(Role::kWarn), 0.12F * u_});
+    }
+  }
+
+  void draw_holders() {
+    for (auto stretch = history_.holders.rbegin(); stretch != history_.holders.rend(); ++stretch) {
+      if (stretch->state.empty()) continue;
+      const Rect bar = row_rect(lanes_.size(), stretch->from_us, stretch->to_us);
+      const int32_t identity = sheet_.identity(stretch->state.front());
+      canvas_.box(bar, 0.2F * u_, {Role::kIdentityWash, identity}, {{Role::kIdentity, identity}, kHairlineEm * u_});
+      const std::string names = trace::client_names(stretch->state, sheet_.look.language);
+      const std::string full = sheet_.say("picture.history.holds", names);
+      const bool is_recent = stretch - history_.holders.rbegin() < kRecentLabels;
+      if (is_recent) label_bar(lanes_.size(), bar, bar.w > sheet_.width(full, sheet_.small) + u_ ? full : names, {});
+    }
+  }
+
+  /// The present value is written after the present if its bar is too short.
+  void draw_values() {
+    const bool shows_damage =
+        sheet_.shown.is_steady || sheet_.shown.damages("/resources/" + sheet_.scenario().resource.id);
+    for (auto stretch = history_.values.rbegin(); stretch != history_.values.rend(); ++stretch) {
+      const Rect bar = row_rect(value_row(), stretch->from_us, stretch->to_us);
+      const bool is_wrong = stretch->state.is_wrong && shows_damage;
+      const scene::Ink ink = ink_of(is_wrong ? Role::kDanger : Role::kText);
+      canvas_.box(bar, 0.2F * u_, ink_of(is_wrong ? Role::kDangerWash : Role::kCard),
+                  {ink_of(is_wrong ? Role::kDanger : Role::kLine), kHairlineEm * u_});
+      const std::string value = std::to_string(stretch->state.value);
+      const bool is_after = stretch == history_.values.rbegin() && sheet_.width(value, sheet_.small) + u_ > bar.w;
+      label_bar(value_row(), is_after ? Rect{bar.right(), bar.y, kAfterNowEm * u_, bar.h} : bar, value, ink);
+    }
+  }
+
+  /// An accepted write enters the value's row, and a rejected one stops at a bar above it.
+  void draw_writes() {
+    for (const HistoryWrite& write : history_.writes) {
+      const size_t row = row_of(write.client);
+      if (row == lanes_.size()) continue;
+      const float x = scale_.x_of(write.time_us);
+      const scene::Point end = {x, row_rect(value_row(), 0, 0).y - (write.is_accepted ? 0 : 0.2F * u_)};
+      const scene::Stroke stroke = {{Role::kIdentity, sheet_.identity(write.client)}, kWireEm * u_};
+      canvas_.line({x, row_rect(row, 0, 0).bottom()}, end, stroke, write.is_accepted ? 0.45F * u_ : 0);
+      if (write.is_accepted) continue;
+      canvas_.line({x - 0.5F * u_, end.y}, {x + 0.5F * u_, end.y},
+                   {ink_of(write.is_stale ? Role::kOk : Role::kWarn), 0.2F * u_});
+    }
+  }
+
+  static constexpr int kRecentLabels = 3;
+
+  const Sheet& sheet_;
+  scene::Canvas& canvas_;
+  const Rect rect_;
+  const float u_;
+  const History history_;
+  const bool has_values_;
+  std::vector<std::string> lanes_;
+  TimeScale scale_;
+  float left_ = 0;
+  float pitch_ = 0;
+  int labels_left_ = kLabelsMax;
+};
+
+}  // namespace
+
+void add_history_strip(Sheet& sheet) {
+  if (!fits_history(sheet.shown, sheet.look) || shown_clients(sheet).empty()) return;
+  const scene::Rect rect = sheet.row(sheet.margin, sheet.look.size.w - 2 * sheet.margin, kHistoryTopEm, kHistoryEm);
+  sheet.add(region_id(ThingKind::kHistory), rect, {},
+            [&](scene::Canvas& canvas) { HistoryStrip(sheet, canvas, rect).draw(); });
+  if (sheet.picture.sprites.back().shapes.empty()) sheet.picture.sprites.pop_back();
+}
+
+}  // namespace lockstep::views

@@ -1,0 +1,247 @@
+#include "scene/views/writes.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "scene/judged_writes.h"
+#include "scene/views/database.h"
+#include "scene/views/fence.h"
+#include "scene/views/parts.h"
+#include "trace/damage.h"
+
+namespace lockstep::views {
+namespace {
+
+using scene::Role;
+
+struct ShownWrite {
+  std::vector<std::string> pointers;
+  std::string client;
+  trace::EventData data;
+  i18n::Key state;
+  Role role = Role::kTextDim;
+  const trace::LedgerRow* verdict = nullptr;  ///< nullptr while it is on its way
+};
+
+i18n::Key brief_write_state(i18n::Key state) {
+  if (state == "picture.write.stale") return "picture.write.stale_brief";
+  if (state == "picture.write.stale_read") return "picture.write.stale_read_brief";
+  if (state == "picture.write.never_held") return "picture.write.never_held_brief";
+  return state == "picture.write.delayed" ? "picture.write.delayed_brief" : state;
+}
+
+i18n::Key stale_write_state(scene::Staleness staleness) {
+  switch (staleness) {
+    case scene::Staleness::kNeverHeld: return "picture.write.never_held";
+    case scene::Staleness::kReleasedEarly: return "picture.write.released_early";
+    case scene::Staleness::kStaleRead: return "picture.write.stale_read";
+    case scene::Staleness::kLostLock: break;
+  }
+  return "picture.write.stale";
+}
+
+/// From the farthest to the one at the gate: a write on each shown link, and then the shown rows of the ledger.
+std::vector<ShownWrite> shown_writes(const Sheet& sheet) {
+  const trace::Snapshot& snapshot = sheet.moment.snapshot;
+  std::vector<ShownWrite> writes;
+  int64_t count = 0;
+  for (const auto& [number, row] : snapshot.ledger) {
+    ++count;
+    const std::string pointer = "/ledger/" + number;
+    if (!sheet.shown.has(pointer)) continue;
+    ShownWrite write = {
+        {pointer, pointer + "/accepted", pointer + "/value"}, row.client, {}, "picture.write.accepted", Role::kOk};
+    write.verdict = &row;
+    write.data.token = row.token;
+    write.data.value = row.value;
+    const bool shows_damage =
+        !sheet.shown.spares_data && sheet.shown.damages(pointer) && sheet.shown.damages("/resources/" + row.resource);
+    const bool is_stale = row.stale && traits_in(sheet.moment.run, row.client).contends;
+    // A write that looks like any other turns red only once the picture is about its damage.
+    const bool is_noticed = is_stale || row.repeated || (shows_damage && count == std::ssize(snapshot.ledger));
+    if (is_noticed && trace::damage_by(sheet.moment.run, row)) {
+      write.role = Role::kDanger;
+    } else if (is_stale || row.repeated) {
+      write.role = Role::kWarn;
+    }
+    const int64_t verdict = scene::verdict_event(sheet.moment.run, count);
+    if (is_stale) write.state = stale_write_state(scene::staleness_of(sheet.moment.run, verdict));
+    if (row.repeated) write.state = "picture.write.repeated";
+    if (!row.accepted) {
+      write.state = "picture.write.rejected";
+      write.role = row.stale ? Role::kOk : Role::kWarn;
+    }
+    if (scene::is_forced(sheet.moment.run, verdict)) {
+      write.state = row.accepted ? "picture.write.forced_accept" : "picture.write.forced_reject";
+      if (sheet.shown.damages(pointer)) write.role = Role::kDanger;
+    }
+    if (shows_tokens(sheet.shown)) write.pointers.push_back(pointer + "/token");
+    writes.push_back(std::move(write));
+  }
+  for (const auto& [number, message] : snapshot.messages) {
+    const trace::LinkRow* link = trace::find(snapshot.links, message.link);
+    if (link == nullptr || !is_write(message.what) || !sheet.shown.has("/links/" + message.link)) continue;
+    ShownWrite write = {{"/links/" + message.link},
+                        link->from,
+                        {},
+                        link->held || link->cut ? "picture.write.delayed" : "picture.write.arriving"};
+    write.data.token = message.token;
+    write.data.value = message.value;
+    writes.insert(writes.begin(), std::move(write));
+  }
+  return writes;
+}
+
+/// Stacks the writes above the database, or beside it if its gate is at the left.
+class WriteStack {
+  using Rect = scene::Rect;
+
+ public:
+  WriteStack(Sheet& sheet, Rect database)
+      : sheet_(sheet),
+        writes_(shown_writes(sheet)),
+        database_(database),
+        u_(sheet.u),
+        is_beside_(gate_side(sheet.shown) == GateSide::kLeft) {}
+
+  void draw() {
+    if (writes_.empty()) return;
+    // The subject is a write that is still on its way, or else the latest.
+    const ShownWrite& subject = writes_.front().verdict == nullptr ? writes_.front() : writes_.back();
+    Rect rect = first_rect();
+    if (&subject == &writes_.front()) add_way(subject, rect);
+    for (const ShownWrite& write : writes_) {
+      add_card(kWriteSprite + (&write == &subject ? "" : "/" + std::to_string(&write - writes_.data())), write, rect);
+      rect.y += rect.h + kBetweenEm * u_;
+    }
+  }
+
+ private:
+  static constexpr float kWriteEm = 2.8F;
+  static constexpr float kBetweenEm = 0.25F;
+  static constexpr float kBeforeGateEm = 1.4F;
+
+  Rect first_rect() const {
+    const float stack = (kWriteEm + kBetweenEm) * u_ * static_cast<float>(writes_.size()) - kBetweenEm * u_;
+    Rect rect = {database_.x - 0.7F * u_, database_.y - kBeforeGateEm * u_ - stack, database_.w + 1.3F * u_,
+                 kWriteEm * u_};
+    const float right = database_.x - kBeforeGateEm * u_;
+    if (is_beside_)
+      rect = {std::max(0.0F, right - rect.w), database_.center().y - stack / 2, std::min(rect.w, right), rect.h};
+    if (!sheet_.look.on_phone()) return rect;
+    rect.w = database_.w;  // or as wide as its text
+    for (const ShownWrite& write : writes_) {
+      for (const std::string& line : {words_of(write), state_of(write)})
+        rect.w = std::max(rect.w, sheet_.width(line, sheet_.small) + 0.8F * u_);
+    }
+    rect.x = is_beside_ ? std::max(0.0F, right - rect.w)
+                        : std::min(database_.center().x - rect.w / 2, sheet_.look.size.w - rect.w - 0.1F * u_);
+    return rect;
+  }
+
+  bool is_too_wide(const std::string& line) const {
+    if (!sheet_.look.on_phone()) return sheet_.width(line, sheet_.small) > database_.w + u_;
+    return !is_beside_ && sheet_.width(line, sheet_.small) > database_.w + 0.2F * u_;
+  }
+
+  std::string words_of(const ShownWrite& write) const {
+    std::string words = write_words(sheet_.moment.run, sheet_.shown, write.client, write.data, sheet_.look.language);
+    if (const std::string token = std::to_string(write.data.token); words.ends_with(token))
+      words.replace(words.size() - token.size(), token.size(), brief_token(write.data.token, sheet_.look));
+    if (is_too_wide(words)) words.erase(0, words.find_first_of("+-0123456789"));  // the verb
+    const std::string token = std::to_string(write.data.token);
+    if (is_too_wide(words) && words.ends_with(token) && shows_tokens(sheet_.shown))
+      words.replace(words.size() - token.size(), token.size(), abridged_token(write.data.token, write.data.token));
+    return words;
+  }
+
+  std::string state_of(const ShownWrite& write) const {
+    const std::string full = write.client + ": " + sheet_.say(write.state);
+    return is_too_wide(full) ? write.client + ": " + sheet_.say(brief_write_state(write.state)) : full;
+  }
+
+  scene::Ink hue_of(const ShownWrite& write) const { return {Role::kIdentity, sheet_.identity(write.client)}; }
+
+  void add_way(const ShownWrite& write, Rect rect) {
+    const Sprite* card = sheet_.picture.find(region_id(ThingKind::kClient, write.client));
+    if (card == nullptr || sheet_.look.on_phone()) return;
+    const Rect sender = card->rect;
+    // Buttons pile up above the middle of a write.
+    const scene::Point end = {is_beside_ ? rect.center().x : rect.x + 0.9F * u_, rect.y};
+    const std::string id = region_id(ThingKind::kWriteWay);
+    sheet_.add(id, rect, {}, [&](scene::Canvas& canvas) {
+      const std::vector<scene::Point> direct = {{sender.center().x, sender.bottom()}, end};
+      canvas.path(is_beside_ ? direct : way_past_lock_service(sheet_, write.client, sender, end),
+                  {hue_of(write), kWireEm * u_}, 0.5F * u_, 0.5F * u_);
+    });
+    if (is_beside_) sheet_.connectors.push_back({id, write.client, rect});
+  }
+
+  void add_card(const std::string& id, const ShownWrite& write, Rect rect) {
+    const std::string words = words_of(write);
+    sheet_.add(id, rect, write.pointers, [&](scene::Canvas& canvas) {
+      canvas.box(rect, 0.5F * u_, ink_of(Role::kCard),
+                 {hue_of(write), kWireEm * u_,
+                  write.verdict == nullptr ? scene::LineStyle::kDashed : scene::LineStyle::kSolid});
+      const auto line = [&](float top) { return Rect{rect.x, rect.y + top * u_, rect.w, 1.35F * u_}; };
+      const bool fits_bold = sheet_.width(words, sheet_.bold) < rect.w - 0.6F * u_;
+      canvas.text(line(0.1F), words, centered(fits_bold ? sheet_.bold : sheet_.small));
+      canvas.text(line(1.35F), state_of(write), centered(sheet_.small, ink_of(write.role)));
+      if (&write == &writes_.back()) draw_arrival(canvas, write, rect);
+    });
+  }
+
+  /// An accepted write enters, a rejected one bounces off the gate, and any other has not reached it.
+  void draw_arrival(scene::Canvas& canvas, const ShownWrite& write, Rect rect) const {
+    const auto at = [&](float across_em, float share) -> scene::Point {
+      if (is_beside_) return {std::lerp(rect.right(), database_.x, share), rect.center().y + across_em * u_};
+      return {database_.center().x + across_em * u_, std::lerp(rect.bottom(), database_.y, share)};
+    };
+    scene::Stroke stroke = {hue_of(write), 0.12F * u_};
+    if (write.verdict == nullptr) {
+      stroke.style = scene::LineStyle::kDotted;
+      canvas.path({at(0, 0), at(0, 0.7F)}, stroke, 0);
+    } else if (write.verdict->accepted) {
+      canvas.path({at(0, 0), at(0, 1)}, stroke, 0, 0.55F * u_);
+    } else {
+      canvas.path({at(-0.9F, 0), at(0, 0.82F), at(1, 0.08F)}, stroke, 0, 0.55F * u_);
+    }
+  }
+
+  Sheet& sheet_;
+  const std::vector<ShownWrite> writes_;
+  const Rect database_;
+  const float u_;
+  const bool is_beside_;
+};
+
+}  // namespace
+
+GateWrites writes_at_gate(const Sheet& sheet) {
+  if (sheet.shown.view == Kind::kCode) return {};
+  const std::vector<ShownWrite> writes = shown_writes(sheet);
+  if (writes.empty() || writes.back().verdict == nullptr) return {};
+  GateWrites found = {.is_entering = writes.back().verdict->accepted};
+  if (writes.front().verdict == nullptr) return found;
+  const auto& ledger = sheet.moment.snapshot.ledger;
+  if (writes.back().verdict == trace::find(ledger, std::to_string(ledger.size())))
+    found.compared = writes.back().verdict;
+  for (const ShownWrite& write : writes) {
+    if (!write.verdict->accepted) found.compared = write.verdict;
+  }
+  return found;
+}
+
+void add_writes(Sheet& sheet, scene::Rect database) { WriteStack(sheet, database).draw(); }
+
+std::vector<scene::Point> way_past_lock_service(const Sheet& sheet, const std::string& client, scene::Rect card,
+                                                scene::Point end) {
+  const float middle = card.center().y;
+  const bool is_nearest = !sheet.shown.cast.empty() && sheet.shown.cast.back() == client;
+  if (is_nearest && end.y > middle + 1.5F * sheet.u) return {{card.right(), middle}, {end.x, middle}, end};
+  const float above = card.y - 0.5F * sheet.u;
+  return {{card.center().x, card.y}, {card.center().x, above}, {end.x, above}, end};
+}
+
+}  // namespace lockstep::views

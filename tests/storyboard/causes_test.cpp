@@ -1,0 +1,218 @@
+// Whether a picture shows why something happens. See "Parts that come with their things" in docs/directing-lessons.md.
+#include <algorithm>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "play/run.h"
+#include "scene/views/connections.h"
+#include "scene/views/history.h"
+#include "scene/views/routing.h"
+#include "storyboard/alternative_text.h"
+#include "storyboard/describe.h"
+#include "storyboard/directed_lessons.h"
+#include "storyboard/picture_parts.h"
+#include "storyboard/run_log.h"
+
+namespace lockstep::causes_test {
+namespace {
+
+using Catch::Contains;
+using Catch::VectorContains;
+using storyboard_tests::lesson_json;
+using storyboard_tests::Staged;
+using Parts = std::vector<std::string>;
+
+constexpr i18n::Language kEnglish = i18n::Language::kEn;
+
+views::Picture stop_picture(const Staged& staged, const std::string& id) {
+  return staged.board.picture(staged.stop(id), staged.look, false);
+}
+
+std::string text_of(const views::Picture& picture, const std::string& sprite) {
+  return scene::text_in(views::flatten(picture), sprite);
+}
+
+const scene::Path& line_in(const views::Picture& picture, const std::string& sprite) {
+  REQUIRE(picture.find(sprite) != nullptr);
+  return std::get<scene::Path>(picture.find(sprite)->shapes.front());
+}
+
+/// A run as free play shows it.
+class FreeRun {
+ public:
+  explicit FreeRun(const std::string& text)
+      : run_(play::play_to_end(scenario::scenario_from_json(nlohmann::json::parse(text), "", "").value())) {}
+
+  const trace::Trace& run() const { return run_; }
+  const views::Look& look() const { return look_; }
+
+  storyboard::StopPicture still_at(TimeUs time_us) const {
+    const int64_t position = run_.index_at(time_us);
+    trace::Snapshot now = run_.snapshot(position);
+    now.time_us = time_us;
+    return storyboard::run_still(log_, position, std::move(now), "", kEnglish);
+  }
+  views::Picture at(TimeUs time_us) const { return still_at(time_us).draw(look_); }
+
+  TimeUs first_heartbeat(const std::string& client) const {
+    for (int64_t index = 0; index < run_.size(); ++index) {
+      const trace::Event event = run_.event(index);
+      if (event.kind == trace::EventKind::kArrived && event.data.what == "ping" && event.data.peer == client)
+        return event.time_us;
+    }
+    FAIL("no heartbeat");
+    return 0;
+  }
+
+ private:
+  const trace::Trace run_;
+  const storyboard::RunLog log_{run_};
+  const storyboard::EstimatedMeasure measure_;
+  const views::Look look_ = {&measure_, {915, 718}, 20, kEnglish};
+};
+
+/// A holds the lock for 20 s, and B waits. Both sessions have a timeout of 6 s.
+std::string two_clients(const std::string& actions, const std::string& servers = R"(["zk1"])") {
+  const std::string steps = actions.empty() ? "" : R"({"after_ms": 500, "do": [)" + actions + "]}";
+  return R"({"time_max_ms": 15000, "clients": [
+      {"id": "A", "session_timeout_ms": 6000, "job": {"work_ms": 20000, "changes": [-1]}},
+      {"id": "B", "session_timeout_ms": 6000, "start_ms": 200, "job": {"work_ms": 20000, "changes": [-3]}}],
+      "servers": )" +
+         servers + R"(, "steps": [)" + steps + "]}";
+}
+
+bool has_heartbeat(const views::Picture& picture, const std::string& client) {
+  const std::vector<scene::Shape>& shapes = views::connection_of(picture, client)->shapes;
+  return std::holds_alternative<scene::Circle>(shapes.back());
+}
+
+}  // namespace
+
+TEST_CASE("causes: connections, sessions, watches and the fence come with their things") {
+  const Staged staged(lesson_json("L18-gc-pause"));
+  CHECK_THAT(storyboard::parts_of(stop_picture(staged, "a-paused")),
+             Catch::UnorderedEquals(Parts{"node/A", "node/B", "connection/A", "session/A", "connection/B", "session/B",
+                                          "watch/B", "fence", "history"}));
+  const views::Picture picture = stop_picture(staged, "first-write");
+  CHECK(text_of(picture, "session/A#1") == "session timeout: 6 s");
+  CHECK(text_of(picture, "session/B#1").empty());  // The step does not name it.
+  CHECK(line_in(picture, "band/links/B>zk1").stroke.ink.opacity < 1);
+}
+
+TEST_CASE("causes: a watch that would give the answer away waits for it") {
+  nlohmann::json lesson = lesson_json("L18-gc-pause");
+  nlohmann::json& step = storyboard_tests::step_in(lesson, "a-paused");
+  step["show"] = {"/clients/A", "/clients/B", "/clients/A/node", "/clients/B/node"};
+  CHECK_THAT(storyboard::parts_of(stop_picture(Staged(lesson), "a-paused")), VectorContains(std::string("watch/B")));
+  step["predict"]["gives_away"] = {"/clients/B/waits_for"};
+  const views::Picture picture = stop_picture(Staged(lesson), "a-paused");
+  CHECK_THAT(storyboard::parts_of(picture), !VectorContains(std::string("watch/B")));
+  CHECK(picture.find("band/hidden watch/B") != nullptr);
+}
+
+TEST_CASE("causes: a heartbeat is drawn only after one has happened, and a paused client sends none") {
+  const FreeRun paused(two_clients(R"("pause A")"));
+  const TimeUs heartbeat_us = paused.first_heartbeat("B");
+  CHECK_FALSE(has_heartbeat(paused.at(heartbeat_us - 100 * kMillisecond), "B"));
+  CHECK(has_heartbeat(paused.at(heartbeat_us + 100 * kMillisecond), "B"));
+  for (TimeUs time_us = kSecond; time_us < 6 * kSecond; time_us += 200 * kMillisecond)
+    CHECK_FALSE(has_heartbeat(paused.at(time_us), "A"));
+}
+
+TEST_CASE("causes: a timer counts down once a heartbeat is overdue, and stops without a server") {
+  const FreeRun paused(two_clients(R"("pause A")"));
+  const TimeUs expires_us = paused.run().snapshot(paused.run().index_at(kSecond)).sessions.at("A#1").expires_us;
+  CHECK(text_of(paused.at(kSecond), "session/A#1").empty());
+  CHECK(text_of(paused.at(expires_us - 2 * kSecond), "session/A#1") == "expires in 2 s");
+  CHECK(text_of(paused.at(expires_us - 2 * kSecond), "session/B#1").empty());
+  CHECK(text_of(paused.at(expires_us + kSecond), "session/A#1") == "session expired");
+  CHECK(text_of(FreeRun(two_clients(R"("pause zk1")")).at(5 * kSecond), "session/A#1").empty());
+}
+
+TEST_CASE("causes: open, cut, held and closed connections look different") {
+  std::vector<scene::Stroke> strokes;
+  for (const char* actions : {"", R"("cut A-zk1")", R"("hold A>zk1")", R"("crash A")"}) {
+    const scene::Stroke stroke = line_in(FreeRun(two_clients(actions)).at(kSecond), "band/links/A>zk1").stroke;
+    CHECK(std::find(strokes.begin(), strokes.end(), stroke) == strokes.end());
+    strokes.push_back(stroke);
+  }
+}
+
+TEST_CASE("causes: the queue closes up when a node goes") {
+  const FreeRun crashed(two_clients(R"("crash A")"));
+  const auto node_of = [&](const views::Picture& picture, const std::string& client) {
+    return std::find_if(picture.sprites.begin(), picture.sprites.end(),
+                        [&](const views::Sprite& one) {
+                          return !one.pointers.empty() && one.pointers.front() == "/clients/" + client + "/node";
+                        })
+        ->rect;
+  };
+  CHECK(node_of(crashed.at(12 * kSecond), "B") == node_of(crashed.at(kSecond), "A"));
+}
+
+TEST_CASE("causes: a write passes the lock service, and a rejected one bounces off the gate") {
+  const Staged staged(lesson_json("L18-gc-pause"));
+  const views::Picture rejected = stop_picture(staged, "write-rejected");
+  const std::vector<scene::Point>& way = line_in(rejected, "band/way").points;
+  for (size_t index = 1; index < way.size(); ++index)
+    CHECK_FALSE(views::passes_through(way[index - 1], way[index], rejected.find("band/zookeeper")->rect));
+  const auto tip_of = [](const views::Picture& picture) {
+    return std::get<scene::Path>(picture.find("write")->shapes.back()).points.back().y -
+           picture.find("resource/db")->rect.y;
+  };
+  CHECK(tip_of(rejected) < -staged.look.px);
+  CHECK(tip_of(stop_picture(staged, "database-checks")) == Approx(0).margin(0.01));
+  CHECK_THAT(storyboard::alternative_text(rejected, kEnglish), Contains("highest one before it: 6 < 8"));
+}
+
+TEST_CASE("causes: a wrong value has the right one beside it") {
+  CHECK(text_of(stop_picture(Staged(lesson_json("L03-five-steps")), "oversold"), "resource/db") ==
+        "Database 90 stock should be 60");
+}
+
+TEST_CASE("causes: a notification starts at the watched node and ends at its client") {
+  const Staged staged(lesson_json("L08-herd"));
+  const size_t stop = staged.stop("all-wake");
+  const motion::Motion motion = staged.board.motion(stop);
+  const motion::Player player(staged.board.run(stop), motion, staged.board.shown(stop, false), staged.look, {});
+  const double start_ms = motion.shots[0].ms + motion.shots[1].ms;
+  const views::Picture leaving = player.at(start_ms + 1);
+  const views::Picture arriving =
+      player.at(start_ms + double{motion.shots[2].arrival_share()} * motion.shots[2].ms - 1);
+  CHECK(leaving.find("message/C5")->rect.contains(line_in(leaving, "band/watch/C5").points.back()));
+  CHECK(views::intersects(arriving.find("message/C5")->rect, arriving.find("client/C5")->rect));
+  CHECK(arriving.find("band/watch/C5") == nullptr);
+}
+
+TEST_CASE("causes: the history has the overlap from B's grant, and ends at the present") {
+  const FreeRun paused(two_clients(R"("pause A")"));
+  const trace::Trace& run = paused.run();
+  const views::History history = views::history_of({run, run.size() - 1, run.last()}, {"A", "B"}, 0);
+  const TimeUs expired_us = run.last().sessions.at("A#1").expires_us;
+  REQUIRE(history.overlaps.size() == 2);
+  CHECK(history.overlaps.back().state);
+  CHECK(history.overlaps.back().from_us - expired_us < 100 * kMillisecond);
+  CHECK(history.overlaps.back().to_us == run.last().time_us);
+  CHECK(history.holders.back().state == Parts{"B"});
+  CHECK(history.holders.back().from_us == expired_us);
+  CHECK(history.clients.at("A").thoughts.back().state == views::Thought::kHolds);
+}
+
+TEST_CASE("causes: an ensemble keeps the queue, its watch and the sessions, and its votes travel") {
+  const FreeRun ensemble(two_clients(R"("crash zk3")", R"(["zk1", "zk2", "zk3"])"));
+  CHECK_THAT(storyboard::parts_of(ensemble.at(5 * kSecond)),
+             Contains(Parts{"node/A", "node/B", "watch/B", "session/A", "session/B", "connection/A", "connection/B"}));
+  const trace::Trace& run = ensemble.run();
+  const motion::Motion motion = motion::direct(run, run.index_at(500 * kMillisecond), run.index_at(5 * kSecond),
+                                               ensemble.still_at(5 * kSecond).shown, kEnglish);
+  Parts votes;
+  for (const motion::Shot& shot : motion.shots) {
+    for (const motion::Flight& flight : shot.flights) {
+      if (flight.label == "vote") votes.push_back(flight.from + ">" + flight.to);
+    }
+  }
+  CHECK_THAT(votes, Catch::UnorderedEquals(Parts{"server/zk1>server/zk2", "server/zk2>server/zk1"}));
+}
+
+}  // namespace lockstep::causes_test
