@@ -147,7 +147,7 @@ views::VisibleItems shown_in(const scenario::Scenario& played, const course::Les
     if (is_this_step && step.predict) {
       shown.asks = true;
       shown.withheld = direction.gives_away;
-      shown.withheld.push_back(step.predict->at);
+      if (!step.predict->at.empty()) shown.withheld.push_back(step.predict->at);
     }
     if (is_this_step && before != nullptr) keep_repeated_notes(direction, *before, shown);
     before = &*step.direction;

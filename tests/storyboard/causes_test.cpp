@@ -111,6 +111,14 @@ TEST_CASE("causes: a watch that would give the answer away waits for it") {
   CHECK(picture.find("band/hidden watch/B") != nullptr);
 }
 
+TEST_CASE("causes: a withheld session has no timer, because an empty one would look expired") {
+  nlohmann::json lesson = lesson_json("L18-gc-pause");
+  storyboard_tests::step_in(lesson, "a-paused")["predict"]["gives_away"] = {"/sessions/B#1"};
+  const views::Picture picture = stop_picture(Staged(lesson), "a-paused");
+  CHECK(picture.find("session/B#1") == nullptr);
+  CHECK(line_in(picture, "band/links/B>zk1").points.back().y == picture.find("band/zookeeper")->rect.y);
+}
+
 TEST_CASE("causes: a heartbeat is drawn only after one has happened, and a paused client sends none") {
   const FreeRun paused(two_clients(R"("pause A")"));
   const TimeUs heartbeat_us = paused.first_heartbeat("B");

@@ -79,9 +79,9 @@ class ConnectionView {
   bool is_open() const {
     const trace::ClientRow* row = trace::find(now_.clients, client_);
     if (row == nullptr || row->process == trace::Process::kCrashed) return false;
-    if (sheet_.shown.withholds("/sessions/" + session_id_)) return true;
     const trace::SessionRow* current = trace::find(now_.sessions, row->session);
-    const bool has_ended = current != nullptr && current->life != trace::SessionLife::kLive;
+    const bool has_ended = current != nullptr && current->life != trace::SessionLife::kLive &&
+                           !sheet_.shown.withholds("/sessions/" + row->session);
     const trace::ServerRow* server = trace::find(now_.servers, server_);
     if (has_ended || (server != nullptr && server->process == trace::Process::kCrashed)) return false;
     // The server has a new session before its client learns of it.
@@ -197,7 +197,6 @@ class ConnectionView {
   void add_timer() {
     const std::string pointer = "/sessions/" + session_id_;
     const bool is_named = names_session();
-    const bool is_withheld = !is_named && sheet_.shown.withholds(pointer);
     const bool has_expired = session_->life == trace::SessionLife::kExpired;
     scene::Stroke stroke = {hue_, (is_named ? 0.22F : 0.14F) * u_};
     if (is_overdue(now_, *session_)) stroke.ink = ink_of(Role::kWarn);
@@ -207,8 +206,8 @@ class ConnectionView {
     if (is_named) pointers = {pointer, pointer + "/life", pointer + "/timeout_us", pointer + "/heard_us"};
     const scene::Rect ring = timer_rect();
     sheet_.add(region_id(ThingKind::kSession, session_id_), ring, std::move(pointers), [&](scene::Canvas& canvas) {
-      draw_timer(sheet_, canvas, place_.to, is_withheld ? 0 : shown_share(), stroke);
-      if (is_withheld || !is_named) return;
+      draw_timer(sheet_, canvas, place_.to, shown_share(), stroke);
+      if (!is_named) return;
       const Role role = has_expired ? Role::kDanger : is_overdue(now_, *session_) ? Role::kWarn : Role::kTextDim;
       canvas.text({ring.right() + 0.3F * u_, place_.to.y + 0.15F * u_, place_.label_room, sheet_.line_em(1.2F) * u_},
                   timer_words(canvas), {sheet_.small, ink_of(role)});
@@ -248,7 +247,7 @@ std::string shown_session(const Sheet& sheet, const std::string& client) {
     latest = session.life == trace::SessionLife::kClosed ? "" : id;
   }
   if (!named.empty()) return named;
-  return sheet.shown.has_client(client) ? latest : "";
+  return sheet.shown.has_client(client) && !sheet.shown.withholds("/sessions/" + latest) ? latest : "";
 }
 
 std::string connected_server(const Sheet& sheet, const std::string& client) {
@@ -257,8 +256,9 @@ std::string connected_server(const Sheet& sheet, const std::string& client) {
   if (std::string named = named_server(sheet, client); !named.empty() || row == nullptr) return named;
   if (now.servers.empty() || (now.servers.size() > 1 && scene::has_independent_servers(sheet.scenario()))) return {};
   if (row->connection == trace::Connection::kConnected && row->process != trace::Process::kCrashed) return row->server;
-  const trace::SessionRow* session = trace::find(now.sessions, shown_session(sheet, client));
-  if (session == nullptr) return {};
+  const std::string shown = shown_session(sheet, client);
+  const trace::SessionRow* session = trace::find(now.sessions, shown.empty() ? row->session : shown);
+  if (session == nullptr || (shown.empty() && session->life == trace::SessionLife::kClosed)) return {};
   if (!session->server.empty()) return session->server;
   if (now.servers.size() == 1) return now.servers.begin()->first;
   // Its last connection is drawn as closed.

@@ -20,7 +20,7 @@ struct ConnectionPlace {
   std::optional<scene::Rect> server = {};  ///< one of several; the line goes around whatever is in its way
 };
 
-/// Its session that the step names, or else its current one; empty if it has none.
+/// Its session that the step names, or else its current one; empty if it has none, or if that is withheld.
 std::string shown_session(const Sheet& sheet, const std::string& client);
 /// The server at which its line ends; empty if it has no line.
 std::string connected_server(const Sheet& sheet, const std::string& client);
