@@ -176,6 +176,15 @@ TEST_CASE("a stale write that precedes the new holder's needs a check and a regi
   CHECK_THAT(JudgedRun(paused_shop("none", true)).harms(HarmKind::kLostUpdate).at(0).why, !Contains("register"));
 }
 
+TEST_CASE("a stale write that follows a newer holder's needs only a check, even if it is overwritten in turn") {
+  json shop = paused_shop("none", false);
+  shop["clients"][1]["options"] = {{"rounds", 3}};
+  shop["steps"][1]["when"] = json::parse(R"([{"at": "/clients/B/rounds_done", "is": 1}])");
+  const std::vector<trace::HarmText> lost = JudgedRun(shop).harms(HarmKind::kLostUpdate);
+  REQUIRE(lost.size() == 2);
+  CHECK_THAT(lost.back().why, Contains("check fencing tokens") && !Contains("register"));
+}
+
 TEST_CASE("a caller's bug is not blamed for a lock that a pause has cost") {
   json shop = paused_shop("none", false);
   shop["clients"][0]["options"]["release_before_commit"] = true;

@@ -1,5 +1,7 @@
 #include "trace/summary/write_causes.h"
 
+#include <algorithm>
+
 #include "trace/faults.h"
 
 namespace lockstep::trace {
@@ -32,6 +34,11 @@ void WriteCauses::read_grant(const Event& grant) {
   first.repeated = has_failed_over_ ? Cause::kTokenRepeatedByFailover : Cause::kTokenRepeated;
 }
 
+void WriteCauses::remember(const Event& write) {
+  previous_ = write.data;
+  highest_token_ = std::max(highest_token_, write.data.token);
+}
+
 RegisterRule WriteCauses::rule_for(const Event& write) const {
   const ResourceRow* resource = find(in_.now().resources, write.lane);
   return resource == nullptr ? RegisterRule::kNone : resource->rule;
@@ -43,7 +50,9 @@ Cause WriteCauses::of_lost_update(const Event& write) const {
   if (write.data.stale) return why_not_fenced(write.data, previous_, rule_for(write));
   if (previous_.stale) {
     const Cause cause = why_not_fenced(previous_, write.data, rule_for(write));
-    const bool needs_claim = cause == Cause::kNoCheck && !in_.plans.of(write.data.peer).job.claim_first;
+    const bool would_pass_check = previous_.token >= highest_token_;
+    const bool needs_claim =
+        cause == Cause::kNoCheck && would_pass_check && !in_.plans.of(write.data.peer).job.claim_first;
     return needs_claim ? Cause::kNoCheckOrClaim : cause;
   }
   const Truth truth = truth_of(in_.now(), in_.run.lock_path());

@@ -17,7 +17,7 @@ class WriteCauses {
   /// Call for each event in order.
   void read(int64_t index);
   /// Call for each accepted write, after asking for its cause.
-  void remember(const Event& write) { previous_ = write.data; }
+  void remember(const Event& write);
 
   /// `write` has overwritten the previous one.
   Cause of_lost_update(const Event& write) const;
@@ -46,6 +46,7 @@ class WriteCauses {
   std::set<std::string> overtaken_;  // lost their lock before their code released it
   bool has_failed_over_ = false;
   EventData previous_;
+  int64_t highest_token_ = -1;  // of the accepted writes
 };
 
 }  // namespace lockstep::trace
