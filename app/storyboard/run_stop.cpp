@@ -88,7 +88,23 @@ std::string mark_caption(const RunLog& log, const Mark& mark, i18n::Language lan
   return motion::caption_of(marked_event(run, run.event(mark.event)), names, language);
 }
 
-/// Routine is listed only where it is recent or next to something notable. An ellipsis stands for the rest.
+/// Whether the mark is the grant that belongs to the conflict before it.
+bool completes_conflict(const RunLog& log, std::span<const Mark> marks, size_t index) {
+  if (index == 0 || index >= marks.size()) return false;
+  const Mark& before = marks[index - 1];
+  return before.kind == MarkKind::kHarm && marks[index].event == before.event + 1 &&
+         trace::precedes_grant(log.run(), before.event);
+}
+
+/// Up to `position`, without a last grant that would hide its conflict.
+std::span<const Mark> telling_marks(const RunLog& log, int64_t position) {
+  const std::span<const Mark> marks = log.marks(position);
+  const bool hides_conflict = !marks.empty() && completes_conflict(log, marks, marks.size() - 1);
+  return hides_conflict ? marks.first(marks.size() - 1) : marks;
+}
+
+/// Routine is listed only where it is recent, next to something notable, or a write that was lost. An ellipsis stands
+/// for the rest.
 std::vector<HistoryLine> history_at(const RunLog& log, int64_t position, i18n::Language language) {
   constexpr size_t kLines = 10;
   constexpr size_t kRecent = 2;
@@ -100,16 +116,20 @@ std::vector<HistoryLine> history_at(const RunLog& log, int64_t position, i18n::L
                               reached.back().kind == MarkKind::kHarm && trace::precedes_grant(log.run(), position);
   const std::span<const Mark> marks = is_at_conflict ? log.marks(position + 1) : reached;
   const auto is_notable = [&](size_t index) { return index < marks.size() && marks[index].is_notable(); };
+  bool seeks_overwritten = false;
   for (size_t index = marks.size(); index-- > 0 && lines.size() < kLines;) {
     const Mark& mark = marks[index];
     const bool is_recent = index + kRecent >= marks.size();
     const bool is_near_notable = is_notable(index + 1) || is_notable(index - 1) || is_notable(index - 2);
-    if (is_recent || is_notable(index) || is_near_notable) {
+    const bool is_write = log.run().kind_at(mark.event) == trace::EventKind::kWriteAccepted;
+    const bool is_overwritten = is_write && seeks_overwritten;
+    if (is_write)
+      seeks_overwritten = mark.kind == MarkKind::kHarm && log.harms()[mark.harm].kind == trace::HarmKind::kLostUpdate;
+    if (is_recent || is_notable(index) || is_near_notable || is_overwritten) {
       const HistoryLine line = {clock_text(log.run(), log.run().time_at(mark.event), language),
                                 mark_caption(log, mark, language), mark.role()};
       // A conflict is listed after the grant that causes it.
-      const bool follows_grant = mark.kind == MarkKind::kHarm && trace::precedes_grant(log.run(), mark.event) &&
-                                 index + 1 < marks.size() && marks[index + 1].event == mark.event + 1;
+      const bool follows_grant = completes_conflict(log, marks, index + 1);
       lines.insert(lines.begin() + (follows_grant ? 1 : 0), line);
     } else if (lines.front().time != kGap) {
       lines.insert(lines.begin(), {kGap, ""});
@@ -127,7 +147,7 @@ std::string clock_text(const trace::Trace& run, TimeUs time_us, i18n::Language l
 }
 
 const Mark* pictured_mark(const RunLog& log, int64_t position) {
-  const std::span<const Mark> marks = log.marks(position);
+  const std::span<const Mark> marks = telling_marks(log, position);
   for (auto mark = marks.rbegin(); mark != marks.rend(); ++mark) {
     const trace::EventKind kind = log.run().kind_at(mark->event);
     const bool is_notice = kind == trace::EventKind::kSuspended || kind == trace::EventKind::kLost;
@@ -147,7 +167,7 @@ const Mark* explained_mark(const RunLog& log, int64_t position) {
 }
 
 std::string caption_at(const RunLog& log, int64_t position, i18n::Language language) {
-  const std::span<const Mark> marks = log.marks(position);
+  const std::span<const Mark> marks = telling_marks(log, position);
   if (marks.empty()) return "";
   // A crash or a lost lock says more than the interrupted job that comes with it.
   const bool is_side_effect =

@@ -188,6 +188,26 @@ TEST_CASE("log: at a conflict, the grant that causes it is listed already") {
   REQUIRE(stop.history.size() >= 2);
   CHECK(stop.history[stop.history.size() - 2].text == "B gets the lock");
   CHECK(stop.history.back().role == scene::Role::kDanger);
+  // A restart comes back after the grant.
+  CHECK(storyboard::caption_at(log, conflict + 1, kLogLanguage) == "A and B each think they hold the lock");
+  CHECK_FALSE(picture_at(log, conflict + 1).shown.damage.empty());
+}
+
+TEST_CASE("log: a lost write is listed, however much routine surrounds it") {
+  const trace::Trace run =
+      finished_run(R"({"time_max_ms": 40000, "resource": {"initial": 900, "rule": "none"}, "clients": [
+      {"id": "A", "job": {"changes": [-1]}},
+      {"id": "B", "start_ms": 200, "options": {"rounds": 3}, "job": {"changes": [-3], "work_ms": 1000}}], "steps": [
+      {"at_line": {"client": "A", "line": "write"}, "do": ["pause A"]},
+      {"when": [{"at": "/clients/B/rounds_done", "is": 2}], "after_ms": 500, "do": ["resume A"]}]})");
+  const storyboard::RunLog log(run);
+  const auto lost = std::find_if(log.harms().begin(), log.harms().end(),
+                                 [](const trace::Harm& harm) { return harm.kind == trace::HarmKind::kLostUpdate; });
+  REQUIRE(lost != log.harms().end());
+  Captions lines;
+  for (const auto& line : storyboard::describe(storyboard::AtRun{&log, lost->event}, {kLogLanguage}).history)
+    lines.push_back(line.text);
+  CHECK_THAT(lines, VectorContains(std::string("B writes 894")));
 }
 
 TEST_CASE("log: a quorum is lost with the second of three servers, and returns with it") {

@@ -129,6 +129,8 @@ CardState card_state(const Sheet& sheet, const std::string& client, const trace:
   if (row.belief == Belief::kSuspended && row.connection == trace::Connection::kExpired) return CardState::kLost;
   if (row.belief == Belief::kReleasing && trace::is_blocked(sheet.moment.snapshot, row.server, client))
     return CardState::kReleasing;
+  // Beside the lights, only a client that they count as a holder may say that it is one.
+  if (sheet.shown.is_steady && row.belief == Belief::kReleasing && shows_lock(sheet, row)) return CardState::kReleasing;
   if (shows_lock(sheet, row)) return CardState::kHolding;
   switch (row.belief) {
     case Belief::kAcquiring:

@@ -97,7 +97,8 @@ void draw_track(const gui::Frame& frame, scene::Rect rect) {
 }
 
 void draw_scrub_bar(const gui::Frame& frame, scene::Rect rect) {
-  constexpr float kClockEm = 4.2F;
+  // A counterexample's clock has milliseconds.
+  const float clock_em = frame.document.trace().header().source == trace::Source::kExplored ? 5.6F : 4.2F;
   const gui::Ui& ui = frame.ui;
   const gui::Tape& tape = frame.document.tape();
   const bool is_at_end = tape.position() + 1 == tape.trace().size();
@@ -131,12 +132,12 @@ void draw_scrub_bar(const gui::Frame& frame, scene::Rect rect) {
              .enabled = can_undo},
             in_sandbox ? gui::AnyCommand(cmd::UndoInSandbox{}) : cmd::Undo{});
   }
-  rect = {bar.rest().x, rect.y, std::max(1.0F, bar.rest().w - ui.em(kClockEm)), rect.h};
+  rect = {bar.rest().x, rect.y, std::max(1.0F, bar.rest().w - ui.em(clock_em)), rect.h};
   // Whole seconds while it plays, but never less than the clock showed at the last event.
   const TimeUs now_us = frame.view.playback.now_us;
   const TimeUs shown_us =
       plays ? std::max(now_us - now_us % kSecond, std::min(now_us, tape.snapshot().time_us)) : now_us;
-  ui.text(storyboard::clock_text(tape.trace(), shown_us, ui.language), {rect.right(), rect.y, ui.em(kClockEm), rect.h},
+  ui.text(storyboard::clock_text(tape.trace(), shown_us, ui.language), {rect.right(), rect.y, ui.em(clock_em), rect.h},
           gui::kDimText, scene::Align::kCenter);
   draw_track(frame, rect);
 }
