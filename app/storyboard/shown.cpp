@@ -4,6 +4,7 @@
 #include <string>
 
 #include "course/lesson/route.h"
+#include "scenario/client_spec.h"
 #include "scenario/locks.h"
 #include "scene/views/sheet.h"
 #include "storyboard/labels.h"

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "scenario/client_spec.h"
 #include "scene/views/fence.h"
 #include "scene/views/parts.h"
 #include "scene/views/writes.h"
@@ -104,7 +105,7 @@ std::string brief_token(int64_t token, const Look& look) {
 
 std::string abridged_token(int64_t token, int64_t other) {
   constexpr size_t kKeptDigits = 3;
-  const std::string text = std::to_string(token);
+  std::string text = std::to_string(token);
   const std::string compared = std::to_string(other);
   if (text.size() != compared.size() || text.size() <= kKeptDigits + 1) return text;
   const auto shared =

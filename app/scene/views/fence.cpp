@@ -191,7 +191,8 @@ float fence_height(const Sheet& sheet) {
   if (!names_rule && !names_highest) return 0;
   const float line_em = sheet.line_em(1.4F);
   // The code view shows no writes, and so no comparison.
-  if (sheet.shown.view == Kind::kCode) return (kFenceTopEm + (names_rule && names_highest ? 2 : 1) * line_em) * sheet.u;
+  if (sheet.shown.view == Kind::kCode)
+    return (kFenceTopEm + (names_rule && names_highest ? 2.0F : 1.0F) * line_em) * sheet.u;
   return (kFenceTopEm + std::max(kComparisonEm, line_em) + line_em) * sheet.u;
 }
 

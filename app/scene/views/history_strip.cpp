@@ -204,8 +204,8 @@ class HistoryStrip {
       canvas_.box(bar, 0.2F * u_, {Role::kIdentityWash, identity}, {{Role::kIdentity, identity}, kHairlineEm * u_});
       const std::string names = trace::client_names(stretch->state, sheet_.look.language);
       const std::string full = sheet_.say("picture.history.holds", names);
-      const bool is_recent = stretch - history_.holders.rbegin() < kRecentLabels;
-      if (is_recent) label_bar(lanes_.size(), bar, bar.w > sheet_.width(full, sheet_.small) + u_ ? full : names, {});
+      if (labels_left_ <= kValueLabels && has_values_) continue;
+      label_bar(lanes_.size(), bar, bar.w > sheet_.width(full, sheet_.small) + u_ ? full : names, {});
     }
   }
 
@@ -240,7 +240,7 @@ class HistoryStrip {
     }
   }
 
-  static constexpr int kRecentLabels = 3;
+  static constexpr int kValueLabels = 3;  // of kLabelsMax, kept for the values
 
   const Sheet& sheet_;
   scene::Canvas& canvas_;

@@ -157,8 +157,10 @@ class WriteStack {
   }
 
   std::string state_of(const ShownWrite& write) const {
-    const std::string full = write.client + ": " + sheet_.say(write.state);
-    return is_too_wide(full) ? write.client + ": " + sheet_.say(brief_write_state(write.state)) : full;
+    // A Chinese colon is too wide for a phone.
+    const std::string whose = write.client + (sheet_.look.on_phone() ? ": " : sheet_.say("common.colon"));
+    const std::string full = whose + sheet_.say(write.state);
+    return is_too_wide(full) ? whose + sheet_.say(brief_write_state(write.state)) : full;
   }
 
   scene::Ink hue_of(const ShownWrite& write) const { return {Role::kIdentity, sheet_.identity(write.client)}; }
