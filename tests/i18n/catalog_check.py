@@ -24,6 +24,7 @@ FONT_SAMPLE = '"Ag锁"'
 OPTIONAL_MEMBERS = {"event.committed.closesession": {"zxid"}, "event.watch_fired": {"lane"}}
 # Only English needs the number of clients, for the verb.
 OPTIONAL_MEMBERS |= {f"motion.{name}": {"1"} for name in (
+    "asks.create", "asks.delete", "asks.watch",
     "create", "heartbeat", "list", "read", "read_node", "read_token", "reconnect", "server.follows", "server.logs",
     "server.looks", "server.truncates", "suspend", "wait", "watch", "watch_data")}
 
