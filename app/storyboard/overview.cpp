@@ -155,10 +155,8 @@ class OverviewMaker {
   /// The requests on their way to the resource, and in the remaining rows its latest writes.
   void add_writes() {
     constexpr int64_t kRows = 3;
-    // A harmful write is shown with the one that it has overwritten.
-    const trace::LedgerRow* last = trace::find(snapshot_.ledger, std::to_string(snapshot_.ledger.size()));
-    const int64_t steady_rows = last != nullptr && trace::damage_by(run_, *last) ? 2 : 1;
-    int64_t free_rows = is_steady_ ? steady_rows : kRows;
+    constexpr int64_t kSteadyRows = 2;
+    int64_t free_rows = is_steady_ ? kSteadyRows : kRows;
     for (const auto& [number, message] : snapshot_.messages) {
       if (!message.link.ends_with(">" + played_.resource.id)) continue;
       const trace::LinkRow* link = trace::find(snapshot_.links, message.link);
@@ -167,6 +165,9 @@ class OverviewMaker {
       add("/links/" + message.link);
       --free_rows;
     }
+    // In a run that plays on, only a harmful write is shown with the one before it.
+    const trace::LedgerRow* last = trace::find(snapshot_.ledger, std::to_string(snapshot_.ledger.size()));
+    if (is_steady_ && last != nullptr && !trace::damage_by(run_, *last)) free_rows = std::min<int64_t>(free_rows, 1);
     for (size_t number = snapshot_.ledger.size(); number > 0 && free_rows > 0; --number) {
       add("/ledger/" + std::to_string(number));
       --free_rows;

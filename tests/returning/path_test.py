@@ -92,8 +92,8 @@ class QuickPath(unittest.TestCase):
             if screen.shows("Start A"):
                 self.assertIn("znode//locks/sku-1", screen.items)
             self.user.press("Enter")
-        for text in ("only 60 are really left", "Waiting clients: 28", "B loses the lock", "a sale is lost",
-                     "on its way", "rejected"):
+        for text in ("A's sale is lost", "Waiting clients: 28", "B loses the lock", "a sale is lost",
+                     "A: on its way", "A: rejected"):
             self.assertIn(text, seen)
         self.assertEqual(any("acts on the real process" in text for text in seen), live)
 

@@ -76,7 +76,7 @@ void check_stop(const storyboard::RunLog& log, int64_t at, i18n::Language langua
   CHECK_THAT(labels.clipped, Catch::Equals(std::vector<std::string>()));
   CHECK_THAT(labels.overlapping, Catch::Equals(std::vector<std::string>()));
   CHECK(labels.smallest_px >= 13.99F);
-  if (now.clients.size() <= 3 && now.servers.size() <= 3) CHECK(labels.texts.size() <= 40);
+  if (now.clients.size() <= 3 && now.servers.size() <= 3) CHECK(labels.count <= 40);
   if (log.marks(at).empty()) return;
   const storyboard::Mark& mark = log.marks(at).back();
   CHECK(fitted.picture.find("caption") != nullptr);
