@@ -12,7 +12,7 @@ void declare_drive(cli::Command& command) {
   command.describe("cli.drive.summary");
   auto& options = command.make<gui::DriveOptions>();
   command.footer = [] {
-    return i18n::diagnostic("cli.drive.footer", R"({"version": 4, "steps": [STEP, ...]})", gui::drive_steps());
+    return i18n::diagnostic("cli.drive.footer", R"({"version": 5, "steps": [STEP, ...]})", gui::drive_steps());
   };
   command.argument("SCRIPT", options.script, "cli.drive.script").required();
   command.text("--progress", "FILE", options.progress, "cli.drive.progress");

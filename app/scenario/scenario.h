@@ -59,6 +59,7 @@ struct ResourceSpec {
   std::vector<std::string> tasks;  ///< the keys of its table of tasks, in their order
   bool bills_keys_once = false;    ///< the provider behind the tasks takes each key once, however often it is asked
   bool is_stock = false;           ///< its value counts items for sale; files say so through the label
+  bool has_gateway = false;        ///< it cannot check tokens itself, so a gateway in front of it applies `rule`
 
   bool operator==(const ResourceSpec&) const = default;
 };

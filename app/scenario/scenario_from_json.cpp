@@ -159,6 +159,7 @@ void read_resource(const json& object, ResourceSpec& resource) {
   read(object, "tasks", resource.tasks);
   read(object, "bills_keys_once", resource.bills_keys_once);
   read(object, "knows_requests", resource.knows_requests);
+  read(object, "gateway", resource.has_gateway);
 }
 
 std::vector<Problem> read_step(const json& object, const Place& place, Step& step) {

@@ -67,6 +67,7 @@ json resource_json(const ResourceSpec& resource) {
                  {"knows_requests", resource.knows_requests}};
   const bool labelled = !resource.label.zh.empty() && !resource.label.en.empty();
   if (labelled) object["label"] = text_to_json(resource.label);
+  if (resource.has_gateway) object["gateway"] = true;
   return object;
 }
 

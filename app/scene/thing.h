@@ -41,7 +41,10 @@ enum class ThingKind : uint8_t {
   kZooKeeper,
   kWrite,     ///< on its way to the resource
   kWriteWay,  ///< the line from its sender
+  kLostReply,
   kFence,
+  kGateway,
+  kModelLock,  ///< the lock of a system that the run only models
   kHistory,
   kTimeAxis,
   kLegend,

@@ -47,6 +47,7 @@ class PictureNarrator {
         {ThingKind::kCaption, &PictureNarrator::add_caption},
         {ThingKind::kLane, &PictureNarrator::add_lane},
         {ThingKind::kClient, &PictureNarrator::add_client},
+        {ThingKind::kFoldedClients, &PictureNarrator::add_fold},
         {ThingKind::kClientChip, &PictureNarrator::add_details},
         {ThingKind::kSession, &PictureNarrator::add_session},
         {ThingKind::kLinkBand, &PictureNarrator::add_link},
@@ -54,11 +55,14 @@ class PictureNarrator {
         {ThingKind::kZnode, &PictureNarrator::add_znode},
         {ThingKind::kCzxid, &PictureNarrator::add_details},
         {ThingKind::kWatch, &PictureNarrator::add_watch},
+        {ThingKind::kModelLock, &PictureNarrator::add_card},
         {ThingKind::kZooKeeper, &PictureNarrator::add_zookeeper},
         {ThingKind::kCodePanel, &PictureNarrator::add_code},
         {ThingKind::kEventPanel, &PictureNarrator::add_code},
         {ThingKind::kResource, &PictureNarrator::add_resource},
         {ThingKind::kWrite, &PictureNarrator::add_write},
+        {ThingKind::kLostReply, &PictureNarrator::add_lost_reply},
+        {ThingKind::kGateway, &PictureNarrator::add_gateway},
         {ThingKind::kFence, &PictureNarrator::add_fence},
         {ThingKind::kHistory, &PictureNarrator::add_history},
         {ThingKind::kTaskPanel, &PictureNarrator::add_card},
@@ -261,7 +265,12 @@ class PictureNarrator {
     if (!target.empty()) say(tr("book.figure.watches", watch.thing.id, target));
   }
 
+  void add_fold(const NamedSprite& fold) { say(tr("alt.fold", joined(fold.words, " "))); }
+  void add_lost_reply(const NamedSprite& /*reply*/) { say(tr("alt.lost_reply")); }
+  void add_gateway(const NamedSprite& /*gateway*/) { say(tr("alt.gateway")); }
+
   void add_zookeeper(const NamedSprite& frame) {
+    if (first_of(ThingKind::kModelLock) != nullptr) return say(tr("alt.model", listed(frame.words)));
     if (const std::string title = joined(words_of(*frame.sprite), " "); title != "ZooKeeper")
       say(tr("alt.zookeeper.stopped", title));
     if (first_of(ThingKind::kZnode) == nullptr) say(tr("alt.zookeeper.empty"));

@@ -38,26 +38,36 @@ Labels labels_of(const views::Picture& picture, const scene::TextMeasure& measur
   return labels;
 }
 
-float needed_width_em(const std::function<views::Picture(const views::Look&)>& draw, i18n::Language language) {
+namespace {
+
+float width_em_at_height(const std::function<views::Picture(const views::Look&)>& draw, i18n::Language language,
+                         float height_em) {
   constexpr float kPx = 20;
   constexpr int kNarrowestEm = 30;
   constexpr int kWidestEm = 48;
   const EstimatedMeasure measure;
   for (int em = kNarrowestEm; em <= kWidestEm; em += 2) {
-    const scene::Size size = {static_cast<float>(em) * kPx, views::height_em(true) * kPx};
+    const scene::Size size = {static_cast<float>(em) * kPx, height_em * kPx};
     const Labels labels = labels_of(draw({&measure, size, kPx, language}), measure);
     if (labels.clipped.empty() && labels.overlapping.empty()) return em == kNarrowestEm ? 0 : static_cast<float>(em);
   }
   return 0;
 }
 
+}  // namespace
+
+float needed_width_em(const std::function<views::Picture(const views::Look&)>& draw, i18n::Language language) {
+  return width_em_at_height(draw, language, views::height_em(true));
+}
+
 void reserve_width(views::VisibleItems& shown, const trace::Trace& run, int64_t position, i18n::Language language) {
   const trace::Snapshot snapshot = run.snapshot(position);
-  shown.least_em = needed_width_em(
-      [&](const views::Look& look) {
-        return views::compose({run, position, snapshot}, shown, look);
-      },
-      language);
+  const auto draw = [&](const views::Look& look) { return views::compose({run, position, snapshot}, shown, look); };
+  shown.least_em = needed_width_em(draw, language);
+  // With enough height, code has another layout.
+  if (shown.view == views::Kind::kCode)
+    shown.least_em =
+        std::max(shown.least_em, width_em_at_height(draw, language, views::height_em(true) + shown.code_em));
 }
 
 views::Picture legible_picture(const std::function<views::Picture(const views::Look&)>& draw, views::Look look) {

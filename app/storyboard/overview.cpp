@@ -10,6 +10,7 @@
 #include "scene/views/database.h"
 #include "scene/views/parts.h"
 #include "storyboard/fit.h"
+#include "storyboard/folded_cast.h"
 #include "storyboard/labels.h"
 #include "storyboard/shown.h"
 #include "trace/damage.h"
@@ -28,6 +29,7 @@ bool is_about_writes(explore::Property goal) {
 constexpr size_t kClientsInTree = 3;
 constexpr size_t kClientsWithResource = 8;
 constexpr size_t kClientsWithoutResource = 10;
+constexpr size_t kClientsBesideFold = 7;
 constexpr size_t kClientsWithDetails = 5;
 constexpr size_t kClientsWithDetailsAboveServers = 3;
 /// With more, the number of notifications is of interest.
@@ -51,7 +53,10 @@ class OverviewMaker {
   views::VisibleItems make(i18n::Language language, const course::Challenge* challenge) {
     choose_view();
     if (challenge == nullptr || is_about_writes(challenge->goal)) add_resource();
+    shown_.resource_label = played_.resource.label.in(language);
     const size_t room = clients_max();
+    if (played_.clients.size() > room && shown_.view != views::Kind::kTree && !scenario::has_own_locks(played_))
+      return with_fold(challenge != nullptr);
     std::vector<scenario::ClientSpec> clients = played_.clients;
     // Nothing has happened yet to a client whose watch is still set, so a full tree leaves it out first.
     if (shown_.view == views::Kind::kTree && clients.size() > room)
@@ -60,7 +65,6 @@ class OverviewMaker {
       add_client(clients[index], challenge != nullptr);
     if (played_.clients.size() > room)
       shown_.notes.push_back({"", i18n::tr(language, "picture.more_clients", played_.clients.size() - room), true});
-    shown_.resource_label = played_.resource.label.in(language);
     const views::VisibleItems whole = shown_;
     assign_places(shown_, whole, played_);
     // In the order of their arrival, clients stand above their own nodes.
@@ -72,6 +76,20 @@ class OverviewMaker {
 
  private:
   void add(const std::string& pointer) { shown_.pointers.push_back(pointer); }
+
+  views::VisibleItems with_fold(bool messages) {
+    std::vector<std::string> ids;
+    ids.reserve(played_.clients.size());
+    for (const scenario::ClientSpec& client : played_.clients) ids.push_back(client.id);
+    FoldedCast cast = fold_cast({run_, position_, snapshot_}, ids, kClientsBesideFold);
+    for (const std::string& client : cast.shown) add_client(scenario::spec_of(played_, client), messages);
+    const views::VisibleItems whole = shown_;
+    assign_places(shown_, whole, played_);
+    shown_.cast = std::move(cast.shown);
+    shown_.folded = std::move(cast.folded);
+    shown_.fold_column = cast.fold_column;
+    return shown_;
+  }
 
   /// Those that were added during the run.
   void add_later_clients() {
@@ -85,7 +103,7 @@ class OverviewMaker {
 
   size_t clients_max() const {
     if (shown_.view == views::Kind::kTree) return kClientsInTree;
-    return has_resource_ ? kClientsWithResource : kClientsWithoutResource;
+    return has_resource_ && !is_steady_ ? kClientsWithResource : kClientsWithoutResource;
   }
 
   bool has_watch(const std::string& client) const {
@@ -147,8 +165,9 @@ class OverviewMaker {
     has_tokens_ = row != nullptr && row->rule != scenario::RegisterRule::kNone;
     // Each lock has its own highest token, and the trace keeps only the latest request's.
     if (has_tokens_ && !scenario::has_different_locks(played_)) add(resource + "/token_max");
-    // Elsewhere, a gateway may be checking.
-    if ((has_tokens_ || is_steady_) && played_.resource.id == "db") add(resource + "/rule");
+    // A cache or a device cannot check tokens itself.
+    const bool can_check = played_.resource.id == "db" || (played_.resource.has_gateway && has_tokens_);
+    if ((has_tokens_ || is_steady_) && can_check) add(resource + "/rule");
     add_writes();
   }
 
@@ -253,13 +272,14 @@ views::VisibleItems overview_of(const trace::Trace& run, int64_t position, i18n:
 
 views::VisibleItems steady_overview_of(const views::Moment& moment, i18n::Language language) {
   constexpr float kClientEm = 5.8F;
+  constexpr float kAllClientsEm = 42.5F;  // the most that leaves text legible in a window of 1366x768
   constexpr float kServerEm = 7;
   constexpr float kMarginsEm = 2;
   views::VisibleItems shown = OverviewMaker(moment, true).make(language, nullptr);
   shown.is_steady = true;
   shown.time_flows = true;
   shown.has_history = shown.view != views::Kind::kTree && !shown.has_lock_grid && shown.has_any("/clients/", "/node");
-  const float clients_em = kClientEm * static_cast<float>(shown.cast.size());
+  const float clients_em = std::min(kAllClientsEm, kClientEm * static_cast<float>(views::column_count(shown)));
   const float servers_em = kServerEm * static_cast<float>(shown.servers);
   shown.least_em = kMarginsEm + views::kDatabaseEm + std::max(clients_em, servers_em);
   return shown;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "recipes/traits.h"
+#include "scenario/locks.h"
 #include "scene/motion/event_scan.h"
 #include "scene/stage/stage_census.h"
 #include "trace/quorum.h"
@@ -79,11 +81,22 @@ std::optional<MarkKind> mark_kind_of(const trace::Trace& run, int64_t index) {
 
 }  // namespace
 
+size_t picture_clients_max(const scenario::Scenario& played) {
+  const auto is_console = [](const scenario::ClientSpec& client) {
+    return recipes::traits_of(client.options).is_console;
+  };
+  const bool is_tree = std::all_of(played.clients.begin(), played.clients.end(), is_console);
+  return is_tree || scenario::has_own_locks(played) ? kUnfoldedClientsMax : kPictureClientsMax;
+}
+
+size_t client_count(const trace::Trace& run) {
+  return std::max(run.header().scenario.clients.size(), run.last().clients.size());
+}
+
 bool fits_picture(const trace::Trace& run) {
   const scenario::Scenario& played = run.header().scenario;
   return run.header().source != trace::Source::kSampled && !played.clients.empty() && !played.servers.empty() &&
-         std::max(played.clients.size(), run.last().clients.size()) <= kPictureClientsMax &&
-         played.servers.size() <= kPictureServersMax;
+         client_count(run) <= picture_clients_max(played) && played.servers.size() <= kPictureServersMax;
 }
 
 scene::Role Mark::role() const {

@@ -1,6 +1,7 @@
 // The moments of a run that has no script: its faults, its harms and what lies between them.
 #pragma once
 
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -10,9 +11,14 @@
 
 namespace lockstep::storyboard {
 
-constexpr size_t kPictureClientsMax = 6;
+constexpr size_t kPictureClientsMax = 100;
+/// For a grid of locks and for a tree, which do not fold.
+constexpr size_t kUnfoldedClientsMax = 6;
 constexpr size_t kPictureServersMax = 5;
 
+size_t picture_clients_max(const scenario::Scenario& played);
+/// Of the scenario, and those that were added during the run.
+size_t client_count(const trace::Trace& run);
 /// False for a run that is too large, or that has only samples of the znodes. Everything below requires it.
 bool fits_picture(const trace::Trace& run);
 
@@ -90,9 +96,9 @@ const Mark* pictured_mark(const RunLog& log, int64_t position);
 const Mark* explained_mark(const RunLog& log, int64_t position);
 /// Of the last mark up to `position`; empty if there is none.
 std::string caption_at(const RunLog& log, int64_t position, i18n::Language language);
-/// `now` is the snapshot at `position`, perhaps with a later time.
+/// `now` is the snapshot at `position`, perhaps with a later time. With `scrub`, the history strip is the scrub bar.
 StopPicture run_still(const RunLog& log, int64_t position, trace::Snapshot now, std::string caption,
-                      i18n::Language language);
+                      i18n::Language language, const std::optional<views::ScrubRange>& scrub = {});
 /// Everything that has gone wrong in the run, in one line.
 Consequence verdict_of(const RunLog& log, i18n::Language language);
 

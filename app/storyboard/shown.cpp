@@ -48,6 +48,48 @@ views::VisibleItems things_of(const script::Direction& direction, i18n::Language
   return shown;
 }
 
+/// The picture's own terms, or else the first ones of its run.
+std::optional<views::Terms> terms_of(const script::Direction& direction, const course::Segment& segment,
+                                     i18n::Language language) {
+  std::optional<script::Terms> terms = direction.terms;
+  for (const course::Beat& step : segment.steps) {
+    if (!terms && step.direction) terms = step.direction->terms;
+  }
+  if (!terms) return std::nullopt;
+  return views::Terms{terms->service.in(language), terms->lease.in(language), terms->lock.in(language),
+                      terms->store.in(language), terms->failure.in(language)};
+}
+
+bool has_outcome_picture(const script::Direction& step, const script::Direction& picture) {
+  if (!step.turn) return false;
+  const auto is_it = [&](const script::ChoiceOutcome& outcome) { return outcome.picture.get() == &picture; };
+  return std::any_of(step.turn->choices.begin(), step.turn->choices.end(), [&](const script::Choice& choice) {
+    return std::any_of(choice.outcomes.begin(), choice.outcomes.end(), is_it);
+  });
+}
+
+/// The run's latest code stays below the stage, with its fix applied, for as long as its client is shown.
+void keep_listing(const course::Segment& segment, const script::Direction& direction, views::VisibleItems& shown) {
+  const script::Direction* listed = nullptr;
+  bool is_reached = false;
+  for (const course::Beat& step : segment.steps) {
+    if (!step.direction || is_reached) continue;
+    if (!step.direction->code.empty()) listed = &*step.direction;
+    is_reached = *step.direction == direction || has_outcome_picture(*step.direction, direction);
+  }
+  if (listed == nullptr || !is_reached) return;
+  const auto is_client = [](const std::string& pointer) {
+    return pointer.starts_with("/clients/") && std::count(pointer.begin(), pointer.end(), '/') == 2;
+  };
+  const auto owner = std::find_if(listed->show.begin(), listed->show.end(), is_client);
+  if (owner == listed->show.end() || (!shown.has(*owner) && !shown.has("/clients"))) return;
+  std::erase(shown.pointers, *owner);
+  shown.pointers.insert(shown.pointers.begin(), *owner);
+  shown.code = things_of(*listed, i18n::Language::kEn).code;
+  std::erase_if(shown.code, [](const views::CodeLine& line) { return line.diff == views::Diff::kRemoved; });
+  for (views::CodeLine& line : shown.code) line.diff = views::Diff::kSame;
+}
+
 /// A note that the step before has too is also true between the two.
 void keep_repeated_notes(const script::Direction& direction, const script::Direction& before,
                          views::VisibleItems& shown) {
@@ -98,12 +140,14 @@ void assign_places(views::VisibleItems& shown, const views::VisibleItems& whole,
   }
   shown.has_lock_grid = scenario::has_own_locks(played);
   shown.has_database = whole.has("/resources/" + played.resource.id) || whole.has_any("/tasks");
+  shown.has_gateway = played.resource.has_gateway && played.resource.rule != scenario::RegisterRule::kNone;
   if (whole.has("/servers")) shown.servers = played.servers.size();
-  shown.database_is_alone = std::all_of(whole.pointers.begin(), whole.pointers.end(), [&](const std::string& pointer) {
-    if (pointer.starts_with("/links/")) return pointer.find(played.resource.id) != std::string::npos;
-    return pointer.starts_with("/resources/") || pointer.starts_with("/ledger") || pointer.starts_with("/tasks") ||
-           pointer == "/time_us" || (pointer.starts_with("/clients") && !pointer.ends_with("/node"));
-  });
+  shown.database_is_alone =
+      !shown.terms && std::all_of(whole.pointers.begin(), whole.pointers.end(), [&](const std::string& pointer) {
+        if (pointer.starts_with("/links/")) return pointer.find(played.resource.id) != std::string::npos;
+        return pointer.starts_with("/resources/") || pointer.starts_with("/ledger") || pointer.starts_with("/tasks") ||
+               pointer == "/time_us" || (pointer.starts_with("/clients") && !pointer.ends_with("/node"));
+      });
 }
 
 bool is_directed(const course::Lesson& lesson) {
@@ -140,6 +184,8 @@ views::VisibleItems shown_in(const scenario::Scenario& played, const course::Les
                              const script::Direction& direction, i18n::Language language) {
   views::VisibleItems shown = things_of(direction, language);
   shown.resource_label = lesson.scenario.resource.label.in(language);
+  shown.terms = terms_of(direction, lesson.route.segments[segment], language);
+  shown.code_em = views::listing_height_em(shown.code);
   views::VisibleItems whole = {.pointers = shown.pointers};
   const script::Direction* before = nullptr;
   for (const course::Beat& step : lesson.route.segments[segment].steps) {
@@ -152,17 +198,28 @@ views::VisibleItems shown_in(const scenario::Scenario& played, const course::Les
     }
     if (is_this_step && before != nullptr) keep_repeated_notes(direction, *before, shown);
     before = &*step.direction;
+    if (!before->code.empty())
+      shown.code_em = std::max(shown.code_em, views::listing_height_em(things_of(*before, language).code));
+    // A slider that only counts has bars instead of a stage.
+    if (before->turn && !before->turn->vary.count.empty()) continue;
     for (const std::string& pointer : pointers_of(*step.direction)) whole.pointers.push_back(pointer);
   }
   assign_places(shown, whole, played);
   // An option's own faults do not count, or the stage would move when it is played.
   const scenario::Scenario& scripted = course::scenario_of(lesson, lesson.route.segments[segment].variant);
   shown.has_history = is_about_timing(scripted, whole) && !shown.has_lock_grid;
+  // These fill the picture by themselves.
+  const bool has_sliders = direction.turn && direction.turn->kind == script::TurnKind::kVary;
+  if (has_sliders || shown.view == views::Kind::kTree || shown.view == views::Kind::kTimeline) shown.code_em = 0;
+  // An option with other clients has other code too.
+  if (shown.code_em > 0 && shown.code.empty() && !shown.has_history && played.clients == scripted.clients)
+    keep_listing(lesson.route.segments[segment], direction, shown);
   return shown;
 }
 
 views::VisibleItems shown_of(const course::Lesson& lesson, const course::ComparedRun& side, i18n::Language language) {
   views::VisibleItems shown = things_of(direction_of(lesson, side), language);
+  shown.terms = terms_of(direction_of(lesson, side), lesson.route.segments[side.segment], language);
   views::VisibleItems both;
   for (const course::ComparedRun& one : lesson.route.compare) {
     for (const std::string& pointer : pointers_of(direction_of(lesson, one))) both.pointers.push_back(pointer);

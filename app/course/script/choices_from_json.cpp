@@ -111,7 +111,7 @@ class ChoiceReader : public StepPartReader {
   /// Without a "show" list of its own, an outcome draws what its step draws.
   std::shared_ptr<const Direction> picture_of(Json outcome, const Place& place) {
     if (!outcome.contains("show")) {
-      for (const char* key : {"view", "show", "context", "code", "source"}) {
+      for (const char* key : {"view", "show", "context", "code", "source", "terms"}) {
         if (step_.contains(key)) outcome.emplace(key, step_.at(key));
       }
     }

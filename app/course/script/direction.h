@@ -146,6 +146,17 @@ struct StatedNumber {
   bool operator==(const StatedNumber&) const = default;
 };
 
+/// The names of a system that the run only models.
+struct Terms {
+  Text service;
+  Text lease;
+  Text lock;
+  Text store = {};    ///< of the database
+  Text failure = {};  ///< why a write that the model rejects would never arrive
+
+  bool operator==(const Terms&) const = default;
+};
+
 struct Direction {
   std::string view;
   std::vector<std::string> show = {};
@@ -160,6 +171,7 @@ struct Direction {
   std::vector<Note> notes = {};
   std::string source = {};        ///< the file in recipes/examples that `code` quotes
   std::string shows_answer = {};  ///< why the picture may show the value that answers the question
+  std::optional<Terms> terms = {};
 
   bool operator==(const Direction&) const = default;
 };

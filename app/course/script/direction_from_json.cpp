@@ -18,6 +18,13 @@
 namespace lockstep::script {
 namespace {
 
+Terms terms_from_json(const nlohmann::json& value) {
+  const auto text_at = [&](const char* key) {
+    return value.contains(key) ? scenario::text_from_json(value.at(key)) : Text();
+  };
+  return {text_at("service"), text_at("lease"), text_at("lock"), text_at("store"), text_at("failure")};
+}
+
 class DirectionReader : StepPartReader {
  public:
   DirectionReader(const scenario::Scenario& played, const Json& lesson)
@@ -32,7 +39,7 @@ class DirectionReader : StepPartReader {
       if (beat.predict) read_numbers(beat.predict->ask, place.at("predict").at("ask"), beat);
     }
     if (!step.contains("show")) {
-      for (const char* key : {"view", "context", "damage", "benefit", "code", "source", "notes", "turn"}) {
+      for (const char* key : {"view", "context", "damage", "benefit", "code", "source", "notes", "terms", "turn"}) {
         if (step.contains(key)) complain(place.at(key), i18n::diagnostic("error.direction.needs_show"));
       }
       return problems();
@@ -51,6 +58,7 @@ class DirectionReader : StepPartReader {
     each(step, "code", place, [&](const Json& line, const Place& at) { read_code_line(line, at); });
     direction_.source = step.value("source", "");
     each(step, "notes", place, [&](const Json& note, const Place& at) { read_note(note, at); });
+    if (step.contains("terms")) direction_.terms = terms_from_json(step.at("terms"));
     if (step.contains("turn")) read_turn(step, place.at("turn"), beat);
     beat.direction = std::move(direction_);
     return problems();

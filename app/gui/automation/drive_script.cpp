@@ -320,7 +320,8 @@ Result<Script> read_script(const std::string& file) {
     return top.expected("{\"steps\": [...]}, with an optional \"version\"");
   }
   const json version = root.value("version", json(1));
-  if (version != 1 && version != 2 && version != 3 && version != 4) return top.at("version").expected("1, 2, 3 or 4");
+  if (version != 1 && version != 2 && version != 3 && version != 4 && version != 5)
+    return top.at("version").expected("1, 2, 3, 4 or 5");
   Script script = {.file = file, .version = version.get<int32_t>()};
   std::vector<Problem> problems;
   const Member steps = top.at("steps");

@@ -9,7 +9,7 @@
 
 namespace lockstep::automation {
 
-inline constexpr int32_t kLatestVersion = 4;
+inline constexpr int32_t kLatestVersion = 5;
 
 /// While one exists, the window behaves as scripts of this version expect. Only one may exist at a time.
 class ScriptVersion {

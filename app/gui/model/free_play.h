@@ -48,6 +48,10 @@ struct OpenActions {
 struct PlayOn {};
 /// Starts local servers without asking, or returns to the simulator.
 struct SwitchWorld {};
+/// Begins or ends a drag along the history strip.
+struct HoldTimeAxis {
+  bool is_held = false;
+};
 /// Lets the client work up to its next write, and pauses it there.
 struct PauseBeforeWrite {
   std::string client;
@@ -57,6 +61,10 @@ struct PauseBeforeWrite {
 
 namespace lockstep::free_play {
 
+/// How many clients this run can have in its picture.
+size_t pictured_clients_max(const trace::Trace& run);
+/// Whether the run has the picture if it has no script. Otherwise it opens in Details.
+bool has_free_picture(const trace::Trace& run);
 /// Marks the things in a picture that can be acted on, and opens the menu of one that is clicked.
 void offer_things(const gui::Frame& frame, const scene::Scene& picture, const gui::SceneTouch& touch, scene::Point at);
 std::unique_ptr<gui::Panel> menu_panel();

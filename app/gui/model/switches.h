@@ -20,6 +20,7 @@ struct Switches {
   bool brief_slides = true;  ///< slides have headlines, and a plan can hold back the counts of a vote
   bool best_matches = true;  ///< search lists the best matches first, and also partial ones and scenarios
   bool groups_findings = true;  ///< a graded lock's findings are listed by cause, not by case
+  bool folds_queues = true;     ///< a run with more than six clients has the picture too, instead of Details
 };
 
 const Switches& switches();

@@ -2,6 +2,7 @@
 #include "course/assessment/checkpoint_lesson.h"
 #include "gui/interview/review/review_stage.h"
 #include "gui/model/controller.h"
+#include "gui/model/free_play.h"
 #include "gui/model/gui.h"
 #include "gui/model/home.h"
 #include "gui/model/lesson_position.h"
@@ -12,7 +13,6 @@
 #include "gui/player/side_by_side/side_by_side.h"
 #include "gui/player/stage_input.h"
 #include "gui/shell/pages.h"
-#include "storyboard/run_log.h"
 #include "storyboard/shown.h"
 
 namespace lockstep::screen {
@@ -89,8 +89,8 @@ class ScreenController final : public gui::Controller {
   bool has_fault() const { return document().attempt() == nullptr && tape().own_after() && !is_free(); }
   /// A live lesson's variant waits for the reader at each step, so it stays in Details.
   bool is_free() const {
-    return gui::switches().plays_freely && view_.interactive && !view_.presenter.on() &&
-           !has_script(document(), view_) && storyboard::fits_picture(tape().trace()) &&
+    return view_.interactive && !view_.presenter.on() && !has_script(document(), view_) &&
+           free_play::has_free_picture(tape().trace()) &&
            !(document().has_steps() && document().world() == gui::World::kLive);
   }
 

@@ -36,8 +36,19 @@ i18n::Key write_key(const KeyEvent& key, const views::VisibleItems& shown) {
   }
   const trace::Event& event = key.events.back();
   const bool is_accepted = event.kind == trace::EventKind::kWriteAccepted;
+  if (shown.has_gateway) return is_accepted ? "motion.accept_by_gateway" : "motion.reject_by_gateway";
   if (event.lane != "db") return is_accepted ? "motion.accept_elsewhere" : "motion.reject_elsewhere";
   return is_accepted ? i18n::Key("motion.accept") : i18n::Key("motion.reject");
+}
+
+/// Where the run only models another system, its sessions and nodes are not mentioned. Empty: the usual caption.
+i18n::Key model_caption_key(const KeyEvent& key, const views::VisibleItems& shown) {
+  if (!shown.terms) return {};
+  const trace::EventKind kind = key.events.back().kind;
+  if (kind == trace::EventKind::kWriteRefused && !shown.terms->failure.empty()) return "motion.model.write_fails";
+  if (kind == trace::EventKind::kSessionExpired) return "motion.model.expire";
+  if (key.what == Happening::kSilence) return "motion.model.silence";
+  return key.what == Happening::kAcquire ? "motion.acquire_plainly" : "";
 }
 
 /// Takes the clients' names, their number, the value, the other party and the node. Empty: the trace's own sentence.
@@ -45,6 +56,7 @@ i18n::Key caption_key(const KeyEvent& key, const views::VisibleItems& shown) {
   const trace::Event& event = key.events.back();
   if (shown.asks && key.topic == Topic::kHang) return "motion.hang_plainly";
   if (shown.asks && key.topic == Topic::kStuck) return "motion.wait_plainly";
+  if (const i18n::Key words = model_caption_key(key, shown); !words.empty()) return words;
   if (!key.words.empty()) return key.words;
   // Their number would answer the question of how many will be woken.
   if (key.what == Happening::kWatch && key.clients.size() > kNamedClientsMax) return "motion.watch_all";
@@ -71,6 +83,7 @@ i18n::Key caption_key(const KeyEvent& key, const views::VisibleItems& shown) {
 /// As the picture calls it.
 std::string party_name(const std::string& id, const views::VisibleItems& shown, i18n::Language language) {
   if (id == "db") return i18n::tr(language, "motion.database");
+  if (id == "zk1" && shown.terms) return shown.terms->service;
   if (shown.has("/resources/" + id)) return i18n::tr(language, "motion.resource", shown.resource_label);
   return id == "zk1" && shown.servers == 0 ? "ZooKeeper" : id;
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 #include <variant>
 
 #include "scene/views/connections.h"
@@ -56,16 +57,23 @@ class WayFinder {
     const views::Sprite* waiting = waiting_write(before_, flight_);
     const views::Sprite* from = waiting != nullptr ? waiting : sprite(flight_.from);
     const views::Sprite* to = sprite(flight_.to);
+    const views::Sprite* gateway = sprite(scene::region_id(ThingKind::kGateway));
+    const views::Sprite* device = nullptr;
+    if (gateway != nullptr && scene::stands_for(flight_.to, ThingKind::kResource)) device = std::exchange(to, gateway);
     if (from == nullptr || to == nullptr) return {};
     Way way;
     if (to->id == views::kZooKeeperSprite) way = request_way();
     if (from->id == views::kZooKeeperSprite) way = notification_way();
     if (scene::stands_for(from->id, ThingKind::kServer)) way = way_between_servers(from->rect, to->rect);
-    const bool is_to_resource = scene::stands_for(to->id, ThingKind::kResource) || to->id == views::kWriteSprite;
+    const bool is_to_resource = scene::stands_for(flight_.to, ThingKind::kResource) || to->id == views::kWriteSprite;
     if (is_to_resource && waiting == nullptr && has_lock_service_between(*from, *to))
       way = views::way_past_lock_service(sheet_, flight_.client, from->rect, {to->rect.center().x, to->rect.y});
     if (way.empty()) way = {port_of(*from, *to), port_of(*to, *from)};
-    if (flight_.bounces) way.push_back(rebound(way));
+    if (flight_.bounces) {
+      way.push_back(rebound(way));
+    } else if (device != nullptr) {
+      way.insert(way.end(), {to->rect.center(), {to->rect.center().x, device->rect.y}});
+    }
     return way;
   }
 

@@ -15,8 +15,6 @@
 namespace lockstep::views {
 namespace {
 
-constexpr float kFooterEm = 19.7F;
-
 const Sprite* sprite_showing(const Sheet& sheet, const std::string& pointer) {
   const auto found = std::find_if(sheet.picture.sprites.begin(), sheet.picture.sprites.end(), [&](const Sprite& one) {
     return std::count(one.pointers.begin(), one.pointers.end(), pointer) > 0;
@@ -50,7 +48,8 @@ bool is_vacant(const Sheet& sheet, const scene::Rect& rect, bool may_cover_conne
     const bool may_cover =
         may_cover_connections && stands_for(sprite.id, ThingKind::kLinkBand) && sprite.shapes.size() == 1;
     if (!may_cover && has_line_through(sheet, sprite, rect)) return true;
-    if (sprite.is_solid()) return intersects(rect, sprite.rect);
+    const bool is_code = stands_for(sprite.id, ThingKind::kCodePanel) || stands_for(sprite.id, ThingKind::kEventPanel);
+    if (sprite.is_solid() || (is_code && sheet.shown.view != Kind::kCode)) return intersects(rect, sprite.rect);
     if (sprite.id == kZooKeeperSprite && !sprite.shapes.empty() && crosses_border(rect, sprite.rect)) return true;
     if (stands_for(sprite.id, ThingKind::kSession) && intersects(rect, sprite.rect)) return true;
     return std::any_of(sprite.shapes.begin(), sprite.shapes.end(), [&](const scene::Shape& shape) {
@@ -163,11 +162,13 @@ void add_note(Sheet& sheet, const Note& note, const std::function<scene::Rect(sc
       sheet.look.on_phone() ? scene::wrap_lines(*sheet.look.measure, words, sheet.small, room) : std::vector{words};
   float wide = 0;
   for (const std::string& line : lines) wide = std::max(wide, sheet.width(line, sheet.small));
-  const scene::Rect rect = place({wide + u, 1.4F * u * static_cast<float>(lines.size())});
+  // The lines of a listing below the stage are closer together.
+  const float line_em = note.on.starts_with("/code/") && sheet.shown.view != Kind::kCode ? 1.2F : 1.4F;
+  const scene::Rect rect = place({wide + u, line_em * u * static_cast<float>(lines.size())});
   start_connections_below(sheet, rect);
   sheet.add(region_id(ThingKind::kNote, note.on + note.text), rect, std::move(pointers), [&](scene::Canvas& canvas) {
     canvas.box(rect, 0.7F * u, ink_of(scene::Role::kCard), {ink_of(scene::Role::kAccent), kOutlineEm * u});
-    scene::Rect at = {rect.x, rect.y, rect.w, 1.4F * u};
+    scene::Rect at = {rect.x, rect.y, rect.w, line_em * u};
     for (const std::string& line : lines) {
       canvas.text(at, line, centered(sheet.small));
       at.y += at.h;

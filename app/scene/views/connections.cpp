@@ -66,7 +66,12 @@ class ConnectionView {
     const float radius = kTimerRadiusEm * u_;
     return {place_.to.x - radius, place_.to.y - radius, 2 * radius, 2 * radius};
   }
-  scene::Point line_end() const { return session_ == nullptr ? place_.to : scene::Point{place_.to.x, timer_rect().y}; }
+  /// Beside a tree, the line runs from right to left, and the client's chip has all the words.
+  bool is_level() const { return sheet_.shown.view == Kind::kTree; }
+  scene::Point line_end() const {
+    if (session_ == nullptr) return place_.to;
+    return is_level() ? scene::Point{timer_rect().right(), place_.to.y} : scene::Point{place_.to.x, timer_rect().y};
+  }
 
   const trace::LinkRow* faulty_link() const {
     for (const std::string& id : {outbound(), inbound()}) {
@@ -118,7 +123,8 @@ class ConnectionView {
     if (!is_subject) stroke.ink.opacity = kImplicitOpacity;
 
     const std::string id = region_id(ThingKind::kLinkBand, outbound());
-    const scene::Rect rect = {place_.from.x - u_, place_.from.y, 2 * u_, std::max(0.0F, line_end().y - place_.from.y)};
+    scene::Rect rect = {place_.from.x - u_, place_.from.y, 2 * u_, std::max(0.0F, line_end().y - place_.from.y)};
+    if (is_level()) rect = {line_end().x, place_.from.y - u_, place_.from.x - line_end().x, 2 * u_};
     sheet_.add(id, rect, std::move(pointers), [&](scene::Canvas& canvas) {
       canvas.path({place_.from, line_end()}, stroke, 0.4F * u_);
       if (faulty != nullptr) draw_fault(canvas, *faulty);
@@ -134,12 +140,14 @@ class ConnectionView {
   void draw_fault(scene::Canvas& canvas, const trace::LinkRow& link) const {
     constexpr float kAboveTimerEm = 1.5F;
     const scene::Point end = line_end();
-    const float length = std::max(u_, end.y - place_.from.y);
+    const float length = std::max(u_, is_level() ? place_.from.x - end.x : end.y - place_.from.y);
     const float share = std::max(0.5F, 1 - kAboveTimerEm * u_ / length);
     const scene::Point at = point_between(place_.from, end, share);
     const scene::Stroke mark = {ink_of(Role::kWarn), 0.16F * u_};
     if (link.cut) {
       canvas.cross(at, 0.8F * u_, mark);
+    } else if (is_level()) {
+      canvas.line({at.x, at.y - 0.6F * u_}, {at.x, at.y + 0.6F * u_}, mark);
     } else {
       canvas.line({at.x - 0.6F * u_, at.y}, {at.x + 0.6F * u_, at.y}, mark);
     }
@@ -147,9 +155,22 @@ class ConnectionView {
     const bool has_room = length >= 2.3F * u_;
     if (has_room && has_waiting_message(outbound())) draw_packet(canvas, point_between(place_.from, end, share - step));
     if (has_room && has_waiting_message(inbound())) draw_packet(canvas, point_between(place_.from, end, share + step));
-    if (!names_link() || (sheet_.shown.is_steady && place_.server)) return;  // Then the chip has the words.
+    // A fault in one direction has an arrow that runs into it from the sender's side.
+    const trace::LinkRow* back = trace::find(now_.links, scenario::one_way_link(link.to, link.from));
+    if (has_room && back != nullptr && !back->cut && !back->held &&
+        !has_waiting_message(scenario::one_way_link(link.from, link.to))) {
+      const float side = link.from == client_ ? -step : step;
+      canvas.line(point_between(place_.from, end, share + 1.5F * side),
+                  point_between(place_.from, end, share + 0.6F * side), {hue_, kWireEm * u_}, 0.6F * u_);
+    }
+    if (!names_link() || is_level() || (sheet_.shown.is_steady && place_.server))
+      return;  // Then the chip has the words.
     const float room = place_.server ? sheet_.look.size.w : place_.label_room + 0.2F * u_;
-    const std::string words = link_words(sheet_, link, room);
+    std::string words = link_words(sheet_, link, room);
+    // The next client's line is less than a word away.
+    const float pitch = room + 0.7F * u_;
+    if (sheet_.shown.is_steady && sheet_.width(words, sheet_.small) > pitch)
+      words = sheet_.say(link.cut ? "picture.link.cut_brief" : "picture.link.delayed_brief");
     const float wide = sheet_.width(words, sheet_.small);
     const float x = std::min(at.x + 0.95F * u_, sheet_.look.size.w - wide);
     canvas.text({x, at.y - 0.6F * u_, wide, 1.2F * u_}, words, {sheet_.small, ink_of(Role::kWarn)});
@@ -177,11 +198,15 @@ class ConnectionView {
     return time_left(earlier != nullptr ? *earlier : *session_, now_.time_us);
   }
 
-  std::string timer_words(const scene::Canvas& canvas) const {
+  /// Empty if they do not fit into `room`.
+  std::string timer_words(const scene::Canvas& canvas, float room) const {
     const auto fitting = [&](const std::string& full, const std::string& brief, const std::string& least) {
-      const std::string_view words = canvas.first_fitting({full, brief, least}, sheet_.small, place_.label_room);
-      return sheet_.width(words, sheet_.small) <= place_.label_room ? std::string(words) : "";
+      const std::string_view words = canvas.first_fitting({full, brief, least}, sheet_.small, room);
+      return sheet_.width(words, sheet_.small) <= room ? std::string(words) : "";
     };
+    const std::optional<Terms>& terms = sheet_.shown.terms;
+    if (terms && session_->life == trace::SessionLife::kExpired)
+      return fitting(sheet_.say("picture.model.expired", terms->lease), sheet_.say("scene.state_expired"), "");
     if (session_->life == trace::SessionLife::kExpired)
       return fitting(sheet_.say("picture.session.expired"), sheet_.say("scene.state_expired"), "");
     if (session_->life == trace::SessionLife::kClosed)
@@ -190,6 +215,7 @@ class ConnectionView {
       return fitting(countdown, seconds_left(sheet_, *session_), "");
     if (sheet_.shown.is_steady) return {};
     const std::string timeout = seconds_text(session_->timeout_us, sheet_.look.language);
+    if (terms) return fitting(sheet_.say("picture.slider", terms->lease, timeout), timeout, "");
     return fitting(sheet_.say("picture.session.timeout", timeout), sheet_.say("picture.session.brief", timeout),
                    timeout);
   }
@@ -207,10 +233,16 @@ class ConnectionView {
     const scene::Rect ring = timer_rect();
     sheet_.add(region_id(ThingKind::kSession, session_id_), ring, std::move(pointers), [&](scene::Canvas& canvas) {
       draw_timer(sheet_, canvas, place_.to, shown_share(), stroke);
-      if (!is_named) return;
+      if (!is_named || is_level()) return;
       const Role role = has_expired ? Role::kDanger : is_overdue(now_, *session_) ? Role::kWarn : Role::kTextDim;
-      canvas.text({ring.right() + 0.3F * u_, place_.to.y + 0.15F * u_, place_.label_room, sheet_.line_em(1.2F) * u_},
-                  timer_words(canvas), {sheet_.small, ink_of(role)});
+      const float line = sheet_.line_em(1.2F) * u_;
+      if (const std::string words = timer_words(canvas, place_.label_room); !words.empty()) {
+        canvas.text({ring.right() + 0.3F * u_, place_.to.y + 0.15F * u_, place_.label_room, line}, words,
+                    {sheet_.small, ink_of(role)});
+      } else if (sheet_.shown.is_steady && !sheet_.look.on_phone()) {
+        canvas.text({place_.to.x - place_.room_below / 2, ring.bottom(), place_.room_below, line},
+                    timer_words(canvas, place_.room_below), centered(sheet_.small, ink_of(role)));
+      }
     });
   }
 
@@ -246,7 +278,8 @@ std::string shown_session(const Sheet& sheet, const std::string& client) {
     if (sheet.shown.has("/sessions/" + id)) named = id;
     latest = session.life == trace::SessionLife::kClosed ? "" : id;
   }
-  if (!named.empty()) return named;
+  // In another system, a waiter may have no lease.
+  if (!named.empty() || sheet.shown.terms) return named;
   return sheet.shown.has_client(client) && !sheet.shown.withholds("/sessions/" + latest) ? latest : "";
 }
 

@@ -18,6 +18,7 @@ struct ConnectionPlace {
   scene::Point to;                         ///< the center of the timer, or the end of the line if there is no session
   float label_room = 0;                    ///< at the right of the timer; 0: the client's chip has the words
   std::optional<scene::Rect> server = {};  ///< one of several; the line goes around whatever is in its way
+  float room_below = 0;                    ///< for the timer's words, if they do not fit at its right
 };
 
 /// Its session that the step names, or else its current one; empty if it has none, or if that is withheld.

@@ -28,6 +28,20 @@ struct DatabaseContent {
   std::optional<int64_t> right_value = {};
 };
 
+/// What the harmful write in this row of the ledger has replaced, if the value is still that write's.
+std::optional<int64_t> overwritten_value(const Sheet& sheet, size_t harmful) {
+  const auto& ledger = sheet.moment.snapshot.ledger;
+  for (size_t number = ledger.size(); number > 0; --number) {
+    const trace::LedgerRow& row = ledger.at(std::to_string(number));
+    if (!row.accepted || number == harmful) continue;
+    if (number > harmful) break;
+    if (trace::damage_by(sheet.moment.run, row)) continue;
+    if (row.stale || row.adds || row.value == ledger.at(std::to_string(harmful)).value) break;
+    return row.value;
+  }
+  return std::nullopt;
+}
+
 /// What the value would be without the harmful writes; nullopt if the judge's arithmetic cannot tell.
 std::optional<int64_t> right_value_of(const Sheet& sheet, int64_t value) {
   const auto& ledger = sheet.moment.snapshot.ledger;
@@ -36,7 +50,9 @@ std::optional<int64_t> right_value_of(const Sheet& sheet, int64_t value) {
     const std::optional<trace::Harm> harm = row == nullptr ? std::nullopt : trace::damage_by(sheet.moment.run, *row);
     if (!harm) continue;
     const bool is_sum = scenario::spec_of(sheet.scenario(), row->client).job.sum != recipes::Sum::kNone;
-    if (!is_sum || harm->expected == harm->value) break;
+    // A fixed value for the stock hides how much its writer has sold.
+    if (!is_sum) return sheet.scenario().resource.is_stock ? std::nullopt : overwritten_value(sheet, number);
+    if (harm->expected == harm->value) break;
     return value + harm->expected - harm->value;  // Each later write has changed both by the same amount.
   }
   return std::nullopt;
@@ -88,6 +104,36 @@ void draw_database_card(const Sheet& sheet, scene::Canvas& canvas, scene::Rect r
   draw_stored_value(sheet, canvas, {rect.x, top, rect.w, name.y + 0.15F * u - top}, content);
 }
 
+/// The gateway has the upper part of `rect`, which it returns, and its only line leads to the device below it.
+scene::Rect add_device_behind_gateway(Sheet& sheet, scene::Rect rect, const DatabaseContent& content) {
+  constexpr float kDeviceEm = 2.9F;
+  constexpr float kLineEm = 0.9F;
+  const float u = sheet.u;
+  const scene::Rect device = {rect.x, rect.bottom() - kDeviceEm * u, rect.w, kDeviceEm * u};
+  const scene::Rect gateway = {rect.x, rect.y, rect.w, device.y - kLineEm * u - rect.y};
+  sheet.add(region_id(ThingKind::kGateway), gateway, {}, [&](scene::Canvas& canvas) {
+    canvas.box(gateway, kFrameRadiusEm * u, ink_of(Role::kPanel), {ink_of(Role::kLine), kOutlineEm * u});
+    canvas.text({gateway.x + 0.7F * u, gateway.bottom() - 1.55F * u, gateway.w - 0.7F * u, 1.5F * u},
+                sheet.say("picture.gateway"), {sheet.bold, ink_of(Role::kTextDim)});
+    canvas.line({rect.center().x, gateway.bottom()}, {rect.center().x, device.y}, {ink_of(Role::kTextDim), kWireEm * u},
+                0.5F * u);
+  });
+  const std::string& id = sheet.scenario().resource.id;
+  const std::string pointer = "/resources/" + id;
+  sheet.add(region_id(ThingKind::kResource, id), device, {pointer, pointer + "/value"}, [&](scene::Canvas& canvas) {
+    canvas.box(device, kFrameRadiusEm * u, ink_of(content.is_wrong ? Role::kDangerWash : Role::kPanel),
+               {ink_of(content.is_wrong ? Role::kDanger : Role::kLine), kOutlineEm * u});
+    const std::string value = std::to_string(content.value);
+    const bool is_large = sheet.width(value, sheet.large) + sheet.width(content.name, sheet.bold) + 2 * u <= device.w;
+    const scene::Rect inner = {device.x + 0.7F * u, device.y, device.w - 1.4F * u, device.h};
+    canvas.text(inner, content.name, {sheet.bold, ink_of(Role::kTextDim)});
+    canvas.text(inner, value,
+                {is_large ? sheet.large : sheet.bold, ink_of(content.is_wrong ? Role::kDanger : Role::kText),
+                 scene::Align::kRight});
+  });
+  return gateway;
+}
+
 }  // namespace
 
 bool shows_tokens(const VisibleItems& shown) {
@@ -134,12 +180,17 @@ void add_database(Sheet& sheet, scene::Rect rect) {
   // Any other resource, such as a cache or a device, goes by its label.
   DatabaseContent content = {.name = label, .label = "", .value = row->value};
   if (spec.id == "db") content = {sheet.say("picture.database"), label, row->value};
+  if (sheet.shown.terms && !sheet.shown.terms->store.empty()) content.name = sheet.shown.terms->store;
   // The value is right if the damage is a write that is rejected or still to come, or the load behind a cache.
   content.is_wrong = (sheet.shown.is_steady || sheet.shown.damages(pointer)) && !sheet.shown.has("/facts/workers") &&
                      trace::is_damaged(sheet.moment.run, sheet.moment.position);
   if (content.is_wrong) content.right_value = right_value_of(sheet, row->value);
-  sheet.add(region_id(ThingKind::kResource, spec.id), rect, {pointer, pointer + "/value"},
-            [&](scene::Canvas& canvas) { draw_database_card(sheet, canvas, rect, fence_height(sheet), content); });
+  if (sheet.shown.has_gateway && sheet.shown.view != Kind::kCode) {
+    rect = add_device_behind_gateway(sheet, rect, content);
+  } else {
+    sheet.add(region_id(ThingKind::kResource, spec.id), rect, {pointer, pointer + "/value"},
+              [&](scene::Canvas& canvas) { draw_database_card(sheet, canvas, rect, fence_height(sheet), content); });
+  }
   add_fence(sheet, rect, writes_at_gate(sheet));
   if (sheet.shown.view != Kind::kCode) add_writes(sheet, rect);
 }

@@ -42,7 +42,7 @@ class FenceView {
     if (is_rejected && names_highest_) pointers.push_back(pointer_ + "/token_max");
     sheet_.add(region_id(ThingKind::kFence), {rect_.x, rect_.y, rect_.w, 0}, std::move(pointers),
                [&](scene::Canvas& canvas) {
-                 if (has_gate()) draw_gate(canvas, names_rule_ || compares);
+                 if (has_gate()) draw_gate(canvas, names_rule_ || compares || sheet_.shown.terms);
                  if (compares) draw_comparison(canvas);
                  const bool is_strict = row_.rule == RegisterRule::kGreater;
                  if (is_rejected && !(names_rule_ && is_strict)) return draw_legend(canvas);
@@ -58,6 +58,8 @@ class FenceView {
   /// A cache or a device has a gate only if something checks tokens for it.
   bool has_gate() const {
     if (names_rule_) return true;
+    // The model's rule only stands for whatever the other system does.
+    if (sheet_.shown.terms) return verdict_ != nullptr && !verdict_->accepted && sheet_.shown.terms->failure.empty();
     if (sheet_.shown.withholds(pointer_ + "/rule")) return false;
     return checks() || (sheet_.scenario().resource.id == "db" && gate_side(sheet_.shown) == GateSide::kTop);
   }

@@ -29,8 +29,20 @@ class HistoryStrip {
     float names = sheet.width(service_name(), sheet.small);
     if (has_values_) names = std::max(names, sheet.width(value_name(), sheet.small));
     for (const std::string& client : lanes_) names = std::max(names, sheet.width(lane_name(client), sheet.small));
+    // The lanes of a run that plays on change, and its axis must not move with their names.
+    if (sheet.shown.is_steady) {
+      for (const auto* clients : {&sheet.shown.cast, &sheet.shown.folded}) {
+        for (const std::string& client : *clients) names = std::max(names, sheet.width(lane_name(client), sheet.small));
+      }
+    }
     left_ = rect.x + names + 0.5F * u_;
-    scale_ = time_scale(rect.right() - left_ - kAfterNowEm * u_);
+    scale_ = time_scale(axis().w);
+  }
+
+  /// It has no height.
+  Rect axis() const {
+    const auto rows = static_cast<float>(lanes_.size() + (has_values_ ? 1 : 0));
+    return {left_, rect_.y + pitch_ * rows + bar_height() + 0.3F * u_, rect_.right() - left_ - kAfterNowEm * u_, 0};
   }
 
   void draw() {
@@ -46,7 +58,7 @@ class HistoryStrip {
     draw_holders();
     if (has_values_) draw_values();
     if (has_values_) draw_writes();
-    const float bottom = row_rect(has_values_ ? value_row() : lanes_.size(), 0, 0).bottom() + 0.3F * u_;
+    const float bottom = axis().y;
     scale_.draw_axis(sheet_, canvas_, bottom);
     const float now = scale_.x_of(history_.now_us);
     canvas_.line({now, rect_.y}, {now, bottom}, {ink_of(Role::kText), kOutlineEm * u_});
@@ -59,14 +71,19 @@ class HistoryStrip {
   static constexpr size_t kRowsMax = 5;
   static constexpr int kLabelsMax = 12;
 
-  /// A run that plays on shows only its recent past, which also keeps a frame's cost constant.
   static TimeUs first_time(const Sheet& sheet) {
-    constexpr TimeUs kSteadySpanUs = 25 * kSecond;
-    return sheet.shown.is_steady ? std::max<TimeUs>(0, sheet.moment.snapshot.time_us - kSteadySpanUs) : 0;
+    if (!sheet.shown.is_steady) return 0;
+    const TimeUs now_us = sheet.moment.snapshot.time_us;
+    const TimeUs recent_us = std::max<TimeUs>(0, now_us - kSteadySpanUs);
+    const std::optional<ScrubRange>& scrub = sheet.shown.scrub;
+    return scrub && scrub->from_us <= now_us ? std::max(recent_us, scrub->from_us) : recent_us;
   }
+
+  float bar_height() const { return std::min(pitch_ - 0.08F * u_, 1.15F * u_); }
 
   /// A lesson's pause may be a hundred times as long as the writes that matter.
   TimeScale time_scale(float width) const {
+    if (sheet_.shown.scrub) return TimeScale::scrubbed(*sheet_.shown.scrub, left_, width);
     if (sheet_.shown.is_steady)
       return TimeScale::even(history_.from_us, std::max(kLeastSpanUs, history_.now_us), left_, width);
     if (history_.writes.empty() || !has_values_)
@@ -106,7 +123,8 @@ class HistoryStrip {
   std::string lane_name(const std::string& client) const { return sheet_.say("picture.history.thinks", client); }
   /// A lesson that does not show the lock service may be about another one.
   std::string service_name() const {
-    if (sheet_.picture.find(kZooKeeperSprite) == nullptr) return sheet_.say("picture.node.holder");
+    if (sheet_.shown.terms || sheet_.picture.find(kZooKeeperSprite) == nullptr)
+      return sheet_.say("picture.node.holder");
     return uses_redis(sheet_.moment.snapshot) ? "Redis" : "ZooKeeper";
   }
   std::string value_name() const {
@@ -120,8 +138,7 @@ class HistoryStrip {
 
   Rect row_rect(size_t row, TimeUs from_us, TimeUs to_us) const {
     const float x = scale_.x_of(from_us);
-    const float high = std::min(pitch_ - 0.08F * u_, 1.15F * u_);
-    return {x, rect_.y + pitch_ * static_cast<float>(row), std::max(0.15F * u_, scale_.x_of(to_us) - x), high};
+    return {x, rect_.y + pitch_ * static_cast<float>(row), std::max(0.15F * u_, scale_.x_of(to_us) - x), bar_height()};
   }
 
   void draw_name(size_t row, const std::string& name) {
@@ -184,8 +201,11 @@ class HistoryStrip {
       }
       if (stretch.state != Thought::kHolds) continue;
       canvas_.box(bar, 0.2F * u_, hue);
-      if (bar.w > 1.2F * u_)
+      if (bar.w > 1.2F * u_) {
         draw_lock(canvas_, {bar.x + 0.6F * u_, bar.center().y}, 0.7F * u_, {Role::kOnIdentity, hue.identity});
+      } else if (stretch.to_us == history_.now_us) {  // The bar of a new holder is too short to be noticed.
+        draw_lock(canvas_, {bar.right() + 0.8F * u_, bar.center().y}, 0.9F * u_, hue);
+      }
     }
     for (const auto& stretch : own.faults) {
       if (stretch.state.empty()) continue;
@@ -205,7 +225,9 @@ class HistoryStrip {
       const std::string names = trace::client_names(stretch->state, sheet_.look.language);
       const std::string full = sheet_.say("picture.history.holds", names);
       if (labels_left_ <= kValueLabels && has_values_) continue;
-      label_bar(lanes_.size(), bar, bar.w > sheet_.width(full, sheet_.small) + u_ ? full : names, {});
+      const bool is_new = stretch == history_.holders.rbegin() && sheet_.width(names, sheet_.small) + 0.4F * u_ > bar.w;
+      label_bar(lanes_.size(), is_new ? Rect{bar.right(), bar.y, kAfterNowEm * u_, bar.h} : bar,
+                bar.w > sheet_.width(full, sheet_.small) + u_ ? full : names, {});
     }
   }
 
@@ -260,9 +282,15 @@ class HistoryStrip {
 void add_history_strip(Sheet& sheet) {
   if (!fits_history(sheet.shown, sheet.look) || shown_clients(sheet).empty()) return;
   const scene::Rect rect = sheet.row(sheet.margin, sheet.look.size.w - 2 * sheet.margin, kHistoryTopEm, kHistoryEm);
-  sheet.add(region_id(ThingKind::kHistory), rect, {},
-            [&](scene::Canvas& canvas) { HistoryStrip(sheet, canvas, rect).draw(); });
+  scene::Rect axis;
+  sheet.add(region_id(ThingKind::kHistory), rect, {}, [&](scene::Canvas& canvas) {
+    HistoryStrip strip(sheet, canvas, rect);
+    strip.draw();
+    axis = strip.axis();
+  });
   if (sheet.picture.sprites.back().shapes.empty()) sheet.picture.sprites.pop_back();
+  // The window puts its knob on it.
+  if (sheet.shown.scrub) sheet.add(region_id(ThingKind::kTimeAxis), axis, {}, [](scene::Canvas&) {});
 }
 
 }  // namespace lockstep::views

@@ -136,7 +136,9 @@ std::vector<std::string> shown_clients(const Sheet& sheet) {
   return clients;
 }
 
-std::vector<QueueNode> shown_queue(const Sheet& sheet) {
+std::vector<QueueNode> shown_queue(const Sheet& sheet) { return folded_queue(sheet).nodes; }
+
+ShownQueue folded_queue(const Sheet& sheet) {
   const trace::Snapshot& snapshot = sheet.moment.snapshot;
   const std::string parent = sheet.moment.run.lock_path() + "/";
   const trace::Truth truth = trace::truth_of(snapshot, sheet.moment.run.lock_path());
@@ -187,13 +189,20 @@ std::vector<QueueNode> shown_queue(const Sheet& sheet) {
   const auto is_shown = [&](const QueueNode& node) {
     return node.is_missed || sheet.shown.has_node(node.client) || (is_whole && sheet.shown.has_client(node.client));
   };
+  const std::vector<std::string>& folded = sheet.shown.folded;
+  std::vector<QueueFold> folds;
   size_t place = 0;
   for (QueueNode& node : nodes) {
     node.place = place;
-    if (is_shown(node) || sheet.shown.has_client(node.client)) ++place;
+    if (is_shown(node) || sheet.shown.has_client(node.client)) {
+      ++place;
+    } else if (!node.deleted && std::find(folded.begin(), folded.end(), node.client) != folded.end()) {
+      if (folds.empty() || folds.back().place + 1 < place) folds.push_back({place++, {}});
+      folds.back().paths.push_back(node.path);
+    }
   }
   std::erase_if(nodes, std::not_fn(is_shown));
-  return nodes;
+  return {std::move(nodes), std::move(folds)};
 }
 
 void draw_lock(scene::Canvas& canvas, scene::Point center, float size, scene::Ink ink) {
@@ -223,6 +232,28 @@ scene::Rect draw_pill(const Sheet& sheet, scene::Canvas& canvas, scene::Point ce
   canvas.box(rect, rect.h / 2, frame);
   canvas.text(rect, text, centered(sheet.small, {Role::kOnIdentity, frame.identity}));
   return rect;
+}
+
+void add_model_lock(Sheet& sheet, scene::Rect rect) {
+  const float u = sheet.u;
+  const std::vector<std::string> holders = trace::truth_of(sheet.moment.snapshot, sheet.moment.run.lock_path()).holders;
+  sheet.add(region_id(ThingKind::kModelLock), rect, {}, [&](scene::Canvas& canvas) {
+    const scene::Rect name = {rect.x, rect.y + 0.2F * u, rect.w, 1.4F * u};
+    const scene::Rect owner = {rect.x, rect.y + 1.65F * u, rect.w, sheet.line_em(1.35F) * u};
+    if (holders.empty()) {
+      canvas.box(rect, kNodeRadiusEm * u, ink_of(Role::kCard),
+                 {ink_of(Role::kTextDim), kOutlineEm * u, scene::LineStyle::kDashed});
+      canvas.text(name, sheet.shown.terms->lock, centered(sheet.small));
+      canvas.text(owner, sheet.say("picture.model.free"), centered(sheet.small, ink_of(Role::kTextDim)));
+      return;
+    }
+    const int32_t identity = sheet.identity(holders.front());
+    canvas.box(rect, kNodeRadiusEm * u, {Role::kIdentityWash, identity},
+               {{Role::kIdentity, identity}, 2 * kOutlineEm * u});
+    canvas.text(name, sheet.shown.terms->lock, centered(sheet.small));
+    draw_owner(sheet, canvas, {.path = "", .client = holders.front(), .holds = true}, owner,
+               sheet.say("picture.node.holder"));
+  });
 }
 
 void add_node(Sheet& sheet, const QueueNode& node, scene::Rect rect) {
@@ -284,7 +315,9 @@ void add_zookeeper(Sheet& sheet, scene::Rect rect, std::vector<std::string> poin
   sheet.add(kZooKeeperSprite, rect, std::move(pointers), [&](scene::Canvas& canvas) {
     if (process == trace::Process::kRunning) {
       canvas.box(rect, kFrameRadiusEm * u, ink_of(Role::kPanel), {ink_of(Role::kLine), kHairlineEm * u});
-      canvas.text(title, "ZooKeeper", {sheet.bold, ink_of(Role::kTextDim)});
+      const std::optional<Terms>& terms = sheet.shown.terms;
+      canvas.text(terms ? scene::Rect{title.x, title.y, rect.right() - title.x, title.h} : title,
+                  terms ? terms->service : "ZooKeeper", {sheet.bold, ink_of(Role::kTextDim)});
       return;
     }
     const bool has_crashed = process == trace::Process::kCrashed;

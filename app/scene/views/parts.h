@@ -28,8 +28,23 @@ struct QueueNode {
   bool has_detail = false;  ///< another sprite follows its owner's badge
 };
 
+/// Neighbors in the queue that belong to folded clients. They share one place.
+struct QueueFold {
+  size_t place = 0;
+  std::vector<std::string> paths;
+};
+
+struct ShownQueue {
+  std::vector<QueueNode> nodes;
+  std::vector<QueueFold> folds;
+};
+
 /// The nodes of the lock's queue that are shown, in its order.
 std::vector<QueueNode> shown_queue(const Sheet& sheet);
+/// Likewise, with the stretches between them that are folded.
+ShownQueue folded_queue(const Sheet& sheet);
+/// One for each client of the cast, and one for the folded clients.
+inline size_t column_count(const VisibleItems& shown) { return shown.cast.size() + (shown.folded.empty() ? 0 : 1); }
 /// The shown clients, in the scenario's order.
 std::vector<std::string> shown_clients(const Sheet& sheet);
 /// The client that a session's id belongs to.
@@ -70,6 +85,8 @@ void add_card(Sheet& sheet, const std::string& client, scene::Rect rect);
 float add_chip(Sheet& sheet, const std::string& client, scene::Rect card);
 /// With a second line, for its owner, if `rect` is high enough.
 void add_node(Sheet& sheet, const QueueNode& node, scene::Rect rect);
+/// The lock of a system that the run only models, with its real holder. Requires VisibleItems::terms.
+void add_model_lock(Sheet& sheet, scene::Rect rect);
 void add_zookeeper(Sheet& sheet, scene::Rect rect, std::vector<std::string> pointers);
 /// Where ZooKeeper's box has its title. On the stage, the sessions take its upper edge.
 scene::Rect zookeeper_title(const Sheet& sheet, scene::Rect box);

@@ -114,9 +114,11 @@ bool intersects(const scene::Rect& one, const scene::Rect& other) {
 }
 
 bool Sprite::is_solid() const {
-  constexpr ThingKind kSolid[] = {ThingKind::kClient,      ThingKind::kClientChip, ThingKind::kZnode, ThingKind::kField,
-                                  ThingKind::kServer,      ThingKind::kResource,   ThingKind::kWrite, ThingKind::kNote,
-                                  ThingKind::kTurnControl, ThingKind::kTaskPanel};
+  constexpr ThingKind kSolid[] = {ThingKind::kClient,    ThingKind::kClientChip,    ThingKind::kZnode,
+                                  ThingKind::kField,     ThingKind::kServer,        ThingKind::kResource,
+                                  ThingKind::kWrite,     ThingKind::kNote,          ThingKind::kTurnControl,
+                                  ThingKind::kTaskPanel, ThingKind::kFoldedClients, ThingKind::kGateway,
+                                  ThingKind::kModelLock};
   return std::any_of(std::begin(kSolid), std::end(kSolid), [&](ThingKind kind) { return stands_for(id, kind); });
 }
 

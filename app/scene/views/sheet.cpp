@@ -37,8 +37,17 @@ std::vector<std::string> parts_of_name(const std::string& name) {
 }
 
 float content_top(const VisibleItems& shown, const Look& look) {
-  const float height = (fits_history(shown, look) ? kHeightWithHistoryEm : height_em(look.captioned)) * look.px;
-  return std::round(std::max(0.0F, look.size.h - height) / 2 + 0.6F * look.px);
+  float height = fits_history(shown, look) ? kHeightWithHistoryEm : height_em(look.captioned);
+  if (fits_code_below_stage(shown, look)) height = std::max(height, kHeightAboveCodeEm + shown.code_em);
+  return std::round(std::max(0.0F, look.size.h - height * look.px) / 2 + 0.6F * look.px);
+}
+
+std::optional<VisibleItems> code_step_as_stage(const VisibleItems& shown, const Look& look) {
+  if (shown.view != Kind::kCode || !fits_code_below_stage(shown, look)) return std::nullopt;
+  VisibleItems staged = shown;
+  staged.view = shown.has("/servers") ? Kind::kServers : Kind::kStage;
+  staged.has_history = false;
+  return staged;
 }
 
 }  // namespace
@@ -63,8 +72,9 @@ const WholeStage& Sheet::whole() const {
 }
 
 Sheet::Sheet(const Moment& at, const VisibleItems& things, const Look& how)
-    : moment(at),
-      shown(things),
+    : staged_(code_step_as_stage(things, how)),
+      moment(at),
+      shown(staged_ ? *staged_ : things),
       look(how),
       u(how.px),
       margin(how.on_phone() ? 0.2F * u : u),

@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -36,6 +37,8 @@ struct Connector {
 };
 
 class Sheet {
+  const std::optional<VisibleItems> staged_;  // a code step as a stage, if its code fits below that
+
  public:
   Sheet(const Moment& moment, const VisibleItems& shown, const Look& look);
 
@@ -72,7 +75,7 @@ class Sheet {
   const WholeStage& whole() const;
 
   const Moment& moment;
-  const VisibleItems& shown;
+  const VisibleItems& shown;  ///< Its view is the one that is drawn, which may be the stage for a code step.
   const Look& look;
   const float u;       ///< the text size
   const float margin;  ///< at the left and the right
@@ -107,10 +110,14 @@ constexpr float kFrameRadiusEm = 0.6F;  ///< around ZooKeeper and the tasks
 /// Of a part that comes with its thing, although the step does not name it.
 constexpr float kImplicitOpacity = 0.55F;
 
+/// The top of the row of notes and results.
+constexpr float kFooterEm = 19.7F;
 // The history strip lies below the caption.
 constexpr float kHistoryTopEm = 24.8F;
 constexpr float kHistoryEm = 6.3F;
 constexpr float kHeightWithHistoryEm = 31.9F;
+// Code takes the strip's place.
+constexpr float kHeightAboveCodeEm = 25.5F;
 
 inline scene::Ink ink_of(scene::Role role) { return {.role = role}; }
 inline scene::TextStyle centered(scene::FontSize size, scene::Ink ink = {}) {
@@ -127,10 +134,14 @@ scene::Rect database_place(Sheet& sheet);
 void draw_tree_view(Sheet& sheet);
 void draw_tree_view(Sheet& sheet, float top_em);
 void draw_code_view(Sheet& sheet);
+/// Below the stage.
+void add_listing(Sheet& sheet);
 /// Only if the step has one and it fits.
 void add_history_strip(Sheet& sheet);
 /// The width that the code view needs, in multiples of the text size.
 float code_width_em(const VisibleItems& shown);
+/// Likewise of add_listing(), which has the threads side by side.
+float listing_width_em(const VisibleItems& shown);
 /// Between these rows, from the start of the run to `end_us`.
 void draw_timeline_view(Sheet& sheet, float top_em, TimeUs end_us);
 

@@ -7,6 +7,7 @@
 #include "scene/locks/lock_grid.h"
 #include "scene/views/connections.h"
 #include "scene/views/database.h"
+#include "scene/views/folds.h"
 #include "scene/views/parts.h"
 #include "scene/views/znodes.h"
 #include "trace/conditions.h"
@@ -25,8 +26,8 @@ class StageView {
         snapshot_(sheet.moment.snapshot),
         u_(sheet.u),
         top_em_(top_em),
-        nodes_(shown_queue(sheet)) {
-    const auto columns = static_cast<float>(std::max<size_t>(1, shown_.cast.size()));
+        queue_(folded_queue(sheet)) {
+    const auto columns = static_cast<float>(std::max<size_t>(1, column_count(shown_)));
     const bool is_phone = sheet.look.on_phone();
     // A phone has no room to keep the database's place free in the steps that do not show it.
     const bool uses_column = !is_phone || shown_.has_any("/resources/") || shown_.has_any("/tasks");
@@ -58,9 +59,13 @@ class StageView {
       add_card(sheet_, client, card_of(client));
       add_chip(sheet_, client, card_of(client));
     }
+    if (!shown_.folded.empty()) {
+      const bool has_lines = shown_.view == Kind::kStage && shows_zookeeper();
+      add_folded_clients(sheet_, card_in(shown_.fold_column), has_lines ? box_.y : 0);
+    }
     for (const std::string& client : shown_.cast) draw_connection(client);
     if (has_queue && !shown_.has_lock_grid)
-      add_watches(sheet_, nodes_, [this](const std::string& client) { return card_of(client); });
+      add_watches(sheet_, queue_.nodes, [this](const std::string& client) { return card_of(client); });
     const Rect database = database_rect();
     add_database(sheet_, database);
     add_tasks(sheet_, sheet_.row(database.x - 0.5F * u_, database.w + u_, 10.2F, 9));
@@ -81,15 +86,18 @@ class StageView {
   static constexpr float kEnsembleLiftEm = 0.2F;  // makes room for the queue below the servers
 
   size_t column_of(const std::string& client) const {
-    return static_cast<size_t>(std::find(shown_.cast.begin(), shown_.cast.end(), client) - shown_.cast.begin());
+    const auto index =
+        static_cast<size_t>(std::find(shown_.cast.begin(), shown_.cast.end(), client) - shown_.cast.begin());
+    return !shown_.folded.empty() && index >= shown_.fold_column ? index + 1 : index;
   }
   Rect cell(size_t column, float top_em, float height_em, float margin) const {
     return sheet_.row(left_ + static_cast<float>(column) * pitch_ + margin, pitch_ - 2 * margin, top_em, height_em);
   }
 
-  Rect card_of(const std::string& client) const {
-    return cell(column_of(client), top_em_, kCardEm, std::max(0.04F * pitch_, pitch_ / 2 - 7 * u_));
+  Rect card_in(size_t column) const {
+    return cell(column, top_em_, kCardEm, std::max(0.04F * pitch_, pitch_ / 2 - 7 * u_));
   }
+  Rect card_of(const std::string& client) const { return card_in(column_of(client)); }
 
   /// Lowers the box if a chip would cover it or the label of a wire.
   void make_room_for_chips() {
@@ -104,8 +112,9 @@ class StageView {
 
   /// In the queue's order and without gaps, from the column of the first shown client.
   void place_nodes() {
-    const size_t places = nodes_.empty() ? 0 : nodes_.back().place + 1;
-    const size_t spare = shown_.cast.size() - std::min(places, shown_.cast.size());
+    size_t places = queue_.nodes.empty() ? 0 : queue_.nodes.back().place + 1;
+    if (!queue_.folds.empty()) places = std::max(places, queue_.folds.back().place + 1);
+    const size_t spare = column_count(shown_) - std::min(places, column_count(shown_));
     const std::vector<std::string> clients = shown_clients(sheet_);
     const size_t first = clients.empty() ? 0 : std::min(spare, column_of(clients.front()));
     const bool has_arcs = !sheet_.look.on_phone();
@@ -113,13 +122,14 @@ class StageView {
     const float pitch = std::min(pitch_, box_.w / static_cast<float>(std::max<size_t>(1, places)));
     Rect row = {0, box_.y + (has_arcs || is_parent_watched(sheet_) ? 4.0F : 2.3F) * u_, 0, 3.3F * u_};
     if (shown_.view == Kind::kServers) row = {0, box_.y + 7.2F * u_, 0, 2.1F * u_};
-    for (const QueueNode& node : nodes_) {
-      const float x = left_ + pitch * static_cast<float>(first + node.place);
+    for (size_t place = 0; place < places; ++place) {
+      const float x = left_ + pitch * static_cast<float>(first + place);
       node_rects_.push_back({x + margin, row.y, pitch - 2 * margin, row.h});
     }
   }
 
   bool shows_zookeeper() const {
+    if (shown_.terms) return true;
     return std::any_of(shown_.pointers.begin(), shown_.pointers.end(), [](const std::string& pointer) {
       return pointer.starts_with("/znodes") || pointer == "/watches" || pointer.ends_with("/node") ||
              pointer.starts_with("/sessions/") || (pointer.starts_with("/facts/") && pointer != "/facts/workers");
@@ -141,7 +151,8 @@ class StageView {
     add_connection(sheet_, client,
                    {.from = {x, top},
                     .to = {x, std::max(box_.y, top + (kTimerRadiusEm + 0.1F) * u_)},
-                    .label_room = next - x - (kTimerRadiusEm + 0.3F) * u_});
+                    .label_room = next - x - (kTimerRadiusEm + 0.3F) * u_,
+                    .room_below = pitch_ - 0.3F * u_});
   }
 
   /// The clients of one server share its upper edge, in their order.
@@ -163,6 +174,10 @@ class StageView {
 
   void draw_zookeeper() {
     add_zookeeper(sheet_, box_, {"/znodes"});
+    if (shown_.terms) {
+      const float wide = std::min(box_.w - 2 * u_, 12 * u_);
+      return add_model_lock(sheet_, {box_.center().x - wide / 2, box_.y + 3.2F * u_, wide, 3.3F * u_});
+    }
     draw_queue();
     const Rect title = zookeeper_title(sheet_, box_);
     const float right = draw_counters(title);
@@ -173,7 +188,8 @@ class StageView {
   }
 
   void draw_queue() {
-    for (size_t i = 0; i < nodes_.size(); ++i) draw_node(nodes_[i], node_rects_[i]);
+    for (const QueueNode& node : queue_.nodes) draw_node(node, node_rects_[node.place]);
+    for (const QueueFold& fold : queue_.folds) add_folded_nodes(sheet_, fold, node_rects_[fold.place]);
   }
 
   void draw_node(QueueNode node, Rect rect) {
@@ -235,8 +251,8 @@ class StageView {
   const trace::Snapshot& snapshot_;
   const float u_;
   const float top_em_;
-  const std::vector<QueueNode> nodes_;
-  std::vector<Rect> node_rects_;
+  const ShownQueue queue_;
+  std::vector<Rect> node_rects_;  // by place
   float pitch_ = 0;
   float left_ = 0;
   Rect box_;

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "scenario/actions.h"
+#include "scenario/client_spec.h"
 #include "scene/locks/lock_grid.h"
 #include "scene/views/parts.h"
 #include "scene/views/time_axis.h"
@@ -100,15 +101,17 @@ class TimelineView {
       }
     }
     const size_t rows = clients_.size() + (sheet.shown.has_any("/resources/") ? 1 : 0);
-    pitch_em_ = std::min(2.7F, ((sheet.shown.has("/time_us") ? 17.8F : 19.4F) - lanes_em_) /
-                                   static_cast<float>(std::max<size_t>(1, rows)));
-    if (sheet.shown.has("/time_us")) draw_axis(rows);
+    const float above_axis_em = sheet.shown.has_any("/resources/") ? 16.9F : 18.0F;
+    constexpr float kPitchMaxEm = 3.4F;
+    pitch_em_ = std::min(kPitchMaxEm, (above_axis_em - lanes_em_) / static_cast<float>(std::max<size_t>(1, rows)));
+    draw_axis(rows);
     for (int64_t index = 0; index <= sheet.moment.position; ++index) {
       const EventKind kind = sheet.moment.run.kind_at(index);
       if (kind == EventKind::kAcquired || kind == EventKind::kReleased || kind == EventKind::kLost ||
           kind == EventKind::kIntervened || kind == EventKind::kSessionExpired || kind == EventKind::kKeyChanged ||
           kind == EventKind::kCommitted)
         marks_.push_back(sheet.moment.run.event(index));
+      if (kind == EventKind::kResourceRead) note_read(sheet.moment.run.event(index));
     }
     // A client holds the lock one event before it reports that.
     const int64_t next = sheet.moment.position + 1;
@@ -136,16 +139,23 @@ class TimelineView {
     if (topic == LaneTopic::kWrite) return "/links/" + scenario::one_way_link(client, sheet_.scenario().resource.id);
     return "/clients/" + client + "/" + std::string(lane_part(topic));
   }
+  /// Only a read that a client computes its write from.
+  void note_read(const trace::Event& read) {
+    if (sheet_.shown.has("/resources/" + read.lane) && lowest_lane(read.data.peer) < clients_.size() &&
+        scenario::spec_of(sheet_.scenario(), read.data.peer).job.sum == recipes::Sum::kByClient)
+      reads_.push_back(read);
+  }
   float x_of(TimeUs time_us) const { return scale_.x_of(time_us); }
   Rect lane_rect(size_t lane, TimeUs from_us, TimeUs to_us) const {
+    constexpr float kBarEm = 1.8F;
     return sheet_.row(x_of(from_us), x_of(to_us) - x_of(from_us), lanes_em_ + pitch_em_ * static_cast<float>(lane),
-                      1.8F);
+                      std::min(kBarEm, pitch_em_ - 0.1F));
   }
 
   void draw_axis(size_t row) {
     const Rect all = lane_rect(row, 0, end_us_);
-    float y = all.y + (sheet_.shown.has_any("/resources/") ? 0.6F : -0.3F) * u_;
-    if (sheet_.look.on_phone()) y = std::max(y, all.bottom() + (0.2F - pitch_em_) * u_);  // below the last lane
+    // A value that does not fit into its bar is written between the last lane and the axis.
+    const float y = all.bottom() + ((sheet_.shown.has_any("/resources/") ? 1.5F : 0.5F) - pitch_em_) * u_;
     sheet_.add(region_id(ThingKind::kTimeAxis), all, {"/time_us"},
                [&](scene::Canvas& canvas) { scale_.draw_axis(sheet_, canvas, y); });
   }
@@ -160,6 +170,9 @@ class TimelineView {
     for (const auto& [number, row] : sheet_.moment.snapshot.ledger) {
       if (sheet_.shown.has("/resources/" + row.resource) && lowest_lane(row.client) < lane)
         xs.push_back(x_of(row.time_us));
+    }
+    for (const trace::Event& read : reads_) {
+      if (lowest_lane(read.data.peer) < lane) xs.push_back(x_of(read.time_us));
     }
     return xs;
   }
@@ -429,6 +442,17 @@ class TimelineView {
     }
   }
 
+  /// Dotted, and upward, with a dot on the value that was read.
+  void draw_reads(scene::Canvas& canvas, Rect strip) const {
+    for (const trace::Event& read : reads_) {
+      const scene::Ink hue = {Role::kIdentity, sheet_.identity(read.data.peer)};
+      const scene::Point start = {x_of(read.time_us), strip.y};
+      canvas.line(start, {start.x, lane_rect(lowest_lane(read.data.peer), 0, 0).bottom()},
+                  {hue, kWireEm * u_, scene::LineStyle::kDotted}, 0.5F * u_);
+      canvas.circle(start, 0.2F * u_, hue);
+    }
+  }
+
   void draw_values() {
     const scenario::ResourceSpec& spec = sheet_.scenario().resource;
     if (!sheet_.shown.has("/resources/" + spec.id)) return;
@@ -468,6 +492,7 @@ class TimelineView {
         canvas.text(wide > bar.w ? below : bar, value,
                     centered(sheet_.bold, ink_of(write.stale ? Role::kDanger : Role::kText)));
       }
+      draw_reads(canvas, all);
     });
   }
 
@@ -484,6 +509,7 @@ class TimelineView {
   const float left_;
   const TimeScale scale_;
   std::vector<trace::Event> marks_;
+  std::vector<trace::Event> reads_;
 };
 
 }  // namespace

@@ -4,21 +4,31 @@
 #include <string>
 #include <vector>
 
+#include "scene/views/connections.h"
 #include "scene/views/znodes.h"
 
 namespace lockstep::views {
 namespace {
 
+constexpr float kLargeNodeEm = 2.9F;
+constexpr size_t kLargeDataMax = 6;  // with its "= "
+
 /// The shown fields of a node, such as its version, at its right.
 void add_node_fields(Sheet& sheet, const std::string& path, scene::Rect node) {
   float x = node.right() + 0.5F * sheet.u;
   for (const NodeField& field : shown_fields(sheet, path)) {
-    const scene::FontSize size = field.pointer.ends_with("/data") ? sheet.bold : sheet.small;
-    const scene::Rect rect = {x, node.center().y - 0.8F * sheet.u, sheet.width(field.words, size) + sheet.u,
-                              1.6F * sheet.u};
+    const bool is_data = field.pointer.ends_with("/data");
+    const bool is_number = field.words.find_first_not_of("= -0123456789") == std::string::npos;
+    const bool is_large = is_data && is_number && node.h >= kLargeNodeEm * sheet.u && field.words.size() > 2 &&
+                          field.words.size() <= kLargeDataMax;
+    const std::string words = is_large ? field.words.substr(field.words.find_first_not_of("= ")) : field.words;
+    const scene::FontSize size = is_large ? sheet.large : is_data ? sheet.bold : sheet.small;
+    const float high = (is_large ? kLargeNodeEm : 1.6F) * sheet.u;
+    const scene::Rect rect = {x, node.center().y - high / 2, sheet.width(words, size) + sheet.u, high};
     sheet.add(region_id(ThingKind::kField, field.pointer.substr(1)), rect, {field.pointer}, [&](scene::Canvas& canvas) {
-      canvas.box(rect, rect.h / 2, ink_of(scene::Role::kCard), {ink_of(scene::Role::kAccent), kOutlineEm * sheet.u});
-      canvas.text(rect, field.words, centered(size));
+      canvas.box(rect, 0.8F * sheet.u, ink_of(scene::Role::kCard),
+                 {ink_of(scene::Role::kAccent), kOutlineEm * sheet.u});
+      canvas.text(rect, words, centered(size));
     });
     x = rect.right() + 0.4F * sheet.u;
   }
@@ -52,23 +62,26 @@ std::vector<std::string> tree_paths(const Sheet& sheet, const std::vector<QueueN
   return paths;
 }
 
-void add_tree(Sheet& sheet, scene::Rect box) {
+/// Returns its lower edge. A few nodes are drawn larger.
+float add_tree(Sheet& sheet, scene::Rect box) {
   using scene::Role;
   const float u = sheet.u;
   const std::vector<QueueNode> queue = shown_queue(sheet);
   const std::vector<std::string> paths = tree_paths(sheet, queue);
   const auto count = static_cast<float>(paths.size());
   const bool is_roomy = 2.4F * count + 1.3F * static_cast<float>(queue.size()) <= box.h / u - 2.39F;
+  const bool is_large = !sheet.look.on_phone() && 4.1F * count <= box.h / u - 2.7F;
   float top = (box.y - sheet.y(0)) / u + 2.4F;
   for (const std::string& path : paths) {
     const auto depth = static_cast<float>(std::count(path.begin(), path.end(), '/') - 1);
     const auto node = std::find_if(queue.begin(), queue.end(), [&](const QueueNode& one) { return one.path == path; });
     const std::string name = (depth == 0 ? "/" : "") + trace::short_name(path);
     const bool is_queued = node != queue.end();
-    const float high = is_roomy && is_queued ? 3.3F : std::min(2.0F, (box.h / u - 2.6F) / count - 0.4F);
-    const scene::Rect rect =
-        sheet.row(box.x + (0.7F + 1.5F * depth) * u,
-                  std::max(is_queued ? 6 * u : 0, sheet.width(name, sheet.mono) + 1.2F * u), top, high);
+    float high = is_large ? kLargeNodeEm + 0.01F : std::min(2.0F, (box.h / u - 2.6F) / count - 0.4F);
+    if (is_roomy && is_queued) high = 3.3F;
+    const scene::Rect rect = sheet.row(
+        box.x + (0.7F + 1.5F * depth) * u,
+        std::max(is_queued ? 6 * u : 0, sheet.width(name, sheet.mono) + (is_large ? 1.8F : 1.2F) * u), top, high);
     if (const Sprite* parent = sheet.picture.find(region_id(ThingKind::kZnode, path.substr(0, path.rfind('/'))))) {
       const scene::Point from = {parent->rect.x + 0.7F * u, parent->rect.bottom()};
       sheet.add("band/edge" + path, rect, {}, [&](scene::Canvas& canvas) {
@@ -85,8 +98,9 @@ void add_tree(Sheet& sheet, scene::Rect box) {
       });
     }
     add_node_fields(sheet, path, rect);
-    top += high + 0.4F;
+    top += high + (is_large ? 0.8F : 0.4F);
   }
+  return sheet.y(top);
 }
 
 }  // namespace
@@ -96,11 +110,15 @@ void draw_tree_view(Sheet& sheet) { draw_tree_view(sheet, 0); }
 void draw_tree_view(Sheet& sheet, float top_em) {
   const float u = sheet.u;
   const std::vector<std::string> clients = shown_clients(sheet);
-  const float wide = std::min(sheet.look.size.w - 2 * sheet.margin, 40 * u);
+  const std::ptrdiff_t first_sprite = std::ssize(sheet.picture.sprites);
+  const float wide = std::min(sheet.look.size.w - 2 * sheet.margin, 44 * u);
   const float card = sheet.shown.cast.empty() ? 0 : std::clamp(wide - 23 * u, 8 * u, 14 * u);
-  const scene::Rect box = sheet.row((sheet.look.size.w - wide) / 2, wide - 1.1F * card, top_em, 19.2F - top_em);
-  add_zookeeper(sheet, box, {"/znodes"});
-  add_tree(sheet, box);
+  // The connections need a gap, which a narrow picture does not have.
+  constexpr float kWidthForConnectionsEm = 37;
+  const bool has_connections = !sheet.look.on_phone() && wide >= kWidthForConnectionsEm * u && card > 0;
+  const float gap = has_connections ? 4.4F * u : 0.1F * card;
+  scene::Rect box = sheet.row((sheet.look.size.w - wide) / 2, wide - card - gap, top_em, 19.2F - top_em);
+  float bottom = add_tree(sheet, box);
 
   std::map<std::string, scene::Rect> cards;
   float free_y = box.y;
@@ -110,7 +128,15 @@ void draw_tree_view(Sheet& sheet, float top_em) {
                               kCardEm * u};
     add_card(sheet, client, cards[client] = rect);
     free_y = add_chip(sheet, client, rect) + 0.5F * u;
+    bottom = std::max(bottom, rect.bottom());
+    const float y = rect.y + 1.4F * u;
+    if (has_connections) add_connection(sheet, client, {.from = {rect.x, y}, .to = {box.right(), y}});
   }
+  // The box ends with its tree, unless buttons need room in it. It is painted first.
+  if (sheet.shown.controls.empty()) box.h = std::min(box.h, bottom + 1.2F * u - box.y);
+  add_zookeeper(sheet, box, {"/znodes"});
+  std::rotate(sheet.picture.sprites.begin() + first_sprite, sheet.picture.sprites.end() - 1,
+              sheet.picture.sprites.end());
   const bool has_watch = add_watches(sheet, {}, [&](const std::string& client) { return cards[client]; });
   // A slider may change the kind of the watch.
   if (has_watch && sheet.picture.find("slider/1") != nullptr) add_watch_legend(sheet, box, box.right());

@@ -48,6 +48,12 @@ bool fits_history(const VisibleItems& shown, const Look& look) {
   return shown.has_history && look.captioned && !look.on_phone() && look.size.h >= kHeightWithHistoryEm * look.px;
 }
 
+bool fits_code_below_stage(const VisibleItems& shown, const Look& look) {
+  if (shown.code_em == 0 || !look.captioned || look.on_phone()) return false;
+  return look.size.h >= (kHeightAboveCodeEm + shown.code_em) * look.px &&
+         look.size.w >= listing_width_em(shown) * look.px;
+}
+
 float fitting_px(const VisibleItems& shown, const Look& look, bool tight) {
   const auto rounded = [](float px) { return std::max(4.0F, std::floor(2 * px) / 2); };
   if (look.on_phone()) return rounded(std::min({look.px, look.size.w / 30, look.size.h / height_em(look.captioned)}));
@@ -55,14 +61,21 @@ float fitting_px(const VisibleItems& shown, const Look& look, bool tight) {
   const bool many = shown.cast.size() > 4;
   float column = look.size.w < kPhoneWidth ? (many ? 3.5F : 7.0F) : (many ? 4.2F : 8.4F);
   if (tight) column = many ? 3.1F : 7.0F;
-  const float least_em = shown.view == Kind::kCode ? code_width_em(shown) : tight ? 27.0F : 30.0F;
-  const bool has_columns = shown.view == Kind::kStage || shown.view == Kind::kServers;
+  // A run with code gives up some text size to keep its stage while the code is shown.
+  constexpr float kLeastShareForCode = 0.86F;
+  const float with_code = look.size.h / (kHeightAboveCodeEm + shown.code_em);
+  const bool keeps_stage = shown.code_em > 0 && look.captioned && with_code >= kLeastShareForCode * look.px;
+  float least_em = tight ? 27.0F : 30.0F;
+  if (shown.view == Kind::kCode) least_em = keeps_stage ? listing_width_em(shown) : code_width_em(shown);
+  const bool has_columns =
+      shown.view == Kind::kStage || shown.view == Kind::kServers || (shown.view == Kind::kCode && keeps_stage);
   const float columns =
-      std::max(column * static_cast<float>(shown.cast.size()), 4.6F * static_cast<float>(shown.servers));
+      std::max(column * static_cast<float>(column_count(shown)), 4.6F * static_cast<float>(shown.servers));
   const float width_em = 2 + (has_columns ? columns : 0) + (shown.has_database ? kDatabaseEm : 0) +
                          (shown.has_lock_grid ? locks::kNamesEm : 0);
   const float px = std::min(
       {look.px, look.size.w / std::max({width_em, least_em, shown.least_em}), look.size.h / height_em(look.captioned)});
+  if (keeps_stage) return rounded(std::min(px, with_code));
   // Free play gives up some text size for its history strip.
   constexpr float kLeastShareForHistory = 0.78F;
   const float with_history = look.size.h / kHeightWithHistoryEm;
@@ -73,10 +86,11 @@ float fitting_px(const VisibleItems& shown, const Look& look, bool tight) {
 
 Picture compose(const Moment& moment, const VisibleItems& shown, const Look& look, const std::string& caption) {
   Sheet sheet(moment, shown, look);
-  switch (shown.view) {
+  switch (sheet.shown.view) {
     case Kind::kStage:
     case Kind::kServers:
       draw_stage_view(sheet, 0);
+      add_listing(sheet);
       add_history_strip(sheet);
       break;
     case Kind::kTree: draw_tree_view(sheet); break;
@@ -86,7 +100,9 @@ Picture compose(const Moment& moment, const VisibleItems& shown, const Look& loo
   add_notes(sheet);
   add_controls(sheet);
   route_connectors(sheet);
-  sheet.caption(caption);
+  // In a lesson, the result says what matters. The last event would repeat it, or distract from it.
+  const bool has_result = !shown.damage.empty() || !shown.benefit.empty();
+  if (!has_result || shown.is_steady) sheet.caption(caption);
   return std::move(sheet.picture);
 }
 

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -41,6 +42,22 @@ struct Control {
   bool emphasized = true;
 };
 
+/// What a picture calls the parts of a system that its run only models. See script::Terms.
+struct Terms {
+  std::string service;
+  std::string lease;
+  std::string lock;
+  std::string store = {};
+  std::string failure = {};
+};
+
+/// The time axis of a history strip that is also the scrub bar. It reaches from the start of the run to `end_us`.
+struct ScrubRange {
+  TimeUs from_us = 0;  ///< Time before this is condensed,
+  TimeUs to_us = 0;    ///< and so is time after this.
+  TimeUs end_us = 0;
+};
+
 /// What a picture shows, and how. It does not depend on the size of the picture.
 struct VisibleItems {
   Kind view = Kind::kStage;
@@ -68,6 +85,14 @@ struct VisibleItems {
   std::vector<std::string> withheld = {};
   bool has_history = false;  ///< timing is the point, so the history strip is drawn where it fits
   bool time_flows = false;   ///< the moment may lie between two events, so heartbeats are seen on their way
+  /// The clients that are not in the cast, and share the column before `cast[fold_column]`.
+  std::vector<std::string> folded = {};
+  size_t fold_column = 0;
+  /// The height of the run's longest listing, in multiples of the text size. It is kept free below the stage.
+  float code_em = 0;
+  bool has_gateway = false;
+  std::optional<Terms> terms = {};
+  std::optional<ScrubRange> scrub = {};
 
   /// They are true only at the step's own moment.
   void hide_results();
@@ -112,6 +137,10 @@ struct Moment {
 float height_em(bool captioned);
 /// Whether the picture has the height for its history strip. The height is kept free even while code is shown.
 bool fits_history(const VisibleItems& shown, const Look& look);
+/// Whether the picture has the room for its code below the stage. Otherwise the code takes the stage's place.
+bool fits_code_below_stage(const VisibleItems& shown, const Look& look);
+/// The height that this code takes below the stage, in multiples of the text size.
+float listing_height_em(const std::vector<CodeLine>& code);
 /// The largest text size, up to `look.px`, at which the pictures of this cast fit.
 /// `tight` prefers large text to wide cards. This is only the first try of storyboard::fit_picture(): call that.
 float fitting_px(const VisibleItems& shown, const Look& look, bool tight = false);

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "scene/views/connections.h"
+#include "scene/views/folds.h"
 #include "scene/views/znodes.h"
 #include "trace/quorum.h"
 
@@ -60,7 +61,12 @@ scene::Rect with_fields(const Sheet& sheet, scene::Rect node) {
 std::vector<scene::Point> way_from_card(const Sheet& sheet, scene::Rect card, scene::Rect target) {
   const float u = sheet.u;
   if (sheet.shown.view == Kind::kTree) {
-    return {{card.x, card.center().y}, {card.x - 2 * u, target.center().y}, {target.right(), target.center().y}};
+    // It starts below the client's connection, and passes below its timer.
+    const float y = card.bottom() - u;
+    const Sprite* frame = sheet.picture.find(kZooKeeperSprite);
+    const float inside =
+        std::max(target.right() + u, frame == nullptr ? card.x - 2 * u : frame->rect.right() - 1.5F * u);
+    return {{card.x, y}, {inside, y}, {inside, target.center().y}, {target.right(), target.center().y}};
   }
   if (card.bottom() > target.y) return {{card.right(), card.center().y}, {target.x, target.center().y}};
   const float x = card.x + 0.25F * card.w;
@@ -123,6 +129,10 @@ class WatchArrows {
       // A session's watches go a few events after it has ended.
       const trace::SessionRow* session = trace::find(sheet_.moment.snapshot.sessions, watch.session);
       if (session != nullptr && session->life != trace::SessionLife::kLive) continue;
+      if (is_folded(client)) {
+        add_arrow_from_fold(client, watch.path);
+        continue;
+      }
       if (is_watch_withheld(sheet_.shown, client) || (!sheet_.shown.has_watch(client) && !waits(client))) continue;
       const bool is_drawn = add_arrow(client, watch.path);
       if (!is_drawn) add_stub(client, "…");
@@ -146,6 +156,35 @@ class WatchArrows {
   bool waits(const std::string& client) const {
     const trace::ClientRow* row = trace::find(sheet_.moment.snapshot.clients, client);
     return row != nullptr && row->belief == trace::Belief::kWaiting;
+  }
+
+  bool is_folded(const std::string& client) const {
+    const std::vector<std::string>& folded = sheet_.shown.folded;
+    return std::find(folded.begin(), folded.end(), client) != folded.end();
+  }
+
+  /// One grey arrow stands for all the watches that lead out of a fold to the same node.
+  void add_arrow_from_fold(const std::string& client, const std::string& path) {
+    const Sprite* watched = sheet_.picture.find(region_id(ThingKind::kZnode, path));
+    if (watched == nullptr || !has_arcs_ || !waits(client)) return;
+    const Sprite* fold = fold_with_node(sheet_.picture, sheet_.moment.snapshot.clients.at(client).node);
+    if (fold == nullptr) return;
+    const std::string id = "band/watches of " + fold->id + path;
+    if (sheet_.picture.find(id) != nullptr) return;
+    const scene::Rect source = fold->rect;
+    const scene::Rect target = watched->rect;
+    const Way way = target.bottom() < source.y
+                        ? Way{{source.center().x, source.y}, {source.center().x, target.bottom()}}
+                        : arc_over_queue(source, target, far_share(source, target), u_);
+    sheet_.add(id, source, {}, [&](scene::Canvas& canvas) {
+      canvas.path(way, {ink_of(scene::Role::kTextDim), 0.11F * u_}, corner_of(way), 0.55F * u_);
+    });
+  }
+
+  /// How far apart two places of the queue are: 0 for neighbors, and at most 1.
+  float far_share(scene::Rect source, scene::Rect target) const {
+    const float distance = std::abs(source.x - target.x);
+    return distance < 1.8F * source.w ? 0 : std::min(1.0F, distance / sheet_.look.size.w);
   }
 
   /// It runs, and the request that sets its watch is next or on its way.
@@ -195,19 +234,24 @@ class WatchArrows {
     const scene::Rect source = rect_of(*own);
     const auto watched =
         std::find_if(queue_.begin(), queue_.end(), [&](const auto& node) { return node.path == path; });
+    if (fold_with_node(sheet_.picture, path) != nullptr)
+      return has_arcs_ ? arc_over_queue(source, target, far_share(source, target), u_) : Way();
     if (watched == queue_.end()) {
       const bool is_below_parent =
           target.bottom() < source.y && target.contains({source.center().x, target.center().y});
       return is_below_parent ? Way{{source.center().x, source.y}, {source.center().x, target.bottom()}} : Way();
     }
+    const bool has_folds = !sheet_.shown.folded.empty();
     const auto distance = static_cast<float>(std::abs(own - &*watched) - 1);
-    const float share = distance / static_cast<float>(std::max<size_t>(4, queue_.size()) - 1);
+    const float share =
+        has_folds ? far_share(source, target) : distance / static_cast<float>(std::max<size_t>(4, queue_.size()) - 1);
     if (has_arcs_) return arc_over_queue(source, target, share, u_);
     return own > &*watched ? way_along_queue(source, target, share, u_) : Way();
   }
 
   bool add_arrow(const std::string& client, const std::string& path) {
     const Sprite* watched = sheet_.picture.find(region_id(ThingKind::kZnode, path));
+    if (watched == nullptr && has_arcs_) watched = fold_with_node(sheet_.picture, path);
     if (watched == nullptr) return false;
     const scene::Rect target = with_fields(sheet_, watched->rect);
     std::string id = region_id(ThingKind::kWatch, client);

@@ -4,10 +4,12 @@
 #include <string>
 #include <utility>
 
+#include "scenario/actions.h"
 #include "scene/judged_writes.h"
 #include "scene/views/database.h"
 #include "scene/views/fence.h"
 #include "scene/views/parts.h"
+#include "scene/views/request_ids.h"
 #include "trace/damage.h"
 
 namespace lockstep::views {
@@ -21,7 +23,11 @@ struct ShownWrite {
   trace::EventData data;
   i18n::Key state;
   Role role = Role::kTextDim;
-  const trace::LedgerRow* verdict = nullptr;  ///< nullptr while it is on its way
+  const trace::LedgerRow* verdict = nullptr;  ///< nullptr while it is on its way, and for an ignored retry
+  int64_t request = 0;                        ///< its ID; 0: it has none
+  bool is_ignored = false;                    ///< a retry whose ID the database has recognized
+
+  bool has_arrived() const { return verdict != nullptr || is_ignored; }
 };
 
 i18n::Key brief_write_state(i18n::Key state) {
@@ -39,6 +45,24 @@ i18n::Key stale_write_state(scene::Staleness staleness) {
     case scene::Staleness::kLostLock: break;
   }
   return "picture.write.stale";
+}
+
+/// The last thing that the database has done is to recognize a retry of one of these writes. It has no row in the ledger.
+void add_ignored_retry(const Sheet& sheet, std::vector<ShownWrite>& writes) {
+  if (!sheet.scenario().resource.knows_requests) return;
+  const trace::Event retry = sheet.last_event(trace::EventKind::kResourceRead,
+                                              [](const trace::Event& event) { return event.data.what == "known"; });
+  if (retry.index <= scene::verdict_event(sheet.moment.run, std::ssize(sheet.moment.snapshot.ledger))) return;
+  const int64_t request = RequestIds(sheet.moment, retry.data.peer).of_event(retry.index);
+  const auto first = std::find_if(writes.begin(), writes.end(), [&](const ShownWrite& write) {
+    return request > 0 && write.request == request && write.client == retry.data.peer;
+  });
+  if (first == writes.end()) return;
+  ShownWrite ignored = {
+      {"/resources/" + retry.lane + "/retry"}, first->client, first->data, "picture.write.ignored", Role::kOk};
+  ignored.request = request;
+  ignored.is_ignored = true;
+  writes.push_back(std::move(ignored));
 }
 
 /// From the farthest to the one at the gate: a write on each shown link, and then the shown rows of the ledger.
@@ -66,6 +90,7 @@ std::vector<ShownWrite> shown_writes(const Sheet& sheet) {
       write.role = Role::kWarn;
     }
     const int64_t verdict = scene::verdict_event(sheet.moment.run, count);
+    write.request = RequestIds(sheet.moment, row.client).of_event(verdict);
     if (is_stale) write.state = stale_write_state(scene::staleness_of(sheet.moment.run, verdict));
     if (row.repeated) write.state = "picture.write.repeated";
     if (!row.accepted) {
@@ -79,6 +104,7 @@ std::vector<ShownWrite> shown_writes(const Sheet& sheet) {
     if (shows_tokens(sheet.shown)) write.pointers.push_back(pointer + "/token");
     writes.push_back(std::move(write));
   }
+  add_ignored_retry(sheet, writes);
   for (const auto& [number, message] : snapshot.messages) {
     const trace::LinkRow* link = trace::find(snapshot.links, message.link);
     if (link == nullptr || !is_write(message.what) || !sheet.shown.has("/links/" + message.link)) continue;
@@ -88,8 +114,11 @@ std::vector<ShownWrite> shown_writes(const Sheet& sheet) {
                         link->held || link->cut ? "picture.write.delayed" : "picture.write.arriving"};
     write.data.token = message.token;
     write.data.value = message.value;
+    write.request = RequestIds(sheet.moment, link->from).of_message(std::stoll(number));
     writes.insert(writes.begin(), std::move(write));
   }
+  constexpr size_t kWritesMax = 3;
+  if (writes.size() > kWritesMax && writes.back().is_ignored) writes.pop_back();
   return writes;
 }
 
@@ -108,7 +137,7 @@ class WriteStack {
   void draw() {
     if (writes_.empty()) return;
     // The subject is a write that is still on its way, or else the latest.
-    const ShownWrite& subject = writes_.front().verdict == nullptr ? writes_.front() : writes_.back();
+    const ShownWrite& subject = writes_.front().has_arrived() ? writes_.back() : writes_.front();
     Rect rect = first_rect();
     if (&subject == &writes_.front()) add_way(subject, rect);
     for (const ShownWrite& write : writes_) {
@@ -159,8 +188,15 @@ class WriteStack {
   std::string state_of(const ShownWrite& write) const {
     // A Chinese colon is too wide for a phone.
     const std::string whose = write.client + (sheet_.look.on_phone() ? ": " : sheet_.say("common.colon"));
+    if (never_arrives(write)) return whose + sheet_.shown.terms->failure;
     const std::string full = whose + sheet_.say(write.state);
     return is_too_wide(full) ? whose + sheet_.say(brief_write_state(write.state)) : full;
+  }
+
+  /// The model rejects it, but in the system that it stands for it is lost before the database.
+  bool never_arrives(const ShownWrite& write) const {
+    const std::optional<Terms>& terms = sheet_.shown.terms;
+    return terms && !terms->failure.empty() && write.verdict != nullptr && !write.verdict->accepted;
   }
 
   scene::Ink hue_of(const ShownWrite& write) const { return {Role::kIdentity, sheet_.identity(write.client)}; }
@@ -183,15 +219,28 @@ class WriteStack {
   void add_card(const std::string& id, const ShownWrite& write, Rect rect) {
     const std::string words = words_of(write);
     sheet_.add(id, rect, write.pointers, [&](scene::Canvas& canvas) {
-      canvas.box(rect, 0.5F * u_, ink_of(Role::kCard),
-                 {hue_of(write), kWireEm * u_,
-                  write.verdict == nullptr ? scene::LineStyle::kDashed : scene::LineStyle::kSolid});
+      canvas.box(
+          rect, 0.5F * u_, ink_of(Role::kCard),
+          {hue_of(write), kWireEm * u_, write.has_arrived() ? scene::LineStyle::kSolid : scene::LineStyle::kDashed});
       const auto line = [&](float top) { return Rect{rect.x, rect.y + top * u_, rect.w, 1.35F * u_}; };
-      const bool fits_bold = sheet_.width(words, sheet_.bold) < rect.w - 0.6F * u_;
-      canvas.text(line(0.1F), words, centered(fits_bold ? sheet_.bold : sheet_.small));
+      const Rect first = draw_request_id(canvas, write, line(0.1F), words);
+      const bool fits_bold = sheet_.width(words, sheet_.bold) < first.w - 0.6F * u_;
+      canvas.text(first, words, centered(fits_bold ? sheet_.bold : sheet_.small));
       canvas.text(line(1.35F), state_of(write), centered(sheet_.small, ink_of(write.role)));
       if (&write == &writes_.back()) draw_arrival(canvas, write, rect);
     });
+  }
+
+  /// At the start of the line, if `words` still fit beside it. Returns the rest of the line.
+  Rect draw_request_id(scene::Canvas& canvas, const ShownWrite& write, Rect line, const std::string& words) const {
+    const std::string id = sheet_.say("picture.write.id", write.request);
+    const Rect badge = {line.x + 0.25F * u_, line.y + 0.1F * u_, sheet_.width(id, sheet_.small) + 0.6F * u_,
+                        line.h - 0.1F * u_};
+    const Rect rest = {badge.right(), line.y, line.right() - badge.right(), line.h};
+    if (write.request == 0 || sheet_.width(words, sheet_.small) + 0.3F * u_ > rest.w) return line;
+    canvas.box(badge, kPlateRadiusEm * u_, hue_of(write));
+    canvas.text(badge, id, centered(sheet_.small, {Role::kOnIdentity, hue_of(write).identity}));
+    return rest;
   }
 
   /// An accepted write enters, a rejected one bounces off the gate, and any other has not reached it.
@@ -201,10 +250,13 @@ class WriteStack {
       return {database_.center().x + across_em * u_, std::lerp(rect.bottom(), database_.y, share)};
     };
     scene::Stroke stroke = {hue_of(write), 0.12F * u_};
-    if (write.verdict == nullptr) {
+    if (!write.has_arrived()) {
       stroke.style = scene::LineStyle::kDotted;
       canvas.path({at(0, 0), at(0, 0.7F)}, stroke, 0);
-    } else if (write.verdict->accepted) {
+    } else if (never_arrives(write)) {
+      canvas.path({at(0, 0), at(0, 0.25F)}, stroke, 0);
+      canvas.cross(at(0, 0.55F), 0.7F * u_, {ink_of(Role::kWarn), 0.16F * u_});
+    } else if (!write.is_ignored && write.verdict->accepted) {
       canvas.path({at(0, 0), at(0, 1)}, stroke, 0, 0.55F * u_);
     } else {
       canvas.path({at(-0.9F, 0), at(0, 0.82F), at(1, 0.08F)}, stroke, 0, 0.55F * u_);
@@ -218,6 +270,31 @@ class WriteStack {
   const bool is_beside_;
 };
 
+/// A reply that leaves the database, and ends at a cross before it reaches its client.
+void add_lost_reply(Sheet& sheet, const std::string& client, scene::Rect database) {
+  const float u = sheet.u;
+  const std::string link = scenario::one_way_link(sheet.scenario().resource.id, client);
+  const trace::LinkRow* row = trace::find(sheet.moment.snapshot.links, link);
+  if (row == nullptr || !row->cut || !sheet.shown.has("/links/" + link) || sheet.look.on_phone()) return;
+  const std::string id = region_id(ThingKind::kLostReply);
+  if (sheet.picture.find(id) != nullptr || gate_side(sheet.shown) != GateSide::kLeft) return;
+  const std::string words = sheet.say("picture.write.reply");
+  const scene::Point start = {database.x + 0.25F * database.w, database.y};
+  const scene::Point end = {start.x - 1.2F * u, start.y - 1.5F * u};
+  const float wide = sheet.width(words, sheet.small) + 0.2F * u;
+  const scene::Rect label = {start.x + 0.3F * u, start.y - 1.4F * u, wide, 1.2F * u};
+  const auto is_in_way = [&](const Sprite& one) {
+    return one.is_solid() && intersects(one.rect, {end.x - u, end.y - 0.5F * u, label.right() - end.x + u, 1.9F * u});
+  };
+  if (std::any_of(sheet.picture.sprites.begin(), sheet.picture.sprites.end(), is_in_way)) return;
+  sheet.add(id, label, {}, [&](scene::Canvas& canvas) {
+    canvas.line(start, {end.x + 0.35F * u, end.y + 0.44F * u}, {{Role::kIdentity, sheet.identity(client)}, kWireEm * u},
+                0.5F * u);
+    canvas.cross(end, 0.8F * u, {ink_of(Role::kWarn), 0.16F * u});
+    canvas.text(label, words, {sheet.small, ink_of(Role::kWarn)});
+  });
+}
+
 }  // namespace
 
 GateWrites writes_at_gate(const Sheet& sheet) {
@@ -225,7 +302,7 @@ GateWrites writes_at_gate(const Sheet& sheet) {
   const std::vector<ShownWrite> writes = shown_writes(sheet);
   if (writes.empty() || writes.back().verdict == nullptr) return {};
   GateWrites found = {.is_entering = writes.back().verdict->accepted};
-  if (writes.front().verdict == nullptr) return found;
+  if (!writes.front().has_arrived()) return found;
   const auto& ledger = sheet.moment.snapshot.ledger;
   if (writes.back().verdict == trace::find(ledger, std::to_string(ledger.size())))
     found.compared = writes.back().verdict;
@@ -235,7 +312,10 @@ GateWrites writes_at_gate(const Sheet& sheet) {
   return found;
 }
 
-void add_writes(Sheet& sheet, scene::Rect database) { WriteStack(sheet, database).draw(); }
+void add_writes(Sheet& sheet, scene::Rect database) {
+  WriteStack(sheet, database).draw();
+  for (const std::string& client : shown_clients(sheet)) add_lost_reply(sheet, client, database);
+}
 
 std::vector<scene::Point> way_past_lock_service(const Sheet& sheet, const std::string& client, scene::Rect card,
                                                 scene::Point end) {

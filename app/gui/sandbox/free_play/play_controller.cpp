@@ -41,6 +41,7 @@ class PlayController final : public gui::Controller {
       workspace_.run(cmd::EditScenario{[](nlohmann::json& source, const auto&) { source.erase("steps"); }});
       sandbox_us_ = 0;
     });
+    on<cmd::HoldTimeAxis>([this](const cmd::HoldTimeAxis& hold) { state_.player.hold_axis(hold.is_held); });
     on<cmd::SwitchWorld>([this] { switch_world(); });
     on<cmd::PlayPause>([this] {
       if (!view_.screen.is_free() || view_.playback.playing || !tape().ended() ||
@@ -50,7 +51,7 @@ class PlayController final : public gui::Controller {
       workspace_.after_seek();
     });
     on<cmd::ShowCounterexample>([this] {
-      if (!gui::switches().plays_freely || !storyboard::fits_picture(tape().trace())) return;
+      if (!has_free_picture(tape().trace())) return;
       workspace_.run(cmd::ReturnToPicture{});
       workspace_.run(cmd::ToStart{});
       is_new_ = true;
@@ -146,6 +147,16 @@ class PlayController final : public gui::Controller {
 };
 
 }  // namespace
+
+size_t pictured_clients_max(const trace::Trace& run) {
+  if (!gui::switches().folds_queues) return storyboard::kUnfoldedClientsMax;
+  return storyboard::picture_clients_max(run.header().scenario);
+}
+
+bool has_free_picture(const trace::Trace& run) {
+  return gui::switches().plays_freely && storyboard::fits_picture(run) &&
+         storyboard::client_count(run) <= pictured_clients_max(run);
+}
 
 }  // namespace lockstep::free_play
 

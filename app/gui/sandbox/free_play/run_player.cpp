@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "gui/sandbox/free_play/goals.h"
+#include "scene/views/time_axis.h"
 
 namespace lockstep::free_play {
 namespace {
@@ -30,6 +31,8 @@ void RunPlayer::forget() {
   scan_.reset();
   log_.reset();
   fade_left_ms_ = 0;
+  is_axis_held_ = false;
+  is_axis_outdated_ = false;
 }
 
 void RunPlayer::follow(gui::Document& document, TimeUs now_us, i18n::Language language) {
@@ -49,7 +52,12 @@ void RunPlayer::follow(gui::Document& document, TimeUs now_us, i18n::Language la
   if (is_at_present) log_->wait_until(now_us);
   const bool is_same = std::exchange(language_, language) == language && !is_new;
   const bool is_shown = log_->harms().size() == harms && (display_.is_playing() || !are_lights_outdated());
-  if (is_same && position_ == tape.position() && is_shown) return;
+  if (is_same && position_ == tape.position() && is_shown) {
+    // A seek may stay between the same two events.
+    const bool has_moved = std::exchange(is_axis_outdated_, false) || (is_axis_held_ && now_us != drawn_us_);
+    if (has_moved && !display_.is_playing()) show_still(tape, now_us);
+    return;
+  }
   const bool has_news =
       is_same && is_at_present && tape.position() > position_ && tape.position() - position_ < kNewsMax;
   if (has_news && (display_.is_playing() || play_key_event(tape))) return;
@@ -58,8 +66,12 @@ void RunPlayer::follow(gui::Document& document, TimeUs now_us, i18n::Language la
   quiet_us_ = 0;
   display_.stop();
   show_still(tape, now_us);
-  fade_left_ms_ = motion::kFadeMs;
+  fade_left_ms_ = is_axis_held_ ? 0 : motion::kFadeMs;
   describe();
+}
+
+void RunPlayer::hold_axis(bool is_held) {
+  if (std::exchange(is_axis_held_, is_held) && !is_held) is_axis_outdated_ = true;
 }
 
 void RunPlayer::advance(gui::Tape& tape, gui::Playback& playback, double seconds) {
@@ -168,7 +180,10 @@ bool RunPlayer::play_key_event(const gui::Tape& tape) {
 void RunPlayer::show_still(const gui::Tape& tape, TimeUs now_us) {
   trace::Snapshot now = tape.snapshot();
   drawn_us_ = now.time_us = std::max(now.time_us, now_us);
-  storyboard::StopPicture still = storyboard::run_still(*log_, position_, std::move(now), caption_, language_);
+  constexpr TimeUs kLeastAxisUs = 10 * kSecond;
+  const TimeUs end_us = std::max({drawn_us_, tape.trace().last().time_us, tape.ended() ? 1 : kLeastAxisUs});
+  if (!is_axis_held_ || scrub_.end_us == 0) scrub_ = views::scrub_range_at(drawn_us_, end_us);
+  storyboard::StopPicture still = storyboard::run_still(*log_, position_, std::move(now), caption_, language_, scrub_);
   shown_ = still.shown;
   display_.show(std::move(still));
 }

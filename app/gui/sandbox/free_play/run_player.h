@@ -24,6 +24,9 @@ class RunPlayer {
   /// Lets a frame pass. Pauses `playback` at a deciding moment, at the end, and when nothing happens any more.
   void advance(gui::Tape& tape, gui::Playback& playback, double seconds);
 
+  /// While the user drags along the history strip, its axis stays as it is.
+  void hold_axis(bool is_held);
+
   const storyboard::RunLog& log() const { return *log_; }
   /// Call follow() before anything else afterwards.
   std::unique_ptr<storyboard::RunLog> take_log() { return std::move(log_); }
@@ -33,7 +36,11 @@ class RunPlayer {
   bool lags() const { return display_.is_playing() && described_ != position_; }
   const turns::Display& display() const { return display_; }
   double fade_left_ms() const { return fade_left_ms_; }
-  bool moves() const { return display_.is_playing() || fade_left_ms_ > 0; }
+  bool moves() const { return display_.is_playing() || fade_left_ms_ > 0 || is_axis_outdated_; }
+  const views::ScrubRange& scrub_range() const { return scrub_; }
+  bool is_axis_held() const { return is_axis_held_; }
+  /// The time of the run that the picture shows.
+  TimeUs drawn_us() const { return drawn_us_; }
   bool is_idle() const { return quiet_us_ >= kIdleUs; }
 
  private:
@@ -56,6 +63,9 @@ class RunPlayer {
   i18n::Language language_ = i18n::Language::kEn;
   int64_t position_ = trace::kNoEvent;
   int64_t described_ = trace::kNoEvent;
+  views::ScrubRange scrub_;
+  bool is_axis_held_ = false;
+  bool is_axis_outdated_ = false;
   TimeUs drawn_us_ = 0;
   TimeUs quiet_us_ = 0;  // since the last key event
   double fade_left_ms_ = 0;

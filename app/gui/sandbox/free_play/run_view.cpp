@@ -1,15 +1,18 @@
 // Draws a run that has no script: the three lights, the picture and the scrub bar.
 #include <algorithm>
 #include <array>
+#include <optional>
 
 #include "gui/model/commands/faults.h"
 #include "gui/model/commands/playback.h"
+#include "gui/model/free_play.h"
 #include "gui/player/layout/bar.h"
 #include "gui/player/stop/stop_view.h"
 #include "gui/player/turns/turn_state.h"
 #include "gui/sandbox/free_play/free_content.h"
 #include "gui/sandbox/free_play/state.h"
 #include "gui/widgets/page_keys.h"
+#include "scene/views/time_axis.h"
 
 namespace lockstep::free_play {
 namespace {
@@ -46,12 +49,13 @@ void draw_light(const gui::Frame& frame, const storyboard::Light& light, size_t 
 void draw_lights(const gui::Frame& frame, scene::Rect rect) {
   const gui::Document& document = frame.document;
   Bar bar(frame, frame.ui, rect);
-  const bool is_full = document.snapshot().clients.size() >= storyboard::kPictureClientsMax;
+  const size_t most = pictured_clients_max(document.trace());
+  const bool is_full = document.snapshot().clients.size() >= most;
   if (document.world() == gui::World::kSimulated || document.tape().runs_by_itself()) {
     bar.add(Bar::kRight,
             {.id = "free/add",
              .text = frame.view.narrow ? "" : frame.words("free.add"),
-             .tooltip = frame.words(is_full ? "free.full" : "free.add_tip"),
+             .tooltip = is_full ? frame.say("free.full", {std::to_string(most)}) : frame.words("free.add_tip"),
              .icon = gui::Icon::kPlus,
              .enabled = !is_full},
             cmd::AddClient{});
@@ -65,38 +69,78 @@ void draw_lights(const gui::Frame& frame, scene::Rect rect) {
   }
 }
 
+/// Where the user can drag through the run.
+struct ScrubArea {
+  scene::Rect rect;
+  views::TimeScale scale;
+  float axis_y = 0;
+  float knob_radius = 0;
+};
+
+/// Seeks to the pointer, or to the fault or result under it. Returns whether the user is dragging.
+bool offer_seek(const gui::Frame& frame, const ScrubArea& area) {
+  if (!gui::touch(frame.ui, {"free/scrub", area.rect}).held) return false;
+  const storyboard::RunLog& log = frame.model<State>().player.log();
+  gui::AnyCommand seek = cmd::SeekTime{area.scale.time_at(frame.mouse.x)};
+  for (const storyboard::Mark& mark : log.marks()) {
+    const bool is_near =
+        std::abs(frame.mouse.x - area.scale.x_of(log.run().time_at(mark.event))) <= area.knob_radius / 2;
+    if (is_near && (mark.kind == storyboard::MarkKind::kFault || mark.decides())) seek = cmd::Seek{mark.event};
+  }
+  frame.ask(seek);
+  return true;
+}
+
+/// Faults are triangles and their results are dots, so that color is not the only cue.
+void draw_marks_and_knob(const gui::Frame& frame, const ScrubArea& area, TimeUs now_us) {
+  const storyboard::RunLog& log = frame.model<State>().player.log();
+  const float radius = 0.6F * area.knob_radius;
+  const float y = area.axis_y;
+  ImDrawList& list = *ImGui::GetWindowDrawList();
+  for (const storyboard::Mark& mark : log.marks()) {
+    const float x = area.scale.x_of(log.run().time_at(mark.event));
+    if (mark.decides()) {
+      list.AddCircleFilled({x, y}, radius, frame.ui.color(mark.role()));
+    } else if (mark.kind == storyboard::MarkKind::kFault) {
+      list.AddTriangleFilled({x, y - radius}, {x + radius, y + radius}, {x - radius, y + radius},
+                             frame.ui.color(mark.role()));
+    }
+  }
+  list.AddCircleFilled({area.scale.x_of(now_us), y}, area.knob_radius, frame.ui.color(scene::Role::kText));
+}
+
+/// The history strip of the picture at `at`; nullopt if it has none.
+std::optional<ScrubArea> strip_area(const gui::Frame& frame, const scene::Scene& picture, scene::Point at) {
+  constexpr float kKnobRadiusEm = 0.36F;
+  const scene::Region* strip = scene::find_region(picture, scene::region_id(scene::ThingKind::kHistory));
+  const scene::Region* axis = scene::find_region(picture, scene::region_id(scene::ThingKind::kTimeAxis));
+  if (strip == nullptr || axis == nullptr) return std::nullopt;
+  const float knob = frame.ui.em(kKnobRadiusEm);
+  const float left = at.x + axis->rect.x;
+  return ScrubArea{{left - 2 * knob, at.y + strip->rect.y, axis->rect.w + 4 * knob, strip->rect.h},
+                   views::TimeScale::scrubbed(frame.model<State>().player.scrub_range(), left, axis->rect.w),
+                   at.y + axis->rect.y,
+                   knob};
+}
+
+/// For a picture without a history strip.
 void draw_track(const gui::Frame& frame, scene::Rect rect) {
   constexpr float kKnobRadiusEm = 0.55F;
   constexpr float kHalfTrackEm = 0.2F;
-  constexpr float kMarkOffset = 1.7F;  // in radii of the knob
   const gui::Ui& ui = frame.ui;
-  const storyboard::RunLog& log = frame.model<State>().player.log();
   const TimeUs now_us = frame.view.playback.now_us;
-  const TimeUs end_us = std::max({now_us, log.run().last().time_us, frame.document.tape().ended() ? 1 : 10 * kSecond});
+  const TimeUs end_us = std::max(now_us, frame.model<State>().player.scrub_range().end_us);
   const float knob = ui.em(kKnobRadiusEm);
   const scene::Rect track = {rect.x + knob, rect.center().y - ui.em(kHalfTrackEm), std::max(1.0F, rect.w - 2 * knob),
                              2 * ui.em(kHalfTrackEm)};
-  const auto x_of = [&](TimeUs time_us) {
-    return track.x + track.w * static_cast<float>(time_us) / static_cast<float>(end_us);
-  };
-  const float share = std::clamp((frame.mouse.x - track.x) / track.w, 0.0F, 1.0F);
-  gui::AnyCommand seek = cmd::SeekTime{static_cast<TimeUs>(share * static_cast<float>(end_us))};
+  const ScrubArea area = {rect, views::TimeScale::even(0, end_us, track.x, track.w), rect.center().y, knob};
   ui.fill(track, {scene::Role::kLine}, track.h / 2);
-  ui.fill({track.x, track.y, x_of(now_us) - track.x, track.h}, {scene::Role::kAccent}, track.h / 2);
-  ImDrawList& list = *ImGui::GetWindowDrawList();
-  for (const storyboard::Mark& mark : log.marks()) {
-    if (mark.kind != storyboard::MarkKind::kFault && !mark.decides()) continue;
-    const float x = x_of(log.run().time_at(mark.event));
-    // Faults are below the track and their results above it, so that color is not the only cue.
-    list.AddCircleFilled({x, rect.center().y + (mark.decides() ? -kMarkOffset : kMarkOffset) * knob}, knob / 2,
-                         ui.color(mark.role()));
-    if (std::abs(frame.mouse.x - x) <= knob / 2) seek = cmd::Seek{mark.event};
-  }
-  list.AddCircleFilled({x_of(now_us), rect.center().y}, knob, ui.color(scene::Role::kText));
-  if (gui::touch(ui, {"free/scrub", rect}).held) frame.ask(seek);
+  ui.fill({track.x, track.y, area.scale.x_of(now_us) - track.x, track.h}, {scene::Role::kAccent}, track.h / 2);
+  draw_marks_and_knob(frame, area, now_us);
+  offer_seek(frame, area);
 }
 
-void draw_scrub_bar(const gui::Frame& frame, scene::Rect rect) {
+void draw_transport(const gui::Frame& frame, scene::Rect rect, bool has_track) {
   // A counterexample's clock has milliseconds.
   const float clock_em = frame.document.trace().header().source == trace::Source::kExplored ? 5.6F : 4.2F;
   const gui::Ui& ui = frame.ui;
@@ -132,14 +176,14 @@ void draw_scrub_bar(const gui::Frame& frame, scene::Rect rect) {
              .enabled = can_undo},
             in_sandbox ? gui::AnyCommand(cmd::UndoInSandbox{}) : cmd::Undo{});
   }
-  rect = {bar.rest().x, rect.y, std::max(1.0F, bar.rest().w - ui.em(clock_em)), rect.h};
+  rect = {bar.rest().x, rect.y, has_track ? std::max(1.0F, bar.rest().w - ui.em(clock_em)) : 0, rect.h};
   // Whole seconds while it plays, but never less than the clock showed at the last event.
   const TimeUs now_us = frame.view.playback.now_us;
   const TimeUs shown_us =
       plays ? std::max(now_us - now_us % kSecond, std::min(now_us, tape.snapshot().time_us)) : now_us;
   ui.text(storyboard::clock_text(tape.trace(), shown_us, ui.language), {rect.right(), rect.y, ui.em(clock_em), rect.h},
           gui::kDimText, scene::Align::kCenter);
-  draw_track(frame, rect);
+  if (has_track) draw_track(frame, rect);
 }
 
 }  // namespace
@@ -157,9 +201,14 @@ float draw_run(const gui::Frame& frame, storyboard::Room room, scene::Rect rect)
   const scene::Scene& picture = player.display().scene_in(room, ui.fonts.generation(), player.fade_left_ms(),
                                                           frame.model<turns::TurnState>().reduces_motion);
   const scene::Point at = {rect.x, rect.y + row};
+  const std::optional<ScrubArea> strip = strip_area(frame, picture, at);
+  // Of two items that overlap, the first gets the pointer.
+  const bool is_dragging = strip && offer_seek(frame, *strip);
+  if (is_dragging != player.is_axis_held()) frame.ask(cmd::HoldTimeAxis{is_dragging});
   offer_things(frame, picture, gui::show_scene(ui, "stage scene", picture, at), at);
+  if (strip) draw_marks_and_knob(frame, *strip, player.drawn_us());
   draw_lights(frame, {rect.x + margin, rect.y, rect.w - 2 * margin, row});
-  draw_scrub_bar(frame, {rect.x + margin, rect.bottom() - row, rect.w - 2 * margin, row});
+  draw_transport(frame, {rect.x + margin, rect.bottom() - row, rect.w - 2 * margin, row}, !strip);
   return storyboard::usual_px(player.display().shown(), room);
 }
 

@@ -1,0 +1,108 @@
+#include "storyboard/folded_cast.h"
+
+#include <algorithm>
+#include <iterator>
+#include <set>
+
+#include "scene/views/parts.h"
+#include "trace/facts.h"
+
+namespace lockstep::storyboard {
+namespace {
+
+using Clients = std::vector<std::string>;
+
+bool lists_client(const Clients& clients, const std::string& client) {
+  return std::find(clients.begin(), clients.end(), client) != clients.end();
+}
+
+/// The owners of the queue's nodes in its order, each once.
+Clients queued_clients(const views::Moment& moment, const Clients& clients) {
+  const std::string& lock = moment.run.lock_path();
+  std::set<std::string> unlisted(clients.begin(), clients.end());
+  Clients queued;
+  for (const std::string& name : trace::queue_of(moment.snapshot, lock)) {
+    std::string owner = views::client_of(moment.snapshot.znodes.at(lock + "/" += name).owner);
+    if (unlisted.erase(owner) > 0) queued.push_back(std::move(owner));
+  }
+  return queued;
+}
+
+std::set<std::string> clients_with_faults(const trace::Snapshot& now) {
+  std::set<std::string> clients;
+  for (const auto& [id, row] : now.clients) {
+    if (row.process > trace::Process::kRunning) clients.insert(id);
+  }
+  for (const auto& [id, link] : now.links) {
+    if (link.cut || link.held) clients.insert({link.from, link.to});
+  }
+  return clients;
+}
+
+/// All of them, from the most important to the least. A client may be listed again further down.
+Clients by_importance(const trace::Snapshot& now, const Clients& clients, const Clients& queued) {
+  constexpr size_t kHoldersMax = 3;
+  constexpr size_t kFrontCount = 2;
+  constexpr size_t kFaultsMax = 2;
+  Clients ranked;
+  for (const std::string& client : clients) {
+    const trace::ClientRow* row = trace::find(now.clients, client);
+    if (row != nullptr && trace::believes_to_hold(*row) && ranked.size() < kHoldersMax) ranked.push_back(client);
+  }
+  std::copy_n(queued.begin(), std::min(kFrontCount, queued.size()), std::back_inserter(ranked));
+  const std::set<std::string> faulty = clients_with_faults(now);
+  Clients successors;
+  size_t faults = 0;
+  // A fault matters most while the client's node still blocks others.
+  for (auto client = queued.begin(); client != queued.end() && faults < kFaultsMax; ++client) {
+    if (!faulty.contains(*client)) continue;
+    ++faults;
+    ranked.push_back(*client);
+    if (std::next(client) != queued.end()) successors.push_back(*std::next(client));
+  }
+  for (const std::string& client : clients) {
+    if (faults == kFaultsMax || !faulty.contains(client) || lists_client(queued, client)) continue;
+    ++faults;
+    ranked.push_back(client);
+  }
+  ranked.insert(ranked.end(), successors.begin(), successors.end());
+  if (!queued.empty()) ranked.push_back(queued.back());
+  ranked.insert(ranked.end(), queued.begin(), queued.end());
+  ranked.insert(ranked.end(), clients.begin(), clients.end());
+  return ranked;
+}
+
+}  // namespace
+
+FoldedCast fold_cast(const views::Moment& moment, const Clients& clients, size_t count) {
+  const Clients queued = queued_clients(moment, clients);
+  Clients kept;
+  for (const std::string& client : by_importance(moment.snapshot, clients, queued)) {
+    if (kept.size() < count && !lists_client(kept, client)) kept.push_back(client);
+  }
+  // A holder that has lost its node stays at the front, where its deleted node is drawn.
+  Clients front;
+  Clients rest;
+  for (const std::string& client : clients) {
+    if (lists_client(queued, client)) continue;
+    const trace::ClientRow* row = trace::find(moment.snapshot.clients, client);
+    const bool was_first = !queued.empty() && row != nullptr && trace::believes_to_hold(*row);
+    Clients& group = was_first ? front : rest;
+    group.push_back(client);
+  }
+  front.insert(front.end(), queued.begin(), queued.end());
+  front.insert(front.end(), rest.begin(), rest.end());
+  FoldedCast cast;
+  for (const std::string& client : front) {
+    if (lists_client(kept, client)) {
+      cast.shown.push_back(client);
+      continue;
+    }
+    if (cast.folded.empty()) cast.fold_column = cast.shown.size();
+    cast.folded.push_back(client);
+  }
+  if (queued.empty()) cast.fold_column = cast.shown.size();
+  return cast;
+}
+
+}  // namespace lockstep::storyboard
