@@ -8,6 +8,7 @@
 #include "scene/views/connections.h"
 #include "scene/views/history.h"
 #include "scene/views/routing.h"
+#include "scene/views/time_axis.h"
 #include "storyboard/alternative_text.h"
 #include "storyboard/describe.h"
 #include "storyboard/directed_lessons.h"
@@ -221,6 +222,75 @@ TEST_CASE("causes: an ensemble keeps the queue, its watch and the sessions, and 
     }
   }
   CHECK_THAT(votes, Catch::UnorderedEquals(Parts{"server/zk1>server/zk2", "server/zk2>server/zk1"}));
+}
+
+TEST_CASE("causes: ten clients have a column each, and a longer queue folds its middle") {
+  const auto queue_of = [](int clients, const std::string& action) {
+    return R"({"time_max_ms": 9000, "clients": [{"ids": {"prefix": "C", "count": )" + std::to_string(clients) +
+           R"(, "start_every_ms": 20}, "job": {"work_ms": 20000, "changes": [-1]}}],
+        "steps": [{"after_ms": 3000, "do": [")" +
+           action + R"("]}]})";
+  };
+  const storyboard::StopPicture ten = FreeRun(queue_of(10, "pause C5")).still_at(4 * kSecond);
+  CHECK(ten.shown.cast.size() == 10);
+  CHECK(ten.shown.folded.empty());
+
+  const FreeRun hundred(queue_of(100, "pause C50"));
+  const views::VisibleItems shown = hundred.still_at(4 * kSecond).shown;
+  CHECK(shown.cast.size() + shown.folded.size() == 100);
+  // Both ends of the queue, the paused client, and the one that it blocks.
+  CHECK_THAT(shown.cast, Contains(Parts{"C1", "C2", "C50", "C51", "C100"}));
+  const views::Picture picture = hundred.at(4 * kSecond);
+  CHECK_THAT(storyboard::parts_of(picture), Contains(Parts{"watch/C2", "watch/C50", "watch/C51", "watch/C100"}));
+  size_t nodes = 0;
+  for (const views::Sprite& sprite : picture.sprites) {
+    if (scene::stands_for(sprite.id, scene::ThingKind::kFoldedClients)) nodes += sprite.pointers.size();
+    if (scene::stands_for(sprite.id, scene::ThingKind::kZnode)) ++nodes;
+  }
+  CHECK(nodes == 100);
+}
+
+TEST_CASE("causes: a gateway stands in front of its device, and makes the comparison") {
+  const views::Picture picture = stop_picture(Staged(lesson_json("L39-device-gateway")), "command-blocked");
+  REQUIRE(picture.find("gateway") != nullptr);
+  CHECK(picture.find("gateway")->rect.bottom() <= picture.find("resource/valve")->rect.y);
+  CHECK(picture.find("gateway")->rect.contains(picture.find("band/fence")->rect.center()));
+}
+
+TEST_CASE("causes: a retry has the ID of the request that it repeats") {
+  const Staged staged(lesson_json("L24-idempotency"));
+  for (const char* stop : {"deducted-twice", "duplicate-ignored"}) {
+    INFO(stop);
+    const views::Picture picture = stop_picture(staged, stop);
+    CHECK_THAT(text_of(picture, "write"), Contains("ID 1"));
+    CHECK_THAT(text_of(picture, "write/0"), Contains("ID 1"));
+  }
+}
+
+TEST_CASE("causes: a model of another system is drawn in that system's terms") {
+  nlohmann::json lesson = lesson_json("L51-same-lock-elsewhere");
+  nlohmann::json& step = storyboard_tests::step_in(lesson, "etcd-stale");
+  step["terms"] = {
+      {"service", {{"en", "Consul"}}}, {"lease", {{"en", "ticket"}}}, {"lock", {{"en", "service/leader"}}}};
+  step["show"] = {"/clients/A", "/clients/B", "/resources/db", "/sessions/A#1"};
+  const views::Picture picture = stop_picture(Staged(lesson), "etcd-stale");
+  CHECK(text_of(picture, "band/zookeeper") == "Consul");
+  CHECK(text_of(picture, "session/A#1") == "ticket expired");
+  CHECK_THAT(storyboard::alternative_text(picture, kEnglish), Contains("service/leader") && !Contains("ZooKeeper"));
+}
+
+TEST_CASE("causes: the scrub bar's axis covers a long run, and a place on it gives back its time") {
+  constexpr TimeUs kEndUs = 600 * kSecond;
+  for (const TimeUs now_us : {TimeUs{0}, 90 * kSecond, kEndUs}) {
+    const views::ScrubRange range = views::scrub_range_at(now_us, kEndUs);
+    CHECK(range.from_us <= now_us);
+    CHECK(now_us <= range.to_us);
+    const views::TimeScale scale = views::TimeScale::scrubbed(range, 100, 800);
+    CHECK(scale.time_at(100) == 0);
+    CHECK(scale.time_at(900) == kEndUs);
+    CHECK(std::abs(scale.time_at(scale.x_of(now_us)) - now_us) < kMillisecond);
+    CHECK(scale.x_of(range.to_us) - scale.x_of(range.from_us) > 400);
+  }
 }
 
 }  // namespace lockstep::causes_test

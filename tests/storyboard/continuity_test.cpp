@@ -169,19 +169,35 @@ TEST_CASE("a node stays in the picture until the run deletes it", "[continuity]"
   CHECK_FALSE(player.at(motion.ms()).draws("/clients/A/node"));
 }
 
-TEST_CASE("clients keep their place on the stage, and the database also when code appears", "[continuity]") {
+TEST_CASE("code appears below the stage, which stays as it is", "[continuity]") {
+  int code_steps = 0;
+  for_each_course_stop([&](const Staged& staged, size_t stop) {
+    const views::VisibleItems shown = staged.board.shown(stop, true);
+    if (shown.view != views::Kind::kCode) return;
+    ++code_steps;
+    views::Look look = staged.look;
+    look.px = views::fitting_px(shown, look);
+    CHECK(views::fits_code_below_stage(shown, look));
+  });
+  CHECK(code_steps > 50);
+}
+
+TEST_CASE("clients and the database keep their place between steps", "[continuity]") {
   for_each_course_stop([](const Staged& staged, size_t stop) {
     if (!follows_in_run(staged, stop)) return;
     std::vector<views::Picture> pictures;
-    bool has_code = false;
+    bool has_code = false;  // in the stage's place
+    views::Look look = staged.look;
+    for (const size_t one : {stop - 1, stop})
+      look.px = std::min(look.px, views::fitting_px(staged.board.shown(one, true), staged.look));
     for (const size_t one : {stop - 1, stop}) {
       const views::VisibleItems shown = staged.board.shown(one, true);
       if (shown.view == views::Kind::kTree || shown.view == views::Kind::kTimeline) return;
-      has_code = has_code || shown.view == views::Kind::kCode;
+      has_code = has_code || (shown.view == views::Kind::kCode && !views::fits_code_below_stage(shown, look));
       if (has_code && shown.database_is_alone && shown.cast.size() > 2) return;  // The clients need its place.
       const trace::Trace& run = staged.board.run(one);
       const int64_t at = staged.script.stops[one].at;
-      pictures.push_back(views::compose({run, at, run.snapshot(at)}, shown, staged.look));
+      pictures.push_back(views::compose({run, at, run.snapshot(at)}, shown, look));
     }
     for (const views::Sprite& sprite : pictures[0].sprites) {
       const views::Sprite* next = pictures[1].find(sprite.id);
@@ -189,7 +205,7 @@ TEST_CASE("clients keep their place on the stage, and the database also when cod
       INFO(sprite.id);
       if (sprite.id.starts_with("client/") && !has_code) CHECK(next->rect == sprite.rect);
       if (sprite.id.starts_with("resource/"))
-        CHECK(std::abs(next->rect.center().x - sprite.rect.center().x) < 1.5F * staged.look.px);
+        CHECK(std::abs(next->rect.center().x - sprite.rect.center().x) < 1.5F * look.px);
     }
   });
 }

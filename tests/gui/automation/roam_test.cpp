@@ -26,7 +26,7 @@ void roam(uint64_t seed, int steps, int seconds) {
   REQUIRE(mkdtemp(folder) != nullptr);
   const std::string home = folder;
   const std::string script = home + "/roam.json";
-  std::ofstream(script) << R"({"version": 4, "steps": [{"language": ")" << (seed % 2 == 0 ? "zh" : "en")
+  std::ofstream(script) << R"({"version": 5, "steps": [{"language": ")" << (seed % 2 == 0 ? "zh" : "en")
                         << R"("}, {"open": "lessons/L18-gc-pause.json"}, )" << kStarts[seed % kStarts.size()]
                         << R"(, {"roam": [)" << seed << ", " << steps << "]}]}";
   const Screen screen;
@@ -45,9 +45,7 @@ void roam(uint64_t seed, int steps, int seconds) {
 
 }  // namespace
 
-TEST_CASE("whatever is clicked and typed without any idea, the window goes on") {
-  roam(1, 500, 250);
-}
+TEST_CASE("whatever is clicked and typed without any idea, the window goes on") { roam(1, 500, 250); }
 
 TEST_CASE("the same for a long time", "[slow]") {
   for (const uint64_t seed : lockstep::sampling::sample<uint64_t>({11, 12, 13, 14, 15, 16, 17, 18, 19, 20}, 2))

@@ -47,9 +47,11 @@ std::optional<trace::Trace> random_run(uint64_t seed) {
   const auto played = scenario::scenario_from_json(source, "", "");
   if (!played) return std::nullopt;
   play::Run run(played.value());
-  const size_t clients = 2 + bits() % (storyboard::kPictureClientsMax - 1);
+  // One run in five has ten clients or so, which may fold.
+  size_t clients = 2 + bits() % (storyboard::kUnfoldedClientsMax - 1);
+  if (seed % 5 == 0) clients = std::min(clients + 6, storyboard::picture_clients_max(played.value()));
   while (run.snapshot().clients.size() < clients)
-    REQUIRE_FALSE(run.intervene("add " + std::string(1, "ABCDEF"[run.snapshot().clients.size()])));
+    REQUIRE_FALSE(run.intervene("add " + std::string(1, "ABCDEFGHIJKL"[run.snapshot().clients.size()])));
   disturb(run, bits);
   return run.trace();
 }

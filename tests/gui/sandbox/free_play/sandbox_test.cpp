@@ -117,6 +117,33 @@ TEST_CASE("free play is legible at every size, and its picture keeps its room") 
   }
 }
 
+TEST_CASE("a long queue stays in the picture, except for drive scripts of version 4") {
+  const int32_t version = GENERATE(4, 5);
+  const automation::ScriptVersion pinned(version);
+  Player player;
+  player.press("ctrl+b");
+  for (int click = 0; click < 10; ++click) player.click("free/add");
+  if (version == 4) {
+    CHECK(player.now().clients.size() == 6);
+    return;
+  }
+  REQUIRE(player.now().clients.size() == 12);
+  player.await("+5");
+  CHECK(player.sees("light/1"));
+}
+
+TEST_CASE("the history strip is the scrub bar") {
+  Player player;
+  player.press("ctrl+b");
+  lose_a_sale(player);
+  const scene::Rect strip = player.items().find("free/scrub")->rect;
+  const scene::Rect lane = player.items().find("band/history")->rect;
+  CHECK(lane.contains(strip.center()));
+  const TimeUs end_us = player.app().view().playback.now_us;
+  player.click("free/scrub");
+  CHECK(static_cast<double>(player.app().view().playback.now_us) == Approx(end_us / 2).margin(kSecond));
+}
+
 TEST_CASE("no other lock survives the pause") {
   const std::string lock = GENERATE("single_node_lock", "redis_lock", "redlock", "no_lock");
   INFO(lock);
