@@ -1,8 +1,29 @@
 #include "export/fonts.h"
 
+#include <string>
+
 #include "base/printable.h"
+#include "base/utf8.h"
 
 namespace lockstep::picture {
+namespace {
+
+bool has_chinese(std::string_view text) {
+  for (size_t at = 0; at < text.size(); at += character_at(text, at).bytes.size()) {
+    if (character_at(text, at).wide()) return true;
+  }
+  return false;
+}
+
+/// The Korean face has the same letters as the Chinese one, but quotation marks as narrow as in English.
+void prefer_narrow_quotes(PangoFontDescription* font) {
+  std::string families = pango_font_description_get_family(font);
+  const size_t chinese = families.find("Noto Sans CJK SC");
+  if (chinese == std::string::npos) return;
+  pango_font_description_set_family(font, families.insert(chinese, "Noto Sans CJK KR, ").c_str());
+}
+
+}  // namespace
 
 FontDescription font_of(scene::FontSize size) {
   FontDescription font(pango_font_description_new());
@@ -30,6 +51,7 @@ void set_up(PangoContext* context) {
 
 void fill(PangoLayout* layout, std::string_view text, scene::FontSize size) {
   const FontDescription font = font_of(size);
+  if (size.font != scene::Font::kMono && !has_chinese(text)) prefer_narrow_quotes(font.get());
   pango_layout_set_font_description(layout, font.get());
   pango_layout_set_single_paragraph_mode(layout, TRUE);
   pango_layout_set_text(layout, base::printable(text).c_str(), -1);

@@ -9,6 +9,7 @@
 
 #include "base/paths.h"
 #include "course/assessment/checkpoint_lesson.h"
+#include "course/catalog/lesson_numbers.h"
 #include "course/lesson/prose.h"
 #include "export/draw.h"
 #include "export/pango_measure.h"
@@ -42,7 +43,8 @@ class TextColumn {
              scene::Role role = scene::Role::kText) {
     for (const course::Paragraph& paragraph : course::paragraphs_of(markdown)) {
       std::string words = paragraph.marker.empty() ? "" : paragraph.marker + " ";
-      for (const course::Span& span : paragraph.spans) words += span.text;
+      for (const course::Span& span : paragraph.spans)
+        words += span.code ? span.text : course::built_in_numbers().replace_ids(span.text);
       for (const std::string& part : scene::wrap_lines(canvas_.measure(), words, {font, px_}, line_.w)) {
         canvas_.text(line_, part, {{font, px_}, {.role = role}});
         line_.y += line_.h;

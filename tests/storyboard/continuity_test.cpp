@@ -10,6 +10,7 @@
 #include "scene/views/routing.h"
 #include "storyboard/choices.h"
 #include "storyboard/directed_lessons.h"
+#include "trace/facts.h"
 
 namespace lockstep::storyboard_tests {
 namespace {
@@ -182,7 +183,7 @@ TEST_CASE("code appears below the stage, which stays as it is", "[continuity]") 
   CHECK(code_steps > 50);
 }
 
-TEST_CASE("clients and the database keep their place between steps", "[continuity]") {
+TEST_CASE("clients, the database and an unchanged queue keep their place between steps", "[continuity]") {
   for_each_course_stop([](const Staged& staged, size_t stop) {
     if (!follows_in_run(staged, stop)) return;
     std::vector<views::Picture> pictures;
@@ -199,11 +200,24 @@ TEST_CASE("clients and the database keep their place between steps", "[continuit
       const int64_t at = staged.script.stops[one].at;
       pictures.push_back(views::compose({run, at, run.snapshot(at)}, shown, look));
     }
+    const auto nodes_in = [](const views::Picture& picture) {
+      std::vector<std::string> nodes;
+      for (const views::Sprite& sprite : picture.sprites) {
+        if (sprite.id.starts_with("znode/")) nodes.push_back(sprite.id);
+      }
+      return nodes;
+    };
+    const auto queue_at = [&](size_t one) {
+      const trace::Trace& run = staged.board.run(one);
+      return trace::queue_of(run.snapshot(staged.script.stops[one].at), run.lock_path());
+    };
+    const bool has_same_queue = queue_at(stop - 1) == queue_at(stop) && nodes_in(pictures[0]) == nodes_in(pictures[1]);
     for (const views::Sprite& sprite : pictures[0].sprites) {
       const views::Sprite* next = pictures[1].find(sprite.id);
       if (next == nullptr) continue;
       INFO(sprite.id);
       if (sprite.id.starts_with("client/") && !has_code) CHECK(next->rect == sprite.rect);
+      if (sprite.id.starts_with("znode/") && has_same_queue && !has_code) CHECK(next->rect.x == sprite.rect.x);
       if (sprite.id.starts_with("resource/"))
         CHECK(std::abs(next->rect.center().x - sprite.rect.center().x) < 1.5F * look.px);
     }

@@ -45,12 +45,16 @@ std::string LessonNumbers::replace_ids(std::string text) const {
   return text;
 }
 
-std::string number_and_id(const std::string& id) {
+const LessonNumbers& built_in_numbers() {
   static const LessonNumbers kNumbers = [] {
     std::vector<scenario::Problem> ignored;
     return LessonNumbers(load_chapters(scenario::data_folder() + "/lessons", ignored));
   }();
-  const std::string number = kNumbers.of(id);
+  return kNumbers;
+}
+
+std::string number_and_id(const std::string& id) {
+  const std::string number = built_in_numbers().of(id);
   return number.empty() ? id : number + " (" + id + ")";
 }
 

@@ -25,6 +25,8 @@ class LessonNumbers {
   std::map<std::string, std::string, std::less<>> numbers_;
 };
 
+const LessonNumbers& built_in_numbers();
+
 /// "6.3 (L22)", for teachers, who need both. Just the id if no chapter of the built-in course lists it.
 std::string number_and_id(const std::string& id);
 

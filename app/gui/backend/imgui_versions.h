@@ -18,6 +18,7 @@ inline constexpr bool kDynamicFonts = LOCKSTEP_DYNAMIC_FONTS;
 #if LOCKSTEP_DYNAMIC_FONTS
 
 inline float font_line_height(const ImFont& font) { return font.LegacySize; }
+inline float font_ascent(ImFont& font) { return font.GetFontBaked(font.LegacySize)->Ascent; }
 inline bool font_has_glyph(ImFont& font, ImWchar code) { return font.IsGlyphInFont(code); }
 inline void push_font(ImFont* font) { ImGui::PushFont(font, font->LegacySize); }
 /// Call before each frame, since the style would keep the size of the first default font.
@@ -37,6 +38,7 @@ inline void build_atlas(ImFontAtlas& atlas) {
 #else
 
 inline float font_line_height(const ImFont& font) { return font.FontSize; }
+inline float font_ascent(ImFont& font) { return font.Ascent; }
 inline bool font_has_glyph(ImFont& font, ImWchar code) { return font.FindGlyphNoFallback(code) != nullptr; }
 inline void push_font(ImFont* font) { ImGui::PushFont(font); }
 inline void follow_default_font_size() {}

@@ -39,8 +39,10 @@ class CoursePanel {
       draw_row(frame, list.front(), {rect.x, rect.y});
       const float top = rect.y + layout(ui, list.front()).height;
       float bottom = rect.bottom() - ui.em(0.3F);
-      for (list = list.subspan(1); !list.empty() && list.back().kind == Kind::kPage;
-           list = list.first(list.size() - 1)) {
+      list = list.subspan(1);
+      // The chapters come first: if they need the room, the pages scroll with them.
+      const bool pins_pages = !view.interactive || height_without_lessons(ui, list) <= bottom - top;
+      for (; pins_pages && !list.empty() && list.back().kind == Kind::kPage; list = list.first(list.size() - 1)) {
         bottom -= layout(ui, list.back()).height;
         draw_row(frame, list.back(), {rect.x, bottom});
       }
@@ -118,6 +120,14 @@ class CoursePanel {
 
   void toggle(const Frame& frame, const ContentsRow& item) {
     expanded_.insert_or_assign(item.section, !is_expanded(frame, item));
+  }
+
+  float height_without_lessons(const Ui& ui, std::span<const ContentsRow> rows) {
+    float height = 0;
+    for (const ContentsRow& item : rows) {
+      if (item.kind != Kind::kEntry) height += layout(ui, item).height;
+    }
+    return height;
   }
 
   void draw_list(const Frame& frame, std::span<const ContentsRow> rows, scene::Rect rect) {

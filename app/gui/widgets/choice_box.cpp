@@ -49,10 +49,13 @@ bool choice_box(const Ui& ui, const ChoiceSpec& spec, scene::Rect box) {
   const bool is_plain = spec.role == Role::kLine;
   Role edge = spec.role;
   if (is_plain && spec.enabled) edge = touched.hovered ? Role::kText : Role::kTextDim;
-  const scene::Ink fill = is_plain ? scene::Ink{.role = Role::kCard} : scene::Ink{.role = edge, .opacity = 0.12f};
+  const bool is_marked = !is_plain && spec.role != Role::kWarn;  // Amber only offers an action.
+  const scene::Ink fill =
+      is_plain ? scene::Ink{.role = Role::kCard} : scene::Ink{.role = edge, .opacity = is_marked ? 0.22f : 0.12f};
   list.AddRectFilled(top_left(box), bottom_right(box), ui.color(fill), ui.em(0.35f));
   if (spec.votes) draw_vote_bars(ui, *spec.votes, box, spec.role);
-  ui.outline(box, edge, ui.em(0.35f));
+  const float thickness = is_marked ? std::round(ui.em(0.14f)) : 1;
+  ui.outline(box.inset((thickness - 1) / 2), edge, ui.em(0.35f), thickness);
   const FlowOptions place = choice_text_place(ui, spec, box.w);
   const float height = flow_height(ui, spec.text, place.width - place.indent);
   ImGui::SetCursorScreenPos({box.x, std::round(box.center().y - height / 2)});

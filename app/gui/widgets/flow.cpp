@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/utf8.h"
+#include "gui/backend/imgui_versions.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/terms.h"
 #include "scene/line_breaks.h"
@@ -96,6 +97,21 @@ std::vector<Piece> stretches_of(const std::vector<Piece>& pieces) {
   return stretches;
 }
 
+/// Below the top of a line.
+float baseline_of(const Ui& ui, const Style& style) {
+  const Fonts::Drawn drawn = ui.fonts.at(ui.font(style));
+  const float ascent = font_ascent(*drawn.font) * drawn.size / font_line_height(*drawn.font);
+  return std::floor((ui.line_height() - drawn.size) / 2) + std::round(ascent);
+}
+
+/// How far a run of code moves down to stand on the baseline of the words around it.
+float baseline_shift(const Ui& ui, const std::vector<FlowRun>& runs, const FlowRun& run) {
+  const auto is_words = [](const FlowRun& one) { return one.style.font != scene::Font::kMono; };
+  const auto words = std::find_if(runs.begin(), runs.end(), is_words);
+  if (is_words(run) || words == runs.end()) return 0;
+  return baseline_of(ui, words->style) - baseline_of(ui, run.style);
+}
+
 }  // namespace
 
 std::vector<std::string> breakable_pieces(std::string_view text) { return scene::breakable_pieces(text); }
@@ -156,7 +172,7 @@ std::string flow(const Ui& ui, const std::vector<FlowRun>& runs, const FlowOptio
       list.AddLine({rect.x, y}, {rect.right(), y}, ui.color(run.style.ink), touched.hovered ? 2.0f : 1.0f);
     }
     if (run.entry != nullptr && ui.terms != nullptr) ui.terms->mark(ui, *run.entry, rect, run.text);
-    ui.text(stretch.text, {rect.x, rect.y, rect.w + 1, rect.h}, run.style);
+    ui.text(stretch.text, {rect.x, rect.y + baseline_shift(ui, runs, run), rect.w + 1, rect.h}, run.style);
   }
   if (ui.items.listening() && visible_part({at.x, at.y, room, high * static_cast<float>(lines)}).h > 0) {
     std::string whole;

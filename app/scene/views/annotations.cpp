@@ -196,8 +196,11 @@ class Footer {
   /// The damage and the benefit: below the database if there is one, and right of the notes.
   void add_results() {
     const VisibleItems& shown = sheet_.shown;
-    add_result(ThingKind::kDamage, shown.damage, scene::Role::kDanger,
-               shown.benefit.empty() ? 0 : sheet_.width(shown.benefit, sheet_.bold) + sheet_.u);
+    // A run that can be scrubbed has its lights above the picture, and the red one names the damage.
+    if (!shown.scrub || sheet_.look.on_phone()) {
+      add_result(ThingKind::kDamage, shown.damage, scene::Role::kDanger,
+                 shown.benefit.empty() ? 0 : sheet_.width(shown.benefit, sheet_.bold) + sheet_.u);
+    }
     add_result(ThingKind::kBenefit, shown.benefit, scene::Role::kOk, 0);
   }
 

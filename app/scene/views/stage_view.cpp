@@ -11,6 +11,7 @@
 #include "scene/views/parts.h"
 #include "scene/views/znodes.h"
 #include "trace/conditions.h"
+#include "trace/facts.h"
 
 namespace lockstep::views {
 namespace {
@@ -110,13 +111,23 @@ class StageView {
     }
   }
 
-  /// In the queue's order and without gaps, from the column of the first shown client.
+  /// How many nodes at the front of the queue have no place, because their clients are not shown.
+  size_t hidden_nodes_ahead() const {
+    if (queue_.nodes.empty()) return 0;
+    const QueueNode& first = queue_.nodes.front();
+    const std::vector<std::string> queue = trace::queue_of(snapshot_, sheet_.moment.run.lock_path());
+    const auto ahead = static_cast<size_t>(std::count_if(queue.begin(), queue.end(), [&](const std::string& name) {
+      return trace::ShorterFirst()(node_number(name), node_number(first.path));
+    }));
+    return ahead - std::min(ahead, first.place);
+  }
+
+  /// In the queue's order and without gaps, so that a node moves only when one ahead of it goes.
   void place_nodes() {
     size_t places = queue_.nodes.empty() ? 0 : queue_.nodes.back().place + 1;
     if (!queue_.folds.empty()) places = std::max(places, queue_.folds.back().place + 1);
     const size_t spare = column_count(shown_) - std::min(places, column_count(shown_));
-    const std::vector<std::string> clients = shown_clients(sheet_);
-    const size_t first = clients.empty() ? 0 : std::min(spare, column_of(clients.front()));
+    const size_t first = spare == 0 ? 0 : std::min(spare, hidden_nodes_ahead());
     const bool has_arcs = !sheet_.look.on_phone();
     const float margin = std::clamp((has_arcs ? 0.07F : 0.1F) * pitch_, (has_arcs ? 0.3F : 0.5F) * u_, 0.95F * u_);
     const float pitch = std::min(pitch_, box_.w / static_cast<float>(std::max<size_t>(1, places)));

@@ -91,6 +91,7 @@ class BlockPainter {
   ControlRects control_rects() const {
     constexpr float kPairingGainEm = 2;  // Pairs are harder to read, so they must save this much height.
     constexpr float kWrappedButtonEm = 2.6F;
+    constexpr float kButtonGapEm = 0.6F;
     ControlRects rects = option_rects(1);
     if (pairs_options_ && !rects.empty()) {
       ControlRects paired = option_rects(2);
@@ -102,7 +103,7 @@ class BlockPainter {
       if (size.w > width_) size = {width_, std::max(size.h, ui_.em(kWrappedButtonEm))};
       if (next.x + size.w > width_) next = {0, rects.back().bottom() + spacing()};
       rects.push_back({next.x, next.y, size.w, size.h});
-      next.x += size.w + spacing();
+      next.x += size.w + (ui_.on_phone() ? spacing() : ui_.em(kButtonGapEm));
     }
     return rects;
   }
@@ -137,7 +138,8 @@ float block_gap(const ColumnStyle& style, const Block& block) {
   constexpr float kGapEm = 0.55F;
   constexpr float kTightGapEm = 0.35F;
   if (block.starts_section) return style.scale.narration;
-  return std::round((style.is_tight ? kTightGapEm : kGapEm) * style.scale.narration);
+  const bool is_tight = style.is_tight && (block.buttons.empty() || style.scale.touch > 0);
+  return std::round((is_tight ? kTightGapEm : kGapEm) * style.scale.narration);
 }
 
 const std::vector<Control>& controls_in(const Block& block) {

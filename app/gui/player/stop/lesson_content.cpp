@@ -61,8 +61,7 @@ Content with_options(const gui::Frame& frame, storyboard::Stop stop) {
     option.spec.enabled = true;
     option.run = [&queue = frame.commands, index] { queue.emplace_back(gui::cmd::PressControl{index}); };
     // All options stand out until one is chosen, and then only that one.
-    if (option.look == (stop.consequence ? gui::ChoiceLook::kChosen : gui::ChoiceLook::kPlain))
-      option.look = gui::ChoiceLook::kOffered;
+    if (!stop.consequence && option.look == gui::ChoiceLook::kPlain) option.look = gui::ChoiceLook::kOffered;
   };
   const auto bind_answer = [&](Control& option, size_t index, size_t place) {
     option.spec.id = (presenter.on() ? "caption/option/" : "lesson/option/") + std::to_string(index + 1);
