@@ -110,7 +110,8 @@ bool is_about_timing(const scenario::Scenario& played, const views::VisibleItems
       const bool silences =
           fault.action == Action::kCrash || fault.action == Action::kCut || fault.action == Action::kPartition;
       if (silences && whole.has_any("/sessions/")) return true;
-      if ((fault.action == Action::kPause || is_late_write) && whole.has_any("/resources/")) return true;
+      if ((fault.action == Action::kPause || is_late_write) && (whole.has_any("/resources/") || whole.has("/keys")))
+        return true;
     }
   }
   return false;
@@ -188,9 +189,12 @@ views::VisibleItems shown_in(const scenario::Scenario& played, const course::Les
   shown.code_em = views::listing_height_em(shown.code);
   views::VisibleItems whole = {.pointers = shown.pointers};
   const script::Direction* before = nullptr;
+  bool has_shown_damage = false;
   for (const course::Beat& step : lesson.route.segments[segment].steps) {
     if (!step.direction) continue;
     const bool is_this_step = *step.direction == direction;
+    if (is_this_step) shown.follows_damage = has_shown_damage;
+    has_shown_damage = has_shown_damage || !step.direction->damage.in(language).empty();
     if (is_this_step && step.predict) {
       shown.asks = true;
       shown.withheld = direction.gives_away;

@@ -111,8 +111,8 @@ void Fonts::build(ImFontAtlas& atlas) {
     for (const Font font : {Font::kSans, Font::kBold, Font::kMono}) add(atlas, {font, choice_.floor_px}, codes);
   }
   if (choice_.large_numbers) {
-    add(atlas, {Font::kBold, views::kLargeScale * choice_.stage_px},
-        {' ', '-', '0', '1', '2', '3', '4', '5', '6', '7', '8', '9'});
+    constexpr std::string_view kLargeGlyphs = " -0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ";
+    add(atlas, {Font::kBold, views::kLargeScale * choice_.stage_px}, {kLargeGlyphs.begin(), kLargeGlyphs.end()});
   }
   if (atlas.Fonts.empty()) atlas.AddFontDefault();
   if (loader_ != nullptr) return loader_->build(atlas);

@@ -46,8 +46,8 @@ i18n::Key model_caption_key(const KeyEvent& key, const views::VisibleItems& show
   if (!shown.terms) return {};
   const trace::EventKind kind = key.events.back().kind;
   if (kind == trace::EventKind::kWriteRefused && !shown.terms->failure.empty()) return "motion.model.write_fails";
-  if (kind == trace::EventKind::kSessionExpired) return "motion.model.expire";
   if (key.what == Happening::kSilence) return "motion.model.silence";
+  if (kind == trace::EventKind::kSessionExpired) return "motion.model.expire";
   return key.what == Happening::kAcquire ? "motion.acquire_plainly" : "";
 }
 
@@ -82,6 +82,7 @@ i18n::Key caption_key(const KeyEvent& key, const views::VisibleItems& shown) {
 
 /// As the picture calls it.
 std::string party_name(const std::string& id, const views::VisibleItems& shown, i18n::Language language) {
+  if (id == "db" && shown.terms && !shown.terms->store.empty()) return shown.terms->store;
   if (id == "db") return i18n::tr(language, "motion.database");
   if (id == "zk1" && shown.terms) return shown.terms->service;
   if (shown.has("/resources/" + id)) return i18n::tr(language, "motion.resource", shown.resource_label);

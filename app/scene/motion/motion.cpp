@@ -32,7 +32,11 @@ class Director {
       add_hand_offs(events);
     } else {
       const std::vector<KeyEvent> keys = key_events(events);
+      const auto is_heartbeat = [](const KeyEvent& key) { return key.what == Happening::kHeartbeat; };
+      const bool replays = keys.size() < kKeyEventsMax && std::none_of(keys.begin(), keys.end(), is_heartbeat);
       for (size_t index = 0; index < keys.size(); ++index) add_key_event(keys, index);
+      if (!keys.empty()) shots_.back().is_incidental = is_incidental(keys.back());
+      if (replays) replay_heartbeats(to);
     }
     shots_.push_back({to, run_.snapshot(to)});
     fit_time();
@@ -48,6 +52,48 @@ class Director {
   }
 
  private:
+  /// Something that merely happens last: a read, the start of a wait, or anything by a client that is only context.
+  bool is_incidental(const KeyEvent& key) const {
+    const auto is_context = [&](const std::string& client) {
+      return std::count(shown_.dimmed.begin(), shown_.dimmed.end(), "/clients/" + client) > 0;
+    };
+    return !shown_.is_steady && (key.topic == Topic::kWaiting || key.what == Happening::kRead ||
+                                 std::all_of(key.clients.begin(), key.clients.end(), is_context));
+  }
+
+  /// A step about heartbeats may be over before the first one. It then plays the run's next ones on its own picture.
+  void replay_heartbeats(int64_t to) {
+    constexpr int kReplayedMax = 2;
+    constexpr int32_t kDrainMs = 900;
+    if (!shown_.has_any("/sessions/", "/heard_us")) return;
+    trace::Snapshot state = run_.snapshot(to);
+    int count = 0;
+    for (int64_t index = to + 1; index < run_.size() && count < kReplayedMax; ++index) {
+      if (run_.kind_at(index) != trace::EventKind::kArrived) continue;
+      const trace::Event event = run_.event(index);
+      const trace::ClientRow* sender = trace::find(state.clients, event.data.peer);
+      if (event.data.what != "ping" || sender == nullptr || sender->process == trace::Process::kPaused) continue;
+      if (!shown_.has("/sessions/" + sender->session + "/heard_us")) continue;
+      const trace::Snapshot later = run_.snapshot(index);
+      if (!has_same_sessions(state, later)) return;
+      const KeyEvent key = {Happening::kHeartbeat, {event}, {event.data.peer}};
+      const std::string caption = caption_of(key, shown_, language_);
+      const std::string flying = flying_caption(key, shown_, language_);
+      if (count == 0) shots_.push_back({to, state});
+      state.time_us = event.time_us;
+      shots_.push_back({to, state, kDrainMs, caption, {}, true, count++ > 0});
+      state.sessions = later.sessions;
+      shots_.push_back({to, state, 1400, caption, {flight_of(key.what, event, event.data.peer)}, false, true, flying});
+    }
+  }
+
+  static bool has_same_sessions(const trace::Snapshot& one, const trace::Snapshot& other) {
+    const auto is_same = [](const auto& left, const auto& right) {
+      return left.first == right.first && left.second.life == right.second.life;
+    };
+    return std::equal(one.sessions.begin(), one.sessions.end(), other.sessions.begin(), other.sessions.end(), is_same);
+  }
+
   Flight flight_of(Happening what, const trace::Event& event, const std::string& client) const {
     const std::string card = scene::region_id(scene::ThingKind::kClient, client);
     const std::string database = scene::region_id(scene::ThingKind::kResource, run_.header().scenario.resource.id);
@@ -208,7 +254,11 @@ int32_t Motion::ms() const {
   return total;
 }
 
-std::string Motion::caption() const { return shots.size() < 2 ? std::string() : shots[shots.size() - 2].caption; }
+std::string Motion::caption() const {
+  if (shots.size() < 2) return {};
+  const Shot& last = shots[shots.size() - 2];
+  return last.is_incidental ? "" : last.caption;
+}
 
 Motion direct(const trace::Trace& run, int64_t from, int64_t to, const views::VisibleItems& shown,
               i18n::Language language) {

@@ -36,6 +36,7 @@ struct Shot {
   bool counts_down = false;         ///< time passes evenly instead
   bool continues = false;           ///< belongs to the key event of the shot before
   std::string flying_caption = {};  ///< while its messages fly; it gives no result
+  bool is_incidental = false;       ///< its caption does not stay when the motion has ended
 
   /// The share of `ms` after which its messages have arrived.
   float arrival_share() const { return flights.empty() ? 0 : 0.55F; }
@@ -50,7 +51,7 @@ struct Motion {
   std::vector<Shot> shots;
 
   int32_t ms() const;
-  /// That of the last key event.
+  /// That of the last key event, unless it is incidental.
   std::string caption() const;
 };
 

@@ -110,7 +110,8 @@ views::Picture Player::countdown(size_t shot, float share) const {
   const TimeUs time_us =
       before.after.time_us + static_cast<TimeUs>(static_cast<double>(now.after.time_us - before.after.time_us) * share);
   const int64_t position = std::clamp(run_->index_at(time_us), before.position, now.position);
-  trace::Snapshot snapshot = run_->snapshot(position);
+  // Replayed heartbeats change the state without moving in the run.
+  trace::Snapshot snapshot = before.position == now.position ? before.after : run_->snapshot(position);
   snapshot.time_us = time_us;
   views::VisibleItems flowing = passing_;
   flowing.time_flows = true;

@@ -193,7 +193,7 @@ class Footer {
     return {std::exchange(left_, left_ + size.w + 0.6F * sheet_.u), sheet_.y(top_em_ + 0.1F), size.w, size.h};
   }
 
-  /// The damage and the benefit: below the database if there is one, and right of the notes.
+  /// The damage and the benefit: below the database if it is more than context, and right of the notes.
   void add_results() {
     const VisibleItems& shown = sheet_.shown;
     // A run that can be scrubbed has its lights above the picture, and the red one names the damage.
@@ -211,6 +211,9 @@ class Footer {
     const Sprite* database = sheet_.picture.find("resource/queried");
     if (database == nullptr)
       database = sheet_.picture.find(region_id(ThingKind::kResource, sheet_.scenario().resource.id));
+    const std::vector<std::string>& dimmed = sheet_.shown.dimmed;
+    if (database != nullptr && std::count(dimmed.begin(), dimmed.end(), database->pointers.front()) > 0)
+      database = nullptr;
     const float right = sheet_.look.size.w - sheet_.margin;
     const float wide = std::min(right - sheet_.margin, sheet_.width(text, sheet_.bold));
     make_room({wide, 1.4F * sheet_.u});

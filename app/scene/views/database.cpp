@@ -19,6 +19,15 @@ namespace {
 
 using scene::Role;
 
+constexpr size_t kLongestDigits = 16;
+
+/// "1.2e18"
+std::string in_powers_of_ten(int64_t token, int decimals) {
+  std::string text = fmt::format("{:.{}e}", static_cast<double>(token), decimals);
+  std::erase(text, '+');
+  return text;
+}
+
 /// What a database's card says.
 struct DatabaseContent {
   std::string name;
@@ -141,21 +150,27 @@ bool shows_tokens(const VisibleItems& shown) {
 }
 
 std::string brief_token(int64_t token, const Look& look) {
-  constexpr size_t kLongestDigits = 16;
-  std::string text = std::to_string(token);
-  if (!look.on_phone() || text.size() <= kLongestDigits) return text;
-  text = fmt::format("{:.2e}", static_cast<double>(token));
-  std::erase(text, '+');
-  return text;
+  const std::string text = std::to_string(token);
+  return look.on_phone() && text.size() > kLongestDigits ? in_powers_of_ten(token, 2) : text;
+}
+
+std::string abridged_token(const Sheet& sheet, int64_t token) {
+  int64_t other = token;
+  for (const auto& [number, row] : sheet.moment.snapshot.ledger) {
+    if (row.token >= 0 && row.token != token) other = row.token;
+  }
+  return abridged_token(token, other);
 }
 
 std::string abridged_token(int64_t token, int64_t other) {
   constexpr size_t kKeptDigits = 3;
   std::string text = std::to_string(token);
   const std::string compared = std::to_string(other);
-  if (text.size() != compared.size() || text.size() <= kKeptDigits + 1) return text;
-  const auto shared =
-      static_cast<size_t>(std::mismatch(text.begin(), text.end(), compared.begin()).first - text.begin());
+  const auto differs = std::mismatch(text.begin(), text.end(), compared.begin(), compared.end()).first;
+  const size_t shared = text.size() == compared.size() ? static_cast<size_t>(differs - text.begin()) : 0;
+  // The last digits of two random tokens would not show their order.
+  if (text.size() > kLongestDigits && shared < 2) return in_powers_of_ten(token, 1);
+  if (text.size() <= kKeptDigits + 1) return text;
   return shared == 0 ? text : "…" + text.substr(std::min(shared, text.size() - kKeptDigits));
 }
 
@@ -182,7 +197,7 @@ void add_database(Sheet& sheet, scene::Rect rect) {
   if (spec.id == "db") content = {sheet.say("picture.database"), label, row->value};
   if (sheet.shown.terms && !sheet.shown.terms->store.empty()) content.name = sheet.shown.terms->store;
   // The value is right if the damage is a write that is rejected or still to come, or the load behind a cache.
-  content.is_wrong = (sheet.shown.is_steady || sheet.shown.damages(pointer)) && !sheet.shown.has("/facts/workers") &&
+  content.is_wrong = sheet.shown.reveals_wrong_value(pointer) && !sheet.shown.has("/facts/workers") &&
                      trace::is_damaged(sheet.moment.run, sheet.moment.position);
   if (content.is_wrong) content.right_value = right_value_of(sheet, row->value);
   if (sheet.shown.has_gateway && sheet.shown.view != Kind::kCode) {

@@ -17,6 +17,8 @@ bool shows_tokens(const VisibleItems& shown);
 std::string brief_token(int64_t token, const Look& look);
 /// Without the leading digits that it shares with `other`, if it is long.
 std::string abridged_token(int64_t token, int64_t other);
+/// Likewise, beside the latest other token that the database has seen.
+std::string abridged_token(const Sheet& sheet, int64_t token);
 /// "write 60" or "-30", with the token if the step shows tokens.
 std::string write_words(const trace::Trace& run, const VisibleItems& shown, const std::string& client,
                         const trace::EventData& write, i18n::Language language);

@@ -159,8 +159,7 @@ class FenceView {
     const std::string full = sheet_.say(has_one ? "picture.highest_token" : "picture.no_token", token);
     const std::string brief = sheet_.say(has_one ? "picture.highest_brief" : "picture.no_token_brief", token);
     const std::string least = has_one ? sheet_.say("picture.highest_least", token) : "";
-    const std::string tail =
-        has_one ? sheet_.say("picture.highest_least", abridged_token(row_.token_max, row_.token_max)) : "";
+    const std::string tail = has_one ? sheet_.say("picture.highest_least", abridged_token(sheet_, row_.token_max)) : "";
     sheet_.add("highest token", row, {pointer_ + "/token_max"}, [&](scene::Canvas& canvas) {
       const float room = row.w - 0.3F * u_;
       const scene::FontSize size = sheet_.width(full, sheet_.bold) <= room ? sheet_.bold : sheet_.small;

@@ -233,8 +233,7 @@ class HistoryStrip {
 
   /// The present value is written after the present if its bar is too short.
   void draw_values() {
-    const bool shows_damage =
-        sheet_.shown.is_steady || sheet_.shown.damages("/resources/" + sheet_.scenario().resource.id);
+    const bool shows_damage = sheet_.shown.reveals_wrong_value("/resources/" + sheet_.scenario().resource.id);
     for (auto stretch = history_.values.rbegin(); stretch != history_.values.rend(); ++stretch) {
       const Rect bar = row_rect(value_row(), stretch->from_us, stretch->to_us);
       const bool is_wrong = stretch->state.is_wrong && shows_damage;

@@ -13,13 +13,12 @@ namespace {
 
 using scene::Role;
 
-/// The number at the end of a node's name, without leading zeros.
+}  // namespace
+
 std::string node_number(const std::string& path) {
   int32_t number = 0;
   return zk::sequence_of(zk::name_in(path), number) ? std::to_string(number) : std::string();
 }
-
-}  // namespace
 
 recipes::Traits traits_in(const trace::Trace& run, const std::string& client) {
   if (run.header().scenario.clients.empty()) return {};
@@ -99,10 +98,14 @@ void draw_owner(const Sheet& sheet, scene::Canvas& canvas, const QueueNode& node
   if (has_lock) draw_lock(canvas, {disc.right() + gap + u / 2, line.center().y}, u, {Role::kIdentity, identity});
 }
 
-/// Its client has given up, and has left it in the queue.
+/// Its client has given up, or has queued again, and has left it in the queue.
 bool is_abandoned(const Sheet& sheet, const QueueNode& node) {
   const trace::ClientRow* row = trace::find(sheet.moment.snapshot.clients, node.client);
   if (row == nullptr || node.deleted || sheet.shown.asks) return false;
+  const bool has_newer_node = sheet.moment.snapshot.znodes.contains(row->node) &&
+                              zk::parent_of(row->node) == zk::parent_of(node.path) &&
+                              trace::ShorterFirst()(node_number(node.path), node_number(row->node));
+  if (has_newer_node && !node.holds && row->call_site != trace::CallSite::kSecondAcquire) return true;
   return row->belief == trace::Belief::kTimedOut || row->belief == trace::Belief::kCancelled ||
          row->belief == trace::Belief::kFailed;
 }

@@ -56,6 +56,8 @@ bool uses_redis(const trace::Snapshot& snapshot);
 trace::Process only_server_process(const trace::Snapshot& snapshot);
 /// "paused" or the like; empty while the process runs.
 i18n::Key stopped_word(trace::Process process);
+/// The number at the end of a node's name, without leading zeros; empty if it has none.
+std::string node_number(const std::string& path);
 /// "lock-…3"
 std::string abridged_name(const std::string& path);
 /// ZooKeeper's name of the state, such as "Disconnected"; empty before the first session and after the last.

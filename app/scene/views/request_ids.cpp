@@ -30,8 +30,13 @@ RequestIds::RequestIds(const Moment& moment, std::string client) : run_(moment.r
 
 int64_t RequestIds::of_event(int64_t event) const {
   if (by_event_.empty()) return 0;
-  while (event != trace::kNoEvent && (run_.kind_at(event) != trace::EventKind::kSent || run_.lane_at(event) != client_))
-    event = run_.event(event).cause;
+  for (; event != trace::kNoEvent; event = run_.event(event).cause) {
+    const trace::EventKind kind = run_.kind_at(event);
+    if (kind == trace::EventKind::kSent && run_.lane_at(event) == client_) break;
+    // The arrival of a message that was held follows from the fault's end.
+    const int64_t request = kind == trace::EventKind::kArrived ? of_message(run_.event(event).data.message) : 0;
+    if (request > 0) return request;
+  }
   const auto found = by_event_.find(event);
   return found == by_event_.end() ? 0 : found->second;
 }

@@ -4,6 +4,7 @@
 
 #include "scene/views/connections.h"
 #include "scene/views/parts.h"
+#include "trace/quorum.h"
 
 namespace lockstep::views {
 namespace {
@@ -220,6 +221,30 @@ class ServerCard {
   float y_;
 };
 
+constexpr float kLinkDepthEm = 0.5F;
+
+/// A line below the servers from each follower to its leader, while it serves and both can reach each other.
+void add_server_links(Sheet& sheet) {
+  const trace::Snapshot& now = sheet.moment.snapshot;
+  if (uses_redis(now) || sheet.look.on_phone() || sheet.shown.withholds("/servers")) return;
+  for (const auto& [id, row] : now.servers) {
+    const trace::ServerRow* leader = trace::find(now.servers, row.leader);
+    if (leader == nullptr || row.leader == id || leader->role != trace::ServerRole::kLeading || !row.serving) continue;
+    if (row.process == trace::Process::kCrashed || leader->process == trace::Process::kCrashed) continue;
+    if (trace::is_blocked(now, id, row.leader) || trace::is_blocked(now, row.leader, id)) continue;
+    const Sprite* own_card = sheet.picture.find(region_id(ThingKind::kServer, id));
+    const Sprite* leader_card = sheet.picture.find(region_id(ThingKind::kServer, row.leader));
+    if (own_card == nullptr || leader_card == nullptr) continue;
+    const scene::Point from = {own_card->rect.center().x, own_card->rect.bottom()};
+    const scene::Point to = {leader_card->rect.center().x, from.y};
+    const float depth = from.y + kLinkDepthEm * sheet.u;
+    sheet.add("band/follows/" + id, {from.x, from.y, 0, 0}, {}, [&](scene::Canvas& canvas) {
+      canvas.path({from, {from.x, depth}, {to.x, depth}, to}, {ink_of(scene::Role::kAccent), kStrongOutlineEm * sheet.u},
+                  0.3F * sheet.u);
+    });
+  }
+}
+
 /// The partition line at its left, and whether it has a quorum.
 void add_partition_side(Sheet& sheet, const scene::SideView& side, scene::Rect rect) {
   using scene::Role;
@@ -263,6 +288,7 @@ void add_servers(Sheet& sheet, scene::Rect box) {
                                                                 : members_em) *
                                          u);
   box.h = std::min(box.h, high + 1.3F * u);
+  if (!model.by_redis && !sheet.look.on_phone()) box.h += (kLinkDepthEm - 0.05F) * u;
   for (size_t place = 0; place < model.servers.size(); ++place) {
     const scene::Rect rect = {box.x + pitch * (static_cast<float>(place) + 0.03F), box.y, 0.94F * pitch, high};
     const std::string pointer = "/servers/" + model.servers[place].id;
@@ -273,6 +299,7 @@ void add_servers(Sheet& sheet, scene::Rect box) {
     sheet.add(region_id(ThingKind::kServer, model.servers[place].id), rect, std::move(pointers),
               [&](scene::Canvas& canvas) { ServerCard(sheet, canvas, place, rect).draw(); });
   }
+  add_server_links(sheet);
   for (const scene::SideView& side : model.sides) {
     add_partition_side(
         sheet, side,

@@ -83,7 +83,7 @@ class Sheet {
   const scene::FontSize body;
   const scene::FontSize bold;
   const scene::FontSize mono;
-  const scene::FontSize large;  ///< for numbers only
+  const scene::FontSize large;  ///< for digits and capital letters only
   Picture picture;
   float footer_bottom_em = 0;  ///< the caption goes below it
   std::vector<Connector> connectors;

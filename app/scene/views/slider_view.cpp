@@ -92,11 +92,12 @@ void draw_case_ticks(const Sheet& sheet, scene::Canvas& canvas, size_t count, sc
 /// The same in every tight layout, so that a track keeps its length while it is dragged.
 float side_margin(const Sheet& sheet) { return sheet.look.on_phone() ? 1.2F * sheet.look.least_px : 2 * sheet.u; }
 
-void add_slider(Sheet& sheet, const Slider& slider, size_t index) {
+void add_slider(Sheet& sheet, const Slider& slider, size_t index, float raised_em) {
   const float u = sheet.u;
   const float side = side_margin(sheet);
   const float pitch_em = sheet.is_low() ? 4.4F : 5.0F;
-  const scene::Rect rect = sheet.row(side, sheet.look.size.w - 2 * side, pitch_em * static_cast<float>(index), 4.4F);
+  const scene::Rect rect =
+      sheet.row(side, sheet.look.size.w - 2 * side, pitch_em * static_cast<float>(index) - raised_em, 4.4F);
   const float lift_em = slider.cases.empty() || sheet.look.on_phone() ? 0 : 0.55F;  // for a second line of names
   const scene::Rect track = {rect.x, rect.y + (sheet.is_low() ? 1.9F : 2.2F - lift_em) * u, rect.w, 0.55F * u};
   const float share =
@@ -147,8 +148,13 @@ void draw_selected_run(Sheet& sheet, float top_em, TimeUs end_us) {
 
 Picture compose_sliders(const Moment& moment, const VisibleItems& shown, const Look& look, const SliderView& view) {
   Sheet sheet(moment, shown, look);
-  for (size_t index = 0; index < view.sliders.size(); ++index) add_slider(sheet, view.sliders[index], index);
-  const float top_em = 5 * static_cast<float>(view.sliders.size()) + 0.3F;
+  // The sliders use the free height above the picture. A timeline takes what they leave.
+  constexpr float kRaisedMaxEm = 2.5F;
+  const bool has_timeline = shown.view == Kind::kTimeline && view.bars.empty();
+  const float free_em = look.on_phone() ? 0 : sheet.y(0) / sheet.u - 1;
+  const float raised_em = std::clamp(free_em, 0.0F, has_timeline ? kRaisedMaxEm : 1);
+  for (size_t index = 0; index < view.sliders.size(); ++index) add_slider(sheet, view.sliders[index], index, raised_em);
+  const float top_em = 5 * static_cast<float>(view.sliders.size()) + 0.3F - (has_timeline ? raised_em : 0);
   for (size_t index = 0; index < view.bars.size(); ++index) add_count_bar(sheet, view, index, top_em + 1);
   if (view.bars.empty()) draw_selected_run(sheet, top_em, view.end_us);
   add_notes(sheet);

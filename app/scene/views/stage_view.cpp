@@ -96,6 +96,14 @@ class StageView {
   }
 
   Rect card_in(size_t column) const {
+    // Each of two clients stands above an outer server, so that no partition runs below its card.
+    constexpr size_t kManyServers = 4;
+    if (column_count(shown_) == 2 && shown_.servers >= kManyServers && !sheet_.look.on_phone()) {
+      const float server = box_.w / static_cast<float>(shown_.servers);
+      const float wide = std::min(0.92F * pitch_, std::max(0.94F * server, 8.4F * u_));
+      return sheet_.row(column == 0 ? box_.x + 0.03F * server : box_.right() - 0.03F * server - wide, wide, top_em_,
+                        kCardEm);
+    }
     return cell(column, top_em_, kCardEm, std::max(0.04F * pitch_, pitch_ / 2 - 7 * u_));
   }
   Rect card_of(const std::string& client) const { return card_in(column_of(client)); }
@@ -132,9 +140,12 @@ class StageView {
     const float margin = std::clamp((has_arcs ? 0.07F : 0.1F) * pitch_, (has_arcs ? 0.3F : 0.5F) * u_, 0.95F * u_);
     const float pitch = std::min(pitch_, box_.w / static_cast<float>(std::max<size_t>(1, places)));
     Rect row = {0, box_.y + (has_arcs || is_parent_watched(sheet_) ? 4.0F : 2.3F) * u_, 0, 3.3F * u_};
-    if (shown_.view == Kind::kServers) row = {0, box_.y + 7.2F * u_, 0, 2.1F * u_};
+    if (shown_.view == Kind::kServers) row = {0, box_.y + 7.55F * u_, 0, 2.1F * u_};
+    // A lock that is one node has no queue to begin.
+    const bool is_single = places == 1 && !queue_.nodes.empty() && node_number(queue_.nodes.front().path).empty();
+    const float start = is_single ? box_.center().x - pitch / 2 : left_ + pitch * static_cast<float>(first);
     for (size_t place = 0; place < places; ++place) {
-      const float x = left_ + pitch * static_cast<float>(first + place);
+      const float x = start + pitch * static_cast<float>(place);
       node_rects_.push_back({x + margin, row.y, pitch - 2 * margin, row.h});
     }
   }
@@ -250,8 +261,8 @@ class StageView {
           sheet_.say(key, std::get<int64_t>(trace::value_at(snapshot_, sheet_.moment.run.lock_path(), pointer)));
       const float wide = sheet_.width(words, sheet_.bold);
       right -= wide;
-      sheet_.label(std::string(pointer.substr(1)), {right, title.y, wide, title.h}, words,
-                   {sheet_.bold, ink_of(Role::kWarn)}, {std::string(pointer)});
+      sheet_.label(std::string(pointer.substr(1)), {right, title.y, wide, title.h}, words, {sheet_.bold},
+                   {std::string(pointer)});
       right -= u_;
     }
     return right;

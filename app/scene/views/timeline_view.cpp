@@ -4,6 +4,7 @@
 #include <functional>
 #include <optional>
 #include <string>
+#include <utility>
 #include <variant>
 #include <vector>
 
@@ -13,6 +14,7 @@
 #include "scene/views/parts.h"
 #include "scene/views/time_axis.h"
 #include "trace/damage.h"
+#include "trace/facts.h"
 #include "trace/faults.h"
 #include "trace/locks.h"
 #include "trace/wait_cycle.h"
@@ -96,6 +98,7 @@ class TimelineView {
     for (const std::string& client : shown_clients(sheet)) {
       for (const LaneTopic topic : {LaneTopic::kClient, LaneTopic::kJob, LaneTopic::kConnection, LaneTopic::kWrite}) {
         if (topic != LaneTopic::kClient && !sheet.shown.has(lane_pointer(client, topic))) continue;
+        if (topic == LaneTopic::kJob && has_job_in_own_lane(client)) continue;
         clients_.push_back(client);
         topics_.push_back(topic);
       }
@@ -104,6 +107,10 @@ class TimelineView {
     const float above_axis_em = sheet.shown.has_any("/resources/") ? 16.9F : 18.0F;
     constexpr float kPitchMaxEm = 3.4F;
     pitch_em_ = std::min(kPitchMaxEm, (above_axis_em - lanes_em_) / static_cast<float>(std::max<size_t>(1, rows)));
+    // A few lanes stand in the middle.
+    const float spare_em = (above_axis_em - lanes_em_ - pitch_em_ * static_cast<float>(rows)) / 2;
+    top_em_ += spare_em;
+    lanes_em_ += spare_em;
     draw_axis(rows);
     for (int64_t index = 0; index <= sheet.moment.position; ++index) {
       const EventKind kind = sheet.moment.run.kind_at(index);
@@ -121,6 +128,7 @@ class TimelineView {
   }
 
   void draw() {
+    draw_overlaps();
     for (size_t lane = 0; lane < clients_.size(); ++lane) {
       if (topics_[lane] == LaneTopic::kClient) {
         draw_lane(lane);
@@ -135,9 +143,53 @@ class TimelineView {
   }
 
  private:
+  static constexpr float kLeastBarEm = 0.8F;  // of a job that has just begun
+
+  /// Once the picture is about damage: red behind the time in which several clients use the lock or run its job.
+  void draw_overlaps() {
+    if (!sheet_.shown.damages("/clients") || sheet_.shown.has_lock_grid || clients_.empty()) return;
+    const bool has_jobs = std::count(topics_.begin(), topics_.end(), LaneTopic::kJob) > 1;
+    const auto overlaps = [&](const trace::Snapshot& now) {
+      const auto is_active = [&](const std::string& client) {
+        const trace::ClientRow* row = trace::find(now.clients, client);
+        if (row == nullptr || row->process == trace::Process::kCrashed) return false;
+        return has_jobs ? row->works : trace::believes_to_hold(*row);
+      };
+      const std::vector<std::string> shown = shown_clients(sheet_);
+      if (std::count_if(shown.begin(), shown.end(), is_active) < 2) return false;
+      return trace::truth_of(now, sheet_.moment.run.lock_path()).holders.size() < 2;
+    };
+    std::vector<std::pair<TimeUs, TimeUs>> spans;
+    trace::Cursor cursor(sheet_.moment.run);
+    bool is_open = false;
+    for (int64_t index = 0; index <= sheet_.moment.position; ++index) {
+      cursor.seek(index);
+      const bool was_open = std::exchange(is_open, overlaps(cursor.snapshot()));
+      if (is_open && !was_open) spans.emplace_back(cursor.snapshot().time_us, now_us_);
+      if (was_open && !is_open) spans.back().second = cursor.snapshot().time_us;
+    }
+    if (spans.empty()) return;
+    sheet_.add("band/overlap", lane_rect(0, 0, end_us_), {}, [&](scene::Canvas& canvas) {
+      for (const auto& [from_us, to_us] : spans) {
+        Rect area = lane_rect(0, from_us, to_us);
+        area.w = std::max(area.w, kLeastBarEm * u_);
+        area.h = lane_rect(clients_.size() - 1, 0, 0).bottom() - area.y;
+        canvas.box(area.inset(-0.2F * u_), kPlateRadiusEm * u_, ink_of(Role::kDangerWash),
+                   {ink_of(Role::kDanger), kWireEm * u_});
+      }
+    });
+  }
+
   std::string lane_pointer(const std::string& client, LaneTopic topic) const {
     if (topic == LaneTopic::kWrite) return "/links/" + scenario::one_way_link(client, sheet_.scenario().resource.id);
     return "/clients/" + client + "/" + std::string(lane_part(topic));
+  }
+  /// The lane of a client without a lock would otherwise be empty.
+  bool has_job_in_own_lane(const std::string& client) const {
+    return sheet_.shown.has(lane_pointer(client, LaneTopic::kJob)) && !traits_in(sheet_.moment.run, client).contends;
+  }
+  std::string job_words(const trace::ClientRow& row) const {
+    return row.works ? sheet_.say("picture.client.working_brief") : "";
   }
   /// Only a read that a client computes its write from.
   void note_read(const trace::Event& read) {
@@ -220,7 +272,8 @@ class TimelineView {
     float free_x = left_;
     const auto change = [&](std::string next, TimeUs time_us) {
       if (next == words) return;
-      const Rect bar = lane_rect(lane, since_us, time_us).inset(0.05F * u_);
+      Rect bar = lane_rect(lane, since_us, time_us).inset(0.05F * u_);
+      if (topics_[lane] == LaneTopic::kJob && time_us == now_us_) bar.w = std::max(bar.w, kLeastBarEm * u_);
       if (!words.empty() && bar.w > 0) {
         const bool warns =
             topics_[lane] == LaneTopic::kConnection && words != sheet_.say("picture.connection.connected");
@@ -251,8 +304,7 @@ class TimelineView {
                   sheet_.say(is_job ? "picture.lane.job" : "picture.lane.state", clients_[lane]),
                   centered(sheet_.small, ink_of(Role::kTextDim)));
       draw_states(canvas, lane, [&](const trace::ClientRow& row) {
-        if (!is_job) return connection_words(row, sheet_.look.language);
-        return row.works ? sheet_.say("picture.client.working_brief") : "";
+        return is_job ? job_words(row) : connection_words(row, sheet_.look.language);
       });
     });
   }
@@ -296,58 +348,59 @@ class TimelineView {
     const std::string& client = clients_[lane];
     const Rect all = lane_rect(lane, 0, end_us_);
     const scene::Ink hue = {Role::kIdentity, sheet_.identity(client)};
-    sheet_.add(
-        region_id(ThingKind::kLane, client), all,
-        {"/clients/" + client, "/clients", "/clients/" + client + "/waits_for"}, [&](scene::Canvas& canvas) {
-          canvas.line({all.x, all.center().y}, {all.right(), all.center().y},
-                      {ink_of(Role::kLine), kStrongOutlineEm * u_});
-          draw_name(sheet_, canvas, {all.x - 2 * u_, all.center().y}, client);
-          const bool with_waits = sheet_.shown.has("/clients/" + client + "/waits_for");
-          if (with_waits || traits_in(sheet_.moment.run, client).follows)
-            draw_states(canvas, lane, [&](const trace::ClientRow& row) { return idle_words(row, with_waits); });
-          if (with_waits) label_giving_up(canvas, lane);
-          const auto is = [&](EventKind kind) {
-            return [&client, kind](const trace::Event& event) { return event.kind == kind && event.lane == client; };
-          };
-          const auto lets_go = [&](const trace::Event& event) {
-            const bool has_expired = event.kind == EventKind::kSessionExpired && event.data.peer == client;
-            const bool is_by_other = event.kind == EventKind::kCommitted && event.data.what == "delete" &&
-                                     event.data.peer != client && !sheet_.shown.has_lock_grid;
-            if (event.kind == EventKind::kKeyChanged || is_by_other)
-              return !trace::holds_in(
-                  trace::truth_of(sheet_.moment.run.snapshot(event.index), sheet_.moment.run.lock_path()), client);
-            return has_expired || is(EventKind::kReleased)(event) || is(EventKind::kLost)(event);
-          };
-          std::vector<Rect> locks;
-          bool is_first = true;  // A first hold is marked even before it has a length.
-          const trace::ClientRow* row = trace::find(sheet_.moment.snapshot.clients, client);
-          const auto completes = [&](const trace::Event& event) {
-            const bool is_partial = row != nullptr && event.data.what == recipes::kOneOfSeveral &&
-                                    event.data.path != trace::locks_of(*row, {}).back();
-            return is(EventKind::kAcquired)(event) && !is_partial;
-          };
-          each_span([&](const trace::Event& event) { return is(EventKind::kAcquired)(event) && !completes(event); },
-                    [&](const trace::Event& event) { return completes(event) || lets_go(event); },
-                    [&](const trace::Event& first, TimeUs to_us) { draw_partial_hold(canvas, lane, first, to_us); });
-          each_span(completes, lets_go, [&](const trace::Event& first, TimeUs to_us) {
-            const Rect bar = lane_rect(lane, first.time_us, to_us);
-            canvas.box(bar, kPlateRadiusEm * u_, hue);
-            if (bar.w > 1.3F * u_ || (first.time_us == now_us_ && is_first)) {
-              locks.push_back({bar.x, bar.y, 1.3F * u_, bar.h});
-            } else if (is_first) {  // A plate would make the hold look longer.
-              draw_lock(canvas, {bar.right() + 0.6F * u_, bar.center().y}, 0.9F * u_, hue);
-            }
-            is_first = false;
-          });
-          for (const scenario::ActionInfo& info : scenario::action_table()) {
-            const i18n::Key label = fault_bar_label(info.action);
-            if (!label.empty()) draw_faults(canvas, lane, info.action, label);
-          }
-          for (const Rect& plate : locks) {  // Last, because a fault may begin right after the grant.
-            canvas.box(plate, kPlateRadiusEm * u_, hue);
-            draw_lock(canvas, plate.center(), u_, {Role::kOnIdentity, hue.identity});
-          }
-        });
+    std::vector<std::string> pointers = {"/clients/" + client, "/clients", "/clients/" + client + "/waits_for"};
+    if (has_job_in_own_lane(client)) pointers.push_back(lane_pointer(client, LaneTopic::kJob));
+    sheet_.add(region_id(ThingKind::kLane, client), all, std::move(pointers), [&](scene::Canvas& canvas) {
+      canvas.line({all.x, all.center().y}, {all.right(), all.center().y}, {ink_of(Role::kLine), kStrongOutlineEm * u_});
+      draw_name(sheet_, canvas, {all.x - 2 * u_, all.center().y}, client);
+      const bool with_waits = sheet_.shown.has("/clients/" + client + "/waits_for");
+      if (with_waits || traits_in(sheet_.moment.run, client).follows)
+        draw_states(canvas, lane, [&](const trace::ClientRow& row) { return idle_words(row, with_waits); });
+      if (has_job_in_own_lane(client))
+        draw_states(canvas, lane, [&](const trace::ClientRow& row) { return job_words(row); });
+      if (with_waits) label_giving_up(canvas, lane);
+      const auto is = [&](EventKind kind) {
+        return [&client, kind](const trace::Event& event) { return event.kind == kind && event.lane == client; };
+      };
+      const auto lets_go = [&](const trace::Event& event) {
+        const bool has_expired = event.kind == EventKind::kSessionExpired && event.data.peer == client;
+        const bool is_by_other = event.kind == EventKind::kCommitted && event.data.what == "delete" &&
+                                 event.data.peer != client && !sheet_.shown.has_lock_grid;
+        if (event.kind == EventKind::kKeyChanged || is_by_other)
+          return !trace::holds_in(
+              trace::truth_of(sheet_.moment.run.snapshot(event.index), sheet_.moment.run.lock_path()), client);
+        return has_expired || is(EventKind::kReleased)(event) || is(EventKind::kLost)(event);
+      };
+      std::vector<Rect> locks;
+      bool is_first = true;  // A first hold is marked even before it has a length.
+      const trace::ClientRow* row = trace::find(sheet_.moment.snapshot.clients, client);
+      const auto completes = [&](const trace::Event& event) {
+        const bool is_partial = row != nullptr && event.data.what == recipes::kOneOfSeveral &&
+                                event.data.path != trace::locks_of(*row, {}).back();
+        return is(EventKind::kAcquired)(event) && !is_partial;
+      };
+      each_span([&](const trace::Event& event) { return is(EventKind::kAcquired)(event) && !completes(event); },
+                [&](const trace::Event& event) { return completes(event) || lets_go(event); },
+                [&](const trace::Event& first, TimeUs to_us) { draw_partial_hold(canvas, lane, first, to_us); });
+      each_span(completes, lets_go, [&](const trace::Event& first, TimeUs to_us) {
+        const Rect bar = lane_rect(lane, first.time_us, to_us);
+        canvas.box(bar, kPlateRadiusEm * u_, hue);
+        if (bar.w > 1.3F * u_ || (first.time_us == now_us_ && is_first)) {
+          locks.push_back({bar.x, bar.y, 1.3F * u_, bar.h});
+        } else if (is_first) {  // A plate would make the hold look longer.
+          draw_lock(canvas, {bar.right() + 0.6F * u_, bar.center().y}, 0.9F * u_, hue);
+        }
+        is_first = false;
+      });
+      for (const scenario::ActionInfo& info : scenario::action_table()) {
+        const i18n::Key label = fault_bar_label(info.action);
+        if (!label.empty()) draw_faults(canvas, lane, info.action, label);
+      }
+      for (const Rect& plate : locks) {  // Last, because a fault may begin right after the grant.
+        canvas.box(plate, kPlateRadiusEm * u_, hue);
+        draw_lock(canvas, plate.center(), u_, {Role::kOnIdentity, hue.identity});
+      }
+    });
     erase_covered_labels(sheet_.picture.sprites.back().shapes);
   }
 
@@ -501,9 +554,9 @@ class TimelineView {
   std::vector<std::string> clients_;  // one for each lane
   std::vector<LaneTopic> topics_;     // likewise
   float pitch_em_ = 0;
-  const float top_em_;
+  float top_em_;
   // On a phone, the label of a session's expiry needs a row of its own.
-  const float lanes_em_ = top_em_ + (sheet_.look.on_phone() && sheet_.shown.has_any("/sessions/") ? 2.9F : 1.8F);
+  float lanes_em_ = top_em_ + (sheet_.look.on_phone() && sheet_.shown.has_any("/sessions/") ? 2.9F : 1.8F);
   const TimeUs end_us_;
   const TimeUs now_us_;
   const float left_;

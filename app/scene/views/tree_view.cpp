@@ -18,17 +18,17 @@ void add_node_fields(Sheet& sheet, const std::string& path, scene::Rect node) {
   float x = node.right() + 0.5F * sheet.u;
   for (const NodeField& field : shown_fields(sheet, path)) {
     const bool is_data = field.pointer.ends_with("/data");
-    const bool is_number = field.words.find_first_not_of("= -0123456789") == std::string::npos;
-    const bool is_large = is_data && is_number && node.h >= kLargeNodeEm * sheet.u && field.words.size() > 2 &&
-                          field.words.size() <= kLargeDataMax;
-    const std::string words = is_large ? field.words.substr(field.words.find_first_not_of("= ")) : field.words;
+    const std::string data = is_data ? sheet.moment.snapshot.znodes.at(path).data : "";
+    const bool is_large = is_data && looks_like_number(data) && node.h >= kLargeNodeEm * sheet.u &&
+                          field.words.size() > 2 && field.words.size() <= kLargeDataMax;
+    const std::string words = is_large ? data : field.words;
     const scene::FontSize size = is_large ? sheet.large : is_data ? sheet.bold : sheet.small;
     const float high = (is_large ? kLargeNodeEm : 1.6F) * sheet.u;
     const scene::Rect rect = {x, node.center().y - high / 2, sheet.width(words, size) + sheet.u, high};
     sheet.add(region_id(ThingKind::kField, field.pointer.substr(1)), rect, {field.pointer}, [&](scene::Canvas& canvas) {
       canvas.box(rect, 0.8F * sheet.u, ink_of(scene::Role::kCard),
                  {ink_of(scene::Role::kAccent), kOutlineEm * sheet.u});
-      canvas.text(rect, words, centered(size));
+      canvas.text(rect, words, centered(size, ink_of(data_role(data))));
     });
     x = rect.right() + 0.4F * sheet.u;
   }

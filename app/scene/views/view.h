@@ -93,6 +93,7 @@ struct VisibleItems {
   bool has_gateway = false;
   std::optional<Terms> terms = {};
   std::optional<ScrubRange> scrub = {};
+  bool follows_damage = false;  ///< an earlier step of the run has shown damage, so a wrong value stays red
 
   /// They are true only at the step's own moment.
   void hide_results();
@@ -101,6 +102,8 @@ struct VisibleItems {
   bool withholds(std::string_view pointer) const;
   /// Whether something has gone wrong, and this thing is more than context.
   bool damages(std::string_view pointer) const;
+  /// Whether this resource's value is drawn in red if the run has damaged it.
+  bool reveals_wrong_value(std::string_view pointer) const { return is_steady || follows_damage || damages(pointer); }
   bool has_client(const std::string& id) const { return has("/clients") || has("/clients/" + id); }
   bool has_node(const std::string& client) const { return has("/znodes") || has("/clients/" + client + "/node"); }
   bool has_watch(const std::string& client) const {

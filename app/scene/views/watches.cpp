@@ -24,7 +24,7 @@ std::vector<scene::Point> arc_over_queue(scene::Rect source, scene::Rect target,
   return {{start, source.y}, {start - slant, top}, {end + slant, top}, {end, target.y}};
 }
 
-/// Straight down if the target is below the timer. Otherwise the farther it comes, the higher it runs.
+/// Straight down if the target is below the timer. Otherwise the farther it comes, the lower it runs.
 std::vector<scene::Point> way_from_timer(const Sheet& sheet, scene::Rect timer, scene::Rect target) {
   const float u = sheet.u;
   const scene::Point start = {timer.center().x, timer.bottom()};
@@ -36,8 +36,8 @@ std::vector<scene::Point> way_from_timer(const Sheet& sheet, scene::Rect timer, 
     const float level = target.y + (0.2F + share) * target.h / 1.4F;
     return {start, {start.x, level}, {side > 0 ? target.right() : target.x, level}};
   }
-  const float end = target.center().x + side * (0.45F - 0.7F * share) * target.w;
-  const float level = target.y - (1.1F + share) * u;
+  const float end = target.center().x + side * std::min(0.45F, 0.8F * share) * target.w;
+  const float level = target.y - std::max(0.9F, 2.3F - 2 * share) * u;
   return {start, {start.x, level}, {end, level}, {end, target.y}};
 }
 
@@ -133,7 +133,7 @@ class WatchArrows {
         add_arrow_from_fold(client, watch.path);
         continue;
       }
-      if (is_watch_withheld(sheet_.shown, client) || (!sheet_.shown.has_watch(client) && !waits(client))) continue;
+      if (is_watch_withheld(sheet_.shown, client) || (!sheet_.shown.has_watch(client) && !relies_on_watch(client))) continue;
       const bool is_drawn = add_arrow(client, watch.path);
       if (!is_drawn) add_stub(client, "…");
       has_any = has_any || is_drawn;
@@ -156,6 +156,11 @@ class WatchArrows {
   bool waits(const std::string& client) const {
     const trace::ClientRow* row = trace::find(sheet_.moment.snapshot.clients, client);
     return row != nullptr && row->belief == trace::Belief::kWaiting;
+  }
+
+  bool relies_on_watch(const std::string& client) const {
+    const trace::ClientRow* row = trace::find(sheet_.moment.snapshot.clients, client);
+    return waits(client) || (row != nullptr && row->belief == trace::Belief::kFollowing);
   }
 
   bool is_folded(const std::string& client) const {

@@ -142,7 +142,7 @@ class WriteStack {
     if (&subject == &writes_.front()) add_way(subject, rect);
     for (const ShownWrite& write : writes_) {
       add_card(kWriteSprite + (&write == &subject ? "" : "/" + std::to_string(&write - writes_.data())), write, rect);
-      rect.y += rect.h + kBetweenEm * u_;
+      rect.y += rect.h + kBetweenEm * u_ + (&write == &writes_.front() ? waiting_gap() : 0);
     }
   }
 
@@ -151,8 +151,16 @@ class WriteStack {
   static constexpr float kBetweenEm = 0.25F;
   static constexpr float kBeforeGateEm = 1.4F;
 
+  /// Keeps a write that is still on its way apart from the one that has arrived.
+  float waiting_gap() const {
+    constexpr float kGapEm = 1.1F;
+    const bool is_mixed = writes_.size() == 2 && !writes_.front().has_arrived() && writes_.back().has_arrived();
+    return is_mixed && !sheet_.look.on_phone() ? kGapEm * u_ : 0;
+  }
+
   Rect first_rect() const {
-    const float stack = (kWriteEm + kBetweenEm) * u_ * static_cast<float>(writes_.size()) - kBetweenEm * u_;
+    const float stack =
+        (kWriteEm + kBetweenEm) * u_ * static_cast<float>(writes_.size()) - kBetweenEm * u_ + waiting_gap();
     Rect rect = {database_.x - 0.7F * u_, database_.y - kBeforeGateEm * u_ - stack, database_.w + 1.3F * u_,
                  kWriteEm * u_};
     const float right = database_.x - kBeforeGateEm * u_;
@@ -181,7 +189,7 @@ class WriteStack {
     if (is_too_wide(words)) words.erase(0, words.find_first_of("+-0123456789"));  // the verb
     const std::string token = std::to_string(write.data.token);
     if (is_too_wide(words) && words.ends_with(token) && shows_tokens(sheet_.shown))
-      words.replace(words.size() - token.size(), token.size(), abridged_token(write.data.token, write.data.token));
+      words.replace(words.size() - token.size(), token.size(), abridged_token(sheet_, write.data.token));
     return words;
   }
 
@@ -227,7 +235,12 @@ class WriteStack {
       const bool fits_bold = sheet_.width(words, sheet_.bold) < first.w - 0.6F * u_;
       canvas.text(first, words, centered(fits_bold ? sheet_.bold : sheet_.small));
       canvas.text(line(1.35F), state_of(write), centered(sheet_.small, ink_of(write.role)));
-      if (&write == &writes_.back()) draw_arrival(canvas, write, rect);
+      // Beside the database, each write has its own way to the gate.
+      if (&write == &writes_.back() || is_beside_) {
+        draw_arrival(canvas, write, rect);
+      } else if (waiting_gap() > 0) {
+        draw_hold_up(canvas, write, rect);
+      }
     });
   }
 
@@ -243,7 +256,15 @@ class WriteStack {
     return rest;
   }
 
-  /// An accepted write enters, a rejected one bounces off the gate, and any other has not reached it.
+  /// Its way ends at a barrier, as a delayed connection does.
+  void draw_hold_up(scene::Canvas& canvas, const ShownWrite& write, Rect rect) const {
+    const scene::Point end = {rect.center().x, rect.bottom() + 0.7F * u_};
+    canvas.path({{end.x, rect.bottom()}, end}, {hue_of(write), 0.12F * u_, scene::LineStyle::kDotted}, 0);
+    if (write.state != "picture.write.delayed") return;
+    canvas.line({end.x - 0.6F * u_, end.y}, {end.x + 0.6F * u_, end.y}, {ink_of(Role::kWarn), 0.16F * u_});
+  }
+
+  /// The latest accepted write enters, a rejected one bounces off the gate, and any other has not reached it.
   void draw_arrival(scene::Canvas& canvas, const ShownWrite& write, Rect rect) const {
     const auto at = [&](float across_em, float share) -> scene::Point {
       if (is_beside_) return {std::lerp(rect.right(), database_.x, share), rect.center().y + across_em * u_};
@@ -257,7 +278,8 @@ class WriteStack {
       canvas.path({at(0, 0), at(0, 0.25F)}, stroke, 0);
       canvas.cross(at(0, 0.55F), 0.7F * u_, {ink_of(Role::kWarn), 0.16F * u_});
     } else if (!write.is_ignored && write.verdict->accepted) {
-      canvas.path({at(0, 0), at(0, 1)}, stroke, 0, 0.55F * u_);
+      const scene::Point opening = is_beside_ ? scene::Point{database_.x, database_.center().y} : at(0, 1);
+      if (&write == &writes_.back()) canvas.path({at(0, 0), opening}, stroke, 0, 0.55F * u_);
     } else {
       canvas.path({at(-0.9F, 0), at(0, 0.82F), at(1, 0.08F)}, stroke, 0, 0.55F * u_);
     }

@@ -31,14 +31,27 @@ void add_named_znode(Sheet& sheet, const std::string& path, scene::Rect rect) {
   sheet.add(region_id(ThingKind::kZnode, path), rect, std::move(pointers), [&](scene::Canvas& canvas) {
     canvas.box(rect, kNodeRadiusEm * u, ink_of(Role::kCard), {ink_of(Role::kTextDim), kOutlineEm * u});
     if (is_low) return static_cast<void>(canvas.text(rect, fields, centered(sheet.small)));
-    const bool is_large = rect.h > 5 * u && data.find_first_not_of("-0123456789") == std::string::npos;
+    const bool is_large = rect.h > 5 * u && looks_like_number(data);
     canvas.text({rect.x, rect.y + 0.05F * u, rect.w, 1.2F * u}, path, centered(sheet.mono));
-    canvas.text(rect, data, centered(is_large ? sheet.large : sheet.bold));
+    canvas.text(rect, data, centered(is_large ? sheet.large : sheet.bold, ink_of(data_role(data))));
     canvas.text({rect.x, rect.bottom() - 1.25F * u, rect.w, 1.2F * u}, fields, centered(sheet.small));
   });
 }
 
 }  // namespace
+
+bool looks_like_number(const std::string& data) {
+  constexpr size_t kLongestMixed = 4;
+  if (data.find_first_not_of("-0123456789") == std::string::npos) return true;
+  const auto is_digit_or_capital = [](char c) { return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z'); };
+  return data.size() <= kLongestMixed && data.front() >= '0' && data.front() <= '9' &&
+         std::all_of(data.begin(), data.end(), is_digit_or_capital);
+}
+
+scene::Role data_role(const std::string& data) {
+  const bool has_letter = data.find_first_not_of("-0123456789") != std::string::npos;
+  return has_letter && looks_like_number(data) ? scene::Role::kWarn : scene::Role::kText;
+}
 
 bool names_znode(const VisibleItems& shown, const std::string& path) {
   return shown.has(pointer_of_znode(path)) || shown.has_any(pointer_of_znode(path) + "/");

@@ -13,6 +13,10 @@ struct NodeField {
   std::string words;  ///< "version 3"
 };
 
+/// Digits, or a short value such as "1O0" that begins with one and has capital letters. It may be drawn large.
+bool looks_like_number(const std::string& data);
+/// Amber for data that only looks like a number.
+scene::Role data_role(const std::string& data);
 /// Whether the step shows this znode or one of its fields.
 bool names_znode(const VisibleItems& shown, const std::string& path);
 std::vector<NodeField> shown_fields(const Sheet& sheet, const std::string& path);
