@@ -28,13 +28,15 @@ enum class ThingKind : uint8_t {
   kNote,
   kTurnControl,
   kSlider,
-  kCount,      ///< a bar that a slider changes
-  kCzxid,      ///< the label below a client's node
-  kWatch,      ///< the arrow from a client
-  kLockRow,    ///< of a grid of locks; the id is the lock's path
-  kTaskPanel,  ///< the table of tasks, or the provider's bills
-  kCodeLine,   ///< of the main thread, or its marker
-  kEventLine,  ///< likewise of the event thread
+  kCount,       ///< a bar that a slider changes
+  kCzxid,       ///< the label below a client's node
+  kWatch,       ///< the arrow from a client
+  kSpentWatch,  ///< likewise, after it has woken the client
+  kLeaderLink,  ///< the line from a follower to its leader
+  kLockRow,     ///< of a grid of locks; the id is the lock's path
+  kTaskPanel,   ///< the table of tasks, or the provider's bills
+  kCodeLine,    ///< of the main thread, or its marker
+  kEventLine,   ///< likewise of the event thread
   // A picture has at most one of each of these, so their id is empty.
   kCodePanel,
   kEventPanel,
@@ -47,6 +49,7 @@ enum class ThingKind : uint8_t {
   kModelLock,  ///< the lock of a system that the run only models
   kHistory,
   kTimeAxis,
+  kOverlap,  ///< on a timeline
   kLegend,
   kCaption,
   kDamage,

@@ -46,15 +46,18 @@ class PictureNarrator {
         {ThingKind::kSlider, &PictureNarrator::add_slider},
         {ThingKind::kCaption, &PictureNarrator::add_caption},
         {ThingKind::kLane, &PictureNarrator::add_lane},
+        {ThingKind::kOverlap, &PictureNarrator::add_overlap},
         {ThingKind::kClient, &PictureNarrator::add_client},
         {ThingKind::kFoldedClients, &PictureNarrator::add_fold},
         {ThingKind::kClientChip, &PictureNarrator::add_details},
         {ThingKind::kSession, &PictureNarrator::add_session},
         {ThingKind::kLinkBand, &PictureNarrator::add_link},
         {ThingKind::kServer, &PictureNarrator::add_card},
+        {ThingKind::kLeaderLink, &PictureNarrator::add_leader_link},
         {ThingKind::kZnode, &PictureNarrator::add_znode},
         {ThingKind::kCzxid, &PictureNarrator::add_details},
         {ThingKind::kWatch, &PictureNarrator::add_watch},
+        {ThingKind::kSpentWatch, &PictureNarrator::add_spent_watch},
         {ThingKind::kModelLock, &PictureNarrator::add_card},
         {ThingKind::kZooKeeper, &PictureNarrator::add_zookeeper},
         {ThingKind::kCodePanel, &PictureNarrator::add_code},
@@ -141,6 +144,10 @@ class PictureNarrator {
   void add_slider(const NamedSprite& slider) {
     if (!slider.words.empty()) say(tr("alt.slider", slider.words.front()));
   }
+
+  void add_overlap(const NamedSprite& /*overlap*/) { say(tr("alt.overlap")); }
+  void add_leader_link(const NamedSprite& link) { say(tr("alt.leader_link", link.thing.id)); }
+  void add_spent_watch(const NamedSprite& watch) { say(tr("alt.spent_watch", watch.thing.id)); }
 
   void add_caption(const NamedSprite& caption) { say(joined(caption.words, space())); }
 

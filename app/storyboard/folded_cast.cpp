@@ -5,6 +5,7 @@
 #include <set>
 
 #include "scene/views/parts.h"
+#include "trace/damage.h"
 #include "trace/facts.h"
 
 namespace lockstep::storyboard {
@@ -39,8 +40,28 @@ std::set<std::string> clients_with_faults(const trace::Snapshot& now) {
   return clients;
 }
 
+/// The senders of the latest write to the database and of the one before it, or else of the latest data in a znode.
+Clients latest_writers(const views::Moment& moment, bool has_queue) {
+  constexpr size_t kWritersMax = 2;
+  Clients writers;
+  const auto& ledger = moment.snapshot.ledger;
+  for (size_t number = ledger.size(); number > 0 && writers.size() < kWritersMax; --number) {
+    const trace::LedgerRow* row = trace::find(ledger, std::to_string(number));
+    if (row != nullptr) writers.push_back(row->client);
+    if (row == nullptr || !trace::damage_by(moment.run, *row)) break;
+  }
+  const size_t most = writers.size() + kWritersMax;
+  for (int64_t index = moment.position; !has_queue && index >= 0 && writers.size() < most; --index) {
+    if (moment.run.kind_at(index) != trace::EventKind::kCommitted) continue;
+    const trace::EventData data = moment.run.event(index).data;
+    if (data.what == "setData") writers.push_back(data.peer);
+  }
+  return writers;
+}
+
 /// All of them, from the most important to the least. A client may be listed again further down.
-Clients by_importance(const trace::Snapshot& now, const Clients& clients, const Clients& queued) {
+Clients by_importance(const views::Moment& moment, const Clients& clients, const Clients& queued) {
+  const trace::Snapshot& now = moment.snapshot;
   constexpr size_t kHoldersMax = 3;
   constexpr size_t kFrontCount = 2;
   constexpr size_t kFaultsMax = 2;
@@ -50,6 +71,9 @@ Clients by_importance(const trace::Snapshot& now, const Clients& clients, const 
     if (row != nullptr && trace::believes_to_hold(*row) && ranked.size() < kHoldersMax) ranked.push_back(client);
   }
   std::copy_n(queued.begin(), std::min(kFrontCount, queued.size()), std::back_inserter(ranked));
+  for (const std::string& writer : latest_writers(moment, !queued.empty())) {
+    if (lists_client(clients, writer)) ranked.push_back(writer);
+  }
   const std::set<std::string> faulty = clients_with_faults(now);
   Clients successors;
   size_t faults = 0;
@@ -77,7 +101,7 @@ Clients by_importance(const trace::Snapshot& now, const Clients& clients, const 
 FoldedCast fold_cast(const views::Moment& moment, const Clients& clients, size_t count) {
   const Clients queued = queued_clients(moment, clients);
   Clients kept;
-  for (const std::string& client : by_importance(moment.snapshot, clients, queued)) {
+  for (const std::string& client : by_importance(moment, clients, queued)) {
     if (kept.size() < count && !lists_client(kept, client)) kept.push_back(client);
   }
   // A holder that has lost its node stays at the front, where its deleted node is drawn.

@@ -27,6 +27,8 @@ OPTIONAL_MEMBERS |= {f"motion.{name}": {"1"} for name in (
     "asks.create", "asks.delete", "asks.watch",
     "create", "heartbeat", "list", "read", "read_node", "read_token", "reconnect", "server.follows", "server.logs",
     "server.looks", "server.truncates", "suspend", "wait", "watch", "watch_data")}
+# The number of folded items is drawn above its noun.
+OPTIONAL_MEMBERS |= {"picture.fold.clients": {"0"}, "picture.fold.nodes": {"0"}}
 
 
 def read(path):

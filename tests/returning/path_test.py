@@ -214,8 +214,8 @@ class Simulated(QuickPath):
                           "A learns that its session has expired and its lock is gone"])
         self.user.output("record L18 --variant no-check --storyboard --out run.gif --size 640x400 --fps 2")
         self.assertEqual((self.user.home / "run.gif").read_bytes()[:6], b"GIF89a")
-        (self.user.home / "many.json").write_text('{"clients": [{"ids": {"prefix": "W", "count": 7}}]}')
-        self.assertIn("1 to 6 clients", self.user.run("draw many.json --storyboard --out many --lang en").stderr)
+        (self.user.home / "many.json").write_text('{"clients": [{"ids": {"prefix": "W", "count": 101}}]}')
+        self.assertIn("1 to 100 clients", self.user.run("draw many.json --storyboard --out many --lang en").stderr)
 
 
 if __name__ == "__main__":

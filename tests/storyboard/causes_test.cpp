@@ -6,6 +6,7 @@
 
 #include "play/run.h"
 #include "scene/views/connections.h"
+#include "scene/views/database.h"
 #include "scene/views/history.h"
 #include "scene/views/routing.h"
 #include "scene/views/time_axis.h"
@@ -267,16 +268,64 @@ TEST_CASE("causes: a retry has the ID of the request that it repeats") {
   }
 }
 
+TEST_CASE("causes: a write that was held up keeps its ID") {
+  const views::Picture picture = stop_picture(Staged(lesson_json("L24-idempotency")), "retry-in-flight");
+  CHECK_THAT(text_of(picture, "write"), Contains("ID 2"));
+  CHECK_THAT(text_of(picture, "write/1"), Contains("ID 2"));
+}
+
+TEST_CASE("causes: a step about heartbeats plays one, which refills the timer") {
+  const Staged staged(lesson_json("L04-ephemeral"));
+  const std::vector<motion::Shot> shots = staged.board.motion(staged.stop("session-timer")).shots;
+  const auto heartbeat = std::find_if(shots.begin(), shots.end(), [](const motion::Shot& shot) {
+    return !shot.flights.empty() && shot.flights.front().label == "heartbeat";
+  });
+  REQUIRE(heartbeat != shots.end());
+  const motion::Shot& before = *std::prev(heartbeat);
+  CHECK(before.counts_down);
+  CHECK(heartbeat->after.sessions.at("B#1").heard_us == heartbeat->after.time_us);
+  CHECK(before.after.sessions.at("B#1").heard_us < before.after.time_us);
+}
+
+TEST_CASE("causes: a still picture shows which watch has woken the new holder") {
+  const FreeRun paused(two_clients(R"("pause A")"));
+  CHECK(text_of(paused.at(2 * kSecond), "band/watch/B") == "watch");
+  const views::Picture after = paused.at(12 * kSecond);
+  CHECK(text_of(after, "band/spent watch/B") == "watch has fired");
+  CHECK_THAT(storyboard::alternative_text(after, kEnglish), Contains("B's watch on the deleted node has fired"));
+}
+
+TEST_CASE("causes: a follower has a line to its leader only while it is connected") {
+  const auto links_in = [](const std::string& actions) {
+    const views::Picture picture = FreeRun(two_clients(actions, R"(["zk1", "zk2", "zk3"])")).at(kSecond);
+    Parts followers;
+    for (const views::Sprite& sprite : picture.sprites) {
+      if (scene::stands_for(sprite.id, scene::ThingKind::kLeaderLink))
+        followers.push_back(scene::thing_of(sprite.id).id);
+    }
+    return followers;
+  };
+  CHECK(links_in("") == Parts{"zk1", "zk2"});
+  CHECK(links_in(R"("partition zk1")") == Parts{"zk2"});
+  CHECK(links_in(R"("crash zk2")") == Parts{"zk1"});
+}
+
+TEST_CASE("causes: a node whose owner has queued again is marked, and so is an overlap on a timeline") {
+  const views::Picture orphan = stop_picture(Staged(lesson_json("L15-unknown-result")), "deadlock");
+  CHECK_THAT(storyboard::alternative_text(orphan, kEnglish), Contains("abandoned"));
+  CHECK(stop_picture(Staged(lesson_json("L12-fix-zklock")), "no-error").find("band/overlap") != nullptr);
+}
+
+TEST_CASE("causes: two abridged tokens still show their order") {
+  CHECK(views::abridged_token(4'294'967'302, 4'294'967'304) == "…302");
+  CHECK(views::abridged_token(1'300'000'000'000'000'920, 8'000'000'000'000'000'112) == "1.3e18");
+}
+
 TEST_CASE("causes: a model of another system is drawn in that system's terms") {
-  nlohmann::json lesson = lesson_json("L51-same-lock-elsewhere");
-  nlohmann::json& step = storyboard_tests::step_in(lesson, "etcd-stale");
-  step["terms"] = {
-      {"service", {{"en", "Consul"}}}, {"lease", {{"en", "ticket"}}}, {"lock", {{"en", "service/leader"}}}};
-  step["show"] = {"/clients/A", "/clients/B", "/resources/db", "/sessions/A#1"};
-  const views::Picture picture = stop_picture(Staged(lesson), "etcd-stale");
-  CHECK(text_of(picture, "band/zookeeper") == "Consul");
-  CHECK(text_of(picture, "session/A#1") == "ticket expired");
-  CHECK_THAT(storyboard::alternative_text(picture, kEnglish), Contains("service/leader") && !Contains("ZooKeeper"));
+  const views::Picture picture = stop_picture(Staged(lesson_json("L51-same-lock-elsewhere")), "etcd-stale");
+  CHECK(text_of(picture, "band/zookeeper") == "etcd");
+  CHECK(text_of(picture, "session/A#1") == "lease expired");
+  CHECK_THAT(storyboard::alternative_text(picture, kEnglish), Contains("lock key") && !Contains("ZooKeeper"));
 }
 
 TEST_CASE("causes: the scrub bar's axis covers a long run, and a place on it gives back its time") {

@@ -194,6 +194,8 @@ TEST_CASE("clients, the database and an unchanged queue keep their place between
     for (const size_t one : {stop - 1, stop}) {
       const views::VisibleItems shown = staged.board.shown(one, true);
       if (shown.view == views::Kind::kTree || shown.view == views::Kind::kTimeline) return;
+      const script::Turn* turn = staged.board.turn(one);
+      if (turn != nullptr && turn->kind == script::TurnKind::kVary) return;  // The stage makes room for sliders.
       has_code = has_code || (shown.view == views::Kind::kCode && !views::fits_code_below_stage(shown, look));
       if (has_code && shown.database_is_alone && shown.cast.size() > 2) return;  // The clients need its place.
       const trace::Trace& run = staged.board.run(one);

@@ -20,15 +20,19 @@ std::string joined_labels(const Staged& staged, const views::Picture& picture) {
   return all;
 }
 
-/// Of every stop and outcome.
+/// Of every stop and outcome, with the captions on the way to them.
 std::string lesson_labels(const char* id) {
   const Staged staged = staged_by_id(id);
   std::string all;
   for (size_t stop = 0; stop < staged.script.stops.size(); ++stop) {
     all += joined_labels(staged, staged.board.picture(stop, staged.look, false));
+    for (const motion::Shot& shot : staged.board.motion(stop).shots) all += "|" + shot.caption;
     for (const auto& place : storyboard::with_each_option(storyboard::place_of(staged.lesson, staged.script, stop))) {
       const storyboard::Stop outcome = storyboard::describe(place, {staged.look.language});
-      all += joined_labels(staged, outcome.figures.front().still().draw(staged.look));
+      const storyboard::StopPicture still = outcome.figures.front().still();
+      all += joined_labels(staged, still.draw(staged.look));
+      for (const motion::Shot& shot : storyboard::outcome_motion(place, still.shown, staged.look.language).shots)
+        all += "|" + shot.caption;
     }
   }
   return all;

@@ -36,8 +36,13 @@ class Director {
       const bool replays = keys.size() < kKeyEventsMax && std::none_of(keys.begin(), keys.end(), is_heartbeat);
       for (size_t index = 0; index < keys.size(); ++index) add_key_event(keys, index);
       if (!keys.empty()) shots_.back().is_incidental = is_incidental(keys.back());
-      if (replays) replay_heartbeats(to);
+      if (replays && is_about_heartbeats(shown_)) {
+        shots_.back().is_incidental = true;
+        replay_heartbeats(to);
+      }
     }
+    // In a lesson, the result says what matters. The last event would repeat it, or distract from it.
+    if (!shown_.is_steady && (!shown_.damage.empty() || !shown_.benefit.empty())) shots_.back().is_incidental = true;
     shots_.push_back({to, run_.snapshot(to)});
     fit_time();
     return {std::move(shots_)};
@@ -65,7 +70,6 @@ class Director {
   void replay_heartbeats(int64_t to) {
     constexpr int kReplayedMax = 2;
     constexpr int32_t kDrainMs = 900;
-    if (!shown_.has_any("/sessions/", "/heard_us")) return;
     trace::Snapshot state = run_.snapshot(to);
     int count = 0;
     for (int64_t index = to + 1; index < run_.size() && count < kReplayedMax; ++index) {
@@ -83,7 +87,8 @@ class Director {
       state.time_us = event.time_us;
       shots_.push_back({to, state, kDrainMs, caption, {}, true, count++ > 0});
       state.sessions = later.sessions;
-      shots_.push_back({to, state, 1400, caption, {flight_of(key.what, event, event.data.peer)}, false, true, flying});
+      shots_.push_back(
+          {to, state, 1400, caption, {flight_of(key.what, event, event.data.peer)}, false, true, flying, true});
     }
   }
 

@@ -55,6 +55,8 @@ struct Motion {
   std::string caption() const;
 };
 
+/// Such a step plays the run's next heartbeats if it has none of its own.
+inline bool is_about_heartbeats(const views::VisibleItems& shown) { return shown.has_any("/sessions/", "/heard_us"); }
 /// From just after event `from` to just after `to`.
 Motion direct(const trace::Trace& run, int64_t from, int64_t to, const views::VisibleItems& shown,
               i18n::Language language);

@@ -293,14 +293,16 @@ void add_card(Sheet& sheet, const std::string& client, scene::Rect rect) {
                       centered(fits ? sheet.bold : sheet.small, ink_of(text)));
         }
         if (!stopped.empty()) {
-          const scene::Rect beside = {name_x + half_name + 0.4F * u, rect.y + 0.65F * u,
-                                      rect.w - (believes ? 4.6F : 3.0F) * u, 1.5F * u};
+          const scene::Rect beside = {name_x + half_name + 0.4F * u, rect.y + 0.65F * u, rect.w - 3 * u, 1.5F * u};
           canvas.text(
               roomy ? beside : line,
               word_or_mark(sheet, sheet.say(stopped), row->process == trace::Process::kCrashed ? "✗" : "", line.w),
               {sheet.small, ink_of(Role::kWarn), roomy ? scene::Align::kLeft : scene::Align::kCenter});
         }
-        if (believes && (roomy || runs)) draw_lock(canvas, lock, 1.3F * u, frame);
+        // After a long name, the fault's word needs the lock's place.
+        const bool has_lock_room =
+            stopped.empty() || name_x + half_name + sheet.width(sheet.say(stopped), sheet.small) + 0.9F * u <= lock.x;
+        if (believes && (roomy ? has_lock_room : runs)) draw_lock(canvas, lock, 1.3F * u, frame);
         // In a long queue, waiting is what nearly everyone does.
         const bool says_nothing = rect.w < 5 * u && state == CardState::kWaiting;
         if (roomy || !runs || believes || says_nothing || words.brief.empty()) return;

@@ -200,7 +200,12 @@ class ClientDetails {
       const bool has_wire = (view == Kind::kStage || (view == Kind::kServers && !sheet_.shown.is_steady)) &&
                             !snapshot.resources.count(link.from);
       const bool names_peer = sheet_.shown.is_steady && link.cut && snapshot.servers.size() > 1;
-      if (has_wire) continue;
+      const auto is_held_write = [&, &id = id](const auto& entry) {
+        return entry.second.link == id && is_write(entry.second.what);
+      };
+      const bool has_write_card =
+          view == Kind::kServers && std::any_of(snapshot.messages.begin(), snapshot.messages.end(), is_held_write);
+      if (has_wire || has_write_card) continue;
       const std::string text = names_peer
                                    ? sheet_.say("picture.link.cut_from", link.from == client_ ? link.to : link.from)
                                    : link_words(sheet_, link, room_);

@@ -32,6 +32,11 @@ class CodeView {
     const float event = code_lane_em(shown, true) * em;
     const float gap = 0.6F * u_;
     std::vector<std::string> others = shown_clients(sheet_);
+    // A phone has no room for context.
+    std::erase_if(others, [&](const std::string& other) {
+      return sheet_.look.on_phone() && other != client_ &&
+             std::count(shown.dimmed.begin(), shown.dimmed.end(), "/clients/" + other) > 0;
+    });
     if (event == 0 && !(sheet_.look.on_phone() && has_line_labels(shown)) && wide >= main + gap + kCodeCardEm * u_) {
       const float card =
           has_line_labels(shown) ? kCodeCardEm * u_ : std::clamp(wide - main - 6 * u_, kCodeCardEm * u_, 13 * u_);

@@ -97,7 +97,10 @@ class ConnectionView {
   /// The event of the heartbeat that is on the line now; kNoEvent if there is none.
   int64_t recent_heartbeat() const {
     const trace::Trace& run = sheet_.moment.run;
-    if (!sheet_.shown.time_flows) return trace::kNoEvent;
+    if (!sheet_.shown.time_flows || sheet_.moment.position < 0) return trace::kNoEvent;
+    // In the still picture of an expiry or a grant, a dot would be taken for a notification.
+    const int64_t position = sheet_.moment.position;
+    if (now_.time_us == run.time_at(position) && trace::is_mark(run.kind_at(position))) return trace::kNoEvent;
     for (int64_t index = sheet_.moment.position; index >= 0; --index) {
       if (now_.time_us - run.time_at(index) >= kHeartbeatShownUs) break;
       if (run.kind_at(index) != trace::EventKind::kArrived || run.lane_at(index) != server_) continue;

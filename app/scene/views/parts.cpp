@@ -281,7 +281,8 @@ void add_node(Sheet& sheet, const QueueNode& node, scene::Rect rect) {
     scene::Rect line = has_owner_line ? scene::Rect{rect.x, rect.y + 0.2F * u, rect.w, 1.4F * u} : rect;
     const float badge = sheet.line_em(1.35F) * u;
     // A low node of an ensemble's queue has its owner beside its name.
-    const float beside = !has_owner_line && sheet.shown.view == Kind::kServers ? badge + 0.5F * u : 0;
+    const float badge_width = std::max(badge, sheet.width(node.client, sheet.small) + 0.6F * u);
+    const float beside = !has_owner_line && sheet.shown.view == Kind::kServers ? badge_width + 0.5F * u : 0;
     line.w -= beside;
     scene::TextStyle style = centered(sheet.mono, ink_of(node.deleted ? Role::kTextDim : Role::kText));
     style.struck = node.deleted;

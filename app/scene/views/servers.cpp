@@ -238,7 +238,7 @@ void add_server_links(Sheet& sheet) {
     const scene::Point from = {own_card->rect.center().x, own_card->rect.bottom()};
     const scene::Point to = {leader_card->rect.center().x, from.y};
     const float depth = from.y + kLinkDepthEm * sheet.u;
-    sheet.add("band/follows/" + id, {from.x, from.y, 0, 0}, {}, [&](scene::Canvas& canvas) {
+    sheet.add(region_id(ThingKind::kLeaderLink, id), {from.x, from.y, 0, 0}, {}, [&](scene::Canvas& canvas) {
       canvas.path({from, {from.x, depth}, {to.x, depth}, to}, {ink_of(scene::Role::kAccent), kStrongOutlineEm * sheet.u},
                   0.3F * sheet.u);
     });

@@ -31,7 +31,7 @@ class StageView {
     const auto columns = static_cast<float>(std::max<size_t>(1, column_count(shown_)));
     const bool is_phone = sheet.look.on_phone();
     // A phone has no room to keep the database's place free in the steps that do not show it.
-    const bool uses_column = !is_phone || shown_.has_any("/resources/") || shown_.has_any("/tasks");
+    const bool uses_column = !is_phone || shows_database() || shown_.has_any("/tasks");
     const float database = shown_.has_database && !shown_.database_is_alone && uses_column ? kDatabaseEm * u_ : 0;
     const float names = shown_.has_lock_grid ? locks::kNamesEm * u_ : 0;
     pitch_ = std::min(std::max(15.0F, (shown_.servers > 1 ? 42.0F : 22.0F) / columns) * u_,
@@ -68,7 +68,7 @@ class StageView {
     if (has_queue && !shown_.has_lock_grid)
       add_watches(sheet_, queue_.nodes, [this](const std::string& client) { return card_of(client); });
     const Rect database = database_rect();
-    add_database(sheet_, database);
+    if (shows_database()) add_database(sheet_, database);
     add_tasks(sheet_, sheet_.row(database.x - 0.5F * u_, database.w + u_, 10.2F, 9));
     if (shown_.has("/facts/workers") && shown_.view == Kind::kStage && !shows_zookeeper())
       add_queried_database(sheet_, {box_.center().x - 5.5F * u_, box_.y, 11 * u_, 7.4F * u_});
@@ -148,6 +148,13 @@ class StageView {
       const float x = start + pitch * static_cast<float>(place);
       node_rects_.push_back({x + margin, row.y, pitch - 2 * margin, row.h});
     }
+  }
+
+  /// A phone has no room for a database that is only context.
+  bool shows_database() const {
+    const std::string pointer = "/resources/" + sheet_.scenario().resource.id;
+    const bool is_context = std::count(shown_.dimmed.begin(), shown_.dimmed.end(), pointer) > 0;
+    return shown_.has_any("/resources/") && !(is_context && sheet_.look.on_phone() && !shown_.database_is_alone);
   }
 
   bool shows_zookeeper() const {

@@ -5,6 +5,7 @@
 #include <variant>
 
 #include "recipes/task_worker.h"
+#include "recipes/behavior.h"
 #include "scenario/client_spec.h"
 #include "scene/views/parts.h"
 
@@ -19,14 +20,14 @@ struct TaskLine {
 
 /// nullopt if the task's worker claims without a lease.
 std::optional<float> lease_share(const Sheet& sheet, const std::string& key, const std::string& worker) {
-  const auto* options = std::get_if<recipes::TaskWorkerOptions>(&scenario::spec_of(sheet.scenario(), worker).options);
-  if (options == nullptr || options->lease_us <= 0) return std::nullopt;
+  const TimeUs lease_us = recipes::behavior_of(scenario::spec_of(sheet.scenario(), worker).options).lease_us;
+  if (lease_us <= 0) return std::nullopt;
   const trace::Event claim = sheet.last_event(trace::EventKind::kTaskChanged, [&](const trace::Event& event) {
     return event.data.path == key && (event.data.what == "claim" || event.data.what == "take over");
   });
   if (claim.index == trace::kNoEvent) return std::nullopt;
-  const TimeUs left_us = std::max<TimeUs>(0, claim.time_us + options->lease_us - sheet.moment.snapshot.time_us);
-  return static_cast<float>(left_us) / static_cast<float>(options->lease_us);
+  const TimeUs left_us = std::max<TimeUs>(0, claim.time_us + lease_us - sheet.moment.snapshot.time_us);
+  return static_cast<float>(left_us) / static_cast<float>(lease_us);
 }
 
 /// Below a line of text. An empty one is amber, because another worker may now take the task.

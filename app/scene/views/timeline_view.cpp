@@ -104,14 +104,19 @@ class TimelineView {
       }
     }
     const size_t rows = clients_.size() + (sheet.shown.has_any("/resources/") ? 1 : 0);
-    const float above_axis_em = sheet.shown.has_any("/resources/") ? 16.9F : 18.0F;
+    float above_axis_em = sheet.shown.has_any("/resources/") ? 16.9F : 18.0F;
+    // Below two sliders, a tight layout gives the axis's height to the lanes.
+    constexpr float kLeastPitchEm = 1.5F;
+    const bool has_axis =
+        !sheet.look.on_phone() || above_axis_em - lanes_em_ >= kLeastPitchEm * static_cast<float>(rows);
+    if (!has_axis) above_axis_em = kFooterEm;
     constexpr float kPitchMaxEm = 3.4F;
     pitch_em_ = std::min(kPitchMaxEm, (above_axis_em - lanes_em_) / static_cast<float>(std::max<size_t>(1, rows)));
     // A few lanes stand in the middle.
     const float spare_em = (above_axis_em - lanes_em_ - pitch_em_ * static_cast<float>(rows)) / 2;
     top_em_ += spare_em;
     lanes_em_ += spare_em;
-    draw_axis(rows);
+    if (has_axis) draw_axis(rows);
     for (int64_t index = 0; index <= sheet.moment.position; ++index) {
       const EventKind kind = sheet.moment.run.kind_at(index);
       if (kind == EventKind::kAcquired || kind == EventKind::kReleased || kind == EventKind::kLost ||
@@ -169,7 +174,7 @@ class TimelineView {
       if (was_open && !is_open) spans.back().second = cursor.snapshot().time_us;
     }
     if (spans.empty()) return;
-    sheet_.add("band/overlap", lane_rect(0, 0, end_us_), {}, [&](scene::Canvas& canvas) {
+    sheet_.add(region_id(ThingKind::kOverlap), lane_rect(0, 0, end_us_), {}, [&](scene::Canvas& canvas) {
       for (const auto& [from_us, to_us] : spans) {
         Rect area = lane_rect(0, from_us, to_us);
         area.w = std::max(area.w, kLeastBarEm * u_);
@@ -470,9 +475,12 @@ class TimelineView {
     const float wide = sheet_.width(words, sheet_.small);
     const Rect rect =
         sheet_.row(std::min(x - wide / 2, sheet_.look.size.w - wide - 0.5F * u_), wide, top_em_ - 0.3F, 1.2F);
+    const float bottom = sheet_.shown.has_any("/resources/") || clients_.empty()
+                             ? lane_rect(clients_.size(), 0, 0).y - 0.6F * u_
+                             : lane_rect(clients_.size() - 1, 0, 0).bottom() + 0.3F * u_;
     sheet_.add(region_id(ThingKind::kSession, id), rect, {"/sessions/" + id}, [&](scene::Canvas& canvas) {
       if (session.life != trace::SessionLife::kExpired) return;
-      canvas.line({x, rect.bottom()}, {x, lane_rect(clients_.size(), 0, 0).y - 0.6F * u_},
+      canvas.line({x, rect.bottom()}, {x, bottom},
                   {ink_of(Role::kText), kStrongOutlineEm * u_, scene::LineStyle::kDashed});
       canvas.text(rect, words, centered(sheet_.small));
     });

@@ -100,9 +100,7 @@ Picture compose(const Moment& moment, const VisibleItems& shown, const Look& loo
   add_notes(sheet);
   add_controls(sheet);
   route_connectors(sheet);
-  // In a lesson, the result says what matters. The last event would repeat it, or distract from it.
-  const bool has_result = !shown.damage.empty() || !shown.benefit.empty();
-  if (!has_result || shown.is_steady) sheet.caption(caption);
+  sheet.caption(caption);
   return std::move(sheet.picture);
 }
 

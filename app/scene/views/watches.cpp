@@ -2,9 +2,11 @@
 #include <algorithm>
 #include <cmath>
 #include <utility>
+#include <variant>
 
 #include "scene/views/connections.h"
 #include "scene/views/folds.h"
+#include "scene/views/routing.h"
 #include "scene/views/znodes.h"
 #include "trace/quorum.h"
 
@@ -147,6 +149,9 @@ class WatchArrows {
         add_pending_arrow(node.client);
       }
     }
+    for (const QueueNode& node : queue_) {
+      if (node.is_missed) add_spent_arrow(node);
+    }
     if (has_all) sheet_.add("band/watches", {}, {"/watches"}, [](scene::Canvas&) {});
     return has_any;
   }
@@ -277,8 +282,51 @@ class WatchArrows {
     const scene::Rect start = {way.front().x - u_ / 2, way.front().y - u_ / 2, u_, u_};
     sheet_.add(id, start, std::move(pointers), [&](scene::Canvas& canvas) {
       canvas.path(way, {hue, (is_named ? 0.11F : kOutlineEm) * u_}, corner_of(way), 0.55F * u_);
+      if (!is_named || queue_.empty() || queue_.front().path != path) return;
+      // Without a lesson to introduce them, the first arc says what the arcs are.
+      if (queue_.front().deleted || sheet_.shown.is_steady)
+        label_arc(canvas, way, queue_.front().deleted ? "picture.watch.fires" : "picture.watch", hue);
     });
     return true;
+  }
+
+  /// While a deleted node stays in the picture, so does the watch that has woken its successor.
+  void add_spent_arrow(const QueueNode& node) {
+    const trace::Event fired = sheet_.last_event(trace::EventKind::kWatchFired,
+                                                 [&](const trace::Event& event) { return event.data.path == node.path; });
+    const std::string& client = fired.data.peer;
+    if (fired.index == trace::kNoEvent || !has_arcs_ || is_watch_withheld(sheet_.shown, client)) return;
+    if (!sheet_.shown.has_watch(client) && !sheet_.shown.has_any("/sessions/" + node.client + "#")) return;
+    const QueueNode* own = own_node(client, node.path);
+    if (own != &node + 1 || sheet_.picture.find(region_id(ThingKind::kWatch, client)) != nullptr) return;
+    if (!sheet_.moment.run.snapshot(fired.index).znodes.contains(own->path)) return;  // It has queued again since.
+    const Way way = arc_over_queue(rect_of(*own), rect_of(node), 0, u_);
+    const scene::Ink hue = {scene::Role::kIdentity, sheet_.identity(client)};
+    sheet_.add(region_id(ThingKind::kSpentWatch, client), rect_of(node), {}, [&](scene::Canvas& canvas) {
+      canvas.path(way, {hue, kOutlineEm * u_, scene::LineStyle::kDashed}, corner_of(way), 0.55F * u_);
+      label_arc(canvas, way, "picture.watch.fired", hue);
+    });
+  }
+
+  /// Above an arc between neighbors, if no other text or line is there.
+  void label_arc(scene::Canvas& canvas, const Way& way, i18n::Key key, scene::Ink ink) const {
+    if (!has_arcs_ || way.size() != 4 || way[0].x == way[1].x) return;
+    const std::string words = sheet_.say(key);
+    const float wide = sheet_.width(words, sheet_.small);
+    const scene::Rect rect = {(way[1].x + way[2].x - wide) / 2, way[1].y - 1.25F * u_, wide, 1.15F * u_};
+    const auto is_in_way = [&](const scene::Shape& shape) {
+      if (const auto* line = std::get_if<scene::Line>(&shape)) return passes_through(line->from, line->to, rect);
+      const auto* text = std::get_if<scene::Text>(&shape);
+      return text != nullptr && intersects(rect, ink_rect(*text, *sheet_.look.measure));
+    };
+    for (const Sprite& sprite : sheet_.picture.sprites) {
+      if (std::any_of(sprite.shapes.begin(), sprite.shapes.end(), is_in_way)) return;
+    }
+    // The other watches of a herd run above this one.
+    const auto& watches = sheet_.moment.snapshot.watches;
+    const auto ends_here = [&](const auto& entry) { return entry.second.path == queue_.front().path; };
+    if (std::count_if(watches.begin(), watches.end(), ends_here) > 1) return;
+    canvas.text(rect, words, centered(sheet_.small, ink));
   }
 
   /// The dotted beginning of an arc whose end is not shown, so that a missing arc always means a missing watch.

@@ -201,6 +201,12 @@ class TurnController final : public Controller {
                          }});
   }
 
+  /// The tape has simulated only up to the step, and a step about heartbeats may play later ones.
+  motion::Motion motion_between(int64_t from, int64_t to, const views::VisibleItems& shown) {
+    if (!motion::is_about_heartbeats(shown)) return motion::direct(tape().trace(), from, to, shown, view_.language);
+    return motion::direct(tape().whole(tape().branch()), from, to, shown, view_.language);
+  }
+
   /// What an outcome has already shown of the lesson's own line is not played again.
   void begin_motion(int64_t goal) {
     const bool names_option = state_.turn != nullptr && (turn_.kind == script::TurnKind::kAct || tried_);
@@ -214,7 +220,7 @@ class TurnController final : public Controller {
     view_.tried.reset();
     views::VisibleItems shown = shown_of(view_.playback.until_step);
     storyboard::reserve_width(shown, tape().trace(), goal, view_.language);
-    motion::Motion motion = motion::direct(tape().trace(), from, goal, shown, view_.language);
+    motion::Motion motion = motion_between(from, goal, shown);
     state_.display.play(tape().trace(), std::move(motion), std::move(shown));
     state_.turn = nullptr;
     state_.is_trying = false;
@@ -230,7 +236,7 @@ class TurnController final : public Controller {
     views::VisibleItems shown = shown_of(session().beat());
     shown.least_em = state_.display.shown().least_em;
     const storyboard::AtStep place = screen::step_place(document(), view_);
-    motion::Motion motion = motion::direct(tape().trace(), place.from, place.at, shown, view_.language);
+    motion::Motion motion = motion_between(place.from, place.at, shown);
     state_.display.play(tape().trace(), std::move(motion), std::move(shown));
   }
 
