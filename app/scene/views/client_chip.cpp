@@ -10,6 +10,7 @@
 #include "scene/views/connections.h"
 #include "scene/views/database.h"
 #include "scene/views/parts.h"
+#include "trace/quorum.h"
 
 namespace lockstep::views {
 namespace {
@@ -189,6 +190,12 @@ class ClientDetails {
     add(own_ + "/list", sheet_.say("picture.listed", owners));
   }
 
+  bool reaches_server() const {
+    const trace::Snapshot& now = sheet_.moment.snapshot;
+    return std::any_of(now.servers.begin(), now.servers.end(),
+                       [&](const auto& server) { return !trace::is_blocked(now, client_, server.first); });
+  }
+
   /// What the stage view draws elsewhere, and the other views have no place for.
   void add_server_state() {
     const trace::Snapshot& snapshot = sheet_.moment.snapshot;
@@ -199,7 +206,7 @@ class ClientDetails {
         continue;
       const bool has_wire = (view == Kind::kStage || (view == Kind::kServers && !sheet_.shown.is_steady)) &&
                             !snapshot.resources.count(link.from);
-      const bool names_peer = sheet_.shown.is_steady && link.cut && snapshot.servers.size() > 1;
+      const bool names_peer = sheet_.shown.is_steady && link.cut && snapshot.servers.size() > 1 && reaches_server();
       const auto is_held_write = [&, &id = id](const auto& entry) {
         return entry.second.link == id && is_write(entry.second.what);
       };

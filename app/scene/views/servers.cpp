@@ -260,11 +260,14 @@ void add_partition_side(Sheet& sheet, const scene::SideView& side, scene::Rect r
   }
   if (!sheet.shown.has("/quorum") || side.label.empty()) return;
   const scene::Rect line = {rect.x, rect.bottom() - 1.2F * u, rect.w, 1.4F * u};
+  // The label of the queue's first watch is at the left of the same row.
+  const bool is_at_right = has_ensemble_queue(sheet) && sheet.whole().model.sides.size() == 1;
   sheet.add("band/quorum/" + std::to_string(side.first), line, {"/quorum"}, [&](scene::Canvas& canvas) {
     canvas.text(line,
                 canvas.first_fitting({side.label, side.brief_label, side.has_quorum ? "✓" : "✗"}, sheet.small,
                                      line.w - 0.4F * u),
-                centered(sheet.small, ink_of(side.has_quorum ? Role::kOk : Role::kDanger)));
+                {sheet.small, ink_of(side.has_quorum ? Role::kOk : Role::kDanger),
+                 is_at_right ? scene::Align::kRight : scene::Align::kCenter});
   });
 }
 
