@@ -239,8 +239,8 @@ void add_server_links(Sheet& sheet) {
     const scene::Point to = {leader_card->rect.center().x, from.y};
     const float depth = from.y + kLinkDepthEm * sheet.u;
     sheet.add(region_id(ThingKind::kLeaderLink, id), {from.x, from.y, 0, 0}, {}, [&](scene::Canvas& canvas) {
-      canvas.path({from, {from.x, depth}, {to.x, depth}, to}, {ink_of(scene::Role::kAccent), kStrongOutlineEm * sheet.u},
-                  0.3F * sheet.u);
+      canvas.path({from, {from.x, depth}, {to.x, depth}, to},
+                  {ink_of(scene::Role::kAccent), kStrongOutlineEm * sheet.u}, 0.3F * sheet.u);
     });
   }
 }

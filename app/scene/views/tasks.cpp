@@ -4,7 +4,6 @@
 #include <utility>
 #include <variant>
 
-#include "recipes/task_worker.h"
 #include "recipes/behavior.h"
 #include "scenario/client_spec.h"
 #include "scene/views/parts.h"

@@ -135,7 +135,8 @@ class WatchArrows {
         add_arrow_from_fold(client, watch.path);
         continue;
       }
-      if (is_watch_withheld(sheet_.shown, client) || (!sheet_.shown.has_watch(client) && !relies_on_watch(client))) continue;
+      if (is_watch_withheld(sheet_.shown, client) || (!sheet_.shown.has_watch(client) && !relies_on_watch(client)))
+        continue;
       const bool is_drawn = add_arrow(client, watch.path);
       if (!is_drawn) add_stub(client, "…");
       has_any = has_any || is_drawn;
@@ -292,8 +293,8 @@ class WatchArrows {
 
   /// While a deleted node stays in the picture, so does the watch that has woken its successor.
   void add_spent_arrow(const QueueNode& node) {
-    const trace::Event fired = sheet_.last_event(trace::EventKind::kWatchFired,
-                                                 [&](const trace::Event& event) { return event.data.path == node.path; });
+    const trace::Event fired = sheet_.last_event(
+        trace::EventKind::kWatchFired, [&](const trace::Event& event) { return event.data.path == node.path; });
     const std::string& client = fired.data.peer;
     if (fired.index == trace::kNoEvent || !has_arcs_ || is_watch_withheld(sheet_.shown, client)) return;
     if (!sheet_.shown.has_watch(client) && !sheet_.shown.has_any("/sessions/" + node.client + "#")) return;
