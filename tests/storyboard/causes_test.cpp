@@ -316,6 +316,18 @@ TEST_CASE("causes: a node whose owner has queued again is marked, and so is an o
   CHECK(stop_picture(Staged(lesson_json("L12-fix-zklock")), "no-error").find("band/overlap") != nullptr);
 }
 
+TEST_CASE("causes: a predecessor that has vanished stays while its successor waits for it") {
+  const Staged staged(lesson_json("L09-vanished-predecessor"));
+  const views::Picture picture = staged.board.picture(3, staged.look, false);
+  CHECK_THAT(storyboard::alternative_text(picture, kEnglish), Contains("lock-0000000001") && Contains("deleted"));
+}
+
+TEST_CASE("causes: the strip shows a value that is overwritten at once, and the start of a short replay") {
+  const views::Picture picture = stop_picture(Staged(lesson_json("L18-gc-pause")), "stock-wrong-again");
+  CHECK_THAT(text_of(picture, "band/history"), Contains("40"));
+  CHECK(views::scrub_range_at(13 * kSecond, 29 * kSecond).from_us == 0);
+}
+
 TEST_CASE("causes: two abridged tokens still show their order") {
   CHECK(views::abridged_token(4'294'967'302, 4'294'967'304) == "…302");
   CHECK(views::abridged_token(1'300'000'000'000'000'920, 8'000'000'000'000'000'112) == "1.3e18");

@@ -48,6 +48,21 @@ void replace_caption(views::Sheet& sheet, const views::Picture& after, const std
   sheet.caption(text);
 }
 
+/// In a run that plays on, the card of the write before goes when a new write leaves its client.
+void clear_way_for_write(views::Sheet& sheet, const Flight& flight) {
+  const bool is_write = scene::stands_for(flight.from, scene::ThingKind::kClient) &&
+                        scene::stands_for(flight.to, scene::ThingKind::kResource) && flight.reply.empty();
+  const auto is_waiting = [](const views::Sprite& one) {
+    return scene::stands_for(one.id, scene::ThingKind::kWrite) && one.pointers.front().starts_with("/links/");
+  };
+  std::vector<views::Sprite>& sprites = sheet.picture.sprites;
+  if (!is_write || !sheet.shown.is_steady || std::any_of(sprites.begin(), sprites.end(), is_waiting)) return;
+  std::erase_if(sprites, [](const views::Sprite& one) {
+    return scene::stands_for(one.id, scene::ThingKind::kWrite) ||
+           scene::stands_for(one.id, scene::ThingKind::kWriteWay);
+  });
+}
+
 /// At `share` of its time. `count` messages fly together.
 void add_message(views::Sheet& sheet, const Flight& flight, const std::vector<scene::Point>& way, float share,
                  std::ptrdiff_t count) {
@@ -130,6 +145,7 @@ views::Picture Player::with_flights(size_t shot, float share) const {
   const bool is_second_half = followers > 0 && share > 0.5F;
   const auto flying = is_second_half ? followers : std::ssize(now.flights) - followers;
   if (followers > 0) share = is_second_half ? 2 * share - 1 : 2 * share;
+  for (const Flight& flight : now.flights) clear_way_for_write(sheet, flight);
   for (const Flight& flight : now.flights) {
     if (flight.follows == is_second_half) add_message(sheet, flight, way_of(flight, sheet, after), share, flying);
   }

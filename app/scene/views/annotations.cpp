@@ -133,6 +133,8 @@ scene::Rect place_beside(const Sheet& sheet, const Sprite& owner, scene::Size si
   std::vector<scene::Point> directions = {below, above, right, {-1, 0}};
   if (stands_for(owner.id, ThingKind::kResource) && sheet.shown.view != Kind::kTimeline)
     directions.insert(directions.begin(), above);
+  if (stands_for(owner.id, ThingKind::kServer) && has_ensemble_queue(sheet))
+    directions.insert(directions.begin(), above);
   if (stands_for(owner.id, ThingKind::kZnode) && sheet.shown.view == Kind::kTree)
     directions.insert(directions.begin(), right);
   // A plate that is far from its thing would seem to belong to another.
@@ -275,10 +277,12 @@ void add_controls(Sheet& sheet) {
   const float u = sheet.u;
   std::string last_on;
   const std::vector<Control>& controls = sheet.shown.controls;
-  // Buttons pile up above the database, so the first must be placed last.
-  const bool piles_up = sheet.shown.view != Kind::kTimeline && !sheet.shown.database_is_alone &&
-                        std::all_of(controls.begin(), controls.end(),
-                                    [](const Control& one) { return one.on.starts_with("/resources/"); });
+  // Buttons pile up above the database and above an ensemble with a queue, so the first must be placed last.
+  const bool piles_up =
+      sheet.shown.view != Kind::kTimeline && !sheet.shown.database_is_alone &&
+      std::all_of(controls.begin(), controls.end(), [&](const Control& one) {
+        return one.on.starts_with("/resources/") || (one.on.starts_with("/servers/") && has_ensemble_queue(sheet));
+      });
   for (size_t placed = 0; placed < controls.size(); ++placed) {
     const size_t place = piles_up ? controls.size() - 1 - placed : placed;
     const size_t index = sheet.shown.control_order.empty() ? place : sheet.shown.control_order[place];

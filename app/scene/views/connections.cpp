@@ -85,7 +85,9 @@ class ConnectionView {
     const trace::ClientRow* row = trace::find(now_.clients, client_);
     if (row == nullptr || row->process == trace::Process::kCrashed) return false;
     const trace::SessionRow* current = trace::find(now_.sessions, row->session);
-    const bool has_ended = current != nullptr && current->life != trace::SessionLife::kLive &&
+    // A running client notices at once if its server closes the connection. One without a leader may keep it open.
+    const bool has_ended = row->process == trace::Process::kPaused && current != nullptr &&
+                           current->life != trace::SessionLife::kLive &&
                            !sheet_.shown.withholds("/sessions/" + row->session);
     const trace::ServerRow* server = trace::find(now_.servers, server_);
     if (has_ended || (server != nullptr && server->process == trace::Process::kCrashed)) return false;

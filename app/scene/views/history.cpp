@@ -29,8 +29,10 @@ i18n::Key fault_label(const trace::Snapshot& now, const std::string& client, con
   const auto is_blocked_from = [&](const std::string& other) {
     return trace::is_blocked(now, client, other) || trace::is_blocked(now, other, client);
   };
-  const bool lacks_servers = std::all_of(now.servers.begin(), now.servers.end(),
-                                         [&](const auto& server) { return is_blocked_from(server.first); });
+  // A live run has no servers until they have started.
+  const bool lacks_servers =
+      !now.servers.empty() && std::all_of(now.servers.begin(), now.servers.end(),
+                                          [&](const auto& server) { return is_blocked_from(server.first); });
   const bool lacks_own_server = row.connection == trace::Connection::kConnected && is_blocked_from(row.server);
   const bool is_cut = std::any_of(now.links.begin(), now.links.end(), [&](const auto& entry) {
     return entry.second.cut && (entry.second.from == client || entry.second.to == client);

@@ -73,10 +73,7 @@ class HistoryStrip {
 
   static TimeUs first_time(const Sheet& sheet) {
     if (!sheet.shown.is_steady) return 0;
-    const TimeUs now_us = sheet.moment.snapshot.time_us;
-    const TimeUs recent_us = std::max<TimeUs>(0, now_us - kSteadySpanUs);
-    const std::optional<ScrubRange>& scrub = sheet.shown.scrub;
-    return scrub && scrub->from_us <= now_us ? std::max(recent_us, scrub->from_us) : recent_us;
+    return std::max<TimeUs>(0, sheet.moment.snapshot.time_us - kSteadySpanUs);
   }
 
   float bar_height() const { return std::min(pitch_ - 0.08F * u_, 1.15F * u_); }
@@ -94,7 +91,10 @@ class HistoryStrip {
     for (const auto& [client, own] : history_.clients) {
       for (const auto& stretch : own.faults) times.push_back(stretch.from_us);
     }
-    return TimeScale::condensed(std::move(times), left_, width);
+    std::vector<TimeUs> overwritten;  // A value that lasts only a moment must still be seen.
+    for (size_t index = 1; index + 1 < history_.values.size(); ++index)
+      overwritten.push_back(history_.values[index].from_us);
+    return TimeScale::condensed(std::move(times), left_, width, overwritten);
   }
 
   bool has_fault(const std::string& client) const {
@@ -106,6 +106,9 @@ class HistoryStrip {
   void choose_lanes() {
     const size_t room = kRowsMax - (has_values_ ? 2 : 1);
     lanes_ = shown_clients(sheet_);
+    // The cards of a folded queue change places, and the lanes must not.
+    std::stable_sort(lanes_.begin(), lanes_.end(),
+                     [&](const auto& one, const auto& other) { return sheet_.identity(one) < sheet_.identity(other); });
     const auto interest = [&](const std::string& client) {
       const ClientHistory& own = history_.clients.at(client);
       TimeUs held_us = -1;
@@ -183,10 +186,16 @@ class HistoryStrip {
       for (size_t row = 0; row < lanes_.size(); ++row) {
         if (holds_at(lanes_[row], stretch.from_us)) rows.push_back(row);
       }
-      if (rows.empty()) continue;
-      Rect area = row_rect(rows.front(), stretch.from_us, stretch.to_us);
-      area.h = row_rect(rows.back(), 0, 0).bottom() - area.y;
-      canvas_.box(area.inset(-0.2F * u_), 0.25F * u_, ink_of(Role::kDangerFill), {ink_of(Role::kDanger), kWireEm * u_});
+      // Neighboring lanes share a box, and a lane between two of them stays outside.
+      for (size_t first = 0; first < rows.size();) {
+        size_t end = first + 1;
+        while (end < rows.size() && rows[end] == rows[end - 1] + 1) ++end;
+        Rect area = row_rect(rows[first], stretch.from_us, stretch.to_us);
+        area.h = row_rect(rows[end - 1], 0, 0).bottom() - area.y;
+        canvas_.box(area.inset(-0.2F * u_), 0.25F * u_, ink_of(Role::kDangerFill),
+                    {ink_of(Role::kDanger), kWireEm * u_});
+        first = end;
+      }
     }
   }
 

@@ -79,6 +79,24 @@ std::vector<QueueNode> missed_nodes(const Sheet& sheet) {
   return nodes;
 }
 
+/// The deleted nodes that shown clients still wait for, although no watch has told them or will.
+std::vector<std::string> vanished_predecessors(const Sheet& sheet) {
+  const trace::Snapshot& snapshot = sheet.moment.snapshot;
+  std::vector<std::string> paths;
+  if (sheet.shown.view != Kind::kStage || sheet.shown.has_lock_grid) return paths;
+  for (const std::string& client : shown_clients(sheet)) {
+    const trace::ClientRow* row = trace::find(snapshot.clients, client);
+    if (row == nullptr || row->belief != trace::Belief::kWaiting || row->process == trace::Process::kCrashed) continue;
+    const std::string path = sheet.moment.run.lock_path() + "/" + row->waits_for;
+    if (node_number(path).empty() || snapshot.znodes.contains(path) || !snapshot.znodes.contains(row->node)) continue;
+    const auto is_fired = [&](const trace::Event& event) {
+      return event.data.path == path && event.data.peer == client;
+    };
+    if (sheet.last_event(trace::EventKind::kWatchFired, is_fired).index == trace::kNoEvent) paths.push_back(path);
+  }
+  return paths;
+}
+
 /// The owner's badge, and then `words` or a lock.
 void draw_owner(const Sheet& sheet, scene::Canvas& canvas, const QueueNode& node, scene::Rect line, std::string words) {
   const float u = sheet.u;
@@ -167,6 +185,11 @@ ShownQueue folded_queue(const Sheet& sheet) {
     const auto listed =
         std::find_if(nodes.begin(), nodes.end(), [&](const auto& one) { return one.path == node.path; });
     if (listed == nodes.end()) nodes.push_back(std::move(node));
+  }
+  for (const std::string& path : vanished_predecessors(sheet)) {
+    const bool is_listed = std::any_of(nodes.begin(), nodes.end(), [&](const auto& one) { return one.path == path; });
+    if (const std::string owner = creator(path); !is_listed && sheet.shown.has_node(owner))
+      nodes.push_back({.path = path, .client = owner, .deleted = true});
   }
   const bool is_handing_over = !nodes.empty();
   for (const std::string& name : truth.queue) {

@@ -100,7 +100,7 @@ class StageView {
     constexpr size_t kManyServers = 4;
     if (column_count(shown_) == 2 && shown_.servers >= kManyServers && !sheet_.look.on_phone()) {
       const float server = box_.w / static_cast<float>(shown_.servers);
-      const float wide = std::min(0.92F * pitch_, std::max(0.94F * server, 8.4F * u_));
+      const float wide = std::min(0.92F * pitch_, std::max(0.94F * server, 9.6F * u_));
       return sheet_.row(column == 0 ? box_.x + 0.03F * server : box_.right() - 0.03F * server - wide, wide, top_em_,
                         kCardEm);
     }

@@ -6,6 +6,7 @@ namespace lockstep::views {
 namespace {
 
 constexpr TimeUs kLongestGapUs = 1500 * kMillisecond;
+constexpr TimeUs kWidenedGapUs = 300 * kMillisecond;
 
 }  // namespace
 
@@ -33,12 +34,13 @@ ScrubRange scrub_range_at(TimeUs now_us, TimeUs end_us) {
   constexpr TimeUs kLeastPastUs = 5 * kSecond;
   constexpr TimeUs kPageUs = kSteadySpanUs - kLeastPastUs;
   if (end_us <= kSteadySpanUs) return {0, end_us, end_us};
+  if (now_us <= kPageUs) return {0, kSteadySpanUs, end_us};
   if (end_us - now_us <= kPageUs) return {end_us - kSteadySpanUs, end_us, end_us};
   const TimeUs from_us = std::max<TimeUs>(0, now_us / kPageUs * kPageUs - kLeastPastUs);
   return {from_us, from_us + kSteadySpanUs, end_us};
 }
 
-TimeScale TimeScale::condensed(std::vector<TimeUs> times, float left, float width) {
+TimeScale TimeScale::condensed(std::vector<TimeUs> times, float left, float width, const std::vector<TimeUs>& widened) {
   constexpr TimeUs kLeastTotalUs = 2 * kSecond;  // A run that has only just begun does not fill the width.
   std::sort(times.begin(), times.end());
   times.erase(std::unique(times.begin(), times.end()), times.end());
@@ -47,7 +49,9 @@ TimeScale TimeScale::condensed(std::vector<TimeUs> times, float left, float widt
   float total = 0;
   for (const TimeUs time_us : times) {
     const TimeUs gap_us = scale.marks_.empty() ? 0 : time_us - scale.marks_.back().time_us;
-    total += static_cast<float>(std::min(gap_us, kLongestGapUs));
+    const bool is_widened =
+        !scale.marks_.empty() && std::count(widened.begin(), widened.end(), scale.marks_.back().time_us) > 0;
+    total += static_cast<float>(std::clamp(gap_us, is_widened ? kWidenedGapUs : 0, kLongestGapUs));
     scale.marks_.push_back({time_us, total});
   }
   for (Mark& mark : scale.marks_) mark.x = left + width * mark.x / std::max(total, static_cast<float>(kLeastTotalUs));

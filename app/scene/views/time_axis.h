@@ -13,7 +13,9 @@ class TimeScale {
   /// All of the time passes evenly.
   static TimeScale even(TimeUs from_us, TimeUs to_us, float left, float width);
   /// A long gap between two of `times` is shortened and marked on the axis, so that short ones stay visible.
-  static TimeScale condensed(std::vector<TimeUs> times, float left, float width);
+  /// The gap after each of `widened` has room for a short label.
+  static TimeScale condensed(std::vector<TimeUs> times, float left, float width,
+                             const std::vector<TimeUs>& widened = {});
 
   /// The whole run. The stretch in the middle passes evenly, and has most of the width.
   static TimeScale scrubbed(const ScrubRange& range, float left, float width);

@@ -45,7 +45,9 @@ void roam(uint64_t seed, int steps, int seconds) {
 
 }  // namespace
 
-TEST_CASE("whatever is clicked and typed without any idea, the window goes on") { roam(1, 500, 250); }
+TEST_CASE("whatever is clicked and typed without any idea, the window goes on") {
+  roam(1, 500, 250);
+}
 
 TEST_CASE("the same for a long time", "[slow]") {
   for (const uint64_t seed : lockstep::sampling::sample<uint64_t>({11, 12, 13, 14, 15, 16, 17, 18, 19, 20}, 2))

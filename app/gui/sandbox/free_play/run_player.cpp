@@ -36,7 +36,8 @@ void RunPlayer::forget() {
 }
 
 void RunPlayer::follow(gui::Document& document, TimeUs now_us, i18n::Language language) {
-  constexpr int64_t kNewsMax = 200;  // events; more are a jump
+  constexpr TimeUs kLiveStepUs = 100 * kMillisecond;  // A live run's timers and strip move on between its events.
+  constexpr int64_t kNewsMax = 200;                   // events; more are a jump
   document.refresh();
   const gui::Tape& tape = document.tape();
   const bool is_new =
@@ -54,7 +55,8 @@ void RunPlayer::follow(gui::Document& document, TimeUs now_us, i18n::Language la
   const bool is_shown = log_->harms().size() == harms && (display_.is_playing() || !are_lights_outdated());
   if (is_same && position_ == tape.position() && is_shown) {
     // A seek may stay between the same two events.
-    const bool has_moved = std::exchange(is_axis_outdated_, false) || (is_axis_held_ && now_us != drawn_us_);
+    const bool has_moved = std::exchange(is_axis_outdated_, false) || (is_axis_held_ && now_us != drawn_us_) ||
+                           (is_at_present && now_us - drawn_us_ >= kLiveStepUs);
     if (has_moved && !display_.is_playing()) show_still(tape, now_us);
     return;
   }
