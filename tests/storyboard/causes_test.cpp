@@ -1,5 +1,6 @@
 // Whether a picture shows why something happens. See "Parts that come with their things" in docs/directing-lessons.md.
 #include <algorithm>
+#include <set>
 #include <string>
 #include <variant>
 #include <vector>
@@ -326,6 +327,19 @@ TEST_CASE("causes: the strip shows a value that is overwritten at once, and the 
   const views::Picture picture = stop_picture(Staged(lesson_json("L18-gc-pause")), "stock-wrong-again");
   CHECK_THAT(text_of(picture, "band/history"), Contains("40"));
   CHECK(views::scrub_range_at(13 * kSecond, 29 * kSecond).from_us == 0);
+}
+
+TEST_CASE("causes: the clients of a picture differ in color, also after the colors have run out") {
+  const Staged staged(lesson_json("L37-eight-mistakes"));
+  std::set<int32_t> hues;
+  size_t clients = 0;
+  for (const views::Sprite& sprite : stop_picture(staged, "shared-lock").sprites) {
+    if (!scene::stands_for(sprite.id, scene::ThingKind::kClient)) continue;
+    ++clients;
+    hues.insert(std::get<scene::Box>(sprite.shapes.front()).stroke.ink.identity % scene::kIdentities);
+  }
+  CHECK(clients == 8);
+  CHECK(hues.size() == 8);
 }
 
 TEST_CASE("causes: two abridged tokens still show their order") {

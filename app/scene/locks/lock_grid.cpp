@@ -38,7 +38,8 @@ Grid::Grid(const trace::Snapshot& snapshot, const scenario::Scenario& scenario, 
   const trace::Truth all = trace::truth_of(snapshot, scenario.lock_path);
   const std::vector<trace::CircularWait> cycles = trace::circular_waits(snapshot);
   const float pitch = area.h / static_cast<float>(paths.size());
-  gap_ = 0.36F * pitch;
+  constexpr float kLeastCellEm = 1.35F;  // for a lock or a number
+  gap_ = std::clamp(pitch - kLeastCellEm * u_, 0.2F * pitch, 0.36F * pitch);
   for (const std::string& lock : paths) {
     const Rect row = {area.x, area.y + pitch * static_cast<float>(rows_.size()) + gap_ / 2, area.w, pitch - gap_};
     rows_.push_back({lock, distinct_part(lock, paths), row});

@@ -154,6 +154,19 @@ scene::Rect place_beside(const Sheet& sheet, const Sprite& owner, scene::Size si
   return nearest_vacant(sheet, first_choice);
 }
 
+/// The buttons of a tree stand in a row below it, because they belong to neither ZooKeeper nor one client's card.
+/// Returns the first one's corner; nullopt if the row does not fit.
+std::optional<scene::Point> row_below_tree(const Sheet& sheet, float row_width, float height) {
+  if (sheet.shown.view != Kind::kTree || sheet.look.on_phone()) return std::nullopt;
+  float y = 0;
+  for (const Sprite& sprite : sheet.picture.sprites) {
+    if (sprite.is_solid() || sprite.id == kZooKeeperSprite) y = std::max(y, sprite.rect.bottom() + 0.7F * sheet.u);
+  }
+  const scene::Rect row = {(sheet.look.size.w - row_width) / 2, y, row_width, height};
+  if (row.x < 0.5F * sheet.u || !is_vacant(sheet, row)) return std::nullopt;
+  return scene::Point{row.x, row.y};
+}
+
 void add_note(Sheet& sheet, const Note& note, const std::function<scene::Rect(scene::Size)>& place) {
   std::vector<std::string> pointers;
   const std::string words = note_words(sheet, note, pointers);
@@ -283,6 +296,13 @@ void add_controls(Sheet& sheet) {
       std::all_of(controls.begin(), controls.end(), [&](const Control& one) {
         return one.on.starts_with("/resources/") || (one.on.starts_with("/servers/") && has_ensemble_queue(sheet));
       });
+  constexpr float kButtonEm = 2.1F;
+  constexpr float kBetweenEm = 0.6F;
+  float widest = 0;
+  for (const Control& control : controls) widest = std::max(widest, sheet.width(control.label, sheet.bold) + 1.4F * u);
+  const float pitch = widest + kBetweenEm * u;
+  const std::optional<scene::Point> row =
+      row_below_tree(sheet, pitch * static_cast<float>(controls.size()) - kBetweenEm * u, kButtonEm * u);
   for (size_t placed = 0; placed < controls.size(); ++placed) {
     const size_t place = piles_up ? controls.size() - 1 - placed : placed;
     const size_t index = sheet.shown.control_order.empty() ? place : sheet.shown.control_order[place];
@@ -292,13 +312,14 @@ void add_controls(Sheet& sheet) {
     // The buttons on one thing stay together.
     const bool follows = std::exchange(last_on, control.on) == control.on && sheet.shown.view == Kind::kTree;
     const float high =
-        control.on.starts_with("/code/") ? std::min(owner->rect.h, kCodeLineEm * u) - 0.1F * u : 2.1F * u;
+        control.on.starts_with("/code/") ? std::min(owner->rect.h, kCodeLineEm * u) - 0.1F * u : kButtonEm * u;
     float wide = sheet.width(control.label, sheet.bold);
     for (const Control& other : controls) {
       if (other.on == control.on && !sheet.look.on_phone()) wide = std::max(wide, sheet.width(other.label, sheet.bold));
     }
     const scene::Rect rect =
-        place_beside(sheet, follows ? sheet.picture.sprites.back() : *owner, {wide + 1.4F * u, high});
+        row ? scene::Rect{row->x + pitch * static_cast<float>(placed), row->y, widest, high}
+            : place_beside(sheet, follows ? sheet.picture.sprites.back() : *owner, {wide + 1.4F * u, high});
     start_connections_below(sheet, rect);
     sheet.add(region_id(ThingKind::kTurnControl, std::to_string(index + 1)), rect, {}, [&](scene::Canvas& canvas) {
       canvas.box(rect, kNodeRadiusEm * u, ink_of(control.emphasized ? Role::kWarn : Role::kCard),

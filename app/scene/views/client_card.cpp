@@ -114,7 +114,10 @@ bool is_idle_worker(const Sheet& sheet, const std::string& client) {
   const auto is_own = [&](const auto& task) {
     return task.second.worker == client && task.second.state == trace::TaskState::kRunning;
   };
-  return !snapshot.tasks.empty() && !snapshot.clients.at(client).works &&
+  const bool are_all_done = std::all_of(snapshot.tasks.begin(), snapshot.tasks.end(), [](const auto& task) {
+    return task.second.state == trace::TaskState::kSucceeded;
+  });
+  return !snapshot.tasks.empty() && (are_all_done || !snapshot.clients.at(client).works) &&
          snapshot.clients.at(client).process == trace::Process::kRunning &&
          std::none_of(snapshot.tasks.begin(), snapshot.tasks.end(), is_own);
 }

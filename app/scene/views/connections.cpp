@@ -158,7 +158,8 @@ class ConnectionView {
     }
     const float step = 0.85F * u_ / length;
     const bool has_room = length >= 2.3F * u_;
-    if (has_room && has_waiting_message(outbound())) draw_packet(canvas, point_between(place_.from, end, share - step));
+    if (has_room && (has_waiting_message(outbound()) || has_request_on_way()))
+      draw_packet(canvas, point_between(place_.from, end, share - step));
     if (has_room && has_waiting_message(inbound())) draw_packet(canvas, point_between(place_.from, end, share + step));
     // A fault in one direction has an arrow that runs into it from the sender's side.
     const trace::LinkRow* back = trace::find(now_.links, scenario::one_way_link(link.to, link.from));
@@ -186,6 +187,13 @@ class ConnectionView {
     return link != nullptr && (link->cut || link->held) &&
            std::any_of(now_.messages.begin(), now_.messages.end(),
                        [&](const auto& entry) { return entry.second.link == id; });
+  }
+
+  /// The link fails only in the other direction, so it will arrive.
+  bool has_request_on_way() const {
+    return names_link() && std::any_of(now_.messages.begin(), now_.messages.end(), [&](const auto& entry) {
+             return entry.second.link == outbound() && !entry.second.what.starts_with("ping");
+           });
   }
 
   void draw_packet(scene::Canvas& canvas, scene::Point at) const {

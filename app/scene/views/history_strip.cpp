@@ -107,8 +107,9 @@ class HistoryStrip {
     const size_t room = kRowsMax - (has_values_ ? 2 : 1);
     lanes_ = shown_clients(sheet_);
     // The cards of a folded queue change places, and the lanes must not.
-    std::stable_sort(lanes_.begin(), lanes_.end(),
-                     [&](const auto& one, const auto& other) { return sheet_.identity(one) < sheet_.identity(other); });
+    std::stable_sort(lanes_.begin(), lanes_.end(), [&](const auto& one, const auto& other) {
+      return Sheet::identity_of(sheet_.moment.run, one) < Sheet::identity_of(sheet_.moment.run, other);
+    });
     const auto interest = [&](const std::string& client) {
       const ClientHistory& own = history_.clients.at(client);
       TimeUs held_us = -1;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <numeric>
 #include <utility>
 #include <variant>
 
@@ -142,6 +143,20 @@ void Sheet::caption(const std::string& text) {
       line.y += line.h;
     }
   });
+}
+
+int32_t Sheet::identity(const std::string& client) const {
+  const int32_t number = identity_of(moment.run, client);
+  if (number < scene::kIdentities || !shown.folded.empty() || shown.cast.size() > scene::kIdentities) return number;
+  std::vector<int32_t> free_hues(scene::kIdentities);
+  std::iota(free_hues.begin(), free_hues.end(), 0);
+  size_t earlier = 0;  // of those that need a free one too
+  for (const std::string& other : shown.cast) {
+    const int32_t own = identity_of(moment.run, other);
+    std::erase(free_hues, own);
+    if (own >= scene::kIdentities && own < number) ++earlier;
+  }
+  return earlier < free_hues.size() ? free_hues[earlier] : number;
 }
 
 int32_t Sheet::identity_of(const trace::Trace& run, const std::string& client) {

@@ -66,8 +66,9 @@ class Sheet {
     return i18n::tr(look.language, key, arguments...);
   }
   const scenario::Scenario& scenario() const { return moment.run.header().scenario; }
-  /// The number of a client's colour.
-  int32_t identity(const std::string& client) const { return identity_of(moment.run, client); }
+  /// The number of a client's colour. Once the colours repeat, it gets one that the cast leaves free, if there is one.
+  int32_t identity(const std::string& client) const;
+  /// Its number in the run.
   static int32_t identity_of(const trace::Trace& run, const std::string& client);
   /// The last event up to the moment that is of this kind and matches; its index is kNoEvent if there is none.
   trace::Event last_event(trace::EventKind kind, const std::function<bool(const trace::Event&)>& matches) const;

@@ -4,7 +4,9 @@
 #include <utility>
 
 #include "scene/views/annotations.h"
+#include "scene/views/history.h"
 #include "scene/views/routing.h"
+#include "scene/views/time_axis.h"
 
 namespace lockstep::views {
 namespace {
@@ -138,6 +140,26 @@ void add_count_bar(Sheet& sheet, const SliderView& view, size_t index, float top
       });
 }
 
+/// One lane with a bar for each turn at the lock, so that the count above it can be seen to add up.
+void add_turns(Sheet& sheet, float top_em, TimeUs end_us) {
+  const float u = sheet.u;
+  const float side = side_margin(sheet);
+  const scene::Rect lane = sheet.row(side, sheet.look.size.w - 2 * side, top_em, 1.8F);
+  const TimeScale scale = TimeScale::even(0, end_us, lane.x, lane.w);
+  sheet.add(region_id(ThingKind::kHistory), lane, {}, [&](scene::Canvas& canvas) {
+    for (const auto& turn : history_of(sheet.moment, {}, 0).holders) {
+      if (turn.state.empty()) continue;
+      const std::string& client = turn.state.front();
+      const float x = scale.x_of(turn.from_us);
+      const scene::Rect bar = {x, lane.y, std::max(0.1F * u, scale.x_of(turn.to_us) - x - 0.1F * u), lane.h};
+      canvas.box(bar, 0.2F * u, {Role::kIdentity, sheet.identity(client)});
+      if (sheet.width(client, sheet.small) + 0.3F * u <= bar.w)
+        canvas.text(bar, client, centered(sheet.small, {Role::kOnIdentity, sheet.identity(client)}));
+    }
+    scale.draw_axis(sheet, canvas, lane.bottom() + 0.4F * u);
+  });
+}
+
 void draw_selected_run(Sheet& sheet, float top_em, TimeUs end_us) {
   if (sheet.shown.view == Kind::kTimeline) return draw_timeline_view(sheet, top_em, end_us);
   if (sheet.shown.view == Kind::kTree) return draw_tree_view(sheet, top_em + 0.2F);
@@ -148,15 +170,16 @@ void draw_selected_run(Sheet& sheet, float top_em, TimeUs end_us) {
 
 Picture compose_sliders(const Moment& moment, const VisibleItems& shown, const Look& look, const SliderView& view) {
   Sheet sheet(moment, shown, look);
-  // The sliders use the free height above the picture. A timeline takes what they leave.
+  // The sliders use the free height above the picture. A timeline takes what they leave, and other views half of it.
   constexpr float kRaisedMaxEm = 2.5F;
   const bool has_timeline = shown.view == Kind::kTimeline && view.bars.empty();
   const float free_em = look.on_phone() ? 0 : sheet.y(0) / sheet.u - 1;
-  const float raised_em = std::clamp(free_em, 0.0F, has_timeline ? kRaisedMaxEm : 1);
+  const float raised_em = std::clamp(free_em, 0.0F, has_timeline ? kRaisedMaxEm : 2);
   for (size_t index = 0; index < view.sliders.size(); ++index) add_slider(sheet, view.sliders[index], index, raised_em);
-  const float top_em = 5 * static_cast<float>(view.sliders.size()) + 0.3F - (has_timeline ? raised_em : 0);
+  const float top_em = 5 * static_cast<float>(view.sliders.size()) + 0.3F - (has_timeline ? raised_em : raised_em / 2);
   for (size_t index = 0; index < view.bars.size(); ++index) add_count_bar(sheet, view, index, top_em + 1);
   if (view.bars.empty()) draw_selected_run(sheet, top_em, view.end_us);
+  if (view.bars.size() == 1 && shown.view == Kind::kTimeline) add_turns(sheet, top_em + 6.3F, view.end_us);
   add_notes(sheet);
   route_connectors(sheet);
   sheet.caption(view.caption);

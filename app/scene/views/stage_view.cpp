@@ -242,7 +242,7 @@ class StageView {
       return locks::Column{rect.x, rect.w, sheet_.identity(client)};
     };
     const locks::Grid grid(snapshot_, sheet_.scenario(),
-                           sheet_.row(box_.x + 0.3F * u_, box_.w - 0.6F * u_, 12.9F, 6.2F), u_, column,
+                           sheet_.row(box_.x + 0.3F * u_, box_.w - 0.6F * u_, 12.2F, 6.9F), u_, column,
                            sheet_.look.least_px);
     for (const locks::Row& row : grid.rows())
       sheet_.add(region_id(ThingKind::kLockRow, row.path), row.rect, {},

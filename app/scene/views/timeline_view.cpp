@@ -148,6 +148,7 @@ class TimelineView {
   }
 
  private:
+  static constexpr size_t kIconLanesMax = 4;  // With more, the bars stand too close for an icon beside them.
   static constexpr float kLeastBarEm = 0.8F;  // of a job that has just begun
 
   /// Once the picture is about damage: red behind the time in which several clients use the lock or run its job.
@@ -392,7 +393,7 @@ class TimelineView {
         canvas.box(bar, kPlateRadiusEm * u_, hue);
         if (bar.w > 1.3F * u_ || (first.time_us == now_us_ && is_first)) {
           locks.push_back({bar.x, bar.y, 1.3F * u_, bar.h});
-        } else if (is_first) {  // A plate would make the hold look longer.
+        } else if (is_first && clients_.size() <= kIconLanesMax) {  // A plate would make the hold look longer.
           draw_lock(canvas, {bar.right() + 0.6F * u_, bar.center().y}, 0.9F * u_, hue);
         }
         is_first = false;

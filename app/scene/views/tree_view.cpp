@@ -132,8 +132,8 @@ void draw_tree_view(Sheet& sheet, float top_em) {
     const float y = rect.y + 1.4F * u;
     if (has_connections) add_connection(sheet, client, {.from = {rect.x, y}, .to = {box.right(), y}});
   }
-  // The box ends with its tree, unless buttons need room in it. It is painted first.
-  if (sheet.shown.controls.empty()) box.h = std::min(box.h, bottom + 1.2F * u - box.y);
+  // The box ends with its tree, unless a phone's buttons need room in it. It is painted first.
+  if (sheet.shown.controls.empty() || !sheet.look.on_phone()) box.h = std::min(box.h, bottom + 1.2F * u - box.y);
   add_zookeeper(sheet, box, {"/znodes"});
   std::rotate(sheet.picture.sprites.begin() + first_sprite, sheet.picture.sprites.end() - 1,
               sheet.picture.sprites.end());

@@ -369,14 +369,17 @@ bool add_watches(Sheet& sheet, const std::vector<QueueNode>& queue,
 void add_watch_legend(Sheet& sheet, scene::Rect box, float right) {
   const float u = sheet.u;
   const std::string words = sheet.say(watch_legend_words(sheet));
-  const scene::Rect rect = {box.x + 7.4F * sheet.bold.px, box.y + 0.3F * u, sheet.width(words, sheet.small) + 1.8F * u,
-                            1.6F * u};
-  if (rect.right() > right) return;
-  sheet.add(region_id(ThingKind::kLegend), rect, {}, [&](scene::Canvas& canvas) {
-    const scene::Ink ink = ink_of(scene::Role::kTextDim);
-    canvas.line({rect.x + 1.4F * u, rect.center().y}, {rect.x, rect.center().y}, {ink, 0.11F * u}, 0.55F * u);
-    canvas.text({rect.x + 1.8F * u, rect.y, rect.w - 1.8F * u, rect.h}, words, {sheet.small, ink});
-  });
+  const auto is_watch = [](const Connector& one) {
+    return one.sprite == kFiredWatchSprite || stands_for(one.sprite, ThingKind::kWatch);
+  };
+  const auto watch = std::find_if(sheet.connectors.begin(), sheet.connectors.end(), is_watch);
+  if (watch == sheet.connectors.end()) return;
+  const float wide = sheet.width(words, sheet.small);
+  const float x = std::min(watch->target.right() + 0.7F * u, right - wide - 0.3F * u);
+  const scene::Rect rect = {x, std::min(watch->target.y, watch->target.center().y - 0.2F * u) - 1.25F * u, wide,
+                            1.2F * u};
+  if (rect.x < box.x) return;
+  sheet.label(region_id(ThingKind::kLegend), rect, words, {sheet.small, ink_of(scene::Role::kTextDim)});
 }
 
 }  // namespace lockstep::views

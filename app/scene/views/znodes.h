@@ -30,7 +30,7 @@ bool is_parent_watched(const Sheet& sheet);
 /// from the rectangle that `card_of` gives. It is dim unless the step names it. Returns whether there is any.
 bool add_watches(Sheet& sheet, const std::vector<QueueNode>& queue,
                  const std::function<scene::Rect(const std::string&)>& card_of);
-/// After the title of ZooKeeper's `box`, if it ends before `right`.
+/// Names the kind of the tree's watch above its arrow, between the left of ZooKeeper's `box` and `right`.
 void add_watch_legend(Sheet& sheet, scene::Rect box, float right);
 
 }  // namespace lockstep::views
