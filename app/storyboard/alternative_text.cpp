@@ -318,7 +318,12 @@ class PictureNarrator {
   }
 
   /// Its first shape marks an overlap, if there is one.
+  /// Below a count, it has only the turns at the lock, whose names come first.
   void add_history(const NamedSprite& strip) {
+    if (!strip.thing.id.empty()) {
+      const auto holders = std::span(strip.words).first(count_badges(*strip.sprite));
+      return say(holders.empty() ? tr("alt.history") : tr("alt.timeline.holders", joined(holders, tr("alt.then"))));
+    }
     const bool has_overlap = std::holds_alternative<scene::Box>(strip.sprite->shapes.front());
     say(tr(has_overlap ? i18n::Key("alt.history.overlap") : i18n::Key("alt.history")));
   }

@@ -146,7 +146,7 @@ void add_turns(Sheet& sheet, float top_em, TimeUs end_us) {
   const float side = side_margin(sheet);
   const scene::Rect lane = sheet.row(side, sheet.look.size.w - 2 * side, top_em, 1.8F);
   const TimeScale scale = TimeScale::even(0, end_us, lane.x, lane.w);
-  sheet.add(region_id(ThingKind::kHistory), lane, {}, [&](scene::Canvas& canvas) {
+  sheet.add(region_id(ThingKind::kHistory, "turns"), lane, {}, [&](scene::Canvas& canvas) {
     for (const auto& turn : history_of(sheet.moment, {}, 0).holders) {
       if (turn.state.empty()) continue;
       const std::string& client = turn.state.front();
