@@ -64,16 +64,22 @@ void seek_write(Run& run, const std::string& client) {
 
 FaultScript fault_script_of(const Run& played) {
   const trace::Trace& run = played.trace();
+  const std::vector<scenario::TimedFault>& timed = played.fault_ends().faults();
   FaultScript script;
   TimeUs last_us = 0;
   for (int64_t index = 0; index < run.size(); ++index) {
     if (run.kind_at(index) != trace::EventKind::kIntervened) continue;
     const trace::Event event = run.event(index);
-    const std::optional<scenario::Intervention> fault = trace::fault_of(event);
-    if (!fault) continue;
+    std::optional<scenario::Intervention> fault = trace::fault_of(event);
+    const auto ends_here = [&](const scenario::TimedFault& one) { return one.end_event == index; };
+    if (!fault || std::any_of(timed.begin(), timed.end(), ends_here)) continue;
+    for (const scenario::TimedFault& one : timed) {
+      if (one.event == index) fault->lasts_us = one.lasts_us;
+    }
     if (fault->action == scenario::Action::kAddClient) {
       if (event.data.error.empty()) script.added.emplace_back(fault->target, event.time_us);
-    } else if (!script.steps.empty() && event.time_us <= last_us) {
+    } else if (!script.steps.empty() && event.time_us <= last_us &&
+               script.steps.back().actions.front().lasts_us == fault->lasts_us) {
       script.steps.back().actions.push_back(*fault);
     } else {
       scenario::Step& step = script.steps.emplace_back();
@@ -81,7 +87,7 @@ FaultScript fault_script_of(const Run& played) {
       const TimeUs from_us = ends_fault ? last_us : anchor_to_work(run, event, last_us, step);
       // A step runs before the other events of its microsecond, unless one of them triggers it.
       last_us = event.time_us + (from_us < event.time_us && !run.ends_moment(index - 1) ? 1 : 0);
-      step.after_us = last_us - from_us;
+      step.after_us = std::max<TimeUs>(0, last_us - from_us);
       step.actions = {*fault};
     }
   }

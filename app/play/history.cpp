@@ -35,6 +35,15 @@ bool is_finished(const sim::World& world, const sim::Process& process) {
          process.library.outstanding.empty();
 }
 
+/// Makes the choice in the moment's world, and keeps its timed faults up to date.
+void apply_choice(Moment& moment, const sim::Choice& choice, sim::Observer* recorder, sim::Moved* moved) {
+  if (!choice.intervention) return sim::apply(moment.world, choice, recorder, moved);
+  const bool is_possible = sim::is_possible(moment.world, *choice.intervention);
+  const int64_t event = moment.world.events;
+  sim::apply(moment.world, choice, recorder, moved);
+  moment.ends.note(*choice.intervention, is_possible, moment.world.now_us, event, *moment.world.scenario);
+}
+
 }  // namespace
 
 History::History(const scenario::Scenario& scenario, trace::Source source)
@@ -72,7 +81,7 @@ Moment History::restore(int64_t after) const {
     const size_t number = moment.choices++;
     const size_t steps = choices_.script_step_at(number);
     while (moment.script.next_step() < steps) (void)moment.script.take(*moment.world.scenario);
-    sim::apply(moment.world, choices_.at(number));
+    apply_choice(moment, choices_.at(number), nullptr, nullptr);
     cursor.seek(moment.world.events - 1);
     moment.script.observe(*moment.world.scenario, cursor.snapshot());
   }
@@ -81,7 +90,7 @@ Moment History::restore(int64_t after) const {
 
 bool History::step() {
   if (ended()) return false;
-  if (act_by_script()) return true;
+  if (end_due_fault() || act_by_script()) return true;
   const std::optional<sim::Enabled> next = scheduler_.next(now_.world);
   if (everybody_is_done()) {
     ending_ = {trace::EndKind::kDone};
@@ -96,6 +105,14 @@ bool History::step() {
     return true;
   }
   return false;
+}
+
+/// Ends a timed fault if that comes before everything else.
+bool History::end_due_fault() {
+  const std::optional<TimeUs> due = now_.ends.due();
+  if (!due || *due > horizon_us_ || *due > next_due()) return false;
+  make({.intervention = now_.ends.next(), .at_us = *due});
+  return true;
 }
 
 /// Does the script's step if it comes before everything else. A step's actions are made one choice at a
@@ -121,7 +138,7 @@ void History::choose(const sim::Choice& choice) {
 void History::make(const sim::Choice& choice) {
   choices_.add(choice, now_.script.next_step());
   moved_.clear();
-  sim::apply(now_.world, choice, &recording_.recorder(), &moved_);
+  apply_choice(now_, choice, &recording_.recorder(), &moved_);
   ++now_.choices;
   scheduler_.renew(now_.world, moved_);
   for (const uint32_t client : moved_.clients) note_finished(client);
@@ -150,7 +167,7 @@ void History::note_finished(uint32_t client) {
 
 bool History::everybody_is_done() const {
   if (finished_count_ < now_.world.processes.size()) return false;
-  if (!now_.script.done(*now_.world.scenario)) return false;
+  if (!now_.script.done(*now_.world.scenario) || now_.ends.due()) return false;
   return std::all_of(now_.world.links.begin(), now_.world.links.end(), [](const sim::Link& link) {
     return std::all_of(link.queue.begin(), link.queue.end(),
                        [](const sim::InFlight& message) { return is_heartbeat(*message.packet); });
@@ -166,7 +183,7 @@ trace::Ending History::out_of_time() const {
 TimeUs History::next_due() {
   const std::optional<sim::Enabled> next = scheduler_.next(now_.world);
   const TimeUs by_scheduler = next ? next->due_us : sim::kNever;
-  return std::min(by_scheduler, now_.script.due().value_or(sim::kNever));
+  return std::min({by_scheduler, now_.script.due().value_or(sim::kNever), now_.ends.due().value_or(sim::kNever)});
 }
 
 }  // namespace lockstep::play

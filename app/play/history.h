@@ -10,6 +10,7 @@
 #include "play/recording.h"
 #include "play/scheduler.h"
 #include "play/script.h"
+#include "scenario/fault_ends.h"
 #include "sim/world.h"
 #include "trace/formats/ending.h"
 #include "trace/trace.h"
@@ -21,6 +22,7 @@ struct Moment {
   sim::World world;
   Script script;
   size_t choices = 0;  // made before it
+  scenario::FaultEnds ends = {};
 };
 
 class History {
@@ -40,6 +42,7 @@ class History {
   bool ended() const { return ending_.kind != trace::EndKind::kNotYet; }
   const trace::Ending& ending() const { return ending_; }
   const ChoiceLog& choices() const { return choices_; }
+  const scenario::FaultEnds& fault_ends() const { return now_.ends; }
   std::optional<TimeUs> step_due() const { return now_.script.due(); }
   size_t steps_left() const { return now_.world.scenario->steps.size() - now_.script.next_step(); }
 
@@ -56,6 +59,7 @@ class History {
  private:
   History(const History&) = default;
 
+  bool end_due_fault();
   bool act_by_script();
   void make(const sim::Choice& choice);
   void keep_if_due();

@@ -170,15 +170,22 @@ std::vector<std::string> Run::possible() const {
 }
 
 std::optional<scenario::Problem> Run::intervene(const std::string& name, TimeUs at_us) {
+  if (const std::optional<scenario::Intervention> fault = scenario::intervention_named(name)) return inject(*fault, at_us);
+  const i18n::Key error = state_->is_recording() ? "error.play.read_only" : "error.play.invalid_action";
+  return scenario::Problem{.file = name, .message = i18n::diagnostic(error)};
+}
+
+const scenario::FaultEnds& Run::fault_ends() const {
+  static const scenario::FaultEnds kNone;
+  return state_->is_recording() ? kNone : state_->history().fault_ends();
+}
+
+std::optional<scenario::Problem> Run::inject(const scenario::Intervention& fault, TimeUs at_us) {
+  const std::string name = scenario::name_of(fault);
   scenario::Problem problem;
   problem.file = name;
   if (state_->is_recording()) {
     problem.message = i18n::diagnostic("error.play.read_only");
-    return problem;
-  }
-  const std::optional<scenario::Intervention> intervention = scenario::intervention_named(name);
-  if (!intervention) {
-    problem.message = i18n::diagnostic("error.play.invalid_action");
     return problem;
   }
   const int64_t from = position();
@@ -187,12 +194,12 @@ std::optional<scenario::Problem> Run::intervene(const std::string& name, TimeUs 
   // The rest of the choice that we stand in happens in any case; if nothing else follows, this is the frontier.
   if (fork && fork->trace().size() == trace().size()) fork.reset();
   History& history = fork ? *fork : state_->history();
-  if (!sim::is_possible(history.world(), *intervention)) {
+  if (!sim::is_possible(history.world(), fault)) {
     problem.message = i18n::diagnostic("error.play.impossible_action");
     return problem;
   }
   if (history.next_due() < at_us) at_us = 0;
-  history.choose({.intervention = intervention, .at_us = at_us});
+  history.choose({.intervention = fault, .at_us = at_us});
   const int64_t last = history.trace().size() - 1;
   state_->undo.push_back({state_->branch, from, !fork});
   if (fork) {

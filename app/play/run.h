@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "base/problem.h"
+#include "scenario/fault_ends.h"
 #include "scenario/scenario.h"
 #include "sim/world.h"
 #include "trace/formats/ending.h"
@@ -88,6 +89,10 @@ class Run {
   /// position is the intervention's last event. `name` is an intervention's name, as in scenario.h.
   /// It happens at `at_us` if nothing else happens between the position and then, else at the position.
   [[nodiscard]] std::optional<scenario::Problem> intervene(const std::string& name, TimeUs at_us = 0);
+  /// The same, and the fault may last a set time.
+  [[nodiscard]] std::optional<scenario::Problem> inject(const scenario::Intervention& fault, TimeUs at_us = 0);
+  /// The timed faults at the frontier. Empty for recordings.
+  const scenario::FaultEnds& fault_ends() const;
   /// The event after which somebody first interfered by hand in what is being looked at; nullopt: nobody did, and
   /// it is as the scenario alone makes it.
   std::optional<int64_t> own_after() const;

@@ -111,6 +111,7 @@ struct Intervention {
   /// A client ("A"), a process ("A", "zk1"), a link ("A>db", "A-zk1"), a group ("zk3,A") or a resource ("db").
   std::string target;
   std::string argument;  ///< kSetRule: "none", "greater", "greater_or_equal", "claimed"; kJump: milliseconds
+  TimeUs lasts_us = 0;   ///< after this time it ends by itself (see FaultEnds); 0: never. Not part of its name.
 
   bool operator==(const Intervention&) const = default;
 };

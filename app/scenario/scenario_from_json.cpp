@@ -6,6 +6,7 @@
 #include "i18n/messages.h"
 #include "scenario/actions.h"
 #include "scenario/checks.h"
+#include "scenario/fault_ends.h"
 #include "scenario/milliseconds.h"
 #include "scenario/names.h"
 #include "scenario/options_json.h"
@@ -189,6 +190,13 @@ std::vector<Problem> read_step(const json& object, const Place& place, Step& ste
       step.actions.push_back(*action);
     } else {
       problems.push_back(place.at("do").at(i).problem(i18n::diagnostic("error.scenario.action", name)));
+    }
+  }
+  for (Intervention& action : step.actions) {
+    if (can_end(action.action)) {
+      read_time(object, "for_ms", action.lasts_us);
+    } else if (object.contains("for_ms")) {
+      problems.push_back(place.at("for_ms").problem(i18n::diagnostic("error.scenario.cannot_end", name_of(action))));
     }
   }
   return problems;

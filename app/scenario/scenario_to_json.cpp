@@ -81,6 +81,8 @@ json step_json(const Step& step) {
     if (step.visit != 0) object["at_line"]["visit"] = step.visit;
   }
   if (step.after_us != 0) object["after_ms"] = ms_from_time(step.after_us);
+  if (!step.actions.empty() && step.actions.front().lasts_us > 0)
+    object["for_ms"] = ms_from_time(step.actions.front().lasts_us);
   return object;
 }
 

@@ -102,6 +102,15 @@ TEST_CASE("a pause before the write loses a sale until fencing is on", "[live]")
   play.await_sale("D");
 }
 
+TEST_CASE("a timed pause of a real client ends by itself", "[live]") {
+  FreePlay play(endless_sale(false));
+  play.await([&] { return play.offers("pause A"); });
+  play.run.pause_before_write("A", kSecond / 2);
+  play.await_event([](const trace::Event& event) { return event.data.what == "resume A" && event.data.error.empty(); });
+  play.await_sale("A");
+  CHECK(play.now().clients.at("A").process == trace::Process::kRunning);
+}
+
 TEST_CASE("a Redis client is paused before its write, or at once if it hangs", "[live]") {
   scenario::Scenario played = endless_sale(true);
   played.clients.pop_back();

@@ -21,6 +21,7 @@ enum class MenuKind : uint8_t {
   kChoices,  ///< of one setting
   kTemplates,
   kVariants,
+  kTimed,  ///< the faults of a client that end by themselves
 };
 
 /// Names a menu. Only the member that belongs to its kind is set.
@@ -48,6 +49,10 @@ struct OpenActions {
 struct PlayOn {};
 /// Starts local servers without asking, or returns to the simulator.
 struct SwitchWorld {};
+/// Goes to the next or the previous event that changes the picture.
+struct StepPicture {
+  bool is_forward = true;
+};
 /// Begins or ends a drag along the history strip.
 struct HoldTimeAxis {
   bool is_held = false;
@@ -55,6 +60,7 @@ struct HoldTimeAxis {
 /// Lets the client work up to its next write, and pauses it there.
 struct PauseBeforeWrite {
   std::string client;
+  TimeUs lasts_us = 0;  ///< 0: until it is resumed
 };
 
 }  // namespace lockstep::gui::cmd

@@ -80,6 +80,7 @@ class LiveTape final : public Tape {
   const std::vector<std::string>& possible() override;
   std::optional<scenario::Problem> inject(const scenario::Intervention& fault, TimeUs) override {
     if (!begin_fault()) return not_running(scenario::name_of(fault));
+    if (fault.action == scenario::Action::kPause) is_pause_timed_[fault.target] = fault.lasts_us > 0;
     live_->intervene(fault);
     return std::nullopt;
   }
@@ -87,10 +88,14 @@ class LiveTape final : public Tape {
     const auto fault = scenario::intervention_named(name);
     return fault ? inject(*fault, at_us) : not_running(name);
   }
-  std::optional<scenario::Problem> pause_before_write(const std::string& client) override {
-    if (!begin_fault()) return not_running(scenario::name_of({scenario::Action::kPause, client, {}}));
-    live_->pause_before_write(client);
+  std::optional<scenario::Problem> pause_before_write(const scenario::Intervention& pause) override {
+    if (!begin_fault()) return not_running(scenario::name_of(pause));
+    is_pause_timed_[pause.target] = pause.lasts_us > 0;
+    live_->pause_before_write(pause.target, pause.lasts_us);
     return std::nullopt;
+  }
+  bool will_resume(const std::string& process) const override {
+    return is_pause_timed_.contains(process) && is_pause_timed_.at(process);
   }
   std::optional<int64_t> own_after() const override { return own_after_; }
   const std::vector<play::Branch>& branches() const override { return branches_; }
@@ -115,6 +120,7 @@ class LiveTape final : public Tape {
   std::vector<play::Branch> branches_;
   std::vector<std::string> possible_;
   std::optional<int64_t> own_after_;
+  std::map<std::string, bool> is_pause_timed_;  // of the latest pause of each process
   bool told_ = false;
 };
 

@@ -78,9 +78,10 @@ class PacedTape final : public Tape {
   std::optional<scenario::Problem> intervene(const std::string& name, TimeUs at_us) override {
     return after_fault(recording_->intervene(name, at_us));
   }
-  std::optional<scenario::Problem> pause_before_write(const std::string& client) override {
-    return after_fault(recording_->pause_before_write(client));
+  std::optional<scenario::Problem> pause_before_write(const scenario::Intervention& pause) override {
+    return after_fault(recording_->pause_before_write(pause));
   }
+  bool will_resume(const std::string& process) const override { return recording_->will_resume(process); }
   std::optional<int64_t> own_after() const override { return recording_->own_after(); }
 
   const std::vector<play::Branch>& branches() const override { return recording_->branches(); }

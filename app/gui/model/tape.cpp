@@ -39,10 +39,14 @@ class RunTape final : public Tape {
   std::optional<scenario::Problem> intervene(const std::string& name, TimeUs at_us) override {
     return run_.intervene(name, at_us);
   }
-  std::optional<scenario::Problem> pause_before_write(const std::string& client) override {
-    play::seek_write(run_, client);
-    return Tape::pause_before_write(client);
+  std::optional<scenario::Problem> inject(const scenario::Intervention& fault, TimeUs at_us) override {
+    return run_.inject(fault, at_us);
   }
+  std::optional<scenario::Problem> pause_before_write(const scenario::Intervention& pause) override {
+    play::seek_write(run_, pause.target);
+    return Tape::pause_before_write(pause);
+  }
+  bool will_resume(const std::string& process) const override { return run_.fault_ends().will_resume(process); }
   std::optional<int64_t> own_after() const override { return run_.own_after(); }
   bool can_undo() const override { return run_.can_undo(); }
   bool undo() override { return run_.undo(); }

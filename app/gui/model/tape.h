@@ -69,10 +69,12 @@ class Tape : public course::Playhead {
   /// The run behind it; nullptr if there is none.
   virtual play::Run* run() { return nullptr; }
 
-  /// Lets the client work up to its next write, and pauses it there. Requires that "pause CLIENT" is possible.
-  [[nodiscard]] virtual std::optional<scenario::Problem> pause_before_write(const std::string& client) {
-    return inject({scenario::Action::kPause, client, {}}, 0);
+  /// Lets the client work up to its next write, and pauses it there. Requires that the pause is possible.
+  [[nodiscard]] virtual std::optional<scenario::Problem> pause_before_write(const scenario::Intervention& pause) {
+    return inject(pause, 0);
   }
+  /// Whether this process's pause ends by itself.
+  virtual bool will_resume(const std::string& /*process*/) const { return false; }
 };
 
 /// Whether a result of Tape::possible() has this fault.

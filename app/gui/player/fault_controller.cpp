@@ -21,7 +21,7 @@ class FaultController final : public Controller {
     workspace.models.publish(possible_);
     on<cmd::InjectFault>([this](const auto& command) { intervene(command.fault); });
     on<cmd::Intervene>([this](const auto& command) { intervene_by_name(command.name); });
-    on<cmd::PauseBeforeWrite>([this](const auto& command) { pause_before_write(command.client); });
+    on<cmd::PauseBeforeWrite>([this](const auto& command) { pause_before_write(command.client, command.lasts_us); });
     on<cmd::ClientAction>([this](const auto& command) { act_on_client(command.key); });
     on<cmd::ToggleFencing>([this] { intervene(fencing_switch(offer_input())); });
     on<cmd::AddClient>([this] { intervene({scenario::Action::kAddClient, new_client_id(), {}}); });
@@ -63,8 +63,8 @@ class FaultController final : public Controller {
 
   OfferInput offer_input() const { return {document().snapshot(), document().scenario(), tape().possible()}; }
 
-  void pause_before_write(const std::string& client) {
-    inject([&] { return tape().pause_before_write(client); });
+  void pause_before_write(const std::string& client, TimeUs lasts_us = 0) {
+    inject([&] { return tape().pause_before_write({scenario::Action::kPause, client, {}, lasts_us}); });
     if (tape().runs_by_itself()) notify("free.will_pause", client);
   }
 

@@ -19,6 +19,7 @@
 #include "gui/widgets/pane.h"
 #include "platform/host.h"
 #include "scenario/ignored_options.h"
+#include "scene/views/sheet.h"
 
 namespace lockstep::gui {
 namespace {
@@ -198,8 +199,10 @@ class SandboxTab final : public TabContent {
     paragraph(frame.ui, frame.word("sandbox.script_note"), kSmallDim);
     for (size_t i = 0; i < sandbox.scenario.steps.size(); ++i) {
       std::string text;
-      for (const scenario::Intervention& action : sandbox.scenario.steps[i].actions)
+      for (const scenario::Intervention& action : sandbox.scenario.steps[i].actions) {
         text.append(text.empty() ? "" : ", ").append(scenario::name_of(action));
+        if (action.lasts_us > 0) text += " (" + views::seconds_text(action.lasts_us, frame.ui.language) + ")";
+      }
       gap(frame.ui, 0.3F);
       ButtonRow buttons(frame.ui, {});
       const std::string id = "sandbox/remove-step/" + std::to_string(i + 1);

@@ -80,16 +80,23 @@ void FaultInjector::inject(const Intervention& intervention) {
     noted.data.error = trace::kNotPossible;
   }
   run_.recorder->see(at, std::move(noted));
+  ends_.note(intervention, done, at, trace::kNoEvent, run_.scenario);
   // A new process tells of itself; that it was asked for comes first.
   if (done && client && intervention.action == Action::kRestart) clients_.start(*client);
 }
 
-void FaultInjector::pause_before_write(const std::string& id) {
+void FaultInjector::end_due_faults() {
+  while (ends_.due().value_or(INT64_MAX) <= run_.now()) inject(Intervention(ends_.next()));
+}
+
+void FaultInjector::pause_before_write(const Intervention& pause) {
+  const std::string& id = pause.target;
   ClientProcess* client = clients_.find(id);
   const bool advances = client && client->running() && !client->paused() && !client->ended() && !is_hung(id);
   const bool writes = advances && !client->spec().job.writes.empty() && !client->spec().job.until_told;
   const int line = writes ? recipes::line_named(scenario::recipe_of(run_.scenario, client->spec()), "write") : 0;
-  if (line == 0 || run_.hooks) return inject({Action::kPause, id, ""});  // Hooks handle all breaks themselves.
+  if (line == 0 || run_.hooks) return inject(pause);  // Hooks handle all breaks themselves.
+  requested_pauses_[id] = pause;
   client->request_pause_at(line);
 }
 

@@ -2,11 +2,13 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <string>
 
 #include "live/run/client_group.h"
 #include "live/run/run_state.h"
 #include "live/run/server_group.h"
+#include "scenario/fault_ends.h"
 
 namespace lockstep::live {
 
@@ -18,7 +20,12 @@ class FaultInjector {
   /// An impossible intervention is recorded with an error.
   void inject(const scenario::Intervention& intervention);
   /// See LiveRun::pause_before_write(). The runner injects the pause when the client reports that it is there.
-  void pause_before_write(const std::string& id);
+  void pause_before_write(const scenario::Intervention& pause);
+  /// Injects that pause.
+  void pause_at_break(const std::string& id) { inject(requested_pauses_.at(id)); }
+  /// Ends the timed faults whose time is up.
+  void end_due_faults();
+  bool has_timed_fault() const { return ends_.due().has_value(); }
 
  private:
   using Change = std::function<void(trace::Snapshot&)>;
@@ -41,6 +48,8 @@ class FaultInjector {
   ServerGroup& servers_;
   ClientGroup& clients_;
   ResourceProcess& resource_;
+  scenario::FaultEnds ends_;
+  std::map<std::string, scenario::Intervention> requested_pauses_;  // by client
 };
 
 }  // namespace lockstep::live

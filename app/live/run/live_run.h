@@ -40,7 +40,8 @@ class LiveRun {
   /// Interferes now: any intervention by hand, as the scenario's steps do.
   void intervene(const scenario::Intervention& intervention);
   /// Pauses the client just before its next write, or now if it is not going to write. A crash cancels the request.
-  void pause_before_write(const std::string& client);
+  /// See Intervention::lasts_us.
+  void pause_before_write(const std::string& client, TimeUs lasts_us = 0);
   /// See LiveOptions::holds_script.
   [[nodiscard]] bool holds_script() const;
   void release_script();

@@ -70,9 +70,9 @@ void LiveRun::intervene(const scenario::Intervention& intervention) {
   state_->outbox.interventions.push_back(intervention);
 }
 
-void LiveRun::pause_before_write(const std::string& client) {
+void LiveRun::pause_before_write(const std::string& client, TimeUs lasts_us) {
   const std::lock_guard lock(state_->outbox.mutex);
-  state_->outbox.pauses_before_write.push_back(client);
+  state_->outbox.pauses_before_write.push_back({scenario::Action::kPause, client, {}, lasts_us});
 }
 
 bool LiveRun::holds_script() const { return state_->outbox.holds_script && !finished(); }

@@ -30,8 +30,8 @@ struct Outbox {
   std::vector<scenario::Intervention> interventions;
   std::vector<scenario::Problem> problems;
   LiveServers servers;
-  std::vector<std::string> pauses_before_write;  ///< client ids
-  TimeUs recorded_until_us = 0;                  ///< see LiveRun::recorded_until_us()
+  std::vector<scenario::Intervention> pauses_before_write;
+  TimeUs recorded_until_us = 0;  ///< see LiveRun::recorded_until_us()
 };
 
 struct RunState {

@@ -189,7 +189,7 @@ void Runner::play() {
     told_us_ = run_.recorder->settled_until(settled_us);
     publish();
     const bool awaits_restart = run_.options.free_play && std::ranges::none_of(clients_.all(), &ClientProcess::running);
-    const bool clients_done = !run_.hooks && !awaits_restart && clients_.all_ended();
+    const bool clients_done = !run_.hooks && !awaits_restart && !faults_.has_timed_fault() && clients_.all_ended();
     if (!clients_done || script_->waits()) idle_since_us_ = run_.now();
     if (clients_done && script_->done() && network_is_quiet()) {
       why = trace::EndKind::kDone;
@@ -254,7 +254,7 @@ void Runner::listen_to(ClientProcess& client) {
     if (report.kind == ReportKind::kAtBreak && report.data.line == 0) {
       checkpoints_[client.id()] = {static_cast<size_t>(report.data.value), report.time_us};
     } else if (report.kind == ReportKind::kAtBreak && client.take_requested_pause(report)) {
-      inject({scenario::Action::kPause, client.id(), ""});
+      faults_.pause_at_break(client.id());
     } else if (report.kind == ReportKind::kAtBreak) {
       script_->at_break(client.id(), report.data.line);
     }
@@ -274,14 +274,15 @@ void Runner::listen_to(ClientProcess& client) {
 
 void Runner::follow_script() {
   std::vector<scenario::Intervention> by_hand;
-  std::vector<std::string> pauses;
+  std::vector<scenario::Intervention> pauses;
   {
     const std::lock_guard lock(run_.outbox.mutex);
     by_hand.swap(run_.outbox.interventions);
     pauses.swap(run_.outbox.pauses_before_write);
   }
   for (const scenario::Intervention& intervention : by_hand) inject(intervention);
-  for (const std::string& client : pauses) faults_.pause_before_write(client);
+  for (const scenario::Intervention& pause : pauses) faults_.pause_before_write(pause);
+  faults_.end_due_faults();
   if (run_.hooks) run_.hooks->on_round();
   if (run_.outbox.holds_script) {
     held_us_ = run_.now();
