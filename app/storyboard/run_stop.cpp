@@ -1,5 +1,6 @@
 // Describes a moment of a run that has no script: its picture, its three lights and what has happened.
 #include <algorithm>
+#include <functional>
 #include <utility>
 
 #include "i18n/messages.h"
@@ -103,11 +104,24 @@ std::span<const Mark> telling_marks(const RunLog& log, int64_t position) {
   return hides_conflict ? marks.first(marks.size() - 1) : marks;
 }
 
-/// Routine is listed only where it is recent, next to something notable, or a write that was lost. An ellipsis stands
+/// Why a session has lived noticeably longer than its timeout; empty for any other event.
+std::string tick_rounding_at(const trace::Trace& run, int64_t position, i18n::Language language) {
+  if (run.kind_at(position) != trace::EventKind::kSessionExpired) return {};
+  const std::string client = run.event(position).data.peer;
+  for (const auto& [id, session] : run.snapshot(position - 1).sessions) {
+    if (session.client != client || session.life != trace::SessionLife::kLive) continue;
+    const TimeUs extra_us = run.time_at(position) - session.heard_us - session.timeout_us;
+    // A longer delay has another cause, such as an election.
+    if (extra_us >= kSecond / 2 && extra_us <= run.header().scenario.tick_us)
+      return i18n::tr(language, "free.tick_rounding", views::seconds_text(session.timeout_us, language));
+  }
+  return {};
+}
+
+/// Once something notable has happened, routine is listed only where it is recent, next to something notable, or a write that was lost. An ellipsis stands
 /// for the rest.
 std::vector<HistoryLine> history_at(const RunLog& log, int64_t position, i18n::Language language) {
   constexpr size_t kLines = 10;
-  constexpr size_t kRecent = 2;
   constexpr const char* kGap = "…";
   std::vector<HistoryLine> lines;
   // A conflict begins one event before the grant that causes it. The picture already shows both.
@@ -116,10 +130,11 @@ std::vector<HistoryLine> history_at(const RunLog& log, int64_t position, i18n::L
                               reached.back().kind == MarkKind::kHarm && trace::precedes_grant(log.run(), position);
   const std::span<const Mark> marks = is_at_conflict ? log.marks(position + 1) : reached;
   const auto is_notable = [&](size_t index) { return index < marks.size() && marks[index].is_notable(); };
+  const size_t recent = std::any_of(marks.begin(), marks.end(), std::mem_fn(&Mark::is_notable)) ? 2 : kLines;
   bool seeks_overwritten = false;
   for (size_t index = marks.size(); index-- > 0 && lines.size() < kLines;) {
     const Mark& mark = marks[index];
-    const bool is_recent = index + kRecent >= marks.size();
+    const bool is_recent = index + recent >= marks.size();
     const bool is_near_notable = is_notable(index + 1) || is_notable(index - 1) || is_notable(index - 2);
     const bool is_write = log.run().kind_at(mark.event) == trace::EventKind::kWriteAccepted;
     const bool is_overwritten = is_write && seeks_overwritten;
@@ -128,6 +143,8 @@ std::vector<HistoryLine> history_at(const RunLog& log, int64_t position, i18n::L
     if (is_recent || is_notable(index) || is_near_notable || is_overwritten) {
       const HistoryLine line = {clock_text(log.run(), log.run().time_at(mark.event), language),
                                 mark_caption(log, mark, language), mark.role()};
+      const std::string rounding = tick_rounding_at(log.run(), mark.event, language);
+      if (!rounding.empty() && !mark.decides()) lines.insert(lines.begin(), {"", rounding, scene::Role::kTextDim});
       // A conflict is listed after the grant that causes it.
       const bool follows_grant = completes_conflict(log, marks, index + 1);
       lines.insert(lines.begin() + (follows_grant ? 1 : 0), line);

@@ -15,12 +15,6 @@ namespace {
 
 using layout::Bar;
 
-std::string speed_text(int32_t speed) {
-  if (speed == -2) return "×¼";
-  if (speed == -1) return "×½";
-  return "×" + std::to_string(1 << std::max(0, speed));
-}
-
 void add_playback_buttons(const Frame& frame, Bar& bar) {
   const Playback& playback = frame.view.playback;
   const auto add = [&](const char* id, Icon icon, i18n::Key what, const AnyCommand& command, bool enabled = true) {
@@ -39,7 +33,7 @@ void add_playback_buttons(const Frame& frame, Bar& bar) {
   add("transport/step", Icon::kForward, "gui.step_forward", cmd::StepForward{});
   add("transport/jump", Icon::kNextMark, "gui.jump_forward", cmd::JumpForward{});
   add("transport/slower", Icon::kMinus, "gui.slower", cmd::Slower{}, playback.speed > kSlowest);
-  bar.say(speed_text(playback.speed), kBodyText);
+  bar.say(playback.speed_text(), kBodyText);
   add("transport/faster", Icon::kPlus, "gui.faster", cmd::Faster{}, playback.speed < kFastest);
 }
 

@@ -48,6 +48,12 @@ void Playback::change_speed(int32_t steps) { speed = std::clamp(speed + steps, k
 
 double Playback::rate() const { return std::exp2(speed); }
 
+std::string Playback::speed_text() const {
+  if (speed == -2) return "×¼";
+  if (speed == -1) return "×½";
+  return "×" + std::to_string(1 << std::max(0, speed));
+}
+
 double Playback::counted_seconds(double frame_seconds) {
   constexpr double kFrameSecondsMax = 0.1;
   return std::min(frame_seconds, kFrameSecondsMax);

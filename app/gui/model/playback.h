@@ -73,6 +73,8 @@ struct Playback {
   void change_speed(int32_t steps);
   /// 1 at normal speed.
   double rate() const;
+  /// "×2"
+  std::string speed_text() const;
   /// The part of a frame's duration that counts, because a slow frame must not make a run jump.
   static double counted_seconds(double frame_seconds);
   /// How far a run moves on in this frame, in seconds at normal speed.

@@ -19,8 +19,11 @@ struct Switches {
   bool follows_line = true;  ///< Continue leads through the exercise, and a chapter on the home page shows its lessons
   bool brief_slides = true;  ///< slides have headlines, and a plan can hold back the counts of a vote
   bool best_matches = true;  ///< search lists the best matches first, and also partial ones and scenarios
-  bool groups_findings = true;  ///< a graded lock's findings are listed by cause, not by case
-  bool folds_queues = true;     ///< a run with more than six clients has the picture too, instead of Details
+  bool groups_findings = true;   ///< a graded lock's findings are listed by cause, not by case
+  bool folds_queues = true;      ///< a run with more than six clients has the picture too, instead of Details
+  bool plays_fixes = true;       ///< a changed setting is played from its fault, instead of showing its result at once
+  bool steps_by_picture = true;  ///< a step in free play goes to the next change of the picture, not the next event
+  bool times_faults = true;      ///< a client's menu has faults that end by themselves
 };
 
 const Switches& switches();

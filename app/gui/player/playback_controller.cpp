@@ -7,7 +7,9 @@
 #include "gui/model/commands/playback.h"
 #include "gui/model/commands/sandbox_commands.h"
 #include "gui/model/controller.h"
+#include "gui/model/free_play.h"
 #include "gui/model/signals.h"
+#include "gui/model/switches.h"
 #include "gui/model/time_range.h"
 #include "gui/player/run_result.h"
 
@@ -22,10 +24,12 @@ class PlaybackController final : public Controller {
     on<cmd::Slower>([this] { change_speed(-1); });
     on<cmd::Faster>([this] { change_speed(1); });
     on<cmd::StepForward>([this] {
+      if (steps_by_picture()) return workspace_.run(cmd::StepPicture{true});
       if (tape().position() + 1 < tape().trace().size() || tape().grow()) tape().seek(tape().position() + 1);
       stop_here();
     });
     on<cmd::StepBack>([this] {
+      if (steps_by_picture()) return workspace_.run(cmd::StepPicture{false});
       if (tape().position() != trace::kNoEvent) tape().seek(tape().position() - 1);
       stop_here();
     });
@@ -96,6 +100,8 @@ class PlaybackController final : public Controller {
  private:
   /// In its Details.
   bool in_sandbox() const { return workspace_.models.get<SandboxStatus>().shown && !view_.screen.is_free(); }
+
+  bool steps_by_picture() const { return view_.screen.is_free() && switches().steps_by_picture; }
 
   bool pauses_for_fault() {
     waits_for_fault_ = result_.becomes_idle(document());

@@ -1,11 +1,14 @@
 // Tests a fix: replays the learner's faults with another setting, and searches for a counterexample.
 #include <algorithm>
 #include <chrono>
+#include <utility>
 
 #include "gui/model/commands/navigation.h"
 #include "gui/model/commands/pair_commands.h"
 #include "gui/model/controller.h"
 #include "gui/model/signals.h"
+#include "gui/model/switches.h"
+#include "gui/sandbox/free_play/parting.h"
 #include "gui/sandbox/free_play/state.h"
 #include "recipes/traits.h"
 #include "trace/faults.h"
@@ -21,7 +24,9 @@ void simulate_effects(play::Run& run, TimeUs until_us) {
   run.simulate_until(until_us);
   TimeUs limit_us = until_us + kLatestFaultUs;
   for (const scenario::Step& step : run.scenario().steps) limit_us += step.after_us;
-  while (run.steps_left() > 0 && run.trace().last().time_us < limit_us && run.simulate_step()) continue;
+  while ((run.steps_left() > 0 || run.fault_ends().due()) && run.trace().last().time_us < limit_us &&
+         run.simulate_step())
+    continue;
   const int64_t fault = trace::last_fault_in(run.trace());
   const scenario::ClientSpec& client = run.scenario().clients.front();
   const auto lease = recipes::traits_of(client.options).lease;
@@ -51,6 +56,7 @@ class FixController final : public gui::Controller {
   }
 
   void update(double /*seconds*/) override {
+    if (!state_.player.is_on_way()) judge_played_replay();
     if (!state_.breaker || !state_.breaker->is_running()) return;
     search_on(*state_.breaker);
     const play::Breach* found = state_.breaker->found();
@@ -75,7 +81,14 @@ class FixController final : public gui::Controller {
   bool busy() const override { return state_.breaker && state_.breaker->is_running(); }
 
  private:
+  /// A goal is ticked once the learner has seen the replay reach it, or has gone on to the next change.
+  void judge_played_replay() {
+    if (state_.player.has_run() && std::exchange(awaits_judgment_, false))
+      state_.goals.judge_replay(*state_.before->log, state_.player.log());
+  }
+
   void forget() {
+    awaits_judgment_ = false;
     state_.before.reset();
     state_.breaker.reset();
     state_.goals.provoked.clear();
@@ -113,6 +126,7 @@ class FixController final : public gui::Controller {
       workspace_.run(edit);
       return search();
     }
+    judge_played_replay();
     const TimeUs shown_us = view_.playback.now_us;
     const TimeUs until_us = tape().trace().last().time_us;
     simulate_effects(*tape().run(), until_us);
@@ -132,6 +146,19 @@ class FixController final : public gui::Controller {
     state_.goals.provoked = provoked;
     const bool has_same_faults = state_.missed_faults == 0 && message.empty() &&
                                  before->log->run().last().clients.size() == log.run().last().clients.size();
+    const std::optional<Parting> parting = gui::switches().plays_fixes ? parting_of(*before->log, log) : std::nullopt;
+    if (parting) {
+      tape().seek(std::max<int64_t>(0, tape().trace().index_at(parting->from_us)));
+      workspace_.after_seek();
+      view_.playback.move_playhead(std::max(view_.playback.now_us, parting->from_us));
+      state_.player.follow(document(), view_.playback.now_us, view_.language);
+      state_.player.play_through_to(parting->event);
+      view_.playback.play();
+      awaits_judgment_ = has_same_faults;
+      state_.before = std::move(before);
+      past_ = document().past();
+      return;
+    }
     if (has_same_faults) state_.goals.judge_replay(*before->log, log);
     if (log.outcome() == trace::kNoEvent) {
       view_.playback.play();
@@ -151,6 +178,7 @@ class FixController final : public gui::Controller {
   State& state_;
   std::unique_ptr<KeptRun> replaced_;  // while a setting is applied
   uint64_t past_ = 0;                  // Document::past() of the run that the results belong to
+  bool awaits_judgment_ = false;
   std::chrono::steady_clock::duration searched_for_ = {};
 };
 

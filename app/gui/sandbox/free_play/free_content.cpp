@@ -79,6 +79,10 @@ void add_replay_result(const gui::Frame& frame, const free_play::State& state, B
                                 is_mixed ? scene::Role::kText : verdict.role(), id));
   };
   add("free.before", *state.before->log, "free/before");
+  if (state.player.is_on_way()) {
+    text.push_back(reading_line(frame.words("free.replaying"), scene::Role::kAccent, "free/replaying"));
+    return;
+  }
   add("free.after", state.player.log(), "free/after");
   if (state.missed_faults > 0)
     text.push_back(note(i18n::tr(frame.ui.language, "free.missed", state.missed_faults), false, scene::Role::kWarn));
@@ -110,6 +114,7 @@ ResumeOffer resume_offer(const gui::Frame& frame) {
   for (const auto& [id, row] : now.clients) {
     if (row.process != trace::Process::kPaused || document.trace().last().clients.at(id).process != row.process)
       continue;
+    if (document.tape().will_resume(id)) continue;
     if (!now.ledger.empty() && now.ledger.rbegin()->second.time_us > row.process_since_us) return {.client = id};
     // A lesson's goals say when to resume.
     if (row.works && row.at_line && now.counters.believers > 1 && free_play::lesson_of(document.scenario()).empty())

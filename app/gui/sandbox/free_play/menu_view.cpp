@@ -87,7 +87,8 @@ void draw_menu(const gui::Frame& frame, scene::Rect window) {
   scene::Rect box = {0, 0, std::min(window.w, ui.em(is_narrow ? kClientMenuEm : kMenuEm)), 0};
   box.h = std::min(window.h, layout::height_of(ui, setting, blocks, box.w - 2 * padding) + 2 * padding + 1);
   const auto& anchors = frame.model<Anchors>().rects;
-  const scene::Rect thing = anchors.contains(menu.id) ? anchors.at(menu.id) : screen.back_button();
+  const MenuId opener = menu.id.kind == MenuKind::kTimed ? MenuId{MenuKind::kThing, menu.id.thing} : menu.id;
+  const scene::Rect thing = anchors.contains(opener) ? anchors.at(opener) : screen.back_button();
   // A menu that opens from the picture leaves the text beside it visible.
   const scene::Rect picture = screen.panes().stage;
   const bool stays_in_picture = picture.contains(thing.center()) && box.w <= picture.w;

@@ -7,14 +7,17 @@
 #include "gui/model/commands/faults.h"
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/playback.h"
+#include "gui/model/switches.h"
 #include "gui/model/templates.h"
 #include "gui/player/places.h"
 #include "gui/sandbox/free_play/plays.h"
 #include "gui/sandbox/free_play/state.h"
 #include "platform/host.h"
 #include "play/fault_script.h"
+#include "recipes/behavior.h"
 #include "scenario/actions.h"
 #include "scenario/client_spec.h"
+#include "scene/views/sheet.h"
 #include "trace/faults.h"
 
 namespace lockstep::free_play {
@@ -61,6 +64,7 @@ class MenuMaker {
       case MenuKind::kChoices: add_choices(id.setting); break;
       case MenuKind::kTemplates: add_templates(); break;
       case MenuKind::kVariants: add_variants(); break;
+      case MenuKind::kTimed: add_timed_faults(id.thing.id); break;
     }
     return menu_;
   }
@@ -124,6 +128,7 @@ class MenuMaker {
     if (row.process == trace::Process::kCrashed) {
       add_fault(Action::kRestart, id);
     } else {
+      if (gui::switches().times_faults && row.process == trace::Process::kRunning) add_gc_pause(id);
       add_pause(id, row);
       if (row.process == trace::Process::kHung) add_fault(Action::kFree, id);
       if (row.process == trace::Process::kRunning) add_fault(Action::kHang, id);
@@ -136,6 +141,50 @@ class MenuMaker {
     };
     if (in_sandbox_ && now_.clients.size() > 1)
       add("remove", "sandbox.remove", cmd::ReplayWith{{remove}}, why_no_replay());
+  }
+
+  /// Of its session, or of its key on Redis.
+  TimeUs timeout_of(const std::string& id) const {
+    const scenario::ClientSpec& client = scenario::spec_of(document_.scenario(), id);
+    if (scenario::uses_redis(document_.scenario())) return recipes::behavior_of(client.options).lease_us;
+    const trace::SessionRow* session = trace::find(now_.sessions, now_.clients.at(id).session);
+    return session != nullptr ? session->timeout_us : client.session_timeout_us;
+  }
+
+  /// Long enough for the timeout to pass, and for the next holder to finish a job of the usual length.
+  TimeUs long_fault_us(const std::string& id) const {
+    constexpr TimeUs kWorkMaxUs = 10 * kSecond;
+    const TimeUs work_us = std::min(kWorkMaxUs, scenario::spec_of(document_.scenario(), id).job.work_us);
+    return (timeout_of(id) + document_.scenario().tick_us + work_us) / kSecond * kSecond + kSecond;
+  }
+
+  /// A working client is paused just before its write, where a pause does its harm.
+  void add_timed(std::string item, i18n::Key text, Action action, const std::string& id, TimeUs lasts_us) {
+    const Intervention fault = {action, id, {}, lasts_us};
+    const bool waits_for_write = action == Action::kPause && play::prepares_write(document_.trace(), now_, id);
+    const std::string& server = now_.clients.at(id).server;
+    const Intervention cut = {
+        Action::kCut, scenario::two_way_link(id, server.empty() ? document_.scenario().servers.front().id : server)};
+    menu_.items.push_back(
+        {std::move(item), say(text, views::seconds_text(lasts_us, language_)),
+         waits_for_write ? gui::AnyCommand(cmd::PauseBeforeWrite{id, lasts_us}) : cmd::InjectFault{fault},
+         why_not(action == Action::kPause ? fault : cut)});
+  }
+
+  void add_gc_pause(const std::string& id) {
+    add_timed("gc-pause", "free.gc_pause", Action::kPause, id, long_fault_us(id));
+    add("timed", "free.timed", cmd::OpenActions{{MenuKind::kTimed, menu_.id.thing}});
+  }
+
+  void add_timed_faults(const std::string& id) {
+    if (!now_.clients.contains(id)) return;
+    menu_.title = say("free.client", id);
+    menu_.text = say("free.timed.timeout", views::seconds_text(timeout_of(id), language_));
+    const TimeUs short_us = timeout_of(id) / 4;
+    add_timed("pause-short", "free.timed.pause", Action::kPause, id, short_us);
+    add_timed("pause-long", "free.timed.pause", Action::kPause, id, long_fault_us(id));
+    add_timed("cut-short", "free.timed.cut", Action::kPartition, id, short_us);
+    add_timed("cut-long", "free.timed.cut", Action::kPartition, id, long_fault_us(id));
   }
 
   void add_pause(const std::string& id, const trace::ClientRow& row) {

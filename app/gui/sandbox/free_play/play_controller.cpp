@@ -42,6 +42,7 @@ class PlayController final : public gui::Controller {
       sandbox_us_ = 0;
     });
     on<cmd::HoldTimeAxis>([this](const cmd::HoldTimeAxis& hold) { state_.player.hold_axis(hold.is_held); });
+    on<cmd::StepPicture>([this](const cmd::StepPicture& command) { step(command.is_forward); });
     on<cmd::SwitchWorld>([this] { switch_world(); });
     on<cmd::PlayPause>([this] {
       if (!view_.screen.is_free() || view_.playback.playing || !tape().ended() ||
@@ -107,6 +108,18 @@ class PlayController final : public gui::Controller {
     if (in_sandbox() && document().world() != gui::World::kExplored &&
         (!state_.player.lags() || tape().runs_by_itself()))
       watch_goals();
+  }
+
+  void step(bool is_forward) {
+    workspace_.run(cmd::Navigated{});
+    view_.playback.pause();
+    state_.player.follow(document(), view_.playback.now_us, view_.language);
+    if (is_forward) {
+      state_.player.step_forward(tape());
+    } else {
+      tape().seek(state_.player.previous_key_event());
+    }
+    workspace_.after_seek();
   }
 
   /// Playback stops at a goal, unless it has just stopped at that harm.

@@ -23,6 +23,11 @@ bool is_chatter(const motion::KeyEvent& key) {
          key.topic == Topic::kDeletionRejected || key.topic == Topic::kKeyReplication;
 }
 
+bool is_detailed(const trace::Trace& run) {
+  const bool is_shortest = run.header().source == trace::Source::kExplored && run.header().scenario.steps.empty();
+  return is_shortest || run.header().scenario.step.min_us >= 100 * kMillisecond;
+}
+
 }  // namespace
 
 void RunPlayer::forget() {
@@ -33,6 +38,7 @@ void RunPlayer::forget() {
   fade_left_ms_ = 0;
   is_axis_held_ = false;
   is_axis_outdated_ = false;
+  goal_ = trace::kNoEvent;
 }
 
 void RunPlayer::follow(gui::Document& document, TimeUs now_us, i18n::Language language) {
@@ -107,8 +113,51 @@ void RunPlayer::advance(gui::Tape& tape, gui::Playback& playback, double seconds
 gui::Playback::Reaction RunPlayer::react_to_event(const gui::Tape& tape) {
   using Reaction = gui::Playback::Reaction;
   log_->extend(tape.ended());
-  if (!play_key_event(tape)) return Reaction::kGoOn;
-  return decides() ? Reaction::kPause : Reaction::kEndFrame;
+  const bool plays = play_key_event(tape);
+  if (position_ == goal_) {
+    if (!plays) show_mark(tape);
+    return Reaction::kPause;
+  }
+  if (!plays) return Reaction::kGoOn;
+  return decides() && position_ > goal_ ? Reaction::kPause : Reaction::kEndFrame;
+}
+
+/// For an event without a motion of its own.
+void RunPlayer::show_mark(const gui::Tape& tape) {
+  caption_ = storyboard::caption_at(*log_, position_, language_);
+  describe();
+  show_still(tape, tape.snapshot().time_us);
+}
+
+void RunPlayer::step_forward(gui::Tape& tape) {
+  if (display_.is_playing()) describe();
+  display_.stop();
+  const TimeUs latest_us = tape.snapshot().time_us + kIdleUs;
+  while (tape.snapshot().time_us < latest_us) {
+    tape.seek(position_ + 1);
+    if (tape.position() == position_) break;
+    log_->extend(tape.ended());
+    if (play_key_event(tape)) return;
+  }
+  show_mark(tape);
+}
+
+int64_t RunPlayer::previous_key_event() const {
+  constexpr int64_t kStretch = 200;  // events that are searched at a time
+  const trace::Trace& run = log_->run();
+  const auto marks = log_->marks(position_ - 1);
+  const auto notable = std::find_if(marks.rbegin(), marks.rend(),
+                                    [](const auto& mark) { return mark.kind != storyboard::MarkKind::kRoutine; });
+  int64_t found = notable == marks.rend() ? trace::kNoEvent : notable->event;
+  motion::EventScan scan = {run, shown_, trace::Cursor(run)};
+  for (int64_t end = position_; end > found + 1; end -= kStretch) {
+    for (int64_t index = std::max(found + 1, end - kStretch); index < end; ++index) {
+      motion::scan_event(scan, run.event(index), index);
+      if (!is_detailed(run)) std::erase_if(scan.found, is_chatter);
+      if (!std::exchange(scan.found, {}).empty()) found = index;
+    }
+  }
+  return found;
 }
 
 void RunPlayer::describe() {
@@ -137,12 +186,10 @@ bool RunPlayer::play_key_event(const gui::Tape& tape) {
   constexpr int32_t kQuickMs = 450;
   constexpr int32_t kRoutineMs = 900;
   const trace::Trace& run = tape.trace();
-  const bool is_shortest = run.header().source == trace::Source::kExplored && run.header().scenario.steps.empty();
-  const bool is_detailed = is_shortest || run.header().scenario.step.min_us >= 100 * kMillisecond;
   const size_t known = log_->marks(position_).size();
   while (position_ < tape.position()) motion::scan_event(*scan_, run.event(++position_), tape.position());
   std::vector<motion::KeyEvent> keys = std::exchange(scan_->found, {});
-  if (!is_detailed) std::erase_if(keys, is_chatter);
+  if (!is_detailed(run)) std::erase_if(keys, is_chatter);
   const auto marks = log_->marks(position_).subspan(known);
   const auto last_from = [&](storyboard::MarkKind least) {
     return std::find_if(marks.rbegin(), marks.rend(), [&](const auto& mark) { return mark.kind >= least; });
@@ -162,7 +209,7 @@ bool RunPlayer::play_key_event(const gui::Tape& tape) {
   motion::Motion motion = motion::direct_event(run, key, position_, shown_, language_);
   motion::Shot& shot = motion.shots[1];
   if (!has_caption) shot.caption = storyboard::caption_at(*log_, notable->event, language_);
-  if (!is_detailed && !is_notable) {
+  if (!is_detailed(run) && !is_notable) {
     // The queue's upkeep is too quick for captions of its own.
     const bool is_upkeep = key.what >= Happening::kCreate && key.what <= Happening::kNotify &&
                            key.events.front().kind != trace::EventKind::kRoleChanged;

@@ -24,6 +24,15 @@ class RunPlayer {
   /// Lets a frame pass. Pauses `playback` at a deciding moment, at the end, and when nothing happens any more.
   void advance(gui::Tape& tape, gui::Playback& playback, double seconds);
 
+  /// Moves the tape to the next event that changes the picture, and plays that one.
+  void step_forward(gui::Tape& tape);
+  /// The last such event before the shown one; kNoEvent if there is none.
+  int64_t previous_key_event() const;
+  /// Playback passes the deciding moments before this event, and pauses there.
+  void play_through_to(int64_t event) { goal_ = event; }
+  /// Whether the picture has yet to reach that event.
+  bool is_on_way() const { return goal_ != trace::kNoEvent && (position_ < goal_ || (position_ == goal_ && lags())); }
+
   /// While the user drags along the history strip, its axis stays as it is.
   void hold_axis(bool is_held);
 
@@ -50,6 +59,7 @@ class RunPlayer {
   bool play_key_event(const gui::Tape& tape);
   void show_still(const gui::Tape& tape, TimeUs now_us);
   void describe();
+  void show_mark(const gui::Tape& tape);
   bool are_lights_outdated() const;
   bool decides() const;
 
@@ -63,6 +73,7 @@ class RunPlayer {
   i18n::Language language_ = i18n::Language::kEn;
   int64_t position_ = trace::kNoEvent;
   int64_t described_ = trace::kNoEvent;
+  int64_t goal_ = trace::kNoEvent;
   views::ScrubRange scrub_;
   bool is_axis_held_ = false;
   bool is_axis_outdated_ = false;

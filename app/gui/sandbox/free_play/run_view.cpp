@@ -140,6 +140,21 @@ void draw_track(const gui::Frame& frame, scene::Rect rect) {
   offer_seek(frame, area);
 }
 
+void add_step_and_speed(const gui::Frame& frame, Bar& bar, bool is_real_time) {
+  const gui::Tape& tape = frame.document.tape();
+  const gui::Playback& playback = frame.view.playback;
+  const auto add = [&](const char* id, gui::Icon icon, i18n::Key tip, const gui::AnyCommand& command, bool is_enabled) {
+    bar.add(Bar::kLeft, {.id = id, .tooltip = frame.words(tip), .icon = icon, .enabled = is_enabled}, command);
+  };
+  const bool is_over = tape.ended() && tape.position() + 1 == tape.trace().size();
+  add("transport/step_back", gui::Icon::kBack, "free.step_back", cmd::StepBack{}, tape.position() != trace::kNoEvent);
+  add("transport/step", gui::Icon::kForward, "free.step", cmd::StepForward{}, !is_real_time && !is_over);
+  if (tape.runs_by_itself()) return;
+  add("transport/slower", gui::Icon::kMinus, "gui.slower", cmd::Slower{}, playback.speed > gui::kSlowest);
+  bar.say(playback.speed_text(), gui::kDimText);
+  add("transport/faster", gui::Icon::kPlus, "gui.faster", cmd::Faster{}, playback.speed < gui::kFastest);
+}
+
 void draw_transport(const gui::Frame& frame, scene::Rect rect, bool has_track) {
   // A counterexample's clock has milliseconds.
   const float clock_em = frame.document.trace().header().source == trace::Source::kExplored ? 5.6F : 4.2F;
@@ -159,6 +174,7 @@ void draw_transport(const gui::Frame& frame, scene::Rect rect, bool has_track) {
                         !frame.model<gui::SandboxStatus>().dialog_open &&
                         gui::key_is_active(cmd::PlayPause{}, frame.view);
   bar.add(Bar::kLeft, play, cmd::PlayPause{});
+  if (!frame.view.narrow) add_step_and_speed(frame, bar, is_real_time);
   if (has_keys && gui::was_pressed(frame.presses, "enter")) frame.ask(stop::free_enter_command(frame));
   const bool in_sandbox = frame.model<gui::SandboxStatus>().shown;
   if (in_sandbox) {

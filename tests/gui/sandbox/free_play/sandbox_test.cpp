@@ -2,6 +2,7 @@
 #include "course/catalog/ids.h"
 #include "gui/automation/script_versions.h"
 #include "gui/model/commands/lesson.h"
+#include "gui/model/commands/playback.h"
 #include "gui/model/templates.h"
 #include "gui/sandbox/free_play/plays.h"
 #include "player.h"
@@ -38,6 +39,7 @@ TEST_CASE("a pause loses a sale, and the same pause does no harm with fencing") 
   CHECK(player.app().document().tape().branches().size() == 1);
 
   player.choose("free/change", {"timeout", "30"});
+  player.watch();
   CHECK(player.sees("free/after*No harm"));
   CHECK(player.sees("goal/open/fix"));
   player.choose("free/change", {"timeout", "6"});
@@ -83,6 +85,98 @@ TEST_CASE("Enter presses Continue and then Resume") {
   player.press("enter");
   player.watch();
   CHECK(player.sees("goal/reached/lost-sale"));
+}
+
+TEST_CASE("a fix plays from just before the fault, and holds where the runs part") {
+  Player player;
+  player.press("ctrl+b");
+  lose_a_sale(player);
+  player.choose("resource/db", {"on"});
+  CHECK(player.plays());
+  CHECK(player.value_at("/clients/A/process") == "running");
+  CHECK(player.now().ledger.empty());
+  CHECK_FALSE(player.sees("free/after"));
+  CHECK(player.sees("goal/open/fix"));
+  // Both runs have two holders, so it does not stop there.
+  player.watch();
+  CHECK(player.sees("A writes 899, but the database rejects it"));
+  CHECK(player.sees("free/after*Stale write rejected"));
+  CHECK(player.sees("goal/reached/fix"));
+}
+
+TEST_CASE("a GC pause is one choice, which ends by itself and survives a replay and Undo") {
+  Player player;
+  player.press("ctrl+b");
+  player.choose("client/A", {"gc-pause"});
+  player.watch();
+  CHECK(player.sees("light/1*Two think they hold the lock"));
+  CHECK_FALSE(player.sees("Let another client write first, and then resume A."));
+  player.await("goal/reached/lost-sale");
+  player.choose("resource/db", {"on"});
+  const nlohmann::json steps = player.app().models().get<gui::Sandbox>().source.at("steps");
+  REQUIRE(steps.size() == 1);
+  CHECK(steps[0].at("for_ms") == 12000);
+  player.await("goal/reached/fix");
+  player.click("free/undo");
+  player.await("light/2*The shop loses a sale");
+}
+
+TEST_CASE("a session survives a short pause or cut, but not a long one") {
+  const std::string fault = GENERATE("pause", "cut");
+  const bool is_long = GENERATE(false, true);
+  Player player;
+  player.press("ctrl+b");
+  player.choose("client/A", {"timed", fault + (is_long ? "-long" : "-short")});
+  player.play_until([] { return false; }, 30 * kSecond);
+  CAPTURE(fault);
+  CHECK(player.now().counters.sessions_expired == (is_long ? 1 : 0));
+  CHECK(player.value_at("/clients/A/process") == "running");
+  CHECK(player.value_at("/clients/A/connection") == "connected");
+}
+
+TEST_CASE("drive scripts of version 4 get a fix's result at once") {
+  const automation::ScriptVersion pinned(4);
+  Player player;
+  player.press("ctrl+b");
+  lose_a_sale(player);
+  player.choose("resource/db", {"on"});
+  CHECK_FALSE(player.plays());
+  CHECK(player.sees("goal/reached/fix"));
+}
+
+TEST_CASE("each step changes the picture, and stepping back returns to the same moments") {
+  Player player;
+  player.press("ctrl+b");
+  const gui::Tape& tape = player.app().document().tape();
+  const auto step = [&](const char* button) {
+    player.click(button);
+    player.watch();
+    return std::pair(tape.position(), player.items().texts());
+  };
+  std::vector<int64_t> positions;
+  auto before = step("transport/step");
+  for (int count = 0; count < 12; ++count) {
+    positions.push_back(before.first);
+    const auto after = step("transport/step");
+    CHECK(after.first > before.first);
+    CHECK(after.second != before.second);
+    before = after;
+  }
+  CHECK(player.now().counters.writes_accepted >= 1);
+  for (auto position = positions.rbegin(); position != positions.rend(); ++position)
+    CHECK(step("transport/step_back").first == *position);
+  player.click("transport/faster");
+  CHECK(player.sees("×2"));
+}
+
+TEST_CASE("the log lists routine until it is full, and explains an expiry that comes late") {
+  Player player;
+  player.press("ctrl+b");
+  REQUIRE(player.play_until([&] { return player.now().counters.writes_accepted == 2; }));
+  CHECK(player.sees("A gets the lock"));
+  player.perform(gui::cmd::SeekTime{400 * kMillisecond});
+  player.choose("client/A", {"crash"});
+  player.await("The 6 s timeout is rounded up to a tick");
 }
 
 TEST_CASE("choosing the current setting only closes the menu") {
@@ -151,6 +245,7 @@ TEST_CASE("no other lock survives the pause") {
   player.press("ctrl+b");
   lose_a_sale(player);
   player.choose("free/change", {"lock", lock});
+  player.watch();
   CHECK(player.sees("free/after*The shop loses a sale"));
 }
 
@@ -175,8 +270,8 @@ TEST_CASE("a script's later steps are kept when the learner's faults join it") {
   player.choose("client/B", {"crash"});
   player.choose("resource/db", {"on"});
   CHECK(player.app().models().get<gui::Sandbox>().source.at("steps").back() == source.at("steps").back());
-  CHECK(player.now().clients.at("A").process_since_us == 20 * kSecond);
-  CHECK(player.sees("free/after*Not tested"));
+  player.await("free/after*Not tested");
+  CHECK(player.app().document().trace().last().clients.at("A").process_since_us == 20 * kSecond);
 }
 
 TEST_CASE("removing a client leaves the faults of the others after its own") {
@@ -186,7 +281,7 @@ TEST_CASE("removing a client leaves the faults of the others after its own") {
   player.play_until([] { return false; }, kSecond);
   player.choose("client/B", {"crash"});
   player.choose("client/A", {"remove"});
-  CHECK(player.now().clients.at("B").process_since_us > 2 * kSecond);
+  CHECK(player.app().document().trace().last().clients.at("B").process_since_us > 2 * kSecond);
 }
 
 TEST_CASE("a counterexample in which a client waits forever is played until it does") {
@@ -247,7 +342,7 @@ TEST_CASE("the keyboard reaches the things, and time waits while a menu is open"
     CHECK(player.sees(title));
     CHECK_FALSE(player.plays());
   }
-  player.press("2");
+  player.press("4");
   player.watch();
   CHECK(player.sees("A is hung and keeps the lock, so B must wait"));
   player.press("h");
@@ -282,7 +377,7 @@ TEST_CASE("each action is played to its consequence") {
     player.choose("band/zookeeper", {"crash"});
     player.await("light/3*The lock is unavailable");
     player.choose("band/zookeeper", {"servers", "3"});
-    CHECK(player.sees("free/after*No harm"));
+    player.await("free/after*No harm");
   }
   SECTION("the holder keeps the lock through a restart of the server") {
     player.choose("band/zookeeper", {"crash"});
