@@ -4,6 +4,7 @@
 #include <set>
 
 #include "i18n/messages.h"
+#include "recipes/paths.h"
 #include "scenario/checks.h"
 #include "scenario/locks.h"
 
