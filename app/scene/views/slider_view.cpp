@@ -153,7 +153,9 @@ void add_turns(Sheet& sheet, float top_em, TimeUs end_us) {
       const float x = scale.x_of(turn.from_us);
       const scene::Rect bar = {x, lane.y, std::max(0.1F * u, scale.x_of(turn.to_us) - x - 0.1F * u), lane.h};
       canvas.box(bar, 0.2F * u, {Role::kIdentity, sheet.identity(client)});
-      if (sheet.width(client, sheet.small) + 0.3F * u <= bar.w)
+      // The same turns are named at every size, so that the alternative text can name them too.
+      constexpr TimeUs kNamedTurnsMax = 12;
+      if ((turn.to_us - turn.from_us) * kNamedTurnsMax >= end_us)
         canvas.text(bar, client, centered(sheet.small, {Role::kOnIdentity, sheet.identity(client)}));
     }
     scale.draw_axis(sheet, canvas, lane.bottom() + 0.4F * u);
