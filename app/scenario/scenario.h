@@ -61,6 +61,7 @@ struct ResourceSpec {
   bool bills_keys_once = false;    ///< the provider behind the tasks takes each key once, however often it is asked
   bool is_stock = false;           ///< its value counts items for sale; files say so through the label
   bool has_gateway = false;        ///< it cannot check tokens itself, so a gateway in front of it applies `rule`
+  bool never_negative = false;     ///< it rejects a write that would leave the value below 0
 
   bool operator==(const ResourceSpec&) const = default;
 };

@@ -163,6 +163,7 @@ void read_resource(const json& object, ResourceSpec& resource) {
   read(object, "bills_keys_once", resource.bills_keys_once);
   read(object, "knows_requests", resource.knows_requests);
   read(object, "gateway", resource.has_gateway);
+  read(object, "never_negative", resource.never_negative);
 }
 
 std::vector<Problem> read_step(const json& object, const Place& place, Step& step) {

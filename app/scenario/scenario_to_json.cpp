@@ -69,6 +69,7 @@ json resource_json(const ResourceSpec& resource) {
   const bool labelled = !resource.label.zh.empty() && !resource.label.en.empty();
   if (labelled) object["label"] = text_to_json(resource.label);
   if (resource.has_gateway) object["gateway"] = true;
+  if (resource.never_negative) object["never_negative"] = true;
   return object;
 }
 

@@ -41,6 +41,10 @@ bool is_forced(const trace::Trace& run, int64_t verdict) {
   return false;
 }
 
+bool is_below_zero(const trace::Trace& run, int64_t verdict) {
+  return verdict != trace::kNoEvent && run.event(verdict).data.what == trace::kBelowZero;
+}
+
 Staleness staleness_of(const trace::Trace& run, int64_t verdict) {
   if (verdict == trace::kNoEvent) return Staleness::kLostLock;
   const trace::Event write = run.event(verdict);

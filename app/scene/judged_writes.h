@@ -11,6 +11,8 @@ namespace lockstep::scene {
 int64_t verdict_event(const trace::Trace& run, int64_t row);
 /// Whether a `force` action decided the write, rather than the database's rule.
 bool is_forced(const trace::Trace& run, int64_t verdict);
+/// Whether the write was rejected because it would have left the value below 0, rather than for its token.
+bool is_below_zero(const trace::Trace& run, int64_t verdict);
 
 /// Why the sender of a stale write did not hold the lock.
 enum class Staleness : uint8_t {

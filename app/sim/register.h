@@ -60,6 +60,11 @@ struct Register {
   }
 };
 
+/// Whether a row that must never be negative rejects this write, whatever its token. The action "force" overrules this.
+inline bool goes_below_zero(const Register& row, const recipes::SendToResource& write) {
+  return row.forced == ForcedVerdict::kNone && (write.adds ? recipes::added(row.value, write.value) : write.value) < 0;
+}
+
 /// Judges a write and, if it is accepted, does it.
 inline bool judge(Register& row, const recipes::SendToResource& write) {
   const int64_t token = write.token;

@@ -124,7 +124,8 @@ void arrive_at_resource(World& world, uint32_t client, const Packet& packet, int
                   .token_max_before = row.token_max,
                   .writer_before = row.last_writer};
     judged.under_work = judged.stale && is_somebody_at_work(world, client);
-    judged.accepted = judge(row, write);
+    const bool is_below_zero = world.scenario->resource.never_negative && goes_below_zero(row, write);
+    judged.accepted = !is_below_zero && judge(row, write);
     judged.overtaken = judged.accepted && has_redis(world) && is_overtaken(world, client);
     judged.repeated = judged.accepted && repeated;
     if (judged.accepted && client < row.unseen.size()) {
@@ -143,6 +144,7 @@ void arrive_at_resource(World& world, uint32_t client, const Packet& packet, int
     judged_event = fx.emit(lane, kind, cause, [&](trace::EventData& data) {
       if (write.adds) data.what = "add";
       if (judged.repeated) data.what += std::string(write.adds ? " " : "").append(trace::kAgain);
+      if (is_below_zero) data.what = trace::kBelowZero;
       data.peer = world.scenario->clients[client].id;
       data.token = write.token;
       data.value = write.value;

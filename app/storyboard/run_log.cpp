@@ -76,7 +76,9 @@ std::optional<MarkKind> mark_kind_of(const trace::Trace& run, int64_t index) {
     case EventKind::kConfirmed: return MarkKind::kChange;
     case EventKind::kSessionExpired: return change_if(!run.event(index).data.peer.empty());
     case EventKind::kResourceRead: return registration_mark(run.event(index).data);
-    case EventKind::kWriteRefused: return MarkKind::kFenced;  // Any other is a harm.
+    case EventKind::kWriteRefused:
+      if (run.event(index).data.what == trace::kBelowZero) return MarkKind::kChange;
+      return MarkKind::kFenced;  // Any other is a harm.
     case EventKind::kRoleChanged: return change_if(run.event(index).data.what == "LEADING");
     case EventKind::kKeyChanged: return change_if(run.event(index).data.what == "expire");
     case EventKind::kIntervened:

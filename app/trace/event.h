@@ -66,6 +66,9 @@ constexpr std::string_view kNotPossible = "NotPossible";
 /// What data.what of a write ends with if the same had been accepted before.
 constexpr std::string_view kAgain = "again";
 
+/// The data.what of a write that is rejected because it would leave the value below 0.
+constexpr std::string_view kBelowZero = "below zero";
+
 /// The data.what of kExpired if the client library gave the session up by its own clock.
 constexpr std::string_view kLocalExpiry = "local";
 

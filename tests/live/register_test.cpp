@@ -85,6 +85,28 @@ TEST_CASE("a write that comes again is done again, unless the database knows req
   }
 }
 
+TEST_CASE("a value that must never be negative rejects the write that would take it below 0", "[live]") {
+  const Scratch scratch;
+  scenario::ResourceSpec spec;
+  spec.rule = RegisterRule::kGreaterOrEqual;
+  spec.initial_value = 1;
+  spec.never_negative = true;
+  auto database = live::RegisterDatabase::open(scratch.path() + "/db", spec);
+  REQUIRE(database.ok());
+  const auto outcome = [&](const live::RegisterWrite& write) {
+    live::RegisterVerdict verdict;
+    REQUIRE(database.value().write(write, verdict));
+    const std::string word = verdict.accepted ? "accepted" : "rejected";
+    const bool is_below_zero = database.value().goes_below_zero(write, verdict.before);
+    return word + (is_below_zero ? " below zero " : " ") + std::to_string(verdict.after.value);
+  };
+  CHECK(outcome({.token = 5, .value = -1, .adds = true}) == "accepted 0");
+  CHECK(outcome({.token = 6, .value = -1, .adds = true}) == "rejected below zero 0");
+  CHECK(outcome({.token = 6, .value = -1}) == "rejected below zero 0");
+  CHECK(outcome({.token = 4, .value = 3, .adds = true}) == "rejected 0");
+  CHECK(outcome({.token = 5, .value = 3, .adds = true}) == "accepted 3");
+}
+
 TEST_CASE("requests are remembered for one run: in a database that is kept the next one counts anew", "[live]") {
   const Scratch scratch;
   scenario::ResourceSpec spec;

@@ -320,6 +320,20 @@ TEST_CASE("atomic changes without a lock violate nothing, and exclusion is not c
   CHECK(run.at_end(Invariant::kData) == Standing::kHolds);
 }
 
+TEST_CASE("a conditional update sells the last item once, and its rejections are no harm") {
+  json shop = json::parse(R"({"resource": {"initial": 1, "never_negative": true}, "clients": [
+      {"id": "A", "recipe": "no_lock", "job": {"changes": [-1], "added_by": "resource"}},
+      {"id": "B", "recipe": "no_lock", "job": {"changes": [-1], "added_by": "resource"}}]})");
+  CHECK(played(shop).last().resources.at("db").value == 0);
+  const JudgedRun run(shop);
+  CHECK(run.judge().harms().empty());
+  CHECK(run.at_end(Invariant::kData) == Standing::kHolds);
+  CHECK_THAT(run.summary(), Contains("write of -1, because the value would fall below 0"));
+
+  shop["resource"].erase("never_negative");
+  CHECK(played(shop).last().resources.at("db").value == -1);
+}
+
 TEST_CASE("the summary dates a missing leader by its node, and lists each of two masters") {
   CHECK_THAT(JudgedRun(kept_case("no-leader-since")).summary(), Contains("has led /locks/sku-1 since 8.000 s"));
   const std::string summary = JudgedRun(kept_case("old-master-renews")).summary();

@@ -196,6 +196,15 @@ class Reasoner {
     }
   }
 
+  /// Why the database's rule has rejected this write.
+  std::string token_problem(const trace::LedgerRow& row) const {
+    if (row.token < 0) return say("gui.why_refused_no_token", {});
+    const std::string token = trace::token_text(row.token);
+    if (row.token > row.token_max_before) return say("gui.why_refused_unregistered", {token});
+    if (row.token == row.token_max_before) return say("gui.why_refused_equal", {token});
+    return say("gui.why_refused_token", {token, trace::token_text(row.token_max_before)});
+  }
+
   WhyWrite refused(const std::string& number, const trace::LedgerRow& row) const {
     WhyWrite why = {.title = say("gui.why_refused", {number})};
     const int64_t at = judged(number);
@@ -203,10 +212,12 @@ class Reasoner {
       why.reasons.push_back({say("gui.why_forced", {}), at});
       return why;
     }
-    why.reasons.push_back(
-        {say("gui.why_refused_token", {trace::token_text(row.token), trace::token_text(row.token_max_before)}), at,
-         Tone::kDanger});
-    if (at != trace::kNoEvent) tell_raised(row, at, why);
+    if (scene::is_below_zero(input_.trace, at)) {
+      why.reasons.push_back({say("gui.why_refused_below_zero", {}), at});
+      return why;
+    }
+    why.reasons.push_back({token_problem(row), at, Tone::kDanger});
+    if (at != trace::kNoEvent && row.token >= 0 && row.token <= row.token_max_before) tell_raised(row, at, why);
     tell_stale(row, why);
     return why;
   }

@@ -121,6 +121,7 @@ std::vector<scenario::Problem> ResourceProcess::start(const std::string& program
   for (const std::string& task : spec.tasks) begin.tasks += (begin.tasks.empty() ? "" : ",") + task;
   begin.bills_keys_once = spec.bills_keys_once;
   begin.knows_requests = spec.knows_requests;
+  begin.never_negative = spec.never_negative;
   process_.write_line(to_line(begin));
   const TimeUs until = monotonic_us() + kStartPatience;
   std::string line;

@@ -163,6 +163,7 @@ std::string asked_of(const Asked& asked, int64_t token) {
 
 /// What a write's judgement is called.
 std::string word_of(const Judgement& judgement) {
+  if (judgement.below_zero) return std::string(trace::kBelowZero);
   const bool again = judgement.answer.accepted && judgement.repeated;
   if (!judgement.request.adds) return std::string(again ? trace::kAgain : "");
   return again ? "add " + std::string(trace::kAgain) : "add";

@@ -2,6 +2,8 @@
 
 #include <sqlite3.h>
 
+#include "recipes/machine.h"
+
 namespace lockstep::live {
 namespace {
 
@@ -25,6 +27,8 @@ std::string update_sql(RegisterRule rule, bool adds) {
   return "";
 }
 
+const char* never_negative_sql(bool adds) { return adds ? " AND value + ?1 >= 0" : " AND ?1 >= 0"; }
+
 const char* claim_sql(RegisterRule rule) {
   if (rule == RegisterRule::kNone) return "UPDATE register SET token_max = max(token_max, ?2) WHERE id = ?3";
   return "UPDATE register SET token_max = ?2 WHERE id = ?3 AND token_max <= ?2";
@@ -44,6 +48,7 @@ scenario::Result<RegisterDatabase> RegisterDatabase::open(const std::string& pat
   opened.id_ = spec.id;
   opened.rule_ = spec.rule;
   opened.knows_requests_ = spec.knows_requests;
+  opened.never_negative_ = spec.never_negative;
   bool ok = code == SQLITE_OK && opened.run("PRAGMA journal_mode=WAL") && opened.run("PRAGMA synchronous=NORMAL") &&
             opened.run(kTables) && opened.run("DELETE FROM requests");  // Each run counts its own anew.
   if (ok) {
@@ -92,7 +97,9 @@ bool RegisterDatabase::select_lock(const std::string& lock) {
 }
 
 bool RegisterDatabase::update(const RegisterWrite& write, bool& accepted) {
-  const Statement update = prepare(write.claim ? claim_sql(rule_) : update_sql(rule_, write.adds));
+  std::string sql = write.claim ? claim_sql(rule_) : update_sql(rule_, write.adds);
+  if (never_negative_ && !write.claim) sql += never_negative_sql(write.adds);
+  const Statement update = prepare(sql);
   if (!update) return false;
   if (!write.claim) sqlite3_bind_int64(update.get(), 1, write.value);
   sqlite3_bind_int64(update.get(), 2, write.token);
@@ -127,6 +134,11 @@ bool RegisterDatabase::write(const RegisterWrite& write, RegisterVerdict& verdic
   if (read(verdict.before) && judge(write, verdict) && read(verdict.after) && run("COMMIT")) return true;
   run("ROLLBACK");
   return false;
+}
+
+bool RegisterDatabase::goes_below_zero(const RegisterWrite& write, const RegisterState& before) const {
+  const int64_t wanted = write.adds ? recipes::added(before.value, write.value) : write.value;
+  return never_negative_ && !write.claim && wanted < 0;
 }
 
 std::string RegisterDatabase::trouble() const { return database_ ? sqlite3_errmsg(database_.get()) : "out of memory"; }

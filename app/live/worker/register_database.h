@@ -49,6 +49,8 @@ class RegisterDatabase {
   [[nodiscard]] bool read(RegisterState& state);
   /// Accepted: the UPDATE changed the row, or knew the request. All of it is one transaction.
   [[nodiscard]] bool write(const RegisterWrite& write, RegisterVerdict& verdict);
+  /// Whether a row that must never be negative rejects this write in the state `before`, whatever its token.
+  bool goes_below_zero(const RegisterWrite& write, const RegisterState& before) const;
   /// The database's word about what went wrong last.
   std::string trouble() const;
 
@@ -71,6 +73,7 @@ class RegisterDatabase {
   std::string id_;
   scenario::RegisterRule rule_ = scenario::RegisterRule::kNone;
   bool knows_requests_ = false;
+  bool never_negative_ = false;
   std::string lock_;
   std::map<std::string, int64_t> lock_tokens_;
 };

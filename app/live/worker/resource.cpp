@@ -95,15 +95,15 @@ class Resource {
     judgement.answer.request = request.request;
     RegisterVerdict verdict = {.accepted = request.read_only};
     const bool claims = request.read_only && request.token != -1;
+    const RegisterWrite write = {.token = request.token,
+                                 .value = request.value,
+                                 .claim = claims,
+                                 .adds = request.adds,
+                                 .request = claims ? "" : name_of(request)};
     const bool ok = request.about_task             ? tasks_.apply(request, monotonic_us(), judgement)
                     : !database_.select_lock(request.lock) ? false
                     : request.read_only && !claims ? database_.read(verdict.after)
-                                                   : database_.write({.token = request.token,
-                                                                      .value = request.value,
-                                                                      .claim = claims,
-                                                                      .adds = request.adds,
-                                                                      .request = claims ? "" : name_of(request)},
-                                                                     verdict);
+                                                   : database_.write(write, verdict);
     judgement.time_us = monotonic_us();
     if (!ok) {
       const std::string trouble = request.about_task ? tasks_.trouble() : database_.trouble();
@@ -116,6 +116,8 @@ class Resource {
     }
     judgement.token_max_before = verdict.before.token_max;
     judgement.repeated = verdict.repeated;
+    judgement.below_zero =
+        !request.about_task && !verdict.accepted && database_.goes_below_zero(write, verdict.before);
     judgement.answer.accepted = verdict.accepted;
     judgement.answer.value = verdict.after.value;
     judgement.answer.token_max = verdict.after.token_max;
@@ -151,6 +153,7 @@ int resource_main() {
   spec.rule = begin.rule;
   spec.initial_value = begin.initial;
   spec.knows_requests = begin.knows_requests;
+  spec.never_negative = begin.never_negative;
   auto database = RegisterDatabase::open(begin.database, spec);
   if (!database) return fail(database.problems().front(), kEnvironment);
   std::vector<std::string> keys;

@@ -297,6 +297,7 @@ struct Judgement {
   std::string task = {};     ///< the key of the task that it was about; empty: none
   std::string outcome = {};  ///< tasks::outcome_of; or kRuled
   trace::TaskRow row = {};   ///< how that task is now
+  bool below_zero = false;   ///< the write was rejected, and would have left the value below 0
 
   template <class Self, class Visit>
   static void each_field(Self& self, Visit&& visit) {
@@ -308,6 +309,7 @@ struct Judgement {
     visit("task", self.task);
     visit("outcome", self.outcome);
     visit("row", self.row);
+    visit("below_zero", self.below_zero);
   }
 };
 
@@ -320,6 +322,7 @@ struct ResourceBegin {
   std::string tasks = {};  ///< their keys, with commas between
   bool bills_keys_once = false;
   bool knows_requests = false;
+  bool never_negative = false;
 
   template <class Self, class Visit>
   static void each_field(Self& self, Visit&& visit) {
@@ -330,6 +333,7 @@ struct ResourceBegin {
     visit("tasks", self.tasks);
     visit("bills_keys_once", self.bills_keys_once);
     visit("knows_requests", self.knows_requests);
+    visit("never_negative", self.never_negative);
   }
 };
 

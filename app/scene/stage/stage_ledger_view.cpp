@@ -62,6 +62,8 @@ void add_verdict(const StageInput& input, int64_t number, const trace::LedgerRow
     line.verdict = i18n::message(language, row.stale ? "scene.accepted_stale" : "scene.accepted");
   } else if (input.history != nullptr && is_forced(*input.history, verdict_event(*input.history, number))) {
     line.verdict = i18n::message(language, "picture.write.forced_reject");
+  } else if (input.history != nullptr && is_below_zero(*input.history, verdict_event(*input.history, number))) {
+    line.verdict = i18n::message(language, "scene.refused_below_zero");
   } else if (input.hidden.tokens) {
     line.verdict = i18n::message(language, "scene.rejected");
   } else if (row.token < 0) {

@@ -18,6 +18,16 @@ constexpr float kComparisonEm = 1.75F;
 
 std::string resource_pointer(const Sheet& sheet) { return "/resources/" + sheet.scenario().resource.id; }
 
+/// Whether this row of the ledger was rejected because the value would have fallen below 0. It may be null.
+bool is_rejected_below_zero(const Sheet& sheet, const trace::LedgerRow* write) {
+  if (!sheet.scenario().resource.never_negative) return false;
+  for (const auto& [number, row] : sheet.moment.snapshot.ledger) {
+    if (&row == write)
+      return scene::is_below_zero(sheet.moment.run, scene::verdict_event(sheet.moment.run, std::stoll(number)));
+  }
+  return false;
+}
+
 class FenceView {
  public:
   FenceView(Sheet& sheet, const trace::ResourceRow& row, scene::Rect rect, const GateWrites& writes)
@@ -32,6 +42,7 @@ class FenceView {
         names_highest_(sheet.shown.has(pointer_ + "/token_max")),
         is_overruled_(scene::is_forced(
             sheet.moment.run, scene::verdict_event(sheet.moment.run, std::ssize(sheet.moment.snapshot.ledger)))),
+        is_below_zero_(is_rejected_below_zero(sheet, writes.compared)),
         y_(rect.y + kFenceTopEm * u_) {}
 
   void draw() {
@@ -42,7 +53,7 @@ class FenceView {
     if (is_rejected && names_highest_) pointers.push_back(pointer_ + "/token_max");
     sheet_.add(region_id(ThingKind::kFence), {rect_.x, rect_.y, rect_.w, 0}, std::move(pointers),
                [&](scene::Canvas& canvas) {
-                 if (has_gate()) draw_gate(canvas, names_rule_ || compares || sheet_.shown.terms);
+                 if (has_gate()) draw_gate(canvas, names_rule_ || compares || sheet_.shown.terms || is_below_zero_);
                  if (compares) draw_comparison(canvas);
                  const bool is_strict = row_.rule == RegisterRule::kGreater;
                  if (is_rejected && !(names_rule_ && is_strict)) return draw_legend(canvas);
@@ -62,7 +73,7 @@ class FenceView {
 
   /// A cache or a device has a gate only if something checks tokens for it.
   bool has_gate() const {
-    if (names_rule_) return true;
+    if (names_rule_ || is_below_zero_) return true;
     // The model's rule only stands for whatever the other system does.
     if (sheet_.shown.terms) return verdict_ != nullptr && checks() && sheet_.shown.terms->failure.empty();
     if (sheet_.shown.withholds(pointer_ + "/rule")) return false;
@@ -71,21 +82,22 @@ class FenceView {
 
   bool has_comparison() const {
     if (verdict_ == nullptr || !checks() || is_overruled_ || !(names_highest_ || names_rule_)) return false;
-    if (verdict_->token < 0 || verdict_->token_max_before < 0) return false;
+    if (is_below_zero_ || verdict_->token < 0 || verdict_->token_max_before < 0) return false;
     // A write that was not rejected for its token, such as one without a registration.
     if (!verdict_->accepted && verdict_->token > verdict_->token_max_before) return false;
     const auto [left, right] = compared_tokens();
     return pill_width(left) + pill_width(right) + 1.4F * u_ <= rect_.w;
   }
 
-  /// Two doors. They meet if the database checks tokens, and leave a gap for a write that it has accepted.
+  /// Two doors. They meet if the database checks writes, and leave a gap for a write that it has accepted.
   void draw_gate(scene::Canvas& canvas, bool is_subject) const {
     const bool is_on_top = gate_side(sheet_.shown) == GateSide::kTop;
     const float length = is_on_top ? rect_.w : rect_.h;
     const float gap = lets_in_ ? 1.5F * u_ : -0.4F * u_;
-    const float door = checks() ? (length - gap) / 2 : 0.2F * length;
-    const bool rejects_holder = verdict_ != nullptr && !verdict_->accepted && !verdict_->stale;
-    const bool is_safe = checks() && !rejects_holder;
+    const bool is_closed = checks() || is_below_zero_ || (names_rule_ && sheet_.scenario().resource.never_negative);
+    const float door = is_closed ? (length - gap) / 2 : 0.2F * length;
+    const bool rejects_holder = verdict_ != nullptr && !verdict_->accepted && !verdict_->stale && !is_below_zero_;
+    const bool is_safe = is_closed && !rejects_holder;
     const float thick = (is_subject ? 0.36F : 0.16F) * u_;
     const scene::Ink ink = ink_of(!is_subject ? Role::kTextDim : is_safe ? Role::kOk : Role::kWarn);
     for (const float start : {0.0F, length - door}) {
@@ -154,11 +166,14 @@ class FenceView {
     if (row_.rule == RegisterRule::kGreater) words = {"picture.rule.greater", "picture.rule.greater_brief"};
     if (is_registered_first()) words = {"picture.rule.registers", "picture.rule.registers_brief"};
     if (!checks()) words = {"picture.rule.none", "picture.rule.none_brief"};
+    const bool names_condition = is_below_zero_ || (!checks() && sheet_.scenario().resource.never_negative);
+    if (names_condition) words = {"picture.rule.never_negative", "picture.rule.never_negative_brief"};
     if (is_overruled_) words = {"picture.rule.overruled", "picture.rule.overruled"};
     const std::string full = sheet_.say(words.first);
     const std::string brief = sheet_.say(words.second);
-    canvas.text(next_row(sheet_.line_em(1.4F)), canvas.first_fitting({full, brief}, sheet_.small, rect_.w - 0.4F * u_),
-                centered(sheet_.small, ink_of(checks() && !is_overruled_ ? Role::kOk : Role::kWarn)));
+    canvas.text(
+        next_row(sheet_.line_em(1.4F)), canvas.first_fitting({full, brief}, sheet_.small, rect_.w - 0.4F * u_),
+        centered(sheet_.small, ink_of((checks() || names_condition) && !is_overruled_ ? Role::kOk : Role::kWarn)));
   }
 
   void add_highest_token() {
@@ -186,6 +201,7 @@ class FenceView {
   const bool names_rule_;
   const bool names_highest_;
   const bool is_overruled_;
+  const bool is_below_zero_;
   float y_;
 };
 

@@ -114,6 +114,7 @@ std::span<const SentenceForm> fixed_forms() {
       make_form(K::kWriteAccepted, "add", "event.write_accepted.add"),
       make_form(K::kWriteAccepted, "again", "event.write_accepted.again"),
       make_form(K::kWriteAccepted, "", "event.write_accepted"),
+      make_form(K::kWriteRefused, kBelowZero, "event.write_refused.below_zero"),
       make_form(K::kWriteRefused, "", "event.write_refused"),
       make_form(K::kResourceRead, "claim refused", "event.resource_read.claim_refused"),
       make_form(K::kResourceRead, "claim", "event.resource_read.claim"),

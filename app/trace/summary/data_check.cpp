@@ -19,7 +19,7 @@ void DataCheck::read(int64_t index) {
   if (kind == EventKind::kResourceRead) read_registration(in_.run.event(index));
   if (kind != EventKind::kWriteRefused) return;
   const Event write = in_.run.event(index);
-  if (write.data.stale) return;
+  if (write.data.stale || write.data.what == kBelowZero) return;
   in_.harms.add(
       {.kind = HarmKind::kValidWriteRejected, .clients = {write.data.peer}, .cause = causes_.of_rejected(write)},
       index);

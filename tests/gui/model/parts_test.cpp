@@ -28,6 +28,7 @@
 #include "gui/model/time_range.h"
 #include "gui/shell/action_list.h"
 #include "gui/text_field.h"
+#include "scenario/reading.h"
 #include "gui/widgets/flow.h"
 #include "gui/widgets/legible.h"
 #include "scene/pace.h"
@@ -457,6 +458,24 @@ TEST_CASE("why: a paused holder whose session is over is in danger, and told why
   const int64_t event = why.clients.front().state[1].event;
   REQUIRE(event != trace::kNoEvent);
   CHECK(run.trace().kind_at(event) == trace::EventKind::kSessionExpired);
+}
+
+TEST_CASE("why: a rejected write is explained by the condition that it has failed") {
+  const auto reasons_for = [](const std::string& resource, const std::string& client) {
+    const auto read = scenario::scenario_from_json(
+        nlohmann::json::parse(R"({"resource": )" + resource + R"(, "clients": [{"id": "A", )" + client + "}]}"), "test", "");
+    REQUIRE(read.ok());
+    const trace::Trace run = play::play_to_end(read.value());
+    const Why why =
+        why_of({.trace = run, .snapshot = run.last(), .position = run.size() - 1, .language = trace::Language::kEn});
+    REQUIRE(why.writes.size() == 1);
+    return why.writes.front().reasons;
+  };
+  const std::string one_write = R"("job": {"writes": [-1]})";
+  CHECK(any(reasons_for(R"({"rule": "greater"})", R"("job": {"writes": [1, 2]})"), "equals the highest"));
+  CHECK(any(reasons_for(R"({"rule": "greater"})", R"("recipe": "no_lock", )" + one_write), "has no token"));
+  CHECK(any(reasons_for(R"({"rule": "claimed"})", one_write), "was not registered"));
+  CHECK(any(reasons_for(R"({"never_negative": true})", one_write), "below 0"));
 }
 
 // ---- Branches, bookmarks, searching --------------------------------------------------------------
