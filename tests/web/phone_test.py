@@ -111,6 +111,14 @@ class Course(PhoneCase):
         self.tap("lesson/go-on")
         self.assertIn("comparison/right", self.items())
 
+    def test_a_figures_link_plays_on_without_scrolling(self):
+        self.page.load("lesson=L42&step=6&at=write-rejected&lang=en", self.url)
+        self.assertIn("free/continue", self.items())
+        self.page.load("lesson=L18&variant=no-check&step=5&at=b-acquires&lang=zh", self.url)
+        self.assertIn("free/continue", self.items())
+        self.tap("lesson/sandbox")
+        self.assertIn("free/break", self.items())
+
     def test_a_checkpoint(self):
         # The clock seeds the questions.
         self.page.send("Page.addScriptToEvaluateOnNewDocument", source="Date.now = () => 1772409600000")

@@ -27,6 +27,8 @@ namespace {
 
 namespace cmd = gui::cmd;
 
+constexpr const char* kSandboxButton = "lesson/sandbox";
+
 Block reading_line(std::string text, scene::Role role = scene::Role::kText, std::string id = {}) {
   return {.size = layout::Size::kSmall, .runs = {{std::move(text), {.ink = {role}}}}, .id = std::move(id)};
 }
@@ -192,16 +194,32 @@ std::string run_status(const gui::Frame& frame, const free_play::State& state) {
   return frame.words(has_database ? "free.hint" : "free.hint_no_database");
 }
 
-void add_situation(const gui::Frame& frame, const free_play::State& state, Blocks& text) {
-  const std::optional<storyboard::Consequence>& consequence = state.player.stop().consequence;
+Control play_button(const gui::Frame& frame) {
+  if (frame.view.playback.playing)
+    return asks(frame, {.id = "free/pause", .text = frame.words("gui.pause_playing")}, cmd::PlayPause{});
   const gui::Tape& tape = frame.document.tape();
   const bool is_over = tape.ended() && tape.position() + 1 == tape.trace().size();
+  return asks(frame, {.id = "free/continue", .text = frame.words(is_over ? "free.again" : "gui.next"), .on = true},
+              cmd::PlayPause{});
+}
+
+/// The button that leads the row below the situation. A phone's text scrolls, so Continue takes the place of the
+/// sandbox's button at the bottom of the screen, and that one moves into the row.
+std::optional<Control> place_play_button(const gui::Frame& frame, const free_play::State& state, Content& content) {
+  if (frame.document.tape().runs_by_itself()) return std::nullopt;
+  if (frame.view.narrow && content.next->spec.id == kSandboxButton)
+    return std::exchange(content.next, play_button(frame));
+  if (frame.view.playback.playing || free_play::has_menu(*frame.models) || (frame.view.narrow && state.before))
+    return std::nullopt;
+  return play_button(frame);
+}
+
+void add_situation(const gui::Frame& frame, const free_play::State& state, Content& content) {
+  const std::optional<storyboard::Consequence>& consequence = state.player.stop().consequence;
+  Blocks& text = content.text;
   std::vector<Control> controls;
-  if (!frame.view.playback.playing && !tape.runs_by_itself() && !free_play::has_menu(*frame.models) &&
-      !(frame.view.narrow && state.before))
-    controls.push_back(
-        asks(frame, {.id = "free/continue", .text = frame.words(is_over ? "free.again" : "gui.next"), .on = true},
-             cmd::PlayPause{}));
+  if (std::optional<Control> leading = place_play_button(frame, state, content))
+    controls.push_back(std::move(*leading));
   const size_t first = text.size();
   // The text below changes while the run plays, and would move the button away from the pointer.
   const auto [paused, hint] = resume_offer(frame);
@@ -315,11 +333,10 @@ Content free_content(const gui::Frame& frame) {
   const bool is_counterexample = (in_sandbox || !document.told().empty()) && document.world() == gui::World::kExplored;
   Content content = {
       .id = "free play", .title = document.title(frame.ui.chinese()), .exhibits = {{.draw_run = free_play::draw_run}}};
-  content.next = asks(frame,
-                      {.id = "lesson/sandbox",
-                       .text = frame.words("sandbox.edit"),
-                       .enabled = document.world() != gui::World::kRecorded},
-                      cmd::EditInSandbox{});
+  content.next = asks(
+      frame,
+      {.id = kSandboxButton, .text = frame.words("sandbox.edit"), .enabled = document.world() != gui::World::kRecorded},
+      cmd::EditInSandbox{});
   if (in_sandbox) add_sandbox_controls(frame, content);
   if (is_counterexample)
     content.next = asks(frame, {.id = "free/back", .text = frame.words("free.back")}, cmd::BackToRun{});
@@ -330,10 +347,10 @@ Content free_content(const gui::Frame& frame) {
   if (state.length) add_fault_length(frame, *state.length, content.text);
   add_graded_line(frame, content.text);
   // A phone shows only a few lines, so what is happening comes first.
-  if (frame.view.narrow) add_situation(frame, state, content.text);
+  if (frame.view.narrow) add_situation(frame, state, content);
   if (in_sandbox && !is_counterexample && !state.length) add_goals(frame, state.goals, content.text);
   add_join_offer(frame, content.text);
-  if (!frame.view.narrow) add_situation(frame, state, content.text);
+  if (!frame.view.narrow) add_situation(frame, state, content);
   content.text.push_back(section_title(frame.words("free.history")));
   for (const storyboard::HistoryLine& line : state.player.stop().history) {
     content.text.push_back({.size = layout::Size::kSmall,
