@@ -39,7 +39,8 @@ scenario::Scenario without_time(scenario::Scenario scenario) {
                          : task_lease_of(client) > 0                      ? client.job.work_us
                          : client.job.work_us == 0 || works_alone(client) ? 0
                                                                           : kSecond;
-    if (!client.job.unless_written) std::fill(client.job.writes.begin(), client.job.writes.end(), 0);
+    const bool values_matter = client.job.unless_written || scenario.resource.never_negative;
+    if (!values_matter) std::fill(client.job.writes.begin(), client.job.writes.end(), 0);
     client.session_timeout_us = scenario.clients.front().session_timeout_us;
   }
   return scenario;

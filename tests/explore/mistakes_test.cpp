@@ -130,6 +130,22 @@ TEST_CASE("a write that is sent again is done twice, unless the resource knows r
   }
 }
 
+TEST_CASE("a stale sale is accepted only if a stock that is never negative has an item left for it") {
+  for (const int64_t stock : {1, 2}) {
+    CAPTURE(stock);
+    scenario::Scenario scenario = alike(2, {{"pause", 1}}, "none");
+    scenario.resource.initial_value = stock;
+    scenario.resource.never_negative = true;
+    for (scenario::ClientSpec& client : scenario.clients) {
+      client.job.writes = {-1};
+      client.job.sum = recipes::Sum::kByResource;
+    }
+    explore::Search search(scenario);
+    finish(search);
+    CHECK(of(search.findings(), Property::kNoDoubleWrite).holds() == (stock == 1));
+  }
+}
+
 // A: look, work; B: look, work, write; A: write. With the lock nobody looks before it is alone.
 TEST_CASE("without a lock a change is lost, though nothing goes wrong, and with the lock none is") {
   for (const bool locks : {false, true}) {

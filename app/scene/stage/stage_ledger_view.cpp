@@ -48,6 +48,8 @@ void add_guard(const StageInput& input, const trace::ResourceRow& resource, Writ
   if (versions && resource.rule == trace::RegisterRule::kGreater) rule = i18n::message(language, "scene.rule_newer");
   if (versions && resource.rule == trace::RegisterRule::kGreaterOrEqual)
     rule = i18n::message(language, "scene.rule_not_older");
+  if (resource.rule == trace::RegisterRule::kNone && input.scenario.resource.never_negative)
+    rule = i18n::message(language, "picture.rule.never_negative_brief");
   view.rule = i18n::tr(language, scenario::has_own_locks(input.scenario) ? "scene.rule_per_lock" : "scene.rule", rule);
 }
 
