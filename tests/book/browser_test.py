@@ -388,6 +388,12 @@ class Chromium(Reading, BrowserTest):
             self.browser.evaluate("document.querySelector('.current figure').style.height = arguments[0]", height)
             self.expect(controls)
 
+    def test_a_step_that_fits_a_laptop_has_no_scroll_hint(self):
+        self.open("en/lessons/L01.html", LAPTOP)
+        self.expect(".current figure img")
+        self.browser.evaluate("dispatchEvent(new Event('resize'))")
+        self.expect(".controls:not(.covers)")
+
     def finish_lesson(self, lesson, following):
         wait_for(lambda: f"lessons/{lesson}.html" in self.browser.url(), lesson)
         self.expect(".current")
