@@ -6,8 +6,7 @@
 #include "archive/tool_files.h"
 #include "base/paths.h"
 #include "base/printable.h"
-#include "base/utf8.h"
-#include "platform/gbk.h"
+#include "platform/text_decoding.h"
 
 namespace lockstep::archive {
 namespace {
@@ -35,16 +34,18 @@ std::string visible_file_path(std::string name) {
 std::vector<std::string> entry_names(zip_t* zip) {
   std::vector<std::string> names(static_cast<size_t>(zip_get_num_entries(zip, 0)));
   for (size_t i = 0; i < names.size(); ++i) names[i] = stored_name(zip, i, ZIP_FL_ENC_RAW);
-  // macOS writes undeclared UTF-8, and Chinese Windows undeclared GBK. A short GBK name can also be valid UTF-8, so
-  // all names decide together.
-  const bool all_utf8 = std::all_of(names.begin(), names.end(),
-                                    [](const std::string& name) { return find_invalid_utf8(name) == name.size(); });
+  // macOS writes undeclared UTF-8, and Windows its own code page. One short name can be valid in several encodings, so
+  // all undeclared names are decoded as one text.
+  std::vector<size_t> undeclared;
+  std::string joined;
   for (size_t i = 0; i < names.size(); ++i) {
-    const bool undeclared = stored_name(zip, i, ZIP_FL_ENC_STRICT) != names[i];  // libzip then assumes CP437
-    if (undeclared && !all_utf8)
-      names[i] = platform::gbk_to_utf8(names[i]).value_or(stored_name(zip, i, ZIP_FL_ENC_GUESS));
-    names[i] = visible_file_path(names[i]);
+    if (stored_name(zip, i, ZIP_FL_ENC_STRICT) == names[i]) continue;  // It is ASCII, or declared as UTF-8.
+    undeclared.push_back(i);
+    joined += "/" + names[i] + '\0';  // After the slash, a name cannot be taken for a byte order mark.
   }
+  std::istringstream decoded(platform::decode_text(joined, platform::LegacyText::kDos));
+  for (const size_t i : undeclared) std::getline(decoded, names[i], '\0');
+  for (std::string& name : names) name = visible_file_path(name);
   return names;
 }
 

@@ -1,11 +1,13 @@
 #include "live/system/credentials.h"
 
-#include <fstream>
 #include <iostream>
+#include <sstream>
 
 #include "i18n/messages.h"
 #include "live/system/descriptor_io.h"
 #include "platform/terminal.h"
+#include "platform/text_decoding.h"
+#include "scenario/reading.h"
 
 namespace lockstep::live {
 namespace {
@@ -14,9 +16,17 @@ namespace {
 bool ask_for(std::string& line) {
   if (terminal::is_terminal(terminal::Stream::kInput)) std::cerr << "user:password: " << std::flush;
   line = receive_line(standard_input());
-  if (!line.ends_with('\n')) return !line.empty();
-  line.pop_back();
+  if (line.empty()) return false;
+  if (line.ends_with('\n')) line.pop_back();
+  line = platform::decode_text(line, platform::LegacyText::kNone);
   return true;
+}
+
+bool read_first_line(const std::string& file, std::string& line) {
+  const auto bytes = scenario::read_file(file);
+  if (!bytes) return false;
+  std::istringstream text(platform::decode_text(bytes.value(), platform::LegacyText::kNone));
+  return static_cast<bool>(std::getline(text, line));
 }
 
 }  // namespace
@@ -24,11 +34,9 @@ bool ask_for(std::string& line) {
 scenario::Result<std::string> credentials_in(const std::string& file, ServerKind kind) {
   std::string line;
   if (file.empty()) return line;
-  std::ifstream named(file, std::ios::binary);
-  if (file == "-" ? !ask_for(line) : !std::getline(named, line)) {
+  if (file == "-" ? !ask_for(line) : !read_first_line(file, line)) {
     return scenario::Problem{"--auth-file " + file, "", i18n::diagnostic("error.live.auth_file_unreadable")};
   }
-  if (line.starts_with("\xef\xbb\xbf")) line.erase(0, 3);  // The byte order mark of Windows editors.
   while (!line.empty() && (line.back() == '\r' || line.back() == ' ')) line.pop_back();
   if (kind == ServerKind::kRedis && !line.empty()) return line;
   const size_t colon = line.find(':');
