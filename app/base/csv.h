@@ -6,12 +6,8 @@
 
 namespace lockstep::base {
 
-/// Quotes the text as RFC 4180 requires. Text that a spreadsheet would read as a formula, such as "=x" or "-A1", gets a
-/// leading apostrophe. So would a negative number: write numbers without this function.
+/// Quotes the text as RFC 4180 requires. Text that a spreadsheet would change gets a leading apostrophe: a formula such as
+/// "=x", or a value such as "007", "1/2", "Mar 4", "$5" or "TRUE". Write numbers without this function.
 std::string csv_cell(std::string_view text);
-
-/// The same for a person's name or number. A spreadsheet would show "007" as 7, a long student number as 2.02E+11, and
-/// "3-12" as a date, so these also get the apostrophe.
-std::string csv_name_cell(const std::string& name);
 
 }  // namespace lockstep::base

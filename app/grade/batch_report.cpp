@@ -17,7 +17,7 @@ std::string score_row(const StudentResult& result, const std::vector<Case>& case
   const Report& report = result.report;
   const Score score = score_of(report);
   const bool completed = report.problems.empty();
-  std::string row = base::csv_name_cell(result.student.name) + ",";
+  std::string row = base::csv_cell(result.student.name) + ",";
   if (has_score(report)) row += fmt::format("{:g}", score.percent());
   row += completed && has_score(report) ? fmt::format(",{:g},{}", score.points, score.max_points) : ",,";
   for (size_t index = 0; index < cases.size(); ++index) {

@@ -30,3 +30,16 @@ TEST_CASE("printable text has no control characters, noncharacters or invalid by
   CHECK(printable("a\n\tb", "\n") == "a\n b");
   CHECK(printable("\uFFFE\uFFFF\uFDD0\U0010FFFF\xff") == "\uFFFD\uFFFD\uFFFD\uFFFD\uFFFD");
 }
+
+TEST_CASE("text that a spreadsheet would read as a value stays text") {
+  for (const std::string text : {"007",   "202412345678", "1e5",    "1.50",   "3-12",     "2027/1/5", "1/2", "1 1/2",
+                                 "Mar 4", "April 2001",   "4-sept", "3月4日", "12:30 PM", "$5",       "￥5", "(5)",
+                                 "50%",   "１００１",     " 42",    "TRUE",   "false",    "#N/A"})
+    CHECK(csv_cell(text) == "'" + text);
+}
+
+TEST_CASE("text that a spreadsheet would show unchanged gets no apostrophe") {
+  for (const std::string text :
+       {"0", "42", "Ann Lee 1001", "李小明 1002", "May", "Mark 4", "Ma 1001", "True Blue", "L18 (2)"})
+    CHECK(csv_cell(text) == text);
+}

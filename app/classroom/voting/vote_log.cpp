@@ -186,7 +186,7 @@ std::string votes_csv(const LogRecords& records, CsvNames names) {
     text += fmt::format("{},{},{},{},{},{},{},{}", csv_cell(question.lesson), number, csv_cell(question.ask), round,
                         participant, vote.option, csv_cell(question.options[vote.option - 1]),
                         question.answer ? correct : "");
-    text += named ? fmt::format(",{},{}\r\n", base::csv_name_cell(vote.name), csv_cell(vote.time)) : "\r\n";
+    text += named ? fmt::format(",{},{}\r\n", csv_cell(vote.name), csv_cell(vote.time)) : "\r\n";
   }
   return text;
 }

@@ -19,7 +19,7 @@ namespace {
 std::string list_cell(const std::vector<std::string>& texts) {
   std::string cell;
   for (const std::string& text : texts) cell.append(cell.empty() ? "" : "; ").append(text);
-  return base::csv_name_cell(cell);
+  return base::csv_cell(cell);
 }
 
 /// The total is left empty if an item could not be scored.
@@ -27,7 +27,7 @@ std::string gradebook_line(const Assignment& assignment, const GradebookRow& row
   const ItemScore total = total_score(row.scores);
   std::string items;
   for (const ItemScore& score : row.scores) items += score.points ? fmt::format(",{}", *score.points) : ",";
-  std::string line = base::csv_name_cell(row.student) + ",";
+  std::string line = base::csv_cell(row.student) + ",";
   if (total.points && total.max_points > 0)
     line += fmt::format("{:g}", std::round(1000.0 * *total.points / total.max_points) / 10);
   std::vector<std::string> where;
@@ -81,7 +81,7 @@ MissedEntry missed_entry(const AssignmentItem& item, const MissedQuestion& misse
 std::string gradebook_csv(const Assignment& assignment, const Gradebook& book) {
   std::string csv = "\xEF\xBB\xBF";  // Without a byte order mark, Excel garbles Chinese names.
   csv += "student,score,points,max_points";
-  for (const AssignmentItem& item : assignment.items) csv.append(",").append(item.id);
+  for (const AssignmentItem& item : assignment.items) csv.append(",").append(base::csv_cell(item.id));
   csv += ",hints,seed,file,note,wrong,unattempted,unattempted_in,checkpoint_command\r\n";
   for (const GradebookRow& row : book.rows) csv += gradebook_line(assignment, row);
   return csv;
