@@ -3,8 +3,10 @@
 import base64
 import csv
 import hashlib
+import html
 import io
 import json
+import random
 import re
 import textwrap
 import unittest
@@ -133,15 +135,63 @@ class PastedHandIns(TeachingCase):
                    "split in a number": saved.replace("12", "1\nBen 10:05\n2"),
                    "split in a number, after a name": saved.replace("12", "1\nBen: 2"),
                    "split in a name": saved.replace("Ben", "B\nBen 10:05\nen"),
-                   "exported as HTML": saved.replace('"', "&quot;"), "exported as JSON": json.dumps(saved)}
+                   "exported as HTML": saved.replace('"', "&quot;")}
         for name, damaged in changes.items():
             with self.subTest(name):
                 rows, messages = self.grade(f"{as_text('Ann')}{damaged}\nCai 10:06\n{whole}".encode())
                 self.assertEqual((list(rows), messages.count("\n")), (["Ann", "Cai"], 1))
                 self.assertIn("chat.txt:5: this pasted JSON hand-in is incomplete", messages)
-        rows, messages = self.grade((as_text("Ann") + saved).encode("utf-16"))
-        self.assertEqual(list(rows), ["Ann"])
-        self.assertIn("chat.txt:5: this pasted JSON hand-in is incomplete", messages)
+
+    def test_exports_of_forms_and_chats_are_scored(self):
+        students = ['Ann "A" \\ Lee', "李雷", "Müller", "Ada"]
+        forms = [as_saved_lines, as_one_line, as_curly_lines, as_text_lines]
+        messages = ["\n".join(form(json.loads(hand_in(student)))) for student, form in zip(students, forms)]
+        exports = {"JSON": json.dumps([{"user": "U1", "text": text} for text in messages], indent=1),
+                   "JSON in one line": json.dumps({"messages": messages}, ensure_ascii=False)}
+        for delimiter in ",;\t":
+            table = io.StringIO()
+            csv.writer(table, delimiter=delimiter).writerows([["name", "answer"], *(["x", text] for text in messages)])
+            exports["CSV " + delimiter] = table.getvalue()
+        for name, export in exports.items():
+            for encoding in "utf-8", "utf-8-sig", "utf-16":
+                with self.subTest(name, encoding=encoding):
+                    rows, warnings = self.grade(export.encode(encoding))
+                    self.assertEqual(({student: score for student, (score, _) in rows.items()}, warnings),
+                                     (dict.fromkeys(students, "100"), ""))
+
+    def test_a_saved_hand_in_in_utf16_is_scored(self):
+        text = "\ufeff" + "\r\n".join(as_saved_lines(json.loads(hand_in("李雷"))))
+        for encoding in "utf-16-le", "utf-16-be":
+            self.assertEqual(self.grade(text.encode(encoding), "li.json"), ({"李雷": ("100", "li.json")}, ""))
+
+    def test_a_name_is_never_read_in_a_guessed_encoding(self):
+        for student, encoding in ("Müller", "cp1252"), ("李雷", "gbk"):
+            rows, messages = self.grade((as_text("Ann") + as_one_line(json.loads(hand_in(student)))[0]).encode(encoding))
+            self.assertEqual(list(rows), ["Ann"])
+            self.assertRegex(messages, "chat.txt:5: .* not in UTF-8")
+
+    def test_every_hand_in_is_scored_or_reported(self):
+        """Each student's message is changed in one way, and keeps at least one of its two markers."""
+        changes = [str.encode, lambda text: text[:len(text) // 2].encode(), lambda text: text[len(text) // 2:].encode(),
+                   lambda text: json.dumps(text).encode(), lambda text: json.dumps(json.dumps(text)).encode(),
+                   lambda text: html.escape(text).replace(" ", "&nbsp;").replace("\n", "<br>").encode(),
+                   lambda text: text.replace('"', '""').encode(), lambda text: text.replace('"', "'").encode(),
+                   lambda text: text.replace("_", "\\_").encode(), lambda text: text.replace('":', '" :').encode(),
+                   lambda text: text.encode("utf-16-le")]
+        cases = [(form, change) for form in (as_saved_lines, as_one_line, as_text_lines) for change in changes]
+        random.Random(1).shuffle(cases)
+        log, last_lines = b"", []
+        for number, (form, change) in enumerate(cases):
+            work = dict(sorted(json.loads(hand_in(f"S{number}")).items()))
+            log += change("\n".join(form(work))) + b"\n"
+            last_lines.append(log.count(b"\n"))
+            log += as_text("Ann").encode() + json.dumps(dict(sorted(json.loads(hand_in("Ben")).items()))).encode() + b"\n"
+        rows, messages = self.grade(log)
+        reported = [int(line) for line in re.findall(r"chat.txt:(\d+): this pasted", messages)]
+        for number, (first, last) in enumerate(zip([0, *last_lines], last_lines)):
+            with self.subTest(number):
+                is_scored = rows.get(f"S{number}", [""])[0] == "100"
+                self.assertEqual(is_scored + sum(first < line <= last for line in reported), 1)
 
     def test_a_file_without_a_hand_in_is_an_error_as_the_argument(self):
         (self.home / "notes.txt").write_text("See you next week")

@@ -6,7 +6,7 @@
 
 #include "base/printable.h"
 #include "base/utf8.h"
-#include "course/assessment/hand_in_text.h"
+#include "course/assessment/hand_in_search.h"
 #include "course/assessment/teaching_file.h"
 #include "course/lesson/letters.h"
 #include "i18n/messages.h"
@@ -92,11 +92,10 @@ std::string student_key(const std::string& name) {
 scenario::Result<HandIn> load_hand_in(const std::string& path) {
   const auto bytes = scenario::read_file(path);
   if (!bytes) return bytes.problems();
-  auto saved = parse_hand_in(bytes.value(), path);
-  if (saved) return saved;
-  const std::vector<FoundHandIn> pasted = find_pasted_hand_ins(bytes.value(), path);
-  if (pasted.size() > 1) return scenario::Problem{path, "", i18n::diagnostic("homework.error.several_hand_ins")};
-  return pasted.empty() ? saved : pasted.front().work;
+  const auto found = find_hand_ins(bytes.value(), path);
+  if (!found) return found.problems();
+  if (found.value().size() > 1) return scenario::Problem{path, "", i18n::diagnostic("homework.error.several_hand_ins")};
+  return found.value().front().work;
 }
 
 scenario::Result<HandIn> parse_hand_in(const std::string& text, const std::string& path) {

@@ -7,7 +7,7 @@
 #include "archive/tool_files.h"
 #include "archive/zip_reader.h"
 #include "base/paths.h"
-#include "course/assessment/hand_in_text.h"
+#include "course/assessment/hand_in_search.h"
 #include "i18n/messages.h"
 #include "scenario/reading.h"
 
@@ -42,11 +42,10 @@ scenario::Problem not_a_hand_in(const std::string& file) {
 /// One saved hand-in, any number of pasted ones, or a problem. Never empty.
 std::vector<FoundHandIn> hand_ins_in_file(const std::string& file, const scenario::Result<std::string>& content) {
   if (!content) return {{file, content.problems()}};
-  auto saved = parse_hand_in(content.value(), file);
-  if (saved) return {{file, std::move(saved)}};
-  if (auto pasted = find_pasted_hand_ins(content.value(), file); !pasted.empty()) return pasted;
+  auto found = find_hand_ins(content.value(), file);
+  if (found) return std::move(found.value());
   // A detailed error helps only with a file that is named like a hand-in.
-  return {{file, file.ends_with(".json") ? saved.problems().front() : not_a_hand_in(file)}};
+  return {{file, file.ends_with(".json") ? found.problems().front() : not_a_hand_in(file)}};
 }
 
 scenario::Result<std::string> read_hand_in_file(const std::string& file) {

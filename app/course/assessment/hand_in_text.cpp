@@ -3,10 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <optional>
-#include <utility>
 
-#include "course/assessment/pasted_json.h"
-#include "i18n/messages.h"
 #include "sim/sha1.h"
 
 namespace lockstep::assessment {
@@ -17,9 +14,6 @@ constexpr std::string_view kBase32Digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 constexpr int kBase32Bits = 5;
 constexpr int kByteBits = 8;
 constexpr size_t kChecksumBytes = 4;
-/// The first and last line without their spaces. Base32 has no digit 1, so the data cannot contain them.
-constexpr std::string_view kBeginMark = "BEGINLOCKSTEP1";
-constexpr std::string_view kEndMark = "ENDLOCKSTEP1";
 
 /// Cuts the bits of `values` into groups of another width. An incomplete last group is dropped.
 std::string regroup_bits(std::string_view values, int from_bits, int to_bits) {
@@ -39,41 +33,6 @@ std::string regroup_bits(std::string_view values, int from_bits, int to_bits) {
 }
 
 std::string checksum_of(std::string_view json) { return sim::sha1(json).substr(0, kChecksumBytes); }
-
-/// The ASCII letters and digits of a text, in upper case. Wrapping, quoting and UTF-16 change none of them.
-struct BareText {
-  std::string characters;
-  std::vector<size_t> line_starts = {0};  ///< offsets in `characters`
-  std::vector<size_t> word_ends;          ///< likewise
-
-  explicit BareText(std::string_view text) {
-    for (const char c : text) {
-      if (c == '\n') line_starts.push_back(characters.size());
-      if ((c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9')) {
-        characters += c;
-      } else if (c >= 'a' && c <= 'z') {
-        characters += static_cast<char>(c - 'a' + 'A');
-      } else if (c != '\0' && (word_ends.empty() || word_ends.back() < characters.size())) {
-        word_ends.push_back(characters.size());
-      }
-    }
-  }
-
-  size_t line_of(size_t offset) const {
-    return static_cast<size_t>(std::upper_bound(line_starts.begin(), line_starts.end(), offset) - line_starts.begin());
-  }
-
-  std::vector<std::string_view> words_between(size_t begin, size_t end) const {
-    std::vector<std::string_view> words;
-    auto next = std::upper_bound(word_ends.begin(), word_ends.end(), begin);
-    for (; next != word_ends.end() && *next < end; ++next) {
-      words.push_back(std::string_view(characters).substr(begin, *next - begin));
-      begin = *next;
-    }
-    if (begin < end) words.push_back(std::string_view(characters).substr(begin, end - begin));
-    return words;
-  }
-};
 
 bool is_base32(std::string_view digits) { return digits.find_first_not_of(kBase32Digits) == std::string_view::npos; }
 
@@ -156,50 +115,6 @@ std::optional<std::string> json_among_names(std::vector<std::string_view> words)
   return std::nullopt;
 }
 
-/// The JSON of the digits between two offsets.
-std::optional<std::string> decode_hand_in(const BareText& bare, size_t begin, size_t end) {
-  if (auto json = checked_json(bare.characters.substr(begin, end - begin))) return json;
-  return json_among_names(bare.words_between(begin, end));
-}
-
-HandInsByLine find_pasted_texts(std::string_view text, const std::string& file) {
-  const BareText bare(text);
-  HandInsByLine found;
-  const auto add = [&](size_t offset, const std::optional<std::string>& json) {
-    const size_t line = bare.line_of(offset);
-    const std::string place = file + ":" + std::to_string(line);
-    if (json) {
-      found.emplace(line, FoundHandIn{place, parse_hand_in(*json, place)});
-    } else {
-      found.emplace(line, FoundHandIn{place, scenario::Problem{place, "", i18n::diagnostic("gradebook.damaged_text")}});
-    }
-  };
-  size_t begin = bare.characters.find(kBeginMark);
-  size_t end = bare.characters.find(kEndMark);
-  while (std::min(begin, end) != std::string::npos) {
-    const size_t first = std::min(begin, end);
-    if (end < begin) {  // Its first line is missing.
-      add(first, std::nullopt);
-      end = bare.characters.find(kEndMark, end + 1);
-      continue;
-    }
-    const size_t data = begin + kBeginMark.size();
-    begin = bare.characters.find(kBeginMark, data);
-    if (begin <= end) {  // Its last line is missing.
-      add(first, std::nullopt);
-      continue;
-    }
-    add(first, decode_hand_in(bare, data, end));
-    end = bare.characters.find(kEndMark, end + 1);
-  }
-  return found;
-}
-
-bool starts_as_json_file(std::string_view text) {
-  const size_t first = text.find_first_not_of("\xEF\xBB\xBF \t\r\n");  // after a byte order mark and spaces
-  return first != std::string_view::npos && text[first] == '{';
-}
-
 }  // namespace
 
 std::string hand_in_text(const HandIn& hand_in) {
@@ -214,16 +129,11 @@ std::string hand_in_text(const HandIn& hand_in) {
   return text + "END LOCKSTEP 1\n";
 }
 
-std::vector<FoundHandIn> find_pasted_hand_ins(std::string_view text, const std::string& file) {
-  HandInsByLine by_line = find_pasted_texts(text, file);
-  HandInsByLine as_json = find_pasted_json(text, file);
-  const bool has_only_faulty_json = by_line.empty() && as_json.size() == 1 && !as_json.begin()->second.work;
-  if (has_only_faulty_json && starts_as_json_file(text)) return {};
-  by_line.merge(as_json);
-  std::vector<FoundHandIn> found;
-  found.reserve(by_line.size());
-  for (auto& [line, one] : by_line) found.push_back(std::move(one));
-  return found;
+std::optional<std::string> json_of_hand_in_text(const std::vector<std::string_view>& words) {
+  std::string digits;
+  for (const std::string_view word : words) digits += word;
+  if (auto json = checked_json(digits)) return json;
+  return json_among_names(words);
 }
 
 }  // namespace lockstep::assessment

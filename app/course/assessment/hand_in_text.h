@@ -1,25 +1,19 @@
 // A hand-in as text that survives a chat or mail program. The format is in docs/file-formats.md.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "base/problem.h"
 #include "course/assessment/hand_in.h"
 
 namespace lockstep::assessment {
 
 std::string hand_in_text(const HandIn& hand_in);
 
-/// A hand-in that was found in a folder or among other text, or why it cannot be read.
-struct FoundHandIn {
-  std::string file;  ///< for pasted text, "FILE:LINE"
-  scenario::Result<HandIn> work;
-};
-
-/// All hand-ins in the text of `file`, as text or as JSON, in order. One that is incomplete or altered has a problem as its
-/// work. A file that is itself faulty JSON has none, because its own error says more.
-std::vector<FoundHandIn> find_pasted_hand_ins(std::string_view text, const std::string& file);
+/// The JSON in the words between the first and the last line, which are in upper case. Sender names and times may be
+/// among them. nullopt if the checksum fails.
+std::optional<std::string> json_of_hand_in_text(const std::vector<std::string_view>& words);
 
 }  // namespace lockstep::assessment

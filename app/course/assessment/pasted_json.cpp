@@ -1,37 +1,17 @@
 #include "course/assessment/pasted_json.h"
 
 #include <algorithm>
-#include <optional>
 #include <sstream>
-#include <vector>
 
 #include <nlohmann/json.hpp>
 
-#include "i18n/messages.h"
 #include "scenario/plain_json.h"
 
 namespace lockstep::assessment {
 namespace {
 
-/// Every hand-in has each of these keys once. The first is at its start and the second near its end, so one is left of
-/// a hand-in that was cut off.
-constexpr std::string_view kAssignmentKey = "assignment";
 constexpr std::string_view kHandInVersionKey = "lockstep_hand_in";
-
 constexpr std::string_view kDecimalDigits = "0123456789";
-
-/// The keys' names by their offset. The quotes may be curly, or escaped by a chat's export as HTML or JSON.
-std::map<size_t, std::string_view> find_hand_in_keys(std::string_view text) {
-  std::map<size_t, std::string_view> keys;
-  for (const std::string_view name : {kAssignmentKey, kHandInVersionKey}) {
-    for (size_t at = text.find(name); at != std::string_view::npos; at = text.find(name, at + name.size())) {
-      for (const std::string_view ending : {"\":", "”:", "\\\":", "&quot;:"}) {
-        if (text.substr(at + name.size()).starts_with(ending)) keys[at] = name;
-      }
-    }
-  }
-  return keys;
-}
 
 /// The object at the start of `text`, up to its closing brace. Empty if it has none.
 std::string_view leading_json_object(std::string_view text) {
@@ -93,69 +73,41 @@ std::string with_straight_quotes(std::string_view text) {
   return straight;
 }
 
-/// The JSON of the hand-in at whose opening brace `text` starts, with the fewest repairs that make it valid.
-std::optional<std::string> repaired_json(const std::string& text) {
-  for (const std::string& version :
-       {text, without_sender_names(text), without_sender_names(with_straight_quotes(text))}) {
-    const std::string object(leading_json_object(version));
-    if (object.find(kHandInVersionKey) != std::string::npos && !scenario::try_parse_json(object).is_discarded())
-      return object;
+/// The rest of a quoted CSV cell, in which each quote is doubled.
+std::string rest_of_csv_cell(std::string_view text) {
+  std::string cell;
+  for (size_t at = 0; at < text.size(); ++at) {
+    if (text.substr(at).starts_with("\"\"")) {
+      ++at;
+    } else if (text[at] == '"') {
+      break;
+    }
+    cell += text[at];
   }
-  return std::nullopt;
+  return cell;
 }
 
-/// The part of the text that belongs to one hand-in.
-struct PastedSpan {
-  size_t begin = 0;  ///< its opening brace, or else its first key
-  size_t end = 0;    ///< the first key of the next hand-in, or the end of the text
-};
-
-std::vector<PastedSpan> find_pasted_spans(std::string_view text) {
-  std::vector<PastedSpan> spans;
-  std::string_view unpaired;  // the only key that the last span has so far
-  size_t searched = 0;
-  for (const auto& [at, name] : find_hand_in_keys(text)) {
-    const size_t brace = text.substr(searched, at - searched).rfind('{');
-    const size_t begin = brace == std::string_view::npos ? at : searched + brace;
-    const std::string_view lead = text.substr(begin, at - begin);
-    const bool opens_object =
-        !lead.empty() && lead.find('}') == std::string_view::npos && lead.find('"') == lead.rfind('"');
-    searched = at;
-    if (!unpaired.empty() && name != unpaired && !opens_object) {
-      unpaired = {};
-      continue;
-    }
-    if (!spans.empty()) spans.back().end = at;
-    spans.push_back({begin, text.size()});
-    unpaired = name;
-  }
-  return spans;
+/// The rest of a JSON string. Empty if it is not one.
+std::string rest_of_json_string(std::string_view text) {
+  size_t end = 0;
+  while (end < text.size() && text[end] != '"') end += text[end] == '\\' ? 2U : 1U;
+  const nlohmann::json value = scenario::try_parse_json("\"" + std::string(text.substr(0, end)) + "\"");
+  return value.is_string() ? value.get<std::string>() : "";
 }
 
 }  // namespace
 
-HandInsByLine find_pasted_json(std::string_view text, const std::string& file) {
-  // Without its zero bytes, UTF-16 shows where the hand-ins are, but can have other names in them.
-  std::string bytes(text);
-  const bool is_utf16 = std::erase(bytes, '\0') > 0;
-
-  HandInsByLine found;
-  size_t line = 1;
-  size_t counted = 0;
-  for (const PastedSpan& span : find_pasted_spans(bytes)) {
-    const std::string_view before = std::string_view(bytes).substr(counted, span.begin - counted);
-    line += static_cast<size_t>(std::count(before.begin(), before.end(), '\n'));
-    counted = span.begin;
-    const std::string place = file + ":" + std::to_string(line);
-    std::optional<std::string> json;
-    if (!is_utf16 && bytes[span.begin] == '{') json = repaired_json(bytes.substr(span.begin, span.end - span.begin));
-    if (json) {
-      found.emplace(line, FoundHandIn{place, parse_hand_in(*json, place)});
-    } else {
-      found.emplace(line, FoundHandIn{place, scenario::Problem{place, "", i18n::diagnostic("gradebook.damaged_json")}});
+std::optional<std::string> repaired_json(std::string_view text) {
+  for (const std::string& message : {std::string(text), rest_of_csv_cell(text), rest_of_json_string(text)}) {
+    // The fewest repairs come first.
+    for (const std::string& version :
+         {message, without_sender_names(message), without_sender_names(with_straight_quotes(message))}) {
+      const std::string object(leading_json_object(version));
+      if (object.find(kHandInVersionKey) != std::string::npos && !scenario::try_parse_json(object).is_discarded())
+        return object;
     }
   }
-  return found;
+  return std::nullopt;
 }
 
 }  // namespace lockstep::assessment

@@ -1,20 +1,15 @@
-// Finds hand-ins whose JSON was pasted into a chat or a mail.
+// Recovers the JSON of a hand-in that was pasted into a chat, a mail or a form.
 #pragma once
 
-#include <cstddef>
-#include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 
-#include "course/assessment/hand_in_text.h"
-
 namespace lockstep::assessment {
 
-/// Hand-ins by their first line, counted from 1.
-using HandInsByLine = std::multimap<size_t, FoundHandIn>;
-
-/// Sender names, times and quoting may come between the lines of the JSON, or before them. JSON has no checksum, so a
-/// hand-in that could be read only by guessing has a problem as its work.
-HandInsByLine find_pasted_json(std::string_view text, const std::string& file);
+/// The hand-in at whose opening brace `text` starts. Sender names, times and quoting may come between its lines, or
+/// before them, and it may be inside a CSV cell or a JSON string. JSON has no checksum, so the result is nullopt for a
+/// hand-in that could be read only by guessing.
+std::optional<std::string> repaired_json(std::string_view text);
 
 }  // namespace lockstep::assessment

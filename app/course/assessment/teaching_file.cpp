@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
-#include "course/assessment/hand_in_text.h"
+#include "course/assessment/hand_in_search.h"
 #include "i18n/messages.h"
 #include "scenario/reading.h"
 #include "scenario/schema.h"
@@ -65,7 +65,7 @@ course::FileKind kind_of_file(const std::string& path) {
   if (!bytes) return course::FileKind::kOther;
   const auto content = scenario::parse_json(bytes.value(), path);
   if (content) return course::kind_of(content.value());
-  return find_pasted_hand_ins(bytes.value(), path).empty() ? course::FileKind::kOther : course::FileKind::kHandIn;
+  return find_hand_ins(bytes.value(), path) ? course::FileKind::kHandIn : course::FileKind::kOther;
 }
 
 i18n::Text text_in_any_language(const nlohmann::json& text) {
