@@ -22,28 +22,38 @@ class BrowserCase(Release19706c9a):
         self.page = LockstepPage(self.program.home, log_requests=False)
         self.addCleanup(self.page.close)
 
-    def assert_places_restored(self, places):
+    def leave_page(self):
         blank = self.program.home / "blank.html"  # Local files share one storage.
         blank.touch()
+        self.page.go(blank.as_uri())
+
+    def open_place(self, name):
+        """Opens the saved address with the saved storage, which it returns."""
+        saved = read_json(self.saved / f"browser/{name}.json")
+        self.leave_page()
+        self.page.evaluate("localStorage.clear(), void Object.assign(localStorage, arguments[0])", saved["storage"])
+        self.page.go(f"{PAGE.as_uri()}#{saved['fragment']}")
+        self.page.wait("app !== null || loop.stopped")  # Unlike load(), this lets a run keep playing.
+        self.page.evaluate("app.items(), requestFrame()")
+        return saved["storage"]
+
+    def assert_storage_kept(self, storage):
+        self.assertEqual("", self.page.banner())
+        self.leave_page()  # The page saves its actual state when it is left.
+        stored = self.page.evaluate("{...localStorage}")
+        for key, text in storage.items():
+            content = json.loads(text)
+            if key.endswith("window.json"):
+                content = {setting: content[setting] for setting in ("language", "theme")}
+            self.assert_work_kept(key, content, json.loads(stored[key]))
+
+    def assert_places_restored(self, places):
         for name, item in places.items():
             with self.subTest(name):
-                saved = read_json(self.saved / f"browser/{name}.json")
-                self.page.go(blank.as_uri())
-                self.page.evaluate("localStorage.clear(), void Object.assign(localStorage, arguments[0])",
-                                   saved["storage"])
-                self.page.go(f"{PAGE.as_uri()}#{saved['fragment']}")
-                self.page.wait("app !== null || loop.stopped")  # Unlike load(), this lets a run keep playing.
-                self.page.evaluate("app.items(), requestFrame()")
+                storage = self.open_place(name)
                 self.page.wait("arguments[0] in app.items() || !loop.requested", item)
                 self.assertIn(item, list(self.page.items()))
-                self.assertEqual("", self.page.banner())
-                self.page.go(blank.as_uri())  # The page saves its actual state when it is left.
-                stored = self.page.evaluate("{...localStorage}")
-                for key, text in saved["storage"].items():
-                    content = json.loads(text)
-                    if key.endswith("window.json"):
-                        content = {setting: content[setting] for setting in ("language", "theme")}
-                    self.assert_work_kept(key, content, json.loads(stored[key]))
+                self.assert_storage_kept(storage)
 
     def assert_links_open(self, with_events):
         self.page.resize(640, 400)

@@ -50,6 +50,14 @@ class Release19706c9a(Release):
     def assert_work_kept(self, name, saved, loaded):
         self.assert_kept(place_of(saved) if name.endswith("resume.json") else stable(saved), loaded, name)
 
+    def assert_progress_kept(self, saved, exported):
+        self.assert_kept(saved, exported)
+
+    def paper(self, arguments):
+        """The questions that a `checkpoint` command prints, with only the ids of their options."""
+        questions = json.loads(self.program.output(f"{arguments} --format json"))["questions"]
+        return [{**question, "options": [option["id"] for option in question["options"]]} for question in questions]
+
     def assert_progress_keeps_its_marks(self, *folders):
         for name in folders:
             with self.subTest(name):
@@ -57,7 +65,7 @@ class Release19706c9a(Release):
                 installed = self.program.install(f"{name}/progress.json", DATA_FOLDER)
                 self.assertEqual(expected, all_marks(self.program.output("progress")))
                 exported = json.loads(self.program.output("progress --export -"))
-                self.assert_kept(read_json(self.saved / name / "progress.json"), exported)
+                self.assert_progress_kept(read_json(self.saved / name / "progress.json"), exported)
                 installed.unlink()
                 self.assertEqual(expected, all_marks(self.program.output(f"progress --import {name}/progress.json")))
 
@@ -103,17 +111,17 @@ class WindowCase(Release19706c9a):
         self.data = self.user.home / DATA_FOLDER
 
     def install(self, folder):
-        """Makes a saved folder the data folder."""
+        """Makes a saved folder the data folder. Returns the contents of its JSON files by path."""
         for old in (self.data, self.user.home / ".config/lockstep"):
             shutil.rmtree(old, ignore_errors=True)
         shutil.copytree(self.saved / folder, self.data)
         for file in self.data.rglob("*.json*"):
             file.write_bytes(file.read_bytes().replace(b"$HOME", bytes(self.user.home)))
+        return {file: read_json(file) for file in self.data.rglob("*.json")}
 
     def assert_restored(self, folder, item, scroll=False):
         """The window saves its actual state before it reports its screen, so lost work shows in the files."""
-        self.install(folder)
-        saved = {file: read_json(file) for file in self.data.rglob("*.json")}
+        saved = self.install(folder)
         self.user.launch("open --lang en")
         try:
             screen = self.user.look()
@@ -154,7 +162,7 @@ class Votes(Release19706c9a):
         self.assert_same_table("votes.csv", "votes votes.jsonl")
 
 
-class Lecture(WindowCase):
+class LectureCase(WindowCase):
     def has_same_wording(self, question):
         step, = (step for step in read_json(self.user.data / "lessons/L18-gc-pause.json")["steps"]
                  if step["id"] == "client-checks")
@@ -162,7 +170,8 @@ class Lecture(WindowCase):
                         for one in (question, step["predict"]))
         return saved == today
 
-    def test_it_resumes_with_its_slide_link_voters_and_open_vote(self):
+    def assert_lecture_resumed(self, items=()):
+        """`lecture/` is lecture-45 in its second vote. `items` must be on the resumed slide."""
         self.install("lecture")
         file, = self.data.glob("lectures/*.voting.json")
         voting = {**read_json(file), "port": free_port()}
@@ -172,7 +181,7 @@ class Lecture(WindowCase):
 
         link = self.user.launch("present lecture-45 --vote --lang en").stdout.readline().strip()
         self.assertEqual(f"http://127.0.0.1:{voting['port']}/{voting['word']}", link)
-        self.assertLessEqual({"lecture/continue", "caption/option/3"}, set(self.user.look().items))
+        self.assertLessEqual(set(items), set(self.user.look().items))
         room, voters = Room(link), voting["voters"]
         views = [room.request(f"view?key={voter['key']}&lang=en&seen=") for voter in voters]
         self.assertEqual([voter["name"] for voter in voters], [view["name"] for view in views])
@@ -182,8 +191,13 @@ class Lecture(WindowCase):
             self.assertNotIn("problem", room.request("vote", {"key": voters[2]["key"], "round": 2, "option": 1}))
             expected.append({"name": "Cy", "question": "2", "round": "1", "option": "2"})
         self.assertEqual(0, self.user.close_window())
-        self.assert_kept(slide, read_json(slide_file))
+        self.assert_work_kept(slide_file.name, slide, read_json(slide_file))
         self.assert_kept(expected, rows(self.program.output(f"votes {voting['log']}")))
+
+
+class Lecture(LectureCase):
+    def test_it_resumes_with_its_slide_link_voters_and_open_vote(self):
+        self.assert_lecture_resumed({"lecture/continue", "caption/option/3"})
 
 
 if __name__ == "__main__":

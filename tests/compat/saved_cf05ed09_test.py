@@ -3,7 +3,6 @@
 saved-cf05ed09/README.md says how each file was made.
 """
 
-import json
 import unittest
 
 from program import SAVED_CF05ED09, read_json
@@ -39,9 +38,7 @@ class Commands(Release19706c9a):
     def test_a_checkpoints_seed_keeps_its_questions_and_answers(self):
         for arguments, expected in read_json(self.saved / "checkpoints.json").items():
             with self.subTest(arguments):
-                printed = json.loads(self.program.output(f"checkpoint {arguments} --answers --format json"))
-                self.assert_kept(expected, [{**question, "options": [option["id"] for option in question["options"]]}
-                                            for question in printed["questions"]])
+                self.assert_kept(expected, self.paper(f"checkpoint {arguments} --answers"))
 
 
 class Window(WindowCase):
