@@ -7,7 +7,7 @@ import unittest
 
 from program import HERE, read_json
 
-FOLDERS = ("drives", "saved-19706c9a", "saved-cf05ed09")
+FOLDERS = ("drives", "saved-19706c9a", "saved-cf05ed09", "saved-28441a8c")
 GUI_DRIVES = HERE.parent / "gui/drives"
 ITEM_ID = re.compile(r"[a-z]+/[^ *]*(?=\*|$)")
 ITEM_STEPS = ("click", "context", "hover", "where", "expect_on_screen", "expect_not_on_screen")
