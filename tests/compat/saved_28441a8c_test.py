@@ -1,6 +1,6 @@
 """What learners and teachers saved with release 28441a8c opens whole, with the same marks, scores, notes and votes.
 
-These tests compare stored values, and read no screen. saved-28441a8c/README.md says how each file was made.
+These tests compare stored values instead of screens. saved-28441a8c/README.md says how each file was made.
 """
 
 import json
@@ -137,7 +137,7 @@ class Commands(Release28441a8c):
         self.assert_kept(saved, self.play("trace.jsonl"))
 
 
-class DataFolderCase(Release28441a8c, WindowCase):
+class Window(Release28441a8c, WindowCase):
     def assert_reopens(self, folder):
         """resume.json is deleted while the window is open, so it then has only what the window has restored."""
         saved = self.install(folder)
@@ -152,8 +152,6 @@ class DataFolderCase(Release28441a8c, WindowCase):
         for file, content in saved.items():
             self.assert_work_kept(file.name, content, read_json(file))
 
-
-class Window(DataFolderCase):
     def test_each_activity_opens_where_it_was_left(self):
         shutil.copy(self.saved / "lesson.json", self.user.home)
         for name in (*PLACES, "own-lesson"):
@@ -194,10 +192,11 @@ class Window(DataFolderCase):
         self.assert_kept({**saved, "language": "en"}, read_json(file))
 
 
-class Exercise(DataFolderCase):
+class Exercise(Release28441a8c, WindowCase):
     def test_it_opens_with_its_report(self):
+        """The window keeps a report's saved form even if it cannot read it, so this looks for the failed case."""
         self.program.output("grade --init python --out lockstep-exercise")
-        self.assert_reopens("places/exercise")
+        self.assert_restored("places/exercise", "grade/trace/hand-off", scroll=True)
 
 
 class Votes(Release28441a8c):
