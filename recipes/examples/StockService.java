@@ -1,11 +1,10 @@
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.sql.DataSource;
@@ -13,6 +12,7 @@ import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.retry.ExponentialBackoffRetry;
+import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.data.Stat;
 
 /**
@@ -21,10 +21,9 @@ import org.apache.zookeeper.data.Stat;
  * A plain decrement would need no lock, because the database runs
  * "SET value = value - ? WHERE id = ? AND value >= ?" atomically. This lock
  * is for a value that the application computes between a read and a write.
- * Every other writer, such as restocking, must also lock, claim and write.
  */
 public final class StockService {
-  public enum Result { SOLD, SOLD_OUT }
+  public enum Result { SOLD, SOLD_OUT, RESTOCKED }
 
   public record Order(String requestId, String sku, int quantity) {
     public Order {
@@ -35,10 +34,10 @@ public final class StockService {
     }
   }
 
+  private static final String TOKEN_BASE = "/stock-token-base";
+
   private final CuratorFramework client;
   private final DataSource primary;
-  // Entries are never removed, so pass only SKUs from your catalog.
-  private final Map<String, FencedMutex> mutexes = new ConcurrentHashMap<>();
 
   /** Give the service its own pool, connected to the primary database. */
   public StockService(CuratorFramework client, DataSource primary) {
@@ -52,7 +51,8 @@ public final class StockService {
    * After an exception the sale may have committed: retry with the same ID.
    */
   public Result sell(Order order, Duration maxWait) throws Exception {
-    FencedMutex mutex = mutexes.computeIfAbsent(order.sku(), FencedMutex::new);
+    // One mutex per call. A shared one wakes all its threads at each release.
+    var mutex = new FencedMutex(order.sku());
     if (!mutex.acquire(maxWait.toMillis(), TimeUnit.MILLISECONDS)) {
       throw new TimeoutException("The lock is busy");
     }
@@ -66,12 +66,30 @@ public final class StockService {
       int remaining = enough ? stock - order.quantity() : stock;
       Result result = enough ? Result.SOLD : Result.SOLD_OUT;
 
-      return inTransaction(db -> save(db, order, result, remaining, token));
+      return inTransaction(
+          db -> save(db, order, result, stock, remaining, token));
     } finally {
       mutex.releaseOrLog();
     }
   }
   // endregion
+
+  /** Adds the items once per request ID. It queues with the sales. */
+  public Result restock(Order order, Duration maxWait) throws Exception {
+    var mutex = new FencedMutex(order.sku());
+    if (!mutex.acquire(maxWait.toMillis(), TimeUnit.MILLISECONDS)) {
+      throw new TimeoutException("The lock is busy");
+    }
+    try {
+      long token = mutex.fencingToken();
+      int stock = inTransaction(db -> claimAndRead(db, order.sku(), token));
+      int total = Math.addExact(stock, order.quantity());
+      return inTransaction(
+          db -> save(db, order, Result.RESTOCKED, stock, total, token));
+    } finally {
+      mutex.releaseOrLog();
+    }
+  }
 
   // region fence
   /** Commit this before the work starts. It shuts out earlier holders. */
@@ -96,16 +114,17 @@ public final class StockService {
   }
 
   /** If this throws, the caller must roll back its whole transaction. */
-  private static void writeStock(
-      Connection db, String sku, int value, long token) throws SQLException {
-    try (var write = db.prepareStatement(
-        "UPDATE stock SET value = ?, token = ? WHERE id = ? AND token <= ?")) {
-      write.setInt(1, value);
+  private static void writeStock(Connection db, String sku, int oldValue,
+      int newValue, long token) throws SQLException {
+    try (var write = db.prepareStatement("UPDATE stock SET value = ?, token = ?"
+        + " WHERE id = ? AND token <= ? AND value = ?")) {
+      write.setInt(1, newValue);
       write.setLong(2, token);
       write.setString(3, sku);
       write.setLong(4, token);
+      write.setInt(5, oldValue); // Detects an UPDATE that bypassed the lock.
       if (write.executeUpdate() != 1) {
-        throw new SQLException("Write rejected: stale token");
+        throw new SQLException("Write rejected: stale token or changed stock");
       }
     }
   }
@@ -114,7 +133,7 @@ public final class StockService {
   // region save
   /** Runs as one transaction. The primary key of sale is request_id. */
   private static Result save(Connection db, Order order, Result result,
-      int remaining, long token) throws SQLException {
+      int oldValue, int newValue, long token) throws SQLException {
     try (var insert = db.prepareStatement("INSERT INTO sale"
         + " (request_id, sku, quantity, result) VALUES (?, ?, ?, ?)")) {
       insert.setString(1, order.requestId());
@@ -128,19 +147,23 @@ public final class StockService {
         throw e;
       }
       db.rollback(); // PostgreSQL runs no query in a failed transaction.
-      return storedResult(db, order);
+      return storedResult(db, order, result == Result.RESTOCKED);
     }
-    writeStock(db, order.sku(), remaining, token);
+    if (newValue != oldValue) { // A sold-out order leaves the row alone.
+      writeStock(db, order.sku(), oldValue, newValue, token);
+    }
     return result;
   }
 
-  private static Result storedResult(Connection db, Order order)
-      throws SQLException {
+  private static Result storedResult(Connection db, Order order,
+      boolean isRestock) throws SQLException {
     try (var read = db.prepareStatement("SELECT result FROM sale"
-        + " WHERE request_id = ? AND sku = ? AND quantity = ?")) {
+        + " WHERE request_id = ? AND sku = ? AND quantity = ?"
+        + " AND (result = 'RESTOCKED') = ?")) {
       read.setString(1, order.requestId());
       read.setString(2, order.sku());
       read.setInt(3, order.quantity());
+      read.setBoolean(4, isRestock);
       ResultSet row = read.executeQuery();
       if (!row.next()) {
         throw new IllegalArgumentException("Another order has this request ID");
@@ -174,19 +197,47 @@ public final class StockService {
     }
   }
 
+  /**
+   * A rebuilt ensemble starts its czxids over. So each ensemble adds a base to
+   * them: the highest token in the database when the ensemble is first used.
+   */
+  private long tokenBase() throws Exception {
+    try {
+      return ByteBuffer.wrap(client.getData().forPath(TOKEN_BASE)).getLong();
+    } catch (KeeperException.NoNodeException firstUse) {
+      long highest = inTransaction(StockService::highestToken);
+      byte[] data = ByteBuffer.allocate(Long.BYTES).putLong(highest).array();
+      try {
+        client.create().forPath(TOKEN_BASE, data);
+        return highest;
+      } catch (KeeperException.NodeExistsException anotherCallWasFirst) {
+        return tokenBase();
+      }
+    }
+  }
+
+  private static long highestToken(Connection db) throws SQLException {
+    try (var read = db.prepareStatement("SELECT MAX(token) FROM stock")) {
+      ResultSet row = read.executeQuery();
+      row.next();
+      return row.getLong(1);
+    }
+  }
+
   private final class FencedMutex extends InterProcessMutex {
     FencedMutex(String sku) {
       super(client, "/stock-locks/" + sku);
     }
 
-    /** Each thread has its own lock node, and therefore its own token. */
+    /** Each call has its own lock node, and therefore its own token. */
     long fencingToken() throws Exception {
+      long base = tokenBase();
       Stat node = client.checkExists().forPath(getLockPath());
       long session = client.getZookeeperClient().getZooKeeper().getSessionId();
       if (node == null || node.getEphemeralOwner() != session) {
         throw new IllegalStateException("The lock has already been lost");
       }
-      return node.getCzxid();
+      return base + node.getCzxid();
     }
 
     /** A failed release must not hide the result of a committed sale. */
@@ -229,8 +280,10 @@ public final class StockService {
   }
 
   public static void main(String[] args) throws Exception {
-    if (args.length != 5) {
-      System.err.println("Arguments: SERVERS JDBC_URL REQUEST_ID SKU QUANTITY");
+    boolean isRestock = args.length == 6 && args[5].equals("restock");
+    if (args.length != 5 && !isRestock) {
+      System.err.println(
+          "Arguments: SERVERS JDBC_URL REQUEST_ID SKU QUANTITY [restock]");
       System.exit(2);
     }
     var order = new Order(args[2], args[3], Integer.parseInt(args[4]));
@@ -241,7 +294,10 @@ public final class StockService {
         throw new TimeoutException("Cannot connect to " + args[0]);
       }
       var service = new StockService(client, pool);
-      System.out.println(service.sell(order, Duration.ofSeconds(10)));
+      Duration maxWait = Duration.ofSeconds(10);
+      System.out.println(isRestock
+          ? service.restock(order, maxWait)
+          : service.sell(order, maxWait));
     }
   }
 }

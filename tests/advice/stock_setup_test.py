@@ -15,15 +15,12 @@ class StockSetup(AdviceTest):
             for variable in variables:
                 self.assertIn(f"`{variable}`", chapter(10, language))
 
-    def test_restarting_the_local_servers_needs_a_token_reset(self):
-        phrases = "`lockstep servers`", "Claim rejected", "`UPDATE stock SET token = 0`"
-        self.assert_chapter_says(10, *phrases)
-        manual = " ".join((ROOT / "docs" / "examples.md").read_text(encoding="utf-8").split())
-        for phrase in phrases:
-            self.assertIn(phrase, manual)
-
-    def test_the_driver_must_count_matched_rows(self):
-        self.assert_chapter_says(10, "`useAffectedRows`")
+    def test_each_database_has_the_address_of_its_own_driver(self):
+        manual = (ROOT / "docs" / "examples.md").read_text(encoding="utf-8")
+        for text in manual, *(chapter(10, language) for language in LANGUAGES):
+            schemes = dict(re.findall(r"^- (\w+)[:：].*`jdbc:(\w+)://", text, re.M))
+            self.assertEqual(schemes, {"MySQL": "mysql", "MariaDB": "mariadb", "PostgreSQL": "postgresql"})
+            self.assertIn("com.mysql:mysql-connector-j", text)
 
     def test_the_open_acl_is_a_limit(self):
         self.assert_chapter_says(10, ("`/stock-locks` has an open ACL", "`/stock-locks` 的 ACL 是完全开放的"))

@@ -1,6 +1,7 @@
 """Three ZooKeeper servers with the sample configuration's timings, whose followers can be cut off."""
 
 import contextlib
+import re
 import select
 import socket
 import socketserver
@@ -66,6 +67,9 @@ class Member:
     def has_mode(self, mode):
         return f"Mode: {mode}" in four_letter_command(self.port, "srvr")
 
+    def requests_received(self):
+        return int(re.search(r"^Received: (\d+)$", four_letter_command(self.port, "srvr"), re.M)[1])
+
     def serves(self, session):
         return f"sid={session:#x}," in four_letter_command(self.port, "cons")
 
@@ -94,6 +98,10 @@ class Ensemble:
         self.client.start(TIMEOUT)
         stack.callback(self.client.close)
         stack.callback(self.client.stop)
+
+    def requests_received(self):
+        """Counts every client request, including heartbeats."""
+        return sum(member.requests_received() for member in self.members)
 
     def in_mode(self, mode):
         return [member for member in self.members if member.has_mode(mode)]

@@ -4,6 +4,9 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
 import java.util.Scanner;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -12,30 +15,33 @@ import javax.sql.DataSource;
 import org.apache.curator.framework.CuratorFramework;
 
 /**
- * Shares one StockService between four threads. Wrappers around its client and
- * pool hold a call at a named point, so the service needs no test hooks.
+ * Shares one StockService between threads. Wrappers around its client and pool
+ * hold a call at a named point, so the service needs no test hooks.
  *
- * An input line is "resume", or "CALL REQUEST_ID SKU QUANTITY WAIT_MS POINT".
+ * Arguments: SERVERS JDBC_URL THREADS SESSION_MS IDLE_SECONDS. An input line is
+ * "resume", or "CALL sell|restock REQUEST_ID SKU QUANTITY WAIT_MS POINT".
  */
 public final class StockDriver {
-  private static final int SESSION_MS = 4000;
-  private static final int IDLE_SECONDS = 6;
   private static final Semaphore RESUME = new Semaphore(0);
   private static final ThreadLocal<Call> CURRENT = new ThreadLocal<>();
 
   private static final class Call {
     private final String id;
     private final String holdAt;
-    private int transactions;
+    private final Queue<String> transactions = new ArrayDeque<>();
 
     Call(String id, String holdAt) {
       this.id = id;
       this.holdAt = holdAt;
     }
 
+    void reachToken() {
+      reach("before-token");
+      transactions.addAll(List.of("claim", "write"));
+    }
+
     String nextTransaction() {
-      transactions++;
-      return transactions == 1 ? "claim" : "write";
+      return transactions.isEmpty() ? "token-base" : transactions.remove();
     }
 
     void reach(String point) {
@@ -67,7 +73,7 @@ public final class StockDriver {
   private static CuratorFramework withPoints(CuratorFramework client) {
     return proxy(CuratorFramework.class, (self, method, args) -> {
       if (method.getName().equals("checkExists")) {
-        CURRENT.get().reach("before-token");
+        CURRENT.get().reachToken();
       }
       return forward(client, method, args);
     });
@@ -97,28 +103,35 @@ public final class StockDriver {
     });
   }
 
-  private static void sell(StockService service, String line) {
+  private static void call(StockService service, String line) {
     var words = new Scanner(line);
     String id = words.next();
+    boolean isRestock = words.next().equals("restock");
     try {
       var order =
           new StockService.Order(words.next(), words.next(), words.nextInt());
       Duration maxWait = Duration.ofMillis(words.nextInt());
       CURRENT.set(new Call(id, words.next()));
-      report("reply " + id + " " + service.sell(order, maxWait));
+      StockService.Result result = isRestock
+          ? service.restock(order, maxWait)
+          : service.sell(order, maxWait);
+      report("reply " + id + " " + result);
     } catch (Exception e) {
       report("reply " + id + " " + e);
     }
   }
 
   public static void main(String[] args) throws Exception {
-    DataSource pool = StockService.openPool(args[1], IDLE_SECONDS);
-    CuratorFramework client = StockService.startClient(args[0], SESSION_MS);
+    int threadCount = Integer.parseInt(args[2]);
+    int sessionMs = Integer.parseInt(args[3]);
+    int idleSeconds = Integer.parseInt(args[4]);
+    DataSource pool = StockService.openPool(args[1], idleSeconds);
+    CuratorFramework client = StockService.startClient(args[0], sessionMs);
     client.getConnectionStateListenable()
         .addListener((source, state) -> report("state " + state));
     client.blockUntilConnected();
     var service = new StockService(withPoints(client), withPoints(pool));
-    ExecutorService threads = Executors.newFixedThreadPool(4);
+    ExecutorService threads = Executors.newFixedThreadPool(threadCount);
     long session = client.getZookeeperClient().getZooKeeper().getSessionId();
     report("session " + session);
 
@@ -128,7 +141,7 @@ public final class StockDriver {
       if (line.equals("resume")) {
         RESUME.release();
       } else {
-        threads.execute(() -> sell(service, line));
+        threads.execute(() -> call(service, line));
       }
     }
     System.exit(0);
