@@ -30,7 +30,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 public final class CallSites implements TransactionalShop {
   private final CuratorFramework client;
   private final String path;
-  private final InterProcessMutex mutex;
   private final JdbcTemplate db;
   private final TransactionTemplate transactions;
   private volatile Runnable afterRead = () -> { };
@@ -38,7 +37,6 @@ public final class CallSites implements TransactionalShop {
   private CallSites(CuratorFramework client, String path, String name) {
     this.client = client;
     this.path = path + "/" + name;
-    mutex = new InterProcessMutex(client, this.path);
     DataSource source = new DriverManagerDataSource(
         "jdbc:h2:mem:" + name + ";DB_CLOSE_DELAY=-1;LOCK_TIMEOUT=60000");
     db = new JdbcTemplate(source);
@@ -50,10 +48,16 @@ public final class CallSites implements TransactionalShop {
         "CREATE TABLE run (job VARCHAR, due VARCHAR, PRIMARY KEY (job, due))");
   }
 
+  /** Each call has its own. A shared one wakes all its threads at each release. */
+  private InterProcessMutex newMutex() {
+    return new InterProcessMutex(client, path);
+  }
+
   // region transaction
   /** Bug: Spring commits after this method returns, and so after release(). */
   @Transactional
   public void sellAndCommitLate(int count) throws Exception {
+    var mutex = newMutex();
     mutex.acquire();
     try {
       deduct(count);
@@ -62,6 +66,7 @@ public final class CallSites implements TransactionalShop {
 
   /** Fix: the transaction begins and commits while the lock is held. */
   public void sell(int count) throws Exception {
+    var mutex = newMutex();
     // The template would join a caller's transaction, which commits too late.
     // region commit-first
     if (isActualTransactionActive())
@@ -76,6 +81,7 @@ public final class CallSites implements TransactionalShop {
 
   // region unchecked
   void sellUnchecked(int count) throws Exception {
+    var mutex = newMutex();
     mutex.acquire(1, TimeUnit.SECONDS); // Bug: a timeout returns false.
     try {
       deduct(count);
@@ -87,6 +93,7 @@ public final class CallSites implements TransactionalShop {
 
   // region leak
   void sellWithoutFinally(int count) throws Exception {
+    var mutex = newMutex();
     mutex.acquire();
     deduct(count); // Bug: if this throws, the lock is never released.
     mutex.release();
@@ -106,11 +113,24 @@ public final class CallSites implements TransactionalShop {
   }
   // endregion
 
-  /** The same with one shared object, so that the inner acquire only counts. */
+  /** Fix: passes its object on, so that the inner acquire only counts. */
   boolean orderWithSharedMutex(int count) throws Exception {
+    var mutex = newMutex();
     mutex.acquire();
     try {
-      return trySell(count);
+      return reserve(mutex, count);
+    } finally {
+      mutex.release();
+    }
+  }
+
+  private boolean reserve(InterProcessMutex mutex, int count) throws Exception {
+    if (!mutex.acquire(1, TimeUnit.SECONDS)) {
+      return false;
+    }
+    try {
+      transactions.execute(status -> deduct(count));
+      return true;
     } finally {
       mutex.release();
     }
@@ -118,6 +138,7 @@ public final class CallSites implements TransactionalShop {
 
   // region checked
   boolean trySell(int count) throws Exception {
+    var mutex = new InterProcessMutex(client, path); // one per call
     if (!mutex.acquire(1, TimeUnit.SECONDS)) {
       return false;
     }
@@ -152,6 +173,7 @@ public final class CallSites implements TransactionalShop {
 
   /** Bug: nothing records that the job has run. */
   void dailyJob() throws Exception {
+    var mutex = newMutex();
     // region no-record
     if (!mutex.acquire(0, SECONDS)) return;
     try {
@@ -168,6 +190,7 @@ public final class CallSites implements TransactionalShop {
    * again with the same scheduled date until the record exists.
    */
   void dailyJobOnce(String job, String date) throws Exception {
+    var mutex = newMutex();
     // region with-record
     if (!mutex.acquire(0, SECONDS)) return;
     try {
@@ -187,6 +210,7 @@ public final class CallSites implements TransactionalShop {
 
   /** Like sell(), but it joins a caller's transaction instead of rejecting it. */
   void sellAndCommitFirst(int count) throws Exception {
+    var mutex = newMutex();
     mutex.acquire();
     try {
       transactions.execute(tx -> deduct(count));
@@ -200,6 +224,7 @@ public final class CallSites implements TransactionalShop {
   }
 
   private void runUnlessLocked(Runnable job) throws Exception {
+    var mutex = newMutex();
     if (!mutex.acquire(0, TimeUnit.SECONDS)) {
       return;
     }
@@ -299,7 +324,7 @@ public final class CallSites implements TransactionalShop {
             afterRead = hasRead;
             new Thread(second).start();
             waitUntil(() -> hasRead.isDone() || second.isDone()
-                || mutex.getParticipantNodes().size() > 1);
+                || newMutex().getParticipantNodes().size() > 1);
           }
         });
     sale.sell(shop, 30);
@@ -318,6 +343,7 @@ public final class CallSites implements TransactionalShop {
 
   /** B tries to sell while A holds the lock. */
   private String whileLocked(Action sale) throws Exception {
+    var mutex = newMutex();
     mutex.acquire();
     try {
       return start(sale).get() + ", stock " + stock();
@@ -343,7 +369,8 @@ public final class CallSites implements TransactionalShop {
     afterRead = () -> {
       afterRead = () -> { };
       try {
-        client.delete().forPath(mutex.getParticipantNodes().iterator().next());
+        client.delete()
+            .forPath(newMutex().getParticipantNodes().iterator().next());
         start(job).get();
       } catch (Exception e) {
         throw new RuntimeException(e);

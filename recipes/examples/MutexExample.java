@@ -19,7 +19,7 @@ public final class MutexExample {
       if (!client.blockUntilConnected(30, TimeUnit.SECONDS)) {
         throw new IOException("Cannot connect to " + args[0]);
       }
-      // Share one mutex object per path.
+      // Do not share a mutex between threads. Pass it to nested calls.
       var mutex = new InterProcessMutex(client, "/locks/stock");
       updateStock(client, mutex);
     }

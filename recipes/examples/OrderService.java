@@ -4,22 +4,26 @@ import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.recipes.locks.InterProcessLock;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 
-/** L46 to L48: three ways to misuse an InterProcessMutex. */
+/**
+ * L46 to L48: three ways to misuse an InterProcessMutex. Each order has its own
+ * lock object, because a shared one wakes all its threads at each release.
+ */
 final class OrderService {
   private final CuratorFramework zk;
   private final String dir;
-  private final InterProcessMutex lock;
   private final StockDatabase db;
+  private final ThreadLocal<InterProcessMutex> threadsLock;  // only for order(StockMethod) and reserve()
 
   OrderService(CuratorFramework zk, String dir, StockDatabase db) {
     this.zk = zk;
     this.dir = dir;
     this.db = db;
-    lock = new InterProcessMutex(zk, dir);
+    threadsLock = ThreadLocal.withInitial(() -> new InterProcessMutex(zk, dir));
   }
 
   /** Bug: a timeout returns false and throws nothing. */
   boolean sellUnchecked(int count) throws Exception {
+    var lock = new InterProcessMutex(zk, dir);
     // region result-ignored
     lock.acquire(1500, MILLISECONDS);
     try {
@@ -33,6 +37,7 @@ final class OrderService {
 
   /** Fix: checks the result before the try block. */
   boolean trySell(int count) throws Exception {
+    var lock = new InterProcessMutex(zk, dir);
     // region result-checked
     if (!lock.acquire(1500, MILLISECONDS))
       return false;
@@ -47,6 +52,7 @@ final class OrderService {
 
   /** Bug: an exception skips release(). */
   void sellWithoutFinally(int count, Runnable sendReceipt) throws Exception {
+    var lock = new InterProcessMutex(zk, dir);
     // region no-finally
     lock.acquire();
     deduct(count);
@@ -57,6 +63,7 @@ final class OrderService {
 
   /** Fix: releases however the method ends. */
   void sell(int count, Runnable sendReceipt) throws Exception {
+    var lock = new InterProcessMutex(zk, dir);
     // region finally
     lock.acquire();
     try {
@@ -70,6 +77,7 @@ final class OrderService {
 
   /** Bug: the inner method cannot reach this method's lock object. */
   void orderWithTwoLocks(Stock stock, int count) throws Exception {
+    var lock = new InterProcessMutex(zk, dir);
     // region outer
     lock.acquire();  // outer method
     try { stock.reserve(count); }
@@ -79,6 +87,7 @@ final class OrderService {
 
   /** Fix: passes its lock object to the inner method. */
   void order(Stock stock, int count) throws Exception {
+    var lock = new InterProcessMutex(zk, dir);
     // region pass-lock
     lock.acquire();  // outer method
     try { stock.reserve(lock, count); }
@@ -116,6 +125,7 @@ final class OrderService {
 
   /** The outer method. It calls one of the next two. */
   void order(StockMethod stock, int count) throws Exception {
+    var lock = threadsLock.get();
     lock.acquire();
     try { stock.reserve(count); }
     finally { lock.release(); }
@@ -128,7 +138,7 @@ final class OrderService {
 
   /** Fix: the shared object only raises its hold count. */
   void reserve(int count) throws Exception {
-    new Stock().reserve(lock, count);
+    new Stock().reserve(threadsLock.get(), count);
   }
 
   private void deduct(int count) {

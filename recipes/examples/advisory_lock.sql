@@ -27,8 +27,10 @@ SELECT n FROM stock WHERE id = 1 \gset
 
 -- Write in the transaction that holds the lock. After an error, start again
 -- from BEGIN. If COMMIT gets no reply, first find out whether the sale was made.
+-- If an UPDATE has bypassed the lock, no row matches, and \gset reports an error.
 -- region write
-UPDATE stock SET n = :n - :sold WHERE id = 1;
+UPDATE stock SET n = :n - :sold
+  WHERE id = 1 AND n = :n RETURNING n \gset
 -- endregion
 
 -- region release

@@ -3,7 +3,8 @@
 --
 -- This needs a direct connection. A pooler in transaction mode lends the session
 -- to other clients between statements, and sales are lost without an error.
--- advisory_lock.sql works there too.
+-- It also overwrites an UPDATE that bypasses the lock. L51 replaces it with
+-- advisory_lock.sql, which has neither problem.
 
 CREATE TABLE stock (id INTEGER PRIMARY KEY, n INTEGER NOT NULL);
 INSERT INTO stock VALUES (1, 100);

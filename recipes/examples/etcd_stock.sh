@@ -3,7 +3,7 @@
 #
 #   etcdctl put stock 100
 #   sh etcd_stock.sh plain 30     # a former holder can still write
-#   sh etcd_stock.sh checked 30   # prints SUCCESS, or FAILURE if the lock is lost
+#   sh etcd_stock.sh checked 30   # prints SUCCESS, or FAILURE if the lock is lost or the stock changed
 #
 # WORK is the command that runs between the read and the write.
 set -eu
@@ -35,9 +35,11 @@ fi
 rev=$(create_revision "$ETCD_LOCK_KEY")
 stock=$(get stock)
 work
+# The second condition detects a put that bypassed the lock.
 # Blank lines end the conditions, the "then" part and the empty "else" part.
 etcdctl txn <<END
 create("$ETCD_LOCK_KEY") = "$rev"
+value("stock") = "$stock"
 
 put stock $((stock - sold))
 

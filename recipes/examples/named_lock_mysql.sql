@@ -22,8 +22,9 @@ SELECT n INTO @n FROM stock WHERE id = 1;
 
 -- Write on the connection that holds the lock, and turn off automatic reconnection.
 -- Bind the number of items sold. After an error, lock and read again.
+-- Do the same if no row matched: an UPDATE has bypassed the lock, and nothing was sold.
 -- region write
-UPDATE stock SET n = @n - ? WHERE id = 1;
+UPDATE stock SET n = @n - ? WHERE id = 1 AND n = @n;
 -- endregion
 
 -- COMMIT does not release this lock. If you use a transaction, begin it after locking, and commit before this.

@@ -31,7 +31,7 @@ class Libraries(AdviceTest):
         self.assert_says(card("Q80")["full"], "InterProcessSemaphoreMutex")
 
     def test_sharing_an_object_helps_only_a_reentrant_lock_on_one_thread(self):
-        self.assert_says(card("Q81")["brief"], ("share one reentrant lock", "共用可重入锁"))
+        self.assert_says(card("Q81")["brief"], ("pass one reentrant lock", "把可重入锁传给内层方法"))
         self.assert_says(card("Q81")["full"], ("stay on one thread", "不切换线程"))
 
     def test_a_multi_lock_gets_each_path_once(self):

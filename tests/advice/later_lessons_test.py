@@ -68,7 +68,7 @@ class AdviceTest(unittest.TestCase):
 
 class LeakedLock(AdviceTest):
     def test_the_leaking_thread_and_a_lease_time_are_exceptions(self):
-        self.assert_says(step("L47", "waiters-time-out")["text"], {"en": "re-enters", "zh": "重入"}, "`leaseTime`")
+        self.assert_says(step("L47", "waiters-time-out")["text"], {"en": "reenter", "zh": "重入"}, "`leaseTime`")
 
     def test_the_alert_does_not_rely_on_the_queue_length(self):
         run = lesson("L47")["scenario"]

@@ -62,7 +62,7 @@ class Libraries(AdviceTest):
         self.assert_says(error("state-lost")["cause"], phrase)
 
     def test_sharing_an_object_has_limits(self):
-        self.assert_chapter_says(8, ("take a local lock first", "先获取一把本地锁"))
+        self.assert_chapter_says(8, ("create one per call", "每次调用新建一个"))
         self.assert_says(error("not-acquired")["cause"], ("another thread", "其他线程"))
         self.assert_says(card("Q70")["full"], ("its own session", "独立的 Session"))
 

@@ -1,4 +1,4 @@
-"""Runs the etcd, PostgreSQL and MySQL listings of L51 and L38 on real servers, which tests/run --all unpacks.
+"""Runs the etcd, PostgreSQL and MySQL listings of L51, L38 and L53 on real servers, which tests/run --all unpacks.
 
 The stock is 100. A sells 30 and is paused between its read and its write, and B sells 10.
 """
@@ -62,6 +62,11 @@ class Etcd(ServerTest):
         self.assertEqual(self.stock(), "90")
         self.assertIn("SUCCESS", self.call(*self.SELL, "checked", "30"))
         self.assertEqual(self.stock(), "60")
+
+    def test_a_put_that_bypasses_the_lock_fails_the_transaction_and_is_kept(self):
+        self.environment["WORK"] = "etcdctl put stock 150"
+        self.assertIn("FAILURE", self.call(*self.SELL, "checked", "30"))
+        self.assertEqual(self.stock(), "150")
 
     def test_work_that_outlasts_the_ttl_keeps_the_lock(self):
         self.environment["WORK"] = "sleep 10"
@@ -148,6 +153,13 @@ auth_file = users.txt
         self.assertEqual(self.stock(), "90")
         self.sql(transaction_lock(*self.SALE), sold=30)
         self.assertEqual(self.stock(), "60")
+
+    def test_an_update_that_bypasses_the_transaction_lock_fails_the_sale_and_is_kept(self):
+        a = self.open_session(transaction_lock("schema", "begin", "read"))
+        self.sql("UPDATE stock SET n = n + 50")
+        output = a.communicate(transaction_lock("write", "release"), TIMEOUT)[0]
+        self.assertEqual(self.stock(), "150")
+        self.assertIn("no rows returned", output)
 
     def test_other_timeouts_leave_the_lock_with_a_paused_holder(self):
         a = self.open_session(transaction_lock("schema") + "SET statement_timeout = '2s'; SET lock_timeout = '2s';\n"
@@ -266,11 +278,66 @@ class NamedLock(MariaDbTest):
         self.sell(30)
         self.assertEqual(self.sql("SELECT n FROM stock"), "60")
 
+    def test_an_update_that_bypasses_the_lock_fails_the_sale_and_is_kept(self):
+        a = self.hold(self.listing("lock", "read"))
+        self.sql("UPDATE stock SET n = n + 50")
+        output = a.communicate(self.listing("write", sold=30) + "SELECT ROW_COUNT();", TIMEOUT)[0]
+        self.assertEqual((output, self.sql("SELECT n FROM stock")), ("0\n", "150"))
+
     def test_a_commit_keeps_the_lock_and_another_connection_can_still_write(self):
         self.hold("BEGIN;" + self.listing("lock") + "COMMIT;")
         self.assertEqual(self.sql("SELECT GET_LOCK('sku-1', 0)"), "0")
         self.sql(self.listing("read", "write", sold=30))
         self.assertEqual(self.sql("SELECT n FROM stock"), "70")
+
+
+class FlashSale(MariaDbTest):
+    """Two orders run the transaction of L53 and Q85: each inserts its ID, and then deducts."""
+
+    ANSWER = json.loads((EXAMPLES.parents[1] / "lessons/L53-flash-sale-interview.json").read_bytes())["model_answer"]
+    DEDUCT = re.findall("`(UPDATE stock [^`]*)`", ANSWER["en"])[0].replace(":sku", "'sku-1'") + "; COMMIT;"
+    FOREIGN_KEY = "ALTER TABLE sale ADD FOREIGN KEY (sku) REFERENCES stock (id)"
+
+    def setUp(self):
+        super().setUp()
+        self.sql((EXAMPLES / "stock_mysql.sql").read_text())
+
+    def begin_order(self, order_id, before_insert):
+        """Returns a client that has inserted the order, or that waits for a row lock."""
+        client = self.start_client(*self.client, "--unbuffered")
+        client.stdin.write(f"BEGIN; {before_insert} INSERT INTO sale VALUES ('{order_id}', 'sku-1', 1, 'SOLD');\n")
+        client.stdin.flush()
+        wait_until(lambda: self.has_inserted(order_id) or self.has_waiter(), f"the order {order_id}")
+        return client
+
+    def has_inserted(self, order_id):
+        return self.sql("SET TRANSACTION ISOLATION LEVEL READ UNCOMMITTED;"
+                        f"SELECT 1 FROM sale WHERE request_id = '{order_id}'")
+
+    def has_waiter(self):
+        return self.sql("SHOW GLOBAL STATUS LIKE 'Innodb_row_lock_current_waits'").split()[1] != "0"
+
+    def run_two_orders(self, before_insert=""):
+        """Returns the error numbers and the stock."""
+        clients = [self.begin_order(order_id, before_insert) for order_id in "AB"]
+        for client in clients:
+            client.stdin.write(self.DEDUCT + "\n")
+            client.stdin.flush()
+        output = "".join(client.communicate(timeout=TIMEOUT)[0] for client in clients)
+        return re.findall(r"ERROR (\d+)", output), self.sql("SELECT value FROM stock")
+
+    def test_without_a_foreign_key_both_orders_commit(self):
+        self.assertEqual(self.run_two_orders(), ([], "98"))
+
+    def test_with_a_foreign_key_they_deadlock(self):
+        self.sql(self.FOREIGN_KEY)
+        self.assertEqual(self.run_two_orders(), (["1213"], "99"))
+
+    def test_the_lessons_remedy_lets_both_commit(self):
+        self.sql(self.FOREIGN_KEY)
+        lock_clause = "".join(re.findall("foreign key[^.]*lock that row first with `([^`]*)`", self.ANSWER["en"]))
+        lock_row = f"SELECT value FROM stock WHERE id = 'sku-1' {lock_clause};"
+        self.assertEqual(self.run_two_orders(lock_row), ([], "98"))
 
 
 if __name__ == "__main__":
