@@ -176,7 +176,8 @@ public final class SingleNodeLock implements Watcher, AutoCloseable {
   public static void main(String[] args) throws Exception {
     Map<String, String> env = System.getenv();
     String servers = env.getOrDefault("LOCKSTEP_CONNECT", "127.0.0.1:2181");
-    String path = env.getOrDefault("LOCKSTEP_PATH", "/locks/sku-1");
+    // Not the path of the queue locks, which this lock does not exclude.
+    String path = env.getOrDefault("LOCKSTEP_PATH", "/locks/sku-3");
     int sessionMs =
         Integer.parseInt(env.getOrDefault("LOCKSTEP_SESSION_MS", "10000"));
 

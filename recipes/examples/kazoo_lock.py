@@ -51,7 +51,8 @@ def run_locked(client: KazooClient, path: str, wait_seconds: float) -> None:
 
 
 def main() -> None:
-    path = os.environ.get("LOCKSTEP_PATH", "/locks/sku-1")
+    # Not the path of the Java locks, which order their nodes differently.
+    path = os.environ.get("LOCKSTEP_PATH", "/locks/sku-2")
     wait_seconds = float(sys.argv[1]) if len(sys.argv) > 1 else 600
     client = KazooClient(
         hosts=os.environ.get("LOCKSTEP_CONNECT", "127.0.0.1:2181"),

@@ -126,6 +126,15 @@ class ReadingOrder(unittest.TestCase):
         self.assertEqual(self.shell(block).count("lockstep: released"), 2)
         self.assertEqual(sorted(self.zk.get_children("/locks")), ["sku-1", "sku-2"])
 
+    def test_locks_that_cannot_share_a_queue_have_different_default_paths(self):
+        for program, name in (("java", "CuratorLock.java"), ("java", "SingleNodeLock.java"),
+                              ("/usr/bin/python3", "kazoo_lock.py")):
+            holder = self.enterContext(running([program, EXAMPLES / name], env=self.environment, text=True,
+                                               stdin=subprocess.PIPE, stdout=subprocess.PIPE))
+            self.assertIn("lockstep: acquired", holder.stdout.readline())
+        holders = [len(self.zk.get_children(f"/locks/{name}")) for name in self.zk.get_children("/locks")]
+        self.assertEqual(holders, [1, 1, 1])
+
     def test_both_languages_have_the_same_commands(self):
         def commands(chapter):
             steps = STEP.findall(chapter.read_text("utf-8"))
