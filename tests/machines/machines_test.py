@@ -221,6 +221,11 @@ class RedisServers(MachineTest):
         self.play_on(0, full[0], *healthy, run=run)
         self.assertIn("raise maxmemory", self.play_on(3, *full, healthy[0], run=run))
 
+    def test_valkey_is_started_if_there_is_no_redis(self):
+        self.write("bin/valkey-server", f'#!/bin/bash\n: >"$HOME/started"\nexec -a redis-server {REDIS} "$@"\n')
+        self.assertIn("all clients have finished", self.play(0, REDIS_RUN, PATH=f"{self.folder}/bin").lower())
+        self.assertTrue((self.folder / "started").exists())
+
     def test_valkey_has_its_own_name_and_version(self):
         info = b"# Server\r\nredis_version:7.2.4\r\nserver_name:valkey\r\nvalkey_version:9.1.0\r\n"  # from Valkey 9.1.0
         port = self.start_redis()

@@ -30,7 +30,7 @@ constexpr TimeUs kRedisSampleInterval = 5 * kMillisecond;
 
 /// Debian has the server in redis-tools under another name: it is what it is called.
 std::string server_program(const std::string& found, const std::string& folder) {
-  if (std::filesystem::path(found).stem() == "redis-server") return found;
+  if (std::filesystem::path(found).stem() != "redis-check-rdb") return found;
   const std::string program = folder + "/redis-server";
   std::error_code error;
   std::filesystem::create_symlink(found, program, error);

@@ -81,8 +81,8 @@ scenario::Result<std::string> find_users_java() {
 }
 
 scenario::Result<std::string> find_redis_server() {
-  for (const std::string& program :
-       {program_on_path("redis-server"), bundled_file("bin/redis-server"), program_on_path("redis-check-rdb")}) {
+  for (const std::string& program : {program_on_path("redis-server"), bundled_file("bin/redis-server"),
+                                     program_on_path("redis-check-rdb"), program_on_path("valkey-server")}) {
     if (!program.empty()) return program;
   }
   if (!platform::kIsWindows)

@@ -17,7 +17,8 @@ scenario::Result<std::string> find_java(const std::string& preferred);
 /// The Java launcher in JAVA_HOME, else the one on PATH.
 scenario::Result<std::string> find_users_java();
 
-/// redis-server, or else Debian's redis-check-rdb, which is the server when it is started under that name.
+/// redis-server, or else Debian's redis-check-rdb, which is the server when it is started under that name, or else
+/// valkey-server.
 scenario::Result<std::string> find_redis_server();
 
 /// A bundled jar, or else Debian's, by its unversioned name. It need not exist.
