@@ -99,6 +99,19 @@ class Restarts(BackgroundTest):
         self.assertEqual((seen["connected"], seen["new_session"]["cause"]), (True, "data-reset"))
 
 
+class CommandLine(BackgroundTest):
+    def test_a_password_in_a_url_is_not_in_the_process_list(self):
+        port = self.start_redis("--requirepass", "hunter@2")
+        file = self.write("run.json", json.dumps(scenario(work_ms=30000, recipe="redis_lock")))
+        play, _ = self.launch("out", "play", file, "--backend", "live", f"--redis=redis://:hunter@2@127.0.0.1:{port}")
+        self.stack.callback(play.wait, TIMEOUT)
+        self.stack.callback(play.terminate)
+        wait_until(lambda: ask(port, b"AUTH hunter@2\r\nEXISTS /queue\r\n").endswith(b":1\r\n"))
+        shown = Path(f"/proc/{play.pid}/cmdline").read_text()
+        self.assertIn(f"redis://*********@127.0.0.1:{port}", shown)
+        self.assertNotIn("hunter", shown)
+
+
 class Stalls(BackgroundTest):
     def with_claim(self, run):
         claim = {"id": "one-worker", "when": "always", "at": "/facts/workers", "max": 1}
