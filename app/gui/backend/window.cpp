@@ -101,11 +101,13 @@ void listen_to_desktop(GLFWwindow* window) {
   });
 }
 
+/// Empty for a monitor that has just been unplugged, which has no video mode.
 scene::Rect place_of(GLFWmonitor* monitor) {
   int x = 0;
   int y = 0;
   glfwGetMonitorPos(monitor, &x, &y);
   const GLFWvidmode* mode = glfwGetVideoMode(monitor);
+  if (mode == nullptr) return {};
   return {static_cast<float>(x), static_cast<float>(y), static_cast<float>(mode->width),
           static_cast<float>(mode->height)};
 }
@@ -184,6 +186,7 @@ int monitor_count() {
 void set_size_on(GLFWmonitor* monitor, GLFWwindow* window, scene::Size size) {
   if (!platform::kIsWindows || monitor == nullptr) return;
   const scene::Rect screen = place_of(monitor);
+  if (screen.w <= 0) return;
   glfwSetWindowSize(window, static_cast<int>(screen.w / 2), static_cast<int>(screen.h / 2));
   glfwSetWindowPos(window, static_cast<int>(screen.x + screen.w / 8), static_cast<int>(screen.y + screen.h / 8));
   glfwSetWindowSize(window, static_cast<int>(size.w), static_cast<int>(size.h));
@@ -345,13 +348,13 @@ void Window::fill_screen(bool fills) {
   if (was_maximized_) glfwRestoreWindow(window_);
   const scene::Rect here = {place().x, place().y, size().w, size().h};
   GLFWmonitor* monitor = monitor_at(here.center());
-  if (monitor == nullptr) return;
+  const GLFWvidmode* mode = monitor == nullptr ? nullptr : glfwGetVideoMode(monitor);
+  if (mode == nullptr) return;
   // The window manager may not yet have restored the window from the last time.
   const bool is_still_full = here.w >= place_of(monitor).w && here.h >= place_of(monitor).h;
   if (!is_still_full || usual_.w <= 0) usual_ = here;
   fills_screen_ = true;
   if (platform::kIsWindows) return move_to(place_of(monitor), false);
-  const GLFWvidmode* mode = glfwGetVideoMode(monitor);
   glfwSetWindowMonitor(window_, monitor, 0, 0, mode->width, mode->height, mode->refreshRate);
   geometry_changed_ = true;
 }
@@ -360,14 +363,14 @@ void Window::fill_screen(bool fills) {
 void Window::fill_screen_on_wayland(bool fills) {
   fills_screen_ = fills;
   const float factor = pixels_per_coordinate(window_);
+  const GLFWvidmode* mode = monitor_count() == 1 ? glfwGetVideoMode(glfwGetPrimaryMonitor()) : nullptr;
   if (glfwGetWindowMonitor(window_) != nullptr) {
     glfwSetWindowMonitor(window_, nullptr, 0, 0, static_cast<int>(usual_.w), static_cast<int>(usual_.h), GLFW_DONT_CARE);
   } else if (!fills) {
     glfwSetWindowAttrib(window_, GLFW_DECORATED, GLFW_TRUE);
     if (!was_maximized_) glfwRestoreWindow(window_);
-  } else if (monitor_count() == 1) {
+  } else if (mode != nullptr) {
     usual_ = {0, 0, size().w / factor, size().h / factor};
-    const GLFWvidmode* mode = glfwGetVideoMode(glfwGetPrimaryMonitor());
     glfwSetWindowMonitor(window_, glfwGetPrimaryMonitor(), 0, 0, mode->width, mode->height, mode->refreshRate);
   } else {
     was_maximized_ = glfwGetWindowAttrib(window_, GLFW_MAXIMIZED) == GLFW_TRUE;
