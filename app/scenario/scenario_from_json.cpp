@@ -155,7 +155,9 @@ void read_resource(const json& object, ResourceSpec& resource) {
   read(object, "id", resource.id);
   if (object.contains("label")) {
     resource.label = text_from_json(object.at("label"));
-    resource.is_stock = resource.label.en == "stock";
+    // A label that is only in Chinese stands for both languages.
+    const Text stock = i18n::both("scenario.stock_label");
+    resource.is_stock = resource.label.en == stock.en || resource.label.en == stock.zh;
   }
   read_word(object, "rule", kRules, resource.rule);
   read(object, "initial", resource.initial_value);
@@ -261,7 +263,9 @@ json with_legacy_server_name(json document) {
 }
 
 Text text_from_json(const json& value) {
-  return {value.at("zh").get<std::string>(), value.at("en").get<std::string>()};
+  if (value.is_string()) return {value.get<std::string>(), value.get<std::string>()};
+  const auto any = value.at(value.contains("en") ? "en" : "zh").get<std::string>();
+  return {value.value("zh", any), any};
 }
 
 Result<Scenario> scenario_from_json(const json& value, const std::string& file, const std::string& pointer) {

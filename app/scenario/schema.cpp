@@ -253,7 +253,9 @@ std::vector<Problem> explain_all(const valijson::ValidationResults& results, con
     // What is wrong within an object that may stand there is told at its own place.
     const bool alternative = at->is_object() && node.schema->contains("anyOf");
     const json& schema = *(alternative ? alternative_for_objects(node, documents) : node).schema;
-    append_problems(problems, alternative ? explain_object(*at, schema, there) : explain(*at, schema, there));
+    std::vector<Problem> own = alternative ? explain_object(*at, schema, there) : explain(*at, schema, there);
+    if (own.empty() && at->empty()) own = explain(*at, *node.schema, there);
+    append_problems(problems, own);
   }
   return problems;
 }

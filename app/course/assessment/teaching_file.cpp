@@ -68,9 +68,6 @@ course::FileKind kind_of_file(const std::string& path) {
   return find_hand_ins(bytes.value(), path) ? course::FileKind::kHandIn : course::FileKind::kOther;
 }
 
-i18n::Text text_in_any_language(const nlohmann::json& text) {
-  const auto any = text.front().get<std::string>();
-  return {text.value("zh", any), text.value("en", any)};
-}
+i18n::Text text_in_any_language(const nlohmann::json& text) { return scenario::text_from_json(text); }
 
 }  // namespace lockstep::assessment
