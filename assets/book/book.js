@@ -495,6 +495,24 @@ function excerpt(text, words) {
   return create("p", ...shown.split(pattern).map((part, index) => (index % 2 ? create("mark", part) : part)));
 }
 
+/** Carries a query to the search page of the other language, within this tab. */
+const handedQuery = {
+  put(query) {
+    try {
+      sessionStorage.setItem("lockstep-book:query", query);
+    } catch {}
+  },
+  take() {
+    try {
+      const query = sessionStorage.getItem("lockstep-book:query");
+      sessionStorage.removeItem("lockstep-book:query");
+      return query;
+    } catch {
+      return null;
+    }
+  },
+};
+
 function setUpSearch() {
   const form = one("form");
   const field = one("#query");
@@ -522,16 +540,20 @@ function setUpSearch() {
     }));
   }
 
-  function follow() {
-    field.value = new URLSearchParams(location.hash.slice(1)).get("q") || "";
+  /** A pasted log can be private, so the query is kept in the history entry's state and never in its address. */
+  function keepAndUpdate() {
+    history.replaceState({ query: field.value }, "", location.pathname);
     update();
   }
 
-  field.oninput = () => {
-    // A pasted log can exceed the length limit of an address.
-    history.replaceState(null, "", `#${new URLSearchParams({ q: field.value.slice(0, 20000) })}`);
-    update();
-  };
+  function follow() {
+    const linked = new URLSearchParams(location.hash.slice(1)).get("q");
+    field.value = linked ?? history.state?.query ?? handedQuery.take() ?? "";
+    keepAndUpdate();
+  }
+
+  field.oninput = keepAndUpdate;
+  one("nav a[hreflang]")?.addEventListener("click", () => handedQuery.put(field.value));
   form.onsubmit = (event) => {
     event.preventDefault();
     one("#results a")?.focus();

@@ -330,6 +330,27 @@ class Reading(NoErrors):
         self.assertEqual(MARKUP, self.of("#results a", "textContent"))
         self.assertIsNone(self.of("#results img", "src"))
 
+    def test_search_keeps_its_query_out_of_the_address(self):
+        def expect_query():
+            self.browser.wait("document.querySelector('#query')?.value === 'herd' && !window.isOld")
+            self.expect("#results a")
+            self.assertTrue(self.browser.evaluate("location.href").endswith("/search.html"))
+
+        self.search("en", "herd")
+        expect_query()
+        self.browser.evaluate("window.isOld = true, location.reload()")
+        expect_query()
+        self.tap("#results a")
+        self.browser.wait("!location.pathname.endsWith('/search.html')")
+        self.browser.evaluate("history.back()")
+        expect_query()
+        if self.driver is not FirefoxPage:  # It has a separate storage for each file.
+            self.tap("nav a[hreflang]")
+            self.browser.wait("location.pathname.endsWith('/zh/search.html')")
+            expect_query()
+        self.open("en/search.html#q=herd")
+        expect_query()
+
     def test_search_has_the_order_of_the_window(self):
         queries = [query["text"] for file in sorted(TESTS.glob("course/queries/*.json"))
                    for query in read_json(file)["queries"]]
