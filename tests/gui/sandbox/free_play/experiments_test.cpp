@@ -50,6 +50,7 @@ TEST_CASE("the slider finds the lengths of a pause at which a token check loses 
   CHECK_FALSE(player.sees("free/replaying"));
   drag_through_all_lengths(player);
   // A is paused at 3.1 s and expires at 10 s. B reads then, and writes 3 s later.
+  CHECK(player.sees("to 6.5 s: No harm in this run"));  // Another timing loses data in a shorter pause.
   CHECK(player.sees("7 s to 9.5 s: The shop loses a sale"));
   CHECK(player.sees("10 s to 20 s: Stale write rejected"));
   const nlohmann::json& source = player.app().models().get<gui::Sandbox>().source;
