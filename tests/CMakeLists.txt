@@ -123,6 +123,7 @@ if(LOCKSTEP_WITH_CLASSROOM)  # a class's page is asked as phones ask it
   foreach(case recording rejoin backlog preload)
     lockstep_python_test("classroom/${case}" classroom/recovery_test.py ${case})
   endforeach()
+  lockstep_python_test("classroom/synced to disk" classroom/sync_test.py)
   lockstep_python_test(classroom/voting classroom/voting_test.py Voting)
   if(NOT LOCKSTEP_SANITIZED)  # It measures memory, which ASan does not reuse.
     lockstep_python_test("classroom/large requests" classroom/large_requests_test.py)

@@ -3,10 +3,12 @@
 
 #include <fstream>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 
 #include "base/problem.h"
+#include "classroom/background_sync.h"
 #include "trace/json_stream.h"
 
 namespace lockstep::live {
@@ -15,7 +17,7 @@ class ClassRecording {
  public:
   using WarningHandler = std::function<void(const scenario::Problem&)>;
 
-  /// Replaces the file with the header of `empty`. If the file holds an interrupted recording, it is renamed first.
+  /// Replaces the file with the header of `empty`.
   [[nodiscard]] std::optional<scenario::Problem> open(const std::string& path, const trace::Trace& empty,
                                                       WarningHandler on_warning);
   /// Writes and flushes the new events of `trace`, which is the same object in every call. Does nothing unless the file
@@ -26,6 +28,7 @@ class ClassRecording {
   std::string path_;
   WarningHandler on_warning_;
   std::ofstream file_;
+  std::unique_ptr<classroom::BackgroundSync> sync_;  // set once the file is open
   std::optional<trace::EventLineWriter> events_;
 };
 

@@ -69,6 +69,14 @@ std::string recording_path(const std::string& out) {
   return out == "-" || out.starts_with("/dev/std") || std::filesystem::is_other(out, error) ? "" : out;
 }
 
+/// A teacher is likely to repeat a command, after a crash or in the next class.
+void keep_earlier_recording(ServersCommand& command) {
+  std::error_code error;
+  if (!std::filesystem::is_regular_file(recording_path(command.out), error)) return;
+  const std::string wanted = std::exchange(command.out, scenario::free_name(command.out));
+  std::cerr << i18n::tr(command.language, "cli.servers.other_name", wanted, command.out) << "\n";
+}
+
 void print_class_warning(const scenario::Problem& warning) { complain({warning}); }
 
 /// Replaces the recording with the finished trace when the class ends, even if its window stays open.
@@ -80,7 +88,12 @@ class Keeping {
   void keep() {
     if (command_.out.empty() || std::exchange(kept_, true)) return;
     run_.run().poll();
-    problems_ = put_out(command_.out, [&](std::ostream& out) { trace::write_json_lines(run_.run().trace(), out); });
+    const auto write = [&](std::ostream& out) { trace::write_json_lines(run_.run().trace(), out); };
+    if (recording_path(command_.out).empty()) {
+      problems_ = put_out(command_.out, write);
+    } else if (const auto problem = scenario::write_lasting_file(command_.out, write)) {
+      problems_ = {*problem};
+    }
     if (problems_.empty() && command_.out != "-")
       std::cerr << i18n::tr(command_.language, "cli.servers.saved", command_.out) << "\n";
   }
@@ -93,10 +106,11 @@ class Keeping {
   bool kept_ = false;
 };
 
-int class_command(const ServersCommand& command) {
+int class_command(ServersCommand command) {
   if (!command.out.empty()) {
     if (const auto wrong = scenario::output_problem(command.out)) return complain({*wrong});
   }
+  keep_earlier_recording(command);
   live::EndingSignals signals;
   auto opened = live::ClassRun::open({.file = command.scenario,
                                       .servers = command.count,

@@ -54,7 +54,8 @@ def recording(room):
     assert replay(room, saved.replace(b'{"i":3,', b'{"i":3'))[0] == 2, "damage before the last line is an error"
 
     room.open(SCENARIO)
-    assert (room.home / "class-2.jsonl").read_bytes() == saved
+    assert room.recording.read_bytes() == saved
+    room.recording = room.home / "class-2.jsonl"
     phone = Phone(room, "Ben")
     phone.press("q")
     phone.wait_for_mood("holds")
@@ -64,6 +65,12 @@ def recording(room):
     header, *events = complete_lines(room.recording.read_bytes())
     assert header["events"] == len(events) and events[-1]["kind"] == "ended"
     assert events[:len(streamed)] == streamed
+
+    finished = room.recording.read_bytes()
+    room.open(SCENARIO)
+    room.host.terminate()
+    assert "class-2-2.jsonl" in room.host.communicate(timeout=TIMEOUT_SECONDS)[1]
+    assert room.recording.read_bytes() == finished, "a finished recording is kept too"
 
 
 def join_and_acquire(room):

@@ -105,7 +105,7 @@ void VoteLog::resume(std::string path, std::string text) {
   std::error_code error;
   std::filesystem::resize_file(path_, text_.size(), error);
   if (error) return note_failure(error.default_error_condition().value());
-  file_.open(path_, std::ios::binary | std::ios::app);
+  open();
   if (!text_.ends_with('\n')) append("");
 }
 
@@ -114,7 +114,7 @@ void VoteLog::add_question(size_t question, const std::string& lesson, const std
   if (text_.empty()) {
     std::error_code error;
     if (std::filesystem::is_regular_file(path_, error)) path_ = scenario::free_name(path_);
-    file_.open(path_, std::ios::binary | std::ios::app);
+    open();
     append(log_line({{"lockstep_votes", 1}}));
   }
   append(log_line(
@@ -135,10 +135,16 @@ void VoteLog::add_answer(size_t question, size_t option) {
   append(log_line({{"kind", "answer"}, {"question", question + 1}, {"option", option + 1}}));
 }
 
+void VoteLog::open() {
+  file_.open(path_, std::ios::binary | std::ios::app);
+  if (file_) sync_ = std::make_unique<classroom::BackgroundSync>(path_);
+}
+
 void VoteLog::append(const std::string& line) {
   text_.append(line).push_back('\n');
-  if (write_problem_ || file_ << line << '\n' << std::flush) return;
-  note_failure(errno);
+  if (write_problem_) return;
+  if (!(file_ << line << '\n' << std::flush)) return note_failure(errno);
+  if (const int error = sync_->request()) note_failure(error);
 }
 
 void VoteLog::note_failure(int error) {

@@ -4,12 +4,14 @@
 #include <cstddef>
 #include <fstream>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <tuple>
 #include <vector>
 
 #include "base/problem.h"
+#include "classroom/background_sync.h"
 
 namespace lockstep::voting {
 
@@ -56,11 +58,13 @@ class VoteLog {
   const std::optional<scenario::Problem>& write_problem() const { return write_problem_; }
 
  private:
+  void open();
   void append(const std::string& line);
   void note_failure(int error);
 
   std::string path_;
   std::ofstream file_;
+  std::unique_ptr<classroom::BackgroundSync> sync_;  // set once the file is open
   std::string text_;
   std::optional<scenario::Problem> write_problem_;
 };
