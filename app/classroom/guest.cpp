@@ -11,6 +11,7 @@
 #include "classroom/guest_host.h"
 #include "classroom/join_json.h"
 #include "classroom/phone_server.h"
+#include "classroom/saved_key.h"
 #include "i18n/messages.h"
 #include "live/system/descriptor_io.h"
 #include "live/system/environment.h"
@@ -70,6 +71,7 @@ struct Guest::State {
   ClassLink link;
   std::string key;
   std::atomic<bool> quits{false};
+  bool was_heard = false;  // the last thing that `telling` posted; read it after joining that thread
   std::thread host;
   std::thread eyes;
   std::unique_ptr<httplib::Client> looking;  // for news, which take their time
@@ -134,7 +136,8 @@ void Guest::State::post(const std::string& what, const json& body) {
   telling = std::thread([this, path = link.path + "/" + what, text = body.dump()] {
     httplib::Client client(link.site);
     client.set_connection_timeout(1);
-    client.Post(path, text, "application/json");
+    const httplib::Result answer = client.Post(path, text, "application/json");
+    was_heard = answer && answer->status != 429;
   });
 }
 
@@ -148,10 +151,14 @@ scenario::Result<std::unique_ptr<Guest>> Guest::open(const GuestOptions& options
   state->link = link.value();
   httplib::Client client(state->link.site);
   client.set_connection_timeout(kConnectPatience / kSecond);
-  const httplib::Result answer = client.Post(
-      state->link.path + "/take", json{{"name", options.name}, {"brings_process", true}}.dump(), "application/json");
+  const classroom::SavedKey saved(options.link, options.name);
+  const json request = {{"name", options.name}, {"brings_process", true}, {"key", saved.read()}};
+  const httplib::Result answer =
+      client.Post(state->link.path + "/take", request.dump(-1, ' ', false, json::error_handler_t::replace),
+                  "application/json");
   state->key = text_of(answer, "key");
   if (state->key.empty()) return no_seat(state->link, options.name, answer);
+  saved.write(state->key);
 
   state->looking = std::make_unique<httplib::Client>(state->link.site);
   state->looking->set_read_timeout(kReadSeconds);
@@ -166,6 +173,7 @@ scenario::Result<std::unique_ptr<Guest>> Guest::open(const GuestOptions& options
 Guest::~Guest() {
   press(JoinAction::kLeave);
   state_->telling.join();  // Otherwise the class may take the exit of the process for a crash.
+  if (state_->was_heard) classroom::SavedKey(state_->options.link, state_->options.name).remove();
   state_->quits = true;
   state_->looking->stop();
   if (state_->host.joinable()) state_->host.join();

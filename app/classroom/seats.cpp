@@ -14,7 +14,7 @@ namespace {
 
 using trace::EventKind;
 
-/// How long a name is kept for a guest that has taken it but never connects.
+/// After this, a guest that has taken a name but never connected can take it again.
 constexpr TimeUs kGuestConnectTimeout = 30 * kSecond;
 /// Between the turns of two phones. A full class is refreshed in half a second.
 constexpr TimeUs kRefreshTurn = 5 * kMillisecond;
@@ -63,14 +63,16 @@ void Seats::reserve(std::string id) {
 
 // ---- For those who take part ---------------------------------------------------------------------------
 
-std::variant<std::string, NoSeat> Seats::take(const std::string& name, bool brings_process) {
+std::variant<std::string, NoSeat> Seats::take(const std::string& name, bool brings_process,
+                                              const std::string& old_key) {
   if (!is_valid_name(name)) return NoSeat::kUnreadable;
   const std::lock_guard lock(mutex_);
   if (over_) return NoSeat::kOver;
   const std::string client = id_of(name);
   const auto abandoned = [&](const auto& entry) {
     const Seat& seat = entry.second;
-    return seat.client == client && seat.vacant_from_us && *seat.vacant_from_us <= monotonic_us();
+    const bool is_vacant = seat.vacant_from_us && *seat.vacant_from_us <= monotonic_us();
+    return entry.first == old_key && seat.client == client && is_vacant;
   };
   if (std::erase_if(seats_, abandoned) == 0) {
     if (reserved_.contains(client)) return NoSeat::kTaken;

@@ -55,8 +55,9 @@ class Seats : public RunHooksFactory {
   // ---- For those who take part --------------------------------------------------------------------------
   /// The client's id becomes the name, as far as an id can. What comes back is a key by which only he is known.
   /// `brings_process`: his client runs on his own machine, and waits until that has called.
-  /// The name of a guest whose connection has closed can be taken again, which invalidates the old key.
-  std::variant<std::string, NoSeat> take(const std::string& name, bool brings_process = false);
+  /// The name of a guest whose connection has closed can be taken again with its `old_key`, which invalidates that key.
+  std::variant<std::string, NoSeat> take(const std::string& name, bool brings_process = false,
+                                         const std::string& old_key = {});
   /// nullopt, or false: nobody has this key.
   std::optional<JoinScreen> view(const std::string& key, trace::Language language);
   bool is_over() const;

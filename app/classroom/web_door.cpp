@@ -35,7 +35,8 @@ class QueueActivity final : public classroom::PhoneActivity {
   void end() override { seats_->close(); }
 
   PhoneReply take(const json& body) override {
-    const auto taken = seats_->take(string_member(body, "name"), body.value("brings_process", json()) == true);
+    const auto taken = seats_->take(string_member(body, "name"), body.value("brings_process", json()) == true,
+                                    string_member(body, "key"));
     if (const auto* problem = std::get_if<NoSeat>(&taken)) return refusal(409, kNoSeat[static_cast<size_t>(*problem)]);
     return {.json = json{{"key", std::get<std::string>(taken)}}.dump()};
   }

@@ -92,9 +92,16 @@ def rejoin(room):
         assert room.request("take", {"name": "Anna"}) == {"problem": "taken"}
         guest.kill()
         wait_for_crashes(count)
+        for stranger in {}, {"brings_process": True}, {"key": Phone(room, f"Eve{count}").key}:
+            assert room.request("take", {"name": "Anna", **stranger}) == {"problem": "taken"}, stranger
     assert events_of(room, "Anna", "released") == [], "a killed holder loses the lock by expiry"
 
-    # The same name moves to a phone, whose client process runs on the host. That process is killed too.
+    [saved_key] = (room.home / ".local/share/lockstep/class-keys").iterdir()
+    assert saved_key.parent.stat().st_mode & 0o077 == 0, "other users cannot read the key"
+
+    # Anna gives the name up and moves to a phone, whose client process runs on the host. That process is killed too.
+    guest = room.start("join", room.link, "--name", "Anna", "--terminal")
+    assert guest.communicate("x", timeout=TIMEOUT_SECONDS)[1] == "" and not saved_key.exists()
     phone = Phone(room, "Anna")
     phone.press("q")
     started = wait_until("the third start", lambda: events_of(room, "Anna", "started")[2:])
@@ -107,7 +114,9 @@ def rejoin(room):
     idle = room.start("join", room.link, "--name", "Ben", "--terminal")
     assert any("not in the queue" in line for line in idle.stdout)
     idle.kill()
-    wait_until("the name of a guest that never queued", lambda: "key" in room.request("take", {"name": "Ben"}))
+    [saved_key] = saved_key.parent.iterdir()
+    request = {"name": "Ben", "key": saved_key.read_text()}
+    wait_until("the name of a guest that never queued", lambda: "key" in room.request("take", request))
 
 
 def listening_ports(pid):
