@@ -5,6 +5,7 @@
 #include <charconv>
 
 #include "recipes/bug.h"
+#include "recipes/passwords.h"
 #include "recipes/paths.h"
 
 namespace lockstep::recipes {
@@ -127,7 +128,8 @@ std::string misfit_of(const Form& form, const Words& words) {
   if (has(words, 'c') && words.flags != "c") return "a container (-c) can be neither ephemeral nor sequential";
   if (!words.ok) return "-v must be followed by the expected version number";
   const size_t count = words.rest.size() - 1;
-  if (count < form.least) return name + " must be followed by " + std::string(form.needs);
+  const bool would_quote_password = count > form.most && form.op == zk::Op::kAddAuth;
+  if (count < form.least || would_quote_password) return name + " must be followed by " + std::string(form.needs);
   if (count > form.most) return in_quotes(words.rest[form.most + 1]) + " is an unexpected argument for " + name;
   return {};
 }
@@ -183,8 +185,8 @@ std::optional<zk::Request> parse(std::string_view command, std::string& fault) {
     auto request = single_request(part, fault);
     if (!request) return std::nullopt;
     if (!fits_into_multi(request->op)) {
-      fault = "a multi can only contain create, delete, set and check;" + (part.front() == ' ' ? part : " " + part) +
-              " is not allowed";
+      fault = "a multi can only contain create, delete, set and check;" +
+              masked_command(part.front() == ' ' ? part : " " + part) + " is not allowed";
       return std::nullopt;
     }
     multi.ops.push_back(std::move(*request));
@@ -287,7 +289,8 @@ Listing Console::listing() const {
   Listing listing;
   for (size_t i = 0; i < options_.commands.size(); ++i) {
     const int number = static_cast<int>(i) + 1;
-    listing.push_back({number, std::string(line_id(number)), options_.commands[i], options_.commands[i], false});
+    const std::string shown = masked_command(options_.commands[i]);
+    listing.push_back({number, std::string(line_id(number)), shown, shown, false});
   }
   return listing;
 }

@@ -9,6 +9,7 @@
 #include "compare/comparison.h"
 #include "i18n/messages.h"
 #include "platform/output.h"
+#include "scenario/passwords.h"
 #include "trace/json.h"
 
 namespace lockstep {
@@ -73,6 +74,9 @@ int compare_command(const CompareCommand& command) {
   }
   if (scenario::uses_redis(recorded.value().header().scenario)) {
     return complain({bad_argument(command.file, i18n::diagnostic("cli.error.compare_redis"))});
+  }
+  if (scenario::has_masked_hash(recorded.value().header().scenario)) {
+    return complain({bad_argument(command.file, i18n::diagnostic("cli.error.compare_masked"))});
   }
   const play::Comparison comparison = play::compare(recorded.value());
   const auto problems =

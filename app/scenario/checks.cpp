@@ -4,6 +4,7 @@
 #include <map>
 
 #include "i18n/messages.h"
+#include "recipes/passwords.h"
 #include "recipes/paths.h"
 #include "recipes/queue.h"
 #include "recipes/traits.h"
@@ -138,7 +139,8 @@ void check_commands(const Draft& draft, std::vector<Problem>& problems) {
                              .whole.at("options")
                              .at("commands")
                              .at(k)
-                             .problem(i18n::diagnostic("error.scenario.console_command", commands[k], fault)));
+                             .problem(i18n::diagnostic("error.scenario.console_command",
+                                                       recipes::masked_command(commands[k]), fault)));
     }
   }
 }

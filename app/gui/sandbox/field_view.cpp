@@ -6,6 +6,7 @@
 #include "gui/widgets/controls.h"
 #include "gui/widgets/flow.h"
 #include "gui/widgets/page_keys.h"
+#include "recipes/passwords.h"
 
 namespace lockstep::gui {
 namespace {
@@ -18,11 +19,18 @@ std::string choice_label(const Frame& frame, const FormField& field, const json&
   return frame.words(field.label_key() + "." + choice.get<std::string>());
 }
 
+/// Passwords are shown only while their field is edited.
+FormField with_masked_commands(FormField field) {
+  if (field.member != "commands" || !field.value.is_array()) return field;
+  for (json& command : field.value) command = recipes::masked_command(command.get<std::string>());
+  return field;
+}
+
 std::string value_label(const Frame& frame, const FormField& field) {
   if (field.mixed) return frame.words("sandbox.mixed");
   if (is_switch(field)) return frame.words(field.value == true ? "sandbox.on" : "sandbox.off");
   if (field.schema->contains("enum") && field.value.is_string()) return choice_label(frame, field, field.value);
-  const std::string text = field_text(field);
+  const std::string text = field_text(with_masked_commands(field));
   return text.empty() ? "–" : text;
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "i18n/messages.h"
+#include "recipes/passwords.h"
 #include "recipes/traits.h"
 #include "scene/span_text.h"
 #include "scene/stage/stage_focus.h"
@@ -91,7 +92,7 @@ class NoteWriter {
     }
     if (!is_focused() || row_.line < 1 || row_.line > std::ssize(traits.commands)) return {};
     const i18n::Key key = has_sent_command(input_, member_) ? "scene.note_sent" : "scene.note_next";
-    const std::string& command = traits.commands[static_cast<size_t>(row_.line - 1)];
+    const std::string command = recipes::masked_command(traits.commands[static_cast<size_t>(row_.line - 1)]);
     NoteForms note;
     for (const std::string& text : {command, command_names(command, true), command_names(command, false)}) {
       note.push_back(i18n::tr(input_.language, key, text));

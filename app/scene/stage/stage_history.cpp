@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "recipes/passwords.h"
 #include "recipes/traits.h"
 #include "scene/stage/stage_resources.h"
 #include "scene/stage/stage_views.h"
@@ -64,7 +65,7 @@ ReplyView console_reply(PastEvents& events, std::span<const std::string> command
   if (result.empty()) return {};
   const auto line = events.previous({trace::EventKind::kLine});
   if (!line || line->data.line < 1 || line->data.line > std::ssize(commands)) return {};
-  const std::string& command = commands[static_cast<size_t>(line->data.line - 1)];
+  const std::string command = recipes::masked_command(commands[static_cast<size_t>(line->data.line - 1)]);
   const std::string name = command.find(';') != std::string::npos ? "multi" : command.substr(0, command.find(' '));
   const std::string status = result.substr(0, result.find(' '));
   std::string output = result.substr(result.find(' ') + 1);

@@ -3,6 +3,7 @@
 #include <map>
 #include <utility>
 
+#include "recipes/passwords.h"
 #include "recipes/plan.h"
 #include "recipes/traits.h"
 #include "scene/stage/stage_resources.h"
@@ -66,7 +67,7 @@ ZnodeChange describe_command(const StageInput& input, std::span<const std::strin
                              int64_t index, RequestLine& line) {
   const auto ran = line_before(input, line.who, begin, index);
   if (!ran || ran->data.line < 1 || ran->data.line > std::ssize(commands)) return {};
-  const std::string& command = commands[static_cast<size_t>(ran->data.line - 1)];
+  const std::string command = recipes::masked_command(commands[static_cast<size_t>(ran->data.line - 1)]);
   ZnodeChange change = {.checked = checked_path(command)};
   line.request = command;
   if (const size_t set = command.rfind("set "); set != std::string::npos) {

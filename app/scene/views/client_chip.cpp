@@ -3,6 +3,7 @@
 #include <sstream>
 #include <utility>
 
+#include "recipes/passwords.h"
 #include "scene/stage/message_label.h"
 #include "scene/stage/stage_call_site.h"
 #include "scene/stage/stage_history.h"
@@ -181,7 +182,7 @@ class ClientDetails {
     if (shows("/command") && row_.line >= 1 && row_.line <= std::ssize(commands)) {
       add_command(own_ + "/command",
                   sheet_.say(scene::has_sent_command(input(), member()) ? "scene.note_sent" : "scene.note_next",
-                             commands[static_cast<size_t>(row_.line - 1)]));
+                             recipes::masked_command(commands[static_cast<size_t>(row_.line - 1)])));
     }
     if (shows("/list") && !row_.listed.empty()) return add_received_list();
     const auto listed = shows("/list") ? scene::snapshot_last_listed(input(), member()) : std::nullopt;
