@@ -4,6 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "scenario/passwords.h"
 #include "scenario/reading.h"
 #include "trace/delta.h"
 #include "trace/json.h"
@@ -169,7 +170,7 @@ Json header_line(const Trace& trace) {
   add(header, "version", LOCKSTEP_VERSION);
   add(header, "source", std::string(name_of(trace.header().source)));
   add(header, "events", trace.size());
-  add(header, "scenario", scenario::scenario_to_json(trace.header().scenario));
+  add(header, "scenario", scenario::scenario_to_json(scenario::with_masked_passwords(trace.header().scenario)));
   add(header, "initial", snapshot_to_json(Cursor(trace).snapshot(), trace.lock_path()));
   return header;
 }

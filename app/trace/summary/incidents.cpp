@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "recipes/passwords.h"
 #include "recipes/traits.h"
 #include "trace/formats/text.h"
 
@@ -115,7 +116,7 @@ void IncidentFinder::read_line(const Event& event) {
   Client& client = client_named(event.lane);
   client.checks_token = event.data.what == "check";
   if (event.data.line < 1 || event.data.line > std::ssize(client.commands)) return;
-  const std::string& text = client.commands[static_cast<size_t>(event.data.line - 1)];
+  const std::string text = recipes::masked_command(client.commands[static_cast<size_t>(event.data.line - 1)]);
   const bool quits = !recipes::request_of(text);
   client.sent_command = quits ? std::nullopt : std::optional(found_.commands.size());
   found_.commands.push_back({.event = event, .text = text, .result = quits ? "Ok" : ""});
