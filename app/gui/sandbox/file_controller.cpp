@@ -20,6 +20,7 @@
 #include "gui/model/templates.h"
 #include "gui/player/homework.h"
 #include "gui/sandbox/file_dialog.h"
+#include "gui/sandbox/link_question.h"
 #include "gui/sandbox/sandbox.h"
 #include "gui/sandbox/scenario_edits.h"
 #include "platform/host.h"
@@ -46,7 +47,10 @@ class FileController final : public Controller {
     });
     on<cmd::OpenScenario>([this](const auto& command) { load({command.file}); });
     on<cmd::OpenTemplate>([this](const auto& command) { open_template(command.source); });
-    on<cmd::CopyScenarioLink>([this] { copy_link(); });
+    on<cmd::CopyScenarioLink>([this](const auto& command) {
+      workspace_.run(cmd::FlushSandbox{});
+      if (command.is_confirmed || !ask_before_sharing(workspace_, sandbox_.scenario, view_.language)) copy_link();
+    });
     on<cmd::ChooseFile>([this] {
       if (!picks_with_system()) choose_file();
     });

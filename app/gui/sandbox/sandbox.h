@@ -48,7 +48,9 @@ struct OpenScenario {  // NOLINT(bugprone-exception-escape): nlohmann::json
   ScenarioFile file;
 };
 /// Requires platform::Host::scenario_link.
-struct CopyScenarioLink {};
+struct CopyScenarioLink {
+  bool is_confirmed = false;  ///< the user has agreed to share its passwords
+};
 struct EditScenario {
   std::function<void(nlohmann::json& source, const scenario::Scenario& current)> edit;
   std::string field_id = {};

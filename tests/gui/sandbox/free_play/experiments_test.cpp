@@ -76,6 +76,18 @@ TEST_CASE("the slider finds the lengths of a pause at which a token check loses 
   }
 }
 
+TEST_CASE("Copy link asks before it shares a password") {
+  Player player;
+  const nlohmann::json console = {
+      {"id", "A"}, {"recipe", "console"}, {"options", {{"commands", {"addauth digest shop:secret"}}}}};
+  player.perform(gui::cmd::OpenScenario{{"", {{"clients", nlohmann::json::array({console})}}}});
+  player.perform(gui::cmd::CopyScenarioLink{});
+  CHECK(player.sees("contains a password"));
+  CHECK(player.sees("dialog/confirm"));
+  player.press("escape");
+  CHECK_FALSE(player.sees("dialog/confirm"));
+}
+
 TEST_CASE("a client's rows keep their places in every state") {
   using Rows = std::vector<std::string>;
   Player player;
