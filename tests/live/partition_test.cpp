@@ -35,7 +35,11 @@ double gone_after(const scenario::Scenario& scenario) {
   REQUIRE(crashed >= 0);
   CHECK(trace.last().sessions.at("A#1").life == trace::SessionLife::kExpired);
   CHECK(trace::queue_of(trace.last(), trace.lock_path()).empty());
-  return seconds(trace.last().sessions.at("A#1").expires_us - crashed);
+  // The timer that pictures show must agree, up to a tick of 2 seconds.
+  const TimeUs expired = trace.last().sessions.at("A#1").expires_us;
+  const TimeUs predicted = trace.snapshot(trace.index_at(expired - kSecond)).sessions.at("A#1").expires_us;
+  CHECK(seconds(expired - predicted) < 3);
+  return seconds(expired - crashed);
 }
 
 }  // namespace

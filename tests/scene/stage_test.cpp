@@ -256,6 +256,9 @@ TEST_CASE("while nobody leads, no session's time runs out") {
   CHECK(says(stage_of(moment, -1, trace::Language::kEn), "session/A#1", "no leader"));
   moment.snapshot.servers["zk2"].role = trace::ServerRole::kLeading;
   CHECK(says(stage_of(moment, -1, trace::Language::kEn), "session/A#1", "about to expire"));
+  for (const char* id : {"zk1", "zk3"}) moment.snapshot.links[std::string("zk2>") + id] = {"zk2", id, true};
+  CHECK(says(stage_of(moment, -1, trace::Language::kEn), "session/A#1", "no quorum"));
+  moment.snapshot.links.at("zk2>zk1").cut = false;
   session.expires_us = -1;  // The leader has not begun to count.
   CHECK(says(stage_of(moment, -1, trace::Language::kEn), "session/A#1", "no leader"));
 }

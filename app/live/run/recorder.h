@@ -100,6 +100,8 @@ class Recorder {
   void set_server(const std::string& id, const trace::ServerRow& row) { servers_[id] = row; }
   /// Which lane transactions belong to: the leader's.
   void set_leader(const std::string& id) { leader_ = id; }
+  /// A new leader gives every session its whole timeout again.
+  void restart_session_timers(TimeUs time_us);
 
   // ---- What becomes of it --------------------------------------------------------------------------
   /// Takes the next that has waited long enough by `now_us`; false if there is none. One at a time, so that

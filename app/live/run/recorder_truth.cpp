@@ -161,6 +161,17 @@ TimeUs Recorder::expiry_of(TimeUs heard_us, TimeUs timeout_us) const {
   return (due / tick + 1) * tick - options_.zero_us;
 }
 
+void Recorder::restart_session_timers(TimeUs time_us) {
+  const auto restart = [this](Snapshot& snapshot) {
+    for (auto& [id, row] : snapshot.sessions) {
+      if (row.life != SessionLife::kLive || row.timeout_us == 0) continue;
+      row.heard_us = now_us_;
+      row.expires_us = expiry_of(now_us_, row.timeout_us);
+    }
+  };
+  see(time_us, Noted{.change = restart, .is_event = false});
+}
+
 /// What the servers have heard since the last event shows with this one.
 void Recorder::put_sessions_heard() {
   for (const auto& [session, id] : sessions_) {

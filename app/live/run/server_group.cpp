@@ -92,6 +92,7 @@ void ServerGroup::poll_server(size_t index) {
                                    [&](const trace::ServerRow& one) { return leads(one) && one.epoch > row.epoch; });
   if (leads(row) && newest) run_.recorder->set_leader(ids_[index]);
   if (row.role == before.role || row.process == trace::Process::kCrashed) return;
+  if (leads(row) && newest) run_.recorder->restart_session_timers(run_.now());
   run_.recorder->see(run_.now(), Noted{.kind = trace::EventKind::kRoleChanged,
                                        .lane = ids_[index],
                                        .data = {.what = std::string(trace::role_label(row.role)),

@@ -5,6 +5,7 @@
 
 #include "i18n/messages.h"
 #include "recipes/traits.h"
+#include "scene/leadership.h"
 #include "scene/span_text.h"
 #include "scene/stage/stage_call_site.h"
 #include "scene/stage/stage_client_note.h"
@@ -383,14 +384,6 @@ std::vector<NodeView> node_views(const StageInput& input, const Census& census, 
   return views;
 }
 
-/// Only a leader, or a server that stands alone, counts the time of sessions.
-bool is_timed(const trace::Snapshot& snapshot, const trace::SessionRow& session) {
-  if (session.expires_us < 0) return false;
-  return std::any_of(snapshot.servers.begin(), snapshot.servers.end(), [](const auto& entry) {
-    return entry.second.role == trace::ServerRole::kLeading || entry.second.role == trace::ServerRole::kStandalone;
-  });
-}
-
 SessionView session_view(const StageInput& input, const std::string& id) {
   const trace::Language language = input.language;
   SessionView view;
@@ -411,12 +404,14 @@ SessionView session_view(const StageInput& input, const std::string& id) {
     view.tooltip = view.label + "\n" + view.text;
     return view;
   }
-  if (!is_timed(input.snapshot, *session)) {
+  const Leadership leadership = leadership_in(input.snapshot, input.scenario);
+  if (session->expires_us < 0 || leadership != Leadership::kWorks) {
     view.left = 1;
     view.role = Role::kTextDim;
     if (session->timeout_us == 0) return view;  // Somebody else's: nobody has told.
-    view.text = std::string(i18n::message(language, "scene.no_leader_counts"));
-    view.brief_text = i18n::message(language, "scene.no_leader_counts_briefly");
+    const bool has_leader = leadership == Leadership::kNoQuorum;
+    view.text = i18n::message(language, has_leader ? "scene.no_quorum_counts" : "scene.no_leader_counts");
+    view.brief_text = i18n::message(language, has_leader ? "scene.side_no_quorum" : "scene.no_leader_counts_briefly");
     return view;
   }
   const TimeUs left = between(now_of(input), session->expires_us);

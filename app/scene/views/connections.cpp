@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "scenario/actions.h"
+#include "scene/leadership.h"
 #include "scene/views/parts.h"
 #include "scene/views/routing.h"
 #include "trace/quorum.h"
@@ -15,15 +16,17 @@ namespace {
 
 using scene::Role;
 
-/// Nothing expires while the only server is stopped or an ensemble has no leader.
-bool is_timer_stopped(const trace::Snapshot& snapshot, const trace::SessionRow& session) {
-  return session.expires_us < 0 || only_server_process(snapshot) != trace::Process::kRunning;
+/// Nothing expires while the only server is stopped or an ensemble has no leader with a quorum.
+bool is_timer_stopped(const Sheet& sheet, const trace::SessionRow& session) {
+  const trace::Snapshot& snapshot = sheet.moment.snapshot;
+  return session.expires_us < 0 || only_server_process(snapshot) != trace::Process::kRunning ||
+         scene::leadership_in(snapshot, sheet.scenario()) != scene::Leadership::kWorks;
 }
 
 /// Client libraries send a heartbeat after a third of the timeout.
-bool is_overdue(const trace::Snapshot& snapshot, const trace::SessionRow& session) {
-  if (session.life != trace::SessionLife::kLive || is_timer_stopped(snapshot, session)) return false;
-  return 2 * (snapshot.time_us - session.heard_us) > session.timeout_us;
+bool is_overdue(const Sheet& sheet, const trace::SessionRow& session) {
+  if (session.life != trace::SessionLife::kLive || is_timer_stopped(sheet, session)) return false;
+  return 2 * (sheet.moment.snapshot.time_us - session.heard_us) > session.timeout_us;
 }
 
 std::string seconds_left(const Sheet& sheet, const trace::SessionRow& session) {
@@ -222,7 +225,7 @@ class ConnectionView {
 
   /// A heartbeat refills the timer when it is seen to arrive.
   float shown_share() const {
-    if (session_->life == trace::SessionLife::kLive && is_timer_stopped(now_, *session_)) return 1;
+    if (session_->life == trace::SessionLife::kLive && is_timer_stopped(sheet_, *session_)) return 1;
     const bool is_on_its_way = heartbeat_ != trace::kNoEvent && session_->life == trace::SessionLife::kLive &&
                                session_->heard_us == sheet_.moment.run.time_at(heartbeat_);
     if (!is_on_its_way) return time_left(*session_, now_.time_us);
@@ -258,8 +261,8 @@ class ConnectionView {
     const bool is_named = names_session();
     const bool has_expired = session_->life == trace::SessionLife::kExpired;
     scene::Stroke stroke = {hue_, (is_named ? 0.22F : 0.14F) * u_};
-    if (is_overdue(now_, *session_)) stroke.ink = ink_of(Role::kWarn);
-    if (is_timer_stopped(now_, *session_)) stroke.ink = ink_of(Role::kTextDim);
+    if (is_overdue(sheet_, *session_)) stroke.ink = ink_of(Role::kWarn);
+    if (is_timer_stopped(sheet_, *session_)) stroke.ink = ink_of(Role::kTextDim);
     if (!is_named) stroke.ink.opacity = kImplicitOpacity;
     std::vector<std::string> pointers;
     if (is_named) pointers = {pointer, pointer + "/life", pointer + "/timeout_us", pointer + "/heard_us"};
@@ -267,7 +270,7 @@ class ConnectionView {
     sheet_.add(region_id(ThingKind::kSession, session_id_), ring, std::move(pointers), [&](scene::Canvas& canvas) {
       draw_timer(sheet_, canvas, place_.to, shown_share(), stroke);
       if (!is_named || is_level()) return;
-      const Role role = has_expired ? Role::kDanger : is_overdue(now_, *session_) ? Role::kWarn : Role::kTextDim;
+      const Role role = has_expired ? Role::kDanger : is_overdue(sheet_, *session_) ? Role::kWarn : Role::kTextDim;
       const float line = sheet_.line_em(1.2F) * u_;
       if (const std::string words = timer_words(canvas, place_.label_room); !words.empty()) {
         canvas.text({ring.right() + 0.3F * u_, place_.to.y + 0.15F * u_, place_.label_room, line}, words,
@@ -409,7 +412,7 @@ void draw_timer(const Sheet& sheet, scene::Canvas& canvas, scene::Point center, 
 }
 
 std::string countdown_words(const Sheet& sheet, const trace::SessionRow& session) {
-  if (sheet.shown.asks || !is_overdue(sheet.moment.snapshot, session)) return {};
+  if (sheet.shown.asks || !is_overdue(sheet, session)) return {};
   const bool is_estimate = is_real(sheet.moment.run);
   return sheet.say(is_estimate ? "picture.session.left_about" : "picture.key.left", seconds_left(sheet, session));
 }

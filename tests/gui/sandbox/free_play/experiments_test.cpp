@@ -88,6 +88,19 @@ TEST_CASE("Copy link asks before it shares a password") {
   CHECK_FALSE(player.sees("dialog/confirm"));
 }
 
+TEST_CASE("no session counts down while the leader is cut off") {
+  Player player;
+  player.perform(gui::cmd::OpenScenario{{"", nlohmann::json::parse(R"({
+      "servers": ["zk1", "zk2", "zk3"],
+      "clients": [{"id": "A", "server": "zk1", "job": {"until_told": true}}, {"id": "B", "server": "zk2"}],
+      "steps": [{"after_ms": 2000, "do": ["partition zk3"]}]})")}});
+  REQUIRE(player.value_at("/servers/zk3/role") == "leading");
+  const auto has_new_leader = [&] { return player.value_at("/servers/zk2/role") == "leading"; };
+  REQUIRE(player.play_until([&] { return has_new_leader() || player.sees("expires in"); }));
+  CHECK(has_new_leader());
+  CHECK(player.value_at("/facts/sessions_expired") == "0");
+}
+
 TEST_CASE("a client's rows keep their places in every state") {
   using Rows = std::vector<std::string>;
   Player player;
