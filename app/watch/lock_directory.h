@@ -11,7 +11,7 @@
 
 #include "live/zookeeper/server_words.h"
 #include "recipes/zookeeper.h"
-#include "watch/lock_names.h"
+#include "trace/lock_names.h"
 
 namespace lockstep::live {
 

@@ -1,4 +1,4 @@
-#include "watch/lock_names.h"
+#include "trace/lock_names.h"
 
 #include <algorithm>
 #include <iterator>
@@ -156,6 +156,8 @@ bool know_each_other(LockMaker one, LockMaker other) {
   const auto family = [](LockMaker maker) {
     return maker == LockMaker::kLockstepReader ? LockMaker::kCuratorLock : maker;
   };
+  // kazoo looks only for its own names.
+  if (one == LockMaker::kKazoo || other == LockMaker::kKazoo) return one == other;
   return one == LockMaker::kUnknown || other == LockMaker::kUnknown || family(one) == family(other);
 }
 
