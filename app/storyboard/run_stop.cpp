@@ -16,6 +16,7 @@
 #include "storyboard/overview.h"
 #include "storyboard/run_log.h"
 #include "trace/faults.h"
+#include "trace/summary/foreign_nodes.h"
 
 namespace lockstep::storyboard {
 namespace {
@@ -104,7 +105,11 @@ std::string topic_caption(const trace::Trace& run, const Mark& mark, i18n::Langu
   const std::string owner = owner_at(run, mark.event - 1, data.path);
   if (mark.topic == MarkTopic::kNewWatch)
     return i18n::tr(language, owner.empty() ? "motion.rewatch_outside" : "motion.rewatch", data.peer, owner);
-  if (data.what == "create") return i18n::tr(language, "motion.outside.joins", views::node_number(data.path));
+  if (data.what == "create") {
+    const bool is_foreign = trace::is_foreign_lock_node(zk::name_in(data.path));
+    return i18n::tr(language, is_foreign ? "motion.outside.foreign" : "motion.outside.joins",
+                    views::node_number(data.path));
+  }
   return i18n::tr(language, owner.empty() ? "motion.outside.leaves" : "motion.outside.deletes", owner);
 }
 

@@ -20,6 +20,8 @@
 #include "support/built_files.h"
 #include "support/catch.h"
 #include "trace/facts.h"
+#include "trace/summary/harm_words.h"
+#include "trace/summary/judge.h"
 
 namespace lockstep::peers {
 namespace {
@@ -121,6 +123,44 @@ TEST_CASE("each snippet joins the queue, blocks the clients, is drawn and logged
   CHECK(std::any_of(history.begin(), history.end(), [&](const storyboard::HistoryLine& line) {
     return line.text == "A crashes (SIGKILL, pid " + std::to_string(pid) + ")";
   }));
+}
+
+TEST_CASE("a stock kazoo lock on the same path turns the exclusion light amber until it leaves", "[live]") {
+  const scenario::Scenario played = shop_to_join();
+  const auto folder = live::Folder::make();
+  REQUIRE(folder);
+  live::LiveRun run(played, {.program = built::kBinary, .free_play = true});
+  run.start();
+  await_in(run, [](const trace::Snapshot& now) { return now.counters.grants > 0; });
+  scenario::JoinSnippet stock = scenario::join_snippets(run.servers().servers.front().address, played.lock_path).back();
+  const std::string subclass = "with SharedLock";
+  stock.code.replace(stock.code.find(subclass), subclass.size(), "with Lock");
+  live::Process outsider = start_snippet(stock, folder.value().path());
+  const auto exclusion_at_end = [&] {
+    return trace::judge(run.trace()).standing(trace::Invariant::kExclusion, run.trace().size() - 1);
+  };
+  std::string foreign;
+  await_in(run, [&](const trace::Snapshot& now) {
+    for (const std::string& name : trace::queue_of(now, played.lock_path)) {
+      if (name.find("__lock__") != std::string::npos) foreign = name;
+    }
+    return !foreign.empty();
+  });
+
+  REQUIRE(exclusion_at_end() == trace::Standing::kAtRisk);
+  const int64_t end = run.trace().size() - 1;
+  const trace::Judge judged = trace::judge(run.trace());
+  const trace::Harm& risk = *judged.finding(trace::Invariant::kExclusion, end);
+  CHECK_THAT(trace::text_of(run.trace(), risk, i18n::Language::kEn).why, Catch::Contains(foreign));
+  const storyboard::RunLog log(run.trace(), false);
+  std::string history;
+  for (const auto& line : storyboard::describe(storyboard::AtRun{&log, end}, {i18n::Language::kEn}).history)
+    history += line.text + "\n";
+  CHECK_THAT(history, Catch::Contains("of another library") && !Catch::Contains("joins the queue"));
+
+  outsider.write_line("");
+  await_in(run, [&](const trace::Snapshot& now) { return !now.znodes.contains(played.lock_path + "/" + foreign); });
+  CHECK(exclusion_at_end() == trace::Standing::kHolds);
 }
 
 }  // namespace

@@ -1,5 +1,7 @@
 #include "trace/summary/exclusion_check.h"
 
+#include "trace/summary/foreign_nodes.h"
+
 namespace lockstep::trace {
 namespace {
 
@@ -48,6 +50,7 @@ void ExclusionCheck::read(int64_t index) {
 }
 
 void ExclusionCheck::look(const Truth& truth, int64_t index) {
+  if (applies_) in_.risks.follow(foreign_node_, foreign_node_risk(in_.run, in_.now()), index);
   if (!applies_ || in_.run.header().source == Source::kSampled) return;
   std::optional<Harm> mistaken;
   for (const auto& [id, row] : in_.now().clients) {

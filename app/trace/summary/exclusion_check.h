@@ -31,6 +31,7 @@ class ExclusionCheck {
   KeyLosses key_losses_;
   std::map<std::string, Findings::Open> overlaps_;  // by lock
   Findings::Open false_belief_;
+  Findings::Open foreign_node_;
   Findings::Open failed_release_;  // until the next grant
 };
 

@@ -25,6 +25,7 @@ constexpr HarmWords kHarmWords[] = {
     {"harm.foreign_delete", "harm.foreign_delete.caption", "harm.foreign_delete.why", "L46"},
     {"harm.false_belief", "harm.false_belief.caption", "harm.false_belief.why", "L18"},
     {"harm.failed_release", "harm.failed_release.caption", "harm.failed_release.why", "L16"},
+    {"harm.foreign_node", "harm.foreign_node.caption", "harm.foreign_node.why", "L26"},
     {"harm.lost_update", "harm.lost_update.caption", "harm.lost_update.why", "L18"},
     {"harm.stale_write", "harm.stale_write.caption", "harm.stale_write.why", "L18"},
     {"harm.repeated_write", "harm.repeated_write.caption", "harm.repeated_write.why", "L24"},

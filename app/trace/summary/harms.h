@@ -23,6 +23,7 @@ enum class HarmKind : uint8_t {
   kForeignDelete,
   kFalseBelief,    ///< only a risk: a client thinks it holds a lock that it has lost
   kFailedRelease,  ///< only a risk
+  kForeignNode,    ///< only a risk: the node `other` is of a library that ignores the clients' nodes
 
   kLostUpdate,
   kStaleWrite,  ///< only a risk if it is a change that leaves the value right
