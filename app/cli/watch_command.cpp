@@ -167,6 +167,9 @@ class Display {
       const std::string path = live::printable(watch_.directory(i).path, 200);
       const std::string state = path + "  " + state_text(watch_.directory(i), watch_.queue(i), command_.language);
       tell(state, state);
+      if (const std::string assumed = assumption_text(watch_.queue(i), command_.language); !assumed.empty()) {
+        if (told_assumptions_.insert(path + assumed).second) tell(path + assumed, path + "  " + assumed);
+      }
       for (const auto& [about, hint] : hints(i)) tell(path + about, path + "  ! " + hint);
     }
     for (const watch::Deadlock& deadlock : watch_.deadlocks()) {
@@ -185,6 +188,7 @@ class Display {
   terminal::InPlace frame_;
   std::string shown_;
   std::set<std::string> told_;
+  std::set<std::string> told_assumptions_;  // each is printed only once
   bool told_link_ = false;
   std::vector<Problem> problems_;
 };
@@ -263,7 +267,9 @@ class Keeper {
       std::cerr << i18n::diagnostic("cli.watch.misleading_trace") << "\n";
     }
     if (seen_.trace().empty()) return {bad_argument("--out " + out_, i18n::diagnostic("cli.watch.nothing_saved"))};
-    return put_out(out_, [&](std::ostream& out) { trace::write_json_lines(seen_.trace(), out); });
+    return put_out(out_, [&](std::ostream& out) {
+      trace::write_json_lines(misleading_ ? live::without_holders(seen_.trace()) : seen_.trace(), out);
+    });
   }
 
  private:

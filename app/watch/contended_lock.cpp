@@ -20,8 +20,14 @@ Contender contender_named(const live::LockDirectory& directory, const std::strin
 /// Libraries that ignore each other's nodes do not wait in the order of the queue.
 bool mixes_libraries(const live::LockQueue& queue) {
   return std::any_of(queue.places.begin(), queue.places.end(), [&](const live::Place& place) {
-    return !live::know_each_other(queue.places.front().maker, place.maker);
+    return place.state != PlaceState::kOutside && !live::know_each_other(queue.places.front().maker, place.maker);
   });
+}
+
+/// A reader that may be waiting for a later writer is in that writer's way, whether or not it holds the lock.
+bool counts_as_holder(const live::Place& place) {
+  return place.state == PlaceState::kHolds ||
+         (place.state == PlaceState::kUnknown && place.doubt == live::Doubt::kLaterWriter);
 }
 
 /// Curator does not store the number of permits. It is reached if a client has created a lease and stays in the gate.
@@ -57,7 +63,8 @@ bool describe_full_semaphore(const live::LockDirectory& directory, const live::L
 
 void add_contended_lock(const live::LockDirectory& directory, const live::LockQueue& queue,
                         std::vector<ContendedLock>& locks) {
-  if (!queue.layout || queue.layout->election || queue.holders == 0 || queue.waiting == 0) return;
+  if (!queue.layout || queue.layout->election || queue.waiting == 0) return;
+  if (std::none_of(queue.places.begin(), queue.places.end(), counts_as_holder)) return;
   const bool is_queue = queue.layout->rule == LockRule::kQueue;
   if (is_queue && mixes_libraries(queue)) return;
   ContendedLock lock = {.path = directory.path};
@@ -66,7 +73,7 @@ void add_contended_lock(const live::LockDirectory& directory, const live::LockQu
     Contender contender = contender_named(directory, place.name);
     const zk::SessionId session = contender.stat.ephemeral_owner;
     const LockMode mode = live::match_layout(zk::name_in(contender.node)).mode;
-    if (place.state == PlaceState::kHolds) {
+    if (counts_as_holder(place)) {
       holding.insert(session);
       if (mode != LockMode::kSemiShared) lock.holders.push_back(std::move(contender));
     } else if (place.state == PlaceState::kWaits && session != 0 && !holding.contains(session)) {

@@ -31,6 +31,7 @@ class Examination {
     for (size_t i = 0; i < queue_.holders; ++i) look_at_holder(i);
     if (queue_.waiting > 0 && queue_.holders > 0) look_at_session(queue_.holders);  // The next one.
     look_at_waiting();
+    look_at_readers();
     look_at_names();
     if (!queue_.layout->election) look_at_second_attempts();
     return std::move(found_);
@@ -81,6 +82,12 @@ class Examination {
       if (place.behind && directory_.nodes.at(place.name).unwatched_looks >= kUnwatchedLooks) {
         return add({Advice::kNotWoken, i, *place.behind});  // One stands for all.
       }
+    }
+  }
+
+  void look_at_readers() {
+    for (size_t i = queue_.holders; i < queue_.contenders(); ++i) {
+      if (queue_.places[i].doubt == Doubt::kLaterWriter) return add({Advice::kLaterWriter, i});
     }
   }
 
@@ -141,6 +148,7 @@ std::string_view name_of(Advice advice) {
     case Advice::kMixedNames: return "mixed-names";
     case Advice::kNumbersEnd: return "numbers-end";
     case Advice::kBlockedByChild: return "blocked-by-child";
+    case Advice::kLaterWriter: return "later-writer";
   }
   return "";
 }
@@ -148,6 +156,26 @@ std::string_view name_of(Advice advice) {
 std::vector<Finding> findings_of(const LockDirectory& directory, const LockQueue& queue, const ServerWords& words,
                                  int64_t now_ms) {
   return Examination(directory, queue, words, now_ms).run();
+}
+
+bool note_readers_watches(LockDirectory& directory, const ServerWords& words, const std::string& chroot) {
+  std::map<zk::SessionId, std::vector<std::string>> by_session;
+  for (const auto& [name, node] : directory.nodes) {
+    const auto watchers = words.watchers.find(chroot + child_of(directory.path, name));
+    if (watchers == words.watchers.end()) continue;
+    for (const zk::SessionId session : watchers->second) by_session[session].push_back(name);
+  }
+  bool changed = false;
+  for (auto& [name, node] : directory.nodes) {
+    if (!node.stat || !recipes::is_reader(name) || maker_of(name) != LockMaker::kKazoo) continue;
+    const auto session = words.sessions.find(node.stat->ephemeral_owner);
+    std::optional<std::vector<std::string>> watched;
+    if (session != words.sessions.end() && words.tells_watches(session->second.server))
+      watched = by_session[session->first];
+    changed = changed || watched != node.watched_nodes;
+    node.watched_nodes = std::move(watched);
+  }
+  return changed;
 }
 
 void count_unwatched(LockDirectory& directory, const LockQueue& queue, const ServerWords& words,

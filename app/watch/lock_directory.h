@@ -20,6 +20,8 @@ struct LockNode {
   std::optional<std::string> data = {};  ///< of the first places only, and where it is small
   /// How often in a row the servers have told that its owner does not watch the node that it waits for.
   int unwatched_looks = 0;
+  /// Of a kazoo reader: the nodes of this directory that its session watches. Not set: the servers have not told.
+  std::optional<std::vector<std::string>> watched_nodes = {};
 };
 
 enum class Presence : uint8_t {
@@ -57,11 +59,19 @@ enum class PlaceState : uint8_t {
   kUnknown,  ///< the nodes do not show whether it holds or waits
 };
 
+/// Why the nodes do not show whether a contender holds the lock, for the reasons that have a hint.
+enum class Doubt : uint8_t {
+  kNone,
+  kOtherLibrary,  ///< only nodes of a library that its own ignores are ahead of it
+  kLaterWriter,   ///< kazoo 2.8 lets a reader wait for a writer that came after it
+};
+
 struct Place {
   std::string name = {};
   LockMaker maker = LockMaker::kUnknown;
   PlaceState state = PlaceState::kOutside;
   std::optional<size_t> behind = {};  ///< the place of the node that it waits for, by its recipe
+  Doubt doubt = Doubt::kNone;
 
   bool operator==(const Place&) const = default;
 };
@@ -74,7 +84,7 @@ struct LockQueue {
   size_t unknown = 0;
   const LockLayout* layout = nullptr;  ///< null if not recognized
   bool partial = false;                ///< a related directory has not been read
-  bool data_node = false;              ///< the path has data and has never had children
+  bool data_node = false;              ///< the path has never had children, so it may itself be a lock
 
   size_t contenders() const { return holders + waiting + unknown; }
   bool holder_known() const {
@@ -96,6 +106,7 @@ enum class Advice : uint8_t {
   kMixedNames,      ///< `place` and `other` are of recipes that do not see each other
   kNumbersEnd,      ///< the number of `place` is close to the highest
   kBlockedByChild,  ///< `place` waits for `other`, which is not a lock node
+  kLaterWriter,     ///< the reader at `place` waits, or may wait, for a writer that came after it
 };
 
 /// "held-long": as JSON has it.
@@ -121,6 +132,9 @@ std::vector<Finding> findings_of(const LockDirectory& directory, const LockQueue
 /// servers tell of them.
 void count_unwatched(LockDirectory& directory, const LockQueue& queue, const ServerWords& words,
                      const std::string& chroot);
+
+/// Sets LockNode::watched_nodes. Returns whether any has changed, which can change the queue.
+bool note_readers_watches(LockDirectory& directory, const ServerWords& words, const std::string& chroot);
 
 /// "/locks" and "a" are "/locks/a". An absolute `name` is returned unchanged.
 std::string child_of(const std::string& directory, const std::string& name);

@@ -1,5 +1,6 @@
 // Applies a layout's rule to a directory to find the holders and waiters. Declared in lock_directory.h.
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <string>
 #include <tuple>
@@ -74,6 +75,52 @@ void grant_writers_reads(const QueueEntries& requests) {
     if (entry->match.mode != LockMode::kShared || !entry->shares_session(head)) continue;
     entry->place.state = entry->number == head.number ? PlaceState::kHolds : PlaceState::kUnknown;
     entry->blocker = nullptr;
+  }
+}
+
+/// A library ignores the nodes of another unless it is configured to see them, and ZooKeeper does not show that.
+void doubt_other_libraries(const QueueEntries& requests) {
+  std::map<LockMaker, bool> has_writer;  // for each library that is ahead
+  for (QueueEntry* entry : requests) {
+    const bool writes = entry->match.mode == LockMode::kExclusive;
+    const bool sees_blocker = std::any_of(has_writer.begin(), has_writer.end(), [&](const auto& library) {
+      return know_each_other(library.first, entry->place.maker) && (writes || library.second);
+    });
+    if (entry->blocker && !sees_blocker) {
+      entry->place.state = PlaceState::kUnknown;
+      entry->place.doubt = Doubt::kOtherLibrary;
+      entry->blocker = nullptr;
+    }
+    has_writer[entry->place.maker] |= writes;
+  }
+}
+
+/// In kazoo 2.8, a reader waits for the last writer that it finds, even one that came after it (`_get_predecessor`).
+/// Only the reader's watch shows that.
+void check_kazoo_readers(const QueueEntries& requests, const LockDirectory& directory) {
+  std::map<std::string, const QueueEntry*> writers;
+  for (const QueueEntry* entry : requests) {
+    if (entry->place.maker == LockMaker::kKazoo && entry->match.mode == LockMode::kExclusive)
+      writers[entry->place.name] = entry;
+  }
+  if (writers.empty()) return;
+  for (QueueEntry* reader : requests) {
+    if (reader->place.maker != LockMaker::kKazoo || reader->match.mode != LockMode::kShared) continue;
+    if (reader->place.state != PlaceState::kHolds) continue;
+    const auto& watched = directory.nodes.at(reader->place.name).watched_nodes;
+    const QueueEntry* awaited = nullptr;
+    for (const std::string& name : watched.value_or(std::vector<std::string>())) {
+      if (writers.contains(name)) awaited = writers.at(name);
+    }
+    if (watched && awaited == nullptr) continue;
+    // The watch may be that of another thread, if the session has a second node.
+    const auto is_second_node = [&](const QueueEntry* other) {
+      return other != reader && other->shares_session(*reader);
+    };
+    const bool waits = awaited != nullptr && std::none_of(requests.begin(), requests.end(), is_second_node);
+    reader->place.state = waits ? PlaceState::kWaits : PlaceState::kUnknown;
+    reader->place.doubt = Doubt::kLaterWriter;
+    reader->blocker = waits ? awaited : nullptr;
   }
 }
 
@@ -201,6 +248,8 @@ class QueueBuilder {
     }
     grant_in_order(members_);
     grant_writers_reads(members_);
+    doubt_other_libraries(members_);
+    check_kazoo_readers(members_, directory_);
     const QueueEntries holders = select([](const QueueEntry& one) { return one.place.state == PlaceState::kHolds; });
     for (const QueueEntry& other : entries_) {
       if (!other.is_child() || other.has(LockRule::kQueue)) continue;
@@ -283,7 +332,7 @@ std::optional<SemaphorePaths> semaphore_paths(const LockDirectory& directory) {
 
 LockQueue queue_of(const LockDirectory& directory) {
   LockQueue queue = QueueBuilder(directory).build();
-  queue.data_node = directory.has_data && directory.child_changes == 0 && !directory.own_lock;
+  queue.data_node = directory.child_changes == 0 && !directory.own_lock;
   return queue;
 }
 

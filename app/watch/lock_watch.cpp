@@ -57,6 +57,11 @@ void LockWatch::add_credentials() {
 
 int64_t LockWatch::now_ms() const { return wall_ms() + clock_offset_ms_.value_or(0); }
 
+std::optional<SessionLoss> LockWatch::session_loss() const {
+  if (link_ != LinkState::kConnected || !loss_) return std::nullopt;
+  return kept_data_ || loss_ == SessionLoss::kDataReset ? loss_ : SessionLoss::kUnknown;
+}
+
 bool LockWatch::has_read_all() const {
   return outstanding_ == 0 && due_.empty() && std::all_of(watched_.begin(), watched_.end(), [](const Watched& one) {
            return one.directory.presence != Presence::kUnread;
@@ -190,7 +195,10 @@ void LockWatch::ask_words(TimeUs now) {
   const auto ours = words_.sessions.find(session_id_);
   if (ours != words_.sessions.end()) clock_offset_ms_ = ours->second.established_ms - connected_ms_;
   words_.told_ms = now_ms();
-  for (Watched& watched : watched_) count_unwatched(watched.directory, watched.queue, words_, options_.connect.chroot);
+  for (Watched& watched : watched_) {
+    if (note_readers_watches(watched.directory, words_, options_.connect.chroot)) regroup(watched);
+    count_unwatched(watched.directory, watched.queue, words_, options_.connect.chroot);
+  }
 }
 
 // ---- What comes back ---------------------------------------------------------------------------------
@@ -266,6 +274,8 @@ void LockWatch::note_data_reset() {
 void LockWatch::replace_session(SessionLoss cause) {
   link_ = LinkState::kLost;
   loss_ = cause;
+  kept_data_ = false;
+  for (Watched& watched : watched_) watched.predates_session = watched.directory.presence == Presence::kThere;
   ++expiries_;
   begin_again();
 }
@@ -361,7 +371,10 @@ void LockWatch::take_listing(Watched& watched, const zk::Reply& reply) {
   watched.listed_us = monotonic_us();
   // Other clients may have pushed the servers' zxid past ours already, but the directory can still show a reset.
   const bool recreated_earlier = reply.stat.ctime != watched.stat.ctime && reply.stat.czxid <= watched.stat.pzxid;
-  if (loss_ && (recreated_earlier || reply.stat.pzxid < watched.stat.pzxid)) note_data_reset();
+  const bool is_same = reply.stat.czxid == watched.stat.czxid && reply.stat.ctime == watched.stat.ctime;
+  const bool went_back = reply.stat.pzxid < watched.stat.pzxid || (is_same && reply.stat.cversion < watched.stat.cversion);
+  if (loss_ && (recreated_earlier || went_back)) note_data_reset();
+  if (std::exchange(watched.predates_session, false) && is_same) kept_data_ = true;
   if (reply.stat.czxid != watched.stat.czxid) {  // Another one of this name, whose numbers begin again.
     if (forget_nodes(watched, [](const std::string&, const LockNode&) { return true; }) > 0) ++watched.changes;
     watched.stat.mzxid = 0;

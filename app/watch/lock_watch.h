@@ -60,6 +60,7 @@ enum class SessionLoss : uint8_t {
   kExpired,    ///< a server said so
   kTimedOut,   ///< no server accepted it for a whole session timeout
   kDataReset,  ///< the servers have lost transactions that it had seen
+  kUnknown,    ///< it expired or timed out, but no watched path shows that the servers have kept their data
 };
 
 class LockWatch {
@@ -81,7 +82,7 @@ class LockWatch {
   /// How often a session has expired and another was begun.
   int expiries() const { return expiries_; }
   /// Set while connected, if the last reconnection needed a new session.
-  std::optional<SessionLoss> session_loss() const { return link_ == LinkState::kConnected ? loss_ : std::nullopt; }
+  std::optional<SessionLoss> session_loss() const;
   /// True once everything that can be read has been, and the servers were asked for what they tell.
   bool complete() const { return words_asked_ && has_read_all(); }
   size_t size() const { return watched_.size(); }
@@ -112,6 +113,7 @@ class LockWatch {
     std::optional<TimeUs> list_at = 0;  // not set: a watch will tell
     bool listing = false;               // the answer is outstanding
     TimeUs listed_us = 0;
+    bool predates_session = false;            // `stat` was read in an earlier session
     bool regroups = false;                    // the queue is to be made anew
     zk::Stat stat = {};                       // of the directory, when it was listed
     std::set<std::string> asked = {};         // nodes whose Stat this session has asked for
@@ -160,6 +162,7 @@ class LockWatch {
   bool needs_login_ = false;
   int expiries_ = 0;
   std::optional<SessionLoss> loss_;
+  bool kept_data_ = false;           // a watched directory has outlasted the previous session
   std::optional<TimeUs> reopen_at_;  // while disconnected: when to open a new session
   TimeUs probe_at_ = 0;              // while disconnected: when to ask the servers for their zxids
   zk::Zxid seen_zxid_ = 0;           // the servers' history has reached at least this

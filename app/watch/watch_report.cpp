@@ -58,15 +58,17 @@ class DirectoryReport {
     for (const watch::Deadlock& deadlock : deadlocks) add_deadlock_hint(deadlock, hints);
     constexpr const char* kPresence[] = {"unread", "there", "absent", "forbidden"};
     const auto maker = queue_.places.empty() ? live::LockMaker::kUnknown : queue_.places.front().maker;
-    return {{"path", directory_.path},
-            {"state", kPresence[static_cast<size_t>(directory_.presence)]},
-            {"made_by", live::name_of(maker)},
-            {"holding", queue_.holders},
-            {"waiting", queue_.waiting},
-            {"nodes", std::move(nodes)},
-            {"hints", std::move(hints)},
-            {"layout", queue_.layout ? queue_.layout->id : "unknown"},
-            {"holder_known", directory_.presence != live::Presence::kForbidden && queue_.holder_known()}};
+    json out = {{"path", directory_.path},
+                {"state", kPresence[static_cast<size_t>(directory_.presence)]},
+                {"made_by", live::name_of(maker)},
+                {"holding", queue_.holders},
+                {"waiting", queue_.waiting},
+                {"nodes", std::move(nodes)},
+                {"hints", std::move(hints)},
+                {"layout", queue_.layout ? queue_.layout->id : "unknown"},
+                {"holder_known", directory_.presence != live::Presence::kForbidden && queue_.holder_known()}};
+    if (const std::string assumed = assumption_text(queue_, language_); !assumed.empty()) out["assumed"] = assumed;
+    return out;
   }
 
   std::vector<live::Finding> findings() const {
@@ -217,6 +219,7 @@ std::vector<std::string> lines_of(const live::LockWatch& watch, const Page& page
                     state_text(directory, queue, language),
                 "", page.columns, lines);
     add_wrapped(maker_text(queue, language), "  ", page.columns, lines);
+    add_wrapped(assumption_text(queue, language), "  ", page.columns, lines);
     const DirectoryReport report(watch, i, language);
     if (!queue.places.empty()) add_table(report.table(page.nodes_max), page.columns, lines);
     if (queue.places.size() > page.nodes_max) {
@@ -250,7 +253,7 @@ json json_of(const live::LockWatch& watch, Language language) {
                  {"deadlocks", watch::deadlocks_json(deadlocks, language)},
                  {"not_told", std::move(not_told)}};
   if (const auto loss = watch.session_loss()) {
-    constexpr const char* kCauses[] = {"expired", "timed-out", "data-reset"};
+    constexpr const char* kCauses[] = {"expired", "timed-out", "data-reset", "unknown"};
     report["new_session"] = {{"cause", kCauses[static_cast<size_t>(*loss)]}, {"text", new_session_text(watch, language)}};
   }
   return report;

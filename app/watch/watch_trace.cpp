@@ -42,6 +42,19 @@ bool replays_same_holders(const LockQueue& queue) {
   return queue.unknown == 0 && recipes::holders_in(names) == queue.holders;
 }
 
+trace::Trace without_holders(const trace::Trace& seen) {
+  trace::Header header = seen.header();
+  // Only a client with a lock recipe is taken for a holder.
+  for (scenario::ClientSpec& client : header.scenario.clients) client.options = recipes::ConsoleOptions();
+  trace::Cursor cursor(seen);
+  trace::Trace copy(std::move(header), cursor.snapshot());
+  for (int64_t index = 0; index < seen.size(); ++index) {
+    cursor.seek(index);
+    copy.append(seen.event(index), cursor.snapshot());
+  }
+  return copy;
+}
+
 WatchTrace::WatchTrace(const std::string& path) : trace_(header_of(path), {}) {
   now_.servers[kServer] = {};
   now_.znodes[path] = {};

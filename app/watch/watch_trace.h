@@ -14,6 +14,9 @@ namespace lockstep::live {
 /// A trace stores only children and is replayed by Lockstep's queue rule. True if that yields the same holders.
 bool replays_same_holders(const LockQueue& queue);
 
+/// The same nodes and sessions, in a trace that names no holder.
+trace::Trace without_holders(const trace::Trace& seen);
+
 class WatchTrace {
  public:
   explicit WatchTrace(const std::string& path);

@@ -127,6 +127,13 @@ std::string maker_text(const live::LockQueue& queue, Language language) {
   return "";
 }
 
+std::string assumption_text(const live::LockQueue& queue, Language language) {
+  if (!queue.layout || queue.layout->rule != live::LockRule::kQueue || queue.contenders() < 2) return "";
+  if (queue.layout->maker == LockMaker::kKazoo) return i18n::tr(language, "watch.assumes.kazoo_lock");
+  const bool is_plain_lock = queue.layout->generic && !queue.layout->election;
+  return queue.layout->maker == LockMaker::kCuratorLock || is_plain_lock ? i18n::tr(language, "watch.assumes.lock") : "";
+}
+
 std::string advice_text(const live::Finding& finding, const live::LockDirectory& directory,
                         const live::LockQueue& queue, Language language) {
   const size_t number = finding.place + 1;
@@ -148,6 +155,10 @@ std::string advice_text(const live::Finding& finding, const live::LockDirectory&
     case Advice::kBlockedByChild: {
       const std::string path = path_text(live::child_of(directory.path, queue.places[finding.other].name));
       return i18n::tr(language, "watch.advice.blocked_by_child", path);
+    }
+    case Advice::kLaterWriter: {
+      const bool waits = queue.places[finding.place].state == live::PlaceState::kWaits;
+      return i18n::tr(language, waits ? "watch.advice.later_writer" : "watch.advice.later_writer_unknown", number);
     }
     case Advice::kNumbersEnd: return i18n::tr(language, "watch.advice.numbers_end");
   }
@@ -171,6 +182,7 @@ std::string new_session_text(const live::LockWatch& watch, Language language) {
     case live::SessionLoss::kExpired: return i18n::tr(language, "watch.new_session.expired");
     case live::SessionLoss::kTimedOut: return i18n::tr(language, "watch.new_session.timed_out");
     case live::SessionLoss::kDataReset: return i18n::tr(language, "watch.new_session.data_reset");
+    case live::SessionLoss::kUnknown: return i18n::tr(language, "watch.new_session.unknown");
   }
   return "";
 }

@@ -22,6 +22,9 @@ std::string state_text(const live::LockDirectory& directory, const live::LockQue
 /// Whose lock it is, by its names, and what that recipe does next; empty: there is nobody.
 std::string maker_text(const live::LockQueue& queue, trace::Language language);
 
+/// Which recipe was assumed, if others have the same node names and that matters for this queue; otherwise empty.
+std::string assumption_text(const live::LockQueue& queue, trace::Language language);
+
 /// What to know, and what to do about it.
 std::string advice_text(const live::Finding& finding, const live::LockDirectory& directory,
                         const live::LockQueue& queue, trace::Language language);

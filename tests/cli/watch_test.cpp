@@ -120,7 +120,7 @@ TEST_CASE("watch: one look as JSON, as text, and in place until Ctrl-C, nothing 
   CHECK_THAT(stranger.out, StartsWith("/vault: its ACL denies read access") && !Contains("guessed"));
   const Outcome anna = look_into_vault("anna:secret\n");
   CHECK(anna.code == 0);
-  CHECK_THAT(anna.out, StartsWith("/vault: free"));
+  CHECK_THAT(anna.out, StartsWith("/vault: holder unknown: this persistent node has never had children"));
   CHECK_THAT(anna.out + anna.err, !Contains("secret"));
 
   OnTerminal terminal({"watch", connect, "/locks", "--lang", "en"}, 160, 20);

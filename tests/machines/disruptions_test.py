@@ -98,6 +98,35 @@ class Restarts(BackgroundTest):
         seen = json.loads(re.search('.*"new".*', lines())[0])
         self.assertEqual((seen["connected"], seen["new_session"]["cause"]), (True, "data-reset"))
 
+    def test_watch_does_not_rule_out_a_reset_that_new_writes_have_hidden(self):
+        address = self.start_zookeeper()
+        old = self.hold(address, b"old")
+        watch, lines = self.launch("json", "watch", address, "/queue", "--format", "json")
+        wait_until(lambda: '"old"' in lines())
+
+        watch.send_signal(signal.SIGSTOP)
+        self.zookeeper.kill()
+        self.zookeeper.wait()
+        old.stop()
+        shutil.rmtree(self.folder / "data")
+        self.start_zookeeper(port=int(address.split(":")[1]))
+        other = self.kazoo(address)
+        for _ in range(20):  # Takes the new server's zxid past the old one.
+            other.set("/", b"")
+        self.hold(address, b"new")
+        watch.send_signal(signal.SIGCONT)
+
+        wait_until(lambda: re.search('"new".*\n', lines()))
+        self.assertEqual(json.loads(re.search('.*"new".*', lines())[0])["new_session"]["cause"], "unknown")
+
+    def test_a_kazoo_reader_is_unknown_if_the_server_reports_no_watches(self):
+        address = self.start_zookeeper()
+        for name in "a__rlock__", "b__lock__":
+            self.kazoo(address).create(f"/queue/{name}", ephemeral=True, sequence=True, makepath=True)
+        [seen] = json.loads(self.lockstep(0, "watch", address, "/queue", "--once", "--format", "json"))["directories"]
+        self.assertEqual([node["state"] for node in seen["nodes"]], ["unknown", "waits"])
+        self.assertEqual([hint["id"] for hint in seen["hints"]], ["later-writer"])
+
 
 class CommandLine(BackgroundTest):
     def test_a_password_in_a_url_is_not_in_the_process_list(self):

@@ -494,6 +494,7 @@ TEST_CASE("a lost connection and an expired session are told, and it goes on", "
 
 TEST_CASE("a session that no server accepts is replaced after its timeout", "[live]") {
   Server server;
+  Lane(server.connect).make("/locks", zk::CreateMode::kPersistent);
   RequestRelay relay(server.servers.value().address(0));
   LockWatch watch({.connect = servers_at(relay.connect()), .paths = {"/locks"}, .timeout_us = kSecond});
   REQUIRE(watch.open().empty());

@@ -139,7 +139,38 @@ class Watch(unittest.TestCase):
             self.addCleanup(self.release, self.curator, index)
         wait_until(lambda: len(self.curator.held) == 2, "both leases")
         self.assertIn(sessions(self.look("/old"), "holds")[0], self.curator.held)
-        self.assertIn("InterProcessSemaphore uses the same names", watch(self.address, "/old"))
+        assumed = self.look("/old")["assumed"]
+        self.assertRegex(assumed, "^Assuming a lock.*InterProcessSemaphore")
+        self.assertIn(assumed, watch(self.address, "/old"))
+        stream = start(self.enterContext(ExitStack()), "watch", self.address, "/old", "--lang", "en").stdout
+        self.assertIn(assumed, stream.readline() + stream.readline())
+
+    def test_a_persistent_node_without_data_may_be_held(self):
+        self.client.create("/flag")
+        self.assertFalse(self.look("/flag")["holder_known"])
+        self.assertIn("holder unknown", watch(self.address, "/flag"))
+        self.client.delete(self.client.create("/flag/lock-", ephemeral=True, sequence=True))
+        self.assertIn("free", watch(self.address, "/flag"))
+
+    def test_a_stock_kazoo_lock_behind_curator_is_not_called_a_waiter(self):
+        for library, recipe in (self.curator, "mutex"), (self.kazoo, "Lock"):
+            library.acquire(0, recipe, "/mixed")
+            self.addCleanup(self.release, library, 0)
+            wait_until(lambda: library.held, "the lock")
+        seen = self.look("/mixed")
+        self.assertEqual([node["state"] for node in seen["nodes"]], ["holds", "unknown"])
+        self.assertEqual([hint["id"] for hint in seen["hints"]], ["mixed-names"])
+
+    def test_a_kazoo_reader_that_waits_for_a_later_writer(self):
+        """The nodes and the watch are those of kazoo 2.8, whose later versions do not have this bug."""
+        reader, writer = self.kazoo.clients[:2]
+        reader.create("/late/a__rlock__", ephemeral=True, sequence=True, makepath=True)
+        later = writer.create("/late/b__lock__", ephemeral=True, sequence=True)
+        self.assertEqual([node["state"] for node in self.look("/late")["nodes"]], ["holds", "waits"])
+        reader.get(later, lambda event: None)
+        seen = self.look("/late")
+        self.assertEqual([node["state"] for node in seen["nodes"]], ["waits", "waits"])
+        self.assertEqual([hint["id"] for hint in seen["hints"]], ["later-writer"])
 
     def test_curator_waits_for_a_foreign_child(self):
         self.client.create("/blocked/0", makepath=True)
@@ -207,13 +238,16 @@ class Watch(unittest.TestCase):
         seen = self.look("/hidden/leases")
         self.assertEqual((seen["holder_known"], seen["nodes"][0]["state"]), (False, "unknown"))
 
-    def test_recording_warns_if_a_replay_would_show_other_holders(self):
+    def test_a_recording_names_no_holders_if_its_replay_would_show_wrong_ones(self):
         trace = Path(self.enterContext(tempfile.TemporaryDirectory()), "trace.jsonl")
         for name, warns in ("lock-", False), ("LOCK-SHARED-", True):
             for _ in range(2):
                 self.client.create(f"/{name}/{name}", ephemeral=True, sequence=True, makepath=True)
             output = watch(self.address, "/" + name, "--out", trace, stderr=subprocess.STDOUT)
             self.assertEqual("cannot show who holds" in output, warns)
+            replay = subprocess.check_output([BINARY, "play", trace, "--lang", "en"], text=True)
+            self.assertIn(f"creates {name}0000000001", replay)
+            self.assertIn("Holders: unknown" if warns else "Holders of", replay)
 
 
 if __name__ == "__main__":
