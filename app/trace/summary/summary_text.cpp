@@ -86,7 +86,7 @@ class SummaryWriter {
     const bool only_znodes = has_only_znodes(trace_);
     const bool has_lock = scenario::has_lock(trace_.header().scenario);
     out_ << "\n" << say("summary.title") << "\n";
-    if (!has_lock) line(say("summary.no_lock"));
+    if (!has_lock) line(say(only_znodes ? "summary.no_holders" : "summary.no_lock"));
     for (const Deadlock& one : deadlocks_in(trace_, language_)) line(during(one.text, one.period));
     for (const auto& [path, lock] : summary_.locks) {
       if (has_lock) write_holdings(path, lock, only_znodes);
