@@ -99,15 +99,16 @@ int follow_grading(const GradeCommand& command, grade::Report& report) {
   size_t printed = 0;
   SearchMeter meter;
   const bool prints_cases = command.format == GradeFormat::kText && command.verbose;
-  bool introduced = !prints_cases;
+  size_t printed_notes = 0;
   for (bool finished = false; !finished; live::sleep_us(50000)) {
     if (const int number = signals.arrived()) return number;
     finished = run.finished();
     report = run.report();
-    if (!introduced && !report.adaptation.notes.empty()) {
-      for (const i18n::Text& note : report.adaptation.notes) std::cout << note.in(command.language) << "\n";
+    const std::vector<i18n::Text>& notes = report.adaptation.notes;
+    if (prints_cases && printed_notes < notes.size()) {
+      for (; printed_notes < notes.size(); ++printed_notes)
+        std::cout << notes[printed_notes].in(command.language) << "\n";
       std::cout << "\n" << std::flush;
-      introduced = true;
     }
     for (; printed < report.cases.size(); ++printed) {
       const grade::CaseResult& result = report.cases[printed];

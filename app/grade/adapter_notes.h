@@ -19,7 +19,12 @@ enum class AdapterNote : uint8_t {
   kUnsupported,
   kInterrupted,
   kNested,
-  kRefused
+  kRefused,
+  kDeclined,
+  kEnteredFalse,
+  kListedAfterDisconnect,
+  kCallbackRequest,
+  kRecipe
 };
 
 inline bool has_note(const live::ExternalClient& client, AdapterNote note) {
@@ -35,6 +40,11 @@ inline bool has_note(const live::ExternalClient& client, AdapterNote note) {
     case AdapterNote::kInterrupted: return client.has_note("interrupted");
     case AdapterNote::kNested: return client.has_note("nested");
     case AdapterNote::kRefused: return client.has_note("refused");
+    case AdapterNote::kDeclined: return client.has_note("declined");
+    case AdapterNote::kEnteredFalse: return client.has_note("entered-false");
+    case AdapterNote::kListedAfterDisconnect: return client.has_note("listed-after-disconnect");
+    case AdapterNote::kCallbackRequest: return client.has_note("callback-request");
+    case AdapterNote::kRecipe: return client.has_note("recipe");
   }
   return false;
 }

@@ -6,11 +6,13 @@
 #include <filesystem>
 #include <mutex>
 #include <optional>
+#include <set>
 #include <span>
 #include <thread>
 #include <tuple>
 #include <utility>
 
+#include "grade/case_turn.h"
 #include "grade/method_outcomes.h"
 #include "grade/search/search.h"
 #include "i18n/messages.h"
@@ -88,7 +90,9 @@ class CasePool {
     if (!options_.goes_on_after) return true;
     // A guess about how a client waits shows only when there are several.
     const Case trial = options_.called_class.guesses_waiting ? all_cases().front() : solo_case();
+    const CaseTurn turn(options_.may_share ? CaseTurn::Kind::kAlone : CaseTurn::Kind::kShared, cancel_);
     auto outcome = decide_case(trial, options_.command, server, cancel_, shared_setup_, options_.locate);
+    shared_setup_.gives_up_early = false;  // Each case finds that out for itself.
     if (!outcome) problems_ = outcome.problems();
     if (!outcome || cancel_) return false;
     return outcome.value().result.verdict != Verdict::kFail || options_.goes_on_after(outcome.value());
@@ -109,11 +113,12 @@ class CasePool {
     ++running_;
     CaseSetup setup = shared_setup_;
     lock.unlock();
-    auto outcome = decide_all(test, server, setup);
+    auto outcome = decide_undisturbed(test, server, setup);
     lock.lock();
     if (!cancel_) {
       shared_setup_.without_lock_path = shared_setup_.without_lock_path || setup.without_lock_path;
       if (shared_setup_.own_parent.empty()) shared_setup_.own_parent = setup.own_parent;
+      shared_setup_.repeats = shared_setup_.repeats || setup.repeats;
       if (outcome) {
         finish(task, std::move(outcome.value()));
       } else {
@@ -138,9 +143,34 @@ class CasePool {
       if (options_.on_progress) options_.on_progress(search_.progress());
     } else {
       stopped_ = stopped_ || outcomes.front().fatal;
+      const CaseResult& result = outcomes.front().result;
+      if (result.id == "hand-off" && result.suspect.doing == Suspect::Doing::kWaiting)
+        shared_setup_.stuck_cause = result.cause;
       finished_[task.index] = save(outcomes);
     }
     publish_in_order();
+  }
+
+  /// Repeats the case alone if another one may have caused its finding, unless that cause has already occurred alone.
+  scenario::Result<std::vector<CaseOutcome>> decide_undisturbed(const Case& test, SharedServer& server,
+                                                                CaseSetup& setup) {
+    std::optional<CaseTurn> turn(std::in_place, CaseTurn::Kind::kShared, cancel_);
+    auto outcomes = decide_all(test, server, setup);
+    if (!outcomes || cancel_ || !options_.may_share || outcomes.value().front().result.client.empty()) return outcomes;
+    if (!turn->was_alone()) {
+      if (is_confirmed(outcomes.value().front().result)) return outcomes;
+      turn.emplace(CaseTurn::Kind::kAlone, cancel_);
+      if (is_confirmed(outcomes.value().front().result)) return outcomes;
+      outcomes = decide_all(test, server, setup);
+    }
+    const std::lock_guard lock(mutex_);
+    if (outcomes) confirmed_causes_.insert(outcomes.value().front().result.cause);
+    return outcomes;
+  }
+
+  bool is_confirmed(const CaseResult& finding) {
+    const std::lock_guard lock(mutex_);
+    return !finding.cause.empty() && confirmed_causes_.contains(finding.cause);
   }
 
   /// The case's own outcome, followed by its other failures.
@@ -263,7 +293,8 @@ class CasePool {
   bool stopped_ = false;
   std::vector<CaseResult> published_;
   std::string_view fatal_case_;
-  CaseSetup shared_setup_;  // What one case has learned about the program's paths.
+  CaseSetup shared_setup_;  // What one case has learned about the program.
+  std::set<std::string> confirmed_causes_;
   std::vector<scenario::Problem> problems_;
 };
 

@@ -35,6 +35,8 @@ struct PoolOptions {
   std::function<void()> on_other_guess = {};
   /// The class that `command` or `class_command` calls, with its other methods.
   Adaptation called_class = {};
+  /// Copies of the program may use the same file or port, so a finding counts only if it also occurs alone.
+  bool may_share = false;
 };
 
 /// How many cases this machine's cores and memory allow at a time.

@@ -10,12 +10,14 @@
 #include "grade/diagnosis/bug_kind.h"
 #include "grade/diagnosis/diagnosis.h"
 #include "grade/diagnosis/slips.h"
+#include "grade/giving_up.h"
 #include "grade/rules.h"
 #include "grade/suspect.h"
 #include "grade/testbed.h"
 #include "i18n/messages.h"
 #include "live/system/main_thread_hold.h"
 #include "live/system/monotonic.h"
+#include "trace/summary/lock_bugs.h"
 
 namespace lockstep::grade {
 namespace {
@@ -28,6 +30,8 @@ i18n::Text as_sentence(const i18n::Text& phrase) {
 /// In real time, for a machine on which the ProgramClock hardly advances.
 constexpr TimeUs kCaseTimeMax = 300 * kSecond;
 constexpr int kAttemptsPerCase = 3;
+/// Names that begin with a timestamp are always in order.
+constexpr int kLuckyAttemptsMax = 10;
 constexpr const char* kTimedAttempt = "LOCKSTEP_TRY_MS=1000";
 
 Finding skipped(std::string_view reason, Skip kind = Skip::kOther) {
@@ -44,6 +48,7 @@ class CaseRun {
     for (const Step& step : test_.steps) {
       if (!over()) perform(step);
     }
+    if (finding_ && finding_->blames_giving_up) examine_giving_up(*finding_);
     if (!problems_.empty()) return problems_;
     if (!finding_) finding_ = find_failed_release(bed_);
     if (!finding_ && warning_) {
@@ -89,6 +94,9 @@ class CaseRun {
       case Verb::kCheckMethod: return check_method(bed_[step.clients[0]]);
       case Verb::kInterrupt: return interrupt(bed_[step.clients[0]]);
       case Verb::kNest: return nest(bed_[step.clients[0]]);
+      case Verb::kCheckSecondWait: return check_second_wait(bed_[step.clients[0]]);
+      case Verb::kCompareNames: return compare_names(bed_[step.clients[0]], bed_[step.clients[1]]);
+      case Verb::kAwaitPatience: return await_patience(bed_[step.clients[0]]);
       case Verb::kRecord: bed_[step.clients[0]].recorded.emplace_back(); return;
       case Verb::kAwaitSessionEnd:
         return await(step.clients, [&](const Contender& one) { return !bed_.has_session(one); });
@@ -102,10 +110,10 @@ class CaseRun {
 
   void act(const Step& step, char id) {
     switch (step.verb) {
-      case Verb::kStart: problems_ = bed_.start(id, command_); break;
-      case Verb::kStartTimed: problems_ = bed_.start(id, command_, {kTimedAttempt}); break;
-      case Verb::kStartShortWaits: problems_ = bed_.start(id, command_, {"LOCKSTEP_SHORT_WAITS=1"}); break;
-      case Verb::kStartThreads: problems_ = bed_.start(id, command_, {"LOCKSTEP_THREADS=1"}); break;
+      case Verb::kStart: start(id); break;
+      case Verb::kStartTimed: start(id, {kTimedAttempt}); break;
+      case Verb::kStartShortWaits: start(id, {"LOCKSTEP_SHORT_WAITS=1"}); break;
+      case Verb::kStartThreads: start(id, {"LOCKSTEP_THREADS=1"}); break;
       case Verb::kStartMethod: start_with_method(id); break;
       case Verb::kRelease: bed_[id].client.release(); break;
       case Verb::kCrash: bed_[id].client.crash(); break;
@@ -129,6 +137,11 @@ class CaseRun {
     const bool stops = step.verb == Verb::kCrash || step.verb == Verb::kPause;
     if (stops && setup_.quick_expiry) bed_.expire(bed_[id]);
     bed_.expect_reactions();
+  }
+
+  void start(char id, std::vector<std::string> variables = {}) {
+    if (setup_.repeats) variables.emplace_back("LOCKSTEP_REPEAT=1");
+    problems_ = bed_.start(id, command_, std::move(variables));
   }
 
   void describe(const Step& step) {
@@ -159,8 +172,49 @@ class CaseRun {
     }
     for (const Contender& one : bed_.contenders()) {
       if (timed_out(bed_, one) && &one != timed_) note_timeout(one);
+      has_polled_ = has_polled_ || (!one.evidence.is_second_use && bed_.polls(one));
+      repeats_ = repeats_ || declined_at_once(bed_, one, bed_.recording().now());
     }
-    if (bed_.locks_in_parent() && !setup_.without_lock_path) finding_ = Finding{Verdict::kSkipped};
+    const bool needs_other_setup = (bed_.locks_in_parent() && !setup_.without_lock_path) || repeats_ != setup_.repeats;
+    if (needs_other_setup) finding_ = Finding{Verdict::kSkipped};
+  }
+
+  /// Giving up is safe if it leaves no node. A disconnect or the lock's own timeout then turns the failure into a skip.
+  void examine_giving_up(Finding& failure) {
+    const std::string id = failure.event.client;
+    Contender& one = bed_[id.front()];
+    if (!gave_up_while_blocked(bed_, one, failure)) return;
+    const TimeUs tried_us = one.history.tried_us(bed_.recording().now());
+    await_clean_up(one);
+    if (has_left_node(bed_, one)) {
+      if (!one.disconnected) return;
+      failure.what = i18n::both("grade.found.left_node", id, one.client.node());
+      failure.fix = "grade.fix.clean_up";
+    } else if (one.disconnected && warning_) {
+      failure = *warning_;  // It has exited.
+    } else if (one.disconnected || setup_.gives_up_early) {
+      failure = {.verdict = Verdict::kSkipped,
+                 .what = i18n::both(one.disconnected ? "grade.skip.gave_up_disconnected" : "grade.skip.gave_up", id),
+                 .may_be_timeout = failure.may_be_timeout,
+                 .skip = Skip::kGaveUp};
+    } else {
+      doubted_patience_us_ = tried_us + kSecond;
+    }
+  }
+
+  /// Its library may still delete the node in the background, once it has a connection.
+  void await_clean_up(Contender& one) {
+    bed_.restore(one);
+    const TimeUs until = bed_.now() + kProgressPatience;
+    while (has_left_node(bed_, one) && !bed_.is_idle(one) && bed_.now() < until && problems_.empty() && !cancel_)
+      problems_ = bed_.advance();
+  }
+
+  void await_patience(const Contender& one) {
+    while (!over() && !one.client.finished() && one.history.tried_us(bed_.recording().now()) < test_.patience_us &&
+           bed_.recording().now() < kCaseTimeMax)
+      advance();
+    has_given_up_ = !over() && one.client.finished();
   }
 
   /// A timeout is legal, but the case cannot go on without the client.
@@ -170,7 +224,8 @@ class CaseRun {
     if (finding_ && !finding_->may_be_timeout) return;
     finding_ = Finding{.verdict = Verdict::kSkipped,
                        .what = i18n::both("grade.skip.timeout", one.client.id(), timeout_seconds_),
-                       .may_be_timeout = true};
+                       .may_be_timeout = true,
+                       .skip = Skip::kGaveUp};
   }
 
   /// Runs until these clients (empty: all) meet the condition, or until there is a finding.
@@ -287,7 +342,7 @@ class CaseRun {
       finding_ = skipped("grade.skip.no_other_method");
       return;
     }
-    problems_ = bed_.start(id, command_, {kTimedAttempt, "LOCKSTEP_METHOD=" + std::to_string(test_.method_index)});
+    start(id, {kTimedAttempt, "LOCKSTEP_METHOD=" + std::to_string(test_.method_index)});
     bed_[id].evidence.uses_other_method = true;
   }
 
@@ -304,6 +359,10 @@ class CaseRun {
   }
 
   void interrupt(Contender& one) {
+    if (one.client.finished()) {
+      finding_ = skipped("grade.skip.no_interrupt");
+      return;
+    }
     timed_ = &one;
     one.evidence.is_interrupted = true;
     one.client.tell("interrupt");
@@ -330,6 +389,11 @@ class CaseRun {
   std::string_view fix_for(const Finding& found, const Contender& one) const {
     for (const std::string& line : one.client.program().output()) {
       if (line.ends_with(": lock() is not implemented")) return "grade.fix.start";  // The starters throw this.
+    }
+    const bool only_waits = !found.fix || found.fix == "grade.fix.early";
+    if (setup_.stuck_cause && only_waits && suspect_of(one, found).doing == Suspect::Doing::kWaiting) {
+      const trace::LockBug* bug = trace::find_lock_bug(*setup_.stuck_cause);
+      return bug == nullptr ? std::string_view() : std::string_view(bug->fix);
     }
     if (found.fix) return *found.fix;
     return found.verdict == Verdict::kWarn ? test_.fix : diagnosis::fix_for_stop(bed_, one);
@@ -363,9 +427,19 @@ class CaseRun {
 
   /// Otherwise the scheduler would decide whether the notification is handled before the caller starts to wait.
   void deliver_early(std::string_view client) {
-    const live::MainThreadHold hold(bed_[client[0]].client.program().processes());
+    const live::ExternalClient& waiter = bed_[client[0]].client;
+    const live::MainThreadHold hold(waiter.program().processes());
+    const int64_t requests = waiter.traffic().requests;
     perform({Verb::kRestore, client});
     await(client, [&](const Contender& one) { return bed_.has_reacted(one); });
+    const bool went_on = waiter.claim().acquired ||
+                         (waiter.traffic().requests > requests && !has_note(waiter, AdapterNote::kCallbackRequest));
+    // A failure still counts, but a pass would prove nothing.
+    if (!hold.is_holding()) {
+      passed_ = skipped("grade.skip.no_thread_hold");
+    } else if (went_on) {
+      passed_ = skipped("grade.skip.other_thread");
+    }
   }
 
   void hold_long(const Contender& waiter) {
@@ -384,6 +458,29 @@ class CaseRun {
     const std::string& id = one.client.id();
     if (!one.client.claim().acquired)
       finding_ = Finding{Verdict::kWarn, i18n::both("grade.found.single_use", id), {id}};
+  }
+
+  void check_second_wait(const Contender& waiter) {
+    constexpr int64_t kSpinningRequestsPerSecond = 40;
+    if (has_polled_ || !bed_.polls(waiter)) return;
+    const int64_t before = waiter.client.traffic().requests;
+    const TimeUs until = bed_.now() + kSecond;
+    const auto spins = [&] { return waiter.client.traffic().requests - before >= kSpinningRequestsPerSecond; };
+    const std::string& id = waiter.client.id();
+    await(id, [&](const Contender& /*one*/) { return spins() || bed_.now() > until; });
+    if (over() || !spins()) return;
+    finding_ = Finding{Verdict::kWarn, i18n::both("grade.found.spins", id), {id}};
+    finding_->fix = "grade.fix.reset";
+  }
+
+  void compare_names(const Contender& first, const Contender& second) {
+    constexpr size_t kSequenceDigits = 10;
+    const auto prefix_of = [](const std::string& node) {
+      int32_t number = 0;
+      return zk::sequence_of(node, number) ? node.substr(0, node.size() - kSequenceDigits) : std::string();
+    };
+    const std::string earlier = prefix_of(first.client.node());
+    was_lucky_ = !earlier.empty() && earlier < prefix_of(second.client.node());
   }
 
   /// The verdict depends on whether the waiter repeats itself, not on its rate, which changes with the load.
@@ -419,7 +516,8 @@ class CaseRun {
                          .client = found.event.client,
                          .duration_ms = bed_.recording().now() / kMillisecond,
                          .timeout_seconds = timeout_seconds_,
-                         .skip = found.skip};
+                         .skip = found.skip,
+                         .is_repeated = setup_.repeats};
     if (!result.client.empty()) {
       result.why = i18n::both("grade.two_sentences", situation_.value_or(i18n::both("grade.fault.none")), found.what);
       const std::string_view fix = fix_for(found, bed_[result.client.front()]);
@@ -430,6 +528,7 @@ class CaseRun {
       if (!fix.empty()) result.fix = i18n::both(fix);
       if (test_.search != Disturbance::kNone && !found.lesson.empty()) result.lesson = found.lesson;
       result.output = bed_[result.client.front()].client.program().output();
+      std::erase_if(result.output, [](const std::string& line) { return line.starts_with("lockstep: note "); });
       result.suspect = suspect_of(bed_[result.client.front()], found);
       result.suspect.method = test_.method;
     }
@@ -441,6 +540,15 @@ class CaseRun {
     const bool lacks_parent = found.verdict == Verdict::kFail && setup_.own_parent.empty() && test_.parent_exists &&
                               !parent.empty() && !bed_.truth().has(parent) && !bed_.was_deleted(parent);
     const Contender* recorded_one = first_where([](const Contender& one) { return !one.recorded.empty(); });
+    CaseSetup needed = setup_;
+    needed.without_lock_path = setup_.without_lock_path || bed_.locks_in_parent();
+    needed.quick_expiry = setup_.quick_expiry || (found.may_be_timeout && stopped_one);
+    if (lacks_parent) needed.own_parent = parent;
+    needed.repeats = repeats_;
+    // If its lock method never waits, the client should have been called again.
+    const bool has_declined = found.verdict == Verdict::kFail && !result.client.empty() && !repeats_ &&
+                              has_note(bed_[result.client.front()].client, AdapterNote::kDeclined);
+    if (has_declined && !doubted_patience_us_) doubted_patience_us_ = kSecond;
     return {.result = std::move(result),
             .trace = std::move(recorded),
             .fatal = !situation_ && (found.fatal || fails_alone),
@@ -448,13 +556,14 @@ class CaseRun {
             .left_children =
                 first_where([](const Contender& one) { return one.client.program().left_children(); }) != nullptr,
             .doubtful = found.may_be_timeout,
-            .needed = {.without_lock_path = setup_.without_lock_path || bed_.locks_in_parent(),
-                       .quick_expiry = setup_.quick_expiry || (found.may_be_timeout && stopped_one),
-                       .own_parent = lacks_parent ? parent : setup_.own_parent},
+            .needed = std::move(needed),
             .reached_fault = situation_.has_value(),
             .connected =
                 first_where([](const Contender& one) { return !one.client.traffic().sessions.empty(); }) != nullptr,
-            .recorded = recorded_one == nullptr ? std::vector<std::vector<Request>>() : recorded_one->recorded};
+            .recorded = recorded_one == nullptr ? std::vector<std::vector<Request>>() : recorded_one->recorded,
+            .doubted_patience_us = doubted_patience_us_,
+            .has_given_up = has_given_up_,
+            .was_lucky = was_lucky_ && found.verdict == Verdict::kPass};
   }
 
   const Case& test_;
@@ -467,6 +576,11 @@ class CaseRun {
   std::optional<i18n::Text> situation_;  // Unset before the fault.
   Finding passed_ = {Verdict::kPass, i18n::both(test_.passed)};
   bool missed_trap_ = false;  // It was set for a watch request.
+  bool has_polled_ = false;   // Some client has, in the first use of its lock.
+  bool repeats_ = setup_.repeats;
+  bool has_given_up_ = false;
+  bool was_lucky_ = false;
+  std::optional<TimeUs> doubted_patience_us_;
   std::optional<Finding> finding_;
   std::optional<Finding> warning_;  // Does not end the case.
   std::optional<i18n::Text> warning_situation_;
@@ -493,12 +607,22 @@ scenario::Result<CaseOutcome> run_case(const Case& test, const live::CommandLine
 scenario::Result<CaseOutcome> decide_case(const Case& test, const live::CommandLine& command, SharedServer& server,
                                           const std::atomic<bool>& cancel, CaseSetup& setup, const Locate& locate) {
   int64_t timeout_seconds = 0;
+  int lucky_attempts = 0;
+  bool knows_patience = false;
   for (int attempts = 0;;) {
     auto attempt = run_case(test, command, server, cancel, setup, locate);
     if (!attempt || cancel) return attempt;
     CaseOutcome& outcome = attempt.value();
     timeout_seconds = std::max(timeout_seconds, outcome.result.timeout_seconds);
     if (std::exchange(setup, outcome.needed) != outcome.needed) continue;  // Each setting changes at most once.
+    if (outcome.doubted_patience_us && !std::exchange(knows_patience, true)) {
+      auto trial = run_case(patience_case(*outcome.doubted_patience_us), command, server, cancel, setup);
+      if (!trial || cancel) return trial;
+      setup.repeats = trial.value().needed.repeats;
+      setup.gives_up_early = trial.value().has_given_up;
+      if (setup != outcome.needed) continue;
+    }
+    if (outcome.was_lucky && ++lucky_attempts < kLuckyAttemptsMax) continue;
     if ((outcome.disturbed || outcome.doubtful) && ++attempts < kAttemptsPerCase) continue;
     CaseResult& result = outcome.result;
     result.timeout_seconds = timeout_seconds;

@@ -3,6 +3,8 @@
 
 #include <atomic>
 #include <functional>
+#include <optional>
+#include <string>
 
 #include "grade/cases.h"
 #include "grade/report.h"
@@ -20,6 +22,12 @@ struct CaseSetup {
   bool quick_expiry = false;
   /// The program expects this node to exist, as if it had been made by hand. It takes the place of kLockPath.
   std::string own_parent = {};
+  /// The lock method has returned without waiting, so the adapter calls it until it succeeds.
+  bool repeats = false;
+  /// Without any fault, a waiter gives up as soon as it did in this case.
+  bool gives_up_early = false;
+  /// Why a waiter is stuck even without a fault, which then also explains why it is stuck after one.
+  std::optional<std::string> stuck_cause = {};
 
   bool operator==(const CaseSetup&) const = default;
 };
@@ -35,6 +43,10 @@ struct CaseOutcome {
   bool reached_fault = false;
   bool connected = false;                           ///< some client opened a session
   std::vector<std::vector<Request>> recorded = {};  ///< one list for each Verb::kRecord that was reached
+  /// Set if the failure may only show that the lock does not wait long: the time for patience_case().
+  std::optional<TimeUs> doubted_patience_us = {};
+  bool has_given_up = false;  ///< the client of Verb::kAwaitPatience
+  bool was_lucky = false;     ///< random node names happened to be in order; worth another attempt
 };
 
 /// Finds the lines of the program that a failure points to. It is called while the clients still run, because the end

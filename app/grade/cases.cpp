@@ -36,6 +36,17 @@ Case solo_case() {
           .steps = {{kStart, "A"}, {kAwaitLock, "A"}, {kRelease, "A"}, {kAwaitReleased, "A"}, {kCheckReleased, "A"}}};
 }
 
+Case patience_case(TimeUs patience_us) {
+  using enum Verb;
+  return {.id = "patience",
+          .lesson = "L14",
+          .passed = "grade.pass.long_hold",
+          .may_give_up = "B",
+          .steps = {{kStart, "A"}, {kAwaitLock, "A"}, {kStart, "B"}, {kAwaitPatience, "B"}},
+          .expects_timeout = true,
+          .patience_us = patience_us};
+}
+
 const std::vector<Case>& all_cases() {
   using enum Verb;
   static const std::vector<Case> cases = {
@@ -142,9 +153,10 @@ const std::vector<Case>& all_cases() {
                  {kAwaitLock, "A"},
                  {kStart, "B"},
                  {kAwaitSettled},
-                 {kDescribe, "", "grade.fault.waiter_reconnects"},
+                 {kDescribe, "", "grade.fault.waiter_disconnected"},
                  {kDisconnect, "B"},
                  {kAwaitSettled},
+                 {kDescribe, "", "grade.fault.waiter_reconnects"},
                  {kRelease, "A"},
                  {kAwaitReleased, "A"},
                  {kRestore, "B"},
@@ -172,9 +184,10 @@ const std::vector<Case>& all_cases() {
                  {kAwaitLock, "A"},
                  {kStart, "B"},
                  {kAwaitSettled},
-                 {kDescribe, "", "grade.fault.paused_holder"},
+                 {kDescribe, "", "grade.fault.holder_paused"},
                  {kPause, "A"},
                  {kAwaitLock, "B"},
+                 {kDescribe, "", "grade.fault.paused_holder"},
                  {kCheckTokens, "AB"}},
        .fix = "grade.fix.token"},
       {.id = "herd",
@@ -238,16 +251,21 @@ const std::vector<Case>& all_cases() {
                  {kPause, "A"},
                  {kExpire, "A"},
                  {kAwaitLock, "B"},
-                 {kDescribe, "", "grade.fault.stale_release"},
                  {kResume, "A"},
+                 {kDescribe, "", "grade.fault.stale_release"},
                  {kRelease, "A"},
                  {kAwaitReleased, "A"},
                  {kServeAll}}},
       {.id = "name-order",
        .lesson = "L03",
        .passed = "grade.pass.name_order",
-       .steps =
-           {{kStart, "B"}, {kAwaitLock, "B"}, {kDescribe, "", "grade.fault.name_order"}, {kStart, "A"}, {kServeAll}}},
+       .steps = {{kStart, "B"},
+                 {kAwaitLock, "B"},
+                 {kDescribe, "", "grade.fault.name_order"},
+                 {kStart, "A"},
+                 {kAwaitSettled},
+                 {kCompareNames, "BA"},
+                 {kServeAll}}},
       {.id = "lock-again",
        .lesson = "L16",
        .passed = "grade.pass.lock_again",
@@ -262,8 +280,16 @@ const std::vector<Case>& all_cases() {
                  {kAwaitLock, "B"},
                  {kDescribe, "", "grade.fault.lock_again"},
                  {kLockAgain, "A"},
-                 {kServeAll},
-                 {kCheckLockedAgain, "A"}},
+                 {kAwaitSettled},
+                 {kRelease, "B"},
+                 {kAwaitReleased, "B"},
+                 {kAwaitLock, "A"},
+                 {kCheckLockedAgain, "A"},
+                 {kDescribe, "", "grade.fault.wait_again"},
+                 {kLockAgain, "B"},
+                 {kAwaitSettled},
+                 {kCheckSecondWait, "B"},
+                 {kServeAll}},
        .fix = "grade.fix.reuse"},
       {.id = "busy-wait",
        .lesson = "L07",

@@ -8,6 +8,7 @@
 
 #include "base/problem.h"
 #include "grade/adaptation.h"
+#include "recipes/zookeeper.h"
 
 namespace lockstep::grade {
 
@@ -79,6 +80,10 @@ enum class Verb : uint8_t {
   kCheckMethod,     ///< ends the case if that method did not get the free lock
   kInterrupt,       ///< the waiting thread; waits until it has reacted
   kNest,            ///< the holder locks again and unlocks once; ends the case if it refuses or blocks
+  // Further steps that only one case needs.
+  kCheckSecondWait,  ///< a client that has waited quietly before must not spin now
+  kCompareNames,     ///< asks for another attempt if the second client's name sorts after the first's by chance
+  kAwaitPatience,    ///< until the client gives up, or has tried for the case's `patience_us`
 };
 
 /// What a case of the search does to each of the program's requests.
@@ -108,10 +113,13 @@ struct Case {
   bool checks_tokens = false;               ///< every grant's token must exceed the last
   size_t method_index = 0;                  ///< among the lock's other methods
   OtherMethod method = {};                  ///< of Verb::kStartMethod
+  TimeUs patience_us = 0;                   ///< of Verb::kAwaitPatience
 };
 
 /// One client locks and unlocks. It is no part of a report.
 Case solo_case();
+/// Shows whether a waiter gives up by itself within this time, without any fault. It is no part of a report.
+Case patience_case(TimeUs patience_us);
 /// The cases that run by default. Those of the search come last.
 const std::vector<Case>& all_cases();
 /// The named cases in their usual order, including optional ones. "all" names every case. No ids: the default cases.

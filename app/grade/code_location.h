@@ -32,7 +32,8 @@ struct Suspect {
   Doing doing = Doing::kNothing;
   int port = 0;  ///< of its relay
   bool stayed_connected = false;
-  OtherMethod method = {};  ///< that the case has called in place of the lock method
+  OtherMethod method = {};   ///< that the case has called in place of the lock method
+  bool has_watched = false;  ///< in its last call of the lock method
 };
 
 struct SourceFrame {

@@ -62,7 +62,11 @@ Report GradeRun::report() const {
 
 void GradeRun::publish(CaseResult result, bool left_children) {
   const std::lock_guard lock(mutex_);
-  const Adaptation& chosen = report_.adaptation;
+  Adaptation& chosen = report_.adaptation;
+  if (result.is_repeated && !chosen.is_repeated && !chosen.guesses_waiting && !chosen.class_name.empty()) {
+    chosen.is_repeated = true;
+    chosen.notes.push_back(i18n::both("adapt.note.repeated", shown_code(chosen.lock)));
+  }
   if (!chosen.class_name.empty() && result.skip == Skip::kNoLockAgain)
     result.why = i18n::both("grade.skip.single_use", shown_code(chosen.unlock));
   if (!chosen.class_name.empty() && result.skip == Skip::kNoTryLock)
@@ -137,6 +141,7 @@ std::vector<Problem> GradeRun::run() {
                             const std::lock_guard lock(mutex_);
                             report_.search = progress;
                           }};
+  pool.may_share = submission.may_share();
   pool.class_command = submission.class_command();
   pool.called_class = submission.called_class();
   pool.called_class.guesses_waiting = submission.adaptation().guesses_waiting;

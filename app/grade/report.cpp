@@ -136,7 +136,9 @@ std::vector<std::string> closing_lines(const Report& report, Language language) 
 }
 
 bool Report::is_incomplete() const {
-  return std::any_of(cases.begin(), cases.end(), [](const CaseResult& one) { return one.skip == Skip::kOverloaded; });
+  return std::any_of(cases.begin(), cases.end(), [](const CaseResult& one) {
+    return one.skip == Skip::kOverloaded || (one.skip == Skip::kGaveUp && one.id == "hand-off");
+  });
 }
 
 int Report::count(Verdict verdict) const {

@@ -19,7 +19,7 @@ constexpr const char* kTraceNamePrefix = "grade/";
 enum class Verdict : uint8_t { kPass, kWarn, kFail, kSkipped };
 
 /// Why a case, or a part of it, did not run.
-enum class Skip : uint8_t { kOther, kOverloaded, kNoLockAgain, kNoTryLock, kLongerWait, kUntriedMethod };
+enum class Skip : uint8_t { kOther, kOverloaded, kNoLockAgain, kNoTryLock, kLongerWait, kUntriedMethod, kGaveUp };
 
 struct SearchProgress {
   int done = 0;
@@ -45,7 +45,8 @@ struct CaseResult {
   std::optional<int> orders = {};  ///< how many it has tried
   std::string same_as = {};        ///< the earlier case that has reported this failure
   std::vector<CaseResult> other_failures = {};
-  std::string cause = {};  ///< "recheck"; empty if the facts fit no known cause
+  std::string cause = {};    ///< "recheck"; empty if the facts fit no known cause
+  bool is_repeated = false;  ///< the lock method does not wait, so it was called until it succeeded
 };
 
 struct Report {
@@ -61,7 +62,7 @@ struct Report {
   SearchProgress search = {};
 
   int count(Verdict verdict) const;
-  /// The machine's load has kept a case, or an order of the search, from running.
+  /// The machine's load has kept a case or an order of the search from running, or the lock gave up even in hand-off.
   bool is_incomplete() const;
 };
 

@@ -15,9 +15,6 @@ namespace {
 using i18n::both;
 using trace::EventKind;
 
-/// A client that gives up sooner has not waited for the lock.
-constexpr TimeUs kShortestTimeout = 500 * kMillisecond;
-
 Finding fatal_for(const std::string& client, i18n::Text what) {
   return {.what = std::move(what), .event = {client}, .fatal = true, .fix = ""};
 }
@@ -52,10 +49,12 @@ std::optional<Finding> find_early_end(const Contender& one, const Case& test) {
   if (test.may_give_up.find(id) != std::string_view::npos && (!claim.acquired || claim.lost)) return std::nullopt;
   if (claim.acquired) return Finding{.what = both("grade.found.early_release", id), .event = {id}, .fix = ""};
   const bool waited = !one.disconnected && one.history.waited_us() >= kShortestTimeout;
-  if (claim.done) return Finding{.what = both("grade.found.gave_up", id), .event = {id}, .may_be_timeout = waited};
-  return Finding{.what = both("grade.found.exited", id, client.program().ending()),
-                 .event = {id, EventKind::kFailed},
-                 .may_be_timeout = waited};
+  Finding found = {
+      .what = both("grade.found.gave_up", id), .event = {id}, .may_be_timeout = waited, .blames_giving_up = true};
+  if (claim.done) return found;
+  found.what = both("grade.found.exited", id, client.program().ending());
+  found.event.kind = EventKind::kFailed;
+  return found;
 }
 
 /// A stopped holder keeps the lock for as long as its session lives.

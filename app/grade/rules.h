@@ -13,6 +13,9 @@ namespace lockstep::grade {
 /// the expiry of a session that it has abandoned.
 constexpr TimeUs kProgressPatience = 10 * kSecond;
 
+/// A client that gives up sooner has not waited for the lock.
+constexpr TimeUs kShortestTimeout = 500 * kMillisecond;
+
 struct Finding {
   Verdict verdict = Verdict::kFail;
   i18n::Text what = {};  ///< one sentence
@@ -26,6 +29,7 @@ struct Finding {
   bool blames_create = false;    ///< the client has lost track of a node that it created
   Skip skip = Skip::kOther;
   bool blames_exception = false;  ///< the client's own exception explains it
+  bool blames_giving_up = false;  ///< the client has done nothing wrong except to end its attempt
 };
 
 /// The rules that apply at every moment: the line protocol, mutual exclusion, no deletion of another client's node,

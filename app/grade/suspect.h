@@ -21,7 +21,10 @@ inline Suspect suspect_of(const Contender& one, const Finding& found) {
     if (client.claim().gave_up || has_crashed) return kGivingUp;
     return failed && !client.finished() && !client.claim().holds ? kWaiting : kOther;
   };
-  return {.doing = doing(), .port = one.relay->port(), .stayed_connected = !one.disconnected};
+  return {.doing = doing(),
+          .port = one.relay->port(),
+          .stayed_connected = !one.disconnected,
+          .has_watched = one.evidence.has_watched};
 }
 
 }  // namespace lockstep::grade

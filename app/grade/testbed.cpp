@@ -116,6 +116,7 @@ std::vector<scenario::Problem> Testbed::advance() {
     const live::ClientTraffic& traffic = one.client.traffic();
     if (std::exchange(one.packets, traffic.packets) != traffic.packets) one.active_us = now();
     if (one.client.finished()) one.history.leave(recording_.now());
+    if (is_blocked(one)) one.blocked_us = now();
     one.floods = one.floods || one.bytes > kTrafficBytesMax;
     if (one.client.program().running()) roots.push_back(one.client.program().supervisor());
     if (!one.client.stopped() && !one.expired && traffic.connections.empty() && awaits_expiry(one)) expire(one);
@@ -189,6 +190,14 @@ bool Testbed::waits_for_holder(const Contender& one, const live::DecodedPacket& 
   return operation_of(packet.what) == Operation::kGetChildren ||
          (truth().has(packet.path) && packet.path != one.client.node() &&
           truth().stat_of(packet.path).num_children == 0);
+}
+
+bool Testbed::is_blocked(const Contender& one) const {
+  if (one.relay->held(Direction::kForth) || one.relay->held(Direction::kBack)) return true;
+  if (one.disconnected && one.client.traffic().connections.empty()) return true;
+  return std::any_of(contenders_.begin(), contenders_.end(), [&](const Contender& other) {
+    return &other != &one && other.client.claim().acquired && owns_lock_node(other);
+  });
 }
 
 void Testbed::record_commit(Commit commit) {

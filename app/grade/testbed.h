@@ -39,6 +39,7 @@ struct Contender {
   std::vector<std::vector<Request>> recorded = {};  ///< one list for each Verb::kRecord
   std::set<std::string> confirmed = {};             ///< lock nodes whose create reply it has received
   diagnosis::Evidence evidence = {};
+  std::optional<TimeUs> blocked_us = {};  ///< when another client or its own link last kept it from the lock
 };
 
 struct ForeignDelete {
@@ -103,6 +104,7 @@ class Testbed {
   void observe(Contender& one, live::SeenPacket seen);
   bool triggers(const Contender& one, const live::SeenPacket& seen) const;
   bool waits_for_holder(const Contender& one, const live::DecodedPacket& packet) const;
+  bool is_blocked(const Contender& one) const;
   void record_commit(Commit commit);
   void record_link(const Contender& one, scenario::Action action, const std::string& link);
   void record_list(const Contender& one, const std::vector<std::string>& children);

@@ -20,6 +20,8 @@ class WaitHistory {
   bool has_tried() const { return has_tried_; }
   /// How long it had watched or polled when it left; 0 if it has not left, or never waited.
   TimeUs waited_us() const;
+  /// Since its first request; 0 if it has sent none.
+  TimeUs tried_us(TimeUs now_us) const { return now_us - first_request_us_.value_or(now_us); }
   /// A notification arrived after its last watch was set, and before it left.
   bool woken() const { return woken_; }
   /// The node whose deletion it was notified of, if it has sent no request since.

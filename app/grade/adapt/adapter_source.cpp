@@ -247,11 +247,9 @@ class JavaAdapter {
                               : step.result == "long" || step.result == "int" ? "true"
                                                                               : "result != null";
     const std::string start = statement("var result = ", step) + keep_result;
-    if (!step.is(StepKind::kLock) || steps_.find(StepKind::kRepeat) == nullptr)
-      return start + "    return " + holds + ";\n";
     const PlanStep* wait = steps_.find(StepKind::kWait);
-    const std::string pause = wait != nullptr ? statement("", *wait) : "    Thread.sleep(200);\n";
-    return start + "    if (" + holds + ") return true;\n" + pause + "    return lock();\n";
+    if (!step.is(StepKind::kLock) || wait == nullptr) return start + "    return " + holds + ";\n";
+    return start + "    if (" + holds + ") return true;\n" + statement("", *wait) + "    return lock();\n";
   }
 
   std::string lock_and_unlock() {
@@ -317,6 +315,8 @@ class PythonAdapter {
     const std::string missing = "        raise NotImplementedError";
     if (steps_.find(StepKind::kContext) != nullptr) {
       body += line("self.held = ", *lock) + "        self.held.__enter__()\n";
+    } else if (lock != nullptr && lock->name == "__enter__") {
+      body += line("self.result = ", *lock);
     } else if (const PlanStep* wait = steps_.find(StepKind::kWait)) {
       body += line("self.result = ", *lock) + "        if self.result:\n            return self.result\n" +
               line("", *wait) + "        return self.lock()\n";

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <optional>
 
+#include "scenario/pattern.h"
+
 namespace lockstep::grade::adapt {
 namespace {
 
@@ -65,11 +67,49 @@ std::optional<size_t> find_argument(const StackLine& frame) {
   return std::nullopt;
 }
 
-/// The handler that a lost connection reaches, or else the first one.
-std::optional<size_t> find_handler(const StackLine& frame) {
-  if (frame.index > 0 && has_any(frame.lines[frame.index - 1], {"suppress("})) return frame.index - 1;
-  const auto handler = find_below(frame, {"ConnectionLoss", "(KeeperException ", "(Exception ", " Exception:"});
-  return handler ? handler : find_below(frame, {"catch", "except"});
+/// Whether the handler that begins in this line ends by throwing again.
+bool rethrows(const Words& lines, size_t handler) {
+  const std::string own = code_of(lines[handler]);
+  if (has_any(own, {"{ throw ", ": raise"})) return true;
+  std::optional<size_t> body_indent;
+  for (size_t index = handler + 1; index < lines.size(); ++index) {
+    const std::string code = code_of(lines[index]);
+    if (code.empty() || code == "{") continue;
+    if (indent_of(lines[index]) <= indent_of(lines[handler])) break;
+    if (!body_indent) body_indent = indent_of(lines[index]);
+    const bool throws = code.starts_with("throw ") || code.starts_with("raise ") || code == "raise";
+    if (throws && indent_of(lines[index]) == *body_indent) return true;
+  }
+  return false;
+}
+
+/// The first handler of the try statement in line `start` that names one of the types.
+std::optional<size_t> handler_of_try(const Words& lines, size_t start, const scenario::Pattern& types) {
+  static const scenario::Pattern kHandler(R"((\bcatch *\([^)]*|^except\b[^:]*:))");
+  for (size_t index = start; index < lines.size(); ++index) {
+    const std::string code = code_of(lines[index]);
+    if (code.empty() || indent_of(lines[index]) > indent_of(lines[start])) continue;
+    const Words handler = kHandler.search(code);
+    if (!handler.empty() && !types.search(handler.front()).empty()) return index;
+    if (handler.empty() && index > start && code != "{" && code != "}") break;
+  }
+  return std::nullopt;
+}
+
+/// The innermost handler around the frame's line that swallows an exception of one of the types.
+std::optional<size_t> find_handler(const StackLine& frame, const scenario::Pattern& types) {
+  static const scenario::Pattern kTry(R"(\btry\b)");
+  size_t inner_indent = indent_of(frame.lines[frame.index]) + 1;
+  for (size_t index = frame.index + 1; index-- > 0;) {
+    const std::string code = code_of(frame.lines[index]);
+    if (code.empty() || code == "{" || indent_of(frame.lines[index]) >= inner_indent) continue;
+    inner_indent = indent_of(frame.lines[index]);
+    if (has_any(code, {"suppress("}) && !types.search(code).empty()) return index;
+    if (kTry.search(code).empty()) continue;
+    const std::optional<size_t> handler = handler_of_try(frame.lines, index, types);
+    if (handler && !rethrows(frame.lines, *handler)) return handler;
+  }
+  return std::nullopt;
 }
 
 /// A helper such as delete(name) does not choose the node.
@@ -93,6 +133,10 @@ void drop_retry_helpers(std::vector<StackLine>& stack) {
 /// The line of the frame's function that typically causes this bug, if it has one.
 std::optional<size_t> find_typical_line(const StackLine& frame, diagnosis::BugKind bug) {
   using enum diagnosis::BugKind;
+  // Each has the types that catch the exception. A dot after KeeperException begins one of its subtypes.
+  static const scenario::Pattern kLostConnection(
+      R"(ConnectionLoss|SessionExpired|ZookeeperError|\b((Keeper|Kazoo|Zk|Base)?Exception|Throwable)\b(?!\.)|except *:)");
+  static const scenario::Pattern kInterruption(R"(\b((Interrupted)?Exception|Throwable)\b)");
   switch (bug) {
     // These look for what follows the request, and acts on its result.
     case kRecheck:
@@ -100,9 +144,8 @@ std::optional<size_t> find_typical_line(const StackLine& frame, diagnosis::BugKi
     case kSort: return find_below(frame, {"sort", "TreeSet", "min("});
     case kToken: return find_below(frame, {"return"});
     case kEarly: return find_below(frame, {"new CountDownLatch", ".clear()", "Event()", "wait("});
-    case kError: return find_handler(frame);
-    case kInterrupt:
-      return find_below(frame, {"InterruptedException ", "InterruptedException|", "(Exception ", "(Throwable "});
+    case kError: return find_handler(frame, kLostConnection);
+    case kInterrupt: return find_handler(frame, kInterruption);
 
     case kFullPath: return find_above(frame, {"indexOf(", ".index(", "binarySearch("});
     case kFirst: return find_above(frame, {"==", "equals("});

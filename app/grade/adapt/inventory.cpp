@@ -17,7 +17,10 @@ Words list_in(const std::string& field) {
 Parameter parameter_in(const std::string& field) {
   Words words = split(field, ' ');
   words.resize(3);
-  return {words[0], words[1], !words[2].empty()};
+  Parameter parameter = {words[0], words[1], !words[2].empty()};
+  if (words[2] == "unset") parameter.default_value = DefaultValue::kUnset;
+  if (words[2] == "false") parameter.default_value = DefaultValue::kFalse;
+  return parameter;
 }
 
 }  // namespace

@@ -1,6 +1,7 @@
 // The classes and methods in a user's sources, as an inspector reports them. See README.md for the format.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -11,10 +12,14 @@ using Words = std::vector<std::string>;
 
 constexpr std::string_view kConstructor = "<init>";
 
+/// What an optional parameter's default is.
+enum class DefaultValue : uint8_t { kOther, kUnset, kFalse };
+
 struct Parameter {
   std::string type;  ///< "?" if Python code does not declare it
   std::string name;
   bool optional = false;
+  DefaultValue default_value = DefaultValue::kOther;
 };
 
 struct Method {

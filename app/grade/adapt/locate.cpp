@@ -236,11 +236,13 @@ std::vector<SourceLocation> locate_in_log(const Inventory& inventory, const std:
       break;
   }
   using diagnosis::BugKind;
-  const BugKind bug = diagnosis::bug_kind(result.cause);
+  BugKind bug = diagnosis::bug_kind(result.cause);
+  if (bug == BugKind::kReset && result.suspect.has_watched) bug = BugKind::kRecheck;  // Its wait has ended at once.
   if (last.exception.empty() && result.suspect.doing == Suspect::Doing::kGivingUp)
     last.exception = printed_exception(inventory, result.output);
   if (bug == BugKind::kStub) {
-    add(Kind::kChange, declaration_of(inventory, result.suspect.method));
+    const OtherMethod& other = result.suspect.method;  // As the lock method, only __enter__ gets this cause.
+    add(Kind::kChange, declaration_of(inventory, other.name.empty() ? OtherMethod{"__enter__", ""} : other));
   } else if (!locations.empty() || bug == BugKind::kToken) {
     const bool has_timed_out = bug == BugKind::kCleanUp && result.suspect.stayed_connected;
     const Words record = deciding_record(last, bug, result.suspect.doing);

@@ -75,12 +75,8 @@ class CallPlanner {
     const std::string& result = lock.method->result;
     const bool is_checked = !is_context && !is_around && (java_ ? result != "void" : result == "boolean");
     if (is_checked) add_flag(StepKind::kChecked);
-    const bool tries_once = tries && !lock.has(Role::kSetting) &&
-                            !contains_any(calls_from({lock_name}, methods_), {".await", ".wait", "wait"});
     const Method* wait = result == "boolean" && !locks_itself ? wait_method(lock_name, methods_) : nullptr;
     if (wait != nullptr) add(StepKind::kWait, {wait});
-    if (is_checked && !locks_itself && (wait != nullptr || tries_once || !can_wait(lock_name)))
-      add_flag(StepKind::kRepeat);
     const bool closes = contains_any(calls_from({unlock_name}, methods_), {".close", ".stop", ".closeQuietly"});
     if (unlock_name != "close" && !closes && !locks_itself) add_flag(StepKind::kReusable);
     add_queries(lock);
@@ -105,9 +101,9 @@ class CallPlanner {
     Call call = {&method};
     for (const Parameter& parameter : method.parameters) {
       Argument argument = argument_for(parameter);
-      const bool needed = argument.role == Role::kClient || argument.role == Role::kAddress ||
-                          argument.role == Role::kPath || argument.role == Role::kBlocking;
-      if (parameter.optional && !needed) continue;
+      const bool locates_lock =
+          argument.role == Role::kClient || argument.role == Role::kAddress || argument.role == Role::kPath;
+      if (parameter.optional && !(locates_lock && parameter.default_value == DefaultValue::kUnset)) continue;
       // A lock method that takes a callback may return before it holds the lock, or after it has released it.
       if (argument.role == Role::kListener && is_lock_method(method)) argument = {};
       if (contains(method.flags, "around") &&
@@ -119,13 +115,6 @@ class CallPlanner {
       call.arguments.emplace_back(parameter, std::move(argument));
     }
     return call;
-  }
-
-  /// False if nothing in the code could block, so that a lock method can only say that the lock is taken.
-  bool can_wait(const std::string& lock_name) const {
-    const Words waits = {"await", "wait", "acquire", "tryAcquire", "park", "take", "LockListener"};
-    return contains_any(calls_from({lock_name}, methods_), {"sleep", ".sleep", ".join"}) ||
-           contains_any(tokens_of(inventory_, type_.file), waits);
   }
 
   /// "job", or "job:METHOD" if the user's interface also has methods for a timeout or an error.
@@ -380,12 +369,17 @@ class CallPlanner {
         calls_.untried_methods.push_back(signature_of(method, java_));
       }
     }
-    for (const auto& [parameter, argument] : lock.arguments) {
-      if (argument.role != Role::kBlocking || argument.value != "true" || !can_call) continue;
-      Call at_once = lock;
-      set_argument(at_once, parameter, {Role::kBlocking, "false"});
-      add_other_method(at_once, lock.method->name + "(" + parameter.name + (java_ ? " = false)" : "=False)"));
+    for (const Parameter& parameter : lock.method->parameters) {
+      if (can_call && argument_for(parameter).role == Role::kBlocking) add_opposite_call(lock, parameter);
     }
+  }
+
+  /// The lock method with the other value of a flag such as `blocking`.
+  void add_opposite_call(Call call, const Parameter& flag) {
+    const bool turns_on = flag.default_value == DefaultValue::kFalse;
+    set_argument(call, flag, {Role::kBlocking, turns_on ? "true" : "false"});
+    const std::string python_value = turns_on ? "=True" : "=False";
+    add_other_method(call, call.method->name + "(" + flag.name + (java_ ? " = false" : python_value) + ")");
   }
 
   void add_flag(StepKind kind) { add_step({step_word(kind)}); }
@@ -462,7 +456,6 @@ std::string step_word(StepKind kind) {
     case StepKind::kToken: return "token";
     case StepKind::kPoll: return "poll";
     case StepKind::kTry: return "try";
-    case StepKind::kRepeat: return "repeat";
     case StepKind::kSignal: return "signal";
     case StepKind::kChecked: return "checked";
     case StepKind::kTryChecked: return "try-checked";

@@ -27,7 +27,6 @@ enum class StepKind : uint8_t {
   kToken,
   kPoll,
   kTry,
-  kRepeat,
   kSignal,
   kChecked,
   kTryChecked,

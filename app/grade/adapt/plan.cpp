@@ -240,9 +240,6 @@ class Planner {
       adaptation.guesses_waiting = true;
       adaptation.notes.push_back(i18n::both("adapt.note.waits", shown_code(adaptation.lock), shown_code(step.name)));
     }
-    adaptation.is_repeated = contains(made.steps, "repeat") && !adaptation.guesses_waiting;
-    if (adaptation.is_repeated)
-      adaptation.notes.push_back(i18n::both("adapt.note.repeated", shown_code(adaptation.lock)));
     adaptation.notes.push_back(i18n::both("adapt.note.redirect"));
     return Plan{
         .file = type.file, .type = &type, .steps = made.steps, .adaptation = std::move(adaptation), .calls = made.plan};

@@ -7,6 +7,7 @@
 #include "grade/adapt/adapter_source.h"
 #include "grade/adapt/libraries.h"
 #include "grade/adapt/locate.h"
+#include "grade/adapt/tokens.h"
 #include "grade/zipped_input.h"
 #include "i18n/messages.h"
 #include "live/system/child_locale.h"
@@ -200,8 +201,10 @@ scenario::Result<live::CommandLine> Submission::build_java(const std::string& cl
   }
   if (!annotations.empty())
     adaptation_.notes.push_back(i18n::both("adapt.note.annotations", shown_code(join(annotations, ", "))));
-  if (compiler.ending() == "exit code 3")
-    return build_unadapted(live::environment(input_, i18n::diagnostic("adapt.no_java_redirect")));
+  if (compiler.ending() == "exit code 3") {
+    const std::string jar = read_text(work_ + "/client-jar");
+    return build_unadapted(live::environment(input_, i18n::diagnostic("adapt.no_java_redirect", jar)));
+  }
   if (!compiled || !plan) return compile_error();
   for (const Words& place : read_records(work_ + "/unrouted")) unrouted_lines_.push_back(shown_code(place.front()));
 
@@ -242,6 +245,7 @@ live::CommandLine Submission::make_commands(const Plan& plan,
     inner_class_ = inner->adaptation.class_name;
   }
   may_need_adapter_ = true;
+  may_share_ = uses_files_or_ports(tokens_of(inventory_, plan.file));
   return command_of(plan);
 }
 

@@ -42,6 +42,8 @@ class Submission {
   Words guesses(bool connected) const;
   /// Drafts an adapter in the folder, unless it has one. Its path is empty if none would help, or it cannot be written.
   AdapterFile write_adapter(const std::string& folder) const;
+  /// Copies of the program may use the same file or port.
+  bool may_share() const { return may_share_; }
   /// The user's own error.
   bool does_not_compile() const { return does_not_compile_; }
   const Adaptation& adaptation() const { return adaptation_; }
@@ -88,6 +90,7 @@ class Submission {
   std::optional<Plan> draft_;
   bool may_need_adapter_ = false;  // Not if a library is missing, for example.
   bool does_not_compile_ = false;
+  bool may_share_ = true;
 };
 
 }  // namespace lockstep::grade::adapt

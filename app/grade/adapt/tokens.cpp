@@ -36,6 +36,17 @@ bool has_name_with(const Words& tokens, const Words& parts) {
                      [&](const std::string& token) { return token[0] != '"' && has_any(token, parts); });
 }
 
+/// Python code that is handed its client need not import kazoo.
+bool uses_given_client(const Words& tokens) {
+  const Words recipes = {"Lock", "WriteLock", "ReadLock", "Semaphore", "Election", "NonBlockingLease"};
+  const Words local_modules = {"threading", "asyncio", "multiprocessing"};
+  for (size_t at = 2; at + 2 < tokens.size(); ++at) {
+    const bool is_call = tokens[at - 1] == "." && tokens[at + 1] == "(" && tokens[at + 2] != ")";
+    if (is_call && contains(recipes, tokens[at]) && !contains(local_modules, tokens[at - 2])) return true;
+  }
+  return contains_any(tokens, {"zk", "_zk", "zk_client", "get_children", "ensure_path", "makepath"});
+}
+
 }  // namespace
 
 Words tokens_of(const Inventory& inventory, size_t file) {
@@ -68,12 +79,13 @@ Backend backend_of(const Words& tokens) {
   if (contains_any(tokens, {"sql", "sqlite3", "pymysql", "MySQLdb", "psycopg", "psycopg2", "sqlalchemy", "ibatis",
                             "JdbcTemplate", "DataSource"}))
     return Backend::kDatabase;
-  // kazoo's client.Lock(path), in a file that is handed its client.
-  const Words call = {".", "Lock", "("};
-  for (auto at = tokens.begin(); (at = std::search(at, tokens.end(), call.begin(), call.end())) != tokens.end(); ++at) {
-    if (tokens.end() - at > 3 && at[3] != ")") return Backend::kZookeeper;
-  }
-  return Backend::kUnknown;
+  return uses_given_client(tokens) ? Backend::kZookeeper : Backend::kUnknown;
+}
+
+bool uses_files_or_ports(const Words& tokens) {
+  return has_name_with(tokens, {"File", "Socket", "socket", "HttpServer", "HTTPServer", "ProcessBuilder", "sqlite"}) ||
+         contains_any(tokens, {"open", "bind", "listen", "exec", "system", "subprocess", "mkdir", "makedirs", "pathlib",
+                               "shelve", "dbm", "filelock", "start_http_server", "DriverManager"});
 }
 
 }  // namespace lockstep::grade::adapt

@@ -17,4 +17,7 @@ enum class Backend : uint8_t { kUnknown, kZookeeper, kRedis, kDatabase };
 /// What the code talks to. ZooKeeper wins, since a lock may guard a database.
 Backend backend_of(const Words& tokens);
 
+/// Whether the code names a way to open a file or a port, through which its copies could disturb each other.
+bool uses_files_or_ports(const Words& tokens);
+
 }  // namespace lockstep::grade::adapt

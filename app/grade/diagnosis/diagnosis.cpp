@@ -33,9 +33,17 @@ bool sorts_first_by_name_only(const std::string& own, const std::string& other) 
          own < other && zk::parent_of(own) == zk::parent_of(other);
 }
 
+/// The request did not reach the relay, so only the adapter knows of it.
+bool listed_while_disconnected(const Contender& one) {
+  return one.evidence.last == Last::kDisconnect &&
+         grade::has_note(one.client, grade::AdapterNote::kListedAfterDisconnect);
+}
+
 Reason reason_for_claim(const grade::Testbed& bed, const Contender& one, const Contender& holder) {
   constexpr TimeUs kShortestWaitUs = 500 * kMillisecond;
   const Evidence& seen = one.evidence;
+  if (grade::has_note(one.client, grade::AdapterNote::kEnteredFalse))
+    return {"grade.fact.entered_false", "grade.fix.stub"};
   if (seen.is_interrupted) return {"grade.fact.interrupted", "grade.fix.interrupt"};
   if (grade::has_note(one.client, grade::AdapterNote::kNested)) return {"grade.fact.nested", "grade.fix.nested"};
   if (seen.last == Last::kNothing && seen.uses_other_method) return {"grade.fact.no_request", "grade.fix.stub"};
@@ -43,6 +51,7 @@ Reason reason_for_claim(const grade::Testbed& bed, const Contender& one, const C
     return {"grade.fact.no_request", seen.is_second_use ? "grade.fix.reset" : "grade.fix.queue"};
   if (seen.last == Last::kUnanswered) return {"grade.fact.unanswered", one.disconnected ? "grade.fix.error" : ""};
   if (seen.last == Last::kNotification) return {"grade.fact.no_list", "grade.fix.recheck"};
+  if (listed_while_disconnected(one)) return {"grade.fact.list_failed", "grade.fix.error"};
   if (seen.last == Last::kDisconnect) return {"grade.fact.disconnect", "grade.fix.recheck"};
   if (has_adopted(one, holder.client.node())) return {"grade.fact.adopted", "grade.fix.unique_tag"};
   if (missed_predecessor(one)) return {"grade.fact.vanished", "grade.fix.vanished"};
@@ -53,7 +62,8 @@ Reason reason_for_claim(const grade::Testbed& bed, const Contender& one, const C
   const bool has_waited = seen.has_watched && one.client.claim().acquired_us - seen.last_us >= kShortestWaitUs;
   if (has_waited || bed.polls(one) || grade::has_note(one.client, grade::AdapterNote::kTimedWait))
     return {"grade.fact.timeout", "grade.fix.timeout"};
-  if (seen.result != Evidence::Result::kOk) return {"grade.fact.failed", fix_for_stop(bed, one)};
+  if (seen.result != Evidence::Result::kOk)
+    return {"grade.fact.failed", failed_on_parent(one) ? "grade.fix.parent" : ""};
   if (one.disconnected || one.client.traffic().notifications > 0) return {};
   if (seen.is_second_use) return {"grade.fact.no_wait", "grade.fix.reset"};
   return {"grade.fact.no_wait", "grade.fix.queue"};
@@ -115,6 +125,13 @@ bool missed_predecessor(const Contender& one) {
   return seen.last == Last::kReply && seen.result == Evidence::Result::kNoNode && reads_node && one.history.has_tried();
 }
 
+bool failed_on_parent(const Contender& one) {
+  const Evidence& seen = one.evidence;
+  if (seen.last != Last::kReply || missed_predecessor(one)) return false;
+  return seen.result == Evidence::Result::kNoNode ||
+         (seen.result == Evidence::Result::kNodeExists && !seen.request.creates_lock_node);
+}
+
 grade::Finding explain_overlap(const grade::Testbed& bed, const Contender& first, const Contender& second) {
   const bool blames_first = !bed.owns_lock_node(first) && bed.owns_lock_node(second);
   const Contender& one = blames_first ? first : second;
@@ -132,13 +149,15 @@ grade::Finding explain_overlap(const grade::Testbed& bed, const Contender& first
 std::string_view fix_for_stop(const grade::Testbed& bed, const Contender& one) {
   const Evidence& seen = one.evidence;
   if (one.client.claim().acquired || seen.last == Last::kNothing) return {};
+  // These fixes are for code that sends its own requests, and not for a caller of a library's lock.
+  if (!one.client.finished() && grade::has_note(one.client, grade::AdapterNote::kRecipe)) return {};
   if (one.expired && one.disconnected && !one.client.finished()) return "grade.fix.expired";
   if (seen.last == Last::kUnanswered) return one.disconnected ? "grade.fix.error" : "";
+  if (listed_while_disconnected(one)) return "grade.fix.error";
   if (seen.last == Last::kDisconnect) return "grade.fix.reconnect";
   if (seen.last == Last::kNotification) return "grade.fix.recheck";
   if (missed_predecessor(one)) return "grade.fix.vanished";
-  const bool found_parent = seen.result == Evidence::Result::kNodeExists && !seen.request.creates_lock_node;
-  if (seen.result == Evidence::Result::kNoNode || found_parent) return "grade.fix.parent";
+  if (failed_on_parent(one)) return "grade.fix.parent";
   const bool had_to_wait = one.history.has_tried() && bed.contenders().size() > 1;
   return had_to_wait && !seen.has_watched && !one.disconnected ? "grade.fix.queue" : "";
 }

@@ -14,5 +14,7 @@ std::string_view fix_for_stop(const grade::Testbed& bed, const grade::Contender&
 bool has_adopted(const grade::Contender& one, const std::string& node);
 /// Its last request found that the node that it wanted to watch was gone.
 bool missed_predecessor(const grade::Contender& one);
+/// Its last request found the lock's parent node missing, or failed to create it because another client had.
+bool failed_on_parent(const grade::Contender& one);
 
 }  // namespace lockstep::diagnosis

@@ -150,6 +150,8 @@ class SlipFinder {
     // Without a delayed packet, the notification came long after the client had begun to wait.
     if (found_.fix == "grade.fix.early" && one_.trapped.empty())
       return Slip{i18n::both("grade.fact.not_woken", id_), "grade.fix.signal"};
+    if (grade::has_note(one_.client, grade::AdapterNote::kRecipe))
+      return std::nullopt;  // The library sets the watches.
     const bool has_second_thread = grade::has_note(one_.client, grade::AdapterNote::kThreads);
     const bool had_to_wait = has_second_thread ? found_.fix == "grade.fix.threads" && !one_.client.finished() &&
                                                      !grade::has_note(one_.client, grade::AdapterNote::kOverlap) &&
@@ -174,6 +176,10 @@ class SlipFinder {
 };
 
 }  // namespace
+
+bool has_slip(const grade::Testbed& bed, const grade::Contender& one, const grade::Finding& found) {
+  return SlipFinder(bed, one, found).find().has_value();
+}
 
 void explain_slip(const grade::Testbed& bed, const grade::Contender& one, grade::Finding& found) {
   const std::optional<Slip> slip = SlipFinder(bed, one, found).find();

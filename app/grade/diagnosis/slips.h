@@ -5,6 +5,7 @@
 
 namespace lockstep::diagnosis {
 
+bool has_slip(const grade::Testbed& bed, const grade::Contender& one, const grade::Finding& found);
 /// If a slip of this client explains the finding, adds that to its text and replaces its fix.
 void explain_slip(const grade::Testbed& bed, const grade::Contender& one, grade::Finding& found);
 

@@ -14,6 +14,9 @@ class MainThreadHold {
   MainThreadHold(const MainThreadHold&) = delete;
   MainThreadHold& operator=(const MainThreadHold&) = delete;
 
+  /// False if no thread could be stopped.
+  bool is_holding() const { return !held_.empty(); }
+
  private:
   struct Held {
     int thread = 0;

@@ -1,6 +1,7 @@
 import com.sun.source.tree.*;
 import com.sun.source.util.*;
 import java.io.*;
+import java.net.*;
 import java.nio.ByteBuffer;
 import java.nio.charset.*;
 import java.nio.file.*;
@@ -52,9 +53,13 @@ public final class Prepare {
     if (!compiled) {
       System.exit(1);
     }
-    if (!compileRunner(Paths.get(args[1]), work.resolve("runner"), args[2])) {
+    Library library = new Library(args[2]);
+    Path runner = work.resolve("runner");
+    if (!compileRunner(Paths.get(args[1]), runner, args[2]) || !library.fitsParserIn(runner)) {
+      Files.writeString(work.resolve("client-jar"), library.clientJar());
       System.exit(NO_REDIRECT);
     }
+    library.routeLogger(runner);
     routeWaits(selected, work, args[2]);
     System.exit(0);
   }
@@ -166,6 +171,72 @@ public final class Prepare {
     options.addAll(List.of("-sourcepath", "", "-Xmaxerrs", "1"));
     return COMPILER.getTask(null, FILES, null, options, null,
         FILES.getJavaFileObjects(folder.resolve("runner").toFile().listFiles())).call();
+  }
+
+  /** ZooKeeper's client on the class path. Its classes are inspected, but not initialized. */
+  static final class Library {
+    static final String PARSER = "org.apache.zookeeper.client.ConnectStringParser";
+    static final String CONNECTION = "org/apache/zookeeper/ClientCnxn.class";
+
+    final String classPath;
+
+    Library(String classPath) {
+      this.classPath = classPath;
+    }
+
+    static URLClassLoader loaderOf(String classPath) throws IOException {
+      List<URL> places = new ArrayList<>();
+      for (String entry : classPath.split(File.pathSeparator)) {
+        places.add(new File(entry).toURI().toURL());
+      }
+      return new URLClassLoader(places.toArray(new URL[0]), ClassLoader.getPlatformClassLoader());
+    }
+
+    /** The first entry that has one of the classes that the runner replaces or extends. */
+    String clientJar() throws IOException {
+      for (String entry : classPath.split(File.pathSeparator)) {
+        try (URLClassLoader loader = loaderOf(entry)) {
+          if (loader.findResource(PARSER.replace('.', '/') + ".class") != null
+              || loader.findResource("org/apache/zookeeper/ClientCnxnSocketNIO.class") != null) {
+            return entry;
+          }
+        }
+      }
+      return classPath;
+    }
+
+    /** Whether the runner's ConnectStringParser has every public member of the one that it replaces. */
+    boolean fitsParserIn(Path runner) throws IOException {
+      try {
+        return parserMembers(runner + File.pathSeparator + classPath).containsAll(parserMembers(classPath));
+      } catch (ClassNotFoundException | LinkageError e) {
+        return false;
+      }
+    }
+
+    static Set<String> parserMembers(String classPath) throws IOException, ClassNotFoundException {
+      Set<String> members = new HashSet<>();
+      try (URLClassLoader loader = loaderOf(classPath)) {
+        Class<?> parser = loader.loadClass(PARSER);
+        Arrays.stream(parser.getConstructors()).forEach(constructor -> members.add(constructor.toString()));
+        Arrays.stream(parser.getMethods()).forEach(method -> members.add(method.toString()));
+      }
+      return members;
+    }
+
+    /** Writes a copy of ClientCnxn that gets its logger from lockstep.WatcherErrors. */
+    void routeLogger(Path runner) throws IOException {
+      try (URLClassLoader loader = loaderOf(classPath); InputStream original = loader.getResourceAsStream(CONNECTION)) {
+        String bytes = new String(original.readAllBytes(), StandardCharsets.ISO_8859_1);
+        String routed = bytes.replace(constant("org/slf4j/LoggerFactory"), constant("lockstep/WatcherErrors"));
+        Files.writeString(runner.resolve(CONNECTION), routed, StandardCharsets.ISO_8859_1);
+      }
+    }
+
+    /** A short ASCII name as an entry of a class file's constant pool: its tag, its length and its bytes. */
+    static String constant(String name) {
+      return "\1\0" + (char) name.length() + name;
+    }
   }
 
   static Source load(Path path) throws IOException {

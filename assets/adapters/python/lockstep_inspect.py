@@ -8,7 +8,7 @@ import importlib.util
 import sys
 import warnings
 from pathlib import Path
-from typing import Iterator
+from typing import Iterator, Optional
 
 from lockstep_source import decode, package_root, search_path
 
@@ -60,6 +60,16 @@ def result_type(function: ast.FunctionDef) -> str:
     return "object" if len(values) > len(constants) else "void"
 
 
+def describe_parameter(name: str, annotation: Optional[ast.expr], default: Optional[ast.expr]) -> str:
+    declared = last_name(annotation) if annotation else ""
+    if not isinstance(default, ast.Constant):
+        return f"{declared or '?'} {name}{' optional' if default else ''}"
+    value = default.value
+    inferred = type(value).__name__ if isinstance(value, (int, float)) else "?"
+    word = "unset" if value in (None, "") else "false" if value is False else "optional"
+    return f"{declared or inferred} {name} {word}"
+
+
 def describe_function(function: ast.FunctionDef, in_class: bool) -> str:
     decorators = {last_name(node) for node in function.decorator_list}
     name = "<init>" if function.name == "__init__" else function.name
@@ -75,8 +85,7 @@ def describe_function(function: ast.FunctionDef, in_class: bool) -> str:
     positional = signature.posonlyargs + signature.args
     defaults = [*[None] * (len(positional) - len(signature.defaults)), *signature.defaults, *signature.kw_defaults]
     pairs = list(zip(positional + signature.kwonlyargs, defaults))[in_class and "staticmethod" not in decorators:]
-    parameters = [f"{last_name(one.annotation or one) or '?'} {one.arg}{' optional' if default else ''}"
-                  for one, default in pairs if name != "__exit__"]
+    parameters = [describe_parameter(one.arg, one.annotation, default) for one, default in pairs if name != "__exit__"]
     return "\t".join(["method", name, " ".join(flag for flag in flags if flags[flag]), result_type(function),
                       " ".join(calls), *parameters])
 
@@ -91,8 +100,7 @@ def describe_classes(tree: ast.Module, module: str) -> Iterator[str]:
             bases = " ".join(map(last_name, node.bases))
             yield f"class\t{module}.{node.name}\t{'abstract' if abstract else ''}\t{bases}"
             yield from (describe_function(method, True) for method in methods)
-            fields = [f"\t{last_name(member.annotation) or '?'} {last_name(member.target)}"
-                      + (" optional" if member.value else "")
+            fields = ["\t" + describe_parameter(last_name(member.target), member.annotation, member.value)
                       for member in node.body if isinstance(member, ast.AnnAssign)]
             if any(last_name(getattr(one, "func", one)) == "dataclass" for one in node.decorator_list):
                 yield "method\t<init>\t\t\t" + "".join(fields)

@@ -14,7 +14,7 @@ import weakref
 from contextlib import suppress
 from pathlib import Path
 from types import FrameType
-from typing import Any, Callable, Iterable, Optional
+from typing import Any, Iterable, Optional
 
 CONNECT = os.environ.get("LOCKSTEP_CONNECT", "127.0.0.1:2")  # Unset only for the check at the end of this file.
 RELAY = (CONNECT.split(":")[0], int(CONNECT.split(":")[1]))
@@ -22,6 +22,11 @@ FREE_LOOPBACK_PORTS = (("127.0.0.1", 0), ("::1", 0))
 DUMP_INTERVAL_SECONDS = 0.5
 FRAMES_MAX = 40
 CAUSES_MAX = 10
+
+
+def say(message: str) -> None:
+    """The user's code may have left a line unfinished, or replaced sys.stdout."""
+    os.write(1, f"\nlockstep: {message}\n".encode())
 
 
 def record_line(kind: str, detail: str, frames: Iterable[tuple[FrameType, int]]) -> str:
@@ -33,6 +38,7 @@ class Probe:
     def __init__(self, folder: Path) -> None:
         self.paused = False
         self.has_request = False
+        self._noted: set[str] = set()
         self._log = open(folder / str(RELAY[1]), "wb", buffering=0)
         threading.Thread(target=self._dump_threads, name="lockstep-probe", daemon=True).start()
 
@@ -47,10 +53,19 @@ class Probe:
         frames = reversed(list(traceback.walk_tb(error.__traceback__)))
         self._write(record_line("watcher", type(error).__name__, frames))
 
-    def record_request(self, name: str) -> None:
+    def record_request(self, name: str, is_connected: bool) -> None:
         self.has_request = True
-        if not self.paused:
-            self._write(record_line("request", name, traceback.walk_stack(sys._getframe())))
+        if self.paused:
+            return
+        frames = list(traceback.walk_stack(sys._getframe()))
+        self._write(record_line("request", name, frames))
+        files = [frame.f_code.co_filename.replace(os.sep, "/") for frame, _ in frames]
+        if name.startswith("getchildren") and not is_connected:
+            self._note("listed-after-disconnect")
+        if any(file.endswith("/kazoo/recipe/lock.py") for file in files):
+            self._note("recipe")
+        if any(file.endswith("/kazoo/handlers/threading.py") for file in files):
+            self._note("callback-request")
 
     def record_exception(self, error: BaseException) -> None:
         """With its causes, the first cause last."""
@@ -61,6 +76,11 @@ class Probe:
             frames = reversed(list(traceback.walk_tb(cause.__traceback__)))
             self._write(record_line("exception", type(cause).__name__, frames))
             cause = cause.__cause__ or cause.__context__
+
+    def _note(self, word: str) -> None:
+        if word not in self._noted:
+            self._noted.add(word)
+            say(f"note {word}")
 
     def _dump_threads(self) -> None:
         previous = ""
@@ -91,7 +111,7 @@ def redirect_kazoo(probe: Optional[Probe]) -> None:
 
     def record_and_send(client: Any, request: Any, *args: Any, **kwargs: Any) -> Any:
         if probe:
-            probe.record_request(type(request).__name__.lower())
+            probe.record_request(type(request).__name__.lower(), client.connected)
         return send(client, request, *args, **kwargs)
 
     KazooClient.set_hosts = set_relay
@@ -101,7 +121,7 @@ def redirect_kazoo(probe: Optional[Probe]) -> None:
     KazooClient.hosts = property(lambda client: [RELAY], lambda client, hosts: None)
 
 
-def report_watcher_errors(probe: Probe, say: Callable[[str], None]) -> None:
+def report_watcher_errors(probe: Probe) -> None:
     """kazoo catches what a watch callback raises, and only logs it."""
 
     def notice(record: logging.LogRecord) -> bool:

@@ -16,14 +16,9 @@ from importlib.machinery import SourceFileLoader
 from pathlib import Path
 from typing import Any, Optional
 
-from lockstep_probe import CONNECT, Probe, redirect_kazoo, refuse_other_connections, report_watcher_errors
+from lockstep_probe import CONNECT, Probe, redirect_kazoo, refuse_other_connections, report_watcher_errors, say
 from lockstep_source import PROJECT, Settings, decode, load, run_module, search_path
 from lockstep_waits import shorten_waits
-
-
-def say(message: str) -> None:
-    """The user's code may have left a line unfinished, or replaced sys.stdout."""
-    os.write(1, f"\nlockstep: {message}\n".encode())
 
 
 def await_command(*commands: str) -> str:
@@ -79,11 +74,15 @@ class Runner:
         if other := self.other_method():
             self.context = self.lock if other[1] == "__enter__" else None
             self.result = self.call(other)
+            if self.context is not None:
+                return self.enter_body()
             return self.result is not False and (self.result is not None or other[0] == "other")
-        timed = bool(self.step("try")) and "LOCKSTEP_TRY_MS" in os.environ
+        timed = self.is_timed()
         step = self.step("try" if timed else "lock")
         self.result = self.call(step) if step else True
-        while self.step("repeat") and not timed and not once and self.gave_up("checked"):
+        if step[1:2] == ["__enter__"]:
+            return self.enter_body()
+        while "LOCKSTEP_REPEAT" in os.environ and not timed and not once and self.gave_up("checked"):
             if self.step("wait"):
                 self.call(self.step("wait"))
             else:
@@ -92,7 +91,17 @@ class Runner:
         self.context = self.result if self.step("context") else None
         if self.context:
             self.result = self.context.__enter__()
+            return self.enter_body()
         return not self.gave_up("try-checked" if timed else "checked")
+
+    def enter_body(self) -> bool:
+        """`with` runs its body whatever __enter__ has returned."""
+        if self.result is False:
+            say("note entered-false")
+        return True
+
+    def is_timed(self) -> bool:
+        return bool(self.step("try")) and "LOCKSTEP_TRY_MS" in os.environ
 
     def release(self) -> None:
         self.inside = False
@@ -103,6 +112,8 @@ class Runner:
 
     def hold_once(self) -> bool:
         if not self.acquire():
+            if not self.other_method() and not self.is_timed():
+                say("note declined")
             say("gave-up")
             return False
         token = self.token()
@@ -235,9 +246,9 @@ def main() -> Optional[int]:
     plan = sys.argv[4:]
     sys.argv = [str(file)]
     PROJECT.append(project)
-    report_watcher_errors(probe, say)
+    report_watcher_errors(probe)
     if "LOCKSTEP_SHORT_WAITS" in os.environ:
-        shorten_waits(probe, say)
+        shorten_waits(probe)
     accept_undeclared_encodings()
     folders = search_path(file, project)
     sys.path[:1] = map(str, folders if plan else [file.resolve().parent, *folders])

@@ -9,7 +9,7 @@ import threading
 import time
 from typing import Any, Callable, Optional
 
-from lockstep_probe import DUMP_INTERVAL_SECONDS, Probe
+from lockstep_probe import DUMP_INTERVAL_SECONDS, Probe, say
 
 SPEED = 30
 SHORTEST_SECONDS = 0.02
@@ -19,7 +19,7 @@ LONG_WAIT_LOOKS = 4
 TIMED_CALL = re.compile(r"timeout|\b(acquire|join|select|poll|recv)\([^)]")
 
 
-def watch_for_long_waits(main: int, probe: Probe, say: Callable[[str], None], sleep: Callable[[float], None]) -> None:
+def watch_for_long_waits(main: int, probe: Probe, sleep: Callable[[float], None]) -> None:
     """Reports it if the main thread stays in a timed wait of a C function, such as Lock.acquire(timeout=30)."""
     looks = 0
     while looks < LONG_WAIT_LOOKS:
@@ -33,7 +33,7 @@ def watch_for_long_waits(main: int, probe: Probe, say: Callable[[str], None], sl
     say("note long-wait")
 
 
-def shorten_waits(probe: Probe, say: Callable[[str], None]) -> None:
+def shorten_waits(probe: Probe) -> None:
     main = threading.get_ident()
     skipped: Optional[float] = None
 
@@ -81,5 +81,5 @@ def shorten_waits(probe: Probe, say: Callable[[str], None]) -> None:
     for name in "time", "monotonic", "perf_counter":
         setattr(time, name, skipping(getattr(time, name)))
         setattr(time, name + "_ns", skipping_ns(getattr(time, name + "_ns")))
-    threading.Thread(target=watch_for_long_waits, args=(main, probe, say, sleep), daemon=True).start()
+    threading.Thread(target=watch_for_long_waits, args=(main, probe, sleep), daemon=True).start()
     say("note short-waits")

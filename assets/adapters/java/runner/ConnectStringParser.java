@@ -7,6 +7,9 @@ import org.apache.zookeeper.common.PathUtils;
 
 /** Replaces ZooKeeper's class of this name, so that a host name in the user's code is not even resolved. */
 public final class ConnectStringParser {
+  /** Clients after 3.9 ask for it. */
+  public enum ConnectionType { DNS_SRV, HOST_PORT }
+
   private final String chroot;
 
   public ConnectStringParser(String connectString) {
@@ -21,6 +24,14 @@ public final class ConnectStringParser {
 
   public String getChrootPath() {
     return chroot;
+  }
+
+  public ConnectionType getConnectionType() {
+    return ConnectionType.HOST_PORT;
+  }
+
+  public String getConnectString() {
+    return System.getenv("LOCKSTEP_CONNECT") + (chroot == null ? "" : chroot);
   }
 
   public ArrayList<InetSocketAddress> getServerAddresses() {

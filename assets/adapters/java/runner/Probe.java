@@ -6,6 +6,8 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.zookeeper.RelaySocket;
 
 /** Records where the program makes its requests and where its threads are. See app/grade/adapt/README.md. */
@@ -14,6 +16,7 @@ public final class Probe extends Thread {
   private static final int FRAMES_MAX = 40;
   private static final int CAUSES_MAX = 10;
   private static final int LONG_WAIT_DUMPS = 4;
+  private static final Set<String> NOTED = ConcurrentHashMap.newKeySet();
   private static OutputStream log;
   static volatile boolean paused;
   static volatile boolean hasRequest;
@@ -27,7 +30,6 @@ public final class Probe extends Thread {
     if (log == null) {
       log = new FileOutputStream(System.getProperty("lockstep.probes") + "/" + RelaySocket.RELAY.getPort());
       new Probe().start();
-      WatcherErrors.install();
       if (Waits.ACTIVE) {
         note("short-waits");
       }
@@ -35,25 +37,38 @@ public final class Probe extends Thread {
   }
 
   static void note(String word) {
-    System.out.print("\nlockstep: note " + word + "\n");
-    System.out.flush();
+    if (NOTED.add(word)) {
+      System.out.print("\nlockstep: note " + word + "\n");
+      System.out.flush();
+    }
   }
 
   static void recordWait(StackTraceElement[] stack) {
     write(line("wait", "", stack));
   }
 
-  public static void recordRequest() {
+  public static void recordRequest(boolean followsDisconnect) {
     StackTraceElement[] stack = new Throwable().getStackTrace();
     String method = null;
     for (StackTraceElement frame : stack) {
       if (frame.getClassName().equals("org.apache.zookeeper.ZooKeeper")) {
         method = frame.getMethodName();
       }
+      if (frame.getClassName().startsWith("org.apache.curator.framework.recipes.locks.")) {
+        note("recipe");
+      }
     }
-    if (method != null && !paused) { // Heartbeats have no such frame.
-      hasRequest = true;
-      write(line("request", method, stack));
+    if (method == null || paused) { // Heartbeats have no such frame.
+      return;
+    }
+    hasRequest = true;
+    write(line("request", method, stack));
+    if (followsDisconnect && method.equals("getChildren")) {
+      note("listed-after-disconnect");
+    }
+    // Curator reads the ensemble's configuration by itself.
+    if (Thread.currentThread().getName().endsWith("-EventThread") && !method.equals("getConfig")) {
+      note("callback-request");
     }
   }
 

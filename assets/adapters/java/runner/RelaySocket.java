@@ -8,6 +8,7 @@ import org.apache.zookeeper.client.ZKClientConfig;
 /** The client's transport, selected by zookeeper.clientCnxnSocket. It connects only to the grader's relay. */
 public class RelaySocket extends ClientCnxnSocketNIO {
   public static final InetSocketAddress RELAY = relay();
+  private volatile boolean hasDisconnected;
 
   public RelaySocket(ZKClientConfig config) throws IOException {
     super(config);
@@ -25,10 +26,16 @@ public class RelaySocket extends ClientCnxnSocketNIO {
     super.connect(RELAY);
   }
 
+  @Override
+  void cleanup() {
+    hasDisconnected = true;
+    super.cleanup();
+  }
+
   /** Runs on the thread that makes the request. */
   @Override
   void packetAdded() {
-    Probe.recordRequest();
+    Probe.recordRequest(hasDisconnected);
     super.packetAdded();
   }
 }

@@ -17,6 +17,7 @@ public final class Runner {
   private static final int SESSION_MS = Integer.parseInt(System.getenv("LOCKSTEP_SESSION_MS"));
   private static final PrintStream OUTPUT = System.out;
   private static final String METHOD = System.getenv("LOCKSTEP_METHOD");
+  private static final boolean REPEATS = System.getenv("LOCKSTEP_REPEAT") != null;
   private static final Commands COMMANDS = new Commands();
 
   private final List<String[]> steps = new ArrayList<>();
@@ -74,7 +75,7 @@ public final class Runner {
     }
     // Otherwise it is this class that waits, or a callback that reports the lock.
     boolean waitsInCall = step("poll") == null && step("signal") == null;
-    if (waitsInCall && step("repeat") == null) {
+    if (waitsInCall && !REPEATS) {
       say("can interrupt");
     }
     if (waitsInCall && step("lock") != null && step("unlock") != null && !step("unlock")[1].equals("close")) {
@@ -91,6 +92,9 @@ public final class Runner {
 
   private boolean holdOnce() throws Exception {
     if (!acquire()) {
+      if (otherMethod() == null && !isTimed()) {
+        say("note declined");
+      }
       say("gave-up");
       return false;
     }
@@ -241,7 +245,7 @@ public final class Runner {
       return holds("try-checked");
     }
     result = step("lock") == null ? Boolean.TRUE : call(step("lock"));
-    String[] again = step("poll") != null ? step("poll") : step("repeat") != null ? step("lock") : null;
+    String[] again = step("poll") != null ? step("poll") : REPEATS ? step("lock") : null;
     while (again != null && !holds("checked")) {
       if (step("wait") != null) {
         call(step("wait"));
