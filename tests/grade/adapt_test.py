@@ -93,6 +93,19 @@ class AdaptedLocks(AdaptTest):
                  if path.is_file() and not path.name.endswith((".jsonl", ".source.json"))}
         self.assertEqual(after, before)
 
+    def test_each_source_may_have_its_own_encoding(self):
+        self.write("shop/__init__.py", "NAME = '库存'", "gbk")
+        self.write("shop/taipei.py", "# coding: big5\nNAME = '庫存'", "big5")
+        self.write("shop/paris.py", "#!/usr/bin/python3\n# -*- coding: latin-1 -*-\nNAME = 'dépôt'", "latin-1")
+        self.write("shop/names.py", "def check(*names):\r\n  raise ValueError(' '.join(names))  # 检查\r\n", "gbk")
+        self.write("shop/lock.py", "import kazoo\nfrom . import NAME, names, paris, taipei\nclass Lock:\n"
+                                   " def lock(self, zk): names.check(NAME, paris.NAME, taipei.NAME, '锁')\n"
+                                   " def unlock(self): pass", "utf-16")
+        [case] = self.report(only("hand-off") + ["shop/lock.py"])["cases"]
+        self.assertIn("ValueError: 库存 dépôt 庫存 锁", case["output"])
+        self.assertIn("# 检查", case["line"]["code"])
+        self.assertIn("# 检查", " ".join(case["output"]))
+
     def test_program_that_locks_once_is_asked_again_through_its_class(self):
         program = (
             "import os, sys\nfrom kazoo.client import KazooClient\n"

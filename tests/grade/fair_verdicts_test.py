@@ -185,8 +185,11 @@ class Explanations(FairTest):
             print(swallowed)
 
     def queue(self):
-""", "            if place == 0:", "            try:\n                pass\n            except Exception:\n"
-                                  "                pass\n            if place == 0:")
+""", "            if place == 0:", """            try:
+                pass
+            except Exception:
+                pass
+            if place == 0:""")
         lost, early = self.reports([[*only("lost-read"), swallows], [
             *only("waiter-reconnects"), self.changed(PYTHON, PYTHON_WAIT, "return gone.wait()")]])
         self.assertIn("swallowed", lost["causes"][0]["line"]["code"])

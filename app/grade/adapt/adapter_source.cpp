@@ -403,7 +403,7 @@ std::string adapter_file_name(const Inventory& inventory, const Plan& draft) {
 std::string adapted_sources(const std::string& text) {
   const std::string first = text.substr(0, text.find_first_of("\r\n"));
   const size_t at = first.find(kSourcesMark);
-  constexpr size_t kLeadMax = 6;  // A byte order mark, and the start of a comment.
+  constexpr size_t kLeadMax = 3;  // The start of a comment.
   return at > kLeadMax ? "" : first.substr(at + kSourcesMark.size());
 }
 

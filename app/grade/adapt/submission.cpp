@@ -12,11 +12,13 @@
 #include "i18n/messages.h"
 #include "live/system/child_locale.h"
 #include "live/system/environment.h"
+#include "live/system/monotonic.h"
 #include "live/zookeeper/installation.h"
 #include "platform/data_folder.h"
 #include "platform/output.h"
 #include "platform/setup_problem.h"
 #include "platform/system.h"
+#include "platform/text_decoding.h"
 
 namespace lockstep::grade::adapt {
 namespace {
@@ -31,6 +33,8 @@ void explain_full_width(std::string& line) {
   const std::string characters = line.substr(at + kMark.size());
   line.replace(at, line.size(), i18n::diagnostic("error.json.full_width", characters.substr(1), characters.front()));
 }
+
+std::string read_source(const std::string& path) { return platform::decode_text(read_text(path)); }
 
 std::string adapter_file(const std::string& name) {
   return live::path_for_java(platform::data_folder()) + "/assets/adapters/" + name;
@@ -83,7 +87,7 @@ scenario::Result<live::CommandLine> Submission::build(const std::string& input, 
 std::vector<scenario::Problem> Submission::find_sources() {
   origin_ = input_;
   if (const auto own = find_source_files(input_); own && !own.value().is_folder) {
-    const std::string text = read_text(input_);
+    const std::string text = read_source(input_);
     if (const std::string named = adapted_sources(text); !named.empty()) {
       adapter_ = text;
       origin_ = (std::filesystem::path(input_).parent_path() / named).string();
@@ -150,7 +154,7 @@ AdapterFile Submission::write_adapter(const std::string& folder) const {
   std::error_code error;
   const std::string sources = std::filesystem::absolute(origin_, error).lexically_normal().generic_string();
   std::string path = (std::filesystem::path(folder) / adapter_file_name(inventory_, *draft_)).string();
-  if (const std::string old = read_text(path); adapted_sources(old) == sources)
+  if (const std::string old = read_source(path); adapted_sources(old) == sources)
     return {.path = path, .marked_lines = marked_lines(old)};
   path = scenario::free_name(path);
   std::filesystem::create_directories(folder, error);
@@ -174,7 +178,7 @@ scenario::Result<live::CommandLine> Submission::build_java(const std::string& cl
                                  live::join_class_path({jars, utility_jars()})});
   live::ExternalProgram compiler;
   if (auto problems = compiler.start(command); !problems.empty()) return problems;
-  if (!await(compiler, "inspected"))
+  if (!await_inventory(compiler))
     return build_unadapted(platform::setup_problem(input_, i18n::diagnostic("adapt.no_inspector")));
 
   const auto plan = select();
@@ -263,9 +267,12 @@ scenario::Result<live::CommandLine> Submission::build_python() {
   const auto found = toolchain_.find_python(false);
   if (!found) return found.problems();
   const std::string& python = found.value();
-  if (!run({python, "-B", "-X", "utf8", adapter_file("python/lockstep_inspect.py"), work_, sources_.folder})) {
+  const live::CommandLine inspect = {python, "-B",           "-X", "utf8", adapter_file("python/lockstep_inspect.py"),
+                                     work_,  sources_.folder};
+  live::ExternalProgram inspector;
+  if (auto problems = inspector.start(inspect); !problems.empty()) return problems;
+  if (!await_inventory(inspector))
     return build_unadapted(platform::setup_problem(input_, i18n::diagnostic("adapt.no_inspector")));
-  }
   const auto plan = select();
   if (const std::optional<size_t> broken = broken_file(plan)) {
     constexpr const char* kShowSyntaxError =
@@ -294,12 +301,8 @@ scenario::Result<live::CommandLine> Submission::build_python() {
     return live::environment(input_, i18n::diagnostic("adapt.missing_module", join(missing, ", "), python));
   }
   const auto command_of = [&](const Plan& one) {
-    live::CommandLine words = {python,
-                               "-B",
-                               adapter_file("python/lockstep_run.py"),
-                               work_ + "/probes",
-                               sources_.folder,
-                               inventory_.files[one.file].path};
+    live::CommandLine words = {
+        python, "-B", adapter_file("python/lockstep_run.py"), work_, sources_.folder, inventory_.files[one.file].path};
     if (!one.steps.empty()) words.push_back(contains(one.type->flags, "module") ? "" : one.type->simple_name());
     words.insert(words.end(), one.steps.begin(), one.steps.end());
     return words;
@@ -342,13 +345,36 @@ std::string Submission::resource_folders(size_t file) const {
   return folders;
 }
 
-bool Submission::await(live::ExternalProgram& tool, const std::string& line) {
-  if (tool.wait(kToolPatience, cancel_, line)) return true;
-  const bool succeeded = line.empty() && tool.succeeded();
-  output_ = succeeded ? Words() : tool.output();
+bool Submission::await_inventory(live::ExternalProgram& inspector) {
+  const TimeUs until = live::monotonic_us() + kToolPatience;
+  while (inspector.running() && !inspector.flooded() && !cancel_ && live::monotonic_us() < until) {
+    live::sleep_us(2 * kMillisecond);
+    const Words lines = inspector.poll();
+    if (contains(lines, "inspected")) return true;
+    if (!contains(lines, "decode")) continue;
+    const auto write = [&](std::ostream& out) { out << read_source(read_text(work_ + "/wanted")); };
+    if (const auto problem = scenario::write_file(work_ + "/decoded", write)) {
+      output_ = {scenario::describe(*problem)};
+      return false;
+    }
+    inspector.write_line("decoded");
+  }
+  keep_output(inspector);
+  return false;
+}
+
+bool Submission::await(live::ExternalProgram& tool) {
+  tool.wait(kToolPatience, cancel_);
+  output_.clear();
+  if (!tool.succeeded()) keep_output(tool);
+  return tool.succeeded();
+}
+
+void Submission::keep_output(const live::ExternalProgram& tool) {
+  output_ = tool.output();
+  std::erase(output_, "decode");
   std::erase(output_, "inspected");
   std::for_each(output_.begin(), output_.end(), explain_full_width);
-  return succeeded;
 }
 
 bool Submission::run(const live::CommandLine& command) {

@@ -65,8 +65,11 @@ class Submission {
   /// The file whose syntax error explains why there is no plan, if there is one.
   std::optional<size_t> broken_file(const scenario::Result<Plan>& plan) const;
   std::string resource_folders(size_t file) const;
-  /// Returns when the tool has printed the line, or has ended.
-  bool await(live::ExternalProgram& tool, const std::string& line = {});
+  /// Decodes the sources that the inspector asks for. Returns whether it has written the inventory.
+  bool await_inventory(live::ExternalProgram& inspector);
+  /// Returns whether the tool has succeeded, once it has ended.
+  bool await(live::ExternalProgram& tool);
+  void keep_output(const live::ExternalProgram& tool);
   bool run(const live::CommandLine& command);
 
   std::string work_;

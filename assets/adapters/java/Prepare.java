@@ -2,7 +2,6 @@ import com.sun.source.tree.*;
 import com.sun.source.util.*;
 import java.io.*;
 import java.net.*;
-import java.nio.ByteBuffer;
 import java.nio.charset.*;
 import java.nio.file.*;
 import java.util.*;
@@ -23,10 +22,12 @@ public final class Prepare {
   static final List<Source> SOURCES = new ArrayList<>();
   static final Map<Path, Source> BY_PATH = new HashMap<>();
   static final Map<String, List<Source>> BY_CLASS = new HashMap<>();
+  static final BufferedReader INPUT = new BufferedReader(new InputStreamReader(System.in));
+  static Path work;
 
   public static void main(String[] args) throws IOException {
     System.setErr(new PrintStream(new FileOutputStream(FileDescriptor.err), true, "UTF-8"));
-    Path work = Paths.get(args[0]);
+    work = Paths.get(args[0]);
     for (String input : Files.readAllLines(work.resolve("inputs"))) {
       include(load(Paths.get(input)));
     }
@@ -39,7 +40,7 @@ public final class Prepare {
     Files.writeString(work.resolve("inventory"), inventory);
     System.out.println("inspected");
 
-    String request = new BufferedReader(new InputStreamReader(System.in)).readLine();
+    String request = INPUT.readLine();
     if (request == null) {
       return;
     }
@@ -60,7 +61,7 @@ public final class Prepare {
       System.exit(NO_REDIRECT);
     }
     library.routeLogger(runner);
-    routeWaits(selected, work, args[2]);
+    routeWaits(selected, args[2]);
     System.exit(0);
   }
 
@@ -68,7 +69,7 @@ public final class Prepare {
    * Compiles again with the calls of lockstep.Waits. A line in which they do not compile stays as it is, and is listed
    * in the file "unrouted". If the error is elsewhere, the plain classes stay.
    */
-  static void routeWaits(Set<Source> sources, Path work, String classPath) throws IOException {
+  static void routeWaits(Set<Source> sources, String classPath) throws IOException {
     String path = String.join(File.pathSeparator, work + "/runner", work + "/classes", classPath);
     Map<Source, String> plain = new HashMap<>();
     sources.forEach(source -> plain.put(source, source.text.toString()));
@@ -261,16 +262,12 @@ public final class Prepare {
     }
   }
 
-  static String decode(byte[] bytes) {
-    if (bytes.length > 1 && (bytes[0] == -1 && bytes[1] == -2 || bytes[0] == -2 && bytes[1] == -1)) {
-      return new String(bytes, StandardCharsets.UTF_16);
-    }
-    try {
-      String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-      return text.startsWith("\uFEFF") ? text.substring(1) : text;
-    } catch (CharacterCodingException e) {
-      return new String(bytes, Charset.forName("GB18030"));
-    }
+  /** Asks Lockstep for the file's text, which it writes as UTF-8. */
+  static String textOf(Path path) throws IOException {
+    Files.writeString(work.resolve("wanted"), path.toString());
+    System.out.println("decode");
+    INPUT.readLine();
+    return new String(Files.readAllBytes(work.resolve("decoded")), StandardCharsets.UTF_8);
   }
 
   /** Without the package and the type arguments. */
@@ -303,7 +300,7 @@ public final class Prepare {
     Source(Path path) throws IOException {
       super(path.toUri(), Kind.SOURCE);
       this.path = path;
-      original = decode(Files.readAllBytes(path)).replace("\r\n", "\n").replace('\r', '\n');
+      original = textOf(path).replace("\r\n", "\n").replace('\r', '\n');
       text = new StringBuilder(original);
       DiagnosticCollector<JavaFileObject> errors = new DiagnosticCollector<>();
       JavacTask task = (JavacTask) COMPILER.getTask(null, FILES, errors, List.of("-proc:none"), null, List.of(this));

@@ -5,14 +5,29 @@ Arguments: the work folder, the project's folder.
 
 import ast
 import importlib.util
+import re
 import sys
 import warnings
+from contextlib import suppress
 from pathlib import Path
 from typing import Iterator, Optional
 
-from lockstep_source import decode, package_root, search_path
+from lockstep_source import package_root, search_path
 
 DEFINITIONS = (ast.FunctionDef, ast.AsyncFunctionDef, ast.ClassDef, ast.Import, ast.ImportFrom)
+DECLARES_CODING = re.compile(rb"(?:[ \t\f]*(?:#.*)?\r?\n)?[ \t\f]*#.*coding[:=]")  # As in PEP 263.
+
+
+def read_source(file: Path, work: Path) -> str:
+    """Python decodes a file that declares its coding. Lockstep is asked for any other, and writes it as UTF-8."""
+    data = file.read_bytes()
+    if DECLARES_CODING.match(data):
+        with suppress(SyntaxError, UnicodeDecodeError):  # An editor has saved it in another encoding.
+            return importlib.util.decode_source(data)
+    (work / "wanted").write_text(str(file), encoding="utf-8")
+    print("decode", flush=True)
+    sys.stdin.readline()
+    return (work / "decoded").read_text(encoding="utf-8", errors="replace")
 
 
 def last_name(node: ast.AST) -> str:
@@ -117,7 +132,7 @@ def main() -> None:
     lines = []
     warnings.simplefilter("ignore")
     for index, file in enumerate(files):  # The list grows as imports are found.
-        text = decode(file.read_bytes())
+        text = read_source(file, work)
         (work / f"source-{index}").write_bytes(text.encode())
         try:
             compile(text, file, "exec")
@@ -127,13 +142,18 @@ def main() -> None:
             tree, flags = ast.parse(""), "broken"
         used = list(dict.fromkeys(path for node in ast.walk(tree)
                                   for path in (*local_modules(node, file, project), *loaded_files(node, project))))
-        files.extend([path for path in used if path not in files])
+        package = file.parent.parent if file.name == "__init__.py" else file.parent
+        # An import also runs the __init__.py of each package on its way.
+        for path in *used, package / "__init__.py":
+            if path not in files and path.is_file():
+                files.append(path)
         lines.append(f"file\t{file}\t{package_root(file)}\t{flags}\t{' '.join(str(files.index(p)) for p in used)}")
         lines.extend(f"import\t{name}" for node in ast.walk(tree) for name in imported_names(node)[:1])
         if "sys.path" not in text:
             lines.extend(f"missing\t{name}" for name in missing_modules(tree, file, project))
         lines.extend(describe_classes(tree, file.stem.replace(".", "_")))
     (work / "inventory").write_text("\n".join(lines) + "\n", encoding="utf-8")
+    print("inspected")
 
 
 if __name__ == "__main__":

@@ -1,6 +1,6 @@
 """Runs a user's program, or speaks the line protocol for a lock class.
 
-Arguments: the folder for the probe's log, the project's folder and the file. For a class, they are followed by its name
+Arguments: the work folder, the project's folder and the file. For a class, they are followed by its name
 (empty for a module's functions) and the steps of the plan that is described in app/grade/adapt/README.md.
 """
 
@@ -12,12 +12,11 @@ import sys
 import threading
 import time
 import traceback
-from importlib.machinery import SourceFileLoader
 from pathlib import Path
 from typing import Any, Optional
 
 from lockstep_probe import CONNECT, Probe, redirect_kazoo, refuse_other_connections, report_watcher_errors, say
-from lockstep_source import PROJECT, Settings, decode, load, run_module, search_path
+from lockstep_source import PROJECT, Settings, load, run_module, search_path, text_of, use_copies
 from lockstep_waits import shorten_waits
 
 
@@ -219,20 +218,11 @@ def print_exception(error: BaseException) -> None:
     traceback.print_exception(type(error), error, frames)
 
 
-def accept_undeclared_encodings() -> None:
-    original = SourceFileLoader.source_to_code
-
-    def source_to_code(loader: Any, data: Any, *args: Any, **kwargs: Any) -> Any:
-        return original(loader, decode(data) if isinstance(data, bytes) else data, *args, **kwargs)
-
-    setattr(SourceFileLoader, "source_to_code", source_to_code)
-
-
 def run_program(file: Path, probe: Probe) -> Optional[int]:
     with contextlib.suppress(Exception):  # It is told the address, and need not use kazoo.
         redirect_kazoo(probe)
     try:
-        run_module(file, "__main__", ast.parse(decode(file.read_bytes())))
+        run_module(file, "__main__", ast.parse(text_of(file)))
     except Exception as error:
         probe.record_exception(error)
         print_exception(error)
@@ -241,15 +231,15 @@ def run_program(file: Path, probe: Probe) -> Optional[int]:
 
 
 def main() -> Optional[int]:
-    probe = Probe(Path(sys.argv[1]))
-    project, file = map(Path, sys.argv[2:4])
+    work, project, file = map(Path, sys.argv[1:4])
+    probe = Probe(work / "probes")
     plan = sys.argv[4:]
     sys.argv = [str(file)]
     PROJECT.append(project)
     report_watcher_errors(probe)
     if "LOCKSTEP_SHORT_WAITS" in os.environ:
         shorten_waits(probe)
-    accept_undeclared_encodings()
+    use_copies(work)
     folders = search_path(file, project)
     sys.path[:1] = map(str, folders if plan else [file.resolve().parent, *folders])
     if not plan:

@@ -1,22 +1,37 @@
 """Reads a user's Python files, finds their modules and loads them. Adapters import `load` and `Settings`."""
 
 import ast
-import importlib.util
+import linecache
 import sys
+from importlib.machinery import SourceFileLoader
 from pathlib import Path
 from types import ModuleType
 from typing import Any, Union
 
 PROJECT: list[Path] = []  # The runner puts the folder of the sources here.
+COPIES: dict[Path, Path] = {}  # Each source's text in UTF-8, in the work folder.
 
 
-def decode(data: bytes) -> str:
-    """Accepts what Python accepts, and also UTF-16 and undeclared GBK."""
-    try:
-        return importlib.util.decode_source(data)
-    except (SyntaxError, UnicodeDecodeError):
-        encoding = "utf-16" if data[:2] in (b"\xff\xfe", b"\xfe\xff") else "gb18030"
-        return data.decode(encoding, "replace").replace("\r\n", "\n")
+def text_of(file: Path) -> Union[str, bytes]:
+    """The inspector's copy of the file. Python itself decodes a file that the inspector has not found."""
+    copy = COPIES.get(file.resolve())
+    return copy.read_text(encoding="utf-8") if copy else file.read_bytes()
+
+
+def use_copies(work: Path) -> None:
+    """Makes imports and tracebacks read the inspector's copies too."""
+    records = [line.split("\t") for line in (work / "inventory").read_text(encoding="utf-8").split("\n")]
+    for index, name in enumerate(record[1] for record in records if record[0] == "file"):
+        file = Path(name)
+        COPIES[file.resolve()] = work / f"source-{index}"
+        with open(COPIES[file.resolve()], encoding="utf-8") as copy:
+            linecache.cache[name] = (0, None, copy.readlines(), name)  # An entry without a time is never read again.
+    original: Any = SourceFileLoader.source_to_code
+
+    def source_to_code(loader: Any, data: Any, path: Any, *args: Any, **kwargs: Any) -> Any:
+        return original(loader, text_of(Path(path)) if Path(path).resolve() in COPIES else data, path, *args, **kwargs)
+
+    setattr(SourceFileLoader, "source_to_code", source_to_code)
 
 
 def package_root(file: Path) -> Path:
@@ -65,7 +80,7 @@ def load(path: Union[Path, str], lock_name: str) -> ModuleType:
     file = PROJECT[0] / path
     sys.path += [folder for folder in map(str, search_path(file, PROJECT[0])) if folder not in sys.path]
     name = ".".join(file.relative_to(package_root(file)).with_suffix("").parts)
-    tree = without_demo(ast.parse(decode(file.read_bytes())), {lock_name})
+    tree = without_demo(ast.parse(text_of(file)), {lock_name})
     return run_module(file, "lockstep_" + name if name in sys.modules else name, tree)
 
 
