@@ -74,6 +74,11 @@ OWNS_FILE = """import fcntl, os
 own = open(os.environ["LOCKSTEP_CLIENT"], "w")
 fcntl.flock(own, fcntl.LOCK_EX | fcntl.LOCK_NB)
 """
+IGNORES_TIMEOUT = """class Hurried extends InterProcessMutex {
+  Hurried(CuratorFramework client, String path) { super(client, path); }
+  public boolean acquire(long time, TimeUnit unit) throws Exception { super.acquire(time, unit); return true; }
+}
+"""
 PARSER = """package org.apache.zookeeper.client;
 public final class ConnectStringParser {
   public enum ConnectionType { DNS_SRV, HOST_PORT }
@@ -225,6 +230,10 @@ class JavaObservations(FairTest):
                              JDK_JAVA_OPTIONS="--limit-modules java.se,jdk.compiler,jdk.zipfs,jdk.management")
         self.assertEqual(report["causes"][0]["cause"], "watcher", report)
         self.assertNotIn("Unsafe", json.dumps(report))
+
+    def test_an_ignored_timeout_of_curator_is_no_missing_queue(self):
+        (self.folder / "Hurried.java").write_text(IGNORES_TIMEOUT)
+        self.expect_causes([("Hurried.java", "timed-try-lock", {"timeout": "super.acquire("})])
 
     def parser_jar(self, name, member):
         source = self.folder / name / "ConnectStringParser.java"

@@ -1,5 +1,7 @@
 #include "grade/diagnosis/diagnosis.h"
 
+#include <algorithm>
+
 #include "grade/adapter_notes.h"
 #include "grade/operation.h"
 #include "i18n/messages.h"
@@ -40,7 +42,6 @@ bool listed_while_disconnected(const Contender& one) {
 }
 
 Reason reason_for_claim(const grade::Testbed& bed, const Contender& one, const Contender& holder) {
-  constexpr TimeUs kShortestWaitUs = 500 * kMillisecond;
   const Evidence& seen = one.evidence;
   if (grade::has_note(one.client, grade::AdapterNote::kEnteredFalse))
     return {"grade.fact.entered_false", "grade.fix.stub"};
@@ -59,14 +60,16 @@ Reason reason_for_claim(const grade::Testbed& bed, const Contender& one, const C
   if (grade::is_request_for(seen.request.what, {grade::Operation::kGetChildren}) &&
       sorts_first_by_name_only(one.client.node(), holder.client.node()))
     return {"grade.fact.name_order", "grade.fix.sort"};
-  const bool has_waited = seen.has_watched && one.client.claim().acquired_us - seen.last_us >= kShortestWaitUs;
+  // A library that cleans up after a timeout sends further requests, so the last reply may be recent.
+  const TimeUs waited_us = std::max(one.client.claim().acquired_us - seen.last_us, one.history.waited_us());
+  const bool has_waited = seen.has_watched && waited_us >= grade::kShortestTimeout;
   if (has_waited || bed.polls(one) || grade::has_note(one.client, grade::AdapterNote::kTimedWait))
     return {"grade.fact.timeout", "grade.fix.timeout"};
   if (seen.result != Evidence::Result::kOk)
     return {"grade.fact.failed", failed_on_parent(one) ? "grade.fix.parent" : ""};
   if (one.disconnected || one.client.traffic().notifications > 0) return {};
   if (seen.is_second_use) return {"grade.fact.no_wait", "grade.fix.reset"};
-  return {"grade.fact.no_wait", "grade.fix.queue"};
+  return {"grade.fact.no_wait", grade::has_note(one.client, grade::AdapterNote::kRecipe) ? "" : "grade.fix.queue"};
 }
 
 }  // namespace
