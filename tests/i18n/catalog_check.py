@@ -20,6 +20,8 @@ KEY_POSITION = {"tr": 1, "both": 0, "diagnostic": 0, "say": 0, "word": 0, "words
 # Chinese that is data: punctuation for line breaks, sentence ends and the font, and a sample for the line height.
 PUNCTUATION_FILES = {"line_breaks.cpp", "search_index.cpp", "fonts.cpp"}
 FONT_SAMPLE = '"Ag锁"'
+# It lists the words that a Chinese spreadsheet reads as part of a date.
+DATE_WORDS_FILE = "csv.cpp"
 # Event members that only one language mentions.
 OPTIONAL_MEMBERS = {"event.committed.closesession": {"zxid"}, "event.watch_fired": {"lane"}}
 # Only English needs the number of clients, for the verb.
@@ -124,7 +126,8 @@ class Checker:
         looks_like_key = KEY.fullmatch(text) and text.split(".")[0] in self.prefixes and not FILE_NAME.fullmatch(text)
         if text in self.keys or looks_like_key:
             self.use(text, path)
-        if (IDEOGRAPH if path.name in PUNCTUATION_FILES else CHINESE).search(text) and token != FONT_SAMPLE:
+        is_data = token == FONT_SAMPLE or path.name == DATE_WORDS_FILE
+        if (IDEOGRAPH if path.name in PUNCTUATION_FILES else CHINESE).search(text) and not is_data:
             self.findings.add(f"{path}: Chinese literal {token}")
 
     def check_call(self, keys, given, path):
