@@ -16,6 +16,7 @@
 #include "course/study/lesson_marks.h"
 #include "course/study/path.h"
 #include "course/study/progress_file.h"
+#include "course/study/progress_import.h"
 #include "course/study/study_plan.h"
 #include "gui/model/catalog.h"
 #include "gui/shell/resume/resume_file.h"
@@ -149,6 +150,18 @@ int reset(course::ProgressFile& file, trace::Language language) {
   return kExitDone;
 }
 
+/// A damaged file does not stand in the way, since an import is how users repair one. It is kept as a backup.
+std::vector<Problem> import_into(course::ProgressFile& file, const std::string& source) {
+  const Result<Progress> imported = course::load_progress(source);
+  if (!imported) return imported.problems();
+  if (const auto problem = file.read()) {
+    if (!file.take_backup()) return {*problem};
+    print_notice(scenario::describe(*problem));
+  }
+  if (const auto problem = file.add(course::with_imported(file.progress(), imported.value()))) return {*problem};
+  return {};
+}
+
 }  // namespace
 
 int progress_command(const ProgressCommand& command) {
@@ -159,15 +172,15 @@ int progress_command(const ProgressCommand& command) {
     return complain({{"HOME", "", i18n::diagnostic("cli.progress.no_home"), scenario::ProblemKind::kEnvironment}});
   course::ProgressFile file(path);
   if (command.reset) return reset(file, language);
-  if (const auto problem = file.read()) return complain({*problem});
+  if (!command.import_from.empty()) {
+    if (const std::vector<Problem> problems = import_into(file, command.import_from); !problems.empty())
+      return complain(problems);
+  } else if (const auto problem = file.read()) {
+    return complain({*problem});
+  }
   if (!command.export_to.empty()) {
     const std::string text = course::progress_to_json(file.progress()).dump(1) + "\n";
     return exit_code_for(put_out(command.export_to, [&](std::ostream& out) { out << text; }));
-  }
-  if (!command.import_from.empty()) {
-    const Result<Progress> other = course::load_progress(command.import_from);
-    if (!other) return complain(other.problems());
-    if (const auto problem = file.add(other.value())) return complain({*problem});
   }
   const Result<std::vector<course::Topic>> topics = read_topics();
   if (!topics) return complain(topics.problems());

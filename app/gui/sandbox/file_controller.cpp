@@ -9,6 +9,7 @@
 #include "base/paths.h"
 #include "course/lesson/file_kind.h"
 #include "course/study/progress_file.h"
+#include "course/study/progress_import.h"
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/playback.h"
 #include "gui/model/commands/study.h"
@@ -224,7 +225,8 @@ class FileController final : public Controller {
       return;
     }
     close_dialogs();
-    workspace_.run(cmd::ImportProgress{progress.value()});
+    const course::Progress& own = workspace_.models.get<Learner>().progress();
+    workspace_.run(cmd::ImportProgress{course::with_imported(own, progress.value())});
     notify("home.progress_imported", file_name_of(path));
   }
 
