@@ -218,6 +218,29 @@ TEST_CASE("study plan: following it checks off today's entries and changes no ot
   }
 }
 
+TEST_CASE("study plan: today's finished work stays finished when the date or the minutes change") {
+  for (const int32_t days : {1, 4, 14}) {
+    Progress progress = candidate_with(days, 60);
+    const StudyDay planned = plan_on(kPlanStart, progress).days.front();
+    for (const PlanEntry& entry : planned.entries) do_plan_entry(kPlanStart, entry, progress);
+    progress = merged(progress, keep_finished_work(plan_on(kPlanStart, progress).days.front(), progress));
+    for (const auto& [new_days, minutes] : {std::pair(1, 60), std::pair(2, 20), std::pair(30, 120)}) {
+      CAPTURE(days, new_days, minutes);
+      progress.interview = {2, kPlanStart + new_days, minutes};
+      const StudyDay today = plan_on(kPlanStart, progress).days.front();
+      for (const PlanEntry& before : planned.entries) {
+        CAPTURE(before.id);
+        const auto is_kept = [&](const PlanEntry& now) {
+          return now.done && now.kind == before.kind && now.id == before.id && now.cards.size() == before.cards.size();
+        };
+        CHECK(std::count_if(today.entries.begin(), today.entries.end(), is_kept) == 1);
+      }
+      CHECK(today.minutes() <= std::max(minutes, planned.minutes()));
+      if (minutes > planned.minutes() + kMockInterviewMinutes) CHECK(today.minutes() > planned.minutes());
+    }
+  }
+}
+
 TEST_CASE("study plan: each answered card takes its minutes off what is left") {
   Progress progress = candidate_with(7, 60);
   const std::vector<PlanEntry> entries = plan_on(kPlanStart, progress).days.front().entries;

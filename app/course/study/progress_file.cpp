@@ -64,6 +64,15 @@ std::optional<Problem> save_progress(const Progress& progress, const std::string
   return scenario::write_lasting_file(path, [&](std::ostream& out) { out << text; });
 }
 
+ProgressFile::Stamp ProgressFile::stamp() const {
+  std::error_code error;
+  const auto written = static_cast<int64_t>(fs::last_write_time(path_, error).time_since_epoch().count());
+  const uint64_t bytes = error ? 0 : fs::file_size(path_, error);
+  return error ? Stamp() : Stamp(written, bytes);
+}
+
+bool ProgressFile::has_changed() const { return seen_ && *seen_ != stamp(); }
+
 /// Requires the lock. What the file says counts, and what is new of ours: whoever has begun anew has done so for all.
 /// Only if it cannot be understood, what we know of it is all that there is.
 std::optional<Problem> ProgressFile::take_in() {
@@ -88,7 +97,9 @@ std::optional<Problem> ProgressFile::take_in() {
 }
 
 std::optional<Problem> ProgressFile::read() {
-  if (path_.empty() || !is_there(path_)) return {};
+  if (path_.empty()) return {};
+  seen_ = stamp();
+  if (!is_there(path_)) return {};
   const scenario::FileLock lock(lock_of(path_));
   if (!lock.held()) return held_by_another(path_);
   return take_in();
@@ -103,6 +114,7 @@ std::optional<Problem> ProgressFile::add(const Progress& news) {
 std::optional<Problem> ProgressFile::write() {
   if (path_.empty()) news_ = {};
   if (is_kept()) return {};
+  seen_ = stamp();
   std::error_code error;
   fs::create_directories(fs::path(path_).parent_path(), error);  // If not, writing says why.
   const scenario::FileLock lock(lock_of(path_));
@@ -110,6 +122,7 @@ std::optional<Problem> ProgressFile::write() {
   const std::optional<Problem> unread = take_in();
   if (unread && is_there(path_)) return unread;
   if (const std::optional<Problem> problem = save_progress(known_, path_)) return problem;
+  seen_ = stamp();
   news_ = {};
   return unread;
 }

@@ -7,6 +7,7 @@
 // A file that cannot be read, or that a newer Lockstep has written, is kept beside it under another name; a problem says where.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <utility>
@@ -33,6 +34,9 @@ class ProgressFile {
   /// False: something is not on the disk yet.
   bool is_kept() const { return news_ == Progress{}; }
 
+  /// True if another window has saved since this one last read or wrote the file. Cheap enough for every frame.
+  bool has_changed() const;
+
   /// Takes in what others have written.
   [[nodiscard]] std::optional<scenario::Problem> read();
   /// Adds what is new, and writes it.
@@ -45,12 +49,16 @@ class ProgressFile {
   std::optional<ProgressBackup> take_backup() { return std::exchange(backup_, std::nullopt); }
 
  private:
+  using Stamp = std::pair<int64_t, uint64_t>;  // the time of the last write, and the size; zeros without a file
+
+  Stamp stamp() const;
   std::optional<scenario::Problem> take_in();
 
   std::string path_;
   Progress known_;
   Progress news_;  // of ourselves, not written yet
   std::optional<ProgressBackup> backup_;
+  std::optional<Stamp> seen_;  // nullopt until the file is first used
 };
 
 /// A record of progress, wherever it lies.

@@ -199,6 +199,29 @@ int32_t daily_lesson_minutes(const Progress& progress, int32_t days) {
   return share_for_lessons(daily_minutes(progress) - interviews / std::max(1, days));
 }
 
+/// Begins the keys in Progress::checked_off of the work that was finished on a day before its plan changed. The id of
+/// an entry or a card follows.
+std::string finished_work_prefix(EntryKind kind) {
+  switch (kind) {
+    case EntryKind::kLesson: return "finished/lesson/";
+    case EntryKind::kCards: return "finished/card/";
+    case EntryKind::kReview: return "finished/review/";
+    case EntryKind::kMockInterview: return "finished/mock-interview/";
+    case EntryKind::kReading: return "finished/reading/";
+    case EntryKind::kRevisionSheet: return "finished/sheet/";
+  }
+  return {};
+}
+
+std::vector<std::string> finished_work(Day day, const Progress& progress, EntryKind kind) {
+  const std::string prefix = finished_work_prefix(kind);
+  std::vector<std::string> ids;
+  for (const auto& [key, marked] : progress.checked_off) {
+    if (marked == day && key.starts_with(prefix)) ids.push_back(key.substr(prefix.size()));
+  }
+  return ids;
+}
+
 /// Fills one day, given the progress at its start. The lessons in `known` keep their place, but take no time.
 class DayPlanner {
  public:
@@ -216,6 +239,31 @@ class DayPlanner {
         lessons_(lessons_that_fit(DueLessons(course, progress, topics, value_), value_, days_, lesson_minutes_)) {}
 
   const Stops& lessons() const { return lessons_; }
+
+  /// Call before fill(). Adds the work that keep_finished_work() has noted in `now`, even if the day has no room for it.
+  void add_finished_work(const Progress& now) {
+    const auto finished = [&](EntryKind kind) { return finished_work(day_, now, kind); };
+    for (const std::string& id : finished(EntryKind::kLesson)) {
+      if (const size_t at = index_of(course_.lessons, id); at < course_.lessons.size())
+        entries_.push_back(lesson_entry(course_.lessons[at]));
+    }
+    for (const std::string& id : finished(EntryKind::kReview)) {
+      if (const size_t at = index_of(course_.reviews, id); at < course_.reviews.size())
+        entries_.push_back({.kind = EntryKind::kReview, .id = id, .minutes = course_.reviews[at].minutes});
+    }
+    for (const std::string& id : finished(EntryKind::kReading)) {
+      if (const PlannedReading* reading = find_reading(id))
+        entries_.push_back({.kind = EntryKind::kReading, .id = id, .minutes = reading->minutes});
+    }
+    for (const std::string& id : finished(EntryKind::kRevisionSheet))
+      entries_.push_back({.kind = EntryKind::kRevisionSheet, .id = id, .minutes = kRevisionSheetMinutes});
+    if (!finished(EntryKind::kMockInterview).empty())
+      entries_.push_back({.kind = EntryKind::kMockInterview, .minutes = kMockInterviewMinutes});
+    finished_cards_ = finished(EntryKind::kCards);
+    if (!finished_cards_.empty()) entries_.push_back(cards_entry(finished_cards_));
+    for (const PlanEntry& entry : entries_) room_ = std::max(0, room_ - entry.minutes);
+    std::erase_if(lessons_, [&](const Stop* lesson) { return has(lesson->id); });
+  }
 
   std::vector<PlanEntry> fill() {
     if (!lessons_.empty() && lessons_.front()->id == kModelAnswerLesson) add_lessons(minutes_of(*lessons_.front()));
@@ -236,9 +284,7 @@ class DayPlanner {
     add_lessons(room_);
     add_frequent_cards();
     add_the_rest();
-    std::stable_partition(cards_.cards.begin(), cards_.cards.end(),
-                          [&](const std::string& card) { return progress_.cards.contains(card); });
-    if (!cards_.cards.empty()) entries_.push_back(cards_);
+    if (!cards_.empty()) entries_.push_back(cards_entry(cards_));
     std::stable_sort(entries_.begin(), entries_.end(), [](const PlanEntry& one, const PlanEntry& other) {
       return place_in_day(one.kind) < place_in_day(other.kind);
     });
@@ -248,9 +294,10 @@ class DayPlanner {
  private:
   bool has(const std::string& id) const { return index_of(entries_, id) < entries_.size(); }
 
-  /// False if the day has no room for it.
+  /// False if the day has no room for it, or has it already.
   bool add(PlanEntry entry) {
-    if (entry.minutes > room_) return false;
+    const auto is_same = [&](const PlanEntry& one) { return one.kind == entry.kind && one.id == entry.id; };
+    if (entry.minutes > room_ || std::any_of(entries_.begin(), entries_.end(), is_same)) return false;
     room_ -= entry.minutes;
     entries_.push_back(std::move(entry));
     return true;
@@ -258,9 +305,22 @@ class DayPlanner {
 
   int32_t minutes_of(const Stop& lesson) const { return known_.contains(lesson.id) ? 0 : lesson.minutes; }
 
-  void add_lesson(const Stop& lesson) {
-    add({.id = lesson.id, .minutes = minutes_of(lesson), .again = last_ended(progress_, lesson.id).has_value()});
+  PlanEntry lesson_entry(const Stop& lesson) const {
+    return {.id = lesson.id, .minutes = minutes_of(lesson), .again = last_ended(progress_, lesson.id).has_value()};
   }
+
+  PlanEntry cards_entry(std::vector<std::string> cards) const {
+    const auto first_new = std::stable_partition(
+        cards.begin(), cards.end(), [&](const std::string& card) { return progress_.cards.contains(card); });
+    const auto repeated = static_cast<int32_t>(first_new - cards.begin());
+    const auto new_cards = static_cast<int32_t>(cards.end() - first_new);
+    return {.kind = EntryKind::kCards,
+            .minutes = repeated * kRepeatedCardMinutes + new_cards * kNewCardMinutes,
+            .cards = std::move(cards),
+            .new_cards = new_cards};
+  }
+
+  void add_lesson(const Stop& lesson) { add(lesson_entry(lesson)); }
 
   void add_lessons(int32_t minutes) {
     for (; planned_ < lessons_.size() && minutes_of(*lessons_[planned_]) <= minutes; ++planned_) {
@@ -320,10 +380,10 @@ class DayPlanner {
   }
 
   bool add_card(const std::string& id, int32_t minutes) {
-    if (minutes > room_ || std::count(cards_.cards.begin(), cards_.cards.end(), id) > 0) return false;
+    if (minutes > room_ || std::count(cards_.begin(), cards_.end(), id) > 0) return false;
+    if (std::count(finished_cards_.begin(), finished_cards_.end(), id) > 0) return false;
     room_ -= minutes;
-    cards_.minutes += minutes;
-    cards_.cards.push_back(id);
+    cards_.push_back(id);
     return true;
   }
 
@@ -338,7 +398,7 @@ class DayPlanner {
   }
 
   void add_new_card(const Card& card) {
-    if (!progress_.cards.contains(card.id) && add_card(card.id, kNewCardMinutes)) ++cards_.new_cards;
+    if (!progress_.cards.contains(card.id)) add_card(card.id, kNewCardMinutes);
   }
 
   void add_frequent_cards() {
@@ -397,7 +457,8 @@ class DayPlanner {
   int32_t lesson_minutes_;
   Stops lessons_;
   size_t planned_ = 0;  ///< how many of `lessons_` are in `entries_`
-  PlanEntry cards_ = {.kind = EntryKind::kCards};
+  std::vector<std::string> cards_;
+  std::vector<std::string> finished_cards_;  ///< these have an entry of their own
   std::vector<PlanEntry> entries_;
 };
 
@@ -450,7 +511,9 @@ StudyDay plan_day(Day day, const Course& course, const Progress& progress, const
   for (const auto& [id, marked] : progress.checked_off) {
     if (marked == day && last_ended(progress, id) != day) known.insert(id);
   }
-  StudyDay plan = {day, DayPlanner(day, course, morning, topics, value, std::move(known)).fill()};
+  DayPlanner planner(day, course, morning, topics, value, std::move(known));
+  planner.add_finished_work(progress);
+  StudyDay plan = {day, planner.fill()};
   const bool had_interview = progress.mock_interviews.size() > morning.mock_interviews.size();
   for (PlanEntry& entry : plan.entries) {
     switch (entry.kind) {
@@ -538,6 +601,18 @@ std::vector<std::string> interview_day_cards(Day today, const Progress& progress
     if (!is_answered_on(today, progress, cards[i]->id)) open.push_back(cards[i]->id);
   }
   return open;
+}
+
+Progress keep_finished_work(const StudyDay& today, const Progress& progress) {
+  Progress change;
+  for (const PlanEntry& entry : today.entries) {
+    const std::string prefix = finished_work_prefix(entry.kind);
+    if (entry.done && entry.kind != EntryKind::kCards) change.checked_off[prefix + entry.id] = today.day;
+    for (const std::string& card : entry.cards) {
+      if (is_answered_on(today.day, progress, card)) change.checked_off[prefix + card] = today.day;
+    }
+  }
+  return change;
 }
 
 bool has_study_plan(Day day, const Course& course, const Progress& progress) {

@@ -1,8 +1,8 @@
 // The plan up to an interview, within the candidate's minutes per day.
 //
 // The model answer comes first. Then come the lessons behind the candidate's misses and those that are asked about most,
-// each before its cards, and two mock interviews. Everything else fills the remaining time. Nothing is stored: each day's
-// entries follow from the progress at its start, so the plan adapts to misses and to missed days.
+// each before its cards, and two mock interviews. Everything else fills the remaining time. The plan is not stored: each
+// day's entries follow from the progress at its start, so the plan adapts to misses and to missed days.
 #pragma once
 
 #include <array>
@@ -90,6 +90,10 @@ std::optional<size_t> block_of(const PlannedReading& reading, const Chapter& cha
 std::string revision_sheet_id(const Progress& progress);
 /// On the day of the interview: a few weak or frequent cards that have not been answered today. Otherwise empty.
 std::vector<std::string> interview_day_cards(Day today, const Progress& progress, const std::vector<Topic>& topics);
+
+/// What to merge into `progress` before the date or the minutes change. The work that is finished of `today` then
+/// stays in that day's entries, and only the remaining time is planned again.
+Progress keep_finished_work(const StudyDay& today, const Progress& progress);
 
 // These require has_study_plan().
 StudyPlan study_plan(Day today, const Course& course, const Progress& progress, const std::vector<Topic>& topics);

@@ -146,7 +146,13 @@ void Learner::overlook(const Document& document) {
   lesson_ = key_of(document.lesson()->id, document.lesson()->file);
   beat_ = saved_step(document);
   revision_ = document.revision();
+  is_at_presented_place_ = true;
   for (const auto& [key, right] : predictions_of(document)) presented_answers_.insert(key);
+}
+
+void Learner::forget_presentation() {
+  presented_answers_.clear();
+  is_at_presented_place_ = false;
 }
 
 void Learner::follow_attempt(const course::Attempt& attempt) {
@@ -218,16 +224,16 @@ void Learner::answered(const std::string& card, course::Recall recall) {
 }
 
 void Learner::set_interview(std::optional<course::Day> day) {
-  if (day == progress().interview.day) return;
-  Progress news;
-  news.interview = {progress().interview.version + 1, day, progress().interview.minutes};
-  learn(news);
+  if (day != progress().interview.day) change_plan(day, progress().interview.minutes);
 }
 
 void Learner::set_daily_minutes(int32_t minutes) {
-  if (minutes == progress().interview.minutes) return;
-  Progress news;
-  news.interview = {progress().interview.version + 1, progress().interview.day, minutes};
+  if (minutes != progress().interview.minutes) change_plan(progress().interview.day, minutes);
+}
+
+void Learner::change_plan(std::optional<course::Day> day, int32_t minutes) {
+  Progress news = course::keep_finished_work(planned_today_, progress());
+  news.interview = {progress().interview.version + 1, day, minutes};
   learn(news);
 }
 

@@ -46,8 +46,12 @@ class Learner {
   void follow(const Document& document, bool went_on);
   /// Instead of follow() during a presentation. Its steps and answers are not saved, not even after it has ended.
   void overlook(const Document& document);
+  /// True while the open document stands where a presentation has left it, which is not the learner's own place.
+  bool is_at_presented_place() const { return is_at_presented_place_; }
+  /// Call when the learner goes on from there.
+  void leave_presented_place() { is_at_presented_place_ = false; }
   /// Call when another document has been opened.
-  void forget_presentation() { presented_answers_.clear(); }
+  void forget_presentation();
   void answered(const std::string& card, course::Recall recall);
   void set_interview(std::optional<course::Day> day);
   void set_daily_minutes(int32_t minutes);
@@ -57,6 +61,8 @@ class Learner {
   /// Reads what others have written, or writes what is still to be written.
   std::optional<scenario::Problem> keep();
   bool is_kept() const { return file_.is_kept(); }
+  /// True if another window has saved progress that keep() has not read yet.
+  bool is_outdated() const { return file_.has_changed(); }
   /// A problem with reading the file that has not been reported yet.
   std::optional<scenario::Problem> take_problem();
   /// Why some progress is not on the disk. Set until a save succeeds.
@@ -76,6 +82,7 @@ class Learner {
   course::LessonKeys keys_for(const course::Lesson& lesson) const;
   void follow_lesson(const Document& document, bool went_on);
   void follow_attempt(const course::Attempt& attempt);
+  void change_plan(std::optional<course::Day> day, int32_t minutes);
 
   course::ProgressFile file_;
   std::optional<scenario::Problem> problem_;
@@ -94,6 +101,7 @@ class Learner {
   size_t beat_ = 0;        // where it was,
   uint64_t revision_ = 0;  // and the document
   std::set<int32_t> presented_answers_;  // of the open lesson, by the keys of its predictions
+  bool is_at_presented_place_ = false;
   bool on_route_ = false;
   mutable std::map<std::pair<std::string, std::string>, std::string> keys_;
   mutable std::map<std::pair<std::string, int32_t>, const course::Positions*> released_;  // by file and format

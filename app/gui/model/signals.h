@@ -12,6 +12,8 @@ namespace lockstep::gui::cmd {
 struct DocumentReplaced {
   std::unique_ptr<Document>& previous;
 };
+/// One of the open lesson's runs is shown, and has not moved yet. Its questions are open unless it was shown before.
+struct LessonRunShown {};
 /// The position in the run is about to change. Only stepping through a lesson counts as studying it.
 struct Navigated {
   bool studying = false;

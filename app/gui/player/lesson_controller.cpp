@@ -105,6 +105,7 @@ class LessonController final : public Controller {
     const std::optional<size_t> number = course::variant_named(*lesson, variant);
     // The lesson may have opened on its route or at a later step.
     if (number || view_.follows_routes) document().play_variant(number);
+    workspace_.run(cmd::LessonRunShown{});
     skip_to(step);
   }
 

@@ -39,6 +39,7 @@ LOCKSTEP_CONTROLLER(moment_controller)
 LOCKSTEP_CONTROLLER(checkpoint_controller)
 LOCKSTEP_CONTROLLER(review_controller)
 LOCKSTEP_CONTROLLER(study_controller)
+LOCKSTEP_CONTROLLER(open_predictions_controller)  // after the study controller has noticed a presentation
 LOCKSTEP_CONTROLLER(revision_sheet_controller)
 LOCKSTEP_CONTROLLER(reading_controller)
 LOCKSTEP_CONTROLLER(preview_controller)

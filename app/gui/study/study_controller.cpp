@@ -66,15 +66,21 @@ class StudyController final : public Controller {
     on<cmd::ExportCards>([this](const auto& command) { export_cards(command.format); });
     on<cmd::ExportProgress>([this] { export_progress(); });
     on<cmd::ImportProgress>([this](const auto& command) { learner_.learn(command.progress); });
-    on<cmd::Navigated>([this](const auto& command) { studying_ = command.studying; });
+    on<cmd::Navigated>([this](const auto& command) {
+      studying_ = command.studying;
+      if (studying_ && !document().at_lesson_end()) learner_.leave_presented_place();
+    });
     on<cmd::StepPassedOver>([this] { record(/*went_on=*/true); });
     on<cmd::DocumentReplaced>([this] {
       studying_ = false;
+      restores_presented_ = false;
       learner_.forget_presentation();
     });
   }
 
   void update(double /*seconds*/) override {
+    // Before any command, because a change that is based on outdated progress would lose against the saved one.
+    if (learner_.is_outdated()) learner_.keep();
     follow_date();
     if (core_first_ != view_.follows_routes) order_course();
   }
@@ -97,6 +103,12 @@ class StudyController final : public Controller {
     expire_backup_warning(seconds);
   }
 
+  void save_state(nlohmann::json& screen) override {
+    if (learner_.is_at_presented_place()) screen["presented"] = true;
+  }
+
+  void restore_state(const nlohmann::json& screen) override { restores_presented_ = screen.contains("presented"); }
+
   std::optional<double> wake_after() const override { return learner_.is_kept() ? backup_s_ : std::optional(retry_s_); }
 
  private:
@@ -107,7 +119,7 @@ class StudyController final : public Controller {
   /// The backup's name stays long enough to be read, however soon the next save succeeds.
   void expire_backup_warning(double seconds) {
     constexpr double kBackupSeconds = 20;
-    if (!learner_.backup() || !learner_.saved_since_backup()) return backup_s_.reset();
+    if (!learner_.backup() || !learner_.saved_since_backup() || view_.presenter.on()) return backup_s_.reset();
     backup_s_ = backup_s_ ? *backup_s_ - seconds : kBackupSeconds;
     if (*backup_s_ > 0) return;
     backup_s_.reset();
@@ -138,9 +150,12 @@ class StudyController final : public Controller {
     }
   }
 
+  /// False at an end that only a presentation has reached.
+  bool shows_own_lesson_end() const { return shows_lesson_end(view_, document()) && !learner_.is_at_presented_place(); }
+
   /// Going on from a lesson's end takes it off the line, also after a jump to there.
   void pass_shown_lesson() {
-    if (!switches().follows_line || !shows_lesson_end(view_, document())) return;
+    if (!switches().follows_line || !shows_own_lesson_end()) return;
     const std::string& lesson = learner_.key_of(document().id(), document().file());
     if (workspace_.catalog.find(lesson) == nullptr) return;
     course::Progress news = course::make_current(learner_.progress(), lesson);
@@ -162,9 +177,9 @@ class StudyController final : public Controller {
   /// Saves how far the open lesson has got, also on the path.
   void record(bool went_on) {
     if (does_homework(workspace_.models)) return;  // Neither this nor a presentation is the user's own study.
-    if (view_.presenter.on()) return learner_.overlook(document());
+    if (std::exchange(restores_presented_, false) || view_.presenter.on()) return learner_.overlook(document());
     learner_.follow(document(), went_on);
-    if (!view_.follows_routes || !shows_lesson_end(view_, document())) return;
+    if (!view_.follows_routes || !shows_own_lesson_end()) return;
     const course::QuickPath path = quick_path();
     const std::string& lesson = learner_.key_of(document().id(), document().file());
     learner_.learn(course::review_weak_topic(learner_.progress(), lesson));
@@ -222,7 +237,8 @@ class StudyController final : public Controller {
       return view_.follows_routes || static_cast<int32_t>(session.beat()) + 1 >= next.parts;
     };
     const bool is_open = course::progress_key(document().id(), document().file()) == next.id &&
-                         view_.shown.id.empty() && !does_homework(workspace_.models);
+                         view_.shown.id.empty() && !does_homework(workspace_.models) &&
+                         !learner_.is_at_presented_place();
     const bool again = view_.follows_routes && (document().at_lesson_end() || shows_linked_moment());
     const bool at_step = is_open && !again && document().session() != nullptr && reached(*document().session());
     if (at_step || (is_open && document().attempt() != nullptr)) {
@@ -274,9 +290,10 @@ class StudyController final : public Controller {
   bool core_first_ = false;  ///< `outline_` marks the optional lessons
   UpNext up_next_;
   std::function<course::Day()> today_;
-  bool studying_ = false;           ///< the run was played or stepped through since the last frame
-  double retry_s_ = 0;              ///< until the next attempt to save the progress
-  std::optional<double> backup_s_;  ///< until the warning about a damaged file goes
+  bool studying_ = false;            ///< the run was played or stepped through since the last frame
+  bool restores_presented_ = false;  ///< the window reopens where a presentation has left the lesson
+  double retry_s_ = 0;               ///< until the next attempt to save the progress
+  std::optional<double> backup_s_;   ///< until the warning about a damaged file goes
 };
 
 }  // namespace

@@ -164,6 +164,7 @@ class RouteController final : public Controller {
     view_.shown = {};
     workspace_.ensure_selection();
     workspace_.after_new_run();
+    workspace_.run(cmd::LessonRunShown{});
   }
 
   void advance() {

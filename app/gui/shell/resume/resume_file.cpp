@@ -4,6 +4,7 @@
 #include <ostream>
 
 #include "base/paths.h"
+#include "gui/study/open_predictions.h"
 #include "i18n/messages.h"
 #include "platform/output.h"
 #include "platform/shared_file.h"
@@ -70,7 +71,8 @@ std::optional<scenario::Problem> forget_place(const std::string& path) {
   auto parts = file.read();
   if (!parts) return std::nullopt;  // It has been moved aside.
   for (const auto& [name, part] : parts.value().items()) {
-    if (name == kScreenPart || name.starts_with(kPagePartPrefix)) part = nullptr;
+    if (name == kScreenPart || name.starts_with(kPagePartPrefix) || name.starts_with(kOpenPredictionsPrefix))
+      part = nullptr;
   }
   return file.write(parts.value(), false);
 }

@@ -32,7 +32,7 @@ class ResumeFile {  // NOLINT(bugprone-exception-escape): nlohmann::json
   nlohmann::json known_ = nlohmann::json::object();  ///< the parts as this window last read or wrote them
 };
 
-/// Removes the screen and the pages from the file, but keeps the homework and the sandbox.
+/// Removes the screen, the pages and open predictions from the file, but keeps the homework and the sandbox.
 [[nodiscard]] std::optional<scenario::Problem> forget_place(const std::string& path);
 
 }  // namespace lockstep::gui::resume
