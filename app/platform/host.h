@@ -32,6 +32,8 @@ struct Host {
   void (*copy_hand_in)(const std::string& text) = nullptr;
   void (*share_hand_in)(const std::string& file_name, const std::string& text) = nullptr;
   i18n::Key storage_warning = {};  ///< says that saved work may be cleared; empty on the desktop
+  /// True once after copy_hand_in() or share_hand_in() has succeeded. The user may cancel, and the browser may refuse.
+  bool (*take_hand_in_sent)() = nullptr;
 
   bool downloads(std::string_view path) const { return !download_folder.empty() && path.starts_with(download_folder); }
 };

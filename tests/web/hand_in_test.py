@@ -122,6 +122,46 @@ class Details(HandInCase):
         self.tap("homework/return")
         self.assertTrue(self.page.shows("You have done more"))
 
+    def has_reminder(self):
+        self.page.settle()
+        self.page.follow("page=home")
+        is_shown = self.page.shows("home/homework-due")
+        self.page.follow("page=homework")
+        return is_shown
+
+    def test_the_reminder_stays_until_the_hand_in_has_left_the_page(self):
+        self.start()
+        cancel = "async () => { throw new DOMException('', 'AbortError'); }"
+        self.spy("navigator", "share", cancel)
+        self.tap("homework/share")
+        self.assertTrue(self.has_reminder())
+
+        self.page.evaluate("navigator.clipboard.writeText = undefined")
+        self.spy("document", "execCommand", "() => false")
+        self.tap("homework/copy")
+        self.page.wait("document.querySelector('dialog[open] textarea')?.value")
+        self.page.driver.find_element("css selector", "dialog[open] button").click()
+        self.assertTrue(self.has_reminder())
+
+        self.tap("homework/hand-in")  # The download is blocked.
+        self.page.reload()
+        self.assertTrue(self.has_reminder())
+        self.tap("homework/downloaded")
+        self.assertFalse(self.has_reminder())
+        self.spy("navigator", "share", cancel)
+        self.tap("homework/share")
+        self.assertFalse(self.has_reminder())
+
+    def test_text_that_is_copied_by_hand_counts_as_handed_in(self):
+        self.start()
+        self.page.evaluate("navigator.clipboard.writeText = undefined")
+        self.spy("document", "execCommand", "() => false")
+        self.tap("homework/copy")
+        self.page.wait("document.querySelector('dialog[open] textarea')?.value")
+        self.page.send("Input.dispatchKeyEvent", type="rawKeyDown", commands=["copy"])
+        self.page.driver.find_element("css selector", "dialog[open] button").click()
+        self.assertFalse(self.has_reminder())
+
     def test_a_shared_file_restores_the_work_and_a_bad_file_says_why(self):
         self.start()
         self.tap("homework/item/L08")

@@ -55,6 +55,8 @@ struct Homework {
   /// By item: whether "It can't be done" was right, once the explorer has decided that.
   std::map<size_t, bool> denials = {};
   std::optional<HomeworkReminder> reminder = {};  ///< current while the home page is shown
+  /// `handed_in` was offered to the browser, which may have blocked it, and the student has not said that it arrived.
+  bool awaits_download = false;
 
   /// Requires `work`. Its `answers` are those to the item's current questions.
   assessment::ItemWork work_on(size_t item) const;
@@ -63,6 +65,8 @@ struct Homework {
   std::optional<assessment::ItemScore> score(size_t item) const;
   /// The number of the question at this step of the open session, if an answer to it would be recorded now.
   std::optional<size_t> open_question(const Document& document, size_t step) const;
+  /// The answer to the question at this step of the open session, once it is final.
+  std::optional<course::CheckpointAnswer> final_answer(const Document& document, size_t step) const;
 };
 
 /// True if the stage shows a part of the homework. Such runs are not added to the learner's progress.

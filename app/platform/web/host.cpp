@@ -21,6 +21,8 @@ void share_in_browser(const std::string& file_name, const std::string& text) {
   emscripten::val::global("shareHandIn")(file_name, text);
 }
 
+bool take_sent_in_browser() { return emscripten::val::global("takeHandInSent")().as<bool>(); }
+
 }  // namespace
 
 const Host& host() {
@@ -38,7 +40,8 @@ const Host& host() {
                                     .download_folder = "/Downloads/",
                                     .copy_hand_in = copy_in_browser,
                                     .share_hand_in = share_in_browser,
-                                    .storage_warning = "web.storage_warning"};
+                                    .storage_warning = "web.storage_warning",
+                                    .take_hand_in_sent = take_sent_in_browser};
   return kBrowser;
 }
 

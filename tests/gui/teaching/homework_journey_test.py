@@ -165,6 +165,15 @@ class Fairness(Case):
                    press("lesson/option/1"), submit(2), press("homework/return", "homework/hand-in"))
         self.assertEqual(self.answers("Ann", "L22"), [{"question": 3, "answer": 2}])
 
+    def test_the_screen_judges_the_answer_that_is_scored(self):
+        """In L18, a step lies between the first question and its verdict. Option 2 is right."""
+        self.assign("L18")
+        second_try = press("lesson/option/2") + go_on(2) + see("lesson/verdict", "You answered: Only B")
+        self.drive([{"drop": "week.json"}], enter("Ann"), press("homework/item/L18"), go_on(2), submit(1),
+                   press("lesson/back"), second_try, press("homework/return", "homework/item/L18"), go_on(),
+                   see("lesson/verdict", "You answered: Only B"), press("homework/return", "homework/hand-in"))
+        self.assertEqual(self.answers("Ann", "L18"), [{"question": 3, "answer": 1}])
+
     def test_skipping_the_motion_does_not_skip_the_question(self):
         self.drive(start("Ann"), press("homework/item/L22"), go_on(), press("lesson/next", "lesson/next"),
                    see("Choose an answer"), press("homework/return", "homework/hand-in"))

@@ -1,9 +1,15 @@
 // Takes text out of the page. If the browser refuses, a dialog shows the text, which the user can always select.
 
-function showText(text) {
+let handInSent = false;
+
+/** `onCopy` is called if the user copies all of the text. */
+function showText(text, onCopy) {
   const dialog = document.getElementById("copy");
   dialog.querySelector("p").textContent = translate(MESSAGE("web.clipboard_blocked"));
   const area = Object.assign(dialog.querySelector("textarea"), { value: text });
+  area.oncopy = () => {
+    if (area.value.slice(area.selectionStart, area.selectionEnd).trim() === area.value.trim()) onCopy?.();
+  };
   if (!dialog.open) dialog.showModal();
   area.focus();
   area.select();
@@ -24,20 +30,34 @@ function copyByCommand(text) {
   return allowed && filled;
 }
 
-/** Resolves to whether the text is on the clipboard. */
-async function copyText(text) {
+/** Resolves to whether the text is on the clipboard. If not, the user may still copy it by hand. */
+async function copyText(text, onCopyByHand) {
   try {
     await navigator.clipboard.writeText(text);
     return true;
   } catch {
     if (copyByCommand(text)) return true;
-    showText(text);
+    showText(text, onCopyByHand);
     return false;
   }
 }
 
+function noteHandInSent() {
+  handInSent = true;
+  requestFrame();
+}
+
+/** See Host::take_hand_in_sent. */
+function takeHandInSent() {
+  const sent = handInSent;
+  handInSent = false;
+  return sent;
+}
+
 async function copyHandIn(text, confirmation = MESSAGE("web.hand_in_copied")) {
-  if (!(await copyText(text))) return;
+  handInSent = false;
+  if (!(await copyText(text, noteHandInSent))) return;
+  noteHandInSent();
   showMessage(confirmation);
   canvas.addEventListener("pointerdown", () => shownMessage?.[0] === confirmation && hideMessage(), { once: true });
 }
@@ -45,8 +65,10 @@ async function copyHandIn(text, confirmation = MESSAGE("web.hand_in_copied")) {
 /** The file is plain text, because browsers refuse to share JSON. */
 async function shareHandIn(name, text) {
   const files = [new File([text], name, { type: "text/plain" })];
+  handInSent = false;
   try {
     await navigator.share(navigator.canShare?.({ files }) ? { files } : { text });
+    noteHandInSent();
   } catch (error) {
     const canceled = error.name === "AbortError";
     if (!canceled) await copyHandIn(text, MESSAGE("web.sharing_blocked"));

@@ -43,6 +43,8 @@ struct ExplainHomeworkQuestion {
   size_t index = 0;
 };
 struct HandInHomework {};
+/// The student has found the hand-in among the browser's downloads.
+struct ConfirmDownload {};
 struct CopyHandIn {};
 /// Requires platform::Host::share_hand_in.
 struct ShareHandIn {};

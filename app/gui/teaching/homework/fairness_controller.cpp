@@ -1,11 +1,14 @@
-// Keeps homework fair: no result shows before its question is answered, and no single tap makes an answer final.
+// Keeps homework fair: no result shows before its question is answered, no single tap makes an answer final, and the
+// screen judges the answer that is scored.
 #include <memory>
+#include <variant>
 
 #include "gui/model/commands/challenge.h"
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/turn_commands.h"
 #include "gui/model/controller.h"
 #include "gui/model/home.h"
+#include "gui/model/signals.h"
 #include "gui/model/switches.h"
 #include "gui/player/homework.h"
 #include "gui/player/turns/turn_state.h"
@@ -21,8 +24,11 @@ class FairnessController final : public Controller {
   explicit FairnessController(Workspace& workspace) : Controller(workspace) {
     on<cmd::VetForHomework>([this](const auto& vetted) {
       if (!switches().follows_class || !homework().work) return;
-      vetted.is_held_back = refuses(vetted.command) || asks_first(vetted.command) || handles_pick(vetted.command);
+      const AnyCommand& command = vetted.command;
+      vetted.is_held_back =
+          refuses(command) || asks_first(command) || handles_pick(command) || keeps_final_answer(command);
     });
+    on<cmd::LessonRunShown>([this] { show_final_answers(); });
   }
 
   void before_draw() override {
@@ -71,6 +77,32 @@ class FairnessController final : public Controller {
     const std::optional<size_t> chosen = session.quiz(session.beat()).chosen;
     if (!chosen || (!command.is<cmd::NextStep>() && !command.is<cmd::SkipQuestion>())) return false;
     workspace_.run(cmd::PressControl{*chosen});
+    return true;
+  }
+
+  /// A run that is shown again has its questions open, although their answers are recorded.
+  void show_final_answers() {
+    course::Session* session = document().session();
+    if (session == nullptr || !switches().follows_class) return;
+    for (size_t step = 0; step < session->lesson().beats.size(); ++step) {
+      const std::optional<course::CheckpointAnswer> answer = homework().final_answer(document(), step);
+      const int64_t* number = answer ? std::get_if<int64_t>(&*answer) : nullptr;
+      if (number != nullptr && *number > 0) session->choose(step, static_cast<size_t>(*number - 1));
+    }
+  }
+
+  /// The other options of a pick can still be played, as after any answer to it.
+  bool keeps_final_answer(const AnyCommand& command) {
+    const script::Turn* turn = workspace_.models.get<turns::TurnState>().turn;
+    const bool picks = command.is<cmd::PressControl>() && turn != nullptr && turn->kind == script::TurnKind::kPick;
+    if ((!picks && !command.is<cmd::Answer>()) || !document().has_steps() || view_.presenter.on()) return false;
+    course::Session& session = *document().session();
+    if (!homework().final_answer(document(), session.beat())) return false;
+    if (picks) {
+      session.reveal(session.beat(), tape());
+      return false;
+    }
+    notify("homework.bar.answered");
     return true;
   }
 

@@ -75,6 +75,7 @@ class HomeworkController final : public Controller {
       if (state_.open_checkpoint) explain(*state_.open_checkpoint, command.index);
     });
     on<cmd::HandInHomework>([this] { hand_in(); });
+    on<cmd::ConfirmDownload>([this] { state_.awaits_download = false; });
     on<cmd::CopyHandIn>([this] { copy_hand_in(); });
     on<cmd::ShareHandIn>([this] {
       platform::host().share_hand_in("hand-in-" + portable_file_name(work().student) + ".txt", hand_in_as_text());
@@ -85,7 +86,12 @@ class HomeworkController final : public Controller {
     on<cmd::ShowHint>([this] { count_hint(); });
   }
 
-  void update(double /*seconds*/) override { check_denial(); }
+  void update(double /*seconds*/) override {
+    check_denial();
+    if (offered_ && platform::host().take_hand_in_sent != nullptr && platform::host().take_hand_in_sent())
+      note_sent_as_text();
+  }
+
   bool busy() const override { return view_.page == Page::kHomework && unchecked_denial().has_value(); }
 
   void before_draw() override {
@@ -107,6 +113,7 @@ class HomeworkController final : public Controller {
     if (state_.work) part["student"] = work().student;
     if (!state_.handed_in.empty())
       part.update({{"handed_in", state_.handed_in}, {"outdated", state_.hand_in_outdated}});
+    if (state_.awaits_download) part["awaits_download"] = true;
     if (state_.handed_in_as_text) part.update({{"as_text", true}, {"outdated", state_.hand_in_outdated}});
     if (const auto due = reminder())
       part["reminder"] = {{"title", scenario::text_to_json(due->title)}, {"finished", due->is_finished}};
@@ -160,7 +167,7 @@ class HomeworkController final : public Controller {
   }
 
   std::optional<HomeworkReminder> reminder() const {
-    if (!state_.work || !state_.hand_in_outdated) return std::nullopt;
+    if (!state_.work || (!state_.hand_in_outdated && !state_.awaits_download)) return std::nullopt;
     bool is_finished = true;
     for (size_t item = 0; item < assignment().items.size(); ++item)
       is_finished = is_finished && state_.is_finished(item);
@@ -226,6 +233,7 @@ class HomeworkController final : public Controller {
       start_as(saved.at("student").get<std::string>());
       state_.handed_in = saved.value("handed_in", "");
       state_.handed_in_as_text = saved.value("as_text", false);
+      state_.awaits_download = saved.value("awaits_download", false);
       state_.hand_in_outdated = saved.value("outdated", true);  // It is saved only after a hand-in.
       const size_t item = course::index_of(assignment().items, saved.value("checkpoint", ""));
       if (state_.checkpoints.contains(item)) state_.open_checkpoint = item;
@@ -330,7 +338,14 @@ class HomeworkController final : public Controller {
 
   void save() {
     state_.hand_in_outdated = true;
+    merge_with_store();
+  }
+
+  /// Also takes in what another window has recorded.
+  void merge_with_store() {
+    const assessment::HandIn before = work();
     const auto problem = store_.keep(work());
+    if (work() != before) state_.hand_in_outdated = true;
     state_.save_problem = problem ? scenario::describe(*problem) : "";
   }
 
@@ -450,28 +465,38 @@ class HomeworkController final : public Controller {
   }
 
   void hand_in() {
-    save();  // Includes what another window has recorded.
+    merge_with_store();
     const std::string path = homework_output_path("hand-in-", work().student);
     if (const auto problem = assessment::save_hand_in(work(), path)) return fail(*problem);
     state_.message.clear();
+    state_.awaits_download = platform::host().downloads(path);
     state_.handed_in = path;
     state_.handed_in_as_text = false;
     state_.hand_in_outdated = false;
   }
 
+  /// It counts as handed in only after note_sent_as_text().
   std::string hand_in_as_text() {
-    save();
+    merge_with_store();
     state_.message.clear();
+    offered_ = work();
+    return assessment::hand_in_text(work());
+  }
+
+  /// The student may have worked on, or switched names, while the browser was asking where to share.
+  void note_sent_as_text() {
+    if (std::exchange(offered_, std::nullopt) != state_.work) return;
     state_.handed_in.clear();
     state_.handed_in_as_text = true;
     state_.hand_in_outdated = false;
-    return assessment::hand_in_text(work());
+    state_.awaits_download = false;
   }
 
   void copy_hand_in() {
     const std::string text = hand_in_as_text();
     if (platform::host().copy_hand_in != nullptr) return platform::host().copy_hand_in(text);
     ImGui::SetClipboardText(text.c_str());
+    note_sent_as_text();
     state_.message = i18n::tr(view_.language, "homework.copied");
     state_.failed = false;
   }
@@ -496,6 +521,7 @@ class HomeworkController final : public Controller {
   std::map<size_t, course::CheckpointAnswer> pending_;  ///< the questions shown so far, with the selected options
   std::vector<explore::Move> moves_;                    ///< as last recorded
   std::unique_ptr<course::Attempt> denied_;             ///< the search of check_denial()
+  std::optional<assessment::HandIn> offered_;           ///< the work that is being copied or shared
 };
 
 }  // namespace

@@ -111,7 +111,9 @@ class HomeworkPage final : public TabContent {
     const std::filesystem::path file = homework.handed_in;
     const std::string name = file.filename().string();
     const std::string folder = file.parent_path().string();
-    if (downloaded) return draw_message(frame, frame.say("homework.download_requested", {name}), scene::Role::kText);
+    if (homework.awaits_download)
+      return draw_message(frame, frame.say("homework.download_requested", {name}), scene::Role::kText);
+    if (downloaded) return draw_message(frame, frame.say("homework.download_arrived", {name}), scene::Role::kOk);
     if (homework.hand_in_outdated)
       return draw_message(frame, frame.say("homework.hand_in_outdated", {name, folder}), scene::Role::kWarn);
     draw_message(frame, frame.say("homework.handed_in", {name, folder}), scene::Role::kOk);
@@ -259,6 +261,12 @@ class HomeworkPage final : public TabContent {
                  cmd::LeaveHomeworkView{});
     }
     draw_hand_in(frame, homework);
+    if (homework.awaits_download && !homework.hand_in_outdated) {
+      gap(ui, 0.4F);
+      ButtonRow buttons(ui, frame.presses);
+      add_button(frame, buttons, {.id = "homework/downloaded", .text = frame.words("homework.downloaded")},
+                 cmd::ConfirmDownload{});
+    }
     draw_messages(frame, homework);
     if (next < count && !platform::host().storage_warning.empty())
       draw_message(frame, frame.words(platform::host().storage_warning), scene::Role::kTextDim);
