@@ -277,6 +277,35 @@ class Files(PageCase):
         page.choose("homework/open", self.write("chosen.json", {"clients": [{"id": "R"}]}))
         self.see("client/R")
 
+    def test_a_file_that_a_reload_would_close_says_so(self):
+        page = self.page
+        page.load("lang=en")
+        large = self.folder / "large.json"
+        large.write_text(json.dumps({"clients": [{"id": "Q"}]}) + " " * 2 * 2 ** 20, encoding="utf-8")
+        page.drop(large)
+        self.see("client/Q")
+        self.assertIn("large.json must be opened again after a reload", page.banner())
+        page.drop(self.write("small.json", {"clients": [{"id": "R"}]}))
+        self.see("client/R")
+        self.assertEqual(page.banner(), "")
+
+    def test_a_second_tab_changes_the_plan_that_the_first_has_saved(self):
+        page = self.page
+        page.load("page=interview&item=plan&lang=en")
+        page.click("interview/in/7")
+        first = page.driver.current_window_handle
+        page.driver.switch_to.new_window("tab")
+        page.resize(1366, 768)
+        page.load("page=interview&item=plan&lang=en")
+        page.click("interview/later")
+        page.click("interview/later")
+        saved = json.loads(page.evaluate("localStorage[arguments[0]]", PROGRESS))["interview"]
+        page.driver.switch_to.window(first)
+        page.wait("JSON.parse(storedFiles.get(arguments[0])).interview.version === 3", PROGRESS.partition(":")[2])
+        page.click("interview/minutes/30")
+        self.assertEqual(json.loads(page.evaluate("localStorage[arguments[0]]", PROGRESS))["interview"],
+                         {"version": 4, "day": saved["day"], "minutes": 30})
+
     def test_sandbox_files_survive_a_reload(self):
         page = self.page
         page.load("lang=en")

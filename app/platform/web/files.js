@@ -67,19 +67,30 @@ function downloadFile(path) {
   setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
 }
 
-/** Session storage lasts as long as the tab, so an opened file survives a reload. Earlier ones make room for it. */
+/**
+ * Session storage lasts as long as the tab, so an opened file survives a reload. Earlier ones make room for it.
+ * Returns false if it cannot be kept.
+ */
 function keepUpload(path, bytes) {
   try {
     forgetUpload(path);
-    if (bytes.length > KEPT_UPLOAD_BYTES_MAX) return;
+    if (bytes.length > KEPT_UPLOAD_BYTES_MAX) return false;
     const earlier = keptUploads();
     if (earlier.reduce((sum, [, text]) => sum + text.length, bytes.length) > KEPT_UPLOAD_BYTES_MAX) {
       for (const [name] of earlier) forgetUpload(name);
     }
     sessionStorage.setItem(STORAGE_PREFIX + path, new TextDecoder("utf-8", { fatal: true }).decode(bytes));
+    return true;
   } catch {
-    // After a reload, the link asks for the file again.
+    return false;
   }
+}
+
+/** Says so if a reload will close the file that has just been opened. A message about storage matters more. */
+function reportUpload(name, isKept) {
+  const notKept = MESSAGE("web.file_not_kept");
+  if (shownMessage?.[0].en === notKept.en) hideMessage();
+  if (!isKept && !reportedStorageError) showMessage(notKept, name, KEPT_UPLOAD_BYTES_MAX / 2 ** 20);
 }
 
 function forgetUpload(path) {
@@ -110,7 +121,7 @@ async function uploadFile(file) {
   try {
     const bytes = new Uint8Array(await file.arrayBuffer());
     createFile(path, bytes);
-    keepUpload(path, bytes);
+    reportUpload(file.name, keepUpload(path, bytes));
   } catch {
     showMessage(MESSAGE("web.file_unreadable"), file.name);
     return null;
