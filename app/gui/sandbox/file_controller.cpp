@@ -24,6 +24,7 @@
 #include "gui/sandbox/link_question.h"
 #include "gui/sandbox/sandbox.h"
 #include "gui/sandbox/scenario_edits.h"
+#include "gui/sandbox/shown_run.h"
 #include "platform/host.h"
 #include "platform/output.h"
 #include "platform/places.h"
@@ -262,8 +263,11 @@ class FileController final : public Controller {
   void copy_link() {
     workspace_.run(cmd::FlushSandbox{});
     // Invalid text, or injected faults that could not be recorded, would be missing from the link.
-    if (sandbox_.entry || (document().world() == World::kSimulated && tape().can_undo())) return show_form_message();
-    const std::string link = platform::host().scenario_link(sandbox_.source.dump());
+    if (sandbox_.entry || has_injected_faults(document())) return show_form_message();
+    scenario::Result<nlohmann::json> shown = sandbox_.source;
+    if (shows_counterexample(document())) shown = scenario_of_counterexample(document());
+    if (!shown) return notify("sandbox.link_no_script");
+    const std::string link = platform::host().scenario_link(shown.value().dump());
     if (!link.empty()) ImGui::SetClipboardText(link.c_str());
     notify(link.empty() ? "sandbox.link_too_large" : "sandbox.link_copied");
   }

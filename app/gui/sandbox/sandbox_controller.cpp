@@ -17,6 +17,7 @@
 #include "gui/sandbox/free_play/plays.h"
 #include "gui/sandbox/sandbox.h"
 #include "gui/sandbox/scenario_edits.h"
+#include "gui/sandbox/shown_run.h"
 #include "play/fault_script.h"
 #include "play/retelling.h"
 #include "scenario/reading.h"
@@ -26,10 +27,6 @@ namespace lockstep::gui {
 namespace {
 
 using nlohmann::json;
-
-bool has_injected_faults(const Document& document) {
-  return document.world() == World::kSimulated && document.tape().can_undo();
-}
 
 class SandboxController final : public Controller {
  public:
@@ -136,10 +133,9 @@ class SandboxController final : public Controller {
   }
 
  private:
-  /// The source with the run's injected faults. Finding their script replays the run, so large runs are left out.
+  /// The source with the run's injected faults.
   const json& source_to_resume() {
-    constexpr size_t kReplayedClientsMax = 100;
-    if (!status_.shown || !has_injected_faults(document()) || sandbox_.scenario.clients.size() > kReplayedClientsMax) {
+    if (!status_.shown || !has_injected_faults(document())) {
       with_faults_.reset();
       return sandbox_.source;
     }

@@ -31,6 +31,7 @@ LOCKSTEP_CONTROLLER(playback_controller)  // after the controllers that start pl
 LOCKSTEP_CONTROLLER(vote_controller)  // after the presenter has chosen the slide
 #endif
 LOCKSTEP_CONTROLLER(fault_controller)
+LOCKSTEP_CONTROLLER(shown_run_controller)
 LOCKSTEP_CONTROLLER(grade_controller)
 LOCKSTEP_CONTROLLER(history_controller)
 LOCKSTEP_CONTROLLER(lecture_controller)

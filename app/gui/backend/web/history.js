@@ -49,7 +49,7 @@ function mirrorAddress({ place, link = address.link ?? "" }) {
   const method = address.place === null || address.place === place ? "replaceState" : "pushState";
   Object.assign(address, { place, link, pending: null });
   try {
-    history[method]({ visited: true }, "", urlOf(link));
+    history[method]({ visited: true, place }, "", urlOf(link));
   } catch {
     // Sandboxed frames may not change their address, and browsers limit how often a page may.
   }

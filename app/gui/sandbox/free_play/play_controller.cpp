@@ -11,6 +11,7 @@
 #include "gui/sandbox/free_play/state.h"
 #include "platform/host.h"
 #include "play/fault_script.h"
+#include "trace/faults.h"
 
 namespace lockstep::free_play {
 namespace {
@@ -66,7 +67,7 @@ class PlayController final : public gui::Controller {
 
   void after_frame(double /*seconds*/) override {
     view_.picture_moves = view_.picture_moves || busy();
-    if (in_own_run() && !is_new_) sandbox_us_ = view_.playback.now_us;
+    if (in_own_run() && !is_new_) sandbox_us_ = time_to_return_to();
   }
 
   bool busy() const override { return state_.player.moves(); }
@@ -91,6 +92,14 @@ class PlayController final : public gui::Controller {
   const gui::Sandbox& sandbox() const { return workspace_.models.get<gui::Sandbox>(); }
   bool in_sandbox() const { return workspace_.models.get<gui::SandboxStatus>().shown; }
   bool in_own_run() const { return in_sandbox() && document().world() == gui::World::kSimulated; }
+
+  /// A replay begins before its faults and does not go on by itself later, so the user returns to its result.
+  TimeUs time_to_return_to() const {
+    const trace::Trace& run = tape().trace();
+    if (!state_.before || !state_.player.is_on_way() || state_.player.goal() >= run.size())
+      return view_.playback.now_us;
+    return run.time_at(std::max(state_.player.goal(), trace::last_fault_in(run)));
+  }
 
   void follow() {
     if (view_.screen.subject == screen::Subject::kPage) {

@@ -30,6 +30,7 @@ class RunPlayer {
   int64_t previous_key_event() const;
   /// Playback passes the deciding moments before this event, and pauses there.
   void play_through_to(int64_t event) { goal_ = event; }
+  int64_t goal() const { return goal_; }
   /// Whether the picture has yet to reach that event.
   bool is_on_way() const { return goal_ != trace::kNoEvent && (position_ < goal_ || (position_ == goal_ && lags())); }
 

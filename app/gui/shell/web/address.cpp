@@ -10,6 +10,7 @@
 #include "gui/player/homework.h"
 #include "gui/player/route/route_comparison.h"
 #include "gui/sandbox/sandbox.h"
+#include "gui/sandbox/shown_run.h"
 #include "platform/data_folder.h"
 
 namespace lockstep::gui {
@@ -72,13 +73,23 @@ Address Addresses::of_screen(const App& app) {
 Address Addresses::of_document(const App& app) {
   // The lesson's own link would open it outside the assignment, where answers do not count.
   if (does_homework(app.models())) return {"homework item", "page=" + address_name(Page::kHomework)};
-  if (app.sandbox().shown) {
-    if (const nlohmann::json& source = app.models().get<Sandbox>().source; source != scenario_) {
-      scenario_ = source;
-      encoded_ = emscripten::val::global("encodeScenario")(source.dump()).as<std::string>();
-    }
-    return {"sandbox", "sandbox=" + encoded_};
+  const nlohmann::json& with_faults = app.models().get<ShownRun>().scenario;
+  if (app.sandbox().shown)
+    return {"sandbox", sandbox_field(with_faults.is_null() ? app.models().get<Sandbox>().source : with_faults)};
+  Address address = of_unchanged_document(app);
+  if (!with_faults.is_null()) address.fragment = sandbox_field(with_faults);
+  return address;
+}
+
+std::string Addresses::sandbox_field(const nlohmann::json& source) {
+  if (source != scenario_) {
+    scenario_ = source;
+    encoded_ = emscripten::val::global("encodeScenario")(source.dump()).as<std::string>();
   }
+  return "sandbox=" + encoded_;
+}
+
+Address Addresses::of_unchanged_document(const App& app) const {
   if (const std::string& id = app.view().shown.id; !id.empty() && app.catalog().has_moment(id)) {
     const std::string moment = link_field("moment", id);
     return {moment, moment};

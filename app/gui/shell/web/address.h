@@ -31,8 +31,12 @@ class Addresses {  // NOLINT(bugprone-exception-escape): nlohmann::json
   void carry(const std::string& file, std::string fields) { carried_[file] = std::move(fields); }
 
  private:
+  /// Of a document outside the sandbox, without the faults that were injected into it.
+  Address of_unchanged_document(const App& app) const;
+  std::string sandbox_field(const nlohmann::json& source);
+
   std::map<std::string, std::string> carried_;
-  nlohmann::json scenario_;  // the sandbox's, when it was last encoded
+  nlohmann::json scenario_;  // the one that was last encoded
   std::string encoded_;
 };
 

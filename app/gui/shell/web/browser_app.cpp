@@ -146,11 +146,13 @@ class BrowserApp {
 
   /// After a reload, the restored screen has more than its link says, such as the homework that a lesson belongs to.
   bool is_restored(const std::string& fragment) {
-    const std::optional<std::string> shown = addresses_.of_screen(app_).fragment;
-    if (shown == fragment) return !fragment.empty();
-    if (val::global("history")["state"].isNull()) return false;  // A new link, not a visited history entry.
-    // A screen without a link keeps the address of the one before it, and the sandbox's lacks its injected faults.
-    return !shown || (app_.sandbox().shown && fragment.starts_with("sandbox="));
+    const Address shown = addresses_.of_screen(app_);
+    if (shown.fragment == fragment) return !fragment.empty();
+    const val entry = val::global("history")["state"];
+    if (entry.isNull()) return false;  // A new link, not a visited history entry.
+    if (!shown.fragment) return true;  // A screen without a link keeps the address of the one before it.
+    // The address of a counterexample, or of a lesson with faults, must not replace the user's own scenario.
+    return fragment.starts_with("sandbox=") && entry["place"].strictlyEquals(val(shown.place));
   }
 
   startup::Display display() const { return {size_, scale_}; }

@@ -1,0 +1,74 @@
+"""Work that must survive a kill: an answer without a verdict, faults in the sandbox, and the teacher's own place."""
+
+import json
+import unittest
+
+from desktop import Desktop
+
+
+class KeptWork(unittest.TestCase):
+    def setUp(self):
+        self.user = self.enterContext(Desktop())
+
+    def restart(self, arguments=""):
+        self.user.look()
+        self.user.kill()
+        self.user.launch(arguments)
+
+    def test_an_answer_in_a_lesson_that_was_left(self):
+        user = self.user
+        user.launch("open L08 --lang en")
+        user.press("Enter")
+        user.settle()
+        user.click("lesson/option/1")
+        self.restart("open L18")
+        self.restart("open L08")
+        user.press("Enter")
+        self.assertTrue(user.settle().shows("lesson/verdict"))
+        self.assertEqual(user.results()["progress.json"]["lessons"]["L08"]["answers"], {"watch-first-node": True})
+
+    def test_a_replay_returns_with_its_faults_and_its_result(self):
+        user = self.user
+        user.launch("open --lang en")
+        for item in ("home/sandbox", "client/A", "menu/gc-pause"):
+            user.click(item)
+        while not user.settle().shows("The shop loses a sale"):
+            user.press("Enter")
+        user.click("resource/db")
+        user.click("menu/on")
+        user.see("Now the same run")
+        user.freeze()
+        user.kill()
+        user.launch()
+        self.assertTrue(user.settle().shows("A resumes"))
+
+    def test_a_fault_among_many_clients(self):
+        user = self.user
+        crowd = {"clients": [{"ids": {"prefix": "W", "count": 101}, "job": {"work_ms": 60000}}]}
+        (user.home / "crowd.json").write_text(json.dumps(crowd), encoding="utf-8")
+        user.launch("open --lang en")
+        user.open_file(user.home / "crowd.json")
+        user.see("sandbox/save")
+        user.press("ArrowRight", "k")
+        self.assertIn("*", user.look().title)
+        self.restart()
+        self.assertIn("*", user.see("sandbox/save").title)
+
+    def test_the_end_of_a_lecture_is_not_the_teachers_own_after_a_restart(self):
+        user = self.user
+        user.launch("open --lang en")
+        for item in ("home/quick-path", "path/L03", "top/home"):
+            user.click(item)
+        user.scroll_to("home/teach")
+        user.click("home/teach")
+        user.click("teach/lecture-45")
+        before = user.results()
+        user.press("g", "ArrowLeft", "End", "ArrowRight", "End", "Enter", "Escape")
+        self.assertIn("A long GC pause", user.settle().title)
+        self.restart()
+        self.assertIn("A long GC pause", user.settle().title)
+        self.assertEqual(user.results(), before)
+
+
+if __name__ == "__main__":
+    unittest.main()
