@@ -120,6 +120,7 @@ struct Progress {
   std::set<InterviewRecord> mock_interviews = {};  ///< the finished ones, oldest first
   std::set<std::string> postponed = {};            ///< ids of the chapters whose exercise was put off
   /// By id: the study plan's lessons that the learner knows, its readings and its revision sheet. The later day counts.
+  /// It also has the marks of keep_finished_work().
   std::map<std::string, Day> checked_off = {};
   /// By id: how often its mark in `checked_off` was undone. Of two, the one with more decides whether it is marked.
   std::map<std::string, int32_t> unchecked = {};
