@@ -54,6 +54,20 @@ class KeptWork(unittest.TestCase):
         self.restart()
         self.assertIn("*", user.see("sandbox/save").title)
 
+    def test_closing_keeps_a_scenario_that_another_window_has_changed(self):
+        user = self.user
+        user.launch("open --lang en")
+        for item in ("home/sandbox", "top/home"):
+            user.click(item)
+        self.restart()
+        user.look()
+        file, = user.home.rglob("resume.json")
+        saved = json.loads(file.read_text(encoding="utf-8"))
+        saved["sandbox"]["source"]["name"] = "newer"
+        file.write_text(json.dumps(saved), encoding="utf-8")
+        user.close_window()
+        self.assertEqual(json.loads(file.read_text(encoding="utf-8"))["sandbox"]["source"]["name"], "newer")
+
     def test_the_end_of_a_lecture_is_not_the_teachers_own_after_a_restart(self):
         user = self.user
         user.launch("open --lang en")

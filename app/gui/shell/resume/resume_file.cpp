@@ -51,10 +51,13 @@ std::optional<scenario::Problem> ResumeFile::write(const nlohmann::json& parts, 
   if (path_.empty() || (!closing && parts == known_)) return std::nullopt;
   const auto loaded = load_parts(path_);
   nlohmann::json all = loaded ? loaded.value() : known_;
+  const bool is_empty = all.empty();
   for (const auto& [name, part] : parts.items()) {
     const bool changed = known_.value(name, nlohmann::json()) != part;
     if (changed && part.is_null()) all.erase(name);
-    if (!part.is_null() && (changed || closing)) all[name] = part;
+    if (changed) own_parts_.insert(name);
+    const bool is_due = changed || is_empty || (closing && own_parts_.contains(name));
+    if (is_due && !part.is_null()) all[name] = part;
   }
   all[kResumeVersionKey] = kResumeVersion;
   std::error_code error;

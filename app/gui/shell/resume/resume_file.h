@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -24,12 +25,14 @@ class ResumeFile {  // NOLINT(bugprone-exception-escape): nlohmann::json
   /// The parts, as an object. A file that cannot be understood is renamed, and the problem names the backup.
   scenario::Result<nlohmann::json> read();
   /// Writes the parts that have changed in this window, and keeps what other windows have written to the rest.
-  /// `closing`: writes all parts, so that the next start continues this window.
+  /// A file that has gone gets all parts. `closing`: writes the screen and every part that this window has ever
+  /// changed, so that the next start continues this window.
   [[nodiscard]] std::optional<scenario::Problem> write(const nlohmann::json& parts, bool closing);
 
  private:
   std::string path_;
   nlohmann::json known_ = nlohmann::json::object();  ///< the parts as this window last read or wrote them
+  std::set<std::string> own_parts_ = {kScreenPart};  ///< what closing writes
 };
 
 /// Removes the screen, the pages and open predictions from the file, but keeps the homework and the sandbox.
