@@ -242,7 +242,12 @@ std::vector<std::string> words_at(std::string_view pointer) {
 }
 
 bool holds(const scenario::Condition& condition, const Snapshot& snapshot, std::string_view lock_path) {
-  const Value value = value_at(snapshot, lock_path, condition.at);
+  const auto* other = condition.test == Test::kSameAs ? std::get_if<std::string>(&condition.operand) : nullptr;
+  return holds_for(condition, value_at(snapshot, lock_path, condition.at),
+                   other == nullptr ? Value() : value_at(snapshot, lock_path, *other));
+}
+
+bool holds_for(const scenario::Condition& condition, const Value& value, const Value& other) {
   const auto* number = std::get_if<int64_t>(&value);
   const auto* bound = std::get_if<int64_t>(&condition.operand);
   switch (condition.test) {
@@ -253,8 +258,7 @@ bool holds(const scenario::Condition& condition, const Snapshot& snapshot, std::
     case Test::kSameAs: break;
   }
   // Two things that are both absent are not the same thing.
-  const auto* other = std::get_if<std::string>(&condition.operand);
-  return other && value.index() != 0 && value == value_at(snapshot, lock_path, *other);
+  return value.index() != 0 && value == other;
 }
 
 std::string to_text(const Value& value) {

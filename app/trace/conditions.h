@@ -25,6 +25,8 @@ scenario::Value value_at(const Snapshot& snapshot, std::string_view lock_path, s
 std::vector<std::string> words_at(std::string_view pointer);
 
 bool holds(const scenario::Condition& condition, const Snapshot& snapshot, std::string_view lock_path);
+/// The same, given the values at the condition's pointer and, for `same_as`, at its other pointer.
+bool holds_for(const scenario::Condition& condition, const scenario::Value& value, const scenario::Value& other);
 
 /// "41", "true", "\"holding\"", "nothing".
 std::string to_text(const scenario::Value& value);

@@ -8,6 +8,7 @@
 #include "recipes/single_node_lock.h"
 #include "trace/locks.h"
 #include "trace/wait_cycle.h"
+#include "trace/waiters.h"
 
 namespace lockstep::trace {
 namespace {
@@ -65,11 +66,6 @@ std::vector<Queued> queued_in(const Snapshot& snapshot, std::string_view lock_pa
     return a.number != b.number ? a.number < b.number : a.name < b.name;
   });
   return queue;
-}
-
-/// A crashed process waits for nothing, whatever it believed last.
-bool believes_to_wait(const ClientRow& client) {
-  return client.belief == Belief::kWaiting && client.process != Process::kCrashed;
 }
 
 }  // namespace
@@ -296,22 +292,16 @@ Names watching_sessions(const Snapshot& snapshot) {
   return sessions;
 }
 
-/// Clients to which or from which a message is under way that something will follow from. Pings keep a
-/// session alive and wake nobody.
+/// Clients to which or from which a message is under way that something will follow from.
 Names expecting_clients(const Snapshot& snapshot) {
   Names clients;
   for (const auto& [id, message] : snapshot.messages) {
     const LinkRow* link = find(snapshot.links, message.link);
-    if (!link || message.what == "ping" || message.what == "pong") continue;
+    if (!link || !can_wake(message)) continue;
     clients.insert(link->from);
     clients.insert(link->to);
   }
   return clients;
-}
-
-bool is_at_rest(const ClientRow& client) {
-  return client.process == Process::kRunning && client.connection == Connection::kConnected && client.unread == 0 &&
-         client.inputs == 0 && !client.at_line;
 }
 
 /// Where each node of the queue stands in it.

@@ -4,6 +4,7 @@
 
 #include "course/lesson/run_values.h"
 #include "trace/conditions.h"
+#include "trace/fact_tracker.h"
 
 namespace lockstep::course {
 
@@ -50,15 +51,17 @@ void Evidence::read_with(std::optional<trace::Cursor>& cursor, const Trace& trac
     start_counting(trace.header().scenario);
   }
   if (!cursor) cursor.emplace(trace);
+  trace::FactTracker facts(trace, cursor->snapshot());
   for (; next_ < trace.size(); ++next_) {
     cursor->seek(next_);
-    look(trace, next_, cursor->snapshot());
+    facts.read(next_);
+    look(trace, next_, cursor->snapshot(), facts);
   }
   if (!trace.empty()) last_event_ = trace.event(next_ - 1);
   if (ended) finish(trace);
 }
 
-void Evidence::look(const Trace& trace, int64_t index, const Snapshot& snapshot) {
+void Evidence::look(const Trace& trace, int64_t index, const Snapshot& snapshot, trace::FactTracker& facts) {
   count_lines(snapshot);
   // Between the events of one moment nothing has to hold.
   const bool settled = trace.ends_moment(index);
@@ -66,7 +69,7 @@ void Evidence::look(const Trace& trace, int64_t index, const Snapshot& snapshot)
     const Claim& claim = lesson_->claims[i];
     if (claim.when == When::kEnd || decisions_[i].at) continue;
     if (claim.when == When::kAlways && !settled) continue;
-    const bool decides = trace::holds(claim.condition, snapshot, lock_path_) == (claim.when == When::kSometimes);
+    const bool decides = facts.holds(claim.condition) == (claim.when == When::kSometimes);
     if (!decides) continue;
     decisions_[i] = {index, trace::value_at(snapshot, lock_path_, claim.condition.at)};
     if (claim.when != When::kAlways) continue;

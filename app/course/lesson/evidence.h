@@ -16,6 +16,10 @@
 #include "course/lesson/lesson.h"
 #include "trace/trace.h"
 
+namespace lockstep::trace {
+class FactTracker;
+}
+
 namespace lockstep::course {
 
 enum class Verdict : uint8_t {
@@ -84,7 +88,7 @@ class Evidence {
     scenario::Value value;
   };
 
-  void look(const trace::Trace& trace, int64_t index, const trace::Snapshot& snapshot);
+  void look(const trace::Trace& trace, int64_t index, const trace::Snapshot& snapshot, trace::FactTracker& facts);
   void look_for_answers(const trace::Trace& trace, int64_t index, const trace::Snapshot& snapshot);
   bool is_there(const Prediction& predict, const trace::Snapshot& snapshot) const;
   void finish(const trace::Trace& trace);
