@@ -126,6 +126,11 @@ bool BuggyCaller::blocked() const {
   return lock != nullptr && lock->blocked();
 }
 
+bool BuggyCaller::has_watchdog() const {
+  const auto* lock = std::get_if<RedisLock>(&locks_.front());
+  return lock != nullptr && lock->has_watchdog();
+}
+
 bool BuggyCaller::ended() const {
   return !is_in_own_code() && std::visit([](const auto& lock) { return lock.ended(); }, locks_[current()]);
 }

@@ -31,6 +31,7 @@ class BuggyCaller {
 
   bool ready() const { return ready_lock().has_value() || has_own_line(); }
   bool blocked() const;
+  bool has_watchdog() const;
   bool ended() const;
   int line() const;
   Belief belief() const;

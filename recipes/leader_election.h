@@ -108,6 +108,8 @@ class LeaderElection {
   bool awaits(DeadlineId id) const { return id == DeadlineId::kWorkStopped ? stopping_ : job_.awaits(id); }
   /// Whether a fault has made it leave the election for good.
   bool dropped_out() const;
+  /// Whether it was meant to lead until it is closed, and has been closed.
+  bool was_closed() const { return options_.term == Term::kUntilClosed && ended() && !dropped_out(); }
   Listing listing() const;
   /// "create", "find", "list", "look", "watch", "wait", "lead", "work", "write", "release".
   static std::string_view line_id(int number);

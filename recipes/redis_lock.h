@@ -142,6 +142,8 @@ class RedisLock {
   /// Whether its job runs now.
   bool works() const { return granted_ && job_.works(); }
   bool awaits(DeadlineId id) const { return job_.awaits(id); }
+  /// Whether its watchdog has been started, and not stopped.
+  bool has_watchdog() const { return watchdog_.on; }
   /// Rounds finished so far.
   int32_t rounds_done() const { return rounds_done_; }
   /// The program as the learner reads it, with the lines that the options change marked.

@@ -91,6 +91,17 @@ bool dropped_out(const Recipe& recipe) {
   return election != nullptr && election->dropped_out();
 }
 
+bool was_closed(const Recipe& recipe) {
+  const auto* election = std::get_if<LeaderElection>(&recipe);
+  return election != nullptr && election->was_closed();
+}
+
+bool has_watchdog(const Recipe& recipe) {
+  if (const auto* caller = std::get_if<BuggyCaller>(&recipe)) return caller->has_watchdog();
+  const auto* lock = std::get_if<RedisLock>(&recipe);
+  return lock != nullptr && lock->has_watchdog();
+}
+
 bool renews_lease_next(const Recipe& recipe) {
   if (std::holds_alternative<BuggyCaller>(recipe)) return line_id(recipe, line(recipe)) == "extend";
   return std::holds_alternative<RedisLock>(recipe) && line(recipe) == static_cast<int>(RedisLockLine::kExtend);

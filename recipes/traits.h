@@ -49,6 +49,11 @@ bool follows(const Recipe& recipe);
 bool is_candidate(const Recipe& recipe);
 /// See LeaderElection::dropped_out.
 bool dropped_out(const Recipe& recipe);
+/// See LeaderElection::was_closed.
+bool was_closed(const Recipe& recipe);
+/// Whether a watchdog renews its lease. That is a thread of its own, so it keeps running while the application hangs:
+/// it passes DeadlineId::kExtend, runs the line that renews the lease, and takes the replies from Redis.
+bool has_watchdog(const Recipe& recipe);
 /// Whether the next line is the watchdog's lease renewal.
 bool renews_lease_next(const Recipe& recipe);
 

@@ -59,7 +59,7 @@ bool is_kept(const sim::World& world, uint32_t server) {
   if (never_expires(world, server)) return true;
   for (uint32_t client = 0; client < world.processes.size(); ++client) {
     const sim::Process& process = world.processes[client];
-    const bool extends = sim::app_runs(process) && deadline_of(process, DeadlineId::kExtend) != nullptr;
+    const bool extends = sim::io_runs(process) && deadline_of(process, DeadlineId::kExtend) != nullptr;
     if (extends && server_of(world, client) == server && reaches_server(world, client) && is_own(world, client, server))
       return true;
   }
@@ -97,7 +97,7 @@ bool reaches_server(const sim::World& world, uint32_t client) {
 
 bool is_extended(const sim::World& world, uint32_t client) {
   const sim::Process& process = world.processes[client];
-  return sim::app_runs(process) && deadline_of(process, DeadlineId::kExtend) != nullptr && gets_answers(world, client);
+  return sim::io_runs(process) && deadline_of(process, DeadlineId::kExtend) != nullptr && gets_answers(world, client);
 }
 
 TimeUs ttl_of(const sim::World& world, uint32_t client) {
@@ -145,7 +145,11 @@ bool can_ask_again(const sim::World& world, uint32_t client) {
 
 const sim::Deadline* next_deadline(const sim::World& world, uint32_t client) {
   const sim::Process& process = world.processes[client];
-  if (!sim::app_runs(process)) return nullptr;
+  if (!sim::io_runs(process)) return nullptr;
+  if (!sim::app_runs(process)) {
+    const sim::Deadline* renewal = sim::first_deadline(process);
+    return renewal != nullptr && comes_meanwhile(world, client, renewal->id) ? renewal : nullptr;
+  }
   const sim::Deadline* next = nullptr;
   const auto can_pass = [&](const sim::Deadline& deadline) {
     switch (deadline.id) {
@@ -205,7 +209,7 @@ bool is_cut_short(const sim::World& world, uint32_t server) {
 
 bool comes_meanwhile(const sim::World& world, uint32_t client, DeadlineId id) {
   if (id == DeadlineId::kRetry || id == DeadlineId::kWorkDone) return false;
-  if (!sim::app_runs(world.processes[client])) return true;
+  if (!sim::io_runs(world.processes[client])) return true;
   switch (id) {
     case DeadlineId::kExtend:  // It changes something only if the key is somebody else's by now, or nobody's.
       return is_extended(world, client) && !is_own(world, client, server_of(world, client));

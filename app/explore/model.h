@@ -14,10 +14,10 @@
 //
 // With Redis, time itself ends a lock, and tells nobody. So its rules are about time that somebody lets go by:
 //
-//   1. A key runs out only when nobody can extend it, or does: its holder stands still; or the way to the server is closed,
+//   1. A key runs out only when nobody can extend it, or does: its holder is paused; or the way to the server is closed,
 //      and the holder waits for something (its answer, its work, a word to let go); or it has no watchdog, and its work
 //      takes longer than the lease; or it has let go and the key was not deleted. Whoever runs, and has a line to run, runs
-//      it long before: nobody deletes late who could have deleted at once.
+//      it long before: nobody deletes late who could have deleted at once. A hang leaves the watchdog running.
 //   2. A lease ends earlier by its holder's own clock than on the server, by a hundredth: time to let go, and for nothing
 //      else. So whoever runs and looks at its clock has given the lock up when the key runs out. Who stood still has not: it
 //      goes on at its very line, and looks at its clock later, which is a move of its own.

@@ -68,7 +68,7 @@ ClientTraits traits_of(const ClientPart& part) {
           .reads = recipes::is_reader(recipes::node(process.recipe)),
           .failed = (belief == Belief::kFailed && process.library.state != sim::LibraryState::kExpired) ||
                     recipes::call_site(process.recipe) == recipes::CallSite::kOtherThread,
-          .is_candidate = recipes::is_candidate(process.recipe),
+          .is_candidate = recipes::is_candidate(process.recipe) || recipes::was_closed(process.recipe),
           .dropped_out = recipes::dropped_out(process.recipe)};
 }
 

@@ -69,7 +69,7 @@ struct ClientTraits {
   bool was_served = false;   ///< holds the lock, or has held it
   bool reads = false;        ///< shares the lock with other readers
   bool failed = false;       ///< has given up with an error, though nobody has ended its session
-  bool is_candidate = false;  ///< leads or stands by
+  bool is_candidate = false;  ///< leads or stands by, or would if it had not been told to leave
   bool dropped_out = false;   ///< of its election, after a fault
 };
 

@@ -40,6 +40,7 @@ const std::array<PropertyRow, kPropertyCount> kProperties = {{
     property_row(Property::kWriteAccepted, Kind::kSometimes, "write_accepted", "property.write_accepted"),
     property_row(Property::kSomebodyLeads, Kind::kAlways, "somebody_leads", "property.somebody_leads"),
     property_row(Property::kLockFreed, Kind::kAlways, "lock_freed", "property.lock_freed"),
+    property_row(Property::kValidWritePasses, Kind::kAlways, "no_valid_write_rejected", "property.no_valid_write_rejected"),
 }};
 
 const PropertyRow& row_of(Property property) {

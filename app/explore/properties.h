@@ -24,8 +24,9 @@ enum class Property : uint8_t {
   kWriteAccepted,     ///< the database accepts a write; reported only if it rejects them all
   kSomebodyLeads,     ///< a candidate that drops out never leaves the election empty
   kLockFreed,         ///< no client leaves a lock behind forever; reported only if it fails and no waiter is stuck
+  kValidWritePasses,  ///< the database rejects no write or token of a rightful holder; reported only if it fails
 };
-constexpr size_t kPropertyCount = static_cast<size_t>(Property::kLockFreed) + 1;
+constexpr size_t kPropertyCount = static_cast<size_t>(Property::kValidWritePasses) + 1;
 
 /// Always: in every world. Sometimes: in one at least, lest a model in which nothing happens pass for right.
 enum class Kind : uint8_t { kAlways, kSometimes, kWorthKnowing };

@@ -27,7 +27,8 @@ constexpr std::pair<uint32_t, Property> kTold[] = {
     {kLostChange, Property::kNoLostChange},       {kTooManyHold, Property::kOneHolder},
     {kSomebodyFailed, Property::kNobodyFails},    {kBilledTwice, Property::kBilledOnce},
     {kAcceptedWrite, Property::kWriteAccepted},   {kSecondServed, Property::kLockChangesHands},
-    {kNobodyLeads, Property::kSomebodyLeads},     {kLockLeftBehind, Property::kLockFreed}};
+    {kNobodyLeads, Property::kSomebodyLeads},     {kLockLeftBehind, Property::kLockFreed},
+    {kRejectedValidWrite, Property::kValidWritePasses}};
 
 /// Symmetry swaps only clients that take the same locks, so this holds in every state.
 std::vector<std::pair<std::string, uint32_t>> clients_by_lock(const scenario::Scenario& scenario) {
@@ -355,6 +356,7 @@ std::vector<Finding> Search::findings() const {
   for (const auto& [property, kind, name, zh, en] : kProperties) {
     const bool is_leak = property == Property::kLockFreed && has_found(property) && !has_stuck;
     if (!is_leak && !is_asked(property, model_.scenario())) continue;
+    if (property == Property::kValidWritePasses && !has_found(property)) continue;
     if (property == Property::kWriteAccepted && (!saw_rejected_write_ || has_found(property))) continue;
     Finding finding{.property = property};
     if (std::optional<std::vector<Move>> shortest = example(property, 0)) {

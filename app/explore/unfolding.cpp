@@ -6,6 +6,7 @@
 #include "explore/numbers.h"
 #include "recipes/behavior.h"
 #include "recipes/traits.h"
+#include "scenario/locks.h"
 #include "sim/effects.h"
 #include "sim/ensemble.h"
 
@@ -20,6 +21,26 @@ bool is_overtaken(const sim::World& world, const sim::Judged& judged) {
   if (sim::has_redis(world)) return judged.overtaken;
   if (tokens_have_order(*world.scenario)) return judged.token < judged.token_max_before;
   return judged.writer_before >= 0 && static_cast<uint32_t>(judged.writer_before) != judged.client;
+}
+
+/// A client can own the lock again by the time that a write of its last turn arrives.
+bool is_of_earlier_grant(const sim::World& world, const sim::Judged& write) {
+  if (!scenario::contends(world.scenario->clients[write.client]) || write.token < 0) return false;
+  const recipes::Recipe& recipe = world.processes[write.client].recipe;
+  const recipes::Belief belief = recipes::belief(recipe);
+  if (belief == recipes::Belief::kAcquiring || belief == recipes::Belief::kWaiting) return true;
+  const int64_t token = recipes::token(recipe);
+  return token >= 0 && token != write.token && !scenario::has_own_locks(*world.scenario);
+}
+
+/// Whether the event rejects the write or the token of a client that has a right to it, as trace::Judge sees it.
+bool rejects_rightful_client(const sim::World& world, const trace::Event& event, const sim::Judged& judged) {
+  if (event.kind == trace::EventKind::kWriteRefused)
+    return !judged.stale && event.data.what != trace::kBelowZero && !is_of_earlier_grant(world, judged);
+  if (event.kind != trace::EventKind::kResourceRead || event.data.what != "claim refused") return false;
+  uint32_t client = 0;
+  while (world.scenario->clients[client].id != event.data.peer) ++client;
+  return recipes::token(world.processes[client].recipe) == event.data.token && sim::holds_its_locks(world, client);
 }
 
 constexpr TimeUs kAges = 1'000'000'000'000'000;
@@ -47,10 +68,12 @@ Unfolding::Unfolding(sim::World& world, Links links, bool forgets)
 
 bool Unfolding::wants(trace::EventKind kind) const {
   return kind == trace::EventKind::kSessionOpened || kind == trace::EventKind::kWriteAccepted ||
-         kind == trace::EventKind::kWriteRefused;
+         kind == trace::EventKind::kWriteRefused || kind == trace::EventKind::kResourceRead;
 }
 
 void Unfolding::on_event(const sim::World& world, trace::Event& event, const sim::Touched&, const sim::Judged& judged) {
+  if (rejects_rightful_client(world, event, judged)) happened_ |= kRejectedValidWrite;
+  if (event.kind == trace::EventKind::kResourceRead) return;
   if (event.kind == trace::EventKind::kWriteAccepted && judged.repeated) happened_ |= kRepeatedWrite;
   if (event.kind == trace::EventKind::kWriteAccepted && judged.overwrites) happened_ |= kLostChange;
   if (event.kind == trace::EventKind::kWriteAccepted) happened_ |= kAcceptedWrite;
@@ -72,6 +95,9 @@ void Unfolding::apply(const sim::Choice& choice) {
     if (packet.kind == sim::PacketKind::kSetWatches) packet.zxid = world_.servers.front().database.zxid;
   }
   sim::apply(world_, choice, this, &moved_);
+  // The search itself tries what a client can do first after a stop.
+  if (!choice.intervention) return;
+  for (const Awake& one : met_) world_.processes[one.client].first_step = sim::FirstStep::kAny;
 }
 
 /// A client begins to take part. Whoever stood still may have a backlog, which it reads when it is told to.
@@ -104,6 +130,7 @@ void Unfolding::start(uint32_t client) {
 void Unfolding::settle_all() {
   for (uint32_t client = 0; client < world_.processes.size(); ++client) {
     meet(client);
+    world_.processes[client].first_step = sim::FirstStep::kAny;
     if (world_.processes[client].state == trace::Process::kNotStarted) apply({.mover = Mover::kStart, .index = client});
     moved_.clients.push_back(client);
     for (uint32_t link = sim::first_link_of(world_, client); link <= sim::link_from_resource(world_, client); ++link)
@@ -246,7 +273,8 @@ void Unfolding::let_pass(TimeUs time) {
     meet(client);
     for (sim::Deadline& deadline : process.deadlines) {
       if (deadline.at_us > time || !comes_meanwhile(world_, client, deadline.id)) continue;
-      deadline.at_us = sim::app_runs(process) ? 0 : kOverdue;
+      const bool passes = deadline.id == recipes::DeadlineId::kExtend ? sim::io_runs(process) : sim::app_runs(process);
+      deadline.at_us = passes ? 0 : kOverdue;
       moved_.clients.push_back(client);
     }
     const bool has_answers_to_come = !process.inputs.empty() || process.redis.front().waits;
@@ -404,7 +432,7 @@ bool Unfolding::settle_client(Awake& one) {
       return true;
     }
   }
-  if (!sim::app_runs(process)) return false;
+  if (!sim::app_runs(process)) return settle_watchdog(one.client);
   if (!process.inputs.empty() && recipes::listens(process.recipe))
     return apply({.mover = Mover::kInput, .index = one.client}), true;
   const bool extends = recipes::renews_lease_next(process.recipe) &&
@@ -417,6 +445,16 @@ bool Unfolding::settle_client(Awake& one) {
   const auto passes = [](const sim::Deadline& deadline) { return deadline.at_us == 0; };
   if (!std::any_of(process.deadlines.begin(), process.deadlines.end(), passes)) return false;
   return apply({.mover = Mover::kDeadline, .index = one.client}), true;
+}
+
+/// The watchdog of a client that hangs takes its replies, and renews the lease when that is due.
+bool Unfolding::settle_watchdog(uint32_t client) {
+  for (const Mover mover : {Mover::kInput, Mover::kLine, Mover::kDeadline}) {
+    if (sim::due_of(world_, mover, client) != 0) continue;
+    apply({.mover = mover, .index = client});
+    return true;
+  }
+  return false;
 }
 
 /// A Redis server deletes what has expired.

@@ -22,6 +22,7 @@ enum Happened : uint32_t {
   kRejectedWrite = 1u << 6,
   kLockLeftBehind = 1u << 7,
   kFailedOver = 1u << 8,  ///< a replica has replaced a crashed master, which is a recovery and no further fault
+  kRejectedValidWrite = 1u << 9,  ///< the database rejected the write or token of a client that had a right to it
 };
 
 /// How long messages between a client and a ZooKeeper server, or the resource, are under way.
@@ -84,6 +85,7 @@ class Unfolding : private sim::Observer {
   void end_key(uint32_t server);
   void settle();
   bool settle_client(Awake& one);
+  bool settle_watchdog(uint32_t client);
   bool settle_server();
   void settle_replica(uint32_t link);
   void settle_lease(uint32_t client);

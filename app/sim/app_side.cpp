@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "recipes/deadlines.h"
+#include "recipes/traits.h"
 #include "sim/effects.h"
 #include "trace/names.h"
 
@@ -71,7 +72,57 @@ void act(World& world, uint32_t client, const recipes::Outputs& outputs, int64_t
   }
 }
 
+bool is_for_watchdog(const QueuedInput& queued) { return std::holds_alternative<recipes::RedisReplied>(queued.input); }
+
+bool is_first_step_pending(const Process& process) {
+  if (process.first_step != FirstStep::kInputs) return process.next.line_us != kNever;
+  const auto is_watch = [](const QueuedInput& one) { return std::holds_alternative<recipes::WatchFired>(one.input); };
+  return process.next.input_us != kNever && std::any_of(process.inputs.begin(), process.inputs.end(), is_watch);
+}
+
+/// Only its watchdog runs.
+bool renews_while_hung(const Process& process) {
+  return process.state == trace::Process::kHung && recipes::has_watchdog(process.recipe);
+}
+
+QueuedInput take_input(Process& process) {
+  if (app_runs(process)) return process.inputs.pop();
+  const auto reply = std::find_if(process.inputs.begin(), process.inputs.end(), is_for_watchdog);
+  QueuedInput queued = std::move(*reply);
+  process.inputs.erase(reply);
+  return queued;
+}
+
 }  // namespace
+
+const Deadline* first_deadline(const Process& process) {
+  const bool is_hung = process.state == trace::Process::kHung;
+  if (is_hung && !renews_while_hung(process)) return nullptr;
+  const Deadline* first = nullptr;
+  for (const Deadline& deadline : process.deadlines) {
+    if (is_hung && deadline.id != recipes::DeadlineId::kExtend) continue;
+    if (first == nullptr || deadline.at_us < first->at_us) first = &deadline;
+  }
+  return first;
+}
+
+AppDues app_dues(const Process& process) {
+  if (!app_runs(process) && !renews_while_hung(process)) return {kNever, kNever, kNever};
+  const Deadline* deadline = first_deadline(process);
+  AppDues dues = {process.next.input_us, process.next.line_us, deadline == nullptr ? kNever : deadline->at_us};
+  if (!app_runs(process)) {
+    if (std::none_of(process.inputs.begin(), process.inputs.end(), is_for_watchdog)) dues.input_us = kNever;
+    if (!recipes::renews_lease_next(process.recipe)) dues.line_us = kNever;
+    return dues;
+  }
+  // Of steps that are due together, an input comes first and a deadline last.
+  if (process.first_step == FirstStep::kLine) {
+    dues.deadline_us = std::max(dues.deadline_us, dues.line_us);
+  } else if (process.first_step == FirstStep::kInputs) {
+    dues.line_us = std::max(dues.line_us, dues.input_us);
+  }
+  return dues;
+}
 
 void schedule_steps(World& world, uint32_t client) {
   Process& process = world.processes[client];
@@ -85,6 +136,7 @@ void schedule_steps(World& world, uint32_t client) {
   plan(!process.library.socket.empty(), process.next.io_us);
   plan(!process.inputs.empty() && recipes::listens(process.recipe), process.next.input_us);
   plan(recipes::ready(process.recipe), process.next.line_us);
+  if (!is_first_step_pending(process)) process.first_step = FirstStep::kAny;
 }
 
 void tell(World& world, uint32_t client, recipes::Input input, int64_t cause, Effects& fx) {
@@ -116,7 +168,7 @@ void start_process(World& world, uint32_t client, int64_t cause, Effects& fx) {
 
 void run_input(World& world, uint32_t client, Effects& fx) {
   Process& process = world.processes[client];
-  const QueuedInput queued = process.inputs.pop();
+  const QueuedInput queued = take_input(process);
   process.next.input_us = kNever;
   recipes::Outputs outputs;
   recipes::handle(process.recipe, queued.input, world.now_us, outputs);
@@ -142,6 +194,7 @@ void run_line(World& world, uint32_t client, Effects& fx) {
   recipes::Outputs outputs;
   recipes::handle(process.recipe, recipes::NextLine{}, world.now_us, outputs);
   process.next.line_us = kNever;
+  process.first_step = FirstStep::kAny;
   prepare(world, client, outputs, fx);
   fx.touch_client(client);
   const int64_t ran = fx.emit({LaneKind::kClient, client}, EventKind::kLine, process.line_cause, [&](EventData& data) {
@@ -156,10 +209,9 @@ void run_line(World& world, uint32_t client, Effects& fx) {
 
 void run_deadline(World& world, uint32_t client, Effects& fx) {
   Process& process = world.processes[client];
-  const auto earliest = std::min_element(process.deadlines.begin(), process.deadlines.end(),
-                                         [](const Deadline& a, const Deadline& b) { return a.at_us < b.at_us; });
-  const Deadline deadline = *earliest;
-  process.deadlines.erase(earliest);
+  const Deadline deadline = *first_deadline(process);
+  std::erase_if(process.deadlines, [&](const Deadline& one) { return one.id == deadline.id; });
+  if (process.first_step == FirstStep::kLine) process.first_step = FirstStep::kAny;  // A replay has chosen otherwise.
   recipes::Outputs outputs;
   const bool awaited = recipes::awaits(process.recipe, deadline.id);
   recipes::handle(process.recipe, recipes::DeadlinePassed{deadline.id}, world.now_us, outputs);

@@ -114,6 +114,8 @@ void close_by_second_handle(World& world, uint32_t session, int64_t cause, Effec
 /// A packet has arrived at the resource (resource_side.cpp).
 void arrive_at_resource(World& world, uint32_t client, const Packet& packet, int64_t cause, Effects& fx);
 void arrive_at_tasks(World& world, uint32_t client, const Packet& packet, int64_t cause, Effects& fx);
+/// Whether the client holds all its locks, according to the servers (resource_side.cpp).
+bool holds_its_locks(const World& world, uint32_t client);
 
 // Redis (redis_side.cpp).
 void make_redis(World& world, const scenario::Scenario& scenario);

@@ -60,6 +60,9 @@ std::vector<uint32_t> links_of(const World& world, const Intervention& intervent
 
 void set_state(World& world, uint32_t client, ProcessState state, Effects& fx) {
   Process& process = world.processes[client];
+  // A paused application has not looked at its clock. Only a notification, on the library's thread, can overtake it.
+  const FirstStep after_stop = process.state == ProcessState::kPaused ? FirstStep::kLine : FirstStep::kInputs;
+  process.first_step = state == ProcessState::kRunning ? after_stop : FirstStep::kAny;
   process.state = state;
   process.since_us = world.now_us;
   process.stops += state == ProcessState::kRunning ? 0 : 1;

@@ -1,6 +1,7 @@
 // A client process: an io side (the client library) and an app side (the recipe, line by line, and the
 // events that the library tells it). A pause stops both: inbound queues grow, timers fall due unheard, and
-// it goes on at the very line. A hang stops the app side alone; the session stays alive.
+// it goes on at the very line. A hang stops the app side alone; the session stays alive, and so does the watchdog of a
+// Redis lock.
 #pragma once
 
 #include <cstdint>
@@ -56,6 +57,14 @@ struct StepTimes {
   }
 };
 
+/// What an application does first when it continues after a stop, whatever times its steps have drawn. A live client
+/// does these first too.
+enum class FirstStep : uint8_t {
+  kAny,
+  kLine,    ///< it was paused at a line, which runs before any of its deadlines passes
+  kInputs,  ///< it hung, and its line waits for the watch notifications that came meanwhile
+};
+
 struct Process {
   // What the scheduler looks at after each step lies together: with thousands of clients, memory is what takes time.
   trace::Process state = trace::Process::kNotStarted;
@@ -73,6 +82,7 @@ struct Process {
   uint32_t sessions = 0;         // ever opened for it
   std::vector<RedisLine> redis;  // by group of servers
   recipes::Recipe recipe;
+  FirstStep first_step = FirstStep::kAny;
 
   bool operator==(const Process&) const = default;
 
@@ -93,6 +103,7 @@ struct Process {
     visit("line_cause", self.line_cause);
     visit("steps", self.steps);
     visit("writes_sent", self.writes_sent);
+    visit("first_step", self.first_step);
   }
 };
 
@@ -101,5 +112,17 @@ inline bool io_runs(const Process& process) {
   return process.state == trace::Process::kRunning || process.state == trace::Process::kHung;
 }
 inline bool app_runs(const Process& process) { return process.state == trace::Process::kRunning; }
+
+/// When the application takes its next input, runs its line and passes a deadline; kNever for a step that it cannot take.
+struct AppDues {
+  TimeUs input_us = 0;
+  TimeUs line_us = 0;
+  TimeUs deadline_us = 0;
+};
+AppDues app_dues(const Process& process);
+
+/// The deadline that the process would pass next; nullptr if there is none. While it hangs, that can only be the
+/// watchdog's.
+const Deadline* first_deadline(const Process& process);
 
 }  // namespace lockstep::sim

@@ -57,10 +57,9 @@ bool is_stale(const World& world, uint32_t client, const recipes::SendToResource
 
 /// Whether somebody else who does hold the lock is at work.
 bool is_somebody_at_work(const World& world, uint32_t but) {
-  const auto holds = has_redis(world) ? holds_by_redis : holds_in_truth;
   for (uint32_t client = 0; client < world.processes.size(); ++client) {
     // In this order: whoever explores this looks at nobody's process but the holder's.
-    if (client == but || !holds(world, client) || !share_a_lock(*world.scenario, client, but)) continue;
+    if (client == but || !holds_its_locks(world, client) || !share_a_lock(*world.scenario, client, but)) continue;
     if (recipes::works(world.processes[client].recipe)) return true;
   }
   return false;
@@ -75,6 +74,10 @@ bool is_overtaken(World& world, uint32_t client) {
 }
 
 }  // namespace
+
+bool holds_its_locks(const World& world, uint32_t client) {
+  return has_redis(world) ? holds_by_redis(world, client) : holds_in_truth(world, client);
+}
 
 void arrive_at_resource(World& world, uint32_t client, const Packet& packet, int64_t cause, Effects& fx) {
   Register& row = *world.resource;

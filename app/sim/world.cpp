@@ -173,12 +173,6 @@ void refuse_stale(World& world, const Link& link, const Packet& packet, int64_t 
           {.kind = PacketKind::kClose, .connection = packet.connection}, cause);
 }
 
-TimeUs deadline_of(const Process& process) {
-  TimeUs earliest = kNever;
-  for (const Deadline& deadline : process.deadlines) earliest = std::min(earliest, deadline.at_us);
-  return earliest;
-}
-
 TimeUs due_of_link(const World& world, const Link& link) {
   if (link.is_blocked() || link.queue.empty()) return kNever;
   const bool to_server = link.kind != LinkKind::kClientResource && !link.to_client;
@@ -219,9 +213,9 @@ TimeUs due_of(const World& world, Mover mover, uint32_t index) {
                                                                        : kNever;
     case Mover::kDeliver: return due_of_link(world, world.links[index]);
     case Mover::kIo: return due_of_io(world, index);
-    case Mover::kInput: return app_runs(world.processes[index]) ? world.processes[index].next.input_us : kNever;
-    case Mover::kLine: return app_runs(world.processes[index]) ? world.processes[index].next.line_us : kNever;
-    case Mover::kDeadline: return app_runs(world.processes[index]) ? deadline_of(world.processes[index]) : kNever;
+    case Mover::kInput: return app_dues(world.processes[index]).input_us;
+    case Mover::kLine: return app_dues(world.processes[index]).line_us;
+    case Mover::kDeadline: return app_dues(world.processes[index]).deadline_us;
     case Mover::kExpire: return expiry_of(world, expiring_server(world, index), expiring_session(world, index));
     case Mover::kServer:
       if (has_redis(world)) return redis_timer(world, index);
@@ -231,9 +225,8 @@ TimeUs due_of(const World& world, Mover mover, uint32_t index) {
 }
 
 std::array<TimeUs, kClientMovers.size()> dues_of_client(const World& world, uint32_t client) {
-  const Process& process = world.processes[client];
-  if (!app_runs(process)) return {due_of(world, Mover::kStart, client), due_of_io(world, client), kNever, kNever, kNever};
-  return {kNever, due_of_io(world, client), process.next.input_us, process.next.line_us, deadline_of(process)};
+  const AppDues app = app_dues(world.processes[client]);
+  return {due_of(world, Mover::kStart, client), due_of_io(world, client), app.input_us, app.line_us, app.deadline_us};
 }
 
 bool World::operator==(const World& other) const { return *scenario == *other.scenario && fields_equal(*this, other); }

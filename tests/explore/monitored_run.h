@@ -14,6 +14,7 @@
 #include "recipes/queue.h"
 #include "recipes/traits.h"
 #include "scenario/locks.h"
+#include "sim/effects.h"
 #include "sim/world.h"
 
 namespace lockstep {
@@ -51,7 +52,7 @@ class MonitoredRun : private sim::Observer {
       const auto count = [&](const auto& test) { return std::count_if(lock.second.begin(), lock.second.end(), test); };
       note(count([&](size_t client) { return holders_.contains(client); }) > 1, Property::kLockChangesHands);
       note(count([&](size_t client) { return recipes::dropped_out(world_.processes[client].recipe); }) > 0 &&
-               count([&](size_t client) { return recipes::is_candidate(world_.processes[client].recipe); }) == 0,
+               count([&](size_t client) { return stands_by(world_.processes[client].recipe); }) == 0,
            Property::kSomebodyLeads);
     }
     note(has_too_many_holders() && is_settled(), Property::kOneHolder);
@@ -106,6 +107,28 @@ class MonitoredRun : private sim::Observer {
   }
 
  private:
+  static bool stands_by(const recipes::Recipe& recipe) {
+    return recipes::is_candidate(recipe) || recipes::was_closed(recipe);
+  }
+
+  /// Whether the client has asked for the lock again since it got the write's token.
+  static bool is_of_last_turn(const sim::World& now, const sim::Judged& write) {
+    if (write.token < 0 || !scenario::contends(now.scenario->clients[write.client])) return false;
+    const recipes::Recipe& recipe = now.processes[write.client].recipe;
+    const bool has_other_token = recipes::token(recipe) >= 0 && recipes::token(recipe) != write.token;
+    return std::set{recipes::Belief::kAcquiring, recipes::Belief::kWaiting}.contains(recipes::belief(recipe)) ||
+           (has_other_token && !scenario::has_own_locks(*now.scenario));
+  }
+
+  /// Whether the event names the current token of a client that holds its locks.
+  static bool is_of_holder(const sim::World& now, const trace::Event& event) {
+    for (uint32_t client = 0; client < now.processes.size(); ++client) {
+      if (now.scenario->clients[client].id != event.data.peer) continue;
+      return sim::holds_its_locks(now, client) && recipes::token(now.processes[client].recipe) == event.data.token;
+    }
+    return false;
+  }
+
   bool are_too_many(const std::vector<size_t>& clients) const {
     int32_t holders = 0;
     bool exclusive = false;
@@ -181,11 +204,17 @@ class MonitoredRun : private sim::Observer {
   bool wants(trace::EventKind kind) const override {
     using Kind = trace::EventKind;
     return kind == Kind::kWriteAccepted || kind == Kind::kIntervened || kind == Kind::kLine ||
-           kind == Kind::kDeadline || kind == Kind::kDisconnected;
+           kind == Kind::kDeadline || kind == Kind::kDisconnected || kind == Kind::kWriteRefused ||
+           kind == Kind::kResourceRead;
   }
 
   void on_event(const sim::World& now, trace::Event& event, const sim::Touched&, const sim::Judged& judged) override {
     if (event.kind == trace::EventKind::kLine) ++lines_;
+    if (event.kind == trace::EventKind::kWriteRefused)
+      note(!judged.stale && event.data.what != trace::kBelowZero && !is_of_last_turn(now, judged),
+           Property::kValidWritePasses);
+    if (event.kind == trace::EventKind::kResourceRead && event.data.what == "claim refused")
+      note(is_of_holder(now, event), Property::kValidWritePasses);
     if (event.kind != trace::EventKind::kWriteAccepted) {
       if (lines_ < 60)
         log_ += std::to_string(now.now_us / kMillisecond) + " " + event.lane + ":" + event.data.what + "; ";

@@ -70,6 +70,9 @@ std::vector<explore::Property> ruled_out_by(const explore::Search& search) {
   for (const explore::Finding& finding : search.findings()) {
     if (!finding.found && search.is_complete()) properties.push_back(finding.property);
   }
+  // This one is listed only if it fails.
+  if (search.is_complete() && !search.has_found(explore::Property::kValidWritePasses))
+    properties.push_back(explore::Property::kValidWritePasses);
   return properties;
 }
 
@@ -188,6 +191,7 @@ TEST_CASE("timed runs show every kind of harm, and the explorer rules none of th
       ["one_holder", {"options": {"ignore_session_events": true}}, "expire",
        {"/clients/0/job/until_told": true, "/clients/1/job/until_told": true}],
       ["nobody_fails", {"options": {"ignore_failed_acquire": true, "try_once": true}}, "release", {}],
+      ["no_valid_write_rejected", {}, "pause", {"/clients/0/job/writes": [1, 2], "/resource/rule": "greater"}],
       ["billed_once", {"recipe": "billing_run", "options": {"bill_unasked": true}}, "pause", {}],
       ["somebody_leads", {"recipe": "leader_election", "options": {"leave_on_disconnect": true}}, "cut",
        {"/clients/0/options/term": "while_working"}]])");

@@ -13,6 +13,7 @@
 #include "live/worker/worker_words.h"
 #include "platform/system.h"
 #include "recipes/bug.h"
+#include "recipes/traits.h"
 #include "scenario/locks.h"
 
 namespace lockstep::live {
@@ -110,6 +111,9 @@ void Worker::wait_for_work() {
     for (const auto& [id, at] : deadlines_) until = std::min(until, at);
     // Who speaks to Redis begins without hearing from anybody. Orders that came with the start are heard before.
     if (!ended_ && application_->ready()) until = now();
+  } else if (renews_while_hung()) {
+    const auto renewal = deadlines_.find(recipes::DeadlineId::kExtend);
+    if (renewal != deadlines_.end()) until = std::min(until, renewal->second);
   }
   if (asked_us_ > 0) until = std::min(until, asked_us_ + kStuckRead);
   if (redis_) until = std::min(until, redis_->patient_until());
@@ -215,9 +219,10 @@ void Worker::give_session_up() {
 
 /// One step of the application; false if there is none to do now.
 bool Worker::step() {
+  if (renews_while_hung()) return step_watchdog();
   if (held_up() || ended_) return false;
   if (!inputs_.empty()) {
-    take_input();
+    take_input(inputs_.begin());
   } else if (!take_deadline() && !run_line()) {
     return false;
   }
@@ -227,6 +232,24 @@ bool Worker::step() {
     ended_ = true;
     report({.kind = ReportKind::kEnded});
   }
+  return true;
+}
+
+bool Worker::renews_while_hung() const { return hung_ && !waiting_ && recipes::has_watchdog(recipe_); }
+
+/// One step of the watchdog; false if there is none to do now.
+bool Worker::step_watchdog() {
+  const auto reply = std::ranges::find_if(
+      inputs_, [](const Queued& one) { return std::holds_alternative<recipes::RedisReplied>(one.input); });
+  const auto renewal = deadlines_.find(recipes::DeadlineId::kExtend);
+  if (reply != inputs_.end()) {
+    take_input(reply);
+  } else if (renewal != deadlines_.end() && renewal->second <= now()) {
+    pass_deadline(recipes::DeadlineId::kExtend);
+  } else if (!application_->ready() || !recipes::renews_lease_next(recipe_) || !run_line()) {
+    return false;
+  }
+  wait_at_checkpoints();
   return true;
 }
 
@@ -259,9 +282,9 @@ void Worker::await_resource() {
 
 // ---- One step of the application -------------------------------------------------------------------
 
-void Worker::take_input() {
-  const Queued queued = std::move(inputs_.front());
-  inputs_.pop_front();
+void Worker::take_input(const std::deque<Queued>::iterator& input) {
+  const Queued queued = std::move(*input);
+  inputs_.erase(input);
   ClientReport told = {.event = trace::EventKind::kInput};
   describe_input(queued.input, queued.request, told);
   if (const auto* arrived = std::get_if<recipes::ReplyArrived>(&queued.input))
@@ -276,20 +299,22 @@ void Worker::take_input() {
 }
 
 bool Worker::take_deadline() {
-  const TimeUs time = now();
   // After a pause several have passed: the earliest comes first.
   const auto earliest = std::min_element(deadlines_.begin(), deadlines_.end(),
                                          [](const auto& a, const auto& b) { return a.second < b.second; });
-  if (earliest == deadlines_.end() || earliest->second > time) return false;
-  const recipes::Input input = recipes::DeadlinePassed{earliest->first};
+  if (earliest == deadlines_.end() || earliest->second > now()) return false;
+  pass_deadline(earliest->first);
+  return true;
+}
+
+void Worker::pass_deadline(recipes::DeadlineId id) {
   ClientReport told = {.event = trace::EventKind::kDeadline};
-  told.data.what = recipes::deadline_name(earliest->first, application_->awaits(earliest->first));
-  deadlines_.erase(earliest);
+  told.data.what = recipes::deadline_name(id, application_->awaits(id));
+  deadlines_.erase(id);
   recipes::Outputs outputs;
-  application_->handle(input, time, outputs);
+  application_->handle(recipes::DeadlinePassed{id}, now(), outputs);
   report(std::move(told));
   act(outputs);
-  return true;
 }
 
 bool Worker::run_line() {

@@ -57,11 +57,15 @@ class Worker {
   void rescue_stuck_read();
   void give_session_up();
   bool step();
+  bool step_watchdog();
+  /// Only the watchdog of a Redis lock runs; see recipes::has_watchdog().
+  bool renews_while_hung() const;
   bool held_up() const { return hung_ || waiting_ || !application_->listens(); }
 
   // One step of the application.
-  void take_input();
+  void take_input(const std::deque<Queued>::iterator& input);
   bool take_deadline();
+  void pass_deadline(recipes::DeadlineId id);
   bool run_line();
   bool pause_at_break(int line);
   void wait_at_checkpoints();

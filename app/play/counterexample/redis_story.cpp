@@ -62,7 +62,7 @@ bool RedisTeller::is_chosen_by_nobody(const sim::Enabled& one) const {
 /// The client's next deadline, unless the story has still to come to it. A watchdog asks all the time; what it would learn
 /// is another thing.
 bool RedisTeller::comes_by_itself(uint32_t client) const {
-  const DeadlineId next = explore::earliest_deadline(world().processes[client]).id;
+  const DeadlineId next = sim::first_deadline(world().processes[client])->id;
   const bool is_over = explore::deadline_of(story().processes[client], next) == nullptr;
   if (is_over) return is_quiet(client);  // What it waits for may be why.
   return next == DeadlineId::kExtend && !explore::is_behind_time(story().processes[client]) &&
@@ -74,7 +74,8 @@ bool RedisTeller::is_quiet(uint32_t client) const {
   for (uint32_t link = sim::first_link_of(world(), client); link <= sim::link_from_resource(world(), client); ++link) {
     if (sim::due_of(world(), Mover::kDeliver, link) != sim::kNever && !is_told_later(link)) return false;
   }
-  return world().processes[client].inputs.empty();
+  const sim::Process& process = world().processes[client];
+  return sim::app_runs(process) ? process.inputs.empty() : sim::app_dues(process).input_us == sim::kNever;
 }
 
 /// What a master has changed, and the story has not told its replica yet; or a slow database request.
@@ -103,12 +104,13 @@ TimeUs RedisTeller::end_of_expired_keys() const {
   return end_us;
 }
 
-/// It runs, and is not yet where the story has it.
+/// It runs or hangs, and is not yet where the story has it.
 bool RedisTeller::is_behind(uint32_t client) const {
   const sim::Process& here = world().processes[client];
   const sim::Process& there = story().processes[client];
-  if (!sim::app_runs(here) || !sim::app_runs(there)) return false;
-  const bool has_to_answer = !here.inputs.empty() || (is_able(world(), client) && is_about_to_extend(here));
+  if (!sim::io_runs(here) || !sim::io_runs(there)) return false;
+  const bool has_to_answer =
+      sim::app_dues(here).input_us != sim::kNever || (is_able(world(), client) && is_about_to_extend(here));
   return has_to_answer || recipes::belief(here.recipe) != recipes::belief(there.recipe) ||
          recipes::ended(here.recipe) != recipes::ended(there.recipe) ||
          (awaits_redis(here) && !awaits_redis(there)) || is_able(world(), client) != is_able(story(), client);
