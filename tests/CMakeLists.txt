@@ -185,6 +185,10 @@ endif()
 lockstep_test_folder(compare "lockstep_compare;lockstep_play")
 target_link_libraries(tests_scene PRIVATE lockstep_course)
 lockstep_test_folder(summary lockstep_course)
+lockstep_python_test(summary/verdicts summary/verdicts_test.py Progress Stops Explanations Explorer)
+if(LOCKSTEP_WITH_LIVE)
+  lockstep_python_test("live/the watchdog of a hung client" summary/verdicts_test.py RealServer)
+endif()
 lockstep_test_folder(oracles lockstep_play)  # the judge, held against independent oracles
 lockstep_test_folder(fixes "lockstep_course;lockstep_optimized")  # the course's fixes under other faults
 lockstep_test_folder(measured lockstep_play)  # what real servers have shown, in the simulator

@@ -20,6 +20,7 @@
 #include "storyboard/labels.h"
 #include "storyboard/rules.h"
 #include "trace/conditions.h"
+#include "trace/formats/text.h"
 
 namespace lockstep {
 namespace {
@@ -87,6 +88,13 @@ void warn_of_vacuous_claims(const course::Lesson& lesson, const trace::Trace& pl
     const scenario::Place step = scenario::Place{file, "/steps"}.at(static_cast<size_t>(ending.step - 1));
     warnings.push_back(
         describe(step.problem(i18n::tr(language, "cli.check.step_never_ran", trace::words_of(ending, language)))));
+  }
+  for (int64_t index = 0; index < played.size(); ++index) {
+    if (played.kind_at(index) != trace::EventKind::kIntervened) continue;
+    const trace::Event action = played.event(index);
+    if (action.data.error != trace::kNotPossible) continue;
+    warnings.push_back(describe(scenario::Place{file, "/steps"}.problem(
+        i18n::tr(language, "cli.check.action_skipped", action.data.what, trace::time_text(action.time_us)))));
   }
   const std::vector<course::Claim>& claims = lesson.claims;
   for (size_t i = 0; i < claims.size(); ++i)

@@ -206,6 +206,10 @@ std::vector<Problem> explain(const json& value, const json& schema, const Place&
   if (value.is_array() && value.size() > most) {
     problems.push_back(place.problem(i18n::diagnostic("error.schema.too_many_elements", value.size(), most)));
   }
+  const size_t most_members = schema.value("maxProperties", SIZE_MAX);
+  if (value.is_object() && value.size() > most_members) {
+    problems.push_back(place.problem(i18n::diagnostic("error.schema.too_many_members", value.size(), most_members)));
+  }
   if (problems.empty()) {
     problems.push_back(place.problem(i18n::diagnostic(
         "error.value.unexpected",

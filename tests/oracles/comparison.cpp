@@ -34,7 +34,9 @@ class Comparison {
       check("data", Invariant::kData, data.expected(), index);
       check_grey(index);
       if (healthy_) check_healthy(index);
+      if (waits_for_isolated_leader(trace_, cursor.snapshot())) check_not_green("the leader is cut off", index);
     }
+    if (has_only_stopped_clients(trace_, trace_.last())) check_not_green("no client runs", trace_.size() - 1);
     check_blockage_is_shown();
     check_blockages_are_real();
     return found_;
@@ -62,6 +64,11 @@ class Comparison {
     const bool is_grey = judge_.standing(Invariant::kData, index) == Standing::kUnchecked;
     if (data_ == Data::kNone && !is_grey) note("data is not grey", Invariant::kData, index);
     if (data_ == Data::kSome && is_grey) note("data is wrongly grey", Invariant::kData, index);
+  }
+
+  void check_not_green(const std::string& reason, int64_t index) {
+    if (judge_.standing(Invariant::kProgress, index) == Standing::kHolds)
+      note("progress is green, but " + reason, Invariant::kProgress, index);
   }
 
   void check_healthy(int64_t index) {

@@ -61,7 +61,7 @@ TEST_CASE("the judge agrees with the oracles on a sample") {
 }
 
 TEST_CASE("the judge agrees with the oracles on rare blockages") {
-  check_seeds(GENERATE(5019U, 5378U, 6182U, 6858U, 6975U, 7635U, 8121U, 8235U, 8459U, 9227U, 9885U), 1);
+  check_seeds(GENERATE(3153U, 4853U, 5019U, 5378U, 6182U, 6858U, 6975U, 7635U, 8121U, 8235U, 8459U, 9227U, 9885U), 1);
 }
 
 TEST_CASE("the judge agrees with the oracles on every recipe, bug and fault", "[slow]") {

@@ -44,6 +44,32 @@ bool is_master(const std::string& id, const trace::ServerRow& server) { return s
 
 bool is_up(const trace::ServerRow& server) { return server.process == Process::kRunning && server.serving; }
 
+/// No server, no quorum or no master.
+bool lacks_servers(const trace::Trace& run, const trace::Snapshot& now) {
+  const bool is_redis = scenario::uses_redis(run.header().scenario);
+  int masters = 0;
+  int up = 0;
+  for (const auto& [id, server] : now.servers) {
+    const bool leads = server.role == trace::ServerRole::kStandalone || server.role == trace::ServerRole::kLeading;
+    if (is_redis ? !is_master(id, server) : !leads) continue;
+    ++masters;
+    up += is_up(server) ? 1 : 0;
+  }
+  return is_redis ? 2 * up <= masters : up == 0;
+}
+
+/// Whether the client can exchange messages with the servers that it needs for a lock.
+bool reaches_service(const trace::Snapshot& now, const std::string& client, bool is_redis) {
+  int needed = 0;
+  int reached = 0;
+  for (const auto& [id, server] : now.servers) {
+    if (is_redis && !is_master(id, server)) continue;
+    ++needed;
+    reached += is_up(server) && !is_blocked(now, client, id) ? 1 : 0;
+  }
+  return is_redis ? 2 * reached > needed : reached > 0;
+}
+
 /// Classifies the clients and locks at the end of a long run.
 class Outcome {
  public:
@@ -77,7 +103,7 @@ class Outcome {
       const bool is_needed = election->term == recipes::Term::kUntilClosed;
       if (is_needed && row.process == Process::kCrashed) truth = Truth::kDoubtful;  // A victim, but out for good.
       if (!has_finished(row)) continue;
-      const bool dropped_out = row.belief != Belief::kReleased && !was_told_to_stop(id);
+      const bool dropped_out = row.belief != Belief::kReleased && !was_told_to_stop(id) && !has_done_its_job(id, row);
       if (is_needed && dropped_out) return Truth::kBroken;
       if (dropped_out || (is_needed && !was_told_to_stop(id))) truth = Truth::kDoubtful;
     }
@@ -91,6 +117,16 @@ class Outcome {
       return done.target == id &&
              (done.action == scenario::Action::kRelease || done.action == scenario::Action::kCancel);
     });
+  }
+
+  /// A candidate that works without being elected leaves the queue when its only job ends.
+  bool has_done_its_job(const std::string& id, const ClientRow& row) const {
+    const auto* election = options_as<recipes::LeaderElectionOptions>(spec_in(run_, id));
+    if (election->term != recipes::Term::kWhileWorking || row.belief != Belief::kCancelled) return false;
+    for (int64_t index = 0; index < run_.size(); ++index) {
+      if (run_.kind_at(index) == trace::EventKind::kDisconnected && run_.lane_at(index) == id) return false;
+    }
+    return true;
   }
 
   bool owns_something(const std::string& id, const ClientRow& row) const {
@@ -161,7 +197,9 @@ class Outcome {
     if (is_down_ && needs_service(spec)) {
       const bool awaits_database = row.works && is_blocked(end_, id, run_.header().scenario.resource.id);
       const bool needs_no_lock = awaits_database && !scenario::contends(spec);
-      return only_cleans_up(id, row) || needs_no_lock ? Truth::kDoubtful : Truth::kBroken;
+      // If no client tries to reach the servers any more, the run ends before its timeouts have passed.
+      const bool ends_early = !is_cut_off_ && !lacks_servers(run_, end_);
+      return only_cleans_up(id, row) || needs_no_lock || ends_early ? Truth::kDoubtful : Truth::kBroken;
     }
     if (row.belief == Belief::kHolding && holds_for_ever(id) && !row.works) return Truth::kFine;
     const int ahead = users_ahead_of(id, row);
@@ -248,15 +286,38 @@ bool ends_badly(const LongRun& run) {
 
 bool is_service_down(const trace::Trace& run, const trace::Snapshot& now) {
   const bool is_redis = scenario::uses_redis(run.header().scenario);
-  int masters = 0;
-  int up = 0;
+  return lacks_servers(run, now) || std::none_of(now.clients.begin(), now.clients.end(), [&](const auto& client) {
+           return reaches_service(now, client.first, is_redis);
+         });
+}
+
+bool waits_for_isolated_leader(const trace::Trace& run, const trace::Snapshot& now) {
+  const std::vector<scenario::ServerSpec>& servers = run.header().scenario.servers;
+  bool has_leader = false;
   for (const auto& [id, server] : now.servers) {
-    const bool leads = server.role == trace::ServerRole::kStandalone || server.role == trace::ServerRole::kLeading;
-    if (is_redis ? !is_master(id, server) : !leads) continue;
-    ++masters;
-    up += is_up(server) ? 1 : 0;
+    if (server.role != trace::ServerRole::kLeading) continue;
+    has_leader = true;
+    int margin = 0;  // the votes for it, less the others
+    for (const scenario::ServerSpec& voter : servers) {
+      if (!voter.observer) margin += voter.id == id || !is_blocked(now, id, voter.id) ? 1 : -1;
+    }
+    if (margin > 0) return false;
   }
-  return is_redis ? 2 * up <= masters : up == 0;
+  return has_leader && std::any_of(now.clients.begin(), now.clients.end(), [&](const auto& client) {
+           const ClientRow& row = client.second;
+           return row.process == Process::kRunning && row.belief == Belief::kWaiting && !has_finished(row) &&
+                  scenario::contends(spec_in(run, client.first));
+         });
+}
+
+bool has_only_stopped_clients(const trace::Trace& run, const trace::Snapshot& now) {
+  bool has_one = false;
+  for (const auto& [id, row] : now.clients) {
+    if (row.process == Process::kCrashed || has_finished(row)) continue;
+    if (row.process != Process::kPaused && row.process != Process::kHung) return false;
+    has_one = has_one || scenario::contends(spec_in(run, id));
+  }
+  return has_one;
 }
 
 bool outlives_its_timeout(const trace::Trace& run, int64_t event) {

@@ -11,8 +11,14 @@ Expectation progress_at_end(const LongRun& run);
 /// Whether somebody is stuck or a lock is left behind at the end, or will be once the holders have finished.
 bool ends_badly(const LongRun& run);
 
-/// No server, no quorum or no master.
+/// No server, no quorum or no master, or no client can reach them.
 bool is_service_down(const trace::Trace& run, const trace::Snapshot& now);
+
+/// Whether a client waits for the lock while the ensemble's leader is cut off from a majority.
+bool waits_for_isolated_leader(const trace::Trace& run, const trace::Snapshot& now);
+
+/// Whether a client that needs the lock is paused or hung, and no running client has work left.
+bool has_only_stopped_clients(const trace::Trace& run, const trace::Snapshot& now);
 
 /// Whether a client that has heard nothing for a whole session timeout still keeps its node, by reconnecting. That may
 /// end by chance, but no timeout bounds it.

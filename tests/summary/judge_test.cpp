@@ -237,11 +237,18 @@ TEST_CASE("a candidate that leaves the election by itself is the cause of a miss
   CHECK(JudgedRun(election).at_end(Invariant::kProgress) == Standing::kHolds);
 }
 
-TEST_CASE("the key of a hung Redis client expires, and the explanation says that a watchdog thread would renew it") {
-  const JudgedRun run(json::parse(R"({"servers": [{"id": "r1"}], "clients": [
-      {"id": "A", "recipe": "redis_lock", "job": {"writes": [1], "work_ms": 1000}}, {"id": "B", "recipe": "redis_lock", "start_ms": 100}],
-      "steps": [{"at_line": {"client": "A", "line": "write"}, "do": ["hang A"]}]})"));
-  CHECK_THAT(run.harms(HarmKind::kTwoHolders).at(0).why, Contains("a hang also stops the renewals"));
+TEST_CASE("a write by a client that never held the lock is blamed on its bug, whichever write comes first") {
+  for (const int work_ms : {500, 5000}) {
+    json shop = json::parse(R"({"resource": {"initial": 100}, "clients": [
+        {"id": "A", "job": {"changes": [-1], "work_ms": 3000}},
+        {"id": "B", "start_ms": 100, "job": {"changes": [-3]},
+         "options": {"acquire_timeout_ms": 500, "ignore_failed_acquire": true}}]})");
+    shop["clients"][1]["job"]["work_ms"] = work_ms;
+    CAPTURE(work_ms);
+    const trace::HarmText lost = JudgedRun(shop).harms(HarmKind::kLostUpdate).at(0);
+    CHECK_THAT(lost.why, Contains("ignored that its acquire had failed"));
+    CHECK(lost.lesson == "L46");
+  }
 }
 
 TEST_CASE("a write without a Redis master says how its lock was lost") {

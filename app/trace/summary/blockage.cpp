@@ -21,6 +21,7 @@ class BlockageFinder {
                                 &BlockageFinder::no_leader, &BlockageFinder::unused_permit}) {
       if (std::optional<Blockage> found = (this->*search)()) return found;
     }
+    if (at_.active.empty() && !at_.victims.empty()) return all_stopped();
     if (at_.late.empty()) return leftover_node();
     const bool may_pass = has_running_timer() || std::any_of(at_.late.begin(), at_.late.end(),
                                                              [&](const std::string& id) { return is_behind_job(id); });
@@ -64,6 +65,20 @@ class BlockageFinder {
     return std::nullopt;
   }
 
+  /// Only the end of a fault can move these clients, so it is no violation however long it lasts.
+  Blockage all_stopped() const {
+    return {{.kind = HarmKind::kAllStopped,
+             .clients = at_.victims,
+             .cause = have_never_connected(at_.victims) ? Cause::kNeverConnected : Cause::kUnknown},
+            Relief::kCertainlyDue};
+  }
+
+  bool have_never_connected(const std::vector<std::string>& clients) const {
+    return std::all_of(clients.begin(), clients.end(), [&](const std::string& id) {
+      return row_of(id).process == Process::kRunning && has_never_connected(now_, id, row_of(id));
+    });
+  }
+
   Cause cause_of_stall() const {
     const std::string& id = at_.late.front();
     const recipes::Traits& traits = in_.plans.of(id).traits;
@@ -95,16 +110,25 @@ class BlockageFinder {
   }
 
   std::optional<Blockage> lost_service() const {
-    if (states_.service() == Service::kUp) return std::nullopt;
-    Harm harm = {HarmKind::kNoServer, those(at_.active, [&](const std::string& id, const ClientRow&) {
-                   const recipes::Traits& traits = in_.plans.of(id).traits;
-                   return traits.contends || traits.follows || traits.is_console;
-                 })};
+    const auto lacks_service = [&](const std::string& id, const ClientRow& row) {
+      if (states_.service() == Service::kUp && !states_.has_isolated_server(id, row)) return false;
+      const recipes::Traits& traits = in_.plans.of(id).traits;
+      return traits.contends || traits.follows || traits.is_console;
+    };
+    Harm harm = {HarmKind::kNoServer, those(at_.active, lacks_service)};
     if (harm.clients.empty()) return std::nullopt;
-    if (now_.servers.size() > 1) harm.cause = Cause::kNoQuorum;
-    if (states_.service() == Service::kLeaderless) harm.cause = Cause::kNoneServing;
-    if (at_.truth.by_redis && !in_.plans.of({}).traits.several_masters) harm.cause = Cause::kNoMaster;
+    harm.cause = cause_of_lost_service(harm.clients);
     return Blockage{std::move(harm)};
+  }
+
+  Cause cause_of_lost_service(const std::vector<std::string>& clients) const {
+    const Service service = states_.service();
+    if (service == Service::kUp) return Cause::kServerCutOff;
+    if (service == Service::kUnreachable)
+      return have_never_connected(clients) ? Cause::kNeverConnected : Cause::kUnreachable;
+    if (at_.truth.by_redis && !in_.plans.of({}).traits.several_masters) return Cause::kNoMaster;
+    if (service == Service::kLeaderless) return Cause::kNoneServing;
+    return now_.servers.size() > 1 ? Cause::kNoQuorum : Cause::kUnknown;
   }
 
   /// A Redis key without an expiry time, which its owner will not delete.

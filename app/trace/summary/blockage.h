@@ -36,7 +36,7 @@ struct Situation {
   std::vector<std::string> late = {};      ///< those of them that should have got on by now
   std::vector<std::string> asleep = {};    ///< those of them that wait without a watch, and have stopped asking
   std::vector<std::string> quitters = {};  ///< other clients, which have canceled their request without being told to
-  bool has_victim = false;                 ///< with work left
+  std::vector<std::string> victims = {};   ///< the clients with work left that are paused, hung or cut off
 };
 
 /// nullopt if nobody is late and nothing is in the way. A late client without a known cause gives HarmKind::kStalled.

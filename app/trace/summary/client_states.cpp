@@ -2,38 +2,7 @@
 
 #include <algorithm>
 
-#include "trace/quorum.h"
-
 namespace lockstep::trace {
-
-namespace {
-
-/// Its role does not say so while it is looking for a leader.
-bool is_observer(const scenario::Scenario& played, const std::string& id) {
-  return std::any_of(played.servers.begin(), played.servers.end(),
-                     [&](const scenario::ServerSpec& spec) { return spec.id == id && spec.observer; });
-}
-
-Service service_in(const Snapshot& now, const scenario::Scenario& played, bool needs_majority) {
-  if (now.servers.empty()) return Service::kUp;
-  int64_t voters = 0;
-  std::vector<std::string> running;
-  int64_t serving = 0;
-  for (const auto& [id, server] : now.servers) {
-    if (server.role == ServerRole::kReplica || server.role == ServerRole::kObserving || is_observer(played, id))
-      continue;
-    ++voters;
-    if (server.process == Process::kRunning) running.push_back(id);
-    if (server.process == Process::kRunning && server.serving) ++serving;
-  }
-  const bool by_redis = is_redis(now.servers.begin()->second.role);
-  const bool has_one_master = by_redis && !needs_majority;
-  const int64_t available = by_redis ? std::ssize(running) : most_votes(now, running);
-  if (available < (has_one_master ? 1 : voters / 2 + 1)) return Service::kDown;
-  return serving > 0 ? Service::kUp : Service::kLeaderless;
-}
-
-}  // namespace
 
 bool is_queued(const ClientRow& row) { return row.belief == Belief::kWaiting || row.belief == Belief::kAcquiring; }
 
@@ -43,11 +12,17 @@ bool has_walked_away(const ClientRow& row) {
          row.belief == Belief::kFailed || (row.belief == Belief::kLost && row.line == 0);
 }
 
+bool has_never_connected(const Snapshot& now, const std::string& id, const ClientRow& row) {
+  const bool by_redis = !now.servers.empty() && is_redis(now.servers.begin()->second.role);
+  const bool has_tried = row.connection == Connection::kConnecting || row.connection == Connection::kExpired;
+  return !by_redis && has_tried && !now.sessions.contains(id + "#1");
+}
+
 ClientStates::ClientStates(const Snapshot& now, const scenario::Scenario& played, bool needs_majority)
-    : now_(now), service_(service_in(now, played, needs_majority)) {
+    : now_(now), reach_(now, played, needs_majority) {
   for (const auto& [id, server] : now.servers) {
     const bool serves = server.process == Process::kRunning && server.serving;
-    if (!serves && (server.process != Process::kCrashed || service_ != Service::kUp)) has_server_fault_ = true;
+    if (!serves && (server.process != Process::kCrashed || service() != Service::kUp)) has_server_fault_ = true;
   }
   for (const auto& [id, link] : now.links) {
     if (!link.cut && !link.held) continue;
@@ -56,8 +31,10 @@ ClientStates::ClientStates(const Snapshot& now, const scenario::Scenario& played
     if (from_server && to_server) has_server_fault_ = true;
     if (from_server == to_server) continue;
     const std::string& client = from_server ? link.to : link.from;
-    broken_.emplace(client, from_server ? link.from : link.to);
+    const std::string& server = from_server ? link.from : link.to;
+    broken_.emplace(client, server);
     with_broken_link_.insert(client);
+    if (!reach_.is_isolated(server)) with_own_fault_.insert(client);
   }
   for (const auto& [number, message] : now.messages) {
     const LinkRow* link = find(now.links, message.link);
@@ -72,7 +49,7 @@ ClientStates::ClientStates(const Snapshot& now, const scenario::Scenario& played
 }
 
 bool ClientStates::is_cut_off(const std::string& id, const ClientRow& row) const {
-  if (service_ != Service::kUp || !with_broken_link_.contains(id)) return false;
+  if (service() != Service::kUp || !with_broken_link_.contains(id)) return false;
   const bool has_broken_connection = broken_.contains({id, row.server});
   if (!is_redis(now_.servers.begin()->second.role))
     return has_broken_connection || row.connection != Connection::kConnected;
@@ -88,12 +65,18 @@ bool ClientStates::is_cut_off(const std::string& id, const ClientRow& row) const
   return reachable < running && 2 * reachable <= masters;
 }
 
+bool ClientStates::has_isolated_server(const std::string& id, const ClientRow& row) const {
+  if (with_own_fault_.contains(id) || !is_cut_off(id, row)) return false;
+  return is_redis(now_.servers.begin()->second.role) || broken_.contains({id, row.server});
+}
+
 bool ClientStates::is_watching(const ClientRow& row) const {
   return row.belief == Belief::kWaiting && row.connection == Connection::kConnected && watching_.contains(row.session);
 }
 
 bool ClientStates::is_victim(const std::string& id, const ClientRow& row) const {
-  return row.process != Process::kRunning || is_cut_off(id, row) || awaits_database(id);
+  return row.process != Process::kRunning || (with_own_fault_.contains(id) && is_cut_off(id, row)) ||
+         awaits_database(id);
 }
 
 }  // namespace lockstep::trace

@@ -7,6 +7,7 @@
 
 #include "scenario/scenario.h"
 #include "trace/snapshot.h"
+#include "trace/summary/server_reach.h"
 
 namespace lockstep::trace {
 
@@ -14,13 +15,8 @@ namespace lockstep::trace {
 bool is_queued(const ClientRow& row);
 /// It no longer uses its lock, whether or not it has released it.
 bool has_walked_away(const ClientRow& row);
-
-/// Whether the lock service as a whole can answer.
-enum class Service : uint8_t {
-  kUp,
-  kLeaderless,  ///< enough servers are running and connected, but none is serving
-  kDown,
-};
+/// It has tried to open a ZooKeeper session, and no server has heard of it.
+bool has_never_connected(const Snapshot& now, const std::string& id, const ClientRow& row);
 
 /// The connections and watches of one snapshot, which must outlive it.
 class ClientStates {
@@ -28,10 +24,12 @@ class ClientStates {
   /// With `needs_majority`, clients lock on a majority of independent Redis masters.
   ClientStates(const Snapshot& now, const scenario::Scenario& played, bool needs_majority);
 
-  Service service() const { return service_; }
+  Service service() const { return reach_.service(); }
 
   /// A cut or held link keeps it from a lock service that is up.
   bool is_cut_off(const std::string& id, const ClientRow& row) const;
+  /// It is cut off only because a server that it needs is cut off from the other servers too.
+  bool has_isolated_server(const std::string& id, const ClientRow& row) const;
   /// A request to the database, or its reply, is on a cut or held link.
   bool awaits_database(const std::string& id) const { return awaiting_database_.contains(id); }
   /// A fault was done to the client itself and still lasts, so it is no surprise that it does not get on.
@@ -47,13 +45,14 @@ class ClientStates {
   using Names = std::set<std::string_view>;
 
   const Snapshot& now_;
+  ServerReach reach_;
   std::set<std::pair<std::string_view, std::string_view>> broken_;  // client and server
   Names with_broken_link_;
+  Names with_own_fault_;  // a broken link to a server that is not isolated
   Names awaiting_database_;
   Names watching_;          // sessions
   Names watching_unknown_;  // sessions
   bool has_server_fault_ = false;
-  Service service_ = Service::kUp;
 };
 
 }  // namespace lockstep::trace

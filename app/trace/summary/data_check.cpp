@@ -1,6 +1,7 @@
 #include "trace/summary/data_check.h"
 
 #include "trace/locks.h"
+#include "trace/summary/client_states.h"
 
 namespace lockstep::trace {
 
@@ -19,10 +20,18 @@ void DataCheck::read(int64_t index) {
   if (kind == EventKind::kResourceRead) read_registration(in_.run.event(index));
   if (kind != EventKind::kWriteRefused) return;
   const Event write = in_.run.event(index);
-  if (write.data.stale || write.data.what == kBelowZero) return;
+  if (write.data.stale || write.data.what == kBelowZero || is_of_earlier_grant(write)) return;
   in_.harms.add(
       {.kind = HarmKind::kValidWriteRejected, .clients = {write.data.peer}, .cause = causes_.of_rejected(write)},
       index);
+}
+
+/// A client can own the lock again by the time that a write of its last turn arrives. The check should reject that write.
+bool DataCheck::is_of_earlier_grant(const Event& write) const {
+  const ClientRow* row = find(in_.now().clients, write.data.peer);
+  if (row == nullptr || !in_.plans.of(write.data.peer).traits.contends || write.data.token < 0) return false;
+  // A write under several locks may show the token of any of them.
+  return is_queued(*row) || (row->token >= 0 && row->token != write.data.token && !in_.run.has_own_locks());
 }
 
 /// A holder whose token is rejected before it reads cannot write either.

@@ -23,6 +23,7 @@ class DataCheck {
   void read(int64_t index);
 
  private:
+  bool is_of_earlier_grant(const Event& write) const;
   void read_registration(const Event& read);
   void read_accepted(const Event& write);
   void read_task(const Event& change);

@@ -52,6 +52,8 @@ constexpr HarmWords kHarmWords[] = {
     {"harm.leftover_watchdog", "harm.leftover_watchdog.caption", "harm.leftover_watchdog.why", "L27"},
     {"harm.unused_permit", "harm.unused_permit.caption", "harm.unused_permit.why", "L33"},
     {"harm.gave_up", "harm.gave_up.caption", "harm.gave_up.why", "L15"},
+    {"harm.overtaken", "harm.overtaken.caption", "harm.overtaken.why", "L27"},
+    {"harm.all_stopped", "harm.all_stopped.caption", "harm.all_stopped.why", "L17"},
     {"harm.stalled", "harm.stalled.caption", "harm.stalled.why", "L32"},
     {"harm.graded", "harm.graded.caption", "harm.graded.why", "L03"},
 };
@@ -69,7 +71,6 @@ constexpr CauseWords kCauseWords[] = {
     {Cause::kIgnoredDisconnect, "harm.ignored_disconnect.why", "L17"},
     {Cause::kLeaseLost, "harm.lease_lost.why", "L27"},
     {Cause::kKeyExpired, "harm.key_expired.why", "L27"},
-    {Cause::kHolderHung, "harm.holder_hung.why", "L27"},
     {Cause::kClockJumped, "harm.clock_jumped.why", "L36"},
     {Cause::kKeyDeleted, "harm.key_deleted.why", "L27"},
     {Cause::kKeyLostInRestart, "harm.key_lost_in_restart.why", "L36"},
@@ -100,6 +101,9 @@ constexpr CauseWords kCauseWords[] = {
     {Cause::kNoQuorum, "harm.no_majority.why", "L29"},
     {Cause::kNoneServing, "harm.none_serving.why", "L29"},
     {Cause::kNoMaster, "harm.no_master.why", "L27"},
+    {Cause::kUnreachable, "harm.unreachable.why", "L17"},
+    {Cause::kServerCutOff, "harm.server_cut_off.why", "L29"},
+    {Cause::kNeverConnected, "harm.never_connected.why", "L17"},
     {Cause::kOneQueue, "harm.one_queue.why", "L15"},
     {Cause::kDisconnected, "harm.disconnected.why", "L17"},
     {Cause::kTaskLease, "harm.task_lease.why", "L38"},
@@ -168,6 +172,16 @@ HarmWords words_for(const Trace& run, const Harm& harm) {
     case HarmKind::kGaveUp:
       if (harm.cause == Cause::kEndedAfterLoss)
         words = {"harm.quit", "harm.quit.caption", "harm.gave_up.why", scenario::uses_redis(played) ? "L27" : "L17"};
+      break;
+    case HarmKind::kNoServer:
+      if (harm.cause == Cause::kUnreachable || harm.cause == Cause::kServerCutOff ||
+          harm.cause == Cause::kNeverConnected) {
+        words.caption = "harm.unreachable.caption";
+        if (scenario::uses_redis(played)) words.lesson = "L27";
+      }
+      break;
+    case HarmKind::kOvertaken:
+      if (!scenario::uses_redis(played)) words.lesson = "L41";
       break;
     case HarmKind::kRepeatedWrite:
       if (harm.expected != harm.value) words.caption = "harm.repeated_change.caption";

@@ -51,9 +51,11 @@ enum class HarmKind : uint8_t {
   kLostPlace,  ///< a client waits, and its node is gone
   kLeftoverWatchdog,
   kUnusedPermit,
-  kGaveUp,   ///< only a risk: a client has ended with an error
-  kStalled,  ///< clients do not get on, for no known reason
-  kGraded,   ///< what `lockstep grade` found; `other` names a LockBug
+  kGaveUp,      ///< only a risk: a client has ended with an error
+  kOvertaken,   ///< only a risk: the lock has no queue, and another client takes it again and again
+  kAllStopped,  ///< only a risk: each client with work left is paused, hung or cut off
+  kStalled,     ///< clients do not get on, for no known reason
+  kGraded,      ///< what `lockstep grade` found; `other` names a LockBug
 };
 
 Invariant invariant_of(HarmKind kind);
@@ -66,7 +68,6 @@ enum class Cause : uint8_t {
   kIgnoredDisconnect,
   kLeaseLost,  ///< in a way that the trace does not show
   kKeyExpired,
-  kHolderHung,  ///< and has stopped renewing its key
   kClockJumped,
   kKeyDeleted,
   kKeyLostInRestart,
@@ -100,6 +101,9 @@ enum class Cause : uint8_t {
   kNoQuorum,
   kNoneServing,
   kNoMaster,
+  kUnreachable,   ///< the servers run, but no client reaches enough of them
+  kServerCutOff,  ///< the clients' server is cut off from the other servers too
+  kNeverConnected,
   kOneQueue,
   kDisconnected,
   kTaskLease,

@@ -68,19 +68,13 @@ void KeyLosses::read_promotion(const std::string& master, int64_t index) {
   }
 }
 
-Cause KeyLosses::cause_of_expiry(const Key& key) const {
-  if (key.clock_has_jumped) return Cause::kClockJumped;
-  const ClientRow* owner = find(in_.now().clients, key.owner);
-  return owner != nullptr && owner->process == Process::kHung ? Cause::kHolderHung : Cause::kKeyExpired;
-}
-
 void KeyLosses::record_loss(const Key& key, const Event& event) {
   const ServerRow* server = find(in_.now().servers, key.server);
   const bool is_change = event.kind == EventKind::kKeyChanged;
   if (server != nullptr && server->process == Process::kCrashed) {
     losses_[key.owner] = {Cause::kKeyLostInRestart, event.index};
   } else if (is_change && event.data.what == "expire") {
-    losses_[key.owner] = {cause_of_expiry(key), event.index};
+    losses_[key.owner] = {key.clock_has_jumped ? Cause::kClockJumped : Cause::kKeyExpired, event.index};
   } else if (is_change && event.data.peer == key.owner) {
     losses_.erase(key.owner);
   } else if (is_change && event.data.what == "delete") {

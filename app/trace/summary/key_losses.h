@@ -35,7 +35,6 @@ class KeyLosses {
   bool is_running_master(const std::string& server) const;
   bool is_latest(const KeyRow& row) const;
   void read_promotion(const std::string& master, int64_t index);
-  Cause cause_of_expiry(const Key& key) const;
   void record_loss(const Key& key, const Event& event);
 
   CheckInput in_;

@@ -71,7 +71,7 @@ bool ProgressCheck::read(int64_t index) {
   if (kind == EventKind::kAcquired || kind == EventKind::kStarted) {
     Clock& clock = clocks_[in_.run.lane_at(index)];
     clock.advanced_us = now_us;
-    if (kind == EventKind::kAcquired) clock.acquired_us = now_us;
+    if (kind == EventKind::kAcquired) read_grant(in_.run.lane_at(index), clock, now_us);
     in_.harms.close(clock.starving, index);
     in_.risks.close(clock.gave_up, index);
   }
@@ -95,9 +95,18 @@ void ProgressCheck::read_fault(const Event& event) {
   const std::optional<scenario::Intervention> fault = fault_of(event);
   if (fault && scenario::info_of(fault->action).target == scenario::TargetKind::kLink) has_had_link_fault_ = true;
   if (fault && (fault->action == scenario::Action::kRelease || fault->action == scenario::Action::kCancel))
-    clocks_[fault->target].was_told_to_stop = true;
+    clocks_[fault->target].may_leave = true;
   if (fault && fault->action == scenario::Action::kAcquire && event.data.error.empty())
-    clocks_[fault->target].was_told_to_stop = false;
+    clocks_[fault->target].may_leave = false;
+}
+
+void ProgressCheck::read_grant(const std::string& id, Clock& clock, TimeUs now_us) {
+  std::rotate(clock.acquired_us.begin(), clock.acquired_us.end() - 1, clock.acquired_us.end());
+  clock.acquired_us.front() = now_us;
+  const ClientRow* row = find(in_.now().clients, id);
+  if (row == nullptr) return;
+  Handover& handover = handovers_[std::string(current_lock_of(*row, in_.run.lock_path()))];
+  handover.overtaken_us = std::max(handover.overtaken_us, clock.acquired_us.back());
 }
 
 bool ProgressCheck::read_clients(int64_t index) {
@@ -127,6 +136,9 @@ bool ProgressCheck::read_clients(int64_t index) {
     if (stage.belief == Belief::kLost && stage.has_ended && has_rounds_left && row->process == Process::kRunning)
       in_.risks.follow(clock.gave_up, Harm{.kind = HarmKind::kGaveUp, .clients = {id}, .cause = Cause::kEndedAfterLoss},
                        index);
+    const bool has_worked_unelected = clock.stage.belief == Belief::kWaiting && clock.stage.works && !stage.works;
+    const bool is_disconnect = in_.run.kind_at(index) == EventKind::kInput && row->connection != Connection::kConnected;
+    if (has_worked_unelected && !is_disconnect && !in_.plans.of(id).traits.holds_until_closed) clock.may_leave = true;
     if (is_queued(*row)) in_.risks.close(clock.gave_up, index);
     clock.stage = stage;
     clock.alert_us = in_.run.time_at(index);
@@ -230,7 +242,7 @@ void ProgressCheck::measure(Situation& situation) {
   const Locks in_use = locks_in_use(situation);
   for (const auto& [id, row] : in_.now().clients) {
     Clock& clock = clocks_[id];
-    if (row.belief == Belief::kCancelled && !clock.was_told_to_stop) situation.quitters.push_back(id);
+    if (row.belief == Belief::kCancelled && !clock.may_leave) situation.quitters.push_back(id);
     if (!has_work_left(id, row)) continue;
     const ClientPlan& plan = in_.plans.of(id);
     // Without a lock service, it would not get on even if the database answered.
@@ -239,7 +251,7 @@ void ProgressCheck::measure(Situation& situation) {
     if (situation.states.is_victim(id, row) && !lacks_service) {
       clock.victim_us = situation.now_us;
       clock.alert_us = situation.now_us;
-      situation.has_victim = situation.has_victim || row.process != Process::kCrashed;
+      if (row.process != Process::kCrashed) situation.victims.push_back(id);
       continue;
     }
     situation.active.push_back(id);
@@ -261,6 +273,23 @@ void ProgressCheck::measure(Situation& situation) {
     clock.since_us = std::max(since_us, clock.excused_us);
     if (situation.now_us - clock.since_us > allowance_of(id, row)) situation.late.push_back(id);
   }
+}
+
+/// Without a queue, nothing says that a waiter's turn will ever come.
+void ProgressCheck::follow_overtaken(const Situation& situation, int64_t index) {
+  Harm found = {HarmKind::kOvertaken};
+  for (const std::string& id : situation.active) {
+    if (!situation.truth.by_redis && !in_.plans.of(id).traits.single_node) continue;
+    const ClientRow& row = in_.now().clients.at(id);
+    if (!is_queued(row) || situation.states.has_isolated_server(id, row)) continue;
+    const Clock& clock = clocks_.at(id);
+    const TimeUs waits_since_us = std::max(clock.advanced_us, clock.victim_us);
+    if (waits_since_us < handovers_[truth_for(situation.truth, row).lock_path].overtaken_us)
+      found.clients.push_back(id);
+  }
+  const Harm* known = in_.risks.get(overtaken_);
+  if (known != nullptr && !names_same_clients(*known, found)) in_.risks.close(overtaken_, index);
+  in_.risks.follow(overtaken_, found.clients.empty() ? std::nullopt : std::optional(found), index);
 }
 
 /// The longest that a session, key or lease in the way can take to expire, after any election.
@@ -322,7 +351,7 @@ bool ProgressCheck::is_violation(const Situation& situation, const Blockage& blo
     const TimeUs wait_us = std::max(shared_wait_us, time_to_give_up(id, false));
     const Clock& clock = clocks_.at(id);
     // A client that takes the lock again sets a new key, which has its whole time to expire.
-    const TimeUs renewed_us = blockage.relief == Relief::kExpiry ? clock.acquired_us : 0;
+    const TimeUs renewed_us = blockage.relief == Relief::kExpiry ? clock.acquired_us.front() : 0;
     if (is_cycle) return has_passed(std::max(blocked_us_, renewed_us), wait_us);
     const bool is_late = std::binary_search(situation.late.begin(), situation.late.end(), id, ShorterFirst());
     return is_late && has_passed(std::max(clock.since_us, clock.victim_us), wait_us);
@@ -344,7 +373,9 @@ void ProgressCheck::look(const Truth& truth, Look kind, TimeUs now_us, int64_t i
   if (!applies()) return;
   const auto follow_holders = [&](const Truth& lock) {
     Handover& handover = handovers_[lock.lock_path];
-    if (handover.holders != lock.holders) handover = {lock.holders, now_us};
+    if (handover.holders == lock.holders) return;
+    handover.holders = lock.holders;
+    handover.time_us = now_us;
   };
   follow_holders(truth);
   for (const Truth& other : truth.others) follow_holders(other);
@@ -352,7 +383,8 @@ void ProgressCheck::look(const Truth& truth, Look kind, TimeUs now_us, int64_t i
   const ClientStates states(in_.now(), in_.scenario(), in_.plans.of({}).traits.several_masters);
   Situation situation = {.in = in_, .truth = truth, .states = states, .now_us = now_us};
   measure(situation);
-  if (situation.has_victim != has_victim(index)) victim_changes_.push_back(index);
+  follow_overtaken(situation, index);
+  if (situation.victims.empty() == has_victim(index)) victim_changes_.push_back(index);
   const std::optional<Blockage> blockage = blockage_in(situation);
   const std::optional<Harm> found = blockage ? std::optional(blockage->harm) : std::nullopt;
   if (!found || !blocked_by_ || !is_same_blockage(*blocked_by_, *found)) blocked_us_ = now_us;

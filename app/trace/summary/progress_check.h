@@ -1,6 +1,7 @@
 // The third invariant: every client with work left can still get on, and no lock is left behind.
 #pragma once
 
+#include <array>
 #include <map>
 #include <optional>
 #include <set>
@@ -36,6 +37,9 @@ class ProgressCheck {
   TimeUs last_advance_of(const std::string& client) const;
 
  private:
+  /// A waiter has been overtaken once another client has got the lock this often during its wait.
+  static constexpr size_t kOvertakingGrants = 3;
+
   /// What changes when a client gets on. Asking again and waiting again change nothing.
   struct Stage {
     Process process = Process::kNotStarted;
@@ -54,14 +58,14 @@ class ProgressCheck {
   /// When a client last did something.
   struct Clock {
     Stage stage;
-    TimeUs advanced_us = 0;  // its stage changed
-    TimeUs acquired_us = 0;  // it last got the lock
-    TimeUs alert_us = 0;     // its application took a step, or it had a watch
-    TimeUs excused_us = 0;   // it was last seen waiting for a lock that is really in use
-    TimeUs victim_us = 0;    // it was last seen paused or cut off
-    TimeUs since_us = 0;     // from when it counts as not getting on, as of the last look
+    TimeUs advanced_us = 0;                                  // its stage changed
+    std::array<TimeUs, kOvertakingGrants> acquired_us = {};  // it last got the lock, newest first
+    TimeUs alert_us = 0;                                     // its application took a step, or it had a watch
+    TimeUs excused_us = 0;  // it was last seen waiting for a lock that is really in use
+    TimeUs victim_us = 0;   // it was last seen paused or cut off
+    TimeUs since_us = 0;    // from when it counts as not getting on, as of the last look
     std::string waits_for;
-    bool was_told_to_stop = false;
+    bool may_leave = false;  // it was told to stop waiting, or has finished its only job meanwhile
     Findings::Open starving;
     Findings::Open gave_up;
   };
@@ -69,10 +73,12 @@ class ProgressCheck {
   struct Handover {
     std::vector<std::string> holders;
     TimeUs time_us = 0;
+    TimeUs overtaken_us = 0;  // a client that has waited since before this time has been overtaken
   };
   using Locks = std::set<const Truth*>;
 
   void read_fault(const Event& event);
+  void read_grant(const std::string& id, Clock& clock, TimeUs now_us);
   bool read_clients(int64_t index);
   bool may_await_database(int64_t index) const;
   bool has_work_left(const std::string& id, const ClientRow& row) const;
@@ -83,6 +89,7 @@ class ProgressCheck {
   bool is_in_use(const Situation& situation, const Truth& lock, const Locks& in_use) const;
   Locks locks_in_use(const Situation& situation) const;
   void measure(Situation& situation);
+  void follow_overtaken(const Situation& situation, int64_t index);
   TimeUs expiry_time(const Situation& situation, const Blockage& blockage) const;
   TimeUs time_to_give_up(const std::string& id, bool counts_retries) const;
   bool is_violation(const Situation& situation, const Blockage& blockage, Look kind) const;
@@ -101,6 +108,7 @@ class ProgressCheck {
   std::vector<int64_t> victim_changes_;  // the events at which has_victim() changes
   Findings::Open harm_;
   Findings::Open risk_;
+  Findings::Open overtaken_;
 };
 
 }  // namespace lockstep::trace

@@ -1,12 +1,14 @@
 #include <algorithm>
 #include <map>
 #include <ostream>
+#include <set>
 
 #include "i18n/messages.h"
 #include "recipes/behavior.h"
 #include "recipes/traits.h"
 #include "trace/facts.h"
 #include "trace/formats/text.h"
+#include "trace/summary/client_states.h"
 #include "trace/summary/deadlocks.h"
 #include "trace/summary/harm_words.h"
 #include "trace/summary/judge.h"
@@ -27,6 +29,10 @@ bool has_only_znodes(const Trace& trace) {
   return trace.header().source == Source::kSampled &&
          std::all_of(clients.begin(), clients.end(),
                      [](const auto& entry) { return entry.second.belief == Belief::kUntold; });
+}
+
+bool needs_majority(const scenario::Scenario& played) {
+  return !played.clients.empty() && recipes::traits_of(played.clients.back().options).several_masters;
 }
 
 std::string command_text(const OperatorCommand& command, Language language) {
@@ -55,6 +61,29 @@ int64_t release_after(const Trace& trace, const Event& deletion) {
   return kNoEvent;
 }
 
+/// For each client whose session timeout a server has changed, a sentence about its first session, by event.
+std::map<int64_t, std::string> changed_timeouts(const Trace& trace, Language language) {
+  std::map<std::string, TimeUs> requested;
+  for (const scenario::ClientSpec& spec : trace.header().scenario.clients) requested[spec.id] = spec.session_timeout_us;
+  std::map<int64_t, std::string> lines;
+  Cursor cursor(trace);
+  for (int64_t index = 0; index < trace.size() && !requested.empty(); ++index) {
+    if (trace.kind_at(index) != EventKind::kSessionOpened) continue;
+    const Event opened = trace.event(index);
+    const auto asked = requested.extract(opened.data.peer);
+    const TimeUs granted_us = opened.data.value;
+    if (!asked || granted_us == 0 || granted_us / kMillisecond == asked.mapped() / kMillisecond) continue;
+    cursor.seek(index);
+    // A program of the user's own reports no lines, and asks for a timeout that the scenario does not know.
+    const ClientRow* client = find(cursor.snapshot().clients, opened.data.peer);
+    if (client == nullptr || client->line == 0) continue;
+    lines[index] =
+        i18n::tr(language, granted_us < asked.mapped() ? "summary.timeout_lowered" : "summary.timeout_raised",
+                 opened.lane, opened.data.peer, time_text(asked.mapped()), time_text(granted_us));
+  }
+  return lines;
+}
+
 /// The key events that are not key events by their kind alone, by index.
 std::multimap<int64_t, std::string> incident_lines(const Trace& trace, Language language) {
   const Incidents incidents = summarize(trace).incidents;
@@ -66,6 +95,7 @@ std::multimap<int64_t, std::string> incident_lines(const Trace& trace, Language 
       lines.emplace(release, i18n::tr(language, "summary.false_release", one.deletion.data.peer, one.owner));
     }
   }
+  lines.merge(changed_timeouts(trace, language));
   for (const int64_t index : incidents.late_cleanups) {
     const Event event = trace.event(index);
     lines.emplace(index, i18n::tr(language, "summary.late_cleanup", event.data.peer, short_name(event.data.path)));
@@ -80,7 +110,12 @@ std::multimap<int64_t, std::string> incident_lines(const Trace& trace, Language 
 class SummaryWriter {
  public:
   SummaryWriter(const Trace& trace, Language language, std::ostream& out)
-      : trace_(trace), judge_(judge(trace)), summary_(judge_.take_summary()), language_(language), out_(out) {}
+      : trace_(trace),
+        judge_(judge(trace)),
+        summary_(judge_.take_summary()),
+        states_(trace.last(), trace.header().scenario, needs_majority(trace.header().scenario)),
+        language_(language),
+        out_(out) {}
 
   void write(const std::string& ending) {
     const bool only_znodes = has_only_znodes(trace_);
@@ -255,6 +290,7 @@ class SummaryWriter {
     const auto as_sentence = [&](const Event& event) { return at(event, sentence(event, language_)); };
     std::vector<Event> rejected;  // Stale ones have their own section.
     std::vector<Event> gave_up;
+    std::vector<Event> skipped;
     std::set<std::string> retrying;
     for (const scenario::ClientSpec& spec : trace_.header().scenario.clients) {
       if (recipes::behavior_of(spec.options).retries) retrying.insert(spec.id);
@@ -262,12 +298,17 @@ class SummaryWriter {
     for (int64_t index = 0; index < trace_.size(); ++index) {
       const EventKind kind = trace_.kind_at(index);
       if (kind == EventKind::kWriteRefused && !trace_.event(index).data.stale) rejected.push_back(trace_.event(index));
+      if (kind == EventKind::kIntervened && trace_.event(index).data.error == kNotPossible)
+        skipped.push_back(trace_.event(index));
       if (kind == EventKind::kTimedOut || kind == EventKind::kCancelled || kind == EventKind::kFailed) {
         Event event = trace_.event(index);
         if (event.data.what == recipes::kWrongThread || event.data.what == recipes::kNotOwner) continue;
         if (kind != EventKind::kTimedOut || !retrying.contains(event.lane)) gave_up.push_back(std::move(event));
       }
     }
+    list("summary.skipped_actions", skipped, [&](const Event& event) { return at(event, event.data.what); });
+    list("summary.changed_timeouts", changed_timeouts(trace_, language_),
+         [](const auto& entry) { return entry.second; });
     list("summary.rejected_writes", rejected, as_sentence);
     list("summary.gave_up", gave_up, as_sentence);
     Incidents& incidents = summary_.incidents;
@@ -301,6 +342,8 @@ class SummaryWriter {
       return say("summary.waiter", waiter.first, time_text(waiter.second),
                  waiting_reason(waiter.first) + stuck_mark(waiter.first));
     });
+    // Otherwise the candidates have finished, or the next one is about to lead.
+    if (judge_.standing(Invariant::kProgress, trace_.size() - 1) == Standing::kHolds) return;
     for (const auto& [path, lock] : summary_.locks) {
       if (lock.no_leader_since_us) line(say("summary.no_leader", path, time_text(*lock.no_leader_since_us)));
     }
@@ -339,6 +382,8 @@ class SummaryWriter {
     const Snapshot& end = trace_.last();
     const ClientRow& client = end.clients.at(id);
     if (client.process != Process::kRunning) return say("summary.paused");
+    if (has_never_connected(end, id, client)) return say("summary.never_connected");
+    if (states_.is_cut_off(id, client)) return say("summary.cut_off");
     if (client.call_site == CallSite::kSecondAcquire && client.node.empty()) return say("summary.own_key");
     const ZnodeRow* ahead = find(end.znodes, path_ahead(client));
     const SessionRow* session = ahead == nullptr ? nullptr : find(end.sessions, ahead->owner);
@@ -363,6 +408,7 @@ class SummaryWriter {
   const Trace& trace_;
   Judge judge_;
   Summary summary_;
+  ClientStates states_;               // at the end
   std::vector<CircularWait> cycles_;  // at the end
   Language language_;
   std::ostream& out_;

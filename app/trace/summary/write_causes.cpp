@@ -36,6 +36,7 @@ void WriteCauses::read_grant(const Event& grant) {
 
 void WriteCauses::remember(const Event& write) {
   previous_ = write.data;
+  previous_bug_ = write.data.stale ? why_never_held(write.data.peer) : Cause::kUnknown;
   previous_rule_ = rule_for(write);
   highest_token_ = std::max(highest_token_, write.data.token);
 }
@@ -45,10 +46,24 @@ RegisterRule WriteCauses::rule_for(const Event& write) const {
   return resource == nullptr ? RegisterRule::kNone : resource->rule;
 }
 
+Cause WriteCauses::why_never_held(const std::string& client) const {
+  const ClientRow* row = find(in_.now().clients, client);
+  if (row == nullptr) return Cause::kUnknown;
+  if (row->call_site == CallSite::kAcquireFailed) return Cause::kIgnoredTimeout;
+  if (!in_.now().znodes.contains(row->node)) return Cause::kUnknown;  // It may have held the lock, and lost it.
+  const recipes::Variation variation = in_.plans.of(client).behavior.variation;
+  if (variation == recipes::Variation::kSkipsRecheck) return Cause::kSkippedRecheck;
+  return variation == recipes::Variation::kTakesNoNodeAsLock ? Cause::kMissingPredecessor : Cause::kUnknown;
+}
+
 Cause WriteCauses::of_lost_update(const Event& write) const {
   if (!in_.plans.of(write.data.peer).traits.contends || !in_.plans.of(previous_.peer).traits.contends)
     return Cause::kNoLock;
-  if (write.data.stale) return why_not_fenced(write.data, previous_, rule_for(write));
+  if (write.data.stale) {
+    const Cause bug = why_never_held(write.data.peer);
+    return bug != Cause::kUnknown ? bug : why_not_fenced(write.data, previous_, rule_for(write));
+  }
+  if (previous_bug_ != Cause::kUnknown) return previous_bug_;
   if (previous_.stale) {
     const Cause cause = why_not_fenced(previous_, write.data, previous_rule_);
     const bool would_pass_check = previous_.token >= highest_token_;
@@ -66,6 +81,7 @@ Cause WriteCauses::of_lost_update(const Event& write) const {
 
 Cause WriteCauses::of_stale(const Event& write) const {
   if (in_.plans.of(write.data.peer).traits.follows) return Cause::kOldVersion;
+  if (const Cause bug = why_never_held(write.data.peer); bug != Cause::kUnknown) return bug;
   EventData next_holder;
   next_holder.token = latest_token_;
   return why_not_fenced(write.data, next_holder, rule_for(write));

@@ -36,6 +36,8 @@ class WriteCauses {
   void read_handover(const std::string& next_holder);
   /// `stale` had lost its lock. `other` is the write that it conflicts with, or only the newest token.
   Cause why_not_fenced(const EventData& stale, const EventData& other, RegisterRule rule) const;
+  /// The bug that lets the client write now without ever having held the lock; kUnknown if there is none.
+  Cause why_never_held(const std::string& client) const;
   Cause fault_in_tokens(int64_t one, int64_t other) const;
   RegisterRule rule_for(const Event& write) const;
 
@@ -46,6 +48,7 @@ class WriteCauses {
   std::set<std::string> overtaken_;  // lost their lock before their code released it
   bool has_failed_over_ = false;
   EventData previous_;
+  Cause previous_bug_ = Cause::kUnknown;                                  // see why_never_held()
   scenario::RegisterRule previous_rule_ = scenario::RegisterRule::kNone;  // that has let it through
   int64_t highest_token_ = -1;                                            // of the accepted writes
 };
