@@ -8,7 +8,7 @@ import unittest
 from pathlib import Path
 
 from browser import LockstepPage, wait_for
-from navigation_test import scenario_in
+from navigation_test import scenario_fragment, scenario_in
 
 
 class Faults(unittest.TestCase):
@@ -72,6 +72,17 @@ class Faults(unittest.TestCase):
         self.assertEqual(scenario_in(self.page.fragment()), scenario_in(link))
         self.page.reload()
         self.assertEqual(self.actions_in(self.page.fragment()), [])
+
+    def test_a_password_stays_out_of_the_address_and_is_copied_only_after_a_question(self):
+        shop = {"clients": [{"id": "A", "recipe": "console", "options": {"commands": ["addauth digest shop:secret"]}}]}
+        self.page.load(scenario_fragment(json.dumps(shop)) + "&lang=en")
+        wait_for(lambda: "shop:***" in json.dumps(scenario_in(self.page.fragment())), "the masked address")
+        self.page.reload()
+        self.page.evaluate("copyText = (text) => { window.copied = text; }, null")
+        self.click("free/more", "menu/link")
+        self.assertIsNone(self.page.evaluate("window.copied"))
+        self.click("dialog/confirm")
+        self.assertIn("shop:secret", json.dumps(scenario_in(self.page.wait("window.copied"))))
 
 
 if __name__ == "__main__":

@@ -12,9 +12,18 @@
 #include "gui/sandbox/sandbox.h"
 #include "gui/sandbox/shown_run.h"
 #include "platform/data_folder.h"
+#include "scenario/passwords.h"
+#include "scenario/reading.h"
 
 namespace lockstep::gui {
 namespace {
+
+/// The address is kept in the browser's history, and users copy it without being asked.
+nlohmann::json without_passwords(const nlohmann::json& source) {
+  const auto read = scenario::scenario_from_json(source, "", "");
+  if (!read || !scenario::has_passwords(read.value())) return source;
+  return scenario::scenario_to_json(scenario::with_masked_passwords(read.value()));
+}
 
 std::string page_fragment(const View& view) {
   std::string item;
@@ -84,7 +93,7 @@ Address Addresses::of_document(const App& app) {
 std::string Addresses::sandbox_field(const nlohmann::json& source) {
   if (source != scenario_) {
     scenario_ = source;
-    encoded_ = emscripten::val::global("encodeScenario")(source.dump()).as<std::string>();
+    encoded_ = emscripten::val::global("encodeScenario")(without_passwords(source).dump()).as<std::string>();
   }
   return "sandbox=" + encoded_;
 }
