@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.22)
-project(lockstep VERSION 0.5.0 LANGUAGES C CXX)
+project(lockstep VERSION 0.6.0 LANGUAGES C CXX)
 
 option(LOCKSTEP_TESTS "Build the tests, if Catch2 is there" ON)
 option(LOCKSTEP_WERROR "Treat compiler warnings as errors (CI does)" OFF)
