@@ -62,11 +62,15 @@ std::vector<HandInMarker> find_markers(const BareText& bare, PastedForm form) {
   return markers;
 }
 
+bool starts_pair(const std::vector<HandInMarker>& markers, size_t index) {
+  return index + 1 < markers.size() && markers[index + 1].opens != markers[index].opens;
+}
+
 /// The hand-in that starts with this marker. It can be read only together with the next one.
 PastedHandIn read_at_marker(const BareText& bare, PastedForm form, const std::vector<HandInMarker>& markers,
                             size_t index) {
   const HandInMarker& marker = markers[index];
-  const bool is_pair = index + 1 < markers.size() && markers[index + 1].opens != marker.opens;
+  const bool is_pair = starts_pair(markers, index);
   PastedHandIn pasted = {bare.offset_of(marker.begin), form};
   if (form == PastedForm::kText) {
     if (is_pair && marker.opens)
@@ -85,6 +89,15 @@ PastedHandIn read_at_marker(const BareText& bare, PastedForm form, const std::ve
   return pasted;
 }
 
+/// Whether the next marker belongs to the same unreadable hand-in, so that one message covers both.
+bool is_damaged_pair(const BareText& bare, PastedForm form, const std::vector<HandInMarker>& markers, size_t index) {
+  if (!starts_pair(markers, index)) return false;
+  if (markers[index].opens) return true;
+  const size_t begin = bare.offset_of(markers[index].begin);
+  const std::string_view between = bare.text().substr(begin, bare.offset_of(markers[index + 1].begin) - begin);
+  return form == PastedForm::kJson && between.find_first_of("{}") == std::string_view::npos;
+}
+
 std::vector<PastedHandIn> find_pasted(std::string_view text) {
   const BareText bare(text);
   std::vector<PastedHandIn> found;
@@ -92,19 +105,12 @@ std::vector<PastedHandIn> find_pasted(std::string_view text) {
     const std::vector<HandInMarker> markers = find_markers(bare, form);
     for (size_t index = 0; index < markers.size(); ++index) {
       found.push_back(read_at_marker(bare, form, markers, index));
-      const bool is_closed_next = markers[index].opens && index + 1 < markers.size() && !markers[index + 1].opens;
-      if (found.back().json || is_closed_next) ++index;
+      if (found.back().json || is_damaged_pair(bare, form, markers, index)) ++index;
     }
   }
   std::stable_sort(found.begin(), found.end(),
                    [](const PastedHandIn& one, const PastedHandIn& other) { return one.offset < other.offset; });
   return found;
-}
-
-/// Whether the file is one faulty JSON document, whose own error says more than "damaged".
-bool is_faulty_json_file(std::string_view text, const std::vector<PastedHandIn>& pasted) {
-  const size_t first = text.find_first_not_of(" \t\r\n");
-  return pasted.size() == 1 && pasted.front().form == PastedForm::kJson && !pasted.front().json && text[first] == '{';
 }
 
 scenario::Result<HandIn> work_of(const PastedHandIn& pasted, const std::string& place) {
@@ -122,7 +128,7 @@ scenario::Result<std::vector<FoundHandIn>> find_hand_ins(std::string_view bytes,
   if (saved) return std::vector<FoundHandIn>{{file, std::move(saved)}};
 
   const std::vector<PastedHandIn> pasted = find_pasted(text);
-  if (pasted.empty() || is_faulty_json_file(text, pasted)) return saved.problems();
+  if (pasted.empty()) return saved.problems();
   std::vector<FoundHandIn> found;
   size_t line = 1;
   size_t counted = 0;
@@ -133,6 +139,10 @@ scenario::Result<std::vector<FoundHandIn>> find_hand_ins(std::string_view bytes,
     const std::string place = file + ":" + std::to_string(line);
     found.push_back({place, work_of(one, place)});
   }
+  // If the file is one faulty JSON document, its own error says more.
+  const bool is_one_document =
+      pasted.size() == 1 && pasted.front().form == PastedForm::kJson && text[text.find_first_not_of(" \t\r\n")] == '{';
+  if (is_one_document && !found.front().work) return saved.problems();
   return found;
 }
 
