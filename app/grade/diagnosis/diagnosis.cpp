@@ -65,8 +65,11 @@ Reason reason_for_claim(const grade::Testbed& bed, const Contender& one, const C
   const bool has_waited = seen.has_watched && waited_us >= grade::kShortestTimeout;
   if (has_waited || bed.polls(one) || grade::has_note(one.client, grade::AdapterNote::kTimedWait))
     return {"grade.fact.timeout", "grade.fix.timeout"};
-  if (seen.result != Evidence::Result::kOk)
-    return {"grade.fact.failed", failed_on_parent(one) ? "grade.fix.parent" : ""};
+  if (seen.result != Evidence::Result::kOk) {
+    // To exists, NoNode is an ordinary answer, and no error that the code could have swallowed.
+    const bool is_answer = grade::is_request_for(seen.request.what, {grade::Operation::kExists});
+    return {"grade.fact.failed", failed_on_parent(one) && !is_answer ? "grade.fix.parent" : ""};
+  }
   if (one.disconnected || one.client.traffic().notifications > 0) return {};
   if (seen.is_second_use) return {"grade.fact.no_wait", "grade.fix.reset"};
   return {"grade.fact.no_wait", grade::has_note(one.client, grade::AdapterNote::kRecipe) ? "" : "grade.fix.queue"};
