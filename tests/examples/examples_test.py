@@ -254,10 +254,16 @@ class Sql(unittest.TestCase):
     def test_each_update_in_the_course_changes_one_of_two_rows(self):
         lessons = EXAMPLES.parents[1] / "lessons"
         files = [*lessons.rglob("*.json"), *lessons.rglob("*.md")]
+        # A statement can continue in a chapter's next Java string, or in the
+        # next line of a lesson's listing.
+        continued = (r'"\n +\+ "|"[^\n]*\n +\{"java": "(?= +WHERE)'
+                     r'| RETURNING n \\\\gset')
+        texts = {file.name: re.sub(continued, "", file.read_text("utf-8"))
+                 for file in files}
         statements = {
-            (file.name, sql.replace("\\n", "\n"))
-            for file in files for sql in re.findall(
-                r"UPDATE stock\s+SET[^`;\"]*", file.read_text("utf-8"))}
+            (name, sql.replace("\\n", "\n"))
+            for name, text in texts.items()
+            for sql in re.findall(r"UPDATE stock\s+SET[^`;\"]*", text)}
         self.assertTrue(statements)
         for name, sql in sorted(statements):
             with (self.subTest(name, sql=sql),
@@ -271,6 +277,10 @@ class Sql(unittest.TestCase):
                 parameters = collections.defaultdict(lambda: 1)
                 if "?" in sql:
                     parameters = [1] * sql.count("?")
+                if sql.endswith("AND n = :n"):
+                    parameters["n"] = 99
+                if sql.endswith("AND value = ?"):
+                    parameters[-1] = 99  # the value that was read
                 # Only the reset of all tokens is meant for every row.
                 rows = 2 if sql == "UPDATE stock SET token = 0" else 1
                 self.assertEqual(db.execute(sql, parameters).rowcount, rows)
