@@ -34,7 +34,10 @@ bool has_masked_hash(const Scenario& scenario) {
   const std::string masked_hash = ":" + std::string(recipes::kPasswordMask) + ":";
   for (const ClientSpec& client : scenario.clients) {
     for (const std::string& command : recipes::traits_of(client.options).commands) {
-      if (command.find(masked_hash) != std::string::npos) return true;
+      for (size_t at = command.find(masked_hash); at != std::string::npos; at = command.find(masked_hash, at + 1)) {
+        const size_t entry = command.find_last_of(" ,;", at) + 1;
+        if (std::string_view(command).substr(entry).starts_with("digest:")) return true;
+      }
     }
   }
   return false;

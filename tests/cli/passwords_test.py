@@ -73,6 +73,17 @@ class Passwords(unittest.TestCase):
         self.assertIn("NoAuth", json.dumps([event for event in events if event["lane"] == "B"]))
         self.assertEqual(self.trace_of(header["scenario"]), [header, *events])
 
+    def test_a_password_in_an_acl_or_a_mistyped_command_is_masked(self):
+        acl = f"auth:shop:{PASSWORD}:cdrwa"
+        trace = self.trace_of(consoles([LOGIN, f"create /vault x {acl}", f"setAcl /vault {acl}", "getAcl /vault"]))
+        self.assertNotIn(PASSWORD, json.dumps(trace) + self.program.output("play own.json"))
+        self.assertEqual(self.trace_of(trace[0]["scenario"]), trace)
+        for command in LOGIN.replace("addauth", "addAuth"), f"setacl /vault world:anyone:r,{acl}":
+            self.write("own.json", consoles([command]))
+            result = self.program.run("play own.json")
+            self.assertEqual(result.returncode, 2)
+            self.assertNotIn(PASSWORD, result.stderr)
+
     def test_the_hash_in_an_acl_is_masked(self):
         trace = self.trace_of(consoles([f"create /vault x digest:shop:{HASH}:r", LOGIN, "get /vault"]))
         self.assertNotIn(HASH, json.dumps(trace) + self.program.output("play own.json"))
