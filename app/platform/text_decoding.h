@@ -14,7 +14,7 @@ enum class LegacyText : uint8_t {
   kDos,      ///< GB 18030, or else code page 437, the default for the names in a zip
 };
 
-/// The text in UTF-8, without a byte order mark. It is read in the first encoding in which all of it is valid.
+/// The text in UTF-8, without a byte order mark. It is read in the first encoding that fits all of it.
 std::string decode_text(std::string_view bytes, LegacyText legacy = LegacyText::kWindows);
 
 }  // namespace lockstep::platform

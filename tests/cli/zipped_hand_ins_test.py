@@ -84,6 +84,7 @@ class ZippedHandIns(TeachingCase):
         chinese = ["作业/李雷.json", "郑伟.json", "王玕.json"]
         for encoding, names in (("gbk", chinese), ("utf-8", chinese), ("cp437", ["José.json"]),
                                 ("cp437", ["José Mu.json", "Müller.json"]),
+                                ("cp437", ["Müller.json", "Jürgen.json", "Björn.json"]),
                                 ("gb18030", [*chinese, "刘䶮.json", "𠮷田.json"])):
             with self.subTest(encoding, names=names):
                 data = zipped({"韩梅.json": hand_in("韩梅.json"), **{one.encode(encoding): hand_in(one) for one in names}})
