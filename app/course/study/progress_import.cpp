@@ -18,9 +18,7 @@ const CheckpointAttempt* attempt_to_keep(const CheckpointAttempt& own, const Che
   if (!is_half_done(own) && !is_half_done(imported)) return nullptr;
   if (continues_attempt(own, imported)) return &own;
   if (continues_attempt(imported, own)) return &imported;
-  if (is_half_done(own) && is_half_done(imported))
-    return imported.answers.size() > own.answers.size() ? &imported : &own;
-  return is_half_done(own) ? &own : &imported;
+  return is_half_done(own) ? &own : &imported;  // Of two, the imported one is still in its file.
 }
 
 }  // namespace

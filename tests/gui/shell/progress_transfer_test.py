@@ -66,7 +66,7 @@ class ImportCommand(unittest.TestCase):
     def test_an_unfinished_attempt_and_the_best_score_are_both_kept(self):
         cases = {"over an unfinished one": (attempt(1, 7, 5), attempt(4, 8, 6, best_percent=50), (7, 5, 50)),
                  "an unfinished one": (attempt(4, 8, 6, best_percent=50), attempt(1, 7, 5), (7, 5, 50)),
-                 "the further of two": (attempt(1, 7, 5), attempt(4, 8, 2), (7, 5, None)),
+                 "the own one of two": (attempt(1, 7, 2), attempt(4, 8, 5), (7, 2, None)),
                  "one that was only opened": (attempt(1, 7, 5), attempt(4, 8, 0), (7, 5, None)),
                  "the same one, finished": (attempt(4, 7, 5), attempt(1, 7, 6, best_percent=100), (7, 6, 100)),
                  "an earlier copy": (attempt(1, 7, 6, best_percent=100), attempt(4, 7, 2), (7, 6, 100))}
