@@ -10,6 +10,7 @@ import random
 import re
 import textwrap
 import unittest
+from email.message import EmailMessage
 
 from teaching_test import TeachingCase
 from program import SAVED_19706C9A, read_json
@@ -166,7 +167,8 @@ class PastedHandIns(TeachingCase):
 
     def test_a_name_is_never_read_in_a_guessed_encoding(self):
         for student, encoding in ("Müller", "cp1252"), ("李雷", "gbk"):
-            rows, messages = self.grade((as_text("Ann") + as_one_line(json.loads(hand_in(student)))[0]).encode(encoding))
+            line, = as_one_line(json.loads(hand_in(student)))
+            rows, messages = self.grade((as_text("Ann") + line).encode(encoding))
             self.assertEqual(list(rows), ["Ann"])
             self.assertRegex(messages, "chat.txt:5: .* not in UTF-8")
 
@@ -185,13 +187,31 @@ class PastedHandIns(TeachingCase):
             work = dict(sorted(json.loads(hand_in(f"S{number}")).items()))
             log += change("\n".join(form(work))) + b"\n"
             last_lines.append(log.count(b"\n"))
-            log += as_text("Ann").encode() + json.dumps(dict(sorted(json.loads(hand_in("Ben")).items()))).encode() + b"\n"
+            log += (as_text("Ann") + json.dumps(json.loads(hand_in("Ben")), sort_keys=True) + "\n").encode()
         rows, messages = self.grade(log)
         reported = [int(line) for line in re.findall(r"chat.txt:(\d+): this pasted", messages)]
         for number, (first, last) in enumerate(zip([0, *last_lines], last_lines)):
             with self.subTest(number):
                 is_scored = rows.get(f"S{number}", [""])[0] == "100"
                 self.assertEqual(is_scored + sum(first < line <= last for line in reported), 1)
+
+    def test_the_halves_of_two_hand_ins_are_reported_with_both_lines(self):
+        ann, ben = as_text("Ann").splitlines(), as_text("Ben").splitlines()
+        halves = "\n".join([*ann[:2], ann[2][:40], ben[2][80:], ben[3], ""])
+        rows, messages = self.grade((halves + as_text("Cai")).encode())
+        self.assertEqual(list(rows), ["Cai"])
+        self.assertRegex(messages, "chat.txt:2: .* line 5, which may belong to a second student")
+
+    def test_encoded_mail_is_reported(self):
+        mailbox = b""
+        for student, encoding in ("Ann", "8bit"), ("Ben", "base64"), ("René", "quoted-printable"):
+            mail = EmailMessage()
+            mail.set_content("\n".join(as_saved_lines(json.loads(hand_in(student)))), cte=encoding)
+            mailbox += mail.as_bytes()
+        rows, messages = self.grade(mailbox)
+        self.assertEqual((list(rows), messages.count("\n")), (["Ann"], 2))
+        self.assertIn("this part of a mail is encoded", messages)
+        self.assertIn("this pasted JSON hand-in", messages)
 
     def test_a_file_without_a_hand_in_is_an_error_as_the_argument(self):
         (self.home / "notes.txt").write_text("See you next week")

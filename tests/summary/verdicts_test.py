@@ -90,7 +90,7 @@ class Progress(VerdictTest):
         scenario = {"clients": [{"id": "A", "recipe": "leader_election"}],
                     "steps": [{"after_ms": 1000, "do": ["pause A"]}], "time_max_ms": 60000}
         self.assertIn("NO LEADER", self.brief(scenario))
-        self.assertIn("at risk since 1.000 s: The only work left is that of A", self.progress(scenario))
+        self.assertIn("at risk since 1.000 s: Nobody but A has work left", self.progress(scenario))
 
     def test_a_candidate_that_has_finished_its_job_has_not_dropped_out(self):
         text = self.brief(case("leader-false-red"))

@@ -13,8 +13,11 @@
 namespace lockstep::assessment {
 namespace {
 
-/// How a hand-in was pasted: from Copy as text, or as the JSON of its file.
-enum class PastedForm : uint8_t { kText, kJson };
+enum class PastedForm : uint8_t {
+  kText,      ///< from Copy as text
+  kJson,      ///< the content of its file
+  kMailPart,  ///< an attachment or body in base64, which hides the markers of any hand-in in it
+};
 
 /// Offsets are those of a BareText.
 struct HandInMarker {
@@ -27,6 +30,7 @@ struct PastedHandIn {
   size_t offset = 0;  ///< in the file's text
   PastedForm form = PastedForm::kText;
   std::optional<std::string> json;  ///< nullopt if it is damaged
+  size_t last_offset = 0;           ///< of its second marker, if it is damaged and has one
 };
 
 /// The first and last line of the text form. Base32 has no digit 1, so its data cannot contain them.
@@ -35,6 +39,7 @@ constexpr std::string_view kTextClosing = "ENDLOCKSTEP1";
 /// Two keys of the JSON. Lockstep sorts the keys, but another program may have changed their order.
 constexpr std::string_view kJsonOpening = "ASSIGNMENT";
 constexpr std::string_view kJsonClosing = "LOCKSTEPHANDIN";
+constexpr std::string_view kBase64MailHeader = "CONTENTTRANSFERENCODINGBASE64";
 
 /// Whether a colon follows the word, with something between them that can be a closing quote.
 bool is_json_key(const BareText& bare, const HandInMarker& word) {
@@ -105,18 +110,34 @@ std::vector<PastedHandIn> find_pasted(std::string_view text) {
     const std::vector<HandInMarker> markers = find_markers(bare, form);
     for (size_t index = 0; index < markers.size(); ++index) {
       found.push_back(read_at_marker(bare, form, markers, index));
-      if (found.back().json || is_damaged_pair(bare, form, markers, index)) ++index;
+      if (found.back().json) {
+        ++index;
+      } else if (is_damaged_pair(bare, form, markers, index)) {
+        ++index;
+        found.back().last_offset = bare.offset_of(markers[index].begin);
+      }
     }
   }
+  for (size_t at = bare.characters().find(kBase64MailHeader); at != std::string_view::npos;
+       at = bare.characters().find(kBase64MailHeader, at + 1))
+    found.push_back({bare.offset_of(at), PastedForm::kMailPart});
   std::stable_sort(found.begin(), found.end(),
                    [](const PastedHandIn& one, const PastedHandIn& other) { return one.offset < other.offset; });
   return found;
 }
 
-scenario::Result<HandIn> work_of(const PastedHandIn& pasted, const std::string& place) {
-  if (pasted.json) return parse_hand_in(*pasted.json, place);
-  if (pasted.form == PastedForm::kText) return scenario::Problem{place, "", i18n::diagnostic("gradebook.damaged_text")};
-  return scenario::Problem{place, "", i18n::diagnostic("gradebook.damaged_json")};
+size_t count_line_ends(std::string_view text, size_t begin, size_t end) {
+  const std::string_view part = text.substr(begin, std::max(begin, end) - begin);
+  return static_cast<size_t>(std::count(part.begin(), part.end(), '\n'));
+}
+
+std::string why_unread(const PastedHandIn& pasted, size_t line, size_t last_line) {
+  if (pasted.form == PastedForm::kMailPart) return i18n::diagnostic("gradebook.mail_part");
+  std::string message = pasted.form == PastedForm::kText ? i18n::diagnostic("gradebook.damaged_text")
+                                                         : i18n::diagnostic("gradebook.damaged_json");
+  // One hand-in that lacks its end and one that lacks its start look like a single damaged one.
+  if (last_line > line) message += i18n::diagnostic("gradebook.damaged_until", last_line);
+  return message;
 }
 
 }  // namespace
@@ -133,11 +154,15 @@ scenario::Result<std::vector<FoundHandIn>> find_hand_ins(std::string_view bytes,
   size_t line = 1;
   size_t counted = 0;
   for (const PastedHandIn& one : pasted) {
-    const std::string_view before = std::string_view(text).substr(counted, one.offset - counted);
-    line += static_cast<size_t>(std::count(before.begin(), before.end(), '\n'));
+    line += count_line_ends(text, counted, one.offset);
     counted = one.offset;
     const std::string place = file + ":" + std::to_string(line);
-    found.push_back({place, work_of(one, place)});
+    if (one.json) {
+      found.push_back({place, parse_hand_in(*one.json, place)});
+    } else {
+      const size_t last_line = line + count_line_ends(text, one.offset, one.last_offset);
+      found.push_back({place, scenario::Problem{place, "", why_unread(one, line, last_line)}});
+    }
   }
   // If the file is one faulty JSON document, its own error says more.
   const bool is_one_document =

@@ -73,6 +73,18 @@ std::string with_straight_quotes(std::string_view text) {
   return straight;
 }
 
+/// Whether a mail program has written a byte of a name as quoted-printable, such as "Ren=C3=A9".
+bool has_quoted_printable_byte(std::string_view text) {
+  constexpr std::string_view kHighHexDigits = "89ABCDEF";
+  constexpr std::string_view kHexDigits = "0123456789ABCDEF";
+  for (size_t at = text.find('='); at != std::string_view::npos && at + 2 < text.size(); at = text.find('=', at + 1)) {
+    if (kHighHexDigits.find(text[at + 1]) != std::string_view::npos &&
+        kHexDigits.find(text[at + 2]) != std::string_view::npos)
+      return true;
+  }
+  return false;
+}
+
 /// The rest of a quoted CSV cell, in which each quote is doubled.
 std::string rest_of_csv_cell(std::string_view text) {
   std::string cell;
@@ -103,8 +115,8 @@ std::optional<std::string> repaired_json(std::string_view text) {
     for (const std::string& version :
          {message, without_sender_names(message), without_sender_names(with_straight_quotes(message))}) {
       const std::string object(leading_json_object(version));
-      if (object.find(kHandInVersionKey) != std::string::npos && !scenario::try_parse_json(object).is_discarded())
-        return object;
+      if (object.find(kHandInVersionKey) == std::string::npos || has_quoted_printable_byte(object)) continue;
+      if (!scenario::try_parse_json(object).is_discarded()) return object;
     }
   }
   return std::nullopt;
