@@ -136,7 +136,6 @@ include(cmake/optimization.cmake)
 # Only gui and the layers above it use these optional parts.
 target_compile_definitions(lockstep_gui PUBLIC
   LOCKSTEP_WITH_EXPORT=${LOCKSTEP_WITH_EXPORT} LOCKSTEP_WITH_CLASSROOM=${LOCKSTEP_WITH_CLASSROOM})
-add_subdirectory(compat)
 
 set(message_catalogs ${CMAKE_BINARY_DIR}/message_catalogs.cpp)
 add_custom_command(OUTPUT ${message_catalogs}

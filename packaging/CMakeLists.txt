@@ -17,7 +17,6 @@ add_custom_command(TARGET lockstep_installed POST_BUILD
 set(course share/lockstep-course)
 install(TARGETS lockstep_installed DESTINATION bin)
 install(DIRECTORY ../assets ../docs ../lessons DESTINATION ${course} PATTERN i18n EXCLUDE PATTERN __pycache__ EXCLUDE)
-install(DIRECTORY ../compat/course-0.2.0 DESTINATION ${course}/compat)
 install(DIRECTORY ../recipes/examples DESTINATION ${course}/recipes PATTERN __pycache__ EXCLUDE)
 install(DIRECTORY ../tests/reports DESTINATION ${course}/tests FILES_MATCHING PATTERN *.json)
 install(FILES ../README.md ../README.zh-CN.md ../CHANGELOG.md ../CONTRIBUTING.md ../LICENSE

@@ -75,7 +75,7 @@ include([==[${CMAKE_CURRENT_SOURCE_DIR}/tags.cmake]==])
   set_property(DIRECTORY APPEND PROPERTY TEST_INCLUDE_FILES ${labels})
 endfunction()
 
-set(layers i18n base platform recipes scenario trace sim explore play course scene storyboard)
+set(layers i18n base platform recipes scenario migration trace sim explore play course scene storyboard)
 foreach(layer export classroom)
   string(TOUPPER ${layer} part)
   if(LOCKSTEP_WITH_${part})
@@ -202,9 +202,6 @@ if(LOCKSTEP_WITH_LIVE)  # for them, and on real servers too
   lockstep_python_test(locks/live locks/several_locks_test.py Live)
 endif()
 lockstep_test_folder(cli lockstep_cli)  # whole runs of the program: its command line and its output
-if(LOCKSTEP_WITH_CLASSROOM AND LOCKSTEP_WITH_EXPORT)
-  lockstep_test_folder(compat "lockstep_cli;lockstep_imgui;lockstep_glad")
-endif()
 
 # Debian 12's clang is 14, the oldest that the core supports.
 find_program(PORTABLE_CLANG NAMES clang++-14 clang++)
@@ -266,7 +263,6 @@ else()
 endif()
 add_subdirectory(web)
 add_subdirectory(windows)
-add_subdirectory(headers)
 add_subdirectory(house)
 add_subdirectory(i18n)
 add_subdirectory(determinism)

@@ -27,7 +27,6 @@ function(lockstep_schedule names tagged_live)
   lockstep_assign(RESOURCE_GROUPS timers:2
     "^(classroom|conformance|examples|live|machines|peers|redis|safety|watch)/"
     "^compat/(classroom|doctor|grade|grade_search|watch)$"
-    "^compat/drive scripts on real servers"
     "^docs/slow commands"
     "^grade/(CorrectLocks|CuratorWindow)"
     "^gui/(input method|sandbox/Live|window manager)"
@@ -52,8 +51,8 @@ function(lockstep_schedule names tagged_live)
                            "^examples/stock service/(MariaDb|PostgreSql)")
   lockstep_assign(COST 150 "^gui/the same path runs on real servers" "^returning/")
   lockstep_assign(COST 50 "^book/Chromium" "^chaos/on real servers" "^classroom/thirty visitors"
-                          "^compat/drive scripts" "^conformance/the simulat"
-                          "^grade/(Adapters|Usage)$" "^headers/" "^layout/(every stop|pages follow)")
+                          "^conformance/the simulat"
+                          "^grade/(Adapters|Usage)$" "^layout/(every stop|pages follow)")
   lockstep_assign(COST 30 "^docs/commands" "^explore/caching steps"
                           "^grade/(AdaptedLocks|BadPrograms|Batch|Causes|Search|TaughtBugs|Verdicts)"
                           "^gui/whatever is clicked")

@@ -41,7 +41,7 @@ def version() -> str:
 
 def copy_course(top: Path) -> None:
     """The layout follows the checkout, so that the manual's links work."""
-    for folder in ("assets", "docs", "lessons", "recipes/examples", "compat/course-0.2.0"):
+    for folder in ("assets", "docs", "lessons", "recipes/examples"):
         shutil.copytree(ROOT / folder, top / folder, ignore=shutil.ignore_patterns("i18n", "__pycache__"))
     shutil.copytree(ROOT / "tests/reports", top / "tests/reports",
                     ignore=lambda _, names: [name for name in names if not name.endswith(".json")])

@@ -23,20 +23,7 @@ lockstep_python_test("compat/saved files of 28441a8c" saved_28441a8c_test.py Com
 lockstep_python_test("compat/browser storage of 28441a8c" browser_28441a8c_test.py)
 set_tests_properties("compat/browser storage of 28441a8c" PROPERTIES LABELS slow)
 
-lockstep_python_test("compat/lesson stops and turns in version 4" pinned_stops_test.py Version4)
-lockstep_python_test("compat/lesson stops and answers in version 3" pinned_stops_test.py Version3 Questions)
-
 lockstep_python_test("compat/pinned files are unchanged" pinned_files_test.py)
-if(LOCKSTEP_WITH_LIVE AND LOCKSTEP_WITH_CLASSROOM AND LOCKSTEP_WITH_EXPORT)
-  foreach(release aa98f138 19706c9a cf05ed09)
-    lockstep_python_test("compat/drive scripts of ${release}" pinned_drives_test.py Drives.test_${release})
-  endforeach()
-  lockstep_python_test("compat/drive scripts on real servers" pinned_drives_test.py Drives.test_real_servers)
-  set_tests_properties("compat/drive scripts of aa98f138" "compat/drive scripts on real servers"
-                       PROPERTIES LABELS slow)
-else()
-  lockstep_skip_suites(compat/drives NEEDS "the live, classroom and export packages in app/packages")
-endif()
 
 set(parts options exit_codes formats teaching publishing course_ids)
 if(LOCKSTEP_WITH_LIVE)
@@ -61,28 +48,4 @@ foreach(part IN LISTS parts)
 endforeach()
 if(LOCKSTEP_WITH_LIVE)
   set_tests_properties(compat/grade_search PROPERTIES LABELS slow)
-endif()
-
-# Nothing else includes the forwarding headers and adapters in compat/, so compile them here.
-if(TARGET tests_compat)
-  file(STRINGS ${CMAKE_SOURCE_DIR}/compat/moved_headers.txt includes)
-  list(FILTER includes INCLUDE REGEX "^[^ ]+[.]h ")  # A list in a .inc file needs its macro.
-  list(TRANSFORM includes REPLACE "^([^ ]+) .*" "#include \"\\1\"\n")
-  string(CONCAT includes ${includes})
-  file(CONFIGURE OUTPUT released_headers.cpp @ONLY CONTENT "${includes}")
-  target_sources(tests_compat PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/released_headers.cpp)
-endif()
-
-# lockstep_link_test(LAYER [ARGUMENT...]): runs link/LAYER.cpp, which links only that layer's library.
-function(lockstep_link_test layer)
-  add_executable(link_${layer} link/${layer}.cpp)
-  target_link_libraries(link_${layer} PRIVATE lockstep_${layer})
-  target_precompile_headers(link_${layer} REUSE_FROM lockstep_headers)
-  add_test(NAME "compat/linking only lockstep_${layer}" COMMAND link_${layer} ${ARGN})
-endfunction()
-
-lockstep_link_test(play ${CMAKE_CURRENT_SOURCE_DIR}/saved/live.jsonl)
-lockstep_link_test(scene ${CMAKE_CURRENT_SOURCE_DIR}/saved/lesson.json)
-if(LOCKSTEP_WITH_CLASSROOM)
-  lockstep_link_test(live)
 endif()

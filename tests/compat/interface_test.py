@@ -257,7 +257,7 @@ def course_ids(program):
             yield from (f"{name} {kind} {item['id']}" for item in content.get(kind, []) if "id" in item)
         cards = [one for card in content.get("cards", []) for one in [card, *card.get("merged", [])]]
         yield from (f"card {card['id']}" for card in cards)
-    for path in (program.data / "compat/course-0.2.0").rglob("[LR]*.json"):
+    for path in (program.data / "assets/migration/course-0.2.0").rglob("[LR]*.json"):
         yield from links(read_json(path))
     yield from (f"list {name}" for name in program.output("list --ids").split())
     yield from (f"chapter {path.name}" for path in program.data.glob("lessons/chapters/*.??.md"))

@@ -55,7 +55,7 @@ class Program(ExitStack):
                                 if name.endswith("SAN_OPTIONS") or name == "LOCKSTEP_SERVER_CLASS_ARCHIVE")
         shutil.copytree(saved, self.home, dirs_exist_ok=True)
         (self.home / "lessons").symlink_to(self.data / "lessons")
-        self.frozen = self.data / "compat/course-0.2.0"  # lessons in format 1
+        self.frozen = self.data / "assets/migration/course-0.2.0"  # lessons in format 1
 
     def run(self, arguments, stdin=""):
         return subprocess.run([self.binary, *arguments.split()], cwd=self.home, env=self.environment, input=stdin,

@@ -40,7 +40,7 @@ std::string runs_in(const std::string& moments) {
 TEST_CASE("the frozen course is that of aa98f138") {
   std::string all;
   for (const char* folder : {"", "/checkpoints", "/reviews"}) {
-    const auto files = lesson_files(scenario::data_folder() + "/compat/course-0.2.0" + folder);
+    const auto files = lesson_files(scenario::data_folder() + "/assets/migration/course-0.2.0" + folder);
     for (const std::string& file : files.value())
       all += file.ends_with("/positions.json") ? "" : scenario::read_file(file).value();
   }

@@ -40,8 +40,8 @@ set(clang ${PORTABLE_CLANG} -std=c++20 -stdlib=libc++ -I${CMAKE_SOURCE_DIR} -I${
           -DFMT_HEADER_ONLY)  # The packaged libfmt needs libstdc++.
 
 set(core ${CMAKE_CURRENT_BINARY_DIR}/core.cpp)
-lockstep_single_unit(${core} recipes app/i18n app/base app/platform app/scenario app/trace app/sim app/explore app/play
-                     tests/determinism)
+lockstep_single_unit(${core} recipes app/i18n app/base app/platform app/scenario app/migration app/trace app/sim
+                     app/explore app/play tests/determinism)
 set(binary ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/play_all_clang)
 # The dependency file describes the last source, so the core comes last.
 add_custom_command(

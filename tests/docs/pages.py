@@ -5,7 +5,7 @@ from collections import Counter
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-FOLDERS = (".ci", ".github", "app", "assets", "cmake", "compat", "docs", "lessons", "packaging", "recipes", "tests")
+FOLDERS = (".ci", ".github", "app", "assets", "cmake", "docs", "lessons", "packaging", "recipes", "tests")
 FENCE = re.compile(r"^ *```(\w*)\n(.*?)^ *```$", re.MULTILINE | re.DOTALL)
 SPAN = re.compile(r"(`+)(.+?)\1", re.DOTALL)
 

@@ -77,7 +77,7 @@ def unit_name(root: Path, path: Path) -> str:
     for platform in ("web", "windows"):
         if platform in path.parts:
             return platform
-    return "tests" if path.parts[0] in ("tests", "compat") else "program"
+    return "tests" if path.parts[0] == "tests" else "program"
 
 
 def units_of(root: Path, files: list[Path]) -> dict[str, list[Path]]:

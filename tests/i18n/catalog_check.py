@@ -176,17 +176,10 @@ class Checker:
                     for suffix in ["", *("." + choice for choice in element.get("enum", []))]:
                         self.use(f"form.{name}.{member}{suffix}", "the sandbox form")
 
-    def check_released_words(self):
-        """See compat/word_enum.h."""
-        for path in self.root.glob("compat/*/strings.h"):
-            for name in re.findall(r"\bk([A-Z]\w*)", read(path).replace("kCut_", "kCutLinkState")):
-                key = path.parent.name + "." + re.sub(r"\B([A-Z])", r"_\1", name).lower()
-                self.use(key, path.relative_to(self.root))
-
     def run(self):
         for key in self.keys:
             self.check_message(key)
-        for path in [*self.root.glob("app/**/*"), *self.root.glob("compat/scene/stage/*")]:
+        for path in self.root.glob("app/**/*"):
             if path.suffix in (".cpp", ".h", ".inc"):
                 self.check_source(path.relative_to(self.root))
         for path in [*self.root.glob("assets/*.html"), *self.root.glob("app/**/*.js")]:
@@ -194,7 +187,6 @@ class Checker:
                 self.use(key, path.name)
         self.check_schemas()
         self.check_form_labels()
-        self.check_released_words()
         self.used |= {f"{key}.in_window" for key in self.used}
         self.findings.update(f"unused key {key}" for key in self.keys - self.used if not key.startswith("system."))
         return sorted(self.findings)

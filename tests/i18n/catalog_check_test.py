@@ -37,7 +37,6 @@ class CatalogCheckTest(unittest.TestCase):
         self.expect("missing key run.stop", code='constexpr i18n::Key kKeys[] = {"run.stop"};')
         self.expect("missing key phone.join", files={"assets/a.html": 'MESSAGE("phone.join")'})
         self.expect("for: a name", files={"assets/a.schema.json": '{"items": {"description": "a name"}}'})
-        self.expect("missing key gui.run_again", files={"compat/gui/strings.h": "kRunAgain"})
 
     def test_unused_key(self):
         self.expect("unused key run.steps", files={"app/a.cpp": '// "run.steps"'})

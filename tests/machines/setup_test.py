@@ -124,7 +124,7 @@ class Downloads(SetupCase):
         self.assertIn("Usage", self.program.output("play --help"))
 
     def test_a_suggested_command_runs_where_the_user_is(self):
-        top = self.unpack("assets", "lessons", "compat", "recipes")
+        top = self.unpack("assets", "lessons", "recipes")
 
         def suggested(options):
             return shlex.split(self.program.output(f"grade --init java {options}").split("run: ")[1])
@@ -156,7 +156,7 @@ class Downloads(SetupCase):
             self.assertIn(hint, result.stdout + result.stderr)
 
     def test_without_opengl_a_message_box_offers_the_page(self):
-        page = self.unpack("assets", "lessons", "compat") / "lockstep.html"
+        page = self.unpack("assets", "lessons") / "lockstep.html"
         page.touch()
         server = self.program.start("-displayfd 1 -extension GLX -nolisten tcp", executable="Xvfb")
         self.program.environment.update(DISPLAY=":" + server.stdout.readline().strip(), __EGL_VENDOR_LIBRARY_DIRS="")

@@ -20,7 +20,7 @@ using Catch::Contains;
 /// The stage at a step of a route. Segments and steps are counted from 1.
 Scene route_stage(const std::string& name, size_t segment, size_t step) {
   const course::Lesson lesson =
-      course::load_lesson(scenario::data_folder() + "/compat/course-0.2.0/" + name + ".json").value();
+      course::load_lesson(scenario::data_folder() + "/assets/migration/course-0.2.0/" + name + ".json").value();
   const auto variant = lesson.route.segments.at(segment - 1).variant;
   const auto told = course::segment_lesson(lesson, segment - 1);
   const trace::Trace run = play::play_to_end(course::scenario_of(lesson, variant));

@@ -11,7 +11,7 @@
 #include "course/catalog/opening.h"
 #include "course/drills/attempt.h"
 #include "play/run.h"
-#include "play/story.h"
+#include "play/counterexample/story.h"
 #include "storyboard/directed_lessons.h"
 #include "storyboard/overview.h"
 #include "storyboard/rules.h"

@@ -9,7 +9,7 @@ namespace lockstep {
 
 /// The lesson as version 0.2.0 shipped it, in format 1. `name` is such as "L18-gc-pause".
 inline std::string frozen_lesson_file(const std::string& name) {
-  return scenario::data_folder() + "/compat/course-0.2.0/" + name + ".json";
+  return scenario::data_folder() + "/assets/migration/course-0.2.0/" + name + ".json";
 }
 
 }  // namespace lockstep

@@ -18,7 +18,7 @@
 namespace lockstep::course {
 namespace {
 
-std::string released_folder() { return platform::data_folder() + "/compat/course-0.2.0"; }
+std::string released_folder() { return platform::data_folder() + "/assets/migration/course-0.2.0"; }
 
 int32_t& released_course_users() {
   thread_local int32_t users = 0;

@@ -30,11 +30,6 @@ concept TypedCommand = requires(const C& command) {
   is_command(command);
 };
 
-// The untyped commands of version 0.1.0. They and the overloads that take them are defined in compat/gui/.
-// NOLINTNEXTLINE(bugprone-forward-declaration-namespace)
-struct Command;
-struct CommandId;
-
 /// Holds one command of any type. Copies share it. It does not use std::any, which is slow to compile for each type.
 class AnyCommand {
  public:
@@ -63,10 +58,6 @@ class AnyCommand {
   }
 
   std::type_index id = typeid(void);
-  /// The arguments of a key's command as version 0.1.0 offered them. Controllers read the typed command instead.
-  std::string text;
-  int64_t number = 0;
-  operator Command() const;
 
  private:
   [[noreturn]] static void throw_bad_cast();

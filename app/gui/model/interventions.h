@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "gui/model/label_key.h"
+#include "i18n/messages.h"
 #include "i18n/messages.h"
 #include "scene/thing.h"
 #include "trace/formats/text.h"
@@ -17,7 +17,7 @@ namespace lockstep::gui {
 struct Offer {
   std::string name;  ///< as interventions are called: "pause A"
   std::string id;    ///< of its button or row, after "action/" or "menu/": "pause", "rule none"
-  LabelKey what = "gui.pause";
+  i18n::Key what = "gui.pause";
   std::string about = {};  ///< for the {0} in `what`: another server
   std::string key = {};    ///< empty: none
   bool possible = false;

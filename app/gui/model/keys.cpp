@@ -24,17 +24,7 @@
 namespace lockstep::gui {
 namespace {
 
-void fill_untyped_arguments(AnyCommand& command) {
-  if (command.is<cmd::ClientAction>()) command.text = command.as<cmd::ClientAction>().key;
-  if (command.is<cmd::ShowTab>()) command.number = static_cast<int64_t>(command.as<cmd::ShowTab>().tab);
-  if (command.is<cmd::ShowPage>()) command.number = static_cast<int64_t>(command.as<cmd::ShowPage>().page);
-  if (command.is<cmd::ZoomStage>()) command.number = command.as<cmd::ZoomStage>().steps;
-  if (command.is<cmd::ToggleSearch>()) command.number = command.as<cmd::ToggleSearch>().commands_only ? 1 : 0;
-  if (command.is<cmd::Answer>()) command.number = static_cast<int64_t>(command.as<cmd::Answer>().option);
-}
-
 Binding on(const char* key, AnyCommand command, i18n::Key what) {
-  fill_untyped_arguments(command);
   Binding binding{.press = {}, .command = std::move(command), .what = what};
   if (!key_named(key, binding.press)) binding.press = {};  // a test holds that every name is a key
   return binding;

@@ -5,7 +5,6 @@
 
 #include "gui/backend/input.h"
 #include "gui/model/command.h"
-#include "gui/model/label_key.h"
 #include "i18n/messages.h"
 #include "trace/formats/text.h"
 
@@ -14,12 +13,12 @@ namespace lockstep::gui {
 struct Binding {
   KeyPress press;
   AnyCommand command;
-  LabelKey what = "gui.play";  ///< for the list of keys
+  i18n::Key what = "gui.play";  ///< for the list of keys
 };
 
 /// Bindings under one heading of the list of keys.
 struct BindingGroup {
-  LabelKey title = "gui.keys_time";
+  i18n::Key title = "gui.keys_time";
   std::vector<Binding> bindings;
 };
 

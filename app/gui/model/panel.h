@@ -14,7 +14,6 @@
 #include "gui/model/exploration.h"
 #include "gui/model/foresight.h"
 #include "gui/model/keys.h"
-#include "gui/model/label_key.h"
 #include "gui/model/layout.h"
 #include "gui/model/learner.h"
 #include "gui/model/models.h"
@@ -52,9 +51,9 @@ struct Frame {
   const T& model() const {
     return models->get<T>();
   }
-  std::string_view word(LabelKey what) const { return i18n::message(ui.language, what); }
-  std::string words(LabelKey what) const { return std::string(word(what)); }
-  std::string say(LabelKey what, std::initializer_list<std::string_view> values) const {
+  std::string_view word(i18n::Key what) const { return i18n::message(ui.language, what); }
+  std::string words(i18n::Key what) const { return std::string(word(what)); }
+  std::string say(i18n::Key what, std::initializer_list<std::string_view> values) const {
     return i18n::format_strings(ui.language, what, values);
   }
   /// Queues a command, which runs after all panels are drawn.
@@ -71,10 +70,6 @@ struct Frame {
   void redraw_in(double seconds) const;
   /// The key of a command as people read it; empty if it has none.
   std::string key_of(const AnyCommand& command) const;
-
-  // Defined in compat/gui/panel.h.
-  void ask(CommandId id, std::string text = {}, int64_t number = 0) const;
-  std::string key_of(CommandId id, std::string_view text = {}) const;
 };
 
 class Panel {

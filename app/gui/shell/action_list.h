@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "gui/model/keys.h"
-#include "gui/model/label_key.h"
+#include "i18n/messages.h"
 #include "i18n/messages.h"
 #include "trace/formats/text.h"
 
@@ -13,7 +13,7 @@ namespace lockstep::gui {
 
 struct NamedAction {
   AnyCommand command;
-  LabelKey what = "gui.play";
+  i18n::Key what = "gui.play";
   std::string key = {};  ///< as people read it; empty: it has none
 };
 

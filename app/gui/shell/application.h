@@ -65,7 +65,6 @@ class App {
 
   /// Clears the notice and runs the command.
   void perform(const AnyCommand& command);
-  void perform(const Command& command);  ///< defined in compat/gui/app.h
   /// Makes the window behave as it does for a person, and shows the open lesson where it was left.
   void start_for_user();
   /// What the next start needs to continue from here: the parts of the resume file.

@@ -9,13 +9,10 @@
 
 namespace lockstep::gui {
 
-struct Frame;
-
 /// Open while it lives; then the cursor is below it.
 class ButtonRow {
  public:
   ButtonRow(const Ui& ui, std::span<const KeyPress> presses);
-  explicit ButtonRow(const Frame& frame);  ///< defined in compat/gui/button_row.h
   ~ButtonRow();
   ButtonRow(const ButtonRow&) = delete;
   ButtonRow& operator=(const ButtonRow&) = delete;

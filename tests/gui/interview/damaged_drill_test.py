@@ -15,8 +15,7 @@ class DamagedDrill(unittest.TestCase):
         with Program() as program:
             copy = program.home / "copy"
             shutil.copytree(program.data / "lessons", copy / "lessons")
-            for folder in ("assets", "compat"):
-                (copy / folder).symlink_to(program.data / folder)
+            (copy / "assets").symlink_to(program.data / "assets")
             program.binary = shutil.copy(program.binary, copy)
             drill = max((copy / "lessons/drills").glob("D*.json"))
             drill.write_text(json.dumps({**read_json(drill), "tittle": "A typo"}))

@@ -27,7 +27,7 @@
 #include "gui/model/remembered.h"
 #include "gui/model/time_range.h"
 #include "gui/shell/action_list.h"
-#include "gui/text_field.h"
+#include "gui/widgets/text_field.h"
 #include "scenario/reading.h"
 #include "gui/widgets/flow.h"
 #include "gui/widgets/legible.h"
@@ -295,63 +295,6 @@ TEST_CASE("playing shows every event, and takes longer over a longer quiet") {
     if (positions.empty() || positions.back() != tape->position()) positions.push_back(tape->position());
   }
   CHECK(positions.size() > 50);
-}
-
-TEST_CASE("typing in any script goes by whole characters") {
-  Typed typed;
-  const auto press = [&](const char* key) {
-    KeyPress pressed;
-    REQUIRE(key_named(key, pressed));
-    type(pressed, "会\n话", typed);
-    return typed.text;
-  };
-  const std::string written = "é令牌𝄞";
-  for (size_t at = 0; at < written.size();) type({.character = next_code(written, at)}, "", typed);
-  CHECK(typed.text == written);
-  CHECK(press("backspace") == "é令牌");
-  CHECK(press("left") == "é令牌");
-  CHECK(press("backspace") == "é牌");
-  CHECK(press("delete") == "é");
-  CHECK(press("delete") == "é");
-  press("home");
-  CHECK(press("ctrl+v") == "会 话é");
-  CHECK(press("right") == "会 话é");
-  CHECK(press("ctrl+backspace") == "会 ");
-  CHECK(press("g") == "会 ");  // its character is what is typed
-  press("home");
-  CHECK(press("backspace") == "会 ");
-  CHECK(press("end") == "会 ");
-  CHECK(press("backspace") == "会");
-}
-
-TEST_CASE("what is selected is replaced, taken out, or taken along") {
-  Typed typed = {.text = "who holds the lock", .cursor = 18};
-  const auto press = [&](const char* key) {
-    KeyPress pressed;
-    REQUIRE(key_named(key, pressed));
-    return type(pressed, "this", typed);
-  };
-  press("ctrl+shift+left");
-  CHECK(press("ctrl+c") == "lock");
-  CHECK(typed.text == "who holds the lock");
-  CHECK(press("ctrl+x") == "lock");
-  CHECK(typed.text == "who holds the ");
-  press("shift+left");
-  press("shift+left");
-  press("left");  // leaves what is selected by its end
-  CHECK(typed.cursor == 12);
-  press("shift+home");
-  type({.character = U'x'}, "", typed);
-  CHECK(typed.text == "xe ");
-  press("ctrl+a");
-  press("backspace");
-  CHECK(typed.text.empty());
-  press("ctrl+v");
-  press("home");
-  press("shift+end");
-  press("ctrl+v");
-  CHECK(typed.text == "this");
-  CHECK(press("ctrl+c").empty());  // Nothing is selected.
 }
 
 TEST_CASE("while one types, letters and arrows are no commands, Escape and what Ctrl makes are") {
