@@ -66,7 +66,7 @@ class Passwords(unittest.TestCase):
             {"language": "en"}, {"open": "own.json"}, {"key": "ctrl+e"}, {"click": "tab/more"},
             {"expect_on_screen": "sandbox/options/commands*shop:"}, {"expect_not_on_screen": PASSWORD},
             {"click": "tab/code"}, {"expect_on_screen": "addauth digest"}, {"expect_not_on_screen": PASSWORD},
-        ], "progress.json", version=5)
+        ], "progress.json")
 
     def test_the_scenario_of_a_trace_runs_as_the_original(self):
         header, *events = self.trace_of(SHOP)

@@ -178,6 +178,7 @@ def exit_codes(program):
     (program.home / "wrong-token.jsonl").write_text("".join(json.dumps(line) + "\n" for line in live))
     scenario = json.dumps({"clients": [{"id": "A"}]})
     (program.home / "one-client.json").write_text(scenario)
+    (program.home / "drive.json").write_text(json.dumps({"version": 5, "steps": [{"open": "lesson.json"}]}))
     yield from exit_codes_of(program, INVOCATIONS)
     yield f"play -: {program.run('play -', stdin=scenario).returncode}"
 
@@ -428,7 +429,7 @@ def voting(program):
              {"click": "vote/open"}, *pause,
              {"click": "vote/close"}, {"expect_on_screen": "vote/again"}, {"expect_on_screen": "vote/bar/2*1"},
              forward, forward, forward, *pause, {"key": "shift+q"}, {"key": "shift+q"}, *pause]
-    (program.home / "vote.json").write_text(json.dumps({"version": 2, "steps": program.with_pauses(steps)}))
+    (program.home / "vote.json").write_text(json.dumps({"version": 5, "steps": program.with_pauses(steps)}))
     program.start_display()
     host = program.start("drive vote.json")
     program.callback(host.kill)  # A waiting script does not react to SIGTERM.

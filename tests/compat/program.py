@@ -101,9 +101,9 @@ class Program(ExitStack):
         self.environment.update(LP_NUM_THREADS="0", LP_NO_RAST="1")
         self.start_display()
 
-    def drive_steps(self, steps, progress, version=3):
+    def drive_steps(self, steps, progress):
         """Runs a script, and returns the progress that it saved."""
-        (self.home / "steps.json").write_text(json.dumps({"version": version, "steps": steps}), encoding="utf-8")
+        (self.home / "steps.json").write_text(json.dumps({"version": 5, "steps": steps}), encoding="utf-8")
         result = self.run(f"drive steps.json --progress {progress}")
         if failed := re.search(r"#/steps/(\d+)", result.stderr):
             done = steps[:int(failed[1]) + 1]

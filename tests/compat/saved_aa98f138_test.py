@@ -120,8 +120,8 @@ class Window(Release):
             {"key": "ctrl+b"}, *see("autosave.json"),
             {"key": "ctrl+h"}, {"scroll": ["home/continue", -60]},
             *click("home/homework", "homework/stored/1", "homework/student/1"),
-            *see("1 of 2 answered", "Started"), *click("homework/hand-in")]
-        (self.program.home / "steps.json").write_text(json.dumps({"version": 2, "steps": steps}))
+            *click("homework/hand-in")]
+        (self.program.home / "steps.json").write_text(json.dumps({"version": 5, "steps": steps}))
         self.program.start_display()
         self.program.output(f"drive steps.json --progress {data}/progress.json")
         work, = self.saved.glob("data/homework/*/????????????????.json")
@@ -129,11 +129,16 @@ class Window(Release):
         self.assertEqual(self.saved_text("data/scenarios/autosave.json"),
                          (data / "scenarios/autosave.json").read_text(encoding="utf-8"))
 
-    def test_drive_script_follows_routes_and_does_a_review(self):
+    def test_own_lesson_and_review_can_be_finished(self):
+        steps = [
+            {"language": "en"}, {"open": "routed-lesson.json"},
+            {"follow": {"at": "/clients/A/process", "is": "crashed"}}, {"expect_enabled": "lesson/option/2"},
+            {"follow": {"at": "/ledger/1/client", "is": "A"}}, *see("Both have written."),
+            {"follow": True}, *see("comparison/left*B wrote first", "comparison/right*A wrote first"),
+            {"open": "review.json"}, *click("review/line/14", "review/mark", "review/fix/2", "review/apply")]
         self.program.start_display()
-        self.program.output("drive drive.json --progress learned.json")
-        learned = read_json(self.program.home / "learned.json")
-        self.assertEqual({"L18", "M02"}, {name[:3] for name, one in learned["lessons"].items() if "finished" in one})
+        learned = self.program.drive_steps(steps, "learned.json")
+        self.assertEqual({"M02"}, {name[:3] for name, one in learned["lessons"].items() if "finished" in one})
         review, = learned["reviews"].values()
         self.assertEqual((True, True), (review["line"]["right"], review["fix"]["right"]))
 

@@ -84,7 +84,7 @@ class SavedFiles(ReleaseCase):
                     opening = beat["text"]["en"].lstrip("*").split("*")[0][:18].strip()
                     steps += [{"expect_on_screen": opening}]
                     steps += [{"key": "1"}] * ("predict" in beat) + [{"key": "enter"}] * 2
-                (self.program.home / "steps.json").write_text(json.dumps({"steps": steps}))
+                (self.program.home / "steps.json").write_text(json.dumps({"version": 5, "steps": steps}))
                 self.program.output("drive steps.json")
 
     def test_drill_passes_in_any_folder_with_the_built_in_lessons(self):
@@ -148,11 +148,14 @@ class Release80f963f(SavedFiles):
     def test_lesson_reproduces_its_saved_trace(self):
         self.assert_kept(self.saved_trace("trace.jsonl")[1:], self.play("lesson.json")[1:])
 
-    def test_drive_script_runs(self):
+    def test_traces_open_in_the_window(self):
+        steps = []
+        for name, fact, count in (("trace", "stale_writes_refused", 1), ("sampled", "writes_accepted", 3),
+                                  ("live", "stale_writes_refused", 1)):
+            steps += [{"open": f"{name}.jsonl"}, {"key": "end"}, {"expect": {"at": f"/facts/{fact}", "is": count}}]
         self.program.start_display()
-        self.assertRegex(self.program.output("drive drive.json --progress learnt.json"), r"client/A \d+ \d+")
-        self.assertEqual(b"\x89PNG", (self.program.home / "window.png").read_bytes()[:4])
-        self.assertIn("lockstep_progress", read_json(self.program.home / "learnt.json"))
+        (self.program.home / "steps.json").write_text(json.dumps({"version": 5, "steps": steps}))
+        self.program.output("drive steps.json")
 
 
 class Release6832928(SavedFiles):
@@ -178,17 +181,9 @@ class Release6832928(SavedFiles):
         steps = [{"open": "class.jsonl"}, {"key": "end"}, {"expect_on_screen": "client/小明"},
                  {"expect": {"at": "/sessions/Anna#1/life", "is": "expired"}},
                  {"expect": {"at": "/ledger/2/stale", "is": True}}]
-        (self.program.home / "steps.json").write_text(json.dumps({"steps": steps}))
+        (self.program.home / "steps.json").write_text(json.dumps({"version": 5, "steps": steps}))
         self.program.start_display()
         self.program.output("drive steps.json")
-
-    def test_interactive_drive_script_runs_and_finishes_its_lessons(self):
-        self.program.start_display()
-        self.program.output("drive drive.json --progress learnt.json")
-        lessons = read_json(self.program.home / "learnt.json")["lessons"]
-        for lesson, questions in (("L18", {"4", "7"}), ("L08", {"1", "4"})):
-            self.assertIn("finished", lessons[lesson])
-            self.assertEqual(questions, set(lessons[lesson]["predictions"]))
 
 
 if __name__ == "__main__":

@@ -39,7 +39,7 @@ class ProgressTransfer(SandboxCase):
         (self.program.home / "own.json").write_text(json.dumps(attempt(1, 7, 5)), encoding="utf-8")
         (self.program.home / "other.json").write_text(json.dumps(attempt(4, 8, 6, best_percent=50)), encoding="utf-8")
         steps = [{"language": "en"}, {"drop": "other.json"}, *see("Imported progress")]
-        self.assertEqual(checkpoint_in(self.program.drive_steps(steps, "own.json", version=5)), (7, 5, 50))
+        self.assertEqual(checkpoint_in(self.program.drive_steps(steps, "own.json")), (7, 5, 50))
 
 
 class ImportCommand(unittest.TestCase):

@@ -33,7 +33,7 @@ class KeptWorkCase(SandboxCase):
 
     def drive(self, *parts):
         steps = [{"language": "en"}, *(step for part in parts for step in part)]
-        return self.program.drive_steps(steps, self.progress.name, version=5)
+        return self.program.drive_steps(steps, self.progress.name)
 
 
 class Predictions(KeptWorkCase):
