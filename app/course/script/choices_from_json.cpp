@@ -22,7 +22,9 @@ class ChoiceReader : public StepPartReader {
     turn.kind = is_act ? TurnKind::kAct : TurnKind::kPick;
     bool has_own_line = false;
     each(step_.at("turn"), is_act ? "act" : "pick", place, [&](const Json& value, const Place& at) {
-      const Choice& choice = turn.choices.emplace_back(choice_of(value, at, is_act));
+      Choice read = choice_of(value, at, is_act);
+      read.id = id_or_label(value, read.label, turn.choices, at);
+      const Choice& choice = turn.choices.emplace_back(std::move(read));
       const bool branches = value.contains("do") || value.contains("patch");
       if (is_act && !branches && !choice.explanation) {
         if (has_own_line) complain(at, i18n::diagnostic("error.direction.act"));

@@ -44,6 +44,7 @@ struct Choice {
   std::vector<scenario::Condition> from = {};      ///< where a new run is shown from; empty: the step's time
   std::vector<ChoiceOutcome> outcomes = {};
   std::optional<ChoiceOutcome> explanation = {};  ///< of an option that cannot be simulated
+  std::string id = {};                            ///< unique in its turn; saved files name the option by it
 
   /// Whether it leaves the lesson's own run.
   bool branches() const { return !action.empty() || patched; }
@@ -57,7 +58,8 @@ struct Choice {
 /// A position of a slider that runs through the cases of a sweep.
 struct SliderCase {
   Text title;
-  std::string patch;  ///< as JSON
+  std::string patch;    ///< as JSON
+  std::string id = {};  ///< unique in its slider
 
   bool operator==(const SliderCase&) const = default;
 };
@@ -72,6 +74,7 @@ struct Slider {
   int64_t plus = 0;        ///< is added to the value before it goes into the scenario
   std::string sweep = {};  ///< instead of `path`: the id of the sweep that `cases` come from
   std::vector<SliderCase> cases = {};
+  std::string id = {};  ///< unique in its turn
 
   size_t positions() const { return static_cast<size_t>((to - from) / step) + 1; }
   int64_t value_at(size_t position) const { return from + step * static_cast<int64_t>(position); }

@@ -169,8 +169,11 @@ class DirectionReader : StepPartReader {
 
   Vary vary_of(const Json& value, const Place& place) {
     Vary vary;
-    each(value, "sliders", place,
-         [&](const Json& one, const Place& at) { vary.sliders.push_back(slider_of(one, at)); });
+    each(value, "sliders", place, [&](const Json& one, const Place& at) {
+      Slider slider = slider_of(one, at);
+      slider.id = id_or_label(one, slider.label, vary.sliders, at);
+      vary.sliders.push_back(std::move(slider));
+    });
     each(value, "runs", place, [&](const Json& run, const Place& at) {
       Json patched = base_;
       if (run.contains("patch")) complain(course::apply_patches(run.at("patch"), patched, at.at("patch")));
@@ -201,10 +204,13 @@ class DirectionReader : StepPartReader {
                      .path = {},
                      .start = value.value("start", int64_t{0}),
                      .sweep = value.value("sweep", "")};
-    each(lesson_, "sweeps", place, [&](const Json& sweep, const Place&) {
+    each(lesson_, "sweeps", {place.file, ""}, [&](const Json& sweep, const Place& sweep_place) {
       if (sweep.at("id") != slider.sweep) return;
-      for (const Json& one : sweep.at("cases"))
-        slider.cases.push_back({scenario::text_from_json(one.at("title")), one.value("patch", Json::array()).dump()});
+      each(sweep, "cases", sweep_place, [&](const Json& one, const Place& at) {
+        const Text title = scenario::text_from_json(one.at("title"));
+        const std::string id = id_or_label(one, title, slider.cases, at);
+        slider.cases.push_back({title, one.value("patch", Json::array()).dump(), id});
+      });
     });
     slider.to = std::ssize(slider.cases) - 1;
     if (slider.to < std::max<int64_t>(1, slider.start) || value.contains("path"))

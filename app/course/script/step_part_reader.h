@@ -41,6 +41,16 @@ class StepPartReader : protected course::JsonReader {
     return read_conditions(played_, object, key, place);
   }
 
+ protected:
+  /// The `id` of an option, a slider or a case. Without one, it is named by its label, which may repeat.
+  template <class T>
+  std::string id_or_label(const Json& value, const i18n::Text& label, const std::vector<T>& earlier,
+                          const Place& place) {
+    if (value.contains("id")) return new_id(value, earlier, place);
+    if (course::index_of(earlier, label.en) == earlier.size()) return label.en;
+    return label.en + " " + std::to_string(earlier.size() + 1);
+  }
+
  private:
   const scenario::Scenario& played_;
 };
