@@ -50,6 +50,9 @@ bool Student::press(const std::string& key) {
   KeyPress press;
   static_cast<void>(key_named(key, press));
   hands_.press(press);
+  // A slider that has begun to move may need several frames to reach its next position.
+  const auto& turn = app_.models().get<turns::TurnState>();
+  while (turn.is_sweeping && Hands::looks() == before) hands_.frame();
   return Hands::looks() != before;
 }
 
