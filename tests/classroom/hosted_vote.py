@@ -27,7 +27,7 @@ class HostedVote(Program):
     def drive(self, steps, language="en"):
         """Runs the steps after starting to vote. At each PAUSE, the script waits for next_pause() or finish()."""
         steps = self.with_pauses(steps)
-        script = {"version": 4, "steps": [{"language": language}, {"vote": "votes.jsonl"}, *steps]}
+        script = {"version": 5, "steps": [{"language": language}, {"vote": "votes.jsonl"}, *steps]}
         (self.home / "vote.json").write_text(json.dumps(script), encoding="utf-8")
         self.start_display()
         self.present("drive vote.json")

@@ -35,7 +35,7 @@ class OptionNumbers(unittest.TestCase):
 
     def present(self, steps):
         """Returns the logged questions and the numbers of their answers."""
-        script = {"version": 4, "steps": [{"language": "en"}, {"interactive": 5}, {"vote": "votes.jsonl"}, *steps]}
+        script = {"version": 5, "steps": [{"language": "en"}, {"interactive": 5}, {"vote": "votes.jsonl"}, *steps]}
         (self.room.home / "vote.json").write_text(json.dumps(script), encoding="utf-8")
         self.room.environment["LP_NUM_THREADS"] = "1"
         self.room.start_display()

@@ -122,7 +122,7 @@ class IdTest(CommandTest):
         self.program.start_display()
         before = read_json(SAVED / "progress.json")["lessons"]
         steps = [{"open": f"{OWN_LESSONS}/lesson.json"}] + [{"key": "enter"}] * 2
-        self.program.output(f"drive {self.save({'version': 4, 'steps': steps})} --progress progress.json")
+        self.program.output(f"drive {self.save({'version': 5, 'steps': steps})} --progress progress.json")
         after = read_json(self.program.home / "progress.json")["lessons"]
         self.assertGreater(after.pop("L18@lesson")["parts"], 0)
         self.assertEqual(before, after)

@@ -13,7 +13,7 @@ using Catch::Matchers::StartsWith;
 TEST_CASE("without a display the window says how to get one") {
   const Scratch scratch;
   const std::string script =
-      scratch.file("d.json", R"({"version": 4, "steps": [{"open": "lessons/L18-gc-pause.json"}]})");
+      scratch.file("d.json", R"({"version": 5, "steps": [{"open": "lessons/L18-gc-pause.json"}]})");
   for (const std::vector<std::string>& arguments :
        std::vector<std::vector<std::string>>{{}, {"open"}, {lesson("L18-gc-pause")}, {"drive", script}}) {
     CHECK_THAT(complaint(run(arguments), 3), Contains("no display") && Contains("xvfb-run"));

@@ -120,7 +120,7 @@ TEST_CASE("a file of another kind is refused by name") {
   const std::string trace = scratch.file("run.jsonl", trace_of(kLesson));
   const std::string scenario = scratch.file("s.json", R"({"clients": [{"id": "A"}]})");
   const std::string script =
-      scratch.file("d.json", R"({"version": 4, "steps": [{"open": "x.json"}, {"key": "space"}]})");
+      scratch.file("d.json", R"({"version": 5, "steps": [{"open": "x.json"}, {"key": "space"}]})");
   CHECK(complaint(run({"check", trace}), 2) == trace + ": this is a trace; expected a lesson");
   CHECK(complaint(run({"check", scenario}), 2) ==
         scenario + ": this is a scenario; expected a lesson, or a scenario with \"claims\"");

@@ -31,7 +31,7 @@ class Handouts(HandoutTest):
             steps += [{"interactive": seed}, {"frames": 2}, *({"where": f"caption/option/{n}"} for n in range(1, 5))]
         self.program.environment.update(LP_NUM_THREADS="1")
         self.program.start_display()
-        shown = self.program.output("drive " + self.save(json.dumps({"version": 4, "steps": steps}))).splitlines()
+        shown = self.program.output("drive " + self.save(json.dumps({"version": 5, "steps": steps}))).splitlines()
         self.assertEqual(len(shown), 12)
         for first in 0, 4, 8:
             heights = [float(line.split()[-1]) for line in shown[first:first + 4]]

@@ -83,7 +83,7 @@ class Window(SingleLanguageTest):
                       {"key": "f5"}, *seen, {"key": "escape"}]
         self.program.environment.update(LP_NUM_THREADS="1")
         self.program.start_display()
-        self.program.output("drive " + self.save({"version": 4, "steps": steps}))
+        self.program.output("drive " + self.save({"version": 5, "steps": steps}))
 
 
 if __name__ == "__main__":

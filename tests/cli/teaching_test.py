@@ -319,7 +319,7 @@ class EditedLessons(TeachingCase):
         self.assertIn('there is no step "gone"', checked.stdout + checked.stderr)
 
     def drive(self, *steps):
-        self.write("script.json", {"version": 4, "steps": [{"language": "en"}, *steps]})
+        self.write("script.json", {"version": 5, "steps": [{"language": "en"}, *steps]})
         self.program.output("drive script.json --progress progress-of-anna.json")
 
     def test_the_student_and_the_gradebook_are_told_which_question_changed(self):

@@ -35,7 +35,7 @@ TEST_CASE("every command explains itself, in words that can be typed") {
 TEST_CASE("the help of drive lists every step, and complaints the same") {
   const std::string help = run({"drive", "--help"}).out;
   const Scratch scratch;
-  const std::string said = usage_complaint({"drive", scratch.file("d.json", R"({"version": 4, "steps": [{"x": 1}]})")});
+  const std::string said = usage_complaint({"drive", scratch.file("d.json", R"({"version": 5, "steps": [{"x": 1}]})")});
   const std::string before = "expected one of the steps ";
   const size_t at = said.find(before);
   REQUIRE(at != std::string::npos);

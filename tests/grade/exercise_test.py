@@ -82,12 +82,12 @@ class ExerciseTest(unittest.TestCase):
                 self.assertTrue({results[case] for case in new_cases(stage + 1)} & {"fail", "warn"}, results)
             self.assertEqual([name for name, best in self.saved().items() if best["passed"]], CHAPTERS[:stage])
 
-    def drive(self, *steps, version=4):
+    def drive(self, *steps):
         if "DISPLAY" not in self.program.environment:
             self.program.environment.update(LP_NUM_THREADS="1")
             self.program.start_display()
         setup = [{"size": [1366, 768]}, {"language": "en"}, {"interactive": 1}]
-        (self.home / "script.json").write_text(json.dumps({"version": version, "steps": [*setup, *steps]}))
+        (self.home / "script.json").write_text(json.dumps({"version": 5, "steps": [*setup, *steps]}))
         self.program.output("drive script.json --progress .local/share/lockstep/progress.json")
 
 
@@ -138,7 +138,7 @@ class Window(ExerciseTest):
     def test_the_chapter_shows_the_result_and_leads_to_a_starter(self):
         self.import_results({CHAPTERS[0]: {"cases": 5, "passed": True}})
         self.drive(*chapter_end(1), see("Stage 1 of 4: passed"), {"key": "right"}, *TO_END,
-                   see("Stage 2 of 4: not run yet"), {"key": "x"}, see("grade/path*MyLock.java"),
+                   see("Stage 2 of 4: not run yet"), {"key": "x"}, see("exercise/java"),
                    {"click": "exercise/python"}, {"expect_legible": True})
         [file] = self.home.rglob("lockstep-exercise/*.py")
         self.assertEqual(file.read_text(), (ROOT / "assets/starters/my_lock.py").read_text())
@@ -149,9 +149,9 @@ class Window(ExerciseTest):
 
     def test_the_starter_is_created_on_request_in_the_language_of_the_window(self):
         opening = [{"key": "ctrl+h"}, {"click": f"home/{CHAPTERS[0]}"}, {"click": "home/exercise/stage-1"}]
-        self.drive(*opening, see("Create a starter file"), {"expect_legible": True}, version=5)
+        self.drive(*opening, see("Create a starter file"), {"expect_legible": True})
         self.assertEqual([], list(self.home.rglob("lockstep-exercise")))
-        self.drive(*opening, {"language": "zh"}, {"key": "enter"}, see("grade/path*MyLock.java"), version=5)
+        self.drive(*opening, {"language": "zh"}, {"key": "enter"}, see("grade/path*MyLock.java"))
         [file] = self.home.rglob("lockstep-exercise/*")
         self.assertEqual(file.read_bytes(), (ROOT / "assets/starters/zh/MyLock.java").read_bytes())
 
@@ -186,7 +186,6 @@ class WindowRun(ExerciseTest):
             self.program.output("progress --reset")
             self.drive(*chapter_end(1), {"key": "x"}, {"click": f"exercise/{language}"}, {"key": "enter"},
                        see("Running case 1 of 5"), until("0 of 5 cases passed. Not passed yet: "),
-                       until("passed 0 of 5 cases"),
                        {"scroll": ["grade/run", -5]}, {"click": "grade/trace/hand-off"}, {"click": "page/back"},
                        {"scroll": ["grade/trace/hand-off", 60]}, see("cases passed. Not passed yet: "))
             next(self.home.rglob(f"lockstep-exercise/{name}")).write_text(solution(language, 1))

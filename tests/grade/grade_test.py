@@ -279,7 +279,7 @@ class DriveTest(GradeTest):
     def drive(self, *steps):
         script = self.folder / "script.json"
         setup = [{"size": [1366, 768]}, {"language": "en"}, {"interactive": 1}]
-        script.write_text(json.dumps({"version": 4, "steps": [*setup, *steps]}))
+        script.write_text(json.dumps({"version": 5, "steps": [*setup, *steps]}))
         result = subprocess.run(["xvfb-run", "-a", "-s", "-screen 0 1920x1200x24", GRADE[0], "drive", script],
                                 cwd=self.folder,
                                 env={**os.environ, "XDG_DATA_HOME": str(self.folder), "LOCKSTEP_NO_PAINT": "1"},

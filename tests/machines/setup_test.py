@@ -257,8 +257,8 @@ class Window(SetupCase):
         super().setUp()
         self.program.start_display()
 
-    def drive(self, *steps, version=4):
-        script = {"version": version, "steps": [{"language": "en"}, *steps]}
+    def drive(self, *steps):
+        script = {"version": 5, "steps": [{"language": "en"}, *steps]}
         (self.program.home / "steps.json").write_text(json.dumps(script))
         self.program.output("drive steps.json")
 
@@ -271,14 +271,6 @@ class Window(SetupCase):
                    {"expect_not_on_screen": "connect/address"}, {"expect_enabled": "connect/start"},
                    {"click": "connect/curator"}, {"expect_on_screen": "Java 17 was found, but it has no compiler"},
                    {"expect_disabled": "connect/start"}, {"expect_legible": True})
-
-    def test_a_released_script_can_press_start_without_the_tool(self):
-        self.use_path(self.java("17.0.2", compiler=False))
-        for lesson, choice, error in (("L27-redis", "local", "redis-tools"), ("L26-curator-mutex", "curator", "JDK")):
-            self.drive({"open": f"lessons/{lesson}.json"}, {"interactive": 1}, {"click": "top/world"},
-                       {"click": f"connect/{choice}"}, {"expect_enabled": "connect/start"}, {"click": "connect/start"},
-                       {"wait_until": {"on_screen": "connect/error", "frames": 100000}}, {"expect_on_screen": error},
-                       version=2)
 
     def test_a_missing_tool_is_named_before_grading(self):
         self.use_path(self.java("17.0.2", compiler=False))

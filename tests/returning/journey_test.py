@@ -91,7 +91,7 @@ class Journey(JourneyCase):
         self.assertEqual(len(json.loads(user.output("progress --export -"))["drills"]["D01"]), 1)
 
     def drive(self, *steps):
-        script = {"version": 4, "steps": [{"language": "en"}, *steps]}
+        script = {"version": 5, "steps": [{"language": "en"}, *steps]}
         (self.user.home / "script.json").write_text(json.dumps(script))
         self.user.output(f"drive script.json --progress {self.data}/progress.json")
 
@@ -101,7 +101,8 @@ class Journey(JourneyCase):
                     "interview": {"version": 0}}
         (self.data / "progress.json").write_text(json.dumps(progress))
         self.user.environment["ZOOKEEPER_HOME"] = str(self.user.home)
-        self.drive({"key": "ctrl+h"}, {"expect_on_screen": "home/continue*Checkpoint: Building a fair lock"},
+        self.drive({"key": "ctrl+h"}, {"click": "home/continue"}, {"expect_on_screen": "page/close"}, {"key": "end"},
+                   {"key": "ctrl+h"}, {"expect_on_screen": "home/continue*Checkpoint: Building a fair lock"},
                    {"expect_on_screen": "home/03-fair-lock*✓"})
 
     def test_the_timeline_keeps_what_was_seen_before_back(self):
@@ -260,7 +261,7 @@ class Starts(JourneyCase):
         lesson = {"open": "lessons/L18-gc-pause.json"}
         steps = [{"study": "lessons/L18-gc-pause.json"}, {"expect_on_screen": "comparison/play"}, *opened,
                  lesson, {"key": "shift+c"}, *opened, lesson, {"key": "f5"}, *opened]
-        (self.user.home / "script.json").write_text(json.dumps({"version": 4, "steps": steps}))
+        (self.user.home / "script.json").write_text(json.dumps({"version": 5, "steps": steps}))
         self.user.output("drive script.json")
 
 

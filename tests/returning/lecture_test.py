@@ -416,7 +416,7 @@ class Overview(LectureCase):
                  {"key": "escape"}, {"expect_on_screen": "Lesson step 2 of 10"},
                  *part(7), {"click": "overview/go"}, {"expect_on_screen": "Not by the lock alone"},
                  *part(1), {"click": "overview/step/1"}, {"expect_on_screen": "Today's question"}]
-        (self.teacher.home / "script.json").write_text(json.dumps({"version": 4, "steps": steps}))
+        (self.teacher.home / "script.json").write_text(json.dumps({"version": 5, "steps": steps}))
         self.teacher.output("drive script.json")
 
 

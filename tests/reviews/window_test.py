@@ -40,7 +40,7 @@ class WindowCase(unittest.TestCase):
     def drive(self, *parts, language="en"):
         """Returns the saved progress."""
         steps = [{"language": language}, {"open": "lessons/L18-gc-pause.json"}, *sum(parts, [])]
-        (self.program.home / "script.json").write_text(json.dumps({"version": 4, "steps": steps}), encoding="utf-8")
+        (self.program.home / "script.json").write_text(json.dumps({"version": 5, "steps": steps}), encoding="utf-8")
         self.program.output("drive script.json --progress learned.json")
         saved = self.program.home / "learned.json"
         return read_json(saved) if saved.exists() else {}
@@ -75,18 +75,18 @@ class Everything(WindowCase):
     def test_three_rounds_and_the_report(self):
         progress = self.drive(
             keys("i"), click("interview/mock"), keys("2", "enter"), see("Round 1 of 3", "I answered aloud"),
-            not_see("Model answer"), write("*Four* kinds"), keys("enter"), write("in all"), keys("enter", "enter"),
-            see("Follow-up 1 of 5"), not_see("Model answer"), write("ephemeral"), keys("ctrl+enter"),
-            see("Follow-up 2 of 5"), keys("enter", "enter", "enter"), see("Follow-up 5 of 5"), keys("enter"),
-            see("*Four* kinds", "in all", "Model answer", "ephemeral", "point/1*Each client creates"), LEGIBLE,
-            keys("1", "2", "3", "n"), see("Round 2 of 3"), click("review/line/1"), keys("enter", "n"),
-            see("Design problem", "overselling inventory"), keys("enter"), click("mock/skip"),
-            see("You answered aloud."),
-            keys("1", "2", "3", "4", "enter"),
-            see("3 of 5 statements, self-assessed", "0 of 2 correct", "4 of 4 statements", "mock/lesson/2/*Lesson"),
-            not_see("mock/lesson/3/*Lesson"), LEGIBLE, click("mock/lesson/1/L03"), see("lesson/next"),
-            keys("i"), see("Interview report"))
-        self.assertEqual({"Q17": {"2026-03-02": "some"}, "Q50": {"2026-03-02": "all"}}, progress["cards"])
+            not_see("Model answer"), write("*Four* kinds"), keys("enter"), write("in all"), keys("ctrl+enter"),
+            see("*Four* kinds", "in all", "point/1"), not_see("Model answer"), LEGIBLE,
+            keys("1", "2", "3", "enter"),
+            see("Follow-up 1 of 2"), not_see("Model answer"), write("ephemeral"), keys("enter", "enter"),
+            see("Follow-up 2 of 2"), keys("enter"), see("*Four* kinds", "Model answer", "ephemeral"), LEGIBLE,
+            keys("n"), see("Round 2 of 3"), click("review/line/1"), keys("enter", "n"),
+            see("Design problem", "overselling inventory"), keys("enter", "1", "2", "3", "4", "enter"),
+            see("You answered aloud."), keys("enter"),
+            see("3 of 5 statements, self-assessed", "mock/lesson/1/L27"), LEGIBLE, [{"scroll": ["mock/close", -60]}],
+            see("0 of 2 correct", "4 of 4 statements", "mock/lesson/2/*Lesson"), not_see("mock/lesson/3/*Lesson"),
+            LEGIBLE, click("mock/lesson/1/L27"), see("lesson/next"), keys("i"), see("mock/lesson/1/L27"))
+        self.assertEqual({"Q78": {"2026-03-02": "some"}, "Q50": {"2026-03-02": "all"}}, progress["cards"])
         self.assertEqual([False], [review["line"]["right"] for review in progress["reviews"].values()])
 
     def test_an_answer_wraps_and_can_be_edited_anywhere(self):
@@ -101,7 +101,7 @@ class Everything(WindowCase):
 
     def test_the_report_compares_with_earlier_interviews(self):
         def interview(*points):
-            return [*keys("enter", "enter"), *click("mock/skip"), *keys(*points, "shift+delete")]
+            return keys("enter", "ctrl+enter", *points, "shift+delete")
 
         self.drive(
             keys("i"), click("interview/mock"), interview("1"), see("Interview report"), not_see("Compared with"),
@@ -120,12 +120,12 @@ class Everything(WindowCase):
     def test_an_incident_as_the_last_round(self):
         self.drive(
             keys("i"), click("interview/mock", "mock/start", "mock/round", "mock/round"), see("Incident"),
-            keys("1", "n"), see("Questions  ·  no self-assessment", "of 1 correct"),
+            keys("1", "1", "n"), see("Questions  ·  no self-assessment", "of 2 correct"),
             keys("backspace"), see("mock/start"))
 
     def test_a_chapter_leads_to_its_reviews_and_back(self):
-        self.drive(keys("y", "end", "pageup"), click("link/*Publishing a price"), see("class PriceLock"),
-                   keys("escape"), see("Interview cards"))
+        self.drive(keys("y"), click("path/summary"), keys("end", "pageup"), click("link/*Publishing a price"),
+                   see("class PriceLock"), keys("escape"), see("Interview cards"))
 
 
 if __name__ == "__main__":

@@ -140,7 +140,7 @@ TEST_CASE("the Connect screen runs a lesson on the user's server, and Ctrl-C rem
   const gui_test::Screen screen;
   setenv("DISPLAY", screen.display().c_str(), 1);
   TempFolder folder;
-  const std::string connect = R"({"version": 4, "steps": [{"interactive": 1}, {"open": "lessons/L18-gc-pause.json"},
+  const std::string connect = R"({"version": 5, "steps": [{"interactive": 1}, {"open": "lessons/L18-gc-pause.json"},
       {"click": "top/world"}, {"click": "connect/external"}, {"type": "zk://)";
   const std::string follow = R"("}, {"key": "enter"},
       {"wait_until": {"on_screen": "live/behind"}}, {"click": "live/latest"},

@@ -21,12 +21,12 @@ PLAN = read_json(ROOT / "lessons/lectures/lecture-45.json")
 NEXT = {"key": "right"}
 # For each planned vote: the step's number, the presses of Next that reveal its answer, and that answer.
 VOTES = {
-    ("L03", "set-watch"): (8, 3, "Watch B's node, just ahead"),
+    ("L03", "set-watch"): (8, 7, "Watch B's node, just ahead"),
     ("L03", "a-releases"): (10, 3, "It lists the children again"),
     ("L08", "herd-effect"): (4, 3, "One fewer each time, so 28"),
     ("L04", "b-crashes"): (8, 3, "It will still be alive on the server"),
     ("L18", "client-checks"): (10, 3, "A sends it, and the database accepts it"),
-    ("L18", "same-stale-write"): (14, 3, "Reject the write"),
+    ("L18", "same-stale-write"): (14, 6, "Reject the write"),
 }
 CHECKPOINT = "checkpoint:00-quick-path"
 RIGHT = {"L19": ["Only B", "85"], "L22": ["Accept the write", "The stock will be 90"]}

@@ -172,7 +172,7 @@ class SameLayout(PhoneCase):
             (file,) = (ROOT / "lessons").glob(name + "*.json")
             steps = [{"size": [390, 620]}, {"language": "en"}, {"open": str(file)}, {"frames": 3},
                      *({"where": item} for item in ["top/course", *ids])]
-            (program.home / "where.json").write_text(json.dumps({"version": 4, "steps": steps}))
+            (program.home / "where.json").write_text(json.dumps({"version": 5, "steps": steps}))
             (_, left, top), *rows = (line.split() for line in program.output("drive where.json").splitlines())
             self.load(fragment + "&lang=en")
             self.page.items()

@@ -151,5 +151,5 @@ class WindowsCase(unittest.TestCase):
 
     def script(self, *steps):
         """Returns the name of a new drive script."""
-        (self.folder / "步骤 一.json").write_text(json.dumps({"version": 4, "steps": steps}), encoding="utf-8")
+        (self.folder / "步骤 一.json").write_text(json.dumps({"version": 5, "steps": steps}), encoding="utf-8")
         return "步骤 一.json"

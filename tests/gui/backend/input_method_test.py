@@ -104,7 +104,7 @@ class InputMethod(SandboxCase):
         steps = [{"language": "en"}, {"desktop": TIMEOUT_SECONDS}, {"where": "top/home"}]
         for item in "search/field", "search/field*中华人民共和国", "search/field*中华人民共和国你":
             steps += [{"wait_until": {"on_screen": item}}, {"where": "search/field"}]
-        (self.program.home / "type.json").write_text(json.dumps({"version": 4, "steps": steps}), encoding="utf-8")
+        (self.program.home / "type.json").write_text(json.dumps({"version": 5, "steps": steps}), encoding="utf-8")
         script = self.program.start("drive type.json")
         script.stdout.readline()
         self.wait_for_title("Lockstep")

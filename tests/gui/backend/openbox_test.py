@@ -51,7 +51,7 @@ class WindowManagerTest(unittest.TestCase):
         steps = [{"language": "en"}, *setup, {"desktop": TIMEOUT_SECONDS}, {"where": "top/keys"}]
         for _, item in stages:
             steps += [{"wait_until": {"on_screen": item}}, {"where": item}]
-        (self.program.home / "keys.json").write_text(json.dumps({"version": 4, "steps": steps}), encoding="utf-8")
+        (self.program.home / "keys.json").write_text(json.dumps({"version": 5, "steps": steps}), encoding="utf-8")
         script = self.program.start("drive keys.json")
         self.assertTrue(script.stdout.readline())
         self.focused("Lockstep")
@@ -130,7 +130,7 @@ class WindowManagerTest(unittest.TestCase):
     def test_french_letters_digits_and_symbols(self):
         self.use_layout("fr")
         self.drive([{"key": "o"}, {"click": "drill/D01"}],
-                   (f"shift+{US_4}", "drill/fault/4*✓"),
+                   (f"shift+{US_4}", "lesson/verdict"),
                    (f"Escape shift+{US_M}", "keys/close"),  # "?"
                    (f"Escape {US_A}", "events/field"),  # Q
                    (f"x y ctrl+{US_Q} ctrl+c End ctrl+v", "events/field*xyxy"))  # Ctrl+A

@@ -20,7 +20,7 @@ class DamagedDrill(unittest.TestCase):
             drill = max((copy / "lessons/drills").glob("D*.json"))
             drill.write_text(json.dumps({**read_json(drill), "tittle": "A typo"}))
             steps = [{"frames": 1}, {"expect_on_screen": f"{drill.name}#/tittle"}]
-            (program.home / "steps.json").write_text(json.dumps({"version": 4, "steps": steps}))
+            (program.home / "steps.json").write_text(json.dumps({"version": 5, "steps": steps}))
             program.start_blank_display()
             program.output("drive steps.json")
 

@@ -69,7 +69,7 @@ class SandboxCase(unittest.TestCase):
 
     def drive(self, *parts):
         steps = [{"language": "en"}, {"open": "lessons/L18-gc-pause.json"}, *(step for part in parts for step in part)]
-        script = {"version": 4, "steps": steps}
+        script = {"version": 5, "steps": steps}
         (self.program.home / "sandbox.json").write_text(json.dumps(script), encoding="utf-8")
         self.program.output("drive sandbox.json")
 

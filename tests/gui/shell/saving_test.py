@@ -27,7 +27,7 @@ def progress_file(program, text, mode):
 class Saving(SandboxCase):
     def start_drive(self, file, *parts):
         steps = [{"language": "en"}, {"open": "lessons/L18-gc-pause.json"}, *(step for part in parts for step in part)]
-        (self.program.home / "saving.json").write_text(json.dumps({"version": 4, "steps": steps}), encoding="utf-8")
+        (self.program.home / "saving.json").write_text(json.dumps({"version": 5, "steps": steps}), encoding="utf-8")
         return self.program.start(f"drive saving.json --progress {file}")
 
     def test_warning_stays_until_a_save_succeeds(self):

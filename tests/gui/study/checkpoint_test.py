@@ -35,7 +35,7 @@ class Checkpoint(SandboxCase):
     def take(self, *parts):
         """Opens the checkpoint from the chapter in a new window. Returns what is saved about it."""
         start = [{"language": "en"}, {"open": "lessons/L18-gc-pause.json"}, *keys("y", "k")]
-        script = {"version": 4, "steps": [*start, *(step for part in parts for step in part)]}
+        script = {"version": 5, "steps": [*start, *(step for part in parts for step in part)]}
         (self.program.home / "take.json").write_text(json.dumps(script), encoding="utf-8")
         self.program.output("drive take.json --progress progress.json")
         return read_json(self.file)["checkpoints"][CHAPTER]
@@ -44,7 +44,7 @@ class Checkpoint(SandboxCase):
         return [step for question in questions for step in (*answer_steps(question), *see("Correct"), *keys("enter"))]
 
     def test_first_answers_count_across_a_restart_and_lead_to_weak_topics(self):
-        wrong = [*keys("ctrl+enter"), *see("deciding moment", "Answer: "), *keys("enter")]
+        wrong = [*keys("ctrl+enter"), {"click": "checkpoint/run"}, *see("deciding moment", "Answer: "), *keys("enter")]
         self.take(see("Question 1 of 6"), wrong, see("Question 2 of 6"), keys("ctrl+enter"))
         saved = self.take(see("Question 3 of 6"), self.right(self.questions[2:]),
                           see("4 of 6 correct", "Not mastered", "checkpoint/lesson/" + self.questions[0]["lesson"]),

@@ -19,8 +19,8 @@ class LinksTest(unittest.TestCase):
 
     def click_link(self, notice):
         steps = [{"language": "en"}, {"interactive": 1}, {"open": "lessons/L01-six-properties.json"}, {"key": "y"},
-                 {"key": "end"}, {"click": f"link/{ADDRESS}"}, {"expect_on_screen": notice}]
-        (self.program.home / "links.json").write_text(json.dumps({"version": 4, "steps": steps}), encoding="utf-8")
+                 {"click": "path/summary"}, {"key": "end"}, {"click": f"link/{ADDRESS}"}, {"expect_on_screen": notice}]
+        (self.program.home / "links.json").write_text(json.dumps({"version": 5, "steps": steps}), encoding="utf-8")
         self.program.output("drive links.json")
 
     def test_the_link_opens_in_the_browser(self):

@@ -40,7 +40,7 @@ TEST_CASE("a guest queues behind somebody else, and votes on what comes next, in
     }
   });
   const std::string script = folder.value().path() + "/script.json";
-  std::ofstream(script) << R"({"version": 4, "steps": [{"language": "en"},
+  std::ofstream(script) << R"({"version": 5, "steps": [{"language": "en"},
     {"join": [")" + all.link() + R"(", "/", "Anna", "/"]},
     {"wait_until": {"on_screen": "Ben has the lock"}}, {"expect_legible": true},
     {"click": "join/q"}, {"wait_until": {"on_screen": "Who gets the lock next?"}}, {"expect_legible": true},

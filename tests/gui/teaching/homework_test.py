@@ -46,7 +46,7 @@ class HomeworkCase(SandboxCase):
 
     def drive(self, *parts):
         steps = [{"language": "en"}, *(step for part in parts for step in part)]
-        (self.home / "script.json").write_text(json.dumps({"version": 4, "steps": steps}), encoding="utf-8")
+        (self.home / "script.json").write_text(json.dumps({"version": 5, "steps": steps}), encoding="utf-8")
         self.program.output(f"drive script.json --progress {self.progress}")
 
     def assign(self, items):
@@ -75,11 +75,11 @@ class Course(HomeworkCase):
         self.drive(
             start("Anna"), keys("enter"), predict(2), keys("w"), see("1 of 2 answered"),
             press("homework/hand-in", "homework/back"),
-            enter("Ben"), press("homework/item/C01", "challenge/hint", "challenge/deny", "homework/return"),
-            press("homework/hand-in", "homework/back"),
+            enter("Ben"), press("homework/item/C01", "challenge/hint", "challenge/deny", "dialog/confirm"),
+            press("homework/return", "homework/hand-in", "homework/back"),
             enter("张三"), press("homework/item/checkpoint:06-fencing"),
             *(answer(question) + see("Correct") + keys("enter") for question in questions[:-1]),
-            keys("ctrl+enter", "enter"), press("homework/hand-in"), see("Send this file"))
+            keys("ctrl+enter", "enter", "enter"), press("homework/hand-in"), see("Send this file"))
         rows, report = self.gradebook()
         self.assertEqual({name: (row["points"], row["hints"]) for name, row in rows.items()},
                          {"Anna": ("0", "0"), "Ben": ("0", "1"), "张三": (str(len(questions) - 1), "0")})
@@ -97,8 +97,8 @@ class Course(HomeworkCase):
     def test_a_lecture_scores_its_homework_and_the_one_that_it_replaces(self):
         self.program.output("assignment lecture-45 --out week.json")
         self.drive(start("Newcomer"), press("homework/item/checkpoint:00-quick-path"), keys("ctrl+enter"),
-                   press("homework/return", "homework/item/C04", "challenge/deny", "homework/return"),
-                   press("homework/hand-in"))
+                   press("dialog/confirm", "homework/return", "homework/item/C04", "challenge/deny", "dialog/confirm"),
+                   press("homework/return", "homework/hand-in"))
         self.assertEqual(read_json(self.home / "hand-in-Newcomer.json")["assignment"], "homework-45-v2")
         new = self.gradebook("lecture-45")[0]
         self.assertEqual(new["Newcomer"]["note"], "")
@@ -109,16 +109,15 @@ class Course(HomeworkCase):
             row["note"] = "scored by the questions of the earlier assignment homework-45"
         self.assertEqual(self.gradebook("lecture-45")[0], {**old, **new})
 
-    def test_a_jump_to_the_end_stops_at_the_first_open_question(self):
+    def test_a_jump_to_the_end_passes_no_open_question(self):
         self.assign("L08")
+        stays = keys("end") + see("this could show their results")
         asked = [{"expect_enabled": "lesson/option/1"}, {"expect": {"at": "/facts/watch_events", "max": 7}}]
-        self.drive(start("Anna"), keys("enter"), press("tab/more"), keys("end"), asked, keys("end"), asked,
-                   see("step 2 of"), press("lesson/option/1"), keys("enter"), until("lesson/verdict"),
-                   keys("end"), asked, see("step 4 of"),
-                   # A question that has been shown can still be skipped, and then scores nothing.
-                   keys("end", "w"), press("homework/hand-in"))
+        self.drive(start("Anna"), keys("enter"), press("tab/more"), stays, see("step 1 of"), predict(1),
+                   stays, see("step 3 of"), keys("enter"), until("lesson/option/1"), stays, asked, see("step 4 of"),
+                   press("homework/return", "homework/hand-in"))
         self.assertEqual(read_json(self.home / "hand-in-Anna.json")["items"]["L08"]["answers"],
-                         [{"question": 2, "answer": 1}, {"question": 4, "answer": None}])
+                         [{"question": 2, "answer": 1}])
 
 
 class Details(HomeworkCase):
@@ -130,21 +129,22 @@ class Details(HomeworkCase):
         self.drive(
             keys("ctrl+h"), [{"scroll": ["home/continue", -60]}],
             press("home/homework", "homework/stored/1", "homework/student/1"), see("1 of 2 answered"), keys("enter"),
-            see("step 3 of"), predict(2), keys("w"), see("You have finished"),
+            see("step 3 of"), predict(2), press("homework/return"), see("You have finished"),
             press("homework/item/L08"), predict(1), [{"follow": True}], not_see("lesson/skipped"), keys("enter"),
             see("You have finished"), keys("enter"))
         (self.home / "away.json").rename(self.home / "week.json")
         self.assertEqual(self.gradebook()[0]["Anna"]["points"], "1")
         self.assert_no_progress()
 
-    def test_a_lesson_studied_before_starts_over_and_a_skipped_question_scores_nothing(self):
+    def test_a_lesson_studied_before_starts_over(self):
         self.assign("L08")
         self.drive([{"open": "lessons/L08-herd.json"}, {"follow": {"at": "/facts/watch_events", "is": 28}}])
         progress = read_json(self.progress)
         self.drive(start("Anna"), keys("enter"), see("step 1 of"), keys("enter"), until("lesson/option/1"),
-                   keys("space"), until("lesson/verdict"), keys("w"), press("homework/hand-in"))
+                   press("lesson/option/2"), keys("enter"), until("lesson/verdict"), keys("w"),
+                   press("homework/hand-in"))
         self.assertEqual(read_json(self.home / "hand-in-Anna.json")["items"]["L08"]["answers"],
-                         [{"question": 2, "answer": None}])
+                         [{"question": 2, "answer": 2}])
         self.assertEqual(read_json(self.progress), progress)
 
     def test_a_challenge_continues_on_another_computer(self):
@@ -155,7 +155,7 @@ class Details(HomeworkCase):
         (self.home / "hand-in-Anna.json").rename(self.home / "usb.json")
         self.drive([{"drop": "usb.json"}], see("open its assignment first"),
                    [{"drop": "week.json"}, {"drop": "usb.json"}], keys("enter"),
-                   press("move/*A line", "move/*times out"),
+                   press("move/*A: ", "move/*times out"),
                    until("challenge/next"), keys("enter"), see("Goal reached"), keys("enter"))
         self.assertEqual(self.gradebook()[0]["Anna"]["score"], "100")
 
@@ -182,7 +182,8 @@ class Details(HomeworkCase):
         self.assign("C01")
         self.progress.parent.mkdir()
         (self.progress.parent / "homework").write_text("a file")
-        self.drive(start("Anna"), see("could not be saved"), keys("enter"), press("challenge/deny"), keys("w", "enter"))
+        self.drive(start("Anna"), see("could not be saved"), keys("enter"),
+                   press("challenge/deny", "dialog/confirm"), keys("w", "enter"))
         self.assertEqual(read_json(self.home / "hand-in-Anna.json")["items"], {"C01": {"result": "impossible"}})
 
 

@@ -23,7 +23,7 @@ TEST_CASE("somebody queues, is frozen, wakes and lets go, all in a window of his
   const std::string key = folder.value().path() + "/key";
   std::ofstream(key, std::ios::binary) << invitation.credentials << "\n";
   const std::string script = folder.value().path() + "/script.json";
-  std::ofstream(script, std::ios::binary) << R"({"version": 4, "steps": [{"language": "en"},
+  std::ofstream(script, std::ios::binary) << R"({"version": 5, "steps": [{"language": "en"},
     {"join": [")" + invitation.connect + R"(", "/class", "Anna", ")" +
                                                  key + R"("]},
     {"wait_until": {"on_screen": "the queue is empty"}}, {"expect_legible": true},
