@@ -20,12 +20,13 @@ TEST_CASE("a teacher begins a round, freezes the holder, asks everybody, and com
     "clients": [{"id": "A", "session_timeout_ms": 3000, "job": {"work_ms": 700, "changes": [1, 1, 1, 1, 1, 1, 1, 1, 1, 1]}}],
     "resource": {"id": "db", "rule": "none", "initial": 0}})";
   const std::string script = folder.value().path() + "/script.json";
-  std::ofstream(script, std::ios::binary) << R"({"version": 4, "steps": [{"language": "en"},
+  std::ofstream(script, std::ios::binary) << R"({"version": 5, "steps": [{"language": "en"},
     {"class": [")" + scenario + R"(", "Anna", "Ben", "李雷"]},
-    {"expect_on_screen": "3 participants"}, {"expect_on_screen": "Scan the code to join"},
+    {"expect_on_screen": "Scan the code to join"},
     {"wait_until": {"at": "/servers/zk1/serving", "is": true}},
     {"click": "class/fencing"}, {"wait_until": {"at": "/resources/db/rule", "is": "greater_or_equal"}},
-    {"click": "class/Anna"}, {"click": "class/queue-one"}, {"wait_until": {"on_screen": "holds the lock"}},
+    {"click": "class/Anna"}, {"expect_on_screen": "3 participants"},
+    {"click": "class/queue-one"}, {"wait_until": {"on_screen": "holds the lock"}},
     {"click": "class/queue"},
     {"click": "class/freeze"}, {"wait_until": {"at": "/clients/Anna/process", "is": "paused"}},
     {"click": "class/ask/2"}, {"wait_until": {"on_screen": "0 of 3 have voted"}}, {"expect_legible": true},
