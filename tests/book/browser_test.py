@@ -260,21 +260,19 @@ class Reading(NoErrors):
         self.open("en/lessons/L18-2.html#step-2")
         self.assertIsNone(self.of("a[download]", "href"))
         self.tap(".current a.app")
-        wait_for(lambda: self.browser.url().endswith("&book=L18-2&lang=en&step=2"), "the app")
+        wait_for(lambda: self.browser.url().endswith("&book=L18-2&lang=en&step=2&at=end"), "the app")
         self.assertIn("/lockstep.html#source=", self.browser.url())
 
     def test_a_step_off_the_route_opens_the_nearest_one(self):
-        """The route has the runs no-check and the original, but not early-wake. Numbers are those of 0.2.0."""
-        for fields, step in (("variant=no-check&step=5", "a-paused"), ("variant=no-check&step=4", "first-write"),
-                             ("step=10", "write-rejected"), ("variant=early-wake&step=6", "session-expired"),
+        """The route has the runs no-check and the original, but not early-wake."""
+        for fields, step in (("variant=no-check&step=3", "a-paused"), ("variant=no-check&step=2", "first-write"),
+                             ("step=9", "write-rejected"), ("variant=early-wake&step=4", "session-expired"),
                              ("variant=no-check&step=1&at=a-paused", "a-paused"), ("variant=unknown&step=2", "start")):
             self.open(f"en/lessons/L18.html#{fields}")
             self.assertEqual(f"at-{step}", self.of(".current", "id"), fields)
 
-    def test_a_released_address_opens_its_step(self):
-        """In version 0.2.0, L18 had 14 steps and a comparison. Its seventh step is gone."""
-        for anchor, step in (("step-7", "b-writes"), ("step-8", "update-lost"), ("step-12", "database-checks"),
-                             ("step-14", "write-rejected"), ("step-15", "comparison")):
+    def test_a_numbered_address_opens_its_step(self):
+        for anchor, step in ("step-7", "update-lost"), ("step-15", "write-rejected"), ("step-16", "comparison"):
             self.open(f"en/lessons/L18.html#{anchor}")
             self.assertEqual(f"at-{step}", self.of(".current", "id"), anchor)
 

@@ -160,13 +160,11 @@ class Export(BookTest):
                     drawn = clients_in(" ".join(text.text or "" for text in texts))
                     self.assertEqual(drawn, clients_in(image["alt"]), f"{page.path}: {image['alt']}")
 
-    def test_every_released_step_keeps_its_anchor(self):
-        for name, released in read_json(self.program.frozen / "positions.json").items():
-            if name.startswith("L"):
-                numbers = range(1, len(released["route"]) + 1)
-                anchors = {f"step-{number}" for number in numbers}
-                anchors |= {f"verdict-{number}" for number, ids in zip(numbers, released["route"]) if "question" in ids}
-                self.assertLessEqual(anchors, set(self.page(f"en/lessons/{name}.html").ids), name)
+    def test_every_step_has_a_numbered_anchor(self):
+        for name, lesson in self.lessons.items():
+            count = sum(len(segment["steps"]) for segment in lesson["segments"]) + ("compare" in lesson)
+            anchors = {anchor for anchor in self.page(f"en/lessons/{name}.html").ids if anchor.startswith("step-")}
+            self.assertEqual({f"step-{number + 1}" for number in range(count)}, anchors, name)
 
     def test_each_step_links_to_its_moment_in_the_app(self):
         for name, lesson in self.lessons.items():
@@ -188,7 +186,7 @@ class Export(BookTest):
         self.assertEqual("L18-2", link["book"])
         self.assertEqual(read_json(self.program.home / "mine/b.json"),
                          json.loads(base64.urlsafe_b64decode(link["source"] + "==")))
-        self.assertEqual(["step=1", "step=1&verdict=1", "step=2"],
+        self.assertEqual(["step=1&at=start", "step=1&at=start&verdict=1", "step=2&at=end"],
                          self.page("en/lessons/L18-2.html").values("a", "data-fields"))
         large = self.page("en/lessons/M02.html")
         self.assertEqual([], large.app_links())

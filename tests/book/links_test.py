@@ -100,14 +100,14 @@ class Links(BookTest):
         self.assertGreaterEqual(has_counter.count(True), has_counter.count(False))
 
     def test_the_text_version_opens_at_the_same_step(self):
-        for link, step in (("lesson=L18&route=8", "at-update-lost"),
-                           ("lesson=L18&variant=no-check&step=5", "at-a-paused")):
+        for link, step in (("lesson=L18&route=7", "at-update-lost"),
+                           ("lesson=L18&variant=no-check&step=3", "at-a-paused")):
             self.page.load(f"{link}&lang=en", self.app)
             self.assertEqual(step, self.read_text_version())
 
     def test_a_teachers_lesson_travels_in_the_link(self):
         page = self.page
-        for name, step in ("M01", "step-5"), ("L18-2", "verdict-1"):
+        for name, step in ("M01", "at-paused"), ("L18-2", "verdict-at-start"):
             self.open_book(f"lessons/{name}.html#{step}")
             moment = page.evaluate("document.querySelector('.current .tools').dataset.moment")
             page.driver.find_element("css selector", ".current a.app").send_keys(Keys.RETURN)
@@ -120,17 +120,16 @@ class Links(BookTest):
     def test_an_invalid_link_changes_nothing(self):
         page = self.page
         lesson = crowded_lesson()
-        link = f"{source_field(lesson)}&step=2&lang=en"
+        link = f"{source_field(lesson)}&step=2&at=end&lang=en"
         page.load(link, self.app)
         renamed = {**lesson, "title": {"en": "Renamed", "zh": "Renamed"}}
         for bad, message in ((link[:200], "incomplete"), ("source=!", "incomplete"), ("source=", "incomplete"),
                              (source_field({**lesson, "minutes": "one"}), "/minutes"),
                              (source_field({**lesson, "id": "../browser/x"}), "/id"),
                              (source_field(lesson["scenario"]), "a scenario"),
-                             (f"{source_field(renamed)}&step=3", 'no step "3"'),
-                             (f"{source_field(renamed)}&step=2&verdict=2", "no question"),
-                             ("lesson=L18&route=3&verdict=x", "no question"),
-                             ("lesson=L18&route=3&verdict=99", "no question")):
+                             (f"{source_field(renamed)}&step=0", 'no step "0"'),
+                             (f"{source_field(renamed)}&step=2&verdict=0", "no question"),
+                             ("lesson=L18&route=3&verdict=x", "no question")):
             page.follow(bad)
             self.assertIn(message, page.banner())
             self.assertEqual(link, page.fragment())

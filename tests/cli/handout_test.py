@@ -6,6 +6,7 @@ import subprocess
 import unittest
 
 from commands_test import CommandTest, read_json
+from program import OWN_LESSON
 
 
 class HandoutTest(CommandTest):
@@ -49,11 +50,10 @@ class Handouts(HandoutTest):
         self.assertRegex(self.pages("L08 L41 --answer-sheet")[0], r"3\.3 The herd effect.*3\.1 The single-node lock")
 
     def test_long_narration_continues_on_more_pages(self):
-        lesson = read_json(self.program.frozen / "L39-device-gateway.json")
-        del lesson["route"]
-        for step in lesson["beats"]:
+        lesson = read_json(OWN_LESSON)
+        for step in lesson["steps"]:
             step.pop("predict", None)
-        lesson["beats"][0]["text"]["en"] = "\n\n".join(f"Paragraph {number}." for number in range(200))
+        lesson["steps"][0]["text"]["en"] = "\n\n".join(f"Paragraph {number}." for number in range(200))
         pages = self.pages(self.save(lesson))
         self.assertEqual(re.findall(r"Paragraph (\d+)", " ".join(pages)), [str(number) for number in range(200)])
         self.assertIn("Program listing: A", pages[-2])

@@ -5,15 +5,14 @@ import sys
 import unittest
 from urllib.parse import parse_qsl
 
-from corrected_links import CORRECTED
 from program import HERE, read_json
 from saved_19706c9a_test import PLACES, Release19706c9a
 
 sys.path.append(str(HERE.parent / "web"))
 from browser import PAGE, LockstepPage  # noqa: E402
 
-# Frames are slow. One is needed only for a page to find its item, and for a run to reach its event.
-OPEN = "[app.follow(arguments[0], false), (arguments[1] && drawFrame(), app.status().link), app.moments()]"
+# Frames are slow. One is needed only for a page to find its item.
+OPEN = "[app.follow(arguments[0], false), (arguments[1] && drawFrame(), app.status().link)]"
 
 
 class BrowserCase(Release19706c9a):
@@ -55,22 +54,17 @@ class BrowserCase(Release19706c9a):
                 self.assertIn(item, list(self.page.items()))
                 self.assert_storage_kept(storage)
 
-    def assert_links_open(self, with_events):
+    def assert_links_open(self):
         self.page.resize(640, 400)
         self.page.load("lang=en")
         for line in self.saved_text("links.txt").splitlines():
-            link, runs, *redirect = line.split()
-            if link in CORRECTED:
-                runs = CORRECTED[link] if with_events else CORRECTED[link].rpartition("/")[0]
+            link, *redirect = line.split()
+            fields = dict(parse_qsl(redirect[0] if redirect else link))
             with self.subTest(link[:80]):
-                problem, address, moments = self.page.evaluate(OPEN, link, with_events or runs == "-")
+                problem, address = self.page.evaluate(OPEN, link, "page" in fields)
                 self.assertEqual("", problem)
-                fields = dict(parse_qsl(redirect[0] if redirect else link))
-                fields.pop("step", None)  # Off the route, a run may gain steps. `at` names the step.
-                self.assert_kept(fields, dict(parse_qsl(address)))
-                if runs != "-":
-                    shown = [moment if with_events else moment.rpartition("/")[0] for moment in moments.split()]
-                    self.assertEqual(runs.split(","), shown)
+                kept = {name: value for name, value in fields.items() if name in ("lesson", "page", "item")}
+                self.assert_kept(kept, dict(parse_qsl(address)))
         self.assertEqual([], self.page.errors())
 
 
@@ -78,8 +72,8 @@ class Browser(BrowserCase):
     def test_each_activity_opens_where_it_was_left(self):
         self.assert_places_restored(PLACES)
 
-    def test_every_link_opens_its_page_run_and_step(self):
-        self.assert_links_open(with_events=False)
+    def test_every_link_opens_its_page_or_lesson(self):
+        self.assert_links_open()
 
 
 if __name__ == "__main__":

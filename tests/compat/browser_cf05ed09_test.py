@@ -13,9 +13,8 @@ class Browser(BrowserCase):
     def test_each_activity_opens_where_it_was_left(self):
         self.assert_places_restored(PLACES)
 
-    def test_every_link_opens_its_page_and_moment(self):
-        """This includes the links of 19706c9a, which keep the moment that cf05ed09 opened."""
-        self.assert_links_open(with_events=True)
+    def test_every_link_opens_its_page_or_lesson(self):
+        self.assert_links_open()
 
 
 if __name__ == "__main__":

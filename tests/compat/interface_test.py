@@ -209,7 +209,7 @@ def formats(program):
         yield from (f"trace event /{key}" for key in event)
         yield from members(f"trace event {event['kind']} ", event.get("data", {}))
     yield from columns("csv", program.output("play trace.jsonl --format csv"))
-    for path in program.data.glob("assets/*.schema.json"):
+    for path in program.data.glob("assets/**/*.schema.json"):
         yield from schema_names(f"{path.stem} ", read_json(path))
 
 
@@ -258,17 +258,8 @@ def course_ids(program):
             yield from (f"{name} {kind} {item['id']}" for item in content.get(kind, []) if "id" in item)
         cards = [one for card in content.get("cards", []) for one in [card, *card.get("merged", [])]]
         yield from (f"card {card['id']}" for card in cards)
-    for path in (program.data / "assets/migration/course-0.2.0").rglob("[LR]*.json"):
-        yield from links(read_json(path))
     yield from (f"list {name}" for name in program.output("list --ids").split())
     yield from (f"chapter {path.name}" for path in program.data.glob("lessons/chapters/*.??.md"))
-
-
-def links(lesson):
-    """Yields the browser link to the last step of each variant. tests/course/released_course_test.cpp opens each."""
-    for variant in ["", *(item["id"] for item in lesson.get("variants", []))]:
-        steps = sum(variant in beat.get("only_in", [variant]) for beat in lesson["beats"])
-        yield f"link #lesson={lesson['id']}{variant and '&variant=' + variant}&step={steps}"
 
 
 def grade(program):

@@ -17,6 +17,7 @@ from ports import free_port  # noqa: E402, F401
 HERE = Path(__file__).resolve().parent
 SAVED = HERE / "saved"  # by 80f963f
 SAVED_6832928 = HERE / "saved-6832928"
+OWN_LESSON = HERE.parent / "support/own_lesson.json"  # It has no segments and defines no pictures.
 SAVED_AA98F138 = HERE / "saved-aa98f138"
 SAVED_19706C9A = HERE / "saved-19706c9a"
 SAVED_CF05ED09 = HERE / "saved-cf05ed09"
@@ -55,7 +56,6 @@ class Program(ExitStack):
                                 if name.endswith("SAN_OPTIONS") or name == "LOCKSTEP_SERVER_CLASS_ARCHIVE")
         shutil.copytree(saved, self.home, dirs_exist_ok=True)
         (self.home / "lessons").symlink_to(self.data / "lessons")
-        self.frozen = self.data / "assets/migration/course-0.2.0"  # lessons in format 1
 
     def run(self, arguments, stdin=""):
         return subprocess.run([self.binary, *arguments.split()], cwd=self.home, env=self.environment, input=stdin,

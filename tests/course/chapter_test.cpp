@@ -7,12 +7,12 @@
 #include "course/catalog/figure.h"
 #include "course/catalog/opening.h"
 #include "course/catalog/search_index.h"
+#include "course/lesson/places.h"
 #include "course/lesson/reading.h"
 #include "course/study/completion.h"
 #include "course/study/path.h"
 #include "scenario/reading.h"
 #include "support/catch.h"
-#include "support/frozen_lesson.h"
 
 namespace lockstep::course {
 namespace {
@@ -108,16 +108,18 @@ TEST_CASE("search finds the block of a chapter") {
   CHECK(hits[0].beat == 1);
 }
 
-TEST_CASE("a figure needs a step that its run reaches") {
+TEST_CASE("a figure needs the id of a step in its run, but a number finds the nearest one") {
   const auto opened = open_file(scenario::data_folder() + "/lessons/L18-gc-pause.json");
   REQUIRE(opened.ok());
-  const std::vector<Beat> steps = load_lesson(frozen_lesson_file("L18-gc-pause")).value().beats;
-  CHECK(run_to_step(opened.value(), "", 1).value().position == trace::kNoEvent);
-  CHECK_FALSE(run_to_step(opened.value(), "", steps.size() + 1).ok());
-  CHECK_FALSE(run_to_step(opened.value(), "unknown", 1).ok());
-  for (size_t i = 0; i < steps.size(); ++i)
-    CHECK(run_to_step(opened.value(), "", i + 1).ok() == steps[i].only_in.empty());
   const Lesson& lesson = *opened.value().lesson;
+  CHECK_FALSE(run_to_step(opened.value(), "", lesson.beats.size() + 1).ok());
+  CHECK_FALSE(run_to_step(opened.value(), "unknown", 1).ok());
+  std::string nearest = step_at(lesson, run_steps(lesson, std::nullopt).front()).id;
+  for (size_t i = 0; i < lesson.beats.size(); ++i) {
+    if (is_told(lesson, lesson.beats[i], std::nullopt)) nearest = lesson.beats[i].id;
+    CHECK(run_to_step(opened.value(), "", i + 1).value().position ==
+          run_to_step_named(opened.value(), "", nearest).value().position);
+  }
   for (const Beat& step : lesson.beats)
     CHECK(run_to_step_named(opened.value(), "", step.id).ok() == is_told(lesson, step, std::nullopt));
   CHECK_FALSE(run_to_step_named(opened.value(), "", "unknown").ok());

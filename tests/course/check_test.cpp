@@ -78,52 +78,36 @@ TEST_CASE("what a lesson builds on is there, and comes before it") {
                     "/builds_on/2: M01 does not come before this lesson, L99; expected an earlier lesson"});
 }
 
-TEST_CASE("an answer that never differs is reported, unless the lesson says why") {
-  const auto same_answer = [](json& l) {
-    patch(l, "/beats/0/predict/answer/at", R"("/facts/writes_refused")");
-    patch(l, "/beats/0/predict/events", R"(["acquired"])");
-  };
-  CHECK(problems_after(same_answer) ==
-        Lines{"/beats/0/predict/answer: the answer is the same in every variant; add a variant "
-              "that changes it, or explain why in \"same_because\""});
-  CHECK(problems_after([&](json& l) {
-          same_answer(l);
-          patch(l, "/beats/0/predict/same_because", R"({"zh": "没有检查", "en": "There is no check"})");
-        }).empty());
-  CHECK(problems_after([](json& l) { patch(l, "/beats/0/predict/same_because", R"({"zh": "x", "en": "x"})"); }) ==
-        Lines{"/beats/0/predict/same_because: the answer differs in a variant; remove this field"});
-}
-
 TEST_CASE("an answer that is no option is reported, for the lesson and for variants") {
-  CHECK(problems_after([](json& l) { patch(l, "/beats/0/predict/options/0/value", "9"); }) ==
-        Lines{"/beats/0/predict/options: in variant \"alone\" the answer is 7, which is not one of the options",
-              "/beats/0/predict/options: the answer is 7, which is not one of the options"});
-  CHECK(problems_after([](json& l) { patch(l, "/beats/0/predict/options/1/value", "9"); }).size() == 2);
+  CHECK(problems_after([](json& l) { patch(l, "/steps/0/predict/options/0/value", "9"); }) ==
+        Lines{"/steps/0/predict/options: in variant \"alone\" the answer is 7, which is not one of the options",
+              "/steps/0/predict/options: the answer is 7, which is not one of the options"});
+  CHECK(problems_after([](json& l) { patch(l, "/steps/0/predict/options/1/value", "9"); }).size() == 2);
 }
 
 TEST_CASE("a question that is put too late, or whose moment never comes, is reported") {
   const auto until = [](const char* conditions) {
-    return problems_after([&](json& l) { patch(l, "/beats/0/predict/answer/until", conditions); });
+    return problems_after([&](json& l) { patch(l, "/steps/0/predict/answer/until", conditions); });
   };
   CHECK(until(R"([{"at": "/facts/holders", "is": 0}])").front() ==
-        "/beats/0/predict/answer: the answer is already known when the question is asked; ask earlier, or use a later "
+        "/steps/0/predict/answer: the answer is already known when the question is asked; ask earlier, or use a later "
         "condition");
   CHECK(
       until(R"([{"at": "/facts/holders", "is": 5}])").front() ==
-      "/beats/0/predict/answer: the answer is never determined: its condition is not met after the question is asked");
+      "/steps/0/predict/answer: the answer is never determined: its condition is not met after the question is asked");
 }
 
 TEST_CASE("a beat that is never reached is reported, for variants too") {
   const std::string why = "its condition is not met after the previous step";
-  CHECK(problems_after([](json& l) { patch(l, "/beats/1/until/0/is", R"("failed")"); }) ==
-        Lines{"/beats/1: this step is never reached: " + why});
-  CHECK(problems_after([](json& l) { patch(l, "/beats/3/only_in", R"(["crash"])"); }) ==
-        Lines{"/beats/3/only_in: this step is never reached in variant \"crash\": " + why});
+  CHECK(problems_after([](json& l) { patch(l, "/steps/1/until/0/is", R"("failed")"); }) ==
+        Lines{"/steps/1: this step is never reached: " + why});
+  CHECK(problems_after([](json& l) { patch(l, "/variants/2/steps", R"(["not-written"])"); }) ==
+        Lines{"/steps/3: this step is never reached in variant \"crash\": " + why});
 }
 
 TEST_CASE("a deciding event that did not happen is reported") {
-  CHECK(problems_after([](json& l) { patch(l, "/beats/0/predict/events", R"(["write_refused"])"); }) ==
-        Lines{"/beats/0/predict/events: no event of these kinds occurs before the answer is determined"});
+  CHECK(problems_after([](json& l) { patch(l, "/steps/0/predict/events", R"(["write_refused"])"); }) ==
+        Lines{"/steps/0/predict/events: no event of these kinds occurs before the answer is determined"});
 }
 
 TEST_CASE("a sweep holds a number over a table of inputs") {

@@ -14,7 +14,8 @@
 #include "course/catalog/ids.h"
 #include "course/lecture/lecture.h"
 #include "course/lesson/reading.h"
-#include "course/saved_links.h"
+#include "course/lesson/route.h"
+#include "course/open_step_link.h"
 #include "course/study/lesson_marks.h"
 #include "scenario/reading.h"
 
@@ -247,14 +248,11 @@ TEST_CASE("after an edit, links and saved screens open the same step or a near o
   after_each_edit([](const Lesson& original, const Lesson& edited) {
     const std::vector<StepPlace> steps = script_steps(original);
     for (size_t step = 0; step < steps.size(); ++step) {
-      std::vector<std::string> links = {step_link_fields(original, {{steps[step]}})};
-      if (has_released_route(original)) links.push_back("route=" + std::to_string(step + 1));
-      for (const std::string& link : links)
-        check_same_or_near(original, step, edited, mark_of(edited, open_step_link(edited, link).moment.place).number);
+      const LinkedStep linked = open_step_link(edited, step_link_fields(original, {steps[step]}));
+      check_same_or_near(original, step, edited, mark_of(edited, linked.place).number);
       check_same_or_near(original, step, edited,
                          mark_of(edited, place_of(edited, mark_of(original, steps[step]))).number);
     }
-    CHECK(open_step_link(edited, "route=" + std::to_string(released_positions(original)->route.size() + 1)).comparison);
     CHECK(open_step_link(edited, step_link_fields(original, {.comparison = true})).comparison);
   });
 }

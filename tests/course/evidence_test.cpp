@@ -3,9 +3,9 @@
 
 #include <fstream>
 
+#include "course/catalog/ids.h"
 #include "play/run.h"
 #include "scenario/reading.h"
-#include "support/frozen_lesson.h"
 #include "tiny.h"
 
 using namespace lockstep;
@@ -35,7 +35,7 @@ TEST_CASE("a beat of other variants stands nowhere") {
 TEST_CASE("beats behind one that does not come are looked for after the ones that did") {
   json value = tiny();
   // B holds nothing at the start, and again after A's release: only the latter is behind the beats before.
-  value["beats"][3] = json::parse(R"({"text": {"zh": "再", "en": "Again"},
+  value["steps"][3] = json::parse(R"({"id": "not-written", "text": {"zh": "再", "en": "Again"},
     "until": [{"at": "/facts/holders", "is": 0}, {"at": "/facts/queue_length", "is": 0}]})");
   const auto lesson = shared(value);
   const Evidence evidence = whole(lesson, 0);
@@ -49,11 +49,11 @@ TEST_CASE("a moment at a line counts the visits to it") {
   json value = tiny();
   value["scenario"]["clients"][0]["job"]["writes"] = {7, 8, 9};
   value["variants"].erase(0);
-  value["beats"].erase(3);
+  value["steps"].erase(3);
   for (const int visit : {1, 3}) {
-    value["beats"][2] =
-        json::parse(R"({"text": {"zh": "写", "en": "Write"}, "at_line": {"client": "A", "line": "write"}})");
-    value["beats"][2]["at_line"]["visit"] = visit;
+    value["steps"][2] =
+        json::parse(R"({"id": "written", "text": {"zh": "写", "en": "Write"}, "at_line": {"client": "A", "line": "write"}})");
+    value["steps"][2]["at_line"]["visit"] = visit;
     value["claims"][0]["is"] = 9;
     const auto lesson = shared(value);
     const trace::Trace trace = play::play_to_end(lesson->scenario);
@@ -68,22 +68,24 @@ TEST_CASE("a moment at a line counts the visits to it") {
 }
 
 TEST_CASE("in a live run, a client may pass its line before the previous step is reached") {
-  json value = json::parse(std::ifstream(frozen_lesson_file("L45-commit-first")));
+  json value = json::parse(std::ifstream(built_in_file("L45")));
   // A learns late that it has released the lock, so B reads the stock before A sends its write.
   json& steps = value["scenario"]["steps"];
   steps.insert(steps.begin(), json::parse(R"({"after_ms": 500, "do": ["let go zk1>A"]})"));
   steps.insert(steps.begin(), json::parse(R"({"at_line": {"client": "A", "line": "release"}, "do": ["hold zk1>A"]})"));
   const auto lesson = shared(value);
   const trace::Trace simulated = play::play_to_end(lesson->variants[0].scenario);
-  CHECK_FALSE(whole(lesson, 0).beat_at(3));
+  const size_t released = index_of(lesson->beats, "early-release");
+  const size_t reads = index_of(lesson->beats, "b-reads");
+  CHECK_FALSE(whole(lesson, 0).beat_at(reads));
 
   trace::Trace live({trace::Source::kLive, simulated.header().scenario}, simulated.snapshot(trace::kNoEvent));
   for (int64_t index = 0; index < simulated.size(); ++index)
     live.append(simulated.event(index), simulated.snapshot(index));
   Evidence evidence(lesson, 0);
   evidence.read(live, true);
-  REQUIRE(evidence.beat_at(2));
-  CHECK(evidence.beat_at(3) == evidence.beat_at(2));
+  REQUIRE(evidence.beat_at(released));
+  CHECK(evidence.beat_at(reads) == evidence.beat_at(released));
 }
 
 TEST_CASE("an end that was not the end is taken back") {
@@ -109,10 +111,10 @@ namespace {
 /// The tiny lesson with its question put another way.
 json asking(const char* predict) {
   json value = tiny();
-  value["beats"][0]["predict"] = json::parse(predict);
-  value["beats"][0]["predict"]["ask"] = {{"zh", "问"}, {"en", "Ask"}};
-  value["beats"][0]["predict"]["why"] = {{"zh", "因为"}, {"en", "Because"}};
-  value["beats"][0]["predict"]["options"] =
+  value["steps"][0]["predict"] = json::parse(predict);
+  value["steps"][0]["predict"]["ask"] = {{"zh", "问"}, {"en", "Ask"}};
+  value["steps"][0]["predict"]["why"] = {{"zh", "因为"}, {"en", "Because"}};
+  value["steps"][0]["predict"]["options"] =
       json::parse(R"([{"zh": "一", "en": "One", "value": 1}, {"zh": "零", "en": "None", "value": 0}])");
   return value;
 }
@@ -147,7 +149,7 @@ TEST_CASE("where no event of the kinds made the answer, what made it is named") 
 
 TEST_CASE("an answer that was not there when it was asked is known as soon as it is there") {
   json value = asking(R"({"answer": {"at": "/ledger/1/value"}, "events": ["write_accepted"]})");
-  value["beats"][0]["predict"]["options"][0]["value"] = 7;
+  value["steps"][0]["predict"]["options"][0]["value"] = 7;
   const auto lesson = shared(value);
   const trace::Trace trace = play::play_to_end(lesson->scenario);
   Evidence evidence(lesson, {});

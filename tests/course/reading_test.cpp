@@ -50,23 +50,23 @@ TEST_CASE("the tiny lesson is read whole") {
 
 TEST_CASE("a missing or empty translation is refused where it should stand") {
   CHECK(places_with("/title", R"({"zh": "小课"})") == Places{"/title"});
-  CHECK(places_with("/beats/1/text/en", R"("")") == Places{"/beats/1/text/en"});
-  CHECK(places_with("/beats/0/predict/options/1", R"({"en": "Zero", "value": 0})") ==
-        Places{"/beats/0/predict/options/1"});
+  CHECK(places_with("/steps/1/text/en", R"("")") == Places{"/steps/1/text/en"});
+  CHECK(places_with("/steps/0/predict/options/1", R"({"en": "Zero", "value": 0})") ==
+        Places{"/steps/0/predict/options/1"});
   CHECK(places_after([](json& lesson) { lesson.erase("summary"); }) == Places{""});
 }
 
 TEST_CASE("unknown keys are refused, with the place in the scenario too") {
-  CHECK(places_with("/beats/1/untill", "[]") == Places{"/beats/1/untill"});
+  CHECK(places_with("/steps/1/untill", "[]") == Places{"/steps/1/untill"});
   CHECK(places_with("/scenario/clients/0/optoins", "{}") == Places{"/scenario/clients/0/optoins"});
   CHECK(places_with("/claims/0/maximum", "1") == Places{"/claims/0/maximum"});
 }
 
 TEST_CASE("pointers must be able to lead somewhere") {
-  CHECK(places_with("/beats/1/until/0/at", R"("/clients/B/beleif")") == Places{"/beats/1/until/0/at"});
-  CHECK(places_with("/beats/1/until/0/at", R"("/clients/Q/belief")") == Places{"/beats/1/until/0/at"});
-  CHECK(places_with("/beats/1/focus", R"("/client/B")") == Places{"/beats/1/focus"});
-  CHECK(places_with("/beats/0/predict/answer/at", R"("/resources/dbx/value")") == Places{"/beats/0/predict/answer/at"});
+  CHECK(places_with("/steps/1/until/0/at", R"("/clients/B/beleif")") == Places{"/steps/1/until/0/at"});
+  CHECK(places_with("/steps/1/until/0/at", R"("/clients/Q/belief")") == Places{"/steps/1/until/0/at"});
+  CHECK(places_with("/steps/1/focus", R"("/client/B")") == Places{"/steps/1/focus"});
+  CHECK(places_with("/steps/0/predict/answer/at", R"("/resources/dbx/value")") == Places{"/steps/0/predict/answer/at"});
   CHECK(places_with("/claims/1/at", R"("/facts/waitors")") == Places{"/claims/1/at"});
   CHECK(places_with("/scenario/steps", R"([{"when": [{"at": "/facts/x", "is": 1}], "do": ["pause A"]}])") ==
         Places{"/scenario/steps/0/when/0/at"});
@@ -76,7 +76,7 @@ TEST_CASE("claims, variants and what they name must exist, each once") {
   CHECK(places_with("/variants/0/breaks/0", R"("valeu")") == Places{"/variants/0/breaks/0"});
   CHECK(places_with("/claims/1/id", R"("value")") == Places{"/claims/1/id", "/variants/1/breaks/0"});
   CHECK(places_with("/variants/1/id", R"("no-write")") == Places{"/variants/1/id"});
-  CHECK(places_with("/beats/3/only_in/0", R"("no-wrote")") == Places{"/beats/3/only_in/0"});
+  CHECK(places_with("/variants/0/steps/0", R"("not-wrote")") == Places{"/variants/0/steps/0"});
   CHECK(places_with("/claims/0/when", R"("never")") == Places{"/claims/0/when"});
 }
 
@@ -89,32 +89,32 @@ TEST_CASE("a patch must apply, change something, and leave a scenario that can b
 }
 
 TEST_CASE("the first beat waits for nothing, and a beat at the end for nothing else") {
-  CHECK(places_with("/beats/0/until", R"([{"at": "/facts/holders", "is": 1}])") == Places{"/beats/0"});
-  CHECK(places_with("/beats/4/until", R"([{"at": "/facts/holders", "is": 1}])") == Places{"/beats/4/at_end"});
-  CHECK(places_with("/beats/1/at_line", R"({"client": "A", "line": "check"})") == Places{"/beats/1/at_line/line"});
+  CHECK(places_with("/steps/0/until", R"([{"at": "/facts/holders", "is": 1}])") == Places{"/steps/0"});
+  CHECK(places_with("/steps/4/until", R"([{"at": "/facts/holders", "is": 1}])") == Places{"/steps/4/at_end"});
+  CHECK(places_with("/steps/1/at_line", R"({"client": "A", "line": "check"})") == Places{"/steps/1/at_line/line"});
 }
 
 TEST_CASE("predictions have different options, and events of kinds that exist") {
-  CHECK(places_with("/beats/0/predict/options/1/value", "7") == Places{"/beats/0/predict/options/1/value"});
-  CHECK(places_with("/beats/0/predict/events/0", R"("write_acepted")") == Places{"/beats/0/predict/events/0"});
-  CHECK(places_with("/beats/0/predict/options", R"([{"zh": "七", "en": "Seven", "value": 7}])") ==
-        Places{"/beats/0/predict/options"});
+  CHECK(places_with("/steps/0/predict/options/1/value", "7") == Places{"/steps/0/predict/options/1/value"});
+  CHECK(places_with("/steps/0/predict/events/0", R"("write_acepted")") == Places{"/steps/0/predict/events/0"});
+  CHECK(places_with("/steps/0/predict/options", R"([{"zh": "七", "en": "Seven", "value": 7}])") ==
+        Places{"/steps/0/predict/options"});
 }
 
 TEST_CASE("markup that no panel can show is refused") {
-  CHECK(places_with("/beats/1/text/en", R"("# Heading")") == Places{"/beats/1/text/en"});
-  CHECK(places_with("/beats/1/text/zh", R"("**拒绝。**这次")") == Places{"/beats/1/text/zh"});
+  CHECK(places_with("/steps/1/text/en", R"("# Heading")") == Places{"/steps/1/text/en"});
+  CHECK(places_with("/steps/1/text/zh", R"("**拒绝。**这次")") == Places{"/steps/1/text/zh"});
 }
 
 TEST_CASE("Chinese in the English text is refused, but not a dash or an arrow") {
-  CHECK(places_with("/beats/1/text/en", R"("A holds the 锁")") == Places{"/beats/1/text/en"});
-  CHECK(places_with("/beats/1/text/en", R"("A – “first” → holds")").empty());
+  CHECK(places_with("/steps/1/text/en", R"("A holds the 锁")") == Places{"/steps/1/text/en"});
+  CHECK(places_with("/steps/1/text/en", R"("A – “first” → holds")").empty());
 }
 
 TEST_CASE("what beats do becomes the script, in the lesson and in each variant") {
   json value = tiny();
-  value["beats"][2]["do"] = {"pause A"};
-  value["beats"][4]["do"] = {"resume A"};
+  value["steps"][2]["do"] = {"pause A"};
+  value["steps"][4]["do"] = {"resume A"};
   value["variants"].erase(2);
   const Lesson lesson = lesson_of(value);
   const auto acts = [](const scenario::Scenario& scenario) {
@@ -130,10 +130,10 @@ TEST_CASE("what beats do becomes the script, in the lesson and in each variant")
   CHECK(acts(lesson.variants[0].scenario) == expected);
   CHECK(lesson.scenario.steps[2].when == lesson.beats[1].moment.until);
 
-  value["scenario"]["steps"] = json::parse(R"([{"do": ["crash B"]}])");
+  value["scenario"]["steps"] = json::parse(R"([{"do": ["crash A"]}])");
   const auto both = lesson_from_json(value, "tiny.json");
   REQUIRE_FALSE(both.ok());
-  CHECK(both.problems().front().pointer == "/beats/2/do");
+  CHECK(both.problems().front().pointer == "/steps/2/do");
 }
 
 TEST_CASE("lessons are found in the order of the course") {

@@ -1,4 +1,4 @@
-// Lessons in format 2: reading them, checking them, and the stops that they compile to.
+// Lessons: reading them, checking them, and the stops that they compile to.
 #include "course/lesson/script.h"
 #include "course/authoring/draft.h"
 #include "course/lesson/reading.h"

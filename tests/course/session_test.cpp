@@ -3,7 +3,6 @@
 
 #include "course/lesson/reading.h"
 #include "scenario/reading.h"
-#include "support/frozen_lesson.h"
 #include "tiny.h"
 #include "trace/conditions.h"
 
@@ -209,8 +208,11 @@ TEST_CASE("each prediction's result is shown on exactly one later step") {
 }
 
 TEST_CASE("playing to the end stops at the first of two closing steps") {
-  const std::string file = frozen_lesson_file("L36-redlock");
-  Session session(std::make_shared<const Lesson>(load_lesson(file).value()), std::nullopt);
+  nlohmann::json lesson = tiny();
+  lesson["steps"].push_back(lesson["steps"].back());
+  lesson["steps"].back()["id"] = "after-end";
+  lesson["base_steps"].push_back("after-end");
+  Session session(std::make_shared<const Lesson>(lesson_of(lesson)), std::nullopt);
   play::Run run(session.scenario());
   for (Session ahead = session; ahead.next(run);) continue;
   session.follow(run);

@@ -108,7 +108,7 @@ std::vector<Question> questions_of(const course::Lesson& lesson) {
     }
   }
   for (const course::Beat& step : lesson.beats) {
-    if (lesson.route.segments.empty() && step.predict && step.only_in.empty())
+    if (lesson.route.segments.empty() && step.predict && course::is_told(lesson, step, std::nullopt))
       questions.push_back({step, lesson.scenario});
   }
   return questions;
@@ -174,7 +174,7 @@ TEST_CASE("every lesson fits on its pages, in both languages, and prints what it
   const picture::Context pango = context();
   std::vector<Lesson> lessons = the_course();
   lessons.push_back(std::make_shared<const course::Lesson>(  // It has no pictures, so its listings are printed.
-      course::load_lesson(scenario::data_folder() + "/assets/migration/course-0.2.0/L12-fix-zklock.json").value()));
+      course::load_lesson(scenario::data_folder() + "/tests/support/own_lesson.json").value()));
   for (const Lesson& lesson : lessons) {
     const std::vector<Question> questions = questions_of(*lesson);
     for (const trace::Language language : {trace::Language::kZh, trace::Language::kEn}) {

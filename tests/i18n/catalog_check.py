@@ -149,7 +149,7 @@ class Checker:
     def check_schemas(self):
         """Errors quote schema descriptions, which i18n::translate_external finds by their English text."""
         keys = {text: key for key, text in self.catalogs["en"].items() if key.startswith("schema.")}
-        for path in self.root.glob("assets/*.schema.json"):
+        for path in self.root.glob("assets/**/*.schema.json"):
             if path.name != "trace.schema.json":  # The trace reader has its own messages.
                 for text in descriptions(json.loads(read(path))):
                     self.use(keys.get(text, f"schema.* for: {text}"), path.name)

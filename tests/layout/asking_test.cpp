@@ -58,7 +58,7 @@ class Person : public layout_test::Headless {
   void open_at(const std::string& id, const std::string& step) {
     open(course::built_in_file(id));
     const course::Lesson& lesson = *app().document().lesson();
-    perform(gui::go_to(lesson, course::usual_place(lesson, course::beat_named(lesson, step).value_or(0))));
+    perform(gui::go_to(lesson, course::usual_place(lesson, course::index_of(lesson.beats, step))));
     look();
   }
 

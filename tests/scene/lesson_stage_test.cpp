@@ -12,11 +12,11 @@
 #include "play/run.h"
 #include "scenario/reading.h"
 #include "scene/faults.h"
+#include "scene/lesson_run.h"
 #include "scene/stage/stage.h"
 #include "scene/timeline/timeline.h"
 #include "scene/toys.h"
 #include "support/catch.h"
-#include "support/frozen_lesson.h"
 
 namespace lockstep::scene {
 namespace {
@@ -49,9 +49,11 @@ class PlayedLesson {
                           .history = &run_});
   }
 
+  Scene stage(const std::string& step, Size size = kLaptopStage) const { return stage(index_of(step), size); }
+
   /// The stage at the moment when a watch last fired, up to that step.
-  Scene stage_at_notification(size_t step) const {
-    int64_t index = evidence_.beat_at(step).value_or(0);
+  Scene stage_at_notification(const std::string& step) const {
+    int64_t index = evidence_.beat_at(index_of(step)).value_or(0);
     while (index > 0 && run_.kind_at(index) != trace::EventKind::kWatchFired) --index;
     return compose_stage({.snapshot = run_.snapshot(run_.index_at(run_.time_at(index))),
                           .scenario = run_.header().scenario,
@@ -62,14 +64,20 @@ class PlayedLesson {
   }
 
  private:
+  size_t index_of(const std::string& step) const {
+    const size_t index = course::index_of(lesson_->beats, step);
+    REQUIRE(index < lesson_->beats.size());
+    return index;
+  }
+
   std::shared_ptr<const course::Lesson> lesson_;
   std::optional<size_t> variant_;
   trace::Trace run_;
   course::Evidence evidence_;
 };
 
-PlayedLesson play_lesson(const std::string& name, const std::string& variant = {}) {
-  const auto lesson = std::make_shared<const course::Lesson>(course::load_lesson(frozen_lesson_file(name)).value());
+PlayedLesson play_lesson(const std::string& id, const std::string& variant = {}) {
+  const LessonPtr& lesson = lessons_by_id().at(id);
   return {lesson, variant.empty() ? std::nullopt : std::optional(course::index_of(lesson->variants, variant))};
 }
 
@@ -141,25 +149,13 @@ TEST_CASE("in every lesson and variant the focus is visible, the layout stays st
   }
 }
 
-TEST_CASE("the first lesson introduces clients, the database and ZooKeeper one at a time") {
-  const PlayedLesson played = play_lesson("L01-six-properties");
-  for (size_t step = 0; step < 3; ++step) {
-    const Scene scene = played.stage(step);
-    CHECK(find_region(scene, "client/B"));
-    CHECK((find_region(scene, "band/ledger") != nullptr) == (step >= 1));
-    CHECK((find_region(scene, "band/truth") != nullptr) == (step >= 2));
-    CHECK_FALSE(region_says(scene, "band/truth", "zxid"));
-    CHECK_FALSE(region_says(scene, "band/belief", "token"));
-  }
-}
-
 TEST_CASE("a herd shows seven watch arrows and then seven notifications") {
   const auto notified = [](const Scene& scene) {
     return std::count_if(scene.regions.begin(), scene.regions.end(),
                          [](const Region& region) { return region.id.ends_with("/notification"); });
   };
-  const PlayedLesson herd = play_lesson("L08-herd", "watch-smallest");
-  const Scene waiting = herd.stage(1);
+  const PlayedLesson herd = play_lesson("L08", "watch-smallest");
+  const Scene waiting = herd.stage("watch-first-node");
   const auto first_node = std::find_if(waiting.regions.begin(), waiting.regions.end(),
                                        [](const Region& region) { return region.id.starts_with("znode/"); });
   REQUIRE(first_node != waiting.regions.end());
@@ -169,12 +165,12 @@ TEST_CASE("a herd shows seven watch arrows and then seven notifications") {
           return path != nullptr && path->arrow > 0 && holder.contains(path->points.back());
         }) == 7);
   CHECK(find_region(waiting, "band/ledger")->rect.h < 30);
-  CHECK(notified(herd.stage_at_notification(3)) == 7);
-  CHECK(notified(play_lesson("L08-herd").stage_at_notification(2)) == 1);
+  CHECK(notified(herd.stage_at_notification("herd-effect")) == 7);
+  CHECK(notified(play_lesson("L08").stage_at_notification("first-handoff")) == 1);
 }
 
 TEST_CASE("a partition has two sides with no wire between them, and each says whether it has a quorum") {
-  const Scene even = play_lesson("L29-majority").stage(3);
+  const Scene even = play_lesson("L29").stage("outage");
   for (const char* side : {"ensemble/0", "ensemble/1"}) REQUIRE(region_says(even, side, "no quorum: 2 of 4"));
   const Rect left = find_region(even, "ensemble/0")->rect;
   const Rect gap = {left.right(), left.y, find_region(even, "ensemble/1")->rect.x - left.right(), left.h};
@@ -182,29 +178,29 @@ TEST_CASE("a partition has two sides with no wire between them, and each says wh
   for (const Shape& shape : even.shapes) {
     if (std::holds_alternative<Line>(shape)) CHECK_FALSE(faults::overlap(bounds_of(shape), gap.inset(5)));
   }
-  const Scene uneven = play_lesson("L29-majority", "three-one").stage(4);
+  const Scene uneven = play_lesson("L29", "three-one").stage("majority-serves");
   CHECK(region_says(uneven, "ensemble/0", "no quorum"));
   CHECK(text_in(uneven, "ensemble/1").starts_with("quorum: 3 of 4"));
 }
 
 TEST_CASE("a watch that fires on a follower is shown too") {
-  CHECK(find_region(play_lesson("L29-majority").stage_at_notification(11), "client/B/notification"));
+  CHECK(find_region(play_lesson("L29").stage_at_notification("b-acquires"), "client/B/notification"));
 }
 
 TEST_CASE("Redlock shows the requested TTL and does not count a crashed master") {
-  const Scene scene = play_lesson("L36-redlock").stage(2);
+  const Scene scene = play_lesson("L36").stage("master-crashes");
   CHECK(region_says(scene, "quorum", "4 of 5"));
   CHECK(region_says(scene, "session/A/lease", "of 4.0 s"));
 }
 
 TEST_CASE("a Redlock holder is not shown as connecting while one master is down") {
-  const Scene scene = play_lesson("L36-redlock").stage(3, {1500, 950});
+  const Scene scene = play_lesson("L36").stage("write-delayed", {1500, 950});
   CHECK_FALSE(region_says(scene, "client/A", "Connecting"));
   CHECK(region_says(scene, "client/A", "No connection to r1"));
 }
 
 TEST_CASE("the database's reply is labeled in the language of the window") {
-  const PlayedLesson played = play_lesson("L19-first-token");
+  const PlayedLesson played = play_lesson("L19");
   const trace::Trace& run = played.run();
   const auto is_rejection = [](const trace::Event& event) {
     return event.kind == trace::EventKind::kSent && event.data.what == "refused";
@@ -223,21 +219,21 @@ TEST_CASE("the database's reply is labeled in the language of the window") {
 }
 
 TEST_CASE("proposals, ACKs and commits name their receivers") {
-  const PlayedLesson zab = play_lesson("L43-zab");
-  CHECK(region_says(zab.stage(1), "ensemble/0", "zk1 ← PROPOSAL"));
-  CHECK(region_says(zab.stage(2), "ensemble/0", "ACK → zk3"));
-  CHECK(region_says(zab.stage(3), "ensemble/0", "zk1 ← COMMIT"));
+  const PlayedLesson zab = play_lesson("L43");
+  CHECK(region_says(zab.stage("proposal"), "ensemble/0", "zk1 ← PROPOSAL"));
+  CHECK(region_says(zab.stage("ack"), "ensemble/0", "ACK → zk3"));
+  CHECK(region_says(zab.stage("commit"), "ensemble/0", "zk1 ← COMMIT"));
 }
 
 TEST_CASE("a console shows the result of its last command") {
-  CHECK(region_says(play_lesson("L25-compare-and-set").stage(5), "client/A/reply", "NoNode"));
-  CHECK(region_says(play_lesson("L43-zab").stage(4), "client/C/reply", "[]"));
+  CHECK(region_says(play_lesson("L25").stage("no-node"), "client/A/reply", "NoNode"));
+  CHECK(region_says(play_lesson("L43").stage("stale-read"), "client/C/reply", "[]"));
 }
 
 TEST_CASE("a reentrant mutex shows its hold count") {
-  const PlayedLesson played = play_lesson("L26-curator-mutex");
-  CHECK(region_says(played.stage(2), "client/A", "hold count 2"));
-  CHECK(region_says(played.stage(4), "client/A", "hold count 1"));
+  const PlayedLesson played = play_lesson("L26");
+  CHECK(region_says(played.stage("hold-count"), "client/A", "hold count 2"));
+  CHECK(region_says(played.stage("a-stalls"), "client/A", "hold count 1"));
 }
 
 TEST_CASE("the ledger keeps its headers, a stale write and its rival in view after later writes") {
@@ -256,7 +252,7 @@ TEST_CASE("the ledger keeps its headers, a stale write and its rival in view aft
 }
 
 TEST_CASE("compressing idle time narrows a GC pause, and positions still map back to their times") {
-  const PlayedLesson played = play_lesson("L18-gc-pause");
+  const PlayedLesson played = play_lesson("L18");
   TimelineIndex index;
   index.extend(played.run());
   const TimeAxis axis = time_axis({.trace = played.run(),

@@ -114,7 +114,7 @@ class Navigation:
             page.follow(bad)
             self.assertIn(bad.split("=")[-1], page.banner())
             self.assertEqual(page.fragment(), "moment=Q29&lang=en")
-        page.follow("utm_source=mail&lesson=l18&step=5&fbclid=1")
+        page.follow("utm_source=mail&lesson=l18&step=3&fbclid=1")
         self.expect("lesson=L18&step=3&at=a-paused&lang=en", "client/A")
 
     def test_a_reload_stays_in_the_users_own_lessons(self):

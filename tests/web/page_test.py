@@ -211,15 +211,14 @@ class Course(PageCase):
         page = self.page
         link = "lesson=L18&variant=no-check&step=3&at=a-paused&lang=en"
         page.load(link)
-        for bad in ("lesson=L99", "lesson=L18&step=0", "lesson=L18&step=13", "lesson=L18&step=2x",
-                    "lesson=L18&variant=nope", "lesson=L18&route=99", "lesson=L18&at=nowhere", "lang=fr", "step=2",
-                    "lesson=%zz"):
+        for bad in ("lesson=L99", "lesson=L18&step=0", "lesson=L18&step=2x", "lesson=L18&variant=nope",
+                    "lesson=L18&at=nowhere", "lang=fr", "step=2", "lesson=%zz"):
             page.follow(bad)
             self.assertIn(bad.split("=")[-1], page.banner())
             self.assertEqual(page.fragment(), link)
         page.follow("lesson=L03")
         self.assertEqual((page.banner(), page.fragment()), ("", "lesson=L03&route=1&at=shop&lang=en"))
-        page.follow("lesson=L18&route=8")
+        page.follow("lesson=L18&route=7")
         self.see("resource/db*60")
         page.click("top/world")
         self.see("need the desktop app")
@@ -262,7 +261,7 @@ class Files(PageCase):
 
     def test_downloads_and_drops(self):
         page = self.page
-        page.load("lesson=L18&step=5&lang=en")
+        page.load("lesson=L18&step=3&lang=en")
         page.press("e", "p")
         self.assertEqual(struct.unpack(">x3s12xII", page.take_download("*.png")[:24]), (b"PNG", 1920, 1200))
         page.press("m")

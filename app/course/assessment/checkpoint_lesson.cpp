@@ -121,8 +121,13 @@ Lesson question_lesson(const CheckpointQuestion& question, const QuestionAddress
   } else {
     lesson.beats[0].predict = question_as_prediction(question, address);
   }
-  for (Beat& step : lesson.beats) step.mentions = parse_mentions(step);
-  name_steps_by_position(lesson);
+  lesson.has_positional_ids = true;
+  for (size_t index = 0; index < lesson.beats.size(); ++index) {
+    Beat& step = lesson.beats[index];
+    step.id = fmt::format("beat.{}", index + 1);
+    if (step.predict) step.predict->id = step.id;
+    step.mentions = parse_mentions(step);
+  }
   return lesson;
 }
 

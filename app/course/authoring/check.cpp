@@ -32,8 +32,10 @@ class Checker {
   LessonReport check(const ScenarioObserver& on_scenario = {}) {
     check_prerequisites();
     const trace::Trace base_run = play_base(on_scenario);
-    if (!is_plain_scenario(*lesson_)) script_ = compile_script(lesson_);
-    if (lesson_->format > 1 || lesson_->review) report_.directed = lesson_;
+    if (!is_plain_scenario(*lesson_)) {
+      script_ = compile_script(lesson_);
+      report_.directed = lesson_;
+    }
     for (size_t i = 0; i < lesson_->variants.size(); ++i) {
       report_.variants.push_back(lesson_->variants[i].id);
       variants_.emplace_back(lesson_, i);
@@ -69,9 +71,8 @@ class Checker {
     trace::Ending ending;
     trace::Trace played = play::play_to_end(lesson_->scenario, &ending);
     base_.read(played, true);
-    // Outside a segment the window moves a late verdict up. Only format 1 with a route has treated that as an error.
-    auto& late = lesson_->route.segments.empty() || lesson_->format > 1 ? report_.warnings : report_.problems;
-    append_problems(late, check_verdicts(*lesson_, base_, played));
+    // Outside a segment the window moves a late verdict up.
+    append_problems(report_.warnings, check_verdicts(*lesson_, base_, played));
     if (on_scenario && is_plain_scenario(*lesson_)) on_scenario(*lesson_, played, ending);
     return played;
   }
@@ -135,11 +136,10 @@ class Checker {
       const std::string why = i18n::diagnostic("error.check.condition_not_met");
       if (must_reach(*lesson_, beat, {}) && !base_.beat_at(i))
         complain(passed, at, i18n::diagnostic("error.check.unreachable", why));
-      const bool script_fails = lesson_->format > 1 && script_.problem;  // That is reported once, for the segment.
+      const bool script_fails = script_.problem.has_value();  // That is reported once, for the segment.
       for (size_t k = 0; k < variants_.size() && !script_fails; ++k) {
         if (!must_reach(*lesson_, beat, k) || variants_[k].beat_at(i)) continue;
-        complain(passed, lesson_->format == 1 ? at.at("only_in") : at,
-                 i18n::diagnostic("error.check.unreachable_in_variant", lesson_->variants[k].id, why));
+        complain(passed, at, i18n::diagnostic("error.check.unreachable_in_variant", lesson_->variants[k].id, why));
       }
     }
   }
@@ -148,12 +148,10 @@ class Checker {
     const Prediction& predict = *lesson_->beats[beat].predict;
     const Place at = step_in_file(*lesson_, beat).at("predict");
     AnswerRow row{beat, predict.ask, base_.answer(beat), {}, true};
-    bool differs = false;
     for (size_t i = 0; i < variants_.size(); ++i) {
       const std::optional<Answer>& answer = variants_[i].answer(beat);
       row.variants.push_back(answer);
       if (!answer) continue;
-      differs = differs || (row.base && answer->value != row.base->value);
       if (!option_for(predict, answer->value)) {
         complain(row.passed, at.at("options"),
                  i18n::diagnostic("error.check.variant_answer_not_listed", lesson_->variants[i].id,
@@ -161,12 +159,6 @@ class Checker {
       }
     }
     check_base_answer(row, predict, at);
-    if (!differs && !predict.same_because && lesson_->format == 1) {
-      complain(row.passed, at.at("answer"), i18n::diagnostic("error.check.constant_answer"));
-    }
-    if (differs && predict.same_because) {
-      complain(row.passed, at.at("same_because"), i18n::diagnostic("error.check.answer_varies"));
-    }
     for (const ScriptStep& step : script_.steps) {  // A segment may ask what its run does not when selected by hand.
       std::optional<Answer>& cell = step.place.variant ? row.variants[*step.place.variant] : row.base;
       if (!cell && step.beat.id == lesson_->beats[beat].id) cell = step.answer;

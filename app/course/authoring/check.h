@@ -6,7 +6,7 @@
 //   2. each variant breaks the claims that it names, and no other;
 //   3. each claim is broken by some variant, if there are any: one that cannot fail says nothing;
 //   4. every beat is reached, and every question is asked before its answer is there;
-//   5. every answer is among the options, and in format 1 differs in some variant, or the lesson says why it cannot;
+//   5. every answer is among the options;
 //   6. every case of a sweep gives the number that it says;
 //   7. what it builds on is there, and comes earlier in the course;
 //   8. its route follows the rules in route_check.h.
@@ -56,7 +56,7 @@ struct LessonReport {
   int32_t to_write = 0;                     ///< texts that a draft has left to its author
   std::vector<scenario::Problem> problems;  ///< empty: it passes
   std::vector<scenario::Problem> warnings = {};
-  /// The lesson, if its steps can have pictures or stated numbers. A higher layer checks those (storyboard/rules.h).
+  /// The lesson, unless it is a plain scenario. A higher layer checks its pictures and numbers (storyboard/rules.h).
   std::shared_ptr<const Lesson> directed = {};
 
   bool passed() const { return problems.empty(); }

@@ -6,8 +6,8 @@
 #include "course/authoring/draft_parts.h"
 #include "course/catalog/shelf.h"
 #include "course/lesson/reading.h"
-#include "course/lesson/script_from_json.h"
 #include "i18n/messages.h"
+#include "migration/lesson.h"
 #include "play/retelling.h"
 #include "play/run.h"
 #include "scenario/reading.h"
@@ -94,7 +94,7 @@ Result<json> draft_of(const trace::Trace& story, const DraftHead& head) {
   const trace::Trace run = play::play_to_end(scenario.value(), &ending);
   const json plain = plain_scenario(scenario.value());
   const DraftClaims seen = draft_claims(run, plain);
-  json draft = {{kLessonFormatKey, kLessonFormat},
+  json draft = {{migration::kLessonFormatKey, migration::kLessonFormat},
                 {"id", head.id},
                 {"title", scenario::text_to_json(title_of(story, head))},
                 {"group", head.group},

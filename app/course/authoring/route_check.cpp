@@ -18,10 +18,7 @@
 namespace lockstep::course {
 namespace {
 
-/// How a message names the step with this index in its list.
-std::string step_label(const Lesson& lesson, const Beat& step, size_t index) {
-  return lesson.format == 1 ? std::to_string(index + 1) : '"' + step.id + '"';
-}
+std::string step_label(const Beat& step) { return '"' + step.id + '"'; }
 
 /// One segment of a compiled script.
 class SegmentCheck {
@@ -52,13 +49,8 @@ class SegmentCheck {
 
   /// The rules that need exact events. `latest_start_us`: where this run first differs from the earlier ones.
   void check_moments(TimeUs latest_start_us) {
-    Evidence plain(std::make_shared<const Lesson>(lesson_), segment_.variant);
-    if (lesson_.format == 1) plain.read(run_, true);
     for (size_t index = 0; index < steps_.size(); ++index) {
       const ScriptStep& step = *steps_[index];
-      const std::optional<size_t> source = lesson_.format == 1 ? segment_.sources[index] : std::nullopt;
-      if (const auto usual = source ? plain.beat_at(*source) : std::nullopt; usual && *usual != step.at)
-        complain(index, i18n::diagnostic("error.route.moved_step", *source + 1, step.at + 1, *usual + 1));
       if (step.shown_early && step.answer)
         complain(index, i18n::diagnostic("error.route.answer_shown", label(*step.shown_early), step.answer->at + 1));
     }
@@ -69,13 +61,11 @@ class SegmentCheck {
   }
 
  private:
-  scenario::Place route() const { return {lesson_.file, lesson_.format == 1 ? "/route" : ""}; }
-  std::string label(size_t step) const { return step_label(lesson_, segment_.steps[step], step); }
+  std::string label(size_t step) const { return step_label(segment_.steps[step]); }
   void complain(size_t step, const std::string& message) {
-    if (const std::optional<size_t> source = segment_.sources[step]; source && lesson_.format > 1)
+    if (const std::optional<size_t> source = segment_.sources[step])
       return problems_.push_back(step_in_file(lesson_, *source).problem(message));
-    const size_t in_file = lesson_.review && index_ > 0 ? index_ - 1 : index_;  // The listing's segment is generated.
-    problems_.push_back(route().at("segments").at(in_file).at("steps").at(step).problem(message));
+    problems_.push_back(place_in_file(lesson_, "/review").problem(message));  // The step is generated from it.
   }
 
   void check_question(size_t step) {
@@ -95,7 +85,7 @@ class SegmentCheck {
 
   void check_side(size_t side) {
     const ComparedRun& compared = lesson_.route.compare[side];
-    const scenario::Place place = route().at("compare").at(side == 0 ? "left" : "right");
+    const scenario::Place place = place_in_file(lesson_, "/compare").at(side == 0 ? "left" : "right");
     const std::optional<int64_t> event = compared_event(lesson_, compared, run_, true);
     if (!event) return problems_.push_back(place.problem(i18n::diagnostic("error.route.comparison_unreachable")));
     for (const std::string& pointer : placeholders_in(compared.text)) {
@@ -157,8 +147,8 @@ std::vector<scenario::Problem> check_verdicts(const Lesson& lesson, const Eviden
     const std::optional<size_t> early = step_showing_answer(lesson, step, evidence, run);
     if (!early) continue;
     const scenario::Place place = step_in_file(lesson, step).at("predict");
-    problems.push_back(place.problem(i18n::diagnostic(
-        "error.route.answer_shown", step_label(lesson, lesson.beats[*early], *early), evidence.answer(step)->at + 1)));
+    problems.push_back(place.problem(
+        i18n::diagnostic("error.route.answer_shown", step_label(lesson.beats[*early]), evidence.answer(step)->at + 1)));
   }
   return problems;
 }

@@ -19,7 +19,7 @@ constexpr std::string_view kOrder[] = {
     "id",       "title",       "group",  "minutes",  "builds_on", "objectives", "scenario", "name",
     "seed",     "ask",         "recipe", "options",  "answer",    "events",     "why",      "start_ms",
     "servers",  "clients",     "job",    "resource", "label",     "rule",       "initial",  "steps",
-    "faults",   "time_max_ms", "beats",  "claims",   "variants",  "sweeps",     "summary",  "only_in",
+    "faults",   "time_max_ms", "claims",   "variants",  "sweeps",     "summary",
     "text",     "focus",       "until",  "when",     "at_line",   "client",     "line",     "visit",
     "after_ms", "do",          "at",     "is",       "not",       "min",        "max",      "same_as",
     "predict",  "op",          "path",   "zh",       "en",        "value",      "patch",    "breaks"};

@@ -4,7 +4,7 @@
 
 #include "base/nearest.h"
 #include "course/catalog/opening.h"
-#include "course/lesson/released_course.h"
+#include "course/lesson/places.h"
 #include "course/lesson/session.h"
 #include "i18n/messages.h"
 
@@ -42,17 +42,21 @@ scenario::Problem has_no_steps(const Opened& opened) {
 
 scenario::Result<Figure> run_to_step(const Opened& opened, const std::string& variant, size_t step) {
   if (opened.lesson == nullptr) return has_no_steps(opened);
-  Opened numbered = opened;
-  numbered.lesson = std::make_shared<const Lesson>(released_lesson(*opened.lesson));
-  const size_t count = numbered.lesson->beats.size();
+  const size_t count = opened.lesson->beats.size();
   if (step < 1 || step > count)
     return scenario::Problem{opened.file, "", i18n::diagnostic("error.chapter.unknown_step", step, count)};
-  return figure_at(numbered, variant, step - 1, std::to_string(step));
+  const std::vector<StepPlace> shown = run_steps(*opened.lesson, variant_named(*opened.lesson, variant));
+  size_t nearest = shown.front().step;
+  for (const StepPlace& place : shown) {
+    if (place.step < step) nearest = place.step;
+  }
+  return figure_at(opened, variant, nearest, std::to_string(step));
 }
 
 scenario::Result<Figure> run_to_step_named(const Opened& opened, const std::string& variant, const std::string& id) {
   if (opened.lesson == nullptr) return has_no_steps(opened);
-  if (const std::optional<size_t> step = beat_named(*opened.lesson, id)) return figure_at(opened, variant, *step, id);
+  const size_t step = index_of(opened.lesson->beats, id);
+  if (step < opened.lesson->beats.size()) return figure_at(opened, variant, step, id);
   const std::vector<std::string> known = scenario::ids_of(opened.lesson->beats);
   return scenario::Problem{opened.file, "", i18n::diagnostic("error.script.unknown_step", id, scenario::one_of(known))};
 }

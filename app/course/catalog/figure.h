@@ -22,8 +22,8 @@ struct Figure {
   std::string focus;
 };
 
-/// Simulates the lesson up to `step`, counted from 1 in the file's list, or for a built-in lesson in the `beats` of
-/// version 0.2.0. An empty `variant` is the base run.
+/// Simulates the lesson up to `step`, counted from 1 in the file's list. If the run does not show that step, this
+/// takes the nearest earlier one that it shows, or else its first. An empty `variant` is the base run.
 scenario::Result<Figure> run_to_step(const Opened& opened, const std::string& variant, size_t step);
 /// The same for the step with this id.
 scenario::Result<Figure> run_to_step_named(const Opened& opened, const std::string& variant, const std::string& id);

@@ -161,7 +161,7 @@ void SearchIndex::add(const Lesson& lesson) {
     item.say(lesson.beats[beat].text, beat);
     if (lesson.beats[beat].predict) item.say(lesson.beats[beat].predict->ask, beat);
   }
-  const std::vector<StepPlace> steps = lesson.format == 1 ? run_steps(lesson, {}) : script_steps(lesson);
+  const std::vector<StepPlace> steps = script_steps(lesson);
   item.say(lesson.summary, steps.empty() ? 0 : index_of(lesson.beats, step_at(lesson, steps.back()).id), "summary");
   for (const Claim& claim : lesson.claims) item.say(i18n::both("search.claim", claim.text));
   for (const Variant& variant : lesson.variants) item.say(variant.title);

@@ -15,11 +15,17 @@ bool is_told(const Lesson& lesson, const Beat& beat, std::optional<size_t> varia
 
 bool must_reach(const Lesson& lesson, const Beat& beat, std::optional<size_t> variant) {
   if (!is_told(lesson, beat, variant)) return false;
-  return !variant || (!beat.only_in.empty() && !lesson.variants[*variant].inherits_steps);
+  if (!variant) return true;
+  if (beat.only_in.empty()) return false;
+  return !lesson.variants[*variant].inherits_steps || !is_told(lesson, beat, std::nullopt);
+}
+
+scenario::Place place_in_file(const Lesson& lesson, const std::string& pointer) {
+  return {lesson.file, migration::original_pointer(lesson.origins, pointer)};
 }
 
 scenario::Place step_in_file(const Lesson& lesson, size_t step) {
-  return scenario::Place{lesson.file, ""}.at(lesson.format == 1 ? "beats" : "steps").at(step);
+  return place_in_file(lesson, "/steps/" + std::to_string(step));
 }
 
 std::string recap_of(const Lesson& lesson, trace::Language language) {
@@ -51,7 +57,6 @@ std::string all_text(const Lesson& lesson) {
     if (!beat.predict) return;
     add(beat.predict->ask);
     add(beat.predict->why);
-    if (beat.predict->same_because) add(*beat.predict->same_because);
     for (const Option& option : beat.predict->options) {
       add(option.text);
       if (option.why) add(*option.why);
@@ -62,7 +67,7 @@ std::string all_text(const Lesson& lesson) {
     add(segment.title);
     add(segment.action);
     for (size_t step = 0; step < segment.steps.size(); ++step) {
-      if (lesson.format == 1 || !segment.sources[step]) add_step(segment.steps[step]);
+      if (!segment.sources[step]) add_step(segment.steps[step]);
     }
   }
   for (const ComparedRun& side : lesson.route.compare) add(side.text);

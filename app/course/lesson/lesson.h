@@ -15,6 +15,7 @@
 #include "course/lesson/mentions.h"
 #include "course/review/review.h"
 #include "course/script/direction.h"
+#include "migration/lesson.h"
 #include "scenario/condition.h"
 #include "scenario/scenario.h"
 #include "trace/event.h"
@@ -52,16 +53,14 @@ struct Prediction {
   Moment moment;   ///< when it is read, from the beat that asks on: at the latest, if nothing stood there
   Text why;        ///< the explanation, shown with the answer
   std::vector<trace::EventKind> events;  ///< the last of these kinds until then decided it
-  std::optional<Text> same_because;      ///< why the answer is the same in every variant
   std::optional<scenario::Value> given_answer = {};  ///< of a question about a listing; it replaces the value at `at`
   std::string id = {};                               ///< unique among the lesson's questions
   std::vector<size_t> shown_order = {};              ///< of a pick's options, which are not shuffled
 
-  /// Ignores the id, which in format 1 depends on the step that asks.
+  /// Ignores the id, so that a repeated question equals its original.
   bool operator==(const Prediction& other) const {
-    return std::tie(ask, options, at, moment, why, events, same_because, given_answer) ==
-           std::tie(other.ask, other.options, other.at, other.moment, other.why, other.events, other.same_because,
-                    other.given_answer);
+    return std::tie(ask, options, at, moment, why, events, given_answer) ==
+           std::tie(other.ask, other.options, other.at, other.moment, other.why, other.events, other.given_answer);
   }
 };
 
@@ -75,7 +74,7 @@ struct Beat {
   /// Bands and details that the stage leaves out: the step's own list, or else the lesson's.
   std::vector<std::string> stage_hide = {};
   bool omitted = false;  ///< by fitted_to_run(); never in a lesson that was read from a file
-  std::string id = {};   ///< unique in the lesson. Format 1 has none, so its steps are named after their positions.
+  std::string id = {};   ///< unique in the lesson
   std::optional<script::Direction> direction = {};  ///< without it, the step shows the whole stage
   Text headline = {};                               ///< plain text that replaces `text` on a slide
   Text premise = {};                                ///< what that slide's question or turn relies on
@@ -142,7 +141,7 @@ struct Segment {
   Text title;
   Text action;  ///< of the button that leads here; empty in the first segment
   std::vector<Beat> steps;
-  /// By step: the entry of Lesson::beats whose condition it uses, if any.
+  /// By step: its index in Lesson::beats. A code review's generated steps have none.
   std::vector<std::optional<size_t>> sources;
 
   bool operator==(const Segment&) const = default;
@@ -186,8 +185,9 @@ struct Lesson {
   /// Of a user's lesson that is written in one language. Both members of each Text then hold that language.
   std::optional<trace::Language> only_language = {};
   std::optional<Review> review = {};  ///< if set, the route begins with its questions (review_questions.h)
-  int32_t format = 1;                 ///< 1: "beats" and "route"; 2: "steps" with ids
+  bool has_positional_ids = false;    ///< the ids only number the steps, so a step is recognized by its text
   Text model_answer = {};             ///< of an interview walkthrough
+  migration::Origins origins = {};    ///< for place_in_file()
 
   bool operator==(const Lesson&) const = default;
 };
@@ -201,6 +201,8 @@ constexpr const char* kOwnGroup = "own";
 bool is_told(const Lesson& lesson, const Beat& beat, std::optional<size_t> variant);
 /// True if it is an error when the run does not reach the step.
 bool must_reach(const Lesson& lesson, const Beat& beat, std::optional<size_t> variant);
+/// Where the value that was read from `pointer` is in the lesson's file, which may have been converted.
+scenario::Place place_in_file(const Lesson& lesson, const std::string& pointer);
 /// Where an entry of `beats` is in the lesson's file.
 scenario::Place step_in_file(const Lesson& lesson, size_t step);
 

@@ -7,10 +7,8 @@
 #include "course/catalog/lesson_reference.h"
 #include "course/catalog/opening.h"
 #include "course/lesson/json_reader.h"
-#include "course/lesson/places.h"
 #include "course/lesson/prose.h"
 #include "course/lesson/reading.h"
-#include "course/lesson/route_from_json.h"
 #include "course/lesson/scenario_claims.h"
 #include "course/lesson/script_from_json.h"
 #include "course/lesson/single_language.h"
@@ -18,6 +16,7 @@
 #include "course/review/review_questions.h"
 #include "course/script/direction_from_json.h"
 #include "i18n/messages.h"
+#include "migration/lesson.h"
 #include "scenario/checks.h"
 #include "scenario/reading.h"
 #include "scenario/schema.h"
@@ -45,18 +44,16 @@ class Reader : JsonReader {
     read_head();
     if (auto base = scenario_of(root_.at("scenario"), place_.at("scenario"))) lesson_.scenario = *base;
     if (!problems_.empty()) return problems_;  // Everything below names parts of the scenario.
-    each(root_, "beats", place_, [&](const json& beat, const Place& at) { read_beat(beat, at); });
     each(root_, "claims", place_, [&](const json& claim, const Place& at) { read_claim(claim, at); });
     each(root_, "variants", place_, [&](const json& variant, const Place& at) { read_variant(variant, at); });
-    check_only_in();
-    if (problems_.empty() && lesson_.format > 1) read_script();
+    if (problems_.empty()) read_script();
+    if (problems_.empty())
+      each(root_, "steps", place_, [&](const json& step, const Place& at) { read_actions(step, at); });
     each(root_, "sweeps", place_, [&](const json& sweep, const Place& at) { read_sweep(sweep, at); });
-    if (problems_.empty() && root_.contains("route")) read_route();
     fold_interventions(lesson_.scenario);
     for (Variant& variant : lesson_.variants) fold_interventions(variant.scenario);
     if (problems_.empty() && root_.contains("review")) read_review();
     if (!problems_.empty()) return problems_;
-    if (lesson_.format == 1) name_steps_by_position(lesson_);
     return std::move(lesson_);
   }
 
@@ -74,7 +71,7 @@ class Reader : JsonReader {
   void read_head() {
     lesson_.file = place_.file;
     lesson_.id = root_.at("id").get<std::string>();
-    lesson_.format = root_.value(kLessonFormatKey, 1);
+    lesson_.has_positional_ids = root_.value("positional_ids", false);
     lesson_.group = root_.value("group", kOwnGroup);
     lesson_.minutes = root_.value("minutes", kUsualMinutes);
     lesson_.title = scenario::text_from_json(root_.at("title"));
@@ -127,9 +124,6 @@ class Reader : JsonReader {
     }
     const bool waits = !moment.until.empty() || !moment.line.empty();
     if (moment.at_end && waits) complain(place.at("at_end"), i18n::diagnostic("error.lesson.conflicting_conditions"));
-    if (lesson_.format == 1 && lesson_.beats.empty() && (waits || moment.at_end)) {
-      complain(place, i18n::diagnostic("error.lesson.first_step_condition"));
-    }
     return moment;
   }
 
@@ -158,12 +152,6 @@ class Reader : JsonReader {
 
   void read_script() { complain(script_from_json(root_, lesson_, step_reader())); }
 
-  void read_route() {
-    Result<Route> route = route_from_json(root_, lesson_, step_reader());
-    if (!route) return complain(route.problems());
-    lesson_.route = std::move(route.value());
-  }
-
   void read_review() {
     Result<Review> review = review_from_json(root_.at("review"), lesson_);
     if (!review) return complain(review.problems());
@@ -171,34 +159,15 @@ class Reader : JsonReader {
     add_review_questions(lesson_);
   }
 
-  void read_beat(const json& value, const Place& place) {
-    Beat beat = step_of(value, place);
-    beat.only_in = value.value("only_in", std::vector<std::string>{});
-    actions_.push_back(actions_of(value, place));
-    if (!beat.only_in.empty() && !actions_.back().empty())
-      complain(place.at("do"), i18n::diagnostic("error.lesson.variant_step_actions"));
-    lesson_.beats.push_back(std::move(beat));
-  }
-
-  void check_only_in() {
-    const std::vector<std::string> known = scenario::ids_of(lesson_.variants);
-    for (size_t i = 0; i < lesson_.beats.size(); ++i) {
-      const std::vector<std::string>& ids = lesson_.beats[i].only_in;
-      for (size_t k = 0; k < ids.size(); ++k) {
-        if (index_of(lesson_.variants, ids[k]) < lesson_.variants.size()) continue;
-        complain(place_.at("beats").at(i).at("only_in").at(k),
-                 i18n::diagnostic("error.lesson.unknown_variant", ids[k], scenario::one_of(known)));
-      }
-    }
-  }
-
-  std::vector<scenario::Intervention> actions_of(const json& beat, const Place& place) {
-    std::vector<scenario::Intervention> actions;
-    if (!beat.contains("do")) return actions;
+  /// Called for each step in turn, after the script has been read.
+  void read_actions(const json& beat, const Place& place) {
+    const size_t index = actions_.size();
+    std::vector<scenario::Intervention>& actions = actions_.emplace_back();
+    if (!beat.contains("do")) return;
     if (!lesson_.scenario.steps.empty()) {
       complain(place.at("do"), i18n::diagnostic("error.lesson.steps_and_beats"));
     }
-    if (!lesson_.beats.empty() && lesson_.beats.back().moment.at_end) {
+    if (index > 0 && lesson_.beats[index - 1].moment.at_end) {
       complain(place.at("do"), i18n::diagnostic("error.lesson.action_after_end"));
     }
     const json& names = beat.at("do");
@@ -213,7 +182,8 @@ class Reader : JsonReader {
         actions.push_back(*action);
       }
     }
-    return actions;
+    if (!actions.empty() && !is_told(lesson_, lesson_.beats[index], std::nullopt))
+      complain(place.at("do"), i18n::diagnostic("error.lesson.variant_step_actions"));
   }
 
   Prediction prediction_of(const json& value, const Place& place) {
@@ -236,8 +206,6 @@ class Reader : JsonReader {
     prediction.at = pointer(answer.at("at"), place.at("answer").at("at"));
     prediction.moment.until = read_conditions(*subject_, answer, "until", place.at("answer"));
     prediction.moment.at_end = prediction.moment.until.empty();
-    if (value.contains("same_because"))
-      prediction.same_because = prose(value.at("same_because"), place.at("same_because"));
     const json events = value.value("events", json::array());
     for (size_t i = 0; i < events.size(); ++i) {
       trace::EventKind kind = {};
@@ -330,23 +298,38 @@ class Reader : JsonReader {
   std::vector<std::vector<scenario::Intervention>> actions_;  // of each beat
 };
 
+Result<Lesson> read_current_format(const json& value, const Place& place, std::optional<trace::Language> language) {
+  const std::vector<Problem> problems = scenario::check_against_schema(value, "lesson-2.schema.json", place);
+  if (!problems.empty()) return problems;
+  return Reader(scenario::with_legacy_server_name(value), place, language).read();
+}
+
+/// A conversion may have copied a value, and its mistake with it. That is reported once.
+std::vector<Problem> problems_in_file(const std::vector<Problem>& problems, const migration::Origins& origins) {
+  std::vector<Problem> located;
+  for (Problem problem : problems) {
+    problem.pointer = migration::original_pointer(origins, problem.pointer);
+    if (std::find(located.begin(), located.end(), problem) == located.end()) located.push_back(std::move(problem));
+  }
+  return located;
+}
+
 }  // namespace
 
 Result<Lesson> lesson_from_json(const json& value, const std::string& file) {
   const Place place{file, ""};
   std::optional<trace::Language> language = single_language_of(value);
   if (language && is_built_in_lesson(file)) language.reset();
-  json filled;
-  if (language) copy_language(*language, filled = value);
-  const json& complete = language ? filled : value;
-  const json version = value.is_object() ? value.value(kLessonFormatKey, json()) : json();
-  if (version.is_number_integer() && version > kLessonFormat)
-    return place.at(kLessonFormatKey)
-        .problem(i18n::diagnostic("error.progress.newer_version", version.dump(), kLessonFormat));
-  const bool has_ids = !version.is_null() || (value.contains("steps") && !value.contains("beats"));
-  std::vector<Problem> problems =
-      scenario::check_against_schema(complete, has_ids ? "lesson-2.schema.json" : "lesson.schema.json", place);
-  if (problems.empty()) return Reader(scenario::with_legacy_server_name(complete), place, language).read();
+  json complete = value;
+  if (language) copy_language(*language, complete);
+  Result<migration::Origins> origins = migration::convert_lesson(complete, file);
+  Result<Lesson> lesson = origins ? read_current_format(complete, place, language) : Result<Lesson>(origins.problems());
+  if (lesson) {
+    lesson.value().origins = std::move(origins.value());
+    return lesson;
+  }
+  const std::vector<Problem> problems =
+      origins ? problems_in_file(lesson.problems(), origins.value()) : lesson.problems();
   const std::vector<Problem> own = language ? without_copies(*language, problems) : problems;
   return own.empty() ? problems : own;
 }

@@ -9,10 +9,7 @@
 #include <nlohmann/json.hpp>
 
 #include "course/catalog/lesson_reference.h"
-#include "course/lesson/places.h"
 #include "course/lesson/prose.h"
-#include "course/lesson/released_course.h"
-#include "course/lesson/route_from_json.h"
 #include "course/lesson/script_from_json.h"
 #include "course/script/direction_from_json.h"
 #include "scenario/reading.h"
@@ -30,9 +27,8 @@ Text outline_text(const nlohmann::json& value) { return without_backticks(scenar
 Beat outline_step(const nlohmann::json& value) {
   Beat step;
   step.text = scenario::text_from_json(value.at("text"));
-  step.only_in = value.value("only_in", std::vector<std::string>{});
   if (value.contains("predict")) step.predict = Prediction{.ask = outline_text(value.at("predict").at("ask"))};
-  if (value.contains("id")) step.text = script::with_stated_numbers(step.text);
+  step.text = script::with_stated_numbers(step.text);
   return step;
 }
 
@@ -65,7 +61,7 @@ std::string heading_members(std::string_view object) {
 }  // namespace
 
 std::optional<Lesson> load_heading(const std::string& path) {
-  const auto bytes = scenario::read_file(file_in_use(path));
+  const auto bytes = scenario::read_file(path);
   if (!bytes) return std::nullopt;
   const auto parsed = scenario::parse_json(heading_members(bytes.value()), path);
   if (!parsed) return std::nullopt;
@@ -85,7 +81,7 @@ std::optional<Lesson> load_heading(const std::string& path) {
 }
 
 scenario::Result<Lesson> load_outline(const std::string& path) {
-  auto parsed = scenario::read_json_file(file_in_use(path), path);
+  auto parsed = scenario::read_json_file(path, path);
   if (!parsed) return parsed.problems();
   nlohmann::json& root = parsed.value();
   Lesson lesson;
@@ -94,7 +90,6 @@ scenario::Result<Lesson> load_outline(const std::string& path) {
   lesson.title = scenario::text_from_json(root.at("title"));
   lesson.summary = scenario::text_from_json(root.at("summary"));
   for (const auto& text : outline_list(root, "objectives")) lesson.objectives.push_back(outline_text(text));
-  for (const auto& step : outline_list(root, "beats")) lesson.beats.push_back(outline_step(step));
   for (const auto& value : outline_list(root, "claims")) {
     Claim& claim = lesson.claims.emplace_back();
     if (value.contains("text")) claim.text = outline_text(value.at("text"));
@@ -105,22 +100,9 @@ scenario::Result<Lesson> load_outline(const std::string& path) {
     variant.title = scenario::text_from_json(value.at("title"));
   }
   const auto read_step = [](const auto& step, const auto&, const auto&) { return outline_step(step); };
-  lesson.format = root.value(kLessonFormatKey, 1);
   root.erase("compare");  // It would be checked against the scenarios.
-  if (lesson.format > 1) {
-    const std::vector<scenario::Problem> problems = script_from_json(root, lesson, read_step);
-    if (!problems.empty()) return problems;
-    return lesson;
-  }
-  if (root.contains("route")) {
-    // A route of several segments must have a comparison.
-    const nlohmann::json side = {{"segment", 1}, {"text", {{"en", ""}, {"zh", ""}}}};
-    root.at("route")["compare"] = {{"left", side}, {"right", side}};
-    auto read = route_from_json(root, lesson, read_step);
-    if (!read) return read.problems();
-    lesson.route.segments = std::move(read.value().segments);
-  }
-  name_steps_by_position(lesson);
+  const std::vector<scenario::Problem> problems = script_from_json(root, lesson, read_step);
+  if (!problems.empty()) return problems;
   return lesson;
 }
 

@@ -14,7 +14,8 @@ namespace lockstep::course {
 std::optional<Lesson> load_heading(const std::string& path);
 
 /// Reads the texts and which steps ask a question, but no scenarios, conditions or answers: the result cannot be played.
-/// The file must be a valid lesson in both languages. Otherwise this may throw nlohmann::json::exception.
+/// The file must be a valid lesson in the current format and both languages. Otherwise this may throw
+/// nlohmann::json::exception.
 scenario::Result<Lesson> load_outline(const std::string& path);
 
 }  // namespace lockstep::course

@@ -47,12 +47,12 @@ std::optional<size_t> find_step(const Lesson& lesson, const std::vector<StepPlac
 StepPlace usual_place(const Lesson& lesson, size_t beat) {
   const Beat& step = lesson.beats[beat];
   const std::vector<StepPlace> script = script_steps(lesson);
-  if (const auto found = find_step(lesson, script, step.id); found && lesson.format > 1) return script[*found];
+  if (const auto found = find_step(lesson, script, step.id)) return script[*found];
   return {{}, step.only_in.empty() ? std::nullopt : variant_named(lesson, step.only_in.front()), beat};
 }
 
 std::string saved_id(const Lesson& lesson, const Beat& step) {
-  if (lesson.format > 1) return step.id;
+  if (!lesson.has_positional_ids) return step.id;
   return std::to_string(hash_of(step.text.en + step.text.zh + (step.predict ? step.predict->ask.en : "")));
 }
 
@@ -92,19 +92,6 @@ std::optional<size_t> variant_named(const Lesson& lesson, const std::string& id)
 
 std::string variant_id(const Lesson& lesson, std::optional<size_t> variant) {
   return variant ? lesson.variants[*variant].id : "";
-}
-
-void name_steps_by_position(Lesson& lesson) {
-  const auto name = [](Beat& step, const std::string& list, size_t number) {
-    if (step.id.empty()) step.id = list + "." + std::to_string(number);
-    if (step.predict) step.predict->id = step.id;
-  };
-  size_t number = 0;
-  for (Beat& step : lesson.beats) name(step, "beat", ++number);
-  number = 0;
-  for (Segment& segment : lesson.route.segments) {
-    for (Beat& step : segment.steps) name(step, "route", ++number);
-  }
 }
 
 }  // namespace lockstep::course

@@ -48,7 +48,7 @@ struct StepMark {
 
   bool operator==(const StepMark&) const = default;
 };
-/// The step's id. In format 1, where ids follow positions, a digest of its text.
+/// The step's id. If the lesson has positional ids, a digest of its text.
 std::string saved_id(const Lesson& lesson, const Beat& step);
 StepMark mark_of(const Lesson& lesson, const StepPlace& place);
 /// The marked step, or the nearest that the lesson still has.
@@ -62,8 +62,5 @@ StepMark mark_from_json(const nlohmann::json& value);
 std::optional<size_t> variant_named(const Lesson& lesson, const std::string& id);
 /// Empty for the base run.
 std::string variant_id(const Lesson& lesson, std::optional<size_t> variant);
-
-/// Gives the steps and questions of a lesson in format 1 the ids "beat.N" and "route.N".
-void name_steps_by_position(Lesson& lesson);
 
 }  // namespace lockstep::course

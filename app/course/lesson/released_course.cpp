@@ -3,15 +3,11 @@
 #include <algorithm>
 #include <filesystem>
 #include <map>
-#include <memory>
 #include <nlohmann/json.hpp>
 
 #include "base/paths.h"
-#include "course/lesson/evidence.h"
 #include "course/lesson/reading.h"
-#include "course/lesson/route.h"
 #include "platform/data_folder.h"
-#include "play/run.h"
 #include "scenario/plain_json.h"
 #include "scenario/reading.h"
 
@@ -83,7 +79,9 @@ Positions positions_of(const Lesson& lesson) {
   return positions;
 }
 
-const Positions* released_positions(const Lesson& lesson) { return lesson.format > 1 ? table_entry(lesson) : nullptr; }
+const Positions* released_positions(const Lesson& lesson) {
+  return lesson.has_positional_ids ? nullptr : table_entry(lesson);
+}
 
 std::optional<size_t> nearest_step(const Lesson& lesson, const std::vector<StepPlace>& steps,
                                    const std::vector<StepIds>& released, size_t position) {
@@ -102,44 +100,6 @@ Lesson released_lesson(const Lesson& lesson) {
     last = frozen.value();
   }
   return last;
-}
-
-StepMoment released_moment(const Lesson& lesson, std::optional<size_t> variant, size_t beat) {
-  const Positions* released = released_positions(lesson);
-  if (released == nullptr) return {{{}, variant, std::min(beat, lesson.beats.size() - 1)}};
-
-  const auto frozen = std::make_shared<const Lesson>(released_lesson(lesson));
-  const trace::Trace run = play::play_to_end(scenario_of(lesson, variant));
-  Evidence before(frozen, variant_named(*frozen, variant_id(lesson, variant)));
-  before.read(run, true);
-  beat = std::min(beat, frozen->beats.size() - 1);
-  while (beat > 0 && !before.beat_at(beat)) --beat;
-  const int64_t event = before.beat_at(beat).value_or(trace::kNoEvent);
-  return moment_in_run(lesson, variant, run, event, beat < released->beats.size() ? released->beats[beat].step : "");
-}
-
-StepMoment moment_in_run(const Lesson& lesson, std::optional<size_t> variant, const trace::Trace& run, int64_t event,
-                         const std::string& id) {
-  Evidence now(std::make_shared<const Lesson>(lesson), variant);
-  now.read(run, true);
-  const std::vector<StepPlace> steps = run_steps(lesson, variant);
-  StepPlace nearest = steps.front();
-  for (const StepPlace& step : steps) {
-    const std::optional<int64_t> at = now.beat_at(step.step);
-    if (!at || *at > event) continue;
-    nearest = step;
-    if (*at == event && step_at(lesson, step).id == id) break;
-  }
-  return {nearest, now.beat_at(nearest.step) == event ? std::nullopt : std::optional(event)};
-}
-
-std::optional<size_t> beat_named(const Lesson& lesson, const std::string& id) {
-  const Positions* released = lesson.format == 1 ? table_entry(lesson) : nullptr;
-  for (size_t beat = 0; beat < lesson.beats.size(); ++beat) {
-    const bool had_id = released != nullptr && beat < released->beats.size() && released->beats[beat].step == id;
-    if (had_id || lesson.beats[beat].id == id) return beat;
-  }
-  return std::nullopt;
 }
 
 }  // namespace lockstep::course

@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "course/lesson/places.h"
-#include "trace/trace.h"
 
 namespace lockstep::course {
 
@@ -49,19 +48,7 @@ const Positions* released_positions(const Lesson& lesson);
 std::optional<size_t> nearest_step(const Lesson& lesson, const std::vector<StepPlace>& steps,
                                    const std::vector<StepIds>& released, size_t position);
 
-/// A step, shown at an event that may be another than its own.
-struct StepMoment {
-  StepPlace place;
-  std::optional<int64_t> event = {};
-};
 /// The frozen copy of a lesson that has released_positions(), and otherwise the lesson itself.
 Lesson released_lesson(const Lesson& lesson);
-/// Where the lesson shows what was this entry of `beats` in a run of version 0.2.0.
-StepMoment released_moment(const Lesson& lesson, std::optional<size_t> variant, size_t beat);
-/// An event of the variant's `run`, after the nearest step before it. Of several steps at the event, `id` is preferred.
-StepMoment moment_in_run(const Lesson& lesson, std::optional<size_t> variant, const trace::Trace& run, int64_t event,
-                         const std::string& id);
-/// The entry of `beats` that has this id, or that had it if the lesson is a frozen copy.
-std::optional<size_t> beat_named(const Lesson& lesson, const std::string& id);
 
 }  // namespace lockstep::course

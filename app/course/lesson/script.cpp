@@ -12,7 +12,7 @@ namespace lockstep::course {
 namespace {
 
 scenario::Problem unplayable(const Lesson& lesson) {
-  return {lesson.file, lesson.format == 1 ? "/route" : "/segments", i18n::diagnostic("error.route.not_playable")};
+  return place_in_file(lesson, "/segments").problem(i18n::diagnostic("error.route.not_playable"));
 }
 
 void add_script_run(const std::shared_ptr<const Lesson>& lesson, const StepPlace& first, trace::Trace played,

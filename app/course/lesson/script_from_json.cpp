@@ -4,6 +4,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -122,7 +123,10 @@ class ScriptReader : JsonReader {
     for (size_t i = 0; i < lesson_.variants.size(); ++i) {
       const Json& value = root_.at("variants")[i];
       const Place place = file_.at("variants").at(i).at("steps");
-      by_variant.push_back(value.contains("steps") ? steps_named(value.at("steps"), place) : scripted_in(i));
+      const bool inherits = value.value("inherits_steps", false);
+      Indexes& own = by_variant.emplace_back(inherits ? Indexes() : scripted_in(i));
+      if (value.contains("steps")) own = steps_named(value.at("steps"), place);
+      lesson_.variants[i].inherits_steps = inherits || own.empty();
     }
     Indexes base = root_.contains("base_steps") ? steps_named(root_.at("base_steps"), file_.at("base_steps"))
                                                 : scripted_in(std::nullopt);
@@ -133,9 +137,9 @@ class ScriptReader : JsonReader {
     runs_.resize(ids_.size());
     for (const size_t step : base) runs_[step].emplace_back();
     for (size_t i = 0; i < by_variant.size(); ++i) {
-      lesson_.variants[i].inherits_steps = by_variant[i].empty();
-      for (const size_t step : by_variant[i].empty() ? base : by_variant[i])
-        runs_[step].push_back(lesson_.variants[i].id);
+      std::set<size_t> shown(by_variant[i].begin(), by_variant[i].end());
+      if (lesson_.variants[i].inherits_steps) shown.insert(base.begin(), base.end());
+      for (const size_t step : shown) runs_[step].push_back(lesson_.variants[i].id);
     }
     for (size_t step = 0; step < ids_.size() && problems_.empty(); ++step) {
       if (runs_[step].empty() && !scripted_.contains(step))
@@ -190,10 +194,20 @@ class ScriptReader : JsonReader {
       const Json& side = value.at(name);
       const std::optional<size_t> segment = look_up(side.value("segment", usual), segment_ids_,
                                                     "error.script.unknown_segment", place.at(name).at("segment"));
-      if (!segment) continue;
-      lesson_.route.compare.push_back(
-          compared_run_from_json(side, place.at(name), lesson_, lesson_.route, *segment, read_step_, problems_));
+      if (segment) read_side(side, place.at(name), *segment);
     }
+  }
+
+  void read_side(const Json& value, const Place& place, size_t segment) {
+    const Segment& shown = lesson_.route.segments[segment];
+    const scenario::Scenario& played = scenario_of(lesson_, shown.variant);
+    const Beat step = read_step_(value, place, played);
+    ComparedRun side = {segment, step.text, {}, value.contains("focus") ? step.focus : shown.steps.back().focus};
+    if (value.contains("until") || value.contains("at_end")) side.moment = step.moment;
+    side.direction = step.direction;
+    for (const std::string& pointer : placeholders_in(side.text))
+      complain(check_pointer(played, pointer, place.at("text")));
+    lesson_.route.compare.push_back(std::move(side));
   }
 
   /// Is no variant's id, so that no run that is shown by itself has the step.

@@ -1,16 +1,18 @@
-// Reads the "steps", "segments" and "compare" of a lesson in format 2.
+// Reads the "steps", "segments" and "compare" of a lesson.
 #pragma once
 
+#include <functional>
 #include <nlohmann/json_fwd.hpp>
 #include <vector>
 
+#include "base/place.h"
 #include "base/problem.h"
-#include "course/lesson/route_from_json.h"
+#include "course/lesson/lesson.h"
 
 namespace lockstep::course {
 
-inline constexpr const char* kLessonFormatKey = "lockstep_lesson";
-inline constexpr int32_t kLessonFormat = 2;
+/// Reads an object with the members of a lesson step, for a run of the given scenario, and reports its own problems.
+using StepReader = std::function<Beat(const nlohmann::json&, const scenario::Place&, const scenario::Scenario&)>;
 
 /// Fills `lesson.beats` and `lesson.route`. `root` has passed the schema, and `lesson` has its scenario and variants.
 std::vector<scenario::Problem> script_from_json(const nlohmann::json& root, Lesson& lesson,

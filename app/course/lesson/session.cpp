@@ -30,7 +30,7 @@ Session::Session(std::shared_ptr<const Lesson> lesson, std::optional<size_t> var
       evidence_(lesson_, variant_),
       chosen_(lesson_->beats.size()),
       revealed_(lesson_->beats.size()) {
-  if (lesson_->format > 1) beat_ = first_ = run_steps(*lesson_, variant_).front().step;
+  if (!lesson_->beats.empty()) beat_ = first_ = run_steps(*lesson_, variant_).front().step;
 }
 
 Session::Session(std::shared_ptr<const Lesson> lesson, std::optional<size_t> variant, bool stops_for_verdicts)
@@ -259,7 +259,7 @@ size_t same_beat(const Lesson& before, size_t beat, const Lesson& now) {
   const auto found = [&](const auto& is_it) {
     return static_cast<size_t>(std::find_if(now.beats.begin(), now.beats.end(), is_it) - now.beats.begin());
   };
-  const size_t same_id = found([&](const Beat& one) { return now.format > 1 && one.id == shown.id; });
+  const size_t same_id = found([&](const Beat& one) { return saved_id(now, one) == saved_id(before, shown); });
   if (same_id < now.beats.size()) return same_id;
   const size_t same_text = found([&](const Beat& one) { return one.text == shown.text; });
   if (same_text < now.beats.size()) return same_text;

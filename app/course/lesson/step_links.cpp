@@ -2,25 +2,17 @@
 
 #include <algorithm>
 #include <charconv>
-#include <memory>
-#include <tuple>
 #include <utility>
 #include <vector>
 
 #include "course/lesson/route.h"
-#include "course/lesson/script.h"
 #include "i18n/messages.h"
-#include "play/run.h"
 
 namespace lockstep::course {
 namespace {
 
-/// In format 1, the first entry of `beats` has number 1 in every run.
 std::vector<StepPlace> numbered_steps(const Lesson& lesson, bool on_route, std::optional<size_t> variant) {
-  if (on_route) return lesson.route.segments.empty() ? std::vector<StepPlace>() : script_steps(lesson);
-  std::vector<StepPlace> steps = run_steps(lesson, variant);
-  if (lesson.format == 1 && (steps.empty() || steps.front().step != 0)) steps.insert(steps.begin(), {{}, variant, 0});
-  return steps;
+  return on_route ? script_steps(lesson) : run_steps(lesson, variant);
 }
 
 class StepLinkReader {
@@ -44,7 +36,7 @@ class StepLinkReader {
       return problem("web.link.variant", fields_["variant"], known.empty() ? "-" : known);
     }
     if (!fields_["at"].empty() && !lesson_.beats.empty()) return by_id(fields_["at"]);
-    return released_positions(lesson_) == nullptr ? by_number(lesson_) : by_released_number();
+    return by_number();
   }
 
  private:
@@ -63,90 +55,44 @@ class StepLinkReader {
   }
   std::string number_field() const { return on_route_ ? "route" : "step"; }
 
-  static bool is_judged_at(const Lesson& lesson, const StepPlace& question, const StepPlace& step) {
-    return question.segment == step.segment && question.step <= step.step && !lesson.beats.empty() &&
-           step_at(lesson, question).predict;
+  bool is_judged_at(const StepPlace& question, const StepPlace& step) const {
+    return question.segment == step.segment && question.step <= step.step && step_at(lesson_, question).predict;
   }
 
-  /// The link's numbers are those of `lesson`.
-  scenario::Result<LinkedStep> by_number(const Lesson& lesson) {
-    const std::vector<StepPlace> steps = numbered_steps(lesson, on_route_, variant_named(lesson, fields_["variant"]));
-    const size_t last = steps.size() + (on_route_ && !lesson.route.compare.empty() ? 1 : 0);
+  scenario::Result<LinkedStep> by_number() {
     const size_t step = number(number_field());
-    if (step < 1 || step > last) return problem("web.link.step", fields_[number_field()], last);
-    LinkedStep linked = {{steps[std::min(step, steps.size()) - 1]}, {}, step > steps.size()};
-    if (!has_verdict_) return linked;
-    const size_t asked = number("verdict");
-    if (asked < 1 || asked > step || linked.comparison || !is_judged_at(lesson, steps[asked - 1], linked.moment.place))
-      return problem("web.link.verdict", fields_["verdict"]);
-    linked.verdict = steps[asked - 1].step;
-    return linked;
-  }
-
-  scenario::Result<LinkedStep> by_released_number() {
-    const Lesson frozen = released_lesson(lesson_);
-    const scenario::Result<LinkedStep> before = by_number(frozen);
-    if (!before || steps_.empty()) return before ? LinkedStep() : before;
-    if (before.value().comparison) return end_of_route();
-    if (on_route_ && before.value().moment.place.segment) return on_released_route(frozen, before.value());
-    return with_verdict({released_moment(lesson_, variant_, before.value().moment.place.step)});
-  }
-
-  /// Today's stop at the same event of the same run. Without one, that event after the nearest step before it.
-  LinkedStep on_released_route(const Lesson& frozen, const LinkedStep& before) {
-    const StepPlace& place = before.moment.place;
-    const size_t segment = place.segment.value_or(0);
-    const std::optional<size_t> variant =
-        variant_named(lesson_, variant_id(frozen, frozen.route.segments[segment].variant));
-    const trace::Trace run = play::play_to_end(scenario_of(lesson_, variant));
-    const Script then = compile_segment(std::make_shared<const Lesson>(frozen), segment, run);
-    const auto linked = std::find_if(then.stops.begin(), then.stops.end(), [&](const ScriptStop& stop) {
-      if (before.verdict) return stop.verdict && then.steps[*stop.verdict].place.step == before.verdict;
-      return stop.narrates && then.steps[stop.step].place.step == place.step;
-    });
-    const int64_t event = linked == then.stops.end() ? trace::kNoEvent : linked->at;
-    const std::string& id = released_positions(lesson_)->route.at(number("route") - 1).step;
-
-    std::optional<LinkedStep> best;
-    std::tuple<int64_t, bool, bool> best_rank;
-    for (size_t index = 0; index < lesson_.route.segments.size(); ++index) {
-      if (lesson_.route.segments[index].variant != variant) continue;
-      const Script now = compile_segment(std::make_shared<const Lesson>(lesson_), index, run);
-      for (const ScriptStop& stop : now.stops) {
-        const ScriptStep& step = now.steps[stop.step];
-        const bool judges = stop.verdict && stop.at == event && (has_verdict_ || !stop.narrates);
-        const std::tuple rank = {stop.at, judges == has_verdict_, step.beat.id == id};
-        if (!best && stop.at > event && step.place.step == 0 && step.beat.id == id) {  // The run now opens later.
-          best = LinkedStep{{step.place, event}};
-          best_rank = {event, false, false};
-        }
-        if (stop.at > event || !(stop.narrates || judges) || (best && rank <= best_rank)) continue;
-        best_rank = rank;
-        best = {{step.place, stop.at == event ? std::nullopt : std::optional(event)},
-                judges ? std::optional(now.steps[stop.verdict.value_or(0)].place.step) : std::nullopt};
-      }
+    if (steps_.empty() && step == 1) return LinkedStep();  // the start of a challenge
+    if (steps_.empty() || step < 1) {
+      const size_t last = steps_.size() + (on_route_ && !lesson_.route.compare.empty() ? 1 : 0);
+      return problem("web.link.step", fields_[number_field()], std::max<size_t>(last, 1));
     }
-    return best ? *best : LinkedStep{moment_in_run(lesson_, variant, run, event, id)};
+    if (has_verdict_ && number("verdict") < 1) return problem("web.link.verdict", fields_["verdict"]);
+    if (step > steps_.size()) return last_stop();
+    const StepPlace& place = steps_[step - 1];
+    const size_t asked = number("verdict");
+    if (has_verdict_ && asked <= step && is_judged_at(steps_[asked - 1], place))
+      return LinkedStep{place, steps_[asked - 1].step};
+    return with_verdict({place});
   }
 
   /// The number finds the nearest step once this one has been removed.
   scenario::Result<LinkedStep> by_id(const std::string& id) {
-    if (id == kComparisonId && on_route_ && !steps_.empty()) return end_of_route();
+    if (id == kComparisonId && on_route_ && !steps_.empty()) return last_stop();
     std::optional<size_t> index = find_step(lesson_, steps_, id);
     if (!index && fields_.contains(number_field()) && !steps_.empty())
       index = std::clamp<size_t>(number(number_field()), 1, steps_.size()) - 1;
-    if (index) return with_verdict({{steps_[*index]}});
-    const std::optional<size_t> beat = beat_named(lesson_, id);
-    if (beat && !variant_) return LinkedStep{{usual_place(lesson_, *beat)}};
+    if (index) return with_verdict({steps_[*index]});
+    const size_t beat = index_of(lesson_.beats, id);
+    if (beat < lesson_.beats.size() && !variant_) return LinkedStep{usual_place(lesson_, beat)};
     return problem("web.link.at", id);
   }
 
-  LinkedStep end_of_route() const { return {{steps_.back()}, {}, !lesson_.route.compare.empty()}; }
+  LinkedStep last_stop() const { return {steps_.back(), {}, on_route_ && !lesson_.route.compare.empty()}; }
 
   /// Numbers change with the lesson, so the verdict is that on the last question before the step.
   LinkedStep with_verdict(LinkedStep linked) const {
     for (const StepPlace& step : steps_) {
-      if (has_verdict_ && is_judged_at(lesson_, step, linked.moment.place)) linked.verdict = step.step;
+      if (has_verdict_ && is_judged_at(step, linked.place)) linked.verdict = step.step;
     }
     return linked;
   }
@@ -171,9 +117,9 @@ size_t linked_number(const Lesson& lesson, const StepPlace& place) {
 }
 
 std::string step_link_fields(const Lesson& lesson, const LinkedStep& step) {
-  const auto at = [&](std::string_view id) { return lesson.format == 1 ? "" : "&at=" + std::string(id); };
+  const auto at = [](std::string_view id) { return "&at=" + std::string(id); };
   if (step.comparison) return "route=" + std::to_string(step_count(lesson.route) + 1) + at(kComparisonId);
-  StepPlace place = step.moment.place;
+  StepPlace place = step.place;
   std::string fields = place.segment ? "route=" : "step=";
   if (!place.segment && place.variant) fields = "variant=" + variant_id(lesson, place.variant) + "&" + fields;
   fields += std::to_string(linked_number(lesson, place)) + at(step_at(lesson, place).id);

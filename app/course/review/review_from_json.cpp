@@ -86,9 +86,7 @@ class ReviewReader : JsonReader {
     if (lesson_.route.segments.empty()) return complain(place_, i18n::diagnostic("error.review.no_route"));
     const std::optional<size_t> variant = lesson_.route.segments.front().variant;
     const bool fails = variant && !lesson_.variants[*variant].breaks.empty();
-    if (fails != review_.has_bug())
-      complain({lesson_.file, lesson_.format == 1 ? "/route/segments/0" : "/segments/0"},
-               i18n::diagnostic("error.review.first_run"));
+    if (fails != review_.has_bug()) complain({lesson_.file, "/segments/0"}, i18n::diagnostic("error.review.first_run"));
   }
 
   const Lesson& lesson_;

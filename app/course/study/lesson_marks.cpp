@@ -92,7 +92,7 @@ int32_t studied_steps(const LessonProgress& current, const Positions& positions)
 }
 
 LessonKeys keys_of_lesson(const Lesson& lesson) {
-  return {positions_of(lesson), released_positions(lesson), lesson.format > 1};
+  return {positions_of(lesson), released_positions(lesson), !lesson.has_positional_ids};
 }
 
 LessonProgress in_current_positions(const LessonProgress& saved, const LessonKeys& keys) {

@@ -116,22 +116,18 @@ class ChapterPage {
     if (entry == nullptr) return fail(target, i18n::diagnostic("error.chapter.not_a_lesson"));
     const course::Lesson& lesson = *entry->lesson;
     const std::optional<size_t> variant = variant_index(lesson, target.variant);
-    size_t beat = target.at.empty() ? target.step - 1 : course::index_of(lesson.beats, target.at);
-    const bool is_numbered = target.at.empty() && course::released_positions(lesson) != nullptr;
+    const size_t beat = target.at.empty() ? target.step - 1 : course::index_of(lesson.beats, target.at);
     std::optional<int64_t> event;
-    if ((beat < lesson.beats.size() || is_numbered) && (!variant || *variant < lesson.variants.size())) {
-      const course::StepMoment moment =
-          is_numbered ? course::released_moment(lesson, variant, beat) : course::StepMoment{{{}, variant, beat}};
-      beat = moment.place.step;
+    if (beat < lesson.beats.size() && (!variant || *variant < lesson.variants.size())) {
       course::Evidence evidence(entry->lesson, variant);
       evidence.read(entry->run(variant), true);
-      event = moment.event ? moment.event : evidence.beat_at(beat);
+      event = evidence.beat_at(beat);
     }
     if (!event) return fail(target, i18n::diagnostic("error.book.figure", block.links().front()));
     Html caption;
     for (const course::Span& span : block.cells.front().spans) caption += page_.styled(span);
     caption += Html(" ") + link(page_.href(lesson_path(*entry)), page_.title_of(*entry));
-    const std::string fields = "lesson=" + lesson.id + "&" + course::step_link_fields(lesson, {{{{}, variant, beat}}});
+    const std::string fields = "lesson=" + lesson.id + "&" + course::step_link_fields(lesson, {{{}, variant, beat}});
     const course::Beat& step = lesson.beats[beat];
     Moment moment = {*entry, variant, *event, step.focus, scene::hidden_parts(step.stage_hide), fields};
     const trace::Trace& run = entry->run(variant);

@@ -230,10 +230,6 @@ Html captioned_figure(const Page& page, const Moment& moment, const Html& captio
                  element("figure", figure.image + element("figcaption", caption)) + figure.tools);
 }
 
-size_t linked_step(const course::Lesson& lesson, std::optional<size_t> variant, size_t beat) {
-  return course::linked_number(lesson, {{}, variant, beat});
-}
-
 std::optional<size_t> variant_index(const course::Lesson& lesson, const std::string& id) {
   return id.empty() ? std::nullopt : std::optional(course::index_of(lesson.variants, id));
 }

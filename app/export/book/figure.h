@@ -36,8 +36,6 @@ Figure figure_of(const Page& page, Moment moment, const storyboard::Figure& figu
 /// A complete figure element.
 Html captioned_figure(const Page& page, const Moment& moment, const Html& caption);
 
-/// The number that the app's links give an entry of the lesson's `beats`, off the route.
-size_t linked_step(const course::Lesson& lesson, std::optional<size_t> variant, size_t beat);
 /// nullopt for the empty id.
 std::optional<size_t> variant_index(const course::Lesson& lesson, const std::string& id);
 

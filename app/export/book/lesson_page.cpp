@@ -74,10 +74,8 @@ class LessonPage {
     std::vector<std::string> other_anchors = {};  ///< that also lead here
   };
 
-  /// An id keeps its step when the lesson is edited. Format 1 has only numbers.
-  std::string anchor(std::string_view id, size_t number) const {
-    return lesson_.format == 1 ? fmt::format("step-{}", number) : fmt::format("at-{}", id);
-  }
+  /// An id keeps its step when the lesson is edited.
+  static std::string anchor(std::string_view id) { return fmt::format("at-{}", id); }
 
   void add_to_search(const std::string& fragment, std::string text) const {
     page_.edition().search_entries.push_back(
@@ -130,61 +128,44 @@ class LessonPage {
     });
   }
 
-  /// The app also shows whole runs. Notes for each of their steps which step of this page is nearest. `told` is the
-  /// lesson, or with `released` its copy of version 0.2.0, whose numbers links use.
-  void match_steps_off_route(const std::shared_ptr<const course::Lesson>& told, const std::string& run,
-                             const course::Positions* released) {
-    const std::optional<size_t> variant = course::variant_named(lesson_, run);
-    const std::optional<size_t> told_variant = course::variant_named(*told, run);
-    if (variant.has_value() != told_variant.has_value()) return;
-    const bool has_numbers = released != nullptr || course::released_positions(lesson_) == nullptr;
-    course::Evidence evidence(told, told_variant);
+  /// The app also shows whole runs. Notes for each step of this one which step of this page is nearest.
+  void match_steps_off_route(std::optional<size_t> variant) {
+    const std::string run = course::variant_id(lesson_, variant);
+    course::Evidence evidence(entry_.lesson, variant);
     const auto tells = [&](const course::ScriptRun& one) { return one.variant == variant; };
     if (std::any_of(script_.runs.begin(), script_.runs.end(), tells)) evidence.read(entry_.run(variant), true);
     Step* nearest = &steps_.front();
-    for (size_t index = 0; index < told->beats.size(); ++index) {
-      course::Beat beat = told->beats[index];
-      if ((index > 0 || told->format > 1) && !course::is_told(*told, beat, told_variant)) continue;
-      if (released != nullptr) beat.id = released->beats.at(index).step;
-      const std::optional<int64_t> event = evidence.beat_at(index);
+    size_t number = 0;
+    for (const course::StepPlace& place : course::run_steps(lesson_, variant)) {
+      const course::Beat& beat = course::step_at(lesson_, place);
+      const std::optional<int64_t> event = evidence.beat_at(place.step);
       Step* match = event ? step_before(variant, *event, beat) : nullptr;
       if (match == nullptr) match = similar_step(beat);
       if (match != nullptr) nearest = match;
-      if (has_numbers) nearest->off_route += fmt::format("{}/{} ", linked_step(*told, told_variant, index), run);
-      if (told->format > 1) nearest->off_route += fmt::format("at:{}/{} ", beat.id, run);
+      nearest->off_route += fmt::format("{}/{} at:{}/{} ", ++number, run, beat.id, run);
     }
   }
 
   void match_steps_off_route() {
-    std::vector<std::string> runs = {""};
-    for (const course::Variant& variant : lesson_.variants) runs.push_back(variant.id);
-    for (const std::string& run : runs) match_steps_off_route(entry_.lesson, run, nullptr);
-    const course::Positions* released = course::released_positions(lesson_);
-    if (released == nullptr) return;
-    const auto frozen = std::make_shared<const course::Lesson>(course::released_lesson(lesson_));
-    for (const std::string& run : runs) match_steps_off_route(frozen, run, released);
+    match_steps_off_route(std::nullopt);
+    for (size_t variant = 0; variant < lesson_.variants.size(); ++variant) match_steps_off_route(variant);
   }
 
-  /// "step-N" and "verdict-N" keep the numbers of version 0.2.0, or of the lesson itself if it was not in it.
+  /// "step-N" and "verdict-N" count the steps of the script, as a link's `route` does.
   void add_numbered_anchors() {
-    if (lesson_.format == 1) return;
-    const course::Positions* released = course::released_positions(lesson_);
-    const std::vector<course::StepIds> route =
-        released != nullptr ? released->route : course::positions_of(lesson_).route;
+    const std::vector<course::StepPlace> script = course::script_steps(lesson_);
     Step* nearest = &steps_.front();
-    for (size_t index = 0; index < route.size(); ++index) {
-      const course::StepIds& ids = route[index];
-      Step* same = find_step([&](const Step& step) { return step.beat != nullptr && step.beat->id == ids.step; });
+    for (size_t index = 0; index < script.size(); ++index) {
+      const course::Beat& beat = course::step_at(lesson_, script[index]);
+      Step* same = find_step([&](const Step& step) { return step.beat != nullptr && step.beat->id == beat.id; });
       if (same != nullptr) nearest = same;
       nearest->other_anchors.push_back(fmt::format("step-{}", index + 1));
-      if (ids.question.empty()) continue;
-      Step* verdict = find_step([&](const Step& step) {
-        return step.judged != nullptr && step.judged->predict && step.judged->predict->id == ids.question;
-      });
+      if (!beat.predict) continue;
+      Step* verdict = find_step([&](const Step& step) { return step.judged != nullptr && step.judged->id == beat.id; });
       (verdict != nullptr ? verdict : nearest)->other_anchors.push_back(fmt::format("verdict-{}", index + 1));
     }
-    if (Step* end = find_step([&](const Step& step) { return step.anchor == anchor(course::kComparisonId, 0); }))
-      end->other_anchors.push_back(fmt::format("step-{}", route.size() + 1));
+    if (Step* end = find_step([&](const Step& step) { return step.anchor == anchor(course::kComparisonId); }))
+      end->other_anchors.push_back(fmt::format("step-{}", script.size() + 1));
   }
 
   storyboard::Stop described(const storyboard::Place& place) const {
@@ -213,8 +194,8 @@ class LessonPage {
     const storyboard::AtStep place = storyboard::place_of(lesson_, script_, index);
     const storyboard::Stop stop = described(place);
     const course::ScriptStep& shown = script_.steps[script_.stops[index].step];
-    course::LinkedStep linked = {{shown.place}};
-    Step step = {.anchor = anchor(stop.id, stop.number),
+    course::LinkedStep linked = {shown.place};
+    Step step = {.anchor = anchor(stop.id),
                  .title = stop.position + (stop.run_title.empty() ? "" : " · " + numbered(stop.run_title)),
                  .onward = stop.is_last ? "" : numbered(stop.onward),
                  .asks = stop.question && shown.answer,
@@ -225,8 +206,7 @@ class LessonPage {
       step.beat = &shown.beat;
       add_to_search("#" + step.anchor, course::plain_text(numbered(stop.text)));
     } else if (place.judged) {
-      const size_t number = course::linked_number(lesson_, {place.segment, step.variant, place.judged->index});
-      step.anchor = lesson_.format == 1 ? fmt::format("verdict-{}", number) : "verdict-at-" + shown.beat.id;
+      step.anchor = "verdict-at-" + shown.beat.id;
       linked.verdict = place.judged->index;
     }
     Html narration = (stop.outcome ? verdict(*stop.outcome, shown.run) : Html()) + page_.prose(stop.text, true);
@@ -303,7 +283,7 @@ class LessonPage {
           element("strong", numbered(stop.figures[index].title)) + " " + numbered(stop.figures[index].conclusion);
       sides += element("div", element("figure", element("figcaption", caption) + figure.image) + figure.tools);
     }
-    add_step(stop, {anchor(stop.id, stop.number), stop.position + " · " + page_.tr("route.compare"),
+    add_step(stop, {anchor(stop.id), stop.position + " · " + page_.tr("route.compare"),
                     element("div", {{"class", "comparison"}}, sides)});
   }
 

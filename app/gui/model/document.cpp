@@ -198,7 +198,7 @@ LessonRun Document::play_segment(size_t segment, LessonRun run) {
 void Document::begin_session(std::optional<size_t> variant) {
   const bool as_written = !stops_for_verdicts_ && !segment_;  // in a version 1 drive script
   auto told = as_written ? lesson_ : course::steps_shown(lesson_, segment_, variant);
-  if (!switches().opens_at_work && lesson_->format > 1 && course::is_built_in_lesson(lesson_->file))
+  if (!switches().opens_at_work && !lesson_->has_positional_ids && course::is_built_in_lesson(lesson_->file))
     told = with_released_start(*lesson_, told);
   session_.emplace(told, variant, stops_for_verdicts_);
 }

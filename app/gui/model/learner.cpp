@@ -37,7 +37,7 @@ std::map<int32_t, bool> predictions_of(const Document& document) {
 
 /// Every step has been studied. With verdicts as stops of their own, no question has been skipped either.
 bool is_complete(const Document& document, const LessonProgress& lesson) {
-  if (document.lesson()->format > 1 && !follows_script(document)) return false;  // Such a run has only some steps.
+  if (!follows_script(document)) return false;  // Such a run has only some steps.
   const size_t step = saved_step(document);
   const bool studied = document.segment()
                            ? static_cast<size_t>(lesson.route_steps) >= course::step_count(document.lesson()->route)
@@ -172,9 +172,9 @@ LessonProgress Learner::progress_of(const course::Lesson& lesson) const {
 }
 
 course::LessonKeys Learner::keys_for(const course::Lesson& lesson) const {
-  const auto [entry, is_new] = released_.try_emplace({lesson.file, lesson.format});
+  const auto [entry, is_new] = released_.try_emplace({lesson.file, lesson.has_positional_ids});
   if (is_new) entry->second = course::released_positions(lesson);
-  return {course::positions_of(lesson), entry->second, lesson.format > 1};
+  return {course::positions_of(lesson), entry->second, !lesson.has_positional_ids};
 }
 
 LessonProgress Learner::saved_progress_of(const course::Lesson& lesson) const {
@@ -201,7 +201,7 @@ void Learner::follow_lesson(const Document& document, bool went_on) {
   const size_t beat = document.session()->beat();
   const bool has_gap = on_route && step > before + 1 && (beat == 0 || !document.session()->beat_at(beat - 1));
   const bool stepped = same && went_on && step > before && !has_gap;
-  const bool counts = document.lesson()->format == 1 || follows_script(document);
+  const bool counts = follows_script(document);
   if (counts && stepped && before <= studied) studied = std::max(studied, step + 1);
   if (!lesson.finished && is_complete(document, lesson)) lesson.finished = today_;
   const bool has_ended = counts && stepped && step < studied && document.at_lesson_end();

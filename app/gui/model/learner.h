@@ -104,7 +104,7 @@ class Learner {
   bool is_at_presented_place_ = false;
   bool on_route_ = false;
   mutable std::map<std::pair<std::string, std::string>, std::string> keys_;
-  mutable std::map<std::pair<std::string, int32_t>, const course::Positions*> released_;  // by file and format
+  mutable std::map<std::pair<std::string, bool>, const course::Positions*> released_;  // by file and kind of ids
 };
 
 }  // namespace lockstep::gui

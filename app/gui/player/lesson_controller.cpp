@@ -3,8 +3,8 @@
 #include <string>
 #include <vector>
 
+#include "course/lesson/places.h"
 #include "course/lesson/quiz.h"
-#include "course/lesson/released_course.h"
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/live.h"
@@ -39,7 +39,6 @@ class LessonController final : public Controller {
     });
     on<cmd::GoToStep>([this](const auto& command) { show_step_of(command.variant, command.step); });
     on<cmd::GoToNamedStep>([this](const auto& command) { show_named_step(command.variant, command.id); });
-    on<cmd::GoToReleasedStep>([this](const auto& command) { show_released_step(command.variant, command.beat); });
     on<cmd::SkipToEvent>([this](const auto& command) { skip_to_event(command.event); });
     on<cmd::NextStep>([this] { next_step(); });
     on<cmd::SkipQuestion>([this] { workspace_.run(cmd::NextStep{}); });
@@ -77,20 +76,13 @@ class LessonController final : public Controller {
   void show_named_step(const std::string& variant, const std::string& id) {
     const course::Lesson* lesson = document().lesson();
     if (lesson == nullptr) return;
-    const std::optional<size_t> step = course::beat_named(*lesson, id);
+    const size_t index = course::index_of(lesson->beats, id);
+    const std::optional<size_t> step = index < lesson->beats.size() ? std::optional(index) : std::nullopt;
     const course::StepPlace usual = course::usual_place(*lesson, step.value_or(0));
     const bool is_on_route =
         step && usual.segment && course::variant_id(*lesson, lesson->route.segments[*usual.segment].variant) == variant;
     workspace_.run(is_on_route && view_.follows_routes ? go_to(*lesson, usual)
                                                        : cmd::GoToStep{variant, step.value_or(0)});
-  }
-
-  void show_released_step(const std::string& variant, size_t beat) {
-    const course::Lesson* lesson = document().lesson();
-    if (lesson == nullptr) return;
-    const course::StepMoment moment = course::released_moment(*lesson, course::variant_named(*lesson, variant), beat);
-    workspace_.run(go_to(*lesson, moment.place));
-    if (moment.event) skip_to_event(*moment.event);
   }
 
   void skip_to_event(int64_t event) {
@@ -112,7 +104,7 @@ class LessonController final : public Controller {
   void skip_to(size_t step) {
     course::Session* session = document().session();
     // A run's first step may come after its start.
-    if (session != nullptr && session->at_first() && session->lesson().format > 1) session->go_to(0, tape());
+    if (session != nullptr && session->at_first()) session->go_to(0, tape());
     while (session != nullptr && session->beat() < step && session->next(tape())) continue;
     workspace_.ensure_selection();
     workspace_.after_seek();

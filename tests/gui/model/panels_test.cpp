@@ -17,10 +17,9 @@ TEST_CASE("a lesson has a timeline if it mentions one or is about timing") {
     view.interactive = true;
     return shows_timeline(*opened.value(), view);
   };
-  CHECK_FALSE(has_timeline("assets/migration/course-0.2.0/L01-six-properties"));
   CHECK_FALSE(has_timeline("lessons/L03-five-steps"));
   CHECK(has_timeline("lessons/L18-gc-pause"));
-  CHECK(has_timeline("assets/migration/course-0.2.0/L35-hold-time"));  // It only mentions one.
+  CHECK(has_timeline("tests/support/own_lesson"));  // It only mentions one.
 }
 
 TEST_CASE("the presenter's timeline takes no height from the stage") {

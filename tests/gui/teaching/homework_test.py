@@ -9,6 +9,7 @@ from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "sandbox"))
 from sandbox_test import SandboxCase, enter, keys, not_see, read_json, see  # noqa: E402
+from program import OWN_LESSON  # noqa: E402
 
 
 def press(*items):
@@ -160,9 +161,9 @@ class Details(HomeworkCase):
         self.assertEqual(self.gradebook()[0]["Anna"]["score"], "100")
 
     def test_a_teacher_assigns_an_own_lesson_in_the_window(self):
-        lesson = {**read_json(self.program.frozen / "L08-herd.json"), "id": "M01"}
-        del lesson["route"]
-        own = self.home / ".local/share/lockstep/lessons/M01-herd.json"
+        lesson = read_json(OWN_LESSON)
+        del lesson["steps"][1:3]  # The question follows the first step.
+        own = self.home / ".local/share/lockstep/lessons/M01-pause.json"
         own.parent.mkdir(parents=True)
         own.write_text(json.dumps(lesson), encoding="utf-8")
         self.drive(
@@ -172,7 +173,6 @@ class Details(HomeworkCase):
         own.unlink()
         (self.home / "assignment-Week-1-2.json").rename(self.home / "week.json")
         self.assertEqual(read_json(self.home / "week.json")["items"], [{"own_lesson": lesson}, {"lesson": "L01"}])
-        # Without its route, the lesson plays the run in which only the next client is notified.
         self.drive(keys("ctrl+o"), enter(str(self.home / "week.json")), enter("Anna"), keys("enter"), predict(2),
                    keys("w"), press("homework/hand-in"))
         self.assertEqual(self.gradebook()[0]["Anna"]["M01"], "1")

@@ -37,7 +37,7 @@ class Folder {
 /// The tiny lesson with another text for its second part, and another title.
 std::string lesson_saying(const std::string& text, const std::string& title = "Tiny") {
   nlohmann::json lesson = lockstep::course::tiny();
-  lesson["beats"][1]["text"]["zh"] = text;
+  lesson["steps"][1]["text"]["zh"] = text;
   lesson["title"] = {{"zh", title}, {"en", title}};
   return lesson.dump(2);
 }
@@ -70,9 +70,9 @@ TEST_CASE("a lesson that is edited is read again where it was, a mistake is told
       {"wait_until": {"on_screen": "改过的讲解"}}, {"expect_on_screen": "步骤 2 / 4"},
       {"expect": {"at": "/clients/B/belief", "is": "waiting"}},
       {"where": "lesson/next"},
-      {"wait_until": {"on_screen": "M01.json#/beats/1/untill"}}, {"expect_on_screen": "改过的讲解"},
+      {"wait_until": {"on_screen": "M01.json#/steps/1/untill"}}, {"expect_on_screen": "改过的讲解"},
       {"where": "lesson/next"},
-      {"wait_until": {"on_screen": "修好的讲解"}}, {"expect_not_on_screen": "M01.json#/beats/1/untill"}
+      {"wait_until": {"on_screen": "修好的讲解"}}, {"expect_not_on_screen": "M01.json#/steps/1/untill"}
     ]})");
   const Screen screen;
   REQUIRE(screen.ok());

@@ -41,11 +41,6 @@ struct GoToNamedStep {
   std::string variant;
   std::string id;
 };
-/// Shows what was this entry of the lesson's `beats` when a file of version 0.2.0 was saved.
-struct GoToReleasedStep {
-  std::string variant;
-  size_t beat = 0;
-};
 /// Shows the verdict on the question of this step, if it is a stop of its own between the current step and the next.
 struct SkipToVerdict {
   size_t question = 0;

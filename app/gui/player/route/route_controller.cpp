@@ -105,7 +105,7 @@ class RouteController final : public Controller {
     document().stop_for_verdicts();
     const bool presenting = std::exchange(starts_presenting_, false) || view_.presenter.on();
     bool resumed = !presenting && go_to_saved_place();
-    if (resumed && document().at_lesson_end() && !course::stays_at_last_step(progress(), lesson().format > 1))
+    if (resumed && document().at_lesson_end() && !course::stays_at_last_step(progress(), !lesson().has_positional_ids))
       resumed = !progress().finished && answer_skipped();
     if (!resumed) show_script_step(0);
     stays_live_ = target && target->address.empty() && document().segment();

@@ -47,8 +47,7 @@ std::string step_fields(const App& app) {
   const Document& document = app.document();
   const course::Session* session = document.session();
   if (session == nullptr) return {};
-  const course::LinkedStep step = {{shown_place(document)},
-                                   session->narrates() ? std::nullopt : session->verdict(),
+  const course::LinkedStep step = {shown_place(document), session->narrates() ? std::nullopt : session->verdict(),
                                    app.models().get<RouteState>().comparison.has_value()};
   return "&" + course::step_link_fields(*document.lesson(), step);
 }

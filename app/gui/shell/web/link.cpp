@@ -237,8 +237,7 @@ class LinkOpener {
     const auto found = course::linked_step_of(lesson, fields_, name, view_.language);
     if (!found) return found.problems().front().message;
     const course::LinkedStep& step = found.value();
-    to_step_ = {step.comparison ? AnyCommand(cmd::ShowComparison{}) : go_to(lesson, step.moment.place)};
-    if (step.moment.event) to_step_.emplace_back(cmd::SkipToEvent{*step.moment.event});
+    to_step_ = {step.comparison ? AnyCommand(cmd::ShowComparison{}) : go_to(lesson, step.place)};
     if (step.verdict) to_step_.emplace_back(cmd::SkipToVerdict{*step.verdict});
     return {};
   }

@@ -51,7 +51,7 @@ void follow_link(const Frame& frame, const course::Chapter& chapter, const std::
         next.reading.followed_link = true;
       });
       frame.ask(cmd::Open{entry->file});
-      if (link.step > 0) return frame.ask(cmd::GoToReleasedStep{link.variant, link.step - 1});
+      if (link.step > 0) return frame.ask(cmd::GoToStep{link.variant, link.step - 1});
       if (to_moment) frame.ask(cmd::GoToNamedStep{link.variant, link.at});
       return;
     }

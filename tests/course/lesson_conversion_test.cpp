@@ -1,0 +1,128 @@
+// Lessons in format 1 are converted when they are read.
+#include <nlohmann/json.hpp>
+#include <string>
+#include <vector>
+
+#include "course/assessment/scored_question.h"
+#include "course/authoring/check.h"
+#include "course/lesson/places.h"
+#include "course/tiny.h"
+#include "migration/lesson.h"
+#include "recipes/fields.h"
+#include "scenario/reading.h"
+
+namespace lockstep::course {
+namespace {
+
+/// The scenario, claims and steps of tiny_with_segments().
+nlohmann::json tiny_in_format_1() {
+  nlohmann::json lesson = tiny_with_segments();
+  for (size_t index = 0; index < tiny().at("steps").size(); ++index) {
+    lesson["beats"].push_back(lesson["steps"][index]);
+    lesson["beats"].back().erase("id");
+  }
+  lesson["beats"][3]["only_in"] = {"no-write"};
+  for (const char* key : {"lockstep_lesson", "steps", "base_steps", "segments", "compare"}) lesson.erase(key);
+  for (const char* key : {"steps", "inherits_steps"}) lesson["variants"][0].erase(key);
+  lesson["route"] = R"({
+    "segments": [
+      {"variant": "no-write", "title": {"zh": "不写", "en": "No write"}, "steps": [1, 2, 4]},
+      {"title": {"zh": "写", "en": "Write"}, "action": {"zh": "写入", "en": "Add the write"},
+       "steps": [{"step": 2, "predict": 1}, {"text": {"zh": "完", "en": "Done"}, "at_end": true}]}
+    ],
+    "compare": {
+      "left": {"segment": 1, "text": {"zh": "值为 {/resources/db/value}", "en": "Value {/resources/db/value}"}},
+      "right": {"segment": 2, "text": {"zh": "值为 {/resources/db/value}", "en": "Value {/resources/db/value}"}}
+    }})"_json;
+  return lesson;
+}
+
+std::string joined_ids(const Lesson& lesson, const std::vector<StepPlace>& places) {
+  std::string ids;
+  for (const StepPlace& place : places) ids += (ids.empty() ? "" : " ") + step_at(lesson, place).id;
+  return ids;
+}
+
+}  // namespace
+
+TEST_CASE("conversion: each run keeps its steps, and the route its questions") {
+  const Lesson lesson = lesson_of(tiny_in_format_1());
+  CHECK(check_lesson(lesson).passed());
+  CHECK(joined_ids(lesson, run_steps(lesson, std::nullopt)) == "beat.1 beat.2 beat.3 beat.5");
+  CHECK(joined_ids(lesson, run_steps(lesson, 0)) == "beat.1 beat.2 beat.3 beat.4 beat.5");
+  CHECK(joined_ids(lesson, run_steps(lesson, 1)) == "beat.1 beat.2 beat.3 beat.5");
+  CHECK(joined_ids(lesson, script_steps(lesson)) == "route.1 route.2 route.3 route.4 route.5");
+  const auto questions = assessment::lesson_questions(lesson);
+  REQUIRE(questions.size() == 2);
+  CHECK(questions[0].id == "route.1");
+  CHECK(questions[1].id == "route.4");
+  CHECK(assessment::digest_of(questions) ==
+        assessment::digest_of(assessment::lesson_questions(lesson_of(tiny_with_segments()))));
+}
+
+TEST_CASE("conversion: a saved place follows its step's text when a beat is inserted") {
+  nlohmann::json value = tiny_in_format_1();
+  value.erase("route");
+  const StepMark mark = mark_of(lesson_of(value), {.step = 1});
+  CHECK(mark.id == std::to_string(hash_of(std::string("B waitsB 在等"))));
+  value["beats"].insert(value["beats"].begin(), R"({"text": {"zh": "新", "en": "New"}})"_json);
+  CHECK(place_of(lesson_of(value), mark).step == 2);
+}
+
+TEST_CASE("conversion: a beat's actions happen once, although the route repeats the beat") {
+  nlohmann::json value = tiny_in_format_1();
+  value["beats"][1]["do"] = {"pause B"};
+  const Lesson lesson = lesson_of(value);
+  REQUIRE(lesson.scenario.steps.size() == 2);
+  CHECK(name_of(lesson.scenario.steps[1].actions.at(0)) == "pause B");
+}
+
+TEST_CASE("conversion: a mistake gets one error, at its place in the user's file") {
+  struct Mistake {
+    const char* pointer;
+    const char* value;
+    const char* place;
+    const char* words;
+  };
+  const Mistake mistake = GENERATE(values<Mistake>({
+      {"/beats/1/untill", "[]", "/beats/1/untill", "until"},
+      {"/beats/1/focus", R"("/client/B")", "/beats/1/focus", "client"},
+      {"/beats/0/predict/options/1/value", "7", "/beats/0/predict/options/1/value", "value"},
+      {"/beats/2/until/0/is", "8", "/beats/2", "never reached"},
+      {"/beats/3/only_in/0", R"("no-wrote")", "/beats/3/only_in/0", "no-write"},
+      {"/beats/3/do", R"(["pause A"])", "/beats/3/do", "variants"},
+      {"/route/segments/0/variant", R"("no-writ")", "/route/segments/0/variant", "no-write"},
+      {"/route/segments/0/steps/1", "6", "/route/segments/0/steps/1", "from 1 to 5"},
+      {"/route/segments/0/steps/1", R"({"focus": "/clients/A"})", "/route/segments/0/steps/1", "needs \"text\""},
+      {"/route/segments/0/steps/2", "3", "/route/segments/0/steps/2", "never reached"},
+      {"/route/segments/1/steps", "[]", "/route/segments/1", "no steps"},
+      {"/route/segments/1/steps/0/focus", R"("/client/B")", "/route/segments/1/steps/0/focus", "client"},
+      {"/route/segments/1/steps/0/predict", "2", "/route/segments/1/steps/0/predict", "has no question"},
+      {"/route/compare/left/segment", "3", "/route/compare/left/segment", "from 1 to 2"},
+      {"/route/compare/left/text/en", R"("{/clients/Z/belief}")", "/route/compare/left/text", "Z"},
+      {"/route/compare/left/text/en", R"("{/ledger/9/value}")", "/route/compare/left/text", "has no value"},
+      {"/lockstep_lesson", "3", "/lockstep_lesson", "3"},
+  }));
+  CAPTURE(mistake.pointer, mistake.value);
+  nlohmann::json value = tiny_in_format_1();
+  value[nlohmann::json::json_pointer(mistake.pointer)] = nlohmann::json::parse(mistake.value);
+  const scenario::Problem problem = only_problem_of(value);
+  CHECK(problem.pointer == mistake.place);
+  CHECK_THAT(problem.message, Catch::Contains(mistake.words));
+}
+
+TEST_CASE("conversion: a code review's route is numbered after its generated steps") {
+  const Lesson review = load_lesson(scenario::data_folder() + "/tests/compat/saved-aa98f138/review.json").value();
+  CHECK(joined_ids(review, script_steps(review)) ==
+        "review_line review_fix review_result route.4 route.5 route.6 route.7 route.8");
+}
+
+TEST_CASE("conversion: a converted lesson is not converted again") {
+  nlohmann::json value = tiny_in_format_1();
+  REQUIRE(migration::convert_lesson(value, "tiny.json").ok());
+  const nlohmann::json once = value;
+  CHECK(migration::convert_lesson(value, "tiny.json").value().empty());
+  CHECK(value == once);
+}
+
+}  // namespace lockstep::course
