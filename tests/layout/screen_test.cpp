@@ -181,7 +181,7 @@ TEST_CASE("a font size that was saved in a larger window does not enlarge the te
 
 TEST_CASE("an automatic picture arrives with its text, and leaves out what the step hides") {
   Headless window(kLaptop.window, i18n::Language::kEn);
-  window.open(scenario::data_folder() + "/tests/support/own_lesson.json");
+  window.open(platform::data_folder() + "/tests/support/own_lesson.json");
   window.press("enter");
   window.press("enter");
   CHECK(window.items().on_screen("client/A*I hold the lock"));
