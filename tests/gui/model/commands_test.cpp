@@ -3,6 +3,8 @@
 #include <set>
 
 #include "gui/details/tabs/tabs.h"
+#include "gui/model/commands/faults.h"
+#include "gui/model/commands/lesson.h"
 #include "gui/shell/application.h"
 #include "gui/shell/pages.h"
 #include "support/catch.h"

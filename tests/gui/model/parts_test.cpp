@@ -140,7 +140,7 @@ TEST_CASE("every key that asks for something is in the command palette, by names
       const AnyCommand& command = binding.command;
       const bool is_way_there =
           command.is<cmd::ToggleSearch>() || command.is<cmd::Close>() || command.is<cmd::Answer>();
-      INFO(word(binding.what, trace::Language::kEn));
+      INFO(i18n::tr(i18n::Language::kEn, binding.what));
       CHECK(has(command) == !is_way_there);
     }
   }
