@@ -1,6 +1,7 @@
 // The window, driven by scripts (drives/*.json): clicks and keys go the way of a person's, and what is
 // expected is read from the snapshot, from what is on the screen, and from its pixels.
 #include <fstream>
+#include <nlohmann/json.hpp>
 
 #include "course/lesson/reading.h"
 #include "scenario/reading.h"
@@ -26,7 +27,7 @@ Finished drive_steps(const Screen& screen, const std::string& steps, int seconds
   char name[] = "/tmp/lockstep-drive-XXXXXX";
   const int file = mkstemp(name);
   REQUIRE(file >= 0);
-  std::ofstream(name, std::ios::binary) << R"({"version": 4, "steps": )" << steps << "}";
+  std::ofstream(name, std::ios::binary) << R"({"version": 5, "steps": )" << steps << "}";
   const Finished outcome = screen.run({lockstep::built::kBinary, "drive", name}, seconds);
   remove(name);
   return outcome;
@@ -45,12 +46,6 @@ TEST_CASE("the sandbox's Run button plays from the start whether the run is play
   drive(Screen(), "sandbox_run.json");
 }
 TEST_CASE("a lesson from its first part to its summary") { drive(Screen(), "lesson.json"); }
-TEST_CASE("only scripts before version 4 have the buttons that started a run") {
-  const Screen screen;
-  drive(screen, "start_buttons.json");
-  const std::string steps = R"([{"open": "lessons/L03-five-steps.json"}, {"expect_not_on_screen": "turn/1"}])";
-  CHECK(drive_steps(screen, steps).exit_code == 0);
-}
 TEST_CASE("a lesson's tables of other inputs, and who has run its program to the end") {
   drive(Screen(), "sweeps.json");
 }
@@ -67,7 +62,7 @@ TEST_CASE("a challenge: hints, moves, taking back, winning, and proof that one c
 }
 TEST_CASE("every interleaving explored, and the shortest story shown on the stage") { drive(Screen(), "explore.json"); }
 
-TEST_CASE("the Explore tab shows added clients, abstractions and refusals") { drive(Screen(), "explore-scope.json"); }
+TEST_CASE("the Explore tab shows added clients, abstractions and refusals") { drive(Screen(), "explore_scope.json"); }
 TEST_CASE("what the notes say: each claim opens the moment that shows what happens") { drive(Screen(), "pages.json"); }
 TEST_CASE("the home page, and lessons that show only the controls they need") { drive(Screen(), "home.json"); }
 TEST_CASE("the sidebar and timeline follow the lesson until the user chooses") { drive(Screen(), "lesson_panels.json"); }
@@ -84,6 +79,25 @@ TEST_CASE("what can still become of a moment is foreseen") { drive(Screen(), "fo
 TEST_CASE("the glossary's words explained where they stand, its page, and the search over everything") {
   drive(Screen(), "find.json");
 }
+TEST_CASE("search opens the step whose text was typed") {
+  std::ifstream file(lockstep::scenario::data_folder() + "/lessons/L18-gc-pause.json", std::ios::binary);
+  const nlohmann::json lesson = nlohmann::json::parse(file);
+  const Screen screen;
+  REQUIRE(screen.ok());
+  int searched = 0;
+  for (const nlohmann::json& step : lesson.at("steps")) {
+    // The first is on the route, and the second only in a variant.
+    if (step.at("id") != "b-acquires" && step.at("id") != "a-unaware") continue;
+    const std::string text = step.at("text").at("zh");
+    nlohmann::json steps = {{{"key", "ctrl+f"}}, {{"type", text.substr(0, text.find_first_of("{\n"))}}, {{"key", "enter"}}};
+    for (const nlohmann::json& condition : step.at("until")) steps.push_back({{"expect", condition}});
+    const Finished outcome = drive_steps(screen, steps.dump());
+    INFO(outcome.errors);
+    CHECK(outcome.exit_code == 0);
+    ++searched;
+  }
+  CHECK(searched == 2);
+}
 TEST_CASE("search opens the run of an error message, and a drill by its title") { drive(Screen(), "find_error.json"); }
 TEST_CASE("search finds a problem, and opens scenarios and checkpoints") { drive(Screen(), "find_problem.json"); }
 TEST_CASE("text fields: selection, clipboard, undo and focus") { drive(Screen(), "text_field.json"); }
@@ -97,12 +111,11 @@ TEST_CASE("a question that was searched for is asked") { drive(Screen(), "find_c
 TEST_CASE("a drill: looking, saying what is wrong, trying what to do, and watching it on the stage") {
   drive(Screen(), "drill.json");
 }
-TEST_CASE("reading view: figures, links, search and the way back") { drive(Screen(), "chapters.json"); }
-TEST_CASE("a click scrolls to its item, so the reading script of 0.2.0 passes unchanged") {
-  drive(Screen(), "chapters_aa98f138.json");
+TEST_CASE("reading view: figures, links, search, the way back, and a click that scrolls to its item") {
+  drive(Screen(), "chapters.json");
 }
 TEST_CASE("table of contents: folding, keyboard, and viewed and passed marks") { drive(Screen(), "contents.json"); }
-TEST_CASE("a lesson that was interfered with says so, and one click leads back") { drive(Screen(), "own.json"); }
+TEST_CASE("a fault during a lesson is reported, and one click leads back") { drive(Screen(), "lesson_fault.json"); }
 
 TEST_CASE("presenting: a clicker leads through text, question, answer and summary, and on to the next lesson") {
   drive(Screen(), "present.json");

@@ -62,10 +62,10 @@ TEST_CASE("what was interfered with, and what the explorer has found, is kept as
 TEST_CASE("a lesson that is edited is read again where it was, a mistake is told with its place, and changes nothing") {
   const Folder folder;
   folder.write("M01.json", lesson_saying("原来的讲解"));
-  folder.write("drive.json", R"({"version": 4, "steps": [
+  folder.write("drive.json", R"({"version": 5, "steps": [
       {"open": ")" + folder.file("M01.json") +
                                  R"("},
-      {"key": "enter"}, {"wait_until": {"on_screen": "原来的讲解"}}, {"expect_on_screen": "步骤 2 / 4"},
+      {"key": "1"}, {"key": "enter"}, {"wait_until": {"on_screen": "原来的讲解"}}, {"expect_on_screen": "步骤 2 / 4"},
       {"desktop": 20}, {"where": "lesson/next"},
       {"wait_until": {"on_screen": "改过的讲解"}}, {"expect_on_screen": "步骤 2 / 4"},
       {"expect": {"at": "/clients/B/belief", "is": "waiting"}},
