@@ -1,4 +1,4 @@
-# The fixes that the course shows are safe to copy. Each *_test.py covers one part of the course.
+# Runs what the course recommends. See "Statements" in docs/dev/testing.md.
 if(LOCKSTEP_SANITIZED)
   return()
 endif()

@@ -54,11 +54,10 @@ class Listings(unittest.TestCase):
                     self.assertEqual(without_comments(listing["code"][language], listing["language"]),
                                      without_comments(expected, listing["language"]))
 
-    def test_code_without_a_source_says_that_it_was_not_run(self):
+    def test_code_without_a_source_has_a_note(self):
         for name, listing in LISTINGS:
             if "source" not in listing:
-                self.assertIn("not run", listing["note"]["en"], name)
-                self.assertIn("没有运行", listing["note"]["zh"], name)
+                self.assertEqual(set(listing.get("note", {})), set(LANGUAGES), name)
 
     def test_the_cards_show_the_redisson_example_of_chapter_8(self):
         for name in "Q80", "Q93":

@@ -1,106 +1,162 @@
-"""Statements in the chapters, cards, glossary, known errors, checkpoints and manual keep their conditions."""
+"""Runs advice that no lesson plays, once without the condition that it names and once with it."""
 
+import json
+import os
+import re
+import subprocess
+import tempfile
 import unittest
+from pathlib import Path
 
-from course import ROOT
-from reading_test import AdviceTest, card, cases, entry, template
+from course import ROOT, lesson, with_id
 
-
-def term(identifier):
-    return entry("glossary/*.json", identifier)["text"]
-
-
-def error(identifier):
-    return entry("errors/*.json", identifier)
+STOCK = "/resources/db/value"
+ENSEMBLE = ["zk1", "zk2", "zk3"]
 
 
-def manual(name):
-    return " ".join((ROOT / "docs" / name).read_text(encoding="utf-8").split())
+def client(name, start_ms=0, **members):
+    return {"id": name, "start_ms": start_ms, **members}
 
 
-class Conditions(AdviceTest):
-    """A pair has the English and the Chinese wording. A string is the same in both."""
+def sale(items, **members):
+    """A job that reads the stock, works, and writes the new value."""
+    return {"work_ms": 500, "changes": [-items], **members}
 
-    def test_a_fair_lock_serves_one_thread_and_signals_on_every_event(self):
-        self.assert_chapter_says(3, ("serves one thread", "只能供一个线程"))
-        self.assert_chapter_says(4, ("its own `FairLock`", "自己的 `FairLock`"), ("on every event", "每个事件"))
-        self.assert_chapter_says(5, ("one thread per object", "只能供一个线程"))
 
-    def test_reentry_raises_a_redisson_token(self):
-        self.assert_chapter_says(8, ("take the token once", "Token 只取一次"))
-        self.assert_says(card("Q32")["full"], ("raises the token on reentry", "重入时 Token 会递增"))
+def when(pointer, value, *actions, after_ms=0):
+    return {"when": [{"at": pointer, "is": value}], "after_ms": after_ms, "do": actions}
 
-    def test_a_master_without_replicas_grants_the_lock_alone(self):
-        phrases = ("grants the lock alone", "独自授予锁"), "min-replicas-to-write"
-        self.assert_chapter_says(8, *phrases)
-        self.assert_says(card("Q64")["full"], *phrases)
 
-    def test_the_timeout_is_one_and_a_half_pauses_plus_a_reconnect(self):
-        phrases = ("1.5 times", "1.5 倍"), ("to reconnect", "重连")
-        self.assert_chapter_says(5, *phrases)
-        self.assert_says(card("Q03")["brief"], *phrases)
-        self.assert_says(card("Q03")["full"], *phrases)
-        self.assert_says(template(5, "pause-survivors")["why"], ("two thirds", "三分之二"))
+def before_write(name, *actions):
+    return {"at_line": {"client": name, "line": "write"}, "do": actions}
 
-    def test_local_expiry_needs_every_connection_to_fail(self):
-        self.assert_chapter_says(5, ("no server accepts a connection", "没有任何服务器接受连接"))
-        for text in card("Q06")["brief"], card("Q06")["full"], card("Q29")["full"], term("expiry"):
-            self.assert_says(text, ("no server accepts a connection", "连不上任何服务器"))
-        self.assertIn("no server accepts a connection", manual("compatibility.md"))
 
-    def test_the_timeout_messages_depend_on_the_version(self):
-        silent, socket = error("server-silent"), error("socket-error")
-        self.assert_says(silent["cause"], "3.9.3", "connection timed out", ("closed for good", "永久关闭"))
-        self.assertIn("Client connection timed out", [one["text"].split(",")[0] for one in silent["messages"]])
-        self.assertIn("except it is a SessionExpiredException or SessionTimeoutException",
-                      socket["messages"][0]["text"])
-        self.assert_says(socket["cause"], "3.9.3", "SessionTimeoutException")
+def ends(pointer, value):
+    return {"when": "end", "at": pointer, "is": value}
 
-    def test_an_overflow_can_give_two_holders(self):
-        remedy = ("stop the clients and recreate the parent", "停止客户端，重建父节点")
-        self.assert_chapter_says(2, ("two holders", "两个持有者"), remedy)
-        self.assert_says(card("Q08")["full"], ("two clients can hold the lock", "两个持有者"), remedy)
 
-    def test_a_timed_acquire_and_a_leak_have_their_limits(self):
-        self.assert_chapter_says(8, ("only the wait in the queue", "只限制排队等待"),
-                                 ("even after its session has expired", "即使会话已经过期"))
-        self.assert_says(card("Q80")["brief"], ("without a lease time", "未指定 leaseTime"))
-        self.assert_says(card("Q80")["full"], ("even after the session expires", "即使会话过期"))
+def sometimes(pointer, value):
+    return {"when": "sometimes", "at": pointer, "is": value}
 
-    def test_a_cache_lock_has_a_deadline_and_caches_empty_results(self):
-        phrases = ("empty results", "空结果"), ("fallback", "降级")
-        self.assert_chapter_says(10, *phrases)
-        self.assert_says(card("Q57")["full"], *phrases)
-        self.assert_says(term("cache-stampede"), ("for that key, with a timeout", "按 key 带超时"))
 
-    def test_no_read_is_strictly_fresh(self):
-        self.assert_says(template(9, "stale-read")["setup"], ("the leader does not change", "Leader 始终没有变化"))
-        self.assert_says(term("sync"), ("almost always", "几乎总"))
-        self.assert_chapter_says(2, ("eventually catches up", "最终"), "CuratorCache")
+class RunTest(unittest.TestCase):
+    def assert_claims(self, scenario, *claims):
+        """Fails if a claim is false, or if a step of the scenario never ran."""
+        named = [{"id": f"claim-{number}", **claim} for number, claim in enumerate(claims)]
+        with tempfile.TemporaryDirectory() as folder:
+            file = Path(folder, "scenario.json")
+            file.write_text(json.dumps({**scenario, "claims": named}), encoding="utf-8")
+            result = subprocess.run([os.environ["LOCKSTEP_BINARY"], "check", file, "--lang", "en"],
+                                    stdin=subprocess.DEVNULL, capture_output=True, encoding="utf-8", timeout=120)
+        self.assertEqual((result.returncode, result.stderr), (0, ""), result.stdout)
 
-    def test_the_runbooks_ask_every_server(self):
-        self.assert_chapter_says(10, ("ask every server", "逐台查询"), ("can overload", "可能压垮"))
-        self.assert_says(card("Q54")["full"], ("on every server", "每台服务器"))
-        self.assert_says(term("wchp"), ("can overload", "可能压垮"))
 
-    def test_a_waiting_owner_may_be_behind_its_own_node(self):
-        phrase = ("behind its own node, after a retried create or a nested acquire", "重试创建或嵌套加锁")
-        self.assert_chapter_says(10, phrase)
-        self.assert_says(card("Q54")["full"], phrase)
+class Timeouts(RunTest):
+    def test_the_examples_timeout_outlasts_a_follower_that_is_cut_off_with_the_leader(self):
+        def election(timeout_ms):
+            candidate = {"recipe": "leader_election", "session_timeout_ms": timeout_ms, "job": {"work_ms": 60000}}
+            return {"servers": ENSEMBLE, "time_max_ms": timeout_ms + 15000,
+                    "clients": [client("A", server="zk1", **candidate), client("B", 500, server="zk2", **candidate)],
+                    "steps": [when("/clients/B/belief", "waiting", "partition zk1,A", after_ms=1000)]}
 
-    def test_the_rightful_holder_can_be_rejected(self):
-        self.assert_chapter_says(10, ("rightful holder is rejected too", "合法的持有者也会被拒绝"))
-        self.assert_says(card("Q55")["full"], ("clocks", "时钟"), ("equal tokens", "相等的 Token"))
+        self.assert_claims(election(6000), sometimes("/facts/workers", 2))
+        for example in "LatchExample.java", "MutexExample.java":
+            code = (ROOT / "recipes" / "examples" / example).read_text(encoding="utf-8")
+            timeout_ms, = re.findall(r"sessionTimeoutMs\(([\d_]+)\)", code)
+            self.assert_claims(election(int(timeout_ms)), {"when": "always", "at": "/facts/workers", "max": 1},
+                               sometimes("/clients/B/works", True))
 
-    def test_a_leak_is_found_by_age_and_timeouts(self):
-        self.assert_chapter_says(10, ("Alert on the age of the first node", "对队首节点的存在时长"))
-        self.assert_says(cases(10, "read-metrics")[0]["why"], ("first node's age", "队首节点的存在时长"))
-        self.assert_says(card("Q80")["full"], ("the holder's age", "当前持锁时长"))
+    def test_a_session_needs_one_and_a_half_times_the_pause_plus_a_reconnect(self):
+        pause_ms = 12000
+        reconnect_ms = 2000
 
-    def test_reports_are_cited_for_their_real_cause(self):
-        self.assert_chapter_says(5, ("namespace twice", "命名空间加了两次"))
-        self.assertNotIn("`find-unsynced` | CURATOR-264", manual("bug-reports.md"))
-        self.assertIn("issues/6510) | Derived", manual("bug-reports.md"))
+        def paused(timeout_ms, start_ms):
+            return {"tick_ms": 1000, "time_max_ms": 40000,
+                    "clients": [client("A", session_timeout_ms=timeout_ms, job={"work_ms": 30000})],
+                    "steps": [{**when("/clients/A/belief", "holding", "pause A", after_ms=start_ms),
+                               "for_ms": pause_ms}]}
+
+        # The pause begins just before a heartbeat, so the session's timer has been running for a while.
+        self.assert_claims(paused(pause_ms + reconnect_ms, 4400), sometimes("/sessions/A#1/life", "expired"))
+        for start_ms in range(400, 8000, 1000):
+            self.assert_claims(paused(pause_ms * 3 // 2 + reconnect_ms, start_ms), ends("/sessions/A#1/life", "live"))
+
+
+class Tokens(RunTest):
+    def test_a_czxid_of_an_ensemble_needs_a_64_bit_column(self):
+        def run(servers):
+            return {"servers": servers, "clients": [client("A", job=sale(10))]}
+
+        self.assert_claims(run(["zk1"]), {"when": "end", "at": "/ledger/1/token", "max": 2**31 - 1})
+        self.assert_claims(run(ENSEMBLE), {"when": "end", "at": "/ledger/1/token", "min": 2**32})
+
+    def test_a_new_token_source_needs_a_reset_of_the_stored_token(self):
+        old = client("A", options={"token": "clock", "clock_ahead_ms": 60000}, job=sale(10))
+        new = client("B", 3000, options={"token": "czxid"}, job=sale(10))
+        self.assert_claims({"clients": [old, new], "resource": {"rule": "greater_or_equal", "initial": 100}},
+                           ends("/facts/writes_refused", 1), ends(STOCK, 90))
+        # After the reset, the database has A's sale and no token.
+        self.assert_claims({"clients": [new], "resource": {"rule": "greater_or_equal", "initial": 90}},
+                           ends("/facts/writes_refused", 0), ends(STOCK, 80))
+
+    def test_killing_a_holder_does_not_recall_its_write(self):
+        def killed(rule):
+            return {"clients": [client("A", job=sale(10)), client("B", 200, job=sale(30))],
+                    "resource": {"rule": rule, "initial": 100},
+                    "steps": [before_write("A", "hold A>db"), when("/clients/A/writes_sent", 1, "crash A"),
+                              when(STOCK, 70, "let go A>db")]}
+
+        self.assert_claims(killed("none"), ends(STOCK, 90))
+        self.assert_claims(killed("greater_or_equal"), ends(STOCK, 70))
+
+    def test_request_ids_do_not_replace_fencing(self):
+        def paused(rule):
+            return {"clients": [client("A", job=sale(10)), client("B", 200, job=sale(30))],
+                    "resource": {"rule": rule, "initial": 100, "knows_requests": True},
+                    "steps": [before_write("A", "pause A"), when(STOCK, 70, "resume A")]}
+
+        self.assert_claims(paused("none"), ends(STOCK, 90))
+        self.assert_claims(paused("greater_or_equal"), ends(STOCK, 70))
+
+
+class Locks(RunTest):
+    def test_old_and_new_code_exclude_each_other_only_on_the_same_path(self):
+        def rollout(new_path):
+            return {"clients": [client("A", lock_path="/locks/stock", job=sale(10)),
+                                client("B", 200, lock_path=new_path, job=sale(30))],
+                    "resource": {"initial": 100}}
+
+        self.assert_claims(rollout("/locks/sku-1"), ends(STOCK, 70))
+        self.assert_claims(rollout("/locks/stock"), ends(STOCK, 60))
+
+    def test_a_leaked_lock_shows_in_timeouts_and_not_in_the_length_of_the_queue(self):
+        def run(releases):
+            holder = client("A", recipe="reentrant_mutex", options={"acquires": 1, "releases": releases}, job=sale(10))
+            waiter = client("B", 200, options={"acquire_timeout_ms": 2000}, job=sale(30))
+            return {"clients": [holder, waiter], "time_max_ms": 10000}
+
+        self.assert_claims(run(0), ends("/facts/queue_length", 1), ends("/clients/B/belief", "timed_out"))
+        self.assert_claims(run(1), ends("/facts/queue_length", 0), ends("/clients/B/belief", "released"))
+
+    def test_a_skipped_job_pays_only_if_it_is_run_again(self):
+        def instances(*starts_ms):
+            payment = {"work_ms": 2000, "changes": [100], "added_by": "resource", "unless_written": True}
+            return {"clients": [client(name, start_ms, options={"try_once": True}, job=payment)
+                                for name, start_ms in zip("ABCD", starts_ms)],
+                    "resource": {"initial": 0}, "steps": [{"after_ms": 1000, "do": ["crash A"]}]}
+
+        self.assert_claims(instances(0, 500), ends(STOCK, 0))
+        self.assert_claims(instances(0, 500, 10000, 15000), ends(STOCK, 100), ends("/clients/D/belief", "released"))
+
+    def test_the_slider_of_l45_never_lets_a_write_overtake_the_row_lock_of_an_open_transaction(self):
+        # The simulated database has no row locks, so a longer delay would show an order that no real one allows.
+        content = lesson("L45")
+        slider, = with_id(content["steps"], "commit-delay")["turn"]["vary"]["sliders"]
+        scenario = content["scenario"]
+        scenario["steps"][1]["after_ms"] = slider["to"]
+        for seller in scenario["clients"]:
+            seller["options"]["release_before_commit"] = True
+        self.assert_claims(scenario, ends("/ledger/1/client", "A"), ends(STOCK, 80))
 
 
 if __name__ == "__main__":

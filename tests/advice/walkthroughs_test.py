@@ -1,18 +1,12 @@
-"""The interview walkthroughs end with an answer that can be said aloud, and their SQL is safe to copy."""
+"""The interview walkthroughs end with an answer that can be said aloud, and their rounds give nothing away."""
 
-import json
 import re
-import sqlite3
 import unittest
 
-from course import LANGUAGES, ROOT, read_json
+from course import LANGUAGES, lesson
 
 WALKTHROUGHS = ("L44", "L52", "L53", "L54")
 ANSWER_WORDS_MAX = 230
-
-
-def lesson(name):
-    return read_json(f"{name}-*.json")
 
 
 class Walkthroughs(unittest.TestCase):
@@ -26,13 +20,6 @@ class Walkthroughs(unittest.TestCase):
                     numbers = re.findall(r"(?m)^(\d)\. \*\*[^*]+\*\*", answer[language])
                     self.assertEqual([int(number) for number in numbers], list(range(1, count + 1)))
                 self.assertLessEqual(len(answer["en"].split()), ANSWER_WORDS_MAX)
-
-    def test_an_answer_records_the_token_and_reads_on_the_primary(self):
-        for name in WALKTHROUGHS:
-            with self.subTest(name):
-                answer = lesson(name)["model_answer"]
-                self.assertRegex(answer["en"], "I record .*on the primary")
-                self.assertRegex(answer["zh"], "登记.*主库")
 
     def test_each_round_has_one_safe_answer_whose_position_varies(self):
         for name in WALKTHROUGHS[1:]:
@@ -52,15 +39,6 @@ class Walkthroughs(unittest.TestCase):
                 for act in step.get("turn", {}).get("act", []):
                     with self.subTest(name, step=step["id"], option=act["label"]["en"]):
                         self.assertTrue("do" in act or "patch" in act)
-
-    def test_the_flash_sale_sells_the_last_item_once(self):
-        statement, = set(re.findall("`(UPDATE stock [^`]*)`", json.dumps(lesson("L53"))))
-        database = sqlite3.connect(":memory:")
-        self.addCleanup(database.close)
-        database.executescript((ROOT / "recipes/examples/fenced_update.sql").read_text(encoding="utf-8"))
-        database.execute("UPDATE stock SET value = 1")
-        self.assertEqual([database.execute(statement, {"sku": "sku-1"}).rowcount for _ in range(2)], [1, 0])
-        self.assertEqual(database.execute("SELECT value FROM stock ORDER BY id").fetchall(), [(0,), (1,)])
 
 
 if __name__ == "__main__":

@@ -1,13 +1,12 @@
-"""A reader can run and deploy the stock service from chapter 10 and the manual."""
+"""A reader can copy the examples, and deploy the stock service from chapter 10 and the manual."""
 
 import re
 import unittest
 
-from course import LANGUAGES, ROOT
-from reading_test import AdviceTest, chapter, excerpt
+from course import LANGUAGES, ROOT, chapter, excerpt
 
 
-class StockSetup(AdviceTest):
+class Examples(unittest.TestCase):
     def test_the_chapter_explains_the_variables_that_the_service_reads(self):
         for language in LANGUAGES:
             variables = re.findall(r'getenv\("(\w+)"\)', excerpt(10, "StockService.java", language))
@@ -22,11 +21,13 @@ class StockSetup(AdviceTest):
             self.assertEqual(schemes, {"MySQL": "mysql", "MariaDB": "mariadb", "PostgreSQL": "postgresql"})
             self.assertIn("com.mysql:mysql-connector-j", text)
 
-    def test_the_open_acl_is_a_limit(self):
-        self.assert_chapter_says(10, ("`/stock-locks` has an open ACL", "`/stock-locks` 的 ACL 是完全开放的"))
-
-    def test_the_age_of_a_node_includes_its_wait(self):
-        self.assert_chapter_says(10, ("includes the time spent waiting", "包含排队等待的时间"))
+    def test_no_example_keeps_a_mutex_in_a_field(self):
+        # LockInternals wakes every thread that waits on one object. stock_service_test.py measures the cost.
+        for file in (ROOT / "recipes" / "examples").glob("*.java"):
+            code = file.read_text(encoding="utf-8")
+            with self.subTest(file.name):
+                for field in re.findall(r"^  private .*Mutex>? (\w+)", code, re.M):
+                    self.assertNotRegex(code, rf"(?m)^ *(this\.)?{field} = new \w*Mutex\(|Map<.*Mutex> {field}")
 
 
 if __name__ == "__main__":
