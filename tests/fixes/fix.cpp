@@ -44,15 +44,12 @@ bool is_general(const Promise& promise) {
   return promise.claim.when == never && promise.claim.condition.at.starts_with("/facts/");
 }
 
-i18n::Text screen_of(const course::Lesson& lesson) {
-  i18n::Text text = lesson.summary;
+Texts texts_of(const course::Lesson& lesson) {
+  Texts texts = {{lesson.id + "/summary", lesson.summary}};
   for (const course::Segment& segment : lesson.route.segments) {
-    for (const course::Beat& step : segment.steps) {
-      text.en += "\n" + step.text.en;
-      text.zh += "\n" + step.text.zh;
-    }
+    for (const course::Beat& step : segment.steps) texts.emplace(lesson.id + "/" + step.id, step.text);
   }
-  return text;
+  return texts;
 }
 
 Promise at_most(const std::string& fact, int64_t most) {
@@ -61,7 +58,8 @@ Promise at_most(const std::string& fact, int64_t most) {
 
 /// A cure is said to end the drill's symptom.
 Fix cure_for(const course::Drill& drill, const course::Remedy& remedy) {
-  Fix fix = {.id = drill.id + "/" + remedy.id, .protects = {trace::Invariant::kProgress}, .screen = remedy.after};
+  Fix fix = {.id = drill.id + "/" + remedy.id, .protects = {trace::Invariant::kProgress}};
+  fix.texts.emplace(fix.id, remedy.after);
   if (drill.symptom == course::Symptom::kTwoWriters)
     fix.protects = {trace::Invariant::kExclusion, trace::Invariant::kData};
   if (drill.symptom == course::Symptom::kHerd) fix.promises.push_back(at_most("woken_by_last_release", 1));
@@ -79,7 +77,7 @@ Fix fix_of(const course::Lesson& lesson, const nlohmann::json& entry) {
   for (const course::Segment& segment : lesson.route.segments) {
     if (!fixed.contains(run_name(lesson, segment))) faulty.insert(run_name(lesson, segment));
   }
-  Fix fix = {.id = lesson.id, .screen = screen_of(lesson)};
+  Fix fix = {.id = lesson.id, .texts = texts_of(lesson)};
   for (const std::string& run : fixed) {
     const nlohmann::json setup = scenario::scenario_to_json(run_named(lesson, run));
     const nlohmann::json patched = setup.patch(entry.value("patch", nlohmann::json::array()));

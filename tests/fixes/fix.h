@@ -1,6 +1,7 @@
 // The fixes that the course teaches, and what each is said to prevent.
 #pragma once
 
+#include <map>
 #include <nlohmann/json_fwd.hpp>
 #include <set>
 #include <string>
@@ -18,6 +19,9 @@ struct Promise {
   bool holds = true;
 };
 
+/// Texts that every learner is shown, by place: "L18/summary", "L49/payment-recorded" or "D06/check-tokens".
+using Texts = std::map<std::string, i18n::Text>;
+
 /// A set-up that a lesson, a review or a drill shows as right.
 struct Fix {
   std::string id;  ///< of the lesson or review, or such as "D06/check-tokens"
@@ -25,7 +29,7 @@ struct Fix {
   std::set<trace::Invariant> protects = {};
   std::set<trace::HarmKind> admits = {};  ///< the lesson shows these harms in the fixed run itself
   std::vector<Promise> promises = {};
-  i18n::Text screen = {};  ///< the text that every learner is shown with it
+  Texts texts = {};
 };
 
 /// It protects what the lesson's other segments damage. `entry` is the lesson's member of fixes.json.

@@ -48,16 +48,23 @@ std::vector<Fix> fixes_in(const std::string& file) {
   return {fix_of(lesson.value(), entry_of(lesson.value().id))};
 }
 
-/// The limits whose sentence is not on screen.
-Problems unstated_limits(const Fix& fix) {
+/// The texts of the fix, or of the other lesson that states this limit for it.
+Texts texts_for(const Fix& fix, const json& limit) {
+  const auto owner = [](const std::string& id) { return id.substr(0, id.find('/')); };
+  const std::string lesson = owner(limit.at("stated_in"));
+  return lesson == owner(fix.id) ? fix.texts : fixes_in(course::built_in_file(lesson)).front().texts;
+}
+
+/// The limits whose place is not on screen, or lacks a lesson id or a piece of code that the limit mentions.
+Problems unstated_limits(const Fix& fix, const json& limits) {
   Problems problems;
-  for (const json& limit : limits_of(fix)) {
-    const std::string lesson = limit.value("stated_in", "");
-    const i18n::Text text = lesson.empty() ? fix.screen : fixes_in(course::built_in_file(lesson)).front().screen;
-    for (const auto& [language, screen] : {std::pair("en", &text.en), std::pair("zh", &text.zh)}) {
-      const std::string sentence = limit.at(language);
-      if (sentence.empty() || screen->find(sentence) == std::string::npos)
-        problems.insert(fix.id + " does not say: " + sentence);
+  for (const json& limit : limits) {
+    const std::string place = limit.at("stated_in");
+    const i18n::Text text = texts_for(fix, limit)[place];
+    if (text.en.empty() || text.zh.empty()) problems.insert(place + " is not on screen");
+    for (const std::string& name : limit.value("mentions", std::vector<std::string>{})) {
+      if (text.en.find(name) == std::string::npos || text.zh.find(name) == std::string::npos)
+        problems.insert(std::string(place).append(" does not mention ").append(name));
     }
   }
   return problems;
@@ -106,9 +113,8 @@ void try_fixes_in(const std::vector<std::string>& files) {
 class ReleasedFix {
  public:
   explicit ReleasedFix(const std::string& name)
-      : fix_(fixes_in(kept_file("fixes/cf05ed09", name)).front()), relapses_(relapses_of(fix_)) {}
+      : relapses_(relapses_of(fixes_in(kept_file("fixes/cf05ed09", name)).front())) {}
 
-  bool states_its_limits() const { return unstated_limits(fix_).empty(); }
   template <class Test>
   bool fails(const std::string& fault, const std::string& harm, Test test) const {
     return std::any_of(relapses_.begin(), relapses_.end(), [&](const Relapse& relapse) {
@@ -117,7 +123,6 @@ class ReleasedFix {
   }
 
  private:
-  Fix fix_;
   std::vector<Relapse> relapses_;
 };
 
@@ -133,11 +138,23 @@ TEST_CASE("every accepted limit is on screen in both languages") {
   json unknown = table();
   for (const std::string& file : course_files()) {
     for (const Fix& fix : fixes_in(file)) {
-      check_none(unstated_limits(fix));
+      check_none(unstated_limits(fix, limits_of(fix)));
       unknown.erase(fix.id);
     }
   }
   if (std::getenv("LOCKSTEP_ONLY") == nullptr) CHECK(unknown == json::object());
+}
+
+TEST_CASE("a limit can be reworded, but needs its place and what it mentions") {
+  const json limits = json::parse(R"([{"stated_in": "M01/pause", "mentions": ["L18"]}])");
+  const auto problems_with = [&](const std::string& place, const std::string& english, const std::string& chinese) {
+    return unstated_limits({.id = "M01", .texts = {{place, {.zh = chinese, .en = english}}}}, limits);
+  };
+  CHECK(problems_with("M01/pause", "A pause can cost the lock (L18).", "(L18)").empty());
+  CHECK(problems_with("M01/pause", "L18 shows a paused holder.", "(L18)").empty());
+  CHECK(problems_with("M01/pause", "The lock works.", "(L18)") == Problems{"M01/pause does not mention L18"});
+  CHECK(problems_with("M01/pause", "(L18)", "The lock works.") == Problems{"M01/pause does not mention L18"});
+  CHECK(problems_with("M01/start", "(L18)", "(L18)").contains("M01/pause is not on screen"));
 }
 
 TEST_CASE("a sample of the fixes fails only within their limits") {
@@ -159,20 +176,17 @@ TEST_CASE("the Redis counter of 0.4.0 loses a sale to a late write and to a rest
   const ReleasedFix counter("L36-redlock");
   CHECK(counter.fails("hold", "lost_update", because(trace::Cause::kTokenTooLate)));
   CHECK(counter.fails("restart", "lost_update", because(trace::Cause::kTokenRepeated)));
-  CHECK_FALSE(counter.states_its_limits());
 }
 
 TEST_CASE("the scheduled job of 0.4.0 pays twice after a pause, and not at all after a crash") {
   const ReleasedFix job("L49-job-runs-twice");
   CHECK(job.fails("pause", "paid-once", ending_with(200)));
   CHECK(job.fails("crash", "paid-once", ending_with(0)));
-  CHECK_FALSE(job.states_its_limits());
 }
 
 TEST_CASE("the scheduler of 0.4.0 has two leaders behind a cut-off follower") {
   const ReleasedFix scheduler("R10-scheduler");
   CHECK(scheduler.fails("isolated_follower", "two_holders", because(trace::Cause::kSessionLost)));
-  CHECK_FALSE(scheduler.states_its_limits());
 }
 
 }  // namespace
