@@ -3,9 +3,12 @@
 import graphlib
 import json
 import re
+import sys
 import unittest
+from pathlib import Path
 
-from course import LANGUAGES, ROOT
+sys.path.append(str(Path(__file__).resolve().parents[1] / "support"))
+from course_files import LANGUAGES, ROOT  # noqa: E402
 
 CARDS = {card["id"]: card for file in sorted((ROOT / "lessons" / "interview").glob("*.json"))
          for card in json.loads(file.read_text(encoding="utf-8"))["cards"]}

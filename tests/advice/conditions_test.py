@@ -1,14 +1,13 @@
 """Runs advice that no lesson plays, once without the condition that it names and once with it."""
 
-import json
-import os
 import re
-import subprocess
-import tempfile
+import sys
 import unittest
 from pathlib import Path
 
-from course import ROOT, lesson, with_id
+sys.path.append(str(Path(__file__).resolve().parents[1] / "support"))
+from commands import CommandTest  # noqa: E402
+from course_files import ROOT, value_at  # noqa: E402
 
 STOCK = "/resources/db/value"
 ENSEMBLE = ["zk1", "zk2", "zk3"]
@@ -39,16 +38,12 @@ def sometimes(pointer, value):
     return {"when": "sometimes", "at": pointer, "is": value}
 
 
-class RunTest(unittest.TestCase):
+class RunTest(CommandTest):
     def assert_claims(self, scenario, *claims):
         """Fails if a claim is false, or if a step of the scenario never ran."""
         named = [{"id": f"claim-{number}", **claim} for number, claim in enumerate(claims)]
-        with tempfile.TemporaryDirectory() as folder:
-            file = Path(folder, "scenario.json")
-            file.write_text(json.dumps({**scenario, "claims": named}), encoding="utf-8")
-            result = subprocess.run([os.environ["LOCKSTEP_BINARY"], "check", file, "--lang", "en"],
-                                    stdin=subprocess.DEVNULL, capture_output=True, encoding="utf-8", timeout=120)
-        self.assertEqual((result.returncode, result.stderr), (0, ""), result.stdout)
+        self.lockstep("check", {**scenario, "claims": named})
+        self.assertEqual(self.messages, "")
 
 
 class Timeouts(RunTest):
@@ -150,9 +145,8 @@ class Locks(RunTest):
 
     def test_the_slider_of_l45_never_lets_a_write_overtake_the_row_lock_of_an_open_transaction(self):
         # The simulated database has no row locks, so a longer delay would show an order that no real one allows.
-        content = lesson("L45")
-        slider, = with_id(content["steps"], "commit-delay")["turn"]["vary"]["sliders"]
-        scenario = content["scenario"]
+        slider, = value_at("L45/steps/commit-delay/turn/vary/sliders")
+        scenario = value_at("L45/scenario")
         scenario["steps"][1]["after_ms"] = slider["to"]
         for seller in scenario["clients"]:
             seller["options"]["release_before_commit"] = True

@@ -1,9 +1,12 @@
 """A reader can copy the examples, and deploy the stock service from chapter 10 and the manual."""
 
 import re
+import sys
 import unittest
+from pathlib import Path
 
-from course import LANGUAGES, ROOT, chapter, excerpt
+sys.path.append(str(Path(__file__).resolve().parents[1] / "support"))
+from course_files import LANGUAGES, ROOT, chapter, excerpt  # noqa: E402
 
 
 class Examples(unittest.TestCase):

@@ -3,9 +3,12 @@
 import json
 import re
 import sqlite3
+import sys
 import unittest
+from pathlib import Path
 
-from course import LANGUAGES, ROOT, excerpt, lesson, read_json, with_id
+sys.path.append(str(Path(__file__).resolve().parents[1] / "support"))
+from course_files import LANGUAGES, ROOT, course_file, excerpt, value_at  # noqa: E402
 
 ENSEMBLE_ZXID = 2**32 + 8
 
@@ -27,8 +30,8 @@ class SqlTest(unittest.TestCase):
 
 class Lessons(SqlTest):
     def test_the_row_count_reports_a_stale_token(self):
-        claim, = inline_code(lesson("L22"), "UPDATE ")
-        condition, = inline_code(lesson("L22"), "token ")
+        claim, = inline_code(course_file("L22"), "UPDATE ")
+        condition, = inline_code(course_file("L22"), "token ")
         write = f"UPDATE stock SET value = value - 10 WHERE {condition}"
         database = self.database("CREATE TABLE stock (sku, value, token); INSERT INTO stock VALUES (1, 100, 0)")
         counts = [database.execute(statement, {"sku": 1, "t": token}).rowcount
@@ -36,13 +39,13 @@ class Lessons(SqlTest):
         self.assertEqual(counts, [1, 0, 0, 1, 1])
 
     def test_the_conditional_decrement_does_not_oversell(self):
-        for statement in inline_code(lesson("L36"), "UPDATE "):
+        for statement in inline_code(course_file("L36"), "UPDATE "):
             database = self.database("CREATE TABLE item (id, stock); INSERT INTO item VALUES (1, 40)")
             self.assertEqual([database.execute(statement).rowcount for _ in range(2)], [1, 0])
             self.assertEqual(database.execute("SELECT stock FROM item").fetchall(), [(10,)])
 
     def test_the_flash_sale_sells_the_last_item_once(self):
-        for statement in inline_code(lesson("L53"), "UPDATE stock "):
+        for statement in inline_code(course_file("L53"), "UPDATE stock "):
             database = self.database((ROOT / "recipes/examples/fenced_update.sql").read_text(encoding="utf-8"))
             database.execute("UPDATE stock SET value = 1")
             self.assertEqual([database.execute(statement, {"sku": "sku-1"}).rowcount for _ in range(2)], [1, 0])
@@ -51,7 +54,7 @@ class Lessons(SqlTest):
     def test_the_run_record_admits_each_job_once_a_day(self):
         source = (ROOT / "recipes/examples/CallSites.java").read_text(encoding="utf-8")
         schema, = re.findall('"(CREATE TABLE run .*)"', source)
-        code = "\n".join(line["java"] for step in lesson("L49")["steps"] for line in step.get("code", []))
+        code = "\n".join(line["java"] for step in course_file("L49")["steps"] for line in step.get("code", []))
         insert, = set(re.findall('"(INSERT.*)"', code))
         database = self.database(schema)
         for run in ("interest", "2025-01-31"), ("fees", "2025-01-31"), ("interest", "2025-02-01"):
@@ -59,7 +62,7 @@ class Lessons(SqlTest):
         self.assertRaises(sqlite3.IntegrityError, database.execute, insert, ("interest", "2025-01-31"))
 
     def test_the_fenced_update_of_r08_needs_the_column_that_it_shows(self):
-        fix, = (fix for fix in lesson("R08")["review"]["fixes"] if fix.get("right"))
+        fix, = (fix for fix in course_file("R08")["review"]["fixes"] if fix.get("right"))
         code = "\n".join(fix["edits"][0]["insert"])
         update = "".join(re.findall(r'"(.*?)"', code))
         shown, = re.findall(r"token BIGINT[A-Z \d]*", code)
@@ -74,7 +77,7 @@ class Lessons(SqlTest):
         self.assertEqual(rows_matched(shown), [1, 0])
 
     def test_the_atomic_update_of_the_first_checkpoint_changes_one_product(self):
-        cases = with_id(read_json("checkpoints/01-*.json")["questions"], "atomic-update")["vary"]["case"]
+        cases = value_at("01/questions/atomic-update/vary/case")
         for statement in inline_code([case[client] for case in cases for client in "ab"], "UPDATE "):
             database = self.database("CREATE TABLE item (id, stock); INSERT INTO item VALUES (1, 100), (2, 100)")
             self.assertEqual(database.execute(re.sub(r"\{n\.\d\}", "10", statement)).rowcount, 1)

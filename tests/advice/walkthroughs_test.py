@@ -1,9 +1,12 @@
 """The interview walkthroughs end with an answer that can be said aloud, and their rounds give nothing away."""
 
 import re
+import sys
 import unittest
+from pathlib import Path
 
-from course import LANGUAGES, lesson
+sys.path.append(str(Path(__file__).resolve().parents[1] / "support"))
+from course_files import LANGUAGES, course_file  # noqa: E402
 
 WALKTHROUGHS = ("L44", "L52", "L53", "L54")
 ANSWER_WORDS_MAX = 230
@@ -13,7 +16,7 @@ class Walkthroughs(unittest.TestCase):
     def test_an_answer_has_six_to_eight_labelled_parts_in_both_languages(self):
         for name in WALKTHROUGHS:
             with self.subTest(name):
-                answer = lesson(name)["model_answer"]
+                answer = course_file(name)["model_answer"]
                 count = len(answer["en"].splitlines())
                 self.assertIn(count, range(6, 9))
                 for language in LANGUAGES:
@@ -25,7 +28,7 @@ class Walkthroughs(unittest.TestCase):
         for name in WALKTHROUGHS[1:]:
             with self.subTest(name):
                 positions = set()
-                for step in lesson(name)["steps"]:
+                for step in course_file(name)["steps"]:
                     harms = [act["outcomes"][0].get("harms", False) for act in step.get("turn", {}).get("act", [])]
                     if harms:
                         self.assertEqual(harms.count(False), 1, step["id"])
@@ -35,7 +38,7 @@ class Walkthroughs(unittest.TestCase):
     def test_enter_answers_no_round(self):
         # Enter plays the option that has neither "do" nor "patch".
         for name in WALKTHROUGHS[1:]:
-            for step in lesson(name)["steps"]:
+            for step in course_file(name)["steps"]:
                 for act in step.get("turn", {}).get("act", []):
                     with self.subTest(name, step=step["id"], option=act["label"]["en"]):
                         self.assertTrue("do" in act or "patch" in act)

@@ -11,6 +11,7 @@ from exported import CROWD, MARKUP, TESTS, BookTest, read_json
 sys.path += [str(TESTS / "support"), str(TESTS / "web")]
 import axe  # noqa: E402
 from browser import LockstepPage, wait_for  # noqa: E402
+from course_files import quote  # noqa: E402
 from firefox import FirefoxPage  # noqa: E402
 from sampling import sample  # noqa: E402
 from selenium.webdriver import ActionChains, Keys  # noqa: E402
@@ -205,15 +206,16 @@ class Reading(NoErrors):
 
     def test_each_option_opens_its_outcome_and_the_first_counts(self):
         self.open("en/lessons/L18.html#at-same-stale-write")
-        self.assertNotIn("sale is gone", self.of("body", "innerText"))
+        harmful = "L18/steps/same-stale-write/turn/pick/0/outcomes/0"
+        self.assertNotIn(quote(f"{harmful}/label"), self.of("body", "innerText"))
         self.tap(".current label:has([value='0']) span")
         self.expect(".current details[open] .harmful")
-        self.assertIn("sale is lost", self.of(".current figure img", "alt"))
+        self.assertIn(quote(f"{harmful}/damage"), self.of(".current figure img", "alt"))
         self.tap(".current [data-option='1'] summary")
         self.expect(".current details[open] .good")
         self.come_back("en/lessons/L18.html")
         self.expect(".current details[open] .good")
-        self.assertNotIn("sale is lost", self.of(".current figure img", "alt"))
+        self.assertNotIn(quote(f"{harmful}/damage"), self.of(".current figure img", "alt"))
         self.tap("#next")
         self.expect(".current .verdict.wrong")
 
@@ -367,7 +369,7 @@ class Reading(NoErrors):
                 self.assertEqual(line.split(), ids, query)
 
     def test_search_finds_the_source_of_a_sentence_first(self):
-        self.assertIn("lessons/L04.html", self.search("en", "A client holds the lock until its node is deleted.")[0])
+        self.assertIn("lessons/L04.html", self.search("en", quote("L04/steps/start/text"))[0])
 
     def test_search_marks_weak_matches_and_links_to_existing_pages(self):
         self.search("en", "sourdough baguette herd")
@@ -377,7 +379,7 @@ class Reading(NoErrors):
                 self.assertTrue((self.book / "en" / href.partition("#")[0]).is_file(), name)
 
     def test_search_for_errors_and_drills(self):
-        self.assertEqual("drills.html#D06", self.search("zh", "Oversold inventory")[0])
+        self.assertEqual("drills.html#D06", self.search("zh", quote("D06/title"))[0])
         self.assertIn("errors/bad-version.html", self.search("zh", "BadVers"))
         errors = read_json(self.program.home / "lessons/errors/errors.json")["errors"]
         causes = {f"errors/{error['id']}.html": error["cause"]["zh"].replace("`", "") for error in errors}
@@ -504,19 +506,23 @@ class Chromium(Reading, BrowserTest):
             return self.browser.evaluate("""[...document.querySelectorAll('.slider img')]
                 .filter((image) => image.offsetWidth).map((image) => image.alt).join()""")
 
+        vary = "L18/steps/pause-length/turn/vary"
+        pause, timeout = (quote(f"{vary}/sliders/{index}/label") for index in (0, 1))
         self.addCleanup(self.browser.send, "Emulation.setScriptExecutionDisabled", value=False)
         for disabled in False, True:
             self.browser.send("Emulation.setScriptExecutionDisabled", value=disabled)
             self.open("en/lessons/L18.html#at-pause-length")
             self.browser.evaluate("document.querySelectorAll('.reveal').forEach((gate) => gate.open = true)")
-            self.assertIn("A is paused for: 3 s", shown())
+            self.assertIn(f"{pause}: 3 s", shown())
             self.assertGreaterEqual(self.of(".slider label", "offsetHeight"), 44)
             self.of(".slider label:last-of-type", "click()")
-            self.assertRegex(shown(), "paused for: 16 s.*timeout: 12 s.*only 30 items are left")
-            self.assertNotIn("A is paused for: 3 s", shown())
+            for part in f"{pause}: 16 s", f"{timeout}: 12 s", quote(f"{vary}/outcomes/0/text"):
+                self.assertIn(part, shown())
+            self.assertNotIn(f"{pause}: 3 s", shown())
             self.of(".slider :checked", "focus()")
             self.type(Keys.ARROW_LEFT)
-            self.assertRegex(shown(), "paused for: 16 s.*timeout: 6 s")
+            for part in f"{pause}: 16 s", f"{timeout}: 6 s":
+                self.assertIn(part, shown())
 
     def test_a_lesson_loads_only_the_figures_that_it_needs(self):
         self.browser.requests()

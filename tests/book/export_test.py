@@ -3,6 +3,7 @@
 import base64
 import json
 import re
+import sys
 import unittest
 from html.parser import HTMLParser
 from os.path import normpath
@@ -10,7 +11,10 @@ from pathlib import Path
 from urllib.parse import parse_qsl, urlsplit
 from xml.etree import ElementTree
 
-from exported import MARKUP, BookTest, read_json
+from exported import MARKUP, TESTS, BookTest, read_json
+
+sys.path.append(str(TESTS / "support"))
+from course_files import chapter, quote  # noqa: E402
 
 SVG = "{http://www.w3.org/2000/svg}"
 VOID = {"meta", "link", "img", "source", "input", "hr"}
@@ -128,9 +132,10 @@ class Export(BookTest):
             self.assertEqual(len(page.values("div", "data-answer")), page.values("details", "class").count("reveal"))
         self.assertIn("The right answer: ", self.page("en/lessons/L18.html").text)
         path = self.page("en/chapters/00-quick-path.html")
-        self.assertIn("watches only its predecessor", path.text)
-        self.assertIn("The herd effect", path.unasked)
-        self.assertNotIn("predecessor", path.unasked)
+        takeaway = re.search(r"\(\.\./L08-herd\.json\): (.*)", chapter(0, "en"))[1]
+        self.assertIn(takeaway, path.text)
+        self.assertIn(quote("L08/title"), path.unasked)
+        self.assertNotIn(takeaway, path.unasked)
 
     def test_only_a_step_with_a_slider_has_positions(self):
         for name, count in ("L03", 0), ("L18", 1):

@@ -5,14 +5,13 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from hosted_vote import PAUSE, HostedVote, Voter
+from hosted_vote import PAUSE, RIGHT_ANSWER, HostedVote, Voter
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "web"))
 import axe  # noqa: E402
 from browser import Browser  # noqa: E402
 
 NEXT = {"key": "right"}
-RIGHT_ANSWER = "All seven waiting clients"
 
 
 class VotingPage(unittest.TestCase):

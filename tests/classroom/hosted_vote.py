@@ -7,10 +7,14 @@ from urllib.parse import urlsplit
 
 from hosted_class import HostedClass, Phone
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "compat"))
+sys.path[:0] = [str(Path(__file__).resolve().parents[1] / folder) for folder in ("compat", "support")]
+from course_files import quote  # noqa: E402
 from program import Program  # noqa: E402
 
 PAUSE = [{"where": "presenter/vote"}, {"picture": "pause"}]
+# The first question of L08.
+RIGHT_ANSWER = quote("L08/steps/watch-first-node/predict/options/0")
+EXPLANATION = quote("L08/steps/watch-first-node/predict/why")
 
 
 class HostedVote(Program):

@@ -8,7 +8,7 @@ import unittest
 from pathlib import Path
 
 from hosted_class import HostedClass, Phone, wait_until
-from hosted_vote import PAUSE, HostedVote, Voter
+from hosted_vote import EXPLANATION, PAUSE, RIGHT_ANSWER, HostedVote, Voter
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "web"))
 from browser import Browser  # noqa: E402
@@ -63,7 +63,7 @@ class PhonePage(unittest.TestCase):
         room.next_pause()
         self.wait_for("Voting is open.")
         self.assert_in_sight("vote-open", "#question, .option")
-        right = others[0].ballot()["options"].index("All seven waiting clients")
+        right = others[0].ballot()["options"].index(RIGHT_ANSWER)
         for number, voter in enumerate(others):
             voter.vote(number % 3)
         self.find(f".option:nth-child({right + 1})").click()
@@ -76,7 +76,7 @@ class PhonePage(unittest.TestCase):
         self.find(".option.chosen").click()
         room.next_pause()
         self.wait_for("Correct.")
-        self.wait_for("It notifies every client that watches the deleted node.")
+        self.wait_for(EXPLANATION)
         self.assertEqual(95, sum(others[0].ballot()["counts"]))
         self.assert_in_sight("vote-answer", "#verdict, .option, #why")
         room.finish()

@@ -7,10 +7,9 @@ import unittest
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from hosted_vote import PAUSE, HostedVote, Voter
+from hosted_vote import PAUSE, RIGHT_ANSWER, HostedVote, Voter
 
 HERD = "lessons/L08-herd.json"
-RIGHT = "All seven waiting clients"
 NEXT = {"key": "right"}
 TO_QUESTION = [NEXT, NEXT]  # plays to the second step, and jumps there
 NAMES = ["Nguyễn Thị Hằng", "Nguye\u0302\u0303n", "مريم", "प्रिया", "O’Brien", "علی\u200cرضا", "山田\u3000太郎", "𠮷田",
@@ -53,7 +52,7 @@ class Voting(unittest.TestCase):
 
         room.next_pause()  # the first round
         self.assertEqual({"question", "options", "round", "open", "status"}, set(ann.ballot()))
-        right = ann.ballot()["options"].index(RIGHT)
+        right = ann.ballot()["options"].index(RIGHT_ANSWER)
         self.assertEqual("no such option", ann.vote(3))
         self.assertIsNone(ann.vote(1))
         for voter in [*voters, ann]:

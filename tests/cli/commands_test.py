@@ -10,7 +10,8 @@ import unittest
 from pathlib import Path
 
 TESTS = Path(__file__).resolve().parents[1]
-sys.path.insert(0, str(TESTS / "compat"))
+sys.path[:0] = [str(TESTS / "compat"), str(TESTS / "support")]
+from course_files import quote  # noqa: E402
 from program import SAVED, Program, json_lines, read_json  # noqa: E402
 
 OWN_LESSONS = ".local/share/lockstep/lessons"
@@ -104,7 +105,7 @@ class IdTest(CommandTest):
         self.assertCountEqual([file.name[:3] for file in files], self.program.output("list --ids").split())
 
     def test_list_shows_lesson_numbers(self):
-        self.assertIn("L18  6.1  A long GC pause", self.program.output("list --lang en").splitlines())
+        self.assertIn("L18  6.1  " + quote("L18/title"), self.program.output("list --lang en").splitlines())
 
     def test_id_stands_for_its_file(self):
         self.assertEqual(self.summary("lessons/L03-five-steps.json"), self.summary("l3"))

@@ -3,6 +3,7 @@
 
 #include "cli/process.h"
 #include "support/catch.h"
+#include "support/course_texts.h"
 
 using namespace lockstep::cli_tests;
 using Catch::Matchers::Contains;
@@ -176,10 +177,12 @@ TEST_CASE("a variant that breaks nothing is named, and the exit code is 1") {
 }
 
 TEST_CASE("a missing translation is bad input, with its place") {
-  const Outcome missing = check(
-      changed("L18-gc-pause", R"({"zh": "长时间 GC 停顿", "en": "A long GC pause"})", R"({"zh": "长时间 GC 停顿"})"));
+  nlohmann::json file = lockstep::course_texts::value_at("L18");
+  file["title"].erase("en");
+  const Outcome missing = check(file.dump());
   CHECK_THAT(complaint(missing, 2), Contains("#/title: this object is missing \"en\": non-empty English text"));
-  const Outcome empty = check(changed("L18-gc-pause", R"("en": "A long GC pause")", R"("en": "")"));
+  file["title"]["en"] = "";
+  const Outcome empty = check(file.dump());
   CHECK_THAT(complaint(empty, 2), Contains("#/title/en: this is \"\"; expected non-empty English text"));
 }
 

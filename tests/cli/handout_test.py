@@ -5,7 +5,7 @@ import re
 import subprocess
 import unittest
 
-from commands_test import CommandTest, read_json
+from commands_test import CommandTest, quote, read_json
 from program import OWN_LESSON
 
 
@@ -46,8 +46,9 @@ class Handouts(HandoutTest):
         (self.program.home / "some").mkdir()
         for name in "L08-herd.json", "L41-single-node-lock.json":
             (self.program.home / "some" / name).write_bytes((self.program.home / "lessons" / name).read_bytes())
-        self.assertRegex(self.pages("some --answer-sheet")[0], r"3\.1 The single-node lock.*3\.3 The herd effect")
-        self.assertRegex(self.pages("L08 L41 --answer-sheet")[0], r"3\.3 The herd effect.*3\.1 The single-node lock")
+        first, second = re.escape(f"3.1 {quote('L41/title')}"), re.escape(f"3.3 {quote('L08/title')}")
+        self.assertRegex(self.pages("some --answer-sheet")[0], f"{first}.*{second}")
+        self.assertRegex(self.pages("L08 L41 --answer-sheet")[0], f"{second}.*{first}")
 
     def test_long_narration_continues_on_more_pages(self):
         lesson = read_json(OWN_LESSON)
@@ -72,7 +73,7 @@ class Handouts(HandoutTest):
             self.assertTrue(page.count("Prediction") == 2 or page.endswith("Notes"), page)
         answers = " ".join(self.pages("lecture-45 --answer-sheet"))
         self.assertEqual(re.findall(r"Prediction (\d)", answers), list("123456"))
-        self.assertIn("Prediction 6 What do you do with A's write?", answers)
+        self.assertIn("Prediction 6 " + quote("L18/steps/same-stale-write/predict/ask"), answers)
 
     def test_a_lecture_has_its_votes_on_six_pages_and_related_questions_never_share_one(self):
         lessons = self.program.home / "lessons"
@@ -129,7 +130,7 @@ class Handouts(HandoutTest):
         for number, (page, question) in enumerate(zip(pages, questions), 1):
             self.assertIn(f"Question {number} of 6 {question['ask']}", page)
             self.assertIn("seed 7", page)
-        self.assertRegex(" ".join(pages), r"\(1\) Stock: \d+ \(2\) Stock: \d+")
+        self.assertRegex(" ".join(pages), r"\(1\) (\w+): \d+ \(2\) \1: \d+")
 
     def test_a_review_prints_its_code_and_listings_have_no_placeholders(self):
         self.assertIn("14 jedis.del(KEY); 15", self.pages("R03")[0])

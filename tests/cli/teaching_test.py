@@ -8,7 +8,8 @@ import sys
 import unittest
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "compat"))
+sys.path[:0] = [str(Path(__file__).resolve().parents[1] / folder) for folder in ("compat", "support")]
+from course_files import quote  # noqa: E402
 from program import Program, read_json  # noqa: E402
 
 
@@ -194,7 +195,8 @@ class Lectures(TeachingCase):
                 for entry in plan["parts"] + steps:
                     self.assertIn(entry["notes"][language], notes)
                 self.assertIn("3.3 (L08) ", notes)
-                self.assertIn({"en": "Narration: Eight clients", "zh": "讲解：八个客户端"}[language], notes)
+                self.assertIn({"en": "Narration: ", "zh": "讲解："}[language], notes)
+                self.assertIn(quote("L08/steps/start/text", language), notes)
             items = json.loads(self.program.output(f"assignment lecture-{minutes}"))["items"]
             taught = {entry.get("lesson") for entry in plan["parts"] + items}
             checkpoint = json.loads(self.program.output(f"checkpoint {items[-1]['checkpoint']} --format json"))
@@ -206,7 +208,7 @@ class Lectures(TeachingCase):
         self.assertGreater(len(questions), 6)
         self.assertEqual([line for line in questions if not line.startswith("    Answer: ")], [])
         self.assertEqual(notes.count(": Compare the runs\n"), 3)
-        self.assertIn("The stock is 60: A's stale write erased B's sale.", notes)
+        self.assertIn(quote("L18/compare/left/text"), notes)
 
     def test_a_plan_can_have_a_checkpoint(self):
         def plan(**changes):
@@ -281,7 +283,7 @@ class Lectures(TeachingCase):
         self.program.output("lecture plan.json --out notes.html")
         page = (self.home / "notes.html").read_text(encoding="utf-8")
         self.assertIn("<h1>a &lt;b> &amp; c</h1>", page)
-        self.assertIn("Answer: One fewer each time, so 28", page)
+        self.assertIn("Answer: " + quote("L08/steps/herd-effect/predict/options/1"), page)
         self.assertIn("lists the plans", self.complaint("lecture lecture-60"))
 
 

@@ -6,6 +6,7 @@
 #include "course/search/ranking.h"
 #include "scenario/reading.h"
 #include "support/catch.h"
+#include "support/course_texts.h"
 
 namespace lockstep::ranking_tests {
 namespace {
@@ -95,7 +96,7 @@ TEST_CASE("search: excerpts are in the user's language") {
 }
 
 TEST_CASE("search: a sentence of the course finds its source first") {
-  CHECK(whole_index().ranked("A client holds the lock until its node is deleted.", false).at(0).id == "L04");
+  CHECK(whole_index().ranked(course_texts::quote("L04/steps/start/text"), false).at(0).id == "L04");
 }
 
 TEST_CASE("search: a match that lacks much of the query is weak") {

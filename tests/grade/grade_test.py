@@ -16,6 +16,7 @@ from xml.etree import ElementTree
 HERE = Path(__file__).resolve().parent
 sys.path.append(str(HERE.parent / "support"))
 import sampling  # noqa: E402
+from course_files import quote  # noqa: E402
 
 EXAMPLES = HERE.parents[1] / "recipes" / "examples"
 GRADE = [os.path.abspath(os.environ["LOCKSTEP_BINARY"]), "grade", "--lang", "en"]
@@ -304,7 +305,7 @@ class Window(DriveTest):
             {"expect": {"at": "/clients/B/belief", "is": "holding"}},
             {"expect_on_screen": "B does not wait for its turn"}, {"expect_on_screen": "Usual fix: Create an"},
             {"expect_legible": True}, {"click": "page/back"}, {"click": "grade/lesson/hand-off"},
-            {"expect_on_screen": "A lock in five steps"},
+            {"expect_on_screen": quote("L03/title")},
             {"click": "page/9"}, {"click": "grade/run"}, {"expect_on_screen": "Running case 1 of 26"})
 
 

@@ -19,6 +19,7 @@
 #include "gui/widgets/client_names.h"
 #include "headless.h"
 #include "inspection.h"
+#include "support/course_texts.h"
 
 namespace lockstep::asking_test {
 namespace {
@@ -192,7 +193,7 @@ TEST_CASE("after a wrong action the main button leads to another try, and anothe
 
   person.open_at("L18", "first-write");
   person.choose("2");
-  CHECK(person.sees("lesson/next*Rewind, then: Pause A"));
+  CHECK(person.sees("lesson/next*Rewind, then: " + course_texts::quote("L18/steps/first-write/turn/act/0/label")));
 }
 
 TEST_CASE("a pick is marked at once, and trying another option keeps the mark") {
@@ -200,7 +201,7 @@ TEST_CASE("a pick is marked at once, and trying another option keeps the mark") 
   person.open(course::built_in_file("L22"));
   while (!person.sees("lesson/option/1")) person.choose("enter");
   person.choose("3");
-  CHECK(person.sees("✗ Not quite. The right answer: Accept the write"));
+  CHECK(person.sees("✗ Not quite. The right answer: " + course_texts::quote("L22/steps/b-reads/predict/options/1")));
   person.choose("1");
   CHECK(person.sees("✗ Your first answer was wrong."));
   person.choose("enter");
@@ -329,7 +330,8 @@ TEST_CASE("a chapter has its introduction, its lessons, its text and then its ch
   person.perform(cmd::ShowPage{gui::Page::kChapter, chapter.id});
   person.look();
   CHECK(person.sees("Show the whole chapter"));
-  CHECK_FALSE(person.sees("Reading the figures"));
+  const std::string first_section = course_texts::headings("01").at(1);
+  CHECK_FALSE(person.sees(first_section));
   for (const std::string& lesson : chapter.lessons) {
     course::Progress news = course::make_current(person.app().learner().progress(), lesson);
     news.lessons[lesson].ended = {person.app().learner().today()};
@@ -338,7 +340,7 @@ TEST_CASE("a chapter has its introduction, its lessons, its text and then its ch
   }
   REQUIRE(up_next().chapter == &chapter);
   person.perform(cmd::Continue{});
-  CHECK(person.sees("Reading the figures"));
+  CHECK(person.sees(first_section));
   int pages = 0;
   for (person.look(); person.app().view().page == gui::Page::kChapter; ++pages) {
     REQUIRE(pages < 40);

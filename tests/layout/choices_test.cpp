@@ -6,6 +6,7 @@
 #include "gui/player/turns/turn_state.h"
 #include "headless.h"
 #include "inspection.h"
+#include "support/course_texts.h"
 
 namespace lockstep::layout_test {
 namespace {
@@ -81,7 +82,8 @@ TEST_CASE("Back closes an outcome, and Continue says that the lesson takes its o
   window.click("lesson/action/2");
   window.watch();
   window.press("enter");
-  CHECK(window.items().on_screen("Back to the lesson: Pause A"));
+  CHECK(
+      window.items().on_screen("Back to the lesson: " + course_texts::quote("L18/steps/first-write/turn/act/0/label")));
   window.watch();
   CHECK(window.stop().id == "a-paused");
   CHECK(window.app().document().snapshot().clients.at("B").process == trace::Process::kRunning);

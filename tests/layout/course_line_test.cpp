@@ -15,6 +15,7 @@
 #include "inspection.h"
 #include "returning_user.h"
 #include "scenario/reading.h"
+#include "support/course_texts.h"
 
 namespace lockstep::layout_test {
 namespace {
@@ -40,7 +41,7 @@ TEST_CASE("a learner's first hour follows the line, past a skipped question and 
     user.study(lesson);
     user->click("lesson/go-on");
   }
-  CHECK(user.sees("The single-node lock"));
+  CHECK(user.sees(course_texts::quote("L41/title")));
   user.leave_chapter();
   if (gui::exercise_can_run()) {
     CHECK(user.sees("exercise/stage-1"));
@@ -53,10 +54,9 @@ TEST_CASE("a learner's first hour follows the line, past a skipped question and 
   user.master("03-fair-lock");
   user.finish({"L09", "L10", "L11", "L14"});
   user.restart();
-  CHECK(user.sees("home/continue*Race conditions"));
+  CHECK(user.sees("home/continue*" + course_texts::headings("04").front()));
   user->click("home/revision");
-  CHECK_THAT(user.file("lockstep-revision.html"),
-             Catch::Contains("<h3>2.2 Watch notifications</h3>") && !Catch::Contains("<h3>5.1"));
+  CHECK_THAT(user.file("lockstep-revision.html"), Catch::Contains("<h3>2.2 ") && !Catch::Contains("<h3>5.1"));
 }
 
 TEST_CASE("a passed exercise leads to the checkpoint, and scripts of version 3 leave it out") {
@@ -76,7 +76,7 @@ TEST_CASE("a passed exercise leads to the checkpoint, and scripts of version 3 l
 TEST_CASE("the line keeps its place after a user's own lesson and after a checkpoint") {
   ReturningUser user;
   user.finish({"L24", "L25", "L26", "L27", "M01@mine"});
-  CHECK(user.sees("home/continue*Curator and Redis"));
+  CHECK(user.sees("home/continue*" + course_texts::headings("08").front()));
   user->perform(gui::cmd::OpenCheckpoint{"06-fencing"});
   user.master("06-fencing");
   user.master("07-idempotency");

@@ -13,7 +13,7 @@
 namespace lockstep::layout_test {
 namespace {
 
-/// By lesson and step: the label of each option, or of each slider setting's result, in the order of playing.
+/// By lesson and step: each option, or each slider setting's outcome or value, in the order of playing.
 using Played = std::map<std::string, std::vector<std::string>>;
 
 /// Presses PageDown, and again to skip each motion.
@@ -27,10 +27,10 @@ void page_down(ReturningUser& user) {
 std::string played_now(ReturningUser& user) {
   const auto& turn = user->app().models().get<turns::TurnState>();
   if (const auto& outcome = user->app().view().tried; outcome && turn.turn != nullptr)
-    return turn.turn->choices.at(outcome->option).label.en;
+    return "option " + std::to_string(outcome->option);
   if (!turn.experiment || !turn.has_varied) return {};
   const script::Vary& vary = turn.experiment->vary();
-  if (const auto outcome = turn.experiment->current().outcome) return vary.outcomes.at(*outcome).label.en;
+  if (const auto outcome = turn.experiment->current().outcome) return "outcome " + std::to_string(*outcome);
   return std::to_string(vary.sliders.front().value_at(turn.experiment->positions().front()));
 }
 
@@ -70,17 +70,17 @@ void present_lesson(ReturningUser& user, const std::string& id) {
 }
 
 TEST_CASE("PageDown alone plays everything that the notes of the shipped lectures ask for") {
-  Played asked = {{"L03 set-watch", {"Watch A", "Watch B"}},
-                  {"L03 watch-chain", {"Let C give up", "Let A finish"}},
+  Played asked = {{"L03 set-watch", {"option 1", "option 0"}},
+                  {"L03 watch-chain", {"option 1", "option 0"}},
                   {"L08 more-waiters", {"14"}},
-                  {"L04 session-closed", {"Kill B", "Cut B off for 0.5 s"}},
-                  {"L04 outage-length", {"B loses the lock", "B keeps the lock", "B loses the lock"}},
-                  {"L18 first-write", {"Pause B", "Pause A"}},
-                  {"L18 pause-length", {"a sale is lost", "the session survives", "a sale is lost"}}};
+                  {"L04 session-closed", {"option 1", "option 0"}},
+                  {"L04 outage-length", {"outcome 0", "outcome 1", "outcome 0"}},
+                  {"L18 first-write", {"option 1", "option 0"}},
+                  {"L18 pause-length", {"outcome 0", "outcome 2", "outcome 0"}}};
   check_played(give_lecture("lecture-45"), asked);
-  asked["L09 when-b-leaves"] = {"C waits forever", "C will be woken"};
-  asked["L15 before-create"] = {"Lose request", "Lose reply"};
-  asked["L27 b-polls"] = {"Crash A", "Delay A's requests"};
+  asked["L09 when-b-leaves"] = {"outcome 0", "outcome 1"};
+  asked["L15 before-create"] = {"option 1", "option 0"};
+  asked["L27 b-polls"] = {"option 1", "option 0"};
   check_played(give_lecture("lecture-90"), asked);
 }
 

@@ -14,6 +14,7 @@
 #include "inspection.h"
 #include "platform/data_folder.h"
 #include "storyboard/stills.h"
+#include "support/course_texts.h"
 
 namespace lockstep::layout_test {
 namespace {
@@ -79,11 +80,12 @@ TEST_CASE("a verdict reads the same in Details") {
   Headless window(kLaptop.window, i18n::Language::kEn);
   window.open(course::built_in_file("L18"));
   window.perform(gui::cmd::ShowRouteStep{2});
-  window.click("lesson/option/*Neither");
+  window.click("lesson/option/*" + course_texts::quote("L18/steps/a-paused/predict/options/2"));
   for (int presses = 0; presses < 4; ++presses) window.press("enter");
-  CHECK(window.items().on_screen("The right answer: Both A and B"));
+  const std::string verdict = "The right answer: " + course_texts::quote("L18/steps/a-paused/predict/options/1");
+  CHECK(window.items().on_screen(verdict));
   window.click("tab/more");
-  CHECK(window.items().on_screen("The right answer: Both A and B"));
+  CHECK(window.items().on_screen(verdict));
   CHECK_FALSE(window.items().on_screen("Incorrect"));
 }
 
@@ -91,7 +93,7 @@ TEST_CASE("F5 at a verdict shows the answer instead of asking again") {
   Headless window(kLaptop.window, i18n::Language::kEn);
   window.open(course::built_in_file("L18"));
   window.perform(gui::cmd::ShowRouteStep{2});
-  window.click("lesson/option/*Neither");
+  window.click("lesson/option/*" + course_texts::quote("L18/steps/a-paused/predict/options/2"));
   for (int presses = 0; presses < 4; ++presses) window.press("enter");
   window.press("f5");
   CHECK(window.app().view().presenter.slide() == gui::Slide::kAnswer);

@@ -2,11 +2,14 @@
 
 import os
 import subprocess
+import sys
 import tempfile
 import unittest
 from pathlib import Path
 
 SOURCE = Path(__file__).resolve().parents[2]
+sys.path.append(str(SOURCE / "tests/support"))
+from course_files import quote  # noqa: E402
 
 
 class InstallTest(unittest.TestCase):
@@ -39,7 +42,8 @@ class InstallTest(unittest.TestCase):
         result = self.run_installed("draw", "lessons", "--handout", "--answer-sheet", "--out", "answers.pdf")
         self.assertEqual(result.returncode, 0, result.stderr)
         text = subprocess.check_output(["pdftotext", "-raw", self.home / "answers.pdf", "-"], encoding="utf-8")
-        self.assertRegex(text, r"(?s)3\.1\s+The single-node lock.*3\.3\s+The herd effect")
+        words = " ".join(text.split())
+        self.assertLess(words.index("3.1 " + quote("L41/title")), words.index("3.3 " + quote("L08/title")))
 
     def test_install_in_the_home_folder_stays_apart_from_user_data(self):
         self.prefix = self.prefix.rename(self.home / ".local")

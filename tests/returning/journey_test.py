@@ -9,7 +9,7 @@ import unittest
 from pathlib import Path
 
 from activities import find, go_home, page
-from desktop import Desktop
+from desktop import Desktop, chapter_title, quote
 
 SAVED = Path(__file__).resolve().parents[1] / "compat/saved-aa98f138"
 
@@ -102,7 +102,7 @@ class Journey(JourneyCase):
         (self.data / "progress.json").write_text(json.dumps(progress))
         self.user.environment["ZOOKEEPER_HOME"] = str(self.user.home)
         self.drive({"key": "ctrl+h"}, {"click": "home/continue"}, {"expect_on_screen": "page/close"}, {"key": "end"},
-                   {"key": "ctrl+h"}, {"expect_on_screen": "home/continue*Checkpoint: Building a fair lock"},
+                   {"key": "ctrl+h"}, {"expect_on_screen": "home/continue*Checkpoint: " + chapter_title(3)},
                    {"expect_on_screen": "home/03-fair-lock*✓"})
 
     def test_the_timeline_keeps_what_was_seen_before_back(self):
@@ -214,7 +214,7 @@ class Starts(JourneyCase):
         user.kill()
         user.launch("open L03")
         screen = user.settle()
-        self.assertIn("A lock in five steps", screen.title)
+        self.assertIn(quote("L03/title"), screen.title)
         self.assertNotIn("page/close", screen.items)
 
     def test_the_same_command_continues_homework_and_a_later_one_asks_for_the_name(self):

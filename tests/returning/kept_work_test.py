@@ -3,7 +3,7 @@
 import json
 import unittest
 
-from desktop import Desktop
+from desktop import Desktop, quote
 
 
 class KeptWork(unittest.TestCase):
@@ -78,9 +78,9 @@ class KeptWork(unittest.TestCase):
         user.click("teach/lecture-45")
         before = user.results()
         user.press("g", "ArrowLeft", "End", "ArrowRight", "End", "Enter", "Escape")
-        self.assertIn("A long GC pause", user.settle().title)
+        self.assertIn(quote("L18/title"), user.settle().title)
         self.restart()
-        self.assertIn("A long GC pause", user.settle().title)
+        self.assertIn(quote("L18/title"), user.settle().title)
         self.assertEqual(user.results(), before)
 
 

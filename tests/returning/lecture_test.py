@@ -13,7 +13,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from urllib.parse import urlsplit
 
-from desktop import Desktop
+from desktop import Desktop, quote
 
 TESTS = Path(__file__).resolve().parents[1]
 sys.path[:0] = [str(TESTS / "classroom"), str(TESTS / "web")]
@@ -23,6 +23,11 @@ from hosted_vote import Voter  # noqa: E402
 
 NEXT, BACK = "ArrowRight", "ArrowLeft"
 CLOCK = re.compile(r"(\d+) min elapsed")
+OPENING, RECAP = quote("lecture-45/parts/0/text"), quote("lecture-45/parts/6/text")
+EXAMPLE = quote("lecture-45/parts/1/title")
+STALE_WRITE = "L18/steps/same-stale-write"
+ACCEPT, REJECT = (quote(f"{STALE_WRITE}/predict/options/{index}") for index in (0, 1))
+SALE_LOST, SALE_SAFE = (quote(f"{STALE_WRITE}/turn/pick/{index}/outcomes/0/label") for index in (0, 1))
 
 
 class Teacher(Desktop):
@@ -147,13 +152,13 @@ class WholeLecture(LectureCase):
         (teacher.home / "plan.json").write_text(json.dumps(plan))
         command = f"plan.json --vote --site {site}"
         link = teacher.present(command)
-        self.assertEqual(teacher.see("Today's question").items["vote/code"]["text"], link)
+        self.assertEqual(teacher.see(OPENING).items["vote/code"]["text"], link)
         voters = [Voter(Room(link), name) for name in ("Ann", "Bo", "Cy")]
         teacher.press("k")  # The lesson behind the slide takes no faults.
         example = teacher.turn(NEXT)
-        self.assertTrue(example.shows("The last ticket is sold twice") and not example.shows("vote/code"))
-        self.assertTrue(teacher.turn(NEXT).shows("sells 20 + 10"))
-        self.assertTrue(teacher.turn(BACK).shows("The last ticket is sold twice"))
+        self.assertTrue(example.shows(EXAMPLE) and not example.shows("vote/code"))
+        self.assertTrue(teacher.turn(NEXT).shows(quote("L03/steps/shop/notes/0/text")))
+        self.assertTrue(teacher.turn(BACK).shows(EXAMPLE))
 
         teacher.jump(5, 1)
         self.assertIn("3.3", teacher.turn(BACK).title)
@@ -190,12 +195,12 @@ class WholeLecture(LectureCase):
         self.assertNotIn("why", voters[0].ballot())
         answer, why = teacher.turn(NEXT), voters[0].ballot()["why"]
         self.assertTrue(why and answer.shows(why[:20]))
-        self.assertTrue(teacher.turn(NEXT, NEXT).shows("Not by the lock alone"))
+        self.assertTrue(teacher.turn(NEXT, NEXT).shows(RECAP))
         teacher.close_window()
         self.assertEqual(teacher.present(command, days=1), link)
-        teacher.see("Not by the lock alone")
+        teacher.see(RECAP)
         self.assertEqual(voters[0].ballot()["why"], why)
-        self.assertFalse(teacher.turn("y", BACK).shows("Not by the lock alone"))
+        self.assertFalse(teacher.turn("y", BACK).shows(RECAP))
         homework = teacher.turn(NEXT, NEXT)
         self.assertEqual(homework.items["slide/code"]["text"], f"{site}#homework=homework-45-v2")
         self.assertTrue(homework.shows("Challenge C04"))
@@ -306,7 +311,7 @@ class Changes(LectureCase):
         self.teacher.launch("open L08 --lang en")
         self.teacher.close_window()
         self.teacher.launch("present L08 --loop")
-        self.assertTrue(self.teacher.settle().shows("Eight clients want one lock"))
+        self.assertTrue(self.teacher.settle().shows(quote("L08/steps/start/text")))
 
     def test_the_voted_option_is_played_and_survives_a_kill(self):
         teacher = self.teacher
@@ -315,12 +320,12 @@ class Changes(LectureCase):
         teacher.turn(NEXT)
         self.assertIsNone(ann.vote(0))
         teacher.turn("1")
-        teacher.see("B's sale is gone")
+        teacher.see(SALE_LOST)
         teacher.kill()
         teacher.present("L18 --vote")
-        teacher.see("B's sale is gone")
+        teacher.see(SALE_LOST)
         self.assertFalse(ann.ballot()["open"])
-        self.assertEqual(["Accept the write"], [row["option_text"] for row in teacher.votes(teacher.logs()[0])])
+        self.assertEqual([ACCEPT], [row["option_text"] for row in teacher.votes(teacher.logs()[0])])
 
     def test_a_wrong_majority_a_detour_and_a_kill_with_a_clicker(self):
         teacher = self.teacher
@@ -329,7 +334,7 @@ class Changes(LectureCase):
         teacher.jump(6, 14)
         teacher.turn(NEXT)
         options = voters[0].ballot()["options"]
-        wrong, right = options.index("Accept the write"), options.index("Reject the write")
+        wrong, right = options.index(ACCEPT), options.index(REJECT)
         self.assertIsNone(voters[0].vote(right))
         teacher.press("ctrl+b")
         self.assertTrue(teacher.see("Back to the lecture").shows("The vote is still open"))
@@ -341,15 +346,15 @@ class Changes(LectureCase):
         teacher.launch("--lang en")
         self.assertIn("6.1, step 14", teacher.see("lecture/resume").items["lecture/resume"]["text"])
         teacher.press("1", "o", "space", "w")
-        self.assertFalse(teacher.see("lecture/resume").shows("A's write"))
+        self.assertFalse(teacher.see("lecture/resume").shows(quote(f"{STALE_WRITE}/predict/ask")))
         teacher.press("PageDown")
         teacher.see("2 of 4 have voted")
         for voter in voters[2:]:
             self.assertIsNone(voter.vote(wrong))
         teacher.see("4 of 4 have voted")
         teacher.turn(NEXT)
-        self.assertTrue(teacher.turn(NEXT).shows("B's sale is gone"))
-        self.assertTrue(teacher.turn(NEXT).shows("B's sale is safe"))
+        self.assertTrue(teacher.turn(NEXT).shows(SALE_LOST))
+        self.assertTrue(teacher.turn(NEXT).shows(SALE_SAFE))
         self.assertTrue(teacher.turn(NEXT).shows("Lesson step 15 of"))
         self.assertIn("why", voters[0].ballot())
 
@@ -357,7 +362,7 @@ class Changes(LectureCase):
         teacher = self.teacher
         link = teacher.present("lecture-45 --vote")
         Voter(Room(link), "Ann")
-        teacher.see("Today's question")
+        teacher.see(OPENING)
         teacher.press("Escape", "ctrl+h")
         teacher.scroll_to("home/teach")
         teacher.click("home/teach")
@@ -408,14 +413,14 @@ class Overview(LectureCase):
     def test_the_mouse_reaches_any_step_and_no_later_text_is_shown(self):
         def part(number):
             return [{"click": "presenter/overview"}, {"click": f"overview/part/{number}"}, {"expect_legible": True}]
-        answer = "All seven waiters wake up"  # in step 3 of L08, after the question of step 2
+        answer = quote("L08/steps/all-wake/headline")  # in step 3, after the question of step 2
         steps = [{"language": "en"}, {"present": ["lecture-45"]},
                  *part(4), {"expect_not_on_screen": answer}, {"click": "overview/step/3"}, {"expect_on_screen": answer},
                  *part(4), {"expect_on_screen": answer}, {"click": "overview/step/2"},
                  {"expect_enabled": "caption/option/1"}, *part(4), {"expect_not_on_screen": answer},
                  {"key": "escape"}, {"expect_on_screen": "Lesson step 2 of 10"},
-                 *part(7), {"click": "overview/go"}, {"expect_on_screen": "Not by the lock alone"},
-                 *part(1), {"click": "overview/step/1"}, {"expect_on_screen": "Today's question"}]
+                 *part(7), {"click": "overview/go"}, {"expect_on_screen": RECAP},
+                 *part(1), {"click": "overview/step/1"}, {"expect_on_screen": OPENING}]
         (self.teacher.home / "script.json").write_text(json.dumps({"version": 5, "steps": steps}))
         self.teacher.output("drive script.json")
 

@@ -4,7 +4,7 @@ import json
 import time
 import unittest
 
-from desktop import Desktop, wait_for
+from desktop import Desktop, quote, wait_for
 
 LESSONS = ["L03", "L08", "L04", "L18"]
 PATH_SECONDS_MAX = 400
@@ -93,8 +93,10 @@ class QuickPath(unittest.TestCase):
                 self.assertIn("znode//locks/sku-1", screen.items)
             skips = screen.shows("Skip the question") or screen.shows("lesson/retry")
             self.user.press("ctrl+Enter" if skips else "Enter")
-        for text in ("A's sale is lost", "Waiting clients: 28", "B loses the lock", "a sale is lost",
-                     "A: on its way", "A: rejected"):
+        for text in (quote("L03/steps/oversold/damage"),
+                     quote("L08/steps/more-waiters/turn/vary/sliders/0/label") + ": 28",
+                     quote("L04/steps/outage-length/turn/vary/outcomes/0/label"),
+                     quote("L18/steps/pause-length/turn/vary/outcomes/0/label"), "A: on its way", "A: rejected"):
             self.assertIn(text, seen)
         self.assertEqual(any("acts on the real process" in text for text in seen), live)
 
@@ -146,10 +148,11 @@ class Simulated(QuickPath):
         while not user.settle().shows("slider/1"):
             user.press("ctrl+Enter")
         user.press("Right", "Right", "Up")
-        self.assertTrue(user.see("A is paused for: 4 s").shows("A's session timeout: 8 s"))
+        pause, timeout = (quote(f"L18/steps/pause-length/turn/vary/sliders/{index}/label") for index in (0, 1))
+        self.assertTrue(user.see(f"{pause}: 4 s").shows(f"{timeout}: 8 s"))
         self.assertEqual(user.close_window(), 0)
         user.launch()
-        self.assertTrue(user.see("A is paused for: 4 s").shows("A's session timeout: 8 s"))
+        self.assertTrue(user.see(f"{pause}: 4 s").shows(f"{timeout}: 8 s"))
         user.press("shift+u")
         self.assertFalse(user.see("transport/play").shows("slider/1"))
 
@@ -181,7 +184,7 @@ class Simulated(QuickPath):
         user.see("Restore the original run")
         user.click("tab/more")
         screen = user.settle()
-        self.assertEqual(screen.items["turn/1"]["text"], "Pause A")
+        self.assertEqual(screen.items["turn/1"]["text"], quote("L18/steps/first-write/turn/act/0/label"))
         self.assertFalse(screen.shows("transport/play"))
         user.press("Enter")
         self.assertEqual(user.settle().items["lesson/next"]["text"], "Skip the question")

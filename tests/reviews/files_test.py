@@ -5,7 +5,8 @@ import sys
 import unittest
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "compat"))
+sys.path[:0] = [str(Path(__file__).resolve().parents[1] / folder) for folder in ("compat", "support")]
+from course_files import quote  # noqa: E402
 from program import Program, read_json  # noqa: E402
 
 
@@ -22,7 +23,7 @@ class Files(unittest.TestCase):
 
     def test_the_reviews_pass_check_and_have_ids(self):
         self.assertIn("16 lessons, 0 failed", self.program.output("check lessons/reviews"))
-        self.assertIn("R03  The nightly report", self.program.output("list"))
+        self.assertIn("R03  " + quote("R03/title"), self.program.output("list"))
         self.assertIn("which belongs to B", self.program.output("play r3 --variant as-written --brief"))
 
     def test_a_review_in_one_language(self):

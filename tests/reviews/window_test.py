@@ -5,7 +5,8 @@ import sys
 import unittest
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "compat"))
+sys.path[:0] = [str(Path(__file__).resolve().parents[1] / folder) for folder in ("compat", "support")]
+from course_files import quote  # noqa: E402
 from program import Program, read_json  # noqa: E402
 
 LEGIBLE = [{"expect_legible": True}]
@@ -48,11 +49,12 @@ class WindowCase(unittest.TestCase):
 
 class Window(WindowCase):
     def test_only_first_answers_count(self):
+        explanation = quote("R03/review/fixes/0/why")
         progress = self.drive(
             keys("/"), write("R03"), keys("enter"), see("jedis.del(KEY);"), not_see("The bug is"),
             keys("up", "up", "up", "up", "enter"), see("Correct", "The bug is on line 14."),
-            keys("1"), see("owner.equals(jedis.get(KEY))"), not_see("are two commands"),
-            keys("enter"), see("are two commands"),
+            keys("1"), see("owner.equals(jedis.get(KEY))"), not_see(explanation),
+            keys("enter"), see(explanation),
             keys("enter"), see("your choice", "review/back"), click("review/back"),
             keys("n", "0"), see("Correct", "This listing has no bug."),
             keys("backspace"), see("1 of 16 passed"), click("review/R03"), keys("0", "2", "enter"))
@@ -63,12 +65,13 @@ class Window(WindowCase):
 
 class Everything(WindowCase):
     def test_presenting_asks_before_it_tells(self):
+        explanation = quote("R03/review/why")
         progress = self.drive(
             [{"open": "lessons/reviews/R03-nightly-report.json"}], keys("f5"),
             see("class ReportJob {", "jedis.del(KEY);", "caption/option/4*Line 14"), LEGIBLE, keys("1"),
             keys("enter"), [{"wait_until": {"at": "/time_us", "min": 1, "frames": 300}}, {"frames": 10}],
-            not_see("may have expired"), keys("enter"),
-            see("may have expired", "caption/option/4*✓", "caption/option/1*✗"),
+            not_see(explanation), keys("enter"),
+            see(explanation, "caption/option/4*✓", "caption/option/1*✗"),
             keys("enter"), see("Which change fixes it?"), not_see("redis.call"))
         self.assertNotIn("reviews", progress)
 
@@ -81,7 +84,7 @@ class Everything(WindowCase):
             see("Follow-up 1 of 2"), not_see("Model answer"), write("ephemeral"), keys("enter", "enter"),
             see("Follow-up 2 of 2"), keys("enter"), see("*Four* kinds", "Model answer", "ephemeral"), LEGIBLE,
             keys("n"), see("Round 2 of 3"), click("review/line/1"), keys("enter", "n"),
-            see("Design problem", "overselling inventory"), keys("enter", "1", "2", "3", "4", "enter"),
+            see("Design problem", quote("7-design/cards/Q50/ask")), keys("enter", "1", "2", "3", "4", "enter"),
             see("You answered aloud."), keys("enter"),
             see("3 of 5 statements, self-assessed", "mock/lesson/1/L27"), LEGIBLE, [{"scroll": ["mock/close", -60]}],
             see("0 of 2 correct", "4 of 4 statements", "mock/lesson/2/*Lesson"), not_see("mock/lesson/3/*Lesson"),
@@ -124,8 +127,9 @@ class Everything(WindowCase):
             keys("backspace"), see("mock/start"))
 
     def test_a_chapter_leads_to_its_reviews_and_back(self):
-        self.drive(keys("y"), click("path/summary"), keys("end", "pageup"), click("link/*Publishing a price"),
-                   see("class PriceLock"), keys("escape"), see("Interview cards"))
+        link = "link/*" + quote("R08/title")
+        self.drive(keys("y"), click("path/summary"), keys("end", "pageup"), click(link),
+                   see("class PriceLock"), keys("escape"), not_see("class PriceLock"), see(link))
 
 
 if __name__ == "__main__":

@@ -16,6 +16,7 @@
 #include "storyboard/directed_lessons.h"
 #include "storyboard/picture_parts.h"
 #include "storyboard/run_log.h"
+#include "support/course_texts.h"
 
 namespace lockstep::causes_test {
 namespace {
@@ -374,9 +375,10 @@ TEST_CASE("causes: two abridged tokens still show their order") {
 
 TEST_CASE("causes: a model of another system is drawn in that system's terms") {
   const views::Picture picture = stop_picture(Staged(lesson_json("L51-same-lock-elsewhere")), "etcd-stale");
-  CHECK(text_of(picture, "band/zookeeper") == "etcd");
-  CHECK(text_of(picture, "session/A#1") == "lease expired");
-  CHECK_THAT(storyboard::alternative_text(picture, kEnglish), Contains("lock key") && !Contains("ZooKeeper"));
+  const auto term = [](const std::string& name) { return course_texts::text_at("L51/steps/start/terms/" + name); };
+  CHECK(text_of(picture, "band/zookeeper") == term("service"));
+  CHECK(text_of(picture, "session/A#1") == term("lease") + " expired");
+  CHECK_THAT(storyboard::alternative_text(picture, kEnglish), Contains(term("lock")) && !Contains("ZooKeeper"));
 }
 
 TEST_CASE("causes: a Redlock client has a line to every master, and a cut one is marked") {

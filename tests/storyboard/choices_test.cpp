@@ -213,6 +213,7 @@ TEST_CASE("a wrong pick must branch, a role must be played, and no outcome passe
   CHECK_THAT(choice_faults(lesson),
              Catch::Contains("played as the right one") && Catch::Contains("still to be answered"));
   for (nlohmann::json& option : pick) option.erase("outcomes");
+  step_in(lesson, "same-stale-write")["turn"]["prompt"]["en"] = "you are the database.";
   CHECK_THAT(choice_faults(lesson), Catch::Contains("word it as a prediction"));
 }
 

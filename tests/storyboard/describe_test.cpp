@@ -4,10 +4,13 @@
 #include "storyboard/alternative_text.h"
 #include "storyboard/directed_lessons.h"
 #include "storyboard/slider_positions.h"
+#include "support/course_texts.h"
 
 namespace lockstep::storyboard_tests::describing {
 namespace {
 
+using course_texts::quote;
+using course_texts::text_at;
 using i18n::Language;
 using storyboard::AtStep;
 using storyboard::Audience;
@@ -20,7 +23,8 @@ using storyboard::Stop;
 using Marks = std::map<size_t, LineMark>;
 using Texts = std::vector<std::string>;
 
-constexpr const char* kBothThinkSo = "Both A and B will think they hold it";
+/// Of the first question in L18. Option 1 is right.
+std::string option_text(int index) { return text_at(fmt::format("L18/steps/a-paused/predict/options/{}", index)); }
 
 template <class Value>
 Value present(const std::optional<Value>& value) {
@@ -64,13 +68,14 @@ Texts contents_of(const Stop& stop) {
 
 TEST_CASE("a stop says where it is and what follows") {
   const Stop first = describe(in_gc_pause("start"), {});
-  CHECK(first.title == "A long GC pause");
+  CHECK(first.title == text_at("L18/title"));
   CHECK(first.position == "Lesson step 1 of 16");
-  check_says(first.run_title, {"Only the lock protects the stock"});
-  check_says(first.text, {"The stock starts at 100."});
+  check_says(first.run_title, {quote("L18/segments/0/title")});
+  check_says(first.text, {"100"});
+  CHECK(first.text.find("/resources") == std::string::npos);
   CHECK(first.is_first);
   CHECK(first.onward == "Continue");
-  CHECK(describe(in_gc_pause("pause-length"), {}).onward == "Add a check in the client");
+  CHECK(describe(in_gc_pause("pause-length"), {}).onward == text_at("L18/segments/1/action"));
   CHECK_FALSE(describe(in_gc_pause("fencing-token"), {}).is_first);
   CHECK(describe(in_gc_pause("write-rejected"), {}).summary.empty());
 
@@ -89,7 +94,7 @@ TEST_CASE("a stop has no prompt or buttons on paper") {
   for (const Audience audience : {Audience::kLearner, Audience::kClass, Audience::kPaper}) {
     const Stop stop = describe(in_gc_pause("first-write"), {.audience = audience});
     const bool acts = audience != Audience::kPaper;
-    CHECK(stop.prompt == (acts ? "Your turn: you are the garbage collector. Which client do you pause?" : ""));
+    CHECK(stop.prompt == (acts ? "Your turn: " + text_at("L18/steps/first-write/turn/prompt") : ""));
     CHECK(stop.figures.at(0).still().shown.controls.size() == (acts ? 2U : 0U));
   }
 }
@@ -112,8 +117,7 @@ TEST_CASE("a choice stands out among the picture's buttons only until it is judg
 
 TEST_CASE("a seed orders a stop's options, which keep their index in the file") {
   const AtStep place = in_gc_pause("a-paused");
-  const Texts in_file = {"Only B will think it holds the lock", kBothThinkSo,
-                         "Neither client will think it holds the lock"};
+  const Texts in_file = {option_text(0), option_text(1), option_text(2)};
   CHECK(options_of(describe(place, {.seed = std::nullopt})) == in_file);
   bool is_shuffled = false;
   for (uint64_t seed = 0; seed < 8; ++seed) {
@@ -135,11 +139,12 @@ TEST_CASE("a stop judges the answer that was given") {
   CHECK(outcome_for(1).judgment == Judgment::kRight);
   const storyboard::Outcome wrong = outcome_for(0);
   CHECK(wrong.judgment == Judgment::kWrong);
-  CHECK(wrong.answer == kBothThinkSo);
+  CHECK(wrong.answer == option_text(1));
   CHECK(wrong.question.find(OptionState::kWrong) == 0U);
   CHECK(wrong.question.find(OptionState::kRight) == 1U);
-  check_says(wrong.given, {"Only B will think"});
-  check_says(wrong.why, {"A's session expired during the pause.", "a paused client's memory"});
+  check_says(wrong.given, {option_text(0)});
+  check_says(wrong.why,
+             {text_at("L18/steps/a-paused/predict/options/1/why"), text_at("L18/steps/a-paused/predict/why")});
 }
 
 TEST_CASE("a stop reveals no answer before its verdict") {
@@ -176,11 +181,11 @@ TEST_CASE("a slide leaves the narration to the teacher, unless nothing replaces 
   const storyboard::Reader taught = {.audience = Audience::kClass, .has_teacher = true};
   const Stop first = describe(in_gc_pause("start"), taught);
   CHECK(Texts{first.run_title, first.headline, first.text} ==
-        Texts{"A long GC pause", "The lock is correct. Is the stock safe?", ""});
+        Texts{text_at("L18/title"), text_at("L18/steps/start/headline"), ""});
   AtStep place = in_gc_pause("a-paused");
   course::Beat step = *place.current.step;
   place.current.step = &step;
-  CHECK(describe(place, taught).text == "Its heartbeats stop too, for longer than its session timeout.");
+  CHECK(describe(place, taught).text == step.premise.en);
   for (const Audience audience : {Audience::kClass, Audience::kSpeaker})
     CHECK(describe(place, {.audience = audience}).text == step.text.en);
   step.premise = {};
@@ -225,8 +230,8 @@ TEST_CASE("a comparison's stop has both conclusions and the summary") {
   const Staged staged(lesson_json("L18-gc-pause"));
   const Stop stop = describe(storyboard::comparison_of(staged.lesson, staged.script), {});
   REQUIRE(stop.figures.size() == 2);
-  CHECK(stop.figures[0].conclusion == "The stock is 60: A's stale write erased B's sale.");
-  CHECK(stop.figures[1].title == "The database checks tokens");
+  check_says(stop.figures[0].conclusion, {"60", quote("L18/compare/left/text")});
+  CHECK(stop.figures[1].title == text_at("L18/segments/2/title"));
   check_says(stop.figures[1].alternative_text(Language::kEn), {"is 40", "rejected"});
   CHECK(stop.summary == staged.lesson.summary.en);
   CHECK(stop.number == 16);
@@ -277,7 +282,7 @@ TEST_CASE("a review's stops reveal the faulty lines and then the fix") {
   const Stop fixed = describe(place, {});
   CHECK(present(fixed.question).find(OptionState::kWrong) == 0U);
   CHECK(present(fixed.question).find(OptionState::kRight) == 2U);
-  check_says(fixed.remark, {"Filtering the events does not help"});
+  check_says(fixed.remark, {text_at("R01/review/fixes/0/why")});
 }
 
 TEST_CASE("a challenge's stop offers the moves, and explains itself when it is won") {
@@ -312,12 +317,14 @@ TEST_CASE("alternative text says what a stop draws") {
   const auto words = [](const char* id, Language language = Language::kEn) {
     return describe(in_gc_pause(id), {language}).figures.at(0).alternative_text(language);
   };
-  check_says(words("start"), {"B is labelled “will sell 30”", "is 100 (stock)"});
-  check_says(words("first-write"), {"Client A says “I hold the lock”.", "B watches lock-0000000000.", "“Pause A”"});
+  check_says(words("start"), {"B is labelled “" + quote("L18/steps/start/notes/1/text") + "”", "is 100 (stock)"});
+  check_says(words("first-write"), {"Client A says “I hold the lock”.", "B watches lock-0000000000.",
+                                    "“" + quote("L18/steps/first-write/turn/act/0/label") + "”"});
   check_says(words("b-acquires"), {"Client A (paused) wrongly says “I hold the lock”."});
-  check_says(words("update-lost"), {"stale, but accepted", "should be, 30", "Result: B's sale is lost."});
-  check_says(words("pause-length"),
-             {"A is paused for: 3 s", "The lock goes to A, then B.", "100, then 70, then 60, then 30"});
+  check_says(words("update-lost"),
+             {"stale, but accepted", "should be, 30", "Result: " + quote("L18/steps/update-lost/damage")});
+  check_says(words("pause-length"), {quote("L18/steps/pause-length/turn/vary/sliders/0/label") + ": 3 s",
+                                     "The lock goes to A, then B.", "100, then 70, then 60, then 30"});
   check_says(words("client-checks"), {"+ if (token < db.maxToken()) {"});
   check_says(words("first-write", Language::kZh), {"客户端 A：“我持有锁”。"});
   // The scenario also has a client C.

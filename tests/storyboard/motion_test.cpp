@@ -7,6 +7,7 @@
 
 #include "course/lesson/route.h"
 #include "storyboard/directed_lessons.h"
+#include "support/course_texts.h"
 
 namespace lockstep::storyboard_tests {
 namespace {
@@ -56,17 +57,18 @@ TEST_CASE("a new table gets its values when the motion has led to them") {
       return text != nullptr && text->text == words;
     });
   };
+  const std::string value = course_texts::text_at("L03/steps/set-watch/table/2/1");
   const double start_ms = motion.shots.front().ms + 1;
   views::Look look = staged.look;
   look.px = 17;  // small enough for a table below the stage
   const motion::Player player(staged.board.run(stop), motion, staged.board.shown(stop, false), look, std::nullopt);
-  CHECK(has_text(player.at(start_ms), "2. List the children"));
-  CHECK_FALSE(has_text(player.at(start_ms), "A, B, C"));
-  CHECK(has_text(player.at(motion.ms()), "A, B, C"));
+  CHECK(has_text(player.at(start_ms), course_texts::text_at("L03/steps/set-watch/table/2/0")));
+  CHECK_FALSE(has_text(player.at(start_ms), value));
+  CHECK(has_text(player.at(motion.ms()), value));
 
   const motion::Player again(staged.board.run(stop), motion, staged.board.shown(stop, false), look,
                              player.at(motion.ms()));
-  CHECK(has_text(again.at(start_ms), "A, B, C"));
+  CHECK(has_text(again.at(start_ms), value));
 }
 
 TEST_CASE("a silent session's timer runs down evenly") {

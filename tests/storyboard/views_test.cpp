@@ -7,6 +7,7 @@
 #include "scene/motion/key_events.h"
 #include "storyboard/directed_lessons.h"
 #include "storyboard/rules.h"
+#include "support/course_texts.h"
 
 namespace lockstep::storyboard_tests {
 namespace {
@@ -103,7 +104,8 @@ TEST_CASE("what a fix achieves appears at its stop, and not before the motion ha
   const motion::Player player(staged.board.run(stop), motion, staged.board.shown(stop, false), staged.look,
                               std::nullopt);
   CHECK(player.at(motion::kFadeMs + 1).find("benefit") == nullptr);
-  CHECK_THAT(words_of(player.at(motion.ms()), "benefit"), Catch::Contains("40 is right"));
+  CHECK_THAT(words_of(player.at(motion.ms()), "benefit"),
+             Catch::Contains(course_texts::quote("L18/steps/write-rejected/benefit")));
 }
 
 TEST_CASE("a client that gives up is never shown as a holder or as done") {

@@ -10,7 +10,7 @@ from pathlib import Path
 from unittest import mock
 
 from browser import ROOT, Browser
-from page_test import PageCase, read_json
+from page_test import PageCase, quote, read_json
 
 sys.path.insert(0, str(ROOT / "tests/classroom"))
 sys.path.insert(0, str(ROOT / "tests/compat"))
@@ -19,14 +19,14 @@ from program import Program  # noqa: E402
 
 PLAN = read_json(ROOT / "lessons/lectures/lecture-45.json")
 NEXT = {"key": "right"}
-# For each planned vote: the step's number, the presses of Next that reveal its answer, and that answer.
+# For each planned vote: the step's number, the presses of Next that reveal its answer, and the right option's position.
 VOTES = {
-    ("L03", "set-watch"): (8, 7, "Watch B's node, just ahead"),
-    ("L03", "a-releases"): (10, 3, "It lists the children again"),
-    ("L08", "herd-effect"): (4, 3, "One fewer each time, so 28"),
-    ("L04", "b-crashes"): (8, 3, "It will still be alive on the server"),
-    ("L18", "client-checks"): (10, 3, "A sends it, and the database accepts it"),
-    ("L18", "same-stale-write"): (14, 6, "Reject the write"),
+    ("L03", "set-watch"): (8, 7, 0),
+    ("L03", "a-releases"): (10, 3, 0),
+    ("L08", "herd-effect"): (4, 3, 1),
+    ("L04", "b-crashes"): (8, 3, 1),
+    ("L18", "client-checks"): (10, 3, 0),
+    ("L18", "same-stale-write"): (14, 6, 1),
 }
 CHECKPOINT = "checkpoint:00-quick-path"
 RIGHT = {"L19": ["Only B", "85"], "L22": ["Accept the write", "The stock will be 90"]}
@@ -98,7 +98,8 @@ class Lecture(unittest.TestCase):
                 room.next_pause()
                 ballot = ben.ballot()
                 self.assertNotIn("answer", ballot)
-                right = ballot["options"].index(VOTES[lesson, step][2])
+                answer = quote(f"{lesson}/steps/{step}/predict/options/{VOTES[lesson, step][2]}")
+                right = ballot["options"].index(answer)
                 wrong = (right + 1) % len(ballot["options"])
                 self.vote(ballot, right if number == rounds else wrong)
                 self.assertIsNone(ben.vote(wrong))

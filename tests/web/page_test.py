@@ -13,6 +13,7 @@ from pathlib import Path
 from browser import PAGE, ROOT, LockstepPage, wait_for
 
 sys.path.append(str(ROOT / "tests/support"))
+from course_files import quote  # noqa: E402
 from sampling import sample  # noqa: E402
 
 PROGRESS = "lockstep:/browser/.local/share/lockstep/progress.json"
@@ -201,9 +202,9 @@ class Course(PageCase):
         page.press("F5")
         page.click("presenter/overview")
         self.see("overview/step/3")
-        self.assertFalse(page.shows("All seven waiters wake up"))
+        self.assertFalse(page.shows(quote("L08/steps/all-wake/headline")))
         page.click("overview/step/3")
-        self.see("All seven waiters wake up")
+        self.see(quote("L08/steps/all-wake/headline"))
         page.press("g", "ArrowDown", "Enter")
         self.see("Lesson step 4 of")
 

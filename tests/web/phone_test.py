@@ -12,7 +12,8 @@ from pathlib import Path
 from browser import PAGE, ROOT, LockstepPage, wait_for
 from offline_test import PROGRESS, Host
 
-sys.path.insert(0, str(ROOT / "tests/compat"))
+sys.path[:0] = [str(ROOT / "tests/compat"), str(ROOT / "tests/support")]
+from course_files import quote  # noqa: E402
 from program import Program  # noqa: E402
 
 RATIO = 2  # of the canvas, on a screen with three pixels for each CSS pixel
@@ -88,11 +89,11 @@ class Course(PhoneCase):
         self.page.load("page=chapter&item=00-quick-path&lang=en", self.url)
         self.tap("path/continue")
         self.assertIn("chapter/back", self.items())
-        self.go_on(until=["Let A finish"])
+        self.go_on(until=[quote("L03/steps/watch-chain/turn/act/0/label")])
         self.assertLess(self.items()["chapter/back"]["y"], 44 * RATIO)  # in the toolbar
         lines = json.loads(self.page.evaluate("app.screen()"))["lines"]
         whole = " ".join(line["text"].strip() for line in lines if line["whole"])
-        self.assertIn("move the queue along.", whole)
+        self.assertIn(quote("L03/steps/watch-chain/turn/prompt"), whole)
 
     def test_a_lesson_from_the_contents(self):
         self.page.load("lesson=L03&lang=zh", self.url)
@@ -104,9 +105,10 @@ class Course(PhoneCase):
         before = self.items()["slider/1"], self.page.evaluate("app.moments()")
         self.page.reload()
         self.assertEqual((self.items()["slider/1"], self.page.evaluate("app.moments()")), before)
-        self.assertTrue(self.page.shows("A 的停顿时长：3"))
+        setting = quote("L18/steps/pause-length/turn/vary/sliders/0/label", "zh") + "：3"
+        self.assertTrue(self.page.shows(setting))
         self.page.swipe(self.page.position("slider/1"), 150, 0)
-        self.assertFalse(self.page.shows("A 的停顿时长：3"))
+        self.assertFalse(self.page.shows(setting))
         self.assertEqual(answered + self.go_on(until=["comparison/left"]), 4)
         self.tap("lesson/go-on")
         self.assertIn("comparison/right", self.items())

@@ -6,6 +6,8 @@ import unittest
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "sandbox"))
+sys.path.append(str(Path(__file__).resolve().parents[2] / "support"))
+from course_files import quote  # noqa: E402
 from sandbox_test import SandboxCase, keys, not_see, read_json, see  # noqa: E402
 
 CHAPTER = "06-fencing"
@@ -73,7 +75,7 @@ class Checkpoint(SandboxCase):
         progress = read_json(self.file)
         progress["checkpoints"][CHAPTER]["topics"][0] = "claim-first"
         self.file.write_text(json.dumps(progress), encoding="utf-8")
-        self.take(see("its write is still in the network"))
+        self.take(see(quote("06/questions/claim-first/label")))
 
     def test_draw_command_shows_each_question_and_its_run(self):
         self.program.output(f"draw checkpoint:6 --seed {SEED} --storyboard --out board")

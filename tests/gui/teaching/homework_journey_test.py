@@ -7,7 +7,7 @@ import subprocess
 import unittest
 import zipfile
 
-from homework_test import HomeworkCase, enter, keys, not_see, press, read_json, see, until
+from homework_test import HomeworkCase, enter, keys, not_see, press, quote, read_json, see, until
 
 PHONE = [{"size": [390, 664]}]
 LEGIBLE = [{"expect_legible": True}]
@@ -154,9 +154,9 @@ class Fairness(Case):
     def test_the_homework_does_not_lead_to_its_lesson_or_chapter(self):
         def find(text):
             return keys("/") + [{"type": text}, {"frames": 5}] + keys("enter")
-        self.drive(start("Ann"), find("When fencing takes effect"), see(REFUSAL),
+        self.drive(start("Ann"), find(quote("L22/title")), see(REFUSAL),
                    press("chapter/06-fencing"), see(REFUSAL, "homework/next"),
-                   keys("ctrl+h"), find("When fencing takes effect"), not_see(REFUSAL), see("lesson/next"))
+                   keys("ctrl+h"), find(quote("L22/title")), not_see(REFUSAL), see("lesson/next"))
 
     def test_an_option_can_be_changed_until_it_is_submitted(self):
         self.drive(PHONE, start("Ann"), press("homework/item/L22"), go_on(2),
@@ -168,10 +168,11 @@ class Fairness(Case):
     def test_the_screen_judges_the_answer_that_is_scored(self):
         """In L18, a step lies between the first question and its verdict. Option 2 is right."""
         self.assign("L18")
-        second_try = press("lesson/option/2") + go_on(2) + see("lesson/verdict", "You answered: Only B")
+        answered = "You answered: " + quote("L18/steps/a-paused/predict/options/0")
+        second_try = press("lesson/option/2") + go_on(2) + see("lesson/verdict", answered)
         self.drive([{"drop": "week.json"}], enter("Ann"), press("homework/item/L18"), go_on(2), submit(1),
                    press("lesson/back"), second_try, press("homework/return", "homework/item/L18"), go_on(),
-                   see("lesson/verdict", "You answered: Only B"), press("homework/return", "homework/hand-in"))
+                   see("lesson/verdict", answered), press("homework/return", "homework/hand-in"))
         self.assertEqual(self.answers("Ann", "L18"), [{"question": 3, "answer": 1}])
 
     def test_skipping_the_motion_does_not_skip_the_question(self):

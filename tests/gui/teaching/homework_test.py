@@ -8,6 +8,8 @@ import unittest
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "sandbox"))
+sys.path.append(str(Path(__file__).resolve().parents[2] / "support"))
+from course_files import quote  # noqa: E402
 from sandbox_test import SandboxCase, enter, keys, not_see, read_json, see  # noqa: E402
 from program import OWN_LESSON  # noqa: E402
 
@@ -85,7 +87,8 @@ class Course(HomeworkCase):
         self.assertEqual({name: (row["points"], row["hints"]) for name, row in rows.items()},
                          {"Anna": ("0", "0"), "Ben": ("0", "1"), "张三": (str(len(questions) - 1), "0")})
         self.assertEqual(rows["张三"]["max_points"], str(3 + len(questions)))
-        for text in ("3.3 (L08), step 2: 1 of 1 missed", "Most common mistake: Only the next client in line (1)",
+        mistake = quote("L08/steps/watch-first-node/predict/options/1")
+        for text in ("3.3 (L08), step 2: 1 of 1 missed", f"Most common mistake: {mistake} (1)",
                      "C01: 1 of 1 missed", questions[-1]["ask"]):
             self.assertIn(text, report)
         self.assert_no_progress()
