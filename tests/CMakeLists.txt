@@ -229,6 +229,7 @@ lockstep_python_test("gui/unplugged monitor" gui/backend/unplugged_monitor_test.
 lockstep_python_test("gui/4K has the proportions of 1080p" gui/player/large_screen_test.py)
 lockstep_python_test("gui/kept work" gui/study/kept_work_test.py)
 lockstep_python_test("gui/web links" gui/study/links_test.py)
+lockstep_python_test("gui/search for a title or a passage" gui/shell/search_test.py)
 lockstep_python_test("gui/progress transfer" gui/shell/progress_transfer_test.py)
 foreach(part Course Details)
   lockstep_python_test("gui/homework/${part}" gui/teaching/homework_test.py ${part})

@@ -13,7 +13,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 sys.path[:0] = [str(Path(__file__).resolve().parents[1] / folder) for folder in ("compat", "support")]
-from course_files import chapter_title, quote  # noqa: E402, F401
+from course_files import headings, quote, value_at  # noqa: E402, F401
 from program import TIMEOUT_SECONDS, Program, wait_for  # noqa: E402
 from x11 import LEFT_BUTTON, WHEEL_DOWN, Connection  # noqa: E402
 

@@ -9,7 +9,7 @@ import unittest
 from pathlib import Path
 
 from activities import find, go_home, page
-from desktop import Desktop, chapter_title, quote
+from desktop import Desktop, headings, quote
 
 SAVED = Path(__file__).resolve().parents[1] / "compat/saved-aa98f138"
 
@@ -102,7 +102,7 @@ class Journey(JourneyCase):
         (self.data / "progress.json").write_text(json.dumps(progress))
         self.user.environment["ZOOKEEPER_HOME"] = str(self.user.home)
         self.drive({"key": "ctrl+h"}, {"click": "home/continue"}, {"expect_on_screen": "page/close"}, {"key": "end"},
-                   {"key": "ctrl+h"}, {"expect_on_screen": "home/continue*Checkpoint: " + chapter_title(3)},
+                   {"key": "ctrl+h"}, {"expect_on_screen": "home/continue*Checkpoint: " + headings(3)[0]},
                    {"expect_on_screen": "home/03-fair-lock*✓"})
 
     def test_the_timeline_keeps_what_was_seen_before_back(self):

@@ -4,10 +4,12 @@ import json
 import time
 import unittest
 
-from desktop import Desktop, quote, wait_for
+from desktop import Desktop, headings, quote, value_at, wait_for
 
 LESSONS = ["L03", "L08", "L04", "L18"]
 PATH_SECONDS_MAX = 400
+PICK_PROMPTS = [quote(f"{lesson}/steps/{step['id']}/turn/prompt") for lesson in LESSONS
+                for step in value_at(f"{lesson}/steps") if "pick" in step.get("turn", {})]
 
 
 class QuickPath(unittest.TestCase):
@@ -69,7 +71,7 @@ class QuickPath(unittest.TestCase):
                 self.drag("slider/1", 300)
                 used.add("vary")
                 done.add(here)
-            elif screen.enabled("lesson/option/") and here not in done and not screen.shows("you are "):
+            elif screen.enabled("lesson/option/") and here not in done and not any(map(screen.shows, PICK_PROMPTS)):
                 user.click("lesson/option/1")
                 done.add(here)
             elif screen.shows("turn/1"):
@@ -111,9 +113,9 @@ class Simulated(QuickPath):
     def test_the_page_keeps_its_summary_until_it_is_asked_for(self):
         self.user.launch("--lang en")
         self.user.click("home/quick-path")
-        self.assertFalse(self.user.see("path/summary").shows("The queue"))
+        self.assertFalse(self.user.see("path/summary").shows(headings(0)[1]))
         self.user.click("path/summary")
-        self.user.see("The queue")
+        self.user.see(headings(0)[1])
 
     def test_the_pages_name_the_step_at_which_a_lesson_continues(self):
         user = self.user
@@ -191,7 +193,7 @@ class Simulated(QuickPath):
         user.click("lesson/option/1")
         while not (screen := user.settle()).shows("lesson/verdict"):
             user.press("ctrl+Enter")
-        self.assertTrue(screen.shows("You answered: Only B"))
+        self.assertTrue(screen.shows("You answered: " + quote("L18/steps/a-paused/predict/options/0")))
 
     def test_the_storyboard_has_an_image_of_each_stop(self):
         self.user.output("draw L18 --storyboard --out board --lang zh")

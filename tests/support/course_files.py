@@ -6,8 +6,8 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 LANGUAGES = ("en", "zh")
-# The program replaces a number from the run or a lesson's id, and shows each paragraph by itself.
-NOT_SHOWN_AS_WRITTEN = re.compile(r"\{[^}]*\}|L\d\d|\n")
+# The program replaces numbers from the run, lesson ids and list markers, and shows each paragraph by itself.
+NOT_SHOWN_AS_WRITTEN = re.compile(r"\{[^}]*\}|L\d\d|(?:^|\n)(?:- |\d+\. )|\n")
 
 
 def course_file(name):
@@ -42,8 +42,10 @@ def chapter(number, language):
     return file.read_text(encoding="utf-8")
 
 
-def chapter_title(number, language="en"):
-    return chapter(number, language).splitlines()[0].removeprefix("# ")
+def headings(number, language="en"):
+    """Returns a chapter's headings. The first is its title."""
+    prose = re.sub(r"(?s)```.*?```", "", chapter(number, language))
+    return re.findall(r"(?m)^#+ (.*)", prose)
 
 
 def excerpt(number, source, language):

@@ -53,8 +53,8 @@ inline std::string text_at(const std::string& path, const std::string& language 
 
 /// The longest part of a text that the program shows as it is written, without Markdown.
 inline std::string quote(const std::string& path, const std::string& language = "en") {
-  // The program replaces a number from the run or a lesson's id, and shows each paragraph by itself.
-  static const std::regex kNotShownAsWritten(R"( *(\{[^}]*\}|L\d\d|\n) *)");
+  // The program replaces numbers from the run, lesson ids and list markers, and shows each paragraph by itself.
+  static const std::regex kNotShownAsWritten(R"( *(\{[^}]*\}|L\d\d|(^|\n)(- |\d+\. )|\n) *)");
   std::string text = text_at(path, language);
   std::erase_if(text, [](char character) { return character == '*' || character == '`'; });
   const std::sregex_token_iterator parts(text.begin(), text.end(), kNotShownAsWritten, -1);

@@ -98,7 +98,7 @@ TEST_CASE("search opens the step whose text was typed") {
   }
   CHECK(searched == 2);
 }
-TEST_CASE("search opens the run of an error message, and a drill by its title") { drive(Screen(), "find_error.json"); }
+TEST_CASE("search opens the run of an error message") { drive(Screen(), "find_error.json"); }
 TEST_CASE("search finds a problem, and opens scenarios and checkpoints") { drive(Screen(), "find_problem.json"); }
 TEST_CASE("text fields: selection, clipboard, undo and focus") { drive(Screen(), "text_field.json"); }
 TEST_CASE("presenter mode: hidden answers, faults, fencing and timeline") { drive(Screen(), "present_controls.json"); }
@@ -111,7 +111,7 @@ TEST_CASE("a question that was searched for is asked") { drive(Screen(), "find_c
 TEST_CASE("a drill: looking, saying what is wrong, trying what to do, and watching it on the stage") {
   drive(Screen(), "drill.json");
 }
-TEST_CASE("reading view: figures, links, search, the way back, and a click that scrolls to its item") {
+TEST_CASE("reading view: figures, links, the way back, and a click that scrolls to its item") {
   drive(Screen(), "chapters.json");
 }
 TEST_CASE("table of contents: folding, keyboard, and viewed and passed marks") { drive(Screen(), "contents.json"); }
