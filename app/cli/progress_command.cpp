@@ -77,28 +77,14 @@ void write_summary(const Progress& progress, const std::vector<course::Topic>& t
   for (const auto& [id, lesson] : progress.lessons) {
     if (course::built_in_file(id).empty()) continue;
     if (lesson.finished) ++finished;
-    const auto count = [&](const auto& answers) {
-      asked += answers.size();
-      for (const auto& [question, was_right] : answers) right += was_right ? 1 : 0;
-    };
-    // Questions that version 0.2.0 did not have are saved only by id.
-    if (lesson.answers.empty()) {
-      count(lesson.predictions);
-    } else {
-      count(lesson.answers);
-    }
+    asked += lesson.answers.size();
+    for (const auto& [question, was_right] : lesson.answers) right += was_right ? 1 : 0;
   }
   size_t solved = 0;
   for (const auto& [id, moves] : progress.challenges) solved += course::built_in_file(id).empty() ? 0 : 1;
   size_t cards = 0;
   for (const course::Topic& topic : topics) cards += topic.cards.size();
-  const Progress practice = course::with_merged_cards(progress, topics);
-  const auto is_merged = [&](const auto& entry) {
-    return course::find_card(topics, entry.first) != nullptr && !course::is_current_card(topics, entry.first);
-  };
-  const auto practiced =
-      std::ssize(practice.cards) - std::count_if(practice.cards.begin(), practice.cards.end(), is_merged);
-  const std::string due = std::to_string(cards_due(practice, topics));
+  const std::string due = std::to_string(cards_due(progress, topics));
   const auto line = [&](const char* key, const auto&... values) { out << i18n::tr(language, key, values...) << "\n"; };
   line("cli.progress.lessons", finished, lesson_files_in("").size());
   line("cli.progress.predictions", right, asked);
@@ -116,7 +102,7 @@ void write_summary(const Progress& progress, const std::vector<course::Topic>& t
     faults += drill.faults.size();
   }
   line("cli.progress.drills", diagnosed, faults);
-  line("cli.progress.questions", practiced, cards, due);
+  line("cli.progress.questions", progress.cards.size(), cards, due);
   line("cli.progress.interview", interview_text(progress, language));
   if (const auto& mocks = progress.mock_interviews; !mocks.empty())
     line("cli.progress.mock_interviews", mocks.size(), course::date_of(mocks.rbegin()->day));

@@ -4,6 +4,7 @@
 #include "scenario/names.h"
 #include "scenario/reading.h"
 #include "scenario/schema.h"
+#include "scenario/value_json.h"
 
 namespace lockstep::scenario {
 namespace {
@@ -17,11 +18,6 @@ bool is_pointer(const std::string& text) {
     if (text[i] == '~' && (i + 1 == text.size() || (text[i + 1] != '0' && text[i + 1] != '1'))) return false;
   }
   return true;
-}
-
-json json_of(const Value& value) {
-  return std::visit(
-      overloaded{[](std::monostate) { return json(nullptr); }, [](const auto& plain) { return json(plain); }}, value);
 }
 
 Problem wrong_operand(const Place& place, Test test) {
@@ -48,6 +44,11 @@ bool fits(const Value& operand, Test test) {
 }
 
 }  // namespace
+
+json value_to_json(const Value& value) {
+  return std::visit(
+      overloaded{[](std::monostate) { return json(nullptr); }, [](const auto& plain) { return json(plain); }}, value);
+}
 
 std::optional<Value> operand_of(const json& value) {
   if (value.is_null()) return Value{};
@@ -85,7 +86,7 @@ Result<Condition> condition_from_json(const json& value, const std::string& file
 }
 
 json condition_to_json(const Condition& condition) {
-  return {{"at", condition.at}, {word_for(kTests, condition.test), json_of(condition.operand)}};
+  return {{"at", condition.at}, {word_for(kTests, condition.test), value_to_json(condition.operand)}};
 }
 
 }  // namespace lockstep::scenario

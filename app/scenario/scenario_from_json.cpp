@@ -253,15 +253,6 @@ void name_default_server(const json& value, Scenario& scenario) {
 
 }  // namespace
 
-json with_legacy_server_name(json document) {
-  if (!document.contains("scenario")) return document;
-  json& scenario = document.at("scenario");
-  if (scenario.is_object() && !scenario.contains("servers") && mentions_zk1(document)) {
-    scenario["servers"] = json::array({"zk1"});
-  }
-  return document;
-}
-
 Text text_from_json(const json& value) {
   if (value.is_string()) return {value.get<std::string>(), value.get<std::string>()};
   const auto any = value.at(value.contains("en") ? "en" : "zh").get<std::string>();

@@ -5,13 +5,13 @@
 #include <nlohmann/json.hpp>
 
 #include "i18n/messages.h"
+#include "migration/trace.h"
 #include "scenario/reading.h"
 #include "scenario/schema.h"
 #include "trace/json.h"
 #include "trace/json_rows.h"
 #include "trace/json_stream.h"
 #include "trace/names.h"
-#include "trace/older_rows.h"
 
 namespace lockstep::trace {
 namespace {
@@ -76,14 +76,7 @@ void read_scenario(const json& line, scenario::Scenario& scenario, LineReader& r
   if (!result) return reader.refuse_all(result.problems().front());
   scenario = std::move(result.value());
   if (locks_in_root) scenario.lock_path = "/";
-  // A header lists every option. One without this option is from a release that reported timeouts after the cleanup.
-  if (member->dump(-1, ' ', false, json::error_handler_t::replace).find("report_timeout") != std::string::npos) return;
-  const auto keep_old_order = [](auto& options) {
-    if constexpr (requires { options.report_timeout; }) {
-      if (options.acquire_timeout_us > 0) options.report_timeout = recipes::ReportTimeout::kAfterCleanup;
-    }
-  };
-  for (scenario::ClientSpec& client : scenario.clients) std::visit(keep_old_order, client.options);
+  migration::convert_trace_scenario(*member, scenario);
 }
 
 /// Rows are read by way of a trace of their own, since only a writer puts rows.
@@ -169,7 +162,7 @@ void read_cause(const json& line, int64_t index, Event& event, LineReader& reade
   }
 }
 
-void read_event(const json& line, Trace& trace, OlderRows& older, LineReader& reader) {
+void read_event(const json& line, Trace& trace, LineReader& reader) {
   if (!reader.is_object(line, Spot{})) return;
   refuse_others(line, {"i", "t_us", "lane", "kind", "cause", "data", "delta"}, reader);
   Event event;
@@ -186,9 +179,6 @@ void read_event(const json& line, Trace& trace, OlderRows& older, LineReader& re
   Writer writer(trace);
   if (const auto delta = line.find("delta"); delta != line.end() && !reader.failed()) {
     reader.read_rows(*delta, root.at("delta"), trace.last(), writer);
-    if (older.is_needed() && !reader.failed() && delta->contains("clients")) {
-      for (const auto& client : delta->at("clients").items()) older.complete(client.key(), event, trace.last(), writer);
-    }
   }
   if (!reader.failed()) writer.commit(std::move(event));
 }
@@ -242,20 +232,22 @@ Result<Trace> read_json_lines(std::istream& in, const std::string& file, int64_t
   int64_t count = 0;
   std::string text;
   int64_t number = 0;
-  OlderRows older;
+  migration::TraceEvents events;
   bool has_header = false;
   bool streamed = false;  // see write_stream_header()
   while (next_line(in, text)) {
     ++number;
     if (text.size() <= scenario::kJsonBytesMax && text.find_first_not_of(" \t\r") == std::string::npos) continue;
     LineReader reader(file + ":" + std::to_string(number));
-    const json line = parse_line(text, reader);
+    json line = parse_line(text, reader);
     if (streamed && reader.failed() && in.eof()) break;
     if (!reader.failed() && !has_header) trace = read_header(line, count, reader);
-    if (!reader.failed() && has_header) read_event(line, trace, older, reader);
+    if (!reader.failed() && has_header) {
+      events.convert(line);
+      read_event(line, trace, reader);
+    }
     if (reader.failed()) return reader.problem();
-    if (!has_header && line.value("version", json()).is_string())
-      older = OlderRows(trace.header().scenario, line.at("version").get<std::string>());
+    if (!has_header) events = migration::TraceEvents(line, trace.header().scenario);
     if (std::max(count, trace.size()) > kEventsMax)
       return Problem{file, "", i18n::diagnostic("error.trace.too_many_events", kEventsMax)};
     has_header = true;

@@ -125,8 +125,9 @@ class IdTest(CommandTest):
         steps = [{"open": f"{OWN_LESSONS}/lesson.json"}] + [{"key": "enter"}] * 2
         self.program.output(f"drive {self.save({'version': 5, 'steps': steps})} --progress progress.json")
         after = read_json(self.program.home / "progress.json")["lessons"]
-        self.assertGreater(after.pop("L18@lesson")["parts"], 0)
-        self.assertEqual(before, after)
+        self.assertGreater(len(after.pop("L18@lesson")["studied"]), 1)
+        self.assertEqual({name: one["turn"] for name, one in before.items()},
+                         {name: one["turn"] for name, one in after.items()})
 
 
 class DriveVersionTest(CommandTest):

@@ -256,8 +256,7 @@ def course_ids(program):
         yield f"{name} {content.get('id', '')}".strip()
         for kind in ("variants", "claims", "faults", "remedies"):
             yield from (f"{name} {kind} {item['id']}" for item in content.get(kind, []) if "id" in item)
-        cards = [one for card in content.get("cards", []) for one in [card, *card.get("merged", [])]]
-        yield from (f"card {card['id']}" for card in cards)
+        yield from (f"card {card['id']}" for card in content.get("cards", []))
     yield from (f"list {name}" for name in program.output("list --ids").split())
     yield from (f"chapter {path.name}" for path in program.data.glob("lessons/chapters/*.??.md"))
 

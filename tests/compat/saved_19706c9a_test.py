@@ -9,6 +9,7 @@ import shutil
 import sys
 import unittest
 
+from kept_values import kept_progress, kept_resume, with_studied_sets
 from program import HERE, SAVED_19706C9A, free_port, read_json
 from saved_aa98f138_test import DATA_FOLDER, Release, marks, rows
 
@@ -48,10 +49,14 @@ class Release19706c9a(Release):
     saved = SAVED_19706C9A
 
     def assert_work_kept(self, name, saved, loaded):
-        self.assert_kept(place_of(saved) if name.endswith("resume.json") else stable(saved), loaded, name)
+        if name.endswith("resume.json"):
+            saved = place_of(kept_resume(saved))
+        elif name.endswith("progress.json") and loaded["lockstep_progress"] != saved["lockstep_progress"]:
+            saved, loaded = kept_progress(saved), with_studied_sets(loaded)  # It is only rewritten for new progress.
+        self.assert_kept(self.comparable(saved), loaded, name)
 
-    def assert_progress_kept(self, saved, exported):
-        self.assert_kept(saved, exported)
+    def comparable(self, saved):
+        return stable(saved)
 
     def paper(self, arguments):
         """The questions that a `checkpoint` command prints, with only the ids of their options."""

@@ -14,12 +14,8 @@ from saved_aa98f138_test import rows
 
 PLACES = ("lesson", "outcome", "slider", "comparison", "play-on", "checkpoint", "challenge", "review", "drill",
           "study-plan", "cards", "mock-interview", "chapter", "sandbox", "homework", "homework-checkpoint")
-# These members number a lesson's steps, options or slider stops, arrange them on the screen, or time a run.
-STEP_POSITIONS = {"number", "in_script"}
-LESSON_POSITIONS = {"parts", "predictions", "route_steps", "turn"}
-PLACE_POSITIONS = {"on_route", "option_seed", "outcome", "side", "sliders", "time_us"}
-# What `outcome` or `sliders` means in these places, as played() reports it.
-PLAYED = {"outcome": "pause B", "slider": [700], "homework": True}
+# These members arrange options on the screen, or time a run.
+PLACE_POSITIONS = {"in_script", "option_seed", "side", "time_us"}
 NEXT = "PageDown"
 PRESSES_MAX = 200
 
@@ -31,45 +27,16 @@ def without_positions(value):
     if not isinstance(value, dict):
         return value
     left_out = PLACE_POSITIONS | {name for name in value if name.startswith("lockstep_")}
-    if "in_script" in value:  # a step
-        left_out |= STEP_POSITIONS
-    if "on_route" in value:  # a place in progress.json
-        left_out |= {"step"}
-    if "parts" in value:  # a lesson in progress.json
-        left_out |= LESSON_POSITIONS
+    if "studied" in value:  # a lesson in progress.json
+        left_out |= {"turn"}
     return {name: without_positions(member) for name, member in value.items() if name not in left_out}
-
-
-def with_studied_sets(progress):
-    """A lesson may gain steps, which then count as studied. assert_kept() lets an object grow, but not a list."""
-    lessons = {name: {**lesson, "studied": dict.fromkeys(lesson.get("studied", []))}
-               for name, lesson in progress["lessons"].items()}
-    return {**progress, "lessons": lessons}
 
 
 class Release28441a8c(Release19706c9a):
     saved = SAVED_28441A8C
 
-    def assert_progress_kept(self, saved, exported):
-        self.assert_work_kept("progress.json", saved, exported)
-
-    def assert_work_kept(self, name, saved, loaded):
-        if name.endswith("progress.json"):
-            saved, loaded = with_studied_sets(saved), with_studied_sets(loaded)
-        super().assert_work_kept(name, without_positions(saved), loaded)
-
-    def played(self, lesson, place):
-        """What a place in today's lesson shows: the sliders' values, an answer's value, an action's fault, or None."""
-        if "sliders" not in place and "outcome" not in place:
-            return None
-        file, = (self.program.data / "lessons").glob(f"{lesson}-*.json")
-        step, = (step for step in read_json(file)["steps"] if step["id"] == place["step"]["id"])
-        if "sliders" in place:
-            stops = zip(step["turn"]["vary"]["sliders"], place["sliders"][-1])
-            return [slider["from"] + stop * slider.get("step", 1) for slider, stop in stops]
-        if "pick" in step["turn"]:
-            return step["predict"]["options"][place["outcome"]]["value"]
-        return step["turn"]["act"][place["outcome"]].get("do")
+    def comparable(self, saved):
+        return super().comparable(without_positions(saved))
 
 
 class Commands(Release28441a8c):
@@ -157,10 +124,6 @@ class Window(Release28441a8c, WindowCase):
         for name in (*PLACES, "own-lesson"):
             with self.subTest(name):
                 self.assert_reopens(f"places/{name}")
-                if name in PLAYED:
-                    screen = read_json(self.data / "resume.json")["screen"]
-                    lesson = screen.get("document") or screen["homework"]["item"]
-                    self.assertEqual(PLAYED[name], self.played(lesson, screen["place"]))
 
     def test_a_learner_and_a_candidate_keep_their_work(self):
         for folder in ("learner", "candidate"):

@@ -61,7 +61,7 @@ class Commands(Release):
                 shutil.copy(self.saved / f"{name}.json", data / "progress.json")
                 self.assertEqual(marks_today(self.saved_text(f"{name}.txt")), marks(self.program.output("progress")))
                 exported = json.loads(self.program.output("progress --export -"))
-                self.assert_kept(read_json(self.saved / f"{name}.json"), exported)
+                self.assert_progress_kept(read_json(self.saved / f"{name}.json"), exported)
 
     def test_imported_progress_keeps_its_marks(self):
         self.assertEqual(marks_today(self.saved_text("progress-complete.txt")),

@@ -4,6 +4,7 @@ import json
 import unittest
 from pathlib import Path
 
+from kept_values import kept_progress, with_studied_sets
 from program import SAVED, SAVED_6832928, Program, json_lines, read_json, wait_for
 
 
@@ -27,6 +28,9 @@ class ReleaseCase(unittest.TestCase):
         else:
             self.assertEqual(saved, loaded, pointer)
 
+    def assert_progress_kept(self, saved, exported):
+        self.assert_kept(kept_progress(saved), with_studied_sets(exported))
+
     def saved_trace(self, name):
         return json_lines((self.saved / name).read_text(encoding="utf-8"))
 
@@ -43,13 +47,15 @@ class ReleaseCase(unittest.TestCase):
         wait_for("the window to save its settings", lambda: read_json(settings) != saved)
         restored = read_json(settings)
         self.assertLessEqual(set(saved.pop("recent", [])), set(restored["recent"]))
-        part = saved.pop("part", 0) if saved["file"].startswith("lessons/") else 0
-        self.assert_kept({**saved, "file": str(self.program.home / saved["file"])}, restored)
-        if part:  # A built-in step is saved by id, with the screen. This one stands where L19's saved step did.
+        part, _ = saved.pop("part"), saved.pop("variant")
+        self.assertTrue((self.program.home / saved["file"]).samefile(restored["file"]))
+        self.assert_kept({**saved, "file": restored["file"]}, restored)
+        if part:  # The step is saved with the screen.
             screen = self.program.home / ".local/share/lockstep/resume.json"
             wait_for("the window to save its screen", screen.exists)
-            self.assertEqual("write-in-flight", read_json(screen)["screen"]["place"]["step"]["id"])
-            self.assertNotIn("event", read_json(screen)["screen"]["place"])
+            step = read_json(screen)["screen"]["place"]["step"]
+            expected = {"id": "write-delayed"} if saved["file"].startswith("lessons/") else {"number": part}
+            self.assert_kept(expected, step)
 
 
 class SavedFiles(ReleaseCase):
@@ -112,12 +118,12 @@ class SavedFiles(ReleaseCase):
 
     def test_progress_is_found_in_the_home_folder(self):
         saved = read_json(self.program.install("progress.json", ".local/share/lockstep"))
-        self.assert_kept(saved, json.loads(self.program.output("progress --export -")))
+        self.assert_progress_kept(saved, json.loads(self.program.output("progress --export -")))
 
     def test_progress_is_imported(self):
         self.program.output("progress --import progress.json")
         saved = read_json(self.saved / "progress.json")
-        self.assert_kept(saved, json.loads(self.program.output("progress --export -")))
+        self.assert_progress_kept(saved, json.loads(self.program.output("progress --export -")))
 
     def test_window_restores_its_settings(self):
         self.assert_window_restores_its_settings()

@@ -9,7 +9,7 @@
 #include "course/catalog/search_index.h"
 #include "course/lesson/places.h"
 #include "course/lesson/reading.h"
-#include "course/study/completion.h"
+#include "course/study/lesson_marks.h"
 #include "course/study/path.h"
 #include "scenario/reading.h"
 #include "support/catch.h"
@@ -125,22 +125,19 @@ TEST_CASE("a figure needs the id of a step in its run, but a number finds the ne
   CHECK_FALSE(run_to_step_named(opened.value(), "", "unknown").ok());
 }
 
-TEST_CASE("passing a lesson takes its last step and every prediction of the base run") {
+TEST_CASE("passing a lesson takes its last step and every question of its script") {
   Lesson quiz;
   quiz.beats.resize(4);
-  for (size_t i = 1; i < 4; ++i) quiz.beats[i].predict.emplace();
+  for (size_t i = 1; i < 4; ++i) quiz.beats[i].predict = Prediction{.id = "q" + std::to_string(i)};
   quiz.beats[3].only_in = {"variant"};
-  Progress saved;
-  const auto mark = [&] { return completion_of(saved, "L01", prediction_steps(quiz)); };
-  CHECK(mark() == Completion::kNew);
-  LessonProgress& studied = saved.lessons["L01"];
-  studied.predictions = {{1, true}, {2, true}, {3, false}};
+  LessonProgress studied = {.answers = {{"q1", true}, {"q2", true}, {"q3", false}}};
+  const auto mark = [&] { return mark_in(studied, keys_of_lesson(quiz)).completion; };
   CHECK(mark() == Completion::kStarted);
   studied.finished = 1;
   CHECK(mark() == Completion::kPassed);
-  studied.predictions[2] = false;
+  studied.answers["q2"] = false;
   CHECK(mark() == Completion::kViewed);
-  studied.predictions = {{1, true}, {3, true}};
+  studied.answers.erase("q2");
   CHECK(mark() == Completion::kViewed);
 }
 

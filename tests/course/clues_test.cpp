@@ -30,14 +30,14 @@ Clue parsed_clue(const char* clue) {
 
 TEST_CASE("readouts keep the text that each release printed") {
   const Incident incident(saved_drill().value(), 2);
-  const auto all_text = [&](ReadoutWording wording) {
+  const auto all_text = [&](migration::ReadoutWording wording) {
     std::string text;
     for (const Readout readout : {Readout::kQueue, Readout::kMetrics, Readout::kThreads, Readout::kRows})
-      text += readout_content(readout, incident.trace(), incident.drill().call_us, wording).text;
+      text += content_for({.in = readout}, incident.trace(), incident.drill().call_us, wording).text;
     return text;
   };
-  CHECK(all_text(ReadoutWording::kFirstRelease) == saved_text("saved/readouts.txt"));
-  CHECK(all_text(ReadoutWording::kSecondRelease) == saved_text("saved-6832928/readouts.txt"));
+  CHECK(all_text(migration::ReadoutWording::kHexTokens) == saved_text("saved/readouts.txt"));
+  CHECK(all_text(migration::ReadoutWording::kPseudocode) == saved_text("saved-6832928/readouts.txt"));
 }
 
 TEST_CASE("servers count the connection that asks and use their own clock, and older clues still match") {
@@ -49,7 +49,7 @@ TEST_CASE("servers count the connection that asks and use their own clock, and o
   CHECK(std::stoll(cons.substr(cons.find(field) + field.size())) * kMillisecond > incident.drill().call_us);
   for (const char* clue : {R"({"in": "servers", "has": "Connections: 3"})", R"({"in": "cons", "has": "lresp=5"})",
                            R"({"in": "threads", "has": "java.lang.Thread.State"})"})
-    CHECK(incident.shows(parsed_clue(clue), ReadoutWording::kFifthRelease));
+    CHECK(incident.shows(parsed_clue(clue), migration::ReadoutWording::kJavaStacks));
 }
 
 TEST_CASE("a clue in an earlier wording points to the line as it is printed today") {

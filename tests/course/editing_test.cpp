@@ -14,9 +14,9 @@
 #include "course/catalog/ids.h"
 #include "course/lecture/lecture.h"
 #include "course/lesson/reading.h"
+#include "course/lesson/released_course.h"
 #include "course/lesson/route.h"
 #include "course/open_step_link.h"
-#include "course/study/lesson_marks.h"
 #include "scenario/reading.h"
 
 namespace lockstep::course {
@@ -126,31 +126,6 @@ void check_same_or_near(const Lesson& original, size_t before, const Lesson& edi
   CHECK((same ? now == *same : std::max(now, before) - std::min(now, before) <= kEditsMax));
 }
 
-/// True if the lesson's positions are still those that version 0.2.0 saved.
-bool has_released_route(const Lesson& lesson) {
-  const auto same_step = [](const StepIds& one, const StepIds& other) { return one.step == other.step; };
-  const std::vector<StepIds> now = positions_of(lesson).route;
-  const std::vector<StepIds>& released = released_positions(lesson)->route;
-  return std::equal(now.begin(), now.end(), released.begin(), released.end(), same_step);
-}
-
-/// As the window saves it at this step, with every question so far answered.
-LessonProgress studied_to(const Lesson& lesson, size_t step, bool answers_right) {
-  LessonProgress progress = {.route_steps = static_cast<int32_t>(step + 1),
-                             .place = {1, true, "", static_cast<int32_t>(step)}};
-  for (const int32_t key : route_questions(lesson)) {
-    if (key <= route_question_key(step)) progress.predictions[key] = answers_right;
-  }
-  if (step + 1 == step_count(lesson.route)) progress.finished = 20'000;
-  return progress;
-}
-
-LessonProgress through_file(const LessonProgress& lesson) {
-  Progress progress;
-  progress.lessons["L01"] = lesson;
-  return progress_from_json(progress_to_json(progress), "progress.json").value().lessons.at("L01");
-}
-
 assessment::ItemWork answered_correctly(const std::vector<assessment::ScoredQuestion>& questions) {
   assessment::ItemWork work;
   for (const auto& question : questions) record_answer(work, questions, question.number, question.right, true);
@@ -158,54 +133,6 @@ assessment::ItemWork answered_correctly(const std::vector<assessment::ScoredQues
 }
 
 }  // namespace
-
-TEST_CASE("after an edit, released and new progress keep their mark and place") {
-  after_each_edit([](const Lesson& original, const Lesson& edited) {
-    const LessonKeys keys = keys_of_lesson(edited);
-    for (size_t step = 0; step < step_count(original.route); ++step) {
-      for (const bool right : {true, false}) {
-        const LessonProgress released = studied_to(original, step, right);
-        const Completion done = right ? Completion::kPassed : Completion::kViewed;
-        std::vector<LessonProgress> files = {through_file(for_saving(released, {}, keys_of_lesson(original)))};
-        if (has_released_route(original)) files.push_back(released);
-        for (const LessonProgress& saved : files) {
-          const LessonProgress now = in_current_positions(saved, keys);
-          check_same_or_near(original, step, edited, static_cast<size_t>(now.place.step));
-          CHECK(mark_in(saved, keys).completion == (released.finished ? done : Completion::kStarted));
-          CHECK(correct_predictions(now, route_questions(edited)) == (right ? released.predictions.size() : 0));
-          CHECK((now.place.step == 0 || now.route_steps > now.place.step));
-        }
-      }
-    }
-  });
-}
-
-TEST_CASE("after an edit, the progress files of every release keep their marks") {
-  std::vector<Progress> files;
-  for (const char* name : {"saved/progress.json", "saved-6832928/progress.json", "saved-aa98f138/progress-learner.json",
-                           "saved-aa98f138/progress-complete.json"}) {
-    const std::string path = scenario::data_folder() + "/tests/compat/" + name;
-    files.push_back(progress_from_json(nlohmann::json::parse(scenario::read_file(path).value()), path).value());
-  }
-  size_t passed = 0;
-  after_each_edit([&](const Lesson& original, const Lesson& edited) {
-    const LessonKeys frozen = keys_of_lesson(released_lesson(original));
-    const auto place_with = [](const LessonProgress& saved, const Lesson& lesson) {
-      return static_cast<size_t>(in_current_positions(saved, keys_of_lesson(lesson)).place.step);
-    };
-    for (const Progress& file : files) {
-      if (!file.lessons.contains(original.id)) continue;
-      const LessonProgress& saved = file.lessons.at(original.id);
-      const Completion mark = mark_in(saved, keys_of_lesson(edited)).completion;
-      CHECK(mark == mark_in(saved, frozen).completion);
-      passed += mark == Completion::kPassed ? 1 : 0;
-      CHECK(place_with(saved, edited) < script_steps(edited).size());
-      if (saved.place.on_route)  // Version 0.1.0 saved no place in the script.
-        check_same_or_near(original, place_with(saved, original), edited, place_with(saved, edited));
-    }
-  });
-  CHECK(passed > 0);
-}
 
 TEST_CASE("after an edit, a lecture plan has its notes at the same step or a near one") {
   std::string folder = (std::filesystem::temp_directory_path() / "lockstep_plan_XXXXXX").string();
@@ -226,22 +153,6 @@ TEST_CASE("after an edit, a lecture plan has its notes at the same step or a nea
       check_same_or_near(original, step, *loaded.lesson, loaded.steps[step].step - 1);
   });
   std::filesystem::remove_all(folder);
-}
-
-TEST_CASE("a passed lesson stays passed when it gets another question") {
-  const Lesson lesson = EditedLesson("L39", 1).lesson();  // It has the steps of its released version.
-  const LessonProgress released = studied_to(lesson, step_count(lesson.route) - 1, true);
-  const LessonProgress saved = for_saving(released, {}, keys_of_lesson(lesson));
-  CHECK(saved.predictions == released.predictions);
-  CHECK(saved.route_steps == released.route_steps);
-  LessonKeys keys = keys_of_lesson(lesson);
-  keys.current.route.push_back({"new", "new"});
-  CHECK(mark_in(released, keys).completion == Completion::kPassed);
-  LessonProgress revisited = in_current_positions(released, keys);
-  revisited.predictions[route_question_key(keys.current.route.size() - 1)] = false;
-  CHECK(mark_in(for_saving(revisited, released, keys), keys).completion == Completion::kPassed);
-  keys.released = nullptr;
-  CHECK(mark_in(saved, keys).completion == Completion::kPassed);
 }
 
 TEST_CASE("after an edit, links and saved screens open the same step or a near one") {
@@ -305,19 +216,6 @@ TEST_CASE("an answer counts after its options were reordered and then put back")
 
   work.offered = {"another question"};  // An answered question always counts, so no score exceeds its maximum.
   CHECK(match_answers(work, questions).added.empty());
-}
-
-TEST_CASE("without a saved place, a rewritten lesson opens at its start and no step counts as studied") {
-  const auto files = lesson_files(std::filesystem::path(built_in_file("L03")).parent_path().string()).value();
-  REQUIRE_FALSE(files.empty());
-  for (const std::string& file : files) {
-    INFO(file);
-    const LessonKeys keys = keys_of_lesson(load_lesson(file).value());
-    const LessonProgress fresh = in_current_positions({}, keys);
-    CHECK(fresh.place.step == 0);
-    CHECK(studied_steps(fresh, keys.current) == 0);
-    CHECK(in_current_positions({.parts = 5, .finished = 1}, keys).place.step == 0);
-  }
 }
 
 TEST_CASE("a checkpoint attempt keeps its questions when templates are added") {

@@ -21,7 +21,7 @@ Course small_course() {
 void finish(Progress& progress, const std::string& lesson, Day day = kMonday) {
   int64_t turn = 0;
   for (const auto& [id, other] : progress.lessons) turn = std::max(turn, other.turn);
-  progress.lessons[lesson] = {.parts = 9, .turn = turn + 1, .finished = day};
+  progress.lessons[lesson] = {.turn = turn + 1, .finished = day};
 }
 
 std::string next_id(const Progress& progress, Day day = kMonday) {
@@ -38,8 +38,7 @@ TEST_CASE("next is the lesson begun, else the day's cards, else the next in the 
   CHECK(next_id(progress) == "1 cards");
   progress.cards["Qa0"][kMonday] = Recall::kAll;
   CHECK(next_id(progress) == "La1");
-  progress.lessons["Lb0"] = {.parts = 2, .turn = 7};
-  CHECK(next_for(kMonday, small_course(), progress, decks()).parts == 2);
+  progress.lessons["Lb0"] = {.turn = 7};
   CHECK(next_id(progress) == "Lb0");
   progress.cards.clear();
   CHECK(next_id(progress) == "Lb0");

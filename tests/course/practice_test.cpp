@@ -108,18 +108,3 @@ TEST_CASE("on one day there is a most, what has waited longest comes first, and 
   CHECK(std::set<std::string>(order.begin(), order.end()) == std::set<std::string>(some.begin(), some.end()));
 }
 
-TEST_CASE("a card that replaces another takes over its answers, and is due once") {
-  std::vector<Topic> topics = decks();
-  topics[0].cards[1].merged = {{"Qold", {}}};
-  CHECK(find_card(topics, "Qold") == &topics[0].cards[1]);
-  Progress progress;
-  progress.cards["Qold"] = {{kToday - 3, Recall::kAll}, {kToday - 2, Recall::kLittle}};
-  progress.cards["Qa1"] = {{kToday - 2, Recall::kAll}};
-  const Progress moved = with_merged_cards(progress, topics);
-  CHECK(moved.cards.at("Qa1") == Tries{{kToday - 3, Recall::kAll}, {kToday - 2, Recall::kLittle}});
-  CHECK(moved.cards.at("Qold") == progress.cards.at("Qold"));
-  CHECK(with_merged_cards(moved, topics) == moved);
-  const DayCards due = cards_for(kToday, moved, topics);
-  CHECK(due.cards == std::vector<std::string>{"Qa1"});
-  CHECK(due.fresh == 0);
-}

@@ -63,7 +63,7 @@ Progress challenge_won(const std::string& id, int32_t moves = 3) {
   ProgressFile file(path);
   for (int32_t number = from;; ++number) {
     Progress news;
-    news.lessons["L01"] = {.parts = 1, .turn = number};
+    news.lessons["L01"] = {.turn = number};
     news.cards["Q" + std::to_string(number % 50)][number % 40] = Recall::kAll;
     if (file.add(news)) _exit(1);
     if (write(told, &number, sizeof number) != sizeof number) _exit(1);
@@ -178,7 +178,7 @@ TEST_CASE("who holds the file and stands still does not stop the others, who wri
 
 TEST_CASE("a file that cannot be understood is kept under another name, and that is told") {
   const DataFolder folder;
-  const std::string newer = "{\"lockstep_progress\": 2, \"lessons\": {}, \"dreams\": {}}";
+  const std::string newer = "{\"lockstep_progress\": 3, \"lessons\": {}, \"dreams\": {}}";
   folder.put(newer);
   ProgressFile file(folder.path());
   const auto problem = file.read();

@@ -20,10 +20,11 @@ class RandomProgress {
     Progress progress;
     for (uint64_t i = below(4); i > 0; --i) {
       LessonProgress& lesson = progress.lessons["L0" + std::to_string(below(3))];
-      lesson.parts = static_cast<int32_t>(below(5));
+      lesson.studied.insert(std::to_string(below(5)));
+      lesson.place = {static_cast<int64_t>(below(2)), {.id = "a", .number = below(2), .order = {"a", std::to_string(below(2))}}};
       lesson.turn = static_cast<int64_t>(below(5));
       if (below(2) == 0) lesson.finished = static_cast<Day>(below(5));
-      for (uint64_t k = below(3); k > 0; --k) lesson.predictions[static_cast<int32_t>(below(3))] = below(2) == 0;
+      for (uint64_t k = below(3); k > 0; --k) lesson.answers[std::to_string(below(3))] = below(2) == 0;
     }
     for (uint64_t i = below(4); i > 0; --i)
       progress.challenges["C0" + std::to_string(below(3))] = static_cast<int32_t>(below(9));
@@ -61,21 +62,21 @@ TEST_CASE("records of progress come to the same in whatever order they are put t
 
 TEST_CASE("what either record knows, both together know") {
   Progress one;
-  one.lessons["L01"] = {.parts = 5, .turn = 3, .finished = 20, .predictions = {{0, false}, {2, true}}};
+  one.lessons["L01"] = {.turn = 3, .finished = 20, .studied = {"a"}, .answers = {{"a", false}, {"b", true}}};
   one.challenges["C01"] = 4;
   one.cards["Q01"] = {{10, Recall::kAll}};
   one.interview = {.version = 2, .day = 50};
   Progress other;
-  other.lessons["L01"] = {.parts = 3, .turn = 8, .finished = 22, .predictions = {{0, true}, {2, false}}};
-  other.lessons["L02"] = {.parts = 1, .turn = 9};
+  other.lessons["L01"] = {.turn = 8, .finished = 22, .studied = {"b"}, .answers = {{"a", true}, {"b", false}}};
+  other.lessons["L02"] = {.turn = 9};
   other.challenges["C01"] = 3;
   other.cards["Q01"] = {{10, Recall::kLittle}, {11, Recall::kSome}};
   other.interview = {.version = 3};  // Taken back.
 
   const Progress both = merged(one, other);
   CHECK(both.lessons.at("L01") ==
-        LessonProgress{.parts = 5, .turn = 8, .finished = 20, .predictions = {{0, true}, {2, true}}});
-  CHECK(both.lessons.at("L02").parts == 1);
+        LessonProgress{.turn = 8, .finished = 20, .studied = {"a", "b"}, .answers = {{"a", true}, {"b", true}}});
+  CHECK(both.lessons.at("L02").turn == 9);
   CHECK(both.challenges.at("C01") == 3);
   CHECK(both.cards.at("Q01") == Tries{{10, Recall::kLittle}, {11, Recall::kSome}});
   CHECK_FALSE(both.interview.day);
@@ -95,12 +96,12 @@ TEST_CASE("what is no record of progress is refused, with its place") {
   const json good = progress_to_json({});
   REQUIRE(progress_problem(good).empty());
   CHECK(progress_problem(json::array()) ==
-        "p.json: this is not a progress file; expected an object with \"lockstep_progress\": 1");
+        "p.json: this is not a progress file; expected an object with \"lockstep_progress\": 2");
   json bad = good;
-  bad["lockstep_progress"] = 2;
+  bad["lockstep_progress"] = 3;
   CHECK(progress_problem(bad) ==
-        "p.json#/lockstep_progress: the file was written by a newer Lockstep and uses format 2; this version supports "
-        "formats up to 1");
+        "p.json#/lockstep_progress: the file was written by a newer Lockstep and uses format 3; this version supports "
+        "formats up to 2");
   bad = good;
   bad["cards"]["Q01"]["2026-02-30"] = "all";
   CHECK(progress_problem(bad) ==
@@ -109,6 +110,7 @@ TEST_CASE("what is no record of progress is refused, with its place") {
   bad["cards"]["Q01"]["2026-02-03"] = "most";
   CHECK(progress_problem(bad).find("#/cards/Q01/2026-02-03") != std::string::npos);
   bad = good;
+  bad["lockstep_progress"] = 1;
   bad["lessons"]["L01"] = {{"parts", 1}, {"turn", 1}, {"predictions", {{"x", true}}}};
   CHECK(progress_problem(bad).find("#/lessons/L01/predictions/x") != std::string::npos);
 }

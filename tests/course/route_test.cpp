@@ -8,7 +8,7 @@
 #include "course/authoring/check.h"
 #include "course/authoring/route_check.h"
 #include "course/lesson/session.h"
-#include "course/study/completion.h"
+#include "course/study/lesson_marks.h"
 #include "course/tiny.h"
 #include "scenario/reading.h"
 #include "trace/conditions.h"
@@ -25,7 +25,6 @@ TEST_CASE("a route numbers the steps of its segments, and compares two runs") {
   for (size_t number = 0; number < 5; ++number)
     CHECK(step_number(lesson.route, position_of(lesson.route, number)) == number);
   CHECK(position_of(lesson.route, 99).step == 1);
-  CHECK(route_questions(lesson) == std::vector<int32_t>{1000, 1003});
 
   std::vector<std::string> outcomes;
   for (const ComparedRun& side : lesson.route.compare) {
@@ -82,7 +81,7 @@ TEST_CASE("on every route each verdict is shown once, where the stage has the an
     INFO(lesson.id);
     REQUIRE_FALSE(lesson.route.segments.empty());
     comparisons += lesson.route.compare.empty() ? 0 : 1;
-    std::vector<int32_t> judged;
+    std::vector<std::string> judged;
     for (size_t segment = 0; segment < lesson.route.segments.size(); ++segment) {
       Session session(segment_lesson(lesson, segment), lesson.route.segments[segment].variant, true);
       play::Run run(session.scenario());
@@ -98,7 +97,7 @@ TEST_CASE("on every route each verdict is shown once, where the stage has the an
         if (session.asks()) CHECK(session.pauses_playback());
         if (!session.verdict()) continue;
         const size_t question = *session.verdict();
-        judged.push_back(route_question_key(step_number(lesson.route, {segment, question})));
+        judged.push_back(session.lesson().beats[question].predict->id);
         const Answer answer = session.quiz(question).answer.value();
         const std::string& pointer = session.lesson().beats[question].predict->at;
         CHECK(run.trace().time_at(run.position()) == run.trace().time_at(answer.at));
@@ -110,7 +109,9 @@ TEST_CASE("on every route each verdict is shown once, where the stage has the an
         CHECK(here() == stops.back());
       }
     }
-    CHECK(judged == route_questions(lesson));
+    std::vector<std::string> asked = keys_of_lesson(lesson).questions;
+    std::erase(asked, "");
+    CHECK(judged == asked);
   }
   CHECK(comparisons >= 25);
 }

@@ -69,8 +69,8 @@ TEST_CASE("core lessons come before optional ones, and a skipped lesson does not
   const Course course = ordered_course();
   CHECK(lessons_ahead(0, course, {}, {}) == std::vector<std::string>{"L03", "L01", "L04", "L02"});
   Progress progress;
-  progress.lessons["L01"] = {.turn = 1, .place = {.version = 1, .on_route = true, .step = 4}};
-  CHECK(step_reached(progress, "L01") == 5);
+  progress.lessons["L01"] = {.turn = 1, .place = {.version = 1, .step = {.id = "fifth", .number = 4}}};
+  CHECK(is_started(progress, "L01"));
   CHECK(next_for(0, course, progress, {}).id == "L01");
   CHECK(next_after("L01", 0, course, progress, {}).id == "L04");
   progress = merged(progress, make_current(progress, "L04"));

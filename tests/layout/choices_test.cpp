@@ -62,7 +62,7 @@ TEST_CASE("accepting the stale write is played and held, and only that first pic
   window.press("enter");  // It skips the motion, not the outcome.
   CHECK(window.stock() == 40);
   CHECK(window.tone() == storyboard::Tone::kGood);
-  const auto marks = window.app().learner().progress_of(*window.app().document().lesson()).predictions;
+  const auto marks = window.app().learner().progress_of(*window.app().document().lesson()).answers;
   CHECK_FALSE(marks.empty());
   for (const auto& [question, is_right] : marks) CHECK_FALSE(is_right);
 

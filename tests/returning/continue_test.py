@@ -80,7 +80,7 @@ class Continue(unittest.TestCase):
         progress["lessons"][key] = {"parts": 2, "turn": 1}  # Version 0.1.0 saved no place.
         for file in self.data.glob("*.json"):
             file.unlink()
-        self.save(progress)
+        self.save({**progress, "lockstep_progress": 1})
         self.user.launch("open lesson.json --lang en")
         self.assertEqual(self.step(), 2)
 

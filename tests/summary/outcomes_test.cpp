@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "migration/server_name.h"
 #include "play/run.h"
 #include "scenario/reading.h"
 #include "support/catch.h"
@@ -168,7 +169,7 @@ TEST_CASE("the default Redis server keeps the name zk1 in files that use it") {
   json source = case_named("redis-release-refused");
   CHECK(scenario_from(source).servers.at(0).id == "r1");
   const json lesson = {{"scenario", source}, {"claims", {{{"at", "/servers/zk1/process"}}}}};
-  CHECK(scenario_from(scenario::with_legacy_server_name(lesson).at("scenario")).servers.at(0).id == "zk1");
+  CHECK(scenario_from(migration::with_server_name(lesson).at("scenario")).servers.at(0).id == "zk1");
   SECTION("in a step") { source["steps"] = json::parse(R"([{"after_ms": 1, "do": ["cut A-zk1"]}])"); }
   SECTION("or that have a client r1") { source["clients"][0]["id"] = "r1"; }
   CHECK(scenario_from(source).servers.at(0).id == "zk1");

@@ -52,7 +52,7 @@ class DrillChecker {
   /// A fault's clues must all be right in one wording. Otherwise the closest wording's problems are reported.
   void check_clues(size_t fault) {
     std::vector<scenario::Problem> fewest;
-    for (const ReadoutWording wording : kAllReadoutWordings) {
+    for (const ClueWording wording : clue_wordings()) {
       std::vector<scenario::Problem> problems = clue_problems(fault, wording);
       if (problems.empty()) return;
       if (fewest.empty() || problems.size() < fewest.size()) fewest = std::move(problems);
@@ -60,7 +60,7 @@ class DrillChecker {
     report_.problems.insert(report_.problems.end(), fewest.begin(), fewest.end());
   }
 
-  std::vector<scenario::Problem> clue_problems(size_t fault, ReadoutWording wording) const {
+  std::vector<scenario::Problem> clue_problems(size_t fault, ClueWording wording) const {
     const std::vector<Clue>& clues = drill_.faults[fault].clues;
     const auto fit = [&](const Incident& incident) {
       return std::all_of(clues.begin(), clues.end(), [&](const Clue& clue) { return incident.shows(clue, wording); });

@@ -10,6 +10,7 @@
 #include "course/lesson/reading.h"
 #include "course/lesson/released_course.h"
 #include "i18n/messages.h"
+#include "migration/cards.h"
 #include "play/run.h"
 #include "scenario/reading.h"
 #include "scenario/schema.h"
@@ -40,7 +41,6 @@ ByRun showings_of(const Shelf& shelf) {
       const Place place = Place{topic.file, ""}.at("cards").at(i);
       const Card& card = topic.cards[i];
       add(card.show, place);
-      for (size_t old = 0; old < card.merged.size(); ++old) add(card.merged[old].show, place.at("merged").at(old));
     }
   }
   for (const Note& note : shelf.notes) {
@@ -108,8 +108,7 @@ size_t Shelf::showings() const {
 }
 
 const Showing* Shelf::find(const std::string& id) const {
-  if (const Card* card = find_card(topics, id))
-    return card->id == id ? &card->show : &card->merged[index_of(card->merged, id)].show;
+  if (const Card* card = find_card(topics, migration::current_card_id(id))) return &card->show;
   for (const Note& note : notes) {
     const size_t at = index_of(note.claims, id);
     if (at < note.claims.size()) return &note.claims[at].show;

@@ -66,7 +66,7 @@ ReadoutContent application_log(const trace::Trace& trace, int64_t index) {
   }
   std::reverse(rows.begin(), rows.end());
   ReadoutContent content{"$ grep WARN *.log; tail *.log\n\n"};
-  add_table(tables_of(Readout::kLog).front(), rows, ReadoutWording::kCurrent, content);
+  add_table(tables_of(Readout::kLog).front(), rows, content);
   return content;
 }
 

@@ -7,6 +7,7 @@
 #include "course/lesson/prose.h"
 #include "explore/coverage.h"
 #include "i18n/messages.h"
+#include "migration/server_name.h"
 #include "scenario/reading.h"
 #include "scenario/schema.h"
 
@@ -21,7 +22,7 @@ scenario::Result<Challenge> challenge_from_json(const nlohmann::json& value, con
   if (value.contains("idea")) idea = prose_from_json(value.at("idea"), place.at("idea"), problems);
   if (!problems.empty()) return problems;
   auto scenario =
-      scenario::scenario_from_json(scenario::with_legacy_server_name(value).at("scenario"), file, "/scenario");
+      scenario::scenario_from_json(migration::with_server_name(value).at("scenario"), file, "/scenario");
   if (!scenario) return scenario.problems();
   if (const auto refusal = explore::refusal_of(scenario.value()))
     return place.at("scenario").problem(i18n::diagnostic("error.course.challenge_not_explorable", *refusal));

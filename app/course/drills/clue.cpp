@@ -76,6 +76,19 @@ scenario::Result<Clue> clue_from_json(const nlohmann::json& value, const scenari
   return clue;
 }
 
+std::vector<ClueWording> clue_wordings() {
+  std::vector<ClueWording> wordings = {std::nullopt};
+  wordings.insert(wordings.end(), migration::kReadoutWordings.begin(), migration::kReadoutWordings.end());
+  return wordings;
+}
+
+ReadoutContent content_for(const Clue& clue, const trace::Trace& trace, TimeUs now_us, ClueWording wording) {
+  if (!wording) return readout_content(clue.in, trace, now_us, trace::ServerReport::kRealistic);
+  ReadoutContent content = readout_content(clue.in, trace, now_us, trace::ServerReport::kSimplified);
+  if (!clue.fields.empty()) return content;
+  return {migration::readout_in_wording(*wording, name_of(clue.in), content.text, trace.header().scenario)};
+}
+
 std::optional<ClueLines> find_clue(const Clue& clue, const ReadoutContent& content) {
   const auto line_at = [&](size_t offset) {
     const std::string_view text = content.text;

@@ -11,6 +11,7 @@
 #include "base/place.h"
 #include "course/drills/readout.h"
 #include "i18n/messages.h"
+#include "migration/readout.h"
 
 namespace lockstep::course {
 
@@ -46,5 +47,12 @@ struct ClueLines {
 
 /// The first match of the clue's text or fields, whether the clue wants one or not.
 std::optional<ClueLines> find_clue(const Clue& clue, const ReadoutContent& content);
+
+/// The wording of the readouts that a clue may quote; nullopt: the one that is shown.
+using ClueWording = std::optional<migration::ReadoutWording>;
+/// All of them, beginning with the one that is shown.
+std::vector<ClueWording> clue_wordings();
+/// What to search for the clue at this time.
+ReadoutContent content_for(const Clue& clue, const trace::Trace& trace, TimeUs now_us, ClueWording wording);
 
 }  // namespace lockstep::course

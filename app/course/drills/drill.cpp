@@ -8,6 +8,7 @@
 #include "course/lesson/json_reader.h"
 #include "course/lesson/patch.h"
 #include "i18n/messages.h"
+#include "migration/server_name.h"
 #include "scenario/checks.h"
 #include "scenario/reading.h"
 #include "scenario/schema.h"
@@ -29,7 +30,7 @@ void replace_all(std::string& text, const std::string& what, const std::string& 
 class DrillReader : JsonReader {
  public:
   DrillReader(const json& root, const std::string& file)
-      : root_(scenario::with_legacy_server_name(root)), place_{file, ""} {}
+      : root_(migration::with_server_name(root)), place_{file, ""} {}
 
   Result<Drill> read() {
     read_head();

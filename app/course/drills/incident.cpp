@@ -140,16 +140,16 @@ Incident::Incident(Drill drill, size_t fault)
 }
 
 std::optional<ClueLines> Incident::find(const Clue& clue) const {
-  for (const ReadoutWording wording : kAllReadoutWordings) {
-    if (const auto lines = find_clue(clue, readout_content(clue.in, trace(), drill_.call_us, wording))) return lines;
+  for (const ClueWording wording : clue_wordings()) {
+    if (const auto lines = find_clue(clue, content_for(clue, trace(), drill_.call_us, wording))) return lines;
   }
   return std::nullopt;
 }
 
 bool Incident::shows(const Clue& clue) const { return find(clue).has_value() == clue.there; }
 
-bool Incident::shows(const Clue& clue, ReadoutWording wording) const {
-  return find_clue(clue, readout_content(clue.in, trace(), drill_.call_us, wording)).has_value() == clue.there;
+bool Incident::shows(const Clue& clue, ClueWording wording) const {
+  return find_clue(clue, content_for(clue, trace(), drill_.call_us, wording)).has_value() == clue.there;
 }
 
 std::string Incident::excerpt(const Clue& clue) const {

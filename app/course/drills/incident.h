@@ -68,7 +68,7 @@ class Incident {
   std::string read_out(Readout readout) const { return course::read_out(readout, trace(), drill_.call_us); }
   /// Whether the clue is to be seen then. Text counts as present if any wording contains it.
   bool shows(const Clue& clue) const;
-  bool shows(const Clue& clue, ReadoutWording wording) const;
+  bool shows(const Clue& clue, ClueWording wording) const;
   /// The line in which it stands, below the first one of its part; empty if it is about something that is missing.
   std::string excerpt(const Clue& clue) const;
 

@@ -12,12 +12,12 @@
 #include "trace/facts.h"
 #include "trace/formats/text.h"
 #include "trace/metrics/client_metrics.h"
-#include "trace/metrics/four_letters.h"
 
 namespace lockstep::course {
 namespace {
 
 using trace::FourLetters;
+using trace::ServerReport;
 using trace::Snapshot;
 using trace::Trace;
 
@@ -40,9 +40,9 @@ ReadoutCell milliseconds_cell(TimeUs time) {
   return time < 0 ? empty_cell() : count_cell((time + kMillisecond / 2) / kMillisecond);
 }
 
-ReadoutCell token_cell(int64_t token, ReadoutWording wording) {
+ReadoutCell token_cell(int64_t token) {
   if (token == -1) return empty_cell();
-  return {token, wording == ReadoutWording::kFirstRelease ? trace::hex_text(token) : trace::token_text(token)};
+  return {token, trace::token_text(token)};
 }
 
 ReadoutCell process_cell(trace::Process process) {
@@ -53,11 +53,11 @@ ReadoutCell process_cell(trace::Process process) {
 
 // ---- ZooKeeper ---------------------------------------------------------------------------------
 
-ReadoutContent queue_content(const Trace& trace, const Snapshot& now, ReadoutWording wording) {
+ReadoutContent queue_content(const Trace& trace, const Snapshot& now, ServerReport report) {
   const bool is_served = std::any_of(now.servers.begin(), now.servers.end(), [](const auto& server) {
     return server.second.process == trace::Process::kRunning && server.second.serving;
   });
-  if (!is_served && wording == ReadoutWording::kCurrent)
+  if (!is_served && report == ServerReport::kRealistic)
     return {"$ ls " + trace.lock_path() + "\n\nKeeperErrorCode = ConnectionLoss for " + trace.lock_path() + "\n"};
   std::vector<ReadoutCells> rows;
   for (const std::string& name : trace::queue_of(now, trace.lock_path())) {
@@ -69,13 +69,11 @@ ReadoutContent queue_content(const Trace& trace, const Snapshot& now, ReadoutWor
                     seconds_cell(now.time_us - znode.stat.ctime * kMillisecond)});
   }
   ReadoutContent content{"$ ls, stat " + trace.lock_path() + "\n\n"};
-  add_table(tables_of(Readout::kQueue).front(), rows, wording, content);
+  add_table(tables_of(Readout::kQueue).front(), rows, content);
   return content;
 }
 
-std::string answers(const std::vector<FourLetters>& words, const Trace& trace, int64_t index, ReadoutWording wording) {
-  const auto report =
-      wording == ReadoutWording::kCurrent ? trace::ServerReport::kRealistic : trace::ServerReport::kSimplified;
+std::string answers(const std::vector<FourLetters>& words, const Trace& trace, int64_t index, ServerReport report) {
   std::string text;
   for (const scenario::ServerSpec& server : trace.header().scenario.servers) {
     for (const FourLetters word : words) {
@@ -102,7 +100,7 @@ std::string_view silence_of(const trace::ClientRow& client) {
 }
 
 /// A client's cells in each of the four tables, after its name and process state.
-std::vector<ReadoutCells> metric_cells(const trace::ClientMetrics& metrics, TimeUs now_us, ReadoutWording wording) {
+std::vector<ReadoutCells> metric_cells(const trace::ClientMetrics& metrics, TimeUs now_us) {
   const auto part = [](const std::vector<TimeUs>& times, int32_t percent) {
     return seconds_cell(trace::percentile(times, percent));
   };
@@ -117,11 +115,11 @@ std::vector<ReadoutCells> metric_cells(const trace::ClientMetrics& metrics, Time
           {count_cell(metrics.creates), count_cell(metrics.deletes), count_cell(metrics.lists),
            count_cell(metrics.watch_events), milliseconds_cell(trace::percentile(metrics.answers, 50)),
            milliseconds_cell(trace::percentile(metrics.answers, 95))},
-          {count_cell(metrics.works ? 1 : 0), token_cell(metrics.token, wording), count_cell(metrics.writes_accepted),
+          {count_cell(metrics.works ? 1 : 0), token_cell(metrics.token), count_cell(metrics.writes_accepted),
            count_cell(metrics.writes_refused)}};
 }
 
-ReadoutContent metrics_content(const Trace& trace, int64_t index, const Snapshot& now, ReadoutWording wording) {
+ReadoutContent metrics_content(const Trace& trace, int64_t index, const Snapshot& now) {
   const std::map<std::string, trace::ClientMetrics> all = trace::client_metrics(trace, index);
   const std::vector<ReadoutColumns> tables = tables_of(Readout::kMetrics);
   std::vector<std::vector<ReadoutCells>> rows(tables.size());
@@ -130,7 +128,7 @@ ReadoutContent metrics_content(const Trace& trace, int64_t index, const Snapshot
     if (found == all.end() || !is_program(client)) continue;
     const trace::ClientRow& state = *trace::find(now.clients, client.id);
     const std::string silence(silence_of(state));
-    std::vector<ReadoutCells> cells = metric_cells(found->second, now.time_us, wording);
+    std::vector<ReadoutCells> cells = metric_cells(found->second, now.time_us);
     for (size_t i = 0; i < tables.size(); ++i) {
       if (!silence.empty()) cells[i].assign(1, {.text = silence});
       cells[i].insert(cells[i].begin(), {text_cell(client.id), process_cell(state.process)});
@@ -140,55 +138,28 @@ ReadoutContent metrics_content(const Trace& trace, int64_t index, const Snapshot
   ReadoutContent content;
   for (size_t i = 0; i < tables.size(); ++i) {
     if (i > 0) content.text += "\n";
-    add_table(tables[i], rows[i], wording, content);
+    add_table(tables[i], rows[i], content);
   }
   return content;
 }
 
-/// The Java that the first release printed for a line.
-std::string first_release_java(const recipes::ListingLine& line) {
-  struct JavaChange {
-    std::string_view now, then;
-    std::string_view in_pseudo = {};  ///< limits the change to lines whose pseudocode contains this
-  };
-  constexpr JavaChange kJavaChanges[] = {
-      {"nameOf(node)", "node"},
-      {"node = path + \"/\" + c;", "node = c;"},
-      {"pool.shutdownNow(); pool.awaitTermination(30, SECONDS);", "job.cancel(true); pool.awaitTermination(...);"},
-      {"work();", "// job: while (!Thread.interrupted()) {", "job: work"},
-      {"resource.write(value, token);", "//   work(); resource.write(value, token); }", "job: write"},
-  };
-  std::string java = line.java;
-  for (const JavaChange& change : kJavaChanges) {
-    const size_t at = java.find(change.now);
-    if (at != std::string::npos && line.pseudo.find(change.in_pseudo) != std::string::npos)
-      java.replace(at, change.now.size(), change.then);
-  }
-  return java;
-}
-
 /// The line of its program on which a client stands.
-ReadoutCell line_cell(const recipes::Listing& listing, const trace::ClientRow* row, ReadoutWording wording,
-                      bool uses_redis) {
+ReadoutCell line_cell(const recipes::Listing& listing, const trace::ClientRow* row, bool uses_redis) {
   if (row == nullptr || row->process == trace::Process::kNotStarted) return {.text = "not started"};
   if (row->process == trace::Process::kCrashed) return {.text = "no such process"};
   if (row->process == trace::Process::kPaused) return {.text = "no answer"};
-  const bool has_stack = wording != ReadoutWording::kFirstRelease && wording != ReadoutWording::kSecondRelease;
   const auto with_stack = [&](const std::string& heading, const recipes::ListingLine* line) {
     std::string text = heading + "\n" + java_stack(line, uses_redis);
     text.pop_back();
     return text;
   };
   for (const recipes::ListingLine& line : listing) {
-    if (line.number != row->line) continue;
-    if (has_stack) return {line.id, with_stack("at " + line.id, &line)};
-    const std::string code = wording == ReadoutWording::kFirstRelease ? first_release_java(line) : line.pseudo;
-    return {line.id, "at " + line.id + ": " + code.substr(std::min(code.find_first_not_of(' '), code.size()))};
+    if (line.number == row->line) return {line.id, with_stack("at " + line.id, &line)};
   }
-  return {std::string("idle"), has_stack ? with_stack("idle", nullptr) : "idle"};
+  return {std::string("idle"), with_stack("idle", nullptr)};
 }
 
-ReadoutContent threads_content(const Trace& trace, const Snapshot& now, ReadoutWording wording) {
+ReadoutContent threads_content(const Trace& trace, const Snapshot& now) {
   const scenario::Scenario& scenario = trace.header().scenario;
   const TimeUs first = std::max<TimeUs>(0, now.time_us - kBetweenDumps);
   const Snapshot before = trace.snapshot(trace.index_at(first));
@@ -201,8 +172,8 @@ ReadoutContent threads_content(const Trace& trace, const Snapshot& now, ReadoutW
       if (!is_program(client)) continue;
       const trace::ClientRow* row = trace::find(snapshot->clients, client.id);
       const ReadoutCell process = process_cell(row == nullptr ? trace::Process::kNotStarted : row->process);
-      const ReadoutCell line = line_cell(recipes::listing(scenario::recipe_of(scenario, client)), row, wording,
-                                         scenario::uses_redis(scenario));
+      const ReadoutCell line =
+          line_cell(recipes::listing(scenario::recipe_of(scenario, client)), row, scenario::uses_redis(scenario));
       add_fields(columns, {text_cell(client.id), process, line, {.value = latest}}, content);
       content.text += client.id + "  " + line.text + "\n";
     }
@@ -212,23 +183,22 @@ ReadoutContent threads_content(const Trace& trace, const Snapshot& now, ReadoutW
 
 // ---- The database ------------------------------------------------------------------------------
 
-ReadoutContent rows_content(const Snapshot& now, ReadoutWording wording) {
-  const char* rejected = wording == ReadoutWording::kFirstRelease ? "refused" : "rejected";
+ReadoutContent rows_content(const Snapshot& now) {
   std::vector<ReadoutCells> rows;
   const size_t skipped = now.ledger.size() - std::min(now.ledger.size(), kRowsShown);
   for (auto row = std::next(now.ledger.begin(), static_cast<ptrdiff_t>(skipped)); row != now.ledger.end(); ++row) {
     const trace::LedgerRow& one = row->second;
     rows.push_back({{one.time_us / kMillisecond, trace::time_text(one.time_us)},
                     text_cell(one.client),
-                    token_cell(one.token, wording),
+                    token_cell(one.token),
                     {one.value, (one.adds ? "add " : "set ") + std::to_string(one.value)},
-                    {one.accepted, one.accepted ? "accepted" : rejected}});
+                    {one.accepted, one.accepted ? "accepted" : "rejected"}});
   }
   ReadoutContent content;
   for (const auto& [id, resource] : now.resources)
     content.text += id + ": value " + std::to_string(resource.value) + "\n";
   content.text += "\n";
-  add_table(tables_of(Readout::kRows).front(), rows, wording, content);
+  add_table(tables_of(Readout::kRows).front(), rows, content);
   return content;
 }
 
@@ -258,22 +228,22 @@ std::string node_path(const std::string& lock_path, const std::string& name) {
 }
 
 std::string read_out(Readout readout, const Trace& trace, TimeUs now_us) {
-  return readout_content(readout, trace, now_us, ReadoutWording::kCurrent).text;
+  return readout_content(readout, trace, now_us, ServerReport::kRealistic).text;
 }
 
-ReadoutContent readout_content(Readout readout, const Trace& trace, TimeUs now_us, ReadoutWording wording) {
+ReadoutContent readout_content(Readout readout, const Trace& trace, TimeUs now_us, ServerReport report) {
   const int64_t index = trace.index_at(now_us);
   Snapshot now = trace.snapshot(index);
   now.time_us = now_us;
   switch (readout) {
-    case Readout::kQueue: return queue_content(trace, now, wording);
-    case Readout::kServers: return {answers({FourLetters::kSrvr, FourLetters::kMntr}, trace, index, wording)};
-    case Readout::kCons: return {answers({FourLetters::kCons}, trace, index, wording)};
-    case Readout::kDump: return {answers({FourLetters::kDump}, trace, index, wording)};
-    case Readout::kWchp: return {answers({FourLetters::kWchp}, trace, index, wording)};
-    case Readout::kMetrics: return metrics_content(trace, index, now, wording);
-    case Readout::kThreads: return threads_content(trace, now, wording);
-    case Readout::kRows: return rows_content(now, wording);
+    case Readout::kQueue: return queue_content(trace, now, report);
+    case Readout::kServers: return {answers({FourLetters::kSrvr, FourLetters::kMntr}, trace, index, report)};
+    case Readout::kCons: return {answers({FourLetters::kCons}, trace, index, report)};
+    case Readout::kDump: return {answers({FourLetters::kDump}, trace, index, report)};
+    case Readout::kWchp: return {answers({FourLetters::kWchp}, trace, index, report)};
+    case Readout::kMetrics: return metrics_content(trace, index, now);
+    case Readout::kThreads: return threads_content(trace, now);
+    case Readout::kRows: return rows_content(now);
     case Readout::kLog: return application_log(trace, index);
   }
   return {};

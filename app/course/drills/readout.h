@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "scenario/condition.h"
+#include "trace/metrics/four_letters.h"
 #include "trace/trace.h"
 
 namespace lockstep::course {
@@ -38,21 +39,6 @@ std::string_view name_of(Readout readout);
 /// begin with the command, or the names of their columns.
 std::string read_out(Readout readout, const trace::Trace& trace, TimeUs now_us);
 
-/// Text clues in users' drills quote the readouts of the release that they were written for. If you change the text of
-/// a readout, keep the released text as another wording. All wordings have the same lines in the same order,
-/// apart from continuation lines, and from the queue while no server can list it.
-enum class ReadoutWording : uint8_t {
-  kCurrent,
-  kFirstRelease,  ///< 80f963f: hexadecimal tokens, "refused", Java in thread dumps and other headings
-  kSecondRelease,  ///< 6832928: pseudocode in thread dumps
-  kFifthRelease,   ///< aa98f138 to cf05ed09; like the earlier ones, it has trace::ServerReport::kSimplified
-};
-inline constexpr std::array kAllReadoutWordings = {ReadoutWording::kCurrent, ReadoutWording::kFirstRelease,
-                                                   ReadoutWording::kSecondRelease, ReadoutWording::kFifthRelease};
-/// For released programs, which rely on its size.
-inline constexpr std::array kReadoutWordings = {ReadoutWording::kCurrent, ReadoutWording::kFirstRelease,
-                                                ReadoutWording::kSecondRelease};
-
 /// Whether the line that `text` begins with belongs to the line before it, as a stack belongs to its client.
 bool is_continuation(Readout readout, std::string_view text);
 
@@ -66,7 +52,8 @@ struct ReadoutContent {
   std::string text = {};
   std::vector<ReadoutRow> rows = {};
 };
-ReadoutContent readout_content(Readout readout, const trace::Trace& trace, TimeUs now_us, ReadoutWording wording);
+/// Simplified servers also list the queue while none of them is serving.
+ReadoutContent readout_content(Readout readout, const trace::Trace& trace, TimeUs now_us, trace::ServerReport report);
 
 /// The whole path of a node in the lock's queue.
 std::string node_path(const std::string& lock_path, const std::string& name);

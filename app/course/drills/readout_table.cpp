@@ -9,13 +9,13 @@ constexpr ReadoutColumn kQueueColumns[] = {
     {"node", "node"},
     {"session", "ephemeralOwner"},
     {"client", "connected as"},
-    {"age_ms", "age (s)", "age, s"},
+    {"age_ms", "age (s)"},
 };
 constexpr ReadoutColumn kLockMetricColumns[] = {
     {"client", "lock"},     {"process"},
-    {"grants", "grants"},   {"wait_ms", "wait (s)", "waits, s"},
+    {"grants", "grants"},   {"wait_ms", "wait (s)"},
     {"wait_p50_ms", "p50"}, {"wait_p95_ms", "p95"},
-    {"wait_p99_ms", "p99"}, {"hold_ms", "hold (s)", "holds, s"},
+    {"wait_p99_ms", "p99"}, {"hold_ms", "hold (s)"},
     {"hold_p50_ms", "p50"}, {"hold_p95_ms", "p95"},
     {"hold_p99_ms", "p99"}, {"timed_out", "timed out"},
 };
@@ -24,7 +24,7 @@ constexpr ReadoutColumn kSessionMetricColumns[] = {
     {"process"},
     {"disconnected", "disconnected"},
     {"expired", "expired"},
-    {"longest_pause_ms", "longest pause (s)", "longest pause, s"},
+    {"longest_pause_ms", "longest pause (s)"},
     {"unanswered", "unanswered requests"},
 };
 constexpr ReadoutColumn kRequestMetricColumns[] = {
@@ -34,7 +34,7 @@ constexpr ReadoutColumn kRequestMetricColumns[] = {
     {"deletes", "deletes"},
     {"lists", "lists"},
     {"watch_events", "watch events"},
-    {"latency_p50_ms", "latency p50 (ms)", "answered in, ms  p50"},
+    {"latency_p50_ms", "latency p50 (ms)"},
     {"latency_p95_ms", "p95"},
 };
 constexpr ReadoutColumn kWorkMetricColumns[] = {
@@ -43,7 +43,7 @@ constexpr ReadoutColumn kWorkMetricColumns[] = {
     {"jobs", "jobs running"},
     {"token", "last token"},
     {"writes_accepted", "writes accepted"},
-    {"writes_rejected", "rejected", "refused"},
+    {"writes_rejected", "rejected"},
 };
 constexpr ReadoutColumn kThreadColumns[] = {{"client"}, {"process"}, {"line"}, {"latest"}};
 constexpr ReadoutColumn kLedgerColumns[] = {
@@ -83,16 +83,14 @@ void add_fields(ReadoutColumns columns, const ReadoutCells& cells, ReadoutConten
     row.fields.emplace(columns[i].field, i < cells.size() ? cells[i].value : scenario::Value{});
 }
 
-void add_table(ReadoutColumns columns, const std::vector<ReadoutCells>& rows, ReadoutWording wording,
-               ReadoutContent& content) {
+void add_table(ReadoutColumns columns, const std::vector<ReadoutCells>& rows, ReadoutContent& content) {
   std::vector<std::string> headings;
   std::vector<std::vector<std::string>> lines(rows.size());
   std::vector<size_t> widths;
   for (size_t i = 0; i < columns.size(); ++i) {
     const ReadoutColumn& column = columns[i];
     if (column.heading.empty()) continue;
-    const bool first = wording == ReadoutWording::kFirstRelease && !column.first_heading.empty();
-    headings.emplace_back(first ? column.first_heading : column.heading);
+    headings.emplace_back(column.heading);
     widths.push_back(headings.back().size());
     for (size_t row = 0; row < rows.size(); ++row) {
       lines[row].push_back(i < rows[row].size() ? rows[row][i].text : "");

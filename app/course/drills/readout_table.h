@@ -12,8 +12,7 @@ namespace lockstep::course {
 
 struct ReadoutColumn {
   std::string_view field;
-  std::string_view heading = {};        ///< empty: the field has no column of its own
-  std::string_view first_heading = {};  ///< in ReadoutWording::kFirstRelease, if it differs
+  std::string_view heading = {};  ///< empty: the field has no column of its own
 };
 using ReadoutColumns = std::span<const ReadoutColumn>;
 
@@ -31,7 +30,6 @@ using ReadoutCells = std::vector<ReadoutCell>;
 void add_fields(ReadoutColumns columns, const ReadoutCells& cells, ReadoutContent& content);
 
 /// Appends the headings and the rows, with the columns aligned.
-void add_table(ReadoutColumns columns, const std::vector<ReadoutCells>& rows, ReadoutWording wording,
-               ReadoutContent& content);
+void add_table(ReadoutColumns columns, const std::vector<ReadoutCells>& rows, ReadoutContent& content);
 
 }  // namespace lockstep::course

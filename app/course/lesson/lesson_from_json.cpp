@@ -17,6 +17,7 @@
 #include "course/script/direction_from_json.h"
 #include "i18n/messages.h"
 #include "migration/lesson.h"
+#include "migration/server_name.h"
 #include "scenario/checks.h"
 #include "scenario/reading.h"
 #include "scenario/schema.h"
@@ -301,7 +302,7 @@ class Reader : JsonReader {
 Result<Lesson> read_current_format(const json& value, const Place& place, std::optional<trace::Language> language) {
   const std::vector<Problem> problems = scenario::check_against_schema(value, "lesson-2.schema.json", place);
   if (!problems.empty()) return problems;
-  return Reader(scenario::with_legacy_server_name(value), place, language).read();
+  return Reader(migration::with_server_name(value), place, language).read();
 }
 
 /// A conversion may have copied a value, and its mistake with it. That is reported once.

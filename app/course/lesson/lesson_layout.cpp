@@ -52,7 +52,7 @@ migration::LessonLayout layout_for_old_files(const Lesson& lesson) {
     for (const StepPlace& place : places) {
       const Beat& step = step_at(lesson, place);
       ids.push_back(step.id);
-      layout.steps[step.id] = step_layout_of(step);
+      layout.steps[step.id] = layout.steps[saved_id(lesson, step)] = step_layout_of(step);
     }
   };
   add_steps(script_steps(lesson), layout.script);

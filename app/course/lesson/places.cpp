@@ -6,6 +6,16 @@
 #include "recipes/fields.h"
 
 namespace lockstep::course {
+namespace {
+
+std::vector<std::string> ids_of_steps(const Lesson& lesson, const std::vector<StepPlace>& steps) {
+  std::vector<std::string> ids;
+  ids.reserve(steps.size());
+  for (const StepPlace& step : steps) ids.push_back(step_at(lesson, step).id);
+  return ids;
+}
+
+}  // namespace
 
 const Beat& step_at(const Lesson& lesson, const StepPlace& place) {
   return place.segment ? lesson.route.segments[*place.segment].steps[place.step] : lesson.beats[place.step];
@@ -56,15 +66,18 @@ std::string saved_id(const Lesson& lesson, const Beat& step) {
   return std::to_string(hash_of(step.text.en + step.text.zh + (step.predict ? step.predict->ask.en : "")));
 }
 
-StepMark mark_of(const Lesson& lesson, const StepPlace& place) {
+size_t number_in_run(const Lesson& lesson, const StepPlace& place) {
   const std::vector<StepPlace> steps = steps_around(lesson, place);
   const auto is_earlier = [&](const StepPlace& other) {
     return std::pair(other.segment, other.step) < std::pair(place.segment, place.step);
   };
+  return static_cast<size_t>(std::count_if(steps.begin(), steps.end(), is_earlier));
+}
+
+StepMark mark_of(const Lesson& lesson, const StepPlace& place) {
   const bool in_script = is_in_script(lesson, place);
-  return {saved_id(lesson, step_at(lesson, place)),
-          static_cast<size_t>(std::count_if(steps.begin(), steps.end(), is_earlier)), in_script,
-          in_script ? "" : variant_id(lesson, place.variant)};
+  return {saved_id(lesson, step_at(lesson, place)), number_in_run(lesson, place), in_script,
+          in_script ? "" : variant_id(lesson, place.variant), ids_of_steps(lesson, steps_around(lesson, place))};
 }
 
 StepPlace place_of(const Lesson& lesson, const StepMark& mark) {
@@ -73,16 +86,35 @@ StepPlace place_of(const Lesson& lesson, const StepMark& mark) {
   const std::vector<StepPlace> steps = in_script ? script_steps(lesson) : run_steps(lesson, variant);
   const auto is_marked = [&](const StepPlace& step) { return saved_id(lesson, step_at(lesson, step)) == mark.id; };
   const StepPlace& by_number = steps[std::min(mark.number, steps.size() - 1)];
+  if (is_marked(by_number)) return by_number;
   const auto found = std::find_if(steps.begin(), steps.end(), is_marked);
-  return is_marked(by_number) || found == steps.end() ? by_number : *found;
+  return found != steps.end() ? *found : steps[nearest_to_mark(ids_of_steps(lesson, steps), mark)];
+}
+
+size_t nearest_to_mark(const std::vector<std::string>& ids, const StepMark& mark) {
+  std::vector<std::string> nearest_first = {mark.id};
+  for (size_t distance = 0; mark.number < mark.order.size() && distance < mark.order.size(); ++distance) {
+    if (distance <= mark.number) nearest_first.push_back(mark.order[mark.number - distance]);
+    if (mark.number + distance < mark.order.size()) nearest_first.push_back(mark.order[mark.number + distance]);
+  }
+  for (const std::string& id : nearest_first) {
+    const auto found = std::find(ids.begin(), ids.end(), id);
+    if (found != ids.end()) return static_cast<size_t>(found - ids.begin());
+  }
+  return std::min(mark.number, ids.size() - 1);
 }
 
 nlohmann::json mark_to_json(const StepMark& mark) {
-  return {{"id", mark.id}, {"number", mark.number}, {"in_script", mark.in_script}, {"variant", mark.variant}};
+  return {{"id", mark.id},
+          {"number", mark.number},
+          {"in_script", mark.in_script},
+          {"variant", mark.variant},
+          {"order", mark.order}};
 }
 
 StepMark mark_from_json(const nlohmann::json& value) {
-  return {value.at("id"), value.at("number"), value.at("in_script"), value.at("variant")};
+  return {value.at("id"), value.at("number"), value.at("in_script"), value.at("variant"),
+          value.value("order", std::vector<std::string>())};
 }
 
 std::optional<size_t> variant_named(const Lesson& lesson, const std::string& id) {

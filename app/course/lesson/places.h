@@ -31,6 +31,8 @@ std::vector<StepPlace> run_steps(const Lesson& lesson, std::optional<size_t> var
 std::vector<StepPlace> script_steps(const Lesson& lesson);
 /// The script's steps if the place is one of them, and otherwise those of its run.
 std::vector<StepPlace> steps_around(const Lesson& lesson, const StepPlace& place);
+/// The index of the place in steps_around().
+size_t number_in_run(const Lesson& lesson, const StepPlace& place);
 /// False in a run that the learner has selected by hand.
 bool is_in_script(const Lesson& lesson, const StepPlace& place);
 
@@ -42,9 +44,11 @@ StepPlace usual_place(const Lesson& lesson, size_t beat);
 /// How a saved file names a step.
 struct StepMark {
   std::string id = {};  ///< as saved_id()
-  size_t number = 0;    ///< its index in steps_around(), which is used once the step has been removed
+  size_t number = 0;    ///< its index in `order`
   bool in_script = true;
   std::string variant = {};  ///< the id of its run, outside the script
+  /// The ids of steps_around() when it was saved. They lead to the nearest step once this one has been removed.
+  std::vector<std::string> order = {};
 
   bool operator==(const StepMark&) const = default;
 };
@@ -53,6 +57,8 @@ std::string saved_id(const Lesson& lesson, const Beat& step);
 StepMark mark_of(const Lesson& lesson, const StepPlace& place);
 /// The marked step, or the nearest that the lesson still has.
 StepPlace place_of(const Lesson& lesson, const StepMark& mark);
+/// The same as an index into the ids of a run, which must not be empty. Of two equally near steps, the earlier counts.
+size_t nearest_to_mark(const std::vector<std::string>& ids, const StepMark& mark);
 
 nlohmann::json mark_to_json(const StepMark& mark);
 /// Throws nlohmann::json::exception if it is none.

@@ -67,18 +67,6 @@ std::string file_in_use(const std::string& path) {
   return frozen.empty() ? path : frozen;
 }
 
-Positions positions_of(const Lesson& lesson) {
-  Positions positions;
-  const auto ids_of = [&](const Beat& step) {
-    return StepIds{step.id, step.predict ? step.predict->id : "", is_told(lesson, step, std::nullopt)};
-  };
-  for (const Beat& step : lesson.beats) positions.beats.push_back(ids_of(step));
-  for (const Segment& segment : lesson.route.segments) {
-    for (const Beat& step : segment.steps) positions.route.push_back(ids_of(step));
-  }
-  return positions;
-}
-
 const Positions* released_positions(const Lesson& lesson) {
   return lesson.has_positional_ids ? nullptr : table_entry(lesson);
 }

@@ -40,7 +40,6 @@ struct Positions {
   std::vector<StepIds> beats;
   std::vector<StepIds> route;
 };
-Positions positions_of(const Lesson& lesson);
 /// Today's ids for the positions in version 0.2.0. nullptr unless this is a built-in lesson that was converted since.
 const Positions* released_positions(const Lesson& lesson);
 

@@ -6,6 +6,7 @@
 #include "base/utf8.h"
 #include "course/lesson/prose.h"
 #include "i18n/messages.h"
+#include "migration/cards.h"
 #include "scenario/reading.h"
 #include "scenario/schema.h"
 #include "scenario/unchecked_reading.h"
@@ -92,8 +93,6 @@ class CardReader {
     card.mistake = value.value("mistake", "");
     card.lessons = value.value("also_taught_in", card.lessons);
     card.lessons.insert(card.lessons.begin(), card.show.lesson);
-    for (const json& earlier : value.value("merged", json::array()))
-      card.merged.push_back({earlier.at("id"), showing(earlier, place.at("merged").at(card.merged.size()))});
     card.deeper = value.value("deeper", card.deeper);
     card.asks_for_code = value.value("asks_for_code", false);
     card.is_own_story = value.value("own_story", false);
@@ -146,17 +145,13 @@ std::vector<size_t> Card::gaps(const std::vector<bool>& said) const {
   return missed;
 }
 
-bool Card::has_id(const std::string& wanted) const {
-  return id == wanted || index_of(merged, wanted) < merged.size();
-}
-
 Text point_text(const Point& point) {
   return point.is_bonus ? i18n::both("common.with_note", point.text, i18n::both("cards.bonus")) : point.text;
 }
 
 const Topic* topic_of(const std::vector<Topic>& topics, const std::string& id) {
   for (const Topic& topic : topics) {
-    if (std::any_of(topic.cards.begin(), topic.cards.end(), [&](const Card& card) { return card.has_id(id); }))
+    if (std::any_of(topic.cards.begin(), topic.cards.end(), [&](const Card& card) { return card.id == id; }))
       return &topic;
   }
   return nullptr;
@@ -165,16 +160,17 @@ const Topic* topic_of(const std::vector<Topic>& topics, const std::string& id) {
 const Card* find_card(const std::vector<Topic>& topics, const std::string& id) {
   for (const Topic& topic : topics) {
     for (const Card& card : topic.cards) {
-      if (card.has_id(id)) return &card;
+      if (card.id == id) return &card;
     }
   }
   return nullptr;
 }
 
 scenario::Result<Topic> topic_from_json(const json& value, const std::string& file) {
-  const std::vector<Problem> problems = scenario::check_against_schema(value, "cards.schema.json", {file, ""});
+  const json topic = migration::current_cards(value);
+  const std::vector<Problem> problems = scenario::check_against_schema(topic, "cards.schema.json", {file, ""});
   if (!problems.empty()) return problems;
-  return CardReader(file).read(value);
+  return CardReader(file).read(topic);
 }
 
 int32_t speaking_seconds(const std::string& text) {

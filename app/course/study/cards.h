@@ -27,14 +27,6 @@ struct WrongAnswer {
   bool operator==(const WrongAnswer&) const = default;
 };
 
-/// An earlier card that another one replaces. Its links still show its own moment.
-struct MergedCard {
-  std::string id;
-  Showing show;
-
-  bool operator==(const MergedCard&) const = default;
-};
-
 /// Code that belongs to a card's answer.
 struct CardListing {
   std::string language;  ///< as for highlight()
@@ -54,7 +46,6 @@ struct Card {
   std::vector<WrongAnswer> wrong;
   Showing show;
   bool design_problem = false;  ///< can be the last round of a mock interview
-  std::vector<MergedCard> merged = {};
   int32_t lists = 0;                      ///< how many public question lists ask it; see docs/interview-cards.md
   std::vector<std::string> lessons = {};  ///< ids of those that teach it, beginning with that of `show`
   bool essential = false;                 ///< planned like a frequent card, although few lists ask it
@@ -71,8 +62,6 @@ struct Card {
   /// The indexes of the required points that an answer has left out. `said` is by point, and may be shorter.
   std::vector<size_t> gaps(const std::vector<bool>& said) const;
   size_t required_points() const { return gaps({}).size(); }
-
-  bool has_id(const std::string& wanted) const;
 
   bool operator==(const Card&) const = default;
 };
@@ -92,7 +81,7 @@ Text point_text(const Point& point);
 /// Where the course's cards are, below the folder of its lessons.
 inline constexpr const char* kInterviewFolder = "interview";
 
-/// The card that has this id or has replaced it, and its topic; nullptr: there is none.
+/// The card that has this id, and its topic; nullptr: there is none.
 const Card* find_card(const std::vector<Topic>& topics, const std::string& id);
 const Topic* topic_of(const std::vector<Topic>& topics, const std::string& id);
 

@@ -92,14 +92,7 @@ bool is_started(const Progress& progress, const std::string& lesson) {
   const auto found = progress.lessons.find(lesson);
   if (found == progress.lessons.end()) return false;
   const LessonProgress& saved = found->second;
-  return saved.finished || saved.parts > 0 || saved.route_steps > 1 || saved.place.step > 0 ||
-         !saved.predictions.empty() || saved.studied.size() > 1 || !saved.answers.empty();
-}
-
-int32_t step_reached(const Progress& progress, const std::string& lesson) {
-  if (!is_started(progress, lesson)) return 0;
-  const LessonProgress& saved = progress.lessons.at(lesson);
-  return saved.place.version > 0 ? saved.place.step + 1 : std::max(saved.parts, 1);
+  return saved.finished || !saved.place.step.id.empty() || saved.studied.size() > 1 || !saved.answers.empty();
 }
 
 Progress make_current(const Progress& progress, const std::string& lesson) {
@@ -129,19 +122,14 @@ Next next_for(const StudyDay& today, const Course& course, const Progress& progr
   const std::string last = last_studied(progress);
   const bool known = index_of(course.lessons, last) < course.lessons.size();
   if (known && !is_finished(progress, last) && !(has_study_plan(day, course, progress) && last_ended(progress, last)))
-    return {.kind = Next::Kind::kLesson, .id = last, .parts = progress.lessons.at(last).parts};
+    return {.kind = Next::Kind::kLesson, .id = last};
   if (has_study_plan(day, course, progress)) {
     if (Next next = next_in_plan(today, course, progress, topics); next.kind != Next::Kind::kNothing) return next;
   } else if (const auto cards = static_cast<int32_t>(cards_for(day, progress, topics).cards.size()); cards > 0) {
     return {.kind = Next::Kind::kCards, .cards = cards};
   }
   const Ids lessons = lessons_ahead(day, course, progress, topics);
-  if (!lessons.empty()) {
-    const auto begun = progress.lessons.find(lessons.front());
-    return {.kind = Next::Kind::kLesson,
-            .id = lessons.front(),
-            .parts = begun == progress.lessons.end() ? 0 : begun->second.parts};
-  }
+  if (!lessons.empty()) return {.kind = Next::Kind::kLesson, .id = lessons.front()};
   for (const std::string& challenge : course.challenges) {
     if (progress.challenges.count(challenge) == 0) return {.kind = Next::Kind::kChallenge, .id = challenge};
   }

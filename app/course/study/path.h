@@ -41,8 +41,6 @@ Course with_optional_lessons(Course course, const std::vector<Chapter>& chapters
 
 /// True if the learner has got past the lesson's first step or answered a question.
 bool is_started(const Progress& progress, const std::string& lesson);
-/// The step, from 1, at which the learner left the lesson; 0 if it is not started.
-int32_t step_reached(const Progress& progress, const std::string& lesson);
 /// The change to merge into the progress to make this the lesson that was studied last.
 Progress make_current(const Progress& progress, const std::string& lesson);
 
@@ -56,7 +54,6 @@ struct Next {
   enum class Kind : uint8_t { kLesson, kCards, kChallenge, kNothing };
   Kind kind = Kind::kNothing;
   std::string id = {};  ///< of the lesson or challenge
-  int32_t parts = 0;    ///< of the lesson, studied already
   int32_t cards = 0;    ///< to be asked today
 };
 

@@ -91,29 +91,12 @@ Day due_day(const Tries& tries) {
   return due;
 }
 
-bool is_current_card(const std::vector<Topic>& topics, const std::string& id) {
-  const Card* card = find_card(topics, id);
-  return card != nullptr && card->id == id;
-}
-
-Progress with_merged_cards(const Progress& progress, const std::vector<Topic>& topics) {
-  Progress all = progress;
-  for (const auto& [id, tries] : progress.cards) {
-    const Card* card = find_card(topics, id);
-    if (card == nullptr || card->id == id) continue;
-    Progress moved;
-    moved.cards[card->id] = tries;
-    all = merged(all, moved);
-  }
-  return all;
-}
-
 DayCards cards_for(Day day, const Progress& progress, const std::vector<Topic>& topics) {
   std::vector<Waiting> waiting;
   int32_t asked = 0;
   int32_t begun = 0;
   for (const auto& [card, tries] : progress.cards) {
-    if (!is_current_card(topics, card)) continue;
+    if (find_card(topics, card) == nullptr) continue;
     if (tries.count(day) > 0) {
       ++asked;
       if (tries.begin()->first == day) ++begun;

@@ -56,9 +56,4 @@ bool is_weak_card(const Progress& progress, const std::string& id);
 /// The cards whose latest answers were incomplete: the worst first, and among those the most frequent.
 std::vector<const Card*> weak_cards(const Progress& progress, const std::vector<Topic>& topics);
 
-/// False if the course no longer has the card, or has merged it into another.
-bool is_current_card(const std::vector<Topic>& topics, const std::string& id);
-/// Gives each card the answers to the cards that it replaces, which also stay under their own ids.
-Progress with_merged_cards(const Progress& progress, const std::vector<Topic>& topics);
-
 }  // namespace lockstep::course

@@ -1,11 +1,15 @@
 #include "course/study/progress.h"
 
 #include <algorithm>
+#include <tuple>
 
 #include <nlohmann/json.hpp>
 
 #include "course/drills/drill.h"
+#include "course/lesson/lesson_layout.h"
+#include "course/study/lesson_marks.h"
 #include "i18n/messages.h"
+#include "migration/progress.h"
 #include "scenario/schema.h"
 
 namespace lockstep::course {
@@ -15,16 +19,12 @@ using nlohmann::json;
 using scenario::Place;
 using scenario::Problem;
 
-constexpr const char* kVersionKey = "lockstep_progress";
 /// By Recall.
 constexpr const char* kRecallNames[] = {"little", "some", "all"};
 
 void merge_into(LessonProgress& one, const LessonProgress& other) {
-  one.parts = std::max(one.parts, other.parts);
   one.turn = std::max(one.turn, other.turn);
   if (other.finished) one.finished = std::min(one.finished.value_or(*other.finished), *other.finished);
-  for (const auto& [part, right] : other.predictions) one.predictions[part] |= right;
-  one.route_steps = std::max(one.route_steps, other.route_steps);
   one.place = std::max(one.place, other.place);
   one.studied.insert(other.studied.begin(), other.studied.end());
   for (const auto& [question, right] : other.answers) one.answers[question] |= right;
@@ -45,15 +45,11 @@ json review_to_json(const ReviewProgress& review) {
 }
 
 json lesson_to_json(const LessonProgress& lesson) {
-  json value = {{"parts", lesson.parts}, {"turn", lesson.turn}};
+  json value = {{"turn", lesson.turn}};
   if (lesson.finished) value["finished"] = date_of(*lesson.finished);
-  for (const auto& [part, right] : lesson.predictions) value["predictions"][std::to_string(part)] = right;
-  if (lesson.route_steps > 0) value["route_steps"] = lesson.route_steps;
-  const LessonPlace& left = lesson.place;
-  if (left.version > 0) {
-    value["place"] = {
-        {"version", left.version}, {"on_route", left.on_route}, {"variant", left.variant}, {"step", left.step}};
-    if (!left.id.empty()) value["place"]["id"] = left.id;
+  if (const StepMark& step = lesson.place.step; !step.id.empty()) {
+    value["place"] = {{"version", lesson.place.version}, {"on_route", step.in_script}, {"variant", step.variant},
+                      {"id", step.id}, {"step", step.number}, {"order", step.order}};
   }
   if (!lesson.studied.empty()) value["studied"] = lesson.studied;
   if (!lesson.answers.empty()) value["answers"] = lesson.answers;
@@ -129,20 +125,13 @@ class ProgressReader {
   }
 
   LessonProgress lesson_of(const json& value, const Place& place) {
-    LessonProgress lesson{.parts = value.at("parts").get<int32_t>(), .turn = value.at("turn").get<int64_t>()};
+    LessonProgress lesson{.turn = value.at("turn").get<int64_t>()};
     if (value.contains("finished")) lesson.finished = day_of(value.at("finished"), place.at("finished"));
-    const json predictions = value.value("predictions", json::object());
-    for (const auto& [part, right] : predictions.items()) {
-      if (part.empty() || part.size() > 4 || part.find_first_not_of("0123456789") != std::string::npos)
-        problems_.push_back(place.at("predictions").at(part).problem(i18n::diagnostic("error.progress.step_index")));
-      else
-        lesson.predictions[std::stoi(part)] = right.get<bool>();
-    }
-    lesson.route_steps = value.value("route_steps", 0);
     if (value.contains("place")) {
       const json& left = value.at("place");
-      lesson.place = {left.at("version").get<int64_t>(), left.at("on_route").get<bool>(),
-                      left.at("variant").get<std::string>(), left.at("step").get<int32_t>(), left.value("id", "")};
+      lesson.place.version = left.at("version").get<int64_t>();
+      lesson.place.step = {left.at("id"), left.at("step"), left.at("on_route"), left.at("variant"),
+                           left.value("order", std::vector<std::string>())};
     }
     lesson.studied = value.value("studied", lesson.studied);
     lesson.answers = value.value("answers", lesson.answers);
@@ -154,6 +143,11 @@ class ProgressReader {
   Place place_;
   std::vector<Problem> problems_;
 };
+
+std::optional<migration::LessonLayout> layout_of_own_lesson(const std::string& key) {
+  const std::optional<Lesson> lesson = lesson_with_key(key);
+  return lesson ? std::optional(layout_for_old_files(*lesson)) : std::nullopt;
+}
 
 int32_t times_unchecked(const Progress& progress, const std::string& id) {
   return progress.unchecked.contains(id) ? progress.unchecked.at(id) : 0;
@@ -173,6 +167,14 @@ void merge_checked_off(Progress& one, const Progress& other) {
 }
 
 }  // namespace
+
+bool LessonPlace::operator<(const LessonPlace& other) const {
+  const auto rank = [](const LessonPlace& place) {
+    const StepMark& mark = place.step;
+    return std::tie(place.version, mark.number, mark.id, mark.in_script, mark.variant, mark.order);
+  };
+  return rank(*this) < rank(other);
+}
 
 Progress check_off(const Progress& progress, const std::string& id, Day day) {
   Progress news;
@@ -260,7 +262,7 @@ json progress_to_json(const Progress& progress) {
   json interview = {{"version", progress.interview.version}};
   if (progress.interview.day) interview["day"] = date_of(*progress.interview.day);
   if (progress.interview.minutes > 0) interview["minutes"] = progress.interview.minutes;
-  json root = {{kVersionKey, kProgressVersion},
+  json root = {{migration::kProgressFormatKey, migration::kProgressFormat},
                {"lessons", lessons},
                {"challenges", progress.challenges},
                {"cards", cards},
@@ -281,15 +283,12 @@ json progress_to_json(const Progress& progress) {
 }
 
 scenario::Result<Progress> progress_from_json(const json& value, const std::string& file) {
-  if (!value.is_object() || !value.contains(kVersionKey) || !value.at(kVersionKey).is_number_integer())
-    return Problem{file, "", i18n::diagnostic("error.progress.wrong_file", kVersionKey)};
-  const auto version = value.at(kVersionKey).get<int64_t>();
-  if (version > kProgressVersion)
-    return Problem{file, std::string("/") + kVersionKey,
-                   i18n::diagnostic("error.progress.newer_version", version, kProgressVersion)};
-  const std::vector<Problem> problems = scenario::check_against_schema(value, "progress.schema.json", {file, ""});
+  const scenario::Result<json> current = migration::current_progress(value, file, layout_of_own_lesson);
+  if (!current) return current.problems();
+  const std::vector<Problem> problems =
+      scenario::check_against_schema(current.value(), "progress.schema.json", {file, ""});
   if (!problems.empty()) return problems;
-  return ProgressReader(file).read(value);
+  return ProgressReader(file).read(current.value());
 }
 
 }  // namespace lockstep::course

@@ -11,12 +11,12 @@
 #include <optional>
 #include <set>
 #include <string>
-#include <tuple>
 
 #include <nlohmann/json_fwd.hpp>
 
 #include "base/problem.h"
 #include "course/assessment/checkpoint_progress.h"
+#include "course/lesson/places.h"
 #include "course/study/day.h"
 #include "course/study/interview_record.h"
 
@@ -26,17 +26,11 @@ struct Drill;
 
 /// Where the learner left a lesson. Of two, the greater counts.
 struct LessonPlace {
-  int64_t version = 0;       ///< how often it has changed; 0: there is none
-  bool on_route = false;     ///< `step` counts the steps of the lesson's route
-  std::string variant = {};  ///< id, off the route; empty: the lesson's own scenario
-  int32_t step = 0;          ///< from 0
-  std::string id = {};       ///< of the step, in a lesson that has ids
+  int64_t version = 0;  ///< how often it has changed
+  StepMark step = {};   ///< without an id, there is no place
 
   bool operator==(const LessonPlace&) const = default;
-  bool operator<(const LessonPlace& other) const {
-    return std::tie(version, on_route, variant, step, id) <
-           std::tie(other.version, other.on_route, other.variant, other.step, other.id);
-  }
+  bool operator<(const LessonPlace& other) const;
 };
 
 /// Where the learner left a chapter. Of two, the greater counts.
@@ -48,13 +42,10 @@ struct ChapterPlace {
 };
 
 struct LessonProgress {
-  int32_t parts = 0;                    ///< studied, from its beginning; the greater number counts
-  int64_t turn = 0;                     ///< greater than of all lessons that were studied before it; the greater counts
-  std::optional<Day> finished;          ///< when its last part was first reached; the earlier day counts
-  std::map<int32_t, bool> predictions;  ///< by the part that asks: answered rightly, once at least
-  int32_t route_steps = 0;              ///< studied, from the route's beginning; the greater number counts
+  int64_t turn = 0;                  ///< greater than of all lessons that were studied before it; the greater counts
+  std::optional<Day> finished = {};  ///< when its last part was first reached; the earlier day counts
   LessonPlace place = {};
-  // These survive an edit of the lesson. lesson_marks.h converts between them and the positions above.
+  // These keep the ids of steps and questions that the lesson no longer has.
   std::set<std::string> studied = {};        ///< ids of steps
   std::map<std::string, bool> answers = {};  ///< by question id: answered correctly, at least once
   bool passed = false;                       ///< stays set when questions are added
@@ -142,9 +133,6 @@ std::optional<Day> last_ended(const Progress& progress, const std::string& lesso
 std::string last_studied(const Progress& progress);
 /// How many of the drill's faults have been diagnosed correctly.
 size_t diagnosed_faults(const Progress& progress, const Drill& drill);
-
-/// The version of the file's form that this program writes.
-inline constexpr int32_t kProgressVersion = 1;
 
 nlohmann::json progress_to_json(const Progress& progress);
 /// A problem if it is no record of progress, or one that a newer Lockstep has written.

@@ -88,6 +88,7 @@ std::optional<Problem> ProgressFile::take_in() {
     return {};
   }
   Problem problem = read.problems().front();
+  if (problem.kind == ProblemKind::kEnvironment) return problem;  // The file itself may be intact.
   const Result<std::string> name = rename_aside(path_, "unread");
   if (!name) return name.problems().front();
   news_ = known_;

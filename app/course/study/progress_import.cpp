@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "course/study/lesson_marks.h"
+
 namespace lockstep::course {
 namespace {
 
@@ -21,10 +23,22 @@ const CheckpointAttempt* attempt_to_keep(const CheckpointAttempt& own, const Che
   return is_half_done(own) ? &own : &imported;  // Of two, the imported one is still in its file.
 }
 
+/// The answers of two computers may pass a lesson together. That must be saved before the lesson gets more questions.
+void note_lessons_passed_together(const Progress& own, const Progress& imported, Progress& all) {
+  for (auto& [key, progress] : all.lessons) {
+    const bool is_in_both = own.lessons.contains(key) && imported.lessons.contains(key);
+    if (!is_in_both || !progress.finished || progress.passed) continue;
+    if (progress == own.lessons.at(key) || progress == imported.lessons.at(key)) continue;
+    const std::optional<Lesson> lesson = lesson_with_key(key);
+    progress.passed = lesson && mark_in(progress, keys_of_lesson(*lesson)).completion == Completion::kPassed;
+  }
+}
+
 }  // namespace
 
 Progress with_imported(const Progress& own, const Progress& imported) {
   Progress all = merged(own, imported);
+  note_lessons_passed_together(own, imported, all);
   for (const auto& [chapter, theirs] : imported.checkpoints) {
     const auto ours = own.checkpoints.find(chapter);
     if (ours == own.checkpoints.end()) continue;

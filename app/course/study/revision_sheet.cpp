@@ -89,7 +89,7 @@ std::vector<size_t> latest_gaps(const Card& card, const Progress& progress) {
   std::vector<size_t> gaps;
   for (const InterviewRecord& record : progress.mock_interviews) {
     for (const CardAnswer& answer : record.card_answers()) {
-      if (record.day == last_day && card.has_id(answer.card)) gaps = card.gaps(answer.said);
+      if (record.day == last_day && card.id == answer.card) gaps = card.gaps(answer.said);
     }
   }
   return gaps.empty() ? card.gaps({}) : gaps;

@@ -391,7 +391,7 @@ class DayPlanner {
   void add_repeated_cards(Recall best) {
     std::multimap<std::pair<Recall, Day>, std::string> due;
     for (const auto& [id, tries] : progress_.cards) {
-      if (tries.rbegin()->second <= best && due_day(tries) <= day_ && is_current_card(topics_, id))
+      if (tries.rbegin()->second <= best && due_day(tries) <= day_ && find_card(topics_, id) != nullptr)
         due.emplace(std::pair(tries.rbegin()->second, due_day(tries)), id);
     }
     for (const auto& [rank, id] : due) add_card(id, kRepeatedCardMinutes);

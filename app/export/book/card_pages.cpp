@@ -66,9 +66,8 @@ Html card_figure(const Page& page, const course::Card& card) {
                               link(page.href(lesson_path(*entry)), page.title_of(*entry)));
 }
 
-/// `id`: the card's own, or that of one which it replaces.
-bool add_answer_page(Edition& edition, const course::Card& card, const std::string& id) {
-  const Page page(edition, "cards/" + id + ".html");
+bool add_answer_page(Edition& edition, const course::Card& card) {
+  const Page page(edition, "cards/" + card.id + ".html");
   const Html figure = card_figure(page, card);
   Html html = element("h2", {{"id", "answer"}}, page.tr("cards.brief_answer")) +
               page.prose(card.brief.in(page.language()), true) + card_table(page, card) + card_listings(page, card) +
@@ -89,7 +88,6 @@ bool add_answer_page(Edition& edition, const course::Card& card, const std::stri
   page.finish("answer", title,
               disclosure("hidden-answer", page.tr("book.show_answer"), html) +
                   element("ul", {{"class", "rows"}}, element("li", back)));
-  if (id != card.id) return true;
   edition.search_entries.push_back({page.path(), page.tr("book.kind.card"), title, card.id,
                                     course::plain_text(page.text(card.brief) + "\n\n" + page.text(card.full))});
   return !figure.empty();
@@ -105,12 +103,8 @@ std::optional<scenario::Problem> add_card_pages(Edition& edition) {
     topics += element("li", link("#" + topic.id, page.text(topic.title)));
     deck += element("h2", {{"id", topic.id}}, page.text(topic.title));
     for (const course::Card& card : topic.cards) {
-      for (const course::MergedCard& earlier : card.merged) {
-        deck += element("span", {{"id", earlier.id}}, "");
-        add_answer_page(edition, card, earlier.id);
-      }
       deck += flip_card(page, card);
-      if (!add_answer_page(edition, card, card.id))
+      if (!add_answer_page(edition, card))
         return scenario::Problem{topic.file, "", i18n::diagnostic("error.book.figure", card.id)};
     }
   }

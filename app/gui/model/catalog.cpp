@@ -36,12 +36,6 @@ void read_challenges(std::vector<CourseEntry>& entries, course::SearchIndex& ind
 
 }  // namespace
 
-void CourseEntry::note_questions(const course::Lesson& lesson) {
-  predictions = course::prediction_steps(lesson);
-  route_questions = course::route_questions(lesson);
-  keys = course::keys_of_lesson(lesson);
-}
-
 std::vector<CourseEntry> read_own_lessons() {
   std::vector<CourseEntry> entries;
   for (const std::string& file : course::own_lessons()) {
@@ -50,7 +44,7 @@ std::vector<CourseEntry> read_own_lessons() {
       entry.id = course::progress_key(lesson.value().id, file);
       entry.title = lesson.value().title;
       entry.minutes = lesson.value().minutes;
-      entry.note_questions(lesson.value());
+      entry.keys = course::keys_of_lesson(lesson.value());
     } else {
       entry.id = std::filesystem::path(file).stem().string();
     }
@@ -74,7 +68,7 @@ std::vector<CourseEntry> read_course(course::SearchIndex& index, std::vector<sce
     }
     const course::Lesson& read = lesson.value();
     entries.push_back({file, read.id, read.group, read.title, read.minutes, read.builds_on});
-    entries.back().note_questions(read);
+    entries.back().keys = course::keys_of_lesson(read);
     index.add(read);
   }
   read_challenges(entries, index, problems);

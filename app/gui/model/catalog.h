@@ -21,15 +21,10 @@ struct CourseEntry {
   std::string group;
   scenario::Text title;
   int32_t minutes = 0;
-  std::vector<std::string> builds_on = {};    ///< ids of earlier lessons
-  std::vector<int32_t> predictions = {};      ///< as course::prediction_steps()
-  std::string number = {};                    ///< "6.1"; empty if no chapter lists it as a lesson
-  bool optional = false;                      ///< its chapter does not list it as a core lesson
-  std::vector<int32_t> route_questions = {};  ///< as course::route_questions()
+  std::vector<std::string> builds_on = {};  ///< ids of earlier lessons
+  std::string number = {};                  ///< "6.1"; empty if no chapter lists it as a lesson
+  bool optional = false;                    ///< its chapter does not list it as a core lesson
   course::LessonKeys keys = {};
-
-  /// Sets `predictions`, `route_questions` and `keys`.
-  void note_questions(const course::Lesson& lesson);
 };
 
 struct Catalog {

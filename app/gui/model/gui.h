@@ -41,8 +41,6 @@ struct GuiOptions {
   bool safe = false;                               ///< without remembered settings
   std::string remembers = {};                      ///< the file for them; empty: nothing is remembered
   std::optional<scene::Point> place = {};          ///< of the window, on the desktop
-  std::string variant = {};                        ///< of a lesson; empty: as it is
-  int32_t part = 0;                                ///< of its story
   std::vector<std::string> recent = {};            ///< files that were opened before, the last one first
   bool welcomes = false;                           ///< start on the home page
   bool live = false;                               ///< play the file on real servers at once

@@ -5,7 +5,6 @@
 
 #include "course/assessment/checkpoint_lesson.h"
 #include "course/catalog/ids.h"
-#include "course/lesson/route.h"
 #include "course/study/lesson_marks.h"
 #include "gui/model/lesson_position.h"
 #include "gui/model/switches.h"
@@ -23,35 +22,35 @@ int64_t next_turn(const Progress& progress) {
 }
 
 /// Answers that have come out, where the learner has chosen one.
-std::map<int32_t, bool> predictions_of(const Document& document) {
+std::map<std::string, bool> predictions_of(const Document& document) {
   const course::Session& session = *document.session();
-  const size_t first = saved_step(document) - session.beat();
-  std::map<int32_t, bool> predictions;
+  std::map<std::string, bool> predictions;
   for (size_t beat = 0; beat < session.lesson().beats.size(); ++beat) {
-    if (!session.lesson().beats[beat].predict) continue;
+    const std::optional<course::Prediction>& question = session.lesson().beats[beat].predict;
+    if (!question) continue;
     const course::Quiz quiz = session.quiz(beat);
-    if (quiz.chosen && quiz.answer) predictions[question_key(document, first + beat)] = quiz.chosen == quiz.right;
+    if (quiz.chosen && quiz.answer) predictions[question->id] = quiz.chosen == quiz.right;
   }
   return predictions;
 }
 
-/// Every step has been studied. With verdicts as stops of their own, no question has been skipped either.
-bool is_complete(const Document& document, const LessonProgress& lesson) {
-  if (!follows_script(document)) return false;  // Such a run has only some steps.
-  const size_t step = saved_step(document);
-  const bool studied = document.segment()
-                           ? static_cast<size_t>(lesson.route_steps) >= course::step_count(document.lesson()->route)
-                           : static_cast<size_t>(lesson.parts) > step && step > 0 && document.session()->at_last();
-  if (!studied || !document.stops_for_verdicts()) return studied;
-  const StepCounter counter = step_counter(document);  // A fault can end the run before the remaining steps.
-  return (document.segment() || counter.number == counter.total) && skipped_questions(document, lesson).empty();
+/// The index of the shown step in the script, or else in the run that the learner has selected.
+size_t step_in_run(const Document& document) {
+  return course::number_in_run(*document.lesson(), shown_place(document));
+}
+
+/// Every step of the script has been studied, and no question has been skipped.
+bool is_complete(const Document& document, const LessonProgress& lesson, const course::LessonKeys& keys) {
+  if (!follows_script(document) || course::studied_steps(lesson, keys) < keys.steps.size()) return false;
+  if (!document.segment()) {
+    const StepCounter counter = step_counter(document);  // A fault can end the run before the remaining steps.
+    if (!document.session()->at_last() || counter.number != counter.total) return false;
+  }
+  return skipped_questions(document, lesson).empty();
 }
 
 course::LessonPlace place_in(const Document& document, const course::LessonPlace& before) {
-  const bool on_route = document.segment().has_value();
-  const std::optional<size_t> variant = on_route ? std::nullopt : document.variant();
-  course::LessonPlace place = {before.version, on_route, variant ? document.lesson()->variants[*variant].id : "",
-                               static_cast<int32_t>(saved_step(document)), before.id};
+  course::LessonPlace place = {before.version, course::mark_of(*document.lesson(), shown_place(document))};
   if (place != before) ++place.version;
   return place;
 }
@@ -68,8 +67,6 @@ void Learner::take_up(course::Course course) {
 }
 
 void Learner::look_ahead() {
-  if (const Progress all = course::with_merged_cards(progress(), topics_); all != progress())
-    take_notice(file_.add(all), /*writing=*/true);
   plan_.reset();
   study_plan_.reset();
   planned_today_ = {today_, {}};
@@ -135,7 +132,7 @@ void Learner::follow(const Document& document, bool went_on) {
   const course::Session* session = document.session();
   if (session == nullptr || document.file().starts_with(course::kCheckpointScheme)) return;
   if (session->lesson().review) return;  // A review saves only its first answers.
-  const bool still = key_of(session->lesson().id, session->lesson().file) == lesson_ && saved_step(document) == beat_ &&
+  const bool still = key_of(session->lesson().id, session->lesson().file) == lesson_ && step_in_run(document) == step_ &&
                      document.revision() == revision_;
   revision_ = document.revision();
   if (!still) follow_lesson(document, went_on);
@@ -144,7 +141,7 @@ void Learner::follow(const Document& document, bool went_on) {
 void Learner::overlook(const Document& document) {
   if (document.session() == nullptr) return;
   lesson_ = key_of(document.lesson()->id, document.lesson()->file);
-  beat_ = saved_step(document);
+  step_ = step_in_run(document);
   revision_ = document.revision();
   is_at_presented_place_ = true;
   for (const auto& [key, right] : predictions_of(document)) presented_answers_.insert(key);
@@ -168,16 +165,6 @@ void Learner::follow_attempt(const course::Attempt& attempt) {
 }
 
 LessonProgress Learner::progress_of(const course::Lesson& lesson) const {
-  return course::in_current_positions(saved_progress_of(lesson), keys_for(lesson));
-}
-
-course::LessonKeys Learner::keys_for(const course::Lesson& lesson) const {
-  const auto [entry, is_new] = released_.try_emplace({lesson.file, lesson.has_positional_ids});
-  if (is_new) entry->second = course::released_positions(lesson);
-  return {course::positions_of(lesson), entry->second, !lesson.has_positional_ids};
-}
-
-LessonProgress Learner::saved_progress_of(const course::Lesson& lesson) const {
   const auto found = progress().lessons.find(key_of(lesson.id, lesson.file));
   return found == progress().lessons.end() ? LessonProgress{} : found->second;
 }
@@ -187,33 +174,37 @@ void Learner::follow_lesson(const Document& document, bool went_on) {
   const bool on_route = document.segment().has_value();
   const bool same_lesson = std::exchange(lesson_, id) == id;
   const bool same = std::exchange(on_route_, on_route) == on_route && same_lesson;
-  const auto before = static_cast<int32_t>(std::exchange(beat_, saved_step(document)));
-  const auto step = static_cast<int32_t>(beat_);
+  const size_t before = std::exchange(step_, step_in_run(document));
+  const size_t step = step_;
+  const course::LessonKeys keys = course::keys_of_lesson(*document.lesson());
   const LessonProgress known = progress_of(*document.lesson());
   LessonProgress lesson = known;
   // An injected fault can change the answer to a question, so only the lesson's own run counts.
-  const bool has_fault = document.stops_for_verdicts() && document.tape().own_after();
-  for (const auto& [key, right] : predictions_of(document)) {
-    if ((right || !has_fault) && !presented_answers_.contains(key)) lesson.predictions[key] |= right;
+  const bool has_fault = document.tape().own_after().has_value();
+  for (const auto& [question, right] : predictions_of(document)) {
+    if ((right || !has_fault) && !presented_answers_.contains(question)) lesson.answers[question] |= right;
   }
   // What was jumped over is not studied.
-  int32_t& studied = on_route ? lesson.route_steps : lesson.parts;
+  size_t studied = course::studied_steps(known, keys);
   const size_t beat = document.session()->beat();
   const bool has_gap = on_route && step > before + 1 && (beat == 0 || !document.session()->beat_at(beat - 1));
   const bool stepped = same && went_on && step > before && !has_gap;
-  const bool counts = follows_script(document);
-  if (counts && stepped && before <= studied) studied = std::max(studied, step + 1);
-  if (!lesson.finished && is_complete(document, lesson)) lesson.finished = today_;
-  const bool has_ended = counts && stepped && step < studied && document.at_lesson_end();
-  if (has_ended && (lesson.finished || switches().follows_line)) lesson.ended.insert(today_);
+  const bool in_script = follows_script(document);
+  if (in_script && stepped && before <= studied) {
+    studied = std::min(std::max(studied, step + 1), keys.steps.size());
+    for (size_t i = 0; i < studied; ++i) lesson.studied.insert(keys.steps[i]);
+  }
+  if (!lesson.finished && is_complete(document, lesson, keys)) lesson.finished = today_;
+  if (in_script && stepped && step < studied && document.at_lesson_end()) lesson.ended.insert(today_);
   // Only stepping moves the learner's place. A jump, a link or a restart does not.
-  const bool stepped_back = same && step + 1 == before && on_route == known.place.on_route;
-  const bool keeps_place = (stepped || stepped_back) && (on_route ? step < studied : lesson.finished || lesson.parts > 0);
-  if (document.stops_for_verdicts() && keeps_place) lesson.place = place_in(document, known.place);
+  const bool stepped_back = same && step + 1 == before && (in_script == known.place.step.in_script || !keys.has_segments);
+  const bool may_stay = in_script ? step < studied : lesson.finished || (!keys.has_segments && studied > 0);
+  if ((stepped || stepped_back) && may_stay) lesson.place = place_in(document, known.place);
   if (lesson == known) return;
+  course::note_if_passed(lesson, keys);
   lesson.turn = next_turn(progress());
   Progress news;
-  news.lessons[id] = course::for_saving(lesson, saved_progress_of(*document.lesson()), keys_for(*document.lesson()));
+  news.lessons[id] = std::move(lesson);
   learn(news);
 }
 

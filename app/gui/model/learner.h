@@ -22,7 +22,7 @@ class Learner {
   Learner(std::string file, const std::vector<course::Topic>& topics) : file_(std::move(file)), topics_(topics) {}
 
   const course::Progress& progress() const { return file_.progress(); }
-  /// With positions in the lesson as it is now. Empty if the lesson has not been started.
+  /// Empty if the lesson has not been started.
   course::LessonProgress progress_of(const course::Lesson& lesson) const;
   course::Day today() const { return today_; }
   const course::Next& next() const { return next_; }
@@ -78,8 +78,6 @@ class Learner {
 
  private:
   void take_notice(const std::optional<scenario::Problem>& problem, bool writing);
-  course::LessonProgress saved_progress_of(const course::Lesson& lesson) const;
-  course::LessonKeys keys_for(const course::Lesson& lesson) const;
   void follow_lesson(const Document& document, bool went_on);
   void follow_attempt(const course::Attempt& attempt);
   void change_plan(std::optional<course::Day> day, int32_t minutes);
@@ -98,13 +96,12 @@ class Learner {
   mutable std::optional<course::Plan> plan_;  // computed when it is first shown
   mutable std::optional<course::StudyPlan> study_plan_;  // likewise
   std::string lesson_;     // that is open
-  size_t beat_ = 0;        // where it was,
+  size_t step_ = 0;        // where it was, as step_in_run(),
   uint64_t revision_ = 0;  // and the document
-  std::set<int32_t> presented_answers_;  // of the open lesson, by the keys of its predictions
+  std::set<std::string> presented_answers_;  // the ids of questions in the open lesson
   bool is_at_presented_place_ = false;
   bool on_route_ = false;
   mutable std::map<std::pair<std::string, std::string>, std::string> keys_;
-  mutable std::map<std::pair<std::string, bool>, const course::Positions*> released_;  // by file and kind of ids
 };
 
 }  // namespace lockstep::gui

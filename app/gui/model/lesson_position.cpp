@@ -4,7 +4,6 @@
 
 #include "course/assessment/checkpoint_lesson.h"
 #include "course/lesson/route.h"
-#include "course/study/completion.h"
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/route_commands.h"
 #include "i18n/messages.h"
@@ -45,21 +44,15 @@ size_t saved_step(const Document& document) {
   return document.segment() ? course::step_number(document.lesson()->route, {*document.segment(), step}) : step;
 }
 
-int32_t question_key(const Document& document, size_t saved) {
-  return document.segment() ? course::route_question_key(saved) : static_cast<int32_t>(saved);
-}
-
 std::vector<size_t> skipped_questions(const Document& document, const course::LessonProgress& progress) {
   const course::Lesson& lesson = *document.lesson();
-  const auto asks = [&](size_t saved) {
-    if (!document.segment()) return lesson.beats[saved].predict && document.session()->quiz(saved).answer;
-    const course::RoutePosition at = course::position_of(lesson.route, saved);
-    return lesson.route.segments[at.segment].steps[at.step].predict.has_value();
-  };
+  const std::vector<course::StepPlace> script = course::script_steps(lesson);
   std::vector<size_t> skipped;
-  const size_t steps = document.segment() ? course::step_count(lesson.route) : lesson.beats.size();
+  const size_t steps = document.segment() ? script.size() : lesson.beats.size();
   for (size_t saved = 0; saved < steps; ++saved) {
-    if (asks(saved) && progress.predictions.count(question_key(document, saved)) == 0) skipped.push_back(saved);
+    const course::Beat& step = document.segment() ? course::step_at(lesson, script[saved]) : lesson.beats[saved];
+    if (!step.predict || progress.answers.contains(step.predict->id)) continue;
+    if (document.segment() || document.session()->quiz(saved).answer) skipped.push_back(saved);
   }
   return skipped;
 }

@@ -23,11 +23,9 @@ StepCounter step_counter(const Document& document);
 /// "Lesson step 2 of 9", or "Question 2 of 6" for a checkpoint's question.
 std::string step_text(const Document& document, i18n::Language language);
 
-/// The position that is saved: the step's number on the route, or else its index in the lesson.
+/// The step's number on the route, or else its index in the lesson.
 size_t saved_step(const Document& document);
-/// The key in LessonProgress::predictions of the question at this saved position.
-int32_t question_key(const Document& document, size_t saved);
-/// The saved positions of the questions that were never answered: all of the route's, or else those revealed so far.
+/// The questions that were never answered, as saved_step() counts: all of the route's, or else those revealed so far.
 std::vector<size_t> skipped_questions(const Document& document, const course::LessonProgress& progress);
 
 /// Of a step of the open session (default: the current one).

@@ -56,8 +56,6 @@ std::optional<Remembered> read_remembered(const std::string& file) {
   if (object.contains("x") && object.contains("y"))
     read.place = scene::Point{value_or(object, "x", 0.0f), value_or(object, "y", 0.0f)};
   read.file = value_or<std::string>(object, "file", "");
-  read.variant = value_or<std::string>(object, "variant", "");
-  read.part = std::max(0, value_or(object, "part", 0));
   read.panels = {within(value_or(object, "side_share", 0.0f), 0, 1),
                  within(value_or(object, "narration_share", 0.0f), kNarrationShareMin, kNarrationShareMax)};
   const json recent = object.value("recent", json::array());
@@ -77,8 +75,7 @@ std::optional<scenario::Problem> write_remembered(const std::string& file, const
   if (remembered.panels.side_share > 0) object["side_share"] = remembered.panels.side_share;
   if (remembered.panels.narration_share > 0) object["narration_share"] = remembered.panels.narration_share;
   if (remembered.place) object.update({{"x", remembered.place->x}, {"y", remembered.place->y}});
-  if (!remembered.file.empty())
-    object.update({{"file", remembered.file}, {"variant", remembered.variant}, {"part", remembered.part}});
+  if (!remembered.file.empty()) object["file"] = remembered.file;
   std::error_code error;
   std::filesystem::create_directories(std::filesystem::path(file).parent_path(), error);
   return scenario::write_file(file, [&](std::ostream& out) { out << object.dump(2) << "\n"; });

@@ -20,8 +20,6 @@ struct Remembered {
   scene::Size size = {1440, 900};
   std::optional<scene::Point> place = {};  ///< on the desktop
   std::string file = {};                   ///< what was open; empty: nothing that can be opened again
-  std::string variant = {};                ///< of a lesson; empty: as it is
-  int32_t part = 0;                        ///< of its story
   std::vector<std::string> recent = {};    ///< View::recent
   PanelSizes panels = {};
 

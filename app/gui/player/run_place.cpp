@@ -4,12 +4,17 @@
 #include <vector>
 
 #include "course/assessment/hand_in.h"
+#include "course/lesson/lesson_layout.h"
+#include "course/lesson/saved_answer.h"
+#include "course/script/slider_setting.h"
 #include "gui/model/commands/route_commands.h"
 #include "gui/model/commands/turn_commands.h"
 #include "gui/model/lesson_position.h"
 #include "gui/model/saved_json.h"
 #include "gui/player/route/route_comparison.h"
 #include "gui/player/turns/turn_state.h"
+#include "migration/resume.h"
+#include "scenario/value_json.h"
 #include "storyboard/describe.h"
 
 namespace lockstep::gui::resume {
@@ -34,6 +39,38 @@ void restore_attempt(Workspace& workspace, course::Attempt& attempt, const nlohm
   workspace.after_new_run();
 }
 
+/// Of the step that is shown; nullptr if it has none.
+const script::Turn* shown_turn(const course::Session& session) {
+  const std::optional<script::Direction>& direction = session.shown().direction;
+  return direction && direction->turn ? &*direction->turn : nullptr;
+}
+
+void save_turn(const Workspace& workspace, const script::Turn& turn, bool is_own_run, nlohmann::json& place) {
+  for (const std::vector<size_t>& positions : workspace.models.get<turns::TurnState>().slider_history()) {
+    if (positions.size() != turn.vary.sliders.size()) continue;
+    nlohmann::json setting = nlohmann::json::object();
+    for (const auto& [slider, value] : script::setting_at(turn.vary, positions))
+      setting[slider] = scenario::value_to_json(value);
+    place["sliders"].push_back(std::move(setting));
+  }
+  const auto& tried = workspace.view.tried;
+  if (is_own_run && tried && tried->option < turn.choices.size()) place["outcome"] = turn.choices[tried->option].id;
+}
+
+void restore_turn(Workspace& workspace, const script::Turn& turn, const nlohmann::json& place) {
+  std::vector<std::vector<size_t>> history;
+  for (const nlohmann::json& saved : place.value("sliders", nlohmann::json::array())) {
+    script::SliderSetting setting;
+    for (const auto& [slider, value] : saved.items())
+      setting[slider] = scenario::operand_of(value).value_or(scenario::Value());
+    history.push_back(script::nearest_positions(turn.vary, setting));
+  }
+  const size_t option = course::index_of(turn.choices, place.value("outcome", ""));
+  const bool has_option = option < turn.choices.size();
+  if (!history.empty()) workspace.run(cmd::RestoreSliders{history});
+  if (has_option) workspace.run(cmd::OpenOutcome{option});
+}
+
 nlohmann::json save_session(const Workspace& workspace, const course::Session& session) {
   const Document& document = *workspace.document;
   const auto mark = [&](size_t step) {
@@ -48,17 +85,17 @@ nlohmann::json save_session(const Workspace& workspace, const course::Session& s
     place["comparison"] = true;
     place["side"] = workspace.models.get<RouteState>().shown_side;
   }
-  if (const auto sliders = workspace.models.get<turns::TurnState>().slider_history(); !sliders.empty())
-    place["sliders"] = sliders;
   // The lesson's own simulated run is restored. Answers about another run must not be judged by it.
-  if (document.world() != World::kSimulated || document.tape().own_after()) return place;
-  if (workspace.view.tried) place["outcome"] = workspace.view.tried->option;
+  const bool is_own_run = document.world() == World::kSimulated && !document.tape().own_after();
+  if (const script::Turn* turn = shown_turn(session)) save_turn(workspace, *turn, is_own_run, place);
+  if (!is_own_run) return place;
   for (size_t step = 0; step < session.lesson().beats.size(); ++step) {
-    if (!session.lesson().beats[step].predict) continue;
+    const std::optional<course::Prediction>& question = session.lesson().beats[step].predict;
+    if (!question) continue;
     const course::Quiz quiz = session.quiz(step);
     if (!quiz.chosen && !quiz.answer) continue;
-    place["questions"].push_back(
-        {{"step", mark(step)}, {"option", or_null(quiz.chosen)}, {"revealed", quiz.answer.has_value()}});
+    const nlohmann::json answer = quiz.chosen ? course::answer_to_json(*question, *quiz.chosen) : nlohmann::json();
+    place["questions"].push_back({{"step", mark(step)}, {"answer", answer}, {"revealed", quiz.answer.has_value()}});
   }
   const int64_t event = document.tape().position();
   if (session.narrates() && !workspace.view.playback.playing && session.beat_at(session.beat()) != event)
@@ -74,7 +111,8 @@ void restore_answers(Document& document, const nlohmann::json& questions) {
   for (const nlohmann::json& question : questions) {
     const std::optional<size_t> step = marked_step(document, course::mark_from_json(question.at("step")));
     if (!step || !steps[*step].predict) continue;
-    if (const auto option = index_at(question, "option", SIZE_MAX)) session.choose(*step, *option);
+    const nlohmann::json answer = question.value("answer", nlohmann::json());
+    if (const auto option = course::saved_option(*steps[*step].predict, answer)) session.choose(*step, *option);
     if (question.value("revealed", false)) revealed.push_back(*step);
   }
   for (const size_t step : revealed) {
@@ -82,8 +120,9 @@ void restore_answers(Document& document, const nlohmann::json& questions) {
   }
 }
 
-void restore_session(Workspace& workspace, const nlohmann::json& place) {
+void restore_session(Workspace& workspace, nlohmann::json place) {
   if (!place.contains("step")) return;
+  migration::convert_lesson_place(place, course::layout_for_old_files(*workspace.document->lesson()));
   const size_t step = restart_marked_run(workspace, course::mark_from_json(place.at("step")));
   Document& document = *workspace.document;
   workspace.view.chance = place.value("option_seed", workspace.view.chance);
@@ -96,12 +135,10 @@ void restore_session(Workspace& workspace, const nlohmann::json& place) {
   const auto known_events = place.value("known_events", int64_t{0});
   while (document.trace().size() < known_events && document.tape().grow()) continue;
   document.refresh();
-  if (place.contains("event")) workspace.run(cmd::SkipToEvent{place.at("event").get<int64_t>()});
-  if (place.contains("sliders"))
-    workspace.run(cmd::RestoreSliders{place.at("sliders").get<std::vector<std::vector<size_t>>>()});
-  const bool is_same_step = marked_step(document, course::mark_from_json(place.at("step"))).has_value();
-  if (const auto option = index_at(place, "outcome", SIZE_MAX); option && is_same_step)
-    workspace.run(cmd::OpenOutcome{*option});
+  if (marked_step(document, course::mark_from_json(place.at("step")))) {
+    if (place.contains("event")) workspace.run(cmd::SkipToEvent{place.at("event").get<int64_t>()});
+    if (const script::Turn* turn = shown_turn(*document.session())) restore_turn(workspace, *turn, place);
+  }
   if (place.contains("comparison") && route_goes_on(document) && next_segment(document) == nullptr)
     workspace.run(cmd::AdvanceRoute{});
   workspace.run(cmd::ShowComparedSide{index_at(place, "side", kAnswerSide + 1).value_or(0)});

@@ -235,7 +235,6 @@ void App::restore_state(nlohmann::json parts, bool any_screen) {
   resume::restore_place(workspace_, screen);
 }
 
-void App::turn_to(const std::string& variant, size_t part) { workspace_.run(cmd::GoToStep{variant, part}); }
 void App::join(std::shared_ptr<live::Joined> participant) { workspace_.run(cmd::JoinQueue{std::move(participant)}); }
 void App::teach(std::shared_ptr<live::ClassRun> run) { workspace_.run(cmd::TeachClass{std::move(run)}); }
 

@@ -71,8 +71,6 @@ class App {
   const nlohmann::json& save_state();
   /// Without `any_screen`, the saved screen is restored only if it is about the file that is open now.
   void restore_state(nlohmann::json parts, bool any_screen);
-  /// Goes to a step of the open lesson.
-  void turn_to(const std::string& variant, size_t part);
   /// Shows only this participant's queue.
   void join(std::shared_ptr<live::Joined> participant);
   /// Shows a class's run with the teacher's controls. Requires LOCKSTEP_WITH_CLASSROOM.

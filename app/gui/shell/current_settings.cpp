@@ -14,10 +14,6 @@ Remembered current_settings(const View& view, const Document& document, float sc
                          .panels = view.panels};
   if (document.lesson() == nullptr || document.session() == nullptr) return settings;
   settings.file = base::path_text(std::filesystem::absolute(document.file()));
-  // Places on a route and steps with ids are saved with the progress and the screen.
-  if (document.segment() || !document.lesson()->has_positional_ids) return settings;
-  settings.part = static_cast<int32_t>(document.session()->beat());
-  if (const auto variant = document.session()->variant()) settings.variant = document.lesson()->variants[*variant].id;
   return settings;
 }
 

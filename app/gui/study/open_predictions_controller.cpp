@@ -4,6 +4,8 @@
 #include <string>
 
 #include "course/assessment/checkpoint_lesson.h"
+#include "course/lesson/lesson_layout.h"
+#include "course/lesson/saved_answer.h"
 #include "gui/model/controller.h"
 #include "gui/model/learner.h"
 #include "gui/model/lesson_position.h"
@@ -11,6 +13,7 @@
 #include "gui/model/signals.h"
 #include "gui/player/homework.h"
 #include "gui/study/open_predictions.h"
+#include "migration/resume.h"
 
 namespace lockstep::gui {
 namespace {
@@ -31,13 +34,14 @@ class OpenPredictionsController final : public Controller {
     if (!is_own_study()) return;
     const course::Session& session = *document().session();
     for (size_t step = 0; step < session.lesson().beats.size(); ++step) {
-      if (!session.lesson().beats[step].predict) continue;
+      const std::optional<course::Prediction>& question = session.lesson().beats[step].predict;
+      if (!question) continue;
       const course::Quiz quiz = session.quiz(step);
       if (!quiz.chosen) continue;
       if (quiz.answer) {
         forget_answer(step);
       } else {
-        keep_answer(step, *quiz.chosen);
+        keep_answer(step, course::answer_to_json(*question, *quiz.chosen));
       }
     }
   }
@@ -60,10 +64,10 @@ class OpenPredictionsController final : public Controller {
            document().world() == World::kSimulated && !tape().own_after();
   }
 
-  void keep_answer(size_t step, size_t option) {
+  void keep_answer(size_t step, const nlohmann::json& answer) {
     nlohmann::json& answers = view_.saved[part_name()];
     if (!answers.is_object()) answers = nlohmann::json::object();
-    answers[id_of(step)] = option;
+    answers[id_of(step)] = answer;
   }
 
   /// A null part is removed from the file.
@@ -77,10 +81,13 @@ class OpenPredictionsController final : public Controller {
   void restore_answers() {
     if (!is_own_study()) return;
     course::Session& session = *document().session();
-    resume::read_part(view_.saved, part_name(), [&](const nlohmann::json& answers) {
+    resume::read_part(view_.saved, part_name(), [&](nlohmann::json answers) {
+      migration::convert_open_answers(answers, course::layout_for_old_files(*document().lesson()));
       for (size_t step = 0; step < session.lesson().beats.size(); ++step) {
-        const std::optional<size_t> option = resume::index_at(answers, id_of(step).c_str(), SIZE_MAX);
-        if (option) session.choose(step, *option);
+        const std::optional<course::Prediction>& question = session.lesson().beats[step].predict;
+        if (!question) continue;
+        const nlohmann::json answer = answers.value(id_of(step), nlohmann::json());
+        if (const std::optional<size_t> option = course::saved_option(*question, answer)) session.choose(step, *option);
       }
     });
   }

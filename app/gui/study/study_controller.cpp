@@ -227,20 +227,16 @@ class StudyController final : public Controller {
   bool shows_linked_moment() const {
     const course::Lesson* lesson = document().lesson();
     if (lesson == nullptr || follows_script(document())) return false;
-    const course::LessonPlace place = learner_.progress_of(*lesson).place;
-    return place.version == 0 || place.on_route;
+    return learner_.progress_of(*lesson).place.step.in_script;
   }
 
   /// Continues a lesson or challenge where the learner left it.
   void resume(const course::Next& next) {
-    const auto reached = [&](const course::Session& session) {
-      return view_.follows_routes || static_cast<int32_t>(session.beat()) + 1 >= next.parts;
-    };
     const bool is_open = course::progress_key(document().id(), document().file()) == next.id &&
                          view_.shown.id.empty() && !does_homework(workspace_.models) &&
                          !learner_.is_at_presented_place();
     const bool again = view_.follows_routes && (document().at_lesson_end() || shows_linked_moment());
-    const bool at_step = is_open && !again && document().session() != nullptr && reached(*document().session());
+    const bool at_step = is_open && !again && document().session() != nullptr;
     if (at_step || (is_open && document().attempt() != nullptr)) {
       // Do not skip a step that a page has covered.
       const bool covered = std::exchange(view_.page, Page::kNone) != Page::kNone && view_.interactive;
@@ -248,10 +244,7 @@ class StudyController final : public Controller {
       return;
     }
     const CourseEntry* entry = workspace_.catalog.find(next.id);
-    if (entry == nullptr || !workspace_.try_open(entry->file) || document().session() == nullptr) return;
-    if (view_.follows_routes) return;  // Opening the lesson has restored its place.
-    while (!reached(*document().session()) && document().session()->next(*tape().run())) continue;
-    workspace_.after_seek();
+    if (entry != nullptr) workspace_.try_open(entry->file);  // Opening a lesson restores its place.
   }
 
   /// Writes a new file in the working directory, as the command line does.

@@ -193,12 +193,10 @@ TEST_CASE("what a window leaves for the next one comes back, and what makes no s
                            .size = {1000, 700},
                            .place = scene::Point{30, 40},
                            .file = "/lessons/L09.json",
-                           .variant = "expect",
-                           .part = 3,
                            .recent = {"/runs/b.jsonl", "/runs/a.jsonl"}};
   REQUIRE_FALSE(write_remembered(file, left));
   CHECK(read_remembered(file) == left);
-  std::ofstream(file) << R"({"language": 7, "theme": "pink", "font_px": 4000, "width": 20, "height": 700, "part": -2})";
+  std::ofstream(file) << R"({"language": 7, "theme": "pink", "font_px": 4000, "width": 20, "height": 700})";
   CHECK(read_remembered(file) == Remembered());
   std::ofstream(file) << "[1, 2";
   CHECK_FALSE(read_remembered(file));

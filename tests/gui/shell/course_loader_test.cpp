@@ -59,8 +59,7 @@ TEST_CASE("the bundled course lists and finds the same as the validated one") {
   CHECK(bundled.shelf.signs.all.size() == validated.shelf.signs.all.size());
   for (size_t i = 0; i < bundled.entries.size(); ++i) {
     INFO(validated.entries[i].id);
-    CHECK(bundled.entries[i].predictions == validated.entries[i].predictions);
-    CHECK(bundled.entries[i].route_questions == validated.entries[i].route_questions);
+    CHECK(bundled.entries[i].keys == validated.entries[i].keys);
   }
 
   CHECK_FALSE(loader.done());

@@ -56,8 +56,7 @@ TEST_CASE("what is studied is marked, what is jumped over is not, and all of it 
   const auto progress = course::load_progress(home.path("p.json"));
   REQUIRE(progress);
   CHECK(progress.value().lessons.at("L08").finished == course::day_named("2026-03-02"));
-  // A route's questions are saved under 1000 plus their step.
-  CHECK(progress.value().lessons.at("L08").predictions == std::map<int32_t, bool>{{1001, true}, {1003, false}});
+  CHECK(progress.value().lessons.at("L08").answers == std::map<std::string, bool>{{"watch-first-node", true}, {"herd-effect", false}});
   CHECK(progress.value().challenges.at("C01") == 3);
   CHECK(progress.value().lessons.count("L01") == 0);
   drive_with(screen, "learnt.json", home.path("p.json"));

@@ -179,8 +179,8 @@ void draw_way_back(const Frame& frame, const course::Lesson& lesson) {
   if (!frame.view.follows_routes || follows_script(frame.document)) return;
   const std::optional<size_t> variant = frame.document.variant();
   paragraph(frame.ui, (variant ? lesson.variants[*variant].title : base_run_title(lesson)).in(frame.ui.chinese()), kHeadingText);
-  const int32_t studied = course::studied_steps(frame.learner.progress_of(lesson), course::positions_of(lesson));
-  draw_link(frame, "lesson/route", frame.words("route.back"), cmd::ShowRouteStep{static_cast<size_t>(std::max(0, studied - 1))});
+  const size_t studied = course::studied_steps(frame.learner.progress_of(lesson), course::keys_of_lesson(lesson));
+  draw_link(frame, "lesson/route", frame.words("route.back"), cmd::ShowRouteStep{std::max<size_t>(studied, 1) - 1});
 }
 
 void draw_deciding_event(const Frame& frame, const storyboard::Outcome& outcome) {

@@ -104,29 +104,25 @@ class RouteController final : public Controller {
     runs_.run_on(std::nullopt);
     document().stop_for_verdicts();
     const bool presenting = std::exchange(starts_presenting_, false) || view_.presenter.on();
-    bool resumed = !presenting && go_to_saved_place();
-    if (resumed && document().at_lesson_end() && !course::stays_at_last_step(progress(), !lesson().has_positional_ids))
-      resumed = !progress().finished && answer_skipped();
-    if (!resumed) show_script_step(0);
+    const bool resumed = !presenting && go_to_saved_place();
+    // From its last step, a finished lesson starts again, and an unfinished one returns to a skipped question.
+    if (!resumed || (document().at_lesson_end() && progress().finished)) {
+      show_script_step(0);
+    } else if (document().at_lesson_end() &&
+               course::has_studied_last_step(progress(), course::keys_of_lesson(lesson()))) {
+      answer_skipped();
+    }
     stays_live_ = target && target->address.empty() && document().segment();
     if (!stays_live_) return;
     runs_.clear();
     runs_.run_on(LiveTarget{});
   }
 
-  /// False if there is none, or the lesson no longer has it.
+  /// False if there is none. If the lesson no longer has the step, this shows the nearest.
   bool go_to_saved_place() {
-    const course::LessonPlace place = progress().place;
-    const auto step = static_cast<size_t>(place.step);
-    if (step == 0 || (!place.on_route && step >= lesson().beats.size())) return false;
-    const std::optional<size_t> variant = course::variant_named(lesson(), place.variant);
-    if (place.on_route) {
-      show_script_step(step);
-    } else if (place.variant.empty() || variant) {
-      show({.variant = variant, .step = step});
-    } else {
-      return false;
-    }
+    const course::StepMark mark = progress().place.step;
+    if (mark.id.empty()) return false;
+    show(course::place_of(lesson(), mark));
     return true;
   }
 
@@ -213,18 +209,16 @@ class RouteController final : public Controller {
     if (!is_as_left) workspace_.run(cmd::SkipToStep{lesson().route.segments[segment].steps.size() - 1});
   }
 
-  /// False if no question was skipped.
-  bool answer_skipped() {
-    if (document().session() == nullptr) return false;
+  void answer_skipped() {
+    if (document().session() == nullptr) return;
     const std::vector<size_t> skipped = skipped_questions(document(), progress());
-    if (skipped.empty()) return false;
+    if (skipped.empty()) return;
     if (document().segment()) {
       show_script_step(skipped.front());
     } else {
       workspace_.run(cmd::SkipToStep{skipped.front()});
       document().reset_predictions();
     }
-    return true;
   }
 
   /// A live run begins the route again, unless its first segment cannot run there.

@@ -99,9 +99,8 @@ bool was_answered_correctly(const gui::Frame& frame, size_t step) {
   const gui::Document& document = frame.document;
   if (!gui::follows_script(document) || document.tape().own_after()) return false;
   const course::LessonProgress progress = frame.learner.progress_of(*document.lesson());
-  const size_t first = gui::saved_step(document) - gui::shown_place(document).step;
-  const auto found = progress.predictions.find(gui::question_key(document, first + step));
-  return found != progress.predictions.end() && found->second;
+  const auto& question = course::step_at(*document.lesson(), gui::shown_place(document, step)).predict;
+  return question && progress.answers.contains(question->id) && progress.answers.at(question->id);
 }
 
 void add_homework_notes(const gui::Frame& frame, const storyboard::Stop& stop, Blocks& text) {

@@ -6,6 +6,7 @@
 #include "base/paths.h"
 #include "gui/study/open_predictions.h"
 #include "i18n/messages.h"
+#include "migration/resume.h"
 #include "platform/output.h"
 #include "platform/shared_file.h"
 #include "scenario/reading.h"
@@ -27,6 +28,7 @@ scenario::Result<nlohmann::json> load_parts(const std::string& path) {
   if (!parts.contains(kResumeVersionKey) || parts.at(kResumeVersionKey) != kResumeVersion)
     return scenario::Problem{path, "", i18n::diagnostic("resume.wrong_format", kResumeVersion)};
   parts.erase(kResumeVersionKey);
+  migration::convert_resume_parts(parts);
   return parsed;
 }
 

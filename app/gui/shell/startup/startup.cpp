@@ -4,15 +4,18 @@
 #include <cmath>
 #include <utility>
 
+#include "course/catalog/opening.h"
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/live.h"
 #include "gui/model/commands/presenter.h"
 #include "gui/model/home.h"
+#include "gui/model/json_file.h"
 #include "gui/model/scaling.h"
 #include "gui/model/switches.h"
 #include "gui/shell/current_settings.h"
 #include "gui/teaching/lecture/resume.h"
 #include "i18n/messages.h"
+#include "migration/resume.h"
 
 namespace lockstep::gui::startup {
 namespace {
@@ -34,8 +37,6 @@ std::vector<scenario::Problem> Startup::open() {
   std::vector<scenario::Problem> problems = app_.open(options_.file);
   if (!problems.empty() && options_.welcomes && !options_.file.empty()) {
     // The user has not asked for this file, so an error in it must not prevent every later start.
-    options_.variant.clear();
-    options_.part = 0;
     const std::string notice = scenario::describe(problems.front());
     problems = app_.open("");
     app_.perform(cmd::ShowNotice{notice});
@@ -65,8 +66,6 @@ void Startup::begin(const Display& display) {
   if (!starts_as_user(options_)) return;
   i18n::set_diagnostic_language(view.language);  // From here on, errors appear in the window.
   app_.start_for_user();
-  if (options_.part > 0 || !options_.variant.empty())
-    app_.turn_to(options_.variant, static_cast<size_t>(std::max(0, options_.part)));
   const bool has_class = options_.joined != nullptr || options_.class_run != nullptr;
   if (options_.presents.empty() && !has_class && !options_.safe) app_.perform(cmd::OfferLecture{});
   view.welcome = options_.welcomes;
@@ -84,6 +83,10 @@ void Startup::restore() {
   if (!read) {
     const std::string why = scenario::describe(read.problems().front());
     return app_.perform(cmd::ShowNotice{i18n::tr(app_.view().language, "resume.unreadable", why)});
+  }
+  if (!read.value().contains(resume::kScreenPart) && app_.document().file() == options_.file) {
+    read.value()[resume::kScreenPart] =
+        migration::screen_in_settings(json_in_file(options_.remembers), course::is_built_in_lesson);
   }
   if (options_.live) read.value().erase(resume::kScreenPart);
   app_.restore_state(std::move(read.value()), /*any_screen=*/options_.welcomes);

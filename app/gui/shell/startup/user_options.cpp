@@ -39,8 +39,6 @@ GuiOptions with_user_data(GuiOptions options, const std::optional<Remembered>& l
   std::error_code error;
   if (!options.file.empty() || !std::filesystem::exists(last->file, error)) return options;
   options.file = last->file;
-  options.variant = last->variant;
-  options.part = last->part;
   return options;
 }
 

@@ -31,6 +31,7 @@
 #include "gui/sandbox/file_dialog.h"
 #include "gui/sandbox/sandbox.h"
 #include "gui/shell/pages.h"
+#include "migration/cards.h"
 #include "scenario/reading.h"
 
 namespace lockstep::gui {
@@ -84,7 +85,7 @@ class LinkOpener {
   }
 
   std::string open_page() {
-    const std::string& item = fields_["item"];
+    const std::string item = migration::current_card_id(fields_["item"]);
     std::string known;
     for (const PageSpec& spec : all_pages()) {
       const std::string name = address_name(spec.page);

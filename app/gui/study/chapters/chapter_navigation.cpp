@@ -85,7 +85,7 @@ const course::Chapter* chapter_up_next(const View& view, const Document& documen
   const course::Chapter* origin = linking_chapter(view, document, shelf);
   const bool ended = document.at_lesson_end();
   if (origin != nullptr && origin->is_quick_path() && ended && view.page == Page::kNone) return origin;
-  if (next.kind != course::Next::Kind::kLesson || next.parts > 0) return nullptr;
+  if (next.kind != course::Next::Kind::kLesson) return nullptr;
   const course::Chapter* chapter = course::find_chapter(shelf.chapters, next.id);
   const bool starts = chapter != nullptr && chapter->members.front() == next.id;
   return starts && view.reading.visited.count(chapter->id) == 0 ? chapter : nullptr;

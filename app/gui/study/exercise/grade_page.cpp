@@ -201,7 +201,10 @@ class GradePage final : public TabContent {
     return stage_ != nullptr && switches().follows_line && course::is_passed(frame.learner.progress(), *stage_);
   }
 
-  static void draw_stage_verdict(const Ui& ui, const course::ExerciseStage& stage, const grade::Report& report) {
+  /// A saved report is judged by its own cases, even if the stage has more by now.
+  static void draw_stage_verdict(const Ui& ui, course::ExerciseStage stage, const grade::Report& report) {
+    std::erase_if(stage.cases,
+                  [&](const std::string& id) { return course::index_of(report.cases, id) == report.cases.size(); });
     const std::vector<std::string> passed = grade::passed_cases(report);
     const scene::Role role = course::open_cases(stage, passed).empty() ? scene::Role::kOk : scene::Role::kDanger;
     const std::vector<std::string> lines = course::exercise_verdict(stage, passed, ui.language);

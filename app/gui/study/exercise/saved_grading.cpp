@@ -1,7 +1,6 @@
 #if LOCKSTEP_WITH_LIVE
 #include "gui/study/exercise/saved_grading.h"
 
-#include "grade/cases.h"
 #include "gui/model/saved_json.h"
 
 namespace lockstep::gui::exercise {
@@ -75,11 +74,7 @@ Grading load_grading(const nlohmann::json& saved) {
   report.left_children = saved.value("left_children", false);
   for (const nlohmann::json& result : saved.at("cases")) report.cases.push_back(load_case(result));
   for (const nlohmann::json& note : saved.at("notes")) report.adaptation.notes.push_back(resume::text_at(note, "text"));
-  const std::vector<grade::Case> cases =
-      grading.stage != nullptr ? grade::select_cases(grading.stage->cases).value() : grade::all_cases();
-  // An earlier version had fewer cases.
-  const bool is_complete = !report.cases.empty() && report.cases.back().id == cases.back().id;
-  return is_complete ? grading : Grading{};
+  return grading;
 }
 
 }  // namespace lockstep::gui::exercise

@@ -8,7 +8,7 @@
 namespace lockstep::gui::exercise {
 
 nlohmann::json save_grading(const Grading& grading);
-/// Empty if the cases have changed since. Throws nlohmann::json::exception if it is not from save_grading().
+/// It has the cases that were run then. Throws nlohmann::json::exception if it is not from save_grading().
 Grading load_grading(const nlohmann::json& saved);
 
 }  // namespace lockstep::gui::exercise
