@@ -93,7 +93,8 @@ TEST_CASE("claims, token checks and cache reads are listed without a number") {
 
 TEST_CASE("a card shows the bug at its client's call site") {
   const auto card = [](const std::string& id, const std::string& step, const std::string& client) {
-    return text_in(route_stage(id, step, hidden_parts({"code_lines"})), "client/" + client);
+    const HiddenParts details = hidden_parts({"session_ids", "zxids", "tokens", "code_lines", "sync"});
+    return text_in(route_stage(id, step, details), "client/" + client);
   };
   CHECK_THAT(card("L45", "early-release", "A"), Contains("not committed: stock = 70"));
   CHECK_THAT(card("L46", "result-ignored", "B"), Contains("acquire() returned false") && !Contains("hold count"));
