@@ -161,6 +161,15 @@ class Exercise(Release28441a8c, WindowCase):
         self.program.output("grade --init python --out lockstep-exercise")
         self.assert_restored("places/exercise", "grade/trace/hand-off", scroll=True)
 
+    def test_a_report_with_fewer_cases_than_today_opens_too(self):
+        self.program.output("grade --init python --out lockstep-exercise")
+        file = self.data / "resume.json"
+        saved = self.install("places/exercise")[file]
+        saved["grading"]["cases"].pop()
+        file.write_text(json.dumps(saved), encoding="utf-8")
+        self.user.launch("open --lang en")
+        self.assertIn("grade/trace/hand-off", list(self.user.scroll_to("grade/trace/hand-off").items))
+
 
 class Votes(Release28441a8c):
     def test_log_gives_the_same_table(self):
