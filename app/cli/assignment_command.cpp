@@ -36,7 +36,7 @@ bool holds_other_assignment(const std::string& file, const assessment::Assignmen
   std::error_code error;
   if (!std::filesystem::is_regular_file(file, error)) return false;
   const auto old = assessment::load_assignment(file);
-  return old && old.value().id != assignment.id;
+  return old && !assessment::accept_same_hand_ins(old.value(), assignment);
 }
 
 int assignment_command(const AssignmentCommand& command) {

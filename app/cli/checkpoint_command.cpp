@@ -1,6 +1,6 @@
 // `lockstep checkpoint`: prints a chapter's checkpoint.
-#include <optional>
-#include <set>
+#include <string>
+#include <string_view>
 
 #include <nlohmann/json.hpp>
 
@@ -18,21 +18,17 @@ struct CheckpointCommand {
   std::string chapter;
   uint64_t seed = 1;
   bool answers = false;
-  bool released = false;
-  std::optional<course::CheckpointEdition> edition;
+  std::string edition;
   Output format = Output::kText;
   trace::Language language = trace::Language::kEn;
 };
 
 scenario::Result<course::Checkpoint> requested_checkpoint(const CheckpointCommand& command) {
+  if (command.edition.empty()) return course::make_checkpoint(command.chapter, command.seed);
   const course::ChapterEdition named = course::split_edition(command.chapter);
-  std::set<course::CheckpointEdition> editions;
-  if (named.chapter != command.chapter) editions.insert(named.edition);
-  if (command.released) editions.insert(course::CheckpointEdition::kRelease020);
-  if (command.edition) editions.insert(*command.edition);
-  if (editions.size() > 1) return bad_argument("--edition", i18n::diagnostic("cli.checkpoint.two_editions"));
-  const course::CheckpointEdition edition = editions.empty() ? course::kCurrentEdition : *editions.begin();
-  return course::make_checkpoint(course::with_edition(named.chapter, edition), command.seed);
+  if (!named.edition.empty() && named.edition != command.edition)
+    return bad_argument("--edition", i18n::diagnostic("cli.checkpoint.two_editions"));
+  return course::make_checkpoint(course::with_edition(named.chapter, command.edition), command.seed);
 }
 
 int checkpoint_command(const CheckpointCommand& command) {
@@ -55,12 +51,10 @@ void declare_checkpoint(cli::Command& command) {
   command.argument("CHAPTER", options.chapter, "cli.checkpoint.chapter").required();
   command.number("--seed", "N", options.seed, {}, "cli.checkpoint.seed");
   command.flag("--answers", options.answers, "cli.checkpoint.answers");
-  cli::Choices<std::optional<course::CheckpointEdition>> editions;
+  cli::Choices<std::string> editions;
   editions.reserve(course::kEditions.size());
-  for (const course::CheckpointEdition edition : course::kEditions)
-    editions.emplace_back(course::edition_name(edition), edition);
+  for (const std::string_view edition : course::kEditions) editions.emplace_back(edition, edition);
   command.choice("--edition", options.edition, editions, "cli.checkpoint.edition");
-  command.flag("--released", options.released, "cli.checkpoint.released");
   add_format(command, options.format);
   command.language(options.language);
   command.run = [&] { return checkpoint_command(options); };

@@ -84,7 +84,7 @@ void check_assignment_file(const std::string& file, i18n::Language language, Tea
 std::vector<std::string> own_lesson_faults(const assessment::Assignment& assignment) {
   std::vector<std::string> faults;
   for (const assessment::AssignmentItem& item : assignment.items) {
-    if (item.lesson == nullptr || !item.file.empty()) continue;
+    if (!item.is_own) continue;
     for (scenario::Problem& problem : course::check_lesson(*item.lesson).problems) {
       problem.file = item.id;
       faults.push_back(describe(problem));
@@ -101,10 +101,9 @@ scenario::Result<assessment::Assignment> load_named_assignment(const std::string
     const bool names_file = built_in.empty() || std::filesystem::is_regular_file(word, error);
     return assessment::load_assignment(names_file ? word : built_in);
   }
-  const auto plan = lecture::load_plan(file);
-  if (!plan) return plan.problems();
-  if (plan.value().assignment.empty()) return bad_argument(word, i18n::diagnostic("cli.assignment.plan_has_none"));
-  return assessment::load_assignment(plan.value().assignment);
+  const auto assignment = assessment::assignment_of_plan(file);
+  if (!assignment) return assignment.problems();
+  return assessment::load_assignment(assignment.value());
 }
 
 TeachingFileReport check_teaching_files(std::vector<std::string> given, std::vector<std::string>& files,

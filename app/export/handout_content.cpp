@@ -192,14 +192,13 @@ class Writer {
   /// The line below the title. A checkpoint's seed selects the same questions in `present`.
   std::string note() const {
     const course::ChapterEdition named = course::split_edition(checkpoint_ ? checkpoint_->chapter : "");
-    const std::string member = checkpoint_ ? course::checkpoint_chapter_named(named.chapter).value() : key_;
+    const std::string member = checkpoint_ ? named.chapter : key_;
     const course::Chapter* chapter = course::find_chapter(options_.chapters, member);
     const std::string minutes = "  ·  " + say("handout.minutes", lesson_.minutes);
     if (chapter == nullptr) return in(course::group_title(lesson_.group)) + minutes;
     const std::string title = say("gui.chapter_title", chapter->number, in(chapter->title));
     if (!checkpoint_) return title + "  ·  " + lesson_.id + minutes;
-    const bool is_current = named.edition == course::kCurrentEdition;
-    const std::string paper = is_current ? title : say("handout.edition", title, course::edition_name(named.edition));
+    const std::string paper = named.edition.empty() ? title : say("handout.edition", title, named.edition);
     return say("course.checkpoint.heading", paper, checkpoint_->seed);
   }
 

@@ -11,6 +11,7 @@
 
 #include "i18n/messages.h"
 #include "migration/cards.h"
+#include "migration/checkpoint_attempt.h"
 #include "migration/positions.h"
 #include "migration/step_mark.h"
 #include "platform/data_folder.h"
@@ -227,6 +228,7 @@ scenario::Result<nlohmann::json> current_progress(nlohmann::json progress, const
   if (progress.contains("mock_interviews")) {
     for (nlohmann::json& record : progress.at("mock_interviews")) convert_interview_record(record);
   }
+  add_checkpoint_editions(progress);
   return progress;
 }
 

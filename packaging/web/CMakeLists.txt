@@ -13,7 +13,7 @@ add_link_options(--bind --no-entry -sMODULARIZE -sEXPORT_NAME=createProgram -sEN
                  -sTOTAL_STACK=8MB -sDYNAMIC_EXECUTION=0 -sFORCE_FILESYSTEM -sEXPORTED_RUNTIME_METHODS=FS)
 
 file(GLOB_RECURSE course CONFIGURE_DEPENDS ${root}/lessons/*.json ${root}/lessons/*.en.md ${root}/lessons/*.zh.md
-     ${root}/assets/migration/*.json)
+     ${root}/assets/editions/*.json ${root}/assets/migration/*.json)
 list(FILTER course EXCLUDE REGEX "course-0.2.0/(interview|drills)/")  # Only drive scripts use them.
 file(GLOB data CONFIGURE_DEPENDS LIST_DIRECTORIES false ${root}/assets/*.json ${root}/assets/templates/*.json
      ${root}/recipes/examples/* ${root}/tests/reports/*.json)

@@ -5,6 +5,7 @@ release 0.4.0. The files in tests/compat were written by the earlier releases th
 """
 
 import csv
+import hashlib
 import io
 import json
 import unittest
@@ -12,6 +13,47 @@ from pathlib import Path
 
 from teaching_test import TeachingCase
 from program import SAVED_19706C9A, SAVED_AA98F138, read_json
+
+# The digest_of_papers() of each folder in assets/editions, in the order of kEditions. Never change a released one.
+DIGESTS = {"0.4.0": "bf9f256b80a2bf50", "0.3.0": "689f5c414a3270df", "0.2.0": "4743caec35f6aac1"}
+CURRENT_EDITION = "0.4.0"
+# These members of a template change neither which question a seed draws nor its answer.
+PRESENTATION = {"lesson", "misconception", "picture", "label", "deciding"}
+
+
+def templates_in(folder):
+    return {file.name: read_json(file) for file in folder.glob("*.json")}
+
+
+def without_wording(value):
+    if isinstance(value, list):
+        return [without_wording(element) for element in value]
+    if not isinstance(value, dict):
+        return value
+    if set(value) == {"en", "zh"}:
+        return None
+    return {name: without_wording(member) for name, member in value.items() if name not in PRESENTATION}
+
+
+def digest_of_papers(folder):
+    return hashlib.sha256(json.dumps(without_wording(templates_in(folder)), sort_keys=True).encode()).hexdigest()[:16]
+
+
+class Templates(TeachingCase):
+    def test_no_edition_changes_its_papers(self):
+        digests = {folder.name: digest_of_papers(folder) for folder in self.program.data.glob("assets/editions/*")}
+        self.assertEqual(digests, DIGESTS, "Saved attempts and gradebooks need a released edition's papers, so restore "
+                                           "it. For an edition that no release has yet, update DIGESTS.")
+        self.assertIn("|".join(DIGESTS), self.program.output("checkpoint --help"), "List each edition in kEditions.")
+
+    def test_the_current_edition_is_a_copy_of_todays_templates(self):
+        today, edition = self.home / "lessons/checkpoints", f"assets/editions/{CURRENT_EDITION}"
+        if digest_of_papers(today) != digest_of_papers(self.program.data / edition):
+            self.fail(f"lessons/checkpoints no longer draws the papers of edition {CURRENT_EDITION}. Copy the folder "
+                      "to assets/editions/VERSION, named after the next release. Add that name to kEditions and "
+                      "DIGESTS, and make it kCurrentEdition and CURRENT_EDITION. See docs/dev/chapters.md.")
+        if templates_in(today) != templates_in(self.program.data / edition):
+            self.fail(f"Only wording or pictures have changed. Copy lessons/checkpoints/*.json to {edition}.")
 
 
 class Editions(TeachingCase):
@@ -30,15 +72,14 @@ class Editions(TeachingCase):
         self.assertEqual([one["id"] for one in earlier], attempt["topics"])
         self.assertEqual([one["answer"] for one in earlier[:2]], attempt["answers"][:2])  # Both were right.
 
-        today = self.questions(f"6 --seed {attempt['seed']}")
-        self.assertEqual(today, self.questions(f"6 --seed {attempt['seed']} --edition 0.4.0"))
-        self.assertEqual((earlier[-1]["id"], today[-1]["id"]), ("atomic-check", "read-then-write"))
-        self.assertNotEqual(*(self.program.output(f"play {paper[-1]['run']} --brief") for paper in (earlier, today)))
+        later = self.questions(f"6 --seed {attempt['seed']} --edition 0.4.0")
+        self.assertEqual((earlier[-1]["id"], later[-1]["id"]), ("atomic-check", "read-then-write"))
+        self.assertNotEqual(*(self.program.output(f"play {paper[-1]['run']} --brief") for paper in (earlier, later)))
 
     def test_usage(self):
-        self.assertEqual(self.questions("6 --edition 0.2.0"), self.questions("6 --released"))
+        self.assertEqual(self.questions("6 --edition 0.2.0"), self.questions("6@0.2.0"))
         self.assertIn("0.3.0", self.complaint("checkpoint 6 --edition 0.1.0"))
-        self.assertIn("only one edition", self.complaint("checkpoint 6 --edition 0.3.0 --released"))
+        self.assertIn("only one edition", self.complaint("checkpoint 6@0.2.0 --edition 0.3.0"))
         self.assertIn("Within one edition, the same seed", self.program.output("checkpoint --help"))
 
 
@@ -79,8 +120,8 @@ class Gradebook(TeachingCase):
         assignment = json.loads(self.program.output("assignment checkpoint:6 --title Week"))
         work = {"lockstep_hand_in": 1, "assignment": assignment["id"], "student": "Ann", "items": {}}
         [row] = self.rows(assignment, [work])
-        command = f"lockstep checkpoint 06-fencing --seed {row['seed']} --edition 0.4.0 --answers"
-        self.assertEqual(row["checkpoint_command"], command)
+        command = row["checkpoint_command"]
+        self.assertRegex(command, rf"^lockstep checkpoint 06-fencing --seed {row['seed']} --edition [\d.]+ --answers$")
         self.assertIn(command, self.program.output("gradebook week.json in"))
 
         assignment["content"]["checkpoint:06-fencing"].reverse()

@@ -29,8 +29,8 @@ class TeachingCase(unittest.TestCase):
 
 
 class Assignments(TeachingCase):
-    def test_the_released_checkpoint_keeps_its_questions_and_runs(self):
-        sheet = json.loads(self.program.output("checkpoint 6 --released --seed 7 --answers --format json"))
+    def test_the_checkpoint_of_0_2_0_keeps_its_questions_and_runs(self):
+        sheet = json.loads(self.program.output("checkpoint 6 --edition 0.2.0 --seed 7 --answers --format json"))
         self.assertEqual([question["id"] for question in sheet["questions"]],  # as aa98f138 prints them
                          ["accepted-writes", "claim-first", "stale-write", "equal-tokens", "token-source",
                           "can-overwrite"])
@@ -38,12 +38,13 @@ class Assignments(TeachingCase):
         self.assertNotEqual(self.program.output(f"play {run} --brief"),
                             self.program.output(f"play {run.replace('@0.2.0', '')} --brief"))
 
-    def test_own_lessons_are_embedded_and_built_in_items_are_named(self):
+    def test_every_item_is_embedded(self):
         lesson = {**read_json(self.home / "lessons/L08-herd.json"), "id": "M01"}
         self.write("mine.json", lesson)
         self.program.output("assignment L08 mine.json c1 checkpoint:6 --title 第三周 --out week.json")
         self.assertEqual(read_json(self.home / "week.json")["items"], [
             {"lesson": "L08"}, {"own_lesson": lesson}, {"challenge": "C01"}, {"checkpoint": "06-fencing"}])
+        self.assertEqual(set(read_json(self.home / "week.json")["content"]), {"L08", "C01", "checkpoint:06-fencing"})
         (self.home / "mine.json").unlink()
         self.assertIn("the assignment is valid", self.program.output("check week.json"))
         self.assertIn("this is an assignment", self.complaint("play week.json"))
@@ -74,9 +75,12 @@ class Assignments(TeachingCase):
 
     def test_bad_files_name_the_place(self):
         good = {"lockstep_assignment": 1, "id": "a", "title": {"en": "T"}, "items": [{"challenge": "C01"}]}
-        for change, expected in (({"lockstep_assignment": 3}, "newer Lockstep"), ({"id": "../a"}, "#/id"),
-                                 ({"lockstep_assignment": "2"}, '"2"; expected 1 or 2; remove the quotation marks'),
+        for change, expected in (({"lockstep_assignment": 4}, "newer Lockstep"), ({"id": "../a"}, "#/id"),
+                                 ({"lockstep_assignment": "2"}, '"2"; expected 1, 2 or 3; remove the quotation marks'),
                                  ({"items": [{"lesson": "L99"}]}, "#/items/0/lesson"), ({"items": [{}]}, "#/items/0"),
+                                 ({"lockstep_assignment": 3}, '#/items/0/challenge: the assignment does not contain'),
+                                 ({"content": {"C01": {}}}, "bad.json#/content/C01: "),
+                                 ({"items": [{"checkpoint": "99"}]}, "#/items/0/checkpoint: unknown chapter"),
                                  ({"items": [{"own_lesson": {}}]}, "bad.json#/items/0/own_lesson: ")):
             with self.subTest(change):
                 self.write("bad.json", {**good, **change})

@@ -23,6 +23,7 @@ lockstep_python_test("compat/saved files of 28441a8c" saved_28441a8c_test.py Com
 lockstep_python_test("compat/browser storage of 28441a8c" browser_28441a8c_test.py)
 set_tests_properties("compat/browser storage of 28441a8c" PROPERTIES LABELS slow)
 
+lockstep_python_test("compat/homework and attempts on an edited course" edited_homework_test.py)
 lockstep_python_test("compat/pinned files are unchanged" pinned_files_test.py)
 
 set(parts options exit_codes formats teaching publishing course_ids)

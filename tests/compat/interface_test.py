@@ -239,7 +239,7 @@ def publishing(program):
     for stop in board["stops"]:
         assert (program.home / "board" / stop["image"]).is_file(), stop["image"]
         yield from (f"storyboard {key} = {stop[key]}" for key in ("id", "turn"))
-    released = json.loads(program.output("checkpoint 6 --released --seed 7 --answers --format json"))
+    released = json.loads(program.output("checkpoint 6 --edition 0.2.0 --seed 7 --answers --format json"))
     yield from (f"released {one['run']}: {one['id']} {one['answer']}" for one in released["questions"])
     assignment = json.loads(program.output("assignment L19 C04 checkpoint:6 --title Week"))
     yield from (f"assignment /content/{name}" for name in assignment["content"])

@@ -23,8 +23,8 @@ PLACES = {"lesson": "lesson/option/1", "slider": "slider/1", "comparison": "comp
           "drill": "drill/read/threads", "study-plan": "interview/no-date", "cards": "point/1",
           "mock-interview": "mock/answer", "chapter": "chapter/06-fencing", "sandbox": "client/C",
           "homework": "homework/return"}
-# These members follow the layout, the clock, the wording or the length of a simulated run.
-UNSTABLE = {"scroll_em", "block", "version", "seconds_left", "en", "zh", "known_events"}
+# These members follow the layout, the clock, the wording, the length of a simulated run or the format of the file.
+UNSTABLE = {"scroll_em", "block", "version", "seconds_left", "en", "zh", "known_events", "lockstep_hand_in"}
 
 
 def stable(value):
@@ -74,11 +74,11 @@ class Release19706c9a(Release):
                 installed.unlink()
                 self.assertEqual(expected, all_marks(self.program.output(f"progress --import {name}/progress.json")))
 
-    def assert_todays_course_gives_the_same_scores(self, name):
+    def assert_same_scores_without_content(self, name):
         assignment = read_json(self.saved / name)
         del assignment["content"]
-        (self.program.home / "today.json").write_text(json.dumps(assignment), encoding="utf-8")
-        self.assert_same_table("gradebook.csv", "gradebook today.json hand-ins --out -")
+        (self.program.home / "names.json").write_text(json.dumps(assignment), encoding="utf-8")
+        self.assert_same_table("gradebook.csv", "gradebook names.json hand-ins --out -")
 
     def assert_plan_keeps_its_notes(self, name):
         printed = self.program.output(f"lecture {name}")
@@ -94,8 +94,8 @@ class Commands(Release19706c9a):
     def test_hand_ins_keep_their_scores(self):
         self.assert_same_table("gradebook.csv", "gradebook week5.json hand-ins --out -")
 
-    def test_hand_ins_keep_their_scores_if_the_assignment_is_made_from_todays_course(self):
-        self.assert_todays_course_gives_the_same_scores("week5.json")
+    def test_hand_ins_keep_their_scores_if_the_assignment_only_names_its_items(self):
+        self.assert_same_scores_without_content("week5.json")
 
     def test_a_teachers_files_pass_their_checks_and_keep_their_notes(self):
         self.program.output("check M01-blocked-holder.json seminar.json week5.json")

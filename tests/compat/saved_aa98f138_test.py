@@ -125,7 +125,7 @@ class Window(Release):
         self.program.start_display()
         self.program.output(f"drive steps.json --progress {data}/progress.json")
         work, = self.saved.glob("data/homework/*/????????????????.json")
-        self.assert_kept(read_json(work), read_json(self.program.home / "hand-in-张三.json"))
+        self.assert_kept({**read_json(work), "lockstep_hand_in": 2}, read_json(self.program.home / "hand-in-张三.json"))
         self.assertEqual(self.saved_text("data/scenarios/autosave.json"),
                          (data / "scenarios/autosave.json").read_text(encoding="utf-8"))
 

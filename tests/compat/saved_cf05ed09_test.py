@@ -25,8 +25,8 @@ class Commands(Release19706c9a):
     def test_hand_ins_keep_their_scores(self):
         self.assert_same_table("gradebook.csv", "gradebook assignment.json hand-ins --out -")
 
-    def test_hand_ins_keep_their_scores_if_the_assignment_is_made_from_todays_course(self):
-        self.assert_todays_course_gives_the_same_scores("assignment.json")
+    def test_hand_ins_keep_their_scores_if_the_assignment_only_names_its_items(self):
+        self.assert_same_scores_without_content("assignment.json")
 
     def test_a_teachers_files_pass_their_checks_and_keep_their_notes(self):
         self.program.output("check lesson.json lecture.json assignment.json")
@@ -38,7 +38,7 @@ class Commands(Release19706c9a):
     def test_a_checkpoints_seed_keeps_its_questions_and_answers(self):
         for arguments, expected in read_json(self.saved / "checkpoints.json").items():
             with self.subTest(arguments):
-                self.assert_kept(expected, self.paper(f"checkpoint {arguments} --answers"))
+                self.assert_kept(expected, self.paper(f"checkpoint {arguments} --edition 0.4.0 --answers"))
 
 
 class Window(WindowCase):

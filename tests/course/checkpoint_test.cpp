@@ -19,6 +19,7 @@
 #include "course/lecture/saved_slide.h"
 #include "course/lesson/prose.h"
 #include "course/lesson/session.h"
+#include "i18n/messages.h"
 #include "scenario/reading.h"
 #include "support/catch.h"
 
@@ -267,28 +268,42 @@ TEST_CASE("checkpoints: at most one of six questions needs an optional lesson") 
 }
 
 TEST_CASE("checkpoints: attempts and hand-ins of 0.3.0 keep their questions and answers") {
+  for (const std::string& chapter : checkpoint_chapters("0.3.0")) {
+    INFO(chapter);
+    const Checkpoint earlier = make_checkpoint(chapter, 0, load_templates(chapter, "0.3.0").value(), {}).value();
+    nlohmann::json saved = progress_to_json(start_attempt({}, earlier));
+    saved["lockstep_progress"] = 1;
+    saved.at("checkpoints").at(chapter).erase("edition");
+    const CheckpointAttempt attempt = progress_from_json(saved, "progress.json").value().checkpoints.at(chapter).latest;
+    CHECK(checkpoint_of_attempt(chapter, attempt).value() == earlier);
+
+    const auto remade = assessment::make_assignment("Week", {"checkpoint:" + chapter}).value();
+    const std::string digest = assessment::digest_of(assessment::checkpoint_questions(earlier));
+    CHECK(assessment::answered_checkpoint(remade.items.front(), 0, digest).value() == earlier);
+  }
+}
+
+TEST_CASE("checkpoints: edition 0.3.0 has the papers of that release") {
   // By chapter, from the ids and answers that `lockstep checkpoint` printed with the templates of 0.3.0.
   const std::vector<std::string> digests = {"0ad0e4e120e6", "f676951dd79f", "96409a63cc7c", "86125030fdb8",
                                             "1a9fb2bfa6d9", "0e38c43e1a9b", "fd38494c0ad2", "0ff5d8cb0c6c",
                                             "4044fcfe97f9", "d4150ef338e0", "2f1e1ebffa0b"};
   for (size_t number = 0; number < digests.size(); ++number) {
-    const std::string chapter = checkpoint_chapters().at(number);
+    const std::string chapter = checkpoint_chapters("0.3.0").at(number);
     INFO(chapter);
-    const std::vector<QuestionTemplate> templates = load_earlier_templates(chapter).value();
-    const auto remade = assessment::make_assignment("Week", {"checkpoint:" + chapter}).value();
     std::string drawn;
     for (uint64_t seed = 0; seed < 12; ++seed) {
-      const Checkpoint earlier = make_checkpoint(chapter, seed, templates, {}).value();
-      for (const CheckpointQuestion& one : earlier.questions)
+      for (const CheckpointQuestion& one : generated_checkpoint(chapter + "@0.3.0", seed).questions)
         drawn += one.id + checkpoint_answer_to_json(one.answer).dump();
-      if (seed > 0) continue;
-      CHECK(checkpoint_of_attempt(chapter, start_attempt({}, earlier).checkpoints.at(chapter).latest).value() ==
-            earlier);
-      const std::string digest = assessment::digest_of(assessment::checkpoint_questions(earlier));
-      CHECK(assessment::answered_checkpoint(remade.items.front(), seed, digest).value() == earlier);
     }
     CHECK(lecture::digest_of(drawn) == digests[number]);
   }
+}
+
+TEST_CASE("checkpoints: an attempt with an unknown edition asks for an update") {
+  const auto checkpoint = checkpoint_of_attempt("06-fencing", {.number = 1, .edition = "9.0.0"});
+  REQUIRE_FALSE(checkpoint.ok());
+  CHECK(checkpoint.problems().front().message == i18n::diagnostic("error.checkpoint.edition", "9.0.0"));
 }
 
 TEST_CASE("checkpoints: over many seeds each question has one right answer, and no fixed guess passes 5%", "[slow]") {

@@ -223,14 +223,11 @@ TEST_CASE("a checkpoint attempt keeps its questions when templates are added") {
   std::vector<QuestionTemplate> templates = load_templates(chapter).value();
   for (uint64_t seed = 1; seed <= 3; ++seed) {
     const Checkpoint begun = make_checkpoint(chapter, seed).value();
-    CheckpointAttempt attempt = start_attempt({}, begun).checkpoints.at(chapter).latest;
+    const CheckpointAttempt attempt = start_attempt({}, begun).checkpoints.at(chapter).latest;
     QuestionTemplate added = templates.back();
     added.id += "-copy";
     templates.insert(templates.begin(), added);
     CHECK(make_checkpoint(chapter, seed, templates, attempt.topics).value() == begun);
-    attempt.topics.clear();
-    const ReleasedCourse released;
-    CHECK(checkpoint_of_attempt(chapter, attempt).value() == make_checkpoint(chapter, seed).value());
   }
 }
 

@@ -70,7 +70,7 @@ MatchedAnswers match_answers(const ItemWork& work, const std::vector<ScoredQuest
   for (const ScoredQuestion& question : questions) versions.push_back(versions_of(question, may_be_reordered));
   std::vector<NamedAnswer> pending = work.named;
   take_matching(pending, questions, versions, true, result.answers);
-  // In format 1, a question's id follows its position.
+  // A question that the teacher has not named has an id that follows its position.
   take_matching(pending, questions, versions, false, result.answers);
   for (const NamedAnswer& named : pending) {
     if (is_answered_again(work, named, pending)) continue;
@@ -106,7 +106,7 @@ void record_answer(ItemWork& work, const std::vector<ScoredQuestion>& questions,
   const bool is_numbered = work.questions == digest;
   if (is_numbered) work.answers.emplace(number, answer);
   if (is_numbered && !may_be_edited) return;
-  // A hand-in that version 0.2.0 began has no ids yet.
+  // Answers that were saved only by number get their ids now.
   const bool names_all = is_numbered && work.named.empty();
   for (const ScoredQuestion& question : questions) {
     work.offered.insert(version_of(question));

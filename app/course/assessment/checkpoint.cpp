@@ -10,7 +10,6 @@
 #include "course/assessment/question_solver.h"
 #include "course/assessment/question_template.h"
 #include "course/lesson/reading.h"
-#include "course/lesson/released_course.h"
 #include "i18n/messages.h"
 
 namespace lockstep::course {
@@ -42,11 +41,19 @@ std::vector<const QuestionTemplate*> templates_for_topics(const std::vector<Ques
   return selected;
 }
 
+bool are_todays_templates(const std::string& chapter, const std::vector<QuestionTemplate>& templates) {
+  const Result<std::vector<QuestionTemplate>> today = load_templates(chapter);
+  const auto is_same = [](const QuestionTemplate& one, const QuestionTemplate& other) {
+    return one.body == other.body;
+  };
+  return today && std::equal(templates.begin(), templates.end(), today.value().begin(), today.value().end(), is_same);
+}
+
 }  // namespace
 
-std::vector<std::string> checkpoint_chapters() {
+std::vector<std::string> checkpoint_chapters(std::string_view edition) {
   std::vector<std::string> chapters;
-  const Result<std::vector<std::string>> files = lesson_files(checkpoints_folder());
+  const Result<std::vector<std::string>> files = lesson_files(checkpoints_folder(edition));
   if (!files) return chapters;
   for (const std::string& file : files.value()) {
     std::string id = std::filesystem::path(file).stem().string();
@@ -55,9 +62,10 @@ std::vector<std::string> checkpoint_chapters() {
   return chapters;
 }
 
-Result<std::string> checkpoint_chapter_named(const std::string& name) {
-  const std::vector<std::string> chapters = checkpoint_chapters();
-  if (chapters.empty()) return scenario::Problem{checkpoints_folder(), "", i18n::diagnostic("error.checkpoint.none")};
+Result<std::string> checkpoint_chapter_named(const std::string& name, std::string_view edition) {
+  const std::vector<std::string> chapters = checkpoint_chapters(edition);
+  if (chapters.empty())
+    return scenario::Problem{checkpoints_folder(edition), "", i18n::diagnostic("error.checkpoint.none")};
   for (const std::string& id : chapters) {
     const std::string number = id.substr(0, 2);
     if (name == id || name == id.substr(3) || name == number || "0" + name == number) return id;
@@ -67,11 +75,12 @@ Result<std::string> checkpoint_chapter_named(const std::string& name) {
 
 Result<Checkpoint> make_checkpoint(const std::string& chapter, uint64_t seed) {
   const ChapterEdition named = split_edition(chapter);
-  const Result<std::string> id = checkpoint_chapter_named(named.chapter);
+  const Result<std::string> id = checkpoint_chapter_named(named.chapter, named.edition);
   if (!id) return id.problems();
-  const Result<std::vector<QuestionTemplate>> templates = load_edition(id.value(), named.edition);
+  const Result<std::vector<QuestionTemplate>> templates = load_templates(id.value(), named.edition);
   if (!templates) return templates.problems();
-  return make_checkpoint(with_edition(id.value(), named.edition), seed, templates.value(), {});
+  const bool is_todays = named.edition.empty() || are_todays_templates(id.value(), templates.value());
+  return make_checkpoint(is_todays ? id.value() : with_edition(id.value(), named.edition), seed, templates.value(), {});
 }
 
 Result<Checkpoint> make_checkpoint(const std::string& chapter, uint64_t seed,
@@ -94,9 +103,9 @@ Result<Checkpoint> make_checkpoint(const std::string& chapter, uint64_t seed,
 Result<CheckpointQuestion> make_checkpoint_question(const std::string& chapter, uint64_t seed, size_t index,
                                                     size_t alternative) {
   const ChapterEdition named = split_edition(chapter);
-  const Result<std::string> id = checkpoint_chapter_named(named.chapter);
+  const Result<std::string> id = checkpoint_chapter_named(named.chapter, named.edition);
   if (!id) return id.problems();
-  const Result<std::vector<QuestionTemplate>> templates = load_edition(id.value(), named.edition);
+  const Result<std::vector<QuestionTemplate>> templates = load_templates(id.value(), named.edition);
   if (!templates) return templates.problems();
   const std::vector<const QuestionTemplate*> selected = select_templates(templates.value(), seed);
   if (index >= selected.size())
@@ -117,7 +126,7 @@ uint64_t retry_seed(const std::string& chapter, uint64_t previous, uint64_t cand
     const auto repeats_max = std::max(std::ssize(asked) / 2, 2 * std::ssize(asked) - std::ssize(templates.value()));
     for (uint64_t seed = candidate; seed - candidate < kTriesMax; ++seed) {
       const std::vector<const QuestionTemplate*> kinds = select_templates(templates.value(), seed);
-      if (!uses_released_course() && std::count_if(kinds.begin(), kinds.end(), was_asked) > repeats_max) continue;
+      if (std::count_if(kinds.begin(), kinds.end(), was_asked) > repeats_max) continue;
       const std::set<std::string> texts = question_texts(templates.value(), seed);
       if (std::none_of(texts.begin(), texts.end(), [&](const std::string& text) { return seen.contains(text); }))
         return seed;

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <variant>
 #include <vector>
 
@@ -72,13 +73,13 @@ struct Checkpoint {
   bool operator==(const Checkpoint&) const = default;
 };
 
-/// Ids of the chapters that have a checkpoint, in order.
-std::vector<std::string> checkpoint_chapters();
+/// Ids of the chapters that have a checkpoint, in order. See checkpoint_edition.h for `edition`.
+std::vector<std::string> checkpoint_chapters(std::string_view edition = {});
 /// The id of the chapter called "6", "06", "fencing" or "06-fencing". A problem lists the chapters.
-scenario::Result<std::string> checkpoint_chapter_named(const std::string& name);
+scenario::Result<std::string> checkpoint_chapter_named(const std::string& name, std::string_view edition = {});
 
 /// `chapter` is anything that checkpoint_chapter_named() accepts, optionally with an edition, as in "6@0.3.0". The
-/// checkpoint's `chapter` keeps that edition. Plays every question's scenario.
+/// checkpoint's `chapter` keeps that edition, unless today's templates are the same. Plays every question's scenario.
 scenario::Result<Checkpoint> make_checkpoint(const std::string& chapter, uint64_t seed);
 /// The same from these templates. It asks those in `topics` that exist, and selects the rest by the seed.
 scenario::Result<Checkpoint> make_checkpoint(const std::string& chapter, uint64_t seed,

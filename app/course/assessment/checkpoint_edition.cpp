@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "course/assessment/question_template.h"
-#include "course/lesson/released_course.h"
 
 namespace lockstep::course {
 namespace {
@@ -29,38 +28,22 @@ bool draws_checkpoint(const std::vector<QuestionTemplate>& templates, const Chec
 
 }  // namespace
 
-std::string edition_name(CheckpointEdition edition) {
-  switch (edition) {
-    case CheckpointEdition::kRelease020: return "0.2.0";
-    case CheckpointEdition::kRelease030: return "0.3.0";
-    case CheckpointEdition::kRelease040: return "0.4.0";
-  }
-  return {};
-}
-
 ChapterEdition split_edition(const std::string& name) {
-  for (const CheckpointEdition edition : kEditions) {
-    const std::string suffix = kEditionSeparator + edition_name(edition);
-    if (name.ends_with(suffix)) return {name.substr(0, name.size() - suffix.size()), edition};
+  for (const std::string_view edition : kEditions) {
+    const std::string suffix = with_edition("", edition);
+    if (name.ends_with(suffix)) return {name.substr(0, name.size() - suffix.size()), std::string(edition)};
   }
   return {name};
 }
 
-std::string with_edition(const std::string& chapter, CheckpointEdition edition) {
-  return edition == kCurrentEdition ? chapter : chapter + kEditionSeparator + edition_name(edition);
+std::string with_edition(const std::string& chapter, std::string_view edition) {
+  return edition.empty() ? chapter : chapter + kEditionSeparator + std::string(edition);
 }
 
-scenario::Result<std::vector<QuestionTemplate>> load_edition(const std::string& chapter, CheckpointEdition edition) {
-  if (edition == CheckpointEdition::kRelease030) return load_earlier_templates(chapter);
-  std::optional<ReleasedCourse> released;
-  if (edition == CheckpointEdition::kRelease020) released.emplace();
-  return load_templates(chapter);
-}
-
-std::optional<CheckpointEdition> edition_of(const Checkpoint& checkpoint) {
-  for (const CheckpointEdition edition : kEditions) {
-    const auto templates = load_edition(split_edition(checkpoint.chapter).chapter, edition);
-    if (templates && draws_checkpoint(templates.value(), checkpoint)) return edition;
+std::optional<std::string> edition_of(const Checkpoint& checkpoint) {
+  for (const std::string_view edition : kEditions) {
+    const auto templates = load_templates(split_edition(checkpoint.chapter).chapter, edition);
+    if (templates && draws_checkpoint(templates.value(), checkpoint)) return std::string(edition);
   }
   return std::nullopt;
 }

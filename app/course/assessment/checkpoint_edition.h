@@ -1,44 +1,35 @@
-// The sets of checkpoint templates that releases have shipped. One seed draws another paper from each.
+// An edition is a complete set of checkpoint templates in assets/editions, whose papers never change.
+// One seed draws another paper from each. Where an edition is empty, it means the templates in lessons/checkpoints.
 #pragma once
 
 #include <array>
-#include <cstdint>
 #include <optional>
 #include <string>
-#include <vector>
+#include <string_view>
 
-#include "base/problem.h"
 #include "course/assessment/checkpoint.h"
 
 namespace lockstep::course {
 
-/// Named after the first release that had it.
-enum class CheckpointEdition : uint8_t { kRelease020, kRelease030, kRelease040 };
-
-inline constexpr CheckpointEdition kCurrentEdition = CheckpointEdition::kRelease040;
-/// The newest first.
-inline constexpr std::array kEditions = {CheckpointEdition::kRelease040, CheckpointEdition::kRelease030,
-                                         CheckpointEdition::kRelease020};
-
-/// "0.3.0"
-std::string edition_name(CheckpointEdition edition);
+/// Each is named after the first release that had it. Add a new one at the end, so that edition_of() keeps its results
+/// and a gradebook keeps its commands.
+inline constexpr auto kEditions = std::to_array<std::string_view>({"0.4.0", "0.3.0", "0.2.0"});
+/// New attempts use it. A test ensures that it is a copy of lessons/checkpoints.
+inline constexpr std::string_view kCurrentEdition = "0.4.0";
 
 /// The two parts of a name such as "06-fencing@0.3.0".
 struct ChapterEdition {
   std::string chapter;
-  CheckpointEdition edition = kCurrentEdition;
+  std::string edition = {};
 };
 
 /// A name without a known edition is all `chapter`.
 ChapterEdition split_edition(const std::string& name);
-/// The reverse. It leaves out the current edition.
-std::string with_edition(const std::string& chapter, CheckpointEdition edition);
+/// The reverse.
+std::string with_edition(const std::string& chapter, std::string_view edition);
 
-/// `chapter` is an id.
-scenario::Result<std::vector<QuestionTemplate>> load_edition(const std::string& chapter, CheckpointEdition edition);
-
-/// The newest edition that draws the same questions, runs and answers for this checkpoint's seed, in any wording.
+/// The first of kEditions that draws the same questions, runs and answers for this checkpoint's seed, in any wording.
 /// There is none if it was made from edited templates.
-std::optional<CheckpointEdition> edition_of(const Checkpoint& checkpoint);
+std::optional<std::string> edition_of(const Checkpoint& checkpoint);
 
 }  // namespace lockstep::course

@@ -102,11 +102,11 @@ Prediction question_as_prediction(const CheckpointQuestion& question, const Ques
   return prediction;
 }
 
+/// The address names its chapter by id.
 Lesson question_lesson(const CheckpointQuestion& question, const QuestionAddress& address) {
   Lesson lesson;
   lesson.file = address_text(address);
-  const std::string chapter = checkpoint_chapter_named(split_edition(address.chapter).chapter).value();
-  lesson.id = fmt::format("CP{}.{}", std::stoi(chapter), address.index + 1);
+  lesson.id = fmt::format("CP{}.{}", std::stoi(address.chapter), address.index + 1);
   lesson.title = i18n::both("course.checkpoint.lesson_title", address.index + 1);
   lesson.summary = i18n::both("course.checkpoint.taught_in", question.lesson);
   lesson.scenario = question.scenario;
@@ -184,8 +184,12 @@ Result<std::vector<std::string>> with_checkpoint_questions(const std::vector<std
 }
 
 Result<Lesson> checkpoint_lesson(const std::string& address) {
-  const std::optional<QuestionAddress> parsed = parse_question_address(address);
+  std::optional<QuestionAddress> parsed = parse_question_address(address);
   if (!parsed) return scenario::Problem{address, "", i18n::diagnostic("error.checkpoint.address")};
+  const ChapterEdition named = split_edition(parsed->chapter);
+  const Result<std::string> id = checkpoint_chapter_named(named.chapter, named.edition);
+  if (!id) return id.problems();
+  parsed->chapter = with_edition(id.value(), named.edition);
   const Result<CheckpointQuestion> made = make_checkpoint_question(parsed->chapter, parsed->seed, parsed->index);
   if (!made) return made.problems();
   Lesson lesson = question_lesson(made.value(), *parsed);

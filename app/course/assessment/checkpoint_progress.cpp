@@ -10,7 +10,7 @@ namespace lockstep::course {
 void merge_checkpoint_progress(CheckpointProgress& one, const CheckpointProgress& other) {
   const auto rank = [](const CheckpointAttempt& attempt) {
     return std::tuple(attempt.number, attempt.answers.size(), attempt.seed, attempt.questions, attempt.correct,
-                      attempt.answers, attempt.missed, attempt.lesson_turn, attempt.topics);
+                      attempt.answers, attempt.missed, attempt.lesson_turn, attempt.topics, attempt.edition);
   };
   if (rank(one.latest) < rank(other.latest)) one.latest = other.latest;
   one.best_percent = std::max(one.best_percent, other.best_percent);
@@ -25,6 +25,7 @@ nlohmann::json checkpoint_progress_to_json(const CheckpointProgress& progress) {
                           {"answers", answers},         {"correct", attempt.correct}, {"missed", attempt.missed},
                           {"turn", attempt.lesson_turn}};
   if (!attempt.topics.empty()) value["topics"] = attempt.topics;
+  if (!attempt.edition.empty()) value["edition"] = attempt.edition;
   if (progress.best_percent >= 0) value["best_percent"] = progress.best_percent;
   if (!progress.reviewed.empty()) value["reviewed"] = progress.reviewed;
   return value;
@@ -42,6 +43,7 @@ CheckpointProgress checkpoint_progress_from_json(const nlohmann::json& value) {
   value.at("missed").get_to(attempt.missed);
   value.at("turn").get_to(attempt.lesson_turn);
   attempt.topics = value.value("topics", attempt.topics);
+  attempt.edition = value.value("edition", "");
   progress.best_percent = value.value("best_percent", -1);
   progress.reviewed = value.value("reviewed", progress.reviewed);
   return progress;

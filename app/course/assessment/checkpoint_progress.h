@@ -21,7 +21,8 @@ struct CheckpointAttempt {
   size_t correct = 0;
   std::vector<std::string> missed = {};  ///< ids of the lessons that teach what was answered wrongly
   int64_t lesson_turn = 0;               ///< the highest LessonProgress::turn at the last answer
-  std::vector<std::string> topics = {};  ///< the id of each question's template; empty in an attempt of version 0.2.0
+  std::vector<std::string> topics = {};  ///< the id of each question's template; empty: the seed selects them
+  std::string edition = {};              ///< of the templates; see checkpoint_edition.h
 
   bool is_finished() const { return questions > 0 && answers.size() >= questions; }
   bool operator==(const CheckpointAttempt&) const = default;

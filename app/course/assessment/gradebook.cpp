@@ -18,10 +18,10 @@ namespace {
 
 /// Empty if no edition has these questions.
 std::string command_that_prints(const course::Checkpoint& checkpoint) {
-  const std::optional<course::CheckpointEdition> edition = course::edition_of(checkpoint);
+  const std::optional<std::string> edition = course::edition_of(checkpoint);
   if (!edition) return "";
   return "lockstep checkpoint " + checkpoint.chapter + " --seed " + std::to_string(checkpoint.seed) + " --edition " +
-         course::edition_name(*edition) + " --answers";
+         *edition + " --answers";
 }
 
 class HandInScorer {

@@ -10,6 +10,7 @@
 #include "course/assessment/teaching_file.h"
 #include "course/lesson/letters.h"
 #include "i18n/messages.h"
+#include "migration/hand_in.h"
 #include "platform/output.h"
 #include "scenario/reading.h"
 
@@ -99,9 +100,9 @@ scenario::Result<HandIn> load_hand_in(const std::string& path) {
 }
 
 scenario::Result<HandIn> parse_hand_in(const std::string& text, const std::string& path) {
-  const auto content = parse_teaching_file(text, path, course::FileKind::kHandIn);
+  auto content = parse_teaching_file(text, path, course::FileKind::kHandIn);
   if (!content) return content.problems();
-  const nlohmann::json& root = content.value();
+  const nlohmann::json root = migration::current_hand_in(std::move(content.value()));
   HandIn hand_in = {root.at("assignment").get<std::string>(), student_name(root.at("student").get<std::string>())};
   if (hand_in.student.empty())
     return scenario::Problem{path, "/student", i18n::diagnostic("homework.error.name", kStudentNameMax)};
@@ -110,14 +111,11 @@ scenario::Result<HandIn> parse_hand_in(const std::string& text, const std::strin
 }
 
 std::string hand_in_json(const HandIn& hand_in, int indent) {
-  nlohmann::json root = {{"lockstep_hand_in", 1},
+  nlohmann::json root = {{"lockstep_hand_in", migration::kHandInFormat},
                          {"assignment", hand_in.assignment},
                          {"student", hand_in.student},
                          {"items", nlohmann::json::object()}};
-  for (const auto& [id, work] : hand_in.items) {
-    root["items"][id] = item_work_to_json(work);
-    if (!work.named.empty()) root["lockstep_hand_in"] = 2;
-  }
+  for (const auto& [id, work] : hand_in.items) root["items"][id] = item_work_to_json(work);
   return root.dump(indent);
 }
 

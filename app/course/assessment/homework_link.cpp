@@ -12,6 +12,7 @@
 #include "course/assessment/teaching_file.h"
 #include "course/lecture/lecture.h"
 #include "i18n/messages.h"
+#include "migration/assignment.h"
 #include "platform/data_folder.h"
 
 namespace lockstep::assessment {
@@ -33,14 +34,27 @@ std::string percent_encoded(const std::string& text) {
 
 std::string built_in_assignment(const std::string& name) {
   if (!std::all_of(name.begin(), name.end(), is_unreserved_in_url)) return {};
-  const std::string file = platform::data_folder() + "/lessons/lectures/" + name + ".json";
-  return kind_of_file(file) == course::FileKind::kAssignment ? file : "";
+  for (const std::string& folder :
+       {platform::data_folder() + "/lessons/lectures", migration::retired_assignments_folder()}) {
+    std::string file = fmt::format("{}/{}.json", folder, name);
+    if (kind_of_file(file) == course::FileKind::kAssignment) return file;
+  }
+  return {};
 }
 
 bool is_built_in_assignment(const std::string& file) {
   const std::filesystem::path path(file);
   std::error_code error;
   return std::filesystem::equivalent(path, built_in_assignment(base::path_text(path.stem())), error);
+}
+
+scenario::Result<std::string> assignment_of_plan(const std::string& plan) {
+  const auto content = read_teaching_file(plan, course::FileKind::kLecture);
+  if (!content) return content.problems();
+  if (!content.value().contains("assignment"))
+    return scenario::Problem{plan, "", i18n::diagnostic("cli.assignment.plan_has_none")};
+  const auto name = content.value().at("assignment").get<std::string>();
+  return base::path_text(std::filesystem::path(plan).parent_path() / name);
 }
 
 std::vector<StoredAssignment> built_in_assignments() {

@@ -15,6 +15,8 @@ std::string built_in_assignment(const std::string& name);
 
 /// True if `file` is the file of a built-in assignment.
 bool is_built_in_assignment(const std::string& file);
+/// The file of a lecture plan's assignment. The plan's lessons are not loaded, and need not exist.
+scenario::Result<std::string> assignment_of_plan(const std::string& plan);
 /// The assignments of the built-in lectures, in the lectures' order.
 std::vector<StoredAssignment> built_in_assignments();
 

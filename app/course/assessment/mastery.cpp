@@ -3,8 +3,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "course/assessment/checkpoint_edition.h"
 #include "course/assessment/question_template.h"
-#include "course/lesson/released_course.h"
+#include "i18n/messages.h"
 #include "recipes/fields.h"
 
 namespace lockstep::course {
@@ -51,30 +52,27 @@ uint64_t next_attempt_seed(const Progress& progress, const std::string& chapter,
   return last.number == 0 ? seed : retry_seed(chapter, last.seed, seed);
 }
 
+scenario::Result<Checkpoint> checkpoint_for_new_attempt(const std::string& chapter, uint64_t seed) {
+  const scenario::Result<std::string> id = checkpoint_chapter_named(chapter, kCurrentEdition);
+  if (!id) return id.problems();
+  return checkpoint_of_attempt(id.value(), {.seed = seed, .edition = std::string(kCurrentEdition)});
+}
+
 Progress start_attempt(const Progress& progress, const Checkpoint& checkpoint) {
   Progress change;
   change.checkpoints[checkpoint.chapter].latest = {.number = latest_attempt(progress).second + 1,
                                                    .seed = checkpoint.seed,
                                                    .questions = checkpoint.questions.size(),
                                                    .lesson_turn = latest_lesson(progress).second,
-                                                   .topics = scenario::ids_of(checkpoint.questions)};
+                                                   .topics = scenario::ids_of(checkpoint.questions),
+                                                   .edition = std::string(kCurrentEdition)};
   return change;
 }
 
 scenario::Result<Checkpoint> checkpoint_of_attempt(const std::string& chapter, const CheckpointAttempt& attempt) {
-  std::optional<ReleasedCourse> released;
-  if (attempt.topics.empty()) released.emplace();
-  auto templates = load_templates(chapter);
-  const auto is_gone = [&](const std::string& id) {
-    return index_of(templates.value(), id) == templates.value().size();
-  };
-  if (templates && std::any_of(attempt.topics.begin(), attempt.topics.end(), is_gone)) {
-    const auto earlier = load_earlier_templates(chapter);
-    if (!earlier) return earlier.problems();
-    for (const QuestionTemplate& one : earlier.value()) {
-      if (is_gone(one.id)) templates.value().push_back(one);
-    }
-  }
+  if (std::find(kEditions.begin(), kEditions.end(), attempt.edition) == kEditions.end())
+    return scenario::Problem{"", "", i18n::diagnostic("error.checkpoint.edition", attempt.edition)};
+  const auto templates = load_templates(chapter, attempt.edition);
   if (!templates) return templates.problems();
   return make_checkpoint(chapter, attempt.seed, templates.value(), attempt.topics);
 }

@@ -16,8 +16,11 @@ CheckpointProgress checkpoint_progress_of(const Progress& progress, const std::s
 
 /// A seed for the chapter's next attempt that repeats no question of its last one.
 uint64_t next_attempt_seed(const Progress& progress, const std::string& chapter, uint64_t chance);
+/// The questions for a new attempt, from the current edition.
+scenario::Result<Checkpoint> checkpoint_for_new_attempt(const std::string& chapter, uint64_t seed);
+/// Requires a checkpoint of the current edition.
 Progress start_attempt(const Progress& progress, const Checkpoint& checkpoint);
-/// The questions that the attempt began with, also after templates have been added to the chapter.
+/// The questions that the attempt began with, from its edition.
 scenario::Result<Checkpoint> checkpoint_of_attempt(const std::string& chapter, const CheckpointAttempt& attempt);
 /// Answers the first open question of the latest attempt, which must be at this checkpoint.
 Progress answer_next_question(const Progress& progress, const Checkpoint& checkpoint, const CheckpointAnswer& answer);

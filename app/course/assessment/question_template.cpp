@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "course/assessment/checkpoint.h"
-#include "course/lesson/released_course.h"
 #include "i18n/messages.h"
 #include "recipes/fields.h"
 #include "scenario/plain_json.h"
@@ -118,10 +117,8 @@ class TemplateFiller {
   std::vector<std::string> clients_;
 };
 
-Result<json> read_template_file(const std::string& path) { return scenario::read_json_file(file_in_use(path), path); }
-
-Result<QuestionTemplate> borrowed_template(const json& entry, const scenario::Place& place) {
-  const Result<std::vector<QuestionTemplate>> others = load_templates(entry.at("from").get<std::string>());
+Result<QuestionTemplate> borrowed_template(const json& entry, std::string_view edition, const scenario::Place& place) {
+  const Result<std::vector<QuestionTemplate>> others = load_templates(entry.at("from").get<std::string>(), edition);
   if (!others) return others.problems();
   const auto id = entry.at("id").get<std::string>();
   for (QuestionTemplate other : others.value()) {
@@ -134,20 +131,23 @@ Result<QuestionTemplate> borrowed_template(const json& entry, const scenario::Pl
 
 }  // namespace
 
-std::string checkpoints_folder() { return scenario::data_folder() + "/lessons/checkpoints"; }
+std::string checkpoints_folder(std::string_view edition) {
+  if (edition.empty()) return scenario::data_folder() + "/lessons/checkpoints";
+  return scenario::data_folder() + "/assets/editions/" + std::string(edition);
+}
 
-Result<std::vector<QuestionTemplate>> load_templates(const std::string& chapter) {
-  const std::string path = checkpoints_folder() + "/" + chapter + ".json";
-  const Result<json> shared = read_template_file(checkpoints_folder() + "/shared.json");
+Result<std::vector<QuestionTemplate>> load_templates(const std::string& chapter, std::string_view edition) {
+  const std::string path = checkpoints_folder(edition) + "/" + chapter + ".json";
+  const Result<json> shared = scenario::read_json_file(checkpoints_folder(edition) + "/shared.json");
   if (!shared) return shared.problems();
-  Result<json> file = read_template_file(path);
+  Result<json> file = scenario::read_json_file(path);
   if (!file) return file.problems();
   std::vector<QuestionTemplate> templates;
   try {
     for (json& body : file.value().at("questions")) {
       const scenario::Place place = scenario::Place{path, "/questions"}.at(templates.size());
       if (body.contains("from")) {
-        Result<QuestionTemplate> borrowed = borrowed_template(body, place);
+        Result<QuestionTemplate> borrowed = borrowed_template(body, edition, place);
         if (!borrowed) return borrowed.problems();
         templates.push_back(std::move(borrowed.value()));
         continue;
@@ -157,27 +157,6 @@ Result<std::vector<QuestionTemplate>> load_templates(const std::string& chapter)
       templates.push_back({place, std::move(id), std::move(body)});
     }
   } catch (const json::exception& error) {
-    return scenario::Problem{path, "", i18n::diagnostic("error.checkpoint.template", error.what())};
-  }
-  return templates;
-}
-
-Result<std::vector<QuestionTemplate>> load_earlier_templates(const std::string& chapter) {
-  const std::string path = checkpoints_folder() + "/earlier.json";
-  const Result<json> file = read_template_file(path);
-  if (!file) return file.problems();
-  const Result<std::vector<QuestionTemplate>> current = load_templates(chapter);
-  if (!current) return current.problems();
-  std::vector<QuestionTemplate> templates;
-  try {
-    for (const json& id : file.value().at("chapters").at(chapter)) {
-      QuestionTemplate one = current.value().at(index_of(current.value(), id.get<std::string>()));
-      one.body.erase("optional");
-      one.body.merge_patch(file.value().at("patches").value(one.id, json::object()));
-      one.body.at("id").get_to(one.id);
-      templates.push_back(std::move(one));
-    }
-  } catch (const std::exception& error) {
     return scenario::Problem{path, "", i18n::diagnostic("error.checkpoint.template", error.what())};
   }
   return templates;

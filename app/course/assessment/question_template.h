@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <stdexcept>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include <nlohmann/json.hpp>
@@ -23,11 +24,11 @@ struct QuestionTemplate {
   nlohmann::json body;  ///< its "vary" includes the shared variables
 };
 
-std::string checkpoints_folder();
+/// The folder of an edition's templates, or of today's. See checkpoint_edition.h.
+std::string checkpoints_folder(std::string_view edition = {});
 /// `chapter` is an id.
-scenario::Result<std::vector<QuestionTemplate>> load_templates(const std::string& chapter);
-/// The chapter's templates as version 0.3.0 drew and scored them, for work that it saved.
-scenario::Result<std::vector<QuestionTemplate>> load_earlier_templates(const std::string& chapter);
+scenario::Result<std::vector<QuestionTemplate>> load_templates(const std::string& chapter,
+                                                               std::string_view edition = {});
 
 /// The templates that a checkpoint asks, in order. At most one of them is marked "optional".
 std::vector<const QuestionTemplate*> select_templates(const std::vector<QuestionTemplate>& all, uint64_t seed);

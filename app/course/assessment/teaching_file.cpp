@@ -7,6 +7,9 @@
 
 #include "course/assessment/hand_in_search.h"
 #include "i18n/messages.h"
+#include "migration/assignment.h"
+#include "migration/format_version.h"
+#include "migration/hand_in.h"
 #include "scenario/reading.h"
 #include "scenario/schema.h"
 
@@ -16,16 +19,18 @@ namespace {
 struct TeachingFormat {
   course::FileKind kind;
   const char* version_key;
+  int64_t version;
   const char* schema;
   i18n::Key name;
 };
 
 constexpr auto kTeachingFormats = std::to_array<TeachingFormat>({
-    {course::FileKind::kAssignment, "lockstep_assignment", "assignment.schema.json", "error.file_kind.assignment"},
-    {course::FileKind::kHandIn, "lockstep_hand_in", "hand-in.schema.json", "error.file_kind.hand_in"},
-    {course::FileKind::kLecture, "lockstep_lecture", "lecture.schema.json", "error.file_kind.lecture"},
+    {course::FileKind::kAssignment, "lockstep_assignment", migration::kAssignmentFormat, "assignment.schema.json",
+     "error.file_kind.assignment"},
+    {course::FileKind::kHandIn, "lockstep_hand_in", migration::kHandInFormat, "hand-in.schema.json",
+     "error.file_kind.hand_in"},
+    {course::FileKind::kLecture, "lockstep_lecture", 2, "lecture.schema.json", "error.file_kind.lecture"},
 });
-constexpr int64_t kTeachingFormatVersion = 2;
 
 }  // namespace
 
@@ -46,11 +51,8 @@ scenario::Result<nlohmann::json> parse_teaching_file(const std::string& text, co
   const course::FileKind found = course::kind_of(content.value());
   if (found != kind) return course::wrong_kind(path, found, expected);
   const scenario::Place place{path, ""};
-  const nlohmann::json& version = content.value().at(format.version_key);
-  if (version.is_number_integer() && version > kTeachingFormatVersion) {
-    return place.at(format.version_key)
-        .problem(i18n::diagnostic("error.progress.newer_version", version.dump(), kTeachingFormatVersion));
-  }
+  if (const auto newer = migration::newer_format_problem(content.value(), format.version_key, format.version, place))
+    return *newer;
   const auto problems = scenario::check_against_schema(content.value(), format.schema, place);
   if (!problems.empty()) return problems;
   return content;

@@ -49,7 +49,7 @@ std::string released_file(const std::string& path) {
   namespace fs = std::filesystem;
   std::error_code error;
   const fs::path folder = fs::absolute(path, error).parent_path();
-  for (const std::string part : {"", "/reviews", "/checkpoints", "/interview", "/drills"}) {
+  for (const std::string part : {"", "/reviews", "/interview", "/drills"}) {
     if (!fs::equivalent(folder, platform::data_folder() + "/lessons" + part, error)) continue;
     std::string frozen = released_folder() + part + "/" + base::path_text(fs::path(path).filename());
     if (fs::is_regular_file(frozen, error)) return frozen;

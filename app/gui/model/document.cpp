@@ -56,6 +56,14 @@ std::unique_ptr<Document> Document::of_lesson(std::shared_ptr<const course::Less
   return document;
 }
 
+std::unique_ptr<Document> Document::of_challenge(std::shared_ptr<const course::Challenge> challenge) {
+  std::unique_ptr<Document> document(new Document(challenge->file, tape_of(play::Run(challenge->scenario))));
+  document->attempt_.emplace(std::move(challenge));
+  document->show_attempt();
+  document->refresh();
+  return document;
+}
+
 std::unique_ptr<Document> Document::of_class(std::unique_ptr<Tape> tape) {
   std::unique_ptr<Document> document(new Document("", std::move(tape)));
   document->title_ = i18n::both("class.title");

@@ -35,6 +35,8 @@ class Document {
 
   /// A lesson that has no file of its own.
   static std::unique_ptr<Document> of_lesson(std::shared_ptr<const course::Lesson> lesson);
+  /// A challenge that an assignment embeds.
+  static std::unique_ptr<Document> of_challenge(std::shared_ptr<const course::Challenge> challenge);
 
   /// What a class plays on real servers.
   static std::unique_ptr<Document> of_class(std::unique_ptr<Tape> tape);

@@ -41,7 +41,7 @@ class CheckpointController final : public Controller {
     resume::read_part(screen, "checkpoint", [&](const nlohmann::json& saved) {
       open(saved.at("chapter").get<std::string>(), false);
       if (!state_.checkpoint.questions.empty()) show(saved.value("question", state_.shown));
-      // The run was reopened by its address, which names another question if an earlier version drew this attempt.
+      // The run was reopened by its address, which names another question if the attempt has an earlier edition.
       const course::Checkpoint& checkpoint = state_.checkpoint;
       if (document().file() == course::address_text({checkpoint.chapter, checkpoint.seed, state_.shown, true}))
         show_run();
@@ -56,14 +56,14 @@ class CheckpointController final : public Controller {
 
   void open(const std::string& chapter, bool retry) {
     const course::CheckpointAttempt last = course::checkpoint_progress_of(learner().progress(), chapter).latest;
-    const bool starts = last.number == 0 || (retry && last.is_finished());
+    const bool is_unusable = last.questions != course::kQuestionsPerCheckpoint;  // The file was edited.
+    const bool starts = last.number == 0 || is_unusable || (retry && last.is_finished());
     const uint64_t seed = starts ? course::next_attempt_seed(learner().progress(), chapter, view_.chance) : last.seed;
     scenario::Result<course::Checkpoint> made =
-        starts ? course::make_checkpoint(chapter, seed) : course::checkpoint_of_attempt(chapter, last);
+        starts ? course::checkpoint_for_new_attempt(chapter, seed) : course::checkpoint_of_attempt(chapter, last);
     if (!made) return report(made.problems().front());
     state_.checkpoint = std::move(made.value());
-    if (starts || last.questions != state_.checkpoint.questions.size())
-      learner().learn(course::start_attempt(learner().progress(), state_.checkpoint));
+    if (starts) learner().learn(course::start_attempt(learner().progress(), state_.checkpoint));
     show(state_.checkpoint.questions.size());
   }
 

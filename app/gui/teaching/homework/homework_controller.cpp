@@ -356,11 +356,7 @@ class HomeworkController final : public Controller {
       state_.open_checkpoint = index;
       return;
     }
-    if (item.lesson != nullptr) {
-      workspace_.show(Document::of_lesson(item.lesson));
-    } else if (!workspace_.try_open(item.file)) {
-      return;
-    }
+    workspace_.show(item.lesson != nullptr ? Document::of_lesson(item.lesson) : Document::of_challenge(item.challenge));
     state_.on_stage = index;
     pending_.clear();
     if (item.lesson != nullptr) return resume_lesson(index);
@@ -392,9 +388,7 @@ class HomeworkController final : public Controller {
   }
 
   void record_answer(size_t item, size_t number, const course::CheckpointAnswer& answer) {
-    const assessment::AssignmentItem& assigned = assignment().items[item];
-    const bool is_teachers_own = assigned.lesson != nullptr && assigned.file.empty();
-    assessment::record_answer(work_on(item), state_.questions[item], number, answer, is_teachers_own);
+    assessment::record_answer(work_on(item), state_.questions[item], number, answer, assignment().items[item].is_own);
     save();
   }
 

@@ -1,12 +1,10 @@
 #include "gui/teaching/jobs/teach_files.h"
 
 #include <filesystem>
-#include <nlohmann/json.hpp>
 #include <ostream>
 
-#include "base/paths.h"
 #include "base/printable.h"
-#include "course/assessment/teaching_file.h"
+#include "course/assessment/homework_link.h"
 #include "course/lecture/plan_notes.h"
 #include "course/lecture/playlist.h"
 #include "i18n/messages.h"
@@ -19,13 +17,6 @@
 namespace lockstep::gui {
 namespace {
 
-/// Without loading the plan, whose lessons would have to be simulated.
-std::string assignment_of_plan(const std::string& plan) {
-  const auto content = assessment::read_teaching_file(plan, course::FileKind::kLecture);
-  const std::string name = content ? content.value().value("assignment", "") : "";
-  return base::path_text(std::filesystem::path(plan).replace_filename(name));
-}
-
 scenario::Result<std::string> lecture_file_content(TeachJobKind kind, const std::string& plan,
                                                    i18n::Language language) {
 #if LOCKSTEP_WITH_EXPORT
@@ -33,7 +24,9 @@ scenario::Result<std::string> lecture_file_content(TeachJobKind kind, const std:
     return picture::handout_of_files({plan}, lecture::kDefaultCheckpointSeed, {.language = language});
 #endif
   if (kind == TeachJobKind::kAssignment) {
-    const auto assignment = assessment::load_assignment(assignment_of_plan(plan));
+    const auto file = assessment::assignment_of_plan(plan);
+    if (!file) return file.problems();
+    const auto assignment = assessment::load_assignment(file.value());
     if (!assignment) return assignment.problems();
     return assignment.value().source;
   }
@@ -45,7 +38,10 @@ scenario::Result<std::string> lecture_file_content(TeachJobKind kind, const std:
 }  // namespace
 
 std::string lecture_file_name(TeachJobKind kind, const std::string& plan) {
-  if (kind == TeachJobKind::kAssignment) return std::filesystem::path(assignment_of_plan(plan)).filename().string();
+  if (kind == TeachJobKind::kAssignment) {
+    const auto file = assessment::assignment_of_plan(plan);
+    return file ? std::filesystem::path(file.value()).filename().string() : "";
+  }
   return std::filesystem::path(plan).stem().string() + (kind == TeachJobKind::kNotes ? "-notes.html" : "-handout.pdf");
 }
 
