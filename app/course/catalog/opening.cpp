@@ -11,7 +11,6 @@
 #include "course/assessment/checkpoint_lesson.h"
 #include "course/lesson/file_kind.h"
 #include "course/lesson/reading.h"
-#include "course/lesson/released_course.h"
 #include "course/lesson/scenario_claims.h"
 #include "i18n/messages.h"
 #include "scenario/reading.h"
@@ -149,7 +148,7 @@ Result<Opened> open_file(const std::string& path) {
   const bool standard = path == "-";
   const std::string name = standard ? "standard input" : path;
   if (standard && base::kWindowsPaths) return open_standard_input(name);
-  Result<std::ifstream> in = scenario::open_input(standard ? "/dev/stdin" : file_in_use(path));
+  Result<std::ifstream> in = scenario::open_input(standard ? "/dev/stdin" : path);
   if (!in) return in.problems();
   Result<Opened> opened = open_stream(in.value(), name);
   if (opened) opened.value().file = name;

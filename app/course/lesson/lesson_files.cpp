@@ -7,7 +7,6 @@
 #include "base/paths.h"
 #include "course/lesson/file_kind.h"
 #include "course/lesson/reading.h"
-#include "course/lesson/released_course.h"
 #include "course/lesson/scenario_claims.h"
 #include "i18n/messages.h"
 #include "scenario/reading.h"
@@ -23,7 +22,7 @@ bool is_lesson(const nlohmann::json& json) { return kind_of(json) == FileKind::k
 namespace {
 
 Result<Lesson> load_lesson_file(const std::string& path, bool accepts_scenario) {
-  const Result<std::string> text = scenario::read_file(file_in_use(path));
+  const Result<std::string> text = scenario::read_file(path);
   if (!text) return text.problems();
   const std::string expected = i18n::diagnostic("error.file_kind.lesson");
   if (is_trace(text.value())) return wrong_kind(path, FileKind::kTrace, expected);
