@@ -60,6 +60,13 @@ def kept_question(saved, steps):
     return {"step": {"id": step}, "revealed": saved["revealed"], "answer": answer}
 
 
+def assigned_option(lesson, step_id, position):
+    """An assignment embeds the lesson of 0.5.0, whose options have no ids and are saved by their English labels."""
+    file, = MIGRATION.glob(f"course-0.5.0/{lesson}-*.json")
+    turn, = (step["turn"] for step in read_json(file)["steps"] if step["id"] == step_id)
+    return (turn.get("pick") or turn["act"])[position]["label"]["en"]
+
+
 def kept_place(screen):
     """The place in a lesson. For a user's lesson, only that each question has an answer."""
     saved = screen["place"]
@@ -68,7 +75,9 @@ def kept_place(screen):
     place = {**saved, "step": without(saved["step"], "number")}
     if "questions" in saved:
         place["questions"] = [kept_question(question, steps) for question in saved["questions"]]
-    if "outcome" in saved:
+    if "outcome" in saved and "homework" in screen:
+        place["outcome"] = assigned_option(lesson, saved["step"]["id"], saved["outcome"])
+    elif "outcome" in saved:
         place["outcome"] = steps[saved["step"]["id"]]["options"][saved["outcome"]]
     if "sliders" in saved:
         sliders = steps[saved["step"]["id"]]["sliders"]

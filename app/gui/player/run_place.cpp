@@ -11,6 +11,7 @@
 #include "gui/model/commands/turn_commands.h"
 #include "gui/model/lesson_position.h"
 #include "gui/model/saved_json.h"
+#include "gui/player/homework.h"
 #include "gui/player/route/route_comparison.h"
 #include "gui/player/turns/turn_state.h"
 #include "migration/resume.h"
@@ -120,9 +121,16 @@ void restore_answers(Document& document, const nlohmann::json& questions) {
   }
 }
 
+/// An assignment has its own copy of a built-in lesson, which may be that of any release.
+migration::LessonLayout layout_of_open_lesson(const Workspace& workspace) {
+  course::Lesson lesson = *workspace.document->lesson();
+  if (workspace.models.get<Homework>().on_stage) lesson.file.clear();
+  return course::layout_for_old_files(lesson);
+}
+
 void restore_session(Workspace& workspace, nlohmann::json place) {
   if (!place.contains("step")) return;
-  migration::convert_lesson_place(place, course::layout_for_old_files(*workspace.document->lesson()));
+  migration::convert_lesson_place(place, layout_of_open_lesson(workspace));
   const size_t step = restart_marked_run(workspace, course::mark_from_json(place.at("step")));
   Document& document = *workspace.document;
   workspace.view.chance = place.value("option_seed", workspace.view.chance);
