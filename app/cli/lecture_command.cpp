@@ -7,9 +7,15 @@
 #include "base/printable.h"
 #include "cli/command_line.h"
 #include "cli/commands.h"
+#include "course/assessment/checkpoint_lesson.h"
 #include "course/assessment/teaching_file.h"
 #include "course/authoring/check.h"
+#include "course/catalog/ids.h"
+#include "course/catalog/lesson_reference.h"
+#include "course/lecture/plan_ids.h"
 #include "course/lecture/plan_notes.h"
+#include "course/lecture/playlist.h"
+#include "course/lesson/reading.h"
 #include "i18n/messages.h"
 #include "platform/data_folder.h"
 
@@ -18,6 +24,8 @@ namespace {
 
 struct LectureCommand {
   std::string plan;
+  std::string ids;
+  std::optional<uint64_t> seed;
   std::string out;
   i18n::Language language = i18n::Language::kEn;
 };
@@ -47,8 +55,29 @@ scenario::Result<std::string> plan_notes(const LectureCommand& command) {
   return html ? lecture::notes_html(lines.value(), command.language) : lecture::notes_text(lines.value());
 }
 
+scenario::Result<std::string> plan_ids(const LectureCommand& command) {
+  if (command.ids.starts_with(course::kCheckpointScheme)) {
+    const auto paper = course::make_checkpoint(command.ids.substr(course::kCheckpointScheme.size()),
+                                               command.seed.value_or(lecture::kDefaultCheckpointSeed));
+    if (!paper) return paper.problems();
+    return lecture::checkpoint_ids_text(paper.value(), command.language);
+  }
+  const std::vector<std::string> files = course::files_with_id(course::referenced_id(command.ids));
+  const auto lesson = course::load_lesson(files.size() == 1 ? files.front() : command.ids);
+  if (!lesson) return lesson.problems();
+  return lecture::lesson_ids_text(lesson.value(), command.language);
+}
+
+scenario::Result<std::string> lecture_text(const LectureCommand& command) {
+  if (command.seed && !command.ids.starts_with(course::kCheckpointScheme))
+    return bad_argument("--seed", i18n::diagnostic("cli.lecture.seed_alone"));
+  if (command.ids.empty()) return command.plan.empty() ? plan_list(command.language) : plan_notes(command);
+  if (!command.plan.empty()) return bad_argument(command.plan, i18n::diagnostic("cli.lecture.ids_alone"));
+  return plan_ids(command);
+}
+
 int lecture_command(const LectureCommand& command) {
-  const auto text = command.plan.empty() ? plan_list(command.language) : plan_notes(command);
+  const auto text = lecture_text(command);
   if (!text) return complain(text.problems());
   return exit_code_for(put_out(command.out, [&](std::ostream& out) { out << text.value(); }));
 }
@@ -59,12 +88,15 @@ void check_plan_file(const std::string& file, i18n::Language language, TeachingF
     report.unreadable.insert(report.unreadable.end(), plan.problems().begin(), plan.problems().end());
     return;
   }
-  const std::vector<scenario::Problem> problems = lecture::check_plan(plan.value());
+  const lecture::Findings findings = lecture::check_plan(plan.value());
+  const std::vector<scenario::Problem>& problems = findings.errors;
   report.passed = report.passed && problems.empty();
   report.text += i18n::tr(language, problems.empty() ? "cli.check.plan_passes" : "cli.check.plan_fails",
                           plan_line(plan.value(), language)) +
                  "\n";
   for (const scenario::Problem& problem : problems) report.text += "  " + describe(problem) + "\n";
+  for (const scenario::Problem& warning : findings.warnings)
+    report.text += "  " + i18n::tr(language, "check.warning", describe(warning)) + "\n";
 }
 
 void check_assignment_file(const std::string& file, i18n::Language language, TeachingFileReport& report) {
@@ -131,6 +163,8 @@ void declare_lecture(cli::Command& command) {
   command.describe("cli.lecture.summary", "cli.lecture.footer");
   auto& options = command.make<LectureCommand>();
   command.argument("PLAN", options.plan, "cli.lecture.plan");
+  command.text("--ids", "LESSON", options.ids, "cli.lecture.ids");
+  command.number("--seed", "N", options.seed, {}, "cli.present.seed");
   command.text("--out", "FILE", options.out, "cli.lecture.out");
   command.language(options.language);
   command.run = [&] { return lecture_command(options); };

@@ -192,7 +192,7 @@ class Lectures(TeachingCase):
         for minutes in (45, 90):
             plan = read_json(self.home / f"lessons/lectures/lecture-{minutes}.json")
             self.assertEqual(sum(part["minutes"] for part in plan["parts"]), minutes)
-            self.assertIn("verified", self.program.output(f"check lecture-{minutes}"))
+            self.assertRegex(self.program.output(f"check lecture-{minutes}"), r"\A.*verified\n\Z")  # with no warning
             steps = [step for part in plan["parts"] for step in part.get("steps", [])]
             for language in ("en", "zh"):
                 notes = self.program.output(f"lecture lecture-{minutes} --lang {language}")
@@ -231,11 +231,11 @@ class Lectures(TeachingCase):
                                   ({"steps": [{**step, "step": 7}]}, "from 1 to 6"), ({"steps": [step] * 2}, "CP6.2")):
             self.assertIn(expected, self.complaint(f"check {plan(**changes)}"))
 
-    def test_what_a_plan_plays_must_be_on_its_slide(self):
+    def test_what_a_plan_with_numbers_plays_must_be_on_its_slide(self):
         words = {"en": "N"}
         for step, play, expected in (("a-paused", [1], "no options or sliders"), ("comparison", [1], "no options"),
                                      ("first-write", [3], "from 1 to 2"), ("first-write", [[1]], "from 1 to 2"),
-                                     ("first-write", [2, 2], "already in the list"), ("pause-length", [1], "a list"),
+                                     ("pause-length", [1], "a list"),
                                      ("pause-length", [[9000, 6000, 1]], "number of sliders is 2"),
                                      ("pause-length", [[9000, 5000]], "4000 to 12000 in steps of 2000")):
             part = {"lesson": "L18", "minutes": 30, "notes": words,
@@ -244,6 +244,62 @@ class Lectures(TeachingCase):
             complaint = self.complaint("check plan.json")
             self.assertIn("/parts/0/steps/0/play", complaint)
             self.assertIn(expected, complaint)
+
+    def write_plan(self, *steps, version=3, **part):
+        steps = [{**step, "notes": "N"} for step in steps]
+        self.write("plan.json", {"lockstep_lecture": version, "title": "T", "minutes": 60,
+                                 "parts": [{**part, "minutes": 60, "notes": "N", "steps": steps}]})
+
+    def test_a_plan_can_use_every_id_that_is_listed(self):
+        for lesson in ("L09", "L18", "R03"):
+            steps = []
+            for line in self.program.output(f"lecture --ids {lesson}").splitlines()[1:]:
+                if choice := re.match(r' +("(?:vote|play)": .*?)  ', line):
+                    steps.append({"step": steps[-1]["step"], **json.loads(f"{{{choice[1]}}}")})
+                else:
+                    steps.append({"step": line.split()[1]})
+            self.assertEqual({"step", "vote", "play"}, {key for step in steps for key in step})
+            self.write_plan(*steps, lesson=lesson)
+            self.assertRegex(self.program.output("check plan.json"), r"\A.*verified\n\Z")
+        listed = [line.split()[1] for line in self.program.output("lecture --ids checkpoint:6 --seed 7").splitlines()]
+        self.write_plan(*({"step": question} for question in reversed(listed)), checkpoint="6", seed=7)
+        paper = json.loads(self.program.output("checkpoint 6 --seed 7 --format json"))["questions"]
+        self.assertEqual([question["ask"] for question in reversed(paper)],
+                         re.findall(r"^  Step 1: (.*)", self.program.output("lecture plan.json"), re.MULTILINE))
+        self.assertIn("no plan", self.complaint("lecture lecture-45 --ids L18"))
+        self.assertIn("needs --ids checkpoint", self.complaint("lecture lecture-45 --seed 7"))
+
+    def test_a_plan_names_nothing_by_position(self):
+        for step, part, expected in (({"step": 2}, {"lesson": "L18"}, "lecture --ids"),
+                                     ({"step": "first-write", "play": [2]}, {"lesson": "L18"}, "lecture --ids"),
+                                     ({"step": "start"}, {"lesson": "1.1"}, 'write the id "L01"'),
+                                     ({"step": "2"}, {"checkpoint": "6"}, 'no question "2"'),
+                                     ({"step": "stale-write"}, {"checkpoint": "6", "edition": "9"}, 'no edition "9"'),
+                                     ({"step": "start"}, {"lesson": "L18", "version": 4}, "newer Lockstep")):
+            self.write_plan(step, **part)
+            self.assertIn(expected, self.complaint("check plan.json"))
+
+    def test_check_warns_about_what_cannot_be_played_as_written(self):
+        for step, play, expected in (("a-paused", ["pause-a"], "no options or sliders"),
+                                     ("first-write", ["pause-c"], 'no option "pause-c"'),
+                                     ("first-write", ["pause-b", "pause-b"], "played once"),
+                                     ("pause-length", ["pause-b"], 'a value for "pause"'),
+                                     ("pause-length", [{"delay": 1}], 'no slider "delay"'),
+                                     ("pause-length", [{"pause": 9100}], "no value 9100, so 9000 is played"),
+                                     ("pause-length", [{"pause": -5}], "no value -5, so 1000 is played")):
+            self.write_plan({"step": step, "play": play}, lesson="L18")
+            self.assertRegex(self.program.output("check plan.json"), f"warning: .*/steps/0/play.*{expected}")
+
+    def test_built_in_options_and_sliders_have_ids_that_survive_rewording(self):
+        for file in (*self.home.glob("lessons/L*.json"), *self.home.glob("lessons/reviews/*.json")):
+            lesson = read_json(file)
+            sweeps = {sweep["id"]: sweep["cases"] for sweep in lesson.get("sweeps", [])}
+            for turn in (step["turn"] for step in lesson["steps"] if "turn" in step):
+                sliders = turn.get("vary", {}).get("sliders", [])
+                cases = [case for slider in sliders for case in sweeps.get(slider.get("sweep"), [])]
+                options = [option for option in turn.get("act", turn.get("pick", []))
+                           if option.keys() & {"do", "patch", "outcomes", "explanation"}]
+                self.assertEqual([], [one for one in (*sliders, *cases, *options) if "id" not in one], file.name)
 
     def test_a_text_slide_is_checked(self):
         words, lesson = {"en": "N"}, {"lesson": "L08", "minutes": 9, "notes": {"en": "N"}}
@@ -276,13 +332,13 @@ class Lectures(TeachingCase):
 
     def test_check_finds_what_would_go_wrong_in_class(self):
         notes = {"en": "a <b> & c"}
-        steps = [{"step": 1, "vote": "once", "notes": notes}, {"step": 10, "notes": notes},
+        steps = [{"step": 1, "vote": "once", "notes": notes}, {"step": 11, "notes": notes},
                  {"step": 4, "vote": "twice", "notes": notes}]
         self.write("plan.json", {"lockstep_lecture": 1, "title": notes, "minutes": 10,
                                  "parts": [{"lesson": "L08", "minutes": 9, "notes": notes, "steps": steps}]})
         report = self.program.output("check plan.json", code=1)
-        # 9 steps and 2 questions of 30 s, 3 votes of 60 s and one discussion of 90 s.
-        for expected in ("add up to 9 minutes", "step 1 of L08 has no question", "only 9 steps", "need 10 minutes"):
+        # 10 slides and 2 questions of 30 s, 3 votes of 60 s and one discussion of 90 s.
+        for expected in ("add up to 9 minutes", '"start" of L08 has no question', 'no step "11"', "need 11 minutes"):
             self.assertIn(expected, report)
         self.program.output("lecture plan.json --out notes.html")
         page = (self.home / "notes.html").read_text(encoding="utf-8")

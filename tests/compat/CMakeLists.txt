@@ -24,6 +24,9 @@ lockstep_python_test("compat/browser storage of 28441a8c" browser_28441a8c_test.
 set_tests_properties("compat/browser storage of 28441a8c" PROPERTIES LABELS slow)
 
 lockstep_python_test("compat/homework and attempts on an edited course" edited_homework_test.py)
+lockstep_python_test("compat/marks and notes on an edited course" edited_course_test.py commands)
+lockstep_python_test("compat/places on an edited course" edited_course_test.py window)
+
 lockstep_python_test("compat/pinned files are unchanged" pinned_files_test.py)
 
 set(parts options exit_codes formats teaching publishing course_ids)
@@ -41,6 +44,7 @@ if(LOCKSTEP_WITH_CLASSROOM)
   lockstep_python_test("compat/saved votes of 19706c9a" saved_19706c9a_test.py Votes Lecture)
   lockstep_python_test("compat/saved votes of cf05ed09" saved_cf05ed09_test.py Votes)
   lockstep_python_test("compat/saved votes of 28441a8c" saved_28441a8c_test.py Votes Lecture)
+  lockstep_python_test("compat/lectures and votes on an edited course" edited_course_test.py lectures)
 else()
   lockstep_skip_suites(compat/classroom NEEDS "LOCKSTEP_CLASSROOM and its packages in app/packages")
 endif()

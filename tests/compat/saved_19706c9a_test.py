@@ -168,12 +168,13 @@ class Votes(Release19706c9a):
 
 
 class LectureCase(WindowCase):
-    def has_same_wording(self, question):
+    def is_unedited(self, question):
         step, = (step for step in read_json(self.user.data / "lessons/L18-gc-pause.json")["steps"]
                  if step["id"] == "client-checks")
         saved, today = ({(text["en"], text["zh"]) for text in (one["ask"], *one["options"])}
                         for one in (question, step["predict"]))
-        return saved == today
+        released = read_json(self.user.data / "assets/migration/course-0.5.0/steps.json")["L18"]["steps"][step["id"]]
+        return saved == today and released["answers"] == [option["value"] for option in step["predict"]["options"]]
 
     def assert_lecture_resumed(self, items=()):
         """`lecture/` is lecture-45 in its second vote. `items` must be on the resumed slide."""
@@ -183,6 +184,7 @@ class LectureCase(WindowCase):
         file.write_text(json.dumps(voting), encoding="utf-8")
         slide_file = file.with_name(file.name.replace(".voting", ""))
         slide = {name: read_json(slide_file)[name] for name in ("id", "step", "started", "answered")}
+        del slide["step"]["number"]
 
         link = self.user.launch("present lecture-45 --vote --lang en").stdout.readline().strip()
         self.assertEqual(f"http://127.0.0.1:{voting['port']}/{voting['word']}", link)
@@ -191,7 +193,7 @@ class LectureCase(WindowCase):
         views = [room.request(f"view?key={voter['key']}&lang=en&seen=") for voter in voters]
         self.assertEqual([voter["name"] for voter in voters], [view["name"] for view in views])
         expected = rows(self.saved_text("lecture-votes.csv"))
-        if self.has_same_wording(voting["questions"][-1]):  # A reworded question's vote is closed and kept.
+        if self.is_unedited(voting["questions"][-1]):  # An edited question's vote is closed and kept.
             self.assertEqual([0, 2, None], [view["ballot"].get("vote") for view in views])
             self.assertNotIn("problem", room.request("vote", {"key": voters[2]["key"], "round": 2, "option": 1}))
             expected.append({"name": "Cy", "question": "2", "round": "1", "option": "2"})

@@ -193,7 +193,7 @@ class Lecture(Release28441a8c, LectureCase):
             if slide["file"].startswith("checkpoint:"):
                 return plays, votes
             step = f"{slide['id']}/{slide['step']['id']}"
-            played = self.played(slide["id"], slide)
+            played = slide.get("outcome") or slide.get("sliders", [None])[-1]
             if played is not None and played not in plays.setdefault(step, []):
                 plays[step].append(played)
             room = read_json(voting)
@@ -206,8 +206,9 @@ class Lecture(Release28441a8c, LectureCase):
         for folder in ("plan", "homework-45"):
             shutil.copytree(self.saved / folder, self.user.home / folder)
         plays, votes = self.present_with_a_clicker("plan/by-number.json")
-        self.assertEqual({"L03/set-watch": [0, 3], "L18/first-write": ["pause B"],
-                          "L18/pause-length": [[9000, 6000], [16000, 12000]]}, plays)
+        settings = [{"pause": 9000, "session-timeout": 6000}, {"pause": 16000, "session-timeout": 12000}]
+        self.assertEqual({"L03/set-watch": ["watch-c", "watch-a"], "L18/first-write": ["pause-b"],
+                          "L18/pause-length": settings}, plays)
         self.assertEqual({"L03/set-watch": {"rounds": 1, "holds_counts": False},
                           "L18/client-checks": {"rounds": 2, "holds_counts": True}}, votes)
 

@@ -159,6 +159,15 @@ std::map<std::string, size_t> VoteRoom::question_numbers() const {
   return numbers;
 }
 
+std::map<size_t, Question> VoteRoom::unrevealed_questions() const {
+  const std::lock_guard lock(mutex_);
+  std::map<size_t, Question> questions;
+  for (size_t number = 0; number < asked_.size(); ++number) {
+    if (!asked_[number].revealed) questions[number] = asked_[number].question;
+  }
+  return questions;
+}
+
 std::optional<scenario::Problem> VoteRoom::save_problem() const {
   const std::lock_guard lock(mutex_);
   return save_problem_;

@@ -38,6 +38,8 @@ class VoteRoom {
   void suspend();
   /// The numbers of the questions by their ids. Of a question that was asked again, the last.
   std::map<std::string, size_t> question_numbers() const;
+  /// The questions whose answer has not been revealed, by number.
+  std::map<size_t, Question> unrevealed_questions() const;
   std::optional<scenario::Problem> save_problem() const;
 
   // ---- For the teacher ----------------------------------------------------------------------------------

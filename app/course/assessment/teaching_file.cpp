@@ -6,10 +6,12 @@
 #include <nlohmann/json.hpp>
 
 #include "course/assessment/hand_in_search.h"
+#include "course/lecture/plan_conversion.h"
 #include "i18n/messages.h"
 #include "migration/assignment.h"
 #include "migration/format_version.h"
 #include "migration/hand_in.h"
+#include "migration/lecture_plan.h"
 #include "scenario/reading.h"
 #include "scenario/schema.h"
 
@@ -29,7 +31,8 @@ constexpr auto kTeachingFormats = std::to_array<TeachingFormat>({
      "error.file_kind.assignment"},
     {course::FileKind::kHandIn, "lockstep_hand_in", migration::kHandInFormat, "hand-in.schema.json",
      "error.file_kind.hand_in"},
-    {course::FileKind::kLecture, "lockstep_lecture", 2, "lecture.schema.json", "error.file_kind.lecture"},
+    {course::FileKind::kLecture, "lockstep_lecture", migration::kLecturePlanFormat, "lecture.schema.json",
+     "error.file_kind.lecture"},
 });
 
 }  // namespace
@@ -53,7 +56,9 @@ scenario::Result<nlohmann::json> parse_teaching_file(const std::string& text, co
   const scenario::Place place{path, ""};
   if (const auto newer = migration::newer_format_problem(content.value(), format.version_key, format.version, place))
     return *newer;
-  const auto problems = scenario::check_against_schema(content.value(), format.schema, place);
+  std::vector<scenario::Problem> problems;
+  if (kind == course::FileKind::kLecture) problems = lecture::convert_old_plan(content.value(), path);
+  if (problems.empty()) problems = scenario::check_against_schema(content.value(), format.schema, place);
   if (!problems.empty()) return problems;
   return content;
 }

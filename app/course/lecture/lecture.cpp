@@ -5,22 +5,23 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
-#include "base/nearest.h"
 #include "base/paths.h"
 #include "base/place.h"
 #include "base/utf8.h"
 #include "course/assessment/assignment.h"
-#include "course/assessment/checkpoint_lesson.h"
 #include "course/assessment/teaching_file.h"
 #include "course/catalog/ids.h"
 #include "course/catalog/lesson_numbers.h"
 #include "course/catalog/lesson_reference.h"
-#include "course/lecture/playlist.h"
+#include "course/lecture/checkpoint_parts.h"
+#include "course/lecture/plan_conversion.h"
 #include "course/lecture/saved_slide.h"
+#include "course/lecture/step_notes.h"
+#include "course/lesson/lesson_layout.h"
 #include "course/lesson/prose.h"
 #include "course/lesson/reading.h"
-#include "course/lesson/released_course.h"
 #include "i18n/messages.h"
+#include "migration/lecture_plan.h"
 #include "platform/data_folder.h"
 
 namespace lockstep::lecture {
@@ -30,65 +31,6 @@ using assessment::text_in_any_language;
 
 std::string beside(const std::string& file, const std::string& name) {
   return base::path_text(std::filesystem::path(file).parent_path() / name);
-}
-
-/// A route's comparison is its last step.
-size_t presented_steps(const course::Lesson& lesson) {
-  return course::script_steps(lesson).size() + (lesson.route.compare.empty() ? 0 : 1);
-}
-
-/// A step of version 0.2.0 that is gone passes its notes on to the nearest one, without its vote.
-StepNote note_at_released_step(StepNote note, const course::Lesson& lesson, const std::vector<course::StepIds>& route,
-                               size_t position) {
-  const std::vector<course::StepPlace> steps = course::script_steps(lesson);
-  const size_t index = course::nearest_step(lesson, steps, route, position).value_or(0);
-  const course::Beat& step = course::step_at(lesson, steps[index]);
-  const bool has_lost_question = step.id != route[position].step || !step.predict;
-  if (has_lost_question && !route[position].question.empty()) note.votes = Votes::kNone;
-  note.step = index + 1;
-  return note;
-}
-
-/// In a plan of version 1, numbers are those of version 0.2.0.
-StepNote step_note_from_json(const nlohmann::json& value, const Part& part, int64_t version) {
-  const course::Lesson& lesson = *part.lesson;
-  const std::string vote = value.value("vote", "");
-  const Votes votes = vote.empty() ? Votes::kNone : vote == "once" ? Votes::kOnce : Votes::kTwice;
-  StepNote note = {0, votes, text_in_any_language(value.at("notes")), "", value.value("hold_counts", false)};
-  const course::Positions* released = course::released_positions(lesson);
-  const std::vector<course::StepIds> route = released == nullptr ? std::vector<course::StepIds>() : released->route;
-  if (!value.at("step").is_string()) {
-    note.step = value.at("step").get<size_t>();
-    if (released == nullptr || version > 1) return note;
-    if (note.step <= route.size()) return note_at_released_step(note, lesson, route, note.step - 1);
-    note.step += course::script_steps(lesson).size() - route.size();
-    return note;
-  }
-  const auto id = value.at("step").get<std::string>();
-  if (const auto index = course::find_step(lesson, course::script_steps(lesson), id)) note.step = *index + 1;
-  if (id == course::kComparisonId && !lesson.route.compare.empty()) note.step = presented_steps(lesson);
-  if (note.step > 0) return note;
-  const auto before = std::find_if(route.begin(), route.end(), [&](const auto& one) { return one.step == id; });
-  if (before != route.end())
-    return note_at_released_step(note, lesson, route, static_cast<size_t>(before - route.begin()));
-  return {part.steps.empty() ? 1 : part.steps.back().step, Votes::kNone, note.notes, id};
-}
-
-scenario::Result<Part> with_step_notes(Part part, const nlohmann::json& list, const scenario::Place& place,
-                                       int64_t version) {
-  const std::vector<course::StepPlace> steps = course::script_steps(*part.lesson);
-  for (size_t index = 0; index < list.size(); ++index) {
-    StepNote note = step_note_from_json(list[index], part, version);
-    if (list[index].contains("play") && note.missing.empty()) {
-      const course::Beat* step =
-          note.step <= steps.size() ? &course::step_at(*part.lesson, steps[note.step - 1]) : nullptr;
-      const auto plays = plays_from_json(list[index].at("play"), step, place.at(index).at("play"));
-      if (!plays) return plays.problems();
-      note.plays = plays.value();
-    }
-    part.steps.push_back(std::move(note));
-  }
-  return part;
 }
 
 scenario::Result<Part> with_text_slide(Part part, const nlohmann::json& value, const scenario::Place& place) {
@@ -105,27 +47,31 @@ scenario::Result<Part> with_text_slide(Part part, const nlohmann::json& value, c
   return part;
 }
 
-scenario::Result<Part> part_from_json(const nlohmann::json& value, const scenario::Place& place, int64_t version) {
+scenario::Result<course::Lesson> planned_lesson(const nlohmann::json& value, const scenario::Place& place) {
+  const auto name = value.at("lesson").get<std::string>();
+  if (const std::string id = course::referenced_id(name); id != name)
+    return place.at("lesson").problem(i18n::diagnostic("lecture.error.lesson_number", name, id));
+  const std::vector<std::string> files =
+      name.ends_with(".json") ? std::vector{beside(place.file, name)} : course::files_with_id(name);
+  if (files.size() != 1) return place.at("lesson").problem(i18n::diagnostic("lecture.error.lesson", name));
+  return course::load_lesson(files.front());
+}
+
+scenario::Result<Part> part_from_json(const nlohmann::json& value, const scenario::Place& place, Findings& findings) {
   const bool has_text = value.contains("title") || value.contains("text") || value.contains("homework");
   const size_t kinds = value.count("lesson") + value.count("checkpoint") + (has_text ? 1 : 0);
   const bool is_faulty_text = has_text && (!value.contains("title") || value.contains("steps"));
-  const bool has_stray_seed = value.contains("seed") && !value.contains("checkpoint");
-  if (kinds != 1 || is_faulty_text || has_stray_seed) return place.problem(i18n::diagnostic("lecture.error.part"));
+  const bool has_stray_key = (value.contains("seed") || value.contains("edition")) && !value.contains("checkpoint");
+  if (kinds != 1 || is_faulty_text || has_stray_key) return place.problem(i18n::diagnostic("lecture.error.part"));
   Part part = {.minutes = value.at("minutes").get<int32_t>(), .notes = text_in_any_language(value.at("notes"))};
   if (value.contains("checkpoint")) return part;
   if (value.contains("title")) {
     part.title = text_in_any_language(value.at("title"));
     return with_text_slide(std::move(part), value, place);
   }
-  const auto name = course::referenced_id(value.at("lesson").get<std::string>());
-  const std::vector<std::string> files =
-      name.ends_with(".json") ? std::vector{beside(place.file, name)} : course::files_with_id(name);
-  if (files.size() != 1) return place.at("lesson").problem(i18n::diagnostic("lecture.error.lesson", name));
-  const auto lesson = course::load_lesson(files.front());
+  const auto lesson = planned_lesson(value, place);
   if (!lesson) return lesson.problems();
   part.lesson = std::make_shared<const course::Lesson>(lesson.value());
-  part.planned =
-      version > 1 ? part.lesson : std::make_shared<const course::Lesson>(course::released_lesson(*part.lesson));
   part.title = part.lesson->title;
   const std::string& id = part.lesson->id;
   part.label = course::progress_key(id, part.lesson->file) == id ? course::number_and_id(id) : id;
@@ -137,48 +83,15 @@ scenario::Result<Part> part_from_json(const nlohmann::json& value, const scenari
     };
     question.number = static_cast<size_t>(std::count_if(steps.begin(), steps.end(), is_up_to_question));
   }
-  return with_step_notes(std::move(part), value.value("steps", nlohmann::json::array()), place.at("steps"), version);
+  part.steps = step_notes_from_json(value.value("steps", nlohmann::json::array()), part, place.at("steps"), findings);
+  return part;
 }
 
-/// One part for each question that `steps` names, or else for all, with one vote each. The first has the part's notes.
-scenario::Result<std::vector<Part>> checkpoint_parts(Part part, const nlohmann::json& value,
-                                                     const scenario::Place& place) {
-  const auto seed = value.value("seed", kDefaultCheckpointSeed);
-  const auto chapter = course::checkpoint_chapter_named(value.at("checkpoint").get<std::string>());
-  if (!chapter) return place.at("checkpoint").problem(chapter.problems().front().message);
-  nlohmann::json steps = value.value("steps", nlohmann::json::array());
-  std::vector<Part> parts;
-  const size_t count = steps.empty() ? course::kQuestionsPerCheckpoint : steps.size();
-  for (size_t i = 0; i < count; ++i) {
-    nlohmann::json number = i + 1;
-    if (!steps.empty()) {
-      number = steps[i].at("step");
-      steps[i].at("step") = 1;  // Each question is the only step of its lesson.
-    }
-    if (number.is_string() || number.get<size_t>() > course::kQuestionsPerCheckpoint)
-      return place.at("steps").at(i).problem(
-          i18n::diagnostic("lecture.error.question", course::kQuestionsPerCheckpoint));
-    if (!steps.empty() && steps[i].contains("play"))
-      return place.at("steps").at(i).at("play").problem(i18n::diagnostic("lecture.error.play_nothing"));
-    const auto lesson =
-        course::checkpoint_lesson(course::address_text({chapter.value(), seed, number.get<size_t>() - 1}));
-    if (!lesson) return lesson.problems();
-    part.lesson = std::make_shared<const course::Lesson>(lesson.value());
-    part.title = part.lesson->title;
-    part.label = part.lesson->id;
-    part.questions = assessment::lesson_questions(*part.lesson);
-    part.steps = {steps.empty() ? StepNote{1, Votes::kOnce, {}} : step_note_from_json(steps[i], part, 2)};
-    parts.push_back(part);
-    part.notes = {};
-  }
-  return parts;
-}
-
-size_t seconds_needed(const Part& part, const course::Lesson& lesson) {
+size_t seconds_needed(const Part& part) {
   constexpr size_t kStepSeconds = 30;  // also for a question that is answered aloud
   constexpr size_t kVoteSeconds = 60;
   constexpr size_t kDiscussionSeconds = 90;
-  size_t seconds = kStepSeconds * (presented_steps(lesson) + assessment::lesson_questions(lesson).size());
+  size_t seconds = kStepSeconds * (slide_ids(*part.lesson).size() + part.questions.size());
   for (const StepNote& note : part.steps) {
     if (note.votes != Votes::kNone) seconds += kVoteSeconds;
     if (note.votes == Votes::kTwice) seconds += kDiscussionSeconds + kVoteSeconds;
@@ -197,30 +110,6 @@ bool fits_on_slide(const std::string& markdown) {
     lines += 1 + columns / kColumns;
   }
   return lines <= kLines;
-}
-
-/// Returns the seconds that the part needs.
-size_t check_part(const Part& part, const scenario::Place& place, std::vector<scenario::Problem>& problems) {
-  const course::Lesson& planned = part.planned != nullptr ? *part.planned : *part.lesson;
-  for (size_t i = 0; i < part.steps.size(); ++i) {
-    const StepNote& note = part.steps[i];
-    const scenario::Place at = place.at("steps").at(i);
-    if (!note.missing.empty()) {
-      std::vector<std::string> known;
-      for (const course::StepPlace& step : course::script_steps(*part.lesson))
-        known.push_back(course::step_at(*part.lesson, step).id);
-      problems.push_back(
-          at.at("step").problem(i18n::diagnostic("error.script.unknown_step", note.missing, scenario::one_of(known))));
-    } else if (note.step > presented_steps(*part.lesson)) {
-      problems.push_back(
-          at.at("step").problem(i18n::diagnostic("lecture.error.step", part.lesson->id, presented_steps(planned))));
-    } else if (note.votes != Votes::kNone && part.question_at(note.step) == nullptr) {
-      problems.push_back(at.at("vote").problem(i18n::diagnostic("lecture.error.vote", part.lesson->id, note.step)));
-    } else if (note.holds_counts && note.votes != Votes::kTwice) {
-      problems.push_back(place.at("steps").problem(i18n::diagnostic("lecture.error.hold")));
-    }
-  }
-  return std::min(seconds_needed(part, planned), seconds_needed(part, *part.lesson));
 }
 
 }  // namespace
@@ -259,6 +148,23 @@ std::string Plan::name_of(size_t part) const {
   return digest_of(named.en + named.zh + std::to_string(repeats));
 }
 
+std::vector<scenario::Problem> convert_old_plan(nlohmann::json& root, const std::string& path) {
+  const auto lesson = [](const nlohmann::json& value,
+                         const scenario::Place& place) -> scenario::Result<migration::PlanLesson> {
+    const auto read = planned_lesson(value, place);
+    if (!read) return read.problems();
+    const bool is_installed = course::is_installed_lesson(read.value());
+    return migration::PlanLesson{is_installed ? read.value().id : "", course::layout_for_old_files(read.value())};
+  };
+  const auto questions = [](const nlohmann::json& value,
+                            const scenario::Place& place) -> scenario::Result<std::vector<std::string>> {
+    const auto paper = planned_paper(value, place);
+    if (!paper) return paper.problems();
+    return scenario::ids_of(paper.value().questions);
+  };
+  return migration::convert_lecture_plan(root, path, {lesson, questions});
+}
+
 scenario::Result<Plan> load_plan(const std::string& path) {
   const auto content = assessment::read_teaching_file(path, course::FileKind::kLecture);
   if (!content) return content.problems();
@@ -270,14 +176,14 @@ scenario::Result<Plan> load_plan(const std::string& path) {
   for (size_t entry = 0; entry < root.at("parts").size(); ++entry) {
     const nlohmann::json& value = root.at("parts").at(entry);
     const scenario::Place place = parts.at(entry);
-    auto part = part_from_json(value, place, root.at("lockstep_lecture").get<int64_t>());
+    auto part = part_from_json(value, place, plan.findings);
     if (!part) return part.problems();
     if (part.value().shows_homework && plan.assignment.empty())
       return place.at("homework").problem(i18n::diagnostic("lecture.error.homework"));
     part.value().entry = entry;
     if (!plan.parts.empty()) part.value().start = plan.parts.back().start + plan.parts.back().minutes;
-    const auto expanded =
-        value.contains("checkpoint") ? checkpoint_parts(part.value(), value, place) : std::vector{part.value()};
+    const auto expanded = value.contains("checkpoint") ? checkpoint_parts(part.value(), value, place, plan.findings)
+                                                       : std::vector{part.value()};
     if (!expanded) return expanded.problems();
     for (const Part& one : expanded.value()) {
       // The presenter finds its place in the list by the lesson's file.
@@ -309,8 +215,9 @@ std::string find_plan(const std::string& word) {
   return assessment::kind_of_file(file) == course::FileKind::kLecture ? file : "";
 }
 
-std::vector<scenario::Problem> check_plan(const Plan& plan) {
-  std::vector<scenario::Problem> problems;
+Findings check_plan(const Plan& plan) {
+  Findings findings = plan.findings;
+  std::vector<scenario::Problem>& problems = findings.errors;
   const int32_t total = plan.parts.back().start + plan.parts.back().minutes;
   if (total != plan.minutes)
     problems.push_back({plan.file, "/minutes", i18n::diagnostic("lecture.error.total", total, plan.minutes)});
@@ -318,22 +225,23 @@ std::vector<scenario::Problem> check_plan(const Plan& plan) {
   for (size_t i = 0; i < plan.parts.size(); ++i) {
     const Part& part = plan.parts[i];
     const scenario::Place place = scenario::Place{plan.file, "/parts"}.at(part.entry);
-    if (part.lesson != nullptr) seconds += check_part(part, place, problems);
+    if (part.lesson != nullptr) seconds += seconds_needed(part);
     if (i + 1 < plan.parts.size() && plan.parts[i + 1].start == part.start) continue;  // The checkpoint goes on.
     constexpr size_t kSecondsPerMinute = 60;
     const size_t needed = (seconds + kSecondsPerMinute - 1) / kSecondsPerMinute;
     seconds = 0;
     if (part.lesson != nullptr && needed > static_cast<size_t>(part.minutes)) {
       const std::string name = part.lesson->id.substr(0, part.lesson->id.find('.'));  // "CP6" for "CP6.2"
-      problems.push_back(place.at("minutes").problem(i18n::diagnostic("lecture.error.too_short", name, needed)));
+      findings.warnings.push_back(
+          place.at("minutes").problem(i18n::diagnostic("lecture.warning.too_short", name, needed)));
     }
     if (const auto& text = part.text; text && !(fits_on_slide(text->en) && fits_on_slide(text->zh)))
       problems.push_back(place.at("text").problem(i18n::diagnostic("lecture.error.too_long")));
   }
-  if (plan.assignment.empty()) return problems;
+  if (plan.assignment.empty()) return findings;
   const auto assignment = assessment::load_assignment(plan.assignment);
   if (!assignment) problems.insert(problems.end(), assignment.problems().begin(), assignment.problems().end());
-  return problems;
+  return findings;
 }
 
 }  // namespace lockstep::lecture

@@ -19,7 +19,6 @@ struct StepNote {
   size_t step = 0;  ///< from 1, as the presenter counts
   Votes votes = Votes::kNone;
   i18n::Text notes;
-  std::string missing = {};   ///< an id that the lesson does not have; the note then follows the previous one
   bool holds_counts = false;  ///< of the first vote
   Plays plays = {};
 };
@@ -33,9 +32,7 @@ struct Part {
   std::shared_ptr<const course::Lesson> lesson = {};
   std::vector<assessment::ScoredQuestion> questions = {};
   std::vector<StepNote> steps = {};
-  std::string label = {};  ///< of the lesson: "6.5 (L19)", or only the id of a user's lesson
-  /// The lesson that the plan was written for: `lesson`, or in a plan of version 1 that of release 0.2.0.
-  std::shared_ptr<const course::Lesson> planned = {};
+  std::string label = {};               ///< of the lesson: "6.5 (L19)", or only the id of a user's lesson
   std::optional<i18n::Text> text = {};  ///< of a text slide, with the markup of a lesson's steps
   bool shows_homework = false;          ///< the text slide says how to get the plan's assignment
   size_t entry = 0;                     ///< its index in the file's `parts`
@@ -45,12 +42,19 @@ struct Part {
   const assessment::ScoredQuestion* question_at(size_t step) const;
 };
 
+/// What is wrong with a plan that can still be presented.
+struct Findings {
+  std::vector<scenario::Problem> errors = {};    ///< mistakes in the plan
+  std::vector<scenario::Problem> warnings = {};  ///< what an edit of a lesson can cause
+};
+
 struct Plan {
   std::string file;
   i18n::Text title;
   int32_t minutes = 0;
   std::string assignment;  ///< the path of its file; may be empty
   std::vector<Part> parts;
+  Findings findings = {};  ///< about its notes, votes and plays
 
   std::optional<size_t> part_with_lesson(const std::string& lesson_file) const;
   /// The nearest part with slides after or before this one.
@@ -68,8 +72,7 @@ std::vector<std::string> plan_files(const std::string& folder);
 /// Empty if it names no plan.
 std::string find_plan(const std::string& word);
 
-/// Verifies that the minutes add up and suffice, that notes and votes name real steps and questions, and that the
-/// assignment opens.
-std::vector<scenario::Problem> check_plan(const Plan& plan);
+/// Adds to the plan's own findings: whether the minutes add up and suffice, texts fit, and the assignment opens.
+Findings check_plan(const Plan& plan);
 
 }  // namespace lockstep::lecture

@@ -10,18 +10,23 @@
 #include "base/paths.h"
 #include "course/assessment/checkpoint_lesson.h"
 #include "course/lecture/lecture.h"
+#include "course/lesson/lesson_layout.h"
+#include "course/lesson/reading.h"
 #include "i18n/messages.h"
+#include "migration/format_version.h"
+#include "migration/saved_lecture.h"
 #include "platform/output.h"
 #include "platform/shared_file.h"
 #include "scenario/plain_json.h"
 #include "scenario/reading.h"
+#include "scenario/value_json.h"
 
 namespace lockstep::lecture {
 namespace {
 
 nlohmann::json saved_lecture_json(const SavedLecture& lecture, const LectureSource& source) {
   const SavedSlide& slide = lecture.slide;
-  nlohmann::json root = {{"lockstep_saved_lecture", 1},
+  nlohmann::json root = {{migration::kSavedLectureKey, migration::kSavedLectureFormat},
                          {"started", lecture.started},
                          {"elapsed", lecture.elapsed},
                          {"presented", lecture.presented},
@@ -33,19 +38,29 @@ nlohmann::json saved_lecture_json(const SavedLecture& lecture, const LectureSour
                          {"event", slide.event},
                          {"client", slide.client}};
   if (slide.verdict) root["verdict"] = course::mark_to_json(*slide.verdict);
-  if (!slide.sliders.empty()) root["sliders"] = slide.sliders;
+  for (const script::SliderSetting& setting : slide.sliders)
+    root["sliders"].push_back(script::setting_to_json(setting));
   if (!slide.text_slide.empty()) root["text_slide"] = slide.text_slide;
-  if (slide.outcome) root["outcome"] = *slide.outcome;
-  if (slide.chosen) root["chosen"] = *slide.chosen;
+  if (!slide.outcome.empty()) root["outcome"] = slide.outcome;
+  if (slide.chosen) root["chosen"] = scenario::value_to_json(*slide.chosen);
   if (!source.files.empty()) root["source"] = {{"files", source.files}, {"seed", source.seed}, {"site", source.site}};
   if (lecture.is_interrupted) root["interrupted"] = true;
   return root;
 }
 
-std::optional<SavedLecture> saved_lecture_from(const nlohmann::json& root) {
+/// Empty unless the file is a lesson that still opens.
+migration::LessonLayout layout_of_presented_file(const std::string& name) {
+  const std::string file = file_with_stable_name(name);
+  const auto lesson =
+      name.starts_with(course::kCheckpointScheme) ? course::checkpoint_lesson(name) : course::load_lesson(file);
+  return lesson ? course::layout_for_old_files(lesson.value()) : migration::LessonLayout();
+}
+
+std::optional<SavedLecture> saved_lecture_from(nlohmann::json root) {
   constexpr int64_t kYear3000 = 32'503'680'000;
   try {
-    if (root.at("lockstep_saved_lecture") != 1) return std::nullopt;
+    migration::convert_saved_lecture(root, layout_of_presented_file);
+    if (root.at(migration::kSavedLectureKey) != migration::kSavedLectureFormat) return std::nullopt;
     SavedLecture lecture = {.started = root.at("started"),
                             .elapsed = root.at("elapsed"),
                             .slide = {.file = root.at("file"),
@@ -57,10 +72,11 @@ std::optional<SavedLecture> saved_lecture_from(const nlohmann::json& root) {
                                       .client = root.at("client")},
                             .presented = root.at("presented").get<std::set<std::string>>()};
     if (root.contains("verdict")) lecture.slide.verdict = course::mark_from_json(root.at("verdict"));
-    if (root.contains("sliders")) root.at("sliders").get_to(lecture.slide.sliders);
+    for (const nlohmann::json& setting : root.value("sliders", nlohmann::json::array()))
+      lecture.slide.sliders.push_back(script::setting_from_json(setting));
     lecture.slide.text_slide = root.value("text_slide", "");
-    if (root.contains("outcome")) lecture.slide.outcome = root.at("outcome").get<size_t>();
-    if (root.contains("chosen")) lecture.slide.chosen = root.at("chosen").get<size_t>();
+    lecture.slide.outcome = root.value("outcome", "");
+    if (root.contains("chosen")) lecture.slide.chosen = scenario::operand_of(root.at("chosen"));
     if (root.contains("source")) {
       const nlohmann::json& source = root.at("source");
       lecture.source = {source.at("files").get<std::vector<std::string>>(), source.at("seed").get<uint64_t>(),
@@ -75,9 +91,10 @@ std::optional<SavedLecture> saved_lecture_from(const nlohmann::json& root) {
   }
 }
 
-std::optional<SavedLecture> read_saved_lecture(const std::string& file) {
+/// Not an object if the file is damaged.
+nlohmann::json read_lecture_json(const std::string& file) {
   const auto text = scenario::read_file(file);
-  return text ? saved_lecture_from(scenario::try_parse_json(text.value())) : std::nullopt;
+  return scenario::try_parse_json(text ? text.value() : "");
 }
 
 /// F5 starts at the current step unless that would leave a class behind, so its lecture needs a vote.
@@ -107,7 +124,7 @@ std::vector<UnfinishedLecture> unfinished_lectures(const std::string& user_folde
     const std::filesystem::path name = file->path().stem();
     if (file->path().extension() != ".json" || name.has_extension()) continue;
     const std::string stem = user_folder + "/lectures/" + base::path_text(name);
-    const std::optional<SavedLecture> saved = read_saved_lecture(stem + ".json");
+    const std::optional<SavedLecture> saved = saved_lecture_from(read_lecture_json(stem + ".json"));
     if (!saved) continue;
     const UnfinishedLecture lecture = {base::path_text(name), *saved};
     std::error_code no_time;
@@ -148,8 +165,15 @@ void LectureStore::read() {
   const std::string file = stem_ + ".json";
   std::error_code error;
   if (!std::filesystem::exists(file, error)) return discard();
-  found_ = read_saved_lecture(file);
+  const nlohmann::json root = read_lecture_json(file);
+  found_ = saved_lecture_from(root);
   if (found_) return;
+  if (const auto newer = migration::newer_format_problem(root, migration::kSavedLectureKey,
+                                                         migration::kSavedLectureFormat, {file, ""})) {
+    stem_.clear();  // The newer release can still resume it.
+    warnings_.push_back(i18n::both("lecture.resume.unsaved", scenario::describe(*newer)));
+    return;
+  }
   const std::string kept = scenario::free_name(file + ".damaged");
   platform::rename_file(file, kept, error);
   warnings_.push_back(i18n::both("lecture.resume.damaged", error ? file : kept));

@@ -58,7 +58,8 @@ std::string lecture_name(const std::vector<std::string>& words, uint64_t seed, c
 /// One window at a time has a lecture's files. For any other window the store is empty and saves nothing.
 class LectureStore {
  public:
-  /// Reads the lecture of this name in "lectures" below `user_folder`. A damaged file is renamed.
+  /// Reads the lecture of this name in "lectures" below `user_folder`. A damaged file is renamed, and one from a
+  /// newer release is left as it is.
   LectureStore(const std::string& user_folder, const std::string& name, LectureSource source = {});
 
   const std::string& name() const { return name_; }

@@ -4,75 +4,77 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 
-#include "course/lesson/quiz.h"
+#include "base/nearest.h"
+#include "course/script/slider_setting.h"
 #include "i18n/messages.h"
+#include "trace/conditions.h"
 
 namespace lockstep::lecture {
 namespace {
 
-/// `number` is the option's on the slide, where the answers to a question are shuffled.
-std::optional<size_t> playable_option(const course::Beat& step, const script::Turn& turn, size_t number) {
-  if (number == 0 || number > turn.choices.size()) return std::nullopt;
-  size_t option = number - 1;
-  if (turn.kind == script::TurnKind::kPick && step.predict)
-    option = course::option_order(*step.predict, course::kPresentedSeed).at(option);
-  return turn.choices[option].has_outcome() ? std::optional(option) : std::nullopt;
+std::optional<size_t> option_to_play(const nlohmann::json& play, const script::Turn& turn, const scenario::Place& place,
+                                     std::vector<scenario::Problem>& warnings) {
+  std::vector<std::string> playable;
+  for (size_t option = 0; option < turn.choices.size(); ++option) {
+    if (!turn.choices[option].has_outcome()) continue;
+    if (play == turn.choices[option].id) return option;
+    playable.push_back(turn.choices[option].id);
+  }
+  warnings.push_back(
+      place.problem(i18n::diagnostic("lecture.warning.option", play.dump(), scenario::one_of(playable))));
+  return std::nullopt;
 }
 
-/// A slider that runs through cases counts them from 1.
-script::Slider as_numbered_in_plans(script::Slider slider) {
-  if (slider.cases.empty()) return slider;
-  slider.from = slider.step = 1;
-  slider.to = static_cast<int64_t>(slider.cases.size());
-  return slider;
-}
-
-/// Sliders without a value stay at their start.
-scenario::Result<std::vector<size_t>> slider_setting(const nlohmann::json& values, const script::Vary& vary,
-                                                     const scenario::Place& place) {
-  if (!values.is_array() || values.size() > vary.sliders.size())
-    return place.problem(i18n::diagnostic("lecture.error.play_sliders", vary.sliders.size()));
-  std::vector<size_t> positions;
-  for (const script::Slider& slider : vary.sliders)
-    positions.push_back(static_cast<size_t>((slider.start - slider.from) / slider.step));
-  for (size_t index = 0; index < values.size(); ++index) {
-    const script::Slider slider = as_numbered_in_plans(vary.sliders[index]);
-    const auto value = values[index].get<int64_t>();
-    if (value < slider.from || value > slider.to || (value - slider.from) % slider.step != 0)
-      return place.at(index).problem(i18n::diagnostic("lecture.error.play_value", slider.from, slider.to, slider.step));
-    positions[index] = static_cast<size_t>((value - slider.from) / slider.step);
+std::optional<std::vector<size_t>> positions_to_play(const nlohmann::json& play, const script::Vary& vary,
+                                                     const scenario::Place& place,
+                                                     std::vector<scenario::Problem>& warnings) {
+  if (!play.is_object()) {
+    warnings.push_back(place.problem(i18n::diagnostic("lecture.warning.setting", vary.sliders.front().id)));
+    return std::nullopt;
+  }
+  const script::SliderSetting wanted = script::setting_from_json(play);
+  std::vector<size_t> positions = script::nearest_positions(vary, wanted);
+  const script::SliderSetting played = script::setting_at(vary, positions);
+  for (const auto& [slider, value] : wanted) {
+    if (!played.contains(slider)) {
+      const std::string known = scenario::one_of(scenario::ids_of(vary.sliders));
+      warnings.push_back(place.at(slider).problem(i18n::diagnostic("lecture.warning.slider", slider, known)));
+    } else if (played.at(slider) != value) {
+      warnings.push_back(place.at(slider).problem(
+          i18n::diagnostic("lecture.warning.value", trace::to_text(value), trace::to_text(played.at(slider)))));
+    }
   }
   return positions;
 }
 
 template <class Play>
-bool add_if_new(std::vector<Play>& plays, const Play& play) {
-  if (std::find(plays.begin(), plays.end(), play) != plays.end()) return false;
-  plays.push_back(play);
-  return true;
+void add_play(std::vector<Play>& plays, const Play& play, const scenario::Place& place,
+              std::vector<scenario::Problem>& warnings) {
+  if (std::find(plays.begin(), plays.end(), play) == plays.end()) return plays.push_back(play);
+  warnings.push_back(place.problem(i18n::diagnostic("lecture.warning.repeated")));
 }
 
 }  // namespace
 
-scenario::Result<Plays> plays_from_json(const nlohmann::json& list, const course::Beat* step,
-                                        const scenario::Place& place) {
-  if (step == nullptr || !step->direction || !step->direction->turn)
-    return place.problem(i18n::diagnostic("lecture.error.play_nothing"));
-  const script::Turn& turn = *step->direction->turn;
+Plays plays_from_json(const nlohmann::json& list, const course::Beat* step, const scenario::Place& place,
+                      std::vector<scenario::Problem>& warnings) {
+  const script::Turn* turn =
+      step != nullptr && step->direction && step->direction->turn ? &*step->direction->turn : nullptr;
+  const auto has_outcome = [](const script::Choice& choice) { return choice.has_outcome(); };
+  const bool has_sliders = turn != nullptr && turn->kind == script::TurnKind::kVary;
+  if (turn == nullptr || (!has_sliders && std::none_of(turn->choices.begin(), turn->choices.end(), has_outcome))) {
+    warnings.push_back(place.problem(i18n::diagnostic("lecture.error.play_nothing")));
+    return {};
+  }
   Plays plays;
   for (size_t index = 0; index < list.size(); ++index) {
     const scenario::Place at = place.at(index);
-    bool is_new = false;
-    if (turn.kind == script::TurnKind::kVary) {
-      const auto positions = slider_setting(list[index], turn.vary, at);
-      if (!positions) return positions.problems();
-      is_new = add_if_new(plays.positions, positions.value());
-    } else {
-      const auto option = playable_option(*step, turn, list[index].is_number() ? list[index].get<size_t>() : 0);
-      if (!option) return at.problem(i18n::diagnostic("lecture.error.play_option", turn.choices.size()));
-      is_new = add_if_new(plays.options, *option);
+    if (has_sliders) {
+      if (const auto positions = positions_to_play(list[index], turn->vary, at, warnings))
+        add_play(plays.positions, *positions, at, warnings);
+    } else if (const auto option = option_to_play(list[index], *turn, at, warnings)) {
+      add_play(plays.options, *option, at, warnings);
     }
-    if (!is_new) return at.problem(i18n::diagnostic("lecture.error.play_repeated"));
   }
   return plays;
 }

@@ -19,8 +19,9 @@ struct Plays {
   bool empty() const { return options.empty() && positions.empty(); }
 };
 
-/// Reads the "play" list of a note, which has passed the plan's schema. `step` is nullptr for a comparison.
-scenario::Result<Plays> plays_from_json(const nlohmann::json& list, const course::Beat* step,
-                                        const scenario::Place& place);
+/// Reads the "play" list of a note, which has passed the plan's schema. `step` is nullptr for a comparison and for a
+/// step that has been removed. What the step does not have is skipped or replaced, which adds to `warnings`.
+Plays plays_from_json(const nlohmann::json& list, const course::Beat* step, const scenario::Place& place,
+                      std::vector<scenario::Problem>& warnings);
 
 }  // namespace lockstep::lecture

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "course/lesson/places.h"
+#include "course/script/slider_setting.h"
 
 namespace lockstep::lecture {
 
@@ -28,15 +29,15 @@ struct SavedSlide {
   std::string file;     ///< as stable_file_name(); empty: nothing has been presented
   std::string id = {};  ///< of the lesson, which finds it if its file has been renamed
   course::StepMark step = {};
-  std::optional<course::StepMark> verdict = {};   ///< the step whose question has come back
-  std::string shows = {};                         ///< "text", "question", "answer", "summary" or "comparison"
-  std::optional<size_t> chosen = {};              ///< the option that is marked on the slide
-  bool answered = false;                          ///< the run has shown the answer to the question on the slide
-  int64_t event = trace::kNoEvent;                ///< the position in a scenario or trace, which has no steps
-  std::string client = {};                        ///< the selected one
-  std::vector<std::vector<size_t>> sliders = {};  ///< as script::Experiment::history()
-  std::string text_slide = {};                    ///< that covers the lesson, as Plan::name_of()
-  std::optional<size_t> outcome = {};             ///< the option whose outcome is open
+  std::optional<course::StepMark> verdict = {};     ///< the step whose question has come back
+  std::string shows = {};                           ///< "text", "question", "answer", "summary" or "comparison"
+  std::optional<scenario::Value> chosen = {};       ///< the value of the option that is marked on the slide
+  bool answered = false;                            ///< the run has shown the answer to the question on the slide
+  int64_t event = trace::kNoEvent;                  ///< the position in a scenario or trace, which has no steps
+  std::string client = {};                          ///< the selected one
+  std::vector<script::SliderSetting> sliders = {};  ///< in the order of script::Experiment::history()
+  std::string text_slide = {};                      ///< that covers the lesson, as Plan::name_of()
+  std::string outcome = {};                         ///< the id of the option whose outcome is open
 
   bool operator==(const SavedSlide&) const = default;
 };

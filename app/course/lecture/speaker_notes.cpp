@@ -109,7 +109,7 @@ std::vector<NoteLine> notes_of_part(const Plan& plan, size_t part, size_t step, 
   for (const StepNote& note : plan.parts[part].steps) {
     if (note.step != step) continue;
     add_vote_line(note, language, lines);
-    lines.push_back({LineKind::kText, note.notes.in(language)});
+    if (!note.notes.in(language).empty()) lines.push_back({LineKind::kText, note.notes.in(language)});
   }
   if (at_end && !plan.after(part)) {
     for (size_t one = part + 1; one < plan.parts.size(); ++one) add_part_notes(plan.parts[one], language, lines);

@@ -1,8 +1,11 @@
 #include "course/script/slider_setting.h"
 
 #include <algorithm>
+#include <nlohmann/json.hpp>
 
 #include "course/lesson/lesson.h"
+#include "scenario/reading.h"
+#include "scenario/value_json.h"
 
 namespace lockstep::script {
 namespace {
@@ -47,6 +50,19 @@ std::vector<size_t> nearest_positions(const Vary& vary, const SliderSetting& set
     positions.push_back(nearest_position(slider, found == setting.end() ? scenario::Value() : found->second));
   }
   return positions;
+}
+
+nlohmann::json setting_to_json(const SliderSetting& setting) {
+  nlohmann::json value = nlohmann::json::object();
+  for (const auto& [slider, position] : setting) value[slider] = scenario::value_to_json(position);
+  return value;
+}
+
+SliderSetting setting_from_json(const nlohmann::json& value) {
+  SliderSetting setting;
+  for (const auto& [slider, position] : value.items())
+    setting[slider] = scenario::operand_of(position).value_or(scenario::Value());
+  return setting;
 }
 
 }  // namespace lockstep::script

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <map>
+#include <nlohmann/json_fwd.hpp>
 #include <string>
 #include <vector>
 
@@ -22,5 +23,8 @@ SliderSetting setting_at(const Vary& vary, const std::vector<size_t>& positions)
 /// One position for each slider. A number that the slider does not have gives the nearest position. Without a value,
 /// or with an unknown case, the slider stays at its start.
 std::vector<size_t> nearest_positions(const Vary& vary, const SliderSetting& setting);
+
+nlohmann::json setting_to_json(const SliderSetting& setting);
+SliderSetting setting_from_json(const nlohmann::json& value);
 
 }  // namespace lockstep::script

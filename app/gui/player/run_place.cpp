@@ -15,7 +15,6 @@
 #include "gui/player/route/route_comparison.h"
 #include "gui/player/turns/turn_state.h"
 #include "migration/resume.h"
-#include "scenario/value_json.h"
 #include "storyboard/describe.h"
 
 namespace lockstep::gui::resume {
@@ -49,10 +48,7 @@ const script::Turn* shown_turn(const course::Session& session) {
 void save_turn(const Workspace& workspace, const script::Turn& turn, bool is_own_run, nlohmann::json& place) {
   for (const std::vector<size_t>& positions : workspace.models.get<turns::TurnState>().slider_history()) {
     if (positions.size() != turn.vary.sliders.size()) continue;
-    nlohmann::json setting = nlohmann::json::object();
-    for (const auto& [slider, value] : script::setting_at(turn.vary, positions))
-      setting[slider] = scenario::value_to_json(value);
-    place["sliders"].push_back(std::move(setting));
+    place["sliders"].push_back(script::setting_to_json(script::setting_at(turn.vary, positions)));
   }
   const auto& tried = workspace.view.tried;
   if (is_own_run && tried && tried->option < turn.choices.size()) place["outcome"] = turn.choices[tried->option].id;
@@ -60,12 +56,8 @@ void save_turn(const Workspace& workspace, const script::Turn& turn, bool is_own
 
 void restore_turn(Workspace& workspace, const script::Turn& turn, const nlohmann::json& place) {
   std::vector<std::vector<size_t>> history;
-  for (const nlohmann::json& saved : place.value("sliders", nlohmann::json::array())) {
-    script::SliderSetting setting;
-    for (const auto& [slider, value] : saved.items())
-      setting[slider] = scenario::operand_of(value).value_or(scenario::Value());
-    history.push_back(script::nearest_positions(turn.vary, setting));
-  }
+  for (const nlohmann::json& saved : place.value("sliders", nlohmann::json::array()))
+    history.push_back(script::nearest_positions(turn.vary, script::setting_from_json(saved)));
   const size_t option = course::index_of(turn.choices, place.value("outcome", ""));
   const bool has_option = option < turn.choices.size();
   if (!history.empty()) workspace.run(cmd::RestoreSliders{history});

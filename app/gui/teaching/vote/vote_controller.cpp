@@ -126,6 +126,7 @@ class VoteController final : public Controller {
   void use(std::shared_ptr<voting::VoteSession> session) {
     voting_ = std::move(session);
     questions_ = room().question_numbers();
+    resumed_ = room().unrevealed_questions();
     file_.clear();
     save_has_failed_ = false;
     running_s_ = 0;
@@ -311,7 +312,26 @@ class VoteController final : public Controller {
     return voting_->room().tally().open && view_.presenter.slide() == Slide::kText && phone_question().id == shown_key_;
   }
 
+  /// Scores the votes that were cast before a restart, if the lesson has reordered the question's options since.
+  void reveal_reordered(const storyboard::Question& question) {
+    const voting::Question shown = phone_question();
+    const std::optional<size_t> right = question.find(storyboard::OptionState::kRight);
+    std::erase_if(resumed_, [&](const auto& entry) {
+      const auto& [number, earlier] = entry;
+      const std::vector<i18n::Text>& options = earlier.options;
+      const bool is_reordered =
+          earlier.id != shown.id && earlier.ask == shown.ask && earlier.id == key_of(earlier, question.step) &&
+          std::is_permutation(options.begin(), options.end(), shown.options.begin(), shown.options.end());
+      if (!is_reordered || !right) return false;
+      const auto answer = std::find(options.begin(), options.end(), shown.options[*right]);
+      room().show(number);
+      room().reveal(static_cast<size_t>(answer - options.begin()));
+      return true;
+    });
+  }
+
   void follow_question(const storyboard::Question& question) {
+    if (view_.presenter.slide() == Slide::kAnswer && !resumed_.empty()) reveal_reordered(question);
     shown_key_ = phone_question().id;
     const std::string& key = shown_key_;
     // A lesson that starts over asks its questions anew.
@@ -352,12 +372,13 @@ class VoteController final : public Controller {
   VoteStatus status_;
   PanelState panel_ = PanelState::kDuringVotes;
   using SlideKey = std::tuple<std::string, std::optional<size_t>, size_t, bool>;
-  std::optional<SlideKey> slide_;            ///< of the last frame
-  std::string file_;                         ///< that was presented in the last frame
-  std::string file_name_;                    ///< its stable name
-  std::map<std::string, size_t> questions_;  ///< their numbers in the room, once a vote was opened
-  std::string shown_key_;                    ///< of the last question that was on a slide
-  std::string saved_;                        ///< as VoteOptions::saved
+  std::optional<SlideKey> slide_;               ///< of the last frame
+  std::string file_;                            ///< that was presented in the last frame
+  std::string file_name_;                       ///< its stable name
+  std::map<std::string, size_t> questions_;     ///< their numbers in the room, once a vote was opened
+  std::map<size_t, voting::Question> resumed_;  ///< by number: those that were unrevealed at a restart
+  std::string shown_key_;                       ///< of the last question that was on a slide
+  std::string saved_;                           ///< as VoteOptions::saved
   bool save_has_failed_ = false;
   double running_s_ = 0;  ///< since voting started
 };
