@@ -148,7 +148,8 @@ class WholeLecture(LectureCase):
         plan = json.loads((teacher.home / "lessons/lectures/lecture-45.json").read_text(encoding="utf-8"))
         plan["assignment"] = f"lessons/lectures/{plan['assignment']}"
         plan["parts"].insert(6, {"checkpoint": "6", "seed": 7, "minutes": 5, "notes": {"en": "N"},
-                                 "steps": [{"step": 2, "vote": "twice", "hold_counts": True, "notes": {"en": "N"}}]})
+                                 "steps": [{"step": "claim-first", "vote": "twice", "hold_counts": True,
+                                            "notes": {"en": "N"}}]})
         (teacher.home / "plan.json").write_text(json.dumps(plan))
         command = f"plan.json --vote --site {site}"
         link = teacher.present(command)
