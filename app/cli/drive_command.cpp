@@ -11,9 +11,7 @@ namespace lockstep {
 void declare_drive(cli::Command& command) {
   command.describe("cli.drive.summary");
   auto& options = command.make<gui::DriveOptions>();
-  command.footer = [] {
-    return i18n::diagnostic("cli.drive.footer", R"({"version": 5, "steps": [STEP, ...]})", gui::drive_steps());
-  };
+  command.footer = [] { return i18n::diagnostic("cli.drive.footer", R"({"steps": [STEP, ...]})", gui::drive_steps()); };
   command.argument("SCRIPT", options.script, "cli.drive.script").required();
   command.text("--progress", "FILE", options.progress, "cli.drive.progress");
   add_message_language(command);

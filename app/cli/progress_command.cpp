@@ -60,11 +60,10 @@ std::string interview_text(const Progress& progress, trace::Language language) {
 
 /// As in the window, where a study plan decides them.
 size_t cards_due(const Progress& progress, const std::vector<course::Topic>& topics) {
-  if (progress.interview.day) {
+  if (course::has_study_plan(today(), progress)) {
     gui::Catalog catalog;
     static_cast<void>(catalog.load());  // `check` reports damaged files.
-    if (const course::Course outline = catalog.outline(true); course::has_study_plan(today(), outline, progress))
-      return course::planned_cards(today(), outline, progress, topics).cards.size();
+    return course::planned_cards(today(), catalog.outline(), progress, topics).cards.size();
   }
   return course::cards_for(today(), progress, topics).cards.size();
 }

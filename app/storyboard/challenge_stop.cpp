@@ -40,8 +40,7 @@ std::vector<Option> moves_of(const AtChallenge& place, i18n::Language language) 
   std::vector<Option> faults;
   for (size_t index = 0; index < attempt.choices().size(); ++index) {
     const explore::Move& move = attempt.choices()[index];
-    const std::string text =
-        move_label(attempt.challenge().scenario, place.run->last(), move, language, place.cites_lines);
+    const std::string text = move_label(attempt.challenge().scenario, place.run->last(), move, language);
     if (move.fault == explore::kFree) {
       moves.push_back({index, text});
     } else {
@@ -69,8 +68,7 @@ std::string hint_of(const AtChallenge& place, i18n::Language language) {
   if (attempt.help() == 1) return hint;
   return hint + " " +
          i18n::tr(language, "gui.way_next",
-                  move_label(attempt.challenge().scenario, place.run->last(), here.moves.front(), language,
-                             place.cites_lines));
+                  move_label(attempt.challenge().scenario, place.run->last(), here.moves.front(), language));
 }
 
 }  // namespace

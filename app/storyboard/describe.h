@@ -38,7 +38,6 @@ struct StepQuestion {
   const course::Beat* step = nullptr;
   size_t index = 0;  ///< of the step in its run
   course::Quiz quiz = {};
-  bool explains = true;  ///< its reason has not been given at an earlier stop
 };
 
 /// An option of a step's turn, played to its outcome. See choices.h.
@@ -104,7 +103,6 @@ struct AtChallenge {
   const course::Attempt* attempt = nullptr;
   const trace::Trace* run = nullptr;  ///< of its moves
   int64_t at = trace::kNoEvent;
-  bool cites_lines = true;  ///< a move has the number of its line, which only helps beside the code
 };
 
 class RunLog;

@@ -38,7 +38,7 @@ Outcome outcome_of(const StepQuestion& asked, const Reader& reader) {
     const std::string answer = quiz.right ? prediction->options[*quiz.right].text.in(reader.language)
                                           : course::value_words(prediction->at, quiz.answer->value, reader.language);
     outcome = judge(given, quiz.chosen && quiz.chosen == quiz.right, answer, reader.language);
-    if (asked.explains) outcome.why = course::feedback(*prediction, quiz.right, reader.language == i18n::Language::kZh);
+    outcome.why = course::feedback(*prediction, quiz.right, reader.language == i18n::Language::kZh);
     const script::Turn* turn = turn_of(*asked.step);
     outcome.was_played = turn != nullptr && turn->kind == script::TurnKind::kPick && quiz.chosen &&
                          turn->choices[*quiz.chosen].has_outcome();

@@ -72,7 +72,7 @@ std::string words_of(const scenario::Scenario& scenario, const explore::Move& mo
 }
 
 std::string move_label(const scenario::Scenario& scenario, const trace::Snapshot& state, const explore::Move& move,
-                       i18n::Language language, bool cites_line) {
+                       i18n::Language language) {
   if (move.kind != explore::MoveKind::kRun) return words_of(scenario, move, language);
   const scenario::ClientSpec& client = scenario.clients[move.client];
   const trace::ClientRow* row = trace::find(state.clients, client.id);
@@ -83,8 +83,7 @@ std::string move_label(const scenario::Scenario& scenario, const trace::Snapshot
     code = line_sentence(language, recipes::name_of(client.options), line.id);
     if (code.empty()) code = line.pseudo.substr(std::min(line.pseudo.find_first_not_of(' '), line.pseudo.size()));
   }
-  if (!cites_line) return i18n::tr(language, "challenge.move", client.id, code);
-  return i18n::tr(language, "gui.move_run", client.id, number, code);
+  return i18n::tr(language, "challenge.move", client.id, code);
 }
 
 }  // namespace lockstep::storyboard

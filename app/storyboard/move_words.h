@@ -13,6 +13,6 @@ std::string words_of(const scenario::Intervention& intervention, i18n::Language 
 std::string words_of(const scenario::Scenario& scenario, const explore::Move& move, i18n::Language language);
 /// Any transition that is possible in `state`.
 std::string move_label(const scenario::Scenario& scenario, const trace::Snapshot& state, const explore::Move& move,
-                       i18n::Language language, bool cites_line = true);
+                       i18n::Language language);
 
 }  // namespace lockstep::storyboard

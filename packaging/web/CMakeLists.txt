@@ -14,7 +14,6 @@ add_link_options(--bind --no-entry -sMODULARIZE -sEXPORT_NAME=createProgram -sEN
 
 file(GLOB_RECURSE course CONFIGURE_DEPENDS ${root}/lessons/*.json ${root}/lessons/*.en.md ${root}/lessons/*.zh.md
      ${root}/assets/editions/*.json ${root}/assets/migration/*.json)
-list(FILTER course EXCLUDE REGEX "course-0.2.0/(interview|drills)/")  # Only drive scripts use them.
 file(GLOB data CONFIGURE_DEPENDS LIST_DIRECTORIES false ${root}/assets/*.json ${root}/assets/templates/*.json
      ${root}/recipes/examples/* ${root}/tests/reports/*.json)
 file(GLOB_RECURSE code ${root}/app/*.cpp ${root}/app/*.h ${root}/recipes/*.cpp ${root}/recipes/*.h)

@@ -149,7 +149,6 @@ int run() {
     std::fputs("bench_sandbox: cannot open the window\n", stderr);
     return 3;
   }
-  app.start_for_user();
   Table table({"The sandbox", "tests/bench/run sandbox"},
               {"what", "CPU ms", "ratio to a playing frame", "frames at 60 Hz"});
   SandboxBench bench(app, *window.value());

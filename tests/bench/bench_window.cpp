@@ -92,7 +92,6 @@ class Bench {
       : app_(app), window_(window), folder_(folder) {}
 
   bool look_at(const View& view) {
-    app_.view().interactive = app_.view().follows_routes = view.lesson != nullptr;
     chooses_ = view.chooses;
     app_.view().saved["reduced_motion"] = chooses_;  // The first frame of a fade would draw almost nothing.
     if (view.lesson != nullptr) return look_at_lesson(view);
@@ -106,6 +105,7 @@ class Bench {
     if (!problems.empty()) return false;
     app_.document().tape().seek_time(kFrom);
     app_.view().unfolded = view.unfolded;
+    app_.view().show_everything = true;  // Details has the whole stage.
     app_.perform(gui::cmd::PlayPause{});
     return true;
   }
@@ -129,7 +129,7 @@ class Bench {
     app_.perform(gui::cmd::ShowRouteStep{number.value_or(0)});
     frame();
     const script::Turn* turn = storyboard::turn_of(app_.document().session()->shown());
-    if (!number || !app_.view().calm || (view.drags && (turn == nullptr || turn->vary.sliders.empty()))) {
+    if (!number || app_.view().screen.kind != screen::Kind::kStop || (view.drags && (turn == nullptr || turn->vary.sliders.empty()))) {
       std::fprintf(stderr, "bench_window: step %s of %s is not the one to measure\n", view.step, view.lesson);
       return false;
     }

@@ -28,6 +28,8 @@ UNSTABLE = {"scroll_em", "block", "version", "seconds_left", "en", "zh", "known_
 
 
 def stable(value):
+    if isinstance(value, dict) and "compares" in value:  # An unfinished answer keeps all its text.
+        return {"typed": "\n".join(text for text in (*value["answers"], value["typed"]) if text)}
     if isinstance(value, dict):
         return {key: stable(member) for key, member in value.items() if key not in UNSTABLE}
     return [stable(element) for element in value] if isinstance(value, list) else value

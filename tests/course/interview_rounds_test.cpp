@@ -43,6 +43,7 @@ TEST_CASE("interview rounds: the questions end after half of the time, and other
   CHECK(interview.round() == Round::kReview);
   interview.next_round();
   interview.set_diagnosis(interview.fault() + 1);
+  interview.set_remedy(interview.drill()->remedies.front().id, /*helps=*/true);
   interview.next_round();
   CHECK(interview.round() == Round::kReport);
 
@@ -53,37 +54,10 @@ TEST_CASE("interview rounds: the questions end after half of the time, and other
   for (const ReportItem& item : report) CHECK_FALSE(item.lessons.empty());
 }
 
-TEST_CASE("interview rounds: each interview in depth asks how to build a lock, and then new frequent questions") {
-  const std::vector<Topic>& topics = interview_material().topics;
-  InterviewSetup setup = {.in_depth = true};
-  for (const Topic& topic : topics) setup.topics.push_back(topic.id);
-  for (const auto& [minutes, questions] : {std::pair(10, 2), {20, 3}, {30, 4}, {45, 6}}) {
-    setup.time = TimeUs{minutes} * 60 * kSecond;
-    Progress progress;
-    std::set<std::string> seen;
-    for (const Day day : {1, 2}) {
-      InterviewRounds interview(interview_material(), progress, setup);
-      CHECK(interview.card()->id == "Q17");
-      std::vector<const Topic*> asked;
-      for (interview.tick({}); interview.round() == Round::kQuestions; interview.tick({})) {
-        CHECK(seen.insert(interview.card()->id).second);
-        if (day == 1) CHECK(interview.card()->is_frequent());
-        asked.push_back(topic_of(topics, interview.card()->id));
-      }
-      REQUIRE(std::ssize(asked) == questions - 1);
-      CHECK(std::is_sorted(asked.begin(), asked.end()));
-      progress.mock_interviews.insert(interview.state().record);
-    }
-  }
-  for (const Topic& topic : topics) {
-    setup.topics = {topic.id};
-    CHECK(InterviewRounds(interview_material(), {}, setup).card()->id == (topic.id == "redis" ? "Q78" : "Q17"));
-  }
-}
-
 TEST_CASE("interview rounds: a right diagnosis with a harmful remedy is not checked off") {
   InterviewRounds interview(interview_material(), {}, {{"watches"}, 600 * kSecond});
   interview.set_diagnosis(interview.fault());
+  interview.set_remedy(interview.drill()->remedies.front().id, /*helps=*/true);
   CHECK(score_of(interview.report()).percent() == 100);
   interview.set_harmful_remedy(interview.drill()->remedies.front().id);
   CHECK(score_of(interview.report()).percent() == 50);
@@ -126,7 +100,7 @@ TEST_CASE("interview rounds: a skipped fix is a miss, and the next interviews ha
 namespace {
 
 InterviewSetup adaptive_setup() {
-  InterviewSetup setup = {.time = 1200 * kSecond, .is_adaptive = true};
+  InterviewSetup setup = {.time = 1200 * kSecond};
   for (const Topic& topic : interview_material().topics) setup.topics.push_back(topic.id);
   return setup;
 }

@@ -74,32 +74,3 @@ TEST_CASE("where there is no time for all lessons, those come that questions lea
   progress.interview.day = kMonday + 3;
   CHECK(lessons_ahead(kMonday, course, progress, topics).size() == 12);
 }
-
-TEST_CASE("the plan until an interview: every day's cards and lessons, and what there is no time for") {
-  Progress progress;
-  CHECK(plan_from(kMonday, small_course(), progress, decks()).days.empty());
-  progress.interview.day = kMonday + 4;
-  const Plan plan = plan_from(kMonday, small_course(), progress, decks());
-  REQUIRE(plan.days.size() == 4);
-  CHECK(plan.days[0].day == kMonday);
-  // 12 new cards on three days; those that are known come again a day later, then after three more.
-  std::vector<int32_t> fresh;
-  std::vector<int32_t> repeated;
-  std::vector<std::string> lessons;
-  for (const PlannedDay& day : plan.days) {
-    fresh.push_back(day.fresh);
-    repeated.push_back(day.repeated);
-    lessons.insert(lessons.end(), day.lessons.begin(), day.lessons.end());
-  }
-  CHECK(fresh == std::vector<int32_t>{4, 4, 4, 0});
-  CHECK(repeated == std::vector<int32_t>{0, 4, 4, 4});
-  CHECK(lessons == std::vector<std::string>{"La0", "La1", "Lb0", "Lb1", "Lb2"});
-  CHECK(plan.cards_left == 0);
-  CHECK(plan.lessons_left == 0);
-
-  const Plan late = plan_from(kMonday + 3, small_course(), progress, {deck("a", 30)});
-  REQUIRE(late.days.size() == 1);
-  CHECK(late.days[0].fresh == kCardsADay);
-  CHECK(late.cards_left == 10);
-  CHECK(late.lessons_left == 1);
-}

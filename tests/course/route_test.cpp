@@ -83,7 +83,7 @@ TEST_CASE("on every route each verdict is shown once, where the stage has the an
     comparisons += lesson.route.compare.empty() ? 0 : 1;
     std::vector<std::string> judged;
     for (size_t segment = 0; segment < lesson.route.segments.size(); ++segment) {
-      Session session(segment_lesson(lesson, segment), lesson.route.segments[segment].variant, true);
+      Session session(segment_lesson(lesson, segment), lesson.route.segments[segment].variant);
       play::Run run(session.scenario());
       session.go_to(0, run);
       std::vector<LessonStop> stops;
@@ -130,7 +130,7 @@ TEST_CASE("in every variant, a lesson fitted to its run stops at each of its ste
         if (is_told(*fitted, fitted->beats[step], variant)) told.push_back(step);
       }
       std::vector<size_t> shown;
-      Session session(fitted, variant, true);
+      Session session(fitted, variant);
       do {
         if (session.narrates()) shown.push_back(session.beat());
       } while (session.next(run));

@@ -100,7 +100,7 @@ TEST_CASE("a run that is selected by hand shows the script's steps, or those tha
   CHECK(ids_at(lesson, run_steps(lesson, 0)) == Ids{"start", "crash", "takeover"});
   CHECK(ids_at(lesson, run_steps(lesson, 1)) == Ids{"again"});
 
-  Session session(std::make_shared<const Lesson>(lesson), {}, true);
+  Session session(std::make_shared<const Lesson>(lesson), {});
   play::Run run(session.scenario());
   session.go_to(0, run);
   CHECK(session.shown().id == "again");
@@ -147,7 +147,7 @@ TEST_CASE("a learner who steps through a lesson visits exactly the stops of its 
           describe_stop(script.steps[stop.step].beat.id, stop.at, stop.narrates, stop.verdict.has_value()));
     for (size_t segment = 0; segment < script.runs.size(); ++segment) {
       const std::optional<size_t> variant = script.runs[segment].variant;
-      Session session(steps_shown(lesson, segment, variant), variant, true);
+      Session session(steps_shown(lesson, segment, variant), variant);
       play::Run run(session.scenario());
       session.go_to(0, run);
       for (bool more = true; more; more = session.next(run))

@@ -190,15 +190,15 @@ TEST_CASE("stepping through a lesson skips no step and reveals every prediction"
   }
 }
 
-TEST_CASE("each prediction's result is shown on exactly one later step") {
+TEST_CASE("each prediction's result is shown at exactly one later stop") {
   const auto files = lesson_files(scenario::data_folder() + "/lessons");
   for (const std::string& file : files.value()) {
     Session session(std::make_shared<const Lesson>(load_lesson(file).value()), std::nullopt);
     play::Run run(session.scenario());
     std::map<size_t, int> shown;  // by the step that asks
     do {
-      for (auto& [step, times] : shown) times += session.just_revealed(step) ? 1 : 0;
-      if (session.shown().predict) shown[session.beat()] = 0;
+      if (const std::optional<size_t> judged = session.verdict()) ++shown.at(*judged);
+      if (session.narrates() && session.shown().predict) shown[session.beat()] = 0;
     } while (session.next(run));
     for (const auto& [step, times] : shown) {
       CAPTURE(file, step);

@@ -45,7 +45,6 @@ const PlanMaterial& plan_material() {
     for (const Lesson& lesson : load_reviews(folder, problems)) {
       if (lesson.review) course.reviews.push_back({lesson.id, lesson.review->lessons, false, lesson.minutes});
     }
-    course.has_durations = true;
     REQUIRE(problems.empty());
     return PlanMaterial{course, shelf.topics};
   }();

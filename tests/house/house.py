@@ -77,11 +77,8 @@ PLACES = [
      r"|app/gui/.*/(?:actions|contents|landing|panels?)\.",
      r"\bSession\b|\bsession\(\)|\boption_order\(|\bfeedback\(",
      "lay out what storyboard::describe() returns"),
-    ("release", r"app/gui/(?!automation/|model/switches\.)",
-     r"\buses_released_course\b|\bScriptVersion\b|\bkLatestVersion\b|(?:\.|->)version_1_layout\b|\bLOCKSTEP_VERSION\b",
-     "read a named switch of gui/model/switches.h"),
     ("screen", r"app/gui/(?!shell/screen_controller)",
-     r"\bview(?:_|\(\))?\.(?:calm|directed|overview)\b|\.screen(?:\.\w+)? =[^=]",
+     r"\.screen(?:\.\w+)? =[^=]",
      "read View::screen, which only the screen controller sets"),
     ("playback", r"app/gui/(?!model/playback\.)",
      r"\bplayback_?\.\w+ [-+*|]?=[^=]|\.playback =[^=]"

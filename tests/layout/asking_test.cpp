@@ -26,14 +26,12 @@ namespace {
 
 namespace cmd = gui::cmd;
 
-/// A window that treats presses as it does a person's.
+/// Looks at each screen until its motion has ended.
 class Person : public layout_test::Headless {
  public:
   Person()
-      : Headless(gui::GuiOptions{.language = i18n::Language::kEn,
-                                 .size = layout_test::kLaptop.window,
-                                 .welcomes = true,
-                                 .guards_presses = true}) {}
+      : Headless(
+            gui::GuiOptions{.language = i18n::Language::kEn, .size = layout_test::kLaptop.window, .welcomes = true}) {}
 
   bool sees(const std::string& text) { return items().on_screen(text); }
   const turns::TurnState& turn() { return app().models().get<turns::TurnState>(); }
@@ -71,7 +69,7 @@ class Person : public layout_test::Headless {
   void press_enter_twice() {
     press("enter");
     wait(4);
-    press("enter");
+    press_at_once("enter");
   }
 
   /// For a second and a half, with a keyboard's usual delay and rate.
@@ -135,8 +133,8 @@ TEST_CASE("a press that comes as a motion ends, and the second of a double click
   person.press("enter");
   while (person.app().view().playback.until) person.frame();
   const std::string arrived = person.screen();
-  person.press("enter");
-  person.click("lesson/next");
+  person.press_at_once("enter");
+  person.click_at_once("lesson/next");
   person.look();
   CHECK(person.screen() == arrived);
 }

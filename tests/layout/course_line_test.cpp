@@ -5,7 +5,6 @@
 
 #include "course/lesson/prose.h"
 #include "course/study/exercise.h"
-#include "gui/automation/script_versions.h"
 #include "gui/model/commands/checkpoint_commands.h"
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/study.h"
@@ -59,13 +58,12 @@ TEST_CASE("a learner's first hour follows the line, past a skipped question and 
   CHECK_THAT(user.file("lockstep-revision.html"), Catch::Contains("<h3>2.2 ") && !Catch::Contains("<h3>5.1"));
 }
 
-TEST_CASE("a passed exercise leads to the checkpoint, and scripts of version 3 leave it out") {
-  const int32_t number = GENERATE(3, 4);
-  const automation::ScriptVersion version(number);
+TEST_CASE("a passed exercise leads to the checkpoint") {
   ReturningUser user;
   user.finish({"L41", "L03", "L08"});
   user->click("home/continue");
-  if (number == 4 && gui::exercise_can_run()) {
+  user.leave_chapter();
+  if (gui::exercise_can_run()) {
     const course::ExerciseStage& stage = course::exercise_stages().front();
     user->perform(gui::cmd::ImportProgress{course::exercise_progress(stage, stage.cases)});
     user->click("exercise/continue");

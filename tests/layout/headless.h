@@ -60,7 +60,13 @@ class Headless {
     settle();
   }
 
+  /// After the time that a person needs to see the screen.
   void press(const std::string& key) {
+    app().wait_out_press_guard();
+    press_at_once(key);
+  }
+
+  void press_at_once(const std::string& key) {
     gui::KeyPress press;
     REQUIRE(gui::key_named(key, press));
     input_.key(press, true);
@@ -73,16 +79,10 @@ class Headless {
   gui::Input& input() { return input_; }
 
   void click(const std::string& id) {
-    INFO(id);
-    REQUIRE(items().on_screen(id));
-    input_.mouse_at(items().find_like(id)->rect.center());
-    frame();
-    for (const bool is_down : {true, false}) {
-      input_.mouse_button(gui::MouseButton::kLeft, is_down);
-      frame();
-    }
-    input_.mouse_left();
-    settle();
+    click_after(id, [this] { app().wait_out_press_guard(); });
+  }
+  void click_at_once(const std::string& id) {
+    click_after(id, [] {});
   }
 
   /// Presses the left button at the first point, moves through the others, and lets go.
@@ -103,6 +103,21 @@ class Headless {
   scene::Size size;
 
  private:
+  /// Calls `wait` before the button goes down, and again before it goes up.
+  void click_after(const std::string& id, const std::function<void()>& wait) {
+    INFO(id);
+    REQUIRE(items().on_screen(id));
+    input_.mouse_at(items().find_like(id)->rect.center());
+    frame();
+    for (const bool is_down : {true, false}) {
+      wait();
+      input_.mouse_button(gui::MouseButton::kLeft, is_down);
+      frame();
+    }
+    input_.mouse_left();
+    settle();
+  }
+
   std::unique_ptr<ImGuiContext, void (*)(ImGuiContext*)> context_{ImGui::CreateContext(), ImGui::DestroyContext};
   gui::startup::Startup startup_;
   gui::Input input_;

@@ -2,7 +2,6 @@
 #include <map>
 #include <set>
 
-#include "gui/automation/script_versions.h"
 #include "gui/model/commands/turn_commands.h"
 #include "headless.h"
 #include "inspection.h"
@@ -81,14 +80,6 @@ TEST_CASE("the home picture plays by key and again with reduced motion") {
   CHECK(watch_home_picture(window)["write 40"].heights.size() == 1);
   window.click("home/zh");
   CHECK(window.items().on_screen(i18n::tr(i18n::Language::kZh, "home.play.lost")));
-}
-
-TEST_CASE("the home picture opens the path in scripts of version 3") {
-  const automation::ScriptVersion version(3);
-  Headless window(first_visit(kLaptop, i18n::Language::kEn));
-  CHECK_FALSE(window.items().on_screen("home/pause"));
-  window.click("home/picture");
-  CHECK(window.app().view().page == gui::Page::kChapter);
 }
 
 }  // namespace

@@ -50,7 +50,7 @@ class ReturningUser {
                                                          .welcomes = true,
                                                          .progress = home_ + "/progress.json",
                                                          .today = [this] { return today_; }});
-    if (gui::switches().scales_text) check_legible();
+    check_legible();
   }
 
   /// While the window stays open.

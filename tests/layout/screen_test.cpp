@@ -1,10 +1,9 @@
-// What the shared screen does: Details, scrolling, resizing, and the switches of old drive scripts.
+// What the shared screen does: Details, scrolling and resizing.
 #include <functional>
 #include <map>
 #include <string>
 
 #include "course/catalog/ids.h"
-#include "gui/automation/script_versions.h"
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/navigation.h"
 #include "gui/model/commands/route_commands.h"
@@ -29,7 +28,6 @@ TEST_CASE("the Details switch leads there and back in lessons and challenges") {
       for (const screen::Kind kind : {screen::Kind::kDetails, screen::Kind::kStop}) {
         window.click("tab/more");
         CHECK(window.app().view().screen.kind == kind);
-        CHECK(window.app().view().calm == (kind == screen::Kind::kStop));
         CHECK(window.items().find("tab/more")->text == "Details");
       }
     }
@@ -193,13 +191,6 @@ TEST_CASE("an automatic picture arrives with its text, and leaves out what the s
   const int64_t at = window.app().document().tape().position();
   CHECK(storyboard::automatic_still(run, at, i18n::Language::kEn).shown.has_any("/resources/"));
   CHECK_FALSE(storyboard::automatic_still(run, at, i18n::Language::kEn, nullptr, hiding).shown.has_any("/resources/"));
-}
-
-TEST_CASE("a script of version 3 finds a challenge's tabs and playback bar") {
-  const automation::ScriptVersion version(3);
-  Headless window(kLaptop.window, i18n::Language::kEn);
-  window.open(course::built_in_file("C04"));
-  for (const char* id : {"tab/code", "transport/play", "top/search", "move/0"}) CHECK(window.items().on_screen(id));
 }
 
 }  // namespace

@@ -27,7 +27,7 @@ class Visitor(User):
 
     def press(self, *chords):
         for chord in chords:
-            self.page.send_keys(chord)
+            self.page.press_key(chord)
             if len(chord) == 1 and self.page.evaluate("app.status().typing"):
                 self.page.send("Input.insertText", text=chord)
             self.look()

@@ -20,6 +20,8 @@ from x11 import LEFT_BUTTON, WHEEL_DOWN, Connection  # noqa: E402
 # Keys have the names that browsers use.
 X_KEYS = {"Enter": "Return", "Backspace": "BackSpace", "PageUp": "Prior", "PageDown": "Next", "ArrowUp": "Up",
           "ArrowDown": "Down", "ArrowLeft": "Left", "ArrowRight": "Right", " ": "space"}
+# A new screen ignores these keys, and a click on Continue, until a person could have seen it or a test has looked.
+GUARDED_KEYS = {"Enter", "PageDown", "w"}
 # These tests read the program's report of the screen, so Mesa need not compute the pixels. With fewer pixel formats to
 # choose from, a window also opens sooner.
 MESA_SETTINGS = {"LP_NUM_THREADS": "0", "LP_NO_RAST": "1", "allow_rgb10_configs": "false", "MESA_DEBUG": "silent"}
@@ -130,6 +132,7 @@ class Desktop(Program, User):
         self.seeds = random.Random(os.environ.get("LOCKSTEP_SEED", "1"))
         self.process = None
         self.window = None
+        self.has_seen_screen = False  # The screen stands still, and there was no input since the last look.
         self.x11.move_mouse(0, 0)  # The pointer starts over the window, where a tooltip may appear at any time.
 
     def xdotool(self, *arguments):
@@ -154,6 +157,7 @@ class Desktop(Program, User):
             assert self.process.poll() is None, f"lockstep {arguments} ended with {self.process.returncode}"
             return self.x11.focused_window("Lockstep")
         self.window = wait_for("the window", focused)
+        self.has_seen_screen = False
         return self.process
 
     def close_window(self):
@@ -173,13 +177,26 @@ class Desktop(Program, User):
 
     def press(self, *chords):
         for chord in chords:
-            self.x11.press("+".join(X_KEYS.get(key, key) for key in chord.split("+")))
+            has_stopped_motion = chord.split("+")[-1] in GUARDED_KEYS and self.wait_out_press_guard()
+            self.press_at_once(chord)
+            if has_stopped_motion:
+                self.look()
+
+    def press_at_once(self, chord):
+        self.has_seen_screen = False
+        self.x11.press("+".join(X_KEYS.get(key, key) for key in chord.split("+")))
+
+    def wait_out_press_guard(self):
+        """Looks at the screen if necessary. Returns True if that has stopped a motion until the next look."""
+        return not self.has_seen_screen and self.freeze().moving
 
     def type(self, text):
+        self.has_seen_screen = False
         self.xdotool("type", "--delay", 10, text)
 
     def click(self, name, screen=None):
         item = (screen or self.see(name)).items[name]
+        self.wait_out_press_guard()
         self.x11.move_mouse(round(item["x"]), round(item["y"]), self.window)
         self.x11.click(LEFT_BUTTON)
         self.look()  # The window asks where the pointer is when it handles the click.
@@ -210,13 +227,15 @@ class Desktop(Program, User):
     def look(self, key="F12"):
         """The screen after all earlier input."""
         self.report.unlink(missing_ok=True)
-        self.press(key)
+        self.press_at_once(key)
         deadline = time.monotonic() + TIMEOUT_SECONDS
         while not self.report.exists():
             assert self.process.poll() is None, f"the program ended with {self.process.returncode}"
             assert time.monotonic() < deadline, "the window does not respond"
             time.sleep(0.005)
-        return Screen(self.report.read_text(encoding="utf-8"))
+        screen = Screen(self.report.read_text(encoding="utf-8"))
+        self.has_seen_screen = not screen.moving or "shift" in key
+        return screen
 
     def open_file(self, path):
         self.press("ctrl+o")

@@ -202,7 +202,7 @@ TEST_CASE("a session and the compiled script give the same stops") {
     size_t index = 0;
     for (size_t segment = 0; segment < staged.script.runs.size(); ++segment) {
       const std::optional<size_t> variant = staged.script.runs[segment].variant;
-      course::Session session(course::steps_shown(lesson, segment, variant), variant, true);
+      course::Session session(course::steps_shown(lesson, segment, variant), variant);
       play::Run run(session.scenario());
       session.go_to(0, run);
       for (bool more = true; more; more = session.next(run)) {

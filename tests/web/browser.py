@@ -25,6 +25,8 @@ FLAGS = ["--headless", "--disable-gpu", "--enable-unsafe-swiftshader", "--disabl
 PATIENCE_S = 240
 # Chromium logs this to the console when the page is hosted without lockstep-worker.js.
 MISSING_WORKER = "(404) was received when fetching the script"
+# A new screen ignores these keys, and a click on Continue, until a person could have seen it.
+GUARDED_KEYS = {"Enter", "PageDown", "w"}
 MODIFIERS = {"alt": 1, "ctrl": 2, "meta": 4, "shift": 8}
 
 
@@ -144,12 +146,25 @@ class LockstepActions:
         top, width, height = self.evaluate("[canvas.offsetTop, canvas.clientWidth, canvas.clientHeight]")
         return {"x": items[item]["x"] * width, "y": top + items[item]["y"] * height}
 
+    def wait_out_press_guard(self):
+        """Lets earlier input reach the screen, and then skips the time for which that screen is guarded."""
+        self.evaluate("""(async () => {
+          for (let frames = 0; loop.requested && frames < 3; ++frames) await new Promise(requestAnimationFrame);
+          app.waitOutPressGuard();
+        })()""")
+
+    def press_key(self, chord):
+        if chord.split("+")[-1] in GUARDED_KEYS:
+            self.wait_out_press_guard()
+        self.send_keys(chord)
+
     def press(self, *chords):
         for chord in chords:
-            self.send_keys(chord)
+            self.press_key(chord)
         self.settle()
 
     def tap(self, item):
+        self.wait_out_press_guard()
         self.touch([self.position(item)])
         self.settle()
 
@@ -185,6 +200,7 @@ class LockstepPage(Browser, LockstepActions):
         self.driver.find_element("id", "chooser").send_keys(str(path))
 
     def click(self, item, settle=True):
+        self.wait_out_press_guard()
         at = self.position(item)
         self.send("Input.dispatchMouseEvent", type="mouseMoved", **at)
         for kind, buttons in (("mousePressed", 1), ("mouseReleased", 0)):

@@ -89,6 +89,7 @@ class FirefoxPage(LockstepActions):
         self.stroke("touch", points)
 
     def click(self, item):
+        self.wait_out_press_guard()
         self.stroke("mouse", [self.position(item)])
         self.settle()
 

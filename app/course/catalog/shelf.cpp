@@ -183,7 +183,7 @@ std::string lessons_beside(const std::string& path) {
 }
 
 std::vector<Problem> add_file(const std::string& path, Shelf& shelf) {
-  const Result<nlohmann::json> json = scenario::read_json_file(file_in_use(path), path);
+  const Result<nlohmann::json> json = scenario::read_json_file(path, path);
   if (!json) return json.problems();
   const FileKind kind = kind_of(json.value());
   if (kind == FileKind::kNote) return add_to(shelf.notes, note_from_json(json.value(), path));

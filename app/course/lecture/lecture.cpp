@@ -42,8 +42,7 @@ scenario::Result<Part> with_text_slide(Part part, const nlohmann::json& value, c
     if (const auto wrong = course::markup_problem(markdown.get<std::string>()))
       return place.at("text").at(language).problem(*wrong);
   }
-  // Drive scripts of earlier versions expect a plan to begin with its first lesson.
-  if (!course::uses_released_course()) part.text = text;
+  part.text = text;
   return part;
 }
 

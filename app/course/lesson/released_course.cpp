@@ -49,7 +49,7 @@ std::string released_file(const std::string& path) {
   namespace fs = std::filesystem;
   std::error_code error;
   const fs::path folder = fs::absolute(path, error).parent_path();
-  for (const std::string part : {"", "/reviews", "/interview", "/drills"}) {
+  for (const std::string part : {"", "/reviews"}) {
     if (!fs::equivalent(folder, platform::data_folder() + "/lessons" + part, error)) continue;
     std::string frozen = released_folder() + part + "/" + base::path_text(fs::path(path).filename());
     if (fs::is_regular_file(frozen, error)) return frozen;
@@ -60,10 +60,8 @@ std::string released_file(const std::string& path) {
 ReleasedCourse::ReleasedCourse() { ++released_course_users(); }
 ReleasedCourse::~ReleasedCourse() { --released_course_users(); }
 
-bool uses_released_course() { return released_course_users() > 0; }
-
 std::string file_in_use(const std::string& path) {
-  const std::string frozen = uses_released_course() ? released_file(path) : "";
+  const std::string frozen = released_course_users() > 0 ? released_file(path) : "";
   return frozen.empty() ? path : frozen;
 }
 

@@ -1,4 +1,4 @@
-// The lessons, code reviews, checkpoints, cards and drills of version 0.2.0, which its files refer to by position.
+// The lessons, code reviews and checkpoints of version 0.2.0, which its files refer to by position.
 // See "The released course" in docs/compatibility.md.
 #pragma once
 
@@ -25,8 +25,6 @@ class ReleasedCourse {
   ReleasedCourse& operator=(ReleasedCourse&&) = delete;
   ~ReleasedCourse();
 };
-/// True in a drive script of an earlier version, which also keeps the pages of that version.
-bool uses_released_course();
 /// The file to read for `path`.
 std::string file_in_use(const std::string& path);
 

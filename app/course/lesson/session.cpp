@@ -33,11 +33,6 @@ Session::Session(std::shared_ptr<const Lesson> lesson, std::optional<size_t> var
   if (!lesson_->beats.empty()) beat_ = first_ = run_steps(*lesson_, variant_).front().step;
 }
 
-Session::Session(std::shared_ptr<const Lesson> lesson, std::optional<size_t> variant, bool stops_for_verdicts)
-    : Session(std::move(lesson), variant) {
-  stops_for_verdicts_ = stops_for_verdicts;
-}
-
 Session::Session(const Session& other) = default;
 Session::Session(Session&& other) = default;
 Session& Session::operator=(const Session& other) = default;
@@ -59,7 +54,7 @@ void Session::read(const trace::Trace& trace, bool ended, int64_t position) {
     const std::optional<Answer>& answer = evidence_.answer(i);
     if (answer && answer->at <= position_) revealed_[i] = answer;
   }
-  if (stops_for_verdicts_) stops_ = stops_of(*lesson_, evidence_, trace);
+  stops_ = stops_of(*lesson_, evidence_, trace);
 }
 
 void Session::grow_until(Playhead& run, const std::function<bool()>& is_enough) {
@@ -90,26 +85,6 @@ bool Session::show(LessonStop stop, Playhead& run) {
   return true;
 }
 
-bool Session::next_stop(Playhead& run) {
-  const auto following = [&] {
-    const auto here = current_stop();
-    // A step that is found only at the end of the run can join the verdict that is being shown.
-    if (here != stops_.end()) return here->narrates == narrates_ ? here + 1 : here;
-    return std::find_if(stops_.cbegin(), stops_.cend(), [&](const LessonStop& stop) { return stop.at > position_; });
-  };
-  // A verdict may yet turn out to share its stop with a step at the same time.
-  const auto is_settled = [&](const LessonStop& stop) {
-    const trace::Trace& events = run.trace();
-    return stop.narrates || stop.at == trace::kNoEvent || events.time_at(events.size() - 1) > events.time_at(stop.at);
-  };
-  if (at_last()) return false;
-  grow_until(run, [&] { return following() != stops_.end() && is_settled(*following()); });
-  if (following() != stops_.end()) return show(*following(), run);
-  if (run.ended()) run.seek(run.trace().size() - 1);
-  follow(run);
-  return false;
-}
-
 const std::string& Session::focus() const { return focus_of(*lesson_, {position_, beat_, verdict_, narrates_}); }
 
 std::pair<int64_t, int64_t> Session::stop_span() const {
@@ -132,15 +107,21 @@ bool Session::next(play::Run& run) {
 
 bool Session::next(Playhead& run) {
   follow(run);
-  if (stops_for_verdicts_) return next_stop(run);
-  const std::optional<size_t> wanted = told_after(beat_);
-  if (!wanted) return false;
-  // Not further than needed: what lies behind the beat is the learner's to interfere with.
-  grow_until(run, [&] { return evidence_.beat_at(*wanted).has_value(); });
-  for (size_t beat = *wanted; beat < lesson_->beats.size(); ++beat) {
-    if (show(beat, run)) return true;
-  }
-  run.seek(run.trace().size() - 1);
+  const auto following = [&] {
+    const auto here = current_stop();
+    // A step that is found only at the end of the run can join the verdict that is being shown.
+    if (here != stops_.end()) return here->narrates == narrates_ ? here + 1 : here;
+    return std::find_if(stops_.cbegin(), stops_.cend(), [&](const LessonStop& stop) { return stop.at > position_; });
+  };
+  // A verdict may yet turn out to share its stop with a step at the same time.
+  const auto is_settled = [&](const LessonStop& stop) {
+    const trace::Trace& events = run.trace();
+    return stop.narrates || stop.at == trace::kNoEvent || events.time_at(events.size() - 1) > events.time_at(stop.at);
+  };
+  if (at_last()) return false;
+  grow_until(run, [&] { return following() != stops_.end() && is_settled(*following()); });
+  if (following() != stops_.end()) return show(*following(), run);
+  if (run.ended()) run.seek(run.trace().size() - 1);
   follow(run);
   return false;
 }
@@ -152,11 +133,7 @@ bool Session::back(play::Run& run) {
 
 bool Session::back(Playhead& run) {
   follow(run);
-  if (stops_for_verdicts_) return current_stop() != stops_.begin() && show(*(current_stop() - 1), run);
-  for (size_t beat = beat_; beat-- > 0;) {
-    if (show(beat, run)) return true;
-  }
-  return false;
+  return current_stop() != stops_.begin() && show(*(current_stop() - 1), run);
 }
 
 void Session::go_to(size_t beat, play::Run& run) {
@@ -175,29 +152,16 @@ bool Session::go_to(size_t beat, Playhead& run) {
 }
 
 bool Session::at_last() const {
-  if (!stops_for_verdicts_) return !told_after(beat_);
   if (!evidence_.whole() && (told_after(beat_) || has_open_question())) return false;
   return current_stop() == stops_.end() || current_stop() + 1 == stops_.end();
 }
 
 void Session::catch_up() {
-  if (stops_for_verdicts_) {
-    if (const auto here = current_stop(); here != stops_.end() && here->at == position_) return select(*here);
-    select({trace::kNoEvent, first_, {}, true});
-    for (const LessonStop& stop : stops_) {
-      if (stop.at <= position_) select(stop);
-      if (stop.at >= position_) break;  // Of several stops at one event, the first is shown.
-    }
-    return;
-  }
-  // Several steps can fall on one event, as when a live run is slow. None of them may be skipped.
-  const bool at_end = lesson_->beats.back().moment.at_end && evidence_.beat_at(lesson_->beats.size() - 1) == position_;
-  if (evidence_.beat_at(beat_) == position_ && (!at_end || shown().moment.at_end)) return;
-  beat_ = first_;
-  for (size_t beat = 0; beat < lesson_->beats.size(); ++beat) {
-    const std::optional<int64_t> at = evidence_.beat_at(beat);
-    const bool arrived = evidence_.beat_at(beat_) == position_ && (!at_end || shown().moment.at_end);
-    if (at && *at <= position_ && !arrived) beat_ = beat;
+  if (const auto here = current_stop(); here != stops_.end() && here->at == position_) return select(*here);
+  select({trace::kNoEvent, first_, {}, true});
+  for (const LessonStop& stop : stops_) {
+    if (stop.at <= position_) select(stop);
+    if (stop.at >= position_) break;  // Of several stops at one event, the first is shown.
   }
 }
 
@@ -225,13 +189,6 @@ bool Session::has_open_question() const {
     if (beat.predict && is_told(*lesson_, beat, variant_) && !revealed_[i] && !never_answered) return true;
   }
   return false;
-}
-
-bool Session::just_revealed(size_t beat) const {
-  if (beat >= beat_ || !revealed_[beat] || revealed_[beat]->at > position_) return false;
-  size_t previous = beat_ - 1;
-  while (previous > beat && !evidence_.beat_at(previous)) --previous;
-  return previous == beat || revealed_[beat]->at > *evidence_.beat_at(previous);
 }
 
 bool Session::choose(size_t beat, size_t option) {

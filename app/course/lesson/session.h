@@ -31,9 +31,8 @@ struct Quiz {
 class Session {
  public:
   /// `variant`: an index into the lesson's variants; nullopt: as it is.
+  /// next() and back() stop at each step, and wherever a question is answered (stops.h).
   Session(std::shared_ptr<const Lesson> lesson, std::optional<size_t> variant);
-  /// With `stops_for_verdicts`, next() and back() also stop wherever a question is answered (stops.h).
-  Session(std::shared_ptr<const Lesson> lesson, std::optional<size_t> variant, bool stops_for_verdicts);
   // Defined out of line, because they take long to compile.
   Session(const Session& other);
   Session(Session&& other);
@@ -94,8 +93,6 @@ class Session {
   void reveal(size_t beat, Playhead& run);
   /// Requires a beat with a prediction.
   Quiz quiz(size_t beat) const;
-  /// True if this earlier step's answer is known, and the current step is the first that can show it.
-  bool just_revealed(size_t beat) const;
 
   /// The claim as it stands at the run's position.
   Finding claim(size_t claim) const;
@@ -108,7 +105,6 @@ class Session {
   std::optional<size_t> told_after(size_t beat) const;
   /// The stop that is shown; the end of `stops_` if the run no longer has it.
   std::vector<LessonStop>::const_iterator current_stop() const;
-  bool next_stop(Playhead& run);
   void select(const LessonStop& stop);
   bool show(LessonStop stop, Playhead& run);
 
@@ -120,7 +116,6 @@ class Session {
   int64_t position_ = trace::kNoEvent;
   std::vector<std::optional<size_t>> chosen_;  // by beat
   std::vector<std::optional<Answer>> revealed_;
-  bool stops_for_verdicts_ = false;
   std::vector<LessonStop> stops_;
   std::optional<size_t> verdict_;
   bool narrates_ = true;

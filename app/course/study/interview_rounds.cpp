@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "course/drills/incident.h"
-#include "course/lesson/released_course.h"
 #include "course/review/review_catalog.h"
 #include "i18n/messages.h"
 
@@ -40,48 +39,10 @@ const Drill& pick_drill(const Shelf& shelf, const Progress& progress, uint64_t s
   for (const Drill& drill : shelf.drills) {
     size_t visits = diagnosed_faults(progress, drill);
     for (const InterviewRecord& record : progress.mock_interviews) visits += record.drill == drill.id ? 1 : 0;
-    by_visits[uses_released_course() ? 0 : visits].push_back(&drill);
+    by_visits[visits].push_back(&drill);
   }
   const std::vector<const Drill*>& found = by_visits.begin()->second;
   return *found[static_cast<size_t>(seed % found.size())];
-}
-
-/// The first cards, from different topics as far as possible, in the topics' order from basics to design.
-std::vector<std::string> ascending_cards(const Shelf& shelf, const std::vector<std::string>& cards, size_t count) {
-  std::map<const Topic*, size_t> met;
-  std::multimap<size_t, std::string> by_turn;
-  for (const std::string& card : cards) {
-    size_t& earlier = met[topic_of(shelf.topics, card)];  // cards of its topic
-    by_turn.emplace(earlier, card);
-    ++earlier;
-  }
-  std::vector<std::string> chosen;
-  for (const auto& [turn, card] : by_turn) {
-    if (chosen.size() < count) chosen.push_back(card);
-  }
-  std::stable_sort(chosen.begin(), chosen.end(), [&](const std::string& one, const std::string& other) {
-    return topic_of(shelf.topics, one) < topic_of(shelf.topics, other);
-  });
-  return chosen;
-}
-
-/// Those that fewest of the candidate's interviews have asked come first, and among them the most frequent.
-void sort_by_interview_value(std::vector<std::string>& cards, const Shelf& shelf, const Progress& progress) {
-  std::map<std::string, int32_t> asked;
-  for (const InterviewRecord& record : progress.mock_interviews) {
-    for (const CardAnswer& answer : record.questions) ++asked[answer.card];
-  }
-  const auto rank = [&](const std::string& id) { return std::pair(asked[id], -find_card(shelf.topics, id)->lists); };
-  std::stable_sort(cards.begin(), cards.end(),
-                   [&](const auto& one, const auto& other) { return rank(one) < rank(other); });
-}
-
-/// The card on how to build a lock: with ZooKeeper, unless only that on Redis is among the cards.
-std::string lock_building_card(const std::vector<std::string>& cards) {
-  constexpr const char* kWithZooKeeper = "Q17";
-  constexpr const char* kWithRedis = "Q78";
-  const auto has = [&](const char* id) { return std::find(cards.begin(), cards.end(), id) != cards.end(); };
-  return has(kWithRedis) && !has(kWithZooKeeper) ? kWithRedis : kWithZooKeeper;
 }
 
 /// How many questions can follow from this one, itself included, up to `most`.
@@ -123,17 +84,7 @@ std::vector<std::string> first_round_cards(const Shelf& shelf, const Progress& p
                                            const Card* design) {
   std::vector<std::string> cards = interview_cards(shelf.topics, setup.topics, progress);
   if (design != nullptr && cards.size() > 1) std::erase(cards, design->id);
-  if (setup.is_adaptive) sort_as_openings(cards, shelf, progress);
-  if (setup.is_adaptive || !setup.in_depth) return cards;
-  const std::string opening = lock_building_card(cards);  // First, because the time may run out.
-  std::erase(cards, opening);
-  sort_by_interview_value(cards, shelf, progress);
-  constexpr TimeUs kQuestionTime = 200 * kSecond;  // With its follow-ups.
-  constexpr TimeUs kQuestionsMin = 2;
-  const TimeUs round_time = setup.time / 2;
-  const auto questions = static_cast<size_t>(std::max(kQuestionsMin, round_time / kQuestionTime));
-  cards = ascending_cards(shelf, cards, questions - 1);
-  cards.insert(cards.begin(), opening);
+  sort_as_openings(cards, shelf, progress);
   return cards;
 }
 
@@ -169,7 +120,7 @@ size_t wrong_claims(const CardAnswer& answer) {
 }
 
 ReportItem review_report(const Text& title, const Review& review, const ReviewAnswers& answers) {
-  const bool asks_fix = answers.fix || (review.has_bug() && !uses_released_course());
+  const bool asks_fix = answers.fix || review.has_bug();
   ReportItem item = {Round::kReview, title, {}, review.lessons, {}, asks_fix ? 2U : 1U};
   if (!review.is_right_line(answers.line.value_or(kNoBug))) item.missed.push_back(review.why);
   if (asks_fix && answers.fix != review.right_fix) {
@@ -192,7 +143,7 @@ const Drill* recorded_drill(const Shelf& shelf, const InterviewRecord& record) {
 InterviewState new_interview(const Shelf& shelf, const Progress& progress, const InterviewSetup& setup) {
   const Card* design = setup.problem == FinalProblem::kDesign ? pick_design_problem(shelf, progress) : nullptr;
   const int64_t last = progress.mock_interviews.empty() ? 0 : progress.mock_interviews.rbegin()->number;
-  InterviewRecord record = {.number = last + 1, .day = setup.day, .is_adaptive = setup.is_adaptive};
+  InterviewRecord record = {.number = last + 1, .day = setup.day, .is_adaptive = true};
   if (const Lesson* review = pick_review(shelf, progress, setup.seed)) record.review = review->id;
   if (design != nullptr) {
     record.design.card = design->id;

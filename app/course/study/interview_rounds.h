@@ -23,8 +23,6 @@ struct InterviewSetup {
   FinalProblem problem = FinalProblem::kIncident;
   uint64_t seed = 0;
   Day day = 0;
-  bool in_depth = false;     ///< how to build a lock, then a few frequent questions, each with its follow-ups
-  bool is_adaptive = false;  ///< as in InterviewRecord; it replaces `in_depth`
 };
 
 /// All that is needed to continue an interview.

@@ -113,7 +113,7 @@ Ids lessons_ahead(Day day, const Course& course, const Progress& progress, const
 
 Next next_for(Day day, const Course& course, const Progress& progress, const std::vector<Topic>& topics) {
   StudyDay today = {day, {}};
-  if (has_study_plan(day, course, progress)) today.entries = entries_of(day, course, progress, topics);
+  if (has_study_plan(day, progress)) today.entries = entries_of(day, course, progress, topics);
   return next_for(today, course, progress, topics);
 }
 
@@ -121,9 +121,9 @@ Next next_for(const StudyDay& today, const Course& course, const Progress& progr
   const Day day = today.day;
   const std::string last = last_studied(progress);
   const bool known = index_of(course.lessons, last) < course.lessons.size();
-  if (known && !is_finished(progress, last) && !(has_study_plan(day, course, progress) && last_ended(progress, last)))
+  if (known && !is_finished(progress, last) && !(has_study_plan(day, progress) && last_ended(progress, last)))
     return {.kind = Next::Kind::kLesson, .id = last};
-  if (has_study_plan(day, course, progress)) {
+  if (has_study_plan(day, progress)) {
     if (Next next = next_in_plan(today, course, progress, topics); next.kind != Next::Kind::kNothing) return next;
   } else if (const auto cards = static_cast<int32_t>(cards_for(day, progress, topics).cards.size()); cards > 0) {
     return {.kind = Next::Kind::kCards, .cards = cards};
@@ -141,34 +141,6 @@ Next next_after(const std::string& lesson, Day day, const Course& course, const 
   Progress change = make_current(progress, lesson);
   change.lessons[lesson].finished = day;
   return next_for(day, course, merged(progress, change), topics);
-}
-
-Plan plan_from(Day today, const Course& course, const Progress& progress, const std::vector<Topic>& topics) {
-  Plan plan;
-  if (!progress.interview.day || *progress.interview.day <= today) return plan;
-  const Ids lessons = lessons_ahead(today, course, progress, topics);
-  const auto days = static_cast<size_t>(*progress.interview.day - today);
-  const size_t a_day = (lessons.size() + days - 1) / days;
-  Progress ahead = progress;
-  for (size_t i = 0; i < std::min<size_t>(days, kPlanDaysMax); ++i) {
-    const Day day = today + static_cast<Day>(i);
-    const DayCards cards = cards_for(day, ahead, topics);
-    for (const std::string& card : cards.cards) ahead.cards[card][day] = Recall::kAll;
-    PlannedDay planned = {.day = day, .fresh = cards.fresh};
-    planned.repeated = static_cast<int32_t>(cards.cards.size()) - cards.fresh;
-    for (size_t at = i * a_day; at < std::min(lessons.size(), (i + 1) * a_day); ++at) {
-      planned.lessons.push_back(lessons[at]);
-      ahead.lessons[lessons[at]].finished = day;
-    }
-    plan.days.push_back(std::move(planned));
-  }
-  plan.goes_on = days > plan.days.size();
-  if (plan.goes_on) return plan;
-  for (const Topic& topic : topics) {
-    for (const Card& card : topic.cards) plan.cards_left += ahead.cards.count(card.id) == 0 ? 1 : 0;
-  }
-  for (const Stop& lesson : course.lessons) plan.lessons_left += is_finished(ahead, lesson.id) ? 0 : 1;
-  return plan;
 }
 
 }  // namespace lockstep::course

@@ -30,7 +30,6 @@ struct Course {
   std::vector<Stop> lessons;
   std::vector<std::string> challenges;  ///< ids
   std::vector<Stop> reviews = {};
-  bool has_durations = false;  ///< study_plan.h replaces lessons_ahead() and plan_from() before an interview
 };
 
 /// Sorts lessons and challenges as the chapters list them. Those in no chapter come last.
@@ -67,25 +66,7 @@ Next next_for(const StudyDay& today, const Course& course, const Progress& progr
 Next next_after(const std::string& lesson, Day day, const Course& course, const Progress& progress,
                 const std::vector<Topic>& topics);
 
-/// What a day before the interview brings.
-struct PlannedDay {
-  Day day = 0;
-  int32_t fresh = 0;     ///< cards that are asked for the first time
-  int32_t repeated = 0;  ///< cards that come again, if each was known before
-  std::vector<std::string> lessons;
-};
-
 /// Planning takes time for each day, and an interview may be centuries away if the clock is wrong.
 inline constexpr int32_t kPlanDaysMax = 90;
-
-struct Plan {
-  std::vector<PlannedDay> days;  ///< from today to the day before the interview, but at most kPlanDaysMax
-  int32_t cards_left = 0;        ///< for which there is no time
-  int32_t lessons_left = 0;
-  bool goes_on = false;  ///< more days follow, so it is not known what will be left
-};
-
-/// Empty: there is no interview ahead.
-Plan plan_from(Day today, const Course& course, const Progress& progress, const std::vector<Topic>& topics);
 
 }  // namespace lockstep::course

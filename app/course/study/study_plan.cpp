@@ -615,9 +615,7 @@ Progress keep_finished_work(const StudyDay& today, const Progress& progress) {
   return change;
 }
 
-bool has_study_plan(Day day, const Course& course, const Progress& progress) {
-  return course.has_durations && progress.interview.day.value_or(day) > day;
-}
+bool has_study_plan(Day day, const Progress& progress) { return progress.interview.day.value_or(day) > day; }
 
 std::vector<PlanEntry> entries_of(Day today, const Course& course, const Progress& progress,
                                   const std::vector<Topic>& topics) {

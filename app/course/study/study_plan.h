@@ -79,8 +79,8 @@ struct StudyPlan {
 };
 
 int32_t daily_minutes(const Progress& progress);
-/// True if an interview is ahead, and the course has the durations that a plan needs.
-bool has_study_plan(Day day, const Course& course, const Progress& progress);
+/// True if an interview is ahead.
+bool has_study_plan(Day day, const Progress& progress);
 
 /// nullptr if there is none with this id.
 const PlannedReading* find_reading(const std::string& id);

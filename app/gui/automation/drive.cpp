@@ -13,7 +13,6 @@
 #include "gui/automation/drive_script.h"
 #include "gui/automation/hands.h"
 #include "gui/automation/roam.h"
-#include "gui/automation/script_versions.h"
 #include "gui/automation/student.h"
 #include "gui/backend/window.h"
 #include "gui/model/commands/live.h"
@@ -38,6 +37,9 @@ namespace {
 
 /// 2026-03-02, a Monday, unless the script says another.
 constexpr course::Day kDay = 20514;
+/// The presenter's clock always shows 09:00, so that a script gives the same pictures every time.
+constexpr int32_t kSecondOfDay = 9 * 60 * 60;
+constexpr scene::Size kScriptWindow = {1366, 768};
 
 /// Why a step failed, and the exit code that says so.
 struct Failed {
@@ -339,7 +341,6 @@ class Driver {
   }
 
   Failure act(const InteractiveStep& step) {
-    app_.view().interactive = true;
     app_.view().chance = step.seed;
     settle();
     return {};
@@ -384,18 +385,19 @@ int report_script_problems(const std::vector<scenario::Problem>& problems) {
 int drive_main(const DriveOptions& options) {
   const auto script = read_script(options.script);
   if (!script) return report_script_problems(script.problems());
-  const automation::ScriptVersion version(script.value().version);
-  const scene::Size size = automation::ScriptVersion::window_size();
   course::Day day = kDay;
-  startup::Startup session({.size = size, .progress = options.progress, .today = [&] { return day; }});
+  startup::Startup session({.size = kScriptWindow,
+                            .progress = options.progress,
+                            .today = [&] { return day; },
+                            .second_of_day = [] { return kSecondOfDay; }});
   App& app = session.app();
   app.items().listen();
   if (const auto problems = session.open(); !problems.empty()) return report_script_problems(problems);
   const std::vector<Step>& steps = script.value().steps;
   const bool paints = !painting_is_optional() || std::any_of(steps.begin(), steps.end(), needs_painting);
-  auto window = Window::open({.size = size, .scripted = true, .paints = paints});
+  auto window = Window::open({.size = kScriptWindow, .scripted = true, .paints = paints});
   if (!window) return report_script_problems(window.problems());
-  session.begin({size});
+  session.begin({kScriptWindow});
   Driver driver(app, *window.value(), day, options.ends);
   driver.settle();
   app.load_course();  // As a window does once it is idle.

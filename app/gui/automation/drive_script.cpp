@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "gui/model/gui.h"
+#include "i18n/messages.h"
 #include "scenario/reading.h"
 
 namespace lockstep::gui {
@@ -268,7 +269,7 @@ const std::vector<StepKind>& step_kinds() {
        read_study},
       {"follow", "CONDITION", "Like \"study\" for the open lesson, until the condition holds at a step; true: to its end",
        read_follow},
-      {"interactive", "SEED", "Behave as for a person: shuffle options, hide spoilers, pace live lessons",
+      {"interactive", "SEED", "Set the seed that shuffles options and draws checkpoints and drills (default: 1)",
        read_interactive},
       {"class", "[SCENARIO, NAME, ...]", "Start a class with these participants, like `lockstep servers --stage`",
        read_class},
@@ -302,6 +303,16 @@ Result<Step> read_step(const json& value, const Member& place) {
   return place.at(name).expected("one of the steps " + names);
 }
 
+std::optional<Problem> version_problem(const json& script, const Member& place) {
+  constexpr int64_t kVersion = 5;
+  const json version = script.value("version", json(kVersion));
+  if (version == kVersion) return std::nullopt;
+  if (!version.is_number_integer() || version < 1 || version > kVersion) return place.expected("5, or no \"version\"");
+  return Problem{.file = place.file,
+                 .pointer = place.pointer,
+                 .message = i18n::diagnostic("error.drive.old_version", version.get<int64_t>())};
+}
+
 constexpr std::array<const char*, 19> kRoles = {
     "background",  "panel",          "card",        "text",    "text_dim",  "line", "accent", "ok", "warn", "danger",
     "danger_fill", "on_danger_fill", "danger_wash", "ok_wash", "warn_wash", "",     "",       "",   ""};
@@ -319,10 +330,8 @@ Result<Script> read_script(const std::string& file) {
       !root["steps"].is_array()) {
     return top.expected("{\"steps\": [...]}, with an optional \"version\"");
   }
-  const json version = root.value("version", json(1));
-  if (version != 1 && version != 2 && version != 3 && version != 4 && version != 5)
-    return top.at("version").expected("1, 2, 3, 4 or 5");
-  Script script = {.file = file, .version = version.get<int32_t>()};
+  if (const std::optional<Problem> problem = version_problem(root, top.at("version"))) return *problem;
+  Script script = {.file = file};
   std::vector<Problem> problems;
   const Member steps = top.at("steps");
   for (size_t i = 0; i < root["steps"].size(); ++i) {

@@ -112,7 +112,7 @@ struct SizeStep {
 struct DayStep {
   course::Day day = 0;
 };
-/// Turns View::interactive on.
+/// Sets View::chance.
 struct InteractiveStep {
   uint64_t seed = 0;
 };
@@ -131,7 +131,6 @@ using Step = std::variant<OpenStep, DropStep, KeyStep, TypeStep, MouseStep, Drag
 struct Script {
   std::string file;
   std::vector<Step> steps;
-  int32_t version = 1;  ///< 2: the window behaves as it does for a person from the first step on
 };
 
 scenario::Result<Script> read_script(const std::string& file);

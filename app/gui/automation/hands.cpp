@@ -53,6 +53,13 @@ void Hands::frames(int count) {
   for (int i = 0; i < count; ++i) frame();
 }
 
+void Hands::settle_input() {
+  for (int i = 0; i < kFramesToSettle; ++i) {
+    if (window_.input().pending()) app_.wait_out_press_guard();
+    frame();
+  }
+}
+
 /// As real servers need it.
 bool Hands::is_in_real_time() {
   return desktop_seconds_ > 0 || app_.is_taking() || app_.document().tape().runs_by_itself() ||
@@ -74,7 +81,7 @@ void Hands::press(const KeyPress& press) {
     window_.input().key(press, true);
     window_.input().key(press, false);
   }
-  settle();
+  settle_input();
 }
 
 /// Letters, digits and spaces have keys, whose character comes with them.
@@ -87,6 +94,7 @@ void Hands::type(const std::string& text) {
     if (has_key) window_.input().key(press, true);
     window_.input().character(code);
     if (has_key) window_.input().key(press, false);
+    app_.wait_out_press_guard();
     frame();
   }
   settle();
@@ -150,7 +158,7 @@ void Hands::click(MouseButton button) {
   window_.input().mouse_button(button, true);
   frame();
   window_.input().mouse_button(button, false);
-  settle();
+  settle_input();
 }
 
 void Hands::drag(scene::Point by) {

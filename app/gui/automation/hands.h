@@ -17,7 +17,7 @@ class Hands {
   void frame();
   void frames(int count);
   /// Until what was done shows.
-  void settle() { frames(3); }
+  void settle() { frames(kFramesToSettle); }
   /// The desktop's own mouse and keyboard are heard from now on, and time is real: one waits for so many seconds at most.
   void leave_to_desktop(double seconds);
   double desktop_seconds() const { return desktop_seconds_; }  ///< 0: the desktop is not heard
@@ -43,8 +43,12 @@ class Hands {
   std::string similar(const std::string& id) const;
 
  private:
+  static constexpr int kFramesToSettle = 3;
+
   /// Pages through whatever scrolls until the item shows. If it never does, everything is back where it was.
   void scroll_into_view(const std::string& pattern);
+  /// Like settle(), for a key or a click that has just been sent. A new screen does not ignore it.
+  void settle_input();
   bool is_in_real_time();
   /// Whether to paint this frame although the script does not read its pixels.
   bool is_due_on_screen();

@@ -14,9 +14,8 @@ namespace lockstep::gui {
 std::string Student::read() {
   if (!wait_for_live_run()) return "the live run did not reach its first step";
   const course::Session& session = *app_.document().session();
-  const bool asks = app_.view().follows_routes ? session.asks() : session.shown().predict.has_value();
   // The answer varies with the stop, so that both verdicts occur.
-  if (asks && !press(std::to_string(1 + stop_ % session.shown().predict->options.size())))
+  if (session.asks() && !press(std::to_string(1 + stop_ % session.shown().predict->options.size())))
     return "selecting an answer has no effect";
   return app_.items().illegible();
 }
@@ -33,7 +32,6 @@ std::string Student::go_on() {
     press("enter");
   }
   ++stop_;
-  if (!app_.view().follows_routes) return {};
   const StepCounter after = step_counter(app_.document());
   if (after.total == before.total && after.number >= before.number && after.number <= before.number + 1 + passed_over)
     return {};

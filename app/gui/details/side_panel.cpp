@@ -36,7 +36,7 @@ class SidePanel {
   void draw(const Frame& frame, Rect rect) {
     const Pane pane(frame.ui, {.id = "side", .rect = rect});
     draw_edge(frame.ui, rect, frame.view.portrait ? Edge::kTop : Edge::kLeft);
-    if (frame.view.interactive && !frame.view.portrait) rect = draw_width_splitter(frame, rect);
+    if (!frame.view.portrait) rect = draw_width_splitter(frame, rect);
     rect = draw_review_return(frame, draw_chapter_return(frame, rect));
     rect = draw_homework_bar(frame, rect);
     std::vector<TabSpec> needed;
@@ -69,9 +69,9 @@ class SidePanel {
 
   /// The switch for what the lesson leaves out. Returns the width that it takes from the tabs.
   static float draw_more(const Frame& frame, Rect rect) {
-    if (!is_guided(frame.document, frame.view)) return 0;
+    if (!is_guided(frame.document)) return 0;
     const Ui& ui = frame.ui;
-    const bool has_switch = frame.view.screen.can_leave_details && switches().one_screen;
+    const bool has_switch = frame.view.screen.can_leave_details;
     if (has_switch && frame.view.show_everything) return 0;
     const ButtonSpec spec = {.id = has_switch ? "tab/all" : "tab/more",
                              .text = frame.words(frame.view.show_everything ? "side.less" : "side.more"),
@@ -109,8 +109,8 @@ class SidePanel {
 
   void draw_content(const Frame& frame, Tab tab, Rect rect) {
     const std::string id = "tab content " + std::to_string(static_cast<int>(tab));
-    const Scroll scroll(id.c_str(), rect, frame.ui.em(frame.view.interactive ? 0.8f : 1.1f));
-    if (tab == Tab::kLesson && is_guided(frame.document, frame.view)) rewind_on_new_step(frame);
+    const Scroll scroll(id.c_str(), rect, frame.ui.em(0.8f));
+    if (tab == Tab::kLesson && is_guided(frame.document)) rewind_on_new_step(frame);
     content_of(frame, tab).draw(frame);
     gap(frame.ui, 1);
   }

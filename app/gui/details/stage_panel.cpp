@@ -57,7 +57,7 @@ StageKey key_of(const Document& document, const scene::StageInput& input) {
 
 /// In the top right corner, which the scene leaves free.
 void draw_details_switch(const Frame& frame, scene::Rect rect) {
-  if (!step_hides_parts(frame.document, frame.view)) return;
+  if (!step_hides_parts(frame.document)) return;
   Ui ui = frame.ui;
   ui.px = std::min(ui.px, frame.stage_px);
   const ButtonSpec spec = {.id = "stage/everything",

@@ -50,7 +50,7 @@ void add_run_actions(const Frame& frame, Bar& bar) {
   const ButtonSpec undo = {.id = "action/undo", .key = "Ctrl+Z", .enabled = frame.document.tape().can_undo()};
   const ButtonSpec client = {.id = "action/add", .key = "N", .enabled = frame.document.world() == World::kSimulated};
   const bool shows_all = shows_all_faults(frame.document, frame.view);
-  if (frame.view.interactive) add(timeline, "presenter.timeline", "timeline.toggle", cmd::ToggleTimeline{});
+  add(timeline, "presenter.timeline", "timeline.toggle", cmd::ToggleTimeline{});
   if (shows_all || undo.enabled) add(undo, "gui.undo", "gui.undo_tip", cmd::Undo{});
   if (shows_all) add(client, "gui.add_client", "gui.add_tip", cmd::AddClient{});
 }

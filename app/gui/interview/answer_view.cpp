@@ -2,8 +2,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <numeric>
-#include <optional>
 #include <utility>
 
 #include "gui/interview/card_view.h"
@@ -13,34 +11,24 @@
 #include "gui/widgets/prose_view.h"
 #include "gui/widgets/text_area.h"
 #include "i18n/messages.h"
+#include "migration/interview_answer.h"
 
 namespace lockstep::gui {
 
 nlohmann::json AnswerView::save() const {
-  nlohmann::json saved = {
-      {"answers", answers_}, {"typed", typed_.text}, {"compares", stage_ == Stage::kSelfCheck}, {"said", said_}};
-  if (checks_first_) saved.update({{"stage", stage_}, {"claimed", claimed_}, {"gaps", gaps_}});
-  return saved;
+  return {{"stage", stage_}, {"answers", answers_}, {"typed", typed_.text},
+          {"said", said_},   {"claimed", claimed_}, {"gaps", gaps_}};
 }
 
-void AnswerView::restore(const nlohmann::json& saved) {
+void AnswerView::restore(const nlohmann::json& stored) {
+  const nlohmann::json saved = migration::current_interview_answer(stored);
   constexpr size_t kStages = static_cast<size_t>(Stage::kFeedback) + 1;
   answers_ = resume::strings_at(saved, "answers");
   typed_ = resume::typed_at(saved, "typed");
   said_ = saved.value("said", std::vector<bool>());
   claimed_ = saved.value("claimed", std::vector<bool>());
   gaps_ = saved.value("gaps", std::vector<size_t>());
-  std::string earlier;  // An answer used to be saved paragraph by paragraph.
-  for (const std::string& text : resume::strings_at(saved, "paragraphs")) earlier += text + "\n";
-  typed_ = {earlier + typed_.text, earlier.size() + typed_.cursor};
-  stage_ = answers_.empty() ? Stage::kAnswer : Stage::kFollowUp;
-  if (saved.value("compares", false)) stage_ = Stage::kSelfCheck;
-  if (const std::optional<size_t> stage = resume::index_at(saved, "stage", kStages)) {
-    stage_ = static_cast<Stage>(*stage);
-    checks_first_ = true;
-  } else if (stage_ != Stage::kAnswer) {
-    checks_first_ = false;
-  }
+  stage_ = static_cast<Stage>(resume::index_at(saved, "stage", kStages).value_or(0));
   if (stage_ != Stage::kAnswer && answers_.empty()) answers_.push_back(std::exchange(typed_, {}).text);
 }
 
@@ -50,8 +38,8 @@ course::CardAnswer AnswerView::answer() const {
   std::vector<std::string> replies = answers_;
   if (stage_ == Stage::kFollowUp) replies.push_back(typed_.text);
   for (size_t number = 0; number + 1 < replies.size(); ++number) {
-    const size_t point = checks_first_ && number < gaps_.size() ? gaps_[number] : number;
-    if (replies[number + 1].empty() || (checks_first_ && point >= said_.size())) continue;
+    const size_t point = number < gaps_.size() ? gaps_[number] : number;
+    if (replies[number + 1].empty() || point >= said_.size()) continue;
     answer.replies.resize(std::max(answer.replies.size(), point + 1));
     answer.replies[point] = replies[number + 1];
   }
@@ -60,16 +48,12 @@ course::CardAnswer AnswerView::answer() const {
 
 bool AnswerView::is_worth_keeping() const {
   const auto has_any = [](const std::vector<bool>& ticks) { return std::count(ticks.begin(), ticks.end(), true) > 0; };
-  const bool is_checked = checks_first_ && (stage_ == Stage::kFollowUp || stage_ == Stage::kFeedback);
+  const bool is_checked = stage_ == Stage::kFollowUp || stage_ == Stage::kFeedback;
   return is_checked || has_any(said_) || has_any(claimed_);
 }
 
 std::vector<size_t> AnswerView::probed_points(const course::Card& card) const {
   std::vector<size_t> points = gaps_;
-  if (!checks_first_) {
-    points.resize(switches().full_practice ? card.points.size() : 0);
-    std::iota(points.begin(), points.end(), 0);
-  }
   std::erase_if(points, [&](size_t point) { return point >= card.points.size(); });
   return points;
 }
@@ -81,39 +65,27 @@ void AnswerView::go_to(Stage stage) {
 
 bool AnswerView::draw(const Frame& frame, const course::Card& card, const course::Text& model,
                       const AddButtons& add_buttons) {
-  if (stage_ == Stage::kFollowUp && answers_.size() > probed_points(card).size())
-    go_to(checks_first_ ? Stage::kFeedback : Stage::kSelfCheck);
+  if (stage_ == Stage::kFollowUp && answers_.size() > probed_points(card).size()) go_to(Stage::kFeedback);
   if (is_typing()) {
     draw_typing(frame, card, add_buttons);
     return false;
   }
   const Ui& ui = frame.ui;
   scroll_with_keys(ui, frame.presses);
-  if (stage_ == Stage::kSelfCheck && checks_first_) {
+  if (stage_ == Stage::kSelfCheck) {
     draw_self_check_stage(frame, card, add_buttons);
     return false;
   }
-  if (checks_first_) {
-    bool done = false;
-    {
-      ButtonRow buttons(ui, frame.presses);
-      done = buttons.add({.id = "mock/next", .text = frame.words("gui.next"), .primary = true}, "enter");
-      add_buttons(buttons);
-    }
-    draw_corrections(frame, card);
-    gap(ui, 0.8F);
-    draw_both(frame, card, model);
-    draw_table_and_code(ui, card);
-    return done;
+  bool done = false;
+  {
+    ButtonRow buttons(ui, frame.presses);
+    done = buttons.add({.id = "mock/next", .text = frame.words("gui.next"), .primary = true}, "enter");
+    add_buttons(buttons);
   }
+  draw_corrections(frame, card);
+  gap(ui, 0.8F);
   draw_both(frame, card, model);
-  heading(ui, frame.word("interview.tick"));
-  gap(ui, 0.3F);
-  draw_statements(frame, card);
-  gap(ui, 0.3F);
-  ButtonRow buttons(ui, frame.presses);
-  const bool done = buttons.add({.id = "mock/ticked", .text = frame.words("gui.next"), .primary = true}, "enter");
-  add_buttons(buttons);
+  draw_table_and_code(ui, card);
   return done;
 }
 
@@ -127,7 +99,7 @@ void AnswerView::draw_typing(const Frame& frame, const course::Card& card, const
     gap(ui, 0.5F);
   }
   // Code has blank lines, so those cannot end the answer.
-  const bool is_code = checks_first_ && card.asks_for_code && !is_follow_up;
+  const bool is_code = card.asks_for_code && !is_follow_up;
   const FieldSpec field = {.id = "mock/answer",
                            .hint = frame.words(is_code ? "interview.code_hint" : "interview.hint"),
                            .active = !frame.is_page_covered(),
@@ -160,12 +132,12 @@ void AnswerView::finish_typing(const course::Card& card, bool skips_follow_ups) 
   const std::string text = std::exchange(typed_, {}).text;
   answers_.push_back(text.substr(0, text.find_last_not_of(" \n") + 1));
   const bool has_follow_up = !skips_follow_ups && answers_.size() <= probed_points(card).size();
-  if (checks_first_ && stage_ == Stage::kAnswer) {
+  if (stage_ == Stage::kAnswer) {
     go_to(Stage::kSelfCheck);
   } else if (has_follow_up) {
     go_to(Stage::kFollowUp);
   } else {
-    go_to(checks_first_ ? Stage::kFeedback : Stage::kSelfCheck);
+    go_to(Stage::kFeedback);
   }
 }
 
@@ -200,7 +172,7 @@ void AnswerView::draw_own_answer(const Frame& frame, const course::Card& card, f
   const Ui& ui = frame.ui;
   paragraph(ui, frame.word("interview.your_answer"), kHeadingText);
   if (answers_.front().empty()) return paragraph(ui, frame.word("interview.was_aloud"), kDimText, {.width = width});
-  draw_plain_text(ui, answers_.front(), checks_first_ && card.asks_for_code ? kCodeText : kBodyText, width);
+  draw_plain_text(ui, answers_.front(), card.asks_for_code ? kCodeText : kBodyText, width);
 }
 
 void AnswerView::draw_corrections(const Frame& frame, const course::Card& card) const {
@@ -224,17 +196,6 @@ void AnswerView::draw_corrections(const Frame& frame, const course::Card& card) 
                       ImGui::GetContentRegionAvail().x);
     flow(ui, runs_of(card.points[point].text.in(ui.chinese())), {.indent = ui.em(1.3F), .marker = "→"});
   }
-}
-
-/// Each statement answers one follow-up, which stands above it with what the learner typed.
-void AnswerView::draw_statements(const Frame& frame, const course::Card& card) {
-  const Ui& ui = frame.ui;
-  draw_points(frame, card, said_, [&](size_t point) {
-    if (point + 1 >= answers_.size()) return;
-    flow(ui, runs_of(card.points[point].probe.in(ui.chinese()), kSmallDim));
-    if (answers_[point + 1].empty()) return;
-    draw_plain_text(ui, answers_[point + 1], kBodyText, ImGui::GetContentRegionAvail().x);
-  });
 }
 
 void AnswerView::draw_both(const Frame& frame, const course::Card& card, const course::Text& model) const {

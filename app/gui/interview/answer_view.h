@@ -45,11 +45,8 @@ class AnswerView {
   void draw_own_answer(const Frame& frame, const course::Card& card, float width) const;
   void draw_corrections(const Frame& frame, const course::Card& card) const;
   void draw_both(const Frame& frame, const course::Card& card, const course::Text& model) const;
-  void draw_statements(const Frame& frame, const course::Card& card);
 
   Stage stage_ = Stage::kAnswer;
-  /// Otherwise every point has its follow-up, and the self-check comes last, as in earlier releases.
-  bool checks_first_ = switches().adapts_interview;
   std::vector<std::string> answers_;  ///< to the question, then to each follow-up; empty: given aloud
   Typed typed_;
   bool fresh_ = true;

@@ -35,7 +35,7 @@ bool draw_check_row(const Frame& frame, const CheckRow& row, bool is_checked) {
   KeyPress press;
   const bool pressed = key_named(key, press) && std::count(frame.presses.begin(), frame.presses.end(), press) % 2 != 0;
   const scene::Rect box = {top.x, top.y, 1, ImGui::GetCursorScreenPos().y - top.y};
-  if (pressed && visible_part(box).h < box.h - 1 && switches().adapts_interview)
+  if (pressed && visible_part(box).h < box.h - 1)
     ImGui::SetScrollFromPosY(box.center().y - ImGui::GetWindowPos().y, 0.5F);
   return is_checked != (clicked != pressed);
 }
@@ -70,19 +70,11 @@ void draw_question(const Frame& frame, const course::Card& card, const std::stri
   gap(ui, 0.9f);
 }
 
-void draw_points(const Frame& frame, const course::Card& card, std::vector<bool>& said,
-                 const std::function<void(size_t)>& draw_above) {
-  std::vector<std::string> labels;
-  for (const course::Point& point : card.points) labels.push_back(course::point_text(point).in(frame.ui.chinese()));
-  draw_checklist(frame, labels, said, draw_above);
-}
-
-void draw_checklist(const Frame& frame, const std::vector<std::string>& labels, std::vector<bool>& said,
-                    const std::function<void(size_t)>& draw_above) {
-  said.resize(labels.size());
-  for (size_t i = 0; i < labels.size(); ++i) {
-    if (draw_above) draw_above(i);
-    said[i] = draw_check_row(frame, {.id = "point/" + std::to_string(i + 1), .number = i + 1, .label = labels[i]}, said[i]);
+void draw_points(const Frame& frame, const course::Card& card, std::vector<bool>& said) {
+  said.resize(card.points.size());
+  for (size_t i = 0; i < said.size(); ++i) {
+    const std::string label = course::point_text(card.points[i]).in(frame.ui.chinese());
+    said[i] = draw_check_row(frame, {.id = "point/" + std::to_string(i + 1), .number = i + 1, .label = label}, said[i]);
   }
 }
 

@@ -13,11 +13,7 @@ namespace lockstep::gui {
 void draw_question(const Frame& frame, const course::Card& card, const std::string& place);
 
 /// The points of a good answer, to be ticked off by mouse or by their numbers.
-void draw_points(const Frame& frame, const course::Card& card, std::vector<bool>& said,
-                 const std::function<void(size_t)>& draw_above = {});
-/// The same checklist with a label of the caller's choice for each point, and optionally something above it.
-void draw_checklist(const Frame& frame, const std::vector<std::string>& labels, std::vector<bool>& said,
-                    const std::function<void(size_t)>& draw_above = {});
+void draw_points(const Frame& frame, const course::Card& card, std::vector<bool>& said);
 
 /// The self-check of a mock interview, in compact rows: the points, and beside them the wrong claims, whose numbers
 /// follow. `draw_below` continues the second column.

@@ -52,15 +52,14 @@ class InterviewPage final : public TabContent {
     if (mock_.rounds() == nullptr) scroll_with_keys(frame.ui, frame.presses);
     if (!shows_stop(*frame.models)) gap(frame.ui, 1);
     frame.change([](View& next) { next.practise = false; });
-    if ((frame.view.practise || frame.view.sought.fresh) && switches().follows_line) mock_.close_report();
+    if (frame.view.practise || frame.view.sought.fresh) mock_.close_report();
     if (frame.view.practise && !mock_.running()) begin_today(frame);
     if (frame.view.sought.fresh && !mock_.running()) show_item(frame.view.sought.id);
     // The key that has led here must not reveal a card or start an interview.
     const bool has_arrived = frame.view.practise || frame.view.sought.fresh;
-    if (has_arrived && !frame.presses.empty() && switches().follows_line) return frame.redraw_in(0);
+    if (has_arrived && !frame.presses.empty()) return frame.redraw_in(0);
     practice_.expire(frame.learner.today());
-    if (practice_.is_from_before(frame.learner.today()) && switches().adapts_interview && !mock_.running())
-      section_ = Section::kToday;
+    if (practice_.is_from_before(frame.learner.today()) && !mock_.running()) section_ = Section::kToday;
     if (practice_.running()) return practice_.draw(frame);
     if (const float back = std::exchange(scroll_, 0.0f); back > 0) ImGui::SetScrollY(back);
     if (mock_.running()) return mock_.draw(frame, practice_);
@@ -110,8 +109,7 @@ class InterviewPage final : public TabContent {
         practice_.begin(cards.cards);
     }
     draw_date(frame);
-    if (switches().adapts_interview) draw_revision_sheet(frame);
-    draw_plan(frame);
+    draw_revision_sheet(frame);
   }
 
   void draw_study_days(const Frame& frame) {
@@ -168,36 +166,6 @@ class InterviewPage final : public TabContent {
     if (row.add({.id = "interview/no-date", .text = frame.words("gui.no_interview_date")})) set(std::nullopt);
   }
 
-  /// The plan of version 0.2.0, for its drive scripts.
-  static void draw_plan(const Frame& frame) {
-    const Ui& ui = frame.ui;
-    const course::Plan& plan = frame.learner.plan();
-    if (plan.days.empty()) return;
-    heading(ui, frame.word("gui.plan"));
-    const auto tell_left = [&](i18n::Key what, int32_t number) {
-      if (number > 0) paragraph(ui, frame.say(what, {std::to_string(number)}), {.ink = {.role = scene::Role::kWarn}});
-    };
-    tell_left("gui.plan_cards_left", plan.cards_left);
-    tell_left("gui.plan_lessons_left", plan.lessons_left);
-    for (const course::PlannedDay& day : plan.days) draw_planned(frame, day);
-    if (plan.goes_on) paragraph(ui, frame.say("gui.plan_horizon", {std::to_string(plan.days.size())}), kDimText);
-  }
-
-  static void draw_planned(const Frame& frame, const course::PlannedDay& day) {
-    std::vector<FlowRun> runs = {{day_text(frame, day.day), day.day == frame.learner.today() ? kStrongText : kBodyText}};
-    const auto count = [&](i18n::Key what, int32_t number) {
-      if (number > 0) runs.push_back({"  ·  " + frame.say(what, {std::to_string(number)}), kDimText});
-    };
-    count("gui.plan_fresh", day.fresh);
-    count("gui.plan_repeated", day.repeated);
-    for (const std::string& id : day.lessons) {
-      runs.push_back({.text = "  "});
-      runs.push_back({.text = id, .style = {.ink = {.role = scene::Role::kAccent}}, .link = "plan/" + id});
-    }
-    const std::string clicked = flow(frame.ui, runs);
-    if (!clicked.empty()) frame.open_lesson(clicked.substr(clicked.find('/') + 1));
-  }
-
   // ---- All -------------------------------------------------------------------------------------
 
   void draw_all(const Frame& frame) {
@@ -207,7 +175,7 @@ class InterviewPage final : public TabContent {
       if (filter_ == CardFilter::kWeak) return course::is_weak_card(frame.learner.progress(), card.id);
       return filter_ == CardFilter::kAll || card.is_frequent_or_essential();
     };
-    if (switches().adapts_interview) draw_filters(frame);
+    draw_filters(frame);
     for (const course::Topic& topic : frame.shelf.topics) {
       if (std::none_of(topic.cards.begin(), topic.cards.end(), is_listed)) continue;
       const auto known = std::count_if(topic.cards.begin(), topic.cards.end(),

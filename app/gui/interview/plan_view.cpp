@@ -75,10 +75,9 @@ bool draw_plan_entry(const Frame& frame, const PlanEntry& entry, const std::stri
   const std::string minutes = entry.minutes > 0 ? frame.say("gui.minutes", {std::to_string(entry.minutes)}) : "";
   const Ui& ui = frame.ui;
   const scene::Rect line = cursor_row(ui.row_height());
-  const float button_width = with_button && switches().adapts_interview
-                                 ? std::max(button_size(ui, known_button(frame, entry.id, false)).w,
-                                            button_size(ui, known_button(frame, entry.id, true)).w)
-                                 : 0;
+  const float button_width = with_button ? std::max(button_size(ui, known_button(frame, entry.id, false)).w,
+                                                    button_size(ui, known_button(frame, entry.id, true)).w)
+                                         : 0;
   const bool clicked = row(ui, {.id = "plan/" + item.id + (item.file.empty() ? suffix : ""),
                                 .text = item.title,
                                 .note = minutes,
@@ -162,20 +161,15 @@ std::optional<PlanEntry> draw_study_plan(const Frame& frame) {
     if (const PlanEntry* entry = draw_plan_day(frame, day)) chosen = *entry;
   }
   if (plan.goes_on) paragraph(frame.ui, i18n::tr(frame.ui.language, "gui.plan_horizon", plan.days.size()), kDimText);
-  if (switches().adapts_interview) draw_revision_sheet(frame);
+  draw_revision_sheet(frame);
   if (std::optional<PlanEntry> known = draw_known_lessons(frame, plan)) chosen = std::move(known);
   if (!plan.unplanned.lessons.empty()) heading(frame.ui, frame.word("plan.lessons_left"));
   for (const std::string& id : plan.unplanned.lessons) {
     if (draw_plan_entry(frame, {.id = id}, "")) chosen = {.id = id};
   }
-  const std::string file = chosen ? plan_item(frame, *chosen).file : "";
   if (!chosen || chosen->kind == PlanEntry::Kind::kCards || chosen->kind == PlanEntry::Kind::kMockInterview)
     return chosen;
-  if (switches().follows_line || file.empty()) {
-    frame.ask(cmd::OpenPlanEntry{*chosen});
-  } else {
-    frame.ask(cmd::Open{file});
-  }
+  frame.ask(cmd::OpenPlanEntry{*chosen});
   return std::nullopt;
 }
 

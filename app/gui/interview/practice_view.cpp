@@ -68,7 +68,7 @@ void PracticeView::expire(course::Day today) {
 size_t PracticeView::distinct_cards() const { return std::set<std::string>(cards_.begin(), cards_.end()).size(); }
 
 bool PracticeView::returns(course::Recall recall) const {
-  return switches().adapts_interview && recall == course::Recall::kLittle && cards_.size() > 1 &&
+  return recall == course::Recall::kLittle && cards_.size() > 1 &&
          std::count(cards_.begin(), cards_.end(), cards_[at_]) == 1;
 }
 
@@ -87,7 +87,7 @@ void PracticeView::draw(const Frame& frame) {
   const std::string place =
       cards_.size() == 1 ? "" : frame.say("gui.question_of", {std::to_string(at_ + 1), std::to_string(cards_.size())});
   if (day_ == 0) day_ = frame.learner.today();
-  if (is_from_before(frame.learner.today()) && switches().adapts_interview && offer_today(frame)) return cards_.clear();
+  if (is_from_before(frame.learner.today()) && offer_today(frame)) return cards_.clear();
   draw_question(frame, *card, place);
   open_ ? draw_open(frame, *card) : draw_hidden(frame, *card);
 }
@@ -141,7 +141,7 @@ void PracticeView::draw_end(const Frame& frame) {
   paragraph(frame.ui, frame.word("gui.cards_done"), kTitleText);
   gap(frame.ui, 0.4f);
   paragraph(frame.ui, frame.say("gui.practised", {std::to_string(distinct_cards()), std::to_string(complete_)}));
-  const bool offers_retry = !weak_.empty() && switches().adapts_interview;
+  const bool offers_retry = !weak_.empty();
   if (offers_retry) draw_weak_cards(frame);
   gap(frame.ui, 0.9f);
   ButtonRow row(frame.ui, frame.presses);

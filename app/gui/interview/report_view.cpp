@@ -122,24 +122,13 @@ void draw_lesson_row(const Frame& frame, Walk& walk, const std::string& id_prefi
   if (walk.step(ui, row(ui, spec))) frame.ask(cmd::Open{entry->file});
 }
 
-void draw_missed_points(const Ui& ui, const course::Text& subject, const std::vector<course::Text>& points) {
-  const bool complete = points.empty();
-  gap(ui, 0.4F);
-  flow(ui, runs_of(subject.in(ui.chinese())),
-       {.indent = ui.em(1.3F),
-        .marker = complete ? "✓" : "✗",
-        .marker_style = {.ink = {.role = complete ? scene::Role::kOk : scene::Role::kWarn}}});
-  for (const course::Text& missed : points)
-    flow(ui, runs_of(missed.in(ui.chinese()), kDimText), {.indent = ui.em(2.6F), .marker = "–"});
-}
-
 void draw_interview_report(const Frame& frame, const course::InterviewRounds& interview, Walk& walk) {
   using course::Round;
   const std::vector<course::ReportItem> items = interview.report();
   paragraph(frame.ui, frame.word("interview.report"), kTitleText);
   paragraph(frame.ui, frame.word("interview.report_about"), kDimText);
-  if (switches().adapts_interview) draw_study_first(frame, items, walk);
-  if (switches().full_practice) draw_earlier_scores(frame, interview.state().record);
+  draw_study_first(frame, items, walk);
+  draw_earlier_scores(frame, interview.state().record);
   for (const Round round : {Round::kQuestions, Round::kReview, Round::kProblem}) {
     heading(frame.ui, round_title(frame, interview, round) + "  ·  " + round_score(frame, items, round));
     for (size_t i = 0; i < items.size(); ++i) {

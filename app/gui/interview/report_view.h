@@ -14,8 +14,6 @@ std::string round_title(const Frame& frame, const course::InterviewRounds& inter
 
 /// A row that opens the lesson, if the course has it.
 void draw_lesson_row(const Frame& frame, Walk& walk, const std::string& id_prefix, const std::string& lesson);
-/// A question with what was left out of its answer. All texts are Markdown.
-void draw_missed_points(const Ui& ui, const course::Text& subject, const std::vector<course::Text>& points);
 
 void draw_interview_report(const Frame& frame, const course::InterviewRounds& interview, Walk& walk);
 

@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "gui/interview/card_view.h"
-#include "gui/interview/interview_clock.h"
 #include "gui/interview/report_view.h"
 #include "gui/model/commands/study.h"
 #include "gui/model/saved_json.h"
@@ -63,7 +62,6 @@ std::optional<float> RoundsView::width_em() const {
 
 bool RoundsView::draw(const Frame& frame, PracticeView& practice) {
   if (interview_.round() == course::Round::kReport) return draw_report(frame, practice);
-  if (runs_clock()) interview_.pass(unpassed_time(is_paced_));
   if (!shows_review()) draw_clock(frame);
   if (const course::Card* card = interview_.card()) {
     draw_card(frame, *card);
@@ -84,12 +82,11 @@ void RoundsView::begin_next() {
 }
 
 void RoundsView::pass(TimeUs time) {
-  is_paced_ = true;
   if (runs_clock()) interview_.pass(time);
 }
 
 bool RoundsView::runs_clock() const {
-  const bool is_marking = interview_.card() != nullptr && !answer_.is_typing() && switches().adapts_interview;
+  const bool is_marking = interview_.card() != nullptr && !answer_.is_typing();
   return !shows_report() && !is_marking;
 }
 
@@ -152,7 +149,7 @@ void RoundsView::draw_review(const Frame& frame) {
                              .run = [this] { leave_ = Leave::kInterview; },
                              .key = "shift+delete"};
   content.back = next_round;
-  if (view.is_complete() && content.next && switches().adapts_interview) {
+  if (view.is_complete() && content.next) {
     // Its runs would lead out of the interview, so they are only offered.
     content.back =
         stop::Control{.spec = {.id = "review/watch", .text = content.next->spec.text}, .run = content.next->run};
@@ -171,7 +168,7 @@ void RoundsView::draw_incident(const Frame& frame) {
   scroll_with_page_keys(frame.ui, frame.presses);
   drill_->draw(frame);
   interview_.set_diagnosis(drill_->diagnosis());
-  if (switches().follows_line) interview_.set_harmful_remedy(drill_->harmful_remedy());
+  interview_.set_harmful_remedy(drill_->harmful_remedy());
   if (interview_.state().record.is_adaptive)
     interview_.set_remedy(drill_->first_remedy(), drill_->first_remedy_helps());
   gap(frame.ui, 0.8F);
@@ -193,13 +190,10 @@ bool RoundsView::draw_report(const Frame& frame, PracticeView& practice) {
   scroll_with_page_keys(frame.ui, frame.presses);
   walk_.begin(frame.presses);
   // With the typed answers, a report can be several screens long.
-  const bool has_buttons_first = switches().adapts_interview;
-  if (has_buttons_first && !draw_report_buttons(frame, practice)) return false;
-  if (has_buttons_first) gap(frame.ui, 0.8F);
+  if (!draw_report_buttons(frame, practice)) return false;
+  gap(frame.ui, 0.8F);
   draw_interview_report(frame, interview_, walk_);
-  if (has_buttons_first) return true;
-  gap(frame.ui, 1.2F);
-  return draw_report_buttons(frame, practice);
+  return true;
 }
 
 bool RoundsView::draw_report_buttons(const Frame& frame, PracticeView& practice) {

@@ -22,7 +22,7 @@ class RoundsView {
   nlohmann::json save() const;
   std::optional<float> width_em() const;
   bool shows_review() const { return interview_.round() == course::Round::kReview; }
-  /// Advances the clock, until the report. Until the first call, draw() does that.
+  /// Advances the clock, until the report.
   void pass(TimeUs time);
   /// Also scrolls the page. Returns false once the report is closed; cards to retry are handed to `practice`.
   bool draw(const Frame& frame, PracticeView& practice);
@@ -51,7 +51,6 @@ class RoundsView {
   std::shared_ptr<DrillView> drill_;
   Walk walk_;
   Leave leave_ = Leave::kNo;  // requested in this frame
-  bool is_paced_ = false;     // pass() has been called
 };
 
 }  // namespace lockstep::gui

@@ -13,7 +13,6 @@
 #include "course/lesson/reading.h"
 #include "course/review/review_catalog.h"
 #include "course/study/completion.h"
-#include "gui/model/switches.h"
 #include "scenario/reading.h"
 
 namespace lockstep::gui {
@@ -101,14 +100,13 @@ std::vector<scenario::Problem> Catalog::load() {
   return problems;
 }
 
-course::Course Catalog::outline(bool core_first) const {
+course::Course Catalog::outline() const {
   course::Course ordered = course::in_chapter_order(outline_of(entries), shelf.chapters);
-  if (core_first) ordered = course::with_optional_lessons(ordered, shelf.chapters);
+  ordered = course::with_optional_lessons(ordered, shelf.chapters);
   for (const course::Lesson& lesson : shelf.reviews) {
     ordered.reviews.push_back({.id = lesson.id, .minutes = lesson.minutes});
     if (lesson.review) ordered.reviews.back().builds_on = lesson.review->lessons;
   }
-  ordered.has_durations = core_first && switches().guided_path;
   return ordered;
 }
 

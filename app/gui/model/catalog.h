@@ -40,8 +40,8 @@ struct Catalog {
   /// Adds the shelf and the lessons' numbers to the index.
   void complete_index();
   void reload_own_lessons();
-  /// The lessons, challenges and reviews in the learner's order. `core_first`: optional lessons come later.
-  course::Course outline(bool core_first) const;
+  /// The lessons, challenges and reviews in the learner's order. Optional lessons come later.
+  course::Course outline() const;
   /// nullptr if there is no such entry.
   const CourseEntry* find(const std::string& id) const;
   /// True if cmd::ShowMoment knows this id.

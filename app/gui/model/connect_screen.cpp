@@ -2,7 +2,6 @@
 
 #include "gui/model/document.h"
 #include "gui/model/lesson_position.h"
-#include "gui/model/switches.h"
 #include "live/run/missing_tools.h"
 
 namespace lockstep::gui {
@@ -10,7 +9,6 @@ namespace {
 
 std::string missing([[maybe_unused]] live::Tool tool) {
 #if LOCKSTEP_WITH_LIVE
-  if (!switches().checks_tools) return "";  // Released drive scripts press Start, and then expect the error.
   if (const auto problem = live::missing_tool(tool)) return problem->message;
 #endif
   return "";
@@ -24,18 +22,18 @@ std::string why_no_local_server(const Document& document) {
 
 std::string why_no_curator() { return missing(live::Tool::kCurator); }
 
-void ConnectScreen::start(Document& document, bool interactive) {
+void ConnectScreen::start(Document& document) {
   *this = {.open = true, .target = target};
   const course::Lesson* lesson = document.lesson();
-  if (interactive && lesson != nullptr && course::why_not_live(*lesson, document.variant(), target.servers())) return;
-  if (interactive && target.address.empty() && !why_no_local_server(document).empty()) return;  // The screen says why.
+  if (lesson != nullptr && course::why_not_live(*lesson, document.variant(), target.servers())) return;
+  if (target.address.empty() && !why_no_local_server(document).empty()) return;  // The screen says why.
   // A variant is played freely, so it has no steps to wait at.
-  const bool is_free = switches().keeps_picture && document.has_steps() && !follows_script(document);
-  if (const auto problem = document.play_live(target, interactive && !is_free)) {
+  const bool is_free = document.has_steps() && !follows_script(document);
+  if (const auto problem = document.play_live(target, !is_free)) {
     error = scenario::describe(*problem);
     return;
   }
-  open = starting = interactive;
+  open = starting = true;
 }
 
 void ConnectScreen::poll(Document& document) {

@@ -21,8 +21,7 @@ struct ConnectScreen {
   bool asks_for_address = false;  ///< it opens with the user's own servers selected
 
   /// Plays the document on `target`. A lesson that cannot run there stays in the simulator.
-  /// `interactive`: as View::interactive.
-  void start(Document& document, bool interactive);
+  void start(Document& document);
   /// Call once per frame. Closes the screen when the run is under way; returns to the simulator if it fails to start.
   void poll(Document& document);
   /// Closes the screen and abandons a run that is still starting.

@@ -8,8 +8,6 @@
 #include "course/lesson/script.h"
 #include "gui/model/branches.h"
 #include "gui/model/paced_tape.h"
-#include "gui/model/run_start.h"
-#include "gui/model/switches.h"
 #include "i18n/messages.h"
 #include "play/counterexample/story.h"
 #include "storyboard/shown.h"
@@ -175,7 +173,7 @@ void Document::reset_predictions() {
   session_->go_to(step, *tape_);
   tape_->seek(position);
   session_->follow(*tape_);
-  if (stops_for_verdicts_) session_->catch_up();
+  session_->catch_up();
   ++revision_;
 }
 
@@ -204,16 +202,7 @@ LessonRun Document::play_segment(size_t segment, LessonRun run) {
 }
 
 void Document::begin_session(std::optional<size_t> variant) {
-  const bool as_written = !stops_for_verdicts_ && !segment_;  // in a version 1 drive script
-  auto told = as_written ? lesson_ : course::steps_shown(lesson_, segment_, variant);
-  if (!switches().opens_at_work && !lesson_->has_positional_ids && course::is_built_in_lesson(lesson_->file))
-    told = with_released_start(*lesson_, told);
-  session_.emplace(told, variant, stops_for_verdicts_);
-}
-
-void Document::stop_for_verdicts() {
-  stops_for_verdicts_ = true;
-  play_variant(variant());
+  session_.emplace(course::steps_shown(lesson_, segment_, variant), variant);
 }
 
 bool Document::at_lesson_end() const {
@@ -319,12 +308,11 @@ void Document::show_attempt_followed_by(const std::vector<explore::Move>& more) 
 void Document::go_where(const Document& before) {
   const course::Session* shown = before.session();
   if (shown == nullptr || !session_) return;
-  if (before.stops_for_verdicts_) stop_for_verdicts();
   const course::StepMark mark = course::mark_of(*before.lesson(), {before.segment_, shown->variant(), shown->beat()});
   const course::StepPlace place = course::place_of(*lesson_, mark);
-  if (place.segment && before.stops_for_verdicts_) {
+  if (place.segment) {
     play_segment(*place.segment);
-  } else if (shown->variant()) {
+  } else {
     play_variant(course::variant_named(*lesson_, course::variant_id(*before.lesson(), shown->variant())));
   }
   session_->go_to(course::same_beat(shown->lesson(), shown->beat(), session_->lesson()), *tape_->run());

@@ -85,9 +85,6 @@ class Document {
   std::optional<size_t> segment() const { return session_ ? segment_ : std::nullopt; }
   /// True at the last step of the lesson, or of its route.
   bool at_lesson_end() const;
-  /// Restarts the lesson, which from now on also stops for each verdict.
-  void stop_for_verdicts();
-  bool stops_for_verdicts() const { return stops_for_verdicts_; }
 
   /// nullptr if no challenge is open.
   course::Attempt* attempt() { return attempt_ ? &*attempt_ : nullptr; }
@@ -182,7 +179,6 @@ class Document {
   std::shared_ptr<const course::Lesson> lesson_;
   std::optional<course::Session> session_;
   std::optional<size_t> segment_;
-  bool stops_for_verdicts_ = false;
   std::optional<course::Attempt> attempt_;
   std::optional<size_t> left_variant_;
   std::vector<explore::Move> told_;

@@ -56,11 +56,10 @@ struct GuiOptions {
   std::string resume = {};   ///< the file that says where the user left off; empty: none is read or written
   uint64_t seed = 1;         ///< for View::chance
   bool loads_in_stages = false;  ///< the first frame does not wait for the whole course (App::load_course())
-  bool version_1_layout = false;  ///< only for drive scripts of version 1
   std::shared_ptr<lockstep::lecture::LectureStore> saved_lecture = {};  ///< resumes and saves what is presented
   std::string site = {};  ///< the address of a hosted lockstep.html, for the link on a lecture's homework slide
   scene::Size font_fits = {};  ///< the window size for which `font_px` was chosen; empty: `size`
-  bool guards_presses = false;  ///< a press that comes before a person could have seen the screen does not leave it
+  std::function<int32_t()> second_of_day = {};  ///< for the presenter's clock; empty: the local time
 };
 
 /// The font size that suits a window of this size.

@@ -15,7 +15,6 @@
 #include "gui/model/commands/vote_commands.h"
 #include "gui/model/free_play.h"
 #include "gui/model/home.h"
-#include "gui/model/switches.h"
 #include "gui/model/templates.h"
 #include "gui/model/view.h"
 #include "i18n/messages.h"
@@ -169,7 +168,7 @@ std::vector<BindingGroup> presenter_groups() {
   keys.push_back(on("shift+c", cmd::OpenPair{}, "pair.open"));
   keys.push_back(on("shift+p", cmd::ReplayMotion{}, "turn.replay"));
   keys.push_back(on("shift+space", cmd::PlayPause{}, "gui.play"));
-  if (switches().follows_class) keys.push_back(on("ctrl+b", cmd::BeginDetour{}, "presenter.detour_key"));
+  keys.push_back(on("ctrl+b", cmd::BeginDetour{}, "presenter.detour_key"));
   for (size_t option = 0; option < 5; ++option) {
     keys.push_back(on(std::to_string(option + 1).c_str(), cmd::Answer{option}, "gui.answer_key"));
   }

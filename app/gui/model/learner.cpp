@@ -7,7 +7,6 @@
 #include "course/catalog/ids.h"
 #include "course/study/lesson_marks.h"
 #include "gui/model/lesson_position.h"
-#include "gui/model/switches.h"
 
 namespace lockstep::gui {
 namespace {
@@ -67,7 +66,6 @@ void Learner::take_up(course::Course course) {
 }
 
 void Learner::look_ahead() {
-  plan_.reset();
   study_plan_.reset();
   planned_today_ = {today_, {}};
   if (has_study_plan()) planned_today_.entries = course::entries_of(today_, course_, progress(), topics_);
@@ -80,13 +78,8 @@ const course::StudyPlan& Learner::study_plan() const {
 
 course::DayCards Learner::cards_today() const {
   if (has_study_plan()) return course::planned_cards(planned_today_, progress(), topics_);
-  if (progress().interview.day == today_ && switches().adapts_interview)
-    return {course::interview_day_cards(today_, progress(), topics_)};
+  if (progress().interview.day == today_) return {course::interview_day_cards(today_, progress(), topics_)};
   return course::cards_for(today_, progress(), topics_);
-}
-
-const course::Plan& Learner::plan() const {
-  return plan_ ? *plan_ : plan_.emplace(course::plan_from(today_, course_, progress(), topics_));
 }
 
 void Learner::learn(const Progress& news) {

@@ -26,10 +26,8 @@ class Learner {
   course::LessonProgress progress_of(const course::Lesson& lesson) const;
   course::Day today() const { return today_; }
   const course::Next& next() const { return next_; }
-  /// Until the interview; empty: there is none ahead.
-  const course::Plan& plan() const;
-  /// True if study_plan() replaces plan().
-  bool has_study_plan() const { return course::has_study_plan(today_, course_, progress()); }
+  /// True if an interview is ahead.
+  bool has_study_plan() const { return course::has_study_plan(today_, progress()); }
   const course::StudyPlan& study_plan() const;
   /// Has no entries without a study plan.
   const course::StudyDay& planned_today() const { return planned_today_; }
@@ -93,8 +91,7 @@ class Learner {
   const std::vector<course::Topic>& topics_;
   course::Next next_;
   course::StudyDay planned_today_;
-  mutable std::optional<course::Plan> plan_;  // computed when it is first shown
-  mutable std::optional<course::StudyPlan> study_plan_;  // likewise
+  mutable std::optional<course::StudyPlan> study_plan_;  // computed when it is first shown
   std::string lesson_;     // that is open
   size_t step_ = 0;        // where it was, as step_in_run(),
   uint64_t revision_ = 0;  // and the document

@@ -9,7 +9,7 @@ namespace lockstep::gui {
 namespace {
 
 bool shows_all_controls(const Document& document, const View& view) {
-  return view.show_everything || !is_guided(document, view);
+  return view.show_everything || !is_guided(document);
 }
 
 /// Empty if the fault bar has no button for it.
@@ -49,9 +49,7 @@ bool lesson_needs_timeline(const Document& document) {
 
 }  // namespace
 
-bool is_guided(const Document& document, const View& view) {
-  return view.interactive && (document.session() != nullptr || document.attempt() != nullptr);
-}
+bool is_guided(const Document& document) { return document.session() != nullptr || document.attempt() != nullptr; }
 
 bool needs_tab(const Document& document, const View& view, Tab tab, i18n::Key name) {
   if (shows_all_controls(document, view) || tab == Tab::kLesson || tab == Tab::kCode || tab == view.tab) return true;
@@ -60,7 +58,7 @@ bool needs_tab(const Document& document, const View& view, Tab tab, i18n::Key na
 }
 
 bool keeps_narration(const Document& document, const View& view) {
-  return is_guided(document, view) && !view.narrow && (view.tab == Tab::kCode || view.tab == Tab::kInspect);
+  return is_guided(document) && !view.narrow && (view.tab == Tab::kCode || view.tab == Tab::kInspect);
 }
 
 bool needs_variants(const Document& document, const View& view) {

@@ -9,8 +9,8 @@
 
 namespace lockstep::gui {
 
-/// True if a person is following a lesson or a challenge.
-bool is_guided(const Document& document, const View& view);
+/// True for a lesson or a challenge.
+bool is_guided(const Document& document);
 
 /// Lesson, Code, the selected tab, and any that the lesson's text refers to, as in "the Inspect tab".
 bool needs_tab(const Document& document, const View& view, Tab tab, i18n::Key name);

@@ -17,9 +17,8 @@ StepCounter step_counter(const Document& document) {
   StepCounter counter;
   for (size_t step = 0; step < steps; ++step) {
     const bool passed = step <= session.beat();
-    const bool counts = passed && document.stops_for_verdicts()
-                            ? step == session.beat() || session.beat_at(step).has_value()
-                            : is_told(session.lesson(), session.lesson().beats[step], session.variant());
+    const bool counts = passed ? step == session.beat() || session.beat_at(step).has_value()
+                               : is_told(session.lesson(), session.lesson().beats[step], session.variant());
     if (counts) ++counter.total;
     if (counts && passed) ++counter.number;
   }

@@ -31,8 +31,7 @@ class Playable {
 /// The only owner of time on the screen. Controllers tell it what the user wants and pass it each frame's duration.
 /// Drawing code only reads it.
 ///
-/// The members are public because released programs set them. In Lockstep only the functions below do, which
-/// tests/house enforces.
+/// Only the functions below set the members, which tests/house enforces.
 struct Playback {
   /// The lesson step at which playing stops.
   struct Goal {

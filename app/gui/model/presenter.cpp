@@ -5,7 +5,6 @@
 
 #include "course/lesson/quiz.h"
 #include "gui/model/limits.h"
-#include "gui/model/switches.h"
 
 namespace lockstep::gui {
 namespace {
@@ -27,7 +26,7 @@ std::string text_on(const course::Session& session, Slide slide, size_t asked, b
 /// After an option has been played, there is no point in asking the class again.
 bool has_played_answer(const course::Session& session, size_t question) {
   const auto& direction = session.lesson().beats[question].direction;
-  if (!switches().follows_class || !direction || !direction->turn || !session.quiz(question).chosen) return false;
+  if (!direction || !direction->turn || !session.quiz(question).chosen) return false;
   return direction->turn->kind == script::TurnKind::kPick && direction->turn->has_outcomes();
 }
 
@@ -50,37 +49,9 @@ float Presenter::end() {
   return font_px_;
 }
 
-void Presenter::follow(const course::Session* session) {
-  const course::Lesson* lesson = session == nullptr ? nullptr : &session->lesson();
-  const std::optional<size_t> variant = session == nullptr ? std::nullopt : session->variant();
-  const size_t beats = lesson == nullptr ? 0 : lesson->beats.size();
-  if (lesson != lesson_ || variant != variant_ || beats != answered_at_.size()) {
-    lesson_ = lesson;
-    variant_ = variant;
-    beat_.reset();
-    answered_at_.assign(beats, std::nullopt);
-  }
-  if (session == nullptr) {
-    slides_.clear();
-    return;
-  }
-  if (beat_ == session->beat()) return;
-  const bool starting = !beat_;
-  beat_ = session->beat();
-  at_ = 0;
+void Presenter::leave_lesson() {
+  lesson_ = nullptr;
   slides_.clear();
-  // The latest answer that has not been presented yet. Those from before the presentation are skipped.
-  for (size_t question = *beat_; question-- > 0;) {
-    if (!lesson->beats[question].predict || !session->quiz(question).answer) continue;
-    std::optional<size_t>& answered = answered_at_[question];
-    if (starting && !session->just_revealed(question)) answered = question;
-    if (!slides_.empty() || answered.value_or(*beat_) != *beat_) continue;
-    answered = beat_;
-    asked_ = question;
-    slides_ = {Slide::kQuestion, Slide::kAnswer};
-  }
-  slides_.push_back(Slide::kText);
-  if (session->at_last()) slides_.push_back(Slide::kSummary);
 }
 
 void Presenter::follow_stop(const course::Session& session, bool summarizes) {

@@ -32,10 +32,10 @@ class Presenter {
   float font_px() const { return font_px_; }
   void set_font_px(float px) { font_px_ = px; }
 
-  /// Takes notice of where the story is: once a frame.
-  void follow(const course::Session* session);
-  /// The same for a session that stops for verdicts. `summarizes`: the summary follows this stop.
+  /// Lists the slides of the session's stop. Call it once a frame. `summarizes`: the summary follows this stop.
   void follow_stop(const course::Session& session, bool summarizes);
+  /// Call it instead while no lesson is shown.
+  void leave_lesson();
   Slide slide() const { return slides_.empty() ? Slide::kText : slides_[at_]; }
   /// The beat whose question a kQuestion or kAnswer is about.
   size_t asked() const { return asked_; }
@@ -59,6 +59,7 @@ class Presenter {
   std::optional<size_t> text_slide;  ///< the part of the lecture plan whose slide covers the lesson
   bool shows_controls = true;        ///< the teacher's buttons
   double seconds = 0;      ///< since it first began
+  int32_t second_of_day = 0;  ///< what its clock shows
   bool narrates = false;     ///< slides have the narration instead of their headline
   bool holds_votes = false;  ///< the first round has closed, and its counts are held back
   bool offers_lecture = false;  ///< the offer to resume an interrupted lecture covers the window
@@ -75,7 +76,6 @@ class Presenter {
   std::optional<size_t> beat_;
   size_t asked_ = 0;
   std::optional<size_t> verdict_;
-  std::vector<std::optional<size_t>> answered_at_;  // by question: the beat with which its answer came
   std::vector<Slide> slides_;
   size_t at_ = 0;
 };

@@ -20,7 +20,6 @@
 #include "gui/model/presenter.h"
 #include "gui/model/reading_state.h"
 #include "gui/model/screen/state.h"
-#include "gui/model/switches.h"
 #include "scene/palette.h"
 #include "scene/scene.h"
 #include "scene/timeline/timeline.h"
@@ -41,7 +40,6 @@ enum class Tab : uint8_t {
 #define LOCKSTEP_TAB(enumerator, number, ...) enumerator = (number),
 #include "gui/model/tab_list.inc"
 #undef LOCKSTEP_TAB
-  kTabs_ = 8,  ///< kept for 0.1.0 code; use all_tabs()
 };
 
 /// What lies over stage, timeline and tabs while it is read.
@@ -50,7 +48,6 @@ enum class Page : uint8_t {
 #define LOCKSTEP_PAGE(enumerator, number, ...) enumerator = (number),
 #include "gui/model/page_list.inc"
 #undef LOCKSTEP_PAGE
-  kPages_ = 7,  ///< kept for 0.1.0 code; use all_pages()
 };
 
 /// A moment of a run that was opened because a page names it.
@@ -123,9 +120,6 @@ struct View {
   bool welcome = false;                            ///< the next frame opens the home page
   /// The browser draws a frame before it opens a lesson. What needs a lesson is left out of it.
   bool is_starting = false;
-  /// A person is at the window: options are shuffled, claims are hidden while a prediction is open, and a live lesson
-  /// starts from the Connect screen and waits for the reader. Off in drive scripts unless they turn it on.
-  bool interactive = false;
   ConnectScreen connect = {};
   Playback playback = {};
   TimeRange range = {};
@@ -139,20 +133,13 @@ struct View {
   bool stage_scrolls = false;                   ///< the text is enlarged: the stage scrolls instead of shrinking it
   PanelSizes panels = {};
   std::optional<bool> timeline_open = {};  ///< the user's choice; nullopt: the lesson decides
-  /// Lessons follow their routes, stop for each verdict and open where they were left. Off only in version 1 drive
-  /// scripts, which count on the steps of release 0.1.0.
-  bool follows_routes = false;
   /// The item in each page's address. cmd::ShowPage sets it, and a page that moves between items updates it.
   std::map<Page, std::string> page_items = {};
   bool portrait = false;  ///< the side panel is below the stage
   bool narrow = false;    ///< portrait, and as narrow as a phone
   /// The parts of the resume file. A feature reads its part when it is first needed, and from then on keeps it current.
   nlohmann::json saved = nlohmann::json::object();
-  // Kept up to date for programs written against 0.3.0. Read `screen` instead.
-  bool overview = false;
-  bool directed = false;
-  bool calm = false;
-  double fade_left_ms = 0;  ///< until that picture has replaced the one before
+  double fade_left_ms = 0;  ///< until a stop's picture has replaced the one before
   bool picture_moves = false;
   float pixel_scale = 1;  ///< window pixels per pixel of a screen with the usual density
   screen::State screen = {};
@@ -163,8 +150,8 @@ struct View {
 
   bool chinese() const { return language == trace::Language::kZh; }
   bool shows_class() const { return class_run != nullptr && !class_waits; }
+  bool page_has_pictures() const { return page == Page::kChapter || page == Page::kCheckpoint; }
   /// A projector is limited by its height, so a step's picture gets all of it, and the slide goes beside it.
-  bool page_has_pictures() const { return follows_routes && (page == Page::kChapter || page == Page::kCheckpoint); }
   bool presents_picture() const { return screen.kind == screen::Kind::kSlide; }
   /// See Ui::least_px.
   float least_px() const { return narrow ? std::min(font_px, 14 * pixel_scale) : 0; }
@@ -172,10 +159,7 @@ struct View {
   /// Then the votes on a question take the place of the picture's caption.
   bool votes_below_picture() const { return presents_picture() && presenter.vote_panel && presenter.vote_on_question; }
   /// For course::option_order().
-  std::optional<uint64_t> quiz_seed() const {
-    if (!interactive) return std::nullopt;
-    return presenter.on() || presenter.has_voters ? course::kPresentedSeed : chance;
-  }
+  uint64_t quiz_seed() const { return presenter.on() || presenter.has_voters ? course::kPresentedSeed : chance; }
 };
 
 }  // namespace lockstep::gui

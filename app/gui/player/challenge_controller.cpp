@@ -7,7 +7,6 @@
 #include "gui/model/commands/challenge.h"
 #include "gui/model/controller.h"
 #include "gui/model/signals.h"
-#include "gui/model/switches.h"
 
 namespace lockstep::gui {
 namespace {
@@ -42,7 +41,7 @@ class ChallengeController final : public Controller {
     if (attempt() == nullptr) return;
     attempt()->work(kStatesPerFrame);
     const bool won = attempt()->from_here().way == course::Way::kReached;
-    if (won && view_.interactive && !std::exchange(win_shown_, true)) play_consequences();
+    if (won && !std::exchange(win_shown_, true)) play_consequences();
   }
 
   bool busy() const override { return attempt() != nullptr && attempt()->thinks(); }
@@ -53,7 +52,7 @@ class ChallengeController final : public Controller {
   /// The idea comes first, because the other hints reveal that the goal can be reached.
   void show_hint() {
     if (attempt() == nullptr) return;
-    if (switches().follows_class && !attempt()->shows_idea() && !attempt()->challenge().idea.en.empty()) {
+    if (!attempt()->shows_idea() && !attempt()->challenge().idea.en.empty()) {
       attempt()->show_idea();
     } else {
       attempt()->ask_for_help();

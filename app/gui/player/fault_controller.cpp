@@ -8,7 +8,6 @@
 #include "gui/model/controller.h"
 #include "gui/model/free_play.h"
 #include "gui/model/interventions.h"
-#include "gui/model/switches.h"
 #include "i18n/messages.h"
 #include "play/fault_script.h"
 #include "scenario/actions.h"
@@ -40,7 +39,7 @@ class FaultController final : public Controller {
     const bool covered =
         view_.help || view_.searching || view_.taking || view_.page != Page::kNone || !view_.menu.region.empty();
     if (view_.screen.is_free() && !covered) return;  // Its menus ask for themselves.
-    if (!view_.playback.playing || covered || (view_.interactive && refresh_is_due())) refresh();
+    if (!view_.playback.playing || covered || refresh_is_due()) refresh();
   }
 
  private:
@@ -85,10 +84,9 @@ class FaultController final : public Controller {
     const screen::State& shown = view_.screen;
     const bool is_at_stop = shown.kind == screen::Kind::kStop && shown.subject == screen::Subject::kRun &&
                             shown.has_sprites() && !shown.is_free() && document().has_steps();
-    const bool has_picture = is_at_stop && switches().keeps_picture && free_play::has_free_picture(tape().trace());
+    const bool has_picture = is_at_stop && free_play::has_free_picture(tape().trace());
     // A slide's text is about the lesson's own run, so it must not stay beside another.
-    const bool is_on_slide = view_.presenter.on() && switches().follows_class && view_.interactive &&
-                             !shown.is_free() && document().has_steps();
+    const bool is_on_slide = view_.presenter.on() && !shown.is_free() && document().has_steps();
     if (!has_picture && !is_on_slide) return fault();
     if (document().world() == World::kLive && view_.tried == nullptr) {
       fault();

@@ -7,7 +7,6 @@
 #include "gui/model/home.h"
 #include "gui/model/lesson_position.h"
 #include "gui/model/panel.h"
-#include "gui/model/switches.h"
 #include "gui/player/stop/exits.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/flow.h"
@@ -66,7 +65,7 @@ bool homework_needs_answer(const Models& models, const Document& document) {
 
 bool homework_awaits_submit(const Models& models, const Document& document) {
   const course::Session* session = document.session();
-  if (!switches().follows_class || session == nullptr || !session->narrates()) return false;
+  if (session == nullptr || !session->narrates()) return false;
   if (!models.get<Homework>().open_question(document, session->beat())) return false;
   const course::Quiz quiz = session->quiz(session->beat());
   return quiz.chosen && !quiz.answer;

@@ -15,7 +15,6 @@
 #include "gui/model/controller.h"
 #include "gui/model/lesson_position.h"
 #include "gui/model/signals.h"
-#include "gui/model/switches.h"
 #include "gui/player/homework.h"
 #include "gui/player/route/variant_switch.h"
 
@@ -81,8 +80,7 @@ class LessonController final : public Controller {
     const course::StepPlace usual = course::usual_place(*lesson, step.value_or(0));
     const bool is_on_route =
         step && usual.segment && course::variant_id(*lesson, lesson->route.segments[*usual.segment].variant) == variant;
-    workspace_.run(is_on_route && view_.follows_routes ? go_to(*lesson, usual)
-                                                       : cmd::GoToStep{variant, step.value_or(0)});
+    workspace_.run(is_on_route ? go_to(*lesson, usual) : cmd::GoToStep{variant, step.value_or(0)});
   }
 
   void skip_to_event(int64_t event) {
@@ -96,7 +94,7 @@ class LessonController final : public Controller {
     if (lesson == nullptr) return;
     const std::optional<size_t> number = course::variant_named(*lesson, variant);
     // The lesson may have opened on its route or at a later step.
-    if (number || view_.follows_routes) document().play_variant(number);
+    document().play_variant(number);
     workspace_.run(cmd::LessonRunShown{});
     skip_to(step);
   }
@@ -149,8 +147,7 @@ class LessonController final : public Controller {
 
   /// Moves to the last of the steps that would only repeat the outcome on screen.
   void pass_over_repeats() {
-    if (!view_.tried || !switches().asks_first || view_.presenter.on() || document().world() != World::kSimulated)
-      return;
+    if (!view_.tried || view_.presenter.on() || document().world() != World::kSimulated) return;
     const std::optional<script::ChoiceOutcome>& outcome = view_.tried->branch.outcome;
     if (!outcome || outcome->covers.empty()) return;
     const std::vector<std::string> covered = outcome->covers;
@@ -181,7 +178,7 @@ class LessonController final : public Controller {
       tape().seek(target);
       return workspace_.after_seek();
     }
-    if (view_.follows_routes && session->at_last()) return workspace_.run(cmd::AdvanceRoute{});
+    if (session->at_last()) return workspace_.run(cmd::AdvanceRoute{});
     const int64_t here = run->position();
     course::Session ahead = *session;
     const bool reached = ahead.next(*run);
@@ -189,7 +186,7 @@ class LessonController final : public Controller {
     if (!reached) {
       if (!session->at_last() && run->runs_by_itself()) playback.wait_for_live_run();
       run->seek(here);
-      if (view_.follows_routes) session->follow(*run);
+      session->follow(*run);
       return;
     }
     const int64_t target = run->position();
@@ -199,7 +196,7 @@ class LessonController final : public Controller {
       *session = ahead;
       return workspace_.after_seek();
     }
-    const auto slow_from_us = view_.follows_routes ? deciding_message_time(run->trace(), target) : std::nullopt;
+    const auto slow_from_us = deciding_message_time(run->trace(), target);
     playback.play_until({.event = target, .step = ahead.beat(), .focus = ahead.focus(), .slow_from_us = slow_from_us});
   }
 
@@ -228,8 +225,7 @@ class LessonController final : public Controller {
 
   void play_variant(std::optional<size_t> variant) {
     const bool was_live = document().world() == World::kLive;
-    const bool runs_freely = was_live && switches().keeps_picture;
-    const bool continues = view_.follows_routes && document().session() != nullptr && !runs_freely;
+    const bool continues = document().session() != nullptr && !was_live;  // A live variant is played freely.
     const size_t step = continues ? step_before_difference(document(), variant) : 0;
     view_.shown = {};
     document().play_variant(variant);

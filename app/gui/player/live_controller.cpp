@@ -33,7 +33,7 @@ class LiveController final : public Controller {
     view_.connect.poll(document());
     for (const scenario::Problem& problem : tape().take_problems()) {
       const std::optional<LiveStatus> status = tape().live_status();
-      if (status && view_.interactive && !view_.shows_class()) {
+      if (status && !view_.shows_class()) {
         view_.connect = {.open = true, .error = status->error, .target = view_.connect.target};
       } else if (!view_.shows_class() || !view_.screen.is_free()) {  // The class's panel reports it.
         notify("gui.live_failed", scenario::describe(problem));
@@ -66,21 +66,14 @@ class LiveController final : public Controller {
 
   void start() {
     view_.shown = {};
-    view_.connect.start(document(), view_.interactive);
+    view_.connect.start(document());
     workspace_.after_new_run();
   }
 
   /// Does nothing for a recorded trace, a counterexample or a class's run.
   void toggle() {
     if (view_.shows_class()) return;
-    if (document().world() == World::kSimulated) {
-      if (view_.interactive) {
-        workspace_.run(cmd::ShowConnect{});
-      } else {
-        start();
-      }
-      return;
-    }
+    if (document().world() == World::kSimulated) return workspace_.run(cmd::ShowConnect{});
     if (document().world() != World::kLive) return;
     document().play_simulated();
     workspace_.after_new_run();

@@ -5,25 +5,6 @@
 #include "storyboard/choices.h"
 
 namespace lockstep::screen {
-namespace {
-
-/// For a session that does not stop for verdicts. Each result is explained on the next step. After that, the latest
-/// stays only where there is room.
-std::vector<storyboard::StepQuestion> passed_questions(const course::Session& session, bool has_room) {
-  std::vector<storyboard::StepQuestion> shown;
-  std::optional<storyboard::StepQuestion> latest;
-  for (size_t step = 0; step < session.beat(); ++step) {
-    storyboard::StepQuestion asked = storyboard::step_question(session, step);
-    if (!asked.quiz.chosen) continue;
-    asked.explains = session.just_revealed(step);
-    if (asked.explains) shown.push_back(asked);
-    latest = asked;
-  }
-  if (latest && has_room && shown.empty()) shown.push_back(*latest);
-  return shown;
-}
-
-}  // namespace
 
 storyboard::Reader reader_of(const gui::View& view) {
   return {view.language, view.presenter.on() ? storyboard::Audience::kClass : storyboard::Audience::kLearner,
@@ -39,10 +20,6 @@ storyboard::AtStep step_place(const gui::Document& document, const gui::View& vi
   place.total = counter.total;
   place.offers_turn = view.screen.picture == Picture::kDirected && view.screen.subject != Subject::kComparison &&
                       view.screen.kind != Kind::kTwoRuns && !view.presenter.blank && !view.playback.directed;
-  if (!document.stops_for_verdicts()) {
-    place.earlier = passed_questions(session, !session.shown().predict && !(view.interactive && place.ends_run));
-    if (place.current.quiz.answer) place.earlier.push_back(place.current);
-  }
   const gui::Slide slide = view.presenter.slide();
   if (slide == gui::Slide::kSummary) place.part = storyboard::Part::kSummary;
   if (slide == gui::Slide::kQuestion || slide == gui::Slide::kAnswer) {
@@ -79,9 +56,8 @@ bool has_script(const gui::Document& document, const gui::View& view) {
 
 storyboard::Stop shown_stop(const gui::Document& document, const gui::View& view) {
   if (document.has_steps()) return storyboard::describe(step_place(document, view), reader_of(view));
-  return storyboard::describe(storyboard::AtChallenge{document.attempt(), &document.trace(), document.tape().position(),
-                                                      !gui::switches().asks_first},
-                              reader_of(view));
+  return storyboard::describe(
+      storyboard::AtChallenge{document.attempt(), &document.trace(), document.tape().position()}, reader_of(view));
 }
 
 }  // namespace lockstep::screen

@@ -9,7 +9,6 @@
 #include "gui/model/controller.h"
 #include "gui/model/free_play.h"
 #include "gui/model/signals.h"
-#include "gui/model/switches.h"
 #include "gui/model/time_range.h"
 #include "gui/player/run_result.h"
 
@@ -24,12 +23,12 @@ class PlaybackController final : public Controller {
     on<cmd::Slower>([this] { change_speed(-1); });
     on<cmd::Faster>([this] { change_speed(1); });
     on<cmd::StepForward>([this] {
-      if (steps_by_picture()) return workspace_.run(cmd::StepPicture{true});
+      if (view_.screen.is_free()) return workspace_.run(cmd::StepPicture{true});
       if (tape().position() + 1 < tape().trace().size() || tape().grow()) tape().seek(tape().position() + 1);
       stop_here();
     });
     on<cmd::StepBack>([this] {
-      if (steps_by_picture()) return workspace_.run(cmd::StepPicture{false});
+      if (view_.screen.is_free()) return workspace_.run(cmd::StepPicture{false});
       if (tape().position() != trace::kNoEvent) tape().seek(tape().position() - 1);
       stop_here();
     });
@@ -73,7 +72,7 @@ class PlaybackController final : public Controller {
     view_.playback.advance(tape(), Playback::counted_seconds(seconds), [this] {
       if (in_sandbox()) return pauses_for_fault();
       course::Session* session = document().session();
-      if (session == nullptr || !document().stops_for_verdicts()) return false;
+      if (session == nullptr) return false;
       session->follow(tape());
       return session->pauses_playback();
     });
@@ -100,8 +99,6 @@ class PlaybackController final : public Controller {
  private:
   /// In its Details.
   bool in_sandbox() const { return workspace_.models.get<SandboxStatus>().shown && !view_.screen.is_free(); }
-
-  bool steps_by_picture() const { return view_.screen.is_free() && switches().steps_by_picture; }
 
   bool pauses_for_fault() {
     waits_for_fault_ = result_.becomes_idle(document());

@@ -27,18 +27,18 @@ class ScaledMeasure final : public scene::TextMeasure {
 
 std::string step_focus(const Document& document, const Playback& playback) {
   if (!document.has_steps()) return {};
-  return playback.until && document.stops_for_verdicts() ? playback.focus : document.step_focus();
+  return playback.until ? playback.focus : document.step_focus();
 }
 
 }  // namespace
 
-bool step_hides_parts(const Document& document, const View& view) {
-  if (view.follows_routes && document.tape().own_after()) return false;  // A fault may involve any detail.
-  return view.interactive && document.has_steps() && !document.stage_hide().empty();
+bool step_hides_parts(const Document& document) {
+  if (document.tape().own_after()) return false;  // A fault may involve any detail.
+  return document.has_steps() && !document.stage_hide().empty();
 }
 
 scene::HiddenParts hidden_parts(const Document& document, const View& view) {
-  if (view.show_everything || !step_hides_parts(document, view)) return {};
+  if (view.show_everything || !step_hides_parts(document)) return {};
   return scene::hidden_parts(document.stage_hide());
 }
 
@@ -61,7 +61,7 @@ scene::StageInput stage_input(const Document& document, const View& view, const 
 }
 
 float natural_font_px(const View& view, scene::Size window) {
-  if (!view.interactive || view.shows_class()) return view.font_px;
+  if (view.shows_class()) return view.font_px;
   if (view.portrait)
     return std::min(view.font_px, std::max(14.0F, std::round(window.w / (view.narrow ? 27.0F : 54.0F))));
   const float px =
@@ -79,8 +79,8 @@ float scaled_stage_px(const Document& document, const View& view, const scene::T
   const ScaledMeasure scaled(measure, view.font_px);
   const scene::StageInput input = stage_input(document, view, scaled, natural_stage, wanted);
   constexpr float kGrowthMax = 1.5F;
-  const bool fills = view.interactive && !view.shows_class();
-  const float fitting = fills ? scene::filling_font(input, kGrowthMax * natural_px) : scene::fitting_font(input);
+  const float fitting =
+      view.shows_class() ? scene::fitting_font(input) : scene::filling_font(input, kGrowthMax * natural_px);
   // Grows more slowly than the interface font, because every pixel beyond the fit has to be scrolled.
   const float enlarged = fitting + 0.5F * std::max(0.0F, view.font_px - natural_px);
   return std::floor(2 * std::min(view.font_px * std::max(1.0F, fitting / natural_px), enlarged)) / 2;

@@ -17,7 +17,6 @@
 #include "gui/model/learner.h"
 #include "gui/model/remembered.h"
 #include "gui/model/saved_message.h"
-#include "gui/model/switches.h"
 #include "gui/model/templates.h"
 #include "gui/player/homework.h"
 #include "gui/sandbox/file_dialog.h"
@@ -151,8 +150,7 @@ class FileController final : public Controller {
   void open_template(const nlohmann::json& source) {
     protect_unsaved([this, source] {
       workspace_.run(cmd::LoadSandbox{{"", source}});
-      if (sandbox_.source == source && (view_.show_everything || !switches().plays_freely))
-        workspace_.run(cmd::ToEnd{});
+      if (sandbox_.source == source && view_.show_everything) workspace_.run(cmd::ToEnd{});
     });
   }
 

@@ -20,7 +20,6 @@ class RecoveryController final : public Controller {
   }
 
   void after_frame(double /*seconds*/) override {
-    if (!view_.interactive) return;
     const Sandbox& sandbox = workspace_.models.get<Sandbox>();
     const bool needed = sandbox.source != sandbox.saved.content && !workspace_.models.get<SandboxStatus>().may_quit;
     if (needed ? sandbox.source == copy_.content : copy_.path.empty()) return;

@@ -12,7 +12,6 @@
 #include "gui/model/exploration.h"
 #include "gui/model/saved_json.h"
 #include "gui/model/signals.h"
-#include "gui/model/switches.h"
 #include "gui/model/templates.h"
 #include "gui/sandbox/free_play/plays.h"
 #include "gui/sandbox/sandbox.h"
@@ -35,8 +34,7 @@ class SandboxController final : public Controller {
     workspace.models.publish(status_);
     on<cmd::OpenSandbox>([this] {
       if (!sandbox_.source.is_null()) return show_form();
-      workspace_.run(
-          cmd::OpenScenario{{"", switches().plays_freely ? free_play::shop_scenario() : starter_scenario()}});
+      workspace_.run(cmd::OpenScenario{{"", free_play::shop_scenario()}});
     });
     on<cmd::LoadSandbox>([this](const auto& command) { load(command); });
     on<cmd::EditScenario>([this](const auto& command) { apply(command, true); });
@@ -140,7 +138,7 @@ class SandboxController final : public Controller {
       return sandbox_.source;
     }
     const std::pair<uint64_t, int64_t> run = {document().past(), trace::last_fault_in(tape().trace())};
-    if (!with_faults_ || (with_faults_->first != run && (!view_.playback.playing || switches().plays_freely))) {
+    if (!with_faults_ || with_faults_->first != run) {
       const auto scripted = source_with_faults(document());
       with_faults_ = {run, scripted ? scripted.value() : sandbox_.source};
     }
@@ -188,7 +186,7 @@ class SandboxController final : public Controller {
     const bool was_editing =
         (std::exchange(status_.shown, false) || command.from_document) && view_.screen.kind == screen::Kind::kDetails;
     show_form();
-    if (switches().plays_freely) view_.show_everything = was_editing || file.content == starter_scenario();
+    view_.show_everything = was_editing || file.content == starter_scenario();
   }
 
   void show_form() {
@@ -211,7 +209,7 @@ class SandboxController final : public Controller {
 
   void restart() {
     const Tab tab = view_.tab;
-    const bool shows_details = view_.show_everything && (status_.shown || !switches().plays_freely);
+    const bool shows_details = view_.show_everything && status_.shown;
     with_faults_.reset();
     const std::string selected = view_.chosen;
     status_.shown = false;  // This is not leaving the sandbox.
@@ -254,14 +252,7 @@ class SandboxController final : public Controller {
   }
 
   scenario::Result<json> source_with_faults(Document& played) const {
-    if (switches().plays_freely) return with_faults_of(*played.tape().run(), sandbox_.source);
-    const auto scripted = play::retold(played.tape().run()->whole(), play::Delays::kExact);
-    if (!scripted) return scripted.problems();
-    json source = sandbox_.source;
-    const json values = scenario::scenario_to_json(scripted.value());
-    source["steps"] = values.at("steps");
-    if (scripted.value().time_max_us > sandbox_.scenario.time_max_us) source["time_max_ms"] = values.at("time_max_ms");
-    return source;
+    return with_faults_of(*played.tape().run(), sandbox_.source);
   }
 
   /// Turns the run's injected faults into script steps. False if there are none or no script reproduces them.
@@ -280,7 +271,7 @@ class SandboxController final : public Controller {
   void restart_in_place() {
     const TimeUs now_us = view_.playback.now_us;
     restart();
-    tape().seek_time(now_us + (switches().plays_freely ? play::kScriptDriftUs : 0));
+    tape().seek_time(now_us + play::kScriptDriftUs);
     workspace_.after_seek();
   }
 

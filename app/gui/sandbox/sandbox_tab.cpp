@@ -96,7 +96,7 @@ class SandboxTab final : public TabContent {
       frame.ask(command);
   }
 
-  /// The arrow keys skip this button, which has its own key: released drive scripts count their presses.
+  /// The arrow keys skip this button, which has its own key.
   static void add_shortcut(const Frame& frame, ButtonRow& buttons, ButtonSpec spec, const AnyCommand& command) {
     spec.tooltip = frame.key_of(command);
     spec.tight = true;

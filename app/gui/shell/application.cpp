@@ -11,7 +11,6 @@
 #include "gui/model/commands/route_commands.h"
 #include "gui/model/free_play.h"
 #include "gui/model/signals.h"
-#include "gui/model/switches.h"
 #include "gui/model/titles.h"
 #include "gui/model/trusted_reading.h"
 #include "gui/player/route/route_comparison.h"
@@ -44,7 +43,6 @@ App::App(const GuiOptions& options) : fonts_(find_font_files(), make_glyph_loade
   view().panels = options.panels;
   view().font_px = std::clamp(options.font_px > 0 ? options.font_px : font_for(options.size), kFontPxMin, kFontPxMax);
   workspace_.size = options.size;
-  if (options.guards_presses) guard_.emplace();
   if (options.loads_in_stages) course_loader_.list();
   const auto problems = options.loads_in_stages ? course_loader_.take_problems() : workspace_.catalog.load();
   if (!problems.empty()) workspace_.notice(scenario::describe(problems.front()));
@@ -79,11 +77,7 @@ void App::load_shown_course() {
     course_loader_.read_for_home(learner().progress());
   } else if (view().page == Page::kNone) {
     // A user opens the sidebar beside a run with a command, which reads the rest.
-    if (view().interactive) {
-      course_loader_.read_for_stage();
-    } else {
-      course_loader_.read_for_lesson();
-    }
+    course_loader_.read_for_stage();
   } else {
     course_loader_.read_all();
   }
@@ -98,8 +92,8 @@ void App::after_loading() {
 }
 
 bool App::prepare(ImFontAtlas& atlas) {
-  if (view().interactive) i18n::set_diagnostic_language(view().language);
-  if (view().interactive && switches().one_screen) i18n::use_window_hints();
+  i18n::set_diagnostic_language(view().language);
+  i18n::use_window_hints();
   fonts_.choose(compositor_.fonts());
   return fonts_.refresh(atlas);
 }
@@ -140,17 +134,16 @@ void App::frame(const Input& input, scene::Size size, double seconds) {
     perform_for_user(command);
   document().refresh();
   for (const auto& controller : controllers_) controller->after_frame(seconds);
-  if (guard_) guard_->note_screen(screen_key());
+  guard_.note_screen(screen_key());
 }
 
 std::vector<KeyPress> App::guard_presses(const Input& input, double seconds) {
   view().is_new_screen = false;
-  if (!guard_) return input.presses();
-  guard_->pass_time(seconds);
+  guard_.pass_time(seconds);
   const bool has_dialog = sandbox().dialog_open || view().searching || view().connect.open || view().taking;
-  if (has_dialog || view().presenter.on() || !switches().asks_first) return input.presses();
-  view().is_new_screen = guard_->is_too_early();
-  return guard_->allowed_presses(input, view().page != Page::kNone || view().typing);
+  if (has_dialog || view().presenter.on()) return input.presses();
+  view().is_new_screen = guard_.is_too_early();
+  return guard_.allowed_presses(input, view().page != Page::kNone || view().typing);
 }
 
 std::string App::screen_key() const {
@@ -209,11 +202,6 @@ void App::perform_for_user(const AnyCommand& command) {
   bool is_held_back = false;
   workspace_.run(cmd::VetForHomework{command, is_held_back});
   if (!is_held_back) workspace_.run(command);
-}
-
-void App::start_for_user() {
-  view().interactive = view().follows_routes = true;
-  workspace_.run(cmd::ResumeLesson{});
 }
 
 const nlohmann::json& App::save_state() {

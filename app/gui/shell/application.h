@@ -65,8 +65,8 @@ class App {
 
   /// Clears the notice and runs the command.
   void perform(const AnyCommand& command);
-  /// Makes the window behave as it does for a person, and shows the open lesson where it was left.
-  void start_for_user();
+  /// Skips the time for which a new screen ignores Continue. A script or test calls it before its next input.
+  void wait_out_press_guard() { guard_.pass_time(PressGuard::kTimeToSeeS); }
   /// What the next start needs to continue from here: the parts of the resume file.
   const nlohmann::json& save_state();
   /// Without `any_screen`, the saved screen is restored only if it is about the file that is open now.
@@ -98,7 +98,7 @@ class App {
   std::vector<BindingGroup> keys_ = binding_groups();
   std::vector<BindingGroup> sandbox_keys_ = sandbox_groups();
   std::vector<BindingGroup> presenter_keys_ = presenter_groups();
-  std::optional<PressGuard> guard_;
+  PressGuard guard_;
 };
 
 }  // namespace lockstep::gui

@@ -28,12 +28,6 @@ namespace {
 
 constexpr double kTooltipSeconds = 0.45;
 
-/// Without Switches::one_screen, the run's items stay on the screen behind a page.
-bool shows_details(const View& view) {
-  const bool is_behind_page = view.screen.kind == screen::Kind::kPage && view.page != kHomePage && !view.narrow;
-  return view.screen.kind == screen::Kind::kDetails || (is_behind_page && !switches().one_screen);
-}
-
 /// Such a panel decides by itself whether it has anything to draw.
 bool is_overlay(Place place) {
   return place == Place::kOver || place == Place::kNotice || place == Place::kJoin || place == Place::kOverview;
@@ -48,9 +42,9 @@ bool is_shown(const Panel& panel, const View& view) {
   const bool shows_run = state.subject == screen::Subject::kRun && state.kind != screen::Kind::kTwoRuns &&
                          state.kind != screen::Kind::kTextSlide;
   const bool is_page = state.subject == screen::Subject::kPage && state.kind != screen::Kind::kTwoRuns;
-  const bool in_details = shows_details(view);
+  const bool in_details = view.screen.kind == screen::Kind::kDetails;
   switch (place) {
-    case Place::kTop: return in_details || state.kind == screen::Kind::kPage || (is_page && !switches().one_screen);
+    case Place::kTop: return in_details || state.kind == screen::Kind::kPage;
     case Place::kCourse: return !view.presenter.on() && state.kind != screen::Kind::kTwoRuns && view.page != kHomePage;
     case Place::kPage: return is_page;
     case Place::kLive: return shows_run;
@@ -81,12 +75,11 @@ bool has_type_scale(const View& view) {
 Fonts::Choice Compositor::fonts() const {
   const View& view = workspace_.view;
   const layout::TypeScale scale = layout::type_scale(view, workspace_.size);
-  const bool is_scaled = has_type_scale(view) && switches().scales_text && view.interactive;
-  Fonts::Choice choice = {.px = is_scaled ? scale.reading : view.font_px,
+  Fonts::Choice choice = {.px = has_type_scale(view) ? scale.reading : view.font_px,
                           .stage_px = stage_px_,
                           .language = view.language,
                           .large_numbers = view.screen.has_sprites() || has_type_scale(view),
-                          .least_px = switches().pictures ? view.least_px() : 0};
+                          .least_px = view.least_px()};
   if (view.screen.shows_stop() || view.screen.kind == screen::Kind::kTextSlide) choice.question_px = scale.question;
   if (view.screen.shows_stop()) {
     choice.floor_px = std::min(scale.least, choice.px);
@@ -107,9 +100,9 @@ Commands Compositor::draw(const Input& input, const std::vector<BindingGroup>& k
   const Fonts::Choice sizes = fonts();
   const layout::TypeScale scale = layout::type_scale(view, workspace_.size);
   Ui ui = {items_, workspace_.fonts, scene::palette_of(view.theme), view.language, sizes.px, tooltips, terms};
-  if (view.follows_routes) ui.numbers = &workspace_.catalog.numbers;
+  ui.numbers = &workspace_.catalog.numbers;
   ui.least_px = sizes.least_px;
-  if (has_type_scale(view) && switches().scales_text) ui.touch_px = scale.touch;
+  if (has_type_scale(view)) ui.touch_px = scale.touch;
   apply_theme(ui);
   scene::Size size = workspace_.size;
   if (!view.presenter.on()) size.h -= draw_progress_warning(ui, workspace_.models.get<Learner>(), size);
@@ -154,7 +147,7 @@ void Compositor::draw_notes(scene::Size size, const std::vector<BindingGroup>& k
   constexpr float kNotesWidthEm = 25;  // The notes can be on a far smaller screen than the slides.
   const float px = std::min(presenter_small_px(view.font_px), std::max(kFontPxMin, size.w / kNotesWidthEm));
   Ui ui = {notes_items_, workspace_.fonts, scene::palette_of(view.theme), view.language, px};
-  if (view.follows_routes) ui.numbers = &workspace_.catalog.numbers;
+  ui.numbers = &workspace_.catalog.numbers;
   apply_theme(ui);
   notes_items_.begin_frame();
   Commands ignored;
@@ -185,7 +178,7 @@ float Compositor::picture_px(const Ui& ui, const Layout& layout) {
   if (state.kind == screen::Kind::kTextSlide) return slide_title_px(ui.px);
   if (state.kind == screen::Kind::kTwoRuns) return pair_stage_px(workspace_.models, view, ui, workspace_.size);
   if (state.kind == screen::Kind::kPage && view.page_has_pictures()) return FigureView::picture_px(ui);
-  if (state.kind == screen::Kind::kPage && !shows_details(view)) return ui.px;
+  if (state.kind == screen::Kind::kPage) return ui.px;
   if (state.subject == screen::Subject::kComparison && !state.has_sprites())
     return comparison_stage_px(workspace_.models, *workspace_.document, view, ui, workspace_.size);
   if (state.shows_stop()) return stop_.picture_px();
@@ -202,7 +195,7 @@ float Compositor::picture_px(const Ui& ui, const Layout& layout) {
 
 Layout Compositor::arrange(const Ui& ui, scene::Size size) const {
   const View& view = workspace_.view;
-  if (!has_type_scale(view) || shows_details(view)) return arrange_details(ui, size);
+  if (!has_type_scale(view) || view.screen.kind == screen::Kind::kDetails) return arrange_details(ui, size);
   const bool shows_run = view.screen.subject == screen::Subject::kRun;
   const bool is_live = shows_run && workspace_.document->world() == World::kLive && !view.shows_class();
   if (!view.presenter.on()) return layout::usual_panes(ui, view, size, is_live);

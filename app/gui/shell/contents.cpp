@@ -49,8 +49,7 @@ std::string entry_tooltip(const Frame& frame, const CourseEntry& entry, course::
     add(frame.say(completion == course::Completion::kPassed ? "gui.lesson_passed" : "gui.lesson_viewed",
                   {std::to_string(mark.right), std::to_string(mark.questions)}));
   } else if (const int32_t step = course::step_to_continue(progress, entry.id, entry.keys); step > 0) {
-    const bool counts_steps = lesson.place.version == 0 && !switches().guided_path;
-    add(i18n::tr(frame.ui.language, counts_steps ? "gui.studied_parts" : "path.at_step", step));
+    add(i18n::tr(frame.ui.language, "path.at_step", step));
   }
   return text;
 }
@@ -66,7 +65,7 @@ ContentsRow entry_row(const Frame& frame, const CourseEntry& entry, const std::s
           .completion = completion,
           .current = frame.view.page == Page::kNone &&
                      frame.learner.key_of(frame.document.id(), frame.document.file()) == entry.id,
-          .optional = entry.optional && frame.view.follows_routes,
+          .optional = entry.optional,
           .entry = &entry,
           .is_next = is_next};
 }
@@ -89,14 +88,13 @@ void add_chapter_rows(const Frame& frame, const course::Chapter& chapter, std::v
     });
     if (entry == frame.course.end()) continue;
     ContentsRow& added = rows.emplace_back(entry_row(frame, *entry, chapter.id));
-    if (!frame.view.follows_routes) continue;
     std::string caption = added.optional ? frame.words("path.optional") : "";
     if (entry->number.empty()) caption = course::group_title(entry->group).in(frame.ui.chinese());
     if (std::exchange(list, caption) != caption) added.caption = caption;
     const bool ends_core = chapter.core_lessons > 0 && id == chapter.lessons[chapter.core_lessons - 1];
     if (!ends_core) continue;
     const course::ExerciseStage* stage = course::exercise_stage_of(chapter.id);
-    if (stage != nullptr && switches().follows_line) rows.push_back(exercise_row(frame, *stage));
+    if (stage != nullptr) rows.push_back(exercise_row(frame, *stage));
     rows.push_back(checkpoint_row(frame, chapter));
   }
 }

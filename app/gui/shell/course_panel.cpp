@@ -27,7 +27,7 @@ class CoursePanel {
     const Ui& ui = frame.ui;
     std::vector<ContentsRow> rows = contents_rows(frame);
     follow_current(frame, rows, rect);
-    std::erase_if(rows, [&](const ContentsRow& one) { return one.kind == Kind::kEntry && !is_expanded(frame, one); });
+    std::erase_if(rows, [&](const ContentsRow& one) { return one.kind == Kind::kEntry && !is_expanded(one); });
     read_keys(frame, rows);
 
     const Pane pane(ui, {.id = "course", .rect = rect});
@@ -41,7 +41,7 @@ class CoursePanel {
       float bottom = rect.bottom() - ui.em(0.3F);
       list = list.subspan(1);
       // The chapters come first: if they need the room, the pages scroll with them.
-      const bool pins_pages = !view.interactive || height_without_lessons(ui, list) <= bottom - top;
+      const bool pins_pages = height_without_lessons(ui, list) <= bottom - top;
       for (; pins_pages && !list.empty() && list.back().kind == Kind::kPage; list = list.first(list.size() - 1)) {
         bottom -= layout(ui, list.back()).height;
         draw_row(frame, list.back(), {rect.x, bottom});
@@ -69,11 +69,10 @@ class CoursePanel {
     return item.kind == Kind::kQuickPath || (item.kind == Kind::kSection && !item.commands.empty());
   }
 
-  /// Scripts address lessons by id, so they start with every section expanded.
-  bool is_expanded(const Frame& frame, const ContentsRow& item) const {
+  bool is_expanded(const ContentsRow& item) const {
     const auto chosen = expanded_.find(item.section);
     if (chosen != expanded_.end()) return chosen->second;
-    return !frame.view.interactive || item.section == current_section_ || item.section == course::kOwnGroup;
+    return item.section == current_section_ || item.section == course::kOwnGroup;
   }
 
   /// Expands and scrolls to whatever was just opened.
@@ -89,7 +88,7 @@ class CoursePanel {
     frame.change([](View& next) { next.contents.focused = false; });
     if (current->kind == Kind::kPage) return;
     current_section_ = current->section;
-    if (!is_expanded(frame, *current)) expanded_.erase(current_section_);
+    if (!is_expanded(*current)) expanded_.erase(current_section_);
   }
 
   void read_keys(const Frame& frame, const std::vector<ContentsRow>& rows) {
@@ -113,14 +112,12 @@ class CoursePanel {
   }
 
   void activate(const Frame& frame, const ContentsRow& item) {
-    if (item.commands.empty()) toggle(frame, item);
+    if (item.commands.empty()) toggle(item);
     frame.commands.insert(frame.commands.end(), item.commands.begin(), item.commands.end());
     if (frame.ui.on_phone() && !item.commands.empty()) frame.change([](View& next) { next.course_open = false; });  // It covers a phone's screen.
   }
 
-  void toggle(const Frame& frame, const ContentsRow& item) {
-    expanded_.insert_or_assign(item.section, !is_expanded(frame, item));
-  }
+  void toggle(const ContentsRow& item) { expanded_.insert_or_assign(item.section, !is_expanded(item)); }
 
   float height_without_lessons(const Ui& ui, std::span<const ContentsRow> rows) {
     float height = 0;
@@ -187,11 +184,11 @@ class CoursePanel {
     const scene::Rect ring = visible_part(rect).inset(1);
     if (item.id == cursor_ && ring.h > 0) ui.outline(ring, Role::kAccent, ui.em(0.3F), 2.0F);
     draw_texts(frame, item, shape, rect);
-    draw_symbol(frame, item, {rect.x + ui.em(0.4F), rect.y + shape.line.y, ui.em(1), shape.line.h});
+    draw_symbol(ui, item, {rect.x + ui.em(0.4F), rect.y + shape.line.y, ui.em(1), shape.line.h});
     const scene::Rect end = {rect.right() - ui.em(1.65F), rect.y + shape.line.y, ui.em(1), shape.line.h};
     if (is_chapter(item)) draw_progress_mark(ui, end, {item.completion, item.is_next});
     if (touched.hovered) tooltip(ui, item.tooltip);
-    if (folded.clicked) toggle(frame, item);
+    if (folded.clicked) toggle(item);
     if (touched.clicked) activate(frame, item);
   }
 
@@ -205,15 +202,14 @@ class CoursePanel {
     draw_text_lines(ui, shape.lines, line, shape.style);
   }
 
-  void draw_symbol(const Frame& frame, const ContentsRow& item, scene::Rect box) const {
-    const Ui& ui = frame.ui;
+  void draw_symbol(const Ui& ui, const ContentsRow& item, scene::Rect box) const {
     ImDrawList& list = *ImGui::GetWindowDrawList();
     const scene::Point c = box.center();
     const float r = 0.26F * ui.px;
     if (item.kind == Kind::kEntry) {
       draw_mark(ui, item, box);
     } else if (item.kind == Kind::kSection) {
-      const bool down = is_expanded(frame, item);
+      const bool down = is_expanded(item);
       for (const ImVec2 p : {ImVec2(-r / 2, -r), ImVec2(r / 2, 0), ImVec2(-r / 2, r)})
         list.PathLineTo(down ? ImVec2(c.x + p.y, c.y + p.x) : ImVec2(c.x + p.x, c.y + p.y));
       list.PathStroke(ui.color(Role::kTextDim), 0, 0.11F * ui.px);

@@ -83,7 +83,7 @@ class DisplayController final : public Controller {
   void select_neighbour(int32_t by) {
     const auto& clients = document().snapshot().clients;
     const views::VisibleItems& shown = workspace_.models.get<turns::TurnState>().display.shown();
-    const bool skips_hidden = view_.presents_picture() && !view_.screen.is_free() && switches().follows_class;
+    const bool skips_hidden = view_.presents_picture() && !view_.screen.is_free();
     for (size_t tries = 0; tries < clients.size(); ++tries) {
       select_next_in_order(by);
       if (!skips_hidden || shown.has("/clients/" + view_.chosen)) return;

@@ -56,10 +56,9 @@ class NavigationController final : public Controller {
 
   /// Until the user opens or closes it, the sidebar accompanies pages and leaves the room to the stage otherwise.
   void before_draw() override {
-    if (!view_.interactive || sidebar_chosen_) return;
-    view_.course_open = sidebar_fitted_ && view_.page != Page::kNone;
-    if (view_.course_open && switches().one_screen)
-      view_.course_open = !workspace_.models.get<PageContents>().at(view_.page)->shows_stop(workspace_.models);
+    if (sidebar_chosen_) return;
+    view_.course_open = sidebar_fitted_ && view_.page != Page::kNone &&
+                        !workspace_.models.get<PageContents>().at(view_.page)->shows_stop(workspace_.models);
   }
 
   std::optional<double> wake_after() const override {

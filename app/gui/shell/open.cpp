@@ -149,6 +149,7 @@ bool read_course_ahead(App& app, Window& window) {
 /// With LOCKSTEP_SCREEN_FILE set, F12 writes a report of the screen to that file, once the input before it has settled.
 /// Shift+F12 also stops any motion until the next report, so that the report is still true when a test acts on it.
 /// Ctrl+Shift+F12 first lets a few tenths of a second pass at once, so that a test need not wait for a motion.
+/// Reading a report takes the time that a person needs to see the screen, so the next press is not too early.
 class ScreenReporter {
  public:
   static const char* file() { return std::getenv("LOCKSTEP_SCREEN_FILE"); }
@@ -173,6 +174,7 @@ class ScreenReporter {
   }
   void write_if_wanted(App& app) {
     if (!std::exchange(wanted_, false)) return;
+    app.wait_out_press_guard();
     stops_time_ = stops_time_ && startup::screen_moves(app);
     const auto problem = scenario::write_file(file_, [&](std::ostream& out) { out << startup::screen_report(app); });
     if (problem) std::cerr << "lockstep: " + scenario::describe(*problem) + "\n";

@@ -65,7 +65,7 @@ class PagePanel {
     const Ui& ui = frame.ui;
     const Page page = frame.view.page;
     const Pane pane(ui, {.id = "page", .rect = rect, .role = scene::Role::kPanel, .over = true});
-    const bool has_head = page != kHomePage || !switches().follows_line;
+    const bool has_head = page != kHomePage;
     const float high = has_head ? std::max(ui.em(3), ui.touch_px + 2) : 0;
     const course::Chapter* chapter = page == Page::kChapter ? select_chapter(frame) : nullptr;
     if (has_head) draw_head(frame, content, {rect.x, rect.y, rect.w, high});

@@ -25,10 +25,7 @@ void PressGuard::note_screen(std::string screen) {
   screen_ = std::move(screen);
 }
 
-bool PressGuard::is_too_early() const {
-  constexpr double kTimeToSeeS = 0.3;
-  return screen_age_s_ < kTimeToSeeS;
-}
+bool PressGuard::is_too_early() const { return screen_age_s_ < kTimeToSeeS; }
 
 std::vector<KeyPress> PressGuard::allowed_presses(const Input& input, bool is_page) {
   constexpr double kLongestRepeatDelayS = 1;  // After that, the key's release has been missed.

@@ -10,6 +10,8 @@ namespace lockstep::gui {
 
 class PressGuard {
  public:
+  static constexpr double kTimeToSeeS = 0.3;
+
   void pass_time(double seconds);
   /// Call after each frame, with a text that changes when the screen does or when its motion ends.
   void note_screen(std::string screen);

@@ -31,10 +31,6 @@ class ScreenController final : public gui::Controller {
     view_.font_fits = options.font_px > 0 && options.font_fits.w > 0 ? options.font_fits : options.size;
     on<gui::cmd::ChooseScreen>([this] { choose(); });
     on<gui::cmd::DocumentReplaced>([this] { leave_details(); });
-    // The file on the command line was opened before the window became interactive.
-    on<gui::cmd::ResumeLesson>([this] {
-      if (gui::switches().keeps_picture && workspace_.document != nullptr) leave_details();
-    });
   }
 
   void update(double seconds) override {
@@ -49,8 +45,7 @@ class ScreenController final : public gui::Controller {
       is_guided = true;
       view_.tab = gui::Tab::kLesson;
     }
-    const bool needs_pictures = gui::switches().one_screen ? is_guided : is_directed();
-    if (!view_.interactive || !needs_pictures) return;
+    if (!is_guided) return;
     view_.show_everything = false;  // Its turns need its pictures, whatever was opened beside the last lesson.
     view_.stage_zoom = 1;
   }
@@ -58,8 +53,7 @@ class ScreenController final : public gui::Controller {
   bool shows_page() const {
     const State& state = view_.screen;
     if (state.subject != Subject::kPage) return false;
-    const bool is_phone = view_.narrow && gui::switches().pictures;
-    const bool is_behind_contents = is_phone && view_.course_open && view_.page != gui::kHomePage;
+    const bool is_behind_contents = view_.narrow && view_.course_open && view_.page != gui::kHomePage;
     return state.kind == Kind::kStop || (state.kind == Kind::kPage && !is_behind_contents);
   }
 
@@ -74,21 +68,18 @@ class ScreenController final : public gui::Controller {
     // A fault on a real server cannot be undone.
     const bool has_live_fault = has_fault() && document().world() == gui::World::kLive;
     state.can_leave_details = has_stops() && !shows_stop && !has_live_fault;
-    view_.directed = state.picture == Picture::kDirected;
-    view_.overview = state.picture == Picture::kAutomatic;
-    view_.calm = shows_stop && state.kind == Kind::kStop && state.subject != Subject::kPage;
   }
 
   /// The text stays as much larger or smaller than usual as the user has made it.
   void follow_window() {
     constexpr float kPhoneWidth = 480;  // Also when a keyboard has made it wider than high.
     const scene::Size size = {workspace_.size.w / view_.pixel_scale, workspace_.size.h / view_.pixel_scale};
-    if (gui::switches().scales_text && view_.interactive && !view_.presenter.on()) {
+    if (!view_.presenter.on()) {
       const float growth = gui::font_for(size) - gui::font_for(view_.font_fits);
       view_.font_fits = size;
       if (growth != 0) view_.font_px = scaling::clamp_font_px(view_, view_.font_px + growth * view_.pixel_scale);
     }
-    view_.portrait = view_.interactive && !view_.presenter.on() && (gui::is_portrait(size) || size.w < kPhoneWidth);
+    view_.portrait = !view_.presenter.on() && (gui::is_portrait(size) || size.w < kPhoneWidth);
     view_.narrow = view_.portrait && workspace_.size.w < gui::kTwoColumnsEm * view_.font_px;
     view_.stage_scrolls = view_.font_px > gui::natural_font_px(view_, workspace_.size);
   }
@@ -99,30 +90,26 @@ class ScreenController final : public gui::Controller {
   /// A class has no limit on its clients if the picture can fold them.
   bool pictures_class() const {
     const bool folds = storyboard::picture_clients_max(tape().scenario()) == storyboard::kPictureClientsMax;
-    return view_.interactive && gui::switches().follows_class && (folds || free_play::has_free_picture(tape().trace()));
+    return folds || free_play::has_free_picture(tape().trace());
   }
   bool is_free() const {
     if (view_.shows_class() && pictures_class()) return true;
-    const bool is_live_variant = document().has_steps() && document().world() == gui::World::kLive;
-    return view_.interactive && (!view_.presenter.on() || presents_free_play()) && !has_script(document(), view_) &&
-           free_play::has_free_picture(tape().trace()) && (!is_live_variant || gui::switches().keeps_picture);
+    return (!view_.presenter.on() || presents_free_play()) && !has_script(document(), view_) &&
+           free_play::has_free_picture(tape().trace());
   }
 
   /// In a list of files or a loop, Next has to lead to the next file.
   bool presents_free_play() const {
     const bool is_alone = workspace_.models.get<gui::PresentedFiles>().files.size() <= 1 && !view_.presenter.loops;
-    return gui::switches().follows_class && (is_alone || document().is_on_detour());
+    return is_alone || document().is_on_detour();
   }
 
   bool has_stops() const {
     if (view_.shows_class()) return pictures_class();
-    if (!view_.interactive || !view_.file_problems.empty()) return false;
+    if (!view_.file_problems.empty()) return false;
     if (is_free()) return true;
     if (!view_.shown.id.empty() && !is_checkpoint()) return false;
-    if (gui::switches().one_screen)
-      return gui::follows_script(document()) || (document().attempt() != nullptr && !view_.presenter.on());
-    const bool has_picture = is_directed() || (view_.narrow && gui::switches().pictures);
-    return has_picture && document().segment() && !gui::shows_listing(document());
+    return gui::follows_script(document()) || (document().attempt() != nullptr && !view_.presenter.on());
   }
 
   /// Whatever the learner opens beside a stop brings back the whole stage.
@@ -135,8 +122,7 @@ class ScreenController final : public gui::Controller {
     if (shows_stop && is_free()) return view_.page == gui::Page::kNone ? Picture::kFree : Picture::kWholeStage;
     if (gui::shows_listing(document())) return Picture::kListing;
     if (shows_stop) return is_directed() ? Picture::kDirected : Picture::kAutomatic;
-    if (!view_.interactive || !gui::switches().pictures || view_.show_everything || view_.stage_zoom != 1)
-      return Picture::kWholeStage;
+    if (view_.show_everything || view_.stage_zoom != 1) return Picture::kWholeStage;
     // The whole stage's text is too small for a phone.
     const bool is_on_phone = view_.narrow && (document().lesson() != nullptr || !view_.shown.id.empty());
     if (is_on_phone || is_checkpoint() || document().attempt() != nullptr) return Picture::kAutomatic;

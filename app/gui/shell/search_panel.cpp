@@ -14,7 +14,6 @@
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/navigation.h"
 #include "gui/model/panel.h"
-#include "gui/model/switches.h"
 #include "gui/model/templates.h"
 #include "gui/shell/action_list.h"
 #include "gui/study/chapters/chapter_navigation.h"
@@ -169,11 +168,9 @@ class SearchPanel {
     std::vector<Hit> hits = frame.index.ranked(typed_.text, frame.ui.chinese());
     if (frame.view.commanding)
       std::erase_if(hits, [&](const Hit& hit) { return !matches_by_name(frame.ui, hit, words_); });
-    if (!switches().best_matches)
-      std::erase_if(hits, [](const Hit& hit) { return !hit.is_complete || hit.source > Source::kDrill; });
     for (auto hit = hits.begin(); hit != hits.end();) {
       const Source source = hit->source;
-      const bool is_best = switches().best_matches && hit == hits.begin();
+      const bool is_best = hit == hits.begin();
       const auto end =
           is_best ? hit + std::min(kBestMatches, hits.end() - hit)
                   : std::stable_partition(hit, hits.end(), [&](const Hit& one) { return one.source == source; });

@@ -43,9 +43,7 @@ i18n::Key world_word(World world) {
 }
 
 /// The run's controls would act on something that the user cannot see.
-bool run_is_covered(const View& view) {
-  return view.page == kHomePage || (view.interactive && view.page != Page::kNone);
-}
+bool run_is_covered(const View& view) { return view.page != Page::kNone; }
 
 scene::Role dash_color(const stop::Content& content, size_t step) {
   if (step < content.marks.size()) return content.marks[step] ? scene::Role::kOk : scene::Role::kWarn;
@@ -75,7 +73,7 @@ ButtonSpec flat(ButtonSpec spec) {
 void add_details_switch(const Frame& frame, Bar& bar) {
   const bool has_run = frame.view.screen.subject != screen::Subject::kPage;
   const bool is_on = has_run && frame.view.screen.can_leave_details;
-  const ButtonSpec spec = {.id = is_on && !switches().one_screen ? "top/picture" : "tab/more",
+  const ButtonSpec spec = {.id = "tab/more",
                            .text = frame.words("stop.details"),
                            .tooltip = frame.words(is_on ? "turn.return_tip" : "stop.details_tip"),
                            .icon = is_on ? Icon::kSwitchOn : Icon::kSwitchOff,
@@ -148,7 +146,7 @@ void add_stop(const Frame& frame, Bar& bar, const stop::Content& content) {
 }
 
 void add_title(const Frame& frame, Bar& bar) {
-  if (frame.view.follows_routes && frame.view.page != Page::kNone)
+  if (frame.view.page != Page::kNone)
     return bar.say(frame.view.narrow ? "" : page_title(frame.view, frame.shelf.chapters), kStrongText, "top/title");
   bar.say(document_label(frame.document, frame.learner, frame.ui.numbers), kStrongText);
   if (!frame.view.narrow) bar.say(frame.document.title(frame.ui.chinese()), kStrongText, "top/title");
@@ -164,7 +162,7 @@ void draw_top_bar(const Frame& frame, const stop::Content* content, scene::Rect 
   Bar bar(frame, frame.ui, rect);
   const ButtonSpec contents = {.id = "top/course", .tooltip = frame.words("gui.course_tip"), .icon = Icon::kMenu};
   if (view.page != kHomePage) bar.add(Bar::kLeft, flat(contents), cmd::ToggleSidebar{});
-  if (const auto [home, go_home] = home_button(frame); view.page != kHomePage && view.interactive) {
+  if (const auto [home, go_home] = home_button(frame); view.page != kHomePage) {
     bar.add(Bar::kLeft, flat(home), go_home);
   } else {
     bar.say("Lockstep", kTitleText);

@@ -58,7 +58,7 @@ class OpenPredictionsController final : public Controller {
 
   /// The lesson reopens in the simulator and without faults, so answers about any other run must not be judged by it.
   bool is_own_study() const {
-    if (!view_.follows_routes || view_.presenter.on() || learner().is_at_presented_place()) return false;
+    if (view_.presenter.on() || learner().is_at_presented_place()) return false;
     if (does_homework(workspace_.models) || is_review(document())) return false;
     return follows_script(document()) && !document().file().starts_with(course::kCheckpointScheme) &&
            document().world() == World::kSimulated && !tape().own_after();

@@ -36,7 +36,7 @@ class RevisionSheetController final : public Controller {
   course::SheetLessons sheet_lessons() const {
     course::SheetLessons lessons;
     lessons.mistakes = course::interview_mistakes(workspace_.catalog.shelf, learner().progress(), view_.chinese());
-    for (const course::Stop& stop : workspace_.catalog.outline(/*core_first=*/true).lessons) {
+    for (const course::Stop& stop : workspace_.catalog.outline().lessons) {
       const CourseEntry* entry = workspace_.catalog.find(stop.id);
       const bool is_walkthrough = std::count(course::kWalkthroughs.begin(), course::kWalkthroughs.end(), stop.id) > 0;
       const bool is_studied = !stop.optional && course::last_ended(learner().progress(), stop.id);

@@ -82,7 +82,6 @@ class StudyController final : public Controller {
     // Before any command, because a change that is based on outdated progress would lose against the saved one.
     if (learner_.is_outdated()) learner_.keep();
     follow_date();
-    if (core_first_ != view_.follows_routes) order_course();
   }
 
   void before_draw() override {
@@ -127,8 +126,7 @@ class StudyController final : public Controller {
   }
 
   void order_course() {
-    core_first_ = view_.follows_routes;
-    outline_ = workspace_.catalog.outline(core_first_);
+    outline_ = workspace_.catalog.outline();
     learner_.take_up(outline_);
   }
 
@@ -155,7 +153,7 @@ class StudyController final : public Controller {
 
   /// Going on from a lesson's end takes it off the line, also after a jump to there.
   void pass_shown_lesson() {
-    if (!switches().follows_line || !shows_own_lesson_end()) return;
+    if (!shows_own_lesson_end()) return;
     const std::string& lesson = learner_.key_of(document().id(), document().file());
     if (workspace_.catalog.find(lesson) == nullptr) return;
     course::Progress news = course::make_current(learner_.progress(), lesson);
@@ -165,7 +163,7 @@ class StudyController final : public Controller {
 
   /// True after the last entry of today's plan. The home page then says so, and offers to work ahead.
   bool ends_day(const UpNext& next) const {
-    if (!switches().follows_line || !learner_.has_study_plan()) return false;
+    if (!learner_.has_study_plan()) return false;
     const bool has_ended = shows_lesson_end(view_, document()) || view_.page == Page::kReviews;
     return has_ended && !next.planned && next.chapter == nullptr && next.checkpoint.empty();
   }
@@ -179,7 +177,7 @@ class StudyController final : public Controller {
     if (does_homework(workspace_.models)) return;  // Neither this nor a presentation is the user's own study.
     if (std::exchange(restores_presented_, false) || view_.presenter.on()) return learner_.overlook(document());
     learner_.follow(document(), went_on);
-    if (!view_.follows_routes || !shows_own_lesson_end()) return;
+    if (!shows_own_lesson_end()) return;
     const course::QuickPath path = quick_path();
     const std::string& lesson = learner_.key_of(document().id(), document().file());
     learner_.learn(course::review_weak_topic(learner_.progress(), lesson));
@@ -192,8 +190,7 @@ class StudyController final : public Controller {
     if (target.path != UpNext::PathChange::kNone && quick_path().following != joins)
       learner_.learn(course::set_following_path(learner_.progress(), joins));
     // Otherwise Up next would lead back to a lesson that the learner has left unfinished.
-    if (view_.follows_routes && next.kind == course::Next::Kind::kLesson)
-      learner_.learn(course::make_current(learner_.progress(), next.id));
+    if (next.kind == course::Next::Kind::kLesson) learner_.learn(course::make_current(learner_.progress(), next.id));
     if (joins) {
       view_.reading.document = next.id;
       view_.reading.followed_link = true;
@@ -203,7 +200,7 @@ class StudyController final : public Controller {
       return workspace_.run(cmd::OpenCheckpoint{target.checkpoint, /*retry=*/!returns});
     }
     if (target.chapter != nullptr) {
-      const bool at_top = view_.follows_routes && target.chapter->is_quick_path();
+      const bool at_top = target.chapter->is_quick_path();
       return workspace_.run(open_chapter(target.chapter->id + (at_top ? "#" : "")));
     }
     if (!target.exercise.empty()) return workspace_.run(cmd::ShowPage{kExercisePage, target.exercise});
@@ -235,11 +232,11 @@ class StudyController final : public Controller {
     const bool is_open = course::progress_key(document().id(), document().file()) == next.id &&
                          view_.shown.id.empty() && !does_homework(workspace_.models) &&
                          !learner_.is_at_presented_place();
-    const bool again = view_.follows_routes && (document().at_lesson_end() || shows_linked_moment());
+    const bool again = document().at_lesson_end() || shows_linked_moment();
     const bool at_step = is_open && !again && document().session() != nullptr;
     if (at_step || (is_open && document().attempt() != nullptr)) {
       // Do not skip a step that a page has covered.
-      const bool covered = std::exchange(view_.page, Page::kNone) != Page::kNone && view_.interactive;
+      const bool covered = std::exchange(view_.page, Page::kNone) != Page::kNone;
       if (at_step && !covered) workspace_.run(cmd::NextStep{});
       return;
     }
@@ -280,7 +277,6 @@ class StudyController final : public Controller {
 
   Learner learner_;
   course::Course outline_;
-  bool core_first_ = false;  ///< `outline_` marks the optional lessons
   UpNext up_next_;
   std::function<course::Day()> today_;
   bool studying_ = false;            ///< the run was played or stepped through since the last frame

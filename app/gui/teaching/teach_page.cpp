@@ -36,14 +36,14 @@ class TeachPage final : public TabContent {
     draw_class_section(frame, walk_);
     draw_homework(frame);
 #if LOCKSTEP_WITH_EXPORT
-    if (switches().follows_class) draw_scoring(frame);
+    draw_scoring(frame);
 #endif
   }
 
  private:
   void draw_lectures(const Frame& frame) {
     draw_section(frame, "teach.lectures", "teach.lectures_about");
-    if (switches().follows_class) draw_unfinished(frame);
+    draw_unfinished(frame);
     for (const lecture::Plan& plan : plans_) draw_lecture(frame, plan);
     for (const scenario::Problem& problem : problems_)
       paragraph(frame.ui, scenario::describe(problem), {.ink = {scene::Role::kDanger}});
@@ -66,8 +66,7 @@ class TeachPage final : public TabContent {
     };
     add({.id = id, .text = i18n::tr(frame.ui.language, "teach.present", plan.minutes), .on = true}, false);
 #if LOCKSTEP_WITH_CLASSROOM
-    if (switches().follows_class)
-      add({.id = id + "/voting", .text = frame.words("teach.present_with_voting"), .on = true}, true);
+    add({.id = id + "/voting", .text = frame.words("teach.present_with_voting"), .on = true}, true);
 #endif
   }
 
@@ -76,7 +75,7 @@ class TeachPage final : public TabContent {
     paragraph(ui, plan.title.in(ui.language), kStrongText);
     draw_present_buttons(frame, plan);
     gap(ui, 0.4F);
-    if (switches().follows_class) draw_lecture_files(frame, walk_, plan.file);
+    draw_lecture_files(frame, walk_, plan.file);
   }
 
   void draw_homework(const Frame& frame) {

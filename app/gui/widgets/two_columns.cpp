@@ -6,11 +6,11 @@
 
 namespace lockstep::gui {
 
-TwoColumns::TwoColumns(const Ui& ui, const char* id, float share, bool is_wanted) {
+TwoColumns::TwoColumns(const Ui& ui, const char* id, float share) {
   constexpr float kLeastWidthEm = 46;
   constexpr float kHalfGapEm = 0.6F;
   const float room = ImGui::GetContentRegionAvail().x;
-  if (!is_wanted || room < ui.em(kLeastWidthEm)) return;
+  if (room < ui.em(kLeastWidthEm)) return;
   ImGui::PushStyleVar(ImGuiStyleVar_CellPadding, {std::round(ui.em(kHalfGapEm)), 0});
   are_side_by_side_ = ImGui::BeginTable(id, 2, ImGuiTableFlags_NoClip | ImGuiTableFlags_NoSavedSettings);
   if (!are_side_by_side_) {

@@ -8,8 +8,8 @@ namespace lockstep::gui {
 /// Open while it lives. Afterwards, the cursor is below the longer column.
 class TwoColumns {
  public:
-  /// `share` is the first column's part of the width. Without `is_wanted`, there is only one.
-  TwoColumns(const Ui& ui, const char* id, float share, bool is_wanted = true);
+  /// `share` is the first column's part of the width.
+  TwoColumns(const Ui& ui, const char* id, float share);
   ~TwoColumns();
   TwoColumns(const TwoColumns&) = delete;
   TwoColumns& operator=(const TwoColumns&) = delete;

@@ -13,9 +13,7 @@ TEST_CASE("a lesson has a timeline if it mentions one or is about timing") {
   const auto has_timeline = [](const std::string& name) {
     const auto opened = Document::open(scenario::data_folder() + "/" + name + ".json");
     REQUIRE(opened.ok());
-    View view;
-    view.interactive = true;
-    return shows_timeline(*opened.value(), view);
+    return shows_timeline(*opened.value(), View());
   };
   CHECK_FALSE(has_timeline("lessons/L03-five-steps"));
   CHECK(has_timeline("lessons/L18-gc-pause"));

@@ -54,16 +54,16 @@ TEST_CASE("the bundled course lists and finds the same as the validated one") {
   CHECK((bundled.shelf.topics == validated.shelf.topics));
   CHECK(bundled.shelf.reviews.size() == validated.shelf.reviews.size());
 
-  loader.read_for_lesson();
+  loader.read_for_stage();
   CHECK(bundled.shelf.glossary.entries.size() == validated.shelf.glossary.entries.size());
   CHECK(bundled.shelf.signs.all.size() == validated.shelf.signs.all.size());
+
+  CHECK_FALSE(loader.done());
+  loader.read_all();
   for (size_t i = 0; i < bundled.entries.size(); ++i) {
     INFO(validated.entries[i].id);
     CHECK(bundled.entries[i].keys == validated.entries[i].keys);
   }
-
-  CHECK_FALSE(loader.done());
-  loader.read_all();
   CHECK(loader.take_problems().empty());
   CHECK(course::all_text(bundled.shelf) == course::all_text(validated.shelf));
   for (const char* typed : {"token", "NoNode", "how many", "会话", "6.1"}) {

@@ -10,7 +10,6 @@
 #include "gui/model/commands/display.h"
 #include "gui/model/lesson_position.h"
 #include "gui/model/panel.h"
-#include "gui/model/switches.h"
 #include "gui/study/exercise/grading.h"
 #include "gui/widgets/button_row.h"
 #include "gui/widgets/code_block.h"
@@ -145,7 +144,7 @@ void draw_line(const Frame& frame, const CodeLine& line) {
   const float wide = ImGui::GetContentRegionAvail().x;
   const float gutter = gutter_of(frame);
   const float number = ui.em(1.9f);
-  const bool spoils = frame.view.interactive && frame.document.has_steps() && frame.document.has_open_question();
+  const bool spoils = frame.document.has_steps() && frame.document.has_open_question();
   const bool marked = line.text.mistake && !spoils;
   const auto lines = code_rows(ui, {.code = line.text.pseudo}, wide - gutter - number);
   const Rect box = take_row(static_cast<float>(lines.size()) * ui.em(1.4f) + ui.em(0.4f));
@@ -269,7 +268,7 @@ void draw_quote(const Frame& frame, const LessonQuote& quote) {
 
 /// The example that a directed lesson quotes, or else that of its first client. Empty if there is none.
 std::string lesson_example(const Document& document) {
-  if (!switches().one_screen || !document.segment() || !storyboard::is_directed(*document.lesson())) return {};
+  if (!document.segment() || !storyboard::is_directed(*document.lesson())) return {};
   if (const LessonQuote quote = lesson_quote(document); quote.direction != nullptr) return quote.direction->source;
   const auto& clients = document.scenario().clients;
   return clients.empty() ? "" : std::string(course::java_example_for(recipes::name_of(clients.front().options)));
@@ -293,12 +292,11 @@ class CodeTab final : public TabContent {
     const ImVec2 size = ImGui::GetWindowSize();
     const ListingView shown = {frame.view.java, whole_file_, frame.view.chosen, size.x, size.y};
     const bool changed = std::exchange(shown_, shown) != shown;
-    const bool opened = frame.view.interactive && (!was_open || changed);
+    const bool opened = !was_open || changed;
     // Once more in the next frame, when the scrollbar has appeared and the lines have wrapped.
     follow_ = std::exchange(just_opened_, opened) || opened || (was_open && line != selected_line_);
     drawn_frame_ = ImGui::GetFrameCount();
     selected_line_ = line;
-    if (!frame.view.java && !frame.view.interactive) return draw_programs(frame);
     const Scroll scroll(frame.view.java ? "java" : "pseudocode", below_switch(frame), 0.0f);
     draw_programs(frame);
   }
@@ -363,11 +361,11 @@ class CodeTab final : public TabContent {
     if (quote.direction != nullptr && !quote.is_ahead) draw_quote(frame, quote);
     for (size_t i = 0; i < programs_.size(); ++i) {
       const Program& program = programs_[i];
-      if (frame.view.interactive && programs_.size() > 1) draw_owners(frame, program);
+      if (programs_.size() > 1) draw_owners(frame, program);
       if (!frame.view.java || !draw_java(frame, program, std::to_string(i))) {
         for (const CodeLine& line : program.lines) {
           draw_line(frame, line);
-          if (follow_ && frame.view.interactive && chosen_stands(frame, line)) ImGui::SetScrollHereY(0.5f);
+          if (follow_ && chosen_stands(frame, line)) ImGui::SetScrollHereY(0.5f);
         }
       }
       draw_inactive(frame, program);

@@ -34,15 +34,9 @@ void draw_link(const Frame& frame, const char* id, const std::string& text, cons
   if (!flow(frame.ui, {{.text = text, .style = {.ink = {.role = Role::kAccent}}, .link = id}}).empty()) frame.ask(command);
 }
 
-void draw_steps(const Frame& frame, const stop::Content& content, bool ends) {
-  std::vector<stop::Control> buttons = {*content.next, *content.back};
-  if (ends && !frame.view.follows_routes) {
-    buttons[0].spec.key = frame.key_of(cmd::Continue{});
-    buttons[0] = stop::asks(frame, buttons[0].spec, cmd::Continue{});
-    buttons.push_back({{.id = "lesson/next", .text = frame.words("gui.next"), .enabled = false}, {}});
-  }
+void draw_steps(const Frame& frame, const stop::Content& content) {
   gap(frame.ui, 0.9f);
-  stop::draw_plain(frame, {stop::buttons(buttons)});
+  stop::draw_plain(frame, {stop::buttons({*content.next, *content.back})});
   gap(frame.ui, 0.2f);
   if (frame.view.playback.until) paragraph(frame.ui, frame.word("gui.play_there"), kSmallDim);
   if (frame.view.playback.waiting) paragraph(frame.ui, frame.word("gui.live_waiting"), kSmallDim);
@@ -53,7 +47,7 @@ void draw_claims(const Frame& frame) {
   const auto& claims = frame.document.lesson()->claims;
   if (claims.empty()) return;
   heading(ui, frame.words("gui.claims") + "  ·  " + frame.words("gui.claims_note"));
-  if (frame.view.interactive && (frame.document.has_open_question() || next_segment(frame.document) != nullptr))
+  if (frame.document.has_open_question() || next_segment(frame.document) != nullptr)
     return paragraph(ui, frame.word("gui.claims_hidden"), kDimText);
   bool pending = false;
   for (size_t i = 0; i < claims.size(); ++i) {
@@ -84,7 +78,7 @@ void draw_claims(const Frame& frame) {
     gap(ui, 0.2f);
     pending = pending || finding.verdict == course::Verdict::kOpen;
   }
-  if (pending && frame.view.follows_routes) paragraph(ui, frame.word("route.claims_pending"), kSmallDim);
+  if (pending) paragraph(ui, frame.word("route.claims_pending"), kSmallDim);
 }
 
 /// True if what the stage shows is no longer what the lesson alone makes.
@@ -137,7 +131,7 @@ void draw_variants(const Frame& frame, const std::optional<storyboard::Question>
   const auto& variants = frame.document.lesson()->variants;
   if (variants.empty()) return;
   const bool asks = question && question->is_open && !question->find(storyboard::OptionState::kChosen);
-  if (frame.view.interactive && asks) return;  // Their titles hint at the answer.
+  if (asks) return;  // Their titles hint at the answer.
   heading(frame.ui, frame.words("gui.variants") + "  ·  " + frame.words("gui.variants_note"));
   const auto choice = [&](const std::string& id, const std::string& text, std::optional<size_t> number, bool on) {
     if (row(frame.ui, {.id = "variant/" + id, .text = text, .tooltip = text, .on = on})) {
@@ -176,7 +170,7 @@ void draw_preparation(const Frame& frame, const course::Lesson& lesson) {
 
 /// Off the route: the run's name, and a way back.
 void draw_way_back(const Frame& frame, const course::Lesson& lesson) {
-  if (!frame.view.follows_routes || follows_script(frame.document)) return;
+  if (follows_script(frame.document)) return;
   const std::optional<size_t> variant = frame.document.variant();
   paragraph(frame.ui, (variant ? lesson.variants[*variant].title : base_run_title(lesson)).in(frame.ui.chinese()), kHeadingText);
   const size_t studied = course::studied_steps(frame.learner.progress_of(lesson), course::keys_of_lesson(lesson));
@@ -221,7 +215,7 @@ void draw_story(const Frame& frame, const course::Lesson& lesson, storyboard::St
     }
   }
   if (shown.is_first && lesson.minutes > 0) draw_preparation(frame, lesson);
-  draw_steps(frame, content, shown.is_last);
+  draw_steps(frame, content);
 }
 
 /// A table of two columns: an input, and what came out of its run.
@@ -277,10 +271,8 @@ class LessonTab final : public TabContent {
     if (needs_variants(frame.document, frame.view)) {
       // Claims describe the lesson's own scenario to its end, and a route seldom stops there.
       if (!frame.document.segment() || shows_all_faults(frame.document, frame.view)) draw_claims(frame);
-      const bool variants_first = frame.view.follows_routes;  // The comparison's button leads to them.
-      if (variants_first) draw_variants(frame, shown.question);
+      draw_variants(frame, shown.question);  // The comparison's button leads to them.
       if (frame.document.at_lesson_end()) draw_sweeps(frame, *frame.document.lesson());
-      if (!variants_first) draw_variants(frame, shown.question);
     }
     draw_edit_in_sandbox(frame);
   }

@@ -39,11 +39,6 @@ constexpr std::array kReadoutWords = {"gui.read_queue", "gui.read_servers", "gui
                                       "gui.read_wchp",  "gui.read_metrics", "gui.read_threads", "gui.read_rows",
                                       "gui.read_log"};
 
-/// Drive scripts of version 0.2.0 count the readouts, and had no log.
-std::span<const Readout> offered_readouts() {
-  return std::span(course::kReadouts).first(course::kReadouts.size() - (switches().full_practice ? 0 : 1));
-}
-
 i18n::Key word_of(Readout readout) { return kReadoutWords[static_cast<size_t>(readout)]; }
 
 i18n::Key word_of(Effect effect) {
@@ -127,7 +122,7 @@ class Sitting final : public DrillView {
   bool first_remedy_helps() const override { return first_remedy_helps_; }
   std::optional<float> width_em() const override {
     constexpr float kTwoColumnsEm = 72;
-    return switches().adapts_interview ? std::optional(kTwoColumnsEm) : std::nullopt;
+    return kTwoColumnsEm;
   }
 
   nlohmann::json save() const override {
@@ -173,21 +168,19 @@ class Sitting final : public DrillView {
     const bool was_diagnosed = diagnosis_.has_value();
     draw_question_and_evidence(frame);
     if (!diagnosis_) return;
-    has_remedy_keys_ = was_diagnosed && switches().adapts_interview;  // The key of a diagnosis is not a remedy's.
-    const bool asks_remedy_next = switches().adapts_interview;
+    has_remedy_keys_ = was_diagnosed;  // The key of a diagnosis is not a remedy's.
     // The next question must be in sight, because the number keys now answer it.
-    if (asks_remedy_next && !was_diagnosed) ImGui::SetScrollFromPosY(ImGui::GetCursorScreenPos().y - ImGui::GetWindowPos().y, 0);
+    if (!was_diagnosed) ImGui::SetScrollFromPosY(ImGui::GetCursorScreenPos().y - ImGui::GetWindowPos().y, 0);
     draw_truth(frame);
-    if (!asks_remedy_next) draw_clues(frame);
     draw_remedies(frame);
-    if (asks_remedy_next) draw_clues(frame);
+    draw_clues(frame);
     draw_lessons(frame);
   }
 
  private:
   void draw_question_and_evidence(const Frame& frame) {
     constexpr float kQuestionShare = 0.36F;
-    const TwoColumns columns(frame.ui, "drill", kQuestionShare, switches().adapts_interview);
+    const TwoColumns columns(frame.ui, "drill", kQuestionShare);
     if (!columns.are_side_by_side()) draw_readouts(frame);
     draw_diagnoses(frame);
     columns.begin_second();
@@ -219,7 +212,7 @@ class Sitting final : public DrillView {
   }
 
   /// In a mock interview.
-  bool is_scored() const { return &walk_ == &own_walk_ && switches().follows_line; }
+  bool is_scored() const { return &walk_ == &own_walk_; }
 
   ChoiceLook look_of(size_t remedy) const {
     if (!tried_.contains(remedy)) return ChoiceLook::kPlain;
@@ -227,36 +220,13 @@ class Sitting final : public DrillView {
     return effect == Effect::kHarm || effect == Effect::kWorse ? ChoiceLook::kWrong : ChoiceLook::kChosen;
   }
 
+  /// One is open at a time, right below the buttons.
   void draw_readouts(const Frame& frame) {
     heading(frame.ui, frame.word("gui.drill_look"));
-    if (switches().adapts_interview) return draw_readout_tabs(frame);
-    for (const Readout readout : offered_readouts()) {
-      const std::string name(name_of(readout));
-      const bool is_open = open_.count(readout) > 0;
-      const ImVec2 at = ImGui::GetCursorScreenPos();
-      const Rect mark = {at.x + frame.ui.em(0.9f), at.y, frame.ui.em(1), frame.ui.row_height()};
-      const RowSpec spec = {
-          .id = "drill/read/" + name, .text = frame.words(word_of(readout)), .note = name, .indent = frame.ui.em(1.1f)};
-      const bool clicked = walk_.step(frame.ui, row(frame.ui, spec));
-      frame.ui.text(is_open ? "–" : "+", mark, kDimText);
-      if (clicked) {
-        if (is_open) open_.erase(readout);
-        if (!is_open) open_.insert(readout);
-        if (!diagnosis_) looked_.insert(readout);
-      }
-      if (!is_open) continue;
-      gap(frame.ui, 0.2f);
-      draw_output(frame.ui, text_of(readout));
-      gap(frame.ui, 0.5f);
-    }
-  }
-
-  /// One is open at a time, right below the buttons.
-  void draw_readout_tabs(const Frame& frame) {
     gap(frame.ui, 0.2f);
     {
       ButtonRow buttons(frame.ui, {});
-      for (const Readout readout : offered_readouts()) {
+      for (const Readout readout : course::kReadouts) {
         const std::string name(name_of(readout));
         const bool is_open = open_.contains(readout);
         const ButtonSpec spec = {
@@ -325,7 +295,7 @@ class Sitting final : public DrillView {
     for (size_t i = 0; i < excerpts_.size(); ++i) draw_clue(frame, i);
     gap(ui, 0.4f);
     paragraph(ui,
-              frame.say("gui.drill_looked", {std::to_string(looked_.size()), std::to_string(offered_readouts().size())}),
+              frame.say("gui.drill_looked", {std::to_string(looked_.size()), std::to_string(course::kReadouts.size())}),
               kDimText);
   }
 
@@ -358,9 +328,8 @@ class Sitting final : public DrillView {
     for (size_t i = 0; i < drill().remedies.size(); ++i) {
       const course::Remedy& remedy = drill().remedies[i];
       const std::string number = std::to_string(i + 1);
-      const char* const sign = tried_.count(i) > 0 ? "–" : "+";
       const AnswerSpec spec = {.id = "drill/do/" + remedy.id,
-                               .marker = switches().adapts_interview ? number : sign,
+                               .marker = number,
                                .text = remedy.text.in(ui.chinese()),
                                .look = look_of(i)};
       const bool by_key = has_remedy_keys_ && !frame.view.typing && was_pressed(frame.presses, number);
@@ -377,7 +346,7 @@ class Sitting final : public DrillView {
     const Effect effect = incident_.effect(alone_, after);
     ImGui::Indent(ui.em(1.2f));
     const bool hides = effect == Effect::kBetter && hides_fault(remedy);
-    const bool was_harmed = incident_.effect(alone_, alone_) == Effect::kHarm && switches().full_practice;
+    const bool was_harmed = incident_.effect(alone_, alone_) == Effect::kHarm;
     const i18n::Key verdict = effect == Effect::kHarm && was_harmed ? "gui.effect_still_harm" : word_of(effect);
     paragraph(ui, frame.word(hides ? i18n::Key("gui.effect_hides") : verdict),
               strong_text(hides ? Role::kWarn : role_of(effect)));

@@ -13,20 +13,16 @@ namespace lockstep::gui {
 
 class DrillView : public TabContent {
  public:
-  /// These two have defaults because subclasses written against 0.2.0 do not implement them.
-  virtual const course::Drill& drill() const {
-    static const course::Drill kNone{};
-    return kNone;
-  }
-  virtual size_t fault() const { return 0; }
+  virtual const course::Drill& drill() const = 0;
+  virtual size_t fault() const = 0;
   /// The fault that the learner has named.
   virtual std::optional<size_t> diagnosis() const = 0;
   /// The id of the first remedy that the learner tried, if it did harm or made things worse. Otherwise empty.
-  virtual std::string harmful_remedy() const { return {}; }
+  virtual std::string harmful_remedy() const = 0;
   /// Its id, whatever it did. Empty if none was tried.
-  virtual std::string first_remedy() const { return {}; }
+  virtual std::string first_remedy() const = 0;
   /// Whether it has removed the cause, or has done no harm where no remedy does better.
-  virtual bool first_remedy_helps() const { return false; }
+  virtual bool first_remedy_helps() const = 0;
 };
 
 /// `walk`: the page's, if the arrow keys move among its items too.

@@ -29,7 +29,7 @@ class ReviewController final : public Controller {
     on<cmd::GoToStep>([this] { uncover_stage(); });
     on<cmd::WatchReview>([this](const auto& command) { watch(command.file); });
     on<cmd::PlayFix>([this](const auto& command) {
-      if (is_review(document()) && switches().holds_outcomes && storyboard::plays_fixes(*document().lesson()))
+      if (is_review(document()) && storyboard::plays_fixes(*document().lesson()))
         workspace_.run(cmd::OpenOutcome{.option = command.fix, .plays = true});
     });
     on<cmd::RecordReview>([this](const auto& command) { record(command); });

@@ -81,7 +81,7 @@ class ReviewsPage final : public TabContent {
         content.back = {.spec = spec, .run = [&next, unfinished] { next = unfinished; }, .key = "n"};
       }
       const bool is_planned = course::index_of(planned, view.id()) < planned.size();
-      if (switches().follows_line && is_planned)
+      if (is_planned)
         content.back = stop::asks(frame, {"review/up-next", frame.words("gui.go_on")}, cmd::Continue{}, "n");
       if (const CourseEntry* entry = frame.find_entry(view.review().lessons.front())) {
         const std::string text =

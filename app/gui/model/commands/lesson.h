@@ -24,7 +24,7 @@ struct NextStep {};
 struct SkipQuestion {};
 struct PreviousStep {};
 struct GoToStep {
-  std::string variant;  ///< empty: the lesson's own scenario, or the current variant in a version 1 drive script
+  std::string variant;  ///< empty: the lesson's own scenario
   size_t step = 0;
 };
 struct Answer {

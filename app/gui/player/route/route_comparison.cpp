@@ -29,7 +29,7 @@ std::vector<BindingGroup> make_comparison_keys(bool presenting) {
   if (presenting) {
     for (const char* key : {"right", "down", "space"}) bind(key, cmd::NextStep{}, "gui.next");
     bind("g", cmd::ToggleOverview{}, "overview.key");
-    if (switches().follows_class) bind("ctrl+b", cmd::BeginDetour{}, "presenter.detour_key");
+    bind("ctrl+b", cmd::BeginDetour{}, "presenter.detour_key");
   } else {
     bind("w", cmd::Continue{}, "gui.go_on");
     bind("y", cmd::ShowPage{Page::kChapter}, "gui.read_chapter");

@@ -38,10 +38,11 @@ std::optional<ComparedSide> compared_side(const course::Lesson& lesson, const co
 
 /// Whether Continue leads from the comparison to a model answer.
 inline bool has_answer_side(const course::Lesson& lesson, const View& view) {
-  return !lesson.model_answer.in(view.language).empty() && !view.presenter.on() && switches().adapts_interview;
+  return !lesson.model_answer.in(view.language).empty() && !view.presenter.on();
 }
 bool comparison_is_open(const Models& models);
-inline bool shows_one_side(const View& view) { return view.narrow && switches().pictures; }
+/// A phone has no room for both runs.
+inline bool shows_one_side(const View& view) { return view.narrow; }
 const std::vector<BindingGroup>& comparison_keys(bool presenting);
 /// The font size that both whole stages share in Details. Requires comparison_is_open().
 float comparison_stage_px(const Models& models, const Document& document, const View& view, const Ui& ui,

@@ -13,7 +13,6 @@
 #include "gui/model/learner.h"
 #include "gui/model/lesson_position.h"
 #include "gui/model/signals.h"
-#include "gui/model/switches.h"
 #include "gui/player/route/route_comparison.h"
 #include "gui/player/route/route_runs.h"
 #include "gui/player/run_place.h"
@@ -23,8 +22,7 @@ namespace {
 
 class RouteController final : public Controller {
  public:
-  RouteController(Workspace& workspace, const GuiOptions& options)
-      : Controller(workspace), starts_presenting_(!options.presents.empty()) {
+  explicit RouteController(Workspace& workspace) : Controller(workspace) {
     workspace.models.publish(state_);
     workspace.models.publish(before_live_);
     on<cmd::DocumentReplaced>([this] { open_lesson(); });
@@ -98,13 +96,11 @@ class RouteController final : public Controller {
     before_live_ = {};
     forget_runs();
     lesson_ = document().lesson();
-    if (!view_.follows_routes || document().session() == nullptr) return;
+    if (document().session() == nullptr) return;
     // The next lesson also runs live, but the user's own servers are used only on request.
     const std::optional<LiveTarget> target = runs_.target();
     runs_.run_on(std::nullopt);
-    document().stop_for_verdicts();
-    const bool presenting = std::exchange(starts_presenting_, false) || view_.presenter.on();
-    const bool resumed = !presenting && go_to_saved_place();
+    const bool resumed = !view_.presenter.on() && go_to_saved_place();
     // From its last step, a finished lesson starts again, and an unfinished one returns to a skipped question.
     if (!resumed || (document().at_lesson_end() && progress().finished)) {
       show_script_step(0);
@@ -223,7 +219,7 @@ class RouteController final : public Controller {
 
   /// A live run begins the route again, unless its first segment cannot run there.
   void before_live_run() {
-    if (switches().one_screen && !runs_.target() && document().session() != nullptr)
+    if (!runs_.target() && document().session() != nullptr)
       before_live_ = {resume::save_run_place(workspace_), step_counter(document()).number};
     forget_runs();
     tape_ = nullptr;
@@ -238,14 +234,13 @@ class RouteController final : public Controller {
   uint64_t comparisons_ = 0;
   const course::Lesson* lesson_ = nullptr;  ///< that `runs_` and `state_` belong to
   const Tape* tape_ = nullptr;              ///< that was shown in the last frame
-  bool starts_presenting_;
-  bool stays_live_ = false;  ///< the lesson that was just opened is to run live, as the previous one did
+  bool stays_live_ = false;                 ///< the lesson that was just opened is to run live, as the previous one did
 };
 
 }  // namespace
 
-std::unique_ptr<Controller> route_controller(Workspace& workspace, const GuiOptions& options) {
-  return std::make_unique<RouteController>(workspace, options);
+std::unique_ptr<Controller> route_controller(Workspace& workspace, const GuiOptions& /*options*/) {
+  return std::make_unique<RouteController>(workspace);
 }
 
 }  // namespace lockstep::gui

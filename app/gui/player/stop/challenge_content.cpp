@@ -27,7 +27,7 @@ Content challenge_content(const gui::Frame& frame) {
   const gui::View& view = frame.view;
   const course::Attempt& attempt = *frame.document.attempt();
   const storyboard::Stop stop = screen::shown_stop(frame.document, view);
-  const bool has_keys = view.interactive && !view.typing && !view.help && !free_play::has_menu(*frame.models) &&
+  const bool has_keys = !view.typing && !view.help && !free_play::has_menu(*frame.models) &&
                         gui::key_is_active(gui::cmd::MakeMove{}, view);
   Content content = content_of(stop, [&](Control& option, size_t index, size_t /*place*/) {
     option.spec.id = "move/" + std::to_string(index);

@@ -83,7 +83,7 @@ Content comparison_content(const gui::Frame& frame) {
   if (has_answer && state.shown_side == gui::kAnswerSide) return answer_content(frame, stop);
   Content content = content_of(stop);
   content.id += std::to_string(state.generation);  // The stills refer to the sides' runs.
-  if (gui::switches().one_screen || frame.view.presenter.on()) content.text.erase(content.text.begin());
+  content.text.erase(content.text.begin());
   content.text.front().is_optional = false;
   for (size_t i = 0; i < place.sides.size(); ++i) {
     content.exhibits[i].heading.back().id = i == 0 ? "comparison/left" : "comparison/right";
@@ -97,16 +97,14 @@ Content comparison_content(const gui::Frame& frame) {
   const std::vector<Control> offer = play_on_offer(frame);
   more.insert(more.end(), offer.begin(), offer.end());
   const bool is_optional = more.empty() && frame.view.narrow;
-  if (gui::switches().follows_line && !place.lesson->review) {
+  if (!place.lesson->review) {
     content.text.insert(content.text.end() - 1, recap_heading(frame));
     if (!gui::shows_one_side(frame.view) || state.shown_side > 0) more.insert(more.begin(), copy_recap_button(frame));
   }
   const gui::cmd::OpenPair both;
   // On a phone, the recap leaves room for one row of buttons.
-  if (!gui::shows_one_side(frame.view) || state.shown_side == 0 || !gui::switches().follows_line)
+  if (!gui::shows_one_side(frame.view) || state.shown_side == 0)
     more.push_back(asks(frame, {"comparison/play", frame.words("route.play_both"), frame.key_of(both)}, both));
-  if (!gui::switches().one_screen)
-    more.push_back(asks(frame, {"comparison/home", frame.words("home.title")}, gui::cmd::ShowPage{gui::Page::kHome}));
   content.text.push_back(buttons(more, is_optional));
   content.back = asks(frame, {"comparison/back", frame.words("gui.previous")}, gui::cmd::CloseComparison{});
   content.next =

@@ -47,9 +47,7 @@ Block strong(std::string text, layout::Size size) {
 }
 
 Block buttons(std::vector<Control> controls, bool is_optional) {
-  return {.size = layout::Size::kSmall,
-          .buttons = std::move(controls),
-          .is_optional = is_optional && gui::switches().one_screen};
+  return {.size = layout::Size::kSmall, .buttons = std::move(controls), .is_optional = is_optional};
 }
 
 Control asks(const gui::Frame& frame, gui::ButtonSpec spec, gui::AnyCommand command, std::string key) {

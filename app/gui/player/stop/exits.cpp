@@ -15,8 +15,7 @@ Block finished_homework_note(const gui::Frame& frame) {
   const course::Segment* next = frame.document.has_steps() ? gui::next_segment(frame.document) : nullptr;
   if (next == nullptr) return note(frame.words("homework.bar.finished"), true);
   const bool shows_result = screen::shown_stop(frame.document, frame.view).outcome.has_value();
-  const bool is_optional = !shows_result || !gui::switches().follows_class;
-  return note(frame.say("homework.bar.goes_on", {next->title.in(frame.ui.language)}), is_optional);
+  return note(frame.say("homework.bar.goes_on", {next->title.in(frame.ui.language)}), /*is_optional=*/!shows_result);
 }
 
 }  // namespace

@@ -115,7 +115,6 @@ void add_homework_notes(const gui::Frame& frame, const storyboard::Stop& stop, B
 
 Control variants_button(const gui::Frame& frame) {
   const gui::ButtonSpec spec = {.id = "lesson/variants", .text = frame.words("turn.variants")};
-  if (!gui::switches().plays_freely) return asks(frame, spec, gui::cmd::ToggleShowEverything{});
   return asks(frame, spec, gui::cmd::OpenActions{{free_play::MenuKind::kVariants}});
 }
 
@@ -185,7 +184,7 @@ void protect_question(const gui::Frame& frame, Content& content) {
 /// A recap would answer the last step's task, so it waits until that is done. A mark that the outcome before has
 /// shown is not repeated.
 storyboard::Stop for_learner(const gui::Frame& frame, storyboard::Stop stop) {
-  if (!gui::switches().asks_first || frame.view.presenter.on()) return stop;
+  if (frame.view.presenter.on()) return stop;
   const auto& state = frame.model<turns::TurnState>();
   if (stop.consequence) {
     if (stop.is_last && !state.is_trying && !stop.consequence->is_mistake)
@@ -220,12 +219,12 @@ gui::ButtonSpec continue_button(const gui::Frame& frame, const storyboard::Stop&
   };
   const auto& state = frame.model<turns::TurnState>();
   if (frame.view.playback.waiting) return quiet("turn.waiting");
-  if (is_moving || (state.is_sweeping && gui::switches().asks_first)) return quiet("turn.skip");
+  if (is_moving || state.is_sweeping) return quiet("turn.skip");
   gui::ButtonSpec onward = {
       .id = stop.is_last ? "lesson/go-on" : "lesson/next", .text = stop.onward, .key = "Enter", .primary = true};
   if (stop.consequence) {
-    const bool passes_over = frame.view.tried && frame.view.tried->branch.outcome &&
-                             !frame.view.tried->branch.outcome->covers.empty() && gui::switches().asks_first;
+    const bool passes_over =
+        frame.view.tried && frame.view.tried->branch.outcome && !frame.view.tried->branch.outcome->covers.empty();
     if (passes_over) {
       onward.text = frame.words("gui.next");
       return onward;
@@ -285,8 +284,7 @@ Control copy_recap_button(const gui::Frame& frame) {
 }
 
 std::vector<Control> play_on_offer(const gui::Frame& frame) {
-  const bool is_offered = gui::switches().plays_freely && !gui::does_homework(*frame.models) &&
-                          course::is_built_in_lesson(frame.document.file());
+  const bool is_offered = !gui::does_homework(*frame.models) && course::is_built_in_lesson(frame.document.file());
   if (!is_offered || !free_play::has_play(frame.document.id())) return {};
   return {asks(frame,
                {.id = "lesson/play-on", .text = frame.words("free.play_on"), .icon = gui::Icon::kPlay, .on = true},
@@ -311,7 +309,7 @@ Content lesson_content(const gui::Frame& frame, const storyboard::Stop& describe
     content.id += std::to_string(static_cast<int>(presenter.slide()));
     content.text.erase(content.text.begin());  // The presenter's bar has the position.
     if (presenter.holds_votes) content.text.push_back(note(frame.words("vote.discuss"), false, scene::Role::kAccent));
-    if (stop.question && stop.remark.empty() && !presenter.votes.empty() && gui::switches().quiet_slides)
+    if (stop.question && stop.remark.empty() && !presenter.votes.empty())
       content.text.push_back(note(frame.words(presenter.votes.size() > 1 ? "vote.result_compared" : "vote.result")));
     return content;
   }
@@ -323,8 +321,7 @@ Content lesson_content(const gui::Frame& frame, const storyboard::Stop& describe
     // On a phone, sliders need all the room, so the offer goes into the toolbar.
     const bool is_crowded = frame.view.narrow && frame.model<turns::TurnState>().experiment;
     std::vector<Control> offers = play_on_offer(frame);
-    if (!stop.summary.empty() && stop.situation.empty() && gui::switches().follows_line)
-      offers.insert(offers.begin(), copy_recap_button(frame));
+    if (!stop.summary.empty() && stop.situation.empty()) offers.insert(offers.begin(), copy_recap_button(frame));
     if (is_crowded) {
       content.exits = std::move(offers);
     } else {

@@ -19,15 +19,13 @@ void StopView::begin(const layout::TypeScale& scale, const gui::Layout& usual, b
 void StopView::draw(const gui::Frame& frame, Content content) {
   const gui::View& view = frame.view;
   const bool is_page = view.screen.subject == screen::Subject::kPage;
-  if (is_page && (content.exits.empty() || !gui::switches().one_screen)) {
+  if (is_page && content.exits.empty()) {
     const std::string text = frame.words(view.below == gui::Page::kChapter ? "gui.back_to_chapter" : "stop.close");
     content.exits.push_back(
         asks(frame, {.id = "page/close", .text = text, .icon = gui::Icon::kFold, .on = true}, gui::cmd::Close{}));
   }
   if (view.presenter.on()) {
     toolbars_.draw_presenter_strip(frame, usual_.over.w);
-  } else if (is_page && !gui::switches().one_screen) {
-    content.text.push_back(buttons(std::exchange(content.exits, {})));
   } else {
     toolbars_.draw_top_bar(frame, &content, usual_.top);
   }
@@ -124,7 +122,7 @@ void StopView::draw_picture(const gui::Frame& frame, const Exhibit& exhibit, siz
   const auto& turn = frame.model<turns::TurnState>();
   const bool is_in_use = exhibit.follows_run && (turn.experiment || turn.is_trying || frame.view.playback.until);
   const bool is_low = ui.on_phone() && rect.h < ui.em(exhibit.draw ? kListingEm : kPictureEm);
-  const bool may_fold = is_low && gui::switches().one_screen && !is_enlarged_ && !is_in_use;
+  const bool may_fold = is_low && !is_enlarged_ && !is_in_use;
   if (may_fold && (exhibit.draw || !display.fitted(room, ui.fonts.generation()).is_legible)) {
     const gui::ButtonSpec spec = {"stop/picture", frame.words(exhibit.still ? "stop.show_picture" : "stop.show_code")};
     is_enlarged_ = gui::button(ui, spec, rect.inset(std::floor(arrangement_.padding.h / 2)));
@@ -145,7 +143,7 @@ void StopView::follow_scroll(const gui::Frame& frame, bool continue_scrolls) {
   if (is_new_ || scrolls_) frame.redraw_in(0);  // The scroll position applies in the next frame.
   if (is_new_) ImGui::SetScrollY(0);
   const float hidden = ImGui::GetCursorScreenPos().y - ImGui::GetWindowPos().y - ImGui::GetWindowHeight();
-  if (hidden <= 1 || !gui::switches().one_screen) return;
+  if (hidden <= 1) return;
   has_text_below_ = true;
   if (std::exchange(scrolls_, false)) gui::scroll_down_a_page();
 }

@@ -52,7 +52,6 @@ class ChoiceController final : public Controller {
 
   bool opens_outcome(const script::Turn& turn, size_t index) const {
     const script::Choice& choice = turn.choices[index];
-    if (!switches().holds_outcomes) return turn.kind == script::TurnKind::kAct && index > 0 && choice.branches();
     // Real servers play the lesson's own line themselves.
     if (document().world() == World::kLive) return !choice.is_own();
     return choice.has_outcome();

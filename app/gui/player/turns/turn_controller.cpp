@@ -43,7 +43,7 @@ class TurnController final : public Controller {
     on<cmd::OfferContinue>([this](const auto& command) { command.taken = take_continue(); });
     on<cmd::ReturnToPicture>([this] { return_to_picture(); });
     on<cmd::ToggleShowEverything>([this] {
-      const bool leaves = !view_.show_everything && view_.screen.can_leave_details && switches().one_screen;
+      const bool leaves = !view_.show_everything && view_.screen.can_leave_details;
       if (leaves && is_on_route() && !tape().own_after()) return_to_stop();
     });
     on<cmd::ReplayMotion>([this] { replay(); });
@@ -61,10 +61,8 @@ class TurnController final : public Controller {
     if (workspace_.document != nullptr && tape().holds_script() && !awaits_live_act()) tape().release_script();
     if (sweep_ms_) sweep(ms);
     if (!was_playing || !state_.display.is_playing()) return;
-    constexpr double kTrialRestMs = 2000;
-    if (state_.display.advance(ms) > (state_.is_trying && !switches().holds_outcomes ? -kTrialRestMs : 0)) return;
-    if (state_.is_trying) return finish_outcome_motion();
-    if (!goal_) return end_motion(true);
+    if (state_.display.advance(ms) > 0) return;
+    if (state_.is_trying || !goal_) return end_motion(true);
     view_.playback.pause();
     tape().seek(*goal_);
     workspace_.after_seek();
@@ -84,7 +82,7 @@ class TurnController final : public Controller {
   /// The run and the stop in it.
   using StopKey = std::tuple<const Tape*, const course::Lesson*, uint64_t, size_t, bool, int64_t>;
   /// The language, the learner's answer, whether the turn is offered and the options' order, which also change the picture.
-  using LookKey = std::tuple<i18n::Language, std::optional<size_t>, bool, std::optional<uint64_t>>;
+  using LookKey = std::tuple<i18n::Language, std::optional<size_t>, bool, uint64_t>;
 
   bool reduces_motion() const {
     if (view_.saved.contains(kReducedMotion)) return view_.saved.at(kReducedMotion) == true;
@@ -95,14 +93,12 @@ class TurnController final : public Controller {
   /// The run moves from stop to stop, each with its own picture or an automatic one.
   bool is_directed() const {
     if (view_.screen.picture != screen::Picture::kAutomatic) return view_.screen.picture == screen::Picture::kDirected;
-    return switches().one_screen && document().has_steps() && view_.screen.shows_stop();
+    return document().has_steps() && view_.screen.shows_stop();
   }
   bool is_automatic() const { return view_.screen.picture == screen::Picture::kAutomatic && !is_directed(); }
 
   /// Elsewhere the picture shows any moment, and the learner's own faults.
-  bool is_on_route() const {
-    return document().has_steps() && (!switches().plays_freely || screen::has_script(document(), view_));
-  }
+  bool is_on_route() const { return document().has_steps() && screen::has_script(document(), view_); }
 
   void return_to_picture() {
     view_.show_everything = false;
@@ -194,8 +190,8 @@ class TurnController final : public Controller {
     if (stop.turn != nullptr) turn_ = *stop.turn;
     state_.turn = stop.turn != nullptr ? &turn_ : nullptr;
     state_.asks = stop.question.has_value();
-    state_.shows_outcome = stop.consequence.has_value() && switches().holds_outcomes;
-    const bool asks_first = switches().asks_first && !view_.presenter.on();
+    state_.shows_outcome = stop.consequence.has_value();
+    const bool asks_first = !view_.presenter.on();
     state_.awaits_choice = asks_first && stop.awaits_choice();
     state_.offers_retry = asks_first && stop.consequence && stop.consequence->is_mistake;
     state_.has_tried = state_.has_tried || stop.consequence.has_value();
@@ -263,11 +259,6 @@ class TurnController final : public Controller {
     state_.is_trying = true;
   }
 
-  void finish_outcome_motion() {
-    if (!switches().holds_outcomes) view_.tried.reset();
-    end_motion(true);
-  }
-
   void move_slider(size_t slider, int64_t position) {
     if (!state_.experiment) return;
     const std::vector<size_t> before = state_.experiment->positions();
@@ -305,7 +296,7 @@ class TurnController final : public Controller {
   bool take_continue() {
     if (!is_directed()) return false;
     if (state_.is_trying && view_.tried) {
-      finish_outcome_motion();
+      end_motion(true);
       return true;
     }
     if (state_.turn == nullptr || !state_.experiment) return false;
@@ -314,9 +305,7 @@ class TurnController final : public Controller {
       return true;
     }
     // A presentation chooses the positions itself.
-    const bool is_done =
-        view_.presenter.on() ? state_.has_varied || switches().follows_class : state_.is_done_with_sliders();
-    if (is_done) return false;
+    if (view_.presenter.on() || state_.is_done_with_sliders()) return false;
     const size_t end = state_.experiment->vary().sliders.front().positions() - 1;
     move_slider(0, 0);
     begin_sweep({end});

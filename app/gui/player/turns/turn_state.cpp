@@ -6,13 +6,12 @@
 #include "gui/model/commands/playback.h"
 #include "gui/model/commands/study.h"
 #include "gui/model/commands/turn_commands.h"
-#include "gui/model/switches.h"
 #include "i18n/messages.h"
 
 namespace lockstep::turns {
 
 bool TurnState::is_done_with_sliders() const {
-  if (!experiment || !experiment->vary().goal || !gui::switches().asks_first) return has_varied;
+  if (!experiment || !experiment->vary().goal) return has_varied;
   return has_swept || experiment->has_reached_goal();
 }
 
@@ -26,8 +25,7 @@ gui::AnyCommand without_skipping(const TurnState& state, const gui::View& view, 
 }
 
 bool plays_answers(const script::Turn* turn) {
-  return turn != nullptr && turn->kind == script::TurnKind::kPick && turn->has_outcomes() &&
-         gui::switches().holds_outcomes;
+  return turn != nullptr && turn->kind == script::TurnKind::kPick && turn->has_outcomes();
 }
 
 gui::AnyCommand with_turn_keys(const TurnState& state, const gui::AnyCommand& command) {

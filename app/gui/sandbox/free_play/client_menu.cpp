@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "gui/model/commands/faults.h"
-#include "gui/model/switches.h"
 #include "gui/sandbox/free_play/menu_builder.h"
 #include "gui/sandbox/free_play/plays.h"
 #include "gui/sandbox/free_play/state.h"
@@ -36,10 +35,8 @@ class ClientMenu : MenuBuilder {
     if (row_.pid != 0) menu_.title += " · pid " + std::to_string(row_.pid);
     if (menu_.id.kind == MenuKind::kMoreFaults) {
       add_second_page();
-    } else if (gui::switches().groups_faults) {
-      add_first_page();
     } else {
-      add_released_rows();
+      add_first_page();
     }
     return menu_;
   }
@@ -48,7 +45,7 @@ class ClientMenu : MenuBuilder {
   void add_first_page() {
     add_timed({"gc-pause", "free.gc_pause"}, Action::kPause, long_fault_us());
     if (writes_soon()) {
-      add_pause_at_write("pause");
+      add("pause", "free.pause_at_write", cmd::PauseBeforeWrite{id_}, why_not({Action::kPause, id_}));
     } else {
       add_fault(row_.process == trace::Process::kPaused ? Action::kResume : Action::kPause, id_);
     }
@@ -69,30 +66,6 @@ class ClientMenu : MenuBuilder {
     add_delays();
   }
 
-  /// One page, with only what is possible, as drive scripts of version 4 number it.
-  void add_released_rows() {
-    if (row_.process == trace::Process::kCrashed) {
-      add_fault(Action::kRestart, id_);
-    } else {
-      const bool prepares_write = play::prepares_write(document_.trace(), now_, id_);
-      if (writes_again() && !prepares_write) add_pause_at_write("pause-later");
-      if (prepares_write || (writes_again() && is_pictured_as_holder())) {
-        add_pause_at_write("pause");
-      } else {
-        add_fault(row_.process == trace::Process::kPaused ? Action::kResume : Action::kPause, id_);
-      }
-      if (row_.process == trace::Process::kHung) add_fault(Action::kFree, id_);
-      if (row_.process == trace::Process::kRunning) add_fault(Action::kHang, id_);
-      add_fault(Action::kCrash, id_);
-      for (const Action request : {Action::kRelease, Action::kCancel}) {
-        if (can({request, id_})) add_fault(request, id_);
-      }
-    }
-    add_cut();
-    add_delays();
-    add_remove();
-  }
-
   /// The picture of a live run is a moment behind, so its holder may be anywhere between its write and its next one.
   bool writes_again() const {
     if (!is_live_ || row_.process != trace::Process::kRunning || row_.writes_sent == 0) return false;
@@ -100,15 +73,6 @@ class ClientMenu : MenuBuilder {
     const bool is_finishing = trace::believes_to_hold(row_) || row_.belief == trace::Belief::kReleasing;
     if (!asks && !is_finishing && row_.belief != trace::Belief::kReleased) return false;
     return asks || row_.rounds_done + (is_finishing ? 1 : 0) < recipes::behavior_of(spec_.options).rounds;
-  }
-  /// Whether it has released the lock so recently that the picture may still show it holding.
-  bool is_pictured_as_holder() const {
-    const TimeUs since_us = workspace_.models.get<State>().player.drawn_us() - kSecond;
-    const trace::Trace& run = document_.trace();
-    for (int64_t index = document_.tape().position(); index >= 0 && run.time_at(index) >= since_us; --index) {
-      if (run.kind_at(index) == trace::EventKind::kReleased && run.lane_at(index) == id_) return true;
-    }
-    return trace::believes_to_hold(row_) || row_.belief == trace::Belief::kReleasing;
   }
   bool writes_soon() const { return writes_again() || play::prepares_write(document_.trace(), now_, id_); }
 
@@ -136,10 +100,6 @@ class ClientMenu : MenuBuilder {
         {name.id, say(name.text, views::seconds_text(lasts_us, language_)),
          is_pause && writes_soon() ? gui::AnyCommand(cmd::PauseBeforeWrite{id_, lasts_us}) : cmd::InjectFault{fault},
          is_cut_already ? say("free.cut_already") : why_not(is_pause ? fault : cut)});
-  }
-
-  void add_pause_at_write(const char* item) {
-    add(item, "free.pause_at_write", cmd::PauseBeforeWrite{id_}, why_not({Action::kPause, id_}));
   }
 
   /// A client gives its connection up after two thirds of the timeout, and the session survives.

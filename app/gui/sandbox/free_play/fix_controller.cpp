@@ -7,7 +7,6 @@
 #include "gui/model/commands/pair_commands.h"
 #include "gui/model/controller.h"
 #include "gui/model/signals.h"
-#include "gui/model/switches.h"
 #include "gui/sandbox/free_play/parting.h"
 #include "gui/sandbox/free_play/replay.h"
 #include "gui/sandbox/free_play/state.h"
@@ -131,7 +130,7 @@ class FixController final : public gui::Controller {
     state_.goals.provoked = provoked;
     const bool has_same_faults = state_.missed_faults == 0 && message.empty() &&
                                  before->log->run().last().clients.size() == log.run().last().clients.size();
-    const std::optional<Parting> parting = gui::switches().plays_fixes ? parting_of(*before->log, log) : std::nullopt;
+    const std::optional<Parting> parting = parting_of(*before->log, log);
     if (parting) {
       tape().seek(std::max<int64_t>(0, tape().trace().index_at(parting->from_us)));
       workspace_.after_seek();

@@ -4,7 +4,6 @@
 #include <sstream>
 
 #include "gui/model/interventions.h"
-#include "gui/model/switches.h"
 #include "gui/player/stop/stop_view.h"
 #include "gui/sandbox/free_play/state.h"
 #include "gui/widgets/pane.h"
@@ -40,7 +39,7 @@ MenuId menu_at(const gui::Document& document, const std::string& region) {
   }
   if (!now.clients.contains(client)) return {};
   // What delivers a held write is on the second page.
-  const bool is_on_second_page = region == views::kWriteSprite && gui::switches().groups_faults;
+  const bool is_on_second_page = region == views::kWriteSprite;
   return {is_on_second_page ? MenuKind::kMoreFaults : MenuKind::kThing, {ThingKind::kClient, client}};
 }
 

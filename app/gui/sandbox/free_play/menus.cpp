@@ -8,7 +8,6 @@
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/live.h"
 #include "gui/model/commands/playback.h"
-#include "gui/model/switches.h"
 #include "gui/model/templates.h"
 #include "gui/player/places.h"
 #include "gui/sandbox/free_play/menu_builder.h"
@@ -99,12 +98,7 @@ class MenuMaker : MenuBuilder {
     if (!menu_.items.empty() || row == nullptr) return;
     const std::string& database = document_.scenario().resource.id;
     menu_.text = say("free.from_now_on");
-    if (gui::switches().groups_faults) return add_current_rules(database, row->rule);
-    if (row->rule == scenario::RegisterRule::kNone) {
-      add_fault("on", "free.fencing_on", trace::rule_change(database, scenario::RegisterRule::kGreaterOrEqual));
-    } else {
-      add_fault("off", "free.fencing_off", trace::rule_change(database, scenario::RegisterRule::kNone));
-    }
+    add_current_rules(database, row->rule);
   }
 
   void add_current_rules(const std::string& database, scenario::RegisterRule current) {
@@ -188,7 +182,6 @@ class MenuMaker : MenuBuilder {
     if (platform::host().scenario_link != nullptr) add("link", "sandbox.copy_link", cmd::CopyScenarioLink{});
     add("break", "free.break", cmd::BreakLock{}, why_no_replay());
     add("world", is_live_ ? "sandbox.run" : "free.run_real", cmd::SwitchWorld{}, say(platform::host().needs_desktop));
-    if (!gui::switches().keeps_picture) return;
     add("connect", "free.run_own", cmd::ShowConnect{.to_own_servers = true}, say(platform::host().needs_desktop));
     const bool can_vary = has_timed_fault(document_, workspace_.models);
     add("length", "free.length.change", cmd::SelectFault{}, can_vary ? "" : say("free.length.none"));

@@ -171,15 +171,10 @@ class PlayController final : public gui::Controller {
 
 }  // namespace
 
-size_t pictured_clients_max(const trace::Trace& run) {
-  if (!gui::switches().folds_queues) return storyboard::kUnfoldedClientsMax;
-  return storyboard::picture_clients_max(run.header().scenario);
-}
+size_t pictured_clients_max(const trace::Trace& run) { return storyboard::picture_clients_max(run.header().scenario); }
 
 bool has_free_picture(const trace::Trace& run) {
-  if (run.header().source == trace::Source::kSampled && !gui::switches().keeps_picture) return false;
-  return gui::switches().plays_freely && storyboard::fits_picture(run) &&
-         storyboard::client_count(run) <= pictured_clients_max(run);
+  return storyboard::fits_picture(run) && storyboard::client_count(run) <= pictured_clients_max(run);
 }
 
 }  // namespace lockstep::free_play

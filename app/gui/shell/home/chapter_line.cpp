@@ -77,7 +77,7 @@ void ChapterLine::draw(const gui::Frame& frame, const course::QuickPath& path, L
   }
   draw_chapters(frame, links);
   const course::Chapter* chapter = course::find_chapter(chapters, selected_);
-  if (chapter != nullptr && gui::switches().follows_line) draw_stops(frame, *chapter, links);
+  if (chapter != nullptr) draw_stops(frame, *chapter, links);
 }
 
 void ChapterLine::draw_chapters(const gui::Frame& frame, Links& links) {
@@ -117,8 +117,7 @@ void ChapterLine::draw_chapters(const gui::Frame& frame, Links& links) {
       const gui::Style style = gui::small_text(chapter.id == selected_ ? Role::kText : Role::kTextDim);
       ui.text(frame.word(kShortTitles.at(index)), label, style, scene::Align::kCenter);
     }
-    Link link = {"home/" + chapter.id, chapter.title.in(ui.language), mark.is_finished() ? "✓" : "", {}};
-    if (!gui::switches().follows_line) link.commands = {gui::open_chapter(chapter.id)};
+    const Link link = {"home/" + chapter.id, chapter.title.in(ui.language), mark.is_finished() ? "✓" : "", {}};
     if (links.area(link, cell)) {
       selected_ = chapter.id;
       frame.redraw_in(0);

@@ -40,8 +40,8 @@ class HomePage final : public TabContent {
     home::Links links(frame, walk_);
     scroll_with_page_keys(ui, frame.presses);
     const course::QuickPath path = course::quick_path_of(frame.shelf.chapters, frame.learner.progress());
-    const bool has_goal = switches().follows_line && frame.learner.has_study_plan();
-    const bool welcomes = frame.view.follows_routes && path.suggested && !has_goal;
+    const bool has_goal = frame.learner.has_study_plan();
+    const bool welcomes = path.suggested && !has_goal;
     Link next = home::continue_link(frame, path);
     std::vector<Link> others = other_links(frame, path, welcomes);
     home::draw_homework_reminder(frame, links);
@@ -55,16 +55,14 @@ class HomePage final : public TabContent {
       others.front().title = frame.words("home.full_course");
       others.front().text = course_length(frame);
       draw_welcome(frame, path, next, links);
-      if (frame.view.is_starting && switches().guided_path) return;  // The picture would push the rest down.
+      if (frame.view.is_starting) return;  // The picture would push the rest down.
     } else {
       gap(ui, 0.9F);
-      if (!switches().follows_line) draw_languages(frame);
       home::draw_next_step(frame, path, next, links);
     }
-    const bool leads_with_line = !welcomes && switches().follows_line;
-    if (leads_with_line) line_.draw(frame, path, links);
+    if (!welcomes) line_.draw(frame, path, links);
     links.tiles(std::span(others).first(kTiles), ImGui::GetContentRegionAvail().x);
-    if (!leads_with_line) line_.draw(frame, path, links);
+    if (welcomes) line_.draw(frame, path, links);
     links.buttons(std::span(others).subspan(kTiles));
     if (const i18n::Key note = platform::host().needs_desktop; !note.empty())
       paragraph(ui, frame.word(note), kSmallDim);
@@ -81,7 +79,7 @@ class HomePage final : public TabContent {
 
   static void draw_lecture_reminder(const Frame& frame, home::Links& links) {
     const std::vector<lecture::UnfinishedLecture>& lectures = frame.model<UnfinishedLectures>().all;
-    if (lectures.empty() || !switches().follows_class) return;
+    if (lectures.empty()) return;
     const Link resume = {
         "home/lecture", resume_label(frame, lectures.front()), "", {cmd::ResumeLecture{lectures.front().name}}};
     gap(frame.ui, 0.5F);
@@ -99,8 +97,7 @@ class HomePage final : public TabContent {
     const float picture_width = beside ? std::floor(kPictureShare * room) : room;
     const scene::Scene* picture = preview(frame, path, picture_width);
     const float width = picture != nullptr && beside ? room - picture_width - ui.em(1) : room;
-    const bool plays = picture != nullptr && switches().plays_at_home;
-    next.filled = plays && frame.model<PathPreview*>()->has_ended();
+    next.filled = picture != nullptr && frame.model<PathPreview*>()->has_ended();
     if (next.filled) next.title = frame.words("home.play.offer");
     gap(ui, width < room ? 4 : 1.2F);
     paragraph(ui, frame.word("gui.welcome"), kTitleText, {.width = width});
@@ -110,17 +107,11 @@ class HomePage final : public TabContent {
     links.tiles({&next, 1}, width);
     if (picture == nullptr) return;
     const float below = ImGui::GetCursorScreenPos().y;
-    const scene::Rect title = {top.x + room - picture_width, beside ? top.y : below, picture_width, ui.line_height()};
-    if (!plays) ui.text(frame.word("home.preview"), title, kDimText, scene::Align::kCenter);
-    const scene::Point at = {title.x, plays ? title.y : title.bottom()};
+    const scene::Point at = {top.x + room - picture_width, beside ? top.y : below};
     paint(ui, *picture, at);
     const scene::Rect area = {at.x, at.y, picture->size.w, picture->size.h};
-    if (plays) {
-      if (ui.items.listening()) ui.items.add({.id = "home/picture", .rect = visible_part(area)});
-      draw_play_button(frame, *picture, at);
-    } else if (touch(ui, {.id = "home/picture", .rect = area}).clicked) {
-      links.run(next);
-    }
+    if (ui.items.listening()) ui.items.add({.id = "home/picture", .rect = visible_part(area)});
+    draw_play_button(frame, *picture, at);
     ImGui::SetCursorScreenPos({top.x, std::max(below, area.bottom())});
     ImGui::Dummy({1, 1});
   }
@@ -142,7 +133,6 @@ class HomePage final : public TabContent {
 
   /// nullptr if there is none to show.
   const scene::Scene* preview(const Frame& frame, const course::QuickPath& path, float width) {
-    if (!switches().guided_path) return nullptr;
     if (frame.view.is_starting) return &no_picture_;
     const scene::Scene& picture =
         frame.model<PathPreview*>()->scene(frame, course::built_in_file(path.lessons.back().id), width);
@@ -184,17 +174,14 @@ class HomePage final : public TabContent {
     } else if (const size_t due = frame.learner.cards_today().cards.size(); due > 0) {
       links.back().text = i18n::tr(frame.ui.language, "gui.cards_today", due);
     }
-    if (switches().follows_line) {
-      add("home/teach", "teach.title", "home.teach", cmd::ShowPage{Page::kTeach});
+    add("home/teach", "teach.title", "home.teach", cmd::ShowPage{Page::kTeach});
 #if LOCKSTEP_WITH_LIVE
-      add("home/grade", "grade.page.title", "home.grade", cmd::ShowPage{Page::kGrade});
+    add("home/grade", "grade.page.title", "home.grade", cmd::ShowPage{Page::kGrade});
 #endif
-    }
     add("home/reviews", "review.title", "review.home", cmd::ShowPage{Page::kReviews});
     add("home/homework", "homework.title", "homework.home_note", cmd::ShowPage{Page::kHomework});
-    if (switches().follows_line && !welcomes)
-      add("home/revision", "recap.sheet", "recap.sheet_note", cmd::ExportRevisionSheet{});
-    if (const std::string& sheet = frame.model<ExportedSheet>().path; !sheet.empty() && switches().adapts_interview)
+    if (!welcomes) add("home/revision", "recap.sheet", "recap.sheet_note", cmd::ExportRevisionSheet{});
+    if (const std::string& sheet = frame.model<ExportedSheet>().path; !sheet.empty())
       links.push_back({"home/open-revision", frame.words("recap.open_sheet"), sheet, {cmd::OpenRevisionSheet{}}});
     add("home/export", "home.export_progress", "home.export_progress_note", cmd::ExportProgress{});
     add("home/import", "home.import_progress", "home.import_progress_note", cmd::ChooseProgressFile{});
@@ -205,8 +192,7 @@ class HomePage final : public TabContent {
     if (mark_of(frame, *path.chapter).is_finished()) title += " ✓";
     const Link quick_path = {
         "home/quick-path", title, path_status(frame, path), {open_chapter(path.chapter->id + "#")}};
-    const bool comes_first = welcomes || !switches().follows_line;
-    links.insert(comes_first ? links.begin() : links.begin() + kTiles, quick_path);
+    links.insert(welcomes ? links.begin() : links.begin() + kTiles, quick_path);
     return links;
   }
 

@@ -9,7 +9,7 @@ namespace lockstep::home {
 
 std::optional<Link> homework_reminder(const gui::Frame& frame) {
   const std::optional<gui::HomeworkReminder>& due = frame.model<gui::Homework>().reminder;
-  if (!due || !gui::switches().follows_class) return std::nullopt;
+  if (!due) return std::nullopt;
   return Link{.id = "home/homework-due",
               .title = base::printable(due->title.in(frame.ui.language)),
               .text = frame.words(due->is_finished ? "homework.reminder.hand_in" : "homework.reminder.unfinished"),

@@ -47,7 +47,7 @@ std::string goal_text(const gui::Frame& frame, const course::QuickPath& path) {
 
 /// The stop after the next one on the course's line; empty off the line.
 std::string then_text(const gui::Frame& frame, const course::QuickPath& path) {
-  if (frame.learner.has_study_plan() || path.following || !gui::switches().follows_line) return {};
+  if (frame.learner.has_study_plan() || path.following) return {};
   if (frame.learner.progress().interview.day == frame.learner.today()) return {};
   const std::string next = up_next_title(frame, frame.model<gui::UpNext>());
   for (const course::LineStop& stop : gui::stops_ahead(frame.shelf, frame.learner.progress())) {
@@ -109,7 +109,7 @@ Link continue_link(const gui::Frame& frame, const course::QuickPath& path) {
   if (next.chapter == nullptr && lesson != nullptr) {
     if (!next.planned && course::is_finished(progress, next.next.id)) text = frame.say("plan.again", {text});
     if (const int32_t step = course::step_to_continue(progress, next.next.id, lesson->keys); step > 0)
-      text += "  ·  " + i18n::tr(frame.ui.language, gui::switches().guided_path ? "home.step" : "path.at_step", step);
+      text += "  ·  " + i18n::tr(frame.ui.language, "home.step", step);
   }
   return {"home/continue",
           frame.words(started ? "home.continue" : "home.start"),
@@ -142,8 +142,7 @@ void draw_next_step(const gui::Frame& frame, const course::QuickPath& path, cons
   ui.text(next.title, button, {scene::Font::kBold, gui::Level::kTitle, {Role::kBackground}}, scene::Align::kCenter);
   float bottom = std::max(line.y, button.bottom());
   links.area(next, {card.x, card.y, card.w, bottom + ui.em(0.5F) - card.y});
-  if (frame.learner.has_study_plan() && gui::switches().follows_line)
-    bottom = draw_today(frame, {inner.x, bottom + ui.em(0.5F), inner.w, 0}, links);
+  if (frame.learner.has_study_plan()) bottom = draw_today(frame, {inner.x, bottom + ui.em(0.5F), inner.w, 0}, links);
   card.h = bottom + ui.em(0.9F) - card.y;
   list.ChannelsSetCurrent(0);
   ui.fill(card, {Role::kCard}, ui.em(0.7F));

@@ -7,9 +7,7 @@
 #include "course/catalog/opening.h"
 #include "course/lesson/outline.h"
 #include "course/lesson/reading.h"
-#include "course/lesson/released_course.h"
 #include "course/review/review_catalog.h"
-#include "gui/model/switches.h"
 #include "gui/model/trusted_reading.h"
 #include "scenario/reading.h"
 #include "scenario/unchecked_reading.h"
@@ -111,10 +109,7 @@ void CourseLoader::plan() {
       add(folder == course::kInterviewFolder ? kCardsAndChapters : kBesideLesson, add_shelf_file, file);
     }
   }
-  for (const std::string& file : course::review_files(bundled_folder())) {
-    // A further review would change which one a mock interview draws.
-    if (switches().full_practice || course::file_in_use(file) != file) add(kReviews, add_bundled_review, file);
-  }
+  for (const std::string& file : course::review_files(bundled_folder())) add(kReviews, add_bundled_review, file);
   tasks_[kCardsAndChapters].emplace_back([&catalog] { return add_chapter_texts(catalog); });
   tasks_[kRest].emplace_back([&catalog] {
     catalog.complete_index();
@@ -131,11 +126,6 @@ void CourseLoader::read_for_home(const course::Progress& progress) {
 void CourseLoader::read_for_stage() {
   read(kCardsAndChapters);
   read(kBesideLesson);
-}
-
-void CourseLoader::read_for_lesson() {
-  read_for_stage();
-  read(kLessonDetails);
 }
 
 void CourseLoader::read_all() {

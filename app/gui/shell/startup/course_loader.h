@@ -27,8 +27,6 @@ class CourseLoader {
   void read_for_home(const course::Progress& progress);
   /// Reads what is shown beside a run while the sidebar is closed.
   void read_for_stage();
-  /// Also reads what the sidebar needs for its marks.
-  void read_for_lesson();
   void read_all();
   /// Reads one file. Requires !done().
   void read_next();

@@ -8,10 +8,10 @@
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/live.h"
 #include "gui/model/commands/presenter.h"
+#include "gui/model/commands/route_commands.h"
 #include "gui/model/home.h"
 #include "gui/model/json_file.h"
 #include "gui/model/scaling.h"
-#include "gui/model/switches.h"
 #include "gui/shell/current_settings.h"
 #include "gui/teaching/lecture/resume.h"
 #include "i18n/messages.h"
@@ -48,7 +48,6 @@ std::vector<scenario::Problem> Startup::open() {
 
 void Startup::preview_home() {
   app_.open_empty_run();
-  app_.start_for_user();
   app_.view().page = kHomePage;
   app_.view().is_starting = true;
 }
@@ -63,9 +62,9 @@ void Startup::begin(const Display& display) {
   view.font_px = scaling::clamp_font_px(view, font_px * display.scale);
   view.font_fits = options_.font_px > 0 && options_.font_fits.w > 0 ? options_.font_fits : unscaled;
   view.chance = options_.seed;
-  if (!starts_as_user(options_)) return;
   i18n::set_diagnostic_language(view.language);  // From here on, errors appear in the window.
-  app_.start_for_user();
+  // The file was opened before the progress was read. A presentation begins at its first step.
+  if (options_.presents.empty()) app_.perform(cmd::ResumeLesson{});
   const bool has_class = options_.joined != nullptr || options_.class_run != nullptr;
   if (options_.presents.empty() && !has_class && !options_.safe) app_.perform(cmd::OfferLecture{});
   view.welcome = options_.welcomes;

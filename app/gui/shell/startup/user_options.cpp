@@ -1,6 +1,5 @@
 #include "gui/shell/startup/user_options.h"
 
-#include <cstdlib>
 #include <filesystem>
 #include <utility>
 
@@ -21,8 +20,6 @@ GuiOptions with_user_data(GuiOptions options) {
 GuiOptions with_user_data(GuiOptions options, const std::optional<Remembered>& last) {
   options.progress = progress_file();
   options.today = today;
-  // A test that reads the screen from a report presses keys as quickly as a drive script.
-  options.guards_presses = std::getenv("LOCKSTEP_SCREEN_FILE") == nullptr;
   options.welcomes = options.file.empty() && !options.live;
   if (options.safe) return options;
   options.remembers = window_file();

@@ -25,7 +25,6 @@ using emscripten::val;
 GuiOptions browser_options(scene::Size size) {
   GuiOptions options = startup::with_user_data({.language = locale_language().value_or(trace::Language::kZh)});
   options.size = size;
-  options.guards_presses = !val::global("navigator")["webdriver"].isTrue();
   options.seed = std::chrono::system_clock::now().time_since_epoch().count();
   i18n::set_diagnostic_language(options.language);
   return options;
@@ -138,6 +137,7 @@ class BrowserApp {
   }
   bool shows(const std::string& text) { return app_.items().on_screen(text); }
   std::string screen() { return startup::screen_report(app_); }
+  void wait_out_press_guard() { app_.wait_out_press_guard(); }
   std::string moments() const { return shown_moments(app_); }
   std::string illegible() { return app_.items().illegible(); }
 
@@ -192,6 +192,7 @@ EMSCRIPTEN_BINDINGS(app) {
       .function("items", &BrowserApp::items)
       .function("shows", &BrowserApp::shows)
       .function("screen", &BrowserApp::screen)
+      .function("waitOutPressGuard", &BrowserApp::wait_out_press_guard)
       .function("moments", &BrowserApp::moments)
       .function("illegible", &BrowserApp::illegible);
 }

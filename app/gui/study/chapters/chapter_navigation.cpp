@@ -43,7 +43,7 @@ void follow_link(const Frame& frame, const course::Chapter& chapter, const std::
       const CourseEntry* entry = frame.find_entry(link.id);
       if (entry == nullptr) return notify("gui.broken_link", target);
       const bool to_moment = link.names_step() || !link.variant.empty();
-      if (frame.view.follows_routes && chapter.is_quick_path() && !to_moment &&
+      if (chapter.is_quick_path() && !to_moment &&
           std::count(chapter.lessons.begin(), chapter.lessons.end(), link.id) > 0)
         return frame.ask(cmd::OpenPathLesson{link.id});
       frame.change([id = link.id](View& next) {
@@ -72,23 +72,17 @@ void follow_link(const Frame& frame, const course::Chapter& chapter, const std::
     case Kind::kOther: {
       const std::string address = target.find("://") == std::string::npos ? chapter.path_of(link) : target;
       ImGui::SetClipboardText(address.c_str());
-      if (frame.view.interactive && platform::open_in_browser(address)) return notify("gui.link_opened", address);
+      if (platform::open_in_browser(address)) return notify("gui.link_opened", address);
       return notify("gui.link_copied", address);
     }
   }
   notify("gui.broken_link", target);
 }
 
-const course::Chapter* chapter_up_next(const View& view, const Document& document, const course::Shelf& shelf,
-                                       const course::Next& next) {
-  if (!view.interactive) return nullptr;
+const course::Chapter* path_to_return_to(const View& view, const Document& document, const course::Shelf& shelf) {
   const course::Chapter* origin = linking_chapter(view, document, shelf);
-  const bool ended = document.at_lesson_end();
-  if (origin != nullptr && origin->is_quick_path() && ended && view.page == Page::kNone) return origin;
-  if (next.kind != course::Next::Kind::kLesson) return nullptr;
-  const course::Chapter* chapter = course::find_chapter(shelf.chapters, next.id);
-  const bool starts = chapter != nullptr && chapter->members.front() == next.id;
-  return starts && view.reading.visited.count(chapter->id) == 0 ? chapter : nullptr;
+  const bool has_ended = document.at_lesson_end() && view.page == Page::kNone;
+  return origin != nullptr && origin->is_quick_path() && has_ended ? origin : nullptr;
 }
 
 scene::Rect draw_chapter_return(const Frame& frame, scene::Rect rect) {

@@ -13,10 +13,8 @@ namespace lockstep::gui {
 const course::Chapter* select_chapter(const Frame& frame);
 void follow_link(const Frame& frame, const course::Chapter& chapter, const std::string& target);
 
-/// The chapter that Continue opens instead of `next`: the unread one that introduces that lesson, or the 30-minute
-/// path at the end of a lesson opened from it. nullptr otherwise.
-const course::Chapter* chapter_up_next(const View& view, const Document& document, const course::Shelf& shelf,
-                                       const course::Next& next);
+/// The 30-minute path, at the end of a lesson that was opened from it. nullptr otherwise.
+const course::Chapter* path_to_return_to(const View& view, const Document& document, const course::Shelf& shelf);
 
 /// If a chapter opened the document, draws a button back to it at the top of `rect`. Returns the rest of `rect`.
 scene::Rect draw_chapter_return(const Frame& frame, scene::Rect rect);

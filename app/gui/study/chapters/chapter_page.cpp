@@ -34,7 +34,7 @@ class ChapterPage final : public TabContent {
     prepare(frame, *chapter);
     fold_summary(frame);
     read_keys(frame);
-    if (frame.view.follows_routes && chapter->is_quick_path()) {
+    if (chapter->is_quick_path()) {
       gap(ui, 0.6F);
       draw_quick_path(frame, text_column(ui, 0));
     }
@@ -52,9 +52,9 @@ class ChapterPage final : public TabContent {
       return draw_checkpoint_entry(frame, *chapter, text_column(ui, 0));
     }
     draw_exercise_box(frame, chapter->id, text_column(ui, 0));
-    if (frame.view.follows_routes) note_position(frame);
+    note_position(frame);
     scroll_to_ = kNone;
-    if (frame.view.follows_routes) draw_checkpoint_entry(frame, *chapter, text_column(ui, 0));
+    draw_checkpoint_entry(frame, *chapter, text_column(ui, 0));
     draw_neighbours(frame);
   }
 
@@ -88,8 +88,7 @@ class ChapterPage final : public TabContent {
     px_ = ui.px;
     // Dear ImGui keeps each chapter's scroll position in pixels, which is valid only for the same layout.
     const LayoutKey layout = {chinese_, px_, width_};
-    if (frame.view.follows_routes && std::exchange(layouts_[chapter.id], layout) != layout)
-      scroll_to_ = last_position(frame);
+    if (std::exchange(layouts_[chapter.id], layout) != layout) scroll_to_ = last_position(frame);
     const Sought& sought = frame.view.sought;
     if (!sought.fresh) return;
     found_ = kNone;
@@ -104,10 +103,9 @@ class ChapterPage final : public TabContent {
   /// there.
   void fold_summary(const Frame& frame) {
     shown_blocks_ = blocks_.size();
-    const bool is_before_lessons =
-        chapter_->is_quick_path()
-            ? hides_path_summary(frame)
-            : frame.view.follows_routes && shows_only_introduction(*chapter_, frame.learner.progress());
+    const bool is_before_lessons = chapter_->is_quick_path()
+                                       ? hides_path_summary(frame)
+                                       : shows_only_introduction(*chapter_, frame.learner.progress());
     if (found_ != kNone && found_ > 0) unfolded_.insert(chapter_->id);
     if (unfolded_.contains(chapter_->id) || !is_before_lessons) return;
     const auto section = std::find_if(blocks_.begin(), blocks_.end(), [](const Placed& one) {
@@ -174,7 +172,7 @@ class ChapterPage final : public TabContent {
     for (Placed& placed : blocks_) {
       if (placed.block.kind == Kind::kParagraph) placed.block.cells.front() = std::move(*marked++);
     }
-    if (frame.ui.numbers != nullptr) number_lessons(frame.ui);
+    number_lessons(frame.ui);
   }
 
   /// Puts each lesson's number before its entry in a list.
@@ -191,20 +189,19 @@ class ChapterPage final : public TabContent {
 
   bool has_next_lesson(const Frame& frame) const {
     const auto& up_next = frame.model<UpNext>();
-    return frame.view.follows_routes && up_next.next.kind == course::Next::Kind::kLesson &&
+    return up_next.next.kind == course::Next::Kind::kLesson &&
            course::find_chapter(frame.shelf.chapters, up_next.next.id) == chapter_;
   }
 
   /// Whether Continue leads from the text to the chapter's exercise or checkpoint.
   bool has_next_task(const Frame& frame) const {
     const auto& up_next = frame.model<UpNext>();
-    return switches().asks_first && frame.view.follows_routes && !chapter_->is_quick_path() &&
-           (up_next.exercise == chapter_->id || up_next.checkpoint == chapter_->id);
+    return !chapter_->is_quick_path() && (up_next.exercise == chapter_->id || up_next.checkpoint == chapter_->id);
   }
 
   bool enter_continues(const Frame& frame) const {
     // The key press that opened the page also reaches its first frame.
-    if (!frame.view.follows_routes || frame.view.sought.fresh) return false;
+    if (frame.view.sought.fresh) return false;
     return chapter_->is_quick_path() || has_next_lesson(frame) || has_next_task(frame);
   }
 
@@ -214,7 +211,7 @@ class ChapterPage final : public TabContent {
     const bool in_view = focus_ != kNone && blocks_[stops_[focus_].block].visible;
     if (was_pressed(frame.presses, "enter")) {
       if (in_view) follow_link(frame, *chapter_, stops_[focus_].target);
-      const bool has_text_below = switches().asks_first && !chapter_->is_quick_path() && !is_end_visible_;
+      const bool has_text_below = !chapter_->is_quick_path() && !is_end_visible_;
       if (!in_view && has_text_below) scroll_down_a_page();
       if (!in_view && !has_text_below && enter_continues(frame)) frame.ask(cmd::Continue{});
     }

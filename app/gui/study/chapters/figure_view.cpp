@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "course/catalog/opening.h"
-#include "gui/model/switches.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/flow.h"
 #include "gui/widgets/painter.h"
@@ -23,9 +22,7 @@ float FigureView::height(const Ui& ui, float width) {
   constexpr float kAspect = 0.75F;
   constexpr float kEmMin = 12;
   constexpr float kPictureEmMax = 29.5F;
-  constexpr float kWholeStageEmMax = 37;  // for the released course, which has no pictures
-  const float most = ui.em(switches().pictures ? kPictureEmMax : kWholeStageEmMax);
-  return std::clamp(std::round(kAspect * width), ui.em(kEmMin), most);
+  return std::clamp(std::round(kAspect * width), ui.em(kEmMin), ui.em(kPictureEmMax));
 }
 
 void FigureView::load() {

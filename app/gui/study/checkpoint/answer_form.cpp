@@ -43,10 +43,8 @@ stop::Content AnswerForm::content(const gui::Frame& frame, storyboard::AtCheckpo
     option.run = [this, id] { selected_ = {id}; };
   };
   stop::Content content = stop::content_of(shown, kind == course::QuestionKind::kOrder ? nullptr : bind);
-  if (gui::switches().follows_class) {
-    // The reason refers to the problem's names and numbers.
-    for (stop::Block& block : content.exhibits.front().heading) block.is_optional = false;
-  }
+  // The reason refers to the problem's names and numbers.
+  for (stop::Block& block : content.exhibits.front().heading) block.is_optional = false;
   if (!shown.question) return content;
   content.text.front().is_optional = false;  // The question's number.
   if (kind == course::QuestionKind::kNumber) add_number_field(frame, content.text);

@@ -10,7 +10,6 @@
 #include "gui/model/controller.h"
 #include "gui/model/learner.h"
 #include "gui/model/saved_json.h"
-#include "gui/model/switches.h"
 
 namespace lockstep::gui {
 namespace {
@@ -80,7 +79,6 @@ class CheckpointController final : public Controller {
   void answer(const course::CheckpointAnswer& given) {
     if (state_.shown != attempt().answers.size() || state_.shown >= state_.checkpoint.questions.size()) return;
     learner().learn(course::answer_next_question(learner().progress(), state_.checkpoint, given));
-    if (!switches().asks_first && !course::is_correct(state_.checkpoint.questions[state_.shown], given)) show_run();
   }
 
   void show_run() {

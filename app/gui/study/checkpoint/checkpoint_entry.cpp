@@ -35,8 +35,7 @@ ContentsRow checkpoint_row(const Frame& frame, const course::Chapter& chapter) {
                      .is_next = frame.model<UpNext>().checkpoint == chapter.id};
   if (!saved.latest.answers.empty()) row.completion = course::Completion::kStarted;
   if (saved.best_percent >= 0) {
-    const auto failed = switches().follows_line ? course::Completion::kStarted : course::Completion::kViewed;
-    row.completion = saved.is_mastered() ? course::Completion::kPassed : failed;
+    row.completion = saved.is_mastered() ? course::Completion::kPassed : course::Completion::kStarted;
     row.title += "  " + std::to_string(saved.best_percent) + "%";
   }
   return row;

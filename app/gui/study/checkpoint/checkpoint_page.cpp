@@ -55,13 +55,13 @@ class CheckpointPage final : public TabContent {
     stop::Content content =
         input_.content(frame, place, [&frame](const auto& answer) { frame.ask(cmd::AnswerCheckpoint{answer}); });
     content.clients = stop::client_colors(place.question->scenario);
-    if (state.shown > 0 && switches().asks_first) {
+    if (state.shown > 0) {
       content.text.push_back(stop::buttons(
           {stop::asks(frame, {"checkpoint/back", frame.words("checkpoint.previous")},
                       cmd::ShowCheckpointQuestion{state.shown - 1}, frame.view.narrow ? "" : "shift+enter")}));
     }
     if (!place.given) return content;
-    const bool walks_on = switches().asks_first && !attempt.is_finished();
+    const bool walks_on = !attempt.is_finished();
     const std::string next = frame.words(attempt.is_finished() ? "checkpoint.show_result" : "checkpoint.next");
     content.next = stop::asks(frame, {.id = "checkpoint/next", .text = next, .primary = true},
                               cmd::ShowCheckpointQuestion{walks_on ? state.shown + 1 : place.total}, "enter");

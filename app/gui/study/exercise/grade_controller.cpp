@@ -13,7 +13,6 @@
 #include "gui/model/controller.h"
 #include "gui/model/saved_json.h"
 #include "gui/model/signals.h"
-#include "gui/model/switches.h"
 #include "gui/study/exercise/exercise_view.h"
 #include "gui/study/exercise/grading.h"
 #include "gui/study/exercise/saved_grading.h"
@@ -84,9 +83,7 @@ class GradeController final : public Controller {
     std::error_code error;
     if (std::filesystem::exists(file, error)) return notify("exercise.starter_kept", file.string());
     const auto written = grade::write_starter(language, file.parent_path().string(), view_.language);
-    if (!written) return report(written.problems().front());
-    // The page shows the file and says what to do with it. A notice would cover that.
-    if (!switches().asks_first) notify("exercise.starter_written", base::path_text(written.value()));
+    if (!written) report(written.problems().front());
   }
 
   void open_folder_of(const std::string& file) {
@@ -105,11 +102,10 @@ class GradeController final : public Controller {
     while (!tape().ended() && tape().grow()) continue;
     const trace::Trace& recorded = tape().trace();
     if (recorded.empty()) return;
-    if (!switches().plays_freely) view_.tab = source_.locations.empty() ? Tab::kTranscript : Tab::kCode;
     const trace::Event ending = recorded.event(recorded.size() - 1);
     const int64_t deciding = ending.cause;
     // The picture shows the finding at the end, when its consequence is complete.
-    const bool shows_finding = switches().groups_findings && !ending.data.peer.empty();
+    const bool shows_finding = !ending.data.peer.empty();
     tape().seek(shows_finding ? ending.index : deciding);
     workspace_.after_seek();
     if (deciding != trace::kNoEvent) workspace_.select_client(recorded.lane_at(deciding));

@@ -66,7 +66,7 @@ class GradePage final : public TabContent {
     gap(ui, 0.6f);
     if (has_report) return draw_report(frame, grading);
     tools_.draw(frame, is_file ? path_.text : "");
-    const bool shows_task = stage_ != nullptr && switches().follows_line && (is_file || awaits_starter());
+    const bool shows_task = stage_ != nullptr && (is_file || awaits_starter());
     if (shows_task) draw_exercise_task(frame, *stage_, path_.text);
     if (is_file || shows_task) return;
     if (const auto picked = files_.draw(ui, path_.text)) set_path(*picked);
@@ -78,13 +78,13 @@ class GradePage final : public TabContent {
   }
 
   /// Nothing is written to the learner's folders until they ask for a starter.
-  bool awaits_starter() const { return stage_ != nullptr && path_.text.empty() && switches().asks_first; }
+  bool awaits_starter() const { return stage_ != nullptr && path_.text.empty(); }
 
   ExerciseState exercise_state(const Grading& grading) const {
     if (awaits_starter()) return ExerciseState::kNoFile;
     const bool has_score = shows_report(grading) && !grading.running && !grading.cancelled &&
                            grading.report.problems.empty() && grading.report.candidates.empty();
-    return has_score && switches().asks_first ? ExerciseState::kHasReport : ExerciseState::kHasFile;
+    return has_score ? ExerciseState::kHasReport : ExerciseState::kHasFile;
   }
 
   /// A chapter opens the page with its id. The learner's file stays selected from one stage to the next.
@@ -93,9 +93,6 @@ class GradePage final : public TabContent {
     if (!frame.view.sought.fresh || sought == nullptr) return;
     stage_ = sought;
     set_path(path_.text.empty() ? latest_exercise_file() : path_.text);
-    if (!path_.text.empty() || !switches().follows_line || switches().asks_first) return;
-    frame.ask(cmd::CreateStarter{"java"});
-    set_path(exercise_file("java"));
   }
 
   /// Tab moves from the path through the buttons. Enter presses the focused one.
@@ -184,10 +181,8 @@ class GradePage final : public TabContent {
     };
     add("java", "exercise.start_java");
     add("python", "exercise.start_python");
-    if (!switches().checks_tools) return;  // Its scripts count the presses of Tab.
     if (add_button(buttons, {.id = "exercise/folder", .text = frame.words("exercise.open_folder"), .enabled = picked}))
       frame.ask(cmd::OpenFolderOf{path_.text});
-    if (!switches().follows_line) return;
     if (is_passed(frame)) {
       if (add_button(buttons, {.id = "exercise/continue", .text = frame.words("home.continue"), .primary = true}))
         frame.ask(cmd::Continue{});
@@ -198,7 +193,7 @@ class GradePage final : public TabContent {
 
   /// Continue then takes over from Run as the main button.
   bool is_passed(const Frame& frame) const {
-    return stage_ != nullptr && switches().follows_line && course::is_passed(frame.learner.progress(), *stage_);
+    return stage_ != nullptr && course::is_passed(frame.learner.progress(), *stage_);
   }
 
   /// A saved report is judged by its own cases, even if the stage has more by now.
@@ -240,10 +235,10 @@ class GradePage final : public TabContent {
       if (is_passed(frame) && grade::passed_cases(report).size() < done)
         paragraph(ui, frame.word("exercise.passed_before"), kDimText);
       const std::vector<std::string> lines = grade::summary_of(report, ui.language);
-      const size_t first = grading.stage != nullptr && switches().asks_first ? 1 : 0;  // The verdict has the counts.
+      const size_t first = grading.stage != nullptr ? 1 : 0;  // The verdict has the counts.
       for (size_t i = first; i < lines.size(); ++i) paragraph(ui, lines[i], i == 0 ? kStrongText : kDimText);
     }
-    if (switches().groups_findings) draw_causes(frame, report);
+    draw_causes(frame, report);
     if (!report.adaptation.notes.empty()) gap(ui, 0.4f);
     for (const i18n::Text& note : report.adaptation.notes) paragraph(ui, note.in(ui.language), kSmallDim);
     for (size_t i = 0; i < done; ++i) draw_case(frame, report, i);
@@ -289,12 +284,8 @@ class GradePage final : public TabContent {
               {.text = result.id, .style = kStrongText},
               {.text = result.orders > 0 ? "  " + i18n::tr(ui.language, "grade.orders", *result.orders) : "",
                .style = kDimText}});
-    if (switches().groups_findings && !result.client.empty()) return;
-    if (!grade::shares_next_reason(report, index)) draw_finding(frame, result, {index, 0});
-    for (size_t other = 0; other < result.other_failures.size(); ++other) {
-      gap(ui, 0.7f);
-      draw_finding(frame, result.other_failures[other], {index, other + 1});
-    }
+    if (!result.client.empty()) return;  // draw_causes() lists its findings.
+    if (!grade::shares_next_reason(report, index)) paragraph(ui, result.why.in(ui.language), kDimText);
   }
 
   void draw_causes(const Frame& frame, const grade::Report& report) {
@@ -318,17 +309,6 @@ class GradePage final : public TabContent {
       paragraph(ui, cause.extent(ui.language), kDimText);
       draw_links(frame, found, cause.lesson, {cause.index, cause.failure});
     }
-  }
-
-  void draw_finding(const Frame& frame, const grade::CaseResult& result, const cmd::ShowGradedCase& show) {
-    const Ui& ui = frame.ui;
-    paragraph(ui, result.why.in(ui.language), result.client.empty() ? kDimText : kBodyText);
-    if (result.client.empty()) return;
-    if (!result.same_as.empty()) return paragraph(ui, i18n::tr(ui.language, "grade.same_as", result.same_as), kDimText);
-    draw_source_excerpts(ui, result.locations, 0);
-    if (!result.fix.en.empty()) paragraph(ui, i18n::tr(ui.language, "grade.usual_fix", result.fix));
-    draw_lines(ui, result.output);
-    draw_links(frame, result, result.lesson, show);
   }
 
   void draw_links(const Frame& frame, const grade::CaseResult& result, const std::string& lesson,

@@ -52,7 +52,7 @@ std::string up_next_title(const Frame& frame, const UpNext& up_next) {
   if (!up_next.checkpoint.empty()) return checkpoint_title(frame, up_next.checkpoint);
   if (!up_next.exercise.empty()) return frame.words("exercise.title");
   if (up_next.chapter != nullptr) return up_next.chapter->title.in(frame.ui.chinese());
-  const bool is_recap = frame.learner.progress().interview.day == frame.learner.today() && switches().adapts_interview;
+  const bool is_recap = frame.learner.progress().interview.day == frame.learner.today();
   if (next.kind == course::Next::Kind::kCards && is_recap) return i18n::tr(frame.ui.language, "plan.recap", next.cards);
   if (next.kind == course::Next::Kind::kCards) return frame.say("gui.cards_today", {std::to_string(next.cards)});
   if (up_next.planned) return plan_entry_title(frame, *up_next.planned);

@@ -10,6 +10,7 @@
 #include "gui/model/trusted_reading.h"
 #include "gui/player/turns/turn_state.h"
 #include "play/run.h"
+#include "storyboard/shown.h"
 #include "storyboard/stills.h"
 
 namespace lockstep::gui {
@@ -52,30 +53,23 @@ const scene::Scene& PathPreview::scene(const Frame& frame, const std::string& le
   }
   const Ui& ui = frame.ui;
   const float px = frame.stage_px;
-  if (switches().plays_at_home) {
-    was_drawn_ = true;
-    const bool stills = frame.model<turns::TurnState>().reduces_motion;
-    const std::pair wanted(part_, ui.language);
-    if (shown_ != wanted) {
-      shown_ = wanted;
-      show_part(ui.language, stills);
-    }
-    constexpr float kWidthEm = 30;
-    const scene::Size size = {width, std::ceil(std::min(px, width / kWidthEm) * views::height_em(true))};
-    const storyboard::Room room = {.measure = &ui.fonts,
-                                   .size = size,
-                                   .px = px,
-                                   .least_px = ui.least_px,
-                                   .language = ui.language,
-                                   .captioned = true,
-                                   .may_crop = false};
-    return display_.scene_in(room, ui.fonts.generation(), /*fade_left_ms=*/0, stills);
+  was_drawn_ = true;
+  const bool stills = frame.model<turns::TurnState>().reduces_motion;
+  const std::pair wanted(part_, ui.language);
+  if (shown_ != wanted) {
+    shown_ = wanted;
+    show_part(ui.language, stills);
   }
-  const views::Look look = {&ui.fonts, {width, px * views::height_em(false)}, px, ui.language, false, ui.least_px};
-  if (look != look_ || ui.fonts.generation() != font_generation_) compose(look);
-  look_ = look;
-  font_generation_ = ui.fonts.generation();
-  return scene_;
+  constexpr float kWidthEm = 30;
+  const scene::Size size = {width, std::ceil(std::min(px, width / kWidthEm) * views::height_em(true))};
+  const storyboard::Room room = {.measure = &ui.fonts,
+                                 .size = size,
+                                 .px = px,
+                                 .least_px = ui.least_px,
+                                 .language = ui.language,
+                                 .captioned = true,
+                                 .may_crop = false};
+  return display_.scene_in(room, ui.fonts.generation(), /*fade_left_ms=*/0, stills);
 }
 
 void PathPreview::play() {
@@ -120,19 +114,6 @@ void PathPreview::show_part(i18n::Language language, bool stills) {
   // A part opens with a fade, which has no caption of its own.
   motion.shots.insert(motion.shots.begin(), {motion.shots.front().position, motion.shots.front().after, opening_ms});
   display_.play(run, std::move(motion), std::move(shown));
-}
-
-void PathPreview::compose(const views::Look& look) {
-  scene_ = {};
-  if (lesson_ == nullptr) return;
-  const storyboard::Board board(*lesson_, *script_, look.language);
-  for (size_t stop = 0; stop < script_->stops.size() && scene_.shapes.empty(); ++stop) {
-    const script::Turn* turn = board.turn(stop);
-    if (turn != nullptr && turn->kind == script::TurnKind::kAct) scene_ = flatten(board.picture(stop, look, true));
-  }
-  scene_.size.h = 0;  // Without the room that later steps need.
-  for (const scene::Region& region : scene_.regions)
-    scene_.size.h = std::max(scene_.size.h, region.rect.bottom() + look.px);
 }
 
 }  // namespace lockstep::gui

@@ -5,10 +5,10 @@
 #include <optional>
 #include <utility>
 
+#include "course/lesson/script.h"
 #include "gui/model/panel.h"
 #include "gui/model/playback.h"
 #include "gui/player/turns/display.h"
-#include "storyboard/board.h"
 
 namespace lockstep::gui {
 
@@ -16,8 +16,7 @@ namespace lockstep::gui {
 /// The preview controller owns it, and publishes a pointer to it.
 class PathPreview {
  public:
-  /// The first act of this lesson, with its buttons. Empty if the lesson has none.
-  /// With Switches::plays_at_home, the current moment of its run instead.
+  /// The current moment of this lesson's run. Empty if the lesson cannot be read.
   const scene::Scene& scene(const Frame& frame, const std::string& lesson_file, float width);
   /// Plays the run from A's pause to the lost sale.
   void play();
@@ -27,16 +26,12 @@ class PathPreview {
   bool has_ended() const;
 
  private:
-  void compose(const views::Look& look);
   void show_part(i18n::Language language, bool stills);
 
   std::shared_ptr<const course::Lesson> lesson_;
   std::shared_ptr<const course::Script> script_;  // has no stops if the lesson cannot be read
-  views::Look look_;
-  int font_generation_ = 0;
-  scene::Scene scene_;
-  turns::Display display_;  // refers to the run in `script_`
-  Playback playback_;       // its own, so that it has neither the speed nor the goal of an open lesson
+  turns::Display display_;                        // refers to the run in `script_`
+  Playback playback_;  // its own, so that it has neither the speed nor the goal of an open lesson
   bool was_drawn_ = false;
   size_t part_ = 0;
   std::optional<std::pair<size_t, i18n::Language>> shown_;  // the part that `display_` has

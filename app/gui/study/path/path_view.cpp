@@ -40,7 +40,7 @@ class PathView {
     if (skipped > 0) write(i18n::tr(ui_.language, "path.left", skipped), kBodyText);
     line_.y += ui_.em(0.4F);
     for (const course::PathLesson& lesson : path_.lessons) draw_lesson(lesson, ended && !is_missed(lesson));
-    if (!ended && switches().asks_first) draw_checkpoint();
+    if (!ended) draw_checkpoint();
     line_.y += ui_.em(0.6F);
     if (const auto score = checkpoint(); ended && score.best_percent >= 0) {
       const i18n::Key status = score.is_mastered() ? "checkpoint.status.mastered" : "checkpoint.status.tried";
@@ -159,8 +159,7 @@ class PathView {
 void draw_quick_path(const Frame& frame, scene::Rect column) { PathView(frame, column).draw(); }
 
 bool hides_path_summary(const Frame& frame) {
-  return frame.view.follows_routes && switches().guided_path &&
-         course::quick_path_of(frame.shelf.chapters, frame.learner.progress()).next() != nullptr;
+  return course::quick_path_of(frame.shelf.chapters, frame.learner.progress()).next() != nullptr;
 }
 
 std::string start_lesson_text(const Frame& frame, const std::string& lesson) {
@@ -170,7 +169,7 @@ std::string start_lesson_text(const Frame& frame, const std::string& lesson) {
 
 std::string path_status(const Frame& frame, const course::QuickPath& path) {
   const size_t finished = path.count(course::PathLesson::State::kFinished);
-  const bool has_skipped = path.count(course::PathLesson::State::kSkipped) > 0 && switches().guided_path;
+  const bool has_skipped = path.count(course::PathLesson::State::kSkipped) > 0;
   if (finished > 0 || has_skipped) return i18n::tr(frame.ui.language, "path.progress", finished, path.lessons.size());
   int32_t minutes = 0;
   for (const CourseEntry& entry : frame.course) minutes += path.has(entry.id) ? entry.minutes : 0;

@@ -22,7 +22,7 @@ const course::Chapter* unread_chapter(const View& view, const course::Shelf& she
   // The introduction is not saved as read, but the lesson before this one shows that it was.
   const auto here = std::find(chapter->lessons.begin(), chapter->lessons.end(), next.id);
   const auto is_begun = [&](const std::string& lesson) { return course::is_started(progress, lesson); };
-  if (switches().asks_first && std::any_of(chapter->lessons.begin(), here, is_begun)) return nullptr;
+  if (std::any_of(chapter->lessons.begin(), here, is_begun)) return nullptr;
   const bool was_opened = view.reading.visited.contains(chapter->id) || progress.chapters.contains(chapter->id);
   return was_opened ? nullptr : chapter;
 }
@@ -31,8 +31,7 @@ const course::Chapter* unread_chapter(const View& view, const course::Shelf& she
 const course::Chapter* text_before(const View& view, const course::Shelf& shelf, const course::Progress& progress,
                                    const UpNext& next) {
   const std::string& id = next.exercise.empty() ? next.checkpoint : next.exercise;
-  if (id.empty() || !switches().asks_first || progress.chapters.contains(id) || view.reading.blocks.contains(id))
-    return nullptr;
+  if (id.empty() || progress.chapters.contains(id) || view.reading.blocks.contains(id)) return nullptr;
   const bool is_past = progress.postponed.contains(id) || progress.exercise.contains(id) ||
                        !course::checkpoint_progress_of(progress, id).latest.answers.empty();
   return is_past ? nullptr : course::find_chapter(shelf.chapters, id);
@@ -41,7 +40,6 @@ const course::Chapter* text_before(const View& view, const course::Shelf& shelf,
 /// The unfinished lesson of the path that was studied last, unless the learner has gone past it; empty if there is none.
 std::string path_lesson_in_progress(const course::QuickPath& path, const course::Progress& progress) {
   std::string last;
-  if (!switches().guided_path) return last;
   for (const course::PathLesson& lesson : path.lessons) {
     if (!path.is_ahead(lesson.id) || !course::is_started(progress, lesson.id)) continue;
     if (last.empty() || progress.lessons.at(lesson.id).turn > progress.lessons.at(last).turn) last = lesson.id;
@@ -89,7 +87,6 @@ std::optional<UpNext> next_of_today(const Learner& learner, const std::string& e
 /// Along today's plan, or else along the course's line. Nothing at the end of either.
 std::optional<UpNext> next_in_line(const course::Shelf& shelf, const Learner& learner, const course::Course& outline,
                                    const std::string& ended) {
-  if (!switches().follows_line) return std::nullopt;
   if (auto begun = lesson_in_progress(outline, learner.progress()); begun && ended.empty()) return begun;
   if (learner.has_study_plan()) return next_of_today(learner, ended);
   course::Progress after;
@@ -116,12 +113,10 @@ course::Next next_after_line(const course::Shelf& shelf, const Learner& learner,
 /// What the latest checkpoint leads to, if the learner has studied nothing else since.
 std::optional<UpNext> next_after_checkpoint(const View& view, const course::Shelf& shelf, const Learner& learner) {
   const course::Progress& progress = learner.progress();
-  const bool waits_for_cards =
-      !switches().follows_line && view.page != Page::kCheckpoint && learner.next().kind == course::Next::Kind::kCards;
   const std::string id = course::lesson_after_mastery(progress, shelf.chapters);
-  if (switches().guided_path && !waits_for_cards && !id.empty()) {
+  if (!id.empty()) {
     // That lesson is on the line, but an exercise or a checkpoint may come before it.
-    UpNext next = switches().follows_line ? up_next_at(stops_ahead(shelf, progress).front()) : UpNext{next_lesson(id)};
+    UpNext next = up_next_at(stops_ahead(shelf, progress).front());
     next.chapter = unread_chapter(view, shelf, progress, next.next);
     return next;
   }
@@ -134,7 +129,7 @@ std::optional<UpNext> next_after_checkpoint(const View& view, const course::Shel
 UpNext next_in_course(const View& view, const course::Shelf& shelf, const Learner& learner,
                       const course::Course& outline, const std::string& open, bool ended) {
   const course::Progress& progress = learner.progress();
-  const bool follows_plan = switches().follows_line && learner.has_study_plan();
+  const bool follows_plan = learner.has_study_plan();
   const std::string ended_lesson = ended ? open : "";
   if (std::optional<UpNext> next = next_in_line(shelf, learner, outline, ended_lesson)) {
     if (const course::Chapter* text = text_before(view, shelf, progress, *next)) return {.chapter = text};
@@ -143,7 +138,7 @@ UpNext next_in_course(const View& view, const course::Shelf& shelf, const Learne
   }
 
   course::Next next;
-  if (switches().follows_line && !follows_plan) {
+  if (!follows_plan) {
     next = next_after_line(shelf, learner, outline, ended_lesson);
   } else if (ended) {
     next = course::next_after(open, learner.today(), outline, progress, shelf.topics);
@@ -151,7 +146,7 @@ UpNext next_in_course(const View& view, const course::Shelf& shelf, const Learne
     next = learner.next();
   }
   const bool is_due = next.kind == course::Next::Kind::kLesson || next.kind == course::Next::Kind::kCards;
-  if (is_due && learner.has_study_plan()) return {.next = next};  // The plan has no time for chapters and checkpoints.
+  if (is_due && follows_plan) return {.next = next};  // The plan has no time for chapters and checkpoints.
   const course::CheckpointStep step = is_due ? course::step_after_chapter(progress, shelf.chapters)
                                              : course::step_after_course(progress, shelf.chapters);
   const bool reads_on = view.page == Page::kChapter && view.reading.chapter != step.chapter;
@@ -185,7 +180,7 @@ bool shows_only_introduction(const course::Chapter& chapter, const course::Progr
   const auto is_ahead = [&](const std::string& lesson) {
     return !chapter.is_optional(lesson) && !course::last_ended(progress, lesson);
   };
-  return switches().asks_first && !progress.chapters.contains(chapter.id) &&
+  return !progress.chapters.contains(chapter.id) &&
          std::any_of(chapter.lessons.begin(), chapter.lessons.end(), is_ahead) &&
          course::checkpoint_progress_of(progress, chapter.id).latest.answers.empty();
 }
@@ -195,12 +190,12 @@ bool shows_lesson_end(const View& view, const Document& document) {
 }
 
 bool path_checkpoint_is_due(const course::QuickPath& path, const course::Progress& progress) {
-  return path.chapter != nullptr && path.next() == nullptr && switches().guided_path &&
+  return path.chapter != nullptr && path.next() == nullptr &&
          course::checkpoint_progress_of(progress, path.chapter->id).best_percent < 0;
 }
 
 bool path_needs_review(const course::QuickPath& path, const course::Progress& progress) {
-  return path.chapter != nullptr && switches().asks_first && !path_checkpoint_is_due(path, progress) &&
+  return path.chapter != nullptr && !path_checkpoint_is_due(path, progress) &&
          course::step_after_attempt(progress).chapter == path.chapter->id;
 }
 
@@ -220,9 +215,8 @@ UpNext find_up_next(const View& view, const Document& document, const course::Sh
                     const course::Course& outline) {
   if (const auto question = course::parse_question_address(view.shown.id); question && view.page == Page::kNone)
     return {.checkpoint = question->chapter};
-  if (!view.follows_routes) return {learner.next(), chapter_up_next(view, document, shelf, learner.next())};
   const course::Progress& progress = learner.progress();
-  if (progress.interview.day == learner.today() && switches().adapts_interview) {
+  if (progress.interview.day == learner.today()) {
     const auto cards = static_cast<int32_t>(learner.cards_today().cards.size());
     if (cards > 0) return {.next = {.kind = course::Next::Kind::kCards, .cards = cards}};
     if (view.page == Page::kHome || view.page == Page::kInterview)
@@ -233,9 +227,9 @@ UpNext find_up_next(const View& view, const Document& document, const course::Sh
     if (path_needs_review(path, progress)) return checkpoint_up_next(course::step_after_attempt(progress));
     return next_on_path(path, shelf, learner, outline);
   }
-  const bool follows_plan = switches().follows_line && learner.has_study_plan();
+  const bool follows_plan = learner.has_study_plan();
   if (const auto next = next_after_checkpoint(view, shelf, learner); next && !follows_plan) return *next;
-  if (const course::Chapter* origin = chapter_up_next(view, document, shelf, {})) return {.chapter = origin};
+  if (const course::Chapter* origin = path_to_return_to(view, document, shelf)) return {.chapter = origin};
 
   const std::string open = view.page == Page::kNone ? learner.key_of(document.id(), document.file()) : "";
   const bool ended = shows_lesson_end(view, document);
@@ -245,11 +239,10 @@ UpNext find_up_next(const View& view, const Document& document, const course::Sh
     if (view.page == Page::kHome) {
       const std::string begun = path_lesson_in_progress(path, progress);
       if (!begun.empty()) return {.next = next_lesson(begun), .path = UpNext::PathChange::kJoin};
-      if (switches().follows_line) return next_on_path(path, shelf, learner, outline);
+      return next_on_path(path, shelf, learner, outline);
     }
     // A look at another lesson keeps the learner on the path. Finishing one and going on from it does not.
-    const bool is_through =
-        switches().follows_line ? course::last_ended(progress, open).has_value() : course::is_finished(progress, open);
+    const bool is_through = course::last_ended(progress, open).has_value();
     if (!ended || path.has(open) || !is_through) return {.chapter = path.chapter};
   }
 

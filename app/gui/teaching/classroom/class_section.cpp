@@ -3,7 +3,6 @@
 #include <string>
 
 #include "gui/model/commands/classroom.h"
-#include "gui/model/switches.h"
 #include "gui/teaching/classroom/class_state.h"
 #include "gui/widgets/button_row.h"
 #include "gui/widgets/flow.h"
@@ -42,7 +41,6 @@ void draw_class_buttons(const Frame& frame, Walk& /*walk*/) {
 void draw_class_section(const Frame& frame, Walk& walk) {
   constexpr float kAboveEm = 1.2F;
   constexpr float kBetweenEm = 0.4F;
-  if (!switches().follows_class) return;
   gap(frame.ui, kAboveEm);
   paragraph(frame.ui, frame.word("teach.class"), kTitleText);
   paragraph(frame.ui, frame.word("teach.class_about"), kDimText);

@@ -3,7 +3,6 @@
 #include "gui/model/commands/faults.h"
 #include "gui/model/commands/playback.h"
 #include "gui/model/panel.h"
-#include "gui/model/switches.h"
 
 #if LOCKSTEP_WITH_CLASSROOM
 #include <algorithm>
@@ -93,7 +92,7 @@ class ClassTab final : public TabContent {
     if (row.add({.id = "class/queue", .text = frame.words("gui.class_all_queue"), .primary = true})) {
       seats.wish_of_all(JoinAction::kQueue);
       show_present(frame);
-      if (switches().follows_class && clients_.size() > 1) open_ = false;  // The questions need the code's room.
+      if (clients_.size() > 1) open_ = false;  // The questions need the code's room.
     }
     if (row.add({.id = "class/let-go", .text = frame.words("gui.class_all_let_go")})) {
       seats.wish_of_all(JoinAction::kLetGo);
@@ -123,7 +122,6 @@ class ClassTab final : public TabContent {
     heading(ui, frame.word("gui.class_ask"));
     const live::Ballot ballot = seats.ballot();
     if (ballot.kind() != live::BallotKind::kNothing) draw_ballot(frame, seats, ballot);
-    if (ballot.is_open() && !switches().follows_class) return;
     // Always in the same places: who is about to click should not have to aim anew.
     const auto possible = live::Ballot::possible(frame.document.snapshot(), truth_);
     for (const auto& [kind, what] : kQuestions) {

@@ -9,7 +9,6 @@
 #include "gui/model/controller.h"
 #include "gui/model/home.h"
 #include "gui/model/signals.h"
-#include "gui/model/switches.h"
 #include "gui/player/homework.h"
 #include "gui/player/turns/turn_state.h"
 #include "gui/sandbox/file_dialog.h"
@@ -23,7 +22,7 @@ class FairnessController final : public Controller {
  public:
   explicit FairnessController(Workspace& workspace) : Controller(workspace) {
     on<cmd::VetForHomework>([this](const auto& vetted) {
-      if (!switches().follows_class || !homework().work) return;
+      if (!homework().work) return;
       const AnyCommand& command = vetted.command;
       vetted.is_held_back =
           refuses(command) || asks_first(command) || handles_pick(command) || keeps_final_answer(command);
@@ -83,7 +82,7 @@ class FairnessController final : public Controller {
   /// A run that is shown again has its questions open, although their answers are recorded.
   void show_final_answers() {
     course::Session* session = document().session();
-    if (session == nullptr || !switches().follows_class) return;
+    if (session == nullptr) return;
     for (size_t step = 0; step < session->lesson().beats.size(); ++step) {
       const std::optional<course::CheckpointAnswer> answer = homework().final_answer(document(), step);
       const int64_t* number = answer ? std::get_if<int64_t>(&*answer) : nullptr;

@@ -208,7 +208,7 @@ class HomeworkController final : public Controller {
 
   /// A browser has its own file picker.
   void choose_file() {
-    if (!switches().follows_class || platform::host().upload_file != nullptr) return workspace_.run(cmd::ChooseFile{});
+    if (platform::host().upload_file != nullptr) return workspace_.run(cmd::ChooseFile{});
     const auto use = [this](const std::string& path) {
       const std::vector<scenario::Problem> problems = open(path);
       return problems.empty() ? std::nullopt : std::optional(problems.front());

@@ -137,7 +137,7 @@ class HomeworkPage final : public TabContent {
                .text = base::printable(stored.title.in(frame.ui.language))},
               cmd::OpenHomework{stored.file});
     }
-    if (switches().follows_class) draw_built_in(frame);
+    draw_built_in(frame);
   }
 
   void draw_built_in(const Frame& frame) {
@@ -255,8 +255,7 @@ class HomeworkPage final : public TabContent {
                  cmd::HandInHomework{});
       if (platform::host().share_hand_in != nullptr)
         add_button(frame, buttons, {.id = "homework/share", .text = frame.words("homework.share")}, cmd::ShareHandIn{});
-      if (platform::host().copy_hand_in != nullptr || switches().follows_class)
-        add_button(frame, buttons, {.id = "homework/copy", .text = frame.words("homework.copy")}, cmd::CopyHandIn{});
+      add_button(frame, buttons, {.id = "homework/copy", .text = frame.words("homework.copy")}, cmd::CopyHandIn{});
       add_button(frame, buttons, {.id = "homework/back", .text = frame.words("homework.leave")},
                  cmd::LeaveHomeworkView{});
     }
@@ -293,28 +292,22 @@ class HomeworkPage final : public TabContent {
     paragraph(ui, frame.word("homework.new"), kTitleText);
     paragraph(ui, frame.word("homework.form_note"), kDimText);
     draw_field(frame, "homework/title", "homework.title_hint", title_);
-    const auto add_buttons = [&](const std::string& suffix) {
+    {
       ButtonRow buttons(ui, frame.presses);
       add_button(frame, buttons,
-                 {.id = "homework/save" + suffix, .text = frame.words("homework.save"), .enabled = !picks.empty()},
+                 {.id = "homework/save", .text = frame.words("homework.save"), .enabled = !picks.empty()},
                  cmd::SaveAssignment{title_.text, picks});
-      add_button(frame, buttons, {.id = "homework/back" + suffix, .text = frame.words("homework.all")},
+      add_button(frame, buttons, {.id = "homework/back", .text = frame.words("homework.all")},
                  cmd::LeaveHomeworkView{});
       buttons.say(i18n::tr(ui.language, "homework.selected", picks.size()), kDimText);
-    };
-    add_buttons("");
-    draw_messages(frame, homework);
-    if (switches().follows_class) {
-      // Only the list scrolls, so that Save and the count stay in view.
-      constexpr float kPageMarginEm = 2.5F;
-      constexpr float kListEmMin = 8;
-      const float height = std::max(ImGui::GetContentRegionAvail().y - ui.em(kPageMarginEm), ui.em(kListEmMin));
-      const Scroll scroll("homework choices", cursor_row(height), 0);
-      return draw_choices(frame, homework);
     }
+    draw_messages(frame, homework);
+    // Only the list scrolls, so that Save and the count stay in view.
+    constexpr float kPageMarginEm = 2.5F;
+    constexpr float kListEmMin = 8;
+    const float height = std::max(ImGui::GetContentRegionAvail().y - ui.em(kPageMarginEm), ui.em(kListEmMin));
+    const Scroll scroll("homework choices", cursor_row(height), 0);
     draw_choices(frame, homework);
-    gap(ui, 0.8F);
-    add_buttons("/end");
   }
 
   void draw_choices(const Frame& frame, const Homework& homework) {

@@ -71,7 +71,7 @@ class OverviewController final : public Controller {
       overview_.current.part = overview_.parts.size();
       add_document(document(), planned);
     } else if (const auto opened = Document::open(file)) {
-      if (view_.follows_routes && opened.value()->session() != nullptr) follow_route(*opened.value());
+      if (opened.value()->session() != nullptr) follow_route(*opened.value());
       add_document(*opened.value(), planned);
     } else {
       overview_.parts.push_back({{file, file}, {}, file});  // Jumping there shows what is wrong with it.
@@ -79,8 +79,11 @@ class OverviewController final : public Controller {
   }
 
   static void follow_route(Document& other) {
-    other.stop_for_verdicts();
-    if (const auto segment = course::script_steps(*other.lesson()).front().segment) other.play_segment(*segment);
+    if (const auto segment = course::script_steps(*other.lesson()).front().segment) {
+      other.play_segment(*segment);
+    } else {
+      other.play_variant(std::nullopt);
+    }
   }
 
   void add_document(const Document& shown, const lecture::Part* planned) {

@@ -7,7 +7,6 @@
 #include "gui/model/commands/presenter.h"
 #include "gui/model/commands/sandbox_commands.h"
 #include "gui/model/free_play.h"
-#include "gui/model/switches.h"
 #include "gui/teaching/lecture/slide_position.h"
 
 namespace lockstep::gui {
@@ -25,7 +24,6 @@ bool shows_lecture_lesson(const Workspace& workspace) {
 
 AnyCommand with_detour_keys(const Workspace& workspace, const AnyCommand& command) {
   const View& view = workspace.view;
-  if (!switches().follows_class) return command;
   if (command.is<cmd::OpenSandbox>() && shows_lecture_lesson(workspace)) return cmd::BeginDetour{};
   if (!view.presenter.on() || view.presenter.overview || view.help) return command;
   if (command.is<cmd::Close>() && free_play::has_menu(workspace.models)) return cmd::OpenActions{};

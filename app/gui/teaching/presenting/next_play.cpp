@@ -6,7 +6,6 @@
 
 #include "gui/model/commands/turn_commands.h"
 #include "gui/model/lesson_position.h"
-#include "gui/model/switches.h"
 #include "gui/player/places.h"
 #include "gui/player/turns/turn_state.h"
 #include "gui/teaching/lecture/lecture_notes.h"
@@ -83,7 +82,7 @@ std::optional<AnyCommand> next_position(const std::vector<std::vector<size_t>>& 
 std::optional<AnyCommand> next_play(const Workspace& workspace) {
   const auto& state = workspace.models.get<turns::TurnState>();
   const bool offers_turn = state.turn != nullptr && workspace.view.presenter.slide() == Slide::kText;
-  if (!switches().follows_class || !offers_turn || !workspace.document->has_steps()) return std::nullopt;
+  if (!offers_turn || !workspace.document->has_steps()) return std::nullopt;
   const lecture::Plays planned = planned_plays(workspace.models.get<lecture::Plan>(), *workspace.document);
   if (!state.experiment) return next_option(workspace, *state.turn, planned.options);
   return next_position(planned.positions.empty() ? book_positions(workspace) : planned.positions,

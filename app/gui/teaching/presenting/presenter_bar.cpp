@@ -1,9 +1,9 @@
 #include "gui/teaching/presenting/presenter_bar.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
-#include <array>
 #include <cmath>
-#include <ctime>
 
 #include "course/lecture/lecture.h"
 #include "course/lecture/question_position.h"
@@ -27,18 +27,14 @@
 namespace lockstep::gui {
 namespace {
 
-/// Whole minutes, so that an idle presentation need not be redrawn every second. Drive scripts do not get the time of
-/// day, which would change their pictures.
+/// Whole minutes, so that an idle presentation need not be redrawn every second.
 std::string presenter_clock(const Frame& frame) {
   const double elapsed = frame.view.presenter.seconds;
-  std::string text = i18n::tr(frame.ui.language, "presenter.elapsed", static_cast<int64_t>(elapsed / 60));
-  if (frame.ui.items.listening()) return text;
-  const std::time_t now = std::time(nullptr);
-  const double next_change = 60 - std::max(std::fmod(elapsed, 60), static_cast<double>(now % 60));
-  frame.redraw_in(next_change);
-  std::array<char, 8> time_of_day = {};
-  std::strftime(time_of_day.data(), time_of_day.size(), "%H:%M", std::localtime(&now));
-  return text + "  ·  " + time_of_day.data();
+  const int32_t now = frame.view.presenter.second_of_day;
+  frame.redraw_in(60 - std::max(std::fmod(elapsed, 60), static_cast<double>(now % 60)));
+  return fmt::format("{}  ·  {:02}:{:02}",
+                     i18n::tr(frame.ui.language, "presenter.elapsed", static_cast<int64_t>(elapsed / 60)), now / 3600,
+                     now / 60 % 60);
 }
 
 }  // namespace
@@ -66,7 +62,7 @@ void draw_presenter_bar(const Frame& frame, scene::Rect rect) {
   const std::string status = (has_lesson ? presented_step(frame) + "  ·  " : "") + presenter_clock(frame);
   const bool shown = frame.view.presenter.shows_controls || rect.contains(frame.mouse);
   ui.floor_px = 0;  // The buttons are for the teacher, and the status is for the class too.
-  const Ui& status_ui = switches().scales_text && !shown ? frame.ui : ui;
+  const Ui& status_ui = shown ? ui : frame.ui;
   status_ui.text(status, rect, kSmallDim);
   const float left = rect.x + ui.width(status, kSmallDim) + ui.em(1);
   float right = rect.right();
@@ -88,13 +84,13 @@ void draw_presenter_bar(const Frame& frame, scene::Rect rect) {
   }
   const bool fencing = has_fencing({frame.document.snapshot(), frame.document.scenario(), frame.possible});
 #if LOCKSTEP_WITH_CLASSROOM
-  if (const auto vote = vote_button(frame); vote && switches().quiet_slides) add(*vote, cmd::Vote{});
+  if (const auto vote = vote_button(frame)) add(*vote, cmd::Vote{});
 #endif
   if (has_lesson && frame.document.has_steps() && route_goes_on(frame.document))
     add({.id = "presenter/next", .text = screen::shown_stop(frame.document, frame.view).onward, .on = true},
         cmd::NextStep{});
   add({.id = "presenter/keys", .text = frame.words("presenter.keys")}, cmd::ToggleHelp{});
-  if (has_lesson && frame.document.has_steps() && switches().follows_class)
+  if (has_lesson && frame.document.has_steps())
     add({.id = "presenter/detour", .text = frame.words("presenter.detour")}, cmd::BeginDetour{});
   if (has_lesson) {
     add({.id = "presenter/fencing",

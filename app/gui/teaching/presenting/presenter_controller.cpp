@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <ctime>
 #include <string>
 #include <utility>
 #include <vector>
@@ -26,11 +27,18 @@
 namespace lockstep::gui {
 namespace {
 
+int32_t local_second_of_day() {
+  const std::time_t now = std::time(nullptr);
+  const std::tm local = *std::localtime(&now);
+  return (local.tm_hour * 60 + local.tm_min) * 60 + local.tm_sec;
+}
+
 class PresenterController final : public Controller {
  public:
   PresenterController(Workspace& workspace, const GuiOptions& options)
       : Controller(workspace),
         presented_{options.presents},
+        second_of_day_(options.second_of_day ? options.second_of_day : local_second_of_day),
         loops_(options.loops),
         keeps_slide_(!options.presents.empty()) {
     workspace.models.publish(presented_);
@@ -69,6 +77,7 @@ class PresenterController final : public Controller {
   void before_draw() override {
     follow_lesson();
     follow_pointer();
+    if (view_.presenter.on()) view_.presenter.second_of_day = second_of_day_();
   }
 
   std::optional<double> wake_after() const override {
@@ -85,7 +94,7 @@ class PresenterController final : public Controller {
     if (ImGui::IsMousePosValid(&pointer) && (pointer.x != pointer_.x || pointer.y != pointer_.y))
       controls_s_ = kControlsSeconds;
     pointer_ = pointer;
-    view_.presenter.shows_controls = controls_s_ > 0 || !view_.interactive || !switches().quiet_slides;
+    view_.presenter.shows_controls = controls_s_ > 0;
   }
 
   /// The notes have the answers, so on the audience's screen they open only at the second request.
@@ -98,7 +107,7 @@ class PresenterController final : public Controller {
   void follow_lesson() {
     if (document().is_on_detour()) return;  // The slide waits.
     const course::Session* session = document().session();
-    if (session == nullptr || !document().stops_for_verdicts()) return view_.presenter.follow(session);
+    if (session == nullptr) return view_.presenter.leave_lesson();
     view_.presenter.follow_stop(*session, session->at_last() && !route_goes_on(document()));
   }
 
@@ -118,7 +127,7 @@ class PresenterController final : public Controller {
     if (returns) view_.presenter.text_slide = text_slide;
     controls_s_ = kControlsSeconds;
     view_.presenter.loops = loops_;
-    view_.presenter.narrates = loops_ || !switches().brief_slides;
+    view_.presenter.narrates = loops_;
     view_.presenter.notes = had_notes_;
     fit_font();
     page_before_ = view_.page == Page::kChapter ? view_.page : Page::kNone;
@@ -126,10 +135,10 @@ class PresenterController final : public Controller {
     view_.help = view_.searching = view_.welcome = view_.contents.focused = false;
     if (view_.tools.open) workspace_.run(cmd::FindEvents{});
     if (returns) return workspace_.run(cmd::ShowSlide{slide});
-    if (view_.interactive) hide_answers();
+    hide_answers();
     if (is_first) slides_.show_opening();
     // A verdict or an outcome was already on the screen.
-    if (switches().one_screen) workspace_.run(cmd::ShowSlide{view_.tried ? Slide::kText : Slide::kAnswer});
+    workspace_.run(cmd::ShowSlide{view_.tried ? Slide::kText : Slide::kAnswer});
   }
 
   void fit_font() {
@@ -190,7 +199,7 @@ class PresenterController final : public Controller {
   bool back_to_previous_file() {
     const auto here = std::find(files_.begin(), files_.end(), document().file());
     if (here == files_.end() || here == files_.begin() || !slides_.is_on_first_slide()) return false;
-    if (!switches().quiet_slides || !workspace_.try_open(*(here - 1))) return false;
+    if (!workspace_.try_open(*(here - 1))) return false;
     slides_.show_end_of_lesson();
     return true;
   }
@@ -217,6 +226,7 @@ class PresenterController final : public Controller {
   PresentedFiles presented_;
   TextSlides slides_{workspace_};
   std::vector<std::string>& files_ = presented_.files;
+  std::function<int32_t()> second_of_day_;
   bool loops_;
   bool keeps_slide_;  ///< F5 returns to the slide that Esc left, even at the end of a lesson
   std::optional<lecture::SavedSlide> left_;

@@ -107,9 +107,6 @@ class VoteController final : public Controller {
     return panel_ != PanelState::kHidden;
   }
 
-  /// Drive scripts of earlier versions keep the panel.
-  static PanelState usual(PanelState state) { return switches().quiet_slides ? state : PanelState::kRequested; }
-
   void hide_panel_on_new_slide() {
     if (!view_.presenter.on() || document().is_on_detour()) return;
     const SlideKey slide = {document().file(), view_.presenter.text_slide,
@@ -117,7 +114,7 @@ class VoteController final : public Controller {
     const bool is_new = slide_.has_value() && slide_ != slide;
     slide_ = slide;
     if (is_new && status_.phase != VotePhase::kNotStarted && panel_ != PanelState::kHidden)
-      panel_ = usual(PanelState::kDuringVotes);
+      panel_ = PanelState::kDuringVotes;
   }
 
   bool is_running() const { return status_.phase == VotePhase::kRunning || status_.phase == VotePhase::kConfirmingEnd; }
@@ -136,7 +133,7 @@ class VoteController final : public Controller {
     status_.link = voting_->link();
     status_.is_private = voting_->is_private();
     const bool invites = room().tally().participants == 0 || !voting_->warnings().empty();
-    panel_ = usual(invites ? PanelState::kInviting : PanelState::kDuringVotes);
+    panel_ = invites ? PanelState::kInviting : PanelState::kDuringVotes;
     slide_.reset();
   }
 
@@ -204,7 +201,7 @@ class VoteController final : public Controller {
     if (status_.phase == VotePhase::kEnded) status_.phase = VotePhase::kNotStarted;
     if (!is_running()) return show_panel(true);
     status_.phase = VotePhase::kRunning;
-    panel_ = usual(PanelState::kDuringVotes);
+    panel_ = PanelState::kDuringVotes;
     follow_slide();
     if (status_.tally.open) return room().close_round();
     if (!status_.can_vote) return notify("vote.no_question");
@@ -236,8 +233,8 @@ class VoteController final : public Controller {
       return {};
     if (view_.presenter.text_slide || comparison_is_open(workspace_.models) || pair_is_open(workspace_.models))
       return {};
-    const auto seed = view_.interactive ? std::optional(course::kPresentedSeed) : std::nullopt;
-    return storyboard::describe(screen::step_place(document(), view_), {language, storyboard::Audience::kClass, seed});
+    return storyboard::describe(screen::step_place(document(), view_),
+                                {language, storyboard::Audience::kClass, course::kPresentedSeed});
   }
 
   /// The slide's question as the phones get it.
@@ -274,7 +271,7 @@ class VoteController final : public Controller {
   void open_round() {
     voting::Question question = phone_question();
     const auto planned = planned_vote(workspace_.models.get<lecture::Plan>(), document());
-    question.holds_counts = planned.holds_counts && switches().brief_slides;
+    question.holds_counts = planned.holds_counts;
     const auto [entry, is_new] = questions_.try_emplace(question.id);
     if (is_new) entry->second = room().add(question, view_.language);
     room().show(entry->second);

@@ -146,14 +146,8 @@ class VoteView {
     gap(ui_, tally.open ? 0.4f : 0.8f);
   }
 
-  /// Drive scripts of earlier versions find the vote's button and the result's heading here.
   void draw_buttons() const {
-    const bool is_permanent = !switches().quiet_slides;
-    const size_t rounds = frame_.view.presenter.votes.size();
-    if (is_permanent && rounds > 0)
-      paragraph(ui_, frame_.word(rounds > 1 ? "vote.result_compared" : "vote.result"), kSmallDim);
     ButtonRow buttons(ui_, {});
-    if (const auto vote = vote_button(frame_); vote && is_permanent) return add(buttons, *vote, cmd::Vote{});
     add_exports(buttons);
     add(buttons, {.id = "vote/end", .text = frame_.words("vote.end"), .tight = true}, cmd::EndVoting{});
   }
@@ -183,7 +177,7 @@ std::string vote_summary(const Frame& frame) {
     return i18n::tr(frame.ui.language, "vote.joined", tally.participants);
   const std::string count =
       i18n::tr(frame.ui.language, "gui.class_voted", vote_total(tally.rounds.back()), tally.participants);
-  const bool repeats = tally.rounds.size() > 1 && switches().quiet_slides;
+  const bool repeats = tally.rounds.size() > 1;
   return repeats ? i18n::tr(frame.ui.language, "vote.round", tally.rounds.size(), count) : count;
 }
 

@@ -1,7 +1,6 @@
 // Nothing opens Details unless the user asks for it.
 #include "course/catalog/ids.h"
 #include "course/lesson/places.h"
-#include "gui/automation/script_versions.h"
 #include "gui/model/commands/route_commands.h"
 #include "gui/model/commands/turn_commands.h"
 #include "platform/data_folder.h"
@@ -73,14 +72,6 @@ TEST_CASE("a run that continues a lesson's run is in the same state") {
     for (const int64_t position : {run.size() / 3, std::max(run.size() / 2, trace::last_fault_in(run))})
       CHECK(play::run_continuing(run, position).snapshot() == run.snapshot(position));
   }
-}
-
-TEST_CASE("drive scripts of version 4 find Details after a fault in a lesson") {
-  const automation::ScriptVersion pinned(4);
-  Player player;
-  open_at_step(player, "L18", kStepWithHolder);
-  player.press("n");
-  CHECK(player.app().view().screen.kind == screen::Kind::kDetails);
 }
 
 TEST_CASE("a scenario on the command line opens in the picture") {

@@ -1,6 +1,5 @@
 // The sandbox as a learner uses it.
 #include "course/catalog/ids.h"
-#include "gui/automation/script_versions.h"
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/playback.h"
 #include "gui/model/templates.h"
@@ -147,16 +146,6 @@ TEST_CASE("a session survives a short pause or cut, but not a long one") {
   CHECK(player.value_at("/clients/A/connection") == "connected");
 }
 
-TEST_CASE("drive scripts of version 4 get a fix's result at once") {
-  const automation::ScriptVersion pinned(4);
-  Player player;
-  player.press("ctrl+b");
-  lose_a_sale(player);
-  player.choose("resource/db", {"on"});
-  CHECK_FALSE(player.plays());
-  CHECK(player.sees("goal/reached/fix"));
-}
-
 TEST_CASE("each step changes the picture, and stepping back returns to the same moments") {
   Player player;
   player.press("ctrl+b");
@@ -224,16 +213,10 @@ TEST_CASE("free play is legible at every size, and its picture keeps its room") 
   }
 }
 
-TEST_CASE("a long queue stays in the picture, except for drive scripts of version 4") {
-  const int32_t version = GENERATE(4, 5);
-  const automation::ScriptVersion pinned(version);
+TEST_CASE("a long queue stays in the picture") {
   Player player;
   player.press("ctrl+b");
   for (int click = 0; click < 10; ++click) player.click("free/add");
-  if (version == 4) {
-    CHECK(player.now().clients.size() == 6);
-    return;
-  }
   REQUIRE(player.now().clients.size() == 12);
   player.await("+5");
   CHECK(player.sees("light/1"));
@@ -537,14 +520,6 @@ TEST_CASE("a variant has the picture, and a challenge has its moves on its clien
   player.press("1");
   REQUIRE(player.app().document().attempt()->moves().size() == 2);
   CHECK(player.app().document().attempt()->moves().back().client == 1);
-}
-
-TEST_CASE("a script of version 3 finds the sandbox's form, and no run") {
-  const automation::ScriptVersion version(3);
-  Player player;
-  player.press("ctrl+b");
-  CHECK(player.sees("sandbox/run"));
-  CHECK_FALSE(player.plays());
 }
 
 }  // namespace

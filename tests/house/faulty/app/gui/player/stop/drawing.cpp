@@ -1,12 +1,11 @@
 void draw(const Frame& frame) {
   const auto* lesson = frame.document.session();  // breach: session
-  if (course::uses_released_course()) return;     // breach: release
-  if (frame.view.calm) return;                    // breach: screen
+  view_.screen.kind = screen::Kind::kStop;        // breach: screen
   frame.view.tools.open = false;                  // breach: view
   OpenMenu& menu = frame.view.menu;               // breach: view
   view_.playback.playing = false;                 // breach: playback
   view_.playback.until.reset();                   // breach: playback
   const Playback& playback = frame.view.playback;
   const Presenter& presenter = frame.view.presenter;
-  if (switches().pictures && frame.view.page == Page::kNone) frame.redraw_in(0);
+  if (frame.view.page == Page::kNone) frame.redraw_in(0);
 }
