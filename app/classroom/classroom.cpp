@@ -79,12 +79,6 @@ scenario::Result<std::string> network_of(const std::string& address) {
   return scenario::Problem{"--bind " + address, "", i18n::diagnostic("error.class.bind_address", all)};
 }
 
-std::vector<std::string> own_ipv4_addresses() {
-  std::vector<std::string> all;
-  for (const OwnAddress& own : own_addresses()) all.push_back(own.text);
-  return all;
-}
-
 /// One relay for each server, and the thread that runs them.
 struct Classroom::Doors {
   asio::io_context io;

@@ -28,9 +28,6 @@ struct Invitation {
 /// that there are.
 scenario::Result<std::string> network_of(const std::string& address);
 
-/// The IPv4 addresses of this machine, including loopback.
-std::vector<std::string> own_ipv4_addresses();
-
 class Classroom {
  public:
   Classroom();

@@ -50,7 +50,6 @@ struct PlayCommand {
   trace::Language language = trace::Language::kZh;
   bool brief = false;  ///< with kText: only key events
 };
-int play_command(const PlayCommand& command);
 
 struct CheckCommand {
   std::vector<std::string> files = {};  ///< empty: all lessons
@@ -70,8 +69,6 @@ struct ExploreCommand {
   std::string out = {};  ///< where to leave the shortest story in which something breaks, as a trace; empty: it is told
   trace::Language language = trace::Language::kZh;
 };
-/// Visits every world that the scenario can come to.
-int explore_command(const ExploreCommand& command);
 
 struct DraftCommand {
   std::string file = {};  ///< a trace; of anything else, its run

@@ -240,8 +240,6 @@ int explore_within(const ExploreCommand& command, bool bounds_lesson) {
 
 }  // namespace
 
-int explore_command(const ExploreCommand& command) { return explore_within(command, false); }
-
 void declare_explore(cli::Command& command) {
   command.describe("cli.explore.summary", "cli.explore.footer");
   auto& options = command.make<ExploreCommand>();

@@ -88,8 +88,6 @@ int play_in_language(PlayCommand command, bool language_chosen) {
 
 }  // namespace
 
-int play_command(const PlayCommand& command) { return play_in_language(command, true); }
-
 void declare_play(cli::Command& command) {
   command.describe("cli.play.summary", "cli.play.footer");
   auto& options = command.make<PlayCommand>();

@@ -387,7 +387,7 @@ uint32_t Model::make(sim::World& world, const Move& move) const {
 
 void forget_story(sim::World& world) {
   Forgetting forgetting(numbering_of(*world.scenario));
-  walk("world", world, forgetting);
+  walk(world, forgetting);
 }
 
 }  // namespace lockstep::explore

@@ -29,8 +29,8 @@ struct SequenceLookalikes {
   bool found = false;
 
   template <class Integer>
-  void number(const char*, Integer&) {}
-  void text(const char*, std::string_view text) {
+  void number(Stands /*member*/, Integer&) {}
+  void text(Stands /*member*/, std::string_view text) {
     for (size_t end = kDigits; end <= text.size(); ++end) found = found || number_behind(text.substr(0, end)) >= 0;
   }
 };
@@ -45,13 +45,13 @@ bool needs_every_token(const scenario::Scenario& scenario) {
 
 bool mentions_sequence(const scenario::Scenario& scenario) {
   SequenceLookalikes lookalikes;
-  walk("", scenario.lock_path, lookalikes);
-  walk("", scenario.lock_data, lookalikes);
-  walk("", scenario.resource.tasks, lookalikes);
+  walk(scenario.lock_path, lookalikes);
+  walk(scenario.lock_data, lookalikes);
+  walk(scenario.resource.tasks, lookalikes);
   for (const scenario::ClientSpec& client : scenario.clients) {
-    walk("", client.id, lookalikes);
-    walk("", client.lock_path, lookalikes);
-    walk("", client.options, lookalikes);
+    walk(client.id, lookalikes);
+    walk(client.lock_path, lookalikes);
+    walk(client.options, lookalikes);
   }
   return lookalikes.found;
 }
@@ -153,8 +153,8 @@ void Mentioned::add(Stands stands, int64_t number) {
   *mask |= bit_of(number);
 }
 
-void Mentioned::text(StateField member, const std::string& text) {
-  if (member.stands == Stands::kTaskKey) task_group_ = task_group_of(text);
+void Mentioned::text(Stands member, const std::string& text) {
+  if (member == Stands::kTaskKey) task_group_ = task_group_of(text);
   const int64_t number = numbering_.sequences ? number_behind(text) : -1;
   if (number >= 0) add(Stands::kSequence, number);
 }
@@ -171,8 +171,8 @@ int64_t Ranking::rank_of(Stands stands, int64_t number) {
   return is_between ? below - 1 : below;
 }
 
-void Ranking::text(StateField member, std::string& text) {
-  if (member.stands == Stands::kTaskKey) task_group_ = task_group_of(text);
+void Ranking::text(Stands member, std::string& text) {
+  if (member == Stands::kTaskKey) task_group_ = task_group_of(text);
   const int64_t number = numbering_.sequences ? number_behind(text) : -1;
   if (number >= 0) replace_number_behind(text, static_cast<int32_t>(rank_of(Stands::kSequence, number)));
 }

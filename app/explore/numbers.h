@@ -116,8 +116,8 @@ class Mentioned {
 
   const Numbers& numbers() const { return numbers_; }
   template <class Integer>
-  void number(StateField member, Integer& number);
-  void text(StateField member, const std::string& text);
+  void number(Stands member, Integer& number);
+  void text(Stands member, const std::string& text);
 
  private:
   void add(Stands stands, int64_t number);
@@ -133,8 +133,8 @@ class Ranking {
   Ranking(const Numbering& numbering, const Numbers& all) : numbering_(numbering), all_(all) {}
 
   template <class Integer>
-  void number(StateField member, Integer& number);
-  void text(StateField member, std::string& text);
+  void number(Stands member, Integer& number);
+  void text(Stands member, std::string& text);
 
  private:
   int64_t rank_of(Stands stands, int64_t number);
@@ -151,7 +151,7 @@ class Forgetting {
       : keeps_serials_(numbering.keeps_serials), keeps_changes_(numbering.keeps_changes) {}
 
   template <class Integer>
-  void number(StateField member, Integer& number);
+  void number(Stands member, Integer& number);
 
  private:
   bool keeps_serials_;
@@ -164,8 +164,8 @@ struct FieldSetter {
   int64_t value = 0;
 
   template <class Integer>
-  void number(StateField member, Integer& number) const {
-    if (member.stands == stands) number = static_cast<Integer>(value);
+  void number(Stands member, Integer& number) const {
+    if (member == stands) number = static_cast<Integer>(value);
   }
 };
 
@@ -176,7 +176,7 @@ class SessionMoving {
       : from_(from), from_id_(from_id), to_(to), to_id_(to_id) {}
 
   template <class Integer>
-  void number(StateField member, Integer& number);
+  void number(Stands member, Integer& number);
 
  private:
   uint32_t from_;
@@ -198,19 +198,19 @@ inline bool is_hashed_token(Stands stands, int64_t number) { return stands == St
 inline uint64_t bit_of(int64_t number) { return uint64_t{1} << std::min<int64_t>(number, 63); }
 
 template <class Integer>
-void Mentioned::number(StateField member, Integer& number) {
-  if (member.stands != Stands::kForItself && number >= 0) add(member.stands, static_cast<int64_t>(number));
+void Mentioned::number(Stands member, Integer& number) {
+  if (member != Stands::kForItself && number >= 0) add(member, static_cast<int64_t>(number));
 }
 
 template <class Integer>
-void Ranking::number(StateField member, Integer& number) {
-  if (member.stands == Stands::kForItself || number < 0) return;
-  number = static_cast<Integer>(rank_of(member.stands, static_cast<int64_t>(number)));
+void Ranking::number(Stands member, Integer& number) {
+  if (member == Stands::kForItself || number < 0) return;
+  number = static_cast<Integer>(rank_of(member, static_cast<int64_t>(number)));
 }
 
 template <class Integer>
-void Forgetting::number(StateField member, Integer& number) {
-  const Stands stands = member.stands;
+void Forgetting::number(Stands member, Integer& number) {
+  const Stands stands = member;
   if (stands == Stands::kCause) number = static_cast<Integer>(-1);
   if (stands == Stands::kCount || (stands == Stands::kSerial && !keeps_serials_)) number = 0;
   if (stands == Stands::kChange && !keeps_changes_) number = 0;
@@ -218,8 +218,8 @@ void Forgetting::number(StateField member, Integer& number) {
 }
 
 template <class Integer>
-void SessionMoving::number(StateField member, Integer& number) {
-  if (member.stands != Stands::kSession) return;
+void SessionMoving::number(Stands member, Integer& number) {
+  if (member != Stands::kSession) return;
   if constexpr (sizeof(Integer) == 8) {
     if (static_cast<zk::SessionId>(number) == from_id_) number = static_cast<Integer>(to_id_);
   } else {

@@ -89,7 +89,7 @@ template <class T>
 uint32_t PartStore::number_in(Interned<T>& parts, T& part, uint32_t before) {
   if (before != kNone && parts[before] == part) return before;
   Forgetting forgetting(numbering_);
-  walk("part", part, forgetting);
+  walk(part, forgetting);
   return parts.number_of(part);
 }
 
@@ -132,7 +132,7 @@ uint32_t PartStore::keep(uint32_t slot, sim::World& world, uint32_t before) {
                         (belief == recipes::Belief::kHolding && !recipes::has_state_reductions(process.recipe));
   const bool has_several = std::holds_alternative<recipes::MultiLockOptions>(spec.options);  // It holds while it waits.
   if (!needs_token(belief) && !recipes::works(process.recipe) && !may_claim && !has_several)
-    walk("recipe", process.recipe, forgetting);
+    walk(process.recipe, forgetting);
   ClientPart part{std::move(process), {std::make_move_iterator(first), std::make_move_iterator(end)}, has_held};
   const uint32_t number = number_in(clients_, part, kNone);
   process = std::move(part.process);
@@ -239,7 +239,7 @@ uint64_t PartStore::look_for_colour(uint32_t client_part, Identities& identities
   Places places(identities.clients(), 1);  // all others are one
   places[part.links.front().client] = 0;
   Relabeling relabeling(identities, places);
-  walk("part", part, relabeling);
+  walk(part, relabeling);
   return colours_[client_part] = hash_of(part) | 1;
 }
 

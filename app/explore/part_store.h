@@ -86,7 +86,7 @@ class Interned {
       if (values_[at->second] == value) return at->second;
     }
     Mentioned mentioned(numbering_);
-    walk("part", value, mentioned);
+    walk(value, mentioned);
     values_.push_back(value);
     mentioned_.push_back(mentioned.numbers());
     ranked_.emplace_back();
@@ -103,7 +103,7 @@ class Interned {
     }
     T changed = values_[number];
     Ranking ranking(numbering_, relevant);
-    walk("part", changed, ranking);
+    walk(changed, ranking);
     const uint32_t where = number_of(changed);
     ranked_[number].emplace_back(relevant, where);
     return where;
@@ -114,7 +114,7 @@ class Interned {
     uint32_t where = relabeled_.find(key);
     if (where != kNone) return where;
     T changed = values_[number];
-    walk("part", changed, relabeling);
+    walk(changed, relabeling);
     relabeling.reorder(changed);
     where = number_of(changed);
     relabeled_.add(key, where);

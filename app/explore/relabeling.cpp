@@ -77,14 +77,8 @@ uint64_t Identities::seed_in(const Places& places, uint64_t seed) const {
   return owner == owners_.end() ? seed : starts_[places[owner->second.client]][owner->second.incarnation].seed;
 }
 
-bool names_a_client(const char* member) {
-  return std::any_of(field_classes().begin(), field_classes().end(), [&](const FieldClass& entry) {
-    return entry.stands == Stands::kClient && entry.member == member;
-  });
-}
-
-void Relabeling::text(StateField member, std::string& text) {
-  if (member.stands == Stands::kClientId) {
+void Relabeling::text(Stands member, std::string& text) {
+  if (member == Stands::kClientId) {
     const uint32_t client = identities_.client_of(text);
     if (client < identities_.clients()) text = identities_.id(places_[client]);
     return;

@@ -60,8 +60,8 @@ class Relabeling {
   Relabeling(Identities& identities, const Places& places) : identities_(identities), places_(places) {}
 
   template <class Integer>
-  void number(StateField member, Integer& number);
-  void text(StateField member, std::string& text);
+  void number(Stands member, Integer& number);
+  void text(Stands member, std::string& text);
 
   const Places& places() const { return places_; }
   /// Puts what is kept by client, or by session, into its new order. The first sessions are the clients' first, in order;
@@ -104,19 +104,16 @@ void trim(sim::Server& server);
 /// What a session's id holds besides its place among all sessions (sim::session_id).
 constexpr uint64_t kPlaceOfSession = (uint64_t{1} << 56) - 1;
 
-/// For programs written against version 0.1.0: whether some member with this name holds clients.
-bool names_a_client(const char* member);
-
 template <class Integer>
-void Relabeling::number(StateField member, Integer& number) {
-  if (member.stands == Stands::kClient) {
+void Relabeling::number(Stands member, Integer& number) {
+  if (member == Stands::kClient) {
     const auto client = static_cast<uint32_t>(number);
     if (client < places_.size()) number = static_cast<Integer>(places_[client]);
-  } else if (member.stands == Stands::kGuidSeed) {
+  } else if (member == Stands::kGuidSeed) {
     number = static_cast<Integer>(identities_.seed_in(places_, static_cast<uint64_t>(number)));
-  } else if (member.stands == Stands::kSession && sizeof(Integer) < 8) {
+  } else if (member == Stands::kSession && sizeof(Integer) < 8) {
     number = static_cast<Integer>(session(static_cast<uint32_t>(number)));
-  } else if (member.stands == Stands::kSession && number > 0) {
+  } else if (member == Stands::kSession && number > 0) {
     const auto id = static_cast<uint64_t>(number);
     const uint64_t place = session(static_cast<uint32_t>((id & kPlaceOfSession) - 1)) + uint64_t{1};
     number = static_cast<Integer>((id & ~kPlaceOfSession) | place);

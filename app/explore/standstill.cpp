@@ -20,13 +20,13 @@ class ClockReset {
   explicit ClockReset(TimeUs now) : now_(now) {}
 
   template <class Integer>
-  void number(StateField member, Integer& number) {
+  void number(Stands member, Integer& number) {
     if constexpr (sizeof(Integer) == sizeof(TimeUs)) {
       const auto time = static_cast<TimeUs>(number);
       if (time == sim::kNever) return;
-      if (member.stands == Stands::kDueTime) number = static_cast<Integer>(std::max<TimeUs>(1, time - now_));
-      if (member.stands == Stands::kClaimEnd) number = static_cast<Integer>(std::max<TimeUs>(0, time - now_));
-      if (member.stands == Stands::kTimestamp) number = 0;
+      if (member == Stands::kDueTime) number = static_cast<Integer>(std::max<TimeUs>(1, time - now_));
+      if (member == Stands::kClaimEnd) number = static_cast<Integer>(std::max<TimeUs>(0, time - now_));
+      if (member == Stands::kTimestamp) number = 0;
     }
   }
 
@@ -40,7 +40,7 @@ void end_work(sim::Process& process) {
     if (deadline.id == recipes::DeadlineId::kWorkDone) deadline.at_us = 0;
   }
   FieldSetter no_time{Stands::kWorkTime, 0};
-  walk("recipe", process.recipe, no_time);
+  walk(process.recipe, no_time);
 }
 
 /// Numbers of a long run are too high for ranks as numbers.h keeps them: first they are listed, then made small.
@@ -51,13 +51,13 @@ class Shrinking {
   void shrink() { lists_ = false; }
 
   template <class Integer>
-  void number(StateField member, Integer& number) {
-    std::set<int64_t>* known = set_of(member.stands);
-    if (known == nullptr || number < 0 || is_hashed_token(member.stands, static_cast<int64_t>(number))) return;
+  void number(Stands member, Integer& number) {
+    std::set<int64_t>* known = set_of(member);
+    if (known == nullptr || number < 0 || is_hashed_token(member, static_cast<int64_t>(number))) return;
     if (lists_) known->insert(static_cast<int64_t>(number));
     if (!lists_) number = static_cast<Integer>(rank_in(*known, static_cast<int64_t>(number)));
   }
-  void text(const char*, std::string& text) {
+  void text(Stands /*member*/, std::string& text) {
     const int64_t number = numbering_.sequences ? number_behind(text) : -1;
     if (number < 0) return;
     if (lists_) sequences_.insert(number);
@@ -93,16 +93,16 @@ std::optional<sim::World> standstill(const scenario::Scenario& scenario, sim::Wo
   if (!alone || !serves || !scope.is_whole() || world.processes.size() != scenario.clients.size()) return std::nullopt;
   const Model model(scenario);
   ClockReset reset(world.now_us);
-  walk("world", world, reset);
+  walk(world, reset);
   world.scenario = model.first_world().scenario;
   for (uint32_t client = 0; client < world.processes.size(); ++client) {
     if (works_alone(scenario.clients[client])) end_work(world.processes[client]);
   }
   Unfolding(world).settle_all();
   Shrinking shrinking(numbering_of(model.scenario()));
-  walk("world", world, shrinking);
+  walk(world, shrinking);
   shrinking.shrink();
-  walk("world", world, shrinking);
+  walk(world, shrinking);
   forget_story(world);
   return world;
 }

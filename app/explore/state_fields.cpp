@@ -1,7 +1,6 @@
 #include "explore/state_fields.h"
 
 #include <algorithm>
-#include <unordered_map>
 #include <utility>
 
 namespace lockstep::explore {
@@ -216,19 +215,6 @@ std::vector<Stands> classify(std::string_view type, const std::vector<const char
     classes.push_back(entry == nullptr ? Stands::kUnclassified : entry->stands);
   }
   return classes;
-}
-
-Stands stands_for(const char* member) {
-  static const std::unordered_map<std::string_view, Stands> kByName = [] {
-    std::unordered_map<std::string_view, Stands> by_name;
-    for (const FieldClass& entry : field_classes()) {
-      if (entry.stands != Stands::kForItself && entry.stands <= Stands::kClaim)
-        by_name.emplace(entry.member, entry.stands);
-    }
-    return by_name;
-  }();
-  const auto known = kByName.find(member);
-  return known == kByName.end() ? Stands::kForItself : known->second;
 }
 
 std::string_view type_in_signature(std::string_view signature) {

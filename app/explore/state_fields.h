@@ -48,23 +48,6 @@ const FieldClass* find_field_class(std::string_view type, std::string_view membe
 /// The class of each of these members.
 std::vector<Stands> classify(std::string_view type, const std::vector<const char*>& members);
 
-/// For programs written against version 0.1.0: the class, up to kClaim, of some member with this name. Members of
-/// different types can share a name, so Lockstep's own visitors take a StateField instead.
-Stands stands_for(const char* member);
-
-/// The member that holds an integer or a text, directly or inside containers.
-struct StateField {
-  StateField(const char* member, Stands meaning) : name(member), stands(meaning) {}
-  /// A value outside any struct. This and the conversion below also serve visitors that take a name.
-  StateField(const char* member) : StateField(member, stands_for(member)) {}
-  operator const char*() const { return name; }
-
-  const char* name;
-  Stands stands;
-};
-
-inline Stands stands_for(StateField field) { return field.stands; }
-
 /// Extracts T from the signature of type_name<T>().
 std::string_view type_in_signature(std::string_view signature);
 

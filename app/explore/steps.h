@@ -41,7 +41,6 @@ class Steps : private sim::Bystander {
   void rule_out(const State& state, MoveSet& moves) const;
   PartStore& parts() { return parts_; }
   const PartStore& parts() const { return parts_; }
-  size_t worked_out() const { return steps_.size(); }
   bool ran_out_of_ranks() const { return ran_out_of_ranks_; }
   size_t bytes() const;
 

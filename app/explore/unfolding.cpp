@@ -50,9 +50,9 @@ struct Ageing {
   TimeUs by_us = kAges;
 
   template <class Integer>
-  void number(StateField member, Integer& number) const {
-    if (member.stands == Stands::kLeaseStart) number -= static_cast<Integer>(by_us);
-    if (member.stands == Stands::kKeyExpiry) number -= static_cast<Integer>(by_us / kMillisecond);
+  void number(Stands member, Integer& number) const {
+    if (member == Stands::kLeaseStart) number -= static_cast<Integer>(by_us);
+    if (member == Stands::kKeyExpiry) number -= static_cast<Integer>(by_us / kMillisecond);
   }
 };
 
@@ -156,7 +156,7 @@ void Unfolding::stamp_clock_token(uint32_t client) {
   const int64_t reading = recipes::behavior_of(options).clock_ahead_us / kMillisecond;
   if (recipes::belief(recipe) != recipes::Belief::kHolding || recipes::token(recipe) != reading) return;
   FieldSetter setting{Stands::kToken, reading + ++world_.servers.front().explorer.clock_reads};
-  walk("recipe", recipe, setting);
+  walk(recipe, setting);
 }
 
 void Unfolding::run_line(uint32_t client) {
@@ -212,7 +212,7 @@ void Unfolding::use_up_lease(uint32_t client, TimeUs time) {
   }
   Ageing ageing{.by_us = time};
   for (uint32_t server = 0; server < world_.redis->nodes.size(); ++server) {
-    if (holder_at(world_, server) == client) walk("redis", world_.redis->nodes[server].redis, ageing);
+    if (holder_at(world_, server) == client) walk(world_.redis->nodes[server].redis, ageing);
   }
 }
 
@@ -280,7 +280,7 @@ void Unfolding::let_pass(TimeUs time) {
     const bool has_answers_to_come = !process.inputs.empty() || process.redis.front().waits;
     if (!has_answers_to_come || time < ttl_of(world_, client)) continue;
     Ageing ageing;
-    walk("recipe", process.recipe, ageing);
+    walk(process.recipe, ageing);
   }
 }
 
@@ -298,7 +298,7 @@ void Unfolding::let_keys_run_out(TimeUs time) {
 
 void Unfolding::end_key(uint32_t server) {
   Ageing ageing;
-  walk("redis", world_.redis->nodes[server].redis, ageing);
+  walk(world_.redis->nodes[server].redis, ageing);
   moved_.servers.push_back(server);
 }
 

@@ -156,11 +156,11 @@ void Unfolding::settle_sessions() {
   const auto place = static_cast<uint32_t>(old - sessions.begin());
   SessionMoving moving(last, newest.id, place, old->id);
   sim::Server& server = world_.servers.front();
-  walk("server", server, moving);
-  walk("process", world_.processes[newest.client], moving);
+  walk(server, moving);
+  walk(world_.processes[newest.client], moving);
   move_last(server.database.sessions, last, place);
   move_last(server.tracker, last, place);
-  walk("session", sessions[last], moving);
+  walk(sessions[last], moving);
   move_last(sessions, last, place);
 }
 

@@ -2,11 +2,11 @@
 // shared. A visitor may change them; containers that are kept in order are put in order again.
 //
 //   struct Visitor {
-//     void number(StateField member, Integer& number);  // for every integer type
-//     void text(StateField member, std::string& text);      // left out: texts stay as they are
+//     void number(Stands member, Integer& number);  // for every integer type
+//     void text(Stands member, std::string& text);    // left out: texts stay as they are
 //   };
 //
-// Of a const value all is const. `member` is the struct's member that holds it, with its class (state_fields.h).
+// Of a const value all is const. `member` is the class of the struct's member that holds it (state_fields.h).
 #pragma once
 
 #include <string>
@@ -24,7 +24,13 @@
 namespace lockstep::explore {
 
 template <class T, class Visitor>
-void walk(StateField member, T& value, Visitor& visitor);
+void walk(Stands member, T& value, Visitor& visitor);
+
+/// Visits a value that is not a member of a struct.
+template <class T, class Visitor>
+void walk(T& value, Visitor& visitor) {
+  walk(Stands::kForItself, value, visitor);
+}
 
 /// Types without integers or texts, and those that only an ensemble has: the explorer runs one server.
 template <class T>
@@ -45,14 +51,14 @@ template <class Visitor, class First, class Second>
 constexpr bool kLeaves<Visitor, std::pair<First, Second>> = kLeaves<Visitor, First> ? kLeaves<Visitor, Second> : false;
 
 template <class T, class Visitor>
-void walk_shared(StateField member, sim::Shared<T>& value, Visitor& visitor) {
+void walk_shared(Stands member, sim::Shared<T>& value, Visitor& visitor) {
   T changed = *value;
   walk(member, changed, visitor);
   if (!(changed == *value)) value = sim::Shared<T>(std::move(changed));
 }
 
 template <class Visitor>
-void walk_names(StateField member, Names& names, Visitor& visitor) {
+void walk_names(Stands member, Names& names, Visitor& visitor) {
   std::vector<std::string> changed(names.begin(), names.end());
   for (std::string& name : changed) visitor.text(member, name);
   names = Names(changed);
@@ -60,7 +66,7 @@ void walk_names(StateField member, Names& names, Visitor& visitor) {
 
 /// Of maps and sets: what orders them may change.
 template <class T, class Visitor>
-void walk_ordered(StateField member, T& value, Visitor& visitor) {
+void walk_ordered(Stands member, T& value, Visitor& visitor) {
   if constexpr (kLeaves<Visitor, typename T::key_type>) {
     if constexpr (requires { typename T::mapped_type; }) {
       for (auto& [key, mapped] : value) walk(member, mapped, visitor);
@@ -82,7 +88,7 @@ void walk_ordered(StateField member, T& value, Visitor& visitor) {
 }
 
 template <class T, class Visitor>
-void walk(StateField member, T& value, Visitor& visitor) {
+void walk(Stands member, T& value, Visitor& visitor) {
   using Plain = std::remove_const_t<T>;
   constexpr bool kFixed = std::is_const_v<T>;
   if constexpr (kIsSkipped<Plain>) {
@@ -97,7 +103,7 @@ void walk(StateField member, T& value, Visitor& visitor) {
     walk_shared(member, value, visitor);
   } else if constexpr (Described<T>) {
     [[maybe_unused]] const Stands* next = classes_of<Plain>(value);
-    T::each_field(value, [&](const char* name, auto& field) { walk(StateField(name, *next++), field, visitor); });
+    T::each_field(value, [&](const char* /*name*/, auto& field) { walk(*next++, field, visitor); });
   } else if constexpr (requires { value.has_value(); }) {
     if (value) walk(member, *value, visitor);
   } else if constexpr (requires { value.index(); }) {

@@ -36,11 +36,7 @@ struct Paragraph {
 struct Part {
   std::string heading;  ///< empty: it goes on with the part before, perhaps in the next column
   std::vector<Paragraph> paragraphs;
-  bool afterwards = false;  ///< kept for 0.2.0 code; it has no effect
 };
-
-/// The results and the summary, which are the most `parts` that a lesson's last page has.
-constexpr int kClosingParts = 2;
 
 struct Content {
   std::string id;
@@ -53,7 +49,6 @@ struct Content {
   trace::Trace run;
   int64_t moment = trace::kNoEvent;  ///< which the picture shows
   std::vector<Part> parts;
-  std::string fold;  ///< kept for 0.2.0 code; it is not printed
   std::vector<Part> story = {};  ///< the narration, above the picture
   bool has_picture = true;
   scene::HiddenParts hidden = {};

@@ -112,12 +112,6 @@ scenario::Result<Submissions> find_submissions(const std::string& input, const s
   return found;
 }
 
-scenario::Result<std::vector<Student>> find_students(const std::string& folder, const std::string& out) {
-  const auto found = find_submissions(folder, out);
-  if (!found) return found.problems();
-  return found.value().students;
-}
-
 std::string report_folder(const std::string& out, const Student& student) {
   return (std::filesystem::path(out) / "reports" / student.name).string();
 }

@@ -32,7 +32,6 @@ struct StudentResult {
 /// One student per source file, archive or folder in `input`, which is a folder or a zip. Hidden entries and the results
 /// in `out` are left out.
 scenario::Result<Submissions> find_submissions(const std::string& input, const std::string& out);
-scenario::Result<std::vector<Student>> find_students(const std::string& folder, const std::string& out);
 /// Where a student's reports and traces go.
 std::string report_folder(const std::string& out, const Student& student);
 

@@ -50,12 +50,6 @@ std::string select_plurals(std::string text, fmt::format_args arguments) {
 
 }  // namespace
 
-std::string catalog_source(Language language) {
-  std::string all;
-  for (const auto& [key, text] : catalog(language)) all += text;
-  return all;
-}
-
 std::string_view message(Language language, std::string_view key) {
   const Catalog& messages = catalog(language);
   const auto found = messages.find(key);

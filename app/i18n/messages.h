@@ -21,9 +21,6 @@ std::string_view message(Language language, std::string_view key);
 std::string format_message(Language language, std::string_view key, fmt::format_args arguments);
 std::string format_strings(Language language, std::string_view key, std::initializer_list<std::string_view> arguments);
 
-/// All messages joined together, for preloading glyphs.
-std::string catalog_source(Language language);
-
 /// An argument of type Text is inserted in the language of the message.
 inline const std::string& localized(Language language, const Text& text) { return text.in(language); }
 template <class Argument>

@@ -39,10 +39,6 @@ Result<nlohmann::json> read_json_file(const std::string& path, const std::string
 /// assets/scenario.schema.json first, then for what a schema cannot say (unique ids, lines that exist).
 Result<Scenario> scenario_from_json(const nlohmann::json& json, const std::string& file, const std::string& pointer);
 
-/// Earlier releases called the default Redis server zk1. If a lesson, drill or challenge mentions that name anywhere, this
-/// adds it to its "scenario" member, so that the document keeps its meaning. Call it after the schema check.
-nlohmann::json with_legacy_server_name(nlohmann::json document);
-
 /// Writes every member; reading it back gives an equal scenario.
 nlohmann::json scenario_to_json(const Scenario& scenario);
 

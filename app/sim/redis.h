@@ -79,9 +79,6 @@ struct RedisOutputs {
   std::vector<RedisChange> changes;
 };
 
-/// How long after a key has expired a server deletes it at the latest, if nobody asks for it before.
-constexpr TimeUs kRedisExpiryUs = 100 * kMillisecond;
-
 class RedisServer {
  public:
   // ---- Clients: each has a number and one connection ------------------------------------------------

@@ -62,11 +62,4 @@ views::Picture side_picture(const course::Lesson& lesson, size_t index, const tr
   return fit_picture(still, room_of(look)).picture;
 }
 
-float comparison_px(const course::Lesson& lesson, views::Look look, bool tight) {
-  look.captioned = false;
-  for (const course::ComparedRun& side : lesson.route.compare)
-    look.px = views::fitting_px(shown_of(lesson, side, look.language), look, tight);
-  return look.px;
-}
-
 }  // namespace lockstep::storyboard

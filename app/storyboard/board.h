@@ -58,7 +58,5 @@ class Board {
 /// The picture of a comparison's side at `position` of its run.
 views::Picture side_picture(const course::Lesson& lesson, size_t index, const trace::Trace& run, int64_t position,
                             views::Look look);
-/// The text size that fits both sides, for programs written against 0.3.0. Lockstep fits each side on its own.
-float comparison_px(const course::Lesson& lesson, views::Look look, bool tight = false);
 
 }  // namespace lockstep::storyboard

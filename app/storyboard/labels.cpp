@@ -73,16 +73,6 @@ void reserve_width(views::VisibleItems& shown, const trace::Trace& run, int64_t 
         std::max(shown.least_em, width_em_at_height(draw, language, views::height_em(true) + shown.code_em));
 }
 
-views::Picture legible_picture(const std::function<views::Picture(const views::Look&)>& draw, views::Look look) {
-  if (!look.on_phone()) return draw(look);
-  return fit_picture({{}, draw}, room_of(look)).picture;
-}
-
-views::Picture legible_picture(const views::Moment& moment, const views::VisibleItems& shown, const views::Look& look,
-                               const std::string& caption) {
-  return legible_picture([&](const views::Look& how) { return views::compose(moment, shown, how, caption); }, look);
-}
-
 float EstimatedMeasure::width(std::string_view text, scene::FontSize size) const {
   constexpr std::string_view kNarrow = " iljtfrI'.,:;!()/";
   constexpr std::string_view kBroad = "mwMW";

@@ -34,9 +34,4 @@ float needed_width_em(const std::function<views::Picture(const views::Look&)>& d
 /// Sets `shown.least_em` for this moment.
 void reserve_width(views::VisibleItems& shown, const trace::Trace& run, int64_t position, i18n::Language language);
 
-/// For programs written against 0.3.0. With `look.least_px`, it is fit_picture(). Without, it only draws the picture.
-views::Picture legible_picture(const std::function<views::Picture(const views::Look&)>& draw, views::Look look);
-views::Picture legible_picture(const views::Moment& moment, const views::VisibleItems& shown, const views::Look& look,
-                               const std::string& caption = {});
-
 }  // namespace lockstep::storyboard

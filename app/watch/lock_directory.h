@@ -40,7 +40,6 @@ struct LockDirectory {
   std::map<std::string, Presence> related = {};  ///< the other directories of a semaphore
   uint32_t child_changes = UINT32_MAX;           ///< cversion, an upper bound for sequence numbers
   bool own_lock = false;                         ///< see LockWatchOptions
-  bool has_data = false;
 };
 
 /// A semaphore keeps its leases in one directory. Waiters queue for a mutex, the gate, in another.

@@ -211,8 +211,6 @@ class LockSearch {
 
 }  // namespace
 
-scenario::Result<LockTree> find_locks(const LockWatchOptions& options) { return find_locks(options, {}); }
-
 scenario::Result<LockTree> find_locks(const LockWatchOptions& options, const SearchOptions& search) {
   ZookeeperSession session({.connect = options.connect.text(), .timeout_us = options.timeout_us});
   const auto problems = session.open();

@@ -35,7 +35,6 @@ struct LockTree {
 };
 
 /// Below the chroot, if there is one. A problem if no server answers, or refuses the credentials.
-scenario::Result<LockTree> find_locks(const LockWatchOptions& options);
-scenario::Result<LockTree> find_locks(const LockWatchOptions& options, const SearchOptions& search);
+scenario::Result<LockTree> find_locks(const LockWatchOptions& options, const SearchOptions& search = {});
 
 }  // namespace lockstep::live

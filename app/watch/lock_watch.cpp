@@ -396,7 +396,6 @@ void LockWatch::take_listing(Watched& watched, const zk::Reply& reply) {
     if (forget_nodes(watched, reusable) > 0) ++watched.changes;
   }
   directory.child_changes = child_changes;
-  directory.has_data = reply.stat.data_length > 0;
   for (const std::string& name : reply.children) directory.nodes[name];
   if (reply.stat.ephemeral_owner != 0) {
     directory.nodes[directory.path].stat = reply.stat;

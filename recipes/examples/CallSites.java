@@ -27,7 +27,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * an in-memory H2 database. The program runs each bug and each fix, and prints
  * the result. Threads stand for the instances of a service.
  */
-public final class CallSites implements TransactionalShop {
+public final class CallSites implements Shop {
   private final CuratorFramework client;
   private final String path;
   private final JdbcTemplate db;
@@ -206,23 +206,6 @@ public final class CallSites implements TransactionalShop {
     // endregion
   }
 
-  // These two keep programs working that use the earlier form of this class.
-
-  /** Like sell(), but it joins a caller's transaction instead of rejecting it. */
-  void sellAndCommitFirst(int count) throws Exception {
-    var mutex = newMutex();
-    mutex.acquire();
-    try {
-      transactions.execute(tx -> deduct(count));
-    } finally {
-      mutex.release();
-    }
-  }
-
-  void dailyJobOnce(String date) throws Exception {
-    dailyJobOnce("interest", date);
-  }
-
   private void runUnlessLocked(Runnable job) throws Exception {
     var mutex = newMutex();
     if (!mutex.acquire(0, TimeUnit.SECONDS)) {
@@ -267,7 +250,7 @@ public final class CallSites implements TransactionalShop {
   }
 
   private interface Sale {
-    void sell(TransactionalShop shop, int count) throws Exception;
+    void sell(Shop shop, int count) throws Exception;
   }
 
   /** Runs on a new thread. The result is "ok" or the exception's name. */
@@ -301,17 +284,17 @@ public final class CallSites implements TransactionalShop {
     work.call();
   }
 
-  private TransactionalShop proxy() {
+  private Shop proxy() {
     ProxyFactory proxy = new ProxyFactory(this);
     proxy.addAdvice(new TransactionInterceptor(
         transactions.getTransactionManager(),
         new AnnotationTransactionAttributeSource()));
-    return (TransactionalShop) proxy.getProxy(Shop.class.getClassLoader());
+    return (Shop) proxy.getProxy(Shop.class.getClassLoader());
   }
 
   /** A's commit stalls until B has read the stock or queued behind A. */
   private String withSlowCommit(Sale sale) throws Exception {
-    TransactionalShop shop = proxy();
+    Shop shop = proxy();
     FutureTask<Void> hasRead = new FutureTask<>(() -> null);
     FutureTask<Void> second = new FutureTask<>(() -> {
       sale.sell(shop, 20);
@@ -419,11 +402,9 @@ public final class CallSites implements TransactionalShop {
       show(zk, path, "schedule-fix",
           s -> s.twice(() -> s.payInterestOnce("2025-01-31")));
       if (args.length > 0 && args[0].equals("lessons")) {
-        show(zk, path, "commit-first",
-            s -> s.withSlowCommit((shop, n) -> s.sellAndCommitFirst(n)));
         show(zk, path, "no-record", s -> s.twice(s::dailyJob));
         show(zk, path, "with-record",
-            s -> s.twice(() -> s.dailyJobOnce("2025-01-31")));
+            s -> s.twice(() -> s.dailyJobOnce("interest", "2025-01-31")));
         show(zk, path, "joined-bug", s -> s.withSlowCommit(
             (shop, count) -> shop.callInTransaction(() -> s.trySell(count))));
         show(zk, path, "joined-fix", CallSites::sellInCallersTransaction);
@@ -440,9 +421,6 @@ interface Shop {
   void sellAndCommitLate(int count) throws Exception;
 
   void sell(int count) throws Exception;
-}
 
-/** Separate from Shop, so that other classes that implement Shop still compile. */
-interface TransactionalShop extends Shop {
   void callInTransaction(Callable<?> work) throws Exception;
 }

@@ -12,13 +12,11 @@ final class OrderService {
   private final CuratorFramework zk;
   private final String dir;
   private final StockDatabase db;
-  private final ThreadLocal<InterProcessMutex> threadsLock;  // only for order(StockMethod) and reserve()
 
   OrderService(CuratorFramework zk, String dir, StockDatabase db) {
     this.zk = zk;
     this.dir = dir;
     this.db = db;
-    threadsLock = ThreadLocal.withInitial(() -> new InterProcessMutex(zk, dir));
   }
 
   /** Bug: a timeout returns false and throws nothing. */
@@ -115,30 +113,6 @@ final class OrderService {
       finally { lock.release(); }
       // endregion
     }
-  }
-
-  // These four keep programs working that use the earlier form of this class.
-
-  interface StockMethod {
-    void reserve(int count) throws Exception;
-  }
-
-  /** The outer method. It calls one of the next two. */
-  void order(StockMethod stock, int count) throws Exception {
-    var lock = threadsLock.get();
-    lock.acquire();
-    try { stock.reserve(count); }
-    finally { lock.release(); }
-  }
-
-  /** Bug: a new object queues behind the outer method's node. */
-  void reserveWithNewLock(int count) throws Exception {
-    new Stock().reserve(count);
-  }
-
-  /** Fix: the shared object only raises its hold count. */
-  void reserve(int count) throws Exception {
-    new Stock().reserve(threadsLock.get(), count);
   }
 
   private void deduct(int count) {

@@ -108,17 +108,4 @@ TEST_CASE("known errors: a mistake in the file is reported with its place") {
   }
 }
 
-TEST_CASE("search: drills are found by id and title, and not by diagnosis") {
-  const Shelf shelf = shelf_for_symptoms();
-  for (const Drill& drill : shelf.drills) {
-    for (const std::string& query : {drill.id, drill.title.en, drill.title.zh}) {
-      const SymptomHit hit = find_drills(shelf.drills, query, true).at(0);
-      CHECK(hit.id == drill.id);
-      CHECK(hit.exact);
-    }
-    CHECK(find_drills(shelf.drills, drill.faults.front().diagnosis.en, false).empty());
-  }
-  CHECK(find_drills(shelf.drills, "oversold", false).at(0).id == "D06");
-}
-
 }  // namespace lockstep::course

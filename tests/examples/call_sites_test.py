@@ -32,7 +32,6 @@ class CallSites(unittest.TestCase):
             "nested-fix: sold true",
             "schedule-bug: paid 200",
             "schedule-fix: paid 100",
-            "commit-first: stock 50",
             "no-record: paid 200",
             "with-record: paid 100",
             "joined-bug: stock 80",

@@ -67,11 +67,6 @@ EXPECTED = {
     "L47-finally": "throws IllegalStateException [], stock 70",
     "L48-new-object": "waits [A, A], stock 100",
     "L48-shared-object": "returns [], stock 70",
-    "released-one-check": "[returns, returns, returns] [], queries 3, cached 7",
-    "released-second-check": "[returns, returns, returns] [], queries 1, cached 7",
-    "released-new-object": "waits [A, A], stock 100",
-    "released-shared-object": "returns [], stock 70",
-    "released-lambda": "returns [], stock 70",
 }
 
 

@@ -100,39 +100,16 @@ TEST_CASE("an integer is not forgotten or relabeled because another type has a m
   field_test::NewRecipe recipe;
   recipe.link.sent = 7;
   explore::Forgetting forgetting(explore::numbering_of(scenario));
-  explore::walk("recipe", recipe, forgetting);
+  explore::walk(recipe, forgetting);
   CHECK(recipe.sent == 7);
   CHECK(recipe.link.sent == 0);
 
   explore::Identities identities(scenario, 1);
   const explore::Places swapped = {1, 0};
   explore::Relabeling relabeling(identities, swapped);
-  explore::walk("recipe", recipe, relabeling);
+  explore::walk(recipe, relabeling);
   CHECK(recipe.client == 0);
   CHECK(recipe.link.client == 1);
-}
-
-namespace {
-
-struct VisitorOfNames {
-  std::vector<std::string> counts;
-
-  template <class Integer>
-  void number(const char* member, Integer&) {
-    if (explore::stands_for(member) == explore::Stands::kCount) counts.emplace_back(member);
-  }
-};
-
-}  // namespace
-
-TEST_CASE("visitors that take member names, as in version 0.1.0, still work") {
-  const sim::Link link;
-  VisitorOfNames visitor;
-  explore::walk("link", link, visitor);
-  CHECK(visitor.counts == std::vector<std::string>{"sent"});
-  CHECK(explore::stands_for("client") == explore::Stands::kForItself);
-  CHECK(explore::names_a_client("last_writer"));
-  CHECK_FALSE(explore::names_a_client("server"));
 }
 
 TEST_CASE("a claim that has lapsed in a run is still lapsed when a search starts from there") {

@@ -53,7 +53,7 @@ TEST_CASE("a reserved port is not chosen again while no server listens on it") {
   // Without the reservation, about 35 of these would be repeats.
   size_t repeats = 0;
   for (int round = 0; round < 10; ++round) {
-    for (const uint16_t port : live::free_ports(200)) repeats += numbers.count(port);
+    for (const uint16_t port : live::reserve_ports(200).numbers) repeats += numbers.count(port);
   }
   CHECK(repeats == 0);
 }

@@ -91,15 +91,6 @@ TEST_CASE("a room without a least text size keeps the plain layout, even if a la
   CHECK(fitted.look == plain_look(still.shown, room));
 }
 
-TEST_CASE("the fitting functions of 0.3.0 still work") {
-  const Staged staged(lesson_json("L18-gc-pause"));
-  const storyboard::StopPicture still = figure_to_fit(staged, "database-checks").still();
-  const views::Look phone = {&staged.measure, {390, 340}, 13, i18n::Language::kEn, true, 14};
-  CHECK(views::flatten(storyboard::legible_picture(still.draw, phone)) ==
-        views::flatten(fit_picture(still, storyboard::room_of(phone)).picture));
-  CHECK(storyboard::comparison_px(staged.lesson, phone) <= phone.px);
-}
-
 TEST_CASE("squeezing keeps the sprites, their columns and the size of buttons") {
   const Staged staged(lesson_json("L18-gc-pause"));
   views::Picture whole = figure_to_fit(staged, "database-checks").still().draw(staged.look);

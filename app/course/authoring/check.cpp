@@ -211,8 +211,6 @@ bool CourseReport::passed() const {
          std::all_of(scenarios.begin(), scenarios.end(), passes) && std::all_of(drills.begin(), drills.end(), passes);
 }
 
-CourseReport check_all(const std::vector<std::string>& files) { return check_all(files, {}); }
-
 CourseReport check_all(const std::vector<std::string>& files, const ScenarioObserver& on_scenario) {
   CourseReport report;
   Shelf shelf;

@@ -76,11 +76,9 @@ struct CourseReport {
   bool passed() const;
 };
 
-/// Checks the files one after the other. Cards, notes and drills are held against the lessons in the folder above theirs.
-CourseReport check_all(const std::vector<std::string>& files);
-
 /// Receives the run of each plain scenario.
 using ScenarioObserver = std::function<void(const Lesson&, const trace::Trace&, const trace::Ending&)>;
-CourseReport check_all(const std::vector<std::string>& files, const ScenarioObserver& on_scenario);
+/// Checks the files one after the other. Cards, notes and drills are held against the lessons in the folder above theirs.
+CourseReport check_all(const std::vector<std::string>& files, const ScenarioObserver& on_scenario = {});
 
 }  // namespace lockstep::course

@@ -104,11 +104,6 @@ class SegmentCheck {
 
 }  // namespace
 
-std::vector<scenario::Problem> check_route(const Lesson& lesson) {
-  return check_script(lesson, compile_script(std::make_shared<const Lesson>(lesson)),
-                      play::play_to_end(lesson.scenario));
-}
-
 std::vector<scenario::Problem> check_script(const Lesson& lesson, const Script& script, const trace::Trace& base_run) {
   constexpr TimeUs kAnyTime = std::numeric_limits<TimeUs>::max();
   std::vector<scenario::Problem> problems;

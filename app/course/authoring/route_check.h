@@ -12,9 +12,7 @@
 
 namespace lockstep::course {
 
-/// Simulates the route's runs and applies every rule.
-std::vector<scenario::Problem> check_route(const Lesson& lesson);
-/// The same, with runs that the caller has already simulated.
+/// Applies every rule to the route's runs.
 std::vector<scenario::Problem> check_script(const Lesson& lesson, const Script& script, const trace::Trace& base_run);
 
 /// Checks that a complete run of a variant reaches and answers everything that the route shows of it.

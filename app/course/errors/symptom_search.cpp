@@ -81,16 +81,4 @@ std::vector<SymptomHit> find_errors(const KnownErrors& errors, const std::string
   return exact_first(std::move(hits));
 }
 
-std::vector<SymptomHit> find_drills(const std::vector<Drill>& drills, const std::string& query, bool chinese) {
-  const std::vector<std::string> words = typed_words(query);
-  const auto is_query = [&](const std::string& name) { return typed_words(name) == words; };
-  std::vector<SymptomHit> hits;
-  for (const Drill& drill : drills) {
-    if (!has_every_word(drill.id + " " + drill.title.en + " " + drill.title.zh, words)) continue;
-    const bool exact = is_query(drill.id) || is_query(drill.title.en) || is_query(drill.title.zh);
-    hits.push_back({drill.id, drill.id, drill.title.in(chinese), plain_text(drill.report.in(chinese)), exact});
-  }
-  return exact_first(std::move(hits));
-}
-
 }  // namespace lockstep::course

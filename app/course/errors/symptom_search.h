@@ -1,18 +1,17 @@
-// Finds errors and drills by what a user sees in production: a pasted log, a part of a message, or an incident's title.
+// Finds errors by what a user sees in production: a pasted log or a part of a message.
 // assets/book/book.js recognizes errors by the same rules; tests/course/pasted_errors.json tests both.
 #pragma once
 
 #include <string>
 #include <vector>
 
-#include "course/drills/drill.h"
 #include "course/errors/known_errors.h"
 
 namespace lockstep::course {
 
 struct SymptomHit {
-  std::string id;     ///< an error's moment id, or a drill's id
-  std::string label;  ///< the message's project, or the drill's id
+  std::string id;     ///< an error's moment id
+  std::string label;  ///< the message's project
   std::string title;
   std::string text;    ///< the cause or the incident report, without markup
   bool exact = false;  ///< the query quotes the message or the title, rather than only sharing words with it
@@ -20,7 +19,5 @@ struct SymptomHit {
 
 /// Exact hits come first, and otherwise the list's order is kept.
 std::vector<SymptomHit> find_errors(const KnownErrors& errors, const std::string& query, bool chinese);
-/// Searches only ids and titles, so that a result never gives a diagnosis away.
-std::vector<SymptomHit> find_drills(const std::vector<Drill>& drills, const std::string& query, bool chinese);
 
 }  // namespace lockstep::course

@@ -6,7 +6,6 @@
 #include <nlohmann/json.hpp>
 
 #include "course/lesson/reading.h"
-#include "course/lesson/route.h"
 #include "play/run.h"
 #include "scenario/reading.h"
 #include "sim/sha1.h"
@@ -16,23 +15,11 @@ namespace {
 
 using Problems = std::vector<scenario::Problem>;
 
-void add_tellings(BookLesson& entry) {
-  for (const course::ScriptRun& run : entry.script.runs) {
-    const auto segment = entry.lesson->route.segments.empty() ? std::nullopt : std::optional(entry.tellings.size());
-    const auto steps = course::steps_shown(entry.lesson, segment, run.variant);
-    Telling telling = {steps, run.variant, course::Evidence(steps, run.variant)};
-    telling.evidence.read(run.trace, true);
-    telling.stops = course::stops_of(*steps, telling.evidence, run.trace);
-    entry.tellings.push_back(std::move(telling));
-  }
-}
-
 void add_script(BookLesson& entry, Problems& problems) {
   entry.script = course::compile_script(entry.lesson);
   if (entry.script.problem) problems.push_back(*entry.script.problem);
   entry.runs.resize(entry.lesson->variants.size() + 1);
   for (const course::ScriptRun& run : entry.script.runs) entry.runs[run.variant ? *run.variant + 1 : 0] = run.trace;
-  add_tellings(entry);
 }
 
 /// Adds a lesson file, or those in a folder. A copy of a lesson that is already there is left out.

@@ -14,14 +14,6 @@
 
 namespace lockstep::book {
 
-/// A lesson's steps on one of its runs, for programs written against 0.2.0. The book reads BookLesson::script.
-struct Telling {
-  std::shared_ptr<const course::Lesson> lesson;  ///< its beats are the steps
-  std::optional<size_t> variant;
-  course::Evidence evidence;
-  std::vector<course::LessonStop> stops = {};
-};
-
 struct BookLesson {
   std::shared_ptr<const course::Lesson> lesson;
   std::string name;  ///< of its page: the id, with a suffix if an earlier lesson has the same
@@ -29,7 +21,6 @@ struct BookLesson {
   std::string encoded = {};             ///< an own lesson's JSON in base64url, for links; empty if it is too large
   std::vector<trace::Trace> runs = {};  ///< the lesson's own scenario, then its variants; empty until first needed
   course::Script script = {};
-  std::vector<Telling> tellings = {};  ///< by segment of the route; one if there is no route
 
   /// Simulates the run when it is first asked for.
   const trace::Trace& run(std::optional<size_t> variant);

@@ -42,10 +42,6 @@ constexpr Library kLibraries[] = {
 
 }  // namespace
 
-scenario::Problem missing_java_import(const std::string& input, const std::string& name) {
-  return missing_java_imports(input, {name});
-}
-
 scenario::Problem missing_java_imports(const std::string& input, const Words& names) {
   Words libraries;
   Words lombok;

@@ -8,9 +8,7 @@
 
 namespace lockstep::grade::adapt {
 
-/// Names the library if it is one that tutorials often use.
-scenario::Problem missing_java_import(const std::string& input, const std::string& name);
-/// One problem that names them all.
+/// One problem for all of them. It names each library that tutorials often use.
 scenario::Problem missing_java_imports(const std::string& input, const Words& names);
 
 /// The class path of the installed utility libraries. With `imports`, only of those that they name.

@@ -492,11 +492,4 @@ LockCalls draft_calls(const Inventory& inventory, const Class& type, const std::
   return CallPlanner(inventory, type).plan(lock, unlock);
 }
 
-scenario::Result<LockCalls> plan_calls(const Inventory& inventory, const Class& type, const std::string& lock,
-                                       const std::string& unlock) {
-  LockCalls calls = draft_calls(inventory, type, lock, unlock);
-  if (calls.obstacle) return *calls.obstacle;
-  return calls;
-}
-
 }  // namespace lockstep::grade::adapt

@@ -69,12 +69,8 @@ struct LockCalls {
 /// Whether any of these steps passes a client or an address.
 bool supplies_connection(const std::string& steps);
 
-/// Like plan_calls(), but goes on after an obstacle. An empty name leaves that method out.
+/// Plans the calls of these methods, and goes on after an obstacle. An empty name leaves that method out.
 LockCalls draft_calls(const Inventory& inventory, const Class& type, const std::string& lock,
                       const std::string& unlock);
-
-/// The class must have methods of these names.
-scenario::Result<LockCalls> plan_calls(const Inventory& inventory, const Class& type, const std::string& lock,
-                                       const std::string& unlock);
 
 }  // namespace lockstep::grade::adapt

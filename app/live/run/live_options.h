@@ -16,16 +16,6 @@ namespace lockstep::live {
 constexpr size_t kLiveClientsMax = 200;
 
 class RunHooksFactory;  // run_hooks.h
-class Seats;            // classroom/seats.h
-
-/// Version 0.1.0 offered a std::shared_ptr<Seats>. This layer cannot see that class, so it also keeps the base pointer.
-struct SharedSeats : std::shared_ptr<Seats> {
-  SharedSeats(std::nullptr_t = nullptr) {}
-  template <class T>
-  SharedSeats(const std::shared_ptr<T>& seats) : std::shared_ptr<Seats>(seats), hooks(seats.get()) {}
-
-  RunHooksFactory* hooks = nullptr;
-};
 
 struct LiveServer {
   std::string id = {};       ///< as in the trace: "zk1"
@@ -56,7 +46,7 @@ struct LiveOptions {
   std::string java = {};       ///< empty: JAVA_HOME, else the one on PATH
   TimeUs answer_patience_us = 5 * kSecond;  ///< how long a server of `connect` may take to answer
   /// If set, its hooks drive the clients instead of the scenario, and the run lasts until it is stopped.
-  SharedSeats seats = {};
+  std::shared_ptr<RunHooksFactory> seats = {};
   /// Called for every event as it comes, in the thread that calls play_live or poll.
   std::function<void(const trace::Trace&, int64_t index)> on_event = {};
   /// Called once, in the run's own thread, when all has been played and the servers still serve, with their

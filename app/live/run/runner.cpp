@@ -36,7 +36,7 @@ std::vector<std::string> texts_of(const std::vector<Address>& addresses) {
 Runner::Runner(scenario::Scenario scenario, LiveOptions options, Outbox& outbox)
     : run_{std::move(scenario), std::move(options), outbox} {
   if (run_.options.program.empty()) run_.options.program = own_program();
-  if (run_.options.seats) run_.hooks = run_.options.seats.hooks->attach(*this);
+  if (run_.options.seats) run_.hooks = run_.options.seats->attach(*this);
 }
 
 Runner::~Runner() = default;

@@ -131,6 +131,4 @@ ReservedPorts reserve_ports(int count) {
   return ports;
 }
 
-std::vector<uint16_t> free_ports(int count) { return reserve_ports(count).numbers; }
-
 }  // namespace lockstep::live

@@ -45,11 +45,9 @@ Descriptor connect_to(const Address& address, TimeUs patience_us, std::string& w
 
 /// A listening socket on a free port of 127.0.0.1; `port` tells which.
 Descriptor listen_on_free_port(uint16_t& port);
-/// `count` different ports of 127.0.0.1 that nobody uses at this moment. The system gives none of them to an outgoing
-/// connection, which would be in the way of a server that starts later, or starts again.
-std::vector<uint16_t> free_ports(int count);
 
-/// Like free_ports(), but no Lockstep process chooses these again while this exists, even if their server is down.
+/// Different unused ports of 127.0.0.1. The system gives none of them to an outgoing connection, and no Lockstep process
+/// chooses them again while this exists, even if their server is down.
 struct ReservedPorts {
   std::vector<uint16_t> numbers;
   std::vector<Descriptor> guards;

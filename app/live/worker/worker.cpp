@@ -513,8 +513,6 @@ void Worker::trouble(const std::string& why) {
   report(std::move(told));
 }
 
-int client_main() { return run_client({}); }
-
 int run_client(const std::vector<std::string>& curator_command) {
   const std::string first = first_line();
   WorkerOptions options;

@@ -271,11 +271,6 @@ Motion direct(const trace::Trace& run, int64_t from, int64_t to, const views::Vi
   return Director(run, shown, language).direct(from, to);
 }
 
-Motion direct_event(const trace::Trace& run, const KeyEvent& key, int64_t to, const views::VisibleItems& shown,
-                    i18n::Language language) {
-  return direct_events(run, {key}, to, shown, language);
-}
-
 Motion direct_events(const trace::Trace& run, const std::vector<KeyEvent>& keys, int64_t to,
                      const views::VisibleItems& shown, i18n::Language language) {
   return Director(run, shown, language).direct(keys, to);

@@ -60,10 +60,7 @@ inline bool is_about_heartbeats(const views::VisibleItems& shown) { return shown
 /// From just after event `from` to just after `to`.
 Motion direct(const trace::Trace& run, int64_t from, int64_t to, const views::VisibleItems& shown,
               i18n::Language language);
-/// One key event, as the second shot. The first takes no time, so the motion starts from the picture on screen.
-Motion direct_event(const trace::Trace& run, const KeyEvent& key, int64_t to, const views::VisibleItems& shown,
-                    i18n::Language language);
-/// Likewise, with one shot for each of several key events, which are in order.
+/// One shot for each key event, in order. An empty shot comes first, so the motion starts from the picture on screen.
 Motion direct_events(const trace::Trace& run, const std::vector<KeyEvent>& keys, int64_t to,
                      const views::VisibleItems& shown, i18n::Language language);
 

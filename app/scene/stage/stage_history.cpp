@@ -123,14 +123,6 @@ std::string path_meant_by_console(const StageInput& input, const Member& member)
   return trace::full_path_for(std::string_view(reply.text).substr(0, reply.text.rfind(" → ")), input.snapshot);
 }
 
-std::optional<int> hold_count(const StageInput& /*input*/, const Member& member) {
-  const trace::ClientRow& row = *member.row;
-  const bool suspended = row.belief == recipes::Belief::kSuspended && row.process != trace::Process::kCrashed;
-  if (member.spec == nullptr || !(trace::believes_to_hold(row) || suspended)) return std::nullopt;
-  if (recipes::traits_of(member.spec->options).java_example != "CuratorLock.java") return std::nullopt;
-  return std::max(row.hold_count, 1);  // The row has 0 if reentrancy is switched off.
-}
-
 std::optional<trace::Snapshot> snapshot_last_listed(const StageInput& input, const Member& member) {
   const std::optional<trace::Event> listing = last_listing(input, member);
   if (!listing) return std::nullopt;

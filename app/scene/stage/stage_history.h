@@ -19,9 +19,6 @@ std::optional<trace::Event> last_notice(const StageInput& input, const Member& m
 /// If a console's last command got NoNode for a name without its GUID, the path that it should have used.
 std::string path_meant_by_console(const StageInput& input, const Member& member);
 
-/// The hold count of a client that thinks it holds a reentrant mutex.
-std::optional<int> hold_count(const StageInput& input, const Member& member);
-
 /// The state from which ZooKeeper answered the client's last getChildren on the lock's path, if the client has read
 /// that reply in its current attempt to acquire the lock.
 std::optional<trace::Snapshot> snapshot_last_listed(const StageInput& input, const Member& member);

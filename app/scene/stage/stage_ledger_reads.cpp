@@ -69,22 +69,19 @@ bool is_duplicate_next(const trace::Trace& history, int64_t end) {
 
 }  // namespace
 
-ResourceReads resource_reads(const StageInput& input, const Census& census) {
+std::vector<ResourceRead> resource_reads(const StageInput& input, const Census& census) {
   const bool few_clients = input.snapshot.clients.size() <= kUnfoldedClientsMax;
   if (input.history == nullptr || (!few_clients && !input.scenario.resource.knows_requests)) return {};
   const trace::Trace& history = *input.history;
   const RecentEvents recent = recent_events(input);
   const int64_t rows = std::ssize(input.snapshot.ledger);
   const int64_t oldest_row = rows - static_cast<int64_t>(kLedgerLinesMax);
-  ResourceReads found;
+  std::vector<ResourceRead> found;
   int64_t writes = rows;
   for (int64_t i = recent.end - (is_duplicate_next(history, recent.end) ? 0 : 1);
-       i >= recent.begin && writes > oldest_row && found.reads.size() < kLedgerLinesMax; --i) {
+       i >= recent.begin && writes > oldest_row && found.size() < kLedgerLinesMax; --i) {
     const trace::EventKind kind = history.kind_at(i);
-    if (kind == trace::EventKind::kWriteAccepted || kind == trace::EventKind::kWriteRefused) {
-      if (few_clients) found.complete_from = writes;
-      --writes;
-    }
+    if (kind == trace::EventKind::kWriteAccepted || kind == trace::EventKind::kWriteRefused) --writes;
     if (kind != trace::EventKind::kResourceRead) continue;
     const trace::Event event = history.event(i);
     const Member* reader = member_named(census, event.data.peer);
@@ -102,18 +99,10 @@ ResourceReads resource_reads(const StageInput& input, const Census& census) {
     } else {
       continue;
     }
-    found.reads.push_back(std::move(read));
+    found.push_back(std::move(read));
   }
-  std::reverse(found.reads.begin(), found.reads.end());
+  std::reverse(found.begin(), found.end());
   return found;
-}
-
-bool has_not_read(const ResourceReads& reads, std::string_view client, int64_t from_row, int64_t to_row) {
-  return from_row >= reads.complete_from &&
-         std::none_of(reads.reads.begin(), reads.reads.end(), [&](const ResourceRead& read) {
-           return read.line.read && read.line.who == client && read.writes_before >= from_row &&
-                  read.writes_before < to_row;
-         });
 }
 
 }  // namespace lockstep::scene

@@ -17,15 +17,7 @@ struct ResourceRead {
   trace::LedgerRow repeats = {};  ///< of a duplicate: the write that it asks for
 };
 
-struct ResourceReads {
-  std::vector<ResourceRead> reads = {};  ///< oldest first
-  int64_t complete_from = INT64_MAX;     ///< every read after the ledger row with this number is listed
-};
-
-/// With more than 12 clients, only the duplicates are listed.
-ResourceReads resource_reads(const StageInput& input, const Census& census);
-
-/// Whether the client certainly has not read the value between two ledger rows.
-bool has_not_read(const ResourceReads& reads, std::string_view client, int64_t from_row, int64_t to_row);
+/// Oldest first. With more than 12 clients, only the duplicates are listed.
+std::vector<ResourceRead> resource_reads(const StageInput& input, const Census& census);
 
 }  // namespace lockstep::scene

@@ -155,16 +155,15 @@ void add_writes(const StageInput& input, const Census& census, WriteGuard guard,
   view.earlier = static_cast<int64_t>(ledger.size() - shown);
   const bool just_written = input.event != nullptr && (input.event->kind == trace::EventKind::kWriteAccepted ||
                                                        input.event->kind == trace::EventKind::kWriteRefused);
-  const ResourceReads reads = resource_reads(input, census);
-  auto read = reads.reads.begin();
+  const std::vector<ResourceRead> reads = resource_reads(input, census);
+  auto read = reads.begin();
   std::vector<ListedWrite> earlier;
   std::map<std::string_view, int> requests;  // by client
   ListedWrite last_accepted;
   for (auto entry = std::prev(ledger.end(), static_cast<std::ptrdiff_t>(shown)); entry != ledger.end(); ++entry) {
     const trace::LedgerRow& row = entry->second;
     ListedWrite write = {view.earlier + std::ssize(earlier) + 1, &row};
-    for (; read != reads.reads.end() && read->writes_before < write.number; ++read)
-      add_read(input, earlier, *read, view);
+    for (; read != reads.end() && read->writes_before < write.number; ++read) add_read(input, earlier, *read, view);
     LedgerLine line = {.id = entry->first,
                        .who = row.client,
                        .number = hue_number(census, row.client),
@@ -199,7 +198,7 @@ void add_writes(const StageInput& input, const Census& census, WriteGuard guard,
     view.lines.push_back(std::move(line));
     earlier.push_back(std::move(write));
   }
-  for (; read != reads.reads.end(); ++read) add_read(input, earlier, *read, view);
+  for (; read != reads.end(); ++read) add_read(input, earlier, *read, view);
   if (!view.damage.empty() && !view.damage_is_latest)
     view.damage = i18n::tr(input.language, "scene.damage_earlier", view.damage);
 }

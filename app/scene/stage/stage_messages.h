@@ -29,8 +29,6 @@ std::vector<Placed> place(const std::vector<const MessageView*>& messages, const
 
 void draw_capsule(Canvas& canvas, const Band& band, const Placed& placed, const Track& track);
 
-constexpr float kDimmedOpacity = 0.45f;  ///< only for programs written against version 0.2.0
-
 /// A message without a label.
 void draw_message_dot(Canvas& canvas, const Band& band, const std::string& id, const std::string& tooltip, Point at,
                       Ink color);

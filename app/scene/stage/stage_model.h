@@ -92,22 +92,6 @@ struct ClientView {
   std::vector<std::string> note = {};  ///< what sets its behavior apart, from the longest form to the shortest
 };
 
-struct ChildEntry {
-  std::string name;
-  std::string digits;   ///< the end of its sequence number
-  std::string owner;    ///< empty: unknown
-  int32_t number = -1;  ///< the owner's hue
-  bool listed = false;  ///< it is in the list that the client read
-  bool exists = false;
-};
-
-/// Only for compat/scene/stage/stage_child_list.h.
-struct ChildListView {
-  std::string client = {};  ///< empty: there is no list to show
-  bool waits = false;       ///< the client does not think that it holds the lock yet
-  std::vector<ChildEntry> entries = {};
-};
-
 struct FoldView {
   int64_t count = 0;
   int64_t dangerous = 0;
@@ -131,9 +115,6 @@ struct WatchView {
   bool leftover = false;  ///< its client has left the queue
 };
 
-/// Only for compat/scene/stage/stage_emphasis.h, as is MessageView::off_subject.
-enum class Emphasis : uint8_t { kNormal, kSubject, kDimmed };
-
 struct MessageView {
   std::string id;      ///< its number
   size_t column = 0;   ///< of its client
@@ -146,9 +127,7 @@ struct MessageView {
   std::string label;
   std::string second;  ///< with a resource: token and what blocks it
   std::string tooltip;
-  Emphasis emphasis = Emphasis::kNormal;
   std::string node = {};  ///< name of the znode or key that it is about
-  bool off_subject = false;
   std::string brief_second = {};
 };
 
@@ -202,7 +181,6 @@ struct QuorumMessageView {
   float progress = 0;  ///< 0: just sent; 1: due
   std::string label;
   std::string tooltip;
-  Emphasis emphasis = Emphasis::kNormal;
 };
 
 struct LedgerLine {
@@ -260,7 +238,6 @@ struct StageModel {
   std::string focused_link = {};   ///< "A>zk1"; empty if the focus is not a link
   RedisView redis = {};
   int64_t notification_count = 0;
-  ChildListView child_list = {};
   std::string data = {};  ///< of the znode that clients follow; empty: they follow none
   std::string data_version = {};
 };

@@ -20,7 +20,7 @@
 namespace lockstep::scene {
 
 /// Kinds of what lies on the lanes. The lock's own bars and marks are always there.
-enum class Layer : uint8_t { kMessages, kPings, kWatches, kSessions, kWrites, kInterventions, kLayers_ };
+enum class Layer : uint8_t { kMessages, kPings, kWatches, kSessions, kWrites, kInterventions };
 
 /// What somebody does not want to see.
 struct LeftOut {

@@ -55,18 +55,17 @@ bool fits_code_below_stage(const VisibleItems& shown, const Look& look) {
          look.size.w >= listing_width_em(shown) * look.px;
 }
 
-float fitting_px(const VisibleItems& shown, const Look& look, bool tight) {
+float fitting_px(const VisibleItems& shown, const Look& look) {
   const auto rounded = [](float px) { return std::max(4.0F, std::floor(2 * px) / 2); };
   if (look.on_phone()) return rounded(std::min({look.px, look.size.w / 30, look.size.h / height_em(look.captioned)}));
   constexpr float kPhoneWidth = 600;
   const bool many = shown.cast.size() > 4;
-  float column = look.size.w < kPhoneWidth ? (many ? 3.5F : 7.0F) : (many ? 4.2F : 8.4F);
-  if (tight) column = many ? 3.1F : 7.0F;
+  const float column = look.size.w < kPhoneWidth ? (many ? 3.5F : 7.0F) : (many ? 4.2F : 8.4F);
   // A run with code gives up some text size to keep its stage while the code is shown.
   constexpr float kLeastShareForCode = 0.86F;
   const float with_code = look.size.h / (kHeightAboveCodeEm + shown.code_em);
   const bool keeps_stage = shown.code_em > 0 && look.captioned && with_code >= kLeastShareForCode * look.px;
-  float least_em = tight ? 27.0F : 30.0F;
+  float least_em = 30.0F;
   if (shown.view == Kind::kCode) least_em = keeps_stage ? listing_width_em(shown) : code_width_em(shown);
   const bool has_columns =
       shown.view == Kind::kStage || shown.view == Kind::kServers || (shown.view == Kind::kCode && keeps_stage);

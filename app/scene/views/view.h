@@ -113,7 +113,6 @@ struct VisibleItems {
     return has("/watches") || has("/clients/" + client + "/waits_for");
   }
 };
-using Shown = VisibleItems;  ///< its name in 0.3.0
 
 /// "/znodes/~1locks" for "/locks".
 std::string pointer_of_znode(const std::string& path);
@@ -150,8 +149,8 @@ float listing_height_em(const std::vector<CodeLine>& code);
 /// Likewise of a table.
 float table_height_em(const VisibleItems& shown);
 /// The largest text size, up to `look.px`, at which the pictures of this cast fit.
-/// `tight` prefers large text to wide cards. This is only the first try of storyboard::fit_picture(): call that.
-float fitting_px(const VisibleItems& shown, const Look& look, bool tight = false);
+/// This is only the first try of storyboard::fit_picture(): call that.
+float fitting_px(const VisibleItems& shown, const Look& look);
 
 Picture compose(const Moment& moment, const VisibleItems& shown, const Look& look, const std::string& caption = {});
 

@@ -20,10 +20,6 @@ class CuratorCases {
     void run(CacheLoader loader, String key, Callable<Integer> query) throws Exception;
   }
 
-  interface ReleasedLoad {
-    void run(CacheLoader loader, String key) throws Exception;
-  }
-
   static void start() {
     Runnable fails = () -> {
       throw new IllegalStateException();
@@ -42,12 +38,6 @@ class CuratorCases {
     Listings.run("L47-finally", s -> order(s, "A", shop -> shop.sell(30, fails)));
     Listings.run("L48-new-object", s -> order(s, "A", shop -> shop.orderWithTwoLocks(shop.new Stock(), 30)));
     Listings.run("L48-shared-object", s -> order(s, "A", shop -> shop.order(shop.new Stock(), 30)));
-    // Calls as they were written against commit cf05ed09. No overload may make them ambiguous.
-    Listings.run("released-one-check", s -> stampedeOnOneLock(s, CacheLoader::loadWithoutRecheck));
-    Listings.run("released-second-check", s -> stampedeOnOneLock(s, CacheLoader::load));
-    Listings.run("released-new-object", s -> order(s, "A", shop -> shop.order(shop::reserveWithNewLock, 30)));
-    Listings.run("released-shared-object", s -> order(s, "A", shop -> shop.order(shop::reserve, 30)));
-    Listings.run("released-lambda", s -> order(s, "A", shop -> shop.order(count -> shop.reserve(count), 30)));
   }
 
   /** With the fault, B loses its session between its two acquires, and C gets the lock. */
@@ -96,23 +86,6 @@ class CuratorCases {
     var outcomes = new ArrayList<String>();
     for (Task task : tasks) outcomes.add(task.join());
     return outcomes + " " + s.queue() + ", queries " + queries + ", cached " + cache.get(key);
-  }
-
-  /** The same, with the constructor that takes a lock and a query. */
-  private static String stampedeOnOneLock(Scene s, ReleasedLoad load) throws Exception {
-    var cache = new ConcurrentHashMap<String, Integer>();
-    var queries = new AtomicInteger();
-    var tasks = new ArrayList<Task>();
-    for (String name : List.of("A", "B", "C")) {
-      var loader = new CacheLoader(new InterProcessMutex(s.curator(name), s.dir), cache, () -> {
-        if (queries.incrementAndGet() == 1) Task.waitUntil(() -> s.observer.getChildren(s.dir, false).size() == 3);
-        return 7;
-      });
-      tasks.add(new Task(() -> load.run(loader, "key")));
-    }
-    var outcomes = new ArrayList<String>();
-    for (Task task : tasks) outcomes.add(task.join());
-    return outcomes + " " + s.queue() + ", queries " + queries + ", cached " + cache.get("key");
   }
 
   /** A holds one key's lock for longer than B waits. */
