@@ -8,7 +8,7 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "sandbox"))
 from sandbox_test import Program, SandboxCase, enter, keys, read_json, see  # noqa: E402
 
-EMPTY = {"lockstep_progress": 1, "lessons": {}, "challenges": {}, "cards": {}, "interview": {"version": 0}}
+EMPTY = {"lockstep_progress": 2, "lessons": {}, "challenges": {}, "cards": {}, "interview": {"version": 0}}
 CHAPTER = "06-fencing"
 
 
@@ -26,8 +26,7 @@ def checkpoint_in(progress):
 
 class ProgressTransfer(SandboxCase):
     def test_progress_is_imported_and_exported_on_the_home_page(self):
-        progress = {"lockstep_progress": 1, "lessons": {}, "challenges": {"C01": 3}, "cards": {},
-                    "interview": {"version": 0}}
+        progress = {**EMPTY, "challenges": {"C01": 3}}
         (self.program.home / "other.json").write_text(json.dumps(progress), encoding="utf-8")
         (self.program.home / "broken.json").write_text("{", encoding="utf-8")
         self.drive(

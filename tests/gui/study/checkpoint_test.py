@@ -29,10 +29,10 @@ class Checkpoint(SandboxCase):
         self.questions = json.loads(
             self.program.output(f"checkpoint 6 --seed {SEED} --answers --format json --lang en"))["questions"]
         self.file = self.program.home / "progress.json"
-        self.before = read_json(self.file)
+        earlier = read_json(self.file)
         attempt = {"attempt": 1, "seed": SEED, "questions": 6, "answers": [], "correct": 0, "missed": [], "turn": 0,
                    "topics": [question["id"] for question in self.questions]}
-        self.file.write_text(json.dumps({**self.before, "checkpoints": {CHAPTER: attempt}}), encoding="utf-8")
+        self.file.write_text(json.dumps({**earlier, "checkpoints": {CHAPTER: attempt}}), encoding="utf-8")
 
     def take(self, *parts):
         """Opens the checkpoint from the chapter in a new window. Returns what is saved about it."""
@@ -57,11 +57,13 @@ class Checkpoint(SandboxCase):
         self.assertEqual((66, []), (retry["best_percent"], retry["answers"]))
 
     def test_right_answers_master_the_chapter_and_keep_earlier_progress(self):
+        self.program.output("progress --import progress.json")
+        before = read_json(self.program.home / ".local/share/lockstep/progress.json")
         saved = self.take(self.right(self.questions), see("6 of 6 correct", "Mastered"))
         self.assertEqual([question["answer"] for question in self.questions], saved["answers"])
         after = read_json(self.file)
         for member in ("lessons", "challenges", "cards", "interview"):
-            self.assertEqual(self.before[member], after[member])
+            self.assertEqual(before[member], after[member])
         self.assertRegex(self.program.output("progress --import progress.json"), f"Mastered +{CHAPTER}")
 
     def test_full_width_digits_are_a_number(self):
