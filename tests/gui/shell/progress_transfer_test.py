@@ -16,7 +16,7 @@ def attempt(number, seed, answers, **more):
     """Progress with this attempt at a checkpoint of six questions."""
     saved = {"attempt": number, "seed": seed, "questions": 6, "answers": [1] * answers, "correct": answers,
              "missed": [], "turn": 0, **more}
-    return {**EMPTY, "checkpoints": {CHAPTER: saved}}
+    return {**EMPTY, "lockstep_progress": 1, "checkpoints": {CHAPTER: saved}}
 
 
 def checkpoint_in(progress):
