@@ -14,7 +14,6 @@
 #include "course/catalog/ids.h"
 #include "course/lecture/lecture.h"
 #include "course/lesson/reading.h"
-#include "course/lesson/released_course.h"
 #include "course/lesson/route.h"
 #include "course/open_step_link.h"
 #include "scenario/reading.h"

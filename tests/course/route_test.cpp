@@ -22,9 +22,7 @@ TEST_CASE("a route numbers the steps of its segments, and compares two runs") {
   CHECK(fix.steps.at(0).text.en == "B waits");
   CHECK(fix.steps.at(0).predict == lesson.beats[0].predict);
   CHECK(step_count(lesson.route) == 5);
-  for (size_t number = 0; number < 5; ++number)
-    CHECK(step_number(lesson.route, position_of(lesson.route, number)) == number);
-  CHECK(position_of(lesson.route, 99).step == 1);
+  CHECK(step_number(lesson.route, {1, 1}) == 4);
 
   std::vector<std::string> outcomes;
   for (const ComparedRun& side : lesson.route.compare) {

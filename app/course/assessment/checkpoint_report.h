@@ -9,9 +9,6 @@
 
 namespace lockstep::course {
 
-/// Follows the chapter in the printed address of a question from version 0.2.0. See also with_edition().
-inline constexpr const char* kReleasedSuffix = "@0.2.0";
-
 /// How to give an answer of this kind: "Answer with a whole number."
 Text answer_instruction(const CheckpointQuestion& question);
 

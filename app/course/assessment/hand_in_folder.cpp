@@ -122,11 +122,6 @@ void add_work(CollectedWork& known, const HandIn& work) {
 
 }  // namespace
 
-scenario::Result<HandInFolder> collect_hand_ins(const std::string& assignment, const std::string& folder,
-                                                const FoldName& fold) {
-  return collect_hand_ins_for({assignment}, folder, fold);
-}
-
 scenario::Result<HandInFolder> collect_hand_ins_for(const std::set<std::string>& assignments, const std::string& folder,
                                                     const FoldName& fold) {
   HandInFolder result;

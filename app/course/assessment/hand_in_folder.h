@@ -33,9 +33,7 @@ struct HandInFolder {
 };
 
 /// Includes subfolders and zips, but not hidden files. `folder` can be a zip too. Fails only if it cannot be read.
-scenario::Result<HandInFolder> collect_hand_ins(const std::string& assignment, const std::string& folder,
-                                                const FoldName& fold = {});
-/// The same for several assignments. A student's work on different ones is not joined.
+/// A student's work on different assignments is not joined.
 scenario::Result<HandInFolder> collect_hand_ins_for(const std::set<std::string>& assignments, const std::string& folder,
                                                     const FoldName& fold);
 

@@ -43,8 +43,6 @@ Text title_of(const trace::Trace& story, const DraftHead& head) {
 
 }  // namespace
 
-Text to_write(const char* zh, const char* en) { return i18n::both("draft.to_write", Text{zh, en}); }
-
 Text to_write(i18n::Key hint) { return i18n::both("draft.to_write", i18n::both(hint)); }
 
 int32_t count_to_write(const Lesson& lesson) {

@@ -12,8 +12,6 @@
 
 namespace lockstep::course {
 
-/// Asks the author for a text: what it should say.
-Text to_write(const char* zh, const char* en);
 Text to_write(i18n::Key hint);
 
 /// The scenario without what is as it would be anyway: as somebody would have written it.

@@ -8,7 +8,6 @@
 #include "base/paths.h"
 #include "course/lesson/file_kind.h"
 #include "course/lesson/reading.h"
-#include "course/lesson/released_course.h"
 #include "i18n/messages.h"
 #include "migration/cards.h"
 #include "play/run.h"

@@ -17,8 +17,6 @@ namespace fs = std::filesystem;
 using scenario::Problem;
 using scenario::Result;
 
-bool is_lesson(const nlohmann::json& json) { return kind_of(json) == FileKind::kLesson; }
-
 namespace {
 
 Result<Lesson> load_lesson_file(const std::string& path, bool accepts_scenario) {

@@ -20,9 +20,6 @@ scenario::Result<Lesson> load_lesson(const std::string& path);
 /// The same of JSON that stands in `file`.
 scenario::Result<Lesson> lesson_from_json(const nlohmann::json& json, const std::string& file);
 
-/// True if the JSON is meant to be a lesson, false if it is a plain scenario.
-bool is_lesson(const nlohmann::json& json);
-
 /// The JSON files in `folder`, in the order of their names, which is that of the course. Whether each is a
 /// lesson is for load_lesson to say: whoever puts another file there hears of it.
 scenario::Result<std::vector<std::string>> lesson_files(const std::string& folder);

@@ -16,13 +16,6 @@ size_t step_number(const Route& route, RoutePosition position) {
   return number;
 }
 
-RoutePosition position_of(const Route& route, size_t number) {
-  RoutePosition position = {0, std::min(number, step_count(route) - 1)};
-  while (position.step >= route.segments[position.segment].steps.size())
-    position.step -= route.segments[position.segment++].steps.size();
-  return position;
-}
-
 const scenario::Scenario& scenario_of(const Lesson& lesson, std::optional<size_t> variant) {
   return variant ? lesson.variants[*variant].scenario : lesson.scenario;
 }

@@ -22,8 +22,6 @@ struct RoutePosition {
 size_t step_count(const Route& route);
 /// Counts the steps of all segments from 0.
 size_t step_number(const Route& route, RoutePosition position);
-/// The inverse. A number past the end gives the last step. Requires a segment.
-RoutePosition position_of(const Route& route, size_t number);
 
 /// The scenario of a variant, or the lesson's own.
 const scenario::Scenario& scenario_of(const Lesson& lesson, std::optional<size_t> variant);

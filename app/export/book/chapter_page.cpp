@@ -60,8 +60,7 @@ class ChapterPage {
  private:
   void begin_search_entry(const std::string& fragment, const std::string& heading) const {
     page_.edition().search_entries.push_back({page_.path() + fragment, page_.tr("book.kind.chapter"),
-                                              page_.title_of(chapter_) + (heading.empty() ? "" : " · " + heading), "",
-                                              ""});
+                                              page_.title_of(chapter_) + (heading.empty() ? "" : " · " + heading), ""});
   }
 
   Html block_html(const Block& block) {

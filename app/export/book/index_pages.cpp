@@ -40,7 +40,7 @@ Html glossary_entry(const Page& page, const course::Entry& entry) {
       lessons += element("li", link(page.href(lesson_path(*lesson)), page.title_of(*lesson)));
   }
   page.edition().search_entries.push_back(
-      {page.path() + "#" + entry.id, page.tr("gui.glossary"), term, "", course::plain_text(page.text(entry.text))});
+      {page.path() + "#" + entry.id, page.tr("gui.glossary"), term, course::plain_text(page.text(entry.text))});
   if (!lessons.empty()) lessons = element("ul", {{"class", "chips"}}, lessons);
   return element("dt", {{"id", entry.id}}, name) + element("dd", page.prose(entry.text.in(page.language())) + lessons) +
          "\n";

@@ -79,7 +79,7 @@ class LessonPage {
 
   void add_to_search(const std::string& fragment, std::string text) const {
     page_.edition().search_entries.push_back(
-        {page_.path() + fragment, page_.tr("book.kind.lesson"), page_.title_of(entry_), "", std::move(text)});
+        {page_.path() + fragment, page_.tr("book.kind.lesson"), page_.title_of(entry_), std::move(text)});
   }
 
   Html in_lesson_language(const Html& content) const {

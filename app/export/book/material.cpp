@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "course/lesson/reading.h"
+#include "course/lesson/route.h"
 #include "play/run.h"
 #include "scenario/reading.h"
 #include "sim/sha1.h"

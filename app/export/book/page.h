@@ -20,7 +20,6 @@ struct SearchEntry {
   std::string href;  ///< relative to the language's folder
   std::string kind;
   std::string title;
-  std::string aliases;  ///< unused: Material::index decides what matches
   std::string text;
   std::vector<std::string> signatures = {};  ///< only of an error message; see course::ErrorMessage
 };

@@ -35,8 +35,8 @@ std::optional<scenario::Problem> add_error_pages(Edition& edition) {
     for (const course::ErrorMessage& message : error.messages) {
       sources +=
           element("dt", message.text) + element("dd", Html(message.project + ": ") + element("code", message.source));
-      edition.search_entries.push_back({page.path(), message.project, message.text, message.project,
-                                        course::plain_text(page.text(error.cause)), message.signatures});
+      edition.search_entries.push_back(
+          {page.path(), message.project, message.text, course::plain_text(page.text(error.cause)), message.signatures});
     }
     page.finish("answer", error.messages.front().text,
                 page.prose(error.cause.in(page.language()), true) + figure +
@@ -53,7 +53,7 @@ void add_drills_page(Edition& edition) {
   for (const course::Drill& drill : edition.material.shelf.drills) {
     html += element("h2", {{"id", drill.id}}, page.text(drill.title)) + page.prose(drill.report.in(page.language())) +
             element("p", link(page.app_href("page=drills&item=" + drill.id), page.tr("book.open_in_app")));
-    edition.search_entries.push_back({page.path() + "#" + drill.id, page.tr("gui.drills"), page.text(drill.title), "",
+    edition.search_entries.push_back({page.path() + "#" + drill.id, page.tr("gui.drills"), page.text(drill.title),
                                       course::plain_text(page.text(drill.report))});
   }
   page.finish("drills", page.tr("gui.drills"), html);

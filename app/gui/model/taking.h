@@ -28,7 +28,6 @@ enum class Take : uint8_t {
   kMermaid,
   kShiviz,
   kTrace,
-  kTakes_
 };
 
 class Taking {

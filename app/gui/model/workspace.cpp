@@ -19,16 +19,6 @@ void Workspace::subscribe(std::type_index command, std::unique_ptr<CommandHandle
   handlers_[command].push_back(std::move(handler));
 }
 
-void Workspace::subscribe(std::type_index command, Handler handler) {
-  /// Adapts a std::function.
-  struct FunctionHandler final : CommandHandler {
-    explicit FunctionHandler(Handler wrapped) : function(std::move(wrapped)) {}
-    void handle(const AnyCommand& one) const override { function(one); }
-    Handler function;
-  };
-  subscribe(command, std::make_unique<FunctionHandler>(std::move(handler)));
-}
-
 void Workspace::run(const AnyCommand& command) {
   const auto found = handlers_.find(command.id);
   if (found == handlers_.end()) throw std::logic_error(std::string("no controller handles ") + command.id.name());

@@ -26,12 +26,9 @@ class CommandHandler {
 
 class Workspace {
  public:
-  using Handler = std::function<void(const AnyCommand&)>;
-
   explicit Workspace(Fonts& window_fonts) : fonts(window_fonts) {}
 
   void subscribe(std::type_index command, std::unique_ptr<CommandHandler> handler);
-  void subscribe(std::type_index command, Handler handler);
   /// Calls the command's handlers in the order of subscription. Throws std::logic_error if it has none.
   void run(const AnyCommand& command);
 

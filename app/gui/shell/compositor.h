@@ -32,11 +32,6 @@ class Compositor {
   /// Seconds until a tooltip may appear; nullopt if it already may.
   std::optional<double> wake_after() const;
   Items& items() { return items_; }
-  float stage_font_px() const { return stage_px_; }
-  /// 0 unless a stop is shown.
-  float narration_px() const {
-    return workspace_.view.screen.kind == screen::Kind::kStop ? stop_.scale().narration : 0;
-  }
 
  private:
   float whole_stage_px(const Ui& ui, const Layout& layout);

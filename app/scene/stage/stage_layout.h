@@ -12,8 +12,6 @@ namespace lockstep::scene {
 
 enum class Density : uint8_t { kRoomy, kCompact, kTight };
 
-/// Only for programs written against version 0.2.0, as is StageLayout::detail. The stage has no such strip.
-
 /// Font sizes and line heights; u, the font's size, is the unit of all distances.
 struct Sizes {
   float u = 14;
@@ -77,7 +75,6 @@ struct StageLayout {
   // A ZooKeeper ensemble has its servers above the heading, and these two heights. Otherwise they are 0.
   float routes_h = 0;      ///< the lower part of `wires`, where links turn towards their servers
   float server_log_h = 0;  ///< the lower part of a server's card; 0 unless shows_logs()
-  Rect detail = {};
   size_t lock_rows = 0;  ///< if clients name their own locks: how many share `node_h`
 };
 

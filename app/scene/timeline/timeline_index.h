@@ -91,7 +91,6 @@ class TimelineIndex {
   bool is_client(uint32_t lane) const { return lane >= first_client_; }
   /// A client's number, for its hue.
   int32_t number_of(uint32_t lane) const { return static_cast<int32_t>(lane - first_client_); }
-  uint32_t truth_lane() const { return truth_lane_; }  ///< of an ensemble the lock's own, else the server's
   uint32_t resource_lane() const { return resource_lane_; }
   const std::vector<Flight>& flights() const { return flights_; }  ///< by sent_us
   const std::vector<Mark>& marks() const { return marks_; }        ///< by time_us

@@ -75,15 +75,6 @@ stop::Content ReviewView::content(const Frame& frame) {
   return content;
 }
 
-void ReviewView::draw(const Frame& page_frame, const AddButtons& add_buttons) {
-  stop::Content all = content(page_frame);
-  all.text.emplace_back().field = [&](const Ui& ui, scene::Rect /*rect*/) {
-    ButtonRow row(ui, page_frame.presses);
-    add_buttons(row);
-  };
-  stop::show(page_frame, all);
-}
-
 void ReviewView::select_with_arrows(const Frame& frame) {
   const bool down = was_pressed(frame.presses, "down");
   const bool up = was_pressed(frame.presses, "up");

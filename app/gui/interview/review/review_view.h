@@ -11,13 +11,8 @@
 
 namespace lockstep::gui {
 
-/// The page width at which the listing and the questions are side by side.
-inline constexpr float kReviewWidthEm = 76;
-
 class ReviewView {
  public:
-  using AddButtons = std::function<void(ButtonRow&)>;
-
   ReviewView(const course::Lesson& lesson, course::Review review);
 
   const std::string& id() const { return id_; }
@@ -30,8 +25,6 @@ class ReviewView {
 
   /// The caller adds its own controls, and shows it.
   stop::Content content(const Frame& frame);
-  /// Shows content() with a row of the caller's buttons.
-  void draw(const Frame& page_frame, const AddButtons& add_buttons);
 
  private:
   void select_with_arrows(const Frame& frame);

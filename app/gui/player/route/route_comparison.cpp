@@ -13,7 +13,6 @@
 #include "gui/model/free_play.h"
 #include "gui/model/home.h"
 #include "gui/player/side_by_side/side_by_side.h"
-#include "gui/player/stop/stop_view.h"
 
 namespace lockstep::gui {
 namespace {
@@ -43,13 +42,7 @@ std::vector<BindingGroup> make_comparison_keys(bool presenting) {
   return {lesson, pair_keys(presenting).back()};  // The last group has the display keys.
 }
 
-void draw_comparison_panel(const Frame& frame, scene::Rect /*rect*/) {
-  if (comparison_is_open(*frame.models)) stop::show(frame, stop::comparison_content(frame));
-}
-
 }  // namespace
-
-std::unique_ptr<Panel> comparison_panel() { return make_panel("comparison", Place::kOver, draw_comparison_panel); }
 
 float comparison_stage_px(const Models& /*models*/, const Document& /*document*/, const View& view, const Ui& /*ui*/,
                           scene::Size window) {

@@ -47,7 +47,5 @@ const std::vector<BindingGroup>& comparison_keys(bool presenting);
 /// The font size that both whole stages share in Details. Requires comparison_is_open().
 float comparison_stage_px(const Models& models, const Document& document, const View& view, const Ui& ui,
                           scene::Size window);
-/// For programs that compose their own window.
-std::unique_ptr<Panel> comparison_panel();
 
 }  // namespace lockstep::gui

@@ -49,10 +49,6 @@ void scroll_into_view(const scene::Rect& box, bool is_selected) {
 
 }  // namespace
 
-void mark_bug(const course::Review& review, ListingSpec& spec) {
-  for (const size_t line : review.faulty_lines) spec.marks[line] = LineMark::kBug;
-}
-
 scene::Size listing_size(const Ui& ui, std::span<const course::ListingLine> lines) {
   float widest = 0;
   for (const course::ListingLine& line : lines) widest = std::max(widest, ui.width(line.text, kCodeText));

@@ -22,8 +22,6 @@ struct ListingSpec {
   scene::Role added = scene::Role::kOk;  ///< the color of the lines that a fix adds
 };
 
-void mark_bug(const course::Review& review, ListingSpec& spec);
-
 /// The size at which no line wraps.
 scene::Size listing_size(const Ui& ui, std::span<const course::ListingLine> lines);
 

@@ -48,13 +48,4 @@ std::string shown_moments(const App& app);
 
 inline std::string address_name(Page page) { return page_name(page); }
 
-/// The indices of the steps that belong to a variant, as the links of 0.2.0 number them.
-inline std::vector<size_t> linked_steps(const course::Lesson& lesson, std::optional<size_t> variant) {
-  std::vector<size_t> steps = {0};
-  for (size_t i = 1; i < lesson.beats.size(); ++i) {
-    if (course::is_told(lesson, lesson.beats[i], variant)) steps.push_back(i);
-  }
-  return steps;
-}
-
 }  // namespace lockstep::gui

@@ -261,21 +261,6 @@ std::string set_linked_language(App& app, const std::string& name) {
 
 }  // namespace
 
-std::string follow_link(App& app, const std::string& fragment) {
-  if (fragment.empty()) return {};
-  const LinkFields fields = fields_of(fragment);
-  if (fields.empty()) return i18n::tr(app.view().language, "web.link.format", fragment);
-  if (fields.size() == 1 && fields.contains("lang")) return set_linked_language(app, fields.at("lang"));
-  Addresses addresses;
-  return follow_link(app, addresses, fragment, false);
-}
-
-std::string link_to(const App& app) {
-  if (!app.document().file().starts_with(scenario::data_folder() + "/")) return {};
-  const std::string fragment = Addresses().of_screen(app).fragment.value_or("");
-  return fragment.starts_with("lesson=") ? fragment : "";
-}
-
 std::string follow_link(App& app, Addresses& addresses, const std::string& fragment, bool revisit,
                         const std::string& download) {
   LinkFields fields = fields_of(fragment);

@@ -15,10 +15,4 @@ std::string
 follow_link(App& app, Addresses& addresses, const std::string& fragment, bool revisit,
             const std::string& download = {});
 
-/// For callers without a history. A fragment that names nothing to open leaves the screen as it is.
-[[nodiscard]] std::string follow_link(App& app, const std::string& fragment);
-
-/// The fragment for what is on the screen; empty unless that is a built-in lesson or challenge.
-std::string link_to(const App& app);
-
 }  // namespace lockstep::gui
