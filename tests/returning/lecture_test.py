@@ -22,7 +22,7 @@ from hosted_class import Room, wait_until  # noqa: E402
 from hosted_vote import Voter  # noqa: E402
 
 NEXT, BACK = "ArrowRight", "ArrowLeft"
-CLOCK = re.compile(r"(\d+) min elapsed")
+CLOCK = re.compile(r"(\d+) min elapsed  ·  \d\d:\d\d")
 OPENING, RECAP = quote("lecture-45/parts/0/text"), quote("lecture-45/parts/6/text")
 EXAMPLE = quote("lecture-45/parts/1/title")
 STALE_WRITE = "L18/steps/same-stale-write"
@@ -412,11 +412,13 @@ class Changes(LectureCase):
 
 class Overview(LectureCase):
     def test_the_mouse_reaches_any_step_and_no_later_text_is_shown(self):
-        def part(number):
-            return [{"click": "presenter/overview"}, {"click": f"overview/part/{number}"}, {"expect_legible": True}]
+        def part(number, overview=None):
+            """The key opens the overview by default, because a lesson's slide may have no room for its button."""
+            return [overview or {"key": "g"}, {"click": f"overview/part/{number}"}, {"expect_legible": True}]
         answer = quote("L08/steps/all-wake/headline")  # in step 3, after the question of step 2
         steps = [{"language": "en"}, {"present": ["lecture-45"]},
-                 *part(4), {"expect_not_on_screen": answer}, {"click": "overview/step/3"}, {"expect_on_screen": answer},
+                 *part(4, {"click": "presenter/overview"}),
+                 {"expect_not_on_screen": answer}, {"click": "overview/step/3"}, {"expect_on_screen": answer},
                  *part(4), {"expect_on_screen": answer}, {"click": "overview/step/2"},
                  {"expect_enabled": "caption/option/1"}, *part(4), {"expect_not_on_screen": answer},
                  {"key": "escape"}, {"expect_on_screen": "Lesson step 2 of 10"},
