@@ -1,5 +1,11 @@
-cmake_minimum_required(VERSION 3.22)
+cmake_minimum_required(VERSION 4.4)
 project(lockstep VERSION 0.6.0 LANGUAGES C CXX)
+
+# The browser and Windows versions are built with Debian's cross compilers, which are older.
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16 AND NOT CMAKE_CROSSCOMPILING)
+  message(FATAL_ERROR "${CMAKE_CXX_COMPILER} is GCC ${CMAKE_CXX_COMPILER_VERSION}, but 16 is needed. "
+                      "Put it first in PATH, or set CXX and CC.")
+endif()
 
 option(LOCKSTEP_TESTS "Build the tests, if Catch2 is there" ON)
 option(LOCKSTEP_WERROR "Treat compiler warnings as errors (CI does)" OFF)
@@ -14,9 +20,10 @@ if(NOT CMAKE_BUILD_TYPE)
 endif()
 string(REPLACE -O3 -Og CMAKE_CXX_FLAGS_RELEASE "${CMAKE_CXX_FLAGS_RELEASE}")  # see cmake/optimization.cmake
 include(cmake/ccache.cmake)
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # There are none, and the scan would preprocess every file again.
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR})
 set(CMAKE_ARCHIVE_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib)
 
@@ -31,10 +38,10 @@ else()
   target_compile_options(lockstep_house INTERFACE
     -Wall -Wextra -Wconversion -Wshadow
     -Wno-missing-field-initializers  # {.kind = k}: what is not named is empty, and meant to be
-    # GCC 12 wrongly reports overlapping copies in std::string::replace (GCC bug 105651).
-    $<$<AND:$<CXX_COMPILER_ID:GNU>,$<VERSION_LESS:$<CXX_COMPILER_VERSION>,13>>:-Wno-restrict>
-    # GCC 12 to 14 wrongly report uninitialized strings inside std::variant.
-    $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
+    # GCC wrongly reports uninitialized strings inside std::variant.
+    $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>
+    # It also reports each reference that comes from a lookup with a temporary key, such as member(object, "id").
+    $<$<CXX_COMPILER_ID:GNU>:-Wno-dangling-reference>)
 endif()
 target_compile_options(lockstep_house INTERFACE
   # __FILE__ is the same in every checkout, so that they can share a compiler cache.
@@ -186,7 +193,7 @@ lockstep_uses(gui lockstep_imgui lockstep_stb lockstep_glad lockstep_glfw ${desk
 set_source_files_properties(app/gui/backend/input_method_x11.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 target_compile_definitions(lockstep_glad INTERFACE GLFW_INCLUDE_NONE)  # OpenGL: glad's headers only
 
-lockstep_uses(live lockstep_zookeeper lockstep_hiredis SQLite::SQLite3 Threads::Threads)
+lockstep_uses(live lockstep_zookeeper lockstep_hiredis SQLite3::SQLite3 Threads::Threads)
 lockstep_uses(watch lockstep_zookeeper)
 lockstep_uses(classroom lockstep_httplib lockstep_qrencode)
 if(LOCKSTEP_WITH_LIVE)

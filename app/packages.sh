@@ -54,9 +54,16 @@ provided() {
     sed -n '/^installed ./{s/^installed //; s/ ([^)]*)//g; s/, /\n/g; p}' || true
 }
 
+# is_new_enough PACKAGE COMMAND...: whether the command prints a version that the package may have.
+is_new_enough() {
+  [[ $("${@:2}" 2>/dev/null) =~ [0-9]+(\.[0-9]+)+ ]] && ! is_too_old "$1" "${BASH_REMATCH[0]}"
+}
+
 # is_supplied_otherwise PACKAGE
 is_supplied_otherwise() {
   case $1 in
+    cmake) is_new_enough cmake cmake --version ;;
+    g++) is_new_enough g++ ${CXX:-c++} -dumpfullversion -dumpversion ;;
     npm) command -v npm >/dev/null ;;  # Debian's npm conflicts with another Node.js, which brings its own.
     python3-glad) python3 -c 'import glad.generator' 2>/dev/null ;;  # pip install glad2
     *) is_among "$1" "$(provided)" ;;
@@ -136,7 +143,7 @@ installable() {
       absent+=("$package")
     fi
   done
-  [[ -z $fatal ]] || cannot_build "$fatal"
+  [[ -z $fatal ]] || cannot_build "$fatal. $requirements"
   if [[ $harmless ]]; then
     say "going on without optional packages: $harmless"
     leave_out "${absent[@]}"

@@ -19,6 +19,7 @@ esac
 
 root=$(dirname -- "$(dirname -- "$(readlink -f -- "${BASH_SOURCE[0]}")")")
 way_in="use the Linux archive, or open lockstep.html in a browser; get them as described $downloads"
+requirements='See "Requirements" in docs/installing.md'
 own_libraries='To install the tools and libraries yourself, see "Build on another Linux system" in docs/installing.md'
 
 # cannot_build REASON...: exits with the one message for a system that lacks what a build needs.

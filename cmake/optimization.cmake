@@ -17,7 +17,7 @@ target_compile_options(lockstep_house INTERFACE
   "$<$<AND:$<CONFIG:Release>,${is_hot}>:${hot_flags}>"
   "$<$<AND:$<CONFIG:Release>,$<NOT:${is_hot}>>:${cold_flags}>")
 
-# A precompiled header fits only one optimization level; GCC 12 crashes on another.
+# A precompiled header fits only one optimization level.
 lockstep_precompile(lockstep_hot_headers)
 set_target_properties(lockstep_hot_headers PROPERTIES LOCKSTEP_HOT ON)
 

@@ -4,6 +4,7 @@
 lockstep_source_folder(${CMAKE_CURRENT_BINARY_DIR}/no_source_folder.cpp "")
 add_executable(lockstep_installed ${CMAKE_CURRENT_BINARY_DIR}/no_source_folder.cpp)
 target_link_libraries(lockstep_installed PRIVATE lockstep_main)
+target_link_options(lockstep_installed PRIVATE -static-libstdc++)  # The downloads run on systems with an older GCC.
 set_target_properties(lockstep_installed PROPERTIES
   OUTPUT_NAME lockstep RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR})
 add_custom_command(TARGET lockstep_installed POST_BUILD

@@ -203,7 +203,7 @@ if(LOCKSTEP_WITH_LIVE)  # for them, and on real servers too
 endif()
 lockstep_test_folder(cli lockstep_cli)  # whole runs of the program: its command line and its output
 
-# Debian 12's clang is 14, the oldest that the core supports.
+# Debian 12's Emscripten compiles the browser version with clang 14.
 find_program(PORTABLE_CLANG NAMES clang++-14 clang++)
 execute_process(COMMAND ${PORTABLE_CLANG} -stdlib=libc++ -fsyntax-only -include cstddef -x c++ /dev/null
                 RESULT_VARIABLE no_libcxx OUTPUT_QUIET ERROR_QUIET)

@@ -139,10 +139,11 @@ class LessonProgressConverter {
                               steps_of_run(*layout_, in_script, variant));
       }
     }
-    place["id"] = id.empty() ? id_of_position(on_route, position) : id;
+    const std::string step = id.empty() ? id_of_position(on_route, position) : id;
+    place["id"] = step;
     if (layout_ == nullptr) return place;
     const std::vector<std::string>& order = steps_of_run(*layout_, place.at("on_route"), variant);
-    if (const auto found = std::find(order.begin(), order.end(), place.at("id")); found != order.end()) {
+    if (const auto found = std::find(order.begin(), order.end(), step); found != order.end()) {
       place["step"] = found - order.begin();
       place["order"] = order;
     }

@@ -8,13 +8,13 @@
 #include <utility>
 
 #include <nlohmann/json.hpp>
-#include <valijson/adapters/nlohmann_json_adapter.hpp>
 #include <valijson/schema.hpp>
 #include <valijson/schema_parser.hpp>
 #include <valijson/validator.hpp>
 
 #include "base/utf8.h"
 #include "i18n/messages.h"
+#include "scenario/json_adapter.h"
 #include "scenario/plain_json.h"
 #include "scenario/reading.h"
 #include "scenario/unchecked_reading.h"

@@ -30,12 +30,12 @@ endfunction()
 
 lockstep_same_runs("two runs" $<TARGET_FILE:play_all> $<TARGET_FILE:play_all>)
 
-# clang with libc++ stands for the browser and Windows.
+# clang with libc++ stands for the browser and Windows. c++2b is clang 14's name for C++23.
 if(no_libcxx)
   lockstep_skip_suites(determinism/clang NEEDS clang libc++-dev libc++abi-dev)
   return()
 endif()
-set(clang ${PORTABLE_CLANG} -std=c++20 -stdlib=libc++ -I${CMAKE_SOURCE_DIR} -I${CMAKE_SOURCE_DIR}/app
+set(clang ${PORTABLE_CLANG} -std=c++2b -stdlib=libc++ -I${CMAKE_SOURCE_DIR} -I${CMAKE_SOURCE_DIR}/app
           -DLOCKSTEP_VERSION="${PROJECT_VERSION}"
           -DFMT_HEADER_ONLY)  # The packaged libfmt needs libstdc++.
 

@@ -52,6 +52,12 @@ def preprocessor_flags(build: Path) -> list[str]:
     return list(dict.fromkeys(word for word in words if word.startswith(("-D", "-I", "-isystem"))))
 
 
+def native_flags() -> list[str]:
+    """clang would use the library of the system's GCC, which may be older than the one that builds Lockstep."""
+    libgcc = subprocess.check_output([*shlex.split(os.environ.get("CXX", "c++")), "-print-libgcc-file-name"], text=True)
+    return [f"--gcc-install-dir={Path(libgcc.strip()).resolve().parent}"]
+
+
 def windows_flags() -> list[str]:
     """Windows sources are parsed with MinGW's headers, and with this system's for the portable libraries."""
     mingw = Path(subprocess.check_output(["x86_64-w64-mingw32-g++-posix", "-print-file-name=include/c++"],
@@ -109,13 +115,13 @@ def cpp_checks(root: Path, build: Path, files: list[Path], unchecked: list[Path]
         elif "windows" in last.parts:
             flags = windows_flags()
         else:
-            flags = [] if needs_own_unit(root, last) else shared_flags
+            flags = native_flags() + ([] if needs_own_unit(root, last) else shared_flags)
         includes = [f"--include={root / path}" for path in others]
         extra_arguments = [f"--extra-arg={flag}" for flag in ["-w", *flags, *includes]]
-        return Check(["clang-tidy", "-p", str(build), f"--load={plugin}", "--quiet", "--warnings-as-errors=*", *options,
-                      f"--header-filter={file_filter}", *extra_arguments, str(last)], unit)
+        return Check([lint_plugin.CLANG_TIDY, "-p", str(build), f"--load={plugin}", "--quiet", "--warnings-as-errors=*",
+                      *options, f"--header-filter={file_filter}", *extra_arguments, str(last)], unit)
 
-    checks = [Check(["clang-format", "--dry-run", "--Werror", *map(str, unchecked)], unchecked)]
+    checks = [Check(["clang-format-22", "--dry-run", "--Werror", *map(str, unchecked)], unchecked)]
     whole_units = units_of(root, files)
     for name, unit in sorted(units_of(root, unchecked).items(), key=lambda item: len(item[1]), reverse=True):
         if "web" in unit[-1].parts:
@@ -150,7 +156,7 @@ def open_cache(root: Path, build: Path, folder: Path) -> LintCache:
     configuration = [root / ".clang-format", root / ".clang-tidy", root / ".flake8", Path(__file__), lint_plugin.SOURCE]
     # The packages' versions stand for the linters and for the libraries' headers.
     packages = subprocess.check_output(["dpkg-query", "-W"], text=True)
-    settings = [*flags, packages, *(path.read_text(encoding="utf-8") for path in configuration)]
+    settings = [*flags, *native_flags(), packages, *(path.read_text(encoding="utf-8") for path in configuration)]
     return LintCache(folder, root, include_folders, "\n".join(settings))
 
 

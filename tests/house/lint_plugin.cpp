@@ -1,7 +1,6 @@
 // Lockstep's own checks, as a plugin for clang-tidy. lint_plugin.py compiles it.
 #include <clang-tidy/ClangTidyCheck.h>
 #include <clang-tidy/ClangTidyModule.h>
-#include <clang-tidy/ClangTidyModuleRegistry.h>
 
 namespace lockstep::lint {
 namespace {

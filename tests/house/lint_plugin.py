@@ -7,12 +7,13 @@ import subprocess
 from pathlib import Path
 
 SOURCE = Path(__file__).resolve().with_suffix(".cpp")
+CLANG_TIDY = "clang-tidy-22"
 
 
 def compiled_plugin(cache_folder: Path) -> Path:
-    llvm = Path(shutil.which("clang-tidy") or "clang-tidy").resolve(strict=True).parents[1]
-    flags = ["-std=c++17", "-shared", "-fPIC", "-DNDEBUG", f"-isystem{llvm / 'include'}"]
-    version = subprocess.check_output(["dpkg-query", "-W", "clang-tidy*"], text=True)
+    llvm = Path(shutil.which(CLANG_TIDY) or CLANG_TIDY).resolve(strict=True).parents[1]
+    flags = ["-std=c++23", "-shared", "-fPIC", "-DNDEBUG", f"-isystem{llvm / 'include'}"]
+    version = subprocess.check_output(["dpkg-query", "-W", CLANG_TIDY], text=True)
     key = "\n".join([version, *flags, SOURCE.read_text(encoding="utf-8")])
     plugin = cache_folder / f"{hashlib.sha256(key.encode()).hexdigest()}.so"
     if not plugin.exists():

@@ -19,7 +19,7 @@ def run_lint(files, exempt="", cache=None):
         root = Path(folder)
         for name in (".clang-format", ".clang-tidy", ".flake8"):
             shutil.copy(Path(__file__).resolve().parents[2] / name, root)
-        database = [{"directory": folder, "file": name, "command": f"c++ -std=c++20 {flags} -c {root}/{name}"}
+        database = [{"directory": folder, "file": name, "command": f"c++ -std=c++23 {flags} -c {root}/{name}"}
                     for name, flags in (("app/a.cpp", ""), ("app/0/a.cpp", f"-DONE=1 -isystem {root}/library"))]
         files = {**files, "tests/house/lint_exempt.txt": exempt, "build/compile_commands.json": json.dumps(database)}
         for name, text in files.items():

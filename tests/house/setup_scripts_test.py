@@ -40,6 +40,8 @@ class SetupScriptsTest(unittest.TestCase):
             self.put(f"available/{package}", "99.0-1")
         self.put("user", "0")
         self.put("kernel", "Linux")
+        self.put("c++-version")
+        self.put("cmake-version")
         self.put("configure", "-- Configuring done")
 
     def put(self, path, text=""):
@@ -127,11 +129,26 @@ class SetupScriptsTest(unittest.TestCase):
         self.remove("available/libvalijson-dev")
         messages = self.start("app/run", CANNOT_RUN)
         self.assertIn("python3-glad is version 0.1.30-1.1, but 2 is needed", messages)
-        self.assertIn("g++ is version 4:11.2.0-1ubuntu1, but 12 is needed", messages)
+        self.assertIn("g++ is version 4:11.2.0-1ubuntu1, but 16 is needed", messages)
         self.assertIn("libvalijson-dev does not exist here", messages)
         self.assert_names_the_downloads(messages)
         self.assertEqual(set(), self.installed())
         self.assertEqual({"apt-get"}, self.called)
+
+    @unittest.skipUnless(shutil.which("dpkg"), "dpkg compares the versions")
+    def test_debian_12_builds_only_with_newer_tools_in_path(self):
+        for package, tool, version in (("g++", "c++", "12.2.0"), ("cmake", "cmake", "3.25.1")):
+            self.put(f"available/{package}", f"{version}-1")
+            self.put(f"{tool}-version", version)
+        messages = self.start("app/run", CANNOT_RUN)
+        self.assertIn("g++ is version 12.2.0-1, but 16 is needed", messages)
+        self.assertIn("cmake is version 3.25.1-1, but 4.4 is needed", messages)
+        self.assertIn('"Requirements" in docs/installing.md', messages)
+
+        self.put("c++-version", "16.2.0")
+        self.put("cmake-version", "4.4.4")
+        self.start("app/run")
+        self.assertEqual(listed("build", "live") - {"g++", "cmake"}, self.installed())
 
     @unittest.skipUnless(shutil.which("dpkg"), "dpkg compares the versions")
     def test_installed_package_can_be_too_old(self):
@@ -233,6 +250,7 @@ class SetupScriptsTest(unittest.TestCase):
 
     def test_the_named_headings_exist(self):
         self.assertIn("\n## Downloads\n", (ROOT / "README.md").read_text())
+        self.assertIn("\n## Requirements\n", (ROOT / "docs/installing.md").read_text())
         self.assertIn("\n## Build on another Linux system\n", (ROOT / "docs/installing.md").read_text())
 
 

@@ -12,7 +12,7 @@ ROOT = Path(__file__).resolve().parents[2]
 def run_tests(no_skips, tests):
     with tempfile.TemporaryDirectory() as folder:
         Path(folder, "CMakeLists.txt").write_text(f"""
-            cmake_minimum_required(VERSION 3.22)
+            cmake_minimum_required(VERSION 4.4)
             project(skips NONE)
             enable_testing()
             include("{ROOT}/cmake/test_suites.cmake")

@@ -1,21 +1,26 @@
 """Checks a page in Chromium against axe-core's WCAG 2.2 AA and best-practice rules."""
 
 import functools
+import json
 import os
+import shutil
 import subprocess
 from pathlib import Path
 
-VERSION = "4.14.1"
+PACKAGE = Path(__file__).with_name("package.json")
 
 
 @functools.cache
 def source():
     """Debian has no axe-core, so npm installs it into the build folder."""
-    folder = Path(os.environ["LOCKSTEP_BINARY"]).parent / f"axe-core-{VERSION}"
+    version = json.loads(PACKAGE.read_text(encoding="utf-8"))["dependencies"]["axe-core"]
+    folder = Path(os.environ["LOCKSTEP_BINARY"]).parent / f"axe-core-{version}"
     script = folder / "node_modules/axe-core/axe.min.js"
     if not script.exists():
-        subprocess.run(["npm", "install", "--prefix", folder, "--ignore-scripts", "--no-audit", "--no-fund",
-                        f"axe-core@{VERSION}"], check=True)
+        folder.mkdir(exist_ok=True)
+        shutil.copy(PACKAGE, folder)
+        subprocess.run(["npm", "install", "--engine-strict", "--ignore-scripts", "--no-audit", "--no-fund"],
+                       cwd=folder, check=True)
     return script.read_text(encoding="utf-8")
 
 

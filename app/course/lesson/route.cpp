@@ -32,7 +32,8 @@ std::optional<int64_t> compared_event(const Lesson& lesson, const ComparedRun& s
                                       bool ended) {
   const Segment& segment = lesson.route.segments[side.segment];
   auto part = std::make_shared<Lesson>(lesson);
-  part->beats = side.moment ? std::vector<Beat>{{.moment = *side.moment}} : segment.steps;
+  part->beats = segment.steps;
+  if (side.moment) part->beats = {Beat{.moment = *side.moment}};
   Evidence evidence(part, segment.variant);
   evidence.read(run, ended);
   return evidence.beat_at(part->beats.size() - 1);

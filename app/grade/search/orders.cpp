@@ -102,8 +102,11 @@ class OrderList {
     Steps fault = {{kDisconnect, phase.client}};
     if (expires) fault = fault + Steps{{kExpire, phase.client}, {kAwaitSessionEnd, phase.client}};
     // The next client gets the chance to take the lock before a delete is repeated.
-    fault = fault + (releases ? Steps{{kAwaitSettled}, {kRestore, phase.client}, {kAwaitReleased, phase.client}}
-                              : Steps{{kRestore, phase.client}});
+    if (releases) {
+      fault = fault + Steps{{kAwaitSettled}, {kRestore, phase.client}, {kAwaitReleased, phase.client}};
+    } else {
+      fault = fault + Steps{{kRestore, phase.client}};
+    }
     const auto add_order = [&](Trap trap, std::string_view situation) {
       Case& order = add(phase, trap, request, situation, fault);
       order.may_give_up = phase.client;

@@ -103,8 +103,11 @@ Content content_of(const storyboard::Stop& stop, const BindOption& bind, const B
                   .is_optional = stop.consequence && stop.question});
   if (bind_action) add_options(text, {"", stop.actions}, bind_action);
   if (stop.question) {
-    text.push_back(stop.consequence ? Block{.runs = {{stop.question->ask, gui::kDimText}}}
-                                    : strong(stop.question->ask));
+    if (stop.consequence) {
+      text.push_back({.runs = {{stop.question->ask, gui::kDimText}}});
+    } else {
+      text.push_back(strong(stop.question->ask));
+    }
     text.push_back(note(stop.question->hint, static_cast<bool>(bind)));
     if (bind) add_options(text, *stop.question, bind);
   }
