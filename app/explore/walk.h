@@ -37,10 +37,9 @@ template <class T>
 constexpr bool kIsSkipped = std::is_enum_v<T> || std::is_same_v<T, bool> || std::is_floating_point_v<T> ||
                             std::is_same_v<T, sim::Shared<sim::QuorumPacket>> || std::is_same_v<T, sim::Member>;
 
+/// Goes by the name alone, so that a text() with the wrong parameters is a compile error and is not silently skipped.
 template <class Visitor>
-concept ReadsTexts = requires(Visitor& visitor, std::string& text) {
-  visitor.text("", text);
-};
+concept ReadsTexts = requires { &Visitor::text; };
 
 /// Whether it changes no such key, so that what is in order stays so.
 template <class Visitor, class Key>

@@ -61,6 +61,16 @@ TEST_CASE("each recipe has the same findings in fewer states than without any re
   CHECK(reduced.states < plain.states);
 }
 
+TEST_CASE("the order in which clients are listed changes no finding") {
+  const ReducedSearch sorted(reduction_case(R"({"resource": {"rule": "none"}, "faults": {}, "clients": [
+      {"id": "A", "job": {"changes": [-2]}}, {"id": "B", "job": {"changes": [-3]}}]})"),
+                             {});
+  const ReducedSearch reversed(reduction_case(R"({"resource": {"rule": "none"}, "faults": {}, "clients": [
+      {"id": "B", "job": {"changes": [-2]}}, {"id": "A", "job": {"changes": [-3]}}]})"),
+                               {});
+  CHECK(reversed.findings == sorted.findings);
+}
+
 TEST_CASE("semaphores are interchangeable, including the locks inside them") {
   const scenario::Scenario scenario = reduction_case(
       R"({"clients": [{"ids": {"prefix": "C", "count": 3}, "recipe": "semaphore"}], "lock_data": "2", "faults": {}})");

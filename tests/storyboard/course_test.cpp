@@ -174,7 +174,7 @@ TEST_CASE("the pictures of checkpoint questions and of their runs keep the rules
       for (size_t index = 0; index < source.body.at("vary").value("case", nlohmann::json(0)).size(); ++index) {
         INFO(chapter << " " << source.id << ", case " << index);
         const auto question = course::solve_template(source, 1, index);
-        REQUIRE(question.ok());
+        if (!question) FAIL(scenario::describe(question.problems().front()));
         check_checkpoint_pictures(chapter, question.value());
       }
     }
