@@ -20,7 +20,7 @@ from hosted_class import Room  # noqa: E402
 # An item that is on the screen once the place is restored.
 PLACES = {"lesson": "lesson/option/1", "slider": "slider/1", "comparison": "comparison/left",
           "checkpoint": "checkpoint/skip", "challenge": "challenge/back", "review": "review/fix/2",
-          "drill": "drill/read/threads", "study-plan": "interview/no-date", "cards": "point/1",
+          "drill": "drill/read/threads", "study-plan": "interview/today", "cards": "point/1",
           "mock-interview": "mock/answer", "chapter": "chapter/06-fencing", "sandbox": "client/C",
           "homework": "homework/return"}
 # These members follow the layout, the clock, the wording, the length of a simulated run or the format of the file.

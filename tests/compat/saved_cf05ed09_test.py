@@ -12,7 +12,7 @@ from saved_19706c9a_test import Release19706c9a, WindowCase
 PLACES = {"lesson": "lesson/option/1", "outcome": "lesson/outcome", "slider": "slider/1",
           "comparison": "comparison/left", "play-on": "free/course", "checkpoint": "checkpoint/skip",
           "challenge": "challenge/back", "review": "review/fix/2", "drill": "drill/read/threads",
-          "study-plan": "interview/no-date", "cards": "point/1", "mock-interview": "mock/answer",
+          "study-plan": "interview/today", "cards": "point/1", "mock-interview": "mock/answer",
           "chapter": "chapter/06-fencing", "sandbox": "client/C", "homework": "homework/return"}
 
 
