@@ -3,6 +3,7 @@
 
 include(${CMAKE_SOURCE_DIR}/cmake/isolate.cmake)
 include(${CMAKE_SOURCE_DIR}/cmake/test_suites.cmake)
+set(CMAKE_C_STANDARD 23)
 
 find_package(Catch2 QUIET)
 if(NOT Catch2_FOUND)
