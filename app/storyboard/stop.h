@@ -104,7 +104,6 @@ struct Light {
   std::string why = {};
   std::string lesson = {};  ///< the id of the one that explains it
 
-  bool is_red() const { return standing == trace::Standing::kViolated; }
   /// It is red or amber, and says why.
   bool has_finding() const { return event != trace::kNoEvent; }
   const char* sign() const;

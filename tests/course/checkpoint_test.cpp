@@ -124,9 +124,9 @@ Guess guess_most_common(const std::vector<Checkpoint>& all) {
 
 size_t passes_by_guess(const std::vector<Checkpoint>& all, const Guess& guess) {
   return static_cast<size_t>(std::count_if(all.begin(), all.end(), [&](const Checkpoint& checkpoint) {
-    std::vector<CheckpointAnswer> answers(checkpoint.questions.size());
-    std::transform(checkpoint.questions.begin(), checkpoint.questions.end(), answers.begin(), guess);
-    return is_mastery(count_correct(checkpoint, answers), answers.size());
+    const auto is_guessed = [&](const CheckpointQuestion& question) { return is_correct(question, guess(question)); };
+    const auto correct = std::count_if(checkpoint.questions.begin(), checkpoint.questions.end(), is_guessed);
+    return is_mastery(static_cast<size_t>(correct), checkpoint.questions.size());
   }));
 }
 

@@ -271,13 +271,3 @@ TEST_CASE("every watch is an arrow or is said in words") {
   CHECK(stage_of(moment).shapes.size() > without);
   CHECK(says(stage_of(moment), "band/truth", "child watch"));
 }
-
-TEST_CASE("texts of all regions at once are those of each") {
-  const Scene scene = stage_of(toys::gc_pause());
-  const std::vector<std::string> all = region_texts(scene);
-  REQUIRE(all.size() == scene.regions.size());
-  for (size_t i = 0; i < all.size(); ++i) {
-    if (find_region(scene, scene.regions[i].id) == &scene.regions[i])
-      CHECK(all[i] == text_in(scene, scene.regions[i].id));
-  }
-}

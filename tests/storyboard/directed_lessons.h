@@ -5,6 +5,7 @@
 #include <string>
 
 #include "course/lesson/reading.h"
+#include "course/script/branch.h"
 #include "scenario/reading.h"
 #include "storyboard/board.h"
 #include "storyboard/labels.h"
@@ -45,5 +46,14 @@ struct Staged {
   const storyboard::EstimatedMeasure measure;
   const views::Look look = {&measure, {915, 718}, 21, i18n::Language::kEn};
 };
+
+/// The whole run in which the stop's second action replaces the lesson's own.
+inline trace::Trace other_action(const Staged& staged, size_t stop) {
+  script::Choice choice = staged.board.turn(stop)->choices[1];
+  choice.outcomes.clear();  // An outcome would end the run.
+  return script::play_choice(staged.board.run(stop).header().scenario, staged.script.stops[stop].at, choice)
+      .value()
+      .run;
+}
 
 }  // namespace lockstep::storyboard_tests

@@ -103,8 +103,7 @@ TEST_CASE("another action than the script's gets its own run") {
   const Staged staged(lesson_json("L04-ephemeral"));
   const size_t stop = staged.stop("lock-kept");
   const int64_t from = staged.script.stops[stop].at;
-  const trace::Trace hung =
-      script::try_choice(staged.board.run(stop).header().scenario, from, staged.board.turn(stop)->choices[1]).value();
+  const trace::Trace hung = other_action(staged, stop);
   CHECK(hung.snapshot(from) == staged.board.run(stop).snapshot(from));
   CHECK(hung.last().clients.at("B").process == trace::Process::kHung);
   CHECK(hung.last().sessions.at("B#1").life == trace::SessionLife::kLive);  // Its library still sends heartbeats.

@@ -29,12 +29,6 @@ std::string current_line(const views::Picture& picture, const std::string& lane)
   return {};
 }
 
-trace::Trace other_action(const Staged& staged, size_t stop) {
-  return script::try_choice(staged.board.run(stop).header().scenario, staged.script.stops[stop].at,
-                            staged.board.turn(stop)->choices[1])
-      .value();
-}
-
 }  // namespace
 
 TEST_CASE("the code view shows a fix as a diff, and where the client has stopped") {

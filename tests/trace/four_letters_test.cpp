@@ -42,7 +42,7 @@ Header three_servers() {
 }
 
 std::string ask(FourLetters word, const std::string& server, const Snapshot& snapshot = queue_of_three()) {
-  return answer_to(word, Trace(three_servers(), snapshot), kNoEvent, server);
+  return answer_to(word, Trace(three_servers(), snapshot), kNoEvent, server, ServerReport::kSimplified);
 }
 
 const std::string kEphemerals =
@@ -76,7 +76,7 @@ TEST_CASE("cons counts packets, and names what was answered last") {
   const auto pass = [&](TimeUs time, EventKind kind, const std::string& what) {
     trace.append({.time_us = time, .lane = "zk1", .kind = kind, .data = {.what = what, .peer = "A", .session = "A#1"}},
                  queue_of_three());
-    return answer_to(FourLetters::kCons, trace, trace.size() - 1, "zk1");
+    return answer_to(FourLetters::kCons, trace, trace.size() - 1, "zk1", ServerReport::kSimplified);
   };
   pass(5 * kMillisecond, EventKind::kArrived, "connect");
   const std::string rest = ",est=5,to=6000,lzxid=0x100000008,lresp=";
@@ -112,7 +112,8 @@ TEST_CASE("who is behind answers by what it has applied") {
       {.time_us = 1, .lane = "zk3", .kind = EventKind::kCommitted, .data = {.what = "delete", .zxid = 0x100000009}},
       later);
   const auto holds_first = [&](const std::string& server) {
-    return answer_to(FourLetters::kDump, trace, 0, server).find(kNode + "0") != std::string::npos;
+    const std::string dump = answer_to(FourLetters::kDump, trace, 0, server, ServerReport::kSimplified);
+    return dump.find(kNode + "0") != std::string::npos;
   };
   CHECK(holds_first("zk1"));
   CHECK_FALSE(holds_first("zk2"));

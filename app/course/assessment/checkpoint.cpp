@@ -141,13 +141,6 @@ bool is_correct(const CheckpointQuestion& question, const CheckpointAnswer& answ
   return answer == question.answer;
 }
 
-size_t count_correct(const Checkpoint& checkpoint, const std::vector<CheckpointAnswer>& answers) {
-  size_t correct = 0;
-  for (size_t index = 0; index < std::min(answers.size(), checkpoint.questions.size()); ++index)
-    correct += is_correct(checkpoint.questions[index], answers[index]) ? 1 : 0;
-  return correct;
-}
-
 json checkpoint_answer_to_json(const CheckpointAnswer& answer) {
   if (const auto* number = std::get_if<int64_t>(&answer)) return *number;
   if (const auto* id = std::get_if<std::string>(&answer)) return *id;

@@ -93,8 +93,6 @@ scenario::Result<CheckpointQuestion> make_checkpoint_question(const std::string&
 uint64_t retry_seed(const std::string& chapter, uint64_t previous, uint64_t candidate);
 
 bool is_correct(const CheckpointQuestion& question, const CheckpointAnswer& answer);
-/// `answers` are by question; missing ones are wrong.
-size_t count_correct(const Checkpoint& checkpoint, const std::vector<CheckpointAnswer>& answers);
 /// At least 80%.
 constexpr bool is_mastery(size_t correct, size_t questions) { return questions > 0 && correct * 5 >= questions * 4; }
 

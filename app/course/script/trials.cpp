@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "course/lesson/patch.h"
-#include "course/script/branch.h"
 #include "play/run.h"
 #include "scenario/plain_json.h"
 #include "scenario/reading.h"
@@ -14,14 +13,6 @@
 #include "trace/summary/judge.h"
 
 namespace lockstep::script {
-
-scenario::Result<trace::Trace> try_choice(const scenario::Scenario& scenario, int64_t position, const Choice& choice) {
-  Choice whole = choice;
-  whole.outcomes.clear();
-  scenario::Result<Branch> branch = play_choice(scenario, position, whole);
-  if (!branch) return branch.problems();
-  return std::move(branch.value().run);
-}
 
 Experiment::Experiment(Vary vary) : vary_(std::move(vary)) {
   for (const Slider& slider : vary_.sliders)

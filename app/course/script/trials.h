@@ -1,5 +1,4 @@
-// The runs that a learner's turn makes: another action than the script's, or another position of the sliders.
-// They are always simulated.
+// The runs that the positions of a step's sliders make. They are always simulated.
 #pragma once
 
 #include <cstddef>
@@ -12,9 +11,6 @@
 #include "trace/summary/harms.h"
 
 namespace lockstep::script {
-
-/// The scenario's run up to `position`, and then the choice's action in place of the remaining faults.
-scenario::Result<trace::Trace> try_choice(const scenario::Scenario& scenario, int64_t position, const Choice& choice);
 
 /// The runs for one position of the sliders.
 struct Trial {

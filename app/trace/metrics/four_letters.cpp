@@ -295,10 +295,6 @@ std::string_view name_of(FourLetters word) {
   return "unknown";
 }
 
-std::string answer_to(FourLetters word, const Trace& trace, int64_t index, const std::string& server) {
-  return answer_to(word, trace, index, server, ServerReport::kSimplified);
-}
-
 std::string answer_to(FourLetters word, const Trace& trace, int64_t index, const std::string& server,
                       ServerReport report) {
   return Respondent(trace, index, server, report).answer(word);

@@ -21,14 +21,13 @@ enum class FourLetters : uint8_t {
 };
 std::string_view name_of(FourLetters word);
 
-/// The answer just after event `index`, from what this server knows then: one that is behind answers by its own state.
-/// Requires that the scenario's servers are ZooKeeper's, and `server` one of them.
-std::string answer_to(FourLetters word, const Trace& trace, int64_t index, const std::string& server);
-
 enum class ServerReport : uint8_t {
-  kSimplified,  ///< as above: `lresp` is the run's time, and only the clients' connections are counted
+  kSimplified,  ///< `lresp` is the run's time, and only the clients' connections are counted
   kRealistic,   ///< `lresp` is on the server's monotonic clock, and the connection that asks is counted too
 };
+
+/// The answer just after event `index`, from what this server knows then: one that is behind answers by its own state.
+/// Requires that the scenario's servers are ZooKeeper's, and `server` one of them.
 std::string answer_to(FourLetters word, const Trace& trace, int64_t index, const std::string& server,
                       ServerReport report);
 

@@ -171,7 +171,8 @@ TEST_CASE("after a lost create reply a client finds its node, and with the bug i
   CHECK(player.now().counters.sessions_expired == 0);
   CHECK(player.state().player.log().harms().empty());
   player.choose("free/change", {"bugs", "create_again"});
-  REQUIRE(player.play_until([&] { return player.state().player.stop().lights.at(2).is_red(); }));
+  REQUIRE(player.play_until(
+      [&] { return player.state().player.stop().lights.at(2).standing == trace::Standing::kViolated; }));
 }
 
 TEST_CASE("the herd's notifications fly together, and are counted") {

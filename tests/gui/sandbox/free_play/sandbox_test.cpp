@@ -481,7 +481,7 @@ TEST_CASE("a light turns red as soon as the picture has changed") {
   const free_play::RunPlayer& run = player.state().player;
   REQUIRE(player.play_until([&] { return !run.log().harms().empty(); }));
   int frames = 0;
-  for (; frames < 120 && !run.stop().lights.front().is_red(); ++frames) player.frame();
+  for (; frames < 120 && run.stop().lights.front().standing != trace::Standing::kViolated; ++frames) player.frame();
   CHECK(frames > 0);
   CHECK(frames <= 15);  // The picture is halfway there after 220 ms.
 }
