@@ -75,15 +75,18 @@ bool matches_by_name(const Ui& ui, const Hit& hit, const std::vector<std::string
                      [&](const std::string& word) { return !course::places_of({word}, name).empty(); });
 }
 
-/// One line of text with the words that were typed set apart.
-void draw_found(const Ui& ui, const std::vector<std::string>& words, const std::string& text, Rect box, Style style) {
+/// One line of text with the words that were typed set apart. Returns false if it is truncated.
+bool draw_found(const Ui& ui, const std::vector<std::string>& words, const std::string& text, Rect box, Style style) {
   Style found = style;
   found.ink = {.role = scene::Role::kAccent};
   size_t from = 0;
+  bool is_whole = true;
   const auto draw = [&](size_t to, Style in) {
     const std::string_view part = std::string_view(text).substr(from, to - from);
     const float wide = ui.width(part, in);
-    if (box.w > ui.em(1)) ui.text(part, {box.x, box.y, std::min(box.w, wide + 1), box.h}, in);
+    const bool has_room = box.w > ui.em(1);
+    if (has_room) ui.text(part, {box.x, box.y, std::min(box.w, wide + 1), box.h}, in);
+    if (!part.empty() && (!has_room || wide > box.w)) is_whole = false;
     box = {box.x + wide, box.y, box.w - wide, box.h};
     from = to;
   };
@@ -92,6 +95,7 @@ void draw_found(const Ui& ui, const std::vector<std::string>& words, const std::
     draw(end, found);
   }
   draw(text.size(), style);
+  return is_whole;
 }
 
 class SearchPanel {
@@ -265,16 +269,23 @@ class SearchPanel {
     const Ui& ui = frame.ui;
     const FoundRow& row = rows_[number];
     const Rect rect = take_row(row.height(ui, ImGui::GetWindowWidth()));
-    const Touched touched = row.can_choose() ? touch(ui, {.id = row.id, .rect = rect, .text = row.title}) : Touched();
+    const TouchSpec spec = {.id = row.id, .rect = rect, .text = row.title, .explained = true};
+    const Touched touched = row.can_choose() ? touch(ui, spec) : Touched();
     ui.highlight(rect, number == chosen_, touched.hovered);
     if (number == chosen_ && std::exchange(follow_, false)) ImGui::ScrollToItem(ImGuiScrollFlags_KeepVisibleEdgeY);
     const float top = rect.y + ui.em(row.can_choose() ? 0.2f : 0.5f);
-    draw_texts(ui, row, {rect.x + ui.em(1.1f), top, rect.w - ui.em(2), ui.em(1.5f)});
+    const std::string truncated = draw_texts(ui, row, {rect.x + ui.em(1.1f), top, rect.w - ui.em(2), ui.em(1.5f)});
+    if (touched.hovered) tooltip(ui, truncated);
     if (touched.clicked) open(frame, number);
   }
 
-  void draw_texts(const Ui& ui, const FoundRow& row, Rect line) const {
+  /// Returns the texts that are truncated, one per line.
+  std::string draw_texts(const Ui& ui, const FoundRow& row, Rect line) const {
     const std::vector<std::string> words = row.marks_words ? marked_ : std::vector<std::string>();
+    std::string truncated;
+    const auto draw = [&](const std::string& text, Rect box, Style style) {
+      if (!draw_found(ui, words, text, box, style)) truncated += text + "\n";
+    };
     const Rect below = {line.x, line.bottom(), line.w, ui.em(1.3f)};
     draw_keycap(ui, row.key, line, scene::Align::kRight);
     line.w -= keycap_width(ui, row.key);
@@ -284,12 +295,13 @@ class SearchPanel {
       line.w -= wide + ui.em(0.6f);
     }
     for (const auto& [text, style] : {std::pair(row.label, kSmallDim), {row.title, row.style}, {row.note, kSmallDim}}) {
-      draw_found(ui, words, text, line, style);
+      draw(text, line, style);
       const float taken = text.empty() ? 0 : ui.width(text, style) + ui.em(0.6f);
       line = {line.x + taken, line.y, line.w - taken, line.h};
     }
-    draw_found(ui, words, ui.with_lesson_numbers(row.excerpt), below, kSmallDim);
+    draw(ui.with_lesson_numbers(row.excerpt), below, kSmallDim);
     draw_text_lines(ui, row.cause_lines(ui, ImGui::GetWindowWidth()), below, kSmallDim);
+    return truncated;
   }
 
   void open(const Frame& frame, size_t number) {

@@ -24,6 +24,15 @@ class Search(SandboxCase):
         self.drive(search(first), [{"click": "found/06-fencing"}], see(first), not_see(last),
                    search(last), [{"click": "found/06-fencing"}], see(last), not_see(first))
 
+    def test_a_result_in_the_other_language_is_legible(self):
+        self.drive(search("孤儿节点"), see("found/*"), [{"expect_legible": True}])
+
+    def test_a_truncated_passage_is_in_a_tooltip(self):
+        # A row draws each matching word apart, so only the tooltip has the passage in one piece.
+        passage = re.findall(r"\n\n((?:[A-Za-z]+ ){8})", chapter(6, "en"))[-1].strip()
+        self.drive([{"size": [640, 720]}], search(passage.upper()), see("found/06-fencing"), not_see(passage),
+                   [{"hover": "found/06-fencing"}, {"frames": 60}], see(passage))
+
 
 if __name__ == "__main__":
     unittest.main()
