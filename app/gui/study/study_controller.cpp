@@ -21,6 +21,7 @@
 #include "gui/model/saved_message.h"
 #include "gui/model/signals.h"
 #include "gui/player/homework.h"
+#include "gui/player/turns/turn_state.h"
 #include "gui/study/chapters/chapter_navigation.h"
 #include "gui/study/exercise/grading.h"
 #include "gui/study/path/up_next.h"
@@ -237,7 +238,8 @@ class StudyController final : public Controller {
     if (at_step || (is_open && document().attempt() != nullptr)) {
       // Do not skip a step that a page has covered.
       const bool covered = std::exchange(view_.page, Page::kNone) != Page::kNone;
-      if (at_step && !covered) workspace_.run(cmd::NextStep{});
+      if (at_step && !covered)
+        workspace_.run(turns::without_skipping(workspace_.models.get<turns::TurnState>(), view_, cmd::NextStep{}));
       return;
     }
     const CourseEntry* entry = workspace_.catalog.find(next.id);

@@ -66,6 +66,8 @@ TEST_CASE("the Explore tab shows added clients, abstractions and refusals") { dr
 TEST_CASE("what the notes say: each claim opens the moment that shows what happens") { drive(Screen(), "pages.json"); }
 TEST_CASE("the home page, and lessons that show only the controls they need") { drive(Screen(), "home.json"); }
 TEST_CASE("the sidebar and timeline follow the lesson until the user chooses") { drive(Screen(), "lesson_panels.json"); }
+TEST_CASE("Enter does not skip a question in Details") { drive(Screen(), "details_question.json"); }
+TEST_CASE("a click on Up next does not skip a question") { drive(Screen(), "up_next_question.json"); }
 TEST_CASE("code and narration share a resizable panel") { drive(Screen(), "code_and_narration.json"); }
 TEST_CASE("a solved challenge plays on and leads to the next") { drive(Screen(), "challenge_win.json"); }
 TEST_CASE("a solved fencing challenge shows the overwritten value") { drive(Screen(), "challenge_damage.json"); }

@@ -246,9 +246,6 @@ gui::ButtonSpec continue_button(const gui::Frame& frame, const storyboard::Stop&
   if (stop.turn != nullptr &&
       (stop.turn->kind == script::TurnKind::kAct || (state.experiment && !state.is_done_with_sliders())))
     return quiet("turn.do_it");
-  if (stop.question && stop.question->is_open && !stop.is_last &&
-      !stop.question->find(storyboard::OptionState::kChosen))
-    return quiet("turn.skip_question");
   return onward;
 }
 

@@ -152,11 +152,9 @@ class TurnController final : public Controller {
   }
 
   void follow_lesson() {
-    state_.can_return = view_.screen.can_leave_details;
     state_.reduces_motion = reduces_motion();
     if (std::exchange(was_automatic_, is_automatic()) != is_automatic()) forget();
-    if (is_automatic()) return overview_.follow(document(), view_.language, view_.playback.playing);
-    if (!is_directed()) return forget();
+    if (!is_directed()) return follow_without_turns();
     const StopKey stop = {&tape(),          &session().lesson(),  document().past(),
                           session().beat(), session().narrates(), tape().position()};
     const bool has_arrived = goal_ && goal_ != view_.playback.until;
@@ -175,6 +173,22 @@ class TurnController final : public Controller {
     if (std::exchange(look_, look) != look) show_still(storyboard::describe(place, screen::reader_of(view_)));
     if (tried_ && std::exchange(plays_outcome_, false)) play_outcome(place);
     if (view_.playback.until && !goal_) begin_motion(*view_.playback.until);
+  }
+
+  /// Details and listings offer no turns, but they show the step's question.
+  void follow_without_turns() {
+    if (is_automatic()) {
+      overview_.follow(document(), view_.language, view_.playback.playing);
+    } else {
+      forget();
+    }
+    state_.awaits_choice = shows_step_to_learner() && screen::shown_stop(document(), view_).awaits_choice();
+  }
+
+  bool shows_step_to_learner() const {
+    const screen::State& shown = view_.screen;
+    const bool is_learners = shown.kind == screen::Kind::kStop || shown.kind == screen::Kind::kDetails;
+    return is_learners && shown.subject == screen::Subject::kRun && !shown.is_free() && document().has_steps();
   }
 
   void begin_stop() {
