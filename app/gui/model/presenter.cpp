@@ -71,7 +71,7 @@ void Presenter::follow_stop(const course::Session& session, bool summarizes) {
 }
 
 bool Presenter::next() {
-  if (at_ + 1 >= slides_.size()) return false;
+  if (!has_next()) return false;
   ++at_;
   return true;
 }

@@ -39,6 +39,7 @@ class Presenter {
   Slide slide() const { return slides_.empty() ? Slide::kText : slides_[at_]; }
   /// The beat whose question a kQuestion or kAnswer is about.
   size_t asked() const { return asked_; }
+  bool has_next() const { return at_ + 1 < slides_.size(); }
   /// False, and nothing changes, if this was the beat's last slide (or first).
   bool next();
   bool back();

@@ -19,6 +19,7 @@
 #include "storyboard/choices.h"
 #include "storyboard/labels.h"
 #include "storyboard/shown.h"
+#include "storyboard/slider_positions.h"
 #include "storyboard/stills.h"
 
 namespace lockstep::gui {
@@ -165,6 +166,7 @@ class TurnController final : public Controller {
       state_.has_varied = true;
       look_.reset();
     }
+    if (state_.experiment && view_.presenter.on() && !state_.book_positions) state_.book_positions = book_positions();
     const storyboard::AtStep place = screen::step_place(document(), view_);
     if (place.tried != tried_) end_motion(true);
     tried_ = place.tried;
@@ -194,10 +196,20 @@ class TurnController final : public Controller {
   void begin_stop() {
     state_.tried.clear();
     state_.experiment.reset();
+    state_.book_positions.reset();
     state_.has_varied = state_.has_swept = state_.has_tried = false;
     sweep_ms_.reset();
     const script::Vary* vary = screen::shown_stop(document(), view_).figures.front().vary;
     if (vary != nullptr) count_max_ = storyboard::count_max(state_.experiment.emplace(*vary));
+  }
+
+  std::vector<std::vector<size_t>> book_positions() const {
+    const storyboard::Stop stop = screen::shown_stop(document(), view_);
+    std::vector<std::vector<size_t>> positions;
+    for (const auto& choice : storyboard::slider_choices(stop.figures.front(), view_.language)) {
+      if (!choice.is_start) positions.push_back(choice.positions);
+    }
+    return positions;
   }
 
   void show_still(const storyboard::Stop& stop) {

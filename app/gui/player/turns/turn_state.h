@@ -16,6 +16,8 @@ struct TurnState {
   Display display;
   const script::Turn* turn = nullptr;  ///< nullptr while a motion plays, and once a pick has been judged
   std::optional<script::Experiment> experiment;
+  /// The slider positions that the book shows, after the start. Finding them takes many runs, so only a presentation does.
+  std::optional<std::vector<std::vector<size_t>>> book_positions;
   bool has_varied = false;         ///< a slider has moved, so Enter continues
   bool is_trying = false;          ///< the motion to an option's outcome is playing
   std::vector<std::string> tried;  ///< the captions of the last such run

@@ -14,11 +14,14 @@
 #include "gui/model/commands/pair_commands.h"
 #include "gui/model/commands/presenter.h"
 #include "gui/model/commands/route_commands.h"
+#include "gui/model/commands/turn_commands.h"
 #include "gui/model/commands/vote_commands.h"
 #include "gui/model/free_play.h"
 #include "gui/model/interventions.h"
 #include "gui/model/lesson_position.h"
 #include "gui/player/places.h"
+#include "gui/player/turns/turn_state.h"
+#include "gui/teaching/presenting/next_play.h"
 #include "gui/teaching/vote/vote_status.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/pane.h"
@@ -35,6 +38,19 @@ std::string presenter_clock(const Frame& frame) {
   return fmt::format("{}  ·  {:02}:{:02}",
                      i18n::tr(frame.ui.language, "presenter.elapsed", static_cast<int64_t>(elapsed / 60)), now / 3600,
                      now / 60 % 60);
+}
+
+/// What Next does at a run's last stop. It starts the next run only when the stop has nothing left to play or show.
+std::string next_label(const Frame& frame) {
+  const auto& turn = frame.model<turns::TurnState>();
+  if (turn.is_sweeping || turn.is_trying) return frame.words("turn.skip");
+#if LOCKSTEP_WITH_CLASSROOM
+  if (frame.model<VoteStatus>().can_vote) return frame.words("gui.next");
+#endif
+  const std::optional<AnyCommand> play = next_play(frame.document, frame.view, *frame.models);
+  if (play && play->is<cmd::SweepSliders>()) return frame.words("presenter.move_slider");
+  if (play || frame.view.presenter.has_next()) return frame.words("gui.next");
+  return screen::shown_stop(frame.document, frame.view).onward;
 }
 
 }  // namespace
@@ -87,8 +103,7 @@ void draw_presenter_bar(const Frame& frame, scene::Rect rect) {
   if (const auto vote = vote_button(frame)) add(*vote, cmd::Vote{});
 #endif
   if (has_lesson && frame.document.has_steps() && route_goes_on(frame.document))
-    add({.id = "presenter/next", .text = screen::shown_stop(frame.document, frame.view).onward, .on = true},
-        cmd::NextStep{});
+    add({.id = "presenter/next", .text = next_label(frame), .on = true}, cmd::NextStep{});
   add({.id = "presenter/keys", .text = frame.words("presenter.keys")}, cmd::ToggleHelp{});
   if (has_lesson && frame.document.has_steps())
     add({.id = "presenter/detour", .text = frame.words("presenter.detour")}, cmd::BeginDetour{});

@@ -180,7 +180,8 @@ class PresenterController final : public Controller {
 #endif
     if (view_.presenter.text_slide) return next_part();
     const bool compares = comparison_is_open(workspace_.models);
-    if (const auto play = compares ? std::nullopt : next_play(workspace_)) return workspace_.run(*play);
+    const auto play = compares ? std::nullopt : next_play(document(), view_, workspace_.models);
+    if (play) return workspace_.run(*play);
     if (!compares && view_.presenter.next()) return;
     if (!compares && route_goes_on(document())) return workspace_.run(cmd::AdvanceRoute{});
     // After an injected fault the run may never reach the remaining steps.
