@@ -31,6 +31,7 @@ class LessonConverter {
     lesson.erase("route");
     lesson[kLessonFormatKey] = kLessonFormat;
     lesson["positional_ids"] = true;
+    lesson["literal_braces"] = true;
     for (size_t index = 0; index < beats_.size(); ++index) add_beat(index);
     assign_beats_to_runs(lesson);
     if (old_.contains("route")) convert_route(old_.at("route"), lesson);
@@ -96,16 +97,17 @@ class LessonConverter {
     add_step(beats_.at(index), beat_id(index), place);
   }
 
-  /// Every run begins with the first beat, whatever its "only_in" says.
+  /// If no beat is for the base run, it shows the first one.
   void assign_beats_to_runs(Json& lesson) const {
     for (Json& variant : lesson.at("variants")) variant["inherits_steps"] = true;
-    lesson["base_steps"] = Json::array({beat_id(0)});
-    for (size_t index = 1; index < beats_.size(); ++index) {
+    lesson["base_steps"] = Json::array();
+    for (size_t index = 0; index < beats_.size(); ++index) {
       if (variants_of(index).empty()) lesson["base_steps"].push_back(beat_id(index));
       for (Json& variant : lesson.at("variants")) {
         if (lists_variant(index, variant.at("id"))) variant["steps"].push_back(beat_id(index));
       }
     }
+    if (lesson.at("base_steps").empty()) lesson["base_steps"].push_back(beat_id(0));
   }
 
   void convert_route(const Json& route, Json& lesson) {

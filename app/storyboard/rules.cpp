@@ -301,7 +301,7 @@ std::vector<scenario::Problem> check_pictures(const course::Lesson& lesson, cons
   if (script.problem) return problems;
   for (const auto& stop : script.stops) {
     const course::ScriptStep& step = script.steps[stop.step];
-    if (!stop.narrates) continue;
+    if (!stop.narrates || lesson.has_literal_braces) continue;
     check_stated_numbers(step.beat, script.runs[step.run].trace, stop.at,
                          course::step_in_file(lesson, course::index_of(lesson.beats, step.beat.id)), problems);
   }

@@ -93,6 +93,12 @@ class SavedFiles(ReleaseCase):
                 (self.program.home / "steps.json").write_text(json.dumps({"version": 5, "steps": steps}))
                 self.program.output("drive steps.json")
 
+    def test_check_accepts_braces_in_a_steps_text(self):
+        lesson = read_json(self.saved / self.lessons[0])
+        lesson["beats"][0]["text"] = dict.fromkeys(("en", "zh"), "The paths {/locks/a} and {/locks/b=1}")
+        (self.program.home / "braces.json").write_text(json.dumps(lesson), encoding="utf-8")
+        self.assertNotIn("/locks/a", self.program.output("check braces.json"))
+
     def test_drill_passes_in_any_folder_with_the_built_in_lessons(self):
         saved = read_json(self.program.install("drill.json", "course/drills"))
         for path in ("drill.json", "course"):

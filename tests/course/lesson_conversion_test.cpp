@@ -60,6 +60,30 @@ TEST_CASE("conversion: each run keeps its steps, and the route its questions") {
         assessment::digest_of(assessment::lesson_questions(lesson_of(tiny_with_segments()))));
 }
 
+TEST_CASE("conversion: the first beat can be limited to a variant") {
+  nlohmann::json value = tiny_in_format_1();
+  value.erase("route");
+  const auto variant_beat = R"({"text": {"zh": "新", "en": "New"}, "only_in": ["no-write"]})"_json;
+  value["beats"].insert(value["beats"].begin(), variant_beat);
+  const Lesson lesson = lesson_of(value);
+  CHECK(check_lesson(lesson).passed());
+  CHECK(joined_ids(lesson, run_steps(lesson, std::nullopt)) == "beat.2 beat.3 beat.4 beat.6");
+  CHECK(joined_ids(lesson, run_steps(lesson, 0)) == "beat.1 beat.2 beat.3 beat.4 beat.5 beat.6");
+
+  for (nlohmann::json& beat : value["beats"]) beat["only_in"] = {"no-write"};
+  const Lesson without_base_steps = lesson_of(value);
+  CHECK(joined_ids(without_base_steps, run_steps(without_base_steps, std::nullopt)) == "beat.1");
+}
+
+TEST_CASE("conversion: braces in a step's text are not a number of the run") {
+  const std::string text = "{/locks/a=1}, {/resources/db/value=7} and {/locks/b}";
+  nlohmann::json value = tiny_in_format_1();
+  value["beats"][0]["text"] = value["beats"][0]["predict"]["ask"] = {{"zh", text}, {"en", text}};
+  const Lesson lesson = lesson_of(value);
+  CHECK(lesson.beats[0].text.en == text);
+  CHECK(lesson.beats[0].predict.value_or(Prediction()).ask.en == text);
+}
+
 TEST_CASE("conversion: a saved place follows its step's text when a beat is inserted") {
   nlohmann::json value = tiny_in_format_1();
   value.erase("route");

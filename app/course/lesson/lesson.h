@@ -186,6 +186,7 @@ struct Lesson {
   std::optional<trace::Language> only_language = {};
   std::optional<Review> review = {};  ///< if set, the route begins with its questions (review_questions.h)
   bool has_positional_ids = false;    ///< the ids only number the steps, so a step is recognized by its text
+  bool has_literal_braces = false;    ///< "{/...}" in a step's text does not state a number of the run
   Text model_answer = {};             ///< of an interview walkthrough
   migration::Origins origins = {};    ///< for place_in_file()
 

@@ -73,6 +73,7 @@ class Reader : JsonReader {
     lesson_.file = place_.file;
     lesson_.id = root_.at("id").get<std::string>();
     lesson_.has_positional_ids = root_.value("positional_ids", false);
+    lesson_.has_literal_braces = root_.value("literal_braces", false);
     lesson_.group = root_.value("group", kOwnGroup);
     lesson_.minutes = root_.value("minutes", kUsualMinutes);
     lesson_.title = scenario::text_from_json(root_.at("title"));

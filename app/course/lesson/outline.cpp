@@ -24,11 +24,11 @@ const nlohmann::json& outline_list(const nlohmann::json& root, const char* key) 
 
 Text outline_text(const nlohmann::json& value) { return without_backticks(scenario::text_from_json(value)); }
 
-Beat outline_step(const nlohmann::json& value) {
+Beat outline_step(const nlohmann::json& value, bool has_literal_braces) {
   Beat step;
   step.text = scenario::text_from_json(value.at("text"));
   if (value.contains("predict")) step.predict = Prediction{.ask = outline_text(value.at("predict").at("ask"))};
-  step.text = script::with_stated_numbers(step.text);
+  if (!has_literal_braces) step.text = script::with_stated_numbers(step.text);
   return step;
 }
 
@@ -99,7 +99,10 @@ scenario::Result<Lesson> load_outline(const std::string& path) {
     value.at("id").get_to(variant.id);
     variant.title = scenario::text_from_json(value.at("title"));
   }
-  const auto read_step = [](const auto& step, const auto&, const auto&) { return outline_step(step); };
+  lesson.has_literal_braces = root.value("literal_braces", false);
+  const auto read_step = [&](const auto& step, const auto&, const auto&) {
+    return outline_step(step, lesson.has_literal_braces);
+  };
   root.erase("compare");  // It would be checked against the scenarios.
   const std::vector<scenario::Problem> problems = script_from_json(root, lesson, read_step);
   if (!problems.empty()) return problems;

@@ -31,7 +31,7 @@ class DirectionReader : StepPartReader {
       : StepPartReader(played, only_language), lesson_(lesson), base_(lesson.at("scenario")) {}
 
   std::vector<scenario::Problem> read(const Json& step, const Place& place, course::Beat& beat) {
-    if (step.contains("id")) {
+    if (step.contains("id") && !lesson_.value("literal_braces", false)) {
       read_numbers(beat.text, place.at("text"), beat);
       direction_.numbers = beat.numbers;
       read_numbers(beat.headline, place.at("headline"), beat);
