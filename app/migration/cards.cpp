@@ -25,15 +25,6 @@ void convert_card_ids(nlohmann::json& value) {
   for (nlohmann::json& id : value) convert(id);
 }
 
-void convert_interview_record(nlohmann::json& record) {
-  const auto convert = [](nlohmann::json& answer) {
-    if (answer.contains("card")) convert_card_ids(answer["card"]);
-  };
-  if (record.contains("design")) convert(record["design"]);
-  if (!record.contains("questions")) return;
-  for (nlohmann::json& answer : record["questions"]) convert(answer);
-}
-
 nlohmann::json current_cards(nlohmann::json topic) {
   if (!topic.contains("cards")) return topic;
   for (nlohmann::json& card : topic["cards"]) {

@@ -10,8 +10,6 @@ namespace lockstep::migration {
 std::string current_card_id(const std::string& id);
 /// The same for a saved id, or for each id in a saved list. Other values stay as they are.
 void convert_card_ids(nlohmann::json& value);
-/// Converts the ids in a saved mock interview.
-void convert_interview_record(nlohmann::json& record);
 
 /// A file of cards without the member `merged`, in which a card listed those that it replaced.
 nlohmann::json current_cards(nlohmann::json topic);

@@ -12,6 +12,7 @@
 #include "i18n/messages.h"
 #include "migration/cards.h"
 #include "migration/checkpoint_attempt.h"
+#include "migration/interview.h"
 #include "migration/positions.h"
 #include "migration/step_mark.h"
 #include "platform/data_folder.h"
@@ -215,7 +216,8 @@ scenario::Result<nlohmann::json> current_progress(nlohmann::json progress, const
         .problem(i18n::diagnostic("error.progress.newer_version", format, kProgressFormat));
   if (format == kProgressFormat) return progress;
 
-  if (positions_in_0_2().empty() || layouts_in_0_5().empty()) {
+  const bool lacks_interviews = progress.contains("mock_interviews") && !has_interview_material();
+  if (positions_in_0_2().empty() || layouts_in_0_5().empty() || lacks_interviews) {
     const std::string folder = platform::data_folder() + "/assets/migration";
     return scenario::Problem{file, "", i18n::diagnostic("error.progress.no_migration_data", folder),
                              scenario::ProblemKind::kEnvironment};

@@ -8,6 +8,7 @@
 
 #include "base/paths.h"
 #include "migration/cards.h"
+#include "migration/interview.h"
 #include "migration/positions.h"
 #include "migration/step_mark.h"
 #include "scenario/value_json.h"
@@ -51,11 +52,12 @@ void convert_resume_parts(nlohmann::json& parts) {
     return parts.contains(path) ? &parts.at(path) : nullptr;
   };
   for (const char* pointer : {"/page~1interview/practice/cards", "/page~1interview/practice/weak",
-                              "/page~1interview/mock/interview/upcoming", "/screen/view/item", "/screen/view/sought",
-                              "/screen/shown/id", "/screen/moment", "/page~1interview/mock/interview/card"}) {
+                              "/screen/view/item", "/screen/view/sought", "/screen/shown/id", "/screen/moment"}) {
     if (nlohmann::json* ids = member(pointer)) convert_card_ids(*ids);
   }
-  if (nlohmann::json* record = member("/page~1interview/mock/interview/record")) convert_interview_record(*record);
+  if (nlohmann::json* practice = member("/page~1interview/practice")) convert_open_practice(*practice);
+  if (nlohmann::json* interview = member("/page~1interview/mock/interview")) convert_open_interview(*interview);
+  if (nlohmann::json* review = member("/page~1reviews")) convert_open_review(*review);
 }
 
 void convert_lesson_place(nlohmann::json& place, const LessonLayout& lesson) {

@@ -12,7 +12,7 @@
 
 namespace lockstep::migration {
 
-/// Replaces the ids of merged cards in all parts.
+/// Replaces the ids of merged cards in all parts, and converts the answers to cards and code reviews.
 void convert_resume_parts(nlohmann::json& parts);
 
 /// The place in a lesson, which named options and slider values by position.

@@ -26,6 +26,7 @@ set_tests_properties("compat/browser storage of 28441a8c" PROPERTIES LABELS slow
 lockstep_python_test("compat/homework and attempts on an edited course" edited_homework_test.py)
 lockstep_python_test("compat/marks and notes on an edited course" edited_course_test.py commands)
 lockstep_python_test("compat/places on an edited course" edited_course_test.py window)
+lockstep_python_test("compat/interviews on an edited course" edited_course_test.py interviews)
 
 lockstep_python_test("compat/pinned files are unchanged" pinned_files_test.py)
 

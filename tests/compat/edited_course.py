@@ -25,6 +25,9 @@ SCALE = 10
 STORED_NUMBERS = ("initial", "writes", "changes", "should_be")
 STORED_VALUE = re.compile(r"/(resources/[^/]+|ledger/\d+)/value$")
 CHECKPOINT = "06-fencing"
+# Saved interviews have asked these. The card is removed, and the review's listing gets another first line.
+REMOVED_CARD = "Q43"
+RELISTED_REVIEW = "R01"
 
 
 def lesson_file(data, lesson_id):
@@ -124,6 +127,28 @@ def edit_checkpoint(folder):
         shared["vary"]["stock"] = [stock + 100 for stock in shared["vary"]["stock"]]
 
 
+def edit_cards(topic, released):
+    """Each card gets 0.5.0's points and wrong answers in reverse order, without the point that was last."""
+    topic["cards"] = [card for card in topic["cards"] if card["id"] != REMOVED_CARD]
+    for card in topic["cards"]:
+        if REMOVED_CARD in card.get("deeper", []):
+            del card["deeper"]
+        card.update(released.get(card["id"], {}))
+        card["points"].reverse()
+        card["wrong"].reverse()
+        if len(card["points"]) > 2:
+            del card["points"][0]
+
+
+def insert_first_line(review):
+    review["code"].insert(0, "// An added line.")
+    for name in ("suspects", "faulty_lines"):
+        review[name] = [line + 1 for line in review[name]]
+    for fix in review["fixes"]:
+        for edit in fix["edits"]:
+            edit["line"] += 1
+
+
 def make_edited_course(folder):
     """Fills the folder with the program and its edited course. Returns the program's path."""
     with Program() as original:
@@ -141,6 +166,15 @@ def make_edited_course(folder):
             extend_sliders(lesson)
             if lesson["id"] in SCALED_LESSONS:
                 scale_stored_values(lesson)
+            if lesson["id"] == RELISTED_REVIEW:
+                insert_first_line(lesson["review"])
+    released_cards = read_json(folder / "assets/migration/interview-0.5.0.json")["cards"]
+    for file in folder.glob("lessons/interview/*.json"):
+        with editing(file) as topic:
+            edit_cards(topic, released_cards)
+    for file in folder.glob("lessons/drills/*.json"):
+        with editing(file) as drill:
+            drill["title"] = {"en": "Another title", "zh": "Another title"}
     edit_checkpoint(folder / "lessons/checkpoints")
     return binary
 

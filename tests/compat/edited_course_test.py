@@ -6,10 +6,11 @@ edited_course.py, and adds tests of what only an edit can show. edited_homework_
 
 import json
 import re
+import shutil
 import sys
 import unittest
 
-from edited_course import REMOVED_POSITIONS, edited_course, lesson_file, script_of
+from edited_course import RELISTED_REVIEW, REMOVED_POSITIONS, edited_course, editing, lesson_file, script_of
 from program import HERE, Program, free_port, read_json
 from saved_19706c9a_test import WindowCase
 from saved_28441a8c_test import NEXT, PRESSES_MAX, Release28441a8c
@@ -30,6 +31,7 @@ GROUPS = {
     "window": {"__main__.Places": "",
                "saved_19706c9a_test.Window": "checkpoint",
                "saved_28441a8c_test.Window": "checkpoint|learner"},
+    "interviews": {"__main__.Interviews": ""},
     "lectures": {"__main__.Lectures": "",
                  "saved_aa98f138_test.Votes": "",
                  "saved_19706c9a_test.Votes": "",
@@ -122,6 +124,97 @@ class Places(Release28441a8c, WindowCase):
     def test_the_same_option_and_slider_value_are_shown(self):
         self.assertEqual("pause-b", self.reopened_place("places/outcome")["outcome"])
         self.assertEqual({"b-start": 700}, self.reopened_place("places/slider")["sliders"][-1])
+
+
+class Interviews(Release28441a8c, WindowCase):
+    def released(self, kind, name):
+        return read_json(self.user.data / "assets/migration/interview-0.5.0.json")[kind][name]
+
+    def reopen(self, folder, edit=lambda parts: None, progress=None):
+        """Opens the window on a saved folder, after this edit to its resume.json. Returns the screen and the parts."""
+        self.install(folder)
+        with editing(self.data / "resume.json") as parts:
+            edit(parts)
+        if progress:
+            shutil.copy(HERE / progress, self.data)
+        return self.open_again()
+
+    def open_again(self):
+        self.user.launch("open --lang en")
+        try:
+            screen = self.user.look()
+        finally:
+            self.user.kill()
+        self.assertEqual("", screen.notice)
+        return screen, read_json(self.data / "resume.json")
+
+    @staticmethod
+    def checked(statements, marks, name="text"):
+        return {statement[name]["en"] for statement, is_checked in zip(statements, marks, strict=True) if is_checked}
+
+    def test_finished_interviews_keep_their_scores(self):
+        for release, assessed, graded in (("19706c9a", "6/12", "3/3"), ("cf05ed09", "2/5", "1/3"),
+                                          ("28441a8c", "1/8", "2/4")):
+            with self.subTest(release):
+                screen, _ = self.reopen("places/mock-interview",
+                                        lambda parts: parts["page/interview"]["mock"].pop("interview"),
+                                        progress=f"saved-{release}/candidate/progress.json")
+                scores = [re.findall(r"\d+/\d+", text) for text in screen.texts]
+                self.assertIn([assessed, graded], scores, screen.texts)
+
+    def test_a_report_shows_what_was_missed_and_claimed(self):
+        screen, _ = self.reopen("places/mock-interview",
+                                lambda parts: parts["page/interview"]["mock"]["interview"].update(round=3))
+        card = self.released("cards", "Q78")
+        shown = "".join(screen.texts).replace(" ", "")
+        said, missed = (point["text"] for point in card["points"][:2])
+        for text, is_shown in ((said, False), (missed, True), (card["points"][-1]["text"], True),
+                               (card["wrong"][0]["said"], True), (card["wrong"][-1]["said"], False)):
+            self.assertEqual(is_shown, re.sub("[`* ]", "", text["en"]) in shown, text["en"])
+
+    def test_an_answer_returns_to_its_self_check_with_the_same_marks_and_text(self):
+        card = self.released("cards", "Q39")
+        said, claimed = ([index == 0 for index in range(len(card[name]))] for name in ("points", "wrong"))
+        answer = {"stage": 1, "answers": ["first", "second"], "typed": "third", "said": said, "claimed": claimed,
+                  "gaps": [1, 2]}
+        screen, parts = self.reopen("places/mock-interview",
+                                    lambda parts: parts["page/interview"]["mock"]["interview"].update(answer=answer))
+        self.assertIn("mock/ticked", screen.items)
+        now = parts["page/interview"]["mock"]["interview"]
+        self.assertEqual(["first\nsecond\nthird"], now["answer"]["answers"])
+        self.assertEqual(self.checked(card["points"], said),
+                         self.checked(now["asked"]["points"], now["answer"]["said"]))
+        self.assertEqual(self.checked(card["wrong"], claimed, "said"),
+                         self.checked(now["asked"]["wrong"], now["answer"]["claimed"], "said"))
+        self.assertEqual(now["answer"], self.open_again()[1]["page/interview"]["mock"]["interview"]["answer"])
+
+    def test_practice_keeps_its_check_marks(self):
+        saved = read_json(self.saved / "places/cards/resume.json")["page/interview"]["practice"]
+        card = self.released("cards", saved["cards"][saved["at"]])
+        now = self.reopen("places/cards")[1]["page/interview"]["practice"]
+        self.assertNotEqual(card["points"], now["asked"]["points"])
+        self.assertEqual(self.checked(card["points"], saved["said"]), self.checked(now["asked"]["points"], now["said"]))
+
+    def resumed_review_round(self, review):
+        """The interview after it has resumed in this review, whose faulty line and first fix were chosen."""
+        def edit(parts):
+            answers = {"review": review, "line": self.released("reviews", review)["faulty_lines"][0], "fix": 0}
+            interview = parts["page/interview"]["mock"]["interview"]
+            interview["record"].update(answers)
+            interview.update(round=1, review=answers)
+        return self.reopen("places/mock-interview", edit)[1]["page/interview"]["mock"]["interview"]
+
+    def test_a_review_keeps_its_line_and_fix(self):
+        released = self.released("reviews", "R03")
+        record = self.resumed_review_round("R03")["record"]
+        self.assertEqual((released["faulty_lines"][0], len(released["fixes"]) - 1), (record["line"], record["fix"]))
+        _, parts = self.reopen("places/review", lambda parts: parts["page/reviews"].update(selected_fix=0))
+        self.assertEqual(len(released["fixes"]) - 1, parts["page/reviews"]["selected_fix"])
+
+    def test_a_review_whose_code_has_changed_starts_again(self):
+        interview = self.resumed_review_round(RELISTED_REVIEW)
+        self.assertEqual((1, None, None), (interview["round"], interview["review"]["line"], interview["review"]["fix"]))
+        self.assertNotIn("line", interview["record"])
 
 
 class Lectures(Release28441a8c, WindowCase):

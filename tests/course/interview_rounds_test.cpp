@@ -84,8 +84,8 @@ TEST_CASE("interview rounds: a skipped fix is a miss, and the next interviews ha
   const Shelf& shelf = interview_material();
   const Review review = shelf.reviews.front().review.value_or(Review());
   REQUIRE(review.has_bug());
-  const InterviewScore score =
-      score_of(interview_report(shelf, {.review = shelf.reviews.front().id, .line = review.faulty_lines.front()}));
+  const InterviewRecord record = {.line = review.faulty_lines.front(), .asked_review = asked_review({}, review)};
+  const InterviewScore score = score_of(interview_report(shelf, record));
   CHECK(std::pair(score.right, score.points) == std::pair<size_t, size_t>(1, 2));
 
   Progress progress;
@@ -144,18 +144,43 @@ TEST_CASE("interview rounds: only a helpful remedy earns a point, and earlier in
   const Card& card = *find_card(interview_material().topics, "Q78");
   REQUIRE(card.required_points() < card.points.size());
   InterviewRecord record = {.questions = {{card.id, std::vector<bool>(card.points.size())}}};
+  record.questions.front().asked = asked_card(card);
   CHECK(score_of(interview_report(interview_material(), record)).points == card.points.size());
   record.is_adaptive = true;
   CHECK(score_of(interview_report(interview_material(), record)).points == card.required_points());
 }
 
+TEST_CASE("interview rounds: a saved interview keeps its report when the course has none of its material") {
+  InterviewRounds interview(interview_material(), {}, adaptive_setup());
+  interview.tick({true});
+  interview.keep_unassessed("typed");
+  interview.set_review_answers({.line = 1});
+  interview.set_diagnosis(interview.fault() + 1);
+  interview.set_harmful_remedy(interview.drill()->remedies.front().id);
+  Progress progress;
+  progress.mock_interviews.insert(interview.state().record);
+  const Progress saved = progress_from_json(progress_to_json(progress), "").value();
+
+  const std::vector<ReportItem> before = interview.report();
+  const std::vector<ReportItem> after = interview_report(Shelf(), *saved.mock_interviews.begin());
+  REQUIRE(before.size() == 4);
+  REQUIRE(after.size() == 4);
+  for (size_t i = 0; i < before.size(); ++i) {
+    CHECK(after[i].subject == before[i].subject);
+    CHECK(after[i].missed == before[i].missed);
+    CHECK(after[i].points == before[i].points);
+  }
+}
+
 TEST_CASE("interview rounds: typed answers are saved, and the worst frequent miss is studied first") {
   Progress progress;
-  const InterviewRecord record = {
+  InterviewRecord record = {
       .questions = {{"Q17", {true, true, true, true, false}},
                     {"Q78", std::vector<bool>(6), "SETNX\n\n\"你好\"", {true, false, false}, {"", "a reply"}}},
       .is_adaptive = true,
       .study_first = {"L27"}};
+  for (CardAnswer& answer : record.questions)
+    answer.asked = asked_card(*find_card(interview_material().topics, answer.card));
   progress.mock_interviews.insert(record);
   progress.checked_off["L01"] = 3;
   CHECK(progress_from_json(progress_to_json(progress), "").value() == progress);

@@ -6,8 +6,8 @@
 
 namespace lockstep::course {
 
-bool Review::is_right_line(size_t line) const {
-  return has_bug() ? std::count(faulty_lines.begin(), faulty_lines.end(), line) > 0 : line == kNoBug;
+bool is_right_line(const std::vector<size_t>& faulty_lines, size_t line) {
+  return faulty_lines.empty() ? line == kNoBug : std::count(faulty_lines.begin(), faulty_lines.end(), line) > 0;
 }
 
 std::vector<ListingLine> listing_lines(const Review& review, std::optional<size_t> fix) {

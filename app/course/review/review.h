@@ -32,6 +32,9 @@ struct ReviewFix {
 /// In place of a line number: the answer that the listing is correct.
 inline constexpr size_t kNoBug = 0;
 
+/// `line` may be kNoBug.
+bool is_right_line(const std::vector<size_t>& faulty_lines, size_t line);
+
 struct Review {
   std::string library;
   std::vector<std::string> lessons;  ///< ids of those that teach the subject
@@ -45,7 +48,7 @@ struct Review {
 
   bool has_bug() const { return !faulty_lines.empty(); }
   /// `line` may be kNoBug.
-  bool is_right_line(size_t line) const;
+  bool is_right_line(size_t line) const { return course::is_right_line(faulty_lines, line); }
 
   bool operator==(const Review&) const = default;
 };

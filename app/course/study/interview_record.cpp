@@ -10,12 +10,14 @@ nlohmann::json card_answer_to_json(const CardAnswer& answer) {
   if (!answer.text.empty()) value["text"] = answer.text;
   if (!answer.claimed.empty()) value["claimed"] = answer.claimed;
   if (!answer.replies.empty()) value["replies"] = answer.replies;
+  if (!answer.asked.points.empty()) value["asked"] = asked_to_json(answer.asked);
   return value;
 }
 
 CardAnswer card_answer_from_json(const nlohmann::json& value) {
   return {value.at("card").get<std::string>(), value.at("said").get<std::vector<bool>>(), value.value("text", ""),
-          value.value("claimed", std::vector<bool>()), value.value("replies", std::vector<std::string>())};
+          value.value("claimed", std::vector<bool>()), value.value("replies", std::vector<std::string>()),
+          value.contains("asked") ? asked_card_from_json(value.at("asked")) : AskedCard()};
 }
 
 }  // namespace
@@ -51,6 +53,8 @@ nlohmann::json interview_record_to_json(const InterviewRecord& record) {
   if (!record.remedy.empty()) value["remedy"] = record.remedy;
   if (record.remedy_helps) value["remedy_helps"] = true;
   if (!record.study_first.empty()) value["study_first"] = record.study_first;
+  if (record.asked_review) value["asked_review"] = asked_to_json(*record.asked_review);
+  if (record.asked_drill) value["asked_drill"] = asked_to_json(*record.asked_drill);
   return value;
 }
 
@@ -69,6 +73,8 @@ InterviewRecord interview_record_from_json(const nlohmann::json& value, Day day)
   record.remedy = value.value("remedy", "");
   record.remedy_helps = value.value("remedy_helps", false);
   record.study_first = value.value("study_first", std::vector<std::string>());
+  if (value.contains("asked_review")) record.asked_review = asked_review_from_json(value.at("asked_review"));
+  if (value.contains("asked_drill")) record.asked_drill = asked_drill_from_json(value.at("asked_drill"));
   return record;
 }
 

@@ -1,4 +1,5 @@
-// The questions and answers of one mock interview, by id. Progress keeps one for each finished interview.
+// The questions and answers of one mock interview, with copies of what was asked. Progress keeps one for each
+// finished interview, and its score does not depend on the course.
 #pragma once
 
 #include <cstddef>
@@ -10,6 +11,7 @@
 
 #include <nlohmann/json_fwd.hpp>
 
+#include "course/study/asked.h"
 #include "course/study/day.h"
 
 namespace lockstep::course {
@@ -20,6 +22,7 @@ struct CardAnswer {
   std::string text = {};                  ///< as it was typed; empty: given aloud
   std::vector<bool> claimed = {};         ///< by wrong answer of the card
   std::vector<std::string> replies = {};  ///< by statement: what was typed for its follow-up
+  AskedCard asked = {};                   ///< has those statements and wrong answers; empty until it is answered
 
   bool operator==(const CardAnswer&) const = default;
   bool operator<(const CardAnswer& other) const {
@@ -47,6 +50,9 @@ struct InterviewRecord {
   bool remedy_helps = false;  ///< no other would have done better
   /// The lessons that its report advises, for the study plan. They follow from the rest, so they do not order records.
   std::vector<std::string> study_first = {};
+  /// What the review and the diagnosis are graded against, once they are answered. These do not order records either.
+  std::optional<AskedReview> asked_review = {};
+  std::optional<AskedDrill> asked_drill = {};
 
   /// Those of the first round and of the design problem that the candidate has assessed.
   std::vector<CardAnswer> card_answers() const;

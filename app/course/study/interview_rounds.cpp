@@ -88,8 +88,9 @@ std::vector<std::string> first_round_cards(const Shelf& shelf, const Progress& p
   return cards;
 }
 
-ReportItem card_report(Round round, const Card& card, const CardAnswer& answer, bool has_bonus_points) {
-  ReportItem item = {round, card.ask, {}, {card.show.lesson}, card.id, 0, answer};
+ReportItem card_report(Round round, const CardAnswer& answer, bool has_bonus_points) {
+  const AskedCard& card = answer.asked;
+  ReportItem item = {round, card.ask, {}, {}, answer.card, 0, answer};
   for (size_t i = 0; i < std::min(answer.said.size(), card.points.size()); ++i) {
     if (has_bonus_points && card.points[i].is_bonus) continue;
     ++item.points;
@@ -98,18 +99,16 @@ ReportItem card_report(Round round, const Card& card, const CardAnswer& answer, 
   return item;
 }
 
-ReportItem drill_report(const Drill& drill, const InterviewRecord& record) {
-  ReportItem item = {Round::kProblem, drill.title, {}, drill.lessons, {}, 1};
-  if (record.diagnosis != record.fault)
-    item.missed.push_back(drill.faults[index_of(drill.faults, record.fault)].diagnosis);
-  const size_t harmful = index_of(drill.remedies, record.harmful_remedy);
-  const size_t tried = index_of(drill.remedies, record.remedy);
-  if (record.is_adaptive || harmful < drill.remedies.size()) ++item.points;
-  if (harmful < drill.remedies.size()) {
-    item.missed.push_back(i18n::both("interview.harmful_remedy", drill.remedies[harmful].text));
+ReportItem drill_report(const AskedDrill& drill, const InterviewRecord& record) {
+  ReportItem item = {Round::kProblem, drill.title, {}, {}, {}, 1};
+  if (record.diagnosis != record.fault) item.missed.push_back(drill.diagnosis);
+  const bool did_harm = drill.remedies.contains(record.harmful_remedy);
+  if (record.is_adaptive || did_harm) ++item.points;
+  if (did_harm) {
+    item.missed.push_back(i18n::both("interview.harmful_remedy", drill.remedies.at(record.harmful_remedy)));
   } else if (record.is_adaptive && !record.remedy_helps) {
-    item.missed.push_back(tried < drill.remedies.size()
-                              ? i18n::both("interview.useless_remedy", drill.remedies[tried].text)
+    item.missed.push_back(drill.remedies.contains(record.remedy)
+                              ? i18n::both("interview.useless_remedy", drill.remedies.at(record.remedy))
                               : i18n::both("interview.no_remedy"));
   }
   return item;
@@ -119,13 +118,12 @@ size_t wrong_claims(const CardAnswer& answer) {
   return static_cast<size_t>(std::count(answer.claimed.begin(), answer.claimed.end(), true));
 }
 
-ReportItem review_report(const Text& title, const Review& review, const ReviewAnswers& answers) {
-  const bool asks_fix = answers.fix || review.has_bug();
-  ReportItem item = {Round::kReview, title, {}, review.lessons, {}, asks_fix ? 2U : 1U};
-  if (!review.is_right_line(answers.line.value_or(kNoBug))) item.missed.push_back(review.why);
-  if (asks_fix && answers.fix != review.right_fix) {
-    item.missed.push_back(i18n::both("interview.right_fix", review.fixes[review.right_fix].text));
-  }
+ReportItem review_report(const AskedReview& review, size_t line, std::optional<size_t> fix) {
+  const bool asks_fix = review.right_fix < review.fixes.size();
+  ReportItem item = {Round::kReview, review.title, {}, {}, {}, asks_fix ? 2U : 1U};
+  if (!is_right_line(review.faulty_lines, line)) item.missed.push_back(review.why);
+  if (asks_fix && fix != review.right_fix)
+    item.missed.push_back(i18n::both("interview.right_fix", review.fixes[review.right_fix]));
   return item;
 }
 
@@ -138,6 +136,12 @@ const Lesson* recorded_review(const Shelf& shelf, const InterviewRecord& record)
 const Drill* recorded_drill(const Shelf& shelf, const InterviewRecord& record) {
   const std::optional<Case> found = case_named(shelf.drills, record.drill + "/" + record.fault);
   return found ? found->drill : nullptr;
+}
+
+AskedDrill asked_drill(const Drill& drill, size_t fault) {
+  AskedDrill asked = {drill.title, drill.faults[fault].diagnosis};
+  for (const auto& remedy : drill.remedies) asked.remedies[remedy.id] = remedy.text;
+  return asked;
 }
 
 InterviewState new_interview(const Shelf& shelf, const Progress& progress, const InterviewSetup& setup) {
@@ -160,17 +164,21 @@ InterviewState new_interview(const Shelf& shelf, const Progress& progress, const
 std::vector<ReportItem> interview_report(const Shelf& shelf, const InterviewRecord& record) {
   std::vector<ReportItem> items;
   const auto add_card = [&](Round round, const CardAnswer& answer) {
-    const Card* card = find_card(shelf.topics, answer.card);
-    if (card != nullptr && (!answer.said.empty() || !answer.text.empty()))
-      items.push_back(card_report(round, *card, answer, record.is_adaptive));
+    if (answer.asked.points.empty()) return;
+    items.push_back(card_report(round, answer, record.is_adaptive));
+    if (const Card* card = find_card(shelf.topics, answer.card)) items.back().lessons = {card->show.lesson};
   };
   for (const CardAnswer& answer : record.questions) add_card(Round::kQuestions, answer);
-  const Lesson* review = recorded_review(shelf, record);
-  if (review != nullptr && review->review && record.line)
-    items.push_back(review_report(review->title, *review->review, {record.line, record.fix}));
+  if (record.asked_review && record.line) {
+    items.push_back(review_report(*record.asked_review, *record.line, record.fix));
+    const Lesson* lesson = recorded_review(shelf, record);
+    if (lesson != nullptr && lesson->review) items.back().lessons = lesson->review->lessons;
+  }
   add_card(Round::kProblem, record.design);
-  if (const Drill* drill = recorded_drill(shelf, record); drill != nullptr && !record.diagnosis.empty())
-    items.push_back(drill_report(*drill, record));
+  if (record.asked_drill) {
+    items.push_back(drill_report(*record.asked_drill, record));
+    if (const Drill* drill = recorded_drill(shelf, record)) items.back().lessons = drill->lessons;
+  }
   return items;
 }
 
@@ -249,10 +257,11 @@ void InterviewRounds::set_remedy(const std::string& id, bool helps) {
 void InterviewRounds::keep_unassessed(const std::string& text) {
   const Card* asked = card();
   if (asked == nullptr || text.empty()) return;
+  const CardAnswer answer = {.card = asked->id, .text = text, .asked = asked_card(*asked)};
   if (round() == Round::kProblem) {
-    state_.record.design.text = text;
+    state_.record.design = answer;
   } else {
-    state_.record.questions.push_back({.card = asked->id, .text = text});
+    state_.record.questions.push_back(answer);
   }
 }
 
@@ -260,6 +269,7 @@ void InterviewRounds::record_answer(CardAnswer answer) {
   const Card* asked = card();
   if (asked == nullptr) return;
   answer.card = asked->id;
+  answer.asked = asked_card(*asked);
   answer.said.resize(asked->points.size());
   if (round() == Round::kProblem) {
     state_.record.design = std::move(answer);
@@ -276,6 +286,10 @@ const Lesson* InterviewRounds::review() const { return recorded_review(*shelf_, 
 void InterviewRounds::set_review_answers(ReviewAnswers answers) {
   state_.record.line = answers.line;
   state_.record.fix = answers.fix;
+  state_.record.asked_review.reset();
+  const Lesson* lesson = review();
+  if (answers.line && lesson != nullptr && lesson->review)
+    state_.record.asked_review = asked_review(lesson->title, *lesson->review);
 }
 
 const Drill* InterviewRounds::drill() const { return recorded_drill(*shelf_, state_.record); }
@@ -287,8 +301,10 @@ size_t InterviewRounds::fault() const {
 void InterviewRounds::set_diagnosis(std::optional<size_t> fault) {
   const Drill* asked = drill();
   state_.record.diagnosis.clear();
+  state_.record.asked_drill.reset();
   if (!fault || asked == nullptr) return;
   state_.record.diagnosis = *fault < asked->faults.size() ? asked->faults[*fault].id : "?";  // Any other is wrong.
+  state_.record.asked_drill = asked_drill(*asked, this->fault());
 }
 
 void InterviewRounds::next_round() {

@@ -45,7 +45,7 @@ struct ReportItem {
   CardAnswer answer = {};                 ///< if it was a card
 };
 
-/// Everything that was answered and is still in the course, in order.
+/// Everything that was answered, in order. `shelf` only supplies the lessons.
 std::vector<ReportItem> interview_report(const Shelf& shelf, const InterviewRecord& record);
 
 struct InterviewScore {

@@ -89,7 +89,7 @@ std::vector<size_t> latest_gaps(const Card& card, const Progress& progress) {
   std::vector<size_t> gaps;
   for (const InterviewRecord& record : progress.mock_interviews) {
     for (const CardAnswer& answer : record.card_answers()) {
-      if (record.day == last_day && card.id == answer.card) gaps = card.gaps(answer.said);
+      if (record.day == last_day && card.id == answer.card) gaps = card.gaps(said_on(card, answer.asked, answer.said));
     }
   }
   return gaps.empty() ? card.gaps({}) : gaps;
@@ -197,15 +197,15 @@ class SheetWriter {
 };
 
 /// A card's missed points are listed with the weak cards.
-std::string mistakes_in(const ReportItem& item, const Card* card, bool chinese) {
+std::string mistakes_in(const ReportItem& item, bool chinese) {
   std::string markdown;
-  if (card == nullptr) {
+  if (item.card.empty()) {
     for (const Text& missed : item.missed) markdown += "- " + missed.in(chinese) + "\n";
     return markdown;
   }
-  for (size_t i = 0; i < std::min(item.answer.claimed.size(), card->wrong.size()); ++i) {
+  for (size_t i = 0; i < std::min(item.answer.claimed.size(), item.answer.asked.wrong.size()); ++i) {
     if (!item.answer.claimed[i]) continue;
-    const WrongAnswer& wrong = card->wrong[i];
+    const WrongAnswer& wrong = item.answer.asked.wrong[i];
     markdown += "- " + i18n::both("recap.sheet.wrong_claim", wrong.said, wrong.but).in(chinese) + "\n";
   }
   return markdown;
@@ -220,7 +220,7 @@ std::vector<Recap> interview_mistakes(const Shelf& shelf, const Progress& progre
   const auto end = std::next(newest, static_cast<ptrdiff_t>(std::min(kInterviews, progress.mock_interviews.size())));
   for (auto record = newest; record != end; ++record) {
     for (const ReportItem& item : interview_report(shelf, *record)) {
-      const Recap mistake = {item.subject.in(chinese), mistakes_in(item, find_card(shelf.topics, item.card), chinese)};
+      const Recap mistake = {item.subject.in(chinese), mistakes_in(item, chinese)};
       const auto is_same = [&](const Recap& one) { return one.title == mistake.title; };
       if (!mistake.markdown.empty() && std::none_of(mistakes.begin(), mistakes.end(), is_same))
         mistakes.push_back(mistake);

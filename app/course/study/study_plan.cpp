@@ -58,6 +58,17 @@ struct InterviewValue {
   std::set<std::string> frequent;        ///< the lessons of the frequent and essential cards
 };
 
+Recall recorded_recall(const CardAnswer& answer, bool has_bonus_points) {
+  size_t said = 0;
+  size_t points = 0;
+  for (size_t i = 0; i < answer.said.size(); ++i) {
+    if (has_bonus_points && i < answer.asked.points.size() && answer.asked.points[i].is_bonus) continue;
+    ++points;
+    if (answer.said[i]) ++said;
+  }
+  return recall_of(said, points);
+}
+
 /// The lessons behind weak answers and behind missed bugs, unless they were studied or marked as known on a later
 /// day.
 std::set<std::string> missed_lessons(const Course& course, const Progress& progress, const std::vector<Topic>& topics) {
@@ -71,8 +82,7 @@ std::set<std::string> missed_lessons(const Course& course, const Progress& progr
     for (const CardAnswer& answer : record.card_answers()) {
       const Card* card = find_card(topics, answer.card);
       if (card == nullptr) continue;
-      const auto said = static_cast<size_t>(std::count(answer.said.begin(), answer.said.end(), true));
-      const Recall recall = record.is_adaptive ? recall_for(*card, answer.said) : recall_of(said, answer.said.size());
+      const Recall recall = recorded_recall(answer, record.is_adaptive);
       const bool has_wrong_claim = std::count(answer.claimed.begin(), answer.claimed.end(), true) > 0;
       if (recall == Recall::kLittle || has_wrong_claim) add(card->show.lesson, record.day);
     }

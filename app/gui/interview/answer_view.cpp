@@ -32,6 +32,19 @@ void AnswerView::restore(const nlohmann::json& stored) {
   if (stage_ != Stage::kAnswer && answers_.empty()) answers_.push_back(std::exchange(typed_, {}).text);
 }
 
+void AnswerView::follow_edits(const course::AskedCard& asked, const course::Card& card) {
+  if (asked.points == card.points && asked.wrong == card.wrong) return;
+  said_ = course::said_on(card, asked, said_);
+  claimed_ = course::claimed_on(card, asked, claimed_);
+  gaps_.clear();
+  if (stage_ == Stage::kAnswer) return;
+  answers_.push_back(std::exchange(typed_, {}).text);
+  std::string text;
+  for (const std::string& part : answers_) text += (text.empty() || part.empty() ? "" : "\n") + part;
+  answers_ = {text};
+  stage_ = Stage::kSelfCheck;
+}
+
 course::CardAnswer AnswerView::answer() const {
   course::CardAnswer answer = {.said = said_, .text = answers_.empty() ? typed_.text : answers_.front()};
   if (std::count(claimed_.begin(), claimed_.end(), true) > 0) answer.claimed = claimed_;

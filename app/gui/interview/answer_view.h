@@ -29,6 +29,9 @@ class AnswerView {
 
   nlohmann::json save() const;
   void restore(const nlohmann::json& saved);
+  /// After restoring an answer to `asked`. If the card's statements have changed since, the self-check is repeated with
+  /// the check marks that still apply, and replies to follow-ups become further lines of the answer.
+  void follow_edits(const course::AskedCard& asked, const course::Card& card);
 
   /// Returns true once the learner goes on to the next question.
   bool draw(const Frame& frame, const course::Card& card, const course::Text& model, const AddButtons& add_buttons);

@@ -47,8 +47,10 @@ void PracticeView::begin(std::vector<std::string> cards) {
 }
 
 nlohmann::json PracticeView::save() const {
-  return {{"cards", cards_}, {"at", at_}, {"open", open_}, {"said", said_}, {"complete", complete_},
-          {"weak", weak_}, {"day", course::date_of(day_)}};
+  nlohmann::json saved = {{"cards", cards_}, {"at", at_}, {"open", open_}, {"said", said_}, {"complete", complete_},
+                          {"weak", weak_}, {"day", course::date_of(day_)}};
+  if (!said_.empty()) saved["asked"] = course::asked_to_json(asked_);
+  return saved;
 }
 
 void PracticeView::restore(const nlohmann::json& saved) {
@@ -59,6 +61,7 @@ void PracticeView::restore(const nlohmann::json& saved) {
   said_ = saved.value("said", std::vector<bool>());
   weak_ = resume::strings_at(saved, "weak");
   day_ = course::day_named(saved.value("day", "")).value_or(0);
+  if (saved.contains("asked")) asked_ = course::asked_card_from_json(saved.at("asked"));
 }
 
 void PracticeView::expire(course::Day today) {
@@ -104,6 +107,10 @@ void PracticeView::draw_open(const Frame& frame, const course::Card& card) {
   const Ui& ui = frame.ui;
   paragraph(ui, frame.word("gui.tick_points"), kHeadingText);
   gap(ui, 0.4f);
+  if (asked_.points != card.points) {
+    said_ = course::said_on(card, asked_, said_);
+    asked_ = course::asked_card(card);
+  }
   draw_points(frame, card, said_);
   gap(ui, 0.5f);
   const course::Recall recall = course::recall_for(card, said_);

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "course/study/asked.h"
 #include "gui/model/panel.h"
 
 namespace lockstep::gui {
@@ -36,6 +37,7 @@ class PracticeView {
   size_t at_ = 0;
   bool open_ = false;       // the points are shown
   std::vector<bool> said_;  // of the card that is asked
+  course::AskedCard asked_;  // has the points that `said_` refers to
   size_t complete_ = 0;     // cards of which all was said
   std::vector<std::string> weak_;  // those whose first answer was incomplete
   course::Day day_ = 0;            // of the latest answer, or else of the start

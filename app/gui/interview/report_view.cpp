@@ -91,12 +91,12 @@ void draw_report_item(const Frame& frame, const course::ReportItem& item) {
   draw_typed(ui, answer.text, card != nullptr && card->asks_for_code ? kCodeText : kBodyText);
   for (const course::Text& missed : item.missed)
     flow(ui, runs_of(missed.in(ui.chinese()), kDimText), {.indent = ui.em(1.3F), .marker = "–"});
-  for (size_t i = 0; card != nullptr && i < std::min(answer.claimed.size(), card->wrong.size()); ++i) {
-    if (answer.claimed[i]) draw_wrong_answer(ui, card->wrong[i]);
+  for (size_t i = 0; i < std::min(answer.claimed.size(), answer.asked.wrong.size()); ++i) {
+    if (answer.claimed[i]) draw_wrong_answer(ui, answer.asked.wrong[i]);
   }
-  for (size_t i = 0; card != nullptr && i < std::min(answer.replies.size(), card->points.size()); ++i) {
+  for (size_t i = 0; i < std::min(answer.replies.size(), answer.asked.points.size()); ++i) {
     if (answer.replies[i].empty()) continue;
-    flow(ui, runs_of(card->points[i].probe.in(ui.chinese()), kSmallDim));
+    flow(ui, runs_of(answer.asked.points[i].probe.in(ui.chinese()), kSmallDim));
     draw_typed(ui, answer.replies[i], kBodyText);
   }
   ImGui::Unindent(ui.em(1.3F));
@@ -105,7 +105,8 @@ void draw_report_item(const Frame& frame, const course::ReportItem& item) {
 }  // namespace
 
 std::string round_title(const Frame& frame, const course::InterviewRounds& interview, course::Round round) {
-  i18n::Key name = interview.drill() != nullptr ? i18n::Key("interview.incident") : i18n::Key("interview.design");
+  const bool is_incident = !interview.state().record.drill.empty();
+  i18n::Key name = is_incident ? i18n::Key("interview.incident") : i18n::Key("interview.design");
   if (round == course::Round::kQuestions) name = "interview.questions";
   if (round == course::Round::kReview) name = "interview.review";
   return frame.say("interview.round", {std::to_string(static_cast<int>(round) + 1), frame.word(name)});

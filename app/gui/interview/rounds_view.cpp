@@ -32,7 +32,10 @@ course::InterviewState saved_interview_state(const nlohmann::json& saved) {
 RoundsView::RoundsView(const Frame& frame, const nlohmann::json& saved)
     : interview_(frame.shelf, saved_interview_state(saved)) {
   const course::Card* card = interview_.card();
-  if (card != nullptr && saved.value("card", "") == card->id) answer_.restore(saved.at("answer"));
+  if (card != nullptr && saved.value("card", "") == card->id) {
+    answer_.restore(saved.at("answer"));
+    answer_.follow_edits(course::asked_card_from_json(saved.at("asked")), *card);
+  }
   const course::Lesson* lesson = interview_.review();
   if (saved.contains("review") && lesson != nullptr && lesson->review)
     review_.emplace(*lesson, *lesson->review).restore(saved.at("review"));
@@ -48,7 +51,11 @@ nlohmann::json RoundsView::save() const {
                           {"upcoming", state.upcoming},
                           {"seconds", state.time / kSecond},
                           {"seconds_left", (state.left + kSecond - 1) / kSecond}};
-  if (const course::Card* card = interview_.card()) saved.update({{"card", card->id}, {"answer", answer_.save()}});
+  if (const course::Card* card = interview_.card()) {
+    saved["card"] = card->id;
+    saved["asked"] = course::asked_to_json(course::asked_card(*card));
+    saved["answer"] = answer_.save();
+  }
   if (review_) saved["review"] = review_->save();
   if (drill_ != nullptr) saved["drill"] = drill_->save();
   return saved;
@@ -199,7 +206,8 @@ bool RoundsView::draw_report(const Frame& frame, PracticeView& practice) {
 bool RoundsView::draw_report_buttons(const Frame& frame, PracticeView& practice) {
   std::vector<std::string> retry;
   for (const course::ReportItem& item : interview_.report()) {
-    if (!item.card.empty() && (!item.missed.empty() || !item.answer.claimed.empty())) retry.push_back(item.card);
+    if (course::find_card(frame.shelf.topics, item.card) == nullptr) continue;
+    if (!item.missed.empty() || !item.answer.claimed.empty()) retry.push_back(item.card);
   }
   ButtonRow buttons(frame.ui, frame.presses);
   const std::string retry_text = frame.say("gui.report_repeat", {std::to_string(retry.size())});

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "course/study/asked.h"
 #include "gui/model/commands/review_commands.h"
 #include "gui/model/saved_json.h"
 #include "gui/player/stop/listing_view.h"
@@ -33,6 +34,7 @@ ReviewView::ReviewView(const course::Lesson& lesson, course::Review review)
 
 nlohmann::json ReviewView::save() const {
   return {{"review", id_},
+          {"asked", course::asked_to_json(course::asked_review(title_, review_))},
           {"line", resume::or_null(answers_.line)},
           {"fix", resume::or_null(answers_.fix)},
           {"selected_line", selected_line_},
@@ -40,10 +42,17 @@ nlohmann::json ReviewView::save() const {
 }
 
 void ReviewView::restore(const nlohmann::json& saved) {
+  // Only the answers to a user's own review can lack the copy.
+  const course::AskedReview asked = saved.contains("asked") ? course::asked_review_from_json(saved.at("asked"))
+                                                            : course::asked_review(title_, review_);
+  if (asked.code != review_.code) return;  // The lines have other meanings, so the review starts again.
+  const auto fix_at = [&](const char* name) {
+    return course::fix_in(review_, asked, resume::index_at(saved, name, asked.fixes.size()));
+  };
   const size_t lines = review_.code.size() + 1;
-  answers_ = {resume::index_at(saved, "line", lines), resume::index_at(saved, "fix", review_.fixes.size())};
+  answers_ = {resume::index_at(saved, "line", lines), fix_at("fix")};
   selected_line_ = resume::index_at(saved, "selected_line", lines).value_or(0);
-  shown_fix_ = resume::index_at(saved, "selected_fix", review_.fixes.size());
+  shown_fix_ = fix_at("selected_fix");
 }
 
 stop::Content ReviewView::content(const Frame& frame) {
