@@ -51,8 +51,8 @@ void convert_resume_parts(nlohmann::json& parts) {
     const nlohmann::json::json_pointer path(pointer);
     return parts.contains(path) ? &parts.at(path) : nullptr;
   };
-  for (const char* pointer : {"/page~1interview/practice/cards", "/page~1interview/practice/weak",
-                              "/screen/view/item", "/screen/view/sought", "/screen/shown/id", "/screen/moment"}) {
+  for (const char* pointer : {"/page~1interview/practice/cards", "/page~1interview/practice/weak", "/screen/view/item",
+                              "/screen/view/sought", "/screen/shown/id", "/screen/moment"}) {
     if (nlohmann::json* ids = member(pointer)) convert_card_ids(*ids);
   }
   if (nlohmann::json* practice = member("/page~1interview/practice")) convert_open_practice(*practice);

@@ -139,7 +139,7 @@ class OverviewMaker {
     return true;
   }
 
-  size_t count_with(bool recipes::Traits::*trait) const {
+  size_t count_with(bool recipes::Traits::* trait) const {
     return static_cast<size_t>(std::count_if(played_.clients.begin(), played_.clients.end(), [&](const auto& client) {
       return recipes::traits_of(client.options).*trait;
     }));

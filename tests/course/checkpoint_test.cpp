@@ -133,8 +133,7 @@ size_t passes_by_guess(const std::vector<Checkpoint>& all, const Guess& guess) {
 /// The words of the English setup that begin with a character from `first` to `last`.
 std::vector<std::string> setup_words(const CheckpointQuestion& question, char first, char last) {
   std::string text = question.setup.en;
-  std::replace_if(
-      text.begin(), text.end(), [](unsigned char letter) { return std::isalnum(letter) == 0; }, ' ');
+  std::replace_if(text.begin(), text.end(), [](unsigned char letter) { return std::isalnum(letter) == 0; }, ' ');
   std::istringstream stream(text);
   std::vector<std::string> words;
   for (std::string word; stream >> word;) {

@@ -86,9 +86,7 @@ Command& select_command(Commands& commands, std::vector<std::string>& words) {
 }  // namespace
 
 CLI::Option* add_to_parser(CLI::App& app, const Option& option) {
-  if (option.is_flag())
-    return app.add_flag_callback(
-        option.name, [read = option.read] { read(""); }, option.help);
+  if (option.is_flag()) return app.add_flag_callback(option.name, [read = option.read] { read(""); }, option.help);
   CLI::callback_t read_all = [read = option.read](const CLI::results_t& values) {
     try {
       for (const std::string& value : values) read(value);

@@ -15,8 +15,11 @@ nlohmann::json card_answer_to_json(const CardAnswer& answer) {
 }
 
 CardAnswer card_answer_from_json(const nlohmann::json& value) {
-  return {value.at("card").get<std::string>(), value.at("said").get<std::vector<bool>>(), value.value("text", ""),
-          value.value("claimed", std::vector<bool>()), value.value("replies", std::vector<std::string>()),
+  return {value.at("card").get<std::string>(),
+          value.at("said").get<std::vector<bool>>(),
+          value.value("text", ""),
+          value.value("claimed", std::vector<bool>()),
+          value.value("replies", std::vector<std::string>()),
           value.contains("asked") ? asked_card_from_json(value.at("asked")) : AskedCard()};
 }
 

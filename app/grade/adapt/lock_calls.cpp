@@ -54,8 +54,7 @@ class CallPlanner {
     const bool tries = contains_any(words_of(lock_name), {"try", "trylock", "attempt"});
     const Call lock = best_call(
         lock_name, [&](const Call& call) { return (tries && call.has(Role::kSetting) ? 100 : 0) - call.size(); });
-    const Call unlock = best_call(
-        unlock_name, [](const Call& call) { return -call.size(); }, &lock);
+    const Call unlock = best_call(unlock_name, [](const Call& call) { return -call.size(); }, &lock);
     const bool is_static = contains(lock.method->flags, "static") && contains(unlock.method->flags, "static");
     const Call creation = is_static ? Call{} : best_creation();
     for (const Call* call : {&lock, &unlock, &creation}) note_obstacle(*call);

@@ -190,7 +190,7 @@ class Planner {
            uses_zookeeper(type);
   }
 
-  Problem ambiguity(const std::string& option, const Words& names, std::string LockSelection::*member) {
+  Problem ambiguity(const std::string& option, const Words& names, std::string LockSelection::* member) {
     for (const std::string& name : names) {
       candidates_.push_back({name, selection_});
       candidates_.back().selection.*member = name;

@@ -26,9 +26,7 @@ void is_command(const C&);
 }  // namespace cmd
 
 template <class C>
-concept TypedCommand = requires(const C& command) {
-  is_command(command);
-};
+concept TypedCommand = requires(const C& command) { is_command(command); };
 
 /// Holds one command of any type. Copies share it. It does not use std::any, which is slow to compile for each type.
 class AnyCommand {

@@ -26,9 +26,8 @@ class FaultController final : public Controller {
     on<cmd::LoseCreateReply>([this](const auto& command) { lose_create_reply(command); });
     on<cmd::ClientAction>([this](const auto& command) { leaving_lesson([&] { act_on_client(command.key); }); });
     on<cmd::ToggleFencing>([this] { leaving_lesson([&] { intervene(fencing_switch(offer_input())); }); });
-    on<cmd::AddClient>([this] {
-      leaving_lesson([&] { intervene({scenario::Action::kAddClient, new_client_id(), {}}); });
-    });
+    on<cmd::AddClient>(
+        [this] { leaving_lesson([&] { intervene({scenario::Action::kAddClient, new_client_id(), {}}); }); });
     on<cmd::Undo>([this] { undo(); });
     on<cmd::UndoAll>([this] { undo_all(); });
   }

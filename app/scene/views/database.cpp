@@ -232,9 +232,8 @@ void add_queried_database(Sheet& sheet, scene::Rect rect) {
     const scene::Point to = {std::clamp(from.x, rect.x + 0.2F * rect.w, rect.x + 0.8F * rect.w), rect.y};
     const scene::Stroke stroke = {{Role::kIdentity, sheet.identity(client)}, 0.11F * sheet.u};
     sheet.connectors.push_back({"band/query/" + client, client, rect});
-    sheet.add("band/query/" + client, rect, {}, [&](scene::Canvas& canvas) {
-      canvas.path({from, to}, stroke, 0.4F * sheet.u, 0.55F * sheet.u);
-    });
+    sheet.add("band/query/" + client, rect, {},
+              [&](scene::Canvas& canvas) { canvas.path({from, to}, stroke, 0.4F * sheet.u, 0.55F * sheet.u); });
   }
 }
 

@@ -35,9 +35,8 @@ class PlayController final : public gui::Controller {
       state_.goals = {goals_of(sandbox().scenario), {}};
       sandbox_us_ = 0;
     });
-    on<cmd::PlayOn>([this] {
-      workspace_.run(cmd::OpenScenario{{"", play_scenario(gui::json_in_file(document().file()))}});
-    });
+    on<cmd::PlayOn>(
+        [this] { workspace_.run(cmd::OpenScenario{{"", play_scenario(gui::json_in_file(document().file()))}}); });
     on<cmd::ClearFaults>([this] {
       workspace_.run(cmd::EditScenario{[](nlohmann::json& source, const auto&) { source.erase("steps"); }});
       sandbox_us_ = 0;

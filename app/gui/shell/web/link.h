@@ -11,8 +11,7 @@ namespace lockstep::gui {
 /// Opens what the fragment names. Returns a message if it is invalid; the open document then stays as it is.
 /// `revisit`: it comes from Back or Forward, which keep the language and the sandbox's later edits.
 [[nodiscard]]  /// `download`: the path of the assignment that the link names, if the page has fetched it.
-std::string
-follow_link(App& app, Addresses& addresses, const std::string& fragment, bool revisit,
-            const std::string& download = {});
+std::string follow_link(App& app, Addresses& addresses, const std::string& fragment, bool revisit,
+                        const std::string& download = {});
 
 }  // namespace lockstep::gui

@@ -27,9 +27,8 @@ void HomeworkCheckpointView::draw(const Frame& frame, const Homework& homework, 
   const size_t index = shown_.value_or(0);
   storyboard::AtCheckpoint place = {&checkpoint.questions[index], index, count};
   if (const auto given = answers.find(index + 1); given != answers.end()) place.given = given->second;
-  stop::Content content = input_.content(frame, place, [&](const auto& answer) {
-    frame.ask(cmd::AnswerHomeworkQuestion{index, answer});
-  });
+  stop::Content content =
+      input_.content(frame, place, [&](const auto& answer) { frame.ask(cmd::AnswerHomeworkQuestion{index, answer}); });
   for (size_t answered = 0; answered < count && answers.contains(answered + 1); ++answered)
     content.marks.push_back(course::is_correct(checkpoint.questions[answered], answers.at(answered + 1)));
   content.clients = stop::client_colors(place.question->scenario);
