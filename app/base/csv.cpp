@@ -53,7 +53,7 @@ bool looks_like_number_or_date(std::string input) {
   constexpr std::string_view kValuePunctuation = ".,:/+-%$()";
   if (input.find_first_of(kAsciiDigits) == std::string::npos) return false;
   for (char& c : input) {
-    if (kAsciiDigits.find(c) != std::string_view::npos || kValuePunctuation.find(c) != std::string_view::npos) c = ' ';
+    if (kAsciiDigits.contains(c) || kValuePunctuation.contains(c)) c = ' ';
   }
   std::istringstream words(input);
   for (std::string word; words >> word;) {

@@ -30,7 +30,7 @@ inline constexpr std::string_view kNotInFileName = kWindowsPaths ? "/\\:*?\"<>|"
 /// Replaces those characters with dashes.
 inline std::string valid_file_name(std::string name) {
   for (char& c : name) {
-    if (kNotInFileName.find(c) != std::string_view::npos) c = '-';
+    if (kNotInFileName.contains(c)) c = '-';
   }
   return name;
 }

@@ -22,7 +22,7 @@ std::string printable(std::string_view text, std::string_view kept) {
     const Utf8Character character = character_at(text, at);
     if (!character.valid || is_noncharacter(character.code)) {
       result += "\uFFFD";
-    } else if (is_control(character.code) && kept.find(text[at]) == std::string_view::npos) {
+    } else if (is_control(character.code) && !kept.contains(text[at])) {
       result += ' ';
     } else {
       result += character.bytes;

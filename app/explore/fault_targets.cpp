@@ -61,7 +61,7 @@ bool may_fail_over(const scenario::Scenario& scenario, const std::string& replic
 
 bool is_fault_target(const scenario::Scenario& scenario, const std::string& client) {
   return std::any_of(scenario.faults.begin(), scenario.faults.end(), [&](const scenario::AllowedFault& fault) {
-    return fault.target.find(client) != std::string::npos && lists(ids_in(scenario, fault.target), client);
+    return fault.target.contains(client) && lists(ids_in(scenario, fault.target), client);
   });
 }
 

@@ -158,9 +158,7 @@ class CaseRun {
     return first_where([](const Contender& one) { return one.client.claim().holds && !one.client.stopped(); });
   }
 
-  bool may_give_up(const Contender& one) const {
-    return test_.may_give_up.find(one.client.id()) != std::string_view::npos;
-  }
+  bool may_give_up(const Contender& one) const { return test_.may_give_up.contains(one.client.id()); }
 
   /// Relays for a moment, and applies the rules that always hold.
   void advance() {
@@ -234,12 +232,12 @@ class CaseRun {
     for (TimeUs since = bed_.now(); !over();) {
       advance();
       for (const Contender& one : bed_.contenders()) {
-        if (connected.find(one.client.id()) != std::string::npos || !bed_.has_session(one)) continue;
+        if (connected.contains(one.client.id()) || !bed_.has_session(one)) continue;
         connected += one.client.id();
         since = bed_.now();  // A slow start must not use up the time for locking.
       }
       const Contender* late = first_where([&](const Contender& one) {
-        return (clients.empty() || clients.find(one.client.id()) != std::string_view::npos) && !condition(one);
+        return (clients.empty() || clients.contains(one.client.id())) && !condition(one);
       });
       if (over() || late == nullptr) return;
       if (first_where([&](const Contender& one) { return bed_.awaits_expiry(one); })) since = bed_.now();

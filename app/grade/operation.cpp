@@ -20,7 +20,7 @@ Operation operation_of(std::string_view what) {
 }
 
 bool is_request_for(std::string_view what, std::initializer_list<Operation> operations) {
-  const bool is_reply = what.find(' ') != std::string_view::npos;
+  const bool is_reply = what.contains(' ');
   return !is_reply && std::find(operations.begin(), operations.end(), operation_of(what)) != operations.end();
 }
 

@@ -46,7 +46,7 @@ std::optional<Finding> find_early_end(const Contender& one, const Case& test) {
   const live::LockClaim& claim = client.claim();
   const std::string& id = client.id();
   if (client.stopped() || !client.finished() || claim.told_to_release || one.resumed) return std::nullopt;
-  if (test.may_give_up.find(id) != std::string_view::npos && (!claim.acquired || claim.lost)) return std::nullopt;
+  if (test.may_give_up.contains(id) && (!claim.acquired || claim.lost)) return std::nullopt;
   if (claim.acquired) return Finding{.what = both("grade.found.early_release", id), .event = {id}, .fix = ""};
   const bool waited = !one.disconnected && one.history.waited_us() >= kShortestTimeout;
   Finding found = {
@@ -263,7 +263,7 @@ std::optional<Finding> check_wake_ups(const Testbed& bed, std::string_view waite
     const std::set<std::string>& notified = one.client.traffic().notified;
     const bool by_release = std::any_of(notified.begin(), notified.end(),
                                         [&](const std::string& path) { return released.count(path) > 0; });
-    if (waiters.find(id) != std::string_view::npos && by_release) woken.push_back(id);
+    if (waiters.contains(id) && by_release) woken.push_back(id);
   }
   if (woken.empty()) return Finding{Verdict::kSkipped, both("grade.skip.no_wake_up")};
   if (woken.size() == 1) return std::nullopt;

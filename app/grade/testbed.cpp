@@ -41,8 +41,8 @@ std::string link_name(const Contender& one, Direction direction) {
 
 /// Whether the server would create each of its ancestors.
 bool is_plain_path(const std::string& path) {
-  return path.starts_with('/') && !live::is_system_node(path) && path.find('\\') == std::string::npos &&
-         path.find("//") == std::string::npos && path.find("/.") == std::string::npos;
+  return path.starts_with('/') && !live::is_system_node(path) && !path.contains('\\') && !path.contains("//") &&
+         !path.contains("/.");
 }
 
 bool uses_lock_parent(const live::DecodedPacket& packet) {

@@ -37,7 +37,7 @@ bool has_program_name() { return usage().has_name; }
 void use_window_hints() { usage().in_window = true; }
 
 std::string adjusted_hint(Language language, Key key, std::string_view pattern) {
-  if (usage().in_window && pattern.find(" --") != std::string_view::npos) {
+  if (usage().in_window && pattern.contains(" --")) {
     const std::string other = std::string(key) + ".in_window";
     if (message(language, other) != other) return std::string(message(language, other));
   }

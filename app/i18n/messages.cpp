@@ -61,7 +61,7 @@ std::string format_message(Language language, std::string_view key, fmt::format_
   const std::string hint = adjusted_hint(language, key, pattern);
   if (!hint.empty()) pattern = hint;
   try {
-    if (pattern.find('|') == std::string_view::npos) return fmt::vformat(pattern, arguments);
+    if (!pattern.contains('|')) return fmt::vformat(pattern, arguments);
     return fmt::vformat(select_plurals(std::string(pattern), arguments), arguments);
   } catch (const fmt::format_error&) {
     return std::string(pattern);  // A bad translation must not end the program.

@@ -110,7 +110,7 @@ std::string first_java(const recipes::ListingLine& line) {
   std::string java = line.java;
   for (const JavaChange& change : kJavaChanges) {
     const size_t at = java.find(change.now);
-    if (at != std::string::npos && line.pseudo.find(change.in_pseudo) != std::string::npos)
+    if (at != std::string::npos && line.pseudo.contains(change.in_pseudo))
       java.replace(at, change.now.size(), change.then);
   }
   return java;

@@ -10,7 +10,7 @@ nlohmann::json with_server_name(nlohmann::json document) {
   const auto scenario = document.find("scenario");
   if (scenario == document.end() || !scenario->is_object() || scenario->contains("servers")) return document;
   const std::string text = document.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
-  if (text.find(kServer) != std::string::npos) (*scenario)["servers"] = nlohmann::json::array({kServer});
+  if (text.contains(kServer)) (*scenario)["servers"] = nlohmann::json::array({kServer});
   return document;
 }
 

@@ -32,7 +32,7 @@ bool lacks_call_sites(const nlohmann::json& header) {
 
 void convert_trace_scenario(const nlohmann::json& written, scenario::Scenario& scenario) {
   const std::string text = written.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
-  if (text.find("report_timeout") != std::string::npos) return;
+  if (text.contains("report_timeout")) return;
   const auto report_after_cleanup = [](auto& options) {
     if constexpr (requires { options.report_timeout; }) {
       if (options.acquire_timeout_us > 0) options.report_timeout = recipes::ReportTimeout::kAfterCleanup;

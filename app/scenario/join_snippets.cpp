@@ -26,7 +26,7 @@ std::string string_literal(const std::string& text) { return nlohmann::json(text
 /// zkCli has quotes, but no escapes.
 std::string cli_word(const std::string& text) {
   if (text.find_first_of(" '\"") == std::string::npos) return text;
-  const std::string quote = text.find('"') == std::string::npos ? "\"" : "'";
+  const std::string quote = text.contains('"') ? "'" : "\"";
   return quote + text + quote;
 }
 

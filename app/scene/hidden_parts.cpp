@@ -21,7 +21,7 @@ HiddenParts hidden_parts(const std::vector<std::string>& names) {
 
 std::string visible_sentence(trace::Event event, const HiddenParts& hidden, trace::Language language) {
   const trace::EventData none;
-  const bool token_is_optional = trace::form_of(event).en.find("{token}]") != std::string_view::npos;
+  const bool token_is_optional = trace::form_of(event).en.contains("{token}]");
   if (hidden.tokens && token_is_optional) event.data.token = none.token;
   if (hidden.zxids) event.data.zxid = none.zxid;
   return trace::sentence(event, language);

@@ -8,7 +8,7 @@ namespace {
 bool is_wide_character(std::string_view character) { return character.size() > 1 && character_at(character, 0).wide(); }
 
 bool is_among(std::string_view character, std::string_view set) {
-  return !character.empty() && set.find(character) != std::string_view::npos;
+  return !character.empty() && set.contains(character);
 }
 
 }  // namespace

@@ -21,7 +21,7 @@ namespace {
 
 bool is_about_writes(explore::Property goal) {
   return std::any_of(explore::kProperties.begin(), explore::kProperties.end(), [&](const explore::PropertyRow& row) {
-    return row.property == goal && row.name.find("write") != std::string_view::npos;
+    return row.property == goal && row.name.contains("write");
   });
 }
 

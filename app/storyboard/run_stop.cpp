@@ -308,7 +308,7 @@ Consequence verdict_of(const RunLog& log, i18n::Language language) {
     if (!mark.decides()) continue;
     const Consequence one = consequence_at(log, mark, language);
     if (mark.event == log.outcome()) verdict.tone = one.tone;
-    if (verdict.headline.find(one.headline) != std::string::npos) continue;
+    if (verdict.headline.contains(one.headline)) continue;
     verdict.headline =
         verdict.headline.empty() ? one.headline : i18n::tr(language, "light.then", verdict.headline, one.headline);
   }

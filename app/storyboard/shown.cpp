@@ -127,7 +127,7 @@ bool is_about_timing(const scenario::Scenario& played, const views::VisibleItems
 /// A node is labelled with its czxid only where the text says what that is.
 bool explains_czxid(const course::Segment& segment) {
   return std::any_of(segment.steps.begin(), segment.steps.end(),
-                     [](const course::Beat& step) { return step.text.en.find("czxid") != std::string::npos; });
+                     [](const course::Beat& step) { return step.text.en.contains("czxid"); });
 }
 
 int64_t count_in(const trace::Trace& run, const std::string& pointer) {
@@ -158,7 +158,7 @@ void assign_places(views::VisibleItems& shown, const views::VisibleItems& whole,
   if (whole.has("/servers")) shown.servers = played.servers.size();
   shown.database_is_alone =
       !shown.terms && std::all_of(whole.pointers.begin(), whole.pointers.end(), [&](const std::string& pointer) {
-        if (pointer.starts_with("/links/")) return pointer.find(played.resource.id) != std::string::npos;
+        if (pointer.starts_with("/links/")) return pointer.contains(played.resource.id);
         return pointer.starts_with("/resources/") || pointer.starts_with("/ledger") || pointer.starts_with("/tasks") ||
                pointer == "/time_us" || (pointer.starts_with("/clients") && !pointer.ends_with("/node"));
       });

@@ -49,8 +49,7 @@ StopPicture automatic_still(const trace::Trace& run, int64_t position, i18n::Lan
   if (step.direction && is_labelled_at(step, run, position)) {
     shown.withheld = step.direction->gives_away;
     for (const std::string& part : step.direction->gives_away)
-      std::erase_if(shown.pointers,
-                    [&](const std::string& pointer) { return pointer.find(part) != std::string::npos; });
+      std::erase_if(shown.pointers, [&](const std::string& pointer) { return pointer.contains(part); });
     return still_of(run, position, shown, step.direction->notes.front().text.in(language));
   }
   const std::vector<motion::KeyEvent> events = motion::shown_events(run, trace::kNoEvent, position, shown);

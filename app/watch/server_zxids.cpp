@@ -15,7 +15,7 @@ std::set<zk::Zxid> server_zxids(const std::vector<live::Address>& servers, TimeU
     const std::string answer = live::four_letter_word(server, "srvr", timeout_us);
     const size_t label = answer.find(kLabel);
     // A read-only server is cut off from its ensemble, so it can be far behind.
-    if (label == std::string::npos || answer.find("\nMode: read-only") != std::string::npos) continue;
+    if (label == std::string::npos || answer.contains("\nMode: read-only")) continue;
     std::istringstream in(answer.substr(label + kLabel.size()));
     if (zk::Zxid zxid = 0; in >> std::hex >> zxid && in.get() == '\n') zxids.insert(zxid);
   }

@@ -85,7 +85,7 @@ TEST_CASE_METHOD(StoppedVote, "a resumed vote leaves a damaged log, or another l
   write(options.log, other);
   const auto session = resume();
   CHECK(session->link() == link);
-  CHECK(warning_of(*session).find("votes-2.jsonl") != std::string::npos);
+  CHECK(warning_of(*session).contains("votes-2.jsonl"));
   CHECK(session->room().vote(bob, 1, 0).status == 200);
   CHECK(rows_in(folder + "/votes-2.jsonl") == "L08,1,Who?,1,2,1,A,\r\n");
   CHECK(text_of(options.log) == other);
@@ -94,7 +94,7 @@ TEST_CASE_METHOD(StoppedVote, "a resumed vote leaves a damaged log, or another l
 TEST_CASE_METHOD(StoppedVote, "a resumed vote whose log was deleted starts it again") {
   std::filesystem::remove(options.log);
   const auto session = resume();
-  CHECK(warning_of(*session).find("is missing") != std::string::npos);
+  CHECK(warning_of(*session).contains("is missing"));
   CHECK(session->room().vote(bob, 1, 0).status == 200);
   CHECK(rows_in(options.log) == "L08,1,Who?,1,2,1,A,\r\n");
 }
@@ -124,7 +124,7 @@ TEST_CASE_METHOD(StoppedVote, "when the port is taken, participants keep their v
   CHECK_FALSE(VoteSession::open({.address = "gone", .log = options.log, .saved = options.saved}).ok());
   const auto session = resume();
   CHECK(session->link() != link);
-  CHECK(warning_of(*session).find("is in use") != std::string::npos);
+  CHECK(warning_of(*session).contains("is in use"));
   CHECK(key_of(session->room().join("Ann")) == ann);
   CHECK(session->room().join("Ann").status == 409);
   CHECK(session->room().tally() == Tally{.participants = 2, .open = true, .rounds = {{1, 1}}});
@@ -137,7 +137,7 @@ TEST_CASE_METHOD(StoppedVote, "a damaged saved vote is kept, and so is its log")
   saved.update(nlohmann::json::parse(change));
   write(options.saved, saved.dump());
   const auto session = resume();
-  CHECK(warning_of(*session).find("cannot be read") != std::string::npos);
+  CHECK(warning_of(*session).contains("cannot be read"));
   CHECK(session->log_path() == folder + "/votes-2.jsonl");
   CHECK(text_of(options.saved + ".damaged") == saved.dump());
   CHECK(rows_in(options.log) == both_rows);

@@ -34,7 +34,7 @@ Outcome check_live(std::vector<std::string> arguments, int seconds = 100) {
   return run(Start{.arguments = arguments, .seconds = seconds});
 }
 
-bool printed(const Outcome& outcome, const std::string& text) { return outcome.out.find(text) != std::string::npos; }
+bool printed(const Outcome& outcome, const std::string& text) { return outcome.out.contains(text); }
 
 trace::Trace saved_trace(const std::string& path) {
   const auto opened = course::open_file(path);
@@ -128,7 +128,7 @@ TEST_CASE("live check: a false claim fails", "[live]") {
 
 TEST_CASE("live check: bad options are rejected before a server starts") {
   const Scratch scratch;
-  CHECK(complaint(run({"check", "--jobs", "2", kLesson}), 2).find("--backend live") != std::string::npos);
+  CHECK(complaint(run({"check", "--jobs", "2", kLesson}), 2).contains("--backend live"));
   CHECK(complaint(check_live({kLesson, "--out", scratch.path("none")}), 2).find("not a folder") != std::string::npos);
 }
 

@@ -52,7 +52,7 @@ TEST_CASE("every listing line of a recipe with a Java example has a region, or i
     for (const auto& line : recipes::listing(recipes::make_recipe(recipes::recipe_named(name).value(), {}))) {
       CAPTURE(name, line.id);
       CHECK(course::region_for_line(example.value(), line.id).empty() == (line.id == "write"));
-      if (line.id == "write") CHECK(line.java.find("write(") != std::string::npos);
+      if (line.id == "write") CHECK(line.java.contains("write("));
     }
   }
 }

@@ -104,7 +104,7 @@ TEST_CASE("known errors: a mistake in the file is reported with its place") {
     REQUIRE_FALSE(loaded);
     const std::string report = scenario::describe(loaded.problems().front());
     INFO(report);
-    CHECK(report.find(pointer) != std::string::npos);
+    CHECK(report.contains(pointer));
   }
 }
 

@@ -19,7 +19,7 @@ Lesson shipped_lesson(const std::string& name) {
 
 bool live_report_says(const LiveReport& report, const std::string& text) {
   return std::any_of(report.problems.begin(), report.problems.end(),
-                     [&](const scenario::Problem& problem) { return problem.message.find(text) != std::string::npos; });
+                     [&](const scenario::Problem& problem) { return problem.message.contains(text); });
 }
 
 }  // namespace

@@ -186,12 +186,12 @@ TEST_CASE("each mistake in a script gets one message that names its place") {
     value[nlohmann::json::json_pointer(mistake.pointer)] = nlohmann::json::parse(mistake.value);
     const std::string text = problems_in_script(value);
     INFO(mistake.pointer << ": " << text);
-    CHECK(text.find(mistake.message) != std::string::npos);
+    CHECK(text.contains(mistake.message));
     CHECK(std::count(text.begin(), text.end(), '\n') == 1);
   }
   nlohmann::json value = manual_example("# Writing lessons");
   value["steps"][2]["id"] = "crash";
-  CHECK(problems_in_script(value).find(R"(#/steps/2/id: the id "crash" is already in use)") != std::string::npos);
+  CHECK(problems_in_script(value).contains(R"(#/steps/2/id: the id "crash" is already in use)"));
 }
 
 }  // namespace lockstep::course

@@ -63,7 +63,7 @@ Problems unstated_limits(const Fix& fix, const json& limits) {
     const i18n::Text text = texts_for(fix, limit)[place];
     if (text.en.empty() || text.zh.empty()) problems.insert(place + " is not on screen");
     for (const std::string& name : limit.value("mentions", std::vector<std::string>{})) {
-      if (text.en.find(name) == std::string::npos || text.zh.find(name) == std::string::npos)
+      if (!text.en.contains(name) || !text.zh.contains(name))
         problems.insert(std::string(place).append(" does not mention ").append(name));
     }
   }

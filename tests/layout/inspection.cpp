@@ -43,7 +43,7 @@ Faults faults_of_stop(const gui::Items& items, const Sizes& sizes) {
   Faults faults = faults_of_text(items, sizes);
   for (const ImGuiWindow* pane : GImGui->Windows) {
     const float hidden = pane->DC.CursorMaxPos.y - pane->Pos.y - pane->Size.y;
-    const bool is_listing = std::string_view(pane->Name).find("listing") != std::string_view::npos;
+    const bool is_listing = std::string_view(pane->Name).contains("listing");
     if (pane->Active && pane->ParentWindow != nullptr && !is_listing && hidden > 1)
       faults.push_back(fmt::format("{} px of text are off screen", hidden));
   }
@@ -63,8 +63,7 @@ float size_of(const gui::Items& items, const std::string& markdown) {
   float px = 0;
   for (const gui::Line& line : items.lines()) {
     const std::string start = line.text.substr(0, 2 * kDistinctBytes);
-    if (start.size() >= std::min(kDistinctBytes, text.size()) && text.find(start) != std::string::npos)
-      px = std::max(px, line.px);
+    if (start.size() >= std::min(kDistinctBytes, text.size()) && text.contains(start)) px = std::max(px, line.px);
   }
   return px;
 }

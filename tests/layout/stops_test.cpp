@@ -30,7 +30,7 @@ constexpr int kCheckpointAttempts = 3;
 
 bool is_selected(const std::string& name) {
   const char* const only = std::getenv("LOCKSTEP_ONLY");
-  return only == nullptr || name.find(only) != std::string::npos;
+  return only == nullptr || name.contains(only);
 }
 
 std::set<std::string> files_in(const std::string& folder) {

@@ -142,7 +142,7 @@ TEST_CASE("a stock kazoo lock on the same path turns the exclusion light amber u
   std::string foreign;
   await_in(run, [&](const trace::Snapshot& now) {
     for (const std::string& name : trace::queue_of(now, played.lock_path)) {
-      if (name.find("__lock__") != std::string::npos) foreign = name;
+      if (name.contains("__lock__")) foreign = name;
     }
     return !foreign.empty();
   });

@@ -147,7 +147,7 @@ TEST_CASE("the Connect screen runs a lesson on the user's server, and Ctrl-C rem
       {"wait_until": {"at": "/resources/db/value", "is": 70}}, {"where": "live/servers*/lockstep-"},
       {"frames": 100000}]})";
   Command run({"drive", folder.write(connect + server.address() + follow)});
-  wait_until([&] { return run.output().find("live/servers ") != std::string::npos; });
+  wait_until([&] { return run.output().contains("live/servers "); });
   CHECK(server.contents().size() > before.size());
   run.process().signal(SIGINT);
   run.finish("signal 2");
@@ -157,7 +157,7 @@ TEST_CASE("the Connect screen runs a lesson on the user's server, and Ctrl-C rem
 TEST_CASE("a private root that cannot be removed is reported") {
   UserZookeeper server;
   Command run = play_file(lesson_path("L18-gc-pause"), {"--connect", server.address()});
-  wait_until([&] { return run.output().find("private root") != std::string::npos; });
+  wait_until([&] { return run.output().contains("private root"); });
   server.servers().stop();
   run.process().signal(SIGINT);
   CHECK_THAT(run.finish("signal 2"), Contains("lockstep: /lockstep-") && Contains("could not be removed"));

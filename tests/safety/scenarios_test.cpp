@@ -112,7 +112,7 @@ TEST_CASE("a Redis scenario waits for an existing lock and leaves its counter al
       {"id": "A", "recipe": "redis_lock", "options": {"token": "counter", "plain_delete": true}, "job": {"work_ms": 100}},
       {"id": "B", "recipe": "redis_lock", "options": {"token": "with_grant"}, "job": {"work_ms": 100}}]})");
   Command run = play_file(file, {"--redis", server.address(), "--format", "json"});
-  wait_until([&] { return server.ask({"INFO", "commandstats"}).text.find("cmdstat_set:") != std::string::npos; });
+  wait_until([&] { return server.ask({"INFO", "commandstats"}).text.contains("cmdstat_set:"); });
   CHECK(server.ask({"GETDEL", "/stock"}).text == "user");
   CHECK_THAT(run.finish(), Contains(R"("lane":"A","kind":"acquired")") && Contains(R"("lane":"B","kind":"acquired")") &&
                                !Contains("lockstep-"));

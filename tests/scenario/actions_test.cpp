@@ -10,7 +10,7 @@ namespace {
 /// The compiler prints a value that has no enumerator as a number.
 template <Action kAction>
 bool has_enumerator() {
-  return std::string_view(__PRETTY_FUNCTION__).find("Action::k") != std::string_view::npos;
+  return std::string_view(__PRETTY_FUNCTION__).contains("Action::k");
 }
 
 template <uint8_t kFrom = 0>

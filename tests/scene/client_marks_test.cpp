@@ -164,7 +164,7 @@ TEST_CASE("a semaphore's waiter waits for a permit") {
 
 TEST_CASE("a node that its owner no longer uses is abandoned") {
   const auto abandoned = [](const Scene& scene) {
-    return count_shapes<Text>(scene, [](const Text& text) { return text.text.find("abandoned") != std::string::npos; });
+    return count_shapes<Text>(scene, [](const Text& text) { return text.text.contains("abandoned"); });
   };
   const auto on_timeout = [](const LessonRun& run, const std::string& client) {
     return run.stage(first_belief(run, client, recipes::Belief::kTimedOut), {});

@@ -82,7 +82,7 @@ PlayedLesson play_lesson(const std::string& id, const std::string& variant = {})
 }
 
 bool region_says(const Scene& scene, const std::string& id, const std::string& text) {
-  return text_in(scene, id).find(text) != std::string::npos;
+  return text_in(scene, id).contains(text);
 }
 
 void check_steps(const course::Lesson& lesson, const PlayedLesson& played, Size size) {

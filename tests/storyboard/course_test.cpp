@@ -109,8 +109,8 @@ TEST_CASE("every lesson and code review keeps the picture and motion rules") {
     for (const std::string& file : built_in_files(folder)) {
       INFO(file);
       const std::string text = scenario::read_file(file).value();
-      CHECK(text.find("stage_hide") == std::string::npos);
-      CHECK(text.find("goto") == std::string::npos);
+      CHECK(!text.contains("stage_hide"));
+      CHECK(!text.contains("goto"));
       const Staged staged(nlohmann::json::parse(text));
       REQUIRE(storyboard::is_directed(staged.lesson));
       for (const auto& problem : storyboard::check_pictures(staged.lesson, staged.measure))

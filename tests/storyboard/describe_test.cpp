@@ -44,7 +44,7 @@ AtStep in_gc_pause(const std::string& id) {
 void check_says(const std::string& text, const Texts& parts) {
   for (const std::string& part : parts) {
     INFO(text << "\nshould say: " << part);
-    CHECK(text.find(part) != std::string::npos);
+    CHECK(text.contains(part));
   }
 }
 
@@ -72,7 +72,7 @@ TEST_CASE("a stop says where it is and what follows") {
   CHECK(first.position == "Lesson step 1 of 16");
   check_says(first.run_title, {quote("L18/segments/0/title")});
   check_says(first.text, {"100"});
-  CHECK(first.text.find("/resources") == std::string::npos);
+  CHECK(!first.text.contains("/resources"));
   CHECK(first.is_first);
   CHECK(first.onward == "Continue");
   CHECK(describe(in_gc_pause("pause-length"), {}).onward == text_at("L18/segments/1/action"));
@@ -328,7 +328,7 @@ TEST_CASE("alternative text says what a stop draws") {
   check_says(words("client-checks"), {"+ if (token < db.maxToken()) {"});
   check_says(words("first-write", Language::kZh), {"客户端 A：“我持有锁”。"});
   // The scenario also has a client C.
-  CHECK(words("first-write", Language::kZh).find('C') == std::string::npos);
+  CHECK(!words("first-write", Language::kZh).contains('C'));
 }
 
 TEST_CASE("alternative text quotes a sprite of an unknown kind") {

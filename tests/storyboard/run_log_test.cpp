@@ -255,7 +255,7 @@ TEST_CASE("the log says that a late write was sent before its client noticed the
       "clients": [{"id": "A", "job": {"work_ms": 500, "writes": [1]}}, {"id": "B", "start_ms": 200, "job": {"writes": [2]}}],
       "steps": [{"at_line": {"client": "A", "line": "write"}, "do": ["pause A"]}, {"after_ms": 15000, "do": ["resume A"]}]})"));
   CHECK(std::count_if(lines.begin(), lines.end(),
-                      [](const std::string& line) { return line.find("sent before") != std::string::npos; }) == 1);
+                      [](const std::string& line) { return line.contains("sent before"); }) == 1);
 }
 
 }  // namespace lockstep::storyboard_tests

@@ -47,8 +47,8 @@ class Report {
 
   const trace::Trace& run() const { return run_; }
   const std::string& brief() const { return brief_; }
-  bool says(const std::string& text) const { return brief_.find(text) != std::string::npos; }
-  bool logs(const std::string& text) const { return full_.find(text) != std::string::npos; }
+  bool says(const std::string& text) const { return brief_.contains(text); }
+  bool logs(const std::string& text) const { return full_.contains(text); }
   trace::Incidents incidents() const { return trace::summarize(run_).incidents; }
 
   std::vector<trace::Event> events(const std::string& lane, EventKind kind) const {

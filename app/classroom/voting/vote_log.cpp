@@ -89,7 +89,7 @@ scenario::Problem on_line(size_t line, scenario::Problem problem) {
 std::optional<scenario::Problem> header_problem(const std::string& line, const std::string& file) {
   const auto header = scenario::parse_json(line, file);
   // UTF-16 has zero bytes. For any other text without the marker, it helps more to say that this is the wrong file.
-  const bool may_be_log = line.find("lockstep_votes") != std::string::npos || line.find('\0') != std::string::npos;
+  const bool may_be_log = line.contains("lockstep_votes") || line.contains('\0');
   if (!header && (may_be_log || line.size() > scenario::kJsonBytesMax)) return header.problems().front();
   const size_t version = header ? index_member(header.value(), "lockstep_votes").value_or(0) : 0;
   if (version == 1) return std::nullopt;

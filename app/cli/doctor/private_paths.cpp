@@ -37,7 +37,7 @@ void add_folder(std::vector<NamedFolder>& all, const std::string& folder, const 
   for (const std::string& spelling : spellings) {
     std::string path = with_forward_slashes(spelling);
     while (path.ends_with('/')) path.pop_back();
-    if (path.find('/') != std::string::npos) all.push_back({std::move(path), name});
+    if (path.contains('/')) all.push_back({std::move(path), name});
   }
 }
 

@@ -62,7 +62,7 @@ std::string explain(const CLI::App& command, const CLI::ParseError& error) {
     if (error.get_name() == "ArgumentMismatch" && what.starts_with(name + ":")) {
       return i18n::diagnostic(option->count() > 1 ? "cli.usage.repeated" : "cli.usage.needs_value", name);
     }
-    if (error.get_name() == "ConversionError" && what.find(name + " =") != std::string::npos) {
+    if (error.get_name() == "ConversionError" && what.contains(name + " =")) {
       return i18n::diagnostic("cli.usage.takes_no_value", name);
     }
   }

@@ -171,7 +171,7 @@ std::optional<QuestionAddress> parse_question_address(const std::string& text) {
 Result<std::vector<std::string>> with_checkpoint_questions(const std::vector<std::string>& files, uint64_t seed) {
   std::vector<std::string> expanded;
   for (const std::string& file : files) {
-    if (!file.starts_with(kCheckpointScheme) || file.find('/') != std::string::npos) {
+    if (!file.starts_with(kCheckpointScheme) || file.contains('/')) {
       expanded.push_back(file);
       continue;
     }

@@ -89,7 +89,7 @@ PastedHandIn read_at_marker(const BareText& bare, PastedForm form, const std::ve
   const size_t end = index + 2 < markers.size() ? bare.offset_of(markers[index + 2].begin) : bare.text().size();
   if (is_pair) pasted.json = repaired_json(bare.text().substr(begin, end - begin));
   // The line to report is that of the hand-in's own brace, if it has one.
-  const bool is_own_brace = bare.text().substr(begin, pasted.offset - begin).find('}') == std::string_view::npos;
+  const bool is_own_brace = !bare.text().substr(begin, pasted.offset - begin).contains('}');
   if (is_own_brace) pasted.offset = begin;
   return pasted;
 }

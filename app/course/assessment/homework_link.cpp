@@ -20,7 +20,7 @@ namespace {
 
 bool is_unreserved_in_url(char c) {
   return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-         std::string_view("-._~").find(c) != std::string_view::npos;
+         std::string_view("-._~").contains(c);
 }
 
 std::string percent_encoded(const std::string& text) {

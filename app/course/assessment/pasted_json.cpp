@@ -57,7 +57,7 @@ std::string without_sender_names(const std::string& text) {
     if (is_after_digit && is_bare_number(std::string_view(line).substr(0, start))) break;
     if (start == line.size()) continue;
     json.append(line, start).append("\n");
-    is_after_digit = kDecimalDigits.find(line.back()) != std::string_view::npos;
+    is_after_digit = kDecimalDigits.contains(line.back());
   }
   return json;
 }
@@ -78,9 +78,7 @@ bool has_quoted_printable_byte(std::string_view text) {
   constexpr std::string_view kHighHexDigits = "89ABCDEF";
   constexpr std::string_view kHexDigits = "0123456789ABCDEF";
   for (size_t at = text.find('='); at != std::string_view::npos && at + 2 < text.size(); at = text.find('=', at + 1)) {
-    if (kHighHexDigits.find(text[at + 1]) != std::string_view::npos &&
-        kHexDigits.find(text[at + 2]) != std::string_view::npos)
-      return true;
+    if (kHighHexDigits.contains(text[at + 1]) && kHexDigits.contains(text[at + 2])) return true;
   }
   return false;
 }
@@ -115,7 +113,7 @@ std::optional<std::string> repaired_json(std::string_view text) {
     for (const std::string& version :
          {message, without_sender_names(message), without_sender_names(with_straight_quotes(message))}) {
       const std::string object(leading_json_object(version));
-      if (object.find(kHandInVersionKey) == std::string::npos || has_quoted_printable_byte(object)) continue;
+      if (!object.contains(kHandInVersionKey) || has_quoted_printable_byte(object)) continue;
       if (!scenario::try_parse_json(object).is_discarded()) return object;
     }
   }

@@ -56,7 +56,7 @@ bool is_code_keyword(std::string word, const CodeSyntax& syntax) {
   if (syntax.ignores_case) {
     for (char& c : word) c = static_cast<char>(std::tolower(static_cast<unsigned char>(c)));
   }
-  return syntax.keywords.find(" " + word + " ") != std::string_view::npos;
+  return syntax.keywords.contains(" " + word + " ");
 }
 
 /// An unterminated string ends with its line.

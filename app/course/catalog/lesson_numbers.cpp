@@ -10,7 +10,7 @@ namespace {
 bool joins_id(const std::string& text, size_t at) {
   if (at >= text.size()) return false;
   if (text[at] == '.') return at + 1 < text.size() && is_word_letter(text[at + 1]);
-  return std::string_view("-_/=@\"").find(text[at]) != std::string_view::npos;
+  return std::string_view("-_/=@\"").contains(text[at]);
 }
 
 }  // namespace

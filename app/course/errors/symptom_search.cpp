@@ -41,7 +41,7 @@ bool has_signature(std::string_view letters, std::string_view signature, size_t 
 
 bool quotes_message(const ErrorMessage& message, const std::string& letters, size_t word_count) {
   if (word_count >= kQuoteWordsMin && letters.size() >= kQuoteLettersMin &&
-      letters_and_digits(message.text).find(letters) != std::string::npos)
+      letters_and_digits(message.text).contains(letters))
     return true;
   return std::any_of(message.signatures.begin(), message.signatures.end(),
                      [&](const std::string& signature) { return has_signature(letters, signature, letters.size()); });

@@ -14,7 +14,7 @@ namespace {
 constexpr i18n::Key kOptionalTabs[] = {"gui.inspect",    "gui.why",     "gui.metrics",
                                        "gui.transcript", "gui.history", "gui.explore"};
 
-bool has_phrase(const std::string& text, const std::string& phrase) { return text.find(phrase) != std::string::npos; }
+bool has_phrase(const std::string& text, const std::string& phrase) { return text.contains(phrase); }
 
 /// A Chinese-only lesson has its Chinese text in place of the English one.
 bool narration_has(const Beat& step, const i18n::Text& phrase) {

@@ -256,7 +256,7 @@ class DirectionReader : StepPartReader {
 
 Text with_stated_numbers(Text text) {
   for (const std::string& placeholder : course::placeholders_in(text)) {
-    if (placeholder.find('=') == std::string::npos) continue;  // storyboard::check_pictures() reports it.
+    if (!placeholder.contains('=')) continue;  // storyboard::check_pictures() reports it.
     const std::string whole = "{" + placeholder + "}";
     for (std::string* words : {&text.zh, &text.en}) {
       for (size_t at = words->find(whole); at != std::string::npos; at = words->find(whole, at))

@@ -40,7 +40,7 @@ void remove_outdated(const fs::path& folder, const Files& files) {
   const auto manifest = scenario::read_file((folder / kManifest).string());
   std::istringstream names(manifest ? manifest.value() : "");
   for (std::string name; std::getline(names, name);) {
-    const bool inside = (name.starts_with("en/") || name.starts_with("zh/")) && name.find("..") == std::string::npos;
+    const bool inside = (name.starts_with("en/") || name.starts_with("zh/")) && !name.contains("..");
     std::error_code error;
     if (inside && !files.contains(name)) fs::remove(folder / name, error);
   }

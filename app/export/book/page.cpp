@@ -63,7 +63,7 @@ std::string language_choice_page() {
 }
 
 Page::Page(Edition& edition, std::string path)
-    : edition_(edition), path_(std::move(path)), up_(path_.find('/') == std::string::npos ? "" : "../") {}
+    : edition_(edition), path_(std::move(path)), up_(path_.contains('/') ? "../" : "") {}
 
 std::string Page::text(const i18n::Text& both) const {
   return edition_.material.numbers.replace_ids(both.in(language()));

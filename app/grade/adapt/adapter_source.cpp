@@ -215,7 +215,7 @@ class JavaAdapter {
       const auto [type, object] = objects.back();
       if (step.is(StepKind::kEnd)) objects.pop_back();
       const std::string field = fmt::format("  private {} {};\n", type, object);
-      if (step.is(StepKind::kBegin) && fields_.find(field) == std::string::npos) fields_ += field;
+      if (step.is(StepKind::kBegin) && !fields_.contains(field)) fields_ += field;
       std::string code;
       if (step.is(StepKind::kCreate)) code = object + " = " + call(step, type, object);
       if (step.is(StepKind::kCall)) code = call(step, type, object);
@@ -339,10 +339,10 @@ class PythonAdapter {
       body += "\n    def fencing_token(self):\n" + line("return ", *token);
     if (const PlanStep* timed = steps_.find(StepKind::kTry))
       body += "\n    def try_lock(self, seconds):\n" + line("return ", *timed);
-    std::string head = body.find("os.environ") == std::string::npos ? "" : "import os\n";
+    std::string head = body.contains("os.environ") ? "import os\n" : "";
     head += "from kazoo.client import KazooClient\n";
     if (name.empty()) return head + body;
-    const bool has_settings = body.find("Settings(") != std::string::npos;
+    const bool has_settings = body.contains("Settings(");
     return head +
            fmt::format("from lockstep_source import {}load\n\nmodule = load({}, {})\n",
                        has_settings ? "Settings, " : "", quoted_text(file_), quoted_text(name)) +

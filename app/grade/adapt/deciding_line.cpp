@@ -155,7 +155,7 @@ std::optional<size_t> find_typical_line(const StackLine& frame, diagnosis::BugKi
       return frame.index;
     case kThreads: {
       const std::string target = assigned_in(frame.lines[frame.index]);
-      const bool declares_variable = target.find(' ') != std::string::npos;
+      const bool declares_variable = target.contains(' ');
       if (target.empty() || declares_variable) return std::nullopt;
       return frame.index;
     }

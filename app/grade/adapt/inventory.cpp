@@ -42,8 +42,7 @@ bool Inventory::reaches(size_t file, size_t other) const {
 
 bool Inventory::mentions(size_t file, std::string_view text) const {
   const std::vector<size_t> all = closure(file);
-  return std::any_of(all.begin(), all.end(),
-                     [&](size_t one) { return files[one].text.find(text) != std::string::npos; });
+  return std::any_of(all.begin(), all.end(), [&](size_t one) { return files[one].text.contains(text); });
 }
 
 Inventory read_inventory(const std::string& work_folder, bool java) {
@@ -116,8 +115,7 @@ bool contains_any(const Words& words, const Words& wanted) {
 }
 
 bool has_any(const std::string& text, const Words& parts) {
-  return std::any_of(parts.begin(), parts.end(),
-                     [&](const auto& part) { return text.find(part) != std::string::npos; });
+  return std::any_of(parts.begin(), parts.end(), [&](const auto& part) { return text.contains(part); });
 }
 
 Words words_of(std::string_view identifier) {

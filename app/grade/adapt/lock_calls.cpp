@@ -256,7 +256,7 @@ class CallPlanner {
       called.push_back(method.name);
       calls_.setup.push_back(add(StepKind::kCall, call));
     }
-    if (join(calls_.steps, " ").find("=ZooKeeper") != std::string::npos && chooser_.uses_default_watcher()) {
+    if (join(calls_.steps, " ").contains("=ZooKeeper") && chooser_.uses_default_watcher()) {
       add_flag(StepKind::kWatch);
     }
   }

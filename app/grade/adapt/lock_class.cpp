@@ -17,7 +17,7 @@ Rank rank_as_unlock(const Method& method) {
   if (name == "unlock") return 0;
   if (name == "release" || name == "releaselock") return 1;
   if (words.empty() || contains({"is", "on", "wait", "await", "test", "force"}, words[0])) return std::nullopt;
-  if (name.find("unlock") != std::string::npos) return 2;
+  if (name.contains("unlock")) return 2;
   if (name.starts_with("un") && name.ends_with("lock") && name != "unblock") return 2;
   if (words.back() == "lock" && contains({"release", "un", "free", "delete", "remove", "close"}, words[0])) return 2;
   if (method.name == "__exit__") return 3;
@@ -34,13 +34,13 @@ Rank rank_as_lock(const Method& method) {
   const std::string name = join(words, "");
   if (words.empty() || rank_as_unlock(method)) return std::nullopt;
   if (contains(method.flags, "around"))
-    return contains(words, "read") ? std::nullopt : Rank(name.find("lock") == std::string::npos ? 7 : 6);
+    return contains(words, "read") ? std::nullopt : Rank(name.contains("lock") ? 6 : 7);
   const bool returns_lock = contains_any(words_of(method.result), {"lock", "mutex"});
   if (returns_lock && contains({"get", "create", "new"}, words[0]) && !returns_grant(method)) return std::nullopt;
   if (name == "lock") return 0;
   if (contains({"acquire", "acquirelock", "getlock"}, name)) return 1;
   if (method.name == "__enter__") return 5;
-  if (contains(method.flags, "context") && name.find("lock") != std::string::npos) return 5;
+  if (contains(method.flags, "context") && name.contains("lock")) return 5;
   if (name == "lockinterruptibly") return 2;
   const bool ends_in_lock = name.ends_with("lock") && !contains({"block", "clock", "unblock"}, words.back());
   if (!ends_in_lock && !contains(words, "acquire")) return std::nullopt;

@@ -255,7 +255,7 @@ live::CommandLine Submission::make_commands(const Plan& plan,
 
 scenario::Result<live::CommandLine> Submission::build_unadapted(const scenario::Problem& otherwise) {
   const bool speaks_protocol =
-      !sources_.is_folder && adaptation_.class_name.empty() && read_text(input_).find("lockstep:") != std::string::npos;
+      !sources_.is_folder && adaptation_.class_name.empty() && read_text(input_).contains("lockstep:");
   if (!speaks_protocol || cancel_) return otherwise;
   auto command = toolchain_.build(input_);
   output_ = toolchain_.output();
@@ -339,7 +339,7 @@ std::string Submission::resource_folders(size_t file) const {
   const std::filesystem::path root = inventory_.files[adapter_.empty() || used.size() < 2 ? file : used[1]].root;
   std::string folders;
   for (const std::filesystem::path& folder : {root.parent_path() / "resources", root}) {
-    if (folder.string().find(platform::kPathListSeparator) != std::string::npos) continue;
+    if (folder.string().contains(platform::kPathListSeparator)) continue;
     folders = live::join_class_path({folders, live::path_for_java(folder.string())});
   }
   return folders;

@@ -57,7 +57,7 @@ std::string Cause::exception() const {
   for (const grade::SourceLocation& at : finding->locations) {
     if (at.kind != grade::SourceLocation::Kind::kException || at.detail.starts_with("ConnectionLoss")) continue;
     const std::string heading = at.detail + ":";
-    const auto has_message = [&](const std::string& line) { return line.find(heading) != std::string::npos; };
+    const auto has_message = [&](const std::string& line) { return line.contains(heading); };
     const auto line = std::find_if(finding->output.rbegin(), finding->output.rend(), has_message);
     const std::string text = line == finding->output.rend() ? at.detail : line->substr(line->find(heading));
     const std::string place = grade::place_of(at.frames.front());

@@ -83,7 +83,7 @@ bool shows_all_faults(const Document& document, const View& view) {
 }
 
 bool needs_fault_button(const Document& document, const View& view, std::string_view key) {
-  return shows_all_faults(document, view) || scripted_fault_keys(document).find(key) != std::string::npos;
+  return shows_all_faults(document, view) || scripted_fault_keys(document).contains(key);
 }
 
 bool needs_fault_bar(const Document& document, const View& view) {

@@ -55,7 +55,7 @@ void provide_for_recipe(json& source, const Scenario& current, const std::string
   if (traits.needs_tasks && current.resource.tasks.empty())
     source["resource"]["tasks"] = json::array({"bill-1", "bill-2"});
   if (scenario::options_to_json(options).value("uses", "") == "own_shards") {
-    if (current.lock_data.find(':') != std::string::npos) return;
+    if (current.lock_data.contains(':')) return;
     std::string plan;
     for (size_t i = 0; i < current.clients.size(); ++i) plan += fmt::format(" {}:{}", current.clients[i].id, i + 1);
     source["lock_data"] = plan.substr(1);

@@ -18,7 +18,7 @@ std::string_view word_at(std::string_view text, size_t at) {
 bool starts_sentence(std::string_view before) {
   if (before.ends_with("“")) return true;
   const size_t last = before.find_last_not_of(" \"(");
-  return last == std::string_view::npos || std::string_view(".!?:").find(before[last]) != std::string_view::npos;
+  return last == std::string_view::npos || std::string_view(".!?:").contains(before[last]);
 }
 
 /// Whether the article cannot come before this word.

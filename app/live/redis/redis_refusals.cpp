@@ -23,7 +23,7 @@ constexpr std::array<RedisRefusal, 4> kRedisRefusals = {{
 /// Before Redis 7, an error in a script is wrapped in another, so the text can be anywhere.
 const RedisRefusal* find_redis_refusal(const std::string& error) {
   for (const RedisRefusal& refusal : kRedisRefusals) {
-    if (error.find(refusal.text) != std::string::npos) return &refusal;
+    if (error.contains(refusal.text)) return &refusal;
   }
   return nullptr;
 }

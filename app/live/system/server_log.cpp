@@ -17,12 +17,12 @@ constexpr size_t kQuotedLogCharacters = 220;
 
 bool is_log_noise(const std::string& line) {
   return line.find_first_not_of(" \t\r") == std::string::npos || line.starts_with("\tat ") ||
-         line.starts_with("\t... ") || line.find("Exiting JVM") != std::string::npos;
+         line.starts_with("\t... ") || line.contains("Exiting JVM");
 }
 
 bool is_log_error(const std::string& line) {
   return std::ranges::any_of(std::initializer_list<const char*>{"ERROR", "Error", "Exception"},
-                             [&](const char* word) { return line.find(word) != std::string::npos; });
+                             [&](const char* word) { return line.contains(word); });
 }
 
 }  // namespace

@@ -48,7 +48,7 @@ bool has_table(const views::Picture& picture, const std::vector<std::vector<std:
     for (const scene::Shape& shape : sprite->shapes) {
       if (const auto* text = std::get_if<scene::Text>(&shape)) words += text->text + " ";
     }
-    const auto is_drawn = [&](const std::string& cell) { return words.find(cell) != std::string::npos; };
+    const auto is_drawn = [&](const std::string& cell) { return words.contains(cell); };
     if (!std::all_of(table[row].begin(), table[row].end(), is_drawn)) return false;
   }
   return true;

@@ -66,7 +66,7 @@ ReplyView console_reply(PastEvents& events, std::span<const std::string> command
   const auto line = events.previous({trace::EventKind::kLine});
   if (!line || line->data.line < 1 || line->data.line > std::ssize(commands)) return {};
   const std::string command = recipes::masked_command(commands[static_cast<size_t>(line->data.line - 1)]);
-  const std::string name = command.find(';') != std::string::npos ? "multi" : command.substr(0, command.find(' '));
+  const std::string name = command.contains(';') ? "multi" : command.substr(0, command.find(' '));
   const std::string status = result.substr(0, result.find(' '));
   std::string output = result.substr(result.find(' ') + 1);
   if (name == "ls" && output == "Ok") output = "[]";

@@ -129,7 +129,7 @@ class ClientDetails {
     if (text.empty()) return;
     pointers.push_back(pointer);
     if (sheet_.width(text, sheet_.small) <= room_) return add_lines(text, role);
-    const bool is_multi = text.find("; ") != std::string::npos;
+    const bool is_multi = text.contains("; ");
     for (size_t at = text.find("; "); at != std::string::npos; at = text.find("; ")) {
       add_lines(text.substr(0, at + 1), role);
       text.erase(0, at + 2);

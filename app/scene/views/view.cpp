@@ -23,7 +23,7 @@ bool VisibleItems::has_any(std::string_view prefix, std::string_view suffix) con
 
 bool VisibleItems::withholds(std::string_view pointer) const {
   return std::any_of(withheld.begin(), withheld.end(), [&](const std::string& one) {
-    return pointer.find(one) != std::string_view::npos || one.starts_with(std::string(pointer) + "/");
+    return pointer.contains(one) || one.starts_with(std::string(pointer) + "/");
   });
 }
 

@@ -70,9 +70,7 @@ void rewrite_actions(json& source, const std::function<void(std::string&)>& rewr
 /// Where an action names this client or server; npos if it does not.
 size_t find_party(const std::string& action, const std::string& id) {
   constexpr std::string_view kJoints = " ->,";
-  const auto is_joint = [&](size_t at) {
-    return at == action.size() || kJoints.find(action[at]) != std::string_view::npos;
-  };
+  const auto is_joint = [&](size_t at) { return at == action.size() || kJoints.contains(action[at]); };
   size_t at = action.find(id, 1);
   while (at != std::string::npos && !(is_joint(at - 1) && is_joint(at + id.size()))) at = action.find(id, at + 1);
   return at;

@@ -30,7 +30,7 @@ std::string document_address(const Document& document) {
   static const std::string course_folder = platform::data_folder() + "/lessons/";
   std::error_code error;
   const std::string file = base::normal_path_text(std::filesystem::absolute(document.file(), error));
-  const bool built_in = file.starts_with(course_folder) && file.find("/" + document.id() + "-") != std::string::npos;
+  const bool built_in = file.starts_with(course_folder) && file.contains("/" + document.id() + "-");
   return built_in ? document.id() : file;  // The program may move, and the course's files may be renamed.
 }
 

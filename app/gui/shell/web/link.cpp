@@ -193,7 +193,7 @@ class LinkOpener {
   bool may_have_item(Page page, const std::string& item) const {
     const course::Shelf& shelf = app_.catalog().shelf;
     const auto is_among = [&](const auto& list) { return course::index_of(list, item) < list.size(); };
-    if (page == Page::kExample) return item.find('/') == std::string::npos && course::read_example(item);
+    if (page == Page::kExample) return !item.contains('/') && course::read_example(item);
     if (page == Page::kCheckpoint) return course::find_chapter(shelf.chapters, item) != nullptr;
     if (item.empty()) return true;
     if (page == Page::kReviews) return is_among(shelf.reviews);

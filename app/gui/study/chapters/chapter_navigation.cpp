@@ -70,7 +70,7 @@ void follow_link(const Frame& frame, const course::Chapter& chapter, const std::
       return open_page(Page::kChapter);
     case Kind::kExample: return open_page(Page::kExample);
     case Kind::kOther: {
-      const std::string address = target.find("://") == std::string::npos ? chapter.path_of(link) : target;
+      const std::string address = target.contains("://") ? target : chapter.path_of(link);
       ImGui::SetClipboardText(address.c_str());
       if (platform::open_in_browser(address)) return notify("gui.link_opened", address);
       return notify("gui.link_copied", address);

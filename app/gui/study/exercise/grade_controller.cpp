@@ -123,7 +123,7 @@ class GradeController final : public Controller {
   static std::string as_plain_prose(const std::string& text) {
     std::string escaped;
     for (const char c : text) {
-      if (std::string_view("\\`*_[]<>&~|").find(c) != std::string_view::npos) escaped += '\\';
+      if (std::string_view("\\`*_[]<>&~|").contains(c)) escaped += '\\';
       escaped += c;
     }
     return escaped;

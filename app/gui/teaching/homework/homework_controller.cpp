@@ -39,7 +39,7 @@ std::string portable_file_name(const std::string& text) {
   std::string name = base::printable(text);
   name.resize(floor_character_boundary(name, std::min(name.size(), kNameBytesMax)));
   for (char& c : name) {
-    if (std::string_view(" /\\:*?\"<>|").find(c) != std::string_view::npos) c = '-';
+    if (std::string_view(" /\\:*?\"<>|").contains(c)) c = '-';
   }
   return name;
 }
