@@ -17,6 +17,7 @@ bool parse_size(const std::string& text, scene::Size& size) {
   int width = 0;
   int height = 0;
   char rest = 0;
+  // NOLINTNEXTLINE(bugprone-unchecked-string-to-number-conversion): five digits cannot overflow.
   if (std::sscanf(text.c_str(), "%5dx%5d%c", &width, &height, &rest) != 2) return false;
   if (width < 320 || height < 240 || width > 16384 || height > 16384) return false;
   size = {static_cast<float>(width), static_cast<float>(height)};

@@ -57,7 +57,7 @@ const Truth& truth_for(const Truth& truth, std::string_view lock) {
   for (const Truth& other : truth.others) {
     if (other.lock_path == lock) return other;
   }
-  return truth;
+  return truth;  // NOLINT(bugprone-return-const-ref-from-parameter): the result is always a part of the argument.
 }
 
 const Truth& truth_for(const Truth& truth, const ClientRow& client) {

@@ -120,6 +120,7 @@ int measure_grading(size_t submissions) {
 }  // namespace
 }  // namespace lockstep::bench
 
+// NOLINTNEXTLINE(bugprone-exception-escape): Result::problems() throws only for a result that has a value.
 int main(int count, char** arguments) {
   return lockstep::bench::measure_grading(count > 1 ? std::strtoul(arguments[1], nullptr, 10) : 40);
 }

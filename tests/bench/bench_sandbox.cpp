@@ -69,6 +69,7 @@ class SandboxBench {
     playing_ms_ = play(120);
     frame(gui::cmd::SelectFault{});
     std::vector<double> costs;
+    costs.reserve(kRepeats * kPositions);
     for (size_t move = 0; move < kRepeats * kPositions; ++move)
       costs.push_back(frame(gui::cmd::MoveFaultLength{move % kPositions, true}));
     // No mouse button is down, so each of these frames also releases the slider, which replays the run again.

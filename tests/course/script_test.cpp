@@ -142,6 +142,7 @@ TEST_CASE("a learner who steps through a lesson visits exactly the stops of its 
     const auto describe_stop = [](const std::string& id, int64_t at, bool narrates, bool judges) {
       return id + " at " + std::to_string(at) + (narrates ? " text" : "") + (judges ? " verdict" : "");
     };
+    compiled.reserve(script.stops.size());
     for (const ScriptStop& stop : script.stops)
       compiled.push_back(
           describe_stop(script.steps[stop.step].beat.id, stop.at, stop.narrates, stop.verdict.has_value()));

@@ -89,7 +89,7 @@ class Command {
   template <class T>
   Option& number(const std::string& option, const std::string& placeholder, T& value, Bounds bounds,
                  const std::string& help) {
-    using Integer = typename decltype(std::optional(value))::value_type;
+    using Integer = decltype(std::optional(value))::value_type;
     return add({option, placeholder, help, [&value, option, bounds](const std::string& word) {
                   value = static_cast<Integer>(parse_integer(option, word, bounds));
                 }});

@@ -112,7 +112,7 @@ std::optional<std::string> repaired_json(std::string_view text) {
     // The fewest repairs come first.
     for (const std::string& version :
          {message, without_sender_names(message), without_sender_names(with_straight_quotes(message))}) {
-      const std::string object(leading_json_object(version));
+      std::string object(leading_json_object(version));
       if (!object.contains(kHandInVersionKey) || has_quoted_printable_byte(object)) continue;
       if (!scenario::try_parse_json(object).is_discarded()) return object;
     }

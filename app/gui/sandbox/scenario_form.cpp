@@ -43,6 +43,7 @@ const json& form_schema() {
 }
 
 const json& resolved(const json& node) {
+  // NOLINTNEXTLINE(bugprone-return-const-ref-from-parameter): the node is part of the schema, which is never freed.
   if (!node.contains("$ref")) return node;
   const auto target = node.at("$ref").get<std::string>();
   return resolved(form_schema().at(json::json_pointer(target.substr(target.find('#') + 1))));

@@ -170,6 +170,7 @@ class ServerCard {
   /// The newest of the log. The entry that created a shown node replaces the oldest of them.
   std::vector<const scene::LogEntry*> listed_entries(size_t count) const {
     std::vector<const scene::LogEntry*> entries;
+    entries.reserve(model_.log.size());
     for (const scene::LogEntry& entry : model_.log) entries.push_back(&entry);
     while (entries.size() > count) {
       const scene::LogEntry& oldest = *entries.front();

@@ -60,6 +60,7 @@ class MenuController final : public gui::Controller {
   void open_next(bool forward) {
     if (!view_.screen.is_free()) return;
     std::vector<MenuId> menus;
+    menus.reserve(anchors_.rects.size());
     for (const auto& [id, rect] : anchors_.rects) menus.push_back(id);
     if (menus.empty()) return;
     if (!forward) std::reverse(menus.begin(), menus.end());

@@ -33,8 +33,10 @@ bool begins_fault(const RunLog& log, const Mark& mark) {
 /// From the beginning of this fault on, counted from 1; empty if the run has no such fault.
 std::span<const Mark> marks_from_fault(const RunLog& log, size_t number) {
   const std::span<const Mark> marks = log.marks();
+  size_t faults = 0;
   for (size_t index = 0; index < marks.size(); ++index) {
-    if (number > 0 && begins_fault(log, marks[index]) && --number == 0) return marks.subspan(index);
+    if (!begins_fault(log, marks[index])) continue;
+    if (++faults == number) return marks.subspan(index);
   }
   return {};
 }
