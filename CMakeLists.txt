@@ -46,6 +46,9 @@ endif()
 target_compile_options(lockstep_house INTERFACE
   # __FILE__ is the same in every checkout, so that they can share a compiler cache.
   -fmacro-prefix-map=${CMAKE_SOURCE_DIR}/=
+  # With C++23's longer lifetimes, GCC 16.2 destroys the temporary of `for (x : a || f() ? b : c)` even if f() was not
+  # called. The cross compilers do not have those lifetimes either.
+  $<$<AND:$<CXX_COMPILER_ID:GNU>,$<VERSION_GREATER_EQUAL:$<CXX_COMPILER_VERSION>,16>>:-fno-range-for-ext-temps>
   # GCC compiles faster if it first collects garbage at 1 GB.
   $<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=524288>
   # With sanitizers GCC warns of paths that cannot be taken; the plain build is the one that holds.
