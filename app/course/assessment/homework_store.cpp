@@ -73,22 +73,23 @@ std::optional<scenario::Problem> HomeworkStore::keep(const Assignment& assignmen
                                       [&](std::ostream& out) { out << assignment.source; });
 }
 
-std::optional<scenario::Problem> HomeworkStore::keep(HandIn& work) const {
-  if (folder_.empty()) return std::nullopt;
-  if (auto problem = make_folder(work.assignment)) return problem;
+KeptWork HomeworkStore::keep(HandIn& work) const {
+  if (folder_.empty()) return {};
+  if (auto problem = make_folder(work.assignment)) return {problem};
   const std::string file =
       fmt::format("{}/{}/{:016x}.json", folder_, work.assignment, hash_of(student_key(work.student)));
   const scenario::FileLock lock(file + ".lock");
-  if (!lock.held()) return scenario::Problem{file, "", i18n::diagnostic("homework.error.locked")};
+  if (!lock.held()) return {scenario::Problem{file, "", i18n::diagnostic("homework.error.locked")}};
   const auto saved = load_hand_in(file);
   if (saved) work = combined(saved.value(), work);
   std::error_code error;
-  if (saved || !std::filesystem::exists(file, error)) return save_hand_in(work, file);
+  if (saved || !std::filesystem::exists(file, error)) return {save_hand_in(work, file)};
+  scenario::Problem unreadable = saved.problems().front();
   const std::string backup = scenario::free_name(file + ".damaged");
   platform::rename_file(file, backup, error);
-  if (error) return saved.problems().front();
-  return save_hand_in(work, file)
-      .value_or(scenario::Problem{file, "", i18n::diagnostic("homework.error.damaged", backup)});
+  if (error) return {unreadable};
+  unreadable.message += i18n::diagnostic("error.file_moved", backup);
+  return {save_hand_in(work, file), unreadable};
 }
 
 }  // namespace lockstep::assessment

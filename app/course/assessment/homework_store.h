@@ -17,6 +17,12 @@ struct StoredAssignment {
   i18n::Text lecture = {};  ///< the title of the built-in lecture that sets it
 };
 
+struct KeptWork {
+  std::optional<scenario::Problem> save_problem = {};
+  /// Why the work that was saved before could not be read, and where its file is now.
+  std::optional<scenario::Problem> read_problem = {};
+};
+
 /// Each assignment has a subfolder, with a copy of its file and one hand-in per student.
 class HomeworkStore {
  public:
@@ -32,7 +38,7 @@ class HomeworkStore {
 
   [[nodiscard]] std::optional<scenario::Problem> keep(const Assignment& assignment) const;
   /// Adds what was saved before, possibly by another window, to `work` and saves the result.
-  [[nodiscard]] std::optional<scenario::Problem> keep(HandIn& work) const;
+  [[nodiscard]] KeptWork keep(HandIn& work) const;
 
  private:
   std::optional<scenario::Problem> make_folder(const std::string& assignment) const;

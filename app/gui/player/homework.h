@@ -51,6 +51,7 @@ struct Homework {
   std::string message;  ///< the result of the last action
   bool failed = false;
   std::string save_problem;        ///< set until a save succeeds
+  std::string read_problem;        ///< why this student's earlier work is missing
   bool handed_in_as_text = false;  ///< the last hand-in was copied or shared, and `handed_in` is empty
   /// By item: whether "It can't be done" was right, once the explorer has decided that.
   std::map<size_t, bool> denials = {};

@@ -181,6 +181,16 @@ class Details(HomeworkCase):
         self.assertEqual(self.gradebook()[0]["Anna"]["M01"], "1")
         self.assert_no_progress()
 
+    def test_unreadable_work_is_reported_even_after_the_next_save(self):
+        self.assign("C01")
+        self.drive(start("Anna"), keys("enter"), press("challenge/deny", "dialog/confirm"), keys("w"))
+        work, = (file for file in self.progress.parent.glob("homework/*/*.json") if file.name != "assignment.json")
+        work.write_text("{")
+        self.drive(start("Anna"), see("could not be read"), not_see("could not be saved"), keys("enter"),
+                   see("could not be read"), press("challenge/deny", "dialog/confirm"), keys("w"),
+                   see("could not be read"))
+        self.assertEqual("{", Path(f"{work}.damaged").read_text())
+
     def test_work_can_be_handed_in_when_it_cannot_be_saved(self):
         self.assign("C01")
         self.progress.parent.mkdir()

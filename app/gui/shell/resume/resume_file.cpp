@@ -6,6 +6,7 @@
 #include "base/paths.h"
 #include "gui/study/open_predictions.h"
 #include "i18n/messages.h"
+#include "migration/format_version.h"
 #include "migration/resume.h"
 #include "platform/output.h"
 #include "platform/shared_file.h"
@@ -25,6 +26,7 @@ scenario::Result<nlohmann::json> load_parts(const std::string& path) {
   auto parsed = scenario::parse_json(bytes.value(), path);
   if (!parsed) return parsed;
   nlohmann::json& parts = parsed.value();
+  if (auto newer = migration::newer_format_problem(parts, kResumeVersionKey, kResumeVersion, {path, ""})) return *newer;
   if (!parts.contains(kResumeVersionKey) || parts.at(kResumeVersionKey) != kResumeVersion)
     return scenario::Problem{path, "", i18n::diagnostic("resume.wrong_format", kResumeVersion)};
   parts.erase(kResumeVersionKey);
@@ -45,7 +47,7 @@ scenario::Result<nlohmann::json> ResumeFile::read() {
       scenario::free_name(base::path_text(std::filesystem::path(path_).replace_extension(".unread.json")));
   std::error_code error;
   platform::rename_file(path_, backup, error);
-  if (!error) problem.message += i18n::diagnostic("error.progress.backed_up", backup);
+  if (!error) problem.message += i18n::diagnostic("error.file_moved", backup);
   return problem;
 }
 

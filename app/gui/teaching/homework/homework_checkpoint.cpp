@@ -34,6 +34,8 @@ void HomeworkCheckpointView::draw(const Frame& frame, const Homework& homework, 
   content.clients = stop::client_colors(place.question->scenario);
   const scene::Role role = homework.failed ? scene::Role::kDanger : scene::Role::kOk;
   content.text.push_back(stop::note(homework.message, /*is_optional=*/false, role));
+  if (!homework.read_problem.empty())
+    content.text.push_back(stop::note(frame.words("homework.bar.not_read"), /*is_optional=*/false, scene::Role::kWarn));
   if (!homework.save_problem.empty()) {
     const std::string warning = frame.say("homework.not_saved", {homework.save_problem});
     content.text.push_back(stop::note(warning, /*is_optional=*/false, scene::Role::kWarn));

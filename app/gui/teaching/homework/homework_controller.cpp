@@ -320,8 +320,7 @@ class HomeworkController final : public Controller {
   void start(assessment::HandIn begun) {
     Homework next = {.assignment = assignment()};
     const uint64_t seed = assessment::checkpoint_seed(assignment(), begun.student);
-    const auto problem = store_.keep(begun);  // Adds the work that was saved before.
-    next.save_problem = problem ? scenario::describe(*problem) : "";
+    keep(begun, next);  // Adds the work that was saved before.
     for (const assessment::AssignmentItem& item : assignment().items) {
       next.questions.push_back(item.questions);
       if (item.kind != assessment::ItemKind::kCheckpoint) continue;
@@ -344,9 +343,14 @@ class HomeworkController final : public Controller {
   /// Also takes in what another window has recorded.
   void merge_with_store() {
     const assessment::HandIn before = work();
-    const auto problem = store_.keep(work());
+    keep(work(), state_);
     if (work() != before) state_.hand_in_outdated = true;
-    state_.save_problem = problem ? scenario::describe(*problem) : "";
+  }
+
+  void keep(assessment::HandIn& current, Homework& state) {
+    const assessment::KeptWork kept = store_.keep(current);
+    state.save_problem = kept.save_problem ? scenario::describe(*kept.save_problem) : "";
+    if (kept.read_problem) state.read_problem = scenario::describe(*kept.read_problem);
   }
 
   void open_item(size_t index) {

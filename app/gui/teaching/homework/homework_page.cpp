@@ -99,6 +99,8 @@ class HomeworkPage final : public TabContent {
   static void draw_messages(const Frame& frame, const Homework& homework) {
     if (!homework.message.empty())
       draw_message(frame, homework.message, homework.failed ? scene::Role::kDanger : scene::Role::kOk);
+    if (!homework.read_problem.empty())
+      draw_message(frame, frame.say("homework.not_read", {homework.read_problem}), scene::Role::kWarn);
     if (!homework.save_problem.empty())
       draw_message(frame, frame.say("homework.not_saved", {homework.save_problem}), scene::Role::kWarn);
   }
