@@ -22,6 +22,7 @@
 #include "gui/shell/application.h"
 #include "gui/shell/startup/startup.h"
 #include "gui/teaching/lecture/lecture_notes.h"
+#include "i18n/messages.h"
 #include "platform/output.h"
 #include "scenario/reading.h"
 #include "trace/conditions.h"
@@ -55,8 +56,8 @@ using Failure = std::optional<Failed>;
 
 class Driver {
  public:
-  Driver(App& app, Window& window, course::Day& today, const std::function<bool()>& ends)
-      : app_(app), window_(window), hands_(app, window), today_(today), ends_(ends) {}
+  Driver(App& app, Window& window, course::Day& today, const std::function<bool()>& ends, i18n::Language error_language)
+      : app_(app), window_(window), hands_(app, window), today_(today), ends_(ends), error_language_(error_language) {}
 
   Failure run(const Step& step) {
     return std::visit([this](const auto& one) { return act(one); }, step);
@@ -78,6 +79,7 @@ class Driver {
   }
 
   Failure act(const OpenStep& step) {
+    i18n::set_diagnostic_language(error_language_);
     const auto problems = app_.open(found(step.file));
     if (!problems.empty()) return problems.front();
     settle();
@@ -223,6 +225,7 @@ class Driver {
   }
 
   Failure act(const PresentStep& step) {
+    i18n::set_diagnostic_language(error_language_);
     const auto playlist = lecture::expand_playlist(step.files);
     if (!playlist) return playlist.problems().front();
     if (const auto& plan = playlist.value().plan) app_.perform(cmd::FollowLecturePlan{*plan});
@@ -362,6 +365,7 @@ class Driver {
   Hands hands_;
   course::Day& today_;
   const std::function<bool()>& ends_;
+  i18n::Language error_language_;  ///< of the command line; each frame switches back to the window's
 };
 
 /// True if the step reads pixels, or leaves the window to someone who may.
@@ -385,6 +389,7 @@ int report_script_problems(const std::vector<scenario::Problem>& problems) {
 int drive_main(const DriveOptions& options) {
   const auto script = read_script(options.script);
   if (!script) return report_script_problems(script.problems());
+  const i18n::Language error_language = i18n::diagnostic_language();
   course::Day day = kDay;
   startup::Startup session({.size = kScriptWindow,
                             .progress = options.progress,
@@ -398,7 +403,7 @@ int drive_main(const DriveOptions& options) {
   auto window = Window::open({.size = kScriptWindow, .scripted = true, .paints = paints});
   if (!window) return report_script_problems(window.problems());
   session.begin({kScriptWindow});
-  Driver driver(app, *window.value(), day, options.ends);
+  Driver driver(app, *window.value(), day, options.ends, error_language);
   driver.settle();
   app.load_course();  // As a window does once it is idle.
   for (size_t i = 0; i < steps.size() && !options.ends(); ++i) {

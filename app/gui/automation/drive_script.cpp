@@ -274,7 +274,7 @@ const std::vector<StepKind>& step_kinds() {
       {"class", "[SCENARIO, NAME, ...]", "Start a class with these participants, like `lockstep servers --stage`",
        read_class},
       {"join", "[CONNECT, PATH, NAME, AUTH_FILE]", "Join a queue, like `lockstep join`", read_join},
-      {"present", "[FILE, ...]", "Present these files in order, like `lockstep present`", read_present},
+      {"present", "[FILE, ...]", "Present these files in order", read_present},
       {"vote", "\"votes.jsonl\"", "Start voting on loopback, print the link, and save the votes in this file",
        read_text<VoteStep>},
       {"roam", "[SEED, N]", "Perform N random clicks, key presses, drags and resizes", read_roam},

@@ -1,5 +1,8 @@
 #include "gui/automation/hands.h"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <imgui.h>
 #include <imgui_internal.h>
 
@@ -237,7 +240,7 @@ std::string Hands::similar(const std::string& id) const {
   }
   if (!names.empty()) return names;
   const std::string meant = scenario::nearest(begin, groups);
-  return meant.empty() ? "none; available ids begin with " + scenario::one_of(groups) : similar(meant);
+  return meant.empty() ? fmt::format("none; available ids begin with {}", fmt::join(groups, ", ")) : similar(meant);
 }
 
 }  // namespace lockstep::gui

@@ -73,7 +73,7 @@ TEST_CASE("script versions: 1 to 4 are rejected with a message that says how to 
   for (const Finished& outcome : {english, chinese}) {
     CHECK(outcome.exit_code == 2);
     CHECK_THAT(outcome.errors, Catch::Contains("#/version") && Catch::Contains(" " + number + " ") &&
-                                   Catch::Contains("docs/commands.md"));
+                                   Catch::Contains("CHANGELOG.md"));
   }
 }
 
