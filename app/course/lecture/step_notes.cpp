@@ -72,7 +72,7 @@ class StepNoteReader {
     StepNote note = step_note_from_json(value, number.value_or(nearest_remaining(former)), place, findings_);
     if (!number) report_missing(id, former.has_value(), note.step, place.at("step"));
 
-    if (value.contains("play")) {
+    if (value.contains("play") && (number || former)) {  // An unknown step has its own error.
       const std::vector<course::StepPlace> steps = course::script_steps(lesson_);
       const std::optional<size_t> index = course::find_step(lesson_, steps, id);
       const course::Beat* step = index ? &course::step_at(lesson_, steps[*index]) : nullptr;
