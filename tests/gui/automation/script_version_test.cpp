@@ -72,8 +72,8 @@ TEST_CASE("script versions: 1 to 4 are rejected with a message that says how to 
   CHECK(english.errors != chinese.errors);
   for (const Finished& outcome : {english, chinese}) {
     CHECK(outcome.exit_code == 2);
-    CHECK_THAT(outcome.errors, Catch::Contains("#/version") && Catch::Contains(" " + number + " ") &&
-                                   Catch::Contains("CHANGELOG.md"));
+    CHECK_THAT(outcome.errors,
+               Catch::Contains("#/version") && Catch::Contains(" " + number + " ") && Catch::Contains("CHANGELOG.md"));
   }
 }
 
