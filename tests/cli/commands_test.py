@@ -133,7 +133,7 @@ class IdTest(CommandTest):
 class DriveVersionTest(CommandTest):
     def test_a_script_of_a_later_version_is_refused(self):
         script = self.save({"version": 6, "steps": [{"key": "enter"}]})
-        self.assertEqual(f"lockstep drive: {script}#/version: expected 1, 2, 3, 4 or 5\n",
+        self.assertEqual(f'lockstep drive: {script}#/version: expected 5, or no "version"\n',
                          self.error(f"drive {script}"))
 
 

@@ -69,7 +69,9 @@ TEST_CASE("progress is summed up, taken along, added to another's and begun anew
 
   const std::string taken = scratch.path("taken.json");
   CHECK(run({"progress", "--export", taken}).code == 0);
-  CHECK(nlohmann::json::parse(bytes_of(taken)) == nlohmann::json::parse(kSomeProgress));
+  CHECK(nlohmann::json::parse(bytes_of(taken)) == nlohmann::json::parse(R"({"lockstep_progress": 2,
+    "lessons": {"L01": {"turn": 1, "finished": "2026-01-05", "answers": {"beat.1": true, "beat.3": false}}},
+    "challenges": {"C03": 4}, "cards": {"Q01": {"2026-01-05": "some"}}, "interview": {"version": 1}})"));
 
   const Outcome reset = run({"progress", "--reset"});
   CHECK(reset.code == 0);
