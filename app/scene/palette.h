@@ -30,6 +30,10 @@ enum class Role : uint8_t {
   kDangerWash,    ///< surface under dangerous things; kDanger, kText and kTextDim are readable on it
   kOkWash,
   kWarnWash,
+  // Code, on the surfaces and the washes. Its comments are kTextDim.
+  kKeyword,
+  kLiteral,  ///< numbers and strings
+  kCall,     ///< the name of a called function or command
   // Identity: one hue a client, by Ink::identity.
   kIdentity,      ///< frames, lines, discs, and text on the surfaces
   kOnIdentity,    ///< text on a disc filled with kIdentity

@@ -93,6 +93,8 @@ struct Path {
   Stroke stroke;
   float radius = 0;
   float arrow = 0;  ///< as Line::arrow, at the last point
+  /// Opacity 0: not filled. Fills the polygon of `points`, which must be convex; the stroke does not close it.
+  Ink fill = {.role = Role::kBackground, .opacity = 0};
 
   bool operator==(const Path&) const = default;
 };
@@ -144,7 +146,7 @@ const Region* find_region(const Scene& scene, std::string_view id);
 const Region* region_at(const Scene& scene, Point at);
 
 /// The texts in the region and the regions in it, in paint order, joined by spaces; as they were before
-/// fitting.
+/// fitting. Icons are left out.
 std::string text_in(const Scene& scene, std::string_view id);
 
 /// What the shape may paint on, arrow heads and line widths included. For culling.

@@ -13,6 +13,7 @@ enum class Font : uint8_t {
   kSans,
   kBold,
   kMono,  ///< node names, code; all its Latin glyphs are equally wide
+  kIcon,  ///< the glyphs of icons.h and nothing else
 };
 
 /// A font at a size. `px` is the size of the em: with Dear ImGui, whose sizes are line heights, scale.
