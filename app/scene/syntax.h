@@ -1,14 +1,16 @@
-// Syntax colors for listed code: Java, SQL, Python, Lua and shell. A listing is an excerpt that may mix languages, so
-// each line is read by itself, with one set of rules for all of them.
+// Syntax colors for code, in pictures and in the window's listings.
 #pragma once
 
 #include <cstddef>
 #include <string_view>
 #include <vector>
 
+#include "base/highlight.h"
 #include "scene/palette.h"
 
 namespace lockstep::scene {
+
+Role code_role(base::CodeKind kind);
 
 /// Bytes of a line that have one color.
 struct CodeSpan {
@@ -19,7 +21,8 @@ struct CodeSpan {
   bool operator==(const CodeSpan&) const = default;
 };
 
-/// Spans that cover the whole line, in order. None is empty or ends within a UTF-8 sequence.
+/// Spans that cover the whole line, in order. None is empty or ends within a UTF-8 sequence. The line's language
+/// is guessed: Java, SQL, Python, Lua or shell.
 std::vector<CodeSpan> code_spans(std::string_view line);
 
 }  // namespace lockstep::scene

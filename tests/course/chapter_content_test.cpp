@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
+#include "base/highlight.h"
 #include "course/catalog/chapter.h"
 #include "course/catalog/example.h"
 #include "course/catalog/figure.h"
-#include "course/catalog/highlight.h"
 #include "course/catalog/ids.h"
 #include "course/catalog/opening.h"
 #include "course/catalog/shelf.h"
@@ -71,8 +71,8 @@ std::string block_structure(const Block& block) {
 /// The code with "<comment>" in place of each comment.
 std::string without_comments(const std::string& code, const std::string& language) {
   std::string text;
-  for (const CodeLine& line : highlight(code, language)) {
-    for (const CodeSpan& span : line) text += span.kind == CodeKind::kComment ? "<comment>" : span.text;
+  for (const base::CodeLine& line : base::highlight(code, language)) {
+    for (const base::CodeSpan& span : line) text += span.kind == base::CodeKind::kComment ? "<comment>" : span.text;
     text += '\n';
   }
   return text;
@@ -229,10 +229,10 @@ TEST_CASE("chapters: code comments in Chinese chapters are Chinese") {
   for (const Chapter& chapter : shipped_chapters()) {
     for (const Block& block : chapter.zh) {
       if (block.kind != Block::Kind::kCode) continue;
-      for (const CodeLine& line : highlight(block.text(), block.language)) {
-        for (const CodeSpan& span : line) {
+      for (const base::CodeLine& line : base::highlight(block.text(), block.language)) {
+        for (const base::CodeSpan& span : line) {
           INFO(chapter.id << ": " << span.text);
-          if (span.kind == CodeKind::kComment && has_letters(span.text)) CHECK_FALSE(is_ascii(span.text));
+          if (span.kind == base::CodeKind::kComment && has_letters(span.text)) CHECK_FALSE(is_ascii(span.text));
         }
       }
     }

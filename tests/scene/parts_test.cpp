@@ -185,6 +185,13 @@ TEST_CASE("texts are readable on what they lie on, in every theme") {
     for (const Role text : {Role::kText, Role::kTextDim}) {
       for (const Role wash : {Role::kDangerWash, Role::kOkWash, Role::kWarnWash}) check({.role = text}, {.role = wash});
     }
+    for (const Role code : {Role::kKeyword, Role::kLiteral, Role::kCall}) {
+      for (const Role ground :
+           {Role::kBackground, Role::kPanel, Role::kCard, Role::kDangerWash, Role::kOkWash, Role::kWarnWash}) {
+        check({.role = code}, {.role = ground});
+      }
+      for (int32_t hue = 0; hue < kIdentities; ++hue) check({.role = code}, {.role = Role::kIdentityWash, .identity = hue});
+    }
     check({.role = Role::kDanger}, {.role = Role::kDangerWash});
     check({.role = Role::kWarn}, {.role = Role::kDangerWash});  // a paused client in danger
     check({.role = Role::kWarn}, {.role = Role::kWarnWash});

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "course/catalog/highlight.h"
+#include "base/highlight.h"
 
 namespace lockstep::book {
 namespace {
@@ -29,10 +29,11 @@ std::string html_document(Language language, const std::string& root, const std:
   return "<!doctype html>\n" + element("html", {{"lang", language_tag(language)}}, content).markup() + "\n";
 }
 
-const char* code_class(course::CodeKind kind) {
+const char* code_class(base::CodeKind kind) {
   switch (kind) {
-    case course::CodeKind::kKeyword: return "keyword";
-    case course::CodeKind::kComment: return "comment";
+    case base::CodeKind::kKeyword: return "keyword";
+    case base::CodeKind::kComment: return "comment";
+    case base::CodeKind::kCall: return "call";
     default: return "literal";
   }
 }
@@ -122,12 +123,12 @@ Html Page::inline_prose(const std::string& markdown) const {
 
 Html Page::code_block(const std::string& code, const std::string& code_language) const {
   Html html;
-  const std::vector<course::CodeLine> lines = course::highlight(code, code_language);
-  for (const course::CodeLine& line : lines) {
+  const std::vector<base::CodeLine> lines = base::highlight(code, code_language);
+  for (const base::CodeLine& line : lines) {
     Html content;
     std::string text;
-    for (const course::CodeSpan& span : line) {
-      const bool plain = span.kind == course::CodeKind::kPlain;
+    for (const base::CodeSpan& span : line) {
+      const bool plain = span.kind == base::CodeKind::kPlain;
       content += plain ? Html(span.text) : element("span", {{"class", code_class(span.kind)}}, span.text);
       text += span.text;
     }

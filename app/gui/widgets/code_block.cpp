@@ -4,27 +4,18 @@
 #include <utility>
 #include <vector>
 
+#include "base/highlight.h"
 #include "base/utf8.h"
-#include "course/catalog/highlight.h"
 #include "gui/widgets/controls.h"
 #include "i18n/messages.h"
+#include "scene/syntax.h"
 
 namespace lockstep::gui {
 namespace {
 
-scene::Role code_role(course::CodeKind kind) {
-  switch (kind) {
-    case course::CodeKind::kKeyword: return scene::Role::kAccent;
-    case course::CodeKind::kString: return scene::Role::kOk;
-    case course::CodeKind::kNumber: return scene::Role::kWarn;
-    case course::CodeKind::kComment: return scene::Role::kTextDim;
-    default: return scene::Role::kText;
-  }
-}
-
-std::string code_text(const course::CodeLine& line) {
+std::string code_text(const base::CodeLine& line) {
   std::string text;
-  for (const course::CodeSpan& span : line) text += span.text;
+  for (const base::CodeSpan& span : line) text += span.text;
   return text;
 }
 
@@ -54,9 +45,9 @@ size_t code_row_length(const Ui& ui, std::string_view text, float width) {
   return end > 1 ? end : fits;
 }
 
-course::CodeLine code_slice(const course::CodeLine& line, size_t from, size_t length) {
-  course::CodeLine slice;
-  for (const course::CodeSpan& span : line) {
+base::CodeLine code_slice(const base::CodeLine& line, size_t from, size_t length) {
+  base::CodeLine slice;
+  for (const base::CodeSpan& span : line) {
     if (from < span.text.size() && length > 0) {
       slice.push_back({span.text.substr(from, length), span.kind});
       length -= slice.back().text.size();
@@ -74,10 +65,10 @@ std::vector<CodeRow> code_rows(const Ui& ui, const CodeBlockSpec& spec, float wi
   const float space = ui.width(" ", kCodeText);
   std::vector<CodeRow> rows;
   int index = -1;
-  for (course::CodeLine& line : course::highlight(spec.code, spec.language)) {
+  for (base::CodeLine& line : base::highlight(spec.code, spec.language)) {
     ++index;
     const std::string text = code_text(line);
-    if (spec.language == kConsoleLanguage && text.starts_with("$ ")) line = {{text, course::CodeKind::kKeyword}};
+    if (spec.language == kConsoleLanguage && text.starts_with("$ ")) line = {{text, base::CodeKind::kKeyword}};
     const size_t first = text.find_first_not_of(' ');
     if (first == std::string::npos) rows.push_back({{}, 0, index});
     for (size_t at = first; at != std::string::npos;) {
@@ -93,8 +84,8 @@ std::vector<CodeRow> code_rows(const Ui& ui, const CodeBlockSpec& spec, float wi
 void draw_code_row(const Ui& ui, const CodeRow& row, scene::Rect box) {
   if (visible_part(box).h <= 0) return;
   box.x += row.indent;
-  for (const course::CodeSpan& span : row.spans) {
-    const Style style = code_style(code_role(span.kind));
+  for (const base::CodeSpan& span : row.spans) {
+    const Style style = code_style(scene::code_role(span.kind));
     ui.text(span.text, box, style);
     box.x += ui.width(span.text, style);
   }

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "course/catalog/highlight.h"
+#include "base/highlight.h"
 #include "gui/widgets/ui.h"
 
 namespace lockstep::gui {
@@ -15,7 +15,7 @@ constexpr std::string_view kConsoleLanguage = "console";
 
 struct CodeBlockSpec {
   std::string_view code;
-  std::string_view language;    ///< as for course::highlight, or kConsoleLanguage
+  std::string_view language;    ///< as for base::highlight, or kConsoleLanguage
   std::string copy_id = {};     ///< item id of the Copy button; empty: no header row
   std::string_view title = {};  ///< shown beside the button
   float width = 0;              ///< 0: the rest of the window
@@ -33,7 +33,7 @@ void code_header(const Ui& ui, const CodeBlockSpec& spec);
 
 /// A part of a source line that fits on one row.
 struct CodeRow {
-  course::CodeLine spans;
+  base::CodeLine spans;
   float indent = 0;
   int line = 0;  ///< its index in the code
 };

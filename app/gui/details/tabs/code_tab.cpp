@@ -159,7 +159,7 @@ void draw_line(const Frame& frame, const CodeLine& line) {
           code_style(Role::kTextDim), scene::Align::kRight);
   float y = box.y + ui.em(0.2f);
   for (CodeRow part : lines) {
-    if (line.text.id.empty() && !part.spans.empty()) part.spans.front().kind = course::CodeKind::kComment;
+    if (line.text.id.empty() && !part.spans.empty()) part.spans.front().kind = base::CodeKind::kComment;
     draw_code_row(ui, part, {box.x + gutter + number, y, wide - gutter - number, ui.em(1.4f)});
     y += ui.em(1.4f);
   }
@@ -261,7 +261,7 @@ void draw_quote(const Frame& frame, const LessonQuote& quote) {
     for (const script::CodeLine& line : quote.direction->code) {
       if (line.thread == thread && line.diff != (quote.is_ahead ? "added" : "removed")) code += line.in(frame.ui.language) + "\n";
     }
-    if (!code.empty()) code_block(frame.ui, {.code = code, .language = "java"});
+    if (!code.empty()) code_block(frame.ui, {.code = code, .language = base::kAnyLanguage});
     gap(frame.ui, 0.4f);
   }
 }
