@@ -138,7 +138,7 @@ class Painter {
       }
     }
     cairo_line_to(cairo_, end.x, end.y);
-    finish({.opacity = 0}, path.stroke);
+    finish(path.fill, path.stroke);
   }
 
   void draw(const scene::Text& text) {

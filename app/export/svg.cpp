@@ -135,7 +135,7 @@ class SvgWriter {
     d += " L" + at(end);
     out += "<path";
     attribute("d", d);
-    attribute("fill", "none");
+    fill(path.fill);
     stroke(path.stroke);
     out += "/>\n";
   }

@@ -143,8 +143,25 @@ void draw(const Brush& brush, const scene::Line& line) {
   draw_with_arrow(brush, {line.from, line.to}, line.stroke, line.arrow);
 }
 
+/// Dear ImGui smooths the edges only of a polygon that runs clockwise and repeats no point.
+void fill_polygon(const Brush& brush, std::vector<Point> points, scene::Ink ink) {
+  const auto coincide = [](Point a, Point b) { return length(a, b) < 0.01f; };
+  points.erase(std::unique(points.begin(), points.end(), coincide), points.end());
+  if (points.size() > 1 && coincide(points.front(), points.back())) points.pop_back();
+  float twice_area = 0;
+  for (size_t i = 0; i < points.size(); ++i) {
+    const Point next = points[(i + 1) % points.size()];
+    twice_area += points[i].x * next.y - next.x * points[i].y;
+  }
+  if (twice_area < 0) std::reverse(points.begin(), points.end());
+  for (const Point& p : points) brush.list.PathLineTo(brush.to(p));
+  brush.list.PathFillConvex(brush.ui.color(ink));
+}
+
 void draw(const Brush& brush, const scene::Path& path) {
-  draw_with_arrow(brush, rounded(path.points, path.radius), path.stroke, path.arrow);
+  std::vector<Point> points = rounded(path.points, path.radius);
+  if (path.fill.opacity > 0) fill_polygon(brush, points, path.fill);
+  draw_with_arrow(brush, std::move(points), path.stroke, path.arrow);
 }
 
 void draw(const Brush& brush, const scene::Text& text) {
