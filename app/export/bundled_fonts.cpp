@@ -43,7 +43,7 @@ void configure_bundled_fonts() {
   FcConfigParseAndLoadFromMemory(config, fc_text(kFontRules), FcTrue);
   // Adding the folder instead would write a cache.
   for (const char* name : {"NotoSansCJK-Regular.ttc", "NotoSansCJK-Bold.ttc", "DejaVuSans.ttf", "DejaVuSans-Bold.ttf",
-                           "DejaVuSansMono.ttf"}) {
+                           "DejaVuSansMono.ttf", "FontAwesome.otf"}) {
     FcConfigAppFontAddFile(config, fc_text((folder + "/" + name).c_str()));
   }
   FcConfigSetCurrent(config);

@@ -231,7 +231,8 @@ class Setter {
   static float smallest_text(const scene::Scene& scene) {
     float smallest = kSheet.h;
     for (const scene::Shape& shape : scene.shapes) {
-      if (const auto* text = std::get_if<scene::Text>(&shape)) smallest = std::min(smallest, text->size.px);
+      const auto* text = std::get_if<scene::Text>(&shape);
+      if (text != nullptr && text->size.font != scene::Font::kIcon) smallest = std::min(smallest, text->size.px);
     }
     return smallest;
   }

@@ -5,6 +5,7 @@
 
 #include "export/bundled_fonts.h"
 #include "export/fonts.h"
+#include "export/icon_outline.h"
 
 namespace lockstep::picture {
 namespace {
@@ -141,7 +142,27 @@ class Painter {
     finish(path.fill, path.stroke);
   }
 
+  void draw_icon(const scene::Text& icon) {
+    if (icon.size.px <= 0) return;  // Cairo rejects a scale of 0.
+    const double scale = icon.size.px / kIconOutlinePx;
+    cairo_new_path(cairo_);
+    cairo_save(cairo_);
+    cairo_translate(cairo_, icon.rect.center().x, icon.rect.center().y);
+    cairo_scale(cairo_, scale, scale);
+    for (const auto& [kind, p] : icon_outline(icon.text)) {
+      switch (kind) {
+        case CAIRO_PATH_MOVE_TO: cairo_move_to(cairo_, p[0].x, p[0].y); break;
+        case CAIRO_PATH_LINE_TO: cairo_line_to(cairo_, p[0].x, p[0].y); break;
+        case CAIRO_PATH_CURVE_TO: cairo_curve_to(cairo_, p[0].x, p[0].y, p[1].x, p[1].y, p[2].x, p[2].y); break;
+        case CAIRO_PATH_CLOSE_PATH: cairo_close_path(cairo_); break;
+      }
+    }
+    cairo_restore(cairo_);
+    finish(icon.ink, {});
+  }
+
   void draw(const scene::Text& text) {
+    if (text.size.font == scene::Font::kIcon) return draw_icon(text);
     fill(layout_.get(), text.text, text.size);
     PangoRectangle logical;
     pango_layout_get_extents(layout_.get(), nullptr, &logical);

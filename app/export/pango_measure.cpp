@@ -35,6 +35,7 @@ PangoMeasure::PangoMeasure() : state_(std::make_unique<State>()) {
 PangoMeasure::~PangoMeasure() = default;
 
 float PangoMeasure::width(std::string_view text, scene::FontSize size) const {
+  if (size.font == scene::Font::kIcon) return size.px;
   auto& widths = state_->widths[key_of(size)];
   if (const auto found = widths.find(text); found != widths.end()) return found->second;
   fill(state_->layout.get(), text, size);
@@ -50,6 +51,7 @@ float PangoMeasure::width(std::string_view text, scene::FontSize size) const {
 }
 
 float PangoMeasure::height(scene::FontSize size) const {
+  if (size.font == scene::Font::kIcon) return size.px;
   const auto [found, added] = state_->heights.try_emplace(key_of(size), 0.0f);
   if (!added) return found->second;
   fill(state_->layout.get(), "Ag锁", size);

@@ -4,11 +4,14 @@
 #include <cmath>
 #include <cstdint>
 #include <map>
+#include <set>
 
 #include <fmt/format.h>
 
 #include "base/printable.h"
+#include "base/utf8.h"
 #include "export/book/html.h"
+#include "export/icon_outline.h"
 
 namespace lockstep::picture {
 namespace {
@@ -21,6 +24,22 @@ std::string number(float value) {
 }
 
 std::string hex_color(scene::Rgb rgb) { return fmt::format("#{:02x}{:02x}{:02x}", rgb.r, rgb.g, rgb.b); }
+
+std::string icon_id(std::string_view icon) { return fmt::format("icon-{:x}", character_at(icon, 0).code); }
+
+std::string icon_path_data(std::string_view icon) {
+  const auto whole = [](Point p) { return fmt::format("{} {}", std::lround(p.x), std::lround(p.y)); };
+  std::string data;
+  for (const auto& [kind, p] : icon_outline(icon)) {
+    switch (kind) {
+      case CAIRO_PATH_MOVE_TO: data += "M" + whole(p[0]); break;
+      case CAIRO_PATH_LINE_TO: data += "L" + whole(p[0]); break;
+      case CAIRO_PATH_CURVE_TO: data += "C" + whole(p[0]) + " " + whole(p[1]) + " " + whole(p[2]); break;
+      case CAIRO_PATH_CLOSE_PATH: data += "Z"; break;
+    }
+  }
+  return data;
+}
 
 class SvgWriter {
  public:
@@ -46,6 +65,15 @@ class SvgWriter {
     std::string rule = "svg{";
     for (const auto& [name, ink] : variables_) rule += name + ":" + hex_color(palette_of(theme).color(ink)) + ";";
     return rule + "}";
+  }
+
+  /// The outlines of the icons used so far, each once.
+  std::string definitions() const {
+    std::string paths;
+    for (const std::string& icon : icons_) {
+      paths += fmt::format("<path id=\"{}\" d=\"{}\"/>\n", icon_id(icon), icon_path_data(icon));
+    }
+    return paths.empty() ? "" : "<defs>\n" + paths + "</defs>\n";
   }
 
  private:
@@ -140,7 +168,19 @@ class SvgWriter {
     out += "/>\n";
   }
 
+  void draw_icon(const scene::Text& icon) {
+    if (icon_outline(icon.text).empty()) return;
+    icons_.insert(icon.text);
+    const float scale = icon.size.px / kIconOutlinePx;
+    out += "<use";
+    attribute("xlink:href", "#" + icon_id(icon.text));  // SVG 1.1 viewers do not know the plain href.
+    attribute("transform", fmt::format("translate({}) scale({:.5f})", at(icon.rect.center()), scale));
+    fill(icon.ink);
+    out += "/>\n";
+  }
+
   void draw(const scene::Text& text) {
+    if (text.size.font == scene::Font::kIcon) return draw_icon(text);
     const float width = measure_.width(text.text, text.size);
     float x = text.rect.x;
     if (text.align == scene::Align::kCenter) x += (text.rect.w - width) / 2;
@@ -165,6 +205,7 @@ class SvgWriter {
   const scene::Palette* palette_;
   const scene::TextMeasure& measure_;
   std::map<std::string, scene::Ink> variables_;
+  std::set<std::string> icons_;
 };
 
 std::string svg_document(const scene::Scene& scene, const scene::Palette* palette, const scene::TextMeasure& measure) {
@@ -178,13 +219,15 @@ std::string svg_document(const scene::Scene& scene, const scene::Palette* palett
   }
   const std::string w = number(scene.size.w);
   const std::string h = number(scene.size.h);
-  return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"" + w +
-         "\" height=\"" + h + "\" viewBox=\"0 0 " + w + " " + h + "\">\n" +
+  const std::string icons = writer.definitions();
+  const std::string xlink = icons.empty() ? "" : " xmlns:xlink=\"http://www.w3.org/1999/xlink\"";
+  return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<svg xmlns=\"http://www.w3.org/2000/svg\"" + xlink +
+         " width=\"" + w + "\" height=\"" + h + "\" viewBox=\"0 0 " + w + " " + h + "\">\n" +
          "<style>text{font-family:'Noto Sans','Noto Sans CJK SC','WenQuanYi Micro Hei','DejaVu Sans',"
          "sans-serif;white-space:pre}text.m{font-family:'DejaVu Sans Mono','Noto Sans Mono CJK SC',"
          "monospace}" +
-         colors + "</style>\n<rect width=\"100%\" height=\"100%\" fill=\"" + background + "\"/>\n" + writer.out +
-         "</svg>\n";
+         colors + "</style>\n" + icons + "<rect width=\"100%\" height=\"100%\" fill=\"" + background + "\"/>\n" +
+         writer.out + "</svg>\n";
 }
 
 }  // namespace

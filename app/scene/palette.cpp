@@ -44,13 +44,16 @@ constexpr Palette palette(const std::array<uint32_t, 18>& roles, const Hues& hue
 //                                fill       on fill   washes: danger, ok, warn
 //                                keyword    literal   call
 constexpr Palette kDark = palette({0x0E1217, 0x141920, 0x1B222C, 0xE9EEF4, 0x9DAAB8, 0x36414E, 0x8CC8FF, 0x5FD068,
-                                   0xF0B94A, 0xFF7466, 0xCF2F1F, 0xFFFFFF, 0x36161A, 0x10291F, 0x2C2513, 0xD2A8FF, 0xF2B68C, 0x79D4E8},
+                                   0xF0B94A, 0xFF7466, 0xCF2F1F, 0xFFFFFF, 0x36161A, 0x10291F, 0x2C2513,
+                                   0xD2A8FF, 0xF2B68C, 0x79D4E8},
                                   kBright);
 constexpr Palette kLight = palette({0xEDF0F4, 0xF8F9FB, 0xFFFFFF, 0x18212B, 0x525E6B, 0xC3CCD6, 0x0A5FB4, 0x17722A,
-                                    0x835300, 0xC21F17, 0xC8281C, 0xFFFFFF, 0xFDE9E5, 0xE2F5EC, 0xFFF3D6, 0x7B2FBE, 0x9A4508, 0x08657D},
+                                    0x835300, 0xC21F17, 0xC8281C, 0xFFFFFF, 0xFDE9E5, 0xE2F5EC, 0xFFF3D6,
+                                    0x7B2FBE, 0x9A4508, 0x08657D},
                                    kDeep);
 constexpr Palette kPrint = palette({0xFFFFFF, 0xFFFFFF, 0xFFFFFF, 0x000000, 0x444444, 0x999999, 0x003F8A, 0x17722A,
-                                    0x6A4300, 0xA80F08, 0xB0170F, 0xFFFFFF, 0xFBEDEA, 0xEDF7F1, 0xFCF5E3, 0x5E1F99, 0x7D3604, 0x045066},
+                                    0x6A4300, 0xA80F08, 0xB0170F, 0xFFFFFF, 0xFBEDEA, 0xEDF7F1, 0xFCF5E3,
+                                    0x5E1F99, 0x7D3604, 0x045066},
                                    kDeep);
 
 }  // namespace

@@ -73,7 +73,8 @@ std::string text_in(const Scene& scene, std::string_view id) {
   std::string all;
   for (const Shape& shape : scene.shapes) {
     const Text* text = std::get_if<Text>(&shape);
-    if (!text || text->region < 0 || !lies_in(scene, text->region, ancestor)) continue;
+    if (!text || text->size.font == Font::kIcon) continue;
+    if (text->region < 0 || !lies_in(scene, text->region, ancestor)) continue;
     if (!all.empty()) all += ' ';
     all += text->whole.empty() ? text->text : text->whole;
   }

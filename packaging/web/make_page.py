@@ -23,6 +23,7 @@ BUNDLED = {
     "Emscripten, musl and libc++": "emscripten",
     "Noto Sans CJK": "fonts-noto-cjk",
     "DejaVu fonts": "fonts-dejavu-core",
+    "Font Awesome": "fonts-font-awesome",
 }
 DESCRIPTION = ("Pause a client, watch a correct lock lose a sale, and learn to prevent it. "
                "An interactive course on ZooKeeper and Redis locks, in English and Chinese.")

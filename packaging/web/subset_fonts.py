@@ -1,9 +1,10 @@
-"""Reduces the desktop app's fonts to the characters of the course and Latin. The device draws the others.
+"""Reduces the desktop app's fonts to the characters of the course, Latin and the icons. The device draws the others.
 
 Usage: subset_fonts.py FOLDER TEXT_FILE...
 Each output is named after its family, which is how app/gui/backend/web/system_fonts.cpp finds it.
 """
 
+import re
 import sys
 from pathlib import Path
 
@@ -11,6 +12,8 @@ from fontTools import subset
 from fontTools.ttLib import TTCollection, TTFont
 
 FONTS = Path("/usr/share/fonts")
+ICONS_HEADER = Path(__file__).resolve().parents[2] / "app/scene/icons.h"
+ICONS = {int(code, 16) for code in re.findall(r"\\u([0-9a-f]{4})", ICONS_HEADER.read_text(encoding="utf-8"))}
 PUNCTUATION = set(range(0x2010, 0x2028))
 LATIN = set(range(0x20, 0x180))
 SYMBOLS = set(range(0x2190, 0x2200)) | set(range(0x25A0, 0x2600))
@@ -41,6 +44,7 @@ def write_fonts(folder: Path, characters: set[int]) -> None:
     for family in ("DejaVu Sans", "DejaVu Sans Bold", "DejaVu Sans Mono"):
         name = family.replace(" Bold", "-Bold").replace(" ", "")
         reduced(TTFont(FONTS / f"truetype/dejavu/{name}.ttf"), characters).save(folder / family)
+    reduced(TTFont(FONTS / "opentype/font-awesome/FontAwesome.otf"), ICONS | {ord(" ")}).save(folder / "FontAwesome")
 
 
 def main() -> None:
@@ -50,7 +54,7 @@ def main() -> None:
         characters.update(map(ord, set(path.read_text(encoding="utf-8"))))
     # Subsetting is slow, and most edits add no character.
     stamp = folder.with_suffix(".stamp")
-    inputs = Path(__file__).read_bytes() + str(sorted(characters)).encode()
+    inputs = Path(__file__).read_bytes() + str(sorted(characters | ICONS)).encode()
     if not (folder.is_dir() and stamp.exists() and stamp.read_bytes() == inputs):
         folder.mkdir(exist_ok=True)
         write_fonts(folder, characters)

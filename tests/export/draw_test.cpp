@@ -1,5 +1,6 @@
 #include <cairo.h>
 
+#include <algorithm>
 #include <cstdio>
 #include <cstdlib>
 #include <string>
@@ -7,6 +8,7 @@
 #include "export/draw.h"
 #include "export/pango_measure.h"
 #include "export/picture.h"
+#include "scene/icons.h"
 #include "scene/stage/stage.h"
 #include "scene/toys.h"
 #include "support/catch.h"
@@ -37,6 +39,21 @@ scene::Scene gc_pause_stage(const scene::TextMeasure& measure, trace::Language l
                                .language = language});
 }
 
+/// The smallest rectangle around the pixels that differ from the background.
+scene::Rect painted_part(const scene::Scene& scene) {
+  const std::string pixels = picture::pixels_of(scene, palette_of(Theme::kPrint)).value();
+  scene::Point from = {scene.size.w, scene.size.h};
+  scene::Point to;
+  for (float y = 0; y < scene.size.h; ++y) {
+    for (float x = 0; x < scene.size.w; ++x) {
+      if (pixel(pixels, scene, x, y) == scene::Rgb{255, 255, 255}) continue;
+      from = {std::min(from.x, x), std::min(from.y, y)};
+      to = {std::max(to.x, x + 1), std::max(to.y, y + 1)};
+    }
+  }
+  return {from.x, from.y, to.x - from.x, to.y - from.y};
+}
+
 }  // namespace
 
 TEST_CASE("pixels have the palette's colours where the scene says so") {
@@ -65,6 +82,40 @@ TEST_CASE("Chinese and Latin texts leave ink") {
   CHECK(measure.width("锁锁", {scene::Font::kSans, 20}) > measure.width("锁", {scene::Font::kSans, 20}) + 15);
   CHECK(measure.width("iiii", {scene::Font::kMono, 20}) == Approx(measure.width("mmmm", {scene::Font::kMono, 20})));
   CHECK(measure.height({scene::Font::kSans, 20}) >= 20);
+}
+
+TEST_CASE("every icon is painted in the middle of its rectangle, and needs no font in SVG and PDF") {
+  const scene::FontSize size = {scene::Font::kIcon, 40};
+  const scene::Palette& palette = palette_of(Theme::kPrint);
+  for (const std::string_view icon : scene::kGlyphTexts) {
+    CAPTURE(icon);
+    CHECK(picture::PangoMeasure().width(icon, size) == size.px);
+    const scene::Text text = {
+        .rect = {20, 10, 80, 60}, .text = std::string(icon), .whole = {}, .size = size, .ink = {}};
+    const scene::Scene scene = {{120, 100}, {text}, {}};
+    const scene::Rect ink = painted_part(scene);
+    CHECK(ink.center().x == Approx(60).margin(1));
+    CHECK(ink.center().y == Approx(40).margin(1));
+    CHECK(std::max(ink.w, ink.h) == Approx(size.px).epsilon(0.35));
+    const std::string svg = picture::bytes_of(scene, palette, picture::Format::kSvg).value();
+    CHECK(svg.contains("<path id=\"icon-"));
+    CHECK(svg.contains("<use xlink:href=\"#icon-"));
+    CHECK_FALSE(svg.contains(icon));
+    CHECK_FALSE(picture::bytes_of(scene, palette, picture::Format::kPdf).value().contains("/FontName"));
+  }
+}
+
+TEST_CASE("a path is filled only if it has a fill") {
+  const scene::Palette& palette = palette_of(Theme::kPrint);
+  for (const float opacity : {0.0F, 1.0F}) {
+    const scene::Ink fill = {.role = Role::kOk, .opacity = opacity};
+    const scene::Path path = {.points = {{0, 0}, {40, 0}, {0, 40}}, .stroke = {{}, 1}, .fill = fill};
+    const scene::Scene scene = {{40, 40}, {path}, {}};
+    const std::string pixels = picture::pixels_of(scene, palette).value();
+    CHECK((pixel(pixels, scene, 10, 10) == palette.color(fill)) == (opacity > 0));
+    CHECK(pixel(pixels, scene, 30, 30) == palette.color({.role = Role::kBackground}));
+    CHECK(picture::bytes_of(scene, palette, picture::Format::kSvg).value().contains("fill=\"none\"") == (opacity == 0));
+  }
 }
 
 TEST_CASE("a PNG can be read back with the same pixels") {

@@ -24,6 +24,7 @@ namespace {
 class FixedWidthMeasure final : public scene::TextMeasure {
  public:
   float width(std::string_view text, scene::FontSize size) const override {
+    if (size.font == scene::Font::kIcon) return size.px;
     return static_cast<float>(text.size()) * size.px / 2;
   }
   float height(scene::FontSize size) const override { return size.px; }

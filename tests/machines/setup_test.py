@@ -100,6 +100,13 @@ class Doctor(SetupCase):
         chinese = self.program.output("doctor --lang zh", 3)
         self.assertIn("[问题] Java 编译器：未找到 JDK\n", chinese)
 
+    def test_a_missing_icon_font(self):
+        (self.folder / "fonts.conf").write_text(
+            f"<fontconfig><dir>/usr/share/fonts/opentype/noto</dir><cachedir>{self.folder}</cachedir></fontconfig>")
+        self.use_path()
+        self.program.environment["FONTCONFIG_FILE"] = str(self.folder / "fonts.conf")
+        self.assertRegex(self.doctor(3)["Fonts"], "PROBLEM no icon font.*install fonts-font-awesome")
+
     def test_a_server_that_does_not_start_is_quoted_without_personal_paths(self):
         self.script(self.folder / "jdk/bin/java", 'echo "cannot read $0 or $TMPDIR/zoo.cfg"; exit 1')
         self.program.environment.update(JAVA_HOME=str(self.folder / "jdk"), TMPDIR=str(self.tools))

@@ -190,7 +190,9 @@ TEST_CASE("texts are readable on what they lie on, in every theme") {
            {Role::kBackground, Role::kPanel, Role::kCard, Role::kDangerWash, Role::kOkWash, Role::kWarnWash}) {
         check({.role = code}, {.role = ground});
       }
-      for (int32_t hue = 0; hue < kIdentities; ++hue) check({.role = code}, {.role = Role::kIdentityWash, .identity = hue});
+      for (int32_t hue = 0; hue < kIdentities; ++hue) {
+        check({.role = code}, {.role = Role::kIdentityWash, .identity = hue});
+      }
     }
     check({.role = Role::kDanger}, {.role = Role::kDangerWash});
     check({.role = Role::kWarn}, {.role = Role::kDangerWash});  // a paused client in danger

@@ -17,7 +17,7 @@ using recipes::Belief;
 using trace::Connection;
 using trace::Process;
 
-/// A letter is 0.55 em wide, a Chinese character 1 em, a line 1.4 em high.
+/// A letter is 0.55 em wide, a Chinese character 1 em, a line 1.4 em high. An icon is a square of 1 em.
 class PlainMeasure final : public scene::TextMeasure {
  public:
   float width(std::string_view text, scene::FontSize size) const override {
@@ -25,7 +25,7 @@ class PlainMeasure final : public scene::TextMeasure {
     for (size_t at = 0; at < text.size();) em += gui::next_code(text, at) < 0x80 ? 0.55f : 1.0f;
     return em * size.px;
   }
-  float height(scene::FontSize size) const override { return 1.4f * size.px; }
+  float height(scene::FontSize size) const override { return (size.font == scene::Font::kIcon ? 1 : 1.4f) * size.px; }
 };
 
 /// What stage and timeline need.

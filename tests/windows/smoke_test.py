@@ -29,7 +29,8 @@ class Smoke(WindowsCase):
         self.assertEqual([], [name for name in names if re.search(r'[<>:"\\|?*]', name)])
         for name in ("LICENSE", "lockstep.html", "docs/windows.md", "recipes/examples/FairLock.java",
                      "runtime/licenses/README.txt", "runtime/java/legal/java.base/LICENSE",
-                     "runtime/fonts/NotoSansCJK-Regular.ttc"):
+                     "runtime/fonts/NotoSansCJK-Regular.ttc", "runtime/fonts/FontAwesome.otf",
+                     "runtime/fonts/LICENSE-fonts-font-awesome.txt"):
             self.assertTrue((self.installed.top / name).is_file(), name)
 
     def test_needs_only_dlls_of_windows(self):

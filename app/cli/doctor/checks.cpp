@@ -70,9 +70,11 @@ Finding check_window() {
 
 Finding check_fonts() {
   const gui::FontFiles fonts = gui::find_font_files();
-  if (fonts.chinese) return {diagnostic("doctor.fonts.found")};
+  const bool has_icons = !fonts.icons.empty();
+  if (fonts.chinese && has_icons) return {diagnostic("doctor.fonts.found")};
+  if (fonts.chinese) return {diagnostic("doctor.fonts.no_icons"), reinstall_or("fonts-font-awesome")};
   return {fonts.sans.empty() ? diagnostic("doctor.fonts.none") : diagnostic("doctor.fonts.no_chinese"),
-          reinstall_or("fonts-noto-cjk")};
+          reinstall_or(has_icons ? "fonts-noto-cjk" : "fonts-noto-cjk fonts-font-awesome")};
 }
 
 Finding check_data_folder() {

@@ -12,6 +12,7 @@ std::optional<FontLocation> locate_bundled_font(const std::string& folder, const
   if (family == "Noto Sans CJK SC") return FontLocation{collection, 2};
   if (family == "DejaVu Sans") return FontLocation{folder + (query.bold ? "/DejaVuSans-Bold.ttf" : "/DejaVuSans.ttf")};
   if (family == "DejaVu Sans Mono" && !query.bold) return FontLocation{folder + "/DejaVuSansMono.ttf"};
+  if (family == "FontAwesome" && !query.bold) return FontLocation{folder + "/FontAwesome.otf"};
   return std::nullopt;
 }
 

@@ -19,6 +19,7 @@ namespace {
 constexpr std::array kChineseFamilies = {"Noto Sans CJK SC", "WenQuanYi Micro Hei", "WenQuanYi Zen Hei", "sans-serif"};
 constexpr std::array kLatinFamilies = {"Noto Sans", "DejaVu Sans", "sans-serif"};
 constexpr std::array kMonoFamilies = {"DejaVu Sans Mono", "Noto Sans Mono", "Noto Sans Mono CJK SC", "monospace"};
+constexpr std::array kIconFamilies = {"FontAwesome"};
 /// See Face::number_en.
 constexpr const char* kNarrowQuotesFamily = "Noto Sans CJK KR";
 
@@ -126,6 +127,7 @@ FontFiles find_font_files() {
   }
   if (const std::optional<Face> mono = shelf.first_of(kMonoFamilies)) files.mono.push_back(*mono);
   files.mono.insert(files.mono.end(), files.sans.begin(), files.sans.end());
+  if (const std::optional<Face> icons = shelf.first_of(kIconFamilies)) files.icons.push_back(*icons);
   return files;
 }
 

@@ -31,6 +31,7 @@ struct FontFiles {
   std::vector<Face> sans;
   std::vector<Face> bold;
   std::vector<Face> mono;
+  std::vector<Face> icons;
   bool chinese = false;  ///< there are glyphs for Chinese
 };
 

@@ -4,9 +4,11 @@
 #include <cfloat>
 #include <cmath>
 #include <iterator>
+#include <set>
 
 #include "base/utf8.h"
 #include "gui/backend/imgui_versions.h"
+#include "scene/icons.h"
 #include "scene/views/sheet.h"
 
 #if !LOCKSTEP_DYNAMIC_FONTS
@@ -114,9 +116,24 @@ void Fonts::build(ImFontAtlas& atlas) {
     constexpr std::string_view kLargeGlyphs = " -0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ";
     add(atlas, {Font::kBold, views::kLargeScale * choice_.stage_px}, {kLargeGlyphs.begin(), kLargeGlyphs.end()});
   }
+  // The atlas's first font is the default one, so it must have letters.
+  if (!built_.empty()) add_icons(atlas, bases);
   if (atlas.Fonts.empty()) atlas.AddFontDefault();
   if (loader_ != nullptr) return loader_->build(atlas);
   build_atlas(atlas);
+}
+
+void Fonts::add_icons(ImFontAtlas& atlas, const std::vector<float>& bases) {
+  std::vector<ImWchar> codes = {' '};
+  for (const std::string_view text : scene::kGlyphTexts) {
+    codes.push_back(static_cast<ImWchar>(character_at(text, 0).code));
+  }
+  std::sort(codes.begin(), codes.end());
+  std::set<float> sizes = {choice_.least_px, choice_.floor_px};
+  for (const float base : bases) sizes.insert({base, 0.86f * base});
+  for (const float px : sizes) {
+    if (px > 0) add(atlas, {scene::Font::kIcon, px}, codes);
+  }
 }
 
 void Fonts::add(ImFontAtlas& atlas, scene::FontSize size, std::vector<ImWchar> missing) {
@@ -150,6 +167,7 @@ const std::vector<Face>& Fonts::faces_of(scene::Font family) const {
     case scene::Font::kSans: return files_.sans;
     case scene::Font::kBold: return files_.bold;
     case scene::Font::kMono: return files_.mono;
+    case scene::Font::kIcon: return files_.icons;
   }
   return files_.sans;
 }
@@ -166,6 +184,16 @@ Fonts::Drawn Fonts::at(scene::FontSize size) const {
   return {best->font, font_line_height(*best->font) * scale};
 }
 
+std::optional<Fonts::Icon> Fonts::icon(std::string_view text, float px) const {
+  if (text.empty() || !has_icons()) return std::nullopt;
+  const Drawn drawn = for_text(text, {scene::Font::kIcon, px});
+  const auto code = static_cast<ImWchar>(character_at(text, 0).code);
+  if (!font_has_glyph(*drawn.font, code)) return std::nullopt;
+  const ImFontGlyph& glyph = font_glyph(*drawn.font, code);
+  const float scale = drawn.size / font_line_height(*drawn.font);
+  return Icon{drawn, {scale * (glyph.X0 + glyph.X1) / 2, scale * (glyph.Y0 + glyph.Y1) / 2}};
+}
+
 std::string Fonts::missing(std::string_view text, scene::FontSize size) const {
   ImFont* const font = for_text(text, size).font;
   std::string all;
@@ -179,11 +207,12 @@ std::string Fonts::missing(std::string_view text, scene::FontSize size) const {
 
 float Fonts::width(std::string_view text, scene::FontSize size) const {
   if (text.empty()) return 0;  // Dear ImGui takes an end of nullptr for "up to the zero"
+  if (size.font == scene::Font::kIcon) return size.px;
   want(text);
   const Drawn drawn = for_text(text, size);
   return drawn.font->CalcTextSizeA(drawn.size, FLT_MAX, 0, text.data(), text.data() + text.size()).x;
 }
 
-float Fonts::height(scene::FontSize size) const { return at(size).size; }
+float Fonts::height(scene::FontSize size) const { return size.font == scene::Font::kIcon ? size.px : at(size).size; }
 
 }  // namespace lockstep::gui

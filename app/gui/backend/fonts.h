@@ -1,5 +1,5 @@
-// The window's fonts: three families at a few sizes in one atlas, with exactly the glyphs that the texts in
-// use need. A text with a glyph that is missing so far asks for it (want), and before the next frame the
+// The window's fonts: three families and the icons at a few sizes in one atlas, with exactly the glyphs that the texts
+// in use need. A text with a glyph that is missing so far asks for it (want), and before the next frame the
 // atlas is built again; Dear ImGui's ready-made ranges lack 栅, for one. With a GlyphLoader or Dear ImGui 1.92,
 // glyphs are instead added to the existing atlas as they are measured or drawn.
 #pragma once
@@ -8,6 +8,7 @@
 
 #include <array>
 #include <memory>
+#include <optional>
 #include <string_view>
 #include <vector>
 
@@ -24,6 +25,8 @@ class Fonts final : public scene::TextMeasure {
 
   /// False if the machine has no Chinese font; the window then says so.
   bool chinese() const { return files_.chinese; }
+  /// False if the machine has no icon font; the window then says so, and draws no icons.
+  bool has_icons() const { return !files_.icons.empty(); }
 
   struct Choice {
     float px = 16;
@@ -64,6 +67,13 @@ class Fonts final : public scene::TextMeasure {
   /// The font of body text and text fields.
   Drawn body() const { return at({scene::Font::kSans, choice_.px}); }
 
+  struct Icon {
+    Drawn drawn;
+    ImVec2 center;  ///< of its ink, from where it is drawn
+  };
+  /// Nothing if the icon font is missing.
+  std::optional<Icon> icon(std::string_view text, float px) const;
+
   /// The characters of the text that no font of this machine has.
   std::string missing(std::string_view text, scene::FontSize size) const;
 
@@ -78,6 +88,7 @@ class Fonts final : public scene::TextMeasure {
   };
 
   void build(ImFontAtlas& atlas);
+  void add_icons(ImFontAtlas& atlas, const std::vector<float>& bases);
   void add(ImFontAtlas& atlas, scene::FontSize size, std::vector<ImWchar> missing);
   const std::vector<Face>& faces_of(scene::Font family) const;
 

@@ -20,6 +20,9 @@ inline constexpr bool kDynamicFonts = LOCKSTEP_DYNAMIC_FONTS;
 inline float font_line_height(const ImFont& font) { return font.LegacySize; }
 inline float font_ascent(ImFont& font) { return font.GetFontBaked(font.LegacySize)->Ascent; }
 inline bool font_has_glyph(ImFont& font, ImWchar code) { return font.IsGlyphInFont(code); }
+inline const ImFontGlyph& font_glyph(ImFont& font, ImWchar code) {
+  return *font.GetFontBaked(font.LegacySize)->FindGlyph(code);
+}
 inline void push_font(ImFont* font) { ImGui::PushFont(font, font->LegacySize); }
 /// Call before each frame, since the style would keep the size of the first default font.
 inline void follow_default_font_size() { ImGui::GetStyle().FontSizeBase = 0; }
@@ -40,6 +43,7 @@ inline void build_atlas(ImFontAtlas& atlas) {
 inline float font_line_height(const ImFont& font) { return font.FontSize; }
 inline float font_ascent(ImFont& font) { return font.Ascent; }
 inline bool font_has_glyph(ImFont& font, ImWchar code) { return font.FindGlyphNoFallback(code) != nullptr; }
+inline const ImFontGlyph& font_glyph(ImFont& font, ImWchar code) { return *font.FindGlyph(code); }
 inline void push_font(ImFont* font) { ImGui::PushFont(font); }
 inline void follow_default_font_size() {}
 inline void set_atlas_width(ImFontAtlas& atlas, int width) { atlas.TexDesiredWidth = width; }

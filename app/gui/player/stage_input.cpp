@@ -15,9 +15,12 @@ class ScaledMeasure final : public scene::TextMeasure {
  public:
   ScaledMeasure(const scene::TextMeasure& measure, float px) : measure_(measure), px_(px) {}
   float width(std::string_view text, scene::FontSize size) const override {
+    if (size.font == scene::Font::kIcon) return size.px;
     return measure_.width(text, {scene::Font::kSans, px_}) * size.px / px_;
   }
-  float height(scene::FontSize size) const override { return kLineHeight * size.px; }
+  float height(scene::FontSize size) const override {
+    return (size.font == scene::Font::kIcon ? 1 : kLineHeight) * size.px;
+  }
 
  private:
   static constexpr float kLineHeight = 1.48F;

@@ -164,8 +164,18 @@ void draw(const Brush& brush, const scene::Path& path) {
   draw_with_arrow(brush, std::move(points), path.stroke, path.arrow);
 }
 
+/// An icon is not reported to Items, since it is no text.
+void draw_icon(const Brush& brush, const scene::Text& text) {
+  const std::optional<Fonts::Icon> icon = brush.ui.fonts.icon(text.text, text.size.px);
+  if (!icon) return;
+  const ImVec2 center = brush.to(text.rect.center());
+  const ImVec2 at = {std::round(center.x - icon->center.x), std::round(center.y - icon->center.y)};
+  brush.list.AddText(icon->drawn.font, icon->drawn.size, at, brush.ui.color(text.ink), text.text.c_str());
+}
+
 void draw(const Brush& brush, const scene::Text& text) {
   if (text.text.empty()) return;
+  if (text.size.font == scene::Font::kIcon) return draw_icon(brush, text);
   const Fonts::Drawn drawn = brush.ui.fonts.at(text.size);
   const bool measured = text.align != scene::Align::kLeft || text.struck;
   const float wide = measured ? brush.ui.fonts.width(text.text, text.size) : 0;
