@@ -27,6 +27,12 @@ class CondensedMeasure final : public scene::TextMeasure {
   EstimatedMeasure usual_;
 };
 
+/// nullptr for an icon, and for a shape that is no text.
+const scene::Text* readable_text(const scene::Shape& shape) {
+  const auto* text = std::get_if<scene::Text>(&shape);
+  return text != nullptr && text->size.font != scene::Font::kIcon ? text : nullptr;
+}
+
 /// Turns each sprite into a sentence or two.
 class PictureNarrator {
   using Sprite = views::Sprite;
@@ -106,7 +112,7 @@ class PictureNarrator {
   static Words words_of(const Sprite& sprite) {
     Words words;
     for (const scene::Shape& shape : sprite.shapes) {
-      const auto* text = std::get_if<scene::Text>(&shape);
+      const auto* text = readable_text(shape);
       if (text == nullptr) continue;
       const std::string& whole = text->whole.empty() ? text->text : text->whole;
       const size_t start = whole.find_first_not_of(' ');
@@ -118,7 +124,7 @@ class PictureNarrator {
   /// The texts on a disc in a client's color.
   static size_t count_badges(const Sprite& sprite) {
     return static_cast<size_t>(std::count_if(sprite.shapes.begin(), sprite.shapes.end(), [](const scene::Shape& shape) {
-      const auto* text = std::get_if<scene::Text>(&shape);
+      const auto* text = readable_text(shape);
       return text != nullptr && text->ink.role == scene::Role::kOnIdentity;
     }));
   }
@@ -179,7 +185,7 @@ class PictureNarrator {
     if (lane.sprite == first_of(ThingKind::kLane)) add_timeline();
     std::multimap<float, std::string> by_time;
     for (const scene::Shape& shape : lane.sprite->shapes) {
-      const auto* text = std::get_if<scene::Text>(&shape);
+      const auto* text = readable_text(shape);
       if (text != nullptr && text->rect.center().x >= lane.sprite->rect.x) by_time.emplace(text->rect.x, text->text);
     }
     Words states;

@@ -15,7 +15,7 @@ Labels labels_of(const views::Picture& picture, const scene::TextMeasure& measur
     size_t texts_in_sprite = 0;
     for (const scene::Shape& shape : sprite.shapes) {
       const auto* text = std::get_if<scene::Text>(&shape);
-      if (text == nullptr) continue;
+      if (text == nullptr || text->size.font == scene::Font::kIcon) continue;
       const std::string& whole = text->whole.empty() ? text->text : text->whole;
       const scene::Rect rect = views::ink_rect(*text, measure);
       labels.smallest_px = taken.empty() ? text->size.px : std::min(labels.smallest_px, text->size.px);
@@ -74,6 +74,7 @@ void reserve_width(views::VisibleItems& shown, const trace::Trace& run, int64_t 
 }
 
 float EstimatedMeasure::width(std::string_view text, scene::FontSize size) const {
+  if (size.font == scene::Font::kIcon) return size.px;
   constexpr std::string_view kNarrow = " iljtfrI'.,:;!()/";
   constexpr std::string_view kBroad = "mwMW";
   float ems = 0;

@@ -25,7 +25,7 @@ Labels labels_of(const views::Picture& picture, const scene::TextMeasure& measur
 class EstimatedMeasure final : public scene::TextMeasure {
  public:
   float width(std::string_view text, scene::FontSize size) const override;
-  float height(scene::FontSize size) const override { return 1.4F * size.px; }
+  float height(scene::FontSize size) const override { return (size.font == scene::Font::kIcon ? 1 : 1.4F) * size.px; }
 };
 
 /// The least width, in multiples of the text size, at which no label of this picture is clipped or covered.
