@@ -47,6 +47,11 @@ class SetupCase(unittest.TestCase):
             (home / "release").write_text(f'IMPLEMENTOR="Test"\nJAVA_VERSION="{version}"\n')
         return home / "bin"
 
+    def use_fonts(self, *folders):
+        listed = "".join(f"<dir>/usr/share/fonts/{folder}</dir>" for folder in folders)
+        (self.folder / "fonts.conf").write_text(f"<fontconfig>{listed}<cachedir>{self.folder}</cachedir></fontconfig>")
+        self.program.environment["FONTCONFIG_FILE"] = str(self.folder / "fonts.conf")
+
     def use_path(self, *folders):
         self.program.environment["PATH"] = ":".join(map(str, [*folders, self.tools]))
 
@@ -101,10 +106,8 @@ class Doctor(SetupCase):
         self.assertIn("[问题] Java 编译器：未找到 JDK\n", chinese)
 
     def test_a_missing_icon_font(self):
-        (self.folder / "fonts.conf").write_text(
-            f"<fontconfig><dir>/usr/share/fonts/opentype/noto</dir><cachedir>{self.folder}</cachedir></fontconfig>")
         self.use_path()
-        self.program.environment["FONTCONFIG_FILE"] = str(self.folder / "fonts.conf")
+        self.use_fonts("opentype/noto")
         self.assertRegex(self.doctor(3)["Fonts"], "PROBLEM no icon font.*install fonts-font-awesome")
 
     def test_a_server_that_does_not_start_is_quoted_without_personal_paths(self):
@@ -268,6 +271,12 @@ class Window(SetupCase):
         script = {"version": 5, "steps": [{"language": "en"}, *steps]}
         (self.program.home / "steps.json").write_text(json.dumps(script))
         self.program.output("drive steps.json")
+
+    def test_a_missing_font_is_named_at_the_start(self):
+        for folder, package in (("opentype/noto", "fonts-font-awesome"), ("opentype/font-awesome", "fonts-noto-cjk")):
+            self.use_fonts("truetype/dejavu", folder)
+            (self.program.home / "steps.json").write_text(json.dumps({"steps": [{"expect_on_screen": package}]}))
+            self.program.output("drive steps.json")
 
     def test_a_missing_server_or_compiler_is_named_before_the_start(self):
         self.use_path(self.java("17.0.2", compiler=False))

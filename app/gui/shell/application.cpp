@@ -46,8 +46,6 @@ App::App(const GuiOptions& options) : fonts_(find_font_files(), make_glyph_loade
   if (options.loads_in_stages) course_loader_.list();
   const auto problems = options.loads_in_stages ? course_loader_.take_problems() : workspace_.catalog.load();
   if (!problems.empty()) workspace_.notice(scenario::describe(problems.front()));
-  if (!fonts_.has_icons()) workspace_.notice(i18n::tr(view().language, "gui.no_icon_font"));
-  if (!fonts_.chinese()) workspace_.notice(i18n::tr(view().language, "gui.no_chinese_font"));
   controllers_ = all_controllers(workspace_, options);
 }
 

@@ -25,6 +25,14 @@ GuiOptions in_stages(GuiOptions options) {
   return options;
 }
 
+/// A notice about the user's own files goes first.
+void report_missing_font(App& app) {
+  if (!app.view().notice.empty()) return;
+  const i18n::Language language = app.view().language;
+  if (!app.fonts().chinese()) return app.perform(cmd::ShowNotice{i18n::tr(language, "gui.no_chinese_font")});
+  if (!app.fonts().has_icons()) app.perform(cmd::ShowNotice{i18n::tr(language, "gui.no_icon_font")});
+}
+
 }  // namespace
 
 Startup::Startup(GuiOptions options)
@@ -72,9 +80,11 @@ void Startup::begin(const Display& display) {
   if (options_.live) app_.perform(cmd::StartLive{});
   if (options_.joined != nullptr) app_.join(options_.joined);
   if (options_.class_run != nullptr) app_.teach(options_.class_run);
-  if (options_.presents.empty()) return;
-  app_.perform(cmd::TogglePresenter{});
-  view.presenter.notes = options_.notes;
+  if (!options_.presents.empty()) {
+    app_.perform(cmd::TogglePresenter{});
+    view.presenter.notes = options_.notes;
+  }
+  report_missing_font(app_);  // Last, because every command clears the notice.
 }
 
 void Startup::restore() {
