@@ -1,11 +1,7 @@
-#include <cctype>
 #include <cstdio>
 #include <cstdlib>
-#include <filesystem>
 
-#include "base/nearest.h"
 #include "cli/shared_options.h"
-#include "course/catalog/ids.h"
 #include "course/catalog/lesson_reference.h"
 #include "gui/model/gui.h"
 #include "i18n/messages.h"
@@ -32,23 +28,13 @@ double parse_decimal(const std::string& option, const std::string& text, double 
   reject_value(option, text, i18n::diagnostic(expected_key, least, most));
 }
 
-/// Replaces a lesson id such as L18 or l8, or a number such as 6.1, with its file. An existing file takes precedence.
-std::string resolve_id(const std::string& word) {
-  const bool is_id = (word.size() == 2 || word.size() == 3) && word.find_first_of("LCDMRlcdmr") == 0 &&
-                     word.find_first_not_of("0123456789", 1) == std::string::npos;
-  std::error_code error;
-  if (!(is_id || course::is_lesson_number(word)) || std::filesystem::exists(word, error)) return word;
-  const std::string id =
-      is_id ? fmt::format("{:c}{:0>2}", std::toupper(word.front()), word.substr(1)) : course::referenced_id(word);
-  const std::vector<std::string> files = course::files_with_id(id);
-  if (files.size() == 1) return files.front();
-  throw UsageError(files.empty() ? i18n::diagnostic("cli.usage.unknown_id", word)
-                                 : i18n::diagnostic("cli.usage.ambiguous_id", word, scenario::one_of(files)));
-}
-
 Option& accept_ids(Option& option) {
   option.accepts_ids = true;
-  option.read = [read = option.read](const std::string& word) { read(resolve_id(word)); };
+  option.read = [read = option.read](const std::string& word) {
+    const auto file = course::referenced_file(word);
+    if (!file) throw UsageError(scenario::describe(file.problems().front()));
+    read(file.value());
+  };
   return option;
 }
 

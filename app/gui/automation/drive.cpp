@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "course/catalog/lesson_reference.h"
 #include "course/lecture/playlist.h"
 #include "gui/automation/drive_script.h"
 #include "gui/automation/hands.h"
@@ -60,6 +61,7 @@ class Driver {
       : app_(app), window_(window), hands_(app, window), today_(today), ends_(ends), error_language_(error_language) {}
 
   Failure run(const Step& step) {
+    i18n::set_diagnostic_language(error_language_);
     return std::visit([this](const auto& one) { return act(one); }, step);
   }
   void settle() { hands_.settle(); }
@@ -79,8 +81,9 @@ class Driver {
   }
 
   Failure act(const OpenStep& step) {
-    i18n::set_diagnostic_language(error_language_);
-    const auto problems = app_.open(found(step.file));
+    const auto file = course::referenced_file(step.file);
+    if (!file) return file.problems().front();
+    const auto problems = app_.open(found(file.value()));
     if (!problems.empty()) return problems.front();
     settle();
     return {};
@@ -225,16 +228,21 @@ class Driver {
   }
 
   Failure act(const PresentStep& step) {
-    i18n::set_diagnostic_language(error_language_);
-    const auto playlist = lecture::expand_playlist(step.files);
-    if (!playlist) return playlist.problems().front();
-    if (const auto& plan = playlist.value().plan) app_.perform(cmd::FollowLecturePlan{*plan});
-    cmd::PresentFiles command;
-    for (const std::string& file : playlist.value().files) {
-      command.files.push_back(found(file));
-      if (const auto opened = Document::open(command.files.back()); !opened) return opened.problems().front();
+    std::vector<std::string> words;
+    for (const std::string& word : step.files) {
+      const auto file = course::referenced_file(word);
+      if (!file) return file.problems().front();
+      words.push_back(found(file.value()));
     }
-    app_.perform(command);
+    const auto playlist = lecture::expand_playlist(words);
+    if (!playlist) return playlist.problems().front();
+    if (const auto& plan = playlist.value().plan) {
+      app_.perform(cmd::FollowLecturePlan{*plan});
+    }
+    for (const std::string& file : playlist.value().files) {
+      if (const auto opened = Document::open(file); !opened) return opened.problems().front();
+    }
+    app_.perform(cmd::PresentFiles{playlist.value().files});
     settle();
     return {};
   }
@@ -312,6 +320,7 @@ class Driver {
 
   Failure act(const PictureStep& step) {
     const Window::Pixels& p = hands_.pixels();
+    i18n::set_diagnostic_language(error_language_);  // Painting has drawn a frame.
     const auto put = [](void* out, void* bytes, int count) {
       static_cast<std::ostream*>(out)->write(static_cast<const char*>(bytes), count);
     };

@@ -242,7 +242,8 @@ struct StepKind {
 /// All of them: for reading, for complaints and for the help.
 const std::vector<StepKind>& step_kinds() {
   static const std::vector<StepKind> kinds = {
-      {"open", "FILE", "Open a file, relative to the working directory or else Lockstep's directory",
+      {"open", "FILE",
+       "Open a lesson by its id or number, or a file in the working directory or else Lockstep's directory",
        read_text<OpenStep>},
       {"drop", "FILE", "Drop a file onto the window", read_text<DropStep>},
       {"key", "\"shift+right\"", "Press a key: space, ctrl+z, p, ?, ...", read_key},
@@ -274,7 +275,7 @@ const std::vector<StepKind>& step_kinds() {
       {"class", "[SCENARIO, NAME, ...]", "Start a class with these participants, like `lockstep servers --stage`",
        read_class},
       {"join", "[CONNECT, PATH, NAME, AUTH_FILE]", "Join a queue, like `lockstep join`", read_join},
-      {"present", "[FILE, ...]", "Present these files in order", read_present},
+      {"present", "[FILE, ...]", "Present these lessons or this plan, like `lockstep present`", read_present},
       {"vote", "\"votes.jsonl\"", "Start voting on loopback, print the link, and save the votes in this file",
        read_text<VoteStep>},
       {"roam", "[SEED, N]", "Perform N random clicks, key presses, drags and resizes", read_roam},

@@ -1,5 +1,6 @@
 // The window, driven by scripts (drives/*.json): clicks and keys go the way of a person's, and what is
 // expected is read from the snapshot, from what is on the screen, and from its pixels.
+#include <algorithm>
 #include <fstream>
 #include <nlohmann/json.hpp>
 
@@ -23,12 +24,13 @@ void drive(const Screen& screen, const std::string& script) {
 }
 
 /// What becomes of a script with these steps.
-Finished drive_steps(const Screen& screen, const std::string& steps, int seconds = 60) {
+Finished drive_steps(const Screen& screen, const std::string& steps, int seconds = 60,
+                     const std::string& language = "en") {
   char name[] = "/tmp/lockstep-drive-XXXXXX";
   const int file = mkstemp(name);
   REQUIRE(file >= 0);
   std::ofstream(name, std::ios::binary) << R"({"version": 5, "steps": )" << steps << "}";
-  const Finished outcome = screen.run({lockstep::built::kBinary, "drive", name}, seconds);
+  const Finished outcome = screen.run({lockstep::built::kBinary, "drive", "--lang", language, name}, seconds);
   remove(name);
   return outcome;
 }
@@ -36,6 +38,32 @@ Finished drive_steps(const Screen& screen, const std::string& steps, int seconds
 bool holds(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }
 
 }  // namespace
+
+TEST_CASE("a script opens and presents lessons by id and by number") {
+  const Finished outcome = drive_steps(Screen(), R"([{"language": "en"},
+      {"open": "l8"}, {"expect": {"at": "/clients/C8/process", "is": "running"}},
+      {"open": "6.1"}, {"expect_on_screen": "6.1"}, {"expect_on_screen": "resource/db"},
+      {"present": ["L08", "6.1"]}, {"expect_on_screen": "client/C1"}, {"expect_not_on_screen": "tab/more"}])");
+  INFO(outcome.errors);
+  CHECK(outcome.exit_code == 0);
+}
+
+TEST_CASE("a script's errors are in the language of the command, not of the window") {
+  const Screen screen;
+  for (const std::string step : {R"({"open": "L99"})", R"({"present": ["L99"]})", R"({"open": "no/such.json"})",
+                                 R"({"picture": "no/such/folder.png"})"}) {
+    const Finished english = drive_steps(screen, R"([{"language": "zh"}, )" + step + "]", 60, "en");
+    const Finished chinese = drive_steps(screen, R"([{"language": "en"}, )" + step + "]", 60, "zh");
+    INFO(step << english.errors << chinese.errors);
+    const auto is_ascii = [](const std::string& text) {
+      return std::all_of(text.begin(), text.end(), [](unsigned char byte) { return byte < 0x80; });
+    };
+    CHECK(holds(english.errors, "#/steps/1"));
+    CHECK(is_ascii(english.errors));
+    CHECK_FALSE(is_ascii(chinese.errors));
+    if (holds(step, "L99")) CHECK(holds(english.errors, "no such lesson or file"));
+  }
+}
 
 TEST_CASE("every intervention by key") { drive(Screen(), "by_key.json"); }
 TEST_CASE("every intervention by button") { drive(Screen(), "by_button.json"); }
