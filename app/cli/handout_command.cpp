@@ -5,6 +5,7 @@
 #if LOCKSTEP_WITH_EXPORT
 #include <ostream>
 
+#include "cli/lecture_command.h"
 #include "course/lecture/playlist.h"
 #include "export/draw.h"
 #include "export/handout_files.h"
@@ -23,6 +24,7 @@ int handout_command(const HandoutCommand& command) {
       command.files, command.seed.value_or(lecture::kDefaultCheckpointSeed),
       {.language = command.language, .answers = command.answers, .answer_sheet = command.answer_sheet});
   if (!pdf) return complain(pdf.problems());
+  for (const std::string& file : command.files) warn_about_plan(file);
   return exit_code_for(scenario::write_file(command.out, [&](std::ostream& out) { out << pdf.value(); }));
 }
 

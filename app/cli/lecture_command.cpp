@@ -51,6 +51,7 @@ scenario::Result<std::string> plan_notes(const LectureCommand& command) {
     return bad_argument(command.plan, i18n::diagnostic("cli.lecture.unknown"));
   const auto lines = lecture::notes_of_plan_file(file.empty() ? command.plan : file, command.language);
   if (!lines) return lines.problems();
+  warn_about_plan(file);
   const bool html = command.out.ends_with(".html");
   return html ? lecture::notes_html(lines.value(), command.language) : lecture::notes_text(lines.value());
 }
@@ -125,6 +126,14 @@ std::vector<std::string> own_lesson_faults(const assessment::Assignment& assignm
   return faults;
 }
 
+void warn_about_plan(const std::string& word) {
+  const std::string file = lecture::find_plan(word);
+  if (file.empty()) return;
+  const auto plan = lecture::load_plan(file);
+  if (!plan) return;  // A command that needs the plan's lessons fails with this problem.
+  for (const std::string& warning : plan.value().findings.as_warnings()) print_notice(warning);
+}
+
 scenario::Result<assessment::Assignment> load_named_assignment(const std::string& word) {
   const std::string file = lecture::find_plan(word);
   if (file.empty()) {
@@ -135,6 +144,7 @@ scenario::Result<assessment::Assignment> load_named_assignment(const std::string
   }
   const auto assignment = assessment::assignment_of_plan(file);
   if (!assignment) return assignment.problems();
+  warn_about_plan(file);
   return assessment::load_assignment(assignment.value());
 }
 

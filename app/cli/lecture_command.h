@@ -9,7 +9,10 @@
 
 namespace lockstep {
 
-/// `word` is an assignment file, or the name or file of a plan that has one.
+/// If `word` names a plan, prints what is wrong with its notes, votes and plays on stderr.
+void warn_about_plan(const std::string& word);
+
+/// `word` is an assignment file, or the name or file of a plan that has one. Calls warn_about_plan().
 scenario::Result<assessment::Assignment> load_named_assignment(const std::string& word);
 
 struct TeachingFileReport {

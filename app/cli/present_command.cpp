@@ -42,7 +42,10 @@ void declare_present(cli::Command& command) {
           lecture::lecture_source(options.presents, checkpoint_seed, options.site));
       if (fresh) options.saved_lecture->discard();
     }
-    if (const auto& plan = playlist.value().plan) options.lecture = plan->file;
+    if (const auto& plan = playlist.value().plan) {
+      options.lecture = plan->file;
+      for (const std::string& warning : plan->findings.as_warnings()) print_notice(warning);
+    }
     options.presents = playlist.value().files;
     options.file = options.presents.front();
     return cli::run_presentation(options, vote);

@@ -347,6 +347,58 @@ class Lectures(TeachingCase):
         self.assertIn("lists the plans", self.complaint("lecture lecture-60"))
 
 
+class MistypedStep(TeachingCase):
+    def setUp(self):
+        super().setUp()
+        self.program.output("assignment L08 --title Week --out week.json")
+        self.write_plan("herd-efect")
+
+    def write_plan(self, step, **more):
+        notes = {"en": "Say it"}
+        steps = [{"step": step, "notes": notes, **more}]
+        self.write("plan.json", {"lockstep_lecture": 3, "title": notes, "minutes": 9, "assignment": "week.json",
+                                 "parts": [{"lesson": "L08", "minutes": 9, "notes": notes, "steps": steps}]})
+
+    def assert_warns_once(self, result):
+        warning = 'warning: plan.json#/parts/0/steps/0/step: there is no step "herd-efect"'
+        self.assertEqual(result.stderr.count(warning), 1, result.stderr)
+
+    def test_commands_warn_and_do_their_work(self):
+        (self.home / "in").mkdir()
+        self.write("in/anna.json", {"lockstep_hand_in": 1, "assignment": read_json(self.home / "week.json")["id"],
+                                    "student": "Anna", "items": {}})
+        commands = ["lecture plan.json", "lecture plan.json --out notes.html", "assignment plan.json",
+                    "gradebook plan.json in --lang en", "draw plan.json --handout --out handout.pdf"]
+        for command in commands:
+            with self.subTest(command):
+                result = self.program.run(command)
+                if result.returncode == 3 and "--handout" in command:
+                    continue  # This build cannot export.
+                self.assertEqual(result.returncode, 0, result.stderr)
+                self.assert_warns_once(result)
+
+    def test_present_warns_before_it_needs_a_display(self):
+        self.assert_warns_once(self.program.run("present plan.json --lang en"))
+
+    def test_a_drive_script_warns(self):
+        self.program.start_display()
+        self.write("script.json", {"steps": [{"present": ["plan.json"]}]})
+        result = self.program.run("drive script.json")
+        self.assertEqual(result.returncode, 0, result.stderr)
+        self.assert_warns_once(result)
+
+    def test_correct_plans_get_no_warning(self):
+        self.write_plan("herd-effect")
+        for plan in ("plan.json", "lecture-45"):
+            self.assertEqual(self.program.run(f"lecture {plan}").stderr, "")
+
+    def test_its_play_is_not_a_second_error(self):
+        self.write_plan("herd-efect", play=["any-option"])
+        findings = [line for line in self.program.output("check plan.json", code=1).splitlines() if "#/" in line]
+        self.assertEqual(len(findings), 1, findings)
+        self.assertIn("#/parts/0/steps/0/step", findings[0])
+
+
 class EditedLessons(TeachingCase):
     """A teacher's copy of L40, whose fifth step asks its only question."""
 

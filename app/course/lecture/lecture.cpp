@@ -119,6 +119,15 @@ const assessment::ScoredQuestion* Part::question_at(size_t step) const {
   return found == questions.end() ? nullptr : &*found;
 }
 
+std::vector<std::string> Findings::as_warnings() const {
+  std::vector<std::string> lines;
+  for (const auto* problems : {&errors, &warnings}) {
+    for (const scenario::Problem& problem : *problems)
+      lines.push_back(i18n::diagnostic("check.warning", scenario::describe(problem)));
+  }
+  return lines;
+}
+
 std::optional<size_t> Plan::part_with_lesson(const std::string& lesson_file) const {
   for (size_t part = 0; part < parts.size(); ++part) {
     if (parts[part].lesson != nullptr && parts[part].lesson->file == lesson_file) return part;

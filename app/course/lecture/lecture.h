@@ -46,6 +46,9 @@ struct Part {
 struct Findings {
   std::vector<scenario::Problem> errors = {};    ///< mistakes in the plan
   std::vector<scenario::Problem> warnings = {};  ///< what an edit of a lesson can cause
+
+  /// One line for each of both kinds, for a command that uses the plan anyway.
+  std::vector<std::string> as_warnings() const;
 };
 
 struct Plan {

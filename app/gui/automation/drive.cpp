@@ -237,6 +237,7 @@ class Driver {
     const auto playlist = lecture::expand_playlist(words);
     if (!playlist) return playlist.problems().front();
     if (const auto& plan = playlist.value().plan) {
+      for (const std::string& warning : plan->findings.as_warnings()) std::cerr << "lockstep drive: " + warning + "\n";
       app_.perform(cmd::FollowLecturePlan{*plan});
     }
     for (const std::string& file : playlist.value().files) {
