@@ -19,7 +19,8 @@ struct StoredAssignment {
 
 struct KeptWork {
   std::optional<scenario::Problem> save_problem = {};
-  /// Why the work that was saved before could not be read, and where its file is now.
+  /// Why the work that was saved before could not be read, with the file that it was moved to. Every keep() repeats
+  /// it, also in a later session, until dismiss_read_problem().
   std::optional<scenario::Problem> read_problem = {};
 };
 
@@ -39,8 +40,11 @@ class HomeworkStore {
   [[nodiscard]] std::optional<scenario::Problem> keep(const Assignment& assignment) const;
   /// Adds what was saved before, possibly by another window, to `work` and saves the result.
   [[nodiscard]] KeptWork keep(HandIn& work) const;
+  /// The file that could not be read stays.
+  void dismiss_read_problem(const HandIn& work) const;
 
  private:
+  std::string work_file(const HandIn& work) const;
   std::optional<scenario::Problem> make_folder(const std::string& assignment) const;
 
   std::string folder_;

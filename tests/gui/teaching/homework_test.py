@@ -181,11 +181,41 @@ class Details(HomeworkCase):
         self.assertEqual(self.gradebook()[0]["Anna"]["M01"], "1")
         self.assert_no_progress()
 
-    def test_unreadable_work_is_reported_even_after_the_next_save(self):
+    def damage_work(self):
+        """Anna finishes a challenge and hands in. Returns her saved work's file, and what it held."""
         self.assign("C01")
-        self.drive(start("Anna"), keys("enter"), press("challenge/deny", "dialog/confirm"), keys("w"))
+        self.drive(start("Anna"), keys("enter"), press("challenge/deny", "dialog/confirm"), keys("w"),
+                   press("homework/hand-in"))
         work, = (file for file in self.progress.parent.glob("homework/*/*.json") if file.name != "assignment.json")
+        content = work.read_bytes()
         work.write_text("{")
+        return work, content
+
+    def test_unreadable_work_is_reported_after_a_restart_until_it_is_handed_in(self):
+        for button in ("homework/hand-in", "homework/copy"):
+            with self.subTest(button):
+                shutil.rmtree(self.progress.parent, ignore_errors=True)
+                work, _ = self.damage_work()
+                self.drive(start("Anna"), see("could not be read"))
+                self.drive(start("Ben"), not_see("could not be read"), press(button))
+                self.drive(start("Anna"), see("could not be read"), press(button), not_see("could not be read"))
+                self.drive(start("Anna"), see("homework/next"), not_see("could not be read"))
+                self.assertEqual("{", Path(f"{work}.damaged").read_text())
+
+    def test_a_hand_in_replaces_unreadable_work(self):
+        self.damage_work()
+        self.drive(start("Anna"), see("homework/next"), press("homework/open-hand-in"),
+                   enter(str(self.home / "hand-in-Anna.json")), not_see("homework/next"), not_see("could not be read"))
+        self.drive(start("Anna"), see("homework/hand-in"), not_see("homework/next"), not_see("could not be read"))
+
+    def test_repaired_work_comes_back(self):
+        work, content = self.damage_work()
+        self.drive(start("Anna"), see("homework/next"))
+        Path(f"{work}.damaged").write_bytes(content)
+        self.drive(start("Anna"), see("homework/hand-in"), not_see("homework/next"), not_see("could not be read"))
+
+    def test_unreadable_work_is_reported_even_after_the_next_save(self):
+        work, _ = self.damage_work()
         self.drive(start("Anna"), see("could not be read"), not_see("could not be saved"), keys("enter"),
                    see("could not be read"), press("challenge/deny", "dialog/confirm"), keys("w"),
                    see("could not be read"))

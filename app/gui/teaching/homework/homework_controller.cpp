@@ -75,7 +75,10 @@ class HomeworkController final : public Controller {
       if (state_.open_checkpoint) explain(*state_.open_checkpoint, command.index);
     });
     on<cmd::HandInHomework>([this] { hand_in(); });
-    on<cmd::ConfirmDownload>([this] { state_.awaits_download = false; });
+    on<cmd::ConfirmDownload>([this] {
+      state_.awaits_download = false;
+      dismiss_read_problem();
+    });
     on<cmd::CopyHandIn>([this] { copy_hand_in(); });
     on<cmd::ShareHandIn>([this] {
       platform::host().share_hand_in("hand-in-" + portable_file_name(work().student) + ".txt", hand_in_as_text());
@@ -213,8 +216,9 @@ class HomeworkController final : public Controller {
       const std::vector<scenario::Problem> problems = open(path);
       return problems.empty() ? std::nullopt : std::optional(problems.front());
     };
-    workspace_.run(cmd::ChooseReceivedFile{
-        i18n::tr(view_.language, "homework.open"), "sandbox.open", {".json", ".txt"}, /*takes_folder=*/false, use});
+    const std::string title =
+        i18n::tr(view_.language, state_.work ? i18n::Key("homework.open_hand_in") : i18n::Key("homework.open"));
+    workspace_.run(cmd::ChooseReceivedFile{title, "sandbox.open", {".json", ".txt"}, /*takes_folder=*/false, use});
   }
 
   /// Reopens the assignment of the last session, unless the user has opened another. This waits until it is needed,
@@ -295,7 +299,7 @@ class HomeworkController final : public Controller {
         return {{file, "", i18n::diagnostic("homework.error.assignment_first")}};
       if (auto problems = open(kept); !problems.empty()) return problems;
     }
-    start(loaded.value());
+    if (start(loaded.value())) dismiss_read_problem();
     show_page();
     return {};
   }
@@ -317,7 +321,8 @@ class HomeworkController final : public Controller {
     start({assignment().id, name});
   }
 
-  void start(assessment::HandIn begun) {
+  /// False if the questions could not be made.
+  bool start(assessment::HandIn begun) {
     Homework next = {.assignment = assignment()};
     const uint64_t seed = assessment::checkpoint_seed(assignment(), begun.student);
     keep(begun, next);  // Adds the work that was saved before.
@@ -325,7 +330,10 @@ class HomeworkController final : public Controller {
       next.questions.push_back(item.questions);
       if (item.kind != assessment::ItemKind::kCheckpoint) continue;
       const auto checkpoint = assessment::answered_checkpoint(item, seed, begun.work_on(item.id).questions);
-      if (!checkpoint) return fail(checkpoint.problems().front());
+      if (!checkpoint) {
+        fail(checkpoint.problems().front());
+        return false;
+      }
       next.questions.back() = assessment::checkpoint_questions(checkpoint.value());
       next.checkpoints[next.questions.size() - 1] = checkpoint.value();
     }
@@ -333,6 +341,7 @@ class HomeworkController final : public Controller {
     clear_stage();
     state_ = std::move(next);
     state_.hand_in_outdated = true;
+    return true;
   }
 
   void save() {
@@ -350,7 +359,13 @@ class HomeworkController final : public Controller {
   void keep(assessment::HandIn& current, Homework& state) {
     const assessment::KeptWork kept = store_.keep(current);
     state.save_problem = kept.save_problem ? scenario::describe(*kept.save_problem) : "";
-    if (kept.read_problem) state.read_problem = scenario::describe(*kept.read_problem);
+    if (kept.read_problem || !kept.save_problem)
+      state.read_problem = kept.read_problem ? scenario::describe(*kept.read_problem) : "";
+  }
+
+  void dismiss_read_problem() {
+    store_.dismiss_read_problem(work());
+    state_.read_problem.clear();
   }
 
   void open_item(size_t index) {
@@ -471,6 +486,7 @@ class HomeworkController final : public Controller {
     state_.handed_in = path;
     state_.handed_in_as_text = false;
     state_.hand_in_outdated = false;
+    if (!state_.awaits_download) dismiss_read_problem();
   }
 
   /// It counts as handed in only after note_sent_as_text().
@@ -488,6 +504,7 @@ class HomeworkController final : public Controller {
     state_.handed_in_as_text = true;
     state_.hand_in_outdated = false;
     state_.awaits_download = false;
+    dismiss_read_problem();
   }
 
   void copy_hand_in() {

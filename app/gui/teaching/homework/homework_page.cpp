@@ -99,10 +99,17 @@ class HomeworkPage final : public TabContent {
   static void draw_messages(const Frame& frame, const Homework& homework) {
     if (!homework.message.empty())
       draw_message(frame, homework.message, homework.failed ? scene::Role::kDanger : scene::Role::kOk);
-    if (!homework.read_problem.empty())
-      draw_message(frame, frame.say("homework.not_read", {homework.read_problem}), scene::Role::kWarn);
     if (!homework.save_problem.empty())
       draw_message(frame, frame.say("homework.not_saved", {homework.save_problem}), scene::Role::kWarn);
+  }
+
+  void draw_read_problem(const Frame& frame, const std::string& problem) {
+    draw_message(frame, frame.words("homework.not_read"), scene::Role::kWarn);
+    paragraph(frame.ui, problem, kSmallDim);
+    gap(frame.ui, 0.4F);
+    ButtonRow buttons(frame.ui, frame.presses);
+    add_button(frame, buttons, {.id = "homework/open-hand-in", .text = frame.words("homework.open_hand_in")},
+               cmd::ChooseHomeworkFile{});
   }
 
   static void draw_hand_in(const Frame& frame, const Homework& homework) {
@@ -268,6 +275,7 @@ class HomeworkPage final : public TabContent {
       add_button(frame, buttons, {.id = "homework/downloaded", .text = frame.words("homework.downloaded")},
                  cmd::ConfirmDownload{});
     }
+    if (!homework.read_problem.empty()) draw_read_problem(frame, homework.read_problem);
     draw_messages(frame, homework);
     if (next < count && !platform::host().storage_warning.empty())
       draw_message(frame, frame.words(platform::host().storage_warning), scene::Role::kTextDim);
