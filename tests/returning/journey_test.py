@@ -242,6 +242,13 @@ class Starts(JourneyCase):
         self.assertIn("resume.unread.json", self.user.see("home/sandbox").notice)
         self.assertEqual((self.data / "resume.unread.json").read_text(), '{"lockstep_resume": 1, "scr')
 
+    def test_a_resume_file_of_a_newer_version_is_reported_and_kept(self):
+        newer = '{"lockstep_resume": 99, "screen": {}}'
+        (self.data / "resume.json").write_text(newer)
+        self.user.launch("open --lang en")
+        self.assertRegex(self.user.see("home/sandbox").notice, r"newer Lockstep.* 99.*resume\.unread\.json")
+        self.assertEqual((self.data / "resume.unread.json").read_text(), newer)
+
     def test_a_place_that_is_gone_leads_to_the_nearest_one(self):
         for screen, item in (({"document": str(self.user.home / "gone.json"), "view": {}}, "home/sandbox"),
                              ({"document": "L18", "place": {"segment": 0, "step": 99, "questions": [{"step": 99}, 7]},
