@@ -160,6 +160,7 @@ class StoryboardWriter {
   void write_narration(const storyboard::Stop& stop, TextColumn column) const {
     for (const storyboard::Light& light : stop.lights)
       column.write(light.sign() + (" " + light.text), scene::Font::kSans, light.role());
+    if (!stop.segments.empty()) column.write(stop.headline, scene::Font::kBold);
     column.write(stop.situation);
     if (stop.outcome) column.write(stop.outcome->why, scene::Font::kSans, Role::kTextDim);
     column.write(stop.text);

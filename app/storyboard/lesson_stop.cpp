@@ -1,4 +1,5 @@
 // Describes the steps of a lesson, and its comparison.
+#include <algorithm>
 #include <memory>
 
 #include "course/assessment/checkpoint_lesson.h"
@@ -7,6 +8,7 @@
 #include "course/review/review_questions.h"
 #include "i18n/messages.h"
 #include "scene/motion/motion.h"
+#include "storyboard/choices.h"
 #include "storyboard/kinds.h"
 #include "storyboard/labels.h"
 #include "storyboard/shown.h"
@@ -122,6 +124,41 @@ void name_suspects(const course::Review& review, i18n::Language language, Questi
   }
 }
 
+/// A later run is often named after the option that solves such a step.
+bool asks_for_solution(const course::Beat& step) {
+  const script::Turn* turn = turn_of(step);
+  if (turn == nullptr || !turn->has_outcomes()) return false;
+  return turn->kind == script::TurnKind::kPick || !turn->own_option() || seeks_fix(*turn);
+}
+
+/// The run of `here` has the steps that the others leave of `total`, because an altered run may lack some.
+std::vector<ProgressSegment> progress_segments(const course::Lesson& lesson, course::RoutePosition here, size_t total,
+                                               i18n::Language language) {
+  const std::vector<course::Segment>& runs = lesson.route.segments;
+  std::vector<ProgressSegment> segments;
+  bool awaits_solution = false;
+  for (size_t run = 0; run < runs.size(); ++run) {
+    const std::vector<course::Beat>& steps = runs[run].steps;
+    segments.push_back({runs.size() > 1 ? runs[run].title.in(language) : "", steps.size(), awaits_solution});
+    if (run < here.segment) continue;
+    const size_t passed = run == here.segment ? std::min(here.step, steps.size()) : 0;
+    awaits_solution = awaits_solution || lesson.review ||
+                      std::any_of(steps.begin() + static_cast<ptrdiff_t>(passed), steps.end(), asks_for_solution);
+  }
+  if (!lesson.route.compare.empty()) segments.push_back({i18n::tr(language, "route.comparison"), 1});
+  size_t others = 0;
+  for (size_t index = 0; index < segments.size(); ++index) others += index == here.segment ? 0 : segments[index].steps;
+  segments[here.segment].steps = total - std::min(others, total);
+  return segments;
+}
+
+/// A checkpoint's question is not shown as a lesson, and a variant is a run of its own.
+std::vector<ProgressSegment> progress_segments(const AtStep& place, i18n::Language language) {
+  if (course::parse_question_address(place.lesson->file)) return {};
+  if (!place.segment) return {{"", place.total}};
+  return progress_segments(*place.lesson, {*place.segment, place.current.index}, place.total, language);
+}
+
 /// Says where the stop is in its lesson, and what follows.
 Stop located_stop(const AtStep& place, i18n::Language language) {
   const course::Lesson& lesson = *place.lesson;
@@ -159,8 +196,8 @@ Stop located_stop(const AtStep& place, i18n::Language language) {
 void add_narration(const AtStep& place, const Reader& reader, Stop& stop) {
   const course::Beat& step = *place.current.step;
   stop.text = step.text.in(reader.language);
+  if (reader.has_teacher || reader.audience == Audience::kLearner) stop.headline = step.headline.in(reader.language);
   if (reader.has_teacher) {
-    stop.headline = step.headline.in(reader.language);
     // The narration stands in for a missing headline, and for a question's missing premise.
     const std::string& premise = step.premise.in(reader.language);
     if (!premise.empty() || (!stop.headline.empty() && !step.predict)) stop.text = premise;
@@ -208,6 +245,7 @@ Stop stop_at(const AtStep& place, const Reader& reader) {
   } else if (reader.audience == Audience::kSpeaker) {
     add_speaker_notes(place, reader, stop);
   } else {
+    if (reader.audience == Audience::kLearner) stop.segments = progress_segments(place, reader.language);
     if (place.judged) stop.outcome = outcome_of(*place.judged, reader);
     if (place.narrates) add_narration(place, reader, stop);
     if (stop.is_last) stop.summary = course::recap_of(*place.lesson, reader.language);
@@ -235,6 +273,8 @@ Stop stop_at(const AtComparison& place, const Reader& reader) {
                .summary = lesson.summary.in(language),
                .onward = lesson.review ? i18n::tr(language, "review.back") : i18n::tr(language, "gui.go_on"),
                .is_last = true};
+  if (reader.audience == Audience::kLearner)
+    stop.segments = progress_segments(lesson, {lesson.route.segments.size(), 0}, place.total, language);
   for (const AtComparison::Side& side : place.sides) {
     const course::ComparedRun& compared = lesson.route.compare[stop.figures.size()];
     const auto still = [&lesson, &compared, side, language] {

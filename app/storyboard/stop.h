@@ -117,6 +117,13 @@ struct HistoryLine {
   scene::Role role = scene::Role::kTextDim;
 };
 
+/// A part of a lesson's progress bar: the steps of one run, or the comparison.
+struct ProgressSegment {
+  std::string name;  ///< empty if it is the only one
+  size_t steps = 0;
+  bool is_spoiler = false;  ///< its name may answer a choice that the reader has yet to make
+};
+
 /// All texts are in the reader's language. The members are in reading order, and those that do not apply are empty.
 struct Stop {
   std::string id = {};     ///< unique in its lesson, checkpoint, review or challenge
@@ -125,6 +132,8 @@ struct Stop {
   size_t total = 0;
   std::string position = {};   ///< "Lesson step 2 of 9"
   std::string run_title = {};  ///< "Run 2 of 3: ...", if the lesson has several
+  /// Of a lesson that a learner takes. Their steps add up to `total`.
+  std::vector<ProgressSegment> segments = {};
   std::string headline = {};
 
   std::string situation = {};        ///< Markdown: what the picture starts from

@@ -174,6 +174,9 @@ class Tour {
       const auto& state = app_.models().get<turns::TurnState>();
       const bool has_task = !presents && (state.awaits_choice || state.experiment);
       inspect(name + stop.id, stop.text, has_task ? "" : stop.summary);
+      size_t steps = 0;
+      for (const storyboard::ProgressSegment& segment : stop.segments) steps += segment.steps;
+      CHECK(steps == (presents ? 0 : stop.total));
       if (!stop.summary.empty() && has_task && state.experiment) {
         for (int presses = 0; presses < 2 && !state.has_swept; ++presses) window_.perform(cmd::NextStep{});
         inspect(name + stop.id + " recap", {}, stop.summary);

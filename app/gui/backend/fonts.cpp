@@ -108,6 +108,7 @@ void Fonts::build(ImFontAtlas& atlas) {
     add(atlas, {Font::kMono, 0.86f * choice_.question_px}, codes);
     add(atlas, {Font::kBold, 0.86f * choice_.question_px}, codes);
   }
+  if (choice_.headline_px > 0) add(atlas, {Font::kBold, choice_.headline_px}, codes);
   if (choice_.least_px > 0) add(atlas, {Font::kMono, choice_.least_px}, codes);
   if (choice_.floor_px > 0) {
     for (const Font font : {Font::kSans, Font::kBold, Font::kMono}) add(atlas, {font, choice_.floor_px}, codes);

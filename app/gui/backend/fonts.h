@@ -35,6 +35,7 @@ class Fonts final : public scene::TextMeasure {
     float detail_px = 0;  ///< small text in presenter mode, or a lesson's narration; 0: none
     bool large_numbers = false;  ///< for the stage
     float question_px = 0;       ///< of a presented question; 0: none
+    float headline_px = 0;       ///< of a step's headline; 0: none
     float least_px = 0;          ///< as in Ui
     float floor_px = 0;          ///< likewise
 

@@ -84,6 +84,7 @@ Fonts::Choice Compositor::fonts() const {
   if (view.screen.shows_stop()) {
     choice.floor_px = std::min(scale.least, choice.px);
     choice.detail_px = scale.reading;
+    if (!view.presenter.on()) choice.headline_px = scale.headline;
   }
   if (view.presenter.on()) choice.detail_px = presenter_small_px(view.font_px);
   return choice;

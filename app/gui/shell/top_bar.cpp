@@ -17,6 +17,7 @@
 #include "gui/player/homework.h"
 #include "gui/player/layout/bar.h"
 #include "gui/player/stage_input.h"
+#include "gui/shell/progress_bar.h"
 #include "gui/shell/top_bar.h"
 #include "gui/widgets/pane.h"
 #include "i18n/messages.h"
@@ -44,26 +45,6 @@ i18n::Key world_word(World world) {
 
 /// The run's controls would act on something that the user cannot see.
 bool run_is_covered(const View& view) { return view.page != Page::kNone; }
-
-scene::Role dash_color(const stop::Content& content, size_t step) {
-  if (step < content.marks.size()) return content.marks[step] ? scene::Role::kOk : scene::Role::kWarn;
-  return step < content.number ? scene::Role::kAccent : scene::Role::kLine;
-}
-
-/// One dash for each step.
-void draw_progress(const Ui& ui, const stop::Content& content, scene::Rect rect) {
-  const auto total = static_cast<float>(std::max<size_t>(content.total, 1));
-  const float pitch = std::min(ui.em(1.4F), std::max(0.0F, rect.w) / total);
-  const float half = ui.em(0.18F);
-  for (size_t step = 0; step < content.total; ++step) {
-    const float x = rect.center().x + pitch * (static_cast<float>(step) - total / 2);
-    const scene::Rect dash = {x, rect.center().y - half, 0.8F * pitch, 2 * half};
-    ImGui::GetWindowDrawList()->AddRectFilled({dash.x, dash.y}, {dash.right(), dash.bottom()},
-                                              ui.color(dash_color(content, step)), half);
-    if (step < content.marks.size())
-      ui.items.add({.id = (content.marks[step] ? "mark/right/" : "mark/wrong/") + std::to_string(step + 1), .rect = dash});
-  }
-}
 
 ButtonSpec flat(ButtonSpec spec) {
   spec.frame = false;
@@ -142,7 +123,6 @@ void add_stop(const Frame& frame, Bar& bar, const stop::Content& content) {
   }
   bar.say(content.label, kStrongText);
   if (!frame.view.narrow) bar.say(content.title, kStrongText, "top/title");
-  draw_progress(frame.ui, content, bar.rest());
 }
 
 void add_title(const Frame& frame, Bar& bar) {
@@ -170,7 +150,10 @@ void draw_top_bar(const Frame& frame, const stop::Content* content, scene::Rect 
   if (content != nullptr || (view.screen.can_leave_details && !run_is_covered(view))) add_details_switch(frame, bar);
   const ButtonSpec language = {"top/language", frame.words("gui.language_button"), "", frame.words("gui.language_tip")};
   bar.add(Bar::kRight, flat(language), cmd::ToggleLanguage{});
-  if (content != nullptr) return add_stop(frame, bar, *content);
+  if (content != nullptr) {
+    add_stop(frame, bar, *content);
+    return draw_progress_bar(frame, *content, rect, bar.rest());
+  }
   add_tools(frame, bar);
   if (view.page == kHomePage) return;
   add_run_buttons(frame, bar, true);

@@ -194,6 +194,7 @@ void draw_story(const Frame& frame, const course::Lesson& lesson, storyboard::St
     draw_link(frame, "lesson/result", frame.words("route.show_verdict"), back);
     shown.outcome.reset();
   }
+  shown.segments.clear();  // Details has no progress bar, so the text says where the step is.
   if (shown.outcome) shown.headline = shown.outcome->question.ask;
   const stop::Content content = stop::lesson_content(frame, shown);
   stop::draw_plain(frame, content.text);

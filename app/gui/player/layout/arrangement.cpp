@@ -202,15 +202,21 @@ Arrangement arrange(const gui::Ui& ui, const TypeScale& scale, const gui::Layout
   ColumnStyle small = tight;
   small.scale.narration = scale.reading;
   small.scale.question = scale.reading;
+  small.scale.headline = scale.question;
   ColumnStyle small_paired = small;
   small_paired.pairs_options = true;
+  // The text says what the headline does, so the headline goes before the text or the picture becomes hard to read.
+  const auto without_headline = [](ColumnStyle style) {
+    style.has_headline = false;
+    return style;
+  };
 
   if (parts.is_steady) {
     arranger.arrange_steady(tight);
   } else if (parts.headings.size() > 1) {
     if (!arranger.try_compared(roomy)) arranger.try_compared(tight);
   } else if (parts.is_stacked) {
-    for (const ColumnStyle& style : {roomy, tight, small, small_paired}) {
+    for (const ColumnStyle& style : {roomy, tight, small, without_headline(small), without_headline(small_paired)}) {
       if (arranger.try_stacked(style)) break;
     }
   } else if (!arranger.try_beside(roomy, 0) && !arranger.try_beside(tight, 0)) {
@@ -218,7 +224,8 @@ Arrangement arrange(const gui::Ui& ui, const TypeScale& scale, const gui::Layout
     for (int steps = 0; steps <= kWidenings; ++steps) {
       if (arranger.try_beside(paired, step * static_cast<float>(steps))) return arranger.result();
     }
-    arranger.try_beside(small, step * kWidenings);
+    if (!arranger.try_beside(without_headline(paired), step * kWidenings))
+      arranger.try_beside(without_headline(small), step * kWidenings);
   }
   return arranger.result();
 }

@@ -20,8 +20,9 @@ class BlockPainter {
       case Size::kSmall: ui_.px = style.scale.reading; break;
       case Size::kNarration: ui_.px = style.scale.narration; break;
       case Size::kQuestion: ui_.px = style.scale.question; break;
+      case Size::kHeadline: ui_.px = style.scale.headline; break;
     }
-    ui_.leading = is_tight_ ? kTightLeading : kLeading;
+    ui_.leading = is_tight_ || block.size == Size::kHeadline ? kTightLeading : kLeading;
   }
 
   float height() const {
@@ -131,7 +132,7 @@ class BlockPainter {
 bool is_left_out(const ColumnStyle& style, const Block& block) {
   const bool has_text = !block.markdown.empty() || (!block.runs.empty() && !block.runs.front().text.empty());
   const bool is_empty = !has_text && block.options.empty() && block.buttons.empty() && !block.field;
-  return is_empty || (style.is_tight && block.is_optional);
+  return is_empty || (style.is_tight && block.is_optional) || (!style.has_headline && block.size == Size::kHeadline);
 }
 
 float block_gap(const ColumnStyle& style, const Block& block) {

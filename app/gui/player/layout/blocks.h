@@ -24,7 +24,7 @@ struct Control {
 };
 
 /// Which size of the type scale a block's text has.
-enum class Size : uint8_t { kSmall, kNarration, kQuestion };
+enum class Size : uint8_t { kSmall, kNarration, kQuestion, kHeadline };
 
 /// One paragraph or group of controls in a column. It has one of `runs`, `markdown`, `options`, `buttons` and `field`.
 struct Block {
@@ -47,6 +47,7 @@ struct ColumnStyle {
   TypeScale scale;
   bool is_tight = false;       ///< less space, and no optional blocks
   bool pairs_options = false;  ///< two in a row, if that is lower
+  bool has_headline = true;    ///< false leaves out the blocks of Size::kHeadline
 };
 
 float height_of(const gui::Ui& ui, const ColumnStyle& style, const Blocks& blocks, float width);

@@ -12,11 +12,12 @@ namespace {
 constexpr scene::Size kLaptop = {1366, 768};
 constexpr scene::Size kTablet = {768, 1024};
 constexpr float kLowestDesktop = 500;  // A lower window is a phone on its side.
-constexpr TypeScale kOnLaptop = {.least = 14, .reading = 18, .narration = 20, .question = 20, .picture = 22};
+constexpr TypeScale kOnLaptop = {
+    .least = 14, .reading = 18, .narration = 20, .question = 20, .headline = 25, .picture = 22};
 constexpr TypeScale kOnPhone = {
-    .least = 14, .reading = 14, .narration = 16, .question = 16, .picture = 18, .touch = 44};
+    .least = 14, .reading = 14, .narration = 16, .question = 16, .headline = 19, .picture = 18, .touch = 44};
 constexpr TypeScale kOnSlide = {
-    .least = 20, .reading = 21, .narration = 21, .question = 28, .picture = 25};  // 1280x720
+    .least = 20, .reading = 21, .narration = 21, .question = 28, .headline = 28, .picture = 25};  // 1280x720
 
 /// `larger` is what the user has added, in pixels. It never enlarges the least size, nor shrinks a picture's text.
 TypeScale scaled_type(const TypeScale& base, float factor, float larger) {
@@ -25,6 +26,7 @@ TypeScale scaled_type(const TypeScale& base, float factor, float larger) {
           .reading = size(base.reading, larger),
           .narration = size(base.narration, larger),
           .question = size(base.question, larger),
+          .headline = size(base.headline, larger),
           .picture = size(base.picture, std::max(0.0F, larger)),
           .touch = std::ceil(base.touch * factor)};
 }

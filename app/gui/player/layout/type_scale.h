@@ -11,6 +11,7 @@ struct TypeScale {
   float reading = 0;    ///< pages, the toolbar and buttons
   float narration = 0;  ///< a stop's text
   float question = 0;   ///< questions, options and conclusions
+  float headline = 0;   ///< a step's headline
   float picture = 0;    ///< a picture's text, at most
   float touch = 0;      ///< on a phone, the least size of what can be pressed
 };

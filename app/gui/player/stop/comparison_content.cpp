@@ -47,6 +47,8 @@ void keep_one_side(const gui::Frame& frame, size_t side, Content& content) {
 /// The answer has the picture's place.
 Content answer_content(const gui::Frame& frame, const storyboard::Stop& stop) {
   Content content = {.id = stop.title + " answer", .title = stop.title, .number = stop.number, .total = stop.total};
+  content.segments = stop.segments;
+  content.position = stop.position;
   const auto draw = [](const gui::Frame& now, scene::Rect rect) {
     gui::Ui ui = now.ui;
     ui.px = now.model<StopView*>()->scale().reading;

@@ -93,9 +93,15 @@ Content content_of(const storyboard::Stop& stop, const BindOption& bind, const B
     };
   }
   Blocks& text = content.text;
-  text.push_back(note(stop.position, true));
-  text.push_back(note(stop.run_title, true));
-  text.push_back(strong(stop.headline));
+  if (stop.segments.empty()) {
+    text = {note(stop.position, true), note(stop.run_title, true), strong(stop.headline)};
+  } else {
+    content.segments = stop.segments;
+    content.position = stop.position + (stop.run_title.empty() ? "" : " · " + stop.run_title);
+    text.resize(kPositionBlocks);
+    text.push_back(strong(stop.headline, layout::Size::kHeadline));
+    text.back().id = "lesson/headline";
+  }
   if (stop.outcome) add_outcome(text, *stop.outcome);
   text.push_back({.markdown = stop.text});
   const gui::Style urgent = gui::strong_text(scene::Role::kWarn);

@@ -30,6 +30,8 @@ struct Content {
   std::string title = {};
   size_t number = 0;
   size_t total = 0;
+  std::vector<storyboard::ProgressSegment> segments = {};
+  std::string position = {};  ///< in words, for the progress bar of `segments`
   std::vector<Exhibit> exhibits = {};
   Blocks text = {};
   std::vector<Control> exits = {};  ///< lead back to where the learner came from
@@ -43,8 +45,10 @@ struct Content {
 /// Gives an option its id and its effect. `place` counts the options as they are shown, from 0.
 using BindOption = std::function<void(Control& control, size_t index, size_t place)>;
 
-/// The text begins with so many blocks that say where the stop is.
+/// The text begins with so many blocks that say where the stop is. They are empty if its progress bar has segments.
 inline constexpr int kPositionBlocks = 2;
+/// Those and the headline.
+inline constexpr int kHeadingBlocks = kPositionBlocks + 1;
 
 /// Everything that the stop describes, in reading order. Without `bind`, the caller adds the options.
 Content content_of(const storyboard::Stop& stop, const BindOption& bind = {}, const BindOption& bind_action = {});

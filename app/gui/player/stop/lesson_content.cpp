@@ -122,12 +122,12 @@ void add_learner_notes(const gui::Frame& frame, const storyboard::Stop& stop, Bl
   if (!stop.summary.empty() && stop.situation.empty()) text.insert(text.end() - 1, recap_heading(frame));
   if (stop.outcome && stop.outcome->judgment == storyboard::Judgment::kUnanswered &&
       was_answered_correctly(frame, stop.outcome->question.step))
-    text.insert(text.begin() + kPositionBlocks, note(frame.words("route.answered_before"), true));
+    text.insert(text.begin() + kHeadingBlocks, note(frame.words("route.answered_before"), true));
   if (const auto& why = frame.model<gui::RouteState>().why_simulated)
-    text.insert(text.begin() + kPositionBlocks,
+    text.insert(text.begin() + kHeadingBlocks,
                 note(frame.say("route.simulated_because", {why->in(frame.ui.language)})));
   if (frame.view.tried)
-    text.insert(text.begin() + kPositionBlocks, note(frame.words("choice.own_run"), false, scene::Role::kWarn));
+    text.insert(text.begin() + kHeadingBlocks, note(frame.words("choice.own_run"), false, scene::Role::kWarn));
   if (stop.turn != nullptr) add_turn_notes(frame, *stop.turn, text);
   add_homework_notes(frame, stop, text);
   const bool is_checkpoint = frame.document.file().starts_with(course::kCheckpointScheme);
