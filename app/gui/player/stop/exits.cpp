@@ -52,11 +52,12 @@ Block homework_note(const gui::Frame& frame) {
   const auto& homework = frame.model<gui::Homework>();
   if (!homework.on_stage || homework.checkpoints.contains(*homework.on_stage)) return note("");
   if (!homework.save_problem.empty()) return note(frame.words("homework.bar.not_saved"), false, scene::Role::kWarn);
-  if (!homework.read_problem.empty()) return note(frame.words("homework.bar.not_read"), false, scene::Role::kWarn);
   if (homework.is_finished(*homework.on_stage)) return finished_homework_note(frame);
-  if (frame.document.attempt() != nullptr) return note(frame.words("homework.bar.challenge"));
-  if (gui::counts_as_homework(frame.document)) return note(frame.words("homework.bar.lesson"), true);
-  return note(frame.words("homework.bar.not_counted"), false, scene::Role::kWarn);
+  const bool is_challenge = frame.document.attempt() != nullptr;
+  if (!is_challenge && !gui::counts_as_homework(frame.document))
+    return note(frame.words("homework.bar.not_counted"), false, scene::Role::kWarn);
+  if (!homework.read_problem.empty()) return note(frame.words("homework.bar.not_read"), false, scene::Role::kWarn);
+  return is_challenge ? note(frame.words("homework.bar.challenge")) : note(frame.words("homework.bar.lesson"), true);
 }
 
 }  // namespace lockstep::stop
