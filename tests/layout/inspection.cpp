@@ -60,8 +60,10 @@ Faults faults_of_stop(const gui::Items& items, const Sizes& sizes) {
 float size_of(const gui::Items& items, const std::string& markdown) {
   constexpr size_t kDistinctBytes = 9;
   const std::string text = course::plain_text(markdown);
+  const gui::Item* headline = items.find("lesson/headline");  // It may repeat a part of the text.
   float px = 0;
   for (const gui::Line& line : items.lines()) {
+    if (headline != nullptr && headline->rect.contains(line.rect.center())) continue;
     const std::string start = line.text.substr(0, 2 * kDistinctBytes);
     if (start.size() >= std::min(kDistinctBytes, text.size()) && text.contains(start)) px = std::max(px, line.px);
   }
