@@ -93,7 +93,7 @@ int draw_command(const DrawCommand& command) {
   const picture::PangoMeasure measure;
   const course::Lesson* lesson = opened.value().lesson.get();
   const auto step_picture = [&] {
-    const views::Look look = {&measure, command.size, command.size.h, command.language};
+    const views::Look look = {&measure, command.size, views::natural_px(command.size), command.language};
     return views::flatten(storyboard::figure_picture(
         *lesson, course::variant_named(*lesson, command.variant), command.at.substr(command.at.find(':') + 1),
         {trace.value(), index.value(), trace.value().snapshot(index.value())}, look));

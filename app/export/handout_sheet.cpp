@@ -10,7 +10,6 @@
 #include "export/pango_measure.h"
 #include "i18n/messages.h"
 #include "scene/stage/stage.h"
-#include "storyboard/fit.h"
 #include "storyboard/stills.h"
 
 namespace lockstep::picture {
@@ -196,11 +195,9 @@ class Setter {
     const PangoMeasure measure;
     if (content_.shown) {
       constexpr float kFillingPx = 11.5f;  // With more, the cards of four clients lose their words.
-      // Pictures are fitted in steps of half a point.
       const float px = content_.fills_sheet ? kFillingPx : std::ceil(2 * kMin / kSmallest) / 2;
-      const storyboard::Room room = {&measure, {kWide, views::height_em(false) * px}, px, kMin, language_, false};
-      const storyboard::StopPicture still = storyboard::still_of(content_.run, content_.moment, *content_.shown);
-      return views::flatten(fit_picture(still, room).picture);
+      const views::Look look = {&measure, {kWide, views::height_em(false) * px}, px, language_, false, kMin};
+      return views::flatten(storyboard::still_of(content_.run, content_.moment, *content_.shown).draw(look));
     }
     const trace::Snapshot snapshot = content_.run.snapshot(content_.moment);
     trace::Event event;

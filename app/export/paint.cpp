@@ -163,6 +163,10 @@ class Painter {
 
   void draw(const scene::Text& text) {
     if (text.size.font == scene::Font::kIcon) return draw_icon(text);
+    if (!text.tints.empty()) {
+      for (const scene::Text& part : scene::tinted_parts(text, PangoMeasure())) draw(part);
+      return;
+    }
     fill(layout_.get(), text.text, text.size);
     PangoRectangle logical;
     pango_layout_get_extents(layout_.get(), nullptr, &logical);

@@ -9,7 +9,6 @@
 #include "export/pango_measure.h"
 #include "i18n/messages.h"
 #include "storyboard/board.h"
-#include "storyboard/fit.h"
 #include "storyboard/run_log.h"
 #include "storyboard/slider_positions.h"
 
@@ -17,28 +16,28 @@ namespace lockstep::picture {
 namespace {
 
 /// The picture fills the frame.
-storyboard::Room film_room(const PictureOptions& picture, const scene::TextMeasure& measure) {
+views::Look film_look(const PictureOptions& picture, const scene::TextMeasure& measure) {
   constexpr float kWidthEm = 40;
   const float px = picture.font_px > 0 ? picture.font_px : picture.size.w / kWidthEm;
-  return {&measure, picture.size, px, px / 2, picture.language};
+  return {&measure, picture.size, px, picture.language};
 }
 
 /// Some positions of the stop's slider. Empty if it has none.
-std::vector<views::Picture> slider_frames(const storyboard::Stop& stop, const storyboard::Room& room) {
+std::vector<views::Picture> slider_frames(const storyboard::Stop& stop, const views::Look& look) {
   std::vector<views::Picture> frames;
   for (const storyboard::Figure& figure : stop.figures) {
-    for (const storyboard::SliderPosition& sample : slider_samples(figure, room.language))
-      frames.push_back(fit_picture(sample.still, room).picture);
+    for (const storyboard::SliderPosition& sample : slider_samples(figure, look.language))
+      frames.push_back(sample.still.draw(look));
   }
   return frames;
 }
 
 /// Plays the stop's motion, or for a slider shows some of its positions.
 Clip directed_clip(const storyboard::Board& board, size_t stop, const PictureOptions& options,
-                   const storyboard::Room& room) {
+                   const views::Look& look) {
   Clip clip = {&board.run(stop), options};
   clip.picture.timeline = false;
-  if (std::vector<views::Picture> frames = slider_frames(board.described(stop), room); !frames.empty()) {
+  if (std::vector<views::Picture> frames = slider_frames(board.described(stop), look); !frames.empty()) {
     constexpr double kFrameSeconds = 2.5;
     clip.seconds = kFrameSeconds * static_cast<double>(frames.size() - 1);
     clip.draw = [frames = std::move(frames)](double seconds) {
@@ -47,12 +46,12 @@ Clip directed_clip(const storyboard::Board& board, size_t stop, const PictureOpt
     return clip;
   }
   std::optional<views::Picture> previous;
-  if (stop > 0) previous = fit_picture(board.still(stop - 1, false), room).picture;
+  if (stop > 0) previous = board.picture(stop - 1, look, false);
   const views::VisibleItems shown = board.shown(stop, false);
   motion::Motion motion = board.motion(stop);
-  const views::Look look = fit_motion(board.run(stop), motion, shown, room).look;
+  const views::Look shared = board.look_at(stop, look, false);
   clip.seconds = motion.ms() / 1000.0;
-  clip.draw = [player = motion::Player(board.run(stop), std::move(motion), shown, look, previous)](double seconds) {
+  clip.draw = [player = motion::Player(board.run(stop), std::move(motion), shown, shared, previous)](double seconds) {
     return views::flatten(player.at(1000 * seconds));
   };
   return clip;
@@ -64,8 +63,7 @@ std::optional<scenario::Problem> record_stops(const trace::Trace& run, const Fil
                                               const std::string& path) {
   const PangoMeasure measure;
   const PictureOptions& picture = options.picture;
-  storyboard::Room room = film_room(picture, measure);
-  room.may_crop = false;
+  const views::Look look = film_look(picture, measure);
   const storyboard::RunLog log(run);
   std::vector<Clip> clips;
   std::optional<views::Picture> previous;
@@ -73,22 +71,22 @@ std::optional<scenario::Problem> record_stops(const trace::Trace& run, const Fil
   for (const int64_t at : log.stops()) {
     const storyboard::StopPicture still =
         describe(storyboard::AtRun{&log, at}, {picture.language}).figures.front().still();
-    const storyboard::FittedPicture end = storyboard::fit_picture(still, room);
+    const views::Picture end = still.draw(look);
     const motion::Motion motion = motion::direct(run, from, at, still.shown, picture.language);
     from = at;
     Clip clip = {&run, picture};
     clip.picture.timeline = false;
     clip.seconds = motion.ms() / 1000.0;
-    const motion::Player player(run, motion, still.shown, end.look, previous);
+    const motion::Player player(run, motion, still.shown, look, previous);
     // The motion ends by fading into the stop's picture, which has another caption.
     clip.draw = [player, end, fade_from_ms = motion.ms() - motion::kFadeMs](double seconds) {
       const double ms = 1000 * seconds;
       if (ms <= fade_from_ms) return views::flatten(player.at(ms));
       const auto share = static_cast<float>((ms - fade_from_ms) / motion::kFadeMs);
-      return views::flatten(views::blend(player.at(fade_from_ms), end.picture, share));
+      return views::flatten(views::blend(player.at(fade_from_ms), end, share));
     };
     clips.push_back(std::move(clip));
-    previous = end.picture;
+    previous = end;
   }
   return record(clips, options, path);
 }
@@ -102,9 +100,9 @@ std::optional<scenario::Problem> record_route(const course::Lesson& lesson, cons
     const PangoMeasure measure;
     const PictureOptions& picture = options.picture;
     const storyboard::Board board(lesson, script, picture.language);
-    const storyboard::Room room = film_room(picture, measure);
+    const views::Look look = film_look(picture, measure);
     for (size_t stop = 0; stop < script.stops.size(); ++stop) {
-      if (board.has_picture(stop)) clips.push_back(directed_clip(board, stop, picture, room));
+      if (board.has_picture(stop)) clips.push_back(directed_clip(board, stop, picture, look));
     }
     return record(clips, options, path);
   }

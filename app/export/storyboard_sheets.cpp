@@ -19,7 +19,6 @@
 #include "scene/line_breaks.h"
 #include "storyboard/board.h"
 #include "storyboard/choices.h"
-#include "storyboard/fit.h"
 #include "storyboard/labels.h"
 #include "storyboard/picture_parts.h"
 #include "storyboard/run_log.h"
@@ -84,7 +83,7 @@ class StoryboardWriter {
       const storyboard::Stop question =
           describe(storyboard::AtCheckpoint{&checkpoint.questions[index], index}, {options_.language});
       const Json view = question.figures.empty() ? Json() : view_name(question.figures.front().still().shown);
-      if (auto problem = add_stop(question, view, {})) return problem;
+      if (auto problem = add_stop(question, view, {}, stop_look())) return problem;
 
       const auto lesson = std::make_shared<const course::Lesson>(course::explanation_lesson(checkpoint, index));
       const course::Script script = course::compile_script(lesson);
@@ -95,7 +94,7 @@ class StoryboardWriter {
       run.situation.clear();
       const views::VisibleItems shown = run.figures.front().still().shown;
       const motion::Motion motion = motion::direct(*place.run, place.from, place.at, shown, options_.language);
-      if (auto problem = add_stop(run, view_name(shown), motion)) return problem;
+      if (auto problem = add_stop(run, view_name(shown), motion, stop_look())) return problem;
     }
     return write_index(std::string(course::kCheckpointScheme) + checkpoint.chapter);
   }
@@ -108,7 +107,7 @@ class StoryboardWriter {
       const views::VisibleItems shown = stop.figures.front().still().shown;
       const motion::Motion motion = motion::direct(log.run(), from, at, shown, options_.language);
       from = at;
-      if (auto problem = add_stop(stop, view_name(shown), motion)) return problem;
+      if (auto problem = add_stop(stop, view_name(shown), motion, stop_look())) return problem;
       stops_.back().update({{"caption", caption_at(log, at, options_.language)}, {"harms", !shown.damage.empty()}});
     }
     return write_index(log.run().header().scenario.name);
@@ -177,8 +176,10 @@ class StoryboardWriter {
     column.write(stop.consequence->note, scene::Font::kSans, Role::kTextDim);
   }
 
+  views::Look stop_look() const { return storyboard::stop_look(screen_, measure_, options_.language); }
+
   /// The whole screen, and the picture in it.
-  std::pair<scene::Scene, views::Picture> sheet_of(const storyboard::Stop& stop) const {
+  std::pair<scene::Scene, views::Picture> sheet_of(const storyboard::Stop& stop, const views::Look& look) const {
     scene::Canvas canvas(options_.size, measure_);
     const float px = screen_.text_px;
     canvas.box(screen_.bar, 0, {.role = Role::kPanel});
@@ -187,8 +188,7 @@ class StoryboardWriter {
     write_narration(stop, {canvas, screen_.side, px});
     scene::Scene image = canvas.take();
     if (stop.figures.empty()) return {std::move(image), views::Picture()};
-    const storyboard::Room room = storyboard::stop_room(screen_, measure_, options_.language);
-    const views::Picture picture = storyboard::fit_picture(stop.figures.front().still(), room).picture;
+    const views::Picture picture = stop.figures.front().still().draw(look);
     scene::append(image, views::flatten(picture), {screen_.picture.x, screen_.picture.y});
     return {std::move(image), picture};
   }
@@ -203,7 +203,8 @@ class StoryboardWriter {
                                           {"image", name},
                                           {"outcome", stop.consequence->headline},
                                           {"harms", stop.consequence->tone == storyboard::Tone::kHarmful}});
-      if (auto problem = draw(sheet_of(stop).first, scene::palette_of(options_.theme), base::path_text(folder_ / name)))
+      const scene::Scene image = sheet_of(stop, stop_look()).first;
+      if (auto problem = draw(image, scene::palette_of(options_.theme), base::path_text(folder_ / name)))
         return problem;
     }
     return std::nullopt;
@@ -212,12 +213,12 @@ class StoryboardWriter {
   std::optional<scenario::Problem> write_stop(const storyboard::Board& board, size_t index) {
     const storyboard::Stop stop = board.described(index);
     if (stop.figures.empty()) return std::nullopt;
-    return add_stop(stop, board.direction(index).view, board.motion(index));
+    return add_stop(stop, board.direction(index).view, board.motion(index), board.look_at(index, stop_look(), true));
   }
 
   std::optional<scenario::Problem> add_stop(const storyboard::Stop& stop, const Json& view,
-                                            const motion::Motion& motion) {
-    const auto [image, picture] = sheet_of(stop);
+                                            const motion::Motion& motion, const views::Look& look) {
+    const auto [image, picture] = sheet_of(stop, look);
     Json keys = Json::array();
     for (const motion::Shot& shot : motion.shots) {
       if (shot.continues) keys.back()["ms"] = keys.back()["ms"].get<int32_t>() + shot.ms;
@@ -236,20 +237,20 @@ class StoryboardWriter {
     if (board.script().comparison.empty()) return std::nullopt;
     const storyboard::Stop stop =
         describe(storyboard::comparison_of(board.lesson(), board.script()), {options_.language});
-    const storyboard::Room room = storyboard::side_room(screen_, measure_, options_.language);
+    const views::Look look = storyboard::side_look(screen_, measure_, options_.language);
     const scene::Rect& area = screen_.comparison;
     scene::Canvas canvas(options_.size, measure_);
     std::vector<views::Picture> sides;
     for (const storyboard::Figure& side : stop.figures) {
-      const float left = room.size.w * static_cast<float>(sides.size());
-      TextColumn(canvas, {left, 0, room.size.w, area.y}, screen_.text_px)
+      const float left = look.size.w * static_cast<float>(sides.size());
+      TextColumn(canvas, {left, 0, look.size.w, area.y}, screen_.text_px)
           .write(side.title + "\n\n" + side.conclusion, scene::Font::kBold);
-      sides.push_back(storyboard::fit_picture(side.still(), room).picture);
+      sides.push_back(side.still().draw(look));
     }
     TextColumn(canvas, {0, area.bottom(), area.w, 0}, screen_.least_px).write(stop.summary);
     scene::Scene image = canvas.take();
     scene::append(image, views::flatten(sides[0]), {0, area.y});
-    scene::append(image, views::flatten(sides[1]), {room.size.w, area.y});
+    scene::append(image, views::flatten(sides[1]), {look.size.w, area.y});
     return add({{"id", stop.id},
                 {"view", storyboard::direction_of(board.lesson(), board.lesson().route.compare[0]).view},
                 {"turn", nullptr},

@@ -181,6 +181,10 @@ class SvgWriter {
 
   void draw(const scene::Text& text) {
     if (text.size.font == scene::Font::kIcon) return draw_icon(text);
+    if (!text.tints.empty()) {
+      for (const scene::Text& part : scene::tinted_parts(text, measure_)) draw(part);
+      return;
+    }
     const float width = measure_.width(text.text, text.size);
     float x = text.rect.x;
     if (text.align == scene::Align::kCenter) x += (text.rect.w - width) / 2;

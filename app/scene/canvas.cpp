@@ -79,6 +79,7 @@ float Canvas::text(Rect rect, std::string_view text, const TextStyle& style) {
                 .struck = style.struck,
                 .region = region_};
   if (shape.text != text) shape.whole = std::string(text);
+  if (shape.text == text) shape.tints = style.tints;
   scene_.shapes.push_back(std::move(shape));
   return taken;
 }

@@ -17,6 +17,7 @@ struct TextStyle {
   Ink ink = {};
   Align align = Align::kLeft;
   bool struck = false;
+  std::vector<CodeSpan> tints = {};
 };
 
 class Canvas {
@@ -39,6 +40,7 @@ class Canvas {
   void circle(Point center, float radius, Ink fill, Stroke stroke = {});
   void line(Point from, Point to, Stroke stroke, float arrow = 0);
   void path(std::vector<Point> points, Stroke stroke, float radius, float arrow = 0);
+  void shape(Shape shape) { scene_.shapes.push_back(std::move(shape)); }
   /// Diagonal stripes within `rect`, `gap` apart.
   void hatch(Rect rect, float gap, Stroke stroke);
   /// An × as high and wide as `size`.

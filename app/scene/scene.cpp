@@ -4,6 +4,8 @@
 
 #include "recipes/fields.h"
 
+#include "scene/thing.h"
+
 namespace lockstep::scene {
 namespace {
 
@@ -61,6 +63,8 @@ const Region* region_at(const Scene& scene, Point at) {
   const Region* found = nullptr;
   for (const Region& region : scene.regions) {
     if (!region.rect.contains(at) || region.id.rfind("band/", 0) == 0) continue;
+    // They are a part of the card or the node that they are in.
+    if (stands_for(region.id, ThingKind::kClientChip) || stands_for(region.id, ThingKind::kNote)) continue;
     if (!found || region.floats || !found->floats) found = &region;
   }
   return found;
@@ -79,6 +83,24 @@ std::string text_in(const Scene& scene, std::string_view id) {
     all += text->whole.empty() ? text->text : text->whole;
   }
   return all;
+}
+
+std::vector<Text> tinted_parts(const Text& text, const TextMeasure& measure) {
+  const float spare = text.rect.w - measure.width(text.text, text.size);
+  float left = text.rect.x;
+  if (text.align != Align::kLeft) left += text.align == Align::kCenter ? spare / 2 : spare;
+  std::vector<Text> parts;
+  for (const CodeSpan& tint : text.tints) {
+    const std::string words = text.text.substr(tint.begin, tint.size);
+    const float x = left + measure.width(std::string_view(text.text).substr(0, tint.begin), text.size);
+    parts.push_back({.rect = {x, text.rect.y, measure.width(words, text.size), text.rect.h},
+                     .text = words,
+                     .size = text.size,
+                     .ink = {tint.role, 0, text.ink.opacity},
+                     .struck = text.struck,
+                     .region = text.region});
+  }
+  return parts;
 }
 
 Rect bounds_of(const Shape& shape) {

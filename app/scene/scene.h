@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "scene/palette.h"
+#include "scene/syntax.h"
 #include "scene/text_measure.h"
 
 namespace lockstep::scene {
@@ -112,6 +113,7 @@ struct Text {
   Align align = Align::kLeft;
   bool struck = false;  ///< a line through it
   int32_t region = -1;  ///< index of the region that it belongs to
+  std::vector<CodeSpan> tints = {};  ///< colors for the parts of `text`, in place of `ink`'s; see tinted_parts()
 
   bool operator==(const Text&) const = default;
 };
@@ -148,6 +150,9 @@ const Region* region_at(const Scene& scene, Point at);
 /// The texts in the region and the regions in it, in paint order, joined by spaces; as they were before
 /// fitting. Icons are left out.
 std::string text_in(const Scene& scene, std::string_view id);
+
+/// One text for each of its colors, for a painter. Requires tints.
+std::vector<Text> tinted_parts(const Text& text, const TextMeasure& measure);
 
 /// What the shape may paint on, arrow heads and line widths included. For culling.
 Rect bounds_of(const Shape& shape);

@@ -31,6 +31,8 @@ class TextMeasure {
   virtual float width(std::string_view text, FontSize size) const = 0;
   /// Height in pixels of one line, whatever is in it: ascent and descent.
   virtual float height(FontSize size) const = 0;
+  /// Changes whenever a width may have, as when a window has loaded more glyphs.
+  virtual int generation() const { return 0; }
 };
 
 /// The text if it is no wider than `width_max`; else with long numbers shortened (0x1…18, 4…7320); else the longest

@@ -29,7 +29,6 @@ enum class ThingKind : uint8_t {
   kTurnControl,
   kSlider,
   kCount,       ///< a bar that a slider changes
-  kCzxid,       ///< the label below a client's node
   kWatch,       ///< the arrow from a client
   kSpentWatch,  ///< likewise, after it has woken the client
   kLeaderLink,  ///< the line from a follower to its leader
@@ -39,13 +38,12 @@ enum class ThingKind : uint8_t {
   kEventLine,   ///< likewise of the event thread
   kTableRow,
   kFaultBar,  ///< in the history strip; the id is the client's
+  kWrite,     ///< likewise, in its sender's row
+  kWriteWay,  ///< the line from its sender
   // A picture has at most one of each of these, so their id is empty.
   kCodePanel,
   kEventPanel,
   kZooKeeper,
-  kWrite,     ///< on its way to the resource
-  kWriteWay,  ///< the line from its sender
-  kLostReply,
   kFence,
   kGateway,
   kModelLock,  ///< the lock of a system that the run only models

@@ -61,7 +61,6 @@ class PictureNarrator {
         {ThingKind::kServer, &PictureNarrator::add_card},
         {ThingKind::kLeaderLink, &PictureNarrator::add_leader_link},
         {ThingKind::kZnode, &PictureNarrator::add_znode},
-        {ThingKind::kCzxid, &PictureNarrator::add_details},
         {ThingKind::kWatch, &PictureNarrator::add_watch},
         {ThingKind::kSpentWatch, &PictureNarrator::add_spent_watch},
         {ThingKind::kModelLock, &PictureNarrator::add_card},
@@ -70,7 +69,7 @@ class PictureNarrator {
         {ThingKind::kEventPanel, &PictureNarrator::add_code},
         {ThingKind::kResource, &PictureNarrator::add_resource},
         {ThingKind::kWrite, &PictureNarrator::add_write},
-        {ThingKind::kLostReply, &PictureNarrator::add_lost_reply},
+        {ThingKind::kLedgerRow, &PictureNarrator::add_write},
         {ThingKind::kGateway, &PictureNarrator::add_gateway},
         {ThingKind::kFence, &PictureNarrator::add_fence},
         {ThingKind::kHistory, &PictureNarrator::add_history},
@@ -193,21 +192,27 @@ class PictureNarrator {
     if (!states.empty()) say(tr("alt.timeline.lane", lane.thing.id, joined(states, tr("alt.then"))));
   }
 
-  /// Its card has its name, what it says, and in a dashed frame why it does not run.
+  /// Its card has its name and perhaps its token on badges, what it says, and in amber why it does not run.
   void add_client(const NamedSprite& client) {
-    const auto* card = std::get_if<scene::Box>(&client.sprite->shapes.front());
-    std::span<const std::string> words = client.words_from(1);
-    if (words.empty()) say(tr("alt.client", client.thing.id));
-    const bool is_stopped = !words.empty() && card != nullptr && card->stroke.style == scene::LineStyle::kDashed;
-    if (is_stopped) words = words.first(words.size() - 1);
-    const bool is_wrong = card != nullptr && card->fill.role == scene::Role::kDangerWash;
-    const std::string name =
-        is_stopped ? tr("common.with_note", client.thing.id, client.words.back()) : client.thing.id;
-    if (!words.empty()) {
-      say(tr(is_wrong ? i18n::Key("alt.client.wrong") : i18n::Key("alt.client.says"), name, listed(words)));
-    } else if (is_stopped) {
-      say(tr("alt.client.stopped", client.thing.id, client.words.back()));
+    const auto& card = std::get<scene::Box>(client.sprite->shapes.front());
+    Words badges;
+    Words faults;
+    Words said;
+    for (const scene::Shape& shape : client.sprite->shapes) {
+      const scene::Text* text = readable_text(shape);
+      if (text == nullptr) continue;
+      const bool is_fault = card.stroke.style == scene::LineStyle::kDashed && text->ink.role == scene::Role::kWarn;
+      (text->ink.role == scene::Role::kOnIdentity ? badges : is_fault ? faults : said).push_back(text->text);
     }
+    const std::string& id = client.thing.id;
+    const bool is_wrong = card.fill.role == scene::Role::kDangerWash;
+    if (!said.empty()) {
+      say(tr(is_wrong ? i18n::Key("alt.client.wrong") : i18n::Key("alt.client.says"),
+             faults.empty() ? id : tr("common.with_note", id, listed(faults)), joined(said, space())));
+    } else {
+      say(faults.empty() ? tr("alt.client", id) : tr("alt.client.stopped", id, listed(faults)));
+    }
+    if (badges.size() > 1) say(tr("alt.details", id, badges.back()));
   }
 
   void add_details(const NamedSprite& details) {
@@ -217,7 +222,9 @@ class PictureNarrator {
   void add_session(const NamedSprite& session) {
     if (is_timeline()) return say(listed(session.words));
     const std::string client = session.thing.id.substr(0, session.thing.id.find('#'));
-    add_details({session.sprite, {ThingKind::kClient, client}, session.words});
+    add_details({session.sprite,
+                 {ThingKind::kClient, client},
+                 session.words.empty() ? Words() : Words{joined(session.words, space())}});
   }
 
   void add_link(const NamedSprite& link) {
@@ -280,7 +287,6 @@ class PictureNarrator {
   }
 
   void add_fold(const NamedSprite& fold) { say(tr("alt.fold", joined(fold.words, " "))); }
-  void add_lost_reply(const NamedSprite& /*reply*/) { say(tr("alt.lost_reply")); }
   void add_gateway(const NamedSprite& /*gateway*/) { say(tr("alt.gateway")); }
 
   void add_zookeeper(const NamedSprite& frame) {
@@ -311,8 +317,12 @@ class PictureNarrator {
     if (resource.words.size() < 2) return add_label(resource);
     const Words& words = resource.words;
     if (is_timeline()) return say(tr("alt.timeline.values", words[0], joined(resource.words_from(1), tr("alt.then"))));
-    const std::string details = listed(resource.words_from(2));
-    say(tr("alt.resource", words[0], details.empty() ? words[1] : tr("common.with_note", words[1], details)));
+    const auto is_number = [](const std::string& word) { return word.find_first_not_of("-0123456789") == word.npos; };
+    const auto value = std::find_if(words.begin() + 1, words.end(), is_number);
+    if (value == words.end()) return add_label(resource);
+    Words details(words.begin() + 1, value);
+    if (value + 1 != words.end()) details.push_back(joined({value + 1, words.end()}, " "));
+    say(tr("alt.resource", words[0], details.empty() ? *value : tr("common.with_note", *value, listed(details))));
   }
 
   /// A comparison is two tokens and the sign between them.
@@ -352,7 +362,8 @@ class PictureNarrator {
         subject = pointer.starts_with("/code/") ? words.back() : words.front();
       }
     }
-    const std::string text = joined(note.words, space());
+    const std::string text = joined(note.words_from(count_badges(*note.sprite)), space());
+    if (count_badges(*note.sprite) > 0) subject = note.words.front();
     say(subject.empty() ? tr("alt.note", text) : tr("alt.note.on", subject, text));
   }
 
@@ -391,9 +402,9 @@ std::string alternative_text(const views::Picture& picture, i18n::Language langu
 
 std::string alternative_text(const std::function<views::Picture(const views::Look&)>& draw, i18n::Language language) {
   constexpr float kPx = 20;
-  constexpr float kWidthEm = 120;
+  constexpr float kSideEm = 120;
   const CondensedMeasure measure;
-  return alternative_text(draw({&measure, {kWidthEm * kPx, views::height_em(true) * kPx}, kPx, language}), language);
+  return alternative_text(draw({&measure, {kSideEm * kPx, kSideEm * kPx}, kPx, language}), language);
 }
 
 std::string Figure::alternative_text(i18n::Language language) const {

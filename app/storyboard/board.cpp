@@ -1,7 +1,6 @@
 #include "storyboard/board.h"
 
 #include "i18n/messages.h"
-#include "storyboard/fit.h"
 #include "storyboard/slider_positions.h"
 #include "storyboard/stills.h"
 
@@ -34,22 +33,29 @@ motion::Motion Board::motion(size_t stop) const {
                         language_);
 }
 
-views::Picture Board::picture(size_t stop, views::Look look, bool with_controls) const {
-  return fit_picture(still(stop, with_controls), room_of(look)).picture;
+views::Look Board::look_at(size_t stop, views::Look look, bool with_controls) const {
+  const Reader reader = {language_, with_controls ? Audience::kLearner : Audience::kPaper};
+  const size_t run = step(stop).run;
+  const RunLayouts& layouts = layouts_.try_emplace({run, reader.audience}, lesson_, script_, run, reader).first->second;
+  look.shared = layouts.at(step(stop).beat.id, script_.stops[stop].narrates);
+  return look;
 }
 
-std::vector<std::pair<std::string, views::Picture>> Board::samples(size_t stop, views::Look look) const {
+views::Picture Board::picture(size_t stop, const views::Look& look, bool with_controls) const {
+  return still(stop, with_controls).draw(look_at(stop, look, with_controls));
+}
+
+std::vector<std::pair<std::string, views::Picture>> Board::samples(size_t stop, const views::Look& look) const {
   std::vector<std::pair<std::string, views::Picture>> pictures;
   for (const Figure& figure : described(stop).figures) {
     for (const SliderPosition& sample : slider_samples(figure, language_)) {
-      pictures.emplace_back(i18n::tr(language_, "picture.slider", sample.label, sample.value),
-                            fit_picture(sample.still, room_of(look)).picture);
+      pictures.emplace_back(i18n::tr(language_, "picture.slider", sample.label, sample.value), sample.still.draw(look));
     }
   }
   return pictures;
 }
 
-views::Picture Board::side(size_t index, views::Look look) const {
+views::Picture Board::side(size_t index, const views::Look& look) const {
   const course::ScriptSide& compared = script_.comparison[index];
   return side_picture(lesson_, index, script_.runs[compared.run].trace, compared.at, look);
 }
@@ -59,7 +65,7 @@ views::Picture side_picture(const course::Lesson& lesson, size_t index, const tr
   const AtComparison::Side side = {&run, position};
   const StopPicture still = describe(AtComparison{&lesson, {side, side}}, {look.language}).figures[index].still();
   look.captioned = false;
-  return fit_picture(still, room_of(look)).picture;
+  return still.draw(look);
 }
 
 }  // namespace lockstep::storyboard

@@ -1,8 +1,9 @@
 // The picture and the motion of every stop of a directed lesson, from its simulated runs.
-// These are shorthands for describe() and fit_picture().
+// These are shorthands for describe().
 #pragma once
 
 #include <cstddef>
+#include <map>
 #include <optional>
 #include <string>
 #include <utility>
@@ -11,6 +12,7 @@
 #include "course/lesson/script.h"
 #include "scene/motion/player.h"
 #include "storyboard/describe.h"
+#include "storyboard/run_layouts.h"
 #include "storyboard/shown.h"
 
 namespace lockstep::storyboard {
@@ -41,18 +43,20 @@ class Board {
   motion::Motion motion(size_t stop) const;
   /// A slider is at its start.
   StopPicture still(size_t stop, bool with_controls) const;
-  /// The still, fitted into room_of(look).
-  views::Picture picture(size_t stop, views::Look look, bool with_controls) const;
+  /// `look`, with the layout that the stop shares with its neighbors.
+  views::Look look_at(size_t stop, views::Look look, bool with_controls) const;
+  views::Picture picture(size_t stop, const views::Look& look, bool with_controls) const;
   /// A slider's picture for each outcome, or else for its start and ends, with the slider's label and value.
-  std::vector<std::pair<std::string, views::Picture>> samples(size_t stop, views::Look look) const;
+  std::vector<std::pair<std::string, views::Picture>> samples(size_t stop, const views::Look& look) const;
 
   /// The left (0) or right side of the comparison. `look.captioned` is ignored.
-  views::Picture side(size_t index, views::Look look) const;
+  views::Picture side(size_t index, const views::Look& look) const;
 
  private:
   const course::Lesson& lesson_;
   const course::Script& script_;
   i18n::Language language_;
+  mutable std::map<std::pair<size_t, Audience>, RunLayouts> layouts_;  // by run
 };
 
 /// The picture of a comparison's side at `position` of its run.

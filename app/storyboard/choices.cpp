@@ -6,7 +6,6 @@
 #include "scene/motion/key_events.h"
 #include "storyboard/harm_words.h"
 #include "storyboard/kinds.h"
-#include "storyboard/labels.h"
 #include "storyboard/outcome_harms.h"
 #include "storyboard/shown.h"
 #include "storyboard/stills.h"
@@ -208,7 +207,6 @@ views::VisibleItems outcome_shown(const AtStep& place, i18n::Language language) 
       branch.run.last().counters.writes_accepted == branch.run.snapshot(branch.from).counters.writes_accepted;
   if (own == nullptr) shown.hide_results();
   if (is_right_pick(place) == false) shown.benefit.clear();
-  reserve_width(shown, branch.run, branch.end(), language);
   return shown;
 }
 

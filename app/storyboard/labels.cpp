@@ -1,10 +1,11 @@
 #include "storyboard/labels.h"
 
 #include <algorithm>
+#include <cmath>
+#include <set>
 #include <variant>
 
 #include "base/utf8.h"
-#include "storyboard/fit.h"
 
 namespace lockstep::storyboard {
 
@@ -12,7 +13,7 @@ Labels labels_of(const views::Picture& picture, const scene::TextMeasure& measur
   Labels labels;
   std::vector<scene::Rect> taken;
   for (const views::Sprite& sprite : picture.sprites) {
-    size_t texts_in_sprite = 0;
+    std::set<float> lines;
     for (const scene::Shape& shape : sprite.shapes) {
       const auto* text = std::get_if<scene::Text>(&shape);
       if (text == nullptr || text->size.font == scene::Font::kIcon) continue;
@@ -22,9 +23,8 @@ Labels labels_of(const views::Picture& picture, const scene::TextMeasure& measur
       labels.texts.push_back(whole);
       const bool is_badge =
           text->ink.role == scene::Role::kOnIdentity && scene::stands_for(sprite.id, scene::ThingKind::kZnode);
-      // A row of a table counts as one label.
-      const bool continues_row = scene::stands_for(sprite.id, scene::ThingKind::kTableRow) && texts_in_sprite++ > 0;
-      if (!is_badge && !continues_row && !scene::stands_for(sprite.id, scene::ThingKind::kHistory)) ++labels.count;
+      const bool begins_line = !is_badge && lines.insert(std::round(rect.center().y)).second;
+      if (begins_line && !scene::stands_for(sprite.id, scene::ThingKind::kHistory)) ++labels.count;
       const bool is_inside =
           rect.x >= -1 && rect.y >= -1 && rect.right() <= picture.size.w + 1 && rect.bottom() <= picture.size.h + 1;
       if (!text->whole.empty() || !is_inside) labels.clipped.push_back(whole);
@@ -39,38 +39,6 @@ Labels labels_of(const views::Picture& picture, const scene::TextMeasure& measur
     }
   }
   return labels;
-}
-
-namespace {
-
-float width_em_at_height(const std::function<views::Picture(const views::Look&)>& draw, i18n::Language language,
-                         float height_em) {
-  constexpr float kPx = 20;
-  constexpr int kNarrowestEm = 30;
-  constexpr int kWidestEm = 48;
-  const EstimatedMeasure measure;
-  for (int em = kNarrowestEm; em <= kWidestEm; em += 2) {
-    const scene::Size size = {static_cast<float>(em) * kPx, height_em * kPx};
-    const Labels labels = labels_of(draw({&measure, size, kPx, language}), measure);
-    if (labels.clipped.empty() && labels.overlapping.empty()) return em == kNarrowestEm ? 0 : static_cast<float>(em);
-  }
-  return 0;
-}
-
-}  // namespace
-
-float needed_width_em(const std::function<views::Picture(const views::Look&)>& draw, i18n::Language language) {
-  return width_em_at_height(draw, language, views::height_em(true));
-}
-
-void reserve_width(views::VisibleItems& shown, const trace::Trace& run, int64_t position, i18n::Language language) {
-  const trace::Snapshot snapshot = run.snapshot(position);
-  const auto draw = [&](const views::Look& look) { return views::compose({run, position, snapshot}, shown, look); };
-  shown.least_em = needed_width_em(draw, language);
-  // With enough height, code has another layout.
-  if (shown.view == views::Kind::kCode)
-    shown.least_em =
-        std::max(shown.least_em, width_em_at_height(draw, language, views::height_em(true) + shown.code_em));
 }
 
 float EstimatedMeasure::width(std::string_view text, scene::FontSize size) const {

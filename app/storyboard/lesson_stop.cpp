@@ -10,7 +10,6 @@
 #include "scene/motion/motion.h"
 #include "storyboard/choices.h"
 #include "storyboard/kinds.h"
-#include "storyboard/labels.h"
 #include "storyboard/shown.h"
 #include "storyboard/stills.h"
 
@@ -84,7 +83,6 @@ StopPicture directed_still(const AtStep& place, const Reader& reader, const scri
       shown.control_order = course::option_order(*prediction, reader.seed);
   }
   if (place.has_moved || !place.narrates) shown.hide_results();
-  reserve_width(shown, *place.run, place.at, reader.language);
   // What a client did last could read as what it should do next.
   if (offered != nullptr && offered->kind == script::TurnKind::kPick && offered->has_outcomes())
     return still_of(*place.run, place.at, shown);
@@ -279,9 +277,7 @@ Stop stop_at(const AtComparison& place, const Reader& reader) {
     const course::ComparedRun& compared = lesson.route.compare[stop.figures.size()];
     const auto still = [&lesson, &compared, side, language] {
       if (!is_directed(lesson)) return automatic_still(*side.run, side.at, language);
-      views::VisibleItems shown = shown_of(lesson, compared, language);
-      reserve_width(shown, *side.run, side.at, language);
-      return still_of(*side.run, side.at, shown);
+      return still_of(*side.run, side.at, shown_of(lesson, compared, language));
     };
     std::string title = lesson.route.segments[compared.segment].title.in(language);
     if (place.sides[0].is_live || place.sides[1].is_live)

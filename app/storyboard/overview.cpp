@@ -8,9 +8,9 @@
 #include "scenario/locks.h"
 #include "scene/stage/stage_views.h"
 #include "scene/views/database.h"
+#include "scene/views/folded_cast.h"
 #include "scene/views/parts.h"
-#include "storyboard/fit.h"
-#include "storyboard/folded_cast.h"
+#include "scene/views/sheet.h"
 #include "storyboard/labels.h"
 #include "storyboard/shown.h"
 #include "trace/damage.h"
@@ -90,19 +90,18 @@ class OverviewMaker {
 
   /// The first client stands in while no client takes part.
   views::VisibleItems in_queue_order() {
-    std::vector<std::string> ids = active_clients({run_, position_, snapshot_}, client_ids());
+    std::vector<std::string> ids = views::active_clients({run_, position_, snapshot_}, client_ids());
     if (ids.empty()) ids.push_back(played_.clients.front().id);
     return with_fold(ids, ids.size() > kNamedColumns ? kNamedColumns - 1 : kNamedColumns, false);
   }
 
   views::VisibleItems with_fold(const std::vector<std::string>& ids, size_t count, bool messages) {
-    FoldedCast cast = fold_cast({run_, position_, snapshot_}, ids, count);
+    views::FoldedCast cast = views::fold_cast({run_, position_, snapshot_}, ids, count);
     for (const std::string& client : cast.shown) add_client(scenario::spec_of(played_, client), messages);
     const views::VisibleItems whole = shown_;
     assign_places(shown_, whole, played_);
     shown_.cast = std::move(cast.shown);
     shown_.folded = std::move(cast.folded);
-    shown_.fold_column = cast.fold_column;
     return shown_;
   }
 
@@ -193,7 +192,7 @@ class OverviewMaker {
 
   /// The requests on their way to the resource, and in the remaining rows its latest writes.
   void add_writes() {
-    constexpr int64_t kRows = 3;
+    constexpr int64_t kRows = 4;
     constexpr int64_t kSteadyRows = 2;
     int64_t free_rows = is_steady_ ? kSteadyRows : kRows;
     for (const auto& [number, message] : snapshot_.messages) {
@@ -300,25 +299,16 @@ views::VisibleItems overview_of(const trace::Trace& run, int64_t position, i18n:
   scene::StageInput with_database = whole.input;
   with_database.hidden.database = false;
   const scene::LedgerView ledger = scene::ledger_view(with_database, whole.census);
-  if (shown.has_database && ledger.damage_is_latest) shown.damage = ledger.damage;
-  reserve_width(shown, run, position, language);
+  if ((shown.has_any("/resources/") || shown.has("/tasks")) && ledger.damage_is_latest) shown.damage = ledger.damage;
   return shown;
 }
 
 views::VisibleItems steady_overview_of(const views::Moment& moment, i18n::Language language, ClientOrder order) {
-  constexpr float kClientEm = 5.8F;
-  constexpr float kAllClientsEm = 42.5F;  // the most that leaves text legible in a window of 1366x768
-  constexpr float kServerEm = 7;
-  constexpr float kMarginsEm = 2;
   views::VisibleItems shown = OverviewMaker(moment, true, order).make(language, nullptr);
   shown.is_steady = true;
   shown.time_flows = true;
   shown.has_history = shown.view != views::Kind::kTree && !shown.has_lock_grid && shown.has_any("/clients/", "/node");
-  // The text of a class's picture keeps its size while clients come and go.
-  const size_t columns = order == ClientOrder::kQueue ? kNamedColumns : views::column_count(shown);
-  const float clients_em = std::min(kAllClientsEm, kClientEm * static_cast<float>(columns));
-  const float servers_em = kServerEm * static_cast<float>(shown.servers);
-  shown.least_em = kMarginsEm + views::kDatabaseEm + std::max(clients_em, servers_em);
+  shown.has_writes = shown.has_any("/resources/");
   return shown;
 }
 
@@ -332,10 +322,8 @@ views::Picture figure_picture(const course::Lesson& lesson, std::optional<size_t
         shown = shown_of(lesson, segment, *beat.direction, look.language);
     }
   }
-  reserve_width(shown, moment.run, moment.position, look.language);
-  const StopPicture still = {shown, [&](const views::Look& how) { return views::compose(moment, shown, how); }};
   look.captioned = false;
-  return fit_picture(still, room_of(look)).picture;
+  return views::compose(moment, shown, look);
 }
 
 }  // namespace lockstep::storyboard

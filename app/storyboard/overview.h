@@ -6,9 +6,14 @@
 #include "course/drills/challenge.h"
 #include "course/lesson/lesson.h"
 #include "scene/views/view.h"
-#include "storyboard/folded_cast.h"
 
 namespace lockstep::storyboard {
+
+/// Which clients a picture has rows for.
+enum class ClientOrder : uint8_t {
+  kArrival,  ///< all of the run
+  kQueue,    ///< for a class, whose clients come and go: only those that take part now
+};
 
 /// Chooses the view and the things in it from what the run uses. In a `challenge`, each client also lists what it has
 /// read and what is in flight, and the database is shown only if the goal is about writes.

@@ -16,7 +16,6 @@
 #include "storyboard/board.h"
 #include "storyboard/choice_rules.h"
 #include "storyboard/choices.h"
-#include "storyboard/fit.h"
 #include "storyboard/labels.h"
 #include "storyboard/screen.h"
 #include "storyboard/slider_positions.h"
@@ -119,9 +118,9 @@ class PictureCheck {
     place_ = course::step_in_file(lesson_, course::index_of(lesson_.beats, beat.id));
     const Stop described = board_.described(stop);
     const StopPicture still = board_.still(stop, true);
-    const auto [picture, labels] = check_labels(still, room_);
+    const auto [picture, labels] = check_labels(still, board_.look_at(stop, look_, true));
     for (const Figure& figure : described.figures) {
-      for (const SliderPosition& sample : slider_samples(figure, board_.language())) check_labels(sample.still, room_);
+      for (const SliderPosition& sample : slider_samples(figure, board_.language())) check_labels(sample.still, look_);
     }
     if (!board_.script().stops[stop].narrates) return labels.count;
     check_drawn(still.shown, picture);
@@ -132,16 +131,13 @@ class PictureCheck {
     return labels.count;
   }
 
-  CheckedPicture check_labels(const StopPicture& still, const Room& room, float px_min = kStopTextPxMin) {
+  CheckedPicture check_labels(const StopPicture& still, const views::Look& look, float px_min = kStopTextPxMin) {
     constexpr size_t kLabelsMax = 40;
-    views::Picture picture = fit_picture(still, room).picture;
+    views::Picture picture = still.draw(look);
     Labels labels = labels_of(picture, measure_);
     check_crowding(labels);
-    if (!labels.texts.empty() && labels.smallest_px < px_min) {
-      // One long label can make the window shrink all text, and the author needs to know which.
-      check_crowding(labels_of(still.draw(plain_look(still.shown, room)), measure_));
+    if (!labels.texts.empty() && labels.smallest_px < px_min)
       complain("error.picture.small", static_cast<int>(labels.smallest_px), static_cast<int>(px_min));
-    }
     if (labels.count > kLabelsMax) complain("error.picture.labels", labels.count, kLabelsMax);
     return {std::move(picture), std::move(labels)};
   }
@@ -234,11 +230,11 @@ class PictureCheck {
       if (!branch.outcome || !branch.outcome->picture) continue;
       place_ = option_in_file(place, place.tried->option);
       StopPicture still = describe(place, {board_.language()}).figures.front().still();
-      check_drawn(still.shown, check_labels(still, room_).picture);
+      check_drawn(still.shown, check_labels(still, look_).picture);
       if (branch.outcome->harms && still.shown.damage.empty()) complain("error.choice.no_damage");
       if (played_turn(place)->choices[place.tried->option].explanation) continue;
       still.shown.hide_results();
-      const views::Picture bare = fit_picture(still_of(branch.run, branch.end(), still.shown), room_).picture;
+      const views::Picture bare = still_of(branch.run, branch.end(), still.shown).draw(look_);
       const auto same = harms.try_emplace(labels_of(bare, measure_).texts, branch.outcome->harms).first;
       if (same->second != branch.outcome->harms) complain("error.choice.same_picture");
     }
@@ -260,14 +256,14 @@ class PictureCheck {
   }
 
   void check_comparison() {
-    const Room room = side_room(screen_, measure_, board_.language());
+    const views::Look look = side_look(screen_, measure_, board_.language());
     const Stop comparison = describe(comparison_of(lesson_, board_.script()), {board_.language()});
     std::vector<std::vector<std::string>> texts;
     for (size_t index = 0; index < comparison.figures.size(); ++index) {
       place_ = scenario::Place{lesson_.file, "/compare"}.at(index == 0 ? "left" : "right");
       const StopPicture still = comparison.figures[index].still();
       const views::VisibleItems& shown = still.shown;
-      const auto [picture, labels] = check_labels(still, room, kSideTextPxMin);
+      const auto [picture, labels] = check_labels(still, look, kSideTextPxMin);
       check_drawn(shown, picture);
       texts.push_back(labels.texts);
       std::erase(texts.back(), shown.damage);
@@ -285,7 +281,7 @@ class PictureCheck {
   const course::Lesson& lesson_;
   const scene::TextMeasure& measure_;
   const Screen screen_ = screen_of({0, 0, 1366, 768}, false);
-  const Room room_ = stop_room(screen_, measure_, board_.language());
+  const views::Look look_ = stop_look(screen_, measure_, board_.language());
   std::vector<scenario::Problem>& problems_;
   scenario::Place place_;
 };

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "storyboard/folded_cast.h"
+#include "storyboard/overview.h"
 #include "storyboard/stop.h"
 #include "trace/summary/judge.h"
 

@@ -146,7 +146,7 @@ std::string mark_caption(const RunLog& log, const Mark& mark, i18n::Language lan
   if (mark.quorum == QuorumChange::kRegained)
     return i18n::tr(language, by_redis ? "motion.majority_regained" : "motion.quorum_regained");
   views::VisibleItems names;  // A single server is called ZooKeeper.
-  names.servers = run.header().scenario.servers.size() - 1;
+  if (run.header().scenario.servers.size() > 1) names.pointers = {"/servers"};
   return motion::caption_of(marked_event(run, run.event(mark.event)), names, language);
 }
 

@@ -32,15 +32,19 @@ Screen screen_of(scene::Rect window, bool portrait, float larger_px, float pixel
   return screen;
 }
 
-Room stop_room(const Screen& screen, const scene::TextMeasure& measure, i18n::Language language) {
-  return {&measure, {screen.picture.w, screen.picture.h}, screen.picture_px, screen.least_px, language};
+views::Look stop_look(const Screen& screen, const scene::TextMeasure& measure, i18n::Language language) {
+  return {.measure = &measure,
+          .size = {screen.picture.w, screen.picture.h},
+          .px = screen.picture_px,
+          .language = language,
+          .least_px = screen.least_px};
 }
 
-Room side_room(const Screen& screen, const scene::TextMeasure& measure, i18n::Language language) {
-  Room room = stop_room(screen, measure, language);
-  room.size = {std::floor(screen.comparison.w / 2), screen.comparison.h};
-  room.captioned = false;
-  return room;
+views::Look side_look(const Screen& screen, const scene::TextMeasure& measure, i18n::Language language) {
+  views::Look look = stop_look(screen, measure, language);
+  look.size = {std::floor(screen.comparison.w / 2), screen.comparison.h};
+  look.captioned = false;
+  return look;
 }
 
 }  // namespace lockstep::storyboard

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "scene/scene.h"
-#include "storyboard/fit.h"
+#include "scene/views/view.h"
 
 namespace lockstep::storyboard {
 
@@ -21,9 +21,9 @@ struct Screen {
 /// `larger_px` is added to the narration's size. In `portrait`, the narration is below the picture.
 Screen screen_of(scene::Rect window, bool portrait, float larger_px = 0, float pixel_scale = 1);
 
-/// The room of a stop's picture.
-Room stop_room(const Screen& screen, const scene::TextMeasure& measure, i18n::Language language);
-/// The room of either side of a comparison.
-Room side_room(const Screen& screen, const scene::TextMeasure& measure, i18n::Language language);
+/// For a stop's picture.
+views::Look stop_look(const Screen& screen, const scene::TextMeasure& measure, i18n::Language language);
+/// For either side of a comparison.
+views::Look side_look(const Screen& screen, const scene::TextMeasure& measure, i18n::Language language);
 
 }  // namespace lockstep::storyboard

@@ -7,7 +7,6 @@
 #include "scenario/client_spec.h"
 #include "scenario/locks.h"
 #include "scene/views/sheet.h"
-#include "storyboard/labels.h"
 #include "storyboard/outcome_harms.h"
 #include "trace/conditions.h"
 
@@ -130,6 +129,30 @@ bool explains_czxid(const course::Segment& segment) {
                      [](const course::Beat& step) { return step.text.en.contains("czxid"); });
 }
 
+/// In other lessons, the outline of a gate that checks nothing would only raise a question.
+bool is_about_tokens(const course::Lesson& lesson) {
+  const auto is_token = [](const std::string& pointer) {
+    return pointer.contains("/token") || pointer.ends_with("/rule");
+  };
+  return std::any_of(lesson.beats.begin(), lesson.beats.end(), [&](const course::Beat& step) {
+    return step.direction && std::any_of(step.direction->show.begin(), step.direction->show.end(), is_token);
+  });
+}
+
+/// True from a lesson's start to its first step with two nodes, which is the first that can have a ring and an arc.
+bool introduces_parts(const course::Lesson& lesson, const script::Direction& direction) {
+  for (const course::Beat& step : lesson.route.segments.front().steps) {
+    if (!step.direction) continue;
+    if (*step.direction == direction) return true;
+    const std::vector<std::string> pointers = pointers_of(*step.direction);
+    const auto is_node = [](const std::string& pointer) { return pointer.ends_with("/node"); };
+    if (std::count_if(pointers.begin(), pointers.end(), is_node) > 1 ||
+        std::count(pointers.begin(), pointers.end(), "/znodes") > 0)
+      break;
+  }
+  return false;
+}
+
 int64_t count_in(const trace::Trace& run, const std::string& pointer) {
   const scenario::Value value = trace::value_at(run.last(), run.lock_path(), pointer);
   return std::holds_alternative<int64_t>(value) ? std::get<int64_t>(value) : 0;
@@ -153,15 +176,8 @@ void assign_places(views::VisibleItems& shown, const views::VisibleItems& whole,
     if (whole.has_client(client.id) || whole.has("/clients/" + client.id + "/node")) shown.cast.push_back(client.id);
   }
   shown.has_lock_grid = scenario::has_own_locks(played);
-  shown.has_database = whole.has("/resources/" + played.resource.id) || whole.has_any("/tasks");
   shown.has_gateway = played.resource.has_gateway && played.resource.rule != scenario::RegisterRule::kNone;
-  if (whole.has("/servers")) shown.servers = played.servers.size();
-  shown.database_is_alone =
-      !shown.terms && std::all_of(whole.pointers.begin(), whole.pointers.end(), [&](const std::string& pointer) {
-        if (pointer.starts_with("/links/")) return pointer.contains(played.resource.id);
-        return pointer.starts_with("/resources/") || pointer.starts_with("/ledger") || pointer.starts_with("/tasks") ||
-               pointer == "/time_us" || (pointer.starts_with("/clients") && !pointer.ends_with("/node"));
-      });
+  shown.has_writes = whole.has_any("/ledger") || whole.has_any("/links/", ">" + played.resource.id);
 }
 
 bool is_directed(const course::Lesson& lesson) {
@@ -199,7 +215,6 @@ views::VisibleItems shown_in(const scenario::Scenario& played, const course::Les
   views::VisibleItems shown = things_of(direction, language);
   shown.resource_label = lesson.scenario.resource.label.in(language);
   shown.terms = terms_of(direction, lesson.route.segments[segment], language);
-  shown.code_em = views::listing_height_em(shown.code);
   views::VisibleItems whole = {.pointers = shown.pointers};
   const script::Direction* before = nullptr;
   bool has_shown_damage = false;
@@ -215,29 +230,27 @@ views::VisibleItems shown_in(const scenario::Scenario& played, const course::Les
     }
     if (is_this_step && before != nullptr) keep_repeated_notes(direction, *before, shown);
     before = &*step.direction;
-    if (!before->code.empty())
-      shown.code_em = std::max(shown.code_em, views::listing_height_em(things_of(*before, language).code));
-    if (!before->table.empty() && before->view != "table")
-      shown.code_em = std::max(shown.code_em, views::table_height_em(things_of(*before, language)));
     // A slider that only counts has bars instead of a stage.
     if (before->turn && !before->turn->vary.count.empty()) continue;
     for (const std::string& pointer : pointers_of(*step.direction)) whole.pointers.push_back(pointer);
   }
   if (!explains_czxid(lesson.route.segments[segment])) shown.withheld.emplace_back("/stat/czxid");
+  if (played.resource.rule == scenario::RegisterRule::kNone && !is_about_tokens(lesson))
+    shown.withheld.push_back("/resources/" + played.resource.id + "/rule");
+  shown.labels_parts = segment == 0 && introduces_parts(lesson, direction);
   assign_places(shown, whole, played);
   // An option's own faults do not count, or the stage would move when it is played.
   const scenario::Scenario& scripted = course::scenario_of(lesson, lesson.route.segments[segment].variant);
   shown.has_history = is_about_timing(scripted, whole) && !shown.has_lock_grid;
   // These fill the picture by themselves.
-  const bool has_sliders = direction.turn && direction.turn->kind == script::TurnKind::kVary;
-  if (has_sliders || shown.view == views::Kind::kTree || shown.view == views::Kind::kTimeline ||
+  shown.has_sliders = direction.turn && direction.turn->kind == script::TurnKind::kVary;
+  if (shown.has_sliders || shown.view == views::Kind::kTree || shown.view == views::Kind::kTimeline ||
       shown.view == views::Kind::kTable) {
-    shown.code_em = 0;
     shown.has_history = false;
+    return shown;
   }
   // An option with other clients has other code too.
-  if (shown.code_em > 0 && shown.code.empty() && shown.table.empty() && !shown.has_history &&
-      played.clients == scripted.clients)
+  if (shown.code.empty() && shown.table.empty() && !shown.has_history && played.clients == scripted.clients)
     keep_listing(lesson.route.segments[segment], direction, language, shown);
   return shown;
 }
@@ -245,6 +258,7 @@ views::VisibleItems shown_in(const scenario::Scenario& played, const course::Les
 views::VisibleItems shown_of(const course::Lesson& lesson, const course::ComparedRun& side, i18n::Language language) {
   views::VisibleItems shown = things_of(direction_of(lesson, side), language);
   shown.terms = terms_of(direction_of(lesson, side), lesson.route.segments[side.segment], language);
+  if (!is_about_tokens(lesson)) shown.withheld.push_back("/resources/" + lesson.scenario.resource.id + "/rule");
   views::VisibleItems both;
   for (const course::ComparedRun& one : lesson.route.compare) {
     for (const std::string& pointer : pointers_of(direction_of(lesson, one))) both.pointers.push_back(pointer);
@@ -324,17 +338,10 @@ views::Picture experiment_picture(const script::Experiment& experiment, int64_t 
   views::VisibleItems varied = shown;  // A slider may change who takes part.
   varied.cast.clear();
   varied.has_history = false;
+  varied.has_sliders = true;
   varied.harms = !undeclared.empty() || (trial.outcome && vary.outcomes[*trial.outcome].harms);
   assign_places(varied, shown, run.header().scenario);
-  const auto draw = [&](const views::Look& how) {
-    return views::compose_sliders({run, position, end}, varied, how, view);
-  };
-  if (look.on_phone()) return draw(look);  // fit_picture() tries narrower layouts.
-  // It has chosen the text size for `shown`, and this position may have more clients or longer labels.
-  varied.least_em = needed_width_em(draw, look.language);
-  views::Look fitted = look;
-  if (varied.least_em * look.px > look.size.w) fitted.px = views::fitting_px(varied, look);
-  return draw(fitted);
+  return views::compose_sliders({run, position, end}, varied, look, view);
 }
 
 }  // namespace lockstep::storyboard

@@ -109,7 +109,8 @@ class Export(BookTest):
             largest_figure = max([sizes[address] for address in figures], default=0)
             self.assertLess(page.path.stat().st_size + sum(map(sizes.get, loaded)) + largest_figure, 300_000, page.path)
         for path in [self.book / "book.css", self.book / "book.js", *self.book.rglob("*.svg")]:
-            self.assertNotRegex(path.read_text(encoding="utf-8").replace(SVG[1:-1], ""), r"https?:|url\(|@import")
+            without_namespaces = re.sub(r'xmlns(:xlink)?="[^"]*"', "", path.read_text(encoding="utf-8"))
+            self.assertNotRegex(without_namespaces, r"https?:|url\(|@import")
 
     def test_a_teachers_text_stays_text(self):
         for name in "en/lessons/M01.html", "zh/lessons/M01.html", "en/index.html", "en/search.html":

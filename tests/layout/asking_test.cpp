@@ -164,16 +164,16 @@ TEST_CASE("the reminder to answer does not cover the clients that the question i
   CHECK(reminder->rect.bottom() <= person.app().models().get<stop::StopView*>()->panes().stage.y);
 }
 
-TEST_CASE("the buttons on the nodes of a queue form a row") {
+TEST_CASE("the buttons on the nodes of a queue form a column") {
   Person person;
   person.open_at("L03", "set-watch");
-  const auto top_of = [&person](const char* id) {
+  const auto left_of = [&person](const char* id) {
     const gui::Item* button = person.items().find(id);
     REQUIRE(button != nullptr);
-    return button->rect.y;
+    return button->rect.x;
   };
-  CHECK(top_of("turn/2") == top_of("turn/1"));
-  CHECK(top_of("turn/3") == top_of("turn/1"));
+  CHECK(left_of("turn/2") == left_of("turn/1"));
+  CHECK(left_of("turn/3") == left_of("turn/1"));
 }
 
 TEST_CASE("after a wrong action the main button leads to another try, and another line says that it rewinds") {

@@ -17,15 +17,11 @@ TEST_CASE("a stop has the same picture in the window as in check and the storybo
     Headless window(size, board.language());
     window.open(lesson->file);
     const turns::Display& display = window.app().models().get<turns::TurnState>().display;
-    const storyboard::Room& real = display.room();
-    const storyboard::Room room =
-        stop_room(storyboard::screen_of({0, 0, size.w, size.h}, false), *real.measure, board.language());
-    CHECK(room.size == real.size);
-    CHECK(room.px == real.px);
-    CHECK(room.least_px == real.least_px);
-    CHECK(room.captioned == real.captioned);
-    CHECK(views::flatten(fit_picture(board.still(0, true), room).picture) ==
-          views::flatten(display.fitted(real, 0).picture));
+    const views::Look& real = display.look();
+    const views::Look look =
+        stop_look(storyboard::screen_of({0, 0, size.w, size.h}, false), *real.measure, board.language());
+    CHECK(look == real);
+    CHECK(views::flatten(board.picture(0, look, true)) == views::flatten(display.still(real)));
   }
 }
 

@@ -107,8 +107,13 @@ class Headless {
   void click_after(const std::string& id, const std::function<void()>& wait) {
     INFO(id);
     REQUIRE(items().on_screen(id));
-    input_.mouse_at(items().find_like(id)->rect.center());
+    const gui::Item item = *items().find_like(id);
+    input_.mouse_at(item.rect.center());
     frame();
+    if (item.id.starts_with("client/") && items().hovered() != item.id) {  // It has a button in its middle.
+      input_.mouse_at({item.rect.x + 8, item.rect.y + 8});
+      frame();
+    }
     for (const bool is_down : {true, false}) {
       wait();
       input_.mouse_button(gui::MouseButton::kLeft, is_down);

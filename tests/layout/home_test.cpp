@@ -19,7 +19,7 @@ gui::GuiOptions first_visit(const Sizes& sizes, i18n::Language language) {
 
 struct SeenText {
   int frames = 0;
-  std::set<float> heights;
+  std::set<float> places;
 };
 
 bool asks_for_next_frame(Headless& window) {
@@ -36,7 +36,7 @@ std::map<std::string, SeenText> watch_home_picture(Headless& window) {
     REQUIRE(asks_for_next_frame(window));
     for (const gui::Line& line : window.items().lines()) {
       ++seen[line.text].frames;
-      seen[line.text].heights.insert(line.rect.y);
+      seen[line.text].places.insert(line.rect.x);
     }
     window.frame();
     REQUIRE(window.items().find("home/picture")->rect == picture);
@@ -74,10 +74,10 @@ TEST_CASE("one click on the home picture shows two holders and a lost sale") {
 TEST_CASE("the home picture plays by key and again with reduced motion") {
   Headless window(first_visit(kLaptop, i18n::Language::kEn));
   window.press("p");
-  CHECK(watch_home_picture(window)["write 40"].heights.size() > 10);
+  CHECK(watch_home_picture(window)["write 40"].places.size() > 10);
   window.perform(gui::cmd::ToggleReducedMotion{});
   window.click("home/replay");
-  CHECK(watch_home_picture(window)["write 40"].heights.size() == 1);
+  CHECK(watch_home_picture(window)["write 40"].places.size() == 1);
   window.click("home/zh");
   CHECK(window.items().on_screen(i18n::tr(i18n::Language::kZh, "home.play.lost")));
 }

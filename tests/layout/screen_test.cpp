@@ -50,16 +50,15 @@ TEST_CASE("a challenge stays legible on a phone while a move is played") {
   CHECK_THAT(faults_of_stop(window.items(), kPhone), Catch::Equals(Faults()));
 }
 
-TEST_CASE("delayed writes are stacked in their order of arrival") {
+TEST_CASE("each delayed write waits in its sender's row") {
   Headless window(kLaptop.window, i18n::Language::kEn);
   window.open("checkpoint:06-fencing/780636558/1");
-  std::map<float, char, std::greater<>> from_database;
-  for (const gui::Line& line : window.items().lines()) {
-    if (line.text.find(": held up") == 1) from_database[line.rect.y] = line.text.front();
+  for (const std::string client : {"A", "B", "C", "D"}) {
+    REQUIRE(window.items().on_screen("write/" + client + "*held up"));
+    const scene::Rect card = window.items().find("client/" + client)->rect;
+    const float y = window.items().find("write/" + client)->rect.center().y;
+    CHECK((card.y < y && y < card.bottom()));
   }
-  std::string order;
-  for (const auto& [y, client] : from_database) order += client;
-  CHECK(order == "DBCA");
 }
 
 TEST_CASE("homework says that a second answer does not count") {

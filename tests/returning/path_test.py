@@ -98,7 +98,8 @@ class QuickPath(unittest.TestCase):
         for text in (quote("L03/steps/oversold/damage"),
                      quote("L08/steps/more-waiters/turn/vary/sliders/0/label") + ": 28",
                      quote("L04/steps/outage-length/turn/vary/outcomes/0/label"),
-                     quote("L18/steps/pause-length/turn/vary/outcomes/0/label"), "A: on its way", "A: rejected"):
+                     quote("L18/steps/pause-length/turn/vary/outcomes/0/label"),
+                     "write 60 token 6 on its way", "write 60 token 6 rejected"):
             self.assertIn(text, seen)
         self.assertEqual(any("acts on the real process" in text for text in seen), live)
 

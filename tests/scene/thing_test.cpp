@@ -27,7 +27,6 @@ TEST_CASE("a slash starts a thing's part, except in a path") {
 
 TEST_CASE("the sprites with fixed ids have their kinds") {
   CHECK(views::kZooKeeperSprite == region_id(ThingKind::kZooKeeper));
-  CHECK(views::kWriteSprite == region_id(ThingKind::kWrite));
   CHECK(stands_for(views::kTaskTableSprite, ThingKind::kTaskPanel));
   CHECK(stands_for(views::kProviderSprite, ThingKind::kTaskPanel));
   CHECK(thing_of("band/code/diff") == Thing{ThingKind::kCodePanel, "", "diff"});

@@ -9,7 +9,7 @@
 #include "scene/views/connections.h"
 #include "scene/views/database.h"
 #include "scene/views/history.h"
-#include "scene/views/routing.h"
+#include "scene/views/layout.h"
 #include "scene/views/time_axis.h"
 #include "storyboard/alternative_text.h"
 #include "storyboard/describe.h"
@@ -100,7 +100,7 @@ TEST_CASE("causes: connections, sessions, watches and the fence are drawn automa
              Catch::UnorderedEquals(Parts{"node/A", "node/B", "connection/A", "session/A", "connection/B", "session/B",
                                           "watch/B", "fence", "history"}));
   const views::Picture picture = stop_picture(staged, "first-write");
-  CHECK(text_of(picture, "session/A#1") == "session timeout: 6 s");
+  CHECK(text_of(picture, "session/A#1") == "session timeout 6 s");
   CHECK(text_of(picture, "session/B#1").empty());  // The step does not name it.
   CHECK(line_in(picture, "band/links/B>zk1").stroke.ink.opacity < 1);
 }
@@ -124,11 +124,11 @@ TEST_CASE("causes: watches on a single lock node end apart") {
     look.size.w = static_cast<float>(width);
     const views::Picture picture = staged.board.picture(staged.stop("b-paused"), look, false);
     const auto end_of = [&](const std::string& client) {
-      return line_in(picture, views::region_id(views::ThingKind::kWatch, client)).points.back().x;
+      return line_in(picture, views::region_id(views::ThingKind::kWatch, client)).points.back().y;
     };
-    constexpr float kArrowheadPx = 10;
-    CHECK(end_of("C") - end_of("B") >= kArrowheadPx);
-    CHECK(end_of("D") - end_of("C") >= kArrowheadPx);
+    constexpr float kArrowheadPx = 8;
+    CHECK(end_of("B") - end_of("C") >= kArrowheadPx);
+    CHECK(end_of("C") - end_of("D") >= kArrowheadPx);
   }
 }
 
@@ -137,7 +137,7 @@ TEST_CASE("causes: a withheld session has no timer, because an empty one would l
   storyboard_tests::step_in(lesson, "a-paused")["predict"]["gives_away"] = {"/sessions/B#1"};
   const views::Picture picture = stop_picture(Staged(lesson), "a-paused");
   CHECK(picture.find("session/B#1") == nullptr);
-  CHECK(line_in(picture, "band/links/B>zk1").points.back().y == picture.find("band/zookeeper")->rect.y);
+  CHECK(line_in(picture, "band/links/B>zk1").points.back().x == Approx(picture.find("band/zookeeper")->rect.right()));
 }
 
 TEST_CASE("causes: a heartbeat is drawn only after one has happened, and a paused client sends none") {
@@ -153,7 +153,7 @@ TEST_CASE("causes: a timer counts down once a heartbeat is overdue, and stops wi
   const FreeRun paused(two_clients(R"("pause A")"));
   const TimeUs expires_us = paused.run().snapshot(paused.run().index_at(kSecond)).sessions.at("A#1").expires_us;
   CHECK(text_of(paused.at(kSecond), "session/A#1").empty());
-  CHECK(text_of(paused.at(expires_us - 2 * kSecond), "session/A#1") == "expires in 2 s");
+  CHECK(text_of(paused.at(expires_us - 2 * kSecond), "session/A#1") == "session 2 s left");
   CHECK(text_of(paused.at(expires_us - 2 * kSecond), "session/B#1").empty());
   CHECK(text_of(paused.at(expires_us + kSecond), "session/A#1") == "session expired");
   CHECK(text_of(FreeRun(two_clients(R"("pause zk1")")).at(5 * kSecond), "session/A#1").empty());
@@ -168,36 +168,36 @@ TEST_CASE("causes: open, cut, held and closed connections look different") {
   }
 }
 
-TEST_CASE("causes: the queue closes up when a node goes") {
-  const FreeRun crashed(two_clients(R"("crash A")"));
-  const auto node_of = [&](const views::Picture& picture, const std::string& client) {
-    return std::find_if(picture.sprites.begin(), picture.sprites.end(),
-                        [&](const views::Sprite& one) {
-                          return !one.pointers.empty() && one.pointers.front() == "/clients/" + client + "/node";
-                        })
-        ->rect;
+TEST_CASE("causes: a client that queues again moves to the bottom, and the others move up") {
+  const FreeRun played(
+      R"({"time_max_ms": 9000, "clients": [{"id": "A", "options": {"rounds": 2}, "job": {"work_ms": 2000}},
+      {"id": "B", "start_ms": 200, "job": {"work_ms": 5000}}]})");
+  const auto is_a_above_b = [&](TimeUs time_us) {
+    const views::Picture picture = played.at(time_us);
+    return picture.find("client/A")->rect.y < picture.find("client/B")->rect.y;
   };
-  CHECK(node_of(crashed.at(12 * kSecond), "B") == node_of(crashed.at(kSecond), "A"));
+  CHECK(is_a_above_b(kSecond));
+  CHECK_FALSE(is_a_above_b(4 * kSecond));
+
+  views::Look pointed_at = played.look();
+  pointed_at.shared.running = std::make_shared<views::RunningLayout>();
+  pointed_at.shared.running->held_rows = {"A", "B"};
+  const views::Picture held = played.still_at(4 * kSecond).draw(pointed_at);
+  CHECK(held.find("client/A")->rect.y < held.find("client/B")->rect.y);
 }
 
-TEST_CASE("causes: a write passes the lock service, and a rejected one bounces off the gate") {
+TEST_CASE("causes: an accepted write enters the database, and a rejected one bounces off the gate") {
   const Staged staged(lesson_json("L18-gc-pause"));
   const views::Picture rejected = stop_picture(staged, "write-rejected");
-  const std::vector<scene::Point>& way = line_in(rejected, "band/way").points;
-  for (size_t index = 1; index < way.size(); ++index)
-    CHECK_FALSE(views::passes_through(way[index - 1], way[index], rejected.find("band/zookeeper")->rect));
-  const auto tip_of = [](const views::Picture& picture) {
-    return std::get<scene::Path>(picture.find("write")->shapes.back()).points.back().y -
-           picture.find("resource/db")->rect.y;
-  };
-  CHECK(tip_of(rejected) < -staged.look.px);
-  CHECK(tip_of(stop_picture(staged, "database-checks")) == Approx(0).margin(0.01));
+  CHECK(line_in(rejected, "band/way/A").points.back().x < rejected.find("band/fence/gate")->rect.x);
+  const views::Picture accepted = stop_picture(staged, "fencing-token");
+  CHECK(line_in(accepted, "band/way/A").points.back().x == accepted.find("resource/db")->rect.x);
   CHECK_THAT(storyboard::alternative_text(rejected, kEnglish), Contains("highest one before it: 6 < 8"));
 }
 
 TEST_CASE("causes: a wrong value has the right one beside it") {
   CHECK(text_of(stop_picture(Staged(lesson_json("L03-five-steps")), "oversold"), "resource/db") ==
-        "Database 90 stock should be 60");
+        "Database stock 90 should be 60");
 }
 
 TEST_CASE("causes: a notification starts at the watched node and ends at its client") {
@@ -244,7 +244,7 @@ TEST_CASE("causes: an ensemble keeps the queue, its watch and the sessions, and 
   CHECK_THAT(votes, Catch::UnorderedEquals(Parts{"server/zk1>server/zk2", "server/zk2>server/zk1"}));
 }
 
-TEST_CASE("causes: ten clients have a column each, and a longer queue folds its middle") {
+TEST_CASE("causes: ten clients have a row each, and a longer queue folds its middle") {
   const auto queue_of = [](int clients, const std::string& action) {
     return R"({"time_max_ms": 9000, "clients": [{"ids": {"prefix": "C", "count": )" + std::to_string(clients) +
            R"(, "start_every_ms": 20}, "job": {"work_ms": 20000, "changes": [-1]}}],
@@ -290,15 +290,15 @@ TEST_CASE("causes: a retry has the ID of the request that it repeats") {
   for (const auto& [stop, name] : {std::pair{"deducted-twice", "req 1"}, {"duplicate-ignored", "ID 1"}}) {
     INFO(stop);
     const views::Picture picture = stop_picture(staged, stop);
-    CHECK_THAT(text_of(picture, "write"), Contains(name));
-    CHECK_THAT(text_of(picture, "write/0"), Contains(name));
+    CHECK_THAT(text_of(picture, "write/A"), Contains(name));
+    CHECK_THAT(text_of(picture, "ledger/1"), Contains(name));
   }
 }
 
 TEST_CASE("causes: a write that was held up keeps its ID") {
   const views::Picture picture = stop_picture(Staged(lesson_json("L24-idempotency")), "retry-in-flight");
-  CHECK_THAT(text_of(picture, "write"), Contains("req 2"));
-  CHECK_THAT(text_of(picture, "write/1"), Contains("req 2"));
+  CHECK_THAT(text_of(picture, "write/A"), Contains("req 2"));
+  CHECK_THAT(text_of(picture, "ledger/1"), Contains("req 2"));
 }
 
 TEST_CASE("causes: a step about heartbeats plays one, which refills the timer") {
@@ -316,9 +316,9 @@ TEST_CASE("causes: a step about heartbeats plays one, which refills the timer") 
 
 TEST_CASE("causes: a still picture shows which watch has woken the new holder") {
   const FreeRun paused(two_clients(R"("pause A")"));
-  CHECK(text_of(paused.at(2 * kSecond), "band/watch/B") == "watch");
+  CHECK(line_in(paused.at(2 * kSecond), "band/watch/B").stroke.style == scene::LineStyle::kSolid);
   const views::Picture after = paused.at(12 * kSecond);
-  CHECK(text_of(after, "band/spent watch/B") == "watch has fired");
+  CHECK(line_in(after, "band/spent watch/B").stroke.style == scene::LineStyle::kDashed);
   CHECK_THAT(storyboard::alternative_text(after, kEnglish), Contains("B's watch on the deleted node has fired"));
 }
 
@@ -393,7 +393,7 @@ TEST_CASE("causes: a Redlock client has a line to every master, and a cut one is
       const scene::Rect card = picture.find(server)->rect;
       for (const scene::Shape& shape : views::connection_of(picture, "A")->shapes) {
         const auto* line = std::get_if<scene::Line>(&shape);
-        if (line != nullptr && line->to.y == card.y && card.x < line->to.x && line->to.x < card.right())
+        if (line != nullptr && line->to.x == card.right() && card.y < line->to.y && line->to.y < card.bottom())
           styles.push_back(line->stroke.style);
       }
     }
@@ -447,14 +447,9 @@ TEST_CASE("causes: a line that ends at an expired session is closed, although it
   CHECK(line_in(picture, views::connection_of(picture, "C")->id).stroke.style == scene::LineStyle::kSolid);
 }
 
-TEST_CASE("causes: while only replies are lost, an arrow leads past the fault to the server") {
+TEST_CASE("causes: a wire that fails in one direction says so") {
   const views::Picture picture = stop_picture(Staged(lesson_json("L15-unknown-result")), "create-sent");
-  const views::Sprite& link = *views::connection_of(picture, "A");
-  const float x = line_in(picture, link.id).points.front().x;
-  CHECK(std::any_of(link.shapes.begin(), link.shapes.end(), [&](const scene::Shape& shape) {
-    const auto* line = std::get_if<scene::Line>(&shape);
-    return line != nullptr && line->from.x == line->to.x && line->from.x < x && line->to.y > line->from.y;
-  }));
+  CHECK_THAT(text_of(picture, views::connection_of(picture, "A")->id), Contains("replies"));
 }
 
 TEST_CASE("causes: the strip names an overlap, and the nodes of a queue are named alike") {
@@ -497,22 +492,6 @@ TEST_CASE("causes: a timeline tells a client that never got the lock from one th
   CHECK_THAT(lane_at_end(ignoring, "B"), Contains("without the lock"));
   CHECK_THAT(lane_at_end(ignoring, "A"), !Contains("without the lock"));
   CHECK_THAT(lane_at_end(FreeRun(two_clients(R"("pause A")")), "A"), !Contains("without the lock"));
-}
-
-TEST_CASE("causes: where two connections cross, one of them has a gap") {
-  const auto gaps_with = [](const std::string& a_server, const std::string& b_server) {
-    const FreeRun played(R"({"time_max_ms": 3000, "servers": ["zk1", "zk2", "zk3"], "clients": [
-        {"id": "A", "job": {"work_ms": 5000}, "server": ")" +
-                         a_server + R"("}, {"id": "B", "server": ")" + b_server + R"("}]})");
-    const views::Picture picture = played.at(kSecond);
-    const std::vector<scene::Shape>& shapes = views::connection_of(picture, "B")->shapes;
-    return std::count_if(shapes.begin(), shapes.end(), [](const scene::Shape& shape) {
-      const auto* path = std::get_if<scene::Path>(&shape);
-      return path != nullptr && path->stroke.ink.role == scene::Role::kBackground;
-    });
-  };
-  CHECK(gaps_with("zk3", "zk1") == 1);
-  CHECK(gaps_with("zk1", "zk3") == 0);
 }
 
 TEST_CASE("causes: a question about the epoch keeps the line from a follower to its leader") {

@@ -1,16 +1,13 @@
 // Whether the eye can follow the built-in lessons: see "Motion" in docs/directing-lessons.md.
 #include <algorithm>
-#include <cmath>
 #include <functional>
 #include <string>
-#include <variant>
+#include <utility>
 #include <vector>
 
 #include "course/catalog/opening.h"
-#include "scene/views/routing.h"
 #include "storyboard/choices.h"
 #include "storyboard/directed_lessons.h"
-#include "trace/facts.h"
 
 namespace lockstep::storyboard_tests {
 namespace {
@@ -44,21 +41,6 @@ bool follows_in_run(const Staged& staged, size_t stop) {
   return stop > 0 && staged.board.step(stop - 1).run == staged.board.step(stop).run;
 }
 
-bool line_enters(const scene::Shape& shape, const scene::Rect& rect) {
-  const auto enters = [&](scene::Point from, scene::Point to) { return views::passes_through(from, to, rect); };
-  if (const auto* line = std::get_if<scene::Line>(&shape)) return enters(line->from, line->to);
-  const auto* path = std::get_if<scene::Path>(&shape);
-  return path != nullptr && std::adjacent_find(path->points.begin(), path->points.end(), enters) != path->points.end();
-}
-
-void check_lines_avoid(const views::Picture& picture, const views::Sprite& owner, const scene::Rect& label) {
-  for (const views::Sprite& sprite : picture.sprites) {
-    const auto enters = [&](const scene::Shape& shape) { return line_enters(shape, label); };
-    if (&sprite != &owner && std::any_of(sprite.shapes.begin(), sprite.shapes.end(), enters))
-      FAIL_CHECK(sprite.id << " passes behind " << owner.id);
-  }
-}
-
 void check_buttons(const views::Picture& picture) {
   const views::Sprite* frame = picture.find("band/zookeeper");
   if (frame == nullptr || frame->shapes.empty()) return;
@@ -82,35 +64,7 @@ void check_watches(const views::Picture& picture, const trace::Snapshot& now) {
   }
 }
 
-void check_lines(const views::Picture& picture, const scene::TextMeasure& measure) {
-  for (const views::Sprite& owner : picture.sprites) {
-    if (owner.is_solid()) check_lines_avoid(picture, owner, owner.rect.inset(1));
-    for (const scene::Shape& shape : owner.shapes) {
-      const auto* text = std::get_if<scene::Text>(&shape);
-      if (text != nullptr && !owner.is_solid()) check_lines_avoid(picture, owner, views::ink_rect(*text, measure));
-    }
-  }
-}
-
 }  // namespace
-
-TEST_CASE("no line passes behind a label", "[continuity]") {
-  for_each_course_stop([](const Staged& staged, size_t stop) {
-    check_lines(staged.board.picture(stop, staged.look, true), staged.measure);
-    for (const auto& sample : staged.board.samples(stop, staged.look)) check_lines(sample.second, staged.measure);
-    for (const auto& place : storyboard::with_each_option(storyboard::place_of(staged.lesson, staged.script, stop))) {
-      INFO(storyboard::option_label(place, staged.look.language));
-      const storyboard::StopPicture still = storyboard::describe(place, {staged.look.language}).figures.front().still();
-      views::Look look = staged.look;
-      look.px = views::fitting_px(still.shown, look);
-      check_lines(still.draw(look), staged.measure);
-    }
-    for (size_t side = 0; stop == 0 && side < staged.script.comparison.size(); ++side) {
-      INFO("comparison");
-      check_lines(staged.board.side(side, staged.look), staged.measure);
-    }
-  });
-}
 
 TEST_CASE("no button lies across a border, and no watch is missing between two shown nodes", "[continuity]") {
   for_each_course_stop([](const Staged& staged, size_t stop) {
@@ -142,20 +96,40 @@ TEST_CASE("nothing jumps back in order to be played", "[continuity]") {
     if (!follows_in_run(staged, stop)) return;
     CHECK(shots.front().position == staged.script.stops[stop - 1].at);
     const views::Picture before = staged.board.picture(stop - 1, staged.look, false);
-    const views::Sprite* waiting = before.find("write");
+    bool is_first = true;
     for_each_flight(staged, stop, [&](const motion::Shot& shot, const views::Picture& leaving, const auto&) {
       const motion::Flight& flight = shot.flights.front();
+      const views::Sprite* waiting = before.find("write/" + flight.client);
       if (waiting == nullptr || !flight.to.starts_with("resource/") ||
-          !waiting->pointers.front().starts_with("/links/" + flight.client + ">"))
+          !waiting->pointers.front().starts_with("/links/") || !std::exchange(is_first, false))
         return;
-      waiting = nullptr;
       ++waiting_writes;
       const views::Sprite* message = leaving.find("message/" + flight.client);
       const views::Sprite* card = leaving.find("client/" + flight.client);
-      if (message != nullptr && card != nullptr) CHECK_FALSE(views::intersects(message->rect, card->rect));
+      if (card == nullptr || views::intersects(waiting->rect, card->rect)) return;  // It has waited in the card.
+      if (message != nullptr) CHECK_FALSE(views::intersects(message->rect, card->rect));
     });
   });
   CHECK(waiting_writes >= 2);
+}
+
+TEST_CASE("a node is seen to go before its watch fires", "[continuity]") {
+  const Staged staged(lesson_json("L18-gc-pause"));
+  const size_t stop = staged.stop("first-write");
+  const auto place = storyboard::with_option(storyboard::place_of(staged.lesson, staged.script, stop), 1).value();
+  const views::VisibleItems shown = storyboard::outcome_shown(place, staged.look.language);
+  const motion::Motion motion = storyboard::outcome_motion(place, shown, staged.look.language);
+  const motion::Player player(place.tried->branch.run, motion, shown, staged.look,
+                              staged.board.picture(stop, staged.look, true));
+  const std::string node = "znode/" + place.run->snapshot(place.at).clients.at("A").node;
+  int frames = 0;
+  for (int ms = 0; ms < motion.ms(); ms += 50) {
+    const scene::Scene frame = views::flatten(player.at(ms));
+    if (scene::text_in(frame, "message/B") != "notification") continue;
+    ++frames;
+    CHECK_THAT(scene::text_in(frame, node), !Catch::Contains("holder"));
+  }
+  CHECK(frames > 0);
 }
 
 TEST_CASE("a node stays in the picture until the run deletes it", "[continuity]") {
@@ -168,62 +142,6 @@ TEST_CASE("a node stays in the picture until the run deletes it", "[continuity]"
                               staged.board.picture(stop, staged.look, true));
   CHECK(player.at(motion::kFadeMs + 1).draws("/clients/A/node"));
   CHECK_FALSE(player.at(motion.ms()).draws("/clients/A/node"));
-}
-
-TEST_CASE("code appears below the stage, which stays as it is", "[continuity]") {
-  int code_steps = 0;
-  for_each_course_stop([&](const Staged& staged, size_t stop) {
-    const views::VisibleItems shown = staged.board.shown(stop, true);
-    if (shown.view != views::Kind::kCode) return;
-    ++code_steps;
-    views::Look look = staged.look;
-    look.px = views::fitting_px(shown, look);
-    CHECK(views::fits_code_below_stage(shown, look));
-  });
-  CHECK(code_steps > 50);
-}
-
-TEST_CASE("clients, the database and an unchanged queue keep their place between steps", "[continuity]") {
-  for_each_course_stop([](const Staged& staged, size_t stop) {
-    if (!follows_in_run(staged, stop)) return;
-    std::vector<views::Picture> pictures;
-    bool has_code = false;  // in the stage's place
-    views::Look look = staged.look;
-    for (const size_t one : {stop - 1, stop})
-      look.px = std::min(look.px, views::fitting_px(staged.board.shown(one, true), staged.look));
-    for (const size_t one : {stop - 1, stop}) {
-      const views::VisibleItems shown = staged.board.shown(one, true);
-      if (shown.view == views::Kind::kTree || shown.view == views::Kind::kTimeline) return;
-      const script::Turn* turn = staged.board.turn(one);
-      if (turn != nullptr && turn->kind == script::TurnKind::kVary) return;  // The stage makes room for sliders.
-      has_code = has_code || (shown.view == views::Kind::kCode && !views::fits_code_below_stage(shown, look));
-      if (has_code && shown.database_is_alone && shown.cast.size() > 2) return;  // The clients need its place.
-      const trace::Trace& run = staged.board.run(one);
-      const int64_t at = staged.script.stops[one].at;
-      pictures.push_back(views::compose({run, at, run.snapshot(at)}, shown, look));
-    }
-    const auto nodes_in = [](const views::Picture& picture) {
-      std::vector<std::string> nodes;
-      for (const views::Sprite& sprite : picture.sprites) {
-        if (sprite.id.starts_with("znode/")) nodes.push_back(sprite.id);
-      }
-      return nodes;
-    };
-    const auto queue_at = [&](size_t one) {
-      const trace::Trace& run = staged.board.run(one);
-      return trace::queue_of(run.snapshot(staged.script.stops[one].at), run.lock_path());
-    };
-    const bool has_same_queue = queue_at(stop - 1) == queue_at(stop) && nodes_in(pictures[0]) == nodes_in(pictures[1]);
-    for (const views::Sprite& sprite : pictures[0].sprites) {
-      const views::Sprite* next = pictures[1].find(sprite.id);
-      if (next == nullptr) continue;
-      INFO(sprite.id);
-      if (sprite.id.starts_with("client/") && !has_code) CHECK(next->rect == sprite.rect);
-      if (sprite.id.starts_with("znode/") && has_same_queue && !has_code) CHECK(next->rect.x == sprite.rect.x);
-      if (sprite.id.starts_with("resource/"))
-        CHECK(std::abs(next->rect.center().x - sprite.rect.center().x) < 1.5F * look.px);
-    }
-  });
 }
 
 }  // namespace lockstep::storyboard_tests

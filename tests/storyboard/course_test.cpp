@@ -48,8 +48,7 @@ void check_overview(const trace::Trace& run, int64_t from, int64_t to, const cou
   const storyboard::EstimatedMeasure measure;
   for (const i18n::Language language : {i18n::Language::kEn, i18n::Language::kZh}) {
     const views::VisibleItems shown = storyboard::overview_of(run, to, language, challenge);
-    views::Look look = {&measure, {915, 600}, 22, language};
-    look.px = views::fitting_px(shown, look);
+    const views::Look look = {&measure, {915, 600}, 22, language};
     const motion::Motion motion = motion::direct(run, from, to, shown, language);
     check_motion(motion);
     const storyboard::Labels labels =
@@ -79,8 +78,7 @@ void check_checkpoint_pictures(const std::string& chapter, const course::Checkpo
   for (const i18n::Language language : {i18n::Language::kEn, i18n::Language::kZh}) {
     const storyboard::StopPicture still =
         describe(storyboard::AtCheckpoint{&question}, {language}).figures.at(0).still();
-    views::Look look = {&measure, {915, 600}, 22, language};
-    look.px = views::fitting_px(still.shown, look);
+    const views::Look look = {&measure, {915, 600}, 22, language};
     CHECK_FALSE(question.label.in(language).empty());
     CHECK(still.shown.damage.empty());
     CHECK_FALSE(still.shown.has("/quorum"));

@@ -317,12 +317,12 @@ TEST_CASE("alternative text says what a stop draws") {
   const auto words = [](const char* id, Language language = Language::kEn) {
     return describe(in_gc_pause(id), {language}).figures.at(0).alternative_text(language);
   };
-  check_says(words("start"), {"B is labelled “" + quote("L18/steps/start/notes/1/text") + "”", "is 100 (stock)"});
+  check_says(words("start"), {"A note on “B” says “" + quote("L18/steps/start/notes/1/text") + "”", "is 100 (stock)"});
   check_says(words("first-write"), {"Client A says “I hold the lock”.", "B watches lock-0000000000.",
                                     "“" + quote("L18/steps/first-write/turn/act/0/label") + "”"});
   check_says(words("b-acquires"), {"Client A (paused) wrongly says “I hold the lock”."});
   check_says(words("update-lost"),
-             {"stale, but accepted", "should be, 30", "Result: " + quote("L18/steps/update-lost/damage")});
+             {"stale, but accepted", "should be 30", "Result: " + quote("L18/steps/update-lost/damage")});
   check_says(words("pause-length"), {quote("L18/steps/pause-length/turn/vary/sliders/0/label") + ": 3 s",
                                      "The lock goes to A, then B.", "100, then 70, then 60, then 30"});
   check_says(words("client-checks"), {"+ if (token < db.maxToken()) {"});

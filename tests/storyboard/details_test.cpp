@@ -37,7 +37,7 @@ TEST_CASE("a parent's counter counts every child that was created") {
 }
 
 TEST_CASE("a repeated write and a second bill are named") {
-  CHECK_THAT(region_at("L24-idempotency", "deducted-twice", "write"), Contains("applied again"));
+  CHECK_THAT(region_at("L24-idempotency", "deducted-twice", "write/A"), Contains("applied again"));
   CHECK_THAT(region_at("L31-not-exactly-once", "t3-billed-twice", "tasks/provider"), Contains("T3: 2 bills"));
 }
 

@@ -41,8 +41,8 @@ TEST_CASE("seven notifications play as one, and arrive before anyone wakes") {
   const views::Picture flying = player.at(start_ms + 0.3 * motion.shots[2].ms);
   CHECK(std::count_if(flying.sprites.begin(), flying.sprites.end(),
                       [](const auto& one) { return one.id.starts_with("message/"); }) == 7);
-  CHECK(scene::text_in(views::flatten(flying), "client/C5") == "C5");
-  CHECK(scene::text_in(views::flatten(player.at(motion.ms())), "client/C5") == "C5 woken");
+  CHECK(scene::text_in(views::flatten(flying), "client/C5") == "C5 I'm waiting");
+  CHECK(scene::text_in(views::flatten(player.at(motion.ms())), "client/C5") == "C5 I was woken up");
   CHECK(player.at(start_ms + 1, true).find("message/C5") == nullptr);
 }
 

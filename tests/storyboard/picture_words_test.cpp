@@ -6,7 +6,6 @@
 #include "scene/views/slider_view.h"
 #include "storyboard/choices.h"
 #include "storyboard/directed_lessons.h"
-#include "storyboard/fit.h"
 #include "storyboard/slider_positions.h"
 
 namespace lockstep::storyboard_tests {
@@ -16,23 +15,26 @@ Staged staged_by_id(const char* id) {
   return Staged(nlohmann::json::parse(scenario::read_file(course::built_in_file(id)).value()));
 }
 
+/// Joined by spaces, since a label may have been wrapped.
 std::string joined_labels(const Staged& staged, const views::Picture& picture) {
-  std::string all = "|";
-  for (const std::string& label : storyboard::labels_of(picture, staged.measure).texts) all += label + "|";
+  std::string all = " ";
+  for (const std::string& label : storyboard::labels_of(picture, staged.measure).texts) all += label + " ";
   return all;
 }
 
 /// Of every stop and outcome, with the captions on the way to them.
 std::string lesson_labels(const char* id) {
   const Staged staged = staged_by_id(id);
+  views::Look tall = staged.look;  // so that no label has its brief form
+  tall.size.h *= 2;
   std::string all;
   for (size_t stop = 0; stop < staged.script.stops.size(); ++stop) {
-    all += joined_labels(staged, staged.board.picture(stop, staged.look, false));
+    all += joined_labels(staged, staged.board.picture(stop, tall, false));
     for (const motion::Shot& shot : staged.board.motion(stop).shots) all += "|" + shot.caption;
     for (const auto& place : storyboard::with_each_option(storyboard::place_of(staged.lesson, staged.script, stop))) {
       const storyboard::Stop outcome = storyboard::describe(place, {staged.look.language});
       const storyboard::StopPicture still = outcome.figures.front().still();
-      all += joined_labels(staged, still.draw(staged.look));
+      all += joined_labels(staged, still.draw(tall));
       for (const motion::Shot& shot : storyboard::outcome_motion(place, still.shown, staged.look.language).shots)
         all += "|" + shot.caption;
     }
@@ -45,7 +47,7 @@ std::string lesson_labels(const char* id) {
 TEST_CASE("a forced verdict is the user's, and not the rule's") {
   const std::string labels = lesson_labels("L18");
   for (const char* words :
-       {"|A: you accepted it|", "|B: you rejected it|", "You accept A's write", "You reject B's write"})
+       {"token 6 you accepted it", "token 8 you rejected it", "You accept A's write", "You reject B's write"})
     CHECK_THAT(labels, Catch::Contains(words));
   CHECK_THAT(labels, !Catch::Contains("force"));
 }
@@ -53,18 +55,18 @@ TEST_CASE("a forced verdict is the user's, and not the rule's") {
 TEST_CASE("only the write of a client that has lost the lock is called stale") {
   const auto stale = Catch::Contains("stale, but accepted");
   CHECK_THAT(lesson_labels("L18"), stale);
-  CHECK_THAT(lesson_labels("L45"), Catch::Contains("B: from a stale read") && !stale);
-  CHECK_THAT(lesson_labels("L46"), Catch::Contains("B: without the lock") && !stale);
+  CHECK_THAT(lesson_labels("L45"), Catch::Contains("from a stale read") && !stale);
+  CHECK_THAT(lesson_labels("L46"), Catch::Contains("without the lock") && !stale);
 }
 
-TEST_CASE("on a phone, a node keeps one name from the step that introduces it") {
+TEST_CASE("on a phone, a node of the queue keeps one name") {
   const Staged staged = staged_by_id("L03");
-  const storyboard::Room phone = {&staged.measure, {390, 340}, 18, 14, staged.look.language};
-  for (const char* step : {"create-node", "list-and-check", "b-waits", "set-watch", "watch-chain"}) {
+  const views::Look phone = {&staged.measure, {390, 340}, 18, staged.look.language, true, 14};
+  for (const char* step : {"list-and-check", "b-waits", "set-watch", "watch-chain"}) {
     const storyboard::Stop stop = storyboard::describe(
         storyboard::place_of(staged.lesson, staged.script, staged.stop(step)), {staged.look.language});
-    const views::Picture picture = storyboard::fit_picture(stop.figures.front().still(), phone).picture;
-    CHECK_THAT(joined_labels(staged, picture), Catch::Contains("|#0|") && !Catch::Contains("lock-…"));
+    const views::Picture picture = stop.figures.front().still().draw(phone);
+    CHECK_THAT(joined_labels(staged, picture), Catch::Contains("lock-…0") && !Catch::Contains("#0"));
   }
 }
 
@@ -85,7 +87,7 @@ TEST_CASE("the book's sliders have no knobs") {
 }
 
 TEST_CASE("a multi breaks between its operations, and an increase names its value") {
-  CHECK_THAT(lesson_labels("L25"), Catch::Contains("|set /site 2|multi → NoNode|"));
+  CHECK_THAT(lesson_labels("L25"), Catch::Contains("set /site 2 multi → NoNode"));
   CHECK_THAT(lesson_labels("L49"), Catch::Contains("B's write raises \"paid today\" by 100"));
 }
 
@@ -97,7 +99,7 @@ TEST_CASE("every view draws damage and benefit without a database") {
     const views::VisibleItems shown = {
         .view = view, .pointers = {"/clients/A"}, .cast = {"A"}, .damage = "bad", .benefit = "good"};
     const views::Picture picture = views::compose({run, run.size() - 1, run.last()}, shown, staged.look);
-    CHECK_THAT(joined_labels(staged, picture), Catch::Contains("|bad|good|"));
+    CHECK_THAT(joined_labels(staged, picture), Catch::Contains(" bad good "));
     CHECK(storyboard::labels_of(picture, staged.measure).overlapping.empty());
   }
 }
@@ -125,7 +127,7 @@ TEST_CASE("a slider names its cases") {
   views::SliderView view;
   view.sliders.push_back({"When", "early", 0, {std::nullopt, std::nullopt}, {"early", "late"}});
   CHECK(joined_labels(staged, views::compose_sliders({none, trace::kNoEvent, none.last()}, {}, staged.look, view)) ==
-        "|When: early|early|late|");
+        " When: early early late ");
 }
 
 }  // namespace lockstep::storyboard_tests

@@ -67,14 +67,11 @@ TEST_CASE("the lessons of the 30-minute path keep every picture rule and have at
 
 TEST_CASE("rule 1: everything that a step shows is drawn, whole and large enough") {
   CHECK_THAT(faults_with("start", "/show/-", "/ledger/1"), Contains("/ledger/1 cannot be drawn"));
-  CHECK_THAT(faults_with("update-lost", "/damage", both(std::string(200, 'x'))), Contains("does not fit"));
+  CHECK_THAT(faults_with("update-lost", "/damage", both(std::string(2000, 'x'))), Contains("px high at 1366x768"));
   json crowded = lesson_json("L18-gc-pause");
   for (json& option : step_in(crowded, "first-write")["turn"]["act"])
     option["label"] = both("Pause this client, although nothing else is going on at all at this moment");
-  CHECK_THAT(faults_of(crowded), Contains("overlaps"));
-  json lesson = lesson_json("L08-herd");
-  lesson["scenario"]["clients"].push_back({{"ids", {{"prefix", "E"}, {"count", 8}}}, {"start_ms", 60'000}});
-  CHECK_THAT(faults_of(lesson), Contains("px high at 1366x768"));
+  CHECK(faults_of(crowded).empty());  // The buttons grow with their labels.
 }
 
 TEST_CASE("rule 2: the names and numbers in the text are those in the picture") {
@@ -93,7 +90,9 @@ TEST_CASE("rule 3: a picture has few labels") {
     for (int client = 1; client <= 8; ++client) step["show"].push_back("/sessions/C" + std::to_string(client) + "#1");
   }
   CHECK_THAT(faults_of(lesson), Contains("the median picture has"));
-  lesson["scenario"]["clients"].push_back({{"ids", {{"prefix", "E"}, {"count", 16}}}, {"start_ms", 60'000}});
+  json& herd = step_in(lesson, "herd-effect");
+  for (int client = 1; client <= 6; ++client)
+    herd["notes"].push_back({{"on", "/clients/C" + std::to_string(client)}, {"text", both("a note")}});
   CHECK_THAT(faults_of(lesson), Contains("labels, and may have 40"));
 }
 
@@ -153,7 +152,7 @@ TEST_CASE("a line of code that can never be the current one is reported at its p
              Contains("/code/0/line") && Contains("never runs"));
   CHECK_THAT(faults_with("client-checks", "/code/0/thread", "event"), Contains("of the event thread"));
   CHECK_THAT(faults_with("client-checks", "/code/0/line", "notified"), Contains("of the event thread"));
-  CHECK_THAT(faults_with("client-checks", "/code/0/java", std::string(100, 'x')), Contains("px high at 1366x768"));
+  CHECK_THAT(faults_with("client-checks", "/code/0/java", std::string(2000, 'x')), Contains("px high at 1366x768"));
 }
 
 TEST_CASE("a turn that cannot work is reported at its place") {

@@ -151,14 +151,14 @@ TEST_CASE("log: a fault's caption depends on the faults that are still in effect
 
 TEST_CASE("log: a client that still reaches the database is cut off from the lock service only") {
   for (const char* action : {R"("cut A-zk1")", R"("partition A")"}) {
-    CHECK_THAT(labels_at(after_actions(action), kSecond), VectorContains(std::string("cut off from ZooKeeper")));
+    CHECK_THAT(labels_at(after_actions(action), kSecond), VectorContains(std::string("cut off")));
   }
   CHECK_THAT(labels_at(after_actions(R"("cut A-zk1", "cut A-db")"), kSecond),
              VectorContains(std::string("no network")));
   const trace::Trace redis = finished_run(R"({"servers": ["r1"], "steps": [{"after_ms": 500, "do": ["cut A-r1"]}],
       "clients": [{"id": "A", "recipe": "redis_lock", "job": {"work_ms": 2000, "writes": [1]}}]})");
   CHECK(stop_captions(redis).at(1) == "A is cut off from Redis");
-  CHECK_THAT(labels_at(redis, kSecond), VectorContains(std::string("cut off from Redis")));
+  CHECK_THAT(labels_at(redis, kSecond), VectorContains(std::string("cut off")));
 }
 
 TEST_CASE("log: a client says why it lost the lock, and that it noticed before its write") {

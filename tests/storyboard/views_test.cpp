@@ -38,7 +38,7 @@ TEST_CASE("the code view shows a fix as a diff, and where the client has stopped
   CHECK(words_of(picture, "code/1") == "- db.write(left);");
   CHECK(std::get<scene::Text>(picture.find("code/1")->shapes.back()).struck);
   CHECK(words_of(picture, "code/2") == "+ if (token < db.maxToken()) {");
-  CHECK(current_line(picture, "code") == "db.write(left, token);");
+  CHECK(current_line(picture, "code") == "  db.write(left, token);");
   CHECK(words_of(picture, "code/current") == "stopped here");
 }
 
@@ -78,17 +78,21 @@ TEST_CASE("a line is marked while its request flies, and a node stays until its 
 
 TEST_CASE("a token is shown with the czxid that it comes from, if the lesson explains that") {
   nlohmann::json lesson = lesson_json("L18-gc-pause");
-  CHECK(picture_at(Staged(lesson), "fencing-token").find("czxid/A") == nullptr);
+  const Staged staged(lesson);
+  const size_t stop = staged.stop("fencing-token");
+  const std::string node =
+      "znode/" + staged.board.run(stop).snapshot(staged.script.stops[stop].at).clients.at("A").node;
+  CHECK_THAT(words_of(picture_at(Staged(lesson), "fencing-token"), node), !Catch::Contains("czxid"));
   step_in(lesson, "fencing-token")["text"]["en"] = "The token is the node's czxid.";
   const views::Picture picture = picture_at(Staged(lesson), "fencing-token");
-  const std::string token = words_of(picture, "chip/client/A");
-  CHECK(words_of(picture, "czxid/A") == "czxid" + token.substr(token.find(' ')));
+  CHECK_THAT(words_of(picture, "client/A"), Catch::Contains("token 6"));
+  CHECK_THAT(words_of(picture, node), Catch::Contains("czxid 6"));
 }
 
 TEST_CASE("the database says whether it checks tokens") {
   const Staged staged(lesson_json("L18-gc-pause"));
   CHECK_THAT(words_of(picture_at(staged, "stock-wrong-again"), "band/fence"), Catch::Contains("no token check"));
-  CHECK(words_of(picture_at(staged, "write-rejected"), "band/fence") == "6 < 8 this write highest");
+  CHECK(words_of(picture_at(staged, "write-rejected"), "band/fence") == "6 < 8 this write < highest");
 }
 
 TEST_CASE("what a fix achieves appears at its stop, and not before the motion has shown it") {
@@ -121,7 +125,7 @@ TEST_CASE("a paused client is not woken by its notification") {
   const trace::Trace run = other_action(staged, stop);
   const views::VisibleItems shown = staged.board.shown(stop, false);
   CHECK(words_of(views::compose({run, run.size() - 1, run.last()}, shown, staged.look), "client/B") ==
-        "B I'm waiting paused");
+        "B paused I'm waiting");
   CHECK(motion::waiters_caption(run, shown, 3 * kSecond, i18n::Language::kEn) ==
         "Still waiting for the lock after 3 s: B");
 }

@@ -132,7 +132,7 @@ class ChapterPage {
     const trace::Trace& run = entry->run(variant);
     if (storyboard::is_directed(lesson)) {
       moment.picture = [&](views::Look look) {
-        look.size.h = views::height_em(false) * look.px;
+        look.size.h = std::min(look.size.h, views::height_em(false) * look.px);
         return storyboard::figure_picture(lesson, variant, step.id, {run, moment.event, run.snapshot(moment.event)},
                                           look);
       };

@@ -11,7 +11,6 @@
 #include "recipes/fields.h"
 #include "scene/stage/stage_narrow.h"
 #include "storyboard/alternative_text.h"
-#include "storyboard/fit.h"
 #include "storyboard/labels.h"
 #include "storyboard/slider_positions.h"
 
@@ -26,9 +25,11 @@ constexpr float kWideFont = 15;
 constexpr const char* kWideScreen = "(min-width: 740px)";  // as in book.css
 
 // Text sizes of a stop's picture.
-constexpr float kNarrowPicturePx = 13;
+constexpr float kNarrowPicturePx = 16;
 constexpr float kWidePicturePx = 19;
 constexpr float kLeastPicturePx = 14;
+/// A phone must have room for a verdict above the picture, and for the buttons below it.
+constexpr float kNarrowPictureHeight = 324;
 
 struct StageImage {
   std::string href;
@@ -59,7 +60,8 @@ Html stage_html(const Page& page, const Moment& moment, scene::StageInput input,
   const auto directed = [&](float width, float px) {
     constexpr float kTextPxMin = 11;
     views::Look look = {&input.measure, {width, views::height_em(true) * px}, px, input.language};
-    if (width == kNarrowWidth) look.least_px = kLeastPicturePx;
+    look.least_px = kLeastPicturePx;
+    if (width == kNarrowWidth) look.size.h = kNarrowPictureHeight;
     const views::Picture picture = moment.picture(look);
     const float smallest_px = storyboard::labels_of(picture, input.measure).smallest_px;
     if (smallest_px == 0 || smallest_px >= kTextPxMin) return views::flatten(picture);
@@ -166,14 +168,6 @@ Html app_link(const Page& page, const Moment& moment) {
                         element("p", element("a", target, page.tr("book.try_app"))));
 }
 
-std::function<views::Picture(const views::Look&)> fitted(storyboard::StopPicture still) {
-  return [still = std::move(still)](const views::Look& look) {
-    storyboard::Room room = storyboard::room_of(look);
-    room.least_px = kLeastPicturePx;
-    return fit_picture(still, room).picture;
-  };
-}
-
 }  // namespace
 
 Figure figure_of(const Page& page, const Moment& moment) {
@@ -206,12 +200,12 @@ Figure figure_of(const Page& page, const Moment& moment) {
 Figure figure_of(const Page& page, Moment moment, const storyboard::Figure& figure, const std::string& name) {
   const std::vector<storyboard::SliderPosition> positions = slider_choices(figure, page.language());
   if (positions.empty()) {
-    moment.picture = fitted(figure.still());
+    moment.picture = figure.still().draw;
     return figure_of(page, moment);
   }
   Figure whole = {element("p", {{"id", name}}, positions.front().label), {}};
   for (size_t index = 0; index < positions.size(); ++index) {
-    moment.picture = fitted(positions[index].still);
+    moment.picture = positions[index].still.draw;
     const Figure one = figure_of(page, moment);
     const std::string id = fmt::format("{}_{}", name, index + 1);
     Attributes radio = {{"type", "radio"}, {"name", name}, {"id", id}};

@@ -150,11 +150,14 @@ std::string Hands::point_at(const std::string& pattern) {
   if (item == nullptr) return "there is no item \"" + pattern + "\"; similar ids: " + similar(pattern);
   const std::string id = item->id;
   if (item->rect.w <= 0 || item->rect.h <= 0) return "\"" + id + "\" is scrolled out of view";
-  window_.input().mouse_at(item->rect.center());
-  frames(2);
-  const std::string& hovered = app_.items().hovered();
-  const bool part_of_it = hovered.rfind(id + "/", 0) == 0;
-  return hovered == id || part_of_it ? "" : "\"" + id + "\" is covered by \"" + hovered + "\"";
+  constexpr float kCornerPx = 8;
+  // A client's card may have a button or a write in its middle.
+  for (const scene::Point at : {item->rect.center(), scene::Point{item->rect.x + kCornerPx, item->rect.y + kCornerPx}}) {
+    window_.input().mouse_at(at);
+    frames(2);
+    if (app_.items().hovered() == id || app_.items().hovered().starts_with(id + "/")) return "";
+  }
+  return "\"" + id + "\" is covered by \"" + app_.items().hovered() + "\"";
 }
 
 void Hands::click(MouseButton button) {

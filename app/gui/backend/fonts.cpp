@@ -103,6 +103,15 @@ void Fonts::build(ImFontAtlas& atlas) {
       if (scale < 1) add(atlas, {Font::kMono, scale * base}, codes);
     }
   }
+  if (choice_.large_numbers) {
+    // A picture that needs more room takes the next smaller text size.
+    const float usual = views::text_px({.size = {}, .px = choice_.stage_px}, views::TextSize::kUsual);
+    for (const float px : {usual, views::kSmallScale * usual}) {
+      for (const Font font : {Font::kSans, Font::kBold}) add(atlas, {font, px}, codes);
+    }
+    add(atlas, {Font::kMono, views::kSmallScale * usual}, codes);
+    bases.push_back(usual);
+  }
   if (choice_.question_px > 0) {
     for (const Font font : {Font::kSans, Font::kBold}) add(atlas, {font, choice_.question_px}, codes);
     add(atlas, {Font::kMono, 0.86f * choice_.question_px}, codes);
@@ -138,6 +147,8 @@ void Fonts::add_icons(ImFontAtlas& atlas, const std::vector<float>& bases) {
 }
 
 void Fonts::add(ImFontAtlas& atlas, scene::FontSize size, std::vector<ImWchar> missing) {
+  const auto is_same = [&](const Built& one) { return one.family == size.font && one.px == size.px; };
+  if (std::any_of(built_.begin(), built_.end(), is_same)) return;
   Built built = {.family = size.font, .px = size.px};
   if (loader_ != nullptr && !faces_of(size.font).empty()) {
     built.font = loader_->add_font(atlas, faces_of(size.font), size.px, choice_.language);

@@ -51,7 +51,7 @@ class Fonts final : public scene::TextMeasure {
   /// True if the next refresh() will build the atlas again.
   bool stale() const { return stale_; }
   /// Changes whenever the measures may have changed.
-  int generation() const { return generation_; }
+  int generation() const override { return generation_; }
 
   /// A font, and the size to give to Dear ImGui for the em that was asked for.
   struct Drawn {

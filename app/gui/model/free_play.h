@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "gui/model/panel.h"
 #include "gui/widgets/scene_view.h"
@@ -57,6 +58,10 @@ struct StepPicture {
 /// Begins or ends a drag along the history strip.
 struct HoldTimeAxis {
   bool is_held = false;
+};
+/// The pointer is on a client, so the rows keep this order. Empty: they follow the queue again.
+struct HoldRows {
+  std::vector<std::string> clients;
 };
 /// Lets the client work up to its next write, and pauses it there.
 struct PauseBeforeWrite {

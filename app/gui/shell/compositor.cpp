@@ -185,13 +185,7 @@ float Compositor::picture_px(const Ui& ui, const Layout& layout) {
   if (state.shows_stop()) return stop_.picture_px();
   if (!state.has_sprites()) return whole_stage_px(ui, layout);
   constexpr float kPictureTextEmMax = 1.5F;
-  const storyboard::Room room = {
-      .measure = &ui.fonts,
-      .size = {layout.stage.w, layout.stage.h},
-      .px = std::min(kPictureTextEmMax * ui.px, scaling::fitted_px_max(view, workspace_.size)),
-      .least_px = ui.least_px,
-      .language = ui.language};
-  return storyboard::usual_px(workspace_.models.get<turns::TurnState>().display.shown(), room);
+  return std::min(kPictureTextEmMax * ui.px, scaling::fitted_px_max(view, workspace_.size));
 }
 
 Layout Compositor::arrange(const Ui& ui, scene::Size size) const {

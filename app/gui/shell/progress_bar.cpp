@@ -46,6 +46,7 @@ class SegmentTracks {
     if (content_.segments.size() == 1) return false;
     const float gap = ui_.em(kGapEm);
     std::vector<float> widths;
+    widths.reserve(content_.segments.size());
     // A name that is still hidden has its room already, so that nothing moves when it appears.
     for (size_t index = 0; index < content_.segments.size(); ++index)
       widths.push_back(std::max(width_of(content_.segments[index].name), width_of(run_number(index))));

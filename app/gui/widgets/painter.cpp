@@ -173,9 +173,7 @@ void draw_icon(const Brush& brush, const scene::Text& text) {
   brush.list.AddText(icon->drawn.font, icon->drawn.size, at, brush.ui.color(text.ink), text.text.c_str());
 }
 
-void draw(const Brush& brush, const scene::Text& text) {
-  if (text.text.empty()) return;
-  if (text.size.font == scene::Font::kIcon) return draw_icon(brush, text);
+void draw_letters(const Brush& brush, const scene::Text& text) {
   const Fonts::Drawn drawn = brush.ui.fonts.at(text.size);
   const bool measured = text.align != scene::Align::kLeft || text.struck;
   const float wide = measured ? brush.ui.fonts.width(text.text, text.size) : 0;
@@ -187,6 +185,16 @@ void draw(const Brush& brush, const scene::Text& text) {
   if (text.struck) {
     const float y = std::round(at.y + drawn.size * 0.54f) + 0.5f;
     brush.list.AddLine({at.x, y}, {at.x + wide, y}, brush.ui.color(text.ink), 1);
+  }
+}
+
+void draw(const Brush& brush, const scene::Text& text) {
+  if (text.text.empty()) return;
+  if (text.size.font == scene::Font::kIcon) return draw_icon(brush, text);
+  if (text.tints.empty()) {
+    draw_letters(brush, text);
+  } else {
+    for (const scene::Text& part : scene::tinted_parts(text, brush.ui.fonts)) draw_letters(brush, part);
   }
   if (brush.ui.items.listening()) brush.ui.items.say(text.whole.empty() ? text.text : text.whole);
 }

@@ -31,32 +31,43 @@ std::string name_of(const scenario::Scenario& scenario, std::string_view path) {
   return known == paths.end() ? std::string(zk::name_in(path)) : distinct_part(*known, paths);
 }
 
+std::vector<Node> nodes_of(const trace::Snapshot& snapshot, const scenario::Scenario& scenario,
+                           const std::string& lock) {
+  const trace::Truth all = trace::truth_of(snapshot, scenario.lock_path);
+  const trace::Truth& truth = trace::truth_for(all, lock);
+  const std::vector<trace::CircularWait> cycles = trace::circular_waits(snapshot);
+  std::vector<Node> nodes;
+  for (size_t place = 0; truth.lock_path == lock && place < truth.queue.size(); ++place) {
+    const std::string path = lock + "/" + truth.queue[place];
+    const std::string id = views::client_of(snapshot.znodes.at(path).owner);
+    const trace::ClientRow* client = trace::find(snapshot.clients, id);
+    if (client == nullptr) continue;
+    const bool holds = trace::holds_in(truth, id) && trace::place_of(truth, id) == static_cast<int64_t>(place);
+    Node& node = nodes.emplace_back(Node{path, id, 0, place, holds});
+    if (client->node != path) continue;
+    node.ahead = trace::path_ahead(*client);
+    node.is_circular = std::any_of(cycles.begin(), cycles.end(), [&](const auto& wait) { return wait.client == id; });
+  }
+  return nodes;
+}
+
 Grid::Grid(const trace::Snapshot& snapshot, const scenario::Scenario& scenario, Rect area, float text_px,
            const std::function<std::optional<Column>(const std::string&)>& column_of, float least_px)
     : u_(text_px), label_px_(std::max(0.86F * text_px, least_px)) {
   const std::vector<std::string> paths = scenario::locks_of(scenario);
-  const trace::Truth all = trace::truth_of(snapshot, scenario.lock_path);
-  const std::vector<trace::CircularWait> cycles = trace::circular_waits(snapshot);
   const float pitch = area.h / static_cast<float>(paths.size());
   constexpr float kLeastCellEm = 1.35F;  // for a lock or a number
   gap_ = std::clamp(pitch - kLeastCellEm * u_, 0.2F * pitch, 0.36F * pitch);
   for (const std::string& lock : paths) {
     const Rect row = {area.x, area.y + pitch * static_cast<float>(rows_.size()) + gap_ / 2, area.w, pitch - gap_};
     rows_.push_back({lock, distinct_part(lock, paths), row});
-    const trace::Truth& truth = trace::truth_for(all, lock);
     const size_t first = nodes_.size();
-    for (size_t place = 0; truth.lock_path == lock && place < truth.queue.size(); ++place) {
-      const std::string path = lock + "/" + truth.queue[place];
-      const std::string id = views::client_of(snapshot.znodes.at(path).owner);
-      const trace::ClientRow* client = trace::find(snapshot.clients, id);
-      const std::optional<Column> column = column_of(id);
-      if (client == nullptr || !column) continue;
-      const bool holds = trace::holds_in(truth, id) && trace::place_of(truth, id) == static_cast<int64_t>(place);
-      Node& node = nodes_.emplace_back(Node{path, id, column->identity, place, holds});
+    for (Node& node : nodes_of(snapshot, scenario, lock)) {
+      const std::optional<Column> column = column_of(node.client);
+      if (!column) continue;
+      node.identity = column->identity;
       node.rect = {column->x, row.y, column->w, row.h};
-      if (client->node != path) continue;
-      node.ahead = trace::path_ahead(*client);
-      node.is_circular = std::any_of(cycles.begin(), cycles.end(), [&](const auto& wait) { return wait.client == id; });
+      nodes_.push_back(std::move(node));
     }
     share_cells(first);
   }

@@ -1,5 +1,5 @@
 // Several locks as a grid: a row for each lock's queue, and each node in its client's column. An arrow leads from a
-// waiter to the node ahead of it, so a deadlock is a closed loop. The stage and the lesson pictures both draw it.
+// waiter to the node ahead of it, so a deadlock is a closed loop. The whole stage draws it.
 #pragma once
 
 #include <functional>
@@ -43,6 +43,10 @@ constexpr float kNamesEm = 7;
 
 /// What pictures and captions call a lock: its path without the parents that all the scenario's locks have in common.
 std::string name_of(const scenario::Scenario& scenario, std::string_view path);
+
+/// The queue of one lock, without colors and places.
+std::vector<Node> nodes_of(const trace::Snapshot& snapshot, const scenario::Scenario& scenario,
+                           const std::string& lock);
 
 class Grid {
  public:

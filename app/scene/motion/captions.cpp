@@ -90,7 +90,7 @@ std::string party_name(const std::string& id, const views::VisibleItems& shown, 
   if (id == "db") return i18n::tr(language, "motion.database");
   if (id == "zk1" && shown.terms) return shown.terms->service;
   if (shown.has("/resources/" + id)) return i18n::tr(language, "motion.resource", shown.resource_label);
-  return id == "zk1" && shown.servers == 0 ? "ZooKeeper" : id;
+  return id == "zk1" && !shown.has_servers() ? "ZooKeeper" : id;
 }
 
 std::string subject_of(const KeyEvent& key, const views::VisibleItems& shown, i18n::Language language) {

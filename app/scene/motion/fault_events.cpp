@@ -92,8 +92,9 @@ bool shows_fault(const EventScan& scan, const scenario::Intervention& fault, con
   for (const std::string& id : {target.subject, target.peer}) {
     if (scan.now().clients.count(id) > 0) return shown.has_client(id) || shown.has_node(id);
   }
-  return shown.has("/servers") || shown.has_any("/links/") ||
-         (scan.now().servers.size() == 1 && !shown.database_is_alone);
+  const bool shows_service = shown.terms || shown.has_any("/znodes") || shown.has_any("/sessions/") ||
+                             shown.has_any("/clients/", "/node") || shown.has_any("/facts/");
+  return shown.has("/servers") || shown.has_any("/links/") || (scan.now().servers.size() == 1 && shows_service);
 }
 
 }  // namespace

@@ -6,9 +6,8 @@
 #include <variant>
 
 #include "scene/views/connections.h"
-#include "scene/views/database.h"
 #include "scene/views/parts.h"
-#include "scene/views/writes.h"
+#include "scene/views/servers.h"
 
 namespace lockstep::motion {
 namespace {
@@ -16,18 +15,15 @@ namespace {
 using scene::ThingKind;
 using Way = std::vector<scene::Point>;
 
-/// The point of `rect` that is nearest to `to`.
-scene::Point nearest_point(const scene::Rect& rect, scene::Point to) {
-  return {std::clamp(to.x, rect.x, rect.right()), std::clamp(to.y, rect.y, rect.bottom())};
-}
+// From the middle of a message at the gate to the resource.
+constexpr float kLabelReachEm = 5;
+constexpr float kDotReachEm = 1.2F;
+constexpr float kReboundEm = 1.5F;
 
-/// Where a message leaves or reaches `own`, on its way to or from `other`.
-scene::Point port_of(const views::Sprite& own, const views::Sprite& other) {
-  if (own.id == views::kZooKeeperSprite) return nearest_point(own.rect, other.rect.center());
-  const scene::Point center = own.rect.center();
-  if (other.rect.y >= own.rect.bottom()) return {center.x, own.rect.bottom()};
-  return other.rect.bottom() <= own.rect.y ? scene::Point{center.x, own.rect.y}
-                                           : nearest_point(own.rect, other.rect.center());
+/// Where a message leaves or reaches `own`, on its way to or from `other`: at its side, as level as can be.
+scene::Point side_port(const scene::Rect& own, const scene::Rect& other) {
+  const float y = other.h > own.h ? own.center().y : std::clamp(other.center().y, own.y, own.bottom());
+  return {other.center().x < own.center().x ? own.x : own.right(), y};
 }
 
 float distance_between(scene::Point one, scene::Point other) { return std::hypot(other.x - one.x, other.y - one.y); }
@@ -55,13 +51,14 @@ class WayFinder {
     Way way;
     if (to->id == views::kZooKeeperSprite) way = request_way();
     if (from->id == views::kZooKeeperSprite) way = notification_way();
-    if (scene::stands_for(from->id, ThingKind::kServer)) way = way_between_servers(from->rect, to->rect);
-    const bool is_to_resource = scene::stands_for(flight_.to, ThingKind::kResource) || to->id == views::kWriteSprite;
-    if (is_to_resource && waiting == nullptr && has_lock_service_between(*from, *to))
-      way = views::way_past_lock_service(sheet_, flight_.client, from->rect, {to->rect.center().x, to->rect.y});
+    if (scene::stands_for(to->id, ThingKind::kServer)) way = way_to_server(*from, *to);
     if (way.empty()) way = {port_of(*from, *to), port_of(*to, *from)};
     if (flight_.bounces) {
-      way.push_back(rebound(way));
+      // The whole message stays in front of the gate, and then comes to rest a little further back.
+      const float reach = sheet_.look.is_narrow() ? kDotReachEm : kLabelReachEm;
+      const scene::Point rest = before_end(way, reach + kReboundEm);
+      way.back() = before_end(way, reach);
+      way.push_back(rest);
     } else if (device != nullptr) {
       way.insert(way.end(), {to->rect.center(), {to->rect.center().x, device->rect.y}});
     }
@@ -73,58 +70,68 @@ class WayFinder {
     return before_.find(id) != nullptr ? before_.find(id) : after_.find(id);
   }
 
-  bool has_lock_service_between(const views::Sprite& card, const views::Sprite& target) const {
-    const views::Kind view = sheet_.shown.view;
-    return (view == views::Kind::kStage || view == views::Kind::kServers) && !sheet_.shown.database_is_alone &&
-           scene::stands_for(card.id, ThingKind::kClient) && target.rect.x > card.rect.x;
-  }
-
   Way connection() const {
     const views::Sprite* line = views::connection_of(before_, flight_.client);
     return line_of(line != nullptr ? line : views::connection_of(after_, flight_.client));
   }
 
-  /// Where a message touches the node and leaves its name readable.
-  scene::Point above(const views::Sprite& node) const {
-    constexpr float kHalfMessageEm = 0.7F;
-    return {node.rect.center().x, node.rect.y - kHalfMessageEm * sheet_.u};
+  scene::Point port_of(const views::Sprite& own, const views::Sprite& other) const {
+    if (!before_.densities.is_upright) return side_port(own.rect, other.rect);
+    const scene::Point turned = side_port(views::transposed(own.rect), views::transposed(other.rect));
+    return {turned.y, turned.x};
   }
 
+  /// Of the side that faces the clients.
+  scene::Point middle_of_side(const views::Sprite& node) const {
+    if (before_.densities.is_upright) return {node.rect.center().x, node.rect.bottom()};
+    return {node.rect.right(), node.rect.center().y};
+  }
+
+  /// Along the wire, and on to the node if it changes one.
   Way request_way() const {
     Way way = connection();
     const views::Sprite* node = flight_.node.empty() ? nullptr : sprite(flight_.node);
-    if (!way.empty() && node != nullptr && sheet_.shown.view == views::Kind::kStage) way.push_back(above(*node));
+    // A row that will move once it has the node is not beside it yet.
+    const bool is_beside = node != nullptr && (before_.find(node->id) != nullptr || keeps_row());
+    if (!way.empty() && is_beside) way.push_back(middle_of_side(*node));
     return way;
   }
 
-  /// Back along the watch, and then up the connection.
+  bool keeps_row() const {
+    const std::string card = scene::region_id(ThingKind::kClient, flight_.client);
+    return before_.find(card) != nullptr && after_.find(card) != nullptr &&
+           views::intersects(before_.find(card)->rect, after_.find(card)->rect);
+  }
+
+  /// Back along the watch, and then along the wire.
   Way notification_way() const {
     Way way = connection();
     if (way.empty()) return way;
     const Way watch = line_of(before_.find(scene::region_id(ThingKind::kWatch, flight_.client)));
     way.insert(way.end(), watch.begin(), watch.end());
     const views::Sprite* node = flight_.node.empty() ? nullptr : before_.find(flight_.node);
-    if (watch.empty() && node != nullptr) way.push_back(above(*node));
+    if (watch.empty() && node != nullptr) way.push_back(middle_of_side(*node));
     std::reverse(way.begin(), way.end());
     return way;
   }
 
-  /// Below the servers, and in a lane of its own for each direction.
-  Way way_between_servers(scene::Rect from, scene::Rect to) const {
-    const float depth = from.bottom() + (from.x < to.x ? 0.5F : 2) * sheet_.u;
-    return {{from.center().x, from.bottom()},
-            {from.center().x, depth},
-            {to.center().x, depth},
-            {to.center().x, to.bottom()}};
+  /// From another server through the gutter, or from a client along its wire or bus.
+  Way way_to_server(const views::Sprite& from, const views::Sprite& server) const {
+    if (scene::stands_for(from.id, ThingKind::kServer))
+      return views::between_servers(before_, from, server, sheet_.across(views::kGutterEm));
+    Way way = connection();
+    if (way.empty() || server.rect.inset(-1).contains(way.back())) return way;
+    way.resize(2);
+    way.insert(way.end(), {{way.back().x, server.rect.center().y}, middle_of_side(server)});
+    return way;
   }
 
-  /// Where a rejected write comes to rest.
-  scene::Point rebound(const Way& way) const {
-    constexpr float kReboundEm = 2.8F;
-    const scene::Point gate = way.back();
+  /// The point on the last stretch that is so far from its end, or else its start.
+  scene::Point before_end(const Way& way, float em) const {
+    const scene::Point end = way.back();
     const scene::Point origin = way[way.size() - 2];
-    const float share = kReboundEm * sheet_.u / std::max(1.0F, distance_between(gate, origin));
-    return {std::lerp(gate.x, origin.x, share), std::lerp(gate.y, origin.y, share)};
+    const float share = std::min(1.0F, em * sheet_.u / std::max(1.0F, distance_between(end, origin)));
+    return {std::lerp(end.x, origin.x, share), std::lerp(end.y, origin.y, share)};
   }
 
   const Flight& flight_;
@@ -138,7 +145,8 @@ class WayFinder {
 const views::Sprite* waiting_write(const views::Picture& picture, const Flight& flight) {
   if (!scene::stands_for(flight.to, scene::ThingKind::kResource) || !flight.reply.empty()) return nullptr;
   const auto found = std::find_if(picture.sprites.begin(), picture.sprites.end(), [&](const views::Sprite& one) {
-    return one.id.starts_with(views::kWriteSprite) && one.pointers.front().starts_with("/links/" + flight.client + ">");
+    return scene::stands_for(one.id, ThingKind::kWrite) &&
+           one.pointers.front().starts_with("/links/" + flight.client + ">");
   });
   return found == picture.sprites.end() ? nullptr : &*found;
 }

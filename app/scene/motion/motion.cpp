@@ -102,6 +102,7 @@ class Director {
 
   Flight flight_of(Happening what, const trace::Event& event, const std::string& client) const {
     const std::string card = scene::region_id(scene::ThingKind::kClient, client);
+    const std::string write = scene::region_id(scene::ThingKind::kWrite, client);
     const std::string database = scene::region_id(scene::ThingKind::kResource, run_.header().scenario.resource.id);
     const std::string node = event.data.path.empty() ? "" : scene::region_id(scene::ThingKind::kZnode, event.data.path);
     const auto request = [&](i18n::Key label) {
@@ -126,7 +127,7 @@ class Director {
                 reads_token(event, shown_) ? i18n::tr(language_, "picture.token", event.data.token)
                                            : std::to_string(event.data.value)};
       case Happening::kSend:
-        return {card, views::kWriteSprite, views::write_words(run_, shown_, client, event.data, language_), client};
+        return {card, write, views::write_words(run_, shown_, client, event.data, language_), client};
       case Happening::kDetail: return event.kind == trace::EventKind::kSent ? request("motion.message.read") : Flight();
       case Happening::kServer:
         if (event.kind != trace::EventKind::kKeyChanged || event.data.what == "expire" || event.data.what == "receive")
@@ -156,7 +157,7 @@ class Director {
             std::any_of(messages.begin(), messages.end(), [&](const auto& entry) {
               return views::is_write(entry.second.what) && entry.second.link == client + ">" + event.lane;
             });
-        return {.from = waits ? views::kWriteSprite : card,
+        return {.from = waits ? write : card,
                 .to = database,
                 .label = views::write_words(run_, shown_, client, event.data, language_),
                 .client = client,

@@ -1,12 +1,14 @@
 #include "scene/motion/player.h"
 
 #include <algorithm>
+#include <memory>
 #include <utility>
 #include <variant>
 
 #include "scene/motion/flight_ways.h"
 #include "scene/thing.h"
 #include "scene/views/database.h"
+#include "scene/views/layout.h"
 #include "scene/views/parts.h"
 
 namespace lockstep::motion {
@@ -54,15 +56,6 @@ bool has_table(const views::Picture& picture, const std::vector<std::vector<std:
   return true;
 }
 
-/// In the row in which `after` has its caption.
-void replace_caption(views::Sheet& sheet, const views::Picture& after, const std::string& text) {
-  const std::string id = scene::region_id(scene::ThingKind::kCaption);
-  std::erase_if(sheet.picture.sprites, [&](const views::Sprite& one) { return one.id == id; });
-  const views::Sprite* next = after.find(id);
-  if (next != nullptr) sheet.footer_bottom_em = (next->rect.y - sheet.y(0)) / sheet.u - 0.1F;
-  sheet.caption(text);
-}
-
 /// In a run that plays on, the card of the write before goes when a new write leaves its client.
 void clear_way_for_write(views::Sheet& sheet, const Flight& flight) {
   const bool is_write = scene::stands_for(flight.from, scene::ThingKind::kClient) &&
@@ -84,23 +77,25 @@ void add_message(views::Sheet& sheet, const Flight& flight, const std::vector<sc
   constexpr std::ptrdiff_t kLabelledMax = 3;
   if (way.empty()) return;
   const bool returns = !flight.reply.empty() && share > 0.5F;
-  scene::Point at = point_on(way, eased(flight.reply.empty() ? share : returns ? 2 - 2 * share : 2 * share));
-  at.y = std::max(at.y, 0.85F * sheet.u);
-  const scene::Ink hue = flight.client.empty() ? views::ink_of(scene::Role::kAccent)
-                                               : scene::Ink{scene::Role::kIdentity, sheet.identity(flight.client)};
-  const float radius = 0.5F * sheet.u;
-  const std::string& label = returns ? flight.reply : flight.label;
-  const views::Sprite* listing = sheet.picture.find(scene::region_id(scene::ThingKind::kCodePanel));
-  const float wide = sheet.width(label, sheet.small) + sheet.u;
-  const bool covers_code =
-      listing != nullptr && views::intersects(listing->rect, {at.x - wide / 2, at.y - radius, wide, 2 * radius});
+  const scene::Point at = point_on(way, eased(flight.reply.empty() ? share : returns ? 2 - 2 * share : 2 * share));
+  const bool is_notification = flight.from == views::kZooKeeperSprite;
+  scene::Ink hue = flight.client.empty() ? views::ink_of(scene::Role::kAccent) : sheet.hue(flight.client);
+  if (is_notification) hue = views::ink_of(scene::Role::kWarn);
   std::string name = scene::stands_for(flight.to, scene::ThingKind::kServer) ? flight.to : flight.client;
   if (flight.client.empty()) name += "/" + flight.from;
-  sheet.add(scene::region_id(scene::ThingKind::kMessage, name), {at.x - radius, at.y - radius, 2 * radius, 2 * radius},
-            {}, [&](scene::Canvas& canvas) {
-              if (count > kLabelledMax || (covers_code && sheet.look.on_phone())) return canvas.circle(at, radius, hue);
-              views::draw_pill(sheet, canvas, at, label, hue);
-            });
+  const std::string id = scene::region_id(scene::ThingKind::kMessage, name);
+  // A phone's wires are too short for a label.
+  if (count > kLabelledMax || sheet.look.is_narrow()) {
+    const float radius = views::kRingRadiusEm * sheet.u;
+    return sheet.add(id, scene::Rect{at.x, at.y, 0, 0}.inset(-radius), {}, [&](scene::Canvas& canvas) {
+      canvas.circle(at, is_notification ? radius : radius / 2, hue);
+      if (is_notification)
+        views::draw_icon(canvas, scene::Glyph::kBell, at, sheet.small.px, views::ink_of(scene::Role::kBackground));
+    });
+  }
+  const views::Plates pill = {{.id = id, .lines = {{views::badge_span(returns ? flight.reply : flight.label, hue)}}}};
+  const float wide = views::widths_of(sheet, pill).natural;
+  views::draw_plates(sheet, pill, {std::max(0.0F, std::min(at.x - wide / 2, sheet.look.size.w - wide)), at.y, wide, 0});
 }
 
 }  // namespace
@@ -115,6 +110,10 @@ Player::Player(const trace::Trace& run, Motion motion, views::VisibleItems shown
       passing_(shown_),
       look_(look),
       previous_(std::move(previous)) {
+  if (look_.shared.is_empty()) {  // Then every frame gets the layout of the last one.
+    const auto layouts = std::make_shared<views::SharedLayouts>(run);
+    look_.shared = {layouts, layouts->add(motion_.shots.back().position, motion_.shots.back().after, shown_)};
+  }
   if (previous_ && motion_.shots.front().ms == 0) {
     std::erase_if(pictures_.emplace_back(*previous_).sprites, [](const views::Sprite& one) { return one.is_leaving; });
     return;
@@ -137,6 +136,23 @@ const views::Picture& Player::picture_after(size_t shot) const {
   return pictures_[shot];
 }
 
+const views::Picture* Player::picture_at_firing(size_t shot) const {
+  const auto [entry, is_new] = firings_.try_emplace(shot);
+  std::optional<views::Picture>& picture = entry->second;
+  const Shot& before = motion_.shots[shot - 1];
+  const Shot& now = motion_.shots[shot];
+  const bool notifies = is_new && now.flights.front().from == views::kZooKeeperSprite;
+  const std::string path = notifies ? scene::thing_of(now.flights.front().node).id : "";
+  for (int64_t index = before.position + 1; before.after.znodes.contains(path) && index <= now.position; ++index) {
+    if (run_->kind_at(index) != trace::EventKind::kWatchFired || run_->event(index).data.path != path) continue;
+    const trace::Snapshot snapshot = run_->snapshot(index - 1);
+    if (!snapshot.znodes.contains(path))
+      picture = views::compose({*run_, index - 1, snapshot}, passing_, look_, now.flying_caption);
+    break;
+  }
+  return picture ? &*picture : nullptr;
+}
+
 views::Picture Player::countdown(size_t shot, float share) const {
   const Shot& before = motion_.shots[shot - 1];
   const Shot& now = motion_.shots[shot];
@@ -155,9 +171,18 @@ views::Picture Player::with_flights(size_t shot, float share) const {
   const Shot& now = motion_.shots[shot];
   const views::Picture& after = picture_after(shot);
   const views::Moment moment = {*run_, now.position, now.after};
-  views::Sheet sheet(moment, passing_, look_);
-  sheet.picture = picture_after(shot - 1);
-  replace_caption(sheet, after, now.flying_caption);
+  const views::Picture* firing = picture_at_firing(shot);
+  const views::Picture& start = firing != nullptr ? *firing : picture_after(shot - 1);
+  views::Sheet sheet(moment, passing_, look_, start.densities);
+  sheet.picture = start;
+  if (firing != nullptr) {  // The node goes first, and only then do its watches fire.
+    constexpr float kDeletionShare = 0.25F;
+    if (share < kDeletionShare)
+      sheet.picture = views::blend(picture_after(shot - 1), start, eased(share / kDeletionShare));
+    share = (share - kDeletionShare) / (1 - kDeletionShare);
+  }
+  views::draw_caption(sheet, now.flying_caption);
+  if (share < 0) return std::move(sheet.picture);
   const auto followers =
       std::count_if(now.flights.begin(), now.flights.end(), [](const Flight& one) { return one.follows; });
   const bool is_second_half = followers > 0 && share > 0.5F;

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <deque>
+#include <map>
 #include <optional>
 
 #include "scene/motion/motion.h"
@@ -20,10 +21,11 @@ class Player {
 
   /// With `stills`, each key event is shown as its result, and nothing moves.
   views::Picture at(double ms, bool stills = false) const;
-  const views::Look& look() const { return look_; }
 
  private:
   const views::Picture& picture_after(size_t shot) const;
+  /// The picture just before the shot's notifications leave; nullptr if the shot before has already shown that moment.
+  const views::Picture* picture_at_firing(size_t shot) const;
   views::Picture countdown(size_t shot, float share) const;
   views::Picture with_flights(size_t shot, float share) const;
 
@@ -33,7 +35,8 @@ class Player {
   views::VisibleItems passing_;  // without what appears only at the stop
   views::Look look_;
   std::optional<views::Picture> previous_;
-  mutable std::deque<views::Picture> pictures_;  // of the first shots
+  mutable std::deque<views::Picture> pictures_;                      // of the first shots
+  mutable std::map<size_t, std::optional<views::Picture>> firings_;  // by shot
 };
 
 }  // namespace lockstep::motion

@@ -1,4 +1,5 @@
-// A client's card: what it thinks, in its own words, and whether its process runs.
+#include "scene/views/client_card.h"
+
 #include <algorithm>
 
 #include "recipes/traits.h"
@@ -52,7 +53,6 @@ enum class CardState : uint8_t {
 struct CardWords {
   i18n::Key full = {};
   i18n::Key brief = {};
-  i18n::Key phone_brief = {};  ///< of a passing state, which has no `brief`
 };
 
 CardWords card_words(CardState state) {
@@ -64,23 +64,23 @@ CardWords card_words(CardState state) {
     case CardState::kNeedsNext: return {"picture.client.needs", "picture.client.needs_brief"};
     case CardState::kLost: return {"picture.client.lost", "picture.client.lost_brief"};
     case CardState::kReleasing: return {"picture.client.releasing", "scene.state_leaving"};
-    case CardState::kHolding: return {"picture.client.holding"};
+    case CardState::kHolding: return {"picture.client.holding", "picture.client.holding_brief"};
     case CardState::kWoken: return {"picture.client.woken", "picture.client.woken_brief"};
     case CardState::kWaiting: return {"picture.client.waiting", "picture.client.waiting_brief"};
-    case CardState::kAsking: return {"picture.client.asking", {}, "picture.client.needs_brief"};
+    case CardState::kAsking: return {"picture.client.asking", "picture.client.needs_brief"};
     case CardState::kUnsure: return {"picture.client.unsure", "picture.client.unsure_brief"};
     case CardState::kFailed: return {"picture.client.failed", "picture.client.failed_brief"};
     case CardState::kUsing: return {"picture.client.using", "picture.client.using_brief"};
-    case CardState::kIdle: return {"picture.client.idle", {}, "picture.client.idle_brief"};
+    case CardState::kIdle: return {"picture.client.idle", "picture.client.idle_brief"};
     case CardState::kWorking: return {"picture.client.working", "picture.client.working_brief"};
     case CardState::kUnlocked: return {"picture.client.unlocked", "picture.client.working_brief"};
     case CardState::kDone: return {"picture.client.done", "picture.client.done_brief"};
     case CardState::kConsole: return {"picture.client.console", "picture.client.console_brief"};
     case CardState::kPermit: return {"picture.client.permit"};
-    case CardState::kAskingPermit: return {"picture.client.asking_permit", {}, "picture.client.needs_brief"};
-    case CardState::kReading: return {"picture.client.reading", {}, "picture.client.reading_brief"};
+    case CardState::kAskingPermit: return {"picture.client.asking_permit", "picture.client.needs_brief"};
+    case CardState::kReading: return {"picture.client.reading", "picture.client.reading_brief"};
     case CardState::kLeading: return {"picture.client.leading"};
-    case CardState::kCandidate: return {"picture.client.candidate", {}, "picture.client.candidate_brief"};
+    case CardState::kCandidate: return {"picture.client.candidate", "picture.client.candidate_brief"};
     case CardState::kUnsureLeader: return {"picture.client.unsure_leader", "picture.client.unsure_brief"};
     case CardState::kNotLeader: return {"picture.client.not_leader", "picture.client.lost_brief"};
     case CardState::kReader: return {"picture.client.reader", "picture.client.reader_brief"};
@@ -199,19 +199,6 @@ CardState with_access(CardState state, const trace::Trace& run, const std::strin
   return state == CardState::kHolding ? CardState::kWriter : CardState::kWaitingWriter;
 }
 
-/// Elsewhere only crowded cards are narrow, and they leave out the passing states. On a phone most cards are narrow,
-/// so only those that are too narrow for any word leave them out, and those of a crowd, below which it would stray.
-CardWords for_screen(CardWords words, const Sheet& sheet, float card_width) {
-  constexpr float kWordEm = 3;
-  constexpr size_t kCrowd = 5;
-  const Look& look = sheet.look;
-  if (!look.on_phone() || card_width < kWordEm * look.least_px || words.phone_brief.empty()) return words;
-  if (sheet.shown.cast.size() > kCrowd && sheet.width(sheet.say(words.phone_brief), sheet.small) > card_width)
-    return words;
-  if (words.brief.empty()) words.brief = words.phone_brief;
-  return words;
-}
-
 /// What the card's words are about: the data that a follower uses, or the next lock that a client needs.
 std::string card_subject(const Sheet& sheet, const std::string& client, const trace::ClientRow& row) {
   if (row.belief == trace::Belief::kFollowing) {
@@ -224,38 +211,47 @@ std::string card_subject(const Sheet& sheet, const std::string& client, const tr
   return locks::name_of(sheet.scenario(), paths[std::min(static_cast<size_t>(row.locks_held), paths.size() - 1)]);
 }
 
-std::string narrow_mark(const Sheet& sheet, CardState state) {
+/// It repeats the state.
+std::optional<scene::Glyph> state_glyph(CardState state, bool believes) {
+  if (believes) return scene::Glyph::kLock;
   switch (state) {
-    case CardState::kHoldingAll:
-    case CardState::kWorking:
-    case CardState::kUnlocked: return sheet.say("picture.client.busy");
+    case CardState::kWoken: return scene::Glyph::kBell;
+    case CardState::kWaiting:
+    case CardState::kWaitingReader:
+    case CardState::kWaitingWriter:
+    case CardState::kNeedsNext: return scene::Glyph::kHourglass;
     case CardState::kUnsure:
-    case CardState::kUnsureLeader: return "?";
-    default: return "";
+    case CardState::kUnsureLeader: return scene::Glyph::kQuestion;
+    case CardState::kDone: return scene::Glyph::kCheck;
+    case CardState::kFailed: return scene::Glyph::kWarning;
+    case CardState::kUsing: return scene::Glyph::kEye;
+    default: return std::nullopt;
   }
 }
 
-/// On a phone, the mark replaces a word that is too wide for its card.
-std::string word_or_mark(const Sheet& sheet, const std::string& word, const std::string& mark, float room) {
-  const bool is_too_wide = sheet.look.on_phone() && sheet.width(word, sheet.small) > room;
-  return is_too_wide && !mark.empty() ? mark : word;
+/// Why its process does not run; empty while it does.
+Line fault_spans(const Sheet& sheet, trace::Process process) {
+  if (stopped_word(process).empty()) return {};
+  scene::Glyph glyph = scene::Glyph::kBolt;
+  if (process == trace::Process::kPaused) glyph = scene::Glyph::kSnowflake;
+  if (process == trace::Process::kHung) glyph = scene::Glyph::kClock;
+  return {icon_span(glyph, ink_of(Role::kWarn)), text_span(sheet.say(stopped_word(process)), Role::kWarn)};
 }
 
-/// On a phone, a word that is too wide for its `line` goes below the card. Neighbors use different rows there.
-scene::Rect place_of_word(const Sheet& sheet, const std::string& word, scene::Rect card, scene::Rect line) {
-  const float wide = sheet.width(word, sheet.small);
-  if (!sheet.look.on_phone() || wide <= line.w) return line;
-  const auto row = static_cast<float>(static_cast<int>(card.center().x / (card.w / 0.92F)) % 2);
-  const float x = std::max(0.0F, std::min(card.center().x - wide / 2, sheet.look.size.w - wide));
-  return {x, card.bottom() + 1.3F * sheet.u * row, wide, line.h};
-}
-
-/// In a very low picture, a wide card has its words between its name and its lock.
-bool fits_name_row(const Sheet& sheet, const std::string& words, float room) {
-  constexpr float kLeastRoomEm = 8;  // With less, neighbors would differ too often.
-  constexpr float kVeryLowEm = 15;
-  if (sheet.look.size.h >= kVeryLowEm * sheet.look.least_px) return false;
-  return room >= std::max(kLeastRoomEm * sheet.u, sheet.width(words, sheet.bold) + 0.4F * sheet.u);
+/// A roomy card has its words below its name, and a compact one beside it.
+std::vector<Line> card_lines(const Sheet& sheet, const std::string& client, const Span& words, const Line& fault,
+                             const std::optional<Span>& icon) {
+  std::vector<Line> lines = {{name_span(sheet, client, sheet.is_tall() ? Type::kBold : Type::kSmallBold)}};
+  const bool is_silent = words.text.empty();
+  Line& first = lines.front();
+  if (sheet.is_tall() || is_silent) first.insert(first.end(), fault.begin(), fault.end());
+  const std::optional<Span> token = token_span(sheet, client);
+  if (token && sheet.is_tall() && fault.empty()) first.push_back(*token);
+  if (!sheet.is_tall() && !is_silent) first.push_back(words);
+  if (icon) first.insert(first.end(), {spring_span(), *icon});
+  if (sheet.is_tall() && !is_silent) lines.push_back({words});
+  if (!sheet.is_tall() && !is_silent && !fault.empty()) lines.push_back(fault);
+  return lines;
 }
 
 }  // namespace
@@ -266,80 +262,47 @@ i18n::Key stopped_word(trace::Process process) {
   return process == trace::Process::kCrashed ? "picture.crashed" : i18n::Key();
 }
 
-void add_card(Sheet& sheet, const std::string& client, scene::Rect rect) {
-  const trace::ClientRow* row = trace::find(sheet.moment.snapshot.clients, client);
-  if (row == nullptr) return;
-  const float u = sheet.u;
-  const int32_t identity = sheet.identity(client);
-  const bool believes = shows_lock(sheet, *row) && !is_giving_up(sheet, client, *row);
+Plate card_plate(const Sheet& sheet, const std::string& client) {
+  const trace::ClientRow& row = sheet.moment.snapshot.clients.at(client);
+  const bool believes = shows_lock(sheet, row) && !is_giving_up(sheet, client, row);
   const bool is_wrong =
       trace::danger_of(sheet.moment.snapshot, sheet.moment.run.lock_path(), client) == trace::Danger::kDangerous;
-  const CardState state = with_access(in_role(card_state(sheet, client, *row), traits_in(sheet.moment.run, client)),
+  const CardState state = with_access(in_role(card_state(sheet, client, row), traits_in(sheet.moment.run, client)),
                                       sheet.moment.run, client);
-  const CardWords words = for_screen(card_words(state), sheet, rect.w);
-  const std::string needed = card_subject(sheet, client, *row);
-  const bool is_woken = state == CardState::kWoken;
-  const bool roomy = rect.w >= 7.5F * u;
-  const i18n::Key stopped = stopped_word(row->process);
-  const std::string pointer = "/clients/" + client;
-  const bool runs = row->process == trace::Process::kRunning;
-
-  scene::Ink fill = believes ? scene::Ink{Role::kIdentityWash, identity} : ink_of(Role::kPanel);
-  scene::Ink frame = {Role::kIdentity, identity};
-  Role text = Role::kText;
-  if (is_woken) {
-    text = Role::kWarn;
-    fill = ink_of(Role::kWarnWash);
-    frame = ink_of(text);
+  const scene::Ink hue = sheet.hue(client);
+  Frame frame = {.ink = {hue.role, hue.identity, kImplicitOpacity}};
+  Role role = row.belief == trace::Belief::kFollowing ? Role::kText : Role::kTextDim;
+  if (believes) {
+    role = Role::kText;
+    frame = {{Role::kIdentityWash, hue.identity}, hue, kStrongOutlineEm};
+  }
+  if (state == CardState::kWoken) {
+    role = Role::kWarn;
+    frame = {ink_of(Role::kWarnWash), ink_of(role), kStrongOutlineEm};
   }
   if (is_wrong) {
-    text = Role::kDanger;
-    fill = ink_of(Role::kDangerWash);
-    frame = ink_of(text);
+    role = believes ? Role::kDanger : role;
+    frame = {ink_of(Role::kDangerWash), ink_of(Role::kDanger), kStrongOutlineEm};
   }
-  if (!believes && !is_woken && row->belief != trace::Belief::kFollowing) text = Role::kTextDim;
+  frame.radius_em = kCardRadiusEm;
+  if (row.process != trace::Process::kRunning) frame.style = scene::LineStyle::kDashed;
 
-  sheet.add(
-      region_id(ThingKind::kClient, client), rect, {pointer, pointer + "/belief", pointer + "/process", "/clients"},
-      [&](scene::Canvas& canvas) {
-        canvas.box(rect, kCardRadiusEm * u, fill,
-                   {frame, (believes || is_woken ? 2 * kOutlineEm : kOutlineEm) * u,
-                    runs ? scene::LineStyle::kSolid : scene::LineStyle::kDashed});
-        const std::string whole = name_within(sheet, client, sheet.bold, rect.w - (roomy ? 3.3F : 0.7F) * u);
-        const std::string name = word_or_mark(sheet, whole, client.substr(0, 2), rect.w - 0.65F * u);
-        const float half_name = std::max(0.9F * u, sheet.width(name, sheet.bold) / 2 + 0.35F * u);
-        const float name_x = roomy ? rect.x + 0.6F * u + half_name : rect.center().x;
-        draw_name(sheet, canvas, {name_x, rect.y + 1.4F * u}, client, name);
-        const float inset = sheet.look.on_phone() ? -0.05F * u : 0.1F * u;
-        const scene::Rect line = {rect.x + inset, rect.y + 2.6F * u, rect.w - 2 * inset, 1.5F * u};
-        const scene::Point lock = roomy ? scene::Point{rect.right() - 1.2F * u, rect.y + 1.4F * u} : line.center();
-        if (roomy && !words.full.empty()) {
-          const bool fits = sheet.width(sheet.say(words.full, needed), sheet.bold) <= rect.w - 0.7F * u;
-          const bool fits_small = sheet.width(sheet.say(words.full, needed), sheet.small) <= rect.w - 0.4F * u;
-          const scene::Rect between = {name_x + half_name, lock.y - line.h / 2, lock.x - 0.6F * u - name_x - half_name,
-                                       line.h};
-          const bool is_one_row = stopped.empty() && fits_name_row(sheet, sheet.say(words.full, needed), between.w);
-          canvas.text(is_one_row ? between : line,
-                      sheet.say(fits_small || words.brief.empty() ? words.full : words.brief, needed),
-                      centered(fits ? sheet.bold : sheet.small, ink_of(text)));
-        }
-        if (!stopped.empty()) {
-          const scene::Rect beside = {name_x + half_name + 0.4F * u, rect.y + 0.65F * u, rect.w - 3 * u, 1.5F * u};
-          canvas.text(
-              roomy ? beside : line,
-              word_or_mark(sheet, sheet.say(stopped), row->process == trace::Process::kCrashed ? "✗" : "", line.w),
-              {sheet.small, ink_of(Role::kWarn), roomy ? scene::Align::kLeft : scene::Align::kCenter});
-        }
-        // After a long name, the fault's word needs the lock's place.
-        const bool has_lock_room =
-            stopped.empty() || name_x + half_name + sheet.width(sheet.say(stopped), sheet.small) + 0.9F * u <= lock.x;
-        if (believes && (roomy ? has_lock_room : runs)) draw_lock(canvas, lock, 1.3F * u, frame);
-        // In a long queue, waiting is what nearly everyone does.
-        const bool says_nothing = rect.w < 5 * u && state == CardState::kWaiting;
-        if (roomy || !runs || believes || says_nothing || words.brief.empty()) return;
-        const std::string word = word_or_mark(sheet, sheet.say(words.brief, needed), narrow_mark(sheet, state), line.w);
-        canvas.text(place_of_word(sheet, word, rect, line), word, centered(sheet.small, ink_of(text)));
-      });
+  const CardWords words = card_words(state);
+  const std::string subject = card_subject(sheet, client, row);
+  const auto said = [&](i18n::Key key) { return key.empty() ? "" : sheet.say(key, subject); };
+  std::optional<Span> icon;
+  if (const std::optional<scene::Glyph> glyph = state_glyph(state, believes))
+    icon = icon_span(*glyph, {frame.ink.role, frame.ink.identity}, Type::kBody);
+  const Type type = role == Role::kTextDim ? Type::kBody : Type::kBold;
+  const std::string pointer = "/clients/" + client;
+  Plate card = {.id = region_id(ThingKind::kClient, client),
+                .pointers = {pointer, pointer + "/belief", pointer + "/process", "/clients"},
+                .frame = frame,
+                .lines = card_lines(sheet, client, text_span(said(words.full), role, type, said(words.brief)),
+                                    fault_spans(sheet, row.process), icon)};
+  if (token_span(sheet, client)) card.pointers.push_back(pointer + "/token");
+  if (Plate details = details_plate(sheet, client); !details.is_empty()) card.parts.push_back(std::move(details));
+  return card;
 }
 
 }  // namespace lockstep::views

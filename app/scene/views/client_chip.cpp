@@ -1,4 +1,4 @@
-// The details of a client that a step shows, on a plate below its card.
+// The details of a client that a step shows, in its card.
 #include <algorithm>
 #include <sstream>
 #include <utility>
@@ -8,10 +8,11 @@
 #include "scene/stage/stage_call_site.h"
 #include "scene/stage/stage_history.h"
 #include "scene/stage/stage_queue_marks.h"
-#include "scene/views/annotations.h"
+#include "scene/views/client_card.h"
 #include "scene/views/connections.h"
 #include "scene/views/database.h"
 #include "scene/views/parts.h"
+#include "scene/views/queue.h"
 #include "trace/quorum.h"
 
 namespace lockstep::views {
@@ -21,21 +22,13 @@ class ClientDetails {
   using Role = scene::Role;
 
  public:
-  struct Line {
-    std::string text;
-    Role role = Role::kText;
-  };
-
-  ClientDetails(const Sheet& sheet, const std::string& client, const trace::ClientRow& row, float room)
-      : sheet_(sheet), client_(client), row_(row), own_("/clients/" + client), room_(room) {
+  ClientDetails(const Sheet& sheet, const std::string& client, const trace::ClientRow& row)
+      : sheet_(sheet), client_(client), row_(row), own_("/clients/" + client) {
     add_work();
     add_code_state();
     add_requests();
     add_server_state();
     if (shows("/pid") && row.pid != 0) add(own_ + "/pid", "pid " + std::to_string(row.pid), Role::kTextDim);
-    for (const Note& note : sheet.shown.notes) {
-      if (note.on == own_) add_lines(note_words(sheet, note, pointers), Role::kText);
-    }
   }
 
   std::vector<Line> lines;
@@ -46,14 +39,11 @@ class ClientDetails {
   const scene::StageInput& input() const { return sheet_.whole().input; }
   const scene::Member& member() const { return *scene::member_named(sheet_.whole().census, client_); }
 
-  void add_lines(const std::string& text, Role role) {
-    if (text.empty()) return;
-    for (std::string& line : sheet_.wrapped(text, room_)) lines.push_back({std::move(line), role});
-  }
-  void add(const std::string& pointer, const std::string& text, Role role = Role::kText) {
+  void add(const std::string& pointer, const std::string& text, Role role = Role::kText,
+           const std::string& brief = {}) {
     if (text.empty()) return;
     pointers.push_back(pointer);
-    add_lines(text, role);
+    lines.push_back({text_span(text, role, Type::kSmall, brief)});
   }
 
   /// What the client has read or is going to write.
@@ -74,14 +64,11 @@ class ClientDetails {
 
   void add_work() {
     if (shows("/works")) add(own_ + "/works", job_words());
-    if (shows("/token") && row_.token >= 0) {
-      const bool is_version = traits_in(sheet_.moment.run, client_).follows;
-      add(own_ + "/token",
-          sheet_.say(is_version ? "scene.version" : "picture.token", brief_token(row_.token, sheet_.look)));
-    }
-    if (pointers.size() == 2 && lines.size() == 2) {
-      const std::string both = lines[0].text + " · " + lines[1].text;
-      if (sheet_.width(both, sheet_.small) <= room_) lines = {{both}};
+    // A roomy card has the token beside its name, unless a fault is there.
+    const std::optional<Span> token = token_span(sheet_, client_);
+    if (token && (!sheet_.is_tall() || !stopped_word(row_.process).empty())) {
+      if (lines.empty()) lines.emplace_back();
+      lines.back().push_back(*token);
     }
     if (shows("/data")) add(own_ + "/data", scene::followed_data(input(), member()));
   }
@@ -124,37 +111,31 @@ class ClientDetails {
             .outcome = reply.status == "Ok" ? scene::RequestOutcome::kApplied : scene::RequestOutcome::kRejected};
   }
 
-  /// A command that is too wide breaks between the operations of a multi, and before its result.
+  /// Each operation of a multi has its own line, and a result follows on the same line only if it fits there.
   void add_command(const std::string& pointer, std::string text, Role role = Role::kText) {
     if (text.empty()) return;
-    pointers.push_back(pointer);
-    if (sheet_.width(text, sheet_.small) <= room_) return add_lines(text, role);
     const bool is_multi = text.contains("; ");
     for (size_t at = text.find("; "); at != std::string::npos; at = text.find("; ")) {
-      add_lines(text.substr(0, at + 1), role);
+      add(pointer, text.substr(0, at + 1), role);
       text.erase(0, at + 2);
     }
     const size_t arrow = text.find(" → ");
-    if (arrow == std::string::npos) return add_lines(text, role);
-    const std::string command = text.substr(0, arrow);
-    const std::string result = (is_multi ? "multi " : "") + text.substr(arrow + 1);
-    const auto rows = [&](const std::string& words) { return sheet_.wrapped(words, room_).size(); };
-    if (!is_multi && rows(command) + rows(result) > rows(text)) return add_lines(text, role);
-    add_lines(command, role);
-    add_lines(result, role);
+    add(pointer, text.substr(0, arrow), role);
+    if (arrow != std::string::npos)
+      lines.back().push_back(text_span((is_multi ? "multi " : "") + text.substr(arrow + 1), role));
   }
 
   void add_reply() {
     const scene::RequestLine line = last_request();
-    const auto fitting = [&](const std::string& full, const std::string& brief, float rows) {
-      return brief.empty() || sheet_.width(full, sheet_.small) <= rows * room_ ? full : brief;
-    };
-    const Role role = line.outcome == scene::RequestOutcome::kHarmful    ? Role::kDanger
-                      : line.outcome == scene::RequestOutcome::kRejected ? Role::kWarn
-                                                                         : Role::kText;
-    if (line.result.empty()) return add_command(own_ + "/reply", fitting(line.request, line.brief_request, 2.5F), role);
-    add(own_ + "/reply", fitting(line.request, line.brief_request, 1));
-    add_lines("→ " + fitting(line.result, line.brief_result, 0.9F), role);
+    Role role = Role::kText;
+    if (line.outcome == scene::RequestOutcome::kHarmful) role = Role::kDanger;
+    if (line.outcome == scene::RequestOutcome::kRejected) role = Role::kWarn;
+    if (line.result.empty()) {
+      const bool is_brief = !line.brief_request.empty() && !sheet_.is_wide() && !sheet_.is_tall();
+      return add_command(own_ + "/reply", is_brief ? line.brief_request : line.request, role);
+    }
+    add(own_ + "/reply", line.request, Role::kText, line.brief_request);
+    add(own_ + "/reply", "→ " + line.result, role, line.brief_result.empty() ? "" : "→ " + line.brief_result);
   }
 
   /// The first message in each direction between the client and its servers.
@@ -215,57 +196,47 @@ class ClientDetails {
                        [&](const auto& server) { return !trace::is_blocked(now, client_, server.first); });
   }
 
-  /// What the stage view draws elsewhere, and the other views have no place for.
-  void add_server_state() {
+  /// The faults that neither a wire's label nor a write names.
+  void add_link_faults() {
     const trace::Snapshot& snapshot = sheet_.moment.snapshot;
-    const Kind view = sheet_.shown.view;
     std::string last_fault;
     for (const auto& [id, link] : snapshot.links) {
-      if (!sheet_.shown.has("/links/" + id) || (link.from != client_ && link.to != client_) || !(link.cut || link.held))
+      if ((link.from != client_ && link.to != client_) || !(link.cut || link.held) || !sheet_.shown.has("/links/" + id))
         continue;
-      const bool has_wire = (view == Kind::kStage || (view == Kind::kServers && !sheet_.shown.is_steady)) &&
-                            !snapshot.resources.count(link.from);
-      const bool names_peer = sheet_.shown.is_steady && link.cut && snapshot.servers.size() > 1 && reaches_server();
+      const std::string& peer = link.from == client_ ? link.to : link.from;
       const auto is_held_write = [&, &id = id](const auto& entry) {
         return entry.second.link == id && is_write(entry.second.what);
       };
-      const bool has_write_card =
-          view == Kind::kServers && std::any_of(snapshot.messages.begin(), snapshot.messages.end(), is_held_write);
-      if (has_wire || has_write_card) continue;
-      const std::string text = names_peer
-                                   ? sheet_.say("picture.link.cut_from", link.from == client_ ? link.to : link.from)
-                                   : link_words(sheet_, link, room_);
+      if (has_wire_labels(sheet_) && peer == connected_server(sheet_, client_)) continue;
+      if (shows_resource(sheet_) && std::any_of(snapshot.messages.begin(), snapshot.messages.end(), is_held_write))
+        continue;
+      const bool names_peer = sheet_.shown.is_steady && link.cut && snapshot.servers.size() > 1 && reaches_server();
+      const std::string text = names_peer ? sheet_.say("picture.link.cut_from", peer) : link_words(sheet_, link);
       pointers.push_back("/links/" + id);
-      if (std::exchange(last_fault, text) != text) add_lines(text, Role::kWarn);
+      if (std::exchange(last_fault, text) != text) lines.push_back({text_span(text, Role::kWarn)});
     }
-    if (view == Kind::kStage) return;
-    const bool lists_node = view == Kind::kServers && !has_ensemble_queue(sheet_);
-    for (const QueueNode& node : lists_node ? shown_queue(sheet_) : std::vector<QueueNode>()) {
-      if (node.client != client_ || node.deleted) continue;
-      add(own_ + "/node",
-          sheet_.say(node.is_first ? "picture.node.own_first" : "picture.node.own", abridged_name(node.path)));
-    }
-    for (const auto& [id, session] : snapshot.sessions) {
-      const std::string pointer = "/sessions/" + id;
-      if (session.client != client_ || !sheet_.shown.has(pointer)) continue;
-      const bool is_expired = session.life == trace::SessionLife::kExpired;
-      const i18n::Key ended = is_expired ? "picture.session.expired" : "picture.session.closed";
-      const std::string countdown = countdown_words(sheet_, session);
-      if (countdown.empty()) {
-        add(pointer, sheet_.say(session.life == trace::SessionLife::kLive ? "picture.session.alive" : ended),
-            is_expired ? Role::kDanger : Role::kText);
-      } else {
-        add(pointer, countdown, Role::kWarn);
+  }
+
+  /// What a roomier picture has beside the wire or in the service.
+  void add_server_state() {
+    add_link_faults();
+    if (sheet_.shown.has_servers() && !has_ensemble_queue(sheet_) && sheet_.shown.has_node(client_)) {
+      const ShownQueue queue = shown_queue(sheet_);
+      for (const QueueNode& node : queue.nodes) {
+        if (node.client != client_ || node.deleted) continue;
+        add(own_ + "/node",
+            sheet_.say(node.is_first ? "picture.node.own_first" : "picture.node.own", abridged_name(node.path)));
       }
-      pointers.push_back(pointer + "/life");
     }
+    if (has_wire_labels(sheet_)) return;
+    if (const std::optional<SessionWords> words = session_words(sheet_, client_))
+      lines.push_back({text_span(words->whole, words->role, Type::kSmall, words->brief)});
   }
 
   const Sheet& sheet_;
   const std::string& client_;
   const trace::ClientRow& row_;
   const std::string own_;
-  const float room_;
 };
 
 }  // namespace
@@ -310,43 +281,26 @@ std::string cut_words(const Sheet& sheet, const trace::Snapshot& snapshot, const
   return sheet.say("picture.link.cut_from_service", uses_redis(snapshot) ? "Redis" : "ZooKeeper");
 }
 
-std::string link_words(const Sheet& sheet, const trace::LinkRow& link, float room) {
+std::string link_words(const Sheet& sheet, const trace::LinkRow& link) {
   const trace::Snapshot& snapshot = sheet.moment.snapshot;
   const trace::LinkRow* back = trace::find(snapshot.links, link.to + ">" + link.from);
   if (!link.cut || (back != nullptr && !back->cut)) return sheet.say(link_fault(snapshot, link));
   const bool to_client = snapshot.clients.count(link.to) > 0;
-  const std::string words =
-      cut_words(sheet, snapshot, to_client ? link.to : link.from, to_client ? link.from : link.to);
-  const bool fits =
-      sheet.width(words, sheet.small) <= std::max(room, sheet.width(sheet.say("picture.cut"), sheet.small));
-  return fits ? words : sheet.say("picture.link.cut_brief");
+  return cut_words(sheet, snapshot, to_client ? link.to : link.from, to_client ? link.from : link.to);
 }
 
-float add_chip(Sheet& sheet, const std::string& client, scene::Rect card) {
-  const trace::ClientRow* row = trace::find(sheet.moment.snapshot.clients, client);
-  if (row == nullptr) return card.bottom();
-  const float u = sheet.u;
-  const ClientDetails details(sheet, client, *row, card.w - 0.2F * u);
-  if (details.lines.empty()) return card.bottom();
-  const float line_em = sheet.line_em(1.2F);
-  float wide = 0;
-  for (const auto& line : details.lines) wide = std::max(wide, sheet.width(line.text, sheet.small));
-  wide = std::clamp(card.w + 0.5F * u, wide + 0.3F * u, wide + u);
-  // On the stage, it hangs on the client's connection.
-  const bool hangs = sheet.shown.view == Kind::kStage && !sheet.shown.database_is_alone && card.w > wide;
-  const float x = hangs ? card.x : card.center().x - wide / 2;
-  const scene::Rect rect = {std::max(0.0F, std::min(x, sheet.look.size.w - wide)), card.bottom() + 0.4F * u, wide,
-                            (0.4F + line_em * static_cast<float>(details.lines.size())) * u};
-  sheet.add(region_id(ThingKind::kClientChip, client), rect, details.pointers, [&](scene::Canvas& canvas) {
-    canvas.box(rect, kFrameRadiusEm * u, ink_of(scene::Role::kCard),
-               {{scene::Role::kIdentity, sheet.identity(client)}, kOutlineEm * u});
-    scene::Rect at = {rect.x, rect.y + 0.2F * u, rect.w, line_em * u};
-    for (const auto& line : details.lines) {
-      canvas.text(at, line.text, centered(sheet.small, ink_of(line.role)));
-      at.y += at.h;
-    }
-  });
-  return rect.bottom();
+std::optional<Span> token_span(const Sheet& sheet, const std::string& client) {
+  const trace::ClientRow& row = sheet.moment.snapshot.clients.at(client);
+  if (row.token < 0 || !sheet.shown.has("/clients/" + client + "/token")) return std::nullopt;
+  return token_badge(sheet, client, row.token,
+                     traits_in(sheet.moment.run, client).follows ? "scene.version" : "picture.token");
+}
+
+Plate details_plate(const Sheet& sheet, const std::string& client) {
+  ClientDetails details(sheet, client, sheet.moment.snapshot.clients.at(client));
+  return {.id = region_id(ThingKind::kClientChip, client),
+          .pointers = std::move(details.pointers),
+          .lines = std::move(details.lines)};
 }
 
 }  // namespace lockstep::views

@@ -2,13 +2,13 @@
 
 #include <algorithm>
 #include <cmath>
-#include <numbers>
 #include <vector>
 
 #include "scenario/actions.h"
 #include "scene/leadership.h"
+#include "scene/views/curves.h"
 #include "scene/views/parts.h"
-#include "scene/views/routing.h"
+#include "scene/views/sessions.h"
 #include "trace/quorum.h"
 
 namespace lockstep::views {
@@ -16,74 +16,48 @@ namespace {
 
 using scene::Role;
 
-/// Nothing expires while the only server is stopped or an ensemble has no leader with a quorum.
-bool is_timer_stopped(const Sheet& sheet, const trace::SessionRow& session) {
-  const trace::Snapshot& snapshot = sheet.moment.snapshot;
-  return session.expires_us < 0 || only_server_process(snapshot) != trace::Process::kRunning ||
-         scene::leadership_in(snapshot, sheet.scenario()) != scene::Leadership::kWorks;
+constexpr float kPacketDistanceEm = 1.15F;
+
+/// The clients of one server share its right edge, in the order of their rows.
+scene::Point port_on(scene::Rect server, size_t rank, size_t count) {
+  return {server.right(), server.y + server.h * (static_cast<float>(rank) + 0.5F) / static_cast<float>(count)};
 }
 
-/// Client libraries send a heartbeat after a third of the timeout.
-bool is_overdue(const Sheet& sheet, const trace::SessionRow& session) {
-  if (session.life != trace::SessionLife::kLive || is_timer_stopped(sheet, session)) return false;
-  return 2 * (sheet.moment.snapshot.time_us - session.heard_us) > session.timeout_us;
+/// Scissors on a wire.
+void draw_cut(const Sheet& sheet, scene::Canvas& canvas, scene::Point at) {
+  canvas.circle(at, sheet.small.px / 2, ink_of(Role::kBackground));
+  draw_icon(canvas, scene::Glyph::kScissors, at, sheet.small.px, ink_of(Role::kWarn));
 }
 
-std::string seconds_left(const Sheet& sheet, const trace::SessionRow& session) {
-  const TimeUs left_us = std::max(kSecond / 10, session.expires_us - sheet.moment.snapshot.time_us);
-  return seconds_text(left_us, sheet.look.language);
-}
-
-scene::Point point_between(scene::Point from, scene::Point to, float share) {
-  return {std::lerp(from.x, to.x, share), std::lerp(from.y, to.y, share)};
-}
-
-/// Draws one client's line and timer.
+/// Draws one client's wire and ring.
 class ConnectionView {
  public:
-  ConnectionView(Sheet& sheet, const std::string& client, const ConnectionPlace& place)
+  ConnectionView(Sheet& sheet, const ConnectionPlace& place)
       : sheet_(sheet),
         now_(sheet.moment.snapshot),
         u_(sheet.u),
-        client_(client),
-        server_(connected_server(sheet, client)),
-        session_id_(shown_session(sheet, client)),
+        client_(place.client),
+        server_(connected_server(sheet, client_)),
+        session_id_(shown_session(sheet, client_)),
         session_(trace::find(now_.sessions, session_id_)),
         place_(place),
-        hue_{Role::kIdentity, sheet.identity(client)},
+        hue_(sheet.hue(client_)),
         heartbeat_(recent_heartbeat()) {}
 
-  void draw() {
-    if (!server_.empty() && sheet_.shown.has_client(client_)) add_line();
-    if (session_ != nullptr) add_timer();
+  /// `port` is where the wire reaches one of several servers.
+  void draw(std::optional<scene::Point> port) {
+    if (!server_.empty()) add_wire(port);
+    add_stems();
+    if (session_ != nullptr) add_ring();
   }
 
  private:
   std::string outbound() const { return scenario::one_way_link(client_, server_); }
   std::string inbound() const { return scenario::one_way_link(server_, client_); }
-  bool names_link() const {
-    return sheet_.shown.has("/links/" + outbound()) || sheet_.shown.has("/links/" + inbound());
-  }
   bool names_session() const { return sheet_.shown.has("/sessions/" + session_id_); }
-
-  scene::Rect timer_rect() const {
-    const float radius = kTimerRadiusEm * u_;
-    return {place_.to.x - radius, place_.to.y - radius, 2 * radius, 2 * radius};
-  }
-  /// Beside a tree, the line runs from right to left, and the client's chip has all the words.
-  bool is_level() const { return sheet_.shown.view == Kind::kTree; }
-  scene::Point line_end() const {
-    if (session_ == nullptr) return place_.to;
-    return is_level() ? scene::Point{timer_rect().right(), place_.to.y} : scene::Point{place_.to.x, timer_rect().y};
-  }
-
-  const trace::LinkRow* faulty_link() const {
-    for (const std::string& id : {outbound(), inbound()}) {
-      const trace::LinkRow* link = trace::find(now_.links, id);
-      if (link != nullptr && (link->cut || link->held) && !sheet_.shown.withholds("/links/" + id)) return link;
-    }
-    return nullptr;
-  }
+  float ring_edge() const { return place_.ring.x + (session_ == nullptr ? 0 : kRingRadiusEm * u_); }
+  /// At this share of the way from the card to the ring.
+  scene::Point on_wire(float share) const { return {std::lerp(place_.card.x, ring_edge(), share), place_.card.y}; }
 
   bool is_open() const {
     const trace::ClientRow* row = trace::find(now_.clients, client_);
@@ -119,85 +93,57 @@ class ConnectionView {
     return trace::kNoEvent;
   }
 
-  void add_line() {
-    const bool is_subject = names_link() || names_session() || sheet_.shown.view == Kind::kServers;
+  void add_wire(std::optional<scene::Point> port) {
+    const bool is_named = names_link(sheet_, client_, server_) || sheet_.shown.has_servers();
     std::vector<std::string> pointers;
-    if (names_link() || sheet_.shown.view == Kind::kServers) {
+    if (is_named) {
       for (const std::string& id : {outbound(), inbound()})
         pointers.insert(pointers.end(), {"/links/" + id, "/links/" + id + "/cut"});
     }
-    if (sheet_.shown.view == Kind::kServers) pointers.push_back("/clients/" + client_ + "/server");
-    const trace::LinkRow* faulty = faulty_link();
-    scene::Stroke stroke = {hue_, (is_subject ? kWireEm : kHairlineEm) * u_};
+    if (sheet_.shown.has_servers()) pointers.push_back("/clients/" + client_ + "/server");
+    const trace::LinkRow* faulty = faulty_link(sheet_, client_, server_);
+    scene::Stroke stroke = {hue_, (is_named || names_session() ? kWireEm : kOutlineEm) * u_};
     if (!is_open()) stroke = {ink_of(Role::kTextDim), stroke.width, scene::LineStyle::kDashed};
     if (faulty != nullptr)
       stroke = {ink_of(Role::kWarn), stroke.width, faulty->cut ? scene::LineStyle::kDotted : scene::LineStyle::kSolid};
-    if (!is_subject) stroke.ink.opacity = kImplicitOpacity;
+    if (!is_named && !names_session() && faulty == nullptr) stroke.ink.opacity = kImplicitOpacity;
 
-    const std::string id = region_id(ThingKind::kLinkBand, outbound());
-    scene::Rect rect = {place_.from.x - u_, place_.from.y, 2 * u_, std::max(0.0F, line_end().y - place_.from.y)};
-    if (is_level()) rect = {line_end().x, place_.from.y - u_, place_.from.x - line_end().x, 2 * u_};
-    sheet_.add(id, rect, std::move(pointers), [&](scene::Canvas& canvas) {
-      canvas.path({place_.from, line_end()}, stroke, 0.4F * u_);
-      if (faulty != nullptr) draw_fault(canvas, *faulty);
-      if (faulty != nullptr || heartbeat_ == trace::kNoEvent) return;
+    Way way = {place_.card, place_.ring};
+    if (port) {
+      if (std::abs(port->y - place_.ring.y) < kArrowEm * u_) port->y = place_.ring.y;
+      const Way curve = s_curve({place_.ring.x - kRingRadiusEm * u_, place_.ring.y}, *port, place_.curves->x - port->x);
+      way.insert(way.end(), curve.begin(), curve.end());
+    }
+    const scene::Rect rect = {ring_edge(), place_.card.y - kArrowEm * u_, place_.card.x - ring_edge(),
+                              2 * kArrowEm * u_};
+    sheet_.add(region_id(ThingKind::kLinkBand, outbound()), rect, std::move(pointers), [&](scene::Canvas& canvas) {
+      canvas.path(way, stroke, 0);
+      if (faulty != nullptr) return draw_fault(canvas, *faulty);
+      if (heartbeat_ == trace::kNoEvent) return;
       const TimeUs age_us = now_.time_us - sheet_.moment.run.time_at(heartbeat_);
-      const float share = static_cast<float>(age_us) / static_cast<float>(kHeartbeatShownUs);
-      canvas.circle(point_between(place_.from, line_end(), share), 0.27F * u_, hue_);
+      canvas.circle(on_wire(static_cast<float>(age_us) / static_cast<float>(kHeartbeatShownUs)), kHeartbeatEm * u_,
+                    hue_);
     });
-    if (place_.server) sheet_.connectors.push_back({id, client_, session_ == nullptr ? *place_.server : timer_rect()});
   }
 
-  /// A cross on a cut line, or a barrier on a held one, with the messages that wait at it.
+  /// Scissors on a cut wire, or a barrier on a held one, with the messages that wait at it.
   void draw_fault(scene::Canvas& canvas, const trace::LinkRow& link) const {
-    constexpr float kAboveTimerEm = 1.5F;
-    const scene::Point end = line_end();
-    const float length = std::max(u_, is_level() ? place_.from.x - end.x : end.y - place_.from.y);
-    const float share = std::max(0.5F, 1 - kAboveTimerEm * u_ / length);
-    const scene::Point at = point_between(place_.from, end, share);
-    const scene::Stroke mark = {ink_of(Role::kWarn), 0.16F * u_};
+    const scene::Point at = on_wire(0.5F);
     if (link.cut) {
-      canvas.cross(at, 0.8F * u_, mark);
-    } else if (is_level()) {
-      canvas.line({at.x, at.y - 0.6F * u_}, {at.x, at.y + 0.6F * u_}, mark);
+      draw_cut(sheet_, canvas, at);
     } else {
-      canvas.line({at.x - 0.6F * u_, at.y}, {at.x + 0.6F * u_, at.y}, mark);
+      canvas.line({at.x, at.y - kBarrierEm * u_}, {at.x, at.y + kBarrierEm * u_}, {ink_of(Role::kWarn), kMarkEm * u_});
     }
-    const float step = 0.85F * u_ / length;
-    const bool has_room = length >= 2.3F * u_;
-    if (has_room && has_waiting_message(outbound())) draw_packet(canvas, point_between(place_.from, end, share - step));
-    if (has_room && link.from == server_ && names_link() && !is_level()) draw_passing_requests(canvas, share, step);
-    if (has_room && has_waiting_message(inbound())) draw_packet(canvas, point_between(place_.from, end, share + step));
+    if (place_.card.x - ring_edge() < kWireWithPacketsEm * u_) return;
+    if (has_waiting_message(outbound()) || has_request_on_way())
+      draw_packet(canvas, {at.x + kPacketDistanceEm * u_, at.y});
+    if (has_waiting_message(inbound())) draw_packet(canvas, {at.x - kPacketDistanceEm * u_, at.y});
     // A fault in one direction has an arrow that runs into it from the sender's side.
     const trace::LinkRow* back = trace::find(now_.links, scenario::one_way_link(link.to, link.from));
-    if (has_room && back != nullptr && !back->cut && !back->held &&
-        !has_waiting_message(scenario::one_way_link(link.from, link.to))) {
-      const float side = link.from == client_ ? -step : step;
-      canvas.line(point_between(place_.from, end, share + 1.5F * side),
-                  point_between(place_.from, end, share + 0.6F * side), {hue_, kWireEm * u_}, 0.6F * u_);
-    }
-    if (!names_link() || is_level() || (sheet_.shown.is_steady && place_.server))
-      return;  // Then the chip has the words.
-    const float room = place_.server ? sheet_.look.size.w : place_.label_room + 0.2F * u_;
-    std::string words = link_words(sheet_, link, room);
-    // The next client's line is less than a word away.
-    const float pitch = room + 0.7F * u_;
-    if (sheet_.shown.is_steady && sheet_.width(words, sheet_.small) > pitch)
-      words = sheet_.say(link.cut ? "picture.link.cut_brief" : "picture.link.delayed_brief");
-    const float wide = sheet_.width(words, sheet_.small);
-    const float x = std::min(at.x + 0.95F * u_, sheet_.look.size.w - wide);
-    canvas.text({x, at.y - 0.6F * u_, wide, 1.2F * u_}, words, {sheet_.small, ink_of(Role::kWarn)});
-  }
-
-  /// Only the replies fail, so an arrow beside the fault leads on to the server, with the request that is on it.
-  void draw_passing_requests(scene::Canvas& canvas, float share, float step) const {
-    constexpr float kAsideEm = 1.05F;
-    const auto beside = [&](float along) {
-      const scene::Point on_line = point_between(place_.from, line_end(), std::clamp(along, 0.0F, 1.0F));
-      return scene::Point{on_line.x - kAsideEm * u_, on_line.y};
-    };
-    canvas.line(beside(share - 1.4F * step), beside(share + 1.6F * step), {hue_, kWireEm * u_}, 0.5F * u_);
-    if (has_request_on_way()) draw_packet(canvas, beside(share - 0.3F * step));
+    if (back == nullptr || back->cut || back->held || has_waiting_message(scenario::one_way_link(link.from, link.to)))
+      return;
+    const float side = link.from == client_ ? u_ : -u_;
+    canvas.line({at.x + 1.6F * side, at.y}, {at.x + 0.8F * side, at.y}, {hue_, kWireEm * u_}, kArrowEm * u_);
   }
 
   bool has_waiting_message(const std::string& id) const {
@@ -223,7 +169,7 @@ class ConnectionView {
     canvas.line({flap.right(), flap.y}, {at.x, at.y + 0.05F * u_}, fold);
   }
 
-  /// A heartbeat refills the timer when it is seen to arrive.
+  /// A heartbeat refills the ring when it is seen to arrive.
   float shown_share() const {
     if (session_->life == trace::SessionLife::kLive && is_timer_stopped(sheet_, *session_)) return 1;
     const bool is_on_its_way = heartbeat_ != trace::kNoEvent && session_->life == trace::SessionLife::kLive &&
@@ -234,52 +180,33 @@ class ConnectionView {
     return time_left(earlier != nullptr ? *earlier : *session_, now_.time_us);
   }
 
-  /// Empty if they do not fit into `room`.
-  std::string timer_words(const scene::Canvas& canvas, float room) const {
-    const auto fitting = [&](const std::string& full, const std::string& brief, const std::string& least) {
-      const std::string_view words = canvas.first_fitting({full, brief, least}, sheet_.small, room);
-      return sheet_.width(words, sheet_.small) <= room ? std::string(words) : "";
-    };
-    const std::optional<Terms>& terms = sheet_.shown.terms;
-    if (terms && session_->life == trace::SessionLife::kExpired)
-      return fitting(sheet_.say("picture.model.expired", terms->lease), sheet_.say("scene.state_expired"), "");
-    if (session_->life == trace::SessionLife::kExpired)
-      return fitting(sheet_.say("picture.session.expired"), sheet_.say("scene.state_expired"), "");
-    if (session_->life == trace::SessionLife::kClosed)
-      return fitting(sheet_.say("picture.session.closed"), sheet_.say("scene.state_closed"), "");
-    if (const std::string countdown = countdown_words(sheet_, *session_); !countdown.empty())
-      return fitting(countdown, seconds_left(sheet_, *session_), "");
-    if (sheet_.shown.is_steady) return {};
-    const std::string timeout = seconds_text(session_->timeout_us, sheet_.look.language);
-    if (terms) return fitting(sheet_.say("picture.slider", terms->lease, timeout), timeout, "");
-    return fitting(sheet_.say("picture.session.timeout", timeout), sheet_.say("picture.session.brief", timeout),
-                   timeout);
-  }
-
-  void add_timer() {
-    const std::string pointer = "/sessions/" + session_id_;
-    const bool is_named = names_session();
-    const bool has_expired = session_->life == trace::SessionLife::kExpired;
-    scene::Stroke stroke = {hue_, (is_named ? 0.22F : 0.14F) * u_};
-    if (is_overdue(sheet_, *session_)) stroke.ink = ink_of(Role::kWarn);
-    if (is_timer_stopped(sheet_, *session_)) stroke.ink = ink_of(Role::kTextDim);
-    if (!is_named) stroke.ink.opacity = kImplicitOpacity;
-    std::vector<std::string> pointers;
-    if (is_named) pointers = {pointer, pointer + "/life", pointer + "/timeout_us", pointer + "/heard_us"};
-    const scene::Rect ring = timer_rect();
-    sheet_.add(region_id(ThingKind::kSession, session_id_), ring, std::move(pointers), [&](scene::Canvas& canvas) {
-      draw_timer(sheet_, canvas, place_.to, shown_share(), stroke);
-      if (!is_named || is_level()) return;
-      const Role role = has_expired ? Role::kDanger : is_overdue(sheet_, *session_) ? Role::kWarn : Role::kTextDim;
-      const float line = sheet_.line_em(1.2F) * u_;
-      if (const std::string words = timer_words(canvas, place_.label_room); !words.empty()) {
-        canvas.text({ring.right() + 0.3F * u_, place_.to.y + 0.15F * u_, place_.label_room, line}, words,
-                    {sheet_.small, ink_of(role)});
-      } else if (sheet_.shown.is_steady && !sheet_.look.on_phone()) {
-        canvas.text({place_.to.x - place_.room_below / 2, ring.bottom(), place_.room_below, line},
-                    timer_words(canvas, place_.room_below), centered(sheet_.small, ink_of(role)));
+  /// The client's nodes hang on its ring, one behind the other. Those of a deadlock are part of its red cycle.
+  void add_stems() {
+    if (place_.nodes.empty()) return;
+    const float y = place_.ring.y;
+    sheet_.add("band/stem/" + client_, {place_.ring.x, y, 0, 0}, {}, [&](scene::Canvas& canvas) {
+      float x = place_.ring.x;
+      for (auto node = place_.nodes.rbegin(); node != place_.nodes.rend(); ++node) {
+        scene::Stroke stroke = {node->frame.ink, kOutlineEm * u_, node->frame.style};
+        if (place_.is_deadlocked && node != place_.nodes.rbegin()) stroke = {ink_of(Role::kDanger), kMarkEm * u_};
+        canvas.line({x, y}, {node->cell.right(), y}, stroke);
+        x = node->cell.x;
       }
     });
+  }
+
+  void add_ring() {
+    const std::string pointer = "/sessions/" + session_id_;
+    scene::Stroke stroke = {hue_, (names_session() ? kRingStrokeEm : kMarkEm) * u_};
+    if (is_overdue(sheet_, *session_)) stroke.ink = ink_of(Role::kWarn);
+    if (is_timer_stopped(sheet_, *session_)) stroke.ink = ink_of(Role::kTextDim);
+    if (!names_session()) stroke.ink.opacity = kImplicitOpacity;
+    std::vector<std::string> pointers;
+    if (names_session()) pointers = {pointer, pointer + "/life", pointer + "/timeout_us", pointer + "/heard_us"};
+    const float radius = kRingRadiusEm * u_;
+    sheet_.add(region_id(ThingKind::kSession, session_id_),
+               scene::Rect{place_.ring.x, place_.ring.y, 0, 0}.inset(-radius), std::move(pointers),
+               [&](scene::Canvas& canvas) { draw_ring(canvas, place_.ring, radius, shown_share(), stroke); });
   }
 
   Sheet& sheet_;
@@ -294,91 +221,76 @@ class ConnectionView {
   const int64_t heartbeat_;
 };
 
-/// The server of a link of this client that the step names; empty if it names none.
-std::string named_server(const Sheet& sheet, const std::string& client) {
-  for (const auto& [id, link] : sheet.moment.snapshot.links) {
-    if (link.from != client && link.to != client) continue;
-    const std::string& other = link.from == client ? link.to : link.from;
-    if (sheet.moment.snapshot.servers.contains(other) && sheet.shown.has("/links/" + id)) return other;
-  }
-  return {};
-}
-
-}  // namespace
-
-std::string shown_session(const Sheet& sheet, const std::string& client) {
-  std::string named;
-  std::string latest;
-  for (const auto& [id, session] : sheet.moment.snapshot.sessions) {
-    if (session.client != client) continue;
-    if (sheet.shown.has("/sessions/" + id)) named = id;
-    latest = session.life == trace::SessionLife::kClosed ? "" : id;
-  }
-  // In another system, a waiter may have no lease.
-  if (!named.empty() || sheet.shown.terms) return named;
-  return sheet.shown.has_client(client) && !sheet.shown.withholds("/sessions/" + latest) ? latest : "";
-}
-
-std::string connected_server(const Sheet& sheet, const std::string& client) {
+/// A client of independent Redis masters has a wire to each. They branch from one bus, the `rank`-th of `count`.
+void add_bus(Sheet& sheet, const ConnectionPlace& place, size_t rank, size_t count) {
   const trace::Snapshot& now = sheet.moment.snapshot;
-  const trace::ClientRow* row = trace::find(now.clients, client);
-  if (std::string named = named_server(sheet, client); !named.empty() || row == nullptr) return named;
-  if (now.servers.empty() || (now.servers.size() > 1 && scene::has_independent_servers(sheet.scenario()))) return {};
-  if (row->connection == trace::Connection::kConnected && row->process != trace::Process::kCrashed) return row->server;
-  const std::string shown = shown_session(sheet, client);
-  const trace::SessionRow* session = trace::find(now.sessions, shown.empty() ? row->session : shown);
-  if (session == nullptr || (shown.empty() && session->life == trace::SessionLife::kClosed)) return {};
-  if (!session->server.empty()) return session->server;
-  if (now.servers.size() == 1) return now.servers.begin()->first;
-  // Its last connection is drawn as closed.
-  const auto is_own = [&](const trace::Event& event) { return event.lane == client; };
-  const trace::Event connected = sheet.last_event(trace::EventKind::kConnected, is_own);
-  if (connected.index == trace::kNoEvent) return {};
-  return sheet.moment.run.snapshot(connected.index).clients.at(client).server;
-}
-
-void add_connection(Sheet& sheet, const std::string& client, const ConnectionPlace& place) {
-  ConnectionView(sheet, client, place).draw();
-}
-
-void add_connections_to_masters(Sheet& sheet, const std::string& client, scene::Point from, size_t rank, size_t count) {
-  constexpr float kFirstRailEm = 0.9F;
-  constexpr float kBetweenRailsEm = 0.35F;
-  const trace::Snapshot& now = sheet.moment.snapshot;
-  const float u = sheet.u;
-  const float width = kHairlineEm * u;
-  const scene::Stroke open = {{Role::kIdentity, sheet.identity(client)}, width};
+  const std::string& client = place.client;
+  const scene::Stroke open = {sheet.hue(client), kOutlineEm * sheet.u};
   std::vector<std::string> pointers;
   for (const auto& [id, server] : now.servers) {
     for (const std::string& link : {scenario::one_way_link(client, id), scenario::one_way_link(id, client)})
       pointers.push_back("/links/" + link);
   }
-  const Sprite* first = sheet.picture.find(region_id(ThingKind::kServer, now.servers.begin()->first));
-  if (first == nullptr) return;
-  const float top = first->rect.y;
-  const float rail = top - (kFirstRailEm + kBetweenRailsEm * static_cast<float>(rank)) * u;
-  if (rail <= from.y) return;
+  const scene::Rect area = *place.curves;
+  const float bus = area.right() - area.w / 2 * static_cast<float>(rank) / static_cast<float>(count);
+  const scene::Rect rect = {bus, place.card.y - kArrowEm * sheet.u, place.card.x - bus, 2 * kArrowEm * sheet.u};
   const std::string id = region_id(ThingKind::kLinkBand, scenario::one_way_link(client, "masters"));
-  sheet.add(id, {from.x - u, from.y, 2 * u, rail - from.y}, std::move(pointers), [&](scene::Canvas& canvas) {
-    canvas.path({from, {from.x, rail}}, open, 0);
-    float left = from.x;
-    float right = from.x;
+  sheet.add(id, rect, std::move(pointers), [&](scene::Canvas& canvas) {
+    canvas.path({place.card, {bus, place.card.y}}, open, 0);
+    float top = place.card.y;
+    float bottom = top;
     for (const auto& [name, server] : now.servers) {
-      const scene::Rect card = sheet.picture.find(region_id(ThingKind::kServer, name))->rect;
-      const float x = card.x + card.w * static_cast<float>(rank + 1) / static_cast<float>(count + 1);
-      left = std::min(left, x);
-      right = std::max(right, x);
+      const scene::Point port = port_on(sheet.picture.find(region_id(ThingKind::kServer, name))->rect, rank, count);
+      top = std::min(top, port.y);
+      bottom = std::max(bottom, port.y);
       const bool is_blocked = trace::is_blocked(now, client, name) || trace::is_blocked(now, name, client);
       scene::Stroke stroke = open;
       if (server.process == trace::Process::kCrashed)
-        stroke = {ink_of(Role::kTextDim), width, scene::LineStyle::kDashed};
-      if (is_blocked) stroke = {ink_of(Role::kWarn), width, scene::LineStyle::kDotted};
-      canvas.line({x, rail}, {x, top}, stroke);
-      canvas.circle({x, rail}, 0.12F * u, open.ink);
-      if (is_blocked) canvas.cross({x, top - 0.4F * u}, 0.5F * u, {ink_of(Role::kWarn), 0.12F * u});
+        stroke = {ink_of(Role::kTextDim), open.width, scene::LineStyle::kDashed};
+      if (is_blocked) stroke = {ink_of(Role::kWarn), open.width, scene::LineStyle::kDotted};
+      canvas.line({bus, port.y}, port, stroke);
+      canvas.circle({bus, port.y}, kMarkEm * sheet.u, open.ink);
+      if (is_blocked)
+        canvas.cross({area.x + area.w / 4, port.y}, kArrowEm * sheet.u,
+                     {ink_of(Role::kWarn), kStrongOutlineEm * sheet.u});
     }
-    canvas.line({left, rail}, {right, rail}, open);
+    canvas.line({bus, top}, {bus, bottom}, open);
   });
+}
+
+/// Among many clients, only the first few that think they hold the lock have a bus.
+void add_buses(Sheet& sheet, std::vector<ConnectionPlace> places) {
+  constexpr size_t kBusesMax = 3;
+  const bool is_crowded = places.size() > kBusesMax;
+  std::erase_if(places, [&](const ConnectionPlace& place) {
+    return is_crowded && !trace::believes_to_hold(sheet.moment.snapshot.clients.at(place.client));
+  });
+  const size_t count = std::min(kBusesMax, places.size());
+  for (size_t rank = 0; rank < count; ++rank) {
+    const trace::Process process = sheet.moment.snapshot.clients.at(places[rank].client).process;
+    if (process != trace::Process::kNotStarted && process != trace::Process::kCrashed)
+      add_bus(sheet, places[rank], rank, count);
+  }
+}
+
+}  // namespace
+
+void add_connections(Sheet& sheet, const std::vector<ConnectionPlace>& places) {
+  if (places.empty()) return;
+  const bool has_servers = places.front().curves.has_value();
+  if (has_servers && sheet.moment.snapshot.servers.size() > 1 && scene::has_independent_servers(sheet.scenario()))
+    return add_buses(sheet, places);
+  std::vector<std::string> servers;
+  servers.reserve(places.size());
+  for (const ConnectionPlace& place : places) servers.push_back(connected_server(sheet, place.client));
+  for (auto server = servers.begin(); server != servers.end(); ++server) {
+    std::optional<scene::Point> port;
+    if (const Sprite* card = sheet.picture.find(region_id(ThingKind::kServer, *server))) {
+      port = port_on(card->rect, static_cast<size_t>(std::count(servers.begin(), server, *server)),
+                     static_cast<size_t>(std::count(servers.begin(), servers.end(), *server)));
+    }
+    ConnectionView(sheet, places[static_cast<size_t>(server - servers.begin())]).draw(port);
+  }
 }
 
 const Sprite* connection_of(const Picture& picture, const std::string& client) {
@@ -386,35 +298,6 @@ const Sprite* connection_of(const Picture& picture, const std::string& client) {
   const auto found = std::find_if(picture.sprites.begin(), picture.sprites.end(),
                                   [&](const Sprite& one) { return one.id.starts_with(prefix); });
   return found == picture.sprites.end() ? nullptr : &*found;
-}
-
-void start_connections_below(Sheet& sheet, scene::Rect plate) {
-  for (Sprite& sprite : sheet.picture.sprites) {
-    if (!stands_for(sprite.id, ThingKind::kLinkBand)) continue;
-    std::vector<scene::Point>& line = std::get<scene::Path>(sprite.shapes.front()).points;
-    if (line.front().x == line.back().x && passes_through(line.front(), line.back(), plate))
-      line.front().y = std::min(plate.bottom(), line.back().y);
-  }
-}
-
-void draw_timer(const Sheet& sheet, scene::Canvas& canvas, scene::Point center, float share, scene::Stroke stroke) {
-  constexpr int kSegments = 20;  // always as many, so that one timer can turn into another
-  constexpr float kLeastShare = 0.01F;
-  const float radius = kTimerRadiusEm * sheet.u - stroke.width / 2;
-  canvas.circle(center, radius, ink_of(Role::kBackground), {ink_of(Role::kLine), stroke.width});
-  if (share < kLeastShare) return;
-  std::vector<scene::Point> arc;
-  for (int index = 0; index <= kSegments; ++index) {
-    const float angle = 2 * std::numbers::pi_v<float> * share * static_cast<float>(index) / kSegments;
-    arc.push_back({center.x + radius * std::sin(angle), center.y - radius * std::cos(angle)});
-  }
-  canvas.path(std::move(arc), stroke, 0);
-}
-
-std::string countdown_words(const Sheet& sheet, const trace::SessionRow& session) {
-  if (sheet.shown.asks || !is_overdue(sheet, session)) return {};
-  const bool is_estimate = is_real(sheet.moment.run);
-  return sheet.say(is_estimate ? "picture.session.left_about" : "picture.key.left", seconds_left(sheet, session));
 }
 
 }  // namespace lockstep::views

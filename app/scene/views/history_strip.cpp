@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "scene/views/content.h"
 #include "scene/views/history.h"
 #include "scene/views/parts.h"
 #include "scene/views/time_axis.h"
@@ -11,6 +12,10 @@
 
 namespace lockstep::views {
 namespace {
+
+constexpr size_t kStripRowsMax = 5;
+constexpr float kAxisEm = 1.5F;
+constexpr ByDensity kStripPitchEm = {1.35F, 1.2F, 1.2F};
 
 class HistoryStrip {
   using Role = scene::Role;
@@ -26,7 +31,7 @@ class HistoryStrip {
         has_values_(sheet.shown.has_any("/resources/")) {
     choose_lanes();
     const auto rows = static_cast<float>(lanes_.size() + (has_values_ ? 2 : 1));
-    pitch_ = std::min(1.5F * u_, (rect.h - kAxisEm * u_) / rows);
+    pitch_ = (rect.h - kAxisEm * u_) / rows;
     float names = sheet.width(service_name(), sheet.small);
     if (has_values_) names = std::max(names, sheet.width(value_name(), sheet.small));
     for (const std::string& client : lanes_) names = std::max(names, sheet.width(lane_name(client), sheet.small));
@@ -58,10 +63,6 @@ class HistoryStrip {
   }
 
   void draw() {
-    // In a lesson, timing becomes the point with the first fault.
-    if (!sheet_.shown.is_steady &&
-        std::none_of(lanes_.begin(), lanes_.end(), [&](const auto& one) { return has_fault(one); }))
-      return;
     draw_overlaps();
     for (size_t row = 0; row < lanes_.size(); ++row) draw_name(row, lane_name(lanes_[row]));
     draw_name(lanes_.size(), service_name());
@@ -78,11 +79,9 @@ class HistoryStrip {
   }
 
  private:
-  static constexpr float kAxisEm = 1.3F;
   static constexpr float kAfterNowEm = 2.4F;  // for the present value
   static constexpr float kLockEm = 1.2F;
   static constexpr TimeUs kLeastSpanUs = 10 * kSecond;
-  static constexpr size_t kRowsMax = 5;
   static constexpr int kLabelsMax = 12;
 
   static TimeUs first_time(const Sheet& sheet) {
@@ -120,7 +119,7 @@ class HistoryStrip {
 
   /// If not all clients fit, those with a fault come first, and then those that have held the lock last.
   void choose_lanes() {
-    const size_t room = kRowsMax - (has_values_ ? 2 : 1);
+    const size_t room = kStripRowsMax - (has_values_ ? 2 : 1);
     lanes_ = shown_clients(sheet_);
     // The cards of a folded queue change places, and the lanes must not.
     std::stable_sort(lanes_.begin(), lanes_.end(), [&](const auto& one, const auto& other) {
@@ -141,8 +140,7 @@ class HistoryStrip {
   }
 
   std::string lane_name(const std::string& client) const {
-    constexpr float kNameEm = 6;
-    return sheet_.say("picture.history.thinks", name_within(sheet_, client, sheet_.small, kNameEm * u_));
+    return sheet_.say("picture.history.thinks", sheet_.name_of(client));
   }
   /// A lesson that does not show the lock service may be about another one.
   std::string service_name() const {
@@ -322,6 +320,12 @@ class HistoryStrip {
       const std::string names = trace::client_names(stretch->state, sheet_.look.language);
       const std::string full = sheet_.say(
           stretch->state.size() > 1 ? i18n::Key("picture.history.hold") : i18n::Key("picture.history.holds"), names);
+      const auto is_drawn = [&](const std::string& client) {
+        const trace::ClientRow* row = trace::find(sheet_.moment.snapshot.clients, client);
+        const bool has_node = row != nullptr && sheet_.moment.snapshot.znodes.contains(row->node);
+        return sheet_.shown.has_client(client) || (has_node && sheet_.shown.has_node(client));
+      };
+      if (!std::all_of(stretch->state.begin(), stretch->state.end(), is_drawn)) continue;
       if (labels_left_ <= kValueLabels && has_values_) continue;
       const bool is_new = stretch == history_.holders.rbegin() && sheet_.width(names, sheet_.small) + 0.4F * u_ > bar.w;
       const scene::Ink wash = {Role::kIdentityWash, identity};
@@ -376,12 +380,7 @@ class HistoryStrip {
   int labels_left_ = kLabelsMax;
 };
 
-}  // namespace
-
-void add_history_strip(Sheet& sheet) {
-  if (!fits_history(sheet.shown, sheet.look) || shown_clients(sheet).empty()) return;
-  if (!sheet.shown.table.empty()) return;  // It has the strip's place.
-  const scene::Rect rect = sheet.row(sheet.margin, sheet.look.size.w - 2 * sheet.margin, kHistoryTopEm, kHistoryEm);
+void draw_history_strip(Sheet& sheet, scene::Rect rect) {
   scene::Rect axis;
   std::vector<std::pair<std::string, scene::Rect>> fault_bars;
   sheet.add(region_id(ThingKind::kHistory), rect, {}, [&](scene::Canvas& canvas) {
@@ -390,7 +389,6 @@ void add_history_strip(Sheet& sheet) {
     axis = strip.axis();
     fault_bars = strip.fault_bars();
   });
-  if (sheet.picture.sprites.back().shapes.empty()) sheet.picture.sprites.pop_back();
   if (!sheet.shown.scrub) return;
   // The window puts its knob on the axis, and lets the user select a fault.
   sheet.add(region_id(ThingKind::kTimeAxis), axis, {}, [](scene::Canvas&) {});
@@ -398,6 +396,44 @@ void add_history_strip(Sheet& sheet) {
     const auto& [client, bar] = fault_bars[index];
     sheet.add(region_id(ThingKind::kFaultBar, client, std::to_string(index + 1)), bar, {}, [](scene::Canvas&) {});
   }
+}
+
+bool has_had_fault(const Sheet& sheet) {
+  const History history = history_of(sheet.moment, shown_clients(sheet), 0);
+  return std::any_of(history.clients.begin(), history.clients.end(), [](const auto& client) {
+    const auto& faults = client.second.faults;
+    return std::any_of(faults.begin(), faults.end(), [](const auto& stretch) { return !stretch.state.empty(); });
+  });
+}
+
+/// A strip that is dragged keeps its place and size, whatever happens above it.
+Band scrub_band() {
+  static constexpr Densities kOwn = {TextSize::kSmall, Density::kRoomy, Density::kCompact};
+  const auto height = [](const Sheet& sheet, float /*width*/) {
+    return flex::fixed((kStripRowsMax * kStripPitchEm.at(kOwn.height) + kAxisEm) * text_px(sheet.look, kOwn.text));
+  };
+  const auto draw = [](Sheet& sheet, scene::Rect area) {
+    const Densities usual = sheet.densities;
+    sheet.use(sheet.look, kOwn);
+    draw_history_strip(sheet, area);
+    sheet.use(sheet.look, usual);
+  };
+  return {"history", height, draw};
+}
+
+}  // namespace
+
+std::optional<Band> history_band(const Sheet& sheet) {
+  const size_t clients = shown_clients(sheet).size();
+  // In a lesson, timing becomes the point with the first fault.
+  if (!sheet.shown.has_history || clients == 0 || (!sheet.shown.is_steady && !has_had_fault(sheet)))
+    return std::nullopt;
+  if (sheet.shown.scrub) return scrub_band();
+  const size_t rows = std::min(kStripRowsMax, clients + (sheet.shown.has_any("/resources/") ? 2 : 1));
+  const auto height = [rows](const Sheet& own, float /*width*/) {
+    return flex::fixed(static_cast<float>(rows) * own.down(kStripPitchEm) + kAxisEm * own.u);
+  };
+  return Band{"history", height, draw_history_strip};
 }
 
 }  // namespace lockstep::views

@@ -113,6 +113,49 @@ bool intersects(const scene::Rect& one, const scene::Rect& other) {
   return one.x < other.right() && other.x < one.right() && one.y < other.bottom() && other.y < one.bottom();
 }
 
+void shrink(Picture& picture, float scale) {
+  const auto point = [&](scene::Point& at) { at = {scale * at.x, scale * at.y}; };
+  const auto rect = [&](scene::Rect& at) { at = {scale * at.x, scale * at.y, scale * at.w, scale * at.h}; };
+  const auto shrink_shape = [&]<class Drawn>(Drawn& shape) {
+    if constexpr (requires { shape.rect; }) rect(shape.rect);
+    if constexpr (requires { shape.center; }) point(shape.center);
+    if constexpr (requires { shape.points; }) std::for_each(shape.points.begin(), shape.points.end(), point);
+    if constexpr (requires { shape.from; }) {
+      point(shape.from);
+      point(shape.to);
+    }
+    if constexpr (requires { shape.radius; }) shape.radius *= scale;
+    if constexpr (requires { shape.arrow; }) shape.arrow *= scale;
+    if constexpr (requires { shape.stroke; }) shape.stroke.width *= scale;
+    if constexpr (requires { shape.size; }) shape.size.px *= scale;
+  };
+  for (Sprite& sprite : picture.sprites) {
+    rect(sprite.rect);
+    for (Shape& shape : sprite.shapes) std::visit(shrink_shape, shape);
+  }
+  rect(picture.caption_slot);
+  picture.is_legible = false;
+}
+
+scene::Rect transposed(const scene::Rect& rect) { return {rect.y, rect.x, rect.h, rect.w}; }
+
+void transpose(Picture& picture) {
+  const auto point = [](scene::Point& at) { std::swap(at.x, at.y); };
+  const auto transpose_shape = [&]<class Drawn>(Drawn& shape) {
+    if constexpr (requires { shape.rect; }) shape.rect = transposed(shape.rect);
+    if constexpr (requires { shape.center; }) point(shape.center);
+    if constexpr (requires { shape.points; }) std::for_each(shape.points.begin(), shape.points.end(), point);
+    if constexpr (requires { shape.from; }) {
+      point(shape.from);
+      point(shape.to);
+    }
+  };
+  for (Sprite& sprite : picture.sprites) {
+    sprite.rect = transposed(sprite.rect);
+    for (Shape& shape : sprite.shapes) std::visit(transpose_shape, shape);
+  }
+}
+
 bool Sprite::is_solid() const {
   constexpr ThingKind kSolid[] = {ThingKind::kClient,    ThingKind::kClientChip,    ThingKind::kZnode,
                                   ThingKind::kField,     ThingKind::kServer,        ThingKind::kResource,
@@ -148,13 +191,18 @@ scene::Scene flatten(const Picture& picture) {
 
 Picture blend(const Picture& from, const Picture& to, float share) {
   if (share >= 1) return to;
-  Picture result = {to.size, {}};
+  Picture result = {to.size, {}, to.densities, to.caption_slot, to.is_legible};
+  // When rows become columns, things would pass through each other.
+  const bool moves = from.densities.is_upright == to.densities.is_upright;
   for (const Sprite& sprite : to.sprites) {
-    const Sprite* old = from.find(sprite.id);
+    const Sprite* old = moves ? from.find(sprite.id) : nullptr;
     result.sprites.push_back(old != nullptr ? blended_sprite(*old, sprite, share) : faded_sprite(sprite, share));
   }
   for (const Sprite& sprite : from.sprites) {
-    if (to.find(sprite.id) == nullptr) result.sprites.emplace_back(faded_sprite(sprite, 1 - share)).is_leaving = true;
+    if (moves && to.find(sprite.id) != nullptr) continue;
+    // A button is gone before its card has moved away from it.
+    const float speed = stands_for(sprite.id, ThingKind::kTurnControl) ? 4 : 1;
+    result.sprites.emplace_back(faded_sprite(sprite, 1 - speed * share)).is_leaving = true;
   }
   return result;
 }

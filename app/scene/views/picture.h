@@ -7,6 +7,7 @@
 
 #include "scene/scene.h"
 #include "scene/thing.h"
+#include "scene/views/sizes.h"
 
 namespace lockstep::views {
 
@@ -27,7 +28,10 @@ struct Sprite {
 
 struct Picture {
   scene::Size size;
-  std::vector<Sprite> sprites;  ///< painted first to last
+  std::vector<Sprite> sprites = {};  ///< painted first to last
+  Densities densities = {};
+  scene::Rect caption_slot = {};
+  bool is_legible = true;  ///< false if it had to shrink, so that its text is smaller than the look allows
 
   /// nullptr if there is none.
   const Sprite* find(std::string_view id) const;
@@ -37,6 +41,13 @@ struct Picture {
 /// Where the letters are.
 scene::Rect ink_rect(const scene::Text& text, const scene::TextMeasure& measure);
 bool intersects(const scene::Rect& one, const scene::Rect& other);
+
+/// Scales everything in it towards its top left corner, and leaves its size.
+void shrink(Picture& picture, float scale);
+
+/// Exchanges x and y. The letters of a text stay upright.
+scene::Rect transposed(const scene::Rect& rect);
+void transpose(Picture& picture);
 
 scene::Scene flatten(const Picture& picture);
 /// The picture at `share` (0 to 1) of the way. Sprites that are in both move, and the others fade.

@@ -6,8 +6,10 @@
 #include <utility>
 #include <variant>
 
+#include "base/utf8.h"
 #include "recipes/fields.h"
 #include "scene/line_breaks.h"
+#include "scene/views/folded_cast.h"
 
 namespace lockstep::views {
 namespace {
@@ -16,6 +18,7 @@ namespace {
 void dim_shape(scene::Shape& shape) {
   constexpr float kOpacity = 0.4F;
   std::visit(overloaded{[](scene::Text& text) {
+                          text.tints.clear();
                           if (text.ink.role == scene::Role::kText || text.ink.role == scene::Role::kIdentity)
                             text.ink = ink_of(scene::Role::kTextDim);
                         },
@@ -37,35 +40,47 @@ std::vector<std::string> parts_of_name(const std::string& name) {
   return parts;
 }
 
-float content_top(const VisibleItems& shown, const Look& look) {
-  float height = fits_history(shown, look) ? kHeightWithHistoryEm : height_em(look.captioned);
-  if (fits_code_below_stage(shown, look)) height = std::max(height, kHeightAboveCodeEm + shown.code_em);
-  return std::round(std::max(0.0F, look.size.h - height * look.px) / 2 + 0.6F * look.px);
+/// Only the clients that matter most keep a row.
+std::optional<VisibleItems> with_fold(const Moment& moment, const VisibleItems& shown) {
+  if (shown.cast.size() <= kRowsMax || !shown.folded.empty()) return std::nullopt;
+  std::vector<std::string> clients = shown.cast;
+  std::erase_if(clients, [&](const std::string& id) { return !shown.has_client(id); });
+  if (clients.size() <= kRowsMax) return std::nullopt;
+  FoldedCast cast = fold_cast(moment, clients, kRowsBesideFold);
+  VisibleItems folded = shown;
+  folded.cast = std::move(cast.shown);
+  folded.folded = std::move(cast.folded);
+  return folded;
 }
 
-std::optional<VisibleItems> code_step_as_stage(const VisibleItems& shown, const Look& look) {
-  if (shown.view != Kind::kCode || !fits_code_below_stage(shown, look)) return std::nullopt;
-  VisibleItems staged = shown;
-  staged.view = shown.has("/servers") ? Kind::kServers : Kind::kStage;
-  staged.has_history = false;
-  return staged;
+/// The first characters of a name that is longer than `most`, with an ellipsis.
+std::string shortened_name(const std::string& name, size_t most) {
+  size_t columns = 0;
+  size_t kept = 0;
+  for (size_t at = 0; at < name.size();) {
+    const Utf8Character character = character_at(name, at);
+    at += character.bytes.size();
+    columns += character.wide() ? 2U : 1U;
+    if (columns < most) kept = at;
+    if (columns > most) return name.substr(0, kept) + "…";
+  }
+  return name;
 }
 
-/// A tight layout on a slide keeps clear of the edge, which a projector may cut off.
-float margin_em(const Look& look) {
-  if (!look.on_phone()) return 1;
-  return is_as_narrow_as_phone(look) ? 0.2F : 0.7F;
-}
+std::string without_trailing_spaces(const std::string& line) { return line.substr(0, line.find_last_not_of(' ') + 1); }
 
 }  // namespace
 
-bool is_as_narrow_as_phone(const Look& look) {
-  constexpr float kSlideWidthEm = 40;
-  return look.size.w < kSlideWidthEm * look.least_px;
-}
-
-float spare_height_em(const Sheet& sheet, float most_em) {
-  return sheet.look.on_phone() ? 0 : std::clamp(sheet.y(0) / sheet.u - 1, 0.0F, most_em);
+float text_px(const Look& look, TextSize size) {
+  const float usual = std::round(look.px / kLargestScale);
+  const float least = std::min(look.px, look.least_px > 0 ? look.least_px : kLeastScale * look.px);
+  switch (size) {
+    case TextSize::kLargest: return look.px;
+    case TextSize::kUsual: return std::max(least, usual);
+    case TextSize::kSmall: return std::max(least, kSmallScale * usual);
+    case TextSize::kLeast: break;
+  }
+  return least;
 }
 
 WholeStage::WholeStage(const Moment& moment, const Look& look)
@@ -87,54 +102,55 @@ const WholeStage& Sheet::whole() const {
   return *whole_;
 }
 
-Sheet::Sheet(const Moment& at, const VisibleItems& things, const Look& how)
-    : staged_(code_step_as_stage(things, how)),
-      moment(at),
-      shown(staged_ ? *staged_ : things),
-      look(how),
-      u(how.px),
-      margin(margin_em(how) * u),
-      small{scene::Font::kSans, std::max(kSmallScale * u, how.least_px)},
-      body{scene::Font::kSans, std::max(u, how.least_px)},
-      bold{scene::Font::kBold, body.px},
-      mono{scene::Font::kMono, small.px},
-      large{scene::Font::kBold, kLargeScale * u},
-      picture{how.size, {}},
-      top_(content_top(things, how)) {}
+Sheet::Sheet(const Moment& at, const VisibleItems& things, const Look& how, const Densities& chosen)
+    : folded_(with_fold(at, things)), moment(at), shown(folded_ ? *folded_ : things), picture{how.size} {
+  use(how, chosen);
+}
+
+void Sheet::use(const Look& how, const Densities& chosen) {
+  look = how;
+  look.shared.layouts = nullptr;  // They may own this sheet.
+  densities = chosen;
+  u = text_px(look, densities.text);
+  const float small_px =
+      densities.text < TextSize::kSmall ? std::max(kSmallScale * u, text_px(look, TextSize::kLeast)) : u;
+  small = {scene::Font::kSans, small_px};
+  body = {scene::Font::kSans, u};
+  bold = {scene::Font::kBold, u};
+  mono = {scene::Font::kMono, small_px};
+  large = {scene::Font::kBold, kLargeScale * look.px};
+}
+
+bool Sheet::is_dimmed(const std::string& pointer) const {
+  return std::find(shown.dimmed.begin(), shown.dimmed.end(), pointer) != shown.dimmed.end();
+}
 
 void Sheet::add(std::string id, scene::Rect rect, std::vector<std::string> pointers,
                 const std::function<void(scene::Canvas&)>& draw) {
   scene::Canvas canvas(look.size, *look.measure);
   draw(canvas);
-  Sprite sprite = {std::move(id), rect, std::move(pointers), canvas.take().shapes};
-  if (!sprite.pointers.empty() && std::count(shown.dimmed.begin(), shown.dimmed.end(), sprite.pointers.front()) > 0)
-    std::for_each(sprite.shapes.begin(), sprite.shapes.end(), dim_shape);
-  picture.sprites.push_back(std::move(sprite));
+  std::vector<scene::Shape> shapes = canvas.take().shapes;
+  if (!pointers.empty() && is_dimmed(pointers.front())) std::for_each(shapes.begin(), shapes.end(), dim_shape);
+  std::vector<Sprite>& sprites = picture.sprites;
+  const auto found = std::find_if(sprites.begin(), sprites.end(), [&](const Sprite& one) { return one.id == id; });
+  if (found == sprites.end()) return sprites.push_back({std::move(id), rect, std::move(pointers), std::move(shapes)});
+  found->shapes.insert(found->shapes.end(), std::make_move_iterator(shapes.begin()),
+                       std::make_move_iterator(shapes.end()));
+  for (std::string& pointer : pointers) {
+    if (std::find(found->pointers.begin(), found->pointers.end(), pointer) == found->pointers.end())
+      found->pointers.push_back(std::move(pointer));
+  }
 }
 
-void Sheet::label(std::string id, scene::Rect rect, const std::string& text, const scene::TextStyle& style,
-                  std::vector<std::string> pointers) {
-  add(std::move(id), rect, std::move(pointers), [&](scene::Canvas& canvas) { canvas.text(rect, text, style); });
-}
-
-float Sheet::line_em(float usual_em) const {
-  constexpr float kLeastLeading = 1.05F;
-  return std::max(usual_em, kLeastLeading * small.px / u);
-}
-
-bool Sheet::is_low() const {
-  constexpr float kLowEm = 20;
-  return look.size.h < kLowEm * look.least_px;
-}
-
-std::vector<std::string> Sheet::wrapped(const std::string& text, float room) const {
-  if (!look.on_phone()) return scene::wrap_lines(*look.measure, text, small, room);
-  const auto trimmed = [](const std::string& line) { return line.substr(0, line.find_last_not_of(' ') + 1); };
-  const auto fits = [&](const std::string& line) { return width(trimmed(line), small) <= room; };
+std::vector<std::string> Sheet::wrapped(const std::string& text, scene::FontSize size, float room) const {
+  const auto fits = [&](const std::string& line) { return width(without_trailing_spaces(line), size) <= room; };
   std::vector<std::string> words = scene::breakable_pieces(text);
-  if (words.size() > 2 && words.back().size() <= 2 && fits(words[words.size() - 2] + words.back())) {
-    words[words.size() - 2] += words.back();
-    words.pop_back();
+  // A unit stays with its number, and a short last word with the one before.
+  for (size_t index = words.size(); index-- > 1;) {
+    const bool is_unit = words[index] == "s " || (index + 1 == words.size() && index > 1 && words[index].size() <= 3);
+    if (!is_unit || !fits(words[index - 1] + words[index])) continue;
+    words[index - 1] += words[index];
+    words.erase(words.begin() + static_cast<std::ptrdiff_t>(index));
   }
   std::vector<std::string> lines(1);
   for (const std::string& word : words) {
@@ -143,21 +159,30 @@ std::vector<std::string> Sheet::wrapped(const std::string& text, float room) con
       lines.back() += part;
     }
   }
-  std::transform(lines.begin(), lines.end(), lines.begin(), trimmed);
+  std::transform(lines.begin(), lines.end(), lines.begin(), without_trailing_spaces);
   return lines;
 }
 
-void Sheet::caption(const std::string& text) {
-  if (text.empty() || !look.captioned) return;
-  const scene::FontSize size = {scene::Font::kSans, look.on_phone() ? body.px : 1.12F * u};
-  const scene::Rect rect = row(margin, look.size.w - 2 * margin, std::max(21.7F, footer_bottom_em + 0.1F), 3.2F);
-  add(region_id(ThingKind::kCaption), rect, {}, [&](scene::Canvas& canvas) {
-    scene::Rect line = {rect.x, rect.y, rect.w, 1.6F * u};
-    for (const std::string& words : scene::wrap_lines(*look.measure, text, size, rect.w)) {
-      canvas.text(line, words, centered(size));
-      line.y += line.h;
-    }
-  });
+float Sheet::least_room(const std::string& text, scene::FontSize size) const {
+  float room = 0;
+  for (const std::string& word : scene::breakable_pieces(text)) {
+    constexpr size_t kLongestWholeName = 10;  // "ZooKeeper" and a space
+    for (const std::string& part : word.size() <= kLongestWholeName ? std::vector{word} : parts_of_name(word))
+      room = std::max(room, width(without_trailing_spaces(part), size));
+  }
+  return room;
+}
+
+std::string Sheet::name_of(const std::string& client) const {
+  constexpr ByDensity kLongestName = {16, 8, 5};
+  const auto most = static_cast<size_t>(kLongestName.at(densities.width));
+  std::string name = shortened_name(client, most);
+  const auto is_alike = [&](const std::string& other) {
+    return other != client && shortened_name(other, most) == name;
+  };
+  if (name == client || std::none_of(shown.cast.begin(), shown.cast.end(), is_alike)) return name;
+  const std::string number = std::to_string(identity_of(moment.run, client) + 1);
+  return shortened_name(client, most - std::min(most - 2, number.size())) + number;
 }
 
 int32_t Sheet::identity(const std::string& client) const {

@@ -5,7 +5,7 @@
 
 #include "scene/views/annotations.h"
 #include "scene/views/history.h"
-#include "scene/views/routing.h"
+#include "scene/views/layout.h"
 #include "scene/views/time_axis.h"
 
 namespace lockstep::views {
@@ -15,6 +15,9 @@ using scene::Role;
 
 constexpr float kKnobRadiusEm = 0.7F;
 constexpr float kTrackEm = 0.55F;
+constexpr ByDensity kTrackTopEm = {1.9F, 1.75F, 1.75F};
+constexpr ByDensity kSliderEm = {4.7F, 4.15F, 2.8F};
+constexpr ByDensity kCountBarEm = {2.2F, 1.6F, 1.2F};
 
 /// Colours each stretch of positions with one finding, and names the longest stretch of each finding.
 void draw_findings(const Sheet& sheet, scene::Canvas& canvas, const Slider& slider, scene::Rect track,
@@ -62,7 +65,7 @@ std::vector<std::string> case_lines(const Sheet& sheet, const std::string& name,
     std::vector<std::string> halves = {name.substr(0, at), name.substr(at + comma.size())};
     if (fits(halves[0]) && fits(halves[1])) return halves;
   }
-  return sheet.wrapped(name, room);
+  return sheet.wrapped(name, sheet.small, room);
 }
 
 /// The name of each position, in up to two lines below it. Empty if they do not fit.
@@ -73,7 +76,7 @@ std::vector<scene::Text> case_labels(const Sheet& sheet, const Slider& slider, s
   for (size_t position = 0; position < slider.cases.size(); ++position) {
     const std::string& name = slider.cases[position];
     const std::vector<std::string> lines = case_lines(sheet, name, room - 0.8F * sheet.u);
-    if (lines.size() > (sheet.look.on_phone() ? 1 : 2)) return {};
+    if (lines.size() > (sheet.is_tall() ? 2U : 1U)) return {};
     const float x = track.x + track.w * static_cast<float>(position) / static_cast<float>(slider.cases.size() - 1);
     const float left = track.x + room * static_cast<float>(position);
     float y = track.bottom() + 0.45F * sheet.u;
@@ -97,8 +100,14 @@ void draw_case_ticks(const Sheet& sheet, scene::Canvas& canvas, size_t count, sc
   }
 }
 
-/// The same in every tight layout, so that a track keeps its length while it is dragged.
-float side_margin(const Sheet& sheet) { return sheet.look.on_phone() ? 1.2F * sheet.look.least_px : 2 * sheet.u; }
+/// A slider must not change while it is dragged, whatever happens to the picture below it.
+Densities slider_densities(const Look& look) {
+  constexpr float kWithoutNamesEm = 17;
+  if (look.size.h < kWithoutNamesEm * look.px) return {TextSize::kLeast, Density::kCompact, Density::kFolded};
+  if (look.is_narrow() || look.size.h < kPictureHeightEm * look.px)
+    return {TextSize::kSmall, Density::kCompact, Density::kCompact};
+  return {};
+}
 
 void draw_knob(const Sheet& sheet, scene::Canvas& canvas, const Slider& slider, scene::Rect track) {
   const float share =
@@ -114,23 +123,20 @@ void draw_knob(const Sheet& sheet, scene::Canvas& canvas, const Slider& slider, 
                 {ink_of(Role::kBackground), 0.12F * sheet.u});
 }
 
-void add_slider(Sheet& sheet, const Slider& slider, size_t index, float raised_em) {
+void add_slider(Sheet& sheet, const Slider& slider, size_t index, scene::Rect area) {
   const float u = sheet.u;
-  const float side = side_margin(sheet);
-  const float pitch_em = sheet.is_low() ? 4.4F : 5.0F;
-  const scene::Rect rect =
-      sheet.row(side, sheet.look.size.w - 2 * side, pitch_em * static_cast<float>(index) - raised_em, 4.4F);
-  const float lift_em = slider.cases.empty() || sheet.look.on_phone() ? 0 : 0.55F;  // for a second line of names
-  const scene::Rect track = {rect.x, rect.y + (sheet.is_low() ? 1.9F : 2.2F - lift_em) * u, rect.w, kTrackEm * u};
+  const scene::Rect rect = {area.x + kKnobRadiusEm * u, area.y, area.w - 2 * kKnobRadiusEm * u, area.h};
+  const scene::Rect track = {rect.x, rect.y + sheet.down(kTrackTopEm), rect.w, kTrackEm * u};
   sheet.add(region_id(ThingKind::kSlider, std::to_string(index + 1)), rect, {}, [&](scene::Canvas& canvas) {
-    const std::vector<scene::Text> names = case_labels(sheet, slider, track);
-    const scene::Rect title = {rect.x, rect.y - lift_em * u, rect.w, 1.5F * u};
+    const bool has_names = sheet.densities.height != Density::kFolded;
+    const std::vector<scene::Text> names = has_names ? case_labels(sheet, slider, track) : std::vector<scene::Text>();
+    const scene::Rect title = {rect.x, rect.y, rect.w, 1.3F * u};
     const float taken = canvas.text(title, sheet.say("picture.slider", slider.label, slider.value), {sheet.bold});
     const bool has_findings =
         std::any_of(slider.findings.begin(), slider.findings.end(), [](const auto& one) { return one.has_value(); });
     if (slider.is_fixed && !has_findings && names.empty()) return;  // The title says all there is.
     canvas.box(track, track.h / 2, ink_of(Role::kLine));
-    draw_findings(sheet, canvas, slider, track, names.empty());
+    draw_findings(sheet, canvas, slider, track, has_names && names.empty());
     const std::optional<Finding> found = names.empty() ? std::nullopt : slider.findings[slider.position];
     if (found && taken + u + sheet.width(found->label, sheet.bold) <= title.w)
       canvas.text({title.x + taken + u, title.y, title.w - taken - u, title.h}, found->label,
@@ -141,30 +147,75 @@ void add_slider(Sheet& sheet, const Slider& slider, size_t index, float raised_e
   });
 }
 
-void add_count_bar(Sheet& sheet, const SliderView& view, size_t index, float top_em) {
-  const float u = sheet.u;
-  const CountBar& bar = view.bars[index];
-  const float side = side_margin(sheet);
-  const scene::Rect rect = sheet.row(side, sheet.look.size.w - 2 * side, top_em + 6 * static_cast<float>(index), 5);
-  const float room = rect.w - sheet.width(std::to_string(view.count_max), sheet.large) - u;
-  const float wide = std::max(0.2F * u, room * static_cast<float>(bar.count) / static_cast<float>(view.count_max));
-  const bool is_larger =
-      std::any_of(view.bars.begin(), view.bars.end(), [&](const CountBar& one) { return one.count < bar.count; });
-  sheet.add(
-      region_id(ThingKind::kCount, std::to_string(index + 1)), rect, sheet.shown.pointers, [&](scene::Canvas& canvas) {
-        const scene::Ink ink = ink_of(view.bars.size() == 1 ? Role::kAccent : is_larger ? Role::kDanger : Role::kOk);
-        canvas.text({rect.x, rect.y, rect.w, 1.5F * u}, bar.label, {sheet.body});
-        canvas.box({rect.x, rect.y + 2.1F * u, wide, 2.2F * u}, kPlateRadiusEm * u, ink);
-        canvas.text({rect.x + wide + 0.6F * u, rect.y + 1.6F * u, rect.w - wide - 0.6F * u, 3.2F * u},
-                    std::to_string(bar.count), {sheet.large, ink});
-      });
+Band slider_band(const Slider& slider, size_t index) {
+  const auto height = [has_cases = !slider.cases.empty()](const Sheet& sheet, float /*width*/) {
+    const Densities densities = slider_densities(sheet.look);
+    const bool has_second_line = has_cases && densities.height == Density::kRoomy;
+    return flex::fixed((kSliderEm.at(densities.height) + (has_second_line ? 0.5F : 0)) *
+                       text_px(sheet.look, densities.text));
+  };
+  const auto draw = [&slider, index](Sheet& sheet, scene::Rect area) {
+    const Densities usual = sheet.densities;
+    sheet.use(sheet.look, slider_densities(sheet.look));
+    add_slider(sheet, slider, index, area);
+    sheet.use(sheet.look, usual);
+  };
+  return {region_id(ThingKind::kSlider, std::to_string(index + 1)), height, draw};
 }
 
-/// One lane with a bar for each turn at the lock, so that the count above it can be seen to add up.
-void add_turns(Sheet& sheet, float top_em, TimeUs end_us) {
+scene::FontSize count_font(const Sheet& sheet) { return sheet.is_tall() ? sheet.large : sheet.bold; }
+
+float count_height(const Sheet& sheet) {
+  return kLineHeight.roomy * sheet.u + 2 * sheet.down(kPartGapEm) +
+         std::max(sheet.down(kCountBarEm), kDigitsHeight * count_font(sheet).px);
+}
+
+void add_count_bar(Sheet& sheet, const SliderView& view, size_t index, scene::Rect area) {
   const float u = sheet.u;
-  const float side = side_margin(sheet);
-  const scene::Rect lane = sheet.row(side, sheet.look.size.w - 2 * side, top_em, 1.8F);
+  const CountBar& bar = view.bars[index];
+  const float side = kKnobRadiusEm * u;
+  const float extra = std::clamp(area.h / 2 - count_height(sheet), 0.0F, kCountBarEm.roomy * u);
+  const float height = count_height(sheet) + extra;
+  const scene::Rect rect = {area.x + side, area.center().y - height / 2, area.w - 2 * side, height};
+  const scene::Rect label = {rect.x, rect.y, rect.w, kLineHeight.roomy * u};
+  const float middle = (label.bottom() + rect.bottom()) / 2;
+  const float room = rect.w - sheet.width(std::to_string(view.count_max), count_font(sheet)) - u;
+  const float wide = std::max(kMarkEm * u, room * static_cast<float>(bar.count) / static_cast<float>(view.count_max));
+  const bool is_larger =
+      std::any_of(view.bars.begin(), view.bars.end(), [&](const CountBar& one) { return one.count < bar.count; });
+  Role role = is_larger ? Role::kDanger : Role::kOk;
+  if (view.bars.size() == 1) role = Role::kAccent;
+  sheet.add(region_id(ThingKind::kCount, std::to_string(index + 1)), rect, sheet.shown.pointers,
+            [&](scene::Canvas& canvas) {
+              const float high = sheet.down(kCountBarEm) + extra;
+              canvas.text(label, bar.label, {sheet.body});
+              canvas.box({rect.x, middle - high / 2, rect.w, high}, kPlateRadiusEm * u, ink_of(Role::kPanel));
+              canvas.box({rect.x, middle - high / 2, wide, high}, kPlateRadiusEm * u, ink_of(role));
+              canvas.text({rect.x + wide + u / 2, middle - high / 2, rect.w - wide - u / 2, high},
+                          std::to_string(bar.count), {count_font(sheet), ink_of(role)});
+            });
+}
+
+Band count_band(const SliderView& view, size_t index) {
+  const auto height = [](const Sheet& sheet, float /*width*/) {
+    return flex::Extent{count_height(sheet) + sheet.down(kBandGapEm), 0, 1};
+  };
+  const auto width = [&view, index](const Sheet& sheet) {
+    return sheet.width(view.bars[index].label, sheet.body) + 2 * kKnobRadiusEm * sheet.u;
+  };
+  return {region_id(ThingKind::kCount, std::to_string(index + 1)), height,
+          [&view, index](Sheet& sheet, scene::Rect area) { add_count_bar(sheet, view, index, area); }, width};
+}
+
+constexpr float kTurnsEm = 1.8F;
+constexpr float kTurnsAxisEm = 1.7F;
+
+/// One lane with a bar for each turn at the lock, so that the count above it can be seen to add up.
+void add_turns(Sheet& sheet, scene::Rect area, TimeUs end_us) {
+  const float u = sheet.u;
+  const float side = kKnobRadiusEm * u;
+  const scene::Rect lane = {area.x + side, area.center().y - (kTurnsEm + kTurnsAxisEm) * u / 2, area.w - 2 * side,
+                            kTurnsEm * u};
   const TimeScale scale = TimeScale::even(0, end_us, lane.x, lane.w);
   sheet.add(region_id(ThingKind::kHistory, "turns"), lane, {}, [&](scene::Canvas& canvas) {
     for (const auto& turn : history_of(sheet.moment, {}, 0).holders) {
@@ -182,10 +233,22 @@ void add_turns(Sheet& sheet, float top_em, TimeUs end_us) {
   });
 }
 
-void draw_selected_run(Sheet& sheet, float top_em, TimeUs end_us) {
-  if (sheet.shown.view == Kind::kTimeline) return draw_timeline_view(sheet, top_em, end_us);
-  if (sheet.shown.view == Kind::kTree) return draw_tree_view(sheet, top_em + 0.2F);
-  draw_stage_view(sheet, top_em - 0.4F);
+Content content_below_sliders(const Sheet& sheet, const SliderView& view) {
+  Content content;
+  for (size_t index = 0; index < view.sliders.size(); ++index)
+    content.bands.push_back(slider_band(view.sliders[index], index));
+  for (size_t index = 0; index < view.bars.size(); ++index) content.bands.push_back(count_band(view, index));
+  const bool is_timeline = sheet.shown.view == Kind::kTimeline;
+  if (view.bars.empty() && is_timeline) content.bands.push_back(timeline_band(view.end_us));
+  if (view.bars.empty() && !is_timeline) content.stage = stage_content(sheet);
+  if (view.bars.size() == 1 && is_timeline) {
+    content.bands.push_back(
+        {"turns",
+         [](const Sheet& own, float /*width*/) { return flex::Extent{(kTurnsEm + kTurnsAxisEm) * own.u, 0, 1}; },
+         [&view](Sheet& own, scene::Rect area) { add_turns(own, area, view.end_us); }});
+  }
+  annotate(sheet, content);
+  return content;
 }
 
 }  // namespace
@@ -194,7 +257,7 @@ Picture compose_track(const Slider& slider, const Look& look) {
   const trace::Trace none;
   const Moment moment = {none, trace::kNoEvent, none.last()};
   const VisibleItems nothing;
-  Sheet sheet(moment, nothing, look);
+  Sheet sheet(moment, nothing, look, {TextSize::kLargest});
   const float side = kKnobRadiusEm * sheet.u;
   const scene::Rect track = {side, (look.size.h - kTrackEm * sheet.u) / 2, look.size.w - 2 * side, kTrackEm * sheet.u};
   sheet.add(region_id(ThingKind::kSlider, "1"), {track.x, 0, track.w, look.size.h}, {}, [&](scene::Canvas& canvas) {
@@ -206,19 +269,11 @@ Picture compose_track(const Slider& slider, const Look& look) {
 }
 
 Picture compose_sliders(const Moment& moment, const VisibleItems& shown, const Look& look, const SliderView& view) {
-  Sheet sheet(moment, shown, look);
-  // The sliders use the free height above the picture. A timeline takes what they leave, and other views half of it.
-  const bool has_timeline = shown.view == Kind::kTimeline && view.bars.empty();
-  const float raised_em = spare_height_em(sheet, has_timeline ? kTimelineRaisedMaxEm : 2);
-  for (size_t index = 0; index < view.sliders.size(); ++index) add_slider(sheet, view.sliders[index], index, raised_em);
-  const float top_em = 5 * static_cast<float>(view.sliders.size()) + 0.3F - (has_timeline ? raised_em : raised_em / 2);
-  for (size_t index = 0; index < view.bars.size(); ++index) add_count_bar(sheet, view, index, top_em + 1);
-  if (view.bars.empty()) draw_selected_run(sheet, top_em, view.end_us);
-  if (view.bars.size() == 1 && shown.view == Kind::kTimeline) add_turns(sheet, top_em + 6.3F, view.end_us);
-  add_notes(sheet);
-  route_connectors(sheet);
-  sheet.caption(view.caption);
-  return std::move(sheet.picture);
+  Subject subject(
+      moment, shown, look, [&view](const Sheet& sheet) { return content_below_sliders(sheet, view); }, view.caption);
+  Look own = look;
+  own.shared = {};
+  return laid_out(subject, own);
 }
 
 }  // namespace lockstep::views

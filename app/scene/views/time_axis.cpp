@@ -126,8 +126,11 @@ void TimeScale::draw_axis(const Sheet& sheet, scene::Canvas& canvas, float y) co
   for (const TimeUs time_us : ticks(kTickEm * u)) {
     const float x = x_of(time_us);
     canvas.line({x, y - 0.25F * u}, {x, y}, stroke);
-    canvas.text({x - kTickEm * u / 2, y, kTickEm * u, 1.2F * u}, seconds_text(time_us, sheet.look.language),
-                centered(sheet.small, stroke.ink));
+    const std::string words = seconds_text(time_us, sheet.look.language);
+    const float wide = sheet.width(words, sheet.small);
+    const float margin = sheet.look.margin().w;
+    canvas.text({std::max(margin, std::min(x - wide / 2, sheet.look.size.w - margin - wide)), y, wide, 1.2F * u}, words,
+                {sheet.small, stroke.ink});
   }
 }
 

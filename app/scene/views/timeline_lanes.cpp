@@ -8,6 +8,35 @@
 #include "scene/views/parts.h"
 
 namespace lockstep::views {
+namespace {
+
+constexpr ByDensity kLanePitchEm = {3, 2.5F, 1.45F};
+constexpr float kWidestLanePitchEm = 10;
+constexpr float kThickestBarEm = 3.6F;
+constexpr ByDensity kLaneBarEm = {2.2F, 1.4F, 1.3F};
+constexpr float kLaneLabelEm = 1.3F;
+constexpr float kAfterEndEm = 1;
+/// For its arrow, and for the first label of the axis.
+constexpr float kLegendMarginsEm = 1.4F;
+
+/// Of the column at the left of the lanes.
+float names_width(const Sheet& sheet) {
+  const i18n::Language language = sheet.look.language;
+  float width =
+      sheet.shown.has_any("/resources/") ? sheet.width(sheet.scenario().resource.label.in(language), sheet.bold) : 0;
+  if (sheet.shown.has_any("/resources/") && sheet.is_wide())
+    width = std::max(width, sheet.width(sheet.say("picture.lane.writes"), sheet.small) + kLegendMarginsEm * sheet.u);
+  for (const std::string& client : shown_clients(sheet)) {
+    width = std::max(width, widths_of(sheet, Plate{.lines = {{name_span(sheet, client, Type::kBold)}}}).natural);
+    for (const auto& [part, name] : {std::pair{"/works", "picture.lane.job"}, {"/connection", "picture.lane.state"}}) {
+      if (sheet.shown.has("/clients/" + client + part))
+        width = std::max(width, sheet.width(i18n::tr(language, name, sheet.name_of(client)), sheet.small));
+    }
+  }
+  return width + sheet.across(kPaddingAcrossEm);
+}
+
+}  // namespace
 
 std::string_view lane_part(LaneTopic topic) {
   switch (topic) {
@@ -19,16 +48,13 @@ std::string_view lane_part(LaneTopic topic) {
   return {};
 }
 
-TimelineLanes::TimelineLanes(const Sheet& sheet, float top, TimeUs end)
-    : top_em(top),
+TimelineLanes::TimelineLanes(const Sheet& sheet, scene::Rect place, TimeUs end)
+    : area(place),
       end_us(std::max<TimeUs>(1, end)),
       now_us(std::min(end_us, sheet.moment.snapshot.time_us)),
-      left(std::max(4.5F * sheet.u,
-                    sheet.width(sheet.scenario().resource.label.in(sheet.look.language), sheet.bold) + sheet.u)),
+      left(area.x + names_width(sheet)),
       sheet_(sheet),
-      scale_(TimeScale::even(0, end_us, left, sheet.look.size.w - left - 1.5F * sheet.u)),
-      // On a phone, the label of a session's expiry needs a row of its own.
-      lanes_em_(top + (sheet.look.on_phone() && sheet.shown.has_any("/sessions/") ? 2.9F : 1.8F)) {
+      scale_(TimeScale::even(0, end_us, left, area.right() - left - kAfterEndEm * sheet.u)) {
   for (const std::string& client : shown_clients(sheet)) {
     for (const LaneTopic topic : {LaneTopic::kClient, LaneTopic::kJob, LaneTopic::kConnection, LaneTopic::kWrite}) {
       if (topic != LaneTopic::kClient && !sheet.shown.has(pointer(client, topic))) continue;
@@ -37,19 +63,27 @@ TimelineLanes::TimelineLanes(const Sheet& sheet, float top, TimeUs end)
       topics.push_back(topic);
     }
   }
-  const auto count = static_cast<float>(rows());
-  float above_axis_em = sheet.shown.has_any("/resources/") ? 16.9F : 18.0F;
-  // Below two sliders, a tight layout gives the axis's height to the lanes.
-  constexpr float kLeastPitchEm = 1.5F;
-  has_axis_ = !sheet.look.on_phone() || above_axis_em - lanes_em_ >= kLeastPitchEm * count;
-  if (!has_axis_) above_axis_em = kFooterEm;
-  constexpr float kPitchMaxEm = 3.4F;
-  pitch_em_ = std::min(kPitchMaxEm, (above_axis_em - lanes_em_) / std::max(1.0F, count));
-  // A few lanes stand in the middle.
-  const float spare_em = (above_axis_em - lanes_em_ - pitch_em_ * count) / 2;
-  top_em += spare_em;
-  lanes_em_ += spare_em;
+  const auto count = static_cast<float>(std::max<size_t>(1, rows()));
+  const float free = area.h - height().least;
+  bar_ = std::min(kThickestBarEm * sheet.u, sheet.down(kLaneBarEm) + std::max(0.0F, free) / (4 * count));
+  const float spare = area.h - height_above() - height_below() - bar_;
+  pitch_ = count > 1 ? std::min(kWidestLanePitchEm * sheet.u, spare / (count - 1)) : 0;
+  top = area.y + height_above() + (spare - pitch_ * (count - 1)) / 2;
   find_reads();
+}
+
+float TimelineLanes::height_above() const {
+  if (sheet_.shown.has_any("/sessions/")) return 2 * kLaneLabelEm * sheet_.u;
+  return has_labels_above() ? kLaneLabelEm * sheet_.u : 0;
+}
+
+float TimelineLanes::height_below() const {
+  return (sheet_.shown.has_any("/resources/") ? 2.2F : 1.3F) * kLaneLabelEm * sheet_.u;
+}
+
+flex::Extent TimelineLanes::height() const {
+  const auto gaps = static_cast<float>(std::max<size_t>(1, rows()) - 1);
+  return {height_above() + gaps * sheet_.down(kLanePitchEm) + sheet_.down(kLaneBarEm) + height_below(), 0, 1};
 }
 
 size_t TimelineLanes::rows() const { return clients.size() + (sheet_.shown.has_any("/resources/") ? 1 : 0); }
@@ -65,9 +99,7 @@ void TimelineLanes::find_reads() {
 }
 
 scene::Rect TimelineLanes::rect(size_t lane, TimeUs from_us, TimeUs to_us) const {
-  constexpr float kBarEm = 1.8F;
-  return sheet_.row(x_of(from_us), x_of(to_us) - x_of(from_us), lanes_em_ + pitch_em_ * static_cast<float>(lane),
-                    std::min(kBarEm, pitch_em_ - 0.1F));
+  return {x_of(from_us), top + pitch_ * static_cast<float>(lane), x_of(to_us) - x_of(from_us), bar_};
 }
 
 std::string TimelineLanes::pointer(const std::string& client, LaneTopic topic) const {
@@ -85,10 +117,10 @@ size_t TimelineLanes::lowest_lane(const std::string& client) const {
 }
 
 void TimelineLanes::add_axis(Sheet& sheet) const {
-  if (!has_axis_) return;
-  const scene::Rect all = rect(rows(), 0, end_us);
+  const scene::Rect last = rect(std::max<size_t>(1, rows()) - 1, 0, end_us);
   // A value that does not fit into its bar is written between the last lane and the axis.
-  const float y = all.bottom() + ((sheet.shown.has_any("/resources/") ? 1.5F : 0.5F) - pitch_em_) * sheet.u;
+  const float y = last.bottom() + height_below() - kLaneLabelEm * sheet.u;
+  const scene::Rect all = {last.x, y, last.w, kLaneLabelEm * sheet.u};
   sheet.add(region_id(ThingKind::kTimeAxis), all, {"/time_us"},
             [&](scene::Canvas& canvas) { scale_.draw_axis(sheet, canvas, y); });
 }

@@ -36,11 +36,12 @@ void draw_reads(const Sheet& sheet, const TimelineLanes& lanes, scene::Canvas& c
 
 /// Below the name of the value, at the left of the axis.
 void draw_arrow_legend(const Sheet& sheet, const TimelineLanes& lanes, scene::Canvas& canvas, Rect strip) {
-  if (lanes.reads.empty() || sheet.look.on_phone()) return;
   const float u = sheet.u;
   const scene::Ink ink = ink_of(Role::kTextDim);
-  const float x = 0.5F * u;
-  Rect line = {x + 0.4F * u, strip.bottom() + 0.2F * u, lanes.left - x - 1.2F * u, 1.15F * u};
+  const float x = lanes.area.x + kArrowEm * u / 2;
+  Rect line = {x + 0.4F * u, strip.bottom() + 0.2F * u, lanes.left - x - 1.5F * u, 1.15F * u};
+  const auto fits = [&](i18n::Key word) { return sheet.width(sheet.say(word), sheet.small) <= line.w; };
+  if (lanes.reads.empty() || !fits("picture.lane.reads") || !fits("picture.lane.writes")) return;
   canvas.line({x, line.bottom() - 0.1F * u}, {x, line.y + 0.1F * u}, {ink, kWireEm * u, scene::LineStyle::kDotted},
               0.4F * u);
   canvas.text(line, sheet.say("picture.lane.reads"), {sheet.small, ink});
@@ -69,9 +70,9 @@ void add_timeline_values(Sheet& sheet, const TimelineLanes& lanes) {
   writes.back().stale = sheet.shown.should_be || (harms && trace::is_damaged(sheet.moment.run, sheet.moment.position));
   sheet.add(region_id(ThingKind::kResource, spec.id), all, {"/resources/" + spec.id}, [&](scene::Canvas& canvas) {
     draw_rejections(sheet, lanes, canvas, all);
-    canvas.text({0.3F * sheet.u, all.y, lanes.left - 0.6F * sheet.u, all.h}, spec.label.in(sheet.look.language),
-                centered(sheet.bold, ink_of(Role::kTextDim)));
-    float free_x = 0;  // below the strip, for values that do not fit into it
+    canvas.text({lanes.area.x, all.y, lanes.left - lanes.area.x, all.h}, spec.label.in(sheet.look.language),
+                {sheet.bold, ink_of(Role::kTextDim)});
+    float free_x = lanes.left;  // below the strip, for values that do not fit into it
     for (size_t i = 0; i < writes.size(); ++i) {
       const trace::LedgerRow& write = writes[i];
       const Rect bar =

@@ -114,6 +114,7 @@ class TimelineView {
   enum class FaultLayer : uint8_t { kFill, kFrame, kBoth };
 
   static constexpr size_t kIconLanesMax = 4;  // With more, the bars stand too close for an icon beside them.
+  static constexpr float kThickBarRatio = 1.5F;
   static constexpr float kLeastBarEm = 0.8F;  // of a job that has just begun
 
   /// Once the picture is about damage: red behind the time in which several clients use the lock or run its job.
@@ -149,8 +150,8 @@ class TimelineView {
     }
     const std::optional<Rect> above =
         lanes_.uncrossed(lane, {x, bar.y - u_, wide, 0.9F * u_}, std::max(free_x, bar.x - wide),
-                         std::min(bar.right() + wide, sheet_.look.size.w));
-    if (!warns || !above) return;
+                         std::min(bar.right() + wide, lanes_.area.right()));
+    if (!warns || !above || !lanes_.has_labels_above()) return;
     canvas.text(*above, words, centered(sheet_.small, ink_of(Role::kWarn)));
     free_x = above->right() + 0.5F * u_;
   }
@@ -209,9 +210,9 @@ class TimelineView {
     sheet_.add(id, all, {lanes_.pointer(lanes_.clients[lane], lanes_.topics[lane])}, [&](scene::Canvas& canvas) {
       if (lanes_.topics[lane] == LaneTopic::kWrite)
         return draw_faults(canvas, lane, Action::kHold, "picture.lane.write", FaultLayer::kBoth);
-      canvas.text({0, all.y, lanes_.left, all.h},
-                  sheet_.say(is_job ? "picture.lane.job" : "picture.lane.state", lanes_.clients[lane]),
-                  centered(sheet_.small, ink_of(Role::kTextDim)));
+      canvas.text({lanes_.area.x, all.y, lanes_.left - lanes_.area.x, all.h},
+                  sheet_.say(is_job ? "picture.lane.job" : "picture.lane.state", sheet_.name_of(lanes_.clients[lane])),
+                  {sheet_.small, ink_of(Role::kTextDim)});
       draw_states(canvas, lane, [&](const trace::ClientRow& row, const trace::Snapshot& /*then*/) {
         return is_job ? job_words(row) : connection_words(row, sheet_.look.language);
       });
@@ -261,7 +262,6 @@ class TimelineView {
     if (lanes_.has_job_in_own_lane(client)) pointers.push_back(lanes_.pointer(client, LaneTopic::kJob));
     sheet_.add(region_id(ThingKind::kLane, client), all, std::move(pointers), [&](scene::Canvas& canvas) {
       canvas.line({all.x, all.center().y}, {all.right(), all.center().y}, {ink_of(Role::kLine), kStrongOutlineEm * u_});
-      draw_name(sheet_, canvas, {all.x - 2 * u_, all.center().y}, client);
       const bool with_waits = sheet_.shown.has("/clients/" + client + "/waits_for");
       if (with_waits || traits_in(sheet_.moment.run, client).follows)
         draw_states(canvas, lane, [&](const trace::ClientRow& row, const trace::Snapshot& then) {
@@ -329,6 +329,10 @@ class TimelineView {
       }
     });
     erase_covered_labels(sheet_.picture.sprites.back().shapes);
+    const Plate name = {.id = region_id(ThingKind::kLane, client),
+                        .pointers = {"/clients/" + client},
+                        .lines = {{name_span(sheet_, client, Type::kBold)}}};
+    draw_plates(sheet_, {name}, {lanes_.area.x, all.y, lanes_.left - lanes_.area.x, all.h});
   }
 
   /// Whether another client had the lock when this hold began, and this client has not had it at all.
@@ -416,25 +420,34 @@ class TimelineView {
       if (fault->action != scenario::info_of(action).reverse) return false;
       return action == Action::kCut || strikes_client(*fault, client);
     };
+    float free_x = 0;  // above the lane
     each_span(begins, ends, [&](const trace::Event& first, TimeUs to_us) {
       Rect bar = lanes_.rect(lane, first.time_us, to_us).inset(0.15F * u_);
       const float high = std::min(bar.h, 1.4F * sheet_.small.px);
       bar = {bar.x, bar.center().y - high / 2, bar.w, high};
       const Rect band = {bar.x, bar.y, std::max(bar.w, 0.2F * u_), bar.h};
-      if (layer != FaultLayer::kFrame) canvas.box(band, kPlateRadiusEm * u_, ink_of(Role::kWarnWash));
+      // A thick bar stays visible around the fault.
+      if (layer != FaultLayer::kFrame || lanes_.rect(lane, 0, 0).h > kThickBarRatio * band.h)
+        canvas.box(band, kPlateRadiusEm * u_, ink_of(Role::kWarnWash));
       if (layer == FaultLayer::kFill) return;
       const std::string words = action == Action::kCut
                                     ? cut_words(sheet_, sheet_.moment.run.snapshot(first.index), client, {})
                                     : sheet_.say(name);
       const float wide = sheet_.width(words, sheet_.small);
-      const Rect above = {bar.x, bar.y - 1.3F * u_, wide, u_};
+      const Rect whole = lanes_.rect(lane, 0, 0);
+      const Rect above = {bar.x, whole.y - 1.15F * u_, wide, u_};
       std::optional<Rect> place =
           lanes_.uncrossed(lane, {bar.x, bar.y, wide, bar.h}, bar.x + 1.3F * u_, bar.right() - 0.3F * u_);
       if (place) canvas.box({place->x - 0.2F * u_, bar.y, wide + 0.4F * u_, bar.h}, 0.2F * u_, ink_of(Role::kWarnWash));
       canvas.box(band, kPlateRadiusEm * u_, {Role::kWarn, 0, 0}, {ink_of(Role::kWarn), kStrongOutlineEm * u_});
-      if (!place)
-        place = lanes_.uncrossed(lane, above, bar.x - wide - u_, std::min(bar.right() + wide + u_, sheet_.look.size.w));
-      canvas.text(place.value_or(above), words, {sheet_.small, ink_of(Role::kWarn)});
+      if (!place) {
+        if (!lanes_.has_labels_above()) return;
+        const float right = std::min(bar.right() + wide + u_, lanes_.area.right());
+        place = lanes_.uncrossed(lane, above, bar.x - wide - u_, right).value_or(above);
+        if (place->x < free_x) return;  // The label of the fault before says the same.
+        free_x = place->right();
+      }
+      canvas.text(*place, words, {sheet_.small, ink_of(Role::kWarn)});
     });
   }
 
@@ -442,8 +455,8 @@ class TimelineView {
     const std::string words = sheet_.say("picture.session.expires", session.client);
     const float x = lanes_.x_of(session.expires_us);
     const float wide = sheet_.width(words, sheet_.small);
-    const Rect rect =
-        sheet_.row(std::min(x - wide / 2, sheet_.look.size.w - wide - 0.5F * u_), wide, lanes_.top_em - 0.3F, 1.2F);
+    const Rect rect = {std::max(lanes_.area.x, std::min(x - wide / 2, lanes_.area.right() - wide)),
+                       lanes_.top - 2.6F * u_, wide, 1.2F * u_};
     const float bottom = sheet_.shown.has_any("/resources/") || lanes_.clients.empty()
                              ? lanes_.rect(lanes_.clients.size(), 0, 0).y - 0.6F * u_
                              : lanes_.rect(lanes_.clients.size() - 1, 0, 0).bottom() + 0.3F * u_;
@@ -464,11 +477,17 @@ class TimelineView {
 
 }  // namespace
 
-void draw_timeline_view(Sheet& sheet, float top_em, TimeUs end_us) {
-  const TimelineLanes lanes(sheet, top_em, end_us);
-  lanes.add_axis(sheet);
-  TimelineView(sheet, lanes).draw();
-  add_timeline_values(sheet, lanes);
+Band timeline_band(TimeUs end_us) {
+  const auto height = [end_us](const Sheet& sheet, float width) {
+    return TimelineLanes(sheet, {0, 0, width, 0}, end_us).height();
+  };
+  const auto draw = [end_us](Sheet& sheet, scene::Rect area) {
+    const TimelineLanes lanes(sheet, area, end_us);
+    lanes.add_axis(sheet);
+    TimelineView(sheet, lanes).draw();
+    add_timeline_values(sheet, lanes);
+  };
+  return {"timeline", height, draw};
 }
 
 }  // namespace lockstep::views

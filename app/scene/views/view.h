@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -63,20 +64,16 @@ struct VisibleItems {
   Kind view = Kind::kStage;
   std::vector<std::string> pointers = {};
   std::vector<std::string> dimmed = {};  ///< some of `pointers`
-  /// The clients, and whether the database, have a place on the stage. The same for a whole run, so nothing jumps.
-  std::vector<std::string> cast = {};
-  bool has_database = false;
-  bool database_is_alone = false;  ///< nothing else is below the clients, so it goes in the middle
+  std::vector<std::string> cast = {};    ///< the clients of the whole run's pictures, in their usual order
   std::string damage = {};
   std::string benefit = {};
   std::vector<CodeLine> code = {};
   std::vector<Control> controls = {};
   bool has_lock_grid = false;  ///< the clients name their own locks
-  size_t servers = 0;          ///< how many have a place
   std::string resource_label = {};
   std::vector<size_t> control_order = {};  ///< in which they are placed; empty: their own
-  float least_em = 0;                      ///< the width that its labels need, in multiples of the text size
-  bool harms = false;                      ///< a slider's outcome is bad
+  bool has_sliders = false;
+  bool harms = false;  ///< a slider's outcome is bad
   std::vector<Note> notes = {};
   bool spares_data = false;  ///< the damage is not to what the database has accepted
   bool is_steady = false;    ///< the run plays on: the queue is in any order, and any link may fail
@@ -85,11 +82,9 @@ struct VisibleItems {
   std::vector<std::string> withheld = {};
   bool has_history = false;  ///< timing is the point, so the history strip is drawn where it fits
   bool time_flows = false;   ///< the moment may lie between two events, so heartbeats are seen on their way
-  /// The clients that are not in the cast, and share the column before `cast[fold_column]`.
+  /// The clients that are not in the cast, and are drawn as a stack.
   std::vector<std::string> folded = {};
-  size_t fold_column = 0;
-  /// The height of the run's longest listing, in multiples of the text size. It is kept free below the stage.
-  float code_em = 0;
+  bool has_writes = false;  ///< some picture of the run shows a write, so a roomy one has a column for them
   bool has_gateway = false;
   std::optional<Terms> terms = {};
   std::optional<ScrubRange> scrub = {};
@@ -97,6 +92,7 @@ struct VisibleItems {
   std::vector<std::vector<std::string>> table = {};  ///< by row; the first has the headings
   std::optional<int64_t> should_be = {};             ///< the database's value, or else the shown znode data, is wrong
   bool hides_table_values = false;                   ///< only the table's headings and first column are drawn
+  bool labels_parts = false;  ///< they are new to the lesson, so rings and arcs have labels although they are not named
 
   /// They are true only at the step's own moment.
   void hide_results();
@@ -107,8 +103,12 @@ struct VisibleItems {
   bool damages(std::string_view pointer) const;
   /// Whether this resource's value is drawn in red if the run has damaged it.
   bool reveals_wrong_value(std::string_view pointer) const { return is_steady || follows_damage || damages(pointer); }
-  bool has_client(const std::string& id) const { return has("/clients") || has("/clients/" + id); }
-  bool has_node(const std::string& client) const { return has("/znodes") || has("/clients/" + client + "/node"); }
+  bool is_folded(const std::string& client) const;
+  bool has_client(const std::string& id) const { return has("/clients/" + id) || (has("/clients") && !is_folded(id)); }
+  bool has_node(const std::string& client) const {
+    return has("/clients/" + client + "/node") || (has("/znodes") && !is_folded(client));
+  }
+  bool has_servers() const { return view != Kind::kTree && has("/servers"); }
   bool has_watch(const std::string& client) const {
     return has("/watches") || has("/clients/" + client + "/waits_for");
   }
@@ -117,17 +117,32 @@ struct VisibleItems {
 /// "/znodes/~1locks" for "/locks".
 std::string pointer_of_znode(const std::string& path);
 
+class SharedLayouts;
+struct RunningLayout;
+
+/// What a picture shares its layout with: the neighbors of its stop, or the earlier pictures of a run that plays on.
+struct SharedStop {
+  std::shared_ptr<const SharedLayouts> layouts = {};
+  size_t stop = 0;
+  std::shared_ptr<RunningLayout> running = {};
+
+  bool is_empty() const { return layouts == nullptr && running == nullptr; }
+  bool operator==(const SharedStop&) const = default;
+};
+
 /// What a picture is drawn for.
 struct Look {
   const scene::TextMeasure* measure = nullptr;
   scene::Size size;
-  float px = 20;
+  float px = 22;  ///< the largest text size
   i18n::Language language = i18n::Language::kZh;
-  bool captioned = true;  ///< keeps room for a caption
-  float least_px = 0;     ///< makes the layout tight: no text is smaller, even if `px` is, and margins are narrow
+  bool captioned = true;   ///< keeps room for a caption
+  float least_px = 0;      ///< the smallest text that is legible; 0: a share of `px`
+  bool has_extras = true;  ///< see Densities::has_extras
+  SharedStop shared = {};
 
-  /// Whether the layout is tight, as it also is on a crowded slide.
-  bool on_phone() const { return least_px > 0; }
+  bool is_narrow() const { return size.w < kNarrowEm * px; }
+  scene::Size margin() const;
   bool operator==(const Look&) const = default;
 };
 
@@ -138,19 +153,10 @@ struct Moment {
   const trace::Snapshot& snapshot;
 };
 
-/// The height of a picture, in multiples of its text size.
-float height_em(bool captioned);
-/// Whether the picture has the height for its history strip. The height is kept free even while code is shown.
-bool fits_history(const VisibleItems& shown, const Look& look);
-/// Whether the picture has the room for its code below the stage. Otherwise the code takes the stage's place.
-bool fits_code_below_stage(const VisibleItems& shown, const Look& look);
-/// The height that this code takes below the stage, in multiples of the text size.
-float listing_height_em(const std::vector<CodeLine>& code);
-/// Likewise of a table.
-float table_height_em(const VisibleItems& shown);
-/// The largest text size, up to `look.px`, at which the pictures of this cast fit.
-/// This is only the first try of storyboard::fit_picture(): call that.
-float fitting_px(const VisibleItems& shown, const Look& look);
+/// The height that a page gives a picture, in multiples of its text size.
+inline float height_em(bool captioned) { return captioned ? kCaptionedHeightEm : kPictureHeightEm; }
+/// The largest text size for a picture of this size that has no other text beside it.
+float natural_px(scene::Size size);
 
 Picture compose(const Moment& moment, const VisibleItems& shown, const Look& look, const std::string& caption = {});
 

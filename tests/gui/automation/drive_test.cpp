@@ -237,9 +237,9 @@ TEST_CASE("a drive that fails says where and why") {
     CHECK(holds(outcome.errors, "#/steps/0: tests/measured/overlap.json is not a lesson"));
   }
   SECTION("an item under another") {
-    const Finished outcome = drive_steps(screen, R"([{"key": "?"}, {"click": "client/B"}])");
+    const Finished outcome = drive_steps(screen, R"([{"key": "?"}, {"click": "resource/db"}])");
     CHECK(outcome.exit_code == 1);
-    CHECK(holds(outcome.errors, "#/steps/1: \"client/B\" is covered by"));
+    CHECK(holds(outcome.errors, "#/steps/1: \"resource/db\" is covered by"));
   }
   SECTION("a file that is not there is bad input, and named as it was given") {
     const Finished outcome = drive_steps(screen, R"([{"language": "en"}, {"open": "no-such-lesson.json"}])");

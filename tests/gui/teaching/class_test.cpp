@@ -81,7 +81,7 @@ TEST_CASE("a class's picture waits for a vote, and stays at the stale write with
     {"key": "f5"}, {"wait_until": {"on_screen": "class/resume-holder"}}, {"expect_on_screen": "class/queue"},
     {"key": "enter"}, {"wait_until": {"on_screen": "class/latest"}}, {"frames": 180},
     {"expect": {"at": "/resources/db/last_writer", "is": "Ben"}},
-    {"expect_on_screen": "Ben: stale"}, {"expect_on_screen": "Ben overwrites"}, {"expect_legible": true},
+    {"expect_on_screen": "write/Ben*stale"}, {"expect_on_screen": "Ben overwrites"}, {"expect_legible": true},
     {"key": "enter"}, {"wait_until": {"on_screen": "class/pause-holder"}})");
 }
 

@@ -3,7 +3,6 @@
 
 #include "gui/model/panel.h"
 #include "gui/player/layout/blocks.h"
-#include "storyboard/fit.h"
 #include "storyboard/stop.h"
 
 namespace lockstep::stop {
@@ -18,9 +17,9 @@ struct Exhibit {
   std::function<storyboard::StopPicture()> still = {};
   bool follows_run = false;  ///< the turn controller shows `still`, with its motion and its turn
   std::function<void(const gui::Frame&, scene::Rect)> draw = {};  ///< instead of `still`, in a window that scrolls
-  /// Instead of `still`, for a run that plays on; returns its text size. Its room does not depend on the text, whose
-  /// optional blocks give way from the first on.
-  std::function<float(const gui::Frame&, const storyboard::Room&, scene::Rect)> draw_run = {};
+  /// Instead of `still`, for a run that plays on. Its room does not depend on the text, whose optional blocks
+  /// give way from the first on.
+  std::function<void(const gui::Frame&, const views::Look&, scene::Rect)> draw_run = {};
 };
 
 /// Lives for one frame.

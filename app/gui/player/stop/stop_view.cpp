@@ -112,18 +112,15 @@ void StopView::draw_picture(const gui::Frame& frame, const Exhibit& exhibit, siz
   const turns::Display& display = exhibit.follows_run ? frame.model<turns::TurnState>().display : stills_.at(index);
   const bool captioned =
       exhibit.follows_run ? !frame.view.votes_below_picture() : frame.view.screen.subject == screen::Subject::kPage;
-  const storyboard::Room room = {&ui.fonts, {rect.w, rect.h}, scale_.picture, scale_.least, ui.language, captioned};
-  if (exhibit.draw_run) {
-    picture_px_ = exhibit.draw_run(frame, room, rect);
-    return;
-  }
-  if (index == 0 && !exhibit.draw) picture_px_ = storyboard::usual_px(display.shown(), room);
+  const views::Look look = {&ui.fonts, {rect.w, rect.h}, scale_.picture, ui.language, captioned, scale_.least};
+  picture_px_ = look.px;
+  if (exhibit.draw_run) return exhibit.draw_run(frame, look, rect);
   // Sliders stay, so that they do not vanish while they are dragged.
   const auto& turn = frame.model<turns::TurnState>();
   const bool is_in_use = exhibit.follows_run && (turn.experiment || turn.is_trying || frame.view.playback.until);
   const bool is_low = ui.on_phone() && rect.h < ui.em(exhibit.draw ? kListingEm : kPictureEm);
   const bool may_fold = is_low && !is_enlarged_ && !is_in_use;
-  if (may_fold && (exhibit.draw || !display.fitted(room, ui.fonts.generation()).is_legible)) {
+  if (may_fold && (exhibit.draw || !display.still(look).is_legible)) {
     const gui::ButtonSpec spec = {"stop/picture", frame.words(exhibit.still ? "stop.show_picture" : "stop.show_code")};
     is_enlarged_ = gui::button(ui, spec, rect.inset(std::floor(arrangement_.padding.h / 2)));
   } else if (exhibit.draw) {
@@ -131,9 +128,9 @@ void StopView::draw_picture(const gui::Frame& frame, const Exhibit& exhibit, siz
     exhibit.draw(frame, rect);
     follow_scroll(frame, !exhibit.still && frame.view.screen.subject != screen::Subject::kPage);
   } else if (exhibit.follows_run) {
-    picture_.draw_in(frame, room, {rect.x, rect.y});
+    picture_.draw_in(frame, look, {rect.x, rect.y});
   } else {
-    gui::show_scene(ui, "still", display.scene_in(room, ui.fonts.generation(), 0, true), {rect.x, rect.y});
+    gui::show_scene(ui, "still", display.scene(look, 0, true), {rect.x, rect.y});
   }
 }
 

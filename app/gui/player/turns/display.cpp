@@ -4,15 +4,25 @@
 #include <utility>
 
 namespace lockstep::turns {
+namespace {
 
-void Display::show(storyboard::StopPicture still) {
+views::Look sharing(views::Look look, const views::SharedStop& shared) {
+  look.shared = shared;
+  return look;
+}
+
+}  // namespace
+
+void Display::show(storyboard::StopPicture still, views::SharedStop shared) {
   still_ = std::move(still);
+  shared_ = std::move(shared);
   if (!playing_) before_ = drawn_;
   composed_.reset();
 }
 
-void Display::play(const trace::Trace& run, motion::Motion motion, views::VisibleItems shown, bool ends_at_still) {
-  playing_ = {&run, std::move(motion), std::move(shown), ends_at_still};
+void Display::play(const trace::Trace& run, motion::Motion motion, views::VisibleItems shown,
+                   views::SharedStop shared) {
+  playing_ = {&run, std::move(motion), std::move(shown), std::move(shared)};
   before_ = drawn_;
   player_.reset();
 }
@@ -47,41 +57,35 @@ std::vector<std::string> Display::captions() const {
   return captions;
 }
 
-const storyboard::FittedPicture& Display::fitted(const storyboard::Room& room, int font_generation) const {
-  if (room != room_ || font_generation != font_generation_) {
-    room_ = room;
-    font_generation_ = font_generation;
+const views::Picture& Display::still(const views::Look& look) const {
+  if (look != look_ || look.measure->generation() != font_generation_) {
+    look_ = look;
+    font_generation_ = look.measure->generation();
     composed_.reset();
     player_.reset();
   }
   if (composed_) return *composed_;
   is_at_rest_ = false;
-  return composed_.emplace(still_.draw ? storyboard::fit_picture(still_, room) : storyboard::FittedPicture());
+  return composed_.emplace(still_.draw ? still_.draw(sharing(look, shared_)) : views::Picture());
 }
 
-const scene::Scene& Display::scene_in(const storyboard::Room& room, int font_generation, double fade_left_ms,
-                                      bool stills) const {
-  const views::Picture& still = fitted(room, font_generation).picture;
+const scene::Scene& Display::scene(const views::Look& look, double fade_left_ms, bool stills) const {
+  const views::Picture& goal = still(look);
   const bool rests = !playing_ && (fade_left_ms <= 0 || stills);
   if (rests && is_at_rest_) return scene_;
   is_at_rest_ = rests;
   if (playing_) {
-    drawn_ = motion_frame(*playing_, still, stills);
+    drawn_ = motion_frame(*playing_, stills);
   } else {
-    drawn_ = rests ? still : fade_frame(still, fade_left_ms);
+    drawn_ = rests ? goal : fade_frame(goal, fade_left_ms);
   }
   scene_ = views::flatten(drawn_);
   return scene_;
 }
 
-views::Picture Display::motion_frame(const ActiveMotion& active, const views::Picture& still, bool stills) const {
-  if (!player_) {
-    const storyboard::FittedPicture end = storyboard::fit_motion(*active.run, active.motion, active.shown, room_);
-    is_player_legible_ = end.is_legible;
-    player_.emplace(*active.run, active.motion, active.shown, end.look, before_);
-  }
-  if (is_player_legible_ || !active.ends_at_still) return player_->at(active.ms, stills);
-  return fade_frame(still, stills ? 0 : std::max(0.0, motion::kFadeMs - active.ms));
+views::Picture Display::motion_frame(const ActiveMotion& active, bool stills) const {
+  if (!player_) player_.emplace(*active.run, active.motion, active.shown, sharing(look_, active.shared), before_);
+  return player_->at(active.ms, stills);
 }
 
 views::Picture Display::fade_frame(const views::Picture& still, double left_ms) const {

@@ -24,7 +24,7 @@ void OverviewPlayer::follow(const gui::Document& document, i18n::Language langua
   if (has_moved) replay();
 }
 
-void OverviewPlayer::replay() { display_.play(run_, motion_, shown_, true); }
+void OverviewPlayer::replay() { display_.play(run_, motion_, shown_); }
 
 void OverviewPlayer::forget() { key_.reset(); }
 

@@ -48,14 +48,14 @@ std::optional<size_t> control_at(const gui::Frame& frame, const script::Turn& tu
 void PictureView::draw(const gui::Frame& frame, scene::Rect rect) {
   const gui::Ui& ui = frame.ui;
   const gui::Pane pane(ui, {.id = "stage", .rect = rect, .role = scene::Role::kBackground});
-  draw_in(frame, {&ui.fonts, {rect.w, rect.h}, frame.stage_px, ui.least_px, ui.language}, {rect.x, rect.y});
+  draw_in(frame, {&ui.fonts, {rect.w, rect.h}, frame.stage_px, ui.language, true, std::max(ui.least_px, ui.floor_px)},
+          {rect.x, rect.y});
 }
 
-void PictureView::draw_in(const gui::Frame& frame, const storyboard::Room& room, scene::Point at) {
+void PictureView::draw_in(const gui::Frame& frame, const views::Look& look, scene::Point at) {
   const auto& state = frame.model<TurnState>();
   const gui::Ui& ui = frame.ui;
-  const scene::Scene& picture =
-      state.display.scene_in(room, ui.fonts.generation(), frame.view.fade_left_ms, state.reduces_motion);
+  const scene::Scene& picture = state.display.scene(look, frame.view.fade_left_ms, state.reduces_motion);
   const gui::SceneTouch touch = gui::show_scene(ui, "stage scene", picture, at);
   drag(frame, picture, touch);
   select_client(frame, touch);

@@ -7,7 +7,7 @@
 
 #include "gui/model/panel.h"
 #include "gui/widgets/scene_view.h"
-#include "storyboard/fit.h"
+#include "scene/views/view.h"
 
 namespace lockstep::turns {
 
@@ -16,7 +16,7 @@ class PictureView {
   /// In a pane of its own, in Details.
   void draw(const gui::Frame& frame, scene::Rect rect);
   /// In the current pane.
-  void draw_in(const gui::Frame& frame, const storyboard::Room& room, scene::Point at);
+  void draw_in(const gui::Frame& frame, const views::Look& look, scene::Point at);
 
  private:
   void select_client(const gui::Frame& frame, const gui::SceneTouch& touch);

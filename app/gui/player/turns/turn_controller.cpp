@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "course/lesson/route.h"
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/faults.h"
 #include "gui/model/commands/route_commands.h"
@@ -16,8 +17,9 @@
 #include "gui/player/turns/overview_player.h"
 #include "gui/player/turns/turn_state.h"
 #include "platform/host.h"
+#include "play/run.h"
 #include "storyboard/choices.h"
-#include "storyboard/labels.h"
+#include "storyboard/run_layouts.h"
 #include "storyboard/shown.h"
 #include "storyboard/slider_positions.h"
 #include "storyboard/stills.h"
@@ -84,6 +86,8 @@ class TurnController final : public Controller {
   using StopKey = std::tuple<const Tape*, const course::Lesson*, uint64_t, size_t, bool, int64_t>;
   /// The language, the learner's answer, whether the turn is offered and the options' order, which also change the picture.
   using LookKey = std::tuple<i18n::Language, std::optional<size_t>, bool, uint64_t>;
+  /// The lesson, its segment and the language.
+  using LayoutsKey = std::tuple<const course::Lesson*, size_t, i18n::Language>;
 
   bool reduces_motion() const {
     if (view_.saved.contains(kReducedMotion)) return view_.saved.at(kReducedMotion) == true;
@@ -132,7 +136,24 @@ class TurnController final : public Controller {
     return storyboard::automatic_still(tape().trace(), position, view_.language, nullptr, beat).shown;
   }
 
+  /// The layout comes from the simulated run, which is complete before the learner has reached its end.
+  views::SharedStop shared_stop(size_t step, bool narrates) {
+    const std::optional<size_t> segment = document().segment();
+    if (!segment || view_.screen.picture != screen::Picture::kDirected) return {};
+    const LayoutsKey key = {document().lesson(), *segment, view_.language};
+    if (!layouts_ || key != layouts_key_) {
+      const auto lesson = std::make_shared<const course::Lesson>(*document().lesson());
+      const scenario::Scenario& played = course::scenario_of(*lesson, lesson->route.segments[*segment].variant);
+      const auto script =
+          std::make_shared<const course::Script>(course::compile_segment(lesson, *segment, play::play_to_end(played)));
+      layouts_.emplace(*lesson, *script, 0, storyboard::Reader{view_.language}, script);
+      layouts_key_ = key;
+    }
+    return layouts_->at(session().lesson().beats[step].id, narrates);
+  }
+
   void forget() {
+    layouts_.reset();
     end_motion(false);
     overview_.forget();
     state_.display.show({});  // The last still refers to a run that may be gone.
@@ -225,7 +246,9 @@ class TurnController final : public Controller {
     if (stop.question && turns::plays_answers(stop.turn)) {
       for (const storyboard::Option& option : stop.question->options) state_.numbered.push_back(option.index);
     }
-    if (!state_.experiment) return state_.display.show(stop.figures.front().still());
+    if (tried_) return state_.display.show(stop.figures.front().still());
+    if (!state_.experiment)
+      return state_.display.show(stop.figures.front().still(), shared_stop(session().beat(), session().narrates()));
     const views::VisibleItems shown = shown_of(session().beat());
     state_.display.show({shown, [this, shown](const views::Look& look) {
                            return storyboard::experiment_picture(*state_.experiment, count_max_, shown, look);
@@ -250,9 +273,9 @@ class TurnController final : public Controller {
     tried_.reset();
     view_.tried.reset();
     views::VisibleItems shown = shown_of(view_.playback.until_step);
-    storyboard::reserve_width(shown, tape().trace(), goal, view_.language);
     motion::Motion motion = motion_between(from, goal, shown);
-    state_.display.play(tape().trace(), std::move(motion), std::move(shown));
+    state_.display.play(tape().trace(), std::move(motion), std::move(shown),
+                        shared_stop(view_.playback.until_step, true));
     state_.turn = nullptr;
     state_.is_trying = false;
     view_.playback.begin_motion();
@@ -265,10 +288,10 @@ class TurnController final : public Controller {
     plays_outcome_ = tried_ != nullptr;
     if (plays_outcome_) return;
     views::VisibleItems shown = shown_of(session().beat());
-    shown.least_em = state_.display.shown().least_em;
     const storyboard::AtStep place = screen::step_place(document(), view_);
     motion::Motion motion = motion_between(place.from, place.at, shown);
-    state_.display.play(tape().trace(), std::move(motion), std::move(shown));
+    state_.display.play(tape().trace(), std::move(motion), std::move(shown),
+                        shared_stop(session().beat(), session().narrates()));
   }
 
   void play_outcome(const storyboard::AtStep& place) {
@@ -345,6 +368,8 @@ class TurnController final : public Controller {
   script::Turn turn_;  // a copy, because a command may replace the session at any time
   std::optional<StopKey> stop_;
   std::optional<LookKey> look_;  // nullopt: the still must be made again
+  std::optional<storyboard::RunLayouts> layouts_;
+  LayoutsKey layouts_key_;
   std::optional<int64_t> goal_;  // of the motion to the next stop, while the run waits at this one
   std::optional<double> sweep_ms_;
   double sweep_from_ = 0;  // positions of the first slider

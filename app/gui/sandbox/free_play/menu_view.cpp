@@ -32,14 +32,14 @@ MenuId menu_at(const gui::Document& document, const std::string& region) {
   std::string client = gui::owner_of(now, thing);
   const bool is_named_by_client = thing.kind == ThingKind::kMessage || thing.kind == ThingKind::kClientChip;
   for (const auto& [id, link] : now.links) {
-    const bool is_held_write = region == views::kWriteSprite && link.held && now.resources.count(link.to) > 0;
     const bool is_own =
         (thing.kind == ThingKind::kLinkBand && thing.id == id) || (is_named_by_client && thing.id == link.from);
-    if ((is_held_write || (is_own && thing.part.empty())) && now.clients.count(link.from) > 0) client = link.from;
+    if (is_own && thing.part.empty() && now.clients.count(link.from) > 0) client = link.from;
   }
+  if (thing.kind == ThingKind::kWrite) client = thing.id;
   if (!now.clients.contains(client)) return {};
   // What delivers a held write is on the second page.
-  const bool is_on_second_page = region == views::kWriteSprite;
+  const bool is_on_second_page = thing.kind == ThingKind::kWrite;
   return {is_on_second_page ? MenuKind::kMoreFaults : MenuKind::kThing, {ThingKind::kClient, client}};
 }
 

@@ -41,6 +41,7 @@ class PlayController final : public gui::Controller {
       workspace_.run(cmd::EditScenario{[](nlohmann::json& source, const auto&) { source.erase("steps"); }});
       sandbox_us_ = 0;
     });
+    on<cmd::HoldRows>([this](const cmd::HoldRows& hold) { state_.player.hold_rows(hold.clients); });
     on<cmd::HoldTimeAxis>([this](const cmd::HoldTimeAxis& hold) { state_.player.hold_axis(hold.is_held); });
     on<cmd::StepPicture>([this](const cmd::StepPicture& command) { step(command.is_forward); });
     on<cmd::SwitchWorld>([this] { switch_world(); });

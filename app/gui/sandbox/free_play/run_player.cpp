@@ -56,6 +56,7 @@ void RunPlayer::forget() {
   display_.stop();
   display_.show({});
   display_.clear();
+  *layout_ = {};
   scan_.reset();
   log_.reset();
   fade_left_ms_ = 0;
@@ -259,7 +260,7 @@ bool RunPlayer::play_key_event(const gui::Tape& tape) {
   quiet_us_ = 0;
   fade_left_ms_ = 0;
   show_still(tape, tape.snapshot().time_us);
-  display_.play(run, std::move(motion), shown_);
+  display_.play(run, std::move(motion), shown_, {.running = layout_});
   return true;
 }
 
@@ -272,7 +273,7 @@ void RunPlayer::show_still(const gui::Tape& tape, TimeUs now_us) {
   storyboard::StopPicture still =
       storyboard::run_still(*log_, position_, std::move(now), caption_, language_, scrub_, order_);
   shown_ = still.shown;
-  display_.show(std::move(still));
+  display_.show(std::move(still), {.running = layout_});
 }
 
 }  // namespace lockstep::free_play

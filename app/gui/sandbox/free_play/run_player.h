@@ -9,6 +9,7 @@
 #include "gui/model/playback.h"
 #include "gui/player/turns/display.h"
 #include "scene/motion/event_scan.h"
+#include "scene/views/layout.h"
 #include "storyboard/describe.h"
 #include "storyboard/run_log.h"
 
@@ -40,6 +41,9 @@ class RunPlayer {
   void skip_fade() { fade_left_ms_ = 0; }
   /// While the user drags along the history strip, its axis stays as it is.
   void hold_axis(bool is_held);
+  /// From the next picture on, the clients keep this order. If it is empty, they follow the queue.
+  void hold_rows(std::vector<std::string> clients) { layout_->held_rows = std::move(clients); }
+  bool are_rows_held() const { return !layout_->held_rows.empty(); }
 
   const storyboard::RunLog& log() const { return *log_; }
   /// Call follow() before anything else afterwards.
@@ -74,6 +78,7 @@ class RunPlayer {
   storyboard::ClientOrder order_ = storyboard::ClientOrder::kArrival;
   std::unique_ptr<motion::EventScan> scan_;
   turns::Display display_;
+  std::shared_ptr<views::RunningLayout> layout_ = std::make_shared<views::RunningLayout>();
   storyboard::Stop stop_;
   std::string caption_;
   i18n::Language language_ = i18n::Language::kEn;

@@ -239,20 +239,32 @@ void draw_transport(const gui::Frame& frame, scene::Rect rect, bool has_track) {
   if (has_track) draw_track(frame, rect);
 }
 
+/// A client must not move away while the user aims at it or reads its menu.
+void hold_rows_under_pointer(const gui::Frame& frame, const scene::Scene& picture, const gui::SceneTouch& touch) {
+  std::vector<std::string> clients;
+  bool holds = frame.model<Menu>().is_open();
+  for (const scene::Region& region : picture.regions) {
+    if (!scene::stands_for(region.id, scene::ThingKind::kClient)) continue;
+    clients.push_back(scene::thing_of(region.id).id);
+    holds = holds || (touch.hovered && region.rect.contains(touch.at));
+  }
+  if (!holds) clients.clear();
+  if (clients.empty() == frame.model<State>().player.are_rows_held()) frame.ask(cmd::HoldRows{std::move(clients)});
+}
+
 }  // namespace
 
 float lights_height(const gui::Ui& ui) { return ui.em(ui.on_phone() ? 3.3F : 3); }
 
-float draw_run(const gui::Frame& frame, storyboard::Room room, scene::Rect rect) {
+void draw_run(const gui::Frame& frame, views::Look look, scene::Rect rect) {
   const gui::Ui& ui = frame.ui;
   const RunPlayer& player = frame.model<State>().player;
   const float row = lights_height(ui);
   const float margin = ui.em(ui.on_phone() ? 0.3F : 1.2F);
-  room.size.h = std::max(1.0F, rect.h - 2 * row);
-  room.captioned = true;
-  room.may_crop = false;
-  const scene::Scene& picture = player.display().scene_in(room, ui.fonts.generation(), player.fade_left_ms(),
-                                                          frame.model<turns::TurnState>().reduces_motion);
+  look.size.h = std::max(1.0F, rect.h - 2 * row);
+  look.captioned = true;
+  const scene::Scene& picture =
+      player.display().scene(look, player.fade_left_ms(), frame.model<turns::TurnState>().reduces_motion);
   const scene::Point at = {rect.x, rect.y + row};
   const std::optional<ScrubArea> strip = strip_area(frame, picture, at);
   // Of two items that overlap, the first gets the pointer.
@@ -260,11 +272,12 @@ float draw_run(const gui::Frame& frame, storyboard::Room room, scene::Rect rect)
   const bool is_dragging = strip && offer_seek(frame, *strip);
   if (!fault.empty()) ui.items.hover(fault);
   if (is_dragging != player.is_axis_held()) frame.ask(cmd::HoldTimeAxis{is_dragging});
-  offer_things(frame, picture, gui::show_scene(ui, "stage scene", picture, at), at);
+  const gui::SceneTouch touch = gui::show_scene(ui, "stage scene", picture, at);
+  offer_things(frame, picture, touch, at);
+  hold_rows_under_pointer(frame, picture, touch);
   if (strip) draw_marks_and_knob(frame, *strip, player.drawn_us());
   draw_lights(frame, {rect.x + margin, rect.y, rect.w - 2 * margin, row});
   draw_transport(frame, {rect.x + margin, rect.bottom() - row, rect.w - 2 * margin, row}, !strip);
-  return storyboard::usual_px(player.display().shown(), room);
 }
 
 }  // namespace lockstep::free_play

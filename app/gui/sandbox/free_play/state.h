@@ -87,8 +87,8 @@ bool has_timed_fault(const gui::Document& document, const gui::Models& models);
 // run_view.cpp
 /// Of the row of lights, and of the scrub bar.
 float lights_height(const gui::Ui& ui);
-/// The lights, the picture and the scrub bar. Returns the picture's text size.
-float draw_run(const gui::Frame& frame, storyboard::Room room, scene::Rect rect);
+/// The lights, the picture and the scrub bar.
+void draw_run(const gui::Frame& frame, views::Look look, scene::Rect rect);
 
 }  // namespace lockstep::free_play
 

@@ -61,15 +61,14 @@ const scene::Scene& PathPreview::scene(const Frame& frame, const std::string& le
     show_part(ui.language, stills);
   }
   constexpr float kWidthEm = 30;
+  constexpr float kLeastShare = 0.8F;
   const scene::Size size = {width, std::ceil(std::min(px, width / kWidthEm) * views::height_em(true))};
-  const storyboard::Room room = {.measure = &ui.fonts,
-                                 .size = size,
-                                 .px = px,
-                                 .least_px = ui.least_px,
-                                 .language = ui.language,
-                                 .captioned = true,
-                                 .may_crop = false};
-  return display_.scene_in(room, ui.fonts.generation(), /*fade_left_ms=*/0, stills);
+  const views::Look look = {.measure = &ui.fonts,
+                            .size = size,
+                            .px = px,
+                            .language = ui.language,
+                            .least_px = std::max(ui.least_px, kLeastShare * px)};
+  return display_.scene(look, /*fade_left_ms=*/0, stills);
 }
 
 void PathPreview::play() {

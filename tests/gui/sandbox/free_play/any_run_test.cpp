@@ -6,7 +6,6 @@
 #include "gui/sandbox/scenario_edits.h"
 #include "play/fault_script.h"
 #include "storyboard/describe.h"
-#include "storyboard/fit.h"
 #include "storyboard/labels.h"
 #include "storyboard/run_log.h"
 #include "support/catch.h"
@@ -69,9 +68,8 @@ void check_marks(const storyboard::RunLog& log) {
 void check_stop(const storyboard::RunLog& log, int64_t at, i18n::Language language) {
   const storyboard::EstimatedMeasure measure;
   const storyboard::Stop stop = storyboard::describe(storyboard::AtRun{&log, at}, {language});
-  const storyboard::FittedPicture fitted =
-      storyboard::fit_picture(stop.figures.front().still(), {&measure, {915, 610}, 22, 14, language, true, false});
-  const storyboard::Labels labels = storyboard::labels_of(fitted.picture, measure);
+  const views::Picture picture = stop.figures.front().still().draw({&measure, {915, 610}, 22, language, true, 14});
+  const storyboard::Labels labels = storyboard::labels_of(picture, measure);
   const trace::Snapshot now = log.run().snapshot(at);
   INFO(now.clients.size() << " clients, " << now.servers.size()
                           << " servers: " << Catch::Detail::stringify(labels.texts));
@@ -81,16 +79,16 @@ void check_stop(const storyboard::RunLog& log, int64_t at, i18n::Language langua
   if (now.clients.size() <= 3 && now.servers.size() <= 3) CHECK(labels.count <= 40);
   if (log.marks(at).empty()) return;
   const storyboard::Mark& mark = log.marks(at).back();
-  CHECK(fitted.picture.find("caption") != nullptr);
+  CHECK(picture.find("caption") != nullptr);
   if (&mark == storyboard::pictured_mark(log, at))
-    CHECK((fitted.picture.find("damage") != nullptr) == (mark.kind == storyboard::MarkKind::kHarm));
+    CHECK((picture.find("damage") != nullptr) == (mark.kind == storyboard::MarkKind::kHarm));
   if (mark.kind != storyboard::MarkKind::kHarm) return;
   const trace::Harm& harm = log.harms()[mark.harm];
   CHECK(stop.lights.at(static_cast<size_t>(trace::invariant_of(harm.kind))).event == at);
-  for (const std::string& client : harm.clients) CHECK(fitted.picture.draws("/clients/" + client));
+  for (const std::string& client : harm.clients) CHECK(picture.draws("/clients/" + client));
   if (harm.kind >= HarmKind::kLostUpdate && harm.kind <= HarmKind::kValidWriteRejected &&
       harm.cause != trace::Cause::kUncheckedNode && log.run().kind_at(at) != trace::EventKind::kResourceRead)
-    CHECK(fitted.picture.draws("/ledger/" + std::to_string(now.ledger.size())));
+    CHECK(picture.draws("/ledger/" + std::to_string(now.ledger.size())));
 }
 
 TEST_CASE("every harm of a generated run is drawn and captioned, and no other") {

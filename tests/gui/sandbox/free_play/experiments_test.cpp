@@ -181,9 +181,9 @@ TEST_CASE("the herd's notifications fly together, and are counted") {
   add_clients(player, 4);
   player.choose("free/change", {"bugs", "watch"});
   player.await("caption*One release sends 5 notifications");
-  player.await("last release: 5 notifications");
+  player.await("facts/woken_by_last_release*5 notifications");
   player.choose("free/change", {"bugs", "watch"});
-  player.await("last release: 1 notification");
+  player.await("facts/woken_by_last_release*1 notification");
 }
 
 TEST_CASE("the log says whom the successor of a crashed waiter watches next") {
@@ -200,7 +200,7 @@ TEST_CASE("a registered token has its card, its line in the log and its rule") {
   Player player;
   player.press("ctrl+b");
   player.choose("resource/db", {"claim"});
-  player.await("write*A: registered");
+  player.await("write/A*registered");
   player.await("A registers token 6 with the database");
   CHECK(player.sees("tokens register first"));
 }

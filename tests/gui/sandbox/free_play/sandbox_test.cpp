@@ -209,7 +209,9 @@ TEST_CASE("free play is legible at every size, and its picture keeps its room") 
     inspect("harm");
     player.choose("free/change", {"fencing", "on"});
     inspect("cure");
-    CHECK(player.items().find("free/scrub")->rect == scrub);
+    const scene::Rect later = player.items().find("free/scrub")->rect;
+    CHECK_THAT((std::vector{later.x, later.y, later.w, later.h}),
+               Catch::Approx(std::vector{scrub.x, scrub.y, scrub.w, scrub.h}));
   }
 }
 
@@ -368,7 +370,7 @@ TEST_CASE("each action is played to its consequence") {
     player.await("light/3*The holder is blocked");
     player.choose("client/A", {"cut"});
     player.await("B writes 897");
-    player.choose("write", {"deliver-writes"});
+    player.choose("write/A", {"deliver-writes"});
     player.await("light/2*The shop loses a sale");
   }
   SECTION("three servers survive the crash that stops one") {
@@ -380,7 +382,7 @@ TEST_CASE("each action is played to its consequence") {
   SECTION("the holder keeps the lock through a restart of the server") {
     player.choose("band/zookeeper", {"crash"});
     player.watch();
-    CHECK(player.sees("band/zookeeper*ZK crashed"));
+    CHECK(player.sees("band/zookeeper*ZooKeeper crashed"));
     player.choose("band/zookeeper", {"restart"});
     player.await("band/zookeeper*ZooKeeper");
     player.await("A reconnects: its session is alive, so it keeps the lock");

@@ -1,4 +1,4 @@
-#include "storyboard/folded_cast.h"
+#include "scene/views/folded_cast.h"
 
 #include <algorithm>
 #include <iterator>
@@ -8,7 +8,7 @@
 #include "trace/damage.h"
 #include "trace/facts.h"
 
-namespace lockstep::storyboard {
+namespace lockstep::views {
 namespace {
 
 using Clients = std::vector<std::string>;
@@ -18,12 +18,12 @@ bool lists_client(const Clients& clients, const std::string& client) {
 }
 
 /// The owners of the queue's nodes in its order, each once.
-Clients queued_clients(const views::Moment& moment, const Clients& clients) {
+Clients queued_clients(const Moment& moment, const Clients& clients) {
   const std::string& lock = moment.run.lock_path();
   std::set<std::string> unlisted(clients.begin(), clients.end());
   Clients queued;
   for (const std::string& name : trace::queue_of(moment.snapshot, lock)) {
-    std::string owner = views::client_of(moment.snapshot.znodes.at(lock + "/" += name).owner);
+    std::string owner = client_of(moment.snapshot.znodes.at(lock + "/" += name).owner);
     if (unlisted.erase(owner) > 0) queued.push_back(std::move(owner));
   }
   return queued;
@@ -41,7 +41,7 @@ std::set<std::string> clients_with_faults(const trace::Snapshot& now) {
 }
 
 /// The senders of the latest write to the database and of the one before it, or else of the latest data in a znode.
-Clients latest_writers(const views::Moment& moment, bool has_queue) {
+Clients latest_writers(const Moment& moment, bool has_queue) {
   constexpr size_t kWritersMax = 2;
   Clients writers;
   const auto& ledger = moment.snapshot.ledger;
@@ -60,7 +60,7 @@ Clients latest_writers(const views::Moment& moment, bool has_queue) {
 }
 
 /// All of them, from the most important to the least. A client may be listed again further down.
-Clients by_importance(const views::Moment& moment, const Clients& clients, const Clients& queued) {
+Clients by_importance(const Moment& moment, const Clients& clients, const Clients& queued) {
   const trace::Snapshot& now = moment.snapshot;
   constexpr size_t kHoldersMax = 3;
   constexpr size_t kFrontCount = 2;
@@ -98,7 +98,7 @@ Clients by_importance(const views::Moment& moment, const Clients& clients, const
 
 }  // namespace
 
-Clients active_clients(const views::Moment& moment, Clients clients) {
+Clients active_clients(const Moment& moment, Clients clients) {
   const Clients queued = queued_clients(moment, clients);
   const Clients writers = latest_writers(moment, true);
   std::erase_if(clients, [&](const std::string& client) {
@@ -110,7 +110,7 @@ Clients active_clients(const views::Moment& moment, Clients clients) {
   return clients;
 }
 
-FoldedCast fold_cast(const views::Moment& moment, const Clients& clients, size_t count) {
+FoldedCast fold_cast(const Moment& moment, const Clients& clients, size_t count) {
   const Clients queued = queued_clients(moment, clients);
   Clients kept;
   for (const std::string& client : by_importance(moment, clients, queued)) {
@@ -134,11 +134,9 @@ FoldedCast fold_cast(const views::Moment& moment, const Clients& clients, size_t
       cast.shown.push_back(client);
       continue;
     }
-    if (cast.folded.empty()) cast.fold_column = cast.shown.size();
     cast.folded.push_back(client);
   }
-  if (queued.empty()) cast.fold_column = cast.shown.size();
   return cast;
 }
 
-}  // namespace lockstep::storyboard
+}  // namespace lockstep::views

@@ -1,0 +1,46 @@
+#include "scene/views/content.h"
+
+#include <utility>
+
+#include "scene/views/annotations.h"
+#include "scene/views/folded_cast.h"
+#include "scene/views/parts.h"
+
+namespace lockstep::views {
+namespace {
+
+/// The stage of a picture that is very short of room, in which the middle of the queue folds early.
+Stage folded_stage(const Sheet& sheet) {
+  constexpr size_t kKeptClients = 4;
+  const std::vector<std::string> clients = shown_clients(sheet);
+  if (clients.size() <= kKeptClients + 1 || sheet.shown.has_lock_grid || sheet.shown.view == Kind::kCode)
+    return stage_content(sheet);
+  VisibleItems few = sheet.shown;
+  for (std::string& client : fold_cast(sheet.moment, clients, kKeptClients).folded) {
+    std::erase(few.pointers, "/clients/" + client);
+    few.folded.push_back(std::move(client));
+  }
+  return stage_content(Sheet(sheet.moment, few, sheet.look, sheet.densities));
+}
+
+}  // namespace
+
+Content content_of(const Sheet& sheet) {
+  const VisibleItems& shown = sheet.shown;
+  Content content;
+  if (shown.view == Kind::kTimeline) {
+    content.bands.push_back(timeline_band(sheet.moment.snapshot.time_us + kSecond));
+  } else if (shown.view == Kind::kTable) {
+    if (!shown.table.empty()) content.bands.push_back(table_band(true));
+  } else {
+    content.stage = sheet.densities.has_context ? stage_content(sheet) : folded_stage(sheet);
+  }
+  const bool has_extras = content.stage && sheet.densities.has_extras;
+  if (shown.view == Kind::kCode || has_extras) content.code = listing_panels(sheet);
+  if (has_extras && content.code.empty())
+    content.below = shown.table.empty() ? history_band(sheet) : std::optional(table_band(false));
+  annotate(sheet, content);
+  return content;
+}
+
+}  // namespace lockstep::views

@@ -1,0 +1,307 @@
+#include "scene/views/layout.h"
+
+#include <algorithm>
+#include <span>
+#include <utility>
+
+#include "scene/line_breaks.h"
+
+namespace lockstep::views {
+namespace {
+
+using scene::Rect;
+
+/// In the order in which they are tried. The flags are has_extras, has_caption, has_context and is_upright.
+constexpr Densities kLadder[] = {
+    {TextSize::kLargest, Density::kRoomy, Density::kRoomy},
+    {TextSize::kUsual, Density::kCompact, Density::kCompact, false, true, true, true},
+    {TextSize::kSmall, Density::kCompact, Density::kCompact, false, true, true, true},
+    {TextSize::kLeast, Density::kCompact, Density::kFolded, false, true, true, true},
+    {TextSize::kLeast, Density::kCompact, Density::kFolded, false, true, false, true},
+    {TextSize::kLeast, Density::kCompact, Density::kFolded, false, false, false, true},
+    {TextSize::kUsual, Density::kRoomy, Density::kRoomy},
+    {TextSize::kUsual, Density::kRoomy, Density::kCompact},
+    {TextSize::kUsual, Density::kCompact, Density::kRoomy},
+    {TextSize::kSmall, Density::kRoomy, Density::kCompact},
+    {TextSize::kUsual, Density::kCompact, Density::kCompact},
+    {TextSize::kSmall, Density::kCompact, Density::kRoomy},
+    {TextSize::kSmall, Density::kCompact, Density::kCompact},
+    {TextSize::kSmall, Density::kCompact, Density::kFolded},
+    {TextSize::kUsual, Density::kRoomy, Density::kCompact, false},
+    {TextSize::kSmall, Density::kRoomy, Density::kCompact, false},
+    {TextSize::kSmall, Density::kCompact, Density::kCompact, false},
+    {TextSize::kSmall, Density::kFolded, Density::kCompact, false},
+    {TextSize::kSmall, Density::kRoomy, Density::kFolded, false},
+    {TextSize::kSmall, Density::kCompact, Density::kFolded, false},
+    {TextSize::kSmall, Density::kFolded, Density::kFolded, false},
+    {TextSize::kLeast, Density::kRoomy, Density::kFolded, false},
+    {TextSize::kLeast, Density::kCompact, Density::kFolded, false},
+    {TextSize::kLeast, Density::kFolded, Density::kFolded, false},
+    {TextSize::kLeast, Density::kRoomy, Density::kFolded, false, false},
+    {TextSize::kLeast, Density::kCompact, Density::kFolded, false, false},
+    {TextSize::kLeast, Density::kFolded, Density::kFolded, false, false},
+    {TextSize::kLeast, Density::kCompact, Density::kCompact, false, true, false},
+    {TextSize::kLeast, Density::kCompact, Density::kFolded, false, true, false},
+    {TextSize::kLeast, Density::kCompact, Density::kFolded, false, false, false},
+    {TextSize::kLeast, Density::kFolded, Density::kFolded, false, false, false},
+};
+
+constexpr const char* kFooterSlot = "footer";
+constexpr const char* kCaptionSlot = "caption";
+constexpr const char* kCodeSlot = "code";
+
+std::string panel_slot(size_t panel) { return "code/" + std::to_string(panel); }
+
+float caption_line(const Sheet& sheet, scene::FontSize font) {
+  return kLineHeight.at(sheet.densities.height) * font.px;
+}
+
+/// It has the same height for any caption that a motion may show.
+float caption_height(const Sheet& sheet, const std::string& text, float width) {
+  if (!sheet.look.captioned || !sheet.densities.has_caption) return 0;
+  const size_t lines = scene::wrap_lines(*sheet.look.measure, text, sheet.small, width).size();
+  const float usual = sheet.look.is_narrow() && sheet.densities.has_context ? 2 * caption_line(sheet, sheet.small)
+                                                                            : caption_line(sheet, sheet.body);
+  return sheet.down(kBandGapEm) + std::max(usual, static_cast<float>(lines) * caption_line(sheet, sheet.small));
+}
+
+flex::Node band_node(const Sheet& sheet, const Band& band, const flex::Solution* widths) {
+  flex::Node node = {.id = band.id, .width = {band.least_width ? band.least_width(sheet) : 0}};
+  if (widths != nullptr) node.height = band.height(sheet, widths->at(band.id).w);
+  return node;
+}
+
+/// Two threads stand side by side where the picture is wide.
+flex::Node code_node(const Sheet& sheet, const Plates& panels, const flex::Solution* widths) {
+  const bool is_row = sheet.is_wide();
+  flex::Node node = {.id = kCodeSlot,
+                     .direction = is_row ? flex::Direction::kRow : flex::Direction::kColumn,
+                     .gap = sheet.down(kBandGapEm)};
+  for (size_t index = 0; index < panels.size(); ++index) {
+    const Widths own = widths_of(sheet, panels[index]);
+    flex::Node& panel = node.children.emplace_back(flex::Node{panel_slot(index), {own.least, own.natural, 1}});
+    if (widths != nullptr) panel.height.least = height_of(sheet, panels[index], widths->at(panel.id).w);
+  }
+  return node;
+}
+
+/// Without `widths`, it has no heights yet, since those depend on where text wraps.
+flex::Node tree_of(Subject& subject, const Look& look, const Densities& densities, const flex::Solution* widths) {
+  const Content& content = subject.content(look, densities);
+  const Sheet& sheet = subject.sheet();
+  const flex::Node gap = {.height = flex::fixed(sheet.down(kBandGapEm))};
+  flex::Node root = {.padding = look.margin()};
+  for (const Band& band : content.bands) root.children.push_back(band_node(sheet, band, widths));
+  if (content.stage)
+    root.children.push_back((densities.is_upright ? upright_tree : stage_tree)(sheet, *content.stage, widths));
+  flex::Node footer = {kFooterSlot, {widths_of(sheet, content.footer).least}};
+  flex::Node caption = {kCaptionSlot};
+  if (widths != nullptr) {
+    const float wide = widths->at(kFooterSlot).w;
+    if (!content.footer.is_empty()) footer.height.least = gap.height.least + height_of(sheet, content.footer, wide);
+    caption.height.least = caption_height(sheet, subject.caption(), wide);
+  }
+  root.children.insert(root.children.end(), {footer, caption});
+  if (!content.code.empty()) root.children.insert(root.children.end(), {gap, code_node(sheet, content.code, widths)});
+  if (content.below) root.children.insert(root.children.end(), {gap, band_node(sheet, *content.below, widths)});
+  return root;
+}
+
+/// Has room for each of the subjects whose tree has the shape of the first one's.
+flex::Node common_tree(std::span<Subject* const> subjects, const Look& look, const Densities& densities,
+                       const flex::Solution* widths) {
+  const flex::Node shape = tree_of(*subjects.front(), look, densities, nullptr);
+  flex::Node all = widths == nullptr ? shape : tree_of(*subjects.front(), look, densities, widths);
+  for (Subject* other : subjects.subspan(1)) {
+    const flex::Node own = tree_of(*other, look, densities, nullptr);
+    if (!flex::has_same_shape(shape, own)) continue;
+    flex::widen(all, widths == nullptr ? own : tree_of(*other, look, densities, widths));
+  }
+  return all;
+}
+
+/// The plan at these densities, with a scale below 1 if they need more room than the look has.
+Plan plan_at(std::span<Subject* const> subjects, const Look& look, const Densities& densities, bool may_shrink) {
+  Plan plan = {densities, {}};
+  const scene::Size room = {std::max(1.0F, look.size.w), std::max(1.0F, look.size.h)};
+  const flex::Node flat = common_tree(subjects, look, densities, nullptr);
+  const float width = std::max(room.w, flex::least_size(flat).w);
+  plan.scale = room.w / width;
+  if (plan.scale < 1 && !may_shrink) return plan;
+  const flex::Solution widths = flex::solve(flat, {0, 0, width, room.h});
+  const flex::Node tree = common_tree(subjects, look, densities, &widths);
+  const float height = std::max(room.h / plan.scale, flex::least_size(tree).h);
+  plan.scale = room.h / height;
+  if (plan.scale < 1 && !may_shrink) return plan;
+  // The widths stay as they were solved, since the heights were measured for them.
+  plan.slots = flex::solve(tree, {(room.w / plan.scale - width) / 2, 0, width, height});
+  return plan;
+}
+
+/// Whether these densities suit the subject, if there is room for them.
+bool applies(const Densities& densities, Subject& subject, const Look& look) {
+  // Only a strip that is also the scrub bar is worth folded rows.
+  if (densities.has_extras && densities.height == Density::kFolded && !subject.sheet().shown.scrub) return false;
+  // Below a slider, the caption is the result.
+  if (!densities.has_caption && subject.sheet().shown.has_sliders) return false;
+  if (!look.is_narrow()) return !densities.is_upright;
+  if (!densities.is_upright) return densities.width != Density::kRoomy || densities.text == TextSize::kSmall;
+  const std::optional<Stage>& stage = subject.content(look, densities).stage;
+  return stage && can_stand_upright(subject.sheet(), *stage);
+}
+
+/// Takes the first densities from `first` on that fit, or else those that need to shrink least.
+Plan solve_plan(std::span<Subject* const> subjects, const Look& look, const Densities& first = kLadder[0]) {
+  for (const Densities* step = std::find(std::begin(kLadder), std::end(kLadder), first); step != std::end(kLadder);
+       ++step) {
+    // Lack of height must not bring back a column that the picture before has given up.
+    if (step->width < first.width) continue;
+    if (!std::all_of(subjects.begin(), subjects.end(), [&](Subject* one) { return applies(*step, *one, look); }))
+      continue;
+    if (Plan plan = plan_at(subjects, look, *step, false); plan.scale == 1) return plan;
+  }
+  Plan best = {.densities = {}, .slots = {}, .scale = 0};
+  for (const Densities& step : kLadder) {
+    if (step.is_upright || step.text != TextSize::kLeast ||
+        step.has_caption != subjects.front()->sheet().shown.has_sliders)
+      continue;
+    if (Plan plan = plan_at(subjects, look, step, true); plan.scale > best.scale) best = std::move(plan);
+  }
+  return best;
+}
+
+bool is_whole(const Plan& plan) { return plan.scale == 1 && plan.densities.has_caption && plan.densities.has_context; }
+
+bool has_room_for(const Plan& plan, Subject& subject, const Look& look) {
+  return applies(plan.densities, subject, look) &&
+         flex::fits(tree_of(subject, look, plan.densities, nullptr), plan.slots) &&
+         flex::fits(tree_of(subject, look, plan.densities, &plan.slots), plan.slots);
+}
+
+const Plan& running_plan(RunningLayout& running, Subject& subject, const Look& look) {
+  const flex::Node shape = tree_of(subject, look, kLadder[0], nullptr);
+  Look own = look;
+  own.shared = {};
+  const bool is_kept = running.plan && is_whole(*running.plan) && running.look == own &&
+                       running.font_generation == look.measure->generation() &&
+                       flex::has_same_shape(running.shape, shape) && has_room_for(*running.plan, subject, look);
+  if (is_kept) return *running.plan;
+  Subject* const alone[] = {&subject};
+  // It does not get roomier again until the cast changes, or it would switch back and forth.
+  const size_t clients = subject.sheet().shown.cast.size();
+  const bool goes_on = running.plan && is_whole(*running.plan) && running.look == own && running.clients == clients;
+  const Densities first = goes_on ? running.plan->densities : kLadder[0];
+  running.clients = clients;
+  running.look = own;
+  running.font_generation = look.measure->generation();
+  running.shape = shape;
+  return running.plan.emplace(solve_plan(alone, look, first));
+}
+
+Picture drawn(Subject& subject, const Look& look, const Plan& plan) {
+  const Content& content = subject.content(look, plan.densities);
+  Sheet& sheet = subject.sheet();
+  sheet.picture = {.size = look.size, .densities = plan.densities};
+  for (const Band& band : content.bands) band.draw(sheet, plan.slots.at(band.id));
+  if (content.stage) draw_stage(sheet, *content.stage, plan.slots);
+  const auto below_gap = [&](const char* slot) {
+    const Rect rect = plan.slots.at(slot);
+    const float gap = std::min(rect.h, sheet.down(kBandGapEm));
+    return Rect{rect.x, rect.y + gap, rect.w, rect.h - gap};
+  };
+  if (!content.footer.is_empty()) draw_plates(sheet, {content.footer}, below_gap(kFooterSlot));
+  for (size_t panel = 0; panel < content.code.size(); ++panel)
+    draw_plate(sheet, content.code[panel], plan.slots.at(panel_slot(panel)));
+  add_listing_markers(sheet);
+  if (content.below) content.below->draw(sheet, plan.slots.at(content.below->id));
+  sheet.picture.caption_slot = below_gap(kCaptionSlot);
+  draw_caption(sheet, subject.caption());
+  Picture picture = std::move(sheet.picture);
+  if (plan.scale < 1) shrink(picture, plan.scale);
+  return picture;
+}
+
+}  // namespace
+
+Subject::Subject(const Moment& moment, const VisibleItems& shown, const Look& look, Describe describe,
+                 std::string caption)
+    : sheet_(moment, shown, look), describe_(std::move(describe)), caption_(std::move(caption)) {}
+
+const Content& Subject::content(const Look& look, Densities densities) {
+  densities.has_extras = densities.has_extras && look.has_extras && look.captioned && !look.is_narrow();
+  sheet_.use(look, densities);
+  // What is described depends on nothing else.
+  const Densities key = {.width = densities.width,
+                         .height = densities.height,
+                         .has_extras = densities.has_extras,
+                         .has_context = densities.has_context};
+  for (const auto& [described, content] : contents_) {
+    if (described == key) return content;
+  }
+  return contents_.emplace_back(key, describe_(sheet_)).second;
+}
+
+size_t SharedLayouts::add(int64_t position, trace::Snapshot snapshot, VisibleItems shown) {
+  stops_.push_back({position, std::move(snapshot), std::move(shown)});
+  return stops_.size() - 1;
+}
+
+Subject& SharedLayouts::subject_at(size_t stop, const Look& look) const {
+  Entry& entry = stops_[stop];
+  if (!entry.subject) {
+    entry.moment = std::make_unique<Moment>(Moment{run_, entry.position, entry.snapshot});
+    entry.subject = std::make_unique<Subject>(*entry.moment, entry.shown, look);
+  }
+  return *entry.subject;
+}
+
+const Plan& SharedLayouts::plan(size_t stop, const Look& look) const {
+  Look own = look;
+  own.shared = {};
+  const int generation = look.measure->generation();
+  if (solved_ && solved_->first <= stop && stop < solved_->end && solved_->look == own &&
+      solved_->font_generation == generation)
+    return solved_->plan;
+  const auto shape_at = [&](size_t index) { return tree_of(subject_at(index, own), own, kLadder[0], nullptr); };
+  const flex::Node shape = shape_at(stop);
+  size_t first = stop;
+  size_t end = stop + 1;
+  // On a phone, the text below gives each picture another height.
+  const bool shares = !look.is_narrow();
+  while (shares && first > 0 && flex::has_same_shape(shape, shape_at(first - 1))) --first;
+  while (shares && end < stops_.size() && flex::has_same_shape(shape, shape_at(end))) ++end;
+  std::vector<Subject*> subjects;
+  subjects.reserve(end - first);
+  for (size_t index = first; index < end; ++index) subjects.push_back(&subject_at(index, own));
+  return solved_.emplace(Solved{first, end, own, generation, solve_plan(subjects, own)}).plan;
+}
+
+Picture laid_out(Subject& subject, const Look& look) {
+  Subject* const alone[] = {&subject};
+  if (look.shared.running) return drawn(subject, look, running_plan(*look.shared.running, subject, look));
+  if (look.shared.layouts == nullptr) return drawn(subject, look, solve_plan(alone, look));
+  const Plan& shared = look.shared.layouts->plan(look.shared.stop, look);
+  // One crowded stop must not cost its neighbors their legibility or their captions.
+  if (!is_whole(shared)) return drawn(subject, look, solve_plan(alone, look));
+  if (has_room_for(shared, subject, look)) return drawn(subject, look, shared);
+  return drawn(subject, look, solve_plan(alone, look, shared.densities));
+}
+
+void draw_caption(Sheet& sheet, const std::string& text) {
+  const std::string id = region_id(ThingKind::kCaption);
+  std::erase_if(sheet.picture.sprites, [&](const Sprite& one) { return one.id == id; });
+  const Rect slot = sheet.picture.caption_slot;
+  if (text.empty() || slot.h <= 0) return;
+  const scene::FontSize font = sheet.width(text, sheet.body) <= slot.w ? sheet.body : sheet.small;
+  const std::vector<std::string> lines = scene::wrap_lines(*sheet.look.measure, text, font, slot.w);
+  const float high = caption_line(sheet, font);
+  sheet.add(id, slot, {}, [&](scene::Canvas& canvas) {
+    Rect line = {slot.x, slot.center().y - high * static_cast<float>(lines.size()) / 2, slot.w, high};
+    for (const std::string& words : lines) {
+      canvas.text(line, words, centered(font));
+      line.y += high;
+    }
+  });
+}
+
+}  // namespace lockstep::views
