@@ -62,7 +62,13 @@ Html stage_html(const Page& page, const Moment& moment, scene::StageInput input,
     views::Look look = {&input.measure, {width, views::height_em(true) * px}, px, input.language};
     look.least_px = kLeastPicturePx;
     if (width == kNarrowWidth) look.size.h = kNarrowPictureHeight;
-    const views::Picture picture = moment.picture(look);
+    views::Picture picture = moment.picture(look);
+    // A wide page can give a crowded picture more height, so that nothing is left out.
+    if (width != kNarrowWidth && picture.densities.height == views::Density::kFolded) {
+      constexpr float kTallerShare = 1.4F;
+      look.size.h = std::round(kTallerShare * look.size.h);
+      picture = moment.picture(look);
+    }
     const float smallest_px = storyboard::labels_of(picture, input.measure).smallest_px;
     if (smallest_px == 0 || smallest_px >= kTextPxMin) return views::flatten(picture);
     look.size.w = std::ceil(width * 0.86F * px / smallest_px);  // It scrolls sideways instead.
