@@ -321,7 +321,7 @@ class PictureNarrator {
     const auto value = std::find_if(words.begin() + 1, words.end(), is_number);
     if (value == words.end()) return add_label(resource);
     Words details(words.begin() + 1, value);
-    if (value + 1 != words.end()) details.push_back(joined({value + 1, words.end()}, " "));
+    if (value + 1 != words.end()) details.push_back(joined(Words(value + 1, words.end()), " "));
     say(tr("alt.resource", words[0], details.empty() ? *value : tr("common.with_note", *value, listed(details))));
   }
 
