@@ -164,6 +164,7 @@ void Trace::truncate(int64_t index) {
   last_ = snapshot(last);
   ++generation_;
   judge_.kept.reset();
+  history_.kept.reset();
   keyframes_.truncate(last);
   next_keyframe_ = 0;
   records_.truncate(place_of(last + 1));

@@ -34,6 +34,7 @@ struct Header {
   bool operator==(const Header&) const = default;
 };
 
+class HistoryReader;
 class KeptJudge;
 
 class Trace {
@@ -100,6 +101,7 @@ class Trace {
 
  private:
   friend class Cursor;
+  friend class HistoryReader;
   friend class KeptJudge;
   friend class Writer;
 
@@ -113,18 +115,20 @@ class Trace {
     Unpacker delta;
     Unpacker event;
   };
-  /// A judge refers to its own trace, so a trace that is copied, moved or assigned starts without one. See damage.h.
-  struct JudgeSlot {
-    JudgeSlot() = default;
-    JudgeSlot(const JudgeSlot& /*other*/) noexcept {}
-    JudgeSlot(JudgeSlot&& other) noexcept { other.kept.reset(); }
-    JudgeSlot& operator=(JudgeSlot /*other*/) noexcept {
+  /// A reader refers to its own trace, so a trace that is copied, moved or assigned starts without one. See damage.h
+  /// and history.h.
+  template <class Reader>
+  struct ReaderSlot {
+    ReaderSlot() = default;
+    ReaderSlot(const ReaderSlot& /*other*/) noexcept {}
+    ReaderSlot(ReaderSlot&& other) noexcept { other.kept.reset(); }
+    ReaderSlot& operator=(ReaderSlot /*other*/) noexcept {
       kept.reset();
       return *this;
     }
-    ~JudgeSlot() = default;
+    ~ReaderSlot() = default;
 
-    std::shared_ptr<KeptJudge> kept;
+    std::shared_ptr<Reader> kept;
   };
 
   /// Sets the event's index and adds it to `delta`, which is already applied to last_.
@@ -148,7 +152,8 @@ class Trace {
   uint64_t generation_ = 0;  // counts the times that rows of last_ may have moved
   Records::Place next_keyframe_ = 0;  // none is due before the records reach this far
   bool has_own_locks_ = false;
-  mutable JudgeSlot judge_;
+  mutable ReaderSlot<KeptJudge> judge_;
+  mutable ReaderSlot<HistoryReader> history_;
 };
 
 /// A moving position in a trace. Stepping forwards folds one delta; seeking anywhere folds from the nearest
