@@ -132,6 +132,7 @@ class Desktop(Program, User):
         self.seeds = random.Random(os.environ.get("LOCKSTEP_SEED", "1"))
         self.process = None
         self.window = None
+        self.presents = False
         self.has_seen_screen = False  # The screen stands still, and there was no input since the last look.
         self.x11.move_mouse(0, 0)  # The pointer starts over the window, where a tooltip may appear at any time.
 
@@ -157,6 +158,7 @@ class Desktop(Program, User):
             assert self.process.poll() is None, f"lockstep {arguments} ended with {self.process.returncode}"
             return self.x11.focused_window("Lockstep")
         self.window = wait_for("the window", focused)
+        self.presents = False
         self.has_seen_screen = False
         return self.process
 
@@ -234,6 +236,11 @@ class Desktop(Program, User):
             assert time.monotonic() < deadline, "the window does not respond"
             time.sleep(0.005)
         screen = Screen(self.report.read_text(encoding="utf-8"))
+        if screen.presents != self.presents:
+            # The window enters or leaves the full screen only when the window manager gets to it.
+            self.presents = screen.presents
+            self.x11.wait_for_window_manager()
+            return self.look(key.removeprefix("ctrl+"))
         self.has_seen_screen = not screen.moving or "shift" in key
         return screen
 

@@ -3,10 +3,13 @@
 import ctypes
 import time
 
+from program import wait_for
+
 LEFT_BUTTON, WHEEL_DOWN = 1, 5  # X11 reports the wheel as mouse buttons.
 FOCUSED_WINDOW = ctypes.c_ulong(0)
-CLIENT_MESSAGE = 33
+CONFIGURE_NOTIFY, CLIENT_MESSAGE = 22, 33
 SUBSTRUCTURE_NOTIFY_AND_REDIRECT = ctypes.c_long(1 << 19 | 1 << 20)
+OVERRIDE_REDIRECT_FIELD, OVERRIDE_REDIRECT_MASK = 11, ctypes.c_ulong(1 << 9)
 KEY_INTERVAL_SECONDS = 0.003  # GLFW discards a repeated key press that has the same timestamp.
 
 
@@ -26,6 +29,14 @@ class ClientMessage(ctypes.Structure):
     _fields_ = [("type", ctypes.c_int), ("serial", ctypes.c_ulong), ("send_event", ctypes.c_int),
                 ("display", ctypes.c_void_p), ("window", ctypes.c_ulong), ("message_type", ctypes.c_ulong),
                 ("format", ctypes.c_int), ("data", ctypes.c_long * 24)]
+
+
+class ConfigureEvent(ctypes.Structure):
+    """Padded to the size of an XEvent."""
+    _fields_ = [("type", ctypes.c_int), ("serial", ctypes.c_ulong), ("send_event", ctypes.c_int),
+                ("display", ctypes.c_void_p), ("event", ctypes.c_ulong), ("window", ctypes.c_ulong),
+                ("x", ctypes.c_int), ("y", ctypes.c_int), ("width", ctypes.c_int), ("height", ctypes.c_int),
+                ("padding", ctypes.c_long * 24)]
 
 
 class Connection:
@@ -70,6 +81,29 @@ class Connection:
         root = ctypes.c_ulong(self.xlib.XDefaultRootWindow(self.display))
         assert self.xlib.XSendEvent(self.display, root, False, SUBSTRUCTURE_NOTIFY_AND_REDIRECT, ctypes.byref(message))
         self.xlib.XSync(self.display, False)
+
+    def announce_size(self, window, width, height):
+        """Tells the window a size that it does not have yet, as a window manager may."""
+        event = ConfigureEvent(type=CONFIGURE_NOTIFY, event=window, window=window, width=width, height=height)
+        assert self.xlib.XSendEvent(self.display, ctypes.c_ulong(window), False, ctypes.c_long(0), ctypes.byref(event))
+        self.xlib.XSync(self.display, False)
+
+    def resize_at_once(self, window, width, height):
+        """Resizes the window as its window manager does, and nothing else."""
+        attributes = (ctypes.c_long * 14)()  # an XSetWindowAttributes
+        attributes[OVERRIDE_REDIRECT_FIELD] = True
+        self.xlib.XChangeWindowAttributes(self.display, ctypes.c_ulong(window), OVERRIDE_REDIRECT_MASK, attributes)
+        self.xlib.XResizeWindow(self.display, ctypes.c_ulong(window), width, height)
+        self.xlib.XSync(self.display, False)
+
+    def wait_for_window_manager(self):
+        """Returns when it has handled all earlier requests. It takes them in order, so a new one shows that."""
+        self.xlib.XCreateSimpleWindow.restype = self.xlib.XDefaultRootWindow.restype = ctypes.c_ulong
+        root, black = ctypes.c_ulong(self.xlib.XDefaultRootWindow(self.display)), ctypes.c_ulong(0)
+        probe = ctypes.c_ulong(self.xlib.XCreateSimpleWindow(self.display, root, 0, 0, 1, 1, 0, black, black))
+        self.xlib.XResizeWindow(self.display, probe, 2, 2)
+        wait_for("the window manager", lambda: self.size_of(probe.value) == (2, 2))
+        self.xlib.XDestroyWindow(self.display, probe)
 
     def size_of(self, window):
         width, height = ctypes.c_uint(), ctypes.c_uint()

@@ -205,7 +205,9 @@ Window::Window(GLFWwindow* window, bool paints) : window_(window), paints_(paint
   glfwSetWindowUserPointer(window, this);
   const auto changed = [](GLFWwindow* w, int, int) { owner_of(w).geometry_changed_ = true; };
   glfwSetWindowPosCallback(window, changed);
-  glfwSetWindowSizeCallback(window, changed);
+  glfwSetWindowSizeCallback(window, [](GLFWwindow* w, int width, int height) {
+    owner_of(w).announced_size_ = scene::Size{static_cast<float>(width), static_cast<float>(height)};
+  });
   glfwSetFramebufferSizeCallback(window, changed);
   glfwSetWindowIconifyCallback(window, [](GLFWwindow* w, int iconified) { owner_of(w).minimized_ = iconified != 0; });
 }
@@ -382,12 +384,14 @@ void Window::fill_screen_on_wayland(bool fills) {
 
 /// Each query is a round trip to the X server, so the results are kept until the window moves or is resized.
 void Window::update_geometry() const {
-  if (!std::exchange(geometry_changed_, false)) return;
+  if (!std::exchange(geometry_changed_, false) && !announced_size_) return;
   int x = 0;
   int y = 0;
   // On Windows, a minimized window has no size and is far off the screen.
   glfwGetWindowSize(window_, &x, &y);
   if (x > 0 && y > 0) size_ = {static_cast<float>(x), static_cast<float>(y)};
+  // A window manager may announce a size before it resizes the window, and GLFW then reports no second change.
+  if (announced_size_ == scene::Size{static_cast<float>(x), static_cast<float>(y)}) announced_size_.reset();
   glfwGetWindowPos(window_, &x, &y);
   if (!platform::kIsWindows || glfwGetWindowAttrib(window_, GLFW_ICONIFIED) == GLFW_FALSE)
     place_ = {static_cast<float>(x), static_cast<float>(y)};

@@ -124,6 +124,7 @@ class Window {
   std::string pasted_;
   mutable scene::Size framebuffer_ = {};
   mutable bool geometry_changed_ = true;
+  mutable std::optional<scene::Size> announced_size_ = {};  ///< by an event, until the window really has it
   bool minimized_ = false;
 };
 

@@ -29,6 +29,7 @@ std::string screen_report(App& app) {
                                  {"notice", app.view().notice},
                                  {"moving", screen_moves(app)},
                                  {"playing", app.view().playback.playing},
+                                 {"presents", app.view().presenter.on()},
                                  {"texts", app.items().texts()},
                                  {"items", items},
                                  {"lines", lines},
