@@ -46,6 +46,8 @@ class Connection:
         self.xlib.XSetErrorHandler(ignore_error)
         self.display = ctypes.c_void_p(self.xlib.XOpenDisplay(display.encode()))
         assert self.display, f"cannot open the display {display}"
+        self.xlib.XDefaultRootWindow.restype = ctypes.c_ulong
+        self.root = ctypes.c_ulong(self.xlib.XDefaultRootWindow(self.display))
         self.library = ctypes.CDLL("libxdo.so.3")
         self.library.xdo_new_with_opened_display.restype = ctypes.c_void_p
         self.xdo = ctypes.c_void_p(self.library.xdo_new_with_opened_display(self.display, display.encode(), True))
@@ -75,16 +77,19 @@ class Connection:
 
     def request_close(self, window):
         """Asks the window manager to close the window, as a task bar does."""
-        self.xlib.XInternAtom.restype = self.xlib.XDefaultRootWindow.restype = ctypes.c_ulong
+        self.xlib.XInternAtom.restype = ctypes.c_ulong
         message = ClientMessage(type=CLIENT_MESSAGE, window=window, format=32,
                                 message_type=self.xlib.XInternAtom(self.display, b"_NET_CLOSE_WINDOW", False))
-        root = ctypes.c_ulong(self.xlib.XDefaultRootWindow(self.display))
-        assert self.xlib.XSendEvent(self.display, root, False, SUBSTRUCTURE_NOTIFY_AND_REDIRECT, ctypes.byref(message))
+        assert self.xlib.XSendEvent(self.display, self.root, False, SUBSTRUCTURE_NOTIFY_AND_REDIRECT,
+                                    ctypes.byref(message))
         self.xlib.XSync(self.display, False)
 
     def announce_size(self, window, width, height):
         """Tells the window a size that it does not have yet, as a window manager may."""
-        event = ConfigureEvent(type=CONFIGURE_NOTIFY, event=window, window=window, width=width, height=height)
+        x, y = ctypes.c_int(), ctypes.c_int()
+        self.xlib.XTranslateCoordinates(self.display, ctypes.c_ulong(window), self.root, 0, 0, ctypes.byref(x),
+                                        ctypes.byref(y), ctypes.byref(ctypes.c_ulong()))
+        event = ConfigureEvent(type=CONFIGURE_NOTIFY, event=window, window=window, x=x, y=y, width=width, height=height)
         assert self.xlib.XSendEvent(self.display, ctypes.c_ulong(window), False, ctypes.c_long(0), ctypes.byref(event))
         self.xlib.XSync(self.display, False)
 
@@ -98,9 +103,9 @@ class Connection:
 
     def wait_for_window_manager(self):
         """Returns when it has handled all earlier requests. It takes them in order, so a new one shows that."""
-        self.xlib.XCreateSimpleWindow.restype = self.xlib.XDefaultRootWindow.restype = ctypes.c_ulong
-        root, black = ctypes.c_ulong(self.xlib.XDefaultRootWindow(self.display)), ctypes.c_ulong(0)
-        probe = ctypes.c_ulong(self.xlib.XCreateSimpleWindow(self.display, root, 0, 0, 1, 1, 0, black, black))
+        self.xlib.XCreateSimpleWindow.restype = ctypes.c_ulong
+        black = ctypes.c_ulong(0)
+        probe = ctypes.c_ulong(self.xlib.XCreateSimpleWindow(self.display, self.root, 0, 0, 1, 1, 0, black, black))
         self.xlib.XResizeWindow(self.display, probe, 2, 2)
         wait_for("the window manager", lambda: self.size_of(probe.value) == (2, 2))
         self.xlib.XDestroyWindow(self.display, probe)
