@@ -238,19 +238,20 @@ class StoryboardWriter {
     const storyboard::Stop stop =
         describe(storyboard::comparison_of(board.lesson(), board.script()), {options_.language});
     const views::Look look = storyboard::side_look(screen_, measure_, options_.language);
-    const scene::Rect& area = screen_.comparison;
+    const scene::Rect& area = screen_.picture;
+    const float heading = area.w - look.size.w;
     scene::Canvas canvas(options_.size, measure_);
     std::vector<views::Picture> sides;
     for (const storyboard::Figure& side : stop.figures) {
-      const float left = look.size.w * static_cast<float>(sides.size());
-      TextColumn(canvas, {left, 0, look.size.w, area.y}, screen_.text_px)
+      const float top = area.y + look.size.h * static_cast<float>(sides.size());
+      TextColumn(canvas, {area.x, top, heading, look.size.h}, screen_.text_px)
           .write(side.title + "\n\n" + side.conclusion, scene::Font::kBold);
       sides.push_back(side.still().draw(look));
     }
-    TextColumn(canvas, {0, area.bottom(), area.w, 0}, screen_.least_px).write(stop.summary);
+    TextColumn(canvas, screen_.side, screen_.text_px).write(stop.summary);
     scene::Scene image = canvas.take();
-    scene::append(image, views::flatten(sides[0]), {0, area.y});
-    scene::append(image, views::flatten(sides[1]), {look.size.w, area.y});
+    scene::append(image, views::flatten(sides[0]), {heading, area.y});
+    scene::append(image, views::flatten(sides[1]), {heading, area.y + look.size.h});
     return add({{"id", stop.id},
                 {"view", storyboard::direction_of(board.lesson(), board.lesson().route.compare[0]).view},
                 {"turn", nullptr},

@@ -25,10 +25,6 @@ Screen screen_of(scene::Rect window, bool portrait, float larger_px, float pixel
   }
   const float buttons = std::round(std::min((portrait ? 3.2F : 3.8F) * screen.text_px, screen.side.h / 2));
   screen.buttons = {screen.side.x, screen.side.bottom() - buttons, screen.side.w, buttons};
-  // Shares of the window's height. The window measures the titles and the summary, and long ones leave this much.
-  constexpr float kComparisonTop = 0.18F;
-  constexpr float kComparisonHeight = 0.51F;
-  screen.comparison = {window.x, window.y + kComparisonTop * window.h, window.w, kComparisonHeight * window.h};
   return screen;
 }
 
@@ -42,7 +38,7 @@ views::Look stop_look(const Screen& screen, const scene::TextMeasure& measure, i
 
 views::Look side_look(const Screen& screen, const scene::TextMeasure& measure, i18n::Language language) {
   views::Look look = stop_look(screen, measure, language);
-  look.size = {std::floor(screen.comparison.w / 2), screen.comparison.h};
+  look.size = {look.size.w - std::round(kComparedHeadingShare * look.size.w), std::floor(look.size.h / 2)};
   look.captioned = false;
   return look;
 }

@@ -11,8 +11,6 @@
 #include "gui/model/limits.h"
 #include "gui/model/scaling.h"
 #include "gui/model/time_range.h"
-#include "gui/player/route/route_comparison.h"
-#include "gui/player/side_by_side/side_by_side.h"
 #include "gui/player/stage_input.h"
 #include "gui/player/turns/turn_state.h"
 #include "gui/shell/progress_warning.h"
@@ -66,8 +64,11 @@ bool is_covered_on_phone(const Panel& panel, const View& view) {
   return view.course_open && view.page != kHomePage && place != Place::kCourse;
 }
 
+/// Two runs have the text sizes of a stop.
+bool has_stop_sizes(const View& view) { return view.screen.shows_stop() || view.screen.kind == screen::Kind::kTwoRuns; }
+
 bool has_type_scale(const View& view) {
-  return view.screen.shows_stop() || view.screen.kind == screen::Kind::kPage || view.presenter.offers_lecture;
+  return has_stop_sizes(view) || view.screen.kind == screen::Kind::kPage || view.presenter.offers_lecture;
 }
 
 }  // namespace
@@ -80,8 +81,8 @@ Fonts::Choice Compositor::fonts() const {
                           .language = view.language,
                           .large_numbers = view.screen.has_sprites() || has_type_scale(view),
                           .least_px = view.least_px()};
-  if (view.screen.shows_stop() || view.screen.kind == screen::Kind::kTextSlide) choice.question_px = scale.question;
-  if (view.screen.shows_stop()) {
+  if (has_stop_sizes(view) || view.screen.kind == screen::Kind::kTextSlide) choice.question_px = scale.question;
+  if (has_stop_sizes(view)) {
     choice.floor_px = std::min(scale.least, choice.px);
     choice.detail_px = scale.reading;
     if (!view.presenter.on()) choice.headline_px = scale.headline;
@@ -177,11 +178,9 @@ float Compositor::picture_px(const Ui& ui, const Layout& layout) {
   const View& view = workspace_.view;
   const screen::State& state = view.screen;
   if (state.kind == screen::Kind::kTextSlide) return slide_title_px(ui.px);
-  if (state.kind == screen::Kind::kTwoRuns) return pair_stage_px(workspace_.models, view, ui, workspace_.size);
+  if (state.kind == screen::Kind::kTwoRuns) return layout::type_scale(view, workspace_.size).picture;
   if (state.kind == screen::Kind::kPage && view.page_has_pictures()) return FigureView::picture_px(ui);
   if (state.kind == screen::Kind::kPage) return ui.px;
-  if (state.subject == screen::Subject::kComparison && !state.has_sprites())
-    return comparison_stage_px(workspace_.models, *workspace_.document, view, ui, workspace_.size);
   if (state.shows_stop()) return stop_.picture_px();
   if (!state.has_sprites()) return whole_stage_px(ui, layout);
   constexpr float kPictureTextEmMax = 1.5F;

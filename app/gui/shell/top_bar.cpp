@@ -52,7 +52,7 @@ ButtonSpec flat(ButtonSpec spec) {
 }
 
 void add_details_switch(const Frame& frame, Bar& bar) {
-  const bool has_run = frame.view.screen.subject != screen::Subject::kPage;
+  const bool has_run = frame.view.screen.subject == screen::Subject::kRun;
   const bool is_on = has_run && frame.view.screen.can_leave_details;
   const ButtonSpec spec = {.id = "tab/more",
                            .text = frame.words("stop.details"),

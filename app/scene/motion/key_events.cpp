@@ -19,6 +19,11 @@ void join_repeats(std::vector<KeyEvent>& keys) {
 
 }  // namespace
 
+bool is_chatter(const KeyEvent& key) {
+  return key.what == Happening::kList || key.topic == Topic::kWaiting || key.topic == Topic::kKeyRenewal ||
+         key.topic == Topic::kDeletionRejected || key.topic == Topic::kKeyReplication;
+}
+
 std::vector<KeyEvent> key_events(const std::vector<KeyEvent>& events) {
   std::vector<KeyEvent> keys;
   for (const KeyEvent& event : events) {

@@ -66,6 +66,8 @@ constexpr size_t kKeyEventsMax = 5;
 
 /// Each shown event after `from` up to `to`, by itself and in order.
 std::vector<KeyEvent> shown_events(const trace::Trace& run, int64_t from, int64_t to, const views::VisibleItems& shown);
+/// It would repeat in each round of a run that plays on.
+bool is_chatter(const KeyEvent& key);
 /// Joins events of one kind, orders them by their last event, and keeps the most important.
 std::vector<KeyEvent> key_events(const std::vector<KeyEvent>& events);
 /// True if the step follows the highest token in this read of the database, instead of the value.

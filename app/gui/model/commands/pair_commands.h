@@ -1,4 +1,4 @@
-// Commands of the side-by-side view.
+// Commands of the player that shows two runs on one clock.
 #pragma once
 
 #include <cstddef>
@@ -12,6 +12,8 @@ namespace lockstep::gui::cmd {
 /// Compares the open lesson's original run with the selected variant, or with the first one.
 struct OpenPair {};
 struct ClosePair {};
+/// Where there is room for only one run, shows the other.
+struct SwitchPairSide {};
 /// Shows the runs although the lesson has open predictions.
 struct RevealPair {};
 struct PlayPair {};

@@ -1,5 +1,8 @@
 #include "gui/player/layout/arrangement.h"
+
 #include <utility>
+
+#include "gui/player/layout/compared_runs.h"
 
 namespace lockstep::layout {
 namespace {
@@ -34,7 +37,7 @@ class Arranger {
     const scene::Rect& stage = panes.stage;
     if (parts_.has_picture) {
       constexpr float kHeadingShareMax = 0.7F;
-      result_.heading = std::min(heading_height(stage.w), kHeadingShareMax * stage.h);
+      result_.heading = std::min(heading_height(stage.w), kHeadingShareMax * stage.h / rows());
     } else {
       constexpr float kLineEm = 34;
       const float width = std::min(stage.w, kLineEm * style.scale.narration);
@@ -73,7 +76,7 @@ class Arranger {
 
   /// Two pictures are above the text.
   bool try_compared(const ColumnStyle& style) {
-    constexpr float kEnoughPictureEm = 19;
+    constexpr float kEnoughPictureEm = 15;
     result_.style = style;
     const float width = usual_.side.right() - usual_.stage.x;
     const float height = usual_.side.bottom() - usual_.stage.y;
@@ -84,9 +87,9 @@ class Arranger {
     split_at(usual_.side.bottom() - std::min(text, height / 2));
     result_.text.w = text_width;
     shorten_text(below);
-    const float pictures = result_.panes.stage.h;
-    result_.heading = std::min(heading_height(std::floor(width / 2)), pictures / 2);
-    return pictures - result_.heading >= kEnoughPictureEm * style.scale.narration;
+    const float row = result_.panes.stage.h / rows();
+    result_.heading = has_heading_beside(width, style.scale) ? 0 : std::min(heading_height(width), row / 2);
+    return row - result_.heading >= kEnoughPictureEm * style.scale.narration;
   }
 
   /// The picture's room does not depend on the text, which drops optional blocks until it fits.
@@ -96,13 +99,8 @@ class Arranger {
     result_.text = usual_.side;
     if (parts_.is_stacked) split_at(usual_.stage.y + kPictureShare * usual_.stage.h);
     shorten_text(footer_);
-    const auto optional =
-        std::count_if(parts_.text->begin(), parts_.text->end(), [](const Block& one) { return one.is_optional; });
-    for (; result_.dropped < static_cast<size_t>(optional); ++result_.dropped) {
-      Blocks text = *parts_.text;
-      drop_optional(text, result_.dropped);
-      if (padded_height(text, result_.text.w) <= result_.text.h) break;
-    }
+    const scene::Size room = {result_.text.w - 2 * result_.padding.w, result_.text.h - 2 * result_.padding.h};
+    result_.dropped = optional_to_drop(ui_, style, *parts_.text, room);
   }
 
   const Arrangement& result() const { return result_; }
@@ -121,6 +119,8 @@ class Arranger {
     result_.next = {side.right() - margin - width, side.bottom() - footer_, width, height};
     result_.back = {side.x + margin, result_.next.y, side.w - width - 2 * margin - gap, height};
   }
+
+  float rows() const { return static_cast<float>(parts_.headings.size()); }
 
   void shorten_text(float by) { result_.text.h = std::max(1.0F, result_.text.h - by); }
 
@@ -182,6 +182,17 @@ gui::Layout usual_panes(const gui::Ui& ui, const gui::View& view, scene::Size wi
   return panes;
 }
 
+size_t optional_to_drop(const gui::Ui& ui, const ColumnStyle& style, const Blocks& blocks, scene::Size room) {
+  const auto optional = std::count_if(blocks.begin(), blocks.end(), [](const Block& one) { return one.is_optional; });
+  size_t count = 0;
+  for (; count < static_cast<size_t>(optional); ++count) {
+    Blocks kept = blocks;
+    drop_optional(kept, count);
+    if (height_of(ui, style, kept, room.w) <= room.h) break;
+  }
+  return count;
+}
+
 void drop_optional(Blocks& blocks, size_t count) {
   for (Block& block : blocks) {
     if (block.is_optional && count > 0) {
@@ -214,7 +225,8 @@ Arrangement arrange(const gui::Ui& ui, const TypeScale& scale, const gui::Layout
   if (parts.is_steady) {
     arranger.arrange_steady(tight);
   } else if (parts.headings.size() > 1) {
-    if (!arranger.try_compared(roomy)) arranger.try_compared(tight);
+    const bool fits_beside = !parts.is_stacked && (arranger.try_beside(roomy, 0) || arranger.try_beside(tight, 0));
+    if (!fits_beside && !arranger.try_compared(roomy)) arranger.try_compared(tight);
   } else if (parts.is_stacked) {
     for (const ColumnStyle& style : {roomy, tight, small, without_headline(small), without_headline(small_paired)}) {
       if (arranger.try_stacked(style)) break;

@@ -9,7 +9,7 @@ namespace lockstep::layout {
 /// The parts of a stop that have to be placed. It refers to the caller's blocks.
 struct StopParts {
   const Blocks* text = nullptr;
-  std::vector<const Blocks*> headings = {};  ///< one above each picture
+  std::vector<const Blocks*> headings = {};  ///< one for each picture
   bool has_picture = true;
   bool has_listing = false;  ///< in the picture's place, where it can use any height
   bool has_buttons = true;   ///< Back and Continue
@@ -19,10 +19,10 @@ struct StopParts {
 
 /// Where each part of a stop goes, in window pixels, and how tightly its text is set.
 struct Arrangement {
-  gui::Layout panes;  ///< `stage` has the pictures side by side, and `side` the text and the buttons
+  gui::Layout panes;  ///< `stage` has the pictures one above the other, and `side` the text and the buttons
   ColumnStyle style;
   scene::Size padding = {};  ///< around the text and the headings
-  float heading = 0;         ///< the height of the headings
+  float heading = 0;         ///< the height of a heading that is above its picture
   scene::Size inset = {};    ///< centers a heading that has no picture
   scene::Rect text = {};
   scene::Rect back = {};  ///< this and `next` depend only on the window
@@ -33,6 +33,8 @@ struct Arrangement {
 /// The toolbar, the sidebar and the page, and the usual panes of a stop on that page.
 gui::Layout usual_panes(const gui::Ui& ui, const gui::View& view, scene::Size window, bool is_live);
 
+/// The fewest optional blocks that must go for the column to fit `room`, or else all of them.
+size_t optional_to_drop(const gui::Ui& ui, const ColumnStyle& style, const Blocks& blocks, scene::Size room);
 /// Removes the first `count` optional blocks, and makes the others stay.
 void drop_optional(Blocks& blocks, size_t count);
 

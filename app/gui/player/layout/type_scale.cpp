@@ -11,7 +11,6 @@ namespace {
 
 constexpr scene::Size kLaptop = {1366, 768};
 constexpr scene::Size kTablet = {768, 1024};
-constexpr float kLowestDesktop = 500;  // A lower window is a phone on its side.
 constexpr TypeScale kOnLaptop = {
     .least = 14, .reading = 18, .narration = 20, .question = 20, .headline = 25, .picture = 22};
 constexpr TypeScale kOnPhone = {

@@ -5,6 +5,9 @@
 
 namespace lockstep::layout {
 
+/// A lower window is a phone on its side.
+inline constexpr float kLowestDesktop = 500;
+
 /// The size of each kind of text on one screen, in whole pixels.
 struct TypeScale {
   float least = 0;      ///< nothing is smaller, in pictures either

@@ -44,12 +44,6 @@ std::vector<BindingGroup> make_comparison_keys(bool presenting) {
 
 }  // namespace
 
-float comparison_stage_px(const Models& /*models*/, const Document& /*document*/, const View& view, const Ui& /*ui*/,
-                          scene::Size window) {
-  constexpr float kStageWidthEm = 50;  // Larger text is cut off on the cards.
-  return std::max(12.0F, std::floor((shows_one_side(view) ? window.w : window.w / 2) / kStageWidthEm));
-}
-
 std::optional<ComparedSide> compared_side(const course::Lesson& lesson, const course::ComparedRun& side,
                                           Tape* recorded) {
   const course::Segment& segment = lesson.route.segments[side.segment];
@@ -59,11 +53,10 @@ std::optional<ComparedSide> compared_side(const course::Lesson& lesson, const co
   if (!event && live) return recorded->runs_by_itself() ? std::nullopt : compared_side(lesson, side, nullptr);
 
   const int64_t shown = event.value_or(run.size() - 1);
-  const scenario::Text outcome = course::with_values(side.text, run, shown);
   auto document = Document::of_run(lesson.id, segment.title, play::Run(std::move(run)));
   document->tape().seek(shown);
   document->refresh();
-  return ComparedSide{std::move(document), segment.variant, outcome, side.focus, segment.steps.back().stage_hide, live};
+  return ComparedSide{std::move(document), segment.variant, live};
 }
 
 bool comparison_is_open(const Models& models) {

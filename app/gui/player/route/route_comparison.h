@@ -4,7 +4,6 @@
 #include <array>
 #include <memory>
 #include <optional>
-#include <string>
 #include <vector>
 
 #include "gui/model/panel.h"
@@ -14,9 +13,6 @@ namespace lockstep::gui {
 struct ComparedSide {
   std::unique_ptr<Document> run;  ///< at the moment to show, titled as its segment
   std::optional<size_t> variant;
-  scenario::Text outcome;
-  std::string focus;
-  std::vector<std::string> stage_hide;
   bool live = false;
 };
 
@@ -41,11 +37,6 @@ inline bool has_answer_side(const course::Lesson& lesson, const View& view) {
   return !lesson.model_answer.in(view.language).empty() && !view.presenter.on();
 }
 bool comparison_is_open(const Models& models);
-/// A phone has no room for both runs.
-inline bool shows_one_side(const View& view) { return view.narrow; }
 const std::vector<BindingGroup>& comparison_keys(bool presenting);
-/// The font size that both whole stages share in Details. Requires comparison_is_open().
-float comparison_stage_px(const Models& models, const Document& document, const View& view, const Ui& ui,
-                          scene::Size window);
 
 }  // namespace lockstep::gui

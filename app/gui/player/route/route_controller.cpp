@@ -13,6 +13,7 @@
 #include "gui/model/learner.h"
 #include "gui/model/lesson_position.h"
 #include "gui/model/signals.h"
+#include "gui/player/layout/compared_runs.h"
 #include "gui/player/route/route_comparison.h"
 #include "gui/player/route/route_runs.h"
 #include "gui/player/run_place.h"
@@ -162,7 +163,7 @@ class RouteController final : public Controller {
   void advance() {
     workspace_.run(cmd::Navigated{.studying = true});
     view_.playback.stop_waiting();
-    if (state_.comparison && shows_one_side(view_) && state_.shown_side == 0) {
+    if (state_.comparison && layout::shows_one_run(view_) && state_.shown_side == 0) {
       state_.shown_side = 1;
       return;
     }

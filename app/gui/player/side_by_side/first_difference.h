@@ -1,4 +1,4 @@
-// Finds the first difference that the side-by-side view marks.
+// Finds the first difference that the player of two runs marks.
 #pragma once
 
 #include <optional>

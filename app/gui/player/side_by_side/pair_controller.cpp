@@ -1,6 +1,8 @@
-// Opens, plays and closes the side-by-side view. The lesson's own run stays where it is.
+// Opens, plays and closes the player of two runs. The open document's own run stays where it is.
+#include <array>
 #include <memory>
 
+#include "course/lesson/route.h"
 #include "gui/model/controller.h"
 #include "gui/model/lesson_position.h"
 #include "gui/model/signals.h"
@@ -15,7 +17,8 @@ class PairController final : public Controller {
  public:
   explicit PairController(Workspace& workspace) : Controller(workspace) {
     workspace.models.publish(state_);
-    on<cmd::OpenPair>([this] { open(); });
+    on<cmd::OpenPair>([this] { open_variants(); });
+    on<cmd::CompareRuns>([this](const auto& command) { open_runs(command); });
     on<cmd::ClosePair>([this] {
       if (!view_.help) state_ = {};
       view_.help = false;
@@ -26,6 +29,10 @@ class PairController final : public Controller {
     while_visible<cmd::MovePair>([this](const auto& command) { state_.pair->move(command); });
     while_visible<cmd::SeekPair>([this](const auto& command) { state_.pair->seek(command.time_us); });
     while_visible<cmd::CyclePairVariant>([this](const auto& command) { cycle(command); });
+    while_visible<cmd::SwitchPairSide>([this](const auto&) {
+      state_.shown_side = 1 - state_.shown_side;
+      state_.pair->restart_motion();
+    });
   }
 
   void update(double seconds) override {
@@ -34,11 +41,16 @@ class PairController final : public Controller {
 
   void before_draw() override {
     if (view_.page != Page::kNone) state_ = {};  // The pair would cover the page.
+    if (state_.pair) state_.pair->set_language(view_.language);
   }
 
-  bool busy() const override { return state_.pair && state_.pair->playing(); }
+  void after_frame(double /*seconds*/) override { view_.picture_moves = view_.picture_moves || busy(); }
+  bool busy() const override { return state_.pair && state_.pair->moves(); }
 
  private:
+  /// By side: 0 is the lesson's original run, n its nth variant.
+  using Selection = std::array<size_t, 2>;
+
   template <TypedCommand C, class Handler>
   void while_visible(Handler handler) {
     on<C>([this, handler](const C& command) {
@@ -47,7 +59,7 @@ class PairController final : public Controller {
   }
 
   /// The runs of the route's comparison if that is open, or else the original and the selected variant.
-  RunPair::Selection selection() const {
+  Selection first_selection() const {
     const auto number = [](const ComparedSide& side) { return side.variant ? *side.variant + 1 : 0; };
     const auto& sides = workspace_.models.get<RouteState>().comparison;
     if (sides && sides->front().variant != sides->back().variant)
@@ -55,14 +67,39 @@ class PairController final : public Controller {
     return {0, document().variant().value_or(0) + 1};
   }
 
-  void open() {
+  RunToCompare simulated(size_t number) const {
+    if (number == 0) return {base_run_title(lesson_), play::play_to_end(lesson_.scenario)};
+    const course::Variant& variant = lesson_.variants[number - 1];
+    return {variant.title, play::play_to_end(variant.scenario)};
+  }
+
+  void select(const Selection& selection) {
+    selection_ = selection;
+    state_.pair = std::make_unique<RunPair>(std::array{simulated(selection[0]), simulated(selection[1])}, std::nullopt,
+                                            view_.language);
+  }
+
+  void open_variants() {
     const course::Lesson* lesson = document().lesson();
     if (lesson == nullptr && view_.screen.is_free()) return;  // Free play compares its own runs.
     if (lesson == nullptr || lesson->variants.empty()) return notify("pair.no_variants");
     lesson_ = *lesson;
-    state_.pair = std::make_unique<RunPair>(lesson_, selection());
     const course::Session* session = document().session();
+    state_ = {.pair = nullptr, .has_variants = true};
     state_.concealed = session == nullptr || session->has_open_question() || next_segment(document()) != nullptr;
+    select(first_selection());
+    // There the button says "Play both runs".
+    if (workspace_.models.get<RouteState>().comparison && !state_.concealed) state_.pair->play_or_pause();
+    uncover();
+  }
+
+  void open_runs(const cmd::CompareRuns& command) {
+    state_ = {.pair = std::make_unique<RunPair>(command.runs, command.end_us, view_.language)};
+    state_.pair->seek(command.shown_us);
+    uncover();
+  }
+
+  void uncover() {
     if (!tape().runs_by_itself()) view_.playback.pause();
     view_.page = view_.below = Page::kNone;
     view_.searching = view_.help = view_.welcome = view_.contents.focused = false;
@@ -70,16 +107,19 @@ class PairController final : public Controller {
 
   /// Skips the run that the other side shows.
   void cycle(const cmd::CyclePairVariant& command) {
-    RunPair::Selection selection = state_.pair->selection();
+    if (!state_.has_variants) return;
+    Selection selection = selection_;
     const size_t count = lesson_.variants.size() + 1;
     do {
       selection[command.side] = (selection[command.side] + (command.forward ? 1 : count - 1)) % count;
     } while (selection[0] == selection[1]);
-    state_.pair = std::make_unique<RunPair>(lesson_, selection);
+    select(selection);
+    state_.shown_side = command.side;
   }
 
   PairState state_;
   course::Lesson lesson_;  ///< a copy, because the document is reloaded when its file changes
+  Selection selection_ = {};
 };
 
 }  // namespace

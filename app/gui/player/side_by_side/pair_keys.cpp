@@ -1,4 +1,4 @@
-// Key bindings of the side-by-side view.
+// Key bindings of the player of two runs.
 #include <utility>
 #include <vector>
 
@@ -34,10 +34,11 @@ std::vector<BindingGroup> make_pair_keys(bool presenting) {
 
   groups.push_back({"pair.title", {}});
   bind("d", Move{Move::kDifference}, "pair.go_to_difference");
-  bind("1", cmd::CyclePairVariant{0}, "pair.change_left");
-  bind("2", cmd::CyclePairVariant{1}, "pair.change_right");
+  bind("1", cmd::CyclePairVariant{0}, "pair.change_upper");
+  bind("2", cmd::CyclePairVariant{1}, "pair.change_lower");
+  bind("tab", cmd::SwitchPairSide{}, "route.show_after");
   bind("y", cmd::RevealPair{}, "pair.reveal");
-  for (const char* key : {"escape", "shift+c"}) bind(key, cmd::ClosePair{}, "pair.close");
+  for (const char* key : {"escape", "enter", "shift+c"}) bind(key, cmd::ClosePair{}, "stop.close");
 
   groups.push_back({"gui.keys_look", {}});
   bind("l", cmd::ToggleLanguage{}, "gui.toggle_language");

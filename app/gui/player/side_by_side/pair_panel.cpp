@@ -1,15 +1,17 @@
-// Draws the side-by-side view: two stages with captions, above one transport bar.
+// Draws two runs, one above the other, between a title bar and their common clock.
 #include <algorithm>
 #include <cmath>
 #include <string>
 
 #include "gui/model/commands/navigation.h"
+#include "gui/model/titles.h"
 #include "gui/player/layout/bar.h"
-#include "gui/player/side_by_side/run_pair.h"
+#include "gui/player/layout/compared_runs.h"
+#include "gui/player/side_by_side/pair_transport.h"
 #include "gui/player/side_by_side/side_by_side.h"
-#include "gui/player/stage_input.h"
+#include "gui/player/stop/stop_view.h"
+#include "gui/player/turns/turn_state.h"
 #include "gui/widgets/button_row.h"
-#include "gui/widgets/controls.h"
 #include "gui/widgets/flow.h"
 #include "gui/widgets/pane.h"
 #include "gui/widgets/scene_view.h"
@@ -18,65 +20,7 @@
 namespace lockstep::gui {
 namespace {
 
-using layout::Bar;
-using scene::Rect;
-using scene::Role;
-
-constexpr float kBarEm = 2.4F;
-
-struct ColumnLayout {
-  Rect header;
-  Rect stage;
-  Rect caption;
-};
-
-/// The stages need the room, so a presentation uses its smaller text size around them.
-Ui pair_ui(Ui ui, const View& view) {
-  if (view.presenter.on()) ui.px = presenter_small_px(ui.px);
-  return ui;
-}
-
-ColumnLayout column_layout(const Ui& ui, scene::Size window, size_t side) {
-  const float width = std::floor(window.w / 2);
-  const float x = side == 0 ? 0 : width;
-  const float bar = ui.em(kBarEm);
-  const float caption = 3 * ui.line_height() + ui.em(0.8F);
-  const float stage = std::max(bar, window.h - 3 * bar - caption);
-  return {{x, 0, width, bar}, {x, bar, width, stage}, {x, bar + stage, width, caption}};
-}
-
-void draw_column_header(const Frame& frame, const Ui& ui, const RunPair& pair, size_t side, Rect rect) {
-  ui.fill(rect, {Role::kPanel});
-  Bar bar(frame, ui, rect);
-  const std::string id = side == 0 ? "pair/left" : "pair/right";
-  const std::string tip = frame.words(side == 0 ? "pair.change_left" : "pair.change_right");
-  bar.add(Bar::kLeft, {.id = id + "/previous", .tooltip = tip, .icon = Icon::kBack},
-          cmd::CyclePairVariant{side, false});
-  bar.add(Bar::kLeft, {.id = id + "/next", .tooltip = tip, .icon = Icon::kForward}, cmd::CyclePairVariant{side});
-  bar.say(pair.run(side).title(ui.chinese()), kStrongText, id + "/title");
-}
-
-void draw_column_stage(const Frame& frame, const RunPair& pair, size_t side, Rect rect) {
-  const Document& run = pair.run(side);
-  scene::StageInput input = stage_input(run, frame.view, frame.ui.fonts, {rect.w, rect.h}, frame.stage_px);
-  input.now_us = std::min(pair.now_us(), run.index().end_us());
-  input.unfolded = false;
-  input.chosen.clear();
-  const auto& difference = pair.difference();
-  if (difference && difference->time_us == pair.now_us()) {
-    for (const auto& event : difference->events) {
-      if (!event) continue;
-      input.chosen = run.number_of(event->lane) >= 0 ? event->lane : event->data.peer;
-      if (event->lane == run.scenario().resource.id) input.focus = "/resources/" + event->lane;
-    }
-    if (run.number_of(input.chosen) < 0) input.chosen.clear();
-  }
-  const scene::Scene stage = scene::compose_stage(input);
-  ImGui::PushClipRect(top_left(rect), bottom_right(rect), true);
-  const SceneTouch touched = show_scene(frame.ui, side == 0 ? "left stage" : "right stage", stage, {rect.x, rect.y});
-  ImGui::PopClipRect();
-  if (touched.hovered && touched.region != nullptr) tooltip(frame.ui, touched.region->tooltip);
-}
+std::string side_id(size_t side) { return side == 0 ? "pair/left" : "pair/right"; }
 
 std::string difference_text(const Frame& frame, const FirstDifference& difference, size_t side) {
   const std::optional<trace::Event>& event = difference.events[side];
@@ -86,89 +30,114 @@ std::string difference_text(const Frame& frame, const FirstDifference& differenc
   return frame.say("pair.difference_later", {trace::time_text(event->time_us), sentence});
 }
 
-/// Of several events at the same time, prefers a key event.
-std::string latest_event_text(const Document& run, trace::Language language) {
-  const trace::Trace& events = run.trace();
-  int64_t latest = run.tape().position();
-  while (latest >= 0 && !trace::is_told(events.kind_at(latest))) --latest;
-  if (latest < 0) return {};
-  for (int64_t i = latest; i >= 0 && events.time_at(i) == events.time_at(latest); --i) {
-    if (is_key_event(events.kind_at(i))) return trace::sentence(events.event(i), language);
-  }
-  return trace::sentence(events.event(latest), language);
+/// Optional blocks give way from the first on.
+stop::Blocks heading_of(const Frame& frame, const RunPair& pair, size_t side) {
+  const i18n::Language language = frame.ui.language;
+  const PlayedRun& run = pair.run(side);
+  stop::Blocks blocks = {stop::strong(run.source().title.in(language), layout::Size::kNarration)};
+  blocks.back().id = side_id(side) + "/title";
+  const std::optional<storyboard::Consequence> result =
+      run.source().verdict ? run.source().verdict(run.log(), language) : run.consequence();
+  if (result)
+    blocks.push_back({.runs = {{result->headline, strong_text(result->role())}}, .id = side_id(side) + "/result"});
+  if (run.consequence())
+    blocks.push_back(stop::note(run.consequence()->text, /*is_optional=*/true, scene::Role::kText));
+  if (const auto& difference = pair.difference(); difference && pair.is_at_difference())
+    blocks.push_back(stop::note(difference_text(frame, *difference, side), /*is_optional=*/false, scene::Role::kWarn));
+  const trace::Counters& counters = run.counters();
+  blocks.push_back(stop::note(
+      i18n::tr(language, "pair.counters", counters.grants, counters.watch_events, counters.stale_writes_accepted),
+      /*is_optional=*/true));
+  return blocks;
 }
 
-void draw_column_caption(const Frame& frame, const Ui& ui, const RunPair& pair, size_t side, Rect rect) {
-  const auto& difference = pair.difference();
-  const bool differs = difference && difference->time_us == pair.now_us();
-  ui.fill(rect, {differs ? Role::kWarnWash : Role::kPanel});
-  draw_edge(ui, rect, Edge::kTop);
-  const Scroll scroll(side == 0 ? "left caption" : "right caption", rect, scene::Size{ui.em(0.8F), ui.em(0.3F)});
-  const trace::Counters& counters = pair.run(side).snapshot().counters;
-  paragraph(
-      ui,
-      i18n::tr(ui.language, "pair.counters", counters.grants, counters.watch_events, counters.stale_writes_accepted),
-      kDimText);
-  if (differs) {
-    paragraph(ui, difference_text(frame, *difference, side), kStrongText);
+/// At the bottom of a heading beside the picture, or at the right of one above it. Returns the rest of `heading`.
+scene::Rect draw_variant_buttons(const Frame& frame, size_t side, scene::Rect heading, bool is_beside, float margin) {
+  const std::string tip = frame.words(side == 0 ? "pair.change_upper" : "pair.change_lower");
+  const ButtonSpec previous = {.id = side_id(side) + "/previous", .tooltip = tip, .icon = Icon::kFold};
+  const ButtonSpec next = {.id = side_id(side) + "/next", .tooltip = tip, .icon = Icon::kUnfold};
+  const scene::Size size = button_size(frame.ui, next);
+  const float gap = std::round(margin / 3);
+  scene::Rect place = {heading.x + margin, heading.bottom() - size.h - 2 * gap, size.w, size.h};
+  if (is_beside) {
+    heading.h = place.y - heading.y;
   } else {
-    paragraph(ui, latest_event_text(pair.run(side), ui.language));
+    place = {heading.right() - margin - 2 * size.w - gap, heading.y + gap, size.w, size.h};
+    heading.w = place.x - heading.x;
   }
+  if (button(frame.ui, previous, place)) frame.ask(cmd::CyclePairVariant{side, false});
+  place.x += size.w + gap;
+  if (button(frame.ui, next, place)) frame.ask(cmd::CyclePairVariant{side});
+  return heading;
 }
 
-/// The left run's key events are above the line, the right run's below it.
-void draw_pair_scrubber(const Frame& frame, const Ui& ui, const RunPair& pair, Rect bar) {
-  const Rect track = {bar.x + ui.em(1), bar.y + std::round(bar.h / 2), std::max(1.0F, bar.w - ui.em(2)), 2};
-  const float us_per_px = static_cast<float>(std::max<TimeUs>(1, pair.end_us())) / track.w;
-  const auto x_of = [&](TimeUs time_us) { return std::round(track.x + static_cast<float>(time_us) / us_per_px); };
-  const float tick = ui.em(0.5F);
-  ui.fill(track, {Role::kLine});
-  for (size_t side = 0; side < 2; ++side) {
-    for (const TimeUs time_us : pair.key_times(side))
-      ui.fill({x_of(time_us), side == 0 ? track.y - tick : track.bottom(), 1, tick}, {Role::kTextDim});
-  }
-  ImDrawList& list = *ImGui::GetWindowDrawList();
-  auto pointed_us = static_cast<TimeUs>(std::clamp(frame.mouse.x - track.x, 0.0F, bar.w) * us_per_px);
-  if (const auto& difference = pair.difference()) {
-    const float x = x_of(difference->time_us);
-    ui.fill({x - 1, track.y - 2 * tick, 2, 4 * tick}, {Role::kWarn});
-    list.AddTriangleFilled({x - tick, track.y - 2 * tick}, {x + tick, track.y - 2 * tick}, {x, track.y - tick},
-                           ui.color(Role::kWarn));
-    if (std::abs(frame.mouse.x - x) <= tick) pointed_us = difference->time_us;
-  }
-  list.AddCircleFilled({x_of(pair.now_us()), track.y + 1}, ui.em(0.4F), ui.color(Role::kAccent));
-  const Touched touched = touch(ui, {.id = "pair/scrubber", .rect = bar, .text = trace::time_text(pair.now_us())});
-  if (touched.held || touched.clicked) frame.ask(cmd::SeekPair{pointed_us});
+void draw_run_heading(const Frame& frame, const layout::TypeScale& scale, stop::Blocks blocks, scene::Rect rect,
+                      scene::Size padding) {
+  const layout::ColumnStyle style = {.scale = scale, .is_tight = true};
+  const scene::Size room = {rect.w - 2 * padding.w, rect.h - 2 * padding.h};
+  layout::drop_optional(blocks, layout::optional_to_drop(frame.ui, style, blocks, room));
+  const Scroll scroll("heading", rect, padding);
+  layout::draw_blocks(frame.ui, style, blocks, {});
 }
 
-void draw_pair_transport(const Frame& frame, const Ui& ui, const RunPair& pair, Rect rect) {
-  Bar bar(frame, ui, rect);
-  using Move = cmd::MovePair;
-  const auto add = [&](const char* id, Icon icon, i18n::Key tip, const AnyCommand& command) {
-    bar.add(Bar::kLeft, {.id = id, .tooltip = frame.words(tip), .icon = icon, .primary = icon == Icon::kPlay}, command);
-  };
-  add("pair/jump_back", Icon::kLastMark, "gui.jump_back", Move{Move::kKeyEvent, false});
-  add("pair/step_back", Icon::kBack, "gui.step_back", Move{Move::kEvent, false});
-  add("pair/play", pair.playing() ? Icon::kPause : Icon::kPlay, pair.playing() ? "gui.pause_playing" : "gui.play",
-      cmd::PlayPair{});
-  add("pair/step", Icon::kForward, "gui.step_forward", Move{Move::kEvent, true});
-  add("pair/jump", Icon::kNextMark, "gui.jump_forward", Move{Move::kKeyEvent, true});
-  bar.add(Bar::kRight, {.id = "pair/close", .text = frame.words("pair.close"), .key = "Esc"}, cmd::ClosePair{});
-  bar.add(Bar::kRight, {.id = "pair/keys", .text = frame.words("pair.keys")}, cmd::ToggleHelp{});
-  const auto& difference = pair.difference();
-  const std::string label = difference ? frame.say("pair.difference_at", {trace::time_text(difference->time_us)})
-                                       : frame.words("pair.no_difference");
-  bar.add(Bar::kRight, {.id = "pair/difference", .text = label, .enabled = difference.has_value()},
-          Move{Move::kDifference});
-  bar.say(i18n::tr(ui.language, "pair.clock", trace::time_text(pair.now_us()),
-                   fmt::format("{:g}", frame.view.playback.rate()), ui.lesson_label(frame.document.id())),
-          kBodyText, "pair/clock");
-}
-
-void draw_prediction_warning(const Frame& frame, Rect rect) {
+void draw_run_row(const Frame& frame, const PairState& state, size_t side, scene::Rect row) {
+  constexpr float kHeadingEm = 7.5F;  // above the picture, whose room must not change while the run plays
+  constexpr float kHeadingShareMax = 0.3F;
+  constexpr scene::Size kPaddingEm = {0.9F, 0.55F};
   const Ui& ui = frame.ui;
-  const Scroll scroll("warning", rect,
-                      scene::Size{std::max(ui.em(1), std::round((rect.w - ui.em(34)) / 2)), std::round(rect.h / 4)});
+  const layout::TypeScale& scale = frame.model<stop::StopView*>()->scale();
+  const float heading = std::round(std::min(kHeadingEm * scale.narration, kHeadingShareMax * row.h));
+  layout::RunSlots slots = layout::run_slots(row, heading, scale);
+  const scene::Size padding = {ui.em(kPaddingEm.w), ui.em(kPaddingEm.h)};
+  ImGui::PushID(static_cast<int>(side));
+  if (state.has_variants)
+    slots.heading =
+        draw_variant_buttons(frame, side, slots.heading, layout::has_heading_beside(row.w, scale), padding.w);
+  draw_run_heading(frame, scale, heading_of(frame, *state.pair, side), slots.heading, padding);
+  const views::Look look = {.measure = &ui.fonts,
+                            .size = {slots.picture.w, slots.picture.h},
+                            .px = scale.picture,
+                            .language = ui.language,
+                            .least_px = scale.least,
+                            .has_extras = false};
+  const scene::Scene& picture = state.pair->run(side).scene(look, frame.model<turns::TurnState>().reduces_motion);
+  show_scene(ui, "picture", picture, {slots.picture.x, slots.picture.y});
+  if (ui.items.listening()) ui.items.add({.id = side_id(side) + "/picture", .rect = slots.picture});
+  ImGui::PopID();
+}
+
+void draw_pair_title_bar(const Frame& frame, const PairState& state, scene::Rect rect) {
+  using layout::Bar;
+  frame.ui.fill(rect, {scene::Role::kPanel});
+  draw_edge(frame.ui, rect, Edge::kBottom);
+  Bar bar(frame, frame.ui, rect);
+  // In free play, it has the id of the button that has opened the runs.
+  bar.add(Bar::kRight,
+          {.id = state.has_variants ? "pair/close" : "free/both",
+           .text = frame.words(state.has_variants && !frame.view.narrow ? "pair.close" : "stop.close"),
+           .key = frame.view.narrow ? "" : "Esc"},
+          cmd::ClosePair{});
+  if (!layout::shows_one_run(frame.view)) {
+    bar.add(Bar::kRight, {.id = "pair/keys", .text = frame.words("pair.keys"), .frame = false}, cmd::ToggleHelp{});
+    bar.say(document_label(frame.document, frame.learner, frame.ui.numbers), kStrongText);
+    bar.say(frame.document.title(frame.ui.chinese()), kStrongText, "pair/title");
+    if (state.has_variants) bar.say(frame.words("gui.simulated"), kDimText);
+    return;
+  }
+  for (size_t side = 0; side < 2; ++side) {
+    const bool is_shown = side == state.shown_side;
+    const std::string text = state.has_variants ? i18n::tr(frame.ui.language, "route.run_number", side + 1)
+                                                : frame.words(side == 0 ? "route.before" : "route.after");
+    if (bar.add(Bar::kLeft, {.id = side_id(side) + "/show", .text = text, .on = is_shown}) && !is_shown)
+      frame.ask(cmd::SwitchPairSide{});
+  }
+}
+
+void draw_prediction_warning(const Frame& frame, scene::Rect rect) {
+  constexpr float kTextEm = 34;
+  const Ui& ui = frame.ui;
+  const float margin = std::max(ui.em(1), std::round((rect.w - ui.em(kTextEm)) / 2));
+  const Scroll scroll("warning", rect, scene::Size{margin, std::round(rect.h / 4)});
   paragraph(ui, frame.word("pair.title"), kTitleText);
   paragraph(ui, frame.word("pair.open_prediction"));
   gap(ui, 1);
@@ -184,38 +153,29 @@ void draw_prediction_warning(const Frame& frame, Rect rect) {
   add("pair/reveal", "pair.reveal", cmd::RevealPair{});
 }
 
-void draw_pair_panel(const Frame& frame, Rect rect) {
+void draw_pair_panel(const Frame& frame, scene::Rect rect) {
+  constexpr float kTitleBarEm = 2.8F;
   const auto& state = frame.model<PairState>();
   if (!state.pair) return;
-  const Pane pane(frame.ui, {.id = "pair", .rect = rect, .role = Role::kBackground});
+  const Ui& ui = frame.ui;
+  const Pane pane(ui, {.id = "pair", .rect = rect, .role = scene::Role::kBackground});
   if (state.concealed) return draw_prediction_warning(frame, rect);
-  const Ui ui = pair_ui(frame.ui, frame.view);
-  for (size_t side = 0; side < 2; ++side) {
-    const ColumnLayout column = column_layout(ui, {rect.w, rect.h}, side);
-    draw_column_stage(frame, *state.pair, side, column.stage);
-    draw_column_header(frame, ui, *state.pair, side, column.header);
-    draw_column_caption(frame, ui, *state.pair, side, column.caption);
+  const scene::Rect top = {rect.x, rect.y, rect.w, std::max(ui.em(kTitleBarEm), ui.touch_px)};
+  const float transport = pair_transport_height(frame);
+  const scene::Rect runs = {rect.x, top.bottom(), rect.w, std::max(1.0F, rect.h - top.h - transport)};
+  draw_pair_title_bar(frame, state, top);
+  if (layout::shows_one_run(frame.view)) {
+    draw_run_row(frame, state, state.shown_side, runs);
+  } else {
+    for (size_t side = 0; side < 2; ++side) draw_run_row(frame, state, side, layout::run_row(runs, side));
+    draw_edge(ui, layout::run_row(runs, 1), Edge::kTop);
   }
-  const float bar = ui.em(kBarEm);
-  const Rect footer = {0, rect.h - 2 * bar, rect.w, 2 * bar};
-  draw_edge(ui, {0, 0, std::floor(rect.w / 2), footer.y}, Edge::kRight);
-  ui.fill(footer, {Role::kPanel});
-  draw_edge(ui, footer, Edge::kTop);
-  draw_pair_scrubber(frame, ui, *state.pair, {0, footer.y, rect.w, bar});
-  draw_pair_transport(frame, ui, *state.pair, {0, footer.y + bar, rect.w, bar});
+  const scene::Rect bottom = {rect.x, runs.bottom(), rect.w, transport};
+  draw_edge(ui, bottom, Edge::kTop);
+  draw_pair_transport(frame, *state.pair, bottom);
 }
 
 }  // namespace
-
-float pair_stage_px(const Models& models, const View& view, const Ui& ui, scene::Size window) {
-  const RunPair& pair = *models.get<PairState>().pair;
-  const Rect stage = column_layout(pair_ui(ui, view), window, 0).stage;
-  const auto fitting = [&](size_t side) {
-    return scaled_stage_px(pair.run(side), view, ui.fonts, {stage.w, stage.h}, ui.px);
-  };
-  constexpr float kStageWidthEm = 50;  // Larger text is cut off on the cards.
-  return std::min({fitting(0), fitting(1), std::max(12.0F, std::floor(stage.w / kStageWidthEm))});
-}
 
 std::unique_ptr<Panel> pair_panel() { return make_panel("pair", Place::kOver, draw_pair_panel); }
 

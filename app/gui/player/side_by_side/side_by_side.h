@@ -1,4 +1,4 @@
-// The side-by-side view as the rest of the window sees it. While open, it replaces the lesson's panels and keys.
+// The player of two runs as the rest of the window sees it. While open, it replaces the other panels and their keys.
 #pragma once
 
 #include <memory>
@@ -10,8 +10,6 @@ namespace lockstep::gui {
 
 bool pair_is_open(const Models& models);
 const std::vector<BindingGroup>& pair_keys(bool presenting);
-/// The font size that both stages share. Requires pair_is_open().
-float pair_stage_px(const Models& models, const View& view, const Ui& ui, scene::Size window);
 std::unique_ptr<Panel> pair_panel();
 
 }  // namespace lockstep::gui

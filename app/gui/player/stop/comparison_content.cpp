@@ -4,30 +4,16 @@
 #include "gui/model/commands/pair_commands.h"
 #include "gui/model/commands/route_commands.h"
 #include "gui/model/lesson_position.h"
+#include "gui/player/layout/compared_runs.h"
 #include "gui/player/places.h"
 #include "gui/player/route/route_comparison.h"
-#include "gui/player/stage_input.h"
 #include "gui/player/stop/content.h"
 #include "gui/player/stop/stop_view.h"
 #include "gui/widgets/pane.h"
 #include "gui/widgets/prose_view.h"
-#include "gui/widgets/scene_view.h"
 
 namespace lockstep::stop {
 namespace {
-
-/// In place of a side's picture, while Details is on.
-void draw_compared_stage(const gui::Frame& frame, const gui::ComparedSide& side, scene::Rect rect) {
-  scene::StageInput input = gui::stage_input(*side.run, frame.view, frame.ui.fonts, {rect.w, rect.h}, frame.stage_px);
-  input.now_us = scene::StageInput::kSnapshotTime;
-  input.unfolded = false;
-  input.chosen.clear();
-  input.focus = side.focus;
-  if (!frame.view.show_everything) input.hidden = scene::hidden_parts(side.stage_hide);
-  const scene::Scene stage = scene::compose_stage(input);
-  const gui::SceneTouch touched = gui::show_scene(frame.ui, "compared stage", stage, {rect.x, rect.y});
-  if (touched.hovered && touched.region != nullptr) gui::tooltip(frame.ui, touched.region->tooltip);
-}
 
 /// A phone shows one side at a time, and the summary with the second.
 void keep_one_side(const gui::Frame& frame, size_t side, Content& content) {
@@ -87,13 +73,8 @@ Content comparison_content(const gui::Frame& frame) {
   content.id += std::to_string(state.generation);  // The stills refer to the sides' runs.
   content.text.erase(content.text.begin());
   content.text.front().is_optional = false;
-  for (size_t i = 0; i < place.sides.size(); ++i) {
-    content.exhibits[i].heading.back().id = i == 0 ? "comparison/left" : "comparison/right";
-    if (frame.view.screen.has_sprites()) continue;
-    content.exhibits[i].draw = [&side = (*state.comparison)[i]](const gui::Frame& now, scene::Rect rect) {
-      draw_compared_stage(now, side, rect);
-    };
-  }
+  content.exhibits.front().heading.back().id = "comparison/left";
+  content.exhibits.back().heading.back().id = "comparison/right";
   if (frame.view.presenter.on()) return content;
   std::vector<Control> more = skipped_buttons(frame);
   const std::vector<Control> offer = play_on_offer(frame);
@@ -101,18 +82,18 @@ Content comparison_content(const gui::Frame& frame) {
   const bool is_optional = more.empty() && frame.view.narrow;
   if (!place.lesson->review) {
     content.text.insert(content.text.end() - 1, recap_heading(frame));
-    if (!gui::shows_one_side(frame.view) || state.shown_side > 0) more.insert(more.begin(), copy_recap_button(frame));
+    if (!layout::shows_one_run(frame.view) || state.shown_side > 0) more.insert(more.begin(), copy_recap_button(frame));
   }
   const gui::cmd::OpenPair both;
   // On a phone, the recap leaves room for one row of buttons.
-  if (!gui::shows_one_side(frame.view) || state.shown_side == 0)
+  if (!layout::shows_one_run(frame.view) || state.shown_side == 0)
     more.push_back(asks(frame, {"comparison/play", frame.words("route.play_both"), frame.key_of(both)}, both));
   content.text.push_back(buttons(more, is_optional));
   content.back = asks(frame, {"comparison/back", frame.words("gui.previous")}, gui::cmd::CloseComparison{});
   content.next =
       asks(frame, {.id = "lesson/go-on", .text = stop.onward, .key = "Enter", .primary = true}, gui::cmd::NextStep{});
   if (has_answer) content.next->spec.text = frame.words("recap.model_answer");
-  if (gui::shows_one_side(frame.view)) keep_one_side(frame, std::min<size_t>(state.shown_side, 1), content);
+  if (layout::shows_one_run(frame.view)) keep_one_side(frame, std::min<size_t>(state.shown_side, 1), content);
   return content;
 }
 

@@ -83,7 +83,8 @@ Content content_of(const storyboard::Stop& stop, const BindOption& bind, const B
   Content content = {
       .id = stop.title + stop.id + stop.situation, .title = stop.title, .number = stop.number, .total = stop.total};
   for (const storyboard::Figure& figure : stop.figures)
-    content.exhibits.push_back({{note(figure.title), strong(figure.conclusion)}, figure.still});
+    content.exhibits.push_back(
+        {{note(figure.title), strong(figure.conclusion, layout::Size::kNarration)}, figure.still});
   if (content.exhibits.empty()) content.exhibits.emplace_back();
   if (!stop.situation.empty())
     content.exhibits.front().heading = {{.markdown = stop.situation, .is_optional = stop.outcome || stop.is_last}};

@@ -81,16 +81,14 @@ void StopView::arrange(const gui::Frame& frame, Content& content) {
 
 void StopView::draw_exhibits(const gui::Frame& frame, const Content& content) {
   const gui::Pane pane(frame.ui, {.id = "stage", .rect = panes().stage, .role = scene::Role::kBackground});
-  scene::Rect rect = panes().stage;
-  rect.w = std::floor(rect.w / static_cast<float>(content.exhibits.size()));
-  const float heading = arrangement_.heading;
   const scene::Size inset = arrangement_.inset;
   for (size_t index = 0; index < content.exhibits.size(); ++index) {
     const Exhibit& exhibit = content.exhibits[index];
+    const layout::RunSlots slots = slots_of(content, index);
     ImGui::PushID(static_cast<int>(index));
-    if (index > 0) gui::draw_edge(frame.ui, rect, gui::Edge::kLeft);
-    if (heading > 0) {
-      const gui::Scroll scroll("heading", {rect.x + inset.w, rect.y + inset.h, rect.w - 2 * inset.w, heading},
+    if (index > 0) gui::draw_edge(frame.ui, layout::run_row(panes().stage, index), gui::Edge::kTop);
+    if (const scene::Rect& rect = slots.heading; rect.h > 0) {
+      const gui::Scroll scroll("heading", {rect.x + inset.w, rect.y + inset.h, rect.w - 2 * inset.w, rect.h},
                                arrangement_.padding);
       gui::Ui text_ui = frame.ui;
       text_ui.clients = &content.clients;
@@ -98,11 +96,17 @@ void StopView::draw_exhibits(const gui::Frame& frame, const Content& content) {
       follow_scroll(frame);
     }
     if (is_new_ && exhibit.still && !exhibit.follows_run) stills_.at(index).show(exhibit.still());
-    if (exhibit.still || exhibit.draw || exhibit.draw_run)
-      draw_picture(frame, exhibit, index, {rect.x, rect.y + heading, rect.w, std::max(1.0F, rect.h - heading)});
+    if (exhibit.still || exhibit.draw || exhibit.draw_run) draw_picture(frame, exhibit, index, slots.picture);
     ImGui::PopID();
-    rect.x += rect.w;
   }
+}
+
+layout::RunSlots StopView::slots_of(const Content& content, size_t exhibit) const {
+  const scene::Rect& stage = panes().stage;
+  const float heading = arrangement_.heading;
+  if (content.exhibits.size() > 1) return layout::run_slots(layout::run_row(stage, exhibit), heading, scale_);
+  return {{stage.x, stage.y, stage.w, heading},
+          {stage.x, stage.y + heading, stage.w, std::max(1.0F, stage.h - heading)}};
 }
 
 void StopView::draw_picture(const gui::Frame& frame, const Exhibit& exhibit, size_t index, scene::Rect rect) {

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "gui/player/layout/arrangement.h"
+#include "gui/player/layout/compared_runs.h"
 #include "gui/player/stop/content.h"
 #include "gui/player/turns/display.h"
 #include "gui/player/turns/picture_view.h"
@@ -37,6 +38,7 @@ class StopView {
  private:
   void arrange(const gui::Frame& frame, Content& content);
   void draw_exhibits(const gui::Frame& frame, const Content& content);
+  layout::RunSlots slots_of(const Content& content, size_t exhibit) const;
   void draw_picture(const gui::Frame& frame, const Exhibit& exhibit, size_t index, scene::Rect rect);
   /// Call at the end of a window that scrolls.
   void follow_scroll(const gui::Frame& frame, bool continue_scrolls = true);

@@ -7,6 +7,7 @@
 #include "gui/model/commands/pair_commands.h"
 #include "gui/model/controller.h"
 #include "gui/model/signals.h"
+#include "gui/player/side_by_side/run_pair.h"
 #include "gui/sandbox/free_play/parting.h"
 #include "gui/sandbox/free_play/replay.h"
 #include "gui/sandbox/free_play/state.h"
@@ -17,20 +18,22 @@ namespace {
 
 namespace cmd = gui::cmd;
 
+/// Simulates the run up to `until_us` first.
+gui::RunToCompare compared_run(play::Run& run, i18n::Text title, TimeUs until_us,
+                               decltype(gui::RunToCompare::verdict) verdict) {
+  run.simulate_until(until_us);
+  return {std::move(title), run.trace(), run.ended(), std::move(verdict)};
+}
+
 /// Keeps the run before a changed setting, and the search for a counterexample, until the learner acts again.
 class FixController final : public gui::Controller {
  public:
   explicit FixController(gui::Workspace& workspace) : Controller(workspace), state_(workspace.models.get<State>()) {
     on<cmd::ReplayWith>([this](const auto& command) { replay(command.edit); });
     on<cmd::BreakLock>([this] { search(); });
-    const auto toggle_both = [this] { state_.shows_both = !state_.shows_both && state_.before; };
-    on<cmd::ToggleBothRuns>(toggle_both);
-    on<cmd::OpenPair>(toggle_both);
+    on<cmd::OpenPair>([this] { compare_runs(); });
     on<cmd::StopBreaking>([this] { cancel_search(); });
-    on<cmd::Close>([this] {
-      state_.shows_both = false;
-      cancel_search();
-    });
+    on<cmd::Close>([this] { cancel_search(); });
     on<cmd::DocumentReplaced>([this](const auto& command) {
       forget();
       if (replaced_) replaced_->document = std::move(command.previous);
@@ -74,7 +77,27 @@ class FixController final : public gui::Controller {
     state_.before.reset();
     state_.breaker.reset();
     state_.goals.provoked.clear();
-    state_.shows_both = false;
+  }
+
+  /// Opens both runs at the later of their outcomes.
+  void compare_runs() {
+    constexpr TimeUs kMarginUs = kSecond;  // An event near the end must have its counterpart in the other run.
+    if (!state_.before || !state_.player.has_run()) return;
+    play::Run& before = *state_.before->document->tape().run();
+    play::Run& after = *tape().run();
+    const auto outcome_us = [](const storyboard::RunLog& log) {
+      return log.outcome() == trace::kNoEvent ? std::nullopt : std::optional(log.run().time_at(log.outcome()));
+    };
+    const TimeUs end_us = std::max(before.trace().last().time_us, after.trace().last().time_us);
+    const TimeUs shown_us = std::max(outcome_us(*state_.before->log), outcome_us(state_.player.log())).value_or(end_us);
+    const auto verdict = [missed = state_.missed_faults](const storyboard::RunLog& log, i18n::Language language) {
+      return replay_verdict(log, missed, language);
+    };
+    workspace_.run(cmd::CompareRuns{
+        .runs = {compared_run(before, i18n::both("free.before"), end_us + kMarginUs, storyboard::verdict_of),
+                 compared_run(after, i18n::both("free.after"), end_us + kMarginUs, verdict)},
+        .end_us = end_us,
+        .shown_us = shown_us});
   }
 
   /// The browser has no second thread, so the search takes a part of each frame.

@@ -18,6 +18,7 @@
 
 #include "gui/sandbox/free_play/length_view.h"
 #include "gui/sandbox/free_play/plays.h"
+#include "gui/sandbox/free_play/replay.h"
 #include "gui/sandbox/free_play/state.h"
 #include "gui/widgets/keycap.h"
 #include "trace/faults.h"
@@ -37,32 +38,6 @@ Block section_title(std::string text) {
   Block title = strong(std::move(text), layout::Size::kSmall);
   title.starts_section = true;
   return title;
-}
-
-/// A replay that has left out a fault proves nothing.
-storyboard::Consequence replay_verdict(const gui::Frame& frame, const free_play::State& state,
-                                       const storyboard::RunLog& log) {
-  if (&log == &state.player.log() && state.missed_faults > 0 && log.harms().empty())
-    return {frame.words("free.untested")};
-  return storyboard::verdict_of(log, frame.ui.language);
-}
-
-/// A phone has room only for the earlier run.
-Content both_runs_content(const gui::Frame& frame, const free_play::State& state) {
-  storyboard::Stop stop = {.id = "both runs", .title = frame.words("free.both")};
-  for (const storyboard::RunLog* log : {&std::as_const(*state.before->log), &state.player.log()}) {
-    const int64_t at = log->outcome() == trace::kNoEvent ? log->run().size() - 1 : log->outcome();
-    storyboard::Figure figure = storyboard::describe(storyboard::AtRun{log, at}, {frame.ui.language}).figures.front();
-    figure.title = frame.words(stop.figures.empty() ? "free.before" : "free.after");
-    figure.conclusion = replay_verdict(frame, state, *log).headline;
-    stop.figures.push_back(std::move(figure));
-  }
-  if (frame.view.narrow) stop.figures.pop_back();
-  stop.id += std::to_string(stop.figures.size());
-  Content content = content_of(stop);
-  content.next = asks(frame, {.id = "free/both", .text = frame.words("stop.close"), .primary = true},
-                      cmd::ToggleBothRuns{}, "enter");
-  return content;
 }
 
 void add_join_offer(const gui::Frame& frame, Blocks& text) {
@@ -113,19 +88,19 @@ void add_goals(const gui::Frame& frame, const free_play::Goals& goals, Blocks& t
 }
 
 void add_replay_result(const gui::Frame& frame, const free_play::State& state, Blocks& text) {
-  const auto add = [&](i18n::Key when, const storyboard::RunLog& log, const char* id) {
-    const storyboard::Consequence verdict = replay_verdict(frame, state, log);
+  const auto add = [&](i18n::Key when, const storyboard::RunLog& log, size_t missed_faults, const char* id) {
+    const storyboard::Consequence verdict = free_play::replay_verdict(log, missed_faults, frame.ui.language);
     // A good outcome's line also names the harms on its way, which must not be green.
     const bool is_mixed = verdict.tone == storyboard::Tone::kGood && !log.harms().empty();
     text.push_back(reading_line(frame.words(when) + frame.words("common.colon") + verdict.headline,
                                 is_mixed ? scene::Role::kText : verdict.role(), id));
   };
-  add("free.before", *state.before->log, "free/before");
+  add("free.before", *state.before->log, 0, "free/before");
   if (state.player.is_on_way()) {
     text.push_back(reading_line(frame.words("free.replaying"), scene::Role::kAccent, "free/replaying"));
     return;
   }
-  add("free.after", state.player.log(), "free/after");
+  add("free.after", state.player.log(), state.missed_faults, "free/after");
   if (state.missed_faults > 0)
     text.push_back(note(i18n::tr(frame.ui.language, "free.missed", state.missed_faults), false, scene::Role::kWarn));
   if (state.has_dropped_faults) text.push_back(note(frame.words("free.dropped"), false, scene::Role::kWarn));
@@ -230,11 +205,9 @@ void add_situation(const gui::Frame& frame, const free_play::State& state, Conte
     add_search_report(state.breaker->report(frame.ui.language, !state.player.log().harms().empty()), text);
   if (state.before) {
     add_replay_result(frame, state, text);
-    controls.push_back(asks(frame,
-                            {.id = "free/both",
-                             .text = frame.words(frame.view.narrow ? "free.show_before" : "free.both"),
-                             .tooltip = frame.key_of(cmd::OpenPair{})},
-                            cmd::ToggleBothRuns{}));
+    const cmd::OpenPair both;
+    controls.push_back(
+        asks(frame, {.id = "free/both", .text = frame.words("free.both"), .tooltip = frame.key_of(both)}, both));
   } else if (consequence) {
     text.push_back({.runs = {{consequence->headline, gui::strong_text(consequence->role())}}, .id = "free/outcome"});
   }
@@ -327,7 +300,6 @@ gui::AnyCommand free_enter_command(const gui::Frame& frame) {
 
 Content free_content(const gui::Frame& frame) {
   const auto& state = frame.model<free_play::State>();
-  if (state.shows_both && state.before) return both_runs_content(frame, state);
   const gui::Document& document = frame.document;
   const bool in_sandbox = frame.model<gui::SandboxStatus>().shown;
   const bool is_counterexample = (in_sandbox || !document.told().empty()) && document.world() == gui::World::kExplored;

@@ -83,8 +83,6 @@ bool MenuId::operator<(const MenuId& other) const {
 bool has_menu(const gui::Models& models) { return models.get<Menu>().is_open(); }
 
 bool takes_key(const gui::Models& models, const gui::View& view, const gui::AnyCommand& command) {
-  if (view.screen.is_free() && models.get<State>().shows_both)
-    return command.scope() == gui::KeyScope::kStage && !command.is<cmd::OpenPair>();
   if (has_menu(models))
     return !command.is<cmd::Close>() && !command.is<cmd::NextClient>() && !command.is<cmd::PreviousClient>() &&
            !command.is<cmd::ClientAction>();

@@ -112,7 +112,6 @@ class PlayController final : public gui::Controller {
     const bool has_place = document().has_steps() || !view_.shown.id.empty();  // A link or a page has chosen it.
     if (is_new && tape().position() == trace::kNoEvent && !has_place && !tape().runs_by_itself()) begin();
     if (plays_on) view_.playback.play();
-    if (state_.shows_both) view_.playback.pause();
     state_.player.set_order(view_.shows_class() ? storyboard::ClientOrder::kQueue : storyboard::ClientOrder::kArrival);
     state_.player.follow(document(), view_.playback.now_us, view_.language);
     if (in_sandbox() && document().world() != gui::World::kExplored &&

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "i18n/messages.h"
 #include "recipes/traits.h"
 #include "trace/faults.h"
 
@@ -30,6 +31,11 @@ void simulate_effects(play::Run& run, TimeUs until_us) {
     if (strikes_client) expires_from_us = run.trace().time_at(before);
   }
   run.simulate_until(std::max(fault_us, expires_from_us + expiry_us) + 2 * client.job.work_us + kSecond);
+}
+
+storyboard::Consequence replay_verdict(const storyboard::RunLog& log, size_t missed_faults, i18n::Language language) {
+  if (missed_faults > 0 && log.harms().empty()) return {i18n::tr(language, "free.untested")};
+  return storyboard::verdict_of(log, language);
 }
 
 }  // namespace lockstep::free_play

@@ -16,13 +16,6 @@ double idle_rate(TimeUs quiet_us, bool is_untouched) {
   return quiet_us < 10 * kSecond ? 2.5 : 20;
 }
 
-/// Every step matters in a counterexample, and in a run that is slowed down to show a race. Elsewhere these would repeat in each round.
-bool is_chatter(const motion::KeyEvent& key) {
-  using motion::Topic;
-  return key.what == Happening::kList || key.topic == Topic::kWaiting || key.topic == Topic::kKeyRenewal ||
-         key.topic == Topic::kDeletionRejected || key.topic == Topic::kKeyReplication;
-}
-
 /// What a real run reports at once may be a whole handover. Its steps are then played quickly, one after the other.
 std::vector<motion::KeyEvent> played_events(const std::vector<motion::KeyEvent>& found, bool plays_chain) {
   std::vector<motion::KeyEvent> keys = motion::key_events(found);
@@ -45,6 +38,7 @@ bool is_amid_notifications(const gui::Tape& tape) {
          storyboard::more_watches_fire(tape.trace(), tape.position());
 }
 
+/// Every step matters in a counterexample, and in a run that is slowed down to show a race.
 bool is_detailed(const trace::Trace& run) {
   const bool is_shortest = run.header().source == trace::Source::kExplored && run.header().scenario.steps.empty();
   return is_shortest || run.header().scenario.step.min_us >= 100 * kMillisecond;
@@ -180,7 +174,7 @@ int64_t RunPlayer::previous_key_event() const {
   for (int64_t end = position_; end > found + 1; end -= kStretch) {
     for (int64_t index = std::max(found + 1, end - kStretch); index < end; ++index) {
       motion::scan_event(scan, run.event(index), index);
-      if (!is_detailed(run)) std::erase_if(scan.found, is_chatter);
+      if (!is_detailed(run)) std::erase_if(scan.found, motion::is_chatter);
       if (!std::exchange(scan.found, {}).empty()) found = index;
     }
   }
@@ -218,7 +212,7 @@ bool RunPlayer::play_key_event(const gui::Tape& tape) {
   const size_t known = log_->marks(position_).size();
   while (position_ < tape.position()) motion::scan_event(*scan_, run.event(++position_), tape.position());
   std::vector<motion::KeyEvent> keys = std::exchange(scan_->found, {});
-  if (!is_detailed(run)) std::erase_if(keys, is_chatter);
+  if (!is_detailed(run)) std::erase_if(keys, motion::is_chatter);
   const auto marks = log_->marks(position_).subspan(known);
   const auto last_from = [&](storyboard::MarkKind least) {
     return std::find_if(marks.rbegin(), marks.rend(), [&](const auto& mark) { return mark.kind >= least; });

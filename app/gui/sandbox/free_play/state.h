@@ -41,7 +41,6 @@ struct State {
   std::unique_ptr<KeptRun> before;  ///< the last change of a setting, until the learner acts again
   size_t missed_faults = 0;         ///< of that replay
   bool has_dropped_faults = false;  ///< the change has removed faults that no longer apply
-  bool shows_both = false;
   std::optional<FaultLength> length;
 };
 
@@ -104,8 +103,6 @@ struct ClearFaults {};
 struct BreakLock {};
 /// Cancels that search.
 struct StopBreaking {};
-/// Shows the runs before and after a change side by side, or stops showing them.
-struct ToggleBothRuns {};
 /// Offers the slider for the timed fault of this client at this time. Without a client: for the last timed fault.
 struct SelectFault {
   std::string client = {};
