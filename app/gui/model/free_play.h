@@ -22,6 +22,7 @@ enum class MenuKind : uint8_t {
   kChoices,  ///< of one setting
   kTemplates,
   kVariants,
+  kSteps,       ///< the visited steps of a lesson
   kMoreFaults,  ///< the second page of a client's menu
   kSnippet,     ///< a program that joins a live run
 };

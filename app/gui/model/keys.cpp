@@ -9,6 +9,7 @@
 #include "gui/model/commands/pair_commands.h"
 #include "gui/model/commands/playback.h"
 #include "gui/model/commands/presenter.h"
+#include "gui/model/commands/route_commands.h"
 #include "gui/model/commands/sandbox_commands.h"
 #include "gui/model/commands/study.h"
 #include "gui/model/commands/turn_commands.h"
@@ -112,6 +113,8 @@ std::vector<Binding> for_lessons() {
           on("3", cmd::Answer{2}, "gui.answer_key"),        on("4", cmd::Answer{3}, "gui.answer_key"),
           on("5", cmd::Answer{4}, "gui.answer_key"),        on("shift+p", cmd::ReplayMotion{}, "turn.replay"),
           on("shift+m", cmd::ToggleReducedMotion{}, "turn.reduce_motion"),
+          on("ctrl+left", cmd::RevisitNeighbor{false}, "route.revisit_previous"),
+          on("ctrl+right", cmd::RevisitNeighbor{true}, "route.revisit_next"),
           on("ctrl+enter", cmd::SkipQuestion{}, "turn.skip_question")};
 }
 

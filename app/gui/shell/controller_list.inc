@@ -18,6 +18,7 @@ LOCKSTEP_CONTROLLER(resume_controller)  // after the presentation has begun
 LOCKSTEP_CONTROLLER(overview_controller)
 LOCKSTEP_CONTROLLER(homework_controller)  // may take back a jump before it is drawn
 LOCKSTEP_CONTROLLER(fairness_controller)
+LOCKSTEP_CONTROLLER(visit_controller)  // after the homework has taken back a jump
 LOCKSTEP_CONTROLLER(teach_jobs_controller)
 LOCKSTEP_CONTROLLER(screen_controller)    // before the controller that draws its picture
 LOCKSTEP_CONTROLLER(choice_controller)    // before the controller that draws the outcome

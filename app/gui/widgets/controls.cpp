@@ -92,6 +92,14 @@ void draw_contrast(ImDrawList& list, scene::Point c, float r, ImU32 color) {
   list.PathFillConvex(color);
 }
 
+/// A circle that ends in a counterclockwise arrow at its upper left.
+void draw_replay(ImDrawList& list, scene::Point c, float r, ImU32 color) {
+  list.PathArcTo(vec(c), r, -1.6f * kQuarter, 1.7f * kQuarter, 24);
+  list.PathStroke(color, 0, r / 3.5f);
+  const ImVec2 tip = {c.x - 1.15f * r, c.y - 0.2f * r};
+  list.AddTriangleFilled(tip, {tip.x, tip.y - r}, {tip.x + r, tip.y}, color);
+}
+
 }  // namespace
 
 void apply_theme(const Ui& ui) {
@@ -273,6 +281,7 @@ void draw_icon(ImDrawList& list, Icon icon, Rect box, ImU32 color) {
     case Icon::kSwitchOn:
       list.AddRect({box.x, c.y - 0.8f * r}, {box.right(), c.y + 0.8f * r}, color, r, 0, 0.5f * thin);
       return list.AddCircleFilled({c.x + (icon == Icon::kSwitchOn ? 0.6f : -0.6f) * r, c.y}, 0.5f * r, color);
+    case Icon::kReplay: return draw_replay(list, c, 1.15f * r, color);
     case Icon::kTheme: return draw_contrast(list, c, r, color);
     case Icon::kPlus: bar(list, c, {thin, r}, color); [[fallthrough]];
     case Icon::kMinus: return bar(list, c, {r, thin}, color);

@@ -39,6 +39,7 @@ enum class Icon : uint8_t {
   kBack,
   kNextMark,
   kLastMark,
+  kReplay,
   kFold,
   kUnfold,
   kTheme,

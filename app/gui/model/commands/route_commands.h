@@ -15,6 +15,19 @@ struct ResumeLesson {};
 struct ShowRouteStep {
   size_t number = 0;
 };
+/// The same, but the answers stay as they are. The number after the last step is the comparison.
+struct ReturnToStep {
+  size_t number = 0;
+};
+/// Jumps to a step that the learner has visited, counted from 1.
+struct RevisitStep {
+  size_t number = 0;
+};
+/// Likewise to the next step or the one before.
+struct RevisitNeighbor {
+  bool forward = true;
+  bool operator==(const RevisitNeighbor&) const = default;
+};
 /// Shows the comparison that ends the route, without playing to it.
 struct ShowComparison {};
 /// From the last step of a run: on to the next run, the comparison or whatever is up next.

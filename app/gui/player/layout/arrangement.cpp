@@ -108,6 +108,7 @@ class Arranger {
  private:
   void place_buttons(const TypeScale& scale) {
     constexpr float kHeightEm = 2.4F;
+    constexpr float kReplayEm = 2.1F;
     constexpr float kContinueShare = 0.6F;
     const scene::Rect& side = usual_.side;
     const float margin = result_.padding.w;
@@ -118,6 +119,8 @@ class Arranger {
     footer_ = height + gap;
     result_.next = {side.right() - margin - width, side.bottom() - footer_, width, height};
     result_.back = {side.x + margin, result_.next.y, side.w - width - 2 * margin - gap, height};
+    const float replay = std::max(scale.touch, std::round(kReplayEm * scale.narration));
+    result_.replay = {result_.back.right() - replay, result_.next.y, replay, height};
   }
 
   float rows() const { return static_cast<float>(parts_.headings.size()); }

@@ -27,7 +27,8 @@ struct Arrangement {
   scene::Rect text = {};
   scene::Rect back = {};  ///< this and `next` depend only on the window
   scene::Rect next = {};
-  size_t dropped = 0;  ///< for drop_optional()
+  scene::Rect replay = {};  ///< the right part of `back`, for a stop that has this button
+  size_t dropped = 0;       ///< for drop_optional()
 };
 
 /// The toolbar, the sidebar and the page, and the usual panes of a stop on that page.

@@ -30,6 +30,7 @@ std::vector<BindingGroup> make_comparison_keys(bool presenting) {
     bind("g", cmd::ToggleOverview{}, "overview.key");
     bind("ctrl+b", cmd::BeginDetour{}, "presenter.detour_key");
   } else {
+    bind("ctrl+left", cmd::RevisitNeighbor{false}, "route.revisit_previous");
     bind("w", cmd::Continue{}, "gui.go_on");
     bind("y", cmd::ShowPage{Page::kChapter}, "gui.read_chapter");
     bind("i", cmd::ShowPage{Page::kInterview}, "gui.interview");

@@ -31,6 +31,7 @@ class RouteController final : public Controller {
     on<cmd::ShowRouteStep>([this](const auto& command) {
       if (document().lesson() != nullptr) show_script_step(command.number);
     });
+    on<cmd::ReturnToStep>([this](const auto& command) { return_to_step(command.number); });
     on<cmd::ShowComparison>([this] {
       if (document().lesson() == nullptr || lesson().route.compare.empty()) return;
       show(course::script_steps(lesson()).back());
@@ -142,6 +143,21 @@ class RouteController final : public Controller {
       after_switch();
     }
     workspace_.run(cmd::SkipToStep{place.step});
+  }
+
+  void return_to_step(size_t number) {
+    const std::vector<course::StepPlace> steps = course::script_steps(lesson());
+    const course::StepPlace& place = steps[std::min(number, steps.size() - 1)];
+    state_.comparison.reset();
+    if (place.segment && place.segment != document().segment()) {
+      LessonRun run = runs_.take(lesson(), *place.segment);
+      // A run from an earlier sitting has no session. Going to its end closes its questions, as Back does.
+      const bool is_reopened = !run.session && place.segment < document().segment();
+      switch_to(*place.segment, std::move(run));
+      if (is_reopened) workspace_.run(cmd::SkipToStep{lesson().route.segments[*place.segment].steps.size() - 1});
+    }
+    workspace_.run(cmd::SkipToStep{place.step});
+    if (number >= steps.size() && !lesson().route.compare.empty()) compare();
   }
 
   void switch_to(size_t segment, LessonRun run) {

@@ -35,9 +35,12 @@ struct Content {
   Blocks text = {};
   std::vector<Control> exits = {};  ///< lead back to where the learner came from
   std::optional<Control> back = {};
+  std::optional<Control> replay = {};  ///< between `back` and `next`
   std::optional<Control> next = {};
   gui::ClientColors clients = {};  ///< that the picture shows
   std::vector<bool> marks = {};    ///< where every step is a question: whether each answer so far was right
+  /// Shows an answered question, or the first open one. They are counted from 0.
+  std::function<void(size_t)> show_question = {};
   std::function<void(const gui::Frame&)> draw_panel = {};  ///< below `text`, at Dear ImGui's cursor
 };
 

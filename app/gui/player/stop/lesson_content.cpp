@@ -328,6 +328,11 @@ Content lesson_content(const gui::Frame& frame, const storyboard::Stop& describe
   const gui::ButtonSpec back = {
       .id = "lesson/back", .text = frame.words("gui.previous"), .enabled = !stop.is_first || stop.consequence};
   content.back = asks(frame, back, gui::cmd::PreviousStep{});
+  const gui::ButtonSpec replay = {.id = "lesson/replay",
+                                  .tooltip = frame.words("turn.replay") + "  " + frame.key_of(gui::cmd::ReplayMotion{}),
+                                  .icon = gui::Icon::kReplay,
+                                  .enabled = frame.model<turns::TurnState>().can_replay};
+  content.replay = asks(frame, replay, gui::cmd::ReplayMotion{});
   content.next = asks(frame, continue_button(frame, stop, is_moving), gui::cmd::NextStep{});
   if (!is_moving && !frame.view.playback.waiting) protect_question(frame, content);
   return content;

@@ -161,8 +161,11 @@ void StopView::draw_buttons(const gui::Frame& frame, const Content& content) {
   if (content.back) {
     gui::ButtonSpec back = content.back->spec;
     if (!content.back->key.empty()) back.tooltip = back.text + "  " + content.back->button().key;
-    if (gui::button(ui, back, arrangement_.back) || is_pressed(*content.back)) content.back->run();
+    scene::Rect place = arrangement_.back;
+    if (content.replay) place.w -= arrangement_.next.x - arrangement_.replay.x;
+    if (gui::button(ui, back, place) || is_pressed(*content.back)) content.back->run();
   }
+  if (content.replay && gui::button(ui, content.replay->spec, arrangement_.replay)) content.replay->run();
   if (!content.next) return;
   Control next = *content.next;
   if (has_text_below_) {

@@ -25,7 +25,7 @@ class StopView {
   /// Before each frame. With `scrolls`, the user has pressed a key for Continue while there was text below.
   void begin(const layout::TypeScale& scale, const gui::Layout& usual, bool scrolls);
   void draw(const gui::Frame& frame, Content content);
-  /// Back and Continue, which draw() includes.
+  /// Back, Replay and Continue, which draw() includes.
   void draw_buttons(const gui::Frame& frame, const Content& content);
 
   const layout::TypeScale& scale() const { return scale_; }

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "course/assessment/checkpoint_lesson.h"
 #include "course/lesson/route.h"
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/faults.h"
@@ -49,7 +50,7 @@ class TurnController final : public Controller {
       const bool leaves = !view_.show_everything && view_.screen.can_leave_details;
       if (leaves && is_on_route() && !tape().own_after()) return_to_stop();
     });
-    on<cmd::ReplayMotion>([this] { replay(); });
+    on<cmd::ReplayMotion>([this] { wants_replay_ = true; });
     on<cmd::ToggleReducedMotion>([this] {
       view_.saved[kReducedMotion] = !reduces_motion();
       notify(reduces_motion() ? "turn.motion_reduced" : "turn.motion_full");
@@ -161,7 +162,7 @@ class TurnController final : public Controller {
     sweep_ms_.reset();
     state_.turn = nullptr;
     state_.experiment.reset();
-    state_.awaits_choice = state_.offers_retry = false;
+    state_.awaits_choice = state_.offers_retry = state_.can_replay = false;
   }
 
   void end_motion(bool fades) {
@@ -176,7 +177,8 @@ class TurnController final : public Controller {
   void follow_lesson() {
     state_.reduces_motion = reduces_motion();
     if (std::exchange(was_automatic_, is_automatic()) != is_automatic()) forget();
-    if (!is_directed()) return follow_without_turns();
+    const bool replays = std::exchange(wants_replay_, false);
+    if (!is_directed()) return follow_without_turns(replays);
     const StopKey stop = {&tape(),          &session().lesson(),  document().past(),
                           session().beat(), session().narrates(), tape().position()};
     const bool has_arrived = goal_ && goal_ != view_.playback.until;
@@ -196,12 +198,15 @@ class TurnController final : public Controller {
     if (std::exchange(look_, look) != look) show_still(storyboard::describe(place, screen::reader_of(view_)));
     if (tried_ && std::exchange(plays_outcome_, false)) play_outcome(place);
     if (view_.playback.until && !goal_) begin_motion(*view_.playback.until);
+    state_.can_replay = !goal_ && !state_.experiment && has_motion(place);
+    if (replays && state_.can_replay) replay(place);
   }
 
   /// Details and listings offer no turns, but they show the step's question.
-  void follow_without_turns() {
+  void follow_without_turns(bool replays) {
     if (is_automatic()) {
       overview_.follow(document(), view_.language, view_.playback.playing);
+      if (replays) overview_.replay();
     } else {
       forget();
     }
@@ -282,14 +287,20 @@ class TurnController final : public Controller {
     goal_ = goal;
   }
 
-  void replay() {
-    if (is_automatic()) return overview_.replay();
-    if (!is_directed() || goal_ || state_.experiment) return;
-    plays_outcome_ = tried_ != nullptr;
-    if (plays_outcome_) return;
+  /// The step that explains a checkpoint's question plays its whole run.
+  int64_t motion_start(const storyboard::AtStep& place) const {
+    return document().file().starts_with(course::kCheckpointScheme) ? trace::kNoEvent : place.from;
+  }
+
+  bool has_motion(const storyboard::AtStep& place) const {
+    if (place.tried) return place.tried->branch.from != place.tried->branch.end();
+    return motion_start(place) < place.at || motion::is_about_heartbeats(state_.display.shown());
+  }
+
+  void replay(const storyboard::AtStep& place) {
+    if (place.tried) return play_outcome(place);
     views::VisibleItems shown = shown_of(session().beat());
-    const storyboard::AtStep place = screen::step_place(document(), view_);
-    motion::Motion motion = motion_between(place.from, place.at, shown);
+    motion::Motion motion = motion_between(motion_start(place), place.at, shown);
     state_.display.play(tape().trace(), std::move(motion), std::move(shown),
                         shared_stop(session().beat(), session().narrates()));
   }
@@ -379,6 +390,7 @@ class TurnController final : public Controller {
   int64_t count_max_ = 1;
   std::shared_ptr<const storyboard::PlayedOption> tried_;  // on screen; it owns the run of its motion
   bool plays_outcome_ = false;
+  bool wants_replay_ = false;  // it waits until the screen is chosen, which may be a new one
 };
 
 }  // namespace

@@ -23,6 +23,7 @@ struct TurnState {
   std::vector<std::string> tried;  ///< the captions of the last such run
   bool asks = false;               ///< the step has a question, which the number keys answer
   bool reduces_motion = false;
+  bool can_replay = false;            ///< a motion has led to the picture on screen
   std::vector<size_t> numbered = {};  ///< the options of a played pick, in the order of their keys
   i18n::Text taken = {};              ///< the option that the motion to the next stop plays
   bool returns = false;               ///< that motion follows the outcome of another option

@@ -8,8 +8,10 @@
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/live.h"
 #include "gui/model/commands/playback.h"
+#include "gui/model/commands/route_commands.h"
 #include "gui/model/templates.h"
 #include "gui/player/places.h"
+#include "gui/player/route/visited_steps.h"
 #include "gui/sandbox/free_play/menu_builder.h"
 #include "gui/sandbox/free_play/plays.h"
 #include "gui/sandbox/free_play/state.h"
@@ -48,6 +50,7 @@ class MenuMaker : MenuBuilder {
       case MenuKind::kChoices: add_choices(id.setting); break;
       case MenuKind::kTemplates: add_templates(); break;
       case MenuKind::kVariants: add_variants(); break;
+      case MenuKind::kSteps: add_steps(); break;
       case MenuKind::kMoreFaults: return client_menu(workspace_, id);
       case MenuKind::kSnippet: add_snippet(id.setting); break;
     }
@@ -200,6 +203,18 @@ class MenuMaker : MenuBuilder {
     const std::vector<course::Variant>& variants = document_.lesson()->variants;
     for (size_t index = 0; index < variants.size(); ++index)
       menu_.items.push_back({variants[index].id, variants[index].title.in(language_), cmd::PlayVariant{index}});
+  }
+
+  void add_steps() {
+    menu_.title = say("route.revisit");
+    const auto& visited = workspace_.models.get<gui::VisitedSteps>();
+    for (size_t number = visited.first; number > 0 && number <= visited.last; ++number) {
+      const std::string headline = gui::step_headline(*document_.lesson(), number, language_);
+      menu_.items.push_back({.id = "step/" + std::to_string(number),
+                             .text = headline.empty() ? say("route.step_number", number) : headline,
+                             .command = cmd::RevisitStep{number},
+                             .is_on = number == visited.current});
+    }
   }
 
   void add_moves(const scene::Thing& thing) {

@@ -7,6 +7,7 @@
 #include "gui/model/commands/checkpoint_commands.h"
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/navigation.h"
+#include "gui/model/commands/turn_commands.h"
 #include "gui/model/controller.h"
 #include "gui/model/learner.h"
 #include "gui/model/saved_json.h"
@@ -21,7 +22,10 @@ class CheckpointController final : public Controller {
     on<cmd::OpenCheckpoint>([this](const auto& command) { open(command.chapter, command.retry); });
     on<cmd::ShowCheckpointQuestion>([this](const auto& command) { show(command.index); });
     on<cmd::AnswerCheckpoint>([this](const auto& command) { answer(command.answer); });
-    on<cmd::ShowCheckpointRun>([this] { show_run(); });
+    on<cmd::ShowCheckpointRun>([this] {
+      show_run();
+      workspace_.run(cmd::ReplayMotion{});
+    });
   }
 
   /// Another window, or an import, may have started a new attempt.

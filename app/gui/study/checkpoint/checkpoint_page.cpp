@@ -42,6 +42,7 @@ class CheckpointPage final : public TabContent {
     content.title = checkpoint_title(frame, checkpoint.chapter);
     for (size_t index = 0; index < std::min(attempt.answers.size(), checkpoint.questions.size()); ++index)
       content.marks.push_back(course::is_correct(checkpoint.questions[index], attempt.answers[index]));
+    content.show_question = [&frame](size_t index) { frame.ask(cmd::ShowCheckpointQuestion{index}); };
     stop::show(frame, content);
   }
 
