@@ -14,6 +14,8 @@ struct DocumentReplaced {
 };
 /// One of the open lesson's runs is shown, and has not moved yet. Its questions are open unless it was shown before.
 struct LessonRunShown {};
+/// A lesson or a challenge of the homework is the new document, with the moves that were recorded before.
+struct HomeworkItemShown {};
 /// The position in the run is about to change. Only stepping through a lesson counts as studying it.
 struct Navigated {
   bool studying = false;

@@ -16,7 +16,11 @@ LOCKSTEP_CONTROLLER(lesson_controller)
 LOCKSTEP_CONTROLLER(presenter_controller)
 LOCKSTEP_CONTROLLER(resume_controller)  // after the presentation has begun
 LOCKSTEP_CONTROLLER(overview_controller)
-LOCKSTEP_CONTROLLER(homework_controller)  // may take back a jump before it is drawn
+LOCKSTEP_CONTROLLER(recording_controller)  // may take back a jump before it is drawn
+LOCKSTEP_CONTROLLER(homework_controller)
+LOCKSTEP_CONTROLLER(denial_controller)
+LOCKSTEP_CONTROLLER(hand_in_controller)
+LOCKSTEP_CONTROLLER(assignment_controller)
 LOCKSTEP_CONTROLLER(fairness_controller)
 LOCKSTEP_CONTROLLER(visit_controller)  // after the homework has taken back a jump
 LOCKSTEP_CONTROLLER(teach_jobs_controller)
