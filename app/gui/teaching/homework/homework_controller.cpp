@@ -8,6 +8,7 @@
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/presenter.h"
 #include "gui/model/commands/sandbox_commands.h"
+#include "gui/model/commands/turn_commands.h"
 #include "gui/model/controller.h"
 #include "gui/model/gui.h"
 #include "gui/model/home.h"
@@ -46,7 +47,9 @@ class HomeworkController final : public Controller {
     on<cmd::StartHomework>([this](const auto& command) { start_as(command.student); });
     on<cmd::OpenHomeworkItem>([this](const auto& command) { open_item(command.item); });
     on<cmd::ExplainHomeworkQuestion>([this](const auto& command) {
-      if (state_.open_checkpoint) explain(*state_.open_checkpoint, command.index);
+      if (!state_.open_checkpoint) return;
+      explain(*state_.open_checkpoint, command.index);
+      workspace_.run(cmd::ReplayMotion{});
     });
     on<cmd::DocumentReplaced>([this] { state_.on_stage.reset(); });
   }
