@@ -150,7 +150,7 @@ TEST_CASE("a fault during a lesson is reported, and one click leads back") { dri
 TEST_CASE("presenting: a clicker leads through text, question, answer and summary, and on to the next lesson") {
   drive(Screen(), "present.json");
 }
-TEST_CASE("two variants play side by side on one clock") { drive(Screen(), "side_by_side.json"); }
+TEST_CASE("two variants play on one clock") { drive(Screen(), "side_by_side.json"); }
 TEST_CASE("the command palette finds what can be done in either language, and does it") {
   drive(Screen(), "palette.json");
 }

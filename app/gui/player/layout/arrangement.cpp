@@ -78,15 +78,10 @@ class Arranger {
   bool try_compared(const ColumnStyle& style) {
     constexpr float kEnoughPictureEm = 15;
     result_.style = style;
-    const float width = usual_.side.right() - usual_.stage.x;
+    const float width = usual_.side.w;
     const float height = usual_.side.bottom() - usual_.stage.y;
-    const bool has_buttons_beside = parts_.has_buttons && !parts_.is_stacked;
-    const float text_width = has_buttons_beside ? usual_.stage.w : width;
-    const float below = parts_.is_stacked ? footer_ : 0;
-    const float text = std::max(padded_height(*parts_.text, text_width) + below, footer_ + result_.padding.h);
-    split_at(usual_.side.bottom() - std::min(text, height / 2));
-    result_.text.w = text_width;
-    shorten_text(below);
+    split_at(usual_.side.bottom() - std::min(padded_height(*parts_.text, width) + footer_, height / 2));
+    shorten_text(footer_);
     const float row = result_.panes.stage.h / rows();
     result_.heading = has_heading_beside(width, style.scale) ? 0 : std::min(heading_height(width), row / 2);
     return row - result_.heading >= kEnoughPictureEm * style.scale.narration;
@@ -227,9 +222,8 @@ Arrangement arrange(const gui::Ui& ui, const TypeScale& scale, const gui::Layout
 
   if (parts.is_steady) {
     arranger.arrange_steady(tight);
-  } else if (parts.headings.size() > 1) {
-    const bool fits_beside = !parts.is_stacked && (arranger.try_beside(roomy, 0) || arranger.try_beside(tight, 0));
-    if (!fits_beside && !arranger.try_compared(roomy)) arranger.try_compared(tight);
+  } else if (parts.is_stacked && parts.headings.size() > 1) {
+    if (!arranger.try_compared(roomy)) arranger.try_compared(tight);
   } else if (parts.is_stacked) {
     for (const ColumnStyle& style : {roomy, tight, small, without_headline(small), without_headline(small_paired)}) {
       if (arranger.try_stacked(style)) break;

@@ -17,7 +17,7 @@ scene::Rect run_row(scene::Rect area, size_t index) {
 }
 
 bool has_heading_beside(float row_width, const TypeScale& scale) {
-  constexpr float kWideRowEm = 40;
+  constexpr float kWideRowEm = 38;
   return row_width >= kWideRowEm * scale.narration;
 }
 

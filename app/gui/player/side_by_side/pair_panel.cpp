@@ -81,7 +81,7 @@ void draw_run_heading(const Frame& frame, const layout::TypeScale& scale, stop::
 }
 
 void draw_run_row(const Frame& frame, const PairState& state, size_t side, scene::Rect row) {
-  constexpr float kHeadingEm = 7.5F;  // above the picture, whose room must not change while the run plays
+  constexpr float kHeadingEm = 9.5F;  // above the picture, whose room must not change while the run plays
   constexpr float kHeadingShareMax = 0.3F;
   constexpr scene::Size kPaddingEm = {0.9F, 0.55F};
   const Ui& ui = frame.ui;

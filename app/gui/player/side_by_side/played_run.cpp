@@ -45,6 +45,7 @@ void PlayedRun::show(TimeUs time_us, i18n::Language language) {
   trace::Snapshot now = cursor_.snapshot();
   now.time_us = std::max(now.time_us, time_us);
   display_.stop();
+  shot_counters_.clear();
   display_.show(still_at(position, std::move(now)), layout_);
   fade_left_ms_ = 0;
 }
@@ -93,12 +94,25 @@ void PlayedRun::play_to(TimeUs time_us) {
   if (scan.found.empty()) return;
   motion::Motion motion = motion::direct_events(run, motion::key_events(scan.found), last, shown, language_);
   shorten(motion);
+  motion_left_ms_ = motion.ms();
+  double left_ms = motion_left_ms_;
+  for (const motion::Shot& shot : motion.shots) {
+    shot_counters_.push_back({left_ms - shot.ms * static_cast<double>(shot.turning_share()), shot.after.counters});
+    left_ms -= shot.ms;
+  }
   display_.play(run, std::move(motion), std::move(shown), layout_);
 }
 
 bool PlayedRun::advance(double ms) {
   fade_left_ms_ = std::max(0.0, fade_left_ms_ - ms);
-  return display_.advance(ms) > 0;
+  motion_left_ms_ = display_.advance(ms);
+  return motion_left_ms_ > 0;
+}
+
+const trace::Counters& PlayedRun::counters() const {
+  const auto shown = std::find_if(shot_counters_.rbegin(), shot_counters_.rend(),
+                                  [this](const CountersAfterShot& one) { return one.left_ms >= motion_left_ms_; });
+  return shown == shot_counters_.rend() ? cursor_.snapshot().counters : shown->counters;
 }
 
 }  // namespace lockstep::gui

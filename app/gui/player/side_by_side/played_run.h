@@ -42,7 +42,8 @@ class PlayedRun {
 
   const RunToCompare& source() const { return source_; }
   const storyboard::RunLog& log() const { return log_; }
-  const trace::Counters& counters() const { return cursor_.snapshot().counters; }
+  /// As far as the motion has come.
+  const trace::Counters& counters() const;
   /// The harm or the rejected write that the shown moment has.
   const std::optional<storyboard::Consequence>& consequence() const { return consequence_; }
   bool is_fading() const { return fade_left_ms_ > 0; }
@@ -51,6 +52,12 @@ class PlayedRun {
   }
 
  private:
+  /// The counters once the motion has only this much time left.
+  struct CountersAfterShot {
+    double left_ms = 0;
+    trace::Counters counters;
+  };
+
   storyboard::StopPicture still_at(int64_t position, trace::Snapshot now) const;
   std::string caption_after_motion(int64_t position) const;
 
@@ -63,6 +70,8 @@ class PlayedRun {
   std::optional<storyboard::Consequence> consequence_;
   turns::Display display_;
   views::SharedStop layout_;
+  std::vector<CountersAfterShot> shot_counters_;  // of the motion that plays
+  double motion_left_ms_ = 0;
   double fade_left_ms_ = 0;
 };
 

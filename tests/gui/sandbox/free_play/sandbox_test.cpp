@@ -49,8 +49,10 @@ TEST_CASE("a pause loses a sale, and the same pause does no harm with fencing") 
   CHECK(player.sees("goal/reached/fix"));
   CHECK(player.sees("client/C"));
   player.click("free/both");
-  CHECK(player.sees("The shop loses a sale"));
-  CHECK(player.sees("Stale write rejected"));
+  CHECK(player.sees("pair/left/result*The shop loses a sale"));
+  CHECK(player.sees("pair/right/result*Stale write rejected"));
+  player.press("home");
+  CHECK(player.sees("pair/scrubber*0.000"));
   player.click("free/both");
   player.click("free/undo");
   player.await("light/2*The shop loses a sale");

@@ -1,0 +1,67 @@
+// Two runs, one above the other: a lesson's comparison, and the player that has them on one clock.
+#include <string>
+
+#include "course/catalog/ids.h"
+#include "gui/model/commands/route_commands.h"
+#include "gui/player/side_by_side/run_pair.h"
+#include "headless.h"
+#include "inspection.h"
+
+namespace lockstep::layout_test {
+namespace {
+
+const gui::RunPair& open_pair(Headless& window) { return *window.app().models().get<gui::PairState>().pair; }
+
+void open_comparison(Headless& window, const std::string& lesson) {
+  window.open(course::built_in_file(lesson));
+  window.perform(gui::cmd::ShowComparison{});
+}
+
+TEST_CASE("a comparison has one run above the other") {
+  Headless window(kLaptop.window, i18n::Language::kEn);
+  open_comparison(window, "L18");
+  const scene::Rect upper = window.items().find("comparison/left")->rect;
+  const scene::Rect lower = window.items().find("comparison/right")->rect;
+  CHECK(upper.x == lower.x);
+  CHECK(upper.bottom() < lower.y);
+}
+
+TEST_CASE("both runs play on one clock, and stop at their first difference") {
+  Headless window(kLaptop.window, i18n::Language::kEn);
+  open_comparison(window, "L18");
+  window.click("comparison/play");
+  CHECK(window.items().find("pair/left/picture")->rect.bottom() <= window.items().find("pair/right/picture")->rect.y);
+  window.app().view().playback.change_speed(gui::kFastest);
+  bool has_seen_message = false;
+  while (window.app().moving()) {
+    window.frame();
+    has_seen_message = has_seen_message || window.items().on_screen("message/B");
+  }
+  CHECK(has_seen_message);
+  CHECK(open_pair(window).is_at_difference());
+  CHECK(open_pair(window).run(0).counters().stale_writes_accepted == 1);
+  CHECK(open_pair(window).run(1).counters().stale_writes_accepted == 0);
+}
+
+TEST_CASE("the player of two runs is legible, and a phone shows one run at a time") {
+  const Sizes sizes = GENERATE(kPhone, kSmallLaptop);
+  Headless window(sizes.window, GENERATE(i18n::Language::kEn, i18n::Language::kZh));
+  for (const char* lesson : {"L08", "L18", "L27"}) {
+    INFO(lesson);
+    open_comparison(window, lesson);
+    window.press("shift+c");
+    window.press("d");
+    while (window.app().moving()) window.frame();
+    CHECK(faults_of_stop(window.items(), sizes) == Faults());
+    const bool is_phone = sizes.touch > 0;
+    CHECK(window.items().on_screen("pair/right/picture") == !is_phone);
+    if (!is_phone) continue;
+    window.click("pair/right/show");
+    CHECK(window.items().on_screen("pair/right/picture"));
+    CHECK_FALSE(window.items().on_screen("pair/left/picture"));
+    CHECK(faults_of_stop(window.items(), sizes) == Faults());
+  }
+}
+
+}  // namespace
+}  // namespace lockstep::layout_test
