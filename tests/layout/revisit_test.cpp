@@ -87,7 +87,9 @@ TEST_CASE("only visited steps can be clicked, and their answers stay") {
   CHECK(learner.step() == asked - 1);
   learner.click(Visitor::step_id(furthest));
   CHECK(learner.step() == furthest);
-  CHECK(learner.app().learner().progress_of(*learner.app().document().lesson()) == progress);
+  const course::LessonProgress later = learner.app().learner().progress_of(*learner.app().document().lesson());
+  CHECK(later.answers == progress.answers);
+  CHECK(later.studied == progress.studied);
 }
 
 TEST_CASE("a jump during the motion to a verdict makes the answer final") {
