@@ -1,6 +1,7 @@
 #include "storyboard/overview.h"
 
 #include <algorithm>
+#include <set>
 #include <string>
 
 #include "i18n/messages.h"
@@ -52,7 +53,13 @@ class OverviewMaker {
     if (is_steady) add_later_clients();
   }
 
+  void add_details(std::string selected) {
+    is_detailed_ = true;
+    selected_ = std::move(selected);
+  }
+
   views::VisibleItems make(i18n::Language language, const course::Challenge* challenge) {
+    if (played_.clients.empty() || played_.servers.empty()) return only_nodes();
     choose_view();
     if (challenge == nullptr || is_about_writes(challenge->goal)) add_resource();
     shown_.resource_label = played_.resource.label.in(language);
@@ -65,6 +72,8 @@ class OverviewMaker {
     // Nothing has happened yet to a client whose watch is still set, so a full tree leaves it out first.
     if (shown_.view == views::Kind::kTree && clients.size() > room)
       std::stable_partition(clients.begin(), clients.end(), [&](const auto& client) { return !has_watch(client.id); });
+    if (clients.size() > room && is_detailed_)
+      std::stable_partition(clients.begin(), clients.end(), [&](const auto& client) { return client.id == selected_; });
     for (size_t index = 0; index < std::min(room, clients.size()); ++index)
       add_client(clients[index], challenge != nullptr);
     if (played_.clients.size() > room)
@@ -81,6 +90,13 @@ class OverviewMaker {
  private:
   void add(const std::string& pointer) { shown_.pointers.push_back(pointer); }
 
+  /// For a recording that knows of no clients or no servers.
+  views::VisibleItems only_nodes() {
+    shown_.view = views::Kind::kTree;
+    add("/znodes");
+    return shown_;
+  }
+
   std::vector<std::string> client_ids() const {
     std::vector<std::string> ids;
     ids.reserve(played_.clients.size());
@@ -96,7 +112,7 @@ class OverviewMaker {
   }
 
   views::VisibleItems with_fold(const std::vector<std::string>& ids, size_t count, bool messages) {
-    views::FoldedCast cast = views::fold_cast({run_, position_, snapshot_}, ids, count);
+    views::FoldedCast cast = views::fold_cast({run_, position_, snapshot_}, ids, count, selected_);
     for (const std::string& client : cast.shown) add_client(scenario::spec_of(played_, client), messages);
     const views::VisibleItems whole = shown_;
     assign_places(shown_, whole, played_);
@@ -107,8 +123,11 @@ class OverviewMaker {
 
   /// Those that were added during the run.
   void add_later_clients() {
+    if (played_.clients.empty()) return;
+    const std::vector<std::string> ids = client_ids();
+    const std::set<std::string_view> known(ids.begin(), ids.end());
     for (const auto& [id, row] : snapshot_.clients) {
-      if (scenario::spec_of(played_, id).id == id) continue;
+      if (known.contains(id)) continue;
       scenario::ClientSpec spec = played_.clients.back();
       spec.id = id;
       played_.clients.push_back(std::move(spec));
@@ -199,7 +218,7 @@ class OverviewMaker {
       if (!message.link.ends_with(">" + played_.resource.id)) continue;
       const trace::LinkRow* link = trace::find(snapshot_.links, message.link);
       const bool is_blocked_write = link != nullptr && (link->held || link->cut) && views::is_write(message.what);
-      if (is_steady_ && !is_blocked_write) continue;
+      if (is_steady_ && !is_blocked_write && !(is_detailed_ && views::is_write(message.what))) continue;
       add("/links/" + message.link);
       --free_rows;
     }
@@ -251,7 +270,7 @@ class OverviewMaker {
     if (row == nullptr || (played_.clients.size() > kClientsWithDetails && !is_steady_)) return;
     add_faults(client.id, *row);
     if (row->process == trace::Process::kCrashed) return;
-    if (messages) add(own + "/messages");
+    if (messages || (is_detailed_ && played_.clients.size() <= kClientsWithDetails)) add(own + "/messages");
     const bool has_received_list = !row->listed.empty() && row->belief != trace::Belief::kReleased &&
                                    played_.clients.size() <= kClientsWithDetails;
     if (has_received_list || (messages && row->belief != trace::Belief::kHolding)) add(own + "/list");
@@ -284,6 +303,8 @@ class OverviewMaker {
   const int64_t position_;
   views::VisibleItems shown_;
   std::string last_active_;
+  std::string selected_;
+  bool is_detailed_ = false;
   bool has_resource_ = false;
   bool has_tokens_ = false;
 };
@@ -308,6 +329,17 @@ views::VisibleItems steady_overview_of(const views::Moment& moment, i18n::Langua
   shown.is_steady = true;
   shown.time_flows = true;
   shown.has_history = shown.view != views::Kind::kTree && !shown.has_lock_grid && shown.has_any("/clients/", "/node");
+  shown.has_writes = shown.has_any("/resources/");
+  return shown;
+}
+
+views::VisibleItems detailed_overview_of(const views::Moment& moment, i18n::Language language,
+                                         const std::string& selected, ClientOrder order) {
+  OverviewMaker maker(moment, true, order);
+  maker.add_details(selected);
+  views::VisibleItems shown = maker.make(language, nullptr);
+  shown.is_steady = true;
+  shown.time_flows = true;
   shown.has_writes = shown.has_any("/resources/");
   return shown;
 }

@@ -24,6 +24,10 @@ views::VisibleItems overview_of(const trace::Trace& run, int64_t position, i18n:
 views::VisibleItems steady_overview_of(const views::Moment& moment, i18n::Language language,
                                        ClientOrder order = ClientOrder::kArrival);
 
+/// For Details: a steady overview that also has the messages in flight, and that never leaves out `selected`.
+views::VisibleItems detailed_overview_of(const views::Moment& moment, i18n::Language language,
+                                         const std::string& selected, ClientOrder order = ClientOrder::kArrival);
+
 /// The step's own picture if the route shows it in this run, and else an overview. `look.px` is the largest text size.
 /// Requires is_directed(lesson).
 views::Picture figure_picture(const course::Lesson& lesson, std::optional<size_t> variant, const std::string& step,

@@ -281,11 +281,7 @@ std::string caption_at(const RunLog& log, int64_t position, i18n::Language langu
   return mark_caption(log, marks[marks.size() - (is_side_effect ? 2 : 1)], language);
 }
 
-StopPicture run_still(const RunLog& log, int64_t position, trace::Snapshot now, std::string caption,
-                      i18n::Language language, const std::optional<views::ScrubRange>& scrub, ClientOrder order) {
-  const trace::Trace& run = log.run();
-  views::VisibleItems shown = steady_overview_of({run, position, now}, language, order);
-  shown.scrub = scrub;
+void add_consequence(const RunLog& log, int64_t position, i18n::Language language, views::VisibleItems& shown) {
   const Mark* pictured = pictured_mark(log, position);
   if (pictured != nullptr && has_consequence(log, *pictured, position)) {
     const Mark& last = *pictured;
@@ -296,6 +292,14 @@ StopPicture run_still(const RunLog& log, int64_t position, trace::Snapshot now, 
       shown.spares_data = trace::invariant_of(log.harms()[last.harm].kind) != trace::Invariant::kData;
     }
   }
+}
+
+StopPicture run_still(const RunLog& log, int64_t position, trace::Snapshot now, std::string caption,
+                      i18n::Language language, const std::optional<views::ScrubRange>& scrub, ClientOrder order) {
+  const trace::Trace& run = log.run();
+  views::VisibleItems shown = steady_overview_of({run, position, now}, language, order);
+  shown.scrub = scrub;
+  add_consequence(log, position, language, shown);
   auto draw = [&run, position, shown, now = std::move(now), caption = std::move(caption)](const views::Look& look) {
     return views::compose({run, position, now}, shown, look, caption);
   };

@@ -33,6 +33,13 @@ StopPicture still_of(const trace::Trace& run, int64_t position, views::VisibleIt
   return {std::move(shown), std::move(draw)};
 }
 
+void hide_parts(const scene::HiddenParts& hidden, views::VisibleItems& shown) {
+  std::erase_if(shown.pointers, [&](const std::string& pointer) { return is_hidden_part(pointer, hidden); });
+  if (hidden.database) shown.damage.clear();
+  if (hidden.watches) shown.withheld.emplace_back("/watches");
+  if (hidden.sessions) shown.withheld.emplace_back("/sessions/");
+}
+
 StopPicture automatic_still(const trace::Trace& run, int64_t position, i18n::Language language,
                             const course::Challenge* challenge, const course::Beat& step) {
   views::VisibleItems shown = overview_of(run, position, language, challenge);
@@ -41,11 +48,7 @@ StopPicture automatic_still(const trace::Trace& run, int64_t position, i18n::Lan
   if (step.mentions.token && shown.cast.size() <= kClientsWithChips) {
     for (const std::string& client : shown.cast) shown.pointers.push_back("/clients/" + client + "/token");
   }
-  const scene::HiddenParts hidden = scene::hidden_parts(step.stage_hide);
-  std::erase_if(shown.pointers, [&](const std::string& pointer) { return is_hidden_part(pointer, hidden); });
-  if (hidden.database) shown.damage.clear();
-  if (hidden.watches) shown.withheld.emplace_back("/watches");
-  if (hidden.sessions) shown.withheld.emplace_back("/sessions/");
+  hide_parts(scene::hidden_parts(step.stage_hide), shown);
   if (step.direction && is_labelled_at(step, run, position)) {
     shown.withheld = step.direction->gives_away;
     for (const std::string& part : step.direction->gives_away)

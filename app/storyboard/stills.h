@@ -3,11 +3,15 @@
 
 #include "course/drills/challenge.h"
 #include "course/lesson/lesson.h"
+#include "scene/hidden_parts.h"
 #include "storyboard/stop.h"
 
 namespace lockstep::storyboard {
 
 StopPicture still_of(const trace::Trace& run, int64_t position, views::VisibleItems shown, std::string caption = {});
+
+/// Takes what a step hides out of an overview.
+void hide_parts(const scene::HiddenParts& hidden, views::VisibleItems& shown);
 
 /// For a moment that no step directs. Its caption does not depend on how the run got there. It leaves out what
 /// `step` hides, and has the clients' tokens if `step` mentions them.

@@ -102,8 +102,10 @@ struct Light {
   trace::Standing standing = trace::Standing::kHolds;
   int64_t event = trace::kNoEvent;  ///< that has turned it red or amber
   std::string why = {};
-  std::string lesson = {};  ///< the id of the one that explains it
+  std::string lesson = {};                  ///< the id of the one that explains it
+  int64_t earlier_event = trace::kNoEvent;  ///< of a green light: the last that turned it red
 
+  bool was_violated() const { return earlier_event != trace::kNoEvent; }
   /// It is red or amber, and says why.
   bool has_finding() const { return event != trace::kNoEvent; }
   const char* sign() const;

@@ -37,7 +37,7 @@ constexpr TimeUs kFrom = 8 * kSecond;
 /// One thing to look at; without clients or a lesson: the demo window.
 struct View {
   uint32_t clients = 0;
-  bool unfolded = false;
+  bool lists = false;  ///< the inspector lists the clients
   const char* lesson = nullptr;
   const char* step = nullptr;
   bool drags = false;  ///< the step's slider moves in every frame; otherwise the step's motion plays
@@ -104,8 +104,8 @@ class Bench {
       std::fprintf(stderr, "bench_window: %s\n", scenario::describe(problem).c_str());
     if (!problems.empty()) return false;
     app_.document().tape().seek_time(kFrom);
-    app_.view().unfolded = view.unfolded;
-    app_.view().show_everything = true;  // Details has the whole stage.
+    app_.view().tab = view.lists ? gui::Tab::kInspect : gui::Tab::kCode;
+    app_.view().show_everything = true;
     app_.perform(gui::cmd::PlayPause{});
     return true;
   }
@@ -171,7 +171,7 @@ std::string name_of(const View& view) {
   if (view.chooses) return std::string(view.lesson) + ", opening an outcome";
   if (view.lesson != nullptr) return std::string(view.lesson) + (view.drags ? ", dragging a slider" : ", in motion");
   if (view.clients == 0) return "Dear ImGui's demo window";
-  const std::string folded = view.unfolded ? ", unfolded" : view.clients > 3 ? ", folded" : "";
+  const std::string folded = view.lists ? ", listed" : view.clients > 3 ? ", folded" : "";
   return in_figures(int64_t{view.clients}) + " clients" + folded;
 }
 

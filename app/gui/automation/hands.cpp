@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "base/utf8.h"
+#include "gui/details/tabs/tabs.h"
 #include "gui/study/exercise/grading.h"
 #include "scenario/schema.h"
 
@@ -143,7 +144,15 @@ void Hands::scroll_into_view(const std::string& pattern) {
   }
 }
 
+void Hands::open_group_of(const std::string& id) {
+  for (const TabSpec& spec : all_tabs()) {
+    const bool is_out_of_sight = spec.id == id && spec.group != spec.tab && app_.items().find(id) == nullptr;
+    if (is_out_of_sight && point_at(spec_of(spec.group).id).empty()) click(MouseButton::kLeft);
+  }
+}
+
 std::string Hands::point_at(const std::string& pattern) {
+  open_group_of(pattern);
   reveal(pattern);
   scroll_into_view(pattern);
   const Item* item = app_.items().find_like(pattern);

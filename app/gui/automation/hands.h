@@ -43,6 +43,8 @@ class Hands {
   std::string similar(const std::string& id) const;
 
  private:
+  /// If `id` is a tab that is not in the strip, clicks the one that leads to it, as a user would.
+  void open_group_of(const std::string& id);
   static constexpr int kFramesToSettle = 3;
 
   /// Pages through whatever scrolls until the item shows. If it never does, everything is back where it was.

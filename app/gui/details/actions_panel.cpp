@@ -21,8 +21,7 @@ class ActionsPanel {
  public:
   void draw(const Frame& frame, Rect rect) {
     if (rect.h <= 0) return;
-    const Pane pane(frame.ui, {.id = "actions", .rect = rect});
-    draw_edge(frame.ui, rect, Edge::kTop);
+    const Pane pane(frame.ui, {.id = "actions", .rect = rect, .role = scene::Role::kBackground});
     const std::string& chosen = frame.view.chosen;
     if (chosen.empty()) {
       const float left = rect.x + frame.ui.em(0.9f);

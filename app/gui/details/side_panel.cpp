@@ -13,6 +13,7 @@
 #include "gui/model/lesson_controls.h"
 #include "gui/model/panel.h"
 #include "gui/player/homework.h"
+#include "gui/player/layout/bar.h"
 #include "gui/player/places.h"
 #include "gui/sandbox/sandbox_ui.h"
 #include "gui/study/chapters/chapter_navigation.h"
@@ -41,7 +42,7 @@ class SidePanel {
     rect = draw_homework_bar(frame, rect);
     std::vector<TabSpec> needed;
     for (const TabSpec& spec : all_tabs()) {
-      if (needs_tab(frame.document, frame.view, spec.tab, spec.name)) needed.push_back(spec);
+      if (spec.group == spec.tab && needs_group(frame, spec.group)) needed.push_back(spec);
     }
     const Tabs tabs = needed;
     const float strip_width = rect.w - 1 - draw_more(frame, rect);
@@ -55,10 +56,36 @@ class SidePanel {
     draw_edge(frame.ui, {rect.x + 1, rect.y, rect.w - 1, high}, Edge::kBottom);
     Rect body = {rect.x + 1, rect.y + high, rect.w - 1, rect.h - high};
     if (keeps_narration(frame.document, frame.view)) body = draw_narration(frame, body);
-    draw_content(frame, frame.view.tab, body);
+    draw_content(frame, frame.view.tab, draw_group(frame, body));
   }
 
  private:
+  static bool needs_group(const Frame& frame, Tab group) {
+    return std::any_of(all_tabs().begin(), all_tabs().end(), [&](const TabSpec& spec) {
+      return spec.group == group && needs_tab(frame.document, frame.view, spec.tab, spec.name);
+    });
+  }
+
+  /// A button for each tab of the selected group, if it has several. Returns the rest of `body`.
+  static Rect draw_group(const Frame& frame, Rect body) {
+    constexpr float kHeightEm = 2.6F;
+    constexpr float kMarginEm = 0.5F;
+    const Tab group = spec_of(frame.view.tab).group;
+    const auto is_member = [&](const TabSpec& spec) { return spec.group == group; };
+    if (std::count_if(all_tabs().begin(), all_tabs().end(), is_member) < 2) return body;
+    const float high = frame.ui.em(kHeightEm);
+    const float margin = frame.ui.em(kMarginEm);
+    layout::Bar bar(frame, frame.ui, {body.x + margin, body.y, body.w - 2 * margin, high});
+    for (const TabSpec& spec : all_tabs()) {
+      if (!is_member(spec)) continue;
+      const std::string id = std::string(spec.id) + (spec.tab == group ? "/first" : "");
+      bar.add(layout::Bar::kLeft,
+              {.id = id, .text = frame.words(spec.name), .on = spec.tab == frame.view.tab, .tight = true},
+              cmd::ShowTab{spec.tab});
+    }
+    return {body.x, body.y + high, body.w, body.h - high};
+  }
+
   /// Returns the rest of `rect`.
   static Rect draw_width_splitter(const Frame& frame, Rect rect) {
     const float grip = frame.ui.em(kSplitterEm);
@@ -165,7 +192,7 @@ class SidePanel {
 
   static void draw_tab(const Frame& frame, const TabSpec& tab, Rect rect, Level level, bool narrow) {
     const Ui& ui = frame.ui;
-    const bool on = frame.view.tab == tab.tab || (tab.tab == Tab::kLesson && keeps_narration(frame.document, frame.view));
+    const bool on = spec_of(frame.view.tab).group == tab.tab;
     const std::string name = name_of(frame, tab);
     const Touched touched = touch(ui, {.id = tab.id, .rect = rect, .text = name, .explained = narrow});
     if (touched.hovered && narrow) tooltip(ui, name);

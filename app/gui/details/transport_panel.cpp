@@ -1,4 +1,4 @@
-// The strip between stage and timeline: playing, stepping, speed; what has just happened, in words.
+// The strip below the timeline: playing, stepping, speed; what has just happened, in words.
 #include <algorithm>
 
 #include "gui/model/commands/display.h"
@@ -7,6 +7,7 @@
 #include "gui/model/lesson_controls.h"
 #include "gui/player/layout/bar.h"
 #include "gui/player/stage_input.h"
+#include "gui/widgets/flow.h"
 #include "gui/widgets/pane.h"
 #include "i18n/messages.h"
 
@@ -43,21 +44,37 @@ void add_run_actions(const Frame& frame, Bar& bar) {
     spec.text = frame.words(text);
     spec.tooltip = frame.words(tip);
     spec.tight = true;
-    if (bar.rest().w < frame.ui.em(20)) spec.key.clear();
     bar.add(Bar::kRight, spec, command);
   };
   const ButtonSpec timeline = {.id = "transport/timeline", .on = shows_timeline(frame.document, frame.view)};
-  const ButtonSpec undo = {.id = "action/undo", .key = "Ctrl+Z", .enabled = frame.document.tape().can_undo()};
-  const ButtonSpec client = {.id = "action/add", .key = "N", .enabled = frame.document.world() == World::kSimulated};
+  const ButtonSpec undo = {.id = "action/undo", .enabled = frame.document.tape().can_undo()};
   const bool shows_all = shows_all_faults(frame.document, frame.view);
   add(timeline, "presenter.timeline", "timeline.toggle", cmd::ToggleTimeline{});
   if (shows_all || undo.enabled) add(undo, "gui.undo", "gui.undo_tip", cmd::Undo{});
-  if (shows_all) add(client, "gui.add_client", "gui.add_tip", cmd::AddClient{});
+}
+
+/// On two smaller lines if one is too short.
+void draw_event_sentence(const Ui& ui, const std::string& text, Bar& bar) {
+  constexpr float kLeastEm = 8;
+  constexpr float kPaddingEm = 0.6F;
+  const scene::Rect rect = bar.rest();
+  const float room = rect.w - ui.em(kPaddingEm);
+  if (ui.width(text, kBodyText) < room || room < ui.em(kLeastEm)) return bar.say(text, kBodyText, "transport/event");
+  std::vector<std::string> lines = wrap_lines(ui, text, small_text(), room);
+  const bool is_cut = lines.size() > 2;
+  if (is_cut) {
+    lines[1] += " " + lines[2];
+    lines.resize(2);
+  }
+  draw_text_lines(ui, lines, {rect.x + ui.em(kPaddingEm) / 2, rect.y, room, rect.h / static_cast<float>(lines.size())},
+                  small_text());
+  if (ui.items.listening()) ui.items.say(text);
+  if (touch(ui, {.id = "transport/event", .rect = rect, .text = text, .explained = true}).hovered && is_cut)
+    tooltip(ui, text);
 }
 
 void draw_transport(const Frame& frame, scene::Rect rect) {
-  const Pane pane(frame.ui, {.id = "transport", .rect = rect});
-  draw_edge(frame.ui, rect, Edge::kTop);
+  const Pane pane(frame.ui, {.id = "transport", .rect = rect, .role = scene::Role::kBackground});
   Bar bar(frame, frame.ui, rect);
   add_playback_buttons(frame, bar);
   add_run_actions(frame, bar);
@@ -65,7 +82,7 @@ void draw_transport(const Frame& frame, scene::Rect rect) {
   if (!event) return;
   const scene::HiddenParts hidden = hidden_parts(frame.document, frame.view);
   bar.say(trace::time_text(event->time_us), kDimText);
-  bar.say(scene::visible_sentence(*event, hidden, frame.ui.language), kBodyText, "transport/event");
+  draw_event_sentence(frame.ui, scene::visible_sentence(*event, hidden, frame.ui.language), bar);
 }
 
 }  // namespace

@@ -12,18 +12,6 @@ bool course_fits(scene::Size size, float px) { return size.w / px >= 62; }
 
 bool is_portrait(scene::Size size) { return size.h > 1.15f * size.w; }
 
-float stage_width_em(size_t clients) {
-  constexpr size_t kFullCardsMax = 5;  // More clients get compact cards.
-  return 12.8f * static_cast<float>(clients > kFullCardsMax ? 4 : std::max<size_t>(clients, 3)) + 10;
-}
-
-float stage_px(float stage_width, float px, size_t clients) {
-  // What scene's columns and the gutter take, in ems.
-  const float wanted = 12.8f * static_cast<float>(std::min<size_t>(clients, 8)) + 10;
-  const float least = std::min(px, std::max(12.0f, 0.78f * px));
-  return std::floor(2 * std::clamp(stage_width / wanted, least, px)) / 2;
-}
-
 float presenter_bar_height(float px) { return std::round(1.85f * px); }
 
 namespace {
@@ -77,11 +65,11 @@ Layout layout_with_panels(const LayoutInput& input) {
   const float below = h - layout.top.h;
   const float course = input.course_open ? std::min(em(13), std::round((input.portrait ? 0.5f : 0.3f) * w)) : 0;
   const float side_min = std::min(em(17), 0.4f * w);
-  const float stage_min = stage_width_em(input.clients) * stage_px(0, input.px, input.clients);
-  const float two_columns = std::min(em(49), w - course - stage_min);
+  constexpr float kPictureEmMin = 48;
+  const float two_columns = std::min(em(49), w - course - em(kPictureEmMin));
   const bool widens = input.side_is_split && two_columns >= em(kTwoColumnsEm + 1);
-  const float side_default = widens ? two_columns : std::clamp(0.28f * w, side_min, em(27));
-  const float side_max = std::max(side_default, w - course - em(40));
+  const float side_default = widens ? two_columns : std::clamp(0.33f * w, side_min, em(27));
+  const float side_max = std::max(side_default, w - course - em(30));
   const float side =
       std::round(input.side_share > 0 ? std::clamp(input.side_share * w, side_min, side_max) : side_default);
   layout.course = {0, layout.top.h, course, below};
@@ -93,7 +81,7 @@ Layout layout_with_panels(const LayoutInput& input) {
   const float middle = std::max(1.0f, w - course - (input.portrait ? 0 : side));
   const float strip = em(2.4f);
   const float actions = input.action_rows == 0 ? 0 : strip + static_cast<float>(input.action_rows - 1) * em(2.1f);
-  const float transport = input.has_transport ? strip : 0;
+  const float transport = input.has_transport ? em(2.8f) : 0;
   const float rest = std::max(1.0f, below - under - actions - transport);
   const float tools = std::min(input.timeline_tools, 0.3f * rest);
   const float share = input.live ? 0.25f : 0.33f;  // A live run needs more room for its bar and taller cards.
@@ -101,8 +89,8 @@ Layout layout_with_panels(const LayoutInput& input) {
   const float timeline = input.timeline_open ? tools + lanes : 0;
   layout.stage = {x, layout.top.h, middle, rest - timeline};
   layout.actions = {x, layout.stage.bottom(), middle, actions};
-  layout.transport = {x, layout.actions.bottom(), middle, transport};
-  layout.timeline = {x, layout.transport.bottom(), middle, timeline};
+  layout.timeline = {x, layout.actions.bottom(), middle, timeline};
+  layout.transport = {x, layout.timeline.bottom(), middle, transport};
   return layout;
 }
 

@@ -41,7 +41,6 @@ struct LayoutInput {
   float side_share = 0;  ///< as in PanelSizes
   bool timeline_open = true;
   bool side_is_split = false;  ///< the side panel holds the narration and another tab
-  size_t clients = 0;          ///< on the stage
   bool presents_vote = false;
   bool portrait = false;       ///< the side panel goes below the stage
   bool caption_beside = false;  ///< while presenting: the caption is a column, and its bar is below both
@@ -74,13 +73,6 @@ Layout layout_of(const LayoutInput& input);
 
 /// The height of the presenter's bar below a picture and its slide.
 float presenter_bar_height(float px);
-
-/// The size of the stage's text: smaller than the rest where that lets more of the clients be seen side by side,
-/// but never below 12 pixels, nor much smaller.
-float stage_px(float stage_width, float px, size_t clients);
-
-/// The width at which the stage shows all of its clients, in multiples of its text size.
-float stage_width_em(size_t clients);
 
 /// True for a tablet or phone that is held upright, but not for half of a wide screen.
 bool is_portrait(scene::Size size);

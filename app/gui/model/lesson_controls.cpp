@@ -38,15 +38,6 @@ bool any_step(const Document& document, const Predicate& matches) {
   return std::any_of(segments.begin(), segments.end(), [&](const course::Segment& one) { return any_in(one.steps); });
 }
 
-bool lesson_needs_timeline(const Document& document) {
-  const course::Lesson& lesson = *document.lesson();
-  const bool introduces_stage = scene::hidden_parts(lesson.beats.front().stage_hide).servers;
-  return any_step(document, [&](const course::Beat& step) {
-    const bool about_timing = step.focus.starts_with("/sessions/") || step.focus.starts_with("/links/");
-    return (about_timing && !introduces_stage) || step.mentions.timeline;
-  });
-}
-
 }  // namespace
 
 bool is_guided(const Document& document) { return document.session() != nullptr || document.attempt() != nullptr; }
@@ -58,7 +49,9 @@ bool needs_tab(const Document& document, const View& view, Tab tab, i18n::Key na
 }
 
 bool keeps_narration(const Document& document, const View& view) {
-  return is_guided(document) && !view.narrow && (view.tab == Tab::kCode || view.tab == Tab::kInspect);
+  // With the Details switch, the inspector has the whole panel.
+  const bool shares = view.tab == Tab::kCode || (view.tab == Tab::kInspect && !view.show_everything);
+  return is_guided(document) && !view.narrow && shares;
 }
 
 bool needs_variants(const Document& document, const View& view) {
@@ -69,13 +62,10 @@ bool needs_variants(const Document& document, const View& view) {
          session->variant().has_value() || session->shown().mentions.variant;
 }
 
-bool shows_timeline(const Document& document, const View& view) {
+bool shows_timeline(const Document& /*document*/, const View& view) {
   if (view.tools.open) return true;
   if (view.timeline_open) return *view.timeline_open;
-  if (view.narrow || view.screen.kind == screen::Kind::kStop || view.screen.picture == screen::Picture::kAutomatic)
-    return false;
-  // A challenge is about the order of events.
-  return shows_all_controls(document, view) || document.lesson() == nullptr || lesson_needs_timeline(document);
+  return !view.narrow && view.screen.kind != screen::Kind::kStop && view.screen.picture != screen::Picture::kAutomatic;
 }
 
 bool shows_all_faults(const Document& document, const View& view) {

@@ -21,8 +21,7 @@ bool keeps_narration(const Document& document, const View& view);
 /// Claims and variants wait until the predictions are over, unless the step or the user has turned to a variant.
 bool needs_variants(const Document& document, const View& view);
 
-/// Unless the user has chosen, a lesson has a timeline if it mentions one or is about timing: a step focuses on a
-/// session or a link. The answer is the same for all of its steps.
+/// Unless the user has chosen, Details has a timeline where it has room for one.
 bool shows_timeline(const Document& document, const View& view);
 
 /// False while the user follows a lesson without having injected a fault.

@@ -6,6 +6,5 @@ namespace lockstep::gui {
 /// In pixels per em, before the screen's scale.
 constexpr float kFontPxMin = 12;
 constexpr float kFontPxMax = 40;
-constexpr float kStageZoomMax = 4;
 
 }  // namespace lockstep::gui

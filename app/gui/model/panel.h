@@ -42,7 +42,7 @@ struct Frame {
   const std::vector<BindingGroup>& keys;
   std::vector<KeyPress> presses;  ///< in this frame: for pages, which have keys of their own
   scene::Point mouse;
-  float stage_px = 16;  ///< of the stage's text, as it is zoomed
+  float stage_px = 16;  ///< of the picture's text
   const Models* models = nullptr;
   std::vector<std::function<void(View&)>>* changes = nullptr;
 
@@ -138,7 +138,7 @@ i18n::Key name_of(Page page);
 
 std::unique_ptr<Panel> top_bar();
 std::unique_ptr<Panel> course_panel();
-std::unique_ptr<Panel> stage_panel();
+std::unique_ptr<Panel> picture_panel();
 std::unique_ptr<Panel> actions_panel();
 std::unique_ptr<Panel> transport_panel();
 std::unique_ptr<Panel> timeline_panel();

@@ -22,6 +22,7 @@
 #include "gui/model/screen/state.h"
 #include "scene/palette.h"
 #include "scene/scene.h"
+#include "scene/thing.h"
 #include "scene/timeline/timeline.h"
 #include "trace/formats/text.h"
 
@@ -109,9 +110,8 @@ struct View {
   Shown shown = {};
   uint64_t chance = 1;      ///< what is drawn by lot follows from it; a window that people use has another each time
   std::string chosen = {};  ///< id of the chosen client; empty: none
+  std::optional<scene::Thing> inspected = {};  ///< nullopt: the inspector lists everything
   bool java = false;        ///< the listing in Java instead of pseudo-code
-  bool unfolded = false;
-  float stage_zoom = 1;  ///< 1: all of it is seen
   bool help = false;
   Presenter presenter = {};
   std::shared_ptr<live::Joined> joined = {};  ///< has the whole window, if there is one
@@ -130,7 +130,6 @@ struct View {
   std::string notice = {};                      ///< a message that goes away by itself
   double notice_s = 0;                          ///< for how long still
   bool show_everything = false;                 ///< also what the lesson step hides
-  bool stage_scrolls = false;                   ///< the text is enlarged: the stage scrolls instead of shrinking it
   PanelSizes panels = {};
   std::optional<bool> timeline_open = {};  ///< the user's choice; nullopt: the lesson decides
   /// The item in each page's address. cmd::ShowPage sets it, and a page that moves between items updates it.

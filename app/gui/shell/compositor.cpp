@@ -9,9 +9,7 @@
 #include "gui/model/interventions.h"
 #include "gui/model/lesson_controls.h"
 #include "gui/model/limits.h"
-#include "gui/model/scaling.h"
 #include "gui/model/time_range.h"
-#include "gui/player/stage_input.h"
 #include "gui/player/turns/turn_state.h"
 #include "gui/shell/progress_warning.h"
 #include "gui/shell/run_content.h"
@@ -76,10 +74,11 @@ bool has_type_scale(const View& view) {
 Fonts::Choice Compositor::fonts() const {
   const View& view = workspace_.view;
   const layout::TypeScale scale = layout::type_scale(view, workspace_.size);
-  Fonts::Choice choice = {.px = has_type_scale(view) ? scale.reading : view.font_px,
+  const bool is_details = view.screen.kind == screen::Kind::kDetails;
+  Fonts::Choice choice = {.px = has_type_scale(view) || is_details ? scale.reading : view.font_px,
                           .stage_px = stage_px_,
                           .language = view.language,
-                          .large_numbers = view.screen.has_sprites() || has_type_scale(view),
+                          .large_numbers = true,
                           .least_px = view.least_px()};
   if (has_stop_sizes(view) || view.screen.kind == screen::Kind::kTextSlide) choice.question_px = scale.question;
   if (has_stop_sizes(view)) {
@@ -87,6 +86,7 @@ Fonts::Choice Compositor::fonts() const {
     choice.detail_px = scale.reading;
     if (!view.presenter.on()) choice.headline_px = scale.headline;
   }
+  if (is_details) choice.floor_px = std::min(scale.least, choice.px);
   if (view.presenter.on()) choice.detail_px = presenter_small_px(view.font_px);
   return choice;
 }
@@ -110,7 +110,7 @@ Commands Compositor::draw(const Input& input, const std::vector<BindingGroup>& k
   if (!view.presenter.on()) size.h -= draw_progress_warning(ui, workspace_.models.get<Learner>(), size);
   Layout layout = arrange(ui, size);
   if (ui.on_phone() && view.course_open) layout.course.w = size.w;
-  stage_px_ = picture_px(ui, layout);
+  stage_px_ = picture_px(ui);
   stop_.begin(scale, layout, scrolls);
 
   Commands commands;
@@ -131,7 +131,7 @@ Commands Compositor::draw(const Input& input, const std::vector<BindingGroup>& k
     if (ui.on_phone() && is_covered_on_phone(*panel, view)) continue;
     panel->draw(frame, rect);
   }
-  if (view.screen.shows_stop()) stage_px_ = picture_px(ui, layout);
+  if (view.screen.shows_stop()) stage_px_ = picture_px(ui);
   const std::string term = terms_.take_clicked();
   if (!term.empty()) frame.ask(cmd::ShowPage{Page::kGlossary, term});
   apply_changes();
@@ -162,29 +162,14 @@ std::optional<double> Compositor::wake_after() const {
   return kTooltipSeconds - still_s_ + kMarginSeconds;
 }
 
-float Compositor::whole_stage_px(const Ui& ui, const Layout& layout) {
-  const View& view = workspace_.view;
-  const float natural_px = natural_font_px(view, workspace_.size);
-  scene::Rect natural = layout.stage;
-  if (natural_px != ui.px) {
-    const Ui natural_ui = {items_, ui.fonts, ui.palette, ui.language, natural_px};
-    natural = arrange(natural_ui, {layout.over.w, layout.over.h}).stage;
-  }
-  const float px = scaled_stage_px(*workspace_.document, view, ui.fonts, {natural.w, natural.h}, natural_px);
-  return std::min(view.stage_zoom * px, scaling::fitted_px_max(view, workspace_.size));
-}
-
-float Compositor::picture_px(const Ui& ui, const Layout& layout) {
+float Compositor::picture_px(const Ui& ui) {
   const View& view = workspace_.view;
   const screen::State& state = view.screen;
   if (state.kind == screen::Kind::kTextSlide) return slide_title_px(ui.px);
-  if (state.kind == screen::Kind::kTwoRuns) return layout::type_scale(view, workspace_.size).picture;
   if (state.kind == screen::Kind::kPage && view.page_has_pictures()) return FigureView::picture_px(ui);
   if (state.kind == screen::Kind::kPage) return ui.px;
   if (state.shows_stop()) return stop_.picture_px();
-  if (!state.has_sprites()) return whole_stage_px(ui, layout);
-  constexpr float kPictureTextEmMax = 1.5F;
-  return std::min(kPictureTextEmMax * ui.px, scaling::fitted_px_max(view, workspace_.size));
+  return layout::type_scale(view, workspace_.size).picture;
 }
 
 Layout Compositor::arrange(const Ui& ui, scene::Size size) const {
@@ -227,11 +212,10 @@ Layout Compositor::arrange_details(const Ui& ui, scene::Size size) const {
   input.presents_vote = view.presenter.vote_panel;
   input.text_slide = view.presents_text_slide();
   input.portrait = view.portrait;
-  input.has_transport = !ui.on_phone() || !view.screen.has_sprites();
+  input.has_transport = !ui.on_phone() || view.screen.picture != screen::Picture::kAutomatic;
   input.side_share = view.panels.side_share;
   input.timeline_open = shows_timeline(document, view);
   input.side_is_split = keeps_narration(document, view);
-  input.clients = document.snapshot().clients.size();
   input.action_rows = needs_fault_bar(document, view) ? 1 : 0;
   Layout layout = layout_of(input);
   const auto actions = shown_actions(ui, document, view, possible);

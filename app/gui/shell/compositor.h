@@ -34,8 +34,7 @@ class Compositor {
   Items& items() { return items_; }
 
  private:
-  float whole_stage_px(const Ui& ui, const Layout& layout);
-  float picture_px(const Ui& ui, const Layout& layout);
+  float picture_px(const Ui& ui);
   Layout arrange(const Ui& ui, scene::Size size) const;
   Layout arrange_details(const Ui& ui, scene::Size size) const;
   void apply_changes();

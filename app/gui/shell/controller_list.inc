@@ -35,6 +35,8 @@ LOCKSTEP_CONTROLLER(playback_controller)  // after the controllers that start pl
 #if LOCKSTEP_WITH_CLASSROOM
 LOCKSTEP_CONTROLLER(vote_controller)  // after the presenter has chosen the slide
 #endif
+LOCKSTEP_CONTROLLER(picture_controller)   // after the screen is chosen
+LOCKSTEP_CONTROLLER(inspector_controller)  // after a client is selected
 LOCKSTEP_CONTROLLER(fault_controller)
 LOCKSTEP_CONTROLLER(shown_run_controller)
 LOCKSTEP_CONTROLLER(grade_controller)

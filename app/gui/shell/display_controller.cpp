@@ -32,8 +32,6 @@ class DisplayController final : public Controller {
       if (view_.tools.open) toggle_event_search();
     });
     on<cmd::ToggleCompressIdle>([this] { view_.tools.compress_idle = !view_.tools.compress_idle; });
-    on<cmd::ToggleUnfold>([this] { view_.unfolded = !view_.unfolded; });
-    on<cmd::ZoomStage>([this](const auto& command) { zoom_stage(command.steps); });
     on<cmd::ZoomIn>([this] { zoom_timeline(0.7); });
     on<cmd::ZoomOut>([this] { zoom_timeline(1.4); });
     on<cmd::ZoomAll>([this] { view_.range = {}; });
@@ -62,11 +60,6 @@ class DisplayController final : public Controller {
     } else {
       view_.font_px = scaling::clamp_font_px(view_, px);
     }
-  }
-
-  void zoom_stage(int32_t steps) {
-    const float factor = std::pow(1.5f, static_cast<float>(steps));
-    view_.stage_zoom = steps == 0 ? 1 : std::clamp(view_.stage_zoom * factor, 1.0f, kStageZoomMax);
   }
 
   void zoom_timeline(double factor) {

@@ -13,7 +13,7 @@ std::vector<std::unique_ptr<Panel>> all_panels() {
   std::vector<std::unique_ptr<Panel>> panels;
   panels.push_back(top_bar());
   panels.push_back(course_panel());
-  panels.push_back(stage_panel());
+  panels.push_back(picture_panel());
   panels.push_back(live_panel());
   panels.push_back(actions_panel());
   panels.push_back(transport_panel());

@@ -12,7 +12,6 @@
 #include "gui/player/places.h"
 #include "gui/player/route/route_comparison.h"
 #include "gui/player/side_by_side/side_by_side.h"
-#include "gui/player/stage_input.h"
 #include "gui/shell/pages.h"
 #include "gui/teaching/lecture/slide_position.h"
 #include "storyboard/run_log.h"
@@ -47,7 +46,6 @@ class ScreenController final : public gui::Controller {
     }
     if (!is_guided) return;
     view_.show_everything = false;  // Its turns need its pictures, whatever was opened beside the last lesson.
-    view_.stage_zoom = 1;
   }
 
   bool shows_page() const {
@@ -81,7 +79,6 @@ class ScreenController final : public gui::Controller {
     }
     view_.portrait = !view_.presenter.on() && (gui::is_portrait(size) || size.w < kPhoneWidth);
     view_.narrow = view_.portrait && workspace_.size.w < gui::kTwoColumnsEm * view_.font_px;
-    view_.stage_scrolls = view_.font_px > gui::natural_font_px(view_, workspace_.size);
   }
 
   bool is_directed() const { return document().lesson() != nullptr && storyboard::is_directed(*document().lesson()); }
@@ -112,21 +109,18 @@ class ScreenController final : public gui::Controller {
     return gui::follows_script(document()) || (document().attempt() != nullptr && !view_.presenter.on());
   }
 
-  /// Whatever the learner opens beside a stop brings back the whole stage.
+  /// Whatever the learner opens beside a stop leads to Details.
   bool wants_details() const {
     const bool has_panel = view_.tab != gui::Tab::kLesson || view_.timeline_open.value_or(false) || view_.tools.open;
-    return view_.show_everything || view_.stage_zoom != 1 || has_fault() || (has_panel && !view_.presenter.on());
+    return view_.show_everything || has_fault() || (has_panel && !view_.presenter.on());
   }
 
   Picture picture(bool shows_stop) const {
-    if (shows_stop && is_free()) return view_.page == gui::Page::kNone ? Picture::kFree : Picture::kWholeStage;
+    if (shows_stop && is_free()) return view_.page == gui::Page::kNone ? Picture::kFree : Picture::kDetailed;
     if (gui::shows_listing(document())) return Picture::kListing;
     if (shows_stop) return is_directed() ? Picture::kDirected : Picture::kAutomatic;
-    if (view_.show_everything || view_.stage_zoom != 1) return Picture::kWholeStage;
-    // The whole stage's text is too small for a phone.
-    const bool is_on_phone = view_.narrow && (document().lesson() != nullptr || !view_.shown.id.empty());
-    if (is_on_phone || is_checkpoint() || document().attempt() != nullptr) return Picture::kAutomatic;
-    return Picture::kWholeStage;
+    const bool withholds = is_checkpoint() || document().attempt() != nullptr;
+    return withholds && !view_.show_everything ? Picture::kAutomatic : Picture::kDetailed;
   }
 
   Kind kind(bool shows_stop) const {

@@ -16,6 +16,7 @@
 #include "gui/model/titles.h"
 #include "gui/player/homework.h"
 #include "gui/player/layout/bar.h"
+#include "gui/player/places.h"
 #include "gui/player/stage_input.h"
 #include "gui/shell/progress_bar.h"
 #include "gui/shell/top_bar.h"
@@ -54,9 +55,12 @@ ButtonSpec flat(ButtonSpec spec) {
 void add_details_switch(const Frame& frame, Bar& bar) {
   const bool has_run = frame.view.screen.subject == screen::Subject::kRun;
   const bool is_on = has_run && frame.view.screen.can_leave_details;
+  // Only a lesson goes back to its own run.
+  const bool undoes = frame.document.has_steps() && screen::has_script(frame.document, frame.view);
+  const i18n::Key leaving = undoes ? i18n::Key("turn.return_tip") : i18n::Key("stop.close_details_tip");
   const ButtonSpec spec = {.id = "tab/more",
                            .text = frame.words("stop.details"),
-                           .tooltip = frame.words(is_on ? "turn.return_tip" : "stop.details_tip"),
+                           .tooltip = frame.words(is_on ? leaving : i18n::Key("stop.details_tip")),
                            .icon = is_on ? Icon::kSwitchOn : Icon::kSwitchOff,
                            .enabled = has_run,
                            .on = is_on};

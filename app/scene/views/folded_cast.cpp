@@ -110,17 +110,19 @@ Clients active_clients(const Moment& moment, Clients clients) {
   return clients;
 }
 
-FoldedCast fold_cast(const Moment& moment, const Clients& clients, size_t count) {
+FoldedCast fold_cast(const Moment& moment, const Clients& clients, size_t count, const std::string& selected) {
   const Clients queued = queued_clients(moment, clients);
   Clients kept;
   for (const std::string& client : by_importance(moment, clients, queued)) {
     if (kept.size() < count && !lists_client(kept, client)) kept.push_back(client);
   }
+  if (!kept.empty() && lists_client(clients, selected) && !lists_client(kept, selected)) kept.back() = selected;
+  const std::set<std::string_view> in_queue(queued.begin(), queued.end());
   // A holder that has lost its node stays at the front, where its deleted node is drawn.
   Clients front;
   Clients rest;
   for (const std::string& client : clients) {
-    if (lists_client(queued, client)) continue;
+    if (in_queue.contains(client)) continue;
     const trace::ClientRow* row = trace::find(moment.snapshot.clients, client);
     const bool was_first = !queued.empty() && row != nullptr && trace::believes_to_hold(*row);
     Clients& group = was_first ? front : rest;

@@ -16,8 +16,9 @@ struct FoldedCast {
 };
 
 /// Shows `count` of the clients: those that think they hold the lock, both ends of the queue, and those with a fault,
-/// each with the client that waits behind it.
-FoldedCast fold_cast(const Moment& moment, const std::vector<std::string>& clients, size_t count);
+/// each with the client that waits behind it. `selected` is shown in any case.
+FoldedCast fold_cast(const Moment& moment, const std::vector<std::string>& clients, size_t count,
+                     const std::string& selected = {});
 /// Those of the clients that have a node or a process, or whose write the picture shows.
 std::vector<std::string> active_clients(const Moment& moment, std::vector<std::string> clients);
 

@@ -140,7 +140,8 @@ class SummaryWriter {
       section(say("summary.verdicts"), verdict_lines(trace_, judge_, language_),
               [](const std::string& text) { return text; });
     }
-    line(say("summary.ended", time_text(trace_.last().time_us), ending));
+    const std::string time = time_text(trace_.last().time_us);
+    line(ending.empty() ? say("summary.so_far", time) : say("summary.ended", time, ending));
   }
 
  private:

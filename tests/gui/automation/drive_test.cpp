@@ -99,8 +99,7 @@ TEST_CASE("a click on Up next does not skip a question") { drive(Screen(), "up_n
 TEST_CASE("code and narration share a resizable panel") { drive(Screen(), "code_and_narration.json"); }
 TEST_CASE("a solved challenge plays on and leads to the next") { drive(Screen(), "challenge_win.json"); }
 TEST_CASE("a solved fencing challenge shows the overwritten value") { drive(Screen(), "challenge_damage.json"); }
-TEST_CASE("hidden details, idle compression and enlarged stage text") { drive(Screen(), "stage_details.json"); }
-TEST_CASE("the stage is zoomed and dragged, and follows whoever is chosen") { drive(Screen(), "stage_zoom.json"); }
+TEST_CASE("hidden details and idle compression") { drive(Screen(), "stage_details.json"); }
 TEST_CASE("a file that is dropped onto the window is opened, and found again later") { drive(Screen(), "recent.json"); }
 TEST_CASE("metrics as plots that lead to their moments, and which of them shows what first") {
   drive(Screen(), "metrics.json");

@@ -2,23 +2,11 @@
 #include <string>
 
 #include "gui/model/layout.h"
-#include "gui/model/lesson_controls.h"
 #include "gui/sandbox/scenario_form.h"
 #include "scenario/reading.h"
 #include "support/catch.h"
 
 namespace lockstep::gui {
-
-TEST_CASE("a lesson has a timeline if it mentions one or is about timing") {
-  const auto has_timeline = [](const std::string& name) {
-    const auto opened = Document::open(scenario::data_folder() + "/" + name + ".json");
-    REQUIRE(opened.ok());
-    return shows_timeline(*opened.value(), View());
-  };
-  CHECK_FALSE(has_timeline("lessons/L03-five-steps"));
-  CHECK(has_timeline("lessons/L18-gc-pause"));
-  CHECK(has_timeline("tests/support/own_lesson"));  // It only mentions one.
-}
 
 TEST_CASE("the presenter's timeline takes no height from the stage") {
   LayoutInput input = {.size = {1366, 768}, .px = 23, .presents = true};

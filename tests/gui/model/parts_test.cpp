@@ -11,7 +11,6 @@
 
 #include "base/utf8.h"
 #include "gui/backend/input.h"
-#include "gui/details/stage_camera.h"
 #include "gui/details/why.h"
 #include "gui/model/bookmarks.h"
 #include "gui/model/branches.h"
@@ -160,28 +159,6 @@ TEST_CASE("the last few files that were opened are kept, each once") {
   CHECK(recent == std::vector<std::string>{"7", "9", "8", "6", "5", "4", "3", "2"});
 }
 
-TEST_CASE("the stage's camera: what is looked at stays, whoever is followed comes into view") {
-  StageCamera camera;
-  camera.fit({100, 50}, {100, 50});
-  camera.move(20, 20);
-  CHECK(camera.corner().x == 0);  // All of it is seen already.
-
-  camera.zoom(1, 2, {80, 10});
-  camera.fit({100, 50}, {200, 100});
-  CHECK(camera.corner().x == 80);  // What was at 80 is at 160 now, and still under the mouse.
-  CHECK(camera.corner().y == 10);
-
-  camera.keep_in_view({10, 60, 50, 30});
-  CHECK(camera.corner().x == 10);
-  CHECK(camera.corner().y == 40);
-  camera.move(-100, 0);
-  camera.keep_in_view({150, 60, 50, 30});
-  CHECK(camera.corner().x == 0);  // Somebody has moved it by hand.
-  camera.follow();
-  camera.keep_in_view({150, 60, 50, 30});
-  CHECK(camera.corner().x == 100);
-}
-
 TEST_CASE("what a window leaves for the next one comes back, and what makes no sense is left out") {
   char folder[] = "/tmp/lockstep-left-XXXXXX";
   REQUIRE(mkdtemp(folder) != nullptr);
@@ -244,7 +221,7 @@ TEST_CASE("in portrait the side panel is below the stage") {
   const Layout layout = layout_of({.size = {768, 1024}, .px = 14, .course_open = false, .portrait = true});
   CHECK(layout.stage.w == 768);
   CHECK(layout.side.w == 768);
-  CHECK(layout.timeline.bottom() == layout.side.y);
+  CHECK(layout.transport.bottom() == layout.side.y);
   CHECK(layout.side.bottom() == 1024);
 }
 
@@ -259,8 +236,8 @@ TEST_CASE("panels fill the window, and do not lie on each other") {
         CHECK(layout.stage.right() == layout.side.x);
         CHECK(layout.side.right() == size.w);
         CHECK(layout.stage.bottom() == layout.actions.y);
-        CHECK(layout.actions.bottom() == layout.transport.y);
-        CHECK(layout.transport.bottom() == layout.timeline.y);
+        CHECK(layout.actions.bottom() == layout.timeline.y);
+        CHECK(layout.timeline.bottom() == layout.transport.y);
         CHECK(layout.stage.w > 0);
       }
     }

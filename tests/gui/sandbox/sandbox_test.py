@@ -158,7 +158,7 @@ class Questions(SandboxCase):
 
     def test_scripts_reach_the_less_common_fields(self):
         self.drive(
-            keys("ctrl+n"), click("job/until_told", "database", "resource/tasks"), see("More settings"),
+            keys("ctrl+n"), click("job/until_told", "database", "resource/tasks"),
             enter("a; b"), keys("ctrl+s", "enter"))
         saved = read_json(self.folder / "scenario.json")
         self.assertEqual(saved["resource"]["tasks"], ["a", "b"])

@@ -143,7 +143,8 @@ class Fairness(Case):
         attempts = ["f5", "shift+c", "k", "p", "f", "ctrl+e", "ctrl+b", "ctrl+s", "space", "end"]
         self.drive(start("Ann"), press("homework/item/L22"), go_on(2), *(keys(key) + unchanged for key in attempts),
                    keys("shift+u"), *(keys(key) + unchanged for key in ("end", "right", "space")),
-                   *(press(tab) + unchanged for tab in ("tab/why", "tab/explore", "tab/metrics")),
+                   *(press(tab) + unchanged for tab in ("tab/why", "tab/metrics")), keys("f9") + unchanged,
+                   press("tab/summary") + see(REFUSAL), keys("f2"),
                    press("homework/return"), see("0 of 2 answered"), press("homework/hand-in"))
         self.assertEqual(self.answers("Ann", "L22"), [])
 

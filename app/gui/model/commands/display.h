@@ -5,6 +5,7 @@
 #include <string>
 
 #include "gui/model/command.h"
+#include "scene/thing.h"
 
 namespace lockstep::gui::cmd {
 
@@ -13,6 +14,15 @@ struct SelectClient {
 };
 struct NextClient {};
 struct PreviousClient {};
+/// Opens the inspector. Without a thing, it lists everything.
+struct Inspect {
+  scene::Thing thing = {};
+  bool operator==(const Inspect&) const = default;
+};
+struct InspectNext {
+  bool is_forward = true;
+  bool operator==(const InspectNext&) const = default;
+};
 struct ToggleLanguage {
   static constexpr KeyScope kScope = KeyScope::kAllScreens;
 };
@@ -26,14 +36,9 @@ struct FontSmaller {
   static constexpr KeyScope kScope = KeyScope::kAllScreens;
 };
 struct ToggleJava {};
-struct ToggleUnfold {};
 struct ToggleShowEverything {};
 struct ToggleTimeline {};
 struct ToggleCompressIdle {};
-struct ZoomStage {
-  int32_t steps = 0;  ///< positive zooms in, negative zooms out, 0 resets
-  bool operator==(const ZoomStage&) const = default;
-};
 struct ZoomIn {};
 struct ZoomOut {};
 struct ZoomAll {};

@@ -9,7 +9,7 @@ namespace lockstep::screen {
 enum class Kind : uint8_t {
   kStop,     ///< the toolbar, the picture, the text and Continue
   kSlide,    ///< a stop for a class
-  kDetails,  ///< the stage, the timeline and the tabs
+  kDetails,  ///< the picture, the timeline and the tabs
   kDetailsSlide,
   kPage,
   kTextSlide,
@@ -22,18 +22,24 @@ enum class Kind : uint8_t {
 enum class Subject : uint8_t { kRun, kComparison, kPage };
 
 /// How the open run is drawn.
-enum class Picture : uint8_t { kWholeStage, kDirected, kAutomatic, kListing, kFree };
+enum class Picture : uint8_t {
+  kDetailed,  ///< any moment, with all clients and their messages
+  kDirected,
+  kAutomatic,
+  kListing,
+  kFree,
+};
 
 /// What the window shows in this frame. It is derived from the view and the document, and never saved.
 struct State {
   Kind kind = Kind::kDetails;
   Subject subject = Subject::kRun;
-  Picture picture = Picture::kWholeStage;
+  Picture picture = Picture::kDetailed;
   bool can_leave_details = false;
 
   bool shows_stop() const { return kind == Kind::kStop || kind == Kind::kSlide; }
   bool is_free() const { return picture == Picture::kFree; }
-  bool has_sprites() const { return picture != Picture::kWholeStage && picture != Picture::kListing; }
+  bool has_sprites() const { return picture != Picture::kDetailed && picture != Picture::kListing; }
 };
 
 }  // namespace lockstep::screen

@@ -108,7 +108,6 @@ class TurnController final : public Controller {
 
   void return_to_picture() {
     view_.show_everything = false;
-    view_.stage_zoom = 1;
     view_.tab = Tab::kLesson;
     if (view_.tools.open) workspace_.run(cmd::ToggleTimeline{});  // This closes its tools.
     view_.timeline_open.reset();
@@ -207,7 +206,7 @@ class TurnController final : public Controller {
     if (is_automatic()) {
       overview_.follow(document(), view_.language, view_.playback.playing);
       if (replays) overview_.replay();
-    } else {
+    } else if (stop_) {
       forget();
     }
     state_.awaits_choice = shows_step_to_learner() && screen::shown_stop(document(), view_).awaits_choice();

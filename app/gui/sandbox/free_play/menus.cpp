@@ -166,10 +166,10 @@ class MenuMaker : MenuBuilder {
   }
 
   void add_light(const storyboard::Light& light) {
-    if (!light.has_finding()) return;
+    if (!light.has_finding() && !light.was_violated()) return;
     menu_.title = light.text;
     menu_.text = light.why;
-    add("moment", "free.show_moment", cmd::Seek{light.event});
+    add("moment", "free.show_moment", cmd::Seek{light.has_finding() ? light.event : light.earlier_event});
     if (const gui::CourseEntry* lesson = workspace_.catalog.find(light.lesson))
       menu_.items.push_back({"lesson", say("free.lesson", lesson->title.in(language_)), cmd::Open{lesson->file}});
   }

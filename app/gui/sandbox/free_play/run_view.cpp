@@ -7,6 +7,7 @@
 #include "gui/model/commands/playback.h"
 #include "gui/model/free_play.h"
 #include "gui/player/layout/bar.h"
+#include "gui/player/light_view.h"
 #include "gui/player/stop/stop_view.h"
 #include "gui/player/turns/turn_state.h"
 #include "gui/sandbox/free_play/free_content.h"
@@ -19,37 +20,6 @@ namespace {
 
 namespace cmd = gui::cmd;
 using layout::Bar;
-
-void draw_light(const gui::Frame& frame, const storyboard::Light& light, size_t index, scene::Rect rect) {
-  constexpr float kDiscEm = 1.2F;
-  constexpr float kIndentEm = 1.5F;
-  constexpr float kLineEm = 1.15F;
-  const MenuId menu = {.kind = MenuKind::kLight, .light = index};
-  const gui::Ui& ui = frame.ui;
-  const scene::Role role = light.role();
-  const gui::Touched touched =
-      gui::touch(ui, {"light/" + std::to_string(index + 1), rect, light.text, light.has_finding()});
-  if (touched.clicked) frame.ask(cmd::OpenActions{menu});
-  if (light.has_finding()) frame.model<Anchors>().rects[menu] = rect;
-  ui.highlight(rect, false, touched.hovered && light.has_finding(), ui.em(0.4F));
-  const scene::Rect disc = {rect.x, std::round(rect.center().y - ui.em(kDiscEm / 2)), ui.em(kDiscEm), ui.em(kDiscEm)};
-  ui.fill(disc, {role}, disc.w / 2);
-  ui.text(light.sign(), disc, {scene::Font::kBold, gui::Level::kSmall, {scene::Role::kBackground}},
-          scene::Align::kCenter);
-  gui::Style style = {.ink = {light.has_finding() ? role : scene::Role::kTextDim}};
-  const float indent = ui.em(kIndentEm);
-  const float room = rect.w - indent - ui.em(0.3F);
-  std::vector<std::string> lines = gui::wrap_lines(ui, light.text, style, room);
-  if (ui.em(kLineEm) * static_cast<float>(lines.size()) > rect.h) {
-    style.level = gui::Level::kSmall;
-    lines = gui::wrap_lines(ui, light.text, style, room);
-  }
-  const float line = std::min(ui.em(kLineEm), rect.h / static_cast<float>(std::max<size_t>(1, lines.size())));
-  gui::draw_text_lines(ui, lines,
-                       {rect.x + indent, std::round(rect.center().y - line * static_cast<float>(lines.size()) / 2),
-                        rect.w - indent, line},
-                       style);
-}
 
 void draw_lights(const gui::Frame& frame, scene::Rect rect) {
   const gui::Document& document = frame.document;
@@ -67,11 +37,11 @@ void draw_lights(const gui::Frame& frame, scene::Rect rect) {
             cmd::AddClient{});
   }
   const std::vector<storyboard::Light>& lights = frame.model<State>().player.stop().lights;
-  constexpr std::array kShares = {0.38F, 0.31F, 0.31F};
   for (size_t index = 0; index < lights.size(); ++index) {
-    rect.w = std::max(1.0F, std::floor(kShares.at(index) * bar.rest().w));
-    draw_light(frame, lights[index], index, rect);
-    rect.x += rect.w;
+    const MenuId menu = {.kind = MenuKind::kLight, .light = index};
+    const scene::Rect place = gui::light_place({rect.x, rect.y, bar.rest().w, rect.h}, index);
+    if (gui::draw_light(frame.ui, lights[index], index, place).clicked) frame.ask(cmd::OpenActions{menu});
+    if (lights[index].has_finding() || lights[index].was_violated()) frame.model<Anchors>().rects[menu] = place;
   }
 }
 

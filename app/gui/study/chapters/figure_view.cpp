@@ -7,9 +7,9 @@
 #include "gui/widgets/flow.h"
 #include "gui/widgets/painter.h"
 #include "i18n/messages.h"
-#include "scene/stage/stage.h"
 #include "storyboard/overview.h"
 #include "storyboard/shown.h"
+#include "storyboard/stills.h"
 
 namespace lockstep::gui {
 
@@ -40,7 +40,7 @@ void FigureView::load() {
   }
 }
 
-void FigureView::draw_stage(const Ui& ui, scene::Rect rect, bool hovered) {
+void FigureView::draw_picture(const Ui& ui, scene::Rect rect) {
   if (!figure_) {
     ImGui::SetCursorScreenPos(top_left(rect.inset(ui.em(1))));
     return paragraph(ui, error_, {.ink = {.role = scene::Role::kDanger}}, {.width = rect.w - ui.em(2)});
@@ -49,29 +49,18 @@ void FigureView::draw_stage(const Ui& ui, scene::Rect rect, bool hovered) {
       ui.width(i18n::message(ui.language, "gui.open_moment"), kBodyText) + ui.width("“”", kBodyText);
   const scene::Size size = {rect.w, rect.h};
   const bool is_stale = std::exchange(text_width_, text_width) != text_width || !(scene_.size == size);
+  const views::Look look = {&ui.fonts, size, picture_px(ui), ui.language, false, ui.least_px};
   if (is_stale && directed_ != nullptr) {
-    scene_ =
-        views::flatten(storyboard::figure_picture(*directed_, course::variant_named(*directed_, link_.variant),
-                                                  link_.at, {figure_->history, figure_->position, figure_->snapshot},
-                                                  {&ui.fonts, size, picture_px(ui), ui.language, false, ui.least_px}));
+    scene_ = views::flatten(storyboard::figure_picture(*directed_, course::variant_named(*directed_, link_.variant),
+                                                       link_.at,
+                                                       {figure_->history, figure_->position, figure_->snapshot}, look));
   } else if (is_stale) {
-    const trace::Event event = figure_->position < 0 ? trace::Event{} : figure_->history.event(figure_->position);
-    scene_ = scene::compose_stage({.snapshot = figure_->snapshot,
-                                   .scenario = figure_->scenario,
-                                   .measure = ui.fonts,
-                                   .size = size,
-                                   .font_px = ui.px,
-                                   .language = ui.language,
-                                   .chosen = {},
-                                   .event = figure_->position < 0 ? nullptr : &event,
-                                   .hidden = scene::hidden_parts(figure_->stage_hide),
-                                   .focus = figure_->focus,
-                                   .history = &figure_->history});
+    course::Beat step;
+    step.stage_hide = figure_->stage_hide;
+    scene_ = views::flatten(
+        storyboard::automatic_still(figure_->history, figure_->position, ui.language, nullptr, step).draw(look));
   }
   paint(ui, scene_, {rect.x, rect.y});
-  if (!hovered) return;
-  const ImVec2 mouse = ImGui::GetMousePos();
-  if (const auto* region = scene::region_at(scene_, {mouse.x - rect.x, mouse.y - rect.y})) tooltip(ui, region->tooltip);
 }
 
 bool FigureView::draw(const Ui& ui, scene::Rect rect, bool focused) {
@@ -83,7 +72,7 @@ bool FigureView::draw(const Ui& ui, scene::Rect rect, bool focused) {
   const float radius = ui.em(0.5F);
   list.AddRectFilled(top_left(rect), bottom_right(rect), ui.color(Role::kBackground), radius);
   const scene::Rect bar = {rect.x + ui.em(1), rect.bottom() - ui.em(2.2F), rect.w - ui.em(2), ui.em(2.2F)};
-  draw_stage(ui, scene::Rect{rect.x, rect.y, rect.w, rect.h - bar.h}.inset(ui.em(0.25F)), touched.hovered);
+  draw_picture(ui, scene::Rect{rect.x, rect.y, rect.w, rect.h - bar.h}.inset(ui.em(0.25F)));
   list.AddRectFilled({rect.x, bar.y}, {rect.right(), bar.y + 1}, ui.color(Role::kLine));
   ui.text(i18n::tr(ui.language, "gui.figure", number_, ui.lesson_label(link_.id)), bar, kHeadingText);
   ui.text(i18n::message(ui.language, "gui.open_moment"), bar, small_text(Role::kAccent), scene::Align::kRight);

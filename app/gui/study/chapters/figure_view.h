@@ -26,13 +26,13 @@ class FigureView {
 
  private:
   void load();
-  void draw_stage(const Ui& ui, scene::Rect rect, bool hovered);
+  void draw_picture(const Ui& ui, scene::Rect rect);
 
   course::ChapterLink link_;
   std::string file_;
   std::string number_;
   std::optional<course::Figure> figure_;
-  std::shared_ptr<const course::Lesson> directed_;  // nullptr: the figure is the whole stage
+  std::shared_ptr<const course::Lesson> directed_;  // nullptr: the figure is an automatic picture
   std::string error_;
   scene::Scene scene_;
   float text_width_ = 0;  // of a sample text when the scene was composed; changes when the fonts are rebuilt

@@ -30,7 +30,7 @@ bool is_any_of(const AnyCommand& command) {
 bool analyzes_run(const AnyCommand& command) {
   if (!command.is<cmd::ShowTab>()) return is_any_of<cmd::ToggleExploration, cmd::ShowCounterexample>(command);
   const Tab tab = command.as<cmd::ShowTab>().tab;
-  return tab == Tab::kExplore || tab == Tab::kWhy || tab == Tab::kMetrics;
+  return tab == Tab::kExplore || tab == Tab::kWhy || tab == Tab::kMetrics || tab == Tab::kSummary;
 }
 
 bool plays_another_run(const AnyCommand& command, const Document& document) {

@@ -1,0 +1,132 @@
+// Details: the picture with its inspector, for small and large runs.
+#include <string>
+#include <utility>
+
+#include "course/catalog/ids.h"
+#include "gui/model/commands/display.h"
+#include "gui/model/commands/lesson.h"
+#include "gui/model/commands/navigation.h"
+#include "gui/model/commands/playback.h"
+#include "gui/sandbox/sandbox.h"
+#include "headless.h"
+#include "inspection.h"
+#include "scenario/reading.h"
+
+namespace lockstep::layout_test {
+namespace {
+
+/// At the end of the lesson's own run.
+void open_in_details(Headless& window, const char* lesson) {
+  window.open(course::built_in_file(lesson));
+  window.perform(gui::cmd::ToggleShowEverything{});
+  window.perform(gui::cmd::PlayVariant{});
+  window.perform(gui::cmd::ToEnd{});
+  window.app().view().notice.clear();
+  REQUIRE(window.app().view().screen.kind == screen::Kind::kDetails);
+}
+
+void open_scenario_in_details(Headless& window, const nlohmann::json& scenario) {
+  window.perform(gui::cmd::OpenScenario{{"", scenario}});
+  window.app().view().show_everything = true;
+  window.app().view().playback.pause();
+  window.settle();
+}
+
+/// Along its top edge, where nothing lies inside it.
+void click_thing(Headless& window, const std::string& id) {
+  constexpr float kEdgePx = 4;
+  INFO(id);
+  REQUIRE(window.items().on_screen(id));
+  const scene::Rect rect = window.items().find_like(id)->rect;
+  window.drag({{rect.center().x, rect.y + kEdgePx}});
+}
+
+}  // namespace
+
+TEST_CASE("a click on a thing in Details shows its facts and its history") {
+  Headless window(kLaptop.window, i18n::Language::kEn);
+  open_in_details(window, "L18");
+  window.app().document().tape().seek_time(2 * kSecond);
+  window.perform(gui::cmd::StepForward{});
+  const std::pair<const char*, const char*> things[] = {
+      {"client/B", "ZooKeeper says"},      {"session/A#1", "Last contact"},  {"znode//locks/*", "czxid"},
+      {"server/zk1", "Log, newest first"}, {"resource/db", "Highest token"}, {"link/B>zk1", "zk1 → B"},
+  };
+  for (const auto& [id, fact] : things) {
+    click_thing(window, id);
+    INFO(id);
+    CHECK(window.app().view().tab == gui::Tab::kInspect);
+    CHECK(window.items().on_screen(fact));
+    CHECK_THAT(faults_of_text(window.items(), kLaptop), Catch::Equals(Faults()));
+  }
+
+  window.perform(gui::cmd::ToEnd{});
+  window.perform(gui::cmd::Inspect{{scene::ThingKind::kLedgerRow, "1"}});
+  const trace::Trace& run = window.app().document().trace();
+  int64_t written = 0;
+  while (run.kind_at(written) != trace::EventKind::kWriteAccepted) ++written;
+  CHECK(window.items().find("inspect/event/" + std::to_string(written + 1)) != nullptr);
+  window.perform(gui::cmd::Seek{written - 1});
+  CHECK(window.items().on_screen("does not exist at this moment"));
+  CHECK(window.items().find("inspect/event/" + std::to_string(written + 1)) == nullptr);
+}
+
+TEST_CASE("the keyboard reaches a client's things, the servers and the database in the inspector") {
+  Headless window(kLaptop.window, i18n::Language::kEn);
+  open_in_details(window, "L18");
+  window.app().document().tape().seek_time(2 * kSecond);
+  window.perform(gui::cmd::SelectClient{"A"});
+  using scene::ThingKind;
+  for (const ThingKind kind : {ThingKind::kClient, ThingKind::kSession, ThingKind::kZnode, ThingKind::kLink,
+                               ThingKind::kServer, ThingKind::kResource}) {
+    window.press("z");
+    CHECK(window.app().view().inspected.value_or(scene::Thing()).kind == kind);
+  }
+  window.press("tab");
+  CHECK(window.items().on_screen("Client B"));
+  window.press("u");
+  CHECK(window.items().on_screen("inspect/client/A"));
+}
+
+TEST_CASE("every tab of Details is legible beside three servers") {
+  for (const i18n::Language language : {i18n::Language::kEn, i18n::Language::kZh}) {
+    Headless window(kLaptop.window, language);
+    open_in_details(window, "L29");
+    window.perform(gui::cmd::ToggleTimeline{});
+    for (const char* tab : {"tab/inspect", "tab/text", "tab/summary", "tab/history", "tab/code", "tab/metrics",
+                            "tab/why", "tab/explore", "tab/lesson"}) {
+      window.click(tab);
+      INFO(tab);
+      CHECK(window.items().on_screen("server/zk3"));
+      CHECK_THAT(faults_of_text(window.items(), kLaptop), Catch::Equals(Faults()));
+    }
+  }
+}
+
+TEST_CASE("a thousand clients are folded in the picture and listed in the inspector") {
+  Headless window(kLaptop.window, i18n::Language::kEn);
+  open_scenario_in_details(window, nlohmann::json::parse(R"({"clients": [
+      {"ids": {"prefix": "C", "count": 1000}, "job": {"work_ms": 500}}]})"));
+  window.app().document().tape().seek_time(kSecond / 4);
+  window.settle();
+  CHECK_FALSE(window.items().on_screen("client/C500"));
+  window.click("folded/clients");
+  CHECK(window.items().on_screen("inspect/client/C1"));
+  CHECK(window.items().find("inspect/client/C500") == nullptr);  // Rows out of view cost nothing.
+
+  window.perform(gui::cmd::Inspect{{scene::ThingKind::kClient, "C500"}});
+  CHECK(window.items().on_screen("client/C500"));
+  CHECK(window.items().on_screen("Client C500"));
+  CHECK_THAT(faults_of_text(window.items(), kLaptop), Catch::Equals(Faults()));
+}
+
+TEST_CASE("a light that was red earlier says so") {
+  Headless window(kLaptop.window, i18n::Language::kEn);
+  window.perform(gui::cmd::ShowMoment{"error/state-lost"});
+  CHECK(window.items().find("light/1")->text == "The conflict is over");
+  window.click("light/1");
+  window.click("menu/moment");
+  CHECK(window.items().find("light/1")->text != "The conflict is over");
+}
+
+}  // namespace lockstep::layout_test
