@@ -6,18 +6,16 @@
 #include "i18n/messages.h"
 
 #if LOCKSTEP_WITH_EXPORT
+#include "cli/lesson_steps.h"
 #include "cli/playing.h"
 #include "cli/subject.h"
 #include "course/lecture/playlist.h"
-#include "course/lesson/places.h"
 #include "export/draw.h"
 #include "export/pango_measure.h"
 #include "export/picture.h"
 #include "export/storyboard_sheets.h"
 #include "platform/output.h"
-#include "storyboard/overview.h"
-#include "storyboard/run_log.h"
-#include "storyboard/shown.h"
+#include "storyboard/clips.h"
 
 namespace lockstep {
 
@@ -54,10 +52,27 @@ int storyboard_command(const DrawCommand& command) {
     return exit_code_for(
         picture::write_run_storyboard(run.value(), {command.size, command.theme, command.language}, command.out));
   }
-  if (lesson == nullptr || !storyboard::is_directed(*lesson))
-    return complain({{command.file, "", i18n::diagnostic("cli.draw.needs_pictures")}});
+  if (lesson == nullptr) return complain({{command.file, "", i18n::diagnostic("cli.draw.needs_steps")}});
   return exit_code_for(
       picture::write_storyboard(*lesson, {command.size, command.theme, command.language}, command.out));
+}
+
+int write_image(const DrawCommand& command, const trace::Trace& run, const storyboard::StopPicture& still) {
+  if (const auto stranger = unknown_client(run, command.chosen)) return complain({*stranger});
+  const picture::PangoMeasure measure;
+  const scene::Scene image =
+      picture::picture_of({{still.draw}}, measure, {command.size, command.font_px, command.language, command.chosen});
+  return exit_code_for(picture::draw(image, scene::palette_of(command.theme), command.out));
+}
+
+int draw_step(const DrawCommand& command, const course::Opened& opened) {
+  const Result<NamedStep> step = named_step(opened, command.variant, "--at", command.at);
+  if (!step) return complain(step.problems());
+  const storyboard::AtStep place = storyboard::place_of(*opened.lesson, *step.value().script, step.value().stop);
+  const storyboard::Stop stop = describe(place, {command.language, storyboard::Audience::kPaper});
+  if (!stop.figures.empty()) return write_image(command, *place.run, stop.figures.front().still());
+  // A code review's listing has no picture of its own.
+  return write_image(command, *place.run, still_at(storyboard::RunLog(*place.run), place.at, command.language));
 }
 
 }  // namespace
@@ -69,39 +84,14 @@ int draw_command(const DrawCommand& command) {
   if (const auto wrong = scenario::output_problem(command.out)) return complain({*wrong});
   Result<course::Opened> opened = course::open_file(command.file);
   if (!opened) return complain(opened.problems());
-  picture::PictureOptions options;
-  options.title = title_of(opened.value(), command.language);
+  if (names_step(command.at)) return draw_step(command, opened.value());
   const Result<trace::Trace> trace =
       trace_of(opened.value(), {.file = command.file, .variant = command.variant, .language = command.language});
   if (!trace) return complain(trace.problems());
-  const auto select_step = [&]() -> Result<int64_t> {
-    const Result<course::Figure> step = lesson_step_at(opened.value(), command.variant, command.at);
-    if (!step) return step.problems();
-    options.hidden = scene::hidden_parts(step.value().stage_hide);
-    options.focus = step.value().focus;
-    return step.value().position;
-  };
-  const Result<int64_t> index = command.at.starts_with("beat:") || command.at.starts_with("step:")
-                                    ? select_step()
-                                    : event_at(trace.value(), "--at", command.at);
+  const Result<int64_t> index = event_at(trace.value(), "--at", command.at);
   if (!index) return complain(index.problems());
-  if (const auto stranger = unknown_client(trace.value(), command.chosen)) return complain({*stranger});
-  options.size = command.size;
-  options.font_px = command.font_px;
-  options.language = command.language;
-  options.chosen = command.chosen;
-  const picture::PangoMeasure measure;
-  const course::Lesson* lesson = opened.value().lesson.get();
-  const auto step_picture = [&] {
-    const views::Look look = {&measure, command.size, views::natural_px(command.size), command.language};
-    return views::flatten(storyboard::figure_picture(
-        *lesson, course::variant_named(*lesson, command.variant), command.at.substr(command.at.find(':') + 1),
-        {trace.value(), index.value(), trace.value().snapshot(index.value())}, look));
-  };
-  const scene::Scene scene = command.at.starts_with("step:") && storyboard::is_directed(*lesson)
-                                 ? step_picture()
-                                 : picture::picture_of(trace.value(), index.value(), measure, options);
-  return exit_code_for(picture::draw(scene, scene::palette_of(command.theme), command.out));
+  const storyboard::RunLog log(trace.value());
+  return write_image(command, trace.value(), still_at(log, index.value(), command.language));
 }
 
 }  // namespace lockstep

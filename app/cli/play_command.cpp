@@ -3,6 +3,7 @@
 
 #include "cli/command_line.h"
 #include "cli/commands.h"
+#include "cli/lesson_steps.h"
 #include "cli/playing.h"
 #include "cli/shared_options.h"
 #include "cli/subject.h"
@@ -20,18 +21,41 @@ namespace {
 
 using scenario::Result;
 
+/// The event that --from or --to names. A lesson's step must be one of the run that is played.
+Result<int64_t> bound_at(const course::Opened& opened, const trace::Trace& trace, const PlayCommand& command,
+                         const std::string& option, const std::string& moment) {
+  if (!names_step(moment)) return event_at(trace, option, moment);
+  const Result<NamedStep> step = named_step(opened, command.variant, option, moment);
+  if (!step) return step.problems();
+  const course::StepPlace& place = step.value().place();
+  if (place.variant != course::variant_named(*opened.lesson, command.variant)) {
+    return bad_argument(option + " " + moment,
+                        i18n::diagnostic("cli.play.other_run", course::variant_id(*opened.lesson, place.variant)));
+  }
+  const course::Script played = course::compile_run(opened.lesson, place, trace);
+  const std::optional<size_t> stop = stop_of(played, place);
+  return stop ? played.stops[*stop].at : trace.size() - 1;
+}
+
 /// The part of a run that a diagram is to show.
-Result<trace::Span> span_of(const trace::Trace& trace, const PlayCommand& command) {
+Result<trace::Span> span_of(const course::Opened& opened, const trace::Trace& trace, const PlayCommand& command) {
+  if (command.format != Output::kMermaid) return trace::Span();
+  if (command.from.empty() && command.to.empty()) return default_span(storyboard::RunLog(trace));
   trace::Span span;
   if (!command.from.empty()) {
-    const Result<int64_t> from = event_at(trace, "--from", command.from);
+    const Result<int64_t> from = bound_at(opened, trace, command, "--from", command.from);
     if (!from) return from.problems();
     span.first = from.value();
   }
-  const Result<int64_t> to = event_at(trace, "--to", command.to);
+  const Result<int64_t> to = bound_at(opened, trace, command, "--to", command.to);
   if (!to) return to.problems();
   span.last = to.value();
   return span;
+}
+
+void write_events(const trace::Trace& trace, const PlayCommand& command, std::ostream& out) {
+  if (!command.brief) return trace::write_text(trace, command.language, out);
+  trace::write_key_events(trace, command.language, out, storyboard::repetitions_in(storyboard::RunLog(trace)));
 }
 
 /// A simulated trace does not record why it ended, but repeating its scenario shows it if the run is the same.
@@ -66,12 +90,12 @@ int play_in_language(PlayCommand command, bool language_chosen) {
   trace::Ending ending;
   const Result<trace::Trace> trace = trace_of(opened.value(), command, &ending);
   if (!trace) return complain(trace.problems());
-  const Result<trace::Span> span = span_of(trace.value(), command);
+  const Result<trace::Span> span = span_of(opened.value(), trace.value(), command);
   if (!span) return complain(span.problems());
   return exit_code_for(put_out(command.out, [&](std::ostream& out) {
     switch (command.format) {
       case Output::kText:
-        (command.brief ? trace::write_key_events : trace::write_text)(trace.value(), command.language, out);
+        write_events(trace.value(), command, out);
         trace::write_summary(trace.value(),
                              ending_text(trace.value(), ending, opened.value().missing_events > 0, command.language),
                              command.language, out);

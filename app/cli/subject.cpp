@@ -1,7 +1,6 @@
 #include "cli/subject.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cstdlib>
 #include <iostream>
 #include <vector>
@@ -49,11 +48,6 @@ Result<trace::Trace> run_of(course::Opened& opened, const std::string& variant) 
   return play::play_to_end(scenario.value());
 }
 
-std::string title_of(const course::Opened& opened, trace::Language language) {
-  if (!opened.lesson) return "";
-  return opened.lesson->id + "  " + opened.lesson->title.in(language == trace::Language::kZh);
-}
-
 Result<int64_t> event_at(const trace::Trace& trace, const std::string& option, const std::string& at) {
   const int64_t last = trace.size() - 1;
   if (at.empty() || at == "end") return last;
@@ -71,13 +65,14 @@ Result<int64_t> event_at(const trace::Trace& trace, const std::string& option, c
   return step - 1;
 }
 
-Result<course::Figure> lesson_step_at(const course::Opened& opened, const std::string& variant, const std::string& at) {
-  if (at.starts_with("step:")) return course::run_to_step_named(opened, variant, at.substr(at.find(':') + 1));
-  size_t step = 0;
-  const char* end = at.data() + at.size();
-  if (std::from_chars(at.data() + at.find(':') + 1, end, step).ptr != end || step == 0)
-    return bad_argument("--at " + at, i18n::diagnostic("cli.error.beat"));
-  return course::run_to_step(opened, variant, step);
+trace::Span default_span(const storyboard::RunLog& log) {
+  if (storyboard::repetitions_in(log).empty()) return {};
+  const trace::Span span = storyboard::incident_in(log);
+  if (span.first > 0 || span.last + 1 < log.run().size()) {
+    print_notice(i18n::diagnostic("cli.shortened", trace::time_text(log.run().time_at(span.first)),
+                                  trace::time_text(log.run().time_at(span.last))));
+  }
+  return span;
 }
 
 std::optional<Problem> unknown_client(const trace::Trace& trace, const std::string& id) {

@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "base/problem.h"
-#include "course/catalog/figure.h"
 #include "course/catalog/opening.h"
 #include "course/catalog/shelf.h"
+#include "storyboard/incident.h"
 #include "trace/formats/text.h"
 #include "trace/trace.h"
 
@@ -18,9 +18,6 @@ namespace lockstep {
 /// The trace that the file holds, else the run of its scenario, played now without real servers.
 scenario::Result<trace::Trace> run_of(course::Opened& opened, const std::string& variant);
 
-/// What a picture of it is called: a lesson's number and title; empty: the scenario has a name of its own.
-std::string title_of(const course::Opened& opened, trace::Language language);
-
 /// Says on stderr what a trace lacks that breaks off: what is there of it is taken all the same.
 void tell_missing(const course::Opened& opened);
 
@@ -28,9 +25,9 @@ void tell_missing(const course::Opened& opened);
 /// start), a time ("8.5s"), or "end", which "" means too.
 scenario::Result<int64_t> event_at(const trace::Trace& trace, const std::string& option, const std::string& at);
 
-/// The figure for `--at step:ID` or `--at beat:N`.
-scenario::Result<course::Figure> lesson_step_at(const course::Opened& opened, const std::string& variant,
-                                                const std::string& at);
+/// What an animation or a diagram covers by default: the whole run or, if its clients keep repeating their rounds, its
+/// incident. Says on stderr when it leaves something out.
+trace::Span default_span(const storyboard::RunLog& log);
 
 /// A problem if `id` (of --client) is nobody's: clients are known by the scenario, or by what was added in the run.
 std::optional<scenario::Problem> unknown_client(const trace::Trace& trace, const std::string& id);

@@ -101,7 +101,8 @@ Result<std::string> pixels_of(const scene::Scene& scene, const scene::Palette& p
   std::string pixels;
   pixels.reserve(rows * width);
   for (size_t y = 0; y < rows; ++y) pixels.append(data + y * stride, width);
-  for (size_t i = 3; i < pixels.size(); i += 4) pixels[i] = static_cast<char>(0xFF);
+  char* const bytes = pixels.data();
+  for (size_t i = 3; i < rows * width; i += 4) bytes[i] = static_cast<char>(0xFF);
   return pixels;
 }
 

@@ -40,7 +40,13 @@ int distance(uint32_t one, uint32_t other) {
 std::vector<uint32_t> palette_from(const std::vector<std::string>& samples) {
   std::unordered_map<uint32_t, int64_t> counts;
   for (const std::string& sample : samples) {
-    for (size_t i = 0; i < sample.size() / 4; ++i) ++counts[pixel_at(sample.data(), i)];
+    const char* pixels = sample.data();
+    const size_t size = sample.size() / 4;
+    for (size_t first = 0, end = 0; first < size; first = end) {
+      const uint32_t color = pixel_at(pixels, first);
+      while (end < size && pixel_at(pixels, end) == color) ++end;
+      counts[color] += static_cast<int64_t>(end - first);
+    }
   }
   std::vector<std::pair<int64_t, uint32_t>> ranked;  // negative counts, so that the most frequent come first
   for (const auto& [color, count] : counts) ranked.emplace_back(-count, color);
@@ -139,21 +145,28 @@ class GifReel final : public Reel {
   }
 
   std::vector<GifByteType> indices_of(const std::string& pixels, const Area& area) {
-    std::vector<GifByteType> indices;
-    indices.reserve(static_cast<size_t>(area.right - area.left) * static_cast<size_t>(area.bottom - area.top));
-    for (int y = area.top; y < area.bottom; ++y) {
-      for (int x = area.left; x < area.right; ++x) {
-        const auto at = static_cast<size_t>(y) * static_cast<size_t>(format_.width) + static_cast<size_t>(x);
-        const uint32_t pixel = pixel_at(pixels.data(), at);
-        const bool stays = !shown_.empty() && pixel_at(shown_.data(), at) == pixel;
-        indices.push_back(stays ? kUnchanged : nearest(pixel));
+    const auto width = static_cast<size_t>(area.right - area.left);
+    std::vector<GifByteType> indices(width * static_cast<size_t>(area.bottom - area.top), kUnchanged);
+    GifByteType* row = indices.data();
+    const char* now = pixels.data();
+    const char* before = shown_.empty() ? nullptr : shown_.data();
+    uint32_t color = pixel_at(now, 0);  // Most pixels have the color of the one before.
+    GifByteType index = nearest(color);
+    for (int y = area.top; y < area.bottom; ++y, row += width) {
+      const auto start = static_cast<size_t>(y) * static_cast<size_t>(format_.width) + static_cast<size_t>(area.left);
+      for (size_t x = 0; x < width; ++x) {
+        const uint32_t pixel = pixel_at(now, start + x);
+        if (before != nullptr && pixel_at(before, start + x) == pixel) continue;
+        if (pixel != color) index = nearest(pixel);
+        color = pixel;
+        row[x] = index;
       }
     }
     return indices;
   }
 
   GifByteType nearest(uint32_t pixel) {
-    const auto [known, is_new] = nearest_.emplace(pixel, GifByteType{0});
+    const auto [known, is_new] = nearest_.try_emplace(pixel, GifByteType{0});
     if (!is_new) return known->second;
     const auto best = std::min_element(palette_.begin(), palette_.end(), [&](uint32_t one, uint32_t other) {
       return distance(one, pixel) < distance(other, pixel);

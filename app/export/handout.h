@@ -1,6 +1,6 @@
 // Handouts: a lesson on paper, with one page for each prediction, so that no page gives away its own answer. A page has
-// the narration that leads to the question, the stage at that moment, the options and the programs that it refers to.
-// With the answers, the stage shows the deciding event, and each question has its explanation.
+// the narration that leads to the question, the picture at that moment, the options and the programs that it refers to.
+// With the answers, the picture shows the deciding event, and each question has its explanation.
 #pragma once
 
 #include <map>

@@ -14,7 +14,8 @@
 #include "course/lesson/script.h"
 #include "export/book/html.h"
 #include "i18n/messages.h"
-#include "storyboard/board.h"
+#include "storyboard/describe.h"
+#include "storyboard/shown.h"
 
 namespace lockstep::picture {
 namespace {
@@ -232,21 +233,12 @@ class Writer {
     page.story = story(first, last);
     page.has_picture = !told(last).figures.empty();
     page.run = script_.runs[step.run].trace;
-    page.moment = options_.answers && step.answer ? step.answer->at : step.at;
-    page.hidden = scene::hidden_parts(step.beat.stage_hide);
-    page.focus = page.moment == step.at ? step.beat.focus : "";
-    if (page.has_picture && storyboard::is_directed(lesson_)) {
-      const size_t stop = options_.answers && judged_at_.contains(last) ? judged_at_.at(last) : told_at_.at(last);
-      page.shown = stops_[stop].figures.front().still().shown;
-      page.moment = script_.stops[stop].at;
-      page.caption = storyboard::Board(lesson_, script_, language_).motion(stop).caption();
-      return page;
-    }
-    page.caption = say("handout.at_start");
-    if (page.moment != trace::kNoEvent) {
-      const trace::Event event = page.run.event(page.moment);
-      page.caption = trace::time_text(event.time_us) + "   " + scene::visible_sentence(event, page.hidden, language_);
-    }
+    if (!page.has_picture) return page;
+    const size_t stop = options_.answers && judged_at_.contains(last) ? judged_at_.at(last) : told_at_.at(last);
+    const storyboard::StopPicture still = stops_[stop].figures.front().still();
+    page.moment = script_.stops[stop].at;
+    page.shown = still.shown;
+    page.caption = still.caption;
     return page;
   }
 
@@ -303,7 +295,7 @@ class Writer {
 
   /// Clients with the same program share its listing. If the question names no client, the first one's is printed.
   void add_programs(Content& page, size_t first, size_t last) const {
-    if (page.shown) return;  // A step's own picture has the code that its question needs.
+    if (storyboard::is_directed(lesson_)) return;  // A step's own picture has the code that its question needs.
     const scenario::Scenario& played = page.run.header().scenario;
     std::vector<std::pair<std::string, recipes::Listing>> programs;
     const auto add = [&](const scenario::ClientSpec& client) {

@@ -2,12 +2,10 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
 #include <string>
 #include <vector>
 
 #include "export/handout.h"
-#include "scene/hidden_parts.h"
 #include "scene/views/view.h"
 #include "trace/trace.h"
 
@@ -45,15 +43,13 @@ struct Content {
   std::string name;             ///< at the right of the title
   bool writes_name = false;     ///< a learner's, who writes it there
   std::vector<Paragraph> aims;  ///< objectives, and what the lesson builds on
-  std::string caption;          ///< of the picture: when that is, and what has just happened
+  std::string caption;          ///< of the picture
   trace::Trace run;
   int64_t moment = trace::kNoEvent;  ///< which the picture shows
   std::vector<Part> parts;
   std::vector<Part> story = {};  ///< the narration, above the picture
   bool has_picture = true;
-  scene::HiddenParts hidden = {};
-  std::string focus = {};
-  std::optional<views::VisibleItems> shown = {};  ///< the step's own picture, in place of the whole stage
+  views::VisibleItems shown = {};
   bool is_half = false;                    ///< it is set on the upper half of its sheet
   bool fills_sheet = false;                ///< it is set larger, and the rest of its sheet has lines for notes
 };

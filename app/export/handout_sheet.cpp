@@ -9,7 +9,6 @@
 #include "export/book/html.h"
 #include "export/pango_measure.h"
 #include "i18n/messages.h"
-#include "scene/stage/stage.h"
 #include "storyboard/stills.h"
 
 namespace lockstep::picture {
@@ -193,45 +192,10 @@ class Setter {
   scene::Scene stage() const {
     constexpr float kSmallest = 0.86f;  // of the stage's texts, beside its usual ones
     const PangoMeasure measure;
-    if (content_.shown) {
-      constexpr float kFillingPx = 11.5f;  // With more, the cards of four clients lose their words.
-      const float px = content_.fills_sheet ? kFillingPx : std::ceil(2 * kMin / kSmallest) / 2;
-      const views::Look look = {&measure, {kWide, views::height_em(false) * px}, px, language_, false, kMin};
-      return views::flatten(storyboard::still_of(content_.run, content_.moment, *content_.shown).draw(look));
-    }
-    const trace::Snapshot snapshot = content_.run.snapshot(content_.moment);
-    trace::Event event;
-    scene::StageInput input{.snapshot = snapshot,
-                            .scenario = content_.run.header().scenario,
-                            .measure = measure,
-                            .size = {kWide, 150},
-                            .font_px = kMin / kSmallest + 0.01f,
-                            .language = language_,
-                            .hidden = content_.hidden,
-                            .focus = content_.focus,
-                            .history = &content_.run};
-    if (content_.moment != trace::kNoEvent) {
-      event = content_.run.event(content_.moment);
-      input.event = &event;
-    }
-    // Bisect for the lowest readable stage: each trial loads fonts of a new size, which is slow.
-    float too_low = input.size.h - 8;
-    float enough = kSheet.h / 2 + 8;
-    while (enough - too_low > 5) {
-      input.size.h = (too_low + enough) / 2;
-      (smallest_text(scene::compose_stage(input)) >= kMin ? enough : too_low) = input.size.h;
-    }
-    input.size.h = enough;
-    return scene::compose_stage(input);
-  }
-
-  static float smallest_text(const scene::Scene& scene) {
-    float smallest = kSheet.h;
-    for (const scene::Shape& shape : scene.shapes) {
-      const auto* text = std::get_if<scene::Text>(&shape);
-      if (text != nullptr && text->size.font != scene::Font::kIcon) smallest = std::min(smallest, text->size.px);
-    }
-    return smallest;
+    constexpr float kFillingPx = 11.5f;  // With more, the cards of four clients lose their words.
+    const float px = content_.fills_sheet ? kFillingPx : std::ceil(2 * kMin / kSmallest) / 2;
+    const views::Look look = {&measure, {kWide, views::height_em(false) * px}, px, language_, false, kMin};
+    return views::flatten(storyboard::still_of(content_.run, content_.moment, content_.shown).draw(look));
   }
 
   float set_stage(float y) {

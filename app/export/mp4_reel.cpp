@@ -18,8 +18,8 @@ std::vector<std::string> ffmpeg_command(const std::string& path, const ReelForma
   // Players want sides that are even, and what they need to begin at the file's beginning.
   return {"ffmpeg", "-loglevel", "error",
           "-f", "rawvideo", "-pixel_format", "bgra", "-video_size", size, "-framerate", fps, "-i", "pipe:0",
-          "-vf", "pad=ceil(iw/2)*2:ceil(ih/2)*2", "-c:v", "libx264", "-crf", "18", "-pix_fmt", "yuv420p",
-          "-movflags", "+faststart", "-f", "mp4", "-y", "file:" + path};
+          "-vf", "pad=ceil(iw/2)*2:ceil(ih/2)*2", "-c:v", "libx264", "-preset", "veryfast", "-crf", "18",
+          "-pix_fmt", "yuv420p", "-movflags", "+faststart", "-f", "mp4", "-y", "file:" + path};
 }
 
 class Mp4Reel final : public Reel {

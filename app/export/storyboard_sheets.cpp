@@ -213,7 +213,9 @@ class StoryboardWriter {
   std::optional<scenario::Problem> write_stop(const storyboard::Board& board, size_t index) {
     const storyboard::Stop stop = board.described(index);
     if (stop.figures.empty()) return std::nullopt;
-    return add_stop(stop, board.direction(index).view, board.motion(index), board.look_at(index, stop_look(), true));
+    const bool is_directed = storyboard::is_directed(board.lesson());
+    const Json view = is_directed ? Json(board.direction(index).view) : view_name(board.shown(index, true));
+    return add_stop(stop, view, board.motion(index), board.look_at(index, stop_look(), true));
   }
 
   std::optional<scenario::Problem> add_stop(const storyboard::Stop& stop, const Json& view,

@@ -29,8 +29,9 @@ views::VisibleItems Board::shown(size_t stop, bool with_controls) const { return
 
 motion::Motion Board::motion(size_t stop) const {
   const AtStep place = place_of(lesson_, script_, stop);
-  return motion::direct(*place.run, place.from, place.at, shown_of(lesson_, step(stop).run, direction(stop), language_),
-                        language_);
+  const views::VisibleItems items =
+      is_directed(lesson_) ? shown_of(lesson_, step(stop).run, direction(stop), language_) : shown(stop, false);
+  return motion::direct(*place.run, place.from, place.at, items, language_);
 }
 
 views::Look Board::look_at(size_t stop, views::Look look, bool with_controls) const {

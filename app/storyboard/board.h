@@ -1,4 +1,4 @@
-// The picture and the motion of every stop of a directed lesson, from its simulated runs.
+// The picture and the motion of every stop of a lesson, from its simulated runs.
 // These are shorthands for describe().
 #pragma once
 
@@ -19,7 +19,7 @@ namespace lockstep::storyboard {
 
 class Board {
  public:
-  /// Both must outlive it. Requires is_directed(lesson), and a script without a problem.
+  /// Both must outlive it. Requires a script without a problem.
   Board(const course::Lesson& lesson, const course::Script& script, i18n::Language language)
       : lesson_(lesson), script_(script), language_(language) {}
 

@@ -28,9 +28,10 @@ bool is_labelled_at(const course::Beat& step, const trace::Trace& run, int64_t p
 }  // namespace
 
 StopPicture still_of(const trace::Trace& run, int64_t position, views::VisibleItems shown, std::string caption) {
-  auto draw = [&run, position, shown, snapshot = run.snapshot(position), caption = std::move(caption)](
-                  const views::Look& look) { return views::compose({run, position, snapshot}, shown, look, caption); };
-  return {std::move(shown), std::move(draw)};
+  auto draw = [&run, position, shown, snapshot = run.snapshot(position), caption](const views::Look& look) {
+    return views::compose({run, position, snapshot}, shown, look, caption);
+  };
+  return {std::move(shown), std::move(draw), std::move(caption)};
 }
 
 void hide_parts(const scene::HiddenParts& hidden, views::VisibleItems& shown) {

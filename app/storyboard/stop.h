@@ -72,6 +72,7 @@ struct Consequence {
 struct StopPicture {
   views::VisibleItems shown;
   std::function<views::Picture(const views::Look&)> draw;
+  std::string caption = {};  ///< of a lesson's step, for a medium that sets it outside the picture
 };
 
 /// A stop's picture. It refers to the lesson and the run that were described, which must outlive it and its still.

@@ -95,14 +95,6 @@ function setUpTerms() {
   }
 }
 
-/** Scrolls a stage that is wider than the screen to the item that its step is about. */
-function showFocus(within) {
-  for (const image of all("img[data-focus]", within)) {
-    const stage = image.closest(".stage");
-    stage.scrollLeft = image.dataset.focus * stage.scrollWidth - stage.clientWidth / 2;
-  }
-}
-
 /** Shows one option's outcome at a time. Opening one makes the answer to the step's question final. */
 function setUpChoices(choices, openOption, onChange) {
   const step = choices.closest(".step");
@@ -236,7 +228,6 @@ function setUpLesson() {
     steps[current].classList.add("current");
     all(".verdict", steps[current]).forEach(judge);
     for (const step of steps.slice(current, current + 2)) all("figure img", step).forEach((image) => (image.loading = "eager"));
-    showFocus(steps[current]);
     updateControls();
     requestAnimationFrame(markHiddenText);
   }
@@ -246,8 +237,8 @@ function setUpLesson() {
     const left = steps[current];
     const step = steps[index];
     const losesFocus = left.contains(document.activeElement) || document.activeElement === skip;
-    // The description and the code stay open while the reader steps through them.
-    for (const panel of all("details.description, details.listings", step)) {
+    // The code stays open while the reader steps through it.
+    for (const panel of all("details.listings", step)) {
       panel.open = Boolean(one(`.${panel.className}[open]`, left));
     }
     show(index);
@@ -572,7 +563,6 @@ addEventListener("DOMContentLoaded", () => {
   setUpTerms();
   if (one("main.cards")) setUpCards();
   if (one("main.search")) setUpSearch();
-  showFocus(document);
   const otherLanguage = one("nav a[hreflang]");
   otherLanguage?.addEventListener("click", () => (otherLanguage.hash = location.hash));
 });

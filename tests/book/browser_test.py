@@ -6,7 +6,7 @@ import sys
 import unittest
 from xml.etree import ElementTree
 
-from exported import CROWD, MARKUP, TESTS, BookTest, read_json
+from exported import MARKUP, TESTS, BookTest, read_json
 
 sys.path += [str(TESTS / "support"), str(TESTS / "web")]
 import axe  # noqa: E402
@@ -187,11 +187,10 @@ class EveryPage(NoErrors):
 class Reading(NoErrors):
     """What must work in every browser."""
 
-    def test_a_crowded_stage_scrolls_to_the_focus(self):
+    def test_a_crowd_is_folded_to_fit_a_phone(self):
         self.open("en/lessons/L18-2.html#step-2")
-        self.assertIn(f"C{CROWD}", self.of(".current img", "alt"))
-        self.assertAlmostEqual(PHONE[0], self.of(".current img", "getBoundingClientRect().right"), delta=1)
-        self.assertGreater(self.of(".current .stage", "scrollLeft"), 100)
+        self.assertIn("C1", self.of(".current img", "alt"))
+        self.assertLessEqual(self.of(".current .stage", "scrollWidth"), PHONE[0])
 
     def test_answers_are_judged_and_announced(self):
         for test, judgment in ("[value='{}']", "✓ Correct."), (":not([value='{}'])", "✗ Not quite. The right answer: "):

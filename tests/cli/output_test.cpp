@@ -53,11 +53,15 @@ TEST_CASE("standard output can be named as a file is") {
 TEST_CASE("text and --at count steps as the window does") {
   CHECK_THAT(run({"play", kLesson, "--lang", "en"}).out, Contains("  1  0.000 s  A    A starts"));
   const Scratch scratch;
-  for (const auto& [step, shown] : std::vector<std::pair<std::string, std::string>>{
-           {"149", "step 149 of "}, {"1", "step 1 of "}, {"0", "step 0 of "}}) {
-    REQUIRE(run({"draw", kLesson, "--lang", "en", "--at", step, "--out", scratch.path("p.svg")}).code == 0);
-    CHECK_THAT(bytes_of(scratch.path("p.svg")), Contains(shown));
-  }
+  const std::string events = run({"play", kLesson, "--lang", "en", "--brief"}).out;
+  const int pause = std::stoi(events.substr(events.rfind('\n', events.find("pause")) + 1));
+  const auto drawn_at = [&](int step) {
+    REQUIRE(run({"draw", kLesson, "--lang", "en", "--at", std::to_string(step), "--out", scratch.path("p.svg")}).code == 0);
+    return bytes_of(scratch.path("p.svg"));
+  };
+  CHECK_THAT(drawn_at(pause), Contains("paused"));
+  CHECK_THAT(drawn_at(pause - 1), !Contains("paused"));
+  CHECK_THAT(drawn_at(0), Contains("ZooKeeper"));
 }
 
 TEST_CASE("why a run has ended is said in the reader's language") {

@@ -1,6 +1,7 @@
 // Taking a run along: moving pictures, and the forms that other tools read.
 #include <signal.h>
 
+#include <algorithm>
 #include <cstdlib>
 #include <filesystem>
 
@@ -95,6 +96,38 @@ TEST_CASE("what cannot be recorded is refused by name") {
   CHECK_THAT(refused("film.gif", {"--speed", "0"}), Contains("--speed 0: expected a number from 0.1 to 16"));
   CHECK_THAT(refused("film.gif", {"--fps", "51"}), Contains("--fps 51: expected"));
   CHECK(scratch.names().empty());
+}
+
+TEST_CASE("a lesson's steps are named by number or id, and an error lists them") {
+  const Scratch scratch;
+  const auto recorded = [&](const std::string& from, const std::string& to) {
+    const std::string out = scratch.path("steps.gif");
+    REQUIRE(run({"record", kLesson, "--from", from, "--to", to, "--size", "640x400", "--fps", "1", "--out", out}).code == 0);
+    return bytes_of(out);
+  };
+  CHECK(recorded("step:2", "step:3") == recorded("step:first-write", "step:a-paused"));
+  CHECK(recorded("step:2", "step:3") != recorded("step:3", "step:3"));
+  const std::string out = scratch.path("none.gif");
+  CHECK_THAT(complaint(run({"record", kLesson, "--from", "step:99", "--out", out}), 2),
+             Contains("--from step:99: there is no such step") && Contains("2 first-write, 3 a-paused"));
+  CHECK_THAT(complaint(run({"record", kLesson, "--from", "step:3", "--to", "step:2", "--out", out}), 2),
+             Contains("--to step:2: ") && Contains("earlier"));
+}
+
+TEST_CASE("the rounds that clients only repeat are left out of a brief log and a diagram, unless a range is given") {
+  const Scratch scratch;
+  const std::string shop = scratch.file("shop.json", R"({"time_max_ms": 300000, "resource": {"initial": 900},
+      "clients": [{"ids": {"prefix": "C", "count": 2}, "options": {"rounds": 10000, "after_expiry": "requeue"},
+                   "job": {"work_ms": 3000, "changes": [-1]}}],
+      "steps": [{"after_ms": 4000, "do": ["pause C2"], "for_ms": 20000}]})");
+  const auto lines = [](const Outcome& outcome) { return std::count(outcome.out.begin(), outcome.out.end(), '\n'); };
+  const Outcome brief = run({"play", shop, "--brief", "--lang", "en"});
+  CHECK_THAT(brief.out, Contains("the clients repeat their rounds until") && Contains("pause"));
+  CHECK(lines(brief) < 120);
+  const Outcome diagram = run({"play", shop, "--format", "mermaid", "--lang", "en"});
+  CHECK_THAT(diagram.out, Contains("pause"));
+  CHECK_THAT(diagram.err, Contains("--to end"));
+  CHECK(3 * lines(diagram) < lines(run({"play", shop, "--format", "mermaid", "--to", "end"})));
 }
 
 TEST_CASE("a run is told as Mermaid and ShiViz read it, only a diagram can be of a span") {

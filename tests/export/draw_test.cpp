@@ -7,10 +7,9 @@
 
 #include "export/draw.h"
 #include "export/pango_measure.h"
+#include "export/pause_run.h"
 #include "export/picture.h"
 #include "scene/icons.h"
-#include "scene/stage/stage.h"
-#include "scene/toys.h"
 #include "support/catch.h"
 
 using namespace lockstep;
@@ -31,12 +30,7 @@ scene::Rgb pixel(const std::string& pixels, scene::Scene const& scene, float x, 
 }
 
 scene::Scene gc_pause_stage(const scene::TextMeasure& measure, trace::Language language) {
-  const toys::Moment moment = toys::gc_pause();
-  return scene::compose_stage({.snapshot = moment.snapshot,
-                               .scenario = moment.scenario,
-                               .measure = measure,
-                               .size = {1000, 620},
-                               .language = language});
+  return export_tests::harm_image(export_tests::pause_scenario(), measure, {.size = {1000, 620}, .language = language});
 }
 
 /// The smallest rectangle around the pixels that differ from the background.
@@ -66,13 +60,13 @@ TEST_CASE("pixels have the palette's colours where the scene says so") {
     const std::string& pixels = result.value();
     REQUIRE(pixels.size() == 1000u * 620 * 4);
     CHECK(pixel(pixels, scene, 1, 1) == palette.color({.role = Role::kBackground}));
-    const scene::Region* chip = find_region(scene, "client/A/chip");
-    REQUIRE(chip);
-    CHECK(pixel(pixels, scene, chip->rect.x + 6, chip->rect.center().y) == palette.color({.role = Role::kDangerFill}));
-    const scene::Region* b = find_region(scene, "client/B");
-    REQUIRE(b);
-    CHECK(pixel(pixels, scene, b->rect.right() - 6, b->rect.bottom() - 6) ==
-          palette.color({.role = Role::kIdentityWash, .identity = 1}));
+    const scene::Region* a = find_region(scene, "client/A");
+    REQUIRE(a);
+    const auto card = std::find_if(scene.shapes.begin(), scene.shapes.end(), [&](const scene::Shape& shape) {
+      return std::holds_alternative<scene::Box>(shape) && std::get<scene::Box>(shape).rect == a->rect;
+    });
+    REQUIRE(card != scene.shapes.end());
+    CHECK(pixel(pixels, scene, a->rect.right() - 5, a->rect.center().y) == palette.color(std::get<scene::Box>(*card).fill));
   }
 }
 
@@ -156,22 +150,17 @@ TEST_CASE("the same scene gives the same bytes in every format") {
 
 TEST_CASE("an SVG holds the texts as texts, safe for XML") {
   const picture::PangoMeasure measure;
-  toys::Moment moment = toys::gc_pause();
-  moment.scenario.resource.label = {"库存", "a<b & \"c\""};
+  scenario::Scenario played = export_tests::pause_scenario();
+  played.resource.label = {"库存", "a<b & \"c\""};
   const auto scene_in = [&](trace::Language language) {
-    return scene::compose_stage({.snapshot = moment.snapshot,
-                                 .scenario = moment.scenario,
-                                 .measure = measure,
-                                 .size = {1400, 700},
-                                 .language = language});
+    return export_tests::harm_image(played, measure, {.size = {1400, 700}, .language = language});
   };
   const std::string zh =
       picture::bytes_of(scene_in(trace::Language::kZh), palette_of(Theme::kLight), picture::Format::kSvg).value();
-  CHECK(zh.find(">客户端</text>") != std::string::npos);
-  CHECK(zh.find("lock-0000000042") != std::string::npos);
+  CHECK(zh.find(">数据库</text>") != std::string::npos);
   const std::string en =
       picture::bytes_of(scene_in(trace::Language::kEn), palette_of(Theme::kLight), picture::Format::kSvg).value();
-  CHECK(en.find("a&lt;b &amp; &quot;c&quot; = 40") != std::string::npos);
+  CHECK(en.find("a&lt;b &amp; &quot;c&quot;") != std::string::npos);
   CHECK(en.find("a<b") == std::string::npos);
   // Viewers other than browsers ignore the style's white-space, and would drop the indentation of code.
   CHECK(en.find(R"(class="m" xml:space="preserve")") != std::string::npos);

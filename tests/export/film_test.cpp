@@ -7,9 +7,8 @@
 #include "export/draw.h"
 #include "export/film.h"
 #include "export/pango_measure.h"
-#include "play/run.h"
+#include "export/pause_run.h"
 #include "support/catch.h"
-#include "support/scenario_file.h"
 
 using namespace lockstep;
 
@@ -73,20 +72,27 @@ picture::FilmOptions small_film() {
   return {.picture = {.size = {640, 400}, .language = trace::Language::kEn}, .theme = scene::Theme::kLight, .fps = 10};
 }
 
+/// From the start until A's pause.
+struct PauseFilm {
+  const trace::Trace trace = play::play_to_end(export_tests::pause_scenario());
+  const storyboard::RunLog log{trace};
+  const std::vector<storyboard::Clip> clips = run_clips(log, {0, log.stops()[1]}, trace::Language::kEn);
+};
+
 }  // namespace
 
 TEST_CASE("a GIF ends with the last moment, takes its time, and holds little but what changes") {
-  const trace::Trace trace = play::play_to_end(kept_scenario("measured", "silence"));
+  const PauseFilm pause;
   picture::FilmOptions film = small_film();
-  film.last = 20;
   const FilmFile file;
-  REQUIRE_FALSE(picture::record(trace, film, file.path()));
+  REQUIRE_FALSE(picture::record(pause.clips, film, file.path()));
   const Played played = played_gif(file.path());
 
-  film.picture.to_us = trace.time_at(20);  // Its timeline shows what the film does.
   const picture::PangoMeasure measure;
-  const auto pixels = picture::pixels_of(picture::Pictures(trace, measure, film.picture).at(20),
-                                         scene::palette_of(scene::Theme::kLight));
+  views::Look look = picture::look_for(film.picture, measure, false);
+  look.shared = pause.clips.back().shared;
+  const auto pixels =
+      picture::pixels_of(views::flatten(pause.clips.back().still.draw(look)), scene::palette_of(scene::Theme::kLight));
   REQUIRE(pixels.ok());
   REQUIRE(pixels.value().size() / 4 == played.shown.size() / 3);
   int64_t off = 0;
@@ -103,16 +109,14 @@ TEST_CASE("a GIF ends with the last moment, takes its time, and holds little but
   CHECK(static_cast<int64_t>(exact) > all * 9 / 10);  // Surfaces and letters have their very colours,
   CHECK(off < all);                                   // and their edges nearly.
   CHECK(played.hundredths > 200 + 100);               // The end stays for two seconds.
-  CHECK(played.hundredths < 1000);
+  CHECK(played.hundredths < 3000);
   CHECK(played.pictures > 10);
   CHECK(played.painted < all * played.pictures);
 }
 
 TEST_CASE("twice the speed takes half the time, but for the end") {
-  const trace::Trace trace = play::play_to_end(kept_scenario("measured", "silence"));
+  const PauseFilm pause;
   picture::FilmOptions film = small_film();
-  film.picture.timeline = false;
-  film.last = 20;
   int64_t pictures = 0;
   film.go_on = [&](int64_t, int64_t all) {
     pictures = all;
@@ -121,15 +125,15 @@ TEST_CASE("twice the speed takes half the time, but for the end") {
   const FilmFile file;
   const auto at_speed = [&](double speed) {
     film.speed = speed;
-    CHECK_FALSE(picture::record(trace, film, file.path()));
+    CHECK_FALSE(picture::record(pause.clips, film, file.path()));
     return pictures - 2 * film.fps;
   };
-  CHECK(std::abs(at_speed(1) - 2 * at_speed(2)) <= 2);
+  CHECK(std::abs(at_speed(1) - 2 * at_speed(2)) <= 2 * std::ssize(pause.clips));
   CHECK(at_speed(1) > 10);
 }
 
 TEST_CASE("a film that is stopped leaves no file") {
-  const trace::Trace trace = play::play_to_end(kept_scenario("measured", "silence"));
+  const PauseFilm pause;
   picture::FilmOptions film = small_film();
   int64_t told = 0;
   film.go_on = [&](int64_t done, int64_t all) {
@@ -138,7 +142,7 @@ TEST_CASE("a film that is stopped leaves no file") {
     return done < 3;
   };
   const FilmFile file;
-  CHECK_FALSE(picture::record(trace, film, file.path()));
+  CHECK_FALSE(picture::record(pause.clips, film, file.path()));
   CHECK(told == 3);
   CHECK(file.is_empty());
 }

@@ -210,7 +210,7 @@ class Simulated(QuickPath):
             self.assertLessEqual(sum(event["ms"] for event in stop["key_events"]), stop["play_ms"])
         refused = self.user.run("draw C01 --storyboard --out other --lang en")
         self.assertEqual(refused.returncode, 2)
-        self.assertIn('"show"', refused.stderr)
+        self.assertIn("a challenge", refused.stderr)
 
     def test_a_run_without_a_script_has_a_storyboard_and_an_animation(self):
         self.user.output("draw L18 --variant no-check --storyboard --out run --lang en")

@@ -55,8 +55,12 @@ std::shared_ptr<const Lesson> steps_shown(const std::shared_ptr<const Lesson>& l
 }
 
 Script compile_segment(const std::shared_ptr<const Lesson>& lesson, size_t segment, trace::Trace run) {
+  return compile_run(lesson, {segment, lesson->route.segments[segment].variant}, std::move(run));
+}
+
+Script compile_run(const std::shared_ptr<const Lesson>& lesson, const StepPlace& step, trace::Trace run) {
   Script script;
-  add_script_run(lesson, {segment, lesson->route.segments[segment].variant}, std::move(run), script);
+  add_script_run(lesson, step, std::move(run), script);
   return script;
 }
 

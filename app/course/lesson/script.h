@@ -67,5 +67,7 @@ struct Script {
 Script compile_script(const std::shared_ptr<const Lesson>& lesson);
 /// One segment on a complete run of its variant, such as a live one. The result has no comparison.
 Script compile_segment(const std::shared_ptr<const Lesson>& lesson, size_t segment, trace::Trace run);
+/// The same for the run that has this step, which may be outside the lesson's script.
+Script compile_run(const std::shared_ptr<const Lesson>& lesson, const StepPlace& step, trace::Trace run);
 
 }  // namespace lockstep::course

@@ -60,7 +60,7 @@ Html card_figure(const Page& page, const course::Card& card) {
   const std::optional<size_t> variant = variant_index(*entry->lesson, show.variant);
   const std::optional<int64_t> event = course::find(show, entry->run(variant));
   if (!event) return {};
-  const Moment moment = {*entry, variant, *event, show.focus, {}, "moment=" + card.id};
+  const Moment moment = {*entry, variant, *event, "moment=" + card.id};
   return captioned_figure(page, moment,
                           page.inline_prose(show.text.in(page.language())) + " " +
                               link(page.href(lesson_path(*entry)), page.title_of(*entry)));

@@ -128,7 +128,7 @@ class ChapterPage {
     caption += Html(" ") + link(page_.href(lesson_path(*entry)), page_.title_of(*entry));
     const std::string fields = "lesson=" + lesson.id + "&" + course::step_link_fields(lesson, {{{}, variant, beat}});
     const course::Beat& step = lesson.beats[beat];
-    Moment moment = {*entry, variant, *event, step.focus, scene::hidden_parts(step.stage_hide), fields};
+    Moment moment = {*entry, variant, *event, fields};
     const trace::Trace& run = entry->run(variant);
     if (storyboard::is_directed(lesson)) {
       moment.picture = [&](views::Look look) {

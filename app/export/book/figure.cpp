@@ -6,22 +6,19 @@
 
 #include "course/catalog/pseudocode.h"
 #include "course/lesson/step_links.h"
-#include "export/book/description.h"
 #include "export/svg.h"
 #include "recipes/fields.h"
-#include "scene/stage/stage_narrow.h"
 #include "storyboard/alternative_text.h"
+#include "storyboard/clips.h"
 #include "storyboard/labels.h"
 #include "storyboard/slider_positions.h"
 
 namespace lockstep::book {
 namespace {
 
-// At these sizes the whole stage's smallest text has 11 px on a phone of 390 px, and from kWideScreen on.
+// Widths of a picture on a phone, and from kWideScreen on.
 constexpr float kNarrowWidth = 390;
-constexpr float kNarrowFont = 12.8F;
-constexpr scene::Size kWideSize = {860, 520};
-constexpr float kWideFont = 15;
+constexpr float kWideWidth = 860;
 constexpr const char* kWideScreen = "(min-width: 740px)";  // as in book.css
 
 // Text sizes of a stop's picture.
@@ -34,10 +31,9 @@ constexpr float kNarrowPictureHeight = 324;
 struct StageImage {
   std::string href;
   scene::Size size;
-  float focus = 0;  ///< where the focused item is, as a fraction of the width
 };
 
-/// Cuts off the room that the stage keeps for hidden bands.
+/// Cuts off the empty room below the picture.
 void crop_bottom(scene::Scene& stage) {
   float bottom = 0;
   for (const scene::Shape& shape : stage.shapes) bottom = std::max(bottom, scene::bounds_of(shape).bottom());
@@ -45,21 +41,21 @@ void crop_bottom(scene::Scene& stage) {
 }
 
 /// Files are named by their content, so equal figures share one, and a browser never shows an outdated one.
-StageImage add_image(const Page& page, scene::Scene stage, const std::string& focus) {
+StageImage add_image(const Page& page, scene::Scene stage) {
   crop_bottom(stage);
   std::string svg = picture::adaptive_svg_of(stage, page.edition().measure);
   const std::string path = fmt::format("figures/{:016x}.svg", hash_of(svg));
   page.add_file(path, std::move(svg));
-  const scene::Region* region = scene::focused_region(stage, focus);
-  return {page.href(path), stage.size, region == nullptr ? 0 : region->rect.center().x / stage.size.w};
+  return {page.href(path), stage.size};
 }
 
 std::string pixels(float length) { return std::to_string(std::lround(length)); }
 
-Html stage_html(const Page& page, const Moment& moment, scene::StageInput input, const std::string& alt) {
-  const auto directed = [&](float width, float px) {
+Html stage_html(const Page& page, const Moment& moment) {
+  const scene::TextMeasure& measure = page.edition().measure;
+  const auto drawn = [&](float width, float px) {
     constexpr float kTextPxMin = 11;
-    views::Look look = {&input.measure, {width, views::height_em(true) * px}, px, input.language};
+    views::Look look = {&measure, {width, views::height_em(true) * px}, px, page.language()};
     look.least_px = kLeastPicturePx;
     if (width == kNarrowWidth) look.size.h = kNarrowPictureHeight;
     views::Picture picture = moment.picture(look);
@@ -69,24 +65,17 @@ Html stage_html(const Page& page, const Moment& moment, scene::StageInput input,
       look.size.h = std::round(kTallerShare * look.size.h);
       picture = moment.picture(look);
     }
-    const float smallest_px = storyboard::labels_of(picture, input.measure).smallest_px;
+    const float smallest_px = storyboard::labels_of(picture, measure).smallest_px;
     if (smallest_px == 0 || smallest_px >= kTextPxMin) return views::flatten(picture);
     look.size.w = std::ceil(width * 0.86F * px / smallest_px);  // It scrolls sideways instead.
     return views::flatten(moment.picture(look));
   };
-  input.size = {kNarrowWidth, 0};
-  input.font_px = kNarrowFont;
-  const StageImage narrow =
-      add_image(page, moment.picture ? directed(kNarrowWidth, kNarrowPicturePx) : scene::compose_narrow_stage(input),
-                input.focus);
+  const StageImage narrow = add_image(page, drawn(kNarrowWidth, kNarrowPicturePx));
   Html sources;
   float wide_zoom = 1;
   if (!moment.always_narrow) {
-    input.size = kWideSize;
-    input.font_px = kWideFont;
-    const StageImage wide = add_image(
-        page, moment.picture ? directed(kWideSize.w, kWidePicturePx) : scene::compose_stage(input), input.focus);
-    wide_zoom = wide.size.w / kWideSize.w;
+    const StageImage wide = add_image(page, drawn(kWideWidth, kWidePicturePx));
+    wide_zoom = wide.size.w / kWideWidth;
     sources = tag("source", {{"media", kWideScreen},
                              {"srcset", wide.href},
                              {"width", pixels(wide.size.w)},
@@ -96,14 +85,13 @@ Html stage_html(const Page& page, const Moment& moment, scene::StageInput input,
                       {"src", narrow.href},
                       {"width", pixels(narrow.size.w)},
                       {"height", pixels(narrow.size.h)},
-                      {"alt", alt}};
+                      {"alt", storyboard::alternative_text(moment.picture, page.language())}};
   const std::string css_class = moment.always_narrow ? "stage narrow" : "stage";
   const float zoom = narrow.size.w / kNarrowWidth;
   if (zoom <= 1 && wide_zoom <= 1)
     return element("div", {{"class", css_class}}, element("picture", sources + tag("img", image)));
-  // Too many clients or servers: the stage scrolls sideways instead of shrinking.
+  // Too many clients or servers: the picture scrolls sideways instead of shrinking.
   image.emplace_back("style", fmt::format("--zoom:{:.3f};--wide-zoom:{:.3f}", zoom, wide_zoom));
-  image.emplace_back("data-focus", fmt::format("{:.2f}", narrow.focus));
   return scroller(css_class, page.tr("book.stage"), element("picture", sources + tag("img", image)));
 }
 
@@ -112,7 +100,7 @@ struct SharedListing {
   std::vector<std::string> clients;
 };
 
-Html listing_html(const Page& page, const SharedListing& shared, const scene::StageInput& input) {
+Html listing_html(const Page& page, const SharedListing& shared, const trace::Snapshot& snapshot) {
   constexpr size_t kNamesMax = 8;
   const auto names_of = [&](const auto& matches) {
     std::string names;
@@ -126,7 +114,7 @@ Html listing_html(const Page& page, const SharedListing& shared, const scene::St
   Html lines;
   for (const recipes::ListingLine& line : course::with_unused_lines(shared.listing)) {
     const std::string here = names_of([&](const std::string& client) {
-      const trace::ClientRow* row = trace::find(input.snapshot.clients, client);
+      const trace::ClientRow* row = trace::find(snapshot.clients, client);
       return row != nullptr && row->line == line.number;
     });
     Html content = element("code", line.pseudo);
@@ -139,16 +127,16 @@ Html listing_html(const Page& page, const SharedListing& shared, const scene::St
 }
 
 /// What the window's Code tab shows. Clients with the same program share a listing.
-Html code_html(const Page& page, const scene::StageInput& input) {
+Html code_html(const Page& page, const scenario::Scenario& played, const trace::Snapshot& snapshot) {
   std::vector<SharedListing> listings;
-  for (const scenario::ClientSpec& client : input.scenario.clients) {
-    recipes::Listing listing = recipes::listing(scenario::recipe_of(input.scenario, client));
+  for (const scenario::ClientSpec& client : played.clients) {
+    recipes::Listing listing = recipes::listing(scenario::recipe_of(played, client));
     auto same = std::find_if(listings.begin(), listings.end(), [&](const auto& one) { return one.listing == listing; });
     if (same == listings.end()) same = listings.insert(same, {std::move(listing), {}});
     same->clients.push_back(client.id);
   }
   Html html;
-  for (const SharedListing& shared : listings) html += listing_html(page, shared, input);
+  for (const SharedListing& shared : listings) html += listing_html(page, shared, snapshot);
   return disclosure("listings", page.tr("book.code"), html);
 }
 
@@ -178,29 +166,13 @@ Html app_link(const Page& page, const Moment& moment) {
 
 Figure figure_of(const Page& page, const Moment& moment) {
   const trace::Trace& run = moment.entry.run(moment.variant);
-  const trace::Snapshot snapshot = run.snapshot(moment.event);
-  const trace::Event event = moment.event == trace::kNoEvent ? trace::Event() : run.event(moment.event);
-  const scene::StageInput input = {.snapshot = snapshot,
-                                   .scenario = run.header().scenario,
-                                   .measure = page.edition().measure,
-                                   .size = kWideSize,
-                                   .font_px = kWideFont,
-                                   .language = page.language(),
-                                   .chosen = {},
-                                   .event = moment.event == trace::kNoEvent ? nullptr : &event,
-                                   .hidden = moment.hidden,
-                                   .focus = moment.focus,
-                                   .history = &run,
-                                   .keeps_font = true};
-  const Description description = moment.picture
-                                      ? Description{storyboard::alternative_text(moment.picture, page.language()), {}}
-                                      : describe_stage(input);
-  Html tools = code_html(page, input) + app_link(page, moment);
-  if (!moment.picture) tools = disclosure("description", page.tr("book.description"), description.full) + tools;
+  Moment pictured = moment;
+  if (!moment.picture)
+    pictured.picture = storyboard::still_at(storyboard::RunLog(run), moment.event, page.language()).draw;
+  const Html tools = code_html(page, run.header().scenario, run.snapshot(moment.event)) + app_link(page, moment);
   const course::Lesson& lesson = *moment.entry.lesson;
   const std::string name = fmt::format("{}/{}/{}", lesson.id, course::variant_id(lesson, moment.variant), moment.event);
-  return {stage_html(page, moment, input, description.brief),
-          element("div", {{"class", "tools"}, {"data-moment", name}}, tools)};
+  return {stage_html(page, pictured), element("div", {{"class", "tools"}, {"data-moment", name}}, tools)};
 }
 
 Figure figure_of(const Page& page, Moment moment, const storyboard::Figure& figure, const std::string& name) {

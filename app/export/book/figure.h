@@ -1,4 +1,4 @@
-// A moment of a run on a page: the stage as an image, its text description, and the link to the app.
+// A moment of a run on a page: its picture as an image, the clients' code, and the link to the app.
 #pragma once
 
 #include <functional>
@@ -6,7 +6,6 @@
 #include <string>
 
 #include "export/book/page.h"
-#include "scene/hidden_parts.h"
 #include "scene/views/view.h"
 #include "storyboard/stop.h"
 
@@ -16,17 +15,15 @@ struct Moment {
   BookLesson& entry;
   std::optional<size_t> variant;
   int64_t event = trace::kNoEvent;
-  std::string focus = {};
-  scene::HiddenParts hidden = {};
   std::string app_fields = {};  ///< where the app shows it: "lesson=L18&route=3", or "route=3" in an own lesson
   bool always_narrow = false;
-  /// If set, draws the step's own picture in place of the whole stage.
+  /// If set, draws a step's picture in place of the run's automatic one.
   std::function<views::Picture(const views::Look&)> picture = {};
 };
 
 struct Figure {
   Html image;
-  Html tools;  ///< the description, the clients' code and the link to the app
+  Html tools;  ///< the clients' code and the link to the app
 };
 
 /// Also adds the image files.

@@ -11,7 +11,6 @@
 #include "export/book/pages.h"
 #include "scenario/reading.h"
 #include "storyboard/describe.h"
-#include "storyboard/shown.h"
 
 namespace lockstep::book {
 namespace {
@@ -173,10 +172,10 @@ class LessonPage {
   }
   std::string numbered(const std::string& text) const { return page_.edition().material.numbers.replace_ids(text); }
 
-  /// A lesson without directions shows the whole stage. A listing has no picture to describe.
+  /// A listing has no picture to describe.
   Figure figure_at(const storyboard::Stop& stop, size_t index, Moment moment) const {
     if (stop.listing) moment.picture = [](const views::Look&) { return views::Picture(); };
-    if (stop.figures.empty() || !storyboard::is_directed(lesson_)) return figure_of(page_, moment);
+    if (stop.figures.empty()) return figure_of(page_, moment);
     return figure_of(page_, moment, stop.figures[index], "slider-" + stop.id);
   }
 
@@ -211,8 +210,7 @@ class LessonPage {
     }
     Html narration = (stop.outcome ? verdict(*stop.outcome, shown.run) : Html()) + page_.prose(stop.text, true);
     if (stop.question && step.asks) narration += question(*stop.question, shown.run);
-    const scene::HiddenParts hidden = scene::hidden_parts(shown.beat.stage_hide);
-    const Moment moment = {entry_, step.variant, place.at, script_.stops[index].focus, hidden, app_fields(linked)};
+    const Moment moment = {entry_, step.variant, place.at, app_fields(linked)};
     const Figure figure = figure_at(stop, 0, moment);
     narration += outcomes_of(page_, moment, place);
     step.content = element("div", {{"class", "narration"}}, in_lesson_language(narration)) +
@@ -276,8 +274,7 @@ class LessonPage {
     Html sides;
     for (size_t index = 0; index < stop.figures.size(); ++index) {
       const course::ScriptSide& side = script_.comparison[index];
-      const scene::HiddenParts hidden = scene::hidden_parts(side.stage_hide);
-      const Moment moment = {entry_, script_.runs[side.run].variant, side.at, side.focus, hidden, fields, true};
+      const Moment moment = {entry_, script_.runs[side.run].variant, side.at, fields, true};
       const Figure figure = figure_at(stop, index, moment);
       const Html caption =
           element("strong", numbered(stop.figures[index].title)) + " " + numbered(stop.figures[index].conclusion);

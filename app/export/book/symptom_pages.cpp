@@ -15,7 +15,7 @@ Html error_figure(const Page& page, const course::KnownError& error) {
   if (variant && *variant >= entry->lesson->variants.size()) return {};
   const std::optional<int64_t> event = run.find_in(entry->run(variant));
   if (!event) return {};
-  const Moment moment = {*entry, variant, *event, run.focus(entry->run(variant)), {}, "moment=" + error.moment_id()};
+  const Moment moment = {*entry, variant, *event, "moment=" + error.moment_id()};
   return captioned_figure(page, moment,
                           page.inline_prose(run.text.in(page.language())) + " " +
                               link(page.href(lesson_path(*entry)), page.title_of(*entry)));

@@ -1,17 +1,23 @@
 // Exports the run to the user's folders or to the clipboard.
 #include <imgui.h>
+
+#include <algorithm>
 #include <filesystem>
 #include <ostream>
 #include <string>
+#include <tuple>
+#include <utility>
 
 #include "base/paths.h"
+#include "gui/details/export_source.h"
+#include "gui/details/shown_pictures.h"
 #include "gui/model/commands/export.h"
 #include "gui/model/controller.h"
 #include "gui/model/exporter.h"
 #include "gui/model/host_exporter.h"
 #include "gui/model/saved_message.h"
-#include "gui/model/time_range.h"
-#include "gui/player/stage_input.h"
+#include "gui/model/signals.h"
+#include "gui/player/side_by_side/run_pair.h"
 #include "i18n/hints.h"
 #include "i18n/messages.h"
 #include "platform/host.h"
@@ -27,10 +33,12 @@ class ExportController final : public Controller {
   explicit ExportController(Workspace& workspace) : Controller(workspace) {
     workspace.models.publish(*exporter_);
     workspace.models.publish(task_);
-    on<cmd::ToggleExportPanel>([this] {
-      view_.taking = !view_.taking;
-      view_.help = view_.searching = false;
-    });
+    workspace.models.publish(state_);
+    on<cmd::ToggleExportPanel>([this] { toggle_panel(); });
+    on<cmd::DocumentReplaced>([this] { state_.source.reset(); });
+    on<cmd::SelectExportRange>([this](const auto& command) { state_.range = command.range; });
+    on<cmd::SelectExportSteps>([this](const auto& command) { select_steps({command.first, command.last}); });
+    on<cmd::SelectExportTheme>([this](const auto& command) { state_.theme = command.theme; });
     on<cmd::Export>([this](const auto& command) { start(command.format); });
     on<cmd::CancelExport>([this] { task_.stop(); });
   }
@@ -38,9 +46,14 @@ class ExportController final : public Controller {
   void update(double /*seconds*/) override {
     const auto outcome = task_.take_outcome();
     if (!outcome) return;
-    if (outcome->problem) return report(*outcome->problem);
-    if (outcome->stopped) return notify("gui.taking_stopped");
-    workspace_.notice(saved_message(view_.language, outcome->path));
+    if (outcome->problem) return conclude(scenario::describe(*outcome->problem));
+    conclude(outcome->stopped ? i18n::tr(view_.language, "gui.taking_stopped")
+                              : saved_message(view_.language, outcome->path));
+  }
+
+  void before_draw() override {
+    if (!view_.taking) return state_.source.reset();
+    source();
   }
 
   std::optional<double> wake_after() const override {
@@ -49,6 +62,41 @@ class ExportController final : public Controller {
   }
 
  private:
+  /// The run, the place in it and the language. A live run's place changes all the time, so it does not count.
+  using SourceKey = std::tuple<uint64_t, int64_t, screen::Kind, i18n::Language>;
+
+  /// The runs stop, so that the picture stays the one that the user wants.
+  void toggle_panel() {
+    const PairState& both = workspace_.models.get<PairState>();
+    if (both.pair && both.concealed) return;
+    if (both.pair && both.pair->playing()) workspace_.run(cmd::PlayPair{});
+    view_.taking = !view_.taking;
+    view_.help = view_.searching = false;
+    if (view_.taking && view_.playback.playing && !view_.playback.until && !tape().runs_by_itself())
+      view_.playback.pause();
+  }
+
+  /// Makes it again, with its suggested range, once the window shows something else.
+  const ExportSource& source() {
+    const int64_t position = tape().runs_by_itself() ? trace::kNoEvent : tape().position();
+    const SourceKey key = {document().past(), position, view_.screen.kind, view_.language};
+    if (std::exchange(source_key_, key) == key && state_.source) return *state_.source;
+    const ExportSource& made = state_.source.emplace(export_source(workspace_));
+    state_.selected = made.suggested;
+    return made;
+  }
+
+  void select_steps(StepRange range) {
+    const size_t last = std::min(range.last, source().steps.size() - 1);
+    state_.selected = {std::min(range.first, last), last};
+    state_.range = cmd::ExportRange::kSteps;
+  }
+
+  void conclude(std::string message) {
+    workspace_.notice(message);
+    state_.result = std::move(message);
+  }
+
   void start(Take format) {
     if (!exporter_->supports(format)) return notify(platform::host().export_unavailable);
     if (format == Take::kCommand) return copy_command();
@@ -57,48 +105,40 @@ class ExportController final : public Controller {
                   i18n::message(view_.language, "gui.taken_text"));
     }
     if (task_.is_under_way()) return;
-    if (const auto problem = exporter_->missing_tool(format)) return workspace_.notice(problem->message);
+    if (const auto problem = exporter_->missing_tool(format)) return conclude(problem->message);
     const ExportJob job = job_for(format);
-    task_.start(file_for(format, job.span), [this, job](const std::string& path, const Taking::GoOn& go_on) {
-      return exporter_->write(job, path, go_on);
-    });
+    if (is_picture(format) && job.exhibits.empty()) return notify("gui.take_no_picture");
+    task_.start(file_for(job), exporter_->prepare(job));
   }
 
-  /// A picture shows no more of the run than the window does; the other formats get all of it.
   ExportJob job_for(Take format) {
-    const std::string id = document().id();
-    const std::string title = document().title(view_.chinese());
-    return {.format = format,
-            .run = is_picture(format) ? std::make_shared<const trace::Trace>(document().trace()) : whole_run(),
-            .language = view_.language,
-            .theme = view_.theme,
-            .title = id.empty() || id == title ? title : id + "  " + title,
-            .selected_client = view_.chosen,
-            .position = tape().position(),
-            .now_us = view_.playback.now_us,
-            .timeline = shown_range(view_.range, document(), view_.playback.now_us),
-            .span = span_taken(view_, document()),
-            .hidden = hidden_parts(document(), view_),
-            .compress_idle = view_.tools.compress_idle};
+    const ExportSource& from = source();
+    ExportJob job = {.format = format, .language = view_.language, .theme = theme(), .run = from.run};
+    if (is_picture(format)) job.exhibits = shown_pictures(workspace_);
+    const bool has_range = is_animation(format) || format == Take::kMermaidSpan;
+    const std::optional<StepRange> range = has_range ? state_.steps() : std::nullopt;
+    if (range) {
+      job.run = from.steps[range->last].run;
+      job.span = from.span_of(*range);
+    }
+    job.clips = [clips = from.clips, range] { return clips(range); };
+    return job;
   }
 
-  std::shared_ptr<const trace::Trace> whole_run() {
-    const play::Run* run = tape().run();
-    return std::make_shared<const trace::Trace>(run != nullptr ? run->whole() : tape().whole(0));
-  }
+  scene::Theme theme() const { return state_.theme.value_or(view_.theme); }
 
   /// An unused name such as "lockstep-L18-8.572s.png".
-  std::string file_for(Take format, const trace::Span& span) const {
-    const auto time_at = [&](int64_t index) { return time_in_name(index < 0 ? 0 : document().trace().time_at(index)); };
+  std::string file_for(const ExportJob& job) const {
+    const auto time_at = [&](int64_t index) { return time_in_name(index < 0 ? 0 : job.run->time_at(index)); };
     std::string name = "lockstep-" + (document().id().empty() ? "run" : document().id());
     for (char& c : name) c = (c >= 0 && c <= ' ') || c == '/' || c == '\\' ? '-' : c;
-    if (format <= Take::kText) name += "-" + time_in_name(view_.playback.now_us);
-    const bool is_part = format > Take::kText && format < Take::kMermaid && span.last != trace::Span().last;
-    if (is_part) name += "-" + time_at(span.first) + "-" + time_at(span.last);
-    const bool is_graphic = format < Take::kMermaidSpan;
+    const RunPair* pair = workspace_.models.get<PairState>().pair.get();
+    if (is_picture(job.format)) name += "-" + time_in_name(pair != nullptr ? pair->now_us() : view_.playback.now_us);
+    if (job.span.last != trace::Span().last) name += "-" + time_at(job.span.first - 1) + "-" + time_at(job.span.last);
+    const bool is_graphic = is_picture(job.format) || is_animation(job.format);
     const std::string folder = picture::folder_of(is_graphic ? picture::Place::kPictures : picture::Place::kDocuments);
     return scenario::free_name(
-        base::path_text(std::filesystem::path(folder) / (base::valid_file_name(name) + file_suffix(format))));
+        base::path_text(std::filesystem::path(folder) / (base::valid_file_name(name) + file_suffix(job.format))));
   }
 
   void copy(const std::string& text, std::string_view what) {
@@ -115,18 +155,23 @@ class ExportController final : public Controller {
     std::string file = base::normal_path_text(std::filesystem::absolute(document().file(), error));
     std::string variant;
     if (!is_as_written || document().file().empty()) {
-      file = file_for(Take::kTrace, {});
-      const std::shared_ptr<const trace::Trace> run = whole_run();
-      const auto problem = scenario::write_file(file, [&](std::ostream& out) { write_json_lines(*run, out); });
+      const ExportJob job = job_for(Take::kTrace);
+      file = file_for(job);
+      const auto problem = scenario::write_file(file, [&](std::ostream& out) { write_json_lines(*job.run, out); });
       if (problem) return report(*problem);
     } else if (document().lesson() != nullptr && document().variant()) {
       variant = " --variant " + document().lesson()->variants[*document().variant()].id;
     }
-    const std::string chosen = view_.chosen.empty() ? "" : " --client " + shell_word(view_.chosen);
-    const std::string line = i18n::program_name() + " draw " + shell_word(file) + variant + " --at " +
-                             std::to_string(tape().position() + 1) + chosen + " --lang " +
-                             (view_.chinese() ? "zh" : "en") + " --out moment.png";
+    const bool is_step = is_as_written && !document().file().empty() && !source().step_id.empty();
+    const std::string at = is_step ? "step:" + shell_word(source().step_id) : std::to_string(tape().position() + 1);
+    const std::string line = i18n::program_name() + " draw " + shell_word(file) + variant + " --at " + at +
+                             theme_option(theme()) + " --lang " + (view_.chinese() ? "zh" : "en") + " --out moment.png";
     copy(line, line);
+  }
+
+  static std::string theme_option(scene::Theme theme) {
+    if (theme == scene::Theme::kDark) return "";
+    return theme == scene::Theme::kLight ? " --theme light" : " --theme print";
   }
 
   static std::string time_in_name(TimeUs time_us) {
@@ -145,6 +190,8 @@ class ExportController final : public Controller {
   }
 
   std::unique_ptr<Exporter> exporter_ = make_host_exporter();
+  ExportState state_;
+  SourceKey source_key_;
   Taking task_;  ///< declared last: its thread uses the exporter
 };
 

@@ -1,9 +1,7 @@
 #include "gui/model/exporter.h"
 
-#include <algorithm>
 #include <ostream>
 
-#include "gui/model/document.h"
 #include "platform/output.h"
 #include "trace/formats/shiviz.h"
 #include "trace/json.h"
@@ -17,24 +15,23 @@
 namespace lockstep::gui {
 namespace {
 
-picture::PictureOptions options_for(const ExportJob& job, scene::Size size) {
-  return {.size = size, .language = job.language, .title = job.title, .chosen = job.selected_client};
+void write_text_format(const ExportJob& job, std::ostream& out) {
+  switch (job.format) {
+    case Take::kMermaidSpan:
+    case Take::kMermaid: return write_mermaid(*job.run, job.language, out, job.span);
+    case Take::kShiviz: return write_shiviz(*job.run, job.language, out);
+    default: return write_json_lines(*job.run, out);
+  }
 }
 
 class TextExporter : public Exporter {
  public:
   bool supports(Take format) const override { return !is_picture(format) && !is_animation(format); }
 
-  std::optional<scenario::Problem> write(const ExportJob& job, const std::string& path,
-                                         const Taking::GoOn& /*go_on*/) const override {
-    return scenario::write_file(path, [&](std::ostream& out) {
-      switch (job.format) {
-        case Take::kMermaidSpan: return write_mermaid(*job.run, job.language, out, job.span);
-        case Take::kMermaid: return write_mermaid(*job.run, job.language, out);
-        case Take::kShiviz: return write_shiviz(*job.run, job.language, out);
-        default: return write_json_lines(*job.run, out);
-      }
-    });
+  Taking::Work prepare(const ExportJob& job) const override {
+    return [job](const std::string& path, const Taking::GoOn& /*go_on*/) {
+      return scenario::write_file(path, [&](std::ostream& out) { write_text_format(job, out); });
+    };
   }
 };
 
@@ -47,30 +44,26 @@ class GraphicsExporter final : public TextExporter {
     return is_animation(format) ? picture::film_problem("x" + file_suffix(format)) : std::nullopt;
   }
 
-  std::optional<scenario::Problem> write(const ExportJob& job, const std::string& path,
-                                         const Taking::GoOn& go_on) const override {
-    if (is_picture(job.format)) return write_picture(job, path);
-    if (is_animation(job.format)) return write_animation(job, path, go_on);
-    return TextExporter::write(job, path, go_on);
+  Taking::Work prepare(const ExportJob& job) const override {
+    if (is_picture(job.format)) return prepare_picture(job);
+    if (is_animation(job.format)) return prepare_animation(job);
+    return TextExporter::prepare(job);
   }
 
  private:
-  static constexpr scene::Size kAnimationSize = {1280, 800};
-
-  static std::optional<scenario::Problem> write_picture(const ExportJob& job, const std::string& path) {
-    const picture::PictureOptions options = still_picture_options(job);
+  static Taking::Work prepare_picture(const ExportJob& job) {
     const picture::PangoMeasure measure;
-    const scene::Scene scene = picture::Pictures(*job.run, measure, options).at(job.position, job.now_us);
-    return picture::draw(scene, scene::palette_of(job.theme), path);
+    const scene::Scene image = picture::picture_of(job.exhibits, measure, still_picture_options(job));
+    return [image, theme = job.theme](const std::string& path, const Taking::GoOn& /*go_on*/) {
+      return picture::draw(image, scene::palette_of(theme), path);
+    };
   }
 
-  static std::optional<scenario::Problem> write_animation(const ExportJob& job, const std::string& path,
-                                                          const Taking::GoOn& go_on) {
-    picture::FilmOptions options = {.picture = options_for(job, kAnimationSize), .theme = job.theme};
-    options.first = job.span.first;
-    options.last = job.span.last;
-    options.go_on = go_on;
-    return picture::record(*job.run, options, path);
+  static Taking::Work prepare_animation(const ExportJob& job) {
+    return [job](const std::string& path, const Taking::GoOn& go_on) {
+      return picture::record(job.clips(), {.picture = {.language = job.language}, .theme = job.theme, .go_on = go_on},
+                             path);
+    };
   }
 };
 #endif
@@ -87,12 +80,9 @@ std::unique_ptr<Exporter> make_exporter() {
 
 picture::PictureOptions still_picture_options(const ExportJob& job) {
   constexpr scene::Size kPictureSize = {1920, 1200};
-  picture::PictureOptions options = options_for(job, kPictureSize);
-  options.from_us = job.timeline.from_us;
-  options.to_us = job.timeline.to_us;
-  options.hidden = job.hidden;
-  options.compress_idle = job.compress_idle;
-  return options;
+  return {.size = {kPictureSize.w, kPictureSize.h * static_cast<float>(job.exhibits.size())},
+          .font_px = picture::font_for(kPictureSize),
+          .language = job.language};
 }
 
 std::string file_suffix(Take format) {
@@ -107,20 +97,6 @@ std::string file_suffix(Take format) {
     case Take::kShiviz: return "-shiviz.log";
     default: return ".jsonl";
   }
-}
-
-trace::Span span_taken(const View& view, const Document& document) {
-  const trace::Trace& trace = document.trace();
-  // The first event from this time on.
-  const auto first_at = [&](TimeUs time_us) { return time_us <= 0 ? 0 : trace.index_at(time_us - 1) + 1; };
-  if (!view.range.all) {
-    const int64_t last = trace.index_at(view.range.to_us);
-    return {std::min(first_at(view.range.from_us), last), last};
-  }
-  constexpr TimeUs kBack = 5 * kSecond;
-  const int64_t position = document.tape().position();
-  if (position == trace::kNoEvent) return {.first = trace::kNoEvent};
-  return {first_at(trace.time_at(position) - kBack), position};
 }
 
 }  // namespace lockstep::gui

@@ -1,32 +1,30 @@
 // Writes a run to a file. The window reaches the optional export layer only through this interface.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "export/picture.h"
 #include "gui/model/taking.h"
-#include "gui/model/view.h"
-#include "scene/hidden_parts.h"
-#include "trace/formats/mermaid.h"
+#include "scene/palette.h"
+#include "storyboard/clips.h"
 
 namespace lockstep::gui {
 
-/// A copy of all that an export reads, so that it can run on another thread.
+/// What to export. Each format reads only its own members.
 struct ExportJob {
   Take format = Take::kPng;
-  std::shared_ptr<const trace::Trace> run;
   trace::Language language = trace::Language::kEn;
   scene::Theme theme = scene::Theme::kDark;
-  std::string title;
-  std::string selected_client;
-  int64_t position = trace::kNoEvent;
-  TimeUs now_us = 0;
-  TimeRange timeline;              ///< for pictures
-  trace::Span span;                ///< for animations and partial diagrams
-  scene::HiddenParts hidden = {};  ///< for pictures
-  bool compress_idle = false;      ///< for pictures
+  /// For pictures. They refer to what is on screen, so only prepare() may draw them.
+  std::vector<picture::Exhibit> exhibits = {};
+  /// For animations. It owns all that its result refers to.
+  std::function<std::vector<storyboard::Clip>()> clips = {};
+  std::shared_ptr<const trace::Trace> run = {};  ///< for diagrams and data
+  trace::Span span = {};                         ///< for diagrams
 };
 
 class Exporter {
@@ -36,9 +34,8 @@ class Exporter {
   virtual bool supports(Take format) const = 0;
   /// What this machine lacks for a supported format, such as a video encoder.
   virtual std::optional<scenario::Problem> missing_tool(Take /*format*/) const { return std::nullopt; }
-  /// Requires supports(job.format).
-  virtual std::optional<scenario::Problem> write(const ExportJob& job, const std::string& path,
-                                                 const Taking::GoOn& go_on) const = 0;
+  /// Returns the work that writes the file, which may run on another thread. Requires supports(job.format).
+  virtual Taking::Work prepare(const ExportJob& job) const = 0;
 };
 
 /// Writes the text formats and, with LOCKSTEP_WITH_EXPORT, pictures and animations.
@@ -48,9 +45,5 @@ constexpr bool is_picture(Take format) { return format == Take::kPng || format =
 constexpr bool is_animation(Take format) { return format == Take::kGif || format == Take::kMp4; }
 picture::PictureOptions still_picture_options(const ExportJob& job);
 std::string file_suffix(Take format);
-
-class Document;
-/// The events that an animation shows: the zoomed timeline's, else the last few seconds, or all at the start of a run.
-trace::Span span_taken(const View& view, const Document& document);
 
 }  // namespace lockstep::gui

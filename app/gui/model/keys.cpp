@@ -128,7 +128,7 @@ bool acts_on_lesson(const AnyCommand& command) {
   return command.is<cmd::ClientAction>() || command.is<cmd::ToggleFencing>() || command.is<cmd::AddClient>() ||
          command.is<cmd::Undo>() || command.is<cmd::NextClient>() || command.is<cmd::Answer>() ||
          command.is<cmd::OpenPair>() || command.is<cmd::ReplayMotion>() || command.is<cmd::PlayPause>() ||
-         command.is<cmd::TogglePresenterTimeline>();
+         command.is<cmd::TogglePresenterTimeline>() || command.is<cmd::ToggleExportPanel>();
 }
 
 }  // namespace
@@ -178,6 +178,7 @@ std::vector<BindingGroup> presenter_groups() {
                                       on("t", cmd::ToggleTheme{}, "gui.toggle_theme"),
                                       on("equal", cmd::FontLarger{}, "gui.larger"),
                                       on("minus", cmd::FontSmaller{}, "gui.smaller"),
+                                      on("ctrl+e", cmd::ToggleExportPanel{}, "gui.take"),
                                       on("?", cmd::ToggleHelp{}, "gui.keys_tip"),
                                       on("f5", cmd::TogglePresenter{}, "gui.present_end"),
                                       on("escape", cmd::Close{}, "gui.present_end")};

@@ -83,7 +83,7 @@ class NavigationController final : public Controller {
   void close() {
     if (std::exchange(view_.contents.focused, false)) return;
     if (view_.connect.open) return view_.connect.cancel(document());
-    if (!view_.help && view_.presenter.on()) return workspace_.run(cmd::TogglePresenter{});
+    if (!view_.help && !view_.taking && view_.presenter.on()) return workspace_.run(cmd::TogglePresenter{});
     if (!view_.help && !view_.searching && !view_.taking) view_.page = std::exchange(view_.below, Page::kNone);
     view_.searching = view_.taking = view_.welcome = view_.help = false;
     if (!view_.menu.region.empty()) view_.menu.closing = true;

@@ -116,7 +116,7 @@ class SegmentTracks {
  private:
   static constexpr float kThicknessEm = 0.25F;
   static constexpr float kVisitedOpacity = 0.4F;
-  static constexpr float kGapEm = 0.7F;
+  static constexpr float kGapEm = 0.5F;
   static constexpr float kNameHeightEm = 1.45F;
 
   static scene::Rect centered(scene::Rect room, float width, float height) {
@@ -201,11 +201,8 @@ class SegmentTracks {
 
 void draw_progress_bar(const Frame& frame, const stop::Content& content, scene::Rect top_bar, scene::Rect room) {
   if (content.segments.empty()) return draw_dashes(frame.ui, content, room);
-  constexpr float kMarginEm = 0.6F;
-  const float margin = frame.ui.em(kMarginEm);
-  const scene::Rect inner = {room.x + margin, room.y, room.w - 2 * margin, room.h};
   const SegmentTracks tracks(frame, content);
-  if (frame.ui.touch_px == 0 && (tracks.try_all_names(inner) || tracks.try_current_name(inner))) return;
+  if (frame.ui.touch_px == 0 && (tracks.try_all_names(room) || tracks.try_current_name(room))) return;
   tracks.offer_list(room);
   tracks.draw_along_edge(top_bar);
 }

@@ -14,6 +14,7 @@
 #include "gui/model/home.h"
 #include "gui/model/interventions.h"
 #include "gui/model/titles.h"
+#include "gui/player/export_button.h"
 #include "gui/player/homework.h"
 #include "gui/player/layout/bar.h"
 #include "gui/player/places.h"
@@ -80,9 +81,6 @@ void add_tools(const Frame& frame, Bar& bar) {
   }
   add({.id = "top/theme", .icon = Icon::kTheme}, "gui.theme_tip", cmd::ToggleTheme{});
   add({.id = "top/search", .icon = Icon::kSearch}, "gui.search_hint", cmd::ToggleSearch{});
-  const std::string share = frame.taking.is_under_way() ? std::to_string(frame.taking.share()) + " %" : "";
-  const ButtonSpec take = {.id = "top/take", .text = share, .icon = Icon::kTake, .on = frame.view.taking};
-  if (!run_is_covered(frame.view) || !share.empty()) add(take, "gui.take_tip", cmd::ToggleExportPanel{});
   if (frame.view.narrow || run_is_covered(frame.view) || hidden_parts(frame.document, frame.view).tokens) return;
   ButtonSpec fencing = {.id = "top/fencing", .key = "F"};
   fencing.on = has_fencing({frame.document.snapshot(), frame.document.scenario(), frame.possible});
@@ -151,6 +149,8 @@ void draw_top_bar(const Frame& frame, const stop::Content* content, scene::Rect 
   } else {
     bar.say("Lockstep", kTitleText);
   }
+  if (!run_is_covered(view) || frame.taking.is_under_way())
+    bar.add(Bar::kRight, export_button(frame, "top/take"), cmd::ToggleExportPanel{});
   if (content != nullptr || (view.screen.can_leave_details && !run_is_covered(view))) add_details_switch(frame, bar);
   const ButtonSpec language = {"top/language", frame.words("gui.language_button"), "", frame.words("gui.language_tip")};
   bar.add(Bar::kRight, flat(language), cmd::ToggleLanguage{});

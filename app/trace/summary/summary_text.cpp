@@ -417,14 +417,22 @@ class SummaryWriter {
 
 }  // namespace
 
-void write_key_events(const Trace& trace, Language language, std::ostream& out) {
+void write_key_events(const Trace& trace, Language language, std::ostream& out, const std::vector<Span>& repetitions) {
   // Without acquisitions to show, the changes to znodes are the key events.
   const bool shows_commits = has_only_znodes(trace) || !scenario::has_lock(trace.header().scenario);
   const size_t number_width = std::to_string(trace.size()).size();
   const size_t time_width = time_text(trace.last().time_us).size();
   const std::multimap<int64_t, std::string> incidents = incident_lines(trace, language);
   auto incident = incidents.begin();
+  auto repetition = repetitions.begin();
   for (int64_t index = 0; index < trace.size(); ++index) {
+    if (repetition != repetitions.end() && repetition->first == index) {
+      index = (repetition++)->last;
+      incident = incidents.upper_bound(index);
+      out << fmt::format("{:>{}}  {}\n", "...", number_width + 2 + time_width,
+                         i18n::tr(language, "summary.repeats", time_text(trace.time_at(index))));
+      continue;
+    }
     const auto print = [&](const std::string& text) {
       out << fmt::format("{:>{}}  {:>{}}  {}\n", index + 1, number_width, time_text(trace.time_at(index)), time_width,
                          text);

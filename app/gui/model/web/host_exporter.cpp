@@ -16,7 +16,7 @@ scene::Scene lay_out_picture(const ExportJob& job, const picture::PictureOptions
                              ImFontAtlas& atlas) {
   scene::Scene scene;
   while (fonts.refresh(atlas)) {
-    scene = picture::Pictures(*job.run, fonts, options).at(job.position, job.now_us);
+    scene = picture::picture_of(job.exhibits, fonts, options);
     for (const scene::Shape& shape : scene.shapes) {
       if (const auto* text = std::get_if<scene::Text>(&shape)) fonts.want(text->text);
     }
@@ -26,9 +26,9 @@ scene::Scene lay_out_picture(const ExportJob& job, const picture::PictureOptions
 
 std::string png_of(const ExportJob& job) {
   const picture::PictureOptions options = still_picture_options(job);
-  const float px = picture::font_for(options.size);
+  const float px = options.font_px;
   Fonts fonts(find_font_files());
-  fonts.choose({.px = px, .stage_px = px, .language = job.language});
+  fonts.choose({.px = px, .stage_px = px, .language = job.language, .large_numbers = true});
   ImFontAtlas atlas;
   const scene::Scene scene = lay_out_picture(job, options, fonts, atlas);
   Items items;
@@ -50,10 +50,11 @@ class BrowserExporter final : public Exporter {
     return format == Take::kPng || (format != Take::kCommand && text_->supports(format));
   }
 
-  std::optional<scenario::Problem> write(const ExportJob& job, const std::string& path,
-                                         const Taking::GoOn& go_on) const override {
-    if (job.format != Take::kPng) return text_->write(job, path, go_on);
-    return scenario::write_file(path, [&](std::ostream& out) { out << png_of(job); });
+  Taking::Work prepare(const ExportJob& job) const override {
+    if (job.format != Take::kPng) return text_->prepare(job);
+    return [png = png_of(job)](const std::string& path, const Taking::GoOn& /*go_on*/) {
+      return scenario::write_file(path, [&](std::ostream& out) { out << png; });
+    };
   }
 
  private:

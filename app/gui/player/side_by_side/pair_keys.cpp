@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "gui/model/commands/display.h"
+#include "gui/model/commands/export.h"
 #include "gui/model/commands/navigation.h"
 #include "gui/model/commands/pair_commands.h"
 #include "gui/model/commands/playback.h"
@@ -45,6 +46,7 @@ std::vector<BindingGroup> make_pair_keys(bool presenting) {
   bind("t", cmd::ToggleTheme{}, "gui.toggle_theme");
   bind("equal", cmd::FontLarger{}, "gui.larger");
   bind("minus", cmd::FontSmaller{}, "gui.smaller");
+  bind("e", cmd::ToggleExportPanel{}, "gui.take");
   bind("?", cmd::ToggleHelp{}, "gui.keys_tip");
   bind("f5", cmd::TogglePresenter{}, presenting ? "gui.present_end" : "gui.present");
   if (presenting) {

@@ -3,8 +3,10 @@
 #include <cmath>
 #include <string>
 
+#include "gui/model/commands/export.h"
 #include "gui/model/commands/navigation.h"
 #include "gui/model/titles.h"
+#include "gui/player/export_button.h"
 #include "gui/player/layout/bar.h"
 #include "gui/player/layout/compared_runs.h"
 #include "gui/player/side_by_side/pair_transport.h"
@@ -111,6 +113,7 @@ void draw_pair_title_bar(const Frame& frame, const PairState& state, scene::Rect
   frame.ui.fill(rect, {scene::Role::kPanel});
   draw_edge(frame.ui, rect, Edge::kBottom);
   Bar bar(frame, frame.ui, rect);
+  bar.add(Bar::kRight, export_button(frame, "pair/export"), cmd::ToggleExportPanel{});
   // In free play, it has the id of the button that has opened the runs.
   bar.add(Bar::kRight,
           {.id = state.has_variants ? "pair/close" : "free/both",

@@ -46,6 +46,7 @@ class PlayedRun {
   const trace::Counters& counters() const;
   /// The harm or the rejected write that the shown moment has.
   const std::optional<storyboard::Consequence>& consequence() const { return consequence_; }
+  const turns::Display& display() const { return display_; }
   bool is_fading() const { return fade_left_ms_ > 0; }
   const scene::Scene& scene(const views::Look& look, bool stills) const {
     return display_.scene(look, fade_left_ms_, stills);

@@ -25,7 +25,7 @@ bool shows_lecture_lesson(const Workspace& workspace) {
 AnyCommand with_detour_keys(const Workspace& workspace, const AnyCommand& command) {
   const View& view = workspace.view;
   if (command.is<cmd::OpenSandbox>() && shows_lecture_lesson(workspace)) return cmd::BeginDetour{};
-  if (!view.presenter.on() || view.presenter.overview || view.help) return command;
+  if (!view.presenter.on() || view.presenter.overview || view.help || view.taking) return command;
   if (command.is<cmd::Close>() && free_play::has_menu(workspace.models)) return cmd::OpenActions{};
   const bool returns = command.is<cmd::Close>() || command.is<cmd::TogglePresenter>() ||
                        command.is<cmd::PreviousStep>() || command.is<cmd::BeginDetour>();

@@ -8,6 +8,7 @@
 #include "course/lecture/lecture.h"
 #include "course/lecture/question_position.h"
 #include "gui/model/commands/display.h"
+#include "gui/model/commands/export.h"
 #include "gui/model/commands/faults.h"
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/navigation.h"
@@ -19,6 +20,7 @@
 #include "gui/model/free_play.h"
 #include "gui/model/interventions.h"
 #include "gui/model/lesson_position.h"
+#include "gui/player/export_button.h"
 #include "gui/player/places.h"
 #include "gui/player/turns/turn_state.h"
 #include "gui/teaching/presenting/next_play.h"
@@ -83,7 +85,7 @@ void draw_presenter_bar(const Frame& frame, scene::Rect rect) {
   const float left = rect.x + ui.width(status, kSmallDim) + ui.em(1);
   float right = rect.right();
   const auto add = [&](ButtonSpec spec, const AnyCommand& command) {
-    spec.key = command.is<cmd::NextStep>() ? "Enter" : frame.key_of(command);
+    if (spec.icon == Icon::kNone) spec.key = command.is<cmd::NextStep>() ? "Enter" : frame.key_of(command);
     spec.frame = false;
     spec.tight = true;
     const float width = button_size(ui, spec).w;
@@ -93,6 +95,7 @@ void draw_presenter_bar(const Frame& frame, scene::Rect rect) {
     if (shown ? button(ui, spec, place) : touch(ui, {spec.id, place, spec.text, spec.enabled}).clicked)
       frame.ask(command);
   };
+  if (has_lesson) add(export_button(frame, "presenter/export"), cmd::ToggleExportPanel{});
   if (has_lesson && frame.view.screen.subject == screen::Subject::kComparison) {
     add({.id = "presenter/overview", .text = frame.words("overview.title")}, cmd::ToggleOverview{});
     add({.id = "comparison/play", .text = frame.words("route.play_both")}, cmd::OpenPair{});

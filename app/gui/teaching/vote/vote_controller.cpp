@@ -11,6 +11,7 @@
 #include "classroom/phone_addresses.h"
 #include "classroom/voting/vote_session.h"
 #include "course/lesson/prose.h"
+#include "gui/model/commands/export.h"
 #include "gui/model/commands/presenter.h"
 #include "gui/model/commands/vote_commands.h"
 #include "gui/model/controller.h"
@@ -352,6 +353,8 @@ class VoteController final : public Controller {
 
   void export_csv(bool anonymous) {
     const std::string log = voting_ == nullptr ? "" : room().log_text();
+    if (voting_ == nullptr && !anonymous && !view_.presents_text_slide())
+      return workspace_.run(cmd::ToggleExportPanel{});  // Without votes, E exports the slide.
     if (log.empty()) return notify("vote.nothing_to_export");
     const auto csv =
         voting::votes_csv(log, room().log_path(), anonymous ? voting::CsvNames::kAnonymous : voting::CsvNames::kNamed);
