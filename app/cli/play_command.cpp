@@ -49,7 +49,7 @@ Result<trace::Span> span_of(const course::Opened& opened, const trace::Trace& tr
   }
   const Result<int64_t> to = bound_at(opened, trace, command, "--to", command.to);
   if (!to) return to.problems();
-  span.last = to.value();
+  span.last = names_step(command.to) ? storyboard::end_of_moment(trace, to.value()) : to.value();
   return span;
 }
 

@@ -14,15 +14,17 @@
 namespace lockstep::storyboard {
 namespace {
 
-/// The notable events, and the mark before each fault, which shows what the fault interrupts.
+/// The notable events, the first herd, and the mark before each fault, which shows what the fault interrupts.
 std::set<int64_t> resting_points(const RunLog& log, trace::Span span) {
   const int64_t last = std::min(span.last, log.run().size() - 1);
   const int64_t start = std::clamp(span.first - 1, trace::kNoEvent, last);
   std::set<int64_t> points = {start, last};
   const std::span<const Mark> marks = log.marks(last);
+  bool has_herd = false;
   for (size_t index = log.marks(start).size(); index < marks.size(); ++index) {
     const bool precedes_fault = index + 1 < marks.size() && marks[index + 1].kind == MarkKind::kFault;
-    if (marks[index].is_notable() || precedes_fault) points.insert(marks[index].event);
+    const bool is_first_herd = marks[index].topic == MarkTopic::kHerd && !std::exchange(has_herd, true);
+    if (marks[index].is_notable() || precedes_fault || is_first_herd) points.insert(marks[index].event);
   }
   return points;
 }

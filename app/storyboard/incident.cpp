@@ -64,4 +64,8 @@ trace::Span incident_in(const RunLog& log) {
   return span;
 }
 
+int64_t end_of_moment(const trace::Trace& run, int64_t position) {
+  return position == trace::kNoEvent ? position : run.index_at(run.time_at(position));
+}
+
 }  // namespace lockstep::storyboard

@@ -15,4 +15,7 @@ std::vector<trace::Span> repetitions_in(const RunLog& log);
 /// Without such an event, it is the run up to its first repetition.
 trace::Span incident_in(const RunLog& log);
 
+/// The last event at the same time as this one. A diagram that ended earlier could show half of a grant.
+int64_t end_of_moment(const trace::Trace& run, int64_t position);
+
 }  // namespace lockstep::storyboard

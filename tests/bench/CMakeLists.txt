@@ -54,4 +54,7 @@ endif()
 add_custom_target(bench_voting)  # a script that runs the program
 add_dependencies(bench_voting lockstep)
 
+add_custom_target(bench_export)  # likewise
+add_dependencies(bench_export lockstep)
+
 add_custom_target(bench_build)  # a script that builds in a temporary folder

@@ -138,6 +138,8 @@ TEST_CASE("a run is told as Mermaid and ShiViz read it, only a diagram can be of
   };
   CHECK_THAT(told({"mermaid"}).out, StartsWith("sequenceDiagram\n") && Contains("A-xdb: write 60, token 6\n"));
   CHECK_THAT(told({"mermaid", "--from", "8.57s"}).out, !Contains("write 70") && Contains("write 60"));
+  CHECK_THAT(told({"mermaid", "--variant", "no-check", "--from", "step:a-paused", "--to", "step:b-acquires"}).out,
+             Contains("A is paused") && Contains("B acquires") && !Contains("write"));
   CHECK_THAT(told({"shiviz"}).out, StartsWith("(?<event>.*)\\n(?<host>") && Contains("\nA {\"A\":1}\n"));
   CHECK_THAT(complaint(told({"json", "--to", "1s"}), 2),
              Contains("--to: this option only applies to diagrams; add --format mermaid"));

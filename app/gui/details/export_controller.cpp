@@ -23,6 +23,7 @@
 #include "platform/host.h"
 #include "platform/output.h"
 #include "platform/places.h"
+#include "storyboard/incident.h"
 #include "trace/json.h"
 
 namespace lockstep::gui {
@@ -120,6 +121,7 @@ class ExportController final : public Controller {
     if (range) {
       job.run = from.steps[range->last].run;
       job.span = from.span_of(*range);
+      job.span.last = storyboard::end_of_moment(*job.run, job.span.last);
     }
     job.clips = [clips = from.clips, range] { return clips(range); };
     return job;

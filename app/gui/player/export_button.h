@@ -8,11 +8,11 @@
 
 namespace lockstep::gui {
 
-/// While a file is being written, it shows the progress.
+/// While a file is being written, it shows the progress. Its tooltip would cover the open panel.
 inline ButtonSpec export_button(const Frame& frame, const std::string& id) {
   return {.id = id,
           .text = frame.taking.is_under_way() ? std::to_string(frame.taking.share()) + " %" : "",
-          .tooltip = frame.words("gui.take_tip"),
+          .tooltip = frame.view.taking ? "" : frame.words("gui.take_tip"),
           .icon = Icon::kTake,
           .on = frame.view.taking,
           .frame = false,

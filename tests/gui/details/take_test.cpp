@@ -78,6 +78,7 @@ TEST_CASE("a lesson, a slide and the sandbox export the picture on screen, and a
   CHECK_THAT(content("图片/lockstep-L18", ".svg"),
              Contains(course_texts::quote("L18/steps/update-lost/damage")) &&
                  Contains(fmt::format("#{:02x}{:02x}{:02x}", light.r, light.g, light.b), Catch::CaseSensitive::No));
+  CHECK(content("图片/lockstep-L18", ".gif").starts_with("GIF89a"));
   CHECK(content("图片/lockstep-L18", ".pdf").starts_with("%PDF"));
   CHECK_THAT(content("papers/lockstep-L18", ".mmd"), Contains("A is paused") && Contains("write 60") && !Contains("write 70"));
   CHECK_THAT(content("papers/lockstep-run", ".mmd"), Contains("A is paused") && Contains("expires") && !Contains("write 899"));
