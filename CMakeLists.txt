@@ -182,7 +182,7 @@ lockstep_optimize(play EXCEPT "breaker/|counterexample/|retelling|fault_script")
 lockstep_optimize(scenario ONLY "parse|plain_json")
 lockstep_optimize(course ONLY "search/ranking")
 
-lockstep_split(scene "views" "motion|flex")
+lockstep_split(scene "views" "timeline" "motion|flex")
 lockstep_split(gui "backend|widgets|model|automation" "player|sandbox" "study|interview|teaching")
 
 lockstep_uses(recipes lockstep_utfcpp)

@@ -7,6 +7,7 @@
 #include "scene/canvas.h"
 #include "scene/stage/stage_bands.h"
 #include "scene/stage/stage_layout.h"
+#include "scene/views/sheet.h"
 
 namespace lockstep::scene {
 namespace {
@@ -50,7 +51,7 @@ int64_t largest_in_view(const PlotsInput& input, const std::vector<size_t>& all)
 
 /// Steps from value to value. Of several changes in one column of pixels the extremes are drawn, and the last.
 Curve curve_of(const PlotsInput& input, const Series& series, int64_t largest) {
-  const TimeAxis axis = time_axis(input);
+  const views::TimeScale axis = time_axis(input);
   Curve curve;
   const auto put = [&](float x, int64_t value) {
     const Point point = {x, static_cast<float>(std::max<int64_t>(value, 0)) / static_cast<float>(largest)};
@@ -61,11 +62,11 @@ Curve curve_of(const PlotsInput& input, const Series& series, int64_t largest) {
   if (value != trace::kNothing) put(0, value);
   const auto end = after(series, last_us(input));
   while (sample != end) {
-    const float x = std::floor(axis.x_of(sample->time_us)) - axis.left;
+    const float x = std::floor(axis.x_of(sample->time_us));
     if (value != trace::kNothing) put(x, value);
     int64_t low = sample->value;
     int64_t high = low;
-    for (; sample != end && axis.x_of(sample->time_us) - axis.left < x + 1; ++sample) {
+    for (; sample != end && axis.x_of(sample->time_us) < x + 1; ++sample) {
       value = sample->value;
       low = std::min(low, value);
       high = std::max(high, value);
@@ -75,19 +76,19 @@ Curve curve_of(const PlotsInput& input, const Series& series, int64_t largest) {
     if (high != value) put(x, high);
     put(x, value);
   }
-  if (value != trace::kNothing) put(axis.x_of(last_us(input)) - axis.left, value);
+  if (value != trace::kNothing) put(axis.x_of(last_us(input)), value);
   return curve;
 }
 
 /// Who led from when to when; what is shorter than a pixel is left out.
 std::vector<Stretch> stretches_of(const PlotsInput& input, const Series& series) {
-  const TimeAxis axis = time_axis(input);
+  const views::TimeScale axis = time_axis(input);
   std::vector<Stretch> stretches;
   const auto end = after(series, last_us(input));
   for (auto sample = std::prev(std::max(after(series, input.from_us), series.samples.begin() + 1)); sample != end;
        ++sample) {
     const float to = std::next(sample) == end ? axis.x_of(last_us(input)) : axis.x_of(std::next(sample)->time_us);
-    const Stretch stretch = {axis.x_of(std::max(sample->time_us, input.from_us)) - axis.left, to - axis.left,
+    const Stretch stretch = {axis.x_of(std::max(sample->time_us, input.from_us)), to,
                              sample->value};
     if (sample->value != trace::kNothing && stretch.to - stretch.from >= 1) stretches.push_back(stretch);
   }
@@ -178,20 +179,13 @@ bool moves_now(const PlotsInput& input, const PlotCurves& plot) {
 struct Frame {
   const PlotsInput& input;
   Sizes s;
-  TimeAxis axis;
+  views::TimeScale axis;
 };
-
-int32_t number_of(const TimelineIndex& index, const std::string& client) {
-  for (uint32_t lane = index.first_client(); lane < index.lanes().size(); ++lane) {
-    if (index.lanes()[lane] == client) return index.number_of(lane);
-  }
-  return 0;
-}
 
 void draw_leaders(Canvas& canvas, const Frame& frame, const PlotCurves& plot, const Rect& area) {
   for (const Stretch& stretch : plot.stretches) {
     const std::string client = frame.input.metrics.client(stretch.client);
-    const int32_t number = number_of(frame.input.index, client);
+    const int32_t number = views::Sheet::identity_of(frame.input.run, client);
     const Rect bar = {area.x + stretch.from, area.y + 0.2f * area.h, stretch.to - stretch.from, 0.7f * area.h};
     canvas.box(bar, 0, {.role = Role::kIdentityWash, .identity = number});
     canvas.box({bar.x, bar.bottom() - 0.14f * frame.s.u, bar.w, 0.14f * frame.s.u}, 0,
@@ -267,7 +261,7 @@ float draw_plot(Canvas& canvas, const Frame& frame, const PlotCurves& plot, floa
   if (plot.series.front() >= trace::metric_rows().size()) id += input.metrics.series()[plot.series.front()].path;
   canvas.open(id, {0, y, input.width, high}, tooltip_of(input, plot));
   draw_head(canvas, frame, plot, {0, y, input.width, kName * u}, moves);
-  const Rect area = {frame.axis.left, y + kName * u, frame.axis.right - frame.axis.left, kPlot * u};
+  const Rect area = {frame.axis.left(), y + kName * u, frame.axis.right() - frame.axis.left(), kPlot * u};
   if (plot.moves) draw_area(canvas, frame, plot, area, moves);
   canvas.close();
   return y + high + (plot.moves ? kGap : 0.5f * kGap) * u;
@@ -299,7 +293,9 @@ std::span<const PlotRow> plot_rows() {
   return rows;
 }
 
-TimeAxis time_axis(const PlotsInput& input) { return {0, input.width - 1, input.from_us, input.to_us}; }
+views::TimeScale time_axis(const PlotsInput& input) {
+  return views::TimeScale::even(input.from_us, input.to_us, 0, input.width - 1);
+}
 
 std::vector<PlotCurves> curves_of(const PlotsInput& input) {
   std::vector<PlotCurves> plots = plots_of(input.metrics);

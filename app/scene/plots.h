@@ -13,7 +13,7 @@
 
 #include "scene/scene.h"
 #include "scene/text_measure.h"
-#include "scene/timeline/timeline.h"
+#include "scene/views/time_scale.h"
 #include "trace/metrics/metrics.h"
 
 namespace lockstep::scene {
@@ -29,7 +29,7 @@ std::span<const PlotRow> plot_rows();
 
 struct PlotsInput {
   const trace::Metrics& metrics;
-  const TimelineIndex& index;  ///< for the clients' hues
+  const trace::Trace& run;  ///< for the clients' hues
   const TextMeasure& measure;
   float width = 400;
   float font_px = 14;
@@ -63,6 +63,6 @@ std::vector<PlotCurves> curves_of(const PlotsInput& input);
 
 /// Regions: "plot/waiting" and so on, each as wide as the picture; the axis of all is time_axis(input).
 Scene compose_plots(const PlotsInput& input, const std::vector<PlotCurves>& curves);
-TimeAxis time_axis(const PlotsInput& input);
+views::TimeScale time_axis(const PlotsInput& input);
 
 }  // namespace lockstep::scene

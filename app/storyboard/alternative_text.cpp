@@ -166,12 +166,9 @@ class PictureNarrator {
       if (thing.kind != ThingKind::kLane || !thing.part.empty()) continue;
       const std::string& client = thing.id;
       clients.push_back(client);
-      float last_x = lane.rect.x - 1;
       for (const scene::Shape& shape : lane.shapes) {
         const auto* bar = std::get_if<scene::Box>(&shape);
-        if (bar == nullptr || bar->fill.role != scene::Role::kIdentity || bar->rect.x <= last_x) continue;
-        last_x = bar->rect.x;
-        holds.emplace(last_x, client);
+        if (bar != nullptr && bar->fill.role == scene::Role::kIdentity) holds.emplace(bar->rect.x, client);
       }
     }
     say(tr("alt.timeline", joined(clients, tr("common.list_separator"))));
@@ -185,11 +182,13 @@ class PictureNarrator {
     std::multimap<float, std::string> by_time;
     for (const scene::Shape& shape : lane.sprite->shapes) {
       const auto* text = readable_text(shape);
-      if (text != nullptr && text->rect.center().x >= lane.sprite->rect.x) by_time.emplace(text->rect.x, text->text);
+      if (text != nullptr && text->rect.x >= lane.sprite->rect.right()) by_time.emplace(text->rect.x, text->text);
     }
     Words states;
     for (const auto& [x, state] : by_time) states.push_back(state);
-    if (!states.empty()) say(tr("alt.timeline.lane", lane.thing.id, joined(states, tr("alt.then"))));
+    const i18n::Key words =
+        lane.thing.part == "values" ? i18n::Key("alt.timeline.values") : i18n::Key("alt.timeline.lane");
+    if (!states.empty()) say(tr(words, lane.words.front(), joined(states, tr("alt.then"))));
   }
 
   /// Its card has its name and perhaps its token on badges, what it says, and in amber why it does not run.
@@ -316,7 +315,6 @@ class PictureNarrator {
   void add_resource(const NamedSprite& resource) {
     if (resource.words.size() < 2) return add_label(resource);
     const Words& words = resource.words;
-    if (is_timeline()) return say(tr("alt.timeline.values", words[0], joined(resource.words_from(1), tr("alt.then"))));
     const auto is_number = [](const std::string& word) { return word.find_first_not_of("-0123456789") == word.npos; };
     const auto value = std::find_if(words.begin() + 1, words.end(), is_number);
     if (value == words.end()) return add_label(resource);

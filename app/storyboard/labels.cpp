@@ -24,7 +24,8 @@ Labels labels_of(const views::Picture& picture, const scene::TextMeasure& measur
       const bool is_badge =
           text->ink.role == scene::Role::kOnIdentity && scene::stands_for(sprite.id, scene::ThingKind::kZnode);
       const bool begins_line = !is_badge && lines.insert(std::round(rect.center().y)).second;
-      if (begins_line && !scene::stands_for(sprite.id, scene::ThingKind::kHistory)) ++labels.count;
+      if (begins_line && !sprite.follows_time && !scene::stands_for(sprite.id, scene::ThingKind::kHistory))
+        ++labels.count;
       const bool is_inside =
           rect.x >= -1 && rect.y >= -1 && rect.right() <= picture.size.w + 1 && rect.bottom() <= picture.size.h + 1;
       if (!text->whole.empty() || !is_inside) labels.clipped.push_back(whole);

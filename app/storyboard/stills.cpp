@@ -31,7 +31,7 @@ StopPicture still_of(const trace::Trace& run, int64_t position, views::VisibleIt
   auto draw = [&run, position, shown, snapshot = run.snapshot(position), caption](const views::Look& look) {
     return views::compose({run, position, snapshot}, shown, look, caption);
   };
-  return {std::move(shown), std::move(draw), std::move(caption)};
+  return {std::move(shown), std::move(draw), std::move(caption), &run, position};
 }
 
 void hide_parts(const scene::HiddenParts& hidden, views::VisibleItems& shown) {

@@ -73,6 +73,8 @@ struct StopPicture {
   views::VisibleItems shown;
   std::function<views::Picture(const views::Look&)> draw;
   std::string caption = {};  ///< of a lesson's step, for a medium that sets it outside the picture
+  const trace::Trace* run = nullptr;  ///< set if the reader can look back from it; see past.h
+  int64_t position = trace::kNoEvent;
 };
 
 /// A stop's picture. It refers to the lesson and the run that were described, which must outlive it and its still.

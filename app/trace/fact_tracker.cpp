@@ -38,9 +38,7 @@ scenario::Value FactTracker::value_at(const std::string& pointer) {
   const bool is_of_client = path.starts_with(kClients) && std::count(path.begin(), path.end(), '/') == 3;
   const bool is_danger = is_of_client && path.ends_with(kDanger);
   const bool is_place = is_of_client && path.ends_with("/place");
-  // A real client may name its lock node in any way, which only truth_of() recognizes.
-  const bool is_real = run_.header().source == Source::kLive || run_.header().source == Source::kSampled;
-  if (is_real || !(is_fact || is_danger || is_place)) return trace::value_at(now_, run_.lock_path(), pointer);
+  if (is_real() || !(is_fact || is_danger || is_place)) return trace::value_at(now_, run_.lock_path(), pointer);
 
   update();
   if (is_place || (path == "/facts/deadlocked" && run_.has_own_locks())) return cached_value_at(pointer);
@@ -206,12 +204,25 @@ void FactTracker::mark_users_of(const std::string& path) {
 
 // ---- Counting again ----------------------------------------------------------------------------
 
-void FactTracker::update() {
-  if (!has_started_) start();
-  if (std::exchange(are_locks_outdated_, false)) {
-    update_lock(truth_);
-    for (Truth& other : truth_.others) update_lock(other);
+const Truth& FactTracker::lock_truth() {
+  if (is_real()) {
+    truth_ = truth_of(now_, run_.lock_path());
+  } else {
+    are_locks_outdated_ = are_locks_outdated_ || truth_.by_redis;
+    update_locks();
   }
+  return truth_;
+}
+
+void FactTracker::update_locks() {
+  if (!has_started_) start();
+  if (!std::exchange(are_locks_outdated_, false)) return;
+  update_lock(truth_);
+  for (Truth& other : truth_.others) update_lock(other);
+}
+
+void FactTracker::update() {
+  update_locks();
   for (const std::string& id : std::exchange(outdated_clients_, {})) {
     const ClientRow* row = find(now_.clients, id);
     if (row == nullptr) continue;

@@ -27,6 +27,11 @@ class FactTracker {
 
   scenario::Value value_at(const std::string& pointer);
   bool holds(const scenario::Condition& condition);
+  /// Only a real run's has queues and places. It needs read() only for events that change a znode, a key or a Redis
+  /// server, or end a session.
+  const Truth& lock_truth();
+  /// A real client may name its lock node in any way, which only truth_of() recognizes.
+  bool is_real() const { return run_.header().source == Source::kLive || run_.header().source == Source::kSampled; }
 
  private:
   using Counts = std::map<std::string, int64_t>;  // without zeros
@@ -74,6 +79,7 @@ class FactTracker {
   void mark_all();
   void mark_users_of(const std::string& path);
 
+  void update_locks();
   void update();
   void update_lock(Truth& truth);
   std::vector<std::string> update_queue(const Truth& truth);

@@ -34,22 +34,15 @@ void draw(const trace::Trace& run, bool compress_idle) {
   const FixedWidthMeasure measure;
   scene::compose_stage(
       {.snapshot = run.last(), .scenario = run.header().scenario, .measure = measure, .history = &run});
-  scene::TimelineIndex index;
-  index.extend(run);
   const TimeUs now = run.last().time_us;
   const TimeUs end = std::clamp<TimeUs>(now, 1, trace::kTimeHorizon);
   const int64_t last = run.size() - 1;
-  scene::compose_timeline({.trace = run,
-                           .index = index,
-                           .measure = measure,
-                           .to_us = end,
-                           .at_us = now,
-                           .position = last,
-                           .compress_idle = compress_idle});
+  timeline::compose_zoomable({run, last, run.last()}, {.to_us = end, .at_us = now, .shortens_gaps = compress_idle},
+                             {&measure, {1280, 220}, 14});
   trace::Metrics metrics;
   metrics.extend(run);
   const scene::PlotsInput plots = {
-      .metrics = metrics, .index = index, .measure = measure, .to_us = end, .at_us = now, .position = last};
+      .metrics = metrics, .run = run, .measure = measure, .to_us = end, .at_us = now, .position = last};
   scene::compose_plots(plots, scene::curves_of(plots));
 }
 

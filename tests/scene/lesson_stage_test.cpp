@@ -14,7 +14,6 @@
 #include "scene/faults.h"
 #include "scene/lesson_run.h"
 #include "scene/stage/stage.h"
-#include "scene/timeline/timeline.h"
 #include "scene/toys.h"
 #include "support/catch.h"
 
@@ -104,35 +103,6 @@ void check_steps(const course::Lesson& lesson, const PlayedLesson& played, Size 
   }
 }
 
-void check_timeline(const trace::Trace& run) {
-  const toys::PlainMeasure measure;
-  TimelineIndex index;
-  index.extend(run);
-  for (const bool compress : {false, true}) {
-    const Scene scene = compose_timeline({.trace = run,
-                                          .index = index,
-                                          .measure = measure,
-                                          .size = {802, 219},
-                                          .language = trace::Language::kEn,
-                                          .to_us = index.end_us() + 1,
-                                          .at_us = index.end_us() / 2,
-                                          .compress_idle = compress});
-    std::vector<Rect> taken;
-    for (const Region& region : scene.regions) {
-      if (region.id.starts_with("mark/")) taken.push_back(region.rect);
-    }
-    for (const Shape& shape : scene.shapes) {
-      const Text* text = std::get_if<Text>(&shape);
-      if (text == nullptr) continue;
-      Rect letters = faults::letters_of(*text, measure);
-      letters = {letters.x, letters.center().y - 0.4F * text->size.px, letters.w, 0.8F * text->size.px};
-      INFO("timeline label " << text->text);
-      CHECK(std::none_of(taken.begin(), taken.end(), [&](Rect other) { return faults::overlap(letters, other); }));
-      taken.push_back(letters);
-    }
-  }
-}
-
 }  // namespace
 
 TEST_CASE("in every lesson and variant the focus is visible, the layout stays still, and no labels overlap") {
@@ -144,7 +114,6 @@ TEST_CASE("in every lesson and variant the focus is visible, the layout stays st
       INFO(lesson->id << " " << (i == 0 ? "" : lesson->variants[i - 1].id));
       const PlayedLesson played(lesson, i == 0 ? std::nullopt : std::optional(i - 1));
       for (const Size size : {kLaptopStage, kHalfWidthStage}) check_steps(*lesson, played, size);
-      check_timeline(played.run());
     }
   }
 }
@@ -249,21 +218,6 @@ TEST_CASE("the ledger keeps its headers, a stale write and its rival in view aft
                                      .language = trace::Language::kEn});
   for (const char* row : {"ledger/2", "ledger/3", "ledger/20"}) CHECK(find_region(scene, row));
   CHECK(region_says(scene, "band/ledger", "# from token write result"));
-}
-
-TEST_CASE("compressing idle time narrows a GC pause, and positions still map back to their times") {
-  const PlayedLesson played = play_lesson("L18");
-  TimelineIndex index;
-  index.extend(played.run());
-  const TimeAxis axis = time_axis({.trace = played.run(),
-                                   .index = index,
-                                   .measure = toys::PlainMeasure(),
-                                   .to_us = index.end_us(),
-                                   .compress_idle = true});
-  CHECK(axis.x_of(7 * kSecond) - axis.x_of(2 * kSecond) < 0.1F * (axis.right - axis.left));
-  for (TimeUs time = 0; time < index.end_us(); time += 37 * kMillisecond) {
-    CHECK(std::abs(axis.time_of(axis.x_of(time)) - time) < kMillisecond);
-  }
 }
 
 }  // namespace lockstep::scene

@@ -13,7 +13,6 @@
 #include "scene/stage/message_label.h"
 #include "scene/stage/stage.h"
 #include "scene/stage/stage_log.h"
-#include "scene/timeline/timeline.h"
 #include "scene/toys.h"
 #include "support/catch.h"
 
@@ -57,20 +56,6 @@ Scene stage_of(const toys::Moment& moment, const std::string& focus) {
                         .size = kStage,
                         .language = Language::kEn,
                         .focus = focus});
-}
-
-Scene timeline_at(const trace::Trace& run, TimeUs at_us, bool hides_future = false) {
-  TimelineIndex index;
-  index.extend(run);
-  return compose_timeline({.trace = run,
-                           .index = index,
-                           .measure = toys::PlainMeasure(),
-                           .size = {980, 260},
-                           .language = Language::kEn,
-                           .to_us = index.end_us(),
-                           .at_us = at_us,
-                           .position = run.index_at(at_us),
-                           .hides_future = hides_future});
 }
 
 Rect rect_of(const Scene& scene, const std::string& id) {
@@ -238,63 +223,6 @@ TEST_CASE("messages are labeled whatever a step's focus is") {
   };
   for (const char* focus : {"", "/clients/B", "/links/zk1>B", "/ledger/1"})
     CHECK(labels(focus) == "delete|getChildren");
-}
-
-TEST_CASE("a partition is a labeled band on the timeline, and no message crosses its edge") {
-  const trace::Trace run = run_of("L05-timeouts");
-  const Scene scene = timeline_at(run, run.last().time_us);
-  CHECK_THAT(text_in(scene, "band/plot"), Catch::Contains("partition: A, B, C cut off"));
-  const Rect band = rect_of(scene, "cut/0/A");
-  CHECK(band.bottom() > rect_of(scene, "lane/C").center().y);
-  CHECK(band.bottom() < rect_of(scene, "lane/D").center().y);
-  int stopped = 0;
-  for (const Line& line : shapes_of<Line>(scene)) {
-    if (line.stroke.ink.role != Role::kIdentity || line.from.x <= band.x || line.from.x >= band.right() - 1) continue;
-    CHECK((line.from.y - band.bottom()) * (line.to.y - band.bottom()) > -0.1F);
-    stopped += std::abs(line.to.y - band.bottom()) < 0.01F ? 1 : 0;
-  }
-  CHECK(stopped > 10);
-  CHECK_THAT(text_in(timeline_at(run, 0, true), "band/plot"), !Catch::Contains("partition"));
-}
-
-TEST_CASE("the timeline records each cut link from its cut to its healing") {
-  const trace::Trace run = run_of(GENERATE("L04-ephemeral", "L29-majority", "L43-zab"));
-  TimelineIndex index;
-  index.extend(run);
-  REQUIRE_FALSE(index.cuts().empty());
-  trace::Cursor cursor(run);
-  for (int64_t i = 0; i < run.size(); ++i) {
-    if (!run.ends_moment(i)) continue;
-    cursor.seek(i);
-    std::set<std::string> shown;
-    std::set<std::string> actual;
-    for (const NetworkCut& cut : index.cuts()) {
-      if (cut.from_us > run.time_at(i) || (cut.to_us >= 0 && cut.to_us <= run.time_at(i))) continue;
-      for (const auto& [from, to] : cut.links) shown.insert(index.lanes()[from] + ">" + index.lanes()[to]);
-    }
-    for (const auto& [id, link] : cursor.snapshot().links) {
-      if (link.cut) actual.insert(id);
-    }
-    REQUIRE(shown == actual);
-  }
-}
-
-TEST_CASE("the playhead never crosses a label") {
-  const trace::Trace run = run_of("L05-timeouts");
-  int interrupted = 0;
-  for (TimeUs at = 0; at < run.last().time_us; at += kSecond) {
-    const Scene scene = timeline_at(run, at);
-    int segments = 0;
-    for (const Line& line : shapes_of<Line>(scene)) {
-      if (line.stroke.ink.role != Role::kAccent || line.from.x != line.to.x) continue;
-      ++segments;
-      const Rect stroke = {line.from.x - 1, line.from.y, 2, line.to.y - line.from.y};
-      for (const Text& text : shapes_of<Text>(scene)) REQUIRE_FALSE(faults::overlap(stroke, text.rect));
-    }
-    REQUIRE(segments > 0);
-    interrupted += segments > 1 ? 1 : 0;
-  }
-  CHECK(interrupted > 0);
 }
 
 }  // namespace lockstep::scene::network_test

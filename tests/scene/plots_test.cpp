@@ -35,11 +35,10 @@ trace::Trace story(int rounds) {
 struct Picture {
   explicit Picture(const trace::Trace& run) : trace(run) {
     metrics.extend(trace);
-    index.extend(trace);
   }
   PlotsInput at(TimeUs time_us, bool hides_future = false) const {
     return {.metrics = metrics,
-            .index = index,
+            .run = trace,
             .measure = measure,
             .width = 301,
             .from_us = 0,
@@ -54,7 +53,6 @@ struct Picture {
 
   const trace::Trace& trace;
   trace::Metrics metrics;
-  TimelineIndex index;
   toys::PlainMeasure measure;
 };
 

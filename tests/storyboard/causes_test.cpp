@@ -8,15 +8,15 @@
 #include "play/run.h"
 #include "scene/views/connections.h"
 #include "scene/views/database.h"
-#include "scene/views/history.h"
 #include "scene/views/layout.h"
-#include "scene/views/time_axis.h"
+#include "scene/views/time_scale.h"
 #include "storyboard/alternative_text.h"
 #include "storyboard/describe.h"
 #include "storyboard/directed_lessons.h"
 #include "storyboard/picture_parts.h"
 #include "storyboard/run_log.h"
 #include "support/course_texts.h"
+#include "trace/history.h"
 
 namespace lockstep::causes_test {
 namespace {
@@ -217,15 +217,15 @@ TEST_CASE("causes: a notification starts at the watched node and ends at its cli
 TEST_CASE("causes: the history has the overlap from B's grant, and ends at the present") {
   const FreeRun paused(two_clients(R"("pause A")"));
   const trace::Trace& run = paused.run();
-  const views::History history = views::history_of({run, run.size() - 1, run.last()}, {"A", "B"}, 0);
+  const trace::History& history = trace::history_of(run);
+  const trace::Interval whole = {0, run.last().time_us, run.size() - 1};
   const TimeUs expired_us = run.last().sessions.at("A#1").expires_us;
-  REQUIRE(history.overlaps.size() == 2);
-  CHECK(history.overlaps.back().state);
-  CHECK(history.overlaps.back().from_us - expired_us < 100 * kMillisecond);
-  CHECK(history.overlaps.back().to_us == run.last().time_us);
-  CHECK(history.holders.back().state == Parts{"B"});
-  CHECK(history.holders.back().from_us == expired_us);
-  CHECK(history.clients.at("A").thoughts.back().state == views::Thought::kHolds);
+  const auto overlaps = history.overlaps.within(whole, 10);
+  REQUIRE(overlaps.size() == 1);
+  CHECK(overlaps.back().from_us - expired_us < 100 * kMillisecond);
+  CHECK(overlaps.back().to_us == run.last().time_us);
+  CHECK(history.holders.latest().clients == std::vector{history.client_numbers.at("B")});
+  CHECK(history.holders.within(whole, 10).back().from_us == expired_us);
 }
 
 TEST_CASE("causes: an ensemble keeps the queue, its watch and the sessions, and its votes travel") {
@@ -353,6 +353,19 @@ TEST_CASE("causes: the strip shows a value that is overwritten at once, and the 
   const views::Picture picture = stop_picture(Staged(lesson_json("L18-gc-pause")), "stock-wrong-again");
   CHECK_THAT(text_of(picture, "band/history"), Contains("40"));
   CHECK(views::scrub_range_at(13 * kSecond, 29 * kSecond).from_us == 0);
+}
+
+TEST_CASE("causes: the timeline marks a client's check, which comes before its pause") {
+  const views::Picture picture = stop_picture(Staged(lesson_json("L18-gc-pause")), "stock-wrong-again");
+  float check_x = -1;
+  float pause_x = -1;
+  for (const scene::Shape& shape : picture.find("band/history")->shapes) {
+    const auto* text = std::get_if<scene::Text>(&shape);
+    if (text != nullptr && text->text == "check") check_x = std::max(check_x, text->rect.center().x);
+    if (text != nullptr && text->text.starts_with("paused")) pause_x = text->rect.x;
+  }
+  CHECK(check_x > 0);
+  CHECK(check_x < pause_x);
 }
 
 TEST_CASE("causes: the clients of a picture differ in color, also after the colors have run out") {

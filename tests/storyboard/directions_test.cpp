@@ -37,12 +37,13 @@ bool has_red_text(const views::Picture& picture, const std::string& sprite, cons
 }
 
 /// Where the last box of this color ends.
+/// Of the boxes in the first client's color.
 float right_edge(const views::Picture& picture, const std::string& sprite, scene::Role fill) {
   REQUIRE(picture.find(sprite) != nullptr);
   float right = 0;
   for (const scene::Shape& shape : picture.find(sprite)->shapes) {
     const auto* box = std::get_if<scene::Box>(&shape);
-    if (box != nullptr && box->fill.role == fill) right = std::max(right, box->rect.right());
+    if (box != nullptr && box->fill.role == fill && box->fill.identity == 0) right = std::max(right, box->rect.right());
   }
   return right;
 }
@@ -106,11 +107,11 @@ TEST_CASE("a timeline's solid bar is what the client thinks, and its pale bar wh
   lesson["steps"][1].update({{"view", "timeline"}, {"until", {{{"at", "/time_us"}, {"min", 20 * kSecond}}}}});
   const views::Picture paused = picture_of(lesson, "end");
   CHECK(right_edge(paused, "lane/A", scene::Role::kIdentity) >
-        right_edge(paused, "lane/A", scene::Role::kIdentityWash));
+        right_edge(paused, "lane/zk1/holders", scene::Role::kIdentityWash));
   lesson["scenario"]["steps"][0]["do"] = {"crash A"};
   const views::Picture crashed = picture_of(lesson, "end");
   CHECK(right_edge(crashed, "lane/A", scene::Role::kIdentity) <
-        right_edge(crashed, "lane/A", scene::Role::kIdentityWash));
+        right_edge(crashed, "lane/zk1/holders", scene::Role::kIdentityWash));
 }
 
 TEST_CASE("a wrong pick that really happens is not said to be impossible") {

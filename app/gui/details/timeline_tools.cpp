@@ -7,14 +7,16 @@
 
 #include "gui/model/commands/playback.h"
 #include "gui/model/time_range.h"
+#include "gui/player/stage_input.h"
 #include "gui/widgets/controls.h"
 #include "i18n/messages.h"
+#include "scene/timeline/timeline.h"
 
 namespace lockstep::gui {
 namespace {
 
-using scene::Layer;
 using scene::Rect;
+using timeline::Layer;
 
 struct LayerName {
   Layer layer = Layer::kMessages;
@@ -70,6 +72,13 @@ ToolPlaces places_in(const Ui& ui, const Rect& rect) {
   return at;
 }
 
+/// While a question is open, the run may be known further than it is shown, and later hits are left out.
+std::span<const int64_t> told_hits(const Document& document, const EventSearch& search) {
+  const std::vector<int64_t>& found = search.found();
+  const int64_t last = hides_future(document) ? document.tape().position() : INT64_MAX;
+  return {found.data(), static_cast<size_t>(std::upper_bound(found.begin(), found.end(), last) - found.begin())};
+}
+
 /// The next hit after the position, or the one before it; round from the end to the begin.
 void go_to_found(const Frame& frame, std::span<const int64_t> found, bool forward) {
   if (found.empty()) return;
@@ -112,7 +121,7 @@ void draw_search(const Frame& frame, const ToolPlaces& at, Typed& typed) {
   frame.change([](View& next) { next.tools.fresh = false; });
   if (text_field(frame.ui, field, at.field, typed))
     frame.change([text = typed.text](View& next) { next.tools.search.look_for(text); });
-  const std::span<const int64_t> found = found_until(tools.search, last_told(frame.document));
+  const std::span<const int64_t> found = told_hits(frame.document, tools.search);
   for (const KeyPress& press : frame.presses) {
     if (active && press.key == GLFW_KEY_ENTER) go_to_found(frame, found, !press.shift);
   }
@@ -149,24 +158,28 @@ void draw_tools(const Frame& frame, Rect rect, Typed& typed) {
   draw_layers(frame, at);
 }
 
-std::span<const int64_t> found_until(const EventSearch& search, int64_t until) {
-  const std::vector<int64_t>& found = search.found();
-  const auto end = std::upper_bound(found.begin(), found.end(), until);
-  return {found.data(), static_cast<size_t>(end - found.begin())};
+timeline::Zoom zoom_of(const Document& document, const View& view) {
+  const TimeRange range = shown_range(view.range, document, view.playback.now_us);
+  timeline::Zoom zoom = {.from_us = range.from_us,
+                         .to_us = range.to_us,
+                         .at_us = view.playback.now_us,
+                         .hides_future = view.presenter.on() || hides_future(document),
+                         .shortens_gaps = view.tools.compress_idle,
+                         .selected = view.chosen,
+                         .left_out = view.tools.left_out,
+                         .hidden = hidden_parts(document, view),
+                         .found = told_hits(document, view.tools.search)};
+  for (const Bookmark& bookmark : document.bookmarks())
+    zoom.flags.push_back({bookmark.event, bookmark.event < 0 ? 0 : document.trace().time_at(bookmark.event), bookmark.name});
+  return zoom;
 }
 
-std::vector<scene::Flag> flags_of(const Document& document) {
-  std::vector<scene::Flag> flags;
-  for (const Bookmark& bookmark : document.bookmarks()) {
-    const TimeUs time = bookmark.event < 0 ? 0 : document.trace().time_at(bookmark.event);
-    flags.push_back({bookmark.event, time, bookmark.name});
-  }
-  return flags;
+float timeline_px(const Ui& ui, const View& view) {
+  return view.presenter.on() ? presenter_small_px(ui.px) : ui.font(kSmallDim).px;
 }
 
-int64_t last_told(const Document& document) {
-  // The run may be known further than it is shown: to find the next part of a story, for one.
-  return hides_future(document) ? document.tape().position() : INT64_MAX;
+float timeline_height(const Ui& ui, const Document& document, const View& view) {
+  return timeline::zoomable_height(document.trace(), zoom_of(document, view), timeline_px(ui, view));
 }
 
 }  // namespace lockstep::gui

@@ -6,7 +6,7 @@
 
 #include "gui/model/panel.h"
 #include "gui/widgets/text_field.h"
-#include "scene/timeline/timeline.h"
+#include "scene/timeline/options.h"
 
 namespace lockstep::gui {
 
@@ -15,13 +15,11 @@ float tools_height(const Ui& ui, float width);
 
 void draw_tools(const Frame& frame, scene::Rect rect, Typed& typed);
 
-/// What the search has found and may be told: `until`: the last event that is no secret.
-std::span<const int64_t> found_until(const EventSearch& search, int64_t until);
-
-/// The document's bookmarks, for the timeline.
-std::vector<scene::Flag> flags_of(const Document& document);
-
-/// The last event that may be told: nobody is told what comes while he is asked for it.
-int64_t last_told(const Document& document);
+/// What the timeline shows of the document. It refers to the view's search.
+timeline::Zoom zoom_of(const Document& document, const View& view);
+/// The size of its text.
+float timeline_px(const Ui& ui, const View& view);
+/// The height that it would like, without its tools.
+float timeline_height(const Ui& ui, const Document& document, const View& view);
 
 }  // namespace lockstep::gui

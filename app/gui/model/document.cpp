@@ -100,13 +100,11 @@ std::optional<scenario::Text> Document::why_unverified(const course::Claim& clai
 void Document::refresh() {
   const Seen now = {tape_->branch(), tape_->position(), trace().size(), tape_->ended()};
   if (seen_ == now) return;
-  if (now.branch != seen_.branch || now.events < index_.events()) {
-    index_.reset();
+  if (now.branch != seen_.branch || now.events < seen_.events) {
     metrics_.reset();
     ++past_;
     bookmarks_.cut(now.branch, now.events);
   }
-  index_.extend(trace());
   seen_ = now;
   event_.reset();
   if (now.position != trace::kNoEvent) event_ = trace().event(now.position);

@@ -13,7 +13,6 @@
 #include "gui/model/bookmarks.h"
 #include "gui/model/comparison.h"
 #include "gui/model/tape.h"
-#include "scene/timeline/timeline_index.h"
 #include "trace/metrics/metrics.h"
 
 namespace lockstep::gui {
@@ -63,7 +62,6 @@ class Document {
   const scenario::Scenario& scenario() const { return tape_->scenario(); }
   /// The event just after which we look; nullopt at the start.
   const std::optional<trace::Event>& event() const { return event_; }
-  const scene::TimelineIndex& index() const { return index_; }
   /// What one would monitor, as far as it has been counted: few look at it, so that is done only when measure() is called.
   const trace::Metrics& metrics() const { return metrics_; }
   /// Counts on, for no longer than a frame may take.
@@ -94,7 +92,7 @@ class Document {
   /// The same, with more transitions after it that are ready to be played.
   void show_attempt_followed_by(const std::vector<explore::Move>& more);
 
-  /// Brings index, facts and session up to the tape: after whatever was done to it. Changes revision() if
+  /// Brings facts and session up to the tape: after whatever was done to it. Changes revision() if
   /// anything is different.
   void refresh();
   uint64_t revision() const { return revision_; }
@@ -186,7 +184,6 @@ class Document {
   std::unique_ptr<Tape> tape_;
   bool live_ = false;
   course::LiveServers live_servers_ = course::LiveServers::kLocal;
-  scene::TimelineIndex index_;
   trace::Metrics metrics_;
   Seen seen_;
   std::optional<trace::Event> event_;

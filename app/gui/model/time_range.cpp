@@ -13,7 +13,7 @@ constexpr TimeUs kShortest = 2 * kMillisecond;
 
 TimeRange shown_range(const TimeRange& range, const Document& document, TimeUs now_us) {
   if (!range.all) return range;
-  const TimeUs end = std::min(std::max(document.index().end_us(), now_us), trace::kTimeHorizon);
+  const TimeUs end = std::min(std::max(document.trace().last().time_us, now_us), trace::kTimeHorizon);
   if (document.tape().ended()) return {true, 0, std::max(end + end / 40, 100 * kMillisecond)};
   // Grows in steps, so that the picture does not crawl while a run is played.
   TimeUs to = 200 * kMillisecond;

@@ -23,7 +23,7 @@
 #include "scene/palette.h"
 #include "scene/scene.h"
 #include "scene/thing.h"
-#include "scene/timeline/timeline.h"
+#include "scene/timeline/options.h"
 #include "trace/formats/text.h"
 
 namespace lockstep::storyboard {
@@ -77,7 +77,7 @@ struct TimelineTools {
   bool open = false;
   bool typing = false;  ///< what is typed goes into the search
   bool fresh = false;   ///< it was opened by a key, which is not typed into it
-  scene::LeftOut left_out = {};
+  timeline::LeftOut left_out = {};
   EventSearch search = {};
   bool compress_idle = false;
 };

@@ -154,7 +154,7 @@ class PlaybackController final : public Controller {
 
   /// Stays within the known events: dragging must not decide how far a run is simulated.
   void seek_time(TimeUs wanted_us) {
-    const TimeUs time_us = std::clamp<TimeUs>(wanted_us, 0, document().index().end_us());
+    const TimeUs time_us = std::clamp<TimeUs>(wanted_us, 0, tape().trace().last().time_us);
     seek(tape().trace().index_at(time_us));
     view_.playback.move_playhead(std::max(view_.playback.now_us, time_us));
   }

@@ -9,7 +9,6 @@
 #include "gui/model/interventions.h"
 #include "gui/model/lesson_controls.h"
 #include "gui/model/limits.h"
-#include "gui/model/time_range.h"
 #include "gui/player/turns/turn_state.h"
 #include "gui/shell/progress_warning.h"
 #include "gui/shell/run_content.h"
@@ -17,7 +16,6 @@
 #include "gui/teaching/lecture/text_slide_panel.h"
 #include "gui/teaching/presenting/speaker_notes.h"
 #include "gui/widgets/controls.h"
-#include "scene/timeline/timeline.h"
 
 namespace lockstep::gui {
 namespace {
@@ -190,21 +188,11 @@ Layout Compositor::arrange_details(const Ui& ui, scene::Size size) const {
   const View& view = workspace_.view;
   const Document& document = *workspace_.document;
   const std::vector<std::string>& possible = workspace_.models.get<PossibleInterventions>().names;
-  const TimeRange range = shown_range(view.range, document, view.playback.now_us);
-  const float timeline = scene::timeline_height({.trace = document.trace(),
-                                                 .index = document.index(),
-                                                 .measure = ui.fonts,
-                                                 .size = {size.w, size.h},
-                                                 .font_px = ui.px,
-                                                 .language = ui.language,
-                                                 .from_us = range.from_us,
-                                                 .to_us = range.to_us,
-                                                 .flags = flags_of(document)});
   const bool presents = view.presenter.on();
   LayoutInput input = {.size = size,
                        .px = ui.px,
                        .course_open = view.course_open,
-                       .timeline_wanted = timeline,
+                       .timeline_wanted = timeline_height(ui, document, view),
                        .presents = presents,
                        .caption_wanted = view.presenter.wanted * ui.px / view.font_px,
                        .live = document.world() == World::kLive && !view.shows_class()};

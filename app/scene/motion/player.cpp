@@ -120,6 +120,7 @@ Player::Player(const trace::Trace& run, Motion motion, views::VisibleItems shown
   }
   passing_.hide_results();
   passing_.controls.clear();
+  passing_.horizon = {motion_.shots.back().position, motion_.shots.back().after.time_us};
   // A new table below the stage tells what the motion leads to.
   if (shown_.view != views::Kind::kTable && !shown_.table.empty())
     passing_.hides_table_values = !previous_ || !has_table(*previous_, shown_.table);

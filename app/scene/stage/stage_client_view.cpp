@@ -10,7 +10,7 @@
 #include "scene/stage/stage_call_site.h"
 #include "scene/stage/stage_client_note.h"
 #include "scene/stage/stage_history.h"
-#include "scene/timeline/spans.h"
+#include "trace/time_math.h"
 #include "trace/formats/text.h"
 #include "trace/locks.h"
 
@@ -26,7 +26,7 @@ constexpr TimeUs kJustNow = 100;          // a shorter time would be shown as 0 
 
 std::string process_text(const StageInput& input, const Member& member) {
   const trace::ClientRow& row = *member.row;
-  const TimeUs since = between(row.process_since_us, now_of(input));
+  const TimeUs since = trace::between(row.process_since_us, now_of(input));
   const std::string span = span_text(since, input.language);
   const auto timed = [&](i18n::Key with_span, i18n::Key just_now) {
     return since < kJustNow ? i18n::tr(input.language, just_now) : i18n::tr(input.language, with_span, span);
@@ -302,10 +302,10 @@ SessionView lease_view(const StageInput& input, const Member& member) {
   view.left = 1;
   view.text = std::string(i18n::message(input.language, "scene.lease_forever"));
   if (own.key->expires_us < 0) return view;
-  const TimeUs left = between(now_of(input), own.key->expires_us);
-  const TimeUs whole = std::max<TimeUs>(between(own.key->since_us, own.key->expires_us), 1);
+  const TimeUs left = trace::between(now_of(input), own.key->expires_us);
+  const TimeUs whole = std::max<TimeUs>(trace::between(own.key->since_us, own.key->expires_us), 1);
   // Redis truncates its clock to milliseconds, which makes the stored TTL slightly shorter than the requested one.
-  const TimeUs ttl = between(1 - kMillisecond, whole) / kMillisecond * kMillisecond;
+  const TimeUs ttl = trace::between(1 - kMillisecond, whole) / kMillisecond * kMillisecond;
   view.left = std::clamp(static_cast<float>(left) / static_cast<float>(whole), 0.0f, 1.0f);
   view.role = view.left < 1.0f / 3 ? Role::kWarn : Role::kTextDim;
   view.text =
@@ -414,11 +414,11 @@ SessionView session_view(const StageInput& input, const std::string& id) {
     view.brief_text = i18n::message(language, has_leader ? "scene.side_no_quorum" : "scene.no_leader_counts_briefly");
     return view;
   }
-  const TimeUs left = between(now_of(input), session->expires_us);
-  const TimeUs whole = std::max<TimeUs>(between(session->heard_us, session->expires_us), 1);
+  const TimeUs left = trace::between(now_of(input), session->expires_us);
+  const TimeUs whole = std::max<TimeUs>(trace::between(session->heard_us, session->expires_us), 1);
   view.left = std::clamp(static_cast<float>(left) / static_cast<float>(whole), 0.0f, 1.0f);
   view.role = view.left < 1.0f / 3 ? Role::kWarn : Role::kTextDim;
-  const TimeUs tick = std::max<TimeUs>(between(session->timeout_us, whole), 0);
+  const TimeUs tick = std::max<TimeUs>(trace::between(session->timeout_us, whole), 0);
   view.tick = static_cast<float>(tick) / static_cast<float>(whole);
   // Counted in two phases, so that the number never exceeds the timeout that the client asked for.
   view.countdown = span_text(left > tick ? left - tick : left, language);

@@ -6,7 +6,7 @@
 #include "i18n/messages.h"
 #include "scene/stage/message_label.h"
 #include "scene/stage/stage_views.h"
-#include "scene/timeline/spans.h"
+#include "trace/time_math.h"
 #include "trace/formats/text.h"
 #include "trace/names.h"
 #include "trace/quorum.h"
@@ -156,8 +156,8 @@ void add_messages(const StageInput& input, StageModel& model) {
     const auto from = places.find(link->from);
     const auto to = places.find(link->to);
     if (from == places.end() || to == places.end()) continue;
-    const TimeUs whole = std::max<TimeUs>(between(message.sent_us, message.due_us), 1);
-    const TimeUs gone = between(message.sent_us, now_of(input));
+    const TimeUs whole = std::max<TimeUs>(trace::between(message.sent_us, message.due_us), 1);
+    const TimeUs gone = trace::between(message.sent_us, now_of(input));
     model.quorum_messages.push_back(
         {.id = id,
          .from = from->second,

@@ -6,8 +6,8 @@
 #include "recipes/traits.h"
 #include "scene/stage/stage_resources.h"
 #include "scene/stage/stage_views.h"
-#include "scene/timeline/spans.h"
 #include "trace/summary/incidents.h"
+#include "trace/time_math.h"
 
 namespace lockstep::scene {
 namespace {
@@ -98,7 +98,7 @@ ReplyView last_reply(const StageInput& input, const Member& member) {
   const recipes::Traits traits = recipes::traits_of(member.spec->options);
   if (traits.is_console) return console_reply(events, traits.commands);
   constexpr TimeUs kErrorShownFor = kSecond;
-  events.stop_at(between(kErrorShownFor, now_of(input)));
+  events.stop_at(trace::between(kErrorShownFor, now_of(input)));
   const std::string result = previous_result(events);
   // A single-node lock sets its watch right after the failed create, which is the reason why it waits.
   const bool waits_for_node = traits.single_node && member.row->belief == recipes::Belief::kWaiting;
@@ -235,7 +235,7 @@ std::vector<std::string> notified_by_last_release(const StageInput& input) {
   std::vector<std::string> clients;
   for (int64_t i = release + 1; i < end; ++i) {
     const trace::Trace& history = *input.history;
-    if (between(history.time_at(release), history.time_at(i)) > kFiredWithin) break;
+    if (trace::between(history.time_at(release), history.time_at(i)) > kFiredWithin) break;
     if (history.kind_at(i) == trace::EventKind::kWatchFired) clients.push_back(history.event(i).data.peer);
   }
   return clients;

@@ -10,8 +10,8 @@
 #include "scene/stage/stage_ledger_reads.h"
 #include "scene/stage/stage_resources.h"
 #include "scene/stage/stage_views.h"
-#include "scene/timeline/spans.h"
 #include "trace/damage.h"
+#include "trace/time_math.h"
 
 namespace lockstep::scene {
 namespace {
@@ -220,7 +220,7 @@ void add_leases(const StageInput& input, const Census& census, LedgerView& view)
     const Member* worker = member_named(census, line.who);
     const TimeUs lease_us = worker == nullptr ? 0 : behavior_of(*worker).lease_us;
     if (lease_us == 0) continue;
-    const TimeUs left = between(between(event.time_us, now_of(input)), lease_us);
+    const TimeUs left = trace::between(trace::between(event.time_us, now_of(input)), lease_us);
     add_part(line.verdict, left > 0 ? i18n::tr(input.language, "scene.task_lease", span_text(left, input.language))
                                     : i18n::tr(input.language, "scene.task_lease_expired"));
   }

@@ -14,7 +14,7 @@
 #include "scene/stage/stage_history.h"
 #include "scene/stage/stage_queue_marks.h"
 #include "scene/stage/stage_views.h"
-#include "scene/timeline/spans.h"
+#include "trace/time_math.h"
 
 namespace lockstep::scene {
 namespace {
@@ -218,7 +218,7 @@ void add_fired_watches(const StageInput& input, const ShownClients& shown, Stage
   const trace::Trace& history = *input.history;
   const int64_t first = std::max<int64_t>(counters.last_release, 0);
   for (int64_t i = history.index_at(input.snapshot.time_us); i >= first; --i) {
-    if (between(history.time_at(i), now_of(input)) > kMarkedFor) break;
+    if (trace::between(history.time_at(i), now_of(input)) > kMarkedFor) break;
     if (history.kind_at(i) != trace::EventKind::kWatchFired) continue;
     const trace::Event event = history.event(i);
     const int64_t column = shown.column(event.data.peer);

@@ -7,8 +7,8 @@
 #include "recipes/traits.h"
 #include "scene/stage/stage_history.h"
 #include "scene/stage/stage_views.h"
-#include "scene/timeline/spans.h"
 #include "trace/quorum.h"
+#include "trace/time_math.h"
 
 namespace lockstep::scene {
 namespace {
@@ -150,7 +150,7 @@ Wake wake_of(const StageInput& input, const Member& member, const ClientView& cl
   if (const std::optional<TimeUs> sent_us = notification_sent_us(input.snapshot, client)) {
     constexpr TimeUs kDelayedAfter = 250 * kMillisecond;
     const bool blocked = is_blocked(input.snapshot, client.server, client.id);
-    return blocked || between(*sent_us, now_of(input)) > kDelayedAfter ? Wake::kNone : Wake::kWaking;
+    return blocked || trace::between(*sent_us, now_of(input)) > kDelayedAfter ? Wake::kNone : Wake::kWaking;
   }
   if (has_watch(input.snapshot, row)) return client.holds ? Wake::kNone : Wake::kWaitingAgain;
   const bool blocked_without_watch =

@@ -10,7 +10,7 @@
 #include "scene/span_text.h"
 #include "scene/stage/stage_resources.h"
 #include "scene/stage/stage_views.h"
-#include "scene/timeline/spans.h"
+#include "trace/time_math.h"
 
 namespace lockstep::scene {
 namespace {
@@ -254,7 +254,8 @@ RequestLine command_line(const StageInput& input, const RedisHistory& history, c
   constexpr TimeUs kAgeShownAfter = 100 * kMillisecond;
   TimeUs ran_us = -1;
   for (const RedisResult& result : results) ran_us = std::max(ran_us, result.ran_us);
-  if (const TimeUs age = between(ran_us < 0 ? sent.front().time_us : ran_us, now_of(input)); age >= kAgeShownAfter) {
+  if (const TimeUs age = trace::between(ran_us < 0 ? sent.front().time_us : ran_us, now_of(input));
+      age >= kAgeShownAfter) {
     line.age = i18n::tr(input.language, ran_us < 0 ? "scene.redis_sent_ago" : "scene.redis_ran_ago",
                         span_text(age, input.language));
   }
@@ -271,8 +272,9 @@ void add_keys(const StageInput& input, const Census& census, StageModel& model) 
     const trace::KeyRow* key = trace::find(input.snapshot.keys, server.id + " " + input.scenario.lock_path);
     if (key == nullptr || trace::find(input.snapshot.servers, server.id)->process == trace::Process::kCrashed) continue;
     const std::string ttl =
-        key->expires_us < 0 ? i18n::tr(input.language, "scene.lease_forever")
-                            : span_text(std::max<TimeUs>(between(now_of(input), key->expires_us), 0), input.language);
+        key->expires_us < 0
+            ? i18n::tr(input.language, "scene.lease_forever")
+            : span_text(std::max<TimeUs>(trace::between(now_of(input), key->expires_us), 0), input.language);
     model.redis.keys.push_back({server.id, key->owner, hue_number(census, key->owner), quoted_value(key->value), ttl});
     server.tooltip += "\n" + key->key + " = " + key->value + "\nTTL " + ttl;
   }

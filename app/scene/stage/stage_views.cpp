@@ -5,7 +5,7 @@
 #include "i18n/messages.h"
 #include "scene/stage/message_label.h"
 #include "scene/stage/stage_resources.h"
-#include "scene/timeline/spans.h"
+#include "trace/time_math.h"
 #include "trace/formats/text.h"
 
 namespace lockstep::scene {
@@ -63,8 +63,8 @@ MessageView message_view(const StageInput& input, const std::string& id, const t
   view.with_resource = is_resource(input, link.from) || is_resource(input, link.to);
   view.blocked = link.cut || link.held;
   view.ping = message.what == "ping" || message.what == "pong";
-  const TimeUs whole = std::max<TimeUs>(between(message.sent_us, message.due_us), 1);
-  const TimeUs gone = between(message.sent_us, now_of(input));
+  const TimeUs whole = std::max<TimeUs>(trace::between(message.sent_us, message.due_us), 1);
+  const TimeUs gone = trace::between(message.sent_us, now_of(input));
   view.progress = std::clamp(static_cast<float>(gone) / static_cast<float>(whole), 0.0f, 1.0f);
   view.label = translated_message(message.what, input.language);
   if (message.what == "write")

@@ -1,230 +1,206 @@
+// The three forms of the timeline differ in their lanes, their period and their scale.
 #include "scene/timeline/timeline.h"
 
 #include <algorithm>
+#include <cmath>
+#include <utility>
 
-#include "i18n/messages.h"
-#include "scene/span_text.h"
-#include "scene/stage/stage_bands.h"
-#include "scene/thing.h"
-#include "scene/timeline/spans.h"
-#include "scene/timeline/timeline_content.h"
-#include "scene/timeline/timeline_cuts.h"
+#include "scene/timeline/chart.h"
+#include "scene/views/parts.h"
+#include "trace/time_math.h"
 
-namespace lockstep::scene {
+namespace lockstep::timeline {
 namespace {
 
-/// Compresses each idle stretch that takes at least a fortieth of the range.
-void compress_idle(const TimelineInput& input, TimeAxis& axis) {
-  TimeUs active = between(input.from_us, input.to_us);
-  const TimeUs shortest = std::max<TimeUs>(active / 40, 100 * kMillisecond);
-  const auto add = [&](TimeUs from_us, TimeUs to_us) {
-    const IdleStretch visible = {std::max(from_us, input.from_us), std::min(to_us, input.to_us)};
-    if (between(visible.from_us, visible.to_us) < shortest) return;
-    axis.compressed.push_back(visible);
-    active -= between(visible.from_us, visible.to_us);
-  };
-  // While a prediction is open, the axis must not reveal when the next event happens.
-  const TimeUs known = input.hides_future ? std::min(input.at_us, input.to_us) : input.to_us;
-  const std::vector<IdleStretch>& idle = input.index.idle();
-  auto next =
-      std::partition_point(idle.begin(), idle.end(), [&](const auto& one) { return one.to_us <= input.from_us; });
-  for (; next != idle.end() && next->from_us < known; ++next) add(next->from_us, std::min(next->to_us, known));
-  add(input.index.last_activity_us(), known);
-  add(known, input.to_us);
-  axis.compressed_us = std::clamp<TimeUs>(active / std::max<TimeUs>(8, 2 * std::ssize(axis.compressed)), 1, shortest);
+using views::Sheet;
+
+constexpr size_t kCompactLanesMax = 5;
+constexpr size_t kZoomableClientsMax = 8;
+constexpr size_t kUsualZoomableClients = 4;
+
+/// All that the axis has room for. In a lesson, that may be more than the moment shows.
+trace::Interval axis_period(const Sheet& sheet) {
+  const views::VisibleItems& shown = sheet.shown;
+  const TimeUs now_us = std::min(sheet.moment.snapshot.time_us, trace::kTimeHorizon);
+  if (shown.scrub) return {std::min(shown.scrub->from_us, now_us), now_us, sheet.moment.position};
+  if (shown.is_steady) return {std::max<TimeUs>(0, now_us - views::kSteadySpanUs), now_us, sheet.moment.position};
+  if (!shown.horizon) return {0, now_us, sheet.moment.position};
+  return {0, std::max(now_us, shown.horizon->time_us), std::max(sheet.moment.position, shown.horizon->position)};
 }
 
-TimeAxis axis_of(const TimelineInput& input, const TimelineRows& rows) {
-  TimeAxis axis = {rows.plot.x, rows.plot.right(), input.from_us, input.to_us};
-  if (input.compress_idle) compress_idle(input, axis);
-  return axis;
+/// A motion must not show where it leads.
+trace::Interval drawn_period(const Sheet& sheet) {
+  trace::Interval period = axis_period(sheet);
+  if (!sheet.shown.horizon || sheet.shown.horizon->was_seen) return period;
+  return {period.from_us, sheet.moment.snapshot.time_us, sheet.moment.position};
 }
 
-/// The time from the start of the axis, with compressed stretches counted as drawn.
-double drawn_time(const TimeAxis& axis, TimeUs time_us) {
-  auto drawn = static_cast<double>(between(axis.from_us, time_us));
-  for (const IdleStretch& idle : axis.compressed) {
-    if (idle.from_us >= time_us) break;
-    const double scale =
-        static_cast<double>(axis.compressed_us) / static_cast<double>(between(idle.from_us, idle.to_us));
-    drawn -= (1 - scale) * static_cast<double>(between(idle.from_us, std::min(time_us, idle.to_us)));
+Chart lesson_chart(const Sheet& sheet, Form form) {
+  std::vector<std::string> clients = views::shown_clients(sheet);
+  const size_t others = lanes_for(sheet, form, {}).size();
+  const size_t room = form == Form::kCompact ? kCompactLanesMax - std::max<size_t>(1, others) : clients.size();
+  clients = chosen_clients(trace::history_of(sheet.moment.run), clients, axis_period(sheet), room);
+  return {.form = form, .period = drawn_period(sheet), .lanes = lanes_for(sheet, form, clients)};
+}
+
+/// The lanes of a run that plays on change, and its axis must not move with their names.
+float steady_names_width(const Sheet& sheet, const Chart& chart) {
+  std::vector<std::string> longest;
+  for (const auto* clients : {&sheet.shown.cast, &sheet.shown.folded}) {
+    const auto is_shorter = [](const std::string& one, const std::string& other) { return one.size() < other.size(); };
+    if (!clients->empty()) longest.push_back(*std::max_element(clients->begin(), clients->end(), is_shorter));
   }
-  return drawn;
+  const std::string widest_letter = sheet.say("picture.history.thinks", "W");
+  return std::max({names_width(sheet, chart), names_width(sheet, {.lanes = lanes_for(sheet, chart.form, longest)}),
+                   sheet.width(widest_letter, sheet.small)});
 }
 
-void draw_compressed(Canvas& canvas, const Plot& plot) {
-  const Rect& area = plot.rows.plot;
-  for (const IdleStretch& idle : plot.axis.compressed) {
-    const float left = plot.axis.x_of(idle.from_us);
-    const Rect rect = {left, area.y, plot.axis.x_of(idle.to_us) - left, area.h};
-    const std::string length = span_text(between(idle.from_us, idle.to_us), plot.input.language);
-    canvas.open_floating("idle/" + std::to_string(idle.from_us), rect,
-                         i18n::tr(plot.input.language, "scene.compressed", length));
-    canvas.hatch(rect, 0.8f * plot.rows.sizes.u, {ink(Role::kLine, 0.6f), 0.06f * plot.rows.sizes.u});
-    canvas.close();
+views::TimeScale lesson_scale(const Sheet& sheet, const Chart& chart, scene::Rect axis, std::optional<TimeUs> end_us) {
+  constexpr TimeUs kLeastSteadyUs = 10 * kSecond;
+  constexpr TimeUs kLongestGapUs = 4 * kSecond;  // A lesson's pause may be a hundred times as long as its writes.
+  const trace::Interval period = axis_period(sheet);
+  if (sheet.shown.scrub) return views::TimeScale::scrubbed(*sheet.shown.scrub, axis.x, axis.w);
+  if (sheet.shown.is_steady)
+    return views::TimeScale::even(period.from_us, std::max(kLeastSteadyUs, period.to_us), axis.x, axis.w);
+  Chart whole = chart;
+  if (whole.period.to_us != period.to_us || whole.period.last_event != period.last_event) {
+    whole = lesson_chart(sheet, chart.form);
+    whole.period = period;
+    fill_chart(sheet, whole);
   }
+  const bool is_compact = chart.form == Form::kCompact;
+  return views::TimeScale::spread({.to_us = std::max(period.to_us, end_us.value_or(0)),
+                                   .clearances = clearances_of(sheet, whole, axis.w),
+                                   .longest_gap_us = is_compact ? kLongestGapUs : 0,
+                                   .grows_in_steps = is_compact},
+                                  axis.x, axis.w);
 }
 
-void draw_lanes(Canvas& canvas, const Plot& plot) {
-  const TimelineRows& rows = plot.rows;
-  const Sizes& s = rows.sizes;
-  for (size_t i = 0; i < rows.rows.size(); ++i) {
-    const TimelineRow& row = rows.rows[i];
-    if (row.blank) continue;
-    const bool client = row.kind == TimelineRow::Kind::kClient;
-    const bool folded = row.kind == TimelineRow::Kind::kFolded;
-    const Rect label = {rows.label_x, row.top, rows.label_w, row.h};
-    canvas.open(
-        folded ? region_id(ThingKind::kFoldedClients, std::to_string(i)) : region_id(ThingKind::kLane, row.name),
-        label);
-    if (client && !row.left_out) {
-      const float height = std::min(1.5f * s.u, 0.9f * row.h);
-      draw_badge(canvas, s, row.name,
-                 {.at = {label.x, row.y},
-                  .height = height,
-                  .width_max = label.w,
-                  .number = plot.input.index.number_of(row.lane)});
-    } else {
-      canvas.text({label.x, row.y - s.small_h / 2, label.w, s.small_h}, row.name,
-                  {.size = s.small, .ink = ink(folded || row.left_out ? Role::kTextDim : Role::kText)});
+/// The window lets the user select a fault.
+void add_fault_regions(Sheet& sheet, const Chart& chart, const Slots& slots) {
+  size_t count = 0;
+  for (size_t lane = 0; lane < chart.lanes.size(); ++lane) {
+    for (const Bar& bar : chart.lanes[lane].bars) {
+      if (bar.kind != BarKind::kFault || chart.lanes[lane].kind != LaneKind::kClient) continue;
+      sheet.add(region_id(scene::ThingKind::kFaultBar, chart.lanes[lane].owner, std::to_string(++count)),
+                slots.span(lane, bar), {}, [](scene::Canvas&) {});
     }
-    canvas.close();
-    if (row.left_out) continue;
-    const bool chosen = client && row.name == plot.input.chosen;
-    canvas.line({rows.plot.x, row.y}, {rows.plot.right(), row.y},
-                {ink(chosen ? Role::kAccent : Role::kLine, chosen ? 0.8f : 1.0f), 0.07f * s.u,
-                 folded ? LineStyle::kDotted : LineStyle::kSolid});
   }
 }
 
-/// Where the scrubber says its time; empty if it is out of view.
-Rect bubble_of(Canvas& canvas, const Plot& plot) {
-  if (plot.input.at_us < plot.input.from_us || plot.input.at_us > plot.input.to_us) return {};
-  const Sizes& s = plot.rows.sizes;
-  const Rect& axis = plot.rows.axis;
-  const float width = canvas.width(trace::time_text(plot.input.at_us), s.small_bold) + 1.2f * s.u;
-  const float least = axis.x - 0.8f * s.u;
-  const float most = std::max(least, axis.right() + 1.8f * s.u - width);
-  const float left = std::clamp(plot.axis.x_of(plot.input.at_us) - width / 2, least, most);
-  return {left, axis.y + 0.35f * s.u, width, s.small_h + 0.4f * s.u};
+void draw_in_picture(Sheet& sheet, scene::Rect area, Form form, std::optional<TimeUs> end_us) {
+  Chart chart = lesson_chart(sheet, form);
+  fill_chart(sheet, chart);
+  Slots slots = slots_in(sheet, chart, area,
+                         sheet.shown.is_steady ? steady_names_width(sheet, chart) : names_width(sheet, chart));
+  slots.scale = lesson_scale(sheet, chart, slots.axis, end_us);
+  if (!sheet.shown.is_steady && !end_us) slots.tail = views::kTailEm * sheet.u;
+  draw_chart(sheet, chart, slots);
+  if (sheet.shown.scrub) add_fault_regions(sheet, chart, slots);
 }
 
-void draw_axis(Canvas& canvas, const Plot& plot) {
-  const TimelineRows& rows = plot.rows;
-  const Sizes& s = rows.sizes;
-  canvas.open("timeline/axis", rows.axis);
-  const float y = rows.axis.y + 0.35f * s.u;
-  canvas.line({rows.axis.x, y}, {rows.axis.right(), y}, {ink(Role::kLine), 0.16f * s.u});
-  TimeUs step = tick_step(between(plot.input.from_us, plot.input.to_us), rows.axis.w, 6.5f * s.u);
-  std::vector<TimeUs> ticks;
-  if (plot.axis.compressed.empty()) {
-    const TimeUs first = (plot.input.from_us + step - 1) / step * step;
-    for (TimeUs time = first; time <= plot.input.to_us; time += step) ticks.push_back(time);
-  } else {
-    step = 10 * kMillisecond;
-    ticks.push_back(plot.input.from_us);
-    for (const IdleStretch& idle : plot.axis.compressed) ticks.insert(ticks.end(), {idle.from_us, idle.to_us});
-  }
-  const Rect bubble = bubble_of(canvas, plot).inset(-0.3f * s.u);
-  float free_from = rows.axis.x;
-  for (const TimeUs time : ticks) {
-    const float x = plot.axis.x_of(time);
-    canvas.line({x, y}, {x, y + 0.35f * s.u}, {ink(Role::kLine), 0.08f * s.u});
-    const std::string text = tick_text(time, step);
-    const float width = canvas.width(text, s.small);
-    const float left = std::clamp(x - width / 2, rows.axis.x, std::max(rows.axis.x, rows.axis.right() - width));
-    if (left < free_from || (left < bubble.right() && bubble.x < left + width)) continue;
-    free_from = left + width + 0.6f * s.u;
-    canvas.text({left, y + 0.4f * s.u, width, s.small_h}, text, {.size = s.small, .ink = ink(Role::kTextDim)});
-  }
-  canvas.close();
+bool has_had_fault(const Sheet& sheet, const std::vector<std::string>& clients) {
+  const trace::History& history = trace::history_of(sheet.moment.run);
+  const int64_t position = axis_period(sheet).last_event;
+  return std::any_of(clients.begin(), clients.end(), [&](const std::string& client) {
+    const trace::ClientHistory* own = history.find_client(client);
+    return own != nullptr && own->troubles.has_changed_by(position);
+  });
 }
 
-/// What has not happened yet at the position is veiled, or covered.
-void draw_veil(Canvas& canvas, const Plot& plot) {
-  const Rect& area = plot.rows.plot;
-  const float x = std::max(area.x, plot.axis.x_of(plot.input.at_us));
-  if (x >= area.right()) return;
-  canvas.box({x, area.y, area.right() - x, area.h}, 0, ink(Role::kBackground, plot.input.hides_future ? 1.0f : 0.6f));
+/// Of the lanes that are not those of clients.
+size_t other_zoomable_lanes(const trace::Trace& run) {
+  const size_t servers = run.last().servers.size();
+  return (servers > 1 ? servers : 0) + (has_value(run) ? 2 : 1);
 }
 
-void draw_scrubber(Canvas& canvas, const Plot& plot) {
-  const Sizes& s = plot.rows.sizes;
-  const Rect bubble = bubble_of(canvas, plot);
-  if (bubble.w <= 0) return;
-  canvas.open_floating("timeline/scrubber", bubble);
-  canvas.box(bubble, bubble.h / 2, ink(Role::kAccent));
-  canvas.text({bubble.x + 0.6f * s.u, bubble.y + 0.2f * s.u, bubble.w - 1.2f * s.u, s.small_h},
-              trace::time_text(plot.input.at_us),
-              {.size = s.small_bold, .ink = ink(Role::kBackground), .align = Align::kCenter});
-  canvas.close();
+float zoomable_height_em(size_t lanes, const Zoom& zoom, float gap_em) {
+  const float flags_em = zoom.flags.empty() ? 0 : views::kBarEm;
+  return flags_em + 2 * views::kTimeLabelsEm + views::kAxisGapEm + static_cast<float>(lanes) * (views::kBarEm + gap_em);
 }
 
-/// The scrubber's line, interrupted wherever it would cross a label.
-void add_playhead(Scene& scene, const Plot& plot) {
-  if (plot.input.at_us < plot.input.from_us || plot.input.at_us > plot.input.to_us) return;
-  const float u = plot.rows.sizes.u;
-  const float x = plot.axis.x_of(plot.input.at_us);
-  const float end = plot.rows.axis.y + 0.35f * u;
-  std::vector<std::pair<float, float>> gaps = {{end, end}};
-  for (const Shape& shape : scene.shapes) {
-    const Text* label = std::get_if<Text>(&shape);
-    if (label == nullptr || label->rect.y >= end) continue;
-    if (x > label->rect.x - 0.5f * u && x < label->rect.right() + 0.5f * u)
-      gaps.emplace_back(label->rect.y, label->rect.bottom());
-  }
-  std::sort(gaps.begin(), gaps.end());
-  float y = plot.rows.plot.y;
-  for (const auto& [top, bottom] : gaps) {
-    if (top > y) scene.shapes.emplace_back(Line{{x, y}, {x, top}, {ink(Role::kAccent), 0.12f * u}});
-    y = std::max(y, bottom);
-  }
+Chart zoomable_chart(const Sheet& sheet, const Zoom& zoom, const trace::Interval& period) {
+  Chart chart = {Form::kZoomable, &zoom, period, lanes_for(sheet, Form::kZoomable, sheet.shown.cast)};
+  std::erase_if(chart.lanes, [&](const Lane& lane) {
+    if (lane.kind == LaneKind::kValue) return zoom.hidden.database;
+    return lane.kind != LaneKind::kClient && zoom.hidden.servers;
+  });
+  for (Lane& lane : chart.lanes) lane.is_hidden = zoom.left_out.lanes.contains(lane.owner);
+  fill_chart(sheet, chart);
+  return chart;
+}
+
+views::TimeScale zoomable_scale(const Sheet& sheet, const Chart& chart, scene::Rect axis) {
+  constexpr TimeUs kGapsPerRange = 40;
+  constexpr TimeUs kLeastGapUs = 100 * kMillisecond;
+  const Zoom& zoom = *chart.zoom;
+  if (!zoom.shortens_gaps) return views::TimeScale::even(zoom.from_us, zoom.to_us, axis.x, axis.w);
+  return views::TimeScale::spread({zoom.from_us, zoom.to_us, clearances_of(sheet, chart, axis.w),
+                                   std::max(kLeastGapUs, (zoom.to_us - zoom.from_us) / kGapsPerRange)},
+                                  axis.x, axis.w);
 }
 
 }  // namespace
 
-float TimeAxis::x_of(TimeUs time_us) const {
-  const double part = drawn_time(*this, time_us) / std::max(drawn_time(*this, to_us), 1.0);
-  return static_cast<float>(static_cast<double>(left) + part * static_cast<double>(right - left));
+std::optional<views::Band> compact_band(const Sheet& sheet) {
+  if (!sheet.shown.has_history) return std::nullopt;
+  const std::vector<std::string> clients = views::shown_clients(sheet);
+  // In a lesson, timing becomes the point with the first fault.
+  if (clients.empty() || (!sheet.shown.is_steady && !has_had_fault(sheet, clients))) return std::nullopt;
+  // One that is dragged while its run plays on keeps its size, whatever happens above it.
+  const bool is_fixed = sheet.shown.scrub.has_value();
+  const size_t wanted = clients.size() + lanes_for(sheet, Form::kCompact, {}).size();
+  const Chart outline = {.lanes = std::vector<Lane>(is_fixed ? kCompactLanesMax : std::min(kCompactLanesMax, wanted))};
+  views::Band band = {"history", [outline](const Sheet& own, float /*width*/) { return height_for(own, outline); },
+                      [](Sheet& own, scene::Rect area) { draw_in_picture(own, area, Form::kCompact, {}); }};
+  band.densities = [](const views::Look& /*look*/) {
+    return views::Densities{views::TextSize::kSmall, views::Density::kRoomy, views::Density::kCompact};
+  };
+  return band;
 }
 
-TimeUs TimeAxis::time_of(float x) const {
-  if (x <= left || right <= left) return from_us;
-  if (x >= right) return to_us;
-  const double part = static_cast<double>(x - left) / static_cast<double>(right - left);
-  double time = part * drawn_time(*this, to_us);
-  for (const IdleStretch& idle : compressed) {
-    const double crossed =
-        (time - static_cast<double>(between(from_us, idle.from_us))) / static_cast<double>(compressed_us);
-    time += std::clamp(crossed, 0.0, 1.0) * static_cast<double>(between(idle.from_us, idle.to_us) - compressed_us);
-  }
-  return from_us + static_cast<TimeUs>(time);
+views::Band full_band(std::optional<TimeUs> end_us) {
+  const auto height = [](const Sheet& sheet, float /*width*/) {
+    return height_for(sheet, lesson_chart(sheet, Form::kFull));
+  };
+  return {"timeline", height,
+          [end_us](Sheet& sheet, scene::Rect area) { draw_in_picture(sheet, area, Form::kFull, end_us); }};
 }
 
-TimeAxis time_axis(const TimelineInput& input) { return axis_of(input, rows_of(input)); }
-
-Scene compose_timeline(const TimelineInput& input) {
-  const TimelineRows rows = rows_of(input);
-  const Plot plot{input, rows, axis_of(input, rows)};
-  Canvas canvas(input.size, input.measure);
-  draw_lanes(canvas, plot);
-  canvas.open("band/plot", rows.plot);
-  LabelRoom room(rows.rows.size());
-  draw_compressed(canvas, plot);
-  const std::vector<CutLabel> cut_labels = draw_cut_bands(canvas, plot, room);
-  draw_flights(canvas, plot);
-  draw_spans(canvas, plot, room);
-  draw_veil(canvas, plot);
-  draw_cut_labels(canvas, plot, cut_labels);
-  draw_marks(canvas, plot, room);
-  canvas.close();
-  draw_axis(canvas, plot);
-  draw_found(canvas, plot);
-  draw_flags(canvas, plot);
-  draw_scrubber(canvas, plot);
-  Scene scene = canvas.take();
-  add_playhead(scene, plot);
-  return scene;
+float zoomable_height(const trace::Trace& run, const Zoom& zoom, float px) {
+  const size_t lanes = std::min(run.last().clients.size(), kUsualZoomableClients) + other_zoomable_lanes(run);
+  return std::ceil(zoomable_height_em(lanes, zoom, views::kZoomableGapEm) * px);
 }
 
-}  // namespace lockstep::scene
+views::Picture compose_zoomable(const views::Moment& moment, const Zoom& zoom, const views::Look& look) {
+  const trace::Trace& run = moment.run;
+  const trace::History& history = trace::history_of(run);
+  const TimeUs known_us = zoom.hides_future ? zoom.at_us : std::max(zoom.at_us, run.last().time_us);
+  const trace::Interval period = {std::min(zoom.from_us, known_us), std::min(zoom.to_us, known_us),
+                                  zoom.hides_future ? moment.position : run.size() - 1};
+  const size_t others = other_zoomable_lanes(run);
+  const auto height_em = [&](size_t clients) { return zoomable_height_em(clients + others, zoom, views::kLaneGapEm); };
+  size_t room = std::min(history.clients.size(), kZoomableClientsMax);
+  while (room > 2 && height_em(room) * look.px > look.size.h) --room;
+  std::vector<std::string> clients;
+  clients.reserve(history.clients.size());
+  for (const trace::ClientHistory& client : history.clients) clients.push_back(client.id);
+  views::VisibleItems shown = {.pointers = {"/clients"},
+                               .cast = chosen_clients(history, clients, period, room, zoom.selected)};
+  std::erase_if(clients,
+                [&](const std::string& id) { return std::count(shown.cast.begin(), shown.cast.end(), id) > 0; });
+  shown.folded = std::move(clients);
+  if (has_value(run)) shown.pointers.push_back("/resources/" + run.header().scenario.resource.id);
+  views::Look fitted = look;
+  fitted.least_px = fitted.px = std::min(look.px, look.size.h / height_em(room));
+  Sheet sheet(moment, shown, fitted, {views::TextSize::kLeast});
+  const Chart chart = zoomable_chart(sheet, zoom, period);
+  const float margin = fitted.margin().w;
+  Slots slots = slots_in(sheet, chart, {margin, 0, std::max(1.0F, look.size.w - 2 * margin), look.size.h},
+                         std::max(names_width(sheet, chart), views::kZoomableNamesEm * sheet.u));
+  slots.scale = zoomable_scale(sheet, chart, slots.axis);
+  draw_chart(sheet, chart, slots);
+  return std::move(sheet.picture);
+}
+
+}  // namespace lockstep::timeline

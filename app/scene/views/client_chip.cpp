@@ -14,6 +14,7 @@
 #include "scene/views/parts.h"
 #include "scene/views/queue.h"
 #include "trace/quorum.h"
+#include "trace/troubles.h"
 
 namespace lockstep::views {
 namespace {
@@ -83,7 +84,7 @@ class ClientDetails {
       if (!view.note.empty()) add(own_ + "/call_site", view.stuck ? view.chip : view.note.front(), Role::kWarn);
     }
     if (shows("/connection")) {
-      add(own_ + "/connection", connection_words(row_, sheet_.look.language),
+      add(own_ + "/connection", connection_words(trace::known_connection(row_), sheet_.look.language),
           row_.connection == trace::Connection::kConnected ? Role::kText : Role::kWarn);
     }
     if (shows("/guid")) {
@@ -241,11 +242,10 @@ class ClientDetails {
 
 }  // namespace
 
-std::string connection_words(const trace::ClientRow& row, i18n::Language language) {
-  switch (row.connection) {
+std::string connection_words(trace::Connection connection, i18n::Language language) {
+  switch (connection) {
     case trace::Connection::kConnected: return i18n::tr(language, "picture.connection.connected");
-    case trace::Connection::kConnecting:
-      return row.session.empty() ? "" : i18n::tr(language, "picture.connection.lost");
+    case trace::Connection::kConnecting: return i18n::tr(language, "picture.connection.lost");
     case trace::Connection::kExpired: return i18n::tr(language, "picture.connection.expired");
     default: return {};
   }

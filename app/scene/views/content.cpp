@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "scene/timeline/timeline.h"
 #include "scene/views/annotations.h"
 #include "scene/views/folded_cast.h"
 #include "scene/views/parts.h"
@@ -29,7 +30,7 @@ Content content_of(const Sheet& sheet) {
   const VisibleItems& shown = sheet.shown;
   Content content;
   if (shown.view == Kind::kTimeline) {
-    content.bands.push_back(timeline_band(sheet.moment.snapshot.time_us + kSecond));
+    content.bands.push_back(timeline::full_band());
   } else if (shown.view == Kind::kTable) {
     if (!shown.table.empty()) content.bands.push_back(table_band(true));
   } else {
@@ -38,7 +39,7 @@ Content content_of(const Sheet& sheet) {
   const bool has_extras = content.stage && sheet.densities.has_extras;
   if (shown.view == Kind::kCode || has_extras) content.code = listing_panels(sheet);
   if (has_extras && content.code.empty())
-    content.below = shown.table.empty() ? history_band(sheet) : std::optional(table_band(false));
+    content.below = shown.table.empty() ? timeline::compact_band(sheet) : std::optional(table_band(false));
   annotate(sheet, content);
   return content;
 }

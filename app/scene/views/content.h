@@ -103,6 +103,8 @@ struct Band {
   std::function<flex::Extent(const Sheet&, float width)> height;
   std::function<void(Sheet&, scene::Rect)> draw;
   std::function<float(const Sheet&)> least_width = {};
+  /// If it has its own, it stays the same while the user drags it, whatever happens to the rest of the picture.
+  std::function<Densities(const Look&)> densities = {};
 };
 
 /// From top to bottom.
@@ -128,9 +130,5 @@ std::string client_with_code(const Sheet& sheet);
 /// The marker that slides from line to line, once the panels are drawn.
 void add_listing_markers(Sheet& sheet);
 Band table_band(bool fills_picture);
-/// From the start of the run to `end_us`.
-Band timeline_band(TimeUs end_us);
-/// nullopt until there is something to show.
-std::optional<Band> history_band(const Sheet& sheet);
 
 }  // namespace lockstep::views

@@ -11,39 +11,58 @@ namespace {
 
 using scene::Rect;
 
-/// In the order in which they are tried. The flags are has_extras, has_caption, has_context and is_upright.
+// What a picture keeps, from the most to the least.
+constexpr Densities kAll = {};
+constexpr Densities kNoExtras = {.has_extras = false};
+constexpr Densities kNoCaption = {.has_extras = false, .has_caption = false};
+constexpr Densities kNoContext = {.has_extras = false, .has_context = false};
+constexpr Densities kSubjectOnly = {.has_extras = false, .has_caption = false, .has_context = false};
+
+constexpr Densities in_rows(Densities kept, TextSize text, Density width, Density height) {
+  kept.text = text;
+  kept.width = width;
+  kept.height = height;
+  return kept;
+}
+
+constexpr Densities upright(Densities kept, TextSize text, Density height) {
+  kept.is_upright = true;
+  return in_rows(kept, text, Density::kCompact, height);
+}
+
+/// In the order in which they are tried.
 constexpr Densities kLadder[] = {
-    {TextSize::kLargest, Density::kRoomy, Density::kRoomy},
-    {TextSize::kUsual, Density::kCompact, Density::kCompact, false, true, true, true},
-    {TextSize::kSmall, Density::kCompact, Density::kCompact, false, true, true, true},
-    {TextSize::kLeast, Density::kCompact, Density::kFolded, false, true, true, true},
-    {TextSize::kLeast, Density::kCompact, Density::kFolded, false, true, false, true},
-    {TextSize::kLeast, Density::kCompact, Density::kFolded, false, false, false, true},
-    {TextSize::kUsual, Density::kRoomy, Density::kRoomy},
-    {TextSize::kUsual, Density::kRoomy, Density::kCompact},
-    {TextSize::kUsual, Density::kCompact, Density::kRoomy},
-    {TextSize::kSmall, Density::kRoomy, Density::kCompact},
-    {TextSize::kUsual, Density::kCompact, Density::kCompact},
-    {TextSize::kSmall, Density::kCompact, Density::kRoomy},
-    {TextSize::kSmall, Density::kCompact, Density::kCompact},
-    {TextSize::kSmall, Density::kCompact, Density::kFolded},
-    {TextSize::kUsual, Density::kRoomy, Density::kCompact, false},
-    {TextSize::kSmall, Density::kRoomy, Density::kCompact, false},
-    {TextSize::kSmall, Density::kCompact, Density::kCompact, false},
-    {TextSize::kSmall, Density::kFolded, Density::kCompact, false},
-    {TextSize::kSmall, Density::kRoomy, Density::kFolded, false},
-    {TextSize::kSmall, Density::kCompact, Density::kFolded, false},
-    {TextSize::kSmall, Density::kFolded, Density::kFolded, false},
-    {TextSize::kLeast, Density::kRoomy, Density::kFolded, false},
-    {TextSize::kLeast, Density::kCompact, Density::kFolded, false},
-    {TextSize::kLeast, Density::kFolded, Density::kFolded, false},
-    {TextSize::kLeast, Density::kRoomy, Density::kFolded, false, false},
-    {TextSize::kLeast, Density::kCompact, Density::kFolded, false, false},
-    {TextSize::kLeast, Density::kFolded, Density::kFolded, false, false},
-    {TextSize::kLeast, Density::kCompact, Density::kCompact, false, true, false},
-    {TextSize::kLeast, Density::kCompact, Density::kFolded, false, true, false},
-    {TextSize::kLeast, Density::kCompact, Density::kFolded, false, false, false},
-    {TextSize::kLeast, Density::kFolded, Density::kFolded, false, false, false},
+    in_rows(kAll, TextSize::kLargest, Density::kRoomy, Density::kRoomy),
+    upright(kNoExtras, TextSize::kUsual, Density::kCompact),
+    upright(kNoExtras, TextSize::kSmall, Density::kCompact),
+    upright(kNoExtras, TextSize::kLeast, Density::kFolded),
+    upright(kNoContext, TextSize::kLeast, Density::kFolded),
+    upright(kSubjectOnly, TextSize::kLeast, Density::kFolded),
+    in_rows(kAll, TextSize::kUsual, Density::kRoomy, Density::kRoomy),
+    in_rows(kAll, TextSize::kUsual, Density::kRoomy, Density::kCompact),
+    in_rows(kAll, TextSize::kUsual, Density::kCompact, Density::kRoomy),
+    in_rows(kAll, TextSize::kSmall, Density::kRoomy, Density::kCompact),
+    in_rows(kAll, TextSize::kUsual, Density::kCompact, Density::kCompact),
+    in_rows(kAll, TextSize::kSmall, Density::kCompact, Density::kRoomy),
+    in_rows(kAll, TextSize::kSmall, Density::kCompact, Density::kCompact),
+    in_rows(kAll, TextSize::kSmall, Density::kCompact, Density::kFolded),
+    in_rows(kNoExtras, TextSize::kUsual, Density::kRoomy, Density::kCompact),
+    in_rows(kNoExtras, TextSize::kSmall, Density::kRoomy, Density::kCompact),
+    in_rows(kNoExtras, TextSize::kSmall, Density::kCompact, Density::kCompact),
+    in_rows(kNoExtras, TextSize::kSmall, Density::kFolded, Density::kCompact),
+    in_rows(kNoExtras, TextSize::kSmall, Density::kRoomy, Density::kFolded),
+    in_rows(kNoExtras, TextSize::kSmall, Density::kCompact, Density::kFolded),
+    in_rows(kNoExtras, TextSize::kSmall, Density::kFolded, Density::kFolded),
+    in_rows(kNoExtras, TextSize::kLeast, Density::kRoomy, Density::kFolded),
+    in_rows(kNoExtras, TextSize::kLeast, Density::kCompact, Density::kFolded),
+    in_rows(kNoExtras, TextSize::kLeast, Density::kFolded, Density::kFolded),
+    in_rows(kNoCaption, TextSize::kLeast, Density::kRoomy, Density::kFolded),
+    in_rows(kNoCaption, TextSize::kLeast, Density::kCompact, Density::kFolded),
+    in_rows(kNoCaption, TextSize::kLeast, Density::kFolded, Density::kFolded),
+    in_rows(kNoContext, TextSize::kLeast, Density::kCompact, Density::kCompact),
+    in_rows(kNoContext, TextSize::kLeast, Density::kCompact, Density::kFolded),
+    in_rows(kSubjectOnly, TextSize::kLeast, Density::kCompact, Density::kFolded),
+    in_rows(kSubjectOnly, TextSize::kLeast, Density::kFolded, Density::kFolded),
 };
 
 constexpr const char* kFooterSlot = "footer";
@@ -65,10 +84,33 @@ float caption_height(const Sheet& sheet, const std::string& text, float width) {
   return sheet.down(kBandGapEm) + std::max(usual, static_cast<float>(lines) * caption_line(sheet, sheet.small));
 }
 
-flex::Node band_node(const Sheet& sheet, const Band& band, const flex::Solution* widths) {
+/// Makes a sheet use a band's own densities for as long as it lives.
+class BandScope {
+ public:
+  BandScope(Sheet& sheet, const Band& band) : sheet_(sheet), usual_(sheet.densities) {
+    if (band.densities) sheet.use(sheet.look, band.densities(sheet.look));
+  }
+  BandScope(const BandScope&) = delete;
+  BandScope& operator=(const BandScope&) = delete;
+  BandScope(BandScope&&) = delete;
+  BandScope& operator=(BandScope&&) = delete;
+  ~BandScope() { sheet_.use(sheet_.look, usual_); }
+
+ private:
+  Sheet& sheet_;
+  Densities usual_;
+};
+
+flex::Node band_node(Sheet& sheet, const Band& band, const flex::Solution* widths) {
+  const BandScope scope(sheet, band);
   flex::Node node = {.id = band.id, .width = {band.least_width ? band.least_width(sheet) : 0}};
   if (widths != nullptr) node.height = band.height(sheet, widths->at(band.id).w);
   return node;
+}
+
+void draw_band(Sheet& sheet, const Band& band, const flex::Solution& slots) {
+  const BandScope scope(sheet, band);
+  band.draw(sheet, slots.at(band.id));
 }
 
 /// Two threads stand side by side where the picture is wide.
@@ -88,7 +130,7 @@ flex::Node code_node(const Sheet& sheet, const Plates& panels, const flex::Solut
 /// Without `widths`, it has no heights yet, since those depend on where text wraps.
 flex::Node tree_of(Subject& subject, const Look& look, const Densities& densities, const flex::Solution* widths) {
   const Content& content = subject.content(look, densities);
-  const Sheet& sheet = subject.sheet();
+  Sheet& sheet = subject.sheet();
   const flex::Node gap = {.height = flex::fixed(sheet.down(kBandGapEm))};
   flex::Node root = {.padding = look.margin()};
   for (const Band& band : content.bands) root.children.push_back(band_node(sheet, band, widths));
@@ -202,7 +244,7 @@ Picture drawn(Subject& subject, const Look& look, const Plan& plan) {
   const Content& content = subject.content(look, plan.densities);
   Sheet& sheet = subject.sheet();
   sheet.picture = {.size = look.size, .densities = plan.densities};
-  for (const Band& band : content.bands) band.draw(sheet, plan.slots.at(band.id));
+  for (const Band& band : content.bands) draw_band(sheet, band, plan.slots);
   if (content.stage) draw_stage(sheet, *content.stage, plan.slots);
   const auto below_gap = [&](const char* slot) {
     const Rect rect = plan.slots.at(slot);
@@ -213,7 +255,7 @@ Picture drawn(Subject& subject, const Look& look, const Plan& plan) {
   for (size_t panel = 0; panel < content.code.size(); ++panel)
     draw_plate(sheet, content.code[panel], plan.slots.at(panel_slot(panel)));
   add_listing_markers(sheet);
-  if (content.below) content.below->draw(sheet, plan.slots.at(content.below->id));
+  if (content.below) draw_band(sheet, *content.below, plan.slots);
   sheet.picture.caption_slot = below_gap(kCaptionSlot);
   draw_caption(sheet, subject.caption());
   Picture picture = std::move(sheet.picture);

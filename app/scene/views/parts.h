@@ -30,8 +30,8 @@ i18n::Key stopped_word(trace::Process process);
 std::string node_number(const std::string& path);
 /// "lock-…3"
 std::string abridged_name(const std::string& path);
-/// ZooKeeper's name of the state, such as "Disconnected"; empty before the first session and after the last.
-std::string connection_words(const trace::ClientRow& row, i18n::Language language);
+/// ZooKeeper's name of the state, such as "Disconnected"; empty if there is no connection to speak of.
+std::string connection_words(trace::Connection connection, i18n::Language language);
 /// The share of its timer that has not run down.
 float time_left(const trace::SessionRow& session, TimeUs now_us);
 /// Of a link that is cut or held.

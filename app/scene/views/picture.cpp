@@ -83,8 +83,6 @@ bool differ_only_in_place(const Shape& one, const Shape& other) {
 }
 
 Sprite blended_sprite(const Sprite& from, const Sprite& to, float share) {
-  // Its shapes change their number with every event, and would flicker if they were paired.
-  if (stands_for(to.id, ThingKind::kHistory) && from.rect == to.rect) return share < 0.5F ? from : to;
   Sprite result = {to.id, between(from.rect, to.rect, share), to.pointers, {}};
   for (size_t i = 0; i < std::max(from.shapes.size(), to.shapes.size()); ++i) {
     const Shape* old = i < from.shapes.size() ? &from.shapes[i] : nullptr;
@@ -98,6 +96,29 @@ Sprite blended_sprite(const Sprite& from, const Sprite& to, float share) {
     if (now != nullptr) add_faded(result, paired ? moved_towards(*now, *old, 1 - share) : *now, share);
   }
   return result;
+}
+
+/// A part of a timeline, `share` of the way from its own scale to another.
+Sprite rescaled(Sprite sprite, const TimeScale& own, const TimeScale& other, float share) {
+  if (own == other) return sprite;
+  const auto move = [&](float& x) { x = between(x, own.x_on(other, x), share); };
+  const auto stretch = [&](scene::Rect& rect) {
+    float right = rect.right();
+    move(rect.x);
+    move(right);
+    rect.w = right - rect.x;
+  };
+  for (Shape& shape : sprite.shapes) {
+    std::visit(
+        overloaded{[&](scene::Box& box) { stretch(box.rect); }, [&](scene::Circle& circle) { move(circle.center.x); },
+                   [&](scene::Line& line) {
+                     move(line.from.x);
+                     move(line.to.x);
+                   },
+                   [&](scene::Text& text) { move(text.rect.x); }, [](scene::Path& /*none*/) {}},
+        shape);
+  }
+  return sprite;
 }
 
 }  // namespace
@@ -135,6 +156,7 @@ void shrink(Picture& picture, float scale) {
   }
   rect(picture.caption_slot);
   picture.is_legible = false;
+  picture.time_scale.reset();
 }
 
 scene::Rect transposed(const scene::Rect& rect) { return {rect.y, rect.x, rect.h, rect.w}; }
@@ -191,11 +213,17 @@ scene::Scene flatten(const Picture& picture) {
 
 Picture blend(const Picture& from, const Picture& to, float share) {
   if (share >= 1) return to;
-  Picture result = {to.size, {}, to.densities, to.caption_slot, to.is_legible};
+  Picture result = {to.size, {}, to.densities, to.caption_slot, to.is_legible, to.time_scale, to.timeline};
   // When rows become columns, things would pass through each other.
   const bool moves = from.densities.is_upright == to.densities.is_upright;
   for (const Sprite& sprite : to.sprites) {
     const Sprite* old = moves ? from.find(sprite.id) : nullptr;
+    // The shapes of a timeline change their number with every event, and would flicker if they were paired.
+    if (old != nullptr && sprite.follows_time && from.time_scale && to.time_scale && from.timeline == to.timeline) {
+      result.sprites.push_back(share < 0.5F ? rescaled(*old, *from.time_scale, *to.time_scale, share)
+                                            : rescaled(sprite, *to.time_scale, *from.time_scale, 1 - share));
+      continue;
+    }
     result.sprites.push_back(old != nullptr ? blended_sprite(*old, sprite, share) : faded_sprite(sprite, share));
   }
   for (const Sprite& sprite : from.sprites) {

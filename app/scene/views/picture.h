@@ -1,6 +1,7 @@
 // A picture as sprites: things that keep their identity from one moment to the next, so that they can move and fade.
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -8,6 +9,7 @@
 #include "scene/scene.h"
 #include "scene/thing.h"
 #include "scene/views/sizes.h"
+#include "scene/views/time_scale.h"
 
 namespace lockstep::views {
 
@@ -21,6 +23,7 @@ struct Sprite {
   std::vector<std::string> pointers;  ///< of the values in the run that it shows
   std::vector<scene::Shape> shapes;   ///< optional ones come last, so that the others can be paired by position
   bool is_leaving = false;            ///< it is fading out, and can no longer be clicked
+  bool follows_time = false;          ///< it is a part of the timeline, and moves with its scale
 
   /// It hides whatever is behind its rectangle.
   bool is_solid() const;
@@ -32,6 +35,8 @@ struct Picture {
   Densities densities = {};
   scene::Rect caption_slot = {};
   bool is_legible = true;  ///< false if it had to shrink, so that its text is smaller than the look allows
+  std::optional<TimeScale> time_scale = {};  ///< of its timeline
+  scene::Rect timeline = {};                 ///< the lanes of that, down to its axis
 
   /// nullptr if there is none.
   const Sprite* find(std::string_view id) const;

@@ -131,4 +131,45 @@ constexpr ByDensity kCylinderCapEm = {0.7F, 0.45F, 0.25F};
 /// Between the stage, the caption and what is below them.
 constexpr ByDensity kBandGapEm = {0.75F, 0.5F, 0.15F};
 
+// The rows of a timeline. "Full" is the form that is the whole picture.
+constexpr float kBarEm = 1.2F;
+constexpr float kLaneGapEm = 0.2F;
+constexpr float kUsualLaneGapEm = 0.45F;
+constexpr float kWidestLaneGapEm = 2;
+constexpr float kZoomableGapEm = 0.6F;
+constexpr ByDensity kFullBarEm = {2, 1.4F, 1.2F};
+constexpr float kThickestBarEm = 2.6F;
+constexpr ByDensity kFullLaneGapEm = {1.2F, 1.15F, 0.15F};
+constexpr float kWidestFullLaneGapEm = 6;
+constexpr float kTimeLabelsEm = 1.15F;
+constexpr float kAxisGapEm = 0.3F;
+constexpr float kFullAxisGapEm = 0.6F;
+
+// Along a timeline.
+constexpr float kNamesGapEm = 0.5F;
+constexpr float kZoomableNamesEm = 3.5F;
+/// After the end of the axis, for the label of what has only just begun.
+constexpr float kAfterNowEm = 2.6F;
+constexpr float kTailEm = 2;
+constexpr float kAfterNowLabelEm = 7;
+constexpr float kMarkDistanceEm = 0.8F;
+constexpr float kMessageDistanceEm = 1.2F;
+constexpr float kTickDistanceEm = 4.5F;
+
+// What is drawn on it.
+constexpr float kBarRadiusEm = 0.22F;
+constexpr float kBarPaddingEm = 0.25F;
+constexpr float kBarIconScale = 0.9F;
+constexpr float kThinnestBarEm = 0.15F;
+constexpr float kThickestFaultEm = 1.5F;
+constexpr float kOverlapRimEm = 0.16F;
+constexpr float kTimeArrowEm = 0.45F;
+constexpr float kLegendArrowEm = 0.65F;
+constexpr float kTickEm = 0.2F;
+constexpr float kMarkDotEm = 0.18F;
+constexpr float kKnobEm = 0.4F;  ///< its radius
+constexpr float kFaultOpacity = 0.45F;
+constexpr float kFutureVeilOpacity = 0.6F;
+constexpr float kHeartbeatLineOpacity = 0.4F;
+
 }  // namespace lockstep::views

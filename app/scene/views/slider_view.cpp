@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "scene/timeline/signs.h"
+#include "scene/timeline/timeline.h"
 #include "scene/views/annotations.h"
-#include "scene/views/history.h"
 #include "scene/views/layout.h"
-#include "scene/views/time_axis.h"
 
 namespace lockstep::views {
 namespace {
@@ -114,8 +114,8 @@ void draw_knob(const Sheet& sheet, scene::Canvas& canvas, const Slider& slider, 
       static_cast<float>(slider.position) / static_cast<float>(std::max<size_t>(2, slider.findings.size()) - 1);
   const float x = track.x + track.w * share;
   if (slider.is_fixed) {
-    constexpr float kTickEm = 0.3F;
-    canvas.line({x, track.y - kTickEm * sheet.u}, {x, track.bottom() + kTickEm * sheet.u},
+    constexpr float kOverhangEm = 0.3F;
+    canvas.line({x, track.y - kOverhangEm * sheet.u}, {x, track.bottom() + kOverhangEm * sheet.u},
                 {ink_of(Role::kText), kWireEm * sheet.u});
     return;
   }
@@ -149,18 +149,13 @@ void add_slider(Sheet& sheet, const Slider& slider, size_t index, scene::Rect ar
 
 Band slider_band(const Slider& slider, size_t index) {
   const auto height = [has_cases = !slider.cases.empty()](const Sheet& sheet, float /*width*/) {
-    const Densities densities = slider_densities(sheet.look);
-    const bool has_second_line = has_cases && densities.height == Density::kRoomy;
-    return flex::fixed((kSliderEm.at(densities.height) + (has_second_line ? 0.5F : 0)) *
-                       text_px(sheet.look, densities.text));
+    const bool has_second_line = has_cases && sheet.is_tall();
+    return flex::fixed(sheet.down(kSliderEm) + (has_second_line ? 0.5F : 0) * sheet.u);
   };
-  const auto draw = [&slider, index](Sheet& sheet, scene::Rect area) {
-    const Densities usual = sheet.densities;
-    sheet.use(sheet.look, slider_densities(sheet.look));
-    add_slider(sheet, slider, index, area);
-    sheet.use(sheet.look, usual);
-  };
-  return {region_id(ThingKind::kSlider, std::to_string(index + 1)), height, draw};
+  return {.id = region_id(ThingKind::kSlider, std::to_string(index + 1)),
+          .height = height,
+          .draw = [&slider, index](Sheet& sheet, scene::Rect area) { add_slider(sheet, slider, index, area); },
+          .densities = slider_densities};
 }
 
 scene::FontSize count_font(const Sheet& sheet) { return sheet.is_tall() ? sheet.large : sheet.bold; }
@@ -218,9 +213,11 @@ void add_turns(Sheet& sheet, scene::Rect area, TimeUs end_us) {
                             kTurnsEm * u};
   const TimeScale scale = TimeScale::even(0, end_us, lane.x, lane.w);
   sheet.add(region_id(ThingKind::kHistory, "turns"), lane, {}, [&](scene::Canvas& canvas) {
-    for (const auto& turn : history_of(sheet.moment, {}, 0).holders) {
-      if (turn.state.empty()) continue;
-      const std::string& client = turn.state.front();
+    const trace::History& history = trace::history_of(sheet.moment.run);
+    const trace::Interval period = {0, sheet.moment.snapshot.time_us, sheet.moment.position};
+    for (const auto& turn : history.holders.within(period, static_cast<size_t>(lane.w))) {
+      if (turn.state.clients.empty()) continue;
+      const std::string& client = history.clients[turn.state.clients.front()].id;
       const float x = scale.x_of(turn.from_us);
       const scene::Rect bar = {x, lane.y, std::max(0.1F * u, scale.x_of(turn.to_us) - x - 0.1F * u), lane.h};
       canvas.box(bar, 0.2F * u, {Role::kIdentity, sheet.identity(client)});
@@ -229,7 +226,8 @@ void add_turns(Sheet& sheet, scene::Rect area, TimeUs end_us) {
       if ((turn.to_us - turn.from_us) * kNamedTurnsMax >= end_us)
         canvas.text(bar, client, centered(sheet.small, {Role::kOnIdentity, sheet.identity(client)}));
     }
-    scale.draw_axis(sheet, canvas, lane.bottom() + 0.4F * u);
+    timeline::draw_axis(sheet, canvas, scale, {lane.x, lane.bottom() + kAxisGapEm * u, lane.w, kTimeLabelsEm * u},
+                        end_us);
   });
 }
 
@@ -239,7 +237,7 @@ Content content_below_sliders(const Sheet& sheet, const SliderView& view) {
     content.bands.push_back(slider_band(view.sliders[index], index));
   for (size_t index = 0; index < view.bars.size(); ++index) content.bands.push_back(count_band(view, index));
   const bool is_timeline = sheet.shown.view == Kind::kTimeline;
-  if (view.bars.empty() && is_timeline) content.bands.push_back(timeline_band(view.end_us));
+  if (view.bars.empty() && is_timeline) content.bands.push_back(timeline::full_band(view.end_us));
   if (view.bars.empty() && !is_timeline) content.stage = stage_content(sheet);
   if (view.bars.size() == 1 && is_timeline) {
     content.bands.push_back(

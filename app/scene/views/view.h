@@ -52,11 +52,11 @@ struct Terms {
   std::string failure = {};
 };
 
-/// The time axis of a history strip that is also the scrub bar. It reaches from the start of the run to `end_us`.
-struct ScrubRange {
-  TimeUs from_us = 0;  ///< Time before this is condensed,
-  TimeUs to_us = 0;    ///< and so is time after this.
-  TimeUs end_us = 0;
+/// The moment of a lesson's stop, while its picture shows an earlier one. The timeline's scale reaches this far.
+struct Horizon {
+  int64_t position = trace::kNoEvent;
+  TimeUs time_us = 0;
+  bool was_seen = false;  ///< the learner is looking back, so the timeline shows what lies before it
 };
 
 /// What a picture shows, and how. It does not depend on the size of the picture.
@@ -80,7 +80,7 @@ struct VisibleItems {
   bool asks = false;         ///< a question is open, so no caption says what will happen
   /// Pointers, or parts of pointers, that would give an answer away. Nothing is added for them unasked.
   std::vector<std::string> withheld = {};
-  bool has_history = false;  ///< timing is the point, so the history strip is drawn where it fits
+  bool has_history = false;  ///< timing is the point, so the timeline is drawn where it fits
   bool time_flows = false;   ///< the moment may lie between two events, so heartbeats are seen on their way
   /// The clients that are not in the cast, and are drawn as a stack.
   std::vector<std::string> folded = {};
@@ -88,6 +88,7 @@ struct VisibleItems {
   bool has_gateway = false;
   std::optional<Terms> terms = {};
   std::optional<ScrubRange> scrub = {};
+  std::optional<Horizon> horizon = {};
   bool follows_damage = false;  ///< an earlier step of the run has shown damage, so a wrong value stays red
   std::vector<std::vector<std::string>> table = {};  ///< by row; the first has the headings
   std::optional<int64_t> should_be = {};             ///< the database's value, or else the shown znode data, is wrong

@@ -2,7 +2,7 @@
 #include <sstream>
 
 #include "gui/model/time_range.h"
-#include "scene/timeline/timeline_rows.h"
+#include "scene/views/time_scale.h"
 #include "support/catch.h"
 #include "trace/metrics/client_metrics.h"
 #include "trace/metrics/metrics_csv.h"
@@ -28,7 +28,7 @@ TEST_CASE("the time axis stops at the horizon") {
   CHECK(panned(second, INT64_MAX).to_us == trace::kTimeHorizon);
   CHECK(panned(second, INT64_MIN).from_us == 0);
   CHECK(showing(second, INT64_MAX).from_us == trace::kTimeHorizon - kSecond);
-  CHECK(scene::tick_step(INT64_MAX, 1, 100) == 5'000'000'000'000'000'000);
+  CHECK(views::TimeScale::even(0, INT64_MAX, 0, 1).tick_step(100) == 5'000'000'000'000'000'000);
 }
 
 }  // namespace lockstep::gui

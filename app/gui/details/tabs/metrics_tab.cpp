@@ -61,7 +61,7 @@ class MetricsTab final : public TabContent {
     const TimeRange range = shown_range(frame.view.range, frame.document, frame.view.playback.now_us);
     const ImVec2 at = ImGui::GetCursorScreenPos();
     const scene::PlotsInput input = {.metrics = frame.document.metrics(),
-                                     .index = frame.document.index(),
+                                     .run = frame.document.trace(),
                                      .measure = frame.ui.fonts,
                                      .width = std::floor(ImGui::GetContentRegionAvail().x),
                                      .font_px = frame.ui.px,
@@ -83,7 +83,7 @@ class MetricsTab final : public TabContent {
     key_ = key;
     const scene::Scene plots = scene::compose_plots(input, curves_);
     const SceneTouch touch = show_scene(frame.ui, "plots", plots, {at.x, at.y});
-    if (touch.clicked && touch.region != nullptr) frame.ask(cmd::SeekTime{scene::time_axis(input).time_of(touch.at.x)});
+    if (touch.clicked && touch.region != nullptr) frame.ask(cmd::SeekTime{scene::time_axis(input).time_at(touch.at.x)});
     if (touch.hovered && !touch.held && touch.region != nullptr) tooltip(frame.ui, touch.region->tooltip);
     ImGui::SetCursorScreenPos({at.x, at.y + plots.size.h});
   }

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "gui/model/command.h"
+#include "recipes/zookeeper.h"
 
 namespace lockstep::gui::cmd {
 
@@ -25,6 +26,11 @@ struct MoveSlider {
 /// Moves the sliders to these positions, the first of them slowly.
 struct SweepSliders {
   std::vector<size_t> positions;
+};
+/// Shows an earlier moment of the stop's run, which stays where it is. The stop's own time or a later one ends that.
+struct LookBack {
+  TimeUs time_us = 0;
+  bool fades = false;
 };
 /// Puts the shown step's sliders back after a restart. See TurnState::slider_history().
 struct RestoreSliders {

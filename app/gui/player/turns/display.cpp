@@ -18,6 +18,21 @@ void Display::show(storyboard::StopPicture still, views::SharedStop shared) {
   shared_ = std::move(shared);
   if (!playing_) before_ = drawn_;
   composed_.reset();
+  past_.reset();
+  looked_at_.reset();
+}
+
+const storyboard::Past* Display::past() const {
+  if (still_.run == nullptr) return nullptr;
+  if (!past_) past_.emplace(still_);
+  return past_->changes().empty() ? nullptr : &*past_;
+}
+
+void Display::look_back(TimeUs time_us) {
+  looked_at_ = time_us < past()->end_us() ? std::optional(time_us) : std::nullopt;
+  before_ = drawn_;
+  earlier_.reset();
+  is_at_rest_ = false;
 }
 
 void Display::play(const trace::Trace& run, motion::Motion motion, views::VisibleItems shown,
@@ -25,6 +40,7 @@ void Display::play(const trace::Trace& run, motion::Motion motion, views::Visibl
   playing_ = {&run, std::move(motion), std::move(shown), std::move(shared)};
   before_ = drawn_;
   player_.reset();
+  looked_at_.reset();
 }
 
 void Display::stop() {
@@ -62,6 +78,7 @@ const views::Picture& Display::still(const views::Look& look) const {
     look_ = look;
     font_generation_ = look.measure->generation();
     composed_.reset();
+    earlier_.reset();
     player_.reset();
   }
   if (composed_) return *composed_;
@@ -69,8 +86,15 @@ const views::Picture& Display::still(const views::Look& look) const {
   return composed_.emplace(still_.draw ? still_.draw(sharing(look, shared_)) : views::Picture());
 }
 
+const views::Picture& Display::at_rest(const views::Look& look) const {
+  const views::Picture& present = still(look);
+  if (!looked_at_) return present;
+  if (earlier_) return *earlier_;
+  return earlier_.emplace(past()->picture_at(*looked_at_, sharing(look, shared_)));
+}
+
 const scene::Scene& Display::scene(const views::Look& look, double fade_left_ms, bool stills) const {
-  const views::Picture& goal = still(look);
+  const views::Picture& goal = at_rest(look);
   const bool rests = !playing_ && (fade_left_ms <= 0 || stills);
   if (rests && is_at_rest_) return scene_;
   is_at_rest_ = rests;

@@ -58,6 +58,7 @@ void PictureView::draw_in(const gui::Frame& frame, const views::Look& look, scen
   const scene::Scene& picture = state.display.scene(look, frame.view.fade_left_ms, state.reduces_motion);
   const gui::SceneTouch touch = gui::show_scene(ui, "stage scene", picture, at);
   drag(frame, picture, touch);
+  time_handle_.draw(frame, look, at, touch);
   select_client(frame, touch);
   if (frame.document.attempt() != nullptr && frame.view.screen.shows_stop()) {
     free_play::offer_things(frame, picture, touch, at);

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "gui/model/panel.h"
+#include "gui/player/turns/time_handle.h"
 #include "gui/widgets/scene_view.h"
 #include "scene/views/view.h"
 
@@ -23,6 +24,7 @@ class PictureView {
   void draw_selection(const gui::Frame& frame, const scene::Scene& picture, scene::Point at) const;
   void drag(const gui::Frame& frame, const scene::Scene& picture, const gui::SceneTouch& touch);
 
+  TimeHandle time_handle_;
   std::optional<size_t> dragged_;  // a slider
   std::string clicked_client_;     // has a ring, unlike one that a step has selected
 };

@@ -42,6 +42,11 @@ class TurnController final : public Controller {
       sweep_ms_.reset();
       move_slider(command.slider, command.position);
     });
+    on<cmd::LookBack>([this](const auto& command) {
+      if (!state_.can_look_back()) return;
+      state_.display.look_back(command.time_us);
+      view_.fade_left_ms = command.fades ? motion::kFadeMs : 0;
+    });
     on<cmd::SweepSliders>([this](const auto& command) { begin_sweep(command.positions); });
     on<cmd::RestoreSliders>([this](const auto& command) { saved_sliders_ = command.history; });
     on<cmd::OfferContinue>([this](const auto& command) { command.taken = take_continue(); });
@@ -176,6 +181,7 @@ class TurnController final : public Controller {
   void follow_lesson() {
     state_.reduces_motion = reduces_motion();
     if (std::exchange(was_automatic_, is_automatic()) != is_automatic()) forget();
+    state_.is_at_stop = is_directed() && view_.screen.shows_stop() && view_.screen.subject == screen::Subject::kRun;
     const bool replays = std::exchange(wants_replay_, false);
     if (!is_directed()) return follow_without_turns(replays);
     const StopKey stop = {&tape(),          &session().lesson(),  document().past(),

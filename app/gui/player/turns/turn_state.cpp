@@ -9,6 +9,20 @@
 #include "i18n/messages.h"
 
 namespace lockstep::turns {
+namespace {
+
+/// nullopt if the command means something else. The right arrow stops at the present, so it gives no answer away.
+std::optional<TimeUs> time_looked_at(const Display& display, const gui::AnyCommand& command) {
+  namespace cmd = gui::cmd;
+  const storyboard::Past& past = *display.past();
+  const TimeUs now_us = display.looked_at().value_or(past.end_us());
+  if (command.is<cmd::StepBack>()) return past.before(now_us);
+  if (command.is<cmd::StepForward>()) return past.after(now_us);
+  if (display.looked_at() && (command.is<cmd::ToEnd>() || command.is<cmd::Close>())) return past.end_us();
+  return std::nullopt;
+}
+
+}  // namespace
 
 bool TurnState::is_done_with_sliders() const {
   if (!experiment || !experiment->vary().goal) return has_varied;
@@ -30,6 +44,10 @@ bool plays_answers(const script::Turn* turn) {
 
 gui::AnyCommand with_turn_keys(const TurnState& state, const gui::AnyCommand& command) {
   namespace cmd = gui::cmd;
+  if (state.can_look_back() && !state.shows_outcome) {
+    if (const std::optional<TimeUs> time_us = time_looked_at(state.display, command))
+      return cmd::LookBack{*time_us, true};
+  }
   if (state.turn == nullptr) return command;
   if (state.turn->kind == script::TurnKind::kAct && !state.asks && command.is<cmd::Answer>())
     return cmd::PressControl{command.as<cmd::Answer>().option};

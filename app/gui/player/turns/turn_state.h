@@ -33,7 +33,9 @@ struct TurnState {
   bool offers_retry = false;   ///< the outcome on screen is a mistake
   bool is_sweeping = false;    ///< the first slider is being moved for the learner
   bool has_swept = false;      ///< that is over
+  bool is_at_stop = false;     ///< of a lesson, and not in Details
 
+  bool can_look_back() const { return is_at_stop && !display.is_playing() && display.past() != nullptr; }
   /// Whether Continue goes on, instead of moving the slider for the learner. Requires an experiment.
   bool is_done_with_sliders() const;
 
@@ -46,7 +48,8 @@ struct TurnState {
 /// Whether answering the question of this turn, which may be nullptr, plays the answer.
 bool plays_answers(const script::Turn* turn);
 
-/// During a turn, the arrow keys move sliders or leave an outcome, and the number keys press the buttons of an act.
+/// The arrow keys look back from a stop. During a turn, they move sliders or leave an outcome, and the number keys
+/// press the buttons of an act.
 gui::AnyCommand with_turn_keys(const TurnState& state, const gui::AnyCommand& command);
 /// A key that continues does not skip a question, and after a mistake it leads to another try.
 gui::AnyCommand without_skipping(const TurnState& state, const gui::View& view, const gui::AnyCommand& command);

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "gui/sandbox/free_play/goals.h"
-#include "scene/views/time_axis.h"
+#include "scene/views/time_scale.h"
 
 namespace lockstep::free_play {
 namespace {

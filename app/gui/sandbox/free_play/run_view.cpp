@@ -13,7 +13,7 @@
 #include "gui/sandbox/free_play/free_content.h"
 #include "gui/sandbox/free_play/state.h"
 #include "gui/widgets/page_keys.h"
-#include "scene/views/time_axis.h"
+#include "scene/views/time_scale.h"
 
 namespace lockstep::free_play {
 namespace {
@@ -109,21 +109,22 @@ void draw_marks_and_knob(const gui::Frame& frame, const ScrubArea& area, TimeUs 
   list.AddCircleFilled({area.scale.x_of(now_us), y}, area.knob_radius, frame.ui.color(scene::Role::kText));
 }
 
-/// The history strip of the picture at `at`; nullopt if it has none.
-std::optional<ScrubArea> strip_area(const gui::Frame& frame, const scene::Scene& picture, scene::Point at) {
+/// The timeline of the picture at `at`; nullopt if it has none.
+std::optional<ScrubArea> strip_area(const gui::Frame& frame, scene::Point at) {
   constexpr float kKnobRadiusEm = 0.36F;
-  const scene::Region* strip = scene::find_region(picture, scene::region_id(scene::ThingKind::kHistory));
-  const scene::Region* axis = scene::find_region(picture, scene::region_id(scene::ThingKind::kTimeAxis));
-  if (strip == nullptr || axis == nullptr) return std::nullopt;
+  const RunPlayer& player = frame.model<State>().player;
+  const views::Picture& picture = player.display().drawn();
+  if (!picture.time_scale) return std::nullopt;
   const float knob = frame.ui.em(kKnobRadiusEm);
-  const float left = at.x + axis->rect.x;
-  return ScrubArea{{left - 2 * knob, at.y + strip->rect.y, axis->rect.w + 4 * knob, strip->rect.h},
-                   views::TimeScale::scrubbed(frame.model<State>().player.scrub_range(), left, axis->rect.w),
-                   at.y + axis->rect.y,
+  const scene::Rect lanes = {at.x + picture.timeline.x, at.y + picture.timeline.y, picture.timeline.w,
+                             picture.timeline.h};
+  return ScrubArea{{lanes.x - 2 * knob, lanes.y, lanes.w + 4 * knob, lanes.h + 2 * knob},
+                   views::TimeScale::scrubbed(player.scrub_range(), lanes.x, lanes.w),
+                   lanes.bottom(),
                    knob};
 }
 
-/// For a picture without a history strip.
+/// For a picture without a timeline.
 void draw_track(const gui::Frame& frame, scene::Rect rect) {
   constexpr float kKnobRadiusEm = 0.55F;
   constexpr float kHalfTrackEm = 0.2F;
@@ -236,7 +237,7 @@ void draw_run(const gui::Frame& frame, views::Look look, scene::Rect rect) {
   const scene::Scene& picture =
       player.display().scene(look, player.fade_left_ms(), frame.model<turns::TurnState>().reduces_motion);
   const scene::Point at = {rect.x, rect.y + row};
-  const std::optional<ScrubArea> strip = strip_area(frame, picture, at);
+  const std::optional<ScrubArea> strip = strip_area(frame, at);
   // Of two items that overlap, the first gets the pointer.
   const std::string fault = strip ? offer_faults(frame, *strip, picture, at) : "";
   const bool is_dragging = strip && offer_seek(frame, *strip);
