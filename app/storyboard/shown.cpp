@@ -123,10 +123,10 @@ bool is_about_timing(const scenario::Scenario& played, const views::VisibleItems
   return false;
 }
 
-/// A node is labelled with its czxid only where the text says what that is.
-bool explains_czxid(const course::Segment& segment) {
-  return std::any_of(segment.steps.begin(), segment.steps.end(),
-                     [](const course::Beat& step) { return step.text.en.contains("czxid"); });
+bool mentions_pointer(const course::Segment& segment, std::string_view pointer) {
+  return std::any_of(segment.steps.begin(), segment.steps.end(), [&](const course::Beat& step) {
+    return std::count(step.mentions.pointers.begin(), step.mentions.pointers.end(), pointer) > 0;
+  });
 }
 
 /// In other lessons, the outline of a gate that checks nothing would only raise a question.
@@ -234,7 +234,8 @@ views::VisibleItems shown_in(const scenario::Scenario& played, const course::Les
     if (before->turn && !before->turn->vary.count.empty()) continue;
     for (const std::string& pointer : pointers_of(*step.direction)) whole.pointers.push_back(pointer);
   }
-  if (!explains_czxid(lesson.route.segments[segment])) shown.withheld.emplace_back("/stat/czxid");
+  if (!mentions_pointer(lesson.route.segments[segment], course::kCzxidPointer))
+    shown.withheld.emplace_back(course::kCzxidPointer);
   if (played.resource.rule == scenario::RegisterRule::kNone && !is_about_tokens(lesson))
     shown.withheld.push_back("/resources/" + played.resource.id + "/rule");
   shown.labels_parts = segment == 0 && introduces_parts(lesson, direction);

@@ -50,6 +50,7 @@ Mentions parse_mentions(const Beat& step) {
   for (const i18n::Key title : kOptionalTabs) {
     if (names_tab(step, title)) found.tabs.push_back(title);
   }
+  if (has_phrase(step.text.en, "czxid")) found.pointers.push_back(kCzxidPointer);
   return found;
 }
 

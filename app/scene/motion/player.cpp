@@ -125,13 +125,17 @@ Player::Player(const trace::Trace& run, Motion motion, views::VisibleItems shown
   if (shown_.view != views::Kind::kTable && !shown_.table.empty())
     passing_.hides_table_values = !previous_ || !has_table(*previous_, shown_.table);
   show_until_gone(passing_, motion_.shots.front().after, motion_.shots.back().after, previous_);
+  look_.shared.passing = std::make_shared<views::PassingLayouts>();
+  picture_after(motion_.shots.size() - 1);  // So every layout is solved before the motion plays.
 }
 
 const views::Picture& Player::picture_after(size_t shot) const {
   while (pictures_.size() <= shot) {
     const Shot& next = motion_.shots[pictures_.size()];
     const bool is_last = pictures_.size() + 1 == motion_.shots.size();
-    pictures_.push_back(views::compose({*run_, next.position, next.after}, is_last ? shown_ : passing_, look_,
+    views::Look look = look_;
+    if (is_last) look.shared.passing = nullptr;  // It must equal the stop's still.
+    pictures_.push_back(views::compose({*run_, next.position, next.after}, is_last ? shown_ : passing_, look,
                                        is_last ? motion_.caption() : next.caption));
   }
   return pictures_[shot];

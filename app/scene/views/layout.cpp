@@ -324,9 +324,13 @@ Picture laid_out(Subject& subject, const Look& look) {
   if (look.shared.layouts == nullptr) return drawn(subject, look, solve_plan(alone, look));
   const Plan& shared = look.shared.layouts->plan(look.shared.stop, look);
   // One crowded stop must not cost its neighbors their legibility or their captions.
-  if (!is_whole(shared)) return drawn(subject, look, solve_plan(alone, look));
-  if (has_room_for(shared, subject, look)) return drawn(subject, look, shared);
-  return drawn(subject, look, solve_plan(alone, look, shared.densities));
+  if (is_whole(shared) && has_room_for(shared, subject, look)) return drawn(subject, look, shared);
+  const Densities first = is_whole(shared) ? shared.densities : kLadder[0];
+  if (look.shared.passing == nullptr) return drawn(subject, look, solve_plan(alone, look, first));
+  std::deque<Plan>& plans = look.shared.passing->plans;
+  const auto known =
+      std::find_if(plans.rbegin(), plans.rend(), [&](const Plan& plan) { return has_room_for(plan, subject, look); });
+  return drawn(subject, look, known != plans.rend() ? *known : plans.emplace_back(solve_plan(alone, look, first)));
 }
 
 void draw_caption(Sheet& sheet, const std::string& text) {

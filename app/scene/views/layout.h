@@ -89,6 +89,11 @@ struct RunningLayout {
   std::optional<Plan> plan;
 };
 
+/// The layouts of a motion's pictures for which their stop's own has no room. Each is solved only once.
+struct PassingLayouts {
+  std::deque<Plan> plans;
+};
+
 /// Uses the look's shared layout if that has room for the subject, and otherwise solves one.
 Picture laid_out(Subject& subject, const Look& look);
 /// Replaces the caption of the sheet's picture.

@@ -120,12 +120,14 @@ std::string pointer_of_znode(const std::string& path);
 
 class SharedLayouts;
 struct RunningLayout;
+struct PassingLayouts;
 
 /// What a picture shares its layout with: the neighbors of its stop, or the earlier pictures of a run that plays on.
 struct SharedStop {
   std::shared_ptr<const SharedLayouts> layouts = {};
   size_t stop = 0;
   std::shared_ptr<RunningLayout> running = {};
+  std::shared_ptr<PassingLayouts> passing = {};  ///< set while the picture is on its way to the stop
 
   bool is_empty() const { return layouts == nullptr && running == nullptr; }
   bool operator==(const SharedStop&) const = default;
