@@ -37,7 +37,7 @@ enum class ThingKind : uint8_t {
   kCodeLine,    ///< of the main thread, or its marker
   kEventLine,   ///< likewise of the event thread
   kTableRow,
-  kFaultBar,  ///< in the history strip; the id is the client's
+  kFaultBar,  ///< in the timeline; the id is the client's
   kWrite,     ///< likewise, in its sender's row
   kWriteWay,  ///< the line from its sender
   // A picture has at most one of each of these, so their id is empty.

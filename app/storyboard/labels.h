@@ -15,7 +15,7 @@ struct Labels {
   float smallest_px = 0;                 ///< 0 without text
   std::vector<std::string> clipped;      ///< cut short, or partly outside the picture
   std::vector<std::string> overlapping;  ///< lie on an earlier one
-  size_t count = 0;                      ///< of the lines that each thing has, without the history strip
+  size_t count = 0;                      ///< of the lines that each thing has, without the timeline
 };
 
 Labels labels_of(const views::Picture& picture, const scene::TextMeasure& measure);

@@ -26,12 +26,7 @@ bool is_about_writes(explore::Property goal) {
   });
 }
 
-// How many clients fit into a picture.
 constexpr size_t kClientsInTree = 3;
-constexpr size_t kClientsWithResource = 8;
-constexpr size_t kClientsWithoutResource = 10;
-constexpr size_t kClientsBesideFold = 7;
-constexpr size_t kNamedColumns = 6;  // of a class, including its fold
 constexpr size_t kClientsWithDetails = 5;
 constexpr size_t kClientsWithDetailsAboveServers = 3;
 /// With more, the number of notifications is of interest.
@@ -63,11 +58,10 @@ class OverviewMaker {
     choose_view();
     if (challenge == nullptr || is_about_writes(challenge->goal)) add_resource();
     shown_.resource_label = played_.resource.label.in(language);
-    const size_t room = clients_max();
+    const size_t room = shown_.view == views::Kind::kTree ? kClientsInTree : views::kUsualFold.most;
     const bool can_fold = shown_.view != views::Kind::kTree && !scenario::has_own_locks(played_);
     if (can_fold && order_ == ClientOrder::kQueue) return in_queue_order();
-    if (can_fold && played_.clients.size() > room)
-      return with_fold(client_ids(), kClientsBesideFold, challenge != nullptr);
+    if (can_fold && played_.clients.size() > room) return folded(client_ids(), views::kUsualFold, challenge != nullptr);
     std::vector<scenario::ClientSpec> clients = played_.clients;
     // Nothing has happened yet to a client whose watch is still set, so a full tree leaves it out first.
     if (shown_.view == views::Kind::kTree && clients.size() > room)
@@ -108,11 +102,11 @@ class OverviewMaker {
   views::VisibleItems in_queue_order() {
     std::vector<std::string> ids = views::active_clients({run_, position_, snapshot_}, client_ids());
     if (ids.empty()) ids.push_back(played_.clients.front().id);
-    return with_fold(ids, ids.size() > kNamedColumns ? kNamedColumns - 1 : kNamedColumns, false);
+    return folded(ids, views::kClassFold, false);
   }
 
-  views::VisibleItems with_fold(const std::vector<std::string>& ids, size_t count, bool messages) {
-    views::FoldedCast cast = views::fold_cast({run_, position_, snapshot_}, ids, count, selected_);
+  views::VisibleItems folded(const std::vector<std::string>& ids, views::FoldLimit limit, bool messages) {
+    views::FoldedCast cast = views::fold_cast({run_, position_, snapshot_}, ids, limit, selected_);
     for (const std::string& client : cast.shown) add_client(scenario::spec_of(played_, client), messages);
     const views::VisibleItems whole = shown_;
     assign_places(shown_, whole, played_);
@@ -132,11 +126,6 @@ class OverviewMaker {
       spec.id = id;
       played_.clients.push_back(std::move(spec));
     }
-  }
-
-  size_t clients_max() const {
-    if (shown_.view == views::Kind::kTree) return kClientsInTree;
-    return has_resource_ && !is_steady_ ? kClientsWithResource : kClientsWithoutResource;
   }
 
   bool has_watch(const std::string& client) const {

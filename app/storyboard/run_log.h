@@ -133,7 +133,7 @@ std::string caption_at(const RunLog& log, int64_t position, i18n::Language langu
 /// Labels the picture with the harm or the rejected write that it shows, if there is one.
 void add_consequence(const RunLog& log, int64_t position, i18n::Language language, views::VisibleItems& shown);
 
-/// `now` is the snapshot at `position`, perhaps with a later time. With `scrub`, the history strip is the scrub bar.
+/// `now` is the snapshot at `position`, perhaps with a later time. With `scrub`, the timeline is the scrub bar.
 StopPicture run_still(const RunLog& log, int64_t position, trace::Snapshot now, std::string caption,
                       i18n::Language language, const std::optional<views::ScrubRange>& scrub = {},
                       ClientOrder order = ClientOrder::kArrival);

@@ -72,7 +72,7 @@ struct Consequence {
 struct StopPicture {
   views::VisibleItems shown;
   std::function<views::Picture(const views::Look&)> draw;
-  std::string caption = {};  ///< of a lesson's step, for a medium that sets it outside the picture
+  std::string caption = {};           ///< of a lesson's step, for a medium that sets it outside the picture
   const trace::Trace* run = nullptr;  ///< set if the reader can look back from it; see past.h
   int64_t position = trace::kNoEvent;
 };

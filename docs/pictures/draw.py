@@ -15,7 +15,7 @@ PICTURES = Path(__file__).resolve().parent
 ROOT = PICTURES.parents[1]
 ANIMATION = "double-write"
 FIGURES = "chapters"
-SIZE = [1280, 720]  # A lower window has no history strip.
+SIZE = [1280, 720]  # A lower window has no timeline.
 ENGLISH_ONLY = ("sandbox", "grade")  # Their guides have no translation.
 POINTER = "translate 12,8 scale 1.3,1.3 stroke black fill gold polygon 0,0 0,30 7,24 13,36 18,33 13,22 22,22"
 

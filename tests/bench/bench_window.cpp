@@ -18,12 +18,16 @@
 #include "bench/queues.h"
 #include "course/catalog/ids.h"
 #include "course/lesson/places.h"
+#include "course/lesson/reading.h"
 #include "gui/backend/window.h"
 #include "gui/model/commands/playback.h"
 #include "gui/model/commands/route_commands.h"
 #include "gui/model/commands/turn_commands.h"
 #include "gui/shell/application.h"
 #include "scenario/reading.h"
+#include "scene/views/layout.h"
+#include "storyboard/run_layouts.h"
+#include "storyboard/screen.h"
 #include "storyboard/shown.h"
 
 namespace lockstep::bench {
@@ -42,6 +46,7 @@ struct View {
   const char* step = nullptr;
   bool drags = false;  ///< the step's slider moves in every frame; otherwise the step's motion plays
   bool chooses = false;  ///< instead, another option's outcome is simulated and shown in every frame
+  bool scrubs = false;   ///< instead, the timeline is dragged to another moment in every frame
 };
 constexpr View kViews[] = {{0},
                            {3},
@@ -49,7 +54,10 @@ constexpr View kViews[] = {{0},
                            {100, true},
                            {1'000},
                            {1'000, true},
+                           {.clients = 1'000, .scrubs = true},
+                           {10'000},
                            {.lesson = "L18", .step = "session-expired"},
+                           {.lesson = "L18", .step = "stock-wrong-again", .scrubs = true},
                            {.lesson = "L18", .step = "pause-length", .drags = true},
                            {.lesson = "L08", .step = "all-wake"},
                            {.lesson = "L08", .step = "more-waiters", .drags = true},
@@ -93,6 +101,8 @@ class Bench {
 
   bool look_at(const View& view) {
     chooses_ = view.chooses;
+    scrubs_ = view.scrubs;
+    is_lesson_ = view.lesson != nullptr;
     app_.view().saved["reduced_motion"] = chooses_;  // The first frame of a fade would draw almost nothing.
     if (view.lesson != nullptr) return look_at_lesson(view);
     demo_ = view.clients == 0;
@@ -106,7 +116,7 @@ class Bench {
     app_.document().tape().seek_time(kFrom);
     app_.view().tab = view.lists ? gui::Tab::kInspect : gui::Tab::kCode;
     app_.view().show_everything = true;
-    app_.perform(gui::cmd::PlayPause{});
+    if (!scrubs_) app_.perform(gui::cmd::PlayPause{});
     return true;
   }
 
@@ -135,8 +145,15 @@ class Bench {
     }
     if (view.drags) slider_positions_ = static_cast<int64_t>(turn->vary.sliders.front().positions());
     if (view.chooses && (turn == nullptr || !turn->has_outcomes())) return false;
-    if (!view.drags) app_.perform(gui::cmd::ReplayMotion{});
+    if (!view.drags && !scrubs_) app_.perform(gui::cmd::ReplayMotion{});
     return true;
+  }
+
+  /// Goes through the first seconds of the run, and starts again.
+  void scrub() {
+    constexpr int64_t kPositions = 60;
+    const TimeUs time_us = ++frames_ % kPositions * kFrom / kPositions;
+    app_.perform(is_lesson_ ? gui::AnyCommand(gui::cmd::LookBack{time_us}) : gui::cmd::SeekTime{time_us});
   }
 
   void frame() {
@@ -144,6 +161,7 @@ class Bench {
     const double start = cpu_seconds();
     if (slider_positions_ > 0) app_.perform(gui::cmd::MoveSlider{0, ++frames_ % slider_positions_});
     if (chooses_) app_.perform(gui::cmd::OpenOutcome{static_cast<size_t>(++frames_ % 2), true});
+    if (scrubs_) scrub();
     const bool fonts_changed = app_.prepare(*ImGui::GetIO().Fonts);
     window_.begin_frame(app_.fonts(), fonts_changed, kFrameSeconds);
     if (demo_) {
@@ -162,12 +180,18 @@ class Bench {
   std::filesystem::path folder_;
   bool demo_ = false;
   bool chooses_ = false;
+  bool scrubs_ = false;
+  bool is_lesson_ = false;
   double deciding_ = 0;
   int64_t slider_positions_ = 0;  // 0: nothing is dragged
   int64_t frames_ = 0;
 };
 
 std::string name_of(const View& view) {
+  if (view.scrubs) {
+    const std::string run = view.lesson != nullptr ? view.lesson : in_figures(int64_t{view.clients}) + " clients";
+    return run + ", dragging the timeline";
+  }
   if (view.chooses) return std::string(view.lesson) + ", opening an outcome";
   if (view.lesson != nullptr) return std::string(view.lesson) + (view.drags ? ", dragging a slider" : ", in motion");
   if (view.clients == 0) return "Dear ImGui's demo window";
@@ -197,6 +221,36 @@ void print(const std::vector<Cost>& costs, int frames, int repeats) {
   table.print();
 }
 
+/// CPU milliseconds for the costliest of the layouts that the stops of a lesson's first run share.
+double slowest_layout_ms(const char* id, const gui::Fonts& fonts) {
+  const auto lesson = std::make_shared<const course::Lesson>(course::load_lesson(course::built_in_file(id)).value());
+  const course::Script script = course::compile_script(lesson);
+  const storyboard::RunLayouts layouts(*lesson, script, 0, {});
+  const views::Look look = stop_look(storyboard::screen_of({0, 0, 1440, 900}, false), fonts, i18n::Language::kEn);
+  double slowest = 0;
+  for (const course::Beat& step : lesson->route.segments.front().steps) {
+    const views::SharedStop shared = layouts.at(step.id, true);
+    if (shared.is_empty()) continue;
+    const double start = cpu_seconds();
+    shared.layouts->plan(shared.stop, look);
+    slowest = std::max(slowest, (cpu_seconds() - start) * 1e3);
+  }
+  return slowest;
+}
+
+void print_layouts(const std::vector<Cost>& costs, const gui::Fonts& fonts, int repeats) {
+  Table table({"Solving the stops that share a layout", "xvfb-run build/tests/bench/bench_window"},
+              {"lesson", "CPU ms", "ratio to its playing frame"});
+  for (size_t i = 0; i < costs.size(); ++i) {
+    const View& view = kViews[i];
+    if (view.lesson == nullptr || view.drags || view.chooses || view.scrubs) continue;
+    std::vector<double> times(static_cast<size_t>(repeats));
+    for (double& time : times) time = slowest_layout_ms(view.lesson, fonts);
+    table.add({view.lesson, in_figures(median(times)), in_figures(median(times) / median(costs[i].whole))});
+  }
+  table.print();
+}
+
 int run(int frames, int repeats) {
   gui::App app({.size = {1440, 900}});
   auto window = gui::Window::open({.size = {1440, 900}, .scripted = true});
@@ -217,6 +271,7 @@ int run(int frames, int repeats) {
   }
   std::filesystem::remove_all(folder);
   if (well) print(costs, frames, repeats);
+  if (well) print_layouts(costs, app.fonts(), repeats);
   return well ? 0 : 2;
 }
 

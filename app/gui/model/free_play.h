@@ -56,7 +56,7 @@ struct SwitchWorld {};
 struct StepPicture {
   bool is_forward = true;
 };
-/// Begins or ends a drag along the history strip.
+/// Begins or ends a drag along the timeline.
 struct HoldTimeAxis {
   bool is_held = false;
 };

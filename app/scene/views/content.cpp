@@ -12,16 +12,9 @@ namespace {
 
 /// The stage of a picture that is very short of room, in which the middle of the queue folds early.
 Stage folded_stage(const Sheet& sheet) {
-  constexpr size_t kKeptClients = 4;
-  const std::vector<std::string> clients = shown_clients(sheet);
-  if (clients.size() <= kKeptClients + 1 || sheet.shown.has_lock_grid || sheet.shown.view == Kind::kCode)
-    return stage_content(sheet);
-  VisibleItems few = sheet.shown;
-  for (std::string& client : fold_cast(sheet.moment, clients, kKeptClients).folded) {
-    std::erase(few.pointers, "/clients/" + client);
-    few.folded.push_back(std::move(client));
-  }
-  return stage_content(Sheet(sheet.moment, few, sheet.look, sheet.densities));
+  const bool can_fold = !sheet.shown.has_lock_grid && sheet.shown.view != Kind::kCode;
+  const std::optional<VisibleItems> few = can_fold ? with_fold(sheet.moment, sheet.shown, kTightFold) : std::nullopt;
+  return few ? stage_content(Sheet(sheet.moment, *few, sheet.look, sheet.densities)) : stage_content(sheet);
 }
 
 }  // namespace

@@ -110,7 +110,8 @@ Clients active_clients(const Moment& moment, Clients clients) {
   return clients;
 }
 
-FoldedCast fold_cast(const Moment& moment, const Clients& clients, size_t count, const std::string& selected) {
+FoldedCast fold_cast(const Moment& moment, const Clients& clients, FoldLimit limit, const std::string& selected) {
+  const size_t count = clients.size() > limit.most ? limit.kept : limit.most;
   const Clients queued = queued_clients(moment, clients);
   Clients kept;
   for (const std::string& client : by_importance(moment, clients, queued)) {
@@ -139,6 +140,21 @@ FoldedCast fold_cast(const Moment& moment, const Clients& clients, size_t count,
     cast.folded.push_back(client);
   }
   return cast;
+}
+
+std::optional<VisibleItems> with_fold(const Moment& moment, const VisibleItems& shown, FoldLimit limit) {
+  if (shown.cast.size() <= limit.most) return std::nullopt;
+  Clients clients = shown.cast;
+  std::erase_if(clients, [&](const std::string& id) { return !shown.has_client(id); });
+  if (clients.size() <= limit.most) return std::nullopt;
+  FoldedCast cast = fold_cast(moment, clients, limit);
+  VisibleItems few = shown;
+  few.cast = std::move(cast.shown);
+  for (std::string& client : cast.folded) {
+    std::erase(few.pointers, "/clients/" + client);
+    few.folded.push_back(std::move(client));
+  }
+  return few;
 }
 
 }  // namespace lockstep::views

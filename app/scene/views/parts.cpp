@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "scenario/client_spec.h"
+#include "trace/facts.h"
 #include "trace/formats/text.h"
 
 namespace lockstep::views {
@@ -20,6 +21,15 @@ bool is_notification_lost(const Moment& at, const std::string& client, int64_t f
     if (kind == EventKind::kArrived && at.run.event(index).data.what.starts_with("Node")) return false;
   }
   return is_lost;
+}
+
+/// It is dimmed, and neither holds the lock nor thinks so.
+bool is_context(const Sheet& sheet, const std::string& client) {
+  if (!sheet.is_dimmed("/clients/" + client)) return false;
+  const trace::Snapshot& now = sheet.moment.snapshot;
+  const trace::ClientRow* row = trace::find(now.clients, client);
+  return row == nullptr || (!trace::believes_to_hold(*row) &&
+                            !trace::holds_in(trace::truth_of(now, sheet.moment.run.lock_path()), client));
 }
 
 }  // namespace
@@ -77,10 +87,12 @@ bool was_woken(const Sheet& sheet, const std::string& client) {
 }
 
 std::vector<std::string> shown_clients(const Sheet& sheet) {
-  const bool drops_context = sheet.shown.view == Kind::kCode && sheet.densities.height == Density::kFolded;
+  // Beside code, the listing needs the room sooner.
+  const bool drops_context =
+      !sheet.densities.has_context || (sheet.shown.view == Kind::kCode && sheet.densities.height == Density::kFolded);
   std::vector<std::string> clients = sheet.shown.cast;
   std::erase_if(clients, [&](const std::string& id) {
-    return !sheet.shown.has_client(id) || (drops_context && sheet.is_dimmed("/clients/" + id));
+    return !sheet.shown.has_client(id) || (drops_context && is_context(sheet, id));
   });
   return clients;
 }

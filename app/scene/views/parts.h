@@ -13,7 +13,7 @@ constexpr const char* kZooKeeperSprite = "band/zookeeper";
 constexpr const char* kTaskTableSprite = "tasks/table";
 constexpr const char* kProviderSprite = "tasks/provider";
 
-/// The shown clients, in the cast's order. The lowest density leaves out those that are only context beside code.
+/// The shown clients, in the cast's order. The lowest densities leave out those that are only context.
 std::vector<std::string> shown_clients(const Sheet& sheet);
 /// The client that a session's id belongs to.
 inline std::string client_of(const std::string& session) { return session.substr(0, session.rfind('#')); }

@@ -40,19 +40,6 @@ std::vector<std::string> parts_of_name(const std::string& name) {
   return parts;
 }
 
-/// Only the clients that matter most keep a row.
-std::optional<VisibleItems> with_fold(const Moment& moment, const VisibleItems& shown) {
-  if (shown.cast.size() <= kRowsMax || !shown.folded.empty()) return std::nullopt;
-  std::vector<std::string> clients = shown.cast;
-  std::erase_if(clients, [&](const std::string& id) { return !shown.has_client(id); });
-  if (clients.size() <= kRowsMax) return std::nullopt;
-  FoldedCast cast = fold_cast(moment, clients, kRowsBesideFold);
-  VisibleItems folded = shown;
-  folded.cast = std::move(cast.shown);
-  folded.folded = std::move(cast.folded);
-  return folded;
-}
-
 /// The first characters of a name that is longer than `most`, with an ellipsis.
 std::string shortened_name(const std::string& name, size_t most) {
   size_t columns = 0;
@@ -103,7 +90,7 @@ const WholeStage& Sheet::whole() const {
 }
 
 Sheet::Sheet(const Moment& at, const VisibleItems& things, const Look& how, const Densities& chosen)
-    : folded_(with_fold(at, things)), moment(at), shown(folded_ ? *folded_ : things), picture{how.size} {
+    : folded_(with_fold(at, things, kUsualFold)), moment(at), shown(folded_ ? *folded_ : things), picture{how.size} {
   use(how, chosen);
 }
 

@@ -15,7 +15,7 @@ struct Densities {
   TextSize text = TextSize::kUsual;
   Density width = Density::kRoomy;
   Density height = Density::kRoomy;
-  bool has_extras = true;  ///< a history strip, a table or an earlier step's code below the stage
+  bool has_extras = true;  ///< a timeline, a table or an earlier step's code below the stage
   bool has_caption = true;
   bool has_context = true;  ///< dimmed clients, and beside code everything but its client
   bool is_upright = false;  ///< the stage has its rows and columns exchanged, so the service is above the clients
@@ -121,9 +121,6 @@ constexpr float kWidestStoreEm = 12;
 /// With more, a phone has rows too, and not an upright stage.
 constexpr size_t kUprightClientsMax = 2;
 constexpr float kUprightGutterEm = 0.9F;
-/// With more clients, the middle of the queue folds.
-constexpr size_t kRowsMax = 10;
-constexpr size_t kRowsBesideFold = 7;
 constexpr ByDensity kRowGapEm = {0.7F, 0.35F, 0.15F};
 /// From a wire to the labels above and below it.
 constexpr ByDensity kWireClearanceEm = {0.8F, 0.5F, 0.5F};

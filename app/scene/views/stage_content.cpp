@@ -10,7 +10,6 @@
 #include "scene/views/servers.h"
 #include "scene/views/znodes.h"
 #include "trace/conditions.h"
-#include "trace/facts.h"
 
 namespace lockstep::views {
 namespace {
@@ -120,14 +119,6 @@ void add_queue(const Sheet& sheet, Stage& stage, Service& service) {
   }
 }
 
-/// Its client is dimmed, and neither holds the lock nor thinks so.
-bool is_context(const Sheet& sheet, const Row& row) {
-  if (!sheet.is_dimmed("/clients/" + row.client)) return false;
-  const trace::Snapshot& now = sheet.moment.snapshot;
-  return !trace::believes_to_hold(now.clients.at(row.client)) &&
-         !trace::holds_in(trace::truth_of(now, sheet.moment.run.lock_path()), row.client);
-}
-
 Plates counter_plates(const Sheet& sheet) {
   constexpr std::pair<std::string_view, i18n::Key> kCounters[] = {
       {"/facts/watch_events", "picture.notifications"},
@@ -187,7 +178,6 @@ Stage stage_content(const Sheet& sheet) {
   } else {
     add_queue(sheet, stage, service);
   }
-  std::erase_if(stage.rows, [&](const Row& row) { return !sheet.densities.has_context && is_context(sheet, row); });
   for (Row& row : stage.rows) {
     if (!row.client.empty()) label_wire(sheet, row);
   }

@@ -39,7 +39,7 @@ class RunPlayer {
   void set_order(storyboard::ClientOrder order) { order_ = order; }
   /// The picture that follow() has just made appears at once.
   void skip_fade() { fade_left_ms_ = 0; }
-  /// While the user drags along the history strip, its axis stays as it is.
+  /// While the user drags along the timeline, its axis stays as it is.
   void hold_axis(bool is_held);
   /// From the next picture on, the clients keep this order. If it is empty, they follow the queue.
   void hold_rows(std::vector<std::string> clients) { layout_->held_rows = std::move(clients); }
