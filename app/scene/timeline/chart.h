@@ -64,6 +64,9 @@ struct Chart {
   std::optional<size_t> lowest_lane(std::string_view client) const;
 };
 
+/// The height of a zoomable timeline's axis, beside which the window has its buttons.
+constexpr float kZoomableAxisEm = 1.6F;
+
 /// A track has at most about this many bars, however long the run is.
 constexpr size_t kBarsMax = 160;
 

@@ -111,7 +111,8 @@ class ChartDrawing {
     std::vector<Rect> cells;
     TimeUs from_us = bar.from_us;
     for (const auto& [start_us, end_us] : dividers) {
-      if (start_us > from_us && start_us <= bar.to_us) cells.push_back(slots_.span(lane, from_us, start_us));
+      if (start_us > bar.to_us) break;
+      if (start_us > from_us) cells.push_back(slots_.span(lane, from_us, start_us));
       from_us = std::max(from_us, end_us);
     }
     const bool is_covered = bar.is_open && bar.kind != BarKind::kFault && has_open_fault(lane);
@@ -136,8 +137,10 @@ class ChartDrawing {
     const bool is_latest = bar.is_open && (bar.kind == BarKind::kFault || !has_open_fault(lane));
     if (whole.w < sheet_.small.px / 2 && !is_latest && !slots_.has_labels_above_lanes) return;
     const std::vector<Rect> cells = cells_of(lane, bar);
-    auto cell = std::find_if(cells.begin(), cells.end(),
-                             [&](const Rect& one) { return has_room_for_words(sheet_, bar, one.w); });
+    auto cell = cells.end();
+    for (auto words = bar.labels.begin(); words != bar.labels.end() && cell == cells.end(); ++words)
+      cell = std::find_if(cells.begin(), cells.end(),
+                          [&](const Rect& one) { return words_room(sheet_, *words) <= one.w; });
     const bool warns = bar.ink.role == Role::kWarn && !bar.labels.empty();
     if (cell == cells.end() && warns && slots_.has_labels_above_lanes) {
       const float high = views::kTimeLabelsEm * u_;

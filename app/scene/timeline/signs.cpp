@@ -19,10 +19,6 @@ float icon_room(const Sheet& sheet, const Bar& bar) {
   return bar.icon ? views::kBarPaddingEm * sheet.u + sheet.small.px : 0;
 }
 
-float words_room(const Sheet& sheet, const std::string& words) {
-  return sheet.width(words, sheet.small) + 2 * views::kBarPaddingEm * sheet.u;
-}
-
 /// In a thick bar, what it lies on stays visible around it.
 Rect fault_rect(const Sheet& sheet, Rect bar) {
   const float rim = std::max(0.0F, (bar.h - views::kThickestFaultEm * sheet.u) / 2);
@@ -61,8 +57,8 @@ void draw_bar(const Sheet& sheet, scene::Canvas& canvas, const Bar& bar, Rect re
   canvas.box(rect, views::kBarRadiusEm * u, fill, outline);
 }
 
-bool has_room_for_words(const Sheet& sheet, const Bar& bar, float room) {
-  return !bar.labels.empty() && words_room(sheet, bar.labels.back()) <= room;
+float words_room(const Sheet& sheet, const std::string& words) {
+  return sheet.width(words, sheet.small) + 2 * views::kBarPaddingEm * sheet.u;
 }
 
 float least_bar_width(const Sheet& sheet, const Bar& bar) {
@@ -116,7 +112,7 @@ void draw_axis(const Sheet& sheet, scene::Canvas& canvas, const views::TimeScale
     const float wide = sheet.width(words, sheet.small);
     const float left = std::max(rect.x, std::min(x - wide / 2, rect.right() - wide));
     if (left < free_x) continue;
-    canvas.text({left, rect.y + tick / 2, wide, rect.h - tick / 2}, words, {sheet.small, stroke.ink});
+    canvas.text({left, rect.y + tick / 2, wide, views::kTimeLabelsEm * u - tick / 2}, words, {sheet.small, stroke.ink});
     free_x = left + wide + views::kBarPaddingEm * u;
   }
 }

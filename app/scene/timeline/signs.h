@@ -12,8 +12,8 @@ void draw_bar(const views::Sheet& sheet, scene::Canvas& canvas, const Bar& bar, 
 /// nothing fits.
 std::optional<scene::Rect> draw_bar_label(const views::Sheet& sheet, scene::Canvas& canvas, const Bar& bar,
                                           scene::Rect room);
-/// Whether one of the bar's labels fits, and not only its icon.
-bool has_room_for_words(const views::Sheet& sheet, const Bar& bar, float room);
+/// The width of a bar in which these words fit.
+float words_room(const views::Sheet& sheet, const std::string& words);
 /// In which what must be seen of it fits.
 float least_bar_width(const views::Sheet& sheet, const Bar& bar);
 

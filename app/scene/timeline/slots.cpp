@@ -30,7 +30,8 @@ flex::Node rows_tree(const Sheet& sheet, const Chart& chart) {
     rows.children.push_back({.id = lane_slot(lane), .height = bar});
   }
   rows.children.push_back({.height = flex::fixed((is_full ? views::kFullAxisGapEm : views::kAxisGapEm) * u)});
-  rows.children.push_back({.id = "axis", .height = flex::fixed(views::kTimeLabelsEm * u)});
+  rows.children.push_back(
+      {.id = "axis", .height = flex::fixed((chart.zoom == nullptr ? views::kTimeLabelsEm : kZoomableAxisEm) * u)});
   return rows;
 }
 

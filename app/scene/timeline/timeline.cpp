@@ -116,7 +116,8 @@ size_t other_zoomable_lanes(const trace::Trace& run) {
 
 float zoomable_height_em(size_t lanes, const Zoom& zoom, float gap_em) {
   const float flags_em = zoom.flags.empty() ? 0 : views::kBarEm;
-  return flags_em + 2 * views::kTimeLabelsEm + views::kAxisGapEm + static_cast<float>(lanes) * (views::kBarEm + gap_em);
+  return flags_em + views::kTimeLabelsEm + kZoomableAxisEm + views::kAxisGapEm +
+         static_cast<float>(lanes) * (views::kBarEm + gap_em);
 }
 
 Chart zoomable_chart(const Sheet& sheet, const Zoom& zoom, const trace::Interval& period) {
