@@ -11,11 +11,6 @@ void Canvas::open(std::string id, Rect rect, std::string tooltip) {
   region_ = static_cast<int32_t>(scene_.regions.size()) - 1;
 }
 
-void Canvas::open_floating(std::string id, Rect rect, std::string tooltip) {
-  open(std::move(id), rect, std::move(tooltip));
-  scene_.regions.back().floats = true;
-}
-
 void Canvas::close() { region_ = scene_.regions[static_cast<size_t>(region_)].parent; }
 
 void Canvas::region(std::string id, Rect rect, std::string tooltip) {
@@ -39,29 +34,10 @@ void Canvas::path(std::vector<Point> points, Stroke stroke, float radius, float 
   scene_.shapes.push_back(Path{std::move(points), stroke, radius, arrow});
 }
 
-void Canvas::hatch(Rect rect, float gap, Stroke stroke) {
-  // Lines x + y = c, from the left or bottom edge up to the top or right edge.
-  for (float c = gap; c < rect.w + rect.h; c += gap) {
-    const Point low = {rect.x + std::max(0.0f, c - rect.h), rect.y + std::min(c, rect.h)};
-    const Point high = {rect.x + std::min(c, rect.w), rect.y + std::max(0.0f, c - rect.w)};
-    line(low, high, stroke);
-  }
-}
-
 void Canvas::cross(Point center, float size, Stroke stroke) {
   const float r = size / 2;
   line({center.x - r, center.y - r}, {center.x + r, center.y + r}, stroke);
   line({center.x - r, center.y + r}, {center.x + r, center.y - r}, stroke);
-}
-
-std::string_view Canvas::first_fitting(std::initializer_list<std::string_view> texts, FontSize size, float room) const {
-  std::string_view last;
-  for (const std::string_view candidate : texts) {
-    if (candidate.empty()) continue;
-    last = candidate;
-    if (width(candidate, size) <= room) break;
-  }
-  return last;
 }
 
 float Canvas::text(Rect rect, std::string_view text, const TextStyle& style) {

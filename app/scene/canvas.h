@@ -2,7 +2,6 @@
 // and fits every text into the room it was given.
 #pragma once
 
-#include <initializer_list>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -31,7 +30,6 @@ class Canvas {
 
   /// Begins a region within the current one; what follows belongs to it, until close().
   void open(std::string id, Rect rect, std::string tooltip = {});
-  void open_floating(std::string id, Rect rect, std::string tooltip = {});
   void close();
   /// A region without content of its own.
   void region(std::string id, Rect rect, std::string tooltip = {});
@@ -41,8 +39,6 @@ class Canvas {
   void line(Point from, Point to, Stroke stroke, float arrow = 0);
   void path(std::vector<Point> points, Stroke stroke, float radius, float arrow = 0);
   void shape(Shape shape) { scene_.shapes.push_back(std::move(shape)); }
-  /// Diagonal stripes within `rect`, `gap` apart.
-  void hatch(Rect rect, float gap, Stroke stroke);
   /// An × as high and wide as `size`.
   void cross(Point center, float size, Stroke stroke);
 
@@ -50,8 +46,6 @@ class Canvas {
   /// Returns the width that was taken.
   float text(Rect rect, std::string_view text, const TextStyle& style);
 
-  /// The first non-empty text that is at most `room` wide, or else the last non-empty one.
-  std::string_view first_fitting(std::initializer_list<std::string_view> texts, FontSize size, float room) const;
 
   void resize(Size size) { scene_.size = size; }
   Scene take() { return std::move(scene_); }

@@ -5,8 +5,6 @@
 
 #include "i18n/messages.h"
 #include "scene/canvas.h"
-#include "scene/stage/stage_bands.h"
-#include "scene/stage/stage_layout.h"
 #include "scene/views/sheet.h"
 
 namespace lockstep::scene {
@@ -176,6 +174,19 @@ bool moves_now(const PlotsInput& input, const PlotCurves& plot) {
 
 // ---- Drawing -----------------------------------------------------------------------------------
 
+/// The plots' fonts, and the unit of their distances.
+struct Sizes {
+  explicit Sizes(float px)
+      : u(px), small{Font::kSans, kSmallScale * px}, small_bold{Font::kBold, kSmallScale * px} {}
+
+  static constexpr float kSmallScale = 0.86F;
+  float u;
+  FontSize small;
+  FontSize small_bold;
+};
+
+Ink ink(Role role, float opacity = 1) { return {.role = role, .opacity = opacity}; }
+
 struct Frame {
   const PlotsInput& input;
   Sizes s;
@@ -312,7 +323,7 @@ std::vector<PlotCurves> curves_of(const PlotsInput& input) {
 }
 
 Scene compose_plots(const PlotsInput& input, const std::vector<PlotCurves>& curves) {
-  const Frame frame = {input, sizes_of(input.measure, input.font_px), time_axis(input)};
+  const Frame frame = {input, Sizes(input.font_px), time_axis(input)};
   Canvas canvas({input.width, 0}, input.measure);
   float y = 0;
   for (const PlotCurves& plot : curves) y = draw_plot(canvas, frame, plot, y);

@@ -7,12 +7,10 @@
 #include "i18n/messages.h"
 #include "scenario/client_spec.h"
 #include "scenario/locks.h"
-#include "scene/stage/stage_views.h"
 #include "scene/views/database.h"
 #include "scene/views/folded_cast.h"
 #include "scene/views/parts.h"
 #include "scene/views/sheet.h"
-#include "storyboard/labels.h"
 #include "storyboard/shown.h"
 #include "trace/damage.h"
 #include "trace/summary/harms.h"
@@ -50,7 +48,7 @@ class OverviewMaker {
 
   void add_details(std::string selected) {
     is_detailed_ = true;
-    selected_ = std::move(selected);
+    shown_.selected = std::move(selected);
   }
 
   views::VisibleItems make(i18n::Language language, const course::Challenge* challenge) {
@@ -67,7 +65,8 @@ class OverviewMaker {
     if (shown_.view == views::Kind::kTree && clients.size() > room)
       std::stable_partition(clients.begin(), clients.end(), [&](const auto& client) { return !has_watch(client.id); });
     if (clients.size() > room && is_detailed_)
-      std::stable_partition(clients.begin(), clients.end(), [&](const auto& client) { return client.id == selected_; });
+      std::stable_partition(clients.begin(), clients.end(),
+                            [&](const auto& client) { return client.id == shown_.selected; });
     for (size_t index = 0; index < std::min(room, clients.size()); ++index)
       add_client(clients[index], challenge != nullptr);
     if (played_.clients.size() > room)
@@ -106,7 +105,7 @@ class OverviewMaker {
   }
 
   views::VisibleItems folded(const std::vector<std::string>& ids, views::FoldLimit limit, bool messages) {
-    views::FoldedCast cast = views::fold_cast({run_, position_, snapshot_}, ids, limit, selected_);
+    views::FoldedCast cast = views::fold_cast({run_, position_, snapshot_}, ids, limit, shown_.selected);
     for (const std::string& client : cast.shown) add_client(scenario::spec_of(played_, client), messages);
     const views::VisibleItems whole = shown_;
     assign_places(shown_, whole, played_);
@@ -292,7 +291,6 @@ class OverviewMaker {
   const int64_t position_;
   views::VisibleItems shown_;
   std::string last_active_;
-  std::string selected_;
   bool is_detailed_ = false;
   bool has_resource_ = false;
   bool has_tokens_ = false;
@@ -304,12 +302,10 @@ views::VisibleItems overview_of(const trace::Trace& run, int64_t position, i18n:
                                 const course::Challenge* challenge) {
   const trace::Snapshot snapshot = run.snapshot(position);
   views::VisibleItems shown = OverviewMaker({run, position, snapshot}, false).make(language, challenge);
-  const EstimatedMeasure measure;
-  const views::WholeStage whole({run, position, snapshot}, {&measure, {}, 0, language});
-  scene::StageInput with_database = whole.input;
-  with_database.hidden.database = false;
-  const scene::LedgerView ledger = scene::ledger_view(with_database, whole.census);
-  if ((shown.has_any("/resources/") || shown.has("/tasks")) && ledger.damage_is_latest) shown.damage = ledger.damage;
+  if (shown.has_any("/resources/")) {
+    const views::WholeStage whole({run, position, snapshot}, language);
+    shown.damage = scene::latest_damage(whole.input, whole.census);
+  }
   return shown;
 }
 

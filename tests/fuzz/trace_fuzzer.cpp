@@ -6,8 +6,8 @@
 #include "json_mutator.h"
 #include "recipes/bug.h"
 #include "scene/plots.h"
-#include "scene/stage/stage.h"
 #include "scene/timeline/timeline.h"
+#include "storyboard/overview.h"
 #include "trace/formats/mermaid.h"
 #include "trace/formats/shiviz.h"
 #include "trace/formats/text.h"
@@ -32,11 +32,11 @@ class FixedWidthMeasure final : public scene::TextMeasure {
 
 void draw(const trace::Trace& run, bool compress_idle) {
   const FixedWidthMeasure measure;
-  scene::compose_stage(
-      {.snapshot = run.last(), .scenario = run.header().scenario, .measure = measure, .history = &run});
   const TimeUs now = run.last().time_us;
   const TimeUs end = std::clamp<TimeUs>(now, 1, trace::kTimeHorizon);
   const int64_t last = run.size() - 1;
+  const views::Moment moment = {run, last, run.last()};
+  views::compose(moment, storyboard::detailed_overview_of(moment, i18n::Language::kEn, {}), {&measure, {900, 400}});
   timeline::compose_zoomable({run, last, run.last()}, {.to_us = end, .at_us = now, .shortens_gaps = compress_idle},
                              {&measure, {1280, 220}, 14});
   trace::Metrics metrics;

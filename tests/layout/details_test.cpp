@@ -120,6 +120,18 @@ TEST_CASE("a thousand clients are folded in the picture and listed in the inspec
   CHECK_THAT(faults_of_text(window.items(), kLaptop), Catch::Equals(Faults()));
 }
 
+TEST_CASE("the selected client keeps its row in a picture that folds for lack of room") {
+  Headless window(kLaptop.window, i18n::Language::kEn);
+  open_scenario_in_details(window, nlohmann::json::parse(R"({
+      "servers": [{"id": "zk1"}, {"id": "zk2"}, {"id": "zk3"}, {"id": "zk4"}, {"id": "zk5"}, {"id": "zk6"}, {"id": "zk7"}],
+      "clients": [{"ids": {"prefix": "C", "count": 14}, "job": {"work_ms": 900, "writes": [5]}}]})"));
+  window.app().document().tape().seek_time(kSecond);
+  for (const std::string client : {"C1", "C6", "C14"}) {
+    window.perform(gui::cmd::SelectClient{client});
+    CHECK(window.items().on_screen("client/" + client));
+  }
+}
+
 TEST_CASE("a light that was red earlier says so") {
   Headless window(kLaptop.window, i18n::Language::kEn);
   window.perform(gui::cmd::ShowMoment{"error/state-lost"});

@@ -7,7 +7,6 @@
 #include "i18n/messages.h"
 #include "scene/palette.h"
 #include "scene/span_text.h"
-#include "scene/stage/fold.h"
 #include "scene/toys.h"
 #include "support/catch.h"
 
@@ -58,52 +57,9 @@ TEST_CASE("a token that does not fit loses its zeros first, since its last digit
   CHECK(in("lock-0000000018", "lock-0000…") == "lock-0000…");
 }
 
-namespace {
-
-std::string told(const std::vector<FoldItem>& items) {
-  std::string text;
-  for (const FoldItem& item : items) {
-    if (!text.empty()) text += ' ';
-    text += item.folded ? "(" + std::to_string(item.count) + ")" : std::to_string(item.first);
-  }
-  return text;
-}
-
-}  // namespace
-
-TEST_CASE("folding shows all that fits, else the wanted rows and counts between") {
-  const FoldRoom five = {.all = 5, .shown = 1, .folded = 1};
-  CHECK(told(fold(5, {}, five)) == "0 1 2 3 4");
-  CHECK(told(fold(9, {}, five)) == "0 1 2 3 (5)");
-  CHECK(told(fold(9, {0, 8}, five)) == "0 1 2 (5) 8");
-  CHECK(told(fold(9, {4}, five)) == "0 1 (2) 4 (4)");
-  CHECK(told(fold(9, {4, 0, 8}, five)) == "0 (3) 4 (3) 8");
-  CHECK(told(fold(9, {4, 0, 8, 3, 5}, {.all = 7, .shown = 1, .folded = 1})) == "0 (2) 3 4 5 (2) 8");
-}
-
-TEST_CASE("folding loses no row and never takes more room than there is") {
-  for (int64_t rows = 0; rows < 40; ++rows) {
-    for (float all = 5; all < 20; all += 0.7f) {
-      const FoldRoom room = {.all = all, .shown = 2, .folded = 1.3f};
-      const auto items = fold(rows, {rows / 2, 0, rows - 1, rows / 2 + 1, -1, rows}, room);
-      INFO(rows << " rows in " << all << ": " << told(items));
-      int64_t next = 0;
-      float cost = 0;
-      for (const FoldItem& item : items) {
-        REQUIRE(item.first == next);
-        REQUIRE((item.folded || item.count == 1));
-        next += item.count;
-        cost += item.folded ? room.folded : room.shown;
-      }
-      REQUIRE(next == rows);
-      REQUIRE(cost <= all + 0.001f);
-    }
-  }
-}
-
 TEST_CASE("words have their values put in, and spans have the digits that matter") {
-  CHECK(i18n::tr(trace::Language::kEn, "scene.refused", "0x1", "0x2") == "rejected: 0x1 < 0x2");
-  CHECK(i18n::tr(trace::Language::kZh, "scene.refused", "0x1", "{0}") == "拒绝：0x1 < {0}");
+  CHECK(i18n::tr(trace::Language::kEn, "scene.value", "stock", "70") == "stock = 70");
+  CHECK(i18n::tr(trace::Language::kZh, "scene.value", "库存", "{0}") == "库存 = {0}");
   CHECK(span_text(7200 * kMillisecond, trace::Language::kEn) == "7.2 s");
   CHECK(span_text(12059 * kMillisecond, trace::Language::kEn) == "12.0 s");
   CHECK(span_text(250 * kMillisecond, trace::Language::kEn) == "250 ms");
@@ -112,9 +68,9 @@ TEST_CASE("words have their values put in, and spans have the digits that matter
 }
 
 TEST_CASE("one is told apart from many") {
-  CHECK(i18n::tr(trace::Language::kEn, "scene.children", "1") == "1 child");
-  CHECK(i18n::tr(trace::Language::kEn, "scene.children", "0") == "0 children");
-  CHECK(i18n::tr(trace::Language::kEn, "scene.children", "11") == "11 children");
+  CHECK(i18n::tr(trace::Language::kEn, "scene.bills", "1") == "1 bill");
+  CHECK(i18n::tr(trace::Language::kEn, "scene.bills", "0") == "0 bills");
+  CHECK(i18n::tr(trace::Language::kEn, "scene.bills", "11") == "11 bills");
 }
 
 // ---- Palettes ----------------------------------------------------------------------------------

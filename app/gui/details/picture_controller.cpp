@@ -1,4 +1,6 @@
 // Keeps the picture and the lights of Details at the run's position.
+#include <imgui.h>
+
 #include <algorithm>
 #include <memory>
 #include <optional>
@@ -7,8 +9,8 @@
 
 #include "gui/details/pictured_run.h"
 #include "gui/model/controller.h"
+#include "gui/model/lesson_controls.h"
 #include "gui/model/signals.h"
-#include "gui/player/stage_input.h"
 #include "scene/views/layout.h"
 #include "storyboard/lights.h"
 #include "storyboard/stills.h"
@@ -79,12 +81,12 @@ class PictureController final : public Controller {
       log_->wait_until(view_.playback.now_us);
   }
 
-  /// A picture's cost grows with the clients, so a large run that plays gets fewer pictures per second.
+  /// A picture's cost grows with the clients, so a large run that plays or is dragged gets fewer pictures per second.
   bool is_due() const {
     constexpr double kTimerSeconds = 0.04;
     constexpr double kSecondsPerClient = 0.0005;
     constexpr double kLongestSeconds = 2;
-    if (!view_.playback.playing) return true;
+    if (!view_.playback.playing && !ImGui::IsMouseDown(ImGuiMouseButton_Left)) return true;
     const double crowd_s = kSecondsPerClient * static_cast<double>(tape().snapshot().clients.size());
     return age_s_ >= std::min(kLongestSeconds, std::max(crowd_s, position_ == tape().position() ? kTimerSeconds : 0));
   }

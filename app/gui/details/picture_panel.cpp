@@ -15,7 +15,6 @@
 #include "gui/model/lesson_controls.h"
 #include "gui/player/layout/bar.h"
 #include "gui/player/light_view.h"
-#include "gui/player/stage_input.h"
 #include "gui/player/stop/stop_view.h"
 #include "gui/player/turns/picture_view.h"
 #include "gui/player/turns/turn_state.h"

@@ -6,8 +6,8 @@
 #include <array>
 
 #include "gui/model/commands/playback.h"
+#include "gui/model/lesson_controls.h"
 #include "gui/model/time_range.h"
-#include "gui/player/stage_input.h"
 #include "gui/widgets/controls.h"
 #include "i18n/messages.h"
 #include "scene/timeline/timeline.h"

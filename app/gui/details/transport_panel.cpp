@@ -6,7 +6,6 @@
 #include "gui/model/commands/playback.h"
 #include "gui/model/lesson_controls.h"
 #include "gui/player/layout/bar.h"
-#include "gui/player/stage_input.h"
 #include "gui/widgets/flow.h"
 #include "gui/widgets/pane.h"
 #include "i18n/messages.h"

@@ -71,10 +71,9 @@ class Document {
   course::Session* session() { return session_ ? &*session_ : nullptr; }
   const course::Session* session() const { return session_ ? &*session_ : nullptr; }
   bool has_steps() const { return session_.has_value(); }
-  /// A claim of the lesson at the run's position. Requires has_steps(), as the next four do.
+  /// A claim of the lesson at the run's position. Requires has_steps(), as the next three do.
   course::Finding finding(size_t claim) const { return session_->claim(claim); }
   bool has_open_question() const { return session_->has_open_question(); }
-  const std::string& step_focus() const { return session_->focus(); }
   const std::vector<std::string>& stage_hide() const { return session_->shown().stage_hide; }
   /// Where the shown step is in the run.
   int64_t step_position() const { return session_->beat_at(session_->beat()).value_or(trace::kNoEvent); }

@@ -6,6 +6,7 @@
 #include "gui/model/document.h"
 #include "gui/model/view.h"
 #include "i18n/messages.h"
+#include "scene/hidden_parts.h"
 
 namespace lockstep::gui {
 
@@ -29,5 +30,11 @@ bool shows_all_faults(const Document& document, const View& view);
 /// The faults that the scenario injects, or all once the user has injected one. `key`: as Offer::key.
 bool needs_fault_button(const Document& document, const View& view, std::string_view key);
 bool needs_fault_bar(const Document& document, const View& view);
+
+/// Whether the current lesson step asks to hide anything.
+bool step_hides_parts(const Document& document);
+
+/// What the step hides, unless the user has asked to see everything.
+scene::HiddenParts hidden_parts(const Document& document, const View& view);
 
 }  // namespace lockstep::gui

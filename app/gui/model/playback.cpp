@@ -68,7 +68,6 @@ void Playback::play_until(Goal goal) {
   playing = true;
   until = goal.event;
   until_step = goal.step;
-  focus = std::move(goal.focus);
   slow_from_us = goal.slow_from_us;
 }
 

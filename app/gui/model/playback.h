@@ -37,7 +37,6 @@ struct Playback {
   struct Goal {
     int64_t event = 0;
     size_t step = 0;
-    std::string focus = {};
     std::optional<TimeUs> slow_from_us = {};
   };
   /// What advance_by() does after an event.
@@ -51,7 +50,6 @@ struct Playback {
   std::optional<int64_t> until = {};        ///< playing stops once this event has been reached
   bool waiting = false;                     ///< for a live run to reach the lesson's next step
   std::optional<size_t> skip_to = {};       ///< a lesson step to show as soon as the live run has reached it
-  std::string focus = {};                   ///< with `until`: what the step that is being played to is about
   std::optional<TimeUs> slow_from_us = {};  ///< with `until`: when the message that brings that step about is sent
   size_t until_step = 0;                    ///< with `until`: the step that is shown there
   bool directed = false;                    ///< with `until`: a motion plays, and moves the run when it ends

@@ -197,7 +197,7 @@ class LessonController final : public Controller {
       return workspace_.after_seek();
     }
     const auto slow_from_us = deciding_message_time(run->trace(), target);
-    playback.play_until({.event = target, .step = ahead.beat(), .focus = ahead.focus(), .slow_from_us = slow_from_us});
+    playback.play_until({.event = target, .step = ahead.beat(), .slow_from_us = slow_from_us});
   }
 
   void previous_step() {

@@ -2,11 +2,10 @@
 #pragma once
 
 #include "scene/stage/stage_census.h"
-#include "scene/stage/stage_model.h"
 
 namespace lockstep::scene {
 
-/// Replaces the quote, chip or note of a client whose call site has a bug. Other clients stay unchanged.
-void mark_call_site(const StageInput& input, const Member& member, ClientView& client);
+/// Empty unless the client's call site has a bug.
+std::string call_site_note(const StageInput& input, const Census& census, const Member& member);
 
 }  // namespace lockstep::scene

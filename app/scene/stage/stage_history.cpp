@@ -4,9 +4,6 @@
 
 #include "recipes/passwords.h"
 #include "recipes/traits.h"
-#include "scene/stage/stage_resources.h"
-#include "scene/stage/stage_views.h"
-#include "trace/summary/incidents.h"
 #include "trace/time_math.h"
 
 namespace lockstep::scene {
@@ -14,7 +11,7 @@ namespace {
 
 /// The number of events up to the moment shown; 0 in large runs, which are not searched, to keep frames cheap.
 int64_t searchable_events(const StageInput& input) {
-  return input.snapshot.clients.size() > kUnfoldedClientsMax ? 0 : recent_events(input).end;
+  return input.snapshot.clients.size() > kSearchedClientsMax ? 0 : recent_events(input).end;
 }
 
 /// Walks backwards through a bounded number of one client's events, or of all events if `client` is empty.
@@ -29,8 +26,6 @@ class PastEvents {
   void stop_at(TimeUs time_us) {
     if (end_ > begin_) begin_ = std::max(begin_, history_->index_at(time_us) + 1);
   }
-
-  void stop_before(int64_t index) { begin_ = std::max(begin_, index); }
 
   void start_before(int64_t index) { end_ = std::min(end_, index); }
 
@@ -92,13 +87,38 @@ std::optional<trace::Event> last_listing(const StageInput& input, const Member& 
 
 }  // namespace
 
+RecentEvents recent_events(const StageInput& input) {
+  constexpr int64_t kRecentEventsMax = 4000;
+  if (input.history == nullptr) return {};
+  const int64_t last = input.event != nullptr ? input.event->index : input.history->index_at(input.snapshot.time_us);
+  const int64_t end = std::min(last + 1, input.history->size());
+  return {std::max<int64_t>(end - kRecentEventsMax, 0), end};
+}
+
+std::optional<trace::Event> line_before(const StageInput& input, std::string_view client, int64_t begin,
+                                        int64_t index) {
+  for (int64_t i = index; i >= begin; --i) {
+    if (input.history->kind_at(i) == trace::EventKind::kLine && input.history->lane_at(i) == client)
+      return input.history->event(i);
+  }
+  return std::nullopt;
+}
+
+std::string short_guid(std::string_view path) {
+  constexpr std::string_view kPrefix = "_c_";
+  constexpr size_t kShown = 4;
+  if (path.empty()) return {};
+  const std::string_view name = zk::name_in(path);
+  return name.starts_with(kPrefix) ? std::string(name.substr(kPrefix.size(), kShown)) : std::string();
+}
+
 ReplyView last_reply(const StageInput& input, const Member& member) {
   if (member.spec == nullptr || member.row->process == trace::Process::kCrashed) return {};
   PastEvents events(input, member.id);
   const recipes::Traits traits = recipes::traits_of(member.spec->options);
   if (traits.is_console) return console_reply(events, traits.commands);
   constexpr TimeUs kErrorShownFor = kSecond;
-  events.stop_at(trace::between(kErrorShownFor, now_of(input)));
+  events.stop_at(trace::between(kErrorShownFor, input.snapshot.time_us));
   const std::string result = previous_result(events);
   // A single-node lock sets its watch right after the failed create, which is the reason why it waits.
   const bool waits_for_node = traits.single_node && member.row->belief == recipes::Belief::kWaiting;
@@ -106,21 +126,6 @@ ReplyView last_reply(const StageInput& input, const Member& member) {
     return {.text = "create → NodeExists", .brief_text = "NodeExists", .status = "NodeExists"};
   }
   return result == "Ok" ? ReplyView{} : ReplyView{.text = result, .status = result};
-}
-
-std::optional<trace::Event> last_notice(const StageInput& input, const Member& member) {
-  using trace::EventKind;
-  auto event = PastEvents(input, member.id)
-                   .previous({EventKind::kStarted, EventKind::kAcquired, EventKind::kSuspended, EventKind::kConfirmed,
-                              EventKind::kLost, EventKind::kReleased, EventKind::kTimedOut, EventKind::kCancelled});
-  if (event && event->kind == EventKind::kStarted) event.reset();
-  return event;
-}
-
-std::string path_meant_by_console(const StageInput& input, const Member& member) {
-  const ReplyView reply = last_reply(input, member);
-  if (reply.status != "NoNode") return {};
-  return trace::full_path_for(std::string_view(reply.text).substr(0, reply.text.rfind(" → ")), input.snapshot);
 }
 
 std::optional<trace::Snapshot> snapshot_last_listed(const StageInput& input, const Member& member) {
@@ -136,65 +141,9 @@ std::optional<trace::Snapshot> snapshot_last_listed(const StageInput& input, con
   return std::nullopt;
 }
 
-std::string creator_of(const StageInput& input, const std::string& path) {
-  PastEvents events(input, {});
-  while (const auto commit = events.previous({trace::EventKind::kCommitted})) {
-    if (commit->data.path == path && commit->data.what == "create") return commit->data.peer;
-  }
-  return {};
-}
-
-std::string deleter_of(const StageInput& input, const std::string& path, std::string_view creator) {
-  PastEvents events(input, {});
-  std::string deleter;
-  while (const auto commit = events.previous({trace::EventKind::kCommitted})) {
-    if (commit->data.path != path) continue;
-    if (commit->data.what == "delete") deleter = commit->data.peer;
-    if (commit->data.what != "create") continue;
-    if (commit->data.peer == creator) return deleter;
-    deleter.clear();  // That was a later znode with the same name.
-  }
-  return {};
-}
-
-bool searches_by_guid(const StageInput& input, const Member& member) {
-  if (member.spec == nullptr || member.row->line == 0 || searchable_events(input) == 0) return false;
-  if (recipes::line_id(scenario::recipe_of(input.scenario, *member.spec), member.row->line) == "find") return true;
-  if (member.place < 0 || recipes::traits_of(member.spec->options).is_console) return false;
-  PastEvents events(input, member.id);
-  while (const auto event = events.previous({trace::EventKind::kLine})) {
-    if (event->data.what == "find") return true;
-    if (event->data.what == "create") break;
-  }
-  return false;
-}
-
-bool has_acted_on(const StageInput& input, const trace::Event& watch_fired) {
-  PastEvents events(input, watch_fired.data.peer);
-  events.stop_before(watch_fired.index);
-  bool replied = false;
-  while (const auto event = events.previous({trace::EventKind::kInput, trace::EventKind::kAcquired})) {
-    if (event->kind == trace::EventKind::kAcquired) return true;
-    if (event->data.path == watch_fired.data.path) return replied;
-    replied = replied || event->data.what.starts_with("reply ");
-  }
-  return false;
-}
-
 bool has_sent_command(const StageInput& input, const Member& member) {
   const auto event = PastEvents(input, member.id).previous({trace::EventKind::kLine, trace::EventKind::kStarted});
   return event && event->kind == trace::EventKind::kLine && event->data.line == member.row->line;
-}
-
-std::optional<size_t> writes_since_acquired(const StageInput& input, const Member& member) {
-  PastEvents events(input, member.id);
-  size_t writes = 0;
-  while (const auto event = events.previous({trace::EventKind::kLine, trace::EventKind::kAcquired})) {
-    // The client's row shows the grant one event before the history does, so a create also ends the search.
-    if (event->kind == trace::EventKind::kAcquired || event->data.what == "create") return writes;
-    if (event->data.what == "write") ++writes;
-  }
-  return std::nullopt;
 }
 
 std::optional<int64_t> last_value_read(const StageInput& input, const Member& member) {
@@ -225,20 +174,6 @@ std::string followed_data(const StageInput& input, const Member& member) {
     data = data_in(input.history->snapshot(commit->index - 1));
   }
   return data;
-}
-
-std::vector<std::string> notified_by_last_release(const StageInput& input) {
-  constexpr int64_t kEventsMax = 500;
-  constexpr TimeUs kFiredWithin = 250 * kMillisecond;  // Followers fire their watches a little later.
-  const int64_t release = input.snapshot.counters.last_release;
-  const int64_t end = release < 0 ? 0 : std::min(searchable_events(input), release + kEventsMax);
-  std::vector<std::string> clients;
-  for (int64_t i = release + 1; i < end; ++i) {
-    const trace::Trace& history = *input.history;
-    if (trace::between(history.time_at(release), history.time_at(i)) > kFiredWithin) break;
-    if (history.kind_at(i) == trace::EventKind::kWatchFired) clients.push_back(history.event(i).data.peer);
-  }
-  return clients;
 }
 
 }  // namespace lockstep::scene

@@ -105,8 +105,7 @@ std::string short_zxid(zk::Zxid zxid) {
   return std::to_string(zxid_epoch(zxid)) + ":" + std::to_string(zxid_counter(zxid));
 }
 
-std::vector<LogEntry> log_entries(const StageInput& input, const Census& census,
-                                  const std::vector<std::string_view>& servers) {
+std::vector<LogEntry> log_entries(const StageInput& input, const std::vector<std::string>& servers) {
   RecordedTxns txns = recent_txns(input);
   for (const auto& [id, server] : input.snapshot.servers) add_unapplied(server, txns);
   std::vector<LogEntry> entries;
@@ -120,7 +119,6 @@ std::vector<LogEntry> log_entries(const StageInput& input, const Census& census,
     if (zxid_counter(zxid) == 0 || missing == std::ssize(servers)) continue;
     if (!txn.committed && txn.first_logged != trace::kNoEvent)
       entry.client = requesting_client(input, txn.first_logged);
-    if (const Member* member = member_named(census, entry.client)) entry.number = member->number;
     entries.push_back(std::move(entry));
   }
   std::reverse(entries.begin(), entries.end());

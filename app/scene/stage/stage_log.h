@@ -24,19 +24,14 @@ struct LogEntry {
   std::string operation;  ///< "create"; empty if the trace does not record it
   std::string path;
   std::string client;              ///< empty if unknown
-  int32_t number = 0;              ///< the client's hue
   std::vector<EntryState> states;  ///< in the order of the servers passed to log_entries()
 };
 
 constexpr size_t kLogEntriesMax = 8;
 
-/// Entries are described by the trace and named by their zxids, so they need both.
-inline bool shows_logs(const StageInput& input) { return input.history != nullptr && !input.hidden.zxids; }
-
 /// The newest entries, oldest first. The snapshot says how far each server has logged and applied, and the preceding
 /// events describe the entries. The number of events read does not depend on the length of the trace.
-std::vector<LogEntry> log_entries(const StageInput& input, const Census& census,
-                                  const std::vector<std::string_view>& servers);
+std::vector<LogEntry> log_entries(const StageInput& input, const std::vector<std::string>& servers);
 
 inline int64_t zxid_epoch(zk::Zxid zxid) { return zxid >> 32; }
 inline int64_t zxid_counter(zk::Zxid zxid) { return zxid & UINT32_MAX; }

@@ -1,4 +1,4 @@
-// What the Redis band says: the key on each server, and each client's latest command with its reply.
+// A client's latest Redis command with its reply.
 //
 // A trace records the name of a command but not its arguments. The TTL comes from the client's options, and the value
 // from the key that the command has set.
@@ -6,14 +6,19 @@
 #include <optional>
 #include <variant>
 
+#include "i18n/messages.h"
 #include "recipes/behavior.h"
-#include "scene/span_text.h"
-#include "scene/stage/stage_resources.h"
-#include "scene/stage/stage_views.h"
-#include "trace/time_math.h"
+#include "scene/stage/stage_history.h"
+#include "scene/stage/stage_requests.h"
 
 namespace lockstep::scene {
 namespace {
+
+void add_part(std::string& text, std::string_view more) {
+  if (more.empty()) return;
+  if (!text.empty()) text += " · ";
+  text += more;
+}
 
 enum class RedisCommand : uint8_t { kSet, kLockScript, kRenewScript, kReleaseScript, kDel, kOther };
 
@@ -144,7 +149,6 @@ struct RedisResult {
   std::string reply = {};  ///< "OK", "(nil)", "returned 0", or why there is no reply
   std::string meaning = {};
   RequestOutcome outcome = RequestOutcome::kNeutral;
-  TimeUs ran_us = -1;  ///< when the server ran it; -1: it has not
 };
 
 /// `other` is the client that had the key, if that was not the sender.
@@ -193,9 +197,7 @@ RedisResult result_of(const StageInput& input, const RedisHistory& history, Redi
   const std::string reply = history.reply_to(*arrival);
   if (reply.empty()) return unanswered("scene.redis_no_reply", RequestOutcome::kNeutral);
   const std::string owner = history.owner_before(*arrival);
-  RedisResult result = interpret_reply(input.language, command, reply, owner == sent.lane ? std::string() : owner);
-  result.ran_us = arrival->time_us;
-  return result;
+  return interpret_reply(input.language, command, reply, owner == sent.lane ? std::string() : owner);
 }
 
 /// Groups the servers by their reply: "OK: r1 r2 r3 · (nil): r4 r5". The most common reply comes first.
@@ -227,7 +229,7 @@ RequestLine command_line(const StageInput& input, const RedisHistory& history, c
   const trace::EventData& request = sent.front().data;
   const RedisCommand command = command_named(request.what, history.line_of(sent.front()));
   const std::string key(zk::name_in(request.path));
-  RequestLine line = {.who = std::string(member.id), .number = member.number};
+  RequestLine line = {.who = std::string(member.id)};
   line.request = command_label(input, command, request.what, false);
   line.brief_request = command_label(input, command, request.what, true);
   std::vector<RedisResult> results;
@@ -251,33 +253,7 @@ RequestLine command_line(const StageInput& input, const RedisHistory& history, c
     add_part(line.result, result.meaning);
     line.brief_result = result.meaning;
   }
-  constexpr TimeUs kAgeShownAfter = 100 * kMillisecond;
-  TimeUs ran_us = -1;
-  for (const RedisResult& result : results) ran_us = std::max(ran_us, result.ran_us);
-  if (const TimeUs age = trace::between(ran_us < 0 ? sent.front().time_us : ran_us, now_of(input));
-      age >= kAgeShownAfter) {
-    line.age = i18n::tr(input.language, ran_us < 0 ? "scene.redis_sent_ago" : "scene.redis_ran_ago",
-                        span_text(age, input.language));
-  }
-  line.tooltip = i18n::tr(input.language, "scene.redis_latest", line.who) + "\n" + line.request + "\n" + line.result;
-  if (command == RedisCommand::kReleaseScript)
-    line.tooltip.append("\n").append(redis::source_of(redis::Script::kDeleteIfMine));
   return line;
-}
-
-void add_keys(const StageInput& input, const Census& census, StageModel& model) {
-  for (ServerView& server : model.servers) {
-    // A trace records only the connection to Redlock's first master, so a list of each master's clients would be wrong.
-    if (has_independent_servers(input.scenario)) server.clients.clear();
-    const trace::KeyRow* key = trace::find(input.snapshot.keys, server.id + " " + input.scenario.lock_path);
-    if (key == nullptr || trace::find(input.snapshot.servers, server.id)->process == trace::Process::kCrashed) continue;
-    const std::string ttl =
-        key->expires_us < 0
-            ? i18n::tr(input.language, "scene.lease_forever")
-            : span_text(std::max<TimeUs>(trace::between(now_of(input), key->expires_us), 0), input.language);
-    model.redis.keys.push_back({server.id, key->owner, hue_number(census, key->owner), quoted_value(key->value), ttl});
-    server.tooltip += "\n" + key->key + " = " + key->value + "\nTTL " + ttl;
-  }
 }
 
 /// The value of the client's newest key on any server; empty if it has none.
@@ -292,26 +268,9 @@ std::string own_value(const StageInput& input, std::string_view client) {
 
 }  // namespace
 
-void add_redis_view(const StageInput& input, const Census& census, StageModel& model) {
-  if (!model.by_redis) return;
-  add_keys(input, census, model);
-  add_redis_faults(input, model);
-  const RedisHistory history(input);
-  const bool few_clients = input.snapshot.clients.size() <= kUnfoldedClientsMax;
-  for (const ColumnView& column : model.columns) {
-    const Member* member = column.folded ? nullptr : member_named(census, column.client.id);
-    const std::string value = member != nullptr ? own_value(input, member->id) : std::string();
-    model.redis.values.push_back(value);
-    model.redis.commands.push_back(member != nullptr && few_clients ? command_line(input, history, *member, value)
-                                                                    : RequestLine{});
-  }
-  for (MessageView& view : model.messages) {
-    if (view.with_resource || view.to_client) continue;
-    const std::string& what = trace::find(input.snapshot.messages, view.id)->what;
-    const RedisCommand command = command_named(what, {});
-    if (command == RedisCommand::kOther) continue;
-    view.label = command_label(input, command, what, true);
-  }
+RequestLine last_redis_command(const StageInput& input, const Member& member) {
+  if (input.snapshot.clients.size() > kSearchedClientsMax) return {};
+  return command_line(input, RedisHistory(input), member, own_value(input, member.id));
 }
 
 }  // namespace lockstep::scene

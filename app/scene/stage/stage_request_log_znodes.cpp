@@ -3,11 +3,12 @@
 #include <map>
 #include <utility>
 
+#include "i18n/messages.h"
 #include "recipes/passwords.h"
 #include "recipes/plan.h"
 #include "recipes/traits.h"
-#include "scene/stage/stage_resources.h"
-#include "scene/stage/stage_views.h"
+#include "scene/stage/stage_history.h"
+#include "scene/stage/stage_requests.h"
 #include "trace/damage.h"
 
 namespace lockstep::scene {
@@ -118,16 +119,14 @@ ZnodeChange describe_edit(const StageInput& input, const recipes::Behavior& beha
 
 }  // namespace
 
-RequestLog znode_write_log(const StageInput& input, const Census& census) {
+ZnodeWriteLog znode_write_log(const StageInput& input, const Census& census) {
   constexpr size_t kWritesMax = 24;
   constexpr size_t kEditsMax = 6;  // Each one costs a snapshot.
-  if (input.history == nullptr || input.snapshot.clients.size() > kUnfoldedClientsMax ||
+  if (input.history == nullptr || input.snapshot.clients.size() > kSearchedClientsMax ||
       !any_client(input.scenario, &recipes::Traits::follows))
     return {};
   const trace::Language language = input.language;
-  RequestLog log = {.id = "znode-writes",
-                    .title = std::string(i18n::message(language, "scene.znode_writes")),
-                    .note = i18n::tr(language, "scene.znode_writes_note", input.scenario.resource.id)};
+  ZnodeWriteLog log;
   const RecentEvents recent = recent_events(input);
   const std::vector<ZnodeWrite> writes = recent_znode_writes(input, recent);
   std::string last_writer;
@@ -135,14 +134,11 @@ RequestLog znode_write_log(const StageInput& input, const Census& census) {
     const trace::Event& event = writes[i].event;
     const Member* writer = member_named(census, event.data.peer);
     if (writer == nullptr || writer->spec == nullptr) continue;
-    RequestLine line = {.id = std::to_string(event.index),
-                        .who = event.data.peer,
-                        .number = writer->number,
+    RequestLine line = {.who = event.data.peer,
                         .request = event.data.what + " " + event.data.path,
                         .brief_request = event.data.what,
                         .result = i18n::tr(language, "scene.accepted"),
-                        .outcome = RequestOutcome::kApplied,
-                        .subject = input.scenario.lock_path};
+                        .outcome = RequestOutcome::kApplied};
     const recipes::Behavior behavior = behavior_of(*writer);
     const ZnodeChange change = behavior.edits_config && i + kEditsMax >= writes.size()
                                    ? describe_edit(input, behavior, writes[i], recent.begin, line)

@@ -7,7 +7,6 @@
 #include "scene/stage/message_label.h"
 #include "scene/stage/stage_call_site.h"
 #include "scene/stage/stage_history.h"
-#include "scene/stage/stage_queue_marks.h"
 #include "scene/views/client_card.h"
 #include "scene/views/connections.h"
 #include "scene/views/database.h"
@@ -76,13 +75,8 @@ class ClientDetails {
 
   void add_code_state() {
     if (shows("/hold_count")) add(own_ + "/hold_count", sheet_.say("picture.hold_count", row_.hold_count));
-    if (shows("/call_site")) {
-      scene::ClientView view;
-      view.holds = row_.call_site == trace::CallSite::kSecondAcquire ||
-                   trace::holds_in(sheet_.whole().census.truth, member().id);
-      scene::mark_call_site(input(), member(), view);
-      if (!view.note.empty()) add(own_ + "/call_site", view.stuck ? view.chip : view.note.front(), Role::kWarn);
-    }
+    if (shows("/call_site"))
+      add(own_ + "/call_site", scene::call_site_note(input(), sheet_.whole().census, member()), Role::kWarn);
     if (shows("/connection")) {
       add(own_ + "/connection", connection_words(trace::known_connection(row_), sheet_.look.language),
           row_.connection == trace::Connection::kConnected ? Role::kText : Role::kWarn);
@@ -95,17 +89,11 @@ class ClientDetails {
     }
   }
 
-  /// The latest request of the client that the whole stage lists.
   scene::RequestLine last_request() const {
-    const scene::StageModel& model = sheet_.whole().model;
-    for (size_t column = 0; column < model.redis.commands.size(); ++column) {
-      if (model.columns[column].client.id == client_) return model.redis.commands[column];
-    }
-    const bool is_console = traits_in(sheet_.moment.run, client_).is_console;
-    for (const auto* log : {&model.ledger.provider.lines, &model.ledger.znode_writes.lines}) {
-      const auto own = std::find_if(log->rbegin(), log->rend(), [&](const auto& line) { return line.who == client_; });
-      if (own != log->rend() && !is_console) return *own;
-    }
+    if (sheet_.whole().census.truth.by_redis) return scene::last_redis_command(input(), member());
+    const std::vector<scene::RequestLine>& log = sheet_.whole().requests();
+    const auto own = std::find_if(log.rbegin(), log.rend(), [&](const auto& line) { return line.who == client_; });
+    if (own != log.rend() && !traits_in(sheet_.moment.run, client_).is_console) return *own;
     const scene::ReplyView reply = scene::last_reply(input(), member());
     return {.request = reply.text,
             .brief_request = reply.brief_text,

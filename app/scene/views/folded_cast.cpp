@@ -147,7 +147,7 @@ std::optional<VisibleItems> with_fold(const Moment& moment, const VisibleItems& 
   Clients clients = shown.cast;
   std::erase_if(clients, [&](const std::string& id) { return !shown.has_client(id); });
   if (clients.size() <= limit.most) return std::nullopt;
-  FoldedCast cast = fold_cast(moment, clients, limit);
+  FoldedCast cast = fold_cast(moment, clients, limit, shown.selected);
   VisibleItems few = shown;
   few.cast = std::move(cast.shown);
   for (std::string& client : cast.folded) {

@@ -1,7 +1,7 @@
 // What a node of the queue says: its name, and its role or its owner.
 #include <utility>
 
-#include "scene/stage/stage_queue_marks.h"
+#include "scene/stage/stage_history.h"
 #include "scene/views/parts.h"
 #include "scene/views/queue.h"
 #include "trace/facts.h"

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "scene/leadership.h"
+#include "scene/span_text.h"
 #include "scene/views/curves.h"
 #include "scene/views/parts.h"
 #include "trace/quorum.h"
@@ -19,9 +20,9 @@ class ServerCard {
  public:
   ServerCard(const Sheet& sheet, size_t place)
       : sheet_(sheet),
-        model_(sheet.whole().model),
+        model_(sheet.whole().servers()),
         place_(place),
-        id_(model_.servers[place].id),
+        id_(model_.servers[place]),
         row_(sheet.moment.snapshot.servers.at(id_)) {}
 
   Plate take() {
@@ -140,12 +141,13 @@ class ServerCard {
 
   /// Those that no wire or partition line shows.
   void add_faults() {
-    for (const scene::RedisFaultView& fault : model_.redis.faults) {
-      if (fault.server == id_ && fault.id.ends_with("/clock")) line(fault.text, Role::kWarn, fault.brief_text);
+    if (const auto jump = model_.clock_jumps.find(id_); jump != model_.clock_jumps.end()) {
+      const std::string amount =
+          (jump->second > 0 ? "+" : "\u2212") + scene::span_text(std::abs(jump->second), sheet_.look.language);
+      line(sheet_.say("scene.redis_clock", amount), Role::kWarn, amount);
     }
     const auto side_of = [&](const std::string& server) {
-      const auto place =
-          std::find_if(model_.servers.begin(), model_.servers.end(), [&](const auto& one) { return one.id == server; });
+      const auto place = std::find(model_.servers.begin(), model_.servers.end(), server);
       return std::count_if(model_.sides.begin(), model_.sides.end(), [&](const scene::SideView& side) {
         return std::cmp_less_equal(side.first, place - model_.servers.begin());
       });
@@ -210,7 +212,7 @@ class ServerCard {
   }
 
   const Sheet& sheet_;
-  const scene::StageModel& model_;
+  const scene::ServersModel& model_;
   const size_t place_;
   const std::string& id_;
   const trace::ServerRow& row_;
@@ -234,7 +236,7 @@ Plate quorum_label(const scene::SideView& side) {
 }  // namespace
 
 PlateList server_list(const Sheet& sheet) {
-  const scene::StageModel& model = sheet.whole().model;
+  const scene::ServersModel& model = sheet.whole().servers();
   PlateList list = {.has_gutter = !model.by_redis && model.servers.size() > 1};
   for (size_t place = 0; place < model.servers.size(); ++place) {
     for (const scene::SideView& side : model.sides) {
@@ -248,7 +250,7 @@ PlateList server_list(const Sheet& sheet) {
 }
 
 Plates quorum_labels(const Sheet& sheet) {
-  const std::vector<scene::SideView>& sides = sheet.whole().model.sides;
+  const std::vector<scene::SideView>& sides = sheet.whole().servers().sides;
   if (sides.size() != 1 || sides.front().label.empty() || !sheet.shown.has("/quorum")) return {};
   return {quorum_label(sides.front())};
 }

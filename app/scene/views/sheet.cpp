@@ -70,22 +70,27 @@ float text_px(const Look& look, TextSize size) {
   return least;
 }
 
-WholeStage::WholeStage(const Moment& moment, const Look& look)
+WholeStage::WholeStage(const Moment& moment, i18n::Language language)
     : event(moment.position < 0 ? trace::Event() : moment.run.event(moment.position)),
       input{.snapshot = moment.snapshot,
             .scenario = moment.run.header().scenario,
-            .measure = *look.measure,
-            .language = look.language,
-            .chosen = {},
+            .language = language,
             .event = moment.position < 0 ? nullptr : &event,
-            .unfolded = true,
-            .hidden = {.database = true},  // Pictures draw it themselves.
             .history = moment.position < 0 ? nullptr : &moment.run},
-      census(scene::census_of(input.snapshot, input.scenario)),
-      model(scene::model_of(input, {static_cast<float>(census.members.size() + 1), 1, 1})) {}
+      census(scene::census_of(input.snapshot, input.scenario)) {}
+
+const scene::ServersModel& WholeStage::servers() const {
+  return servers_ ? *servers_ : servers_.emplace(scene::servers_model(input));
+}
+
+const std::vector<scene::RequestLine>& WholeStage::requests() const {
+  if (requests_) return *requests_;
+  if (!input.snapshot.tasks.empty()) return requests_.emplace(scene::provider_requests(input));
+  return requests_.emplace(scene::znode_write_log(input, census).lines);
+}
 
 const WholeStage& Sheet::whole() const {
-  if (!whole_) whole_ = std::make_unique<WholeStage>(moment, look);
+  if (!whole_) whole_ = std::make_unique<WholeStage>(moment, look.language);
   return *whole_;
 }
 

@@ -10,24 +10,32 @@
 #include "i18n/messages.h"
 #include "scene/canvas.h"
 #include "scene/stage/stage_model.h"
+#include "scene/stage/stage_requests.h"
 #include "scene/views/sizes.h"
 #include "scene/views/view.h"
 
 namespace lockstep::views {
 
-/// What the whole stage says about a moment. The views draw some of it.
+/// What a moment's snapshot does not say by itself. Each part is worked out when it is first needed.
 struct WholeStage {
-  WholeStage(const Moment& moment, const Look& look);
+  WholeStage(const Moment& moment, i18n::Language language);
   WholeStage(const WholeStage&) = delete;
   WholeStage& operator=(const WholeStage&) = delete;
   WholeStage(WholeStage&&) = delete;
   WholeStage& operator=(WholeStage&&) = delete;
   ~WholeStage() = default;
 
+  const scene::ServersModel& servers() const;
+  /// To the billing provider, or else to the znode that clients follow. The oldest comes first.
+  const std::vector<scene::RequestLine>& requests() const;
+
   trace::Event event;
   scene::StageInput input;
   scene::Census census;
-  scene::StageModel model;
+
+ private:
+  mutable std::optional<scene::ServersModel> servers_;
+  mutable std::optional<std::vector<scene::RequestLine>> requests_;
 };
 
 class Sheet {

@@ -84,7 +84,8 @@ struct VisibleItems {
   bool time_flows = false;   ///< the moment may lie between two events, so heartbeats are seen on their way
   /// The clients that are not in the cast, and are drawn as a stack.
   std::vector<std::string> folded = {};
-  bool has_writes = false;  ///< some picture of the run shows a write, so a roomy one has a column for them
+  bool has_writes = false;    ///< some picture of the run shows a write, so a roomy one has a column for them
+  std::string selected = {};  ///< a client that is never folded
   bool has_gateway = false;
   std::optional<Terms> terms = {};
   std::optional<ScrubRange> scrub = {};

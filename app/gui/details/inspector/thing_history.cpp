@@ -55,7 +55,7 @@ ThingHistory::ThingHistory(scene::Thing thing, const trace::Snapshot& now) : thi
 }
 
 bool ThingHistory::read_to(const trace::Trace& run, int64_t position) {
-  constexpr int64_t kEventsAtOnce = 30000;
+  constexpr int64_t kEventsAtOnce = 200000;
   for (const int64_t end = std::min(position + 1, read_ + kEventsAtOnce); read_ < end; ++read_) {
     if (concerns(run, read_)) found_.push_back(read_);
   }

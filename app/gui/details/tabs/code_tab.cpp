@@ -19,7 +19,6 @@
 #include "gui/widgets/user_source.h"
 #include "i18n/messages.h"
 #include "recipes/behavior.h"
-#include "scene/stage/stage_focus.h"
 #include "storyboard/shown.h"
 
 namespace lockstep::gui {
@@ -253,7 +252,9 @@ LessonQuote lesson_quote(const Document& document) {
 void draw_quote(const Frame& frame, const LessonQuote& quote) {
   std::string client;  // The code view follows the first one.
   for (const std::string& pointer : quote.direction->show) {
-    if (client.empty()) client = scene::focused_client(pointer);
+    constexpr std::string_view kClients = "/clients/";
+    if (!client.empty() || !pointer.starts_with(kClients)) continue;
+    client = pointer.substr(kClients.size(), pointer.find('/', kClients.size()) - kClients.size());
   }
   paragraph(frame.ui, frame.say("gui.code.from_lesson", {quote.direction->source, client}), kSmallDim);
   for (const char* thread : {"main", "event"}) {
