@@ -110,7 +110,8 @@ class Headless {
     const gui::Item item = *items().find_like(id);
     input_.mouse_at(item.rect.center());
     frame();
-    if (item.id.starts_with("client/") && items().hovered() != item.id) {  // It has a button in its middle.
+    // These may have a button or a node in their middle.
+    if ((item.id.starts_with("client/") || item.id == "band/zookeeper") && items().hovered() != item.id) {
       input_.mouse_at({item.rect.x + 8, item.rect.y + 8});
       frame();
     }

@@ -101,6 +101,12 @@ void RunPlayer::hold_axis(bool is_held) {
   if (std::exchange(is_axis_held_, is_held) && !is_held) is_axis_outdated_ = true;
 }
 
+void RunPlayer::hold_rows(std::vector<std::string> clients) {
+  constexpr double kAimSeconds = 2;
+  aim_left_seconds_ = clients.empty() ? 0 : kAimSeconds;
+  layout_->held_rows = std::move(clients);
+}
+
 void RunPlayer::advance(gui::Tape& tape, gui::Playback& playback, double seconds) {
   constexpr TimeUs kTimerStepUs = 40 * kMillisecond;
   const double ms = 1000 * playback.run_seconds(seconds);
@@ -111,7 +117,9 @@ void RunPlayer::advance(gui::Tape& tape, gui::Playback& playback, double seconds
     if (left_ms <= 0) display_.stop();
     return;
   }
-  if (!playback.playing || fade_left_ms_ > 0) return;
+  aim_left_seconds_ -= seconds;
+  const bool waits_for_click = aim_left_seconds_ > 0 && !shown_.folded.empty();
+  if (!playback.playing || fade_left_ms_ > 0 || waits_for_click) return;
   if (is_idle()) quiet_us_ = 0;
   const bool is_untouched =
       !tape.own_after() && tape.scenario().steps.empty() && tape.trace().header().source == trace::Source::kSimulated;

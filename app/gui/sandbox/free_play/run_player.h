@@ -41,8 +41,9 @@ class RunPlayer {
   void skip_fade() { fade_left_ms_ = 0; }
   /// While the user drags along the timeline, its axis stays as it is.
   void hold_axis(bool is_held);
-  /// From the next picture on, the clients keep this order. If it is empty, they follow the queue.
-  void hold_rows(std::vector<std::string> clients) { layout_->held_rows = std::move(clients); }
+  /// From the next picture on, the clients keep this order. If it is empty, they follow the queue. A folded queue
+  /// would change its cast, so its run waits for a moment instead.
+  void hold_rows(std::vector<std::string> clients);
   bool are_rows_held() const { return !layout_->held_rows.empty(); }
 
   const storyboard::RunLog& log() const { return *log_; }
@@ -91,6 +92,7 @@ class RunPlayer {
   TimeUs drawn_us_ = 0;
   TimeUs quiet_us_ = 0;  // since the last key event
   double fade_left_ms_ = 0;
+  double aim_left_seconds_ = 0;  // until a resting pointer no longer counts as aiming at a client
   double turning_ms_ = 0;  // how long before its end the motion shows its result
 };
 

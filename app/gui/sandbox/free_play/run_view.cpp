@@ -220,7 +220,10 @@ void hold_rows_under_pointer(const gui::Frame& frame, const scene::Scene& pictur
     holds = holds || (touch.hovered && region.rect.contains(touch.at));
   }
   if (!holds) clients.clear();
-  if (clients.empty() == frame.model<State>().player.are_rows_held()) frame.ask(cmd::HoldRows{std::move(clients)});
+  const ImVec2 moved = ImGui::GetIO().MouseDelta;
+  const bool aims = holds && (moved.x != 0 || moved.y != 0);
+  if (aims || clients.empty() == frame.model<State>().player.are_rows_held())
+    frame.ask(cmd::HoldRows{std::move(clients)});
 }
 
 }  // namespace

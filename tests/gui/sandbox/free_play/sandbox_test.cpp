@@ -226,7 +226,24 @@ TEST_CASE("a long queue stays in the picture") {
   CHECK(player.sees("light/1"));
 }
 
-TEST_CASE("the history strip is the scrub bar") {
+TEST_CASE("in a folded queue, the client that the user aims at stays under the pointer") {
+  Player player;
+  player.press("ctrl+b");
+  for (int click = 0; click < 10; ++click) player.click("free/add");
+  player.await("+5");
+  player.play_until([&] { return !player.state().player.display().is_playing(); });
+  player.app().view().playback.speed = gui::kFastest;
+  const gui::Item aimed = *player.items().find_like("client/*I hold the lock");
+  for (int frames = 0; frames < 300; ++frames) {
+    const scene::Point pointer = {aimed.rect.center().x + static_cast<float>(frames % 2), aimed.rect.center().y};
+    player.input().mouse_at(pointer);
+    player.frame();
+    REQUIRE(player.sees(aimed.id));
+    REQUIRE(player.items().find(aimed.id)->rect.contains(pointer));
+  }
+}
+
+TEST_CASE("the timeline is the scrub bar") {
   Player player;
   player.press("ctrl+b");
   lose_a_sale(player);
