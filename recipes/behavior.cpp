@@ -26,21 +26,13 @@ Variation variation_of(const ConfigWatchOptions& config) {
 
 struct BehaviorOf {
   Behavior operator()(const FairLockOptions& lock) const {
-    const bool ignores_no_node = lock.vanished_predecessor == VanishedPredecessor::kIgnore;
-    return {.variation = variation_of(lock),
-            .clock_ahead_us = lock.clock_ahead_us,
-            .can_abandon_nodes = true,
-            .ignores_no_node = ignores_no_node,
-            .sticks_only_by_lost_wake_up = lock.forget_early_events && !ignores_no_node &&
-                                           lock.after_reconnect == AfterReconnect::kLookAgain &&
-                                           !lock.block_in_callback};
+    return {.variation = variation_of(lock), .clock_ahead_us = lock.clock_ahead_us};
   }
   /// Its variation is the first bug that remains.
   Behavior operator()(const ZkLockOptions& lock) const {
     Behavior behavior = (*this)(static_cast<const FairLockOptions&>(lock));
-    behavior.is_puzzle = lock.believe_wake_up || behavior.ignores_no_node;
     behavior.variation = lock.forget_early_events ? Variation::kUsesWaitNotify : Variation::kNone;
-    if (behavior.ignores_no_node) behavior.variation = Variation::kIgnoresNoNode;
+    if (lock.vanished_predecessor == VanishedPredecessor::kIgnore) behavior.variation = Variation::kIgnoresNoNode;
     if (lock.believe_wake_up) behavior.variation = Variation::kSkipsRecheck;
     return behavior;
   }
@@ -49,7 +41,7 @@ struct BehaviorOf {
     return {.variation = listens ? Variation::kListensForSessionLoss : Variation::kIgnoresSessionLoss};
   }
   Behavior operator()(const LeaderElectionOptions& election) const {
-    Behavior behavior = {.has_leader_job = true, .works_unelected = election.work_unelected};
+    Behavior behavior;
     if (election.term == Term::kWhileWorking && election.rounds > 1) behavior.variation = Variation::kLeadsInTurns;
     if (election.when_suspended == WhenSuspended::kCarryOn) behavior.variation = Variation::kLeadsWhileSuspended;
     return behavior;
@@ -59,16 +51,10 @@ struct BehaviorOf {
     return {.variation = semaphore.crowd == Crowd::kWatchAll ? Variation::kWatchesAll : Variation::kWatchesChildren};
   }
   Behavior operator()(const ConfigWatchOptions& config) const {
-    return {.variation = variation_of(config),
-            .poll_us = config.poll_us,
-            .edits_config = true,
-            .validates_number = !config.no_check && config.uses == Uses::kNumber,
-            .watches_with_read = !config.watch_apart};
+    return {.variation = variation_of(config), .edits_config = true};
   }
-  Behavior operator()(const RedisLockOptions& lock) const {
-    return {.lease_us = lock.ttl_us, .sends_token = lock.token != RedisToken::kNone};
-  }
-  Behavior operator()(const RedlockOptions& lock) const { return {.lease_us = lock.ttl_us, .sends_token = false}; }
+  Behavior operator()(const RedisLockOptions& lock) const { return {.lease_us = lock.ttl_us}; }
+  Behavior operator()(const RedlockOptions& lock) const { return {.lease_us = lock.ttl_us}; }
   Behavior operator()(const TaskWorkerOptions& worker) const { return {.lease_us = worker.lease_us}; }
   template <class Options>
   Behavior operator()(const Options& /*options*/) const {

@@ -1,5 +1,5 @@
-// How a client's options make it behave for the whole run, in the terms that the stage needs. What it is doing at one
-// moment is in its row of the snapshot.
+// How a client's options make it behave for the whole run, in the terms that other layers need. What it is doing at
+// one moment is in its row of the snapshot.
 #pragma once
 
 #include <cstdint>
@@ -37,23 +37,11 @@ enum class Variation : uint8_t {
 
 struct Behavior {
   Variation variation = Variation::kNone;
-  bool is_puzzle = false;  ///< learners are asked to find the variation
   TimeUs clock_ahead_us = 0;
-  TimeUs poll_us = 0;
   TimeUs acquire_timeout_us = 0;
   TimeUs lease_us = 0;  ///< of a Redis key or a task
-  bool sends_token = true;
-
-  bool can_abandon_nodes = false;
-  bool ignores_no_node = false;
-  bool sticks_only_by_lost_wake_up = false;
-
-  bool has_leader_job = false;  ///< a job that is canceled and restarted with its leadership
-  bool works_unelected = false;
 
   bool edits_config = false;
-  bool validates_number = false;
-  bool watches_with_read = false;
   bool writes_any_version = false;
   std::span<const std::string> changes = {};  ///< to the configuration; valid as long as the options are
   int32_t rounds = 1;

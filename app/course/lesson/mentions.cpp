@@ -43,7 +43,6 @@ bool Mentions::has_tab(std::string_view title) const {
 
 Mentions parse_mentions(const Beat& step) {
   Mentions found = {.token = narration_has(step, i18n::both("gui.mention.token")),
-                    .timeline = narration_has(step, i18n::both("gui.mention.timeline")),
                     .variant = narration_has(step, i18n::both("gui.mention.variant"))};
   if (step.predict && step.direction && step.direction->turn)
     found.role = assigns_role(step.direction->turn->prompt) || assigns_role(step.predict->ask);

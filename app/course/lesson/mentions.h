@@ -14,7 +14,6 @@ inline constexpr std::string_view kCzxidPointer = "/stat/czxid";
 /// Things that are shown only if the narration speaks of them.
 struct Mentions {
   bool token = false;
-  bool timeline = false;
   bool variant = false;
   bool role = false;  ///< its prompt or question gives the learner one, as in "You are the database"
   std::vector<std::string_view> tabs = {};  ///< the message keys of their titles, as in "the Inspect tab"

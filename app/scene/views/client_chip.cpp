@@ -137,7 +137,8 @@ class ClientDetails {
             is_write(message.what))
           continue;
         add(own_ + "/messages",
-            (inbound ? "↑ " : "↓ ") + scene::translated_message(message.what, sheet_.look.language));
+            sheet_.say(inbound ? i18n::Key("picture.message.inbound") : i18n::Key("picture.message.outbound"),
+                       scene::translated_message(message.what, sheet_.look.language)));
         break;
       }
     }

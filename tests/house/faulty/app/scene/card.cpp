@@ -3,4 +3,4 @@ const recipes::FairLockOptions* lock = nullptr;                           // bre
 auto note = std::visit(note_of, member.spec->options);                    // breach: recipe
 auto index = client.options.index();                                      // breach: recipe
 bool follows = recipes::traits_of(member.spec->options).follows;
-bool has_job = recipes::behavior_of(client.options).has_leader_job;
+bool has_job = recipes::behavior_of(client.options).edits_config;
