@@ -63,6 +63,15 @@ TEST_CASE("the replay button plays the last motion again, and leaves the questio
   CHECK(learner.session().asks());
 }
 
+TEST_CASE("heartbeats move while the text about them is on screen") {
+  Visitor learner;
+  learner.open(course::built_in_file("L04"));
+  learner.skip_to_next_stop();
+  REQUIRE(learner.items().on_screen("lesson/headline"));
+  CHECK(learner.items().on_screen("turn/1"));
+  CHECK(learner.watch_motion());
+}
+
 TEST_CASE("only visited steps can be clicked, and their answers stay") {
   Visitor learner;
   learner.open(course::built_in_file("L18"));

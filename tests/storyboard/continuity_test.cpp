@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "course/catalog/opening.h"
+#include "scene/motion/flight_ways.h"
 #include "storyboard/choices.h"
 #include "storyboard/directed_lessons.h"
 
@@ -111,6 +112,36 @@ TEST_CASE("nothing jumps back in order to be played", "[continuity]") {
     });
   });
   CHECK(waiting_writes >= 2);
+}
+
+TEST_CASE("a rejected write reaches the gate, never crosses it, and comes back", "[continuity]") {
+  int bounces = 0;
+  for_each_course_stop([&](const Staged& staged, size_t stop) {
+    const motion::Motion motion = staged.board.motion(stop);
+    const motion::Player player(staged.board.run(stop), motion, staged.board.shown(stop, false), staged.look,
+                                std::nullopt);
+    double start_ms = 0;
+    for (const motion::Shot& shot : motion.shots) {
+      const double from_ms = std::exchange(start_ms, start_ms + shot.ms);
+      if (shot.flights.empty() || !shot.flights.front().bounces) continue;
+      constexpr int kSamples = 20;
+      std::vector<float> gaps;
+      for (int sample = 0; sample < kSamples; ++sample) {
+        const views::Picture frame =
+            player.at(from_ms + 1 + shot.ms * static_cast<double>(shot.arrival_share()) * sample / kSamples);
+        const views::Sprite* gate = frame.find(scene::region_id(scene::ThingKind::kFence, "", "gate"));
+        const views::Sprite* write = frame.find("message/" + shot.flights.front().client);
+        if (write == nullptr) write = motion::waiting_write(frame, shot.flights.front());
+        if (gate != nullptr && write != nullptr) gaps.push_back(gate->rect.x - write->rect.right());
+      }
+      if (gaps.empty()) continue;
+      ++bounces;
+      const float least = *std::min_element(gaps.begin(), gaps.end());
+      CHECK(least == Approx(0).margin(staged.look.px / 4));
+      CHECK(gaps.back() > least + 1);
+    }
+  });
+  CHECK(bounces >= 5);
 }
 
 TEST_CASE("a node is seen to go before its watch fires", "[continuity]") {

@@ -15,11 +15,6 @@ namespace {
 using scene::ThingKind;
 using Way = std::vector<scene::Point>;
 
-// From the middle of a message at the gate to the resource.
-constexpr float kLabelReachEm = 5;
-constexpr float kDotReachEm = 1.2F;
-constexpr float kReboundEm = 1.5F;
-
 /// Where a message leaves or reaches `own`, on its way to or from `other`: at its side, as level as can be.
 scene::Point side_port(const scene::Rect& own, const scene::Rect& other) {
   const float y = other.h > own.h ? own.center().y : std::clamp(other.center().y, own.y, own.bottom());
@@ -53,12 +48,9 @@ class WayFinder {
     if (from->id == views::kZooKeeperSprite) way = notification_way();
     if (scene::stands_for(to->id, ThingKind::kServer)) way = way_to_server(*from, *to);
     if (way.empty()) way = {port_of(*from, *to), port_of(*to, *from)};
+    if (scene::stands_for(to->id, ThingKind::kWrite)) way.back() = to->rect.center();
     if (flight_.bounces) {
-      // The whole message stays in front of the gate, and then comes to rest a little further back.
-      const float reach = sheet_.look.is_narrow() ? kDotReachEm : kLabelReachEm;
-      const scene::Point rest = before_end(way, reach + kReboundEm);
-      way.back() = before_end(way, reach);
-      way.push_back(rest);
+      way.back() = at_gate(way.back());
     } else if (device != nullptr) {
       way.insert(way.end(), {to->rect.center(), {to->rect.center().x, device->rect.y}});
     }
@@ -126,12 +118,12 @@ class WayFinder {
     return way;
   }
 
-  /// The point on the last stretch that is so far from its end, or else its start.
-  scene::Point before_end(const Way& way, float em) const {
-    const scene::Point end = way.back();
-    const scene::Point origin = way[way.size() - 2];
-    const float share = std::min(1.0F, em * sheet_.u / std::max(1.0F, distance_between(end, origin)));
-    return {std::lerp(end.x, origin.x, share), std::lerp(end.y, origin.y, share)};
+  /// The point of the gate that is in front of this one of the resource.
+  scene::Point at_gate(scene::Point entrance) const {
+    const views::Sprite* gate = sprite(scene::region_id(ThingKind::kFence, "", "gate"));
+    if (gate == nullptr) return entrance;
+    return before_.densities.is_upright ? scene::Point{entrance.x, gate->rect.y}
+                                        : scene::Point{gate->rect.x, entrance.y};
   }
 
   const Flight& flight_;
@@ -155,9 +147,14 @@ Way way_of(const Flight& flight, const views::Sheet& sheet, const views::Picture
   return WayFinder(flight, sheet, after).find();
 }
 
+float length_of(const Way& way) {
+  float length = 0;
+  for (size_t index = 1; index < way.size(); ++index) length += distance_between(way[index - 1], way[index]);
+  return length;
+}
+
 scene::Point point_on(const Way& way, float share) {
-  float left = 0;
-  for (size_t index = 1; index < way.size(); ++index) left += share * distance_between(way[index - 1], way[index]);
+  float left = share * length_of(way);
   for (size_t index = 1; index < way.size(); ++index) {
     const float length = distance_between(way[index - 1], way[index]);
     if (left < length) {

@@ -9,8 +9,9 @@
 namespace lockstep::motion {
 
 /// From its sender to its receiver in `sheet`'s picture, or in `after` if they appear only there. Empty if one of them
-/// is not shown.
+/// is not shown. The way of a write that bounces ends at the gate.
 std::vector<scene::Point> way_of(const Flight& flight, const views::Sheet& sheet, const views::Picture& after);
+float length_of(const std::vector<scene::Point>& way);
 /// At `share` of its length.
 scene::Point point_on(const std::vector<scene::Point>& way, float share);
 

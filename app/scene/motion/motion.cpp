@@ -57,6 +57,15 @@ class Director {
     return {std::move(shots_)};
   }
 
+  Motion next_heartbeats(int64_t position) {
+    const trace::Snapshot now = run_.snapshot(position);
+    replay_heartbeats(position);
+    if (shots_.empty()) return {};
+    shots_.front().ms = 0;
+    shots_.push_back({position, now});
+    return {std::move(shots_)};
+  }
+
  private:
   /// Something that merely happens last: a read, the start of a wait, or anything by a client that is only context.
   bool is_incidental(const KeyEvent& key) const {
@@ -270,6 +279,11 @@ std::string Motion::caption() const {
 Motion direct(const trace::Trace& run, int64_t from, int64_t to, const views::VisibleItems& shown,
               i18n::Language language) {
   return Director(run, shown, language).direct(from, to);
+}
+
+Motion next_heartbeats(const trace::Trace& run, int64_t position, const views::VisibleItems& shown,
+                       i18n::Language language) {
+  return Director(run, shown, language).next_heartbeats(position);
 }
 
 Motion direct_events(const trace::Trace& run, const std::vector<KeyEvent>& keys, int64_t to,

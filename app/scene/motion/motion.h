@@ -60,6 +60,9 @@ inline bool is_about_heartbeats(const views::VisibleItems& shown) { return shown
 /// From just after event `from` to just after `to`.
 Motion direct(const trace::Trace& run, int64_t from, int64_t to, const views::VisibleItems& shown,
               i18n::Language language);
+/// Plays them on the picture that is on screen, which stays at `position`. Without shots if the run has none.
+Motion next_heartbeats(const trace::Trace& run, int64_t position, const views::VisibleItems& shown,
+                       i18n::Language language);
 /// One shot for each key event, in order. An empty shot comes first, so the motion starts from the picture on screen.
 Motion direct_events(const trace::Trace& run, const std::vector<KeyEvent>& keys, int64_t to,
                      const views::VisibleItems& shown, i18n::Language language);

@@ -71,30 +71,62 @@ void clear_way_for_write(views::Sheet& sheet, const Flight& flight) {
   });
 }
 
+/// How much of its way to the gate a rejected write has behind it, at `share` of its time. It is fastest at the gate.
+float bounced(float share) {
+  constexpr float kHitShare = 0.65F;
+  constexpr float kReboundShare = 0.5F;  // of the way
+  if (share < kHitShare) return (share / kHitShare) * (share / kHitShare);
+  const float left = (1 - share) / (1 - kHitShare);
+  return 1 - kReboundShare * (1 - left * left);
+}
+
+/// A write that waits in front of the gate has no room to fly, so its own card is pushed against the gate.
+void bounce_card(views::Sprite& write, const std::vector<scene::Point>& way, float share) {
+  if (way.empty()) return;
+  const scene::Point at = point_on(way, bounced(share));
+  const scene::Point by = {at.x - way.front().x, at.y - way.front().y};
+  scene::Scene card;
+  card.shapes = std::move(write.shapes);
+  scene::Scene moved;
+  scene::append(moved, card, by);
+  write.shapes = std::move(moved.shapes);
+  write.rect = {write.rect.x + by.x, write.rect.y + by.y, write.rect.w, write.rect.h};
+}
+
+/// Where the middle of a message is at `share` of its time. It reaches `half` ahead of that.
+scene::Point message_point(const Flight& flight, const std::vector<scene::Point>& way, float share, float half) {
+  if (flight.bounces) return point_on(way, bounced(share) * std::max(0.0F, 1 - half / std::max(1.0F, length_of(way))));
+  if (flight.reply.empty()) return point_on(way, eased(share));
+  return point_on(way, eased(2 * std::min(share, 1 - share)));
+}
+
 /// At `share` of its time. `count` messages fly together.
 void add_message(views::Sheet& sheet, const Flight& flight, const std::vector<scene::Point>& way, float share,
                  std::ptrdiff_t count) {
   constexpr std::ptrdiff_t kLabelledMax = 3;
+  constexpr float kLeastRunUpEm = 1;
   if (way.empty()) return;
   const bool returns = !flight.reply.empty() && share > 0.5F;
-  const scene::Point at = point_on(way, eased(flight.reply.empty() ? share : returns ? 2 - 2 * share : 2 * share));
   const bool is_notification = flight.from == views::kZooKeeperSprite;
   scene::Ink hue = flight.client.empty() ? views::ink_of(scene::Role::kAccent) : sheet.hue(flight.client);
   if (is_notification) hue = views::ink_of(scene::Role::kWarn);
   std::string name = scene::stands_for(flight.to, scene::ThingKind::kServer) ? flight.to : flight.client;
   if (flight.client.empty()) name += "/" + flight.from;
   const std::string id = scene::region_id(scene::ThingKind::kMessage, name);
-  // A phone's wires are too short for a label.
-  if (count > kLabelledMax || sheet.look.is_narrow()) {
-    const float radius = views::kRingRadiusEm * sheet.u;
+  const views::Plates pill = {{.id = id, .lines = {{views::badge_span(returns ? flight.reply : flight.label, hue)}}}};
+  const float wide = views::widths_of(sheet, pill).natural;
+  // A phone's wires are too short for a label, and so may be the way to the gate.
+  const bool is_cramped = flight.bounces && length_of(way) < wide / 2 + kLeastRunUpEm * sheet.u;
+  if (count > kLabelledMax || sheet.look.is_narrow() || is_cramped) {
+    const float radius = views::kRingRadiusEm * sheet.u / (is_notification ? 1 : 2);
+    const scene::Point at = message_point(flight, way, share, radius);
     return sheet.add(id, scene::Rect{at.x, at.y, 0, 0}.inset(-radius), {}, [&](scene::Canvas& canvas) {
-      canvas.circle(at, is_notification ? radius : radius / 2, hue);
+      canvas.circle(at, radius, hue);
       if (is_notification)
         views::draw_icon(canvas, scene::Glyph::kBell, at, sheet.small.px, views::ink_of(scene::Role::kBackground));
     });
   }
-  const views::Plates pill = {{.id = id, .lines = {{views::badge_span(returns ? flight.reply : flight.label, hue)}}}};
-  const float wide = views::widths_of(sheet, pill).natural;
+  const scene::Point at = message_point(flight, way, share, wide / 2);
   views::draw_plates(sheet, pill, {std::max(0.0F, std::min(at.x - wide / 2, sheet.look.size.w - wide)), at.y, wide, 0});
 }
 
@@ -194,16 +226,23 @@ views::Picture Player::with_flights(size_t shot, float share) const {
   const auto flying = is_second_half ? followers : std::ssize(now.flights) - followers;
   if (followers > 0) share = is_second_half ? 2 * share - 1 : 2 * share;
   for (const Flight& flight : now.flights) clear_way_for_write(sheet, flight);
+  std::vector<views::Sprite>& sprites = sheet.picture.sprites;
   for (const Flight& flight : now.flights) {
-    if (flight.follows == is_second_half) add_message(sheet, flight, way_of(flight, sheet, after), share, flying);
+    if (flight.follows != is_second_half) continue;
+    const std::vector<scene::Point> way = way_of(flight, sheet, after);
+    if (const views::Sprite* write = waiting_write(sheet.picture, flight); write != nullptr && flight.bounces) {
+      bounce_card(sprites[static_cast<size_t>(write - sprites.data())], way, share);
+    } else {
+      add_message(sheet, flight, way, share, flying);
+    }
   }
   // A write that has waited becomes its message, and a watch that has fired becomes its notification.
   for (const Flight& flight : now.flights) {
-    if (const views::Sprite* write = waiting_write(sheet.picture, flight))
-      sheet.picture.sprites.erase(sheet.picture.sprites.begin() + (write - sheet.picture.sprites.data()));
+    if (const views::Sprite* write = waiting_write(sheet.picture, flight); write != nullptr && !flight.bounces)
+      sprites.erase(sprites.begin() + (write - sprites.data()));
     const std::string watch = scene::region_id(scene::ThingKind::kWatch, flight.client);
     if (flight.from == views::kZooKeeperSprite && share > 0.5F)
-      std::erase_if(sheet.picture.sprites, [&](const views::Sprite& one) { return one.id == watch; });
+      std::erase_if(sprites, [&](const views::Sprite& one) { return one.id == watch; });
   }
   return std::move(sheet.picture);
 }

@@ -50,7 +50,8 @@ class Typesetter {
     const float around = 2 * padding_of(plate).w;
     const float natural = plate.has_parts_beside && !plate.parts.empty() ? own.natural + span_gap_ + parts.natural
                                                                          : std::max(own.natural, parts.natural);
-    return {std::max(own.least, parts.least) + around, natural + around};
+    const float least = std::max(own.least, parts.least) + around;
+    return {least, plate.natural_width > 0 ? std::max(least, plate.natural_width) : natural + around};
   }
 
   /// Where a plate's content goes, from its top left corner.

@@ -63,6 +63,7 @@ struct Plate {
   std::vector<Plate> parts = {};  ///< below the lines
   bool has_parts_beside = false;  ///< they go at the right of the lines instead, if there is room
   bool hugs = false;              ///< it is no wider than its content, and shares a row with others like it
+  float natural_width = 0;        ///< if set, it asks for this width whatever it says, so that it keeps its place
 
   bool is_empty() const { return lines.empty() && parts.empty(); }
 };

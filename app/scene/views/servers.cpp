@@ -115,7 +115,7 @@ class ServerCard {
     if (key.expires_us < 0) return {text_span(sheet_.say("picture.key.no_ttl"), Role::kWarn)};
     // A replica keeps an expired key until its master deletes it.
     if (sheet_.shown.is_steady && key.expires_us < now_us)
-      return {text_span(sheet_.say("scene.state_expired"), Role::kWarn)};
+      return {ring_span(0, ink_of(Role::kWarn)), text_span(sheet_.say("scene.state_expired"), Role::kWarn)};
     const TimeUs whole_us = std::max<TimeUs>(1, key.expires_us - key.since_us);
     const TimeUs left_us = std::clamp<TimeUs>(key.expires_us - now_us, 0, whole_us);
     const std::string left = seconds_text(std::max(left_us, kSecond / 10), sheet_.look.language);
@@ -123,20 +123,43 @@ class ServerCard {
             text_span(sheet_.say("picture.key.left", left), Role::kText, Type::kSmall, left)};
   }
 
+  Plate key_plate(const Frame& frame, Span name, const Line& ttl) const {
+    Plate plate = {.frame = frame, .lines = {{std::move(name)}}};
+    if (sheet_.is_tall()) plate.lines.emplace_back();
+    plate.lines.back().insert(plate.lines.back().end(), ttl.begin(), ttl.end());
+    return plate;
+  }
+
+  Plate key_plate(const trace::KeyRow& key) const {
+    const scene::Ink hue = sheet_.hue(key.owner);
+    return key_plate({.fill = {Role::kIdentityWash, hue.identity}, .ink = hue, .is_label = true}, key_and_value(key),
+                     ttl_spans(key));
+  }
+
+  /// In a run that plays on, it has the size of a key, so that the servers do not move when keys come and go.
+  Plate missing_key_plate() const {
+    Span words = text_span(sheet_.say("picture.key.none"), Role::kTextDim);
+    if (!sheet_.shown.is_steady) return {.lines = {{std::move(words)}}};
+    return key_plate({.style = scene::LineStyle::kDashed, .is_label = true}, std::move(words),
+                     {ring_span(0, ink_of(Role::kTextDim))});
+  }
+
+  /// That of a key with a random value and a time to live.
+  float usual_key_width() const {
+    constexpr TimeUs kUsualTtlUs = 9900 * kMillisecond;
+    trace::KeyRow key;
+    key.value = "00000000";
+    key.owner = sheet_.scenario().clients.empty() ? "" : sheet_.scenario().clients.front().id;
+    key.since_us = sheet_.moment.snapshot.time_us;
+    key.expires_us = key.since_us + kUsualTtlUs;
+    return widths_of(sheet_, key_plate(key)).natural;
+  }
+
   void add_key() {
     const trace::KeyRow* key = trace::find(sheet_.moment.snapshot.keys, id_ + " " + sheet_.moment.run.lock_path());
     plate_.has_parts_beside = !sheet_.is_tall();
-    if (key == nullptr) {
-      plate_.parts.push_back({.lines = {{text_span(sheet_.say("picture.key.none"), Role::kTextDim)}}});
-      return;
-    }
-    const scene::Ink hue = sheet_.hue(key->owner);
-    Plate& part = plate_.parts.emplace_back(
-        Plate{.frame = Frame{.fill = {Role::kIdentityWash, hue.identity}, .ink = hue, .is_label = true},
-              .lines = {{key_and_value(*key)}}});
-    const Line ttl = ttl_spans(*key);
-    if (sheet_.is_tall()) part.lines.emplace_back();
-    part.lines.back().insert(part.lines.back().end(), ttl.begin(), ttl.end());
+    Plate& part = plate_.parts.emplace_back(key == nullptr ? missing_key_plate() : key_plate(*key));
+    if (sheet_.shown.is_steady) part.natural_width = usual_key_width();
   }
 
   /// Those that no wire or partition line shows.

@@ -119,6 +119,20 @@ void add_queue(const Sheet& sheet, Stage& stage, Service& service) {
   }
 }
 
+/// The watches that the last release fires just after the moment. A motion shows their notifications before that.
+int64_t watches_about_to_fire(const Moment& moment) {
+  constexpr TimeUs kRealDelayUs = 100 * kMillisecond;  // A real client reports its notification a little later.
+  const trace::Trace& run = moment.run;
+  const int64_t release = moment.snapshot.counters.last_release;
+  if (release == trace::kNoEvent) return 0;
+  const TimeUs latest_us = run.time_at(release) + (is_real(run) ? kRealDelayUs : 0);
+  int64_t count = 0;
+  for (int64_t index = moment.position + 1; index < run.size() && run.time_at(index) <= latest_us; ++index) {
+    if (run.kind_at(index) == trace::EventKind::kWatchFired && run.event(index).cause == release) ++count;
+  }
+  return count;
+}
+
 Plates counter_plates(const Sheet& sheet) {
   constexpr std::pair<std::string_view, i18n::Key> kCounters[] = {
       {"/facts/watch_events", "picture.notifications"},
@@ -127,9 +141,10 @@ Plates counter_plates(const Sheet& sheet) {
   Plate all = {.id = "band/counters", .align = scene::Align::kRight};
   for (const auto& [pointer, key] : kCounters) {
     if (!sheet.shown.has(pointer)) continue;
-    const auto count = std::get<int64_t>(trace::value_at(sheet.moment.snapshot, sheet.moment.run.lock_path(), pointer));
-    const std::string brief =
-        pointer == "/facts/woken_by_last_release" ? sheet.say("picture.notifications", count) : "";
+    auto count = std::get<int64_t>(trace::value_at(sheet.moment.snapshot, sheet.moment.run.lock_path(), pointer));
+    const bool is_of_release = pointer == "/facts/woken_by_last_release";
+    if (is_of_release && !sheet.shown.asks) count += watches_about_to_fire(sheet.moment);
+    const std::string brief = is_of_release ? sheet.say("picture.notifications", count) : "";
     all.parts.push_back({.id = std::string(pointer.substr(1)),
                          .pointers = {std::string(pointer)},
                          .lines = {{text_span(sheet.say(key, count), Role::kText, Type::kBold, brief)}},

@@ -203,6 +203,7 @@ class TurnController final : public Controller {
     if (std::exchange(look_, look) != look) show_still(storyboard::describe(place, screen::reader_of(view_)));
     if (tried_ && std::exchange(plays_outcome_, false)) play_outcome(place);
     if (view_.playback.until && !goal_) begin_motion(*view_.playback.until);
+    if (has_arrived && !goal_) play_heartbeats();
     state_.can_replay = !goal_ && !state_.experiment && has_motion(place);
     if (replays && state_.can_replay) replay(place);
   }
@@ -290,6 +291,18 @@ class TurnController final : public Controller {
     state_.is_trying = false;
     view_.playback.begin_motion();
     goal_ = goal;
+  }
+
+  /// The text of a step about heartbeats appears after its motion, so they go on while it is read. Later heartbeats
+  /// could answer a question.
+  void play_heartbeats() {
+    views::VisibleItems shown = state_.display.shown();
+    if (!motion::is_about_heartbeats(shown) || session().asks() || state_.experiment || state_.reduces_motion) return;
+    motion::Motion motion =
+        motion::next_heartbeats(tape().whole(tape().branch()), tape().position(), shown, view_.language);
+    if (motion.shots.empty()) return;
+    state_.display.play(tape().trace(), std::move(motion), std::move(shown),
+                        shared_stop(session().beat(), session().narrates()));
   }
 
   /// The step that explains a checkpoint's question plays its whole run.
