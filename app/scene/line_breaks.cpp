@@ -1,5 +1,7 @@
 #include "scene/line_breaks.h"
 
+#include <utility>
+
 #include "base/utf8.h"
 
 namespace lockstep::scene {
@@ -16,6 +18,7 @@ bool is_among(std::string_view character, std::string_view set) {
 bool may_break(std::string_view before, std::string_view after) {
   constexpr std::string_view kClosing = "，。、；：！？）》」』】”’…—,.;:!?)]}%";
   constexpr std::string_view kOpening = "（《「『【“‘([{";
+  if (before == "\n" || after == "\n") return before == "\n";
   if (is_among(before, kOpening) || is_among(after, kClosing)) return false;
   if (before == " ") return after != " ";
   return after != " " && (is_wide_character(before) || is_wide_character(after));
@@ -38,7 +41,10 @@ std::vector<std::string> wrap_lines(const TextMeasure& measure, std::string_view
   const auto trimmed = [](const std::string& line) { return line.substr(0, line.find_last_not_of(' ') + 1); };
   const auto fits = [&](const std::string& line) { return measure.width(trimmed(line), size) <= width; };
   std::vector<std::string> lines(1);
-  for (const std::string& piece : breakable_pieces(text)) {
+  bool ends_line = false;
+  for (std::string& piece : breakable_pieces(text)) {
+    if (std::exchange(ends_line, piece.ends_with('\n'))) lines.emplace_back();
+    if (ends_line) piece.pop_back();
     const bool whole = fits(piece);
     for (size_t at = 0; at < piece.size();) {
       const std::string part = whole ? piece : std::string(character_at(piece, at).bytes);

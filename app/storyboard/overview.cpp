@@ -156,7 +156,9 @@ class OverviewMaker {
     if (views::uses_redis(snapshot_) || played_.servers.size() > 1) {
       shown_.view = views::Kind::kServers;
       shown_.pointers = {"/servers", views::uses_redis(snapshot_) ? "/keys" : "/quorum"};
-      if (!views::uses_redis(snapshot_) && !is_steady_) add("/servers/" + played_.servers.front().id + "/zxid");
+      // Zxids would take the queue's room, which matters more where the lock guards a resource.
+      if (!views::uses_redis(snapshot_) && !is_steady_ && !is_written())
+        add("/servers/" + played_.servers.front().id + "/zxid");
     } else if (count_with(&recipes::Traits::follows) > 0) {
       shown_.pointers = {lock + "/data", lock + "/stat/version"};
     } else if (count_with(&recipes::Traits::is_console) == played_.clients.size()) {
@@ -179,12 +181,15 @@ class OverviewMaker {
     }
   }
 
+  bool is_written() const {
+    return std::any_of(played_.clients.begin(), played_.clients.end(),
+                       [](const auto& client) { return !client.job.writes.empty(); });
+  }
+
   void add_resource() {
-    const bool is_written = std::any_of(played_.clients.begin(), played_.clients.end(),
-                                        [](const auto& client) { return !client.job.writes.empty(); });
-    has_resource_ = is_written || !played_.resource.tasks.empty();
+    has_resource_ = is_written() || !played_.resource.tasks.empty();
     if (!played_.resource.tasks.empty()) return add("/tasks");
-    if (!is_written) return;
+    if (!is_written()) return;
     const std::string resource = "/resources/" + played_.resource.id;
     add(resource);
     const trace::ResourceRow* row = trace::find(snapshot_.resources, played_.resource.id);
@@ -192,7 +197,7 @@ class OverviewMaker {
     // Each lock has its own highest token, and the trace keeps only the latest request's.
     if (has_tokens_ && !scenario::has_different_locks(played_)) add(resource + "/token_max");
     // A cache or a device cannot check tokens itself.
-    const bool can_check = played_.resource.id == "db" || (played_.resource.has_gateway && has_tokens_);
+    const bool can_check = views::is_database(played_.resource) || (played_.resource.has_gateway && has_tokens_);
     if ((has_tokens_ || is_steady_) && can_check) add(resource + "/rule");
     add_writes();
   }

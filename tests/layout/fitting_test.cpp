@@ -2,6 +2,7 @@
 #include "course/catalog/ids.h"
 #include "course/lesson/reading.h"
 #include "gui/player/turns/turn_state.h"
+#include "gui/widgets/flow.h"
 #include "headless.h"
 #include "storyboard/board.h"
 #include "storyboard/screen.h"
@@ -23,6 +24,16 @@ TEST_CASE("a stop has the same picture in the window as in check and the storybo
     CHECK(look == real);
     CHECK(views::flatten(board.picture(0, look, true)) == views::flatten(display.still(real)));
   }
+}
+
+TEST_CASE("a line break in plain text begins a new line, which is measured") {
+  Headless window({1366, 768}, i18n::Language::kEn);
+  gui::Items items;
+  const scene::Palette& palette = scene::palette_of(window.app().view().theme);
+  const gui::Ui ui = {items, window.app().fonts(), palette, i18n::Language::kEn, 18};
+  constexpr float kWidth = 1000;
+  CHECK(gui::flow_height(ui, {{"Who holds it?\nThink of the timeout."}}, kWidth) == 2 * ui.line_height());
+  CHECK(gui::wrap_lines(ui, "one\ntwo", {}, kWidth) == std::vector<std::string>{"one", "two"});
 }
 
 }  // namespace lockstep::layout_test

@@ -78,6 +78,9 @@ TEST_CASE("only visited steps can be clicked, and their answers stay") {
   learner.go_to_question();
   const size_t asked = learner.step();
   const size_t question = learner.session().beat();
+  learner.input().mouse_at(learner.items().find(Visitor::step_id(1))->rect.center());
+  learner.settle();
+  CHECK(learner.items().hovered() == Visitor::step_id(1));
   learner.click(Visitor::step_id(1));
   CHECK(learner.step() == 1);
   CHECK_FALSE(learner.items().on_screen(Visitor::step_id(asked + 1)));

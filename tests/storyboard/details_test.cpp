@@ -1,8 +1,11 @@
 // What the pictures and captions say about servers, tasks, retries and faulty clients.
+#include <algorithm>
 #include <string>
+#include <variant>
 
 #include "course/assessment/checkpoint.h"
 #include "play/run.h"
+#include "storyboard/choices.h"
 #include "storyboard/directed_lessons.h"
 #include "storyboard/overview.h"
 
@@ -34,6 +37,45 @@ TEST_CASE("the servers view shows each member's own log and key") {
 TEST_CASE("a parent's counter counts every child that was created") {
   CHECK_THAT(region_at("L02-nodes-and-numbers", "sequence-gap", "field/znodes/~1locks~1sku-1/counter"),
              Contains("next number: 3"));
+}
+
+TEST_CASE("a stock is red only if its count is wrong") {
+  const auto is_red = [](const std::string& lesson, const std::string& step) {
+    const Staged staged(lesson_json(lesson));
+    const scene::Scene picture = views::flatten(staged.board.picture(staged.stop(step), staged.look, true));
+    return std::any_of(picture.shapes.begin(), picture.shapes.end(), [](const scene::Shape& shape) {
+      const auto* text = std::get_if<scene::Text>(&shape);
+      return text != nullptr && text->text == "70" && text->ink.role == scene::Role::kDanger;
+    });
+  };
+  CHECK_FALSE(is_red("L27-redis", "stale-write-accepted"));
+  CHECK(is_red("L21-token-sources", "stale-write-accepted"));
+}
+
+TEST_CASE("the automatic picture of three servers and a named database has the queue and the missing check") {
+  const auto source = nlohmann::json::parse(R"({"servers": ["zk1", "zk2", "zk3"], "resource": {"id": "MySQL"},
+      "clients": [{"id": "orders", "job": {"work_ms": 9000, "writes": [1]}}, {"id": "billing", "start_ms": 100}]})");
+  const trace::Trace run = play::play_to_end(scenario::scenario_from_json(source, "", "").value());
+  const int64_t position = run.index_at(5 * kSecond);
+  const trace::Snapshot now = run.snapshot(position);
+  const storyboard::EstimatedMeasure measure;
+  const views::Look look = {&measure, {915, 718}, 21, i18n::Language::kEn};
+  const views::Picture picture =
+      views::compose({run, position, now}, storyboard::overview_of(run, position, look.language), look);
+  CHECK(picture.find("znode/" + now.clients.at("billing").node) != nullptr);
+  CHECK(storyboard::steady_overview_of({run, position, now}, look.language).has("/resources/MySQL/rule"));
+}
+
+TEST_CASE("a parent that was deleted and created again is marked") {
+  const Staged staged(lesson_json("L21-token-sources"));
+  const auto place = storyboard::place_of(staged.lesson, staged.script, staged.stop("uuid-unordered"));
+  const auto is_marked = [&](size_t option) {
+    const storyboard::AtStep tried = storyboard::with_option(place, option).value();
+    const storyboard::Stop stop = storyboard::describe(tried, {staged.look.language});
+    return stop.figures.front().still().draw(staged.look).find("band/recreated") != nullptr;
+  };
+  CHECK_FALSE(is_marked(0));
+  CHECK(is_marked(1));
 }
 
 TEST_CASE("a repeated write and a second bill are named") {

@@ -58,7 +58,7 @@ class SegmentTracks {
   }
 
   /// Each track is below its name. False if they do not fit.
-  bool try_all_names(scene::Rect room) const {
+  bool try_all_names(scene::Rect room) {
     if (content_.segments.size() == 1) return false;
     const float gap = ui_.em(kGapEm);
     std::vector<float> widths;
@@ -80,7 +80,7 @@ class SegmentTracks {
   }
 
   /// The current segment's name is above all tracks. False if there is too little room even for that.
-  bool try_current_name(scene::Rect room) const {
+  bool try_current_name(scene::Rect room) {
     constexpr float kWidthEmMin = 7;
     constexpr float kUsualWidthEm = 20;
     if (room.w < ui_.em(kWidthEmMin)) return false;
@@ -92,7 +92,7 @@ class SegmentTracks {
     return true;
   }
 
-  void draw_along_edge(scene::Rect top_bar) const {
+  void draw_along_edge(scene::Rect top_bar) {
     const scene::Rect line = {top_bar.x, top_bar.bottom() - thickness_, top_bar.w, thickness_};
     draw_tracks(line, line);
     explain(line);
@@ -139,7 +139,7 @@ class SegmentTracks {
   }
 
   /// Its steps can be clicked over the height of `room`.
-  void draw_track(size_t index, scene::Rect rect, scene::Rect room) const {
+  void draw_track(size_t index, scene::Rect rect, scene::Rect room) {
     size_t before = 0;
     for (size_t earlier = 0; earlier < index; ++earlier) before += content_.segments[earlier].steps;
     const size_t steps = content_.segments[index].steps;
@@ -161,19 +161,20 @@ class SegmentTracks {
     }
   }
 
-  void offer_step(size_t number, scene::Rect piece, scene::Rect room) const {
+  void offer_step(size_t number, scene::Rect piece, scene::Rect room) {
     const Touched touched = touch(
         ui_,
         {.id = "lesson/step/" + std::to_string(number), .rect = {piece.x, room.y, piece.w, room.h}, .explained = true});
     if (touched.clicked) frame_.ask(cmd::RevisitStep{number});
     if (!touched.hovered) return;
+    points_at_step_ = true;
     ui_.fill(thickened(piece), {scene::Role::kText}, piece.h);
     tooltip(ui_, i18n::tr(ui_.language, "gui.beat", number, content_.total) + "\n" +
                      step_headline(*frame_.document.lesson(), number, ui_.language));
   }
 
   /// Every step has the same width.
-  void draw_tracks(scene::Rect line, scene::Rect room) const {
+  void draw_tracks(scene::Rect line, scene::Rect room) {
     const float gaps = thickness_ * static_cast<float>(content_.segments.size() - 1);
     const float step_width = std::max(0.0F, line.w - gaps) / static_cast<float>(std::max<size_t>(content_.total, 1));
     float x = line.x;
@@ -185,6 +186,10 @@ class SegmentTracks {
   }
 
   void explain(scene::Rect area) const {
+    if (points_at_step_) {  // The step has its own tooltip, and takes the click.
+      if (ui_.items.listening()) ui_.items.add({.id = "lesson/progress", .rect = area, .text = content_.position});
+      return;
+    }
     if (touch(ui_, {.id = "lesson/progress", .rect = area, .text = content_.position, .explained = true}).hovered)
       tooltip(ui_, content_.position);
   }
@@ -195,13 +200,14 @@ class SegmentTracks {
   const VisitedSteps& visited_;
   float thickness_;
   size_t current_ = 0;
+  bool points_at_step_ = false;
 };
 
 }  // namespace
 
 void draw_progress_bar(const Frame& frame, const stop::Content& content, scene::Rect top_bar, scene::Rect room) {
   if (content.segments.empty()) return draw_dashes(frame.ui, content, room);
-  const SegmentTracks tracks(frame, content);
+  SegmentTracks tracks(frame, content);
   if (frame.ui.touch_px == 0 && (tracks.try_all_names(room) || tracks.try_current_name(room))) return;
   tracks.offer_list(room);
   tracks.draw_along_edge(top_bar);

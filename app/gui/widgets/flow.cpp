@@ -1,6 +1,7 @@
 #include "gui/widgets/flow.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "base/utf8.h"
 #include "gui/backend/imgui_versions.h"
@@ -18,6 +19,7 @@ struct Piece {
   float width = 0;
   int32_t line = 0;
   bool glued = false;  ///< belongs to the piece before: a line may not break here
+  bool starts_line = false;
 };
 
 bool ends_open(const std::vector<FlowRun>& runs, size_t run) {
@@ -34,9 +36,13 @@ std::string shown_text(const Ui& ui, const FlowRun& run) {
 /// A word that is wider than `width` is split.
 std::vector<Piece> pieces_of(const Ui& ui, const std::vector<FlowRun>& runs, float width = FLT_MAX) {
   std::vector<Piece> pieces;
+  bool ends_line = false;
   for (size_t run = 0; run < runs.size(); ++run) {
     bool glued = run > 0 && ends_open(runs, run);
     for (std::string& text : breakable_pieces(shown_text(ui, runs[run]))) {
+      const size_t first = pieces.size();
+      const bool starts_line = std::exchange(ends_line, text.ends_with('\n'));
+      if (ends_line) text.back() = ' ';
       Piece piece = {.text = std::move(text), .run = run, .glued = glued};
       piece.width = ui.width(piece.text, runs[run].style);
       if (piece.width <= width + ui.em(0.3f)) {
@@ -45,6 +51,7 @@ std::vector<Piece> pieces_of(const Ui& ui, const std::vector<FlowRun>& runs, flo
         for (const std::string& part : wrap_lines(ui, piece.text, runs[run].style, std::max(ui.em(2), width)))
           pieces.push_back({.text = part, .run = run, .width = ui.width(part, runs[run].style)});
       }
+      pieces[first].starts_line = starts_line;
       glued = false;
     }
   }
@@ -66,12 +73,12 @@ int32_t break_lines(const Ui& ui, const std::vector<FlowRun>& runs, std::vector<
   float x = 0;
   for (size_t from = 0; from < pieces.size();) {
     size_t to = from + 1;  // pieces that stay together
-    while (to < pieces.size() && pieces[to].glued) ++to;
+    while (to < pieces.size() && pieces[to].glued && !pieces[to].starts_line) ++to;
     float wide = 0;
     for (size_t i = from; i < to; ++i) {
       wide += i + 1 < to ? pieces[i].width : width_without_space(ui, pieces[i], runs[pieces[i].run].style);
     }
-    if (x > 0 && x + wide > width) {
+    if (pieces[from].starts_line || (x > 0 && x + wide > width)) {
       ++line;
       x = 0;
     }

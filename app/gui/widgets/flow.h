@@ -15,7 +15,7 @@ struct Entry;
 namespace lockstep::gui {
 
 struct FlowRun {
-  std::string text;  ///< no line breaks
+  std::string text;
   Style style = {};
   std::string link = {};                 ///< an item's id: this run can be clicked
   const course::Entry* entry = nullptr;  ///< of the glossary: this run leads to it

@@ -67,6 +67,20 @@ std::optional<int64_t> right_value_of(const Sheet& sheet, int64_t value) {
   return std::nullopt;
 }
 
+/// A stale write to a stock breaks the lock's promise, but the count stays right while only its sender has sold.
+bool is_stock_of_one_seller(const Sheet& sheet) {
+  if (!sheet.scenario().resource.is_stock) return false;
+  std::string seller;
+  for (const auto& [number, row] : sheet.moment.snapshot.ledger) {
+    if (!row.accepted) continue;
+    if (!seller.empty() && seller != row.client) return false;
+    seller = row.client;
+    const std::optional<trace::Harm> harm = trace::damage_by(sheet.moment.run, row);
+    if (harm && harm->kind != trace::HarmKind::kStaleWrite) return false;
+  }
+  return true;
+}
+
 Frame store_frame(bool is_wrong) {
   if (is_wrong) return {ink_of(Role::kDangerWash), ink_of(Role::kDanger), kOutlineEm, {}, kFrameRadiusEm};
   return {ink_of(Role::kPanel), ink_of(Role::kLine), kOutlineEm, {}, kFrameRadiusEm};
@@ -105,7 +119,7 @@ DatabaseContent content_of_resource(const Sheet& sheet, const trace::ResourceRow
   if (sheet.shown.terms && !sheet.shown.terms->store.empty()) content.name = sheet.shown.terms->store;
   // The value is right if the damage is a write that is rejected or still to come, or the load behind a cache.
   content.is_wrong = sheet.shown.reveals_wrong_value("/resources/" + spec.id) && !sheet.shown.has("/facts/workers") &&
-                     trace::is_damaged(sheet.moment.run, sheet.moment.position);
+                     trace::is_damaged(sheet.moment.run, sheet.moment.position) && !is_stock_of_one_seller(sheet);
   if (content.is_wrong) content.right_value = right_value_of(sheet, row.value);
   if (sheet.shown.should_be) {
     content.is_wrong = true;

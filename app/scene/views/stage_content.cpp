@@ -98,6 +98,16 @@ void add_znode_list(const Sheet& sheet, Stage& stage, Service& service) {
   if (!list.entries.empty()) service.lists.push_back(std::move(list));
 }
 
+/// The nodes' numbers then start again. A run that plays on would have to be searched in every frame.
+bool is_parent_recreated(const Sheet& sheet) {
+  const std::string& lock = sheet.moment.run.lock_path();
+  if (sheet.shown.is_steady || sheet.shown.asks || !sheet.moment.snapshot.znodes.contains(lock)) return false;
+  const auto deletes = [&](const trace::Event& event) {
+    return event.data.what == "delete" && event.data.path == lock;
+  };
+  return sheet.last_event(trace::EventKind::kCommitted, deletes).index != trace::kNoEvent;
+}
+
 /// The queue of one lock, below the named znodes.
 void add_queue(const Sheet& sheet, Stage& stage, Service& service) {
   const ShownQueue queue = shown_queue(sheet);
@@ -117,6 +127,9 @@ void add_queue(const Sheet& sheet, Stage& stage, Service& service) {
     service.title.parts.push_back(std::move(path));
     service.title.has_parts_beside = !sheet.is_tall();
   }
+  if (!has_lock && is_parent_recreated(sheet))
+    service.title.parts.push_back(
+        {.id = "band/recreated", .lines = {{text_span(sheet.say("picture.parent_recreated"), Role::kWarn)}}});
 }
 
 /// The watches that the last release fires just after the moment. A motion shows their notifications before that.

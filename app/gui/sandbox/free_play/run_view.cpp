@@ -30,7 +30,7 @@ void draw_lights(const gui::Frame& frame, scene::Rect rect) {
   if (can_add && !frame.view.shows_class()) {
     bar.add(Bar::kRight,
             {.id = "free/add",
-             .text = frame.view.narrow ? "" : frame.words("free.add"),
+             .text = frame.ui.touch_px > 0 ? "" : frame.words("free.add"),
              .tooltip = is_full ? frame.say("free.full", {std::to_string(most)}) : frame.words("free.add_tip"),
              .icon = gui::Icon::kPlus,
              .enabled = !is_full},
@@ -182,7 +182,8 @@ void draw_transport(const gui::Frame& frame, scene::Rect rect, bool has_track) {
                         !frame.model<gui::SandboxStatus>().dialog_open &&
                         gui::key_is_active(cmd::PlayPause{}, frame.view);
   bar.add(Bar::kLeft, play, cmd::PlayPause{});
-  if (!frame.view.narrow) add_step_and_speed(frame, bar, is_real_time);
+  const bool is_crowded = frame.view.narrow || (has_track && ui.touch_px > 0);  // A phone on its side, too.
+  if (!is_crowded) add_step_and_speed(frame, bar, is_real_time);
   if (has_keys && is_next_pressed(frame)) frame.ask(stop::free_enter_command(frame));
   const bool in_sandbox = frame.model<gui::SandboxStatus>().shown;
   if (in_sandbox) {

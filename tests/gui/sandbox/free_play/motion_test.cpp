@@ -51,6 +51,12 @@ TEST_CASE("Redlock's servers stay in place while keys come and go") {
   CHECK(frames_without_key > 0);
 }
 
+TEST_CASE("a small phone on its side has a track to drag along") {
+  Player player({664, 390});
+  player.press("ctrl+b");
+  CHECK(player.items().find("free/scrub")->rect.w >= 2 * layout_test::kPhone.touch);
+}
+
 TEST_CASE("a create stays in its client's row, also if the client then moves to the end of the queue") {
   Player player;
   open_shop_with(player, GENERATE(2, 3, 7));
