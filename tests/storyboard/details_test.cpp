@@ -66,6 +66,22 @@ TEST_CASE("the automatic picture of three servers and a named database has the q
   CHECK(storyboard::steady_overview_of({run, position, now}, look.language).has("/resources/MySQL/rule"));
 }
 
+TEST_CASE("on a real server, a holder that the step does not show has its node") {
+  const Staged staged(lesson_json("L18-gc-pause"));
+  const trace::Trace& simulated = staged.board.run(0);
+  trace::Cursor cursor(simulated);
+  while (cursor.snapshot().clients.at("C").belief != trace::Belief::kHolding) {
+    REQUIRE(cursor.index() + 1 < simulated.size());
+    cursor.seek(cursor.index() + 1);
+  }
+  trace::Header header = simulated.header();
+  header.source = trace::Source::kLive;
+  const trace::Trace real(header, cursor.snapshot());
+  const views::Picture picture = views::compose({real, trace::kNoEvent, cursor.snapshot()},
+                                                staged.board.shown(staged.stop("update-lost"), false), staged.look);
+  CHECK_THAT(scene::text_in(views::flatten(picture), "znode/" + cursor.snapshot().clients.at("C").node), Contains("C"));
+}
+
 TEST_CASE("a parent that was deleted and created again is marked") {
   const Staged staged(lesson_json("L21-token-sources"));
   const auto place = storyboard::place_of(staged.lesson, staged.script, staged.stop("uuid-unordered"));

@@ -127,11 +127,18 @@ class SegmentTracks {
   float width_of(const std::string& name) const { return std::ceil(ui_.width(name, kSmallDim)) + 1; }
   std::string run_number(size_t index) const { return i18n::tr(ui_.language, "route.run_number", index + 1); }
 
+  size_t steps_before(size_t segment) const {
+    size_t steps = 0;
+    for (size_t earlier = 0; earlier < segment; ++earlier) steps += content_.segments[earlier].steps;
+    return steps;
+  }
+
   void draw_name(size_t index, scene::Rect rect) const {
     const storyboard::ProgressSegment& segment = content_.segments[index];
     const bool is_run = index < frame_.document.lesson()->route.segments.size();
     // In homework, even a hint at a prediction is too much.
-    const bool is_hidden = index > current_ && is_run && (segment.is_spoiler || does_homework(*frame_.models));
+    const bool is_ahead = index > current_ && steps_before(index) >= visited_.last;
+    const bool is_hidden = is_ahead && is_run && (segment.is_spoiler || does_homework(*frame_.models));
     const std::string name = is_hidden ? run_number(index) : segment.name;
     ui_.text(name, rect, index == current_ ? small_text() : kSmallDim);
     if (ui_.items.listening())
@@ -140,8 +147,7 @@ class SegmentTracks {
 
   /// Its steps can be clicked over the height of `room`.
   void draw_track(size_t index, scene::Rect rect, scene::Rect room) {
-    size_t before = 0;
-    for (size_t earlier = 0; earlier < index; ++earlier) before += content_.segments[earlier].steps;
+    const size_t before = steps_before(index);
     const size_t steps = content_.segments[index].steps;
     const auto width_up_to = [&](size_t number) {
       const size_t reached = std::clamp(number, before, before + steps) - before;

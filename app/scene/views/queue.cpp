@@ -133,6 +133,8 @@ ShownQueue shown_queue(const Sheet& sheet) {
     return std::find(folded_outside.begin(), folded_outside.end(), node.path) != folded_outside.end();
   };
   const auto is_shown = [&](const QueueNode& node) {
+    // On a real server, the lock can reach a client that the step's author did not expect.
+    if (node.is_first && is_real(sheet.moment.run)) return true;
     if (node.is_outside) return !is_folded_outside(node) && (sheet.shown.is_steady || sheet.shown.has("/znodes"));
     return node.is_missed || sheet.shown.has_node(node.client) || (is_whole && sheet.shown.has_client(node.client));
   };

@@ -19,10 +19,12 @@ namespace {
 namespace cmd = gui::cmd;
 
 /// Simulates the run up to `until_us` first.
-gui::RunToCompare compared_run(play::Run& run, i18n::Text title, TimeUs until_us,
-                               decltype(gui::RunToCompare::verdict) verdict) {
+gui::RunToCompare compared_run(play::Run& run, i18n::Text title, TimeUs until_us, size_t missed_faults) {
   run.simulate_until(until_us);
-  return {std::move(title), run.trace(), run.ended(), std::move(verdict)};
+  const auto verdict = [missed_faults](const storyboard::RunLog& log, i18n::Language language) {
+    return replay_verdict(log, missed_faults, language);
+  };
+  return {std::move(title), run.trace(), run.ended(), verdict};
 }
 
 /// Keeps the run before a changed setting, and the search for a counterexample, until the learner acts again.
@@ -90,12 +92,9 @@ class FixController final : public gui::Controller {
     };
     const TimeUs end_us = std::max(before.trace().last().time_us, after.trace().last().time_us);
     const TimeUs shown_us = std::max(outcome_us(*state_.before->log), outcome_us(state_.player.log())).value_or(end_us);
-    const auto verdict = [missed = state_.missed_faults](const storyboard::RunLog& log, i18n::Language language) {
-      return replay_verdict(log, missed, language);
-    };
     workspace_.run(cmd::CompareRuns{
-        .runs = {compared_run(before, i18n::both("free.before"), end_us + kMarginUs, storyboard::verdict_of),
-                 compared_run(after, i18n::both("free.after"), end_us + kMarginUs, verdict)},
+        .runs = {compared_run(before, i18n::both("free.before"), end_us + kMarginUs, 0),
+                 compared_run(after, i18n::both("free.after"), end_us + kMarginUs, state_.missed_faults)},
         .end_us = end_us,
         .shown_us = shown_us});
   }

@@ -90,10 +90,8 @@ void add_goals(const gui::Frame& frame, const free_play::Goals& goals, Blocks& t
 void add_replay_result(const gui::Frame& frame, const free_play::State& state, Blocks& text) {
   const auto add = [&](i18n::Key when, const storyboard::RunLog& log, size_t missed_faults, const char* id) {
     const storyboard::Consequence verdict = free_play::replay_verdict(log, missed_faults, frame.ui.language);
-    // A good outcome's line also names the harms on its way, which must not be green.
-    const bool is_mixed = verdict.tone == storyboard::Tone::kGood && !log.harms().empty();
-    text.push_back(reading_line(frame.words(when) + frame.words("common.colon") + verdict.headline,
-                                is_mixed ? scene::Role::kText : verdict.role(), id));
+    text.push_back(
+        reading_line(frame.words(when) + frame.words("common.colon") + verdict.headline, verdict.role(), id));
   };
   add("free.before", *state.before->log, 0, "free/before");
   if (state.player.is_on_way()) {

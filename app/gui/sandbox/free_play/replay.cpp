@@ -35,7 +35,10 @@ void simulate_effects(play::Run& run, TimeUs until_us) {
 
 storyboard::Consequence replay_verdict(const storyboard::RunLog& log, size_t missed_faults, i18n::Language language) {
   if (missed_faults > 0 && log.harms().empty()) return {i18n::tr(language, "free.untested")};
-  return storyboard::verdict_of(log, language);
+  storyboard::Consequence verdict = storyboard::verdict_of(log, language);
+  // A good outcome's line also names the harms on its way, which must not be green.
+  if (verdict.tone == storyboard::Tone::kGood && !log.harms().empty()) verdict.tone = storyboard::Tone::kNeutral;
+  return verdict;
 }
 
 }  // namespace lockstep::free_play
