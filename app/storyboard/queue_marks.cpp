@@ -30,6 +30,18 @@ bool deletes_node(const trace::Trace& run, int64_t index) {
          (event.kind == trace::EventKind::kCommitted && event.data.what == "delete");
 }
 
+/// If this event has removed the first node, and the next one is not a client's of this run.
+std::optional<Mark> outside_holder_mark(const trace::Trace& run, int64_t index) {
+  if (!views::is_real(run) || !deletes_node(run, index)) return std::nullopt;
+  const trace::Snapshot now = run.snapshot(index);
+  const std::vector<std::string> queue = trace::truth_of(now, run.lock_path()).queue;
+  const std::vector<std::string> before = trace::truth_of(run.snapshot(index - 1), run.lock_path()).queue;
+  if (queue.empty() || before.empty() || queue.front() == before.front()) return std::nullopt;
+  const std::string& owner = now.znodes.at(zk::path_in(run.lock_path(), queue.front())).owner;
+  if (now.clients.contains(views::client_of(owner))) return std::nullopt;
+  return Mark{.event = index, .kind = MarkKind::kChange, .topic = MarkTopic::kOutsideHolds};
+}
+
 }  // namespace
 
 bool more_watches_fire(const trace::Trace& run, int64_t position) {
@@ -55,7 +67,9 @@ std::optional<Mark> QueueMarks::read(const trace::Trace& run, int64_t index) {
       break;
     case EventKind::kCommitted:
     case EventKind::kSessionExpired:
-    case EventKind::kSessionClosed: return outside_mark(run, index);
+    case EventKind::kSessionClosed:
+      if (const std::optional<Mark> mark = outside_mark(run, index)) return mark;
+      return outside_holder_mark(run, index);
     default: break;
   }
   return std::nullopt;

@@ -40,9 +40,10 @@ enum class QuorumChange : uint8_t { kNone, kLost, kRegained };
 /// What a mark reports, where that takes more than its own event to tell.
 enum class MarkTopic : uint8_t {
   kEvent,
-  kHerd,      ///< one release has fired several watches
-  kNewWatch,  ///< a woken client is not first, and watches another node
-  kOutside,   ///< a client that is not of this run has changed the queue
+  kHerd,          ///< one release has fired several watches
+  kNewWatch,      ///< a woken client is not first, and watches another node
+  kOutside,       ///< a client that is not of this run has changed the queue
+  kOutsideHolds,  ///< a release has left such a client first
 };
 
 /// An event that the log lists.

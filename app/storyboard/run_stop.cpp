@@ -101,6 +101,7 @@ std::string owner_at(const trace::Trace& run, int64_t position, const std::strin
 
 std::string topic_caption(const trace::Trace& run, const Mark& mark, i18n::Language language) {
   if (mark.topic == MarkTopic::kHerd) return i18n::tr(language, "motion.herd", mark.count);
+  if (mark.topic == MarkTopic::kOutsideHolds) return i18n::tr(language, "motion.outside.holds");
   const trace::EventData data = run.event(mark.event).data;
   const std::string owner = owner_at(run, mark.event - 1, data.path);
   if (mark.topic == MarkTopic::kNewWatch)

@@ -103,6 +103,8 @@ TEST_CASE("each snippet joins the queue, blocks the clients, is drawn and logged
         storyboard::describe(storyboard::AtRun{&log, run.trace().size() - 1}, {i18n::Language::kEn});
     const std::string picture = stop.figures.front().alternative_text(i18n::Language::kEn);
     CHECK_THAT(picture, Catch::Contains("outside client"));
+    if (snippet.id != "zkcli")
+      CHECK_THAT(picture, Catch::Contains("outside client holds") || Catch::Contains("outside client, first"));
     CHECK_THAT(picture, Catch::Contains("pid " + std::to_string(run.trace().last().clients.at("A").pid)));
     CHECK(std::any_of(stop.history.begin(), stop.history.end(), [](const storyboard::HistoryLine& line) {
       return line.text.starts_with("An outside client joins the queue");

@@ -32,6 +32,9 @@ Span node_name(const Sheet& sheet, const QueueNode& node) {
   if (sheet.shown.view == Kind::kTree && density == Density::kCompact) density = Density::kRoomy;
   std::string name = trace::short_name(node.path);
   if (density == Density::kCompact) name = abridged_name(node.path);
+  // Other libraries put a long random prefix before the name.
+  const size_t usual = name.rfind("lock");
+  if (node.is_outside && usual != std::string::npos && usual > 0) name.replace(0, usual, "…");
   if (density == Density::kFolded && !node_number(node.path).empty()) name = "#" + node_number(node.path);
   return {.kind = Span::Kind::kNodeName,
           .text = guid + name,
@@ -60,6 +63,11 @@ NodeRole role_of(const Sheet& sheet, const QueueNode& node, const std::string& w
     return Span{
         .text = std::move(words), .type = Type::kSmallBold, .ink = sheet.hue(node.client), .brief = std::move(brief)};
   };
+  if (node.is_outside && node.is_first) {
+    return {text_span(sheet.say("picture.node.outside_holds"), Role::kText, Type::kSmallBold,
+                      sheet.say("picture.node.outside_holds_brief")),
+            false};
+  }
   if (node.is_outside) {
     return {text_span(sheet.say("picture.node.outside"), Role::kText, Type::kSmall,
                       sheet.say("picture.node.outside_brief")),
@@ -100,6 +108,7 @@ Plate node_plate(const Sheet& sheet, const QueueNode& node, NodePlace place, con
                  .align = scene::Align::kCenter};
   if (!sheet.shown.has_node(node.client) || node.is_outside) plate.pointers.clear();
   if (node.is_outside) plate.frame = Frame{.ink = ink_of(Role::kTextDim)};
+  if (node.is_outside && node.is_first) plate.frame = Frame{.ink = ink_of(Role::kText), .stroke_em = kStrongOutlineEm};
   if (node.deleted)
     plate.frame = Frame{ink_of(Role::kPanel), ink_of(Role::kTextDim), kOutlineEm, scene::LineStyle::kDashed};
   if (is_abandoned(sheet, node)) plate.frame->fill = ink_of(Role::kWarnWash);

@@ -127,7 +127,7 @@ void add_queue(const Sheet& sheet, Stage& stage, Service& service) {
     service.title.parts.push_back(std::move(path));
     service.title.has_parts_beside = !sheet.is_tall();
   }
-  if (!has_lock && is_parent_recreated(sheet))
+  if (!has_lock && sheet.densities.height != Density::kFolded && is_parent_recreated(sheet))
     service.title.parts.push_back(
         {.id = "band/recreated", .lines = {{text_span(sheet.say("picture.parent_recreated"), Role::kWarn)}}});
 }
