@@ -15,11 +15,10 @@ const std::string kLockPath = "/locks/sku-1";
 
 /// A run told by hand, one event after the other.
 struct Tale {
-  explicit Tale(const std::string& lock_path = kLockPath, const recipes::RecipeOptions& recipe = {}) {
+  explicit Tale(const std::string& lock_path = kLockPath) {
     Header header;
     header.scenario.lock_path = lock_path;
-    header.scenario.clients = {
-        {.id = "A", .options = recipe}, {.id = "B", .options = recipe}, {.id = "op", .options = recipes::ConsoleOptions{}}};
+    header.scenario.clients = {{.id = "A"}, {.id = "B"}, {.id = "op", .options = recipes::ConsoleOptions{}}};
     trace = Trace(header, now);
   }
 
@@ -138,7 +137,7 @@ TEST_CASE("an old job counts from the end of its lock until it stands still") {
   tale.now.clients["B"].token = 8;
   tale.turn(8100, "B", Belief::kHolding, EventKind::kAcquired);
   CHECK(tale.last(Metric::kToken) == 8);
-  CHECK(tale.last(Metric::kLeaderChanges) == 0);  // A lock has no leader.
+  CHECK(tale.last(Metric::kLeaderChanges) == 1);
 
   tale.turn(9000, "A", Belief::kLost, EventKind::kExpired);
   CHECK(tale.last(Metric::kExpired) == 1);
@@ -181,7 +180,7 @@ TEST_CASE("each count follows from the events that it is about") {
 }
 
 TEST_CASE("metrics that follow a run are those of the whole run") {
-  Tale tale(kLockPath, *recipes::recipe_named("leader_election"));
+  Tale tale;
   Metrics followed;
   for (int i = 0; i < 5; ++i) {
     tale.hold(i % 2 == 0 ? "A" : "B", 100 * i, 100 * i + 7 * i, 10);

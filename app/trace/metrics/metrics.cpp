@@ -75,7 +75,6 @@ void Metrics::begin(const Trace& trace) {
   series_.front().path = scenario::locks_of(trace.header().scenario).front();
   for (const scenario::ClientSpec& client : trace.header().scenario.clients) {
     if (recipes::traits_of(client.options).is_console) consoles_.insert(client.id);
-    elects_ = elects_ || recipes::traits_of(client.options).elects;
   }
   znodes_ = cursor_->snapshot().znodes.size();
 }
@@ -103,7 +102,7 @@ void Metrics::take(const Event& event, const Snapshot& now) {
   const bool interfered = event.kind == EventKind::kIntervened && event.data.error.empty();
   if (interfered || event.kind == EventKind::kSessionExpired)
     disturbances_.push_back({event.index, event.time_us, event.kind});
-  if (event.kind == EventKind::kAcquired && elects_) take_grant(event);
+  if (event.kind == EventKind::kAcquired) take_grant(event);
   take_repeats(event);
   count_nodes(now.znodes.size());
   count_old_jobs(event, now);

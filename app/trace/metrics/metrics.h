@@ -106,7 +106,6 @@ class Metrics {
   TimeUs now_us_ = 0;
   std::optional<Cursor> cursor_;
   std::string lock_path_;
-  bool elects_ = false;  // A lock that passes from client to client has no leader to change.
   std::set<std::string, std::less<>> consoles_;  // clients that stand for somebody at the command line
   std::map<std::string, Client, std::less<>> clients_;
   std::vector<std::string> names_;                   // of clients, as they came

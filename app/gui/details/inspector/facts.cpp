@@ -98,7 +98,8 @@ class FactWriter {
           is_wrong ? Role::kDanger : Role::kText);
     if (!recipes::traits_of(scenario::spec_of(run_.header().scenario, id).options).contends) return;
     const int64_t place = trace::place_of(trace::truth_for(truth, row), id);
-    std::string standing = place < 0 ? say("inspect.holds_not") : say("inspect.queued", place + 1);
+    const bool is_queued = place >= 0 && !truth.by_redis;  // Redis has no queue.
+    std::string standing = is_queued ? say("inspect.queued", place + 1) : say("inspect.holds_not");
     if (trace::holds_all(truth, id, row)) standing = say("inspect.holds");
     add_field(say("inspect.service_says", truth.by_redis ? "Redis" : "ZooKeeper"), standing);
   }
