@@ -29,6 +29,15 @@ std::set<int64_t> resting_points(const RunLog& log, trace::Span span) {
   return points;
 }
 
+/// Evenly spread, with the first and the last. A thousand clients have more notable events than anybody would watch.
+std::vector<int64_t> thinned(const std::set<int64_t>& points) {
+  std::vector<int64_t> all(points.begin(), points.end());
+  if (all.size() <= kMaxRunClips) return all;
+  std::vector<int64_t> kept(kMaxRunClips);
+  for (size_t index = 0; index < kept.size(); ++index) kept[index] = all[index * (all.size() - 1) / (kept.size() - 1)];
+  return kept;
+}
+
 }  // namespace
 
 StopPicture still_at(const RunLog& log, int64_t position, i18n::Language language) {
@@ -40,7 +49,7 @@ std::vector<Clip> run_clips(const RunLog& log, trace::Span span, i18n::Language 
   const auto layouts = std::make_shared<views::SharedLayouts>(run);
   std::vector<Clip> clips;
   std::optional<int64_t> from;
-  for (const int64_t at : resting_points(log, span)) {
+  for (const int64_t at : thinned(resting_points(log, span))) {
     Clip clip = {still_at(log, at, language), &run};
     if (from) clip.motion = motion::direct(run, *from, at, clip.still.shown, language);
     clip.shared = {layouts, layouts->add(at, run.snapshot(at), clip.still.shown)};

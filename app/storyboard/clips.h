@@ -23,7 +23,9 @@ struct Clip {
 /// The automatic picture just after this event.
 StopPicture still_at(const RunLog& log, int64_t position, i18n::Language language);
 
-/// Starts just before the span, and rests at each notable event in it and at its end.
+inline constexpr size_t kMaxRunClips = 40;
+
+/// Starts just before the span, and rests at each notable event in it and at its end, up to kMaxRunClips times.
 std::vector<Clip> run_clips(const RunLog& log, trace::Span span, i18n::Language language);
 
 /// Plays the stops from `first` to `last`, starting at the stop before them if that is in the same run. A slider is shown

@@ -59,6 +59,18 @@ TEST_CASE("an incident starts before its fault, ends after its harm, and leaves 
   CHECK(std::any_of(clips.begin(), clips.end(), [](const auto& clip) { return !clip.still.shown.damage.empty(); }));
 }
 
+TEST_CASE("a run with a hundred faults has a limited number of clips, from its start to its end") {
+  const std::string fault = R"({"after_ms": 2000, "do": ["pause A"], "for_ms": 100})";
+  std::string faults = fault;
+  for (int count = 1; count < 100; ++count) faults += ", " + fault;
+  const trace::Trace run = looping_run(faults);
+  const storyboard::RunLog log(run);
+  const std::vector<storyboard::Clip> clips = run_clips(log, {}, i18n::Language::kEn);
+  CHECK(clips.size() == storyboard::kMaxRunClips);
+  CHECK(clips[1].motion.shots.front().position == trace::kNoEvent);
+  CHECK(clips.back().motion.shots.back().position == run.size() - 1);
+}
+
 TEST_CASE("without a fault, the incident is the first few rounds") {
   const trace::Trace run = looping_run("");
   const trace::Span span = incident_in(storyboard::RunLog(run));
