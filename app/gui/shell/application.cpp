@@ -123,6 +123,7 @@ void App::frame(const Input& input, scene::Size size, double seconds) {
   for (const AnyCommand& command : by_key) {
     const auto& turn = workspace_.models.get<turns::TurnState>();
     const AnyCommand meant = turns::with_turn_keys(turn, with_detour_keys(workspace_, command));
+    if (turns::leaves_stop(turn, meant)) continue;
     perform_for_user(turns::without_skipping(turn, view(), meant));
   }
   if (!input.dropped().empty()) perform_for_user(cmd::DropFile{input.dropped()});

@@ -38,6 +38,10 @@ gui::AnyCommand without_skipping(const TurnState& state, const gui::View& view, 
   return command;
 }
 
+bool leaves_stop(const TurnState& state, const gui::AnyCommand& command) {
+  return state.is_at_stop && (command.is<gui::cmd::StepBack>() || command.is<gui::cmd::StepForward>());
+}
+
 bool plays_answers(const script::Turn* turn) {
   return turn != nullptr && turn->kind == script::TurnKind::kPick && turn->has_outcomes();
 }

@@ -51,6 +51,8 @@ bool plays_answers(const script::Turn* turn);
 /// The arrow keys look back from a stop. During a turn, they move sliders or leave an outcome, and the number keys
 /// press the buttons of an act.
 gui::AnyCommand with_turn_keys(const TurnState& state, const gui::AnyCommand& command);
+/// An arrow key that with_turn_keys() has left as it is would move the run away from the step's text.
+bool leaves_stop(const TurnState& state, const gui::AnyCommand& command);
 /// A key that continues does not skip a question, and after a mistake it leads to another try.
 gui::AnyCommand without_skipping(const TurnState& state, const gui::View& view, const gui::AnyCommand& command);
 
