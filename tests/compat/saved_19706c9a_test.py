@@ -146,7 +146,7 @@ class Window(WindowCase):
         for name, item in PLACES.items():
             with self.subTest(name):
                 self.assert_restored(f"places/{name}", item)
-        self.assert_restored("candidate", "lesson/next")
+        self.assert_restored("candidate", "code/java")
 
     def test_a_half_done_checkpoint_keeps_its_questions_and_score(self):
         self.install("places/checkpoint")

@@ -164,10 +164,17 @@ def comparable(text):
     return re.sub(r"\b(line \d+) [a-z-]+$", r"\1", re.sub(r"\d+:\d\d", "m:ss", text))
 
 
+def is_later_step(name, items):
+    """A restart opens the questions of the later steps again, so the progress bar no longer offers these."""
+    step = re.fullmatch(r"lesson/step/(\d+)", name)
+    return step and any(f"lesson/step/{earlier}" not in items for earlier in range(1, int(step[1])))
+
+
 def place_of(screen, activity, same_day, notice):
     """On the same day, the whole screen. What is due and up next depends on the date."""
     items = {name: (comparable(item["text"]), item["enabled"]) for name, item in screen.items.items()
-             if (same_day or name.startswith(activity.items)) and not name.startswith("notice")}
+             if (same_day or name.startswith(activity.items)) and not name.startswith("notice")
+             and not is_later_step(name, screen.items)}
     if not same_day:
         items = {name: item for name, item in items.items() if "Up next" not in item[0]}
     texts = [comparable(text) for text in screen.texts if same_day and text not in notice]

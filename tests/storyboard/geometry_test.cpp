@@ -69,6 +69,13 @@ float widest_gap(std::vector<std::pair<float, float>> intervals, float length) {
   return std::max(widest, length - end);
 }
 
+/// scene::bounds_of() allows for an arrow's head on every side.
+Rect painted_rect(scene::Shape shape) {
+  if (auto* line = std::get_if<scene::Line>(&shape)) line->arrow = 0;
+  if (auto* path = std::get_if<scene::Path>(&shape)) path->arrow = 0;
+  return scene::bounds_of(shape);
+}
+
 void check_picture(const views::Picture& picture, const views::Look& look) {
   INFO(look.size.w << "x" << look.size.h << (look.language == i18n::Language::kEn ? " en" : " zh"));
   const storyboard::Labels labels = storyboard::labels_of(picture, *look.measure);
@@ -80,14 +87,13 @@ void check_picture(const views::Picture& picture, const views::Look& look) {
   for (const views::Sprite& sprite : picture.sprites) {
     for (const scene::Shape& shape : sprite.shapes) {
       const auto* text = std::get_if<scene::Text>(&shape);
-      const Rect ink = text != nullptr ? views::ink_rect(*text, *look.measure) : scene::bounds_of(shape);
+      const Rect ink = text != nullptr ? views::ink_rect(*text, *look.measure) : painted_rect(shape);
       across.emplace_back(ink.x, ink.right());
       down.emplace_back(ink.y, ink.bottom());
-      if (text == nullptr) continue;
-      check_wires_avoid(picture, sprite, ink);
       if (ink.x < margin.w || ink.y < margin.h || ink.right() > look.size.w - margin.w ||
           ink.bottom() > look.size.h - margin.h)
-        FAIL_CHECK("in the margin: " << text->text);
+        FAIL_CHECK("in the margin: " << sprite.id);
+      if (text != nullptr) check_wires_avoid(picture, sprite, ink);
     }
   }
   if (widest_gap(across, look.size.w) > look.size.w / 4) FAIL_CHECK("an empty column");

@@ -5,8 +5,8 @@
 #include "scene/locks/lock_grid.h"
 #include "scene/span_text.h"
 #include "scene/timeline/chart.h"
+#include "scene/views/database.h"
 #include "scene/views/parts.h"
-#include "trace/damage.h"
 #include "trace/locks.h"
 #include "trace/summary/harm_words.h"
 #include "trace/wait_cycle.h"
@@ -253,7 +253,7 @@ class ChartFiller {
   void add_value_bars(Lane& lane) const {
     const bool shows_damage = chart_.form == Form::kZoomable || sheet_.shown.reveals_wrong_value(lane.pointers.front());
     for (const auto& stretch : stretches(history_.values)) {
-      const bool is_wrong = (shows_damage && trace::is_damaged(run_, stretch.event)) ||
+      const bool is_wrong = (shows_damage && views::is_value_wrong(sheet_, stretch.event)) ||
                             (sheet_.shown.should_be.has_value() && stretch.is_open);
       Bar& bar = lane.bars.emplace_back(outlined_bar(stretch, ink_of(is_wrong ? Role::kDanger : Role::kLine),
                                                      std::to_string(stretch.state.value_or(0))));

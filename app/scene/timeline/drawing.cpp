@@ -47,8 +47,9 @@ class ChartDrawing {
     for (size_t lane = 0; lane < chart_.lanes.size(); ++lane) add_lane(lane);
     // Of two labels that meet, that of the later mark stays.
     std::for_each(chart_.marks.rbegin(), chart_.marks.rend(), [&](const auto& mark) { add_mark_label(mark); });
-    add(region_id(ThingKind::kTimeAxis), slots_.axis, axis_pointers(), [&](scene::Canvas& canvas) {
-      draw_axis_row(canvas);
+    const std::string axis = chart_.zoom == nullptr ? region_id(ThingKind::kTimeAxis) : kZoomableAxis;
+    add(axis, slots_.axis, axis_pointers(), [&](scene::Canvas& canvas) { draw_axis_row(canvas); });
+    add(region_id(ThingKind::kTimeAxis), slots_.axis, {}, [&](scene::Canvas& canvas) {
       for (const trace::HistoryMark& mark : chart_.marks) draw_mark(canvas, mark);
       draw_present(canvas);
     });

@@ -106,7 +106,7 @@ std::vector<Lane> lanes_for(const Sheet& sheet, Form form, const std::vector<std
   }
   // Clients that have locks of their own hold them at the same time, so a list of holders would say little.
   const bool has_one_lock = scenario::has_lock(played) && !sheet.moment.run.has_own_locks();
-  if (has_one_lock || (form == Form::kZoomable && !has_server_lanes)) {
+  if ((has_one_lock && sheet.densities.has_context) || (form == Form::kZoomable && !has_server_lanes)) {
     const std::string owner = servers.size() == 1 ? servers.begin()->first : "lock";
     lanes.push_back({LaneKind::kHolders, owner, holders_name(sheet, form)});
   }

@@ -67,7 +67,7 @@ void add_flags(views::Sheet& sheet, const Chart& chart, const Slots& slots) {
 void add_zoom_controls(views::Sheet& sheet, const Chart& chart, const Slots& slots) {
   add_mark_dots(sheet, chart, slots);
   add_flags(sheet, chart, slots);
-  sheet.add("timeline/axis", slots.axis, {}, [&](scene::Canvas& canvas) { draw_hits(sheet, canvas, chart, slots); });
+  sheet.add(kZoomableAxis, slots.axis, {}, [&](scene::Canvas& canvas) { draw_hits(sheet, canvas, chart, slots); });
   const TimeUs now_us = chart.zoom->at_us;
   if (now_us < chart.zoom->from_us || now_us > chart.zoom->to_us) return;
   const float radius = views::kKnobEm * sheet.u;

@@ -5,6 +5,8 @@
 
 namespace lockstep::timeline {
 
+constexpr const char* kZoomableAxis = "timeline/axis";
+
 /// An arrow for each message, if there are few enough to tell apart. Defined in messages.cpp.
 void add_messages(views::Sheet& sheet, const Chart& chart, const Slots& slots);
 /// What the user can click or drag: marks, bookmarks, the axis with the search's hits, and the knob at the present.

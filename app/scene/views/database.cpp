@@ -68,10 +68,11 @@ std::optional<int64_t> right_value_of(const Sheet& sheet, int64_t value) {
 }
 
 /// A stale write to a stock breaks the lock's promise, but the count stays right while only its sender has sold.
-bool is_stock_of_one_seller(const Sheet& sheet) {
+bool is_stock_of_one_seller(const Sheet& sheet, TimeUs time_us) {
   if (!sheet.scenario().resource.is_stock) return false;
   std::string seller;
-  for (const auto& [number, row] : sheet.moment.snapshot.ledger) {
+  for (const auto& [number, row] : sheet.moment.run.last().ledger) {
+    if (row.time_us > time_us) break;
     if (!row.accepted) continue;
     if (!seller.empty() && seller != row.client) return false;
     seller = row.client;
@@ -117,9 +118,8 @@ DatabaseContent content_of_resource(const Sheet& sheet, const trace::ResourceRow
   DatabaseContent content = {.name = label.empty() ? spec.id : label, .label = "", .value = row.value};
   if (is_database(spec)) content = {spec.id == "db" ? sheet.say("picture.database") : spec.id, label, row.value};
   if (sheet.shown.terms && !sheet.shown.terms->store.empty()) content.name = sheet.shown.terms->store;
-  // The value is right if the damage is a write that is rejected or still to come, or the load behind a cache.
-  content.is_wrong = sheet.shown.reveals_wrong_value("/resources/" + spec.id) && !sheet.shown.has("/facts/workers") &&
-                     trace::is_damaged(sheet.moment.run, sheet.moment.position) && !is_stock_of_one_seller(sheet);
+  content.is_wrong =
+      sheet.shown.reveals_wrong_value("/resources/" + spec.id) && is_value_wrong(sheet, sheet.moment.position);
   if (content.is_wrong) content.right_value = right_value_of(sheet, row.value);
   if (sheet.shown.should_be) {
     content.is_wrong = true;
@@ -222,6 +222,13 @@ Plate store_title(const Sheet& sheet, const Store& store, const std::string& nam
   if (glyph && sheet.densities.width != Density::kFolded)
     line.insert(line.begin(), icon_span(*glyph, ink_of(Role::kTextDim)));
   return {.id = store.id, .pointers = store.pointers, .lines = {line}, .align = scene::Align::kCenter};
+}
+
+bool is_value_wrong(const Sheet& sheet, int64_t position) {
+  // The value is right if the damage is a write that is rejected or still to come, or the load behind a cache.
+  const trace::Trace& run = sheet.moment.run;
+  return !sheet.shown.has("/facts/workers") && trace::is_damaged(run, position) &&
+         !is_stock_of_one_seller(sheet, run.time_at(position));
 }
 
 void add_resource(const Sheet& sheet, Stage& stage) {

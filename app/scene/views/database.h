@@ -27,6 +27,8 @@ std::string write_value(const trace::Trace& run, const std::string& client, int6
 std::string write_words(const trace::Trace& run, const VisibleItems& shown, const std::string& client,
                         const trace::EventData& write, i18n::Language language);
 
+/// Whether the resource has a wrong value after this event.
+bool is_value_wrong(const Sheet& sheet, int64_t position);
 /// Adds the stores and the gate, and puts the writes into the rows of their senders.
 void add_resource(const Sheet& sheet, Stage& stage);
 /// The shown tasks, and what the provider has billed for them. Defined in tasks.cpp.

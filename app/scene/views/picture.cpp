@@ -219,9 +219,13 @@ Picture blend(const Picture& from, const Picture& to, float share) {
   for (const Sprite& sprite : to.sprites) {
     const Sprite* old = moves ? from.find(sprite.id) : nullptr;
     // The shapes of a timeline change their number with every event, and would flicker if they were paired.
-    if (old != nullptr && sprite.follows_time && from.time_scale && to.time_scale && from.timeline == to.timeline) {
-      result.sprites.push_back(share < 0.5F ? rescaled(*old, *from.time_scale, *to.time_scale, share)
-                                            : rescaled(sprite, *to.time_scale, *from.time_scale, 1 - share));
+    if (old != nullptr && sprite.follows_time) {
+      const Picture& nearer = share < 0.5F ? from : to;
+      const Picture& farther = share < 0.5F ? to : from;
+      const Sprite& part = share < 0.5F ? *old : sprite;
+      const float distance = std::min(share, 1 - share);
+      const bool stretches = nearer.time_scale && farther.time_scale && nearer.timeline == farther.timeline;
+      result.sprites.push_back(stretches ? rescaled(part, *nearer.time_scale, *farther.time_scale, distance) : part);
       continue;
     }
     result.sprites.push_back(old != nullptr ? blended_sprite(*old, sprite, share) : faded_sprite(sprite, share));

@@ -17,7 +17,7 @@ struct Densities {
   Density height = Density::kRoomy;
   bool has_extras = true;  ///< a timeline, a table or an earlier step's code below the stage
   bool has_caption = true;
-  bool has_context = true;  ///< dimmed clients, and beside code everything but its client
+  bool has_context = true;  ///< dimmed clients, a timeline's holders, and beside code everything but its client
   bool is_upright = false;  ///< the stage has its rows and columns exchanged, so the service is above the clients
 
   bool operator==(const Densities&) const = default;
