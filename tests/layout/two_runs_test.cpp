@@ -52,14 +52,14 @@ TEST_CASE("the player of two runs is legible, and a phone shows one run at a tim
     window.press("shift+c");
     window.press("d");
     while (window.app().moving()) window.frame();
-    CHECK(faults_of_stop(window.items(), sizes) == Faults());
+    CHECK_THAT(faults_of_stop(window.items(), sizes), Catch::Equals(Faults()));
     const bool is_phone = sizes.touch > 0;
     CHECK(window.items().on_screen("pair/right/picture") == !is_phone);
     if (!is_phone) continue;
     window.click("pair/right/show");
     CHECK(window.items().on_screen("pair/right/picture"));
     CHECK_FALSE(window.items().on_screen("pair/left/picture"));
-    CHECK(faults_of_stop(window.items(), sizes) == Faults());
+    CHECK_THAT(faults_of_stop(window.items(), sizes), Catch::Equals(Faults()));
   }
 }
 

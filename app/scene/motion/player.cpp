@@ -118,7 +118,7 @@ void add_message(views::Sheet& sheet, const Flight& flight, const std::vector<sc
   // A phone's wires are too short for a label, and so may be the way to the gate.
   const bool is_cramped = flight.bounces && length_of(way) < wide / 2 + kLeastRunUpEm * sheet.u;
   if (count > kLabelledMax || sheet.look.is_narrow() || is_cramped) {
-    const float radius = views::kRingRadiusEm * sheet.u / (is_notification ? 1 : 2);
+    const float radius = views::kRingRadiusEm * sheet.u / (is_notification ? 1.0F : 2.0F);
     const scene::Point at = message_point(flight, way, share, radius);
     return sheet.add(id, scene::Rect{at.x, at.y, 0, 0}.inset(-radius), {}, [&](scene::Canvas& canvas) {
       canvas.circle(at, radius, hue);

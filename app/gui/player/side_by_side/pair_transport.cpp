@@ -64,7 +64,9 @@ scene::Rect draw_pair_clock(const Frame& frame, const RunPair& pair, scene::Rect
 
 }  // namespace
 
-float pair_transport_height(const Frame& frame) { return transport_row_height(frame.ui) * (frame.view.narrow ? 2 : 1); }
+float pair_transport_height(const Frame& frame) {
+  return transport_row_height(frame.ui) * (frame.view.narrow ? 2.0F : 1.0F);
+}
 
 void draw_pair_transport(const Frame& frame, const RunPair& pair, scene::Rect rect) {
   constexpr float kMarginEm = 0.7F;

@@ -93,7 +93,7 @@ class RunPlayer {
   TimeUs quiet_us_ = 0;  // since the last key event
   double fade_left_ms_ = 0;
   double aim_left_seconds_ = 0;  // until a resting pointer no longer counts as aiming at a client
-  double turning_ms_ = 0;  // how long before its end the motion shows its result
+  double turning_ms_ = 0;        // how long before its end the motion shows its result
 };
 
 }  // namespace lockstep::free_play
