@@ -14,6 +14,9 @@
 namespace lockstep::storyboard {
 namespace {
 
+/// A motion lasts a few seconds, so it leaves out what happened earlier than this.
+constexpr int64_t kMaxMotionEvents = 2000;
+
 /// The notable events, the first herd, and the mark before each fault, which shows what the fault interrupts.
 std::set<int64_t> resting_points(const RunLog& log, trace::Span span) {
   const int64_t last = std::min(span.last, log.run().size() - 1);
@@ -51,7 +54,7 @@ std::vector<Clip> run_clips(const RunLog& log, trace::Span span, i18n::Language 
   std::optional<int64_t> from;
   for (const int64_t at : thinned(resting_points(log, span))) {
     Clip clip = {still_at(log, at, language), &run};
-    if (from) clip.motion = motion::direct(run, *from, at, clip.still.shown, language);
+    if (from) clip.motion = motion::direct(run, std::max(*from, at - kMaxMotionEvents), at, clip.still.shown, language);
     clip.shared = {layouts, layouts->add(at, run.snapshot(at), clip.still.shown)};
     clips.push_back(std::move(clip));
     from = at;

@@ -79,4 +79,15 @@ TEST_CASE("the arrow keys go through the past, and stop at an open question") {
   CHECK(learner.app().models().get<turns::TurnState>().awaits_choice);
 }
 
+TEST_CASE("an arrow key during a replay leaves the lesson where it is") {
+  Learner learner("L18", "same-stale-write");
+  const std::string place = learner.place();
+  learner.click("lesson/replay");
+  REQUIRE(learner.display().is_playing());
+  learner.press(GENERATE("left", "right"));
+  while (learner.app().moving()) learner.frame();
+  CHECK(learner.place() == place);
+  CHECK(learner.app().models().get<turns::TurnState>().awaits_choice);
+}
+
 }  // namespace lockstep::looking_back_test
