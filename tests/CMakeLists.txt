@@ -228,6 +228,7 @@ lockstep_python_test("gui/window manager, layouts and scale" gui/backend/openbox
 lockstep_python_test("gui/checkpoints" gui/study/checkpoint_test.py -k right_answers -k command -k picture -k digits)
 lockstep_python_test("gui/checkpoints across restarts" gui/study/checkpoint_test.py -k restart)
 set_tests_properties("gui/checkpoints across restarts" PROPERTIES LABELS slow)
+lockstep_python_test("gui/finding features and the way" gui/shell/navigation_test.py)
 lockstep_python_test("gui/frame rate" gui/backend/frame_rate_test.py)
 lockstep_python_test("gui/unplugged monitor" gui/backend/unplugged_monitor_test.py)
 lockstep_python_test("gui/4K has the proportions of 1080p" gui/player/large_screen_test.py)

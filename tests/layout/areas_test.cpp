@@ -1,6 +1,7 @@
 // The four places, a chapter's overview, the marks, and the list of keys.
 #include "course/catalog/ids.h"
 #include "gui/model/chapter_links.h"
+#include "gui/model/commands/display.h"
 #include "gui/model/commands/navigation.h"
 #include "gui/model/commands/path_commands.h"
 #include "gui/model/problem_text.h"
@@ -221,6 +222,17 @@ TEST_CASE("a browser names a file without its folder") {
   CHECK(gui::problem_text(problem, host) == "/data/lockstep/progress.json: it is full");
   host.download_folder = "/downloads";
   CHECK(gui::problem_text(problem, host) == "progress.json: it is full");
+  const std::string message = "moved to /data/lockstep/old.json, see /data/a/b.json; /locks/data/x is a znode";
+  CHECK(gui::problem_text({problem.file, "", message}, host) ==
+        "progress.json: moved to old.json, see b.json; /locks/data/x is a znode");
+}
+
+TEST_CASE("a notice of success is not shown as a warning") {
+  ReturningUser user;
+  user->perform(gui::cmd::ExportProgress{});
+  CHECK(user->app().view().notice_style.is_success);
+  user->perform(gui::cmd::ShowNotice{"Choose an answer first"});
+  CHECK_FALSE(user->app().view().notice_style.is_success);
 }
 
 }  // namespace

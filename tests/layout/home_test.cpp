@@ -67,8 +67,9 @@ TEST_CASE("one click on the home picture shows two holders and a lost sale") {
   check_home_rests(window, sizes, i18n::tr(language, "home.play.lost"));
   CHECK(window.items().on_screen("60"));
   CHECK(window.app().learner().progress().lessons.empty());
-  window.click("home/quick-path*" + i18n::tr(language, "home.play.offer"));
-  CHECK(window.app().view().page == gui::Page::kOverview);
+  window.click("home/start*" + i18n::tr(language, "home.play.offer"));
+  CHECK(window.app().view().page == gui::Page::kNone);
+  CHECK(window.app().document().id() == "L03");
 }
 
 TEST_CASE("the home picture plays by key and again with reduced motion") {

@@ -152,24 +152,33 @@ void Hands::open_group_of(const std::string& id) {
 }
 
 std::string Hands::point_at(const std::string& pattern) {
+  constexpr int kAttemptsMax = 50;
+  Pointing pointing = try_pointing_at(pattern);
+  // Cards pass each other while a queue moves up.
+  for (int attempt = 1; attempt < kAttemptsMax && !pointing.moved_item.empty(); ++attempt)
+    pointing = try_pointing_at(pointing.moved_item);
+  return pointing.failure;
+}
+
+Hands::Pointing Hands::try_pointing_at(const std::string& pattern) {
   open_group_of(pattern);
   reveal(pattern);
   scroll_into_view(pattern);
   const Item* item = app_.items().find_like(pattern);
-  if (item == nullptr) return "there is no item \"" + pattern + "\"; similar ids: " + similar(pattern);
+  if (item == nullptr) return {"there is no item \"" + pattern + "\"; similar ids: " + similar(pattern)};
   const std::string id = item->id;
-  if (item->rect.w <= 0 || item->rect.h <= 0) return "\"" + id + "\" is scrolled out of view";
+  if (item->rect.w <= 0 || item->rect.h <= 0) return {"\"" + id + "\" is scrolled out of view"};
   const scene::Rect rect = item->rect;
   constexpr float kCornerPx = 8;
   // A client's card may have a button or a write in its middle.
   for (const scene::Point at : {rect.center(), scene::Point{rect.x + kCornerPx, rect.y + kCornerPx}}) {
     window_.input().mouse_at(at);
     frames(2);
-    if (app_.items().hovered() == id || app_.items().hovered().starts_with(id + "/")) return "";
+    if (app_.items().hovered() == id || app_.items().hovered().starts_with(id + "/")) return {};
   }
-  // Cards pass each other while a queue moves up.
-  if (const Item* now = app_.items().find(id); now != nullptr && now->rect != rect && app_.moving()) return point_at(id);
-  return "\"" + id + "\" is covered by \"" + app_.items().hovered() + "\"";
+  const Item* now = app_.items().find(id);
+  const bool has_moved = now != nullptr && now->rect != rect && app_.moving();
+  return {"\"" + id + "\" is covered by \"" + app_.items().hovered() + "\"", has_moved ? id : ""};
 }
 
 void Hands::click(MouseButton button) {

@@ -43,6 +43,11 @@ class Hands {
   std::string similar(const std::string& id) const;
 
  private:
+  struct Pointing {
+    std::string failure = {};     ///< empty if the mouse points at the item
+    std::string moved_item = {};  ///< its id, if it has moved away from the mouse
+  };
+  Pointing try_pointing_at(const std::string& pattern);
   /// If `id` is a tab that is not in the strip, clicks the one that leads to it, as a user would.
   void open_group_of(const std::string& id);
   static constexpr int kFramesToSettle = 3;

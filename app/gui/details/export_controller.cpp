@@ -51,8 +51,8 @@ class ExportController final : public Controller {
     const auto outcome = task_.take_outcome();
     if (!outcome) return;
     if (outcome->problem) return conclude(problem_text(*outcome->problem));
-    conclude(outcome->stopped ? i18n::tr(view_.language, "gui.taking_stopped")
-                              : saved_message(view_.language, outcome->path));
+    if (outcome->stopped) return conclude(i18n::tr(view_.language, "gui.taking_stopped"));
+    conclude(saved_message(view_.language, outcome->path), {.is_success = true});
   }
 
   void before_draw() override {
@@ -96,8 +96,8 @@ class ExportController final : public Controller {
     state_.range = cmd::ExportRange::kSteps;
   }
 
-  void conclude(std::string message) {
-    workspace_.notice(message);
+  void conclude(std::string message, const NoticeStyle& style = {}) {
+    workspace_.notice(message, style);
     state_.result = std::move(message);
   }
 
@@ -164,7 +164,7 @@ class ExportController final : public Controller {
 
   void copy(const std::string& text, std::string_view what) {
     ImGui::SetClipboardText(text.c_str());
-    notify("gui.copied", what);
+    notify_done("gui.copied", what);
   }
 
   /// Copies a command that draws this moment. A run that its file cannot reproduce is saved as a trace first.

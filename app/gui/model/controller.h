@@ -55,6 +55,11 @@ class Controller {
   void notify(std::string_view key, const Arguments&... arguments) {
     workspace_.notice(i18n::tr(view_.language, key, arguments...));
   }
+  /// Likewise, for something that has succeeded.
+  template <class... Arguments>
+  void notify_done(std::string_view key, const Arguments&... arguments) {
+    workspace_.notice(i18n::tr(view_.language, key, arguments...), {.is_success = true});
+  }
   void report(const scenario::Problem& problem) { workspace_.notice(problem_text(problem)); }
 
   Document& document() const { return *workspace_.document; }

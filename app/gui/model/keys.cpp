@@ -89,7 +89,7 @@ std::vector<Binding> for_looking() {
           on("q", cmd::FindEvents{}, "gui.find_events"),
           on("shift+q", cmd::ToggleCompressIdle{}, "timeline.compress_idle"),
           on("i", cmd::ShowPage{Page::kInterview}, "gui.interview"),
-          on("o", cmd::ShowPage{Page::kDrills}, "gui.drills"),
+          on("o", cmd::ShowPage{Page::kDrills}, "page.drills"),
           on("shift+i", cmd::ShowPage{Page::kReviews}, "review.title"),
           on("m", cmd::ShowPage{Page::kNotes}, "gui.notes"),
           on("g", cmd::ShowPage{Page::kGlossary}, "gui.glossary"),

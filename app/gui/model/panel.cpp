@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "gui/model/commands/lesson.h"
+#include "gui/model/commands/sandbox_commands.h"
 #include "gui/widgets/pane.h"
 
 namespace lockstep::gui {
@@ -65,6 +66,11 @@ void Frame::change(std::function<void(View&)> apply) const {
 const CourseEntry* Frame::find_entry(const std::string& id) const {
   const size_t at = course::index_of(course, id);
   return at < course.size() ? &course[at] : nullptr;
+}
+
+bool Frame::is_page_covered() const {
+  return view.searching || view.help || view.more || view.taking || view.contents.focused ||
+         model<SandboxStatus>().dialog_open;
 }
 
 void Frame::open_lesson(const std::string& id, size_t step) const {

@@ -63,7 +63,7 @@ struct Frame {
   /// The lesson or challenge with this id; nullptr if the course has none.
   const CourseEntry* find_entry(const std::string& id) const;
   /// True if a dialog or the table of contents takes the keyboard from the page.
-  bool is_page_covered() const { return view.searching || view.help || view.more || view.taking || view.contents.focused; }
+  bool is_page_covered() const;
   /// Opens the lesson or challenge with this id, if the course has it.
   void open_lesson(const std::string& id, size_t step = 0) const;
   /// Asks for another frame, even if nothing happens until then.

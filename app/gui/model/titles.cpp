@@ -25,6 +25,12 @@ bool follows_quick_path(const Frame& frame) {
   return is_own_study && course::quick_path_of(frame.shelf.chapters, frame.learner.progress()).following;
 }
 
+std::string chapter_return_label(const Frame& frame) {
+  if (frame.view.page == Page::kChapter) return frame.words("gui.back_to_overview");
+  const course::Chapter* chapter = course::find_chapter(frame.shelf.chapters, frame.view.reading.chapter);
+  return frame.words(chapter != nullptr && chapter->is_quick_path() ? "gui.back_to_path" : "gui.back_to_chapter");
+}
+
 std::string document_label(const Frame& frame) {
   const std::string& lesson = frame.learner.key_of(frame.document.id(), frame.document.file());
   const bool is_numbered = frame.ui.numbers != nullptr && !frame.ui.numbers->of(lesson).empty();

@@ -22,4 +22,7 @@ std::string document_label(const Frame& frame);
 std::string label_on_path(const Frame& frame, const std::string& lesson);
 bool follows_quick_path(const Frame& frame);
 
+/// Of a button that returns to the chapter that was open last, which may be the 30-minute path.
+std::string chapter_return_label(const Frame& frame);
+
 }  // namespace lockstep::gui

@@ -13,6 +13,7 @@
 #include <nlohmann/json.hpp>
 
 #include "course/lesson/quiz.h"
+#include "gui/model/command.h"
 #include "gui/model/connect_screen.h"
 #include "gui/model/event_search.h"
 #include "gui/model/panel_sizes.h"
@@ -20,6 +21,7 @@
 #include "gui/model/presenter.h"
 #include "gui/model/reading_state.h"
 #include "gui/model/screen/state.h"
+#include "i18n/messages.h"
 #include "scene/palette.h"
 #include "scene/scene.h"
 #include "scene/thing.h"
@@ -90,6 +92,13 @@ struct OpenMenu {
   bool closing = false;  ///< it is to be closed in this frame
 };
 
+/// How a notice is shown.
+struct NoticeStyle {
+  bool is_success = false;      ///< otherwise it is a warning or a hint
+  i18n::Key action_label = {};  ///< of its button; empty: it has none
+  AnyCommand action = {};
+};
+
 struct View {
   trace::Language language = trace::Language::kZh;
   scene::Theme theme = scene::Theme::kDark;
@@ -131,6 +140,7 @@ struct View {
   std::vector<std::string> file_problems = {};  ///< of the open lesson's file, which has been changed since
   std::string notice = {};                      ///< a message that goes away by itself
   double notice_s = 0;                          ///< for how long still
+  NoticeStyle notice_style = {};
   bool show_everything = false;                 ///< also what the lesson step hides
   PanelSizes panels = {};
   std::optional<bool> timeline_open = {};  ///< the user's choice; nullopt: the lesson decides

@@ -94,11 +94,14 @@ void Workspace::ensure_selection() {
   if (document->number_of(view.chosen) < 0) view.chosen = document->scenario().clients.front().id;
 }
 
-void Workspace::notice(std::string text) {
+void Workspace::notice(std::string text, NoticeStyle style) {
   constexpr double kNoticeSeconds = 6;
+  constexpr double kActionSeconds = 10;
   constexpr double kBytesReadPerSecond = 12;  // Two English words, or four Chinese characters.
   view.notice = std::move(text);
   view.notice_s = std::max(kNoticeSeconds, static_cast<double>(view.notice.size()) / kBytesReadPerSecond);
+  if (!style.action_label.empty()) view.notice_s += kActionSeconds;
+  view.notice_style = std::move(style);
 }
 
 }  // namespace lockstep::gui

@@ -50,7 +50,7 @@ class Workspace {
   /// Selects the first client if the selected one is not in the run.
   void ensure_selection();
   /// Shows a message for a few seconds.
-  void notice(std::string text);
+  void notice(std::string text, NoticeStyle style = {});
 
   Fonts& fonts;
   View view;

@@ -84,10 +84,8 @@ class FileController final : public Controller {
     return i18n::tr(view_.language, key, file_name_of(path));
   }
 
-  /// Pages and overlays read keys themselves, so they are closed while a dialog is open, or else get no keys.
+  /// Overlays read keys themselves, so they are closed. A page stays, and gets no keys.
   void push(FileDialog dialog) {
-    if (dialogs_.stack.empty()) covered_page_ = view_.page;
-    if (!dialog.keeps_page) view_.page = Page::kNone;
     view_.searching = view_.help = view_.taking = view_.welcome = view_.connect.open = false;
     view_.tools.typing = view_.contents.focused = false;
     dialogs_.stack.push_back(std::move(dialog));
@@ -96,12 +94,10 @@ class FileController final : public Controller {
   }
 
   void pop() {
-    const bool keeps_page = dialogs_.stack.back().keeps_page && view_.page != Page::kNone;
     dialogs_.stack.pop_back();
     ++dialogs_.revision;
     status_.dialog_open = !dialogs_.stack.empty();
-    if (status_.dialog_open) return dialogs_.stack.back().error.clear();
-    if (!keeps_page) view_.page = covered_page_;
+    if (status_.dialog_open) dialogs_.stack.back().error.clear();
   }
 
   void close_dialogs() {
@@ -189,8 +185,7 @@ class FileController final : public Controller {
           .opens = true,
           .extensions = command.extensions,
           .takes_folder = command.takes_folder,
-          .is_for_received = true,
-          .keeps_page = true});
+          .is_for_received = true});
   }
 
   void confirm(const cmd::Confirm& command) {
@@ -198,7 +193,7 @@ class FileController final : public Controller {
       close_dialogs();
       workspace_.run(command.command);
     };
-    push({.title = command.question, .buttons = {{"confirm", command.label, "enter", agree}}, .keeps_page = true});
+    push({.title = command.question, .buttons = {{"confirm", command.label, "enter", agree}}});
   }
 
   void choose_progress_file() {
@@ -208,7 +203,8 @@ class FileController final : public Controller {
          .title = i18n::tr(view_.language, "home.import_progress"),
          .input = picture::folder_of(picture::Place::kDocuments) + "/",
          .buttons = {{"open", "sandbox.open", "enter", [this](const auto& path) { import_progress(completed(path)); }}},
-         .opens = true});
+         .opens = true,
+         .is_for_received = true});
   }
 
   static bool is_progress_file(const std::string& path) { return json_in_file(path).contains("lockstep_progress"); }
@@ -230,7 +226,7 @@ class FileController final : public Controller {
     close_dialogs();
     const course::Progress& own = workspace_.models.get<Learner>().progress();
     workspace_.run(cmd::ImportProgress{course::with_imported(own, progress.value())});
-    notify("home.progress_imported", file_name_of(path));
+    notify_done("home.progress_imported", file_name_of(path));
   }
 
   void open_dropped(const std::string& path) {
@@ -270,8 +266,9 @@ class FileController final : public Controller {
     if (shows_counterexample(document())) shown = scenario_of_counterexample(document());
     if (!shown) return notify("sandbox.link_no_script");
     const std::string link = platform::host().scenario_link(shown.value().dump());
-    if (!link.empty()) ImGui::SetClipboardText(link.c_str());
-    notify(link.empty() ? "sandbox.link_too_large" : "sandbox.link_copied");
+    if (link.empty()) return notify("sandbox.link_too_large");
+    ImGui::SetClipboardText(link.c_str());
+    notify_done("sandbox.link_copied");
   }
 
   void show_form_message() {
@@ -311,9 +308,9 @@ class FileController final : public Controller {
     if (status_.unsaved) return show_form_message();  // Injected faults could not be recorded.
     close_dialogs();
     if (platform::host().downloads(file.path)) {
-      workspace_.notice(saved_message(view_.language, file.path));
+      workspace_.notice(saved_message(view_.language, file.path), {.is_success = true});
     } else {
-      notify("sandbox.saved_to", file.path);
+      notify_done("sandbox.saved_to", shown_path(file.path));
     }
     next();
   }
@@ -363,7 +360,6 @@ class FileController final : public Controller {
   Sandbox& sandbox_;
   SandboxStatus& status_;
   FileDialogs dialogs_;
-  Page covered_page_ = Page::kNone;
 };
 
 }  // namespace

@@ -32,7 +32,6 @@ struct FileDialog {
   std::vector<std::string> extensions = {".json", ".jsonl"};  ///< of the files that are listed
   bool takes_folder = false;     ///< a folder answers it, and without a name the folder that is shown does
   bool is_for_received = false;  ///< it offers Downloads and Documents instead of the user's scenarios and lessons
-  bool keeps_page = false;       ///< the open page stays behind it
 };
 
 /// Only the last dialog is shown; cancelling it returns to the one before.

@@ -55,6 +55,9 @@ class FileDialogPanel {
     if (dialog.is_for_received) {
       shortcuts_ = {{"dialog/downloads", "sandbox.downloads", picture::folder_of(picture::Place::kDownloads)},
                     {"dialog/documents", "sandbox.documents", picture::folder_of(picture::Place::kDocuments)}};
+      // Where the desktop has neither folder, both stand for the home folder.
+      if (shortcuts_[0].folder == shortcuts_[1].folder)
+        shortcuts_ = {{"dialog/home", "sandbox.home_folder", shortcuts_[0].folder}};
     } else {
       shortcuts_ = {{"dialog/scenarios", "sandbox.my_scenarios", own_scenarios_folder()},
                     {"dialog/lessons", "sandbox.my_lessons", course::own_lessons_folder()}};
@@ -77,10 +80,11 @@ class FileDialogPanel {
     const Ui& ui = frame.ui;
     {
       ButtonRow places(ui, {});
+      bool has_current = false;  // The working directory may be one of the others.
       for (const Shortcut& shortcut : shortcuts_) {
         const std::string place = base::path_text(shortcut.folder) + "/";
-        if (places.add({.id = shortcut.id, .text = frame.words(shortcut.label), .on = folder_ == place}))
-          folder_ = place;
+        const bool is_current = folder_ == place && !std::exchange(has_current, true);
+        if (places.add({.id = shortcut.id, .text = frame.words(shortcut.label), .on = is_current})) folder_ = place;
       }
     }
     gap(ui, 0.4F);

@@ -209,7 +209,7 @@ void App::perform_for_user(const AnyCommand& command) {
 const nlohmann::json& App::save_state() {
   nlohmann::json screen = resume::save_screen(workspace_);
   for (const auto& controller : controllers_) controller->save_state(screen);
-  if (!sandbox().dialog_open) view().saved[resume::kScreenPart] = std::move(screen);  // A dialog hides the page.
+  view().saved[resume::kScreenPart] = std::move(screen);
   return view().saved;
 }
 

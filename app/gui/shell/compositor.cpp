@@ -118,7 +118,9 @@ Commands Compositor::draw(const Input& input, const std::vector<BindingGroup>& k
   frame.mouse = input.mouse();
   if (view.screen.shows_stop() && view.screen.subject != screen::Subject::kPage) {
     ui.floor_px = sizes.floor_px;
-    stop_.draw(frame, stop::content_of_run(frame));
+    Frame own = frame;
+    if (view.more) own.presses.clear();  // They are for the menu.
+    stop_.draw(own, stop::content_of_run(own));
     ui.floor_px = 0;
     layout.live = stop_.panes().live;
     layout.vote = stop_.panes().vote;

@@ -4,6 +4,7 @@
 #include <set>
 #include <utility>
 
+#include "course/catalog/chapter_contents.h"
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/navigation.h"
 #include "gui/model/commands/study.h"
@@ -72,6 +73,27 @@ ContentsRow entry_row(const Frame& frame, const CourseEntry& entry, const std::s
           .optional = entry.optional};
 }
 
+/// The sections of the text that is being read, since its own list of contents scrolls away.
+void add_heading_rows(const Frame& frame, const course::Chapter& chapter, std::vector<ContentsRow>& rows) {
+  const ReadingState& reading = frame.view.reading;
+  const auto place = reading.blocks.find(chapter.id);  // There is none while the text is folded.
+  if (frame.view.page != Page::kChapter || reading.chapter != chapter.id || place == reading.blocks.end()) return;
+  size_t current = rows.size() - 1;
+  size_t number = 0;
+  for (const size_t heading : course::contents_of(chapter, frame.ui.chinese())) {
+    if (std::cmp_less_equal(heading, place->second)) {
+      rows[current].current = false;
+      current = rows.size();
+    }
+    rows.push_back({.kind = ContentsRow::Kind::kHeading,
+                    .id = "heading/" + std::to_string(++number),
+                    .section = chapter.id,
+                    .title = chapter.blocks(frame.ui.chinese())[heading].text(),
+                    .commands = {open_chapter(chapter.id + "#" + std::to_string(heading))},
+                    .current = current == rows.size()});
+  }
+}
+
 void add_chapter_rows(const Frame& frame, const course::Chapter& chapter, std::vector<ContentsRow>& rows) {
   rows.push_back({.kind = ContentsRow::Kind::kSection,
                   .id = "chapter/" + chapter.id,
@@ -81,6 +103,7 @@ void add_chapter_rows(const Frame& frame, const course::Chapter& chapter, std::v
                   .commands = {open_overview(chapter.id)},
                   .mark = mark_of(frame, chapter),
                   .current = frame.view.shows_chapter() && frame.view.reading.chapter == chapter.id});
+  add_heading_rows(frame, chapter, rows);
   std::string list;
   for (const std::string& id : chapter.members) {
     const auto entry = std::find_if(frame.course.begin(), frame.course.end(), [&](const CourseEntry& one) {
@@ -116,10 +139,11 @@ void add_group_rows(const Frame& frame, const std::string& group, std::vector<Co
 }
 
 ContentsRow page_row(const Frame& frame, const PageSpec& spec) {
+  const std::string key = frame.key_of(cmd::ShowPage{spec.page});
   return {.kind = ContentsRow::Kind::kPage,
           .id = "page/" + std::to_string(static_cast<int>(spec.page)),
           .title = frame.words(spec.name),
-          .tooltip = frame.key_of(cmd::ShowPage{spec.page}),
+          .tooltip = frame.words(spec.about) + (key.empty() ? "" : "  " + key),
           .commands = {cmd::ShowPage{spec.page}},
           .current = frame.view.page == spec.page,
           .glyph = spec.glyph};

@@ -95,7 +95,7 @@ class CoursePanel {
     if (pressed("end")) at = rows.size() - 1;
     if (pressed("right")) expanded_[rows[at].section] = true;
     if (pressed("left")) {
-      while (rows[at].kind == Kind::kEntry) --at;
+      while (rows[at].kind == Kind::kEntry || rows[at].kind == Kind::kHeading) --at;
       expanded_[rows[at].section] = false;
     }
     if (pressed("enter")) {
@@ -138,9 +138,9 @@ class CoursePanel {
     const auto [found, is_new] = layouts_.try_emplace(item.id + item.label + item.title);
     RowLayout& result = found->second;
     if (!is_new) return result;
-    const bool is_entry = item.kind == Kind::kEntry;
+    const bool is_entry = item.kind == Kind::kEntry || item.kind == Kind::kHeading;
     result.style = {.level = Level::kSmall};
-    if (item.optional) result.style.ink.role = Role::kTextDim;
+    if (item.optional || item.kind == Kind::kHeading) result.style.ink.role = Role::kTextDim;
     const float line = ui.em(1.25F);
     float padding = ui.em(is_entry ? 0.25F : 0.5F);
     if (item.kind == Kind::kNext) padding = ui.em(0.8F);
@@ -218,7 +218,7 @@ class CoursePanel {
       draw_progress_mark(ui, box, item.mark, item.label);
     } else if (item.kind == Kind::kEntry) {
       draw_mark(ui, item, small);
-    } else {
+    } else if (item.kind == Kind::kNext) {
       draw_icon(*ImGui::GetWindowDrawList(), Icon::kPlay, small, ui.color(Role::kAccent));
     }
   }

@@ -36,7 +36,7 @@ class DisplayController final : public Controller {
     on<cmd::ZoomOut>([this] { zoom_timeline(1.4); });
     on<cmd::ZoomAll>([this] { view_.range = {}; });
     on<cmd::FindEvents>([this] { toggle_event_search(); });
-    on<cmd::ShowNotice>([this](const auto& command) { workspace_.notice(command.text); });
+    on<cmd::ShowNotice>([this](const auto& command) { workspace_.notice(command.text, {command.is_success}); });
   }
 
   void update(double seconds) override {

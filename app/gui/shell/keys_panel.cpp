@@ -107,17 +107,26 @@ void draw_notice_panel(const Frame& frame, Rect rect) {
     rect = screen.panes().side;
     rect.h = screen.back_button().y - rect.y - ui.em(0.5f);
   }
+  const NoticeStyle& style = frame.view.notice_style;
   const float wide = std::min(rect.w - ui.em(1), ui.width(frame.view.notice, kBodyText) + ui.em(2.4f));
   const std::vector<std::string> lines = wrap_lines(ui, frame.view.notice, kBodyText, wide - ui.em(1));
   const float padding = ui.em(0.15f);
-  const float high = static_cast<float>(lines.size()) * ui.line_height() + 2 * padding;
+  const float text_height = static_cast<float>(lines.size()) * ui.line_height() + 2 * padding;
+  const bool has_action = !style.action_label.empty();
+  const float high = text_height + (has_action ? ui.row_height() + ui.em(0.5F) : 0);
   float top = rect.y + (frame.view.screen.is_free() ? free_play::lights_height(ui) : 0);
   if (is_beside_picture) top = rect.bottom() - high;
   const Rect in_pane = {std::round(rect.center().x - wide / 2), top + padding, wide, high};
   const Rect box = toolbar_room(frame, {wide, high}).value_or(in_pane);
-  const Pane pane(ui, {.id = "notice", .rect = box, .role = scene::Role::kWarnWash, .over = true});
+  const scene::Role wash = style.is_success ? scene::Role::kOkWash : scene::Role::kWarnWash;
+  const Pane pane(ui, {.id = "notice", .rect = box, .role = wash, .over = true});
   draw_text_lines(ui, lines, {box.x, box.y + padding, wide, ui.line_height()}, kBodyText, scene::Align::kCenter);
   if (ui.items.listening()) ui.items.say(frame.view.notice);
+  if (!has_action) return;
+  const ButtonSpec spec = {.id = "notice/action", .text = frame.words(style.action_label), .primary = true};
+  const scene::Size size = button_size(ui, spec);
+  if (button(ui, spec, {std::round(box.center().x - size.w / 2), box.y + text_height, size.w, size.h}))
+    frame.ask(style.action);
 }
 
 }  // namespace

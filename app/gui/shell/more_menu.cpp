@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "gui/model/commands/display.h"
+#include "gui/model/commands/export.h"
 #include "gui/model/commands/navigation.h"
 #include "gui/model/commands/path_commands.h"
 #include "gui/model/commands/study.h"
@@ -60,9 +61,18 @@ class MoreMenu {
   static std::vector<Entry> entries_of(const Frame& frame) {
     std::vector<Entry> entries = {{"top/larger", "gui.larger", cmd::FontLarger{}, true},
                                   {"top/smaller", "gui.smaller", cmd::FontSmaller{}, true}};
-    if (frame.view.narrow) entries.push_back({"top/theme", "gui.toggle_theme", cmd::ToggleTheme{}});
-    if (frame.view.page != Page::kHomework)
-      entries.push_back({"more/homework", "homework.title", cmd::ShowPage{Page::kHomework}});
+    const bool bar_has_theme = !frame.view.narrow && !frame.view.screen.shows_stop();
+    if (!bar_has_theme) entries.push_back({"top/theme", "gui.toggle_theme", cmd::ToggleTheme{}});
+    const bool bar_lacks_export = frame.view.narrow && frame.view.page == Page::kNone && !frame.taking.is_under_way();
+    if (bar_lacks_export) entries.push_back({"top/take", "gui.take", cmd::ToggleExportPanel{}});
+    const auto add_page = [&](const char* id, Page page) {
+      if (frame.view.page != page) entries.push_back({id, name_of(page), cmd::ShowPage{page}});
+    };
+#if LOCKSTEP_WITH_LIVE
+    add_page("more/grade", Page::kGrade);
+#endif
+    add_page("more/drills", Page::kDrills);
+    add_page("more/homework", Page::kHomework);
     entries.push_back({"more/revision", "recap.sheet", cmd::ExportRevisionSheet{}});
     if (!frame.model<ExportedSheet>().path.empty())
       entries.push_back({"more/open-revision", "recap.open_sheet", cmd::OpenRevisionSheet{}});

@@ -94,7 +94,8 @@ class NavigationController final : public Controller {
     if (std::exchange(view_.more, false) || std::exchange(view_.contents.focused, false)) return;
     if (view_.connect.open) return view_.connect.cancel(document());
     if (!view_.help && !view_.taking && view_.presenter.on()) return workspace_.run(cmd::TogglePresenter{});
-    if (!view_.help && !view_.searching && !view_.taking) view_.page = std::exchange(view_.below, Page::kNone);
+    const bool closes_page = !view_.help && !view_.searching && !view_.taking && view_.page != kHomePage;
+    if (closes_page) view_.page = std::exchange(view_.below, Page::kNone);
     view_.searching = view_.taking = view_.welcome = view_.help = false;
     if (!view_.menu.region.empty()) view_.menu.closing = true;
   }

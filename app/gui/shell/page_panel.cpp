@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "gui/model/commands/navigation.h"
-#include "gui/model/commands/sandbox_commands.h"
 #include "gui/model/home.h"
 #include "gui/model/panel.h"
 #include "gui/model/saved_json.h"
@@ -43,7 +42,7 @@ class PagePanel {
     if (content.shows_stop(*frame.models) != frame.view.screen.shows_stop()) return frame.redraw_in(0);
     Frame own = frame;
     // The keys are for what lies over the page.
-    if (frame.is_page_covered() || frame.model<SandboxStatus>().dialog_open) own.presses.clear();
+    if (frame.is_page_covered()) own.presses.clear();
     const bool has_opened = std::exchange(entry.drawn_in, ImGui::GetFrameCount()) + 1 != ImGui::GetFrameCount();
     if (frame.view.screen.shows_stop()) {
       if (has_opened) own.presses.clear();  // The key that opened it is not an answer.
@@ -95,7 +94,7 @@ class PagePanel {
     const std::string title = page_title(frame.view, frame.shelf.chapters);
     const bool returns = !ui.on_phone() && (frame.view.below == Page::kChapter || frame.view.below == Page::kOverview);
     const ButtonSpec close = {.id = "page/close",
-                              .text = returns ? frame.words("gui.back_to_chapter") : "×",
+                              .text = returns ? chapter_return_label(frame) : "×",
                               .tooltip = "Esc",
                               .frame = returns};
     const scene::Size size = button_size(ui, close);

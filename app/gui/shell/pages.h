@@ -22,6 +22,7 @@ struct PageSpec {
   float width_em = 46;  ///< the maximum width of the content
   /// Of a page that its area's sidebar lists. Drive scripts find its row as "page/NUMBER".
   std::optional<scene::Glyph> glyph = {};
+  i18n::Key about = {};  ///< the tooltip of that row
 };
 
 /// In sidebar order.

@@ -1,6 +1,5 @@
 #include "gui/shell/progress_warning.h"
 
-#include <filesystem>
 #include <string>
 #include <vector>
 
@@ -15,10 +14,8 @@ namespace {
 std::vector<std::string> progress_warnings(const Learner& learner, i18n::Language language) {
   std::vector<std::string> warnings;
   if (const auto& backup = learner.backup()) {
-    const std::filesystem::path path = backup->path;
     const std::string reason = scenario::describe({"", backup->reason.pointer, backup->reason.message});
-    warnings.push_back(
-        i18n::tr(language, "gui.progress_backup", path.filename().string(), path.parent_path().string(), reason));
+    warnings.push_back(i18n::tr(language, "gui.progress_backup", shown_path(backup->path), reason));
   }
   if (const auto& problem = learner.save_problem())
     warnings.push_back(i18n::tr(language, "gui.progress_unsaved", problem_text(*problem)));

@@ -29,6 +29,7 @@
 #include "gui/widgets/text_field.h"
 #include "i18n/messages.h"
 #include "scenario/reading.h"
+#include "scene/text_measure.h"
 
 namespace lockstep::gui {
 namespace {
@@ -81,18 +82,16 @@ bool matches_by_name(const Ui& ui, const Hit& hit, const std::vector<std::string
 }
 
 /// One line of text with the words that were typed set apart. Returns false if it is truncated.
-bool draw_found(const Ui& ui, const std::vector<std::string>& words, const std::string& text, Rect box, Style style) {
+bool draw_found(const Ui& ui, const std::vector<std::string>& words, const std::string& whole, Rect box, Style style) {
   Style found = style;
   found.ink = {.role = scene::Role::kAccent};
+  const std::string text = scene::fitted(ui.fonts, whole, ui.font(style), box.w);
   size_t from = 0;
-  bool is_whole = true;
   const auto draw = [&](size_t to, Style in) {
     const std::string_view part = std::string_view(text).substr(from, to - from);
     const float wide = ui.width(part, in);
-    const bool has_room = box.w > ui.em(1);
-    if (has_room) ui.text(part, {box.x, box.y, std::min(box.w, wide + 1), box.h}, in);
-    if (!part.empty() && (!has_room || wide > box.w)) is_whole = false;
-    box = {box.x + wide, box.y, box.w - wide, box.h};
+    ui.text(part, {box.x, box.y, wide + 1, box.h}, in);
+    box.x += wide;
     from = to;
   };
   for (const auto& [begin, end] : course::places_of(words, text)) {
@@ -100,7 +99,7 @@ bool draw_found(const Ui& ui, const std::vector<std::string>& words, const std::
     draw(end, found);
   }
   draw(text.size(), style);
-  return is_whole;
+  return text == whole;
 }
 
 class SearchPanel {
@@ -237,16 +236,24 @@ class SearchPanel {
 
   void list_actions(const Frame& frame) {
     FoundRows group;
+    ptrdiff_t by_phrase = 0;  // These come first.
     for (const NamedAction& action : named_actions(frame.keys)) {
-      if (!is_meant(action, words_)) continue;
-      std::string name = frame.words(action.what);
-      if (action.command.is<cmd::ClientAction>()) name += "  " + frame.view.chosen;  // It is done to the chosen client.
-      const std::string id = "do/" + std::to_string(group.size());
-      group.push_back({.id = id, .title = name, .style = {}, .key = action.key, .open = asking(action.command)});
+      const ActionMatch match = match_of(action, words_);
+      if (match == ActionMatch::kNone) continue;
+      group.insert(match == ActionMatch::kPhrase ? group.begin() + by_phrase++ : group.end(), action_row(frame, action));
     }
+    for (size_t i = 0; i < group.size(); ++i) group[i].id = "do/" + std::to_string(i);
     // Nearly any phrase matches some lesson, which would push the command that it names out of view.
-    insert_group(frame.view.commanding || words_.size() > 2 ? rows_.begin() : rows_.end(), frame.words("gui.commands"),
-                 group);
+    const bool is_first = frame.view.commanding || by_phrase > 0 || words_.size() > 2;
+    insert_group(is_first ? rows_.begin() : rows_.end(), frame.words("gui.commands"), group);
+  }
+
+  static FoundRow action_row(const Frame& frame, const NamedAction& action) {
+    FoundRow row = {.title = frame.words(action.what), .style = {}, .key = action.key, .open = asking(action.command)};
+    if (action.command.is<cmd::ClientAction>()) row.title += "  " + frame.view.chosen;  // It is done to the chosen client.
+    const bool is_open_page = action.command == cmd::ShowPage{frame.view.page};  // Its command would close it.
+    if (is_open_page) row.open = [](const Frame& /*frame*/) {};
+    return row;
   }
 
   float list_height(const Ui& ui, float width) const {

@@ -79,7 +79,9 @@ void add_tools(const Frame& frame, Bar& bar) {
     add({.id = "top/keys", .text = "?"}, "gui.keys_tip", cmd::ToggleHelp{});
     add({.id = "top/theme", .icon = Icon::kTheme}, "gui.theme_tip", cmd::ToggleTheme{});
   }
-  const ButtonSpec field = {"top/search", frame.words("gui.search_field"), "/", "", Icon::kSearch};
+  // A page's own field takes a slash as text, except in the glossary.
+  const bool types_slash = frame.view.typing && !frame.is_page_covered() && frame.view.page != Page::kGlossary;
+  const ButtonSpec field = {"top/search", frame.words("gui.search_field"), types_slash ? "Ctrl+F" : "/", "", Icon::kSearch};
   constexpr float kOtherButtonsEm = 8;
   const float room_for_field = button_size(frame.ui, field).w + frame.ui.em(kOtherButtonsEm);
   if (run_is_covered(frame.view) && bar.rest().w >= room_for_field) {
@@ -144,6 +146,17 @@ void add_title(const Frame& frame, Bar& bar) {
   if (!frame.view.portrait) bar.say(step_text(frame), kDimText);
 }
 
+/// The program's name leads to the home page.
+void add_name(const Frame& frame, Bar& bar) {
+  scene::Rect box = bar.rest();
+  bar.say("Lockstep", kTitleText);
+  box.w = bar.rest().x - box.x;
+  const bool leads_home = frame.view.page != kHomePage;
+  const Touched touched = touch(frame.ui, {.id = "top/name", .rect = box, .text = "Lockstep", .enabled = leads_home});
+  frame.ui.highlight(box, false, touched.hovered && leads_home, frame.ui.em(0.4F));
+  if (touched.clicked) frame.ask(cmd::ShowPage{kHomePage});
+}
+
 /// A lesson needs the bar for its title and progress, so there the tabs are small, and a phone has only the way home.
 /// Returns the rest of `rect`.
 scene::Rect draw_navigation(const Frame& frame, scene::Rect rect) {
@@ -154,7 +167,7 @@ scene::Rect draw_navigation(const Frame& frame, scene::Rect rect) {
   const bool is_sandbox = shown_area(frame) == Area::kSandbox && view.screen.shows_stop();
   const bool has_names = (is_page || is_sandbox) && rect.w >= ui.em(kNamedTabsEm);
   Bar bar(frame, ui, has_names ? scene::Rect{rect.x + ui.em(0.6F), rect.y, rect.w, rect.h} : rect);
-  if (has_names) bar.say("Lockstep", kTitleText);
+  if (has_names) add_name(frame, bar);
   const ButtonSpec contents =
       flat({.id = "top/course", .tooltip = frame.words("gui.course_tip"), .icon = Icon::kMenu});
   // The tabs stay in their place on the home page, which has no sidebar.
@@ -178,7 +191,8 @@ float draw_menu_button(const Frame& frame, scene::Rect room) {
   const float size = ui.row_height();
   const float margin = ui.touch_px > 0 ? 0 : ui.em(0.3F);
   const scene::Rect box = {room.right() - margin - size, std::round(room.center().y - size / 2), size, size};
-  if (button(ui, flat({.id = "top/more", .tooltip = frame.words("gui.more_tip"), .on = frame.view.more}), box))
+  const std::string tip = frame.view.more ? "" : frame.words("gui.more_tip");  // It would cover the open menu.
+  if (button(ui, flat({.id = "top/more", .tooltip = tip, .on = frame.view.more}), box))
     frame.ask(cmd::ToggleMore{});
   draw_glyph(ui, scene::Glyph::kEllipsis, box, scene::Role::kText);
   return size + margin;
@@ -192,9 +206,10 @@ void draw_top_bar(const Frame& frame, const stop::Content* content, scene::Rect 
   draw_edge(frame.ui, rect, Edge::kBottom);
   scene::Rect room = draw_navigation(frame, rect);
   const bool is_page = content == nullptr && run_is_covered(view);
-  if (is_page) room.w -= draw_menu_button(frame, room);
+  room.w -= draw_menu_button(frame, room);
   Bar bar(frame, frame.ui, room);
-  if (!run_is_covered(view) || frame.taking.is_under_way())
+  // A phone has Export in the menu.
+  if ((!run_is_covered(view) && !view.narrow) || frame.taking.is_under_way())
     bar.add(Bar::kRight, export_button(frame, "top/take"), cmd::ToggleExportPanel{});
   if (content != nullptr || (view.screen.can_leave_details && !run_is_covered(view))) add_details_switch(frame, bar);
   const ButtonSpec language = {"top/language", frame.words("gui.language_button"), "", frame.words("gui.language_tip")};
@@ -203,14 +218,10 @@ void draw_top_bar(const Frame& frame, const stop::Content* content, scene::Rect 
     add_stop(frame, bar, *content);
     return draw_progress_bar(frame, *content, rect, bar.rest());
   }
-  // In Details the menu comes only here, so that the switch stays where a stop has it.
-  room.w = bar.rest().right() - room.x;
-  if (!is_page && room.w >= frame.ui.row_height()) room.w -= draw_menu_button(frame, room);
-  Bar rest(frame, frame.ui, room);
-  add_tools(frame, rest);
+  add_tools(frame, bar);
   if (view.page == kHomePage) return;
-  add_run_buttons(frame, rest, true);
-  if (!is_page) add_title(frame, rest);
+  add_run_buttons(frame, bar, true);
+  if (!is_page) add_title(frame, bar);
 }
 
 std::unique_ptr<Panel> top_bar() {

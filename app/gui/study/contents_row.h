@@ -11,7 +11,7 @@
 namespace lockstep::gui {
 
 struct ContentsRow {
-  enum class Kind : uint8_t { kNext, kSection, kEntry, kPage };
+  enum class Kind : uint8_t { kNext, kSection, kEntry, kHeading, kPage };
 
   Kind kind = Kind::kEntry;
   std::string id = {};       ///< item id: "course/L18", "chapter/06-fencing", "page/1"

@@ -64,7 +64,9 @@ class RevisionSheetController final : public Controller {
     });
     sheet_.path = problem || platform::host().downloads(path) ? "" : path;
     if (problem) return report(*problem);
-    workspace_.notice(saved_message(view_.language, path));
+    NoticeStyle style = {.is_success = true, .action = cmd::OpenRevisionSheet{}};
+    if (!sheet_.path.empty()) style.action_label = "recap.open_sheet";
+    workspace_.notice(saved_message(view_.language, path), style);
     // A sheet from before the last day lacks the latest misses.
     if (learner().progress().interview.day != learner().today() + 1) return;
     const course::Progress& progress = learner().progress();
@@ -74,8 +76,8 @@ class RevisionSheetController final : public Controller {
 
   void open_sheet() {
     if (sheet_.path.empty()) return;
-    notify(opens_browser_ && platform::open_html_file(sheet_.path) ? "recap.sheet_opened" : "recap.no_browser",
-           sheet_.path);
+    if (opens_browser_ && platform::open_html_file(sheet_.path)) return notify_done("recap.sheet_opened", sheet_.path);
+    notify("recap.no_browser", sheet_.path);
   }
 
   const bool opens_browser_;  // A scripted window starts no other program.

@@ -167,9 +167,8 @@ class StudyController final : public Controller {
 
   /// True after the last entry of today's plan. The home page then says so, and offers to work ahead.
   bool ends_day(const UpNext& next) const {
-    if (!learner_.has_study_plan()) return false;
     const bool has_ended = shows_lesson_end(view_, document()) || view_.page == Page::kReviews;
-    return has_ended && !next.planned && next.chapter == nullptr && next.checkpoint.empty();
+    return has_ended && is_beyond_today(next, learner_);
   }
 
   course::QuickPath quick_path() const {
@@ -201,7 +200,8 @@ class StudyController final : public Controller {
       learner_.learn(course::set_following_path(learner_.progress(), joins));
     // Otherwise Up next would lead back to a lesson that the learner has left unfinished.
     if (next.kind == course::Next::Kind::kLesson) learner_.learn(course::make_current(learner_.progress(), next.id));
-    if (joins) {
+    if (const course::Chapter* path = quick_path().chapter; joins && path != nullptr) {
+      view_.reading.chapter = path->id;
       view_.reading.document = next.id;
       view_.reading.followed_link = true;
     }
@@ -266,7 +266,7 @@ class StudyController final : public Controller {
       course::write_cards(workspace_.catalog.shelf.topics, format, view_.chinese(), out);
     });
     if (problem) return report(*problem);
-    notify("gui.cards_taken", path);
+    notify_done("gui.cards_taken", shown_path(path));
   }
 
   /// Lockstep cannot know when the section has been read, so opening it checks it off.
@@ -284,7 +284,7 @@ class StudyController final : public Controller {
     const std::string folder = picture::folder_of(picture::Place::kDocuments);
     const std::filesystem::path path = scenario::free_name(folder + "/lockstep-progress.json");
     if (const auto problem = course::save_progress(learner_.progress(), path.string())) return report(*problem);
-    workspace_.notice(saved_message(view_.language, path));
+    notify_done("home.progress_exported", saved_message(view_.language, path));
   }
 
   Learner learner_;

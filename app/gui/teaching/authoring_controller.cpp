@@ -64,7 +64,7 @@ class AuthoringController final : public Controller {
     if (!kept) return report(kept.problems().front());
     workspace_.catalog.reload_own_lessons();
     const std::string id = std::filesystem::path(kept.value()).filename().string().substr(0, 3);
-    notify("gui.draft_kept", id, kept.value());
+    notify_done("gui.draft_kept", id, shown_path(kept.value()));
   }
 
   FileWatch file_;

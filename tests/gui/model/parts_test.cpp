@@ -141,7 +141,7 @@ TEST_CASE("every key that asks for something is in the command palette, by names
       std::find_if(actions.begin(), actions.end(), [](const auto& one) { return is_meant(one, {"撤销"}); });
   REQUIRE(meant != actions.end());
   CHECK(meant->command.is<cmd::Undo>());
-  CHECK(is_meant(*meant, {"undo"}));
+  CHECK(match_of(*meant, {"undo"}) != ActionMatch::kNone);
   CHECK(meant->key == "Ctrl+Z");
 }
 

@@ -45,6 +45,7 @@ struct ZoomAll {};
 struct FindEvents {};
 struct ShowNotice {
   std::string text;
+  bool is_success = false;
 };
 
 }  // namespace lockstep::gui::cmd

@@ -4,6 +4,7 @@
 #include "gui/model/commands/navigation.h"
 #include "gui/model/commands/review_commands.h"
 #include "gui/model/lesson_position.h"
+#include "gui/model/titles.h"
 #include "gui/player/homework.h"
 #include "gui/player/places.h"
 
@@ -33,7 +34,7 @@ std::vector<Control> exits_of_run(const gui::Frame& frame) {
   if (frame.view.shown.page != gui::Page::kNone) add_page("page/back", frame.view.shown.page);
   if (gui::is_review(frame.document)) add_page("review/back", frame.model<gui::ReviewState>().origin);
   if (const course::Chapter* chapter = gui::linking_chapter(frame.view, frame.document, frame.shelf)) {
-    add("chapter/back", frame.words("gui.back_to_chapter"),
+    add("chapter/back", gui::chapter_return_label(frame),
         chapter->is_quick_path() ? gui::open_overview(chapter->id) : gui::open_chapter(chapter->id));
   }
   return exits;

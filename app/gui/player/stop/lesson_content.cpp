@@ -295,7 +295,8 @@ Control copy_recap_button(const gui::Frame& frame) {
   return {{.id = "lesson/copy", .text = frame.words(has_answer ? "recap.copy_answer" : "gui.code.copy")},
           [&frame, has_answer] {
             ImGui::SetClipboardText(copied_recap(*frame.document.lesson(), frame.ui.language).c_str());
-            frame.ask(gui::cmd::ShowNotice{frame.words(has_answer ? "recap.copied_answer" : "recap.copied")});
+            frame.ask(gui::cmd::ShowNotice{frame.words(has_answer ? "recap.copied_answer" : "recap.copied"),
+                                           /*is_success=*/true});
           },
           frame.view.narrow ? "" : "ctrl+c"};
 }

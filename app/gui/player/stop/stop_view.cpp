@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "gui/model/commands/navigation.h"
+#include "gui/model/titles.h"
 #include "gui/player/turns/turn_state.h"
 #include "gui/widgets/page_keys.h"
 #include "gui/widgets/pane.h"
@@ -20,7 +21,8 @@ void StopView::draw(const gui::Frame& frame, Content content) {
   const gui::View& view = frame.view;
   const bool is_page = view.screen.subject == screen::Subject::kPage;
   if (is_page && content.exits.empty()) {
-    const std::string text = frame.words(view.below == gui::Page::kOverview ? "gui.back_to_chapter" : "stop.close");
+    const std::string text =
+        view.below == gui::Page::kOverview ? gui::chapter_return_label(frame) : frame.words("stop.close");
     content.exits.push_back(
         asks(frame, {.id = "page/close", .text = text, .icon = gui::Icon::kFold, .on = true}, gui::cmd::Close{}));
   }

@@ -28,7 +28,7 @@ class MenuController final : public gui::Controller {
     on<cmd::OpenActions>([this](const auto& command) { open(command.menu); });
     on<cmd::CopySnippet>([this](const cmd::CopySnippet& command) {
       ImGui::SetClipboardText(command.code.c_str());
-      notify("free.join.copied");
+      notify_done("free.join.copied");
     });
     on<cmd::Close>([this] {
       if (!workspace_.models.get<State>().entry) open({});

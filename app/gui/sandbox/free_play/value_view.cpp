@@ -23,8 +23,7 @@ std::string shown_value(const gui::Frame& frame, const Value& value) {
 }
 
 void draw_value_entry(const gui::Frame& frame, const gui::Ui& ui, const ValueEntry& entry, scene::Rect box) {
-  const bool is_active =
-      !frame.is_page_covered() && !frame.view.connect.open && !frame.model<gui::SandboxStatus>().dialog_open;
+  const bool is_active = !frame.is_page_covered() && !frame.view.connect.open;
   gui::Typed typed = entry.typed;
   gui::text_field(ui, {.id = entry.value.id, .active = is_active, .searches = false}, box, typed);
   if (typed.text != entry.typed.text || typed.cursor != entry.typed.cursor || typed.anchor != entry.typed.anchor)

@@ -15,6 +15,7 @@
 #include "gui/shell/home/homework_reminder.h"
 #include "gui/shell/home/next_step.h"
 #include "gui/study/chapters/chapter_navigation.h"
+#include "gui/study/page/chapter_cards.h"
 #include "gui/study/page/hero.h"
 #include "gui/study/path/path_preview.h"
 #include "gui/study/path/path_view.h"
@@ -38,7 +39,7 @@ class HomePage final : public TabContent {
     scroll_with_page_keys(ui, frame.presses);
     const course::QuickPath path = course::quick_path_of(frame.shelf.chapters, frame.learner.progress());
     const bool has_goal = frame.learner.has_study_plan();
-    const bool welcomes = path.chapter != nullptr && path.suggested && !has_goal;
+    const bool welcomes = path.next() != nullptr && path.suggested && !has_goal;
     home::draw_homework_reminder(frame, links);
     draw_lecture_reminder(frame, links);
     const page::Hero hero = welcomes ? welcome(frame, path) : home::next_step(frame, path, links, pictures_);
@@ -50,6 +51,8 @@ class HomePage final : public TabContent {
       links.tiles(areas);
       gap(ui, page::kSectionEm);
       line_.draw(frame, path, links, pictures_);
+      heading(ui, frame.word("home.practice"));
+      gap(ui, page::kSpacingEm / 2);
     } else {
       line_.draw(frame, path, links, pictures_);
       heading(ui, frame.word("home.elsewhere"));
@@ -57,6 +60,7 @@ class HomePage final : public TabContent {
       links.tiles(course_tiles(frame, path));
       links.tiles(areas);
     }
+    links.tiles(page::practice_tiles(frame, "home/"));
     if (const i18n::Key note = platform::host().needs_desktop; !note.empty())
       paragraph(ui, frame.word(note), kSmallDim);
     // The Enter that ends the day's last lesson also reaches this page's first frame.
@@ -86,16 +90,16 @@ class HomePage final : public TabContent {
     const bool has_played = !frame.view.is_starting && frame.model<PathPreview*>()->has_ended();
     const std::string offer = path.chapter->title.in(frame.ui.language) + "  ·  " + path_status(frame, path);
     page::Hero hero = {.title = frame.words("gui.welcome"),
-                       .action = {"home/quick-path",
+                       .action = {"home/start",
                                   frame.words(has_played ? "home.play.offer" : "home.start"),
                                   offer,
-                                  {open_overview(path.chapter->id)}},
-                       .note = offer,
+                                  {cmd::OpenPathLesson{path.next()->id}}},
                        .picture = [&frame](scene::Rect column) { return draw_preview(frame, column); },
                        .top_em = kTopEm,
                        .picture_share = kPictureShare};
     // On a phone, the picture needs the room.
     if (!frame.ui.on_phone()) hero.text = frame.words(has_played ? "home.play.result" : "home.play.situation");
+    hero.about = {"home/quick-path", offer, "", {open_overview(path.chapter->id)}};
     for (const trace::Language language : {trace::Language::kZh, trace::Language::kEn}) {
       Link link = {language == trace::Language::kZh ? "home/zh" : "home/en", i18n::tr(language, "home.language_name")};
       if (language != frame.ui.language) link.commands = {cmd::ToggleLanguage{}};

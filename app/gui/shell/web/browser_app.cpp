@@ -89,7 +89,7 @@ class BrowserApp {
   val status() {
     val status = val::object();
     status.set("title", app_.title());
-    if (!app_.sandbox().dialog_open) {  // A dialog hides the page that it was opened from.
+    if (!app_.sandbox().dialog_open) {  // The address stays as it is while a dialog is open.
       const Address address = addresses_.of_screen(app_);
       status.set("place", address.place);
       if (address.fragment) status.set("link", *address.fragment);

@@ -34,8 +34,8 @@ void follow_link(const Frame& frame, const course::Chapter& chapter, const std::
   using Kind = course::ChapterLink::Kind;
   const course::ChapterLink link = course::parse_chapter_link(target).value();  // validated when loaded
   const auto open_page = [&](Page page) { frame.ask(cmd::ShowPage{page, link.id}); };
-  const auto notify = [&](i18n::Key message, const std::string& value) {
-    frame.ask(cmd::ShowNotice{frame.say(message, {value})});
+  const auto notify = [&](i18n::Key message, const std::string& value, bool is_success = false) {
+    frame.ask(cmd::ShowNotice{frame.say(message, {value}), is_success});
   };
   switch (link.kind) {
     case Kind::kLesson:
@@ -72,8 +72,8 @@ void follow_link(const Frame& frame, const course::Chapter& chapter, const std::
     case Kind::kOther: {
       const std::string address = target.contains("://") ? target : chapter.path_of(link);
       ImGui::SetClipboardText(address.c_str());
-      if (platform::open_in_browser(address)) return notify("gui.link_opened", address);
-      return notify("gui.link_copied", address);
+      return notify(platform::open_in_browser(address) ? "gui.link_opened" : "gui.link_copied", address,
+                    /*is_success=*/true);
     }
   }
   notify("gui.broken_link", target);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cctype>
 
+#include "gui/model/commands/navigation.h"
 #include "gui/model/panel.h"
 #include "gui/study/chapters/landing.h"
 #include "gui/study/page/card.h"
@@ -33,6 +34,10 @@ class GlossaryPage final : public TabContent {
         .hint = frame.say("gui.glossary_hint", {std::to_string(frame.shelf.glossary.entries.size())}),
         .active = !frame.is_page_covered()};
     const bool changed = text_field(frame.ui, spec, field, typed_);
+    if (typed_.text == "/") {  // The key of the top bar's search. No term starts with it.
+      typed_ = {};
+      frame.ask(cmd::ToggleSearch{});
+    }
     choose(frame);
     // The field stays while the list scrolls.
     const float top = field.bottom() + ui.em(0.9f);

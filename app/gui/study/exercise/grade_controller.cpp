@@ -89,7 +89,8 @@ class GradeController final : public Controller {
   void open_folder_of(const std::string& file) {
     std::error_code error;
     const std::string folder = std::filesystem::absolute(file, error).parent_path().make_preferred().string();
-    notify(platform::open_folder(folder) ? "exercise.folder_opened" : "exercise.no_file_manager", folder);
+    if (platform::open_folder(folder)) return notify_done("exercise.folder_opened", folder);
+    notify("exercise.no_file_manager", folder);
   }
 #endif
 

@@ -69,12 +69,20 @@ class GradePage final : public TabContent {
     const bool shows_task = stage_ != nullptr && (is_file || awaits_starter());
     if (shows_task) draw_exercise_task(frame, *stage_, path_.text);
     if (is_file || shows_task) return;
+    paragraph(ui, listed_folder(), kSmallDim);
     if (const auto picked = files_.draw(ui, path_.text)) set_path(*picked);
   }
 
  private:
   bool shows_report(const Grading& grading) const {
     return !grading.file.empty() && grading.file == path_.text && grading.stage == stage_ && !browsing_;
+  }
+
+  /// The path's folder, or the working directory. It ends with a slash.
+  std::string listed_folder() const {
+    std::error_code error;
+    std::filesystem::path path = std::filesystem::absolute(path_.text.empty() ? "./" : path_.text, error);
+    return base::normal_path_text(path.remove_filename());
   }
 
   /// Nothing is written to the learner's folders until they ask for a starter.
@@ -158,11 +166,8 @@ class GradePage final : public TabContent {
     if (add_button(buttons, run)) {
       start(frame, again && grading.report.problems.empty() ? grading.selection : grade::LockSelection{});
     }
-    if (add_button(
-            buttons,
-            {.id = "grade/browse", .text = frame.words("grade.page.browse"), .enabled = picked || awaits_starter()})) {
-      set_path(picked ? std::filesystem::path(path_.text).remove_filename().string() : "./");
-    }
+    if (add_button(buttons, {.id = "grade/browse", .text = frame.words("grade.page.browse")}))
+      set_path(listed_folder());
     if (stage_ != nullptr) return draw_starter_buttons(frame, buttons, picked);
     if (add_button(buttons, {.id = "grade/naive", .text = frame.words("grade.page.naive")})) {
       set_path(platform::data_folder() + "/recipes/examples/NaiveLock.java");

@@ -44,6 +44,8 @@ class OverviewPage final : public TabContent {
     cards.draw_lessons(page::core_lessons(*chapter), is_path ? "path/" : "overview/");
     gap(frame.ui, page::kSpacingEm);
     cards.draw_tiles(is_path ? "path/" : "overview/");
+    const bool ends_course = neighbor(frame, *chapter, /*forward=*/true) == nullptr;
+    if (ends_course) links.tiles(page::practice_tiles(frame, "overview/"));
     draw_optional(cards);
     if (has_opened || frame.view.sought.fresh || links.has_run()) return;
     if (was_pressed(frame.presses, "enter")) links.run(hero.action);

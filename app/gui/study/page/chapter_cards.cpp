@@ -7,6 +7,7 @@
 #include "gui/model/chapter_links.h"
 #include "gui/model/commands/checkpoint_commands.h"
 #include "gui/model/commands/lesson.h"
+#include "gui/model/commands/navigation.h"
 #include "gui/model/commands/path_commands.h"
 #include "gui/model/titles.h"
 #include "gui/study/checkpoint/checkpoint_entry.h"
@@ -103,6 +104,18 @@ Link reading_tile(const gui::Frame& frame, const course::Chapter& chapter, const
 }
 
 }  // namespace
+
+std::vector<Link> practice_tiles(const gui::Frame& frame, const std::string& id_prefix) {
+  const auto tile = [&](const char* id, gui::Page page, i18n::Key about, scene::Glyph glyph) {
+    return Link{id_prefix + id, frame.words(gui::name_of(page)), frame.words(about), {gui::cmd::ShowPage{page}}, glyph};
+  };
+  return {
+#if LOCKSTEP_WITH_LIVE
+      tile("grade", gui::Page::kGrade, "page.grade.about", scene::Glyph::kCode),
+#endif
+      tile("drills", gui::Page::kDrills, "page.drills.about", scene::Glyph::kBell),
+      tile("reviews", gui::Page::kReviews, "page.reviews.about", scene::Glyph::kCode)};
+}
 
 std::span<const std::string> core_lessons(const course::Chapter& chapter) {
   return std::span(chapter.lessons).first(chapter.is_quick_path() ? chapter.lessons.size() : chapter.core_lessons);

@@ -3,6 +3,7 @@
 
 #include <span>
 #include <string>
+#include <vector>
 
 #include "course/catalog/chapter.h"
 #include "gui/study/page/lesson_pictures.h"
@@ -23,6 +24,9 @@ struct ChapterCards {
   /// Their item ids are `id_prefix` and "read", "exercise/stage-1" or "checkpoint".
   void draw_tiles(const std::string& id_prefix) const;
 };
+
+/// Tiles for what to do after the course. Their item ids are `id_prefix` and "grade", "drills" or "reviews".
+std::vector<Link> practice_tiles(const gui::Frame& frame, const std::string& id_prefix);
 
 /// Every lesson of the 30-minute path is a core lesson.
 std::span<const std::string> core_lessons(const course::Chapter& chapter);

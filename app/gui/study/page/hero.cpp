@@ -34,6 +34,7 @@ void draw_hero_actions(const gui::Ui& ui, const Hero& hero, float width, Links& 
   if (fits_beside) ui.text(hero.note, {left, button.y, row.right() - left, button.h}, gui::kDimText);
   go_below(ui, button, kSpacingEm / 2);
   if (!fits_beside && !hero.note.empty()) paragraph(ui, hero.note, gui::kDimText, {.width = width});
+  if (hero.about) links.text_links({&*hero.about, 1}, width);
   links.text_links(hero.other_actions, width);
 }
 

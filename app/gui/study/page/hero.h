@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -15,7 +16,8 @@ struct Hero {
   std::string text = {};
   Link action = {};
   std::string note = {};                 ///< beside the action
-  std::vector<Link> other_actions = {};  ///< below it
+  std::optional<Link> about = {};        ///< below it, on a line of its own: where the action leads
+  std::vector<Link> other_actions = {};  ///< below that
   /// Draws at the top of its column, and returns the height that it has used. In a narrow window it comes last.
   std::function<float(scene::Rect column)> picture = {};
   float top_em = kSpacingEm;   ///< above the label, when the picture is beside it

@@ -2,6 +2,9 @@
 
 #include <algorithm>
 #include <memory>
+#include <optional>
+#include <set>
+#include <string_view>
 #include <utility>
 #include <variant>
 
@@ -70,12 +73,25 @@ struct ShapeScaler {
   }
 };
 
-/// The first stop that asks the learner something: the situation is set up, and nothing has been answered yet.
-size_t problem_stop(const storyboard::Board& board) {
-  for (size_t stop = 0; stop < board.script().stops.size(); ++stop) {
-    if (board.has_picture(stop) && (board.step(stop).answer || board.turn(stop) != nullptr)) return stop;
+bool shows_one_client(const script::Direction& direction) {
+  constexpr std::string_view kClients = "/clients/";
+  std::set<std::string> clients;
+  for (const std::string& pointer : direction.show) {
+    if (pointer.starts_with(kClients)) clients.insert(pointer.substr(0, pointer.find('/', kClients.size())));
   }
-  return 0;
+  return clients.size() == 1;
+}
+
+/// The first stop that asks the learner something: the situation is set up, and its outcome is not shown yet.
+/// One client alone leaves the picture almost empty, so a later question with more clients is preferred.
+size_t problem_stop(const storyboard::Board& board) {
+  std::optional<size_t> first;
+  for (size_t stop = 0; stop < board.script().stops.size(); ++stop) {
+    if (!board.has_picture(stop) || (!board.step(stop).answer && board.turn(stop) == nullptr)) continue;
+    if (!shows_one_client(board.direction(stop))) return stop;
+    first = first.value_or(stop);
+  }
+  return first.value_or(0);
 }
 
 /// A listing and the notes on it would crowd so small a picture.

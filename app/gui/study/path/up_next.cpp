@@ -192,6 +192,10 @@ bool shows_only_introduction(const course::Chapter& chapter, const course::Progr
          course::checkpoint_progress_of(progress, chapter.id).latest.answers.empty();
 }
 
+bool is_beyond_today(const UpNext& next, const Learner& learner) {
+  return learner.has_study_plan() && !next.planned && next.chapter == nullptr && next.checkpoint.empty();
+}
+
 bool shows_lesson_end(const View& view, const Document& document) {
   return view.page == Page::kNone && view.shown.id.empty() && document.at_lesson_end();
 }

@@ -46,6 +46,9 @@ UpNext course_start(const course::Shelf& shelf, const Learner& learner, const co
 /// True until the chapter's core lessons are done or its text has been read, because the text has their answers.
 bool shows_only_introduction(const course::Chapter& chapter, const course::Progress& progress);
 
+/// True if the learner has a study plan, and nothing is left of it today.
+bool is_beyond_today(const UpNext& next, const Learner& learner);
+
 /// True if the stage shows the end of a lesson.
 bool shows_lesson_end(const View& view, const Document& document);
 

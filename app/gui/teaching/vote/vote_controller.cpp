@@ -363,7 +363,7 @@ class VoteController final : public Controller {
                                                  voting::dated_votes_name() + (anonymous ? "-anonymous.csv" : ".csv"));
     const auto write = [&](std::ostream& out) { out << voting::kByteOrderMark << csv.value(); };
     if (const auto problem = scenario::write_file(path, write)) return report(*problem);
-    notify("vote.exported", path);
+    notify_done("vote.exported", path);
   }
 
   std::string user_folder_;
