@@ -63,7 +63,7 @@ STILLS: dict[str, list[Step]] = {
     "presenting": [*LESSON, *NEXT, {"key": "f5"}, {"frames": 30}],
     "homework": [{"open": "lessons/lectures/homework-45-v3.json"}, {"click": "homework/name"}, {"type": "Li Ming 1024"},
                  {"click": "homework/start"}, wait_for("homework/hand-in")],
-    "grade": [{"key": "ctrl+h"}, {"click": "home/overview"}, {"click": "page/9"},
+    "grade": [{"key": "ctrl+h"}, {"click": "home/grade"},
               {"click": "grade/path"}, {"type": "NaiveLock.java"},
               {"click": "grade/run"}, wait_for("grade/trace/missing-parent"), {"hover": "grade/trace/missing-parent"}],
 }

@@ -125,7 +125,7 @@ class Journey(JourneyCase):
     def test_homework_and_presenting_stay_apart_from_own_study(self):
         self.user.output("assignment L03 --title Week --out week.json")
         enter, home = {"key": "enter"}, {"key": "ctrl+h"}
-        self.drive(home, enter, enter, enter, enter, {"expect_on_screen": "Lesson step 2 of"},
+        self.drive(home, enter, enter, enter, {"expect_on_screen": "Lesson step 2 of"},
                    {"drop": "week.json"}, {"type": "Anna"}, enter, enter, {"expect_on_screen": "homework/return"},
                    home, enter, {"expect_not_on_screen": "homework/return"},
                    {"expect_on_screen": "Lesson step 2 of"})

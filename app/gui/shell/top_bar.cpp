@@ -54,6 +54,12 @@ ButtonSpec flat(ButtonSpec spec) {
   return spec;
 }
 
+/// The switches are small, so that a laptop has room for the names of a lesson's runs.
+ButtonSpec small_switch(ButtonSpec spec) {
+  spec.tight = true;
+  return flat(spec);
+}
+
 void add_details_switch(const Frame& frame, Bar& bar) {
   const bool has_run = frame.view.screen.subject == screen::Subject::kRun;
   const bool is_on = has_run && frame.view.screen.can_leave_details;
@@ -66,7 +72,7 @@ void add_details_switch(const Frame& frame, Bar& bar) {
                            .icon = is_on ? Icon::kSwitchOn : Icon::kSwitchOff,
                            .enabled = has_run,
                            .on = is_on};
-  bar.add(Bar::kRight, flat(spec), is_on ? AnyCommand(cmd::ReturnToPicture{}) : cmd::ToggleShowEverything{});
+  bar.add(Bar::kRight, small_switch(spec), is_on ? AnyCommand(cmd::ReturnToPicture{}) : cmd::ToggleShowEverything{});
 }
 
 /// A stop leaves these to their keys.
@@ -106,7 +112,7 @@ void add_run_buttons(const Frame& frame, Bar& bar, bool has_world) {
   ButtonSpec live = {"top/world", frame.words(world_word(world)), "", frame.words("gui.world_tip")};
   live.on = world == World::kLive;
   live.enabled = !frame.view.shows_class() && (world == World::kSimulated || live.on);
-  if (has_world && !run_is_covered(frame.view)) bar.add(Bar::kRight, flat(live), cmd::ToggleLive{});
+  if (has_world && !run_is_covered(frame.view)) bar.add(Bar::kRight, small_switch(live), cmd::ToggleLive{});
   if (const auto& sandbox = frame.model<SandboxStatus>(); sandbox.unsaved && !sandbox.shown)
     bar.add(Bar::kRight, flat({"top/sandbox", frame.words("sandbox.return")}), cmd::OpenSandbox{});
 }
@@ -189,13 +195,14 @@ scene::Rect draw_navigation(const Frame& frame, scene::Rect rect) {
 float draw_menu_button(const Frame& frame, scene::Rect room) {
   const Ui& ui = frame.ui;
   const float size = ui.row_height();
+  const float width = std::max(ui.em(1.5F), ui.touch_px);
   const float margin = ui.touch_px > 0 ? 0 : ui.em(0.3F);
-  const scene::Rect box = {room.right() - margin - size, std::round(room.center().y - size / 2), size, size};
+  const scene::Rect box = {room.right() - margin - width, std::round(room.center().y - size / 2), width, size};
   const std::string tip = frame.view.more ? "" : frame.words("gui.more_tip");  // It would cover the open menu.
   if (button(ui, flat({.id = "top/more", .tooltip = tip, .on = frame.view.more}), box))
     frame.ask(cmd::ToggleMore{});
   draw_glyph(ui, scene::Glyph::kEllipsis, box, scene::Role::kText);
-  return size + margin;
+  return width;  // The bar beside it has a margin of its own.
 }
 
 }  // namespace
@@ -213,7 +220,7 @@ void draw_top_bar(const Frame& frame, const stop::Content* content, scene::Rect 
     bar.add(Bar::kRight, export_button(frame, "top/take"), cmd::ToggleExportPanel{});
   if (content != nullptr || (view.screen.can_leave_details && !run_is_covered(view))) add_details_switch(frame, bar);
   const ButtonSpec language = {"top/language", frame.words("gui.language_button"), "", frame.words("gui.language_tip")};
-  bar.add(Bar::kRight, flat(language), cmd::ToggleLanguage{});
+  bar.add(Bar::kRight, small_switch(language), cmd::ToggleLanguage{});
   if (content != nullptr) {
     add_stop(frame, bar, *content);
     return draw_progress_bar(frame, *content, rect, bar.rest());

@@ -138,7 +138,7 @@ TEST_CASE("every key that asks for something is in the command palette, by names
     }
   }
   const auto meant =
-      std::find_if(actions.begin(), actions.end(), [](const auto& one) { return is_meant(one, {"撤销"}); });
+      std::find_if(actions.begin(), actions.end(), [](const auto& one) { return match_of(one, {"撤销"}) != ActionMatch::kNone; });
   REQUIRE(meant != actions.end());
   CHECK(meant->command.is<cmd::Undo>());
   CHECK(match_of(*meant, {"undo"}) != ActionMatch::kNone);

@@ -5,7 +5,7 @@ import unittest
 from pathlib import Path
 
 sys.path[:0] = [str(Path(__file__).resolve().parents[2] / folder) for folder in ("gui/sandbox", "support")]
-from course_files import headings, quote  # noqa: E402
+from course_files import quote  # noqa: E402
 from sandbox_test import SandboxCase, keys, not_see, see  # noqa: E402
 
 HOME = keys("ctrl+h")
@@ -65,7 +65,7 @@ class TopBar(SandboxCase):
                        keys("ctrl+b"), press("top/more"), see("top/larger"))
 
     def test_a_phone_keeps_its_list_of_steps_and_exports_from_the_menu(self):
-        self.drive([{"size": [390, 664]}], HOME, keys("enter"), see("lesson/steps"), press("top/more", "top/take"),
+        self.drive([{"size": [390, 664]}], see("lesson/steps"), press("top/more", "top/take"),
                    see("take/*"))
 
     def test_tooltips_explain_a_page_and_leave_the_menu_free(self):
@@ -80,9 +80,8 @@ class Course(SandboxCase):
                    see(f"Up next: 2  {quote('L04/title')}"), press("chapter/back"), see("path/done/L03"))
 
     def test_the_sidebar_keeps_a_chapters_contents_in_view(self):
-        last = headings(8)[-1]
         self.drive(overview("08-*"), not_see("heading/1"), press("overview/read"), keys("end"), not_see("section/1"),
-                   see(f"heading/*{last}"), press("heading/1"), see("Redis is usually faster"))
+                   see("heading/*Practice"), press("heading/1"), see("Redis is usually faster"))
 
     def test_an_overview_pictures_more_than_one_client_at_work(self):
         self.drive(overview("08-*"), [{"frames": 10}], see("page/picture", "I'm waiting"))
