@@ -81,7 +81,7 @@ class Course(SandboxCase):
 
     def test_the_sidebar_keeps_a_chapters_contents_in_view(self):
         self.drive(overview("08-*"), not_see("heading/1"), press("overview/read"), keys("end"), not_see("section/1"),
-                   see("heading/*Practice"), press("heading/1"), see("Redis is usually faster"))
+                   [{"frames": 10}], see("heading/10*Practice"), press("heading/1"), see("Redis is usually faster"))
 
     def test_an_overview_pictures_more_than_one_client_at_work(self):
         self.drive(overview("08-*"), [{"frames": 10}], see("page/picture", "I'm waiting"))
