@@ -216,6 +216,29 @@ TEST_CASE("Esc closes the top bar's menu, and leaves the page open") {
   CHECK(user->app().view().page == gui::Page::kHome);
 }
 
+TEST_CASE("a search result's title is whole or ends with an ellipsis") {
+  ReturningUser user(kPhone);
+  user->press("i");  // The home page's picture has an ellipsis of its own.
+  user->press("/");
+  for (const char letter : std::string("Why does an ensemble usually have an odd number of servers?")) {
+    user->input().character(static_cast<uint32_t>(letter));
+    user->settle();
+  }
+  for (int width = 320; width < 480; width += 4) {
+    user->size.w = static_cast<float>(width);
+    user->settle();
+    const gui::Item* row = user->items().find_like("found/Q*");
+    REQUIRE(row != nullptr);
+    const scene::Rect top_line = {row->rect.x, row->rect.y, row->rect.w, row->rect.h / 2};
+    std::string drawn;
+    for (const gui::Line& line : user->items().lines()) {
+      if (top_line.contains(line.rect.center())) drawn += line.text;
+    }
+    CAPTURE(width, drawn);
+    CHECK((drawn.contains(row->text) || drawn.contains("…")));
+  }
+}
+
 TEST_CASE("a browser names a file without its folder") {
   const scenario::Problem problem = {"/data/lockstep/progress.json", "", "it is full"};
   platform::Host host;

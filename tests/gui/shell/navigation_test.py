@@ -50,9 +50,6 @@ class Features(SandboxCase):
         self.drive(keys("g"), [{"type": "pub/sub"}], not_see("search/field"), press("glossary/field/clear"),
                    [{"type": "/"}], see("search/field"), keys("escape"), not_see("glossary/field/clear"))
 
-    def test_a_cut_title_ends_with_an_ellipsis(self):
-        self.drive([{"size": [390, 664]}], search("distributed lock"), see("…"))
-
 
 class TopBar(SandboxCase):
     def test_escape_stays_at_home_and_the_name_leads_there(self):
