@@ -100,6 +100,7 @@ class HandInScorer {
       if (found == matched.answers.end()) continue;
       const bool right = asking::is_right(question, found->second);
       Tally& tally = count(index, question, right);
+      if (found->second == asking::Answer()) ++tally.totals.skipped;
       const std::optional<size_t> chosen = question.index_of(found->second);
       if (right || !chosen) continue;
       const i18n::Text* option = &question.options[*chosen].text;

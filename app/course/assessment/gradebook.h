@@ -31,6 +31,7 @@ struct MissedQuestion {
   int32_t asked = 0;             ///< how often it was answered or skipped
   i18n::Text common_wrong = {};  ///< only for a lesson's question
   int32_t common_wrong_count = 0;
+  int32_t skipped = 0;  ///< of the misses: those without an answer
 };
 
 struct Gradebook {

@@ -42,11 +42,13 @@ std::string gradebook_line(const Assignment& assignment, const GradebookRow& row
 }
 
 /// Many checkpoint questions ask in the same words. This is what tells them apart: the misconception that the template
-/// names, or else the title of its lesson. Empty if neither is known.
-std::string missed_topic(const AssignmentItem& item, const ScoredQuestion& question, i18n::Language language) {
+/// names, or else the title of its lesson. Empty if neither is known. "I don't know" shows no misconception.
+std::string missed_topic(const AssignmentItem& item, const MissedQuestion& missed, i18n::Language language) {
+  const ScoredQuestion& question = missed.question;
+  const bool has_wrong_answer = missed.missed > missed.skipped;
   const std::vector<course::QuestionTemplate> none;
   for (const course::QuestionTemplate& source : item.templates != nullptr ? *item.templates : none) {
-    if (source.id != question.id) continue;
+    if (source.id != question.id || !has_wrong_answer) continue;
     const auto member =
         nlohmann::json::json_pointer(language == i18n::Language::kZh ? "/misconception/zh" : "/misconception/en");
     if (source.body.contains(member) && source.body.at(member).is_string())
@@ -66,7 +68,7 @@ MissedEntry missed_entry(const AssignmentItem& item, const MissedQuestion& misse
   const auto add = [&](const std::string& line) {
     if (!line.empty()) entry.lines.push_back(base::printable(line));
   };
-  if (item.kind == ItemKind::kCheckpoint) add(missed_topic(item, question, language));
+  if (item.kind == ItemKind::kCheckpoint) add(missed_topic(item, missed, language));
   add(question.ask.in(language));
   if (item.kind == ItemKind::kCheckpoint)
     add(i18n::tr(language, "gradebook.varies", course::number_and_id(question.taught_in)));
