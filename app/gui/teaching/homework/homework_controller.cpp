@@ -170,8 +170,10 @@ class HomeworkController final : public Controller {
 
   void show_page() {
     if (view_.presenter.on()) workspace_.run(cmd::TogglePresenter{});
+    // The run behind the page is not one that the user has chosen, so closing the page leads to another.
+    if (view_.page == Page::kTeach) view_.below = Page::kTeach;
+    if (view_.below != Page::kTeach) view_.below = kHomePage;
     view_.page = Page::kHomework;
-    view_.below = Page::kNone;
     view_.welcome = false;
     view_.searching = false;
     view_.playback.pause();
