@@ -3,6 +3,7 @@
 #include <memory>
 
 #include "course/assessment/checkpoint_lesson.h"
+#include "course/catalog/lesson_numbers.h"
 #include "course/lesson/route.h"
 #include "course/review/review_questions.h"
 #include "i18n/messages.h"
@@ -224,6 +225,14 @@ void add_slide(const AtStep& place, const Reader& reader, Stop& stop) {
   }
 }
 
+/// A class does not follow the course, so the numbers of its other lessons mean nothing there.
+void remove_lesson_references(Stop& stop) {
+  const course::LessonNumbers& numbers = course::built_in_numbers();
+  for (std::string* text : {&stop.text, &stop.remark, &stop.summary}) *text = numbers.without_references(*text);
+  if (stop.consequence) stop.consequence->text = numbers.without_references(stop.consequence->text);
+  for (Figure& figure : stop.figures) figure.conclusion = numbers.without_references(figure.conclusion);
+}
+
 void add_speaker_notes(const AtStep& place, const Reader& reader, Stop& stop) {
   stop.text = place.current.step->text.in(reader.language);
   stop.summary = place.lesson->summary.in(reader.language);
@@ -259,6 +268,7 @@ Stop stop_at(const AtStep& place, const Reader& reader) {
     stop.figures.push_back(figure_at(place, reader, stop.turn));
     add_choices(place, reader, stop);
   }
+  if (reader.audience == Audience::kClass) remove_lesson_references(stop);
   return stop;
 }
 
@@ -287,6 +297,7 @@ Stop stop_at(const AtComparison& place, const Reader& reader) {
     stop.figures.push_back({still, title, course::with_values(compared.text, *side.run, side.at).in(language)});
   }
   add_measures(place, language, stop);
+  if (reader.audience == Audience::kClass) remove_lesson_references(stop);
   return stop;
 }
 

@@ -43,6 +43,7 @@ class OverviewMaker {
     int64_t position = position_;
     while (position >= 0 && run_.kind_at(position) != trace::EventKind::kLine) --position;
     if (position >= 0) last_active_ = run_.lane_at(position);
+    if (order == ClientOrder::kStarted) remove_unstarted_clients();
     if (is_steady) add_later_clients();
   }
 
@@ -114,10 +115,20 @@ class OverviewMaker {
     return shown_;
   }
 
+  /// Keeps them all while none has started.
+  void remove_unstarted_clients() {
+    const auto is_unstarted = [&](const scenario::ClientSpec& client) {
+      const trace::ClientRow* row = trace::find(snapshot_.clients, client.id);
+      return row == nullptr || row->process == trace::Process::kNotStarted;
+    };
+    if (!std::all_of(played_.clients.begin(), played_.clients.end(), is_unstarted))
+      std::erase_if(played_.clients, is_unstarted);
+  }
+
   /// Those that were added during the run.
   void add_later_clients() {
     if (played_.clients.empty()) return;
-    const std::vector<std::string> ids = client_ids();
+    const std::vector<std::string> ids = scenario::ids_of(run_.header().scenario.clients);
     const std::set<std::string_view> known(ids.begin(), ids.end());
     for (const auto& [id, row] : snapshot_.clients) {
       if (known.contains(id)) continue;
@@ -280,7 +291,7 @@ class OverviewMaker {
     if (is_steady_ && is_disconnected && shown_.view == views::Kind::kStage &&
         played_.clients.size() <= kClientsWithDetails)
       add(own + "/connection");
-    if (is_steady_ && row->pid != 0 && !is_crowded && order_ == ClientOrder::kArrival) add(own + "/pid");
+    if (is_steady_ && row->pid != 0 && !is_crowded && order_ != ClientOrder::kQueue) add(own + "/pid");
     if (row->hold_count > 1) add(own + "/hold_count");
     if (row->call_site != trace::CallSite::kNone) add(own + "/call_site");
     const bool has_room = shown_.view != views::Kind::kTree || played_.clients.size() < kClientsInTree ||

@@ -13,6 +13,7 @@ namespace lockstep::storyboard {
 enum class ClientOrder : uint8_t {
   kArrival,  ///< all of the run
   kQueue,    ///< for a class, whose clients come and go: only those that take part now
+  kStarted,  ///< for free play from a slide: without those that the lesson has yet to introduce
 };
 
 /// Chooses the view and the things in it from what the run uses. In a `challenge`, each client also lists what it has

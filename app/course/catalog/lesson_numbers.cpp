@@ -1,10 +1,18 @@
 #include "course/catalog/lesson_numbers.h"
 
+#include <algorithm>
+#include <array>
+#include <utility>
+
 #include "course/lesson/letters.h"
 #include "scenario/reading.h"
 
 namespace lockstep::course {
 namespace {
+
+constexpr std::array<std::pair<std::string_view, std::string_view>, 2> kParentheses = {{{" (", ")"}, {"（", "）"}}};
+/// What a reference has besides its lesson ids.
+constexpr std::array<std::string_view, 5> kReferenceFillers = {"see ", "见", "、", ",", " "};
 
 /// Whether the character at `at` makes its neighbor part of a file name, a link or a quoted value.
 bool joins_id(const std::string& text, size_t at) {
@@ -41,6 +49,39 @@ std::string LessonNumbers::replace_ids(std::string text) const {
       }
     }
     begin = end;
+  }
+  return text;
+}
+
+bool LessonNumbers::is_reference(std::string_view aside) const {
+  bool names_lesson = false;
+  for (size_t begin = 0; begin < aside.size();) {
+    size_t end = begin;
+    while (end < aside.size() && is_word_letter(aside[end])) ++end;
+    if (!of(aside.substr(begin, end - begin)).empty()) {
+      names_lesson = true;
+      begin = end;
+      continue;
+    }
+    const auto* const filler = std::find_if(kReferenceFillers.begin(), kReferenceFillers.end(),
+                                            [&](std::string_view one) { return aside.substr(begin).starts_with(one); });
+    if (filler == kReferenceFillers.end()) return false;
+    begin += filler->size();
+  }
+  return names_lesson;
+}
+
+std::string LessonNumbers::without_references(std::string text) const {
+  for (const auto& [opening, closing] : kParentheses) {
+    for (size_t begin = text.find(opening); begin != std::string::npos; begin = text.find(opening, begin)) {
+      const size_t inside = begin + opening.size();
+      const size_t end = text.find(closing, inside);
+      if (end != std::string::npos && is_reference(std::string_view(text).substr(inside, end - inside))) {
+        text.erase(begin, end + closing.size() - begin);
+      } else {
+        begin = inside;
+      }
+    }
   }
   return text;
 }

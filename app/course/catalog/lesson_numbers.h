@@ -20,8 +20,12 @@ class LessonNumbers {
   /// Replaces the ids that the text mentions: "see L22" becomes "see 6.3". Keeps those in file names and quotes,
   /// and those that follow their number, as in "6.3 (L22)".
   std::string replace_ids(std::string text) const;
+  /// Removes the parentheses that only refer to lessons, such as "(L22)" and "(see L18, L22)".
+  std::string without_references(std::string text) const;
 
  private:
+  bool is_reference(std::string_view aside) const;
+
   std::map<std::string, std::string, std::less<>> numbers_;
 };
 

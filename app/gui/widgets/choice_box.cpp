@@ -1,5 +1,8 @@
 #include "gui/widgets/choice_box.h"
 
+#include <numeric>
+#include <utility>
+
 #include "gui/widgets/controls.h"
 
 namespace lockstep::gui {
@@ -64,6 +67,19 @@ bool choice_box(const Ui& ui, const ChoiceSpec& spec, scene::Rect box) {
     ui.text(spec.tag, {box.x, box.y, box.w - ui.em(0.5f), box.h}, kSmallDim, scene::Align::kRight);
   ImGui::SetCursorScreenPos({box.x, box.bottom()});
   return touched.clicked;
+}
+
+std::optional<VoteShare> vote_share(std::string id, const std::vector<std::vector<size_t>>& rounds, size_t option) {
+  if (rounds.empty() || option >= rounds.back().size()) return std::nullopt;
+  const auto share = [&](const std::vector<size_t>& counts) {
+    const size_t total = std::accumulate(counts.begin(), counts.end(), size_t{0});
+    return static_cast<float>(counts.at(option)) / static_cast<float>(std::max<size_t>(total, 1));
+  };
+  VoteShare result = {std::move(id), std::to_string(rounds.back()[option]), share(rounds.back())};
+  if (rounds.size() < 2) return result;
+  result.count.insert(0, std::to_string(rounds[rounds.size() - 2].at(option)) + " → ");
+  result.before = share(rounds[rounds.size() - 2]);
+  return result;
 }
 
 }  // namespace lockstep::gui

@@ -17,6 +17,9 @@ struct VoteShare {
   std::optional<float> before = {};  ///< in the previous round
 };
 
+/// Of one option in the last two of these rounds; nullopt if the last one has no such option.
+std::optional<VoteShare> vote_share(std::string id, const std::vector<std::vector<size_t>>& rounds, size_t option);
+
 struct ChoiceSpec {
   std::string id;
   std::string key;  ///< before the text

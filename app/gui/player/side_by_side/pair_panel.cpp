@@ -22,6 +22,10 @@
 namespace lockstep::gui {
 namespace {
 
+i18n::Key pair_close_label(const Frame& frame) {
+  return frame.view.presenter.on() ? i18n::Key("free.back_to_lecture") : i18n::Key("pair.close");
+}
+
 /// At the bottom of a heading beside the picture, or at the right of one above it. Returns the rest of `heading`.
 scene::Rect draw_variant_buttons(const Frame& frame, size_t side, scene::Rect heading, bool is_beside, float margin) {
   const std::string tip = frame.words(side == 0 ? "pair.change_upper" : "pair.change_lower");
@@ -77,7 +81,7 @@ void draw_pair_title_bar(const Frame& frame, const PairState& state, scene::Rect
   // In free play, it has the id of the button that has opened the runs.
   bar.add(Bar::kRight,
           {.id = state.has_variants ? "pair/close" : "free/both",
-           .text = frame.words(state.has_variants && !frame.view.narrow ? "pair.close" : "stop.close"),
+           .text = frame.words(state.has_variants && !frame.view.narrow ? pair_close_label(frame) : "stop.close"),
            .key = frame.view.narrow ? "" : "Esc"},
           cmd::ClosePair{});
   if (!layout::shows_one_run(frame.view)) {
@@ -112,7 +116,7 @@ void draw_prediction_warning(const Frame& frame, scene::Rect rect) {
                      .primary = command.is<cmd::ClosePair>()}))
       frame.ask(command);
   };
-  add("pair/close", "pair.close", cmd::ClosePair{});
+  add("pair/close", pair_close_label(frame), cmd::ClosePair{});
   add("pair/reveal", "pair.reveal", cmd::RevealPair{});
 }
 

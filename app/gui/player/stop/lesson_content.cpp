@@ -1,6 +1,4 @@
 // The controls of a lesson's step, for a learner or on a slide.
-#include <numeric>
-
 #include "course/assessment/checkpoint_lesson.h"
 #include "course/catalog/opening.h"
 #include "course/lesson/prose.h"
@@ -23,20 +21,6 @@ namespace {
 constexpr size_t kCaptionsMax = 6;
 constexpr size_t kOutcomeCaptionsMax = 3;  // They share the panel with the options.
 
-std::optional<gui::VoteShare> vote_share(const std::vector<std::vector<size_t>>& rounds, size_t place) {
-  if (rounds.empty() || place >= rounds.back().size()) return std::nullopt;
-  const auto share = [&](const std::vector<size_t>& counts) {
-    const size_t total = std::accumulate(counts.begin(), counts.end(), size_t{0});
-    return static_cast<float>(counts.at(place)) / static_cast<float>(std::max<size_t>(total, 1));
-  };
-  gui::VoteShare result = {"vote/bar/" + std::to_string(place + 1), std::to_string(rounds.back()[place]),
-                           share(rounds.back())};
-  if (rounds.size() < 2) return result;
-  result.count.insert(0, std::to_string(rounds[rounds.size() - 2].at(place)) + " → ");
-  result.before = share(rounds[rounds.size() - 2]);
-  return result;
-}
-
 void add_captions(const gui::Frame& frame, size_t most, Blocks& text) {
   const std::vector<std::string> captions = frame.model<turns::TurnState>().display.captions();
   if (frame.view.portrait) most = 1;
@@ -48,7 +32,8 @@ void add_captions(const gui::Frame& frame, size_t most, Blocks& text) {
 std::string motion_heading(const gui::Frame& frame, const storyboard::Stop& stop) {
   const auto& state = frame.model<turns::TurnState>();
   const std::string& taken = state.taken.in(frame.ui.language);
-  if (state.returns) return taken.empty() ? frame.words("turn.returns") : frame.say("turn.returns_with", {taken});
+  if (state.returns && !frame.view.presenter.on())  // A class knows of no lesson to go back to.
+    return taken.empty() ? frame.words("turn.returns") : frame.say("turn.returns_with", {taken});
   if (!taken.empty()) return taken;
   const auto chosen = stop.question ? stop.question->find(storyboard::OptionState::kChosen) : std::nullopt;
   if (chosen && stop.question) return frame.say("route.your_answer", {stop.question->options[*chosen].text});
@@ -68,7 +53,7 @@ Content with_options(const gui::Frame& frame, storyboard::Stop stop) {
     option.spec.id = (presenter.on() ? "caption/option/" : "lesson/option/") + std::to_string(index + 1);
     option.run = [&queue = frame.commands, place] { queue.emplace_back(gui::cmd::Answer{place}); };
     if (turns::plays_answers(stop.turn)) bind_press(option, index);
-    if (presenter.on()) option.votes = vote_share(presenter.votes, place);
+    if (presenter.on()) option.votes = gui::vote_share("vote/bar/" + std::to_string(place + 1), presenter.votes, place);
   };
   const auto bind_action = [&](Control& option, size_t index, size_t /*place*/) {
     const bool is_only_listed = stop.turn != nullptr && stop.turn->choices[index].on.empty();  // not in the picture

@@ -89,6 +89,12 @@ class PlayController final : public gui::Controller {
   }
 
  private:
+  storyboard::ClientOrder client_order() const {
+    if (view_.shows_class()) return storyboard::ClientOrder::kQueue;
+    const bool has_left_slide = view_.presenter.on() && document().is_on_detour();
+    return has_left_slide ? storyboard::ClientOrder::kStarted : storyboard::ClientOrder::kArrival;
+  }
+
   const gui::Sandbox& sandbox() const { return workspace_.models.get<gui::Sandbox>(); }
   bool in_sandbox() const { return workspace_.models.get<gui::SandboxStatus>().shown; }
   bool in_own_run() const { return in_sandbox() && document().world() == gui::World::kSimulated; }
@@ -112,7 +118,7 @@ class PlayController final : public gui::Controller {
     const bool has_place = document().has_steps() || !view_.shown.id.empty();  // A link or a page has chosen it.
     if (is_new && tape().position() == trace::kNoEvent && !has_place && !tape().runs_by_itself()) begin();
     if (plays_on) view_.playback.play();
-    state_.player.set_order(view_.shows_class() ? storyboard::ClientOrder::kQueue : storyboard::ClientOrder::kArrival);
+    state_.player.set_order(client_order());
     state_.player.follow(document(), view_.playback.now_us, view_.language);
     if (in_sandbox() && document().world() != gui::World::kExplored &&
         (!state_.player.lags() || tape().runs_by_itself()))
