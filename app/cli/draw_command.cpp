@@ -2,6 +2,7 @@
 #include "cli/command_line.h"
 #include "cli/commands.h"
 #include "cli/shared_options.h"
+#include "cli/slides_command.h"
 #include "course/assessment/checkpoint_lesson.h"
 #include "i18n/messages.h"
 
@@ -106,6 +107,7 @@ void lockstep::declare_draw(cli::Command& command) {
   bool& handout = command.make<bool>();
   bool& answers = command.make<bool>();
   bool& answer_sheet = command.make<bool>();
+  bool& slides = command.make<bool>();
   auto& seed = options.seed;
   add_input(command, files, "cli.option.input").required();
   command.text("--out", "PICTURE", options.out, "cli.draw.out").required();
@@ -118,6 +120,7 @@ void lockstep::declare_draw(cli::Command& command) {
   add_theme(command, options.theme);
   command.flag("--storyboard", options.storyboard, "cli.draw.storyboard");
   command.flag("--handout", handout, "cli.draw.handout");
+  command.flag("--slides", slides, "cli.draw.slides");
   command.flag("--answers", answers, "cli.draw.answers");
   command.flag("--answer-sheet", answer_sheet, "cli.draw.answer_sheet");
   command.number("--seed", "N", seed, {}, "cli.present.seed");
@@ -127,6 +130,19 @@ void lockstep::declare_draw(cli::Command& command) {
     if (size.w > 0) options.size = size;
     if (handout && options.storyboard)
       return complain({bad_argument("--handout", i18n::diagnostic("cli.draw.not_with_storyboard"))});
+    if (slides) {
+      const std::pair<const char*, bool> others[] = {{"--handout", handout},
+                                                     {"--storyboard", options.storyboard},
+                                                     {"--at", !options.at.empty()},
+                                                     {"--variant", !options.variant.empty()},
+                                                     {"--client", !options.chosen.empty()},
+                                                     {"--size", size.w > 0},
+                                                     {"--font", options.font_px > 0},
+                                                     {"--seed", seed.has_value()}};
+      for (const auto& [name, is_given] : others) {
+        if (is_given) return complain({bad_argument(name, i18n::diagnostic("cli.draw.not_with_slides"))});
+      }
+    }
     if (handout) return handout_command({files, options.out, answers, options.language, answer_sheet, seed});
     if (seed && !(options.storyboard && files.front().starts_with(course::kCheckpointScheme)))
       return complain({bad_argument("--seed", i18n::diagnostic("cli.draw.needs_checkpoint"))});
@@ -134,6 +150,6 @@ void lockstep::declare_draw(cli::Command& command) {
     if (answers) return complain({bad_argument("--answers", i18n::diagnostic("cli.draw.needs_handout"))});
     if (files.size() > 1) return complain({bad_argument(files[1], i18n::diagnostic("cli.draw.one_file"))});
     options.file = files.front();
-    return draw_command(options);
+    return slides ? slides_command(options) : draw_command(options);
   };
 }

@@ -18,6 +18,9 @@
 #include "course/lesson/reading.h"
 #include "i18n/messages.h"
 #include "platform/data_folder.h"
+#if LOCKSTEP_WITH_EXPORT
+#include "export/notes_pictures.h"
+#endif
 
 namespace lockstep {
 namespace {
@@ -49,10 +52,14 @@ scenario::Result<std::string> plan_notes(const LectureCommand& command) {
   std::error_code error;
   if (file.empty() && !std::filesystem::exists(command.plan, error))
     return bad_argument(command.plan, i18n::diagnostic("cli.lecture.unknown"));
-  const auto lines = lecture::notes_of_plan_file(file.empty() ? command.plan : file, command.language);
+  const bool html = command.out.ends_with(".html");
+  lecture::DrawSteps draw_steps;
+#if LOCKSTEP_WITH_EXPORT
+  if (html) draw_steps = picture::notes_pictures;
+#endif
+  const auto lines = lecture::notes_of_plan_file(file.empty() ? command.plan : file, command.language, draw_steps);
   if (!lines) return lines.problems();
   warn_about_plan(file);
-  const bool html = command.out.ends_with(".html");
   return html ? lecture::notes_html(lines.value(), command.language) : lecture::notes_text(lines.value());
 }
 

@@ -5,7 +5,6 @@
 
 #include "export/bundled_fonts.h"
 #include "export/handout_sheet.h"
-#include "export/paint.h"
 #include "export/surface.h"
 #include "i18n/messages.h"
 
@@ -13,17 +12,6 @@ namespace lockstep::picture {
 namespace {
 
 using scenario::Problem;
-
-void paint_sheet(cairo_t* cairo, const Sheet& sheet) {
-  const scene::Palette& palette = scene::palette_of(scene::Theme::kPrint);
-  paint(cairo, sheet.shapes, palette);
-  for (const SetText& text : sheet.texts) {
-    const scene::Rgb color = palette.color(text.ink);
-    cairo_set_source_rgb(cairo, color.r / 255.0, color.g / 255.0, color.b / 255.0);
-    cairo_move_to(cairo, text.rect.x, text.rect.y);
-    pango_cairo_show_layout(cairo, text.layout.get());
-  }
-}
 
 Problem too_long(const course::Lesson& lesson) {
   return {.file = lesson.file,
@@ -79,6 +67,7 @@ struct Booklet {
       summaries.insert(summaries.end(), last.parts.begin(), last.parts.end());
       pages.pop_back();
     }
+    if (sheets.empty()) pages.front().lecture = options.lecture_title.in(language);
     for (Content& page : pages) {
       page.is_half = is_lectured;
       std::optional<Sheet> half = is_lectured ? sheet_of(page, language, context) : std::nullopt;
@@ -115,7 +104,7 @@ scenario::Result<std::string> handout_of(const std::vector<std::shared_ptr<const
   set_up(context.get());
   const auto print = [&](const std::vector<Sheet>& sheets) {
     for (const Sheet& sheet : sheets) {
-      paint_sheet(cairo.get(), sheet);
+      paint_sheet(cairo.get(), sheet, scene::palette_of(scene::Theme::kPrint));
       cairo_show_page(cairo.get());
     }
     return !sheets.empty();
@@ -124,6 +113,7 @@ scenario::Result<std::string> handout_of(const std::vector<std::shared_ptr<const
   if (options.answer_sheet && !lessons.empty()) {
     const trace::Language language = lessons.front()->only_language.value_or(options.language);
     Content all = answer_sheet_head(language);
+    all.lecture = options.lecture_title.in(language);
     for (size_t index = 0; index < lessons.size(); ++index) {
       const auto& lesson = lessons[index];
       Content own = answer_sheet_head(language);

@@ -34,6 +34,7 @@ struct HandoutOptions {
   /// A lecture's questions are numbered across its lessons. handout_of() sets these for each lesson.
   size_t questions_before = 0;
   size_t lecture_questions = 0;
+  i18n::Text lecture_title = {};  ///< heads the first page
 };
 
 /// The bytes of a PDF (A4). A problem names the lesson whose texts are too long for a page.

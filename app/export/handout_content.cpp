@@ -13,6 +13,7 @@
 #include "course/lesson/letters.h"
 #include "course/lesson/prose.h"
 #include "course/lesson/script.h"
+#include "export/typesetting.h"
 #include "i18n/messages.h"
 #include "storyboard/describe.h"
 #include "storyboard/shown.h"
@@ -28,19 +29,10 @@ using trace::Language;
 /// As Pango's markup, which is XML.
 std::string escaped(const std::string& text) { return base::Html(text).markup(); }
 
-std::string marked(const course::Span& span) {
-  std::string text = escaped(span.text);
-  if (span.strong) text = "<b>" + text + "</b>";
-  if (span.emphasis) text = "<i>" + text + "</i>";
-  if (span.code) text = "<tt>" + text + "</tt>";
-  return text;
-}
-
 std::vector<Paragraph> prose_of(const std::string& markdown) {
   std::vector<Paragraph> paragraphs;
   for (const course::Paragraph& read : course::paragraphs_of(markdown)) {
-    Paragraph paragraph;
-    for (const course::Span& span : read.spans) paragraph.markup += marked(span);
+    Paragraph paragraph = {.markup = markup_of(read)};
     if (read.depth > 0) paragraph.mark = Mark::kBullet;
     paragraphs.push_back(std::move(paragraph));
   }
@@ -176,6 +168,7 @@ class Writer {
     Part part = {checkpoint_ ? told(last).position : say("handout.prediction_of", number_of(question), last_number()),
                  options_of(outcome.question, options_.answers)};
     part.paragraphs.insert(part.paragraphs.begin(), {.markup = "<b>" + escaped(printed(outcome.question.ask)) + "</b>"});
+    if (is_lectured() && !options_.answers && printed_before(question) > 0) leave_situation_to_slide(page);
     if (is_lectured()) std::swap(page.parts, page.story);  // The premise and the reason are beside the question.
     Part& with_reason = page.parts.empty() ? part : page.parts.back();
     if (!options_.answers)
@@ -190,6 +183,12 @@ class Writer {
     return page;
   }
 
+  /// A class has all pages from the start, and a later moment of a lesson shows the answers to its earlier questions.
+  void leave_situation_to_slide(Content& page) const {
+    page.has_picture = false;
+    page.story = {{"", {{.markup = escaped(say("handout.see_slide"))}}}};
+  }
+
   /// The line below the title. A checkpoint's seed selects the same questions in `present`.
   std::string note() const {
     const course::ChapterEdition named = course::split_edition(checkpoint_ ? checkpoint_->chapter : "");
@@ -198,6 +197,7 @@ class Writer {
     const std::string minutes = "  ·  " + say("handout.minutes", lesson_.minutes);
     if (chapter == nullptr) return in(course::group_title(lesson_.group)) + minutes;
     const std::string title = say("gui.chapter_title", chapter->number, in(chapter->title));
+    if (!checkpoint_ && is_lectured()) return title;
     if (!checkpoint_) return title + "  ·  " + lesson_.id + minutes;
     const std::string paper = named.edition.empty() ? title : say("handout.edition", title, named.edition);
     return say("course.checkpoint.heading", paper, checkpoint_->seed);

@@ -52,6 +52,7 @@ struct Content {
   views::VisibleItems shown = {};
   bool is_half = false;                    ///< it is set on the upper half of its sheet
   bool fills_sheet = false;                ///< it is set larger, and the rest of its sheet has lines for notes
+  std::string lecture = {};                ///< the title above the head of a lecture's first page
 };
 
 /// One for each prediction, and at least one, and then the summary's. A checkpoint's question has no summary.

@@ -13,7 +13,6 @@
 namespace lockstep::picture {
 namespace {
 
-using LectureVotes = decltype(HandoutOptions::lecture_votes);
 using HandoutLessons = std::vector<std::shared_ptr<const course::Lesson>>;
 
 /// Lessons that no chapter lists come last, and keep their order.
@@ -31,12 +30,13 @@ void sort_by_chapter(HandoutLessons& lessons, const std::vector<course::Chapter>
 }
 
 scenario::Result<std::vector<std::string>> handout_files_named(const std::string& word, uint64_t seed,
-                                                               LectureVotes& votes) {
+                                                               HandoutOptions& options) {
   const auto playlist = lecture::expand_playlist({word}, seed);
   if (!playlist) return playlist.problems();
+  if (const auto& plan = playlist.value().plan) options.lecture_title = plan->title;
   for (const lecture::Part& part : playlist.value().plan.value_or(lecture::Plan()).parts) {
     if (part.lesson == nullptr) continue;
-    std::vector<size_t>& steps = votes[part.lesson->file];
+    std::vector<size_t>& steps = options.lecture_votes[part.lesson->file];
     for (const lecture::StepNote& note : part.steps) {
       if (note.votes != lecture::Votes::kNone && part.question_at(note.step) != nullptr) steps.push_back(note.step);
     }
@@ -46,8 +46,7 @@ scenario::Result<std::vector<std::string>> handout_files_named(const std::string
 
 /// Files keep the order in which they are given, and a folder's lessons follow the chapters.
 scenario::Result<HandoutLessons> read_handout_lessons(const std::vector<std::string>& words, uint64_t seed,
-                                                      const std::vector<course::Chapter>& chapters,
-                                                      LectureVotes& votes) {
+                                                      HandoutOptions& options) {
   HandoutLessons lessons;
   std::vector<scenario::Problem> problems;
   for (std::string path : words) {
@@ -56,7 +55,7 @@ scenario::Result<HandoutLessons> read_handout_lessons(const std::vector<std::str
       path = platform::data_folder() + "/lessons";
     const bool folder = std::filesystem::is_directory(path, error);
     const scenario::Result<std::vector<std::string>> files =
-        folder ? course::lesson_files(path) : handout_files_named(path, seed, votes);
+        folder ? course::lesson_files(path) : handout_files_named(path, seed, options);
     if (!files) return files.problems();
     HandoutLessons within;
     for (const std::string& file : files.value()) {
@@ -65,7 +64,7 @@ scenario::Result<HandoutLessons> read_handout_lessons(const std::vector<std::str
       if (lesson) within.push_back(std::make_shared<const course::Lesson>(std::move(lesson.value())));
       if (!lesson) problems.insert(problems.end(), lesson.problems().begin(), lesson.problems().end());
     }
-    if (folder) sort_by_chapter(within, chapters);
+    if (folder) sort_by_chapter(within, options.chapters);
     lessons.insert(lessons.end(), within.begin(), within.end());
   }
   if (!problems.empty()) return problems;
@@ -93,7 +92,7 @@ scenario::Result<std::string> handout_of_files(const std::vector<std::string>& w
   std::vector<scenario::Problem> broken;
   options.chapters = course::load_chapters(platform::data_folder() + "/lessons", broken);
   if (!broken.empty()) return broken;
-  const auto lessons = read_handout_lessons(words, seed, options.chapters, options.lecture_votes);
+  const auto lessons = read_handout_lessons(words, seed, options);
   if (!lessons) return lessons.problems();
   options.titles = earlier_lesson_titles(lessons.value());
   return handout_of(lessons.value(), options);

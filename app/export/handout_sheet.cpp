@@ -85,31 +85,18 @@ class Setter {
   // ---- Texts and marks ---------------------------------------------------------------------------
 
   Layout layout_of(const std::string& markup, float wide, const Style& style) const {
-    Layout layout(pango_layout_new(context_));
-    const FontDescription font = font_of({style.code ? scene::Font::kMono : scene::Font::kSans, style.size});
-    pango_layout_set_font_description(layout.get(), font.get());
-    pango_layout_set_width(layout.get(), static_cast<int>(wide * PANGO_SCALE));
-    pango_layout_set_wrap(layout.get(), PANGO_WRAP_WORD_CHAR);
+    const scene::FontSize size = {style.code ? scene::Font::kMono : scene::Font::kSans, style.size};
+    Layout layout = wrapped_layout(context_, markup, size, wide, language_);
     pango_layout_set_line_spacing(layout.get(), leading_);
     if (style.align == scene::Align::kRight) pango_layout_set_alignment(layout.get(), PANGO_ALIGN_RIGHT);
     if (style.code) pango_layout_set_indent(layout.get(), static_cast<int>(-1.8f * style.size * PANGO_SCALE));
-    // Else quotation marks take a Chinese character's room, as the Chinese fonts have them.
-    const std::string set =
-        language_ == trace::Language::kEn ? "<span font_features=\"pwid=1\">" + markup + "</span>" : markup;
-    pango_layout_set_markup(layout.get(), set.c_str(), -1);
     return layout;
-  }
-
-  static float height_of(const Layout& layout) {
-    int height = 0;
-    pango_layout_get_size(layout.get(), nullptr, &height);
-    return static_cast<float>(height) / PANGO_SCALE;
   }
 
   /// Returns where it ends.
   float put(const std::string& markup, Point at, float wide, const Style& style) {
     SetText text{.layout = layout_of(markup, wide, style), .size = style.size, .ink = {.role = style.role}};
-    text.rect = {at.x, at.y, wide, height_of(text.layout)};
+    text.rect = {at.x, at.y, wide, layout_height(text.layout)};
     const float bottom = text.rect.bottom();
     sheet_.texts.push_back(std::move(text));
     return bottom;
@@ -171,6 +158,8 @@ class Setter {
 
   float set_head(float y) {
     constexpr float kTitle = 17;
+    constexpr float kLectureTitle = 22;
+    if (!content_.lecture.empty()) y = put(bold(plain(content_.lecture)), {kSheetMargin, y}, kWide, {kLectureTitle}) + 6;
     const float right = 0.32f * kWide;
     const std::string id = "<span color=\"#003F8A\">" + bold(plain(content_.id)) + "</span>  ";
     const std::string title = (content_.id.empty() ? "" : id) + bold(plain(content_.title));
@@ -275,7 +264,7 @@ class Setter {
   /// Below the columns, which end at `y` without their further lines to write on.
   void set_note_lines(float y) {
     constexpr float kBottom = kSheet.h - kSheetMargin;
-    y += kWritingLine * (content_.has_picture ? kWritingLinesMost : 1);
+    y += kWritingLine * (content_.writes_name ? kWritingLinesMost : 1);
     if (y + 3 * kWritingLine > kBottom) return;
     y = put(bold(i18n::tr(language_, "handout.notes")), {kSheetMargin, y}, kWide, {size_, Role::kAccent});
     for (y += kWritingLine; y <= kBottom; y += kWritingLine)
@@ -333,6 +322,7 @@ std::vector<Sheet> split_sheets(Content middle, std::ptrdiff_t kept, bool moves_
   after.parts.assign(middle.parts.begin() + kept, middle.parts.end());
   middle.parts.erase(middle.parts.begin() + kept, middle.parts.end());
   if (moves_story) {
+    std::swap(before.lecture, middle.lecture);
     std::swap(before.aims, middle.aims);
     std::swap(before.parts, middle.story);
   }

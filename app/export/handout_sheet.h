@@ -4,8 +4,8 @@
 #include <optional>
 #include <vector>
 
-#include "export/fonts.h"
 #include "export/handout_content.h"
+#include "export/typesetting.h"
 #include "scene/scene.h"
 
 namespace lockstep::picture {
@@ -15,19 +15,6 @@ constexpr scene::Size kSheet = {595.276f, 841.89f};
 constexpr float kSheetMargin = 36;
 /// How far the lower half of a sheet is below the upper one.
 constexpr float kLowerHalf = 392;
-
-/// A paragraph in its place.
-struct SetText {
-  Layout layout;
-  scene::Rect rect;  ///< what it takes, lines and all
-  float size = 0;    ///< of its letters, in points
-  scene::Ink ink;
-};
-
-struct Sheet {
-  std::vector<SetText> texts;
-  scene::Scene shapes;  ///< the stage, rules, boxes to tick
-};
 
 /// Nothing if the texts are too long for one page, even in the smallest letters.
 std::optional<Sheet> sheet_of(const Content& content, trace::Language language, PangoContext* context);

@@ -35,9 +35,10 @@ struct StoppedVote {
   static std::string text_of(const std::string& file) { return scenario::read_file(file).value(); }
   static void write(const std::string& file, const std::string& text) { std::ofstream(file, std::ios::binary) << text; }
   static std::string rows_in(const std::string& file) {
-    const auto csv = votes_csv(text_of(file), file, CsvNames::kAnonymous);
-    REQUIRE(csv.ok());
-    return csv.value().substr(csv.value().find('\n') + 1);
+    const auto records = read_log(text_of(file), file);
+    REQUIRE(records.ok());
+    const std::string csv = votes_csv(records.value(), CsvNames::kAnonymous);
+    return csv.substr(csv.find('\n') + 1);
   }
   static std::string warning_of(const VoteSession& session) {
     REQUIRE(session.warnings().size() == 1);

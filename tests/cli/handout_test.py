@@ -64,7 +64,7 @@ class Handouts(HandoutTest):
         lessons = " ".join(part["lesson"] for part in parts if "lesson" in part)
         planned, named = (re.sub(r"Prediction \d|\s", "", " ".join(self.pages(f"{files} --answer-sheet")))
                           for files in ("lecture-45", lessons))
-        self.assertEqual(planned, named)
+        self.assertEqual(planned.replace(quote("lecture-45/title").replace(" ", ""), ""), named)
 
     def test_a_lecture_numbers_its_questions_through_and_fills_its_pages(self):
         pages = self.pages("lecture-45")
@@ -83,13 +83,22 @@ class Handouts(HandoutTest):
             def printed(text, page):
                 return re.sub(r"\W", "", text[language]) in re.sub(r"\W", "", page)
             pages = self.pages(f"lecture-45 --lang {language}")
-            asked = [[name for name, step in steps.items()
-                      if printed(step["predict"]["ask"], page) and printed(step["premise"], page)] for page in pages]
+            asked = [[name for name, step in steps.items() if printed(step["predict"]["ask"], page)] for page in pages]
             # L08 has no planned vote, so both of its questions are printed.
             self.assertEqual(asked, [["set-watch"], ["a-releases"], ["watch-first-node"], ["herd-effect", "b-crashes"],
                                      ["client-checks"], ["same-stale-write"], []])
             self.assertFalse(any(printed(step["predict"]["why"], "".join(pages[:-1])) for step in steps.values()))
             self.assertTrue(printed(read_json(lessons / "L08-herd.json")["summary"], pages[-1]))
+
+    def test_a_lecture_has_its_title_and_no_situation_that_answers_an_earlier_question(self):
+        first, second = self.pages("lecture-45")[:2]
+        self.assertEqual([quote("lecture-45/title") in page for page in (first, second)], [True, False])
+        self.assertIn(quote("L03/steps/set-watch/premise"), first)
+        self.assertIn("lock-0000000001", first)
+        self.assertIn(quote("L03/steps/a-releases/predict/ask"), second)
+        self.assertNotIn(quote("L03/steps/a-releases/premise"), second)
+        self.assertNotIn("lock-0000000001", second)
+        self.assertIn("lock-0000000001", self.pages("lecture-45 --answers")[1])
 
     def test_claims_about_one_run_are_not_printed_and_a_lecture_ends_with_recaps_only(self):
         def letters(text):

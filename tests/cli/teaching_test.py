@@ -211,7 +211,8 @@ class Lectures(TeachingCase):
 
     def test_printed_notes_have_every_answer_and_the_comparisons(self):
         notes = self.program.output("lecture lecture-45")
-        questions = re.findall(r"^  Step \d+: .*\?\n(?:    Vote.*\n)?(.*)", notes, re.M)
+        headline = re.escape(quote("L04/steps/start/headline"))  # It ends with a question mark too.
+        questions = re.findall(rf"^  Step \d+: (?!{headline}).*\?\n(?:    Vote.*\n)?(.*)", notes, re.M)
         self.assertGreater(len(questions), 6)
         self.assertEqual([line for line in questions if not line.startswith("    Answer: ")], [])
         self.assertEqual(notes.count(": Compare the runs\n"), 3)

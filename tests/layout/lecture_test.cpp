@@ -4,8 +4,11 @@
 #include <string>
 #include <vector>
 
+#include "course/assessment/homework_link.h"
 #include "course/lecture/lecture.h"
+#include "gui/model/commands/homework.h"
 #include "gui/model/commands/presenter.h"
+#include "gui/player/homework.h"
 #include "gui/player/turns/turn_state.h"
 #include "gui/teaching/lecture/resume.h"
 #include "returning_user.h"
@@ -69,17 +72,21 @@ void present_lesson(ReturningUser& user, const std::string& id) {
   user->perform(gui::cmd::PresentFiles{{user->app().catalog().find(id)->file}});
 }
 
-TEST_CASE("PageDown alone plays everything that the notes of the shipped lectures ask for") {
+TEST_CASE("PageDown alone plays what the shipped lectures ask for, and each act that a lesson does not perform") {
   Played asked = {{"L03 set-watch", {"option 1", "option 0"}},
                   {"L03 watch-chain", {"option 1", "option 0"}},
+                  {"L08 choose-watch", {"option 0", "option 1"}},
                   {"L08 more-waiters", {"14"}},
                   {"L04 session-closed", {"option 1", "option 0"}},
+                  {"L04 lock-kept", {"option 0", "option 1"}},
                   {"L04 outage-length", {"outcome 0", "outcome 1", "outcome 0"}},
                   {"L18 first-write", {"option 1", "option 0"}},
                   {"L18 pause-length", {"outcome 0", "outcome 2", "outcome 0"}}};
   check_played(give_lecture("lecture-45"), asked);
   asked["L09 when-b-leaves"] = {"outcome 0", "outcome 1"};
   asked["L15 before-create"] = {"option 1", "option 0"};
+  for (const char* act : {"L09 choose-fix", "L15 deadlock", "L24 stock-wrong", "L27 script-deletes-nothing"})
+    asked[act] = {"option 0", "option 1"};
   asked["L27 b-polls"] = {"option 1", "option 0"};
   check_played(give_lecture("lecture-90"), asked);
 }
@@ -201,6 +208,49 @@ TEST_CASE("a start offers an interrupted lecture until the teacher declines") {
   user->click("area/teach");
   user->click("teach/resume/1");
   CHECK(user.sees("Lesson step 10 of"));
+}
+
+TEST_CASE("a slide's motion never says that it goes back to the lesson") {
+  ReturningUser user;
+  present_lesson(user, "L04");
+  const auto& turn = user->app().models().get<turns::TurnState>();
+  int returns = 0;
+  for (int presses = 0; user->app().document().session()->shown().id != "c-waits"; ++presses) {
+    REQUIRE(presses < 100);
+    user->press("pagedown");
+    returns += turn.returns ? 1 : 0;
+    CHECK_FALSE(user.sees("Back to the lesson"));
+  }
+  CHECK(returns > 0);
+}
+
+TEST_CASE("a double click on Submit stays at the result of a homework checkpoint") {
+  ReturningUser user;
+  user->perform(gui::cmd::OpenHomework{assessment::built_in_assignment("homework-45-v3")});
+  user->perform(gui::cmd::StartHomework{"Ann"});
+  user->click("homework/item/checkpoint:00-quick-path");
+  const auto& homework = user->app().models().get<gui::Homework>();
+  const course::Checkpoint checkpoint = homework.checkpoints.at(homework.open_checkpoint.value_or(0));
+  int submitted = 0;
+  for (size_t index = 0; index < checkpoint.questions.size(); ++index) {
+    const course::CheckpointQuestion& question = checkpoint.questions[index];
+    if (question.kind == course::QuestionKind::kNumber) {
+      user->perform(gui::cmd::AnswerHomeworkQuestion{index, question.right});
+    } else {
+      user->click("checkpoint/option/" + question.options.front().id);
+      const scene::Point button = user->items().find_like("checkpoint/submit")->rect.center();
+      user->click("checkpoint/submit");
+      user->drag({button});
+      ++submitted;
+    }
+    for (int frames = 0; !user.sees("lesson/verdict"); ++frames) {
+      REQUIRE(frames < 3000);
+      user->frame();
+    }
+    CHECK(homework.work_on(homework.open_checkpoint.value_or(0)).answers.size() == index + 1);
+    user->press("enter");
+  }
+  CHECK(submitted > 0);
 }
 
 TEST_CASE("presenting with voting asks for the address before it listens") {

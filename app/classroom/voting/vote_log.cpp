@@ -174,12 +174,6 @@ scenario::Result<LogRecords> read_log(const std::string& log, const std::string&
   return records;
 }
 
-scenario::Result<std::string> votes_csv(const std::string& log, const std::string& file, CsvNames names) {
-  const auto records = read_log(log, file);
-  if (!records) return records.problems();
-  return votes_csv(records.value(), names);
-}
-
 std::string votes_csv(const LogRecords& records, CsvNames names) {
   using base::csv_cell;
   const bool named = names == CsvNames::kNamed;

@@ -35,7 +35,7 @@ struct LogRecords {
   std::optional<size_t> incomplete_line;                     ///< the number of that line
 };
 
-/// `file` names the log in problems.
+/// An incomplete last line is ignored. `file` names the log in problems.
 scenario::Result<LogRecords> read_log(const std::string& log, const std::string& file);
 
 /// Questions, rounds, participants and options count from 1 in the file and from 0 here.
@@ -73,9 +73,7 @@ enum class CsvNames : bool { kNamed, kAnonymous };
 /// Without it, Excel does not read a CSV file as UTF-8.
 constexpr const char* kByteOrderMark = "\xEF\xBB\xBF";
 
-/// One row for each participant's last vote in each round. An incomplete last line of the log is ignored.
-/// `file` names the log in problems.
-scenario::Result<std::string> votes_csv(const std::string& log, const std::string& file, CsvNames names);
+/// One row for each participant's last vote in each round.
 std::string votes_csv(const LogRecords& records, CsvNames names);
 
 }  // namespace lockstep::voting

@@ -8,6 +8,7 @@
 
 namespace lockstep::lecture {
 
-scenario::Result<std::vector<NoteLine>> notes_of_plan_file(const std::string& file, i18n::Language language);
+scenario::Result<std::vector<NoteLine>> notes_of_plan_file(const std::string& file, i18n::Language language,
+                                                           const DrawSteps& draw_steps = {});
 
 }  // namespace lockstep::lecture

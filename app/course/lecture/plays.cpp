@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <numeric>
 #include <optional>
 
 #include "base/nearest.h"
@@ -55,6 +56,13 @@ void add_play(std::vector<Play>& plays, const Play& play, const scenario::Place&
 }
 
 }  // namespace
+
+std::vector<size_t> presented_options(const script::Turn& turn, const std::vector<size_t>& planned) {
+  if (!planned.empty() || turn.kind != script::TurnKind::kAct || turn.own_option()) return planned;
+  std::vector<size_t> options(turn.choices.size());
+  std::iota(options.begin(), options.end(), size_t{0});
+  return options;
+}
 
 Plays plays_from_json(const nlohmann::json& list, const course::Beat* step, const scenario::Place& place,
                       std::vector<scenario::Problem>& warnings) {

@@ -2,6 +2,7 @@
 
 #include <array>
 #include <map>
+#include <utility>
 
 #include "base/html.h"
 #include "base/printable.h"
@@ -43,8 +44,16 @@ std::vector<NoteLine> comparison_lines(const Part& part, i18n::Language language
   return lines;
 }
 
+/// Empty if the step, counted from 1, has none.
+std::string headline_at(const Part& part, size_t step, i18n::Language language) {
+  const std::vector<course::StepPlace> places = course::script_steps(*part.lesson);
+  if (step == 0 || step > places.size()) return {};
+  return course::plain_text(course::step_at(*part.lesson, places[step - 1]).headline.in(language));
+}
+
 /// Each step with its vote, its answer and the plan's notes, and then its narration.
-void add_steps(const Part& part, i18n::Language language, std::vector<NoteLine>& lines) {
+void add_steps(const Part& part, i18n::Language language, const DrawSteps& draw_steps, std::vector<NoteLine>& lines) {
+  std::map<size_t, std::string> pictures = draw_steps ? draw_steps(part, language) : std::map<size_t, std::string>();
   std::map<size_t, std::vector<NoteLine>> steps;
   const std::vector<course::StepPlace> places = course::script_steps(*part.lesson);
   for (const StepNote& note : part.steps) add_vote_line(note, language, steps[note.step]);
@@ -68,20 +77,22 @@ void add_steps(const Part& part, i18n::Language language, std::vector<NoteLine>&
       heading = i18n::tr(language, "lecture.question", step, question->ask);
     } else if (step == number + 1 && !comparison.empty()) {
       heading = i18n::tr(language, "lecture.question", step, i18n::tr(language, "route.compare"));
+    } else if (const std::string headline = headline_at(part, step, language); !headline.empty()) {
+      heading = i18n::tr(language, "lecture.question", step, headline);
     }
-    lines.push_back({LineKind::kStep, heading});
+    lines.push_back({LineKind::kStep, heading, std::move(pictures[step])});
     lines.insert(lines.end(), notes.begin(), notes.end());
   }
 }
 
 }  // namespace
 
-std::vector<NoteLine> printed_notes(const Plan& plan, const assessment::Assignment* assignment,
-                                    i18n::Language language) {
+std::vector<NoteLine> printed_notes(const Plan& plan, const assessment::Assignment* assignment, i18n::Language language,
+                                    const DrawSteps& draw_steps) {
   std::vector<NoteLine> lines = {{LineKind::kTitle, plan.title.in(language)}};
   for (const Part& part : plan.parts) {
     add_part_notes(part, language, lines);
-    if (part.lesson != nullptr) add_steps(part, language, lines);
+    if (part.lesson != nullptr) add_steps(part, language, draw_steps, lines);
   }
   std::erase_if(lines, [](const NoteLine& line) { return line.kind == LineKind::kText && line.text.empty(); });
   if (assignment == nullptr) return lines;
@@ -134,12 +145,18 @@ std::string notes_html(const std::vector<NoteLine>& lines, i18n::Language langua
       "body { font: 11pt/1.45 sans-serif; max-width: 46em; margin: 2em auto; }\n"
       "h2 { font-size: 13pt; border-bottom: 1px solid; margin: 1.4em 0 .4em; }\n"
       "h3 { font-size: 11pt; margin: .8em 0 .2em; }\n"
+      "h2, h3, figure { clear: both; }\n"
+      "figure { float: right; width: 42%; margin: .4em 0 .4em 1em; border: 1px solid #bbb; break-inside: avoid; }\n"
+      "figure + h3 { clear: none; padding-top: .4em; }\n"
+      "svg { display: block; width: 100%; height: auto; }\n"
       "h2, h3, strong { break-after: avoid; }\n"
       "strong { display: table; border: 1px solid; padding: 0 .5em; }\n"
       "p { margin: .2em 0; break-inside: avoid; }\n";
   base::Html body = "\n";
-  for (const NoteLine& line : lines)
+  for (const NoteLine& line : lines) {
+    if (!line.picture.empty()) body += base::element("figure", base::Html::raw(line.picture)) + "\n";
     body += base::element(kTags.at(static_cast<size_t>(line.kind)), base::printable(line.text)) + "\n";
+  }
   return base::html_document(language, lines.front().text, base::element("style", base::Html::raw(kStyle)), body);
 }
 

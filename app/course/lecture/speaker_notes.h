@@ -2,6 +2,8 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -14,11 +16,15 @@ struct NoteLine {
   enum class Kind : uint8_t { kTitle, kHeading, kStep, kVote, kText };
   Kind kind = Kind::kText;
   std::string text;
+  std::string picture = {};  ///< of a step: an <svg> element, or empty
 };
 
-/// The whole plan. `assignment` may be nullptr.
-std::vector<NoteLine> printed_notes(const Plan& plan, const assessment::Assignment* assignment,
-                                    i18n::Language language);
+/// Draws the steps of a part that has a lesson: NoteLine::picture by the step's number, from 1.
+using DrawSteps = std::function<std::map<size_t, std::string>(const Part&, i18n::Language)>;
+
+/// The whole plan. `assignment` may be nullptr, and `draw_steps` empty.
+std::vector<NoteLine> printed_notes(const Plan& plan, const assessment::Assignment* assignment, i18n::Language language,
+                                    const DrawSteps& draw_steps);
 
 /// The notes for one step of a part, counted from 1. Parts without slides come with the next slide, or else with the
 /// last one.

@@ -35,6 +35,7 @@ LOCKSTEP_CONTROLLER(value_controller)  // after the menu has seen what Escape is
 LOCKSTEP_CONTROLLER(playback_controller)  // after the controllers that start playback
 #if LOCKSTEP_WITH_CLASSROOM
 LOCKSTEP_CONTROLLER(vote_controller)  // after the presenter has chosen the slide
+LOCKSTEP_CONTROLLER(past_votes_controller)
 #endif
 LOCKSTEP_CONTROLLER(picture_controller)   // after the screen is chosen
 LOCKSTEP_CONTROLLER(inspector_controller)  // after a client is selected

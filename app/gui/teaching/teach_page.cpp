@@ -15,12 +15,16 @@
 #include "gui/teaching/classroom/class_section.h"
 #include "gui/teaching/jobs/job_view.h"
 #include "gui/teaching/jobs/scoring_view.h"
+#include "gui/teaching/lecture/homework_site.h"
 #include "gui/teaching/lecture/resume.h"
 #include "gui/widgets/button_row.h"
 #include "gui/widgets/flow.h"
 #include "gui/widgets/page_keys.h"
 #include "gui/widgets/walk.h"
 #include "scenario/reading.h"
+#if LOCKSTEP_WITH_CLASSROOM
+#include "gui/teaching/vote/past_votes.h"
+#endif
 
 namespace lockstep::gui {
 namespace {
@@ -35,6 +39,9 @@ class TeachPage final : public TabContent {
     scroll_with_page_keys(ui, frame.presses);
     draw_lectures(frame);
     draw_voting(frame);
+#if LOCKSTEP_WITH_CLASSROOM
+    draw_past_votes(frame, walk_);
+#endif
     draw_class_section(frame, walk_);
     draw_homework(frame);
 #if LOCKSTEP_WITH_EXPORT
@@ -98,6 +105,7 @@ class TeachPage final : public TabContent {
     const page::Card card(frame.ui);
     draw_section(frame, "homework.title", "teach.homework_about");
     draw_button(frame, {.id = "teach/homework", .text = frame.words("teach.homework")}, cmd::ShowPage{Page::kHomework});
+    site_.draw(frame, walk_);
   }
 
 #if LOCKSTEP_WITH_EXPORT
@@ -138,6 +146,7 @@ class TeachPage final : public TabContent {
   std::vector<lecture::Plan> plans_;
   std::vector<scenario::Problem> problems_;
   Walk walk_;
+  HomeworkSiteView site_;
 #if LOCKSTEP_WITH_EXPORT
   ScoringView scoring_;
 #endif

@@ -10,7 +10,9 @@ namespace lockstep::gui {
 namespace {
 
 void draw_open_buttons(const Frame& frame, Walk& walk, const TeachJob& job) {
-  const std::string id = job.kind == TeachJobKind::kGradebook ? "teach/gradebook/" : "teach/saved/";
+  std::string id = "teach/saved/";
+  if (job.kind == TeachJobKind::kGradebook) id = "teach/gradebook/";
+  if (job.kind == TeachJobKind::kVotes) id = "teach/votes/saved/";
   ButtonRow row(frame.ui, frame.presses);
   const auto add = [&](const char* name, i18n::Key label, bool shows_folder) {
     if (walk.step(frame.ui, row.add({.id = id + name, .text = frame.words(label)})))
@@ -35,6 +37,8 @@ void draw_lecture_files(const Frame& frame, Walk& walk, const std::string& plan)
     add("notes", "teach.print_notes", TeachJobKind::kNotes);
 #if LOCKSTEP_WITH_EXPORT
     add("handout", "teach.print_handout", TeachJobKind::kHandout);
+    add("answers", "teach.answer_sheet", TeachJobKind::kAnswerSheet);
+    add("slides", "teach.slides", TeachJobKind::kSlides);
 #endif
     add("homework", "teach.hand_out", TeachJobKind::kAssignment);
   }

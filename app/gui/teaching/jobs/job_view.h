@@ -9,7 +9,7 @@
 
 namespace lockstep::gui {
 
-/// The buttons that save the notes, handout and homework of the plan in this file, and the latest of those jobs.
+/// The buttons that save the notes, slides and other files of the plan in this file, and the latest of those jobs.
 void draw_lecture_files(const Frame& frame, Walk& walk, const std::string& plan);
 
 /// Its progress, its problem, or the saved file with buttons that open it.

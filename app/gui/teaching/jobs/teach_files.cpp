@@ -12,17 +12,38 @@
 #include "platform/output.h"
 #if LOCKSTEP_WITH_EXPORT
 #include "export/handout_files.h"
+#include "export/notes_pictures.h"
+#include "export/slide_deck.h"
 #include "export/unicode_folding.h"
 #endif
 
 namespace lockstep::gui {
 namespace {
 
-scenario::Result<std::string> lecture_file_content(TeachJobKind kind, const std::string& plan,
-                                                   i18n::Language language) {
+const char* lecture_file_ending(TeachJobKind kind) {
+  switch (kind) {
+    case TeachJobKind::kHandout: return "-handout.pdf";
+    case TeachJobKind::kAnswerSheet: return "-answers.pdf";
+    case TeachJobKind::kSlides: return "-slides.pdf";
+    default: return "-notes.html";
+  }
+}
+
+scenario::Result<std::string> lecture_file_content(TeachJobKind kind, const std::string& plan, i18n::Language language,
+                                                   [[maybe_unused]] scene::Theme theme,
+                                                   [[maybe_unused]] const Taking::GoOn& go_on) {
+  lecture::DrawSteps draw_steps;
 #if LOCKSTEP_WITH_EXPORT
-  if (kind == TeachJobKind::kHandout)
-    return picture::handout_of_files({plan}, lecture::kDefaultCheckpointSeed, {.language = language});
+  draw_steps = picture::notes_pictures;
+  if (kind == TeachJobKind::kHandout || kind == TeachJobKind::kAnswerSheet) {
+    return picture::handout_of_files({plan}, lecture::kDefaultCheckpointSeed,
+                                     {.language = language, .answer_sheet = kind == TeachJobKind::kAnswerSheet});
+  }
+  if (kind == TeachJobKind::kSlides) {
+    const auto loaded = lecture::load_plan(plan);
+    if (!loaded) return loaded.problems();
+    return picture::slide_deck_of(loaded.value(), {language, theme, go_on});
+  }
 #endif
   if (kind == TeachJobKind::kAssignment) {
     const auto file = assessment::assignment_of_plan(plan);
@@ -31,7 +52,7 @@ scenario::Result<std::string> lecture_file_content(TeachJobKind kind, const std:
     if (!assignment) return assignment.problems();
     return assignment.value().source;
   }
-  const auto lines = lecture::notes_of_plan_file(plan, language);
+  const auto lines = lecture::notes_of_plan_file(plan, language, draw_steps);
   if (!lines) return lines.problems();
   return lecture::notes_html(lines.value(), language);
 }
@@ -43,16 +64,17 @@ std::string lecture_file_name(TeachJobKind kind, const std::string& plan) {
     const auto file = assessment::assignment_of_plan(plan);
     return file ? std::filesystem::path(file.value()).filename().string() : "";
   }
-  return std::filesystem::path(plan).stem().string() + (kind == TeachJobKind::kNotes ? "-notes.html" : "-handout.pdf");
+  return std::filesystem::path(plan).stem().string() + lecture_file_ending(kind);
 }
 
 std::optional<scenario::Problem> write_lecture_file(TeachJobKind kind, const std::string& plan, i18n::Language language,
-                                                    const std::string& path, const Taking::GoOn& go_on) {
-  constexpr int64_t kStages = 3;  // Starting, making the content and writing it.
+                                                    scene::Theme theme, const std::string& path,
+                                                    const Taking::GoOn& go_on) {
+  constexpr int64_t kStages = 20;  // The first is to start and the last to write. The content takes the rest.
   if (!go_on(1, kStages)) return std::nullopt;
-  const scenario::Result<std::string> content = lecture_file_content(kind, plan, language);
+  const scenario::Result<std::string> content = lecture_file_content(kind, plan, language, theme, go_on);
   if (!content) return content.problems().front();
-  if (!go_on(2, kStages)) return std::nullopt;
+  if (!go_on(kStages - 1, kStages)) return std::nullopt;
   return scenario::write_file(path, [&](std::ostream& out) { out << content.value(); });
 }
 

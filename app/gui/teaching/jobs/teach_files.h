@@ -6,15 +6,16 @@
 
 #include "gui/model/taking.h"
 #include "gui/teaching/jobs/teach_jobs.h"
+#include "scene/palette.h"
 
 namespace lockstep::gui {
 
-/// "lecture-45-notes.html", for example. `kind` is not kGradebook.
+/// "lecture-45-notes.html", for example. `kind` is neither kGradebook nor kVotes.
 std::string lecture_file_name(TeachJobKind kind, const std::string& plan);
-/// What `lockstep lecture`, `draw --handout` or `assignment` writes for the plan.
+/// What `lockstep lecture`, `draw` or `assignment` writes for the plan. Only slides have a theme.
 [[nodiscard]] std::optional<scenario::Problem> write_lecture_file(TeachJobKind kind, const std::string& plan,
-                                                                  i18n::Language language, const std::string& path,
-                                                                  const Taking::GoOn& go_on);
+                                                                  i18n::Language language, scene::Theme theme,
+                                                                  const std::string& path, const Taking::GoOn& go_on);
 
 #if LOCKSTEP_WITH_EXPORT
 /// Scores `scored.source` as `lockstep gradebook` does, and writes the table to `path` unless it has no student. The

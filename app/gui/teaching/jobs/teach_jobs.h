@@ -12,12 +12,12 @@
 
 namespace lockstep::gui {
 
-enum class TeachJobKind : uint8_t { kNotes, kHandout, kAssignment, kGradebook };
+enum class TeachJobKind : uint8_t { kNotes, kHandout, kAnswerSheet, kSlides, kAssignment, kGradebook, kVotes };
 
 /// A file that the page is making or has made.
 struct TeachJob {
   TeachJobKind kind = TeachJobKind::kNotes;
-  std::string plan = {};  ///< the file of its lecture; empty for a gradebook
+  std::string plan = {};  ///< the file of its lecture; empty for a gradebook and for votes
   bool is_running = true;
   float share = 0;           ///< of the work that is done, from 0 to 1
   std::string saved = {};    ///< the file's path, once it is written
@@ -52,7 +52,7 @@ struct TeachJobs {
 
 namespace cmd {
 
-/// Saves the notes, handout or assignment of a lecture in the user's documents.
+/// Saves a file of a lecture, such as its notes, in the user's documents.
 struct SaveLectureFile {
   TeachJobKind kind = TeachJobKind::kNotes;
   std::string plan;

@@ -73,8 +73,9 @@ class TeachJobsController final : public Controller {
   void save_lecture_file(TeachJobKind kind, const std::string& plan) {
     if (running_ != nullptr) return;
     start(state_.lecture_file.emplace(TeachJob{kind, plan}), lecture_file_name(kind, plan),
-          [kind, plan, language = view_.language](const std::string& path, const Taking::GoOn& go_on) {
-            return write_lecture_file(kind, plan, language, path, go_on);
+          [kind, plan, language = view_.language, theme = view_.theme](const std::string& path,
+                                                                       const Taking::GoOn& go_on) {
+            return write_lecture_file(kind, plan, language, theme, path, go_on);
           });
   }
 

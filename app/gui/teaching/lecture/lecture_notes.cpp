@@ -1,20 +1,15 @@
 #include "gui/teaching/lecture/lecture_notes.h"
 
-#include <algorithm>
-#include <filesystem>
-
-#include "base/paths.h"
-#include "base/printable.h"
-#include "course/assessment/homework_link.h"
+#include "course/lecture/homework_slide.h"
 #include "course/lecture/speaker_notes.h"
 #include "gui/model/controller.h"
 #include "gui/model/gui.h"
 #include "gui/model/lesson_position.h"
 #include "gui/model/problem_text.h"
 #include "gui/player/route/route_comparison.h"
+#include "gui/teaching/lecture/homework_site.h"
 #include "gui/teaching/lecture/overview.h"
 #include "gui/teaching/lecture/resume.h"
-#include "gui/teaching/lecture/text_slide_panel.h"
 #include "gui/widgets/controls.h"
 #include "gui/widgets/flow.h"
 #include "gui/widgets/prose_view.h"
@@ -43,29 +38,19 @@ class LectureController final : public Controller {
     plan_ = plan;
     homework_ = {};
     view_.presenter.text_slide.reset();
-    const auto shows_homework = [](const lecture::Part& part) { return part.shows_homework && part.text; };
-    if (std::none_of(plan.parts.begin(), plan.parts.end(), shows_homework)) return;
-    homework_.file_name = base::path_text(std::filesystem::path(plan.assignment).filename());
-    homework_.link_form = assessment::homework_link("lockstep.html", plan.assignment);
-    if (!site.empty()) homework_.link = assessment::homework_link(site, plan.assignment);
-    const auto assignment = assessment::load_assignment(plan.assignment);
-    if (!assignment) {
-      const std::string problem = problem_text(assignment.problems().front());
+    const auto homework = lecture::homework_slide(plan, site.empty() ? saved_homework_site(view_) : site);
+    if (!homework) {
+      const std::string problem = problem_text(homework.problems().front());
       return workspace_.run(cmd::WarnTeacher{{problem, problem}});
     }
-    if (assessment::is_built_in_assignment(plan.assignment)) homework_.listed_as = assignment.value().title;
-    for (const assessment::AssignmentItem& item : assignment.value().items) {
-      const std::string number = item.number_and_id().substr(0, item.number_and_id().find(' '));
-      homework_.items.push_back({base::printable(item_label(item, number, i18n::Language::kZh)),
-                                 base::printable(item_label(item, number, i18n::Language::kEn))});
-    }
+    homework_ = homework.value();
   }
 
   lecture::Plan plan_;
-  HomeworkSlide homework_;
+  lecture::HomeworkSlide homework_;
 };
 
-/// The audience's overview has no text for the steps to come.
+/// The audience's overview has no text for a step that would give an answer away.
 void draw_selected_step(const Frame& frame) {
   const auto& overview = frame.model<Overview>();
   const OverviewPart& part = overview.parts[overview.selected.part];

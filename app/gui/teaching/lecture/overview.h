@@ -13,13 +13,15 @@
 namespace lockstep::gui {
 
 class Panel;
+struct PreviewedLesson;
 
 struct OverviewStep {
   std::optional<size_t> index;  ///< on the route or in the lesson; nullopt: the comparison
   i18n::Text text;              ///< plain
   i18n::Text kind;              ///< "Question", "Vote" or empty
-  /// The audience may see the text. That of a step still to come could answer a question.
-  bool is_public = false;
+  /// The number of an earlier step whose answer is still to come, and which the text or the picture would give away.
+  std::optional<size_t> spoils = {};
+  std::optional<size_t> stop = {};  ///< in the part's script, which has its picture
 };
 
 struct OverviewPart {
@@ -28,6 +30,7 @@ struct OverviewPart {
   std::string file = {};                  ///< empty for a text slide, and for a part without slides
   std::vector<OverviewStep> steps = {};   ///< empty unless it is a lesson
   std::optional<size_t> text_slide = {};  ///< its part in the lecture plan
+  std::shared_ptr<const PreviewedLesson> lesson = {};
 };
 
 struct OverviewPlace {

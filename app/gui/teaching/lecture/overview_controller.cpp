@@ -14,6 +14,7 @@
 #include "gui/teaching/lecture/overview.h"
 #include "gui/teaching/lecture/resume.h"
 #include "gui/teaching/lecture/slide_position.h"
+#include "gui/teaching/lecture/step_preview.h"
 
 namespace lockstep::gui {
 namespace {
@@ -99,6 +100,8 @@ class OverviewController final : public Controller {
     const bool on_route = shown.segment().has_value();
     const bool is_current = &shown == &document();
     const course::Lesson& lesson = *shown.lesson();
+    part.lesson = std::make_shared<const PreviewedLesson>(lesson);
+    std::vector<course::StepPlace> listed;
     for (const course::StepPlace& place : course::steps_around(lesson, shown_place(shown))) {
       const course::Beat& step = course::step_at(lesson, place);
       if (!on_route && shown.session()->lesson().beats[place.step].omitted) continue;
@@ -107,17 +110,32 @@ class OverviewController final : public Controller {
       if (is_current && !is_ahead) overview_.current.step = part.steps.size();
       const bool is_presented =
           workspace_.models.get<LectureStatus>().presented.contains(lecture::step_digest(lesson, step));
-      const i18n::Text& told = view_.presenter.narrates || step.headline.en.empty() ? step.text : step.headline;
+      const i18n::Text& told = step.headline.en.empty() ? step.text : step.headline;
       const i18n::Text& text = step.predict ? step.predict->ask : told;
       part.steps.push_back({index,
                             {course::plain_text(text.zh), course::plain_text(text.en)},
                             step.predict ? question_kind(planned, part.steps.size() + 1) : i18n::Text(),
-                            is_presented && !is_ahead});
+                            is_presented && !is_ahead ? std::nullopt : spoiled_step(*part.lesson, listed, place),
+                            part.lesson->stop_of(place)});
+      listed.push_back(place);
       workspace_.fonts.want(text.zh);  // The notes window cannot add glyphs.
     }
     if (!on_route || lesson.route.compare.empty()) return;
     if (is_current && comparison_is_open(workspace_.models)) overview_.current.step = part.steps.size();
-    part.steps.push_back({std::nullopt, i18n::both("overview.comparison"), {}, true});
+    part.steps.push_back({std::nullopt, i18n::both("overview.comparison"), {}});
+  }
+
+  /// Counts among the `earlier` steps. Outside the script, any step after a question may have its answer.
+  static std::optional<size_t> spoiled_step(const PreviewedLesson& lesson,
+                                            const std::vector<course::StepPlace>& earlier,
+                                            const course::StepPlace& place) {
+    const bool is_in_script = lesson.stop_of(place).has_value();
+    const std::optional<course::StepPlace> question = lesson.answered_at(place);
+    for (size_t number = earlier.size(); number > 0; --number) {
+      const course::StepPlace& one = earlier[number - 1];
+      if (is_in_script ? one == question : course::step_at(*lesson.lesson, one).predict.has_value()) return number;
+    }
+    return std::nullopt;
   }
 
   static i18n::Text question_kind(const lecture::Part* planned, size_t number) {

@@ -1,4 +1,4 @@
-// Draws the overview over the presentation: the parts on the left, and the selected part's steps on the right.
+// Draws the overview over the presentation: the parts, the selected part's steps, and the picture of one step.
 #include <algorithm>
 #include <cmath>
 #include <string>
@@ -8,6 +8,7 @@
 #include "gui/model/panel.h"
 #include "gui/teaching/lecture/overview.h"
 #include "gui/teaching/lecture/resume.h"
+#include "gui/teaching/lecture/step_preview.h"
 #include "gui/widgets/button_row.h"
 #include "gui/widgets/flow.h"
 #include "gui/widgets/page_keys.h"
@@ -35,17 +36,22 @@ class OverviewPanel {
     const scene::Rect room = rect.inset(ui.em(1));
     ui.text(frame.word("overview.title"), {room.x + ui.em(1), room.y, room.w, ui.em(2)}, kTitleText);
     const float footer = ui.row_height() + ui.em(0.6F);
-    const scene::Rect parts = {room.x, room.y + ui.em(2.6F), std::round(0.42F * room.w), room.h - ui.em(2.6F) - footer};
-    const scene::Rect steps = {parts.right() + ui.em(1), parts.y, room.w - parts.w - ui.em(1), parts.h};
+    const float preview = room.w >= ui.em(kWithPreviewEm) ? std::round(kPreviewShare * room.w) : 0;
+    const float lists = room.w - preview;
+    const scene::Rect parts = {room.x, room.y + ui.em(2.6F), std::round(0.42F * lists), room.h - ui.em(2.6F) - footer};
+    const scene::Rect steps = {parts.right() + ui.em(1), parts.y, lists - parts.w - ui.em(1), parts.h};
     draw_edge(ui, {parts.x, parts.y, parts.w + ui.em(0.5F), parts.h}, Edge::kRight);
     draw_parts(frame, ui, parts);
-    draw_steps(frame, ui, steps);
+    const size_t pointed = draw_steps(frame, ui, steps);
+    if (preview > 0) draw_preview(frame, ui, pointed, {steps.right() + ui.em(1), steps.y, preview - ui.em(1), steps.h});
     const Scroll scroll("overview buttons", {room.x, room.bottom() - ui.row_height(), room.w, footer}, 0);
     draw_buttons(frame, ui);
   }
 
  private:
   static constexpr int kScrollFrames = 2;  // A new list knows its height only in its second frame.
+  static constexpr float kWithPreviewEm = 64;
+  static constexpr float kPreviewShare = 0.4F;
 
   void select(const Frame& frame, OverviewPlace place) {
     selected_ = place;
@@ -109,13 +115,16 @@ class OverviewPanel {
     }
   }
 
-  void draw_steps(const Frame& frame, const Ui& ui, scene::Rect rect) const {
+  /// Returns the step under the moving pointer, or else the selected one.
+  size_t draw_steps(const Frame& frame, const Ui& ui, scene::Rect rect) const {
     const auto& overview = frame.model<Overview>();
     const OverviewPart& part = overview.parts[selected_.part];
     const Scroll scroll("overview steps", rect, 0);
+    size_t pointed = selected_.step;
     const auto add = [&](size_t step, RowSpec spec) {
       spec.on = step == selected_.step;
       if (draw_row(ui, std::move(spec), in_steps_)) frame.ask(cmd::JumpFromOverview{{selected_.part, step}});
+      if (ImGui::IsItemHovered() && frame.view.presenter.shows_controls) pointed = step;
     };
     if (part.steps.empty()) {
       const i18n::Key text = part.text_slide     ? "overview.slide"
@@ -126,13 +135,29 @@ class OverviewPanel {
     for (size_t i = 0; i < part.steps.size(); ++i) {
       const OverviewStep& step = part.steps[i];
       const bool is_current = selected_.part == overview.current.part && i == overview.current.step;
-      const std::string number = i18n::tr(ui.language, "lecture.step", i + 1);
-      const Style style = step.is_public ? kBodyText : kDimText;
+      const Style style = step.spoils ? kDimText : kBodyText;
       add(i, {.id = "overview/step/" + std::to_string(i + 1),
-              .text = step.is_public ? number + "  ·  " + step.text.in(ui.language) : number,
+              .text = std::to_string(i + 1) + "  " + shown_text(ui, step),
               .note = is_current ? frame.words("overview.current") : step.kind.in(ui.language),
               .style = is_current ? kStrongText : style});
     }
+    return pointed;
+  }
+
+  static std::string shown_text(const Ui& ui, const OverviewStep& step) {
+    return step.spoils ? i18n::tr(ui.language, "overview.hidden", *step.spoils) : step.text.in(ui.language);
+  }
+
+  void draw_preview(const Frame& frame, const Ui& ui, size_t index, scene::Rect rect) {
+    const OverviewPart& part = frame.model<Overview>().parts[selected_.part];
+    if (index >= part.steps.size()) return;
+    const OverviewStep& step = part.steps[index];
+    if (step.spoils || !step.stop) return;
+    const Scroll scroll("overview preview", rect, 0);
+    constexpr float kHeightShare = 0.75F;
+    preview_.draw(ui, part.lesson, *step.stop, take_row(std::round(kHeightShare * rect.h)));
+    gap(ui, 0.5F);
+    paragraph(ui, step.text.in(ui.language), kStrongText);
   }
 
   void draw_buttons(const Frame& frame, const Ui& ui) const {
@@ -147,6 +172,7 @@ class OverviewPanel {
   }
 
   OverviewPlace selected_;
+  StepPreview preview_;
   bool is_open_ = false;
   bool in_steps_ = true;  ///< the arrow keys move among the steps, not the parts
   int scrolls_ = 0;       ///< frames in which the lists still scroll to the selection

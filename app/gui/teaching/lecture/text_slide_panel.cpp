@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "course/lecture/lecture.h"
+#include "course/lecture/homework_slide.h"
 #include "gui/model/panel.h"
 #include "gui/player/stop/content.h"
 #include "gui/teaching/presenting/presenter_bar.h"
@@ -23,30 +23,20 @@ stop::Blocks text_slide_blocks(const Frame& frame, const lecture::Part& part) {
   title.runs.front().style.ink.role = scene::Role::kAccent;
   const stop::Block text = {.markdown = part.text.value_or(i18n::Text()).in(language)};
   if (!part.shows_homework) return {title, text};
-  const auto& homework = frame.model<HomeworkSlide>();
-  const bool has_link = !homework.link.empty();
+  const auto& homework = frame.model<lecture::HomeworkSlide>();
   stop::Blocks blocks = {title};
   for (const i18n::Text& item : homework.items) blocks.push_back({.runs = {{"•  ", kDimText}, {item.in(language)}}});
   blocks.push_back(text);
-  if (has_link) {
-    blocks.push_back({.runs = {{frame.words("lecture.homework.link"), kDimText}}});
-    blocks.push_back(stop::strong(homework.link, layout::Size::kSmall));
-  } else if (!homework.listed_as.in(language).empty()) {
-    blocks.push_back({.runs = {{frame.words("lecture.homework.built_in"), kDimText},
-                               {homework.listed_as.in(language), kStrongText}}});
-    blocks.push_back(
-        {.runs = {{frame.words("lecture.homework.in_browser"), kDimText}, {homework.link_form, kStrongText}}});
-  } else {
-    blocks.push_back({.runs = {{frame.words("lecture.homework.file"), kDimText}}});
-    blocks.push_back(stop::strong(homework.file_name, layout::Size::kNarration));
-  }
+  blocks.push_back({.runs = {{homework.instruction.in(language), kDimText}}});
+  blocks.push_back(stop::strong(homework.target.in(language),
+                                homework.link.empty() ? layout::Size::kNarration : layout::Size::kSmall));
   return blocks;
 }
 
 /// At the right of `room`. Returns the width that it takes.
 float draw_homework_code([[maybe_unused]] const Frame& frame, [[maybe_unused]] scene::Rect room) {
 #if LOCKSTEP_WITH_CLASSROOM
-  const std::string& link = frame.model<HomeworkSlide>().link;
+  const std::string& link = frame.model<lecture::HomeworkSlide>().link;
   const live::QrCode& code = qr_code_of(link);
   if (code.size == 0) return 0;
   constexpr float kWidthShareMax = 0.38F;

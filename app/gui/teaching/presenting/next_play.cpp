@@ -41,7 +41,7 @@ std::vector<size_t> options_to_play(const Document& document, const View& view, 
   };
   const std::optional<size_t> winner = class_choice(document, view, turn);
   add(winner);
-  for (const size_t option : planned) add(option);
+  for (const size_t option : lecture::presented_options(turn, planned)) add(option);
   if (winner) add(turn.own_option());
   return options;
 }

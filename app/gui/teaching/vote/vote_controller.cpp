@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <filesystem>
 #include <map>
-#include <ostream>
 #include <tuple>
 #include <utility>
 
@@ -23,9 +22,8 @@
 #include "gui/teaching/lecture/lecture_notes.h"
 #include "gui/teaching/lecture/resume.h"
 #include "gui/teaching/lecture/slide_position.h"
+#include "gui/teaching/vote/vote_csv.h"
 #include "gui/teaching/vote/vote_status.h"
-#include "platform/output.h"
-#include "platform/places.h"
 
 namespace lockstep::gui {
 namespace {
@@ -356,14 +354,12 @@ class VoteController final : public Controller {
     if (voting_ == nullptr && !anonymous && !view_.presents_text_slide())
       return workspace_.run(cmd::ToggleExportPanel{});  // Without votes, E exports the slide.
     if (log.empty()) return notify("vote.nothing_to_export");
-    const auto csv =
-        voting::votes_csv(log, room().log_path(), anonymous ? voting::CsvNames::kAnonymous : voting::CsvNames::kNamed);
-    if (!csv) return report(csv.problems().front());
-    const std::string path = scenario::free_name(picture::folder_of(picture::Place::kDocuments) + "/" +
-                                                 voting::dated_votes_name() + (anonymous ? "-anonymous.csv" : ".csv"));
-    const auto write = [&](std::ostream& out) { out << voting::kByteOrderMark << csv.value(); };
-    if (const auto problem = scenario::write_file(path, write)) return report(*problem);
-    notify_done("vote.exported", path);
+    const auto records = voting::read_log(log, room().log_path());
+    if (!records) return report(records.problems().front());
+    const auto path = save_votes_csv(records.value(), voting::dated_votes_name(),
+                                     anonymous ? voting::CsvNames::kAnonymous : voting::CsvNames::kNamed);
+    if (!path) return report(path.problems().front());
+    notify_done("vote.exported", path.value());
   }
 
   std::string user_folder_;

@@ -1,0 +1,38 @@
+#include "cli/slides_command.h"
+
+#include "i18n/messages.h"
+
+#if LOCKSTEP_WITH_EXPORT
+#include <filesystem>
+#include <ostream>
+
+#include "cli/lecture_command.h"
+#include "export/draw.h"
+#include "export/slide_deck.h"
+#include "platform/output.h"
+
+namespace lockstep {
+
+int slides_command(const DrawCommand& command) {
+  const scenario::Result<picture::Format> format = picture::format_of(command.out);
+  if (!format || format.value() != picture::Format::kPdf)
+    return complain({bad_argument("--out " + command.out, i18n::diagnostic("cli.draw.needs_pdf"))});
+  if (const auto wrong = scenario::output_problem(command.out)) return complain({*wrong});
+  const std::string file = lecture::find_plan(command.file);
+  std::error_code error;
+  if (file.empty() && !std::filesystem::exists(command.file, error))
+    return complain({bad_argument(command.file, i18n::diagnostic("cli.lecture.unknown"))});
+  const auto plan = lecture::load_plan(file.empty() ? command.file : file);
+  if (!plan) return complain(plan.problems());
+  const auto pdf = picture::slide_deck_of(plan.value(), {command.language, command.theme});
+  if (!pdf) return complain(pdf.problems());
+  warn_about_plan(file);
+  return exit_code_for(scenario::write_file(command.out, [&](std::ostream& out) { out << pdf.value(); }));
+}
+
+}  // namespace lockstep
+#else
+int lockstep::slides_command(const DrawCommand& /*command*/) {
+  return complain({missing_part("draw --slides", Part::kExport)});
+}
+#endif

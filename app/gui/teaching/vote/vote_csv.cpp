@@ -1,0 +1,21 @@
+#if LOCKSTEP_WITH_CLASSROOM
+#include "gui/teaching/vote/vote_csv.h"
+
+#include <ostream>
+
+#include "platform/output.h"
+#include "platform/places.h"
+
+namespace lockstep::gui {
+
+scenario::Result<std::string> save_votes_csv(const voting::LogRecords& records, const std::string& name,
+                                             voting::CsvNames names) {
+  const char* const ending = names == voting::CsvNames::kAnonymous ? "-anonymous.csv" : ".csv";
+  const std::string path = scenario::free_name(picture::folder_of(picture::Place::kDocuments) + "/" + name + ending);
+  const auto write = [&](std::ostream& out) { out << voting::kByteOrderMark << voting::votes_csv(records, names); };
+  if (const auto problem = scenario::write_file(path, write)) return *problem;
+  return path;
+}
+
+}  // namespace lockstep::gui
+#endif

@@ -1,0 +1,74 @@
+"""Reads the PDF of `lockstep draw --slides`, and the pictures in a lecture's printed notes."""
+
+import re
+import subprocess
+import unittest
+
+from commands_test import CommandTest, quote, read_json
+
+
+def letters(text):
+    return re.sub(r"\W", "", text)
+
+
+class Slides(CommandTest):
+    def pages(self, arguments):
+        self.program.output(f"draw {arguments} --slides --out slides.pdf")
+        text = subprocess.check_output(["pdftotext", "-raw", self.program.home / "slides.pdf", "-"], encoding="utf-8")
+        return text.split("\f")[:-1]
+
+    def plan(self, *parts):
+        parts = [{"minutes": 5, "notes": "Private note", **part} for part in parts]
+        return self.save({"lockstep_lecture": 3, "title": "Week 1", "minutes": 5 * len(parts), "parts": parts})
+
+    def test_every_text_slide_and_step_has_a_page_in_its_order(self):
+        parts = read_json(self.program.home / "lessons/lectures/lecture-90.json")["parts"]
+        for language in "en", "zh":
+            titles = []
+            for part in parts:
+                if "lesson" in part:
+                    steps = self.program.output(f"lecture --ids {part['lesson']} --lang {language}")
+                    titles += re.findall(r"^ ?\d+  (?!comparison)\S+ +(.*)", steps, re.M)
+                else:
+                    titles.append(part["title"][language])
+            self.assertGreater(len(titles), 80)
+            pages = self.pages(f"lecture-90 --lang {language}")
+            remaining = iter(pages)
+            for title in titles:
+                self.assertTrue(any(letters(title) in letters(page) for page in remaining), title)
+            self.assertEqual(re.findall(r"\bL\d\d\b|[(（](?:see |见 ?)?\d+\.\d[)）]|lockstep\.html", "".join(pages)), [])
+
+    def test_a_question_comes_before_its_answer_and_the_planned_options_are_played(self):
+        steps = [{"step": "session-closed", "play": ["kill-b"], "notes": "Ask."}]
+        pages = [letters(page) for page in self.pages(self.plan({"lesson": "L04", "steps": steps}))]
+        why = letters(quote("L04/steps/b-crashes/predict/why"))
+        asking = [page for page in pages if letters(quote("L04/steps/b-crashes/predict/ask")) in page]
+        self.assertEqual([why in page for page in asking], [False, True])
+        self.assertEqual(sum("CutBofffor05s" in page for page in pages), 1)
+        self.assertEqual(sum("Maketheoutagelast7seconds" in page for page in pages), 2)
+        self.assertNotIn("Privatenote", "".join(pages))
+
+    def test_a_checkpoint_and_a_code_review_have_their_slides(self):
+        text = " ".join(self.pages(self.plan({"checkpoint": "6"}, {"lesson": "R03"})))
+        self.assertGreaterEqual(text.count("✓"), 6)
+        self.assertRegex(text, r"14\s+jedis\.del\(KEY\);")
+        self.assertNotRegex(text, r"lesson L\d")
+
+    def test_bad_input_writes_nothing(self):
+        long_text = self.plan({"title": "Long", "text": "\n\n".join(["A line."] * 60)}, {"lesson": "L04"})
+        self.assertIn('/parts/0: the text of "Long" does not fit', self.error(f"draw {long_text} --slides --out a.pdf"))
+        self.assertIn("lists the plans", self.error("draw lecture-60 --slides --out a.pdf"))
+        self.assertIn(".pdf", self.error("draw lecture-45 --slides --out a.png"))
+        self.assertIn("remove --slides", self.error("draw lecture-45 --slides --handout --out a.pdf"))
+        self.assertEqual(list(self.program.home.glob("a.*")), [])
+
+    def test_printed_notes_have_a_headline_and_a_picture_for_each_step(self):
+        self.program.output(f"lecture {self.plan({'lesson': 'L04'})} --out notes.html")
+        page = (self.program.home / "notes.html").read_text(encoding="utf-8")
+        steps = re.findall(r"<figure><svg.*?</figure>\n<h3>Step (\d+): ", page, re.S)
+        self.assertEqual(steps, [str(number) for number in range(1, 12)])
+        self.assertIn("Step 2: " + quote("L04/steps/session-timer/headline"), page)
+
+
+if __name__ == "__main__":
+    unittest.main()
