@@ -211,8 +211,11 @@ class Lectures(TeachingCase):
 
     def test_printed_notes_have_every_answer_and_the_comparisons(self):
         notes = self.program.output("lecture lecture-45")
-        headline = re.escape(quote("L04/steps/start/headline"))  # It ends with a question mark too.
-        questions = re.findall(rf"^  Step \d+: (?!{headline}).*\?\n(?:    Vote.*\n)?(.*)", notes, re.M)
+        lessons = (read_json(self.home / f"lessons/{name}.json")
+                   for name in ("L03-five-steps", "L08-herd", "L04-ephemeral", "L18-gc-pause"))
+        asked = {step["predict"]["ask"]["en"] for lesson in lessons for step in lesson["steps"] if "predict" in step}
+        steps = re.findall(r"^  Step \d+: (.*)\n(?:    Vote.*\n)?(.*)", notes, re.M)
+        questions = [line for heading, line in steps if heading in asked]
         self.assertGreater(len(questions), 6)
         self.assertEqual([line for line in questions if not line.startswith("    Answer: ")], [])
         self.assertEqual(notes.count(": Compare the runs\n"), 3)

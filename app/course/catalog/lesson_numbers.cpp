@@ -5,14 +5,25 @@
 #include <utility>
 
 #include "course/lesson/letters.h"
+#include "i18n/messages.h"
 #include "scenario/reading.h"
 
 namespace lockstep::course {
 namespace {
 
-constexpr std::array<std::pair<std::string_view, std::string_view>, 2> kParentheses = {{{" (", ")"}, {"（", "）"}}};
+/// The opening and the closing parenthesis of an aside.
+std::pair<std::string, std::string> parentheses_in(i18n::Language language) {
+  const std::string aside = i18n::tr(language, "common.with_note", "", "|");
+  const size_t inside = aside.find('|');
+  return {aside.substr(0, inside), aside.substr(inside + 1)};
+}
+
 /// What a reference has besides its lesson ids.
-constexpr std::array<std::string_view, 5> kReferenceFillers = {"see ", "见", "、", ",", " "};
+std::vector<std::string> reference_fillers() {
+  const i18n::Text see = i18n::both("lecture.see_lesson");
+  const i18n::Text separator = i18n::both("common.list_separator");
+  return {see.en, see.zh, separator.en, separator.zh, " "};
+}
 
 /// Whether the character at `at` makes its neighbor part of a file name, a link or a quoted value.
 bool joins_id(const std::string& text, size_t at) {
@@ -54,6 +65,7 @@ std::string LessonNumbers::replace_ids(std::string text) const {
 }
 
 bool LessonNumbers::is_reference(std::string_view aside) const {
+  static const std::vector<std::string> kFillers = reference_fillers();
   bool names_lesson = false;
   for (size_t begin = 0; begin < aside.size();) {
     size_t end = begin;
@@ -63,15 +75,16 @@ bool LessonNumbers::is_reference(std::string_view aside) const {
       begin = end;
       continue;
     }
-    const auto* const filler = std::find_if(kReferenceFillers.begin(), kReferenceFillers.end(),
-                                            [&](std::string_view one) { return aside.substr(begin).starts_with(one); });
-    if (filler == kReferenceFillers.end()) return false;
+    const auto is_next = [&](const std::string& filler) { return aside.substr(begin).starts_with(filler); };
+    const auto filler = std::find_if(kFillers.begin(), kFillers.end(), is_next);
+    if (filler == kFillers.end()) return false;
     begin += filler->size();
   }
   return names_lesson;
 }
 
 std::string LessonNumbers::without_references(std::string text) const {
+  static const std::array kParentheses = {parentheses_in(i18n::Language::kEn), parentheses_in(i18n::Language::kZh)};
   for (const auto& [opening, closing] : kParentheses) {
     for (size_t begin = text.find(opening); begin != std::string::npos; begin = text.find(opening, begin)) {
       const size_t inside = begin + opening.size();

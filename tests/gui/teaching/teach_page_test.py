@@ -91,7 +91,8 @@ class AfterClass(Case):
         self.drive([{"drop": "lessons/lectures/homework-45-v3.json"}], see("homework/name"), press("page/close"),
                    see("home/continue"),
                    press("area/teach"), [{"scroll": ["teach/lecture-45", -60]}],
-                   press("teach/homework", "homework/built-in/homework-45-v3", "page/close"), see("teach/homework"))
+                   press("teach/homework", "homework/back", "homework/built-in/homework-45-v3", "page/close"),
+                   see("teach/homework"))
 
     def test_i_do_not_know_is_no_misconception(self):
         unknown = press("checkpoint/skip", "dialog/confirm")
