@@ -65,7 +65,7 @@ class Slides(CommandTest):
     def test_printed_notes_have_a_headline_and_a_picture_for_each_step(self):
         self.program.output(f"lecture {self.plan({'lesson': 'L04'})} --out notes.html")
         page = (self.program.home / "notes.html").read_text(encoding="utf-8")
-        steps = re.findall(r"<figure><svg.*?</figure>\n<h3>Step (\d+): ", page, re.S)
+        steps = re.findall(r"<h3>Step (\d+): .*</h3>\n<figure><svg", page)
         self.assertEqual(steps, [str(number) for number in range(1, 12)])
         self.assertIn("Step 2: " + quote("L04/steps/session-timer/headline"), page)
 

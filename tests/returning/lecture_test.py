@@ -386,6 +386,24 @@ class Changes(LectureCase):
         self.assertIsNone(ann.vote(0))
         self.assertTrue(teacher.see("1 of 1 have voted").shows("Lesson step 2 of"))
 
+    def test_the_teach_page_has_the_votes_of_a_killed_lecture(self):
+        teacher = self.teacher
+        room = Room(teacher.present("lecture-45 --vote"))
+        voters = [Voter(room, name) for name in ("Ann", "Bo", "Cy")]
+        teacher.jump(5, 8)
+        teacher.turn(NEXT)
+        for voter, option in zip(voters, (2, 2, 0)):
+            self.assertIsNone(voter.vote(option))
+        teacher.turn(NEXT, NEXT, NEXT)
+        self.assertEqual(voters[0].ballot()["answer"], 2)
+        teacher.kill()
+        teacher.launch()
+        teacher.see("lecture/resume")
+        teacher.press("Escape")
+        teacher.click("area/teach")
+        teacher.scroll_to("teach/votes/1/1")
+        self.assertTrue(teacher.see("2 of 3 correct").shows("What state will B's session be in"))
+
     def test_a_second_window_a_damaged_file_and_fresh(self):
         teacher, command = self.teacher, "L08 --vote"
         link = teacher.present(command)

@@ -145,17 +145,16 @@ std::string notes_html(const std::vector<NoteLine>& lines, i18n::Language langua
       "body { font: 11pt/1.45 sans-serif; max-width: 46em; margin: 2em auto; }\n"
       "h2 { font-size: 13pt; border-bottom: 1px solid; margin: 1.4em 0 .4em; }\n"
       "h3 { font-size: 11pt; margin: .8em 0 .2em; }\n"
-      "h2, h3, figure { clear: both; }\n"
-      "figure { float: right; width: 42%; margin: .4em 0 .4em 1em; border: 1px solid #bbb; break-inside: avoid; }\n"
-      "figure + h3 { clear: none; padding-top: .4em; }\n"
+      "h2, h3 { clear: both; }\n"
+      "figure { float: right; width: 42%; margin: 0 0 .8em 1em; border: 1px solid #bbb; break-inside: avoid; }\n"
       "svg { display: block; width: 100%; height: auto; }\n"
       "h2, h3, strong { break-after: avoid; }\n"
       "strong { display: table; border: 1px solid; padding: 0 .5em; }\n"
       "p { margin: .2em 0; break-inside: avoid; }\n";
   base::Html body = "\n";
   for (const NoteLine& line : lines) {
-    if (!line.picture.empty()) body += base::element("figure", base::Html::raw(line.picture)) + "\n";
     body += base::element(kTags.at(static_cast<size_t>(line.kind)), base::printable(line.text)) + "\n";
+    if (!line.picture.empty()) body += base::element("figure", base::Html::raw(line.picture)) + "\n";
   }
   return base::html_document(language, lines.front().text, base::element("style", base::Html::raw(kStyle)), body);
 }
