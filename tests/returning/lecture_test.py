@@ -226,7 +226,9 @@ class WholeLecture(LectureCase):
                 self.assertEqual((screen.illegible, [line for line in lines if not line["whole"]]), ("", []))
                 self.assertGreaterEqual(min(line["px"] for line in lines), 24, screen.texts)
                 teacher.press("l")
-        self.assertTrue(screen.shows("#homework=homework-90-v3"))
+        homework = json.loads((teacher.home / "lessons/lectures/homework-90-v3.json").read_text(encoding="utf-8"))
+        self.assertTrue(screen.shows(homework["title"]["zh"]))
+        self.assertFalse(screen.shows("#homework"))
 
 
 class PhoneInABrowser(LectureCase):
@@ -397,7 +399,7 @@ class Changes(LectureCase):
         teacher.turn(NEXT, NEXT, NEXT)
         self.assertEqual(voters[0].ballot()["answer"], 2)
         teacher.kill()
-        teacher.launch()
+        teacher.launch("--lang en")
         teacher.see("lecture/resume")
         teacher.press("Escape")
         teacher.click("area/teach")
