@@ -36,7 +36,8 @@ class Slides(CommandTest):
             remaining = iter(pages)
             for title in titles:
                 self.assertTrue(any(letters(title) in letters(page) for page in remaining), title)
-            self.assertEqual(re.findall(r"\bL\d\d\b|[(（](?:see |见 ?)?\d+\.\d[)）]|lockstep\.html", "".join(pages)), [])
+            references = r"\bL\d\d\b|[(（](?:see |见 ?)?\d+\.\d[)）]|lockstep\.html"
+            self.assertEqual(re.findall(references, "".join(pages)), [])
 
     def test_a_question_comes_before_its_answer_and_the_planned_options_are_played(self):
         steps = [{"step": "session-closed", "play": ["kill-b"], "notes": "Ask."}]

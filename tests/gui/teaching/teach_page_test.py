@@ -40,7 +40,8 @@ class Projector(Case):
     def test_the_homework_slide_has_an_address_only_once_the_teacher_has_entered_the_site(self):
         edit = [{"scroll": ["teach/lecture-45", -60]}] + press("teach/site/edit")
         self.drive(LECTURE, jump(9, 1), see("Homework, and choose"), not_see("lockstep.html"),
-                   not_see("slide/code"), keys("escape"), edit, enter("example.org"), see("give the address of a hosted"),
+                   not_see("slide/code"), keys("escape"), edit,
+                   enter("example.org"), see("give the address of a hosted"),
                    press("teach/site/cancel", "teach/site/edit"), enter(SITE), see(f"homework at {SITE}"),
                    [{"scroll": ["teach/site/edit", 60]}], press("teach/lecture-45"), jump(9, 1),
                    see(f"slide/code*{SITE}#homework=homework-45-v3"), LEGIBLE)
