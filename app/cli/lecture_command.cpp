@@ -97,6 +97,8 @@ void check_plan_file(const std::string& file, i18n::Language language, TeachingF
     return;
   }
   const lecture::Findings findings = lecture::check_plan(plan.value());
+  report.unreadable.insert(report.unreadable.end(), findings.broken.begin(), findings.broken.end());
+  if (!findings.broken.empty()) return;
   const std::vector<scenario::Problem>& problems = findings.errors;
   report.passed = report.passed && problems.empty();
   report.text += i18n::tr(language, problems.empty() ? "cli.check.plan_passes" : "cli.check.plan_fails",

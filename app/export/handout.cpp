@@ -61,7 +61,7 @@ struct Booklet {
     const trace::Language language = lesson->only_language.value_or(options.language);
     const bool is_lectured = options.lecture_votes.contains(lesson->file);
     std::vector<Content> pages = pages_of(lesson, options);
-    if (is_lectured && pages.size() > 1) {
+    if (is_lectured && pages.size() > 1 && !lesson->summary.en.empty()) {
       Content& last = pages.back();
       last.parts.front().heading = last.id + "  " + last.title;
       summaries.insert(summaries.end(), last.parts.begin(), last.parts.end());

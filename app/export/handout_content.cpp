@@ -83,7 +83,7 @@ class Writer {
       add_programs(pages.back(), 0, script_.steps.size() - 1);
     }
     if (!is_lectured()) add_prerequisites(pages.front());
-    if (!checkpoint_) pages.push_back(summary_page());
+    if (!checkpoint_ && !lesson_.summary.en.empty()) pages.push_back(summary_page());
     return pages;
   }
 

@@ -53,13 +53,20 @@ bool is_built_in_assignment(const std::string& file) {
   return std::filesystem::equivalent(path, built_in_assignment(base::path_text(path.stem())), error);
 }
 
+std::string assignment_named_in(const std::string& plan, const std::string& name) {
+  const std::string beside = base::path_text(std::filesystem::path(plan).parent_path() / name);
+  std::error_code error;
+  if (std::filesystem::exists(beside, error) || name.contains('/')) return beside;
+  const std::string built_in = built_in_assignment(base::path_text(std::filesystem::path(name).stem()));
+  return built_in.empty() ? beside : built_in;
+}
+
 scenario::Result<std::string> assignment_of_plan(const std::string& plan) {
   const auto content = read_teaching_file(plan, course::FileKind::kLecture);
   if (!content) return content.problems();
   if (!content.value().contains("assignment"))
     return scenario::Problem{plan, "", i18n::diagnostic("cli.assignment.plan_has_none")};
-  const auto name = content.value().at("assignment").get<std::string>();
-  return base::path_text(std::filesystem::path(plan).parent_path() / name);
+  return assignment_named_in(plan, content.value().at("assignment"));
 }
 
 std::vector<StoredAssignment> built_in_assignments() {

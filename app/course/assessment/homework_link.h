@@ -19,6 +19,8 @@ std::string assignment_replaced_by(const std::string& name);
 bool is_built_in_assignment(const std::string& file);
 /// The file of a lecture plan's assignment. The plan's lessons are not loaded, and need not exist.
 scenario::Result<std::string> assignment_of_plan(const std::string& plan);
+/// The file that a plan's "assignment" names: the one beside the plan, or else a built-in one.
+std::string assignment_named_in(const std::string& plan, const std::string& name);
 /// The assignments of the built-in lectures, in the lectures' order.
 std::vector<StoredAssignment> built_in_assignments();
 

@@ -58,7 +58,11 @@ scenario::Result<nlohmann::json> parse_teaching_file(const std::string& text, co
     return *newer;
   std::vector<scenario::Problem> problems;
   if (kind == course::FileKind::kLecture) problems = lecture::convert_old_plan(content.value(), path);
-  if (problems.empty()) problems = scenario::check_against_schema(content.value(), format.schema, place);
+  if (!problems.empty()) return problems;
+  problems = scenario::check_against_schema(content.value(), format.schema, place);
+  // A plan's parts are checked when they are read, so that a broken one leaves the others usable.
+  if (kind == course::FileKind::kLecture)
+    std::erase_if(problems, [](const scenario::Problem& problem) { return problem.pointer.starts_with("/parts/"); });
   if (!problems.empty()) return problems;
   return content;
 }

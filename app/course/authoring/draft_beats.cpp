@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "base/place.h"
@@ -86,49 +87,58 @@ std::string names_of(const trace::Trace& run, Language language) {
 }
 
 /// "session-expired", or "acquired-2" for the second step of that kind.
-std::string step_id_for(const Event& event, const json& earlier) {
+std::string step_id_for(const Event& event, const std::vector<Beat>& earlier) {
   std::string kind(trace::name_of(event.kind));
   std::replace(kind.begin(), kind.end(), '_', '-');
   std::string id = kind;
-  const auto has_id = [&](const json& step) { return step.at("id") == id; };
+  const auto has_id = [&](const Beat& step) { return step.id == id; };
   for (int32_t number = 2; std::any_of(earlier.begin(), earlier.end(), has_id); ++number)
     id = kind + "-" + std::to_string(number);
   return id;
 }
 
-json first_beat(const trace::Trace& run) {
-  const std::string count = std::to_string(run.header().scenario.clients.size());
-  const Text ask = to_write("draft.hint.introduction");
-  const Text names = {names_of(run, Language::kZh), names_of(run, Language::kEn)};
-  return {{"id", "start"}, {"text", text_to_json(i18n::both("draft.first_step", count, names, ask))}};
-}
-
-json last_beat(const trace::Ending& ending) {
-  const Text ask = to_write("draft.hint.variant");
-  const Text reason = {trace::words_of(ending, Language::kZh), trace::words_of(ending, Language::kEn)};
-  return {{"id", "end"}, {"text", text_to_json(i18n::both("draft.last_step", reason, ask))}, {"at_end", true}};
+Beat step_of_run(std::string id, const Text& text, Moment moment) {
+  Beat step;
+  step.id = std::move(id);
+  step.text = text;
+  step.moment = std::move(moment);
+  return step;
 }
 
 }  // namespace
 
-json draft_beats(const trace::Trace& run, const trace::Ending& ending) {
-  json beats = json::array({first_beat(run)});
-  const Text ask = to_write("draft.hint.explanation");
+std::vector<Beat> steps_of_run(const trace::Trace& run, const trace::Ending& ending) {
+  const std::string count = std::to_string(run.header().scenario.clients.size());
+  const Text names = {names_of(run, Language::kZh), names_of(run, Language::kEn)};
+  std::vector<Beat> steps = {step_of_run("start", i18n::both("draft.first_step", count, names), {})};
   int64_t from = trace::kNoEvent;
   for (const int64_t index : deciding_moments(run)) {
     const std::vector<scenario::Condition> until = play::cue(run, from, index);
     if (until.empty()) continue;
     const Event event = run.event(index);
-    json beat = {{"text", text_to_json({sentence_of(event, Language::kZh) + ask.zh,
-                                        sentence_of(event, Language::kEn) + " " + ask.en})}};
-    beat["id"] = step_id_for(event, beats);
-    const std::string focus = focus_of(event, run.snapshot(index));
-    if (!focus.empty()) beat["focus"] = focus;
-    for (const scenario::Condition& condition : until) beat["until"].push_back(scenario::condition_to_json(condition));
-    beats.push_back(std::move(beat));
+    const Text text = {sentence_of(event, Language::kZh), sentence_of(event, Language::kEn)};
+    steps.push_back(step_of_run(step_id_for(event, steps), text, {.until = until}));
+    steps.back().focus = focus_of(event, run.snapshot(index));
     from = index;
   }
-  beats.push_back(last_beat(ending));
+  const Text reason = {trace::words_of(ending, Language::kZh), trace::words_of(ending, Language::kEn)};
+  steps.push_back(step_of_run("end", i18n::both("draft.last_step", reason), {.at_end = true}));
+  return steps;
+}
+
+json draft_beats(const trace::Trace& run, const trace::Ending& ending) {
+  json beats = json::array();
+  for (const Beat& step : steps_of_run(run, ending)) {
+    Text ask = to_write("draft.hint.explanation");
+    if (beats.empty()) ask = to_write("draft.hint.introduction");
+    if (step.moment.at_end) ask = to_write("draft.hint.variant");
+    json beat = {{"id", step.id}, {"text", text_to_json({step.text.zh + ask.zh, step.text.en + " " + ask.en})}};
+    if (!step.focus.empty()) beat["focus"] = step.focus;
+    if (step.moment.at_end) beat["at_end"] = true;
+    for (const scenario::Condition& condition : step.moment.until)
+      beat["until"].push_back(scenario::condition_to_json(condition));
+    beats.push_back(std::move(beat));
+  }
   return beats;
 }
 

@@ -18,6 +18,8 @@ Text to_write(i18n::Key hint);
 nlohmann::json plain_scenario(const scenario::Scenario& scenario);
 
 /// The story of a run: its start, its deciding moments, its end.
+std::vector<Beat> steps_of_run(const trace::Trace& run, const trace::Ending& ending);
+/// The same for a lesson's file, with what its author has yet to write.
 nlohmann::json draft_beats(const trace::Trace& run, const trace::Ending& ending);
 
 /// What was seen in the run, and what breaks it. `scenario` is the JSON that variants are patches of.

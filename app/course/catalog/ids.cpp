@@ -4,6 +4,7 @@
 
 #include "course/authoring/own_lessons.h"
 #include "course/catalog/ids.h"
+#include "course/lecture/part_address.h"
 #include "course/lesson/reading.h"
 #include "course/lesson/single_language.h"
 #include "i18n/messages.h"
@@ -82,6 +83,7 @@ std::vector<std::string> files_with_id(const std::string& id) {
 }
 
 std::string progress_key(const std::string& id, const std::string& file) {
+  if (lecture::is_part_address(file)) return progress_key(id, lecture::file_of_address(file));
   const std::string original = built_in_file(id);
   if (original.empty() || file.empty() || file == original) return id;
   std::error_code error;

@@ -9,6 +9,7 @@
 
 #include "base/paths.h"
 #include "course/assessment/checkpoint_lesson.h"
+#include "course/lecture/part_address.h"
 #include "course/lesson/file_kind.h"
 #include "course/lesson/reading.h"
 #include "course/lesson/scenario_claims.h"
@@ -145,6 +146,7 @@ Result<Scenario> scenario_among(const std::vector<T>& list, const std::string& i
 
 Result<Opened> open_file(const std::string& path) {
   if (path.starts_with(kCheckpointScheme)) return open_lesson(checkpoint_lesson(path));
+  if (lecture::is_part_address(path)) return open_lesson(load_lesson(path));
   const bool standard = path == "-";
   const std::string name = standard ? "standard input" : path;
   if (standard && base::kWindowsPaths) return open_standard_input(name);

@@ -48,14 +48,14 @@ scenario::Result<course::Checkpoint> planned_paper(const nlohmann::json& value, 
   return course::make_checkpoint(course::with_edition(chapter.value(), edition), seed);
 }
 
-scenario::Result<std::vector<Part>> checkpoint_parts(Part part, const nlohmann::json& value,
+scenario::Result<std::vector<Part>> checkpoint_parts(const nlohmann::json& value,
                                                      const scenario::Place& place, Findings& findings) {
   const auto paper = planned_paper(value, place);
   if (!paper) return paper.problems();
   nlohmann::json steps = value.value("steps", nlohmann::json::array());
   if (steps.empty()) {
     for (const course::CheckpointQuestion& question : paper.value().questions)
-      steps.push_back({{"step", question.id}, {"vote", "once"}, {"notes", ""}});
+      steps.push_back({{"step", question.id}, {"vote", "once"}});
   }
   std::vector<Part> parts;
   for (size_t index = 0; index < steps.size(); ++index) {
@@ -66,13 +66,13 @@ scenario::Result<std::vector<Part>> checkpoint_parts(Part part, const nlohmann::
     if (!address) return address.problems();
     const auto lesson = course::checkpoint_lesson(course::address_text(address.value()));
     if (!lesson) return lesson.problems();
+    Part part;
     part.lesson = std::make_shared<const course::Lesson>(lesson.value());
     part.title = part.lesson->title;
     part.label = part.lesson->id;
     part.questions = assessment::lesson_questions(*part.lesson);
     part.steps = {step_note_from_json(step, 1, at, findings)};  // The question is the only step of its lesson.
     parts.push_back(part);
-    part.notes = {};
   }
   return parts;
 }

@@ -3,18 +3,14 @@
 #include <algorithm>
 #include <filesystem>
 #include <nlohmann/json.hpp>
-#include <utility>
 
-#include "base/paths.h"
 #include "base/place.h"
 #include "base/utf8.h"
 #include "course/assessment/assignment.h"
 #include "course/assessment/teaching_file.h"
-#include "course/catalog/ids.h"
-#include "course/catalog/lesson_numbers.h"
-#include "course/catalog/lesson_reference.h"
 #include "course/lecture/checkpoint_parts.h"
 #include "course/lecture/plan_conversion.h"
+#include "course/lecture/plan_reader.h"
 #include "course/lecture/saved_slide.h"
 #include "course/lecture/step_notes.h"
 #include "course/lesson/lesson_layout.h"
@@ -27,69 +23,11 @@
 namespace lockstep::lecture {
 namespace {
 
-using assessment::text_in_any_language;
-
-std::string beside(const std::string& file, const std::string& name) {
-  return base::path_text(std::filesystem::path(file).parent_path() / name);
-}
-
-scenario::Result<Part> with_text_slide(Part part, const nlohmann::json& value, const scenario::Place& place) {
-  part.shows_homework = value.value("homework", false);
-  if (!value.contains("text") && !part.shows_homework) return part;
-  const i18n::Text text = value.contains("text") ? text_in_any_language(value.at("text")) : i18n::Text();
-  const nlohmann::json languages = value.value("text", nlohmann::json::object());
-  for (const auto& [language, markdown] : languages.items()) {
-    if (const auto wrong = course::markup_problem(markdown.get<std::string>()))
-      return place.at("text").at(language).problem(*wrong);
-  }
-  part.text = text;
-  return part;
-}
-
-scenario::Result<course::Lesson> planned_lesson(const nlohmann::json& value, const scenario::Place& place) {
-  const auto name = value.at("lesson").get<std::string>();
-  if (const std::string id = course::referenced_id(name); id != name)
-    return place.at("lesson").problem(i18n::diagnostic("lecture.error.lesson_number", name, id));
-  const std::vector<std::string> files =
-      name.ends_with(".json") ? std::vector{beside(place.file, name)} : course::files_with_id(name);
-  if (files.size() != 1) return place.at("lesson").problem(i18n::diagnostic("lecture.error.lesson", name));
-  return course::load_lesson(files.front());
-}
-
-scenario::Result<Part> part_from_json(const nlohmann::json& value, const scenario::Place& place, Findings& findings) {
-  const bool has_text = value.contains("title") || value.contains("text") || value.contains("homework");
-  const size_t kinds = value.count("lesson") + value.count("checkpoint") + (has_text ? 1 : 0);
-  const bool is_faulty_text = has_text && (!value.contains("title") || value.contains("steps"));
-  const bool has_stray_key = (value.contains("seed") || value.contains("edition")) && !value.contains("checkpoint");
-  if (kinds != 1 || is_faulty_text || has_stray_key) return place.problem(i18n::diagnostic("lecture.error.part"));
-  Part part = {.minutes = value.at("minutes").get<int32_t>(), .notes = text_in_any_language(value.at("notes"))};
-  if (value.contains("checkpoint")) return part;
-  if (value.contains("title")) {
-    part.title = text_in_any_language(value.at("title"));
-    return with_text_slide(std::move(part), value, place);
-  }
-  const auto lesson = planned_lesson(value, place);
-  if (!lesson) return lesson.problems();
-  part.lesson = std::make_shared<const course::Lesson>(lesson.value());
-  part.title = part.lesson->title;
-  const std::string& id = part.lesson->id;
-  part.label = course::progress_key(id, part.lesson->file) == id ? course::number_and_id(id) : id;
-  part.questions = assessment::lesson_questions(*part.lesson);
-  const std::vector<course::StepPlace> steps = course::script_steps(*part.lesson);
-  for (assessment::ScoredQuestion& question : part.questions) {
-    const auto is_up_to_question = [&](const course::StepPlace& step) {
-      return assessment::question_number(*part.lesson, step) <= question.number;
-    };
-    question.number = static_cast<size_t>(std::count_if(steps.begin(), steps.end(), is_up_to_question));
-  }
-  part.steps = step_notes_from_json(value.value("steps", nlohmann::json::array()), part, place.at("steps"), findings);
-  return part;
-}
-
 size_t seconds_needed(const Part& part) {
   constexpr size_t kStepSeconds = 30;  // also for a question that is answered aloud
   constexpr size_t kVoteSeconds = 60;
   constexpr size_t kDiscussionSeconds = 90;
+  if (part.lesson == nullptr) return 0;
   size_t seconds = kStepSeconds * (slide_ids(*part.lesson).size() + part.questions.size());
   for (const StepNote& note : part.steps) {
     if (note.votes != Votes::kNone) seconds += kVoteSeconds;
@@ -98,8 +36,8 @@ size_t seconds_needed(const Part& part) {
   return seconds;
 }
 
-/// An estimate for a projector of 1280x720, where a long slide has text of 21 px.
-bool fits_on_slide(const std::string& markdown) {
+/// A long slide has text of 21 px.
+bool fits_in_lines(const std::string& markdown) {
   constexpr size_t kColumns = 100;  // A Chinese character takes two.
   constexpr size_t kLines = 14;
   size_t lines = 0;
@@ -121,7 +59,7 @@ const assessment::ScoredQuestion* Part::question_at(size_t step) const {
 
 std::vector<std::string> Findings::as_warnings() const {
   std::vector<std::string> lines;
-  for (const auto* problems : {&errors, &warnings}) {
+  for (const auto* problems : {&broken, &errors, &warnings}) {
     for (const scenario::Problem& problem : *problems)
       lines.push_back(i18n::diagnostic("check.warning", scenario::describe(problem)));
   }
@@ -173,36 +111,21 @@ std::vector<scenario::Problem> convert_old_plan(nlohmann::json& root, const std:
   return migration::convert_lecture_plan(root, path, {lesson, questions});
 }
 
+int32_t minutes_needed(std::span<const Part> parts) {
+  constexpr size_t kSecondsPerMinute = 60;
+  size_t seconds = 0;
+  for (const Part& part : parts) seconds += seconds_needed(part);
+  return std::max(1, static_cast<int32_t>((seconds + kSecondsPerMinute - 1) / kSecondsPerMinute));
+}
+
 scenario::Result<Plan> load_plan(const std::string& path) {
   const auto content = assessment::read_teaching_file(path, course::FileKind::kLecture);
   if (!content) return content.problems();
-  const nlohmann::json& root = content.value();
-  Plan plan = {
-      .file = path, .title = text_in_any_language(root.at("title")), .minutes = root.at("minutes").get<int32_t>()};
-  if (root.contains("assignment")) plan.assignment = beside(path, root.at("assignment").get<std::string>());
-  const scenario::Place parts{path, "/parts"};
-  for (size_t entry = 0; entry < root.at("parts").size(); ++entry) {
-    const nlohmann::json& value = root.at("parts").at(entry);
-    const scenario::Place place = parts.at(entry);
-    auto part = part_from_json(value, place, plan.findings);
-    if (!part) return part.problems();
-    if (part.value().shows_homework && plan.assignment.empty())
-      return place.at("homework").problem(i18n::diagnostic("lecture.error.homework"));
-    part.value().entry = entry;
-    if (!plan.parts.empty()) part.value().start = plan.parts.back().start + plan.parts.back().minutes;
-    const auto expanded = value.contains("checkpoint") ? checkpoint_parts(part.value(), value, place, plan.findings)
-                                                       : std::vector{part.value()};
-    if (!expanded) return expanded.problems();
-    for (const Part& one : expanded.value()) {
-      // The presenter finds its place in the list by the lesson's file.
-      if (one.lesson != nullptr && plan.part_with_lesson(one.lesson->file))
-        return place.problem(i18n::diagnostic("homework.error.repeated", one.lesson->id));
-      plan.parts.push_back(one);
-    }
-  }
-  if (std::none_of(plan.parts.begin(), plan.parts.end(), [](const Part& part) { return part.lesson != nullptr; }))
-    return parts.problem(i18n::diagnostic("lecture.error.no_lesson"));
-  return plan;
+  Plan plan = PlanReader().read(content.value(), path);
+  if (std::any_of(plan.parts.begin(), plan.parts.end(), [](const Part& part) { return part.lesson != nullptr; }))
+    return plan;
+  if (!plan.findings.broken.empty()) return plan.findings.broken;
+  return scenario::Problem{path, "/parts", i18n::diagnostic("lecture.error.no_lesson")};
 }
 
 std::vector<std::string> plan_files(const std::string& folder) {
@@ -223,27 +146,34 @@ std::string find_plan(const std::string& word) {
   return assessment::kind_of_file(file) == course::FileKind::kLecture ? file : "";
 }
 
+std::span<const Part> parts_of_entry(const Plan& plan, size_t entry) {
+  const auto is_of_entry = [&](const Part& part) { return part.entry == entry; };
+  const auto first = std::find_if(plan.parts.begin(), plan.parts.end(), is_of_entry);
+  const auto count = static_cast<size_t>(std::count_if(first, plan.parts.end(), is_of_entry));
+  return std::span(plan.parts).subspan(static_cast<size_t>(first - plan.parts.begin()), count);
+}
+
+bool fits_on_slide(const i18n::Text& markdown) { return fits_in_lines(markdown.en) && fits_in_lines(markdown.zh); }
+
 Findings check_plan(const Plan& plan) {
   Findings findings = plan.findings;
   std::vector<scenario::Problem>& problems = findings.errors;
-  const int32_t total = plan.parts.back().start + plan.parts.back().minutes;
-  if (total != plan.minutes)
-    problems.push_back({plan.file, "/minutes", i18n::diagnostic("lecture.error.total", total, plan.minutes)});
-  size_t seconds = 0;
-  for (size_t i = 0; i < plan.parts.size(); ++i) {
-    const Part& part = plan.parts[i];
-    const scenario::Place place = scenario::Place{plan.file, "/parts"}.at(part.entry);
-    if (part.lesson != nullptr) seconds += seconds_needed(part);
-    if (i + 1 < plan.parts.size() && plan.parts[i + 1].start == part.start) continue;  // The checkpoint goes on.
-    constexpr size_t kSecondsPerMinute = 60;
-    const size_t needed = (seconds + kSecondsPerMinute - 1) / kSecondsPerMinute;
-    seconds = 0;
-    if (part.lesson != nullptr && needed > static_cast<size_t>(part.minutes)) {
+  const bool has_estimates =
+      std::any_of(plan.parts.begin(), plan.parts.end(), [](const Part& part) { return part.is_estimated; });
+  if (plan.end() > plan.minutes || (plan.end() < plan.minutes && !has_estimates)) {
+    findings.warnings.push_back(
+        {plan.file, "/minutes", i18n::diagnostic("lecture.warning.total", plan.end(), plan.minutes)});
+  }
+  for (size_t entry = 0; entry <= plan.parts.back().entry; ++entry) {
+    const std::span<const Part> parts = parts_of_entry(plan, entry);
+    const Part& part = parts.front();
+    const scenario::Place place = scenario::Place{plan.file, "/parts"}.at(entry);
+    if (const int32_t needed = minutes_needed(parts); part.lesson != nullptr && needed > part.minutes) {
       const std::string name = part.lesson->id.substr(0, part.lesson->id.find('.'));  // "CP6" for "CP6.2"
       findings.warnings.push_back(
           place.at("minutes").problem(i18n::diagnostic("lecture.warning.too_short", name, needed)));
     }
-    if (const auto& text = part.text; text && !(fits_on_slide(text->en) && fits_on_slide(text->zh)))
+    if (part.text && !fits_on_slide(*part.text))
       problems.push_back(place.at("text").problem(i18n::diagnostic("lecture.error.too_long")));
   }
   if (plan.assignment.empty()) return findings;

@@ -4,14 +4,18 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
 #include "base/problem.h"
 #include "course/assessment/scored_question.h"
+#include "course/lecture/excerpt.h"
 #include "course/lecture/plays.h"
 
 namespace lockstep::lecture {
+
+inline constexpr int32_t kMinutesMax = 600;  ///< of a plan or a part, as in the schema
 
 enum class Votes : uint8_t { kNone, kOnce, kTwice };  ///< the value is the number of rounds
 
@@ -23,7 +27,8 @@ struct StepNote {
   Plays plays = {};
 };
 
-/// A lesson, a text slide, a stretch without slides, or a question of a checkpoint, whose minutes it shares.
+/// Steps of a lesson or a sandbox run, a text slide, a stretch without slides, or a question of a checkpoint, whose
+/// minutes it shares. Its lesson has only the steps that are presented, and a file that no other part has.
 struct Part {
   i18n::Text title;
   int32_t start = 0;  ///< minutes since the lecture began
@@ -36,6 +41,11 @@ struct Part {
   std::optional<i18n::Text> text = {};  ///< of a text slide, with the markup of a lesson's steps
   bool shows_homework = false;          ///< the text slide says how to get the plan's assignment
   size_t entry = 0;                     ///< its index in the file's `parts`
+  bool is_estimated = false;            ///< the file does not give its minutes
+
+  std::shared_ptr<const course::Lesson> whole = {};  ///< the lesson or run that `lesson` is taken from
+  StepRange range = {};                              ///< in `whole`
+  std::optional<scenario::Problem> problem = {};     ///< why it cannot be read; it has no slides then
 
   bool has_slides() const { return lesson != nullptr || text.has_value(); }
   /// nullptr if the step asks nothing.
@@ -44,10 +54,11 @@ struct Part {
 
 /// What is wrong with a plan that can still be presented.
 struct Findings {
+  std::vector<scenario::Problem> broken = {};    ///< why parts cannot be read
   std::vector<scenario::Problem> errors = {};    ///< mistakes in the plan
   std::vector<scenario::Problem> warnings = {};  ///< what an edit of a lesson can cause
 
-  /// One line for each of both kinds, for a command that uses the plan anyway.
+  /// One line for each of them, for a command that uses the plan anyway.
   std::vector<std::string> as_warnings() const;
 };
 
@@ -63,10 +74,16 @@ struct Plan {
   /// The nearest part with slides after or before this one.
   std::optional<size_t> after(size_t part) const;
   std::optional<size_t> before(size_t part) const;
+  /// When the last part ends.
+  int32_t end() const { return parts.empty() ? 0 : parts.back().start + parts.back().minutes; }
   /// Names a part in saved files, so that it is found again after the plan has been edited.
   std::string name_of(size_t part) const;
 };
 
+/// An estimate for the parts of one entry.
+int32_t minutes_needed(std::span<const Part> parts);
+
+/// Fails unless it has a lesson to present.
 scenario::Result<Plan> load_plan(const std::string& path);
 
 /// The plans in the `lectures` folder beside the lessons in `folder`.
@@ -74,6 +91,11 @@ std::vector<std::string> plan_files(const std::string& folder);
 /// The file that a word on the command line names: a plan's file, or a built-in plan such as "lecture-45".
 /// Empty if it names no plan.
 std::string find_plan(const std::string& word);
+
+/// The parts that one entry of the file has become.
+std::span<const Part> parts_of_entry(const Plan& plan, size_t entry);
+/// An estimate for a projector of 1280x720.
+bool fits_on_slide(const i18n::Text& markdown);
 
 /// Adds to the plan's own findings: whether the minutes add up and suffice, texts fit, and the assignment opens.
 Findings check_plan(const Plan& plan);

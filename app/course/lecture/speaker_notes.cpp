@@ -17,7 +17,7 @@ namespace {
 using LineKind = NoteLine::Kind;
 
 NoteLine part_heading(const Part& part, i18n::Language language) {
-  const std::string title = (part.lesson != nullptr ? part.label + " " : "") + part.title.in(language);
+  const std::string title = (part.label.empty() ? "" : part.label + " ") + part.title.in(language);
   return {LineKind::kHeading, i18n::tr(language, "lecture.part", part.start, part.start + part.minutes, title)};
 }
 

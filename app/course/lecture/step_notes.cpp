@@ -141,7 +141,7 @@ std::vector<std::string> slide_ids(const course::Lesson& lesson) {
 StepNote step_note_from_json(const nlohmann::json& value, size_t step, const scenario::Place& place,
                              Findings& findings) {
   StepNote note = {.step = step,
-                   .notes = assessment::text_in_any_language(value.at("notes")),
+                   .notes = assessment::text_in_any_language(value.value("notes", nlohmann::json(""))),
                    .holds_counts = value.value("hold_counts", false)};
   if (value.contains("vote")) note.votes = value.at("vote") == "once" ? Votes::kOnce : Votes::kTwice;
   if (note.holds_counts && note.votes != Votes::kTwice)

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "base/paths.h"
+#include "course/lecture/part_address.h"
 #include "course/lesson/file_kind.h"
 #include "course/lesson/reading.h"
 #include "course/lesson/scenario_claims.h"
@@ -37,7 +38,10 @@ Result<Lesson> load_lesson_file(const std::string& path, bool accepts_scenario) 
 
 }  // namespace
 
-Result<Lesson> load_lesson(const std::string& path) { return load_lesson_file(path, false); }
+Result<Lesson> load_lesson(const std::string& path) {
+  return lecture::is_part_address(path) ? lecture::lesson_at_address(path) : load_lesson_file(path, false);
+}
+
 Result<Lesson> load_claims(const std::string& path) { return load_lesson_file(path, true); }
 
 Result<std::vector<std::string>> lesson_files(const std::string& folder) {

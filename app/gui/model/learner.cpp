@@ -5,6 +5,7 @@
 
 #include "course/assessment/checkpoint_lesson.h"
 #include "course/catalog/ids.h"
+#include "course/lecture/part_address.h"
 #include "course/study/lesson_marks.h"
 #include "gui/model/lesson_position.h"
 
@@ -123,6 +124,7 @@ void Learner::follow(const Document& document, bool went_on) {
   if (document.attempt() != nullptr) follow_attempt(*document.attempt());
   const course::Session* session = document.session();
   if (session == nullptr || document.file().starts_with(course::kCheckpointScheme)) return;
+  if (lecture::is_part_address(document.file())) return;  // A lecture's range does not finish its lesson.
   if (session->lesson().review) return;  // A review saves only its first answers.
   const bool still = key_of(session->lesson().id, session->lesson().file) == lesson_ && step_in_run(document) == step_ &&
                      document.revision() == revision_;

@@ -8,6 +8,7 @@
 
 #include "base/paths.h"
 #include "course/assessment/checkpoint_lesson.h"
+#include "course/lecture/part_address.h"
 #include "gui/model/commands/homework.h"
 #include "gui/model/problem_text.h"
 #include "gui/model/remembered.h"
@@ -39,7 +40,7 @@ std::vector<scenario::Problem> Workspace::open(const std::string& file) {
   }
   if (!opened) return opened.problems();
   show(std::move(opened.value()));
-  if (path.starts_with(course::kCheckpointScheme)) return {};
+  if (path.starts_with(course::kCheckpointScheme) || lecture::is_part_address(path)) return {};
   std::error_code error;
   const auto same_file = [&](const CourseEntry& entry) { return std::filesystem::equivalent(entry.file, path, error); };
   if (path != "-" && std::none_of(entries.begin(), entries.end(), same_file))

@@ -110,7 +110,8 @@ bool is_on_last_slide(const Workspace& workspace) {
   if (workspace.view.presenter.text_slide) return true;
   if (document.session() == nullptr)
     return document.tape().ended() && document.tape().position() + 1 == document.trace().size();
-  return workspace.models.get<RouteState>().comparison || workspace.view.presenter.slide() == Slide::kSummary;
+  if (workspace.models.get<RouteState>().comparison) return true;
+  return document.at_lesson_end() && !route_goes_on(document) && !workspace.view.presenter.has_next();
 }
 
 }  // namespace lockstep::gui

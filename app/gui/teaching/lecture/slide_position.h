@@ -18,7 +18,7 @@ struct PresentedFiles {
 lecture::SavedSlide current_slide(const Workspace& workspace, const std::string& file);
 /// Shows the slide, or the nearest that the open document still has.
 void show_slide(Workspace& workspace, const lecture::SavedSlide& slide);
-/// True on the summary or the comparison, and at the end of a scenario or trace, unless the lecture plan goes on.
+/// True on a lesson's last slide, and at the end of a scenario or trace, unless the lecture plan goes on.
 bool is_on_last_slide(const Workspace& workspace);
 
 }  // namespace lockstep::gui

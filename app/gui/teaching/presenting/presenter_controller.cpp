@@ -108,7 +108,8 @@ class PresenterController final : public Controller {
     if (document().is_on_detour()) return;  // The slide waits.
     const course::Session* session = document().session();
     if (session == nullptr) return view_.presenter.leave_lesson();
-    view_.presenter.follow_stop(*session, session->at_last() && !route_goes_on(document()));
+    const bool has_summary = !session->lesson().summary.en.empty();
+    view_.presenter.follow_stop(*session, has_summary && session->at_last() && !route_goes_on(document()));
   }
 
   void toggle() {

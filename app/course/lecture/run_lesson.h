@@ -1,0 +1,16 @@
+// Presents a sandbox run that a lecture plan embeds.
+#pragma once
+
+#include <nlohmann/json_fwd.hpp>
+
+#include "base/place.h"
+#include "base/problem.h"
+#include "course/lesson/lesson.h"
+
+namespace lockstep::lecture {
+
+/// A lesson with a step for the start, for each deciding moment and for the end. `entry` is the plan's part at `place`,
+/// and has a "run".
+scenario::Result<course::Lesson> run_lesson(const nlohmann::json& entry, const scenario::Place& place);
+
+}  // namespace lockstep::lecture
