@@ -15,7 +15,7 @@ constexpr size_t kLineMax = 110;
 
 /// What is not among them comes last, by its name.
 constexpr std::string_view kOrder[] = {
-    "lockstep_lesson",
+    "lockstep_lesson", "lockstep_lecture", "lesson", "checkpoint", "step",
     "id",       "title",       "group",  "minutes",  "builds_on", "objectives", "scenario", "name",
     "seed",     "ask",         "recipe", "options",  "answer",    "events",     "why",      "start_ms",
     "servers",  "clients",     "job",    "resource", "label",     "rule",       "initial",  "steps",

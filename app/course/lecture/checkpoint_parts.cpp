@@ -48,8 +48,8 @@ scenario::Result<course::Checkpoint> planned_paper(const nlohmann::json& value, 
   return course::make_checkpoint(course::with_edition(chapter.value(), edition), seed);
 }
 
-scenario::Result<std::vector<Part>> checkpoint_parts(const nlohmann::json& value,
-                                                     const scenario::Place& place, Findings& findings) {
+scenario::Result<std::vector<Part>> checkpoint_parts(const nlohmann::json& value, const scenario::Place& place,
+                                                     Findings& findings) {
   const auto paper = planned_paper(value, place);
   if (!paper) return paper.problems();
   nlohmann::json steps = value.value("steps", nlohmann::json::array());

@@ -14,7 +14,7 @@ namespace lockstep::lecture {
 scenario::Result<course::Checkpoint> planned_paper(const nlohmann::json& value, const scenario::Place& place);
 
 /// A part for each question that "steps" names, or else for all, with one vote each.
-scenario::Result<std::vector<Part>> checkpoint_parts(const nlohmann::json& value,
-                                                     const scenario::Place& place, Findings& findings);
+scenario::Result<std::vector<Part>> checkpoint_parts(const nlohmann::json& value, const scenario::Place& place,
+                                                     Findings& findings);
 
 }  // namespace lockstep::lecture

@@ -1,10 +1,13 @@
 #include "course/lecture/run_lesson.h"
 
+#include <filesystem>
 #include <nlohmann/json.hpp>
 
+#include "base/paths.h"
 #include "course/assessment/teaching_file.h"
 #include "course/authoring/draft_parts.h"
 #include "course/lecture/part_address.h"
+#include "course/lesson/file_kind.h"
 #include "course/lesson/reading.h"
 #include "i18n/messages.h"
 #include "play/run.h"
@@ -29,6 +32,22 @@ scenario::Result<course::Lesson> run_lesson(const nlohmann::json& entry, const s
   const trace::Trace run = play::play_to_end(lesson.scenario, &ending);
   lesson.beats = course::steps_of_run(run, ending);
   return lesson;
+}
+
+scenario::Result<nlohmann::json> run_entry(const std::string& file) {
+  const auto bytes = scenario::read_file(file);
+  if (!bytes) return bytes.problems();
+  auto content = scenario::parse_json(bytes.value(), file);
+  if (!content) return content;
+  if (const course::FileKind kind = course::kind_of(content.value()); kind != course::FileKind::kScenario)
+    return course::wrong_kind(file, kind, i18n::diagnostic("error.file_kind.scenario"));
+  content.value().erase("claims");  // They belong to the file, and a lecture does not show them.
+  const auto played = scenario::scenario_from_json(content.value(), file, "");
+  if (!played) return played.problems();
+  // A file's name may have bytes that JSON cannot.
+  const nlohmann::json name = base::path_text(std::filesystem::path(file).stem());
+  const std::string title = name.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+  return nlohmann::json{{"title", nlohmann::json::parse(title)}, {"run", content.value()}};
 }
 
 }  // namespace lockstep::lecture

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>
+#include <string>
 
 #include "base/place.h"
 #include "base/problem.h"
@@ -12,5 +13,8 @@ namespace lockstep::lecture {
 /// A lesson with a step for the start, for each deciding moment and for the end. `entry` is the plan's part at `place`,
 /// and has a "run".
 scenario::Result<course::Lesson> run_lesson(const nlohmann::json& entry, const scenario::Place& place);
+
+/// The part of a plan that embeds the scenario in this file.
+scenario::Result<nlohmann::json> run_entry(const std::string& file);
 
 }  // namespace lockstep::lecture

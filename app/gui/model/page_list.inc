@@ -17,3 +17,4 @@ LOCKSTEP_PAGE(kReviews, 18, reviews_page, "review.title", Area::kInterview, 46, 
 LOCKSTEP_PAGE(kDrills, 2, drills_page, "page.drills", Area::kInterview, 46, Glyph::kBell, "page.drills.about")
 LOCKSTEP_PAGE(kNotes, 3, notes_page, "gui.notes", Area::kInterview, 46, Glyph::kWarning, "page.notes.about")
 LOCKSTEP_PAGE(kTeach, 22, teach_page, "teach.title", Area::kTeach, 46)
+LOCKSTEP_PAGE(kLecture, 30, lecture_page, "editor.title", Area::kTeach, 72)

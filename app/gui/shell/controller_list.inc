@@ -24,6 +24,7 @@ LOCKSTEP_CONTROLLER(assignment_controller)
 LOCKSTEP_CONTROLLER(fairness_controller)
 LOCKSTEP_CONTROLLER(visit_controller)  // after the homework has taken back a jump
 LOCKSTEP_CONTROLLER(teach_jobs_controller)
+LOCKSTEP_CONTROLLER(own_plans_controller)
 LOCKSTEP_CONTROLLER(screen_controller)    // before the controller that draws its picture
 LOCKSTEP_CONTROLLER(choice_controller)    // before the controller that draws the outcome
 LOCKSTEP_CONTROLLER(turn_controller)      // decides who plays to the next stop

@@ -69,7 +69,7 @@ class NavigationController final : public Controller {
  private:
   /// Teach is one page. So is the 30-minute path, from which the chapters would only distract.
   bool stands_alone() const {
-    if (view_.page == Page::kTeach) return true;
+    if (view_.page == Page::kTeach || view_.page == Page::kLecture) return true;
     const std::string& id = view_.sought.fresh ? view_.sought.id : view_.reading.chapter;
     const course::Chapter* chapter = course::find_chapter(workspace_.catalog.shelf.chapters, id);
     return view_.page == Page::kOverview && chapter != nullptr && chapter->is_quick_path();

@@ -64,7 +64,7 @@ class PagePanel {
     const Ui& ui = frame.ui;
     const Page page = frame.view.page;
     const Pane pane(ui, {.id = "page", .rect = rect, .role = scene::Role::kPanel, .over = true});
-    const bool has_head = page != kHomePage && page != Page::kOverview;  // These begin with a hero.
+    const bool has_head = page != kHomePage && page != Page::kOverview && page != Page::kLecture;  // These draw theirs.
     const float high = has_head ? std::max(ui.em(has_large_title(frame) ? 4.2F : 3), ui.touch_px + 2) : 0;
     const course::Chapter* chapter = frame.view.shows_chapter() ? select_chapter(frame) : nullptr;
     if (has_head) draw_head(frame, content, {rect.x, rect.y, rect.w, high});

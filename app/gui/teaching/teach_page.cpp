@@ -6,13 +6,15 @@
 #include <utility>
 #include <vector>
 
-#include "course/assessment/teaching_file.h"
 #include "course/lecture/lecture.h"
+#include "course/lecture/own_plans.h"
 #include "gui/model/commands/navigation.h"
 #include "gui/model/panel.h"
 #include "gui/model/problem_text.h"
 #include "gui/study/page/card.h"
 #include "gui/teaching/classroom/class_section.h"
+#include "gui/teaching/editor/own_plans_view.h"
+#include "gui/teaching/editor/state.h"
 #include "gui/teaching/jobs/job_view.h"
 #include "gui/teaching/jobs/scoring_view.h"
 #include "gui/teaching/lecture/homework_site.h"
@@ -38,6 +40,7 @@ class TeachPage final : public TabContent {
     walk_.begin(frame.presses);
     scroll_with_page_keys(ui, frame.presses);
     draw_lectures(frame);
+    draw_own_lectures(frame);
     draw_voting(frame);
 #if LOCKSTEP_WITH_CLASSROOM
     draw_past_votes(frame, walk_);
@@ -56,8 +59,16 @@ class TeachPage final : public TabContent {
     paragraph(frame.ui, frame.word("teach.lectures_about"), kDimText);
     gap(frame.ui, 0.5F);
     draw_unfinished(frame);
-    for (const lecture::Plan& plan : plans_) draw_lecture(frame, plan);
+    for (const lecture::Plan& plan : plans_) draw_lecture(frame, plan, /*is_own=*/false);
     for (const scenario::Problem& problem : problems_)
+      paragraph(frame.ui, problem_text(problem), {.ink = {scene::Role::kDanger}});
+  }
+
+  void draw_own_lectures(const Frame& frame) {
+    const auto& own = frame.model<editor::OwnPlans>();
+    editor::draw_own_plans_head(frame, walk_);
+    for (const lecture::Plan& plan : own.listed) draw_lecture(frame, plan, /*is_own=*/true);
+    for (const scenario::Problem& problem : own.unreadable)
       paragraph(frame.ui, problem_text(problem), {.ink = {scene::Role::kDanger}});
   }
 
@@ -72,7 +83,7 @@ class TeachPage final : public TabContent {
     }
   }
 
-  void draw_present_buttons(const Frame& frame, const lecture::Plan& plan) {
+  void draw_present_buttons(const Frame& frame, const lecture::Plan& plan, bool is_own) {
     const std::string id = "teach/" + std::filesystem::path(plan.file).stem().string();
     const bool is_main = &plan == plans_.data() && frame.model<UnfinishedLectures>().all.empty();
     ButtonRow row(frame.ui, frame.presses, is_main ? ButtonRow::Size::kLarge : ButtonRow::Size::kNormal);
@@ -83,16 +94,22 @@ class TeachPage final : public TabContent {
 #if LOCKSTEP_WITH_CLASSROOM
     add({.id = id + "/voting", .text = frame.words("teach.present_with_voting")}, true);
 #endif
+    if (!is_own && walk_.step(frame.ui, row.add({.id = id + "/copy", .text = frame.words("editor.edit_copy")})))
+      frame.ask(cmd::CopyPlan{plan.file});
   }
 
-  void draw_lecture(const Frame& frame, const lecture::Plan& plan) {
+  void draw_lecture(const Frame& frame, const lecture::Plan& plan, bool is_own) {
     const Ui& ui = frame.ui;
     const page::Card card(ui);
     paragraph(ui, plan.title.in(ui.language), kStrongText);
     gap(ui, 0.3F);
-    draw_present_buttons(frame, plan);
+    draw_present_buttons(frame, plan, is_own);
     gap(ui, 0.4F);
-    draw_lecture_files(frame, walk_, plan.file);
+    if (is_own) {
+      editor::draw_own_plan_buttons(frame, walk_, "teach/" + std::filesystem::path(plan.file).stem().string(), plan);
+      gap(ui, 0.4F);
+    }
+    draw_lecture_files(frame, walk_, plan.file, !plan.assignment.empty());
   }
 
   static void draw_voting(const Frame& frame) {
@@ -116,15 +133,11 @@ class TeachPage final : public TabContent {
   }
 #endif
 
-  /// Without their parts, whose lessons would have to be simulated.
   void read_plans() {
     for (const std::string& file : lecture::plan_files(scenario::data_folder() + "/lessons")) {
-      const auto plan = assessment::read_teaching_file(file, course::FileKind::kLecture);
+      const auto plan = lecture::plan_outline(file);
       if (plan) {
-        lecture::Plan& listed = plans_.emplace_back();
-        listed.file = file;
-        listed.title = assessment::text_in_any_language(plan.value().at("title"));
-        listed.minutes = plan.value().at("minutes").get<int32_t>();
+        plans_.push_back(plan.value());
       } else {
         problems_.push_back(plan.problems().front());
       }

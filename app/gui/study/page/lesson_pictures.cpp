@@ -6,12 +6,12 @@
 #include <set>
 #include <string_view>
 #include <utility>
-#include <variant>
 
 #include "course/lesson/reading.h"
 #include "course/lesson/route.h"
 #include "gui/model/trusted_reading.h"
 #include "gui/study/page/links.h"
+#include "gui/study/page/thumbnail.h"
 #include "gui/widgets/painter.h"
 #include "play/run.h"
 #include "storyboard/board.h"
@@ -21,57 +21,12 @@
 namespace lockstep::page {
 namespace {
 
-/// The picture in the middle of the run, cropped.
+/// The picture in the middle of the run.
 scene::Scene thumbnail_scene(const course::Lesson& lesson, const course::Script& script) {
-  const storyboard::EstimatedMeasure measure;
-  const views::Look look = {
-      .measure = &measure, .size = {800, 480}, .px = 20, .language = i18n::Language::kEn, .captioned = false};
-  const size_t middle_stop = script.stops.size() / 2;
-  scene::Scene whole = flatten(storyboard::Board(lesson, script, look.language).picture(middle_stop, look, false));
-  scene::Point from = {look.size.w, look.size.h};
-  scene::Point to;
-  for (scene::Shape& shape : whole.shapes) {
-    if (const auto* text = std::get_if<scene::Text>(&shape)) {
-      const scene::Rect letters = views::ink_rect(*text, measure);
-      constexpr float kBarOpacity = 0.6F;
-      const scene::Rect bar = {letters.x, letters.center().y - letters.h / 5, letters.w, 2 * letters.h / 5};
-      scene::Ink ink = text->ink;
-      ink.opacity *= kBarOpacity;
-      shape = scene::Box{bar, 0, ink, {}};
-    }
-    const scene::Rect bounds = scene::bounds_of(shape);
-    from = {std::min(from.x, bounds.x), std::min(from.y, bounds.y)};
-    to = {std::max(to.x, bounds.right()), std::max(to.y, bounds.bottom())};
-  }
-  scene::Scene cropped = {{to.x - from.x, to.y - from.y}, {}, {}};
-  scene::append(cropped, whole, {-from.x, -from.y});
-  return cropped;
+  return thumbnail_of([&](const views::Look& look) {
+    return storyboard::Board(lesson, script, look.language).picture(script.stops.size() / 2, look, false);
+  });
 }
-
-/// Scales a shape about the origin.
-struct ShapeScaler {
-  float factor = 1;
-
-  void operator()(scene::Point& point) const { point = {factor * point.x, factor * point.y}; }
-  void operator()(scene::Box& box) const {
-    box.rect = {factor * box.rect.x, factor * box.rect.y, factor * box.rect.w, factor * box.rect.h};
-    scale({&box.radius, &box.stroke.width});
-  }
-  void operator()(scene::Circle& disc) const {
-    scale({&disc.center.x, &disc.center.y, &disc.radius, &disc.stroke.width});
-  }
-  void operator()(scene::Line& line) const {
-    scale({&line.from.x, &line.from.y, &line.to.x, &line.to.y, &line.arrow, &line.stroke.width});
-  }
-  void operator()(scene::Path& path) const {
-    std::for_each(path.points.begin(), path.points.end(), *this);
-    scale({&path.radius, &path.arrow, &path.stroke.width});
-  }
-  void operator()(scene::Text& /*text*/) const {}
-  void scale(std::initializer_list<float*> lengths) const {
-    for (float* length : lengths) *length *= factor;
-  }
-};
 
 bool shows_one_client(const script::Direction& direction) {
   constexpr std::string_view kClients = "/clients/";
@@ -139,11 +94,7 @@ void LessonPictures::draw_thumbnail(const gui::Frame& frame, const std::string& 
   Pictured* pictured = find(frame, lesson_file, box);
   if (pictured == nullptr) return;
   if (pictured->thumbnail.shapes.empty()) pictured->thumbnail = thumbnail_scene(*pictured->lesson, pictured->script);
-  scene::Scene shown = pictured->thumbnail;
-  const ShapeScaler scaler = {std::min(box.w / shown.size.w, box.h / shown.size.h)};
-  for (scene::Shape& shape : shown.shapes) std::visit(scaler, shape);
-  gui::paint(frame.ui, shown,
-             {box.center().x - scaler.factor * shown.size.w / 2, box.center().y - scaler.factor * shown.size.h / 2});
+  paint_thumbnail(frame.ui, pictured->thumbnail, box);
 }
 
 float LessonPictures::draw_problem(const gui::Frame& frame, const std::string& lesson_file, scene::Rect column) {

@@ -25,7 +25,7 @@ void draw_open_buttons(const Frame& frame, Walk& walk, const TeachJob& job) {
 
 }  // namespace
 
-void draw_lecture_files(const Frame& frame, Walk& walk, const std::string& plan) {
+void draw_lecture_files(const Frame& frame, Walk& walk, const std::string& plan, bool has_homework) {
   const auto& jobs = frame.model<TeachJobs>();
   {
     const std::string id = "teach/" + std::filesystem::path(plan).stem().string() + "/";
@@ -40,7 +40,7 @@ void draw_lecture_files(const Frame& frame, Walk& walk, const std::string& plan)
     add("answers", "teach.answer_sheet", TeachJobKind::kAnswerSheet);
     add("slides", "teach.slides", TeachJobKind::kSlides);
 #endif
-    add("homework", "teach.hand_out", TeachJobKind::kAssignment);
+    if (has_homework) add("homework", "teach.hand_out", TeachJobKind::kAssignment);
   }
   if (jobs.lecture_file && jobs.lecture_file->plan == plan) draw_teach_job(frame, walk, *jobs.lecture_file);
 }

@@ -10,7 +10,7 @@
 namespace lockstep::gui {
 
 /// The buttons that save the notes, slides and other files of the plan in this file, and the latest of those jobs.
-void draw_lecture_files(const Frame& frame, Walk& walk, const std::string& plan);
+void draw_lecture_files(const Frame& frame, Walk& walk, const std::string& plan, bool has_homework);
 
 /// Its progress, its problem, or the saved file with buttons that open it.
 void draw_teach_job(const Frame& frame, Walk& walk, const TeachJob& job);

@@ -131,7 +131,8 @@ class PresenterController final : public Controller {
     view_.presenter.narrates = loops_;
     view_.presenter.notes = had_notes_;
     fit_font();
-    page_before_ = view_.shows_chapter() || view_.page == Page::kTeach ? view_.page : Page::kNone;
+    const bool is_teaching = view_.page == Page::kTeach || view_.page == Page::kLecture;
+    page_before_ = view_.shows_chapter() || is_teaching ? view_.page : Page::kNone;
     view_.page = view_.below = Page::kNone;
     view_.help = view_.searching = view_.welcome = view_.contents.focused = false;
     if (view_.tools.open) workspace_.run(cmd::FindEvents{});

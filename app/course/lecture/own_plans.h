@@ -1,0 +1,32 @@
+// The folder of the plans that a teacher has made in the window.
+#pragma once
+
+#include <nlohmann/json_fwd.hpp>
+#include <optional>
+#include <string>
+
+#include "base/problem.h"
+#include "course/lecture/lecture.h"
+
+namespace lockstep::lecture {
+
+/// A plan without its parts, whose lessons would have to be simulated.
+scenario::Result<Plan> plan_outline(const std::string& file);
+
+/// Replaces the file at once, so that a kill leaves the old content or the new.
+[[nodiscard]] std::optional<scenario::Problem> write_plan(const std::string& file, const nlohmann::json& root);
+
+/// Makes a plan without parts in `folder`, and returns its file.
+scenario::Result<std::string> create_plan(const std::string& folder, i18n::Language language);
+
+/// Copies a plan into `folder` in the current format, and returns the new file. It still finds the lessons and the
+/// assignment beside the original. With `is_renamed`, its title says that it is a copy.
+scenario::Result<std::string> copy_plan(const std::string& file, const std::string& folder, bool is_renamed);
+
+/// How a plan in any folder names this assignment.
+std::string assignment_reference(const std::string& file);
+
+/// True if the plan needs a lesson or an assignment that is not installed with Lockstep.
+bool needs_other_files(const nlohmann::json& root);
+
+}  // namespace lockstep::lecture
