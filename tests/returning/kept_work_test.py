@@ -82,6 +82,26 @@ class KeptWork(unittest.TestCase):
         self.assertIn(quote("L18/title"), user.settle().title)
         self.assertEqual(user.results(), before)
 
+    def test_a_lecture_that_is_being_edited_and_then_given(self):
+        user = self.user
+        user.launch("open --lang en")
+        user.click("area/teach")
+        user.click("teach/new", user.scroll_to("teach/new"))
+        for item in ("editor/add/L01", "editor/add-scene", "editor/add/L01", "editor/step/2", "editor/step/3",
+                     "editor/notes", "editor/notes-text"):
+            user.click(item)
+        user.type("Go slowly")
+        self.restart()
+        self.assertIn("steps 2 to 3", user.see("editor/notes").items["editor/part/2"]["text"])
+        user.click("editor/notes")
+        user.see("Go slowly")
+        user.click("editor/present")
+        user.press("g", "ArrowLeft", "End", "ArrowRight", "Home", "Enter")
+        user.see("The situation so far")
+        self.restart()
+        user.click("lecture/resume")
+        user.see("The situation so far")
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -37,14 +37,14 @@ course::Moment moment_from_start(const course::Script& run, size_t step) {
   return moment;
 }
 
-/// The last headlines up to `step`, as a list. Those of questions and actions only make sense beside their options.
+/// The last headlines up to `step`, as a list. Those that ask something say nothing about the situation.
 i18n::Text recent_headlines(const course::Script& run, size_t step) {
   constexpr size_t kHeadlinesMax = 3;
   i18n::Text list;
   size_t count = 0;
   for (size_t index = step + 1; index-- > 0 && count < kHeadlinesMax;) {
     const course::Beat& told = run.steps[index].beat;
-    const bool asks = told.headline.en.ends_with('?') || told.headline.en.ends_with("？");
+    const bool asks = told.headline.en.ends_with('?');
     const bool has_sliders = told.direction && told.direction->turn && !told.direction->turn->vary.sliders.empty();
     if (told.headline.en.empty() || asks || has_sliders) continue;
     list = {"- " + told.headline.zh + "\n" + list.zh, "- " + told.headline.en + "\n" + list.en};
@@ -63,11 +63,12 @@ std::optional<course::Beat> situation_before(const course::Lesson& whole, const 
   if (count == 0) return std::nullopt;
   const course::Beat& before = run.steps[count - 1].beat;
   const i18n::Text headlines = recent_headlines(run, count - 1);
+  const i18n::Text& told = before.headline.en.empty() ? before.text : headlines;
   course::Beat situation;
   situation.id = kSituationId;
   situation.headline = i18n::both("lecture.situation");
-  situation.premise = headlines;
-  situation.text = headlines.en.empty() ? situation.headline : headlines;
+  situation.premise = told;
+  situation.text = told.en.empty() ? situation.headline : told;
   situation.focus = before.focus;
   situation.moment = moment_from_start(run, count - 1);
   situation.stage_hide = before.stage_hide;

@@ -5,6 +5,7 @@
 
 #include "base/paths.h"
 #include "course/assessment/teaching_file.h"
+#include "course/lecture/lecture_store.h"
 #include "course/lecture/own_plans.h"
 #include "course/lecture/plan_edits.h"
 #include "course/lecture/run_lesson.h"
@@ -119,9 +120,12 @@ class OwnPlansController final : public Controller {
   }
 
   void remove(const std::string& file) {
+    const std::string name = lecture::lecture_name({file}, lecture::kDefaultCheckpointSeed, "");
     std::error_code error;
     std::filesystem::remove(file, error);
     if (error) return report({file, "", i18n::translate_external(error.message())});
+    // The next new plan gets the same file, and must not resume this one's lecture.
+    lecture::LectureStore(base::path_text(std::filesystem::path(folder_).parent_path()), name).discard();
     if (state_.draft && draft().plan().file == file) state_.draft.reset();
     list();
   }

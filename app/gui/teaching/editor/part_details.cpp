@@ -57,7 +57,7 @@ void draw_step_notes(const Editing& editing) {
   for (size_t step = part.range.first; step <= part.range.last; ++step) {
     const std::string number = std::to_string(step + 1);
     const std::string& id = ids[step];
-    draw_field_label(editing.ui, number + " " + step_headline(editing.ui, *part.whole, step));
+    draw_field_label(editing.ui, number + ". " + step_headline(editing.ui, *part.whole, step));
     const std::string text = lecture::text_of(lecture::step_entry(editing.entry(), id), "notes", language);
     // An empty field takes one line, so that the list of steps stays short.
     Field field = {.id = "editor/step-notes/" + number, .text = text};
@@ -96,7 +96,8 @@ void PartDetails::draw_head(const Editing& editing) {
       if (editing.button(row, {.id = "editor/steps", .text = content, .on = !shows_notes_})) shows_notes_ = false;
       if (editing.button(row, {.id = "editor/notes", .text = frame.words("editor.speaker_notes"), .on = shows_notes_}))
         shows_notes_ = true;
-      if (!shows_notes_) row.say(frame.word(has_steps ? grid_.hint() : "editor.click_questions"), gui::kSmallDim);
+      const std::string hint = has_steps ? frame.words(grid_.hint()) : frame.words("editor.click_questions");
+      if (!shows_notes_) row.say(hint, gui::kSmallDim);
     }
   }
   if (const std::string warning = entry_warning(editing, part.entry); !warning.empty()) {

@@ -34,8 +34,8 @@ std::string entry_summary(const Editing& editing, size_t entry) {
   const std::string comma = frame.words("common.comma");
   std::string text = kind == EntryKind::kRun ? frame.words("editor.your_run") : lesson_number(frame, part);
   text += (text.empty() ? "" : comma) + range_words(editing, part);
-  const auto votes = std::ranges::count_if(
-      part.steps, [](const lecture::StepNote& note) { return note.votes != lecture::Votes::kNone; });
+  const auto votes = std::count_if(part.steps.begin(), part.steps.end(),
+                                   [](const lecture::StepNote& note) { return note.votes != lecture::Votes::kNone; });
   return votes == 0 ? text : text + comma + i18n::tr(frame.ui.language, "editor.votes", votes);
 }
 

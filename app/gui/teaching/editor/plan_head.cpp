@@ -47,7 +47,7 @@ std::vector<HeadButton> lecture_buttons(const Editing& editing) {
   const gui::Frame& frame = editing.frame;
   const lecture::Plan& plan = editing.draft.plan();
   const auto has_lesson = [](const lecture::Part& part) { return part.lesson != nullptr; };
-  const bool is_ready = std::ranges::any_of(plan.parts, has_lesson) && !editing.draft.save_problem();
+  const bool is_ready = std::any_of(plan.parts.begin(), plan.parts.end(), has_lesson) && !editing.draft.save_problem();
   const bool can_print = is_ready && !frame.model<gui::TeachJobs>().is_busy();
   std::vector<HeadButton> buttons;
 #if LOCKSTEP_WITH_EXPORT
@@ -136,7 +136,8 @@ void draw_plan_tools(const Editing& editing, bool is_narrow) {
   const float width = editing.minutes_width(label) + head_buttons_width(ui, buttons, room.w);
   draw_plan_status(editing, is_narrow ? room.w : room.w - width - ui.em(1));
   const float status_bottom = ImGui::GetCursorScreenPos().y;
-  if (!is_narrow) ImGui::SetCursorScreenPos({room.right() - width, room.y});
+  ImGui::SetCursorScreenPos(is_narrow ? ImVec2(room.x, status_bottom + ui.em(kHeadButtonGapEm))
+                                      : ImVec2(room.right() - width, room.y));
   {
     gui::ButtonRow row(ui, frame.presses);
     if (const int32_t wanted = editing.minutes(row, "editor/length", label, minutes); wanted != minutes)
@@ -155,7 +156,7 @@ void draw_plan_head(const Editing& editing) {
   scene::Rect top = gui::cursor_row(main_button_height(ui));
   const bool is_narrow = page::is_narrow(ui, top.w);
   std::vector<HeadButton> buttons = lecture_buttons(editing);
-  if (is_narrow) std::ranges::reverse(buttons);
+  if (is_narrow) std::reverse(buttons.begin(), buttons.end());
   const float width = is_narrow ? 0 : head_buttons_width(ui, buttons, top.w);
   draw_plan_title(editing, {top.x, top.y, top.w - width - ui.em(page::kSpacingEm), top.h});
   ImGui::SetCursorScreenPos(is_narrow ? ImVec2(top.x, top.bottom()) : ImVec2(top.right() - width, top.y));

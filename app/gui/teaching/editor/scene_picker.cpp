@@ -122,7 +122,7 @@ void ScenePicker::draw_content(const Editing& editing, page::LessonPictures& pic
 
 void ScenePicker::draw_checkpoints(const Editing& editing) const {
   for (const course::Chapter& chapter : editing.frame.shelf.chapters) {
-    if (std::ranges::count(checkpoints_, chapter.id) == 0) continue;
+    if (std::count(checkpoints_.begin(), checkpoints_.end(), chapter.id) == 0) continue;
     const gui::cmd::AddPlanEntry add = {lecture::checkpoint_entry(editing.draft.entries(), chapter.id)};
     offer_with_glyph(editing, chapter.id, chapter.title.in(editing.ui.language), scene::Glyph::kTasks, add);
   }

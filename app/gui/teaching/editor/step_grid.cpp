@@ -20,7 +20,8 @@ constexpr float kStepLineEm = 1.15F;
 constexpr size_t kStepLines = 2;
 
 /// In the corner of a step's picture. Each click leads to the next of no vote, one vote and two.
-void draw_vote_mark(const Editing& editing, size_t step, const std::string& id, scene::Rect picture) {
+/// True if the pointer is on it.
+bool draw_vote_mark(const Editing& editing, size_t step, const std::string& id, scene::Rect picture) {
   static constexpr auto kLabels = std::to_array<i18n::Key>({"editor.add_vote", "editor.vote", "editor.vote_twice"});
   const gui::Ui& ui = editing.ui;
   const lecture::Votes votes = lecture::votes_at(editing.entry(), id);
@@ -40,9 +41,9 @@ void draw_vote_mark(const Editing& editing, size_t step, const std::string& id, 
       touch(ui, {.id = "editor/vote/" + std::to_string(step + 1), .rect = target, .text = label, .explained = true});
   const bool is_pressed = editing.walk.step(ui, touched.clicked);
   if (touched.hovered) tooltip(ui, editing.frame.words("editor.vote_tip"));
-  if (!is_pressed) return;
   const auto next = static_cast<lecture::Votes>((static_cast<size_t>(votes) + 1) % kLabels.size());
-  editing.change_entry([id, next](nlohmann::json& entry) { lecture::set_votes(entry, id, next); });
+  if (is_pressed) editing.change_entry([id, next](nlohmann::json& entry) { lecture::set_votes(entry, id, next); });
+  return touched.hovered || touched.held;
 }
 
 /// The last line has the rest, and is cut.
@@ -85,17 +86,18 @@ void StepGrid::draw_step(const Editing& editing, size_t step, const std::string&
   editing.pictures.draw(editing.frame, part.whole, step, picture.inset(corner));
   if (!is_in_range && !first_) ui.fill(picture, kVeil, corner);
   ui.outline(picture, is_in_range ? scene::Role::kAccent : scene::Role::kLine, corner, is_in_range ? 2 : 1);
-  const std::string caption = std::to_string(step + 1) + " " + step_headline(ui, *part.whole, step);
+  const std::string caption = std::to_string(step + 1) + ". " + step_headline(ui, *part.whole, step);
   draw_step_caption(ui, caption, {box.x, picture.bottom() + ui.em(0.25F), box.w, ui.em(kStepLineEm)},
                     is_in_range ? gui::small_text() : gui::kSmallDim);
 
   const auto is_asked_here = [&](const assessment::ScoredQuestion& question) {
     return lecture::slide_ids(*part.lesson).at(question.number - 1) == id;
   };
-  // Of two overlapping items, the first gets the click.
-  if (!first_ && std::ranges::any_of(part.questions, is_asked_here)) draw_vote_mark(editing, step, id, picture);
+  const bool asks = !first_ && std::any_of(part.questions.begin(), part.questions.end(), is_asked_here);
+  const bool is_on_mark = asks && draw_vote_mark(editing, step, id, picture);
+  const scene::Rect target = is_on_mark ? scene::Rect{box.x, picture.bottom(), box.w, box.h - picture.h} : box;
   const gui::Touched touched =
-      touch(ui, {.id = "editor/step/" + std::to_string(step + 1), .rect = box, .text = caption, .explained = true});
+      touch(ui, {.id = "editor/step/" + std::to_string(step + 1), .rect = target, .text = caption, .explained = true});
   ui.highlight(picture, false, touched.hovered, corner);
   if (editing.walk.step(ui, touched.clicked)) choose(editing, step);
   if (touched.hovered) tooltip(ui, caption);

@@ -39,9 +39,7 @@ class LectureController final : public Controller {
     homework_ = {};
     view_.presenter.text_slide.reset();
     for (const lecture::Part& part : plan.parts) {
-      if (!part.problem) continue;
-      const std::string problem = problem_text(*part.problem);
-      workspace_.run(cmd::WarnTeacher{i18n::both("lecture.part_left_out", part.entry + 1, problem)});
+      if (part.problem) workspace_.run(cmd::WarnTeacher{i18n::both("lecture.part_left_out", part.entry + 1)});
     }
     const auto homework = lecture::homework_slide(plan, site.empty() ? saved_homework_site(view_) : site);
     if (!homework) {
