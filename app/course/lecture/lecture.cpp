@@ -160,10 +160,10 @@ Findings check_plan(const Plan& plan) {
   std::vector<scenario::Problem>& problems = findings.errors;
   const bool has_estimates =
       std::any_of(plan.parts.begin(), plan.parts.end(), [](const Part& part) { return part.is_estimated; });
-  if (plan.end() > plan.minutes || (plan.end() < plan.minutes && !has_estimates)) {
-    findings.warnings.push_back(
-        {plan.file, "/minutes", i18n::diagnostic("lecture.warning.total", plan.end(), plan.minutes)});
-  }
+  const scenario::Problem total = {plan.file, "/minutes",
+                                   i18n::diagnostic("lecture.error.total", plan.end(), plan.minutes)};
+  if (has_estimates && plan.end() > plan.minutes) findings.warnings.push_back(total);
+  if (!has_estimates && plan.end() != plan.minutes) problems.push_back(total);
   for (size_t entry = 0; entry <= plan.parts.back().entry; ++entry) {
     const std::span<const Part> parts = parts_of_entry(plan, entry);
     const Part& part = parts.front();
