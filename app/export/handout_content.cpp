@@ -194,7 +194,7 @@ class Writer {
     const course::ChapterEdition named = course::split_edition(checkpoint_ ? checkpoint_->chapter : "");
     const std::string member = checkpoint_ ? named.chapter : key_;
     const course::Chapter* chapter = course::find_chapter(options_.chapters, member);
-    const std::string minutes = "  ·  " + say("handout.minutes", lesson_.minutes);
+    const std::string minutes = lesson_.minutes > 0 ? "  ·  " + say("handout.minutes", lesson_.minutes) : "";
     if (chapter == nullptr) return in(course::group_title(lesson_.group)) + minutes;
     const std::string title = say("gui.chapter_title", chapter->number, in(chapter->title));
     if (!checkpoint_ && is_lectured()) return title;

@@ -136,6 +136,7 @@ course::Lesson excerpt_of(const course::Lesson& whole, StepRange range, const st
   range = presentable_range(whole, range);
   course::Lesson excerpt = whole;
   excerpt.file = address;
+  excerpt.minutes = 0;  // The plan has them.
   std::vector<course::StepPlace> steps = course::script_steps(whole);
   const bool compares = range.last == steps.size();
   if (range.last + 1 < steps.size()) excerpt.summary = excerpt.conditions = excerpt.model_answer = {};

@@ -169,7 +169,8 @@ Findings check_plan(const Plan& plan) {
     const Part& part = parts.front();
     const scenario::Place place = scenario::Place{plan.file, "/parts"}.at(entry);
     if (const int32_t needed = minutes_needed(parts); part.lesson != nullptr && needed > part.minutes) {
-      const std::string name = part.lesson->id.substr(0, part.lesson->id.find('.'));  // "CP6" for "CP6.2"
+      const std::string& id = part.lesson->id;
+      const std::string name = id.empty() ? part.title.en : id.substr(0, id.find('.'));  // "CP6" for "CP6.2"
       findings.warnings.push_back(
           place.at("minutes").problem(i18n::diagnostic("lecture.warning.too_short", name, needed)));
     }

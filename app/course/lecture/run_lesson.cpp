@@ -24,7 +24,6 @@ scenario::Result<course::Lesson> run_lesson(const nlohmann::json& entry, const s
   if (auto problems = course::check_pointers(played.value(), place.at("run")); !problems.empty()) return problems;
   course::Lesson lesson;
   lesson.file = run_address(place.file, entry);
-  lesson.id = "run-" + lesson.file.substr(lesson.file.rfind('=') + 1);
   lesson.title =
       entry.contains("title") ? assessment::text_in_any_language(entry.at("title")) : i18n::both("lecture.sandbox_run");
   lesson.scenario = played.value();

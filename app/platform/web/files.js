@@ -39,7 +39,7 @@ function loadStoredFiles() {
 
 /** A browser may clear storage that is not persistent. Firefox asks the user, so this waits until there is work. */
 function requestPersistence(path) {
-  const isWork = /\/(homework\/.+\/(?!assignment)|scenarios\/|progress\.json)/.test(path);
+  const isWork = /\/(homework\/.+\/(?!assignment)|scenarios\/|plans\/|progress\.json)/.test(path);
   if (requestedPersistence || !isWork || navigator.userActivation?.hasBeenActive === false) return;
   requestedPersistence = true;
   navigator.storage?.persist?.().catch(() => {}); // The homework page warns in either case.

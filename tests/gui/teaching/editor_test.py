@@ -52,7 +52,8 @@ class Editor(HomeworkCase):
         self.write_plan({"lesson": "L18", "to": "a-paused"}, {"title": "Two buyers", "run": RUN, "to": "acquired"},
                         {"title": "Between", "text": " "}, {"lesson": "L18", "from": "a-paused", "to": "a-paused"})
         self.edit(press("editor/present"), see("step 1 of 3"), page_down(2), see("caption/option/1"), page_down(3),
-                  see("2 clients: A and B"), page_down(2), see("Between"), page_down(1), see("The situation so far"),
+                  see("2 clients: A and B"), keys("g"), not_see("run-"), keys("escape"),
+                  page_down(2), see("Between"), page_down(1), see("The situation so far"),
                   keys("pageup"), see("Between"), keys("pageup"), see("step 2 of 2"))
 
     def test_parts_are_moved_removed_and_restored(self):
@@ -83,7 +84,8 @@ class Editor(HomeworkCase):
 
     def test_a_copy_keeps_its_homework_for_a_colleague(self):
         self.drive(TEACH, press("teach/lecture-45/copy"), see("(copy)"), keys("delete", "escape"),
-                   [{"scroll": ["teach/lecture-45", -8]}], press("teach/my-lecture-45/share"), see("my-lecture-45.json"),
+                   [{"scroll": ["teach/lecture-45", -8]}], press("teach/my-lecture-45/share"),
+                   see("my-lecture-45.json"),
                    press("teach/my-lecture-45/delete", "dialog/confirm"), not_see("teach/my-lecture-45"),
                    press("teach/open"), enter(str(self.home / "my-lecture-45.json")), until("editor/part/1"))
         self.assertEqual(self.plan("my-lecture-45")["parts"], read_json(self.home / "my-lecture-45.json")["parts"])

@@ -41,11 +41,20 @@ void draw_notes_field(const Editing& editing) {
   draw_entry_field(editing, "editor.speaker_notes", "notes", {"editor/notes-text", {}, hint, /*has_lines=*/true});
 }
 
+void draw_part_warning(const Editing& editing) {
+  const lecture::Part& part = editing.part();
+  const std::string warning = entry_warning(editing, part.entry);
+  if (warning.empty()) return;
+  gap(editing.ui, 0.3F);
+  paragraph(editing.ui, warning, gui::small_text(part.problem ? scene::Role::kDanger : scene::Role::kWarn));
+}
+
 void draw_slide_fields(const Editing& editing) {
   draw_title_field(editing, "editor.new_slide");
   const std::string hint = editing.frame.words("editor.text_hint");
   draw_entry_field(editing, "editor.slide_text", "text", {"editor/slide-text", {}, hint, /*has_lines=*/true},
                    lecture::kBlankSlideText);
+  draw_part_warning(editing);
   draw_notes_field(editing);
 }
 
@@ -81,7 +90,7 @@ void PartDetails::draw_head(const Editing& editing) {
   const gui::Frame& frame = editing.frame;
   const gui::Ui& ui = editing.ui;
   const lecture::Part& part = editing.part();
-  const std::string shown = std::to_string(part.entry) + (part.whole != nullptr ? part.whole->id : "");
+  const std::string shown = std::to_string(part.entry) + (part.whole != nullptr ? part.whole->file : "");
   if (std::exchange(shown_, shown) != shown) grid_.forget_click();
 
   const std::string number = lesson_number(frame, part);
@@ -100,10 +109,8 @@ void PartDetails::draw_head(const Editing& editing) {
       if (!shows_notes_) row.say(hint, gui::kSmallDim);
     }
   }
-  if (const std::string warning = entry_warning(editing, part.entry); !warning.empty()) {
-    gap(ui, 0.3F);
-    paragraph(ui, warning, gui::small_text(part.problem ? scene::Role::kDanger : scene::Role::kWarn));
-  }
+  // A slide has it below its text, so that the field stays in place while the teacher types.
+  if (entry_kind(editing.entry()) != EntryKind::kText) draw_part_warning(editing);
   if (part.lesson != nullptr) gap(ui, page::kSpacingEm);
 }
 
