@@ -88,7 +88,8 @@ class FileDialogPanel {
       }
     }
     gap(ui, 0.4F);
-    paragraph(ui, folder_, kSmallDim);
+    // A browser's folders are the program's own, and mean nothing to its user.
+    if (platform::host().download_folder.empty()) paragraph(ui, folder_, kSmallDim);
     const Scroll scroll("dialog files", cursor_row(height), 0);
     const auto clicked = files_.draw(ui, filters_ ? typed_path() : folder_);
     if (!clicked) return;
