@@ -15,6 +15,7 @@
 #include "course/lesson/outline.h"
 #include "course/lesson/reading.h"
 #include "course/review/review_catalog.h"
+#include "course/study/finished_work.h"
 #include "course/study/progress_import.h"
 #include "scenario/reading.h"
 #include "support/catch.h"

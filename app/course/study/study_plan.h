@@ -79,6 +79,8 @@ struct StudyPlan {
 };
 
 int32_t daily_minutes(const Progress& progress);
+/// How many of the planned ones are still to do. One that the candidate takes unprompted counts too.
+int32_t mock_interviews_left(const Progress& progress);
 /// True if an interview is ahead.
 bool has_study_plan(Day day, const Progress& progress);
 
@@ -90,10 +92,6 @@ std::optional<size_t> block_of(const PlannedReading& reading, const Chapter& cha
 std::string revision_sheet_id(const Progress& progress);
 /// On the day of the interview: a few weak or frequent cards that have not been answered today. Otherwise empty.
 std::vector<std::string> interview_day_cards(Day today, const Progress& progress, const std::vector<Topic>& topics);
-
-/// What to merge into `progress` before the date, the minutes or the focus change. The work that is finished of `today` then
-/// stays in that day's entries, and only the remaining time is planned again.
-Progress keep_finished_work(const StudyDay& today, const Progress& progress);
 
 // These require has_study_plan().
 StudyPlan study_plan(Day today, const Course& course, const Progress& progress, const std::vector<Topic>& topics);

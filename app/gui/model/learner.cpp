@@ -6,6 +6,7 @@
 #include "course/assessment/checkpoint_lesson.h"
 #include "course/catalog/ids.h"
 #include "course/lecture/part_address.h"
+#include "course/study/finished_work.h"
 #include "course/study/lesson_marks.h"
 #include "gui/model/lesson_position.h"
 
