@@ -213,7 +213,8 @@ class Lecture(Release28441a8c, LectureCase):
             shutil.copytree(self.saved / folder, self.user.home / folder)
         plays, votes = self.present_with_a_clicker("plan/by-number.json")
         settings = [{"pause": 9000, "session-timeout": 6000}, {"pause": 16000, "session-timeout": 12000}]
-        self.assertEqual({"L03/set-watch": ["watch-c", "watch-a"], "L18/first-write": ["pause-b"],
+        # The plan also lists "Watch C", which the lesson no longer has.
+        self.assertEqual({"L03/set-watch": ["watch-a"], "L18/first-write": ["pause-b"],
                           "L18/pause-length": settings}, plays)
         self.assertEqual({"L03/set-watch": {"rounds": 1, "holds_counts": False},
                           "L18/client-checks": {"rounds": 2, "holds_counts": True}}, votes)

@@ -108,6 +108,13 @@ TEST_CASE("progress: the files of every release keep their marks when a lesson g
   CHECK((passed > 0 && viewed > 0));
 }
 
+TEST_CASE("progress: 0.5.0's answer that C watches itself is not taken for watching the list") {
+  const Lesson lesson = load_lesson(built_in_file("L03")).value();
+  const Prediction question = lesson.beats.at(index_of(lesson.beats, "set-watch")).predict.value_or(Prediction());
+  CHECK(saved_option(question, {{"question", "set-watch"}, {"value", 1}}) == 0);
+  CHECK_FALSE(saved_option(question, {{"question", "set-watch"}, {"value", 0}}));
+}
+
 TEST_CASE("progress: a saved answer follows its option, and is dropped when its question or option is gone") {
   Prediction question = {{.id = "stock", .options = {{{}, int64_t{60}}, {{}, std::string("waiting")}, {{}, true}}}};
   const nlohmann::json answer = answer_to_json(question, 1);
