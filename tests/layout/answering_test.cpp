@@ -131,7 +131,7 @@ TEST_CASE("a checkpoint's option answers at once, and is marked only when its ru
   CHECK(is_marked());
 }
 
-TEST_CASE("a code review judges a line and a fix at once, and shows each verdict apart from the next question") {
+TEST_CASE("a code review judges a line at once, and a fix when its run has played") {
   Answerer learner;
   learner.open(course::built_in_file("R03"));
   learner.click("review/line/1");
@@ -142,8 +142,31 @@ TEST_CASE("a code review judges a line and a fix at once, and shows each verdict
   learner.press("down");
   CHECK_FALSE(learner.sees("lesson/verdict"));
   learner.press_together("2", "enter");
-  CHECK(learner.sees("lesson/verdict"));
+  CHECK(learner.app().moving());
+  CHECK_FALSE(learner.sees("lesson/verdict"));
+  learner.watch();
+  CHECK(learner.sees("lesson/verdict*That works"));
+  CHECK(learner.sees("client/B"));
+  learner.click("review/back");
   CHECK(learner.sees("review/watch"));
+}
+
+TEST_CASE("the run of each fix in a code review ends in the verdict that is saved") {
+  for (size_t fix = 0; fix < 3; ++fix) {
+    Answerer learner;
+    for (const course::Lesson& lesson : learner.app().catalog().shelf.reviews) {
+      if (!lesson.review || fix >= lesson.review->fixes.size()) continue;
+      CAPTURE(lesson.id, fix);
+      learner.open(lesson.file);
+      for (const std::string& key : {std::string("0"), std::string("enter"), std::to_string(fix + 1)})
+        learner.press(key);
+      learner.watch();
+      const bool is_right =
+          learner.app().learner().progress().reviews.at(lesson.id).fix.value_or(course::ReviewAnswer()).right;
+      CHECK(is_right == (fix == lesson.review->right_fix));
+      CHECK(learner.sees(is_right ? "lesson/verdict*That works" : "lesson/verdict*That does not solve it"));
+    }
+  }
 }
 
 }  // namespace

@@ -133,7 +133,7 @@ TEST_CASE("a teacher plays any option on the slide") {
 
 TEST_CASE("a wrong fix of a code review replays the bug") {
   Chooser window("R03");
-  for (const char* key : {"0", "enter", "3", "enter"}) window.press(key);
+  for (const char* key : {"0", "enter", "3"}) window.press(key);
   CHECK_FALSE(window.watch().empty());
   REQUIRE(window.tone() == storyboard::Tone::kHarmful);
   CHECK(window.app().view().tried->option == 2);

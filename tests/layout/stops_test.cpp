@@ -10,6 +10,7 @@
 #include "gui/model/commands/challenge.h"
 #include "gui/model/commands/checkpoint_commands.h"
 #include "gui/model/commands/lesson.h"
+#include "gui/model/commands/navigation.h"
 #include "gui/model/commands/presenter.h"
 #include "gui/model/commands/route_commands.h"
 #include "gui/model/commands/turn_commands.h"
@@ -227,6 +228,8 @@ class Tour {
     if (review.has_bug()) {
       window_.press("enter");
       inspect(name + " fixes");
+      window_.press("1");
+      window_.perform(cmd::ShowPage{gui::Page::kReviews});  // The answer has opened its run.
     }
     for (size_t fix = 0; fix < review.fixes.size(); ++fix) {
       window_.press(std::to_string(fix + 1));

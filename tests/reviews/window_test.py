@@ -54,8 +54,7 @@ class Window(WindowCase):
             keys("/"), write("R03"), keys("enter"), see("jedis.del(KEY);"), not_see("The bug is"),
             keys("up", "up", "up", "up", "enter"), see("Correct", "The bug is on line 14."),
             not_see("review/fix/1"), keys("enter", "down"), see("owner.equals(jedis.get(KEY))"), not_see(explanation),
-            keys("enter"), see(explanation),
-            keys("enter"), see("your choice", "review/back"), click("review/back"),
+            keys("enter"), see("your choice", "review/back"), click("review/back"), see(explanation),
             keys("n", "0"), see("Correct", "This listing has no bug."),
             keys("backspace"), see("1 of 16 passed"), click("review/R03"), keys("0", "enter", "2"))
         right, wrong = ({"day": "2026-03-02", "right": value} for value in (True, False))
@@ -115,7 +114,7 @@ class Everything(WindowCase):
             for path in sorted(self.program.data.glob("lessons/reviews/*.json")):
                 with self.subTest(language=language, review=path.name):
                     has_fixes = "fixes" in read_json(path)["review"]
-                    fixes = keys("enter") + LEGIBLE + keys("1") + LEGIBLE if has_fixes else []
+                    fixes = keys("enter") + LEGIBLE + keys("1") + click("review/back") + LEGIBLE if has_fixes else []
                     self.drive(
                         [{"open": str(path)}], LEGIBLE, keys("0"), fixes, click("review/watch"), [{"follow": True}],
                         keys("enter"), see("review/watch"),

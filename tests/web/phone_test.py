@@ -144,7 +144,7 @@ class Course(PhoneCase):
         self.page.load("page=reviews&item=R03&lang=en", self.url)
         self.tap("review/line/14", "review/mark")
         self.page.reload()
-        self.tap("review/fix/1", "review/watch")
+        self.tap("review/fix/1")
         self.assertIn("client/A", self.items())
 
         self.page.follow("page=interview")

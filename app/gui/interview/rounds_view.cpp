@@ -38,7 +38,7 @@ RoundsView::RoundsView(const Frame& frame, const nlohmann::json& saved)
   }
   const course::Lesson* lesson = interview_.review();
   if (saved.contains("review") && lesson != nullptr && lesson->review)
-    review_.emplace(*lesson, *lesson->review).restore(saved.at("review"));
+    review_.emplace(*lesson, *lesson->review, ReviewView::Runs::kOnRequest).restore(saved.at("review"));
   if (!saved.contains("drill") || interview_.drill() == nullptr) return;
   drill_ = drill_view(*interview_.drill(), interview_.fault());
   drill_->restore(frame, saved.at("drill"));
@@ -145,7 +145,7 @@ void RoundsView::draw_card(const Frame& frame, const course::Card& card) {
 void RoundsView::draw_review(const Frame& frame) {
   const course::Lesson& lesson = *interview_.review();
   if (!lesson.review) return interview_.next_round();
-  ReviewView& view = review_ ? *review_ : review_.emplace(lesson, *lesson.review);
+  ReviewView& view = review_ ? *review_ : review_.emplace(lesson, *lesson.review, ReviewView::Runs::kOnRequest);
   stop::Content content = view.content(frame);
   content.text.front() =
       stop::note(round_title(frame, interview_, interview_.round()) + "  ·  " + time_left_text(frame));

@@ -10,6 +10,7 @@
 #include "gui/player/stop/stop_view.h"
 #include "gui/widgets/keycap.h"
 #include "gui/widgets/page_keys.h"
+#include "storyboard/choices.h"
 #include "storyboard/describe.h"
 
 namespace lockstep::gui {
@@ -29,8 +30,12 @@ size_t line_in_question(const storyboard::Listing& listing) {
 
 }  // namespace
 
-ReviewView::ReviewView(const course::Lesson& lesson, course::Review review)
-    : id_(lesson.id), file_(lesson.file), title_(lesson.title), review_(std::move(review)) {}
+ReviewView::ReviewView(const course::Lesson& lesson, course::Review review, Runs runs)
+    : id_(lesson.id),
+      file_(lesson.file),
+      title_(lesson.title),
+      review_(std::move(review)),
+      plays_answer_(runs == Runs::kAtOnce && storyboard::plays_fixes(lesson)) {}
 
 nlohmann::json ReviewView::save() const {
   return {{"review", id_},
@@ -120,6 +125,9 @@ void ReviewView::answer_fix(const Frame& frame, size_t fix) {
   answers_.fix = shown_fix_ = fix;
   followed_line_ = 0;
   frame.ask(cmd::RecordReview{frame.learner.key_of(id_, file_), {}, fix == review_.right_fix});
+  if (!plays_answer_) return;
+  frame.ask(cmd::WatchReview{file_});
+  frame.ask(cmd::PlayFix{fix});
 }
 
 void ReviewView::add_buttons(const Frame& frame, const std::string& onward, stop::Content& content) {

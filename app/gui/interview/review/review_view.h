@@ -1,6 +1,7 @@
 // One code review: the learner marks a line, picks a fix and reads the explanation.
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <optional>
 
@@ -13,7 +14,10 @@ namespace lockstep::gui {
 
 class ReviewView {
  public:
-  ReviewView(const course::Lesson& lesson, course::Review review);
+  /// When the run of the chosen fix plays. A run would lead out of a mock interview.
+  enum class Runs : uint8_t { kAtOnce, kOnRequest };
+
+  ReviewView(const course::Lesson& lesson, course::Review review, Runs runs);
 
   const std::string& id() const { return id_; }
   const course::Review& review() const { return review_; }
@@ -30,7 +34,7 @@ class ReviewView {
   void select_with_arrows(const Frame& frame);
   void preview_with_arrows(const Frame& frame);
   void answer_line(const Frame& frame, size_t line);
-  /// After the first answer, it only shows the fix.
+  /// The first answer is judged where its run ends. A later one only shows the fix.
   void answer_fix(const Frame& frame, size_t fix);
   void add_buttons(const Frame& frame, const std::string& onward, stop::Content& content);
 
@@ -38,6 +42,7 @@ class ReviewView {
   std::string file_;
   course::Text title_;
   course::Review review_;
+  bool plays_answer_;
   course::ReviewAnswers answers_;
   bool asks_fix_ = false;  // the learner has gone on from the verdict on the line
   size_t selected_line_ = 0;

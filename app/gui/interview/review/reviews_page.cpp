@@ -24,7 +24,8 @@ class ReviewsPage final : public TabContent {
 
   void restore(const Frame& frame, const nlohmann::json& saved) override {
     const course::Lesson* lesson = find_review(frame, saved.value("review", ""));
-    if (lesson != nullptr && lesson->review) open_.emplace(*lesson, *lesson->review).restore(saved);
+    if (lesson != nullptr && lesson->review)
+      open_.emplace(*lesson, *lesson->review, ReviewView::Runs::kAtOnce).restore(saved);
   }
 
   void draw(const Frame& frame) override {
@@ -55,7 +56,7 @@ class ReviewsPage final : public TabContent {
   }
 
   void open(const course::Lesson& lesson) {
-    if (lesson.review) open_.emplace(lesson, *lesson.review);
+    if (lesson.review) open_.emplace(lesson, *lesson.review, ReviewView::Runs::kAtOnce);
     walk_.leave();
   }
 
