@@ -165,6 +165,18 @@ TEST_CASE("the reminder to answer does not cover the clients that the question i
   CHECK(reminder->rect.bottom() <= person.app().models().get<stop::StopView*>()->panes().stage.y);
 }
 
+TEST_CASE("the explanation of a played pick is headed by its question, and does not repeat its mark") {
+  Person person;
+  person.open_at("L03", "set-watch");
+  person.click("turn/1");
+  person.look();
+  REQUIRE(person.sees("lesson/verdict*Correct"));
+  person.choose("enter");
+  CHECK(person.sees("Each waiter should watch its predecessor"));
+  CHECK(person.sees("Which watch wakes C only when needed?"));
+  CHECK_FALSE(person.sees("lesson/verdict*Correct"));
+}
+
 TEST_CASE("the buttons on the nodes of a queue form a column") {
   Person person;
   person.open_at("L03", "set-watch");
