@@ -55,6 +55,7 @@ void write_marks(const Progress& progress, trace::Language language, std::ostrea
 std::string interview_text(const Progress& progress, trace::Language language) {
   const std::optional<course::Day>& day = progress.interview.day;
   if (!day || *day < today()) return i18n::tr(language, "cli.progress.no_date");
+  if (*day == today()) return i18n::tr(language, "cli.progress.interview_today", course::date_of(*day));
   return i18n::tr(language, "cli.progress.days_left", course::date_of(*day), *day - today());
 }
 

@@ -225,12 +225,13 @@ TEST_CASE("study plan: a mistake in a walkthrough brings its card and its lesson
   Progress progress = candidate_with(3, 60);
   const StudyPlan before = plan_on(kPlanStart, progress);
   REQUIRE_FALSE(plans_card(before, "Q22"));
-  REQUIRE_FALSE(plans_lesson(before, "L19"));
+  REQUIRE_FALSE(plans_lesson({{before.days.at(0), before.days.at(1)}}, "L19"));
   progress = merged(progress, answer_round(progress, "L44", "start", {kPlanStart, false}));
   const Progress with_two = merged(progress, answer_round(progress, "L52", "protect-stock", {kPlanStart, false}));
   const StudyPlan after = plan_on(kPlanStart, with_two);
   CHECK(after.days.front().entries == before.days.front().entries);
-  CHECK(after.days.at(1).entries.front().id == "L19");
+  CHECK(after.days.at(1).entries.front().id == "L15");  // for the mistake in L44, and earlier in the course
+  CHECK(plans_lesson({{after.days.at(1)}}, "L19"));
   CHECK(plans_lesson(after, "L06"));
   CHECK(plans_lesson(after, "L08"));
   CHECK(plans_card({{after.days.at(1)}}, "Q22"));
@@ -239,6 +240,47 @@ TEST_CASE("study plan: a mistake in a walkthrough brings its card and its lesson
   CHECK(walkthrough_mistakes(progress, plan_material().topics).size() == 1);
   progress.cards["Q22"][kPlanStart + 2] = Recall::kAll;
   CHECK(walkthrough_mistakes(progress, plan_material().topics).empty());
+}
+
+TEST_CASE("study plan: any three days have the GC pause") {
+  for (const Focus focus : kFocuses) {
+    for (const int32_t minutes : kDailyMinutesChoices) {
+      CAPTURE(name_of(focus), minutes);
+      Progress progress = candidate_with(3, minutes);
+      progress.interview.focus = focus;
+      CHECK(plans_lesson(plan_on(kPlanStart, progress), "L18"));
+    }
+  }
+}
+
+TEST_CASE("study plan: in three days, only the opening lessons come before those that they build on") {
+  const std::vector<Stop>& course = plan_material().course.lessons;
+  for (const Focus focus : kFocuses) {
+    const std::vector<std::string_view>& opening = opening_lessons(focus);
+    Progress progress = candidate_with(3, 60);
+    progress.interview.focus = focus;
+    const std::vector<PlanEntry> lessons = plan_entries(plan_on(kPlanStart, progress), PlanEntry::Kind::kLesson);
+    for (size_t place = 0; place < lessons.size(); ++place) {
+      if (std::count(opening.begin(), opening.end(), lessons[place].id) > 0) continue;
+      std::set<std::string> needed = {lessons[place].id, course.front().id};
+      for (auto lesson = course.rbegin(); lesson != course.rend(); ++lesson) {
+        if (needed.contains(lesson->id)) needed.insert(lesson->builds_on.begin(), lesson->builds_on.end());
+      }
+      for (size_t later = place + 1; later < lessons.size(); ++later) {
+        CAPTURE(name_of(focus), lessons[place].id, lessons[later].id);
+        CHECK_FALSE(needed.contains(lessons[later].id));
+      }
+    }
+  }
+}
+
+TEST_CASE("study plan: a lesson that is due on the day of a weak answer does not return the next day") {
+  Progress progress = candidate_with(7, 120);
+  progress.interview.focus = Focus::kRedis;
+  REQUIRE(plans_lesson({{plan_on(kPlanStart, progress).days.front()}}, "L27"));
+  progress.mock_interviews.insert({.day = kPlanStart, .study_first = {"L27"}});
+  CHECK_FALSE(plans_lesson({{plan_on(kPlanStart, progress).days.at(1)}}, "L27"));
+  CHECK(plans_lesson({{plan_on(kPlanStart + 1, progress).days.front()}}, "L27"));  // if it was left undone
 }
 
 TEST_CASE("study plan: only the first answer in a round of a walkthrough counts") {

@@ -1,4 +1,5 @@
 // A candidate's mock interview, cards and revision sheet, in the window that users get.
+#include <algorithm>
 #include <set>
 #include <string>
 #include <vector>
@@ -207,6 +208,7 @@ TEST_CASE("a wrong fix and a wrong prediction in a walkthrough reach the plan an
              Catch::Contains("odd number of servers") && Catch::Contains("During a network partition"));
   user->press("i");
   scroll_to(user, "plan/mistake/Q44");
+  CHECK(user.sees("How many of them get the lock?"));
   user->click("plan/mistake/Q44");
   CHECK(user.sees("card/open"));
 }
@@ -279,6 +281,44 @@ TEST_CASE("on the day of the interview, a short recap is up next") {
   user.finish({"L44"});
   user.restart(1);
   CHECK(user.sees("A short recap"));
+  user->press("i");
+  scroll_to(user, "the interview is today");
+}
+
+TEST_CASE("a mock interview has its own heading, labels its misses, and is listed on the first screen afterwards") {
+  ReturningUser user;
+  user->perform(gui::cmd::SetInterviewDay{user->app().learner().today() + 3});
+  for (int interviews = 1; interviews <= 4; ++interviews) {
+    start_mock_interview(user);
+    CHECK(user.sees("page/title*Mock interview"));
+    user->press("ctrl+enter");
+    user->click("mock/skip");
+    user->click("mock/ticked");
+    user->click("mock/stop");
+    CHECK(user.sees("page/title*Mock interview"));
+    scroll_to(user, "What you missed");
+    user->press("backspace");
+    CHECK(user.sees("mock/earlier/" + std::to_string(interviews)));
+    if (interviews > 1) continue;
+    user->click("interview/today");
+    scroll_to(user, "Mock interviews: 1 of 2 done");
+    user->press("home");
+  }
+  CHECK_FALSE(user.sees("mock/earlier/1"));
+  user->click("mock/all-earlier");
+  CHECK(user.sees("mock/earlier/1"));
+}
+
+TEST_CASE("the plan's row of cards shows only the minutes that are left of them, as Home does") {
+  ReturningUser user;
+  user->perform(gui::cmd::SetInterviewDay{user->app().learner().today() + 3});
+  const std::vector<course::PlanEntry> entries = user->app().learner().planned_today().entries;
+  const auto cards = std::find_if(entries.begin(), entries.end(), [](const auto& one) { return one.new_cards > 1; });
+  REQUIRE(cards != entries.end());
+  user->perform(gui::cmd::RecordRecall{cards->cards.front(), course::Recall::kAll});
+  user->press("i");
+  CHECK(user.sees(std::to_string(cards->minutes - 2) + " min"));
+  CHECK_FALSE(user.sees(std::to_string(cards->minutes) + " min"));
 }
 
 }  // namespace

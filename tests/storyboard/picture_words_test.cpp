@@ -70,6 +70,30 @@ TEST_CASE("on a phone, a node of the queue keeps one name") {
   }
 }
 
+TEST_CASE("the nodes of a grid of locks all have words, or all have numbers") {
+  const Staged staged = staged_by_id("L35");
+  size_t grids = 0;
+  for (size_t stop = 0; stop < staged.script.stops.size(); ++stop) {
+    const storyboard::Stop described =
+        storyboard::describe(storyboard::place_of(staged.lesson, staged.script, stop), {i18n::Language::kZh});
+    views::Look look = staged.look;
+    look.language = i18n::Language::kZh;
+    if (!described.figures.front().still().shown.has_lock_grid) continue;
+    ++grids;
+    CHECK_THAT(joined_labels(staged, described.figures.front().still().draw(look)),
+               !(Catch::Contains("#1") && Catch::Contains("排第")));
+  }
+  CHECK(grids > 0);
+}
+
+TEST_CASE("a buyer's card calls its Redis key a reservation") {
+  const Staged staged = staged_by_id("L53");
+  const storyboard::Stop stop = storyboard::describe(
+      storyboard::place_of(staged.lesson, staged.script, staged.stop("redis-fails")), {staged.look.language});
+  CHECK_THAT(joined_labels(staged, stop.figures.front().still().draw(staged.look)),
+             Catch::Contains("I have the reservation") && !Catch::Contains("I hold the lock"));
+}
+
 TEST_CASE("the book's sliders have no knobs") {
   const Staged staged = staged_by_id("L18");
   const storyboard::Stop stop = storyboard::describe(

@@ -28,10 +28,20 @@ int32_t place_in_day(EntryKind kind) {
 /// Three quarters. The rest is for cards and code reviews.
 int32_t share_for_lessons(int32_t minutes) { return minutes * 3 / 4; }
 
-/// Their share of what the mock interviews leave.
-int32_t daily_lesson_minutes(const Progress& progress, int32_t days) {
+/// Of the last day, before its lessons.
+int32_t share_for_weak_cards(int32_t minutes) { return minutes / 3; }
+
+/// Their share of what the mock interviews leave, but at least one minute. On the last day, the revision sheet and the
+/// weak cards come first too, and no later day takes a lesson that is chosen but does not fit.
+int32_t daily_lesson_minutes(const Progress& progress, const std::vector<Topic>& topics, int32_t days) {
   const int32_t interviews = std::min(days, mock_interviews_left(progress)) * kMockInterviewMinutes;
-  return share_for_lessons(daily_minutes(progress) - interviews / std::max(1, days));
+  int32_t room = daily_minutes(progress) - interviews / std::max(1, days);
+  if (days == 1) {
+    room = std::max(0, room - kRevisionSheetMinutes);
+    const auto weak = static_cast<int32_t>(weak_cards(progress, topics).size());
+    room -= std::min(share_for_weak_cards(room), weak * kRepeatedCardMinutes);
+  }
+  return std::max(1, share_for_lessons(room));
 }
 
 /// Fills one day, given the progress at its start. The lessons in `known` keep their place, but take no time.
@@ -47,7 +57,7 @@ class DayPlanner {
         value_(value),
         known_(std::move(known)),
         room_(daily_minutes(progress)),
-        lesson_minutes_(daily_lesson_minutes(progress, days_)),
+        lesson_minutes_(daily_lesson_minutes(progress, topics, days_)),
         lessons_(planned_lessons(day, course, progress, topics, value)) {}
 
   /// Call before fill(). Adds the work that keep_finished_work() has noted in `now`, even if the day has no room for it.
@@ -76,13 +86,14 @@ class DayPlanner {
   }
 
   std::vector<PlanEntry> fill() {
-    if (!lessons_.empty() && is_first_lesson(progress_, lessons_.front()->id))
+    if (!lessons_.empty() && lessons_.front()->id == opening_lessons(progress_.interview.focus).front())
       add_lessons(minutes_of(*lessons_.front()));
     const int32_t lesson_minutes = lesson_minutes_ - (daily_minutes(progress_) - room_);
     add_mock_interview();
     add_revision_sheet();
-    if (days_ == 1) add_weak_cards(room_ / 3);
+    if (days_ == 1) add_weak_cards(share_for_weak_cards(room_));
     add_lessons(std::min(lesson_minutes, share_for_lessons(room_)));
+    add_required_lesson();
     add_walkthrough_mistakes();
     for (size_t i = 0; i < std::min(kOpeningCards, value_.cards().size()); ++i) {
       if (!waits(*value_.cards()[i])) add_new_card(*value_.cards()[i]);
@@ -139,6 +150,12 @@ class DayPlanner {
       minutes -= minutes_of(*lessons_[planned_]);
       add_lesson(*lessons_[planned_]);
     }
+  }
+
+  /// If it is the next one, it may take the time of the cards.
+  void add_required_lesson() {
+    if (planned_ < lessons_.size() && is_required_lesson(progress_, lessons_[planned_]->id))
+      add_lessons(std::min(room_, minutes_of(*lessons_[planned_])));
   }
 
   void add_mock_interview() {
@@ -287,7 +304,7 @@ class DayPlanner {
 Stops planned_lessons(Day day, const Course& course, const Progress& progress, const std::vector<Topic>& topics,
                       const InterviewValue& value) {
   const int32_t days = progress.interview.day.value_or(day) - day;
-  return DueLessons(course, progress, topics, value).planned(days, daily_lesson_minutes(progress, days));
+  return DueLessons(course, progress, topics, value).planned(days, daily_lesson_minutes(progress, topics, days));
 }
 
 StudyDay plan_day(Day day, const Course& course, const Progress& progress, const std::vector<Topic>& topics,

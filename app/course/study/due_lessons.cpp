@@ -30,13 +30,13 @@ Recall recorded_recall(const CardAnswer& answer, bool has_bonus_points) {
   return recall_of(said, points);
 }
 
-/// The lessons behind weak answers and behind missed bugs, unless they were studied or marked as known on a later
-/// day.
+/// The lessons behind weak answers and behind missed bugs, unless they were studied on that day or later, or marked as
+/// known on a later day.
 std::set<std::string> missed_lessons(const Course& course, const Progress& progress, const std::vector<Topic>& topics) {
   std::set<std::string> missed;
   const auto add = [&](const std::string& lesson, Day day) {
     const bool is_known_since = progress.checked_off.contains(lesson) && progress.checked_off.at(lesson) > day;
-    if (last_ended(progress, lesson).value_or(day) <= day && !is_known_since) missed.insert(lesson);
+    if (last_ended(progress, lesson) < day && !is_known_since) missed.insert(lesson);
   };
   for (const InterviewRecord& record : progress.mock_interviews) {
     for (const std::string& lesson : record.study_first) add(lesson, record.day);
@@ -63,13 +63,13 @@ std::set<std::string> missed_lessons(const Course& course, const Progress& progr
   return missed;
 }
 
-/// The days that these lessons take in this order.
+/// The days that these lessons take in this order. `minutes` must be positive.
 int32_t days_for_lessons(const Stops& lessons, int32_t minutes) {
   int32_t days = 0;
   int32_t room = 0;
   for (const Stop* lesson : lessons) {
     if (lesson->minutes > room) {
-      ++days;
+      days += (lesson->minutes + minutes - 1) / minutes;
       room = minutes;
     }
     room -= lesson->minutes;
@@ -83,12 +83,14 @@ bool is_tested_out(const Stop& lesson, const Progress& progress) {
   return !lesson.optional && checkpoint_progress_of(progress, lesson.chapter).is_mastered();
 }
 
-bool is_first_lesson(const Progress& progress, const std::string& lesson) {
-  return lesson == opening_lessons(progress.interview.focus).front();
+bool is_required_lesson(const Progress& progress, const std::string& lesson) {
+  constexpr std::string_view kGcPause = "L18";
+  return lesson == kGcPause || lesson == opening_lessons(progress.interview.focus).front();
 }
 
 DueLessons::DueLessons(const Course& course, const Progress& progress, const std::vector<Topic>& topics,
-                       const InterviewValue& value) {
+                       const InterviewValue& value)
+    : course_(course) {
   const std::set<std::string> missed = missed_lessons(course, progress, topics);
   const std::vector<std::string_view>& opening = opening_lessons(progress.interview.focus);
   // A beginner makes many mistakes in a walkthrough, so their lessons must not displace the most frequent ones.
@@ -97,14 +99,17 @@ DueLessons::DueLessons(const Course& course, const Progress& progress, const std
     mistaken.insert(mistake.card->show.lesson);
   for (const Stop& lesson : course.lessons) {
     const bool is_weak = is_weak_topic(progress, lesson.id);
-    const int32_t lists = value.of(lesson.id) + (is_weak || mistaken.contains(lesson.id) ? kEssentialLists : 0);
+    const bool has_mistake = is_weak || mistaken.contains(lesson.id);
+    const int32_t lists = value.of(lesson.id) + (has_mistake ? kEssentialLists : 0);
     const bool is_wanted = lesson.optional ? lists >= kFrequentLists : !is_tested_out(lesson, progress);
     const bool is_open = is_weak || (is_wanted && !last_ended(progress, lesson.id));
     if (!missed.contains(lesson.id) && (!is_open || progress.checked_off.contains(lesson.id))) continue;
     in_course_order_.push_back(&lesson);
-    needs_[&lesson] = {.is_first = is_first_lesson(progress, lesson.id),
+    needs_[&lesson] = {.is_first = lesson.id == opening.front(),
+                       .is_required = is_required_lesson(progress, lesson.id),
                        .is_missed = missed.contains(lesson.id),
                        .is_opening = std::count(opening.begin(), opening.end(), lesson.id) > 0,
+                       .has_mistake = has_mistake,
                        .lists = lists};
   }
   by_need_ = in_course_order_;
@@ -134,6 +139,38 @@ bool DueLessons::is_short_plan(int32_t days, int32_t minutes) const {
   return days_for_lessons(lessons, minutes) > days;
 }
 
+DueLessons::Stage DueLessons::Need::stage() const {
+  // The two most asked Redis topics reach this, and so does every frequent card in the focus.
+  constexpr int32_t kMostAskedLists = 10;
+  if (is_first) return Stage::kFirst;
+  if (is_missed) return Stage::kMissed;
+  if (is_opening) return Stage::kOpening;
+  if (is_required || has_mistake || lists >= kMostAskedLists) return Stage::kMostAsked;
+  return is_important() ? Stage::kImportant : Stage::kRest;
+}
+
+Stops DueLessons::in_study_order(const Stops& chosen) const {
+  std::map<std::string_view, Stage> stages;
+  const auto move_up = [&](std::string_view lesson, Stage stage) {
+    Stage& present = stages.try_emplace(lesson, stage).first->second;
+    present = std::min(present, stage);
+  };
+  for (const Stop* lesson : chosen) move_up(lesson->id, needs_.at(lesson).stage());
+  for (auto lesson = course_.lessons.rbegin(); lesson != course_.lessons.rend(); ++lesson) {
+    if (!stages.contains(lesson->id)) continue;
+    const Stage stage = stages.at(lesson->id);
+    if (stage == Stage::kFirst || stage == Stage::kOpening) continue;
+    for (const std::string& earlier : lesson->builds_on) move_up(earlier, stage);
+  }
+  // The course's first lesson says what the others are for.
+  if (!chosen.empty()) move_up(course_.lessons.front().id, Stage::kMostAsked);
+  Stops ordered = chosen;
+  std::sort(ordered.begin(), ordered.end(), [&](const Stop* one, const Stop* other) {
+    return std::pair(stages.at(one->id), one) < std::pair(stages.at(other->id), other);
+  });
+  return ordered;
+}
+
 Stops DueLessons::planned(int32_t days, int32_t minutes) const {
   const bool is_short = is_short_plan(days, minutes);
   Stops chosen;
@@ -141,9 +178,9 @@ Stops DueLessons::planned(int32_t days, int32_t minutes) const {
     const Need& need = needs_.at(wanted);
     // With little time, a lesson that interviews ask about matters more than those that lead up to it.
     Stops longer = appended(chosen, *wanted, /*prepares=*/!is_short || !need.is_important());
-    if (need.is_first || days_for_lessons(longer, minutes) <= days) chosen = std::move(longer);
+    if (need.is_required || days_for_lessons(longer, minutes) <= days) chosen = std::move(longer);
   }
-  return chosen;
+  return in_study_order(chosen);
 }
 
 }  // namespace lockstep::course

@@ -1,6 +1,7 @@
 #include "course/study/walkthroughs.h"
 
 #include <algorithm>
+#include <cctype>
 #include <utility>
 
 namespace lockstep::course {
@@ -35,7 +36,9 @@ std::vector<WalkthroughMistake> walkthrough_mistakes(const Progress& progress, c
     for (const Card& card : topic.cards) {
       WalkthroughMistake mistake = {&card};
       for (const auto& [round, point] : card.rounds) {
-        if (is_open_mistake(progress, card, round)) mistake.points.push_back(point);
+        if (!is_open_mistake(progress, card, round)) continue;
+        mistake.points.push_back(point);
+        mistake.rounds.push_back(round);
       }
       if (!mistake.points.empty()) mistakes.push_back(std::move(mistake));
     }
@@ -45,6 +48,17 @@ std::vector<WalkthroughMistake> walkthrough_mistakes(const Progress& progress, c
                      return one.card->lists > other.card->lists;
                    });
   return mistakes;
+}
+
+Text round_question(const Beat& step) {
+  // A prediction needs its situation.
+  if (step.predict)
+    return {step.headline.zh + "  ·  " + step.predict->ask.zh, step.headline.en + "  ·  " + step.predict->ask.en};
+  if (!step.direction || !step.direction->turn) return {};
+  Text prompt = step.direction->turn->prompt;
+  if (!prompt.en.empty())
+    prompt.en.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(prompt.en.front())));
+  return prompt;
 }
 
 }  // namespace lockstep::course

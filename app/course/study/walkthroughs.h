@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "course/lesson/lesson.h"
 #include "course/study/cards.h"
 #include "course/study/progress.h"
 
@@ -23,10 +24,14 @@ Progress answer_round(const Progress& progress, const std::string& lesson, const
 
 struct WalkthroughMistake {
   const Card* card = nullptr;
-  std::vector<size_t> points = {};  ///< the indexes of those that the missed rounds asked for
+  std::vector<size_t> points = {};       ///< the indexes of those that the missed rounds asked for
+  std::vector<std::string> rounds = {};  ///< those that were missed, as in Card::rounds
 };
 
 /// One for each card, the most frequent first. A mistake stays until its card is answered in full on a later day.
 std::vector<WalkthroughMistake> walkthrough_mistakes(const Progress& progress, const std::vector<Topic>& topics);
+
+/// What a round asks, in the walkthrough's own words. Empty if the step asks nothing.
+Text round_question(const Beat& step);
 
 }  // namespace lockstep::course

@@ -31,6 +31,11 @@ class InterviewPage final : public TabContent {
  public:
   std::optional<float> width_em() const override { return mock_.rounds() ? mock_.rounds()->width_em() : std::nullopt; }
 
+  i18n::Key heading_key() const override {
+    const bool shows_mock = !practice_.running() && (mock_.running() || section_ == Section::kMock);
+    return shows_mock ? i18n::Key("gui.section_mock") : i18n::Key();
+  }
+
   bool shows_stop(const Models&) const override { return mock_.rounds() != nullptr && mock_.rounds()->shows_review(); }
 
   nlohmann::json save() const override {
@@ -115,7 +120,7 @@ class InterviewPage final : public TabContent {
   }
 
   void draw_study_days(const Frame& frame) {
-    const std::optional<course::PlanEntry> chosen = draw_study_plan(frame);
+    const std::optional<course::PlanEntry> chosen = draw_study_plan(frame, mistakes_);
     if (!chosen) return;
     if (chosen->kind == course::PlanEntry::Kind::kMockInterview) {
       section_ = Section::kMock;
@@ -216,6 +221,7 @@ class InterviewPage final : public TabContent {
   CardFilter filter_ = CardFilter::kAll;
   PracticeView practice_;
   MockView mock_;
+  MistakesView mistakes_;
   float scroll_ = 0;  // to go back to
 };
 

@@ -52,9 +52,9 @@ void MockView::draw_setup(const Frame& frame) {
                                [&](const course::Topic& topic) { return left_out_.count(topic.id) == 0; });
   const ButtonSpec start = {.id = "mock/start", .text = frame.words("gui.start_cards"), .enabled = any, .primary = true};
   if (ButtonRow(frame.ui, frame.presses, ButtonRow::Size::kLarge).add(start, "enter")) begin(frame);
+  draw_earlier(frame);
   gap(ui, 0.7F);
   draw_settings(frame);
-  draw_earlier(frame);
 }
 
 void MockView::draw_settings(const Frame& frame) {
@@ -85,14 +85,20 @@ void MockView::draw_settings(const Frame& frame) {
   draw_problem_choice(frame);
 }
 
-/// Newest first. A row opens that interview's report.
+/// Newest first. A row opens that interview's report. A long list is folded, so that the settings stay near.
 void MockView::draw_earlier(const Frame& frame) {
   const auto& records = frame.learner.progress().mock_interviews;
   if (records.empty()) return;
   heading(frame.ui, frame.word("interview.earlier"));
   const page::Card card(frame.ui, page::Card::Content::kRows);
+  constexpr size_t kFoldedRows = 3;
   size_t number = records.size();
   for (auto record = records.rbegin(); record != records.rend(); ++record) {
+    if (!shows_all_earlier_ && records.size() - number == kFoldedRows) {
+      const std::string text = i18n::tr(frame.ui.language, "interview.all_earlier", records.size());
+      shows_all_earlier_ = row(frame.ui, {.id = "mock/all-earlier", .text = text, .style = kDimText});
+      return;
+    }
     const RowSpec spec = {.id = "mock/earlier/" + std::to_string(number--),
                           .text = course::date_of(record->day),
                           .note = scores_text(frame, course::interview_report(frame.shelf, *record))};

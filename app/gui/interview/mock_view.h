@@ -42,6 +42,7 @@ class MockView {
   std::set<std::string> left_out_;  // topics that are not asked about
   int32_t minutes_ = 20;
   course::FinalProblem problem_ = course::FinalProblem::kIncident;
+  bool shows_all_earlier_ = false;
   uint64_t started_ = 0;  // interviews in this window
   std::optional<RoundsView> rounds_;
 };

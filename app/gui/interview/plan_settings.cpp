@@ -34,7 +34,8 @@ void draw_date_choice(const Frame& frame) {
   ButtonRow row(frame.ui, frame.presses);
   if (row.add({.id = "interview/earlier", .icon = Icon::kMinus, .enabled = *date > today})) set(*date - 1);
   if (row.add({.id = "interview/later", .icon = Icon::kPlus})) set(*date + 1);
-  row.say(frame.say("gui.interview_in", {std::to_string(*date - today), day_text(frame, *date)}), kStrongText);
+  const i18n::Key words = *date == today ? i18n::Key("gui.interview_is_today") : i18n::Key("gui.interview_in");
+  row.say(frame.say(words, {std::to_string(*date - today), day_text(frame, *date)}), kStrongText);
   if (row.add({.id = "interview/no-date", .text = frame.words("gui.no_interview_date")})) set(std::nullopt);
 }
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "course/lesson/prose.h"
 #include "gui/interview/plan_settings.h"
 #include "gui/model/commands/lesson.h"
 #include "gui/model/commands/path_commands.h"
@@ -19,20 +18,13 @@ namespace {
 
 using course::PlanEntry;
 
-/// Returns the card that was clicked, as an entry.
-std::optional<PlanEntry> draw_walkthrough_mistakes(const Frame& frame) {
-  const auto mistakes = course::walkthrough_mistakes(frame.learner.progress(), frame.shelf.topics);
-  if (mistakes.empty()) return std::nullopt;
-  heading(frame.ui, frame.word("recap.sheet.walkthrough_mistakes"));
-  paragraph(frame.ui, frame.word("plan.mistakes_note"), kDimText);
-  const page::Card card(frame.ui, page::Card::Content::kRows);
-  std::optional<PlanEntry> chosen;
-  for (const course::WalkthroughMistake& mistake : mistakes) {
-    const std::string ask = course::plain_text(mistake.card->ask.in(frame.ui.chinese()));
-    if (row(frame.ui, {.id = "plan/mistake/" + mistake.card->id, .text = ask, .tooltip = ask}))
-      chosen = {.kind = PlanEntry::Kind::kCards, .cards = {mistake.card->id}};
-  }
-  return chosen;
+/// Says why the plan has fewer than its usual number of them.
+void draw_mock_interviews_done(const Frame& frame) {
+  const int32_t left = course::mock_interviews_left(frame.learner.progress());
+  if (left == course::kPlannedMockInterviews) return;
+  gap(frame.ui, 0.3F);
+  const int32_t done = course::kPlannedMockInterviews - left;
+  paragraph(frame.ui, i18n::tr(frame.ui.language, "plan.mocks_done", done, course::kPlannedMockInterviews), kDimText);
 }
 
 ButtonSpec known_button(const Frame& frame, const std::string& id, bool is_marked) {
@@ -56,15 +48,18 @@ void draw_known_button(const Frame& frame, const PlanEntry& entry, scene::Rect r
   ImGui::SetCursorScreenPos(below);
 }
 
-/// True if it was clicked.
-bool draw_plan_entry(const Frame& frame, const PlanEntry& entry, const std::string& suffix, bool with_button = false) {
+/// True if it was clicked. An entry of today has a button, and shows only the minutes that are left of it.
+bool draw_plan_entry(const Frame& frame, const PlanEntry& entry, const std::string& suffix, bool is_today = false) {
   const PlanItem item = plan_item(frame, entry);
-  const std::string minutes = entry.minutes > 0 ? frame.say("gui.minutes", {std::to_string(entry.minutes)}) : "";
+  const int32_t time = is_today && !entry.done
+                           ? course::minutes_left(entry, frame.learner.today(), frame.learner.progress())
+                           : entry.minutes;
+  const std::string minutes = time > 0 ? frame.say("gui.minutes", {std::to_string(time)}) : "";
   const Ui& ui = frame.ui;
   const scene::Rect line = cursor_row(ui.row_height());
-  const float button_width = with_button ? std::max(button_size(ui, known_button(frame, entry.id, false)).w,
-                                                    button_size(ui, known_button(frame, entry.id, true)).w)
-                                         : 0;
+  const float button_width = is_today ? std::max(button_size(ui, known_button(frame, entry.id, false)).w,
+                                                 button_size(ui, known_button(frame, entry.id, true)).w)
+                                      : 0;
   const bool clicked = row(ui, {.id = "plan/" + item.id + (item.file.empty() ? suffix : ""),
                                 .text = item.title,
                                 .note = minutes,
@@ -91,7 +86,7 @@ std::optional<PlanEntry> draw_known_lessons(const Frame& frame, const course::St
   const page::Card card(frame.ui, page::Card::Content::kRows);
   std::optional<PlanEntry> chosen;
   for (const PlanEntry& entry : known) {
-    if (draw_plan_entry(frame, entry, "", /*with_button=*/true)) chosen = entry;
+    if (draw_plan_entry(frame, entry, "", /*is_today=*/true)) chosen = entry;
   }
   return chosen;
 }
@@ -153,7 +148,7 @@ void draw_revision_sheet(const Frame& frame) {
     frame.ask(cmd::OpenRevisionSheet{});
 }
 
-std::optional<PlanEntry> draw_study_plan(const Frame& frame) {
+std::optional<PlanEntry> draw_study_plan(const Frame& frame, MistakesView& mistakes) {
   const course::StudyPlan& plan = frame.learner.study_plan();
   std::optional<PlanEntry> chosen;
   // On a phone, the settings would fill the first screen.
@@ -161,8 +156,9 @@ std::optional<PlanEntry> draw_study_plan(const Frame& frame) {
   for (const course::StudyDay& day : plan.days) {
     if (const PlanEntry* entry = draw_plan_day(frame, day)) chosen = *entry;
     if (day.day != frame.learner.today()) continue;
+    draw_mock_interviews_done(frame);
     if (frame.ui.on_phone()) draw_plan_settings(frame);
-    if (std::optional<PlanEntry> mistake = draw_walkthrough_mistakes(frame)) chosen = std::move(mistake);
+    if (std::optional<PlanEntry> mistake = mistakes.draw(frame)) chosen = std::move(mistake);
   }
   if (plan.goes_on) paragraph(frame.ui, i18n::tr(frame.ui.language, "gui.plan_horizon", plan.days.size()), kDimText);
   draw_revision_sheet(frame);

@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "course/study/study_plan.h"
+#include "gui/interview/mistakes_view.h"
 #include "gui/model/commands/study.h"
 #include "gui/model/panel.h"
 #include "gui/study/path/next_titles.h"
@@ -14,7 +15,7 @@ namespace lockstep::gui {
 void draw_revision_sheet(const Frame& frame);
 
 /// Opens lessons, readings, code reviews and the revision sheet itself. Returns cards or a mock interview that the user has chosen.
-std::optional<course::PlanEntry> draw_study_plan(const Frame& frame);
+std::optional<course::PlanEntry> draw_study_plan(const Frame& frame, MistakesView& mistakes);
 
 /// "2026-01-10 Sat"
 std::string day_text(const Frame& frame, course::Day day);

@@ -89,8 +89,9 @@ void draw_report_item(const Frame& frame, const course::ReportItem& item) {
   draw_item_title(frame, item);
   ImGui::Indent(ui.em(1.3F));
   draw_typed(ui, answer.text, card != nullptr && card->asks_for_code ? kCodeText : kBodyText);
+  if (!item.missed.empty()) paragraph(ui, frame.word("interview.missed"), strong_text(scene::Role::kWarn));
   for (const course::Text& missed : item.missed)
-    flow(ui, runs_of(missed.in(ui.chinese()), kDimText), {.indent = ui.em(1.3F), .marker = "–"});
+    flow(ui, runs_of(missed.in(ui.chinese())), {.indent = ui.em(1.3F), .marker = "•"});
   for (size_t i = 0; i < std::min(answer.claimed.size(), answer.asked.wrong.size()); ++i) {
     if (answer.claimed[i]) draw_wrong_answer(ui, answer.asked.wrong[i]);
   }

@@ -112,6 +112,8 @@ class TabContent {
   virtual void update(double /*seconds*/) {}
   /// Of a page that needs another width than it is registered with.
   virtual std::optional<float> width_em() const { return std::nullopt; }
+  /// Of a page that shows something that its name does not cover. Empty: its name.
+  virtual i18n::Key heading_key() const { return {}; }
   /// True while a page shows a question with stop::show(), in place of its heading and its scrolling column.
   virtual bool shows_stop(const Models& /*models*/) const { return false; }
   /// What a page needs to look the same after a restart. Saved state refers to the course by id.

@@ -91,7 +91,8 @@ class PagePanel {
     const Ui& ui = frame.ui;
     constexpr float kUsualEm = 46;
     const float margin = margin_of(ui, head.w, content.width_em().value_or(kUsualEm));
-    const std::string title = page_title(frame.view, frame.shelf.chapters);
+    const i18n::Key own = content.heading_key();
+    const std::string title = own.empty() ? page_title(frame.view, frame.shelf.chapters) : frame.words(own);
     const bool returns = !ui.on_phone() && (frame.view.below == Page::kChapter || frame.view.below == Page::kOverview);
     const ButtonSpec close = {.id = "page/close",
                               .text = returns ? chapter_return_label(frame) : "×",

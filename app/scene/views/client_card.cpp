@@ -47,6 +47,7 @@ enum class CardState : uint8_t {
   kWaitingReader,
   kWriter,
   kWaitingWriter,
+  kHoldingNamed,
 };
 
 /// A client's state in its own words, and a shorter form for a narrow card.
@@ -65,6 +66,7 @@ CardWords card_words(CardState state) {
     case CardState::kLost: return {"picture.client.lost", "picture.client.lost_brief"};
     case CardState::kReleasing: return {"picture.client.releasing", "scene.state_leaving"};
     case CardState::kHolding: return {"picture.client.holding", "picture.client.holding_brief"};
+    case CardState::kHoldingNamed: return {"picture.client.holding_named", "picture.client.holding_named_brief"};
     case CardState::kWoken: return {"picture.client.woken", "picture.client.woken_brief"};
     case CardState::kWaiting: return {"picture.client.waiting", "picture.client.waiting_brief"};
     case CardState::kAsking: return {"picture.client.asking", "picture.client.needs_brief"};
@@ -118,6 +120,9 @@ bool is_idle_worker(const Sheet& sheet, const std::string& client) {
          std::none_of(snapshot.tasks.begin(), snapshot.tasks.end(), is_own);
 }
 
+/// Servers have no plate for another system's lock, so its holder names it.
+bool names_modeled_lock(const Sheet& sheet) { return sheet.shown.terms && sheet.shown.has_servers(); }
+
 CardState card_state(const Sheet& sheet, const std::string& client, const trace::ClientRow& row) {
   using trace::Belief;
   if (row.process == trace::Process::kNotStarted) return CardState::kNotStarted;
@@ -131,7 +136,7 @@ CardState card_state(const Sheet& sheet, const std::string& client, const trace:
     return CardState::kReleasing;
   // Beside the lights, only a client that they count as a holder may say that it is one.
   if (sheet.shown.is_steady && row.belief == Belief::kReleasing && shows_lock(sheet, row)) return CardState::kReleasing;
-  if (shows_lock(sheet, row)) return CardState::kHolding;
+  if (shows_lock(sheet, row)) return names_modeled_lock(sheet) ? CardState::kHoldingNamed : CardState::kHolding;
   switch (row.belief) {
     case Belief::kAcquiring:
     case Belief::kWaiting:
@@ -185,7 +190,8 @@ CardState with_access(CardState state, const trace::Trace& run, const std::strin
   return state == CardState::kHolding ? CardState::kWriter : CardState::kWaitingWriter;
 }
 
-/// What the card's words are about: the data that a follower uses, or the next lock that a client needs.
+/// What the card's words are about: the data that a follower uses, the name of another system's lock, or the next lock
+/// that a client needs.
 std::string card_subject(const Sheet& sheet, const std::string& client, const trace::ClientRow& row) {
   if (row.belief == trace::Belief::kFollowing) {
     constexpr size_t kQuotedMax = 6;
@@ -193,6 +199,7 @@ std::string card_subject(const Sheet& sheet, const std::string& client, const tr
         scene::followed_data(sheet.whole().input, *scene::member_named(sheet.whole().census, client));
     return data.empty() || data.size() > kQuotedMax ? sheet.say("scene.version", std::to_string(row.token)) : data;
   }
+  if (names_modeled_lock(sheet) && shows_lock(sheet, row)) return sheet.shown.terms->lock;
   const std::vector<std::string_view> paths = trace::locks_of(row, sheet.moment.run.lock_path());
   return locks::name_of(sheet.scenario(), paths[std::min(static_cast<size_t>(row.locks_held), paths.size() - 1)]);
 }

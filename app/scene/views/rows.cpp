@@ -89,11 +89,12 @@ std::string distinct_end(const std::vector<std::string>& names, size_t index) {
 
 Plate lock_node_plate(const Sheet& sheet, const locks::Node& node) {
   const std::string client = "/clients/" + node.client;
-  const std::string place = "#" + std::to_string(node.place + 1);
-  Line line = {text_span(sheet.say("picture.grid.place", node.place + 1), Role::kTextDim, Type::kSmall, place)};
+  std::string words = node.holds ? sheet.say("picture.node.holder") : sheet.say("picture.grid.place", node.place + 1);
+  // The density decides, and not each node's own room, so that all nodes of a picture have the same form.
+  if (!sheet.is_wide()) words = "#" + std::to_string(node.place + 1);
+  Line line = {text_span(words, Role::kTextDim, Type::kSmall)};
   if (node.holds) {
-    line = {icon_span(scene::Glyph::kLock, sheet.hue(node.client)),
-            text_span(sheet.say("picture.node.holder"), Role::kText, Type::kSmallBold, place)};
+    line = {icon_span(scene::Glyph::kLock, sheet.hue(node.client)), text_span(words, Role::kText, Type::kSmallBold)};
   }
   return {.id = region_id(ThingKind::kZnode, node.path),
           .pointers = {client + "/node", client + "/place"},
