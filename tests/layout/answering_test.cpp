@@ -145,7 +145,7 @@ TEST_CASE("a code review judges a line at once, and a fix when its run has playe
   CHECK(learner.app().moving());
   CHECK_FALSE(learner.sees("lesson/verdict"));
   learner.watch();
-  CHECK(learner.sees("lesson/verdict*That works"));
+  CHECK(learner.sees("That works"));
   CHECK(learner.sees("client/B"));
   learner.click("review/back");
   CHECK(learner.sees("review/watch"));
@@ -164,7 +164,7 @@ TEST_CASE("the run of each fix in a code review ends in the verdict that is save
       const bool is_right =
           learner.app().learner().progress().reviews.at(lesson.id).fix.value_or(course::ReviewAnswer()).right;
       CHECK(is_right == (fix == lesson.review->right_fix));
-      CHECK(learner.sees(is_right ? "lesson/verdict*That works" : "lesson/verdict*That does not solve it"));
+      CHECK(learner.sees(is_right ? "That works" : "That does not solve it"));
     }
   }
 }

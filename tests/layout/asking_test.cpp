@@ -170,11 +170,11 @@ TEST_CASE("the explanation of a played pick is headed by its question, and does 
   person.open_at("L03", "set-watch");
   person.click("turn/1");
   person.look();
-  REQUIRE(person.sees("lesson/verdict*Correct"));
+  REQUIRE(person.sees("Correct"));
   person.choose("enter");
   CHECK(person.sees("Each waiter should watch its predecessor"));
   CHECK(person.sees("Which watch wakes C only when needed?"));
-  CHECK_FALSE(person.sees("lesson/verdict*Correct"));
+  CHECK_FALSE(person.sees("Correct"));
 }
 
 TEST_CASE("the buttons on the nodes of a queue form a column") {

@@ -288,8 +288,10 @@ TEST_CASE("on the day of the interview, a short recap is up next") {
 TEST_CASE("a mock interview has its own heading, labels its misses, and is listed on the first screen afterwards") {
   ReturningUser user;
   user->perform(gui::cmd::SetInterviewDay{user->app().learner().today() + 3});
+  user->press("i");
   for (int interviews = 1; interviews <= 4; ++interviews) {
-    start_mock_interview(user);
+    user->click("interview/mock");
+    user->click("mock/start");
     CHECK(user.sees("page/title*Mock interview"));
     user->press("ctrl+enter");
     user->click("mock/skip");

@@ -91,7 +91,7 @@ TEST_CASE("a buyer's card calls its Redis key a reservation") {
   const storyboard::Stop stop = storyboard::describe(
       storyboard::place_of(staged.lesson, staged.script, staged.stop("redis-fails")), {staged.look.language});
   CHECK_THAT(joined_labels(staged, stop.figures.front().still().draw(staged.look)),
-             Catch::Contains("I have the reservation") && !Catch::Contains("I hold the lock"));
+             Catch::Contains("reservation reserved the last item") && !Catch::Contains("I hold the lock"));
 }
 
 TEST_CASE("the book's sliders have no knobs") {

@@ -68,9 +68,9 @@ class Plan(KeptWorkCase):
         self.assertEqual(read_json(self.progress)["interview"], {"version": 4, "day": "2026-03-11", "minutes": 30})
 
     def test_a_finished_day_stays_finished_when_the_date_changes(self):
-        # With two days left, today has only one walkthrough and cards. With a week, it would have more lessons.
+        # With two days left, today has only two lessons and cards. With a week, it would have more lessons.
         lesson = {"parts": 0, "turn": 1, "finished": TODAY, "ended": [TODAY]}
-        self.save(interview={"version": 1, "day": "2026-03-04", "minutes": 30}, lessons={"L52": lesson},
+        self.save(interview={"version": 1, "day": "2026-03-04", "minutes": 30}, lessons={"L52": lesson, "L18": lesson},
                   cards={f"Q{number:02}": {TODAY: "all"} for number in range(1, 101)})
         self.drive(self.PAGE, see("You are done for today"), press("interview/later") * 5,
                    see("You are done for today"), not_see("interview/start"))
