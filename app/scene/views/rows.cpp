@@ -87,20 +87,26 @@ std::string distinct_end(const std::vector<std::string>& names, size_t index) {
   return shared > 1 && names.size() > 1 ? "…" + name.substr(shared) : name;
 }
 
-Plate lock_node_plate(const Sheet& sheet, const locks::Node& node) {
+Plate lock_node_plate(const Sheet& sheet, const locks::Node& node, size_t columns) {
   const std::string client = "/clients/" + node.client;
   std::string words = node.holds ? sheet.say("picture.node.holder") : sheet.say("picture.grid.place", node.place + 1);
-  // The density decides, and not each node's own room, so that all nodes of a picture have the same form.
-  if (!sheet.is_wide()) words = "#" + std::to_string(node.place + 1);
+  // The grid decides, and not each node's own room, so that all nodes of a picture have the same form.
+  constexpr size_t kWordedLocksMax = 2;
+  const bool is_numbered = !sheet.is_wide() || columns > kWordedLocksMax;
+  if (is_numbered) words = "#" + std::to_string(node.place + 1);
   Line line = {text_span(words, Role::kTextDim, Type::kSmall)};
   if (node.holds) {
     line = {icon_span(scene::Glyph::kLock, sheet.hue(node.client)), text_span(words, Role::kText, Type::kSmallBold)};
   }
-  return {.id = region_id(ThingKind::kZnode, node.path),
-          .pointers = {client + "/node", client + "/place"},
-          .frame = node_frame(sheet.hue(node.client), node.holds),
-          .lines = {line},
-          .align = scene::Align::kCenter};
+  Plate plate = {.id = region_id(ThingKind::kZnode, node.path),
+                 .pointers = {client + "/node", client + "/place"},
+                 .frame = node_frame(sheet.hue(node.client), node.holds),
+                 .lines = {line},
+                 .align = scene::Align::kCenter};
+  // A column that is only as wide as a number would put the holder's icon on a line of its own.
+  constexpr float kNumberedNodeEm = 5;
+  if (is_numbered) plate.natural_width = kNumberedNodeEm * sheet.u;
+  return plate;
 }
 
 }  // namespace
@@ -178,7 +184,7 @@ std::vector<Row> lock_rows(const Sheet& sheet, Service& service) {
         folds[&*row].paths.push_back(node.path);
         continue;
       }
-      row->nodes[lock].push_back(lock_node_plate(sheet, node));
+      row->nodes[lock].push_back(lock_node_plate(sheet, node, paths.size()));
       const bool is_red = marks_deadlock && node.is_circular;
       row->is_deadlocked = row->is_deadlocked || is_red;
       if (node.ahead.empty() || !sheet.shown.has_watch(node.client)) continue;
