@@ -85,9 +85,8 @@ void add_tools(const Frame& frame, Bar& bar) {
     add({.id = "top/keys", .text = "?"}, "gui.keys_tip", cmd::ToggleHelp{});
     add({.id = "top/theme", .icon = Icon::kTheme}, "gui.theme_tip", cmd::ToggleTheme{});
   }
-  // A page's own field takes a slash as text, except in the glossary.
-  const bool types_slash = frame.view.typing && !frame.is_page_covered() && frame.view.page != Page::kGlossary;
-  const ButtonSpec field = {"top/search", frame.words("gui.search_field"), types_slash ? "Ctrl+F" : "/", "", Icon::kSearch};
+  // A page's own field would take a slash as text.
+  const ButtonSpec field = {"top/search", frame.words("gui.search_field"), "Ctrl+F", "", Icon::kSearch};
   constexpr float kOtherButtonsEm = 8;
   const float room_for_field = button_size(frame.ui, field).w + frame.ui.em(kOtherButtonsEm);
   if (run_is_covered(frame.view) && bar.rest().w >= room_for_field) {
