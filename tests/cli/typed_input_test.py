@@ -59,9 +59,10 @@ class LessonNumbers(TeachingCase):
 
     def test_unknown_and_repeated_numbers(self):
         self.assertIn("1.99: there is no such lesson", self.complaint("play 1.99"))
-        for lessons, message in ((["1.99"], '"1.99" names no single lesson'), (["L01", "1.1"], "L01 appears twice")):
-            self.write("plan.json", plan(*lessons))
-            self.assertIn(message, self.complaint("check plan.json"))
+        self.write("plan.json", plan("1.99"))
+        self.assertIn('"1.99" names no single lesson', self.complaint("check plan.json"))
+        self.write("plan.json", plan("L01", "1.1"))  # A lecture may use a lesson twice.
+        self.assertIn("verified", self.program.output("check plan.json"))
 
 
 class Punctuation(TeachingCase):
