@@ -5,6 +5,7 @@
 
 #include "base/place.h"
 #include "course/authoring/draft_parts.h"
+#include "course/authoring/event_headline.h"
 #include "i18n/messages.h"
 #include "play/cue.h"
 #include "scenario/reading.h"
@@ -39,16 +40,6 @@ int weight_of(const Event& event) {
     case EventKind::kReleased:
     case EventKind::kRoleChanged: return 1;
     default: return 0;
-  }
-}
-
-std::vector<int64_t> deciding_moments(const trace::Trace& run) {
-  for (int least = 1;; ++least) {
-    std::vector<int64_t> moments;
-    for (int64_t i = 0; i < run.size(); ++i) {
-      if (trace::is_mark(run.kind_at(i)) && weight_of(run.event(i)) >= least) moments.push_back(i);
-    }
-    if (moments.size() <= kMomentsMax || least == 4) return moments;
   }
 }
 
@@ -107,28 +98,43 @@ Beat step_of_run(std::string id, const Text& text, Moment moment) {
 
 }  // namespace
 
-std::vector<Beat> steps_of_run(const trace::Trace& run, const trace::Ending& ending) {
+bool is_trouble(const Event& event) { return weight_of(event) == 4; }
+
+std::vector<int64_t> deciding_moments(const trace::Trace& run) {
+  for (int least = 1;; ++least) {
+    std::vector<int64_t> moments;
+    for (int64_t i = 0; i < run.size(); ++i) {
+      if (trace::is_mark(run.kind_at(i)) && weight_of(run.event(i)) >= least) moments.push_back(i);
+    }
+    if (moments.size() <= kMomentsMax || least == 4) return moments;
+  }
+}
+
+std::vector<Beat> steps_of_run(const trace::Trace& run, const trace::Ending& ending,
+                               const std::vector<int64_t>& moments) {
   const std::string count = std::to_string(run.header().scenario.clients.size());
   const Text names = {names_of(run, Language::kZh), names_of(run, Language::kEn)};
   std::vector<Beat> steps = {step_of_run("start", i18n::both("draft.first_step", count, names), {})};
   int64_t from = trace::kNoEvent;
-  for (const int64_t index : deciding_moments(run)) {
+  for (const int64_t index : moments) {
     const std::vector<scenario::Condition> until = play::cue(run, from, index);
     if (until.empty()) continue;
     const Event event = run.event(index);
     const Text text = {sentence_of(event, Language::kZh), sentence_of(event, Language::kEn)};
     steps.push_back(step_of_run(step_id_for(event, steps), text, {.until = until}));
     steps.back().focus = focus_of(event, run.snapshot(index));
+    steps.back().headline = event_headline(run, event);
     from = index;
   }
   const Text reason = {trace::words_of(ending, Language::kZh), trace::words_of(ending, Language::kEn)};
   steps.push_back(step_of_run("end", i18n::both("draft.last_step", reason), {.at_end = true}));
+  steps.back().headline = i18n::both("lecture.run_end");
   return steps;
 }
 
 json draft_beats(const trace::Trace& run, const trace::Ending& ending) {
   json beats = json::array();
-  for (const Beat& step : steps_of_run(run, ending)) {
+  for (const Beat& step : steps_of_run(run, ending, deciding_moments(run))) {
     Text ask = to_write("draft.hint.explanation");
     if (beats.empty()) ask = to_write("draft.hint.introduction");
     if (step.moment.at_end) ask = to_write("draft.hint.variant");

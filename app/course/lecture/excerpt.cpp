@@ -63,12 +63,12 @@ std::optional<course::Beat> situation_before(const course::Lesson& whole, const 
   if (count == 0) return std::nullopt;
   const course::Beat& before = run.steps[count - 1].beat;
   const i18n::Text headlines = recent_headlines(run, count - 1);
-  const i18n::Text& told = before.headline.en.empty() ? before.text : headlines;
+  const i18n::Text& told = before.headline.en.empty() || headlines.en.empty() ? before.text : headlines;
   course::Beat situation;
   situation.id = kSituationId;
   situation.headline = i18n::both("lecture.situation");
   situation.premise = told;
-  situation.text = told.en.empty() ? situation.headline : told;
+  situation.text = told;
   situation.focus = before.focus;
   situation.moment = moment_from_start(run, count - 1);
   situation.stage_hide = before.stage_hide;

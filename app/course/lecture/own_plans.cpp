@@ -45,6 +45,15 @@ scenario::Result<Plan> plan_outline(const std::string& file) {
   return PlanReader().read(content.value(), file);
 }
 
+bool has_scenes(const std::string& file) {
+  const auto content = assessment::read_teaching_file(file, course::FileKind::kLecture);
+  if (!content) return false;
+  const nlohmann::json& entries = content.value().at("parts");
+  return std::any_of(entries.begin(), entries.end(), [](const nlohmann::json& entry) {
+    return entry.contains("lesson") || entry.contains("run") || entry.contains("checkpoint");
+  });
+}
+
 std::optional<scenario::Problem> write_plan(const std::string& file, const nlohmann::json& root) {
   return scenario::write_lasting_file(file, [&](std::ostream& out) { out << course::written(root); });
 }
@@ -58,7 +67,8 @@ scenario::Result<std::string> create_plan(const std::string& folder, i18n::Langu
                    {"parts", nlohmann::json::array()}});
 }
 
-scenario::Result<std::string> copy_plan(const std::string& file, const std::string& folder, bool is_renamed) {
+scenario::Result<std::string> copy_plan(const std::string& file, const std::string& folder,
+                                        std::optional<i18n::Language> renamed_in) {
   auto content = assessment::read_teaching_file(file, course::FileKind::kLecture);
   if (!content) return content.problems();
   nlohmann::json& root = content.value();
@@ -69,9 +79,10 @@ scenario::Result<std::string> copy_plan(const std::string& file, const std::stri
     if (names_lesson_file(entry))
       entry["lesson"] = absolute_plan_path(source.parent_path() / entry.at("lesson").get<std::string>());
   }
-  if (is_renamed) {
+  if (renamed_in) {
     const i18n::Text title = assessment::text_in_any_language(root.at("title"));
-    for (const i18n::Language language : {i18n::Language::kZh, i18n::Language::kEn})
+    const i18n::Language other = renamed_in == i18n::Language::kZh ? i18n::Language::kEn : i18n::Language::kZh;
+    for (const i18n::Language language : {other, *renamed_in})  // A title in one language keeps the last.
       set_text(root, "title", language, i18n::tr(language, "editor.copy_of", title.in(language)));
   }
   const std::string stem = base::path_text(source.stem());

@@ -12,6 +12,8 @@ namespace lockstep::lecture {
 
 /// A plan without its parts, whose lessons would have to be simulated.
 scenario::Result<Plan> plan_outline(const std::string& file);
+/// Without a lesson, a sandbox run or a checkpoint, a plan cannot be presented.
+bool has_scenes(const std::string& file);
 
 /// Replaces the file at once, so that a kill leaves the old content or the new.
 [[nodiscard]] std::optional<scenario::Problem> write_plan(const std::string& file, const nlohmann::json& root);
@@ -20,8 +22,9 @@ scenario::Result<Plan> plan_outline(const std::string& file);
 scenario::Result<std::string> create_plan(const std::string& folder, i18n::Language language);
 
 /// Copies a plan into `folder` in the current format, and returns the new file. It still finds the lessons and the
-/// assignment beside the original. With `is_renamed`, its title says that it is a copy.
-scenario::Result<std::string> copy_plan(const std::string& file, const std::string& folder, bool is_renamed);
+/// assignment beside the original. With a language, its title says that it is a copy.
+scenario::Result<std::string> copy_plan(const std::string& file, const std::string& folder,
+                                        std::optional<i18n::Language> renamed_in);
 
 /// How a plan in any folder names this assignment.
 std::string assignment_reference(const std::string& file);

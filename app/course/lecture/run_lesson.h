@@ -10,8 +10,8 @@
 
 namespace lockstep::lecture {
 
-/// A lesson without an id, with a step for the start, for each deciding moment and for the end. `entry` is the plan's
-/// part at `place`, and has a "run".
+/// A lesson without an id, with a step for the start and each deciding moment, up to a fault's last effect or the
+/// run's end. `entry` is the plan's part at `place`, and has a "run".
 scenario::Result<course::Lesson> run_lesson(const nlohmann::json& entry, const scenario::Place& place);
 
 /// The part of a plan that embeds the scenario in this file.

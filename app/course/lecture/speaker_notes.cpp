@@ -6,6 +6,7 @@
 
 #include "base/html.h"
 #include "base/printable.h"
+#include "course/lecture/step_numbers.h"
 #include "course/lesson/places.h"
 #include "course/lesson/prose.h"
 #include "course/lesson/script.h"
@@ -72,13 +73,14 @@ void add_steps(const Part& part, i18n::Language language, const DrawSteps& draw_
   const std::vector<NoteLine> comparison = comparison_lines(part, language);
   for (const NoteLine& line : comparison) steps[number + 1].push_back(line);
   for (const auto& [step, notes] : steps) {
-    std::string heading = i18n::tr(language, "lecture.step", step);
+    const size_t shown = skipped_steps(part) + step;
+    std::string heading = i18n::tr(language, "lecture.step", shown);
     if (const assessment::ScoredQuestion* question = part.question_at(step)) {
-      heading = i18n::tr(language, "lecture.question", step, question->ask);
+      heading = i18n::tr(language, "lecture.question", shown, question->ask);
     } else if (step == number + 1 && !comparison.empty()) {
-      heading = i18n::tr(language, "lecture.question", step, i18n::tr(language, "route.compare"));
+      heading = i18n::tr(language, "lecture.question", shown, i18n::tr(language, "route.compare"));
     } else if (const std::string headline = headline_at(part, step, language); !headline.empty()) {
-      heading = i18n::tr(language, "lecture.question", step, headline);
+      heading = i18n::tr(language, "lecture.question", shown, headline);
     }
     lines.push_back({LineKind::kStep, heading, std::move(pictures[step])});
     lines.insert(lines.end(), notes.begin(), notes.end());

@@ -210,6 +210,8 @@ bool key_is_active(const AnyCommand& command, const View& view) {
            command.is<cmd::ToggleSpeakerNotes>();
   }
   if (view.presents_text_slide() && acts_on_lesson(command)) return false;
+  const bool has_overlay = view.help || view.searching || view.more || view.taking || view.connect.open;
+  if (closes && view.page == Page::kLecture) return has_overlay || view.contents.focused;  // The editor reads the key.
   const bool covered = view.page != Page::kNone || view.searching || view.more || view.contents.focused;
   return !covered || command.scope() != KeyScope::kStage;
 }

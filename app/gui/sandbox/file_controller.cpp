@@ -209,6 +209,10 @@ class FileController final : public Controller {
 
   static bool is_progress_file(const std::string& path) { return json_in_file(path).contains("lockstep_progress"); }
 
+  static bool is_plan_file(const std::string& path) {
+    return course::kind_of(json_in_file(path)) == course::FileKind::kLecture;
+  }
+
   void import_progress(const std::string& path) {
     const auto progress = course::load_progress(path);
     if (!progress) {
@@ -234,6 +238,8 @@ class FileController final : public Controller {
       if (dialogs_.stack.back().opens) workspace_.run(cmd::AnswerDialog{0, path});
     } else if (is_progress_file(path)) {
       import_progress(path);
+    } else if (is_plan_file(path)) {
+      workspace_.run(cmd::OpenPlan{path});
     } else {
       workspace_.run(cmd::Open{path});
     }
@@ -241,6 +247,10 @@ class FileController final : public Controller {
 
   void open(const std::string& path) {
     if (is_progress_file(path)) return import_progress(path);
+    if (is_plan_file(path)) {
+      close_dialogs();
+      return workspace_.run(cmd::OpenPlan{path});
+    }
     const auto opened = Document::open(path);
     if (!opened && !is_homework_file(path)) return fail(opened.problems().front());
     if (course::kind_of(json_in_file(path)) == course::FileKind::kScenario) {

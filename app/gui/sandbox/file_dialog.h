@@ -60,6 +60,10 @@ struct ChooseReceivedFile {
   bool takes_folder = false;
   std::function<std::optional<scenario::Problem>(const std::string& path)> use;
 };
+/// Edits a copy of a lecture plan.
+struct OpenPlan {
+  std::string path;
+};
 struct DropFile {
   std::string path;
 };

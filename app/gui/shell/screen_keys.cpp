@@ -23,6 +23,13 @@ std::vector<ScreenKey> own_keys(const View& view) {
   if (view.screen.is_free() && view.page == Page::kNone) return {};
   if (view.screen.shows_stop()) return {{"Enter", "keys.main_action"}, {"1 … 5", "gui.answer_key"}};
   if (view.page == Page::kNone) return {};
+  if (view.page == Page::kLecture) {
+    return {{"Alt+↑", "editor.move_up"},
+            {"Alt+↓", "editor.move_down"},
+            {"Delete", "editor.remove"},
+            {"Ctrl+Z", "gui.undo"},
+            {"Ctrl+Y", "editor.redo"}};
+  }
   std::vector<ScreenKey> keys;
   if (view.page == Page::kHome || view.page == Page::kOverview)
     keys = {{"Enter", "keys.main_action"}, {"↑ ↓", "keys.select"}};

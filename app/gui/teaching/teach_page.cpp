@@ -103,13 +103,18 @@ class TeachPage final : public TabContent {
     const page::Card card(ui);
     paragraph(ui, plan.title.in(ui.language), kStrongText);
     gap(ui, 0.3F);
-    draw_present_buttons(frame, plan, is_own);
+    const bool has_scenes = !frame.model<editor::OwnPlans>().without_scenes.contains(plan.file);
+    if (has_scenes) {
+      draw_present_buttons(frame, plan, is_own);
+    } else {
+      paragraph(ui, frame.word("editor.no_scenes"), kDimText);
+    }
     gap(ui, 0.4F);
     if (is_own) {
       editor::draw_own_plan_buttons(frame, walk_, "teach/" + std::filesystem::path(plan.file).stem().string(), plan);
       gap(ui, 0.4F);
     }
-    draw_lecture_files(frame, walk_, plan.file, !plan.assignment.empty());
+    if (has_scenes) draw_lecture_files(frame, walk_, plan.file, !plan.assignment.empty());
   }
 
   static void draw_voting(const Frame& frame) {

@@ -60,6 +60,14 @@ class AfterClass(Case):
         (self.home / folder / name).write_text("".join(json.dumps(line) + "\n" for line in lines), encoding="utf-8")
         return self.home / folder / name
 
+    def test_the_results_are_in_view_when_the_lecture_ends(self):
+        self.write_log("votes-2026-03-02-091500.jsonl",
+                       {"kind": "question", "question": 1, "lesson": "L18", "text": "Who?", "options": ["A", "B"]},
+                       {"kind": "vote", "question": 1, "round": 1, "participant": 1, "name": "Ann", "option": 1,
+                        "time": "2026-03-02T09:10:00Z"})
+        self.drive(TEACH, not_see("teach/votes/1/1"), press("teach/lecture-45"), keys("escape"), [{"frames": 5}],
+                   see("teach/votes/1/1"))
+
     def test_each_class_shows_its_results_and_saves_the_table_of_the_command(self):
         def vote(round_number, participant, option):
             return {"kind": "vote", "question": 1, "round": round_number, "participant": participant,

@@ -26,6 +26,8 @@ class Fields {
   std::optional<std::string> draw(const gui::Frame& frame, gui::Walk& walk, const Field& field);
   /// Gives the keyboard to a field that the next frame draws, with its text selected.
   void focus(const std::string& id) { wanted_ = id; }
+  /// Takes the keyboard from its field. What was typed stays.
+  void leave() { active_.clear(); }
   bool has_keyboard() const { return !active_.empty(); }
   bool has_keyboard(const std::string& id) const { return active_ == id || wanted_ == id; }
 

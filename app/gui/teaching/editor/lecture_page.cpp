@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "course/lecture/plan_edits.h"
+#include "gui/model/commands/navigation.h"
 #include "gui/study/page/links.h"
 #include "gui/teaching/editor/own_plans_view.h"
 #include "gui/teaching/editor/part_details.h"
@@ -26,6 +27,7 @@ class LecturePage final : public gui::TabContent {
     const gui::Ui& ui = frame.ui;
     fields_.begin();
     const bool takes_keys = !fields_.has_keyboard();
+    follow_escape(frame);
     walk_.begin(takes_keys ? frame.presses : std::vector<gui::KeyPress>());
     const std::optional<lecture::PlanDraft>& draft = frame.model<OwnPlans>().draft;
     if (!draft) return draw_without_plan(frame);
@@ -53,6 +55,18 @@ class LecturePage final : public gui::TabContent {
   }
 
  private:
+  /// Esc leaves the innermost of a field, the picker and the editor.
+  void follow_escape(const gui::Frame& frame) {
+    if (frame.is_page_covered() || frame.view.connect.open) return;
+    const int now = ImGui::GetFrameCount();
+    const bool was_uncovered = std::exchange(uncovered_in_, now) + 1 == now;  // Otherwise the key has uncovered it.
+    if (!was_uncovered || !gui::was_pressed(frame.presses, "escape")) return;
+    if (fields_.has_keyboard()) return fields_.leave();
+    const bool is_narrow = page::is_narrow(frame.ui, ImGui::GetContentRegionAvail().x);
+    if (is_narrow ? shows_right_side_ : picker_ && entries_.value_or(0) > 0) return close_picker();
+    frame.ask(gui::cmd::Close{});
+  }
+
   void forget_plan() {
     entries_.reset();
     picker_.reset();
@@ -200,6 +214,7 @@ class LecturePage final : public gui::TabContent {
   std::string file_;
   size_t selected_ = 0;
   std::optional<size_t> entries_;  // in the last frame
+  int uncovered_in_ = -1;          // the last frame in which nothing covered the page
   gui::Walk walk_;
   Fields fields_;
   PartList list_;

@@ -11,6 +11,7 @@
 #include "course/lecture/run_lesson.h"
 #include "course/lesson/reading.h"
 #include "gui/model/commands/navigation.h"
+#include "gui/model/commands/presenter.h"
 #include "gui/model/controller.h"
 #include "gui/model/gui.h"
 #include "gui/model/saved_message.h"
@@ -30,7 +31,11 @@ class OwnPlansController final : public Controller {
     workspace.models.publish(state_);
     on<cmd::NewPlan>([this] { report_if(create()); });
     on<cmd::ChoosePlan>([this] { choose("editor.choose_plan", &OwnPlansController::copy_received); });
-    on<cmd::CopyPlan>([this](const auto& command) { report_if(copy(command.file, /*is_renamed=*/true)); });
+    on<cmd::CopyPlan>([this](const auto& command) { report_if(copy(command.file, view_.language)); });
+    on<cmd::OpenPlan>([this](const auto& command) {
+      if (view_.presenter.on()) workspace_.run(cmd::TogglePresenter{});
+      report_if(copy_received(command.path));
+    });
     on<cmd::EditPlan>([this](const auto& command) { report_if(edit(command.file)); });
     on<cmd::DeletePlan>([this](const auto& command) { remove(command.file); });
     on<cmd::SharePlan>([this](const auto& command) { report_if(share(command.file)); });
@@ -54,6 +59,7 @@ class OwnPlansController final : public Controller {
 
   void before_draw() override {
     if (std::exchange(page_, view_.page) == view_.page) return;
+    if (view_.page == Page::kTeach && is_draft_blank()) remove(std::string(draft().plan().file));
     if (view_.page == Page::kTeach) list();
     if (view_.page != Page::kLecture) return;
     view_.below = Page::kTeach;
@@ -64,6 +70,12 @@ class OwnPlansController final : public Controller {
   using Failure = std::optional<scenario::Problem>;
 
   lecture::PlanDraft& draft() { return state_.draft.value(); }  // NOLINT(bugprone-unchecked-optional-access)
+
+  bool is_draft_blank() {
+    if (!state_.draft) return false;
+    draft().follow_file();
+    return draft().entries().empty() && !draft().can_undo() && !draft().can_redo() && draft().plan().file == created_;
+  }
 
   void report_if(const Failure& failure) {
     if (failure) report(*failure);
@@ -79,6 +91,7 @@ class OwnPlansController final : public Controller {
 
   void list() {
     state_.listed.clear();
+    state_.without_scenes.clear();
     state_.unreadable.clear();
     const auto files = course::lesson_files(folder_);
     if (!files) return;
@@ -86,6 +99,7 @@ class OwnPlansController final : public Controller {
       const auto plan = lecture::plan_outline(file);
       if (plan) {
         state_.listed.push_back(plan.value());
+        if (!lecture::has_scenes(file)) state_.without_scenes.insert(file);
       } else {
         state_.unreadable.push_back(plan.problems().front());
       }
@@ -97,16 +111,18 @@ class OwnPlansController final : public Controller {
   Failure create() {
     if (folder_.empty()) return no_folder();
     const auto file = lecture::create_plan(folder_, view_.language);
-    return file ? edit(file.value()) : file.problems().front();
+    if (!file) return file.problems().front();
+    created_ = file.value();
+    return edit(created_);
   }
 
-  Failure copy(const std::string& source, bool is_renamed) {
+  Failure copy(const std::string& source, std::optional<i18n::Language> renamed_in) {
     if (folder_.empty()) return no_folder();
-    const auto file = lecture::copy_plan(source, folder_, is_renamed);
+    const auto file = lecture::copy_plan(source, folder_, renamed_in);
     return file ? edit(file.value()) : file.problems().front();
   }
 
-  Failure copy_received(const std::string& source) { return copy(source, /*is_renamed=*/false); }
+  Failure copy_received(const std::string& source) { return copy(source, std::nullopt); }
 
   /// The plan that was edited last keeps its undo history.
   Failure edit(const std::string& file) {
@@ -173,7 +189,8 @@ class OwnPlansController final : public Controller {
     return std::nullopt;
   }
 
-  std::string folder_;  ///< empty: nothing is saved
+  std::string folder_;   ///< empty: nothing is saved
+  std::string created_;  ///< the file of the last new plan, which is kept only if it is changed
   editor::OwnPlans state_;
   Page page_ = Page::kNone;  ///< of the last frame
 };

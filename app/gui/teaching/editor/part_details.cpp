@@ -66,7 +66,7 @@ void draw_step_notes(const Editing& editing) {
   for (size_t step = part.range.first; step <= part.range.last; ++step) {
     const std::string number = std::to_string(step + 1);
     const std::string& id = ids[step];
-    draw_field_label(editing.ui, number + ". " + step_headline(editing.ui, *part.whole, step));
+    draw_field_label(editing.ui, number + " · " + step_headline(editing.ui, *part.whole, step));
     const std::string text = lecture::text_of(lecture::step_entry(editing.entry(), id), "notes", language);
     // An empty field takes one line, so that the list of steps stays short.
     Field field = {.id = "editor/step-notes/" + number, .text = text};
@@ -119,8 +119,11 @@ void PartDetails::draw_content(const Editing& editing) {
   const EntryKind kind = entry_kind(editing.entry());
   if (kind == EntryKind::kText) return draw_slide_fields(editing);
   if (part.problem) return paragraph(editing.ui, editing.frame.word("editor.broken"), gui::kDimText);
+  if (kind == EntryKind::kRun && !shows_notes_) {
+    draw_title_field(editing, "lecture.sandbox_run");
+    gap(editing.ui, page::kSpacingEm);
+  }
   if (!shows_notes_) return kind == EntryKind::kCheckpoint ? draw_questions(editing) : grid_.draw(editing);
-  if (kind == EntryKind::kRun) draw_title_field(editing, "lecture.sandbox_run");
   draw_notes_field(editing);
   draw_step_notes(editing);
 }
@@ -163,7 +166,7 @@ void PartDetails::draw_actions(const Editing& editing) {
                                 .tooltip = "Alt+↓",
                                 .enabled = entry + 1 < editing.draft.entries().size()};
   if (editing.button(row, down)) editing.move_entry(entry, entry + 1);
-  if (editing.button(row, {.id = "editor/remove", .text = frame.words("editor.remove"), .tooltip = "Delete"}))
+  if (editing.button(row, {.id = "editor/remove", .text = frame.words("editor.remove")}))
     remove_selected_entry(editing);
   if (part.problem) return;
   const std::string label = i18n::tr(editing.ui.language, "editor.minutes", part.minutes);

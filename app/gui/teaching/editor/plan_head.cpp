@@ -106,7 +106,10 @@ void draw_plan_title(const Editing& editing, scene::Rect box) {
 void draw_plan_status(const Editing& editing, float width) {
   const lecture::Plan& plan = editing.draft.plan();
   const i18n::Language language = editing.ui.language;
-  const std::string length = i18n::tr(language, "editor.length", editing.draft.entries().size(), plan.end());
+  const nlohmann::json& entries = editing.draft.entries();
+  const auto is_slide = [](const nlohmann::json& entry) { return entry_kind(entry) == EntryKind::kText; };
+  const auto slides = static_cast<size_t>(std::count_if(entries.begin(), entries.end(), is_slide));
+  const std::string length = i18n::tr(language, "editor.length", entries.size() - slides, slides, plan.end());
   std::vector<gui::FlowRun> runs = {{length, gui::kDimText}};
   if (plan.end() > plan.minutes)
     runs.push_back({i18n::tr(language, "editor.over", plan.end() - plan.minutes), {.ink = {scene::Role::kWarn}}});

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -13,6 +14,7 @@ namespace lockstep::editor {
 struct OwnPlans {  // NOLINT(bugprone-exception-escape): nlohmann::json
   /// Without their parts, whose lessons would have to be simulated.
   std::vector<lecture::Plan> listed;
+  std::set<std::string> without_scenes;  ///< files of `listed`
   std::vector<scenario::Problem> unreadable;
   std::optional<lecture::PlanDraft> draft;
 };

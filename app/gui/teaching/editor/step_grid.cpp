@@ -40,7 +40,6 @@ bool draw_vote_mark(const Editing& editing, size_t step, const std::string& id, 
   const gui::Touched touched =
       touch(ui, {.id = "editor/vote/" + std::to_string(step + 1), .rect = target, .text = label, .explained = true});
   const bool is_pressed = editing.walk.step(ui, touched.clicked);
-  if (touched.hovered) tooltip(ui, editing.frame.words("editor.vote_tip"));
   const auto next = static_cast<lecture::Votes>((static_cast<size_t>(votes) + 1) % kLabels.size());
   if (is_pressed) editing.change_entry([id, next](nlohmann::json& entry) { lecture::set_votes(entry, id, next); });
   return touched.hovered || touched.held;
@@ -66,12 +65,14 @@ void StepGrid::draw(const Editing& editing) {
   const float pitch = (room.w + spacing) / columns;
   scene::Rect box = {room.x, room.y + 1, std::floor(pitch - spacing), 0};
   box.h = std::round(kStepPictureShape * box.w) + ui.em(0.25F) + kStepLines * ui.em(kStepLineEm);
+  const bool was_on_mark = std::exchange(is_on_mark_, false);
   for (size_t step = 0; step < ids.size(); ++step) {
     const size_t column = step % static_cast<size_t>(columns);
     box.x = room.x + std::floor(static_cast<float>(column) * pitch);
     if (column == 0 && step > 0) box.y += box.h + spacing;
     draw_step(editing, step, ids[step], box);
   }
+  if (was_on_mark != is_on_mark_) editing.frame.redraw_in(0);  // The hint is drawn before the steps.
   page::go_below(ui, {room.x, box.y, room.w, box.h}, 0);
 }
 
@@ -86,7 +87,7 @@ void StepGrid::draw_step(const Editing& editing, size_t step, const std::string&
   editing.pictures.draw(editing.frame, part.whole, step, picture.inset(corner));
   if (!is_in_range && !first_) ui.fill(picture, kVeil, corner);
   ui.outline(picture, is_in_range ? scene::Role::kAccent : scene::Role::kLine, corner, is_in_range ? 2 : 1);
-  const std::string caption = std::to_string(step + 1) + ". " + step_headline(ui, *part.whole, step);
+  const std::string caption = std::to_string(step + 1) + " · " + step_headline(ui, *part.whole, step);
   draw_step_caption(ui, caption, {box.x, picture.bottom() + ui.em(0.25F), box.w, ui.em(kStepLineEm)},
                     is_in_range ? gui::small_text() : gui::kSmallDim);
 
@@ -95,6 +96,7 @@ void StepGrid::draw_step(const Editing& editing, size_t step, const std::string&
   };
   const bool asks = !first_ && std::any_of(part.questions.begin(), part.questions.end(), is_asked_here);
   const bool is_on_mark = asks && draw_vote_mark(editing, step, id, picture);
+  is_on_mark_ = is_on_mark_ || is_on_mark;
   const scene::Rect target = is_on_mark ? scene::Rect{box.x, picture.bottom(), box.w, box.h - picture.h} : box;
   const gui::Touched touched =
       touch(ui, {.id = "editor/step/" + std::to_string(step + 1), .rect = target, .text = caption, .explained = true});

@@ -15,7 +15,10 @@ class StepGrid {
   /// At the cursor. Requires that the selected entry has steps.
   void draw(const Editing& editing);
   /// What to do next.
-  i18n::Key hint() const { return first_ ? "editor.click_last" : "editor.click_first"; }
+  i18n::Key hint() const {
+    if (is_on_mark_) return "editor.vote_tip";
+    return first_ ? "editor.click_last" : "editor.click_first";
+  }
   void forget_click() { first_.reset(); }
 
  private:
@@ -23,6 +26,7 @@ class StepGrid {
   void choose(const Editing& editing, size_t step);
 
   std::optional<size_t> first_;
+  bool is_on_mark_ = false;  // the pointer is on the mark of a vote
 };
 
 }  // namespace lockstep::editor

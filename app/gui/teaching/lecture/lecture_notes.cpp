@@ -38,9 +38,6 @@ class LectureController final : public Controller {
     plan_ = plan;
     homework_ = {};
     view_.presenter.text_slide.reset();
-    for (const lecture::Part& part : plan.parts) {
-      if (part.problem) workspace_.run(cmd::WarnTeacher{i18n::both("lecture.part_left_out", part.entry + 1)});
-    }
     const auto homework = lecture::homework_slide(plan, site.empty() ? saved_homework_site(view_) : site);
     if (!homework) {
       const std::string problem = problem_text(homework.problems().front());
@@ -58,7 +55,8 @@ void draw_selected_step(const Frame& frame) {
   const auto& overview = frame.model<Overview>();
   const OverviewPart& part = overview.parts[overview.selected.part];
   if (part.steps.empty()) return;
-  heading(frame.ui, i18n::tr(frame.ui.language, "overview.selected", part.title, overview.selected.step + 1));
+  heading(frame.ui,
+          i18n::tr(frame.ui.language, "overview.selected", part.title, part.first_number + overview.selected.step));
   paragraph(frame.ui, part.steps[overview.selected.step].text.in(frame.ui.language), kStrongText);
   gap(frame.ui, 1);
 }
@@ -104,6 +102,11 @@ void draw_lecture_notes(const Frame& frame) {
   if (on_route && is_verdict) step -= shown_place(document).step - presenter.asked();
   const bool at_end = compares || (document.at_lesson_end() && !route_goes_on(document));
   const auto& plan = frame.model<lecture::Plan>();
+  for (const lecture::Part& part : plan.parts) {
+    if (!part.problem) continue;
+    paragraph(frame.ui, i18n::tr(frame.ui.language, "lecture.part_left_out", part.entry + 1),
+              {.ink = {.role = scene::Role::kWarn}});
+  }
   const auto lines = presenter.text_slide
                          ? lecture::notes_of_part(plan, *presenter.text_slide, 1, true, frame.ui.language)
                          : lecture::notes_at(plan, document.file(), step, at_end, frame.ui.language);

@@ -31,6 +31,7 @@ struct OverviewPart {
   std::vector<OverviewStep> steps = {};   ///< empty unless it is a lesson
   std::optional<size_t> text_slide = {};  ///< its part in the lecture plan
   std::shared_ptr<const PreviewedLesson> lesson = {};
+  size_t first_number = 1;  ///< of its first step, as the whole lesson counts
 };
 
 struct OverviewPlace {

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "course/lecture/lecture.h"
+#include "course/lecture/step_numbers.h"
 #include "course/lesson/prose.h"
 #include "gui/model/commands/playback.h"
 #include "gui/model/commands/presenter.h"
@@ -45,6 +46,7 @@ class OverviewController final : public Controller {
     const std::vector<lecture::Part>& planned = workspace_.models.get<lecture::Plan>().parts;
     const auto add_up_to_lesson = [&](auto part) {
       for (; part != planned.end() && part->lesson == nullptr; ++part) {
+        if (part->problem) continue;  // The audience sees the overview.
         overview_.parts.push_back({part->title, minutes_of(*part)});
         if (part->text) overview_.parts.back().text_slide = static_cast<size_t>(part - planned.begin());
       }
@@ -65,6 +67,12 @@ class OverviewController final : public Controller {
 
   static i18n::Text minutes_of(const lecture::Part& part) {
     return i18n::both("overview.minutes", part.start, part.start + part.minutes);
+  }
+
+  /// "(10–11)"
+  static std::string range_label(lecture::StepRange range) {
+    const std::string last = range.first == range.last ? "" : "–" + std::to_string(range.last + 1);
+    return "(" + std::to_string(range.first + 1) + last + ")";
   }
 
   void add_file(const std::string& file, const lecture::Part* planned) {
@@ -89,9 +97,14 @@ class OverviewController final : public Controller {
 
   void add_document(const Document& shown, const lecture::Part* planned) {
     std::string label = document_label(shown, workspace_.models.get<Learner>(), &workspace_.catalog.numbers);
+    if (planned != nullptr && planned->whole != nullptr && planned->whole != planned->lesson)
+      label += (label.empty() ? "" : " ") + range_label(planned->range);
     if (!label.empty()) label += "  ";
     OverviewPart part = {{label + shown.title(true), label + shown.title(false)}, {}, shown.file()};
-    if (planned != nullptr) part.minutes = minutes_of(*planned);
+    if (planned != nullptr) {
+      part.minutes = minutes_of(*planned);
+      part.first_number += lecture::skipped_steps(*planned);
+    }
     if (shown.session() != nullptr) add_steps(part, shown, planned);
     overview_.parts.push_back(std::move(part));
   }

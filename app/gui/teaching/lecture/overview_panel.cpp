@@ -137,15 +137,16 @@ class OverviewPanel {
       const bool is_current = selected_.part == overview.current.part && i == overview.current.step;
       const Style style = step.spoils ? kDimText : kBodyText;
       add(i, {.id = "overview/step/" + std::to_string(i + 1),
-              .text = std::to_string(i + 1) + "  " + shown_text(ui, step),
+              .text = std::to_string(part.first_number + i) + "  " + shown_text(ui, part, step),
               .note = is_current ? frame.words("overview.current") : step.kind.in(ui.language),
               .style = is_current ? kStrongText : style});
     }
     return pointed;
   }
 
-  static std::string shown_text(const Ui& ui, const OverviewStep& step) {
-    return step.spoils ? i18n::tr(ui.language, "overview.hidden", *step.spoils) : step.text.in(ui.language);
+  static std::string shown_text(const Ui& ui, const OverviewPart& part, const OverviewStep& step) {
+    if (!step.spoils) return step.text.in(ui.language);
+    return i18n::tr(ui.language, "overview.hidden", part.first_number + *step.spoils - 1);
   }
 
   void draw_preview(const Frame& frame, const Ui& ui, size_t index, scene::Rect rect) {

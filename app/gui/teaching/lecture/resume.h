@@ -1,6 +1,7 @@
 // Continues a lecture after a restart, and tells the teacher so. See docs/presenting.md.
 #pragma once
 
+#include <map>
 #include <memory>
 #include <set>
 #include <string>
@@ -27,6 +28,7 @@ struct LectureStatus {
 /// Published by the resume controller, with the last one saved first.
 struct UnfinishedLectures {
   std::vector<lecture::UnfinishedLecture> all;
+  std::map<std::string, size_t> skipped_steps;  ///< by a saved slide's file; see lecture::skipped_steps()
 
   /// The one that the start offers; nullptr if there is none.
   const lecture::UnfinishedLecture* interrupted() const;

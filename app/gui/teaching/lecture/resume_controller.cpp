@@ -9,6 +9,7 @@
 
 #include "course/lecture/lecture_store.h"
 #include "course/lecture/playlist.h"
+#include "course/lecture/step_numbers.h"
 #include "gui/model/commands/playback.h"
 #include "gui/model/commands/presenter.h"
 #include "gui/model/commands/sandbox_commands.h"
@@ -103,9 +104,14 @@ class ResumeController final : public Controller {
   /// This window's own lecture comes first.
   void list_unfinished() {
     unfinished_.all = lecture::unfinished_lectures(lectures_folder_);
-    if (store_ == nullptr || store_->source().files.empty() || lecture_.slide.file.empty() || finished_) return;
-    unfinished_.all.insert(unfinished_.all.begin(), {store_->name(), lecture_});
-    unfinished_.all.front().saved.source = store_->source();
+    if (store_ != nullptr && !store_->source().files.empty() && !lecture_.slide.file.empty() && !finished_) {
+      unfinished_.all.insert(unfinished_.all.begin(), {store_->name(), lecture_});
+      unfinished_.all.front().saved.source = store_->source();
+    }
+    for (const lecture::UnfinishedLecture& one : unfinished_.all) {
+      const std::string& file = one.saved.slide.file;
+      unfinished_.skipped_steps[file] = lecture::skipped_steps(lecture::file_with_stable_name(file));
+    }
   }
 
   void decline() {

@@ -49,7 +49,8 @@ const lecture::UnfinishedLecture* UnfinishedLectures::interrupted() const {
 std::string resume_label(const Frame& frame, const lecture::UnfinishedLecture& lecture) {
   const lecture::SavedSlide& slide = lecture.saved.slide;
   if (slide.id.empty() || slide.shows.empty() || !slide.text_slide.empty()) return frame.words("lecture.offer.resume");
-  const size_t step = slide.step.number + (slide.shows == "comparison" ? 2 : 1);
+  const size_t skipped = frame.model<UnfinishedLectures>().skipped_steps.at(slide.file);
+  const size_t step = skipped + slide.step.number + (slide.shows == "comparison" ? 2 : 1);
   return i18n::tr(frame.ui.language, "lecture.offer.resume_at", frame.ui.lesson_label(slide.id), step);
 }
 

@@ -7,6 +7,8 @@
 
 #include "course/lecture/lecture.h"
 #include "course/lecture/question_position.h"
+#include "course/lecture/step_notes.h"
+#include "course/lecture/step_numbers.h"
 #include "gui/model/commands/display.h"
 #include "gui/model/commands/export.h"
 #include "gui/model/commands/faults.h"
@@ -55,6 +57,15 @@ std::string next_label(const Frame& frame) {
   return screen::shown_stop(frame.document, frame.view).onward;
 }
 
+StepCounter counter_in_whole_lesson(const lecture::Plan& plan, const Document& document) {
+  const StepCounter counter = step_counter(document);
+  const std::optional<size_t> index = plan.part_with_lesson(document.file());
+  if (!index) return counter;
+  const lecture::Part& part = plan.parts[*index];
+  if (part.whole == nullptr || part.whole == part.lesson) return counter;
+  return {.number = lecture::skipped_steps(part) + counter.number, .total = lecture::slide_ids(*part.whole).size()};
+}
+
 }  // namespace
 
 std::string presented_step(const Frame& frame) {
@@ -64,12 +75,14 @@ std::string presented_step(const Frame& frame) {
   if (document.is_on_detour() || frame.view.screen.is_free()) return frame.words("presenter.detour");
   if (!document.has_steps())
     return i18n::tr(frame.ui.language, "gui.step", document.tape().position() + 1, document.trace().size());
-  if (frame.view.screen.subject == screen::Subject::kComparison) {
-    const size_t total = step_counter(document).total;
-    return i18n::tr(frame.ui.language, "gui.beat", total, total);
-  }
-  if (const auto asked = lecture::question_position(frame.model<lecture::Plan>(), document.file()))
+  const auto& plan = frame.model<lecture::Plan>();
+  const StepCounter counter = counter_in_whole_lesson(plan, document);
+  if (frame.view.screen.subject == screen::Subject::kComparison)
+    return i18n::tr(frame.ui.language, "gui.beat", counter.total, counter.total);
+  if (const auto asked = lecture::question_position(plan, document.file()))
     return i18n::tr(frame.ui.language, "course.checkpoint.position", asked->number, asked->total);
+  if (plan.part_with_lesson(document.file()))
+    return i18n::tr(frame.ui.language, "gui.beat", counter.number, counter.total);
   return step_text(document, frame.ui.language);
 }
 

@@ -16,6 +16,7 @@
 #include "gui/model/commands/vote_commands.h"
 #include "gui/model/controller.h"
 #include "gui/model/gui.h"
+#include "gui/model/home.h"
 #include "gui/model/lesson_position.h"
 #include "gui/model/signals.h"
 #include "gui/player/route/route_comparison.h"
@@ -60,7 +61,7 @@ class PresenterController final : public Controller {
       slides_.open(files_.front());
     });
     on<cmd::PresentLecture>([this] { keeps_slide_ = true; });
-    on<cmd::ResumeLecture>([this] { keeps_slide_ = true; });
+    on<cmd::ResumeLecture>([this] { keeps_slide_ = has_resumed_ = true; });
     on<cmd::ShowTextSlide>([this](const auto& command) { slides_.show(command.part); });
     on<cmd::PreviousPart>([this](const auto& command) { command.handled = slides_.back() || back_to_previous_file(); });
     on<cmd::DocumentReplaced>([this] { view_.presenter.text_slide.reset(); });
@@ -77,6 +78,8 @@ class PresenterController final : public Controller {
   void before_draw() override {
     follow_lesson();
     follow_pointer();
+    // Closing the Teach page must not uncover a scene as if it were a lesson.
+    if (view_.page == Page::kTeach && view_.below == Page::kNone && shows_lecture()) view_.below = kHomePage;
     if (view_.presenter.on()) view_.presenter.second_of_day = second_of_day_();
   }
 
@@ -112,12 +115,25 @@ class PresenterController final : public Controller {
     view_.presenter.follow_stop(*session, has_summary && session->at_last() && !route_goes_on(document()));
   }
 
+  bool shows_lecture() const {
+    const bool is_lecture = has_resumed_ || !workspace_.models.get<lecture::Plan>().parts.empty();
+    return is_lecture && std::find(files_.begin(), files_.end(), document().file()) != files_.end();
+  }
+
+  /// A lecture leads to the Teach page, except that an interrupted rehearsal returns to the editor.
+  Page page_after() const {
+    if (!shows_lecture()) return page_before_;
+    const bool has_ended = document().file() == files_.back() && is_on_last_slide(workspace_);
+    const bool is_rehearsal = page_before_ == Page::kLecture && !view_.presenter.has_voters && !has_ended;
+    return is_rehearsal ? Page::kLecture : Page::kTeach;
+  }
+
   void toggle() {
     if (view_.presenter.on()) {
       if (keeps_slide_) left_ = current_slide(workspace_, document().file());
       had_notes_ = keeps_slide_ && view_.presenter.notes;
+      view_.page = page_after();
       view_.font_px = view_.presenter.end();
-      view_.page = page_before_;
       return;
     }
     const Slide slide = view_.presenter.slide();
@@ -196,7 +212,8 @@ class PresenterController final : public Controller {
     if (slides_.next()) return;
     const auto here = std::find(files_.begin(), files_.end(), document().file());
     const bool last = here == files_.end() || here + 1 == files_.end();
-    if (!last || view_.presenter.loops) slides_.open(last ? files_.front() : *(here + 1));
+    if (!last || view_.presenter.loops) return slides_.open(last ? files_.front() : *(here + 1));
+    if (shows_lecture()) notify_done("lecture.ended");
   }
 
   bool back_to_previous_file() {
@@ -233,6 +250,7 @@ class PresenterController final : public Controller {
   bool loops_;
   bool keeps_slide_;  ///< F5 returns to the slide that Esc left, even at the end of a lesson
   std::optional<lecture::SavedSlide> left_;
+  bool has_resumed_ = false;
   bool had_notes_ = false;
   bool has_asked_for_notes_ = false;
   bool clock_runs_ = false;

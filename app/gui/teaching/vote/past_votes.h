@@ -20,6 +20,7 @@ struct PastVotes {
   std::vector<voting::VoteResult> results = {};  ///< of that
   std::string problem = {};                      ///< why it cannot be read
   std::optional<TeachJob> saved = {};            ///< its table
+  int reveal_frames = 0;                         ///< in which the page still scrolls to the results
 };
 
 namespace cmd {

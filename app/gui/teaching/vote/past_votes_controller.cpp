@@ -1,5 +1,6 @@
 // Reads the vote logs in the user's folder whenever the Teach page opens.
 #if LOCKSTEP_WITH_CLASSROOM
+#include <chrono>
 #include <filesystem>
 #include <memory>
 #include <utility>
@@ -26,12 +27,26 @@ class PastVotesController final : public Controller {
 
   void before_draw() override {
     const bool is_shown = view_.page == Page::kTeach;
+    const bool was_presenting = std::exchange(is_presenting_, view_.presenter.on());
+    if (state_.reveal_frames > 0) --state_.reveal_frames;
     if (std::exchange(was_shown_, is_shown) || !is_shown) return;
     state_ = {voting::dated_logs(user_folder_)};
     toggle(0);
+    if (was_presenting && !state_.results.empty() && is_recent(state_.logs.front().path))
+      state_.reveal_frames = kRevealFrames;
   }
 
  private:
+  static constexpr int kRevealFrames = 3;  // A page knows its height only after its first frame.
+
+  /// Whether the log can be that of the class that has just been taught.
+  static bool is_recent(const std::string& log) {
+    constexpr std::chrono::hours kSameClass(4);
+    std::error_code error;
+    const auto written = std::filesystem::last_write_time(log, error);
+    return !error && written > std::filesystem::file_time_type::clock::now() - kSameClass;
+  }
+
   void toggle(size_t log) {
     const bool was_open = state_.open == log;
     state_ = {std::move(state_.logs)};
@@ -62,6 +77,7 @@ class PastVotesController final : public Controller {
   PastVotes state_;
   voting::LogRecords records_;  ///< behind `state_.results`
   bool was_shown_ = false;
+  bool is_presenting_ = false;
 };
 
 }  // namespace

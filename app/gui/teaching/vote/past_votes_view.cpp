@@ -72,6 +72,10 @@ void draw_past_votes(const Frame& frame, Walk& walk) {
   const auto& votes = frame.model<PastVotes>();
   if (votes.logs.empty()) return;
   const Ui& ui = frame.ui;
+  if (votes.reveal_frames > 0) {
+    ImGui::SetScrollFromPosY(ImGui::GetCursorScreenPos().y - ImGui::GetWindowPos().y - ui.em(0.5F), 0);
+    frame.redraw_in(0);
+  }
   const page::Card card(ui);
   paragraph(ui, frame.word("teach.votes.title"), kStrongText);
   gap(ui, 0.3F);
