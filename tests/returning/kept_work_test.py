@@ -77,10 +77,12 @@ class KeptWork(unittest.TestCase):
         user.click("teach/lecture-45")
         before = user.results()
         user.press("g", "ArrowLeft", "End", "ArrowRight", "End", "Enter", "Escape")
-        self.assertIn(quote("L18/title"), user.settle().title)
+        self.assertIn("Teach", user.settle().title)
         self.restart()
-        self.assertIn(quote("L18/title"), user.settle().title)
+        self.assertIn("Teach", user.settle().title)
         self.assertEqual(user.results(), before)
+        user.press("F5")  # The lecture's last lesson was restored below the page.
+        self.assertIn(quote("L18/title"), user.settle().title)
 
     def test_a_lecture_that_is_being_edited_and_then_given(self):
         user = self.user
