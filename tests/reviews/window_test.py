@@ -103,7 +103,7 @@ class Everything(WindowCase):
 
     def test_the_report_compares_with_earlier_interviews(self):
         def interview(*points):
-            return keys("enter", "ctrl+enter", *points, "shift+delete")
+            return keys("enter", "ctrl+enter") + click("mock/skip") + keys(*points, "shift+delete")
 
         self.drive(
             keys("i"), click("interview/mock"), interview("1"), see("Interview report"), not_see("Compared with"),

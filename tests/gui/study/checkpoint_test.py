@@ -50,7 +50,8 @@ class Checkpoint(SandboxCase):
         wrong = [*keys("ctrl+enter"), {"click": "checkpoint/run"}, *see("deciding moment", "Answer: "), *keys("enter")]
         self.take(see("Question 1 of 6"), wrong, see("Question 2 of 6"), keys("ctrl+enter"))
         saved = self.take(see("Question 3 of 6"), self.right(self.questions[2:]),
-                          see("4 of 6 correct", "Not mastered", "checkpoint/lesson/" + self.questions[0]["lesson"]),
+                          see("4 of 6 correct", "Best score 4 of 6, and you need 5"),
+                          see("checkpoint/lesson/" + self.questions[0]["lesson"]),
                           keys("enter"), not_see("4 of 6 correct"), see("lesson/next"))
         self.assertEqual((66, self.questions[0]["lesson"]), (saved["best_percent"], saved["missed"][0]))
         retry = self.take(see("Question 1 of 6"))
