@@ -49,12 +49,44 @@ std::vector<Sheet> filled_sheets_of(const Content& content, trace::Language lang
   return sheets;
 }
 
+/// Moves each question that has no situation of its own to the page before, as long as that has room.
+std::vector<Content> joined_pages(std::vector<Content> pages, trace::Language language, PangoContext* context) {
+  std::vector<Content> joined;
+  for (Content& page : pages) {
+    if (page.is_question_only && !joined.empty()) {
+      joined.back().later_questions.push_back(page.parts);
+      if (sheet_of(joined.back(), language, context)) continue;
+      joined.back().later_questions.pop_back();
+    }
+    joined.push_back(std::move(page));
+  }
+  return joined;
+}
+
+/// The upper half already has the line for the name.
+std::optional<Sheet> lower_half_of(Content page, trace::Language language, PangoContext* context) {
+  page.name.clear();
+  page.writes_name = false;
+  return sheet_of(page, language, context);
+}
+
 /// Lays out lessons. Two questions of a lecture can share a sheet, and its summaries come last.
 struct Booklet {
   std::vector<Sheet> sheets;
   std::vector<Part> summaries;
   std::optional<Sheet> upper;  ///< the last sheet, set so that its lower half is free
   std::string upper_id;        ///< of its lesson
+
+  /// Puts the lecture's title and opening slides on its first page, or else on sheets before it. False if neither fits.
+  bool open_lecture(Content& first, const HandoutOptions& options, trace::Language language, PangoContext* context) {
+    first.lecture = options.lecture_title.in(language);
+    first.opening = text_slides_of(options, 0);
+    if (first.opening.empty() || sheet_of(first, language, context)) return true;
+    const Content opening = {
+        .title = std::exchange(first.lecture, ""), .parts = std::exchange(first.opening, {}), .has_picture = false};
+    sheets = flowing_sheets_of(opening, language, context);
+    return !sheets.empty();
+  }
 
   /// False if a page does not fit.
   bool add(const std::shared_ptr<const course::Lesson>& lesson, const HandoutOptions& options, PangoContext* context) {
@@ -67,15 +99,17 @@ struct Booklet {
       summaries.insert(summaries.end(), last.parts.begin(), last.parts.end());
       pages.pop_back();
     }
-    if (sheets.empty()) pages.front().lecture = options.lecture_title.in(language);
-    for (Content& page : pages) {
+    if (sheets.empty() && !open_lecture(pages.front(), options, language, context)) return false;
+    for (Content& page : joined_pages(std::move(pages), language, context)) {
       page.is_half = is_lectured;
       std::optional<Sheet> half = is_lectured ? sheet_of(page, language, context) : std::nullopt;
-      // A question can show an earlier answer of its own lesson, or of one that it builds on.
+      // A picture or a premise can show an earlier answer of its own lesson, or of one that it builds on.
       const std::vector<std::string>& earlier = lesson->builds_on;
-      if (half && upper && upper_id != lesson->id && std::count(earlier.begin(), earlier.end(), upper_id) == 0) {
-        append(upper->shapes, half->shapes, {0, kLowerHalf});
-        for (SetText& text : half->texts) upper->texts.emplace_back(std::move(text)).rect.y += kLowerHalf;
+      const bool is_related = upper_id == lesson->id || std::count(earlier.begin(), earlier.end(), upper_id) > 0;
+      std::optional<Sheet> lower = half && upper && !is_related ? lower_half_of(page, language, context) : std::nullopt;
+      if (upper && lower) {
+        append(upper->shapes, lower->shapes, {0, kLowerHalf});
+        for (SetText& text : lower->texts) upper->texts.emplace_back(std::move(text)).rect.y += kLowerHalf;
         sheets.back() = *std::exchange(upper, std::nullopt);
         continue;
       }
@@ -126,6 +160,7 @@ scenario::Result<std::string> handout_of(const std::vector<std::shared_ptr<const
     Booklet booklet;
     for (size_t index = 0; index < lessons.size(); ++index) {
       if (!booklet.add(lessons[index], numbered[index], context.get())) problems.push_back(too_long(*lessons[index]));
+      for (Part& part : text_slides_of(options, index + 1)) booklet.summaries.push_back(std::move(part));
     }
     print(booklet.sheets);
     const Content last = {

@@ -19,6 +19,13 @@ namespace lockstep::picture {
 /// No text on the page is smaller, in points.
 constexpr double kHandoutTextMin = 8;
 
+/// A text slide of a lecture.
+struct HandoutSlide {
+  i18n::Text title;
+  i18n::Text text;
+  size_t lessons_before = 0;
+};
+
 struct HandoutOptions {
   trace::Language language = trace::Language::kZh;
   bool answers = false;
@@ -35,6 +42,8 @@ struct HandoutOptions {
   size_t questions_before = 0;
   size_t lecture_questions = 0;
   i18n::Text lecture_title = {};  ///< heads the first page
+  /// Those before the first lesson open the handout. The others may give answers away, so they are among the recaps.
+  std::vector<HandoutSlide> lecture_slides = {};
 };
 
 /// The bytes of a PDF (A4). A problem names the lesson whose texts are too long for a page.

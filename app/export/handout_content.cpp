@@ -186,6 +186,7 @@ class Writer {
   /// A class has all pages from the start, and a later moment of a lesson shows the answers to its earlier questions.
   void leave_situation_to_slide(Content& page) const {
     page.has_picture = false;
+    page.is_question_only = true;
     page.story = {{"", {{.markup = escaped(say("handout.see_slide"))}}}};
   }
 
@@ -257,6 +258,13 @@ class Writer {
     page.aims.push_back({.markup = "<b>" + say("handout.prerequisites") + "</b>" + earlier, .mark = Mark::kBullet});
   }
 
+  /// A slide may have only a headline, for the teacher to explain. Paper then needs the lesson's own text.
+  std::string narration(size_t step) const {
+    if (!told(step).text.empty() || told(step).question) return told(step).text;
+    const storyboard::Reader alone = {.language = language_, .audience = storyboard::Audience::kPaper};
+    return storyboard::describe(storyboard::place_of(lesson_, script_, told_at_.at(step)), alone).text;
+  }
+
   /// Each paragraph is a part, so that the columns can break after it. A segment's title heads its steps.
   std::vector<Part> story(size_t first, size_t last) const {
     std::vector<Part> parts;
@@ -265,7 +273,7 @@ class Writer {
       const bool titled = i == first || step.run != script_.steps[i - 1].run;
       std::string heading = titled ? in(script_.runs[step.run].title) : "";
       if (!told(i).headline.empty()) heading = printed(told(i).headline);
-      for (const Paragraph& paragraph : prose_of(printed(told(i).text)))
+      for (const Paragraph& paragraph : prose_of(printed(narration(i))))
         parts.push_back({std::exchange(heading, ""), {paragraph}});
       if (!heading.empty()) parts.push_back({heading, {}});
     }
@@ -366,6 +374,18 @@ std::vector<Content> pages_of(const std::shared_ptr<const Lesson>& lesson, const
 
 std::vector<Part> answers_of(const std::shared_ptr<const Lesson>& lesson, const HandoutOptions& options) {
   return Writer(lesson, options).answers();
+}
+
+std::vector<Part> text_slides_of(const HandoutOptions& options, size_t lessons_before) {
+  const course::LessonNumbers numbers(options.chapters);
+  std::vector<Part> parts;
+  for (const HandoutSlide& slide : options.lecture_slides) {
+    if (slide.lessons_before != lessons_before) continue;
+    std::string heading = slide.title.in(options.language);
+    for (const Paragraph& paragraph : prose_of(numbers.replace_ids(slide.text.in(options.language))))
+      parts.push_back({std::exchange(heading, ""), {paragraph}});
+  }
+  return parts;
 }
 
 size_t lecture_question_count(const std::shared_ptr<const Lesson>& lesson, const HandoutOptions& options) {

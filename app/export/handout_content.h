@@ -53,12 +53,17 @@ struct Content {
   bool is_half = false;                    ///< it is set on the upper half of its sheet
   bool fills_sheet = false;                ///< it is set larger, and the rest of its sheet has lines for notes
   std::string lecture = {};                ///< the title above the head of a lecture's first page
+  std::vector<Part> opening = {};  ///< the text slides below that title
+  bool is_question_only = false;  ///< its situation is left to the slide, so it can join the page before
+  std::vector<std::vector<Part>> later_questions = {};  ///< the parts of each page that has joined it
 };
 
 /// One for each prediction, and at least one, and then the summary's. A checkpoint's question has no summary.
 std::vector<Content> pages_of(const std::shared_ptr<const course::Lesson>& lesson, const HandoutOptions& options);
 /// The lesson's entries on the answer sheet.
 std::vector<Part> answers_of(const std::shared_ptr<const course::Lesson>& lesson, const HandoutOptions& options);
+/// The lecture's text slides that follow this many lessons. One without text is left out.
+std::vector<Part> text_slides_of(const HandoutOptions& options, size_t lessons_before);
 /// How many of the numbers of a lecture's questions the lesson takes. A checkpoint's questions have their own.
 size_t lecture_question_count(const std::shared_ptr<const course::Lesson>& lesson, const HandoutOptions& options);
 /// The first of pages_of().

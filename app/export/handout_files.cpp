@@ -34,8 +34,11 @@ scenario::Result<std::vector<std::string>> handout_files_named(const std::string
   const auto playlist = lecture::expand_playlist({word}, seed);
   if (!playlist) return playlist.problems();
   if (const auto& plan = playlist.value().plan) options.lecture_title = plan->title;
+  size_t lessons_before = 0;
   for (const lecture::Part& part : playlist.value().plan.value_or(lecture::Plan()).parts) {
+    if (part.text && !part.shows_homework) options.lecture_slides.push_back({part.title, *part.text, lessons_before});
     if (part.lesson == nullptr) continue;
+    ++lessons_before;
     std::vector<size_t>& steps = options.lecture_votes[part.lesson->file];
     for (const lecture::StepNote& note : part.steps) {
       if (note.votes != lecture::Votes::kNone && part.question_at(note.step) != nullptr) steps.push_back(note.step);

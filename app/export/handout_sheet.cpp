@@ -44,9 +44,15 @@ class Setter {
 
   /// False: at this size the texts do not fit. `leading`: of the lines, as a part of the fonts' own.
   bool set(float size, float leading) {
-    float y = set_story(begin_sheet(size, leading));
+    float y = set_row(content_.story, begin_sheet(size, leading));
     if (content_.has_picture) y = set_stage(y) + 0.9f * size;
-    return set_columns(y);
+    const std::vector<Part>* last = &content_.parts;
+    for (const std::vector<Part>& question : content_.later_questions) {
+      y = set_row(*std::exchange(last, &question), y);
+      line({kSheetMargin, y}, {kSheetMargin + kWide, y}, Role::kTextDim, 0.6f);
+      y += 0.8f * size;
+    }
+    return set_columns(*last, y);
   }
 
   /// Fills both columns with the parts from `next` on. Returns the first one that is left.
@@ -160,6 +166,7 @@ class Setter {
     constexpr float kTitle = 17;
     constexpr float kLectureTitle = 22;
     if (!content_.lecture.empty()) y = put(bold(plain(content_.lecture)), {kSheetMargin, y}, kWide, {kLectureTitle}) + 6;
+    y = set_row(content_.opening, y);
     const float right = 0.32f * kWide;
     const std::string id = "<span color=\"#003F8A\">" + bold(plain(content_.id)) + "</span>  ";
     const std::string title = (content_.id.empty() ? "" : id) + bold(plain(content_.title));
@@ -244,19 +251,20 @@ class Setter {
     return best;
   }
 
-  float set_story(float top) {
-    if (content_.story.empty()) return top;
-    const Columns columns = balanced(content_.story);
-    set_both(content_.story, columns, top, columns.height());
+  /// In both columns, as low as they can be. Returns where the next row begins.
+  float set_row(const std::vector<Part>& parts, float top) {
+    if (parts.empty()) return top;
+    const Columns columns = balanced(parts);
+    set_both(parts, columns, top, columns.height());
     return top + columns.height() + 0.8f * size_;
   }
 
   /// What is left of the page is room to write.
-  bool set_columns(float top) {
-    const Columns columns = balanced(content_.parts);
+  bool set_columns(const std::vector<Part>& parts, float top) {
+    const Columns columns = balanced(parts);
     const float room = kSheet.h - kSheetMargin - top - (content_.is_half ? kLowerHalf : 0);
     if (columns.height() > room) return false;
-    set_both(content_.parts, columns, top, room);
+    set_both(parts, columns, top, room);
     if (content_.fills_sheet) set_note_lines(top + columns.height());
     return true;
   }

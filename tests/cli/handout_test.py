@@ -75,7 +75,7 @@ class Handouts(HandoutTest):
         self.assertEqual(re.findall(r"Prediction (\d)", answers), list("1234567"))
         self.assertIn("Prediction 7 " + quote("L18/steps/same-stale-write/predict/ask"), answers)
 
-    def test_a_lecture_has_its_questions_on_seven_pages_and_related_questions_never_share_one(self):
+    def test_a_lecture_has_its_questions_in_order_and_those_of_a_lesson_share_a_page(self):
         lessons = self.program.home / "lessons"
         steps = {step["id"]: step for name in ("L03-five-steps", "L08-herd", "L04-ephemeral", "L18-gc-pause")
                  for step in read_json(lessons / f"{name}.json")["steps"] if {"predict", "premise"} <= set(step)}
@@ -85,8 +85,8 @@ class Handouts(HandoutTest):
             pages = self.pages(f"lecture-45 --lang {language}")
             asked = [[name for name, step in steps.items() if printed(step["predict"]["ask"], page)] for page in pages]
             # L08 has no planned vote, so both of its questions are printed.
-            self.assertEqual(asked, [["set-watch"], ["a-releases"], ["watch-first-node"], ["herd-effect", "b-crashes"],
-                                     ["client-checks"], ["same-stale-write"], []])
+            self.assertEqual(asked, [["set-watch", "a-releases"], ["watch-first-node", "herd-effect"], ["b-crashes"],
+                                     ["client-checks", "same-stale-write"], []])
             self.assertFalse(any(printed(step["predict"]["why"], "".join(pages[:-1])) for step in steps.values()))
             self.assertTrue(printed(read_json(lessons / "L08-herd.json")["summary"], pages[-1]))
 
@@ -95,12 +95,12 @@ class Handouts(HandoutTest):
         self.assertEqual([quote("lecture-45/title") in page for page in (first, second)], [True, False])
         self.assertIn(quote("L03/steps/set-watch/premise"), first)
         self.assertIn("lock-0000000001", first)
-        self.assertIn(quote("L03/steps/a-releases/predict/ask"), second)
-        self.assertNotIn(quote("L03/steps/a-releases/premise"), second)
-        self.assertNotIn("lock-0000000001", second)
+        self.assertIn(quote("L03/steps/a-releases/predict/ask"), first)
+        self.assertNotIn(quote("L03/steps/a-releases/premise"), first + second)
+        self.assertEqual(first.count("lock-0000000001"), 1, "pictures")
         self.assertIn("lock-0000000001", self.pages("lecture-45 --answers")[1])
 
-    def test_claims_about_one_run_are_not_printed_and_a_lecture_ends_with_recaps_only(self):
+    def test_claims_about_one_run_are_not_printed_and_a_lecture_ends_with_recaps_and_slides(self):
         def letters(text):
             """Without lesson ids and the numbers that replace them."""
             return re.sub(r"L\d+|[\W\d]", "", text)
@@ -119,7 +119,31 @@ class Handouts(HandoutTest):
                     recap += letters(heading + lesson["conditions"][language])
                 self.assertIn(recap, rest)
                 rest = rest.replace(recap, "")
-            self.assertIn(rest, ("SummaryNotes", "小结笔记"))
+            slides = read_json(self.program.home / "lessons/lectures/lecture-45.json")["parts"][-3:-1]
+            closing = letters("".join(slide["title"][language] + slide["text"][language] for slide in slides))
+            self.assertIn(rest, (f"Summary{closing}Notes", f"小结{closing}笔记"))
+
+    def plan(self, *parts):
+        return self.save({"lockstep_lecture": 3, "title": "Week 1", "minutes": 20, "parts": parts})
+
+    def test_text_slides_open_the_handout_or_follow_the_questions(self):
+        plan = self.plan({"title": "Welcome", "text": "Why **locks** fail"}, {"lesson": "L18", "to": "a-paused"},
+                         {"title": "End", "text": "Use tokens."})
+        first, last = self.pages(plan)
+        self.assertRegex(first, "Week 1 Welcome Why locks fail .*Prediction 1")
+        self.assertIn("End Use tokens.", last)
+
+    def test_a_long_opening_slide_has_its_own_pages(self):
+        text = "\n\n".join(f"Paragraph {number}." for number in range(120))
+        pages = self.pages(self.plan({"title": "Long", "text": text}, {"lesson": "L18", "to": "a-paused"}))
+        self.assertEqual(re.findall(r"Paragraph (\d+)", " ".join(pages)), [str(number) for number in range(120)])
+
+    def test_steps_without_a_question_have_their_narration_and_a_shared_sheet_asks_for_one_name(self):
+        _, page = self.pages(self.plan({"lesson": "L01", "to": "oversold"},
+                                       {"lesson": "L01", "from": "session-expired", "to": "half-done"},
+                                       {"lesson": "L02", "to": "sequential-node"}))
+        self.assertIn(re.sub(r"\W", "", quote("L02/steps/sequential-node/text")), re.sub(r"\W", "", page))
+        self.assertEqual(page.count("Name"), 1)
 
     def test_a_checkpoint_of_an_earlier_edition_has_its_questions(self):
         for edition in "0.2.0", "0.3.0":
