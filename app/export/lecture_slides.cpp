@@ -47,11 +47,23 @@ class SlideLister {
     return describe(place, reader_);
   }
 
+  lecture::Plays planned_plays(size_t step) const {
+    for (const lecture::StepNote& note : part_.steps) {
+      if (note.step == step && !note.plays.empty()) return note.plays;
+    }
+    return {};
+  }
+
   void add_slider_positions(LectureSlide slide) {
     if (slide.stop.figures.empty()) return;
     slide.is_step = false;
-    for (const storyboard::SliderPosition& position : slider_choices(slide.stop.figures.front(), reader_.language)) {
-      if (position.is_start) continue;
+    const storyboard::Figure& figure = slide.stop.figures.front();
+    const std::vector<std::vector<size_t>> planned = planned_plays(slide.step).positions;
+    const std::vector<storyboard::SliderPosition> positions =
+        planned.empty() ? slider_choices(figure, reader_.language) : slider_settings(figure, planned, reader_.language);
+    for (const storyboard::SliderPosition& position : positions) {
+      // The step's own slide has the start, but a plan may return to it.
+      if (position.is_start && (planned.empty() || &position == positions.data())) continue;
       slide.stop.figures.front().still = [still = position.still] { return still; };
       slides_.push_back(slide);
     }
@@ -60,11 +72,7 @@ class SlideLister {
   void add_outcomes(const storyboard::AtStep& place, size_t step) {
     const script::Turn* turn = storyboard::played_turn(place);
     if (turn == nullptr) return;
-    std::vector<size_t> planned;
-    for (const lecture::StepNote& note : part_.steps) {
-      if (note.step == step && !note.plays.empty()) planned = note.plays.options;
-    }
-    for (const size_t option : lecture::presented_options(*turn, planned)) {
+    for (const size_t option : lecture::presented_options(*turn, planned_plays(step).options)) {
       if (const auto played = storyboard::with_option(place, option))
         slides_.push_back({described(played.value(), storyboard::Part::kText), step});
     }

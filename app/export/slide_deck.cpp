@@ -12,6 +12,28 @@
 namespace lockstep::picture {
 namespace {
 
+/// Black on white in every theme, as cameras expect.
+void paint_link_code(cairo_t* cairo, const LinkCode& code) {
+  constexpr int kMargin = 4;  // in modules, as the standard requires
+  const int modules = code.size + 2 * kMargin;
+  const double scale = static_cast<double>(kSlideCode.w) / modules;
+  cairo_save(cairo);
+  cairo_translate(cairo, kSlideCode.x, kSlideCode.y);
+  cairo_scale(cairo, scale, scale);
+  cairo_set_source_rgb(cairo, 1, 1, 1);
+  cairo_rectangle(cairo, 0, 0, modules, modules);
+  cairo_fill(cairo);
+  cairo_set_source_rgb(cairo, 0, 0, 0);
+  auto is_dark = code.dark.begin();
+  for (int y = 0; y < code.size; ++y) {
+    for (int x = 0; x < code.size; ++x) {
+      if (*is_dark++) cairo_rectangle(cairo, kMargin + x, kMargin + y, 1, 1);
+    }
+  }
+  cairo_fill(cairo);
+  cairo_restore(cairo);
+}
+
 /// Adds the pages of a plan's parts to a PDF.
 class DeckWriter {
  public:
@@ -21,7 +43,11 @@ class DeckWriter {
   }
 
   std::optional<scenario::Problem> add(const lecture::Part& part, const lecture::HomeworkSlide& homework) {
-    if (part.text) return add_page(part, setter_.text_sheet(part, homework, footer(plan_.title)));
+    if (part.text) {
+      const bool has_link = part.shows_homework && !homework.link.empty();
+      const LinkCode code = has_link && options_.encode_link ? options_.encode_link(homework.link) : LinkCode();
+      return add_page(part, setter_.text_sheet(part, homework, footer(plan_.title), code.size > 0), code);
+    }
     if (part.lesson == nullptr) return std::nullopt;
     const course::Script script = course::compile_script(part.lesson);
     if (script.problem) return script.problem;
@@ -37,12 +63,14 @@ class DeckWriter {
     return fmt::format("{}  ·  {}", pages_ + 1, base::printable(title.in(options_.language)));
   }
 
-  std::optional<scenario::Problem> add_page(const lecture::Part& part, const std::optional<Sheet>& sheet) {
+  std::optional<scenario::Problem> add_page(const lecture::Part& part, const std::optional<Sheet>& sheet,
+                                            const LinkCode& code = {}) {
     if (!sheet) {
       return scenario::Problem{plan_.file, "/parts/" + std::to_string(part.entry),
                                i18n::diagnostic("error.export.slide_too_long", part.title.in(options_.language))};
     }
     paint_sheet(cairo_, *sheet, scene::palette_of(options_.theme));
+    if (code.size > 0) paint_link_code(cairo_, code);
     cairo_show_page(cairo_);
     ++pages_;
     return std::nullopt;
@@ -58,7 +86,7 @@ class DeckWriter {
 
 std::optional<scenario::Problem> write_deck(cairo_surface_t* surface, const lecture::Plan& plan,
                                             const DeckOptions& options) {
-  const auto homework = lecture::homework_slide(plan, "");
+  const auto homework = lecture::homework_slide(plan, options.site);
   if (!homework) return homework.problems().front();
   const Cairo cairo(cairo_create(surface));
   DeckWriter writer(cairo.get(), plan, options);

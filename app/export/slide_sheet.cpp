@@ -158,7 +158,7 @@ std::optional<Sheet> SlideSetter::stop_sheet(const storyboard::Stop& stop, const
 }
 
 std::optional<Sheet> SlideSetter::text_sheet(const lecture::Part& part, const lecture::HomeworkSlide& homework,
-                                             const std::string& footer) const {
+                                             const std::string& footer, bool has_code) const {
   constexpr int kTextMax = 30;
   constexpr float kTitleScale = 1.5F;
   constexpr float kMargin = 64;
@@ -175,7 +175,9 @@ std::optional<Sheet> SlideSetter::text_sheet(const lecture::Part& part, const le
     column.add_heading(homework.target.in(language_), scene::Role::kText, 1);
   }
   Sheet sheet = empty_sheet(footer);
-  if (!column.set(sheet, kSlideBody.inset(kMargin), kTextMax, kSpareAbove)) return std::nullopt;
+  scene::Rect room = kSlideBody.inset(kMargin);
+  if (has_code) room.w = kSlideCode.x - kSlideMargin - room.x;
+  if (!column.set(sheet, room, kTextMax, kSpareAbove)) return std::nullopt;
   return sheet;
 }
 

@@ -13,6 +13,8 @@ namespace lockstep::picture {
 
 /// In points.
 inline constexpr scene::Size kSlideSize = {1280, 720};
+/// Where the homework slide has its QR code.
+inline constexpr scene::Rect kSlideCode = {836, 152, 380, 380};
 
 /// Each function returns nullopt if the text does not fit, even in the smallest size. `footer` is plain text.
 class SlideSetter {
@@ -21,9 +23,9 @@ class SlideSetter {
   SlideSetter(PangoContext* context, i18n::Language language) : context_(context), language_(language) {}
 
   std::optional<Sheet> stop_sheet(const storyboard::Stop& stop, const std::string& footer) const;
-  /// Requires a part with a text. `homework` is used if the part shows it.
+  /// Requires a part with a text. `homework` is used if the part shows it. `has_code` keeps kSlideCode free.
   std::optional<Sheet> text_sheet(const lecture::Part& part, const lecture::HomeworkSlide& homework,
-                                  const std::string& footer) const;
+                                  const std::string& footer, bool has_code) const;
 
  private:
   Sheet empty_sheet(const std::string& footer) const;

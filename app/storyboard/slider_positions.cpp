@@ -48,6 +48,12 @@ class SliderSweep {
     return positions;
   }
 
+  SliderPosition at_setting(const std::vector<size_t>& setting) {
+    for (size_t slider = 0; slider < setting.size(); ++slider)
+      experiment_.move(slider, static_cast<int64_t>(setting[slider]));
+    return current();
+  }
+
  private:
   void move_to_end(size_t slider) { experiment_.move(slider, static_cast<int64_t>(sliders_[slider].positions() - 1)); }
 
@@ -86,6 +92,16 @@ std::vector<SliderPosition> slider_samples(const Figure& figure, i18n::Language 
 std::vector<SliderPosition> slider_choices(const Figure& figure, i18n::Language language) {
   if (figure.vary == nullptr) return {};
   return SliderSweep(figure, language, Sliders::kFixed).choices();
+}
+
+std::vector<SliderPosition> slider_settings(const Figure& figure, const std::vector<std::vector<size_t>>& settings,
+                                            i18n::Language language) {
+  if (figure.vary == nullptr) return {};
+  SliderSweep sweep(figure, language, Sliders::kFixed);
+  std::vector<SliderPosition> positions;
+  positions.reserve(settings.size());
+  for (const std::vector<size_t>& setting : settings) positions.push_back(sweep.at_setting(setting));
+  return positions;
 }
 
 }  // namespace lockstep::storyboard

@@ -23,5 +23,8 @@ std::vector<SliderPosition> slider_samples(const Figure& figure, i18n::Language 
 /// For a reader to choose from: the samples with the start, which the stop's text refers to, and then all sliders at
 /// their ends if there are several.
 std::vector<SliderPosition> slider_choices(const Figure& figure, i18n::Language language);
+/// Exactly these settings. Each has a position for every slider.
+std::vector<SliderPosition> slider_settings(const Figure& figure, const std::vector<std::vector<size_t>>& settings,
+                                            i18n::Language language);
 
 }  // namespace lockstep::storyboard

@@ -49,6 +49,15 @@ class Slides(CommandTest):
         self.assertEqual(sum("Maketheoutagelast7seconds" in page for page in pages), 2)
         self.assertNotIn("Privatenote", "".join(pages))
 
+    def test_sliders_have_the_positions_of_the_plan(self):
+        def pages(*pauses):
+            steps = [{"step": "pause-length", "play": [{"pause": pause} for pause in pauses]}]
+            part = {"lesson": "L18", "from": "pause-length", "to": "pause-length", "steps": steps}
+            return self.pages(self.plan(part))
+        one, two = pages(9000), pages(9000, 13000)
+        self.assertEqual(len(one) + 1, len(two))
+        self.assertRegex(two[-1], r"\b13(\.0)?\ss")
+
     def test_a_checkpoint_and_a_code_review_have_their_slides(self):
         text = " ".join(self.pages(self.plan({"checkpoint": "6"}, {"lesson": "R03"})))
         self.assertGreaterEqual(text.count("✓"), 6)
