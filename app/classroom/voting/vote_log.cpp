@@ -115,7 +115,9 @@ void VoteLog::add_question(size_t question, const std::string& lesson, const std
     std::error_code error;
     if (std::filesystem::is_regular_file(path_, error)) path_ = scenario::free_name(path_);
     open();
-    append(log_line({{"lockstep_votes", 1}}));
+    json header = {{"lockstep_votes", 1}};
+    if (!lecture_.empty()) header["lecture"] = lecture_;
+    append(log_line(header));
   }
   append(log_line(
       {{"kind", "question"}, {"question", question + 1}, {"lesson", lesson}, {"text", ask}, {"options", options}}));
@@ -154,8 +156,10 @@ void VoteLog::note_failure(int error) {
 
 scenario::Result<LogRecords> read_log(const std::string& log, const std::string& file) {
   size_t end = log.find('\n');
-  if (auto problem = header_problem(line_between(log, 0, end), file)) return *problem;
+  const std::string header = line_between(log, 0, end);
+  if (auto problem = header_problem(header, file)) return *problem;
   LogRecords records;
+  records.lecture = string_member(scenario::parse_json(header, file).value(), "lecture");
   records.bytes = log.size();
   for (size_t line = 2; end != std::string::npos; ++line) {
     const size_t begin = end + 1;

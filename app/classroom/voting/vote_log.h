@@ -29,6 +29,7 @@ struct LogRecords {
     size_t option = 0;
   };
 
+  std::string lecture;  ///< its title; empty if the class followed no plan
   std::map<size_t, Asked> questions;
   std::map<std::tuple<size_t, size_t, size_t>, Vote> votes;  ///< the last ones, by question, round and participant
   size_t bytes = 0;                                          ///< of the log, without an incomplete last line
@@ -47,6 +48,8 @@ class VoteLog {
   /// Appends to an existing log instead. `text` is its content up to LogRecords::bytes; the rest is cut off.
   void resume(std::string path, std::string text);
 
+  /// The header gets it, unless a question has been logged already.
+  void set_lecture(std::string title) { lecture_ = std::move(title); }
   void add_question(size_t question, const std::string& lesson, const std::string& ask,
                     const std::vector<std::string>& options);
   void add_vote(size_t question, size_t round, size_t participant, const std::string& name, size_t option);
@@ -63,6 +66,7 @@ class VoteLog {
   void note_failure(int error);
 
   std::string path_;
+  std::string lecture_;
   std::ofstream file_;
   std::unique_ptr<classroom::BackgroundSync> sync_;  // set once the file is open
   std::string text_;

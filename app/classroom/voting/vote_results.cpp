@@ -4,12 +4,26 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <fstream>
 #include <map>
 #include <string_view>
 
 #include "base/paths.h"
 
 namespace lockstep::voting {
+namespace {
+
+/// Reads only the header.
+std::string lecture_of_log(const std::string& path) {
+  constexpr size_t kHeaderBytesMax = 4096;
+  std::string header(kHeaderBytesMax, '\0');
+  std::ifstream(path, std::ios::binary).getline(header.data(), kHeaderBytesMax);
+  header.resize(header.find('\0'));
+  const auto records = read_log(header, path);
+  return records ? records.value().lecture : "";
+}
+
+}  // namespace
 
 std::vector<VoteResult> vote_results(const LogRecords& records) {
   std::map<size_t, std::map<size_t, std::vector<size_t>>> counts;  // by question and round
@@ -43,6 +57,7 @@ std::vector<DatedLog> dated_logs(const std::string& folder) {
     logs.push_back(
         {base::path_text(entry->path()), fmt::format("{} {}:{}", stamp.substr(0, kHourAt - 1), stamp.substr(kHourAt, 2),
                                                      stamp.substr(kHourAt + 2, 2))});
+    logs.back().lecture = lecture_of_log(logs.back().path);
   }
   std::sort(logs.begin(), logs.end(), [](const DatedLog& one, const DatedLog& other) { return one.path > other.path; });
   return logs;

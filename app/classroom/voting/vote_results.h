@@ -21,7 +21,8 @@ std::vector<VoteResult> vote_results(const LogRecords& records);
 /// A log that default_log_path() has named.
 struct DatedLog {
   std::string path;
-  std::string time;  ///< "2026-03-02 14:15"
+  std::string time;          ///< "2026-03-02 14:15"
+  std::string lecture = {};  ///< as in LogRecords
 };
 
 /// Of the user whose data is in `folder`, the newest first.

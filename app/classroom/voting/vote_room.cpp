@@ -177,6 +177,11 @@ void VoteRoom::log_question(size_t question) {
                     options_in(asked.question, asked.language));
 }
 
+void VoteRoom::set_lecture(std::string title) {
+  const std::lock_guard lock(mutex_);
+  log_.set_lecture(std::move(title));
+}
+
 size_t VoteRoom::add(VotedQuestion question, i18n::Language language) {
   const std::lock_guard lock(mutex_);
   asked_.push_back({std::move(question), language});

@@ -43,6 +43,8 @@ class VoteRoom {
   std::optional<scenario::Problem> save_problem() const;
 
   // ---- For the teacher ----------------------------------------------------------------------------------
+  /// See VoteLog::set_lecture().
+  void set_lecture(std::string title);
   /// Returns the question's number. The log gets its text in `language`.
   size_t add(VotedQuestion question, i18n::Language language);
   /// Changes the question that phones are shown, and closes the vote on the previous one.

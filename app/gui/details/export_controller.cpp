@@ -39,6 +39,7 @@ class ExportController final : public Controller {
     workspace.models.publish(task_);
     workspace.models.publish(state_);
     on<cmd::ToggleExportPanel>([this] { toggle_panel(); });
+    on<cmd::ExportScene>([this](const auto& command) { open_scene(command); });
     on<cmd::DocumentReplaced>([this] { state_.source.reset(); });
     on<cmd::SelectExportRange>([this](const auto& command) { state_.range = command.range; });
     on<cmd::SelectExportSteps>([this](const auto& command) { select_steps({command.first, command.last}); });
@@ -80,8 +81,17 @@ class ExportController final : public Controller {
       view_.playback.pause();
   }
 
+  void open_scene(const cmd::ExportScene& scene) {
+    auto made = export_source(scene, view_.language);
+    if (!made) return report(made.problems().front());
+    state_.selected = state_.source.emplace(std::move(made.value())).suggested;
+    state_.range = cmd::ExportRange::kSteps;
+    view_.taking = true;
+  }
+
   /// Makes it again, with its suggested range, once the window shows something else.
   const ExportSource& source() {
+    if (state_.source && state_.source->is_scene()) return *state_.source;
     const int64_t position = tape().runs_by_itself() ? trace::kNoEvent : tape().position();
     const SourceKey key = {document().past(), position, view_.screen.kind, view_.language};
     if (std::exchange(source_key_, key) == key && state_.source) return *state_.source;
@@ -151,15 +161,20 @@ class ExportController final : public Controller {
 
   /// An unused name such as "lockstep-L18-8.572s.png".
   std::string file_for(const ExportJob& job) const {
+    if (state_.source && state_.source->is_scene()) return free_file(state_.source->scene_name, job.format);
     const auto time_at = [&](int64_t index) { return time_in_name(index < 0 ? 0 : job.run->time_at(index)); };
     std::string name = "lockstep-" + (document().id().empty() ? "run" : document().id());
     for (char& c : name) c = (c >= 0 && c <= ' ') || c == '/' || c == '\\' ? '-' : c;
     if (is_picture(job.format)) name += "-" + time_in_name(shown_time_us());
     if (job.span.last != trace::Span().last) name += "-" + time_at(job.span.first - 1) + "-" + time_at(job.span.last);
-    const bool is_graphic = is_picture(job.format) || is_animation(job.format);
+    return free_file(name, job.format);
+  }
+
+  static std::string free_file(const std::string& name, Take format) {
+    const bool is_graphic = is_picture(format) || is_animation(format);
     const std::string folder = picture::folder_of(is_graphic ? picture::Place::kPictures : picture::Place::kDocuments);
     return scenario::free_name(
-        base::path_text(std::filesystem::path(folder) / (base::valid_file_name(name) + file_suffix(job.format))));
+        base::path_text(std::filesystem::path(folder) / (base::valid_file_name(name) + file_suffix(format))));
   }
 
   void copy(const std::string& text, std::string_view what) {

@@ -5,10 +5,12 @@
 #include <set>
 #include <utility>
 
+#include "course/lecture/excerpt.h"
 #include "gui/model/commands/sandbox_commands.h"
 #include "gui/model/lesson_position.h"
 #include "gui/player/places.h"
 #include "gui/player/side_by_side/run_pair.h"
+#include "gui/teaching/jobs/title_in_file_name.h"
 #include "i18n/messages.h"
 #include "storyboard/choices.h"
 #include "storyboard/incident.h"
@@ -79,7 +81,10 @@ ExportSource source_of_lesson(const std::shared_ptr<const ShownStops>& shown) {
   ExportSource source = {{shown, &script.runs.front().trace}};
   for (size_t stop = 0; stop <= shown->stop; ++stop) {
     const int64_t at = script.stops[stop].at;
-    source.steps.push_back({source.run, {stop == 0 ? 0 : script.stops[stop - 1].at + 1, at}});
+    const std::shared_ptr<const trace::Trace> run = {shown,
+                                                     &script.runs[script.steps[script.stops[stop].step].run].trace};
+    const bool starts_run = stop == 0 || source.steps.back().run != run;
+    source.steps.push_back({run, {starts_run ? 0 : script.stops[stop - 1].at + 1, at}});
   }
   if (shown->tried) {
     const script::Branch& branch = shown->tried->branch;
@@ -205,6 +210,19 @@ ExportSource export_source(Workspace& workspace) {
   if (std::optional<ShownStops> shown = shown_stops(*workspace.document, workspace.view))
     return source_of_lesson(std::make_shared<const ShownStops>(std::move(*shown)));
   return source_of_run(workspace);
+}
+
+scenario::Result<ExportSource> export_source(const cmd::ExportScene& scene, i18n::Language language) {
+  course::Script script = course::compile_script(scene.lesson);
+  if (script.problem) return *script.problem;
+  if (script.stops.empty()) return scenario::Problem{scene.lesson->file, "", i18n::diagnostic("gui.take_no_picture")};
+  const size_t last = script.stops.size() - 1;
+  const size_t first_number = scene.first_number - (script.steps.front().beat.id == lecture::kSituationId ? 1 : 0);
+  const size_t last_number = first_number + script.stops[last].step;
+  ExportSource source = source_of_lesson(
+      std::make_shared<const ShownStops>(ShownStops{scene.lesson, std::move(script), last, last_number, {}, language}));
+  source.scene_name = "lockstep-" + title_in_file_name(scene.lesson->title.in(language));
+  return source;
 }
 
 std::optional<StepRange> ExportState::steps() const {

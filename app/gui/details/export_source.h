@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "gui/model/commands/export.h"
+#include "gui/model/commands/export_scene.h"
 #include "gui/model/workspace.h"
 #include "storyboard/clips.h"
 
@@ -36,12 +37,15 @@ struct ExportSource {
   std::function<std::string(size_t step)> label = {};
   /// Without a range, it plays the whole run.
   std::function<std::vector<storyboard::Clip>(std::optional<StepRange>)> clips = {};
+  std::string scene_name = {};  ///< for a file; empty unless it is a scene, which is only exported as an animation
 
+  bool is_scene() const { return !scene_name.empty(); }
   trace::Span span_of(StepRange range) const { return {steps[range.first].span.first, steps[range.last].span.last}; }
 };
 
 /// Of the open document, in the window's language.
 ExportSource export_source(Workspace& workspace);
+scenario::Result<ExportSource> export_source(const cmd::ExportScene& scene, i18n::Language language);
 
 /// What the export controller publishes for its panel.
 struct ExportState {

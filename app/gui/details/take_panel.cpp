@@ -135,6 +135,7 @@ void draw_export_range(const Frame& frame, const Ui& ui, const ExportState& stat
 }
 
 void draw_export_themes(const Frame& frame, const Ui& ui, scene::Theme selected) {
+  draw_export_heading(frame, ui, "gui.take_theme");
   const auto option = [&](const char* id, i18n::Key text, scene::Theme theme) {
     return ExportOption{id, text, theme == selected, cmd::SelectExportTheme{theme}};
   };
@@ -160,16 +161,32 @@ void draw_export_status(const Frame& frame, const Ui& ui, const ExportState& sta
   paragraph(ui, frame.words(platform::host().export_destination), kSmallDim);
 }
 
-void draw_export_groups(const Frame& frame, const Ui& ui, const ExportState& state) {
+void draw_scene_groups(const Frame& frame, const Ui& ui, const ExportSource& source, const ExportState& state) {
+  constexpr size_t kVideoFormats = 2;  // A diagram shows one run, and a scene may have several.
+  draw_export_heading(frame, ui, "editor.export", true);
+  draw_export_formats(frame, ui, std::span(kOfSpan).first(kVideoFormats));
+  draw_range_end(frame, ui, source, state.selected, false);
+  draw_range_end(frame, ui, source, state.selected, true);
+  draw_export_themes(frame, ui, state.theme.value_or(frame.view.theme));
+}
+
+void draw_run_groups(const Frame& frame, const Ui& ui, const ExportState& state) {
   draw_export_heading(frame, ui, "gui.take_moment", true);
   draw_export_formats(frame, ui, kOfMoment);
   draw_export_heading(frame, ui, "gui.take_animation");
   draw_export_formats(frame, ui, kOfSpan);
   draw_export_range(frame, ui, state);
-  draw_export_heading(frame, ui, "gui.take_theme");
   draw_export_themes(frame, ui, state.theme.value_or(frame.view.theme));
   draw_export_heading(frame, ui, "gui.take_run");
   draw_export_formats(frame, ui, kOfRun);
+}
+
+void draw_export_groups(const Frame& frame, const Ui& ui, const ExportState& state) {
+  if (state.source && state.source->is_scene()) {
+    draw_scene_groups(frame, ui, *state.source, state);
+  } else {
+    draw_run_groups(frame, ui, state);
+  }
   if (!frame.model<Exporter>().supports(Take::kSvg)) {
     gap(ui, 0.4f);
     paragraph(ui, frame.words(platform::host().export_unavailable), kSmallDim);

@@ -131,13 +131,14 @@ class Editor(HomeworkCase):
         self.assertIn("#/parts/0/lesson", report)
 
     def test_a_copy_keeps_its_homework_for_a_colleague(self):
+        name = "Distributed-locks-in-45-minutes-copy"
         self.drive(TEACH, press("teach/lecture-45/copy"), see("(copy)"), keys("delete", "escape"),
                    [{"scroll": ["teach/lecture-45", -8]}], press("teach/my-lecture-45/share"),
-                   see("my-lecture-45.json"),
+                   [{"wait_until": {"on_screen": f"{name}.json", "frames": 100000}}],
                    press("teach/my-lecture-45/delete", "dialog/confirm"), not_see("teach/my-lecture-45"),
-                   press("teach/open"), enter(str(self.home / "my-lecture-45.json")), until("editor/part/1"))
-        self.assertEqual(self.plan("my-lecture-45")["parts"], read_json(self.home / "my-lecture-45.json")["parts"])
-        self.assertIn("homework-45-v3", self.program.output("assignment my-lecture-45.json"))
+                   press("teach/open"), enter(str(self.home / f"{name}.json")), until("editor/part/1"))
+        self.assertEqual(self.plan(f"my-{name}")["parts"], read_json(self.home / f"{name}.json")["parts"])
+        self.assertIn("homework-45-v3", self.program.output(f"assignment {name}.json"))
 
 
 if __name__ == "__main__":

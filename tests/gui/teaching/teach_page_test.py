@@ -1,6 +1,7 @@
 """What a teacher shows a class, and takes home from it. Arguments: Projector or AfterClass."""
 
 import json
+import subprocess
 import unittest
 from pathlib import Path
 
@@ -9,6 +10,7 @@ from homework_test import enter, keys, not_see, press, quote, see, until
 
 LECTURE = TEACH + press("teach/lecture-45")
 SITE = "https://example.org/lockstep.html"
+OWN_LECTURES = TEACH + [{"scroll": ["teach/lecture-45", -8]}]
 MOTION_ENDS = [{"frames": 900}]
 
 
@@ -95,6 +97,50 @@ class AfterClass(Case):
         for options, saved in ("--handout --answer-sheet", "answers.pdf"), ("--slides", "slides.pdf"):
             self.program.output(f"draw lecture-45 {options} --lang en --out {saved}")
             self.assertEqual((self.home / f"lecture-45-{saved}").read_bytes(), (self.home / saved).read_bytes(), saved)
+
+    def write_plan(self, *parts):
+        folder = self.home / Path(self.progress).parent / "plans"
+        folder.mkdir(parents=True, exist_ok=True)
+        plan = {"lockstep_lecture": 3, "title": "Locks: week 7/8", "minutes": 20, "parts": parts,
+                "assignment": "homework-45-v3.json"}
+        (folder / "mine.json").write_text(json.dumps(plan), encoding="utf-8")
+        return str(folder / "mine.json")
+
+    def test_quick_clicks_save_every_file_under_the_title_of_the_lecture(self):
+        self.write_plan({"lesson": "L18"})
+        buttons = [f"teach/mine/{name}" for name in ("slides", "answers", "handout", "notes", "share")]
+        self.drive(OWN_LECTURES, press(*buttons), job_ends("Locks-week-7-8.json"),
+                   see("teach/saved/folder"), not_see("teach/saved/open"), LEGIBLE)
+        self.assertEqual({path.name.removeprefix("Locks-week-7-8") for path in self.home.glob("Locks-*")},
+                         {"-slides.pdf", "-answers.pdf", "-handout.pdf", "-notes.html", ".json"})
+
+    def test_the_slides_link_to_the_homework_on_the_site(self):
+        self.write_plan({"lesson": "L18", "to": "a-paused"}, {"title": "Homework", "homework": True})
+        self.drive(TEACH, [{"scroll": ["teach/lecture-45", -60]}], press("teach/site/edit"), enter(SITE),
+                   [{"scroll": ["teach/site/edit", 60]}, {"scroll": ["teach/lecture-45", -8]}],
+                   press("teach/mine/slides"), job_ends("-slides.pdf"))
+        pdf = self.home / "Locks-week-7-8-slides.pdf"
+        pages = subprocess.check_output(["pdftotext", "-raw", pdf, "-"], encoding="utf-8").split("\f")[:-1]
+        self.assertIn(f"{SITE}#homework=", "".join(pages[-1].split()))
+        code = ["-f", str(len(pages)), "-r", "72", "-x", "836", "-y", "152", "-W", "380", "-H", "380", "-gray"]
+        pixels = subprocess.check_output(["pdftoppm", *code, pdf])
+        self.assertGreater(min(pixels.count(0), pixels.count(255)), 380 * 380 / 5, "black and white")
+
+    def test_the_editor_exports_the_steps_of_a_part(self):
+        self.write_plan({"lesson": "L18", "from": "a-paused", "to": "a-paused"})
+        self.drive([{"size": [1280, 720]}], OWN_LECTURES, press("teach/mine/edit", "editor/export"),
+                   see("take/to*3  " + quote("L18/steps/a-paused/headline")), not_see("take/png"), press("take/gif"),
+                   job_ends("Saved lockstep"), keys("escape"), not_see("take/gif"), see("editor/present"))
+        [animation] = self.home.rglob("*.gif")
+        self.assertGreater(animation.read_bytes().count(b"\x21\xf9\x04"), 1, "frames")
+
+    def test_the_results_name_their_lecture(self):
+        plan = self.write_plan({"lesson": "L18", "from": "a-paused", "steps": [{"step": "a-paused", "vote": "once"}]})
+        log = self.write_log("votes-2026-03-02-091500.jsonl")
+        log.unlink()
+        self.drive([{"vote": str(log)}, {"present": [plan]}], keys("right"), MOTION_ENDS, keys("o"))
+        self.assertEqual(json.loads(log.read_text(encoding="utf-8").splitlines()[0])["lecture"], "Locks: week 7/8")
+        self.drive(TEACH, press("teach/votes/class/1"), see("teach/votes/class/1*Locks: week 7/8"))
 
     def test_closing_an_opened_assignment_leads_to_a_page(self):
         self.drive([{"drop": "lessons/lectures/homework-45-v3.json"}], see("homework/name"), press("page/close"),

@@ -117,7 +117,8 @@ class LecturePage final : public gui::TabContent {
     const gui::Scroll column((id + " column").c_str(), {box.x - bleed, box.y, box.w + 2 * bleed, box.h}, padding);
     head();
     const float top = ImGui::GetCursorScreenPos().y;
-    const float buttons_y = box.bottom() - ui.row_height() - 1;
+    const ImGuiID buttons_height = ImGui::GetID("buttons height");  // in the last frame, since they may wrap
+    const float buttons_y = box.bottom() - ImGui::GetStateStorage()->GetFloat(buttons_height, ui.row_height()) - 1;
     {
       const float height = std::max(ui.em(2), buttons_y - ui.em(page::kPaddingEm) - top);
       const gui::Scroll scroll(id.c_str(), {box.x - bleed, top, box.w + 2 * bleed, height}, padding);
@@ -125,6 +126,8 @@ class LecturePage final : public gui::TabContent {
     }
     ImGui::SetCursorScreenPos({box.x, buttons_y});
     buttons();
+    ImGui::GetStateStorage()->SetFloat(buttons_height,
+                                       std::max(ui.row_height(), ImGui::GetCursorScreenPos().y - buttons_y));
   }
 
   void draw_one_side(const Editing& editing) {

@@ -14,11 +14,8 @@
 #include "gui/model/commands/presenter.h"
 #include "gui/model/controller.h"
 #include "gui/model/gui.h"
-#include "gui/model/saved_message.h"
 #include "gui/sandbox/file_dialog.h"
 #include "gui/teaching/editor/state.h"
-#include "platform/output.h"
-#include "platform/places.h"
 
 namespace lockstep::gui {
 namespace {
@@ -38,7 +35,6 @@ class OwnPlansController final : public Controller {
     });
     on<cmd::EditPlan>([this](const auto& command) { report_if(edit(command.file)); });
     on<cmd::DeletePlan>([this](const auto& command) { remove(command.file); });
-    on<cmd::SharePlan>([this](const auto& command) { report_if(share(command.file)); });
     on<cmd::ChangePlan>([this](const auto& command) { change(command.change); });
     on<cmd::UndoPlanChange>([this] { draft().undo(); });
     on<cmd::RedoPlanChange>([this] { draft().redo(); });
@@ -144,19 +140,6 @@ class OwnPlansController final : public Controller {
     lecture::LectureStore(base::path_text(std::filesystem::path(folder_).parent_path()), name).discard();
     if (state_.draft && draft().plan().file == file) state_.draft.reset();
     list();
-  }
-
-  Failure share(const std::string& file) {
-    const auto content = assessment::read_teaching_file(file, course::FileKind::kLecture);
-    if (!content) return content.problems().front();
-    const std::string name = base::path_text(std::filesystem::path(file).filename());
-    const std::string path = scenario::free_name(picture::folder_of(picture::Place::kDocuments) + "/" + name);
-    if (auto problem = lecture::write_plan(path, content.value())) return problem;
-    const std::string saved = saved_message(view_.language, path);
-    workspace_.notice(lecture::needs_other_files(content.value())
-                          ? i18n::tr(view_.language, "editor.needs_other_files", saved)
-                          : saved);
-    return std::nullopt;
   }
 
   /// A change refers to the plan on the screen, so it does not apply to what another window has saved since.

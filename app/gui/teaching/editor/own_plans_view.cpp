@@ -2,6 +2,7 @@
 
 #include "gui/sandbox/file_dialog.h"
 #include "gui/teaching/editor/state.h"
+#include "gui/teaching/jobs/teach_jobs.h"
 #include "gui/widgets/button_row.h"
 #include "gui/widgets/flow.h"
 
@@ -30,7 +31,7 @@ void draw_own_plan_buttons(const gui::Frame& frame, gui::Walk& walk, const std::
   };
   add("/edit", "editor.edit", gui::cmd::EditPlan{plan.file});
   add("/copy", "editor.copy", gui::cmd::CopyPlan{plan.file});
-  add("/share", "editor.share", gui::cmd::SharePlan{plan.file});
+  add("/share", "editor.share", gui::cmd::SaveLectureFile{gui::TeachJobKind::kPlan, plan.file});
   const std::string question = i18n::tr(frame.ui.language, "editor.ask_delete", plan.title);
   add("/delete", "sandbox.delete", gui::cmd::Confirm{question, "sandbox.delete", gui::cmd::DeletePlan{plan.file}});
 }

@@ -6,6 +6,7 @@
 #include "course/lecture/checkpoint_parts.h"
 #include "course/lecture/plan_edits.h"
 #include "course/lecture/step_notes.h"
+#include "gui/model/commands/export_scene.h"
 #include "gui/study/page/links.h"
 #include "gui/teaching/editor/part_list.h"
 #include "gui/widgets/choice_box.h"
@@ -172,6 +173,9 @@ void PartDetails::draw_actions(const Editing& editing) {
   const std::string label = i18n::tr(editing.ui.language, "editor.minutes", part.minutes);
   const int32_t minutes = editing.minutes(row, "editor/minutes", label, part.minutes);
   if (minutes != part.minutes) editing.change_entry([minutes](nlohmann::json& value) { value["minutes"] = minutes; });
+  if (part.whole == nullptr || part.whole->review) return;
+  if (editing.button(row, {.id = "editor/export", .text = frame.words("editor.export")}))
+    frame.ask(gui::cmd::ExportScene{part.lesson, part.range.first + 1});
 }
 
 }  // namespace lockstep::editor

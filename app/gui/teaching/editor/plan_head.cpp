@@ -48,13 +48,12 @@ std::vector<HeadButton> lecture_buttons(const Editing& editing) {
   const lecture::Plan& plan = editing.draft.plan();
   const auto has_lesson = [](const lecture::Part& part) { return part.lesson != nullptr; };
   const bool is_ready = std::any_of(plan.parts.begin(), plan.parts.end(), has_lesson) && !editing.draft.save_problem();
-  const bool can_print = is_ready && !frame.model<gui::TeachJobs>().is_busy();
   std::vector<HeadButton> buttons;
 #if LOCKSTEP_WITH_EXPORT
-  buttons.push_back({{.id = "editor/print-handout", .text = frame.words("teach.print_handout"), .enabled = can_print},
+  buttons.push_back({{.id = "editor/print-handout", .text = frame.words("teach.handout"), .enabled = is_ready},
                      gui::cmd::SaveLectureFile{gui::TeachJobKind::kHandout, plan.file}});
 #endif
-  buttons.push_back({{.id = "editor/print-notes", .text = frame.words("teach.print_notes"), .enabled = can_print},
+  buttons.push_back({{.id = "editor/print-notes", .text = frame.words("teach.notes"), .enabled = is_ready},
                      gui::cmd::SaveLectureFile{gui::TeachJobKind::kNotes, plan.file}});
 #if LOCKSTEP_WITH_CLASSROOM
   buttons.push_back({{.id = "editor/voting", .text = frame.words("teach.present_with_voting"), .enabled = is_ready},
@@ -170,8 +169,7 @@ void draw_plan_head(const Editing& editing) {
   top.h = ImGui::GetCursorScreenPos().y - top.y;
   page::go_below(ui, top, page::kSpacingEm);
   draw_plan_tools(editing, is_narrow);
-  const std::optional<gui::TeachJob>& job = editing.frame.model<gui::TeachJobs>().lecture_file;
-  if (job && job->plan == editing.draft.plan().file) draw_teach_job(editing.frame, editing.walk, *job);
+  draw_lecture_jobs(editing.frame, editing.walk, editing.draft.plan().file);
   gap(ui, page::kPaddingEm);
 }
 

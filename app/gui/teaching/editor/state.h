@@ -35,10 +35,6 @@ struct EditPlan {
 struct DeletePlan {
   std::string file;
 };
-/// Saves the plan in the user's documents, for a colleague.
-struct SharePlan {
-  std::string file;
-};
 
 // These act on the plan that is being edited.
 struct ChangePlan {

@@ -9,8 +9,10 @@
 
 namespace lockstep::gui {
 
-/// The buttons that save the notes, slides and other files of the plan in this file, and the latest of those jobs.
+/// The buttons that save the notes, slides and other files of the plan in this file, and their jobs.
 void draw_lecture_files(const Frame& frame, Walk& walk, const std::string& plan, bool has_homework);
+/// A line for each of the plan's jobs. Only the latest job has buttons.
+void draw_lecture_jobs(const Frame& frame, Walk& walk, const std::string& plan);
 
 /// Its progress, its problem, or the saved file with buttons that open it.
 void draw_teach_job(const Frame& frame, Walk& walk, const TeachJob& job);

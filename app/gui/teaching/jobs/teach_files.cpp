@@ -1,15 +1,25 @@
 #include "gui/teaching/jobs/teach_files.h"
 
+#include <algorithm>
 #include <filesystem>
+#include <nlohmann/json.hpp>
 #include <ostream>
 
 #include "base/printable.h"
 #include "course/assessment/homework_link.h"
+#include "course/assessment/teaching_file.h"
+#include "course/authoring/written.h"
+#include "course/lecture/own_plans.h"
 #include "course/lecture/plan_notes.h"
 #include "course/lecture/playlist.h"
 #include "gui/model/problem_text.h"
+#include "gui/teaching/jobs/title_in_file_name.h"
 #include "i18n/messages.h"
 #include "platform/output.h"
+#include "scenario/reading.h"
+#if LOCKSTEP_WITH_CLASSROOM
+#include "classroom/qr_code.h"
+#endif
 #if LOCKSTEP_WITH_EXPORT
 #include "export/handout_files.h"
 #include "export/notes_pictures.h"
@@ -25,13 +35,24 @@ const char* lecture_file_ending(TeachJobKind kind) {
     case TeachJobKind::kHandout: return "-handout.pdf";
     case TeachJobKind::kAnswerSheet: return "-answers.pdf";
     case TeachJobKind::kSlides: return "-slides.pdf";
+    case TeachJobKind::kPlan: return ".json";
     default: return "-notes.html";
   }
 }
 
-scenario::Result<std::string> lecture_file_content(TeachJobKind kind, const std::string& plan, i18n::Language language,
-                                                   [[maybe_unused]] scene::Theme theme,
+std::string lecture_file_stem(const std::string& plan, i18n::Language language) {
+  const std::vector<std::string> built_in = lecture::plan_files(scenario::data_folder() + "/lessons");
+  const bool is_built_in = std::count(built_in.begin(), built_in.end(), plan) > 0;
+  const auto outline = lecture::plan_outline(plan);
+  const std::string title = outline && !is_built_in ? title_in_file_name(outline.value().title.in(language)) : "";
+  return title.empty() ? std::filesystem::path(plan).stem().string() : title;
+}
+
+scenario::Result<std::string> lecture_file_content(const LectureFile& file,
                                                    [[maybe_unused]] const Taking::GoOn& go_on) {
+  const TeachJobKind kind = file.kind;
+  const std::string& plan = file.plan;
+  const i18n::Language language = file.language;
   lecture::DrawSteps draw_steps;
 #if LOCKSTEP_WITH_EXPORT
   draw_steps = picture::notes_pictures;
@@ -42,13 +63,25 @@ scenario::Result<std::string> lecture_file_content(TeachJobKind kind, const std:
   if (kind == TeachJobKind::kSlides) {
     const auto loaded = lecture::load_plan(plan);
     if (!loaded) return loaded.problems();
-    return picture::slide_deck_of(loaded.value(), {language, theme, go_on});
+    picture::DeckOptions options = {language, file.theme, go_on, file.site};
+#if LOCKSTEP_WITH_CLASSROOM
+    options.encode_link = [](const std::string& link) {
+      const live::QrCode code = live::qr_code(link);
+      return picture::LinkCode{code.size, code.dark};
+    };
+#endif
+    return picture::slide_deck_of(loaded.value(), options);
   }
 #endif
+  if (kind == TeachJobKind::kPlan) {
+    const auto content = assessment::read_teaching_file(plan, course::FileKind::kLecture);
+    if (!content) return content.problems();
+    return course::written(content.value());
+  }
   if (kind == TeachJobKind::kAssignment) {
-    const auto file = assessment::assignment_of_plan(plan);
-    if (!file) return file.problems();
-    const auto assignment = assessment::load_assignment(file.value());
+    const auto path = assessment::assignment_of_plan(plan);
+    if (!path) return path.problems();
+    const auto assignment = assessment::load_assignment(path.value());
     if (!assignment) return assignment.problems();
     return assignment.value().source;
   }
@@ -59,20 +92,24 @@ scenario::Result<std::string> lecture_file_content(TeachJobKind kind, const std:
 
 }  // namespace
 
-std::string lecture_file_name(TeachJobKind kind, const std::string& plan) {
-  if (kind == TeachJobKind::kAssignment) {
-    const auto file = assessment::assignment_of_plan(plan);
-    return file ? std::filesystem::path(file.value()).filename().string() : "";
+std::string lecture_file_name(const LectureFile& file) {
+  if (file.kind == TeachJobKind::kAssignment) {
+    const auto path = assessment::assignment_of_plan(file.plan);
+    return path ? std::filesystem::path(path.value()).filename().string() : "";
   }
-  return std::filesystem::path(plan).stem().string() + lecture_file_ending(kind);
+  return lecture_file_stem(file.plan, file.language) + lecture_file_ending(file.kind);
 }
 
-std::optional<scenario::Problem> write_lecture_file(TeachJobKind kind, const std::string& plan, i18n::Language language,
-                                                    scene::Theme theme, const std::string& path,
+bool plan_needs_other_files(const std::string& plan) {
+  const auto content = assessment::read_teaching_file(plan, course::FileKind::kLecture);
+  return content && lecture::needs_other_files(content.value());
+}
+
+std::optional<scenario::Problem> write_lecture_file(const LectureFile& file, const std::string& path,
                                                     const Taking::GoOn& go_on) {
   constexpr int64_t kStages = 20;  // The first is to start and the last to write. The content takes the rest.
   if (!go_on(1, kStages)) return std::nullopt;
-  const scenario::Result<std::string> content = lecture_file_content(kind, plan, language, theme, go_on);
+  const scenario::Result<std::string> content = lecture_file_content(file, go_on);
   if (!content) return content.problems().front();
   if (!go_on(kStages - 1, kStages)) return std::nullopt;
   return scenario::write_file(path, [&](std::ostream& out) { out << content.value(); });

@@ -10,12 +10,22 @@
 
 namespace lockstep::gui {
 
-/// "lecture-45-notes.html", for example. `kind` is neither kGradebook nor kVotes.
-std::string lecture_file_name(TeachJobKind kind, const std::string& plan);
-/// What `lockstep lecture`, `draw` or `assignment` writes for the plan. Only slides have a theme.
-[[nodiscard]] std::optional<scenario::Problem> write_lecture_file(TeachJobKind kind, const std::string& plan,
-                                                                  i18n::Language language, scene::Theme theme,
-                                                                  const std::string& path, const Taking::GoOn& go_on);
+/// A file to make from a plan.
+struct LectureFile {
+  TeachJobKind kind = TeachJobKind::kNotes;  ///< neither kGradebook nor kVotes
+  std::string plan;
+  i18n::Language language = i18n::Language::kEn;
+  scene::Theme theme = scene::Theme::kDark;  ///< of slides
+  std::string site = {};                     ///< to which the homework slide links
+};
+
+/// "Week-7-notes.html", after the plan's title. A built-in plan has its name in commands: "lecture-45-notes.html".
+std::string lecture_file_name(const LectureFile& file);
+/// What `lockstep lecture`, `draw` or `assignment` writes for the plan, or the plan itself.
+[[nodiscard]] std::optional<scenario::Problem> write_lecture_file(const LectureFile& file, const std::string& path,
+                                                                  const Taking::GoOn& go_on);
+/// See lecture::needs_other_files(). False if the plan cannot be read.
+bool plan_needs_other_files(const std::string& plan);
 
 #if LOCKSTEP_WITH_EXPORT
 /// Scores `scored.source` as `lockstep gradebook` does, and writes the table to `path` unless it has no student. The

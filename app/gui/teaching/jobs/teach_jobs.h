@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <deque>
 #include <map>
 #include <optional>
 #include <string>
@@ -12,16 +13,17 @@
 
 namespace lockstep::gui {
 
-enum class TeachJobKind : uint8_t { kNotes, kHandout, kAnswerSheet, kSlides, kAssignment, kGradebook, kVotes };
+enum class TeachJobKind : uint8_t { kNotes, kHandout, kAnswerSheet, kSlides, kAssignment, kPlan, kGradebook, kVotes };
 
 /// A file that the page is making or has made.
 struct TeachJob {
   TeachJobKind kind = TeachJobKind::kNotes;
-  std::string plan = {};  ///< the file of its lecture; empty for a gradebook and for votes
-  bool is_running = true;
-  float share = 0;           ///< of the work that is done, from 0 to 1
-  std::string saved = {};    ///< the file's path, once it is written
-  std::string problem = {};  ///< why it was not
+  std::string plan = {};           ///< the file of its lecture; empty for a gradebook and for votes
+  bool is_running = true;          ///< or waits for its turn
+  float share = 0;                 ///< of the work that is done, from 0 to 1
+  std::string saved = {};          ///< the file's path, once it is written
+  std::string problem = {};        ///< why it was not
+  bool needs_other_files = false;  ///< a saved plan refers to lessons or an assignment of the teacher
 };
 
 /// One line of the table of scores.
@@ -40,19 +42,22 @@ struct ScoredHandIns {
 
 /// At most one job runs at a time.
 struct TeachJobs {
-  std::optional<TeachJob> lecture_file;  ///< the latest
+  std::deque<TeachJob> lecture_files;  ///< the latest, and those that it had to wait for
   std::optional<TeachJob> gradebook;
   std::vector<assessment::StoredAssignment> assignments;  ///< that can be scored: the built-in ones, then the user's
   size_t selected = 0;                                    ///< in `assignments`
   std::optional<ScoredHandIns> scored;                    ///< for the selected assignment
   uint64_t scorings = 0;                                  ///< how many have ended
 
-  bool is_busy() const { return (lecture_file && lecture_file->is_running) || (gradebook && gradebook->is_running); }
+  bool is_busy() const {
+    // They end in order.
+    return (!lecture_files.empty() && lecture_files.back().is_running) || (gradebook && gradebook->is_running);
+  }
 };
 
 namespace cmd {
 
-/// Saves a file of a lecture, such as its notes, in the user's documents.
+/// Saves a file of a lecture, such as its notes, in the user's documents. It waits for earlier jobs.
 struct SaveLectureFile {
   TeachJobKind kind = TeachJobKind::kNotes;
   std::string plan;

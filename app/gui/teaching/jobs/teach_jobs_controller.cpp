@@ -1,5 +1,6 @@
 // Runs the Teach page's jobs beside the window, and opens the files that they have saved.
 #include <algorithm>
+#include <deque>
 #include <filesystem>
 #include <memory>
 #include <nlohmann/json.hpp>
@@ -13,6 +14,7 @@
 #include "gui/model/problem_text.h"
 #include "gui/sandbox/file_dialog.h"
 #include "gui/teaching/jobs/teach_files.h"
+#include "gui/teaching/lecture/homework_site.h"
 #include "platform/browser.h"
 #include "platform/output.h"
 #include "platform/places.h"
@@ -40,6 +42,7 @@ class TeachJobsController final : public Controller {
     if (running_ == nullptr) return;
     running_->share = static_cast<float>(task_.share()) / kPercent;
     if (const auto outcome = task_.take_outcome()) finish(*std::exchange(running_, nullptr), *outcome);
+    start_next();
   }
 
   void before_draw() override {
@@ -53,9 +56,24 @@ class TeachJobsController final : public Controller {
   }
 
  private:
-  void start(TeachJob& job, const std::string& file_name, Taking::Work work) {
-    running_ = &job;
-    task_.start(scenario::free_name(picture::folder_of(picture::Place::kDocuments) + "/" + file_name), std::move(work));
+  struct WaitingJob {
+    TeachJob* job = nullptr;  ///< in `state_`
+    std::string file_name;
+    Taking::Work work;
+  };
+
+  void enqueue(TeachJob& job, std::string file_name, Taking::Work work) {
+    waiting_.push_back({&job, std::move(file_name), std::move(work)});
+    start_next();
+  }
+
+  void start_next() {
+    if (running_ != nullptr || waiting_.empty()) return;
+    WaitingJob next = std::move(waiting_.front());
+    waiting_.pop_front();
+    running_ = next.job;
+    const std::string folder = picture::folder_of(picture::Place::kDocuments);
+    task_.start(scenario::free_name(folder + "/" + next.file_name), std::move(next.work));
   }
 
   void finish(TeachJob& job, const Taking::Outcome& outcome) {
@@ -71,12 +89,13 @@ class TeachJobsController final : public Controller {
   }
 
   void save_lecture_file(TeachJobKind kind, const std::string& plan) {
-    if (running_ != nullptr) return;
-    start(state_.lecture_file.emplace(TeachJob{kind, plan}), lecture_file_name(kind, plan),
-          [kind, plan, language = view_.language, theme = view_.theme](const std::string& path,
-                                                                       const Taking::GoOn& go_on) {
-            return write_lecture_file(kind, plan, language, theme, path, go_on);
-          });
+    if (running_ == nullptr) state_.lecture_files.clear();
+    const LectureFile file = {kind, plan, view_.language, view_.theme, saved_homework_site(view_)};
+    TeachJob& job = state_.lecture_files.emplace_back(TeachJob{kind, plan});
+    job.needs_other_files = kind == TeachJobKind::kPlan && plan_needs_other_files(plan);
+    enqueue(job, lecture_file_name(file), [file](const std::string& path, const Taking::GoOn& go_on) {
+      return write_lecture_file(file, path, go_on);
+    });
   }
 
   void open_saved(const cmd::OpenSavedFile& command) {
@@ -127,18 +146,20 @@ class TeachJobsController final : public Controller {
     if (running_ != nullptr || state_.selected >= state_.assignments.size()) return;
     state_.scored.reset();
     scoring_ = {source};
-    start(state_.gradebook.emplace(TeachJob{TeachJobKind::kGradebook}), "gradebook.csv",
-          [this, file = state_.assignments[state_.selected].file](const std::string& path, const Taking::GoOn& go_on) {
-            return write_gradebook(file, scoring_, path, go_on);
-          });
+    enqueue(
+        state_.gradebook.emplace(TeachJob{TeachJobKind::kGradebook}), "gradebook.csv",
+        [this, file = state_.assignments[state_.selected].file](const std::string& path, const Taking::GoOn& go_on) {
+          return write_gradebook(file, scoring_, path, go_on);
+        });
   }
 #endif
 
   const bool starts_programs_;  // A scripted window starts no other program.
   TeachJobs state_;
   TeachJob* running_ = nullptr;  ///< in `state_`
-  ScoredHandIns scoring_;        ///< belongs to the thread while a gradebook is made
-  Taking task_;                  ///< declared last: its thread uses `scoring_`
+  std::deque<WaitingJob> waiting_;
+  ScoredHandIns scoring_;  ///< belongs to the thread while a gradebook is made
+  Taking task_;            ///< declared last: its thread uses `scoring_`
 };
 
 }  // namespace

@@ -28,6 +28,12 @@ std::string vote_result_line(const Frame& frame, const voting::VoteResult& resul
   return line;
 }
 
+std::string class_label(const Frame& frame, const voting::DatedLog& log) {
+  const std::string time = base::printable(log.time);
+  if (log.lecture.empty()) return frame.say("teach.votes.class", {time});
+  return time + "  ·  " + base::printable(log.lecture);
+}
+
 void draw_vote_result(const Frame& frame, const voting::VoteResult& result, size_t number) {
   const Ui& ui = frame.ui;
   gap(ui, 0.7F);
@@ -81,7 +87,7 @@ void draw_past_votes(const Frame& frame, Walk& walk) {
   gap(ui, 0.3F);
   for (size_t log = 0; log < votes.logs.size(); ++log) {
     const RowSpec spec = {.id = "teach/votes/class/" + std::to_string(log + 1),
-                          .text = frame.say("teach.votes.class", {base::printable(votes.logs[log].time)}),
+                          .text = class_label(frame, votes.logs[log]),
                           .on = votes.open == log};
     if (walk.step(ui, row(ui, spec))) frame.ask(cmd::TogglePastVotes{log});
     if (spec.on) draw_open_votes(frame, walk, votes);

@@ -269,8 +269,9 @@ class VoteController final : public Controller {
   /// Requires status_.can_vote.
   void open_round() {
     voting::VotedQuestion question = phone_question();
-    const auto planned = planned_vote(workspace_.models.get<lecture::Plan>(), document());
-    question.holds_counts = planned.holds_counts;
+    const auto& plan = workspace_.models.get<lecture::Plan>();
+    question.holds_counts = planned_vote(plan, document()).holds_counts;
+    if (plan.part_with_lesson(document().file())) room().set_lecture(plan.title.in(view_.language));
     const auto [entry, is_new] = questions_.try_emplace(question.id);
     if (is_new) entry->second = room().add(question, view_.language);
     room().show(entry->second);

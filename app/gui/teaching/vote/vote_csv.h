@@ -7,7 +7,7 @@
 
 namespace lockstep::gui {
 
-/// Returns the path of the new file, whose name begins with `name`.
+/// Returns the path of the new file, which is named after `name` and the lecture's title.
 scenario::Result<std::string> save_votes_csv(const voting::LogRecords& records, const std::string& name,
                                              voting::CsvNames names);
 
