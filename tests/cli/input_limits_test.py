@@ -1,4 +1,4 @@
-"""Input beyond each file limit in docs/input-limits.md is refused within a cap on memory and CPU time."""
+"""Input beyond each file limit in docs/limits.md is refused within a cap on memory and CPU time."""
 
 import json
 import os
