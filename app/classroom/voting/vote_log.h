@@ -1,4 +1,4 @@
-// The record of a presentation's votes: JSON Lines, written as they arrive. See docs/voting.md for the format.
+// The record of a presentation's votes: JSON Lines, written as they arrive. See docs/presenting.md for the format.
 #pragma once
 
 #include <cstddef>

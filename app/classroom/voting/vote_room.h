@@ -63,7 +63,7 @@ class VoteRoom {
   std::string log_text() const;
   std::optional<scenario::Problem> log_problem() const;
 
-  // ---- For phones: see phone_server.h and docs/voting.md ------------------------------------------------
+  // ---- For phones: see phone_server.h and docs/presenting.md ------------------------------------------------
   bool has_participant(const std::string& key) const;
   classroom::PhoneReply join(const std::string& name);
   classroom::PhoneReply view(const classroom::ViewRequest& request);

@@ -1,4 +1,4 @@
-// A lecture plan: the lessons to present, with timings, speaker notes and votes. See docs/lectures.md.
+// A lecture plan: the lessons to present, with timings, speaker notes and votes. See docs/presenting.md.
 #pragma once
 
 #include <cstdint>

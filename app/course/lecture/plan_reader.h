@@ -1,4 +1,4 @@
-// Turns the content of a lecture plan into its parts. See docs/lectures.md.
+// Turns the content of a lecture plan into its parts. See docs/presenting.md.
 #pragma once
 
 #include <map>

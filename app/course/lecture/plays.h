@@ -1,4 +1,4 @@
-// The options and slider positions that a lecture plan has Next play on a step. See docs/lectures.md.
+// The options and slider positions that a lecture plan has Next play on a step. See docs/presenting.md.
 #pragma once
 
 #include <cstddef>

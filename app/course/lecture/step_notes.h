@@ -1,4 +1,4 @@
-// Attaches a plan's notes and votes to the steps of a lesson, which may have been edited since. See docs/lectures.md.
+// Attaches a plan's notes and votes to the steps of a lesson, which may have been edited since. See docs/presenting.md.
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>

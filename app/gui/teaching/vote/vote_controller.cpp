@@ -1,4 +1,4 @@
-// Lets phones vote on the predictions that are presented. See docs/voting.md.
+// Lets phones vote on the predictions that are presented. See docs/presenting.md.
 #if LOCKSTEP_WITH_CLASSROOM
 #include <algorithm>
 #include <filesystem>
