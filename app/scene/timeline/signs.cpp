@@ -84,7 +84,7 @@ std::optional<Rect> draw_bar_label(const Sheet& sheet, scene::Canvas& canvas, co
     canvas.box(plate.inset(views::kHairlineEm * sheet.u), views::kBarRadiusEm * sheet.u, bar.fill);
   }
   if (has_icon) {
-    const float px = views::kBarIconScale * sheet.small.px;
+    const float px = std::max(views::kBarIconScale * sheet.small.px, text_px(sheet.look, views::TextSize::kLeast));
     views::draw_icon(canvas, *bar.icon, {room.x + padding + sheet.small.px / 2, room.center().y}, px, bar.ink);
   }
   if (has_words)
