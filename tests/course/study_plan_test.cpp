@@ -274,6 +274,27 @@ TEST_CASE("study plan: in three days, only the opening lessons come before those
   }
 }
 
+TEST_CASE("study plan: an optional prerequisite comes before the lesson that needs it") {
+  const std::vector<Stop>& course = plan_material().course.lessons;
+  for (const Focus focus : kFocuses) {
+    const std::vector<std::string_view>& opening = opening_lessons(focus);
+    for (const auto& [days, minutes] : {std::pair(5, 90), std::pair(7, 120), std::pair(14, 60)}) {
+      Progress progress = candidate_with(days, minutes);
+      progress.interview.focus = focus;
+      const StudyPlan plan = plan_on(kPlanStart, progress);
+      std::set<std::string> needed_earlier;
+      for (const PlanEntry& entry : plan_entries(plan, PlanEntry::Kind::kLesson)) {
+        CAPTURE(name_of(focus), days, entry.id);
+        CHECK_FALSE(needed_earlier.contains(entry.id));
+        const std::vector<std::string>& builds_on = course[index_of(course, entry.id)].builds_on;
+        if (std::count(opening.begin(), opening.end(), entry.id) == 0)
+          needed_earlier.insert(builds_on.begin(), builds_on.end());
+      }
+      if (days == 14) CHECK(plans_lesson(plan, "L30"));  // for L35
+    }
+  }
+}
+
 TEST_CASE("study plan: a lesson that is due on the day of a weak answer does not return the next day") {
   Progress progress = candidate_with(7, 120);
   progress.interview.focus = Focus::kRedis;

@@ -77,6 +77,20 @@ int32_t days_for_lessons(const Stops& lessons, int32_t minutes) {
   return days;
 }
 
+/// The ids of the lessons that these build on, also through others. The opening lessons of the focus need none.
+std::set<std::string> prerequisites_of(const Stops& lessons, const Course& course, Focus focus) {
+  const std::vector<std::string_view>& opening = opening_lessons(focus);
+  std::set<std::string> needed;
+  for (const Stop* lesson : lessons) {
+    if (std::count(opening.begin(), opening.end(), lesson->id) == 0)
+      needed.insert(lesson->builds_on.begin(), lesson->builds_on.end());
+  }
+  for (auto lesson = course.lessons.rbegin(); lesson != course.lessons.rend(); ++lesson) {
+    if (needed.contains(lesson->id)) needed.insert(lesson->builds_on.begin(), lesson->builds_on.end());
+  }
+  return needed;
+}
+
 }  // namespace
 
 bool is_tested_out(const Stop& lesson, const Progress& progress) {
@@ -111,6 +125,12 @@ DueLessons::DueLessons(const Course& course, const Progress& progress, const std
                        .is_opening = std::count(opening.begin(), opening.end(), lesson.id) > 0,
                        .has_mistake = has_mistake,
                        .lists = lists};
+  }
+  const std::set<std::string> needed = prerequisites_of(in_course_order_, course, progress.interview.focus);
+  for (const Stop& lesson : course.lessons) {
+    const bool is_known = last_ended(progress, lesson.id) || progress.checked_off.contains(lesson.id);
+    if (lesson.optional && needed.contains(lesson.id) && !is_known && !needs_.contains(&lesson))
+      optional_prerequisites_.push_back(&lesson);
   }
   by_need_ = in_course_order_;
   std::stable_sort(by_need_.begin(), by_need_.end(),
@@ -155,7 +175,8 @@ Stops DueLessons::in_study_order(const Stops& chosen) const {
     Stage& present = stages.try_emplace(lesson, stage).first->second;
     present = std::min(present, stage);
   };
-  for (const Stop* lesson : chosen) move_up(lesson->id, needs_.at(lesson).stage());
+  for (const Stop* lesson : chosen)
+    move_up(lesson->id, needs_.contains(lesson) ? needs_.at(lesson).stage() : Stage::kRest);
   for (auto lesson = course_.lessons.rbegin(); lesson != course_.lessons.rend(); ++lesson) {
     if (!stages.contains(lesson->id)) continue;
     const Stage stage = stages.at(lesson->id);
@@ -180,7 +201,10 @@ Stops DueLessons::planned(int32_t days, int32_t minutes) const {
     Stops longer = appended(chosen, *wanted, /*prepares=*/!is_short || !need.is_important());
     if (need.is_required || days_for_lessons(longer, minutes) <= days) chosen = std::move(longer);
   }
-  return in_study_order(chosen);
+  Stops prepared = chosen;
+  prepared.insert(prepared.end(), optional_prerequisites_.begin(), optional_prerequisites_.end());
+  const bool has_room = chosen.size() == by_need_.size() && days_for_lessons(prepared, minutes) <= days;
+  return in_study_order(has_room ? prepared : chosen);
 }
 
 }  // namespace lockstep::course

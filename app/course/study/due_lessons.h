@@ -18,7 +18,6 @@ using Stops = std::vector<const Stop*>;
 bool is_tested_out(const Stop& lesson, const Progress& progress);
 /// A plan has these however short it is: the first lesson of its focus, and the GC pause.
 bool is_required_lesson(const Progress& progress, const std::string& lesson);
-
 /// The lessons that are still to be studied or to be repeated, and how much each is needed. It refers to `course`.
 class DueLessons {
  public:
@@ -27,7 +26,7 @@ class DueLessons {
 
   const Stops& by_need() const { return by_need_; }
   /// Those that fit into `days` with `minutes` each, in the order in which they are studied. A required lesson is there
-  /// even if it does not fit.
+  /// even if it does not fit. If all fit, the optional lessons that they build on may join them.
   Stops planned(int32_t days, int32_t minutes) const;
 
  private:
@@ -61,6 +60,7 @@ class DueLessons {
   std::map<const Stop*, Need> needs_;
   Stops in_course_order_;
   Stops by_need_;
+  Stops optional_prerequisites_;  ///< not studied yet, and not due for their own sake
 };
 
 }  // namespace lockstep::course
