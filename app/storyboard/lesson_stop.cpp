@@ -82,6 +82,13 @@ StopPicture directed_still(const AtStep& place, const Reader& reader, const scri
                   motion::direct(*place.run, place.from, place.at, shown, reader.language).caption());
 }
 
+/// A sandbox run's headline is worded like a caption, so the two can be the same.
+StopPicture undirected_still(const AtStep& place, const Reader& reader, const course::Beat& step) {
+  StopPicture still = automatic_still(*place.run, place.at, reader.language, nullptr, step);
+  if (still.caption != step.headline.in(reader.language)) return still;
+  return still_of(*place.run, place.at, std::move(still.shown));
+}
+
 Figure figure_at(const AtStep& place, const Reader& reader, const script::Turn* offered) {
   const course::Beat* step = place.pictured != nullptr ? place.pictured : place.current.step;
   const std::optional<script::Direction>& direction = step->direction;
@@ -90,7 +97,7 @@ Figure figure_at(const AtStep& place, const Reader& reader, const script::Turn* 
     figure.still = [=, directed = &*direction] { return directed_still(place, reader, *directed, offered); };
     figure.vary = open_sliders_at(place);
   } else {
-    figure.still = [=] { return automatic_still(*place.run, place.at, reader.language, nullptr, *step); };
+    figure.still = [=] { return undirected_still(place, reader, *step); };
   }
   return figure;
 }

@@ -94,6 +94,10 @@ TEST_CASE("a buyer's card calls its Redis key a reservation") {
              Catch::Contains("reservation reserved the last item") && !Catch::Contains("I hold the lock"));
 }
 
+TEST_CASE("a buyer's captions call its Redis key a reservation") {
+  CHECK_THAT(lesson_labels("L53"), Catch::Contains("|B gets the reservation"));
+}
+
 TEST_CASE("the book's sliders have no knobs") {
   const Staged staged = staged_by_id("L18");
   const storyboard::Stop stop = storyboard::describe(

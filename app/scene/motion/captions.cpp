@@ -3,6 +3,7 @@
 
 #include "scene/motion/key_events.h"
 #include "scene/views/sheet.h"
+#include "trace/formats/captions.h"
 
 namespace lockstep::motion {
 namespace {
@@ -48,7 +49,9 @@ i18n::Key model_caption_key(const KeyEvent& key, const views::VisibleItems& show
   if (kind == trace::EventKind::kWriteRefused && !shown.terms->failure.empty()) return "motion.model.write_fails";
   if (key.what == Happening::kSilence) return "motion.model.silence";
   if (kind == trace::EventKind::kSessionExpired) return "motion.model.expire";
-  return key.what == Happening::kAcquire ? "motion.acquire_plainly" : "";
+  if (key.what != Happening::kAcquire) return {};
+  // Beside servers, the holder's card has the lock's name.
+  return shown.has_servers() ? i18n::Key("motion.model.acquire") : i18n::Key("motion.acquire_plainly");
 }
 
 /// Takes the clients' names, their number, the value, the other party and the node. Empty: the trace's own sentence.
@@ -107,17 +110,9 @@ std::string object_of(const KeyEvent& key, const views::VisibleItems& shown, i18
   const trace::Event& event = key.events.back();
   if (key.topic == Topic::kLogEntry) return scene::short_zxid(event.data.zxid);
   if (write_form(key) == WriteForm::kRaise) return shown.resource_label;
+  if (key.what == Happening::kAcquire && shown.terms) return shown.terms->lock;
   return party_name(key.what == Happening::kRead || key.what == Happening::kWrite ? event.lane : event.data.peer, shown,
                     language);
-}
-
-/// Chinese has a space beside a Latin name, but none between two Chinese words.
-std::string without_inner_spaces(std::string text) {
-  const auto is_wide = [&](size_t at) { return at < text.size() && static_cast<unsigned char>(text[at]) >= 0x80; };
-  for (size_t at = text.find(' ', 1); at != std::string::npos; at = text.find(' ', at + 1)) {
-    if (is_wide(at - 1) && is_wide(at + 1)) text.erase(at, 1);
-  }
-  return text;
 }
 
 /// Adds what a live run has done to a process, such as "(SIGSTOP, pid 4242)".
@@ -165,7 +160,7 @@ std::string caption_of(const KeyEvent& key, const views::VisibleItems& shown, i1
       i18n::tr(language, words, subject_of(key, shown, language), key.clients.size(),
                write_form(key) == WriteForm::kDeduction ? value.substr(1) : value, object_of(key, shown, language),
                event.data.path.empty() ? "" : trace::short_name(event.data.path));
-  return with_signal(language == i18n::Language::kZh ? without_inner_spaces(caption) : caption, key, language);
+  return with_signal(language == i18n::Language::kZh ? trace::without_inner_spaces(caption) : caption, key, language);
 }
 
 std::string flying_caption(const KeyEvent& key, const views::VisibleItems& shown, i18n::Language language) {

@@ -8,73 +8,13 @@
 #include "scene/stage/stage_census.h"
 #include "scene/views/parts.h"
 #include "trace/faults.h"
-#include "trace/quorum.h"
+#include "trace/formats/captions.h"
 
 namespace lockstep::motion {
 namespace {
 
 using scenario::Action;
-
-/// The client or server that a fault strikes, or the two ends of its link.
-struct FaultTarget {
-  std::string subject;
-  std::string peer = {};  ///< the other end of a link
-  bool is_two_way = false;
-};
-
-FaultTarget fault_target(const trace::Snapshot& snapshot, const scenario::Intervention& fault) {
-  for (const auto& [id, link] : snapshot.links) {
-    if (fault.target == id || fault.target == scenario::two_way_link(link.from, link.to))
-      return {link.from, link.to, fault.target != id};
-  }
-  return {fault.target};
-}
-
-/// Whether it is a client's only link to the lock service.
-bool is_only_link(const trace::Snapshot& now, const FaultTarget& target) {
-  return now.servers.size() == 1 && now.servers.count(target.peer) > 0;
-}
-
-bool has_cut(const trace::Snapshot& now, const std::string& from, const std::string& to) {
-  const trace::LinkRow* link = trace::find(now.links, scenario::one_way_link(from, to));
-  return link != nullptr && link->cut;
-}
-
-bool sends_heartbeats(const trace::Snapshot& now, const std::string& client) {
-  const trace::ClientRow* row = trace::find(now.clients, client);
-  return row != nullptr && !views::uses_redis(now) && row->connection == trace::Connection::kConnected &&
-         !trace::is_blocked(now, client, row->server);
-}
-
-/// `now` is the state just after the fault.
-i18n::Key fault_words(const trace::Trace& run, const trace::Snapshot& now, const scenario::Intervention& fault,
-                      const FaultTarget& target) {
-  const bool isolates = is_only_link(now, target);
-  const i18n::Key isolation = views::uses_redis(now) ? i18n::Key("motion.cut_redis") : i18n::Key("motion.cut");
-  switch (fault.action) {
-    case Action::kCut:
-      if (target.is_two_way) return isolates ? isolation : i18n::Key("motion.cut_link");
-      break;
-    case Action::kHeal:
-      if (has_cut(now, target.peer, target.subject)) return "motion.heal_one_way";
-      if (!target.peer.empty()) return isolates ? i18n::Key("motion.heal") : i18n::Key("motion.heal_link");
-      break;
-    case Action::kLetGo:
-      if (has_cut(now, target.subject, target.peer)) return "motion.let_go_cut";
-      break;
-    case Action::kHang:
-      if (!sends_heartbeats(now, target.subject)) return "motion.hang_plainly";
-      break;
-    case Action::kRelease:
-      if (views::traits_in(run, target.subject).elects) return "motion.ask_step_down";
-      if (!views::traits_in(run, target.subject).contends) return "motion.ask_stop";
-      break;
-    case Action::kForce:
-      return fault.argument == "accept" ? i18n::Key("motion.ask_accept") : i18n::Key("motion.ask_reject");
-    default: break;
-  }
-  return scenario::info_of(fault.action).caption;
-}
+using trace::FaultTarget;
 
 /// Empty if the fault is not done to a process.
 std::string_view signal_name(Action action) {
@@ -114,12 +54,12 @@ KeyEvent fault_event(const trace::Trace& run, trace::Event event) {
   const auto fault = trace::fault_of(event);
   if (!fault) return {Happening::kDetail, {event}, {event.lane}};
   const trace::Snapshot now = run.snapshot(event.index);
-  const FaultTarget target = fault_target(now, *fault);
+  const FaultTarget target = trace::fault_target(now, *fault);
   event.data.peer = target.peer;
   KeyEvent key = {fault->action == Action::kRelease ? Happening::kDetail : Happening::kFault,
                   {std::move(event)},
                   {target.subject},
-                  fault_words(run, now, *fault, target),
+                  trace::fault_words(run, now, *fault, target),
                   fault_topic(fault->action)};
   if (views::is_real(run)) key.signal = signal_name(fault->action);
   if (const trace::ClientRow* row = trace::find(now.clients, fault->target)) key.pid = row->pid;
@@ -130,7 +70,7 @@ void classify_fault(EventScan& scan, trace::Event event) {
   const std::optional<scenario::Intervention> fault = trace::fault_of(event);
   if (!fault || !event.data.error.empty()) return;
   if (fault->action == Action::kForce) return;  // The write that it decides is the key event.
-  if (shows_fault(scan, *fault, fault_target(scan.now(), *fault)))
+  if (shows_fault(scan, *fault, trace::fault_target(scan.now(), *fault)))
     scan.found.push_back(fault_event(scan.run, std::move(event)));
 }
 
