@@ -108,6 +108,7 @@ void lockstep::declare_draw(cli::Command& command) {
   bool& answers = command.make<bool>();
   bool& answer_sheet = command.make<bool>();
   bool& slides = command.make<bool>();
+  auto& site = command.make<std::string>();
   auto& seed = options.seed;
   add_input(command, files, "cli.option.input").required();
   command.text("--out", "PICTURE", options.out, "cli.draw.out").required();
@@ -121,6 +122,7 @@ void lockstep::declare_draw(cli::Command& command) {
   command.flag("--storyboard", options.storyboard, "cli.draw.storyboard");
   command.flag("--handout", handout, "cli.draw.handout");
   command.flag("--slides", slides, "cli.draw.slides");
+  command.text("--site", "URL", site, "cli.present.site");
   command.flag("--answers", answers, "cli.draw.answers");
   command.flag("--answer-sheet", answer_sheet, "cli.draw.answer_sheet");
   command.number("--seed", "N", seed, {}, "cli.present.seed");
@@ -143,6 +145,7 @@ void lockstep::declare_draw(cli::Command& command) {
         if (is_given) return complain({bad_argument(name, i18n::diagnostic("cli.draw.not_with_slides"))});
       }
     }
+    if (!site.empty() && !slides) return complain({bad_argument("--site", i18n::diagnostic("cli.draw.needs_slides"))});
     if (handout) return handout_command({files, options.out, answers, options.language, answer_sheet, seed});
     if (seed && !(options.storyboard && files.front().starts_with(course::kCheckpointScheme)))
       return complain({bad_argument("--seed", i18n::diagnostic("cli.draw.needs_checkpoint"))});
@@ -150,6 +153,6 @@ void lockstep::declare_draw(cli::Command& command) {
     if (answers) return complain({bad_argument("--answers", i18n::diagnostic("cli.draw.needs_handout"))});
     if (files.size() > 1) return complain({bad_argument(files[1], i18n::diagnostic("cli.draw.one_file"))});
     options.file = files.front();
-    return slides ? slides_command(options) : draw_command(options);
+    return slides ? slides_command(options, site) : draw_command(options);
   };
 }

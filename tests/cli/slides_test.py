@@ -64,6 +64,35 @@ class Slides(CommandTest):
         self.assertRegex(text, r"14\s+jedis\.del\(KEY\);")
         self.assertNotRegex(text, r"lesson L\d")
 
+    def test_the_homework_slide_has_the_link_and_the_qr_code_of_a_site(self):
+        def white_pixels():
+            """Of the last page."""
+            subprocess.run(["pdftoppm", "-gray", "-r", "20", "-f", str(len(pages)), "-singlefile", "slides.pdf", "end"],
+                           cwd=self.program.home, check=True)
+            return (self.program.home / "end.pgm").read_bytes().count(255)
+        pages = self.pages("lecture-45")
+        without_code = white_pixels()
+        pages = self.pages("lecture-45 --site https://example.org/lockstep.html")
+        self.assertIn("https://example.org/lockstep.html#", "".join(pages[-1].split()))
+        self.assertGreater(white_pixels(), without_code + 200)
+        self.assertIn("--site", self.error("draw lecture-45 --slides --site nowhere --out a.pdf"))
+        self.assertIn("add --slides", self.error("draw lecture-45 --handout --site https://example.org --out a.pdf"))
+
+    def test_a_sandbox_scene_names_things_as_its_picture_does_and_repeats_no_caption(self):
+        faults = ["cut A-zk1", "heal A-zk1", "hold B>db", "let go B>db", "pause zk1", "resume zk1", "expire B"]
+        steps = [{"after_ms": 200, "do": [fault]} for fault in faults]
+        holders = [{"id": name, "job": {"work_ms": 5000}} for name in "AB"]
+        seller = {"id": "A", "job": {"changes": [-3], "added_by": "resource"}}
+        plan = self.plan({"title": "Faults", "run": {"clients": holders, "steps": steps}},
+                         {"title": "Sale", "run": {"clients": [seller], "resource": {"initial": 9}}})
+        english = ["A is cut off from ZooKeeper", "Messages from B to the database are held up", "ZooKeeper is paused",
+                   "A deducts 3"]
+        for language, headlines in ("en", english), ("zh", ["B 发往数据库的消息被延迟", "A 扣减 3"]):
+            pages = self.pages(f"{plan} --lang {language}")
+            self.assertNotRegex(" ".join(pages), r"\bdb\b|zk1|B#1")
+            for headline in headlines:
+                self.assertEqual(max(letters(page).count(letters(headline)) for page in pages), 1, headline)
+
     def test_bad_input_writes_nothing(self):
         long_text = self.plan({"title": "Long", "text": "\n\n".join(["A line."] * 60)}, {"lesson": "L04"})
         self.assertIn('/parts/0: the text of "Long" does not fit', self.error(f"draw {long_text} --slides --out a.pdf"))
