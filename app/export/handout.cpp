@@ -49,15 +49,19 @@ std::vector<Sheet> filled_sheets_of(const Content& content, trace::Language lang
   return sheets;
 }
 
-/// Moves each question that has no situation of its own to the page before, as long as that has room.
+/// False if the page has no room for them below its other parts.
+bool add_row(Content& page, const std::vector<Part>& parts, trace::Language language, PangoContext* context) {
+  page.later_rows.push_back(parts);
+  if (sheet_of(page, language, context)) return true;
+  page.later_rows.pop_back();
+  return false;
+}
+
+/// Moves each answer slot to the page before, as long as that has room.
 std::vector<Content> joined_pages(std::vector<Content> pages, trace::Language language, PangoContext* context) {
   std::vector<Content> joined;
   for (Content& page : pages) {
-    if (page.is_question_only && !joined.empty()) {
-      joined.back().later_questions.push_back(page.parts);
-      if (sheet_of(joined.back(), language, context)) continue;
-      joined.back().later_questions.pop_back();
-    }
+    if (page.is_answer_slot && !joined.empty() && add_row(joined.back(), page.parts, language, context)) continue;
     joined.push_back(std::move(page));
   }
   return joined;
@@ -73,7 +77,8 @@ std::optional<Sheet> lower_half_of(Content page, trace::Language language, Pango
 /// Lays out lessons. Two questions of a lecture can share a sheet, and its summaries come last.
 struct Booklet {
   std::vector<Sheet> sheets;
-  std::vector<Part> summaries;
+  std::vector<Part> summaries;  ///< recaps and text slides
+  bool has_recap = false;
   std::optional<Sheet> upper;  ///< the last sheet, set so that its lower half is free
   std::string upper_id;        ///< of its lesson
 
@@ -88,8 +93,9 @@ struct Booklet {
     return !sheets.empty();
   }
 
-  /// False if a page does not fit.
-  bool add(const std::shared_ptr<const course::Lesson>& lesson, const HandoutOptions& options, PangoContext* context) {
+  /// Adds a lesson and the text slides that follow it. False if a page does not fit.
+  bool add(const std::shared_ptr<const course::Lesson>& lesson, const std::vector<Part>& slides, bool is_last,
+           const HandoutOptions& options, PangoContext* context) {
     const trace::Language language = lesson->only_language.value_or(options.language);
     const bool is_lectured = options.lecture_votes.contains(lesson->file);
     std::vector<Content> pages = pages_of(lesson, options);
@@ -97,10 +103,16 @@ struct Booklet {
       Content& last = pages.back();
       last.parts.front().heading = last.id + "  " + last.title;
       summaries.insert(summaries.end(), last.parts.begin(), last.parts.end());
+      has_recap = true;
       pages.pop_back();
     }
+    summaries.insert(summaries.end(), slides.begin(), slides.end());
     if (sheets.empty() && !open_lecture(pages.front(), options, language, context)) return false;
-    for (Content& page : joined_pages(std::move(pages), language, context)) {
+    pages = joined_pages(std::move(pages), language, context);
+    // A recap answers its lesson's questions, so only text slides may share a page with one.
+    if (is_last && !has_recap && !summaries.empty() && add_row(pages.back(), summaries, language, context))
+      summaries.clear();
+    for (Content& page : pages) {
       page.is_half = is_lectured;
       std::optional<Sheet> half = is_lectured ? sheet_of(page, language, context) : std::nullopt;
       // A picture or a premise can show an earlier answer of its own lesson, or of one that it builds on.
@@ -159,8 +171,9 @@ scenario::Result<std::string> handout_of(const std::vector<std::shared_ptr<const
   } else {
     Booklet booklet;
     for (size_t index = 0; index < lessons.size(); ++index) {
-      if (!booklet.add(lessons[index], numbered[index], context.get())) problems.push_back(too_long(*lessons[index]));
-      for (Part& part : text_slides_of(options, index + 1)) booklet.summaries.push_back(std::move(part));
+      const bool is_last = index + 1 == lessons.size();
+      if (!booklet.add(lessons[index], text_slides_of(options, index + 1), is_last, numbered[index], context.get()))
+        problems.push_back(too_long(*lessons[index]));
     }
     print(booklet.sheets);
     const Content last = {

@@ -164,15 +164,14 @@ class Writer {
     const size_t first = first_step_for(question);
     const size_t last = questions_[question];
     const storyboard::Outcome outcome = outcome_of(last);
-    Content page = page_at(first, last);
     Part part = {checkpoint_ ? told(last).position : say("handout.prediction_of", number_of(question), last_number()),
                  options_of(outcome.question, options_.answers)};
+    if (is_lectured() && !options_.answers && printed_before(question) > 0) return answer_slot(std::move(part));
+    Content page = page_at(first, last);
     part.paragraphs.insert(part.paragraphs.begin(), {.markup = "<b>" + escaped(printed(outcome.question.ask)) + "</b>"});
-    if (is_lectured() && !options_.answers && printed_before(question) > 0) leave_situation_to_slide(page);
     if (is_lectured()) std::swap(page.parts, page.story);  // The premise and the reason are beside the question.
     Part& with_reason = page.parts.empty() ? part : page.parts.back();
-    if (!options_.answers)
-      with_reason.paragraphs.push_back({.markup = say("handout.reason"), .above = 0.5f, .answered = true});
+    if (!options_.answers) with_reason.paragraphs.push_back(reason_lines());
     page.parts.push_back(std::move(part));
     if (options_.answers) page.parts.push_back({"", prose_of(printed(outcome.why))});
     if (told(last).listing) {
@@ -183,11 +182,18 @@ class Writer {
     return page;
   }
 
-  /// A class has all pages from the start, and a later moment of a lesson shows the answers to its earlier questions.
-  void leave_situation_to_slide(Content& page) const {
+  Paragraph reason_lines() const { return {.markup = say("handout.reason"), .above = 0.5f, .answered = true}; }
+
+  /// Only the question's number, its boxes and room for the reason. A class has all pages from the start, and the
+  /// situation, the wording and the options of a later question can each answer an earlier one of its lesson.
+  Content answer_slot(Part question) const {
+    for (Paragraph& option : question.paragraphs) option.markup.clear();
+    Content page = head();
     page.has_picture = false;
-    page.is_question_only = true;
-    page.story = {{"", {{.markup = escaped(say("handout.see_slide"))}}}};
+    page.is_answer_slot = true;
+    page.parts.push_back({"", {{.markup = escaped(say("handout.see_slide"))}, reason_lines()}});
+    page.parts.push_back(std::move(question));
+    return page;
   }
 
   /// The line below the title. A checkpoint's seed selects the same questions in `present`.

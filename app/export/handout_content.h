@@ -54,8 +54,8 @@ struct Content {
   bool fills_sheet = false;                ///< it is set larger, and the rest of its sheet has lines for notes
   std::string lecture = {};                ///< the title above the head of a lecture's first page
   std::vector<Part> opening = {};  ///< the text slides below that title
-  bool is_question_only = false;  ///< its situation is left to the slide, so it can join the page before
-  std::vector<std::vector<Part>> later_questions = {};  ///< the parts of each page that has joined it
+  bool is_answer_slot = false;  ///< its question is left to the slide, so it can join the page before
+  std::vector<std::vector<Part>> later_rows = {};  ///< answer slots and closing slides that have joined it
 };
 
 /// One for each prediction, and at least one, and then the summary's. A checkpoint's question has no summary.

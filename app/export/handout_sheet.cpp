@@ -47,8 +47,8 @@ class Setter {
     float y = set_row(content_.story, begin_sheet(size, leading));
     if (content_.has_picture) y = set_stage(y) + 0.9f * size;
     const std::vector<Part>* last = &content_.parts;
-    for (const std::vector<Part>& question : content_.later_questions) {
-      y = set_row(*std::exchange(last, &question), y);
+    for (const std::vector<Part>& row : content_.later_rows) {
+      y = set_row(*std::exchange(last, &row), y);
       line({kSheetMargin, y}, {kSheetMargin + kWide, y}, Role::kTextDim, 0.6f);
       y += 0.8f * size;
     }

@@ -84,9 +84,13 @@ class Handouts(HandoutTest):
                 return re.sub(r"\W", "", text[language]) in re.sub(r"\W", "", page)
             pages = self.pages(f"lecture-45 --lang {language}")
             asked = [[name for name, step in steps.items() if printed(step["predict"]["ask"], page)] for page in pages]
-            # L08 has no planned vote, so both of its questions are printed.
-            self.assertEqual(asked, [["set-watch", "a-releases"], ["watch-first-node", "herd-effect"], ["b-crashes"],
-                                     ["client-checks", "same-stale-write"], []])
+            # L08 has no planned vote, so both of its questions have a number. Only a lesson's first has its words.
+            self.assertEqual(asked, [["set-watch"], ["watch-first-node"], ["b-crashes"], ["client-checks"], []])
+            self.assertEqual([re.findall(r"(\d) (?:of|/) 7", page) for page in pages],
+                             [["1", "2"], ["3", "4"], ["5"], ["6", "7"], []])
+            for name in "a-releases", "herd-effect", "same-stale-write":
+                for option in steps[name]["predict"]["options"]:
+                    self.assertFalse(printed(option, "".join(pages[:-1])), option)
             self.assertFalse(any(printed(step["predict"]["why"], "".join(pages[:-1])) for step in steps.values()))
             self.assertTrue(printed(read_json(lessons / "L08-herd.json")["summary"], pages[-1]))
 
@@ -95,10 +99,12 @@ class Handouts(HandoutTest):
         self.assertEqual([quote("lecture-45/title") in page for page in (first, second)], [True, False])
         self.assertIn(quote("L03/steps/set-watch/premise"), first)
         self.assertIn("lock-0000000001", first)
-        self.assertIn(quote("L03/steps/a-releases/predict/ask"), first)
+        self.assertIn("Prediction 2 of 7 (1) (2) (3)", first)
         self.assertNotIn(quote("L03/steps/a-releases/premise"), first + second)
         self.assertEqual(first.count("lock-0000000001"), 1, "pictures")
-        self.assertIn("lock-0000000001", self.pages("lecture-45 --answers")[1])
+        with_answers = self.pages("lecture-45 --answers")[1]
+        self.assertIn("lock-0000000001", with_answers)
+        self.assertIn(quote("L03/steps/a-releases/predict/ask"), with_answers)
 
     def test_claims_about_one_run_are_not_printed_and_a_lecture_ends_with_recaps_and_slides(self):
         def letters(text):
@@ -129,9 +135,14 @@ class Handouts(HandoutTest):
     def test_text_slides_open_the_handout_or_follow_the_questions(self):
         plan = self.plan({"title": "Welcome", "text": "Why **locks** fail"}, {"lesson": "L18", "to": "a-paused"},
                          {"title": "End", "text": "Use tokens."})
-        first, last = self.pages(plan)
-        self.assertRegex(first, "Week 1 Welcome Why locks fail .*Prediction 1")
-        self.assertIn("End Use tokens.", last)
+        [page] = self.pages(plan)
+        self.assertRegex(page, "Week 1 Welcome Why locks fail .*Prediction 1 .*End Use tokens.")
+
+    def test_closing_slides_have_their_own_page_if_they_are_long_or_follow_a_recap(self):
+        long_text = "\n\n".join(["Use tokens."] * 60)
+        for lesson, text in ({"lesson": "L18", "to": "a-paused"}, long_text), ({"lesson": "L08"}, "Use tokens."):
+            first, last = self.pages(self.plan(lesson, {"title": "End", "text": text}))
+            self.assertEqual(["End Use tokens." in page for page in (first, last)], [False, True])
 
     def test_a_long_opening_slide_has_its_own_pages(self):
         text = "\n\n".join(f"Paragraph {number}." for number in range(120))
