@@ -205,7 +205,8 @@ TEST_CASE("a wrong fix and a wrong prediction in a walkthrough reach the plan an
   user.restart();
   user->perform(gui::cmd::ExportRevisionSheet{});
   CHECK_THAT(sheet_section(user.file("lockstep-revision.html"), "Mistakes in walkthroughs"),
-             Catch::Contains("odd number of servers") && Catch::Contains("During a network partition"));
+             Catch::Contains("Which deployment still grants locks after its leader crashes?") &&
+                 Catch::Contains("How many of them get the lock?") && Catch::Contains("→"));
   user->press("i");
   scroll_to(user, "plan/mistake/Q44");
   CHECK(user.sees("How many of them get the lock?"));

@@ -85,12 +85,14 @@ SheetPart table_and_code_part(const Card& card, bool chinese) {
   return part;
 }
 
-/// Each point follows the question that it answers, so that it can be read by itself.
+/// The point follows the question that it answers, so that it can be read by itself.
+std::string point_bullet(const Point& point, bool chinese) {
+  return "- " + i18n::both("recap.sheet.point", point.probe, point.text).in(chinese) + "\n";
+}
+
 SheetPart points_part(const Card& card, const std::vector<size_t>& points, bool chinese) {
   std::string markdown;
-  for (const size_t point : points)
-    markdown +=
-        "- " + i18n::both("recap.sheet.point", card.points[point].probe, card.points[point].text).in(chinese) + "\n";
+  for (const size_t point : points) markdown += point_bullet(card.points[point], chinese);
   return sheet_part(card.ask.in(chinese), markdown);
 }
 
@@ -112,7 +114,7 @@ class SheetWriter {
     fixed.add(section("recap.sheet.story", story_parts()));
     room_ = kSheetLines - fixed.lines;
     // The candidate's own gaps come first on the page.
-    base::Html html = fitting_section("recap.sheet.walkthrough_mistakes", walkthrough_parts());
+    base::Html html = fitting_section("recap.sheet.walkthrough_mistakes", walkthrough_parts(lessons));
     html += fitting_section("recap.sheet.missed", missed_parts());
     html += fitting_section("recap.sheet.interview_mistakes", recap_parts(lessons.mistakes)) + fixed.html;
     const bool is_candidate = progress_.interview.day.has_value();
@@ -170,11 +172,21 @@ class SheetWriter {
     return parts;
   }
 
-  Parts walkthrough_parts() const {
-    Parts parts;
-    for (const WalkthroughMistake& mistake : walkthrough_mistakes(progress_, topics_))
-      parts.push_back(points_part(*mistake.card, mistake.points, chinese_));
-    return parts;
+  /// Each question as the walkthrough asked it, or else as its card does, with the points that it asked for.
+  Parts walkthrough_parts(const SheetLessons& lessons) const {
+    std::vector<Recap> questions;
+    for (const WalkthroughMistake& mistake : walkthrough_mistakes(progress_, topics_)) {
+      for (size_t index = 0; index < mistake.rounds.size(); ++index) {
+        const auto asked = lessons.round_questions.find(mistake.rounds[index]);
+        const std::string title =
+            asked == lessons.round_questions.end() ? mistake.card->ask.in(chinese_) : asked->second;
+        auto question =
+            std::find_if(questions.begin(), questions.end(), [&](const Recap& one) { return one.title == title; });
+        if (question == questions.end()) question = questions.insert(question, {title, ""});
+        question->markdown += point_bullet(mistake.card->points[mistake.points[index]], chinese_);
+      }
+    }
+    return recap_parts(questions);
   }
 
   Parts missed_parts() const {

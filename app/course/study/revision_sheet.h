@@ -2,6 +2,7 @@
 #pragma once
 
 #include <iosfwd>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -22,6 +23,8 @@ struct SheetLessons {
   std::vector<Recap> model_answers;  ///< of the walkthroughs
   std::vector<Recap> recaps;         ///< of the finished core lessons
   std::vector<Recap> mistakes = {};  ///< as interview_mistakes()
+  /// What each round of a walkthrough asks, by its name in Card::rounds.
+  std::map<std::string, std::string> round_questions = {};
 };
 
 /// The wrong claims with their corrections, and what was missed in code reviews and drills, of the last two mock

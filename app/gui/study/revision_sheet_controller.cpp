@@ -31,6 +31,14 @@ class RevisionSheetController final : public Controller {
  private:
   const Learner& learner() const { return workspace_.models.get<Learner>(); }
 
+  void add_round_questions(const course::Lesson& walkthrough, course::SheetLessons& lessons) const {
+    for (const course::Segment& segment : walkthrough.route.segments) {
+      for (const course::Beat& step : segment.steps)
+        lessons.round_questions.emplace(walkthrough.id + "/" + step.id,
+                                        course::round_question(step).in(view_.language));
+    }
+  }
+
   /// A lesson that cannot be read is left out, so that the rest can still be exported.
   course::SheetLessons sheet_lessons() const {
     course::SheetLessons lessons;
@@ -45,6 +53,7 @@ class RevisionSheetController final : public Controller {
       if (is_walkthrough) {
         const std::string& question = lesson.value().beats.front().headline.in(view_.language);
         lessons.model_answers.push_back({question, lesson.value().model_answer.in(view_.language)});
+        add_round_questions(lesson.value(), lessons);
       } else {
         const std::string recap =
             lesson.value().summary.in(view_.language) + "\n\n" + lesson.value().conditions.in(view_.language);
