@@ -54,7 +54,7 @@ bool is_built_in_assignment(const std::string& file) {
 }
 
 std::string assignment_named_in(const std::string& plan, const std::string& name) {
-  const std::string beside = base::path_text(std::filesystem::path(plan).parent_path() / name);
+  std::string beside = base::path_text(std::filesystem::path(plan).parent_path() / name);
   std::error_code error;
   if (std::filesystem::exists(beside, error) || name.contains('/')) return beside;
   const std::string built_in = built_in_assignment(base::path_text(std::filesystem::path(name).stem()));

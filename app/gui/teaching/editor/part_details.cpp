@@ -124,9 +124,14 @@ void PartDetails::draw_content(const Editing& editing) {
     draw_title_field(editing, "lecture.sandbox_run");
     gap(editing.ui, page::kSpacingEm);
   }
-  if (!shows_notes_) return kind == EntryKind::kCheckpoint ? draw_questions(editing) : grid_.draw(editing);
-  draw_notes_field(editing);
-  draw_step_notes(editing);
+  if (shows_notes_) {
+    draw_notes_field(editing);
+    draw_step_notes(editing);
+  } else if (kind == EntryKind::kCheckpoint) {
+    draw_questions(editing);
+  } else {
+    grid_.draw(editing);
+  }
 }
 
 void PartDetails::draw_questions(const Editing& editing) {
