@@ -203,6 +203,11 @@ class BadPrograms(GradeTest):
                 self.assertIn(reason, report["cases"][0]["why"])
                 self.assertEqual(list(verdicts(report).values()), ["fail"] + ["skipped"] * (len(DEFAULT) - 1))
 
+    def test_a_flood_ends_with_a_whole_line(self):
+        line = "a line of the log" * 7
+        report = self.report([*only("hand-off"), "--", "yes", line])
+        self.assertEqual(set(report["cases"][0]["output"]), {line})
+
     def test_output_is_plain_text_and_children_are_stopped(self):
         script = r"setsid sleep 900 & echo $! > child; printf '\033[2J<b>&\377'"
         suite = ElementTree.fromstring(self.run_grade("--format", "junit", "--", "sh", "-c", script).stdout)
