@@ -9,6 +9,8 @@
 #include "i18n/messages.h"
 #include "scenario/reading.h"
 #include "scenario/schema.h"
+#include "trace/summary/judge.h"
+#include "trace/wait_cycle.h"
 
 namespace lockstep::course {
 namespace {
@@ -46,6 +48,17 @@ KnownError read_known_error(const nlohmann::json& value, const scenario::Place& 
   return error;
 }
 
+/// A cycle of waits counts as a deadlock only after it has lasted for a moment.
+int64_t once_deadlock_counts(const trace::Trace& run, int64_t event) {
+  if (trace::circular_waits(run.snapshot(event)).empty()) return event;
+  trace::Judge judge(run);
+  for (int64_t index = 0; index < run.size(); ++index) judge.read(index);
+  for (const trace::Harm& harm : judge.harms()) {
+    if (harm.kind == trace::HarmKind::kDeadlock && harm.event > event) return harm.event;
+  }
+  return event;
+}
+
 }  // namespace
 
 std::optional<int64_t> ErrorRun::find_in(const trace::Trace& trace) const {
@@ -56,7 +69,7 @@ std::optional<int64_t> ErrorRun::find_in(const trace::Trace& trace) const {
     const trace::Event& actual = trace.event(index);
     if (actual.kind == event.kind && actual.lane == event.lane && fits(event.data.what, actual.data.what) &&
         fits(event.data.peer, actual.data.peer) && fits(event.data.error, actual.data.error))
-      return index;
+      return once_deadlock_counts(trace, index);
   }
   return std::nullopt;
 }

@@ -25,7 +25,7 @@ struct ErrorRun {
   trace::Event event;   ///< its lane and kind must match, and so must `what`, `peer` and `error` unless they are empty
   i18n::Text text;      ///< what the event shows, in Markdown
 
-  /// The index of the first matching event.
+  /// The index of the first matching event, or of the deadlock that it begins.
   std::optional<int64_t> find_in(const trace::Trace& trace) const;
   /// The pointer of the client that the event is about; empty if there is none.
   std::string focus(const trace::Trace& trace) const;

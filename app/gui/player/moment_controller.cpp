@@ -7,8 +7,6 @@
 #include "course/lesson/places.h"
 #include "gui/model/commands/lesson.h"
 #include "gui/model/controller.h"
-#include "storyboard/run_log.h"
-#include "trace/wait_cycle.h"
 
 namespace lockstep::gui {
 namespace {
@@ -67,7 +65,6 @@ class MomentController final : public Controller {
     const course::ErrorRun& run = error.run;
     if (!play_lesson(run.lesson, run.variant)) return;
     tape().seek(run.find_in(tape().trace()).value_or(trace::kNoEvent));
-    if (!trace::circular_waits(tape().snapshot()).empty()) seek_deadlock_light();
     const auto text = [&](bool chinese) {
       return "`" + error.messages.front().text + "`\n\n" + error.cause.in(chinese) + "\n\n" + run.text.in(chinese);
     };
@@ -75,14 +72,6 @@ class MomentController final : public Controller {
     view_.shown = {error.moment_id(), Page::kNone, {text(true), text(false)}};
     workspace_.after_seek();
     workspace_.select_focus(run.focus(tape().trace()));
-  }
-
-  /// A cycle of waits counts as a deadlock only after it has lasted for a moment.
-  void seek_deadlock_light() {
-    const storyboard::RunLog log(tape().trace());
-    for (const trace::Harm& harm : log.harms()) {
-      if (harm.kind == trace::HarmKind::kDeadlock && harm.event > tape().position()) return tape().seek(harm.event);
-    }
   }
 
   /// Opens a lesson and runs a variant to its end. Returns false after telling the user why it cannot.
