@@ -106,7 +106,7 @@ void do_next_entry(ReturningUser& user, const course::PlanEntry& entry) {
   } else if (entry.kind == Kind::kReading) {
     CHECK(user->app().view().page == gui::Page::kChapter);
   } else if (entry.kind == Kind::kRevisionSheet) {
-    CHECK_THAT(user.file("lockstep-revision.html"), Catch::Contains("Weak and frequent questions"));
+    CHECK_THAT(user.file("lockstep-revision.html"), Catch::Contains("Frequent questions"));
   } else {
     REQUIRE(user.sees("interview/mock"));
     user->press("enter");

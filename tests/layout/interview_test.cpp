@@ -182,7 +182,7 @@ TEST_CASE("the revision sheet can be exported without any finished lesson, and h
   const std::string missed = sheet_section(sheet, "Points that you missed");
   CHECK_THAT(missed, Catch::Contains("Redlock provides no fencing token") && !Catch::Contains("timing assumptions"));
   CHECK_THAT(missed, !Catch::Contains("failover"));
-  CHECK_THAT(sheet_section(sheet, "Weak and frequent"), Catch::Contains("lost during a failover"));
+  CHECK_THAT(sheet_section(sheet, "Your weak questions"), Catch::Contains("lost during a failover"));
   CHECK_THAT(sheet, Catch::Contains("<h3>How would you build a lock on ZooKeeper?"));
   for (const char* part : {"Points that you missed", "Model answers", "<table", "<pre", "Prepare your own story"})
     CHECK_THAT(sheet, Catch::Contains(part));

@@ -116,10 +116,11 @@ class SheetWriter {
     // The candidate's own gaps come first on the page.
     base::Html html = fitting_section("recap.sheet.walkthrough_mistakes", walkthrough_parts(lessons));
     html += fitting_section("recap.sheet.missed", missed_parts());
+    html += fitting_section("recap.sheet.weak", weak_parts());
     html += fitting_section("recap.sheet.interview_mistakes", recap_parts(lessons.mistakes)) + fixed.html;
     const bool is_candidate = progress_.interview.day.has_value();
     if (!is_candidate) html += fitting_section("recap.sheet.recaps", recap_parts(lessons.recaps));
-    html += fitting_section("recap.sheet.questions", question_parts());
+    html += fitting_section("recap.sheet.questions", frequent_parts());
     if (is_candidate) html += fitting_section("recap.sheet.recaps", recap_parts(lessons.recaps));
     return html;
   }
@@ -198,13 +199,22 @@ class SheetWriter {
     return parts;
   }
 
-  /// The short answers to the weak cards that have no missed points to list, and then to the frequent ones.
-  Parts question_parts() const {
+  /// The weak cards that have no missed points to list.
+  Parts weak_parts() const {
     std::vector<const Card*> cards = weak_cards(progress_, topics_);
     std::erase_if(cards, [&](const Card* card) { return !latest_missed_points(progress_, *card).empty(); });
+    return short_answers(cards);
+  }
+
+  Parts frequent_parts() const {
+    std::vector<const Card*> cards;
     for (const Card* card : cards_) {
       if (card->is_frequent_or_essential() && !is_weak_card(progress_, card->id)) cards.push_back(card);
     }
+    return short_answers(cards);
+  }
+
+  Parts short_answers(const std::vector<const Card*>& cards) const {
     Parts parts;
     for (const Card* card : cards) {
       if (!card->is_own_story) parts.push_back(sheet_part(card->ask.in(chinese_), card->brief.in(chinese_)));
