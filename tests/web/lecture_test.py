@@ -21,7 +21,7 @@ PLAN = read_json(ROOT / "lessons/lectures/lecture-45.json")
 NEXT = {"key": "right"}
 # For each planned vote: the step's number, the presses of Next that reveal its answer, and the right option's position.
 VOTES = {
-    ("L03", "set-watch"): (8, 7, 0),
+    ("L03", "set-watch"): (8, 8, 0),
     ("L03", "a-releases"): (10, 6, 0),
     ("L04", "b-crashes"): (8, 3, 1),
     ("L18", "client-checks"): (10, 3, 0),

@@ -92,15 +92,16 @@ class Navigation:
         names = page.banner().split(": ")[-1].split(", ")
         self.assertLessEqual({"home", "chapter", "interview", "drills", "notes", "glossary", "example"}, set(names))
         example = min(path.name for path in (ROOT / "recipes/examples").glob("*.java"))
+        without_close_button = {"overview": "Fencing tokens", "lecture": "teach/new"}
         titles = set()
         for name in names:
-            item = {"chapter": "06-fencing", "checkpoint": "06-fencing", "example": example}.get(name)
+            item = "06-fencing" if name in ("chapter", "overview", "checkpoint") else {"example": example}.get(name)
             link = f"page={name}" + (f"&item={item}" if item else "")
             page.follow(link)
             if name == "home":
                 self.expect("", "home/continue")
             else:
-                self.expect(f"{link}&lang=en", "page/close")
+                self.expect(f"{link}&lang=en", without_close_button.get(name, "page/close"))
             titles.add(page.evaluate("document.title"))
         self.assertEqual(len(titles), len(names))
         for link, item in (("page=glossary&item=acl&lang=zh", "ACL"),
@@ -274,9 +275,9 @@ class Chromium(Navigation, unittest.TestCase):
             if "checkpoint/next" in page.items():
                 page.press("Enter")
         page.resize(360, 640, touch=True)
-        page.load("page=chapter&item=03-fair-lock&lang=en")
+        page.load("page=overview&item=03-fair-lock&lang=en")
         page.evaluate("input.press('end'), requestFrame()")
-        page.wait("app.shows('Not mastered yet') && !loop.requested")
+        page.wait("app.shows('Best score') && !loop.requested")
         self.assertEqual(page.evaluate("app.illegible()"), "")
 
     def test_screen_readers_get_the_offer_first(self):

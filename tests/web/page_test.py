@@ -404,7 +404,7 @@ class Explorer(PageCase):
         page.load("lesson=L18&variant=no-check&lang=en")
         page.press("F9")
         page.click("explore/start")
-        self.see("explore/story/0")
+        self.see("violated")
         clients = [{"id": name, "session_timeout_ms": 4000 + 100 * number} for number, name in enumerate("QRSTUVWX")]
         page.drop(self.write("large.json", {"clients": clients, "faults": {"pause": 2, "crash": 2, "cut": 2}}))
         self.see("client/Q")

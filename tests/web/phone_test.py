@@ -90,7 +90,7 @@ class PhoneCase(unittest.TestCase):
 
 class Course(PhoneCase):
     def test_the_path_leaves_a_lessons_room_to_its_text(self):
-        self.page.load("page=chapter&item=00-quick-path&lang=en", self.url)
+        self.page.load("page=overview&item=00-quick-path&lang=en", self.url)
         self.tap("path/continue")
         self.assertIn("chapter/back", self.items())
         self.go_on(until=[quote("L03/steps/watch-chain/turn/act/0/label")])

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "course/lesson/reading.h"
+#include "course/study/walkthroughs.h"
 #include "scenario/reading.h"
 #include "gui/screen.h"
 #include "support/built_files.h"
@@ -165,12 +166,15 @@ void follow_variants(size_t first) {
     const auto lesson = lockstep::course::load_lesson(file);
     REQUIRE(lesson.ok());
     if (lesson.value().variants.empty()) continue;
+    const bool is_walkthrough = lockstep::course::is_walkthrough(lesson.value().id);
     std::vector<std::string> ids = {"base"};
     for (const auto& variant : lesson.value().variants) ids.push_back(variant.id);
     std::string steps = R"([{"language": "en"})";
     for (const std::string& id : ids) {
-      // An unanswered question on the first step hides the variants.
-      steps += R"(, {"open": ")" + file + R"("}, {"key": "shift+u"}, {"key": "1"}, {"scroll": ["lesson/next", -60]})";
+      // An unanswered question on the first step hides the variants, as does a walkthrough's first choice of a fix.
+      steps += R"(, {"open": ")" + file + R"("}, {"key": "shift+u"}, )";
+      steps += is_walkthrough ? R"({"key": "home"}, {"key": "ctrl+enter"}, {"key": "enter"})" : R"({"key": "1"})";
+      steps += R"(, {"scroll": ["lesson/next", -60]})";
       steps += R"(, {"click": "variant/)" + id + R"("}, {"follow": true})";
       steps += R"(, {"expect_on_screen": "lesson/route"}, {"key": "l"})";
     }
