@@ -92,10 +92,11 @@ class Navigation:
         names = page.banner().split(": ")[-1].split(", ")
         self.assertLessEqual({"home", "chapter", "interview", "drills", "notes", "glossary", "example"}, set(names))
         example = min(path.name for path in (ROOT / "recipes/examples").glob("*.java"))
-        without_close_button = {"overview": "Fencing tokens", "lecture": "teach/new"}
+        items = {"chapter": "06-fencing", "overview": "04-races", "checkpoint": "06-fencing", "example": example}
+        without_close_button = {"overview": "Race conditions", "lecture": "teach/new"}
         titles = set()
         for name in names:
-            item = "06-fencing" if name in ("chapter", "overview", "checkpoint") else {"example": example}.get(name)
+            item = items.get(name)
             link = f"page={name}" + (f"&item={item}" if item else "")
             page.follow(link)
             if name == "home":
