@@ -274,23 +274,25 @@ TEST_CASE("study plan: in three days, only the opening lessons come before those
   }
 }
 
-TEST_CASE("study plan: an optional prerequisite comes before the lesson that needs it") {
+TEST_CASE("study plan: a prerequisite never comes after the lesson that needs it") {
   const std::vector<Stop>& course = plan_material().course.lessons;
   for (const Focus focus : kFocuses) {
     const std::vector<std::string_view>& opening = opening_lessons(focus);
-    for (const auto& [days, minutes] : {std::pair(5, 90), std::pair(7, 120), std::pair(14, 60)}) {
-      Progress progress = candidate_with(days, minutes);
-      progress.interview.focus = focus;
-      const StudyPlan plan = plan_on(kPlanStart, progress);
-      std::set<std::string> needed_earlier;
-      for (const PlanEntry& entry : plan_entries(plan, PlanEntry::Kind::kLesson)) {
-        CAPTURE(name_of(focus), days, entry.id);
-        CHECK_FALSE(needed_earlier.contains(entry.id));
-        const std::vector<std::string>& builds_on = course[index_of(course, entry.id)].builds_on;
-        if (std::count(opening.begin(), opening.end(), entry.id) == 0)
-          needed_earlier.insert(builds_on.begin(), builds_on.end());
+    for (const int32_t minutes : kDailyMinutesChoices) {
+      for (const int32_t days : {2, 3, 4, 5, 6, 7, 10, 14}) {
+        Progress progress = candidate_with(days, minutes);
+        progress.interview.focus = focus;
+        const StudyPlan plan = plan_on(kPlanStart, progress);
+        std::set<std::string> needed_earlier;
+        for (const PlanEntry& entry : plan_entries(plan, PlanEntry::Kind::kLesson)) {
+          CAPTURE(name_of(focus), days, minutes, entry.id);
+          CHECK_FALSE(needed_earlier.contains(entry.id));
+          const std::vector<std::string>& builds_on = course[index_of(course, entry.id)].builds_on;
+          if (std::count(opening.begin(), opening.end(), entry.id) == 0)
+            needed_earlier.insert(builds_on.begin(), builds_on.end());
+        }
+        if (days == 14 && minutes == 60) CHECK(plans_lesson(plan, "L30"));  // an optional one, for L35
       }
-      if (days == 14) CHECK(plans_lesson(plan, "L30"));  // for L35
     }
   }
 }

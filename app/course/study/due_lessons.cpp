@@ -111,6 +111,11 @@ DueLessons::DueLessons(const Course& course, const Progress& progress, const std
   std::set<std::string> mistaken;
   for (const WalkthroughMistake& mistake : walkthrough_mistakes(progress, topics))
     mistaken.insert(mistake.card->show.lesson);
+  Stops studied;
+  for (const Stop& lesson : course.lessons) {
+    if (last_ended(progress, lesson.id)) studied.push_back(&lesson);
+  }
+  const std::set<std::string> skipped = prerequisites_of(studied, course, progress.interview.focus);
   for (const Stop& lesson : course.lessons) {
     const bool is_weak = is_weak_topic(progress, lesson.id);
     const bool has_mistake = is_weak || mistaken.contains(lesson.id);
@@ -124,6 +129,7 @@ DueLessons::DueLessons(const Course& course, const Progress& progress, const std
                        .is_missed = missed.contains(lesson.id),
                        .is_opening = std::count(opening.begin(), opening.end(), lesson.id) > 0,
                        .has_mistake = has_mistake,
+                       .was_skipped = skipped.contains(lesson.id),
                        .lists = lists};
   }
   const std::set<std::string> needed = prerequisites_of(in_course_order_, course, progress.interview.focus);
@@ -199,7 +205,10 @@ Stops DueLessons::planned(int32_t days, int32_t minutes) const {
     const Need& need = needs_.at(wanted);
     // With little time, a lesson that interviews ask about matters more than those that lead up to it.
     Stops longer = appended(chosen, *wanted, /*prepares=*/!is_short || !need.is_important());
-    if (need.is_required || days_for_lessons(longer, minutes) <= days) chosen = std::move(longer);
+    // A day often has room for more than its share. That must not bring back a prerequisite that had no room earlier.
+    const bool is_late = is_short && need.was_skipped && !need.is_urgent() && !need.has_mistake;
+    if (need.is_required || days_for_lessons(longer, minutes) <= (is_late ? days / 2 : days))
+      chosen = std::move(longer);
   }
   Stops prepared = chosen;
   prepared.insert(prepared.end(), optional_prerequisites_.begin(), optional_prerequisites_.end());

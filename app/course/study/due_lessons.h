@@ -39,6 +39,7 @@ class DueLessons {
     bool is_missed = false;
     bool is_opening = false;
     bool has_mistake = false;  ///< in a checkpoint or a walkthrough
+    bool was_skipped = false;  ///< a lesson that builds on it has been studied
     int32_t lists = 0;
 
     bool is_urgent() const { return is_required || is_missed || is_opening; }
