@@ -12,6 +12,7 @@ namespace lockstep::migration {
 namespace {
 
 constexpr const char* kPlanFormatKey = "lockstep_lecture";
+constexpr const char* kOldPlanSchema = "migration/lecture-2.schema.json";
 constexpr const char* kPlanComparison = "comparison";
 /// The releases that read formats 1 and 2 last drew their checkpoints from it.
 constexpr const char* kPlanEdition = "0.4.0";
@@ -142,25 +143,56 @@ std::vector<scenario::Problem> convert_checkpoint_part(nlohmann::json& part, con
   return {};
 }
 
+/// The schema of the old formats describes only whole plans.
+std::vector<scenario::Problem> old_part_problems(const nlohmann::json& part, const scenario::Place& place) {
+  const std::string only_part = "/parts/0";
+  const nlohmann::json plan = {
+      {kPlanFormatKey, 2}, {"title", "-"}, {"minutes", 1}, {"parts", nlohmann::json::array({part})}};
+  std::vector<scenario::Problem> problems = scenario::check_against_schema(plan, kOldPlanSchema, {place.file, ""});
+  for (scenario::Problem& problem : problems) {
+    if (problem.pointer.starts_with(only_part)) problem.pointer.replace(0, only_part.size(), place.pointer);
+  }
+  return problems;
+}
+
+bool is_old_plan_format(const nlohmann::json& version) { return version == 1 || version == 2; }
+
 }  // namespace
+
+scenario::Result<nlohmann::json> converted_plan_part(nlohmann::json part, const PlanSources& sources,
+                                                     const scenario::Place& place) {
+  if (!part.contains(kPlanFormatKey) || !is_old_plan_format(part.at(kPlanFormatKey))) return part;
+  const auto format = part.at(kPlanFormatKey).get<int64_t>();
+  part.erase(kPlanFormatKey);
+  std::vector<scenario::Problem> problems = old_part_problems(part, place);
+  if (!problems.empty()) return problems;
+  if (part.contains("lesson")) {
+    problems = convert_lesson_part(part, format, sources, place);
+  } else if (part.contains("checkpoint")) {
+    problems = convert_checkpoint_part(part, sources, place);
+  }
+  if (!problems.empty()) return problems;
+  return part;
+}
 
 std::vector<scenario::Problem> convert_lecture_plan(nlohmann::json& plan, const std::string& file,
                                                     const PlanSources& sources) {
-  const nlohmann::json& version = plan.at(kPlanFormatKey);
-  if (version != 1 && version != 2) return {};
-  const auto format = version.get<int64_t>();
-  auto problems = scenario::check_against_schema(plan, "migration/lecture-2.schema.json", {file, ""});
-  for (size_t index = 0; problems.empty() && index < plan.at("parts").size(); ++index) {
-    nlohmann::json& part = plan.at("parts")[index];
-    const scenario::Place place = scenario::Place{file, "/parts"}.at(index);
-    if (part.contains("lesson")) {
-      problems = convert_lesson_part(part, format, sources, place);
-    } else if (part.contains("checkpoint")) {
-      problems = convert_checkpoint_part(part, sources, place);
+  if (const nlohmann::json version = plan.at(kPlanFormatKey); is_old_plan_format(version)) {
+    std::vector<scenario::Problem> problems = scenario::check_against_schema(plan, kOldPlanSchema, {file, ""});
+    std::erase_if(problems, [](const scenario::Problem& problem) { return problem.pointer.starts_with("/parts/"); });
+    if (!problems.empty()) return problems;
+    for (nlohmann::json& part : plan.at("parts")) {
+      if (part.is_object()) part[kPlanFormatKey] = version;
     }
+    plan[kPlanFormatKey] = kLecturePlanFormat;
   }
-  plan[kPlanFormatKey] = kLecturePlanFormat;
-  return problems;
+  if (!plan.contains("parts") || !plan.at("parts").is_array()) return {};
+  for (size_t index = 0; index < plan.at("parts").size(); ++index) {
+    nlohmann::json& part = plan.at("parts")[index];
+    if (const auto converted = converted_plan_part(part, sources, scenario::Place{file, "/parts"}.at(index)))
+      part = converted.value();
+  }
+  return {};
 }
 
 std::optional<FormerStep> former_step(const std::string& lesson_id, const std::string& step_id) {

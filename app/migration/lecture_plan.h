@@ -33,6 +33,10 @@ struct PlanSources {
 /// The number of a step that never existed becomes an id that no step has, so that `check` reports it.
 std::vector<scenario::Problem> convert_lecture_plan(nlohmann::json& plan, const std::string& file,
                                                     const PlanSources& sources);
+/// A part that convert_lecture_plan() could not convert keeps its content, and gets its format as "lockstep_lecture",
+/// so that it can be saved and converted later. This says what is wrong with it. Any other part is returned unchanged.
+scenario::Result<nlohmann::json> converted_plan_part(nlohmann::json part, const PlanSources& sources,
+                                                     const scenario::Place& place);
 
 /// A step that an installed lesson had in an earlier release.
 struct FormerStep {

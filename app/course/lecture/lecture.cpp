@@ -8,16 +8,12 @@
 #include "base/utf8.h"
 #include "course/assessment/assignment.h"
 #include "course/assessment/teaching_file.h"
-#include "course/lecture/checkpoint_parts.h"
-#include "course/lecture/plan_conversion.h"
 #include "course/lecture/plan_reader.h"
 #include "course/lecture/saved_slide.h"
 #include "course/lecture/step_notes.h"
-#include "course/lesson/lesson_layout.h"
 #include "course/lesson/prose.h"
 #include "course/lesson/reading.h"
 #include "i18n/messages.h"
-#include "migration/lecture_plan.h"
 #include "platform/data_folder.h"
 
 namespace lockstep::lecture {
@@ -92,23 +88,6 @@ std::string Plan::name_of(size_t part) const {
   size_t repeats = 0;
   for (size_t other = 0; other < part; ++other) repeats += parts[other].title == named ? 1 : 0;
   return digest_of(named.en + named.zh + std::to_string(repeats));
-}
-
-std::vector<scenario::Problem> convert_old_plan(nlohmann::json& root, const std::string& path) {
-  const auto lesson = [](const nlohmann::json& value,
-                         const scenario::Place& place) -> scenario::Result<migration::PlanLesson> {
-    const auto read = planned_lesson(value, place);
-    if (!read) return read.problems();
-    const bool is_installed = course::is_installed_lesson(read.value());
-    return migration::PlanLesson{is_installed ? read.value().id : "", course::layout_for_old_files(read.value())};
-  };
-  const auto questions = [](const nlohmann::json& value,
-                            const scenario::Place& place) -> scenario::Result<std::vector<std::string>> {
-    const auto paper = planned_paper(value, place);
-    if (!paper) return paper.problems();
-    return scenario::ids_of(paper.value().questions);
-  };
-  return migration::convert_lecture_plan(root, path, {lesson, questions});
 }
 
 int32_t minutes_needed(std::span<const Part> parts) {

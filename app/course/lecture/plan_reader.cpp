@@ -12,6 +12,7 @@
 #include "course/catalog/lesson_reference.h"
 #include "course/lecture/checkpoint_parts.h"
 #include "course/lecture/part_address.h"
+#include "course/lecture/plan_conversion.h"
 #include "course/lecture/run_lesson.h"
 #include "course/lecture/step_notes.h"
 #include "course/lesson/prose.h"
@@ -114,6 +115,7 @@ Plan PlanReader::read(const nlohmann::json& root, const std::string& path) {
 }
 
 PlanReader::Parts PlanReader::read_entry(const nlohmann::json& value, const scenario::Place& place, Plan& plan) {
+  if (auto problems = old_entry_problems(value, place); !problems.empty()) return problems;
   if (auto problems = scenario::check_against_schema(value, "lecture.schema.json", place, "part"); !problems.empty())
     return problems;
   if (!has_keys_of_one_kind(value)) return place.problem(i18n::diagnostic("lecture.error.part"));
