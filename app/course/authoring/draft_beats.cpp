@@ -43,14 +43,24 @@ int weight_of(const Event& event) {
   }
 }
 
-/// As a sentence of a lesson's text: its marks are no markup.
-std::string sentence_of(const Event& event, Language language) {
+/// As part of a lesson's text, in which its marks are no markup.
+std::string as_markdown(const std::string& plain) {
   std::string text;
-  for (const char c : trace::sentence(event, language)) {
+  for (const char c : plain) {
     if (std::string_view("\\`*_[<&").find(c) != std::string_view::npos) text += '\\';
     text += c;
   }
-  return text + i18n::tr(language, "common.period");
+  return text;
+}
+
+/// A draft has no headlines, so an event's headline starts its text.
+std::string draft_text(const Beat& step, const Text& hint, Language language) {
+  const std::string space = language == Language::kEn ? " " : "";
+  std::string text;
+  if (!step.moment.until.empty())
+    text = as_markdown(step.headline.in(language)) + i18n::tr(language, "common.period") + space;
+  if (!step.text.in(language).empty()) text += step.text.in(language) + space;
+  return text + hint.in(language);
 }
 
 /// What the event is about, for the stage to point at.
@@ -120,7 +130,8 @@ std::vector<Beat> steps_of_run(const trace::Trace& run, const trace::Ending& end
     const std::vector<scenario::Condition> until = play::cue(run, from, index);
     if (until.empty()) continue;
     const Event event = run.event(index);
-    const Text text = {sentence_of(event, Language::kZh), sentence_of(event, Language::kEn)};
+    const Text details = event_details(event);
+    const Text text = {as_markdown(details.zh), as_markdown(details.en)};
     steps.push_back(step_of_run(step_id_for(event, steps), text, {.until = until}));
     steps.back().focus = focus_of(event, run.snapshot(index));
     steps.back().headline = event_headline(run, event);
@@ -138,7 +149,8 @@ json draft_beats(const trace::Trace& run, const trace::Ending& ending) {
     Text ask = to_write("draft.hint.explanation");
     if (beats.empty()) ask = to_write("draft.hint.introduction");
     if (step.moment.at_end) ask = to_write("draft.hint.variant");
-    json beat = {{"id", step.id}, {"text", text_to_json({step.text.zh + ask.zh, step.text.en + " " + ask.en})}};
+    const Text text = {draft_text(step, ask, Language::kZh), draft_text(step, ask, Language::kEn)};
+    json beat = {{"id", step.id}, {"text", text_to_json(text)}};
     if (!step.focus.empty()) beat["focus"] = step.focus;
     if (step.moment.at_end) beat["at_end"] = true;
     for (const scenario::Condition& condition : step.moment.until)

@@ -73,6 +73,7 @@ EventCaption event_caption(const trace::Trace& run, const trace::Event& event) {
     case EventKind::kAcquired: return {grant_caption_key(run, event.lane), event.lane};
     case EventKind::kReleased: return {"motion.release", event.lane};
     case EventKind::kLost: return {"motion.lose", event.lane};
+    case EventKind::kFailed: return {"lecture.client_fails", event.lane};
     case EventKind::kTimedOut:
     case EventKind::kCancelled: return {"motion.cancel", event.lane};
     case EventKind::kSessionExpired: return {event.data.peer.empty() ? "" : "motion.expire_plainly", event.data.peer};
@@ -95,6 +96,23 @@ std::string caption_text(const trace::Trace& run, const EventCaption& caption, i
   return language == i18n::Language::kZh ? trace::without_inner_spaces(text) : text;
 }
 
+std::string details_text(const trace::Event& event, i18n::Language language) {
+  using trace::EventKind;
+  const trace::EventData& data = event.data;
+  const bool has_token = data.token >= 0;
+  switch (event.kind) {
+    case EventKind::kAcquired:
+      return has_token ? i18n::tr(language, "lecture.details.grant", trace::token_text(data.token)) : "";
+    case EventKind::kWriteAccepted:
+    case EventKind::kWriteRefused:
+      return has_token ? i18n::tr(language, "lecture.details.write", trace::token_text(data.token)) : "";
+    case EventKind::kSessionExpired:
+      return data.path.empty() ? "" : i18n::tr(language, "lecture.details.expiry", trace::short_name(data.path));
+    case EventKind::kFailed: return trace::sentence(event, language) + i18n::tr(language, "common.period");
+    default: return {};
+  }
+}
+
 }  // namespace
 
 i18n::Text event_headline(const trace::Trace& run, const trace::Event& event) {
@@ -102,6 +120,10 @@ i18n::Text event_headline(const trace::Trace& run, const trace::Event& event) {
   if (caption.key.empty())
     return {trace::sentence(event, i18n::Language::kZh), trace::sentence(event, i18n::Language::kEn)};
   return {caption_text(run, caption, i18n::Language::kZh), caption_text(run, caption, i18n::Language::kEn)};
+}
+
+i18n::Text event_details(const trace::Event& event) {
+  return {details_text(event, i18n::Language::kZh), details_text(event, i18n::Language::kEn)};
 }
 
 }  // namespace lockstep::course

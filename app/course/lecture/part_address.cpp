@@ -62,6 +62,8 @@ std::string file_of_address(const std::string& name) {
   return name.substr(0, std::min(name.find(kStepsMark), name.find(kRunMark)));
 }
 
+std::string whole_of_address(const std::string& name) { return name.substr(0, name.rfind(kStepsMark)); }
+
 scenario::Result<course::Lesson> lesson_at_address(const std::string& address) {
   const size_t mark = address.rfind(kStepsMark);
   return mark == std::string::npos ? run_at(address) : excerpt_at(address, mark);

@@ -20,6 +20,9 @@ bool is_part_address(const std::string& name);
 /// The file that an address refers to. Any other name is returned unchanged.
 std::string file_of_address(const std::string& name);
 
+/// The lesson or run that a range is taken from. Any other name is returned unchanged.
+std::string whole_of_address(const std::string& name);
+
 /// Requires is_part_address().
 scenario::Result<course::Lesson> lesson_at_address(const std::string& address);
 

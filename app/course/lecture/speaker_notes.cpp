@@ -68,7 +68,7 @@ void add_steps(const Part& part, i18n::Language language, const DrawSteps& draw_
   for (const course::StepPlace& place : places) {
     const std::string text = course::plain_text(course::step_at(*part.lesson, place).text.in(language));
     ++number;
-    steps[number].push_back({LineKind::kText, i18n::tr(language, "lecture.say", text)});
+    steps[number].push_back({LineKind::kText, text.empty() ? "" : i18n::tr(language, "lecture.say", text)});
   }
   const std::vector<NoteLine> comparison = comparison_lines(part, language);
   for (const NoteLine& line : comparison) steps[number + 1].push_back(line);

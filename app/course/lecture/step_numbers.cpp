@@ -27,7 +27,7 @@ size_t skipped_steps(const Part& part) {
 
 size_t skipped_steps(const std::string& file) {
   if (!is_part_address(file)) return 0;
-  const auto whole = course::load_lesson(file_of_address(file));
+  const auto whole = course::load_lesson(whole_of_address(file));
   if (!whole) return 0;
   const auto excerpt = course::load_lesson(file);
   return excerpt ? steps_before_excerpt(whole.value(), excerpt.value()) : 0;

@@ -41,7 +41,8 @@ std::vector<Paragraph> paragraphs_of(const std::string& markdown) {
 std::string plain_text(const std::string& markdown) {
   std::string plain;
   for (const Paragraph& paragraph : paragraphs_of(markdown)) {
-    if (!plain.empty()) plain += ' ';
+    // The items of a list may have no punctuation of their own.
+    if (!plain.empty()) plain += paragraph.depth > 0 ? " · " : " ";
     for (const Span& span : paragraph.spans) plain += span.text;
   }
   std::replace(plain.begin(), plain.end(), '\n', ' ');
