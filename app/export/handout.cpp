@@ -49,24 +49,6 @@ std::vector<Sheet> filled_sheets_of(const Content& content, trace::Language lang
   return sheets;
 }
 
-/// False if the page has no room for them below its other parts.
-bool add_row(Content& page, const std::vector<Part>& parts, trace::Language language, PangoContext* context) {
-  page.later_rows.push_back(parts);
-  if (sheet_of(page, language, context)) return true;
-  page.later_rows.pop_back();
-  return false;
-}
-
-/// Moves each answer slot to the page before, as long as that has room.
-std::vector<Content> joined_pages(std::vector<Content> pages, trace::Language language, PangoContext* context) {
-  std::vector<Content> joined;
-  for (Content& page : pages) {
-    if (page.is_answer_slot && !joined.empty() && add_row(joined.back(), page.parts, language, context)) continue;
-    joined.push_back(std::move(page));
-  }
-  return joined;
-}
-
 /// The upper half already has the line for the name.
 std::optional<Sheet> lower_half_of(Content page, trace::Language language, PangoContext* context) {
   page.name.clear();
@@ -74,13 +56,16 @@ std::optional<Sheet> lower_half_of(Content page, trace::Language language, Pango
   return sheet_of(page, language, context);
 }
 
-/// Lays out lessons. Two questions of a lecture can share a sheet, and its summaries come last.
+/// Lays out lessons. Two scenes of a lecture can share a sheet, and its summaries come last.
+///
+/// A class has all pages from the start, and any later picture, option or recap can give away an earlier answer. So
+/// without the answers, a lecture's handout has only answer boxes after its first question.
 struct Booklet {
   std::vector<Sheet> sheets;
   std::vector<Part> summaries;  ///< recaps and text slides
-  bool has_recap = false;
-  std::optional<Sheet> upper;  ///< the last sheet, set so that its lower half is free
-  std::string upper_id;        ///< of its lesson
+  std::optional<Sheet> upper;   ///< the last sheet, set so that its lower half is free
+  bool withholds = false;       ///< a lecture's first question has been printed without its answer
+  std::vector<Part> answer_boxes;
 
   /// Puts the lecture's title and opening slides on its first page, or else on sheets before it. False if neither fits.
   bool open_lecture(Content& first, const HandoutOptions& options, trace::Language language, PangoContext* context) {
@@ -94,31 +79,41 @@ struct Booklet {
   }
 
   /// Adds a lesson and the text slides that follow it. False if a page does not fit.
-  bool add(const std::shared_ptr<const course::Lesson>& lesson, const std::vector<Part>& slides, bool is_last,
+  bool add(const std::shared_ptr<const course::Lesson>& lesson, const std::vector<Part>& slides,
            const HandoutOptions& options, PangoContext* context) {
     const trace::Language language = lesson->only_language.value_or(options.language);
     const bool is_lectured = options.lecture_votes.contains(lesson->file);
-    std::vector<Content> pages = pages_of(lesson, options);
-    if (is_lectured && pages.size() > 1 && !lesson->summary.en.empty()) {
-      Content& last = pages.back();
-      last.parts.front().heading = last.id + "  " + last.title;
-      summaries.insert(summaries.end(), last.parts.begin(), last.parts.end());
-      has_recap = true;
-      pages.pop_back();
+    const std::vector<Part> boxes =
+        is_lectured && !options.answers ? answer_boxes_of(lesson, options) : std::vector<Part>();
+    if (withholds && is_lectured) {
+      answer_boxes.insert(answer_boxes.end(), boxes.begin(), boxes.end());
+      return true;
     }
-    summaries.insert(summaries.end(), slides.begin(), slides.end());
+    std::vector<Content> pages = pages_of(lesson, options);
+    if (boxes.empty()) {
+      if (is_lectured && pages.size() > 1 && !lesson->summary.en.empty()) take_recap(pages);
+      summaries.insert(summaries.end(), slides.begin(), slides.end());
+    } else {
+      withholds = true;
+      pages.resize(1);
+      answer_boxes.assign(boxes.begin() + 1, boxes.end());
+    }
     if (sheets.empty() && !open_lecture(pages.front(), options, language, context)) return false;
-    pages = joined_pages(std::move(pages), language, context);
-    // A recap answers its lesson's questions, so only text slides may share a page with one.
-    if (is_last && !has_recap && !summaries.empty() && add_row(pages.back(), summaries, language, context))
-      summaries.clear();
+    return add_pages(pages, is_lectured, language, context);
+  }
+
+  void take_recap(std::vector<Content>& pages) {
+    Content& last = pages.back();
+    last.parts.front().heading = last.id + "  " + last.title;
+    summaries.insert(summaries.end(), last.parts.begin(), last.parts.end());
+    pages.pop_back();
+  }
+
+  bool add_pages(std::vector<Content>& pages, bool is_lectured, trace::Language language, PangoContext* context) {
     for (Content& page : pages) {
       page.is_half = is_lectured;
       std::optional<Sheet> half = is_lectured ? sheet_of(page, language, context) : std::nullopt;
-      // A picture or a premise can show an earlier answer of its own lesson, or of one that it builds on.
-      const std::vector<std::string>& earlier = lesson->builds_on;
-      const bool is_related = upper_id == lesson->id || std::count(earlier.begin(), earlier.end(), upper_id) > 0;
-      std::optional<Sheet> lower = half && upper && !is_related ? lower_half_of(page, language, context) : std::nullopt;
+      std::optional<Sheet> lower = half && upper ? lower_half_of(page, language, context) : std::nullopt;
       if (upper && lower) {
         append(upper->shapes, lower->shapes, {0, kLowerHalf});
         for (SetText& text : lower->texts) upper->texts.emplace_back(std::move(text)).rect.y += kLowerHalf;
@@ -126,7 +121,6 @@ struct Booklet {
         continue;
       }
       upper = std::move(half);
-      upper_id = lesson->id;
       page.is_half = false;
       std::vector<Sheet> whole =
           is_lectured ? filled_sheets_of(page, language, context, sheets_of) : sheets_of(page, language, context);
@@ -134,6 +128,15 @@ struct Booklet {
       for (Sheet& sheet : whole) sheets.push_back(std::move(sheet));
     }
     return true;
+  }
+
+  /// What follows the pages of the lessons. Either may have no parts.
+  std::vector<Content> closing_pages(trace::Language language) const {
+    return {{.title = i18n::tr(language, "handout.later_questions"),
+             .note = i18n::tr(language, "handout.see_slides"),
+             .parts = answer_boxes,
+             .has_picture = false},
+            {.title = i18n::tr(language, "handout.summary"), .parts = summaries, .has_picture = false}};
   }
 };
 
@@ -171,15 +174,14 @@ scenario::Result<std::string> handout_of(const std::vector<std::shared_ptr<const
   } else {
     Booklet booklet;
     for (size_t index = 0; index < lessons.size(); ++index) {
-      const bool is_last = index + 1 == lessons.size();
-      if (!booklet.add(lessons[index], text_slides_of(options, index + 1), is_last, numbered[index], context.get()))
+      if (!booklet.add(lessons[index], text_slides_of(options, index + 1), numbered[index], context.get()))
         problems.push_back(too_long(*lessons[index]));
     }
     print(booklet.sheets);
-    const Content last = {
-        .title = i18n::tr(options.language, "handout.summary"), .parts = booklet.summaries, .has_picture = false};
-    if (!last.parts.empty() && !print(filled_sheets_of(last, options.language, context.get(), flowing_sheets_of)))
-      problems.push_back(too_long(*lessons.back()));
+    for (const Content& page : booklet.closing_pages(options.language)) {
+      if (!page.parts.empty() && !print(filled_sheets_of(page, options.language, context.get(), flowing_sheets_of)))
+        problems.push_back(too_long(*lessons.back()));
+    }
   }
   const cairo_status_t status = cairo_status(cairo.get());
   cairo.reset();

@@ -42,7 +42,7 @@ struct HandoutOptions {
   size_t questions_before = 0;
   size_t lecture_questions = 0;
   i18n::Text lecture_title = {};  ///< heads the first page
-  /// Those before the first lesson open the handout. The others may give answers away, so they follow the questions.
+  /// Those before the first lesson open the handout. The others follow the pages of the lessons.
   std::vector<HandoutSlide> lecture_slides = {};
 };
 

@@ -10,6 +10,7 @@
 #include "course/assessment/checkpoint_lesson.h"
 #include "course/catalog/ids.h"
 #include "course/catalog/lesson_numbers.h"
+#include "course/lecture/step_numbers.h"
 #include "course/lesson/letters.h"
 #include "course/lesson/prose.h"
 #include "course/lesson/script.h"
@@ -104,6 +105,22 @@ class Writer {
     return parts;
   }
 
+  std::vector<Part> answer_boxes() const {
+    std::vector<Part> parts;
+    const size_t skipped = lecture::skipped_steps(lesson_.file);
+    for (size_t question = 0; question < questions_.size(); ++question) {
+      const size_t step = questions_[question];
+      if (!is_printed(step)) continue;
+      Part part = {question_heading(question), options_of(outcome_of(step).question, false)};
+      for (Paragraph& option : part.paragraphs) option.markup.clear();
+      const std::string place = checkpoint_ ? note() : say("handout.asked_at", label_of(key_), skipped + step + 1);
+      part.paragraphs.insert(part.paragraphs.begin(), {.markup = escaped(place)});
+      part.paragraphs.push_back(reason_lines());
+      parts.push_back(std::move(part));
+    }
+    return parts;
+  }
+
   size_t lecture_question_count() const { return is_lectured() && !checkpoint_ ? printed_before(questions_.size()) : 0; }
 
  private:
@@ -160,13 +177,16 @@ class Writer {
     return step;
   }
 
+  std::string question_heading(size_t question) const {
+    if (checkpoint_) return told(questions_[question]).position;
+    return say("handout.prediction_of", number_of(question), last_number());
+  }
+
   Content question_page(size_t question) const {
     const size_t first = first_step_for(question);
     const size_t last = questions_[question];
     const storyboard::Outcome outcome = outcome_of(last);
-    Part part = {checkpoint_ ? told(last).position : say("handout.prediction_of", number_of(question), last_number()),
-                 options_of(outcome.question, options_.answers)};
-    if (is_lectured() && !options_.answers && printed_before(question) > 0) return answer_slot(std::move(part));
+    Part part = {question_heading(question), options_of(outcome.question, options_.answers)};
     Content page = page_at(first, last);
     part.paragraphs.insert(part.paragraphs.begin(), {.markup = "<b>" + escaped(printed(outcome.question.ask)) + "</b>"});
     if (is_lectured()) std::swap(page.parts, page.story);  // The premise and the reason are beside the question.
@@ -183,18 +203,6 @@ class Writer {
   }
 
   Paragraph reason_lines() const { return {.markup = say("handout.reason"), .above = 0.5f, .answered = true}; }
-
-  /// Only the question's number, its boxes and room for the reason. A class has all pages from the start, and the
-  /// situation, the wording and the options of a later question can each answer an earlier one of its lesson.
-  Content answer_slot(Part question) const {
-    for (Paragraph& option : question.paragraphs) option.markup.clear();
-    Content page = head();
-    page.has_picture = false;
-    page.is_answer_slot = true;
-    page.parts.push_back({"", {{.markup = escaped(say("handout.see_slide"))}, reason_lines()}});
-    page.parts.push_back(std::move(question));
-    return page;
-  }
 
   /// The line below the title. A checkpoint's seed selects the same questions in `present`.
   std::string note() const {
@@ -380,6 +388,10 @@ std::vector<Content> pages_of(const std::shared_ptr<const Lesson>& lesson, const
 
 std::vector<Part> answers_of(const std::shared_ptr<const Lesson>& lesson, const HandoutOptions& options) {
   return Writer(lesson, options).answers();
+}
+
+std::vector<Part> answer_boxes_of(const std::shared_ptr<const Lesson>& lesson, const HandoutOptions& options) {
+  return Writer(lesson, options).answer_boxes();
 }
 
 std::vector<Part> text_slides_of(const HandoutOptions& options, size_t lessons_before) {

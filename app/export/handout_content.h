@@ -54,14 +54,14 @@ struct Content {
   bool fills_sheet = false;                ///< it is set larger, and the rest of its sheet has lines for notes
   std::string lecture = {};                ///< the title above the head of a lecture's first page
   std::vector<Part> opening = {};  ///< the text slides below that title
-  bool is_answer_slot = false;  ///< its question is left to the slide, so it can join the page before
-  std::vector<std::vector<Part>> later_rows = {};  ///< answer slots and closing slides that have joined it
 };
 
 /// One for each prediction, and at least one, and then the summary's. A checkpoint's question has no summary.
 std::vector<Content> pages_of(const std::shared_ptr<const course::Lesson>& lesson, const HandoutOptions& options);
 /// The lesson's entries on the answer sheet.
 std::vector<Part> answers_of(const std::shared_ptr<const course::Lesson>& lesson, const HandoutOptions& options);
+/// For each printed question, its number, where it is asked, a box for each option and a line for the reason.
+std::vector<Part> answer_boxes_of(const std::shared_ptr<const course::Lesson>& lesson, const HandoutOptions& options);
 /// The lecture's text slides that follow this many lessons. One without text is left out.
 std::vector<Part> text_slides_of(const HandoutOptions& options, size_t lessons_before);
 /// How many of the numbers of a lecture's questions the lesson takes. A checkpoint's questions have their own.

@@ -46,13 +46,7 @@ class Setter {
   bool set(float size, float leading) {
     float y = set_row(content_.story, begin_sheet(size, leading));
     if (content_.has_picture) y = set_stage(y) + 0.9f * size;
-    const std::vector<Part>* last = &content_.parts;
-    for (const std::vector<Part>& row : content_.later_rows) {
-      y = set_row(*std::exchange(last, &row), y);
-      line({kSheetMargin, y}, {kSheetMargin + kWide, y}, Role::kTextDim, 0.6f);
-      y += 0.8f * size;
-    }
-    return set_columns(*last, y);
+    return set_columns(content_.parts, y);
   }
 
   /// Fills both columns with the parts from `next` on. Returns the first one that is left.
@@ -264,27 +258,28 @@ class Setter {
     const Columns columns = balanced(parts);
     const float room = kSheet.h - kSheetMargin - top - (content_.is_half ? kLowerHalf : 0);
     if (columns.height() > room) return false;
-    set_both(parts, columns, top, room);
-    if (content_.fills_sheet) set_note_lines(top + columns.height());
+    const float bottom = set_both(parts, columns, top, room);
+    if (content_.fills_sheet) set_note_lines(bottom + kWritingLine);
     return true;
   }
 
-  /// Below the columns, which end at `y` without their further lines to write on.
+  /// From `y` to the end of the sheet, if that is worth it.
   void set_note_lines(float y) {
     constexpr float kBottom = kSheet.h - kSheetMargin;
-    y += kWritingLine * (content_.writes_name ? kWritingLinesMost : 1);
     if (y + 3 * kWritingLine > kBottom) return;
     y = put(bold(i18n::tr(language_, "handout.notes")), {kSheetMargin, y}, kWide, {size_, Role::kAccent});
     for (y += kWritingLine; y <= kBottom; y += kWritingLine)
       line({kSheetMargin, y}, {kSheetMargin + kWide, y}, Role::kLine, 0.5f);
   }
 
-  void set_both(const std::vector<Part>& parts, const Columns& columns, float top, float room) {
-    set_column(parts, 0, columns.split, {kSheetMargin, top}, room - columns.left);
-    set_column(parts, columns.split, parts.size(), {kSheetMargin + kColumn + kGutter, top}, room - columns.right);
+  /// Returns where the longer column ends, with its lines to write on.
+  float set_both(const std::vector<Part>& parts, const Columns& columns, float top, float room) {
+    const float left = set_column(parts, 0, columns.split, {kSheetMargin, top}, room - columns.left);
+    const Point right_top = {kSheetMargin + kColumn + kGutter, top};
+    return std::max(left, set_column(parts, columns.split, parts.size(), right_top, room - columns.right));
   }
 
-  void set_column(const std::vector<Part>& parts, size_t from, size_t to, Point at, float spare) {
+  float set_column(const std::vector<Part>& parts, size_t from, size_t to, Point at, float spare) {
     int questions = 0;
     for (size_t i = from; i < to; ++i) {
       for (const Paragraph& paragraph : parts[i].paragraphs) questions += paragraph.answered ? 1 : 0;
@@ -295,6 +290,7 @@ class Setter {
       if (i > from) at.y += gap_before(parts[i]);
       at.y = set_part(parts[i], at);
     }
+    return at.y;
   }
 
   /// The first begins behind the text, whose line it shares.

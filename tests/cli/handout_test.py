@@ -66,45 +66,37 @@ class Handouts(HandoutTest):
                           for files in ("lecture-45", lessons))
         self.assertEqual(planned.replace(quote("lecture-45/title").replace(" ", ""), ""), named)
 
-    def test_a_lecture_numbers_its_questions_through_and_fills_its_pages(self):
-        pages = self.pages("lecture-45")
-        self.assertEqual(re.findall(r"Prediction (\d) of (\d)", " ".join(pages)), [(n, "7") for n in "1234567"])
-        for page in pages:
-            self.assertTrue(page.count("Prediction") == 2 or page.endswith("Notes"), page)
+    def test_a_lecture_numbers_its_questions_through(self):
+        for options in "", "--answers":
+            numbers = re.findall(r"Prediction (\d) of (\d)", " ".join(self.pages(f"lecture-45 {options}")))
+            self.assertEqual(numbers, [(n, "7") for n in "1234567"])
         answers = " ".join(self.pages("lecture-45 --answer-sheet"))
         self.assertEqual(re.findall(r"Prediction (\d)", answers), list("1234567"))
         self.assertIn("Prediction 7 " + quote("L18/steps/same-stale-write/predict/ask"), answers)
 
-    def test_a_lecture_has_its_questions_in_order_and_those_of_a_lesson_share_a_page(self):
-        lessons = self.program.home / "lessons"
-        steps = {step["id"]: step for name in ("L03-five-steps", "L08-herd", "L04-ephemeral", "L18-gc-pause")
-                 for step in read_json(lessons / f"{name}.json")["steps"] if {"predict", "premise"} <= set(step)}
-        for language in "en", "zh":
-            def printed(text, page):
-                return re.sub(r"\W", "", text[language]) in re.sub(r"\W", "", page)
-            pages = self.pages(f"lecture-45 --lang {language}")
-            asked = [[name for name, step in steps.items() if printed(step["predict"]["ask"], page)] for page in pages]
-            # L08 has no planned vote, so both of its questions have a number. Only a lesson's first has its words.
-            self.assertEqual(asked, [["set-watch"], ["watch-first-node"], ["b-crashes"], ["client-checks"], []])
-            self.assertEqual([re.findall(r"(\d) (?:of|/) 7", page) for page in pages],
-                             [["1", "2"], ["3", "4"], ["5"], ["6", "7"], []])
-            for name in "a-releases", "herd-effect", "same-stale-write":
-                for option in steps[name]["predict"]["options"]:
-                    self.assertFalse(printed(option, "".join(pages[:-1])), option)
-            self.assertFalse(any(printed(step["predict"]["why"], "".join(pages[:-1])) for step in steps.values()))
-            self.assertTrue(printed(read_json(lessons / "L08-herd.json")["summary"], pages[-1]))
+    def test_a_lecture_has_only_answer_boxes_after_its_first_question(self):
+        for plan in "lecture-45", "lecture-90":
+            first, second = self.pages(plan)
+            self.assertIn(quote(f"{plan}/title"), first)
+            self.assertIn(quote("L03/steps/set-watch/premise"), first)
+            self.assertIn("lock-0000000001", first)
+            self.assertEqual(first.count("Prediction"), 1)
+            boxes = r"Prediction \d+ of \d+ Lesson [\d.]+, step \d+( \(\d\))+ Reason"
+            self.assertRegex(second, rf"\AThe other questions [^.]*\.( {boxes})+( Notes)?\Z")
 
-    def test_a_lecture_has_its_title_and_no_situation_that_answers_an_earlier_question(self):
-        first, second = self.pages("lecture-45")[:2]
-        self.assertEqual([quote("lecture-45/title") in page for page in (first, second)], [True, False])
-        self.assertIn(quote("L03/steps/set-watch/premise"), first)
-        self.assertIn("lock-0000000001", first)
-        self.assertIn("Prediction 2 of 7 (1) (2) (3)", first)
-        self.assertNotIn(quote("L03/steps/a-releases/premise"), first + second)
-        self.assertEqual(first.count("lock-0000000001"), 1, "pictures")
-        with_answers = self.pages("lecture-45 --answers")[1]
-        self.assertIn("lock-0000000001", with_answers)
-        self.assertIn(quote("L03/steps/a-releases/predict/ask"), with_answers)
+    def test_the_lines_for_notes_start_below_the_last_reason(self):
+        self.assertTrue(self.pages("lecture-45", order="-layout")[1].endswith("Reason Notes"))
+
+    def test_an_answer_box_has_the_step_that_the_notes_and_the_slide_have(self):
+        plan = self.plan({"lesson": "L08", "to": "watch-first-node"}, {"lesson": "L18", "from": "client-checks"})
+        ask = quote("L18/steps/same-stale-write/predict/ask")
+        step = re.search(rf"Step (\d+): {re.escape(ask)}", self.program.output(f"lecture {plan}"))[1]
+        self.assertIn(f"Lesson 6.1, step {step} (1) (2) Reason", self.pages(plan)[1])
+
+    def test_with_answers_a_lecture_has_every_question_with_its_picture(self):
+        second = self.pages("lecture-45 --answers")[1]
+        self.assertIn("lock-0000000001", second)
+        self.assertIn(quote("L03/steps/a-releases/predict/ask"), second)
 
     def test_claims_about_one_run_are_not_printed_and_a_lecture_ends_with_recaps_and_slides(self):
         def letters(text):
@@ -118,7 +110,7 @@ class Handouts(HandoutTest):
             for claim in lessons[0]["claims"]:
                 self.assertNotIn(letters(claim["text"][language]), own)
 
-            rest = letters(self.pages(f"lecture-45 --lang {language}")[-1])
+            rest = letters(self.pages(f"lecture-45 --answers --lang {language}")[-1])
             for lesson in lessons:
                 recap = letters(lesson["title"][language] + lesson["summary"][language])
                 if "conditions" in lesson:
@@ -132,17 +124,15 @@ class Handouts(HandoutTest):
     def plan(self, *parts):
         return self.save({"lockstep_lecture": 3, "title": "Week 1", "minutes": 20, "parts": parts})
 
-    def test_text_slides_open_the_handout_or_follow_the_questions(self):
-        plan = self.plan({"title": "Welcome", "text": "Why **locks** fail"}, {"lesson": "L18", "to": "a-paused"},
-                         {"title": "End", "text": "Use tokens."})
-        [page] = self.pages(plan)
-        self.assertRegex(page, "Week 1 Welcome Why locks fail .*Prediction 1 .*End Use tokens.")
-
-    def test_closing_slides_have_their_own_page_if_they_are_long_or_follow_a_recap(self):
-        long_text = "\n\n".join(["Use tokens."] * 60)
-        for lesson, text in ({"lesson": "L18", "to": "a-paused"}, long_text), ({"lesson": "L08"}, "Use tokens."):
-            first, last = self.pages(self.plan(lesson, {"title": "End", "text": text}))
-            self.assertEqual(["End Use tokens." in page for page in (first, last)], [False, True])
+    def test_text_slides_open_the_handout_and_close_it_unless_they_could_give_an_answer_away(self):
+        def plan(last_step):
+            return self.plan({"title": "Welcome", "text": "Why **locks** fail"}, {"lesson": "L18", "to": last_step},
+                             {"title": "End", "text": "Use tokens."})
+        [page] = self.pages(plan("a-paused"))
+        self.assertRegex(page, "Week 1 Welcome Why locks fail .*Prediction 1 ")
+        self.assertNotIn("Use tokens.", page)
+        self.assertIn("End Use tokens.", self.pages(plan("a-paused") + " --answers")[-1])
+        self.assertIn("End Use tokens.", self.pages(plan("first-write"))[-1])
 
     def test_a_long_opening_slide_has_its_own_pages(self):
         text = "\n\n".join(f"Paragraph {number}." for number in range(120))
@@ -150,9 +140,8 @@ class Handouts(HandoutTest):
         self.assertEqual(re.findall(r"Paragraph (\d+)", " ".join(pages)), [str(number) for number in range(120)])
 
     def test_steps_without_a_question_have_their_narration_and_a_shared_sheet_asks_for_one_name(self):
-        _, page = self.pages(self.plan({"lesson": "L01", "to": "oversold"},
-                                       {"lesson": "L01", "from": "session-expired", "to": "half-done"},
-                                       {"lesson": "L02", "to": "sequential-node"}))
+        [page] = self.pages(self.plan({"lesson": "L02", "to": "sequential-node"},
+                                      {"lesson": "L18", "to": "first-write"}))
         self.assertIn(re.sub(r"\W", "", quote("L02/steps/sequential-node/text")), re.sub(r"\W", "", page))
         self.assertEqual(page.count("Name"), 1)
 

@@ -10,6 +10,7 @@
 #include "course/lecture/plan_draft.h"
 #include "course/lecture/plan_edits.h"
 #include "course/lecture/step_notes.h"
+#include "course/lecture/step_numbers.h"
 #include "course/lesson/reading.h"
 #include "course/lesson/script.h"
 #include "course/tiny.h"
@@ -103,6 +104,51 @@ TEST_CASE("a lecture's broken parts are named, and the others stay") {
   const auto run = course::open_file(plan.parts.back().lesson->file).value().lesson;
   CHECK(run->title.en == "Two buyers");
   CHECK(course::compile_script(run).steps.size() == 6);  // The start, two acquisitions, two releases and the end.
+}
+
+TEST_CASE("a lecture of format 2 keeps a part that cannot be converted, and converts it once it can be") {
+  const PlanFile file("[]");
+  REQUIRE_FALSE(write_plan(file.path, nlohmann::json::parse(R"({"lockstep_lecture": 2, "title": "T", "minutes": 27,
+    "parts": [{"lesson": "L08", "minutes": 9, "notes": "N", "steps": [{"step": 1, "notes": "First"}]},
+              {"lesson": "mine.json", "minutes": 9, "notes": "N", "steps": [{"step": 1, "notes": "Mine"}]},
+              {"lesson": "L03", "minutes": 9}]})")));
+  const std::string copy = copy_plan(file.path, file.folder + "/plans", std::nullopt).value();
+  for (const std::string& path : {file.path, copy}) {
+    const Plan plan = load_plan(path).value();
+    CHECK(plan.parts.at(0).steps.at(0).notes.en == "First");
+    CHECK(plan.parts.at(1).problem.value_or(scenario::Problem()).file.ends_with("mine.json"));
+    CHECK(plan.parts.at(2).problem.value_or(scenario::Problem()).pointer == "/parts/2");
+  }
+  std::filesystem::copy_file(scenario::data_folder() + "/lessons/L08-herd.json", file.folder + "/mine.json");
+  CHECK(load_plan(copy).value().parts.at(1).steps.at(0).notes.en == "Mine");
+}
+
+TEST_CASE("a lecture for a colleague finds the teacher's own lessons beside it") {
+  const PlanFile file(R"([{"lesson": "mine.json"}, {"lesson": "L18"}, {"lesson": "mine.json"}])");
+  const std::string lesson = file.folder + "/mine.json";
+  std::filesystem::copy_file(scenario::data_folder() + "/lessons/L08-herd.json", lesson);
+  const SharedPlan shared = shared_plan(copy_plan(file.path, file.folder + "/plans", std::nullopt).value()).value();
+  CHECK(shared.other_files == std::vector{lesson});
+
+  const PlanFile received("[]");
+  REQUIRE_FALSE(write_plan(received.path, nlohmann::json::parse(shared.text)));
+  std::filesystem::rename(lesson, received.folder + "/mine.json");
+  CHECK(load_plan(received.path).value().findings.broken.empty());
+}
+
+TEST_CASE("a lecture's sandbox run is narrated in the picture's words, and a range keeps its numbers") {
+  const PlanFile file(R"([{"title": "Crash", "from": "session-expired", "run": {
+    "clients": [{"id": "A", "job": {"work_ms": 60000}}, {"id": "B", "start_ms": 200}],
+    "steps": [{"after_ms": 1000, "do": ["crash A"]}]}}])");
+  const Part part = load_plan(file.path).value().parts.at(0);
+  REQUIRE_FALSE(part.problem);
+  std::string narration;
+  for (const course::Beat& step : part.whole->beats) narration += step.text.en + "\n";
+  CAPTURE(narration);
+  CHECK(narration.contains("lock-0000000000"));
+  for (const char* log_word : {"zk1", "A#1", "Fault", "db "}) CHECK_FALSE(narration.contains(log_word));
+  CHECK(skipped_steps(part) == 2);  // The start and the grant. The crash is the situation.
+  CHECK(skipped_steps(part.lesson->file) == 2);
 }
 
 TEST_CASE("a lecture's draft saves each change, undoes typing at once, and yields to another writer") {

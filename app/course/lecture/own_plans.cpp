@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <map>
 #include <nlohmann/json.hpp>
 #include <ostream>
 
@@ -94,10 +95,28 @@ std::string assignment_reference(const std::string& file) {
   return assessment::is_built_in_assignment(file) ? base::path_text(path.filename()) : absolute_plan_path(path);
 }
 
-bool needs_other_files(const nlohmann::json& root) {
-  const nlohmann::json& entries = root.at("parts");
-  return root.value("assignment", std::string()).contains('/') ||
-         std::any_of(entries.begin(), entries.end(), names_lesson_file);
+scenario::Result<SharedPlan> shared_plan(const std::string& file) {
+  auto content = assessment::read_teaching_file(file, course::FileKind::kLecture);
+  if (!content) return content.problems();
+  nlohmann::json& root = content.value();
+  SharedPlan shared;
+  std::map<std::string, std::string> files_by_name;
+  const auto name_of = [&](const std::filesystem::path& path) {
+    const std::string other = absolute_plan_path(path);
+    const auto [named, is_new] = files_by_name.emplace(base::path_text(path.filename()), other);
+    if (is_new) shared.other_files.push_back(other);
+    return named->second == other ? named->first : other;  // One folder cannot have two files of one name.
+  };
+  if (root.contains("assignment")) {
+    const std::string assignment = assessment::assignment_named_in(file, root.at("assignment"));
+    if (!assessment::is_built_in_assignment(assignment)) root["assignment"] = name_of(assignment);
+  }
+  for (nlohmann::json& entry : root.at("parts")) {
+    if (names_lesson_file(entry))
+      entry["lesson"] = name_of(std::filesystem::path(file).parent_path() / entry.at("lesson").get<std::string>());
+  }
+  shared.text = course::written(root);
+  return shared;
 }
 
 }  // namespace lockstep::lecture

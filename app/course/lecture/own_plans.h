@@ -4,6 +4,7 @@
 #include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "base/problem.h"
 #include "course/lecture/lecture.h"
@@ -29,7 +30,11 @@ scenario::Result<std::string> copy_plan(const std::string& file, const std::stri
 /// How a plan in any folder names this assignment.
 std::string assignment_reference(const std::string& file);
 
-/// True if the plan needs a lesson or an assignment that is not installed with Lockstep.
-bool needs_other_files(const nlohmann::json& root);
+/// A plan as it is given to a colleague. It expects the teacher's own lessons and assignment beside it.
+struct SharedPlan {
+  std::string text;
+  std::vector<std::string> other_files;  ///< where those are now
+};
+scenario::Result<SharedPlan> shared_plan(const std::string& file);
 
 }  // namespace lockstep::lecture

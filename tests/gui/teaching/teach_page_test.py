@@ -93,8 +93,10 @@ class AfterClass(Case):
 
     def test_the_page_saves_the_slides_and_the_answer_sheet_of_the_commands(self):
         self.drive(TEACH, press("teach/lecture-45/answers"), job_ends("lecture-45-answers.pdf"),
-                   press("teach/lecture-45/slides"), job_ends("lecture-45-slides.pdf"))
-        for options, saved in ("--handout --answer-sheet", "answers.pdf"), ("--slides", "slides.pdf"):
+                   press("teach/lecture-45/slides"), job_ends("lecture-45-slides.pdf"),
+                   press("teach/lecture-45/after-class"), job_ends("lecture-45-after-class.pdf"))
+        for options, saved in (("--handout --answer-sheet", "answers.pdf"), ("--slides", "slides.pdf"),
+                               ("--handout --answers", "after-class.pdf")):
             self.program.output(f"draw lecture-45 {options} --lang en --out {saved}")
             self.assertEqual((self.home / f"lecture-45-{saved}").read_bytes(), (self.home / saved).read_bytes(), saved)
 

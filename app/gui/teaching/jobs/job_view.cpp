@@ -33,7 +33,9 @@ void draw_job_status(const Frame& frame, const TeachJob& job) {
   if (job.saved.empty()) return paragraph(ui, job.problem, {.ink = {scene::Role::kDanger}});
   paragraph(ui, saved_message(ui.language, job.saved), {.ink = {scene::Role::kOk}});
   if (job.kind == TeachJobKind::kAssignment) paragraph(ui, frame.word("teach.hand_out_note"), kDimText);
-  if (job.needs_other_files) paragraph(ui, frame.word("teach.needs_other_files"), {.ink = {scene::Role::kWarn}});
+  if (job.other_files.empty()) return;
+  paragraph(ui, frame.word("teach.needs_other_files"), {.ink = {scene::Role::kWarn}});
+  for (const std::string& file : job.other_files) paragraph(ui, file, kDimText);
 }
 
 }  // namespace
@@ -49,6 +51,7 @@ void draw_lecture_files(const Frame& frame, Walk& walk, const std::string& plan,
     add("notes", "teach.notes", TeachJobKind::kNotes);
 #if LOCKSTEP_WITH_EXPORT
     add("handout", "teach.handout", TeachJobKind::kHandout);
+    add("after-class", "teach.handout_with_answers", TeachJobKind::kAfterClassHandout);
     add("answers", "teach.answer_sheet", TeachJobKind::kAnswerSheet);
     add("slides", "teach.slides", TeachJobKind::kSlides);
 #endif

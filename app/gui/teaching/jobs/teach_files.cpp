@@ -7,8 +7,6 @@
 
 #include "base/printable.h"
 #include "course/assessment/homework_link.h"
-#include "course/assessment/teaching_file.h"
-#include "course/authoring/written.h"
 #include "course/lecture/own_plans.h"
 #include "course/lecture/plan_notes.h"
 #include "course/lecture/playlist.h"
@@ -33,6 +31,7 @@ namespace {
 const char* lecture_file_ending(TeachJobKind kind) {
   switch (kind) {
     case TeachJobKind::kHandout: return "-handout.pdf";
+    case TeachJobKind::kAfterClassHandout: return "-after-class.pdf";
     case TeachJobKind::kAnswerSheet: return "-answers.pdf";
     case TeachJobKind::kSlides: return "-slides.pdf";
     case TeachJobKind::kPlan: return ".json";
@@ -56,9 +55,11 @@ scenario::Result<std::string> lecture_file_content(const LectureFile& file,
   lecture::DrawSteps draw_steps;
 #if LOCKSTEP_WITH_EXPORT
   draw_steps = picture::notes_pictures;
-  if (kind == TeachJobKind::kHandout || kind == TeachJobKind::kAnswerSheet) {
-    return picture::handout_of_files({plan}, lecture::kDefaultCheckpointSeed,
-                                     {.language = language, .answer_sheet = kind == TeachJobKind::kAnswerSheet});
+  const picture::HandoutOptions handout = {.language = language,
+                                           .answers = kind == TeachJobKind::kAfterClassHandout,
+                                           .answer_sheet = kind == TeachJobKind::kAnswerSheet};
+  if (kind == TeachJobKind::kHandout || handout.answers || handout.answer_sheet) {
+    return picture::handout_of_files({plan}, lecture::kDefaultCheckpointSeed, handout);
   }
   if (kind == TeachJobKind::kSlides) {
     const auto loaded = lecture::load_plan(plan);
@@ -74,9 +75,9 @@ scenario::Result<std::string> lecture_file_content(const LectureFile& file,
   }
 #endif
   if (kind == TeachJobKind::kPlan) {
-    const auto content = assessment::read_teaching_file(plan, course::FileKind::kLecture);
-    if (!content) return content.problems();
-    return course::written(content.value());
+    const auto shared = lecture::shared_plan(plan);
+    if (!shared) return shared.problems();
+    return shared.value().text;
   }
   if (kind == TeachJobKind::kAssignment) {
     const auto path = assessment::assignment_of_plan(plan);
@@ -98,11 +99,6 @@ std::string lecture_file_name(const LectureFile& file) {
     return path ? std::filesystem::path(path.value()).filename().string() : "";
   }
   return lecture_file_stem(file.plan, file.language) + lecture_file_ending(file.kind);
-}
-
-bool plan_needs_other_files(const std::string& plan) {
-  const auto content = assessment::read_teaching_file(plan, course::FileKind::kLecture);
-  return content && lecture::needs_other_files(content.value());
 }
 
 std::optional<scenario::Problem> write_lecture_file(const LectureFile& file, const std::string& path,

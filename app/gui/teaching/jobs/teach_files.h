@@ -24,8 +24,6 @@ std::string lecture_file_name(const LectureFile& file);
 /// What `lockstep lecture`, `draw` or `assignment` writes for the plan, or the plan itself.
 [[nodiscard]] std::optional<scenario::Problem> write_lecture_file(const LectureFile& file, const std::string& path,
                                                                   const Taking::GoOn& go_on);
-/// See lecture::needs_other_files(). False if the plan cannot be read.
-bool plan_needs_other_files(const std::string& plan);
 
 #if LOCKSTEP_WITH_EXPORT
 /// Scores `scored.source` as `lockstep gradebook` does, and writes the table to `path` unless it has no student. The

@@ -13,17 +13,27 @@
 
 namespace lockstep::gui {
 
-enum class TeachJobKind : uint8_t { kNotes, kHandout, kAnswerSheet, kSlides, kAssignment, kPlan, kGradebook, kVotes };
+enum class TeachJobKind : uint8_t {
+  kNotes,
+  kHandout,
+  kAfterClassHandout,
+  kAnswerSheet,
+  kSlides,
+  kAssignment,
+  kPlan,
+  kGradebook,
+  kVotes
+};
 
 /// A file that the page is making or has made.
 struct TeachJob {
   TeachJobKind kind = TeachJobKind::kNotes;
-  std::string plan = {};           ///< the file of its lecture; empty for a gradebook and for votes
-  bool is_running = true;          ///< or waits for its turn
-  float share = 0;                 ///< of the work that is done, from 0 to 1
-  std::string saved = {};          ///< the file's path, once it is written
-  std::string problem = {};        ///< why it was not
-  bool needs_other_files = false;  ///< a saved plan refers to lessons or an assignment of the teacher
+  std::string plan = {};                      ///< the file of its lecture; empty for a gradebook and for votes
+  bool is_running = true;                     ///< or waits for its turn
+  float share = 0;                            ///< of the work that is done, from 0 to 1
+  std::string saved = {};                     ///< the file's path, once it is written
+  std::string problem = {};                   ///< why it was not
+  std::vector<std::string> other_files = {};  ///< the lessons and the assignment to send with a saved plan
 };
 
 /// One line of the table of scores.

@@ -9,6 +9,7 @@
 #include "base/paths.h"
 #include "course/assessment/homework_link.h"
 #include "course/assessment/teaching_file.h"
+#include "course/lecture/own_plans.h"
 #include "gui/model/controller.h"
 #include "gui/model/gui.h"
 #include "gui/model/problem_text.h"
@@ -92,7 +93,9 @@ class TeachJobsController final : public Controller {
     if (running_ == nullptr) state_.lecture_files.clear();
     const LectureFile file = {kind, plan, view_.language, view_.theme, saved_homework_site(view_)};
     TeachJob& job = state_.lecture_files.emplace_back(TeachJob{kind, plan});
-    job.needs_other_files = kind == TeachJobKind::kPlan && plan_needs_other_files(plan);
+    if (kind == TeachJobKind::kPlan) {
+      if (const auto shared = lecture::shared_plan(plan)) job.other_files = shared.value().other_files;
+    }
     enqueue(job, lecture_file_name(file), [file](const std::string& path, const Taking::GoOn& go_on) {
       return write_lecture_file(file, path, go_on);
     });
