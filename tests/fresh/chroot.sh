@@ -41,7 +41,7 @@ in_chroot() {
     mount -t sysfs -o ro sysfs "$0/sys"
     mount --rbind /dev "$0/dev"
     # The shell stays as process 1 to reap orphans.
-    chroot "$0" env -i -C /lockstep HOME=/root LANG=C.UTF-8 PATH=/usr/sbin:/usr/bin:/sbin:/bin "$@" || exit
+    chroot "$0" env -i -C /lockstep HOME=/root LANG=C.UTF-8 PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin "$@" || exit
   ' "$chroot" "$@"
 }
 
