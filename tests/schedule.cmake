@@ -52,7 +52,7 @@ function(lockstep_schedule names tagged_live)
   lockstep_assign(COST 150 "^gui/the same path runs on real servers" "^returning/")
   lockstep_assign(COST 50 "^book/Chromium" "^chaos/on real servers" "^classroom/thirty visitors"
                           "^conformance/the simulat"
-                          "^grade/(Adapters|Usage)$" "^layout/(every stop|pages follow)")
+                          "^grade/(AdapterGuesses|Starters|UnusualLocks)$" "^layout/(every stop|pages follow)")
   lockstep_assign(COST 30 "^docs/commands" "^explore/caching steps"
                           "^grade/(AdaptedLocks|BadPrograms|Batch|Causes|Search|TaughtBugs|Verdicts)"
                           "^gui/whatever is clicked")

@@ -1,4 +1,6 @@
 // What makes a search shorter changes nothing of what it finds.
+#include <span>
+
 #include "explore/relabeling.h"
 #include "explore/worlds_of.h"
 #include "recipes/guid.h"
@@ -63,11 +65,9 @@ Outcome outcome(const scenario::Scenario& scenario, const explore::Shortcuts& sh
   return outcome;
 }
 
-}  // namespace
-
-TEST_CASE("caching steps, forgetting details and skipping covered states each leave the findings unchanged") {
+void check_shortcuts(std::span<const Case> cases) {
   uint64_t skipped = 0;
-  for (const Case& one : kCases) {
+  for (const Case& one : cases) {
     INFO(one.clients << " clients, " << one.faults << ", " << one.rule << ", " << one.options);
     const scenario::Scenario scenario =
         alike(one.clients, nlohmann::json::parse(one.faults), one.rule, nlohmann::json::parse(one.options), one.recipe);
@@ -89,6 +89,18 @@ TEST_CASE("caching steps, forgetting details and skipping covered states each le
     skipped += uncovered.progress.worlds - standard.progress.worlds;
   }
   CHECK(skipped > 0);
+}
+
+constexpr size_t kQuickCases = 13;  // These have both services, and the smaller searches.
+
+}  // namespace
+
+TEST_CASE("caching steps, forgetting details and skipping covered states each leave the findings unchanged") {
+  check_shortcuts(std::span(kCases).first(kQuickCases));
+}
+
+TEST_CASE("the shortcuts also leave the findings of larger searches unchanged", "[slow]") {
+  check_shortcuts(std::span(kCases).subspan(kQuickCases));
 }
 
 TEST_CASE("symmetry changes neither what is found nor how few moves lead there", "[slow]") {

@@ -35,7 +35,7 @@ Job(None).acquire()
 """ % UNUSED_ADDRESS
 
 
-class Adapters(AdaptTest):
+class AdapterTest(AdaptTest):
     def draft(self, source):
         """Returns the adapter and the printed command's arguments."""
         result = self.run_grade("--format", "gradescope", source)
@@ -47,6 +47,8 @@ class Adapters(AdaptTest):
         self.assertEqual(arguments[-2:], ["--lang", "en"])  # run_grade() adds these again.
         return self.folder / arguments[0], arguments[:-2]
 
+
+class Adapters(AdapterTest):
     def test_a_wrong_guess_in_java(self):
         self.write("my shop/Tenant.java", TENANT)
         adapter, arguments = self.draft("my shop/Tenant.java")
@@ -71,6 +73,8 @@ class Adapters(AdaptTest):
         report = self.report(only("hand-off", "timed-try-lock") + arguments)
         self.assertEqual(set(verdicts(report).values()), {"pass"}, report)
 
+
+class AdapterGuesses(AdapterTest):
     def test_an_unedited_adapter_gives_no_verdict(self):
         self.write("later.py", "import kazoo, threading\nclass Later:\n"
                                " def __init__(self, zk): self.inner = zk.Lock('/l')\n"

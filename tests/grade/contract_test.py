@@ -83,6 +83,8 @@ class Contract(ContractTest):
             "stub": "void lockInterruptibly() {}", "interrupt": "catch (InterruptedException e)",
             "nested": "zk.delete(", "clean_up": "news.await("})])
 
+
+class UnusualLocks(ContractTest):
     def test_a_stub_is_found_in_a_class_that_connects_in_lock(self):
         file = self.changed(
             JAVA, "final ZooKeeper zk", "ZooKeeper zk", "ZooKeeper zk, String path", "String path", "this.zk = zk;", "",

@@ -226,12 +226,14 @@ class BadPrograms(GradeTest):
             wait_until(lambda: not any(Path("/proc", pid).exists() for pid in pids.read_text().split()))
 
 
-class Usage(GradeTest):
+class UsageTest(GradeTest):
     def expect(self, code, text, *arguments, **variables):
         result = self.run_grade(*arguments, **variables)
         self.assertEqual(result.returncode, code, result.stderr)
         self.assertIn(text, result.stdout if code < 2 else result.stderr)
 
+
+class Starters(UsageTest):
     def test_starters_run_and_are_never_overwritten(self):
         for language, name in (("java", "MyLock.java"), ("python", "my_lock.py")):
             self.expect(0, name, "--init", language)
@@ -257,6 +259,8 @@ class Usage(GradeTest):
             location = report["cases"][0]["locations"][0]
             self.assertEqual((location["kind"], location["frames"][0]["line"]), ("exception", line), report)
 
+
+class Usage(UsageTest):
     def test_a_compile_error_names_the_jdk_and_a_full_width_character(self):
         self.expect(0, "MyLock.java", "--init", "java")
         source = (self.folder / "MyLock.java").read_text()

@@ -302,13 +302,15 @@ void learn_at(const std::vector<Sizes>& sizes) {
 
 TEST_CASE("every stop fits a phone with and without the book's bar") { learn_at({kPhone, kPhoneWithBar}); }
 TEST_CASE("every stop fits 1280x720 and 1366x768") { learn_at({kSmallLaptop, kLaptop}); }
-TEST_CASE("every stop fits 1920x1080") { learn_at({kFullHd}); }
-// This is the layout of 1920x1080 at twice the scale, so the default suite checks only a few lessons.
+// The larger windows have the most room, so the default suite checks only a few lessons in them.
+TEST_CASE("every stop fits 1920x1080", "[slow]") { learn_at({kFullHd}); }
 TEST_CASE("every stop fits 3840x2160", "[slow]") { learn_at({kUltraHd}); }
 
-TEST_CASE("the stops of every tenth lesson fit 3840x2160") {
-  for (const i18n::Language language : {i18n::Language::kEn, i18n::Language::kZh})
+TEST_CASE("the stops of every tenth lesson fit 1920x1080 and 3840x2160") {
+  for (const i18n::Language language : {i18n::Language::kEn, i18n::Language::kZh}) {
+    Tour({kFullHd}, language).lessons(10);
     Tour({kUltraHd}, language).lessons(10);
+  }
 }
 
 TEST_CASE("every stop fits a slide of 1280x720") {
