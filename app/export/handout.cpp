@@ -82,7 +82,7 @@ struct Booklet {
   bool add(const std::shared_ptr<const course::Lesson>& lesson, const std::vector<Part>& slides,
            const HandoutOptions& options, PangoContext* context) {
     const trace::Language language = lesson->only_language.value_or(options.language);
-    const bool is_lectured = options.lecture_votes.contains(lesson->file);
+    const bool is_lectured = options.lectured.contains(lesson->file);
     const std::vector<Part> boxes =
         is_lectured && !options.answers ? answer_boxes_of(lesson, options) : std::vector<Part>();
     if (withholds && is_lectured) {

@@ -6,6 +6,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -35,9 +36,9 @@ struct HandoutOptions {
   std::vector<course::Chapter> chapters = {};
   /// Only the answers, of all lessons in a row.
   bool answer_sheet = false;
-  /// The steps that a lecture votes on, from 1, by the lesson's file. Such a lesson has only these questions (all, if
-  /// it has no vote), as on their slides, and shares its pages with other lessons.
-  std::map<std::string, std::vector<size_t>> lecture_votes = {};
+  /// The files of a lecture's lessons. Such a lesson has its questions as on their slides, and shares its pages with
+  /// other lessons.
+  std::set<std::string> lectured = {};
   /// A lecture's questions are numbered across its lessons. handout_of() sets these for each lesson.
   size_t questions_before = 0;
   size_t lecture_questions = 0;

@@ -76,9 +76,7 @@ class Writer {
 
   std::vector<Content> pages() const {
     std::vector<Content> pages;
-    for (size_t question = 0; question < questions_.size(); ++question) {
-      if (is_printed(questions_[question])) pages.push_back(question_page(question));
-    }
+    for (size_t question = 0; question < questions_.size(); ++question) pages.push_back(question_page(question));
     if (pages.empty()) {
       pages.push_back(page_at(0, script_.steps.size() - 1));
       add_programs(pages.back(), 0, script_.steps.size() - 1);
@@ -93,8 +91,7 @@ class Writer {
     for (size_t question = 0; question < questions_.size(); ++question) {
       const storyboard::Outcome outcome = outcome_of(questions_[question]);
       Part part = {question == 0 ? label_of(key_) + "  " + in(lesson_.title) : "", {}};
-      const bool has_number = !checkpoint_ && is_printed(questions_[question]);
-      const std::string number = has_number ? "<b>" + say("handout.prediction", number_of(question)) + "</b>  " : "";
+      const std::string number = checkpoint_ ? "" : "<b>" + say("handout.prediction", number_of(question)) + "</b>  ";
       part.paragraphs.push_back({.markup = number + escaped(printed(outcome.question.ask)), .above = 0.4f});
       for (const Paragraph& option : options_of(outcome.question, true)) {
         if (option.mark == Mark::kTicked) part.paragraphs.push_back(option);
@@ -110,7 +107,6 @@ class Writer {
     const size_t skipped = lecture::skipped_steps(lesson_.file);
     for (size_t question = 0; question < questions_.size(); ++question) {
       const size_t step = questions_[question];
-      if (!is_printed(step)) continue;
       Part part = {question_heading(question), options_of(outcome_of(step).question, false)};
       for (Paragraph& option : part.paragraphs) option.markup.clear();
       const std::string place = checkpoint_ ? note() : say("handout.asked_at", label_of(key_), skipped + step + 1);
@@ -121,7 +117,7 @@ class Writer {
     return parts;
   }
 
-  size_t lecture_question_count() const { return is_lectured() && !checkpoint_ ? printed_before(questions_.size()) : 0; }
+  size_t lecture_question_count() const { return is_lectured() && !checkpoint_ ? questions_.size() : 0; }
 
  private:
   template <class... Arguments>
@@ -131,23 +127,9 @@ class Writer {
   std::string printed(const std::string& text) const { return numbers_.replace_ids(without_code_tab(text, language_)); }
   std::string in(const scenario::Text& text) const { return printed(text.in(language_)); }
 
-  bool is_lectured() const { return options_.lecture_votes.contains(lesson_.file); }
-  bool is_printed(size_t step) const {
-    if (!is_lectured()) return true;
-    const std::vector<size_t>& voted = options_.lecture_votes.at(lesson_.file);
-    return voted.empty() || std::count(voted.begin(), voted.end(), step + 1) > 0;
-  }
-
-  size_t printed_before(size_t question) const {
-    const auto end = questions_.begin() + static_cast<std::ptrdiff_t>(question);
-    return static_cast<size_t>(std::count_if(questions_.begin(), end, [&](size_t step) { return is_printed(step); }));
-  }
-  size_t number_of(size_t question) const {
-    return (is_lectured() ? options_.questions_before : 0) + printed_before(question) + 1;
-  }
-  size_t last_number() const {
-    return std::max(is_lectured() ? options_.lecture_questions : 0, printed_before(questions_.size()));
-  }
+  bool is_lectured() const { return options_.lectured.contains(lesson_.file); }
+  size_t number_of(size_t question) const { return (is_lectured() ? options_.questions_before : 0) + question + 1; }
+  size_t last_number() const { return std::max(is_lectured() ? options_.lecture_questions : 0, questions_.size()); }
 
   Stop described(const storyboard::Place& place) const {
     return storyboard::describe(
@@ -395,19 +377,23 @@ std::vector<Part> answer_boxes_of(const std::shared_ptr<const Lesson>& lesson, c
 }
 
 std::vector<Part> text_slides_of(const HandoutOptions& options, size_t lessons_before) {
+  constexpr size_t kUnbrokenParagraphs = 7;  // A slide with no more of them stays in one column.
   const course::LessonNumbers numbers(options.chapters);
   std::vector<Part> parts;
   for (const HandoutSlide& slide : options.lecture_slides) {
     if (slide.lessons_before != lessons_before) continue;
     std::string heading = slide.title.in(options.language);
-    for (const Paragraph& paragraph : prose_of(numbers.replace_ids(slide.text.in(options.language))))
-      parts.push_back({std::exchange(heading, ""), {paragraph}});
+    const std::vector<Paragraph> paragraphs = prose_of(numbers.replace_ids(slide.text.in(options.language)));
+    for (size_t index = 0; index < paragraphs.size(); ++index) {
+      if (index % kUnbrokenParagraphs == 0) parts.push_back({std::exchange(heading, ""), {}});
+      parts.back().paragraphs.push_back(paragraphs[index]);
+    }
   }
   return parts;
 }
 
 size_t lecture_question_count(const std::shared_ptr<const Lesson>& lesson, const HandoutOptions& options) {
-  return options.lecture_votes.contains(lesson->file) ? Writer(lesson, options).lecture_question_count() : 0;
+  return options.lectured.contains(lesson->file) ? Writer(lesson, options).lecture_question_count() : 0;
 }
 
 Content content_of(const std::shared_ptr<const Lesson>& lesson, const HandoutOptions& options) {

@@ -60,7 +60,7 @@ struct Content {
 std::vector<Content> pages_of(const std::shared_ptr<const course::Lesson>& lesson, const HandoutOptions& options);
 /// The lesson's entries on the answer sheet.
 std::vector<Part> answers_of(const std::shared_ptr<const course::Lesson>& lesson, const HandoutOptions& options);
-/// For each printed question, its number, where it is asked, a box for each option and a line for the reason.
+/// For each question, its number, where it is asked, a box for each option and a line for the reason.
 std::vector<Part> answer_boxes_of(const std::shared_ptr<const course::Lesson>& lesson, const HandoutOptions& options);
 /// The lecture's text slides that follow this many lessons. One without text is left out.
 std::vector<Part> text_slides_of(const HandoutOptions& options, size_t lessons_before);

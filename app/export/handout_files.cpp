@@ -39,10 +39,7 @@ scenario::Result<std::vector<std::string>> handout_files_named(const std::string
     if (part.text && !part.shows_homework) options.lecture_slides.push_back({part.title, *part.text, lessons_before});
     if (part.lesson == nullptr) continue;
     ++lessons_before;
-    std::vector<size_t>& steps = options.lecture_votes[part.lesson->file];
-    for (const lecture::StepNote& note : part.steps) {
-      if (note.votes != lecture::Votes::kNone && part.question_at(note.step) != nullptr) steps.push_back(note.step);
-    }
+    options.lectured.insert(part.lesson->file);
   }
   return playlist.value().files;
 }

@@ -66,26 +66,29 @@ class Handouts(HandoutTest):
                           for files in ("lecture-45", lessons))
         self.assertEqual(planned.replace(quote("lecture-45/title").replace(" ", ""), ""), named)
 
-    def test_a_lecture_numbers_its_questions_through(self):
+    def test_a_lecture_numbers_every_question_of_its_slides(self):
+        count = self.program.output("lecture lecture-45").count("\n    Answer: ")
+        expected = [str(number + 1) for number in range(count)]
         for options in "", "--answers":
-            numbers = re.findall(r"Prediction (\d) of (\d)", " ".join(self.pages(f"lecture-45 {options}")))
-            self.assertEqual(numbers, [(n, "7") for n in "1234567"])
+            pages = " ".join(self.pages(f"lecture-45 {options}"))
+            self.assertEqual(re.findall(rf"Prediction (\d+) of {count}", pages), expected)
         answers = " ".join(self.pages("lecture-45 --answer-sheet"))
-        self.assertEqual(re.findall(r"Prediction (\d)", answers), list("1234567"))
-        self.assertIn("Prediction 7 " + quote("L18/steps/same-stale-write/predict/ask"), answers)
+        self.assertEqual(re.findall(r"Prediction (\d+)", answers), expected)
+        self.assertIn(f"Prediction {count} " + quote("L18/steps/same-stale-write/predict/ask"), answers)
 
     def test_a_lecture_has_only_answer_boxes_after_its_first_question(self):
         for plan in "lecture-45", "lecture-90":
-            first, second = self.pages(plan)
+            first, *others = self.pages(plan)
             self.assertIn(quote(f"{plan}/title"), first)
-            self.assertIn(quote("L03/steps/set-watch/premise"), first)
             self.assertIn("lock-0000000001", first)
             self.assertEqual(first.count("Prediction"), 1)
             boxes = r"Prediction \d+ of \d+ Lesson [\d.]+, step \d+( \(\d\))+ Reason"
-            self.assertRegex(second, rf"\AThe other questions [^.]*\.( {boxes})+( Notes)?\Z")
+            self.assertTrue(others)
+            for page in others:
+                self.assertRegex(page, rf"\AThe other questions [^.]*\.( {boxes})+( Notes)?\Z")
 
     def test_the_lines_for_notes_start_below_the_last_reason(self):
-        self.assertTrue(self.pages("lecture-45", order="-layout")[1].endswith("Reason Notes"))
+        self.assertTrue(self.pages(self.plan({"lesson": "L18"}), order="-layout")[1].endswith("Reason Notes"))
 
     def test_an_answer_box_has_the_step_that_the_notes_and_the_slide_have(self):
         plan = self.plan({"lesson": "L08", "to": "watch-first-node"}, {"lesson": "L18", "from": "client-checks"})

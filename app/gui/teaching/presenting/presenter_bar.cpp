@@ -66,6 +66,15 @@ StepCounter counter_in_whole_lesson(const lecture::Plan& plan, const Document& d
   return {.number = lecture::skipped_steps(part) + counter.number, .total = lecture::slide_ids(*part.whole).size()};
 }
 
+/// In a lecture, whose handout names a question by this number and its step.
+std::string lesson_number_prefix(const Frame& frame) {
+  const auto& plan = frame.model<lecture::Plan>();
+  const std::optional<size_t> part = plan.part_with_lesson(frame.document.file());
+  if (!part || plan.parts[*part].whole == nullptr || plan.parts[*part].label.empty()) return {};
+  const std::string& label = plan.parts[*part].label;
+  return label.substr(0, label.find(' ')) + "  ·  ";
+}
+
 }  // namespace
 
 std::string presented_step(const Frame& frame) {
@@ -90,7 +99,8 @@ void draw_presenter_bar(const Frame& frame, scene::Rect rect) {
   Ui ui = frame.ui;
   ui.px = presenter_small_px(ui.px);
   const bool has_lesson = !frame.view.presenter.text_slide;
-  const std::string status = (has_lesson ? presented_step(frame) + "  ·  " : "") + presenter_clock(frame);
+  const std::string status =
+      (has_lesson ? lesson_number_prefix(frame) + presented_step(frame) + "  ·  " : "") + presenter_clock(frame);
   const bool shown = frame.view.presenter.shows_controls || rect.contains(frame.mouse);
   ui.floor_px = 0;  // The buttons are for the teacher, and the status is for the class too.
   const Ui& status_ui = shown ? ui : frame.ui;
