@@ -147,9 +147,20 @@ bool has_sent_command(const StageInput& input, const Member& member) {
 }
 
 std::optional<int64_t> last_value_read(const StageInput& input, const Member& member) {
+  using trace::EventKind;
   PastEvents events(input, {});
-  while (const auto read = events.previous({trace::EventKind::kResourceRead})) {
-    if (read->data.peer == member.id && read->data.what != "known") return read->data.value;
+  bool is_before_grant = false;
+  while (const auto event = events.previous(
+             {EventKind::kResourceRead, EventKind::kAcquired, EventKind::kReleased, EventKind::kLost})) {
+    if (event->kind == EventKind::kResourceRead) {
+      if (event->data.peer == member.id && event->data.what != "known") return event->data.value;
+    } else if (event->lane == member.id) {
+      if (event->kind == EventKind::kAcquired) {
+        is_before_grant = true;
+      } else if (is_before_grant) {
+        break;  // The end of its previous turn.
+      }
+    }
   }
   return std::nullopt;
 }

@@ -39,7 +39,7 @@ std::optional<trace::Snapshot> snapshot_last_listed(const StageInput& input, con
 /// Whether a console has sent the command at its current line, and waits for the reply.
 bool has_sent_command(const StageInput& input, const Member& member);
 
-/// The value that the database returned for the client's latest read.
+/// The value that the database returned for the client's latest read, unless that was in an earlier turn.
 std::optional<int64_t> last_value_read(const StageInput& input, const Member& member);
 
 /// The data of the version that a following client uses; empty if unknown.
