@@ -35,6 +35,11 @@ void PlanDraft::change(const PlanChange& change) {
   read_parts();
 }
 
+bool PlanDraft::can_present() const {
+  const auto has_lesson = [](const Part& part) { return part.lesson != nullptr; };
+  return std::any_of(plan_.parts.begin(), plan_.parts.end(), has_lesson) && !save_problem_;
+}
+
 void PlanDraft::undo() { move_between(earlier_, later_); }
 
 void PlanDraft::redo() { move_between(later_, earlier_); }

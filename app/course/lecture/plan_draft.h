@@ -31,6 +31,8 @@ class PlanDraft {  // NOLINT(bugprone-exception-escape): nlohmann::json
   size_t selected() const { return current_.selected; }
   /// Why the last change is not in the file.
   const std::optional<scenario::Problem>& save_problem() const { return save_problem_; }
+  /// It has a scene, and its file has the last change.
+  bool can_present() const;
   bool can_undo() const { return !earlier_.empty(); }
   bool can_redo() const { return !later_.empty(); }
 

@@ -212,6 +212,7 @@ bool key_is_active(const AnyCommand& command, const View& view) {
   if (view.presents_text_slide() && acts_on_lesson(command)) return false;
   const bool has_overlay = view.help || view.searching || view.more || view.taking || view.connect.open;
   if (closes && view.page == Page::kLecture) return has_overlay || view.contents.focused;  // The editor reads the key.
+  if (command.is<cmd::TogglePresenter>() && view.page == Page::kLecture) return false;  // It presents its own plan.
   const bool covered = view.page != Page::kNone || view.searching || view.more || view.contents.focused;
   return !covered || command.scope() != KeyScope::kStage;
 }

@@ -62,6 +62,7 @@ class Presenter {
   double seconds = 0;      ///< since it first began
   int32_t second_of_day = 0;  ///< what its clock shows
   bool narrates = false;     ///< slides have the narration instead of their headline
+  bool discusses = false;    ///< the first round has closed, and a second is to follow
   bool holds_votes = false;  ///< the first round has closed, and its counts are held back
   bool offers_lecture = false;  ///< the offer to resume an interrupted lecture covers the window
   bool has_one_screen = false;  ///< the audience would see the notes too

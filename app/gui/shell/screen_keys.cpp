@@ -24,11 +24,8 @@ std::vector<ScreenKey> own_keys(const View& view) {
   if (view.screen.shows_stop()) return {{"Enter", "keys.main_action"}, {"1 … 5", "gui.answer_key"}};
   if (view.page == Page::kNone) return {};
   if (view.page == Page::kLecture) {
-    return {{"Alt+↑", "editor.move_up"},
-            {"Alt+↓", "editor.move_down"},
-            {"Delete", "editor.remove"},
-            {"Ctrl+Z", "gui.undo"},
-            {"Ctrl+Y", "editor.redo"}};
+    return {{"F5", "editor.present"},    {"Alt+↑", "editor.move_up"}, {"Alt+↓", "editor.move_down"},
+            {"Delete", "editor.remove"}, {"Ctrl+Z", "gui.undo"},      {"Ctrl+Y", "editor.redo"}};
   }
   std::vector<ScreenKey> keys;
   if (view.page == Page::kHome || view.page == Page::kOverview)

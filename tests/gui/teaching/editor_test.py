@@ -60,6 +60,16 @@ class Editor(HomeworkCase):
                   page_down(2), see("Between"), page_down(1), see("The situation so far"),
                   keys("pageup"), see("Between"), keys("pageup"), see("step 2 of 6"))
 
+    def test_f5_presents_the_plan_that_is_being_edited(self):
+        self.write_plan({"lesson": "L08"})
+        self.edit(keys("f5"), see("3.3  ·  Lesson step 1 of"))
+
+    def test_a_client_does_not_show_what_it_read_in_an_earlier_turn(self):
+        pause = {"when": [{"at": "/facts/grants", "min": 2}], "at_line": {"client": "B", "line": "write"},
+                 "do": ["pause B"], "any_visit": True, "for_ms": 12000}
+        self.write_plan({"title": "shop", "run": {**SHOP, "steps": [pause]}})
+        self.edit(keys("f5"), page_down(3), see("A gets the lock", "has read 899"), not_see("has read 900"))
+
     def test_a_sandbox_scene_has_headlines_and_ends_with_the_faults_last_effect(self):
         self.write_plan({"title": "shop", "run": {**SHOP, "steps": PAUSE}})
         self.edit(press("editor/slide-title"), keys("ctrl+a"), enter("A long pause"), press("editor/present"),

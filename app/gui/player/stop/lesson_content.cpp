@@ -312,9 +312,11 @@ Content lesson_content(const gui::Frame& frame, const storyboard::Stop& describe
   if (presenter.on()) {
     content.id += std::to_string(static_cast<int>(presenter.slide()));
     content.text.erase(content.text.begin());  // The presenter's bar has the position.
-    if (presenter.holds_votes) content.text.push_back(note(frame.words("vote.discuss"), false, scene::Role::kAccent));
-    if (stop.question && stop.remark.empty() && !presenter.votes.empty())
+    if (presenter.discusses) {
+      content.text.push_back(note(frame.words("vote.discuss"), false, scene::Role::kAccent));
+    } else if (stop.question && stop.remark.empty() && !presenter.votes.empty()) {
       content.text.push_back(note(frame.words(presenter.votes.size() > 1 ? "vote.result_compared" : "vote.result")));
+    }
     return content;
   }
   if (!is_moving) add_slider_conclusion(frame, content.text);

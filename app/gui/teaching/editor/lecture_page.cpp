@@ -207,6 +207,8 @@ class LecturePage final : public gui::TabContent {
     const auto pressed = [&](const char* key) { return gui::was_pressed(editing.frame.presses, key); };
     const size_t entry = editing.draft.selected();
     const size_t count = editing.draft.entries().size();
+    if (pressed("f5") && editing.draft.can_present())
+      editing.frame.ask(gui::cmd::PresentLecture{editing.draft.plan().file});
     if (pressed("ctrl+z")) editing.frame.ask(gui::cmd::UndoPlanChange{});
     if (pressed("ctrl+y") || pressed("ctrl+shift+z")) editing.frame.ask(gui::cmd::RedoPlanChange{});
     if (pressed("alt+up") && entry > 0) editing.move_entry(entry, entry - 1);

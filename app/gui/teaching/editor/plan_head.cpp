@@ -46,8 +46,7 @@ void add_head_buttons(const Editing& editing, gui::ButtonRow& row, const std::ve
 std::vector<HeadButton> lecture_buttons(const Editing& editing) {
   const gui::Frame& frame = editing.frame;
   const lecture::Plan& plan = editing.draft.plan();
-  const auto has_lesson = [](const lecture::Part& part) { return part.lesson != nullptr; };
-  const bool is_ready = std::any_of(plan.parts.begin(), plan.parts.end(), has_lesson) && !editing.draft.save_problem();
+  const bool is_ready = editing.draft.can_present();
   std::vector<HeadButton> buttons;
 #if LOCKSTEP_WITH_EXPORT
   buttons.push_back({{.id = "editor/print-handout", .text = frame.words("teach.handout"), .enabled = is_ready},

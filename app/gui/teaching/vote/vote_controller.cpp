@@ -76,6 +76,10 @@ class VoteController final : public Controller {
     presenter.votes.clear();
     if (status_.on_question && !tally.open && !tally.is_held) presenter.votes = tally.rounds;
     presenter.holds_votes = status_.can_vote && !tally.open && tally.is_held;
+    const bool is_between_rounds =
+        status_.can_vote && !presenter.votes.empty() &&
+        tally.rounds.size() < planned_rounds(workspace_.models.get<lecture::Plan>(), document());
+    presenter.discusses = presenter.holds_votes || is_between_rounds;
   }
 
   std::optional<double> wake_after() const override {
