@@ -1,4 +1,5 @@
 // Ranges of steps, embedded runs and broken parts of a lecture plan, and its edits.
+#include <algorithm>
 #include <cstdlib>
 #include <filesystem>
 #include <nlohmann/json.hpp>
@@ -85,10 +86,45 @@ TEST_CASE("a lecture uses a lesson several times, each with its own steps, votes
     CHECK(lesson.summary.en.empty() == (part < 3));
   }
   const Part& voted = plan.parts.at(2);
-  CHECK(slide_ids(*voted.lesson) == std::vector<std::string>{kSituationId, "a-paused"});
+  CHECK(slide_ids(*voted.lesson).front() == kSituationId);
+  CHECK(slide_ids(*voted.lesson).at(1) == "a-paused");
   REQUIRE(voted.steps.size() == 1);
   CHECK(voted.question_at(voted.steps.front().step) != nullptr);
   CHECK(voted.minutes == 5);  // 2 steps and a question of 30 s, 2 votes of 60 s and a discussion of 90 s
+}
+
+TEST_CASE("a lecture's range that ends at a question has the picture of its answer") {
+  const auto files = course::lesson_files(scenario::data_folder() + "/lessons");
+  for (const std::string& file : files.value()) {
+    const auto lesson = std::make_shared<const course::Lesson>(course::load_lesson(file).value());
+    const course::Script whole = course::compile_script(lesson);
+    for (const course::ScriptStop& verdict : whole.stops) {
+      if (!verdict.verdict) continue;
+      INFO(lesson->id << " " << whole.steps[*verdict.verdict].beat.id);
+      const StepRange range = range_with_answers(whole, {0, *verdict.verdict});
+      const course::Script cut =
+          course::compile_script(std::make_shared<course::Lesson>(excerpt_of(*lesson, range, "")));
+      const auto is_same = [&](const course::ScriptStop& stop) {
+        return stop.verdict == verdict.verdict && stop.pictured == verdict.pictured && stop.at == verdict.at;
+      };
+      CHECK(std::any_of(cut.stops.begin(), cut.stops.end(), is_same));
+    }
+  }
+}
+
+TEST_CASE("a lecture's sandbox run says what harm is done, and gives a token only if it is checked") {
+  for (const std::string rule : {"none", "greater_or_equal"}) {
+    const std::string parts = R"([{"title": "Pause", "run": {"resource": {"rule": ")" + rule + R"("},
+      "clients": [{"id": "A", "job": {"work_ms": 60000}}, {"id": "B", "start_ms": 200}],
+      "steps": [{"after_ms": 1000, "do": ["pause A"]}]}}])";
+    const Part part = load_plan(PlanFile(parts.c_str()).path).value().parts.at(0);
+    const auto is_second_grant = [](const course::Beat& step) { return step.id == "acquired-2"; };
+    const auto grant = std::find_if(part.whole->beats.begin(), part.whole->beats.end(), is_second_grant);
+    REQUIRE(grant != part.whole->beats.end());
+    CAPTURE(grant->text.en);
+    CHECK(grant->text.en.contains("A and B"));
+    CHECK(grant->text.en.contains("token") == (rule != "none"));
+  }
 }
 
 TEST_CASE("a lecture's broken parts are named, and the others stay") {

@@ -10,6 +10,8 @@
 #include "play/cue.h"
 #include "scenario/reading.h"
 #include "trace/formats/text.h"
+#include "trace/summary/harm_words.h"
+#include "trace/summary/judge.h"
 
 namespace lockstep::course {
 namespace {
@@ -51,6 +53,19 @@ std::string as_markdown(const std::string& plain) {
     text += c;
   }
   return text;
+}
+
+/// What the event's headline leaves out, and the harm that it causes.
+std::string narration_of(const trace::Trace& run, const Event& event, const std::vector<trace::Harm>& harms,
+                         Language language) {
+  std::string text = event_details(run, event).in(language);
+  const auto harm =
+      std::find_if(harms.begin(), harms.end(), [&](const trace::Harm& one) { return one.event == event.index; });
+  if (harm != harms.end()) {
+    if (!text.empty() && language == Language::kEn) text += ' ';
+    text += trace::text_of(run, *harm, language).caption + i18n::tr(language, "common.period");
+  }
+  return as_markdown(text);
 }
 
 /// A draft has no headlines, so an event's headline starts its text.
@@ -125,13 +140,13 @@ std::vector<Beat> steps_of_run(const trace::Trace& run, const trace::Ending& end
   const std::string count = std::to_string(run.header().scenario.clients.size());
   const Text names = {names_of(run, Language::kZh), names_of(run, Language::kEn)};
   std::vector<Beat> steps = {step_of_run("start", i18n::both("draft.first_step", count, names), {})};
+  const std::vector<trace::Harm> harms = trace::judge(run).harms();
   int64_t from = trace::kNoEvent;
   for (const int64_t index : moments) {
     const std::vector<scenario::Condition> until = play::cue(run, from, index);
     if (until.empty()) continue;
     const Event event = run.event(index);
-    const Text details = event_details(event);
-    const Text text = {as_markdown(details.zh), as_markdown(details.en)};
+    const Text text = {narration_of(run, event, harms, Language::kZh), narration_of(run, event, harms, Language::kEn)};
     steps.push_back(step_of_run(step_id_for(event, steps), text, {.until = until}));
     steps.back().focus = focus_of(event, run.snapshot(index));
     steps.back().headline = event_headline(run, event);

@@ -1,5 +1,6 @@
 #include "course/authoring/event_headline.h"
 
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -96,10 +97,15 @@ std::string caption_text(const trace::Trace& run, const EventCaption& caption, i
   return language == i18n::Language::kZh ? trace::without_inner_spaces(text) : text;
 }
 
-std::string details_text(const trace::Event& event, i18n::Language language) {
+bool checks_tokens(const trace::Snapshot& now) {
+  const auto checks = [](const auto& resource) { return resource.second.rule != trace::RegisterRule::kNone; };
+  return std::any_of(now.resources.begin(), now.resources.end(), checks);
+}
+
+std::string details_text(const trace::Trace& run, const trace::Event& event, i18n::Language language) {
   using trace::EventKind;
   const trace::EventData& data = event.data;
-  const bool has_token = data.token >= 0;
+  const bool has_token = data.token >= 0 && checks_tokens(run.snapshot(event.index));
   switch (event.kind) {
     case EventKind::kAcquired:
       return has_token ? i18n::tr(language, "lecture.details.grant", trace::token_text(data.token)) : "";
@@ -122,8 +128,8 @@ i18n::Text event_headline(const trace::Trace& run, const trace::Event& event) {
   return {caption_text(run, caption, i18n::Language::kZh), caption_text(run, caption, i18n::Language::kEn)};
 }
 
-i18n::Text event_details(const trace::Event& event) {
-  return {details_text(event, i18n::Language::kZh), details_text(event, i18n::Language::kEn)};
+i18n::Text event_details(const trace::Trace& run, const trace::Event& event) {
+  return {details_text(run, event, i18n::Language::kZh), details_text(run, event, i18n::Language::kEn)};
 }
 
 }  // namespace lockstep::course

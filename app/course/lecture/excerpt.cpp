@@ -132,6 +132,13 @@ StepRange presentable_range(const course::Lesson& lesson, StepRange range) {
   return range;
 }
 
+StepRange range_with_answers(const course::Script& script, StepRange range) {
+  for (const course::ScriptStop& stop : script.stops) {
+    if (stop.verdict && range.contains(*stop.verdict)) range.last = std::max(range.last, stop.pictured);
+  }
+  return range;
+}
+
 course::Lesson excerpt_of(const course::Lesson& whole, StepRange range, const std::string& address) {
   range = presentable_range(whole, range);
   course::Lesson excerpt = whole;

@@ -7,6 +7,7 @@
 #include "base/place.h"
 #include "base/problem.h"
 #include "course/lesson/lesson.h"
+#include "course/lesson/script.h"
 
 namespace lockstep::lecture {
 
@@ -28,6 +29,8 @@ scenario::Result<StepRange> range_between(const course::Lesson& lesson, const st
 
 /// The range without its comparison, unless it has steps of both compared runs.
 StepRange presentable_range(const course::Lesson& lesson, StepRange range);
+/// Extends the range to the step whose picture shows the answer to its last question. `script` is the whole lesson's.
+StepRange range_with_answers(const course::Script& script, StepRange range);
 
 /// Its steps stop at the same events as in `whole`. It has the summary only if the range reaches the lesson's end.
 /// `address` becomes its file. Requires a range from range_between().

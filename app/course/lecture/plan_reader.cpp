@@ -170,6 +170,11 @@ PlanReader::Parts PlanReader::read_scene(const nlohmann::json& value, const scen
   part.range = presentable_range(*part.whole, range.value());
   if (part.range != range.value() && value.contains("to"))
     plan.findings.warnings.push_back(place.at("to").problem(i18n::diagnostic("lecture.warning.comparison")));
+  if (value.contains("to") && !part.questions.empty()) {
+    const auto [script, is_new] = scripts_.try_emplace(part.whole->file);
+    if (is_new) script->second = course::compile_script(part.whole);
+    part.range = range_with_answers(script->second, part.range);
+  }
   const nlohmann::json notes = value.value("steps", nlohmann::json::array());
   part.steps = step_notes_from_json(notes, part, place.at("steps"), plan.findings);
   const bool is_whole = part.range == StepRange{0, slide_ids(*part.whole).size() - 1};

@@ -32,6 +32,7 @@ class PlanReader {
   void narrow(Part& part, const Plan& plan);
 
   std::map<std::string, Part> scenes_;                                         // by lesson name or run address
+  std::map<std::string, course::Script> scripts_;                              // by file
   std::map<std::string, std::shared_ptr<const course::Lesson>> excerpts_;      // by address
   std::map<std::string, std::pair<std::vector<Part>, Findings>> checkpoints_;  // by place and questions
 };

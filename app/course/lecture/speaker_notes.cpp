@@ -94,6 +94,8 @@ std::vector<NoteLine> printed_notes(const Plan& plan, const assessment::Assignme
   std::vector<NoteLine> lines = {{LineKind::kTitle, plan.title.in(language)}};
   for (const Part& part : plan.parts) {
     add_part_notes(part, language, lines);
+    if (const std::string text = course::plain_text(part.text.value_or(i18n::Text()).in(language)); !text.empty())
+      lines.push_back({LineKind::kText, i18n::tr(language, "lecture.slide_text", text)});
     if (part.lesson != nullptr) add_steps(part, language, draw_steps, lines);
   }
   std::erase_if(lines, [](const NoteLine& line) { return line.kind == LineKind::kText && line.text.empty(); });

@@ -14,6 +14,7 @@
 #include "gui/teaching/editor/part_list.h"
 #include "gui/teaching/editor/plan_head.h"
 #include "gui/teaching/editor/scene_picker.h"
+#include "gui/teaching/lecture/resume.h"
 #include "gui/widgets/flow.h"
 #include "gui/widgets/page_keys.h"
 #include "gui/widgets/pane.h"
