@@ -51,8 +51,7 @@ KnownError read_known_error(const nlohmann::json& value, const scenario::Place& 
 /// A cycle of waits counts as a deadlock only after it has lasted for a moment.
 int64_t once_deadlock_counts(const trace::Trace& run, int64_t event) {
   if (trace::circular_waits(run.snapshot(event)).empty()) return event;
-  trace::Judge judge(run);
-  for (int64_t index = 0; index < run.size(); ++index) judge.read(index);
+  const trace::Judge judge = trace::judge(run);
   for (const trace::Harm& harm : judge.harms()) {
     if (harm.kind == trace::HarmKind::kDeadlock && harm.event > event) return harm.event;
   }
