@@ -10,12 +10,13 @@
 #include "base/nearest.h"
 #include "base/place.h"
 #include "i18n/messages.h"
+#include "migration/lesson_format_2.h"
 #include "scenario/schema.h"
 
 namespace lockstep::migration {
 namespace {
 
-/// Converts one lesson that has passed the schema of format 1.
+/// Converts one lesson that has passed the schema of format 1 to format 2.
 class LessonConverter {
   using Json = nlohmann::json;
   using Place = scenario::Place;
@@ -29,7 +30,7 @@ class LessonConverter {
     Json lesson = old_;
     lesson.erase("beats");
     lesson.erase("route");
-    lesson[kLessonFormatKey] = kLessonFormat;
+    lesson[kLessonFormatKey] = 2;
     lesson["positional_ids"] = true;
     lesson["literal_braces"] = true;
     for (size_t index = 0; index < beats_.size(); ++index) add_beat(index);
@@ -214,6 +215,12 @@ scenario::Result<Origins> convert_lesson(nlohmann::json& lesson, const std::stri
     return place.at(kLessonFormatKey)
         .problem(i18n::diagnostic("error.progress.newer_version", version.dump(), kLessonFormat));
   }
+  if (version == 2) {
+    std::vector<scenario::Problem> problems = scenario::check_against_schema(lesson, "lesson-2.schema.json", place);
+    if (!problems.empty()) return problems;
+    convert_lesson_format_2(lesson);
+    return Origins();
+  }
   // A lesson with "steps" has the current format even if its author forgot the version.
   if (!version.is_null() || (lesson.contains("steps") && !lesson.contains("beats"))) return Origins();
 
@@ -223,6 +230,7 @@ scenario::Result<Origins> convert_lesson(nlohmann::json& lesson, const std::stri
   LessonConverter converter(lesson, file);
   nlohmann::json converted = converter.convert();
   if (!converter.problems().empty()) return converter.problems();
+  convert_lesson_format_2(converted);
   lesson = std::move(converted);
   return converter.origins();
 }

@@ -20,8 +20,7 @@ struct HiddenParts {
   bool operator==(const HiddenParts&) const = default;
 };
 
-/// Converts a lesson's `stage_hide` list, whose names the lesson schema has validated. Some of them name parts that no
-/// picture has.
+/// Converts a lesson's `stage_hide` list, whose names the lesson schema has validated.
 HiddenParts hidden_parts(const std::vector<std::string>& names);
 
 /// Describes the event, without the tokens and zxids that are hidden.

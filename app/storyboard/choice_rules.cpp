@@ -125,13 +125,8 @@ scenario::Place option_in_file(const AtStep& place, size_t option) {
 std::vector<scenario::Problem> check_choices(const Board& board, size_t stop) {
   const AtStep place = place_of(board.lesson(), board.script(), stop);
   const script::Turn& turn = *board.turn(stop);
+  if (!turn.has_outcomes()) return {};
   std::vector<scenario::Problem> problems;
-  if (!turn.has_outcomes()) {
-    // A role promises that the choice is played.
-    if (turn.kind == script::TurnKind::kPick && place.current.step->mentions.role)
-      problems.push_back(turn_in_file(place).problem(i18n::diagnostic("error.choice.role")));
-    return problems;
-  }
   for (size_t option = 0; option < turn.choices.size(); ++option) {
     if (std::string fault = fault_of_option(board, stop, option); !fault.empty())
       problems.push_back(option_in_file(place, option).problem(std::move(fault)));

@@ -82,7 +82,7 @@ std::optional<Outcome> act_verdict(const AtStep& place, const Consequence& conse
     return Outcome{{Judgment::kRight, i18n::tr(language, "turn.harm")}};
   }
   if (consequence.is_mistake) return Outcome{{Judgment::kWrong, i18n::tr(language, "turn.no_fix")}};
-  if (consequence.tone != Tone::kGood || !seeks_fix(turn)) return std::nullopt;
+  if (consequence.tone != Tone::kGood || !turn.seeks_fix) return std::nullopt;
   return Outcome{{Judgment::kRight, i18n::tr(language, "turn.fix")}};
 }
 
@@ -103,7 +103,7 @@ Consequence consequence_at(const AtStep& place, i18n::Language language) {
       result.note = i18n::tr(language, "choice.does_not_happen");
   }
   const script::Turn& turn = *played_turn(place);
-  result.is_mistake = result.tone == Tone::kHarmful ? seeks_fix(turn) : turn.seeks_harm;
+  result.is_mistake = result.tone == Tone::kHarmful ? turn.seeks_fix : turn.seeks_harm;
   if (!is_simulated(place)) result.note = i18n::tr(language, "choice.simulated");
   if (choice.explanation) result.note = i18n::tr(language, "choice.not_played");
   return result;
@@ -151,18 +151,7 @@ void mark_tried(const AtStep& place, const Reader& reader, std::vector<Option>& 
 
 }  // namespace
 
-bool seeks_fix(const script::Turn& turn) {
-  const auto is_fix = [](const script::Choice& choice) {
-    return std::any_of(choice.outcomes.begin(), choice.outcomes.end(), [](const script::ChoiceOutcome& outcome) {
-      return !outcome.harms && outcome.picture && !outcome.picture->benefit.en.empty();
-    });
-  };
-  if (turn.kind != script::TurnKind::kAct || turn.seeks_harm) return false;
-  const std::optional<size_t> own = turn.own_option();
-  return own ? is_fix(turn.choices[*own]) : std::any_of(turn.choices.begin(), turn.choices.end(), is_fix);
-}
-
-bool has_right_action(const script::Turn& turn) { return turn.seeks_harm || seeks_fix(turn); }
+bool has_right_action(const script::Turn& turn) { return turn.seeks_harm || turn.seeks_fix; }
 
 const script::Turn* played_turn(const AtStep& place) {
   const script::Turn* turn = place.narrates && place.segment ? turn_of(*place.current.step) : nullptr;

@@ -6,8 +6,6 @@
 
 namespace lockstep::storyboard {
 
-/// Whether an act has a safe option, and the lesson does not go on with a harmful or an uneventful one.
-bool seeks_fix(const script::Turn& turn);
 /// Whether an act asks for a fix or for harm, so that its options are judged.
 bool has_right_action(const script::Turn& turn);
 

@@ -13,10 +13,17 @@
 namespace lockstep::storyboard {
 namespace {
 
+/// The pointers of the items to draw. The czxids are no item, but a detail of the nodes.
 std::vector<std::string> pointers_of(const script::Direction& direction) {
   std::vector<std::string> pointers = direction.show;
   pointers.insert(pointers.end(), direction.context.begin(), direction.context.end());
+  std::erase(pointers, script::kCzxidsPointer);
   return pointers;
+}
+
+bool lists_czxids(const script::Direction& direction) {
+  return std::count(direction.show.begin(), direction.show.end(), script::kCzxidsPointer) > 0 ||
+         std::count(direction.context.begin(), direction.context.end(), script::kCzxidsPointer) > 0;
 }
 
 /// Parses the `view` of a lesson's step.
@@ -123,12 +130,6 @@ bool is_about_timing(const scenario::Scenario& played, const views::VisibleItems
   return false;
 }
 
-bool mentions_pointer(const course::Segment& segment, std::string_view pointer) {
-  return std::any_of(segment.steps.begin(), segment.steps.end(), [&](const course::Beat& step) {
-    return std::count(step.mentions.pointers.begin(), step.mentions.pointers.end(), pointer) > 0;
-  });
-}
-
 /// In other lessons, the outline of a gate that checks nothing would only raise a question.
 bool is_about_tokens(const course::Lesson& lesson) {
   const auto is_token = [](const std::string& pointer) {
@@ -224,8 +225,7 @@ views::VisibleItems shown_in(const scenario::Scenario& played, const course::Les
     if (before->turn && !before->turn->vary.count.empty()) continue;
     for (const std::string& pointer : pointers_of(*step.direction)) whole.pointers.push_back(pointer);
   }
-  if (!mentions_pointer(lesson.route.segments[segment], course::kCzxidPointer))
-    shown.withheld.emplace_back(course::kCzxidPointer);
+  if (!lists_czxids(direction)) shown.withheld.emplace_back(script::kCzxidsPointer);
   if (played.resource.rule == scenario::RegisterRule::kNone && !is_about_tokens(lesson))
     shown.withheld.push_back("/resources/" + played.resource.id + "/rule");
   shown.labels_parts = segment == 0 && introduces_parts(lesson, direction);

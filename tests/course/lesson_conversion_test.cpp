@@ -1,4 +1,4 @@
-// Lessons in format 1 are converted when they are read.
+// Lessons in formats 1 and 2 are converted when they are read.
 #include <nlohmann/json.hpp>
 #include <string>
 #include <vector>
@@ -35,6 +35,30 @@ nlohmann::json tiny_in_format_1() {
       "right": {"segment": 2, "text": {"zh": "值为 {/resources/db/value}", "en": "Value {/resources/db/value}"}}
     }})"_json;
   return lesson;
+}
+
+/// A lesson of version 0.5.0, which has format 2.
+nlohmann::json released_lesson(const std::string& name) {
+  const std::string file = scenario::data_folder() + "/assets/migration/course-0.5.0/" + name + ".json";
+  return nlohmann::json::parse(scenario::read_file(file).value());
+}
+
+bool shows_czxids(const script::Direction& picture) { return picture.show.back() == script::kCzxidsPointer; }
+
+/// A lesson in format 2 whose first step has this text and this turn.
+nlohmann::json directed_in_format_2(const std::string& text, const std::string& turn = "") {
+  nlohmann::json lesson = R"({
+    "lockstep_lesson": 2, "id": "M01", "title": {"en": "Title"}, "summary": {"en": "Summary"},
+    "scenario": {"clients": [{"id": "A"}]},
+    "steps": [{"id": "start", "show": ["/clients"]}, {"id": "end", "text": {"en": "End"}, "show": ["/clients"]}],
+    "segments": [{"steps": ["start", "end"]}]})"_json;
+  lesson["steps"][0]["text"]["en"] = text;
+  if (!turn.empty()) lesson["steps"][0]["turn"] = nlohmann::json::parse(turn);
+  return lesson;
+}
+
+script::Direction first_picture(const nlohmann::json& value) {
+  return lesson_of(value).route.segments.front().steps.front().direction.value_or(script::Direction());
 }
 
 std::string joined_ids(const Lesson& lesson, const std::vector<StepPlace>& places) {
@@ -125,7 +149,7 @@ TEST_CASE("conversion: a mistake gets one error, at its place in the user's file
       {"/route/compare/left/segment", "3", "/route/compare/left/segment", "from 1 to 2"},
       {"/route/compare/left/text/en", R"("{/clients/Z/belief}")", "/route/compare/left/text", "Z"},
       {"/route/compare/left/text/en", R"("{/ledger/9/value}")", "/route/compare/left/text", "has no value"},
-      {"/lockstep_lesson", "3", "/lockstep_lesson", "3"},
+      {"/lockstep_lesson", "4", "/lockstep_lesson", "4"},
   }));
   CAPTURE(mistake.pointer, mistake.value);
   nlohmann::json value = tiny_in_format_1();
@@ -139,6 +163,78 @@ TEST_CASE("conversion: a code review's route is numbered after its generated ste
   const Lesson review = load_lesson(scenario::data_folder() + "/tests/compat/saved-aa98f138/review.json").value();
   CHECK(joined_ids(review, script_steps(review)) ==
         "review_line review_fix review_result route.4 route.5 route.6 route.7 route.8");
+}
+
+TEST_CASE("conversion: a segment of format 2 that speaks of czxids shows them in all its pictures") {
+  const Lesson lesson = lesson_of(released_lesson("L21-token-sources"));
+  size_t outcomes = 0;
+  for (const Segment& segment : lesson.route.segments) {
+    const bool speaks_of_them = segment.variant == index_of(lesson.variants, "czxid");
+    for (const Beat& step : segment.steps) {
+      CAPTURE(step.id);
+      const script::Direction picture = step.direction.value_or(script::Direction());
+      CHECK(shows_czxids(picture) == speaks_of_them);
+      for (const script::Choice& choice : picture.turn.value_or(script::Turn()).choices) {
+        for (const script::ChoiceOutcome& outcome : choice.outcomes) {
+          CHECK(shows_czxids(*outcome.picture) == speaks_of_them);
+          if (speaks_of_them) ++outcomes;
+        }
+      }
+    }
+  }
+  CHECK(outcomes > 0);
+}
+
+TEST_CASE("conversion: the pointer of a stated number does not speak of czxids") {
+  nlohmann::json value = directed_in_format_2("The number is {/znodes/~1locks/stat/czxid=2}.");
+  CHECK_FALSE(shows_czxids(first_picture(value)));
+  value["literal_braces"] = true;
+  CHECK(shows_czxids(first_picture(value)));
+}
+
+TEST_CASE("conversion: a full list of pointers has room for the czxids") {
+  nlohmann::json value = directed_in_format_2("The czxid");
+  value["steps"][0]["show"] = std::vector<std::string>(40, "/clients");
+  CHECK(shows_czxids(first_picture(value)));
+}
+
+TEST_CASE("conversion: an act of format 2 seeks a fix if its own option is one, or else any option") {
+  const auto option = [](const std::string& keys, const std::string& result) {
+    return R"({"label": {"en": "Option"}, )" + keys + R"("outcomes": [{"label": {"en": "L"}, "text": {"en": "T"}, )" +
+           result + "}]}";
+  };
+  const auto seeks_fix = [](const std::string& one, const std::string& other, const std::string& keys = "") {
+    const std::string turn = R"({"prompt": {"en": "choose."}, )" + keys + R"("act": [)" + one + "," + other + "]}";
+    return first_picture(directed_in_format_2("Start", turn)).turn.value_or(script::Turn()).seeks_fix;
+  };
+  const std::string own;
+  const std::string patched = R"("patch": [], )";
+  const std::string safe = R"("benefit": {"en": "safe"})";
+  const std::string harmful = R"("harms": true)";
+  CHECK(seeks_fix(option(own, safe), option(patched, harmful)));
+  CHECK(seeks_fix(option(patched, safe), option(patched, harmful)));
+  CHECK_FALSE(seeks_fix(option(patched, safe), option(own, harmful)));
+  CHECK_FALSE(seeks_fix(option(patched, safe + ", " + harmful), option(patched, harmful)));
+  CHECK_FALSE(seeks_fix(option(own, safe), option(patched, harmful), R"("seeks_harm": true, )"));
+}
+
+TEST_CASE("conversion: only formats 1 and 2 can hide parts that no picture has") {
+  nlohmann::json value = GENERATE(tiny_in_format_1(), directed_in_format_2("Start"));
+  value["stage_hide"] = {"session_ids", "tokens", "code_lines"};
+  value[value.contains("beats") ? "beats" : "steps"][1]["stage_hide"] = {"sync"};
+  const Lesson lesson = lesson_of(value);
+  CHECK(lesson.beats[0].stage_hide == std::vector<std::string>{"tokens"});
+  CHECK(lesson.beats[1].stage_hide.empty());
+
+  REQUIRE(migration::convert_lesson(value, "tiny.json").ok());
+  value["stage_hide"] = {"sync"};
+  CHECK_FALSE(lesson_from_json(value, "tiny.json").ok());
+}
+
+TEST_CASE("conversion: a malformed lesson of format 2 is reported, and not converted") {
+  nlohmann::json value = directed_in_format_2("The czxid");
+  value["steps"][1]["show"] = 7;
+  CHECK(only_problem_of(value).pointer == "/steps/1/show");
 }
 
 TEST_CASE("conversion: a converted lesson is not converted again") {

@@ -73,7 +73,7 @@ TEST_CASE("a draft of a user's own lesson names no prerequisite that cannot be f
   const auto draft = draft_of(play::play_to_end(source.scenario), head);
   REQUIRE(draft.ok());
   CHECK(draft.value().at("builds_on") == nlohmann::json::array({"L03"}));
-  CHECK(draft.value().at("lockstep_lesson") == 2);
+  CHECK(draft.value().at("lockstep_lesson") == 3);
 }
 
 TEST_CASE("a script has each segment's steps, the verdicts and the comparison") {
@@ -167,7 +167,7 @@ TEST_CASE("each mistake in a script gets one message that names its place") {
     const char* message;
   };
   const std::vector<Mistake> mistakes = {
-      {"/lockstep_lesson", "3", "#/lockstep_lesson: the file was written by a newer Lockstep"},
+      {"/lockstep_lesson", "4", "#/lockstep_lesson: the file was written by a newer Lockstep"},
       {"/steps/3/id", R"("Again!")", "#/steps/3/id: "},
       {"/segments/0/steps/1", R"("crush")", R"(#/segments/0/steps/1: there is no step "crush")"},
       {"/segments/0/steps", R"(["start", "takeover", "crash"])", R"(#/segments/0/steps/2: "crash" is listed after)"},

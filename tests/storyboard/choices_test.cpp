@@ -84,6 +84,7 @@ TEST_CASE("the color of a pick's outcome never contradicts its mark") {
 
 TEST_CASE("an option without an outcome gets a sentence from its run") {
   nlohmann::json lesson = manual_example();
+  lesson["steps"][0]["turn"].erase("seeks_fix");
   for (nlohmann::json& option : lesson["steps"][0]["turn"]["act"]) option.erase("outcomes");
   const Staged staged(lesson);
   const auto options = options_at(staged, 0);
@@ -205,16 +206,13 @@ TEST_CASE("words alone do not make a harmful picture differ from a safe one") {
   CHECK_THAT(choice_faults(lesson), Catch::Contains("end in the same picture"));
 }
 
-TEST_CASE("a wrong pick must branch, a role must be played, and no outcome passes a question") {
+TEST_CASE("a wrong pick must branch, and no outcome passes a question") {
   nlohmann::json lesson = lesson_json("L18-gc-pause");
   nlohmann::json& pick = step_in(lesson, "same-stale-write")["turn"]["pick"];
   pick[0].erase("do");
   step_in(lesson, "first-write")["turn"]["act"][0]["outcomes"][0]["when"] = {{{"at", "/facts/believers"}, {"is", 2}}};
   CHECK_THAT(choice_faults(lesson),
              Catch::Contains("played as the right one") && Catch::Contains("still to be answered"));
-  for (nlohmann::json& option : pick) option.erase("outcomes");
-  step_in(lesson, "same-stale-write")["turn"]["prompt"]["en"] = "you are the database.";
-  CHECK_THAT(choice_faults(lesson), Catch::Contains("word it as a prediction"));
 }
 
 TEST_CASE("the database does what the learner decides, for one write") {
@@ -321,8 +319,29 @@ TEST_CASE("an action that is meant to be a fix gets a mark") {
   CHECK(mark_of(options.at(1)) == storyboard::Judgment::kWrong);
 }
 
+TEST_CASE("only an act that seeks a fix marks its options, and keeps Enter from playing its own") {
+  nlohmann::json lesson = manual_example();
+  nlohmann::json& turn = step_in(lesson, "stuck")["turn"];
+  turn["act"][0].erase("do");
+  const bool seeks_fix = GENERATE(false, true);
+  turn["seeks_fix"] = seeks_fix;
+  const Staged staged(lesson);
+  CHECK(staged.board.described(staged.stop("stuck")).awaits_choice() == seeks_fix);
+  CHECK(describe(options_at(staged, staged.stop("stuck")).at(1), {}).outcome.has_value() == seeks_fix);
+}
+
+TEST_CASE("an act that seeks a fix must offer one, and cannot also seek harm") {
+  nlohmann::json without_fix = manual_example();
+  step_in(without_fix, "stuck")["turn"]["act"][0]["outcomes"][0].erase("benefit");
+  CHECK_THAT(choice_faults(without_fix), Catch::Contains("/turn/seeks_fix"));
+  nlohmann::json with_both = manual_example();
+  step_in(with_both, "stuck")["turn"]["seeks_harm"] = true;
+  CHECK_THAT(choice_faults(with_both), Catch::Contains("/turn/seeks_fix"));
+}
+
 TEST_CASE("a learner who is asked to break something, and does, has succeeded") {
   nlohmann::json lesson = manual_example();
+  step_in(lesson, "stuck")["turn"].erase("seeks_fix");
   step_in(lesson, "stuck")["turn"]["seeks_harm"] = true;
   const Staged staged(lesson);
   CHECK(staged.board.described(staged.stop("stuck")).awaits_choice());

@@ -85,15 +85,18 @@ TEST_CASE("a line is marked while its request flies, and a node stays until its 
   CHECK(first_key_event("stock-wrong-again").draws("/clients/A/node"));
 }
 
-TEST_CASE("a token is shown with the czxid that it comes from, if the lesson explains that") {
+TEST_CASE("a token is shown with the czxid that it comes from, if the step lists the czxids") {
   nlohmann::json lesson = lesson_json("L18-gc-pause");
   const Staged staged(lesson);
   const size_t stop = staged.stop("fencing-token");
   const std::string node =
       "znode/" + staged.board.run(stop).snapshot(staged.script.stops[stop].at).clients.at("A").node;
-  step_in(lesson, "fencing-token")["text"]["en"] = "The token grows with each holder.";
+  nlohmann::json& step = step_in(lesson, "fencing-token");
+  step["text"]["en"] = "The token is the node's czxid.";
+  step["show"] = {"/clients/A", "/clients/A/node", "/clients/A/token"};
   CHECK_THAT(words_of(picture_at(Staged(lesson), "fencing-token"), node), !Catch::Contains("czxid"));
-  step_in(lesson, "fencing-token")["text"]["en"] = "The token is the node's czxid.";
+  step["text"]["en"] = "The token grows with each holder.";
+  step["show"].push_back("/czxids");
   const views::Picture picture = picture_at(Staged(lesson), "fencing-token");
   CHECK_THAT(words_of(picture, "client/A"), Catch::Contains("token 6"));
   CHECK_THAT(words_of(picture, node), Catch::Contains("czxid 6"));

@@ -302,7 +302,7 @@ class Reader : JsonReader {
 };
 
 Result<Lesson> read_current_format(const json& value, const Place& place, std::optional<trace::Language> language) {
-  const std::vector<Problem> problems = scenario::check_against_schema(value, "lesson-2.schema.json", place);
+  const std::vector<Problem> problems = scenario::check_against_schema(value, "lesson-3.schema.json", place);
   if (!problems.empty()) return problems;
   return Reader(migration::with_server_name(value), place, language).read();
 }

@@ -1,7 +1,6 @@
 #include "course/lesson/mentions.h"
 
 #include <algorithm>
-#include <cctype>
 #include <string>
 
 #include "course/lesson/lesson.h"
@@ -28,13 +27,6 @@ bool names_tab(const Beat& step, i18n::Key title) {
          narration_has(step, i18n::both("gui.mention.tab_emphasized", name));
 }
 
-bool assigns_role(const i18n::Text& text) {
-  const i18n::Text role = i18n::both("choice.role");
-  std::string capitalized = role.en;
-  capitalized.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(capitalized.front())));
-  return has_phrase(text.en, role.en) || has_phrase(text.en, capitalized) || has_phrase(text.zh, role.zh);
-}
-
 }  // namespace
 
 bool Mentions::has_tab(std::string_view title) const {
@@ -44,12 +36,9 @@ bool Mentions::has_tab(std::string_view title) const {
 Mentions parse_mentions(const Beat& step) {
   Mentions found = {.token = narration_has(step, i18n::both("gui.mention.token")),
                     .variant = narration_has(step, i18n::both("gui.mention.variant"))};
-  if (step.predict && step.direction && step.direction->turn)
-    found.role = assigns_role(step.direction->turn->prompt) || assigns_role(step.predict->ask);
   for (const i18n::Key title : kOptionalTabs) {
     if (names_tab(step, title)) found.tabs.push_back(title);
   }
-  if (has_phrase(step.text.en, "czxid")) found.pointers.push_back(kCzxidPointer);
   return found;
 }
 

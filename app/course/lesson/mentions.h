@@ -9,16 +9,11 @@ namespace lockstep::course {
 
 struct Beat;
 
-inline constexpr std::string_view kCzxidPointer = "/stat/czxid";
-
 /// Things that are shown only if the narration speaks of them.
 struct Mentions {
   bool token = false;
   bool variant = false;
-  bool role = false;  ///< its prompt or question gives the learner one, as in "You are the database"
   std::vector<std::string_view> tabs = {};  ///< the message keys of their titles, as in "the Inspect tab"
-  /// The ends of pointers that a directed picture draws only if a step of its segment has them here.
-  std::vector<std::string_view> pointers = {};
 
   bool has_tab(std::string_view title) const;
 };

@@ -16,6 +16,9 @@ using scenario::Text;
 
 struct Direction;
 
+/// In a `show` list, it adds the czxid to each node from which a shown token comes.
+inline constexpr const char* kCzxidsPointer = "/czxids";
+
 /// What an option can lead to. Its branch holds at the first event after which an outcome's conditions are true.
 struct ChoiceOutcome {
   std::vector<scenario::Condition> when;
@@ -128,6 +131,7 @@ struct Turn {
   std::vector<Choice> choices = {};  ///< of a pick: one for each option of the step's question
   Vary vary = {};
   bool seeks_harm = false;  ///< of an act: the learner is asked to break something
+  bool seeks_fix = false;   ///< of an act: the learner is asked to choose an option that has a benefit and no harm
 
   /// False for sliders, for a single button that only continues, and for a pick that is a prediction.
   bool has_outcomes() const;

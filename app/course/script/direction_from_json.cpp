@@ -150,6 +150,15 @@ class DirectionReader : StepPartReader {
     return turn.kind == TurnKind::kAct && std::any_of(turn.choices.begin(), turn.choices.end(), is_harmful);
   }
 
+  static bool offers_fix(const Turn& turn) {
+    const auto is_fix = [](const Choice& choice) {
+      return std::any_of(choice.outcomes.begin(), choice.outcomes.end(), [](const ChoiceOutcome& outcome) {
+        return !outcome.harms && !outcome.picture->benefit.en.empty();
+      });
+    };
+    return turn.kind == TurnKind::kAct && std::any_of(turn.choices.begin(), turn.choices.end(), is_fix);
+  }
+
   void read_turn(const Json& step, const Place& place, course::Beat& beat) {
     const Json& value = step.at("turn");
     if (value.count("act") + value.count("pick") + value.count("vary") != 1)
@@ -163,6 +172,10 @@ class DirectionReader : StepPartReader {
     turn.seeks_harm = value.value("seeks_harm", false);
     if (turn.seeks_harm && !can_do_harm(turn))
       complain(place.at("seeks_harm"), i18n::diagnostic("error.direction.seeks_harm"));
+    turn.seeks_fix = value.value("seeks_fix", false);
+    // An option that could not be read has no outcomes, and has been reported.
+    if (turn.seeks_fix && problems().empty() && (turn.seeks_harm || !offers_fix(turn)))
+      complain(place.at("seeks_fix"), i18n::diagnostic("error.direction.seeks_fix"));
     if (turn.kind == TurnKind::kPick) order_options(turn, place, beat.predict);
     direction_.turn = std::move(turn);
   }

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "course/lesson/json_reader.h"
+#include "course/script/direction.h"
 
 namespace lockstep::script {
 
@@ -31,7 +32,7 @@ class StepPartReader : protected course::JsonReader {
     const bool is_derived = std::any_of(std::begin(kDerived), std::end(kDerived), [&](const auto& one) {
       return text.starts_with(one.first) && text.ends_with(one.second);
     });
-    if (text == "/quorum" || text.starts_with("/code/")) return text;
+    if (text == "/quorum" || text == kCzxidsPointer || text.starts_with("/code/")) return text;
     const std::string stored = is_derived ? text.substr(0, text.rfind('/')) : text;
     pointer(stored, place);
     return text;

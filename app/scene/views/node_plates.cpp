@@ -48,7 +48,7 @@ std::string czxid_words(const Sheet& sheet, const QueueNode& node) {
   const trace::ClientRow* client = trace::find(sheet.moment.snapshot.clients, node.client);
   const trace::ZnodeRow* row = trace::find(sheet.moment.snapshot.znodes, node.path);
   const bool is_token = client != nullptr && row != nullptr && client->token == row->stat.czxid &&
-                        sheet.shown.has("/clients/" + node.client + "/token") && !sheet.shown.withholds("/stat/czxid");
+                        sheet.shown.has("/clients/" + node.client + "/token") && !sheet.shown.withholds("/czxids");
   return is_token ? "czxid " + std::to_string(client->token) : "";
 }
 

@@ -46,7 +46,7 @@ class ChoiceController final : public Controller {
     const bool is_pick = turn->kind == script::TurnKind::kPick;
     const bool opens = opens_outcome(*turn, index);
     if (is_pick && !view_.tried) answer(index, opens);
-    if (storyboard::seeks_fix(*turn)) record_fix(turn->choices[index]);
+    if (turn->seeks_fix) record_fix(turn->choices[index]);
     if (opens) return workspace_.run(cmd::OpenOutcome{index, true});
     if (is_pick && view_.presenter.on()) return;  // The class may still vote.
     view_.tried.reset();
