@@ -219,7 +219,7 @@ TEST_CASE("conversion: an act of format 2 seeks a fix if its own option is one, 
 }
 
 TEST_CASE("conversion: only formats 1 and 2 can hide parts that no picture has") {
-  nlohmann::json value = GENERATE(tiny_in_format_1(), directed_in_format_2("Start"));
+  nlohmann::json value = GENERATE(tiny_in_format_1(), tiny());
   value["stage_hide"] = {"session_ids", "tokens", "code_lines"};
   value[value.contains("beats") ? "beats" : "steps"][1]["stage_hide"] = {"sync"};
   const Lesson lesson = lesson_of(value);

@@ -148,6 +148,7 @@ TEST_CASE("the run decides whether a slider's position is harmful") {
                                                           {"after_ms": 2000, "do": ["resume A"]}])");
   nlohmann::json& turn = lesson["steps"][0]["turn"];
   turn.erase("act");
+  turn.erase("seeks_fix");
   turn["vary"] = nlohmann::json::parse(R"({
     "sliders": [{"label": {"en": "Resume at"}, "path": "/steps/1/after_ms", "from": 2000, "to": 16000, "step": 14000}],
     "outcomes": [{"label": {"en": "fine"}, "text": {"en": "Nothing goes wrong."}}]})");
