@@ -14,6 +14,9 @@ constexpr size_t kSequenceBytesMax = 4;
 
 Utf8Character character_at(std::string_view text, size_t at) {
   if (at >= text.size()) return {};
+  // Every measured or drawn text passes through here, and most of it is ASCII.
+  const auto first = static_cast<unsigned char>(text[at]);
+  if (first < 0x80) return {.code = first, .bytes = text.substr(at, 1), .valid = true};
   const std::string_view bytes = text.substr(at, kSequenceBytesMax);
   if (find_invalid_utf8(bytes) == 0) return {.code = 0xFFFD, .bytes = bytes.substr(0, 1)};
   auto end = bytes.begin();
@@ -54,8 +57,6 @@ bool is_truncated_utf8(std::string_view text) {
 }
 
 uint32_t gui::next_code(std::string_view text, size_t& at) {
-  // Every drawn text passes through here in every frame, and most of it is ASCII.
-  if (static_cast<unsigned char>(text[at]) < 0x80) return static_cast<unsigned char>(text[at++]);
   const Utf8Character character = character_at(text, at);
   at += character.bytes.size();
   return character.code;

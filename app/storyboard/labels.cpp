@@ -50,7 +50,7 @@ float EstimatedMeasure::width(std::string_view text, scene::FontSize size) const
   for (size_t at = 0; at < text.size();) {
     const Utf8Character character = character_at(text, at);
     at += character.bytes.size();
-    const auto is_in = [&](std::string_view set) { return set.contains(character.bytes); };
+    const auto is_in = [&](std::string_view set) { return set.contains(character.bytes[0]); };
     if (character.wide() || size.font == scene::Font::kMono) {
       ems += character.wide() ? 1 : 0.61F;
     } else {

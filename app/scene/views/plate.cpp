@@ -181,8 +181,8 @@ class Typesetter {
     for (const Line& line : plate.lines) {
       widths.natural = std::max(widths.natural, width_of_line(line, false));
       for (const Span& span : line) {
-        float least = width_of_span(span, true);
-        if (span.kind == Span::Kind::kText) least = sheet_.least_room(text_of(span, true), font_of(span, true));
+        float least = span.kind == Span::Kind::kText ? sheet_.least_room(text_of(span, true), font_of(span, true))
+                                                     : width_of_span(span, true);
         if (span.kind == Span::Kind::kCode) least = std::min(least, kWidestNodeEm * sheet_.u);
         // Where there is room, an icon does not stand alone above its words.
         const bool follows_icon = &span == line.data() + 1 && line.front().kind == Span::Kind::kIcon;

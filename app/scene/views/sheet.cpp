@@ -141,7 +141,11 @@ float Sheet::least_room(const std::string& text, scene::FontSize size) const {
   float room = 0;
   for (const std::string& word : base::breakable_pieces(text)) {
     constexpr size_t kLongestWholeName = 10;  // "ZooKeeper" and a space
-    for (const std::string& part : word.size() <= kLongestWholeName ? std::vector{word} : parts_of_name(word))
+    if (word.size() <= kLongestWholeName) {
+      room = std::max(room, width(without_trailing_spaces(word), size));
+      continue;
+    }
+    for (const std::string& part : parts_of_name(word))
       room = std::max(room, width(without_trailing_spaces(part), size));
   }
   return room;
