@@ -15,9 +15,16 @@ struct EventScan {
   const views::VisibleItems& shown;
   trace::Cursor cursor;
   std::vector<KeyEvent> found = {};
+  std::optional<trace::Cursor> cursor_before = {};
 
   /// The state just after the current event.
   const trace::Snapshot& now() const { return cursor.snapshot(); }
+  /// The state just before the current event.
+  const trace::Snapshot& before() {
+    if (!cursor_before) cursor_before.emplace(run);
+    cursor_before->seek(cursor.index() - 1);
+    return cursor_before->snapshot();
+  }
   trace::ClientRow row_of(const std::string& client) const {
     const trace::ClientRow* row = trace::find(now().clients, client);
     return row == nullptr ? trace::ClientRow() : *row;

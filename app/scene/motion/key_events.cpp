@@ -1,6 +1,7 @@
 #include "scene/motion/key_events.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace lockstep::motion {
 namespace {
@@ -8,13 +9,31 @@ namespace {
 /// Whether several of these, by different clients, can play at once.
 bool plays_together(Happening what) { return what <= Happening::kNotify; }
 
+bool says_same(const KeyEvent& later, const KeyEvent& earlier) {
+  return (later.what <= Happening::kSilence || later.topic == Topic::kRenewalRejected) && later.what == earlier.what &&
+         later.words == earlier.words && later.clients == earlier.clients;
+}
+
 /// Of neighbours that say the same, the later one stays.
 void join_repeats(std::vector<KeyEvent>& keys) {
-  const auto says_same = [](const KeyEvent& one, const KeyEvent& other) {
-    return (one.what <= Happening::kSilence || one.topic == Topic::kRenewalRejected) && one.what == other.what &&
-           one.words == other.words && one.clients == other.clients;
-  };
   keys.erase(keys.begin(), std::unique(keys.rbegin(), keys.rend(), says_same).base());
+}
+
+/// Drops those of the least important kind, from the first on, while there are too many. Joins the new neighbors.
+void drop_least_important(std::vector<KeyEvent>& keys) {
+  const auto is_less_important = [](const KeyEvent& one, const KeyEvent& other) { return one.what < other.what; };
+  const Happening least = std::min_element(keys.begin(), keys.end(), is_less_important)->what;
+  size_t count = keys.size();
+  std::vector<KeyEvent> kept;
+  for (KeyEvent& key : keys) {
+    for (; !kept.empty() && says_same(key, kept.back()); --count) kept.pop_back();
+    if (key.what == least && count > kKeyEventsMax) {
+      --count;
+    } else {
+      kept.push_back(std::move(key));
+    }
+  }
+  keys = std::move(kept);
 }
 
 }  // namespace
@@ -56,11 +75,7 @@ std::vector<KeyEvent> key_events(const std::vector<KeyEvent>& events) {
   if (std::any_of(keys.begin(), keys.end(), [](const KeyEvent& key) { return key.what > Happening::kServer; }))
     std::erase_if(keys, is_routine);
   join_repeats(keys);
-  while (keys.size() > kKeyEventsMax) {
-    keys.erase(std::min_element(keys.begin(), keys.end(),
-                                [](const KeyEvent& one, const KeyEvent& other) { return one.what < other.what; }));
-    join_repeats(keys);
-  }
+  while (keys.size() > kKeyEventsMax) drop_least_important(keys);
   return keys;
 }
 

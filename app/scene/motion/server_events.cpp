@@ -32,7 +32,7 @@ void classify_commit(EventScan& scan, const trace::Event& event) {
       return scan.add(Happening::kChange, event, data.peer, "motion.create_path");
     return scan.add(Happening::kCreate, event, data.peer);
   }
-  const trace::Snapshot before = scan.run.snapshot(event.index - 1);
+  const trace::Snapshot& before = scan.before();
   const trace::ZnodeRow* node = trace::find(before.znodes, data.path);
   const bool is_own = node == nullptr || views::client_of(node->owner) == data.peer;
   trace::Event deletion = event;
@@ -59,7 +59,7 @@ void classify_notification(EventScan& scan, const trace::Event& event) {
 }
 
 void classify_session_end(EventScan& scan, const trace::Event& event) {
-  const bool had_node = scan.run.snapshot(event.index - 1).znodes.size() > scan.now().znodes.size();
+  const bool had_node = scan.before().znodes.size() > scan.now().znodes.size();
   if (!scan.shown.has("/sessions/" + event.data.session) && !(had_node && scan.shown.has_node(event.data.peer))) return;
   const i18n::Key plain = event.kind == EventKind::kSessionExpired ? "motion.expire_plainly" : "motion.close_plainly";
   scan.add(Happening::kSessionEnd, event, event.data.peer, had_node ? "" : plain);
@@ -97,7 +97,7 @@ void classify_server(EventScan& scan, const trace::Event& event) {
     if (event.kind == EventKind::kTruncated) words = "motion.server.truncates";
   }
   if (topic == Topic::kKeyDeletion) {
-    const trace::Snapshot before = scan.run.snapshot(event.index - 1);
+    const trace::Snapshot& before = scan.before();
     const trace::KeyRow* key = trace::find(before.keys, event.lane + " " + event.data.path);
     if (key != nullptr && key->owner != event.data.peer) words = "motion.key.delete_other";
   }
