@@ -64,7 +64,7 @@ scenario::Value FactTracker::cached_value_at(const std::string& pointer) {
   return entry->second;
 }
 
-scenario::Value FactTracker::fact(std::string_view name) {
+void FactTracker::count_locks() {
   facts_.messages_in_flight = std::ssize(now_.messages);
   facts_.believers = facts_.workers = facts_.holders = facts_.queue_length = facts_.watches_on_first = 0;
   for (const auto& [path, lock] : locks_) {
@@ -75,6 +75,18 @@ scenario::Value FactTracker::fact(std::string_view name) {
     const auto watches = watches_by_path_.find(lock.first);
     if (watches != watches_by_path_.end()) facts_.watches_on_first = std::max(facts_.watches_on_first, watches->second);
   }
+}
+
+Facts FactTracker::facts() {
+  update();
+  count_locks();
+  Facts facts = facts_;
+  facts.counters = now_.counters;
+  return facts;
+}
+
+scenario::Value FactTracker::fact(std::string_view name) {
+  count_locks();
   scenario::Value value;
   Facts::each_field(facts_, [&](std::string_view field, int64_t count) {
     if (field == name) value = count;

@@ -25,6 +25,8 @@ class FactTracker {
   /// Call each time that the cursor has advanced by one event.
   void read(int64_t index);
 
+  /// The same as facts_of(). Requires a run that is not real and has only one lock.
+  Facts facts();
   scenario::Value value_at(const std::string& pointer);
   bool holds(const scenario::Condition& condition);
   /// Only a real run's has queues and places. It needs read() only for events that change a znode, a key or a Redis
@@ -86,6 +88,7 @@ class FactTracker {
   Share share_of(const std::string& id, const ClientRow& row);
   bool breaks_chain(const ClientRow& row, const Truth& truth) const;
   void count_share(const std::string& id, const Share& share, int64_t sign);
+  void count_locks();
   scenario::Value fact(std::string_view name);
   scenario::Value cached_value_at(const std::string& pointer);
 

@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <map>
 #include <ostream>
 #include <utility>
@@ -7,6 +8,7 @@
 #include "scenario/passwords.h"
 #include "scenario/reading.h"
 #include "trace/delta.h"
+#include "trace/fact_tracker.h"
 #include "trace/json.h"
 #include "trace/json_stream.h"
 #include "trace/locks.h"
@@ -89,19 +91,73 @@ struct QueueStanding {
   }
 };
 
+QueueStanding standing_of(const Snapshot& snapshot, const Truth& truth, const std::string& id, const ClientRow& row) {
+  return {.danger = danger_of(snapshot, truth, id), .place = place_of(truth_for(truth, row), id)};
+}
+
 /// Everything in a snapshot's JSON that follows from its rows.
 struct Derived {
   Facts facts;
   std::map<std::string, QueueStanding, ShorterFirst> standings;
 
-  Derived(const Snapshot& snapshot, std::string_view lock_path) {
-    const Truth truth = truth_of(snapshot, lock_path);
-    facts = facts_of(snapshot, truth);
-    for (const auto& [id, client] : snapshot.clients) {
-      standings.emplace_hint(standings.end(), id,
-                             QueueStanding{.danger = danger_of(snapshot, truth, id), .place = place_of(truth_for(truth, client), id)});
-    }
+  explicit Derived(const Facts& known) : facts(known) {}
+  Derived(const Snapshot& snapshot, const Truth& truth) : facts(facts_of(snapshot, truth)) {
+    for (const auto& [id, client] : snapshot.clients)
+      standings.emplace_hint(standings.end(), id, standing_of(snapshot, truth, id, client));
   }
+};
+
+/// Follows the derived values of a run. Most events leave the queue as it is, and those cost the same however many
+/// clients there are.
+class DerivedTracker {
+ public:
+  /// The values around an event. They may lack the standings that it cannot have changed.
+  struct Change {
+    Derived before;
+    Derived after;
+  };
+
+  /// `now` is the snapshot of a cursor over `run`. Both must outlive the tracker.
+  DerivedTracker(const Trace& run, const Snapshot& now)
+      : run_(run), now_(now), facts_(run, now), truth_(truth_of(now, run.lock_path())), all_(now, truth_) {}
+
+  /// Call each time that the cursor has advanced by one event.
+  Change read(int64_t index, const Snapshot& before, const std::vector<RowRef>& touched) {
+    facts_.read(index);
+    if (may_change_truth(before, touched)) {
+      truth_ = truth_of(now_, run_.lock_path());
+      return {std::exchange(all_, Derived(now_, truth_)), all_};
+    }
+    Change change = {Derived(all_.facts), Derived(facts_.facts())};
+    all_.facts = change.after.facts;
+    for (const RowRef& row : touched) {
+      if (row.table != kTableNumber<ClientRow>) continue;
+      const auto known = all_.standings.find(row.id);
+      change.before.standings.insert(*known);
+      known->second = standing_of(now_, truth_, known->first, *find(now_.clients, row.id));
+      change.after.standings.insert(*known);
+    }
+    return change;
+  }
+
+ private:
+  bool may_change_truth(const Snapshot& before, const std::vector<RowRef>& touched) const {
+    // In these runs, it also depends on the clients' rows or on the time.
+    if (facts_.is_real() || run_.has_own_locks() || truth_.by_redis) return true;
+    return std::any_of(touched.begin(), touched.end(), [&](const RowRef& row) {
+      if (row.table == kTableNumber<ClientRow>) return !find(before.clients, row.id) || !find(now_.clients, row.id);
+      if (row.table != kTableNumber<SessionRow>) return row.table == kTableNumber<ZnodeRow>;
+      const SessionRow* was = find(before.sessions, row.id);
+      const SessionRow* is = find(now_.sessions, row.id);
+      return was == nullptr || is == nullptr || was->life != is->life;
+    });
+  }
+
+  const Trace& run_;
+  const Snapshot& now_;
+  FactTracker facts_;
+  Truth truth_;
+  Derived all_;
 };
 
 void append_members(Json& object, Json more) {
@@ -178,7 +234,7 @@ Json header_line(const Trace& trace) {
 }  // namespace
 
 nlohmann::ordered_json snapshot_to_json(const Snapshot& snapshot, std::string_view lock_path) {
-  const Derived derived(snapshot, lock_path);
+  const Derived derived(snapshot, truth_of(snapshot, lock_path));
   Json whole = Json::object();
   add(whole, "time_us", snapshot.time_us);
   Snapshot::each_table(snapshot, [&]<class Row>(const char* name, const Table<Row>& table) {
@@ -221,16 +277,16 @@ void write_stream_header(const Trace& trace, std::ostream& out) {
 }
 
 void EventLineWriter::write_new(std::ostream& out) {
-  Derived old(before_.snapshot(), trace_.lock_path());
-  for (int64_t index = before_.index() + 1; index < trace_.size(); ++index) {
+  DerivedTracker derived(trace_, after_.snapshot());
+  for (int64_t index = before_.index() + 1; index < trace_.size() && out; ++index) {
     after_.seek(index);
-    Derived now(after_.snapshot(), trace_.lock_path());
+    const std::vector<RowRef> touched = trace_.touched(index);
+    const DerivedTracker::Change change = derived.read(index, before_.snapshot(), touched);
     Json line = event_to_json(trace_.event(index));
-    Json delta = delta_to_json({before_.snapshot(), old}, {after_.snapshot(), now}, trace_.touched(index));
+    Json delta = delta_to_json({before_.snapshot(), change.before}, {after_.snapshot(), change.after}, touched);
     if (!delta.empty()) add(line, "delta", std::move(delta));
     write_line(line, out);
     before_.seek(index);
-    old = std::move(now);
   }
 }
 

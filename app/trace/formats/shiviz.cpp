@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
 #include "base/printable.h"
@@ -45,7 +46,7 @@ class ClockWriter {
   void write() {
     count_uses();
     Origins origins;
-    for (int64_t index = 0; index < trace_.size(); ++index) {
+    for (int64_t index = 0; index < trace_.size() && out_; ++index) {
       const Event event = trace_.event(index);
       const size_t lane = number_of(event.lane);
       VectorClock& clock = clocks_[lane];
@@ -83,6 +84,7 @@ class ClockWriter {
       std::string host = host_name(lane);
       while (!taken_hosts_.insert(host).second) host += '_';
       hosts_.push_back(host);
+      clock_keys_.push_back(nlohmann::json(host).dump() + ':');
       clocks_.emplace_back();
     }
     return found->second;
@@ -90,14 +92,15 @@ class ClockWriter {
 
   void write_event(const Event& event, const VectorClock& clock) {
     const std::string told = base::printable(sentence(event, language_));
-    out_ << time_text(event.time_us) << "  " << told << '\n' << hosts_[number_of(event.lane)] << " {";
-    const char* comma = "";
+    std::string entries;
     for (size_t lane = 0; lane < clock.size(); ++lane) {
       if (clock[lane] == 0) continue;
-      out_ << comma << nlohmann::json(hosts_[lane]).dump() << ':' << clock[lane];
-      comma = ",";
+      if (!entries.empty()) entries += ',';
+      entries += clock_keys_[lane];
+      entries += fmt::format_int(clock[lane]).c_str();
     }
-    out_ << "}\n";
+    out_ << time_text(event.time_us) << "  " << told << '\n';
+    out_ << hosts_[number_of(event.lane)] << " {" << entries << "}\n";
   }
 
   const Trace& trace_;
@@ -105,6 +108,7 @@ class ClockWriter {
   std::ostream& out_;
   std::map<std::string, size_t> numbers_;
   std::vector<std::string> hosts_;  // the lanes' names, by their numbers
+  std::vector<std::string> clock_keys_;  // the same in JSON, each with its colon
   std::set<std::string> taken_hosts_;
   std::vector<VectorClock> clocks_;
   std::map<int64_t, int64_t> uses_;
