@@ -94,15 +94,17 @@ Result<std::string> pixels_of(const scene::Scene& scene, const scene::Palette& p
   Surface surface = image_of(scene);
   const cairo_status_t status = paint_on(surface.get(), scene, palette);
   if (status != CAIRO_STATUS_SUCCESS) return drawing_problem(status);
-  const auto* data = reinterpret_cast<const char*>(cairo_image_surface_get_data(surface.get()));
-  const auto rows = static_cast<size_t>(cairo_image_surface_get_height(surface.get()));
-  const auto stride = static_cast<size_t>(cairo_image_surface_get_stride(surface.get()));
-  const size_t width = 4 * static_cast<size_t>(cairo_image_surface_get_width(surface.get()));
-  std::string pixels;
-  pixels.reserve(rows * width);
-  for (size_t y = 0; y < rows; ++y) pixels.append(data + y * stride, width);
-  char* const bytes = pixels.data();
-  for (size_t i = 3; i < rows * width; i += 4) bytes[i] = static_cast<char>(0xFF);
+  const int width = cairo_image_surface_get_width(surface.get());
+  const int height = cairo_image_surface_get_height(surface.get());
+  std::string pixels(4 * static_cast<size_t>(width) * static_cast<size_t>(height), '\0');
+  // The fourth byte of the painted pixels is undefined. A copy into a format with opacity sets it.
+  const Surface opaque(cairo_image_surface_create_for_data(reinterpret_cast<unsigned char*>(pixels.data()),
+                                                           CAIRO_FORMAT_ARGB32, width, height, 4 * width));
+  const Cairo copier(cairo_create(opaque.get()));
+  cairo_set_source_surface(copier.get(), surface.get(), 0, 0);
+  cairo_set_operator(copier.get(), CAIRO_OPERATOR_SOURCE);
+  cairo_paint(copier.get());
+  cairo_surface_finish(opaque.get());
   return pixels;
 }
 

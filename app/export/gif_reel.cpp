@@ -6,6 +6,7 @@
 #include <array>
 #include <cstring>
 #include <fstream>
+#include <limits>
 #include <unordered_map>
 #include <utility>
 
@@ -27,12 +28,19 @@ uint32_t pixel_at(const char* pixels, size_t number) {
   return pixel;
 }
 
+/// Pixels are compared in blocks of this many, since most of a picture stays as it was.
+constexpr int kBlockPixels = 32;
+
+bool is_same_block(const char* one, const char* other, size_t first) {
+  return std::memcmp(one + 4 * first, other + 4 * first, 4 * size_t{kBlockPixels}) == 0;
+}
+
 int distance(uint32_t one, uint32_t other) {
-  const auto part = [&](int shift) {
-    return static_cast<int>((one >> shift) & 0xFF) - static_cast<int>((other >> shift) & 0xFF);
-  };
+  const int red = static_cast<uint8_t>(one >> 16) - static_cast<uint8_t>(other >> 16);
+  const int green = static_cast<uint8_t>(one >> 8) - static_cast<uint8_t>(other >> 8);
+  const int blue = static_cast<uint8_t>(one) - static_cast<uint8_t>(other);
   // An eye tells greens apart best, and blues worst.
-  return 3 * part(16) * part(16) + 6 * part(8) * part(8) + part(0) * part(0);
+  return 3 * red * red + 6 * green * green + blue * blue;
 }
 
 /// The colours of surfaces and letters are few and must be exact; what lies between them, at the edges of letters, is
@@ -137,6 +145,9 @@ class GifReel final : public Reel {
       if (std::memcmp(row, before, row_bytes) == 0) continue;
       int left = 0;
       int right = format_.width;
+      while (left + kBlockPixels <= right && is_same_block(row, before, static_cast<size_t>(left))) left += kBlockPixels;
+      while (right >= kBlockPixels && is_same_block(row, before, static_cast<size_t>(right - kBlockPixels)))
+        right -= kBlockPixels;
       while (pixel_at(row, static_cast<size_t>(left)) == pixel_at(before, static_cast<size_t>(left))) ++left;
       while (pixel_at(row, static_cast<size_t>(right - 1)) == pixel_at(before, static_cast<size_t>(right - 1))) --right;
       area = {std::min(area.left, left), std::min(area.top, y), std::max(area.right, right), y + 1};
@@ -154,12 +165,16 @@ class GifReel final : public Reel {
     GifByteType index = nearest(color);
     for (int y = area.top; y < area.bottom; ++y, row += width) {
       const auto start = static_cast<size_t>(y) * static_cast<size_t>(format_.width) + static_cast<size_t>(area.left);
-      for (size_t x = 0; x < width; ++x) {
-        const uint32_t pixel = pixel_at(now, start + x);
-        if (before != nullptr && pixel_at(before, start + x) == pixel) continue;
-        if (pixel != color) index = nearest(pixel);
-        color = pixel;
-        row[x] = index;
+      for (size_t block = 0; block < width; block += kBlockPixels) {
+        const size_t end = std::min(block + kBlockPixels, width);
+        if (before != nullptr && end == block + kBlockPixels && is_same_block(now, before, start + block)) continue;
+        for (size_t x = block; x < end; ++x) {
+          const uint32_t pixel = pixel_at(now, start + x);
+          if (before != nullptr && pixel_at(before, start + x) == pixel) continue;
+          if (pixel != color) index = nearest(pixel);
+          color = pixel;
+          row[x] = index;
+        }
       }
     }
     return indices;
@@ -168,10 +183,14 @@ class GifReel final : public Reel {
   GifByteType nearest(uint32_t pixel) {
     const auto [known, is_new] = nearest_.try_emplace(pixel, GifByteType{0});
     if (!is_new) return known->second;
-    const auto best = std::min_element(palette_.begin(), palette_.end(), [&](uint32_t one, uint32_t other) {
-      return distance(one, pixel) < distance(other, pixel);
-    });
-    return known->second = static_cast<GifByteType>(best - palette_.begin());
+    int least = std::numeric_limits<int>::max();
+    for (size_t index = 0; index < palette_.size(); ++index) {
+      const int apart = distance(palette_[index], pixel);
+      if (apart >= least) continue;
+      least = apart;
+      known->second = static_cast<GifByteType>(index);
+    }
+    return known->second;
   }
 
   /// Writes the picture that waits, now that it is known how long it stays.
